@@ -3676,6 +3676,29 @@ paths:
       summary: Make a link that signs in once
       tags: [session]
       x-roles: [read, operate, admin]
+  /api/v1/setup:
+    get:
+      operationId: getSetup
+      parameters:
+        - description: The queues to ask about, with spaces between them. They need not exist.
+          in: query
+          name: queues
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Setup'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get what the command pogod:check compares with an application
+      tags: [node]
+      x-roles: [app, read, operate, admin]
   /healthz:
     get:
       operationId: health
@@ -6597,6 +6620,13 @@ components:
         total: {description: on all pages, format: int64, type: integer}
       required: [tasks, total, full]
       type: object
+    Scheduler:
+      properties:
+        name: {description: 'of the schedule, or remote/NAME', type: string}
+        overdue: {description: one of its tasks is, type: boolean}
+        paused: {type: boolean}
+      required: [name, paused, overdue]
+      type: object
     Scrub:
       properties:
         bytes: {description: 'read, since the node started', format: int64, type: integer}
@@ -6617,6 +6647,37 @@ components:
           type: string
         secret: {description: is sent like a token, type: string}
       required: [secret, name, role, expires_at]
+      type: object
+    Setup:
+      properties:
+        certain: {description: 'false: a member has not said which queues it takes', type: boolean}
+        files:
+          description: of this node's configuration, its own first
+          items: {$ref: '#/components/schemas/SetupFile'}
+          type: array
+        parked:
+          description: those of unserved whose jobs are meant to wait
+          items: {type: string}
+          type: array
+        restart_for:
+          description: changed keys that take effect at the node's next start
+          items: {type: string}
+          type: array
+        schedulers:
+          description: of Laravel and Symfony, sorted by name
+          items: {$ref: '#/components/schemas/Scheduler'}
+          type: array
+        unserved:
+          description: Those of the queues that no worker of the cluster takes. A worker outside pogod counts for two minutes after its last call.
+          items: {type: string}
+          type: array
+      required: [files, restart_for, schedulers, unserved, parked, certain]
+      type: object
+    SetupFile:
+      properties:
+        path: {type: string}
+        sha256: {description: 'of its bytes, in hexadecimal', type: string}
+      required: [path, sha256]
       type: object
     SignIn:
       additionalProperties: false

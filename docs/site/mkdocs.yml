@@ -39,6 +39,7 @@ nav:
       - The outbox: docs/laravel-outbox.md
       - Remote workers: docs/laravel-remote.md
       - Moving to pogod, and back: docs/moving.md
+      - Checking a server: docs/checking.md
       - Coming from Horizon: docs/from-horizon.md
   - Symfony:
       - First message: docs/symfony.md

@@ -26,6 +26,7 @@ use Laravel\Octane\Events\RequestTerminated;
 use Laravel\Pulse\Pulse;
 use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Cache\SchedulingMutex;
+use Pogod\Laravel\Check\CheckSetupCommand;
 use Pogod\Laravel\Dashboard\Monitors;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Dispatch\DroppedJob;
@@ -87,7 +88,7 @@ final class PogodServiceProvider extends ServiceProvider
 
     public function boot(): void
     {
-        $this->commands(InstallCommand::class, MoveJobsCommand::class, OutboxCommand::class);
+        $this->commands(InstallCommand::class, CheckSetupCommand::class, MoveJobsCommand::class, OutboxCommand::class);
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
         $this->app['events']->listen(QueuesPaused::class, [PauseOfAll::class, 'begin']);

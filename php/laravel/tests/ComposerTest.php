@@ -52,6 +52,15 @@ final class ComposerTest extends TestCase
             $failed = fn () => substr_count($as($member, $php, 'queue:failed'), 'App\Step');
             $this->project->await('the job is listed as failed', fn () => $failed() === $before + 1);
         }
+
+        // pogod:check names two users, whichever of them cannot read the files of the other.
+        $said = $as($member, $php, 'pogod:check');
+        $this->assertStringMatchesFormat('%A61001 cannot read a private file%SUser=61001%A', strtr($said, "\n", ' '));
+
+        $theirs = ['POGOD_DEFAULT_QUEUE' => 'theirs'] + $env;
+        $this->project->start('setpriv --reuid ' . self::DEPLOY_USER . " $member $php artisan queue:work", $theirs);
+        $check = fn (): string => $this->project->run("$php artisan pogod:check || :", $theirs);
+        $this->project->await('it is named', fn () => str_contains($check(), 'as 61001, cannot read a private'));
     }
 
     #[TestWith(['1.2.0', 'pogod/laravel'])]

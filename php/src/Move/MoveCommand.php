@@ -6,6 +6,10 @@ namespace Pogod\Move;
 
 use Exception;
 use InvalidArgumentException;
+use Pogod\Check\Application;
+use Pogod\Check\Check;
+use Pogod\Check\Finding;
+use Pogod\Check\Topic;
 use Pogod\Outbox\Report;
 use Symfony\Component\Console\Command\Command;
 use Symfony\Component\Console\Helper\ProgressBar;
@@ -22,6 +26,9 @@ use Symfony\Component\Console\Output\OutputInterface;
  */
 abstract class MoveCommand extends Command
 {
+    /** A move does not wait long for a worker that is busy. */
+    private const SECONDS_FOR_PROBE = 10;
+
     private OutputInterface $remarks;
 
     private string $lastRemark = '';
@@ -30,6 +37,9 @@ abstract class MoveCommand extends Command
 
     /** @throws InvalidArgumentException if no jobs can be moved between these two */
     abstract protected function plan(string $from, string $to): MovePlan;
+
+    /** The application, for a move into pogod. Null if it cannot be checked. */
+    abstract protected function checked(string $from): ?Application;
 
     protected function configure(): void
     {
@@ -60,6 +70,7 @@ abstract class MoveCommand extends Command
         $mover = new Mover($plan, $queues, $input->getOption('force'));
         $isDryRun = $input->getOption('dry-run');
         try {
+            $plan->goesIn ? $this->check($input->getArgument('from')) : $this->mentionPauses($plan, $queues);
             $isDryRun ? $mover->rehearse() : $mover->alone(fn () => $this->move($mover, $input->getOption('watch')));
         } catch (Exception $e) {
             $this->remark($e->getMessage());
@@ -82,6 +93,37 @@ abstract class MoveCommand extends Command
         $wasCutShort = $this->isStopping && (!$input->getOption('watch') || $summary->countOf('left') > 0);
 
         return $summary->isClean() && !$wasCutShort ? self::SUCCESS : self::FAILURE;
+    }
+
+    /** The findings stop no move, and change no exit code. */
+    private function check(string $from): void
+    {
+        try {
+            $application = $this->checked($from);
+        } catch (Exception $e) { // such as for a variable that only another transport needs
+            $this->remark("The application cannot be checked: {$e->getMessage()}");
+
+            return;
+        }
+
+        $findings = $application ? (new Check($application, self::SECONDS_FOR_PROBE))->without(Topic::Backlog) : [];
+        foreach ($findings as $topic => $finding) {
+            if (!$finding->isOk()) {
+                $finding->print($this->remarks, $topic);
+            }
+        }
+    }
+
+    /** @param list<string> $chosen the queues to move; empty for all */
+    private function mentionPauses(MovePlan $plan, array $chosen): void
+    {
+        foreach ($plan->routes() as $route) {
+            $name = $route->pogod->name;
+            if (($chosen === [] || in_array($name, $chosen, true)) && $route->pogod->pause->isOfOperator()) {
+                $text = "The queue \"$name\" is paused. The pause does not move with its jobs, so they will run.";
+                Finding::note($text)->print($this->remarks, Topic::Workers);
+            }
+        }
     }
 
     private function move(Mover $mover, bool $watches): void

@@ -40,6 +40,12 @@ final class QueuePause
         return $this->now() === true;
     }
 
+    /** Whether the queue is paused apart from any move. */
+    public function isOfOperator(): bool
+    {
+        return ($this->mark()['before'] ?? $this->now()) !== false;
+    }
+
     /** Where the jobs were going. Null: no mover has paused the queue. */
     public function place(): ?string
     {

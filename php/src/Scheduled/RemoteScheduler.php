@@ -26,10 +26,15 @@ final class RemoteScheduler
         return $name !== self::OFF && $node->usesUrl();
     }
 
+    /** The schedule under which the node lists its tasks. */
+    public static function scheduleOf(string $name): string
+    {
+        return TaskReport::REMOTE . substr(preg_replace('/[^\w.-]+/', '-', $name), 0, self::MOST_BYTES);
+    }
+
     public static function reporter(string $name, Gateway $node): Reporter
     {
-        $name = substr(preg_replace('/[^\w.-]+/', '-', $name), 0, self::MOST_BYTES);
-        $reporter = new Reporter(TaskReport::REMOTE . $name, node: $node);
+        $reporter = new Reporter(self::scheduleOf($name), node: $node);
 
         $process = getmypid();
         register_shutdown_function(static function () use ($reporter, $process): void {

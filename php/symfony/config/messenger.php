@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 
 use Pogod\Client;
+use Pogod\Symfony\Check\SymfonyApplication;
 use Pogod\Symfony\Messenger\Deduplication;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Failures;
@@ -47,7 +48,11 @@ return static function (ContainerConfigurator $container): void {
         ->tag('console.command');
 
     $services->set(MoveCommand::class)
-        ->args([service(Client::class), service('messenger.receiver_locator')->nullOnInvalid()])
+        ->args([
+            service(Client::class),
+            service('messenger.receiver_locator')->nullOnInvalid(),
+            service_closure(SymfonyApplication::class),
+        ])
         ->tag('console.command');
 
     $services->set(RetryGuard::class)

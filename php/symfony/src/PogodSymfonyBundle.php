@@ -81,6 +81,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         if (class_exists(Envelope::class)) {
             $container->import('../config/messenger.php');
             $container->import('../config/steps.php');
+            $container->import('../config/check.php');
         }
 
         // They are always set, because Symfony refuses an environment variable that nothing uses.

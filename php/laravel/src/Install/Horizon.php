@@ -88,7 +88,7 @@ final class Horizon
     }
 
     /** @return list<Supervisor> */
-    private static function supervisors(string $environment): array
+    public static function supervisors(string $environment): array
     {
         $all = array_replace_recursive(config('horizon.defaults') ?? [], self::environment($environment))
             ?: throw new InvalidArgumentException("In config/horizon.php, $environment has no supervisor.");

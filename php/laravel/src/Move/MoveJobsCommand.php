@@ -5,6 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Move;
 
 use InvalidArgumentException;
+use Pogod\Check\Application;
+use Pogod\Laravel\Check\FormerConnections;
+use Pogod\Laravel\Check\LaravelApplication;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Move\MoveCommand;
 use Pogod\Move\MovePlan;
@@ -36,5 +39,10 @@ final class MoveJobsCommand extends MoveCommand
             default => throw new InvalidArgumentException('pogod:move knows the drivers redis and database, and '
                 . "[$other] has $driver. Let the workers of [$from] run until it is empty."),
         });
+    }
+
+    protected function checked(string $from): Application
+    {
+        return new LaravelApplication(new FormerConnections([$from]));
     }
 }

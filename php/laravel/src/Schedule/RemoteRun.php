@@ -66,7 +66,7 @@ final class RemoteRun
     }
 
     /** Two environments have different tasks, and each list would remove those of the other. */
-    private static function name(): string
+    public static function name(): string
     {
         return (string) config('services.pogod.scheduler') ?: Str::slug(config('app.name') . ' ' . config('app.env'));
     }

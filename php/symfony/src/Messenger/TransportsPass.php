@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Symfony\Check\Transports;
 use Pogod\Symfony\Signals;
 use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
@@ -17,21 +18,32 @@ use Symfony\Component\DependencyInjection\Reference;
 final class TransportsPass implements CompilerPassInterface
 {
     private const FAILURE_LISTENER = 'messenger.failure.send_failed_message_to_failure_transport_listener';
+    private const SENDERS = 'messenger.senders_locator';
     private const LIMITERS = 'messenger.rate_limiter_locator';
 
     public function process(ContainerBuilder $container): void
     {
         $transports = [];
+        $forFailures = [];
         foreach ($container->findTaggedServiceIds('messenger.receiver') as $id => $tags) {
             [$dsn, $options] = $container->getDefinition($id)->getArguments() + [null, null];
             if (is_string($dsn) && is_array($options)) {
                 $transports[$tags[0]['alias'] ?? $id] = [$dsn, $options];
+            }
+            if ($tags[0]['is_failure_transport'] ?? false) {
+                $forFailures[] = $tags[0]['alias'];
             }
         }
 
         if ($container->hasDefinition(Loop::class)) {
             $container->getDefinition(Loop::class)->replaceArgument(0, $transports);
             $container->getDefinition(Signals::class)->replaceArgument(0, $transports);
+        }
+        if ($container->hasDefinition(self::SENDERS)) {
+            $container->getDefinition(Transports::class)
+                ->addArgument($transports)
+                ->addArgument($container->getDefinition(self::SENDERS)->getArguments()[0] ?? [])
+                ->addArgument($forFailures);
         }
         if ($container->hasDefinition(self::FAILURE_LISTENER)) {
             $senders = $container->getDefinition(self::FAILURE_LISTENER)->getArgument(0);

@@ -4,10 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Move;
 
+use Closure;
 use InvalidArgumentException;
+use Pogod\Check\Application;
 use Pogod\Client;
 use Pogod\Move\MoveCommand as SharedCommand;
 use Pogod\Move\MovePlan;
+use Pogod\Symfony\Check\SymfonyApplication;
 use Psr\Container\ContainerInterface;
 use Symfony\Component\Console\Attribute\AsCommand;
 
@@ -15,9 +18,11 @@ use Symfony\Component\Console\Attribute\AsCommand;
 #[AsCommand('pogod:move', 'Moves the waiting messages of a Doctrine transport into pogod, or out of it')]
 final class MoveCommand extends SharedCommand
 {
+    /** @param (Closure(): SymfonyApplication)|null $checked null in a container of an earlier release */
     public function __construct(
         private readonly Client $client,
         private readonly ?ContainerInterface $transports,
+        private readonly ?Closure $checked = null,
     ) {
         parent::__construct();
     }
@@ -25,6 +30,11 @@ final class MoveCommand extends SharedCommand
     protected function plan(string $from, string $to): MovePlan
     {
         return new TransportPlan($this->client->node(), $this->transport($from), $this->transport($to));
+    }
+
+    protected function checked(string $from): ?Application
+    {
+        return $this->checked?->__invoke()->comingFrom([$from]);
     }
 
     private function transport(string $name): object

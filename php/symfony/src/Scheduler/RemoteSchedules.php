@@ -35,9 +35,15 @@ final class RemoteSchedules
     ) {
     }
 
+    /** The first part of their names. */
+    public static function application(): string
+    {
+        return Setting::of(null, 'POGOD_SCHEDULER') ?? 'symfony';
+    }
+
     public function onStarted(WorkerStartedEvent $event): void
     {
-        $application = Setting::of(null, 'POGOD_SCHEDULER') ?? 'symfony';
+        $application = self::application();
         if (!RemoteScheduler::isReported($application, $this->client->node())) {
             return;
         }

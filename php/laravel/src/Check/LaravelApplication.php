@@ -1,0 +1,135 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Check;
+
+use Illuminate\Console\Scheduling\Event;
+use Illuminate\Console\Scheduling\Schedule;
+use Pogod\Check\Application;
+use Pogod\Check\Backlog;
+use Pogod\Check\Finding;
+use Pogod\Check\Machine;
+use Pogod\Check\Probe;
+use Pogod\Check\Scheduler;
+use Pogod\Check\Viewpoint;
+use Pogod\Laravel\Install\Supervisor;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Options;
+use Pogod\Laravel\Queue\Replaced;
+use Pogod\Laravel\Schedule\RemoteRun;
+use Pogod\Scheduled\RemoteScheduler;
+use RuntimeException;
+
+/** @internal */
+final class LaravelApplication implements Application
+{
+    public function __construct(private readonly FormerConnections $former)
+    {
+    }
+
+    public function viewpoint(): Viewpoint
+    {
+        return ProbeJob::viewpoint();
+    }
+
+    public function restartCommand(): string
+    {
+        return 'php artisan queue:restart';
+    }
+
+    public function connections(): array
+    {
+        $former = array_map(Replaced::present(...), $this->former->all());
+        $feeding = array_filter($former, static fn (string $name): bool => !Connector::drives($name));
+        $replaced = array_filter(Replaced::names(), Connector::drives(...));
+        $default = self::defaultConnection();
+        $write = app()->configurationIsCached() ? 'Write in .env, and run config:cache:' : 'Write in .env:';
+
+        $findings = [];
+        foreach (array_diff(Replaced::names(), $replaced) as $name) {
+            $why = config("queue.connections.$name") === null ? 'no such connection' : "a \"$name-old\" already";
+            $findings[] = Finding::problem(Replaced::VARIABLE . " names \"$name\", but config/queue.php has $why.");
+        }
+        if ($feeding !== []) {
+            $findings[] = Finding::problem(
+                'Jobs for ' . Finding::quoted($feeding) . ' still go to the former queue.',
+                "$write " . Replaced::VARIABLE . '=' . implode(',', [...$replaced, ...$feeding]),
+            );
+        }
+        if (!Connector::drives($default) && !in_array($default, $feeding, true)) {
+            $findings[] = Finding::problem("Jobs go to \"$default\".", "$write QUEUE_CONNECTION=pogod");
+        }
+
+        return $findings ?: [Finding::ok('Jobs for ' . Finding::quoted($this->usedConnections()) . ' go to pogod.')];
+    }
+
+    public function transactions(): array
+    {
+        return (new Transactions())->findings($this->former->all());
+    }
+
+    public function backlog(): array
+    {
+        $findings = [];
+        foreach ($this->former->distinct() as $connection) {
+            $name = Replaced::present($connection);
+            $count = fn (): int => array_sum($this->former->waiting($connection));
+            $findings[] = Backlog::finding($name, $count, "php artisan pogod:move $name pogod");
+        }
+
+        return array_values(array_filter($findings));
+    }
+
+    public function queues(): array
+    {
+        $queues = array_map(Supervisor::queueOf(...), $this->usedConnections());
+        foreach ($this->former->supervisors() as $supervisor) {
+            array_push($queues, ...$supervisor->queues());
+        }
+        foreach ($this->former->distinct() as $connection) {
+            array_push($queues, ...array_keys(rescue(fn () => $this->former->waiting($connection), [], report: false)));
+        }
+
+        return array_values(array_unique(array_map(strval(...), $queues)));
+    }
+
+    public function pushProbe(string $queue, string $probe): string
+    {
+        $payload = (new ProbeJob($probe))->payload();
+        $answer = Node::gateway()->push($queue, $payload, ['priority' => Probe::PRIORITY] + Options::of($payload));
+
+        return $answer->expect("push to $queue", RuntimeException::class)['id'];
+    }
+
+    public function scheduler(): ?Scheduler
+    {
+        $runsHere = static fn (Event $task): bool => $task->runsInEnvironment(app()->environment());
+
+        return array_filter(app(Schedule::class)->events(), $runsHere) === [] ? null : new Scheduler(
+            '/\bartisan\b.* schedule:(run|work)\b/',
+            [RemoteScheduler::scheduleOf(RemoteRun::name())],
+            [
+                'Deploy what `php artisan pogod:install --scheduler` writes, or add this to your crontab:',
+                '* * * * * php ' . escapeshellarg(Machine::lasting(base_path()) . '/artisan') . ' schedule:run',
+            ],
+        );
+    }
+
+    /** @return list<string> the default one, and those that the application has given to pogod */
+    private function usedConnections(): array
+    {
+        $ours = array_filter(array_map(strval(...), array_keys(config('queue.connections'))), Connector::drives(...));
+
+        return array_values(array_unique([self::defaultConnection(), ...array_diff($ours, ['pogod'])]));
+    }
+
+    /** The driver failover uses the first of its connections. */
+    private static function defaultConnection(): string
+    {
+        $name = (string) config('queue.default');
+
+        return config("queue.connections.$name.connections.0") ?? $name;
+    }
+}

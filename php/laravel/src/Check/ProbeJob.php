@@ -1,0 +1,85 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Check;
+
+use Illuminate\Contracts\Queue\ShouldQueue;
+use Illuminate\Queue\CallQueuedHandler;
+use Illuminate\Queue\InteractsWithQueue;
+use Illuminate\Support\Str;
+use Pogod\Check\PrivateFiles;
+use Pogod\Check\Probe;
+use Pogod\Check\Viewpoint;
+use Pogod\Laravel\Install\Supervisor;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\PogodJob;
+
+/**
+ * The job of pogod:check.
+ *
+ * @internal
+ */
+final class ProbeJob implements ShouldQueue
+{
+    use InteractsWithQueue;
+
+    public function __construct(private readonly string $probe)
+    {
+    }
+
+    /** The application as this process has it. */
+    public static function viewpoint(): Viewpoint
+    {
+        $ours = array_filter(array_keys(config('queue.connections')), Connector::drives(...));
+        $default = config('queue.default');
+
+        return new Viewpoint(Node::gateway(), base_path(), self::files(), [
+            'APP_ENV' => (string) config('app.env'),
+            'The digest of APP_KEY' => Viewpoint::digest((string) config('app.key')),
+            'The default database' => (string) config('database.default'),
+            'The cache store' => (string) config('cache.default'),
+            'The default connection' => (string) $default,
+            'The default queue' => Supervisor::queueOf((string) $default),
+            'after_commit' => config("queue.connections.$default.after_commit") ? 'on' : 'off',
+            'The list of connections to pogod' => implode(',', $ours),
+            Outboxes::VARIABLE => implode(',', Outboxes::namesIn(config(Outboxes::SETTING))),
+        ]);
+    }
+
+    public function payload(): string
+    {
+        return json_encode([
+            'uuid' => (string) Str::uuid(),
+            'displayName' => self::class,
+            'job' => CallQueuedHandler::class . '@call',
+            'maxTries' => 1,
+            'timeout' => null,
+            'data' => ['commandName' => self::class, 'command' => serialize($this)],
+        ], JSON_THROW_ON_ERROR);
+    }
+
+    public function handle(): void
+    {
+        if ($this->job instanceof PogodJob && (new Probe(self::viewpoint(), $this->probe))->answer()) {
+            $this->job->postpone(Probe::POSTPONE_FOR);
+        }
+    }
+
+    /** An application whose default disk is elsewhere, as in S3, needs no files of other machines. */
+    private static function files(): PrivateFiles
+    {
+        $default = config('filesystems.disks.' . config('filesystems.default'));
+        $isLocal = ($default['driver'] ?? 'local') === 'local';
+        $disk = $isLocal ? $default : config('filesystems.disks.local');
+
+        $root = (string) ($disk['root'] ?? storage_path());
+        while (!is_dir($root) && dirname($root) !== $root) { // the first upload makes it
+            $root = dirname($root);
+        }
+
+        return new PrivateFiles($root, $isLocal, $disk['permissions']['file']['private'] ?? 0600);
+    }
+}

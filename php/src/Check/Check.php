@@ -1,0 +1,91 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Check;
+
+use Generator;
+use Throwable;
+
+/**
+ * One run of pogod:check. What it cannot find out counts as a problem, and the other topics go on.
+ *
+ * @internal
+ */
+final class Check
+{
+    private ?NodeSetup $setup = null;
+    private ?Queues $queues = null;
+    private ?Comparison $comparison = null;
+
+    /** @param float $wait seconds for the probe */
+    public function __construct(private readonly Application $application, private readonly float $wait)
+    {
+    }
+
+    /** @return Generator<Topic, Finding> */
+    public function without(Topic ...$skipped): Generator
+    {
+        try {
+            $this->setup = new NodeSetup($this->application->viewpoint()->node);
+        } catch (Throwable $e) {
+            yield Topic::Node => Finding::problem($e->getMessage());
+
+            $skipped = [...$skipped, Topic::Node, Topic::Workers, Topic::Probe, Topic::Scheduler];
+        }
+
+        foreach (Topic::cases() as $topic) {
+            foreach (in_array($topic, $skipped, true) ? [] : $this->look($topic) as $finding) {
+                yield $topic => $finding;
+            }
+        }
+    }
+
+    /** @return list<Finding> */
+    private function look(Topic $topic): array
+    {
+        try {
+            return match ($topic) {
+                Topic::Node => [$this->setup->compareWith($this->application->viewpoint()->directory)],
+                Topic::Connections => $this->application->connections(),
+                Topic::Transactions => $this->application->transactions(),
+                Topic::Backlog => $this->application->backlog(),
+                Topic::Workers => $this->queues()->findings(),
+                Topic::Probe => $this->probe(),
+                Topic::Files => array_filter([$this->comparison?->files()]),
+                Topic::Scheduler => $this->scheduler(),
+            };
+        } catch (Throwable $e) {
+            return [Finding::problem($e->getMessage())];
+        }
+    }
+
+    private function queues(): Queues
+    {
+        $node = $this->application->viewpoint()->node;
+
+        return $this->queues ??= new Queues($node, $this->setup, $this->application->queues());
+    }
+
+    /** @return list<Finding> */
+    private function probe(): array
+    {
+        $queue = $this->queues()->forProbe();
+        if ($queue === null) {
+            return [Finding::problem('None was sent, because no queue of the application delivers jobs now.')];
+        }
+
+        $probe = new Probe($this->application->viewpoint(), bin2hex(random_bytes(8)));
+        $this->comparison = $probe->send($this->application, $queue, $this->wait);
+
+        return $this->comparison->settings($this->application->restartCommand());
+    }
+
+    /** @return list<Finding> */
+    private function scheduler(): array
+    {
+        $machine = new Machine($this->application->viewpoint()->directory);
+
+        return array_filter([$this->application->scheduler()?->find($this->setup, $machine)]);
+    }
+}

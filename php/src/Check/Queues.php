@@ -1,0 +1,77 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Check;
+
+use Pogod\Node\Gateway;
+use RuntimeException;
+
+/**
+ * The queues in use, and whether workers take their jobs.
+ *
+ * @internal
+ */
+final class Queues
+{
+    private const NAME = '~^(?=.{1,128}$)[^\s/[:cntrl:]]+$~D';
+
+    /** @var list<string> */
+    private readonly array $used;
+
+    /** @var array<array-key, bool> see NodeSetup */
+    private readonly array $unserved;
+
+    /** @var list<string> */
+    private readonly array $paused;
+
+    /** @param list<string> $own those of the application; any other that has waiting jobs is in use too */
+    public function __construct(Gateway $node, NodeSetup $setup, private readonly array $own)
+    {
+        $all = $node->figures(null, RuntimeException::class);
+        $waiting = array_filter($all, static fn (array $queue): bool => $queue['pending'] + $queue['delayed'] > 0);
+
+        $this->used = array_values(preg_grep(self::NAME, array_unique([...$own, ...array_column($waiting, 'queue')])));
+        $this->unserved = $setup->unserved($this->used);
+        $this->paused = array_column(array_filter($all, static fn (array $queue): bool => $queue['paused']), 'queue');
+    }
+
+    /** Only one of the application's own will do: the worker of another might be no PHP at all. */
+    public function forProbe(): ?string
+    {
+        return array_values(array_diff(array_intersect($this->own, $this->served()), $this->paused))[0] ?? null;
+    }
+
+    /** @return list<Finding> */
+    public function findings(): array
+    {
+        $lacking = Finding::quoted(array_keys($this->unserved, false, true));
+        $misnamed = Finding::quoted(array_diff($this->own, $this->used));
+        $paused = Finding::quoted($this->paused);
+
+        $findings = [];
+        if ($lacking !== '') {
+            $findings[] = Finding::problem(
+                "No worker takes the jobs of $lacking.",
+                'Start remote workers for them, or add them to a [[worker]] in pogod.toml:',
+                "queues = [$lacking]",
+            );
+        } elseif ($this->served() !== []) {
+            $findings[] = Finding::ok('They take the jobs of ' . Finding::quoted($this->served()) . '.');
+        }
+        if ($misnamed !== '') {
+            $findings[] = Finding::problem("Rename $misnamed: a queue's name has 1 to 128 bytes, and no space or /.");
+        }
+        if ($paused !== '') {
+            $findings[] = Finding::note("These queues are paused, so their jobs wait: $paused.");
+        }
+
+        return $findings;
+    }
+
+    /** @return list<string> */
+    private function served(): array
+    {
+        return array_values(array_diff($this->used, array_keys($this->unserved)));
+    }
+}

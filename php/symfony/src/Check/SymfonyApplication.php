@@ -1,0 +1,216 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Check;
+
+use InvalidArgumentException;
+use Pogod\Check\Application;
+use Pogod\Check\Backlog;
+use Pogod\Check\Finding;
+use Pogod\Check\PrivateFiles;
+use Pogod\Check\Probe;
+use Pogod\Check\Scheduler;
+use Pogod\Check\Viewpoint;
+use Pogod\Client;
+use Pogod\Http\Setting;
+use Pogod\Scheduled\RemoteScheduler;
+use Pogod\Symfony\Outbox\Stores;
+use Pogod\Symfony\Scheduler\RemoteSchedules;
+use Pogod\Symfony\Stamp\PriorityStamp;
+use RuntimeException;
+use Symfony\Component\HttpKernel\KernelInterface;
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
+use Symfony\Component\Scheduler\ScheduleProviderInterface;
+use Symfony\Contracts\Service\ServiceProviderInterface;
+
+/** @internal */
+final class SymfonyApplication implements Application
+{
+    private const RUNS_SCHEDULER = '/ messenger:consume\b.* (scheduler_|--all\b)/';
+
+    /** @var list<string> the former transports that the caller has named */
+    private array $given = [];
+
+    /** @param ServiceProviderInterface<ScheduleProviderInterface> $schedules */
+    public function __construct(
+        private readonly Client $client,
+        private readonly KernelInterface $kernel,
+        private readonly Transports $transports,
+        private readonly ?Stores $outboxes,
+        private readonly ServiceProviderInterface $schedules,
+    ) {
+    }
+
+    /**
+     * @param list<string> $former
+     *
+     * @throws InvalidArgumentException
+     */
+    public function comingFrom(array $former): self
+    {
+        foreach (array_diff($former, $this->transports->names()) as $unknown) {
+            throw new InvalidArgumentException("framework.messenger.transports has no transport \"$unknown\".");
+        }
+
+        $copy = clone $this;
+        $copy->given = $former;
+
+        return $copy;
+    }
+
+    /** Symfony has no one place for uploads, so nothing says that var is needed on other machines. */
+    public function viewpoint(): Viewpoint
+    {
+        $directory = $this->kernel->getProjectDir();
+
+        return new Viewpoint($this->client->node(), $directory, new PrivateFiles("$directory/var", areShared: false), [
+            'APP_ENV' => $this->kernel->getEnvironment(),
+            'The digest of APP_SECRET' => Viewpoint::digest((string) Setting::of(null, 'APP_SECRET')),
+            'The list of transports to pogod' => urldecode(http_build_query($this->transports->queues(), '', ',')),
+            'pogod.outbox' => implode(',', $this->covered()),
+        ]);
+    }
+
+    public function restartCommand(): string
+    {
+        return 'php bin/console messenger:stop-workers';
+    }
+
+    public function connections(): array
+    {
+        $ours = array_keys($this->transports->queues());
+        $findings = [];
+        if ($ours === []) {
+            $line = 'MESSENGER_TRANSPORT_DSN=pogod://default';
+            $findings[] = Finding::problem('No transport leads to pogod.', "Write in .env.local: $line");
+        }
+
+        foreach ($this->former() as $name) {
+            $heir = $this->heirOf($name);
+            $lines = array_map(static fn (string $class) => "'$class': $heir", $this->transports->routedTo($name));
+            if (in_array($name, $this->transports->forFailures, true)) {
+                $lines[] = "failure_transport: $heir";
+            }
+            if ($lines !== []) {
+                $text = "Messages for \"$name\" still go to the former queue.";
+                $findings[] = Finding::problem($text, 'Change in config/packages/messenger.yaml:', ...$lines);
+            }
+        }
+
+        $kept = array_diff($this->transports->others(), $this->former());
+        $others = array_filter($kept, $this->transports->routedTo(...));
+        if ($others !== []) {
+            $findings[] = Finding::note('These still need their own consumers: ' . Finding::quoted($others) . '.');
+        }
+
+        return $findings ?: [Finding::ok('Messages for ' . Finding::quoted($ours) . ' go to pogod.')];
+    }
+
+    public function transactions(): array
+    {
+        $findings = [];
+        foreach ($this->outboxes->all ?? [] as $store) {
+            if (!$store->database->hasTable()) {
+                $remedy = 'Run your migrations, or `php bin/console pogod:outbox --setup`.';
+                $findings[] = Finding::problem("The outbox of \"$store->name\" has no table.", $remedy);
+            }
+        }
+
+        $isForWork = fn (string $name): bool => !in_array($this->heirOf($name), $this->transports->forFailures, true);
+        $databases = array_map($this->transports->databaseOf(...), array_filter($this->former(), $isForWork));
+        $uncovered = array_unique(array_diff(array_filter($databases), $this->covered()));
+        if ($uncovered !== []) {
+            $findings[] = Finding::problem(
+                'Doctrine kept messages in the transactions of ' . Finding::quoted($uncovered) . '.',
+                'Now one is handled even after a rollback. Write in config/packages/pogod.yaml:',
+                'pogod: {outbox: [' . Finding::quoted([...$this->covered(), ...$uncovered]) . ']}',
+            );
+        }
+
+        return $findings ?: [$this->former() === []
+            ? Finding::note('No former transport is known. To compare with one, name it with --from.')
+            : Finding::ok('A rollback takes back the messages that it took back before.')];
+    }
+
+    public function backlog(): array
+    {
+        $findings = [];
+        foreach ($this->former() as $name) {
+            $isMovable = $this->transports->databaseOf($name) !== null;
+            $command = $isMovable ? "pogod:move $name {$this->heirOf($name)}" : "messenger:consume $name";
+            $count = fn (): int => $this->transports->count($name);
+            $place = $this->transports->placeOf($name);
+            $findings[$place] ??= Backlog::finding($name, $count, "php bin/console $command");
+        }
+
+        return array_values(array_filter($findings));
+    }
+
+    public function queues(): array
+    {
+        return array_values(array_unique($this->queuesForWork()));
+    }
+
+    public function pushProbe(string $queue, string $probe): string
+    {
+        foreach ($this->outboxes->all ?? [] as $store) {
+            $store->takeOver();
+        }
+
+        $transport = $this->transports->get((string) array_search($queue, $this->queuesForWork(), true));
+        $sent = $transport->send(new Envelope(new ProbeMessage($probe), [new PriorityStamp(Probe::PRIORITY)]));
+
+        return $sent->last(TransportMessageIdStamp::class)?->getId()
+            ?? throw new RuntimeException("The queue \"$queue\" has not accepted it.");
+    }
+
+    public function scheduler(): ?Scheduler
+    {
+        $remoteNames = [];
+        foreach (array_keys($this->schedules->getProvidedServices()) as $name) {
+            if ($this->schedules->get($name)->getSchedule()->getRecurringMessages() !== []) {
+                $remoteNames[] = RemoteScheduler::scheduleOf(RemoteSchedules::application() . "-$name");
+            }
+        }
+
+        return $remoteNames === [] ? null : new Scheduler(self::RUNS_SCHEDULER, $remoteNames, [
+            'Add the [[schedule]] of docs/symfony-scheduler.md to pogod.toml, with:',
+            'command = "exec php bin/console pogod:schedule"',
+        ]);
+    }
+
+    /** @return list<string> those that are given or named as old, and all that keep their messages in the same place */
+    private function former(): array
+    {
+        $others = $this->transports->others();
+        $isNamed = fn (string $name) => in_array($name, $this->given, true) || str_ends_with($name, Transports::OLD);
+        $named = array_filter($others, $isNamed);
+
+        $places = array_map($this->transports->placeOf(...), $named);
+        $isBeside = fn (string $name): bool => in_array($this->transports->placeOf($name), $places, true);
+
+        return $named === [] ? [] : array_values(array_unique([...$named, ...array_filter($others, $isBeside)]));
+    }
+
+    /** The transport of pogod that takes the place of a former one. */
+    private function heirOf(string $former): string
+    {
+        $name = preg_replace('/' . Transports::OLD . '$/', '', $former);
+
+        return isset($this->transports->queues()[$name]) ? $name : 'A_TRANSPORT_OF_POGOD';
+    }
+
+    /** @return array<array-key, string> by transport; nobody consumes a failure transport */
+    private function queuesForWork(): array
+    {
+        return array_diff_key($this->transports->queues(), array_flip($this->transports->forFailures));
+    }
+
+    /** @return list<string> the connections that have an outbox */
+    private function covered(): array
+    {
+        return array_column($this->outboxes->all ?? [], 'name');
+    }
+}

@@ -1,0 +1,60 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Tests;
+
+use PHPUnit\Framework\Attributes\Group;
+use Pogod\Symfony\Tests\Support\Databases;
+use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\TestCase;
+
+final class CheckTest extends TestCase
+{
+    #[Group('jobs')]
+    public function testARightSetUpGetsAFewLinesAndKeepsNothing(): void
+    {
+        $this->serve(1, ['[queue]' => "[queue]\nmax_completed = 10"]);
+        $this->project->evaluate('$bus->dispatch(new App\Task("first"));', $this->server->env);
+        $before = $this->awaitJobs(1, 'completed');
+        $this->project->await('all are polled', fn () => !str_contains($this->check('--skip=probe'), 'No worker'));
+
+        $said = $this->console('pogod:check');
+        $this->assertMatchesRegularExpression('/"default", "hasty"\.\nok +probe +A job has run.*^ok +files/ms', $said);
+        $this->assertLessThan(9, substr_count($said, "\n"));
+        $states = ['ready', 'delayed', 'reserved', 'failed', 'completed'];
+        $this->assertSame([[], [], [], [], $before], array_map($this->jobs(...), $states));
+        $this->assertSame([], glob("{$this->project->dir}/var/.pogod*"));
+
+        $this->assertStringContainsString('The digest of APP_SECRET is', $this->check('', ['APP_SECRET' => 'other']));
+    }
+
+    public function testItNamesTheMistakesOfAMove(): void
+    {
+        $this->project = Project::installed('outbox', 'move');
+        $this->project->write('config/packages/left.yaml', 'framework: {messenger: {
+            transports: {mail: "pogod://mail", mail_old: "doctrine://plain?queue_name=before"},
+            routing: {App\Nightly: old}}}');
+        $this->project->write('src/Nightly.php', '<?php namespace App;
+            #[\Symfony\Component\Scheduler\Attribute\AsPeriodicTask("1 day")]
+            class Nightly { function __invoke() {} }');
+        $this->project->run('rm -r var/cache && pogod php bin/console cache:warmup');
+        $this->serve();
+        $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite'))] + $this->server->env;
+        $send = '$transports->get("old")->send(new Symfony\Component\Messenger\Envelope(new App\Task("waits")));';
+        $this->project->evaluate($send, $env);
+
+        $found = '%AMessages for "old" still go%A\'App\Nightly\':%Ahas no table%A"plain"]}%Aqueues = [%S"mail"%Anowhere%A';
+        $said = $this->check('--skip=probe', $env);
+        $this->assertStringMatchesFormat("{$found}The check has failed%A", $said);
+        $this->assertStringContainsString('pogod:move mail_old mail', $said);
+
+        $dryRun = $this->project->run('console pogod:move mail_old mail --dry-run 2>&1', $env);
+        $this->assertStringMatchesFormat("{$found}QUEUE%A", $dryRun);
+    }
+
+    private function check(string $arguments, array $env = []): string
+    {
+        return $this->project->run("console pogod:check $arguments 2>&1 || :", $env + $this->server->env);
+    }
+}
