@@ -67,7 +67,8 @@ final class MoveHeldUpTest extends MoveTestCase
             }
         };
         $store = new RedisQueues('old');
-        (new ReflectionProperty($store, 'redis'))->setValue($store, $slow);
+        $server = (new ReflectionProperty($store, 'redis'))->getValue($store);
+        (new ReflectionProperty($server, 'redis'))->setValue($server, $slow);
 
         $this->thrownBy(fn () => $this->moveOut($store));
         Redis::eval(...$slow->late);

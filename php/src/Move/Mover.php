@@ -151,7 +151,7 @@ final class Mover
 
     private function moveFailed(Route $route, bool $isDryRun): void
     {
-        if (!$this->plan->goesIn) {
+        if (!$this->plan->goesIn && $route->obstacle === null) {
             $this->plan->moveFailed($route, $this->tallyOf($route), $this->lock, $isDryRun);
         }
     }
@@ -206,6 +206,10 @@ final class Mover
 
     private function recover(Route $route): void
     {
+        if ($route->obstacle !== null) {
+            return;
+        }
+
         $tally = $this->tallyOf($route);
         $opposite = new Tally();
         [$ofIn, $ofOut] = $this->plan->goesIn ? [$tally, $opposite] : [$opposite, $tally];
@@ -217,9 +221,12 @@ final class Mover
 
     private function directionOf(Route $route): Direction
     {
-        return $this->plan->goesIn
-            ? new In($route, $this->tallyOf($route), $this->lock, $this->isForced)
-            : new Out($route, $this->tallyOf($route), $this->lock, $this->isForced);
+        $tally = $this->tallyOf($route);
+        $direction = $this->plan->goesIn
+            ? new In($route, $tally, $this->lock, $this->isForced)
+            : new Out($route, $tally, $this->lock, $this->isForced);
+
+        return $route->obstacle === null ? $direction : new Blocked($direction, $tally, $route->obstacle);
     }
 
     private function tallyOf(Route $route): Tally

@@ -20,6 +20,9 @@ interface OtherQueue
     /** @return list<string> the queues that have jobs, also parked ones, or a receipt */
     public function queues(): array;
 
+    /** Why no job can move into or out of this queue, however often one tries. Its jobs can then only be counted. */
+    public function obstacle(string $queue): ?string;
+
     /** Counts the jobs that are ready or delayed. */
     public function countWaiting(string $queue): int;
 

@@ -11,11 +11,15 @@ namespace Pogod\Move;
  */
 final class Route
 {
+    /** Why none of its jobs can move. */
+    public readonly ?string $obstacle;
+
     public function __construct(
         public readonly OtherQueue $store,
         public readonly string $other,
         public readonly NodeQueue $pogod,
         public readonly Payloads $payloads,
     ) {
+        $this->obstacle = $store->obstacle($other);
     }
 }

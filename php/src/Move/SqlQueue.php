@@ -79,6 +79,11 @@ abstract class SqlQueue implements OtherQueue
         return array_values(array_unique(array_map($unparked, $this->names())));
     }
 
+    public function obstacle(string $queue): ?string
+    {
+        return null;
+    }
+
     public function countWaiting(string $queue): int
     {
         return $this->count($queue, "$this->taken IS NULL");

@@ -5,12 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Move;
 
 use Closure;
-use Exception;
-use Illuminate\Redis\Connections\Connection;
-use Illuminate\Redis\Connections\PhpRedisClusterConnection;
-use Illuminate\Redis\Connections\PredisClusterConnection;
-use Illuminate\Support\Arr;
-use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
 use Pogod\Move\Chunk;
@@ -29,47 +23,64 @@ final class RedisQueues implements OtherQueue
     /** How many payloads peek() has in memory. It does not know their sizes. */
     private const PEEK = 20;
 
-    private ?Connection $redis = null;
+    private readonly RedisServer $redis;
 
-    private readonly ?string $name;
-
-    /** @param string $connection of config/queue.php */
+    /**
+     * @param string $connection of config/queue.php
+     *
+     * @throws InvalidArgumentException for Redis Cluster
+     */
     public function __construct(string $connection)
     {
-        $this->name = config("queue.connections.$connection.connection");
+        $name = config("queue.connections.$connection.connection") ?: 'default';
+        $this->redis = new RedisServer($name, 'queues:' . config("queue.connections.$connection.queue"));
     }
 
     public function place(): string
     {
-        $settings = config('database.redis.' . ($this->name ?? 'default'), []);
-        $settings = (new ConfigurationUrlParser())->parseConfiguration($settings);
-        $address = implode(':', Arr::only($settings, ['host', 'port', 'path', 'database']));
-
-        return "Redis at $address, under " . $this->run(RedisScripts::NAME, '');
+        return "Redis at {$this->redis->address()}, under {$this->redis->prefix()}queues:";
     }
 
     /** It goes through all keys, also those of a cache. */
     public function queues(): array
     {
         return array_values(array_unique([
-            ...preg_replace('/:(delayed|reserved|notify)$/', '', $this->keysBehind('queues:')),
-            ...preg_replace('/:(chunk|aside|receipt|ticket)$/', '', $this->keysBehind('pogod-move:')),
+            ...preg_replace('/:(delayed|reserved|notify)$/', '', $this->redis->keysBehind('queues:')),
+            ...preg_replace('/:(chunk|aside|receipt|ticket)$/', '', $this->redis->keysBehind('pogod-move:')),
         ]));
     }
 
+    /** Redis checks the keys of a script before it runs it. */
+    public function obstacle(string $queue): ?string
+    {
+        try {
+            $this->run(RedisScripts::NAME, $queue);
+
+            return null;
+        } catch (RuntimeException $e) {
+            return match (true) {
+                Str::contains($e->getMessage(), ['CROSSSLOT', 'same slot']) =>
+                    "this Redis checks hash slots, so it needs a {tag} in the queue's name or in its prefix",
+                str_contains($e->getMessage(), 'MOVED ') => "another node of this Redis Cluster has the queue's slot",
+                default => throw $e,
+            };
+        }
+    }
+
+    /** Each count asks for one key, so it needs no {tag}. In this order, a job that becomes due is not missed. */
     public function countWaiting(string $queue): int
     {
-        return $this->run(RedisScripts::COUNT, $queue, time())[0];
+        return $this->count('zcard', "queues:$queue:delayed") + $this->count('llen', "queues:$queue");
     }
 
     public function countRunning(string $queue): int
     {
-        return $this->run(RedisScripts::COUNT, $queue, time())[1];
+        return $this->count('zcount', "queues:$queue:reserved", '(' . time(), '+inf');
     }
 
     public function countOverdue(string $queue): int
     {
-        return $this->run(RedisScripts::COUNT, $queue, time())[2];
+        return $this->count('zcount', "queues:$queue:reserved", '-inf', (string) time());
     }
 
     public function releaseOverdue(string $queue): void
@@ -153,53 +164,18 @@ final class RedisQueues implements OtherQueue
         return $list === [] ? null : new Chunk(new Token($list[0]), $jobs);
     }
 
-    /** @return list<string> the rests of the keys that begin so */
-    private function keysBehind(string $beginning): array
+    /** The application cannot have put a job under a key that another node of a cluster serves. */
+    private function count(string $command, string ...$arguments): int
     {
-        $keys = [];
-        $cursor = '0';
-        do {
-            $found = $this->evaluate(RedisScripts::SCAN, [$beginning], [$cursor]);
-            $cursor = array_shift($found);
-            array_push($keys, ...$found);
-        } while ($cursor !== '0');
-
-        return $keys;
+        try {
+            return $this->redis->call($command, ...$arguments);
+        } catch (RuntimeException $e) {
+            return str_contains($e->getMessage(), 'MOVED ') ? 0 : throw $e;
+        }
     }
 
     private function run(string $script, string $queue, int|string ...$arguments): mixed
     {
-        return $this->evaluate(RedisScripts::KEYS . $script, ["queues:$queue", "pogod-move:$queue"], $arguments);
-    }
-
-    /**
-     * @param list<string>     $keys
-     * @param list<int|string> $arguments
-     */
-    private function evaluate(string $script, array $keys, array $arguments): mixed
-    {
-        $this->redis ??= $this->connect();
-        try {
-            $result = $this->redis->eval($script, count($keys), ...$keys, ...$arguments);
-        } catch (Exception $e) {
-            app('redis')->purge($this->name);
-            $this->redis = null;
-
-            throw new RuntimeException("Redis: {$e->getMessage()}", previous: $e);
-        }
-
-        // PhpRedis does not throw for the error of a script.
-        return $result === false ? throw new RuntimeException("Redis: {$this->redis->getLastError()}") : $result;
-    }
-
-    private function connect(): Connection
-    {
-        $redis = app('redis')->connection($this->name);
-        if ($redis instanceof PhpRedisClusterConnection || $redis instanceof PredisClusterConnection) {
-            throw new InvalidArgumentException('pogod:move does not support Redis Cluster. Let its workers empty it.');
-        }
-        $redis->unsetEventDispatcher(); // a monitor would keep each payload in memory
-
-        return $redis;
+        return $this->redis->evaluate(RedisScripts::KEYS . $script, RedisScripts::keysOf($queue), $arguments);
     }
 }

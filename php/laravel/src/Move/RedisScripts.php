@@ -15,30 +15,14 @@ namespace Pogod\Laravel\Move;
  */
 final class RedisScripts
 {
-    /** Names the keys. The client adds its prefix to them. */
-    public const KEYS = <<<'LUA'
-        local ready, delayed, reserved, notify = KEYS[1], KEYS[1]..':delayed', KEYS[1]..':reserved', KEYS[1]..':notify'
-        local chunk, aside, receipt = KEYS[2]..':chunk', KEYS[2]..':aside', KEYS[2]..':receipt'
-        local ticket = KEYS[2]..':ticket'
+    /** Names the keys of keysOf(). It comes before each script for a queue. */
+    public const KEYS = "local ready, delayed, reserved, notify, chunk, aside, receipt, ticket = unpack(KEYS)\n";
 
-        LUA;
+    /** Returns the first key, with the prefix that the client has added. */
+    public const NAME = 'return KEYS[1]';
 
-    /** Takes a cursor. Returns the next cursor, and the keys that begin with KEYS[1], without that part. */
-    public const SCAN = <<<'LUA'
-        local page = redis.call('scan', ARGV[1], 'match', KEYS[1]:gsub('%p', '\\%0')..'*', 'count', 1000)
-        local found = {page[1]}
-        for _, key in ipairs(page[2]) do
-            table.insert(found, key:sub(#KEYS[1] + 1))
-        end
-        return found
-        LUA;
-
-    /** Takes the time. Returns how many jobs wait, how many run, and how many are overdue. */
-    public const COUNT = <<<'LUA'
-        local waiting = redis.call('llen', ready) + redis.call('zcard', delayed)
-        local overdue = redis.call('zcount', reserved, '-inf', ARGV[1])
-        return {waiting, redis.call('zcard', reserved) - overdue, overdue}
-        LUA;
+    /** Takes and returns what the command SCAN does. */
+    public const SCAN = "return redis.call('scan', unpack(ARGV))";
 
     /** Takes the time. */
     public const RELEASE_OVERDUE = <<<'LUA'
@@ -58,8 +42,6 @@ final class RedisScripts
         end
         return redis.call('zrange', delayed, first, last)
         LUA;
-
-    public const NAME = 'return ready';
 
     public const PARKED = "return redis.call('lrange', chunk, 0, -1)";
 
@@ -149,4 +131,24 @@ final class RedisScripts
     public const RECEIPT = "redis.call('del', ticket) return redis.call('get', receipt) or ''";
 
     public const FORGET_RECEIPT = "return redis.call('del', receipt)";
+
+    /**
+     * All keys that a script may touch. A {tag} in the queue's name or in the prefix puts them into one hash slot.
+     * The names must stay, because an earlier version may have left a move half done.
+     *
+     * @return list<string>
+     */
+    public static function keysOf(string $queue): array
+    {
+        return [
+            "queues:$queue",
+            "queues:$queue:delayed",
+            "queues:$queue:reserved",
+            "queues:$queue:notify",
+            "pogod-move:$queue:chunk",
+            "pogod-move:$queue:aside",
+            "pogod-move:$queue:receipt",
+            "pogod-move:$queue:ticket",
+        ];
+    }
 }

@@ -27,6 +27,11 @@ final class DyingStore implements OtherQueue
         return $this->real->queues();
     }
 
+    public function obstacle(string $queue): ?string
+    {
+        return $this->real->obstacle($queue);
+    }
+
     public function countWaiting(string $queue): int
     {
         return $this->real->countWaiting($queue);

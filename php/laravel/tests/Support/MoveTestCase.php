@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests\Support;
 
 use Illuminate\Database\Schema\Blueprint;
+use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Schema;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
@@ -16,6 +17,9 @@ abstract class MoveTestCase extends TestCase
     {
         return ['redis' => ['redis'], 'sqlite' => ['sqlite'], 'mysql' => ['mysql'], 'pgsql' => ['pgsql']];
     }
+
+    /** More arguments for redis-server. */
+    protected string $redisOptions = '';
 
     protected function serveBeside(string $kind, int $workers = 0, array $tomlChanges = []): void
     {
@@ -50,7 +54,7 @@ abstract class MoveTestCase extends TestCase
     {
         $socket = "{$this->project->dir}/storage/redis.sock";
         $program = getenv('DATABASES') . '/usr/bin/redis-server';
-        $redis = $this->project->start("$program --port 0 --unixsocket $socket --save ''");
+        $redis = $this->project->start("$program --port 0 --unixsocket $socket --save '' $this->redisOptions");
         $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));
 
         return $redis;
@@ -62,6 +66,17 @@ abstract class MoveTestCase extends TestCase
         $said = $this->server->run("$php artisan pogod:move $arguments 2>&1; echo \$?");
 
         return [(int) substr($said, -2), substr($said, 0, -2)];
+    }
+
+    /** @return array{int, string} as move(), but of this process and its configuration */
+    protected function moveHere(string $arguments): array
+    {
+        try {
+            return [Artisan::call("pogod:move $arguments"), Artisan::output()];
+        } finally {
+            pcntl_signal(SIGINT, SIG_DFL);
+            pcntl_signal(SIGTERM, SIG_DFL);
+        }
     }
 
     protected function startArtisan(string $command): Process
