@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Move;
 
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Replaced;
 use Pogod\Move\Lock;
 use Pogod\Move\MovePlan;
 use Pogod\Move\NodeQueue;
@@ -49,20 +50,25 @@ final class ConnectionPlan extends MovePlan
 
     public function moveFailed(Route $route, Tally $tally, Lock $lock, bool $isDryRun): void
     {
-        (new FailedJobsOut($this->from, $this->to))->move($route->pogod, $tally, $lock, $isDryRun);
+        (new FailedJobsOut($this->from, Replaced::lasting($this->to)))->move($route->pogod, $tally, $lock, $isDryRun);
     }
 
-    /** A second connection of pogod has got the old name already. */
+    /** Says how new jobs can still get into pogod. For the way in, pogod:check has the advice. */
     public function advice(): string
     {
-        $ours = array_filter(array_keys((array) config('queue.connections')), Connector::drives(...));
-        $hasGivenItsName = $this->goesIn ? count($ours) > 1 : !in_array('pogod', $ours, true);
-        if ($hasGivenItsName) {
-            return '';
-        }
+        $name = Replaced::present($this->to);
+        $default = config('queue.default');
 
-        return "A chain, a batch or a failed job that names the connection [$this->from] still dispatches to it. "
-            . 'docs/moving.md shows how to make that name lead to the moved jobs.';
+        return match (true) {
+            $this->goesIn => '',
+            Replaced::lasting($this->to) !== $this->to => "The connection [$name] still leads to pogod. Remove it from "
+                . Replaced::VARIABLE . ', run queue:restart, and repeat the move.',
+            $name !== $this->to => "The connection [$name] still leads to pogod. Restore it in config/queue.php.",
+            Connector::drives($default) => "New jobs still go to pogod, by the default connection [$default].",
+            Connector::drives('pogod') => 'If your code, a chain or a batch names the connection [pogod], its jobs '
+                . 'still go to the node. docs/moving.md shows how to change that.',
+            default => '',
+        };
     }
 
     private function routeOf(string $name): Route

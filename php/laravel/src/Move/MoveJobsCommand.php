@@ -9,6 +9,7 @@ use Pogod\Check\Application;
 use Pogod\Laravel\Check\FormerConnections;
 use Pogod\Laravel\Check\LaravelApplication;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Replaced;
 use Pogod\Move\MoveCommand;
 use Pogod\Move\MovePlan;
 use Symfony\Component\Console\Attribute\AsCommand;
@@ -25,6 +26,8 @@ final class MoveJobsCommand extends MoveCommand
                 "config/queue.php has no connection [$unknown]. It has: " . implode(', ', $known) . '.',
             );
         }
+
+        [$from, $to] = Replaced::endsOfMove($from, $to);
         if (Connector::drives($from) === Connector::drives($to)) {
             throw new InvalidArgumentException(
                 'Exactly one of the two connections must have the driver pogod, as in `pogod:move redis pogod`.',

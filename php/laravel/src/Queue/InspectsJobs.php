@@ -21,6 +21,16 @@ trait InspectsJobs
         return $this->sum($this->getQueue($queue), 'pending');
     }
 
+    /**
+     * Horizon's supervisors, dashboard and snapshots ask this of each connection that a running Horizon names.
+     *
+     * @internal
+     */
+    public function readyNow(?string $queue = null): int
+    {
+        return $this->pendingSize($queue);
+    }
+
     public function delayedSize($queue = null): int
     {
         return $this->sum($this->getQueue($queue), 'delayed');

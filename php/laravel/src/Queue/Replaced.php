@@ -4,11 +4,15 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Str;
 
 /**
  * Gives pogod the connections that POGOD_REPLACES names. Code and stored jobs that name one of them then reach pogod.
  * Each keeps its queue and its after_commit, and what it was stays available as NAME-old.
+ *
+ * On the way back, an application may give the name pogod to another driver. The node then stays available as
+ * pogod-old, for its workers and for pogod:move.
  *
  * @internal
  */
@@ -19,25 +23,14 @@ final class Replaced
 
     private const SUFFIX = '-old';
 
-    /** It leaves a name alone that is unknown, or whose NAME-old is taken. pogod:check tells of those. */
+    /** Tells a NAME-old that was made here from one of config/queue.php, also after config:cache. */
+    private const MARK = 'replaced_by_pogod';
+
+    /** It looks again after the boot, because a later provider may define a connection. */
     public static function apply(): void
     {
-        $all = config('queue.connections');
-        foreach (self::names() as $name) {
-            if (!isset($all[$name]) || isset($all[$name . self::SUFFIX]) || Connector::drives($name)) {
-                continue;
-            }
-
-            $former = $all[$name];
-            $all[$name . self::SUFFIX] = $former;
-            $all[$name] = [
-                'driver' => 'pogod',
-                'queue' => ($former['queue'] ?? null) ?: 'default',
-                'after_commit' => !empty($former['after_commit']) || $all['pogod']['after_commit'],
-                'lease_without_timeout' => $all['pogod']['lease_without_timeout'],
-            ];
-        }
-        config(['queue.connections' => $all]);
+        self::replaceAll();
+        app()->booted(static fn () => self::replaceAll());
     }
 
     /** @return list<string> */
@@ -61,5 +54,114 @@ final class Replaced
         $name = Str::beforeLast($connection, self::SUFFIX);
 
         return self::former($name) === $connection ? $name : $connection;
+    }
+
+    /**
+     * The connections that the arguments of pogod:move stand for. If the two lead to the same side, or are pogod and
+     * a name of the variable, each means what it meant before it was given away.
+     *
+     * @return array{string, string}
+     */
+    public static function endsOfMove(string $from, string $to): array
+    {
+        $ends = [$from, $to];
+        $areOnOneSide = Connector::drives($from) === Connector::drives($to);
+        $followVariable = in_array('pogod', $ends, true) && array_intersect($ends, self::names()) !== [];
+        $original = static fn (string $name): string => $name === 'pogod' ? self::pogod() : self::former($name);
+
+        return $areOnOneSide || $followVariable ? array_map($original, $ends) : $ends;
+    }
+
+    /** The name that a connection has once the variable is removed. */
+    public static function lasting(string $connection): string
+    {
+        return self::isMadeHere($connection) ? self::present($connection) : $connection;
+    }
+
+    /** The connection that reaches the node, whatever has become of the name pogod. */
+    public static function pogod(): string
+    {
+        return Connector::drives('pogod') ? 'pogod' : 'pogod' . self::SUFFIX;
+    }
+
+    private static function replaceAll(): void
+    {
+        if (self::settingsOf(self::pogod()) === null) {
+            config(['queue.connections.' . self::pogod() => self::forPogod(self::settingsOf('pogod') ?? [])]);
+        }
+
+        foreach (self::names() as $name) {
+            if (self::isReplaceable($name)) {
+                self::replace($name);
+            }
+        }
+    }
+
+    /** pogod:check tells of the names that are not. dispatchSync() needs the connection sync. */
+    private static function isReplaceable(string $name): bool
+    {
+        $old = $name . self::SUFFIX;
+
+        return $name !== 'sync'
+            && self::settingsOf($name) !== null
+            && !Connector::drives($name)
+            && !self::isMadeHere($name)
+            && (self::settingsOf($old) === null || self::isMadeHere($old));
+    }
+
+    private static function replace(string $name): void
+    {
+        $former = self::settingsOf($name);
+        config([
+            "queue.connections.$name" => self::forPogod($former),
+            "queue.connections.$name" . self::SUFFIX => [...$former, self::MARK => true],
+        ]);
+
+        self::disconnect($name);
+    }
+
+    /**
+     * Settings that pogod does not read stay for the application: a migration may ask for the name of the table.
+     *
+     * @param array<string, mixed> $former
+     * @return array<string, mixed>
+     */
+    private static function forPogod(array $former): array
+    {
+        $ours = self::settingsOf('pogod');
+
+        return [
+            ...$former,
+            'driver' => 'pogod',
+            'queue' => ($former['queue'] ?? null) ?: 'default',
+            'after_commit' => !empty($former['after_commit']) || !empty($ours['after_commit']),
+            'block_for' => $ours['block_for'] ?? null,
+            'lease_without_timeout' => $ours['lease_without_timeout'] ?? null,
+        ];
+    }
+
+    /** Laravel keeps a connection that a provider has used already, and has no method to forget it. */
+    private static function disconnect(string $name): void
+    {
+        $queues = app()->resolved('queue') ? app('queue') : null;
+        if ($queues instanceof QueueManager) {
+            (function () use ($name): void {
+                unset($this->connections[$name]);
+            })->call($queues);
+            app()->forgetInstance('queue.connection');
+        }
+    }
+
+    private static function isMadeHere(string $connection): bool
+    {
+        return isset(self::settingsOf($connection)[self::MARK]);
+    }
+
+    /** @return array<string, mixed>|null */
+    private static function settingsOf(string $connection): ?array
+    {
+        $settings = config("queue.connections.$connection");
+
+        return is_array($settings) ? $settings : null;
     }
 }

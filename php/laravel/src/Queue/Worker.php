@@ -85,10 +85,10 @@ final class Worker extends LaravelWorker
             }
         }
 
-        $this->connection = Connector::drives(config('queue.default')) ? config('queue.default') : 'pogod';
+        $this->connection = Connector::drives(config('queue.default')) ? config('queue.default') : Replaced::pogod();
         $connection = $this->manager->connection($this->connection);
         if (!$connection instanceof PogodQueue) {
-            throw new RuntimeException("pogod's worker needs the driver pogod for the connection [pogod].");
+            throw new RuntimeException("pogod's worker needs the driver pogod for the connection [$this->connection].");
         }
         $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);
         $this->options = new WorkerOptions(
