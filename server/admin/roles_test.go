@@ -30,7 +30,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /kv/extend", "POST /kv/clear",
 		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
 		"POST /outbox/receipts", "POST /outbox/forget", "POST /schedules/{schedule}/tasks",
-		"POST /remote-schedulers/{scheduler}/tasks",
+		"POST /remote-schedulers/{scheduler}/tasks", "GET /setup",
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
 		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
 	}

@@ -106,7 +106,7 @@ final class MoveSlotsTest extends MoveTestCase
     {
         config(['database.redis.clusters.many' => [], 'queue.connections.old.connection' => 'many']);
 
-        $refusal = [2, "pogod:move does not support Redis Cluster. Let the jobs run where they are.\n"];
+        $refusal = [1, "pogod:move does not support Redis Cluster. Let the jobs run where they are.\n"];
         $this->assertSame($refusal, $this->moveHere('old pogod'));
     }
 }

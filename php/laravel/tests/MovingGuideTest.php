@@ -29,44 +29,39 @@ final class MovingGuideTest extends MoveTestCase
             dispatch(new App\Traveller("waited"));
             dispatch(new App\Traveller("in a month"))->delay(now()->addMonth());
             Bus::chain([new App\Traveller("head"), new App\Traveller("tail")])->onConnection("redis")->dispatch();');
-        $queues = $this->project->read('config/queue.php');
 
         $this->follow('1. The queue');
+        $switched = $this->project->read('.env');
+        $this->project->write('.env', self::ENV);
+        $this->project->write('tasks.php', '<?php'); // this machine has no crontab
+        $this->server->start();
+        $this->project->write('.env', $switched);
+        $this->follow('How do I switch the server?');
+        $this->project->write('tasks.php', '<?php $schedule->call(fn () => null)->yearly();');
         $this->awaitRuns(['waited' => ['PogodJob'], 'head' => ['PogodJob']]);
-        $inRedis = fn (): string => $this->evaluate('echo Queue::connection("redis")->size();');
-        $this->project->await('the chain is back in Redis', $inRedis);
 
-        $this->configure('queue', 'connections.redis-old', ['driver' => 'redis', 'queue' => 'default']);
-        $this->configure('queue', 'connections.redis.driver', 'pogod');
-        $this->follow('What about jobs that name the old connection?');
         $this->evaluate('Artisan::call("queue:retry all");');
         $failure = ['fail', 'ManuallyFailedException'];
         $this->awaitRuns(['tail' => ['PogodJob'], 'failed before' => [...$failure, ...$failure]]);
 
-        $this->evaluate('Bus::chain([new App\Traveller("out"), new App\Traveller("home")])
-            ->onConnection("pogod")->onQueue("unserved")->dispatch();');
         $queueOnly = $this->project->read('pogod.toml');
         array_map($this->follow(...), ['2. The scheduler', '3. Locks', '4. WebSockets', '5. Pages']);
-        $this->assertSame('pogod pogod-locks pogod', $this->evaluate(
+        $this->assertSame('redis pogod-locks pogod', $this->evaluate(
             'echo config("queue.default"), " ", config("cache.default"), " ", config("broadcasting.default");',
         ));
 
+        $this->evaluate('Bus::chain([new App\Traveller("out"), new App\Traveller("home")])
+            ->onConnection("pogod")->onQueue("unserved")->dispatch();');
         $this->server->process->stop(60);
         $this->project->write('pogod.toml', $queueOnly);
         $this->project->write('.env', self::ENV);
-        $this->project->write('config/queue.php', $queues);
+        $this->configure('queue', 'connections.pogod', ['driver' => 'redis', 'queue' => 'default']);
         $this->server->start();
         $this->follow('How do I go back to Redis?');
-        $work = 'Queue::pop("unserved")->fire();';
-        $this->evaluate($work); // the rest of the chain is back in pogod
-
-        $this->configure('queue', 'connections.pogod', ['driver' => 'redis', 'queue' => 'default']);
-        $this->configure('queue', 'connections.pogod-old', ['driver' => 'pogod']);
-        $this->follow('When can I stop the node?');
         $this->server->process->stop(60);
         $this->project->run('rm bootstrap/cache/*.php && composer remove pogod/pogod'); // as Laravel's own script does
 
-        $this->evaluate($work);
+        $this->evaluate('Queue::pop("unserved")->fire(); Queue::pop("unserved")->fire();');
         $this->awaitRuns(['out' => ['RedisJob'], 'home' => ['RedisJob']]);
         $this->assertSame('1 1', $this->evaluate('echo Queue::size(), " ", count(app("queue.failer")->all());'));
         $this->evaluate('Illuminate\Support\Carbon::setTestNow(now()->addMonths(2)); Queue::pop()->fire();');

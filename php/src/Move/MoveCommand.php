@@ -11,6 +11,7 @@ use Pogod\Check\Check;
 use Pogod\Check\Finding;
 use Pogod\Check\Topic;
 use Pogod\Outbox\Report;
+use RuntimeException;
 use Symfony\Component\Console\Command\Command;
 use Symfony\Component\Console\Helper\ProgressBar;
 use Symfony\Component\Console\Input\InputArgument;
@@ -60,10 +61,10 @@ abstract class MoveCommand extends Command
         $this->isStopping = false;
         try {
             $plan = $this->plan($input->getArgument('from'), $input->getArgument('to'));
-        } catch (InvalidArgumentException $e) {
+        } catch (InvalidArgumentException | RuntimeException $e) {
             $this->remark($e->getMessage());
 
-            return self::INVALID;
+            return $e instanceof InvalidArgumentException ? self::INVALID : self::FAILURE;
         }
 
         $queues = preg_split('/\s*,\s*/', trim(implode(',', $input->getOption('queue'))), flags: PREG_SPLIT_NO_EMPTY);

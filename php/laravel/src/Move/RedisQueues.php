@@ -6,7 +6,6 @@ namespace Pogod\Laravel\Move;
 
 use Closure;
 use Illuminate\Support\Str;
-use InvalidArgumentException;
 use Pogod\Move\Chunk;
 use Pogod\Move\MovedJob;
 use Pogod\Move\OtherQueue;
@@ -28,7 +27,7 @@ final class RedisQueues implements OtherQueue
     /**
      * @param string $connection of config/queue.php
      *
-     * @throws InvalidArgumentException for Redis Cluster
+     * @throws RuntimeException for Redis Cluster
      */
     public function __construct(string $connection)
     {

@@ -9,7 +9,6 @@ use Illuminate\Redis\Connections\Connection;
 use Illuminate\Support\Arr;
 use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
-use InvalidArgumentException;
 use RuntimeException;
 
 /**
@@ -28,8 +27,7 @@ final class RedisServer
     public function __construct(private readonly string $name, private readonly string $anyKey)
     {
         if (config("database.redis.$name") === null && config("database.redis.clusters.$name") !== null) {
-            throw new InvalidArgumentException('pogod:move does not support Redis Cluster. Let the jobs run where '
-                . 'they are.');
+            throw new RuntimeException('pogod:move does not support Redis Cluster. Let the jobs run where they are.');
         }
     }
 
