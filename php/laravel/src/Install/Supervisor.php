@@ -13,14 +13,15 @@ use Illuminate\Support\Str;
  */
 final class Supervisor
 {
-    /** The settings that a worker can have, with the values that Horizon gives to those that are left out. */
+    /** The settings that matter, with the values that Horizon gives to those that are left out. */
     private const DEFAULTS = [
         'connection' => null, 'queue' => null, 'balance' => null, 'minProcesses' => 1, 'maxProcesses' => 1,
         'maxJobs' => 0, 'memory' => 128, 'maxTries' => 0, 'backoff' => 0, 'sleep' => 3, 'timeout' => 60,
-        'force' => false,
+        'force' => false, 'maxTime' => 0, 'rest' => 0, 'nice' => 0,
     ];
 
     private const SHORT_NAMES = ['processes' => 'maxProcesses', 'tries' => 'maxTries'];
+    private const QUEUE_NAME = '~^(?!failures$)[^\s/[:cntrl:]]{1,128}$~D';
 
     /** @var array<string, mixed> only those that were written, by the names of DEFAULTS */
     private array $settings = [];
@@ -39,9 +40,9 @@ final class Supervisor
         return (string) config("queue.connections.$connection.queue") ?: 'default';
     }
 
-    public function has(string $setting): bool
+    public function changes(string $setting): bool
     {
-        return array_key_exists($setting, $this->settings);
+        return $this->text($setting) !== (string) self::DEFAULTS[$setting];
     }
 
     /** A list is joined by commas. A null, as from a variable that is not set, is empty and not the default. */
@@ -66,29 +67,30 @@ final class Supervisor
         return $this->number('maxProcesses') > 0;
     }
 
-    /** Into how many sets its processes are parted. With balancing, each queue has its own. */
-    public function pools(): int
+    /** @return list<Pool> with balancing, one for each queue. They lack the queues that pogod cannot have. */
+    public function pools(): array
     {
-        return in_array($this->text('balance'), ['auto', 'simple'], true) ? count($this->queues()) : 1;
+        $isBalanced = in_array($this->text('balance'), ['auto', 'simple'], true);
+        $sets = $isBalanced ? array_chunk($this->queues(), 1) : [$this->queues()];
+        $count = count($sets);
+        $total = $this->runs() ? max($this->number('maxProcesses'), $count) : 0;
+
+        $pools = [];
+        foreach ($sets as $i => $queues) {
+            $name = $count > 1 ? "$this->name-$queues[0]" : $this->name;
+            $share = intdiv($total, $count) + ($i < $total % $count ? 1 : 0); // the first get the remainder
+            $pools[] = new Pool($this, $name, [...preg_grep(self::QUEUE_NAME, array_unique($queues))], $share);
+        }
+
+        return $pools;
     }
 
-    /** Each pool gets a process, even beyond maxProcesses. */
-    public function mostProcesses(): int
+    /** Whether Horizon lets a busy queue have more than its share of the processes. */
+    public function lends(): bool
     {
-        return $this->runs() ? max($this->number('maxProcesses'), $this->pools()) : 0;
-    }
+        $count = count($this->queues());
 
-    /** Horizon scales unless balance is "simple". minProcesses counts for each pool. */
-    public function leastProcesses(): int
-    {
-        return $this->text('balance') === 'simple'
-            ? $this->mostProcesses()
-            : min($this->mostProcesses(), max(1, $this->number('minProcesses')) * $this->pools());
-    }
-
-    /** @return list<string> the settings that are on, and that a worker cannot have */
-    public function others(): array
-    {
-        return array_keys(array_filter(array_diff_key($this->settings, self::DEFAULTS)));
+        return $this->text('balance') === 'auto' && $count > 1
+            && $this->number('maxProcesses') > $count * max(1, $this->number('minProcesses'));
     }
 }

@@ -1,0 +1,69 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Install;
+
+use Illuminate\Support\ProcessUtils;
+use Illuminate\Support\Str;
+
+/**
+ * Those processes of a supervisor that take the same queues. It becomes a [[worker]], or a queue:work command.
+ *
+ * @internal
+ */
+final class Pool
+{
+    // The limits of pogod.toml.
+    private const MOST_PROCESSES = 1024;
+    private const MOST_JOBS = 1_000_000;
+
+    /** @param list<string> $queues the most urgent first */
+    public function __construct(
+        public readonly Supervisor $supervisor,
+        public readonly string $name,
+        public readonly array $queues,
+        public readonly int $processes,
+    ) {
+    }
+
+    /** @return array<string, mixed> the keys of its [[worker]]. Horizon scales unless balance is "simple". */
+    public function keys(): array
+    {
+        $supervisor = $this->supervisor;
+        $most = min($this->processes, self::MOST_PROCESSES);
+        $least = $supervisor->text('balance') === 'simple' ? $most : max(1, $supervisor->number('minProcesses'));
+
+        return [
+            'processes' => min($least, $most),
+            'max_processes' => $most > $least ? $most : null,
+            'max_jobs' => min($supervisor->number('maxJobs'), self::MOST_JOBS) ?: null,
+            'env' => [
+                'QUEUE_TRIES' => (string) $supervisor->number('maxTries'),
+                'QUEUE_BACKOFF' => $supervisor->text('backoff') ?: null,
+                'QUEUE_MEMORY' => $supervisor->changes('memory') ? (string) $supervisor->number('memory') : null,
+                'QUEUE_SLEEP' => $supervisor->changes('sleep') ? (string) (float) $supervisor->text('sleep') : null,
+                'QUEUE_FORCE' => $supervisor->text('force') ? '1' : null,
+            ],
+        ];
+    }
+
+    /** A line for a shell. Its comment says how many processes are to run it. */
+    public function command(): string
+    {
+        $supervisor = $this->supervisor;
+        $line = 'php artisan queue:work pogod --queue=' . self::quote(implode(',', $this->queues))
+            . " --tries={$supervisor->number('maxTries')} --timeout={$supervisor->number('timeout')}";
+        $settings = ['backoff', 'memory', 'sleep', 'rest', 'maxJobs', 'maxTime'];
+        foreach (array_filter($settings, $supervisor->changes(...)) as $setting) {
+            $line .= ' --' . Str::kebab($setting) . '=' . self::quote($supervisor->text($setting) ?: '0');
+        }
+
+        return $line . ($supervisor->text('force') ? ' --force' : '') . "  # processes: $this->processes";
+    }
+
+    private static function quote(string $word): string
+    {
+        return preg_match('/^[\w,.:-]+$/D', $word) ? $word : ProcessUtils::escapeArgument($word);
+    }
+}
