@@ -64,6 +64,7 @@ final class InstallCommand extends Command
     private static function lastStep(Plan $plan, Replacing $replacing): string
     {
         return match (true) {
+            $plan->commands !== [] => "Run the commands below in Horizon's place. docs/laravel-remote.md is the guide.",
             $plan->isRemote => 'Start your workers with `php artisan queue:work`. docs/laravel-remote.md is the guide.',
             $replacing !== Replacing::Nothing => 'Start it all with `pogod serve`.',
             $plan->needsRestart => 'Restart each node.',
@@ -143,6 +144,7 @@ final class InstallCommand extends Command
             $this->components->info($heading);
             $this->components->bulletList($items);
         }
+        $this->output->writeln($plan->commands, $this->output::OUTPUT_RAW);
     }
 
     /** Without a terminal the answer is no: Symfony would wait for it on any open input. */

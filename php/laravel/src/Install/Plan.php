@@ -41,6 +41,9 @@ final class Plan
     /** @var array<string, string> migrations, by their path */
     public array $migrations = [];
 
+    /** @var list<string> the commands of remote workers */
+    public array $commands = [];
+
     /** @var list<string> the reasons for changes that nobody asked for */
     public array $notes = [];
 

@@ -89,7 +89,7 @@ final class Stages
 
     private function planRemote(): void
     {
-        foreach (['horizon', 'scheduler', 'broadcasting', 'reverb', 'pages', 'octane'] as $option) {
+        foreach (['scheduler', 'broadcasting', 'reverb', 'pages', 'octane'] as $option) {
             if ($this->has($option)) {
                 throw new InvalidArgumentException("--$option needs a pogod.toml, and --remote writes none.");
             }
@@ -101,6 +101,11 @@ final class Stages
         }
 
         QueueConnection::takeOver($this->plan);
+        if ($this->has('horizon')) {
+            Horizon::takeOver($this->plan, (string) $this->input->getOption('horizon-env'));
+        } elseif (!$this->has('no-horizon')) {
+            Horizon::offer($this->plan, (string) $this->input->getOption('horizon-env'));
+        }
         $this->planCache();
         $this->planSqlite();
         $this->planOutbox();
