@@ -103,18 +103,6 @@ final class InstallStagesTest extends TestCase
         $this->assertTrue(config('queue.connections.pogod.after_commit'));
     }
 
-    public function testNamesHorizonsOtherConnections(): void
-    {
-        $others = "'long' => ['driver' => 'redis'], 'moved' => ['driver' => 'pogod'],";
-        $this->project->replace('config/queue.php', "'connections' => [", "'connections' => [$others");
-        $supervisors = array_map(fn (string $name) => ['connection' => $name], ['redis', 'long', 'long', 'moved']);
-        $horizon = ['environments' => ['production' => $supervisors]];
-        $this->project->write('config/horizon.php', '<?php return ' . var_export($horizon, true) . ';');
-
-        preg_match_all('/Jobs that name the connection (\S+)/', $this->install('--queue-only'), $named);
-        $this->assertSame(['long'], $named[1]);
-    }
-
     public function testSaysSetOnlyIfTheApplicationAgrees(): void
     {
         $this->project->replace('config/queue.php', "env('QUEUE_CONNECTION')", "'redis'");

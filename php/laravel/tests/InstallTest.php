@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use Illuminate\Foundation\Application;
-use Illuminate\Support\Str;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 
@@ -102,138 +101,18 @@ final class InstallTest extends TestCase
         $this->assertSame('a $1', $this->project->read('storage/pogod-laravel.key'));
     }
 
-    public function testTakesOverHorizonsRangeOfProcesses(): void
-    {
-        $range = ['queue' => ['a', 'b'], 'minProcesses' => 3, 'maxProcesses' => 10];
-        $cases = [
-            'auto' => [['balance' => 'auto'] + $range, '6', '10'],
-            'simple' => [['balance' => 'simple'] + $range, '10', ''],
-            'false' => [['balance' => false] + $range, '3', '10'],
-            'unsaid' => [['processes' => '4'], '1', '4'],
-            'tight' => [['balance' => 'auto', 'maxProcesses' => 5] + $range, '5', ''],
-            'off' => [['maxProcesses' => 0] + $range, '0', ''],
-            'bare' => [['balance' => 'auto'], '1', ''],
-            'each' => [['balance' => 'simple', 'queue' => 'a,b,c'], '3', ''],
-            'snake' => [['min_processes' => 2, 'max-processes' => 8], '2', '8'],
-            'later' => [['maxProcesses' => 8, 'processes' => 1], '1', ''],
-            'unset' => [['maxProcesses' => null], '0', ''],
-            'huge' => [['maxProcesses' => 99999], '1', '1024'],
-        ];
-        $horizon = ['environments' => ['production' => array_map(fn (array $case) => $case[0], $cases)]];
-        $this->project->write('config/horizon.php', '<?php return ' . var_export($horizon, true) . ';');
-
-        $said = $this->install('--horizon');
-
-        $toml = $this->project->read('pogod.toml');
-        preg_match_all('/"auto"\nprocesses = (\d+)\n(?:max_processes = (\d+))?/', $toml, $all);
-        $this->assertSame([array_column($cases, 1), array_column($cases, 2)], [$all[1], $all[2]]);
-        preg_match_all('/worker (\w+) does not balance/', $said, $warned);
-        $this->assertSame(['auto', 'simple', 'tight', 'each'], $warned[1]);
-        $this->assertStringNotContainsString('nothing for', $said);
-        $this->project->run('pogod config check');
-    }
-
-    public function testKeepsTheMeaningOfHorizonsSettingsOrSaysSo(): void
-    {
-        $this->project->write('.env', "QUEUE_CONNECTION=redis\n");
-        $this->project->write('config/queue.php', <<<'PHP'
-            <?php return ['default' => env('QUEUE_CONNECTION'), 'connections' => [
-                'redis' => ['driver' => 'redis', 'queue' => '{shop}'],
-                'slow' => ['driver' => 'redis', 'queue' => 'reports'],
-            ]];
-            PHP);
-        // The defaults, the environment, and what the worker has.
-        $cases = [
-            'bare' => [[], [], '"{shop}"] memory_limit = -1 work_ahead = "auto" processes = 1 '
-                . 'env = { QUEUE_TRIES = "0" }'],
-            'slow' => [[], ['connection' => 'slow', 'queue' => []], '["failures", "reports"]'],
-            'older' => [['maxProcesses' => 1], ['processes' => 10], 'max_processes = 10 '],
-            'newer' => [['processes' => 8], ['maxProcesses' => 1], 'processes = 1 env'],
-            'tries' => [['tries' => 1], ['max_tries' => '5', 'max_jobs' => 9], 'jobs = 9 env = { QUEUE_TRIES = "5"'],
-            'unset' => [['tries' => 3], ['tries' => null], 'QUEUE_TRIES = "0"'],
-            'rest' => [[], ['memory' => 0, 'sleep' => 0.5, 'force' => true], '"0", QUEUE_SLEEP = "0.5", QUEUE_FORCE'],
-            'delay' => [[], ['delay' => 5, 'max_time' => 60, 'nice' => 0], 'env = { QUEUE_TRIES = "0" }'],
-            'lists' => [['queue' => ['a', 'b']], ['queue' => ['c']], '["failures", "c", "b"]'],
-            'names' => [[], ['queue' => 'reports, x,failures', 'timeout' => 600], '["failures", "reports"]'],
-            7 => [[], ['queue' => 'c', 'timeout' => 900, 'processes' => 0], 'processes = 0'],
-        ];
-        $this->project->write('config/horizon.php', '<?php return ' . var_export([
-            'waits' => ['redis:default' => 60],
-            'defaults' => array_map(fn (array $case) => $case[0] + ['connection' => 'redis'], $cases),
-            'environments' => ['production' => array_map(fn (array $case) => $case[1], $cases)],
-        ], true) . ';');
-
-        $said = $this->install('--horizon');
-
-        $toml = strtr($this->project->read('pogod.toml'), "\n", ' ');
-        foreach ($cases as $name => [, , $expected]) {
-            $worker = Str::before(Str::after($toml, "name = \"$name\""), '[[worker]]');
-            $this->assertStringContainsString($expected, $worker, (string) $name);
-        }
-        $this->assertStringContainsString('[queue."c"] visibility_timeout = "60s"', $toml);
-        $this->assertStringContainsString('[queue."reports"] visibility_timeout = "600s"', $toml);
-        $this->assertMatchesRegularExpression(
-            '/jobs of " x".*jobs of "failures".*nothing for: delay, maxTime.*reports differ in timeout.*'
-                . 'slow and redis each had a queue reports.*over: waits/s',
-            $said,
-        );
-        $this->assertStringContainsString('POGOD_DEFAULT_QUEUE={shop}', $this->project->read('.env'));
-        $this->install('--horizon');
-        $this->project->run('pogod config check');
-    }
-
-    public function testWritesNoFileWithoutWorkersAndNoNameTwice(): void
-    {
-        $this->project->write('config/horizon.php', '<?php return ' . var_export([
-            'defaults' => null,
-            'environments' => ['local' => [], 'prod' => ['a b' => [], 'a-b' => []]],
-        ], true) . ';');
-
-        $refusal = fn (string $options): string => $this->thrownBy(fn () => $this->install($options))->getMessage();
-        $this->assertStringContainsString('--horizon-env: local, prod.', $refusal('--horizon'));
-        $this->assertStringContainsString('local has no supervisor', $refusal('--horizon --horizon-env=local'));
-        $this->assertSame('', $this->project->read('pogod.toml'));
-
-        $this->install('--horizon --horizon-env=prod');
-        $this->assertStringContainsString('2 workers', $this->project->run('pogod config check'));
-    }
-
-    public function testTakesOverHorizonAndReverb(): void
+    public function testTakesOverReverb(): void
     {
         $this->project->write('.env', "QUEUE_CONNECTION=redis\nBROADCAST_DRIVER=reverb\n");
         $this->project->replace('config/database.php', "'driver' => 'sqlite'", "'driver' => 'mysql'");
         $this->project->replace('config/broadcasting.php', 'BROADCAST_CONNECTION', 'BROADCAST_DRIVER');
-        $this->project->write('config/horizon.php', '<?php return ' . var_export([
-            'defaults' => ['mail' => ['queue' => ['mail', 'default'], 'balance' => 'auto', 'timeout' => 300]],
-            'environments' => [
-                'local' => ['mail' => ['maxProcesses' => 1]],
-                'prod*' => ['mail' => ['maxProcesses' => 10, 'tries' => 3, 'backoff' => [5, 60], 'maxJobs' => 500]],
-            ],
-        ], true) . ';');
         $this->project->write('config/reverb.php', '<?php return ' . var_export(['apps' => ['apps' => [
             ['app_id' => 7, 'key' => 'k', 'secret' => 'hush', 'allowed_origins' => ['a.test'], 'ping_interval' => 60],
         ]]], true) . ';');
 
-        $said = $this->install('--horizon --reverb');
+        $said = $this->install('--reverb');
 
         $this->assertStringEndsWith(<<<'TOML'
-            [[worker]]
-            name = "mail"
-            script = "queue-worker.php"
-            queues = ["failures", "mail", "default"]
-            memory_limit = -1
-            work_ahead = "auto"
-            processes = 2
-            max_processes = 10
-            max_jobs = 500
-            env = { QUEUE_TRIES = "3", QUEUE_BACKOFF = "5,60" }
-
-            [queue."mail"]
-            visibility_timeout = "300s"
-
-            [queue."default"]
-            visibility_timeout = "300s"
-
             [[websocket.app]]
             id = "7"
             key = "k"
@@ -244,7 +123,7 @@ final class InstallTest extends TestCase
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));
         $env = "QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n" . self::OF_STEPS;
         $this->assertSame($env, $this->project->read('.env'));
-        $this->assertMatchesRegularExpression('/crontab.*connection redis.*balance.*ping_interval/s', $said);
+        $this->assertMatchesRegularExpression('/crontab.*connection redis.*ping_interval/s', $said);
         $this->project->run('pogod config check');
     }
 

@@ -1,0 +1,249 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\Ledger;
+use App\Step;
+use Illuminate\Support\Facades\Queue;
+use Illuminate\Support\Str;
+use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Server;
+
+final class InstallHorizonTest extends TestCase
+{
+    protected function setUp(): void
+    {
+        $this->project = Project::withPackage();
+        $this->project->write('.env', "QUEUE_CONNECTION=redis\n");
+    }
+
+    /** Horizon 5 starts the same jobs with these supervisors. */
+    public function testSlowQueueHoldsUpOnlyTheQueuesThatAreNotBalanced(): void
+    {
+        $this->supervise([
+            ['balance' => 'auto', 'queue' => 'auto-mail,auto-imports', 'processes' => 2],
+            ['balance' => 'simple', 'queue' => 'simple-mail,simple-imports', 'processes' => 2],
+            ['balance' => false, 'queue' => 'false-mail,false-imports', 'processes' => 2, 'minProcesses' => 2],
+        ]);
+        $this->installAndServe();
+
+        foreach (['auto' => 1, 'simple' => 1, 'false' => 2] as $balance => $processes) {
+            $this->push("$balance-imports", 'wait', 'wait', 'wait');
+            $this->project->await('imports run', fn () => count(Ledger::of("$balance-imports")) >= $processes);
+        }
+        foreach (['false', 'auto', 'simple'] as $balance) {
+            $this->push("$balance-mail", 'succeed');
+        }
+        $this->project->await('two mails are sent', fn () => Ledger::of('auto-mail') && Ledger::of('simple-mail'));
+
+        $this->assertEquals(
+            ['auto-imports' => 1, 'auto-mail' => 1, 'simple-imports' => 1, 'simple-mail' => 1, 'false-imports' => 2],
+            array_map(count(...), Ledger::all()),
+        );
+        Ledger::add('gate', 'open');
+        $this->project->await('the last mail is sent', fn () => Ledger::of('false-mail'));
+    }
+
+    public function testOneProcessRunsOneJobAtATimeThroughAReload(): void
+    {
+        $this->supervise([['queue' => 'books,later', 'processes' => 1]]);
+        $this->installAndServe();
+        $this->push('books', 'wait', 'succeed');
+        $this->project->await('the first job runs', fn () => Ledger::of('books'));
+
+        // The new process prefers books, so a job of the later queue shows that it has got none from there.
+        $this->server->run('pogod php reload');
+        $this->push('later', 'succeed');
+        $this->project->await('the new process works', fn () => Ledger::of('later'));
+
+        $this->assertSame(['wait'], Ledger::of('books'));
+        Ledger::add('gate', 'open');
+        $this->project->await('the second job runs', fn () => Ledger::of('books') === ['wait', 'succeed']);
+    }
+
+    public function testDividesTheProcesses(): void
+    {
+        $range = ['queue' => ['a', 'b'], 'minProcesses' => 3, 'maxProcesses' => 11];
+        // The supervisor, and the name, processes and max_processes of each worker.
+        $cases = [
+            'auto' => [['balance' => 'auto'] + $range, 'auto-a 3 6', 'auto-b 3 5'],
+            'simple' => [['balance' => 'simple'] + $range, 'simple-a 6', 'simple-b 5'],
+            'false' => [['balance' => false] + $range, 'false 3 11'],
+            'unsaid' => [['processes' => '4'], 'unsaid 1 4'],
+            'tight' => [['balance' => 'auto', 'maxProcesses' => 5] + $range, 'tight-a 3', 'tight-b 2'],
+            'off' => [['maxProcesses' => 0, 'queue' => 'c'] + $range, 'off 0'],
+            'bare' => [['balance' => 'auto'], 'bare 1'],
+            'each' => [['balance' => 'simple', 'queue' => 'a,c,7'], 'each-a 1', 'each-c 1', 'each-7 1'],
+            'lends' => [['balance' => 'auto', 'queue' => 'd,e', 'processes' => 3], 'lends-d 1 2', 'lends-e 1'],
+            'snake' => [['min_processes' => 2, 'max-processes' => 8], 'snake 2 8'],
+            'later' => [['maxProcesses' => 8, 'processes' => 1], 'later 1'],
+            'unset' => [['maxProcesses' => null], 'unset 0'],
+            'huge' => [['maxProcesses' => 99999], 'huge 1 1024'],
+        ];
+        $this->supervise(array_map(fn (array $case) => $case[0], $cases));
+
+        $this->install();
+
+        $toml = $this->project->read('pogod.toml');
+        $worker = '/worker]]\nname = "(\S+)".*?\nprocesses = (\d+)\n(?:max_processes = (\d+))?/s';
+        preg_match_all($worker, $toml, $workers, PREG_SET_ORDER);
+        $this->assertSame(
+            collect($cases)->flatMap(fn (array $case) => array_slice($case, 1))->all(),
+            array_map(fn (array $found) => implode(' ', array_slice($found, 1)), $workers),
+        );
+        preg_match_all('/queue\."(\w+)"]\n.*\nconcurrency = 1 /', $toml, $oneAtATime);
+        $this->assertSame(['c', '7'], $oneAtATime[1]);
+        $this->project->run('pogod config check');
+    }
+
+    public function testTypicalFileGetsTwoRemarks(): void
+    {
+        $this->configure([
+            'waits' => ['redis:default' => 60],
+            'defaults' => ['s' => ['queue' => ['mail', 'feed'], 'balance' => 'auto', 'timeout' => 300, 'nice' => 5]],
+            'environments' => [
+                'local' => ['s' => ['maxProcesses' => 1]],
+                'prod*' => ['s' => ['maxProcesses' => 10, 'tries' => 3, 'backoff' => [5, 60], 'balanceCooldown' => 3]],
+            ],
+        ]);
+        $without = $this->project->copy()->run('pogod php artisan pogod:install --queue-only --no-horizon');
+
+        $added = array_diff(explode("\n", $this->install()), explode("\n", $without));
+
+        $remarks = implode("\n", preg_grep('/:\s*$/', $added, PREG_GREP_INVERT)); // without headings
+        $this->assertMatchesRegularExpression('/^.*environment production.*\n.*fixed share.*$/', $remarks);
+        $this->assertStringContainsString(<<<'TOML'
+            [[worker]]
+            name = "s-feed"
+            script = "queue-worker.php"
+            queues = ["failures", "feed"]
+            memory_limit = -1
+            work_ahead = "auto"
+            processes = 1
+            max_processes = 5
+            env = { QUEUE_TRIES = "3", QUEUE_BACKOFF = "5,60" }
+            # Not taken over from Horizon: nice.
+
+            [queue."mail"]
+            visibility_timeout = "300s"
+
+            [queue."feed"]
+            visibility_timeout = "300s"
+            TOML, $this->project->read('pogod.toml'));
+    }
+
+    public function testRemoteGetsACommandForEachPool(): void
+    {
+        $this->supervise([
+            ['queue' => ['mail', "<info>it's", 'a b'], 'balance' => 'auto', 'processes' => 7, 'tries' => 3],
+            ['queue' => '{a},b', 'timeout' => 0, 'backoff' => [5, 60], 'force' => true],
+            ['queue' => 'c', 'memory' => 512, 'sleep' => 0.5, 'rest' => 1],
+            ['queue' => 'd', 'maxJobs' => 9, 'max_time' => 600, 'nice' => 5],
+            ['queue' => 'off', 'processes' => 0],
+        ]);
+        $commands = preg_replace('/^/m', 'php artisan queue:work pogod ', <<<'SH'
+            --queue=mail --tries=3 --timeout=60  # processes: 3
+            --queue='<info>it'\''s' --tries=3 --timeout=60  # processes: 2
+            --queue='{a},b' --tries=0 --timeout=0 --backoff=5,60 --force  # processes: 1
+            --queue=c --tries=0 --timeout=60 --memory=512 --sleep=0.5 --rest=1  # processes: 1
+            --queue=d --tries=0 --timeout=60 --max-jobs=9 --max-time=600  # processes: 1
+            SH);
+
+        $this->assertStringEndsWith($commands, trim($this->install('--remote')));
+        $this->assertStringEndsWith($commands, trim($this->install('--remote --horizon')));
+        $this->assertStringNotContainsString('--queue=mail', $this->install('--remote --no-horizon'));
+        $this->assertSame('', $this->project->read('pogod.toml'));
+    }
+
+    public function testKeepsTheMeaningOfHorizonsSettingsOrSaysSo(): void
+    {
+        $this->project->write('config/queue.php', <<<'PHP'
+            <?php return ['default' => env('QUEUE_CONNECTION'), 'connections' => [
+                'redis' => ['driver' => 'redis', 'queue' => '{shop}'],
+                'slow' => ['driver' => 'redis', 'queue' => 'reports'],
+            ]];
+            PHP);
+        // The defaults, the environment, and what the worker has.
+        $cases = [
+            'bare' => [[], [], '"{shop}"] memory_limit = -1 work_ahead = "auto" processes = 1 '
+                . 'env = { QUEUE_TRIES = "0" }'],
+            'slow' => [[], ['connection' => 'slow', 'queue' => []], '["failures", "reports"]'],
+            'older' => [['maxProcesses' => 1], ['processes' => 10], 'max_processes = 10 '],
+            'newer' => [['processes' => 8], ['maxProcesses' => 1], 'processes = 1 env'],
+            'tries' => [['tries' => 1], ['max_tries' => '5', 'max_jobs' => 9], 'jobs = 9 env = { QUEUE_TRIES = "5"'],
+            'unset' => [['tries' => 3], ['tries' => null], 'QUEUE_TRIES = "0"'],
+            'rest' => [[], ['memory' => 0, 'sleep' => 0.5, 'force' => true], '"0", QUEUE_SLEEP = "0.5", QUEUE_FORCE'],
+            'delay' => [[], ['delay' => 5, 'max_time' => 60, 'nice' => 0], '"0" } # Not taken over from Horizon: maxT'],
+            'lists' => [['queue' => ['a', 'b']], ['queue' => ['c']], '["failures", "c", "b"]'],
+            'names' => [[], ['queue' => 'reports, x,failures', 'timeout' => 600], '["failures", "reports"]'],
+            7 => [[], ['queue' => 'c', 'timeout' => 900, 'processes' => 0], 'processes = 0'],
+        ];
+        $this->configure([
+            'waits' => ['redis:default' => 60],
+            'defaults' => array_map(fn (array $case) => $case[0] + ['connection' => 'redis'], $cases),
+            'environments' => ['production' => array_map(fn (array $case) => $case[1], $cases)],
+        ]);
+
+        $said = $this->install('--horizon');
+
+        $toml = strtr($this->project->read('pogod.toml'), "\n", ' ');
+        foreach ($cases as $name => [, , $expected]) {
+            $worker = Str::before(Str::after($toml, "name = \"$name\""), '[[worker]]');
+            $this->assertStringContainsString($expected, $worker, (string) $name);
+        }
+        $this->assertStringContainsString('[queue."c"] visibility_timeout = "60s"', $toml);
+        $this->assertStringContainsString('[queue."reports"] visibility_timeout = "600s"', $toml);
+        $this->assertMatchesRegularExpression('/jobs of " x".*jobs of "failures".*had a queue reports/s', $said);
+        $this->assertStringContainsString('POGOD_DEFAULT_QUEUE={shop}', $this->project->read('.env'));
+        $this->install('--horizon');
+        $this->project->run('pogod config check');
+    }
+
+    public function testWritesNoFileWithoutWorkersAndNoNameTwice(): void
+    {
+        $balanced = ['balance' => 'simple', 'queue' => ['b', 'c']];
+        $supervisors = ['a b' => [], 'a-b' => [], 'a' => $balanced, '' => [], 'x' . str_repeat('é', 63) => $balanced];
+        $this->configure(['defaults' => null, 'environments' => ['local' => [], 'prod' => $supervisors]]);
+
+        $refusal = fn (string $options): string => $this->thrownBy(fn () => $this->install($options))->getMessage();
+        $this->assertStringContainsString('--horizon-env: local, prod.', $refusal('--horizon'));
+        $this->assertStringContainsString('local has no supervisor', $refusal('--horizon --horizon-env=local'));
+        $this->assertSame('', $this->project->read('pogod.toml'));
+
+        $this->install('--horizon --horizon-env=prod');
+        $this->assertStringContainsString('7 workers', $this->project->run('pogod config check'));
+    }
+
+    /** @param array<array-key, array<string, mixed>> $supervisors */
+    private function supervise(array $supervisors): void
+    {
+        $this->configure(['environments' => ['production' => $supervisors]]);
+    }
+
+    /** @param array<string, mixed> $horizon */
+    private function configure(array $horizon): void
+    {
+        $this->project->write('config/horizon.php', '<?php return ' . var_export($horizon, true) . ';');
+    }
+
+    private function install(string $options = ''): string
+    {
+        return $this->project->run("pogod php artisan pogod:install --queue-only $options");
+    }
+
+    private function installAndServe(): void
+    {
+        $this->install();
+        $this->server = (new Server($this->project))->start()->connect();
+        $this->project->boot();
+    }
+
+    /** The jobs have their queue's name in the ledger. */
+    private function push(string $queue, string ...$plans): void
+    {
+        Queue::bulk(array_map(fn (string $plan) => new Step($queue, $plan, timeout: 600), $plans), queue: $queue);
+    }
+}
