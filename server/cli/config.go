@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"strings"
 
@@ -114,7 +115,7 @@ func origin(c *config.Config) string { return cmp.Or(c.File, "the configuration 
 
 func configShowCommand(con *console.Console) *cobra.Command {
 	var o config.Options
-	var asJSON bool
+	var asJSON, isDraft bool
 	cmd := &cobra.Command{
 		Use:   "show [FILE]",
 		Short: "Show every value of a configuration, and where it comes from",
@@ -124,12 +125,20 @@ a flag. Paths are absolute.
 
 In env and ini, secrets are shown as (redacted). These are the values of names such as
 PASSWORD or API_KEY, values that came from a ${VARIABLE}, and URLs with a password. A name
-counts if it contains pass, pwd, secret, token, key, credential, auth, dsn, salt or private.`,
+counts if it contains pass, pwd, secret, token, key, credential, auth, dsn, salt or private.
+
+With --draft, show reads the file's text from standard input, and ignores this machine's
+variables and secret files. A value with a ${VARIABLE} stays as it is written, and is not
+checked. Installers use this before they save a file.`,
 		Example: `  pogod config show
   pogod config show /etc/pogod/pogod.toml
   pogod config show --json | jq '.settings[] | select(.from != "default")'`,
 		RunE: func(_ *cobra.Command, args []string) error {
-			c, settings, err := config.Explain(named(o, args))
+			explain := config.Explain
+			if isDraft {
+				explain = draftIn(con.Stdin)
+			}
+			c, settings, err := explain(named(o, args))
 			if err != nil {
 				return noSuchFile(err)
 			}
@@ -146,7 +155,21 @@ counts if it contains pass, pwd, secret, token, key, credential, auth, dsn, salt
 
 	configFlags(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document; durations are strings")
+	cmd.Flags().BoolVar(&isDraft, "draft", false, "read a configuration for another machine from standard input")
 	return cmd
+}
+
+// draftIn returns a function like config.Explain that reads a draft from input.
+func draftIn(input io.Reader) func(config.Options) (*config.Config, []config.Setting, error) {
+	return func(o config.Options) (*config.Config, []config.Setting, error) {
+		text, err := io.ReadAll(input)
+		if err != nil {
+			return nil, nil, err
+		}
+
+		o.File = cmp.Or(o.File, config.DefaultFile)
+		return config.ExplainDraft(o, text)
+	}
 }
 
 // sourceColumn is where the sources begin, if the value is not longer.

@@ -274,6 +274,8 @@ type Options struct {
 	// Dir is the base of relative paths in the options and the environment. "" means the working
 	// directory.
 	Dir string
+
+	draft bool // see ExplainDraft
 }
 
 // Load reads the configuration, applies the environment and the flags, and checks the result. A bad
@@ -353,7 +355,7 @@ func decode(o Options, doc *document) (*decoder, error) {
 	if err := d.override(); err != nil {
 		return nil, err
 	}
-	if err := d.complete(); err != nil {
+	if err := d.complete(); err != nil && !d.blamesVariable(err) {
 		return nil, unfit{err, c}
 	}
 	if err := d.misspelt(); err != nil {

@@ -91,7 +91,7 @@ func (d *decoder) table(t table, v *value) (err error) {
 			continue
 		}
 
-		if err := k.decode(d, name, e.val); err != nil {
+		if err := k.decode(d, name, e.val); err != nil && !d.leftToNode(e.val) {
 			return err
 		}
 		where := fmt.Sprintf("%s:%d", d.doc.name, d.doc.line(e.at.from))

@@ -193,6 +193,9 @@ func (d *decoder) schedule(v *value) error {
 	if at := v.spanOf("id"); d.unique(at, "[[schedule]] id", s.ID, "an id") != nil {
 		return d.doc.fault(at, "[[schedule]] id must be unique, but an earlier one has %q as its id or name", s.ID)
 	}
+	if d.leftToNode(v) {
+		return nil
+	}
 	if key, why := s.misfit(v); key != "" {
 		return d.doc.fault(v.spanOf(key), "[[schedule]] %s %s", key, why)
 	}
