@@ -127,11 +127,15 @@ func prepare(con *console.Console, given string, o initOptions) error {
 	if err := carryOut(con, plan, given, o, nextSteps(plan, c, ports)); err != nil {
 		return err
 	}
-	return con.Printf("%s", machineAdvice(plan))
+	return con.Printf("%s", serverAdvice(plan))
 }
 
 // carryOut writes a plan, unless this is a dry run, and prints the next steps. given is the directory as it was typed.
 func carryOut(con *console.Console, plan *scaffold.Plan, given string, o initOptions, next []string) error {
+	if err := plan.Check(); err != nil {
+		return err
+	}
+
 	dir := plan.Dir
 	fmt.Fprintf(con.Stdout, "%s is %s.\n", terminal.Line(dir), plan.Kind)
 	for _, change := range plan.Changes {
@@ -265,25 +269,17 @@ func laravelSteps(plan *scaffold.Plan) (steps []string) {
 	return steps
 }
 
-// machineAdvice says how the machine's node can serve the application, if there is such a node.
-func machineAdvice(plan *scaffold.Plan) string {
-	if !local.Exists(local.MachineFile) || filepath.Dir(local.MachineFile) == plan.Dir {
-		return ""
+// serverAdvice says how a service runs the application, if this machine has one, and how to check the result.
+func serverAdvice(plan *scaffold.Plan) (advice string) {
+	if local.Exists(local.MachineFile) && filepath.Dir(local.MachineFile) != plan.Dir {
+		advice = fmt.Sprintf(`
+To run it as a service, as the user who runs its PHP:
+  sudo pogod instance add NAME %s --user USER --start
+Or write in %s: [node] include = %s
+`, view.ShellWord(plan.Dir), local.MachineFile, config.TOML(filepath.Join(plan.Dir, config.DefaultFile)))
 	}
-
-	take := "take [web] root, the queues, the workers and the schedules from the pogod.toml here"
-	if plan.Kind == scaffold.Laravel {
-		take = `take all tables from the pogod.toml here, and make the path in secret_file absolute
-  let that user write: sudo chgrp -R pogod storage bootstrap/cache && sudo chmod -R g+w storage bootstrap/cache`
+	if plan.UsesBundle {
+		advice += "\nOnce the node runs, \"php bin/console pogod:check\" on the server names what is left to do.\n"
 	}
-	if plan.Kind == scaffold.Symfony {
-		take += "\n  let that user write: sudo chgrp -R pogod var && sudo chmod -R g+w var"
-	}
-	return fmt.Sprintf(`
-To have this machine's node serve it instead, edit %s:
-  set [php] app = %s, which the user pogod must be able to read
-  %s
-  then run: sudo -u pogod pogod config check %[1]s && sudo systemctl restart pogod
-Your own php pushes to that node once you are in the group pogod, and the application has no directory .pogod.
-`, local.MachineFile, config.TOML(plan.Dir), take)
+	return advice
 }

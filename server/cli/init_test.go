@@ -54,9 +54,8 @@ func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the enviro
 	says("Next:\n  pogod php artisan pogod:install\n")
 
 	onMachine(t, filepath.Join(t.TempDir(), "pogod.toml"), "")
-	says("To have this machine's node serve it")
-	says("make the path in secret_file absolute\n  let that user write: sudo chgrp -R pogod storage")
-	says("take [web] root", "my shop")
+	says("my shop' --user USER --start\n", "my shop")
+	says(`[node] include = "/`)
 }
 
 func TestInitStopsAtADenialWithoutARule(t *testing.T) { // not parallel: it changes the environment
@@ -102,10 +101,33 @@ func TestInitAddsTheOutboxBeforeTheDSNChanges(t *testing.T) { // not parallel: i
 	if _, out, errs := run(Deps{}, "init"); !strings.Contains(out, steps) {
 		t.Error(out, errs)
 	}
+	if _, out, errs := run(Deps{}, "init"); !strings.Contains(out, "bin/console pogod:check") {
+		t.Error(out, errs)
+	}
 	if code, out, errs := run(Deps{}, "init", "--no-outbox"); code != 0 || strings.Contains(out, "--outbox") {
 		t.Error(code, out, errs)
 	}
 	if code, out, errs := run(Deps{}, "init", "--no-outbox", "--outbox"); code != 2 {
 		t.Error(code, out, errs)
+	}
+}
+
+func TestInitWritesNothingThatANodeWouldRefuse(t *testing.T) { // not parallel: it changes the environment
+	for _, table := range []string{"WEB", "ADMIN", "WEBSOCKET"} {
+		t.Setenv("POGOD_"+table+"_LISTEN", "127.0.0.1:0")
+	}
+
+	for _, text := range []string{`"worker" = [{}]`, "\uFEFFworker = []\r\n", "[[worker]]\n'name' = 'outbox'"} {
+		dir := laid(t, map[string]string{
+			"bin/console": "", "config/bundles.php": "", "pogod.toml": text,
+			"composer.json": `{"require": {"symfony/messenger": "*", "symfony/runtime": "*", "pogod/pogod": "*",
+				"doctrine/doctrine-bundle": "*"}}`,
+		})
+		before := tree(t, dir)
+
+		code, out, errs := run(Deps{}, "init", "--outbox")
+		if code != 1 || !strings.Contains(errs, `script = "outbox-worker.php"`) || tree(t, dir) != before {
+			t.Errorf("%q: %d %s%s", text, code, out, errs)
+		}
 	}
 }

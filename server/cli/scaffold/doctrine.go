@@ -28,17 +28,12 @@ func (p *Plan) KeepTransactions() {
 	}
 
 	const why = "With Doctrine's transport, a rollback takes a dispatch back. On pogod, the outbox does that"
-	p.note(`After the change of the DSN, "php bin/console pogod:move FROM TO" moves the waiting messages. ` +
-		"See docs/moving.md.")
 
 	// An application with a pogod.toml may be on its server, where the DSN is a variable of the environment.
 	// Without a bundle that knows the setting, Symfony would not boot.
 	if p.Has(config.DefaultFile) || !p.bundleKnows(fallbackKey) {
 		p.OutboxCommand = "pogod init --outbox=" + connections[0]
 		p.note("%s. Add it with %q before you change the DSN.", why, p.OutboxCommand)
-		if len(connections) > 1 {
-			p.note("Then let pogod.outbox name all these connections: %s.", strings.Join(connections, ", "))
-		}
 		return
 	}
 

@@ -63,7 +63,7 @@ func TestDoctrinesTransportBringsTheOutbox(t *testing.T) {
 		if got := fmt.Sprintf("command %q setting %s;", p.OutboxCommand, setting); !strings.Contains(got, c.want) {
 			t.Errorf("%s: no %q in %s", c.name, c.want, got)
 		}
-		if outboxName.MatchString(p.read(config.DefaultFile)) != (setting != "") {
+		if strings.Contains(p.read(config.DefaultFile), outboxScript) != (setting != "") {
 			t.Errorf("%s: the sweeper and the setting do not go together", c.name)
 		}
 

@@ -25,8 +25,6 @@ var outboxWorker string
 var (
 	connectionName = regexp.MustCompile(`^[\w.]+$`)
 	outboxSetting  = regexp.MustCompile(`(?m)^[^#\n]*\boutbox\b`)
-	outboxName     = regexp.MustCompile(`(?m)^[^#\n]*\bname\s*=\s*["']outbox["']`)
-	inlineWorkers  = regexp.MustCompile(`(?m)^\s*worker\s*=\s*\[`)
 )
 
 const sweeperTable = `
@@ -57,31 +55,15 @@ func (p *Plan) AddOutbox(connection string) error {
 }
 
 func (p *Plan) addOutbox(connections []string) {
-	// The configuration stays the last change.
-	var configuration *Change
-	if i := slices.IndexFunc(p.Changes, func(c Change) bool { return c.Path == config.DefaultFile }); i >= 0 {
-		configuration = &Change{Path: config.DefaultFile, Text: p.Changes[i].Text + sweeperTable}
-		p.Changes = slices.Delete(p.Changes, i, i+1)
-	} else {
-		configuration = p.sweeperForOldFile()
-	}
-
-	hasFallback := p.setOutbox(connections)
+	p.setOutbox(connections)
 	p.create(outboxScript, strings.ReplaceAll(outboxWorker, usualKernel, p.kernelClass()))
-	if configuration != nil {
-		p.Changes = append(p.Changes, *configuration)
-	}
+	p.addSweeper()
 
 	table := "php bin/console pogod:outbox --setup"
 	if p.requires("doctrine/doctrine-migrations-bundle") && p.requires("doctrine/orm") {
 		table = "php bin/console doctrine:migrations:diff && php bin/console doctrine:migrations:migrate"
 	}
-	advice := "Create the outbox's table before the next dispatch:"
-	if hasFallback {
-		advice = "Create the outbox's table. Until then, messages wait for the commit only in memory:"
-	}
-	p.Notes = append(p.Notes, advice+"\n  "+table+
-		"\nA node that runs starts the sweeper after \"pogod config reload\".")
+	p.note("Create the outbox's table before the next dispatch:\n  %s", table)
 }
 
 func (p *Plan) checkOutbox(connection string) error {
@@ -107,15 +89,14 @@ func (p *Plan) requires(name string) bool {
 	return ok
 }
 
-// setOutbox plans a file with the setting, unless one of pogod's files has it. It reports whether the planned file
-// lets a dispatch do without the table.
-func (p *Plan) setOutbox(connections []string) (hasFallback bool) {
+// setOutbox plans a file with the setting, unless one of pogod's files has it.
+func (p *Plan) setOutbox(connections []string) {
 	for _, pattern := range []string{packagesDir + "/*", packagesDir + "/*/*"} {
 		files, _ := fs.Glob(os.DirFS(p.Dir), pattern) // the patterns are right
 		for _, file := range files {
 			if strings.Contains(file, "pogod") && outboxSetting.MatchString(textOf(p.Dir, file)) {
 				p.Notes = append(p.Notes, file+" names the outbox's connection already, and stays as it is.")
-				return false
+				return
 			}
 		}
 	}
@@ -131,24 +112,26 @@ func (p *Plan) setOutbox(connections []string) (hasFallback bool) {
 	}
 	text := "pogod:\n    outbox: " + names + " # a dispatch is part of this connection's transaction\n"
 
-	hasFallback = p.bundleKnows(fallbackKey) // an older bundle would refuse the key
-	if hasFallback {
+	if p.bundleKnows(fallbackKey) { // an older bundle would refuse the key
 		text += "    " + fallbackKey + ": true # without the table, a message waits for the commit in memory\n"
 	}
 	p.create(file, text)
-	return hasFallback
 }
 
-// sweeperForOldFile returns the addition to a pogod.toml that exists, or nil.
-func (p *Plan) sweeperForOldFile() *Change {
-	old := p.read(config.DefaultFile)
-	switch {
-	case outboxName.MatchString(old):
-		return nil
-	case inlineWorkers.MatchString(old):
-		p.Notes = append(p.Notes, "Add to the workers in "+config.DefaultFile+
-			`: {name = "outbox", script = "`+outboxScript+`", processes = 1}`)
-		return nil
+// addSweeper plans the sweeper's [[worker]], unless pogod.toml has it. The configuration stays the last change.
+func (p *Plan) addSweeper() {
+	sweeps := func(w config.Worker) bool {
+		return strings.HasSuffix(w.Script, outboxScript) || slices.Contains(w.Queues, "pogod-outbox")
 	}
-	return &Change{Path: config.DefaultFile, Text: sweeperTable, Append: true}
+	if c, err := p.draft(""); err == nil && slices.ContainsFunc(c.Workers, sweeps) {
+		return
+	}
+
+	change := Change{Path: config.DefaultFile, Append: true}
+	if i := slices.IndexFunc(p.Changes, Change.configures); i >= 0 {
+		change = p.Changes[i]
+		p.Changes = slices.Delete(p.Changes, i, i+1)
+	}
+	change.Text += sweeperTable
+	p.Changes = append(p.Changes, change)
 }

@@ -125,6 +125,28 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 	return p, nil
 }
 
+// Check fails if a node would refuse the planned pogod.toml.
+func (p *Plan) Check() error {
+	i := slices.IndexFunc(p.Changes, Change.configures)
+	if i < 0 {
+		return nil
+	}
+	if _, err := p.draft(p.Changes[i].Text); err != nil {
+		return fmt.Errorf("nothing was written, because a node would refuse the result: %w\n"+
+			"Fit these lines into pogod.toml, and run init again:\n%s", err, p.Changes[i].Text)
+	}
+	return nil
+}
+
+func (c Change) configures() bool { return c.Path == config.DefaultFile }
+
+// draft reads pogod.toml, which may be missing, with an addition.
+func (p *Plan) draft(addition string) (*config.Config, error) {
+	o := config.Options{Dir: p.Dir, File: config.DefaultFile, Data: "/draft"} // Dir may be too long for a socket
+	c, _, err := config.ExplainDraft(o, []byte(p.read(o.File)+addition))
+	return c, err
+}
+
 // newPlan returns a plan with what every directory needs.
 func newPlan(dir string) (*Plan, error) {
 	if _, err := os.ReadDir(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -110,23 +110,13 @@ func (p *Plan) environment() string {
 
 // queuesOf returns the queues for the worker of one environment, and those of its failure transports.
 func (p *Plan) queuesOf(m *messenger, failures []string) (served, parked []string) {
-	for _, file := range m.unread {
-		p.note("The transports in %q cannot be read. "+
-			"Check that pogod.toml has the queue of each that is pogod's.", file)
-	}
-
 	var ours []use
 	for _, t := range m.transports {
 		if strings.Contains(m.withParameters(t.DSN), dsnVariable+")") {
 			p.switchVariable(m)
 		}
 
-		switch queue := t.queue(m); {
-		case queue == "":
-		case !isPlainName(queue):
-			p.note("The queue of the transport %q cannot be read. "+
-				"For pogod, its DSN must be pogod://QUEUE, and pogod.toml must have that queue.", t.Name)
-		default:
+		if queue := t.queue(m); isPlainName(queue) { // pogod:check names the others
 			ours = append(ours, use{transport: t.Name, queue: queue, parked: slices.Contains(failures, t.Name)})
 		}
 	}
