@@ -30,7 +30,7 @@ final class InstallStagesTest extends TestCase
         $this->assertStringContainsString('--queue-only first', $this->install('--scheduler || :'));
 
         $said = $this->install('--queue-only');
-        $this->assertMatchesRegularExpression('/lost or done twice.*pogod:move redis pogod.*Left to do:/s', $said);
+        $this->assertMatchesRegularExpression('/is redis.*--from.*^QUEUE_CONNECTION=pogod$.*pogod:check/ms', $said);
         $this->assertStringNotContainsString('crontab', $said);
         $first = $this->project->run(self::FILES);
         $this->assertStringStartsWith("QUEUE_CONNECTION=pogod\nBROADCAST_CONNECTION=log\nCACHE_STORE=file\n", $first);
@@ -108,7 +108,7 @@ final class InstallStagesTest extends TestCase
         $this->project->replace('config/queue.php', "env('QUEUE_CONNECTION')", "'redis'");
         $said = $this->install('--queue-only');
         $this->assertStringContainsString('Jobs still go to redis', $said);
-        $this->assertStringNotContainsString('.env: QUEUE', $said);
+        $this->assertStringNotContainsString('=pogod', $said);
 
         $this->project->replace('config/queue.php', "'default' => 'redis'", "'default' => env('QUEUE_DRIVER')");
         $this->project->write('.env', "QUEUE_DRIVER=redis\n");
@@ -118,11 +118,11 @@ final class InstallStagesTest extends TestCase
         $this->assertSame($env, $this->project->read('.env'));
 
         $this->project->write('routes/web.php', "<?php config(['queue.default' => 'redis']);");
-        $this->assertMatchesRegularExpression('/DRIVER \.+ no effect.*failed/s', $this->install('|| echo failed'));
+        $this->assertMatchesRegularExpression('/DRIVER has no effect.*failed/s', $this->install('|| echo failed'));
 
         $this->project->write('routes/web.php', '<?php');
         $this->project->write('.env', $env);
-        $this->assertMatchesRegularExpression('/QUEUE_DRIVER \.+ set/', $this->install());
+        $this->assertMatchesRegularExpression('/^QUEUE_DRIVER=pogod$/m', $this->install());
     }
 
     public function testRemoteWritesNothingForANode(): void

@@ -46,13 +46,7 @@ final class InstallTest extends TestCase
 
     public function testTellsHowToOpenTheDashboard(): void
     {
-        $this->assertMatchesRegularExpression('~dashboard is at /pogod .*operatePogod~s', $this->install());
-
-        $define = fn (string $gate) => "<?php Illuminate\Support\Facades\Gate::define('$gate', fn () => true);";
-        $this->project->write('routes/web.php', $define('viewHorizon'));
-        $this->assertStringContainsString('viewHorizon does not open', $this->install());
-        $this->project->write('routes/web.php', $define('viewPogod'));
-        $this->assertStringNotContainsString('Gate::define', $this->install());
+        $this->assertMatchesRegularExpression('~dashboard is at /pogod\..*operatePogod~s', $this->install());
     }
 
     public function testKeepsSecretThatCachedConfigurationHides(): void
@@ -123,7 +117,7 @@ final class InstallTest extends TestCase
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));
         $env = "QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n" . self::OF_STEPS;
         $this->assertSame($env, $this->project->read('.env'));
-        $this->assertMatchesRegularExpression('/crontab.*connection redis.*ping_interval/s', $said);
+        $this->assertMatchesRegularExpression('/crontab.*is redis.*ping_interval/s', $said);
         $this->project->run('pogod config check');
     }
 
@@ -132,10 +126,9 @@ final class InstallTest extends TestCase
         $this->configureCache("env('CACHE_STORE', 'file')");
         $this->project->write('.env', "QUEUE_CONNECTION=sync\nCACHE_STORE=redis\n");
         $this->project->write('.env.example', "CACHE_STORE=redis\n");
-        $this->project->write('config/session.php', "<?php return ['driver' => 'redis'];");
 
         $this->assertMatchesRegularExpression(
-            '/values stay in redis.*held in redis are not carried over.*used for cached values, and for sessions/s',
+            '/values stay in redis.*held in redis are not carried over/s',
             $this->install(),
         );
         $this->assertCache('CACHE_STORE=pogod-locks POGOD_CACHE_VALUES=redis');
@@ -157,7 +150,6 @@ final class InstallTest extends TestCase
 
         $this->assertCache('CACHE_DRIVER=pogod-locks POGOD_CACHE_VALUES=file');
         $this->assertStringContainsString('<env name="CACHE_DRIVER" value="array"/>', $said); // it has no <php>
-        $this->assertStringNotContainsString('Redis', $said);
 
         $this->project->write('phpunit.xml', '<env name="CACHE_DRIVER" value="array"/>');
         $this->assertStringNotContainsString('phpunit.xml', $this->install('--cache=all'));
@@ -175,20 +167,17 @@ final class InstallTest extends TestCase
     public function testEarlierInstallationKeepsItsStoreUntilItAsks(): void
     {
         $this->configureCache("env('CACHE_STORE', 'redis')");
-        $this->assertStringContainsString('used for cached values and locks', $this->install('--cache=keep'));
+        $this->install('--cache=keep');
 
         // Once it is known by its scripts alone, and once by its queue alone.
         $this->project->replace('.env', 'QUEUE_CONNECTION=pogod', 'QUEUE_CONNECTION=sync');
-        $this->assertStringContainsString('--cache=locks', $this->install());
+        $this->install();
         $this->project->run('rm *-worker.php');
         $this->install('--force');
         $this->assertCache('');
 
         $this->project->write('pogod.toml', '# mine');
-        $this->assertMatchesRegularExpression(
-            '/held in redis are not carried over.*used for the throttling of HTTP/s',
-            $this->install('--cache=all'),
-        );
+        $this->assertStringContainsString('held in redis are not carried over', $this->install('--cache=all'));
         $this->assertCache('CACHE_STORE=pogod POGOD_CACHE_VALUES=redis');
         $this->assertStringContainsString('Nothing was changed', $this->install('--cache=all'));
         $this->install('--cache=locks');

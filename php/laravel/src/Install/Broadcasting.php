@@ -39,10 +39,11 @@ final class Broadcasting
         }
 
         // A new checkout has the app in pogod.toml, but not in its .env.
-        $table = Toml::tables($plan->toml, 'websocket.app')[0] ?? '';
+        $written = fn (string $key): ?string => collect(Toml::of($plan->toml)->get('[[websocket.app]]', $key))
+            ->first(fn (string $value): bool => !str_contains($value, '${'));
         $app = config('broadcasting.connections.pogod');
-        $id = $app['app_id'] ?: $plan->env['REVERB_APP_ID'] = Toml::value($table, 'id') ?? 'laravel';
-        $key = $app['key'] ?: $plan->env['REVERB_APP_KEY'] = Toml::value($table, 'key') ?? Str::random(20);
+        $id = $app['app_id'] ?: $plan->env['REVERB_APP_ID'] = $written('id') ?? 'laravel';
+        $key = $app['key'] ?: $plan->env['REVERB_APP_KEY'] = $written('key') ?? Str::random(20);
         $secret = $app['secret'] ?: $plan->env['REVERB_APP_SECRET'] = self::secretOf((string) $id);
 
         $plan->addWebSocketApp((string) $id, $key, $secret);

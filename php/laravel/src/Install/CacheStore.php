@@ -28,8 +28,6 @@ final class CacheStore
     public static function choose(Plan $plan, string $choice): void
     {
         if ($choice === 'keep') {
-            self::mentionRedis($plan, self::driver(self::current()));
-
             return;
         }
 
@@ -37,7 +35,6 @@ final class CacheStore
         if ($store !== self::current()) {
             self::change($plan, $store);
         }
-        self::mentionRedis($plan, $store);
     }
 
     /** For a first installation without other workers. It goes on without the store if it must. */
@@ -47,17 +44,7 @@ final class CacheStore
             self::choose($plan, self::isOurs(self::current()) ? 'keep' : 'locks');
         } catch (InvalidArgumentException $e) {
             $plan->todo[] = "Locks are not in pogod. {$e->getMessage()} Then run pogod:install --cache=locks.";
-            self::choose($plan, 'keep');
         }
-    }
-
-    /** For an application whose locks may be held at this moment, and whose workers read the store. */
-    public static function leave(Plan $plan): void
-    {
-        if (!self::isOurs(self::current())) {
-            $plan->notes[] = 'The cache store stays as it is. To have locks in pogod, run pogod:install --cache=locks.';
-        }
-        self::choose($plan, 'keep');
     }
 
     /** The store that the application has apart from pogod's, or '' if there is none. */
@@ -122,27 +109,6 @@ final class CacheStore
             'config/cache.php reads neither CACHE_STORE nor CACHE_DRIVER. '
             . "Write 'default' => env('CACHE_STORE', '" . self::current() . "') there.",
         );
-    }
-
-    /** @param string $driver of the default store, once the plan is carried out */
-    private static function mentionRedis(Plan $plan, string $driver): void
-    {
-        $uses = [];
-        if (self::driver(self::former()) === 'redis') {
-            $uses[] = match ($driver) {
-                'pogod' => 'the throttling of HTTP requests',
-                'pogod-locks' => 'cached values',
-                default => 'cached values and locks',
-            };
-        }
-        if (config('session.driver') === 'redis') {
-            $uses[] = 'sessions';
-        }
-
-        if ($uses !== []) {
-            $plan->checks[] = 'Redis is still used for ' . implode(', and for ', $uses)
-                . '. Move that elsewhere, such as to the database, before Redis goes.';
-        }
     }
 
     private static function current(): string

@@ -68,11 +68,23 @@ final class Changes
 
     private function addToml(): void
     {
-        if ($this->replacing !== Replacing::Nothing) {
-            $this->addNew('pogod.toml', $this->plan->toml);
-        } elseif (File::exists(base_path('pogod.toml'))) {
-            $this->add('pogod.toml', $this->plan->toml);
+        $old = $this->replacing === Replacing::Nothing ? (string) (new Installation())->toml : '';
+        if ($this->plan->isRemote || $this->plan->toml === $old) {
+            return;
         }
+
+        $new = str_contains($old, "\r\n") ? preg_replace('/\r?\n/', "\r\n", $this->plan->toml) : $this->plan->toml;
+        $result = Toml::of($new);
+        if ($result->refusal !== null) {
+            throw new InvalidArgumentException("A node would refuse the result: $result->refusal.\n"
+                . "Fit these lines into pogod.toml, and run this command again:\n{$this->plan->added}");
+        }
+        if (!$result->isChecked) {
+            $this->plan->notes[] = 'pogod.toml is unchecked, because pogod is missing here, or older than its package. '
+                . 'Run `pogod config check` on the server.';
+        }
+
+        $this->replacing === Replacing::Nothing ? $this->add('pogod.toml', $new) : $this->addNew('pogod.toml', $new);
     }
 
     private function addIgnored(): void

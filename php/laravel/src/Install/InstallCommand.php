@@ -5,13 +5,13 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Install;
 
 use Illuminate\Console\Command;
-use Illuminate\Support\Arr;
 use InvalidArgumentException;
 
 final class InstallCommand extends Command
 {
     protected $signature = 'pogod:install
         {--queue-only : Take over only the queue; the other options can add the rest later}
+        {--from= : The connections that the servers use now, with commas: pogod replaces them}
         {--remote : Use a node without PHP: take over only the queue, and keep queue:work}
         {--horizon : Make the workers from config/horizon.php; the default if there is one}
         {--no-horizon : Do not read config/horizon.php}
@@ -41,15 +41,15 @@ final class InstallCommand extends Command
             $plan = $stages->plan();
             $changes = new Changes($plan, $replacing);
         } catch (InvalidArgumentException $e) {
-            $this->components->error("{$e->getMessage()} Nothing was changed.");
+            [$reason, $lines] = explode("\n", "{$e->getMessage()}\n", 2);
+            $this->components->error("$reason Nothing was changed.");
+            $this->output->write($lines);
 
             return self::FAILURE;
         }
 
         if ($changes->areNone()) {
-            $plan->notes[] = 'All that you have asked for is set up already. Nothing was changed.';
-        } else {
-            $plan->todo[] = self::lastStep($plan, $replacing);
+            $plan->notes[] = 'Nothing was changed.';
         }
         foreach ($changes->writeFiles() as $name) {
             $this->components->twoColumnDetail($name, 'written');
@@ -57,6 +57,12 @@ final class InstallCommand extends Command
 
         $works = $this->saveEnv($plan, $changes->env);
         $this->tell($plan);
+        if ($works) {
+            $this->tellVariables($plan);
+            $this->components->info(self::lastStep($plan, $replacing)
+                . ' Then `php artisan pogod:check` on the server names what is left to do.');
+            $this->output->writeln($plan->commands, $this->output::OUTPUT_RAW);
+        }
 
         return $works ? self::SUCCESS : self::FAILURE;
     }
@@ -66,7 +72,7 @@ final class InstallCommand extends Command
         return match (true) {
             $plan->commands !== [] => "Run the commands below in Horizon's place. docs/laravel-remote.md is the guide.",
             $plan->isRemote => 'Start your workers with `php artisan queue:work`. docs/laravel-remote.md is the guide.',
-            $replacing !== Replacing::Nothing => 'Start it all with `pogod serve`.',
+            $replacing !== Replacing::Nothing => 'Start the node with `pogod serve`, or as a service.',
             $plan->needsRestart => 'Restart each node.',
             default => 'Run `pogod config reload` on each node.',
         };
@@ -99,32 +105,12 @@ final class InstallCommand extends Command
             $plan->urgent[] = "Check the result with `php artisan about`. The installer could not: $error";
         }
 
-        return $this->report($plan, $settings);
-    }
-
-    /** @param array<string, mixed>|null $settings what the application has now; null if that is unknown */
-    private function report(Plan $plan, ?array $settings): bool
-    {
-        $file = $this->laravel->environmentFile();
-        $faults = [];
-        foreach ($settings === null ? [] : $plan->expected as $name => ['key' => $key, 'value' => $value]) {
-            if ($settings[$key] !== $value) {
-                $faults[$name] = "$name has no effect: $key is " . json_encode($settings[$key]) . '. Look for what '
-                    . 'overrides it, in config/' . strtok($key, '.') . '.php, a provider or the environment.';
-            }
+        $isOverridden = fn (array $one): bool => $settings !== null && $settings[$one['key']] !== $one['value'];
+        $faults = array_filter($plan->expected, $isOverridden);
+        foreach ($faults as $name => ['key' => $key]) {
+            $this->components->error("$name has no effect: $key is " . json_encode($settings[$key]) . '. Look for what '
+                . 'overrides it, in config/' . strtok($key, '.') . '.php, a provider or the environment.');
         }
-
-        foreach (array_keys($plan->env) as $name) {
-            $state = isset($faults[$name]) ? 'no effect' : ($settings === null ? 'written' : 'set');
-            $this->components->twoColumnDetail("$file: $name", $state);
-        }
-
-        $names = array_keys(Arr::except($plan->env, array_keys($faults)));
-        if ($names !== []) {
-            array_unshift($plan->urgent, 'On your servers, start the node first. Then set these together: '
-                . implode(', ', $names) . '.');
-        }
-        array_unshift($plan->urgent, ...array_values($faults));
 
         return $faults === [];
     }
@@ -142,9 +128,18 @@ final class InstallCommand extends Command
         ];
         foreach (array_filter($lists) as $heading => $items) {
             $this->components->info($heading);
-            $this->components->bulletList($items);
+            $this->components->bulletList(array_unique($items));
         }
-        $this->output->writeln($plan->commands, $this->output::OUTPUT_RAW);
+    }
+
+    private function tellVariables(Plan $plan): void
+    {
+        if ($plan->env !== []) {
+            $this->components->info('.env now has these lines. Put them into that of each server, once its node runs:');
+        }
+        foreach ($plan->env as $name => $value) {
+            $this->line(str_ends_with($name, '_SECRET') ? "# Copy $name from the .env here." : "$name=$value");
+        }
     }
 
     /** Without a terminal the answer is no: Symfony would wait for it on any open input. */

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Install;
 
 use Illuminate\Support\Facades\File;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Replaced;
 
 /**
  * What earlier runs of the installer have left in the application.
@@ -26,6 +27,7 @@ final class Installation
     public function exists(): bool
     {
         return Connector::drives(config('queue.default'))
+            || Replaced::names() !== []
             || self::hasScript(QueueConnection::SCRIPT)
             || self::hasScript(Schedule::SCRIPT);
     }
@@ -38,12 +40,7 @@ final class Installation
 
     public function names(string $script): bool
     {
-        return Toml::names((string) $this->toml, $script);
-    }
-
-    public function hasWebSockets(): bool
-    {
-        return Toml::tables((string) $this->toml, 'websocket.app') !== [];
+        return $this->toml !== null && Toml::of($this->toml)->names($script);
     }
 
     private static function hasScript(string $name): bool

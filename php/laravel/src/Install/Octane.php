@@ -29,23 +29,22 @@ final class Octane
             );
         }
 
-        if (Toml::names($plan->toml, self::WORKER)) {
+        if (Toml::of($plan->toml)->names(self::WORKER)) {
             return;
         }
 
-        $web = Toml::tables($plan->toml, 'web')[0] ?? '';
-        if (Toml::value($web, '(?:worker|env[\w.]*)') !== null || Toml::tables($plan->toml, 'web.env') !== []) {
-            throw new InvalidArgumentException(
-                "In pogod.toml, [web] has a worker or env already. Add Octane's by hand: see docs/worker-mode.md.",
-            );
-        }
-
         // What octane:start gives its workers. Laravel and packages look for LARAVEL_OCTANE.
-        $plan->setWebWorker(self::WORKER, [
-            'LARAVEL_OCTANE' => '1',
-            'MAX_REQUESTS' => '500',
-            'REQUEST_MAX_EXECUTION_TIME' => (string) (int) config('octane.max_execution_time', 30),
-        ]);
+        $seconds = (int) config('octane.max_execution_time', 30);
+        $lines = 'worker = "' . self::WORKER . "\"\n"
+            . 'env = { LARAVEL_OCTANE = "1", MAX_REQUESTS = "500", REQUEST_MAX_EXECUTION_TIME = "' . $seconds . '" }';
+        $plan->addToWeb($lines);
+        $plan->needsRestart = true;
+
+        $result = Toml::of($plan->toml);
+        $workers = array_filter($result->get('[web]', 'worker'));
+        if (count($workers) !== 1 || count($result->get('[web]', 'env')) !== 1) {
+            throw new InvalidArgumentException("In pogod.toml, give [web] this worker and env yourself.\n$lines");
+        }
 
         $plan->todo[] = 'Stop octane:start. In deployments, replace octane:reload by `pogod php reload`.';
         if (config('octane.server') === 'swoole') {

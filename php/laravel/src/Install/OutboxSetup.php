@@ -46,9 +46,7 @@ final class OutboxSetup
         $all = self::checked([...self::connections($plan), $name]);
 
         $plan->choose(Outboxes::FALLBACK_VARIABLE, true, Outboxes::FALLBACK_SETTING);
-        if ($all !== self::connections($plan)) {
-            self::planSetting($plan, $all);
-        }
+        $plan->choose(Outboxes::VARIABLE, implode(',', $all), Outboxes::SETTING);
         self::planMigration($plan, $name);
     }
 
@@ -63,7 +61,7 @@ final class OutboxSetup
         $all = self::checked([...$before, ...$names]);
 
         if ($all !== $before) {
-            self::planSetting($plan, $all);
+            $plan->choose(Outboxes::VARIABLE, implode(',', $all), Outboxes::SETTING);
         }
         foreach (array_diff($all, $before) ?: $names as $name) {
             self::planMigration($plan, $name);
@@ -90,14 +88,6 @@ final class OutboxSetup
         return array_values(array_unique($names));
     }
 
-    /** @param list<string> $all */
-    private static function planSetting(Plan $plan, array $all): void
-    {
-        $plan->choose(Outboxes::VARIABLE, implode(',', $all), Outboxes::SETTING);
-        $plan->urgent[] = Outboxes::VARIABLE . ' names connections of config/database.php. '
-            . 'If your servers use another one than ' . implode(',', $all) . ', name theirs.';
-    }
-
     /** That of the default connection names none: it may be SQLite here, and MySQL on the servers. */
     private static function planMigration(Plan $plan, string $name): void
     {
@@ -112,35 +102,29 @@ final class OutboxSetup
         }
 
         $path = "$directory/" . self::FIRST . $ending;
-        if (isset($plan->migrations[$path])) {
-            return;
-        }
-
         $stub = Plan::stub('outbox-migration.php');
         $plan->migrations[$path] = $isDefault
             ? $stub
             : str_replace("Migration\n{\n", "Migration\n{\n    protected \$connection = '$name';\n\n", $stub);
-        $plan->urgent[] = isset($plan->env[Outboxes::FALLBACK_VARIABLE])
-            ? 'Run `php artisan migrate`. Until then, jobs wait for the commit, and a crash after it can lose them.'
-            : "Run `php artisan migrate` first, on your servers too: transactions of $name need the table.";
+        $plan->urgent[] = "An outbox keeps the jobs of $name in their transaction. Run `php artisan migrate` first, "
+            . 'also on servers. If they use another database connection, name it in ' . Outboxes::VARIABLE . '.';
     }
 
     private static function planSweeper(Plan $plan): void
     {
         $plan->scripts[] = self::SCRIPT;
-        if (Toml::names($plan->toml, self::SCRIPT)) {
-            return;
-        }
+        $toml = Toml::of($plan->toml);
 
-        // The first [[worker]] of a file would take the place of the one that pogod runs by default.
-        if (!preg_match('/^\s*\[\[\s*worker\s*]]/m', $plan->toml)) {
+        if (!$toml->has('[[worker]]')) {
             $plan->todo[] = 'pogod.toml has no [[worker]] here. Give the nodes one with script = "' . self::SCRIPT
                 . '", processes = 1 and queues = ["pogod-outbox"], or it is swept only between jobs.';
-
-            return;
+        } elseif (!$toml->names(self::SCRIPT)) {
+            $plan->addTable('[[worker]]', [
+                'name' => in_array('outbox', $toml->get('[[worker]]', 'name'), true) ? 'outbox-sweeper' : 'outbox',
+                'script' => self::SCRIPT,
+                'processes' => 1,
+                'queues' => ['pogod-outbox'], // it takes no job, and "default" would count as served
+            ]);
         }
-
-        $isTaken = preg_match('/^\s*name\s*=\s*["\']outbox["\']/m', $plan->toml);
-        $plan->addSweeper($isTaken ? 'outbox-sweeper' : 'outbox', self::SCRIPT);
     }
 }

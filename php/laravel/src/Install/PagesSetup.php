@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Install;
 
 use Illuminate\Support\Facades\File;
+use Illuminate\Support\Str;
+use InvalidArgumentException;
 
 /**
  * Decides whether the node serves the pages.
@@ -15,21 +17,16 @@ final class PagesSetup
 {
     public static function areServed(string $toml): bool
     {
-        return Toml::value(Toml::tables($toml, 'web')[0] ?? '', 'enabled') !== 'false';
-    }
-
-    /** For a new pogod.toml. */
-    public static function leave(Plan $plan): void
-    {
-        $plan->toml = Toml::withLines($plan->toml, 'web', 'enabled = false             # whether pogod serves pages');
-        $plan->urgent[] = "php-fpm and artisan dispatch through the node's socket. If they run as another user than "
-            . 'the node, set [node] group and socket: see "How do other users push?" in docs/operations.md.';
+        return Toml::of($toml)->get('[web]', 'enabled') !== [false];
     }
 
     public static function takeOver(Plan $plan): void
     {
-        if (!self::areServed($plan->toml)) {
-            $plan->toml = Toml::withTrue($plan->toml, 'web', 'enabled');
+        $enabled = Toml::of($plan->toml)->get('[web]', 'enabled')[0] ?? true;
+        if (is_string($enabled)) {
+            $plan->todo[] = "In pogod.toml, [web] enabled is $enabled. Pages are served only where that is true.";
+        } elseif (!$enabled) {
+            $plan->toml = self::switchedOn($plan->toml);
             $plan->needsRestart = true;
             $plan->todo[] = 'Try the pages at [web] listen, by default 127.0.0.1:8080. Then let nginx pass requests '
                 . 'there and set [web] trusted_proxies, or set [web] domains and stop nginx. See docs/web.md.';
@@ -40,5 +37,15 @@ final class PagesSetup
             $plan->todo[] = 'Of public/, only index.php runs. Add to [web] scripts what visitors need of: '
                 . implode(', ', $others) . '.';
         }
+    }
+
+    private static function switchedOn(string $toml): string
+    {
+        $lines = explode("\n", $toml);
+        $index = (int) Str::afterLast(Toml::of($toml)->get('[web]', 'enabled', 'where')[0], ':') - 1;
+        $lines[$index] = preg_replace('/enabled\W+\Kfalse/', 'true', $lines[$index] ?? '', 1);
+        $toml = implode("\n", $lines);
+
+        return self::areServed($toml) ? $toml : throw new InvalidArgumentException('Set [web] enabled = true by hand.');
     }
 }

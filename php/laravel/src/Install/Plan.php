@@ -14,6 +14,12 @@ final class Plan
     /** The text of pogod.toml. */
     public string $toml;
 
+    /** The lines that were added to it, for a person who must write them by hand. */
+    public string $added = '';
+
+    /** The longest time-out of a queue, in seconds. At first it is that of the stub. */
+    public int $longestJob = 90;
+
     /** @var array<string, string> values for .env */
     public array $env = [];
 
@@ -91,33 +97,28 @@ final class Plan
         ] + $keys);
     }
 
-    /** It takes no job. With the default of `queues`, pogod would count "default" as served. */
-    public function addSweeper(string $name, string $script): void
+    /** Adds lines at the top of [web], which may be missing. */
+    public function addToWeb(string $lines): void
     {
-        $keys = ['name' => $name, 'script' => $script, 'processes' => 1, 'queues' => ['pogod-outbox']];
-        $this->addTable('[[worker]]', $keys);
+        $toml = preg_replace('/^(?:\xEF\xBB\xBF)?\h*\[\h*web\h*].*/m', "$0\n$lines", $this->toml, 1, $count);
+        $this->toml = $count > 0 ? $toml : "$toml\n[web]\n$lines\n";
+        $this->added .= "\n[web]\n$lines\n";
     }
 
-    /** @param array<string, string> $env */
-    public function setWebWorker(string $script, array $env): void
-    {
-        $keys = implode("\n", self::pairs(['worker' => $script, 'env' => $env]));
-        $this->toml = Toml::withLines($this->toml, 'web', $keys);
-        $this->needsRestart = true;
-    }
-
+    /** A visibility_timeout must be in seconds. */
     public function addQueue(string $name, array $keys): void
     {
         $this->addTable('[queue.' . self::encode($name) . ']', $keys);
+        $this->longestJob = max($this->longestJob, (int) ($keys['visibility_timeout'] ?? 0));
     }
 
-    /** An app that pogod.toml has already stays as it is. */
+    /** An app that pogod.toml has already stays as it is. One whose id is a variable may be this one. */
     public function addWebSocketApp(string $id, string $key, string $secret, array $keys = []): void
     {
         $file = self::secretFileOf($id);
-        foreach (Toml::tables($this->toml, 'websocket.app') as $table) {
-            if (Toml::value($table, 'id') === $id) {
-                $this->secrets += Toml::names($table, $file) ? [$file => $secret] : [];
+        foreach (Toml::of($this->toml)->get('[[websocket.app]]', 'id') as $present) {
+            if ($present === $id || str_contains($present, '${')) {
+                $this->secrets += str_contains($this->toml, $file) ? [$file => $secret] : [];
 
                 return;
             }
@@ -131,9 +132,15 @@ final class Plan
     }
 
     /** Keys whose value is null are left out. */
-    private function addTable(string $header, array $keys): void
+    public function addTable(string $header, array $keys): void
     {
-        $this->toml .= "\n$header\n" . implode("\n", self::pairs($keys)) . "\n";
+        $this->append("$header\n" . implode("\n", self::pairs($keys)) . "\n");
+    }
+
+    public function append(string $table): void
+    {
+        $this->toml .= "\n$table";
+        $this->added .= "\n$table";
     }
 
     private static function pairs(array $keys): array

@@ -7,12 +7,13 @@ namespace Pogod\Laravel\Install;
 use InvalidArgumentException;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Steps\EncryptedResults;
 use Pogod\Laravel\Steps\Handler;
 
 /**
- * Makes pogod the default connection, and keeps what the application relies on in the former one.
+ * Sends the jobs to pogod, and keeps what the application relies on in the former connection.
  *
  * @internal
  */
@@ -32,16 +33,19 @@ final class QueueConnection
         return self::setting((string) config('queue.default'), 'driver') === 'sync' && !Horizon::isConfigured();
     }
 
+    /** @param non-empty-list<string> $names each keeps the queue and the after_commit that it has on the server */
+    public static function replace(Plan $plan, array $names): void
+    {
+        $plan->choose(Replaced::VARIABLE, implode(',', $names), Replaced::SETTING);
+        $plan->testEnv[Replaced::VARIABLE] = '';
+        self::follow($plan, array_map(Replaced::former(...), $names));
+    }
+
+    /** Makes pogod the default connection, in place of the one that this machine has. */
     public static function takeOver(Plan $plan): void
     {
-        if (!$plan->isRemote) {
-            $plan->scripts[] = self::SCRIPT;
-        }
-
         $current = (string) config('queue.default');
         if (Connector::drives($current)) {
-            $plan->defaultQueue = Supervisor::queueOf($current);
-
             return;
         }
 
@@ -49,26 +53,41 @@ final class QueueConnection
         $former = self::setting($current, 'driver') === 'sync' && Horizon::isConfigured() ? 'redis' : $current;
         self::choose($plan, $current);
         self::keepQueueName($plan, $former);
-        self::keepTransactions($plan, $former);
-        self::keepRetryAfter($plan, $former);
-        self::mentionWaitingJobs($plan, $former);
+        self::follow($plan, [$former]);
+        if (self::setting($former, 'after_commit')) {
+            $plan->choose(Settings::AFTER_COMMIT_VARIABLE, true, 'queue.connections.pogod.after_commit');
+        }
+        $plan->todo[] = "The former connection here is $former. If your servers have another, name it with --from.";
+    }
+
+    /** @param list<string> $connections besides the default one */
+    public static function addWorker(Plan $plan, array $connections): void
+    {
+        $queues = [$plan->defaultQueue, ...array_map(Supervisor::queueOf(...), $connections)];
+        $plan->addWorker('default', $queues, ['processes' => 4, 'env' => ['QUEUE_TRIES' => '1']]);
+        $plan->urgent[] = 'A job has 1 try and 90 s. If you give queue:work other limits, write them in pogod.toml.';
+    }
+
+    /** @param non-empty-list<string> $formers */
+    private static function follow(Plan $plan, array $formers): void
+    {
+        foreach ($formers as $former) {
+            if (self::setting($former, 'driver') === 'database') {
+                self::keepTransactions($plan, $former);
+            }
+        }
+
+        // Only remote workers need it: a node sees the death of its own.
+        $seconds = max(array_map(fn (string $former): int => (int) self::setting($former, 'retry_after'), $formers));
+        if ($plan->isRemote && $seconds > 0 && self::setting('pogod', 'lease_without_timeout') === null) {
+            $plan->choose(Settings::LEASE_VARIABLE, "$seconds", 'queue.connections.pogod.lease_without_timeout');
+        }
+
         $isNew = !(new Installation())->exists() && !Outboxes::areConfigured();
         if ($isNew) { // no older worker and no older code depends on the defaults
             $plan->choose(Handler::STRICT_VARIABLE, true, Handler::STRICT_SETTING);
             $plan->choose(EncryptedResults::VARIABLE, true, EncryptedResults::SETTING);
         }
-
-        if (!$plan->isRemote) {
-            $plan->notes[] = 'In the environment local, queue:listen now starts a node unless one runs. '
-                . 'So `composer run dev` needs no change.';
-        }
-    }
-
-    public static function addWorker(Plan $plan): void
-    {
-        $plan->addWorker('default', [$plan->defaultQueue], ['processes' => 4, 'env' => ['QUEUE_TRIES' => '1']]);
-        $plan->urgent[] = "Only the queue \"$plan->defaultQueue\" has a [[worker]], with 1 try and 90 s for a job. In "
-            . 'pogod.toml, add the queues, tries and time-outs that you give to queue:work.';
     }
 
     private static function choose(Plan $plan, string $current): void
@@ -89,66 +108,21 @@ final class QueueConnection
     {
         $plan->defaultQueue = Supervisor::queueOf('pogod');
         $name = Supervisor::queueOf($former);
-        if ($name === $plan->defaultQueue || $plan->defaultQueue !== 'default') {
-            return;
-        }
-
-        if (preg_match(self::QUEUE_NAME, $name)) {
+        if ($plan->defaultQueue === 'default' && $name !== 'default' && preg_match(self::QUEUE_NAME, $name)) {
             $plan->choose(Settings::QUEUE_VARIABLE, $plan->defaultQueue = $name, 'queue.connections.pogod.queue');
-        } else {
-            $plan->checks[] = "Jobs that name no queue went to $name, and now go to default.";
         }
     }
 
     /** The driver database writes a job within the open transaction, so a rollback takes the job away. */
     private static function keepTransactions(Plan $plan, string $former): void
     {
-        $waits = (bool) self::setting($former, 'after_commit');
-
-        if (self::setting($former, 'driver') === 'database') {
-            $database = (string) (self::setting($former, 'connection') ?: config('database.default'));
-            try {
-                OutboxSetup::addWithFallback($plan, $database);
-                $plan->notes[] = "The connection $former kept jobs in their transaction. An outbox now does that.";
-            } catch (InvalidArgumentException) {
-                $waits = true;
-                $plan->checks[] = "The database $database cannot have an outbox. Jobs now wait for the commit, and a "
-                    . 'crash just after it can lose them.';
-            }
-        }
-
-        if ($waits) {
+        $database = (string) (self::setting($former, 'connection') ?: config('database.default'));
+        try {
+            OutboxSetup::addWithFallback($plan, $database);
+        } catch (InvalidArgumentException) {
             $plan->choose(Settings::AFTER_COMMIT_VARIABLE, true, 'queue.connections.pogod.after_commit');
-        }
-    }
-
-    /** Only remote workers need it: a node sees the death of its own. */
-    private static function keepRetryAfter(Plan $plan, string $former): void
-    {
-        $seconds = (int) self::setting($former, 'retry_after');
-        if (!$plan->isRemote || $seconds <= 0 || self::setting('pogod', 'lease_without_timeout') !== null) {
-            return;
-        }
-
-        $plan->choose(Settings::LEASE_VARIABLE, (string) $seconds, 'queue.connections.pogod.lease_without_timeout');
-        $plan->notes[] = "A job without a time-out may go to another worker after $seconds s, as by retry_after of "
-            . "$former. If yours take longer, raise " . Settings::LEASE_VARIABLE . '.';
-    }
-
-    private static function mentionWaitingJobs(Plan $plan, string $former): void
-    {
-        $driver = self::setting($former, 'driver');
-        if (in_array($driver, [null, 'null', 'sync'], true)) {
-            return;
-        }
-
-        $plan->urgent[] = in_array($driver, ['redis', 'database'], true)
-            ? "Jobs wait in the connection $former. Once the node runs, bring them over with "
-                . "`php artisan pogod:move $former pogod`. docs/moving.md is the guide."
-            : "Keep a worker for the connection $former until it is empty, delayed jobs included.";
-        if (!Horizon::isConfigured()) {
-            $plan->urgent[] = "Let your old workers name their connection, as in `queue:work $former`. "
-                . 'Otherwise they turn to pogod at their next start.';
+            $plan->checks[] = "The database $database cannot have an outbox. Jobs now wait for the commit, and a "
+                . 'crash just after it can lose them.';
         }
     }
 

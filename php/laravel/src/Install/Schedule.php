@@ -16,20 +16,16 @@ final class Schedule
     public static function takeOver(Plan $plan): void
     {
         $plan->scripts[] = self::SCRIPT;
-        if (Toml::names($plan->toml, self::SCRIPT)) {
+        if (Toml::of($plan->toml)->names(self::SCRIPT)) {
             return;
         }
 
-        $names = array_map(
-            static fn (string $table): ?string => Toml::value($table, 'name'),
-            Toml::tables($plan->toml, 'schedule'),
-        );
         $table = Plan::stub('schedule.toml');
-        if (in_array('laravel', $names, true)) {
+        if (in_array('laravel', Toml::of($plan->toml)->get('[[schedule]]', 'name'), true)) {
             $table = str_replace('"laravel"', '"laravel-scheduler"', $table);
         }
 
-        $plan->toml .= "\n$table";
+        $plan->append($table);
         $plan->urgent[] = 'Take schedule:run out of the crontab before the node reads pogod.toml, or tasks run twice.';
     }
 }

@@ -6,7 +6,9 @@ namespace Pogod\Laravel\Install;
 
 use Closure;
 use InvalidArgumentException;
+use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\SqliteTransactions;
 use Symfony\Component\Console\Input\InputInterface;
 
@@ -56,7 +58,7 @@ final class Stages
     /** Whether the options name later stages of an installation that exists. */
     private function onlyAdds(): bool
     {
-        if ($this->has('force', 'horizon', 'queue-only') || !$this->before->exists()) {
+        if ($this->has('force', 'horizon', 'queue-only', 'from') || !$this->before->exists()) {
             return false;
         }
 
@@ -76,9 +78,7 @@ final class Stages
         if ($this->has('octane')) {
             Octane::takeOver($this->plan);
         }
-        if ($this->has('cache')) {
-            CacheStore::choose($this->plan, $this->input->getOption('cache'));
-        }
+        $this->planCache();
         if ($this->has('broadcasting', 'reverb')) {
             $this->planBroadcasting();
         }
@@ -100,22 +100,16 @@ final class Stages
             $this->plan->urgent[] = 'Set POGOD_URL and POGOD_TOKEN. `pogod init --remote` sets a node up for them.';
         }
 
-        QueueConnection::takeOver($this->plan);
-        if ($this->has('horizon')) {
-            Horizon::takeOver($this->plan, (string) $this->input->getOption('horizon-env'));
-        } elseif (!$this->has('no-horizon')) {
-            Horizon::offer($this->plan, (string) $this->input->getOption('horizon-env'));
-        }
+        $this->planQueue();
         $this->planCache();
         $this->planSqlite();
         $this->planOutbox();
-        Dashboard::mention($this->plan);
     }
 
     private function planAll(): void
     {
-        $isStage = $this->has('scheduler', 'broadcasting', 'pages') && !$this->has('queue-only', 'force', 'horizon');
-        if ($isStage) {
+        $setsUpQueue = $this->has('queue-only', 'force', 'horizon', 'from');
+        if ($this->has('scheduler', 'broadcasting', 'pages') && !$setsUpQueue) {
             throw new InvalidArgumentException(
                 'There is no installation with a pogod.toml to add to. Run pogod:install --queue-only first.',
             );
@@ -124,20 +118,24 @@ final class Stages
         if ($this->has('scheduler') || $this->includes($this->before->names(Schedule::SCRIPT))) {
             Schedule::takeOver($this->plan);
         }
+        $this->plan->scripts[] = QueueConnection::SCRIPT;
         $this->planQueue();
         $this->planCache();
         $this->planPages();
-        if ($this->has('broadcasting', 'reverb') || $this->includes($this->before->hasWebSockets())) {
+        $hadWebSockets = Toml::of($this->before->toml)->has('[[websocket.app]]');
+        if ($this->has('broadcasting', 'reverb') || $this->includes($hadWebSockets)) {
             $this->planBroadcasting();
         }
         $this->planSqlite();
         $this->planOutbox();
-        Dashboard::mention($this->plan);
 
-        if (!$this->before->hasWorkers()) {
-            $this->plan->todo[] = PagesSetup::areServed($this->plan->toml)
-                ? 'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.'
-                : "In deployments, run queue:restart, which reaches pogod's workers too.";
+        if (!$this->before->hasWorkers() && PagesSetup::areServed($this->plan->toml)) {
+            $this->plan->todo[] = 'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.';
+        }
+        $config = config('services.pogod.dashboard');
+        if ($config['enabled'] && !$this->has('queue-only')) {
+            $this->plan->notes[] = "The dashboard is at {$config['domain']}/" . Routes::path() . '. '
+                . 'Outside the environment local it needs the gate viewPogod or operatePogod: see docs/dashboard.md.';
         }
     }
 
@@ -149,37 +147,57 @@ final class Stages
 
     private function planQueue(): void
     {
-        QueueConnection::takeOver($this->plan);
-        if ($this->replacing() === Replacing::Nothing) {
-            return;
-        }
-
         $environment = $this->input->hasParameterOption('--horizon-env', true)
             ? (string) $this->input->getOption('horizon-env')
             : Horizon::environmentIn((string) $this->before->toml);
+        $replaced = $this->planConnections($this->has('no-horizon') ? null : $environment);
+        if ($this->replacing() === Replacing::Nothing && !$this->plan->isRemote) {
+            return;
+        }
+
         if ($this->has('horizon')) {
             Horizon::takeOver($this->plan, $environment);
-        } elseif ($this->has('no-horizon') || !Horizon::offer($this->plan, $environment)) {
-            QueueConnection::addWorker($this->plan);
+        } elseif (($this->has('no-horizon') || !Horizon::offer($this->plan, $environment)) && !$this->plan->isRemote) {
+            QueueConnection::addWorker($this->plan, $replaced);
         }
+        if ($replaced !== []) {
+            FormerConnections::complete($this->plan, $replaced);
+        }
+    }
+
+    /** @return list<string> those that pogod replaces */
+    private function planConnections(?string $horizonEnvironment): array
+    {
+        $isNamed = $this->input->hasParameterOption('--from', true);
+        $names = $isNamed
+            ? FormerConnections::named((string) $this->input->getOption('from'), $horizonEnvironment)
+            : FormerConnections::remembered((string) $this->before->toml);
+
+        $this->plan->defaultQueue = Supervisor::queueOf($names[0] ?? (string) config('queue.default'));
+        if ($names === []) {
+            QueueConnection::takeOver($this->plan);
+        } elseif ($isNamed || Replaced::names() === []) {
+            QueueConnection::replace($this->plan, $names);
+        }
+
+        return $names;
     }
 
     private function planCache(): void
     {
-        $mayChange = QueueConnection::wasSync() && !$this->before->exists() && !$this->has('queue-only', 'remote');
-
-        match (true) {
-            $this->has('cache') => CacheStore::choose($this->plan, $this->input->getOption('cache')),
-            $mayChange => CacheStore::offer($this->plan),
-            default => CacheStore::leave($this->plan),
-        };
+        $isNew = !$this->before->exists() && !$this->has('queue-only', 'remote', 'from');
+        if ($this->has('cache')) {
+            CacheStore::choose($this->plan, $this->input->getOption('cache'));
+        } elseif ($isNew && QueueConnection::wasSync()) {
+            CacheStore::offer($this->plan);
+        }
     }
 
     private function planPages(): void
     {
         if (!$this->has('pages', 'octane') && !$this->includes(PagesSetup::areServed((string) $this->before->toml))) {
             if ($this->replacing() !== Replacing::Nothing) {
-                PagesSetup::leave($this->plan);
+                $this->plan->addToWeb('enabled = false             # whether pogod serves pages');
             }
 
             return;
@@ -231,10 +249,8 @@ final class Stages
             OutboxSetup::add($this->plan, $named ?: $present ?: [$default]);
         } elseif ($present !== [] || $this->before->names(OutboxSetup::SCRIPT)) {
             OutboxSetup::add($this->plan, []);
-        } elseif (OutboxSetup::isPossible()) {
-            ($this->agrees)($question)
-                ? OutboxSetup::add($this->plan, [$default])
-                : $this->plan->notes[] = 'To commit jobs with your transactions, run pogod:install --outbox.';
+        } elseif (!$this->has('from') && OutboxSetup::isPossible() && ($this->agrees)($question)) {
+            OutboxSetup::add($this->plan, [$default]);
         }
     }
 

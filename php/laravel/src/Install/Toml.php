@@ -4,54 +4,78 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Install;
 
+use Illuminate\Support\Arr;
+use Illuminate\Support\Str;
+use Symfony\Component\Process\ExecutableFinder;
+use Symfony\Component\Process\Process;
+
 /**
- * Reads and edits the text of a pogod.toml, and keeps its comments and its layout. It knows only tables with a header.
+ * What pogod reads in the text of a pogod.toml. A ${VARIABLE} stays as it is written, since only the server knows it.
  *
  * @internal
  */
 final class Toml
 {
-    /** Whether a value names a file, outside a comment. */
-    public static function names(string $toml, string $file): bool
+    /** False if this machine has no pogod that reads drafts. */
+    public readonly bool $isChecked;
+
+    /** Why a node would not start with the text. */
+    public readonly ?string $refusal;
+
+    /** @var list<array{table: string, key: string, value: mixed, where: string}> */
+    private readonly array $settings;
+
+    public static function of(?string $text): self
     {
-        return (bool) preg_match('/^[^#\n]*' . preg_quote($file, '/') . '/m', $toml);
+        static $known = [];
+
+        return $known[(string) $text] ??= new self((string) $text);
     }
 
-    /** @return list<string> the lines below each header of that name, such as "web" or "websocket.app" */
-    public static function tables(string $toml, string $name): array
+    private function __construct(string $text)
     {
-        preg_match_all('/' . self::header($name) . '((?:(?![ \t]*\[).*\n?)*+)/m', $toml, $found);
+        // The checkout's own data directory may be too long for a socket.
+        $program = (new ExecutableFinder())->find('pogod', 'pogod', [dirname(PHP_BINARY)]);
+        $command = [$program, 'config', 'show', '--json', '--draft', '--data=/draft'];
+        $pogod = rescue(fn () => tap(new Process($command, base_path(), input: $text))->run(), report: false);
+        $answer = json_decode((string) $pogod?->getOutput(), true);
 
-        return $found[1];
+        $this->refusal = $pogod?->getExitCode() === 1 ? Str::before($pogod->getErrorOutput(), "\n") : null;
+        $this->isChecked = isset($answer['settings']) || $this->refusal !== null;
+        $this->settings = $answer['settings'] ?? self::guess($text);
     }
 
-    /** A value without its quotes. Of a list or an inline table, it returns only the beginning. $key is a pattern. */
-    public static function value(string $table, string $key): ?string
+    /** Whether any value names a file. */
+    public function names(string $file): bool
     {
-        $isFound = preg_match("/^[ \\t]*$key\\s*=\\s*(?|\"([^\"]*)\"|'([^']*)'|([^\\s#]+))/m", $table, $found);
-
-        return $isFound ? $found[1] : null;
+        return str_contains(implode("\n", Arr::flatten(array_column($this->settings, 'value'))), $file);
     }
 
-    /** Adds lines at the top of a table, which may be missing. */
-    public static function withLines(string $toml, string $name, string $lines): string
+    public function has(string $table): bool
     {
-        $add = static fn (array $header): string => rtrim($header[0], "\n") . "\n$lines\n";
-        $changed = (string) preg_replace_callback('/' . self::header($name) . '/m', $add, $toml, 1, $count);
-
-        return $count > 0 ? $changed : "$toml\n[$name]\n$lines\n";
+        return in_array($table, array_column($this->settings, 'table'), true);
     }
 
-    /** Changes a key of a table from false to true. */
-    public static function withTrue(string $toml, string $name, string $key): string
+    /** @return list<mixed> a column, such as "where", of a key in "[web]" or in each "[[worker]]" */
+    public function get(string $table, string $key, string $column = 'value'): array
     {
-        $pattern = '/' . self::header($name) . "(?:(?![ \\t]*\\[).*\\n)*?[ \\t]*$key\\s*=\\s*\\Kfalse/m";
-
-        return (string) preg_replace($pattern, 'true', $toml, 1);
+        return collect($this->settings)->where('table', $table)->where('key', $key)->pluck($column)->all();
     }
 
-    private static function header(string $name): string
+    /** Stands in for pogod's answer. It knows only the form that the installer writes: a header or a key a line. */
+    private static function guess(string $text): array
     {
-        return '^[ \t]*\[\[?[ \t]*' . preg_quote($name, '/') . '[ \t]*\].*\n?';
+        $settings = [];
+        $table = '';
+        foreach (explode("\n", $text) as $index => $line) {
+            $parts = explode('=', Str::before($line, '#'), 2) + ['', ''];
+            [$key, $value] = array_map(fn (string $part): string => trim($part, " \t\r\"'\u{FEFF}"), $parts);
+
+            $table = str_starts_with($key, '[') ? str_replace(' ', '', $key) : $table;
+            $value = ['true' => true, 'false' => false][$value] ?? $value;
+            $settings[] = ['table' => $table, 'key' => $key, 'value' => $value, 'where' => ':' . ($index + 1)];
+        }
+
+        return $settings;
     }
 }
