@@ -5,6 +5,7 @@ var GetSetup = get[Setup](v1+"/setup", Readers|App, Route{
 	ID: "getSetup", Tag: "node", Summary: "Get what the command pogod:check compares with an application",
 	Query:    []Parameter{text("queues", "The queues to ask about, with spaces between them. They need not exist.")},
 	AppQuery: []string{"queues"},
+	Timeout:  ChangeTimeout, // it asks the other members, and one may hang
 	Problems: []int{400},
 })
 

@@ -101,7 +101,7 @@ final class CheckTest extends MoveTestCase
         $cron = ['PATH' => "{$this->project->dir}/bin:" . getenv('PATH')];
         $line = "* * * * * cd {$this->project->dir} && php artisan schedule:run >>/dev/null 2>&1\n";
         $this->project->write('crontab', $line);
-        $this->assertSays(1, 'Tasks run twice', '--skip=probe', $cron);
+        $this->assertSays(1, 'runs twice', '--skip=probe', $cron);
 
         $this->server->process->stop(60);
         $this->assertSays(1, 'WRONG node', '');
@@ -111,7 +111,7 @@ final class CheckTest extends MoveTestCase
         $this->assertSame([], $this->jobs('ready'));
 
         $this->project->write('crontab', "# $line* * * * * php /srv/other/artisan schedule:run\n");
-        $this->assertSays(1, 'It runs nowhere', '--skip=probe', $cron);
+        $this->assertSays(1, 'runs nowhere', '--skip=probe', $cron);
     }
 
     public function testItChecksRemoteWorkersWithTheRoleApp(): void
@@ -121,7 +121,7 @@ final class CheckTest extends MoveTestCase
         Workers::setUrl($this->project, Workers::urlOf($this->server));
         $artisan = PlainPhp::command() . ' artisan';
         $check = fn (): string => $this->server->run("$artisan pogod:check || :");
-        $this->assertStringMatchesFormat('%ANo worker takes the jobs of "default"%AIt runs nowhere%A', $check());
+        $this->assertStringMatchesFormat('%ANo worker takes the jobs of "default"%Aruns nowhere%A', $check());
 
         $this->project->write('tasks.php', '<?php $schedule->call(fn () => null)->yearly();');
         $this->server->run("$artisan schedule:run");

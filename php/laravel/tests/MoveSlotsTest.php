@@ -8,6 +8,7 @@ use App\Traveller;
 use Illuminate\Redis\Connections\PhpRedisConnection;
 use Illuminate\Support\Facades\Queue;
 use Illuminate\Support\Facades\Redis;
+use Pogod\Check\Backlog;
 use Pogod\Laravel\Move\RedisQueues;
 use Pogod\Laravel\Move\RedisServer;
 use Pogod\Laravel\Node;
@@ -68,7 +69,7 @@ final class MoveSlotsTest extends MoveTestCase
 
         $this->assertSame([false, 1], [Node::status('plain')[0]['paused'], Queue::clear('plain')]);
         $this->assertSame(1, Queue::connection('old')->size('{mail}'));
-        $this->assertSame(1, (new RedisQueues('old'))->countWaiting('plain'));
+        $this->assertSame(1, Backlog::count(new RedisQueues('old'), 'plain'));
     }
 
     private function assertFindsQueuesBehindAProxyWithoutScan(): void

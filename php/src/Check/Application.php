@@ -35,6 +35,6 @@ interface Application
      */
     public function pushProbe(string $queue, string $probe): string;
 
-    /** Null if the application has no scheduled task. */
-    public function scheduler(): ?Scheduler;
+    /** @return list<Scheduler> those that have tasks */
+    public function schedulers(): array;
 }

@@ -85,7 +85,8 @@ final class Check
     private function scheduler(): array
     {
         $machine = new Machine($this->application->viewpoint()->directory);
+        $find = fn (Scheduler $scheduler): Finding => $scheduler->find($this->setup, $machine);
 
-        return array_filter([$this->application->scheduler()?->find($this->setup, $machine)]);
+        return array_map($find, $this->application->schedulers());
     }
 }

@@ -18,8 +18,6 @@ use Symfony\Component\Console\Output\OutputInterface;
  */
 abstract class CheckCommand extends Command
 {
-    private const LONGEST_WAIT = 3600;
-
     /**
      * @param list<string> $former connections or transports that pogod has replaced
      *
@@ -83,9 +81,9 @@ abstract class CheckCommand extends Command
 
     private static function seconds(string $given): float
     {
-        $range = ['min_range' => 1, 'max_range' => self::LONGEST_WAIT];
+        $range = ['min_range' => 1, 'max_range' => Probe::LONGEST_WAIT];
 
         return filter_var(rtrim($given, 's'), FILTER_VALIDATE_FLOAT, ['options' => $range])
-            ?: throw new InvalidArgumentException('--wait takes seconds, from 1 to ' . self::LONGEST_WAIT . '.');
+            ?: throw new InvalidArgumentException('--wait takes seconds, from 1 to ' . Probe::LONGEST_WAIT . '.');
     }
 }

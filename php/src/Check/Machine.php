@@ -69,7 +69,8 @@ final class Machine
 
         foreach ([...preg_split('/[\s;&|<>()"\'\0]+/', $command), ...$quoted[1]] as $word) {
             $path = preg_replace('~^(\~|\$HOME|\${HOME})/~', '', $word);
-            $real = $path === '' ? '' : @realpath(str_starts_with($path, '/') ? $path : "$home/$path");
+            $isRelative = in_array($path, ['', 'artisan', 'bin/console'], true); // to the directory of a cd
+            $real = $isRelative ? '' : @realpath(str_starts_with($path, '/') ? $path : "$home/$path");
             if (str_starts_with("$real/", realpath($this->directory) . '/')) {
                 return true;
             }

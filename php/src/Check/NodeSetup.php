@@ -14,7 +14,8 @@ use RuntimeException;
  */
 final class NodeSetup
 {
-    private const SECONDS = 10;
+    /** It is longer than the node waits for another member. */
+    private const SECONDS = 15;
 
     /** So many of the longest names fit into a request. */
     private const QUEUES_AT_ONCE = 8;
@@ -36,7 +37,9 @@ final class NodeSetup
         $restartFor = implode(', ', $this->said['restart_for']);
 
         if (is_file($deployed) && !in_array(hash_file('sha256', $deployed), $files, true)) {
-            return self::otherFile($deployed, array_keys($files));
+            return $this->node->usesUrl()
+                ? Finding::problem("The node at POGOD_URL does not run $deployed.", 'Deploy it there, or delete it.')
+                : self::otherFile($deployed, array_keys($files));
         }
         if ($restartFor !== '') {
             return Finding::problem("The node has not applied $restartFor.", 'Restart it.');

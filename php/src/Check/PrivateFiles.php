@@ -47,6 +47,16 @@ final class PrivateFiles
         @unlink($this->path($name));
     }
 
+    /** Deletes the files of checks that were killed. */
+    public function sweep(): void
+    {
+        foreach (glob(addcslashes($this->path(''), '\\*?[') . '*') ?: [] as $file) {
+            if (@filemtime($file) < time() - Probe::LONGEST_WAIT) {
+                @unlink($file);
+            }
+        }
+    }
+
     private function path(string $name): string
     {
         return "$this->directory/" . self::PREFIX . basename($name);

@@ -19,6 +19,7 @@ use RuntimeException;
 final class Probe
 {
     public const PRIORITY = 9;
+    public const LONGEST_WAIT = 3600;
 
     /** If the caller is killed, the job comes back after so many seconds, and cleans up. */
     public const POSTPONE_FOR = 60;
@@ -38,6 +39,7 @@ final class Probe
     public function send(Application $application, string $queue, float $seconds): Comparison
     {
         $job = null;
+        $this->files->sweep();
         $this->store->set($this->key(), self::ASKED, $seconds + self::POSTPONE_FOR);
         try {
             $wrote = $this->files->write("$this->id-caller");

@@ -25,6 +25,9 @@ final class Queues
     /** @var list<string> */
     private readonly array $paused;
 
+    /** @var list<string> those with running jobs */
+    private readonly array $busy;
+
     /** @param list<string> $own those of the application; any other that has waiting jobs is in use too */
     public function __construct(Gateway $node, NodeSetup $setup, private readonly array $own)
     {
@@ -34,12 +37,15 @@ final class Queues
         $this->used = array_values(preg_grep(self::NAME, array_unique([...$own, ...array_column($waiting, 'queue')])));
         $this->unserved = $setup->unserved($this->used);
         $this->paused = array_column(array_filter($all, static fn (array $queue): bool => $queue['paused']), 'queue');
+        $this->busy = array_column(array_filter($all, static fn (array $queue) => $queue['reserved'] > 0), 'queue');
     }
 
     /** Only one of the application's own will do: the worker of another might be no PHP at all. */
     public function forProbe(): ?string
     {
-        return array_values(array_diff(array_intersect($this->own, $this->served()), $this->paused))[0] ?? null;
+        $delivering = array_diff(array_intersect($this->own, $this->served()), $this->paused);
+
+        return [...array_diff($delivering, $this->busy), ...$delivering][0] ?? null;
     }
 
     /** @return list<Finding> */

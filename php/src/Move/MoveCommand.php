@@ -50,7 +50,7 @@ abstract class MoveCommand extends Command
         $this->addArgument('from', InputArgument::REQUIRED, 'The connection or transport that has the jobs');
         $this->addArgument('to', InputArgument::REQUIRED, "The one that gets them. One of the two is pogod's");
         $this->addOption('queue', null, $list, 'Move only this queue, or these with commas between them');
-        $this->addOption('dry-run', null, $flag, 'Say what would be moved, and change nothing');
+        $this->addOption('dry-run', null, $flag, 'Say what would be moved, and move nothing');
         $this->addOption('watch', null, $flag, 'Go on moving the jobs that come later, until Ctrl-C');
         $this->addOption('force', null, $flag, 'Also move the jobs that are in doubt, although they may run twice');
     }

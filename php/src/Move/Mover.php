@@ -151,7 +151,7 @@ final class Mover
 
     private function moveFailed(Route $route, bool $isDryRun): void
     {
-        if (!$this->plan->goesIn && $route->obstacle === null) {
+        if (!$this->plan->goesIn) {
             $this->plan->moveFailed($route, $this->tallyOf($route), $this->lock, $isDryRun);
         }
     }

@@ -26,6 +26,9 @@ final class FormerConnections
     /** @var array<string, array<array-key, int>> what waiting() has counted, by place */
     private array $counted = [];
 
+    /** @var list<string>|null */
+    private ?array $withJobs = null;
+
     /** @param list<string> $given */
     public function __construct(private readonly array $given)
     {
@@ -37,9 +40,8 @@ final class FormerConnections
         $ofHorizon = array_map(static fn (Supervisor $one) => $one->text('connection'), $this->supervisors());
         $named = [...$this->given, ...Replaced::names(), ...$ofHorizon, (string) config('queue.default')];
 
-        $stores = array_filter(array_map(strval(...), array_keys(config('queue.connections'))), self::keepsJobs(...));
-        $hasJobs = fn (string $name): bool => rescue(fn () => $this->waiting($name), [], report: false) !== [];
-        $former = array_intersect(array_map(Replaced::former(...), $named), $stores) ?: array_filter($stores, $hasJobs);
+        $stores = self::stores();
+        $former = array_intersect(array_map(Replaced::former(...), $named), $stores) ?: $this->withJobs();
 
         $places = array_map(self::placeOf(...), $former);
         $beside = array_filter($stores, static fn (string $name) => in_array(self::placeOf($name), $places, true));
@@ -51,6 +53,14 @@ final class FormerConnections
     public function distinct(): array
     {
         return collect($this->all())->unique(self::placeOf(...))->values()->all();
+    }
+
+    /** @return list<string> former or not; most applications have connections whose store does not exist */
+    public function withJobs(): array
+    {
+        $hasJobs = fn (string $name): bool => rescue(fn () => $this->waiting($name), [], report: false) !== [];
+
+        return $this->withJobs ??= array_values(array_filter(self::stores(), $hasJobs));
     }
 
     /** @return list<Supervisor> those that Horizon runs in this environment */
@@ -90,9 +100,12 @@ final class FormerConnections
         return array_filter($counts);
     }
 
-    private static function keepsJobs(string $connection): bool
+    /** @return list<string> the connections that keep jobs outside pogod */
+    private static function stores(): array
     {
-        return !in_array(config("queue.connections.$connection.driver"), self::NO_STORE, true);
+        $stores = collect(config('queue.connections'))->whereNotInStrict('driver', self::NO_STORE);
+
+        return array_map(strval(...), $stores->keys()->all());
     }
 
     private static function placeOf(string $connection): string

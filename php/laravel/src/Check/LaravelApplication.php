@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Check;
 
 use Illuminate\Console\Scheduling\Event;
 use Illuminate\Console\Scheduling\Schedule;
+use Illuminate\Support\Facades\Queue;
 use Pogod\Check\Application;
 use Pogod\Check\Backlog;
 use Pogod\Check\Finding;
@@ -49,8 +50,10 @@ final class LaravelApplication implements Application
 
         $findings = [];
         foreach (array_diff(Replaced::names(), $replaced) as $name) {
-            $why = config("queue.connections.$name") === null ? 'no such connection' : "a \"$name-old\" already";
-            $findings[] = Finding::problem(Replaced::VARIABLE . " names \"$name\", but config/queue.php has $why.");
+            $findings[] = Finding::problem(
+                Replaced::VARIABLE . " names \"$name\" in vain.",
+                'It takes the connections of config/queue.php, but not sync, or one that has a NAME-old there.',
+            );
         }
         if ($feeding !== []) {
             $findings[] = Finding::problem(
@@ -75,8 +78,15 @@ final class LaravelApplication implements Application
         $findings = [];
         foreach ($this->former->distinct() as $connection) {
             $name = Replaced::present($connection);
-            $count = fn (): int => array_sum($this->former->waiting($connection));
-            $findings[] = Backlog::finding($name, $count, "php artisan pogod:move $name pogod");
+            $isMovable = in_array(config("queue.connections.$connection.driver"), ['redis', 'database'], true);
+            $findings[] = (new Backlog($name, "php artisan queue:work $connection"))->finding(
+                fn (): array => $this->former->waiting($connection),
+                $isMovable ? "php artisan pogod:move $name pogod" : null,
+            );
+        }
+        foreach (array_diff($this->former->withJobs(), $this->former->all()) as $name) {
+            $remedy = 'Keep its workers, or add it to ' . Replaced::VARIABLE . '.';
+            $findings[] = Finding::note("The connection \"$name\" has jobs too, which pogod does not run.", $remedy);
         }
 
         return array_values(array_filter($findings));
@@ -84,7 +94,11 @@ final class LaravelApplication implements Application
 
     public function queues(): array
     {
-        $queues = array_map(Supervisor::queueOf(...), $this->usedConnections());
+        $forwarded = static fn (string $name): string => Connector::drives($name)
+            ? Queue::connection($name)->getQueue(null)
+            : Supervisor::queueOf($name);
+
+        $queues = array_map($forwarded, $this->usedConnections());
         foreach ($this->former->supervisors() as $supervisor) {
             array_push($queues, ...$supervisor->queues());
         }
@@ -103,18 +117,19 @@ final class LaravelApplication implements Application
         return $answer->expect("push to $queue", RuntimeException::class)['id'];
     }
 
-    public function scheduler(): ?Scheduler
+    public function schedulers(): array
     {
         $runsHere = static fn (Event $task): bool => $task->runsInEnvironment(app()->environment());
 
-        return array_filter(app(Schedule::class)->events(), $runsHere) === [] ? null : new Scheduler(
+        return array_filter(app(Schedule::class)->events(), $runsHere) === [] ? [] : [new Scheduler(
+            'The scheduler',
             '/\bartisan\b.* schedule:(run|work)\b/',
-            [RemoteScheduler::scheduleOf(RemoteRun::name())],
+            RemoteScheduler::scheduleOf(RemoteRun::name()),
             [
-                'Deploy what `php artisan pogod:install --scheduler` writes, or add this to your crontab:',
+                'Otherwise deploy what `php artisan pogod:install --scheduler` writes, or add this to your crontab:',
                 '* * * * * php ' . escapeshellarg(Machine::lasting(base_path()) . '/artisan') . ' schedule:run',
             ],
-        );
+        )];
     }
 
     /** @return list<string> the default one, and those that the application has given to pogod */

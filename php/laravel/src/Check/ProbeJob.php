@@ -35,11 +35,12 @@ final class ProbeJob implements ShouldQueue
     {
         $ours = array_filter(array_keys(config('queue.connections')), Connector::drives(...));
         $default = config('queue.default');
+        $database = config('database.default');
 
         return new Viewpoint(Node::gateway(), base_path(), self::files(), [
             'APP_ENV' => (string) config('app.env'),
             'The digest of APP_KEY' => Viewpoint::digest((string) config('app.key')),
-            'The default database' => (string) config('database.default'),
+            'The database' => "$database " . basename((string) config("database.connections.$database.database")),
             'The cache store' => (string) config('cache.default'),
             'The default connection' => (string) $default,
             'The default queue' => Supervisor::queueOf((string) $default),
@@ -80,6 +81,10 @@ final class ProbeJob implements ShouldQueue
             $root = dirname($root);
         }
 
-        return new PrivateFiles($root, $isLocal, $disk['permissions']['file']['private'] ?? 0600);
+        // Whoever may not read the private directories cannot read most files.
+        $modes = $disk['permissions'] ?? [];
+        $mode = ($modes['file']['private'] ?? 0600) & ($modes['dir']['private'] ?? 0700);
+
+        return new PrivateFiles($root, $isLocal, $mode);
     }
 }

@@ -161,7 +161,7 @@ final class Stages
             QueueConnection::addWorker($this->plan, $replaced);
         }
         if ($replaced !== []) {
-            FormerConnections::complete($this->plan, $replaced);
+            FromOption::complete($this->plan, $replaced);
         }
     }
 
@@ -170,8 +170,8 @@ final class Stages
     {
         $isNamed = $this->input->hasParameterOption('--from', true);
         $names = $isNamed
-            ? FormerConnections::named((string) $this->input->getOption('from'), $horizonEnvironment)
-            : FormerConnections::remembered((string) $this->before->toml);
+            ? FromOption::named((string) $this->input->getOption('from'), $horizonEnvironment)
+            : FromOption::remembered((string) $this->before->toml);
 
         $this->plan->defaultQueue = Supervisor::queueOf($names[0] ?? (string) config('queue.default'));
         if ($names === []) {

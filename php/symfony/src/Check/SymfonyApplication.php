@@ -28,8 +28,6 @@ use Symfony\Contracts\Service\ServiceProviderInterface;
 /** @internal */
 final class SymfonyApplication implements Application
 {
-    private const RUNS_SCHEDULER = '/ messenger:consume\b.* (scheduler_|--all\b)/';
-
     /** @var list<string> the former transports that the caller has named */
     private array $given = [];
 
@@ -139,10 +137,11 @@ final class SymfonyApplication implements Application
         $findings = [];
         foreach ($this->former() as $name) {
             $isMovable = $this->transports->databaseOf($name) !== null;
-            $command = $isMovable ? "pogod:move $name {$this->heirOf($name)}" : "messenger:consume $name";
-            $count = fn (): int => $this->transports->count($name);
-            $place = $this->transports->placeOf($name);
-            $findings[$place] ??= Backlog::finding($name, $count, "php bin/console $command");
+            $backlog = new Backlog($name, "php bin/console messenger:consume $name");
+            $findings[$this->transports->placeOf($name)] ??= $backlog->finding(
+                fn (): array => ['its queue' => $this->transports->count($name)],
+                $isMovable ? "php bin/console pogod:move $name {$this->heirOf($name)}" : null,
+            );
         }
 
         return array_values(array_filter($findings));
@@ -166,19 +165,20 @@ final class SymfonyApplication implements Application
             ?? throw new RuntimeException("The queue \"$queue\" has not accepted it.");
     }
 
-    public function scheduler(): ?Scheduler
+    public function schedulers(): array
     {
-        $remoteNames = [];
-        foreach (array_keys($this->schedules->getProvidedServices()) as $name) {
-            if ($this->schedules->get($name)->getSchedule()->getRecurringMessages() !== []) {
-                $remoteNames[] = RemoteScheduler::scheduleOf(RemoteSchedules::application() . "-$name");
-            }
-        }
+        $hasTasks = fn (string $name) => $this->schedules->get($name)->getSchedule()->getRecurringMessages() !== [];
+        $names = array_values(array_filter(array_keys($this->schedules->getProvidedServices()), $hasTasks));
 
-        return $remoteNames === [] ? null : new Scheduler(self::RUNS_SCHEDULER, $remoteNames, [
-            'Add the [[schedule]] of docs/symfony-scheduler.md to pogod.toml, with:',
-            'command = "exec php bin/console pogod:schedule"',
-        ]);
+        return array_map(static fn (string $name): Scheduler => new Scheduler(
+            "scheduler_$name",
+            '/ messenger:consume\b.* (scheduler_' . preg_quote($name, '/') . '|--all)(?![\w-])/',
+            RemoteScheduler::scheduleOf(RemoteSchedules::application() . "-$name"),
+            [
+                'Otherwise add the [[schedule]] of docs/symfony-scheduler.md to pogod.toml, with:',
+                'command = "exec php bin/console pogod:schedule"',
+            ],
+        ), $names);
     }
 
     /** @return list<string> those that are given or named as old, and all that keep their messages in the same place */

@@ -14,7 +14,7 @@ use Pogod\Laravel\Queue\Replaced;
  *
  * @internal
  */
-final class FormerConnections
+final class FromOption
 {
     private const COMMENT = '# Written by pogod:install --from=';
     private const LONGEST_SHUTDOWN = 3600;
