@@ -119,11 +119,3 @@ func TestLimitIsTheLeastOfAll(t *testing.T) {
 		}
 	}
 }
-
-func TestSoftLimitStaysAboveWhatIsNeeded(t *testing.T) {
-	for _, mib := range [][3]int64{{256, 8, 32}, {512, 80, 112}, {512, 400, 496}, {16384, 10, 1024}} {
-		if got := softLimit(mib[0]<<20, mib[1]<<20) >> 20; got != mib[2] {
-			t.Error(mib, got)
-		}
-	}
-}

@@ -1,4 +1,4 @@
-package node
+package memory
 
 import "testing"
 
@@ -10,6 +10,14 @@ func TestOnlyASmallBusyHeapGetsMoreRoom(t *testing.T) {
 	}{{0, 0, 100}, {20, 8, 100}, {64, 8, 200}, {4000, 8, 400}, {4000, 0, 800}, {4000, 500, 100}} {
 		if got := growthPercent(c.allocatedMiB<<20, c.liveMiB<<20); got != c.want {
 			t.Errorf("%+v: %d", c, got)
+		}
+	}
+}
+
+func TestSoftLimitStaysAboveWhatIsNeeded(t *testing.T) {
+	for _, mib := range [][3]int64{{256, 8, 32}, {512, 80, 112}, {512, 400, 496}, {16384, 10, 1024}} {
+		if got := softLimit(mib[0]<<20, mib[1]<<20) >> 20; got != mib[2] {
+			t.Error(mib, got)
 		}
 	}
 }
