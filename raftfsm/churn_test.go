@@ -6,12 +6,12 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
-	"runtime"
 	"testing"
 	"time"
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/heapuse"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -183,14 +183,6 @@ func (c *churn) sizes() map[string]int64 {
 	return all
 }
 
-func liveHeap() int64 {
-	runtime.GC()
-	runtime.GC() // a sync.Pool keeps its content for one more
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return int64(m.HeapAlloc)
-}
-
 // POGOD_GROWTH_DAYS=n lets so many days pass. It is not parallel, because it measures the heap.
 func TestTheStateStopsGrowingInSteadyChurn(t *testing.T) {
 	days, isSet := numberIn(t, "POGOD_GROWTH_DAYS")
@@ -200,9 +192,9 @@ func TestTheStateStopsGrowingInSteadyChurn(t *testing.T) {
 
 	c := newChurn(t)
 	c.passDays(daysToSettle)
-	settled, settledHeap := c.sizes(), liveHeap()
+	settled, settledHeap := c.sizes(), heapuse.Live()
 	c.passDays(int(days))
-	final, finalHeap := c.sizes(), liveHeap()
+	final, finalHeap := c.sizes(), heapuse.Live()
 	c.must(c.fsm.Inspect((*queue.State).Check))
 
 	// What is never deleted would have grown threefold.
@@ -228,7 +220,7 @@ func TestAnIdleQueueKeepsNoPayloadInMemory(t *testing.T) {
 	const queues, payloadSize = 50, 256 << 10
 	c := newChurn(t)
 	c.replaceNodes()
-	before := liveHeap()
+	before := heapuse.Live()
 
 	for range queues {
 		name := c.newName()
@@ -237,7 +229,7 @@ func TestAnIdleQueueKeepsNoPayloadInMemory(t *testing.T) {
 		c.commit()
 	}
 
-	if each := (liveHeap() - before) / queues; each > payloadSize/10 {
+	if each := (heapuse.Live() - before) / queues; each > payloadSize/10 {
 		t.Errorf("each empty queue takes %d bytes of memory", each)
 	}
 }

@@ -14,6 +14,7 @@ func Allocated(f func()) int {
 // Live returns how many bytes are reachable.
 func Live() int {
 	runtime.GC()
+	runtime.GC() // a sync.Pool keeps its content for one more
 	return int(stats().HeapAlloc)
 }
 
