@@ -59,6 +59,7 @@ func (p *patient) backupFile(check string, st *api.Status) {
 	about := describeBackup(last)
 	isItsPeer := func(m api.Member) bool { return !m.Self && m.ID == last.Node }
 
+	dir := filepath.Dir(last.File)
 	info, err := os.Stat(last.File)
 	isMissing := errors.Is(err, fs.ErrNotExist)
 	switch {
@@ -66,7 +67,7 @@ func (p *patient) backupFile(check string, st *api.Status) {
 		p.ok(check, "%s", about)
 	case slices.ContainsFunc(st.Raft.Members, isItsPeer):
 		p.ok(check, `%s; only "pogod doctor" on that node can tell whether the file is still there`, about)
-	case isMissing && last.Copied && exists(filepath.Dir(last.File)): // as after a --copy that moves it
+	case isMissing && last.Copied && existingParent(dir) == dir: // as after a --copy that moves it
 		p.ok(check, "%s; only the copy is left, which is not checked", about)
 	case isMissing:
 		p.warn(check, makeAnother, "%s; but this machine has no such file", about)
@@ -84,11 +85,6 @@ func describeBackup(b *api.Backup) string {
 	}
 	age := time.Duration(b.AgeSeconds) * time.Second
 	return fmt.Sprintf("the last good one is %s old, and %s: %q of node %s", age, where, b.File, b.Node)
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }
 
 // backupToFile does not match a backup to standard output, which is never reported.
