@@ -195,14 +195,35 @@ func refusedCommand(n *harness.Node, want string, args ...string) {
 	}
 }
 
+// backUpOneJob returns a running node with one job, a node that has never started, and a backup of the first.
+func backUpOneJob(t *testing.T) (n, fresh *harness.Node, file string) {
+	t.Helper()
+	n = harness.NewNode(t, harness.Build(t, ""), "")
+	n.Up()
+	n.Done("push", harness.QueueNow, "kept")
+	file = filepath.Join(t.TempDir(), "b")
+	backup(n, file)
+
+	fresh = harness.NewNode(t, harness.Build(t, ""), "")
+	if err := fresh.Configure(); err != nil {
+		t.Fatal(err)
+	}
+	return n, fresh, file
+}
+
+func restoresOneJob(fresh *harness.Node, file string) {
+	fresh.T.Helper()
+	fresh.Run("restore", file)
+	fresh.Up()
+	if q := fresh.Figures(harness.QueueNow); q.Pending != 1 {
+		fresh.T.Errorf("%+v", q)
+	}
+}
+
 // TestRestoreRefusals restores what cannot be, and where it cannot be: nothing is changed.
 func TestRestoreRefusals(t *testing.T) {
 	t.Parallel()
-	n := harness.NewNode(t, harness.Build(t, ""), "")
-	n.Up()
-	n.Done("push", harness.QueueNow, "kept")
-	file := filepath.Join(t.TempDir(), "b")
-	backup(n, file)
+	n, fresh, file := backUpOneJob(t)
 	refusedCommand(n, "already holds a node's data", "restore", file)
 	n.Stop()
 	before := harness.Contents(t, n.Dir)
@@ -210,10 +231,6 @@ func TestRestoreRefusals(t *testing.T) {
 	harness.Unchanged(t, before, harness.Contents(t, n.Dir))
 
 	b := harness.ReadFile(t, file)
-	fresh := harness.NewNode(t, harness.Build(t, ""), "")
-	if err := fresh.Configure(); err != nil {
-		t.Fatal(err)
-	}
 	spoilt := filepath.Join(t.TempDir(), "spoilt")
 	for name, c := range map[string]struct {
 		spoil func(b []byte) []byte
@@ -236,27 +253,14 @@ func TestRestoreRefusals(t *testing.T) {
 	if _, err := os.Lstat(fresh.Dir); err == nil {
 		t.Error("a dry run made the data directory")
 	}
-	fresh.Run("restore", file)
-	fresh.Up()
-	if q := fresh.Figures(harness.QueueNow); q.Pending != 1 {
-		t.Errorf("%+v", q)
-	}
+	restoresOneJob(fresh, file)
 	fresh.Stop()
 }
 
 func TestNoNodeStartsEmptyOnARestoreThatWasCutOff(t *testing.T) {
 	t.Parallel()
-	n := harness.NewNode(t, harness.Build(t, ""), "")
-	n.Up()
-	n.Done("push", harness.QueueNow, "kept")
-	file := filepath.Join(t.TempDir(), "b")
-	backup(n, file)
+	n, fresh, file := backUpOneJob(t)
 	n.Stop()
-
-	fresh := harness.NewNode(t, harness.Build(t, ""), "")
-	if err := fresh.Configure(); err != nil {
-		t.Fatal(err)
-	}
 
 	// As in "pogod restore | head": SIGPIPE ends it when it says what it repeats and loses.
 	cut := fresh.Command("restore", file)
@@ -271,11 +275,7 @@ func TestNoNodeStartsEmptyOnARestoreThatWasCutOff(t *testing.T) {
 	}
 	refusedCommand(fresh, says, "serve")
 
-	fresh.Run("restore", file)
-	fresh.Up()
-	if q := fresh.Figures(harness.QueueNow); q.Pending != 1 {
-		t.Errorf("%+v", q)
-	}
+	restoresOneJob(fresh, file)
 }
 
 // brokenOutput is no pipe, whose other end the child of another test could hold open for a moment.
