@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/await"
 	"pogod/internal/memory"
 )
 
@@ -33,14 +34,13 @@ func TestOnlyAChangeIsRefusedForMemory(t *testing.T) {
 
 	settle := s.cfg.Budget.For(memory.Settle)
 	settle.Await(1 << 20)
-	go func() {
-		for s.cfg.Budget.Stats().Waiting == 0 {
-			time.Sleep(time.Millisecond)
-		}
-		time.Sleep(20 * time.Millisecond) // beyond the budget's patience
-		settle.Free()
-	}()
-	call(ReleaseAs, 1<<20)
+	answer := make(chan string, 1)
+	go func() { answer <- call(ReleaseAs, 1<<20) }() // ends with the connection, at the latest
+	await.Until(t, "the release waits", func() bool { return s.cfg.Budget.Stats().Waiting > 0 })
+
+	time.Sleep(20 * time.Millisecond) // beyond the budget's patience
+	settle.Free()
+	<-answer
 	if st := s.cfg.Budget.Stats(); st.Refused != 1 {
 		t.Errorf("%+v", st)
 	}

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"pogod/internal/await"
 	"pogod/server/api"
 )
 
@@ -128,7 +129,7 @@ func TestBackupsAreBounded(t *testing.T) {
 		t.Error(closed.Load())
 	}
 
-	until(t, "another backup may begin", func() bool {
+	await.Until(t, "another backup may begin", func() bool {
 		_, _ = sendOnly(t, s, request("POST", api.CreateBackup.Path, asJSON, "")).Read(make([]byte, 1))
 		return begun.Load() > maxBackups
 	})

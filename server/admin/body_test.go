@@ -11,21 +11,28 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/await"
 	"pogod/internal/memory"
 	"pogod/queue/client"
 	"pogod/server/admin/handlers"
 	"pogod/server/api"
 )
 
-// pushing is a connection on which a push of so many bytes is under way.
-func pushing(t *testing.T, s *Server, bytes int, more string) net.Conn {
+func connect(t *testing.T, s *Server) net.Conn {
 	t.Helper()
 	c, err := net.Dial("tcp", s.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = c.Close() })
-	_ = c.SetDeadline(time.Now().Add(60 * time.Second))
+	_ = c.SetDeadline(time.Now().Add(2 * time.Minute))
+	return c
+}
+
+// pushing is a connection on which a push of so many bytes is under way.
+func pushing(t *testing.T, s *Server, bytes int, more string) net.Conn {
+	t.Helper()
+	c := connect(t, s)
 	fmt.Fprintf(c, "POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n%s",
 		api.ListQueues.Path, asJSON, bytes, more)
 	return c
@@ -56,16 +63,6 @@ func serveSmall(t *testing.T, src handlers.Source, patience time.Duration) *Serv
 func (s *Server) inUse() int { return int(s.budget.Stats().Used) }
 
 var longPush = `{"payload":"` + strings.Repeat("x", 1_000_000) + `"}`
-
-// until waits for what has no other signal.
-func until(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	for begin := time.Now(); !ok(); time.Sleep(5 * time.Millisecond) {
-		if time.Since(begin) > 30*time.Second {
-			t.Fatal("not within 30 s: " + what)
-		}
-	}
-}
 
 // A push without room learns why after it has sent all, and small ones are served.
 func TestBodiesAreBounded(t *testing.T) {
@@ -101,18 +98,17 @@ func TestABodyWaitsUntilAnotherClientGoes(t *testing.T) {
 	t.Parallel()
 	s := serveSmall(t, &queued{fake: &fake{status: some}}, time.Hour)
 	first := pushing(t, s, 1<<20, "{")
-	until(t, "it is read", func() bool { return s.inUse() > 0 })
-	go func() {
-		for s.budget.Stats().Waiting == 0 && t.Context().Err() == nil {
-			time.Sleep(time.Millisecond)
-		}
-		_ = first.Close()
-	}()
+	await.Until(t, "it is read", func() bool { return s.inUse() > 0 })
 
-	if r, body := send(t, s, chunkedPush(strings.Repeat(" ", 2<<20)+longPush)); r.StatusCode != 200 {
+	second := connect(t, s)
+	go fmt.Fprint(second, chunkedPush(strings.Repeat(" ", 2<<20)+longPush)) // ends with the connection, at the latest
+	await.Until(t, "the second waits", func() bool { return s.budget.Stats().Waiting > 0 })
+	_ = first.Close()
+
+	if r, body := answerOn(t, second); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	until(t, "all is given back", func() bool { return s.inUse() == 0 })
+	await.Until(t, "all is given back", func() bool { return s.inUse() == 0 })
 }
 
 // A share is held while its push is worked on, not only while it is read.
@@ -129,7 +125,7 @@ func TestShareIsHeldUntilTheAnswer(t *testing.T) {
 	if r, body := answerOn(t, c); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	until(t, "it is given back", func() bool { return s.inUse() == 0 })
+	await.Until(t, "it is given back", func() bool { return s.inUse() == 0 })
 }
 
 type slow struct {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/await"
 	"pogod/kv"
 	"pogod/server/admin/admintest"
 	"pogod/server/api"
@@ -71,7 +72,7 @@ func TestWaitersAreBoundedAndEndAtAStop(t *testing.T) {
 	}
 
 	_ = waiters[0].Close()
-	until(t, "a waiter that has gone makes room", func() bool {
+	await.Until(t, "a waiter that has gone makes room", func() bool {
 		_, body := send(t, s, waitingFor("freed soon"))
 		return strings.Contains(body, `"code":1`)
 	})
@@ -113,6 +114,6 @@ func TestLockOfAGoneClientIsGivenBack(t *testing.T) {
 		c := sendOnly(t, s, waitingFor("late"))
 		<-asked
 		_ = c.Close()
-		until(t, network+": it is given back", func() bool { return node.store.givenBack.Load() == 1 })
+		await.Until(t, network+": it is given back", func() bool { return node.store.givenBack.Load() == 1 })
 	}
 }
