@@ -3,7 +3,7 @@
 
 # quick_php DIR CHANGING [EXTENSION...] makes PHP start faster from here on, by settings that it writes to DIR. PHP then
 # leaves out the extensions that no test needs, and also those named. The command line compiles each file only once,
-# unless its path begins with CHANGING. The opcache of a node's PHP hosts keeps its usual settings.
+# unless its path begins with CHANGING.
 quick_php() {
 	local dir=$1 changing=$2 unused
 	unused=$(printf '%s|' "${@:3}" calendar exif ffi ftp gd gettext mysqli pgsql readline shmop 'sysv.*')xsl
@@ -23,5 +23,16 @@ quick_php() {
 		opcache.optimization_level = 0
 	INI
 
+	quick_hosts "$dir"
 	export PHPRC=$dir PHP_INI_SCAN_DIR=$dir/conf.d
+}
+
+# quick_hosts DIR lets the PHP hosts of all nodes share what they compile, behind their usual opcache.
+quick_hosts() {
+	local usual
+	usual=$(pogod php -r 'echo dirname((string) php_ini_loaded_file(), 2);')/embed/php.ini
+	[ -f "$usual" ] || return 0
+
+	mkdir "$1/of-hosts"
+	{ grep -v '^;' "$usual" && echo "opcache.file_cache = \"$1/of-hosts\""; } >"$1/php.ini"
 }

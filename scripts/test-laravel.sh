@@ -80,17 +80,9 @@ run_all() {
 	return "$status"
 }
 
-# The hosts of all nodes share the compiled framework too, behind their usual opcache.
 prepare_php() {
-	local usual
-	usual=$(pogod php -r 'echo dirname((string) php_ini_loaded_file(), 2);')/embed/php.ini
 	quick_php "$work/php" "$work/s." curl
 	sed -i '/^extension *=.*pogo/d' "$work/php/conf.d/all.ini" # `pogod php` loads it by itself
-
-	if [ -f "$usual" ]; then
-		mkdir "$work/php/of-hosts"
-		{ grep -v '^;' "$usual" && echo "opcache.file_cache = \"$work/php/of-hosts\""; } >"$work/php/php.ini"
-	fi
 }
 
 # The longest come first, so that each part gets its share of them.
