@@ -1,8 +1,12 @@
 // Views on screens of three widths, dark and light: they fit, can be read, and name their controls.
 
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
-import axe from "axe-core";
 import { eventually } from "./visit.js";
+
+// Every page compiles it anew, so this is its small build.
+const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const rules = [
 	"color-contrast",
@@ -82,7 +86,7 @@ async function checkWidth(visit) {
 }
 
 export async function checkWithAxe(visit) {
-	await visit.page.evaluate(axe.source);
+	await visit.page.evaluate(axeSource);
 	const violations = await visit.page.evaluate(
 		async (runOnly) => (await window.axe.run({ runOnly, preload: false, resultTypes: ["violations"] })).violations,
 		rules,

@@ -27,6 +27,9 @@ export function launch() {
 			"--disable-background-networking",
 			"--disable-component-update",
 			"--disable-sync",
+			// Without these two, each load of a view starts a process, which compiles all scripts again.
+			"--disable-site-isolation-trials",
+			"--renderer-process-limit=1",
 			"--no-proxy-server",
 			"--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
 		],
