@@ -214,10 +214,10 @@ test-site: site setup-tests ## the links and the search of the manual's website,
 test-benchmarks: build setup-tests ## each benchmark script in each of its ways, for a moment
 	scripts/test-benchmarks.sh
 
-# raftfsm takes longest, so it begins first. Many tests wait, so more packages run at once than there are cores.
+# The two longest begin first. Many tests wait, so more packages run at once than there are cores.
 .PHONY: test-race
 test-race: ## the packages that start no nodes, under the race detector
-	CGO_ENABLED=1 $(GO) test -race $(ONCE) -p 3 pogod/raftfsm $(RACED)
+	CGO_ENABLED=1 $(GO) test -race $(ONCE) -p 3 pogod/raftfsm pogod/wshub $(RACED)
 
 .PHONY: test-norace
 test-norace: setup-tests ## the documents, the released names, and the tests that are too slow for the race detector
