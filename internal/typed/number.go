@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 var (
@@ -14,9 +15,14 @@ var (
 	octalOrDecimal = regexp.MustCompile(`^[+-]?0[0_]*[1-9][\d_]+$`)
 	paddedDigit    = regexp.MustCompile(`^([+-]?)0+(\d)$`)
 
-	sizeForm = regexp.MustCompile(`^\+?(\d+(?:_\d+)*(?:\.\d+)?|\.\d+)\s*(\pL*)$`)
+	sizeForm = compileLater(`^\+?(\d+(?:_\d+)*(?:\.\d+)?|\.\d+)\s*(\pL*)$`)
 	sizeUnit = regexp.MustCompile(`^(?:([kmgt])(?:i?b|i)?|b|bytes?|)$`)
 )
+
+// compileLater is for a pattern with \pL, whose tables would cost each start of pogod a collection of garbage.
+func compileLater(pattern string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
+}
 
 const aboutZero = "a leading zero could mean octal: write the decimal number without it"
 
@@ -47,7 +53,7 @@ func Size(text string) (int64, error) {
 	if commaInside.MatchString(text) {
 		return 0, refuse(want, text, aboutComma)
 	}
-	form := sizeForm.FindStringSubmatch(strings.TrimSpace(text))
+	form := sizeForm().FindStringSubmatch(strings.TrimSpace(text))
 	if form == nil {
 		return 0, refuse(want, text, "write one number that is not negative, and its unit")
 	}
