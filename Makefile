@@ -35,6 +35,8 @@ UNITS        = $$($(GO) list ./... | grep -v /cluster_test)
 # These of them only compute, so the race detector would find nothing. So does queue, which make test has.
 UNRACED     := docs compatibility queue/queuejson server/api/generate
 RACED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,queue $(UNRACED)))
+# These tests of raftfsm only compute, in memory and without a deadline, so they can run in the background.
+REPLICAS    := '^Test(Twins|TheStateStopsGrowing)'
 # The first example needs no extension of PHP. Any other application may.
 FOR_APP     := $(if $(filter examples/hello,$(APP)),programs,build)
 # Not every shell expands the ~ of APP=~/shop.
@@ -222,7 +224,11 @@ test-race: ## the packages that start no nodes, under the race detector
 .PHONY: test-norace
 test-norace: setup-tests ## the documents, the released names, and the tests that are too slow for the race detector
 	$(GO) test $(ONCE) $(addprefix ./,$(UNRACED))
-	scripts/test-tag.sh '!race' $(ONCE) -p 3
+	scripts/test-tag.sh '!race' $(ONCE) -p 3 -skip $(REPLICAS)
+
+.PHONY: test-replicas
+test-replicas: ## twin replicas on random logs, and a state in steady churn
+	$(GO) test $(ONCE) -timeout 2h -run $(REPLICAS) ./raftfsm
 
 # This fills Go's cache with the packages and their tests. It links nothing, because Go would not keep that.
 .PHONY: compile-race
@@ -232,7 +238,7 @@ compile-race:
 # What .ci/run does in the background. Nothing here may have a deadline, install a package or replace bin/pogod.
 .PHONY: background prebuild
 background:
-	scripts/stages.sh prebuild compile-race lint
+	scripts/stages.sh prebuild test-replicas compile-race lint
 
 prebuild:
 	scripts/prebuild.sh
