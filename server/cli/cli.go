@@ -73,13 +73,13 @@ func Execute(d Deps, args []string) int {
 }
 
 func (p *program) execute(ctx context.Context, args []string) int {
-	root := p.root()
 	var err error
 	if len(args) > 0 && args[0] == programs.PHPPlain {
 		err = p.becomePlainPHP(args[1:])
-	} else if o, rest, ok := phpArgs(args); ok && !ownPHP(root, rest) {
+	} else if o, rest, ok := phpArgs(args); ok && !ownPHP(p.php(), rest) {
 		err = p.becomePHP(o, rest)
 	} else {
+		root := p.root()
 		root.SetArgs(args)
 		err = root.ExecuteContext(ctx)
 	}

@@ -82,8 +82,7 @@ func phpArgs(args []string) (o config.Options, rest []string, ok bool) {
 }
 
 // ownPHP reports whether the first argument of php names a command of pogod's.
-func ownPHP(root *cobra.Command, args []string) bool {
-	php, _, _ := root.Find([]string{"php"}) // it is there
+func ownPHP(php *cobra.Command, args []string) bool {
 	named := func(own *cobra.Command) bool { return own.Name() == args[0] }
 	return len(args) > 0 && slices.ContainsFunc(php.Commands(), named)
 }

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/spf13/cobra"
 )
 
 // become is a call of exec.
@@ -139,20 +137,13 @@ func TestPHPHelpIsPogods(t *testing.T) {
 func TestPHPOwnCommands(t *testing.T) {
 	t.Parallel()
 	p := newProgram(Deps{})
-	root, php := p.root(), p.php()
-	for _, c := range root.Commands() {
-		if c.Name() == "php" {
-			root.RemoveCommand(c)
-		}
-	}
-	php.AddCommand(&cobra.Command{Use: "reload"})
-	root.AddCommand(php)
+	php := p.php()
 	for arg, want := range map[string]bool{"reload": true, "reloads": false, "-r": false} {
-		if got := ownPHP(root, []string{arg, "reload"}); got != want {
+		if got := ownPHP(php, []string{arg, "reload"}); got != want {
 			t.Errorf("%s: %v", arg, got)
 		}
 	}
-	if ownPHP(root, nil) {
+	if ownPHP(php, nil) {
 		t.Error("php alone")
 	}
 }
