@@ -14,10 +14,10 @@ func directories(to *map[string]string) field {
 		for _, e := range v.entries {
 			prefix := strings.TrimSuffix(e.key, "/") + "/"
 			if !isPrefix(e.key) {
-				return d.doc.fault(e.at, `%s must have prefixes such as "/protected/" on the left, not %q`, key, e.key)
+				return fault(e.at, `%s must have prefixes such as "/protected/" on the left, not %q`, key, e.key)
 			}
 			if _, ok := (*to)[prefix]; ok {
-				return d.doc.fault(e.at, "%s names %q twice: remove one", key, prefix)
+				return fault(e.at, "%s names %q twice: remove one", key, prefix)
 			}
 
 			var dir string

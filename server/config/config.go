@@ -347,6 +347,7 @@ func decode(o Options, doc *document) (*decoder, error) {
 		c.File = resolve(o.Dir, o.File)
 		c.Files = []FileDigest{{c.File, fmt.Sprintf("%x", sha256.Sum256(doc.data))}}
 		d.base = filepath.Dir(c.File)
+		doc.dir = d.base
 		if err := d.document(); err != nil {
 			return nil, err
 		}

@@ -23,7 +23,7 @@ type Daemon struct {
 // daemon decodes one [[daemon]].
 func (d *decoder) daemon(v *value) error {
 	if len(d.cfg.Daemons) == MaxDaemons {
-		return d.doc.fault(v.at, "there may be at most %d [[daemon]] tables", MaxDaemons)
+		return fault(v.at, "there may be at most %d [[daemon]] tables", MaxDaemons)
 	}
 	daemon := appendNew(&d.cfg.Daemons)
 	if err := d.table(listEntry(daemonTable, len(d.cfg.Daemons), daemon.keys()), v); err != nil {
@@ -32,9 +32,9 @@ func (d *decoder) daemon(v *value) error {
 
 	switch {
 	case daemon.Name == "":
-		return d.doc.fault(v.at, `[[daemon]] must have a name, such as name = "pulse"`)
+		return fault(v.at, `[[daemon]] must have a name, such as name = "pulse"`)
 	case daemon.Command == "":
-		return d.doc.fault(v.at, `[[daemon]] must have a command, such as command = "php artisan pulse:check"`)
+		return fault(v.at, `[[daemon]] must have a command, such as command = "php artisan pulse:check"`)
 	}
 	return d.unique(v.spanOf("name"), "[[daemon]] name", daemon.Name, "a name")
 }

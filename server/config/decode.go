@@ -13,7 +13,7 @@ import (
 type decoder struct {
 	options Options
 	doc     *document // nil without a file
-	base    string    // the directory that paths are relative to
+	base    string    // where the relative paths start that no file has
 	cfg     *Config
 
 	fixed   map[string]table   // the fixed tables of cfg, by header
@@ -41,6 +41,14 @@ func (d *decoder) document() error {
 	return nil
 }
 
+// pathAt makes a path absolute that is written at a place.
+func (d *decoder) pathAt(at span, path string) string {
+	if at.doc == nil {
+		return resolve(d.base, path)
+	}
+	return resolve(at.doc.dir, path)
+}
+
 // section decodes one entry at the top of the file.
 func (d *decoder) section(e *entry) error {
 	lists := map[string]func(*value) error{
@@ -48,7 +56,7 @@ func (d *decoder) section(e *entry) error {
 	}
 	if decodeOne, ok := lists[e.key]; ok {
 		if !e.val.isTables() {
-			return d.doc.fault(e.at, "%q is a list of tables, not %s: write [[%s]]", e.key, e.val.kind, e.key)
+			return fault(e.at, "%q is a list of tables, not %s: write [[%s]]", e.key, e.val.kind, e.key)
 		}
 		return e.val.each(decodeOne)
 	}
@@ -58,7 +66,7 @@ func (d *decoder) section(e *entry) error {
 		return d.unknownSection(e)
 	}
 	if e.val.kind != kindTable {
-		return d.doc.fault(e.at, "%q is a table, not %s: write [%s]", e.key, e.val.kind, e.key)
+		return fault(e.at, "%q is a table, not %s: write [%s]", e.key, e.val.kind, e.key)
 	}
 
 	// Some sections have tables inside them.
@@ -94,8 +102,7 @@ func (d *decoder) table(t table, v *value) (err error) {
 		if err := k.decode(d, name, e.val); err != nil && !d.leftToNode(e.val) {
 			return err
 		}
-		where := fmt.Sprintf("%s:%d", d.doc.name, d.doc.line(e.at.from))
-		d.sources[place{t.header, t.entry, e.key}] = source{FromFile, where, e.val}
+		d.sources[place{t.header, t.entry, e.key}] = source{FromFile, e.at.where(), e.val}
 	}
 	return nil
 }
@@ -114,10 +121,10 @@ func (d *decoder) unknownSection(e *entry) error {
 	}
 
 	if e.val.kind == kindTable || e.val.kind == kindTables {
-		return d.doc.fault(e.at, "unknown section %q: %s", e.key, hint(e.key, known, "the sections are"))
+		return fault(e.at, "unknown section %q: %s", e.key, hint(e.key, known, "the sections are"))
 	}
 	advice := cmp.Or(belongsIn(e.key, known), "write it below the [section] that it belongs in")
-	return d.doc.fault(e.at, "unknown key %q outside of a section: %s", e.key, advice)
+	return fault(e.at, "unknown key %q outside of a section: %s", e.key, advice)
 }
 
 func (d *decoder) unknownKey(t table, e *entry) error {
@@ -134,7 +141,7 @@ func (d *decoder) unknownKey(t table, e *entry) error {
 	if advice == "" || advice == "it belongs in "+scheduleTable || e.key == "command" { // a daemon has that one too
 		advice = hint(e.key, known, "the keys are")
 	}
-	return d.doc.fault(e.at, "unknown key %q in %s: %s", e.key, t.header, advice)
+	return fault(e.at, "unknown key %q in %s: %s", e.key, t.header, advice)
 }
 
 // belongsIn names the sections that have a key. It returns "" if none has, or the key looks like a misspelt known one.
@@ -165,7 +172,7 @@ func (d *decoder) note(what string, at span) {
 		return
 	}
 	d.noted[what] = true
-	line := fmt.Sprintf("%s:%d: %s is not built yet and has no effect", d.doc.name, d.doc.line(at.from), what)
+	line := fmt.Sprintf("%s: %s is not built yet and has no effect", at.where(), what)
 	d.cfg.Inert = append(d.cfg.Inert, printable(line))
 }
 
@@ -179,7 +186,7 @@ func (d *decoder) queues(t table, v *value) error {
 
 	for _, e := range queues {
 		if err := typed.CheckName(e.key); err != nil {
-			return d.doc.fault(e.at, "the name of a queue %v", err)
+			return fault(e.at, "the name of a queue %v", err)
 		}
 		d.cfg.Queue.Order = append(d.cfg.Queue.Order, e.key)
 		q := d.cfg.Queue.declare(e.key)
@@ -220,10 +227,10 @@ func (d *decoder) host(t table, v *value, h *Host) error {
 		return err
 	}
 	if err := checkMaxProcesses(h.Processes, h.MaxProcesses); err != nil {
-		return d.doc.fault(v.spanOf("max_processes"), "%s max_processes %v", t.header, err)
+		return fault(v.spanOf("max_processes"), "%s max_processes %v", t.header, err)
 	}
 	if _, ok := h.Ini["memory_limit"]; ok && h.MemoryLimit != "" {
-		return d.doc.fault(v.spanOf("memory_limit"), "%s memory_limit must not also be in its ini: remove one",
+		return fault(v.spanOf("memory_limit"), "%s memory_limit must not also be in its ini: remove one",
 			t.header)
 	}
 	return nil
@@ -232,7 +239,7 @@ func (d *decoder) host(t table, v *value, h *Host) error {
 // unique refuses a value that the same key has in an earlier table of the list.
 func (d *decoder) unique(at span, key, value, what string) error {
 	if d.names[[2]string{key, value}] {
-		return d.doc.fault(at, "%s must be unique, but an earlier one is %q too: give each %s of its own",
+		return fault(at, "%s must be unique, but an earlier one is %q too: give each %s of its own",
 			key, value, what)
 	}
 	d.names[[2]string{key, value}] = true

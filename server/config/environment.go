@@ -99,13 +99,13 @@ func (d *decoder) expand(v *value) error {
 
 		name, behind, closed := strings.Cut(after, "}")
 		if !closed || !isVariable(name) {
-			return d.doc.fault(d.within(v.at, "${"), "an environment variable is written ${NAME}, with letters, "+
+			return fault(d.within(v.at, "${"), "an environment variable is written ${NAME}, with letters, "+
 				"digits and _: write $${ for a literal ${")
 		}
 		text, ok := d.options.Env(name)
 		if !ok {
 			text = "${" + name + "}"
-			v.unset = d.doc.fault(d.within(v.at, text),
+			v.unset = fault(d.within(v.at, text),
 				"the environment has no variable %s: set it, or write $${ for a literal ${", name)
 			if !d.options.Unset {
 				return v.unset
@@ -124,14 +124,14 @@ func (d *decoder) expand(v *value) error {
 // within finds a text in a span of the document. If the text is written with escapes, it is not
 // found, and within returns the whole span.
 func (d *decoder) within(at span, text string) span {
-	whole := string(d.doc.data[at.from:at.to])
+	whole := at.text()
 	for from := 0; ; {
 		i := strings.Index(whole[from:], text)
 		if i < 0 {
 			return at
 		}
 		if from += i; from == 0 || whole[from-1] != '$' {
-			return span{at.from + from, at.from + from + len(text)}
+			return span{at.doc, at.from + from, at.from + from + len(text)}
 		}
 		from += len(text)
 	}

@@ -78,12 +78,22 @@ func window(text []rune, column int) ([]rune, int) {
 // document is a file's bytes, and its name in messages.
 type document struct {
 	name string
+	dir  string // where its relative paths start
 	data []byte
 	ends []int // the offsets of its line feeds; line fills it at its first call
 }
 
-// span is a range of a document; the zero span is nowhere.
-type span struct{ from, to int }
+// span is a range of a document. Without a range it means the whole document, and the zero span is nowhere.
+type span struct {
+	doc      *document
+	from, to int
+}
+
+// text returns what is written there.
+func (s span) text() string { return string(s.doc.data[s.from:s.to]) }
+
+// where returns the file and the line, such as "pogod.toml:3".
+func (s span) where() string { return fmt.Sprintf("%s:%d", s.doc.name, s.doc.line(s.from)) }
 
 // line returns the number, from 1, of the line that holds an offset.
 func (d *document) line(offset int) int {
@@ -101,23 +111,22 @@ func (d *document) line(offset int) int {
 
 // invalid makes an error that is not about the file.
 func invalid(format string, args ...any) *Error {
-	var none *document
-	return none.fault(span{}, format, args...)
+	return fault(span{}, format, args...)
 }
 
-// fault makes an error about a place in the document. With a nil document or the zero span, it
-// names no line.
-func (d *document) fault(s span, format string, args ...any) *Error {
+// fault makes an error about a place in a document.
+func fault(s span, format string, args ...any) *Error {
 	e := &Error{Message: printable(fmt.Sprintf(format, args...)), Width: 1}
 	if r := []rune(e.Message); len(r) > maxMessage { // someone else's text may be in it
 		e.Message = string(r[:maxMessage]) + "…"
 	}
 
+	d := s.doc
 	if d == nil {
 		return e
 	}
 	e.File = d.name
-	if s == (span{}) {
+	if s.to == 0 {
 		return e
 	}
 

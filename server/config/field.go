@@ -112,7 +112,7 @@ func (f field) shown() any {
 
 // wrong is the error for a value of another type.
 func (d *decoder) wrong(key string, v *value, want string) error {
-	return d.doc.fault(v.at, "%s must be %s, not %s", key, want, v.kind)
+	return fault(v.at, "%s must be %s, not %s", key, want, v.kind)
 }
 
 // refuse returns the error of a check at its value, or nil.
@@ -120,7 +120,7 @@ func (d *decoder) refuse(key string, v *value, err error) error {
 	if err == nil {
 		return nil
 	}
-	return d.doc.fault(v.at, "%s %v", key, err)
+	return fault(v.at, "%s %v", key, err)
 }
 
 func text(to *string, initial string, r rule[string]) field {
@@ -141,7 +141,7 @@ func path(to *string, initial string, r rule[string], keywords ...string) field 
 		}
 
 		err := text(to, initial, r).decode(d, key, v)
-		*to = resolve(d.base, *to)
+		*to = d.pathAt(v.at, *to)
 		return err
 	}).only(kindString, "a string in quotes")
 }
@@ -228,7 +228,7 @@ func duration(to *time.Duration, initial time.Duration, r rule[time.Duration]) f
 		switch {
 		case v.kind == kindString, v.kind == kindInteger && v.text == "0":
 		case v.kind == kindInteger, v.kind == kindFloat:
-			return d.doc.fault(v.at, "%s must be a duration in quotes, with its unit: ms, s, m, h, d or w", key)
+			return fault(v.at, "%s must be a duration in quotes, with its unit: ms, s, m, h, d or w", key)
 		default:
 			return d.wrong(key, v, `a duration in quotes, such as "90s"`)
 		}
@@ -245,7 +245,7 @@ func waits(to *[]time.Duration, initial ...time.Duration) field {
 
 	return newField(to, initial, "list of durations", bounds, func(d *decoder, key string, v *value) error {
 		if len(v.items) > most {
-			return d.doc.fault(v.at, "%s must have at most %d entries, not %d", key, most, len(v.items))
+			return fault(v.at, "%s must have at most %d entries, not %d", key, most, len(v.items))
 		}
 
 		*to = make([]time.Duration, len(v.items))
@@ -276,7 +276,7 @@ func environment(to *map[string]string) field {
 				return d.wrong(key+"."+e.key, e.val, "a string in quotes")
 			}
 			if err := checkEnv(e.key, e.val.text); err != nil {
-				return d.doc.fault(e.at, "%s %v", key, err)
+				return fault(e.at, "%s %v", key, err)
 			}
 			(*to)[e.key] = e.val.text
 		}
@@ -311,10 +311,10 @@ func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check 
 		}
 
 		if _, ok := to[name]; ok {
-			return d.doc.fault(e.at, "%s sets %q twice: remove one", key, name)
+			return fault(e.at, "%s sets %q twice: remove one", key, name)
 		}
 		if err := check(name, s); err != nil {
-			return d.doc.fault(e.at, "%s %v", key, err)
+			return fault(e.at, "%s %v", key, err)
 		}
 		s, err := iniSize(name, s)
 		if err != nil {

@@ -109,7 +109,7 @@ func (d *decoder) formerKeys(header string, t *value) (found bool) {
 
 // withoutEffect notes something in the file that is ignored.
 func (d *decoder) withoutEffect(what string, at span, why string) {
-	line := fmt.Sprintf("%s:%d: %s has no effect: %s", d.doc.name, d.doc.line(at.from), what, why)
+	line := fmt.Sprintf("%s: %s has no effect: %s", at.where(), what, why)
 	d.cfg.Inert = append(d.cfg.Inert, printable(line))
 }
 

@@ -139,7 +139,7 @@ func (d *decoder) blamePlace(p place, err error) error {
 	case s.val == nil:
 		return invalid("%s %v (set by %s)", name, err, s.where)
 	}
-	return d.doc.fault(s.val.at, "%s %v", name, err)
+	return fault(s.val.at, "%s %v", name, err)
 }
 
 // takesFiles returns nil for a directory that exists and is writable.

@@ -52,7 +52,7 @@ func (d *decoder) noteMistakes(r *rules.Rule, v *value) {
 	w := &d.cfg.Web
 	for _, bad := range r.Mistakes() {
 		at := v.spanOfEntry(bad.Key, bad.Entry)
-		written := string(d.doc.data[at.from:at.to])
+		written := at.text()
 		if strings.Contains(written, "{${") { // "/{${FOLDERS}}/**" may well get one folder
 			continue
 		}
@@ -61,8 +61,7 @@ func (d *decoder) noteMistakes(r *rules.Rule, v *value) {
 		if v.entry(bad.Key).val.hasVariable(bad.Entry) {
 			text = withoutValues(bad, written)
 		}
-		fault := d.doc.fault(at, "%s %s", ruleTable, text)
-		w.Mistakes = append(w.Mistakes, Mistake{len(w.Rules), bad.Key, bad.Entry, fault})
+		w.Mistakes = append(w.Mistakes, Mistake{len(w.Rules), bad.Key, bad.Entry, fault(at, "%s %s", ruleTable, text)})
 	}
 }
 

@@ -67,7 +67,7 @@ func queueWaits(to *map[string]time.Duration) field {
 		*to = map[string]time.Duration{}
 		for _, e := range v.entries {
 			if err := typed.CheckName(e.key); err != nil {
-				return d.doc.fault(e.at, "the name of a queue in %s %v", key, err)
+				return fault(e.at, "the name of a queue in %s %v", key, err)
 			}
 			var wait time.Duration
 			if err := duration(&wait, 0, aWait).decode(d, key+"."+e.key, e.val); err != nil {

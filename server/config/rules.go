@@ -69,7 +69,7 @@ func oneOrMore(to *[]string, byDefault string) field {
 		case v.kind != kindArray:
 			return d.wrong(key, v, "a string in quotes, or a list of them")
 		case len(v.items) == 0:
-			return d.doc.fault(v.at, "%s must not be empty: leave it out for %s", key, byDefault)
+			return fault(v.at, "%s must not be empty: leave it out for %s", key, byDefault)
 		}
 		return texts(to, nil, "", func([]string) error { return nil }).decode(d, key, v)
 	}).optional(byDefault)
@@ -83,11 +83,11 @@ func denial(to *int) field {
 			return nil
 		}
 		if v.kind == kindArray || v.kind == kindString {
-			return d.doc.fault(v.at, "%s must be true, 403, 404 or 410, without quotes: path names what is refused. "+
+			return fault(v.at, "%s must be true, 403, 404 or 410, without quotes: path names what is refused. "+
 				"It takes no addresses: list those that may pass in allow, or block some in a firewall", key)
 		}
 		if v.kind != kindInteger || v.text == "0" {
-			return d.doc.fault(v.at, "%s must be true, 403, 404 or 410, without quotes: except names what passes", key)
+			return fault(v.at, "%s must be true, 403, 404 or 410, without quotes: except names what passes", key)
 		}
 		return integer(to, 0, anyCount).decode(d, key, v)
 	}).optional("none")
@@ -125,13 +125,13 @@ func (d *decoder) web(t table, v *value) error {
 	own, lists := v.split(func(e *entry) bool { return e.key == "rule" || e.key == "rules" })
 	for _, e := range lists {
 		if e.key != "rule" || !e.val.isTables() {
-			return d.doc.fault(e.at, "rules are a list of tables: write %s above each", ruleTable)
+			return fault(e.at, "rules are a list of tables: write %s above each", ruleTable)
 		}
 		if err := e.val.each(d.rule); err != nil {
 			return err
 		}
 		if size := len(d.cfg.Web.RulesJSON()); size > maxRulesBytes {
-			return d.doc.fault(e.at, "the rules take %d KiB, and may take %d: join some by patterns, "+
+			return fault(e.at, "the rules take %d KiB, and may take %d: join some by patterns, "+
 				"or leave redirects to the application", size>>10, maxRulesBytes>>10)
 		}
 	}
@@ -146,12 +146,12 @@ func (d *decoder) rule(v *value) error {
 	}
 
 	r := appendNew(&w.Rules)
-	r.Where = printable(fmt.Sprintf("%s:%d", d.doc.name, d.doc.line(v.at.from)))
+	r.Where = printable(v.at.where())
 	if err := d.table(listEntry(ruleTable, len(w.Rules), ruleKeys(r)), v); err != nil {
 		return err
 	}
 	if bad, ok := errors.AsType[*rules.Error](r.Check()); ok {
-		return d.doc.fault(v.spanOfEntry(bad.Key, bad.Entry), "%s %v", ruleTable, bad)
+		return fault(v.spanOfEntry(bad.Key, bad.Entry), "%s %v", ruleTable, bad)
 	}
 	d.noteMistakes(r, v)
 	return nil

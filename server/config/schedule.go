@@ -185,26 +185,26 @@ func (d *decoder) schedule(v *value) error {
 	s.complete()
 
 	if s.Name == "" {
-		return d.doc.fault(v.at, `[[schedule]] must have a name, such as name = "nightly"`)
+		return fault(v.at, `[[schedule]] must have a name, such as name = "nightly"`)
 	}
 	if err := d.unique(v.spanOf("name"), "[[schedule]] name", s.Name, "a name"); err != nil {
 		return err
 	}
 	if at := v.spanOf("id"); d.unique(at, "[[schedule]] id", s.ID, "an id") != nil {
-		return d.doc.fault(at, "[[schedule]] id must be unique, but an earlier one has %q as its id or name", s.ID)
+		return fault(at, "[[schedule]] id must be unique, but an earlier one has %q as its id or name", s.ID)
 	}
 	if d.leftToNode(v) {
 		return nil
 	}
 	if key, why := s.misfit(v); key != "" {
-		return d.doc.fault(v.spanOf(key), "[[schedule]] %s %s", key, why)
+		return fault(v.spanOf(key), "[[schedule]] %s %s", key, why)
 	}
 
 	times, err := slots.Read(slots.Spec{
 		Name: s.ID, Cron: s.Cron, Every: s.Every, At: s.At, Timezone: s.Timezone, Exclude: s.Exclude,
 	})
 	if wrong, ok := errors.AsType[*slots.Error](err); ok {
-		return d.doc.fault(v.spanOf(wrong.Key), "[[schedule]] %v", wrong)
+		return fault(v.spanOf(wrong.Key), "[[schedule]] %v", wrong)
 	}
 	s.Cron, s.At, s.Timezone, s.Exclude = times.Cron, times.At, times.Timezone, times.Exclude
 	return d.refuse(scheduleTable, v, err)

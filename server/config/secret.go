@@ -26,7 +26,7 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 		return nil, d.wrong(key, e.val, "a path in quotes")
 	}
 	if t.entry(base) != nil {
-		return nil, d.doc.fault(e.at, "%s cannot be used with %s: remove one", key, base)
+		return nil, fault(e.at, "%s cannot be used with %s: remove one", key, base)
 	}
 	if err := checkPath(e.val.text); err != nil {
 		return nil, d.refuse(key, e.val, err)
@@ -34,7 +34,7 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 
 	v := &value{kind: kindString, at: e.val.at, text: e.val.text, unset: errNotRead}
 	if !d.options.Unset || d.signsWith(name) { // otherwise the secret is not needed
-		text, err := readSecret(resolve(d.base, e.val.text))
+		text, err := readSecret(d.pathAt(e.at, e.val.text))
 		if err != nil {
 			return nil, d.refuse(key, e.val, err)
 		}

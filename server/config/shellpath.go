@@ -26,14 +26,14 @@ func (d *decoder) checkExpanded(v *value) error {
 		part = braceVariable.FindString(v.text)
 	}
 	if part == "" {
-		part = d.variableInside(v.text)
+		part = d.variableInside(v)
 	}
 	if part == "" {
 		return nil
 	}
 
 	err := notExpanded(v.text, part, inFile)
-	if literal := resolve(d.base, v.text); holdsData(literal) {
+	if literal := d.pathAt(v.at, v.text); holdsData(literal) {
 		return fmt.Errorf("has its data in %s: move that to the path that you mean first. It %w", literal, err)
 	}
 	return err
@@ -41,13 +41,14 @@ func (d *decoder) checkExpanded(v *value) error {
 
 // variableInside returns the first $NAME in a path that is meant as a variable, or "". It is not meant as one if
 // there is no such variable, and a directory has that very name.
-func (d *decoder) variableInside(path string) string {
+func (d *decoder) variableInside(v *value) string {
+	path := v.text
 	for _, at := range bareVariable.FindAllStringIndex(path, -1) {
 		name := path[at[0]+1 : at[1]]
 		rest, _, _ := strings.Cut(path[at[1]:], "/")
 
 		_, set := d.options.Env(name)
-		_, missing := os.Lstat(resolve(d.base, path[:at[1]]+rest))
+		_, missing := os.Lstat(d.pathAt(v.at, path[:at[1]]+rest))
 		if set || missing != nil || slices.Contains([]string{"HOME", "USER", "PWD", "HOSTNAME"}, name) {
 			return "$" + name
 		}

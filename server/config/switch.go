@@ -37,7 +37,7 @@ func switched(to *Switch, initial Switch) field {
 
 		on, err := typed.Bool(v.text)
 		if err != nil {
-			return d.doc.fault(v.at, "%s must be %s, not %q", key, `true, false or "auto"`, v.text)
+			return fault(v.at, "%s must be %s, not %q", key, `true, false or "auto"`, v.text)
 		}
 		*to = Off
 		if on {

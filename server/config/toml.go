@@ -92,7 +92,7 @@ func (v *value) split(match func(*entry) bool) (rest *value, matched []*entry) {
 func parse(doc *document) (*value, error) {
 	text, err := textfile.Decode(doc.data)
 	if err != nil {
-		return nil, doc.fault(span{}, "the file %v", err)
+		return nil, fault(span{doc: doc}, "the file %v", err)
 	}
 	doc.data = text
 
@@ -110,17 +110,17 @@ func parse(doc *document) (*value, error) {
 		var err error
 		switch n.Kind {
 		case unstable.Table, unstable.ArrayTable:
-			table, err = root.header(n, n.Kind == unstable.ArrayTable)
+			table, err = root.header(doc, n, n.Kind == unstable.ArrayTable)
 		case unstable.KeyValue:
-			err = table.assign(doc.data, n)
+			err = table.assign(doc, n)
 		}
 		if err != nil {
-			return nil, doc.fault(span{}, "%v", err)
+			return nil, fault(span{doc: doc}, "%v", err)
 		}
 	}
 
 	if err := p.Error(); err != nil {
-		return nil, doc.fault(span{}, "this is not TOML: %v", err)
+		return nil, fault(span{doc: doc}, "this is not TOML: %v", err)
 	}
 	return root, nil
 }
@@ -129,7 +129,7 @@ func parse(doc *document) (*value, error) {
 func syntaxError(doc *document, err error) error {
 	de, ok := errors.AsType[*toml.DecodeError](err)
 	if !ok {
-		return doc.fault(span{}, "%v", err)
+		return fault(span{doc: doc}, "%v", err)
 	}
 
 	row, column := de.Position()
@@ -146,7 +146,7 @@ func syntaxError(doc *document, err error) error {
 		strings.Contains(why, "expected keyword") {
 		why += ": put text in quotes"
 	}
-	return doc.fault(span{from, from + 1}, "this is not TOML: %s", why)
+	return fault(span{doc, from, from + 1}, "this is not TOML: %s", why)
 }
 
 // mistypes are values that people write without quotes, and what to tell them.
@@ -192,25 +192,25 @@ func adviceAt(data []byte, at int) string {
 var errShape = errors.New("a key has two meanings")
 
 // child returns the value of a key in a table. If the key is missing, child adds a value of that kind.
-func (v *value) child(key *unstable.Node, of kind) *value {
+func (v *value) child(doc *document, key *unstable.Node, of kind) *value {
 	e := v.entry(string(key.Data))
 	if e == nil {
-		e = &entry{string(key.Data), raw(key), &value{kind: of, at: raw(key)}}
+		e = &entry{string(key.Data), doc.raw(key), &value{kind: of, at: doc.raw(key)}}
 		v.entries = append(v.entries, e)
 	}
 	return e.val
 }
 
 // header finds or makes the table of a [header] or [[header]].
-func (v *value) header(n *unstable.Node, list bool) (*value, error) {
+func (v *value) header(doc *document, n *unstable.Node, list bool) (*value, error) {
 	t := v
 	for it := n.Key(); it.Next(); {
-		at, last, want := raw(it.Node()), it.IsLast(), kindTable
+		at, last, want := doc.raw(it.Node()), it.IsLast(), kindTable
 		if last && list {
 			want = kindTables
 		}
 
-		switch child := t.child(it.Node(), want); {
+		switch child := t.child(doc, it.Node(), want); {
 		case last && list && child.kind == kindTables:
 			t = &value{kind: kindTable, at: at}
 			child.items = append(child.items, t)
@@ -229,22 +229,22 @@ func (v *value) header(n *unstable.Node, list bool) (*value, error) {
 }
 
 // assign puts a key = value line into its table.
-func (v *value) assign(data []byte, n *unstable.Node) error {
+func (v *value) assign(doc *document, n *unstable.Node) error {
 	t, it := v, n.Key()
 	for it.Next() && !it.IsLast() { // the tables of a dotted key
-		if t = t.child(it.Node(), kindTable); t.kind != kindTable {
+		if t = t.child(doc, it.Node(), kindTable); t.kind != kindTable {
 			return errShape
 		}
 	}
-	key, at := string(it.Node().Data), raw(it.Node())
+	key, at := string(it.Node().Data), doc.raw(it.Node())
 	if t.entry(key) != nil {
 		return errShape
 	}
 
 	from := at.to // of the value, which follows the equals sign
-	from += 1 + bytes.IndexByte(data[from:], '=')
-	from += len(data[from:]) - len(bytes.TrimLeft(data[from:], " \t"))
-	val, err := plain(data, n.Value(), span{from, raw(n).to})
+	from += 1 + bytes.IndexByte(doc.data[from:], '=')
+	from += len(doc.data[from:]) - len(bytes.TrimLeft(doc.data[from:], " \t"))
+	val, err := plain(doc, n.Value(), span{doc, from, doc.raw(n).to})
 	if err != nil {
 		return err
 	}
@@ -260,7 +260,7 @@ var kinds = map[unstable.Kind]kind{
 }
 
 // plain copies a node out of the parser; at is its place.
-func plain(data []byte, n *unstable.Node, at span) (*value, error) {
+func plain(doc *document, n *unstable.Node, at span) (*value, error) {
 	v := &value{kind: cmp.Or(kinds[n.Kind], kindTime), at: at, text: string(n.Data)}
 
 	switch v.kind {
@@ -269,10 +269,10 @@ func plain(data []byte, n *unstable.Node, at span) (*value, error) {
 			c := it.Node()
 			place := at // a list or table in a list has no place of its own
 			if c.Raw.Length > 1 || c.Kind == unstable.Integer {
-				place = raw(c)
+				place = doc.raw(c)
 			}
 
-			item, err := plain(data, c, place)
+			item, err := plain(doc, c, place)
 			if err != nil {
 				return nil, err
 			}
@@ -281,7 +281,7 @@ func plain(data []byte, n *unstable.Node, at span) (*value, error) {
 
 	case kindTable:
 		for it := n.Children(); it.Next(); {
-			if err := v.assign(data, it.Node()); err != nil {
+			if err := v.assign(doc, it.Node()); err != nil {
 				return nil, err
 			}
 		}
@@ -289,6 +289,6 @@ func plain(data []byte, n *unstable.Node, at span) (*value, error) {
 	return v, nil
 }
 
-func raw(n *unstable.Node) span {
-	return span{int(n.Raw.Offset), int(n.Raw.Offset + n.Raw.Length)}
+func (d *document) raw(n *unstable.Node) span {
+	return span{d, int(n.Raw.Offset), int(n.Raw.Offset + n.Raw.Length)}
 }

@@ -116,7 +116,7 @@ func (d *decoder) websocket(t table, v *value) error {
 	own, apps := v.split(func(e *entry) bool { return e.key == "app" })
 	for _, e := range apps {
 		if !e.val.isTables() {
-			return d.doc.fault(e.at, `"app" is a list of tables: write %s`, appTable)
+			return fault(e.at, `"app" is a list of tables: write %s`, appTable)
 		}
 		if err := e.val.each(d.app); err != nil {
 			return err
@@ -133,7 +133,7 @@ func (d *decoder) app(v *value) error {
 	a.WebhookEvents = spelledEvents(a.WebhookEvents)
 
 	if a.ID == "" || a.Key == "" || a.Secret == "" {
-		return d.doc.fault(v.at, `%s must have an "id", a "key" and a "secret"`, appTable)
+		return fault(v.at, `%s must have an "id", a "key" and a "secret"`, appTable)
 	}
 	return cmp.Or(d.unique(v.at, appTable+" id", a.ID, "an id"), d.unique(v.at, appTable+" key", a.Key, "a key"))
 }
