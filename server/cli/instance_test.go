@@ -144,3 +144,15 @@ func TestAReloadDoesNotOpenAnInstance(t *testing.T) { // not parallel: it change
 		t.Error(errs)
 	}
 }
+
+func TestCommandsThatNeedTheIncludedFile(t *testing.T) { // not parallel: it changes the environment
+	withInstance(t)
+	configureShop(t, "[web]", "include = 'missing.toml'\n[web]")
+
+	for command, needs := range map[string]bool{"queue ls": false, "ws channels": true, "web explain /": true} {
+		_, _, errs := run(Deps{}, append(strings.Fields(command), "--config", shop.File())...)
+		if strings.Contains(errs, "missing.toml") != needs {
+			t.Errorf("%s: %s", command, errs)
+		}
+	}
+}

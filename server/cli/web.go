@@ -30,7 +30,7 @@ func webCommand(con *console.Console) *cobra.Command {
 }
 
 func webExplainCommand(con *console.Console) *cobra.Command {
-	l := &local.Node{Console: con}
+	l := &local.Node{Console: con, Options: config.Options{Included: true}}
 	var v visit
 	cmd := &cobra.Command{
 		Use:   "explain URL",

@@ -75,7 +75,7 @@ func askingHub(
 
 // find finds the hub and the application in the configuration.
 func (q *hubClient) find(cmd *cobra.Command) error {
-	q.options.Secrets = true
+	q.options.Secrets, q.options.Included = true, true
 	c, err := local.LoadPart(local.OrMachine(q.options))
 	if err != nil {
 		return err

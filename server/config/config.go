@@ -76,9 +76,14 @@ type FileDigest struct {
 	SHA256 string // of its bytes as they were saved, in hexadecimal
 }
 
+func digest(path string, data []byte) FileDigest {
+	return FileDigest{path, fmt.Sprintf("%x", sha256.Sum256(data))}
+}
+
 // Node is the section [node].
 type Node struct {
 	Name            string // "": the host name
+	Include         string // the application's file; "": none
 	DataDir         string
 	Socket          string
 	Group           string // whose members may use Socket; "": none
@@ -260,8 +265,8 @@ type Options struct {
 	// os.Environ, or none if Env is set.
 	Names []string
 	// Unset leaves ${NAME} as it is if the variable is not set. It is for commands that need only
-	// an address or a directory, and lack the secrets in the node's environment. Secret files are
-	// not read, and variables are not checked for misspellings.
+	// an address or a directory, and lack the secrets in the node's environment. Secret files and
+	// [node] include are not read, and variables are not checked for misspellings.
 	Unset bool
 	// SecretElsewhere says that the secret or credential of [cluster] may be only in the running node's environment.
 	SecretElsewhere bool
@@ -269,6 +274,8 @@ type Options struct {
 	Secrets bool
 	// ClusterSecret does the same for that of [cluster].
 	ClusterSecret bool
+	// Included does the same for the file of [node] include.
+	Included bool
 	// Insecure lets [admin] listen be any address without TLS and a token.
 	Insecure bool
 	// Dir is the base of relative paths in the options and the environment. "" means the working
@@ -332,8 +339,9 @@ func read(path string) ([]byte, error) {
 	return data, err
 }
 
-// decode makes a Config of a file's bytes, or of no file, and remembers where each value came from.
-func decode(o Options, doc *document) (*decoder, error) {
+// decodeFiles makes a Config of a file's bytes, or of no file, and remembers where each value came from. included
+// may be nil.
+func decodeFiles(o Options, doc, included *document) (*decoder, error) {
 	c := &Config{}
 	c.setDefaults()
 	d := &decoder{
@@ -345,10 +353,10 @@ func decode(o Options, doc *document) (*decoder, error) {
 		c.Node.Mode, c.Queue.AutoCreate = ModeDevelopment, true
 	} else {
 		c.File = resolve(o.Dir, o.File)
-		c.Files = []FileDigest{{c.File, fmt.Sprintf("%x", sha256.Sum256(doc.data))}}
+		c.Files = []FileDigest{digest(c.File, doc.data)}
 		d.base = filepath.Dir(c.File)
 		doc.dir = d.base
-		if err := d.document(); err != nil {
+		if err := d.document(included); err != nil {
 			return nil, err
 		}
 	}

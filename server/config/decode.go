@@ -22,8 +22,8 @@ type decoder struct {
 	names   map[[2]string]bool // the unique keys that are taken, such as {"[[worker]] name", "mail"}
 }
 
-// document decodes the whole file.
-func (d *decoder) document() error {
+// document decodes the whole file, together with the included one unless that is nil.
+func (d *decoder) document(included *document) error {
 	root, err := parse(d.doc)
 	if err != nil {
 		return err
@@ -32,6 +32,12 @@ func (d *decoder) document() error {
 		return err
 	}
 	d.former(root)
+
+	if included != nil {
+		if err := d.include(root, included); err != nil {
+			return err
+		}
+	}
 
 	for _, e := range root.entries {
 		if err := d.section(e); err != nil {

@@ -3,6 +3,8 @@ package config
 // details continues the meaning of some rows of keys.go. The reference shows it; "pogod config docs" has one line
 // for each key, and does not.
 var details = map[string]string{
+	"[node] include": "[The guide](../configuration.md#how-does-a-server-read-the-applications-file) says how the " +
+		"two are joined, and which keys only this file can set.",
 	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader first " +
 		"hands over to a node with more space.",
 	"[node] shutdown_timeout": "Running jobs and tasks continue, and can still push. After this time a job's " +

@@ -1,7 +1,7 @@
 // Package config reads the node's configuration from a TOML file, the environment and the flags.
 // Later sources override earlier ones.
 //
-//	file pogod.toml  <  POGOD_* of the environment  <  --data, --app, --advertise
+//	[node] include  <  file pogod.toml  <  POGOD_* of the environment  <  --data, --app, --advertise
 //
 // A variable is named after its key: POGOD_KEY for [node], and POGOD_SECTION_KEY for [php], [web],
 // [queue], [websocket], [notices], [admin] and [cluster]. Lists and tables have no variable. Nor does
@@ -41,7 +41,7 @@
 // holds absolute paths with unresolved symbolic links, so that their users follow a symlink that a
 // deployment has changed.
 //
-// The package reads the file, and the secret files that it names. Without a file, it looks for
+// The package reads the file, the one that it includes, and their secret files. Without a file, it looks for
 // queue-worker.php and dispatch-worker.php in the application. Check also looks at the paths that
 // the values name. Values from the file, the environment and flags pass the same checks.
 package config

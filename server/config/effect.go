@@ -105,7 +105,8 @@ func (c *Config) Over(running *Config) (next *Config, restart []string) {
 	return next, append(restart, next.Web.keepPorts(&running.Web)...)
 }
 
-// unfit is the error of a configuration whose values are each valid, but do not fit together.
+// unfit is the error of a configuration whose values are each valid, but do not fit together, or whose
+// included file is refused.
 type unfit struct {
 	error
 	values *Config

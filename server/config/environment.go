@@ -33,7 +33,8 @@ func (t table) variableName(k key) string {
 // variable returns the environment variable that overrides a key, or "" if there is none.
 func (t table) variable(k key) string {
 	scalar := !strings.HasPrefix(k.typ, "list") && !strings.HasPrefix(k.typ, "table")
-	if !scalar || k.isPlanned() || t.comesAndGoes() || slices.Contains(notKeys, t.variableName(k)) {
+	fileOnly := !scalar || k.name == includeKey || t.comesAndGoes()
+	if fileOnly || k.isPlanned() || slices.Contains(notKeys, t.variableName(k)) {
 		return ""
 	}
 	return t.variableName(k)

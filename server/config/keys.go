@@ -25,6 +25,8 @@ func (n *Node) keys() []key {
 	return []key{
 		row("name", text(&n.Name, "", aName).byDefault("the host name"), Restart,
 			"The name of the node, shown beside its id."),
+		row(includeKey, path(&n.Include, "", aPath), Live,
+			"The application's own pogod.toml, which is read too. This file's keys win."),
 		row("data_dir", path(&n.DataDir, ".pogod", aPath), Restart, "Where the node stores everything."),
 		row("socket", path(&n.Socket, "", aSocket).byDefault(`"pogod.sock" in data_dir`), Restart,
 			"The unix socket that PHP connects to."),

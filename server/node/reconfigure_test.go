@@ -59,6 +59,8 @@ func derived(t *testing.T, c *config.Config) string {
 
 // samples has a value for each key that is not its default.
 var samples = map[string]string{
+	"[node] include": `"app.toml"`,
+
 	"[node] mode": `"development"`, "[node] log_level": `"warn"`, "[node] log_format": `"json"`,
 	"[cluster] revoked": `["old"]`, "[cluster] worker_timeout": `"7s"`, "[cluster] compare_every": `"1h"`,
 	"[node] shutdown_timeout": `"7s"`, "[node] push_timeout": `"7s"`, "[node] min_free_bytes": `7`,
@@ -120,6 +122,9 @@ var samples = map[string]string{
 func TestKeysReachWhatTheyChange(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
+	if err := os.WriteFile(dir+"/app.toml", nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
 	needs := map[string]string{ // another key beside it
 		"[[schedule]] max_processes": "worker = 'w.php'\noverlap = 'allow'\n",
 		"[[schedule]] processes":     "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
