@@ -28,7 +28,7 @@ inside() { # SUITE [FILE]
 		deb=$(echo "$top"/builder/root/pogod/dist/*.deb)
 	fi
 	cp -R "$here/../packaging/testdata" "$root/srv/test"
-	cp "$here/../docs/several-applications.md" "$root/srv/test"
+	cp "$here/../docs/"{several-applications,deployments}.md "$root/srv/test"
 	cp "$deb" "$root/srv/test/pogod.deb"
 	chmod -R a+rX "$root/srv/test"
 

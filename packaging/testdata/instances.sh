@@ -1,12 +1,12 @@
 # shellcheck shell=bash
 # Two applications beside the machine's, by the commands in docs/several-applications.md. Sourced by lifecycle.sh.
 
-# guide NUMBER runs that block of the guide's commands.
+# guide PAGE NUMBER... runs those blocks of a page's commands, in one shell.
 guide() {
 	local commands
-	commands=$(awk -v wanted="$1" '/^```$/ { on = 0 } on; /^```sh$/ { on = ++n == wanted }' \
-		/srv/test/several-applications.md)
-	[ -n "$commands" ] || fail "the guide has no block $1"
+	commands=$(awk -v wanted=" ${*:2} " '/^```$/ { on = 0 } on; /^```sh$/ { n++; on = index(wanted, " " n " ") }' \
+		"/srv/test/$1.md")
+	[ -n "$commands" ] || fail "$1.md has no block ${*:2}"
 	bash -euc "sudo() { \"\$@\"; }; $commands"
 }
 
@@ -74,8 +74,7 @@ two_applications() {
 	deploy shop
 	deploy staging
 	systemctl daemon-reload
-	guide 1 &>>/srv/apt.log
-	guide 2 &>>/srv/apt.log
+	guide several-applications 1 2 &>>/srv/apt.log
 	marks=/srv/shop/marks wait_for "the job of the guide" acked first
 	printf '[[worker]]\nscript = "queue-worker.php"\nprocesses = 1\n' >>$file
 	systemctl reload pogod@staging
@@ -127,10 +126,96 @@ kept_apart() {
 	passed "another's user, a wrong setting, a copy and a stopped instance each get an error"
 }
 
+# runs_as_www_data UNIT checks that a node has what a worker of that user has under supervisord.
+runs_as_www_data() {
+	local node
+	node=/proc/$(unit MainPID "$1")
+	says "www-data www-data" stat -c '%U %G' "$node"
+	says HOME=/var/www tr '\0' ' ' <"$node/environ"
+	grep -q "^Groups:.*\b$(getent group mail | cut -d : -f 3)\b" "$node/status" || fail "$1 lacks a group of its user"
+	grep -q '^NoNewPrivs:.0' "$node/status" || fail "$1 cannot run sendmail"
+	[ "$node/root/tmp" -ef /tmp ] || fail "$1 has its own /tmp"
+}
+
+given_user() {
+	local release=/srv/blog/current marks=/srv/blog/marks ok='"ok":true' how
+	local add=(pogod instance add blog /srv/blog --start --user)
+	deploy blog
+	configure_shop $release/pogod.toml . $marks
+	adduser --quiet www-data mail
+
+	says "must name a user" "${add[@]}" www-date
+	chmod 600 $release/pogod.toml
+	says "www-data cannot read" "${add[@]}" www-data
+	chmod 644 $release/pogod.toml
+	! getent group pogod-blog || fail "a refused command has made a group"
+	[ ! -e /var/lib/pogod-blog ] || fail "a refused command has made a directory"
+
+	says "pogod@blog is running" "${add[@]}" www-data
+	systemctl --quiet is-enabled pogod@blog || fail "the instance would not start at boot"
+	runs_as_www_data pogod@blog
+	says "$ok" from_fpm blog fpm
+	says "$ok" as www-data $release php push.php shell
+	says "usermod -aG pogod-blog deploy" as deploy $release php push.php lost
+	adduser --quiet deploy pogod-blog
+	says "$ok" as deploy $release php push.php member
+	as deploy $release pogod queue push default command >/dev/null
+	for how in fpm shell member command; do wait_for "the job $how" acked $how; done
+
+	says "sudo -u www-data pogod" as deploy $release pogod config reload
+	says "sudo -u www-data pogod doctor" as root $release pogod doctor
+	says /var/lib/pogod-blog as www-data $release pogod doctor
+	for how in root www-data; do
+		echo "[queue.$how]" >>$release/pogod.toml
+		says "[queue.$how]" as $how $release pogod config reload
+	done
+	passed "an instance runs as php-fpm's user, with the application's own pogod.toml"
+}
+
+broken_release() {
+	local release=/srv/blog/current
+	echo '<<<' >$release/pogod.toml
+	says "$release/pogod.toml:1:1" as root $release pogod config reload
+	says www-data as root $release pogod queue ls
+	has_backup /var/backups/pogod-blog --config /etc/pogod/instances/blog.toml
+
+	deploy wiki
+	printf '[notices]\nsecret_file = "forgotten.key"\n' >/srv/wiki/current/pogod.toml
+	says /srv/wiki/current/forgotten.key pogod instance add wiki /srv/wiki --user www-data --start
+	remove_instance wiki
+	remove_instance blog
+	passed "a broken pogod.toml stops neither commands nor backups, and a failed start says why"
+}
+
+changed_user() {
+	guide deployments 2 3 &>>/srv/apt.log
+	runs_as_www_data pogod@shop
+	chown -R www-data /srv/shop/marks
+	says '"ok":true' as deploy /srv/shop/current php push.php shop-changed
+	marks=/srv/shop/marks wait_for "a job of the new user" acked shop-changed
+	says reloaded as www-data /srv/shop pogod config reload
+	passed "an instance changes its user, by the guide"
+}
+
+changed_user_of_machine() {
+	apt install /srv/test/pogod.deb
+	guide deployments 1 3 &>>/srv/apt.log
+	apt install /srv/test/next.deb
+	runs_as_www_data pogod
+	says '"ok":true' push_as deploy changed
+	says reloaded as www-data / pogod config reload
+	says "sudo -u www-data pogod doctor" as deploy / pogod doctor
+	rm /var/backups/pogod/*.backup
+	has_backup /var/backups/pogod
+	passed "the machine's node changes its user, by the guide, and keeps it in an upgrade"
+}
+
+remove_instance() {
+	systemctl --quiet disable --now "pogod@$1"
+	rm -r "/etc/pogod/instances/$1".{toml,app} "/etc/systemd/system/pogod@$1.service.d"
+}
+
 remove_instances() {
-	local name
-	guide 3 &>>/srv/apt.log
-	systemctl --quiet disable --now pogod@shop
-	rm /etc/pogod/instances/shop.{toml,app}
-	for name in shop staging; do rm -r "/etc/systemd/system/pogod@$name.service.d"; done
+	guide several-applications 3 &>>/srv/apt.log
+	remove_instance shop
 }

@@ -167,7 +167,11 @@ own_application
 other_users
 two_applications
 kept_apart
+given_user
+broken_release
+changed_user
 upgrade
 removal
 former_configuration
+changed_user_of_machine
 [ "$first_job_took" -le 60 ] || fail "the first job took more than a minute"

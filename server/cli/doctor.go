@@ -46,8 +46,12 @@ exists. Run it as the user that the node runs as.
 				o = local.OrMachine(o)
 			}
 			if service, ok := local.ServiceOf(o.File); ok && isForeign(o) {
+				again := "sudo -u " + service.User + " pogod doctor"
+				if local.InstanceOfFile(o.File) != "" { // its user may run several
+					again += view.AsFlag("config", o.File)
+				}
 				return diagnosis(p.Console, []doctor.Finding{{
-					Check: "user", Level: doctor.Warning, Advice: `run "sudo -u ` + service.User + ` pogod doctor"`,
+					Check: "user", Level: doctor.Warning, Advice: `run "` + again + `"`,
 					Text: "nothing was checked: the node of " + o.File + " belongs to another user",
 				}}, asJSON)
 			}
@@ -61,13 +65,17 @@ exists. Run it as the user that the node runs as.
 	return cmd
 }
 
-// isForeign reports whether a node's files are closed to this user, who would find false problems.
+// isForeign reports whether a node's files are closed to this user, who would find false problems. A node
+// with [node] include is foreign even to root: doctor starts PHP with the ini of a file that others can write.
 func isForeign(o config.Options) bool {
 	c, err := local.LoadPart(o)
 	if err == nil {
 		_, err = os.ReadDir(c.Node.DataDir)
 		if me, _ := user.Current(); me != nil && me.Username == local.OwnerOf(c.Node.DataDir) {
 			return false
+		}
+		if c.Node.Include != "" {
+			return true
 		}
 	}
 	return errors.Is(err, fs.ErrPermission)

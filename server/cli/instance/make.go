@@ -9,9 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
-	"os/user"
 	"path/filepath"
-	"strconv"
 	"text/template"
 
 	"pogod/internal/terminal"
@@ -24,40 +22,39 @@ var errNotRoot = errors.New("only root can add an instance: run this with sudo")
 //go:embed pogod.toml.tmpl
 var configuration string
 
-// owner is the user of an instance, and its group.
-type owner struct{ uid, gid int }
-
 // CarryOut makes the instance. After an error it can be run again: it takes over the user and the directories.
 func (p *Plan) CarryOut(ctx context.Context) error {
 	if os.Geteuid() != 0 {
 		return errNotRoot
 	}
-	o, err := makeUser(ctx, p.Name)
+	if err := p.checkLeftovers(); err != nil {
+		return err
+	}
+	if err := p.checkReadable(ctx); err != nil {
+		return err
+	}
+
+	o, err := p.makeOwner(ctx)
 	if err != nil {
 		return err
 	}
-	return p.write(o)
+	if err := p.write(o); err != nil {
+		return err
+	}
+
+	if p.given != nil && HasSystemd() {
+		return run(ctx, "systemctl", "daemon-reload")
+	}
+	return nil
 }
 
-// makeUser returns the instance's user, and makes it if it is missing.
-func makeUser(ctx context.Context, name local.Instance) (owner, error) {
-	if _, err := user.Lookup(name.User()); err != nil {
-		said, err := exec.CommandContext(ctx, "/usr/sbin/useradd", "--system", "--user-group", "--no-create-home",
-			"--home-dir", name.DataDir(), "--shell", "/usr/sbin/nologin", name.User()).CombinedOutput()
-		if err != nil {
-			return owner{}, fmt.Errorf("the user %s cannot be made: %w: %s", name.User(), err,
-				terminal.Line(string(bytes.TrimSpace(said))))
-		}
+// run runs a program. Its error has what the program has said.
+func run(ctx context.Context, program string, args ...string) error {
+	said, err := exec.CommandContext(ctx, program, args...).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("%s: %w: %s", filepath.Base(program), err, terminal.Line(string(bytes.TrimSpace(said))))
 	}
-
-	u, userErr := user.Lookup(name.User())
-	g, groupErr := user.LookupGroup(name.User())
-	if err := errors.Join(userErr, groupErr); err != nil {
-		return owner{}, fmt.Errorf("the instance needs a user and a group %s: %w", name.User(), err)
-	}
-	uid, userErr := strconv.Atoi(u.Uid)
-	gid, groupErr := strconv.Atoi(g.Gid)
-	return owner{uid, gid}, errors.Join(userErr, groupErr)
+	return nil
 }
 
 // write makes the instance's files. The link comes last, because with it the instance exists.
@@ -84,6 +81,12 @@ func (p *Plan) write(o owner) error {
 		return err
 	}
 
+	if p.given != nil {
+		if err := p.writeDropIn(root); err != nil {
+			return err
+		}
+	}
+
 	err := p.writeConfiguration(o)
 	if err == nil {
 		err = os.Symlink(p.Dir, p.Name.Link())
@@ -106,7 +109,8 @@ func makeDir(path string, mode fs.FileMode, o owner) error {
 	return errors.Join(os.Chmod(path, mode), os.Chown(path, o.uid, o.gid))
 }
 
-// writeConfiguration writes a file that only root can change. It may get secrets, so only the group can read it.
+// writeConfiguration writes a file that only root can change. It may get secrets, so only the owner's
+// group can read it. That is a given user's primary group, which the user's running processes already have.
 func (p *Plan) writeConfiguration(o owner) error {
 	f, err := os.OpenFile(p.Name.File(), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {

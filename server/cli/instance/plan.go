@@ -18,12 +18,19 @@ import (
 
 // Plan is an instance that is checked, and not made yet.
 type Plan struct {
-	Name     local.Instance
-	Dir      string // has all releases of the application; a path without symbolic links
-	App      string // what the node serves: Dir, or its link "current"
-	Listen   Listen
-	Warnings []string
+	Name        local.Instance
+	Dir         string // has all releases of the application; a path without symbolic links
+	App         string // what the node serves: Dir, or its link "current"
+	Listen      Listen
+	Includes    bool // the configuration includes AppFile
+	ServesPages bool
+	Warnings    []string
+
+	given *account // who runs the node; nil: a user is made for it
 }
+
+// AppFile is the configuration that is deployed with the application. It need not exist.
+func (p *Plan) AppFile() string { return filepath.Join(p.App, config.DefaultFile) }
 
 // A user's name has at most 32 bytes, of which "pogod-" takes six.
 var isName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,25}$`).MatchString
@@ -41,7 +48,7 @@ func NewPlan(name local.Instance, dir string, inUse func(address string) bool) (
 		}
 	}
 
-	p := &Plan{Name: name}
+	p := &Plan{Name: name, ServesPages: true}
 	if err := p.findApp(dir); err != nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ import (
 	"pogod/server/config"
 )
 
-// Instance is the name of a node that pogod@.service runs for one application. Its user and all its paths follow
+// Instance is the name of a node that pogod@.service runs for one application. Its group and all its paths follow
 // from that name. phpext/ext/instance.c and php/src/Http/Instances.php find an instance by the same rule.
 type Instance string
 
@@ -30,11 +30,20 @@ const (
 // InstancesDir has the configuration of each instance, and the link to its application.
 func InstancesDir() string { return filepath.Join(InstanceRoot, "etc/pogod/instances") }
 
-// User names the instance's user, and its group.
+// Group names the group whose members may push to the instance.
+func (i Instance) Group() string { return userPrefix + string(i) }
+
+// User names the user that is made for an instance which is given no other. ServiceOf says who runs it.
 func (i Instance) User() string { return userPrefix + string(i) }
 
 // Unit names the instance's service.
 func (i Instance) Unit() string { return "pogod@" + string(i) }
+
+// UserDropIn is the part of the unit that lets an existing user run the instance. The override.conf of
+// "systemctl edit" comes after it by name, and so wins.
+func (i Instance) UserDropIn() string {
+	return filepath.Join(InstanceRoot, "etc/systemd/system", i.Unit()+".service.d", "instance-user.conf")
+}
 
 // File is the instance's configuration.
 func (i Instance) File() string { return filepath.Join(InstancesDir(), string(i)+fileSuffix) }
@@ -84,7 +93,8 @@ func InstanceHere() Instance {
 	return InstanceAt(here)
 }
 
-// instanceOfUser returns the instance whose user runs this process, or "".
+// instanceOfUser returns the instance whose own user runs this process, or "". A user such as www-data stands for
+// no instance, because it may run other applications too.
 func instanceOfUser() Instance {
 	for _, i := range Instances() {
 		if u, err := user.Lookup(i.User()); err == nil && u.Uid == strconv.Itoa(os.Geteuid()) {
@@ -150,7 +160,16 @@ type Service struct{ User, Socket string }
 // ok is false, and s is the machine's service.
 func ServiceOf(file string) (s Service, ok bool) {
 	if i := InstanceOfFile(file); i != "" {
-		return Service{i.User(), i.Socket()}, true
+		return Service{serviceUser(i.User()), i.Socket()}, true
 	}
-	return Service{"pogod", MachineSocket}, file == MachineFile
+	return Service{serviceUser("pogod"), MachineSocket}, file == MachineFile
+}
+
+// serviceUser returns who runs a service in place of its usual user. The service's state directory has that user's
+// name, and at each start systemd gives it to the user of the unit.
+func serviceUser(usual string) string {
+	if state := filepath.Join(InstanceRoot, "var/lib", usual); Exists(state) {
+		return OwnerOf(state)
+	}
+	return usual
 }
