@@ -41,7 +41,8 @@
 // holds absolute paths with unresolved symbolic links, so that their users follow a symlink that a
 // deployment has changed.
 //
-// The package reads the file, the one that it includes, and their secret files. Without a file, it looks for
-// queue-worker.php and dispatch-worker.php in the application. Check also looks at the paths that
-// the values name. Values from the file, the environment and flags pass the same checks.
+// The package reads the file, the one that it includes, and their secret files.
+// Without a file, it looks for queue-worker.php and dispatch-worker.php in the application.
+// Check also looks at the paths that the values name.
+// Values from the file, the environment and flags pass the same checks.
 package config

@@ -51,7 +51,7 @@ func Start(ctx context.Context, name local.Instance) error {
 func whyFailed(ctx context.Context, unit string, ofStart error) string {
 	status, err := exec.CommandContext(ctx, "systemctl", "show", "--value", "--property", "StatusText", unit).Output()
 	if why := strings.TrimSpace(string(status)); err == nil && why != "" {
-		return terminal.Line(why)
+		return terminal.Line(strings.TrimPrefix(why, "failed: "))
 	}
 	return ofStart.Error()
 }
