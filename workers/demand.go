@@ -24,15 +24,21 @@ type Demand struct {
 	// Remote returns the queues that remote workers want. It may be nil; set it before the first Refresh.
 	Remote func() []string
 
-	mu       sync.Mutex               // guards the rest; taken before that of Runners
-	wantedAt map[string]time.Duration // by queue: the last sign, by Clock.Mono; at most queue.MaxQueues
+	mu       sync.Mutex      // guards the rest; taken before that of Runners
+	wantedAt map[string]sign // by queue: the last one; at most queue.MaxQueues
 	asked    map[*link.Conn]map[string]struct{}
 	expected map[string]struct{} // the queues of the workers outside pogod, at the last Refresh
 }
 
+// sign is a reason to count a queue as wanted.
+type sign struct {
+	at         time.Duration // by Clock.Mono
+	isPresumed bool          // a process is expected, and none has asked
+}
+
 // NewDemand returns the Demand of these runners.
 func NewDemand(rs *Runners) *Demand {
-	return &Demand{Runners: rs, wantedAt: map[string]time.Duration{}, asked: map[*link.Conn]map[string]struct{}{}}
+	return &Demand{Runners: rs, wantedAt: map[string]sign{}, asked: map[*link.Conn]map[string]struct{}{}}
 }
 
 // Reserve is Runners.Reserve, and records the queues.
@@ -59,28 +65,40 @@ func (d *Demand) record(c *link.Conn, queues []string) {
 func (d *Demand) Expect(queues []string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.wantLocked(queues...)
+	d.expectLocked(queues...)
+}
+
+func (d *Demand) expectLocked(queues ...string) {
+	for _, name := range queues {
+		last, known := d.wantedAt[name]
+		d.noteLocked(name, sign{at: d.cfg.Clock.Mono(), isPresumed: !known || last.isPresumed})
+	}
 }
 
 func (d *Demand) wantLocked(queues ...string) {
-	now := d.cfg.Clock.Mono()
 	for _, name := range queues {
-		if _, known := d.wantedAt[name]; known || len(d.wantedAt) < queue.MaxQueues {
-			d.wantedAt[name] = now
-		}
+		d.noteLocked(name, sign{at: d.cfg.Clock.Mono()})
+	}
+}
+
+func (d *Demand) noteLocked(name string, s sign) {
+	if _, known := d.wantedAt[name]; known || len(d.wantedAt) < queue.MaxQueues {
+		d.wantedAt[name] = s
 	}
 }
 
 // Refresh records the processes outside pogod that work or wait, and forgets old signs. Call it about once a second.
 func (d *Demand) Refresh() {
+	var remote []string
 	if d.Remote != nil {
-		d.Expect(d.Remote())
+		remote = d.Remote()
 	}
 
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	d.wantLocked(remote...)
 	now := d.cfg.Clock.Mono()
-	maps.DeleteFunc(d.wantedAt, func(_ string, at time.Duration) bool { return now-at >= rememberFor })
+	maps.DeleteFunc(d.wantedAt, func(_ string, last sign) bool { return now-last.at >= rememberFor })
 
 	// A script that is busy with a job of one queue comes back to the others that it has asked for.
 	active, connected := d.connections()
@@ -100,8 +118,10 @@ func (d *Demand) Refresh() {
 			continue
 		}
 		for _, name := range w.Queues {
-			if _, known := before[name]; !known || connected[w.Name] {
+			if connected[w.Name] {
 				d.wantLocked(name)
+			} else if _, known := before[name]; !known {
+				d.expectLocked(name)
 			}
 			d.expected[name] = struct{}{}
 		}
@@ -124,6 +144,16 @@ func (rs *Runners) connections() (active map[*link.Conn]bool, connected map[stri
 
 // Unwanted returns those of the queues from which this node takes no jobs.
 func (d *Demand) Unwanted(queues []string) []string {
+	return d.without(queues, func(sign) bool { return true })
+}
+
+// Unasked is Unwanted without patience: a process that is only expected does not count.
+func (d *Demand) Unasked(queues []string) []string {
+	return d.without(queues, func(last sign) bool { return !last.isPresumed })
+}
+
+// without leaves out the queues of the node's own processes, and those whose last sign counts.
+func (d *Demand) without(queues []string, counts func(sign) bool) []string {
 	own := map[string]bool{}
 	for _, w := range d.roster.workers() {
 		for _, name := range w.Queues {
@@ -134,7 +164,7 @@ func (d *Demand) Unwanted(queues []string) []string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(queues), func(name string) bool {
-		_, wanted := d.wantedAt[name]
-		return wanted || own[name]
+		last, wanted := d.wantedAt[name]
+		return wanted && counts(last) || own[name]
 	})
 }

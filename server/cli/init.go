@@ -276,6 +276,7 @@ func serverAdvice(plan *scaffold.Plan) (advice string) {
 To run it as a service, as the user who runs its PHP:
   sudo pogod instance add NAME %s --user USER --start
 Or write in %s: [node] include = %s
+There, [php] app must name this directory.
 `, view.ShellWord(plan.Dir), local.MachineFile, config.TOML(filepath.Join(plan.Dir, config.DefaultFile)))
 	}
 	if plan.UsesBundle {

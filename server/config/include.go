@@ -42,6 +42,7 @@ func LoadIncluded(app string) (*Config, error) {
 	}
 
 	o := Options{File: file, Data: "/", Unset: true, Env: func(string) (string, bool) { return "", false }}
+	o.draft = true
 	d, err := decodeFiles(o, &document{}, included)
 	if err != nil {
 		return nil, err

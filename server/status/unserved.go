@@ -33,6 +33,7 @@ type Demand interface {
 	Refresh()
 	Expect(queues []string)
 	Unwanted(queues []string) []string
+	Unasked(queues []string) []string
 }
 
 // Unserved finds the unserved queues.
@@ -69,7 +70,7 @@ func (u *Unserved) Unwanted(queues []string) (_ []string, known bool) {
 // has not answered.
 func (u *Unserved) Among(ctx context.Context, queues []string) (_ []string, certain bool) {
 	u.Demand.Refresh()
-	return u.unwantedByAll(ctx, u.Demand.Unwanted(queues))
+	return u.unwantedByAll(ctx, u.Demand.Unasked(queues))
 }
 
 // Run looks for unserved queues until life ends.

@@ -107,11 +107,20 @@ final class CheckTest extends MoveTestCase
         $this->assertSays(1, 'WRONG node', '');
         $this->project->write('machine.toml', "[web]\nenabled = false\n[[worker]]\nprocesses = 0\n");
         $this->server->start('pogod serve --config machine.toml');
-        $this->assertSays(1, ["include = \"{$this->project->dir}/pogod.toml\"", 'by your crontab'], '--wait=1', $cron);
+        $include = "include = \"{$this->project->dir}/pogod.toml\"";
+        $this->assertSays(1, [$include, 'No worker takes', 'by your crontab'], '', $cron);
+
+        $this->server->run('pogod php artisan queue:work --once --sleep=0');
+        $this->assertSays(1, 'No worker has run it', '--wait=1');
         $this->assertSame([], $this->jobs('ready'));
 
         $this->project->write('crontab', "# $line* * * * * php /srv/other/artisan schedule:run\n");
         $this->assertSays(1, 'runs nowhere', '--skip=probe', $cron);
+
+        $this->project->write('machine.toml', "[node]\n$include\n");
+        $this->server->run('pogod config reload');
+        $said = $this->server->run('pogod php artisan pogod:check || :');
+        $this->assertStringMatchesFormat('%Ahas not applied %AA job has run%Aruns as the schedule%A', $said);
     }
 
     public function testItChecksRemoteWorkersWithTheRoleApp(): void

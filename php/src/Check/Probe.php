@@ -86,8 +86,8 @@ final class Probe
         } while ($isOpen && Clock::now() < $until);
 
         return json_decode((string) $this->store->get($this->key()), true) ?? throw new RuntimeException($isOpen
-            ? "No worker has run it from the queue \"$queue\" within $seconds s. If all are busy, raise --wait. "
-                . "Otherwise they do not start, or the application is down: see the workers' log."
+            ? "No worker has run it from the queue \"$queue\" within $seconds s. If all are busy, give pogod:check a "
+                . "longer --wait. Otherwise they do not start, or the application is down: see the workers' log."
             : "A worker of the queue \"$queue\" has ended it without an answer. That worker may have other code, or "
                 . "a listener that refuses the job: see the application's log.");
     }

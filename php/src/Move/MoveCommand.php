@@ -28,7 +28,7 @@ use Symfony\Component\Console\Output\OutputInterface;
 abstract class MoveCommand extends Command
 {
     /** A move does not wait long for a worker that is busy. */
-    private const SECONDS_FOR_PROBE = 10;
+    private const SECONDS_FOR_PROBE = 5;
 
     private OutputInterface $remarks;
 
