@@ -6655,6 +6655,10 @@ components:
           description: of this node's configuration, its own first
           items: {$ref: '#/components/schemas/SetupFile'}
           type: array
+        ignored:
+          description: 'for people: the lines of these files that have no effect'
+          items: {type: string}
+          type: array
         parked:
           description: those of unserved whose jobs are meant to wait
           items: {type: string}
@@ -6671,7 +6675,7 @@ components:
           description: Those of the queues that no worker of the cluster takes. A worker outside pogod counts for two minutes after its last call.
           items: {type: string}
           type: array
-      required: [files, restart_for, schedulers, unserved, parked, certain]
+      required: [files, restart_for, ignored, schedulers, unserved, parked, certain]
       type: object
     SetupFile:
       properties:

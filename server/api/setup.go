@@ -13,6 +13,7 @@ var GetSetup = get[Setup](v1+"/setup", Readers|App, Route{
 type Setup struct {
 	Files      []SetupFile `json:"files"`       // of this node's configuration, its own first
 	RestartFor []string    `json:"restart_for"` // changed keys that take effect at the node's next start
+	Ignored    []string    `json:"ignored"`     // for people: the lines of these files that have no effect
 	Schedulers []Scheduler `json:"schedulers"`  // of Laravel and Symfony, sorted by name
 
 	// Those of the queues that no worker of the cluster takes. A worker outside pogod counts for two minutes after its

@@ -117,16 +117,16 @@ func TestInitWritesNothingThatANodeWouldRefuse(t *testing.T) { // not parallel: 
 		t.Setenv("POGOD_"+table+"_LISTEN", "127.0.0.1:0")
 	}
 
-	for _, text := range []string{`"worker" = [{}]`, "\uFEFFworker = []\r\n", "[[worker]]\n'name' = 'outbox'"} {
+	for _, text := range []string{`"worker" = [{}]`, "\uFEFFworker = []\r\n"} {
 		dir := laid(t, map[string]string{
 			"bin/console": "", "config/bundles.php": "", "pogod.toml": text,
 			"composer.json": `{"require": {"symfony/messenger": "*", "symfony/runtime": "*", "pogod/pogod": "*",
 				"doctrine/doctrine-bundle": "*"}}`,
 		})
-		before := tree(t, dir)
 
 		code, out, errs := run(Deps{}, "init", "--outbox")
-		if code != 1 || !strings.Contains(errs, `script = "outbox-worker.php"`) || tree(t, dir) != before {
+		left, _ := os.ReadFile(filepath.Join(dir, "pogod.toml"))
+		if code != 0 || !strings.Contains(out, `script = "outbox-worker.php"`) || string(left) != text {
 			t.Errorf("%q: %d %s%s", text, code, out, errs)
 		}
 	}

@@ -66,6 +66,9 @@ func (p *program) runNode(ctx context.Context, o config.Options) error {
 	if err := local.CheckInstance(c); err != nil {
 		return err
 	}
+	if here := local.InstanceHere(); here != "" && local.InstanceOfFile(c.File) != here {
+		p.Warn("this application has the node " + here.Unit() + ": a second one runs its schedules twice")
+	}
 	p.Warn(c.Inert...)
 	p.Warn(backupdirs.Warnings(c)...)
 

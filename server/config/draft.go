@@ -1,10 +1,5 @@
 package config
 
-import (
-	"errors"
-	"strings"
-)
-
 // An installer writes a configuration on one machine, and a node reads it on another. This file checks all of such a
 // draft that does not depend on the node's variables and secret files.
 
@@ -36,9 +31,3 @@ func ExplainDraft(o Options, text []byte) (*Config, []Setting, error) {
 
 // leftToNode reports whether v is part of a draft, and has a variable.
 func (d *decoder) leftToNode(v *value) bool { return d.options.draft && v.firstUnset() != nil }
-
-// blamesVariable reports whether an error is about a line of a draft that has a variable.
-func (d *decoder) blamesVariable(err error) bool {
-	fault, ok := errors.AsType[*Error](err)
-	return ok && d.options.draft && strings.Contains(fault.Text, "${")
-}

@@ -18,7 +18,6 @@ listen = "0.0.0.0:${PORT}"
 trusted_proxies = ["${PROXY}"]
 [cluster]
 listen = "0.0.0.0:8083"
-advertise = "${ADDRESS}"
 join = ["${FIRST}"]
 secret_file = "missing.key"
 [[worker]]

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -15,6 +16,9 @@ import (
 // however broken it is.
 
 const includeKey = "include"
+
+// isInstallersBackup matches the command of the schedule that each server's file is meant to replace.
+var isInstallersBackup = regexp.MustCompile(`^pogod backup --dir \S+ --keep 7$`).MatchString
 
 // onlyForServer reports whether a key of a section is ignored in an included file.
 func onlyForServer(section, key string) bool {
@@ -104,7 +108,11 @@ func (d *decoder) include(server *value, included *document) error {
 	}
 	d.former(app)
 
-	server.merge(app, "")
+	for _, table := range server.merge(app, "") {
+		if command := table.entry("command"); command == nil || !isInstallersBackup(command.val.text) {
+			d.withoutEffect("this table", table.at, d.doc.name+" has one of the same name")
+		}
+	}
 	return nil
 }
 

@@ -152,3 +152,19 @@ func TestAReloadHasTheNewDigests(t *testing.T) {
 		t.Errorf("got %v, want %v", next.Files, want)
 	}
 }
+
+func TestAReplacedTableIsNamed(t *testing.T) {
+	t.Parallel()
+	const backup = "[[schedule]]\nname = 'backup'\nevery = '1h'\ncommand = 'pogod backup --dir b --keep 7"
+	for app, want := range map[string]int{backup + "'": 0, backup + " --copy x'": 1, "[[worker]]": 1} {
+		server := &document{name: "server.toml", data: []byte(backup + "'\n[[worker]]")}
+		o := Options{Dir: "/shop", File: server.name, Env: func(string) (string, bool) { return "", false }}
+		d, err := decodeFiles(o, server, &document{name: "app.toml", data: []byte(app)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(d.cfg.Inert) != want {
+			t.Errorf("%s: %q", app, d.cfg.Inert)
+		}
+	}
+}

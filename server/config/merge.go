@@ -7,8 +7,8 @@ import (
 
 // This file joins two parsed files. A path names a table in them, such as ".php.ini"; that of a whole file is "".
 
-// merge adds to a table what only the other has.
-func (v *value) merge(other *value, path string) {
+// merge adds to a table what only the other has. It returns the tables of the other's lists that it has left out.
+func (v *value) merge(other *value, path string) (replaced []*value) {
 	if path == ".php.ini" {
 		v.entries, other.entries = v.flattened(""), other.flattened("")
 	}
@@ -19,14 +19,15 @@ func (v *value) merge(other *value, path string) {
 		case own == nil:
 			added = append(added, e)
 		case own.kind == kindTable && e.val.kind == kindTable:
-			own.merge(e.val, path+"."+e.key)
+			replaced = append(replaced, own.merge(e.val, path+"."+e.key)...)
 		case own.isTables() && e.val.isTables():
-			own.join(e.val, path+"."+e.key)
+			replaced = append(replaced, own.join(e.val, path+"."+e.key)...)
 		case own.hasTables() || e.val.hasTables():
 			added = append(added, e) // such as [schedule] for [[schedule]], which the decoder explains
 		}
 	}
 	v.entries = append(v.entries, added...)
+	return replaced
 }
 
 func (v *value) hasTables() bool { return v.kind == kindTable || v.kind == kindTables }
@@ -58,8 +59,8 @@ func (v *value) flattened(prefix string) (all []*entry) {
 	return all
 }
 
-// join appends the tables of another list, except those whose names this list has.
-func (v *value) join(other *value, path string) {
+// join appends the tables of another list, except those whose names this list has. It returns those.
+func (v *value) join(other *value, path string) (replaced []*value) {
 	var taken []string
 	for _, item := range v.items {
 		taken = append(taken, item.nameIn(path))
@@ -68,8 +69,11 @@ func (v *value) join(other *value, path string) {
 	for _, item := range other.items {
 		if name := item.nameIn(path); name == "" || !slices.Contains(taken, name) {
 			v.items = append(v.items, item)
+		} else {
+			replaced = append(replaced, item)
 		}
 	}
+	return replaced
 }
 
 // nameIn returns what identifies a table in its list, or "".

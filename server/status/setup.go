@@ -35,7 +35,7 @@ func (s Setup) Of(ctx context.Context, queues []string) (api.Setup, error) {
 	unserved, certain := s.Status.Subjects.Unserved.Among(ctx, queues)
 	parked := slices.DeleteFunc(slices.Clone(unserved), func(name string) bool { return !cfg.Queue.IsParked(name) })
 	return api.Setup{
-		Files: files, RestartFor: s.Status.RestartFor(), Schedulers: schedulers,
+		Files: files, RestartFor: s.Status.RestartFor(), Ignored: cfg.Inert, Schedulers: schedulers,
 		Unserved: unserved, Parked: parked, Certain: certain,
 	}, nil
 }

@@ -124,10 +124,11 @@ final class MoveKillTest extends MoveTestCase
     private function moveUnderKills(string $from, string $to, Randomizer $random): int
     {
         $progress = fn (): int => array_sum(array_column(Node::status(), $to === 'pogod' ? 'enqueued' : 'deleted'));
+        $probes = $to === 'pogod' ? 1 : 0; // of the check before the move
         for ($kills = 0;; $kills++) {
             $before = $progress();
             $mover = $this->startArtisan("pogod:move $from $to");
-            while ($mover->isRunning() && $progress() === $before) {
+            while ($mover->isRunning() && $progress() <= $before + $probes) {
                 usleep(3000);
             }
 

@@ -44,6 +44,9 @@ final class NodeSetup
         if ($restartFor !== '') {
             return Finding::problem("The node has not applied $restartFor.", 'Restart it.');
         }
+        if ($this->said['ignored'] !== []) {
+            return Finding::note(...$this->said['ignored']);
+        }
 
         return Finding::ok(is_file($deployed) ? "It runs $deployed." : 'It answers.');
     }

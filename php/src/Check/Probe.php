@@ -22,7 +22,7 @@ final class Probe
     public const LONGEST_WAIT = 3600;
 
     /** If the caller is killed, the job comes back after so many seconds, and cleans up. */
-    public const POSTPONE_FOR = 60;
+    public const POSTPONE_FOR = 20;
 
     private const ASKED = 'asked';
 

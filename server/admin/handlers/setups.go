@@ -26,6 +26,7 @@ func (h setups) get(c *call.Call) (api.Setup, error) {
 	doc, err := h.of(c.Ctx, queues)
 	doc.Files = lists.OrEmpty(doc.Files)
 	doc.RestartFor = lists.OrEmpty(doc.RestartFor)
+	doc.Ignored = lists.OrEmpty(doc.Ignored)
 	doc.Schedulers = lists.OrEmpty(doc.Schedulers)
 	doc.Unserved = lists.OrEmpty(doc.Unserved)
 	doc.Parked = lists.OrEmpty(doc.Parked)

@@ -121,7 +121,7 @@ func (p *Plan) setOutbox(connections []string) {
 // addSweeper plans the sweeper's [[worker]], unless pogod.toml has it. The configuration stays the last change.
 func (p *Plan) addSweeper() {
 	sweeps := func(w config.Worker) bool {
-		return strings.HasSuffix(w.Script, outboxScript) || slices.Contains(w.Queues, "pogod-outbox")
+		return strings.HasSuffix(w.Script, outboxScript) || w.Name == "outbox"
 	}
 	if c, err := p.draft(""); err == nil && slices.ContainsFunc(c.Workers, sweeps) {
 		return
@@ -131,6 +131,9 @@ func (p *Plan) addSweeper() {
 	if i := slices.IndexFunc(p.Changes, Change.configures); i >= 0 {
 		change = p.Changes[i]
 		p.Changes = slices.Delete(p.Changes, i, i+1)
+	} else if _, err := p.draft(sweeperTable); err != nil {
+		p.note("Add to the workers in %s, where a node would refuse it in this form:%s", change.Path, sweeperTable)
+		return
 	}
 	change.Text += sweeperTable
 	p.Changes = append(p.Changes, change)

@@ -63,6 +63,7 @@ func TestOutboxIsAddedOnce(t *testing.T) {
 		{"README", "", `new Sweeper(new Shop\Kernel(`},
 		{"README", "", "pogod:outbox --setup"},
 		{config.DefaultFile, "[queue]\nauto_create = true", "workers [outbox]"},
+		{config.DefaultFile, "worker = []", "Add to the workers"},
 		{config.DefaultFile, "worker = [{name = 'mine', 'script' = 'outbox-worker.php'}]", "workers [mine]"},
 		{config.DefaultFile, "[[schedule]]\nname = 'outbox'\nevery = '1h'", "workers [outbox]"},
 		{settings, "pogod: {dashboard: false} # no outbox", `second "pogod:\n    outbox: 'orders'`},

@@ -8,6 +8,7 @@ use Illuminate\Support\Arr;
 use Illuminate\Support\Collection;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use Pogod\Laravel\Queue\Replaced;
 
 /**
  * Plans a worker for each pool of processes that config/horizon.php describes.
@@ -65,7 +66,8 @@ final class Horizon
         $plan->notes[] = "The workers are those of Horizon's environment $environment. See docs/from-horizon.md.";
         self::mentionDifferences($plan, $running);
         if ($plan->isRemote) {
-            $plan->commands = $running->map(fn (Pool $pool): string => $pool->command())->values()->all();
+            $connection = Str::before($plan->env[Replaced::VARIABLE] ?? Replaced::names()[0] ?? 'pogod', ',');
+            $plan->commands = $running->map(fn (Pool $pool): string => $pool->command($connection))->values()->all();
 
             return;
         }
@@ -142,6 +144,7 @@ final class Horizon
         // One process is not enough: a reload starts the new one while the old one finishes its job.
         if (count($takers) === 1 && $takers[0]->processes === 1 && !$takers[0]->supervisor->lends()) {
             $plan->toml .= "concurrency = 1 # as under one Horizon; remove it to use more processes or servers\n";
+            $plan->checks[] = 'A queue that had one process has concurrency = 1. Remove that if servers ran more.';
         }
     }
 }

@@ -119,6 +119,9 @@ final class Plan
         foreach (Toml::of($this->toml)->get('[[websocket.app]]', 'id') as $present) {
             if ($present === $id || str_contains($present, '${')) {
                 $this->secrets += str_contains($this->toml, $file) ? [$file => $secret] : [];
+                if ($present !== $id) {
+                    $this->todo[] = "Add a [[websocket.app]] for $id, unless that with the id $present is it.";
+                }
 
                 return;
             }

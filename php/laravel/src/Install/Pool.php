@@ -49,10 +49,11 @@ final class Pool
     }
 
     /** A line for a shell. Its comment says how many processes are to run it. */
-    public function command(): string
+    public function command(string $connection): string
     {
         $supervisor = $this->supervisor;
-        $line = 'php artisan queue:work pogod --queue=' . self::quote(implode(',', $this->queues))
+        $line = 'php artisan queue:work ' . self::quote($connection) . ' --queue='
+            . self::quote(implode(',', $this->queues))
             . " --tries={$supervisor->number('maxTries')} --timeout={$supervisor->number('timeout')}";
         $settings = ['backoff', 'memory', 'sleep', 'rest', 'maxJobs', 'maxTime'];
         foreach (array_filter($settings, $supervisor->changes(...)) as $setting) {

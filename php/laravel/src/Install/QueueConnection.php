@@ -57,7 +57,9 @@ final class QueueConnection
         if (self::setting($former, 'after_commit')) {
             $plan->choose(Settings::AFTER_COMMIT_VARIABLE, true, 'queue.connections.pogod.after_commit');
         }
-        $plan->todo[] = "The former connection here is $former. If your servers have another, name it with --from.";
+        $plan->todo[] = in_array(self::setting($former, 'driver'), ['sync', 'null', null], true)
+            ? "The former connection here is $former. If your servers have another, name it with --from."
+            : "Jobs may wait in $former: keep `queue:work $former`, or use --from and pogod:move (docs/moving.md).";
     }
 
     /** @param list<string> $connections besides the default one */

@@ -1647,6 +1647,7 @@ declare namespace Api {
 	interface Setup {
 		certain: boolean;
 		files: Array<SetupFile>;
+		ignored: Array<string>;
 		parked: Array<string>;
 		restart_for: Array<string>;
 		schedulers: Array<Scheduler>;
