@@ -117,7 +117,7 @@ final class InstallTest extends TestCase
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));
         $env = "QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n" . self::OF_STEPS;
         $this->assertSame($env, $this->project->read('.env'));
-        $this->assertMatchesRegularExpression('/crontab.*is redis.*ping_interval/s', $said);
+        $this->assertMatchesRegularExpression('/crontab.*wait in redis.*ping_interval/s', $said);
         $this->project->run('pogod config check');
     }
 
