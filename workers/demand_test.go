@@ -35,6 +35,9 @@ func TestAWorkerOutsideWantsItsQueuesWhileItIsThere(t *testing.T) {
 	b := newBench(t, Worker{Name: "mail", Queues: []string{"q"}})
 	d := NewDemand(b.runners)
 	b.unwantedAfter(d, 0, "a", "b")
+	if len(d.Unasked([]string{"q"})) == 0 {
+		t.Error("a worker that is only expected has asked")
+	}
 	b.unwantedAfter(d, rememberFor-1, "a", "b")
 	b.unwantedAfter(d, 1, "a", "b", "q")
 

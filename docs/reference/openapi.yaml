@@ -6672,7 +6672,7 @@ components:
           items: {$ref: '#/components/schemas/Scheduler'}
           type: array
         unserved:
-          description: Those of the queues that no worker of the cluster takes. A worker outside pogod counts for two minutes after its last call.
+          description: Those of the queues, and of their failed_to, that no worker of the cluster takes. A worker outside pogod counts for two minutes after its last call.
           items: {type: string}
           type: array
       required: [files, restart_for, ignored, schedulers, unserved, parked, certain]

@@ -16,8 +16,8 @@ type Setup struct {
 	Ignored    []string    `json:"ignored"`     // for people: the lines of these files that have no effect
 	Schedulers []Scheduler `json:"schedulers"`  // of Laravel and Symfony, sorted by name
 
-	// Those of the queues that no worker of the cluster takes. A worker outside pogod counts for two minutes after its
-	// last call.
+	// Those of the queues, and of their failed_to, that no worker of the cluster takes. A worker outside pogod counts
+	// for two minutes after its last call.
 	Unserved []string `json:"unserved"`
 	Parked   []string `json:"parked"`  // those of unserved whose jobs are meant to wait
 	Certain  bool     `json:"certain"` // false: a member has not said which queues it takes

@@ -174,12 +174,15 @@ func (q *Queues) Lookup(name string) (Queue, bool) {
 }
 
 // IsParked reports whether the jobs of a queue, declared or not, are meant to wait.
-func (q *Queues) IsParked(name string) bool {
+func (q *Queues) IsParked(name string) bool { return q.Of(name).Parked }
+
+// Of returns the settings of a queue, which need not be declared.
+func (q *Queues) Of(name string) *Queue {
 	byName := func(d Queue, name string) int { return strings.Compare(d.Name, name) }
 	if i, declared := slices.BinarySearchFunc(q.Declared, name, byName); declared {
-		return q.Declared[i].Parked
+		return &q.Declared[i]
 	}
-	return q.Defaults.Parked
+	return &q.Defaults
 }
 
 // Queue is the settings of one queue: a table [queue.NAME].

@@ -32,12 +32,23 @@ func (s Setup) Of(ctx context.Context, queues []string) (api.Setup, error) {
 	files := lists.Map(cfg.Files, func(f config.FileDigest) api.SetupFile {
 		return api.SetupFile{Path: f.Path, SHA256: f.SHA256}
 	})
-	unserved, certain := s.Status.Subjects.Unserved.Among(ctx, queues)
+	unserved, certain := s.Status.Subjects.Unserved.Among(ctx, withFailedTo(queues, &cfg.Queue))
 	parked := slices.DeleteFunc(slices.Clone(unserved), func(name string) bool { return !cfg.Queue.IsParked(name) })
 	return api.Setup{
 		Files: files, RestartFor: s.Status.RestartFor(), Ignored: cfg.Inert, Schedulers: schedulers,
 		Unserved: unserved, Parked: parked, Certain: certain,
 	}, nil
+}
+
+// withFailedTo adds the queues that get the notices of their failed jobs.
+func withFailedTo(queues []string, settings *config.Queues) []string {
+	all := slices.Clone(queues)
+	for _, name := range queues {
+		if to := settings.Of(name).FailedTo; to != "" && !slices.Contains(all, to) {
+			all = append(all, to)
+		}
+	}
+	return all
 }
 
 func (s Setup) schedulers(ctx context.Context, cfg *config.Config) ([]api.Scheduler, error) {

@@ -54,6 +54,9 @@ final class CheckTest extends MoveTestCase
         $this->assertSame(0, $status);
         $this->assertStringMatchesFormat("%A$found[1]%A$found[0]%AQUEUE%A", $said);
 
+        $this->project->start("sh -c 'while sleep 1; do :; done' artisan horizon");
+        $this->assertSays(1, 'Horizon still runs', self::ONLY_SETTINGS, ['POGOD_REPLACES' => 'old']);
+
         $this->project->run('rm config/horizon.php');
         $this->assertSays(1, 'Jobs are left in the former', self::ONLY_SETTINGS);
         $this->assertSays(1, ['"olde"', 'QUEUE_CONNECTION=pogod'], self::ONLY_SETTINGS, [
@@ -92,8 +95,8 @@ final class CheckTest extends MoveTestCase
     {
         $this->serve(1);
         $this->server->run('pogod cron pause laravel');
-        $this->project->replace('pogod.toml', '"10m"', '"11m"');
-        $this->assertSays(1, ['an older version of', 'pogod cron resume laravel'], '--skip=probe');
+        $this->project->replace('pogod.toml', '"failures", ', '');
+        $this->assertSays(1, ['another version of', 'pogod cron resume laravel'], '--skip=probe');
 
         $this->server->run('pogod cron resume laravel && pogod config reload');
         $this->project->write('bin/crontab', "#!/bin/sh\ncat crontab\n");
@@ -101,7 +104,7 @@ final class CheckTest extends MoveTestCase
         $cron = ['PATH' => "{$this->project->dir}/bin:" . getenv('PATH')];
         $line = "* * * * * cd {$this->project->dir} && php artisan schedule:run >>/dev/null 2>&1\n";
         $this->project->write('crontab', $line);
-        $this->assertSays(1, 'runs twice', '--skip=probe', $cron);
+        $this->assertSays(1, ['jobs of "failures"', 'runs twice'], '--skip=probe', $cron);
 
         $this->server->process->stop(60);
         $this->assertSays(1, 'WRONG node', '');

@@ -30,7 +30,7 @@ final class InstallStagesTest extends TestCase
         $this->assertStringContainsString('--queue-only first', $this->install('--scheduler || :'));
 
         $said = $this->install('--queue-only');
-        $this->assertMatchesRegularExpression('/wait in redis.*--from.*^QUEUE_CONNECTION=pogod$.*pogod:check/ms', $said);
+        $this->assertMatchesRegularExpression('/in redis.*--from.*^QUEUE_CONNECTION=pogod$.*pogod:check/ms', $said);
         $this->assertStringNotContainsString('crontab', $said);
         $first = $this->project->run(self::FILES);
         $this->assertStringStartsWith("QUEUE_CONNECTION=pogod\nBROADCAST_CONNECTION=log\nCACHE_STORE=file\n", $first);

@@ -51,7 +51,7 @@ final class Backlog
         return Finding::problem(
             "Jobs are left in the former \"$this->name\": " . implode(', ', $each) . '.',
             $moveCommand ? "If they are this application's, run `$moveCommand`." : $drain,
-            'If more arrive, a server or a process still has the old settings.',
+            'If more arrive, something has the old settings: reload php-fpm, and look at your other servers.',
         );
     }
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Check;
 
 use Generator;
+use Pogod\Node\Clock;
 use Throwable;
 
 /**
@@ -14,6 +15,9 @@ use Throwable;
  */
 final class Check
 {
+    /** Just after a deployment, an old worker may take the probe before it has seen the restart. */
+    private const SECONDS_TO_RESTART = 5;
+
     private ?NodeSetup $setup = null;
     private ?Queues $queues = null;
     private ?Comparison $comparison = null;
@@ -29,7 +33,7 @@ final class Check
         try {
             $this->setup = new NodeSetup($this->application->viewpoint()->node);
         } catch (Throwable $e) {
-            yield Topic::Node => Finding::problem($e->getMessage());
+            yield Topic::Node => Finding::problem($e->getMessage(), 'docs/checking.md lists the usual reasons.');
 
             $skipped = [...$skipped, Topic::Node, Topic::Workers, Topic::Probe, Topic::Scheduler];
         }
@@ -75,10 +79,21 @@ final class Check
             return [Finding::problem('None was sent, because no queue of the application delivers jobs now.')];
         }
 
-        $probe = new Probe($this->application->viewpoint(), bin2hex(random_bytes(8)));
-        $this->comparison = $probe->send($this->application, $queue, $this->wait);
+        $this->comparison = $this->sendProbe($queue);
+        $until = Clock::now() + min($this->wait, self::SECONDS_TO_RESTART);
+        while ($this->comparison->differences() !== [] && Clock::now() < $until) {
+            sleep(1);
+            $this->comparison = $this->sendProbe($queue);
+        }
 
         return $this->comparison->settings($this->application->restartCommand());
+    }
+
+    private function sendProbe(string $queue): Comparison
+    {
+        $probe = new Probe($this->application->viewpoint(), bin2hex(random_bytes(8)));
+
+        return $probe->send($this->application, $queue, $this->wait);
     }
 
     /** @return list<Finding> */

@@ -52,7 +52,11 @@ abstract class CheckCommand extends Command
             $status = $finding->isProblem() ? self::FAILURE : $status;
         }
         if ($status === self::FAILURE) {
-            $output->writeln("\nThe check has failed. If a finding is as you want it, add --skip with its topic.");
+            $output->writeln([
+                '',
+                'The check has failed. Begin with the first finding. After a change, renew a cached configuration.',
+                'If a finding is as you want it, add --skip with its topic.',
+            ]);
         }
 
         return $status;

@@ -66,7 +66,7 @@ final class Comparison
     }
 
     /** @return list<string> */
-    private function differences(): array
+    public function differences(): array
     {
         $ours = $this->caller['settings'];
         $theirs = $this->job['settings'];

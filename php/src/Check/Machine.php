@@ -53,7 +53,8 @@ final class Machine
     private function crontabs(): Generator
     {
         $ofPackages = preg_grep('~/[\w-]+$~', glob('/etc/cron.d/*') ?: []); // cron skips a name with a dot
-        foreach (['/etc/crontab', ...$ofPackages] as $file) {
+        $ofUsers = [...glob('/var/spool/cron/*') ?: [], ...glob('/var/spool/cron/crontabs/*') ?: []]; // for root
+        foreach (['/etc/crontab', ...$ofPackages, ...$ofUsers] as $file) {
             yield $file => self::read($file);
         }
         if (function_exists('shell_exec')) {

@@ -82,7 +82,7 @@ final class NodeSetup
     {
         $isDeployed = static fn (string $path): bool => @realpath($path) === realpath($deployed);
         if (array_filter($paths, $isDeployed) !== []) {
-            return Finding::problem("The node runs an older version of $deployed.", 'Run `pogod config reload`.');
+            return Finding::problem("The node runs another version of $deployed.", 'Run `pogod config reload`.');
         }
         if ($paths === []) {
             return Finding::problem("The node runs without $deployed.", 'Start it with that file as its --config.');

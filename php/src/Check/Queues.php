@@ -59,8 +59,8 @@ final class Queues
         if ($lacking !== '') {
             $findings[] = Finding::problem(
                 "No worker takes the jobs of $lacking.",
-                'Start remote workers for them, or add them to a [[worker]] in pogod.toml:',
-                "queues = [$lacking]",
+                "Start remote workers, or add to those of a [[worker]] in pogod.toml: queues = [$lacking]",
+                'A queue whose jobs are meant to wait, such as a failure transport, needs instead: parked = true',
             );
         } elseif ($this->served() !== []) {
             $findings[] = Finding::ok('They take the jobs of ' . Finding::quoted($this->served()) . '.');

@@ -44,7 +44,7 @@ final class CheckTest extends TestCase
         $send = '$transports->get("old")->send(new Symfony\Component\Messenger\Envelope(new App\Task("waits")));';
         $this->project->evaluate($send, $env);
 
-        $found = '%AMessages for "old" still go%A\'App\Nightly\':%Ahas no table%A"plain"]}%Aqueues = [%S"mail"%Anowhere%A';
+        $found = '%Afor "old" still go%A\'App\Nightly\':%Ahas no table%A"plain"]}%Aqueues = [%S"mail"%Anowhere%A';
         $said = $this->check('--skip=probe', $env);
         $this->assertStringMatchesFormat("{$found}The check has failed%A", $said);
         $this->assertStringContainsString('pogod:move mail_old mail', $said);

@@ -58,7 +58,7 @@ func (d deployments) follow(life context.Context) {
 
 			if err == nil || errors.Is(err, hosts.ErrSuperseded) {
 				pause = firstRevisionPause
-			} else {
+			} else if d.hosts.Outdated() { // a node that stops needs no new code
 				pause = min(2*pause, longestRevisionPause)
 				d.log.Error("workers wait for new code, and the reload has failed", "error", err, "pause", pause)
 			}

@@ -46,9 +46,8 @@ final class LaravelApplication implements Application
         $feeding = array_filter($former, static fn (string $name): bool => !Connector::drives($name));
         $replaced = array_filter(Replaced::names(), Connector::drives(...));
         $default = self::defaultConnection();
-        $write = app()->configurationIsCached() ? 'Write in .env, and run config:cache:' : 'Write in .env:';
 
-        $findings = [];
+        $findings = $this->strayHorizon();
         foreach (array_diff(Replaced::names(), $replaced) as $name) {
             $findings[] = Finding::problem(
                 Replaced::VARIABLE . " names \"$name\" in vain.",
@@ -58,11 +57,11 @@ final class LaravelApplication implements Application
         if ($feeding !== []) {
             $findings[] = Finding::problem(
                 'Jobs for ' . Finding::quoted($feeding) . ' still go to the former queue.',
-                "$write " . Replaced::VARIABLE . '=' . implode(',', [...$replaced, ...$feeding]),
+                'Write in .env: ' . Replaced::VARIABLE . '=' . implode(',', [...$replaced, ...$feeding]),
             );
         }
         if (!Connector::drives($default) && !in_array($default, $feeding, true)) {
-            $findings[] = Finding::problem("Jobs go to \"$default\".", "$write QUEUE_CONNECTION=pogod");
+            $findings[] = Finding::problem("Jobs go to \"$default\".", 'Write in .env: QUEUE_CONNECTION=pogod');
         }
 
         return $findings ?: [Finding::ok('Jobs for ' . Finding::quoted($this->usedConnections()) . ' go to pogod.')];
@@ -129,6 +128,20 @@ final class LaravelApplication implements Application
                 'Otherwise deploy what `php artisan pogod:install --scheduler` writes, or add this to your crontab:',
                 '* * * * * php ' . escapeshellarg(Machine::lasting(base_path()) . '/artisan') . ' schedule:run',
             ],
+        )];
+    }
+
+    /** @return list<Finding> */
+    private function strayHorizon(): array
+    {
+        $isReplaced = static fn (Supervisor $one): bool => Connector::drives($one->text('connection'));
+        $process = array_filter($this->former->supervisors(), $isReplaced) === []
+            ? null
+            : (new Machine(base_path()))->whatRuns('/\bartisan horizon( |$)/');
+
+        return $process === null ? [] : [Finding::problem(
+            "Horizon still runs, as $process, although pogod has its connection.",
+            'Stop it, and give it this line in supervisord: autostart=false',
         )];
     }
 

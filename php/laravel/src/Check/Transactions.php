@@ -77,7 +77,9 @@ final class Transactions
 
         return Finding::problem(
             "The connection \"$name\" kept jobs in the transactions of \"$database\". Now $now.",
-            'Deploy what `php artisan pogod:install --outbox` writes, migrate, and write in .env:',
+            self::faultOfOutbox($database) === null
+                ? 'Write in .env:'
+                : 'Deploy what `php artisan pogod:install --outbox` writes, migrate, and write in .env:',
             Outboxes::VARIABLE . '=' . implode(',', [...$usable, $database]),
         );
     }

@@ -122,7 +122,7 @@ final class SymfonyApplication implements Application
         if ($uncovered !== []) {
             $findings[] = Finding::problem(
                 'Doctrine kept messages in the transactions of ' . Finding::quoted($uncovered) . '.',
-                'Now one is handled even after a rollback. Write in config/packages/pogod.yaml:',
+                'Now one is handled even after a rollback. Deploy what `pogod init --outbox` writes, so that you have:',
                 'pogod: {outbox: [' . Finding::quoted([...$this->covered(), ...$uncovered]) . ']}',
             );
         }
