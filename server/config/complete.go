@@ -17,8 +17,13 @@ func (d *decoder) complete() error {
 	c.completeScripts()
 	c.declareQueues()
 
-	return cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
-		d.checkMemoryLimit(), d.checkDomains(), d.checkRules())
+	ofMachine := cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
+		d.checkMemoryLimit())
+	ofSite := cmp.Or(d.checkDomains(), d.checkRules())
+	if d.options.draft { // the node's variables may give it other paths, addresses and sizes
+		return unlessOfVariable(ofSite)
+	}
+	return cmp.Or(ofMachine, ofSite)
 }
 
 func (d *decoder) completeSockets() error {

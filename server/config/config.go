@@ -367,7 +367,7 @@ func decodeFiles(o Options, doc, included *document) (*decoder, error) {
 	if err := d.override(); err != nil {
 		return nil, err
 	}
-	if err := d.complete(); err != nil && !o.draft { // the node's variables may settle what keys say together
+	if err := d.complete(); err != nil {
 		return nil, unfit{err, c}
 	}
 	if err := d.misspelt(); err != nil {

@@ -1,5 +1,10 @@
 package config
 
+import (
+	"errors"
+	"strings"
+)
+
 // An installer writes a configuration on one machine, and a node reads it on another. This file checks all of such a
 // draft that does not depend on the node's variables and secret files.
 
@@ -31,3 +36,11 @@ func ExplainDraft(o Options, text []byte) (*Config, []Setting, error) {
 
 // leftToNode reports whether v is part of a draft, and has a variable.
 func (d *decoder) leftToNode(v *value) bool { return d.options.draft && v.firstUnset() != nil }
+
+// unlessOfVariable returns an error, unless it is about a line that has a variable.
+func unlessOfVariable(err error) error {
+	if fault, ok := errors.AsType[*Error](err); ok && strings.Contains(fault.Text, "${") {
+		return nil
+	}
+	return err
+}

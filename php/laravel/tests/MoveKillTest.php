@@ -57,6 +57,8 @@ final class MoveKillTest extends MoveTestCase
         $count = (int) getenv('MOVE_JOBS') ?: 1000;
         $random = new Randomizer(new Mt19937((int) getenv('MOVE_SEED')));
         $this->serveBeside($kind, workers: 2);
+        Queue::push(new Traveller('first')); // so that no probe has to wait for their start
+        $this->awaitEmptyQueues();
 
         foreach ([['old', 'pogod'], ['pogod', 'old']] as [$from, $to]) {
             Queue::connection()->pause();

@@ -80,13 +80,19 @@ final class Check
         }
 
         $this->comparison = $this->sendProbe($queue);
+        $atFirst = $this->comparison->differences();
         $until = Clock::now() + min($this->wait, self::SECONDS_TO_RESTART);
         while ($this->comparison->differences() !== [] && Clock::now() < $until) {
             sleep(1);
             $this->comparison = $this->sendProbe($queue);
         }
 
-        return $this->comparison->settings($this->application->restartCommand());
+        $findings = $this->comparison->settings($this->application->restartCommand());
+        if ($atFirst !== [] && $this->comparison->differences() === []) {
+            $findings[] = Finding::note('Another worker differed, which is harmless during a restart:', ...$atFirst);
+        }
+
+        return $findings;
     }
 
     private function sendProbe(string $queue): Comparison

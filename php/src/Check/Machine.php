@@ -62,9 +62,11 @@ final class Machine
         }
     }
 
-    /** Whether a word of the command is a path in the application. cron begins in the home directory. */
+    /** Whether a word of the command is a path in any release. cron begins in the home directory. */
     private function namesApplication(string $command): bool
     {
+        $hasReleases = self::lasting($this->directory) !== $this->directory;
+        $own = $hasReleases ? dirname($this->directory) : $this->directory;
         $home = (string) getenv('HOME');
         preg_match_all('/(?|"([^"]*)"|\'([^\']*)\')/', $command, $quoted);
 
@@ -72,7 +74,7 @@ final class Machine
             $path = preg_replace('~^(\~|\$HOME|\${HOME})/~', '', $word);
             $isRelative = in_array($path, ['', 'artisan', 'bin/console'], true); // to the directory of a cd
             $real = $isRelative ? '' : @realpath(str_starts_with($path, '/') ? $path : "$home/$path");
-            if (str_starts_with("$real/", realpath($this->directory) . '/')) {
+            if (str_starts_with("$real/", realpath($own) . '/')) {
                 return true;
             }
         }

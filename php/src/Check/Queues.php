@@ -60,7 +60,7 @@ final class Queues
             $findings[] = Finding::problem(
                 "No worker takes the jobs of $lacking.",
                 "Start remote workers, or add to those of a [[worker]] in pogod.toml: queues = [$lacking]",
-                'A queue whose jobs are meant to wait, such as a failure transport, needs instead: parked = true',
+                'Only if nothing is ever to run these jobs by itself, write under [queue.NAME]: parked = true',
             );
         } elseif ($this->served() !== []) {
             $findings[] = Finding::ok('They take the jobs of ' . Finding::quoted($this->served()) . '.');

@@ -121,10 +121,11 @@ final class MoveTest extends TestCase
             pogo_queue_resume('default');
             $consumer ??= $this->start('messenger:consume old --sleep=0.1');
 
+            $probes = $to === 'async' ? 1 : 0; // of the check before the move
             $progress = fn (): int => json_decode(pogo_queue_status('default'), true)['queues'][0][$counter];
             for ($kills = 0, $hasEnded = false; !$hasEnded; $kills++) {
                 [$before, $mover] = [$progress(), $this->start("pogod:move $from $to")];
-                while ($mover->isRunning() && $progress() === $before) {
+                while ($mover->isRunning() && $progress() <= $before + $probes) {
                     usleep(1000);
                 }
                 usleep($kills * 7919 % (20_000 + 3 * $count));
