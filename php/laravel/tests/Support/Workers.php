@@ -4,9 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support;
 
+use Illuminate\Support\Str;
 use Pogod\Attempts\Outcome;
 use Pogod\Client;
-use Pogod\Laravel\Install\Toml;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Tests\Server;
@@ -56,8 +56,8 @@ final class Workers
             return $server->start()->connect();
         }
 
-        $table = Toml::tables($project->read('pogod.toml'), 'worker')[0];
-        $processes = (int) Toml::value($table, 'processes');
+        $table = Str::betweenFirst($project->read('pogod.toml'), "\n[[worker]]\n", "\n[");
+        $processes = (int) Str::after($table, "\nprocesses = ");
         $project->replace('pogod.toml', $table, str_replace("processes = $processes", 'processes = 0', $table));
         self::addToken($project);
         self::setUrl($project, self::urlOf($server));
