@@ -33,6 +33,6 @@ quick_hosts() {
 	usual=$(pogod php -r 'echo dirname((string) php_ini_loaded_file(), 2);')/embed/php.ini
 	[ -f "$usual" ] || return 0
 
-	mkdir "$1/of-hosts"
-	{ grep -v '^;' "$usual" && echo "opcache.file_cache = \"$1/of-hosts\""; } >"$1/php.ini"
+	mkdir "$1/hosts"
+	{ grep -v '^;' "$usual" && echo "opcache.file_cache = \"$1/hosts\""; } >"$1/php.ini"
 }
