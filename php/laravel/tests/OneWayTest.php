@@ -41,6 +41,9 @@ final class OneWayTest extends TestCase
             'src/Http/StoreCalls.php calls the extension 1',             // it only names the function in an error
             'laravel/src/PogodException.php declares a code 4',          // public constants
             'laravel/src/Outbox/LaravelDatabase.php matches a message 1', // of SQLite
+            'laravel/src/Move/RedisQueues.php matches a message 3',      // of Redis
+            'laravel/src/Move/RedisServer.php matches a message 1',      // of Redis
+            'src/Check/Viewpoint.php calls the extension 1',             // it only leaves the name out of a list
             'laravel/src/Queue/Reason.php matches a message 1',          // the package's own prefix
         ], $found);
     }
