@@ -18,7 +18,10 @@ func ExplainDraft(o Options, text []byte) (*Config, []Setting, error) {
 
 	o.Dir = dir
 	o.Env = func(string) (string, bool) { return "", false }
-	o.Unset, o.Insecure, o.draft = true, true, true
+	o.Unset = true
+	o.Insecure = true
+	o.draft = true
+
 	d, err := decode(o, &document{name: o.File, data: text})
 	if err != nil {
 		return nil, nil, err

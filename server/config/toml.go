@@ -232,7 +232,8 @@ func (v *value) header(doc *document, n *unstable.Node, list bool) (*value, erro
 func (v *value) assign(doc *document, n *unstable.Node) error {
 	t, it := v, n.Key()
 	for it.Next() && !it.IsLast() { // the tables of a dotted key
-		if t = t.child(doc, it.Node(), kindTable); t.kind != kindTable {
+		t = t.child(doc, it.Node(), kindTable)
+		if t.kind != kindTable {
 			return errShape
 		}
 	}

@@ -102,7 +102,10 @@ final class Transactions
     /** A connection without after_commit that gets the jobs of a former one: its name, or the default "pogod". */
     private static function impatientHeir(string $former): ?string
     {
-        $heirs = [Replaced::present($former), ...array_intersect(['pogod'], [config('queue.default')])];
+        $heirs = [Replaced::present($former)];
+        if (config('queue.default') === 'pogod') {
+            $heirs[] = 'pogod';
+        }
 
         return Arr::first($heirs, static fn (string $name): bool => !self::waitsForCommit($name));
     }
