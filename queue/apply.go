@@ -73,7 +73,9 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	}
 
 	switch c.Op {
-	case command.Ack, command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor:
+	case command.Ack:
+		return s.ack(env, q, c)
+	case command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor:
 		return s.settle(env, q, c)
 	case command.Accept:
 		return s.accept(env, q, c)

@@ -20,7 +20,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		return result, nil
 	}
 
-	first, usable, err := q.take(env, c.Count)
+	first, usable, err := q.take(env, c.Count, anyJob)
 	if err != nil {
 		return result, err
 	}
@@ -32,12 +32,10 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
 		}
-		r.queue = q
-		r.order = r.Place()
 		r.Session = c.Session
 		r.Node = node
 		r.Worker = c.Worker
-		s.lease(env, r.Job)
+		s.lease(env, q, r)
 		leases.add(r.Job)
 		if !env.startsAtAccept(r.Job) {
 			q.start(env, r.Job)
@@ -48,12 +46,17 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 }
 
 // takeReady removes ready jobs from the front until n of them have not expired, or the entry's budget is spent.
-func (q *queueState) takeReady(env *Env, n uint64) (first []Record, usable uint64, err error) {
+func (q *queueState) takeReady(env *Env, n uint64, suits func(*Job) bool) (first []Record, usable uint64, err error) {
 	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
 	first = make([]Record, 0, min(n, uint64(a.jobs)))
-	wantsMore := func() bool { return usable < q.mayReserve(n) && !a.spent() }
+	allSuit := true
+	wantsMore := func() bool { return allSuit && usable < q.mayReserve(n) && !a.spent() }
 
 	err = q.scan(env.Tx, IsReady, nil, func(r Record) bool {
+		allSuit = suits(r.Job)
+		if !allSuit {
+			return false
+		}
 		a.take(r.Job)
 		first = append(first, r)
 		if !q.expired(r.Job, env.Now) {
@@ -73,7 +76,10 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []Record, usable uint6
 }
 
 // lease begins an attempt.
-func (s *State) lease(env *Env, j *Job) {
+func (s *State) lease(env *Env, q *queueState, r Record) {
+	j := r.Job
+	j.queue = q
+	j.order = r.Place()
 	j.State, j.Lease = IsReserved, env.next()
 	j.keepSmallPayload()
 	j.ReservedAt, j.Deadline = env.Now, j.deadline(env.Now, 0)
@@ -137,6 +143,8 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	case c.Op == command.Ack: // even if the job was asked to stop: its work is done
 		q.counters.Acked++
 		err = s.complete(env, j, Acked)
+	case env.givesBack(j, c):
+		err = s.giveBack(env, j)
 	case c.Op == command.Release:
 		err = s.release(env, j, c.Cause, c.Delay, c.Reason)
 	case j.Stopping:

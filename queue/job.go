@@ -96,10 +96,10 @@ type Job struct {
 	delayedAt     uint64        // the counter when its delay began, if cluster time lagged then
 	delayEndedAt  int64         // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
 	expiryShift   int64         // milliseconds by which leaps have moved its stored expiry
-	acceptedOffer uint64        // the lease that it had before its Accept; 0: no remote worker runs it
+	acceptedOffer uint64        // the lease that its Accept or Ack has named; 0: no remote worker runs it
 	spared        int64         // milliseconds that outages have added to its remote lease
 	trailWeight   uint64        // see Trail.weight; 0: it has no trail
-	turnBefore    uint64        // of an offer: the turn that its group had before
+	turnBefore    uint64        // of an offer or a remote lease: the turn that its group had before
 	lapsedLease   uint64        // the remote lease of its last attempt, if that has run out; 0: it takes no late ack
 	replacement   command.JobID // of a job that stops: the delayed job that waits for its end; zero: none
 }

@@ -286,6 +286,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.settleOffer(j, c)
 	}
 	if j := m.holding(q, c); j != nil && (c.Op != command.Touch || !j.stopping) {
+		if c.Op == command.Ack && j.worker == "remote/"+c.Worker {
+			return m.ackAndAccept(j, c, o)
+		}
 		m.settle(j, c)
 		return command.Result{Code: command.Accepted}
 	}

@@ -72,6 +72,39 @@ func (m *model) accept(q *modelQueue, c *command.Command, o observed) command.Re
 	return command.Result{Code: command.Accepted, Next: j.lease}
 }
 
+func (m *model) ackAndAccept(done *modelJob, c *command.Command, o observed) command.Result {
+	promised := done.deadline
+	m.settle(done, c)
+	m.fileChanged()
+
+	j := m.nextOfQueues(strings.Split(c.Key, "/"))
+	if j == nil || j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now {
+		return command.Result{Code: command.Accepted}
+	}
+	run := cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), j.queue.limits.timeout)
+	if m.now+run+15_000 < promised {
+		return command.Result{Code: command.Accepted}
+	}
+
+	j.place, j.session, j.worker = isReserved, 0, "remote/"+c.Worker
+	j.offer, j.lease = c.Lease, m.number(o.next)
+	j.attempts++
+	j.queue.counters[reservedTotal]++
+	m.begin(j, run)
+	m.served(j)
+	return command.Result{Code: command.Accepted, Job: j.id, Next: j.lease}
+}
+
+// nextOfQueues never passes over a queue whose jobs only wait for a limit.
+func (m *model) nextOfQueues(names []string) *modelJob {
+	for _, name := range names {
+		if q := m.queue(name); q != nil && !q.paused && q.heldUntil == 0 && len(m.in(q, isReady)) > 0 {
+			return m.next(q)
+		}
+	}
+	return nil
+}
+
 func (m *model) settleOffer(j *modelJob, c *command.Command) command.Result {
 	if c.Op != command.Release {
 		return command.Result{Code: command.Failure}

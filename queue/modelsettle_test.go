@@ -58,7 +58,8 @@ func (m *model) fail(j *modelJob, reason string) {
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
-	if m.isUnstarted(j) {
+	if m.isUnstarted(j) || m.level > 4 && j.offer != 0 && cause == command.Unstarted {
+		reason = ""
 		turn := min(j.group().turn, j.turnBefore)
 		defer func() { j.group().turn = turn }() // also if only its replacement is left in the group
 	} else {

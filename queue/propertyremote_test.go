@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 // Here most jobs go to remote workers, and meet limits, groups, steps, lost nodes and restarts.
@@ -37,6 +38,7 @@ func (p *pair) remoteActions() map[string]func(*rapid.T) {
 	}
 	return map[string]func(*rapid.T){
 		"offer": p.offer, "accept": p.acceptAny, "outage": p.outage, "late": p.ackLate, "replace": p.replaceRunning,
+		"next": p.ackAndAccept,
 	}
 }
 
@@ -69,6 +71,36 @@ func (p *pair) accept(t *rapid.T, c command.Command) {
 	c.Worker = oneOf(drawer(t), "pod", "pod", "pod", "other")
 	c.Delay = oneOf[uint64](drawer(t), 0, 0, 40, 200_000)
 	p.apply(&c)
+}
+
+// ackAndAccept lets a worker go from job to job. It may lose an answer, or give a job back.
+func (p *pair) ackAndAccept(t *rapid.T) {
+	if p.m.Level < 5 {
+		t.Skip("no ack accepts a job")
+	}
+	p.pushInGroups(t)
+	p.offer(t)
+
+	for _, j := range p.model.in(nil, isReserved) {
+		ack := command.Command{
+			Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: "pod",
+			Key:   queue.QueueList([]string{"none", p.name(t), p.name(t)}),
+			Delay: oneOf[uint64](drawer(t), 200_000, 200_000, 0, 40),
+		}
+		r := p.apply(&ack)
+		next, err := p.m.State.Remote().Find(r.Job, r.NewLease())
+		if err != nil {
+			continue
+		}
+
+		switch drawer(t)(3) {
+		case 0:
+			p.apply(next.Release(command.Unstarted, ""))
+		case 1:
+			p.apply(&ack)
+			p.accept(t, command.Command{Queue: next.Queue, Job: next.Job, Lease: ack.Lease})
+		}
+	}
 }
 
 // outage lets time pass, and applies the Tick of a new leader.

@@ -31,7 +31,7 @@ const (
 )
 
 // OfferWorker returns the worker for which a node reserves its offers from these queues.
-func OfferWorker(queues []string) string { return offerPrefix + strings.Join(queues, "/") }
+func OfferWorker(queues []string) string { return offerPrefix + QueueList(queues) }
 
 // IsOffer reports whether the jobs that are reserved for a worker are offers.
 func IsOffer(worker string) bool { return strings.HasPrefix(worker, offerPrefix) }
@@ -126,18 +126,29 @@ func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Res
 	}
 
 	j.leaseList.drop(j)
-	j.acceptedOffer = j.Lease
 	j.Lease = env.next()
 	j.Session, j.Node = 0, ""
-	j.Worker = worker
-	s.remote.add(j)
-
-	q.start(env, j)
-	j.ReservedAt = env.Now
-	j.Deadline = j.deadline(env.Now, cmp.Or(j.Options().Timeout, c.RunFor()))
-	s.firstDeadline = min(s.firstDeadline, j.Deadline)
+	s.beginRemote(env, j, c)
 	s.rewrite(j)
 	return command.Result{Code: command.Accepted, Next: j.Lease}, nil
+}
+
+// beginRemote starts a job that has a new lease, for the worker of the command that accepts it.
+func (s *State) beginRemote(env *Env, j *Job, c *command.Command) {
+	j.acceptedOffer = c.Lease
+	j.Worker = remotePrefix + c.Worker
+	s.remote.add(j)
+
+	j.queue.start(env, j)
+	j.ReservedAt = env.Now
+	j.Deadline = j.queue.remoteDeadline(env, j, c)
+	s.firstDeadline = min(s.firstDeadline, j.Deadline)
+}
+
+// remoteDeadline returns the end of the lease that a job gets if this command accepts it.
+func (q *queueState) remoteDeadline(env *Env, j *Job, c *command.Command) int64 {
+	run := cmp.Or(j.Options().Timeout, c.RunFor(), q.def.VisibilityTimeout)
+	return env.Now + (run + remoteGrace).Milliseconds()
 }
 
 // acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.

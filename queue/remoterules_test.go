@@ -85,6 +85,41 @@ func TestAnOfferThatGoesBackCostsNoTurn(t *testing.T) {
 	}
 }
 
+func (q remoteQueue) ackForNext(d *queue.Delivery) command.Result {
+	return q.do(command.Command{Op: command.Ack, Job: d.Job, Lease: d.Lease, Key: "q"})
+}
+
+func TestAJobThatItsWorkerGivesBackCostsNoTurn(t *testing.T) {
+	t.Parallel()
+	q := newRemoteQueue(t, queue.Limits{})
+	for _, group := range []string{"a", "b", "c"} {
+		q.push(command.Options{Group: group})
+	}
+
+	next := q.ackForNext(q.take())
+	q.Restart()
+	q.do(command.Command{Op: command.Release, Job: next.Job, Lease: next.NewLease(), Cause: command.Unstarted})
+	if d := q.offer(); d.Job != next.Job || d.Attempts != 1 {
+		t.Errorf("job %s was given back, and the next is %+v", next.Job, d)
+	}
+	q.Check()
+}
+
+func TestAnAckAcceptsNoJobThatRunsAtMostOnce(t *testing.T) {
+	t.Parallel()
+	for _, group := range []string{"a", ""} {
+		q := newRemoteQueue(t, queue.Limits{})
+		q.push(command.Options{Group: group})
+		q.push(command.Options{Group: group, AtMostOnce: true})
+		q.push(command.Options{Group: group})
+
+		if r := q.ackForNext(q.take()); r != (command.Result{Code: command.Accepted}) {
+			t.Errorf("group %q: the ack answers %+v", group, r)
+		}
+		q.Check()
+	}
+}
+
 func TestRatesCountStartsAndNotOffers(t *testing.T) {
 	t.Parallel()
 	rate := queue.Rate{Count: 2, Per: time.Second, Burst: 2}

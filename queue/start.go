@@ -29,7 +29,9 @@ func (q *queueState) mayStart(env *Env, j *Job) bool {
 
 // start charges a reserved job to its group's turn and to its rates.
 func (q *queueState) start(env *Env, j *Job) {
-	j.turnBefore = 0
+	if !j.IsRemote() { // a remote worker may still give it back
+		j.turnBefore = 0
+	}
 	if !env.Features.Follows(command.OffersStartNothing) {
 		return
 	}
@@ -55,7 +57,13 @@ func (q *queueState) refundRates(env *Env, j *Job) {
 	}
 }
 
-// giveBack returns an offer to its place, and its group too.
+// givesBack reports whether a remote worker says with this command that it has not begun its job.
+func (e *Env) givesBack(j *Job, c *command.Command) bool {
+	isUnstarted := c.Op == command.Release && c.Cause == command.Unstarted
+	return isUnstarted && j.IsRemote() && e.Features.Follows(command.OffersStartNothing)
+}
+
+// giveBack returns a job that no remote worker has begun to its place, and its group too.
 func (s *State) giveBack(env *Env, j *Job) error {
 	turn := j.queue.turnOf(j.group)
 	restored := min(*turn, j.turnBefore) // an earlier offer may have gone back first

@@ -12,16 +12,17 @@ import (
 
 // Which job is next, when a queue has groups or a rate.
 
-// take removes the next ready jobs, until n of them have not expired or a limit is reached.
-func (q *queueState) take(env *Env, n uint64) (taken []Record, usable uint64, err error) {
+// take removes the next ready jobs, until n of them have not expired or a limit is reached. It stops before a
+// job that does not suit.
+func (q *queueState) take(env *Env, n uint64, suits func(*Job) bool) (taken []Record, usable uint64, err error) {
 	rate, now := q.limits.Rate, q.set.steady(env.Now)
 	n = min(n, rate.allows(q.throttle.pace, now))
 	switch {
 	case n == 0:
 	case q.groups.count > 0:
-		taken, usable, err = q.takeInTurns(env, q.mayReserve(n))
+		taken, usable, err = q.takeInTurns(env, q.mayReserve(n), suits)
 	default:
-		taken, usable, err = q.takeReady(env, n)
+		taken, usable, err = q.takeReady(env, n, suits)
 	}
 
 	for i := uint64(0); i < usable && rate.Count > 0; i++ {
@@ -30,17 +31,19 @@ func (q *queueState) take(env *Env, n uint64) (taken []Record, usable uint64, er
 	return taken, usable, err
 }
 
+func anyJob(*Job) bool { return true }
+
 // wokenAtOnce is how many sleeping groups one Reserve puts back in line, the longest due first.
 const wokenAtOnce = 256
 
-func (q *queueState) takeInTurns(env *Env, n uint64) (taken []Record, usable uint64, err error) {
+func (q *queueState) takeInTurns(env *Env, n uint64, suits func(*Job) bool) (taken []Record, usable uint64, err error) {
 	if err := q.fileDue(env.allow(wokenAtOnce), asleep, &q.groups.wakeAt); err != nil {
 		return nil, 0, err
 	}
 
 	for a := env.allow(command.MaxRecords); usable < n && !a.spent(); {
 		r, err := q.nextInTurn(a)
-		if err != nil || r.Job == nil {
+		if err != nil || r.Job == nil || !suits(r.Job) {
 			return taken, usable, err
 		}
 		a.take(r.Job)
@@ -89,6 +92,7 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 		return Record{}, cmp.Or(err, q.lacks("the next job of a group"))
 	}
 	q.groups.keep(g)
+	g.touch() // or it would stay in memory if its job is not taken
 	return readRecord(IsReady, key, v)
 }
 

@@ -27,6 +27,12 @@ func (g *generator) workRemotely() []command.Command {
 			Op: command.Accept, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),
 		}
 		return only(g.accepted)
+	case len(remote) > 0 && g.fsm.Features().AcksAcceptNext() && g.oneIn(3):
+		d := oneOf(g, remote...)
+		return only(command.Command{
+			Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),
+			Key: queue.QueueList([]string{g.reserve()[0].Queue, d.Queue}),
+		})
 	case len(remote) > 0 && g.oneIn(2):
 		lock := g.keyed(oneOf(g, command.Lock, command.Lock, command.ExtendLock))
 		lock.Lease, lock.Flags = oneOf(g, remote...).Lease, 0
@@ -91,6 +97,23 @@ func stageLateWorkers(g *generator) {
 	s.tickAfter(20 * time.Second)
 	s.offer()
 	s.onJob(accepts[0].Job, command.Command{Op: command.Ack, Lease: lease})
+}
+
+// stageBusyWorker lets an ack accept a job. Its answer is lost, and then the worker stops.
+func stageBusyWorker(g *generator) {
+	s := newStage(g, queue.Definition{})
+	for _, group := range []string{"a", "b", "a"} {
+		s.play(pushWith(command.Options{Group: group}))
+	}
+	accept := s.offer()
+	lease := s.play(accept).NewLease()
+
+	next := s.onJob(accept.Job, command.Command{
+		Op: command.Ack, Lease: lease, Worker: "pod", Delay: 60_000, Key: queue.QueueList([]string{stageQueue}),
+	})
+	s.onJob(next.Job, command.Command{Op: command.Accept, Lease: lease, Worker: "pod"})
+	s.onJob(next.Job, command.Command{Op: command.Release, Lease: next.NewLease(), Cause: command.Unstarted})
+	s.onQueue(command.Command{Op: command.Clear})
 }
 
 // stageRemoteJobReplaced cancels a schedule's job, which still runs for two more slots.

@@ -41,6 +41,7 @@ var stagings = []staging{
 	{4, stageLateWorkers},
 	{4, stageRemoteJobReplaced},
 	{4, stageSignalAfterExpiredWait},
+	{5, stageBusyWorker},
 	{2, stageUnlockByFence},
 	{5, stageReservingBeyondBudget},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards

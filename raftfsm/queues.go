@@ -28,7 +28,8 @@ func openQueues(f *FSM) hooks {
 	f.queue = s
 	apply := func(c *command.Command) (command.Result, error) {
 		r, err := s.Apply(env, c)
-		f.handedOut = f.handedOut || c.Op == command.Reserve && r.Count > 0 || c.Op == command.Accept
+		accepts := c.Op == command.Accept || c.Op == command.Ack && r.NewLease() != 0
+		f.handedOut = f.handedOut || accepts || c.Op == command.Reserve && r.Count > 0
 		for _, lease := range s.Remote().Ended() {
 			err = errors.Join(err, f.kv.EndLease(env.Tx, lease))
 		}

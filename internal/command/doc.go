@@ -39,6 +39,7 @@
 //	Accept          queue, job, lease, worker, delay  turns an offer into a remote lease; delay is a default time-out
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
+//	                worker, key, delay  if set: it accepts that remote worker's next job, from the queues in key
 //	Release         queue, job, lease, delay, reason, cause, output, payload (a new one)
 //	Fail            queue, job, lease, reason, output, payload (a new one)
 //	KeepStep        queue, job, lease, step, payload, pushes  keeps a result, with all of the pushes or not at all

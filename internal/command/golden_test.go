@@ -135,6 +135,7 @@ var described = []Command{
 	{Op: Tick, Delay: 30_000},
 	{Op: Lock, Lease: 59},
 	{Op: ExtendLock, Lease: 59},
+	{Op: Ack, Worker: "pod-1:42", Key: "high/low", Delay: 60_000},
 }
 
 // rowPush is a push with the fields that it got for outboxes.

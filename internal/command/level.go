@@ -142,6 +142,7 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{
 			Once: bits(tagPayload, tagNumber, tagFrom, tagCount, tagTime, tagFlags),
+			Ack:  bits(tagWorker, tagKey, tagDelay),
 		},
 		Rules: bits(
 			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers,
@@ -205,7 +206,8 @@ const (
 	DuplicatesMarked Rule = 24
 	// OffersUncharged: a job that is only offered to a remote worker is given back, however its lease ends.
 	OffersUncharged Rule = 25
-	// OffersStartNothing: Accept checks pause, hold, expiry and rates. An offer that goes back restores turn and rates.
+	// OffersStartNothing: Accept checks pause, hold, expiry and rates. An offer that goes back restores turn and rates,
+	// and so does a job that its remote worker gives back.
 	OffersStartNothing Rule = 26
 	// LateAcksCount: a remote lease that has run out can still ack its job, until another attempt begins.
 	LateAcksCount Rule = 27
@@ -312,6 +314,9 @@ func (f *Features) HasRemoteWorkers() bool {
 	_, ok := f.Commands[Accept]
 	return ok
 }
+
+// AcksAcceptNext reports whether the ack of a remote worker may accept its next job.
+func (f *Features) AcksAcceptNext() bool { return f.Commands[Ack].Has(tagWorker) }
 
 // KeepsAnswers reports whether a call over HTTP may have a number.
 func (f *Features) KeepsAnswers() bool {

@@ -43,7 +43,7 @@ func (r Result) KeyLimit() uint64 { return r.Count }
 // OutboxLimit returns the limit of outboxes or of receipts if one of them made a command return Full, and otherwise 0.
 func (r Result) OutboxLimit() uint64 { return r.To }
 
-// NewLease is the lease that an Accept has given its job.
+// NewLease is the lease that an Accept has given its job, or an Ack the next job. 0: an Ack has accepted none.
 func (r Result) NewLease() uint64 { return r.Next }
 
 // TrimmedJobs is how many failed jobs a Tick has deleted, because their queues keep them no longer.

@@ -166,6 +166,15 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 		return err
 	}
 
+	_, err := r.settle(ctx, d, e.command(d))
+	return err
+}
+
+func (e Ending) command(d *queue.Delivery) *command.Command {
+	if e.Cause == command.Unstarted {
+		return d.Release(command.Unstarted, "")
+	}
+
 	cmd := &command.Command{
 		Op: e.Op, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Output: cut.LastValid(e.Output, MaxOutput),
 		Delay: millis(e.Delay), Cause: e.Cause, Holds: e.Holds, Reason: CutReason(e.Reason), Payload: e.Payload,
@@ -173,12 +182,22 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 	if e.Op != command.Ack {
 		cmd.Moves = d.PayloadSize()
 	}
+	return cmd
+}
 
-	err := r.propose(ctx, cmd, queue.ErrNotHeld)
-	if err == nil && r.OnSettled != nil {
+func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Command) (command.Result, error) {
+	result, err := r.replica.operate(ctx, cmd)
+	switch {
+	case err != nil:
+		return result, err
+	case result.Code != command.Accepted:
+		return result, queue.ErrNotHeld
+	}
+
+	if r.OnSettled != nil && cmd.Cause != command.Unstarted {
 		r.OnSettled(d, time.Duration(r.replica.Now()-d.ReservedAt)*time.Millisecond)
 	}
-	return err
+	return result, nil
 }
 
 // AckLate acks a delivery that Held has not found. It fails with ErrNotHeld, unless that is a remote lease that has run

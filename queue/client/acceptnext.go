@@ -1,0 +1,73 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// Next says which job an ack is to accept.
+type Next struct {
+	Worker  string
+	Queues  []string      // strictly in this order
+	Timeout time.Duration // as for Accept
+}
+
+// AcksAcceptNext reports whether the feature level lets an ack accept a job.
+func (r *Remote) AcksAcceptNext() bool { return r.replica.Features().AcksAcceptNext() }
+
+// ShouldAcceptNext reports whether AckAndAccept serves the worker of a delivery better than an offer.
+func (r *Remote) ShouldAcceptNext(d *queue.Delivery, queues []string) (should bool) {
+	err := r.replica.Consult(func(state *queue.State, _ *storage.Tx) error {
+		should = state.ShouldAcceptNext(d.Lease, queues)
+		return nil
+	})
+	return err == nil && should && r.AcksAcceptNext()
+}
+
+// AckAndAccept acks a delivery from Held, and returns the next one, or nil. Errors: ErrNotHeld.
+func (r *Remote) AckAndAccept(ctx context.Context, d *queue.Delivery, output string, next Next) (*queue.Delivery, error) {
+	cmd := Ending{Op: command.Ack, Output: output}.command(d)
+	cmd.Worker = next.Worker
+	cmd.Key = queue.QueueList(next.Queues)
+	cmd.Delay = millis(next.Timeout)
+
+	result, err := r.settle(ctx, d, cmd)
+	if err != nil || result.NewLease() == 0 {
+		return nil, err
+	}
+
+	accepted, err := r.find(ctx, result.Job, result.NewLease())
+	if errors.Is(err, queue.ErrNotHeld) { // as when an operator has freed it
+		return nil, nil
+	}
+	return accepted, afterAccept(err)
+}
+
+// AcceptAgain is for an ack that has failed with ErrNotHeld. It returns the delivery that an earlier try has accepted,
+// whose time begins anew. Errors: ErrNotHeld.
+func (r *Remote) AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error) {
+	job, lease, ok := queue.ParseDeliveryID(acked)
+	if !ok {
+		return nil, queue.ErrNotHeld
+	}
+	if err := r.replica.requireOwnWrites(ctx); err != nil { // they follow the end of that lease
+		return nil, afterAccept(err)
+	}
+
+	var d queue.Delivery
+	err := r.replica.Consult(func(state *queue.State, _ *storage.Tx) (err error) {
+		d, err = state.Remote().AcceptedWith(job, lease)
+		return err
+	})
+	if err != nil {
+		return nil, afterAccept(err)
+	}
+
+	asOffer := queue.Delivery{Job: d.Job, Lease: lease}
+	return r.Accept(ctx, d.Queue, asOffer.ID(), worker, 0)
+}
