@@ -89,6 +89,12 @@ func (p *checkedPackage) documents() map[string][]*types.Struct {
 		})
 	}
 
+	for expr, value := range p.info.Types { // the answer of an operation is a document, even if it is a part too
+		if operation, ok := expr.(*ast.IndexListExpr); ok && value.IsValue() {
+			answer, _ := p.info.TypeOf(operation.Indices[1]).Underlying().(*types.Struct)
+			delete(parts, answer)
+		}
+	}
 	for name, all := range found {
 		found[name] = slices.DeleteFunc(all, func(s *types.Struct) bool { return parts[s] })
 	}

@@ -46,7 +46,7 @@ func (ps *pollers) begin(name string, queues []string, now time.Time) *Poller {
 		}
 	}
 
-	for _, q := range queues { // a framework asks for one queue at a time
+	for _, q := range queues { // a worker may ask for one queue at a time
 		if len(p.Queues) < maxPollerQueues && !slices.Contains(p.Queues, q) {
 			p.Queues = append(slices.Clip(p.Queues), q)
 		}
@@ -83,4 +83,12 @@ func (ps *pollers) list() []Poller {
 
 	slices.SortFunc(all, func(a, b Poller) int { return strings.Compare(a.Name, b.Name) })
 	return all
+}
+
+// Admit records a worker that asks for a job without a poll, and reports whether it may get one from this node.
+func (r *Remote) Admit(asked Poll) bool {
+	now := r.runners.cfg.Clock.Now()
+	poller := r.pollers.begin(asked.Worker, asked.Queues, now)
+	r.pollers.end(poller, now)
+	return r.makesOffers() && !asked.IsGone()
 }

@@ -17,11 +17,14 @@ type remoteAttempt struct {
 	id     remoteID
 	until  time.Duration // its lease does not run out before
 	lock   string        // that it has asked for; "": none
+
+	acceptsNext bool // its ack may accept a job
 }
 
 // begin notes the answer to an accept that was first sent at that time.
 func (a *remoteAttempt) begin(offer remoteID, got remoteAnswer, asked time.Duration) {
 	a.until = asked + time.Duration(got.Timeout*float64(time.Second)) + harness.SureGrace
+	a.acceptsNext = got.AcceptsNext
 	a.note(harness.RemoteEvent{
 		What: harness.RemoteDelivered, Offer: offer.parsed().Lease, Attempts: got.Attempts, Until: a.until,
 	})

@@ -72,6 +72,9 @@ type remoteAnswer struct {
 	forgotten string // the id in an earlier answer that was taken for lost
 
 	Offer       *remoteID
+	Delivery    *remoteAnswer
+	AcceptsNext bool `json:"accepts_next"`
+	Queue       string
 	Payload     string
 	Group       string
 	Attempts    int

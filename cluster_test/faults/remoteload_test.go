@@ -37,9 +37,11 @@ const (
 	signEndedBy       = "leases ended by "
 
 	// A short run may lack these.
-	signOfferGone = "offers gone before their accept"
-	signLongRun   = "jobs that ran for longer than a session lasts"
-	signRanOut    = "leases that ran out"
+	signAcceptedByAck = "deliveries that came with an ack"
+	signGivenBack     = "such jobs given back"
+	signOfferGone     = "offers gone before their accept"
+	signLongRun       = "jobs that ran for longer than a session lasts"
+	signRanOut        = "leases that ran out"
 )
 
 var remoteSigns = []string{
@@ -131,6 +133,9 @@ func (l *remoteLoad) windDown(lasted time.Duration) {
 	t.Logf("remote workers, until the last fault was over:\n%s", listSigns(signs))
 	if signs[signDelivered] == 0 || minutes > 1 && min(rarest(), signs[signLongRun]) < minutes {
 		harness.Errorf(t, "the load of remote workers was too thin for %s", lasted)
+	}
+	if minutes >= 10 && min(signs[signAcceptedByAck], signs[signGivenBack]) == 0 { // they need a backlog
+		harness.Errorf(t, "too few acks have accepted a job in %s", lasted)
 	}
 
 	harness.Until(t, func() bool { return rarest() > 0 },

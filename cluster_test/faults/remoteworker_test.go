@@ -39,7 +39,15 @@ type remoteWorker struct {
 	load      *remoteLoad
 	caller    *remoteCaller
 	pod, life int
-	offer     *remoteID // nil: it has none
+	offer     *remoteID    // nil: it has none
+	next      *acceptedJob // likewise
+}
+
+// acceptedJob is the answer to an accept or an ack.
+type acceptedJob struct {
+	got   remoteAnswer
+	by    remoteID      // the offer, or the delivery that was acked
+	asked time.Duration // when that call was first sent
 }
 
 func (w *remoteWorker) name() string { return fmt.Sprintf("pod-%d:%d", w.pod, w.life) }
@@ -47,6 +55,10 @@ func (w *remoteWorker) name() string { return fmt.Sprintf("pod-%d:%d", w.pod, w.
 func (w *remoteWorker) work() {
 	defer w.caller.close()
 	for w.load.working.Err() == nil {
+		if w.next != nil {
+			w.goOn()
+			continue
+		}
 		if w.offer == nil {
 			w.poll()
 			continue
@@ -140,9 +152,33 @@ func (w *remoteWorker) take(offer remoteID) {
 		l.count(signAcceptedAgain)
 	}
 
-	a := &remoteAttempt{load: l, caller: w.caller, worker: w.name(), id: remoteID{offer.Queue, got.ID}}
-	a.begin(offer, got, asked)
-	if offer.Queue == harness.QueueStepsRemote {
+	w.begin(acceptedJob{got, offer, asked})
+}
+
+// goOn runs the job that the last ack has accepted, or gives it back. The record then has no attempt of it.
+func (w *remoteWorker) goOn() {
+	job := *w.next
+	w.next = nil
+	if !w.isTurnOf(signGivenBack, 4) {
+		w.load.count(signAcceptedByAck)
+		w.begin(job)
+		return
+	}
+
+	w.roam()
+	request := remoteID{job.got.Queue, job.got.ID}.calling("release", jsonObject{"cause": "unstarted"})
+	if a := w.caller.ask(request); a.accepted() || a.NotHeld && a.repeated {
+		w.load.count(signGivenBack)
+	} else {
+		w.load.unexpected(request, a)
+	}
+}
+
+func (w *remoteWorker) begin(job acceptedJob) {
+	l, got := w.load, job.got
+	a := &remoteAttempt{load: l, caller: w.caller, worker: w.name(), id: remoteID{got.Queue, got.ID}}
+	a.begin(job.by, got, job.asked)
+	if got.Queue == harness.QueueStepsRemote {
 		delivery := stepDelivery{a.id.parsed(), got.Payload, got.Attempts}
 		l.stepped.handle(remoteSteps{w, a}, delivery, -1) // the RemoteChecker judges its attempts
 	} else {
@@ -184,11 +220,20 @@ func (w *remoteWorker) run(a *remoteAttempt, payload string) {
 
 func (w *remoteWorker) settle(a *remoteAttempt, call string, body jsonObject) {
 	if w.load.rough.Err() == nil && rand.IntN(3) > 0 { // a lost answer would keep the next job for 5 s
-		body["next"] = jsonObject{"worker": w.name(), "queues": remoteQueues}
+		next := jsonObject{"worker": w.name(), "queues": remoteQueues}
+		if a.acceptsNext && a.until > w.load.now()+longTimeout/2 { // so the next lease outlasts all faults too
+			next["accept"], next["timeout"] = true, longTimeout.Seconds()
+		}
+		body["next"] = next
 	}
 
 	w.roam()
-	w.offer = a.end(call, body).Offer
+	asked := w.load.now()
+	answer := a.end(call, body)
+	if answer.Delivery != nil {
+		w.next = &acceptedJob{*answer.Delivery, a.id, asked}
+	}
+	w.offer = answer.Offer
 	if w.offer != nil {
 		w.load.count(signNext)
 	}

@@ -22,8 +22,10 @@ type balancer struct {
 type workerAnswer struct {
 	Delivery
 	Offer       *Offered
-	NotHeld     bool `json:"not_held"`
-	NotAccepted bool `json:"not_accepted"` // this try has had no effect
+	Next        *Delivery `json:"delivery"`
+	AcceptsNext bool      `json:"accepts_next"`
+	NotHeld     bool      `json:"not_held"`
+	NotAccepted bool      `json:"not_accepted"` // this try has had no effect
 
 	isAccepted bool
 	isRepeat   bool // an earlier try may have taken effect

@@ -3,6 +3,7 @@ package harness
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"testing"
@@ -28,6 +29,9 @@ type remoteConsumer struct {
 	consumer
 	queue string
 	nodes *balancer
+
+	acceptsNext bool      // the cluster lets an ack accept the next job
+	next        *Delivery // that the last ack has accepted
 }
 
 // startRemoteConsumers numbers their connections from -1 downwards.
@@ -47,11 +51,24 @@ func (k *remoteConsumer) run() {
 	k.l.rec.add(Event{What: evDial, Conn: k.conn, Node: noNode})
 	for Pause(k.l.pushing, remoteRest) {
 		asked := k.l.rec.now()
-		if d := k.take(); d != nil {
+		for d := k.take(); d != nil; d = k.takeNext() {
+			_, d.Lease, _ = jobs.ParseDeliveryID(d.ID)
 			k.got(d, asked)
+			asked = k.l.rec.now()
 			k.handle(d)
 		}
 	}
+}
+
+// takeNext returns the job that the last ack has accepted. Now and then it gives that back, as a worker that rests.
+func (k *remoteConsumer) takeNext() *Delivery {
+	d := k.next
+	k.next = nil
+	if d != nil && rand.IntN(4) == 0 {
+		k.call(d, "release", map[string]any{"cause": "unstarted"})
+		return nil
+	}
+	return d
 }
 
 // take returns nil if there was no offer, or if it has gone back.
@@ -61,13 +78,16 @@ func (k *remoteConsumer) take() *Delivery {
 	if offer == nil {
 		return nil
 	}
+	return k.accept(offer)
+}
 
+func (k *remoteConsumer) accept(offer *Offered) *Delivery {
 	accept := map[string]any{"worker": k.worker, "timeout": remoteTimeout.Seconds()}
 	a := k.nodes.ask("/queues/"+k.queue+"/offers/"+offer.ID+"/accept", accept)
 	if !a.isAccepted {
 		return nil
 	}
-	_, a.Lease, _ = jobs.ParseDeliveryID(a.ID)
+	k.acceptsNext = a.AcceptsNext
 	return &a.Delivery
 }
 
@@ -89,8 +109,17 @@ func (k *remoteConsumer) handle(d *Delivery) {
 		k.ackInVain(d)
 	default:
 		k.l.noteHandled(d)
-		k.settle(d, Event{Verb: "ack"}, map[string]any{})
+		k.settle(d, Event{Verb: "ack"}, k.ackBody())
 	}
+}
+
+func (k *remoteConsumer) ackBody() map[string]any {
+	if !k.acceptsNext || k.l.pushing.Err() != nil {
+		return map[string]any{}
+	}
+	return map[string]any{"next": map[string]any{
+		"worker": k.worker, "queues": []string{k.queue}, "accept": true, "timeout": remoteTimeout.Seconds(),
+	}}
 }
 
 func (k *remoteConsumer) release(d *Delivery, delay time.Duration) {
@@ -105,6 +134,11 @@ func (k *remoteConsumer) settle(d *Delivery, call Event, body map[string]any) {
 	a := k.call(d, call.Verb, body)
 	a.isAccepted = a.isAccepted || a.NotHeld && a.isRepeat
 	k.note(d, Event{What: EvSettled, Verb: call.Verb, Code: a.code()})
+
+	k.next = a.Next
+	if a.Offer != nil {
+		k.next = k.accept(a.Offer)
+	}
 }
 
 func (k *remoteConsumer) ackInVain(d *Delivery) {

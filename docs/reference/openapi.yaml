@@ -1868,7 +1868,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer. If it has none, poll. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.
+      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.
       operationId: ackDelivery
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -1885,7 +1885,7 @@ paths:
         "200":
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Offered'}
+              schema: {$ref: '#/components/schemas/Acked'}
           description: Done.
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
@@ -3912,6 +3912,19 @@ components:
             - {type: "null"}
         output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
       type: object
+    Acked:
+      properties:
+        code: {const: 1, format: int64, type: integer}
+        delivery:
+          $ref: '#/components/schemas/Delivery'
+          description: The next job, whose attempt has begun. Run it, or release it with the cause unstarted.
+        offer:
+          oneOf:
+            - {$ref: '#/components/schemas/Offer'}
+            - {type: "null"}
+        ok: {const: true, type: boolean}
+      required: [ok, code, offer]
+      type: object
     Activity:
       properties:
         job:
@@ -4225,6 +4238,9 @@ components:
       type: object
     Delivery:
       properties:
+        accepts_next:
+          description: Its ack may have next.accept. An older node would refuse that.
+          type: boolean
         attempts: {description: including this one, format: int64, type: integer}
         group: {type: string}
         id: {description: of the delivery; all calls about this attempt name it, type: string}
@@ -5075,11 +5091,19 @@ components:
       additionalProperties: false
       description: Asks for the next offer in the same commit.
       properties:
+        accept:
+          description: An ack may then answer with a delivery in place of an offer. Other calls ignore it.
+          type: boolean
         queues:
           items: {type: string}
           maxItems: 64
           minItems: 1
           type: array
+        timeout:
+          description: Seconds for the attempt of that delivery, if its job has no time-out of its own.
+          maximum: 315360000
+          minimum: 0
+          type: number
         worker: {description: 'Give each process its own name, such as its host and its id.', maxLength: 128, minLength: 1, type: string}
       required: [worker, queues]
       type: object
@@ -6210,8 +6234,8 @@ components:
       properties:
         cause:
           default: error
-          description: Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt counts against neither, and its job is ready at once.
-          enum: [error, timed_out, crashed, abandoned]
+          description: Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt counts against neither, and its job is ready at once. An unstarted job returns as if nobody had taken it.
+          enum: [error, timed_out, crashed, abandoned, unstarted]
           type: string
         delay:
           description: Seconds until the next attempt. Without them, the job's back-off decides.

@@ -68,3 +68,15 @@ func (r remote) WaitFor(context.Context, string, string, string, time.Duration) 
 func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
 	return string(d.Payload), nil
 }
+
+func (remote) Admit(workers.Poll) bool                         { return true }
+func (remote) AcksAcceptNext() bool                            { return true }
+func (remote) ShouldAcceptNext(*queue.Delivery, []string) bool { return true }
+
+func (r remote) AckAndAccept(context.Context, *queue.Delivery, string, client.Next) (*queue.Delivery, error) {
+	return sample[*queue.Delivery](r.c), r.c.did("settle")
+}
+
+func (remote) AcceptAgain(context.Context, string, string) (*queue.Delivery, error) {
+	return nil, queue.ErrNotHeld
+}

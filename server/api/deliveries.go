@@ -7,11 +7,12 @@ import (
 
 // The operations with which a remote worker ends an attempt.
 var (
-	AckDelivery = post[Ack, Offered](deliveryPath+"/ack", Operators|App, ofDelivery(Route{
+	AckDelivery = post[Ack, Acked](deliveryPath+"/ack", Operators|App, ofDelivery(Route{
 		ID: "ackDelivery", Summary: "Say that a job is done",
 		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has " +
-			"settled it. With `next`, the answer may have an offer. If it has none, poll. From feature level 5 on, " +
-			"an ack also counts after its lease has run out, while the job still waits.",
+			"settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has " +
+			"neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. " +
+			"From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.",
 		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: outputBody,
 	}))
 	ReleaseDelivery = post[Release, Offered](deliveryPath+"/release", Operators|App, ofDelivery(Route{
@@ -79,19 +80,36 @@ type Ack struct {
 	Next   *Next  `json:"next,omitempty"`
 }
 
+// AcceptsNext reports whether the worker would take its next job without an offer.
+func (v Ack) AcceptsNext() bool { return v.Next != nil && v.Next.Accept }
+
+// Acked is the answer of AckDelivery.
+type Acked struct {
+	Offered
+	// The next job, whose attempt has begun. Run it, or release it with the cause unstarted.
+	Delivery *Delivery `json:"delivery,omitempty"`
+}
+
 // Next is a Poll that does not wait.
 //
 // Asks for the next offer in the same commit.
 type Next struct {
 	Worker WorkerName `json:"worker"`
 	Queues QueueOrder `json:"queues"`
+	// An ack may then answer with a delivery in place of an offer. Other calls ignore it.
+	Accept bool `json:"accept,omitempty"`
+	// Seconds for the attempt of that delivery, if its job has no time-out of its own.
+	Timeout Span `json:"timeout,omitempty"`
 }
 
 // Check implements Limited.
 func (v Next) Check() (form string, ok bool) {
 	worker, isWorker := v.Worker.Check()
 	queues, areQueues := v.Queues.Check()
-	return "an object with worker (" + worker + ") and queues (" + queues + ")", isWorker && areQueues
+	timeout, isTimeout := v.Timeout.Check()
+	form = "an object with worker (" + worker + ") and queues (" + queues + "), " +
+		"which may have accept (true or false) and timeout (" + timeout + ")"
+	return form, isWorker && areQueues && isTimeout
 }
 
 // Fail is the body of FailDelivery.
@@ -106,8 +124,8 @@ type Release struct {
 	// Seconds until the next attempt. Without them, the job's back-off decides.
 	Delay *Span `json:"delay,omitempty"`
 	// Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt
-	// counts against neither, and its job is ready at once.
-	Cause string `json:"cause,omitempty" schema:"enum: [error, timed_out, crashed, abandoned], default: error"`
+	// counts against neither, and its job is ready at once. An unstarted job returns as if nobody had taken it.
+	Cause string `json:"cause,omitempty" schema:"enum: [error, timed_out, crashed, abandoned, unstarted], default: error"`
 	Fail
 }
 

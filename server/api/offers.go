@@ -81,6 +81,8 @@ type Delivery struct {
 	queuejson.Message
 	Name    string  `json:"name,omitempty"` // the kind of job, such as its class
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
+	// Its ack may have next.accept. An older node would refuse that.
+	AcceptsNext bool `json:"accepts_next,omitempty"`
 }
 
 // WorkerName names a remote worker.

@@ -22,7 +22,7 @@ type deliveries struct {
 
 func (h deliveries) handlers() []call.Handler {
 	return []call.Handler{
-		call.WithBody(api.AckDelivery, h.ack),
+		acks{h}.handler(),
 		call.WithBody(api.ReleaseDelivery, h.release),
 		call.WithBody(api.FailDelivery, h.fail),
 		call.WithBody(api.PostponeDelivery, h.postpone),
@@ -46,16 +46,12 @@ func findDelivery(c *call.Call, leases Leases) (*queue.Delivery, error) {
 	return d, err
 }
 
-func (h deliveries) ack(c *call.Call, asked api.Ack) (api.Offered, error) {
-	return h.settle(c, asked, client.Ending{Op: command.Ack})
-}
-
 var causes = map[string]command.Cause{
 	"": command.Broke, "error": command.Broke, "timed_out": command.TimedOut, "crashed": command.Crashed,
-	"abandoned": command.Interrupted,
+	"abandoned": command.Interrupted, "unstarted": command.Unstarted,
 }
 
-var errCause = errors.New("cause must be error, timed_out, crashed or abandoned, and cannot come with a delay")
+var errCause = errors.New("cause must be error, timed_out, crashed, abandoned or unstarted, and cannot come with a delay")
 
 func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error) {
 	cause, known := causes[asked.Cause]
@@ -63,6 +59,8 @@ func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error
 	switch {
 	case !known || asked.Cause != "" && asked.Delay != nil:
 		return api.Offered{}, call.BadArgument(errCause)
+	case cause == command.Unstarted && asked.Payload != "":
+		return api.Offered{}, call.BadArgument(errors.New("a job that is unstarted keeps its payload"))
 	case asked.Delay != nil:
 		e.Cause, e.Delay = command.Asked, duration(*asked.Delay)
 	case cause == command.Interrupted: // only with this reason does the attempt count as unfinished
@@ -85,25 +83,12 @@ func (h deliveries) postpone(c *call.Call, asked api.Postpone) (api.Offered, err
 	return h.settle(c, asked.Ack, client.Ending{Op: command.Postpone, Delay: duration(asked.Delay), Holds: hold})
 }
 
-// settle ends an attempt. A queue in "next" that cannot be polled does not keep finished work from being settled: the
-// worker gets no offer, and its poll then says why.
 func (h deliveries) settle(c *call.Call, asked api.Ack, e client.Ending) (api.Offered, error) {
-	d, err := findDelivery(c, h.leases)
-	if errors.Is(err, queue.ErrNotHeld) && e.Op == command.Ack {
-		return offered(nil), refused(c.Subject, h.leases.AckLate(c.Ctx, c.Name, c.ID, asked.Output))
-	}
+	d, err := deliveryOf(c, h.leases)
 	if err != nil {
-		return api.Offered{}, refused(c.Subject, err)
+		return api.Offered{}, err
 	}
-
-	e.Output = asked.Output
-	settle := func() error { return h.leases.Settle(c.Ctx, d, e) }
-	var offer *queue.Delivery
-	if next := asked.Next; next != nil && h.leases.Offerable(next.Queues) {
-		offer, err = h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Queues), settle)
-	} else {
-		err = settle()
-	}
+	offer, err := h.settleAndPoll(c, d, asked, e)
 	if err != nil {
 		return api.Offered{}, refused(c.Subject, err)
 	}
@@ -112,11 +97,23 @@ func (h deliveries) settle(c *call.Call, asked api.Ack, e client.Ending) (api.Of
 	return offered(offer), nil
 }
 
+// settleAndPoll ends an attempt, and may return an offer. A queue in "next" that cannot be polled does not keep finished
+// work from being settled: the worker gets no offer, and its poll then says why.
+func (h deliveries) settleAndPoll(c *call.Call, d *queue.Delivery, asked api.Ack, e client.Ending) (*queue.Delivery, error) {
+	e.Output = asked.Output
+	settle := func() error { return h.leases.Settle(c.Ctx, d, e) }
+
+	if next := asked.Next; next != nil && h.leases.Offerable(next.Queues) {
+		return h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Queues), settle)
+	}
+	return nil, settle()
+}
+
 // logEnding writes the lines that an attempt on the node would have.
 func (h deliveries) logEnding(d *queue.Delivery, e client.Ending) {
 	reason := client.CutReason(e.Reason)
 	switch {
-	case d.Stopping:
+	case d.Stopping || e.Cause == command.Unstarted:
 	case e.Op == command.Fail:
 		joblog.Failure(h.log, d, reason)
 	case e.Op == command.Release && e.Cause != command.Asked:

@@ -17,6 +17,7 @@ import (
 type Polls interface {
 	Poll(ctx context.Context, asked workers.Poll, wait time.Duration) (*queue.Delivery, error)
 	PollWith(ctx context.Context, asked workers.Poll, settle func() error) (*queue.Delivery, error)
+	Admit(asked workers.Poll) bool
 }
 
 // Leases is what the handlers need of client.Remote.
@@ -31,6 +32,11 @@ type Leases interface {
 	AckLate(ctx context.Context, name, delivery, output string) error
 	Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error
 	Free(ctx context.Context, name, job, only string) (worker string, err error)
+
+	AcksAcceptNext() bool
+	ShouldAcceptNext(d *queue.Delivery, queues []string) bool
+	AckAndAccept(ctx context.Context, d *queue.Delivery, output string, next client.Next) (*queue.Delivery, error)
+	AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error)
 }
 
 // offers gives jobs to remote workers.
@@ -94,8 +100,13 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 		return api.Delivery{}, refused(c.Subject, err)
 	}
 	payload, err := h.leases.Payload(c.Ctx, d)
-	message := queuejson.OfDelivery(d, payload)
-	return api.Delivery{Message: message, Name: d.Name, Timeout: d.Timeout.Seconds()}, refused(c.Subject, err)
+	answer := delivered(d, payload)
+	answer.AcceptsNext = h.leases.AcksAcceptNext()
+	return answer, refused(c.Subject, err)
+}
+
+func delivered(d *queue.Delivery, payload string) api.Delivery {
+	return api.Delivery{Message: queuejson.OfDelivery(d, payload), Name: d.Name, Timeout: d.Timeout.Seconds()}
 }
 
 func (h offers) decline(c *call.Call) (queuejson.Done, error) {

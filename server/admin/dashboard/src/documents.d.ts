@@ -12,6 +12,13 @@ declare namespace Api {
 		output?: string;
 	}
 
+	interface Acked {
+		code: number;
+		delivery?: Delivery;
+		offer: Offer | null;
+		ok: boolean;
+	}
+
 	interface Activity {
 		job: RunningJob | null;
 		pid: number;
@@ -205,6 +212,7 @@ declare namespace Api {
 	}
 
 	interface Delivery {
+		accepts_next?: boolean;
 		attempts: number;
 		group?: string;
 		id: string;
@@ -766,7 +774,9 @@ declare namespace Api {
 	}
 
 	interface Next {
+		accept?: boolean;
 		queues: Array<string>;
+		timeout?: number;
 		worker: string;
 	}
 
@@ -1377,7 +1387,7 @@ declare namespace Api {
 	}
 
 	interface Release {
-		cause?: "error" | "timed_out" | "crashed" | "abandoned";
+		cause?: "error" | "timed_out" | "crashed" | "abandoned" | "unstarted";
 		delay?: number | null;
 		next?: Next | null;
 		output?: string;

@@ -1,0 +1,69 @@
+package handlers
+
+import (
+	"errors"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+)
+
+// acks ends the attempts that have succeeded. Unlike other outcomes, an ack may come late, and may accept the next job.
+type acks struct{ deliveries }
+
+func (h acks) handler() call.Handler {
+	return call.WithPayloads(api.AckDelivery, h.serve, func(a *api.Acked) []*string {
+		if a.Delivery == nil {
+			return nil
+		}
+		return []*string{&a.Delivery.Payload}
+	})
+}
+
+func (h acks) serve(c *call.Call) (api.Acked, error) {
+	asked, err := call.Object[api.Ack](c)
+	if err != nil {
+		return api.Acked{}, err
+	}
+
+	answer, err := h.ack(c, asked)
+	if errors.Is(err, queue.ErrNotHeld) && asked.AcceptsNext() { // it may be a repeat
+		answer, err = accepted(h.leases.AcceptAgain(c.Ctx, c.ID, string(asked.Next.Worker)))
+	}
+	return answer, refused(c.Subject, err)
+}
+
+func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
+	d, err := findDelivery(c, h.leases)
+	switch {
+	case errors.Is(err, queue.ErrNotHeld):
+		return api.Acked{Offered: offered(nil)}, h.leases.AckLate(c.Ctx, c.Name, c.ID, asked.Output)
+	case err != nil:
+		return api.Acked{}, err
+	}
+
+	if next := asked.Next; asked.AcceptsNext() && h.mayAccept(c, d, next) {
+		wanted := client.Next{Worker: string(next.Worker), Queues: next.Queues, Timeout: duration(next.Timeout)}
+		return accepted(h.leases.AckAndAccept(c.Ctx, d, asked.Output, wanted))
+	}
+
+	offer, err := h.settleAndPoll(c, d, asked, client.Ending{Op: command.Ack})
+	return api.Acked{Offered: offered(offer)}, err
+}
+
+func (h acks) mayAccept(c *call.Call, d *queue.Delivery, next *api.Next) bool {
+	return h.leases.Offerable(next.Queues) && h.leases.ShouldAcceptNext(d, next.Queues) &&
+		h.polls.Admit(pollOf(c, next.Worker, next.Queues))
+}
+
+// accepted answers with the delivery that an ack has accepted, if any. Its payload is never a shelved one.
+func accepted(d *queue.Delivery, err error) (api.Acked, error) {
+	answer := api.Acked{Offered: offered(nil)}
+	if err == nil && d != nil {
+		answer.Delivery = new(delivered(d, string(d.Payload)))
+		answer.Delivery.AcceptsNext = true
+	}
+	return answer, err
+}

@@ -1,0 +1,69 @@
+package node
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"pogod/server/api"
+)
+
+const acceptNext = `{"next":{"worker":"pod","queues":["urgent","mail"],"accept":true,"timeout":7200}}`
+
+// ackForNext returns the delivery that the ack has accepted, or nil.
+func (w remoteWorker) ackForNext(delivery string, parts ...string) *api.Delivery {
+	w.t.Helper()
+	var answer api.Acked
+	if err := json.Unmarshal(w.call(delivery, "ack", acceptNext, parts...), &answer); err != nil {
+		w.t.Fatal(err)
+	}
+	return answer.Delivery
+}
+
+func TestAnAckAcceptsTheNextJobOnce(t *testing.T) {
+	w := newRemoteWorker(t)
+	w.expect("POST /queues/mail/jobs/batch", `{"payloads":["a","b","c"]}`, `"ids"`)
+	offer := w.poll()
+	a := w.accept(offer, `"accepts_next":true`)
+	w.ackForNext(offer, notHeld)
+
+	b := w.ackForNext(a.ID, `"payload":"b","attempts":1`, `"timeout":7200`, noOffer)
+	w.ackForNext(a.ID, b.ID, `"payload":"b","attempts":1`)
+	w.call(a.ID, "ack", strings.Replace(acceptNext, "pod", "other", 1), notHeld)
+
+	w.call(b.ID, "release", `{"cause":"unstarted","payload":"x"}`, "keeps its payload")
+	w.call(b.ID, "release", `{"cause":"unstarted"}`, isOK)
+	w.ackForNext(a.ID, notHeld)
+
+	again := w.accept(w.poll(), `"payload":"b","attempts":1`)
+	w.expect("POST /queues/urgent/jobs", `{"payload":"first"}`, `"id"`)
+	w.ackForNext(again.ID, `"queue":"urgent"`, `"payload":"first"`)
+}
+
+func TestAnAckLeavesSomeJobsToOffers(t *testing.T) {
+	for name, job := range map[string]string{
+		"a shorter lease": `{"payload":"b","timeout":1}`,
+		"large":           `{"payload":"b` + strings.Repeat(" ", 64<<10) + `"}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newRemoteWorker(t)
+			w.push(`{"payload":"a"}`)
+			w.push(job)
+			w.push(`{"payload":"c"}`)
+
+			if next := w.ackForNext(w.accept(w.poll()).ID, isOK); next != nil {
+				t.Fatalf("the ack has accepted %.10q", next.Payload)
+			}
+			w.accept(w.poll(), `"payload":"b`, `"attempts":1`)
+		})
+	}
+}
+
+// The leader then decides between this worker and those that wait.
+func TestAnAckGetsOnlyAnOfferUnderALimit(t *testing.T) {
+	w := newRemoteWorker(t)
+	w.expect("POST /queues/mail/jobs/batch", `{"payloads":["a","b"]}`, `"ids"`)
+	w.expect("POST /queues/mail/limits", `{"for":3600,"concurrency":1}`, `"concurrency":1`)
+
+	w.accept(w.offerIn(w.call(w.accept(w.poll()).ID, "ack", acceptNext)), `"payload":"b"`)
+}
