@@ -83,7 +83,7 @@ final class Worker
             return;
         }
 
-        $code = $job->attempt()->end(Outcome::ack(mayLag: true))->code;
+        $code = $job->attempt()->end(Outcome::done())->code;
         if ($code !== Code::ACCEPTED && $code !== Code::FAILED) { // failed: it was settled, or its time was up
             $name = "job {$job->job} of queue {$job->queue}";
             trigger_error("$name was done, but its ack was answered {$code}: it will run again", E_USER_WARNING);

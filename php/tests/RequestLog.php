@@ -7,11 +7,11 @@ namespace Pogod\Tests;
 /** What clients send to a node through a relay. */
 final class RequestLog
 {
-    /** See Pogod\Remote\Offer. After the first, a worker polls a more urgent queue. After the second, it declines. */
+    /** After the first, a worker polls a more urgent queue. After the second, it gives its next job back. */
     private const FRESH_MS = 50;
     private const OLD_MS = 1000;
 
-    /** The decline, and a poll of each queue for this job and for the next. */
+    /** To give it back, and a poll and an accept for this job and for the next. */
     private const COST_OF_OLD_OFFER = 5;
 
     public readonly string $address;

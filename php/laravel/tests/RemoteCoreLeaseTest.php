@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Attempts\Attempt;
 use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
 use Pogod\Node\ReservingSource;
@@ -64,36 +65,38 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->assertSame($native, $this->evaluate($code));
     }
 
-    public function testStrictOrderWithTwoRequestsForAJob(): void
+    #[TestWith(['ack'])]
+    #[TestWith(['done'])]
+    public function testStrictOrderWithoutAPollForEachJob(string $outcome): void
     {
         $this->serve();
         pogo_queue_push_many('low', array_map(strval(...), range(1, 40)));
 
-        $order = $this->evaluate('for ($i = 1; $i <= 40; $i++) {
-            $job = $poller->take("high", 20) ?? $poller->take("low", 20);
+        $order = $this->evaluate('$poller->enter(new Pogod\Remote\Loop(["high", "low"], fn () => false));
+        for ($i = 1; $i <= 40; $i++) {
+            $job = $poller->take("high") ?? $poller->take("low");
             $note($job->payload);
             $i === 10 && $pogod->push("high", "before the ack");
-            $job->attempt->end(Outcome::ack());
+            $job->attempt->end(Outcome::' . $outcome . '());
             $i === 20 && $pogod->push("high", "after the ack");
         }');
 
         $expected = [...range(1, 10), 'before the ack', ...range(11, 19), 'after the ack', ...range(20, 38)];
         $this->assertEquals($expected, $order);
-        $this->assertLessThan(30, $this->seen('POST-offers')); // 9, and more after stalls; 78 without "next"
-        $this->assertSame([0, 0], array_column($this->jobs('low'), 'attempts')); // the last offer was declined
+        $this->assertLessThan(30, $this->seen('POST-offers')); // a few, and more after stalls; 40 without "next"
+        $this->assertSame([0, 0], array_column($this->jobs('low'), 'attempts')); // the last job was given back
     }
 
     public function testOnePollWaitsForAllQueues(): void
     {
         $this->serve();
-        $this->start('foreach (["high", "low", "high", "low"] as $queue) {
-            $note($poller->take($queue, 20)->payload ?? null);
-        }');
-        $this->dir->await('it waits', fn () => $this->seen('POST-offers') === 3);
+        $this->start('$poller->await(["high", "low"], 20);
+            $note($poller->take("high"), $poller->take("low")->payload);');
+        $this->dir->await('it waits', fn () => $this->seen('POST-offers') === 1);
 
         $start = time();
         pogo_queue_push('low', 'job');
-        $this->assertSame([null, null, null, 'job'], $this->notes(4));
+        $this->assertSame([null, 'job'], $this->notes(2));
         $this->assertLessThan(15, time() - $start);
     }
 

@@ -50,6 +50,27 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertFalse(json_decode(pogo_lock_get('l'))->ok);
     }
 
+    public function testJobThatAnAckHasAcceptedOutlastsALostAnswerAndAStop(): void
+    {
+        $this->serve();
+        pogo_queue_push_many('default', array_map(strval(...), range(1, 8)));
+
+        // The signal comes while the ack of job 6 is repeated.
+        $worker = $this->start('Worker::run(function (Job $job) use ($note) {
+            $note("$job->payload $job->attempts");
+            $job->payload === "3" && touch("drop-POST-ack");
+            $job->payload === "6" && touch("deny-POST-ack");
+        });');
+        $this->dir->await('it repeats the ack', fn () => $this->seen('POST-ack') > 8);
+        $worker->signal(SIGTERM);
+        $this->dir->write('drop-POST-release', '');
+        unlink("{$this->dir->dir}/deny-POST-ack");
+
+        $this->assertExits(0, $worker);
+        $this->assertSame(['1 1', '2 1', '3 1', '4 1', '5 1', '6 1'], $this->notes());
+        $this->assertSame([7 => 0, 8 => 0], array_column($this->jobs('default'), 'attempts', 'payload'));
+    }
+
     public function testWaitForALockEndsAtTheTimeOut(): void
     {
         $this->serve();
@@ -100,7 +121,7 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertStringContainsString("DomainException: no \u{FFFD} in ", $reasons['throws']);
         $this->assertStringContainsString('timed out after 1s', $reasons['endless']);
 
-        $waits = fn (): int => preg_match('/ack\n(.*offers\n){2}/', $this->dir->read('proxy.log'));
+        $waits = fn (): int => preg_match('/ack\n.*offers\n/', $this->dir->read('proxy.log'));
         $this->dir->await('the worker waits in a long poll', $waits);
         $start = time();
         $worker->signal(SIGTERM);

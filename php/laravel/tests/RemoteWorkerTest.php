@@ -231,7 +231,7 @@ final class RemoteWorkerTest extends TestCase
         $this->assertLessThan(4, count(Ledger::of('looping')));
     }
 
-    public function testEmptyJobCostsTwoRequests(): void
+    public function testEmptyJobCostsOneRequest(): void
     {
         Queue::bulk(array_fill(0, 50, new Nothing()));
         $requests = new RequestLog($this->project, $this->server->env['POGOD_ADMIN_LISTEN']);
@@ -240,8 +240,8 @@ final class RemoteWorkerTest extends TestCase
         $this->awaitEnd($this->start($command, ['POGOD_URL' => "http://$requests->address"]));
 
         $this->assertSame(0, Queue::size());
-        $this->assertGreaterThanOrEqual(100, $requests->count('POST /'));
-        $this->assertLessThanOrEqual(110 + $requests->addedByStalls(), $requests->count('POST /'), $requests->text());
+        $this->assertGreaterThanOrEqual(50, $requests->count('POST /'));
+        $this->assertLessThanOrEqual(56 + $requests->addedByStalls(), $requests->count('POST /'), $requests->text());
     }
 
     public function testWorkerWarnsOnceIfItLacksAFunctionOfPcntl(): void

@@ -15,17 +15,31 @@ final class Outcome
      * @param 'ack'|'release'|'fail'|'postpone'|'sleep'|'wait' $verb
      * @param array<string, mixed>                             $members as the HTTP API names them; null if not given
      * @param bool                                             $mayLag  with `work_ahead`, it does not wait for the disk
+     * @param bool                                             $isLast  the handler has returned, so its worker is free
      */
     private function __construct(
         public readonly string $verb,
         public readonly array $members = [],
         public readonly bool $mayLag = false,
+        public readonly bool $isLast = false,
     ) {
     }
 
     public static function ack(bool $mayLag = false): self
     {
         return new self('ack', [], $mayLag);
+    }
+
+    /** The ack that a worker gives after the handler has returned. */
+    public static function done(): self
+    {
+        return new self('ack', mayLag: true, isLast: true);
+    }
+
+    /** For a remote worker that has not begun the job. */
+    public static function giveBack(): self
+    {
+        return new self('release', ['cause' => 'unstarted']);
     }
 
     public static function release(int $seconds): self

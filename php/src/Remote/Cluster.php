@@ -105,9 +105,11 @@ final class Cluster
      * @param list<string>    $queues
      * @param Closure(): bool $stops
      *
+     * @return array{queue: string, id: string}|null the offer
+     *
      * @throws PollFailed|Interrupted|ValueError
      */
-    public function poll(array $queues, float $wait, Closure $stops): ?Offer
+    public function poll(array $queues, float $wait, Closure $stops): ?array
     {
         $members = ['worker' => WorkerName::get(), 'queues' => $queues, 'wait' => $wait];
         $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
@@ -125,7 +127,7 @@ final class Cluster
         $this->hasAnswered = true;
         $this->isAway = false;
 
-        return Offer::in($said, $queues);
+        return $said['offer'] ?? null;
     }
 
     /** @param array<string, mixed>|null $members */

@@ -4,63 +4,57 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Outcome;
 use Pogod\Http\Api;
-use Pogod\Http\QueueCalls;
 use Pogod\Node\Clock;
+use Pogod\Node\Code;
 
 /**
  * A job that a node holds for this worker for five seconds.
  *
  * @internal
  */
-final class Offer
+final class Offer extends NextJob
 {
-    /** Seconds after which it is not accepted: a more urgent job may have come, or a pause. */
-    public const OLD_AFTER = 1.0;
-
-    /** Seconds for which it shows that the more urgent queues are empty. */
-    private const FRESH_FOR = 0.05;
-
-    private readonly float $madeAt;
-
-    /** @param list<string> $passed the queues that were asked for before its own */
-    private function __construct(
-        public readonly string $queue,
-        private readonly string $id,
-        private readonly array $passed,
-    ) {
-        $this->madeAt = Clock::now();
+    /** @param array{queue: string, id: string} $said */
+    public function __construct(private readonly Poller $poller, private readonly array $said)
+    {
+        parent::__construct($said['queue'], Clock::now());
     }
 
-    /**
-     * @param array<string, mixed> $said   the answer to a poll, or to a call that settles
-     * @param list<string>         $queues that were asked for
-     */
-    public static function in(array $said, array $queues): ?self
+    public function begin(?float $timeout): ?Delivery
     {
-        if (!isset($said['offer'])) {
+        $members = ['worker' => WorkerName::get()] + ($timeout === null ? [] : ['timeout' => $timeout]);
+        $call = fn (): Reply => $this->poller->cluster->insist($this->path('accept'), $members, expected: 'id');
+        $start = Clock::now();
+        $answer = Alarm::suspendDuring($call)->answer;
+        if ($answer->says('not_held')) {
             return null;
         }
-        ['queue' => $queue, 'id' => $id] = $said['offer'];
+        if (!$answer->isAccepted()) {
+            throw new PollFailed($answer->message, $answer->code);
+        }
+        $attempt = OpenAttempts::begin(new RemoteLease($this->poller, $answer->fields));
 
-        return new self($queue, $id, array_slice($queues, 0, (int) array_search($queue, $queues, true)));
+        // The lease has run while the job was on its way.
+        if (Clock::now() - $start > self::OLD_AFTER && $attempt->lease->touch() !== Code::ACCEPTED) {
+            $attempt->end(Outcome::postpone());
+
+            return null;
+        }
+
+        return new Delivery($answer->fields, $attempt);
     }
 
-    public function path(string $verb): string
+    /** If that fails, it goes back by itself. */
+    public function giveBack(?float $patience): void
     {
-        return 'queues/' . Api::segment($this->queue) . '/offers/' . Api::segment($this->id) . "/$verb";
+        $this->poller->cluster->call($this->path('decline'), [], patience: 0.0);
     }
 
-    /** Whether a worker that asks for this queue is on its way to the offer, and in time. */
-    public function isAheadOf(string $queue): bool
+    private function path(string $verb): string
     {
-        return in_array($queue, [...$this->passed, $this->queue], true)
-            && Clock::now() - $this->madeAt < self::OLD_AFTER;
-    }
-
-    /** Whether the more urgent queues still count as empty. */
-    public function isFresh(): bool
-    {
-        return Clock::now() - $this->madeAt < self::FRESH_FOR && QueueCalls::$pushedAt < $this->madeAt;
+        return 'queues/' . Api::segment($this->queue) . '/offers/' . Api::segment($this->said['id']) . "/$verb";
     }
 }

@@ -34,7 +34,19 @@ final class OpenAttempts
     {
         self::$running = $lease;
 
+        return self::add($lease);
+    }
+
+    /** Is begin() for a job that gets no handler. */
+    public static function add(RemoteLease $lease): Attempt
+    {
         return self::$open[(int) getmypid()]["$lease->queue $lease->id"] = new Attempt($lease);
+    }
+
+    /** False while another handler is still to come, as for the rest of a batch. */
+    public static function haveAllEnded(): bool
+    {
+        return array_filter(self::own(), static fn (Attempt $attempt): bool => !$attempt->hasEnded()) === [];
     }
 
     /** For a delivery that the application names by its id. Unless this process has polled, it is a native one. */
@@ -114,7 +126,7 @@ final class OpenAttempts
             }
 
             foreach (Poller::all() as $poller) {
-                $poller->decline();
+                $poller->giveBack(max(0.0, $until - Clock::now()));
             }
         });
     }

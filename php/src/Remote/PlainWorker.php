@@ -57,7 +57,7 @@ final class PlainWorker
         }
 
         OpenAttempts::$causeAtExit = 'crashed';
-        $this->poller->stopWhen(fn (): bool => $this->stops);
+        $this->poller->enter(new Loop($this->queues, fn (): bool => $this->stops));
         $this->poller->giveUpWhen(fn (): bool => $this->stops);
         $formerHandlers = Alarm::isAvailable() ? $this->stopAt(SIGTERM, SIGINT, SIGQUIT) : [];
 
@@ -69,6 +69,7 @@ final class PlainWorker
                 }
             }
         } finally {
+            $this->poller->leave();
             OpenAttempts::abandon();
             foreach ($formerHandlers as $signal => $former) {
                 pcntl_signal($signal, $former);
@@ -98,8 +99,9 @@ final class PlainWorker
     {
         $delivery = null;
         try {
+            $this->poller->await($this->queues, Poller::LONGEST_WAIT);
             foreach ($this->queues as $queue) {
-                $delivery ??= $this->poller->take($queue, Poller::LONGEST_WAIT);
+                $delivery ??= $this->poller->take($queue);
             }
         } catch (PollFailed $e) {
             $this->sitOut($e);

@@ -6,19 +6,16 @@ namespace Pogod\Remote;
 
 use Closure;
 use Pogod\Attempts\Delivery;
-use Pogod\Attempts\Outcome;
 use Pogod\Attempts\Source;
 use Pogod\Http\Api;
 use Pogod\Http\Interrupted;
 use Pogod\Node\Clock;
-use Pogod\Node\Code;
 use ValueError;
 
 /**
  * Takes jobs for a worker that asks one queue at a time, the most urgent first, and begins again after each job.
  *
- * It learns the queues from those calls: a queue that is asked again begins a new round. Only the first call after an
- * empty round waits, and it waits for all queues. An offer for a later queue is kept until that queue is asked.
+ * It asks a node for all of those queues at once, and keeps the job until the worker comes to its queue.
  *
  * @internal
  */
@@ -28,32 +25,21 @@ final class Poller implements Source
     public const MOST_QUEUES = 64;
     public const LONGEST_WAIT = 20.0;
 
-    /** Seconds from which an accept takes too much of a lease's grace. */
-    private const SLOW_ACCEPT = 1.0;
-
     /** @var array<int, array<string, self>> by process id, and by the identity of their settings */
     private static array $all = [];
 
-    /** @var list<string> the queues that were asked in this round */
-    private array $round = [];
+    /** Null outside a worker's loop, where nobody would come for a next job. */
+    private ?Loop $loop = null;
 
-    /** @var list<string> those of the last round that had a job, up to that job's */
-    private array $wanted = [];
+    private ?NextJob $next = null;
+    private EmptyQueues $empty;
 
-    /** @var list<string> all queues, if the worker has named them */
-    private array $expected = [];
-
-    /** A signal has ended the wait of this round. */
-    private bool $isInterrupted = false;
-
-    private ?Offer $offer = null;
-
+    /** When the last outcome was sent, until the worker is back. */
     private ?float $settledAt = null;
 
-    /** After its last job, the worker came back in time for an offer. One that rests would only hold jobs up. */
+    /** After its last job, the worker came straight back. One that rests would only hold jobs up. */
     private bool $isPrompt = false;
 
-    private ?Closure $stops = null;
     private ?Closure $givesUp = null;
 
     private readonly int|false $pid;
@@ -61,6 +47,7 @@ final class Poller implements Source
     private function __construct(public readonly Cluster $cluster)
     {
         $this->pid = getmypid();
+        $this->empty = new EmptyQueues();
     }
 
     public static function of(Api $api): self
@@ -74,50 +61,40 @@ final class Poller implements Source
         return self::$all[(int) getmypid()] ?? [];
     }
 
+    public function enter(Loop $loop): void
+    {
+        $this->loop = $loop;
+    }
+
+    public function leave(): void
+    {
+        $this->loop = null;
+        $this->giveBack();
+    }
+
     /**
-     * @param float      $block   seconds to wait after an empty round; any signal ends the wait
      * @param float|null $timeout for a job without its own, in place of its queue's
      *
      * @throws PollFailed|ValueError
      */
-    public function take(string $queue, float $block = 0.0, ?float $timeout = null): ?Delivery
+    public function take(string $queue, ?float $timeout = null): ?Delivery
     {
         $this->finishEarlierWork();
 
-        $emptyRound = $this->enterRound($queue);
-        if ($emptyRound !== [] || !$this->offer?->isAheadOf($queue)) {
-            $this->decline();
-        }
-
-        $all = $queue === ($this->expected[0] ?? null) ? $this->expected : $emptyRound;
-        try {
-            if ($block > 0 && $this->offer === null && self::fitOnePoll($all)) {
-                $this->offer = $this->poll($all, $block);
-                if ($this->offer === null) {
-                    return null;
-                }
+        while (!$this->stops() && $this->hasJobOf($queue)) {
+            $job = $this->next;
+            $this->next = null;
+            $delivery = $job->begin($timeout);
+            if ($delivery !== null) {
+                return $delivery;
             }
-
-            return $this->takeNow($queue, $timeout);
-        } catch (PollFailed | ValueError $e) {
-            $this->round = []; // the later queues were not asked, so it was no empty round
-
-            throw $e;
         }
+
+        return null;
     }
 
     /**
-     * Names all queues in their order, so that take() may wait without an empty round before it.
-     *
-     * @param list<string> $queues
-     */
-    public function expect(array $queues): void
-    {
-        $this->expected = array_values(array_unique($queues));
-    }
-
-    /**
-     * Is the sleep between two rounds. A job or a signal ends it, and the offer is kept for take().
+     * Waits until one of the queues has a job, and keeps that for take(). Any signal ends the wait.
      *
      * @param list<string> $queues
      *
@@ -126,22 +103,13 @@ final class Poller implements Source
     public function await(array $queues, float $seconds): void
     {
         $this->finishEarlierWork();
-        $this->decline();
-        $this->round = [];
-
-        $queues = array_values(array_unique($queues));
-        if (self::fitOnePoll($queues)) {
-            $this->offer = $this->poll($queues, $seconds);
-        } else {
-            usleep((int) (min($seconds, 1.0) * 1e6));
+        if (in_array($this->next?->queue, $queues, true)) {
+            return;
         }
-        $this->isInterrupted = false;
-    }
+        $this->passOver();
 
-    /** @param Closure(): bool $stops while it says so, the worker waits for no job and gets none */
-    public function stopWhen(Closure $stops): void
-    {
-        $this->stops = $stops;
+        $longest = count($queues) > self::MOST_QUEUES ? 1.0 : self::LONGEST_WAIT; // the others need their turn
+        $this->poll($queues, min($seconds, $longest));
     }
 
     /** @param Closure(): bool $givesUp says that the worker was told to end, so no outcome may hold it for ever */
@@ -156,151 +124,127 @@ final class Poller implements Source
         return ($this->givesUp !== null && ($this->givesUp)()) || Alarm::isInSignalHandler();
     }
 
-    /** Gives back the offer that is kept. If that fails, it goes back by itself. */
-    public function decline(): void
+    /**
+     * Is for a worker that does not go straight on to its next job.
+     *
+     * @param float|null $patience see Lease
+     */
+    public function giveBack(?float $patience = null): void
     {
-        $offer = $this->offer;
-        $this->offer = null;
-        if ($offer !== null && $this->pid === getmypid()) {
-            $this->cluster->call($offer->path('decline'), [], patience: 0.0);
+        $job = $this->next;
+        $this->next = null;
+        $this->empty = new EmptyQueues();
+        $this->isPrompt = false;
+
+        if ($this->pid === getmypid()) {
+            $job?->giveBack($patience);
         }
+        $this->settledAt = null;
     }
 
     /**
-     * Makes a call that settles a delivery, and asks for the next offer with it.
+     * Notes that an outcome is about to be sent. Returns its member "next", or null if it is not to ask for a job.
      *
-     * @param array<string, mixed> $members
+     * @param bool $mayAccept it is an ack after which the handler does nothing more
+     *
+     * @return array<string, mixed>|null
      */
-    public function settle(string $path, array $members): Reply
+    public function wish(bool $mayAccept): ?array
     {
-        $queues = $this->wanted;
-        $goesOn = $this->isPrompt && !$this->stops() && $this->pid === getmypid();
-        if ($goesOn && $this->offer === null && $this->round === [] && self::fitOnePoll($queues)) {
-            $members['next'] = ['worker' => WorkerName::get(), 'queues' => $queues];
-        }
-
-        $reply = $this->cluster->call($path, $members);
-        $this->offer ??= Offer::in($reply->answer->fields, $queues);
         $this->settledAt = Clock::now();
+        $goesOn = $this->isPrompt && $this->next === null && !$this->stops() && $this->pid === getmypid();
 
-        return $reply;
+        return $goesOn ? $this->loop?->wish($mayAccept && OpenAttempts::haveAllEnded()) : null;
+    }
+
+    /**
+     * Keeps the job that has come with the answer to an outcome.
+     *
+     * @param array<string, mixed> $said
+     * @param list<string>         $queues those of its wish
+     */
+    public function keepFrom(array $said, array $queues, float $sentAt): void
+    {
+        if (isset($said['delivery'])) {
+            $this->keep(new AcceptedJob($this, $said['delivery'], $sentAt), $queues);
+        } elseif (isset($said['offer'])) {
+            $this->keep(new Offer($this, $said['offer']), $queues);
+        }
     }
 
     private function finishEarlierWork(): void
     {
         Shutdown::watch();
+        OpenAttempts::tidyUp();
+
         if ($this->settledAt !== null) {
-            $this->isPrompt = Clock::now() - $this->settledAt < Offer::OLD_AFTER;
+            $this->isPrompt = Clock::now() - $this->settledAt < NextJob::OLD_AFTER;
             $this->settledAt = null;
         }
-
-        OpenAttempts::tidyUp();
+        if ($this->next?->isOld() || $this->stops()) {
+            $this->giveBack();
+        }
     }
 
-    /** @return list<string> the queues of the empty round that has just ended, if one has */
-    private function enterRound(string $queue): array
+    private function passOver(): void
     {
-        $place = array_search($queue, $this->round, true);
-        if ($place === false) {
-            $this->round[] = $queue;
+        if ($this->next !== null) {
+            $this->giveBack();
+        }
+    }
 
-            return [];
+    /** Whether the next job is from this queue. It asks a node unless it knows. */
+    private function hasJobOf(string $queue): bool
+    {
+        $wereEmpty = $this->empty->pass($queue);
+        if ($this->next?->queue === $queue) {
+            return true;
+        }
+        if ($wereEmpty !== [] && $this->empty->isFresh()) {
+            return false;
         }
 
-        $ended = array_slice($this->round, $place);
-        $this->round = [$queue];
-        $this->isInterrupted = false;
+        if ($wereEmpty === []) { // the worker has left out the next job's queue, if there is such a job
+            $this->passOver();
+        }
+        $this->poll($wereEmpty ?: $this->loop?->queuesFrom($queue) ?? [$queue], 0.0);
+        $this->empty->pass($queue);
 
-        return $ended;
+        return $this->next?->queue === $queue;
     }
 
     /** @param list<string> $queues */
-    private function poll(array $queues, float $wait): ?Offer
+    private function poll(array $queues, float $wait): void
     {
-        $wait = min($wait, self::LONGEST_WAIT);
+        $queues = array_slice($queues, 0, self::MOST_QUEUES);
         try {
-            return $this->stops() ? null : $this->cluster->poll($queues, $wait, $this->stops(...));
+            $offer = $this->stops() ? null : $this->cluster->poll($queues, $wait, $this->stops(...));
         } catch (Interrupted) {
-            $this->isInterrupted = true;
+            $offer = null; // the worker is to see to its signal first
+        } catch (PollFailed | ValueError $e) {
+            $this->giveBack();
 
-            return null;
+            throw $e;
+        }
+
+        if ($offer === null) {
+            $this->empty = new EmptyQueues($queues);
+        } else {
+            $this->keep(new Offer($this, $offer), $queues);
         }
     }
 
-    private function takeNow(string $queue, ?float $timeout): ?Delivery
+    /** @param list<string> $asked */
+    private function keep(NextJob $job, array $asked): void
     {
-        while (!$this->isInterrupted && !$this->stops()) {
-            $offer = $this->offerOf($queue);
-            if ($offer === null) {
-                return null;
-            }
-
-            $delivery = $this->accept($offer, $timeout);
-            if ($delivery !== null) {
-                $this->wanted = $this->round;
-                $this->round = [];
-
-                return $delivery;
-            }
-        }
-        $this->decline();
-
-        return null;
-    }
-
-    private function offerOf(string $queue): ?Offer
-    {
-        $kept = $this->offer;
-        if ($kept?->queue === $queue) {
-            $this->offer = null;
-
-            return $kept;
-        }
-        if ($kept?->isFresh()) {
-            return null;
-        }
-
-        $offer = $this->poll([$queue], 0.0);
-        if ($offer !== null) {
-            $this->decline();
-        }
-
-        return $offer;
-    }
-
-    /** Null: the offer has gone. */
-    private function accept(Offer $offer, ?float $timeout): ?Delivery
-    {
-        $members = ['worker' => WorkerName::get()] + ($timeout === null ? [] : ['timeout' => $timeout]);
-        $call = fn (): Reply => $this->cluster->insist($offer->path('accept'), $members, expected: 'id');
-        $start = Clock::now();
-        $answer = Alarm::suspendDuring($call)->answer;
-        if ($answer->says('not_held')) {
-            return null;
-        }
-        if (!$answer->isAccepted()) {
-            throw new PollFailed($answer->message, $answer->code);
-        }
-        $attempt = OpenAttempts::begin(new RemoteLease($this, $answer->fields));
-
-        // The lease has run while the job was on its way.
-        if (Clock::now() - $start > self::SLOW_ACCEPT && $attempt->lease->touch() !== Code::ACCEPTED) {
-            $attempt->end(Outcome::postpone());
-
-            return null;
-        }
-
-        return new Delivery($answer->fields, $attempt);
+        $former = $this->next;
+        $this->next = $job;
+        $this->empty = EmptyQueues::before($job, $asked);
+        $former?->giveBack(null);
     }
 
     private function stops(): bool
     {
-        return $this->stops !== null && ($this->stops)();
-    }
-
-    /** @param list<string> $queues */
-    private static function fitOnePoll(array $queues): bool
-    {
-        return $queues !== [] && count($queues) <= self::MOST_QUEUES;
+        return $this->loop?->stops() ?? false;
     }
 }

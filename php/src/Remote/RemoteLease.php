@@ -60,6 +60,12 @@ final class RemoteLease implements Lease, RunningJob
     /** When it was accepted, or awaitNode() last had an answer. */
     private float $heardAt;
 
+    /** Its node lets an ack accept the next job. */
+    private readonly bool $acceptsNext;
+
+    /** @var array<string, mixed>|null what its outcome asks for. Each try repeats it, or a job could stay unseen. */
+    private ?array $wish = null;
+
     /** @param array<string, mixed> $message the answer to its accept */
     public function __construct(private readonly Poller $poller, array $message)
     {
@@ -71,6 +77,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
+        $this->acceptsNext = $message['accepts_next'] ?? false;
     }
 
     public function origin(): string
@@ -223,17 +230,30 @@ final class RemoteLease implements Lease, RunningJob
             $members += $this->output;
         }
 
-        return match (true) {
-            $patience !== null => $this->cluster->call($path, $members, $patience),
-            $outcome->verb === 'sleep', $outcome->verb === 'wait' => $this->cluster->insist($path, $members),
-            default => $this->poller->settle($path, $members),
-        };
+        if ($patience === null && ($outcome->verb === 'sleep' || $outcome->verb === 'wait')) {
+            return $this->cluster->insist($path, $members);
+        }
+        if ($patience === null) {
+            $this->wish ??= $this->poller->wish($outcome->isLast && $this->acceptsNext);
+        }
+
+        $sentAt = Clock::now();
+        $reply = $this->cluster->call($path, $members + array_filter(['next' => $this->wish]), $patience);
+
+        // Without a wish, a signal handler has had this answer meanwhile.
+        if ($reply->answer->isAccepted() && $this->wish !== null) {
+            $this->poller->keepFrom($reply->answer->fields, $this->wish['queues'], $sentAt);
+            $this->wish = null;
+        }
+
+        return $reply;
     }
 
     private function goOn(): void
     {
         $this->isEnding = false;
         $this->mayHaveEnded = false;
+        $this->wish = null;
         $this->locks->tieNewOnesTo($this->id);
     }
 

@@ -23,7 +23,7 @@ final class RemoteTest extends TestCase
         $this->serve(0);
     }
 
-    public function testMessageCostsTwoRequests(): void
+    public function testMessageCostsOneRequest(): void
     {
         $this->recordRequests();
         $this->send('low', ...array_fill(0, 30, 'Task("a")'));
@@ -31,9 +31,9 @@ final class RemoteTest extends TestCase
 
         $this->assertCount(30, $this->jobs('completed', 'low'));
         $added = $this->requests->addedByStalls();
-        $this->assertGreaterThanOrEqual(60, $this->requests->count('/api/v1/(offers|queues)'));
-        $this->assertLessThanOrEqual(66 + $added, $this->requests->count('/api/v1/(offers|queues)'));
-        $this->assertLessThan(75 + $added, $this->requests->count('/api/v1/'));
+        $this->assertGreaterThanOrEqual(30, $this->requests->count('/api/v1/(offers|queues)'));
+        $this->assertLessThanOrEqual(36 + $added, $this->requests->count('/api/v1/(offers|queues)'));
+        $this->assertLessThan(45 + $added, $this->requests->count('/api/v1/'));
     }
 
     public function testOnePollWaitsForAllTransportsButNotWithABatch(): void

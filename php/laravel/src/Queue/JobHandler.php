@@ -28,6 +28,9 @@ final class JobHandler extends CallQueuedHandler
     /** Seconds after which a half-done job is tried again, if its middleware would have dropped it. */
     private const RELEASE_FOR = 5;
 
+    /** The job and its middleware have returned. A job that deletes itself before that may go on for long. */
+    public bool $hasReturned = false;
+
     private bool $hasPassedMiddleware = false;
     private ?Verdict $verdict = null;
 
@@ -75,6 +78,7 @@ final class JobHandler extends CallQueuedHandler
         if (!$this->hasPassedMiddleware && self::endsHalfDone($job) && self::wasHeldUp($command)) {
             $job->release(self::RELEASE_FOR);
         }
+        $this->hasReturned = true;
 
         return $result;
     }

@@ -217,7 +217,8 @@ class PogodJob extends Job implements JobContract
         if ($this->failed && !$this->isPostponed()) {
             $this->choose(Outcome::fail(Reason::of(null)));
         } elseif (!$this->released) {
-            $this->choose(Outcome::ack(mayLag: true));
+            $isDone = $this->instance instanceof JobHandler && $this->instance->hasReturned;
+            $this->choose($isDone ? Outcome::done() : Outcome::ack(mayLag: true));
         }
     }
 

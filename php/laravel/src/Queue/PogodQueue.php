@@ -288,7 +288,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     private function source(): Source
     {
         return $this->source ??= Gateway::isRemote()
-            ? new Polls($this->connectionName, $this->blockFor)
+            ? new Polls($this->blockFor)
             : new Reservations(new ReservingSource());
     }
 

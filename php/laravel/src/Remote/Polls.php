@@ -10,7 +10,6 @@ use Pogod\Attempts\Source;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Queue\Options;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
 use Throwable;
@@ -34,14 +33,11 @@ final class Polls implements Source
     /** @var list<string> the queues that have had no job in the last round */
     private array $empty = [];
 
-    /** Whether the worker is about to stop or pause. Null outside its loop. */
-    private ?Closure $stops = null;
-
     private bool $hasReachedNode = false;
     private ?Throwable $wrongSetting = null;
 
     /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
-    public function __construct(private readonly ?string $connection, ?float $blockFor)
+    public function __construct(?float $blockFor)
     {
         $this->blockFor = $blockFor === null || $blockFor > 0 ? $blockFor : Poller::LONGEST_WAIT;
     }
@@ -49,14 +45,12 @@ final class Polls implements Source
     /**
      * Lets a worker ask for its queues in turn. None of these polls waits: the worker calls await() for that.
      *
-     * @param int                    $timeout that of queue:work, where 0 is no limit
-     * @param (Closure(): bool)|null $stops   null if the worker does only one job
+     * @param float $timeout the seconds for a job without $timeout
      */
-    public function beginRound(int $timeout, ?Closure $stops): void
+    public function beginRound(float $timeout): void
     {
-        $this->stops = $stops;
         $this->empty = [];
-        $this->timeout = Options::timeout($timeout, $this->connection);
+        $this->timeout = $timeout;
     }
 
     /** False: no round was open. */
@@ -70,13 +64,14 @@ final class Polls implements Source
 
     public function take(string $queue): ?Delivery
     {
-        $isInRound = $this->timeout !== null;
-        $wait = $isInRound ? 0.0 : $this->secondsToWait(0.0);
-
-        $delivery = $this->poll(fn (Poller $poller): ?Delivery => $poller->take($queue, $wait, $this->timeout));
-        if ($delivery === null && $isInRound) {
-            $this->empty[] = $queue;
+        // Another worker than ours shows only in this way that its round was empty.
+        if ($this->timeout === null && in_array($queue, $this->empty, true)) {
+            $this->await(0.0);
+            $this->empty = [];
         }
+
+        $delivery = $this->poll(fn (Poller $poller): ?Delivery => $poller->take($queue, $this->timeout));
+        $this->empty = $delivery === null ? [...$this->empty, $queue] : [];
 
         return $delivery;
     }
@@ -116,7 +111,6 @@ final class Polls implements Source
     private function poll(Closure $call): mixed
     {
         $poller = Node::gateway()->poller();
-        $poller->stopWhen($this->stops ?? static fn (): bool => false);
         $poller->giveUpWhen(self::workerQuits(...));
         try {
             $result = $call($poller);
@@ -132,9 +126,6 @@ final class Polls implements Source
             $this->wrongSetting = $e->isPermanent && !$this->hasReachedNode ? $failure : null;
 
             throw $failure;
-        } finally {
-            // Outside a loop, nobody would come for an offer that the job's ack has asked for.
-            $poller->stopWhen($this->stops ?? static fn (): bool => true);
         }
         $this->hasReachedNode = true;
 

@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Remote;
 
-use Closure;
 use Illuminate\Contracts\Queue\Job;
 use Illuminate\Queue\Worker;
 use Illuminate\Queue\WorkerOptions;
@@ -14,6 +13,7 @@ use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Options;
 use Pogod\Laravel\Queue\PogodQueue;
 use Pogod\Remote\Alarm;
+use Pogod\Remote\Loop;
 use Pogod\Remote\OpenAttempts;
 
 /**
@@ -54,14 +54,17 @@ final class RemoteWorker extends Worker
         try {
             return parent::daemon($connectionName, self::queuesOf($connectionName, $queue), $options);
         } finally {
-            $this->polls?->endRound();
+            if ($this->polls) {
+                $this->polls->endRound();
+                Node::gateway()->poller()->leave();
+            }
         }
     }
 
     public function runNextJob(mixed $connectionName, mixed $queue, WorkerOptions $options): mixed
     {
         $this->waitsForJobs = false;
-        $this->beginRound($connectionName, WorkCommands::timeoutOfListener() ?? (int) $options->timeout, null);
+        $this->beginRound($connectionName, WorkCommands::timeoutOfListener() ?? (int) $options->timeout);
 
         try {
             return parent::runNextJob($connectionName, self::queuesOf($connectionName, $queue), $options);
@@ -78,7 +81,7 @@ final class RemoteWorker extends Worker
         }
 
         if ($this->polls) {
-            Node::gateway()->poller()->decline();
+            Node::gateway()->poller()->giveBack();
         }
         parent::sleep($seconds);
     }
@@ -87,8 +90,7 @@ final class RemoteWorker extends Worker
     {
         $runs = parent::daemonShouldRun($options, $connectionName, $queue);
         if ($runs) {
-            $stops = fn (): bool => $this->shouldQuit || $this->paused;
-            $this->beginRound($connectionName, (int) $options->timeout, $stops);
+            $this->beginRound($connectionName, (int) $options->timeout, $queue);
         }
 
         return $runs;
@@ -126,12 +128,31 @@ final class RemoteWorker extends Worker
         return Connector::drives($connection) ? preg_replace('/\s*,\s*/', ',', trim((string) $queue)) : $queue;
     }
 
-    /** The round ends with a job or a sleep. An override of getNextJob() would be a second call to a tracer. */
-    private function beginRound(?string $connectionName, int $timeout, ?Closure $stops): void
+    /**
+     * The round ends with a job or a sleep. An override of getNextJob() would be a second call to a tracer.
+     *
+     * @param int         $seconds the --timeout, where 0 is no limit
+     * @param string|null $queues  the --queue; null if the worker does only one job
+     */
+    private function beginRound(?string $connectionName, int $seconds, ?string $queues = null): void
     {
         $connection = $this->manager->connection($connectionName);
         $this->polls = $connection instanceof PogodQueue ? $connection->polls() : null;
-        $this->polls?->beginRound($timeout, $stops);
+        if ($this->polls === null) {
+            return;
+        }
+
+        $timeout = Options::timeout($seconds, $connectionName);
+        $this->polls->beginRound($timeout);
+
+        if ($queues !== null) {
+            Node::gateway()->poller()->enter(new Loop(
+                array_map($connection->getQueue(...), explode(',', $queues)),
+                fn (): bool => $this->shouldQuit || $this->paused,
+                $timeout,
+                hasOtherWork: isset(self::$popCallbacks[$this->name]),
+            ));
+        }
     }
 
     /** The node knows a job's own back-off, but not --backoff. After its last try, a job only comes back to fail. */

@@ -122,7 +122,7 @@ class Transport implements
     public function ack(Envelope $envelope): void
     {
         $this->settle($envelope, function (JobStamp $stamp): int {
-            $code = $stamp->attempt->end(Outcome::ack(mayLag: true))->code;
+            $code = $stamp->attempt->end(Outcome::done())->code;
 
             return $code === Code::FAILED && $this->queue->deleteUnlessRunning($stamp->job) ? Code::ACCEPTED : $code;
         });

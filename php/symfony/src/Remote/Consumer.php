@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Remote;
 
 use Pogod\Client;
 use Pogod\Remote\Alarm;
+use Pogod\Remote\Loop;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\TransportFactory;
@@ -60,10 +61,11 @@ final class Consumer implements EventSubscriberInterface
         $this->worker = $event->getWorker();
         $this->timeouts = new Timeouts($this->logger);
         $poller = $this->client->node()->poller();
-        $poller->stopWhen($this->isStopping(...));
         $poller->giveUpWhen($this->isStopping(...));
         $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
         $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
+        $hasOtherWork = in_array(null, $transports, true);
+        $poller->enter(new Loop($polling->queues, $this->isStopping(...), hasOtherWork: $hasOtherWork));
         $this->deliveries->takeFrom($polling, $polling->queues, $this->timeouts->resume(...));
 
         $this->restart = new RestartWatch($this->client->node());
@@ -111,7 +113,7 @@ final class Consumer implements EventSubscriberInterface
         $this->events->removeSubscriber($this->timeouts);
         $this->timeouts->suspend();
 
-        $this->client->node()->poller()->decline();
+        $this->client->node()->poller()->leave();
         OpenAttempts::$causeAtExit = 'abandoned';
         $this->deliveries->takeFrom(null);
         $this->worker = null;

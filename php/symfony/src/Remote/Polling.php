@@ -47,17 +47,13 @@ final class Polling implements Source
         $this->blockFor = self::shortestWait($transports);
         $this->endsAt = Clock::now() + $timeLimit;
         $this->untilNextError = new Pause();
-        $poller->expect($this->queues);
     }
 
     /** @throws PollFailed if waiting will not help, as with a wrong token */
     public function take(string $queue): ?Delivery
     {
-        // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
-        $atMost = $this->deliveries->hasBatch() ? 0.0 : INF;
-        $seconds = max(0.0, min($this->blockFor, $atMost, $this->endsAt - Clock::now()));
         try {
-            return $this->timeouts->suspendFor(fn (): ?Delivery => $this->poller->take($queue, $seconds));
+            return $this->timeouts->suspendFor(fn (): ?Delivery => $this->poll($queue));
         } catch (PollFailed $e) {
             if ($e->isPermanent) {
                 throw $e;
@@ -66,6 +62,16 @@ final class Polling implements Source
 
             return null;
         }
+    }
+
+    private function poll(string $queue): ?Delivery
+    {
+        // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
+        if ($queue === $this->queues[0] && !$this->deliveries->hasBatch()) {
+            $this->poller->await($this->queues, max(0.0, min($this->blockFor, $this->endsAt - Clock::now())));
+        }
+
+        return $this->poller->take($queue);
     }
 
     /** @param list<Dsn|null> $transports */

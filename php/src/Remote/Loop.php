@@ -1,0 +1,54 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Closure;
+
+/**
+ * What a worker's loop tells its Poller.
+ *
+ * @internal
+ */
+final class Loop
+{
+    /** @var list<string> */
+    public readonly array $queues;
+
+    /**
+     * @param list<string>    $queues       all that it asks for, in its order
+     * @param Closure(): bool $stops        while it says so, the worker waits for no job and gets none
+     * @param float|null      $timeout      the one that it gives to Poller::take()
+     * @param bool            $hasOtherWork it also runs jobs from elsewhere, for which an accepted job must not wait
+     */
+    public function __construct(
+        array $queues,
+        private readonly Closure $stops,
+        private readonly ?float $timeout = null,
+        private readonly bool $hasOtherWork = false,
+    ) {
+        $this->queues = array_values(array_unique($queues));
+    }
+
+    public function stops(): bool
+    {
+        return ($this->stops)();
+    }
+
+    /** @return list<string> that queue, and those that the worker asks for next */
+    public function queuesFrom(string $queue): array
+    {
+        $place = array_search($queue, $this->queues, true);
+
+        return $place === false ? [$queue] : array_slice($this->queues, $place);
+    }
+
+    /** @return array<string, mixed> see Poller::wish() */
+    public function wish(bool $mayAccept): array
+    {
+        $next = ['worker' => WorkerName::get(), 'queues' => array_slice($this->queues, 0, Poller::MOST_QUEUES)];
+
+        return $mayAccept && !$this->hasOtherWork ? $next + ['accept' => true, 'timeout' => $this->timeout ?? 0] : $next;
+    }
+}
