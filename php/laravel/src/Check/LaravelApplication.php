@@ -18,6 +18,7 @@ use Pogod\Laravel\Install\Supervisor;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Options;
+use Pogod\Laravel\Queue\QueueConfig;
 use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\Schedule\RemoteRun;
 use Pogod\Scheduled\RemoteScheduler;
@@ -95,7 +96,7 @@ final class LaravelApplication implements Application
     {
         $forwarded = static fn (string $name): string => Connector::drives($name)
             ? Queue::connection($name)->getQueue(null)
-            : Supervisor::queueOf($name);
+            : QueueConfig::queueOf($name);
 
         $queues = array_map($forwarded, $this->usedConnections());
         foreach ($this->former->supervisors() as $supervisor) {
@@ -148,9 +149,9 @@ final class LaravelApplication implements Application
     /** @return list<string> the default one, and those that the application has given to pogod */
     private function usedConnections(): array
     {
-        $ours = array_filter(array_map(strval(...), array_keys(config('queue.connections'))), Connector::drives(...));
+        $given = array_diff(QueueConfig::pogodConnections(), ['pogod']);
 
-        return array_values(array_unique([self::defaultConnection(), ...array_diff($ours, ['pogod'])]));
+        return array_values(array_unique([self::defaultConnection(), ...$given]));
     }
 
     /** The driver failover uses the first of its connections. */

@@ -11,11 +11,10 @@ use Illuminate\Support\Str;
 use Pogod\Check\PrivateFiles;
 use Pogod\Check\Probe;
 use Pogod\Check\Viewpoint;
-use Pogod\Laravel\Install\Supervisor;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\QueueConfig;
 
 /**
  * The job of pogod:check.
@@ -33,7 +32,6 @@ final class ProbeJob implements ShouldQueue
     /** The application as this process has it. */
     public static function viewpoint(): Viewpoint
     {
-        $ours = array_filter(array_keys(config('queue.connections')), Connector::drives(...));
         $default = config('queue.default');
         $database = config('database.default');
 
@@ -43,9 +41,9 @@ final class ProbeJob implements ShouldQueue
             'The database' => "$database " . basename((string) config("database.connections.$database.database")),
             'The cache store' => (string) config('cache.default'),
             'The default connection' => (string) $default,
-            'The default queue' => Supervisor::queueOf((string) $default),
+            'The default queue' => QueueConfig::queueOf((string) $default),
             'after_commit' => config("queue.connections.$default.after_commit") ? 'on' : 'off',
-            'The list of connections to pogod' => implode(',', $ours),
+            'The list of connections to pogod' => implode(',', QueueConfig::pogodConnections()),
             Outboxes::VARIABLE => implode(',', Outboxes::namesIn(config(Outboxes::SETTING))),
         ]);
     }

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Install;
 use InvalidArgumentException;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\QueueConfig;
 use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Steps\EncryptedResults;
@@ -65,7 +66,7 @@ final class QueueConnection
     /** @param list<string> $connections besides the default one */
     public static function addWorker(Plan $plan, array $connections): void
     {
-        $queues = [$plan->defaultQueue, ...array_map(Supervisor::queueOf(...), $connections)];
+        $queues = [$plan->defaultQueue, ...array_map(QueueConfig::queueOf(...), $connections)];
         $plan->addWorker('default', $queues, ['processes' => 4, 'env' => ['QUEUE_TRIES' => '1']]);
         $plan->urgent[] = 'A job has 1 try and 90 s. If you give queue:work other limits, write them in pogod.toml.';
     }
@@ -108,8 +109,8 @@ final class QueueConnection
 
     private static function keepQueueName(Plan $plan, string $former): void
     {
-        $plan->defaultQueue = Supervisor::queueOf('pogod');
-        $name = Supervisor::queueOf($former);
+        $plan->defaultQueue = QueueConfig::queueOf('pogod');
+        $name = QueueConfig::queueOf($former);
         if ($plan->defaultQueue === 'default' && $name !== 'default' && preg_match(self::QUEUE_NAME, $name)) {
             $plan->choose(Settings::QUEUE_VARIABLE, $plan->defaultQueue = $name, 'queue.connections.pogod.queue');
         }

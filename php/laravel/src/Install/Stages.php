@@ -8,6 +8,7 @@ use Closure;
 use InvalidArgumentException;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Queue\QueueConfig;
 use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\SqliteTransactions;
 use Symfony\Component\Console\Input\InputInterface;
@@ -173,7 +174,7 @@ final class Stages
             ? FromOption::named((string) $this->input->getOption('from'), $horizonEnvironment)
             : FromOption::remembered((string) $this->before->toml);
 
-        $this->plan->defaultQueue = Supervisor::queueOf($names[0] ?? (string) config('queue.default'));
+        $this->plan->defaultQueue = QueueConfig::queueOf($names[0] ?? (string) config('queue.default'));
         if ($names === []) {
             QueueConnection::takeOver($this->plan);
         } elseif ($isNamed || Replaced::names() === []) {

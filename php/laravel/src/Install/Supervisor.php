@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Install;
 
 use Illuminate\Support\Str;
+use Pogod\Laravel\Queue\QueueConfig;
 
 /**
  * A supervisor of config/horizon.php, as Horizon 5 understands it.
@@ -34,12 +35,6 @@ final class Supervisor
         }
     }
 
-    /** The queue of a connection's jobs that name none. */
-    public static function queueOf(string $connection): string
-    {
-        return (string) config("queue.connections.$connection.queue") ?: 'default';
-    }
-
     public function changes(string $setting): bool
     {
         return $this->text($setting) !== (string) self::DEFAULTS[$setting];
@@ -59,7 +54,7 @@ final class Supervisor
     /** @return list<string> */
     public function queues(): array
     {
-        return explode(',', $this->text('queue') ?: self::queueOf($this->text('connection')));
+        return explode(',', $this->text('queue') ?: QueueConfig::queueOf($this->text('connection')));
     }
 
     public function runs(): bool

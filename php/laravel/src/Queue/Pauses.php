@@ -46,7 +46,7 @@ final class Pauses
     /** Whether queue:pause has paused this queue without an end, on any connection of pogod. */
     public static function isPausedAlone(string $queue): bool
     {
-        return collect(config('queue.connections'))->where('driver', 'pogod')->keys()
+        return collect(QueueConfig::pogodConnections())
             ->contains(fn (string $connection): bool => Cache::store()->has("pogod:paused:$connection:$queue"));
     }
 
