@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Check;
 
 use Pogod\Node\Gateway;
+use Pogod\Node\Limits;
 use RuntimeException;
 
 /**
@@ -14,8 +15,6 @@ use RuntimeException;
  */
 final class Queues
 {
-    private const NAME = '~^(?=.{1,128}$)[^\s/[:cntrl:]]+$~D';
-
     /** @var list<string> */
     private readonly array $used;
 
@@ -33,8 +32,9 @@ final class Queues
     {
         $all = $node->figures(null, RuntimeException::class);
         $waiting = array_filter($all, static fn (array $queue): bool => $queue['pending'] + $queue['delayed'] > 0);
+        $names = array_unique([...$own, ...array_column($waiting, 'queue')]);
 
-        $this->used = array_values(preg_grep(self::NAME, array_unique([...$own, ...array_column($waiting, 'queue')])));
+        $this->used = array_values(preg_grep(Limits::QUEUE_NAME, $names));
         $this->unserved = $setup->unserved($this->used);
         $this->paused = array_column(array_filter($all, static fn (array $queue): bool => $queue['paused']), 'queue');
         $this->busy = array_column(array_filter($all, static fn (array $queue) => $queue['reserved'] > 0), 'queue');

@@ -20,6 +20,9 @@ final class Limits
     /** Of a key, or the name of a lock. */
     public const MOST_NAME_BYTES = 1024;
 
+    /** Matches the names that a queue may have. */
+    public const QUEUE_NAME = '~^[^\s/[:cntrl:]]{1,128}$~D';
+
     /** Brings a time into the node's range. */
     public static function seconds(mixed $seconds): float
     {

@@ -5,8 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Check;
 
 use Pogod\Check\Backlog;
-use Pogod\Laravel\Install\Horizon;
-use Pogod\Laravel\Install\Supervisor;
+use Pogod\Laravel\Horizon\Supervisor;
 use Pogod\Laravel\Move\JobsTable;
 use Pogod\Laravel\Move\RedisQueues;
 use Pogod\Laravel\Queue\Replaced;
@@ -66,7 +65,7 @@ final class FormerConnections
     /** @return list<Supervisor> those that Horizon runs in this environment */
     public function supervisors(): array
     {
-        $all = rescue(static fn () => Horizon::supervisors(config('horizon.env') ?? config('app.env')), [], false);
+        $all = rescue(static fn () => Supervisor::allIn(config('horizon.env') ?? config('app.env')), [], false);
 
         return array_values(array_filter($all, static fn (Supervisor $one): bool => $one->runs()));
     }

@@ -14,7 +14,7 @@ use Pogod\Check\Machine;
 use Pogod\Check\Probe;
 use Pogod\Check\Scheduler;
 use Pogod\Check\Viewpoint;
-use Pogod\Laravel\Install\Supervisor;
+use Pogod\Laravel\Horizon\Supervisor;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Options;

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Install;
 
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use Pogod\Laravel\Horizon\Supervisor;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Replaced;
 
@@ -31,7 +32,7 @@ final class FromOption
         }
 
         // A supervisor may take its connection from this machine's .env, but Horizon works only with Redis.
-        $supervisors = $horizonEnvironment ? rescue(fn () => Horizon::supervisors($horizonEnvironment), [], false) : [];
+        $supervisors = $horizonEnvironment ? rescue(fn () => Supervisor::allIn($horizonEnvironment), [], false) : [];
         $others = array_map(fn (Supervisor $one): string => $one->text('connection'), $supervisors);
         $others = array_filter($others, fn (string $name): bool => self::driver($name) === 'redis');
 

@@ -4,10 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Install;
 
-use Illuminate\Support\Arr;
 use Illuminate\Support\Collection;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use Pogod\Laravel\Horizon\Supervisor;
 use Pogod\Laravel\Queue\Replaced;
 
 /**
@@ -54,8 +54,8 @@ final class Horizon
     public static function takeOver(Plan $plan, string $environment): void
     {
         $pools = [];
-        foreach (self::supervisors($environment) as $supervisor) {
-            $pools = [...$pools, ...$supervisor->pools()];
+        foreach (Supervisor::allIn($environment) as $supervisor) {
+            $pools = [...$pools, ...Pool::allOf($supervisor)];
             foreach (array_diff($supervisor->queues(), ...array_column($pools, 'queues')) as $queue) {
                 $plan->urgent[] = "No worker takes the jobs of \"$queue\". Rename that queue: a name has 1 to 128 "
                     . 'bytes without space or /, and "failures" is for notices.';
@@ -79,27 +79,6 @@ final class Horizon
         foreach ($running->groupBy('queues') as $queue => $takers) {
             self::addQueue($plan, (string) $queue, $takers->all());
         }
-    }
-
-    /** @return list<Supervisor> those of the first pattern that fits; without any, it throws */
-    public static function supervisors(string $environment): array
-    {
-        $environments = config('horizon.environments')
-            ?: throw new InvalidArgumentException('There is no config/horizon.php with environments.');
-        $chosen = Arr::first($environments, fn (mixed $_, string $pattern): bool => Str::is($pattern, $environment))
-            ?? throw new InvalidArgumentException("config/horizon.php has no environment $environment. "
-                . 'Choose one with --horizon-env: ' . implode(', ', array_keys($environments)) . '.');
-
-        $supervisors = [];
-        foreach (array_replace_recursive(config('horizon.defaults') ?? [], $chosen) as $name => $written) {
-            if (!is_array($written)) {
-                throw new InvalidArgumentException("In config/horizon.php, the supervisor $name is not an array.");
-            }
-            $supervisors[] = new Supervisor((string) $name, $written);
-        }
-
-        return $supervisors
-            ?: throw new InvalidArgumentException("In config/horizon.php, $environment has no supervisor.");
     }
 
     /** @param Collection<int, Pool> $pools */

@@ -6,6 +6,8 @@ namespace Pogod\Laravel\Install;
 
 use Illuminate\Support\ProcessUtils;
 use Illuminate\Support\Str;
+use Pogod\Laravel\Horizon\Supervisor;
+use Pogod\Node\Limits;
 
 /**
  * Those processes of a supervisor that take the same queues. It becomes a [[worker]], or a queue:work command.
@@ -25,6 +27,25 @@ final class Pool
         public readonly array $queues,
         public readonly int $processes,
     ) {
+    }
+
+    /** @return list<self> with balancing, one for each queue. They lack the queues that pogod cannot have. */
+    public static function allOf(Supervisor $supervisor): array
+    {
+        $isBalanced = in_array($supervisor->text('balance'), ['auto', 'simple'], true);
+        $sets = $isBalanced ? array_chunk($supervisor->queues(), 1) : [$supervisor->queues()];
+        $count = count($sets);
+        $total = $supervisor->runs() ? max($supervisor->number('maxProcesses'), $count) : 0;
+
+        $pools = [];
+        foreach ($sets as $i => $queues) {
+            $name = $count > 1 ? "$supervisor->name-$queues[0]" : $supervisor->name;
+            $share = intdiv($total, $count) + ($i < $total % $count ? 1 : 0); // the first get the remainder
+            $valid = preg_grep(Limits::QUEUE_NAME, array_unique($queues));
+            $pools[] = new self($supervisor, $name, array_values(array_diff($valid, ['failures'])), $share);
+        }
+
+        return $pools;
     }
 
     /** @return array<string, mixed> the keys of its [[worker]]. Horizon scales unless balance is "simple". */

@@ -2,9 +2,11 @@
 
 declare(strict_types=1);
 
-namespace Pogod\Laravel\Install;
+namespace Pogod\Laravel\Horizon;
 
+use Illuminate\Support\Arr;
 use Illuminate\Support\Str;
+use InvalidArgumentException;
 use Pogod\Laravel\Queue\QueueConfig;
 
 /**
@@ -22,7 +24,6 @@ final class Supervisor
     ];
 
     private const SHORT_NAMES = ['processes' => 'maxProcesses', 'tries' => 'maxTries'];
-    private const QUEUE_NAME = '~^(?!failures$)[^\s/[:cntrl:]]{1,128}$~D';
 
     /** @var array<string, mixed> only those that were written, by the names of DEFAULTS */
     private array $settings = [];
@@ -33,6 +34,27 @@ final class Supervisor
         foreach ($written as $key => $value) {
             $this->settings[self::SHORT_NAMES[$key] ?? Str::camel((string) $key)] = $value;
         }
+    }
+
+    /** @return list<self> those of the first pattern that fits; without any, it throws */
+    public static function allIn(string $environment): array
+    {
+        $environments = config('horizon.environments')
+            ?: throw new InvalidArgumentException('There is no config/horizon.php with environments.');
+        $chosen = Arr::first($environments, fn (mixed $_, string $pattern): bool => Str::is($pattern, $environment))
+            ?? throw new InvalidArgumentException("config/horizon.php has no environment $environment. "
+                . 'Choose one with --horizon-env: ' . implode(', ', array_keys($environments)) . '.');
+
+        $supervisors = [];
+        foreach (array_replace_recursive(config('horizon.defaults') ?? [], $chosen) as $name => $written) {
+            if (!is_array($written)) {
+                throw new InvalidArgumentException("In config/horizon.php, the supervisor $name is not an array.");
+            }
+            $supervisors[] = new self((string) $name, $written);
+        }
+
+        return $supervisors
+            ?: throw new InvalidArgumentException("In config/horizon.php, $environment has no supervisor.");
     }
 
     public function changes(string $setting): bool
@@ -60,24 +82,6 @@ final class Supervisor
     public function runs(): bool
     {
         return $this->number('maxProcesses') > 0;
-    }
-
-    /** @return list<Pool> with balancing, one for each queue. They lack the queues that pogod cannot have. */
-    public function pools(): array
-    {
-        $isBalanced = in_array($this->text('balance'), ['auto', 'simple'], true);
-        $sets = $isBalanced ? array_chunk($this->queues(), 1) : [$this->queues()];
-        $count = count($sets);
-        $total = $this->runs() ? max($this->number('maxProcesses'), $count) : 0;
-
-        $pools = [];
-        foreach ($sets as $i => $queues) {
-            $name = $count > 1 ? "$this->name-$queues[0]" : $this->name;
-            $share = intdiv($total, $count) + ($i < $total % $count ? 1 : 0); // the first get the remainder
-            $pools[] = new Pool($this, $name, [...preg_grep(self::QUEUE_NAME, array_unique($queues))], $share);
-        }
-
-        return $pools;
     }
 
     /** Whether Horizon lets a busy queue have more than its share of the processes. */
