@@ -47,8 +47,9 @@ final class Finding
     public static function quoted(array $names): string
     {
         $flags = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_INVALID_UTF8_SUBSTITUTE;
+        $quote = static fn (int|string $name): string => json_encode((string) $name, $flags);
 
-        return implode(', ', array_map(static fn (int|string $name) => json_encode((string) $name, $flags), $names));
+        return implode(', ', array_map($quote, $names));
     }
 
     public function isOk(): bool

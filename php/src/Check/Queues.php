@@ -32,12 +32,13 @@ final class Queues
     {
         $all = $node->figures(null, RuntimeException::class);
         $waiting = array_filter($all, static fn (array $queue): bool => $queue['pending'] + $queue['delayed'] > 0);
+        $busy = array_filter($all, static fn (array $queue): bool => $queue['reserved'] > 0);
         $names = array_unique([...$own, ...array_column($waiting, 'queue')]);
 
         $this->used = array_values(preg_grep(Limits::QUEUE_NAME, $names));
         $this->unserved = $setup->unserved($this->used);
         $this->paused = array_column(array_filter($all, static fn (array $queue): bool => $queue['paused']), 'queue');
-        $this->busy = array_column(array_filter($all, static fn (array $queue) => $queue['reserved'] > 0), 'queue');
+        $this->busy = array_column($busy, 'queue');
     }
 
     /** Only one of the application's own will do: the worker of another might be no PHP at all. */

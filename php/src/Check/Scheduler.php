@@ -30,7 +30,8 @@ final class Scheduler
     public function find(NodeSetup $setup, Machine $machine): Finding
     {
         $all = array_column($setup->schedulers(), null, 'name');
-        $isOfNode = static fn (array $one) => !$one['paused'] && !str_starts_with($one['name'], TaskReport::REMOTE);
+        $isOfNode = static fn (array $one): bool => !$one['paused']
+            && !str_starts_with($one['name'], TaskReport::REMOTE);
         $ofNode = current(array_filter($all, $isOfNode));
         $remote = $all[$this->remoteName] ?? null;
         $known = $ofNode ?: $remote;

@@ -36,16 +36,16 @@ final class FormerConnections
     /** @return list<string> under the names that have their former settings */
     public function all(): array
     {
-        $ofHorizon = array_map(static fn (Supervisor $one) => $one->text('connection'), $this->supervisors());
+        $ofHorizon = array_map(static fn (Supervisor $one): string => $one->text('connection'), $this->supervisors());
         $named = [...$this->given, ...Replaced::names(), ...$ofHorizon, (string) config('queue.default')];
 
         $stores = self::stores();
         $former = array_intersect(array_map(Replaced::former(...), $named), $stores) ?: $this->withJobs();
 
         $places = array_map(self::placeOf(...), $former);
-        $beside = array_filter($stores, static fn (string $name) => in_array(self::placeOf($name), $places, true));
+        $isBeside = static fn (string $name): bool => in_array(self::placeOf($name), $places, true);
 
-        return array_values(array_unique([...$former, ...$beside]));
+        return array_values(array_unique([...$former, ...array_filter($stores, $isBeside)]));
     }
 
     /** @return list<string> the first of all() for each place */
@@ -57,7 +57,7 @@ final class FormerConnections
     /** @return list<string> former or not; most applications have connections whose store does not exist */
     public function withJobs(): array
     {
-        $hasJobs = fn (string $name): bool => rescue(fn () => $this->waiting($name), [], report: false) !== [];
+        $hasJobs = fn (string $name): bool => rescue(fn (): array => $this->waiting($name), [], report: false) !== [];
 
         return $this->withJobs ??= array_values(array_filter(self::stores(), $hasJobs));
     }
@@ -65,7 +65,8 @@ final class FormerConnections
     /** @return list<Supervisor> those that Horizon runs in this environment */
     public function supervisors(): array
     {
-        $all = rescue(static fn () => Supervisor::allIn(config('horizon.env') ?? config('app.env')), [], false);
+        $environment = config('horizon.env') ?? config('app.env');
+        $all = rescue(static fn (): array => Supervisor::allIn($environment), [], report: false);
 
         return array_values(array_filter($all, static fn (Supervisor $one): bool => $one->runs()));
     }

@@ -103,7 +103,8 @@ final class LaravelApplication implements Application
             array_push($queues, ...$supervisor->queues());
         }
         foreach ($this->former->distinct() as $connection) {
-            array_push($queues, ...array_keys(rescue(fn () => $this->former->waiting($connection), [], report: false)));
+            $waiting = rescue(fn (): array => $this->former->waiting($connection), [], report: false);
+            array_push($queues, ...array_keys($waiting));
         }
 
         return array_values(array_unique(array_map(strval(...), $queues)));

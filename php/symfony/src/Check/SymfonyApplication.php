@@ -87,7 +87,8 @@ final class SymfonyApplication implements Application
 
         foreach ($this->former() as $name) {
             $heir = $this->heirOf($name);
-            $lines = array_map(static fn (string $class) => "'$class': $heir", $this->transports->routedTo($name));
+            $lineFor = static fn (string $class): string => "'$class': $heir";
+            $lines = array_map($lineFor, $this->transports->routedTo($name));
             if (in_array($name, $this->transports->forFailures, true)) {
                 $lines[] = "failure_transport: $heir";
             }
@@ -167,7 +168,8 @@ final class SymfonyApplication implements Application
 
     public function schedulers(): array
     {
-        $hasTasks = fn (string $name) => $this->schedules->get($name)->getSchedule()->getRecurringMessages() !== [];
+        $hasTasks = fn (string $name): bool
+            => $this->schedules->get($name)->getSchedule()->getRecurringMessages() !== [];
         $names = array_values(array_filter(array_keys($this->schedules->getProvidedServices()), $hasTasks));
 
         return array_map(static fn (string $name): Scheduler => new Scheduler(
@@ -185,7 +187,8 @@ final class SymfonyApplication implements Application
     private function former(): array
     {
         $others = $this->transports->others();
-        $isNamed = fn (string $name) => in_array($name, $this->given, true) || str_ends_with($name, Transports::OLD);
+        $isNamed = fn (string $name): bool => in_array($name, $this->given, true)
+            || str_ends_with($name, Transports::OLD);
         $named = array_filter($others, $isNamed);
 
         $places = array_map($this->transports->placeOf(...), $named);
