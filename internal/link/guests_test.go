@@ -32,13 +32,18 @@ type shared struct {
 	*Server
 	echo  *echo
 	guest atomic.Bool // of the next connection
+
+	deadlines atomic.Int64 // how many calls have got a deadline for their wait for memory
 }
 
 func share(t *testing.T, group, mostGuests int) *shared {
 	t.Helper()
 	s := &shared{echo: &echo{closed: make(chan Peer, 100), waiting: make(chan *Conn, 1)}}
 	cfg := Config{Path: filepath.Join(t.TempDir(), "s"), Group: group, HTTP: mirror{}}
-	cfg.Budget = memory.NewBudget(64<<20, func() time.Duration { return time.Millisecond })
+	cfg.Budget = memory.NewBudget(64<<20, func() time.Duration {
+		s.deadlines.Add(1)
+		return time.Millisecond
+	})
 	guests := newGuests(mostGuests)
 	guests.is = func(*unix.Ucred) bool { return s.guest.Load() }
 

@@ -3,7 +3,6 @@ package link
 import (
 	"os"
 	"testing"
-	"time"
 
 	"pogod/internal/await"
 	"pogod/internal/memory"
@@ -38,7 +37,9 @@ func TestOnlyAChangeIsRefusedForMemory(t *testing.T) {
 	go func() { answer <- call(ReleaseAs, 1<<20) }() // ends with the connection, at the latest
 	await.Until(t, "the release waits", func() bool { return s.cfg.Budget.Stats().Waiting > 0 })
 
-	time.Sleep(20 * time.Millisecond) // beyond the budget's patience
+	if n := s.deadlines.Load(); n != 1 {
+		t.Errorf("%d calls have got a deadline, want only the long push", n)
+	}
 	settle.Free()
 	<-answer
 	if st := s.cfg.Budget.Stats(); st.Refused != 1 {
