@@ -6,10 +6,14 @@ namespace Pogod\Laravel\Tests;
 
 use App\Step;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Schedule\RemoteRun;
 use Pogod\Laravel\Tests\Support\MoveTestCase;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Node\TaskReport;
+use Pogod\Scheduled\RemoteScheduler;
 use Pogod\Tests\Server;
 
 /** Each mistake is made once, on a set-up that is right otherwise. */
@@ -124,6 +128,24 @@ final class CheckTest extends MoveTestCase
         $this->server->run('pogod config reload');
         $said = $this->server->run('pogod php artisan pogod:check || :');
         $this->assertStringMatchesFormat('%Ahas not applied %AA job has run%Aruns as the schedule%A', $said);
+    }
+
+    public function testItNamesOverdueTasksAlthoughTheirSchedulerRuns(): void
+    {
+        $this->serve(1);
+        $this->server->run('pogod cron pause laravel');
+        $scheduler = $this->project->start("sh -c 'while sleep 1; do :; done' artisan schedule:work");
+        $this->assertSays(0, 'The scheduler is run by', '--skip=probe');
+
+        $schedule = RemoteScheduler::scheduleOf(RemoteRun::name());
+        $report = ['tasks' => [['key' => 'a', 'name' => 'Due in 1970', 'next' => 1]]];
+        $this->assertSame(TaskReport::Recorded, TaskReport::send($schedule, $report, 60, Node::gateway()));
+        $this->assertSays(1, "\"$schedule\" has overdue tasks", '--skip=probe');
+
+        // Once pogod runs the scheduler, the reports of the former one are expected to stop.
+        $scheduler->stop(0);
+        $this->server->run('pogod cron resume laravel');
+        $this->assertSays(0, 'runs as the schedule "laravel".', '--skip=probe');
     }
 
     public function testItChecksRemoteWorkersWithTheRoleApp(): void

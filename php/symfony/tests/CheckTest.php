@@ -29,6 +29,18 @@ final class CheckTest extends TestCase
         $this->assertStringContainsString('The digest of APP_SECRET is', $this->check('', ['APP_SECRET' => 'other']));
     }
 
+    public function testItProbesAgainIfAWorkerHasNotRestartedYet(): void
+    {
+        $this->serve(0);
+        $consume = 'setpriv --pdeathsig KILL console messenger:consume async --sleep=0.05';
+        $this->project->start("sh -c 'APP_SECRET=old $consume --limit=1 && exec $consume'");
+        $isServed = fn (): bool => !str_contains($this->check('--skip=probe'), 'takes the jobs of "default"');
+        $this->project->await('the old worker has asked for a job', $isServed);
+
+        $said = $this->console('pogod:check --skip=workers');
+        $this->assertStringMatchesFormat('%Awith the same settings%AAnother worker differed%AAPP_SECRET%A', $said);
+    }
+
     public function testItNamesTheMistakesOfAMove(): void
     {
         $this->project = Project::installed('outbox', 'move');

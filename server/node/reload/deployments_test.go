@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -48,6 +49,29 @@ func TestAnotherRestartEndsThePauseAfterAFailedReload(t *testing.T) {
 		want := []time.Duration{0, s, 3 * s, 7 * s, 10 * s, 10*s + firstRevisionPause}
 		if !slices.Equal(b.tries, want) {
 			t.Errorf("tries after %v, want %v", b.tries, want)
+		}
+	})
+}
+
+// stoppingHosts begin to stop during their second reload.
+type stoppingHosts struct{ brokenRelease }
+
+func (s *stoppingHosts) Outdated() bool { return len(s.tries) < 2 }
+
+func TestAReloadThatAStopEndsLogsNoError(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var logged strings.Builder
+		s := &stoppingHosts{brokenRelease{revised: make(chan struct{}, 1)}}
+		d := deployments{hosts: s, lock: &Lock{}, log: slog.New(slog.NewTextHandler(&logged, nil))}
+		life, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+
+		s.revised <- struct{}{}
+		d.follow(life)
+
+		if len(s.tries) != 2 || strings.Count(logged.String(), "level=ERROR") != 1 {
+			t.Errorf("want two reloads, and an error only for the first:\n%s", &logged)
 		}
 	})
 }
