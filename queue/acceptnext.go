@@ -2,6 +2,7 @@ package queue
 
 import (
 	"strings"
+	"time"
 
 	"pogod/internal/command"
 )
@@ -43,7 +44,7 @@ func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, 
 	}
 
 	taken, _, err := q.take(env, 1, func(j *Job) bool {
-		lastsEnough := q.remoteDeadline(env, j, c) >= promised
+		lastsEnough := env.Now+q.remoteLease(j, c.RunFor()) >= promised
 		return lastsEnough && !j.needsOffer() && !q.expired(j, env.Now) && s.remote.hasRoomFor(j)
 	})
 	if err != nil || len(taken) == 0 {
@@ -76,10 +77,13 @@ func (s *State) firstWithJobs(list string) *queueState {
 // the next job is like the last.
 //
 // Under a limit, other workers wait although jobs are ready. An ack would always come before them.
-func (s *State) ShouldAcceptNext(lease uint64, queues []string) bool {
+func (s *State) ShouldAcceptNext(lease uint64, queues []string, timeout time.Duration) bool {
 	done := s.remote.byLease[lease]
 	q := s.firstWithJobs(QueueList(queues))
-	return done != nil && !done.needsOffer() && q != nil && !q.gated()
+	if done == nil || q == nil || q.gated() {
+		return false
+	}
+	return !done.needsOffer() && done.ReservedAt+q.remoteLease(done, timeout) >= done.Deadline
 }
 
 // QueueList returns the Key of an Ack that asks for a job from these queues.

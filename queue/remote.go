@@ -141,14 +141,13 @@ func (s *State) beginRemote(env *Env, j *Job, c *command.Command) {
 
 	j.queue.start(env, j)
 	j.ReservedAt = env.Now
-	j.Deadline = j.queue.remoteDeadline(env, j, c)
+	j.Deadline = env.Now + j.queue.remoteLease(j, c.RunFor())
 	s.firstDeadline = min(s.firstDeadline, j.Deadline)
 }
 
-// remoteDeadline returns the end of the lease that a job gets if this command accepts it.
-func (q *queueState) remoteDeadline(env *Env, j *Job, c *command.Command) int64 {
-	run := cmp.Or(j.Options().Timeout, c.RunFor(), q.def.VisibilityTimeout)
-	return env.Now + (run + remoteGrace).Milliseconds()
+// remoteLease returns the milliseconds of the lease that a job gets from a worker with that default time-out.
+func (q *queueState) remoteLease(j *Job, timeout time.Duration) int64 {
+	return (cmp.Or(j.Options().Timeout, timeout, q.def.VisibilityTimeout) + remoteGrace).Milliseconds()
 }
 
 // acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.

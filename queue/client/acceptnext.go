@@ -21,9 +21,9 @@ type Next struct {
 func (r *Remote) AcksAcceptNext() bool { return r.replica.Features().AcksAcceptNext() }
 
 // ShouldAcceptNext reports whether AckAndAccept serves the worker of a delivery better than an offer.
-func (r *Remote) ShouldAcceptNext(d *queue.Delivery, queues []string) (should bool) {
+func (r *Remote) ShouldAcceptNext(d *queue.Delivery, next Next) (should bool) {
 	err := r.replica.Consult(func(state *queue.State, _ *storage.Tx) error {
-		should = state.ShouldAcceptNext(d.Lease, queues)
+		should = state.ShouldAcceptNext(d.Lease, next.Queues, next.Timeout)
 		return nil
 	})
 	return err == nil && should && r.AcksAcceptNext()

@@ -69,9 +69,9 @@ func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
 	return string(d.Payload), nil
 }
 
-func (remote) Admit(workers.Poll) bool                         { return true }
-func (remote) AcksAcceptNext() bool                            { return true }
-func (remote) ShouldAcceptNext(*queue.Delivery, []string) bool { return true }
+func (remote) Admit(workers.Poll) bool                            { return true }
+func (remote) AcksAcceptNext() bool                               { return true }
+func (remote) ShouldAcceptNext(*queue.Delivery, client.Next) bool { return true }
 
 func (r remote) AckAndAccept(context.Context, *queue.Delivery, string, client.Next) (*queue.Delivery, error) {
 	return sample[*queue.Delivery](r.c), r.c.did("settle")

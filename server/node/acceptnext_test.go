@@ -67,3 +67,13 @@ func TestAnAckGetsOnlyAnOfferUnderALimit(t *testing.T) {
 
 	w.accept(w.offerIn(w.call(w.accept(w.poll()).ID, "ack", acceptNext)), `"payload":"b"`)
 }
+
+// The next job's lease would end sooner, and without an offer the worker would need a poll too.
+func TestAnAckGetsAnOfferAfterALongerLease(t *testing.T) {
+	w := newRemoteWorker(t)
+	w.expect("POST /queues/mail/jobs/batch", `{"payloads":["a","b"]}`, `"ids"`)
+	d := w.accept(w.poll())
+	w.call(d.ID, "touch", `{"timeout":9000}`, isOK)
+
+	w.accept(w.offerIn(w.call(d.ID, "ack", acceptNext)), `"payload":"b"`)
+}

@@ -71,6 +71,28 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertSame([7 => 0, 8 => 0], array_column($this->jobs('default'), 'attempts', 'payload'));
     }
 
+    /** Without its token, a call fails at once as it would after a minute of outage. */
+    public function testWorkerThatStopsWaitsUntilItsNextJobIsBack(): void
+    {
+        $this->serve();
+        $this->dir->write('token', self::TOKEN);
+        pogo_queue_push_many('q', array_fill(0, 20, 'job'));
+
+        $worker = $this->start('$poller->enter(new Pogod\Remote\Loop(["q"], fn () => false));
+            do {
+                $poller->take("q")->attempt->end(Outcome::done());
+            } while (json_decode($pogod->status("q"))->queues[0]->reserved === 0);
+            $poller->giveUpWhen(fn () => true);
+            rename("token", "away");
+            $poller->leave();', ['POGOD_TOKEN' => '', 'POGOD_TOKEN_FILE' => 'token']);
+        $this->dir->await('it waits', fn () => str_contains($this->dir->read('processes.log'), 'waits for a node'));
+        rename("{$this->dir->dir}/away", "{$this->dir->dir}/token");
+
+        $this->assertExits(0, $worker);
+        $this->assertSame([], $this->jobs('q', 'reserved'));
+        $this->assertStringNotContainsString('may time out', $this->dir->read('processes.log'));
+    }
+
     public function testWaitForALockEndsAtTheTimeOut(): void
     {
         $this->serve();

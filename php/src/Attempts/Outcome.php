@@ -88,6 +88,11 @@ final class Outcome
         return new self('release', ['delay' => $seconds, 'reason' => $reason]);
     }
 
+    public function givesBack(): bool
+    {
+        return ($this->members['cause'] ?? null) === 'unstarted';
+    }
+
     /** Its delay, for a release in its place. */
     public function wholeSeconds(): int
     {

@@ -7,6 +7,7 @@ namespace Pogod\Outbox;
 use Closure;
 use LogicException;
 use Pogod\Node\Clock;
+use Pogod\Remote\OpenAttempts;
 use Pogod\Transactions\PdoState;
 use Throwable;
 
@@ -98,6 +99,7 @@ final class Sweeper
             return;
         }
         if ($isNeeded) {
+            OpenAttempts::giveBackNext(); // the database may be slow
             $this->sweepIfLeased();
         }
     }

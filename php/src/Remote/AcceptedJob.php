@@ -34,6 +34,10 @@ final class AcceptedJob extends NextJob
 
     public function giveBack(?float $patience): void
     {
-        OpenAttempts::add($this->lease)->end(Outcome::giveBack(), $patience);
+        $answer = OpenAttempts::add($this->lease)->end(Outcome::giveBack(), $patience);
+        if ($answer->says('owed')) {
+            error_log("pogod: delivery {$this->lease->id} of queue $this->queue has not begun, and no node has taken "
+                . 'it back. It may time out.');
+        }
     }
 }

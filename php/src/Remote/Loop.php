@@ -20,7 +20,7 @@ final class Loop
      * @param list<string>    $queues       all that it asks for, in its order
      * @param Closure(): bool $stops        while it says so, the worker waits for no job and gets none
      * @param float|null      $timeout      the one that it gives to Poller::take()
-     * @param bool            $hasOtherWork it also runs jobs from elsewhere, for which an accepted job must not wait
+     * @param bool            $hasOtherWork it also runs jobs from elsewhere, for which those of pogod must not wait
      */
     public function __construct(
         array $queues,
@@ -36,19 +36,18 @@ final class Loop
         return ($this->stops)();
     }
 
-    /** @return list<string> that queue, and those that the worker asks for next */
+    /** @return list<string> that queue, and those that the worker is sure to ask for next */
     public function queuesFrom(string $queue): array
     {
         $place = array_search($queue, $this->queues, true);
 
-        return $place === false ? [$queue] : array_slice($this->queues, $place);
+        return $place === false || $this->hasOtherWork ? [$queue] : array_slice($this->queues, $place);
     }
 
-    /** @return array<string, mixed> see Poller::wish() */
-    public function wish(bool $mayAccept): array
+    public function wish(bool $mayAccept): Wish
     {
-        $next = ['worker' => WorkerName::get(), 'queues' => array_slice($this->queues, 0, Poller::MOST_QUEUES)];
+        $queues = array_slice($this->queues, 0, Poller::MOST_QUEUES);
 
-        return $mayAccept && !$this->hasOtherWork ? $next + ['accept' => true, 'timeout' => $this->timeout ?? 0] : $next;
+        return new Wish($queues, $mayAccept && !$this->hasOtherWork, $this->timeout);
     }
 }

@@ -125,10 +125,16 @@ final class OpenAttempts
                 }
             }
 
-            foreach (Poller::all() as $poller) {
-                $poller->giveBack(max(0.0, $until - Clock::now()));
-            }
+            self::giveBackNext(max(0.0, $until - Clock::now()));
         });
+    }
+
+    /** Call it before work between two jobs that may take long. */
+    public static function giveBackNext(?float $patience = null): void
+    {
+        foreach (Poller::all() as $poller) {
+            $poller->giveBack($patience);
+        }
     }
 
     /** Sends the outcome that is owed, or else releases the job. */

@@ -143,13 +143,11 @@ final class Poller implements Source
     }
 
     /**
-     * Notes that an outcome is about to be sent. Returns its member "next", or null if it is not to ask for a job.
+     * Notes that an outcome is about to be sent. Null: that is not to ask for a job.
      *
      * @param bool $mayAccept it is an ack after which the handler does nothing more
-     *
-     * @return array<string, mixed>|null
      */
-    public function wish(bool $mayAccept): ?array
+    public function wish(bool $mayAccept): ?Wish
     {
         $this->settledAt = Clock::now();
         $goesOn = $this->isPrompt && $this->next === null && !$this->stops() && $this->pid === getmypid();
@@ -161,14 +159,13 @@ final class Poller implements Source
      * Keeps the job that has come with the answer to an outcome.
      *
      * @param array<string, mixed> $said
-     * @param list<string>         $queues those of its wish
      */
-    public function keepFrom(array $said, array $queues, float $sentAt): void
+    public function keepFrom(array $said, Wish $wish): void
     {
         if (isset($said['delivery'])) {
-            $this->keep(new AcceptedJob($this, $said['delivery'], $sentAt), $queues);
+            $this->keep(new AcceptedJob($this, $said['delivery'], $wish->madeAt), $wish->queues);
         } elseif (isset($said['offer'])) {
-            $this->keep(new Offer($this, $said['offer']), $queues);
+            $this->keep(new Offer($this, $said['offer']), $wish->queues);
         }
     }
 

@@ -63,8 +63,8 @@ final class RemoteLease implements Lease, RunningJob
     /** Its node lets an ack accept the next job. */
     private readonly bool $acceptsNext;
 
-    /** @var array<string, mixed>|null what its outcome asks for. Each try repeats it, or a job could stay unseen. */
-    private ?array $wish = null;
+    /** That of its outcome, until a node has answered. */
+    private ?Wish $wish = null;
 
     /** @param array<string, mixed> $message the answer to its accept */
     public function __construct(private readonly Poller $poller, array $message)
@@ -173,7 +173,7 @@ final class RemoteLease implements Lease, RunningJob
         }
 
         $shutOut = new Deadline(self::LONGEST_SHUT_OUT);
-        while ($answer->says('owed') && !$this->poller->givesUp() && $shutOut->left() > 0) {
+        while ($answer->says('owed') && !$this->givesUp($outcome) && $shutOut->left() > 0) {
             usleep(500_000);
             $answer = $this->end($outcome, null);
             if (!$this->cluster->isShutOut()) {
@@ -182,6 +182,14 @@ final class RemoteLease implements Lease, RunningJob
         }
 
         return $answer;
+    }
+
+    /** A worker that is told to stop still waits if a job that it has not begun would lose an attempt. */
+    private function givesUp(Outcome $outcome): bool
+    {
+        $holdsNextJob = $outcome->givesBack() || ($this->mayHaveEnded && $this->wish?->accepts);
+
+        return $holdsNextJob ? Alarm::isInSignalHandler() : $this->poller->givesUp();
     }
 
     private function end(Outcome $outcome, ?float $patience): Answer
@@ -237,13 +245,12 @@ final class RemoteLease implements Lease, RunningJob
             $this->wish ??= $this->poller->wish($outcome->isLast && $this->acceptsNext);
         }
 
-        $sentAt = Clock::now();
-        $reply = $this->cluster->call($path, $members + array_filter(['next' => $this->wish]), $patience);
+        $reply = $this->cluster->call($path, $members + ($this->wish?->members() ?? []), $patience);
 
-        // Without a wish, a signal handler has had this answer meanwhile.
-        if ($reply->answer->isAccepted() && $this->wish !== null) {
-            $this->poller->keepFrom($reply->answer->fields, $this->wish['queues'], $sentAt);
+        $wish = $this->wish; // a signal handler may have had this answer meanwhile
+        if ($wish !== null && $reply->answer->isAccepted()) {
             $this->wish = null;
+            $this->poller->keepFrom($reply->answer->fields, $wish);
         }
 
         return $reply;

@@ -44,9 +44,8 @@ func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
 		return api.Acked{}, err
 	}
 
-	if next := asked.Next; asked.AcceptsNext() && h.mayAccept(c, d, next) {
-		wanted := client.Next{Worker: string(next.Worker), Queues: next.Queues, Timeout: duration(next.Timeout)}
-		return accepted(h.leases.AckAndAccept(c.Ctx, d, asked.Output, wanted))
+	if asked.AcceptsNext() && h.mayAccept(c, d, asked.Next) {
+		return accepted(h.leases.AckAndAccept(c.Ctx, d, asked.Output, nextOf(asked.Next)))
 	}
 
 	offer, err := h.settleAndPoll(c, d, asked, client.Ending{Op: command.Ack})
@@ -54,8 +53,12 @@ func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
 }
 
 func (h acks) mayAccept(c *call.Call, d *queue.Delivery, next *api.Next) bool {
-	return h.leases.Offerable(next.Queues) && h.leases.ShouldAcceptNext(d, next.Queues) &&
+	return h.leases.Offerable(next.Queues) && h.leases.ShouldAcceptNext(d, nextOf(next)) &&
 		h.polls.Admit(pollOf(c, next.Worker, next.Queues))
+}
+
+func nextOf(next *api.Next) client.Next {
+	return client.Next{Worker: string(next.Worker), Queues: next.Queues, Timeout: duration(next.Timeout)}
 }
 
 // accepted answers with the delivery that an ack has accepted, if any. Its payload is never a shelved one.

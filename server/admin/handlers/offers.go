@@ -34,7 +34,7 @@ type Leases interface {
 	Free(ctx context.Context, name, job, only string) (worker string, err error)
 
 	AcksAcceptNext() bool
-	ShouldAcceptNext(d *queue.Delivery, queues []string) bool
+	ShouldAcceptNext(d *queue.Delivery, next client.Next) bool
 	AckAndAccept(ctx context.Context, d *queue.Delivery, output string, next client.Next) (*queue.Delivery, error)
 	AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error)
 }

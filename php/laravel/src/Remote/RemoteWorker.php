@@ -80,17 +80,23 @@ final class RemoteWorker extends Worker
             return;
         }
 
-        if ($this->polls) {
-            Node::gateway()->poller()->giveBack();
-        }
+        OpenAttempts::giveBackNext();
         parent::sleep($seconds);
+    }
+
+    /** The listeners of WorkerStopping may take long. */
+    public function stop(mixed $status = 0, mixed $options = null, mixed ...$more): mixed
+    {
+        OpenAttempts::giveBackNext();
+
+        return parent::stop($status, $options, ...$more);
     }
 
     protected function daemonShouldRun(WorkerOptions $options, mixed $connectionName, mixed $queue): bool
     {
         $runs = parent::daemonShouldRun($options, $connectionName, $queue);
         if ($runs) {
-            $this->beginRound($connectionName, (int) $options->timeout, $queue);
+            $this->beginRound($connectionName, (int) $options->timeout, (string) $queue);
         }
 
         return $runs;
@@ -150,7 +156,7 @@ final class RemoteWorker extends Worker
                 array_map($connection->getQueue(...), explode(',', $queues)),
                 fn (): bool => $this->shouldQuit || $this->paused,
                 $timeout,
-                hasOtherWork: isset(self::$popCallbacks[$this->name]),
+                hasOtherWork: isset(self::$popCallbacks[$this->name ?? '']),
             ));
         }
     }

@@ -121,8 +121,10 @@ class Transport implements
 
     public function ack(Envelope $envelope): void
     {
-        $this->settle($envelope, function (JobStamp $stamp): int {
-            $code = $stamp->attempt->end(Outcome::done())->code;
+        $this->settle($envelope, function (JobStamp $stamp) use ($envelope): int {
+            // A middleware may ack before the handler has run.
+            $outcome = $envelope->last(HandledStamp::class) ? Outcome::done() : Outcome::ack(mayLag: true);
+            $code = $stamp->attempt->end($outcome)->code;
 
             return $code === Code::FAILED && $this->queue->deleteUnlessRunning($stamp->job) ? Code::ACCEPTED : $code;
         });

@@ -47,7 +47,8 @@ final class Consumer implements EventSubscriberInterface
 
     public static function getSubscribedEvents(): array
     {
-        return [WorkerStartedEvent::class => 'start', WorkerStoppedEvent::class => 'stop'];
+        // The next job must not wait for other listeners before it goes back.
+        return [WorkerStartedEvent::class => 'start', WorkerStoppedEvent::class => ['stop', 1024]];
     }
 
     public function start(WorkerStartedEvent $event): void

@@ -67,8 +67,9 @@ final class Polling implements Source
     private function poll(string $queue): ?Delivery
     {
         // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
-        if ($queue === $this->queues[0] && !$this->deliveries->hasBatch()) {
-            $this->poller->await($this->queues, max(0.0, min($this->blockFor, $this->endsAt - Clock::now())));
+        $seconds = $this->deliveries->hasBatch() ? 0.0 : min($this->blockFor, $this->endsAt - Clock::now());
+        if ($seconds > 0 && $queue === $this->queues[0]) {
+            $this->poller->await($this->queues, $seconds);
         }
 
         return $this->poller->take($queue);
