@@ -2,13 +2,16 @@ package admin
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"net"
+	"time"
 
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/memory"
 	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // AppSocket serves HTTP on the node's socket, where everybody has RoleApp, or passes on the role of a user. It
@@ -32,5 +35,12 @@ func (a AppSocket) ServeConn(c net.Conn) {
 	}
 }
 
-// Refuse answers 503.
-func (AppSocket) Refuse(c net.Conn, why string) { writeRefusal(c, why) }
+// Refuse answers 503 without reading a request.
+func (AppSocket) Refuse(c net.Conn, why string) {
+	p := call.NewProblem(fasthttp.StatusServiceUnavailable, why)
+	p.Outcome = "nothing"
+	body := p.JSON()
+	_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
+	_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
+		"Connection: close\r\nContent-Length: %d\r\n\r\n%s", api.ProblemType, len(body), body)
+}

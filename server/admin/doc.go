@@ -31,12 +31,12 @@
 //
 // Reading a request may take 10 s, writing an answer 10 s, a Status 5 s, and a reload or change 2
 // min. A connection may be idle for 60 s. Headers may have 8 KiB, a body 4 KiB, the body of a push,
-// a signal or an event 24 MiB. There may be 1,024 connections, 512 of them from one address. Beyond these limits a
-// request is refused or its connection is closed. So is one with both Content-Length and Transfer-Encoding.
+// a signal or an event 24 MiB. Beyond these limits a request is refused or its connection is closed.
+// So is one with both Content-Length and Transfer-Encoding.
 // Long bodies and answers wait for the node's memory.Budget.
 //
 // A request waits for a lock for at most 20 s, and 256 may do so at once. They stop when the node begins to.
 //
-// Only connections that have proved a role count towards the 1,024. There may be 512 others as well.
+// rooms.go limits the connections that have proved a role. There may be 512 others as well.
 // One more closes the oldest of these from the address that has the most.
 package admin

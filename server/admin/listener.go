@@ -4,7 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
+	"math"
 	"net"
 	"slices"
 	"sync"
@@ -15,34 +15,28 @@ import (
 
 	"pogod/internal/stranger"
 	"pogod/internal/wake"
-	"pogod/server/admin/call"
-	"pogod/server/api"
 )
 
 // listener tracks the connections that it accepted, so that Shutdown can close them and wait for
 // them, which fasthttp cannot. It also survives a shortage of descriptors, which would end
 // fasthttp's Serve.
 //
-// A connection is a stranger until a request on it proves a role. Strangers displace only each
-// other, and do not count towards the limits at which new connections are refused. Nor do the connections of
-// remote workers, which all have one address behind a balancer, and would leave no room for its probes.
+// It refuses no connection. Each is a stranger until a request on it proves a role, and then moves to one of the rooms.
+// Strangers displace only each other.
 type listener struct {
 	net.Listener
 	strangers *stranger.Crowd
-	muted     bool            // refused connections get no answer, because they expect TLS; set before Accept
 	open      context.Context // ended by Close, with mu held
 	shut      context.CancelFunc
 	empty     chan struct{} // closed when Close was called and no connection is left
 
-	mu      sync.Mutex // guards the following
-	conns   map[*conn]struct{}
-	from    map[stranger.Network]int // the trusted ones among conns
-	trusted int                      // their sum
-	workers int                      // the connections of remote workers
+	mu    sync.Mutex // guards the following
+	conns map[*conn]struct{}
+	rooms rooms
 }
 
 func newListener(ln net.Listener) *listener {
-	l := &listener{Listener: ln, conns: map[*conn]struct{}{}, from: map[stranger.Network]int{}}
+	l := &listener{Listener: ln, conns: map[*conn]struct{}{}, rooms: newRooms(math.MaxInt64, openFiles())}
 	l.strangers, l.empty = stranger.NewCrowd(maxStrangers), make(chan struct{})
 	l.open, l.shut = context.WithCancel(context.Background())
 	return l
@@ -58,12 +52,7 @@ func (l *listener) Accept() (net.Conn, error) {
 	for {
 		c, err := l.Listener.Accept()
 		if err == nil {
-			k, full, err := l.keep(c)
-			if full == "" {
-				return k, err
-			}
-			l.refuse(c, full)
-			continue
+			return l.track(c)
 		}
 
 		if !slices.ContainsFunc(shortages, func(shortage error) bool { return errors.Is(err, shortage) }) {
@@ -75,46 +64,19 @@ func (l *listener) Accept() (net.Conn, error) {
 	}
 }
 
-// keep tracks a connection. If it is over a limit, keep returns the reason in full instead.
-func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
+func (l *listener) track(c net.Conn) (net.Conn, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.open.Err() != nil {
 		_ = c.Close() // nobody has written to it
-		return nil, "", net.ErrClosed
+		return nil, net.ErrClosed
 	}
 
-	k := &conn{Conn: c, of: l, from: stranger.NetworkOf(c.RemoteAddr())}
-	switch {
-	case l.trusted >= maxConns:
-		return nil, fmt.Sprintf("%d connections are open: close some, and try again", maxConns), nil
-	case l.from[k.from] >= call.MaxConnsPerIP:
-		return nil, fmt.Sprintf("%d connections from this address are open: close some, and try again",
-			call.MaxConnsPerIP), nil
-	}
-
+	k := &conn{Conn: c, of: l}
 	l.conns[k] = struct{}{}
 	k.ctx, k.cancel = context.WithCancel(context.Background())
 	k.guest = l.strangers.Enter(cutter{k})
-	return k, "", nil
-}
-
-// refuse answers a connection before its request has come. The answer is too short to block.
-func (l *listener) refuse(c net.Conn, why string) {
-	if !l.muted {
-		writeRefusal(c, why)
-	}
-	_ = c.Close() // it is not needed
-}
-
-// writeRefusal answers 503 without reading a request.
-func writeRefusal(c net.Conn, why string) {
-	p := call.NewProblem(fasthttp.StatusServiceUnavailable, why)
-	p.Outcome = "nothing"
-	body := p.JSON()
-	_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
-	_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
-		"Connection: close\r\nContent-Length: %d\r\n\r\n%s", api.ProblemType, len(body), body)
+	return k, nil
 }
 
 // Close ends Accept, and leaves the connections open. Later calls do nothing.
@@ -144,12 +106,10 @@ func (l *listener) cut() {
 type conn struct {
 	net.Conn
 	of   *listener
-	from stranger.Network
 	once sync.Once
 
-	guest   *stranger.Guest
-	trusted bool // guarded by of.mu
-	worker  bool // likewise; it is then not counted as trusted
+	guest *stranger.Guest
+	room  *room // nil: it is a stranger; guarded by of.mu
 
 	ctx    context.Context // ends when the connection is closed or cut
 	cancel context.CancelFunc
@@ -166,52 +126,6 @@ func connOf(ctx *fasthttp.RequestCtx) *conn {
 // NetConn returns the connection that c wraps, as that of a tls.Conn does.
 func (c *conn) NetConn() net.Conn { return c.Conn }
 
-// trust marks a connection as no longer a stranger.
-func (c *conn) trust() {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
-	if c.guest.Leave() {
-		c.trusted = true
-		c.of.trusted++
-		c.of.from[c.from]++
-	}
-}
-
-// countAsWorker moves a trusted connection to those of remote workers. It returns false if they have no room.
-func (c *conn) countAsWorker() bool {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
-	if !c.worker && c.of.workers < maxWorkerConns {
-		c.uncount()
-		c.worker = true
-		c.of.workers++
-	}
-	return c.worker
-}
-
-// isCrowded reports whether the connection counts against a limit of which half is used. An application must not keep it
-// then, or its idle processes would shut out the others.
-func (c *conn) isCrowded() bool {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
-	return c.trusted && (c.of.trusted > maxConns/2 || c.of.from[c.from] > call.MaxConnsPerIP/2)
-}
-
-// uncount takes the connection out of the limit that it counts against. of.mu is held.
-func (c *conn) uncount() {
-	switch {
-	case c.worker:
-		c.of.workers--
-	case c.trusted:
-		c.of.trusted--
-		c.of.from[c.from]--
-		if c.of.from[c.from] == 0 {
-			delete(c.of.from, c.from)
-		}
-	}
-	c.trusted, c.worker = false, false
-}
-
 // cutter closes a connection from outside. The listener keeps it until its goroutine closes it too.
 type cutter struct{ *conn }
 
@@ -226,9 +140,7 @@ func (c *conn) Close() error {
 		c.of.mu.Lock()
 		defer c.of.mu.Unlock()
 
-		c.guest.Leave()
-		c.uncount()
-
+		c.leave()
 		delete(c.of.conns, c)
 		if c.of.open.Err() != nil && len(c.of.conns) == 0 {
 			close(c.of.empty)

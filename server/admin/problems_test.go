@@ -1,18 +1,12 @@
 package admin
 
 import (
-	"bufio"
 	"encoding/json"
-	"fmt"
-	"io"
-	"net"
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"pogod/internal/stranger"
-	"pogod/server/admin/call"
 	"pogod/server/api"
 )
 
@@ -151,64 +145,6 @@ func TestNonsenseIsAProblem(t *testing.T) {
 		r, body := send(t, s, text)
 		if got := problemOf(t, name, r, body); got/100 != 4 {
 			t.Error(name, got)
-		}
-	}
-}
-
-// A connection too many gets a 503, and is closed; when one goes another may come.
-func TestTooManyConnections(t *testing.T) {
-	t.Parallel()
-	s := serve(t, &queued{fake: &fake{status: some}})
-	dial := func() net.Conn {
-		t.Helper()
-		c, err := net.Dial("tcp", s.Addr().String())
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = c.Close() })
-		_ = c.SetDeadline(time.Now().Add(20 * time.Second))
-		return c
-	}
-	ask := func(c net.Conn) (int, string) {
-		t.Helper()
-		fmt.Fprint(c, get("/healthz"))
-		r, err := http.ReadResponse(bufio.NewReader(c), nil)
-		if err != nil {
-			return 0, err.Error()
-		}
-		body, err := io.ReadAll(r.Body)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return r.StatusCode, string(body)
-	}
-	var all []net.Conn
-	for range call.MaxConnsPerIP {
-		c := dial()
-		if status, body := ask(c); status != 200 {
-			t.Fatal(status, body)
-		}
-		all = append(all, c)
-	}
-	r, err := http.ReadResponse(bufio.NewReader(dial()), &http.Request{Method: "GET"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	body, _ := io.ReadAll(r.Body)
-	got := problemOf(t, "one too many", r, string(body))
-	if got != 503 || r.Header.Get("Retry-After") != "1" ||
-		!strings.Contains(string(body), "512 connections from this address are open") {
-		t.Error(got, r.Header, string(body))
-	}
-	if status, body := ask(all[5]); status != 200 { // the others live
-		t.Error(status, body)
-	}
-	_ = all[0].Close()
-	for begin := time.Now(); ; time.Sleep(10 * time.Millisecond) { // until it was noticed
-		if status, body := ask(dial()); status == 200 {
-			break
-		} else if time.Since(begin) > 20*time.Second {
-			t.Fatal(status, body)
 		}
 	}
 }

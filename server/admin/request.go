@@ -62,9 +62,6 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 		compress(ctx)
 	}
 	if !c.OnSocket && c.Route != nil && c.Route.Routine {
-		if connOf(ctx).isCrowded() {
-			ctx.SetConnectionClose()
-		}
 		s.reuse.allow(ctx)
 	}
 }
@@ -73,8 +70,10 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 func (s *Server) answer(c *incoming) error {
 	header := &c.HTTP.Request.Header
 	sender, unknown := s.guard.sender(header)
-	if sender.Role > 0 && s.ln != nil {
-		connOf(c.HTTP).trust() // before the body, which may take long
+	if sender.Role > 0 && s.ln != nil && !c.isProbe() {
+		if err := c.findRoom(sender.Role); err != nil { // before the body, which may take long
+			return err
+		}
 	}
 
 	var notPassedOn error
@@ -118,26 +117,7 @@ func (s *Server) answer(c *incoming) error {
 	if err := s.guard.authorize(c); err != nil {
 		return err
 	}
-	if s.ln != nil && c.Route != nil && c.Route.OfWorker {
-		if err := c.admitWorker(); err != nil {
-			return err
-		}
-	}
 	return s.dispatch(c)
-}
-
-// admitWorker counts the connection of a remote worker. Beyond their limit it is closed after this call, and only a poll
-// is refused: a worker that has a job must be able to settle it.
-func (c *incoming) admitWorker() error {
-	if connOf(c.HTTP).countAsWorker() {
-		return nil
-	}
-
-	c.HTTP.SetConnectionClose()
-	if c.Route != api.PollOffer.Route {
-		return nil
-	}
-	return call.NotNow(1, "remote workers have %d connections to this node; try another node", maxWorkerConns)
 }
 
 // dispatch runs the request's handler, or says which methods its path has.

@@ -18,13 +18,11 @@ import (
 
 // The bounds of doc.go.
 const (
-	readTimeout    = 10 * time.Second
-	idleTimeout    = 60 * time.Second
-	maxHeader      = 8 << 10
-	maxConns       = 1024
-	maxWorkerConns = 4096
-	maxStrangers   = 512         // browsers behind one proxy, while they load the dashboard's files
-	idleWorker     = time.Second // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
+	readTimeout  = 10 * time.Second
+	idleTimeout  = 60 * time.Second
+	maxHeader    = 8 << 10
+	maxStrangers = 512         // browsers behind one proxy, while they load the dashboard's files
+	idleWorker   = time.Second // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
 )
 
 // Server serves the endpoint on one listener.
@@ -79,7 +77,7 @@ func newServer(handlers []call.Handler, log *slog.Logger) *Server {
 		StreamRequestBody: true, // readBody decides how much is read
 		// With streaming: how much is read ahead of the handler.
 		MaxRequestBodySize:           1,
-		Concurrency:                  2 * (maxConns + maxWorkerConns + maxStrangers), // listener holds the bounds
+		Concurrency:                  2 * (kinds*(maxKept+maxPassing) + maxStrangers), // listener holds the bounds
 		MaxIdleWorkerDuration:        idleWorker,
 		DisablePreParseMultipartForm: true,
 		SecureErrorLogMessage:        true,
@@ -91,8 +89,14 @@ func newServer(handlers []call.Handler, log *slog.Logger) *Server {
 // SetAccess sets who may use the server. It may be called at any time. Until then, Access is zero.
 func (s *Server) SetAccess(a Access) { s.guard.setAccess(a) }
 
-// Share makes long bodies and answers wait for the node's budget. Call it before Serve.
-func (s *Server) Share(budget *memory.Budget) { s.budget = budget }
+// Share makes long bodies and answers wait for the node's budget, and fits the number of connections to the node's
+// memory. Call it before Serve.
+func (s *Server) Share(budget *memory.Budget) {
+	s.budget = budget
+	if budget != nil {
+		s.ln.rooms = newRooms(budget.Stats().Limit, openFiles())
+	}
+}
 
 // SignInAt makes the links that a socket gives out work at tcp, where browsers ask. Call it before Serve.
 func (s *Server) SignInAt(tcp *Server) { s.signIns.front = tcp }
@@ -101,7 +105,6 @@ func (s *Server) SignInAt(tcp *Server) { s.signIns.front = tcp }
 // Serve.
 func (s *Server) Secure(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) {
 	s.tls = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: get, NextProtos: []string{"http/1.1"}}
-	s.ln.muted = true
 }
 
 // Addr returns the address that the server listens on.

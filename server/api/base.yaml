@@ -53,7 +53,13 @@ info:
     for a change, with who asked, and never a token. Pushes, events, locks, values and outbox calls of the
     role app are debug lines, as are those of a token with the role operate and `User-Agent: pogod-php`.
     So are the outbox calls check, look, sweep and receipts of operators,
-    and all calls of workers. Workers may have 4,096 connections, which count against no other limit.
+    and all calls of workers.
+
+    Workers, applications and operators each have their own limits of connections, whatever their addresses. The node
+    keeps 4,096 open for workers, as many for applications, and 512 for operators. Another 1,024, 1,024 and 512 are
+    closed after their answer, and cannot poll for jobs. Further requests get 503. Applications get fewer on a node
+    with under 2 GiB of memory or 16,384 open files. The header `Pogod-Keep` tells an application that it may leave
+    its connection idle. `/healthz` and `/readyz` count against none of these limits.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
     quarter of the limit of open files if that is less. Eight of their native calls over 1 MiB are
@@ -160,7 +166,7 @@ components:
     Unavailable:
       description: Not now. Try again, or try another node. The node does not serve yet or shuts down, no leader took
         the change within push_timeout, the leader is low on space, or new PHP hosts did not start. Or the endpoint is
-        busy, with other large calls, 1,024 connections or 512 from one address (see Retry-After). Nothing was changed,
+        busy, with other large calls or too many connections (see Retry-After). Nothing was changed,
         unless a purge, clear or retry of many jobs says how far it got.
       content: *problem
     OutcomeUnknown:

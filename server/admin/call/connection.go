@@ -70,6 +70,3 @@ func (c *Call) HasHungUp() bool {
 
 // WriteTimeout is how long a client may take to receive an answer.
 const WriteTimeout = 10 * time.Second
-
-// MaxConnsPerIP bounds the connections from one address. 50 browsers behind one proxy open 300.
-const MaxConnsPerIP = 512

@@ -17,8 +17,8 @@ import (
 const (
 	// maxLockWait bounds the wait of one request. It is shorter than what proxies commonly allow for an answer.
 	maxLockWait = 20 * time.Second
-	// maxLockWaiters leaves connections to the holders, even if they share an address with all waiters.
-	maxLockWaiters = call.MaxConnsPerIP / 2
+	// maxLockWaiters leaves connections to the holders.
+	maxLockWaiters = 256
 	// watchEvery is how often a waiting request looks whether it still has a reason to wait.
 	watchEvery = 100 * time.Millisecond
 )
