@@ -9,8 +9,12 @@
 declare(strict_types=1);
 
 spl_autoload_register(static function (string $class): void {
+    if (!str_starts_with($class, 'Pogod\\') || str_starts_with($class, 'Pogod\\Laravel\\')) {
+        return;
+    }
+
     $file = __DIR__ . strtr(substr($class, strlen('Pogod')), '\\', '/') . '.php';
-    if (str_starts_with($class, 'Pogod\\') && is_file($file)) {
+    if (is_file($file)) {
         require $file;
     }
 }, prepend: true);

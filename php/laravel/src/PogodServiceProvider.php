@@ -167,8 +167,8 @@ final class PogodServiceProvider extends ServiceProvider
             $queues->addConnector('pogod', fn () => new Connector());
         });
 
-        $this->app->extend(StockRestartCommand::class, RestartCommand::replace(...));
-        $this->app->extend(StockRetryCommand::class, RetryCommand::replace(...));
+        $this->replaceLater(StockRestartCommand::class, RestartCommand::class);
+        $this->replaceLater(StockRetryCommand::class, RetryCommand::class);
         $this->app->extend('queue.failer', function ($stock) {
             $connection = config('queue.default');
 
@@ -207,7 +207,13 @@ final class PogodServiceProvider extends ServiceProvider
 
         $this->app->afterResolving(PruneStaleTagsCommand::class, CacheStores::pruneValues(...));
         $this->app->extend(RateLimiter::class, CacheStores::limiter(...));
-        $this->app->extend(CacheSchedulingMutex::class, SchedulingMutex::replace(...));
+        $this->replaceLater(CacheSchedulingMutex::class, SchedulingMutex::class);
+    }
+
+    /** `$own::replace(...)` would make each page load that class and its parents. */
+    private function replaceLater(string $stock, string $own): void
+    {
+        $this->app->extend($stock, static fn (object $service): object => $own::replace($service));
     }
 
     /** What config/ says, or config:cache has kept, goes first. */
