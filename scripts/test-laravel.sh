@@ -9,6 +9,7 @@
 #   RESTARTS=20 scripts/test-laravel.sh --filter RestartsTest      chains and batches behind HAProxy and nginx
 #   scripts/test-laravel.sh bench 5                 five rounds of jobs, beside Redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
+#   scripts/test-laravel.sh bench-pages 5           pages of php-fpm that dispatch over TLS, beside Redis
 #   scripts/test-laravel.sh bench-locks 5           locks, beside SQLite, MariaDB and Redis
 #   scripts/test-laravel.sh bench-outbox 5          the outbox and together()
 #   scripts/test-laravel.sh bench-move 100000       pogod:move with so many jobs
@@ -25,14 +26,15 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/quick-php.sh
 . scripts/quick-php.sh
 
-need "the tests" curl ca-certificates git
-[[ ${1:-} == bench* ]] || need "the tests" openssl chromium e2fsprogs mount
+need "the tests" curl ca-certificates git openssl
+[[ ${1:-} == bench* ]] || need "the tests" chromium e2fsprogs mount
 [ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
 [ -n "${PHP_CONFIG:-}" ] || NGINX_BIN=$(scripts/fpm.sh)/usr/sbin/nginx
+[ -n "${PHP_CONFIG:-}" ] || FPM_BIN=$(echo "${NGINX_BIN%/*}"/php-fpm*)
 [ -z "${JOB_SECONDS:-}${RESTARTS:-}" ] || need "the tests" haproxy
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 DATABASES=$(scripts/databases.sh)
-export DISTRIBUTION DATABASES NGINX_BIN PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
+export DISTRIBUTION DATABASES NGINX_BIN FPM_BIN PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
 work=$(mktemp -d)
@@ -94,7 +96,7 @@ test_files() {
 	} | awk '!seen[$0]++'
 }
 
-if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
+if [[ ${1:-} =~ ^bench(-pages|-locks|-outbox|-move)?$ ]]; then
 	PATH+=:$DATABASES/usr/bin # for redis-server
 	run_php "php/laravel/tests/$1.php" "${@:2}"
 	exit

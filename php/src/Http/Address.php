@@ -85,6 +85,11 @@ final class Address
         return new self($path, "unix://$path");
     }
 
+    public function isSecure(): bool
+    {
+        return str_starts_with($this->remote, 'tls:');
+    }
+
     public function isSocket(): bool
     {
         return str_starts_with($this->remote, 'unix:');

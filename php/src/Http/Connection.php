@@ -4,12 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
-use Closure;
 use Pogod\Node\Clock;
 use SensitiveParameter;
 
 /**
- * A connection to one address, which knows whether it is safe for a further request.
+ * A connection to one address, which knows whether it is safe for a further request. Its methods may raise warnings.
  *
  * @internal
  */
@@ -24,14 +23,34 @@ final class Connection
     /** @var resource|null */
     private mixed $stream = null;
 
-    /** The first of PHP's warnings. For TLS only that has the cause. */
-    private ?string $warning = null;
+    private ?Handover $handover;
 
     private float $answeredAt = -INF;
 
-    /** @param string|null $authority a file of the certificates to trust, in place of the system's */
-    public function __construct(private readonly Address $address, private readonly ?string $authority)
+    /** No call is under way, and the node has said that it has room for idle pages. */
+    private bool $mayOutlivePage = false;
+
+    public function __construct(private readonly Dialer $dialer)
     {
+        $this->handover = Handover::claim($dialer);
+    }
+
+    /** PHP does not call it after a fatal error. A later destructor may still make calls, and gets a plain stream. */
+    public function __destruct()
+    {
+        $handover = $this->handover;
+        $this->handover = null;
+        if ($handover === null || $this->stream === null) {
+            return;
+        }
+
+        $stream = $this->stream;
+        $this->stream = null;
+        if ($this->mayOutlivePage) {
+            $handover->leave($stream);
+        } else {
+            fclose($stream);
+        }
     }
 
     /**
@@ -41,30 +60,23 @@ final class Connection
      */
     public function ask(Request $request, #[SensitiveParameter] string $bytes): array
     {
-        return $this->quietly(function () use ($request, $bytes): array {
-            $deadline = Clock::now() + $request->timeout;
-            if (!$this->isOpen()) {
-                $this->open(min($request->timeout, $this->address->secondsToConnect));
+        $deadline = Clock::now() + $request->timeout;
+        $this->mayOutlivePage = false;
+
+        $exchange = null;
+        try {
+            $exchange = $this->inherit($request, $bytes, $deadline) ?? $this->begin($request, $bytes, $deadline);
+            [$status, $body, $head] = $exchange->run();
+        } finally {
+            if (!$exchange?->leavesOpen) {
+                $this->close();
             }
+        }
 
-            $exchange = new Exchange($this->stream, $this->address, $request, $deadline);
-            try {
-                $answer = $exchange->run($bytes);
-            } finally {
-                if (!$exchange->leavesOpen) {
-                    $this->close();
-                }
-            }
+        $this->answeredAt = Clock::now();
+        $this->mayOutlivePage = $this->handover !== null && stripos($head, "\nPogod-Keep:") !== false;
 
-            $this->answeredAt = Clock::now();
-
-            return $answer;
-        });
-    }
-
-    public function isOpen(): bool
-    {
-        return is_resource($this->stream);
+        return [$status, $body, $head];
     }
 
     /** A request that meets the end of its connection has an unknown outcome. Only a repeat can mend that. */
@@ -72,68 +84,60 @@ final class Connection
     {
         $seconds = $request->repeat === Repeat::Never ? self::SAFE_SECONDS : self::IDLE_SECONDS;
 
-        return Clock::now() - $this->answeredAt < $seconds && $this->isOpen() && $this->quietly($this->isSilent(...));
+        return Clock::now() - $this->answeredAt < $seconds && is_resource($this->stream) && $this->isSilent();
+    }
+
+    /** A child may have the descriptor too, and the node must see that nobody waits for its answer. */
+    public function close(): void
+    {
+        $stream = $this->stream;
+        $this->stream = null;
+        if (is_resource($stream)) {
+            stream_socket_shutdown($stream, STREAM_SHUT_RDWR);
+            fclose($stream);
+        }
+    }
+
+    /** Begins on the stream of an earlier page. After null, nothing was changed. */
+    private function inherit(Request $request, #[SensitiveParameter] string $bytes, float $deadline): ?Exchange
+    {
+        if ($this->stream !== null) {
+            return null;
+        }
+
+        $this->stream = $this->handover?->take();
+        if ($this->stream !== null && $this->isSilent()) {
+            $exchange = $this->begin($request, $bytes, $deadline);
+            if ($exchange->knock()) {
+                return $exchange;
+            }
+        }
+        $this->close();
+
+        return null;
+    }
+
+    private function begin(Request $request, #[SensitiveParameter] string $bytes, float $deadline): Exchange
+    {
+        $this->stream ??= ($this->handover ?? $this->dialer)->dial($deadline);
+
+        return new Exchange($this->stream, $this->dialer->address, $request, $bytes, $deadline);
     }
 
     /** False if the other side has closed it, or has sent what nobody has asked for, such as a proxy's 408. */
     private function isSilent(): bool
     {
+        $streams = [$this->stream];
+        $none = null;
+        if (stream_select($streams, $none, $none, 0) === 0) {
+            return true;
+        }
+
+        // It may be a message of TLS itself, or the descriptor is too high for stream_select().
         stream_set_blocking($this->stream, false);
         $byte = fread($this->stream, 1);
         stream_set_blocking($this->stream, true);
 
         return $byte === '' && !stream_get_meta_data($this->stream)['eof'];
-    }
-
-    /** A child may have the descriptor too, and the node must see that nobody waits for its answer. */
-    private function close(): void
-    {
-        stream_socket_shutdown($this->stream, STREAM_SHUT_RDWR);
-        fclose($this->stream);
-    }
-
-    /** An application's handler would make an exception of a warning, and hide what has become of the request. */
-    private function quietly(#[SensitiveParameter] Closure $work): mixed
-    {
-        set_error_handler($this->noteWarning(...), E_WARNING | E_NOTICE);
-        try {
-            return $work();
-        } finally {
-            restore_error_handler();
-        }
-    }
-
-    private function noteWarning(int $level, string $message): bool
-    {
-        $this->warning ??= preg_replace(['/^\w+\(\): /', '/\s+/'], ['', ' '], $message);
-
-        return true;
-    }
-
-    private function open(float $seconds): void
-    {
-        $context = stream_context_create([
-            'socket' => ['tcp_nodelay' => true],
-            'ssl' => ['crypto_method' => STREAM_CRYPTO_METHOD_TLSv1_2_CLIENT | STREAM_CRYPTO_METHOD_TLSv1_3_CLIENT]
-                + ($this->authority === null ? [] : ['cafile' => $this->authority]),
-        ]);
-        if (preg_match('/\[(.*)\]/', $this->address->host, $ip)) {
-            stream_context_set_option($context, 'ssl', 'peer_name', $ip[1]); // PHP would keep the brackets
-        }
-
-        $this->stream = stream_socket_client($this->address->remote, $code, $error, $seconds, context: $context)
-            ?: throw new Unsent("no node is reachable at {$this->address->name}: " . $this->explain($error));
-    }
-
-    private function explain(string $error): string
-    {
-        if (str_contains((string) $this->warning, 'certificate verify failed')) {
-            return "$this->warning (POGOD_ADMIN_CA names the PEM file of your own authority)";
-        }
-
-        return $error === 'Permission denied' && $this->address->isSocket()
-            ? "$error (set [node] group, add this user to that group, then log in again or restart php-fpm; "
-                . 'if you have set [node] socket, set POGOD_SOCKET too)'
-            : ($error ?: $this->warning ?? 'the connection failed');
     }
 }

@@ -19,31 +19,61 @@ final class Exchange
     private const MOST_BODY = 32 << 20;
     private const PIECE = 256 << 10;
 
+    /** How long a knock waits, unless that is over a quarter of the time-out. */
+    private const KNOCK_SECONDS = 0.5;
+
     /** Whether the stream can take another request. */
     public bool $leavesOpen = false;
 
-    /** What was read of the answer while waiting for it. */
-    private string $first = '';
+    /** How much of $bytes is sent. */
+    private int $sent = 0;
 
-    /** @param resource $stream */
+    /** What has arrived, and is not yet read. */
+    private string $buffer = '';
+
+    /**
+     * @param resource $stream
+     * @param string   $bytes  the whole request. A server does nothing before it has the last byte.
+     */
     public function __construct(
         private readonly mixed $stream,
         private readonly Address $address,
         private readonly Request $request,
+        #[SensitiveParameter] private readonly string $bytes,
         private float $deadline,
     ) {
     }
 
     /**
-     * @param string $bytes the whole request. A server does nothing before it has the last byte.
-     *
+     * Sends only the head, and tells whether the other side reacts at once. If so, run() goes on from there. If not,
+     * nothing was changed, so even a request that must not be repeated can take another stream.
+     */
+    public function knock(): bool
+    {
+        $deadline = $this->deadline;
+        $this->deadline = Clock::now() + min(self::KNOCK_SECONDS, $this->request->timeout / 4);
+        $lines = strstr($this->bytes, "\r\n\r\n", before_needle: true);
+        $this->sent = strlen("$lines\r\n\r\n");
+
+        try {
+            return $this->sent < strlen($this->bytes)
+                ? $this->write("$lines\r\nExpect: 100-continue\r\n\r\n") && self::statusOf($this->readHead()) === 100
+                : $this->request->method === 'GET' && $this->write($this->bytes) && $this->fill();
+        } catch (Lost) {
+            return false;
+        } finally {
+            $this->deadline = $deadline;
+        }
+    }
+
+    /**
      * @return array{int, string, string} status, body and head
      *
      * @throws Unsent|Lost|Interrupted
      */
-    public function run(#[SensitiveParameter] string $bytes): array
+    public function run(): array
     {
-        if (!$this->send($bytes)) {
+        if (!$this->send()) {
             return $this->receiveRefusal();
         }
         if ($this->request->stops !== null) {
@@ -52,7 +82,9 @@ final class Exchange
 
         // After an error of the node, a balancer should get to choose another.
         [$status, $body, $head] = $this->receive();
-        $this->leavesOpen = $status < 500 && preg_match('~\AHTTP/1\.0|^connection:.*\bclose\b~mi', $head) === 0;
+        $this->leavesOpen = $status < 500
+            && $this->buffer === ''
+            && preg_match('~\AHTTP/1\.0|^connection:.*\bclose\b~mi', $head) === 0;
 
         return [$status, $body, $head];
     }
@@ -63,7 +95,7 @@ final class Exchange
         $canSelect = $this->select(0); // not with a descriptor above 1,023
         stream_set_blocking($this->stream, false);
 
-        while ($this->first === '' && !stream_get_meta_data($this->stream)['eof'] && $this->hasTime()) {
+        while ($this->buffer === '' && !stream_get_meta_data($this->stream)['eof'] && $this->hasTime()) {
             if ($stops()) {
                 throw new Interrupted();
             }
@@ -71,7 +103,7 @@ final class Exchange
             if (!$hasWaited && $this->request->isLongPoll()) {
                 throw new Interrupted();
             }
-            $this->first = (string) fread($this->stream, 1);
+            $this->buffer = (string) fread($this->stream, self::MOST_HEAD);
         }
 
         stream_set_blocking($this->stream, true);
@@ -86,10 +118,10 @@ final class Exchange
     }
 
     /** False if the last byte was not sent. */
-    private function send(#[SensitiveParameter] string $request): bool
+    private function send(): bool
     {
-        for ($sent = 0; $sent < strlen($request); $sent += $written) {
-            $written = $this->hasTime() ? fwrite($this->stream, substr($request, $sent, self::PIECE)) : false;
+        for (; $this->sent < strlen($this->bytes); $this->sent += $written) {
+            $written = $this->hasTime() ? fwrite($this->stream, substr($this->bytes, $this->sent, self::PIECE)) : false;
             if (!$written) {
                 return false;
             }
@@ -97,6 +129,11 @@ final class Exchange
         }
 
         return true;
+    }
+
+    private function write(#[SensitiveParameter] string $head): bool
+    {
+        return $this->hasTime() && fwrite($this->stream, $head) === strlen($head);
     }
 
     /**
@@ -122,7 +159,7 @@ final class Exchange
     {
         do {
             $head = $this->readHead();
-            $status = (int) substr($head, strlen('HTTP/1.1 '), 3);
+            $status = self::statusOf($head);
         } while ($status < 200);
 
         return [$status, match (true) {
@@ -133,10 +170,14 @@ final class Exchange
         }, $head];
     }
 
+    private static function statusOf(string $head): int
+    {
+        return (int) substr($head, strlen('HTTP/1.1 '), 3);
+    }
+
     private function readHead(): string
     {
-        $head = $this->first . $this->readLine();
-        $this->first = '';
+        $head = $this->readLine();
         if (!preg_match('~^HTTP/1\.[01] \d{3}\s~', $head)) {
             throw $this->lost('is not HTTP');
         }
@@ -147,13 +188,13 @@ final class Exchange
     /** Reads up to an empty line. */
     private function readFields(): string
     {
-        $fields = '';
-        for ($line = $this->readLine(); trim($line) !== ''; $line = $this->readLine()) {
-            $fields .= $line;
-            if (strlen($fields) > self::MOST_HEAD) {
-                throw $this->lost('is too long');
-            }
+        while (!preg_match('/^\r?\n/m', $this->buffer, $found, PREG_OFFSET_CAPTURE)) {
+            $this->fillHead();
         }
+
+        [$emptyLine, $length] = $found[0];
+        $fields = $this->take($length);
+        $this->take(strlen($emptyLine));
 
         return $fields;
     }
@@ -179,9 +220,11 @@ final class Exchange
 
     private function readLine(): string
     {
-        $line = $this->hasTime() ? (string) fgets($this->stream, self::MOST_HEAD) : '';
+        while (!str_contains($this->buffer, "\n")) {
+            $this->fillHead();
+        }
 
-        return str_ends_with($line, "\n") ? $line : throw $this->cutOff();
+        return $this->take(strpos($this->buffer, "\n") + 1);
     }
 
     private function read(int $length): string
@@ -189,31 +232,50 @@ final class Exchange
         if ($length > self::MOST_BODY) {
             throw $this->lost('is too long');
         }
-        $bytes = $this->readUpTo($length);
+        $this->fillBody($length);
 
-        return strlen($bytes) === $length ? $bytes : throw $this->cutOff();
+        return strlen($this->buffer) >= $length ? $this->take($length) : throw $this->cutOff();
     }
 
     private function readToEnd(): string
     {
-        $bytes = $this->readUpTo(self::MOST_BODY);
+        $this->fillBody(self::MOST_BODY);
 
-        return feof($this->stream) ? $bytes : throw $this->cutOff();
+        return feof($this->stream) ? $this->take(strlen($this->buffer)) : throw $this->cutOff();
     }
 
-    private function readUpTo(int $length): string
+    private function take(int $length): string
     {
-        $bytes = '';
-        while (strlen($bytes) < $length && $this->hasTime()) {
-            $piece = (string) fread($this->stream, min($length - strlen($bytes), self::PIECE));
-            if ($piece === '') {
-                break;
-            }
-            $bytes .= $piece;
-            $this->noteProgress();
-        }
+        $bytes = substr($this->buffer, 0, $length);
+        $this->buffer = substr($this->buffer, $length);
 
         return $bytes;
+    }
+
+    private function fillHead(): void
+    {
+        if (strlen($this->buffer) > self::MOST_HEAD) {
+            throw $this->lost('is too long');
+        }
+        if (!$this->fill()) {
+            throw $this->cutOff();
+        }
+    }
+
+    private function fillBody(int $length): void
+    {
+        do {
+            $this->noteProgress();
+        } while (strlen($this->buffer) < $length && $this->fill());
+    }
+
+    /** Waits for more of the answer. False if the stream or the time has ended. */
+    private function fill(): bool
+    {
+        $piece = $this->hasTime() ? (string) fread($this->stream, self::MOST_HEAD) : '';
+        $this->buffer .= $piece;
+
+        return $piece !== '';
     }
 
     /** The short tries of a worker are to find a node that hangs. They must not cut a large job off on a slow line. */

@@ -38,11 +38,31 @@ final class Pool
         #[SensitiveParameter] Closure $write,
     ): array {
         $key = getmypid() . " $address->name $authority";
-        $kept = isset(self::$idle[$key]) ? array_pop(self::$idle[$key]) : null;
+        $connection = isset(self::$idle[$key]) ? array_pop(self::$idle[$key]) : null;
 
+        // An application's handler would make an exception of a warning, and hide what has become of the request.
+        set_error_handler(static fn (): bool => true, E_WARNING | E_NOTICE);
         try {
-            if ($kept?->isFitFor($request)) {
-                return self::exchangeOn($kept, $key, $request, $write());
+            $connection ??= new Connection(new Dialer($address, new Trust($authority)));
+
+            return self::exchangeOn($connection, $request, $write);
+        } finally {
+            restore_error_handler();
+            if ($connection !== null && (isset(self::$idle[$key]) || count(self::$idle) < self::MOST_ADDRESSES)) {
+                self::$idle[$key] = [$connection];
+            }
+        }
+    }
+
+    /** @return array{int, string, string} */
+    private static function exchangeOn(
+        Connection $connection,
+        Request $request,
+        #[SensitiveParameter] Closure $write,
+    ): array {
+        try {
+            if ($connection->isFitFor($request)) {
+                return $connection->ask($request, $write());
             }
         } catch (Unsent) {
             // The other side has just closed it, which says nothing about a new one.
@@ -53,21 +73,8 @@ final class Pool
             $request->doubt ??= $e;
         }
 
-        return self::exchangeOn(new Connection($address, $authority), $key, $request, $write());
-    }
+        $connection->close();
 
-    /** @return array{int, string, string} */
-    private static function exchangeOn(
-        Connection $connection,
-        string $key,
-        Request $request,
-        #[SensitiveParameter] string $bytes,
-    ): array {
-        $answer = $connection->ask($request, $bytes);
-        if ($connection->isOpen() && (isset(self::$idle[$key]) || count(self::$idle) < self::MOST_ADDRESSES)) {
-            self::$idle[$key] = [$connection];
-        }
-
-        return $answer;
+        return $connection->ask($request, $write());
     }
 }

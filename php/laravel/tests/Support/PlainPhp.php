@@ -11,6 +11,14 @@ final class PlainPhp
 {
     public static function command(): string
     {
+        $ini = escapeshellarg(self::settings());
+
+        return "env -u PHP_BINARY PHP_INI_SCAN_DIR=$ini " . readlink('/proc/self/exe');
+    }
+
+    /** The directory for PHP_INI_SCAN_DIR. */
+    public static function settings(): string
+    {
         $ini = getenv('SCRATCH') . '/plain';
         if (!is_dir($ini)) {
             mkdir($ini);
@@ -19,7 +27,7 @@ final class PlainPhp
             file_put_contents("$ini/all.ini", implode("\n", preg_grep('/pogo/', $lines, PREG_GREP_INVERT)));
         }
 
-        return 'env -u PHP_BINARY PHP_INI_SCAN_DIR=' . escapeshellarg($ini) . ' ' . readlink('/proc/self/exe');
+        return $ini;
     }
 
     /**

@@ -8,6 +8,7 @@
 //     hold-POST-ack   the next request is not passed on, but moved to the file "held"
 //     late-POST-ack   the next request is not passed on, but answered with 504
 //     twin-POST-ack   the next request is passed on twice, and gets the second answer
+//     forget          the open connections stay open, but carry nothing any more, as behind a NAT that has lost them
 
 declare(strict_types=1);
 
@@ -18,11 +19,17 @@ rename('proxy.new', 'proxy.port');
 
 $peers = [];
 $doomed = [];
+$forgotten = [];
 while (true) {
     $ready = [$server, ...$peers];
     stream_select($ready, $none, $none, null);
     $from = reset($ready);
 
+    if (@unlink('forget')) {
+        $forgotten[] = $peers;
+        $peers = [];
+        continue;
+    }
     if ($from === $server) {
         $client = stream_socket_accept($server);
         $node = stream_socket_client("tcp://$argv[1]", context: $context);
