@@ -14,7 +14,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The longest come first. Each often waits, so more run at once than there are cores.
 parts=(peers_three laravel peers_one laravel_cluster symfony php peers_events web laravel_locks laravel_outbox
-	symfony_outbox laravel_slow_disk laravel_move go)
+	laravel_pages symfony_outbox laravel_slow_disk laravel_move go)
 at_once=4
 
 programs=$PWD/bin/benchmarks
@@ -39,6 +39,7 @@ part_laravel_slow_disk() {
 		scripts/test-laravel.sh bench 1 1 --seconds 0.05 --sync 1ms --backlog 1500 --ways script,redis-always
 }
 
+part_laravel_pages() { measure '[0-9] pages/s' scripts/test-laravel.sh bench-pages 1 1 --seconds 0.05; }
 part_laravel_locks() { measure '[0-9] locks/s' scripts/test-laravel.sh bench-locks 1 0.02; }
 part_laravel_outbox() { measure 'p50 +[1-9]' scripts/test-laravel.sh bench-outbox 1 2; }
 part_laravel_move() { measure 'pogod old: 20 of 20 jobs' scripts/test-laravel.sh bench-move 20 30; }
@@ -93,7 +94,7 @@ compile() {
 
 # Packages are installed here, so that no two parts call apt at once.
 prepare() {
-	need "the benchmarks" curl ca-certificates git php-redis php-laravel-framework
+	need "the benchmarks" curl ca-certificates git openssl php-redis php-laravel-framework
 	fpm=$(scripts/fpm.sh)
 	PATH+=:$(scripts/databases.sh)/usr/bin
 
