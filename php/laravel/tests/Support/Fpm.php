@@ -77,6 +77,8 @@ final class Fpm
     public static function receive(mixed $stream): string
     {
         $records = (string) @stream_get_contents($stream);
+        fclose($stream); // until then, its process takes no other page
+
         $output = '';
         for ($at = 0; $at < strlen($records); $at += 8 + $head['length'] + $head['padding']) {
             $head = unpack('x/Ctype/x2/nlength/Cpadding', $records, $at);
