@@ -77,7 +77,7 @@ func hand(n *node, free int, jobs chan<- queue.Delivery, stop <-chan struct{}) {
 				delete(given, lease)
 			}
 		}
-		n.leader.Offer(leader.Credits{
+		n.leader.SetCredits(leader.Credits{
 			Session: n.proposer.Session(), Applied: applied,
 			Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: free - len(buf)}},
 		})

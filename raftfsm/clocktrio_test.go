@@ -106,7 +106,7 @@ func (c *trio) taken(m *member, n int) []queue.Delivery {
 			return d
 		}
 		if l := m.reach(); l != nil {
-			l.Offer(leader.Credits{
+			l.SetCredits(leader.Credits{
 				Session: m.proposer.Session(), Applied: applied,
 				Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: n - len(d)}},
 			})

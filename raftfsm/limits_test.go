@@ -31,7 +31,7 @@ func limited(t *testing.T, o queue.Override, jobs int) (
 
 	session := n.proposer.Session()
 	applied, before := n.group.FSM.Watch(), n.group.FSM.Applied()
-	n.leader.Offer(leader.Credits{
+	n.leader.SetCredits(leader.Credits{
 		Session: session, Applied: before, Workers: []leader.Worker{{Name: "w", Queues: []string{"q"}, Free: 99}},
 	})
 

@@ -114,7 +114,7 @@ func (n *node) reserve(t *testing.T, free int) []queue.Delivery {
 	t.Helper()
 	_, applied := n.group.FSM.Reserved(nil, 0)
 	changed := n.group.FSM.Watch()
-	n.leader.Offer(leader.Credits{
+	n.leader.SetCredits(leader.Credits{
 		Session: n.proposer.Session(), Applied: applied,
 		Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: free}},
 	})

@@ -217,7 +217,7 @@ func (s steady) fill(jobs, size int, delay time.Duration) {
 // run pushes jobs and has them reserved for the node.
 func (s steady) run(jobs int) []queue.Delivery {
 	s.fill(jobs, 256, 0)
-	s.leader.Offer(leader.Credits{
+	s.leader.SetCredits(leader.Credits{
 		Session: s.proposer.Session(), Applied: s.group.FSM.Applied(),
 		Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: jobs}},
 	})

@@ -54,7 +54,7 @@ func (b *bench) start(workers []Worker) {
 	}
 	s := b.state
 	b.runners = NewRunners(Config{
-		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
+		Workers: workers, Reservations: s, Session: s, Attempts: s, Leader: s, Processes: s,
 		Payloads: s, Budget: b.budget,
 		Untie: s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
@@ -217,7 +217,7 @@ func (b *bench) onlyEnd(lease uint64, cause command.Cause, reason string) {
 func (b *bench) reconciled() {
 	b.t.Helper()
 	s := b.state
-	for range 2 { // what Runners does comes after its offer, so after the second the first is done
+	for range 2 { // what Runners does comes after its credits, so after the second the first is done
 		s.apply(func() {})
 		s.mu.Lock()
 		applied := s.applied

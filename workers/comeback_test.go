@@ -166,7 +166,7 @@ func TestAnotherKindOfCallWaitsUntilTheNextJobIsBack(t *testing.T) {
 	c := k.reserve("q\nlow", 0)
 	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
 	b.reconciled()
-	if _, free := s.offered("reserve/q/low"); free > 0 {
+	if _, free := s.creditsOf("reserve/q/low"); free > 0 {
 		t.Error("it asks for a later job")
 	}
 

@@ -24,7 +24,7 @@ func (rs *Runners) settling(a *attempts.Attempt) {
 	rs.mu.Unlock()
 
 	credits.Follows = true
-	rs.cfg.Offers.Offer(credits)
+	rs.cfg.Leader.SetCredits(credits)
 }
 
 // creditNextBatch tells the leader the credits together with a command that the caller proposes next.
@@ -35,7 +35,7 @@ func (rs *Runners) creditNextBatch() {
 
 	if credits.Session != 0 {
 		credits.Follows = true
-		rs.cfg.Offers.Offer(credits)
+		rs.cfg.Leader.SetCredits(credits)
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // settling is what a handler's ack does: Runners is told first, then it is applied.
-func (b *bench) settling(lease uint64) (offered int) {
+func (b *bench) settling(lease uint64) (free int) {
 	b.t.Helper()
 	s := b.state
 	s.mu.Lock()
@@ -21,20 +21,20 @@ func (b *bench) settling(lease uint64) (offered int) {
 }
 
 // A handler that came back right after it had settled is expected to do so again: its
-// runner is offered with the settling, and its next job waits for it.
-func TestQuickRunnerIsOfferedWithItsSettling(t *testing.T) {
+// runner is counted with the settling, and its next job waits for it.
+func TestQuickRunnerIsACreditWithItsSettling(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	k := b.runner("mail")
 	s := b.state
 	first := b.deliver(k, job("mail", "q", "1"))
 	if free := b.settling(first.Lease); free != 0 {
-		t.Error("offered before it was ever quick:", free)
+		t.Error("counted before it was ever quick:", free)
 	}
 	s.settle(first.Lease)
 	second := b.deliver(k, job("mail", "q", "2"))
 	if free := b.settling(second.Lease); free != 1 || !s.seen().credits.Follows {
-		t.Error("not offered with its settling:", free, s.seen().credits)
+		t.Error("not counted with its settling:", free, s.seen().credits)
 	}
 	s.settle(second.Lease)
 	third := s.reserve(job("mail", "q", "3"))
@@ -50,7 +50,7 @@ func TestQuickRunnerIsOfferedWithItsSettling(t *testing.T) {
 }
 
 // One that goes on working after it has settled is not, and is not expected again.
-func TestSlowRunnerIsNotOfferedAhead(t *testing.T) {
+func TestSlowRunnerIsNoCreditAhead(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	k := b.runner("mail")
@@ -63,14 +63,14 @@ func TestSlowRunnerIsNotOfferedAhead(t *testing.T) {
 	s.settle(slow.Lease)
 	b.clock.Advance(quickReturn)
 	s.apply(func() {}) // look again
-	s.await(t, "the offer is taken back", func() bool { return s.free("mail") == 0 && s.credits.Applied == s.applied })
+	s.await(t, "the credit is taken back", func() bool { return s.free("mail") == 0 && s.credits.Applied == s.applied })
 	next := s.reserve(job("mail", "q", "3")) // it was reserved before that
 	b.clock.await(t, ahead.MaxWait)
 	b.clock.Advance(ahead.MaxWait)
 	s.await(t, "it is given back", func() bool { return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == next.Lease })
 	last := b.deliver(k, job("mail", "q", "4"))
 	if free := b.settling(last.Lease); free != 0 {
-		t.Error("offered ahead after it was slow:", free)
+		t.Error("counted ahead after it was slow:", free)
 	}
 }
 

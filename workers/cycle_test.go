@@ -27,7 +27,7 @@ func endlessBench(tb testing.TB, worker Worker) *bench {
 			}
 		}
 	}
-	s.change(func() { s.onOffer = reserve })
+	s.change(func() { s.onCredits = reserve })
 	return b
 }
 

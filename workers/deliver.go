@@ -109,7 +109,7 @@ func (rs *Runners) begin(p *parcel) (body []byte, begins bool) {
 
 	isOver := func(a *attempts.Attempt) bool { return wasShelved && !rs.attempts.Loaded(a) }
 	isUnrecorded := func(a *attempts.Attempt) bool { // an offer begins when it is accepted
-		return !rs.attempts.State(a).Offered && !recordBegun(rs.cfg.Progress, rs.cfg.Log, a)
+		return !rs.attempts.State(a).Tentative && !recordBegun(rs.cfg.Progress, rs.cfg.Log, a)
 	}
 	if err != nil || slices.ContainsFunc(p.attempts, isOver) || slices.ContainsFunc(p.attempts, isUnrecorded) {
 		rs.withhold(p.attempts, command.Unstarted, "")

@@ -90,14 +90,13 @@ type fakeState struct {
 	ends       []end
 	gaveBack   []queue.Delivery
 	untied     []untied
-	offers     int
 	credits    leader.Credits
 	interrupts []interrupt
 	how        map[int]hosts.Exit     // by pid: how that host ended
 	ready      map[string]uint64      // by queue
 	killed     []int                  // process ids
 	foreign    bool                   // the runners are no host's
-	onOffer    func(c leader.Credits) // under mu
+	onCredits  func(c leader.Credits) // under mu
 	onEnd      func(d queue.Delivery) // under mu
 	asked      chan struct{}          // a signal when Ended is called; nil: none
 	hold       chan struct{}          // Ended waits for it; nil: it does not
@@ -297,12 +296,11 @@ func (s *fakeState) GiveBack(_ context.Context, d *queue.Delivery) error {
 	return nil
 }
 
-func (s *fakeState) Offer(c leader.Credits) {
+func (s *fakeState) SetCredits(c leader.Credits) {
 	s.change(func() {
-		s.offers++
 		s.credits = c
-		if s.onOffer != nil {
-			s.onOffer(c)
+		if s.onCredits != nil {
+			s.onCredits(c)
 		}
 	})
 }
@@ -389,7 +387,7 @@ func (s *fakeState) seen() seen {
 	}
 }
 
-// free returns what was offered for a worker last, -1 for nothing; mu is held.
+// free returns what was counted for a worker last, -1 for nothing; mu is held.
 func (s *fakeState) free(worker string) int {
 	for _, p := range s.credits.Workers {
 		if p.Name == worker {

@@ -17,7 +17,7 @@ func TestNothingStartsUnlessTheSessionIsFreshlyConfirmed(t *testing.T) {
 	s.await(t, "the credit", func() bool { return s.free("mail") == 1 })
 	s.change(func() { s.freshness = proposer.Stale })
 	s.opened <- struct{}{}
-	s.await(t, "no runner is offered", func() bool { return s.free("mail") == 0 })
+	s.await(t, "no runner is counted", func() bool { return s.free("mail") == 0 })
 	d := s.reserve(job("mail", "q", "x"))
 	b.reconciled()
 	if now := s.seen(); now.running != 0 {

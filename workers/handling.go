@@ -26,7 +26,7 @@ func (rs *Runners) Handling(c *link.Conn) context.Context {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Offered {
+	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Tentative {
 		return r.handling.context()
 	}
 	if res := rs.reservers.byConn[c]; res != nil && res.working {

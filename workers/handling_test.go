@@ -122,13 +122,13 @@ func TestJobWithoutLocksUntiesNothing(t *testing.T) {
 	b.stillTied(b.handling())
 }
 
-func TestOfferHasNoHandlerYet(t *testing.T) {
+func TestATentativeDeliveryHasNoHandlerYet(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	offer := b.runner("mail").wait(time.Minute, 1)
+	tentative := b.runner("mail").wait(time.Minute, 1)
 	b.state.await(t, "a credit", func() bool { return b.state.free("mail") == 1 })
 	b.state.reserve(job("mail", "q", "x"))
-	get(t, offer)
+	get(t, tentative)
 	if handling := b.handling(); handling != nil {
 		t.Errorf("the handler is %v", handling)
 	}

@@ -51,7 +51,7 @@ func (in Inspector) find(lease uint64) (setting, error) {
 	defer rs.mu.Unlock()
 
 	a := rs.attempts.Find(lease)
-	if a == nil || rs.attempts.State(a).Offered {
+	if a == nil || rs.attempts.State(a).Tentative {
 		return setting{}, errNotRunning
 	}
 
@@ -161,7 +161,7 @@ func (in Inspector) WorkOf(c *link.Conn) uint64 {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Offered {
+	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Tentative {
 		return r.running.Delivery.Lease
 	}
 	if res := rs.reservers.byConn[c]; res != nil && res.working {

@@ -31,7 +31,7 @@ func TestRunnersOfALeavingHost(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 	b.reconciled()
-	_, free := s.offered("mail")
+	_, free := s.creditsOf("mail")
 	if now := s.seen(); len(now.ends)+len(now.interrupts)+len(now.gaveBack) != 0 || free != 0 {
 		t.Errorf("%+v", now)
 	}
@@ -69,7 +69,7 @@ func TestScriptEndsAfterMaxJobs(t *testing.T) {
 		s.settle(d.Lease)
 	}
 	b.reconciled()
-	if _, free := s.offered("mail"); free != 0 {
+	if _, free := s.creditsOf("mail"); free != 0 {
 		t.Error("a runner that is to leave counts as free")
 	}
 	if a := get(t, k.next()); a.code != 0 || a.err != nil {

@@ -190,7 +190,7 @@ func (m *matcher) begin(r *runner, d *queue.Delivery) *attempts.Attempt {
 		r.reserver.took(r)
 		m.reservers.comebacks.took(&r.reserver.next, r.reserver.queues, r.reserver.most)
 	case r.limit != nil && r.limit.wait > 0: // the job ends a sleep
-		m.attempts.Offer(a)
+		m.attempts.MakeTentative(a)
 		r.limit.offers = true
 	}
 	return a

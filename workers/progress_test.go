@@ -50,14 +50,14 @@ func TestAJobHasBegunOnlyWhileItsScriptMayRunIt(t *testing.T) {
 	d := b.state.reserve(job("mail", "q", "x"))
 	get(t, waiting)
 	if !wouldGoBack(d.Lease) {
-		t.Error("an offer has begun")
+		t.Error("a tentative attempt has begun")
 	}
 
 	if code, _, err := k.c.Call(link.Request(nil, link.Accept).Int(int64(d.Lease))); code != 1 || err != nil {
 		t.Fatal(code, err)
 	}
 	if wouldGoBack(d.Lease) {
-		t.Error("an accepted offer has not begun")
+		t.Error("an accepted attempt has not begun")
 	}
 
 	b.state.settle(d.Lease)

@@ -60,7 +60,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Unlock()
 
 	if session != 0 {
-		rs.cfg.Offers.Offer(credits)
+		rs.cfg.Leader.SetCredits(credits)
 	}
 	rs.carryOut(&todo)
 	for _, r := range emptyReserves {

@@ -38,7 +38,7 @@ func messageOf(d queue.Delivery) string {
 		`","attempts":1,"job":"` + d.Job.String() + `"}`
 }
 
-func (s *fakeState) offered(worker string) (queues []string, free int) {
+func (s *fakeState) creditsOf(worker string) (queues []string, free int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, p := range s.credits.Workers {
@@ -58,7 +58,7 @@ func TestReserveIsACreditAndGetsItsJob(t *testing.T) {
 	s.await(t, "the credits", func() bool {
 		return s.free("reserve/high/q") == 2 && s.free("reserve/q") == 1 && s.free("mail") == 0
 	})
-	if queues, _ := s.offered("reserve/high/q"); !slices.Equal(queues, []string{"high", "q"}) {
+	if queues, _ := s.creditsOf("reserve/high/q"); !slices.Equal(queues, []string{"high", "q"}) {
 		t.Error(queues)
 	}
 	two.c.Close()
@@ -289,7 +289,7 @@ func TestReserveStartsNothingWhileTheSessionIsStale(t *testing.T) {
 	s.change(func() { s.freshness = proposer.Stale })
 	d := s.reserve(job("reserve/q", "q", "x"))
 	b.reconciled()
-	if _, free := s.offered("reserve/q"); s.seen().running != 0 || free != -1 {
+	if _, free := s.creditsOf("reserve/q"); s.seen().running != 0 || free != -1 {
 		t.Fatal("it was started")
 	}
 	s.change(func() { s.freshness = proposer.Fresh })

@@ -73,9 +73,9 @@ type Attempts interface {
 	CatchUp(ctx context.Context) error
 }
 
-// Offers receives the number of this node's free runners. *leader.Leader implements it.
-type Offers interface {
-	Offer(c leader.Credits)
+// Leader receives the number of this node's free runners. *leader.Leader implements it.
+type Leader interface {
+	SetCredits(c leader.Credits)
 }
 
 // Processes controls the PHP hosts. *hosts.Hosts implements it.
@@ -98,7 +98,7 @@ type Config struct {
 	Reservations Reservations
 	Session      Session
 	Attempts     Attempts
-	Offers       Offers
+	Leader       Leader
 	Processes    Processes
 	Payloads     Payloads
 	// Budget is that of the node's memory; nil: none.

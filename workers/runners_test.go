@@ -424,7 +424,7 @@ func TestPayloadThatNoMessageHolds(t *testing.T) {
 	}
 }
 
-func TestNothingIsStartedOrOfferedWithoutSession(t *testing.T) {
+func TestNothingIsStartedOrAskedForWithoutSession(t *testing.T) {
 	t.Parallel()
 	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
 	s := b.state

@@ -27,7 +27,7 @@ func TestManyRunnersAndJobs(t *testing.T) {
 
 	runs, acked := map[uint64]int{}, map[uint64]int{} // by job
 	var last uint64
-	s.onOffer = func(c leader.Credits) {
+	s.onCredits = func(c leader.Credits) {
 		if c.Applied < last {
 			return
 		}

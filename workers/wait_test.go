@@ -50,9 +50,9 @@ func TestWaitOfZeroDoesNotWaitForAPausedQueue(t *testing.T) {
 	}
 }
 
-func TestOfferCostsNoAttemptUntilItIsAccepted(t *testing.T) {
+func TestATentativeDeliveryCostsNoAttemptUntilItIsAccepted(t *testing.T) {
 	t.Parallel()
-	offer := func() (*bench, *caller, uint64) {
+	tentative := func() (*bench, *caller, uint64) {
 		b := newBench(t)
 		k := b.runner("mail")
 		waiting := k.wait(time.Minute, 1)
@@ -68,23 +68,23 @@ func TestOfferCostsNoAttemptUntilItIsAccepted(t *testing.T) {
 		}
 	}
 
-	b, k, lease := offer()
-	b.clock.Advance(attempts.OfferLasts)
+	b, k, lease := tentative()
+	b.clock.Advance(attempts.AcceptWithin)
 	b.onlyEnd(lease, command.Unstarted, "")
 	accept(k, lease, 0)
 
-	b, k, lease = offer()
+	b, k, lease = tentative()
 	k.c.Close()
 	b.onlyEnd(lease, command.Unstarted, "")
 
-	b, k, lease = offer()
+	b, k, lease = tentative()
 	accept(k, lease, 1)
-	b.clock.Advance(attempts.OfferLasts)
+	b.clock.Advance(attempts.AcceptWithin)
 	k.ended(lease, "a fatal error")
 	b.onlyEnd(lease, command.Broke, "a fatal error")
 }
 
-func TestASlowLoopIsWokenAndOfferedNothing(t *testing.T) {
+func TestASlowLoopIsWokenWithoutAJob(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	s, k := b.state, b.runner("mail")
@@ -110,14 +110,14 @@ func TestASlowLoopIsWokenAndOfferedNothing(t *testing.T) {
 	sleeping := sleep()
 	s.reserve(job("mail", "q", "x"))
 	get(t, sleeping)
-	b.clock.Advance(attempts.OfferLasts)
+	b.clock.Advance(attempts.AcceptWithin)
 
 	wake(sleep())
 	b.clock.Advance(quickLoop)
 	wake(sleep()) // and this time it polls at once
 
 	sleep()
-	s.await(t, "offers again", func() bool { return s.free("mail") == 1 })
+	s.await(t, "a credit again", func() bool { return s.free("mail") == 1 })
 }
 
 // On a slow disk the job comes after the poll that asked for it has ended.

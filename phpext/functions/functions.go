@@ -142,7 +142,7 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.Wait:
 		return s.wait(c, f)
 	case link.Accept:
-		return s.acceptOffer(c, f)
+		return s.acceptTentative(c, f)
 	case link.Keep:
 		return s.keep(c, f)
 	case link.Revision:

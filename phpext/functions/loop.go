@@ -25,8 +25,8 @@ func (s *Server) wait(c *link.Conn, f *link.Fields) error {
 	return s.runners.Wait(c, worker, time.Duration(ms)*time.Millisecond, take != 0, uint64(unstarted))
 }
 
-// acceptOffer answers a script that is about to start an offer.
-func (s *Server) acceptOffer(c *link.Conn, f *link.Fields) error {
+// acceptTentative answers a script that is about to start a tentative attempt.
+func (s *Server) acceptTentative(c *link.Conn, f *link.Fields) error {
 	lease := f.Int()
 	if err := f.Done(); err != nil {
 		return err

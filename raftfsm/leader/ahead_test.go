@@ -7,15 +7,15 @@ import (
 	"pogod/internal/command"
 )
 
-func (b *bench) offerAhead(session uint64, free, ahead int) {
-	b.Offer(Credits{Session: session, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, free, ahead, false}}})
+func (b *bench) creditAhead(session uint64, free, ahead int) {
+	b.SetCredits(Credits{Session: session, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, free, ahead, false}}})
 }
 
 func TestFreeProcessesComeBeforeJobsAhead(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offerAhead(7, 0, 30)
-	b.offerAhead(8, 2, 0)
+	b.creditAhead(7, 0, 30)
+	b.creditAhead(8, 2, 0)
 	b.Submit(nil, pushes("q", 20))
 	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{7: 18, 8: 2}) {
 		t.Error(got)
@@ -30,7 +30,7 @@ func TestFreeProcessesComeBeforeJobsAhead(t *testing.T) {
 func TestAFewJobsAreNotReservedAhead(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offerAhead(7, 1, 30)
+	b.creditAhead(7, 1, 30)
 	b.Submit(nil, pushes("q", leastBacklog))
 	want(t, b.entry(), map[string]uint64{"p/q": 1})
 	b.Submit(nil, pushes("q", leastBacklog))
@@ -41,9 +41,9 @@ func TestJobsAheadGetNoEntryOfTheirOwn(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.state.set(func() { b.state.ready["q"] = 100 })
-	b.offerAhead(7, 0, 10)
+	b.creditAhead(7, 0, 10)
 	b.quiet("no process is free")
-	b.offerAhead(7, 1, 10)
+	b.creditAhead(7, 1, 10)
 	want(t, b.entry(), map[string]uint64{"p/q": 11})
 }
 
@@ -51,7 +51,7 @@ func TestJobsAheadGetNoEntryOfTheirOwn(t *testing.T) {
 func TestOneEntrySpendsTheCreditsOfABatch(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{
+	b.SetCredits(Credits{Session: 7, Applied: b.index, Workers: []Worker{
 		{Name: "p", Queues: []string{"q"}, Free: 100, Batches: true},
 	}})
 	b.Submit(nil, pushes("q", 3))
@@ -66,7 +66,7 @@ func TestLaterQueuesKeepTheirShareOfManyJobs(t *testing.T) {
 		b, later := leading(t), uint64(0)
 		w.Name, w.Queues = "p", []string{"q", "later"}
 		for range laterShare {
-			b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{w}})
+			b.SetCredits(Credits{Session: 7, Applied: b.index, Workers: []Worker{w}})
 			wait := b.Submit(nil, append(pushes("q", 50), pushes("later", 50)...))
 			e := b.entry()
 			later += e.reserves()["p/later"]
@@ -84,7 +84,7 @@ func TestLaterQueuesKeepTheirShareOfManyJobs(t *testing.T) {
 func TestAnotherNodeGetsJobsAheadOnlyWithItsOwnBatch(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offerAhead(8, 1, 10)
+	b.creditAhead(8, 1, 10)
 	b.Submit(nil, pushes("q", 50))
 	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{8: 1}) {
 		t.Error("while it is silent:", got)

@@ -37,9 +37,9 @@ func TestJobsGoToTheNodeWithTheMostFreeThreads(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := leading(t)
-			b.offer(7, 2, "q")
-			b.offer(8, 5, "q")
-			b.offer(9, 3, "q")
+			b.credit(7, 2, "q")
+			b.credit(8, 5, "q")
+			b.credit(9, 3, "q")
 			b.soft.last = 8 // of 8 and 9 it is 9's turn
 			wantShare(t, b.push("q", c.jobs), c.share)
 		})
@@ -54,7 +54,7 @@ func TestEqualNodesTakeTurns(t *testing.T) {
 	var order []uint64
 	for range 30 { // each job is done before the next comes
 		for _, s := range []uint64{8, 9, 10} {
-			b.offer(s, 4, "q")
+			b.credit(s, 4, "q")
 		}
 		e := b.push("q", 1)
 		for s, n := range e.share() {
@@ -77,9 +77,9 @@ func TestEqualNodesTakeTurns(t *testing.T) {
 func TestATieGoesToTheLeadersOwnNode(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(8, 2, "q")
-	b.offer(7, 2, "q")
-	b.offer(9, 2, "q")
+	b.credit(8, 2, "q")
+	b.credit(7, 2, "q")
+	b.credit(9, 2, "q")
 	wantShare(t, b.push("q", 1), map[uint64]int{7: 1}) // 1 2 2
 	wantShare(t, b.push("q", 2), map[uint64]int{8: 1, 9: 1})
 	wantShare(t, b.push("q", 2), map[uint64]int{7: 1, 8: 1})
@@ -101,8 +101,8 @@ func TestTheOwnNodeIsKnownHoweverItsSessionIsLearned(t *testing.T) {
 	if id := <-opened; id != 30 {
 		t.Fatal(id)
 	}
-	b.offer(8, 1, "q")
-	b.offer(30, 1, "q")
+	b.credit(8, 1, "q")
+	b.credit(30, 1, "q")
 	wantShare(t, b.push("q", 1), map[uint64]int{30: 1})
 }
 
@@ -110,7 +110,7 @@ func TestTheOwnNodeIsKnownHoweverItsSessionIsLearned(t *testing.T) {
 func TestAPausedQueueIsNotOffered(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 2, "q")
+	b.credit(7, 2, "q")
 	b.state.set(func() { b.state.paused = "q" })
 	wantShare(t, b.push("q", 1), map[uint64]int{})
 	b.state.set(func() { b.state.paused = "" })
@@ -122,7 +122,7 @@ func TestNodesAreNotGivenMoreThanThereIs(t *testing.T) {
 	b := leading(t)
 	b.state.set(func() { b.state.ready["q"] = 7 })
 	for _, s := range []uint64{7, 8, 9} {
-		b.offer(s, 20, "q")
+		b.credit(s, 20, "q")
 	}
 	first := b.push("q", 2)
 	wantShare(t, first, map[uint64]int{7: 3, 8: 3, 9: 3})
@@ -134,9 +134,9 @@ func TestNodesAreNotGivenMoreThanThereIs(t *testing.T) {
 func TestWorkersOfOneNameMayServeOtherQueues(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 3, "a", "b")
-	b.offer(8, 9, "b", "c")
-	b.offer(9, 2, "c")
+	b.credit(7, 3, "a", "b")
+	b.credit(8, 9, "b", "c")
+	b.credit(9, 2, "c")
 	b.state.set(func() { b.state.ready["a"], b.state.ready["c"] = 5, 1 })
 	e := b.push("b", 4)
 	want(t, e, map[string]uint64{"p/a": 3, "p/b": 4, "p/c": 1})
@@ -148,8 +148,8 @@ func TestWorkersOfOneNameMayServeOtherQueues(t *testing.T) {
 func TestAllWhoComeToAQueueShareIt(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 1, "low")
-	b.offer(8, 9, "high", "low")
+	b.credit(7, 1, "low")
+	b.credit(8, 9, "high", "low")
 	b.state.set(func() { b.state.ready["high"] = 2 })
 	e := b.push("low", 2)
 	wantShare(t, e, map[uint64]int{8: 4})
@@ -159,8 +159,8 @@ func TestAllWhoComeToAQueueShareIt(t *testing.T) {
 func TestWorkersMayServeQueuesInOppositeOrders(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 4, "a", "b")
-	b.offer(8, 4, "b", "a")
+	b.credit(7, 4, "a", "b")
+	b.credit(8, 4, "b", "a")
 	b.state.set(func() { b.state.ready["a"], b.state.ready["b"] = 5, 2 })
 	e := b.push("x", 0)
 	want(t, e, map[string]uint64{"p/a": 5, "p/b": 2})
@@ -174,11 +174,11 @@ func TestWorkersMayServeQueuesInOppositeOrders(t *testing.T) {
 func TestWorkersOfOneNodeCountTogether(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.Offer(Credits{
+	b.SetCredits(Credits{
 		Session: 8, Follows: true, Applied: b.index,
 		Workers: []Worker{{"one", []string{"q"}, 2, 0, false}, {"two", []string{"q", "r"}, 2, 0, false}},
 	})
-	b.offer(9, 3, "q")
+	b.credit(9, 3, "q")
 	wantShare(t, b.push("q", 1), map[uint64]int{8: 1})
 	e := b.push("q", 6)
 	wantShare(t, e, map[uint64]int{8: 3, 9: 3})
@@ -195,9 +195,9 @@ func TestLaterShareOverNodes(t *testing.T) {
 	})
 	low, d := 0, 0
 	for range 10 * laterShare {
-		b.offer(7, 1, "high", "low")
-		b.offer(8, 2, "high", "low")
-		b.offer(9, 3, "c", "d") // the same name, with queues of its own
+		b.credit(7, 1, "high", "low")
+		b.credit(8, 2, "high", "low")
+		b.credit(9, 3, "c", "d") // the same name, with queues of its own
 		e := b.push("x", 0)
 		seen := map[string]bool{}
 		for _, c := range e.commands {
@@ -238,7 +238,7 @@ func TestALaterQueuesShareIsInTheSameReserve(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	for range laterShare {
-		b.offer(8, 9, "high", "low")
+		b.credit(8, 9, "high", "low")
 		b.state.set(func() { b.state.ready["high"], b.state.ready["low"] = 3, 3 })
 		e := b.push("x", 0)
 		want(t, e, map[string]uint64{"p/high": 3, "p/low": 3})

@@ -113,7 +113,7 @@ func BenchmarkSubmit(b *testing.B) {
 			var at uint64
 			for b.Loop() {
 				for n := range nodes {
-					l.Offer(Credits{
+					l.SetCredits(Credits{
 						Session: uint64(n + 1), Applied: at, Follows: true,
 						Workers: []Worker{{"mail", []string{"mail"}, 2, 0, false}, {"jobs", queues, 16, 0, false}},
 					})
@@ -136,7 +136,7 @@ func BenchmarkAssign(b *testing.B) {
 				l := benchLeader(b, nodes, ready)
 				queues := []string{"high", "default", "low"}
 				for n := range nodes {
-					l.Offer(Credits{
+					l.SetCredits(Credits{
 						Session: uint64(n + 1), Follows: true,
 						Workers: []Worker{{"mail", []string{"mail"}, 20, 0, false}, {"jobs", queues, 400 + n, 0, false}},
 					})

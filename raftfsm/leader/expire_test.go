@@ -140,14 +140,14 @@ func TestNoSessionExpiresWithoutATimeToLive(t *testing.T) {
 	b.quiet("sessions live for ever")
 }
 
-func TestBatchesAndOpeningsAreSignsOfLifeAndOffersAreNot(t *testing.T) {
+func TestBatchesAndOpeningsAreSignsOfLifeAndCreditsAreNot(t *testing.T) {
 	t.Parallel()
 	b := cluster(t)
 	done := make(chan struct{})
 	life := func() {
 		for range lookEvery - 1 {
 			b.pass(ttl / lookEvery)
-			b.offer(9, 3, "q")
+			b.credit(9, 3, "q")
 			b.heard(8)
 			go func() { // ended by the entry's outcome
 				defer func() { done <- struct{}{} }()
@@ -213,7 +213,7 @@ func TestASessionThatALookFindsCountsFromThere(t *testing.T) {
 	b := cluster(t)
 	b.state.set(func() { b.state.sessions = nil })
 	b.pass(ttl)
-	b.offer(20, 3, "q") // knows it, and proves nothing
+	b.credit(20, 3, "q") // knows it, and proves nothing
 	b.state.set(func() { b.state.sessions = map[uint64]string{20: "c", 21: "d"} })
 	b.pass(ttl / lookEvery)
 	b.pass(ttl - time.Millisecond)

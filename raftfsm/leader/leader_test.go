@@ -69,9 +69,9 @@ func TestCreditsAreNotOverspentByEntriesInFlight(t *testing.T) {
 	b.state.set(func() { b.state.ready["q"] = 1 })
 	b.quiet("no credit is left")
 	// The first was seen and its three jobs run; two threads are for the second.
-	b.Offer(Credits{Session: 7, Applied: b.index - 1, Workers: []Worker{{"p", []string{"q"}, 2, 0, false}}})
+	b.SetCredits(Credits{Session: 7, Applied: b.index - 1, Workers: []Worker{{"p", []string{"q"}, 2, 0, false}}})
 	b.quiet("the credits are for the second entry")
-	b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, 1, 0, false}}})
+	b.SetCredits(Credits{Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, 1, 0, false}}})
 	want(t, b.entry(), map[string]uint64{"p/q": 1})
 }
 
@@ -108,11 +108,11 @@ func TestStaleCreditsAreIgnored(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.credits(1, "q")
-	b.Offer(Credits{Session: 7, Applied: b.index - 1, Workers: []Worker{{"p", []string{"q"}, 50, 0, false}}})
+	b.SetCredits(Credits{Session: 7, Applied: b.index - 1, Workers: []Worker{{"p", []string{"q"}, 50, 0, false}}})
 	b.Submit(nil, pushes("q", 9))
 	want(t, b.entry(), map[string]uint64{"p/q": 1})
 	// A new session's count from where it begins.
-	b.Offer(Credits{Session: 8, Applied: 1, Workers: []Worker{{"p", []string{"q"}, 4, 0, false}}})
+	b.SetCredits(Credits{Session: 8, Applied: 1, Workers: []Worker{{"p", []string{"q"}, 4, 0, false}}})
 	b.Submit(nil, pushes("q", 9))
 	e := b.entry()
 	want(t, e, map[string]uint64{"p/q": 4})
@@ -200,7 +200,7 @@ func TestLaterShareOfTwoWorkers(t *testing.T) {
 	})
 	got := map[string]uint64{}
 	for range 4 * laterShare {
-		b.Offer(Credits{
+		b.SetCredits(Credits{
 			Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"a", "b"}, 1, 0, false}, {"o", []string{"c", "d"}, 1, 0, false}},
 		})
 		e := b.entry()
@@ -218,7 +218,7 @@ func TestLaterShareOfTwoWorkers(t *testing.T) {
 func TestTwoWorkersShareOneQueue(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.Offer(Credits{Session: 7, Applied: 1, Workers: []Worker{{"one", []string{"q"}, 2, 0, false}, {"two", []string{"q"}, 2, 0, false}}})
+	b.SetCredits(Credits{Session: 7, Applied: 1, Workers: []Worker{{"one", []string{"q"}, 2, 0, false}, {"two", []string{"q"}, 2, 0, false}}})
 	b.Submit(nil, pushes("q", 3))
 	want(t, b.entry(), map[string]uint64{"one/q": 2, "two/q": 1})
 }

@@ -91,7 +91,7 @@ func TestALeaseOutlastsALogThatStoodStill(t *testing.T) {
 func TestNoTickFollowsAReserveThatIsStuckInTheLog(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 1, "q")
+	b.credit(7, 1, "q")
 	want(t, b.push("q", 1), map[string]uint64{"p/q": 1})
 	b.state.set(func() { b.state.due = begin + 2*shortLease.Milliseconds() }) // a delayed job
 	b.pass(2 * shortLease)
@@ -162,13 +162,13 @@ func TestALeaseThatItsNodeHasNotAppliedIsNotCharged(t *testing.T) {
 		b := cluster(t)
 		b.pass(ttl / 2)
 		b.heard(9)
-		b.offer(8, 1, "q")
+		b.credit(8, 1, "q")
 		reserve := b.push("q", 1)
 		b.apply(reserve)
 		_, _ = b.wait()
 		b.lease(8)
 		if applied {
-			b.offer(8, 0, "q")
+			b.credit(8, 0, "q")
 		}
 
 		for range shortLease / time.Second {

@@ -8,13 +8,13 @@ import (
 func TestNamesThatWereWaitedForAreForgotten(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(8, 1, "steady")
+	b.credit(8, 1, "steady")
 	b.state.set(func() { b.state.ready["claimed"] = 1 })
 	b.credits(1, "claimed")
 	want(t, b.entry(), map[string]uint64{"p/claimed": 1}) // and stays on its way
 
 	for i := range 3 * spareSupplies {
-		b.offer(7, 1, "reply-"+strconv.Itoa(i), "other-"+strconv.Itoa(i))
+		b.credit(7, 1, "reply-"+strconv.Itoa(i), "other-"+strconv.Itoa(i))
 	}
 	b.mu.Lock()
 	queues, turns := len(b.soft.queues.byName), len(b.soft.turns)
@@ -24,7 +24,7 @@ func TestNamesThatWereWaitedForAreForgotten(t *testing.T) {
 	}
 
 	// What is in use is still known: the job is not reserved twice, and a push finds its worker.
-	b.offer(9, 1, "claimed")
+	b.credit(9, 1, "claimed")
 	want(t, b.push("steady", 1), map[string]uint64{"p/steady": 1})
 }
 

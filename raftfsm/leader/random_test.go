@@ -34,7 +34,7 @@ type world struct {
 	jobs   map[seatOf]map[string]int // of held, by queue
 	flying []*flying
 	nodes  []*worldNode
-	offers []Credits // on their way
+	sent   []Credits // on their way
 }
 
 // flying is an entry on its way.
@@ -262,8 +262,8 @@ func (w *world) see(n *worldNode) {
 	}
 }
 
-// offer sends what a node believes to be free.
-func (w *world) offer(n *worldNode, follows bool) {
+// credit sends what a node believes to be free.
+func (w *world) credit(n *worldNode, follows bool) {
 	if n.session == 0 || n.held == nil {
 		return
 	}
@@ -272,13 +272,13 @@ func (w *world) offer(n *worldNode, follows bool) {
 		p.Free -= n.held[p.Name]
 		c.Workers = append(c.Workers, p)
 	}
-	w.offers = append(w.offers, c)
+	w.sent = append(w.sent, c)
 }
 
 func (w *world) deliver(i int) {
-	c := w.offers[i]
-	w.offers = slices.Delete(w.offers, i, i+1)
-	w.Offer(c)
+	c := w.sent[i]
+	w.sent = slices.Delete(w.sent, i, i+1)
+	w.SetCredits(c)
 }
 
 func (w *world) node() *worldNode { return rapid.SampledFrom(w.nodes).Draw(w.t, "node") }
@@ -314,9 +314,9 @@ func (w *world) another(elected bool) {
 		if rapid.Bool().Draw(w.t, "seen") {
 			w.see(n)
 		}
-		w.offer(n, true)
-		if rapid.Bool().Draw(w.t, "offered to this one") && len(w.offers) > 0 {
-			w.deliver(len(w.offers) - 1)
+		w.credit(n, true)
+		if rapid.Bool().Draw(w.t, "sent to this one") && len(w.sent) > 0 {
+			w.deliver(len(w.sent) - 1)
 		}
 	}
 	w.raft.lead <- true
@@ -324,8 +324,8 @@ func (w *world) another(elected bool) {
 	for len(w.raft.entries) > 0 { // before it knew
 		(<-w.raft.entries).resolve(nil, raft.ErrNotLeader)
 	}
-	w.offer(w.node(), true)
-	for len(w.offers) > 0 && rapid.Bool().Draw(w.t, "offered meanwhile") {
+	w.credit(w.node(), true)
+	for len(w.sent) > 0 && rapid.Bool().Draw(w.t, "sent meanwhile") {
 		w.deliver(0)
 	}
 	barrier.resolve(nil, nil)
@@ -389,11 +389,11 @@ func TestReservesNeverExceedCreditsAndNoThreadIsForgotten(outer *testing.T) {
 					w.flying = slices.Delete(w.flying, i, i+1)
 				}
 			},
-			"see":   func(*rapid.T) { w.see(w.node()) },
-			"offer": func(*rapid.T) { w.offer(w.node(), false) },
+			"see":     func(*rapid.T) { w.see(w.node()) },
+			"credits": func(*rapid.T) { w.credit(w.node(), false) },
 			"deliver": func(t *rapid.T) {
-				if len(w.offers) > 0 {
-					w.deliver(rapid.IntRange(0, len(w.offers)-1).Draw(t, "offer"))
+				if len(w.sent) > 0 {
+					w.deliver(rapid.IntRange(0, len(w.sent)-1).Draw(t, "credits"))
 					w.take(batch{})
 				}
 			},
@@ -429,8 +429,8 @@ func (w *world) runUntilIdle(t *rapid.T) {
 				w.state.set(func() { w.state.applied = w.index })
 			}
 			w.see(n)
-			w.offer(n, false)
-			w.deliver(len(w.offers) - 1)
+			w.credit(n, false)
+			w.deliver(len(w.sent) - 1)
 		}
 		w.take(batch{})
 		if len(w.flying) > 0 {

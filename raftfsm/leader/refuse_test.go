@@ -59,7 +59,7 @@ func TestReservesAreBounded(t *testing.T) {
 	for i := range n {
 		workers = append(workers, Worker{Name: fmt.Sprint(long, i), Queues: []string{"q"}, Free: 1})
 	}
-	b.Offer(Credits{Session: 7, Applied: b.index, Workers: workers})
+	b.SetCredits(Credits{Session: 7, Applied: b.index, Workers: workers})
 	reserved := 0
 	for reserved < n {
 		e := b.entry()

@@ -168,8 +168,8 @@ func (p *proposal) unclaim() {
 	p.claimed = 0
 }
 
-// Offer records a node's credits.
-func (l *Leader) Offer(c Credits) {
+// SetCredits records a node's credits.
+func (l *Leader) SetCredits(c Credits) {
 	l.mu.Lock()
 	s, known := l.soft.session(c.Session)
 	if !known {

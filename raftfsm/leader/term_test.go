@@ -18,31 +18,31 @@ import (
 func TestCreditsAreKeptPerSession(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 3, "q")
-	b.offer(8, 3, "q")
-	b.offer(8, 5, "q")
-	b.Offer(Credits{Session: 7, Applied: b.index - 1, Follows: true, Workers: []Worker{{"p", []string{"q"}, 50, 0, false}}})
+	b.credit(7, 3, "q")
+	b.credit(8, 3, "q")
+	b.credit(8, 5, "q")
+	b.SetCredits(Credits{Session: 7, Applied: b.index - 1, Follows: true, Workers: []Worker{{"p", []string{"q"}, 50, 0, false}}})
 	wantShare(t, b.push("q", 99), map[uint64]int{7: 3, 8: 5})
-	b.offer(8, 5, "q")
+	b.credit(8, 5, "q")
 	wantShare(t, b.push("q", 99), map[uint64]int{}) // both are on their way
 	// That one node has seen an entry says nothing of another's threads.
 	e := b.push("other", 0)
 	b.apply(e)
-	b.offer(7, 1, "q")
+	b.credit(7, 1, "q")
 	wantShare(t, b.push("q", 99), map[uint64]int{})
 }
 
 func TestANodesCreditsShowOnlyItsOwnReserves(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(7, 2, "q")
-	b.offer(8, 2, "q")
+	b.credit(7, 2, "q")
+	b.credit(8, 2, "q")
 	e := b.push("q", 4)
 	b.apply(e)
 	if _, err := b.wait(); err != nil {
 		t.Fatal(err)
 	}
-	b.offer(8, 1, "q") // it runs one, the other one has ended
+	b.credit(8, 1, "q") // it runs one, the other one has ended
 	wantShare(t, b.push("q", 9), map[uint64]int{8: 1})
 }
 
@@ -50,21 +50,21 @@ func TestCreditsThatWereStaleWhenTheTermBeganAreIgnored(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	b.index = 99
-	b.offer(7, 3, "q") // before the elections
-	b.offer(8, 3, "q")
+	b.credit(7, 3, "q") // before the elections
+	b.credit(8, 3, "q")
 	b.index = 100
-	b.offer(9, 1, "q")
+	b.credit(9, 1, "q")
 	b.raft.lead <- true
 	barrier := b.barrier()
 	b.index = 99
-	b.offer(8, 3, "q")                            // while it waits for the entries of earlier terms
+	b.credit(8, 3, "q")                           // while it waits for the entries of earlier terms
 	b.state.set(func() { b.state.applied = 100 }) // some of which reserved for these threads
 	barrier.resolve(nil, nil)
 	b.until("it leads", b.Leading)
-	b.offer(7, 3, "q") // late
+	b.credit(7, 3, "q") // late
 	wantShare(t, b.push("q", 50), map[uint64]int{9: 1})
 	b.index = 100
-	b.offer(7, 2, "q")
+	b.credit(7, 2, "q")
 	wantShare(t, b.push("q", 50), map[uint64]int{7: 2})
 }
 
@@ -116,8 +116,8 @@ func TestReserveIsNotProposedForASessionThatEnded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := cluster(t)
-			b.offer(8, 40, "q")
-			b.offer(9, 5, "q")
+			b.credit(8, 40, "q")
+			b.credit(9, 5, "q")
 			end(b)
 			got := b.push("q", 99).share()
 			if got[8] != 0 || got[9] == 0 {
@@ -137,8 +137,8 @@ func TestASessionOpenedWhileOthersAreForgottenIsKept(t *testing.T) {
 	b := leading(t)
 	before := b.state.Sessions()
 	b.state.set(func() { b.state.sessions = map[uint64]string{7: "own", 20: "a"} })
-	b.offer(8, 1, "q")
-	b.offer(20, 2, "q")
+	b.credit(8, 1, "q")
+	b.credit(20, 2, "q")
 	b.mu.Lock()
 	b.retain(before)
 	b.retain(map[uint64]string{7: "own"})
@@ -152,13 +152,13 @@ func TestJobsThatAnEndedSessionWasToTakeGoToOthers(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.state.set(func() { b.state.ready["q"] = 5 })
-	b.offer(8, 9, "q")
+	b.credit(8, 9, "q")
 	e := b.push("x", 0)
 	wantShare(t, e, map[uint64]int{8: 5})
 	wait := b.wait
 	b.state.set(func() { delete(b.state.sessions, 8) })
 	b.prune()
-	b.offer(9, 9, "q")
+	b.credit(9, 9, "q")
 	wantShare(t, b.push("x", 0), map[uint64]int{9: 5})
 	b.answers(e, command.Result{Code: command.Accepted})
 	_, _ = wait() // changes nothing any more
@@ -174,8 +174,8 @@ func TestALeaderDeposedAndElectedAgainForgetsWhatItKnew(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := leading(t)
-			b.offer(8, 4, "q")
-			b.offer(9, 1, "q")
+			b.credit(8, 4, "q")
+			b.credit(9, 1, "q")
 			b.state.set(func() { b.state.ready["q"] = 2 })
 			earlier := b.push("x", 0)
 			wantShare(t, earlier, map[uint64]int{8: 2})
@@ -189,7 +189,7 @@ func TestALeaderDeposedAndElectedAgainForgetsWhatItKnew(t *testing.T) {
 			b.until("it leads", b.Leading)
 
 			wantShare(t, b.push("q", 5), map[uint64]int{}) // no credits
-			b.offer(8, 3, "q")
+			b.credit(8, 3, "q")
 			// Nothing of what was proposed before counts, neither threads nor jobs, ...
 			now := b.push("x", 0)
 			wantShare(t, now, map[uint64]int{8: 2})
@@ -208,7 +208,7 @@ func TestALeaderDeposedAndElectedAgainForgetsWhatItKnew(t *testing.T) {
 func TestNothingIsReservedInATermThatWasNotTakenOver(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offer(8, 4, "q")
+	b.credit(8, 4, "q")
 	b.raft.term.Add(2)
 	wantShare(t, b.push("q", 2), map[uint64]int{})
 	b.raft.lead <- true
@@ -216,18 +216,18 @@ func TestNothingIsReservedInATermThatWasNotTakenOver(t *testing.T) {
 	b.raft.term.Add(2) // once more
 	barrier.resolve(nil, nil)
 	b.until("it leads", b.Leading)
-	b.offer(8, 4, "q")
+	b.credit(8, 4, "q")
 	wantShare(t, b.push("q", 2), map[uint64]int{})
 	b.lead()
-	b.offer(8, 4, "q")
+	b.credit(8, 4, "q")
 	wantShare(t, b.push("q", 2), map[uint64]int{8: 2})
 }
 
-func TestOffersOfATakeoverThatFailedAreForgotten(t *testing.T) {
+func TestCreditsOfATakeoverThatFailedAreForgotten(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	b.raft.lead <- true
-	b.offer(8, 4, "q")
+	b.credit(8, 4, "q")
 	b.barrier().resolve(nil, raft.ErrLeadershipLost)
 	b.depose()
 	b.settle()

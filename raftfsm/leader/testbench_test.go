@@ -214,14 +214,14 @@ func (b *bench) apply(e *entry) {
 	b.answers(e, results...)
 }
 
-// credits offers free threads of the worker p for queues, as of everything applied.
+// credits reports free threads of the worker p for queues, as of everything applied.
 func (b *bench) credits(free int, queues ...string) {
-	b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{{Name: "p", Queues: queues, Free: free}}})
+	b.SetCredits(Credits{Session: 7, Applied: b.index, Workers: []Worker{{Name: "p", Queues: queues, Free: free}}})
 }
 
-// offer offers free threads of the worker p of a session, as of everything applied.
-func (b *bench) offer(session uint64, free int, queues ...string) {
-	b.Offer(Credits{
+// credit reports free threads of the worker p of a session, as of everything applied.
+func (b *bench) credit(session uint64, free int, queues ...string) {
+	b.SetCredits(Credits{
 		Session: session, Applied: b.index, Follows: true, Workers: []Worker{{Name: "p", Queues: queues, Free: free}},
 	})
 }

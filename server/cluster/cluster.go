@@ -27,8 +27,8 @@ import (
 // not lead. A *Forwarder forwards to the node that does.
 type Leader interface {
 	proposer.Submitter
-	// Offer records a node's credits.
-	Offer(c leader.Credits)
+	// SetCredits records a node's credits.
+	SetCredits(c leader.Credits)
 	// ReadIndex returns the index of an entry that covers everything answered before the call.
 	ReadIndex(ctx context.Context) (uint64, error)
 	// ResetTime sets cluster time back to the median of the voters' clocks.

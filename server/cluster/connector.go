@@ -163,12 +163,12 @@ func (c *connector) detach(pc *peerConn, err error) {
 	}
 }
 
-// withdraw cancels the credits that a peer offered over a connection that has ended, unless the
+// withdraw cancels the credits that a peer sent over a connection that has ended, unless the
 // peer has another connection. So a dead node gets no more jobs, although its session still lives.
 func (c *connector) withdraw(pc *peerConn) {
-	if o := pc.offered; o.Session != 0 && c.roster.connFrom(pc.node) == nil {
+	if o := pc.credits; o.Session != 0 && c.roster.connFrom(pc.node) == nil {
 		o.Workers = nil
-		c.services.Leader.Offer(o)
+		c.services.Leader.SetCredits(o)
 	}
 }
 
@@ -194,8 +194,8 @@ func (c *connector) handle(pc *peerConn, f frame) error {
 		}
 	case opOffer:
 		if cr := body.credits(); body.done() == nil {
-			pc.offered = cr
-			c.services.Leader.Offer(cr)
+			pc.credits = cr
+			c.services.Leader.SetCredits(cr)
 		}
 	case opAnswer:
 		pc.answered(f)

@@ -301,7 +301,7 @@ func (l *fakeLeader) OpenSession(node string, number uint64) (uint64, error) {
 
 func (l *fakeLeader) EndSession(session uint64) error { return l.note("end %d", session) }
 
-func (l *fakeLeader) Offer(c leader.Credits) { _ = l.note("offer %+v", c) }
+func (l *fakeLeader) SetCredits(c leader.Credits) { _ = l.note("offer %+v", c) }
 
 func (l *fakeLeader) ReadIndex(ctx context.Context) (uint64, error) {
 	l.mu.Lock()

@@ -26,16 +26,16 @@ const observations = 64
 // Forwarder implements Leader. It takes each request to the node that leads, which may be this one.
 type Forwarder struct {
 	*thisNode
-	services *Services
-	table    *peerTable
-	roster   *Roster
-	observed chan raft.Observation
-	offering sync.Mutex // keeps credits in their order; taken before mu
+	services  *Services
+	table     *peerTable
+	roster    *Roster
+	observed  chan raft.Observation
+	crediting sync.Mutex // keeps credits in their order; taken before mu
 
 	// Guarded by mu:
 	lastLeader string          // the leader, or the one before it while none is known
 	credits    *leader.Credits // they wait to be sent with the next batch
-	offers     offers
+	sent       sentCredits
 }
 
 // watchLeader notes each change of the leader.
@@ -158,7 +158,7 @@ func (f *Forwarder) Submit(batch []byte, pushes []proposer.QueueCount) func() (*
 		return func() (*raftfsm.Outcome, error) { return nil, err }
 	case local:
 		if credits != nil {
-			f.services.Leader.Offer(*credits)
+			f.services.Leader.SetCredits(*credits)
 		}
 		return f.services.Leader.Submit(batch, pushes)
 	}

@@ -79,14 +79,14 @@ func TestFollowerAsksTheLeader(t *testing.T) {
 	a.leader.fail(nil)
 	free := []leader.Worker{{Name: "p", Queues: []string{"a", "b"}, Free: 4}}
 	cr := leader.Credits{Session: 7, Applied: 9, Workers: free}
-	b.Forwarder.Offer(cr)
+	b.Forwarder.SetCredits(cr)
 	a.wants(fmt.Sprintf("offer %+v", cr))
 }
 
 func TestLeaderAsksItself(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	a.Forwarder.Offer(leader.Credits{Session: 1, Follows: true})
+	a.Forwarder.SetCredits(leader.Credits{Session: 1, Follows: true})
 	if err := <-a.submit("batch"); err != nil {
 		t.Error(err)
 	}
@@ -191,7 +191,7 @@ func TestLinkCutLeavesTheOutcomeOpen(t *testing.T) {
 func TestANodeWhoseLinkIsLostOffersNothing(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	b.Forwarder.Offer(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
+	b.Forwarder.SetCredits(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
 	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0 Batches:false}] Follows:false Newest:0}")
 	a.way.cut("") // and it does not come back
 	a.wants("offer {Session:7 Applied:3 Workers:[] Follows:false Newest:0}")
@@ -310,19 +310,19 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	offer := func(c leader.Credits) string {
 		return fmt.Sprintf("offer %+v", c)
 	}
-	b.Forwarder.Offer(follows(1))
-	b.Forwarder.Offer(follows(2)) // overtakes
+	b.Forwarder.SetCredits(follows(1))
+	b.Forwarder.SetCredits(follows(2)) // overtakes
 	b.submits("x")
 	a.wants(offer(follows(2)))
 	a.wants("submit x []")
 	b.submits("once") // they travel once
 	a.wants("submit once []")
-	b.Forwarder.Offer(follows(3))
-	b.Forwarder.Offer(leader.Credits{Session: 4}) // overtakes too, and does not wait
+	b.Forwarder.SetCredits(follows(3))
+	b.Forwarder.SetCredits(leader.Credits{Session: 4}) // overtakes too, and does not wait
 	b.submits("y")
 	a.wants(offer(leader.Credits{Session: 4}))
 	a.wants("submit y []")
-	b.Forwarder.Offer(follows(5))
+	b.Forwarder.SetCredits(follows(5))
 	b.lead("")
 	get(t, b.changed, "the change")
 	if err := <-b.submit("z"); !errors.Is(err, proposer.ErrNotSent) {
@@ -333,7 +333,7 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	b.submits("z")
 	a.wants(offer(follows(5)))
 	a.wants("submit z []")
-	b.Forwarder.Offer(follows(6))
+	b.Forwarder.SetCredits(follows(6))
 	b.lead(b.id)
 	get(t, b.changed, "the change")
 	b.submits("own")

@@ -60,7 +60,7 @@ type peerConn struct {
 
 	dialed  bool           // by this node
 	level   uint64         // the feature level of the other side
-	offered leader.Credits // the other side's last credits; only the reader uses it
+	credits leader.Credits // the other side's last credits; only the reader uses it
 
 	mu      sync.Mutex // guards the rest
 	queue   []outgoing

@@ -63,7 +63,7 @@ func (a applier) Submit(batch []byte, _ []proposer.QueueCount) func() (*raftfsm.
 
 func (a applier) OpenSession(string, uint64) (uint64, error)    { return 1, nil }
 func (a applier) EndSession(uint64) error                       { return nil }
-func (a applier) Offer(leader.Credits)                          {}
+func (a applier) SetCredits(leader.Credits)                     {}
 func (a applier) ReadIndex(ctx context.Context) (uint64, error) { return 0, ctx.Err() }
 
 // member of a real group.

@@ -127,8 +127,8 @@ func (rs *responder) beginSubmit(pc *peerConn, body *fields, held share) func() 
 		return nil
 	}
 	if s.credits != nil {
-		pc.offered = *s.credits
-		rs.services.Leader.Offer(*s.credits)
+		pc.credits = *s.credits
+		rs.services.Leader.SetCredits(*s.credits)
 	}
 
 	wait := rs.services.Leader.Submit(s.batch, s.pushes)

@@ -132,7 +132,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 
 	n.runners = workers.NewRunners(workers.Config{
 		Workers: plan.Workers(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: attempts,
-		Offers: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
+		Leader: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 		Progress: n.progress, Payloads: n.queue, Budget: n.budget,
 		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },

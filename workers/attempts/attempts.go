@@ -32,24 +32,24 @@ type Attempt struct {
 	state     State
 	held      bool // its script does other things meanwhile, so it cannot be interrupted
 	acked     bool // its script has sent an ack without waiting
-	withdrawn bool // the offer can no longer be accepted
+	withdrawn bool // it can no longer be accepted
 	ended     bool
 
 	timeout  clock.Timer // interrupts it
 	stuck    clock.Timer // after an interrupt: kills its process if it has not ended
-	withdraw clock.Timer // takes an offer back
+	withdraw clock.Timer // takes a tentative attempt back
 	slow     clock.Timer // reports that it is slow
 }
 
 // State says how far an attempt has come.
 type State struct {
-	Offered     bool      // its script has not accepted it, so it has certainly not begun
+	Tentative   bool      // its script has not accepted it, so it has certainly not begun
 	Settled     time.Time // when its handler began to settle it; zero: not yet
 	Interrupted *End      // nil until the node decides to interrupt it
 }
 
 // IsOpen reports whether the attempt has begun, and nobody has begun to end it.
-func (s State) IsOpen() bool { return !s.Offered && s.Settled.IsZero() && s.Interrupted == nil }
+func (s State) IsOpen() bool { return !s.Tentative && s.Settled.IsZero() && s.Interrupted == nil }
 
 // End says why an attempt ends.
 type End struct {
@@ -87,7 +87,7 @@ type Config struct {
 
 	// OnSettling is called when a handler begins to settle its job. It must call Table.MarkSettled.
 	OnSettling func(a *Attempt)
-	// TakeBack must end an attempt that no process will end: an offer that was not accepted in time, or a held
+	// TakeBack must end an attempt that no process will end: a tentative one that was not accepted in time, or a held
 	// job that has timed out.
 	TakeBack func(a *Attempt, cause command.Cause)
 
@@ -195,11 +195,11 @@ func (t *Table) Remove(a *Attempt) (last State, ok bool) {
 	return a.state, true
 }
 
-// Outcome returns why an attempt in that state has ended, given what its process or its connection said. An offer
-// has never started, and the effect of an interrupt is not its reason.
+// Outcome returns why an attempt in that state has ended, given what its process or its connection said.
+// A tentative one has never started, and the effect of an interrupt is not its reason.
 func (s State) Outcome(said End) End {
 	switch {
-	case s.Offered || said.Cause == command.Unstarted:
+	case s.Tentative || said.Cause == command.Unstarted:
 		return End{Cause: command.Unstarted}
 	case s.Interrupted != nil:
 		return *s.Interrupted

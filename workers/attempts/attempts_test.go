@@ -127,17 +127,17 @@ func TestAProgramIsStoppedAndAHeldJobIsTakenBack(t *testing.T) {
 	n.after(t, time.Hour, "take back 2")
 }
 
-func TestAnOfferIsAcceptedOrWithdrawn(t *testing.T) {
+func TestATentativeAttemptIsAcceptedOrWithdrawn(t *testing.T) {
 	t.Parallel()
 	n := newNode()
 	accepted, ignored := n.begin(1), n.begin(2)
-	n.Offer(accepted)
-	n.Offer(ignored)
+	n.MakeTentative(accepted)
+	n.MakeTentative(ignored)
 	if !n.Accept(accepted) {
 		t.Error("it cannot be accepted")
 	}
 
-	n.after(t, OfferLasts, "take back 2")
+	n.after(t, AcceptWithin, "take back 2")
 	if n.Accept(ignored) {
 		t.Error("it was accepted too late")
 	}

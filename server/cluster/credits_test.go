@@ -23,7 +23,7 @@ func TestUnchangedCreditsArriveInTheEnd(t *testing.T) {
 	a, b, _ := three(t)
 	for applied := range uint64(2) {
 		credits := leader.Credits{Session: 3, Applied: applied}
-		b.Forwarder.Offer(credits)
+		b.Forwarder.SetCredits(credits)
 		a.wants(fmt.Sprintf("offer %+v", credits))
 	}
 }
