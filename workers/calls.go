@@ -3,6 +3,7 @@ package workers
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"pogod/internal/children"
 	"pogod/internal/command"
@@ -11,31 +12,36 @@ import (
 	"pogod/workers/attempts"
 )
 
-// The calls that runners make over the link.
+// The calls that worker scripts make over the link.
 
 // Next is a runner's call for its next job, and ends its previous attempt. It is answered when
 // there is a job, or with 0 when the script must leave its loop.
-func (rs *Runners) Next(c *link.Conn, worker string) error { return rs.ask(c, worker, nil, 0) }
+func (rs *Runners) Next(c *link.Conn, worker string) error {
+	return rs.Wait(c, worker, forever, true, 0)
+}
 
-// ask serves Next and Wait. limit is nil for Next.
-func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted uint64) error {
+// Wait is Next for a loop that has work of its own between jobs. If no job comes within wait, the answer is 1 and
+// nothing. A wait of 0 takes only a job that is ready now. Without take, only the time or the runner's end answers.
+// unstarted is the lease of the runner's last delivery if the script gives that back, and otherwise 0.
+//
+// A job that ends a longer wait is tentative: the script must accept it.
+func (rs *Runners) Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error {
 	script, known := rs.roster.script(worker)
 
 	rs.mu.Lock()
-	if !known && rs.loops.byConn[c] == nil {
+	if !known && rs.loops[c] == nil {
 		rs.mu.Unlock()
 		rs.cfg.Log.Warn("a worker that is not in the configuration asked for jobs; add it as [[worker]]",
 			"worker", worker, "pid", c.Peer.PID)
-		return c.Answer(0, nil)
+		return c.Answer(codeLeave, nil)
 	}
-	r := rs.loops.beginCall(c, worker, limit)
-	last, keeps := r.running, r.kept != nil
+	l := rs.loopOf(c, worker)
+	l.beginRequest(wait, take)
+	l.kept.collect()
+	last := l.running
 	rs.mu.Unlock()
 
-	if keeps {
-		last = rs.setAside(r)
-	}
-	rs.releaseHeld(c, "the attempt that reserved it has ended")
+	rs.removeReserver(c, "the attempt that reserved it has ended")
 
 	if last != nil {
 		cause := command.Unsettled
@@ -47,37 +53,35 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 		cancel()
 	}
 
-	rs.setFree(r)
+	l.serve()
 	return nil
 }
 
-// setFree lets a runner, which is in Next or Wait, have its next job or wait for it.
-func (rs *Runners) setFree(r *runner) {
+// Accept is a runner's call before it starts a tentative attempt. The answer is 1 if it may, and otherwise 0.
+func (rs *Runners) Accept(c *link.Conn, lease uint64) error {
 	rs.mu.Lock()
-	leave := rs.loops.letWait(r)
-	next := rs.matcher.startPending(r)
-	if limit := r.limit; r.waiting && limit != nil {
-		limit.stop()
-		limit.runner = r
-		limit.timer = rs.cfg.Clock.AfterFunc(cmp.Or(limit.wait, noWaitLimit), func() { rs.endWait(limit) })
+	l := rs.loops[c]
+	accepted := l != nil && l.runs(lease) && rs.attempts.Accept(l.running)
+	if !accepted {
+		rs.mu.Unlock()
+		return c.Answer(0, nil)
 	}
+	a := l.running
+	l.mustAccept = false
 	rs.mu.Unlock()
 
-	if next != nil {
-		rs.deliver(next)
-		return
+	if !recordBegun(rs.cfg.Progress, rs.cfg.Log, a) {
+		rs.finish(a, command.Unstarted, "")
+		return c.Answer(0, nil)
 	}
-	if leave {
-		_ = r.conn.Answer(0, nil) // a runner that is gone needs no answer
-	}
-	rs.signal()
+	return c.Answer(1, nil)
 }
 
 // AckAsync is a runner's ack of its attempt, which has no answer. The node owes it until it is committed.
 func (rs *Runners) AckAsync(c *link.Conn, lease uint64) {
 	rs.mu.Lock()
 	a := rs.attempts.Find(lease) // nil if the node has ended the attempt, and released its job
-	taken := a != nil && runnerOf(a).conn == c && rs.attempts.MarkAcked(a)
+	taken := a != nil && ownerOf(a).setting().conn == c && rs.attempts.MarkAcked(a)
 	if !taken {
 		rs.mu.Unlock()
 		return
@@ -105,21 +109,12 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 		text, cutShort = explainEnd(rs.attempts.State(a), text)
 	}
 
-	_, retired := rs.loops.leaving[pid]
-	switch {
-	case rs.roster.find(worker) == nil:
-	case text != "":
-		rs.restarts.addError(worker, text, rs.cfg.Clock.Now())
-	case surplus: // the load fell, and nothing takes its place
-	case retired:
-		rs.restarts.addReload(worker)
-	default:
-		rs.restarts.add(worker)
+	if text != "" || !surplus { // when the load has fallen, nothing takes its place
+		rs.countRestart(worker, pid, text)
 	}
-
-	r := rs.loops.byConn[c]
-	if r != nil {
-		r.waiting = false
+	l := rs.loops[c]
+	if l != nil {
+		l.request.stopWaiting()
 	}
 	rs.mu.Unlock()
 
@@ -127,13 +122,31 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 		children.Kill(pid, lease) // before the job can run again
 	}
 	reason := cmp.Or(text, "the script ended before the job was settled")
-	rs.releaseKept(r, command.Broke, reason)
+	if l != nil {
+		l.kept.end(command.Broke, reason)
+	}
 	released := a != nil && rs.finish(a, command.Broke, reason)
 
 	if text != "" && !released && !rs.cfg.Processes.Starting(pid) {
 		rs.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
 	}
 	return c.Answer(1, nil)
+}
+
+// countRestart counts a script that has ended. text is its error, or "". mu is held.
+func (rs *Runners) countRestart(worker string, pid int, text string) {
+	if rs.roster.find(worker) == nil {
+		return
+	}
+
+	s := rs.restarts[worker]
+	s.Restarts++
+	if text != "" {
+		s.LastError, s.LastErrorAt = text, rs.cfg.Clock.Now()
+	} else if rs.leaving[pid] {
+		s.Reloads++
+	}
+	rs.restarts[worker] = s
 }
 
 // explainEnd takes what PHP has said when a script ended during an attempt. It returns the real reason, and whether
@@ -149,35 +162,38 @@ func explainEnd(state attempts.State, text string) (reason string, cutShort bool
 // signal that killed the host, or the lost connection. The connections of a dead host call Closed
 // concurrently, so their releases share log entries.
 func (rs *Runners) Closed(c *link.Conn) {
-	rs.releaseHeld(c, queue.ReasonAbandoned)
+	rs.removeReserver(c, queue.ReasonAbandoned)
 
 	rs.mu.Lock()
-	r := rs.loops.remove(c)
-	if r == nil {
+	l := rs.loops[c]
+	if l == nil {
 		rs.mu.Unlock()
 		return
 	}
-	a := r.running
+	delete(rs.loops, c)
+	rs.matcher.remove(l)
+	l.request.stopWaiting()
+	a := l.running
 	interrupted := a != nil && rs.attempts.State(a).Interrupted != nil
+	needsReason := len(l.kept.held) > 0 || a != nil && !interrupted
 	rs.mu.Unlock()
 
-	rs.loseKept(r)
+	cause, reason, hasExited := command.Interrupted, queue.ReasonWorkerLost, false
+	if needsReason {
+		if e, ok := rs.cfg.Processes.Ended(c.Peer.PID); ok {
+			cause, reason = lostBy(e)
+			hasExited = true
+		}
+	}
+	l.kept.end(cause, reason)
+
 	switch {
 	case a == nil:
-		rs.signal()
-	case interrupted:
+		return
+	case interrupted, hasExited && !rs.cfg.Attempts.Settling(a.Delivery.Lease):
 		children.Kill(a.PID, a.Delivery.Lease)
-		rs.finish(a, command.TimedOut, "")
-	default:
-		cause, reason := command.Interrupted, queue.ReasonWorkerLost
-		if e, ok := rs.cfg.Processes.Ended(a.PID); ok {
-			cause, reason = lostBy(e)
-			if !rs.cfg.Attempts.Settling(a.Delivery.Lease) {
-				children.Kill(a.PID, a.Delivery.Lease)
-			}
-		} else {
-			rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease) // the handler still runs, but has lost its job
-		}
-		rs.finish(a, cause, reason)
+	case !hasExited:
+		rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease) // the handler still runs, but has lost its job
 	}
+	rs.finish(a, cause, reason)
 }

@@ -123,7 +123,7 @@ func TestWhenNoJobIsAskedAhead(t *testing.T) {
 	for name, c := range map[string]struct {
 		*bench
 		pause time.Duration
-	}{"a slow script": {newSingleBench(t), quickReturn}, "groups": {grouped, 0}, "a cluster": {newBench(t), 0}} {
+	}{"a slow script": {newSingleBench(t), ahead.QuickReturn}, "groups": {grouped, 0}, "a cluster": {newBench(t), 0}} {
 		k := c.runner("")
 		for range 3 {
 			if asked := c.creditsWith(c.holds(k)); asked.Ahead != 0 {
@@ -183,8 +183,8 @@ func TestAnotherKindOfCallWaitsUntilTheNextJobIsBack(t *testing.T) {
 	b.reconciled()
 	b.runners.mu.Lock()
 	defer b.runners.mu.Unlock()
-	if left := b.runners.reservers.comebacks; len(left) > 0 {
-		t.Error(left)
+	if b.runners.pending.Expects("reserve/q") {
+		t.Error("a call is still expected")
 	}
 }
 
@@ -237,7 +237,7 @@ func TestAClearWaitsForTheJobThatASlowAckHasReserved(t *testing.T) {
 	s := b.state
 	get(t, k.reserve("q", 0))
 	b.beginSettling(last.Lease)
-	b.clock.Advance(quickReturn)
+	b.clock.Advance(ahead.QuickReturn)
 	b.reconciled()
 
 	var next queue.Delivery
@@ -248,9 +248,7 @@ func TestAClearWaitsForTheJobThatASlowAckHasReserved(t *testing.T) {
 	})
 	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
 
-	b.runners.mu.Lock()
-	returned := b.runners.reservers.recall("reserve/q", 0)
-	b.runners.mu.Unlock()
+	returned := b.runners.recall("reserve/q")
 	b.reconciled()
 	if returned == nil || wake.Closed(returned) {
 		t.Fatal("a clear does not wait")

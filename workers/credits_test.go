@@ -61,7 +61,7 @@ func TestSlowRunnerIsNoCreditAhead(t *testing.T) {
 	slow := b.deliver(k, job("mail", "q", "2"))
 	b.settling(slow.Lease)
 	s.settle(slow.Lease)
-	b.clock.Advance(quickReturn)
+	b.clock.Advance(ahead.QuickReturn)
 	s.apply(func() {}) // look again
 	s.await(t, "the credit is taken back", func() bool { return s.free("mail") == 0 && s.credits.Applied == s.applied })
 	next := s.reserve(job("mail", "q", "3")) // it was reserved before that

@@ -133,10 +133,10 @@ func (rs *Runners) connections() (active map[*link.Conn]bool, connected map[stri
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	active, connected = map[*link.Conn]bool{}, map[string]bool{}
-	for c, res := range rs.reservers.byConn {
-		active[c] = res.waiting != nil || len(res.held) > 0
+	for c, res := range rs.reservers {
+		active[c] = res.request.waits || len(res.held) > 0
 	}
-	for _, r := range rs.loops.byConn {
+	for _, r := range rs.loops {
 		connected[r.worker] = true
 	}
 	return active, connected

@@ -8,20 +8,32 @@ import (
 	"pogod/workers/attempts"
 )
 
+// Leave stops delivering jobs to the runners of the host with this process id. Waiting runners are
+// told to leave their loops now, the others at their next call. Running jobs continue.
+func (rs *Runners) Leave(pid int) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	rs.leaving[pid] = true
+	rs.matcher.dismiss()
+	rs.signal()
+}
+
+// Left is called when a host has exited: its process id may be reused.
+func (rs *Runners) Left(pid int) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	delete(rs.leaving, pid)
+}
+
 // Drain stops handing out jobs, tells waiting runners to leave their loops, and waits
 // until no attempt runs and no asynchronous ack is owed, or ctx ends. It reports whether all have ended;
 // InterruptAll ends the others.
 func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.mu.Lock()
 	rs.roster.draining.Store(true)
-	calls := rs.reservers.endCalls()
-	rs.polls.EndAll()
+	rs.matcher.dismiss()
 	rs.mu.Unlock()
-
-	rs.dismissWaiting()
-	for _, r := range calls {
-		_ = r.conn.Answer(0, nothing) // a connection that is gone needs no answer
-	}
+	rs.signal()
 
 	// The order matters. No attempt begins any more, and only one that runs can add an ack.
 	return rs.attempts.WaitUntilEmpty(ctx) && rs.owed.WaitForAcks(ctx)
@@ -34,7 +46,9 @@ func (rs *Runners) InterruptAll() {
 	left := rs.attempts.MarkAll(attempts.End{Cause: command.Interrupted, Reason: "the node was shut down while it ran"})
 	for _, a := range left {
 		// Its handler may be stuck in a call, and run on. So its locks stay until the session ends, after the hosts.
-		runnerOf(a).handling.take().cancel()
+		if l, ok := a.Owner.(*loop); ok {
+			l.handling.take().cancel()
+		}
 	}
 	rs.mu.Unlock()
 

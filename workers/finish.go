@@ -2,13 +2,10 @@ package workers
 
 import (
 	"context"
-	"maps"
-	"slices"
 	"sync"
 	"time"
 
 	"pogod/internal/command"
-	"pogod/queue"
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
 )
@@ -46,11 +43,14 @@ func (rs *Runners) finishWithin(
 	ctx context.Context, a *attempts.Attempt, cause command.Cause, reason string,
 ) (released bool) {
 	rs.mu.Lock()
-	why, handler, ok := rs.matcher.end(a, attempts.End{Cause: cause, Reason: reason})
-	rs.mu.Unlock()
+	last, ok := rs.attempts.Remove(a)
 	if !ok {
+		rs.mu.Unlock()
 		return false
 	}
+	why := last.Outcome(attempts.End{Cause: cause, Reason: reason})
+	handler := ownerOf(a).vacate(a, why.Cause)
+	rs.mu.Unlock()
 
 	if why.Cause == command.Unstarted {
 		rs.cfg.Progress.Unstarted(a.Delivery.Lease)
@@ -66,31 +66,4 @@ func (rs *Runners) finishAll(ctx context.Context, all []*attempts.Attempt, cause
 		ended.Go(func() { rs.finishWithin(ctx, a, cause, reason) })
 	}
 	ended.Wait()
-}
-
-// finishHeld ends all attempts of a reserver that gets no more.
-func (rs *Runners) finishHeld(ctx context.Context, res *reserver, cause command.Cause, reason string) {
-	rs.mu.Lock()
-	held := slices.Collect(maps.Values(res.held))
-	rs.mu.Unlock()
-
-	rs.finishAll(ctx, held, cause, reason)
-
-	rs.mu.Lock()
-	settled := res.takeSettled() // reconcile may have added some meanwhile
-	rs.mu.Unlock()
-	forget(rs.cfg.Attempts, settled)
-}
-
-// forget lets the queue's client forget attempts that were settled.
-func forget(client Attempts, settled []queue.Delivery) {
-	if len(settled) == 0 {
-		return
-	}
-
-	ctx, cancel := settleContext()
-	defer cancel()
-	for i := range settled {
-		_, _ = client.End(ctx, &settled[i], command.Interrupted, "") // there is nothing left to release
-	}
 }

@@ -3,6 +3,7 @@ package workers
 import (
 	"context"
 	"errors"
+	"time"
 
 	"pogod/internal/link"
 )
@@ -26,13 +27,21 @@ func (rs *Runners) Handling(c *link.Conn) context.Context {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Tentative {
-		return r.handling.context()
-	}
-	if res := rs.reservers.byConn[c]; res != nil && res.working {
-		return res.handling.context()
+	if h, work := rs.handlerOf(c); work != 0 {
+		return h.context()
 	}
 	return nil
+}
+
+// handlerOf returns the handler that a connection runs, and the lease with which that began, or 0. mu is held.
+func (rs *Runners) handlerOf(c *link.Conn) (h *handling, work uint64) {
+	if l := rs.loops[c]; l != nil && l.running != nil && !rs.attempts.State(l.running).Tentative {
+		return &l.handling, l.running.Delivery.Lease
+	}
+	if r := rs.reservers[c]; r != nil {
+		return &r.handling, r.work
+	}
+	return nil, 0
 }
 
 // context returns the context of h, and makes it if h is empty.
@@ -63,5 +72,13 @@ func (h handling) untie(ctx context.Context, untie func(ctx context.Context, han
 	mayHaveLocks := h.cancel() // first, so that a call that still waits gets no lock
 	if mayHaveLocks {
 		untie(ctx, h.ctx)
+	}
+}
+
+func (h handling) untieWithin(limit time.Duration, untie func(ctx context.Context, handling any)) {
+	if h.ctx != nil {
+		ctx, cancel := context.WithTimeout(context.Background(), limit)
+		defer cancel()
+		h.untie(ctx, untie)
 	}
 }

@@ -26,9 +26,9 @@ func (s *fakeState) Untie(ctx context.Context, handling any) {
 func (b *bench) handling() context.Context {
 	var conn *link.Conn
 	b.runners.mu.Lock()
-	for conn = range b.runners.loops.byConn {
+	for conn = range b.runners.loops {
 	}
-	for conn = range b.runners.reservers.byConn {
+	for conn = range b.runners.reservers {
 	}
 	b.runners.mu.Unlock()
 	return b.runners.Handling(conn)

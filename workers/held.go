@@ -1,12 +1,15 @@
 package workers
 
 import (
+	"context"
 	"fmt"
-	"log/slog"
+	"maps"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
-	"pogod/internal/link"
+	"pogod/queue"
+	"pogod/workers/attempts"
 )
 
 // Every node keeps every reserved job in memory. Workers hold one each, but a script may call pogo_queue_reserve
@@ -31,56 +34,120 @@ func (h holding) reaches(limit holding) bool { return h.jobs >= limit.jobs || h.
 
 func (h *holding) add(jobs, bytes int) { h.jobs, h.bytes = h.jobs+jobs, h.bytes+bytes }
 
-// count counts the job of a runner against the limits of its reserver and of the node.
-func (all *reservers) count(r *runner, job holding) {
-	r.counted = job
-	r.reserver.holding.add(job.jobs, job.bytes)
-	all.holding.add(job.jobs, job.bytes)
+// account is what a script holds, or all scripts of the node.
+type account struct {
+	holding    holding
+	quietUntil time.Duration // no refusal is reported before, by Clock.Mono
 }
 
-// uncount undoes count, once. It is called as soon as the script begins to settle the job, because its next
-// call may come before reconcile has seen the result.
-func (all *reservers) uncount(r *runner) {
-	job := r.counted
-	if job.jobs == 0 {
+// heldJobs has the jobs that a script holds while it does other things. Runners.mu guards it.
+type heldJobs struct {
+	account
+	rs   *Runners
+	held map[*attempts.Attempt]holding // with what each counts against the limits
+
+	// Deliveries that were settled. client.Client remembers them until the next request, so a repeated
+	// ack, release, postpone or fail gets the same answer as the first.
+	settled []*queue.Delivery
+}
+
+func newHeldJobs(rs *Runners) heldJobs {
+	return heldJobs{rs: rs, held: map[*attempts.Attempt]holding{}}
+}
+
+// hold adds an attempt. It reports false if that is being ended.
+func (h *heldJobs) hold(a *attempts.Attempt) bool {
+	isOpen := h.rs.attempts.Hold(a)
+	if isOpen {
+		h.held[a] = holding{}
+		h.count(a, holding{1, a.Delivery.PayloadSize()})
+	}
+	return isOpen
+}
+
+// count sets what a held job counts against the limits. That is nothing as soon as the script begins to settle it,
+// because its next request may come before reconcile has seen the result.
+func (h *heldJobs) count(a *attempts.Attempt, as holding) {
+	if was, isHeld := h.held[a]; isHeld {
+		h.held[a] = as
+		h.holding.add(as.jobs-was.jobs, as.bytes-was.bytes)
+		h.rs.held.holding.add(as.jobs-was.jobs, as.bytes-was.bytes)
+	}
+}
+
+func (h *heldJobs) vacate(a *attempts.Attempt, _ command.Cause) handling {
+	h.count(a, holding{})
+	delete(h.held, a)
+	return handling{}
+}
+
+// dropSettled ends a held attempt whose job was settled. The owner of such an attempt embeds heldJobs.
+func dropSettled(a *attempts.Attempt) { a.Owner.(interface{ drop(*attempts.Attempt) }).drop(a) }
+
+func (h *heldJobs) drop(a *attempts.Attempt) {
+	h.vacate(a, command.Unsettled)
+	h.settled = append(h.settled, &a.Delivery)
+}
+
+// forgetSettled lets the queue's client forget the deliveries that were settled.
+func (h *heldJobs) forgetSettled() {
+	settled := h.settled
+	if len(settled) == 0 {
 		return
 	}
-	r.counted = holding{}
-	r.reserver.holding.add(-job.jobs, -job.bytes)
-	all.holding.add(-job.jobs, -job.bytes)
+
+	h.settled = nil
+	h.rs.mu.afterwards(func() {
+		ctx, cancel := settleContext()
+		defer cancel()
+		for _, d := range settled {
+			_, _ = h.rs.cfg.Attempts.End(ctx, d, command.Interrupted, "") // there is nothing left to release
+		}
+	})
 }
 
-// room returns how many jobs a call of res may get, if it is not refused.
-func (all *reservers) room(res *reserver) int {
-	if all.holding.reaches(maxHeldByNode) {
-		return 1
-	}
-	return min(maxHeldByConnection.jobs-res.holding.jobs, maxHeldByNode.jobs-all.holding.jobs)
+// release ends all attempts of a script that gets no more. It takes Runners.mu.
+func (h *heldJobs) release(ctx context.Context, cause command.Cause, reason string) {
+	h.rs.mu.Lock()
+	held := slices.Collect(maps.Keys(h.held))
+	h.rs.mu.Unlock()
+
+	h.rs.finishAll(ctx, held, cause, reason)
+
+	h.rs.mu.Lock()
+	defer h.rs.mu.Unlock()
+	h.forgetSettled() // reconcile may have added some meanwhile
 }
 
-// mayKeep reports whether a worker's script may keep another job beside those that res holds.
-func (all *reservers) mayKeep(res *reserver) bool {
-	return !res.holding.reaches(maxHeldByConnection) && !all.holding.reaches(maxHeldByNode)
-}
-
-// refusal is why a call of pogo_queue_reserve gets no job, and who hears of it.
-type refusal struct {
-	why       string
-	warn, log bool // the script; the node's log
-}
-
-// refusal returns nil if res may hold another job. now is by Clock.Mono.
-func (all *reservers) refusal(res *reserver, now time.Duration) *refusal {
-	var why string
-	switch {
-	case res.holding.reaches(maxHeldByConnection):
-		why = "this script holds " + res.holding.against(maxHeldByConnection)
-	case res.holding.jobs > 0 && all.holding.reaches(maxHeldByNode):
-		why = "the scripts of this node hold " + all.holding.against(maxHeldByNode)
-	default:
+// onlyJob returns the one job that the script has, or nil if it has none or several.
+func (h *heldJobs) onlyJob() *queue.Delivery {
+	if len(h.held)+len(h.settled) != 1 {
 		return nil
 	}
-	return &refusal{why: why, warn: timeToWarn(&res.quietUntil, now), log: timeToWarn(&all.quietUntil, now)}
+	for a := range h.held {
+		return &a.Delivery
+	}
+	return h.settled[0]
+}
+
+// room returns how many jobs a request may get, if it is not refused.
+func (h *heldJobs) room() int {
+	node := h.rs.held.holding
+	if node.reaches(maxHeldByNode) {
+		return 1
+	}
+	return min(maxHeldByConnection.jobs-h.holding.jobs, maxHeldByNode.jobs-node.jobs)
+}
+
+// refusal returns why the script may not reserve another job, or "".
+func (h *heldJobs) refusal() string {
+	switch node := h.rs.held.holding; {
+	case h.holding.reaches(maxHeldByConnection):
+		return "this script holds " + h.holding.against(maxHeldByConnection)
+	case h.holding.jobs > 0 && node.reaches(maxHeldByNode):
+		return "the scripts of this node hold " + node.against(maxHeldByNode)
+	}
+	return ""
 }
 
 // against says what is held, and what to do at that limit.
@@ -90,22 +157,25 @@ func (h holding) against(limit holding) string {
 }
 
 // timeToWarn reports whether the quiet time is over, and then begins the next.
-func timeToWarn(quietUntil *time.Duration, now time.Duration) bool {
-	if now < *quietUntil {
+func (a *account) timeToWarn(now time.Duration) bool {
+	if now < a.quietUntil {
 		return false
 	}
-	*quietUntil = now + warnEvery
+	a.quietUntil = now + warnEvery
 	return true
 }
 
-// answer answers the call that is refused.
-func (r *refusal) answer(c *link.Conn, queues []string, log *slog.Logger) error {
-	if r.log {
-		log.Warn("pogo_queue_reserve is refused", "reason", r.why, "pid", c.Peer.PID, "queues", queues)
+// refuse answers a request that is refused.
+func (r *reserver) refuse(why string) {
+	rs, now := r.rs, r.rs.cfg.Clock.Mono()
+	if rs.held.timeToWarn(now) {
+		details := []any{"reason", why, "pid", r.request.conn.Peer.PID, "queues", r.order.queues}
+		rs.mu.afterwards(func() { rs.cfg.Log.Warn("pogo_queue_reserve is refused", details...) })
 	}
+
 	var warning []byte
-	if r.warn {
-		warning = []byte(r.why)
+	if r.timeToWarn(now) {
+		warning = []byte(why)
 	}
-	return c.Answer(int32(command.Failure), warning)
+	r.request.answer(int32(command.Failure), warning)
 }

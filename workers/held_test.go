@@ -15,9 +15,8 @@ func (b *bench) holdsLarge(k *caller, as holding) queue.Delivery {
 	d := b.holds(k)
 	b.runners.mu.Lock()
 	defer b.runners.mu.Unlock()
-	r := runnerOf(b.runners.attempts.Find(d.Lease))
-	b.runners.reservers.uncount(r)
-	b.runners.reservers.count(r, as)
+	a := b.runners.attempts.Find(d.Lease)
+	a.Owner.(*reserver).count(a, as)
 	return d
 }
 
@@ -76,6 +75,6 @@ func TestNodeHoldsNoMoreThanItsLimit(t *testing.T) {
 	b.until("nothing is held", func() bool {
 		b.runners.mu.Lock()
 		defer b.runners.mu.Unlock()
-		return b.runners.reservers.holding == holding{}
+		return b.runners.held.holding == holding{}
 	})
 }

@@ -39,10 +39,12 @@ type Inspector struct {
 // setting is how an attempt runs.
 type setting struct {
 	delivery *queue.Delivery
+	conn     *link.Conn // of its script
 	pid      int
 	program  *Program // nil: a script runs it
 	reserved bool     // its script has taken it with pogo_queue_reserve, or has kept it
 	current  bool     // its script works on no other job
+	stays    bool     // it is a run that has asked to stay
 }
 
 func (in Inspector) find(lease uint64) (setting, error) {
@@ -55,14 +57,8 @@ func (in Inspector) find(lease uint64) (setting, error) {
 		return setting{}, errNotRunning
 	}
 
-	r := runnerOf(a)
-	s := setting{delivery: &a.Delivery, pid: a.PID, reserved: r.reserver != nil, current: true}
-	switch {
-	case r.execution != nil:
-		s.program = r.execution.program
-	case s.reserved:
-		s.current = rs.reservers.byConn[r.conn] == r.reserver && len(r.reserver.held) == 1
-	}
+	s := ownerOf(a).setting()
+	s.delivery = &a.Delivery
 	return s, nil
 }
 
@@ -127,7 +123,7 @@ func (in Inspector) Stack(ctx context.Context, lease uint64) (link.Stack, error)
 // are meant to last: a job that waits in its script for others, and a run that stays.
 func (in Inspector) LogSlow(lease uint64, after time.Duration) {
 	s, err := in.find(lease)
-	if err != nil || !s.current || in.stays(lease) {
+	if err != nil || !s.current || s.stays {
 		return
 	}
 
@@ -145,29 +141,14 @@ func (in Inspector) LogSlow(lease uint64, after time.Duration) {
 	log.Warn("a job is slow", "worker", d.Worker, "after", after.String(), where)
 }
 
-// stays reports whether the attempt is a run that has asked to stay.
-func (in Inspector) stays(lease uint64) bool {
-	rs := in.Runners
-	rs.mu.Lock()
-	defer rs.mu.Unlock()
-
-	a := rs.attempts.Find(lease)
-	return a != nil && runnerOf(a).execution != nil && runnerOf(a).execution.stays.Load()
-}
-
 // WorkOf returns a number for the handler that a connection runs, or 0 outside of one.
 func (in Inspector) WorkOf(c *link.Conn) uint64 {
 	rs := in.Runners
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Tentative {
-		return r.running.Delivery.Lease
-	}
-	if res := rs.reservers.byConn[c]; res != nil && res.working {
-		return res.firstLease
-	}
-	return 0
+	_, work := rs.handlerOf(c)
+	return work
 }
 
 // Works reports whether a process still runs the handler that WorkOf has named. known is false if the process has not
@@ -180,13 +161,13 @@ func (in Inspector) Works(pid int, work uint64) (works, known bool) {
 	if a := rs.attempts.Find(work); a != nil && a.PID == pid {
 		return true, true
 	}
-	for c, res := range rs.reservers.byConn {
-		if c.Peer.PID == pid && res.working && res.firstLease == work {
+	for c, res := range rs.reservers {
+		if c.Peer.PID == pid && work != 0 && res.work == work {
 			return true, true
 		}
 		known = known || c.Peer.PID == pid
 	}
-	for c := range rs.loops.byConn {
+	for c := range rs.loops {
 		known = known || c.Peer.PID == pid
 	}
 	return false, known

@@ -27,8 +27,32 @@ type Payloads interface {
 
 // parcel has the attempts that one answer delivers.
 type parcel struct {
-	attempts []*attempts.Attempt // of one connection; never empty
-	isList   bool
+	conn     *link.Conn
+	attempts []*attempts.Attempt // never empty
+	encode   func(messages []message, firstLease uint64) ([]byte, error)
+	withheld func() // lets the request go on, if the parcel is not delivered
+
+	sized int // how many of the attempts hasRoomFor has counted
+	bytes int // of their messages; shelved payloads count unquoted
+}
+
+// hasRoomFor reports whether the answer has room for another job.
+func (p *parcel) hasRoomFor(d *queue.Delivery) bool {
+	for ; p.sized < len(p.attempts); p.sized++ {
+		p.bytes += messageSize(&p.attempts[p.sized].Delivery)
+	}
+	return p.bytes+messageSize(d) < link.MaxFrame
+}
+
+// messageOverhead bounds what a message has beside its payload, in bytes.
+const messageOverhead = 2 << 10
+
+func messageSize(d *queue.Delivery) int {
+	const worst = 6 // bytes of JSON for one
+	if len(d.Payload) <= messageOverhead {
+		return messageOverhead + worst*len(d.Payload) + d.Shelved
+	}
+	return messageOverhead + queuejson.QuotedSize(d.Payload)
 }
 
 // shelved returns how many bytes of its payloads must be read from the data file.
@@ -49,7 +73,7 @@ func (p *parcel) pack(from Payloads) (body []byte, dropped []*attempts.Attempt, 
 	dropped = p.attempts[len(messages):]
 	p.attempts = p.attempts[:len(messages)]
 
-	body, err = p.encode(messages)
+	body, err = p.encode(messages, p.attempts[0].Delivery.Lease)
 	if len(body)+4 > link.MaxFrame {
 		err = fmt.Errorf("the payload takes %d bytes as JSON, more than a message may have: %w",
 			len(body), link.ErrTooLong)
@@ -66,7 +90,7 @@ func (p *parcel) read(from Payloads) ([]message, error) {
 		if err != nil {
 			return nil, err
 		}
-		if p.isList {
+		if len(p.attempts) > 1 {
 			size += messageOverhead + queuejson.QuotedSize(payload)
 		}
 		if i > 0 && size >= link.MaxFrame {
@@ -77,15 +101,18 @@ func (p *parcel) read(from Payloads) ([]message, error) {
 	return messages, nil
 }
 
-func (p *parcel) encode(messages []message) ([]byte, error) {
-	first, lease := &messages[0], p.attempts[0].Delivery.Lease
-	switch {
-	case p.isList:
-		payloads := queuejson.Payloads(messages, func(m *message) *string { return &m.Payload })
-		return queuejson.Append(nil, messages, payloads...)
-	case runnerOf(p.attempts[0]).reserver != nil:
-		return queuejson.Append(nil, first, &first.Payload)
-	case strings.HasPrefix(first.Queue, command.RunQueues): // for call_for_run in phpext/ext/worker.c
+func encodeList(messages []message, _ uint64) ([]byte, error) {
+	payloads := queuejson.Payloads(messages, func(m *message) *string { return &m.Payload })
+	return queuejson.Append(nil, messages, payloads...)
+}
+
+func encodeOne(messages []message, _ uint64) ([]byte, error) {
+	return queuejson.Append(nil, &messages[0], &messages[0].Payload)
+}
+
+func encodeForLoop(messages []message, lease uint64) ([]byte, error) {
+	first := &messages[0]
+	if strings.HasPrefix(first.Queue, command.RunQueues) { // for call_for_run in phpext/ext/worker.c
 		return link.AppendDelivery(nil, lease, []byte(first.ID+" "+first.Payload)), nil
 	}
 	return queuejson.Append(link.AppendDelivery(nil, lease, nil), first, &first.Payload)

@@ -10,16 +10,31 @@ import (
 	"pogod/workers/attempts"
 )
 
-func TestAJobWithoutRoomGoesBackWithoutATry(t *testing.T) {
-	t.Parallel()
-	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
-	b.budget = memory.NewBudget(64<<20, func() time.Duration { return time.Millisecond })
+// withoutRoom returns a node whose memory another claim has, and a job that waits so long for some.
+func withoutRoom(t *testing.T, wait time.Duration) (b *bench, other *memory.Claim, large queue.Delivery) {
+	b = &bench{t: t, state: newFakeState(), clock: newSpyClock()}
+	b.budget = memory.NewBudget(64<<20, func() time.Duration { return wait })
 	b.start(nil)
-	other := b.budget.For(memory.Local)
+	other = new(b.budget.For(memory.Local))
 	other.Await(1 << 20)
 
-	large := job("mail", "q", "")
+	large = job("mail", "q", "")
 	large.Shelved = 100_000
+	return b, other, large
+}
+
+func TestASleepGoesOnAfterAJobWithoutRoom(t *testing.T) {
+	t.Parallel()
+	b, _, large := withoutRoom(t, time.Millisecond)
+	b.runner("mail").wait(time.Minute, 1)
+	b.clock.await(t, time.Minute)
+	b.state.reserve(large)
+	b.state.await(t, "a credit again", func() bool { return len(b.state.ends) > 0 && b.state.free("mail") == 1 })
+}
+
+func TestAJobWithoutRoomGoesBackWithoutATry(t *testing.T) {
+	t.Parallel()
+	b, other, large := withoutRoom(t, time.Millisecond)
 	call := b.runner("mail").next()
 	isFree := func() bool { return b.state.free("mail") > 0 }
 	b.state.await(t, "a credit", isFree)
@@ -36,14 +51,7 @@ func TestAJobWithoutRoomGoesBackWithoutATry(t *testing.T) {
 
 func TestAJobThatLosesItsLeaseWhileItWaitsIsNotDelivered(t *testing.T) {
 	t.Parallel()
-	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
-	b.budget = memory.NewBudget(64<<20, func() time.Duration { return time.Hour })
-	b.start(nil)
-	other := b.budget.For(memory.Local)
-	other.Await(1 << 20)
-
-	large := job("mail", "q", "")
-	large.Shelved = 100_000
+	b, other, large := withoutRoom(t, time.Hour)
 	call := b.runner("mail").next()
 	b.state.await(t, "a credit", func() bool { return b.state.free("mail") > 0 })
 	b.state.reserve(large)
@@ -59,7 +67,7 @@ func TestAJobThatLosesItsLeaseWhileItWaitsIsNotDelivered(t *testing.T) {
 
 func TestAListDropsWhatDoesNotFit(t *testing.T) {
 	t.Parallel()
-	p := &parcel{isList: true}
+	p := &parcel{encode: encodeList}
 	for _, size := range []int{100, 100, 3 << 20} {
 		p.attempts = append(p.attempts, &attempts.Attempt{Delivery: queue.Delivery{Payload: make([]byte, size)}})
 	}

@@ -4,25 +4,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"os/exec"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
 
 	"pogod/internal/children"
-	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/raftfsm/leader"
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
 	"pogod/workers/joblog"
-	"pogod/workers/progress"
 )
 
 // Program is what a worker starts for each job: the script or the command of a schedule. Its exit
@@ -44,91 +41,102 @@ type retryLater interface {
 	RetryAfter() time.Duration
 }
 
-// programs runs the Program of each worker that has one, and bounds how many run at once.
-type programs struct {
-	roster *roster
-	ack    func(ctx context.Context, queue, delivery string) error
-	settle func(ctx context.Context, all []client.Settlement) []error
-	output func(worker string, lease uint64, text string)
-	clock  clock.Clock
-	log    *slog.Logger
+// launcher is the runner of a worker with a Program. It starts that for each job, and bounds how many run at once.
+type launcher struct {
+	rs      *Runners
+	worker  string
+	running int
+}
 
-	payloads Payloads
-	progress *progress.Record
+// addLaunchers gives one to each worker with a Program. mu is held.
+func (rs *Runners) addLaunchers() {
+	for _, w := range rs.roster.workers() {
+		if w.Program != nil && rs.launchers[w.Name] == nil {
+			rs.launchers[w.Name] = &launcher{rs: rs, worker: w.Name}
+			rs.matcher.add(rs.launchers[w.Name])
+		}
+	}
+}
 
-	mu      sync.Mutex     // guards running; nothing else is called while it is held
-	running map[string]int // by worker
+// free returns how many more programs may start.
+func (l *launcher) free() int {
+	if w := l.rs.roster.find(l.worker); w != nil && w.Program != nil {
+		return w.Program.Most - l.running
+	}
+	return 0
+}
+
+func (l *launcher) credits(time.Time) leader.Worker {
+	return leader.Worker{Name: l.worker, Free: l.free()}
+}
+
+func (l *launcher) take(d *queue.Delivery) bool {
+	if l.free() <= 0 {
+		return false
+	}
+	l.running++
+
+	rs := l.rs
+	ctx, stop := context.WithCancel(context.Background())
+	e := &execution{cfg: &rs.cfg, launcher: l, program: rs.roster.find(l.worker).Program}
+	a := &attempts.Attempt{Delivery: *d, Began: rs.cfg.Clock.Now(), Stop: stop, Owner: e}
+	rs.attempts.Add(a)
+	rs.attempts.StartTimeout(a)
+
+	rs.wg.Go(func() { // ended with the program, by its time-out or by InterruptAll
+		cause, reason := e.execute(ctx, a)
+		stop()
+		rs.finish(a, cause, reason)
+	})
+	return true
+}
+
+func (*launcher) beginRound()                      {}
+func (*launcher) endRound(time.Time) time.Duration { return 0 }
+
+// dismiss forgets a launcher whose Program is gone.
+func (l *launcher) dismiss() {
+	if l.running == 0 && l.free() == 0 {
+		delete(l.rs.launchers, l.worker)
+		l.rs.matcher.remove(l)
+	}
 }
 
 // execution is one start of a Program.
 type execution struct {
-	worker  string
-	program *Program
-	ctx     context.Context //nolint:containedctx // stop may be called before the program starts
-	stop    context.CancelFunc
-	pid     atomic.Int64 // 0 until it has started
-	stays   atomic.Bool  // it has asked whether it may stay
+	cfg      *Config
+	launcher *launcher
+	program  *Program
+	pid      atomic.Int64 // 0 until it has started
+	stays    atomic.Bool  // it has asked whether it may stay
 }
 
-// free returns how many more programs a worker may start.
-func (p *programs) free(w *Worker) int {
-	if w.Program == nil {
-		return 0
-	}
+func (*execution) settles(*attempts.Attempt, bool, time.Time) bool { return false }
 
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return w.Program.Most - p.running[w.Name]
+func (e *execution) vacate(*attempts.Attempt, command.Cause) handling {
+	e.launcher.running--
+	return handling{}
 }
 
-// claim takes a place for one more program of a worker, and returns nil if there is none. The caller must pass the
-// result to execute.
-func (p *programs) claim(worker string) *execution {
-	w := p.roster.find(worker)
-	if w == nil || w.Program == nil || p.roster.isDraining() {
-		return nil
-	}
-
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.running[worker] >= w.Program.Most {
-		return nil
-	}
-	p.running[worker]++
-
-	ctx, stop := context.WithCancel(context.Background())
-	return &execution{worker: worker, program: w.Program, ctx: ctx, stop: stop}
-}
-
-// vacate frees the place of a program that has ended.
-func (p *programs) vacate(e *execution) {
-	e.stop()
-
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.running[e.worker]--
-	if p.running[e.worker] == 0 {
-		delete(p.running, e.worker)
-	}
+func (e *execution) setting() setting {
+	return setting{pid: int(e.pid.Load()), program: e.program, current: true, stays: e.stays.Load()}
 }
 
 // execute runs the program of an attempt and acks the job, or says why the job must be released.
-func (p *programs) execute(e *execution, a *attempts.Attempt) (command.Cause, string) {
-	defer p.vacate(e)
-
-	if !recordBegun(p.progress, p.log, a) {
+func (e *execution) execute(ctx context.Context, a *attempts.Attempt) (command.Cause, string) {
+	if !recordBegun(e.cfg.Progress, e.cfg.Log, a) {
 		return command.Unstarted, ""
 	}
-	if err := p.call(e, a); err != nil {
+	if err := e.call(ctx, a); err != nil {
 		if later, ok := errors.AsType[retryLater](err); ok && later.RetryAfter() > a.Delivery.Backoff {
-			p.releaseFor(&a.Delivery, later.RetryAfter(), err.Error())
+			e.releaseFor(&a.Delivery, later.RetryAfter(), err.Error())
 		}
 		return command.Broke, err.Error()
 	}
 
 	ctx, cancel := settleContext()
 	defer cancel()
-	if err := p.ack(ctx, a.Delivery.Queue, a.Delivery.ID()); err != nil {
+	if err := e.cfg.Ack(ctx, a.Delivery.Queue, a.Delivery.ID()); err != nil {
 		// If the ack was proposed, the node owes it, and does not release the job.
 		return command.Interrupted, "it ended well, but the cluster could not be told: " + err.Error()
 	}
@@ -136,33 +144,33 @@ func (p *programs) execute(e *execution, a *attempts.Attempt) (command.Cause, st
 }
 
 // releaseFor releases a job with a delay. If that is not committed, the end of the attempt repeats it.
-func (p *programs) releaseFor(d *queue.Delivery, delay time.Duration, reason string) {
+func (e *execution) releaseFor(d *queue.Delivery, delay time.Duration, reason string) {
 	ctx, cancel := settleContext()
 	defer cancel()
 
 	release := client.Settlement{Op: command.Release, Queue: d.Queue, Delivery: d.ID(), Delay: delay, Reason: reason}
-	errs := p.settle(ctx, []client.Settlement{release})
+	errs := e.cfg.Settle(ctx, []client.Settlement{release})
 	if errs[0] == nil {
-		joblog.Release(p.log, d, command.Asked, reason)
+		joblog.Release(e.cfg.Log, d, command.Asked, reason)
 	}
 }
 
-func (p *programs) call(e *execution, a *attempts.Attempt) error {
+func (e *execution) call(ctx context.Context, a *attempts.Attempt) error {
 	program, d := e.program, &a.Delivery
 	if program.Func != nil {
-		payload, err := p.payloads.PayloadOf(e.ctx, d)
+		payload, err := e.cfg.Payloads.PayloadOf(ctx, d)
 		if err != nil {
 			return err
 		}
-		return program.Func(e.ctx, []byte(payload))
+		return program.Func(ctx, []byte(payload))
 	}
 
-	printed := func(text string) { p.output(e.worker, d.Lease, text) }
-	state, err := program.run(e.ctx, string(d.Payload), printed, &e.pid, p.stayingRun(e, a))
+	printed := func(text string) { e.cfg.Output(d.Worker, d.Lease, text) }
+	state, err := program.run(ctx, string(d.Payload), printed, &e.pid, e.stayingRun(a))
 	switch {
 	case state == nil:
 		return fmt.Errorf("it could not be started in %s: %w", program.Dir, err)
-	case !state.Success() || e.ctx.Err() != nil:
+	case !state.Success() || ctx.Err() != nil:
 		return errors.New(hosts.ExitReason(state, ""))
 	}
 	return nil

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"strings"
 	"sync/atomic"
@@ -23,34 +22,31 @@ type askedPause time.Duration
 func (askedPause) Error() string               { return "busy" }
 func (p askedPause) RetryAfter() time.Duration { return time.Duration(p) }
 
-// newPrograms has one worker, "run", whose jobs are acked without fail.
-func newPrograms(program *Program) *programs {
-	return &programs{
-		payloads: newFakeState(),
-		roster:   newRoster(Worker{Name: "run", Program: program}), running: map[string]int{},
-		ack: func(context.Context, string, string) error { return nil }, log: slog.New(slog.DiscardHandler),
-	}
-}
-
 func TestNoMoreProgramsRunThanTheWorkerAllows(t *testing.T) {
 	t.Parallel()
-	p := newPrograms(&Program{Most: 2, Func: func(context.Context, []byte) error { return nil }})
-	worker := p.roster.find("run")
-
-	first, second := p.claim("run"), p.claim("run")
-	if first == nil || second == nil || p.free(worker) != 0 || p.claim("run") != nil || p.claim("other") != nil {
-		t.Fatalf("%v and %v run, and %d more may", first, second, p.free(worker))
+	exit := make(chan struct{})
+	defer close(exit)
+	run := func(context.Context, []byte) error {
+		<-exit
+		return errors.New("busy")
+	}
+	b := newBench(t, Worker{Name: "run", Program: &Program{Most: 2, Func: run}})
+	s := b.state
+	for _, worker := range []string{"other", "run", "run", "run"} {
+		s.reserve(job(worker, "q", "x"))
+	}
+	b.reconciled()
+	if now := s.seen(); now.running != 2 || now.credits.Workers[0].Free != 0 {
+		t.Fatalf("%+v", now)
 	}
 
-	p.execute(first, &attempts.Attempt{})
-	if n := p.free(worker); n != 1 {
-		t.Errorf("%d may start after the end of one", n)
-	}
+	exit <- struct{}{}
+	exit <- struct{}{}
+	s.await(t, "the third runs, and one more may", func() bool { return len(s.running) == 1 && s.free("run") == 1 })
 
-	p.roster.draining.Store(true)
-	if p.claim("run") != nil {
-		t.Error("a program starts while the node drains")
-	}
+	b.runners.roster.draining.Store(true)
+	s.reserve(job("run", "q", "x"))
+	s.await(t, "none starts while the node drains", func() bool { return len(s.gaveBack) == 2 })
 }
 
 func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
@@ -62,14 +58,14 @@ func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
 	} {
 		var delay time.Duration
 		program := &Program{Most: 1, Func: func(context.Context, []byte) error { return failure }}
-		p := newPrograms(program)
-		p.settle = func(_ context.Context, all []client.Settlement) []error {
+		e := &execution{cfg: &newStepped(t).cfg, program: program}
+		e.cfg.Settle = func(_ context.Context, all []client.Settlement) []error {
 			delay = all[0].Delay
 			return []error{nil}
 		}
 
 		a := &attempts.Attempt{Delivery: queue.Delivery{Backoff: 10 * time.Second}}
-		cause, reason := p.execute(p.claim("run"), a)
+		cause, reason := e.execute(t.Context(), a)
 		if delay != want || cause != command.Broke || reason != "busy" {
 			t.Errorf("%#v: a delay of %s, and then %v %q", failure, delay, cause, reason)
 		}

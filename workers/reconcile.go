@@ -2,10 +2,14 @@ package workers
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/raftfsm/leader"
+	"pogod/workers/ahead"
+	"pogod/workers/attempts"
 	"pogod/workers/joblog"
 )
 
@@ -39,76 +43,80 @@ func (rs *Runners) run() {
 // "no job" to calls with a wait of 0. It returns buf for reuse, and when to run again.
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
-
-	// Find the calls that will get no job before reading the reservations. In the other order, a job that is reserved
-	// in between would look neither ready nor reserved, and its call would be answered "no job".
 	rs.mu.Lock()
-	emptyReserves := rs.reservers.callsWithoutJobs(rs.cfg.Reservations, rs.pending)
-	emptyWaits := rs.loops.callsWithoutJobs()
-	rs.polls.BeginRound(func(queues []string) bool { return anyReady(rs.cfg.Reservations, queues) })
+	rs.matcher.beginRound()
 	rs.mu.Unlock()
 
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
 	seen := observation{session, applied, rs.cfg.Session.Freshness(session, applied)}
-	rs.cfg.Progress.Follow(session, func(lease uint64) bool { return findLease(reserved, lease) != nil })
+	find := func(lease uint64) *queue.Delivery { return findLease(reserved, lease) }
+	rs.cfg.Progress.Follow(session, func(lease uint64) bool { return find(lease) != nil })
 	now := rs.cfg.Clock.Now()
 
 	rs.mu.Lock()
-	todo := rs.matcher.match(reserved, seen, now)
+	rs.owed.Observe(reserved, seen.freshness)
+	late, again := rs.matcher.match(reserved, seen, now)
+	rs.endRecalls()
+	marked := rs.attempts.Sweep(find, seen.freshness, dropSettled)
 	credits := rs.matcher.credits(now)
-	emptyReserves, hasMore := rs.reservers.stillWithoutJobs(emptyReserves, rs.cfg.Reservations, rs.pending)
-	rs.mu.Unlock()
+	rs.mu.unlockAnd(func() { rs.tellLeader(credits) }) // before any answer, for that may lead to newer credits
 
-	if session != 0 {
-		rs.cfg.Leader.SetCredits(credits)
-	}
-	rs.carryOut(&todo)
-	for _, r := range emptyReserves {
-		rs.answerNothing(r)
-	}
-	if hasMore {
-		rs.signal()
+	rs.stop(marked)
+	for _, d := range late {
+		rs.wg.Go(func() { rs.owed.GiveBack(&d) }) // ended by settleTimeout
 	}
 
-	// Find the sleepers to wake after the match, because a job that it has left pending wakes them too.
-	rs.mu.Lock()
-	woken, wakeIn := rs.loops.sleepersToWake(rs.pending)
-	rs.mu.Unlock()
-
-	for _, limit := range append(emptyWaits, woken...) {
-		rs.endWait(limit)
+	if slices.ContainsFunc(credits.Workers, func(w leader.Worker) bool { return w.Ahead > 0 }) {
+		again = sooner(again, ahead.IdleAfter) // a node that has become idle needs no jobs ahead
 	}
-	return reserved, sooner(sooner(todo.again, wakeIn), lapsesIn(&credits))
+	return reserved, again
 }
 
-// carryOut does what the matcher has decided. Whatever is proposed gets a goroutine, which ends by settleTimeout, so
-// that reconcile does not wait for the log.
-func (rs *Runners) carryOut(todo *plan) {
-	for _, a := range todo.start {
-		rs.deliver(a)
+func (rs *Runners) tellLeader(credits leader.Credits) {
+	if credits.Session != 0 {
+		rs.cfg.Leader.SetCredits(credits)
 	}
-	for _, list := range todo.lists {
-		rs.send(&parcel{attempts: list.attempts, isList: true})
-	}
+}
 
-	for _, a := range todo.stop.Lost {
+// settling is called when a handler begins to settle its job. If its script is expected back, the leader
+// hears of that now. Then one entry settles this job and reserves the next: one sync per job instead of two.
+func (rs *Runners) settling(a *attempts.Attempt) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+
+	now := rs.cfg.Clock.Now()
+	state := rs.attempts.MarkSettled(a, now)
+	inTime := state.Interrupted == nil && rs.attempts.Find(a.Delivery.Lease) == a
+	isCredit := ownerOf(a).settles(a, inTime, now)
+	if isCredit && rs.matcher.seen.isFresh() {
+		rs.creditNextBatch(now)
+	}
+}
+
+// creditNextBatch tells the leader the credits together with a command that the caller proposes next. mu is held.
+func (rs *Runners) creditNextBatch(now time.Time) {
+	credits := rs.matcher.credits(now)
+	credits.Follows = true
+	rs.mu.afterwards(func() { rs.tellLeader(credits) })
+}
+
+// stop stops the attempts that must not go on. Whatever is proposed gets a goroutine, which ends by settleTimeout, so
+// that reconcile does not wait for the log.
+func (rs *Runners) stop(marked attempts.Marked) {
+	for _, a := range marked.Lost {
 		joblog.For(rs.cfg.Log, &a.Delivery).Warn("an attempt lost its lease and is interrupted")
-		if runnerOf(a).reserver != nil {
+		if rs.attempts.State(a).Held {
 			rs.wg.Go(func() { rs.takeBack(a, command.Interrupted) })
 		} else {
 			rs.attempts.Interrupt(a)
 		}
 	}
-	for _, a := range todo.stop.Unanswered {
+	for _, a := range marked.Unanswered {
 		rs.wg.Go(func() { rs.finish(a, command.Interrupted, "") })
 	}
-	for _, a := range todo.stop.Deleted {
+	for _, a := range marked.Deleted {
 		joblog.For(rs.cfg.Log, &a.Delivery).Info("a job was deleted while it ran, and is interrupted")
 		rs.attempts.Interrupt(a)
-	}
-
-	for _, d := range todo.late {
-		rs.wg.Go(func() { rs.owed.GiveBack(&d) })
 	}
 }
 

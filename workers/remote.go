@@ -7,7 +7,6 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/queue"
-	"pogod/workers/polls"
 )
 
 const (
@@ -55,7 +54,7 @@ func NewRemote(rs *Runners, cfg RemoteConfig) *Remote {
 	return &Remote{cfg: cfg, runners: rs, pollers: pollers{byName: map[string]*Poller{}}}
 }
 
-// Poll returns an offer, or nil if no job may run once wait is over. Its errors are those above, and polls.ErrTooMany.
+// Poll returns an offer, or nil if no job may run once wait is over. Its errors are those above, and errTooManyPolls.
 func (r *Remote) Poll(ctx context.Context, asked Poll, wait time.Duration) (*queue.Delivery, error) {
 	p, err := r.begin(asked)
 	if err != nil {
@@ -79,7 +78,9 @@ func (r *Remote) PollWith(ctx context.Context, asked Poll, settle func() error) 
 		return nil, settle()
 	}
 
-	r.runners.creditNextBatch()
+	r.runners.mu.Lock()
+	r.runners.creditNextBatch(r.runners.cfg.Clock.Now())
+	r.runners.mu.Unlock()
 	if err := settle(); err != nil {
 		p.cancel()
 		return nil, err
@@ -121,11 +122,11 @@ func (r *Remote) Refresh() (queues []string) {
 
 func (r *Remote) makesOffers() bool { return r.cfg.InTouch() && !r.runners.roster.isDraining() }
 
-// openPoll is a poll in the table. It needs a call of await or of cancel.
+// openPoll is a poll in its line. It needs a call of await or of cancel.
 type openPoll struct {
 	*Remote
 	asked  Poll
-	entry  *polls.Poll
+	entry  *waitingPoll
 	poller *Poller
 }
 
@@ -135,9 +136,7 @@ func (r *Remote) begin(asked Poll) (*openPoll, error) {
 	}
 
 	rs := r.runners
-	rs.mu.Lock()
-	entry, err := rs.polls.Add(asked.Queues)
-	rs.mu.Unlock()
+	entry, err := rs.addPoll(asked.Queues)
 	if err != nil {
 		return nil, err
 	}
@@ -154,13 +153,13 @@ func (p *openPoll) await(ctx context.Context, limit time.Duration) (*queue.Deliv
 
 	for {
 		select {
-		case <-p.entry.Done:
+		case <-p.entry.done:
 		case <-ctx.Done():
 		case <-look:
 			timer.Reset(checkPollEvery)
 		}
 
-		done := wake.Closed(p.entry.Done)
+		done := wake.Closed(p.entry.done)
 		err := p.obstacle()
 		if err == nil && !done && (ctx.Err() != nil || clock.Mono() >= end) {
 			err = ErrOfferLate
@@ -172,7 +171,7 @@ func (p *openPoll) await(ctx context.Context, limit time.Duration) (*queue.Deliv
 			return nil, err
 		case done:
 			p.pollers.end(p.poller, clock.Now())
-			return p.entry.Offer, nil
+			return p.entry.offer, nil
 		}
 	}
 }
@@ -188,17 +187,9 @@ func (p *openPoll) obstacle() error {
 	return nil
 }
 
-func (p *openPoll) endWait() { p.change(p.runners.polls.EndWait) }
+func (p *openPoll) endWait() { p.runners.endWait(p.entry) }
 
 func (p *openPoll) cancel() {
-	p.change(p.runners.polls.Cancel)
+	p.runners.cancelPoll(p.entry)
 	p.pollers.end(p.poller, p.runners.cfg.Clock.Now())
-}
-
-// change calls a method of the table, and lets reconcile see its effect.
-func (p *openPoll) change(method func(*polls.Poll)) {
-	p.runners.mu.Lock()
-	method(p.entry)
-	p.runners.mu.Unlock()
-	p.runners.signal()
 }

@@ -2,24 +2,17 @@ package workers
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/link"
-	"pogod/workers/attempts"
+	"pogod/internal/wake"
+	"pogod/workers/ahead"
 )
 
-// pogo_queue_reserve is for scripts that have their own loop. A connection may ask for a delivery at any time, and
-// hold several. While it waits, the leader counts it as a free runner of a worker named after its queues.
-// Each delivery is a normal attempt, with a runner of its own. It belongs to the connection, and nobody can
-// interrupt it.
-
-// noWaitLimit bounds a call with a wait of 0. Even a ready job must be reserved through the log,
-// and another runner may get it first.
-const noWaitLimit = time.Second
-
-// nothing is the answer without a delivery.
-var nothing = []byte("null")
+// null is the answer of Reserve without a delivery.
+var null = []byte("null")
 
 // Reserve is a connection's call for one delivery, from the first of the queues that has a job. The
 // answer is 1 and the delivery's message, or 1 and "null" if no job came within wait. A draining
@@ -29,108 +22,125 @@ var nothing = []byte("null")
 // With most above 0, the answer is a list of up to that many messages. It does not wait for more than the first.
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
 	rs.endWork(c)
-
-	noWait := wait <= 0
-	if noWait {
-		wait = noWaitLimit
-	}
+	q := &request{rs: rs, conn: c, frame: c.Frames, wait: max(wait, 0), nothing: null}
 
 	rs.mu.Lock()
-	res := rs.reservers.beginCall(c)
-	settled := res.takeSettled()
-	refusal := rs.reservers.refusal(res, rs.cfg.Clock.Mono())
-	draining := rs.roster.isDraining()
-	returns := res.next.calls(queues, most, rs.cfg.Clock.Now())
-	empty := noWait && !res.next.mayBeAhead(queues) && !anyAhead(rs.pending, queues) &&
-		!anyReady(rs.cfg.Reservations, queues)
-
-	var next *attempts.Attempt
-	if refusal == nil && !draining && !empty {
-		r := &runner{conn: c, worker: reserveWorker(queues), waiting: true, reserver: res}
-		res.waiting = r
-		res.queues = queues
-		res.noWait = noWait
-		res.most = min(most, rs.reservers.room(res))
-		res.needs, res.returns = rs.cfg.Reservations.Applied(), returns
-		next = rs.matcher.startNext(res)
-		if next == nil {
-			res.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.answerNothing(r) })
-		}
+	defer rs.mu.Unlock()
+	r := rs.reservers[c]
+	if r == nil {
+		r = &reserver{heldJobs: newHeldJobs(rs), request: q, pace: ahead.NewPace()}
+		rs.reservers[c] = r
+		rs.matcher.add(r)
 	}
-	rs.mu.Unlock()
+	now := rs.cfg.Clock.Now()
+	r.forgetSettled()
+	r.beginRequest(q, queues, most, now)
 
-	forget(rs.cfg.Attempts, settled)
-	switch {
-	case refusal != nil:
-		return refusal.answer(c, queues, rs.cfg.Log)
-	case draining:
-		return c.Answer(0, nothing)
-	case empty:
-		return c.Answer(1, nothing)
-	case next != nil:
-		rs.deliver(next)
+	mayBeAhead := r.hasAsked && r.namesUsualQueue() // and reconcile has not seen that job yet
+	switch why := r.refusal(); {
+	case why != "":
+		r.refuse(why)
+	case rs.roster.isDraining():
+		q.answer(codeLeave, null)
+	case !mayBeAhead && r.findsNoJob():
+		q.answer(codeGoOn, null)
 	default:
-		rs.signal()
+		q.waits = true
+		started := most == 0 && r.mayStart() && rs.matcher.startPending(r, r.order.worker, now)
+		if !started {
+			q.awaitRound()
+		}
 	}
 	return nil
 }
 
-// startNext is startPending for a call of Reserve. A newer state may have deleted the job, so that needs a reconcile.
-func (m *matcher) startNext(res *reserver) *attempts.Attempt {
-	if !res.wantsJob() || res.most > 0 || res.needs > m.seen.applied {
-		return nil
-	}
-	return m.startPending(res.waiting)
-}
-
-// endWork frees the locks of a script that asks again, if it is done with its earlier jobs.
+// endWork frees the locks of a script that asks again, if it holds no unsettled job.
 func (rs *Runners) endWork(c *link.Conn) {
+	var handler handling
 	rs.mu.Lock()
-	handler := rs.reservers.endWork(c)
+	if r := rs.reservers[c]; r != nil && r.holding.jobs == 0 {
+		r.work = 0
+		handler = r.handling.take()
+	}
 	rs.mu.Unlock()
 
-	if handler.ctx != nil {
-		ctx, cancel := context.WithTimeout(context.Background(), noWaitLimit) // the script expects its answer in time
-		defer cancel()
-		handler.untie(ctx, rs.cfg.Untie)
-	}
+	handler.untieWithin(noWaitLimit, rs.cfg.Untie) // the script expects its answer in time
 }
 
-// answerNothing ends a call that got no job. A job that arrives for it later is given back.
-func (rs *Runners) answerNothing(r *runner) {
+// removeReserver releases the jobs that a connection has reserved, and ends its request. It runs when the connection
+// has closed, or when the attempt that reserved the jobs has ended.
+func (rs *Runners) removeReserver(c *link.Conn, reason string) {
 	rs.mu.Lock()
-	waited := r.reserver.endCall(r)
-	rs.mu.Unlock()
-
-	if waited {
-		_ = r.conn.Answer(1, nothing) // a connection that is gone needs no answer
-		rs.signal()
-	}
-}
-
-// releaseHeld releases the jobs that a connection holds, and ends its waiting call. It runs when
-// the connection has closed, or when the attempt that reserved the jobs has ended.
-func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
-	rs.mu.Lock()
-	res := rs.reservers.byConn[c]
-	if res == nil {
+	r := rs.reservers[c]
+	if r == nil {
 		rs.mu.Unlock()
 		return
 	}
-	delete(rs.reservers.byConn, c)
-	waited := res.endCall(res.waiting)
-	holds := len(res.held) > 0 || res.next.hasAsked
-	rs.reservers.comebacks.forget(&res.next)
-	res.next = comeback{} // a settle that is still under way must not ask again
-	handler := res.handling.take()
+	delete(rs.reservers, c)
+	rs.matcher.remove(r)
+	matters := r.request.waits || len(r.held) > 0 || r.hasAsked
+	r.request.stopWaiting()
+	r.pace.Strays() // a settle that is still under way must not ask again
+	handler := r.handling.take()
 	rs.mu.Unlock()
 
 	ctx, cancel := settleContext()
 	defer cancel()
 	handler.untie(ctx, rs.cfg.Untie) // first, as in finish
 
-	rs.finishHeld(ctx, res, command.Interrupted, reason)
-	if waited || holds {
+	r.release(ctx, command.Interrupted, reason)
+	if matters {
 		rs.signal()
 	}
+}
+
+// ReturnAhead gives back the jobs of a queue that were reserved for expected calls, and waits until they are ready
+// again. So a clear of that queue deletes them too.
+func (rs *Runners) ReturnAhead(ctx context.Context, queue string) {
+	if returned := rs.recall(reservePrefix + queue); returned != nil {
+		ctx, cancel := context.WithTimeout(ctx, noWaitLimit)
+		defer cancel()
+		wake.Wait(ctx, returned)
+	}
+}
+
+// recall waits until the jobs of a worker are back.
+type recall struct {
+	worker   string
+	needs    uint64 // the state must have this entry
+	returned chan struct{}
+}
+
+// recall stops expecting calls for a worker. It returns nil if no job can be ahead for it.
+func (rs *Runners) recall(worker string) <-chan struct{} {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if !rs.pending.Expects(worker) {
+		return nil
+	}
+	for _, r := range rs.reservers {
+		if r.usual.worker == worker {
+			r.pace.Strays()
+		}
+	}
+
+	returned := make(chan struct{})
+	rs.recalls = append(rs.recalls, recall{worker, rs.cfg.Reservations.Applied(), returned})
+	rs.signal()
+	return returned
+}
+
+// endRecalls ends those whose jobs are back. mu is held.
+func (rs *Runners) endRecalls() {
+	for _, r := range rs.recalls {
+		if rs.isBack(r.worker, r.needs) {
+			close(r.returned)
+		}
+	}
+	rs.recalls = slices.DeleteFunc(rs.recalls, func(r recall) bool { return wake.Closed(r.returned) })
+}
+
+// isBack reports whether reconcile has seen that entry, and no job of the worker is on its way back. mu is held.
+func (rs *Runners) isBack(worker string, needs uint64) bool {
+	return needs <= rs.matcher.seen.applied && !rs.pending.IsReturning(worker)
 }

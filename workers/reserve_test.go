@@ -181,7 +181,7 @@ func TestReservedIsGivenBackWhenItsConnectionCloses(t *testing.T) {
 	}
 	b.runners.mu.Lock()
 	defer b.runners.mu.Unlock()
-	if len(b.runners.attempts.All())+len(b.runners.reservers.byConn) != 0 {
+	if len(b.runners.attempts.All())+len(b.runners.reservers) != 0 {
 		t.Error("something is left behind")
 	}
 }

@@ -1,7 +1,6 @@
 package workers
 
 import (
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -26,19 +25,25 @@ type Worker struct {
 func (w *Worker) runsHere() bool { return w.Script != "" || w.Program != nil }
 
 // roster says which workers the node has, and whether they still get jobs. It may be read without a lock.
+// It is changed under Runners.mu, so not during a decision.
 type roster struct {
 	current  atomic.Pointer[settings]
-	draining atomic.Bool // set under Runners.mu, so it does not change during a decision
+	draining atomic.Bool
 }
 
 // settings change together.
 type settings struct {
 	workers   []Worker
+	byName    map[string]*Worker
 	killGrace time.Duration
 }
 
 func (r *roster) set(workers []Worker, killGrace time.Duration) {
-	r.current.Store(&settings{workers, killGrace})
+	byName := map[string]*Worker{}
+	for i := range workers {
+		byName[workers[i].Name] = &workers[i]
+	}
+	r.current.Store(&settings{workers, byName, killGrace})
 }
 
 func (r *roster) workers() []Worker { return r.current.Load().workers }
@@ -49,14 +54,7 @@ func (r *roster) killGrace() time.Duration { return max(r.current.Load().killGra
 func (r *roster) isDraining() bool { return r.draining.Load() }
 
 // find returns the worker of that name, or nil.
-func (r *roster) find(name string) *Worker {
-	all := r.workers()
-	i := slices.IndexFunc(all, func(w Worker) bool { return w.Name == name })
-	if i < 0 {
-		return nil
-	}
-	return &all[i]
-}
+func (r *roster) find(name string) *Worker { return r.current.Load().byName[name] }
 
 func (r *roster) worksAhead(name string) bool {
 	w := r.find(name)

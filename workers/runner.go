@@ -1,98 +1,68 @@
 package workers
 
 import (
+	"sync"
 	"time"
 
-	"pogod/internal/clock"
-	"pogod/internal/link"
-	"pogod/workers/ahead"
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/raftfsm/leader"
 	"pogod/workers/attempts"
 )
 
-// runner runs one attempt at a time. Usually it is a connection that has called Next, from a PHP
-// host or from the command line. Runners.mu guards it.
-type runner struct {
-	conn     *link.Conn // nil for a Program
-	worker   string
-	waiting  bool              // for the answer to a call
-	running  *attempts.Attempt // nil between attempts
-	handling handling          // of that attempt; unused if the reserver has one for all
+// runner takes jobs: a loop, a reserver, a launcher or a pollLine. Its methods are called under Runners.mu.
+type runner interface {
+	// credits returns how many jobs to reserve for it, and as which worker.
+	credits(now time.Time) leader.Worker
+	// take reports whether it has taken a job of that worker.
+	take(d *queue.Delivery) bool
 
-	// Only for a connection that calls Next or Wait.
-	limit     *waitLimit // of its last call; nil: that was Next
-	calls     int
-	frame     uint64 // of the last of them, see link.Conn.Frames
-	cancelled bool   // its script no longer waits for that one (calloff.go)
-	jobs      int    // attempts that it began
-	pace      ahead.Pace
-	freeSince time.Time // when its last attempt ended
-
-	quick      bool      // its last handler came back to Next right after it had settled
-	almostFree bool      // it is quick and its handler is settling, so it counts as free
-	settledAt  time.Time // when that handler began to settle
-
-	keeps   bool      // its script has asked to keep the job that it runs (keep.go)
-	kept    *reserver // holds the jobs that its script keeps; nil until the first
-	watched bool      // it may hang while it works on those
-
-	// Only if it stands for a call of pogo_queue_reserve, or for a job that a script holds.
-	reserver *reserver
-	counted  holding // its job, while that counts against the limits (held.go)
-
-	// Only for a Program.
-	execution *execution
+	// beginRound notes whether its queues are empty, before reconcile reads the reservations. In the other order, a job
+	// that is reserved in between would look neither ready nor reserved.
+	beginRound()
+	// endRound answers its calls that will get no job. It returns when it needs another round, or 0.
+	endRound(now time.Time) time.Duration
+	// dismiss ends its calls if it gets no more jobs.
+	dismiss()
 }
 
-// runnerOf returns the runner of an attempt. That changes, under Runners.mu, only when a script keeps an open attempt.
-func runnerOf(a *attempts.Attempt) *runner { return a.Owner.(*runner) }
-
-// quickReturn is how soon after it began to settle its job a handler must be back in Next to count as
-// quick: the wait for other workers, one sync of the log, and a little more.
-const quickReturn = 40 * time.Millisecond
-
-// wantsJob reports whether the runner waits for a job.
-func (r *runner) wantsJob() bool { return r.waiting && (r.limit == nil || r.limit.take) }
-
-// countsAsFree reports whether the runner waits for a job, or will in a moment.
-func (r *runner) countsAsFree(now time.Time) bool {
-	return r.wantsJob() || (r.almostFree && now.Sub(r.settledAt) < quickReturn)
+// owner has an attempt: a loop or its keptJobs, a reserver, or an execution. Its methods are called under Runners.mu.
+type owner interface {
+	// settles is called when the handler begins to settle its job. It reports whether that has added a credit.
+	// inTime is false if the node has interrupted or ended the attempt.
+	settles(a *attempts.Attempt, inTime bool, now time.Time) bool
+	// vacate is called when the attempt has ended. It returns the handler that has ended with it, if any.
+	vacate(a *attempts.Attempt, cause command.Cause) handling
+	setting() setting
 }
 
-// needsAhead returns how many jobs the runner is likely to start soon.
-func (r *runner) needsAhead(now time.Time) int {
-	justBegan := r.running != nil && now.Sub(r.running.Began) < ahead.Horizon
-	justEnded := r.wantsJob() && now.Sub(r.freeSince) < ahead.IdleAfter
-	if justBegan || justEnded {
-		return r.pace.Needs()
-	}
-	return 0
+// ownerOf needs Runners.mu, because the owner changes when a script keeps its job.
+func ownerOf(a *attempts.Attempt) owner { return a.Owner.(owner) }
+
+// stepLock guards a step that decides. What may wait, such as an answer, is done when the step has ended.
+type stepLock struct {
+	mu   sync.Mutex
+	todo []func()
 }
 
-// vacate frees the runner of its attempt, and returns the handler that has ended with it.
-func (r *runner) vacate() handling {
-	r.running = nil
-	r.almostFree = false
-	r.keeps = false
-	return r.handling.take()
-}
+func (l *stepLock) Lock() { l.mu.Lock() }
 
-// waitLimit is what a call of Wait has beyond one of Next. Runners.mu guards it.
-type waitLimit struct {
-	runner *runner
-	wait   time.Duration
-	take   bool // a job may come
-	timer  clock.Timer
+// afterwards leaves f to Unlock. The lock is held.
+func (l *stepLock) afterwards(f func()) { l.todo = append(l.todo, f) }
 
-	offers  bool          // its answer is an offer that the script has not accepted
-	wakes   bool          // it takes no job, but ends when there is one (slowloop.go)
-	endedAt time.Duration // Mono, if it was answered without a job
-}
+// Unlock ends the step, and then does what the step has left to it, in that order.
+func (l *stepLock) Unlock() { l.unlockAnd(func() {}) }
 
-// polls reports whether the call takes only a job that is ready now.
-func (l *waitLimit) polls() bool { return l.take && l.wait == 0 }
+// unlockAnd is Unlock, but does first before all else that is left.
+func (l *stepLock) unlockAnd(first func()) {
+	var few [4]func() // saves most steps an allocation
+	todo := append(few[:0], l.todo...)
+	clear(l.todo)
+	l.todo = l.todo[:0]
+	l.mu.Unlock()
 
-func (l *waitLimit) stop() {
-	if l != nil && l.timer != nil {
-		l.timer.Stop()
+	first()
+	for _, f := range todo {
+		f()
 	}
 }

@@ -3,11 +3,13 @@ package workers
 import (
 	"context"
 	"log/slog"
+	"maps"
 	"sync"
 	"time"
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/link"
 	"pogod/internal/memory"
 	"pogod/internal/wake"
 	"pogod/queue"
@@ -18,7 +20,6 @@ import (
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
 	"pogod/workers/owed"
-	"pogod/workers/polls"
 	"pogod/workers/progress"
 )
 
@@ -124,8 +125,7 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Runners serves the calls of the processes that take jobs. It holds the lock under which its parts decide together,
-// and then does what may wait: it answers, proposes and interrupts.
+// Runners serves the calls of the processes that take jobs.
 type Runners struct {
 	cfg Config
 
@@ -133,17 +133,22 @@ type Runners struct {
 	roster   roster
 	attempts *attempts.Table
 	owed     *owed.Ledger
-	programs *programs
 
-	// mu guards the next fields, and every runner and reserver. An attempt is added to the table and removed from it
-	// only under mu, so a runner and the table always agree. It is never held during a call that waits.
-	mu        sync.Mutex
-	loops     loops
-	reservers reservers
-	polls     *polls.Table
-	pending   *ahead.Pending
+	// mu guards the fields down to restarts, and every runner. An attempt is added to the table and removed from it
+	// only under mu, so its owner and the table always agree. It is never held during a call that waits.
+	mu        stepLock
 	matcher   matcher
-	restarts  restarts
+	pending   *ahead.Pending
+	loops     map[*link.Conn]*loop
+	reservers map[*link.Conn]*reserver
+	launchers map[string]*launcher // by worker
+	polls     polls
+
+	leaving  map[int]bool            // process ids of hosts that get no new jobs
+	slow     map[string]bool         // the workers whose loops are slow (sleep.go)
+	held     account                 // of all scripts together
+	recalls  []recall                // at most one for each clear that is under way
+	restarts map[string]WorkerStatus // by worker; only what countRestart fills
 
 	wake chan struct{} // holds one signal: a runner came free, an attempt ended
 	quit chan struct{}
@@ -152,35 +157,29 @@ type Runners struct {
 
 // NewRunners starts to serve runners. Close stops it.
 func NewRunners(cfg Config) *Runners {
-	rs := &Runners{cfg: cfg, restarts: restarts{}, wake: make(chan struct{}, 1), quit: make(chan struct{})}
-	rs.roster.set(cfg.Workers, cfg.KillGrace)
+	rs := newRunners(cfg)
+	rs.wg.Go(rs.run) // ended by Close
+	return rs
+}
 
+func newRunners(cfg Config) *Runners {
+	rs := &Runners{
+		cfg: cfg, wake: make(chan struct{}, 1), quit: make(chan struct{}),
+		loops: map[*link.Conn]*loop{}, reservers: map[*link.Conn]*reserver{}, launchers: map[string]*launcher{},
+		polls:   polls{lines: map[string]*pollLine{}},
+		leaving: map[int]bool{}, slow: map[string]bool{}, restarts: map[string]WorkerStatus{},
+	}
 	rs.attempts = attempts.New(attempts.Config{
 		Queue: cfg.Attempts, Processes: cfg.Processes, Timeout: cfg.timeoutOf, KillGrace: rs.roster.killGrace,
 		OnSettling: rs.settling, TakeBack: rs.takeBack, Clock: cfg.Clock, Log: cfg.Log,
 		SlowAfter: cfg.SlowAfter, OnSlow: cfg.OnSlow,
 	})
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
-	rs.programs = &programs{
-		roster: &rs.roster, ack: cfg.Ack, settle: cfg.Settle, output: cfg.Output, clock: cfg.Clock, log: cfg.Log,
-		payloads: cfg.Payloads, progress: cfg.Progress, running: map[string]int{},
-	}
+	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, Alone: cfg.Alone, WorksAhead: rs.roster.worksAhead})
+	rs.matcher = matcher{session: cfg.Session, roster: &rs.roster, pending: rs.pending, runners: map[runner]struct{}{}}
 
-	rs.loops = newLoops(&rs.roster, cfg.Reservations)
-	rs.reservers = newReservers()
-	rs.polls = polls.New()
-	comesBack := rs.reservers.comebacks.worksAhead
-	rs.pending = ahead.New(ahead.Config{
-		Queues: cfg.Reservations, Alone: cfg.Alone, KeepsPriorities: comesBack,
-		WorksAhead: func(worker string) bool { return rs.roster.worksAhead(worker) || comesBack(worker) },
-	})
-	rs.matcher = matcher{
-		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster,
-		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs, polls: rs.polls,
-		pending: rs.pending, attempts: rs.attempts, owed: rs.owed,
-	}
-
-	rs.wg.Go(rs.run) // ended by Close
+	rs.roster.set(cfg.Workers, cfg.KillGrace)
+	rs.addLaunchers()
 	return rs
 }
 
@@ -199,14 +198,16 @@ func (cfg *Config) timeoutOf(lease uint64) time.Duration {
 // While the configuration changes, old and new hosts both have runners. So the node first configures the old and the
 // new workers together, then replaces the hosts, and then configures only the new workers.
 func (rs *Runners) Configure(workers []Worker, killGrace time.Duration) {
-	rs.roster.set(workers, killGrace)
-
 	rs.mu.Lock()
-	rs.restarts.keepOnly(&rs.roster)
-	clear(rs.loops.slow) // the scripts may be others
-	rs.mu.Unlock()
+	defer rs.mu.Unlock()
 
-	rs.dismissWaiting()
+	rs.roster.set(workers, killGrace)
+	rs.addLaunchers()
+	maps.DeleteFunc(rs.restarts, func(worker string, _ WorkerStatus) bool { return rs.roster.find(worker) == nil })
+	clear(rs.slow) // the scripts may be others
+
+	rs.matcher.dismiss()
+	rs.signal()
 }
 
 // Close stops reconciling and waits for the work in progress. Call Drain first.

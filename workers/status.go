@@ -42,7 +42,7 @@ func (rs *Runners) Status() []WorkerStatus {
 		s.Queues = worker.Queues
 		s.Script = worker.Script
 
-		for _, r := range rs.loops.byConn {
+		for _, r := range rs.loops {
 			if r.worker != worker.Name {
 				continue
 			}
@@ -50,7 +50,7 @@ func (rs *Runners) Status() []WorkerStatus {
 			switch {
 			case r.running != nil:
 				s.Running++
-			case r.waiting:
+			case r.request.waits:
 				s.Waiting++
 			}
 		}
@@ -72,42 +72,29 @@ func (rs *Runners) Activities() []Activity {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	all := make([]Activity, 0, len(rs.loops.byConn))
+	all := make([]Activity, 0, len(rs.loops))
 	for _, a := range rs.attempts.All() {
-		all = append(all, runnerOf(a).activity())
+		d := a.Delivery
+		d.Payload = nil
+		all = append(all, Activity{Worker: d.Worker, PID: ownerOf(a).setting().pid, Delivery: &d})
 	}
-	for _, r := range rs.loops.byConn {
-		if r.running == nil {
-			all = append(all, r.activity())
+	for c, l := range rs.loops {
+		if l.running == nil {
+			all = append(all, Activity{Worker: l.worker, PID: c.Peer.PID, Waiting: l.request.waits})
 		}
 	}
-	for _, res := range rs.reservers.byConn {
-		if res.waiting != nil {
-			all = append(all, res.waiting.activity())
+	for c, r := range rs.reservers {
+		if r.request.waits {
+			all = append(all, Activity{Worker: r.order.worker, PID: c.Peer.PID, Waiting: true})
 		}
 	}
 	return all
 }
 
-func (r *runner) activity() Activity {
-	one := Activity{Worker: r.worker, Waiting: r.waiting}
-	if r.execution != nil {
-		one.PID = int(r.execution.pid.Load())
-	} else {
-		one.PID = r.conn.Peer.PID
-	}
-
-	if r.running != nil {
-		one.Delivery = new(r.running.Delivery)
-		one.Delivery.Payload = nil
-	}
-	return one
-}
-
 // Load returns what a worker's runners do, and how many jobs could be reserved for them now. Other workers and other
 // nodes may count the same jobs.
 //
-// A script that takes its jobs with pogo_queue_reserve is no runner, so it is neither working nor idle: nothing
+// A script that takes its jobs with pogo_queue_reserve is neither working nor idle: nothing
 // could tell it to leave between two jobs.
 func (rs *Runners) Load(name string) (l link.Load) {
 	worker := rs.roster.find(name)
@@ -125,12 +112,12 @@ func (rs *Runners) Load(name string) (l link.Load) {
 	if !rs.matcher.takesJobs() {
 		l.Backlog = 0 // no job would start here
 	}
-	for _, r := range rs.loops.byConn {
+	for _, r := range rs.loops {
 		switch {
 		case r.worker != name:
 		case r.running != nil:
 			l.Working = append(l.Working, r.conn.Peer.PID)
-		case r.waiting:
+		case r.request.waits:
 			l.Idle = append(l.Idle, r.conn.Peer.PID)
 		}
 	}
@@ -143,10 +130,10 @@ func (rs *Runners) JobOf(c *link.Conn) (job command.Origin, ok bool) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	if r := rs.loops.byConn[c]; r != nil && r.running != nil {
+	if r := rs.loops[c]; r != nil && r.running != nil {
 		return r.running.Delivery.AsOrigin(), true
 	}
-	if res := rs.reservers.byConn[c]; res != nil {
+	if res := rs.reservers[c]; res != nil {
 		if d := res.onlyJob(); d != nil {
 			return d.AsOrigin(), true
 		}

@@ -53,13 +53,13 @@ type stayingRun struct {
 }
 
 // stayingRun returns nil for a program that cannot stay.
-func (p *programs) stayingRun(e *execution, a *attempts.Attempt) *stayingRun {
+func (e *execution) stayingRun(a *attempts.Attempt) *stayingRun {
 	program := e.program
 	if program.Stay == nil {
 		return nil
 	}
 	return &stayingRun{
-		Stay: program.Stay, delivery: &a.Delivery, draining: p.roster.isDraining, now: p.clock.Now,
+		Stay: program.Stay, delivery: &a.Delivery, draining: e.launcher.rs.roster.isDraining, now: e.cfg.Clock.Now,
 		reloads: program.Stay.Reloads(), touched: a.Began, asked: &e.stays,
 	}
 }

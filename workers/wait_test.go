@@ -126,7 +126,7 @@ func TestASlowLoopIsWokenForAJobThatCameLate(t *testing.T) {
 	b := newBench(t)
 	k := b.runner("mail")
 	b.runners.mu.Lock()
-	b.runners.loops.slow["mail"] = true
+	b.runners.slow["mail"] = true
 	b.runners.mu.Unlock()
 
 	get(t, k.wait(0, 1))

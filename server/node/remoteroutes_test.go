@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"pogod/server/api"
-	"pogod/workers/polls"
+	"pogod/workers/ahead"
 )
 
 const (
@@ -207,7 +207,7 @@ func TestAnOfferThatNobodyAcceptsCostsNoAttempt(t *testing.T) {
 	w.push(`{"payload":"a","max_attempts":1}`)
 	began := time.Now()
 	ignored, next := w.poll(), w.poll()
-	if took := time.Since(began); took < polls.OfferLasts {
+	if took := time.Since(began); took < ahead.OfferLasts {
 		t.Errorf("it went back after %s", took)
 	}
 	w.accept(ignored, notHeld)

@@ -22,10 +22,7 @@ type node struct {
 
 func newNode() *node {
 	n := &node{now: time.UnixMilli(1_000_000)}
-	n.Pending = New(Config{
-		Queues: n, WorksAhead: func(worker string) bool { return worker == "ahead" },
-		KeepsPriorities: func(string) bool { return false },
-	})
+	n.Pending = New(Config{Queues: n, WorksAhead: func(worker string) bool { return worker == "ahead" }})
 	return n
 }
 
@@ -78,9 +75,10 @@ func TestAJobStartsOrGoesBackOnce(t *testing.T) {
 	n.free = 2
 	n.match(t, nil, nil)
 
+	n.Withdraw(3)
 	n.Forget(func(uint64) *queue.Delivery { return nil })
-	if len(n.handled) != 0 {
-		t.Error("it remembers", n.handled)
+	if len(n.handled)+len(n.offers) != 0 {
+		t.Error("it remembers", n.handled, n.offers)
 	}
 }
 
@@ -173,15 +171,17 @@ func TestPendingJobsFillTheCredits(t *testing.T) {
 
 func TestOnlyShortJobsAreNeededAhead(t *testing.T) {
 	t.Parallel()
-	pace := NewPace()
-	atFirst := pace.Needs()
+	pace, now := NewPace(), time.Unix(1000, 0)
+	pace.Begins(now)
+	atFirst := pace.Needs(now)
 	for range 50 {
-		pace.Record(0)
+		pace.Returns(now)
 	}
-	afterShort := pace.Needs()
-	pace.Record(time.Second)
+	afterShort := pace.Needs(now)
+	now = now.Add(time.Second)
+	pace.Returns(now)
 
-	if atFirst != 0 || afterShort != MaxJobs || pace.Needs() != 0 {
-		t.Errorf("it needs %d, then %d, then %d", atFirst, afterShort, pace.Needs())
+	if atFirst != 0 || afterShort != MaxJobs || pace.Needs(now) != 0 {
+		t.Errorf("it needs %d, then %d, then %d", atFirst, afterShort, pace.Needs(now))
 	}
 }

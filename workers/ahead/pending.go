@@ -18,6 +18,8 @@ const (
 	MaxWait = time.Second
 	// MaxWaitAhead is MaxWait for a worker that works ahead. Other nodes and other workers may be free meanwhile.
 	MaxWaitAhead = 50 * time.Millisecond
+	// OfferLasts is how long a remote worker has to accept an offer.
+	OfferLasts = 5 * time.Second
 )
 
 // Queues says whether the jobs of a queue may start.
@@ -34,17 +36,16 @@ type Config struct {
 	Queues     Queues
 	WorksAhead func(worker string) bool
 	Alone      bool // the node is in no cluster
-
-	// KeepsPriorities says that a job of the worker goes back if a more urgent one overtakes it.
-	KeepsPriorities func(worker string) bool
 }
 
 // Pending decides for each reservation of a session whether it starts, waits or goes back. It starts or gives back
 // each lease once. It is not safe for concurrent use.
 type Pending struct {
-	cfg     Config
-	lines   lines
-	handled map[uint64]outcome // by lease, until the state no longer has it
+	cfg      Config
+	lines    lines
+	handled  map[uint64]outcome   // by lease, until the state no longer has it
+	offers   map[uint64]time.Time // likewise: when each goes back
+	expected map[string]bool      // the workers of Expect; true if it was called since the last Match
 
 	// The workers that work ahead and have a job on its way back. Until all are in their places again, such a worker
 	// gives back its later jobs too, and asks for none. They would overtake the earlier ones.
@@ -60,7 +61,11 @@ const (
 )
 
 // New returns a Pending that has seen no reservation.
-func New(cfg Config) *Pending { return &Pending{cfg: cfg, handled: map[uint64]outcome{}} }
+func New(cfg Config) *Pending {
+	return &Pending{
+		cfg: cfg, handled: map[uint64]outcome{}, offers: map[uint64]time.Time{}, expected: map[string]bool{},
+	}
+}
 
 // Match goes through the reservations of the session, oldest lease first. It passes each job that may start to start,
 // which reports whether a process has taken it. Otherwise the job waits, if mayCome says that a process may still come.
@@ -71,12 +76,12 @@ func (p *Pending) Match(
 ) (late []queue.Delivery, again time.Duration) {
 	before, returned := p.lines, p.returning
 	p.lines, p.returning = lines{}, nil
+	for worker := range p.expected {
+		p.expected[worker] = false
+	}
 
 	for i := range reserved {
 		d := &reserved[i]
-		if queue.IsOffer(d.Worker) { // no process of this node runs it
-			continue
-		}
 		switch p.handled[d.Lease] {
 		case started:
 			continue
@@ -85,42 +90,78 @@ func (p *Pending) Match(
 			continue
 		}
 
-		r := before.take(d)
-		if r == nil {
-			r = p.newReservation(d, now)
-		}
-		r.hurry(now.Add(p.timeToStart(d, now)))
-
-		overtakes := slices.Contains(returned, d.Worker) || p.IsReturning(d.Worker)
-		mayStart := !d.Stopping && !overtakes && !r.tooOld(now) && !p.mustYield(r)
-		taken := mayStart && start(d)
-		if taken {
-			p.handled[d.Lease] = started
-			continue
+		var left time.Duration
+		switch {
+		case d.Stopping:
+		case slices.Contains(returned, d.Worker) || p.IsReturning(d.Worker): // it would overtake
+		case queue.IsOffer(d.Worker):
+			left = p.offer(d, now, start)
+		default:
+			left = p.startOrKeep(p.reservationOf(d, before, now), d, now, start, mayCome)
 		}
 
-		if left := p.waitLeft(r, now); mayStart && left > 0 && mayCome(d) {
-			p.lines.add(r)
-			if again == 0 || left < again {
-				again = left
-			}
-			continue
+		switch {
+		case p.handled[d.Lease] == started:
+		case left <= 0:
+			p.handled[d.Lease] = givenBack
+			p.markReturning(d.Worker)
+			late = append(late, *d)
+		case again == 0 || left < again:
+			again = left
 		}
-
-		p.handled[d.Lease] = givenBack
-		p.markReturning(d.Worker)
-		late = append(late, *d)
 	}
 	return late, again
 }
 
-// Forget forgets the leases that the state no longer has. find returns nil for those.
-func (p *Pending) Forget(find func(lease uint64) *queue.Delivery) {
-	maps.DeleteFunc(p.handled, func(lease uint64, _ outcome) bool { return find(lease) == nil })
+// startOrKeep starts a job if it can. Otherwise it returns how much longer the job is pending.
+func (p *Pending) startOrKeep(
+	r *reservation, d *queue.Delivery, now time.Time, start, mayCome func(*queue.Delivery) bool,
+) time.Duration {
+	switch left := p.waitLeft(r, now); {
+	case r.tooOld(now) || p.mustYield(r):
+	case start(d):
+		p.handled[d.Lease] = started
+	case left > 0 && mayCome(d):
+		p.lines.add(r)
+		return left
+	}
+	return 0
 }
 
-// IsAlone reports whether the node is in no cluster.
-func (p *Pending) IsAlone() bool { return p.cfg.Alone }
+// offer passes a new offer to start. It returns how much longer the offer may be accepted.
+func (p *Pending) offer(d *queue.Delivery, now time.Time, start func(*queue.Delivery) bool) time.Duration {
+	if _, isMade := p.offers[d.Lease]; !isMade && start(d) {
+		p.offers[d.Lease] = now.Add(OfferLasts)
+	}
+	return p.offers[d.Lease].Sub(now)
+}
+
+// Withdraw lets an offer go back at the next Match.
+func (p *Pending) Withdraw(lease uint64) { p.offers[lease] = time.Time{} }
+
+// Expect says that a job may be reserved for a call that has not come. The worker then works ahead, and its jobs also
+// yield to more urgent ones. That lasts while it has a job here, or Expect is called between each Match and Forget.
+func (p *Pending) Expect(worker string) { p.expected[worker] = true }
+
+// Expects reports whether Expect still holds for a worker.
+func (p *Pending) Expects(worker string) bool {
+	_, has := p.expected[worker]
+	return has
+}
+
+func (p *Pending) worksAhead(worker string) bool {
+	return p.Expects(worker) || p.cfg.WorksAhead(worker)
+}
+
+// Forget follows each Match. find returns nil for the leases that the state no longer has.
+func (p *Pending) Forget(find func(lease uint64) *queue.Delivery) {
+	maps.DeleteFunc(p.handled, func(lease uint64, _ outcome) bool { return find(lease) == nil })
+	maps.DeleteFunc(p.offers, func(lease uint64, _ time.Time) bool { return find(lease) == nil })
+	maps.DeleteFunc(p.expected, func(worker string, isRenewed bool) bool { return !isRenewed && !p.Has(worker) })
+}
+
+// Has reports whether a job of a worker is pending, or IsReturning.
+func (p *Pending) Has(worker string) bool { return p.Len(worker) > 0 || p.IsReturning(worker) }
 
 // Len returns how many jobs of a worker are pending.
 func (p *Pending) Len(worker string) int { return len(p.lines[worker].jobs) }
@@ -142,10 +183,14 @@ func (p *Pending) Take(worker string, now time.Time) *queue.Delivery {
 	return &r.delivery
 }
 
-// newReservation is for a job that the node sees for the first time.
-func (p *Pending) newReservation(d *queue.Delivery, now time.Time) *reservation {
-	gated := p.cfg.Queues.Gate(d.Queue) != nil
-	return &reservation{delivery: *d, since: now, startBy: now.Add(MaxAge), gated: gated}
+// reservationOf takes a job out of the lines of the last Match, unless the node sees it for the first time.
+func (p *Pending) reservationOf(d *queue.Delivery, before lines, now time.Time) *reservation {
+	r := before.take(d)
+	if r == nil {
+		r = &reservation{delivery: *d, since: now, startBy: now.Add(MaxAge), gated: p.cfg.Queues.Gate(d.Queue) != nil}
+	}
+	r.hurry(now.Add(p.timeToStart(d, now)))
+	return r
 }
 
 // timeToStart returns how much longer a job may start, by what the state says of it now.
@@ -163,7 +208,7 @@ func (p *Pending) timeToStart(d *queue.Delivery, now time.Time) time.Duration {
 
 // waitLeft returns how much longer a job may wait for a process.
 func (p *Pending) waitLeft(r *reservation, now time.Time) time.Duration {
-	if p.cfg.WorksAhead(r.delivery.Worker) {
+	if p.worksAhead(r.delivery.Worker) {
 		return MaxWaitAhead - now.Sub(r.since)
 	}
 	return MaxWait - now.Sub(r.since)
@@ -172,7 +217,7 @@ func (p *Pending) waitLeft(r *reservation, now time.Time) time.Duration {
 // mustYield reports whether the state would no longer reserve the job, and its worker follows that.
 func (p *Pending) mustYield(r *reservation) bool {
 	d := &r.delivery
-	isOvertaken := !r.gated && p.cfg.KeepsPriorities(d.Worker) && p.cfg.Queues.IsOvertaken(d)
+	isOvertaken := !r.gated && p.Expects(d.Worker) && p.cfg.Queues.IsOvertaken(d)
 	return isOvertaken || p.queueHasStopped(r)
 }
 
@@ -182,11 +227,11 @@ func (p *Pending) queueHasStopped(r *reservation) bool {
 	d := &r.delivery
 	gate := p.cfg.Queues.Gate(d.Queue)
 	limited := gate != nil && (!r.gated || gate.Closed())
-	return (limited || p.cfg.Queues.Paused(d.Queue)) && p.cfg.WorksAhead(d.Worker)
+	return (limited || p.cfg.Queues.Paused(d.Queue)) && p.worksAhead(d.Worker)
 }
 
 func (p *Pending) markReturning(worker string) {
-	if p.cfg.WorksAhead(worker) && !p.IsReturning(worker) {
+	if p.worksAhead(worker) && !p.IsReturning(worker) {
 		p.returning = append(p.returning, worker)
 	}
 }

@@ -30,7 +30,6 @@ type Attempt struct {
 
 	// Table.mu guards the rest.
 	state     State
-	held      bool // its script does other things meanwhile, so it cannot be interrupted
 	acked     bool // its script has sent an ack without waiting
 	withdrawn bool // it can no longer be accepted
 	ended     bool
@@ -44,6 +43,7 @@ type Attempt struct {
 // State says how far an attempt has come.
 type State struct {
 	Tentative   bool      // its script has not accepted it, so it has certainly not begun
+	Held        bool      // its script does other things meanwhile, so it cannot be interrupted
 	Settled     time.Time // when its handler began to settle it; zero: not yet
 	Interrupted *End      // nil until the node decides to interrupt it
 }
@@ -158,7 +158,7 @@ func (t *Table) Hold(a *Attempt) bool {
 	if !a.state.IsOpen() {
 		return false
 	}
-	a.held = true
+	a.state.Held = true
 	return true
 }
 

@@ -37,10 +37,10 @@ func (t *Table) Sweep(
 		d := find(lease)
 
 		switch {
-		case d != nil && d.Stopping && !a.held && !t.cfg.Queue.Settling(lease): // one that settles ends anyway
+		case d != nil && d.Stopping && !a.state.Held && !t.cfg.Queue.Settling(lease): // one that settles ends anyway
 			a.state.Interrupted = &End{command.Interrupted, joblog.ReasonDeleted}
 			marked.Deleted = append(marked.Deleted, a)
-		case a.held && !a.state.Settled.IsZero() && !t.cfg.Queue.Settling(lease):
+		case a.state.Held && !a.state.Settled.IsZero() && !t.cfg.Queue.Settling(lease):
 			// Its script goes on, so nothing else would end it before its time-out.
 			a.state.Interrupted = &End{command.Interrupted, "the cluster did not answer its script"}
 			marked.Unanswered = append(marked.Unanswered, a)
@@ -48,7 +48,7 @@ func (t *Table) Sweep(
 		case !t.cfg.Queue.Settling(lease):
 			a.state.Interrupted = &End{command.Interrupted, "its lease was lost"}
 			marked.Lost = append(marked.Lost, a)
-		case d == nil && a.held:
+		case d == nil && a.state.Held:
 			t.removeLocked(a)
 			settled(a)
 		}
@@ -135,7 +135,7 @@ func (t *Table) timeOut(a *Attempt, limit time.Duration) {
 		return
 	}
 	a.state.Interrupted = &End{command.TimedOut, reason}
-	held := a.held
+	held := a.state.Held
 	t.mu.Unlock()
 
 	log := joblog.For(t.cfg.Log, &a.Delivery)
