@@ -104,7 +104,7 @@ const throwsAfterSignal = `pcntl_async_signals(true);
 
 // PHP would throw before the script has what the call returns.
 func TestAnswerThatComesWithASignalIsCalledOff(t *testing.T) {
-	offer := string(link.AppendDelivery(nil, 7, []byte(`{"id":"a"}`)))
+	delivery := string(link.AppendDelivery(nil, 7, []byte(`{"id":"a"}`)))
 	for _, tc := range []struct {
 		name, call, answer string
 		op, undo           link.Op
@@ -112,8 +112,8 @@ func TestAnswerThatComesWithASignalIsCalledOff(t *testing.T) {
 		{"reserve", `pogo_queue_reserve(['q'], 3600)`, `{"id":"a"}`, link.Reserve, link.CallOff},
 		{"reserve many", `pogo_queue_reserve_many(['q'], 2, 3600)`, `[{"id":"a"}]`, link.ReserveMany, link.CallOff},
 		{"lock", `pogo_lock_acquire('n', 'o', 0, ['wait' => 3600])`, "granted", link.LockAcquire, link.LockAbandon},
-		{"wait", `pogo_worker_wait(3600)`, offer, link.Wait, link.CallOff},
-		{"next", `frankenphp_handle_request(fn () => print 'began')`, offer, link.Next, link.CallOff},
+		{"wait", `pogo_worker_wait(3600)`, delivery, link.Wait, link.CallOff},
+		{"next", `frankenphp_handle_request(fn () => print 'began')`, delivery, link.Next, link.CallOff},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			path := lockNode(t, func(c rawConn) {

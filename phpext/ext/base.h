@@ -59,7 +59,7 @@ typedef struct {
   bool pool;         /* it serves the pool of that name, and no queue */
   uint64_t lease;    /* of the attempt that runs, or the number of the task; 0 between attempts */
   zend_string *unsettled; /* the message of that attempt, until its script tries to settle any job; NULL: none */
-  uint64_t serial;   /* of the connection that has brought the attempt, or the offer */
+  uint64_t serial;   /* of the connection that has brought the attempt, or the next delivery */
   struct {           /* for a pool: the last task and its outcome, until the node has them */
     uint64_t number;
     int64_t outcome;
@@ -70,7 +70,7 @@ typedef struct {
     zend_string *message;
     int64_t since;   /* a time of pogo_now_ms */
     bool open;       /* the node may take it back, until it is accepted */
-  } offer;
+  } next;
   bool told_to_end;  /* by the node; there is no more work */
   zval on_signal;    /* the handler of pogo_worker_on_signal; undefined: none */
   zend_long limit;   /* max_execution_time as it was at the first entry; -1 before it */

@@ -18,7 +18,7 @@
 
 #define MAX_WAIT 86400.0 /* seconds */
 #define MAX_REVISION 256 /* bytes */
-#define OFFER_MS 250     /* an older offer is exchanged for a new one, because its time-out runs already */
+#define STALE_MS 250     /* an older delivery is exchanged, because its time-out runs already */
 
 /* The worker of this script. NULL: an exception. */
 static pogo_worker *queue_worker(void) {
@@ -58,19 +58,19 @@ ZEND_FUNCTION(pogo_worker_wait) {
   ZEND_PARSE_PARAMETERS_END();
 
   pogo_worker *w = waiting_worker(seconds);
-  bool stale = w && pogo_now_ms() - w->offer.since > OFFER_MS;
+  bool stale = w && pogo_now_ms() - w->next.since > STALE_MS;
   if (w && !stale) {
     pogo_worker_accept(w);
   }
-  if (w && (!w->offer.lease || stale)) {
+  if (w && (!w->next.lease || stale)) {
     pogo_worker_await(w, milliseconds(seconds), true);
   }
   if (EG(exception)) {
     RETURN_THROWS();
   }
 
-  if (w->offer.lease) {
-    RETURN_STR_COPY(w->offer.message);
+  if (w->next.lease) {
+    RETURN_STR_COPY(w->next.message);
   }
   RETURN_STRING(w->told_to_end ? "false" : "null");
 }

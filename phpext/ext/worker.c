@@ -107,7 +107,7 @@ static void tell_to_end(pogo_worker *w) {
 }
 
 /* Sends Next, NextTask or Wait, and keeps what the node answers. */
-static void ask_for_offer(pogo_worker *w, pogo_request *r) {
+static void ask_for_next(pogo_worker *w, pogo_request *r) {
   pogo_answer a;
   pogo_pass_gate();
   if (w->told_to_end || w->signalled || !ask(w, r, &a)) {
@@ -115,10 +115,10 @@ static void ask_for_offer(pogo_worker *w, pogo_request *r) {
     return;
   }
 
-  if (a.code == 1 && a.len >= sizeof w->offer.lease) {
-    memcpy(&w->offer.lease, a.body, sizeof w->offer.lease);
-    w->offer.message = zend_string_init(a.body + sizeof w->offer.lease, a.len - sizeof w->offer.lease, false);
-    w->offer.since = pogo_now_ms();
+  if (a.code == 1 && a.len >= sizeof w->next.lease) {
+    memcpy(&w->next.lease, a.body, sizeof w->next.lease);
+    w->next.message = zend_string_init(a.body + sizeof w->next.lease, a.len - sizeof w->next.lease, false);
+    w->next.since = pogo_now_ms();
     w->serial = POGO_G(link).serial;
   } else if (a.code != 1 || r->op != POGO_WAIT) {
     if (a.code != 0) {
@@ -129,54 +129,54 @@ static void ask_for_offer(pogo_worker *w, pogo_request *r) {
   }
 }
 
-/* Builds a Wait, which gives back the offer if there is one. */
+/* Builds a Wait, which gives back the next delivery if there is one. */
 static pogo_request wait_request(pogo_worker *w, int64_t milliseconds, bool take) {
-  pogo_field unstarted = pogo_int((int64_t)w->offer.lease);
-  w->offer.lease = 0;
-  pogo_forget(&w->offer.message);
+  pogo_field unstarted = pogo_int((int64_t)w->next.lease);
+  w->next.lease = 0;
+  pogo_forget(&w->next.message);
   return POGO_REQUEST(POGO_WAIT, pogo_text(w->name), pogo_int(milliseconds), pogo_int(take), unstarted);
 }
 
 void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take) {
   if (end_attempt(w)) {
     pogo_request r = wait_request(w, milliseconds, take);
-    ask_for_offer(w, &r);
-    w->offer.open = w->offer.lease && milliseconds > 0;
+    ask_for_next(w, &r);
+    w->next.open = w->next.lease && milliseconds > 0;
   }
 }
 
 void pogo_worker_accept(pogo_worker *w) {
-  if (!w->offer.lease || !w->offer.open) {
+  if (!w->next.lease || !w->next.open) {
     return;
   }
 
   pogo_answer a;
-  pogo_request r = POGO_REQUEST(POGO_ACCEPT, pogo_int((int64_t)w->offer.lease));
-  w->offer.open = false;
+  pogo_request r = POGO_REQUEST(POGO_ACCEPT, pogo_int((int64_t)w->next.lease));
+  w->next.open = false;
   if (pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a) != POGO_ANSWERED || a.code != 1) {
-    w->offer.lease = 0;
-    pogo_forget(&w->offer.message);
+    w->next.lease = 0;
+    pogo_forget(&w->next.message);
   }
 }
 
-/* Starts the offer, and waits for one if there is none. False: the script must leave its loop, or an
+/* Starts the next delivery, and waits for one if there is none. False: the script must leave its loop, or an
  * exception. */
 static bool next(pogo_worker *w, zval *message) {
   pogo_worker_accept(w);
-  if (!w->offer.lease) {
+  if (!w->next.lease) {
     pogo_request r = w->pool ? pogo_task_request(w, POGO_NEXT_TASK, ZSTR_EMPTY_ALLOC())
                              : POGO_REQUEST(POGO_NEXT, pogo_text(w->name));
-    ask_for_offer(w, &r);
+    ask_for_next(w, &r);
   }
-  if (!w->offer.lease) {
+  if (!w->next.lease) {
     w->leaving = w->told_to_end;
     return false;
   }
 
-  w->lease = w->offer.lease;
-  w->unsettled = w->pool ? NULL : zend_string_copy(w->offer.message);
-  ZVAL_STR(message, w->offer.message);
-  memset(&w->offer, 0, sizeof w->offer);
+  w->lease = w->next.lease;
+  w->unsettled = w->pool ? NULL : zend_string_copy(w->next.message);
+  ZVAL_STR(message, w->next.message);
+  memset(&w->next, 0, sizeof w->next);
   /* Before begin: starting a timer clears the flag that an interrupt sets. */
   if (w->limit > 0) {
     pogo_script_limit(w->limit);
@@ -246,7 +246,7 @@ ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
   }
 
   zval message, result;
-  bool between = w->offer.lease || end_attempt(w); /* the wait for an offer has ended the attempt */
+  bool between = w->next.lease || end_attempt(w); /* the wait for a delivery has ended the attempt */
   if (!between || !next(w, &message)) {
     zend_release_fcall_info_cache(&fcc);
     if (EG(exception)) {
@@ -360,7 +360,7 @@ static void report_end(pogo_worker *w) {
 
   pogo_request r;
   pogo_answer a;
-  if (w->offer.lease) {
+  if (w->next.lease) {
     r = wait_request(w, 0, false);
     (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* as below */
   }
@@ -394,7 +394,7 @@ void pogo_worker_rshutdown(void) {
   pogo_link_close(&POGO_G(link)); /* its Hello named this worker */
   pogo_signals_listen(false);
   zval_ptr_dtor(&w->on_signal);
-  pogo_forget(&w->offer.message);
+  pogo_forget(&w->next.message);
   pogo_forget(&w->unsettled);
   pogo_forget(&w->thrown);
   pogo_task_forget(w);

@@ -6,10 +6,10 @@
 
 /* Makes a script on the command line the worker that the environment names. False: an exception. */
 bool pogo_worker_enter(void);
-/* Ends the last attempt, and waits for an offer, or with take false only for the time. An earlier offer
- * is given back. Afterwards there is an offer, told_to_end, an exception, or none of them. */
+/* Ends the last attempt, and waits for a delivery, or with take false only for the time. An earlier one
+ * is given back. Afterwards there is a delivery, told_to_end, an exception, or none of them. */
 void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take);
-/* Makes an open offer the script's own, or forgets it if the node has taken it back. */
+/* Makes a tentative delivery the script's own, or forgets it if the node has taken it back. */
 void pogo_worker_accept(pogo_worker *w);
 void pogo_worker_minit(void);
 void pogo_worker_mshutdown(void);
