@@ -57,13 +57,15 @@ func (l *loop) mustLeave() bool {
 
 // serve lets its request have a job, or wait for one. It takes Runners.mu.
 func (l *loop) serve() {
-	rs := l.rs
-	rs.mu.Lock()
-	defer rs.mu.Unlock()
-	if l.isGone() {
-		return
+	l.rs.mu.Lock()
+	defer l.rs.mu.Unlock()
+	if !l.isGone() {
+		l.serveLocked()
 	}
+}
 
+func (l *loop) serveLocked() {
+	rs := l.rs
 	l.request.waits = true
 	if l.request.cancelled || l.mustLeave() {
 		l.request.answerNothing(codeLeave)

@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"math/rand/v2"
 	"slices"
 	"sort"
 	"strings"
@@ -17,7 +18,7 @@ type matcher struct {
 	session Session
 	roster  *roster
 	pending *ahead.Pending
-	runners map[runner]struct{}
+	runners []runner // walked backwards where one may remove itself
 
 	seen   observation // of the last match
 	newest uint64      // the greatest lease so far
@@ -34,21 +35,29 @@ type observation struct {
 // node by now.
 func (o observation) isFresh() bool { return o.session != 0 && o.freshness == proposer.Fresh }
 
-func (m *matcher) add(r runner)    { m.runners[r] = struct{}{} }
-func (m *matcher) remove(r runner) { delete(m.runners, r) }
+func (m *matcher) add(r runner)    { m.runners = append(m.runners, r) }
+func (m *matcher) remove(r runner) { m.runners = without(m.runners, r) }
+
+// without removes an element that is there at most once.
+func without[T comparable](all []T, one T) []T {
+	if i := slices.Index(all, one); i >= 0 {
+		return slices.Delete(all, i, i+1)
+	}
+	return all
+}
 
 // takesJobs reports whether the node asks for jobs, and starts them.
 func (m *matcher) takesJobs() bool { return m.seen.isFresh() && !m.roster.isDraining() }
 
 func (m *matcher) beginRound() {
-	for r := range m.runners {
+	for _, r := range m.runners {
 		r.beginRound()
 	}
 }
 
 // dismiss ends the calls of all runners that get no more jobs.
 func (m *matcher) dismiss() {
-	for r := range m.runners {
+	for _, r := range slices.Backward(m.runners) {
 		r.dismiss()
 	}
 }
@@ -63,64 +72,78 @@ func (m *matcher) match(
 		m.newest = max(m.newest, reserved[n-1].Lease)
 	}
 
-	free := freeRunners{}
-	isListed := false // most rounds need no runner
-	start := func(d *queue.Delivery) bool {
-		if !isListed {
-			m.listFree(free, now)
-			isListed = true
+	// Most rounds need no runner.
+	var asking askers
+	listed := func() askers {
+		if asking == nil {
+			asking = m.listAskers(reserved, now)
 		}
-		mayStart := m.takesJobs() || queue.IsOffer(d.Worker) // the state checks an offer when it is accepted
-		return mayStart && free.take(d)
+		return asking
 	}
-	mayCome := func(d *queue.Delivery) bool { return m.runnerMayCome(d.Worker, now) }
+	start := func(d *queue.Delivery) bool {
+		mayStart := m.takesJobs() || queue.IsOffer(d.Worker) // the state checks an offer when it is accepted
+		return mayStart && listed().give(d)
+	}
+	mayCome := func(d *queue.Delivery) bool { return !m.roster.isDraining() && listed().mayCome(d.Worker, now) }
 	late, again = m.pending.Match(reserved, now, start, mayCome)
 
-	for r := range m.runners {
+	for _, r := range slices.Backward(m.runners) {
 		again = sooner(again, r.endRound(now))
 	}
 	m.pending.Forget(func(lease uint64) *queue.Delivery { return findLease(reserved, lease) })
 	return late, again
 }
 
-// freeRunners has the runners that may still take a job in this round, by worker.
-type freeRunners map[string][]runner
+// askers has the runners that have had credits at the start of a round, for each worker with a reserved job.
+type askers map[string]runnersOfWorker
 
-func (m *matcher) listFree(free freeRunners, now time.Time) {
-	for r := range m.runners {
-		if c := r.credits(now); c.Free > 0 {
-			free[c.Name] = append(free[c.Name], r)
-		}
-	}
+type runnersOfWorker struct {
+	all  []runner
+	free []runner // may still take a job in this round
 }
 
-// take reports whether one of them has taken d.
-func (free freeRunners) take(d *queue.Delivery) bool {
-	for _, r := range free[d.Worker] {
-		if r.take(d) {
-			return true
-		}
-		free[d.Worker] = free[d.Worker][1:]
+// listAskers begins at a random runner, so that none is always the last.
+func (m *matcher) listAskers(reserved []queue.Delivery, now time.Time) askers {
+	found := askers{}
+	for i := range reserved {
+		found[reserved[i].Worker] = runnersOfWorker{}
 	}
-	return false
+
+	first := rand.IntN(len(m.runners) + 1)
+	for i := range m.runners {
+		r := m.runners[(first+i)%len(m.runners)]
+		c := r.credits(now)
+		of, hasJobs := found[c.Name]
+		if !hasJobs || c.Free+c.Ahead == 0 {
+			continue
+		}
+
+		of.all = append(of.all, r)
+		if c.Free > 0 {
+			of.free = append(of.free, r)
+		}
+		found[c.Name] = of
+	}
+	return found
 }
 
-// runnerMayCome reports whether a job that has no runner may still get one. A worker that only stands for calls ends
-// with their credits.
-func (m *matcher) runnerMayCome(worker string, now time.Time) bool {
-	switch {
-	case m.roster.isDraining():
-		return false
-	case !strings.HasPrefix(worker, reservePrefix):
-		return true
+// give reports whether one of them has taken d.
+func (a askers) give(d *queue.Delivery) bool {
+	of := a[d.Worker]
+	for len(of.free) > 0 && !of.free[0].take(d) {
+		of.free = of.free[1:]
 	}
+	a[d.Worker] = of
+	return len(of.free) > 0
+}
 
-	for r := range m.runners {
-		if c := r.credits(now); c.Name == worker && c.Free+c.Ahead > 0 {
-			return true
-		}
-	}
-	return false
+// mayCome reports whether a job that has no runner may still get one. A worker that only stands for calls ends with
+// their credits.
+func (a askers) mayCome(worker string, now time.Time) bool {
+	return !strings.HasPrefix(worker, reservePrefix) || slices.ContainsFunc(a[worker].all, func(r runner) bool {
+		c := r.credits(now)
+		return c.Name == worker && c.Free+c.Ahead > 0
+	})
 }
 
 // startPending reports whether r has got a pending job of its worker, which saves a round. r must be free to take it.
@@ -138,26 +161,28 @@ func (m *matcher) startPending(r runner, worker string, now time.Time) bool {
 
 // credits counts the jobs that each worker can take, for the leader. The configured workers come first.
 func (m *matcher) credits(now time.Time) leader.Credits {
-	sums := map[string]leader.Worker{}
-	for r := range m.runners {
-		if c := r.credits(now); c.Free+c.Ahead > 0 && m.takesJobs() {
-			sum := sums[c.Name]
-			c.Free += sum.Free
-			c.Ahead += sum.Ahead
-			c.Batches = c.Batches || sum.Batches
-			sums[c.Name] = c
-		}
-	}
-
 	configured := m.roster.workers()
 	all := make([]leader.Worker, 0, len(configured))
+	places := map[string]int{}
 	for _, w := range configured {
-		sum := sums[w.Name]
-		all = append(all, leader.Worker{Name: w.Name, Queues: w.Queues, Free: sum.Free, Ahead: sum.Ahead})
-		delete(sums, w.Name)
+		places[w.Name] = len(all)
+		all = append(all, leader.Worker{Name: w.Name, Queues: w.Queues})
 	}
-	for _, sum := range sums {
-		all = append(all, sum)
+
+	for _, r := range m.runners {
+		c := r.credits(now)
+		if c.Free+c.Ahead == 0 || !m.takesJobs() {
+			continue
+		}
+		i, isKnown := places[c.Name]
+		if !isKnown {
+			places[c.Name] = len(all)
+			all = append(all, c)
+			continue
+		}
+		all[i].Free += c.Free
+		all[i].Ahead += c.Ahead
+		all[i].Batches = all[i].Batches || c.Batches
 	}
 	slices.SortFunc(all[len(configured):], localFirst)
 

@@ -146,6 +146,11 @@ func TestARunnerThatMustLeaveIsDismissedAndNotFree(t *testing.T) {
 		if free != 0 || l.request.waits {
 			t.Errorf("%s: it stays, and %d are free", name, free)
 		}
+
+		l.serveLocked()
+		if l.request.waits {
+			t.Errorf("%s: its next call waits", name)
+		}
 	}
 }
 
@@ -171,14 +176,16 @@ func TestCallsForTheSameQueuesAreOneWorker(t *testing.T) {
 		_ = n.Reserve(&link.Conn{}, []string{"q"}, time.Hour, most)
 	}
 	n.round(proposer.Fresh, "")
-	mayCome := func() bool { return n.matcher.runnerMayCome("reserve/q", n.clock.Now()) }
+	mayCome := func() bool {
+		return n.matcher.listAskers([]queue.Delivery{{Worker: "reserve/q"}}, n.clock.Now()).mayCome("reserve/q", n.clock.Now())
+	}
 	if credits := n.credits(); len(credits) != 1 || credits[0].Free != 4 || !credits[0].Batches || !mayCome() {
 		t.Errorf("%+v", credits)
 	}
 
-	for _, r := range n.reservers {
-		r.request.stopWaiting()
-	}
+	n.roster.draining.Store(true)
+	n.matcher.dismiss()
+	n.roster.draining.Store(false)
 	if len(n.credits()) != 0 || mayCome() {
 		t.Error("calls that have ended still count")
 	}

@@ -2,7 +2,6 @@ package workers
 
 import (
 	"errors"
-	"slices"
 	"time"
 
 	"pogod/queue"
@@ -95,9 +94,8 @@ func (rs *Runners) cancelPoll(p *waitingPoll) {
 }
 
 func (l *pollLine) end(p *waitingPoll) {
-	isIt := func(other *waitingPoll) bool { return other == p }
-	l.polls = slices.DeleteFunc(l.polls, isIt)
-	l.due = slices.DeleteFunc(l.due, isIt)
+	l.polls = without(l.polls, p)
+	l.due = without(l.due, p)
 	l.rs.polls.count--
 	p.line = nil
 	close(p.done)

@@ -176,7 +176,7 @@ func newRunners(cfg Config) *Runners {
 	})
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
 	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, Alone: cfg.Alone, WorksAhead: rs.roster.worksAhead})
-	rs.matcher = matcher{session: cfg.Session, roster: &rs.roster, pending: rs.pending, runners: map[runner]struct{}{}}
+	rs.matcher = matcher{session: cfg.Session, roster: &rs.roster, pending: rs.pending}
 
 	rs.roster.set(cfg.Workers, cfg.KillGrace)
 	rs.addLaunchers()
