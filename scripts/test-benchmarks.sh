@@ -14,7 +14,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The longest come first. Each often waits, so more run at once than there are cores.
 parts=(peers_three laravel peers_one laravel_cluster symfony php peers_events web laravel_locks laravel_outbox
-	laravel_pages symfony_outbox laravel_slow_disk laravel_move go)
+	laravel_pages symfony_outbox laravel_remote laravel_slow_disk laravel_move go)
 at_once=4
 
 programs=$PWD/bin/benchmarks
@@ -22,6 +22,11 @@ peers=("$programs/peers" -pogod bin/pogod -nats "$programs/nats-server" -rounds 
 
 part_laravel() {
 	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 1 --seconds 0.05 --ways all --other .
+}
+
+part_laravel_remote() {
+	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 1 --seconds 0.05 --ways remote --queues 3
+	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 1 --seconds 0.05 --ways remote --dispatch 100000
 }
 
 # The other ways use a cluster as one of these does, or not at all.
@@ -45,7 +50,7 @@ part_laravel_outbox() { measure 'p50 +[1-9]' scripts/test-laravel.sh bench-outbo
 part_laravel_move() { measure 'pogod old: 20 of 20 jobs' scripts/test-laravel.sh bench-move 20 30; }
 part_symfony() { measure '[0-9] handled/s' scripts/test-symfony.sh bench 1 1 --seconds 0.05 --ways all; }
 part_symfony_outbox() { measure 'together\(\) [0.]*[1-9]' scripts/test-symfony.sh bench-outbox 1 2; }
-part_peers_one() { measure 'side=redis .* ops=[1-9]' "${peers[@]}" -nodes 1 -other bin/pogod; }
+part_peers_one() { measure 'side=redis .* ops=[1-9]' "${peers[@]}" -nodes 1 -payload 2048 -other bin/pogod; }
 part_peers_three() { measure 'side=nats .* ops=[1-9]' "${peers[@]}"; }
 part_peers_events() { measure 'side=centrifuge .* events_per_s=[1-9]' "${peers[@]}" -events; }
 

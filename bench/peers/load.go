@@ -28,6 +28,7 @@ type loadSpec struct {
 	Pinned   bool
 	Plain    bool
 	Prefetch int
+	Payload  int // bytes
 	Warm     time.Duration
 	Length   time.Duration
 }
@@ -76,7 +77,7 @@ type consumer interface {
 }
 
 const (
-	payloadBytes = 256
+	leastPayload = 32 // bytes; it begins with a time
 	warmFor      = time.Second
 	wakeEvery    = 50 * time.Millisecond
 	reserveWait  = 5 * time.Second // then a consumer asks again
@@ -101,6 +102,8 @@ func runLoad(spec string) error {
 	if err := json.Unmarshal([]byte(spec), &l.spec); err != nil {
 		return err
 	}
+	filler = strings.Repeat(phrase, l.spec.Payload/len(phrase)+1)[:l.spec.Payload]
+
 	if err := l.begin(newClient(&l.spec)); err != nil {
 		return err
 	}
@@ -245,7 +248,10 @@ func (l *load) text(b []byte) []byte {
 	return append(b, filler[len(b):]...)
 }
 
-var filler = strings.Repeat("the same text for everybody, ", payloadBytes/29+1)[:payloadBytes]
+const phrase = "the same text for everybody, "
+
+// filler is as long as each payload. It is set before the load begins.
+var filler string
 
 // made returns when a payload was made.
 func (l *load) made(payload []byte) (time.Duration, error) {
@@ -256,7 +262,7 @@ func (l *load) made(payload []byte) (time.Duration, error) {
 
 // push pushes one job after the other. In a cycle it is the consumer that counts.
 func (l *load) push(p producer, tokens chan<- struct{}) {
-	b := make([]byte, 0, payloadBytes)
+	b := make([]byte, 0, len(filler))
 	for {
 		if tokens != nil {
 			tokens <- struct{}{}
@@ -274,7 +280,7 @@ func (l *load) push(p producer, tokens chan<- struct{}) {
 
 // stream keeps many pushes outstanding.
 func (l *load) stream(p pipeliner) {
-	b := make([]byte, 0, payloadBytes)
+	b := make([]byte, 0, len(filler))
 	err := p.pushes(
 		func() []byte { return l.text(b) },
 		func(begin time.Time) { l.note(1, time.Since(begin)) },
@@ -286,7 +292,7 @@ func (l *load) stream(p pipeliner) {
 
 // knock pushes now and then.
 func (l *load) knock(p producer) {
-	b := make([]byte, 0, payloadBytes)
+	b := make([]byte, 0, len(filler))
 	for {
 		time.Sleep(wakeEvery*4/5 + rand.N(wakeEvery*2/5))
 		if err := p.push(l.text(b)); err != nil {

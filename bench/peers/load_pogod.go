@@ -103,7 +103,7 @@ func (p *pogodProducer) pushes(payload func() []byte, done func(begin time.Time)
 		begin := time.Now()
 		fields = fields[:0]
 		for range p.many {
-			fields = append(binary.LittleEndian.AppendUint32(fields, payloadBytes), payload()...)
+			fields = append(binary.LittleEndian.AppendUint32(fields, uint32(len(filler))), payload()...)
 		}
 		if _, err := p.call(p.request(link.PushMany).String(p.queue).Bytes(fields).String("")); err != nil {
 			return err
@@ -180,7 +180,7 @@ func cutMessage(text []byte) (id, payload, rest []byte, err error) {
 	id, rest, _ = bytes.Cut(rest, quote)
 	_, rest, _ = bytes.Cut(rest, payloadKey)
 	payload, rest, _ = bytes.Cut(rest, quote)
-	if len(payload) != payloadBytes {
+	if len(payload) != len(filler) {
 		return nil, nil, nil, fmt.Errorf("no id with a payload after it in %s", text)
 	}
 	return id, payload, rest, nil

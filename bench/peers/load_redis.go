@@ -161,7 +161,7 @@ func (k *redisConsumer) next() (jobs int, payload []byte, err error) {
 	// After the stream's name, each entry has its id, the name of its field, and the payload.
 	k.ids = k.ids[:0]
 	for entry := range slices.Chunk(values[1:], 3) {
-		if len(entry) != 3 || len(entry[2]) != payloadBytes {
+		if len(entry) != 3 || len(entry[2]) != len(filler) {
 			return 0, nil, fmt.Errorf("no id with a payload in %q", entry)
 		}
 		k.ids, payload = append(k.ids, entry[0]), entry[2]

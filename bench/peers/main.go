@@ -35,6 +35,7 @@ type options struct {
 	only        *regexp.Regexp
 	sides       []string
 	prefetch    int
+	payload     int
 	keep        bool
 	events      bool
 	perf        string
@@ -70,6 +71,7 @@ func main() {
 	only := flag.String("only", ".", "regular expression of the works to measure, as \"^push\"")
 	sides := flag.String("sides", "", "the sides to run, in their order (default pogod,nats; with -nodes 1 also redis)")
 	flag.IntVar(&o.prefetch, "prefetch", 4, "messages that a pull consumer of NATS asks for ahead")
+	flag.IntVar(&o.payload, "payload", 256, "bytes in each job")
 	flag.BoolVar(&o.keep, "keep", false, "keep configuration and logs")
 	flag.StringVar(&o.perf, "perf", "",
 		"folder for a perf.data of each measurement's leader; profiled figures are lower")
@@ -78,6 +80,9 @@ func main() {
 	var err error
 	if o.only, err = regexp.Compile(*only); err == nil && (o.nodes != 1 || o.events) && o.nodes != 3 {
 		err = errors.New("-nodes is 3, or 1 without -events")
+	}
+	if o.payload < leastPayload {
+		err = fmt.Errorf("-payload is at least %d", leastPayload)
 	}
 	if err == nil {
 		err = o.setSides(*sides)

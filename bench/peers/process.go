@@ -119,7 +119,7 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 
 	spec := loadSpec{
 		Side: s.side, ID: w.id, Kind: w.kind, Conns: w.conns, Depth: w.depth, Many: w.many, From: w.from,
-		To: w.to, Pinned: w.pinned,
+		To: w.to, Pinned: w.pinned, Payload: o.payload,
 		Batch: w.batch, Plain: w.plain, Prefetch: o.prefetch, Warm: o.shorten(warmFor), Length: w.length,
 	}
 	for _, n := range nodes {

@@ -89,7 +89,7 @@ func (r *report) about(ctx context.Context, o *options) {
 			firstLine(ctx, o.nats, "-v"), r.nodes)
 	}
 	fmt.Printf("# nodes=%d on one machine and one disk, payload=%d bytes, each measurement %s after %s of warming up\n",
-		r.nodes, payloadBytes, o.seconds, o.shorten(warmFor))
+		r.nodes, o.payload, o.seconds, o.shorten(warmFor))
 }
 
 // add takes a sample and prints it as a line.

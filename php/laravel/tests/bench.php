@@ -29,13 +29,14 @@ function measure(Way $way, Options $options, string $disk): array
 {
     static $jobs;
     $warm = $options->shorten(WARM_SECONDS);
-    $jobs ??= $options->backlog ?? SPARE_JOBS + (int) (JOBS_A_SECOND * ($warm + $options->seconds));
+    $toRun = $options->dispatch === null ? (int) (JOBS_A_SECOND * ($warm + $options->seconds)) : 0;
+    $jobs ??= $options->backlog ?? SPARE_JOBS + $toRun;
 
     while (true) {
         $deployment = new Deployment($way, $options, $disk);
         try {
             $deployment->start($jobs);
-            $deployment->project->await('the work begins', fn () => Queue::size() < $jobs);
+            $deployment->project->await('the work begins', fn (): bool => Queue::size() !== $jobs);
             usleep((int) ($warm * 1e6));
             $result = observe($deployment, $options->seconds);
             throw_if($errors = $deployment->project->read('storage/logs/laravel.log'), $errors);
@@ -50,7 +51,7 @@ function measure(Way $way, Options $options, string $disk): array
     }
 }
 
-/** Asks the server nothing for so long, and then waits until a job is done. Null: there were too few jobs. */
+/** Asks the server nothing for so long, and then waits until a job is done or added. Null: there were too few jobs. */
 function observe(Deployment $deployment, float $seconds): ?array
 {
     [$servers, $php] = [$deployment->servers(), $deployment->php()];
@@ -63,13 +64,14 @@ function observe(Deployment $deployment, float $seconds): ?array
 
     $before = $read();
     usleep((int) ($seconds * 1e6));
-    $deployment->project->await('a job is done', fn (): bool => Queue::size() < max($before['jobs'], SPARE_JOBS));
+    $hasMoved = fn (): bool => $before['jobs'] < SPARE_JOBS || Queue::size() !== $before['jobs'];
+    $deployment->project->await('a job is done or added', $hasMoved);
     $after = $read();
     if ($after['jobs'] < SPARE_JOBS) {
         return null;
     }
 
-    $done = throw_unless($before['jobs'] - $after['jobs'], 'No job was done.');
+    $done = throw_unless(abs($before['jobs'] - $after['jobs']), 'No job was done.');
 
     return [
         'rate' => $done * 1e9 / ($after['time'] - $before['time']),
@@ -84,7 +86,10 @@ function observe(Deployment $deployment, float $seconds): ?array
 function describe(Options $options): void
 {
     printf("Laravel %s, PHP %s, %d cores for all processes\n", Application::VERSION, PHP_VERSION, exec('nproc'));
-    printf('workers: %d, nodes: %d, delay of a sync: %s', $options->workers, $options->nodes, $options->sync ?? 'none');
+    echo $options->dispatch === null
+        ? "workers: $options->workers, queues: $options->queues"
+        : "dispatchers: $options->workers, bytes of text: $options->dispatch";
+    printf(', nodes: %d, delay of a sync: %s', $options->nodes, $options->sync ?? 'none');
     printf("; %g s are measured, after %g s of warming up\n", $options->seconds, $options->shorten(WARM_SECONDS));
 
     foreach ($options->ways as $way) {
@@ -109,7 +114,7 @@ function summarize(array $ways, Collection $rounds): void
         show($way, collect($own->first())->map(fn ($_, string $figure) => $own->median($figure))->all());
     }
 
-    foreach ([Way::Redis, Way::RedisAlways, Way::RedisTcp, Way::Script, Way::Other] as $base) {
+    foreach ([Way::Redis, Way::RedisAlways, Way::RedisTcp, Way::RedisDefaultTcp, Way::Script, Way::Other] as $base) {
         if (count($ways) === 1 || !in_array($base, $ways, true)) {
             continue;
         }

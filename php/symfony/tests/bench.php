@@ -100,8 +100,9 @@ if (in_array('--help', $argv, true)) {
 }
 
 try {
-    $ways = array_column([Way::QueueWork, Way::Remote, Way::RedisTcp], 'value');
-    $options = new Options(array_slice($argv, 1), without: ['--other', '--nodes', '--sync', ...$ways]);
+    $ways = array_column([Way::QueueWork, Way::Remote, Way::RedisTcp, Way::RedisDefaultTcp], 'value');
+    $flags = ['--other', '--nodes', '--sync', '--queues', '--dispatch'];
+    $options = new Options(array_slice($argv, 1), without: [...$flags, ...$ways]);
     throw_unless(extension_loaded('redis'), InvalidArgumentException::class, 'PHP has no extension "redis".');
 } catch (InvalidArgumentException $e) {
     fwrite(STDERR, $e->getMessage() . "\n" . Options::USAGE_OF_SYMFONY);

@@ -29,7 +29,7 @@ final class Deployment
     /** @var list<Server> */
     private array $nodes = [];
 
-    /** @var list<int> process ids of queue:work */
+    /** @var list<int> process ids of queue:work, or of the dispatchers */
     private array $workers = [];
 
     /** @param string $disk the directory for the servers' data */
@@ -59,8 +59,13 @@ final class Deployment
             Queue::connection()->resume();
         }
 
-        if (!$this->way->usesScript()) {
-            $this->workers = array_map($this->startQueueWork(...), range(0, $this->options->workers - 1));
+        $numbers = range(0, $this->options->workers - 1);
+        if ($this->options->dispatch !== null) {
+            $this->workers = array_map($this->startDispatcher(...), $numbers);
+            $haveBooted = fn (): bool => count(glob(storage_path('dispatcher-*'))) === count($numbers);
+            $this->project->await('all dispatchers have booted', $haveBooted);
+        } elseif (!$this->way->usesScript()) {
+            $this->workers = array_map($this->startQueueWork(...), $numbers);
             $this->project->await('all workers have booted', (new Processes($this->workers))->areInLaravelsLoop(...));
         }
     }
@@ -119,7 +124,7 @@ final class Deployment
         if ($this->way === Way::Remote) {
             Workers::addToken($this->project);
             $this->addReadToken();
-        } elseif ($this->way === Way::RedisTcp) {
+        } elseif ($this->way->usesTcp()) {
             $address = "'$this->redisHost', 'port' => " . self::REDIS_PORT;
             $this->project->replace('config/database.php', "storage_path('redis.sock'), 'port' => 0", $address);
         }
@@ -135,7 +140,7 @@ final class Deployment
     private function startRedis(): void
     {
         $socket = storage_path('redis.sock');
-        $sync = $this->way === Way::Redis ? '' : '--appendonly yes --appendfsync always';
+        $sync = $this->way->syncs() ? '--appendonly yes --appendfsync always' : '';
         $port = $this->way->usesTcp() ? self::REDIS_PORT : 0;
         $command = "redis-server --bind $this->redisHost --port $port --dir data $sync --unixsocket "
             . escapeshellarg($socket);
@@ -191,9 +196,24 @@ final class Deployment
 
     private function startQueueWork(int $worker): int
     {
+        $queues = collect()->times($this->options->queues - 1, fn (int $i): string => "empty$i")->push('default');
+
+        return $this->startPhp($worker, "artisan queue:work --quiet --sleep=.05 --queue={$queues->join(',')}");
+    }
+
+    private function startDispatcher(int $worker): int
+    {
+        $script = escapeshellarg(dirname(__DIR__, 2) . '/bench-dispatcher.php');
+
+        return $this->startPhp($worker, "$script {$this->options->dispatch}");
+    }
+
+    /** The name of the connection follows the arguments. */
+    private function startPhp(int $worker, string $arguments): int
+    {
         $node = $worker % $this->options->nodes;
         $php = $this->way->usesTcp() ? PlainPhp::command() : "$this->pogod php";
-        $command = "$php -d opcache.enable_cli=1 artisan queue:work --quiet --sleep=.05 " . config('queue.default');
+        $command = "$php -d opcache.enable_cli=1 $arguments " . config('queue.default');
 
         return $this->project->start($command, ['POGOD_SOCKET' => "$this->data/$node/pogod.sock"])->getPid();
     }

@@ -12,13 +12,17 @@ final class Options
     public const USAGE = <<<'TEXT'
         Usage: scripts/test-laravel.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-always,redis, or all;
-                        all but "ahead" by default
+          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-default-tcp,redis-always,redis,
+                        or all; all but "ahead" by default
           --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way
           --nodes 3     a cluster on this machine, with the workers spread over it; Redis stays alone
           --sync 5ms    delay each sync of the servers by this time; needs root and FUSE
+          --queues N    queue:work asks so many queues, and the jobs are in the last
+          --dispatch N  the WORKERS processes dispatch jobs with N bytes of text, and nobody runs them
+
+        The last two leave out the ways without queue:work.
 
         TEXT;
 
@@ -38,6 +42,8 @@ final class Options
         '--other' => null,
         '--nodes' => '1',
         '--sync' => null,
+        '--queues' => '1',
+        '--dispatch' => null,
     ];
 
     public readonly int $rounds;
@@ -47,6 +53,10 @@ final class Options
     public readonly int $nodes;
     public readonly ?string $other;
     public readonly ?string $sync;
+    public readonly int $queues;
+
+    /** The bytes of text in each job, if dispatches are measured. */
+    public readonly ?int $dispatch;
 
     /** @var list<Way> */
     public readonly array $ways;
@@ -76,6 +86,8 @@ final class Options
         [$this->rounds, $this->workers] = $numbers + [5, 4];
         $this->seconds = self::seconds($named['--seconds']);
         $this->backlog = $named['--backlog'] === null ? null : self::number('--backlog', $named['--backlog']);
+        $this->queues = self::number('--queues', $named['--queues']);
+        $this->dispatch = $named['--dispatch'] === null ? null : self::number('--dispatch', $named['--dispatch']);
         $this->nodes = (int) $nodes;
         $this->other = $other === null ? null : realpath($other);
         $this->ways = $this->chooseWays($ways);
@@ -98,6 +110,7 @@ final class Options
         $ways = collect(Way::cases())
             ->reject(fn (Way $way) => $way === Way::Other && $this->other === null)
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
+            ->reject(fn (Way $way): bool => $way->usesScript() && ($this->queues > 1 || $this->dispatch !== null))
             ->keyBy(fn (Way $way) => $way->value);
 
         $names = match ($list) {

@@ -14,6 +14,7 @@ enum Way: string
     case QueueWork = 'work';
     case Remote = 'remote';
     case RedisTcp = 'redis-tcp';
+    case RedisDefaultTcp = 'redis-default-tcp';
     case RedisAlways = 'redis-always';
     case Redis = 'redis';
 
@@ -27,6 +28,7 @@ enum Way: string
             self::QueueWork => 'pogod, queue:work',
             self::Remote => 'pogod, remote over TCP',
             self::RedisTcp => 'Redis, always, over TCP',
+            self::RedisDefaultTcp => 'Redis, default, over TCP',
             self::RedisAlways => 'Redis, always',
             self::Redis => 'Redis, default',
         };
@@ -34,13 +36,19 @@ enum Way: string
 
     public function usesRedis(): bool
     {
-        return in_array($this, [self::Redis, self::RedisAlways, self::RedisTcp], true);
+        return in_array($this, [self::Redis, self::RedisAlways, self::RedisTcp, self::RedisDefaultTcp], true);
+    }
+
+    /** Its server syncs before it answers. */
+    public function syncs(): bool
+    {
+        return $this !== self::Redis && $this !== self::RedisDefaultTcp;
     }
 
     /** Its workers have no pogo.so. */
     public function usesTcp(): bool
     {
-        return $this === self::Remote || $this === self::RedisTcp;
+        return in_array($this, [self::Remote, self::RedisTcp, self::RedisDefaultTcp], true);
     }
 
     public function usesScript(): bool
