@@ -17,7 +17,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together'
-laravel+='|CacheLocks|WithoutExtension|KeptConnection|ReleasedJobs)Test::|testOlderLevelLeaves'
+laravel+='|CacheLocks|WithoutExtension|KeptConnection|ReleasedJobs)Test::|testOlderLevelLeaves|testLargePayloadsArrive'
 symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.

@@ -37,11 +37,12 @@ func (a *API) AnswerOutbox(ctx context.Context, call string, body []byte, origin
 // Check answers "check".
 func (a *API) Check(ctx context.Context, body []byte) (*Results, error) {
 	var args Pushes
-	if err := decode(body, &args); err != nil {
+	payloads, err := decodeWithPayloads(body, &args)
+	if err != nil {
 		return nil, err
 	}
 
-	list, err := readPushes(args.Pushes, command.Origin{})
+	list, err := readPushes(args.Pushes, payloads, command.Origin{})
 	if err != nil {
 		return nil, err
 	}
@@ -93,14 +94,15 @@ type Rows struct {
 // Push answers "push".
 func (a *API) Push(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
 	var args Rows
-	if err := decode(body, &args); err != nil {
+	payloads, err := decodeWithPayloads(body, &args)
+	if err != nil {
 		return nil, err
 	}
 	if len(args.Keys) != len(args.Pushes) {
 		return nil, client.OptionError(`"keys" must have one key for each push`)
 	}
 
-	list, err := readPushes(args.Pushes, origin)
+	list, err := readPushes(args.Pushes, payloads, origin)
 	if err != nil {
 		return nil, err
 	}

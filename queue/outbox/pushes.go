@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"pogod/internal/attached"
 	"pogod/internal/command"
 	"pogod/internal/jsontext"
 	"pogod/queue"
@@ -53,6 +54,14 @@ type push struct {
 	Options json.RawMessage `json:"options" schema:"optional"`
 }
 
+// payload returns its own, or else the next attached one.
+func (p push) payload(payloads *attached.Payloads) (_ []byte, ok bool) {
+	if p.Payload == nil {
+		return payloads.Take()
+	}
+	return []byte(*p.Payload), true
+}
+
 // Push is a push whose options are still to be read.
 type Push struct {
 	Queue   string
@@ -63,11 +72,12 @@ type Push struct {
 // AnswerPushEach is AnswerPushes for a body of JSON.
 func (a *API) AnswerPushEach(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
 	var args Pushes
-	if err := decode(body, &args); err != nil {
+	payloads, err := decodeWithPayloads(body, &args)
+	if err != nil {
 		return nil, err
 	}
 
-	list, err := readPushes(args.Pushes, origin)
+	list, err := readPushes(args.Pushes, payloads, origin)
 	if err != nil {
 		return nil, err
 	}
@@ -86,6 +96,22 @@ func (a *API) AnswerPushes(ctx context.Context, pushes []Push, origin command.Or
 // maxValues bounds the keys and values of a body. Decoded, each takes many times its bytes.
 const maxValues = 200 * command.MaxRecords
 
+const errNotUTF8 = client.OptionError(`the arguments must be UTF-8, without a lone \ud800`)
+
+// decodeWithPayloads is decode for a body that may have attached payloads.
+func decodeWithPayloads(body []byte, into any) (*attached.Payloads, error) {
+	doc, payloads, err := attached.Split(body, command.MaxRecords)
+	switch {
+	case errors.Is(err, attached.ErrTooMany):
+		return nil, client.ErrTooMany
+	case err != nil:
+		return nil, client.OptionError(err.Error())
+	case !utf8.Valid(body[len(doc):]):
+		return nil, errNotUTF8
+	}
+	return &payloads, decode(doc, into)
+}
+
 func decode(body []byte, into any) error {
 	if jsontext.HasMoreValues(body, maxValues) {
 		return client.ErrTooMany
@@ -103,7 +129,7 @@ func decode(body []byte, into any) error {
 	case len(bytes.TrimSpace(body[d.InputOffset():])) > 0:
 		return client.OptionError("the arguments must be one JSON object")
 	case !utf8.Valid(body) || jsontext.HasLoneSurrogate(body): // the decoder has replaced those
-		return client.OptionError(`the arguments must be UTF-8, without a lone \ud800`)
+		return errNotUTF8
 	}
 	return nil
 }
@@ -115,13 +141,18 @@ type pushList struct {
 	places   []int // of the valid ones among all
 }
 
-func readPushes(entries []push, origin command.Origin) (*pushList, error) {
+func readPushes(entries []push, payloads *attached.Payloads, origin command.Origin) (*pushList, error) {
 	all := make([]Push, len(entries))
 	for i, p := range entries {
-		if p.Queue == nil || p.Payload == nil {
+		payload, hasPayload := p.payload(payloads)
+		if p.Queue == nil || !hasPayload {
 			return nil, client.OptionError(fmt.Sprintf(`push %d must have the strings "queue" and "payload"`, i))
 		}
-		all[i] = Push{*p.Queue, []byte(*p.Payload), p.Options}
+		all[i] = Push{*p.Queue, payload, p.Options}
+	}
+
+	if err := payloads.End(); err != nil {
+		return nil, client.OptionError(err.Error())
 	}
 	return listOf(all, origin)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 
+	"pogod/internal/attached"
 	"pogod/internal/cut"
 )
 
@@ -18,20 +19,14 @@ const (
 //
 // payloads point to the first members "payload" of doc, in their order. Append may empty them.
 func Append(b []byte, doc any, payloads ...*string) ([]byte, error) {
-	size := 0
-	for _, p := range payloads {
-		size += len(*p)
-	}
-	if size <= longest {
+	if TotalSize(payloads) <= longest {
 		return appendWhole(b, doc)
 	}
 
-	texts := make([]string, len(payloads))
-	size = 0
-	for i, p := range payloads {
-		texts[i] = *p
-		size += QuotedSize(*p)
-		*p = ""
+	texts := takeOut(payloads)
+	size := 0
+	for _, text := range texts {
+		size += QuotedSize(text)
 	}
 	frame, err := appendWhole(nil, doc)
 	if err != nil {
@@ -46,6 +41,36 @@ func Append(b []byte, doc any, payloads ...*string) ([]byte, error) {
 		frame = frame[at:]
 	}
 	return append(b, frame...), nil
+}
+
+// Attach encodes doc in the form of package attached. It takes payloads as Append does.
+func Attach(doc any, payloads ...*string) ([]byte, error) {
+	texts := takeOut(payloads)
+	frame, err := appendWhole(nil, doc)
+	if err != nil {
+		return nil, err
+	}
+
+	frame = bytes.Replace(frame, []byte(`"payload":""`), []byte(`"payload":null`), len(texts))
+	return attached.Join(frame, texts...), nil
+}
+
+// TotalSize returns the bytes of all payloads.
+func TotalSize(payloads []*string) (size int) {
+	for _, p := range payloads {
+		size += len(*p)
+	}
+	return size
+}
+
+// takeOut empties payloads, and returns what they had.
+func takeOut(payloads []*string) []string {
+	texts := make([]string, len(payloads))
+	for i, p := range payloads {
+		texts[i] = *p
+		*p = ""
+	}
+	return texts
 }
 
 func appendWhole(b []byte, doc any) ([]byte, error) {

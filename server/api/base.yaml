@@ -37,6 +37,13 @@ info:
     The repeat gets the first try's answer, or makes the change if that has not. It gets 409 with the outcome
     `unknown` below feature level 5, and if the cluster may have dropped that answer.
 
+    Payloads may follow the JSON as they are, with the type `application/json; payloads=attached`. Each is the
+    byte 0x1E, its length in bytes as decimal digits, a line feed, and its bytes. It takes the place of the next
+    payload that is null in the JSON, and `base64` does not apply to it. Pushes take such a body (`x-takes-attached`).
+    A node of 0.5 refuses it with 400 or 413, and does nothing. A delivery, a job and a list of jobs have that form
+    (`x-gives-attached`) if `Accept` names the type, and their payloads have 8 KiB or more together. Such an answer
+    is neither indented nor compressed.
+
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 

@@ -13,6 +13,7 @@ var (
 		ID: "listJobs", Tag: "queues", Summary: "Get a page of the jobs in one state",
 		Query:   withJobFilters(byState, pageLimit, pageCursor),
 		Relayed: true, Timeout: ChangeTimeout, Problems: []int{400, 404},
+		GivesAttached: true,
 	})
 	DeleteJobs = del[Removed](v1+"/queues/{queue}/jobs", Operators|App, Route{
 		ID: "deleteJobs", Tag: "queues", Summary: "Delete all waiting jobs, or those that match",
@@ -28,11 +29,13 @@ var (
 		ID: "getJob", Tag: "queues", Summary: "Get one job in any state, with its trail",
 		Description: "For the id of a job that was retried, the answer is the newest job, with its own id.",
 		Relayed:     true, Problems: []int{404},
+		GivesAttached: true,
 	})
 	GetJobSteps = get[JobSteps](v1+"/queues/{queue}/jobs/{job}/steps", Readers|App, Route{
 		ID: "getJobSteps", Tag: "queues", Summary: "Get the payload and the steps of a job in any state",
-		Description: "For the id of a job that was retried, the answer is about the newest job.",
-		Problems:    []int{404},
+		Description:   "For the id of a job that was retried, the answer is about the newest job.",
+		Problems:      []int{404},
+		GivesAttached: true,
 	})
 	GetJobOutput = get[JobOutput](v1+"/queues/{queue}/jobs/{job}/output", Readers, Route{
 		ID: "getJobOutput", Tag: "queues", Summary: "Get what a running job has printed so far",

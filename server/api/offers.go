@@ -25,7 +25,8 @@ var (
 		Description: "The worker then has the job until 15 s after its time-out, whatever happens to the nodes. " +
 			"A repeat by the same worker gets the same delivery. After 409, poll again.",
 		Example: `{"worker":"pod-1:42"}`, Problems: []int{400, 404, 409, 504, 507},
-		LongAnswer: true,
+		LongAnswer:    true,
+		GivesAttached: true,
 	}))
 	DeclineOffer = post[Empty, queuejson.Done](offerPath+"/decline", Operators|App, ofWorker(Route{
 		ID: "declineOffer", Summary: "Give an offer back at once", Problems: []int{400, 409, 504},

@@ -24,6 +24,7 @@ var (
 			"packages of Laravel and Symfony. Each may be repeated, and all but this one need feature level 3.",
 		Example: `{"pushes":[{"queue":"mail","payload":"a"}]}`,
 		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 413},
+		TakesAttached: true,
 	})
 	LookAtOutbox = post[outbox.Look, outbox.Looked](v1+"/outbox/look", Operators|App, Route{
 		ID: "lookAtOutbox", Tag: "outboxes", Summary: "Get the round, and who sweeps an outbox",
@@ -37,6 +38,7 @@ var (
 			"you to look and to read the rows again.",
 		Example: `{"outbox":"default/shop","round":0,"keys":["k1"],"pushes":[{"queue":"mail","payload":"a"}]}`,
 		Routine: true, MaxBody: LongBody, Problems: []int{400, 413, 504},
+		TakesAttached: true,
 	})
 	SweepOutbox = post[outbox.Sweep, outbox.Swept](v1+"/outbox/sweep", Operators|App, Route{
 		ID: "sweepOutbox", Tag: "outboxes", Summary: "Report on an outbox, and lease it for 5 seconds",

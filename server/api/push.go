@@ -12,11 +12,13 @@ var (
 		ID: "pushJob", Tag: "queues", Summary: "Push a job",
 		Example: `{"payload":"{\"to\":\"ada@example.org\"}","delay":1.5,"tags":["welcome"]}`,
 		Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504, 507},
+		TakesAttached: true,
 	})
 	PushJobs = post[PushMany, PushedMany](v1+"/queues/{queue}/jobs/batch", Operators|App, Route{
 		ID: "pushJobs", Tag: "queues", Summary: "Push several jobs in one commit, all or none",
 		Example: `{"payloads":["a","b"],"priority":5}`,
 		Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504, 507},
+		TakesAttached: true,
 	})
 	PushEach = post[outbox.Pushes, outbox.Results](v1+"/pushes", Operators|App, Route{
 		ID: "pushEach", Tag: "queues", Summary: "Push jobs to any queues in one commit",
@@ -24,6 +26,7 @@ var (
 			"`results` has its code.",
 		Example: `{"pushes":[{"queue":"mail","payload":"a"},{"queue":"sms","payload":"b","options":{"delay":5}}]}`,
 		Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 409, 413, 504},
+		TakesAttached: true,
 	})
 	SignalJob = post[Signal, Signalled](v1+"/queues/{queue}/signals", Operators|App, Route{
 		ID: "signalJob", Tag: "queues", Summary: "Send a signal to a job, and wake the job if it waits for it",

@@ -12,6 +12,7 @@ var (
 		ID: "listFailed", Tag: "queues", Summary: "Get a page of failed jobs, the newest first",
 		Query:   withJobFilters(pageLimit, pageCursor),
 		Relayed: true, Problems: []int{400, 404},
+		GivesAttached: true,
 	})
 	PurgeFailed = del[Removed](v1+"/queues/{queue}/failed", Operators|App, Route{
 		ID: "purgeFailed", Tag: "queues", Summary: "Delete all failed jobs, or those that match",

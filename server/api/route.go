@@ -70,6 +70,8 @@ type Route struct {
 	Success              string // what the status 200 means, if that needs saying
 	Problems             []int  // the statuses of its errors, beside 401, 403 and 503
 	Never                []int  // those of the three that it does not answer
+	TakesAttached        bool   // its body may have the AttachedType
+	GivesAttached        bool   // its answer may have it
 	Anonymous            bool   // it needs no token, even if the node has tokens
 }
 

@@ -121,6 +121,40 @@ final class Api
         return $this->ask($this->prepare($method, $path, $body, $longer, $repeat), $expected)[0];
     }
 
+    /**
+     * Is request() for a change with payloads. It attaches large ones. An older node or a firewall refuses that, each
+     * in its own words. So plain JSON follows any refusal, as a new call: all tries of one number have the same body.
+     *
+     * @param list<string>                       $payloads
+     * @param Closure(list<string|null>): string $json     makes the document with these in the payloads' places
+     *
+     * @return array<string, mixed>
+     *
+     * @throws Refused|Unsent|Lost|ValueError
+     */
+    public function push(string $path, string $expected, array $payloads, Closure $json, Repeat $repeat): array
+    {
+        if (!Attachments::suit($payloads)) {
+            return $this->request('POST', $path, $expected, $json($payloads), repeat: $repeat);
+        }
+
+        $places = array_fill(0, count($payloads), null);
+        $request = $this->prepare('POST', $path, Attachments::join($json($places), $payloads), repeat: $repeat);
+        try {
+            return $this->ask($request, $expected)[0];
+        } catch (AttachmentsRefused $refusal) {
+            $doubt = $request->doubt;
+            unset($request, $refusal); // they hold the body, and two might not fit into memory_limit
+        }
+
+        $request = $this->prepare('POST', $path, $json($payloads), repeat: $repeat);
+        $request->doubt = $doubt;
+        [$answer] = $this->ask($request, $expected);
+        Attachments::avoid();
+
+        return $answer;
+    }
+
     /** Is request() for a question. The answer says "gone" after a 404. */
     public function read(string $path, string $expected): Answer
     {
@@ -164,8 +198,11 @@ final class Api
      */
     public function ask(Request $request, string $expected): array
     {
-        $read = static function (Address $address, int $status, string $text) use ($expected): array {
-            $answer = (array) json_decode($text, true);
+        $read = static function (Address $address, int $status, string $text) use ($request, $expected): array {
+            if ($status >= 400 && $status < 500 && $request->mayFallBackToJson()) {
+                throw new AttachmentsRefused();
+            }
+            $answer = Attachments::decode($text);
 
             return $status === 200 && isset($answer[$expected])
                 ? [$answer, $text]
@@ -235,7 +272,7 @@ final class Api
         $failover = new Failover($this->addresses(), $request, $request->patience > 0 ? $this->job : null);
         $headers = "$this->headers{$this->authorization()}Accept-Encoding: identity\r\n"
             . "User-Agent: pogod-php\r\n" // with it, the node keeps an application's routine out of its log
-            . "Content-Type: application/json\r\nContent-Length: " . strlen($request->body) . "\r\n";
+            . "Content-Type: {$request->contentType()}\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
         return $failover->run(function (Address $address) use ($request, $number, $headers, $read): array {
             // A new connection to the socket costs little.

@@ -44,20 +44,22 @@ final class QueueCalls
     public function push(string $queue, string $payload, array $options): string
     {
         return $this->answer(function () use ($queue, $payload, $options): array {
-            $body = self::body($options, [$payload], fn (array $encoded) => ['payload' => $encoded[0]]);
+            $json = self::encoder($options, [$payload], fn (array $encoded): array => ['payload' => $encoded[0]]);
+            $pushed = $this->sendPush(self::path($queue, 'jobs'), 'id', [$payload], $json, $options);
 
-            return self::only($this->sendPush(self::path($queue, 'jobs'), 'id', $body, $options), 'id', 'duplicate');
+            return self::only($pushed, 'id', 'duplicate');
         });
     }
 
     public function pushMany(string $queue, array $payloads, array $options): string
     {
         self::checkPayloads($payloads);
+        $payloads = array_values($payloads);
 
         return $this->answer(function () use ($queue, $payloads, $options): array {
-            $body = self::body($options, array_values($payloads), fn (array $encoded) => ['payloads' => $encoded]);
+            $json = self::encoder($options, $payloads, fn (array $encoded): array => ['payloads' => $encoded]);
             try {
-                $pushed = $this->sendPush(self::path($queue, 'jobs/batch'), 'ids', $body, $options);
+                $pushed = $this->sendPush(self::path($queue, 'jobs/batch'), 'ids', $payloads, $json, $options);
             } catch (Refused $e) {
                 $step = "push.$e->index";
 
@@ -231,12 +233,13 @@ final class QueueCalls
         return $this->switch($queue, 'pause', $body);
     }
 
-    private function sendPush(string $path, string $expected, string $body, array $options): array
+    /** @param list<string> $payloads */
+    private function sendPush(string $path, string $expected, array $payloads, Closure $json, array $options): array
     {
         self::$pushedAt = Clock::now();
         $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Numbered : Repeat::Always;
 
-        return $this->api->request('POST', $path, $expected, $body, repeat: $repeat);
+        return $this->api->push($path, $expected, $payloads, $json, $repeat);
     }
 
     /**
@@ -247,9 +250,30 @@ final class QueueCalls
     private function postPushes(string $path, array $arguments, Repeat $repeat): string
     {
         self::$pushedAt = Clock::now();
-        $post = fn (): array => $this->api->request('POST', $path, 'code', self::document($arguments), repeat: $repeat);
+        $payloads = self::payloadsOf($arguments['pushes'] ?? null);
+        $json = static function (array $placed) use ($arguments): string {
+            $pushes = []; // new arrays, because the caller's may have references
+            foreach ($placed as $i => $payload) {
+                $pushes[] = ['payload' => $payload] + $arguments['pushes'][$i];
+            }
 
-        return $this->answer($post);
+            return self::document($pushes === [] ? $arguments : ['pushes' => $pushes] + $arguments);
+        };
+
+        return $this->answer(fn (): array => $this->api->push($path, 'code', $payloads, $json, $repeat));
+    }
+
+    /** @return list<string> none if the pushes are malformed or too large: as plain JSON they get their error */
+    private static function payloadsOf(mixed $pushes): array
+    {
+        if (!is_array($pushes) || !array_is_list($pushes)) {
+            return [];
+        }
+
+        $payloads = array_filter(array_column(array_filter($pushes, is_array(...)), 'payload'), is_string(...));
+        $bytes = array_sum(array_map(strlen(...), $payloads));
+
+        return count($payloads) === count($pushes) && $bytes <= self::MOST_BYTES ? $payloads : [];
     }
 
     /**
@@ -262,9 +286,9 @@ final class QueueCalls
         $members = $receiver + ['name' => self::isUtf8($name) ? $name : ''];
 
         return $this->answer(function () use ($queue, $members, $value): array {
-            $body = self::body($members, [$value], fn (array $encoded) => ['value' => $encoded[0]]);
+            $json = self::encoder($members, [$value], fn (array $encoded): array => ['value' => $encoded[0]]);
             $path = self::path($queue, 'signals');
-            $sent = $this->api->request('POST', $path, 'woken', $body, repeat: Repeat::Numbered);
+            $sent = $this->api->request('POST', $path, 'woken', $json([$value]), repeat: Repeat::Numbered);
 
             return ['code' => Code::ACCEPTED]
                 + self::only($sent, 'id', 'woken')
@@ -295,10 +319,12 @@ final class QueueCalls
     /**
      * The node checks the options and the payloads. In base64 it also gets those that are not UTF-8.
      *
-     * @param list<string>                 $payloads
-     * @param Closure(list<string>): array $place    makes the member of the body that has them
+     * @param list<string>                      $payloads
+     * @param Closure(list<string|null>): array $place    makes the member of the body that has them
+     *
+     * @return Closure(list<string|null>): string as Api::push() takes it
      */
-    private static function body(array $options, array $payloads, Closure $place): string
+    private static function encoder(array $options, array $payloads, Closure $place): Closure
     {
         if ($options && array_is_list($options)) {
             throw new ValueError("options must have names, as in ['delay' => 5]");
@@ -310,13 +336,14 @@ final class QueueCalls
 
         self::checkSize(array_sum(array_map(strlen(...), $payloads)));
 
-        try {
-            $members = $options + $place(array_map(base64_encode(...), $payloads)) + ['base64' => true];
-
-            return json_encode($members, self::JSON);
-        } catch (JsonException $e) {
-            throw new ValueError("options cannot be sent: {$e->getMessage()}");
-        }
+        return static function (array $placed) use ($options, $place): string {
+            $encoded = array_map(fn (?string $text): ?string => $text === null ? null : base64_encode($text), $placed);
+            try {
+                return json_encode($options + $place($encoded) + ['base64' => true], self::JSON);
+            } catch (JsonException $e) {
+                throw new ValueError("options cannot be sent: {$e->getMessage()}");
+            }
+        };
     }
 
     private static function checkSize(int $bytes): void

@@ -23,6 +23,8 @@ final class Request
     /** When that try began. */
     private float $sentAt = 0.0;
 
+    private int $tries = 0;
+
     /**
      * @param string                 $target   the path and the query, encoded
      * @param string                 $headers  more lines of the head, each with its line break
@@ -50,6 +52,17 @@ final class Request
         return $this->stops !== null && $this->timeout > self::SHORT_TRY;
     }
 
+    public function contentType(): string
+    {
+        return Attachments::areIn($this->body) ? Attachments::TYPE : 'application/json';
+    }
+
+    /** A new call must not make a change that a try of this one may have made. */
+    public function mayFallBackToJson(): bool
+    {
+        return Attachments::areIn($this->body) && ($this->doubt === null || $this->repeat === Repeat::Always);
+    }
+
     /**
      * Begins a try, and returns the first lines of its head.
      *
@@ -57,6 +70,7 @@ final class Request
      */
     public function begin(Address $address, ?string $number): string
     {
+        $this->tries++;
         $target = $this->target;
         if ($this->doubt === null) {
             $this->sentAt = Clock::now();
@@ -66,6 +80,13 @@ final class Request
         }
 
         return "$this->method $address->prefix$target HTTP/1.1\r\nHost: $address->host\r\n$this->headers"
-            . ($number === null ? '' : "Pogod-Call: $number\r\n");
+            . ($number === null ? '' : "Pogod-Call: $number\r\n")
+            . ($this->acceptsAttachments() ? 'Accept: ' . Attachments::TYPE . ", */*\r\n" : '');
+    }
+
+    /** A firewall may block such an answer. So only a first try asks for it, and only if another would follow. */
+    private function acceptsAttachments(): bool
+    {
+        return $this->tries === 1 && $this->patience > 0 && Attachments::areAllowed();
     }
 }

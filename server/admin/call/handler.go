@@ -80,14 +80,36 @@ func Encode[A any](answer A, err error) (JSON[A], error) {
 }
 
 // WithPayloads is Answer for an answer that has whole payloads. payloads returns what queuejson.Append needs.
+// Large ones are attached, if the client asks for that. Describe it with Route.GivesAttached.
 func WithPayloads[B, A any](op api.Operation[B, A], handle func(*Call) (A, error), payloads func(*A) []*string) Handler {
-	return Encoded(op, func(c *Call) (JSON[A], error) {
+	return Handler{op.Route, func(c *Call) error {
 		answer, err := handle(c)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		return queuejson.Append(nil, &answer, payloads(&answer)...)
-	})
+		return c.writeWithPayloads(&answer, payloads(&answer))
+	}}
+}
+
+func (c *Call) writeWithPayloads(answer any, payloads []*string) error {
+	if queuejson.TotalSize(payloads) < api.AttachFrom || !c.acceptsAttached() {
+		body, err := queuejson.Append(nil, answer, payloads...)
+		if err == nil {
+			c.write(body)
+		}
+		return err
+	}
+
+	body, err := queuejson.Attach(answer, payloads...)
+	if err == nil {
+		c.HTTP.SetContentType(api.AttachedType)
+		c.HTTP.Response.SetBodyRaw(body)
+	}
+	return err
+}
+
+func (c *Call) acceptsAttached() bool {
+	return bytes.Contains(c.HTTP.Request.Header.Peek("Accept"), []byte(api.AttachedParameter))
 }
 
 func (c *Call) write(body []byte) {

@@ -2,10 +2,13 @@ package handlers
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"pogod/internal/attached"
 	"pogod/internal/command"
 )
 
@@ -30,5 +33,33 @@ func TestPushWithTooManyValues(t *testing.T) {
 	})
 	if got, err := readJob(body); err != nil || string(got.payload) != want {
 		t.Errorf("%d bytes, %v", len(got.payload), err)
+	}
+}
+
+func TestAttachedPayloadsTakeThePlacesOfNull(t *testing.T) {
+	t.Parallel()
+	got, err := readJobs(attached.Join([]byte(`{"payloads":[null,"Yg==",null],"base64":true}`), "\x1e1\n\"", ""))
+	if want := `["\x1e1\n\"" "b" ""]`; err != nil || fmt.Sprintf("%q", got.payloads) != want {
+		t.Errorf("%q, %v", got.payloads, err)
+	}
+
+	for rest, want := range map[string]error{
+		"":                  errNoPayload,
+		"\x1e":              attached.ErrMalformed,
+		"\x1e\n":            attached.ErrMalformed,
+		"\x1e+1\na":         attached.ErrMalformed,
+		"\x1e2\na":          attached.ErrMalformed,
+		"\x1e1\nab0\n":      attached.ErrMalformed,
+		"\x1e9999999999\na": attached.ErrMalformed,
+		"\x1e1\na\x1e0\n":   attached.ErrLeftOver,
+
+		strings.Repeat("\x1e0\n", command.MaxRecords+1): attached.ErrTooMany,
+	} {
+		if _, err := readJob([]byte(`{"payload":null}` + rest)); !errors.Is(err, want) {
+			t.Errorf("%.20q: %v, want %v", rest, err, want)
+		}
+	}
+	if _, err := readJobs(attached.Join([]byte(`{"payloads":["a"]}`), "b")); !errors.Is(err, attached.ErrLeftOver) {
+		t.Errorf("a payload without a place: %v", err)
 	}
 }

@@ -1,14 +1,16 @@
 package handlers
 
 import (
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"unicode/utf8"
 
+	"pogod/internal/attached"
+	"pogod/internal/command"
 	"pogod/internal/jsontext"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -47,32 +49,50 @@ func readJobs(body []byte) (newJobs, error) {
 	}
 
 	var texts []*jsontext.Bytes
-	if json.Unmarshal(p.data, &texts) != nil || texts == nil || slices.Contains(texts, nil) {
-		return newJobs{}, errors.New("payloads is required, and must be a list of strings")
+	if json.Unmarshal(p.data, &texts) != nil || texts == nil {
+		return newJobs{}, errNoPayloads
 	}
 	payloads := make([][]byte, len(texts))
 	for i, text := range texts {
-		if payloads[i], err = decoded("payload "+strconv.Itoa(i), *text, p.base64); err != nil {
+		if payloads[i], err = p.bytesOf("payload "+strconv.Itoa(i), text, errNoPayloads); err != nil {
 			return newJobs{}, err
 		}
 	}
-	return newJobs{payloads, p.options}, nil
+	return newJobs{payloads, p.options}, p.attached.End()
 }
+
+var (
+	errNoPayload  = errors.New("payload is required, and must be a string: encode other values as JSON first")
+	errNoPayloads = errors.New("payloads is required, and must be a list of strings")
+)
 
 // pushBody is what the bodies of both pushes have in common.
 type pushBody struct {
-	data    jsontext.Raw // the payload or the payloads
-	base64  bool
-	options client.PushOptions
+	data     jsontext.Raw // the payload or the payloads
+	attached attached.Payloads
+	base64   bool
+	options  client.PushOptions
 }
 
 // payload reads the data of a single job.
-func (p pushBody) payload() ([]byte, error) {
+func (p *pushBody) payload() ([]byte, error) {
 	var text *jsontext.Bytes
-	if json.Unmarshal(p.data, &text) != nil || text == nil {
-		return nil, errors.New("payload is required, and must be a string: encode other values as JSON first")
+	if json.Unmarshal(p.data, &text) != nil {
+		return nil, errNoPayload
 	}
-	return decoded("payload", *text, p.base64)
+	payload, err := p.bytesOf("payload", text, errNoPayload)
+	return payload, cmp.Or(err, p.attached.End())
+}
+
+// bytesOf returns a payload of the JSON. For null it returns the next attached one, or else the error missing.
+func (p *pushBody) bytesOf(name string, text *jsontext.Bytes, missing error) ([]byte, error) {
+	if text != nil {
+		return decoded(name, *text, p.base64)
+	}
+	if payload, ok := p.attached.Take(); ok {
+		return payload, nil
+	}
+	return nil, missing
 }
 
 var errManyValues = fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
@@ -80,6 +100,11 @@ var errManyValues = fmt.Errorf("the body has more than %d keys and values, which
 
 // readPush reads a body whose data is in the member key. example shows that member's form, for an error.
 func readPush(body []byte, key, example string) (p pushBody, err error) {
+	body, payloads, err := attached.Split(body, command.MaxRecords)
+	if err != nil {
+		return p, err
+	}
+
 	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
 		return p, queue.ErrPayloadNotUTF8
 	}
@@ -90,7 +115,10 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
 		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
 	}
-	return pushOf(parts, key)
+
+	p, err = pushOf(parts, key)
+	p.attached = payloads
+	return p, err
 }
 
 // pushOf reads the members of a body whose data is in the member key.

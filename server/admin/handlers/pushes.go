@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"unicode/utf8"
 
+	"pogod/internal/attached"
 	"pogod/internal/command"
 	"pogod/internal/jsontext"
 	"pogod/queue/client"
@@ -48,7 +49,7 @@ func (h pushes) pushMany(c *call.Call, batch newJobs) (api.PushedMany, error) {
 func readBatch(c *call.Call) (newJobs, error) {
 	batch, err := readJobs(c.Body)
 	switch {
-	case errors.Is(err, errManyValues):
+	case errors.Is(err, errManyValues), errors.Is(err, attached.ErrTooMany):
 		return batch, refused(c.Subject, client.ErrTooMany)
 	case err != nil:
 		return batch, call.BadArgument(err)

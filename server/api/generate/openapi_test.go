@@ -74,6 +74,14 @@ func operation(s *schemas, r *api.Route) object {
 		o["security"] = []any{}
 	}
 
+	// As a second media type, generated clients would take the form for JSON, and ask for it.
+	if r.TakesAttached {
+		o["x-takes-attached"] = true
+	}
+	if r.GivesAttached {
+		o["x-gives-attached"] = true
+	}
+
 	for _, p := range r.Query {
 		o["parameters"] = append(list(o["parameters"]), parameter(p))
 	}

@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Dispatch;
 use Closure;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Unique\DispatchLock;
 use Pogod\Node\Answer;
 use Pogod\Pushes\Push;
@@ -19,11 +18,9 @@ use Pogod\Pushes\Push;
  */
 final class Dispatch
 {
-    /** Its signalKey(). */
-    public readonly ?string $key;
-
     /**
      * @param array<string, mixed>  $options  of its push, without a unique key
+     * @param string|null           $key      its signalKey()
      * @param Closure(): void       $queueing raises JobQueueing
      * @param Closure(string): void $queued   raises JobQueued with an id
      */
@@ -31,12 +28,12 @@ final class Dispatch
         public readonly string $queue,
         public readonly string $payload,
         public readonly array $options,
+        public readonly ?string $key,
         public readonly DispatchLock $lock,
         public readonly Timing $timing,
         public readonly Closure $queueing,
         public readonly Closure $queued,
     ) {
-        $this->key = Key::in($payload);
     }
 
     /** The id that a dispatch returns for the answer to its push. It throws a refusal. */

@@ -26,7 +26,15 @@ final class Options
     /** @param string|null $connection its settings apply */
     public static function of(string $payload, ?string $connection = null): array
     {
-        $job = json_decode($payload, true);
+        return self::ofDecoded(RawPayload::decode($payload), $connection);
+    }
+
+    /**
+     * @param array<mixed> $job
+     * @return array<string, mixed>
+     */
+    public static function ofDecoded(array $job, ?string $connection): array
+    {
         if (!isset($job['job'])) {
             return [];
         }

@@ -75,9 +75,10 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function pushRaw($payload, $queue = null, array $options = []): string
     {
-        FailedJob::refuseCopy($this->getQueue($queue), $payload);
+        $decoded = RawPayload::decode($payload);
+        FailedJob::refuseCopy($this->getQueue($queue), $decoded);
 
-        return $this->pushNow($payload, $queue, $options);
+        return $this->pushNow($this->pushOf($payload, $queue, $options, $decoded));
     }
 
     /**
@@ -232,7 +233,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             $hasSteps = is_object($job) && Stepped::is(Stepped::classOf($job));
             $push = fn (): string => $delay === null && !$hasSteps
                 ? $this->pushRaw($payload, $queue, $options())
-                : $this->pushNow($payload, $queue, $options(), $lock);
+                : $this->pushNow($this->pushOf($payload, $queue, $options()), $lock);
 
             return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => $lock->handOver($push));
         } catch (Throwable $e) {
@@ -242,20 +243,23 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         }
     }
 
-    /** @param array<string, mixed> $options */
-    private function pushNow(string $payload, mixed $queue, array $options, ?DispatchLock $lock = null): string
+    private function pushNow(Push $push, ?DispatchLock $lock = null): string
     {
-        $push = $this->pushOf($payload, $queue, $options);
         $answer = Node::sender()->pushPastBlock($push);
         $lock?->settle($answer, hasKey: isset($push->options['unique_key']));
 
         return Dispatch::idOf($push, $answer);
     }
 
-    /** @param array<string, mixed> $options */
-    private function pushOf(string $payload, mixed $queue, array $options): Push
+    /**
+     * @param array<string, mixed> $options
+     * @param array<mixed>|null    $decoded the payload, if the caller has decoded it already
+     */
+    private function pushOf(string $payload, mixed $queue, array $options, ?array $decoded = null): Push
     {
-        $options += Options::of($payload, $this->connectionName) + array_filter(['unique_key' => Key::in($payload)]);
+        $decoded ??= RawPayload::decode($payload);
+        $options += Options::ofDecoded($decoded, $this->connectionName);
+        $options += array_filter(['unique_key' => Key::in($decoded)]);
 
         return new Push($this->getQueue($queue), $payload, $options);
     }
@@ -263,6 +267,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     private function dispatchOf(DispatchLock $lock, string $payload, string $queue, mixed $delay): Dispatch
     {
         $job = $lock->job;
+        $decoded = RawPayload::decode($payload);
         $isLaravel10 = !property_exists(JobQueued::class, 'queue');
         $timing = match (true) {
             $this->shouldDispatchAfterCommit($job) && $this->container->bound('db.transactions') => Timing::AfterCommit,
@@ -273,7 +278,8 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return new Dispatch(
             $queue,
             $payload,
-            ['delay' => $this->delayInSeconds($delay)] + Options::of($payload, $this->connectionName),
+            ['delay' => $this->delayInSeconds($delay)] + Options::ofDecoded($decoded, $this->connectionName),
+            Key::in($decoded),
             $lock,
             $timing,
             queueing: fn () => $isLaravel10

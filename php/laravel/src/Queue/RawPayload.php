@@ -7,6 +7,12 @@ namespace Pogod\Laravel\Queue;
 /** @internal */
 final class RawPayload
 {
+    /** @return array<mixed> without a job's members if it is no JSON object */
+    public static function decode(string $payload): array
+    {
+        return (array) json_decode($payload, true);
+    }
+
     /** Adds a member at the end of a job's JSON object, and leaves the rest byte for byte. */
     public static function with(string $payload, string $member, mixed $value): string
     {

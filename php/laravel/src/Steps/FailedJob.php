@@ -31,11 +31,14 @@ final class FailedJob
         return $listed ? new self($queue, $listed) : null;
     }
 
-    /** @throws RuntimeException if the payload is that of a failed job which has kept something */
-    public static function refuseCopy(string $queue, string $payload): void
+    /**
+     * @param array<mixed> $job a decoded payload
+     *
+     * @throws RuntimeException if it is that of a failed job which has kept something
+     */
+    public static function refuseCopy(string $queue, array $job): void
     {
-        $job = json_decode($payload, true);
-        if (!is_array($job) || !is_string($job['uuid'] ?? null) || !Stepped::isIn($job)) {
+        if (!is_string($job['uuid'] ?? null) || !Stepped::isIn($job)) {
             return;
         }
 

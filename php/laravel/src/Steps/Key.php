@@ -43,9 +43,10 @@ final class Key
         return (string) Group::name("$class:$name");
     }
 
-    public static function in(string $payload): ?string
+    /** @param array<mixed> $payload */
+    public static function in(array $payload): ?string
     {
-        $key = str_contains($payload, self::MEMBER) ? json_decode($payload, true)[self::MEMBER] ?? null : null;
+        $key = $payload[self::MEMBER] ?? null;
 
         return is_string($key) ? $key : null;
     }

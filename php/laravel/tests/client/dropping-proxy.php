@@ -9,6 +9,8 @@
 //     late-POST-ack   the next request is not passed on, but answered with 504
 //     twin-POST-ack   the next request is passed on twice, and gets the second answer
 //     forget          the open connections stay open, but carry nothing any more, as behind a NAT that has lost them
+//
+// While the file "json-only" is there, it says 403 in place of each request or answer with attached payloads.
 
 declare(strict_types=1);
 
@@ -55,6 +57,14 @@ while (true) {
         }
         $doomed[(int) $to] = @unlink("drop-$call");
         file_put_contents('proxy.log', "$call\n", FILE_APPEND);
+    }
+
+    if (str_contains($bytes, 'Content-Type: application/json; payloads=attached')) {
+        file_put_contents('proxy.log', "attached\n", FILE_APPEND);
+        if (file_exists('json-only')) {
+            fwrite($line ? $from : $to, "HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+            $doomed[(int) $from] = true;
+        }
     }
 
     if ($bytes === '' || !empty($doomed[(int) $from]) || !@fwrite($to, $bytes)) {

@@ -1,0 +1,88 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+use Pogod\Node\Clock;
+
+/**
+ * Payloads that follow a JSON document as they are. Each takes the place of the next payload that is null.
+ *
+ * @internal
+ */
+final class Attachments
+{
+    public const TYPE = 'application/json; payloads=attached';
+
+    private const SEPARATOR = "\x1e";
+
+    /** Smaller pushes gain little, and each page would send them twice to an older node. */
+    private const LEAST_BYTES = 8 << 10;
+
+    /** After that time, the node may have been upgraded. */
+    private const SECONDS_TO_AVOID = 60.0;
+
+    /** For all clusters of this process: JSON is only slower. */
+    private static float $avoidedUntil = -INF;
+
+    public static function areAllowed(): bool
+    {
+        return !filter_var(Setting::of(null, 'POGOD_JSON_ONLY'), FILTER_VALIDATE_BOOL);
+    }
+
+    /** @param list<string> $payloads */
+    public static function suit(array $payloads): bool
+    {
+        return array_sum(array_map(strlen(...), $payloads)) >= self::LEAST_BYTES
+            && Clock::now() >= self::$avoidedUntil
+            && self::areAllowed();
+    }
+
+    /** A node or a proxy has taken a push only as plain JSON. */
+    public static function avoid(): void
+    {
+        self::$avoidedUntil = Clock::now() + self::SECONDS_TO_AVOID;
+    }
+
+    public static function areIn(string $body): bool
+    {
+        return str_contains($body, self::SEPARATOR);
+    }
+
+    /** @param list<string> $payloads */
+    public static function join(string $json, array $payloads): string
+    {
+        $parts = [$json];
+        foreach ($payloads as $payload) {
+            array_push($parts, self::SEPARATOR . strlen($payload) . "\n", $payload);
+        }
+
+        return implode($parts);
+    }
+
+    /**
+     * Decodes an answer, with or without attached payloads.
+     *
+     * @return array<mixed> empty if it is malformed
+     */
+    public static function decode(string $body): array
+    {
+        $at = strpos($body, self::SEPARATOR);
+        if ($at === false) {
+            return (array) json_decode($body, true);
+        }
+
+        $answer = (array) json_decode(substr($body, 0, $at), true);
+        array_walk_recursive($answer, static function (mixed &$value, int|string $name) use ($body, &$at): void {
+            $isPlace = $name === 'payload' && $value === null;
+            if ($isPlace && preg_match('/\G' . self::SEPARATOR . '(\d{1,9})\n/', $body, $head, 0, $at)) {
+                $at += strlen($head[0]);
+                $value = substr($body, $at, (int) $head[1]);
+                $at += (int) $head[1];
+            }
+        });
+
+        return $at === strlen($body) ? $answer : [];
+    }
+}
