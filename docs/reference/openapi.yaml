@@ -35,6 +35,13 @@ info:
     The repeat gets the first try's answer, or makes the change if that has not. It gets 409 with the outcome
     `unknown` below feature level 5, and if the cluster may have dropped that answer.
 
+    Payloads may follow the JSON as they are, with the type `application/json; payloads=attached`. Each is the
+    byte 0x1E, its length in bytes as decimal digits, a line feed, and its bytes. It takes the place of the next
+    payload that is null in the JSON, and `base64` does not apply to it. Pushes take such a body (`x-takes-attached`).
+    A node of 0.5 refuses it with 400 or 413, and does nothing. A delivery, a job and a list of jobs have that form
+    (`x-gives-attached`) if `Accept` names the type, and their payloads have 8 KiB or more together. Such an answer
+    is neither indented nor compressed.
+
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 
@@ -1492,6 +1499,7 @@ paths:
       summary: Say which pushes can never be made
       tags: [outboxes]
       x-roles: [app, operate, admin]
+      x-takes-attached: true
   /api/v1/outbox/forget:
     post:
       description: This begins a new round.
@@ -1578,6 +1586,7 @@ paths:
       summary: Push rows of an outbox, each once
       tags: [outboxes]
       x-roles: [app, operate, admin]
+      x-takes-attached: true
   /api/v1/outbox/receipts:
     post:
       operationId: listOldReceipts
@@ -1785,6 +1794,7 @@ paths:
       summary: Push jobs to any queues in one commit
       tags: [queues]
       x-roles: [app, operate, admin]
+      x-takes-attached: true
   /api/v1/queues:
     get:
       operationId: listQueues
@@ -2268,6 +2278,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: Get a page of failed jobs, the newest first
       tags: [queues]
+      x-gives-attached: true
       x-roles: [app, read, operate, admin]
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2596,6 +2607,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: Get a page of the jobs in one state
       tags: [queues]
+      x-gives-attached: true
       x-roles: [app, read, operate, admin]
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2631,6 +2643,7 @@ paths:
       summary: Push a job
       tags: [queues]
       x-roles: [app, operate, admin]
+      x-takes-attached: true
   /api/v1/queues/{queue}/jobs/{job}:
     delete:
       operationId: deleteJob
@@ -2670,6 +2683,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: Get one job in any state, with its trail
       tags: [queues]
+      x-gives-attached: true
       x-roles: [read, operate, admin]
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2858,6 +2872,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: Get the payload and the steps of a job in any state
       tags: [queues]
+      x-gives-attached: true
       x-roles: [app, read, operate, admin]
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2896,6 +2911,7 @@ paths:
       summary: Push several jobs in one commit, all or none
       tags: [queues]
       x-roles: [app, operate, admin]
+      x-takes-attached: true
   /api/v1/queues/{queue}/jobs/count:
     get:
       operationId: countJobs
@@ -3044,6 +3060,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: Accept an offer, and begin its attempt
       tags: [workers]
+      x-gives-attached: true
       x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/offers/{offer}/decline:
     parameters:
