@@ -5827,6 +5827,9 @@ components:
         detail: {description: 'what happened, and what to do', type: string}
         held_back: {description: the cluster's feature level does not have this yet, type: boolean}
         index: {description: 'the payload that was refused, from 0', format: int64, type: integer}
+        knows_attached:
+          description: The push had the type for attached payloads, and the node knows that form.
+          type: boolean
         message: {description: the message of the PHP function, type: string}
         newest_id: {description: the job that has replaced the one that a change has named, type: string}
         not_accepted:

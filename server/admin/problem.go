@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"bytes"
 	"errors"
 	"strconv"
 
@@ -36,6 +37,9 @@ func (c *incoming) withOutcome(err error) error {
 	}
 
 	told := *p // some problems are shared
+	saysAttached := bytes.Contains(c.HTTP.Request.Header.ContentType(), []byte(api.AttachedParameter))
+	told.KnowsAttached = route.TakesAttached && saysAttached
+
 	switch {
 	case c.isUndecided():
 		told.Outcome = "unknown"

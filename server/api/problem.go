@@ -23,6 +23,9 @@ type Problem struct {
 	// The offer or the delivery has ended, or is not that of a remote worker.
 	NotHeld bool `json:"not_held,omitempty"`
 
+	// The push had the type for attached payloads, and the node knows that form.
+	KnowsAttached bool `json:"knows_attached,omitempty"`
+
 	// What has become of a change that the role app may ask for. unknown: it may be done, now or later. partial: count
 	// jobs or values were deleted.
 	Outcome string `json:"outcome,omitempty" schema:"enum: [nothing, unknown, partial]"`

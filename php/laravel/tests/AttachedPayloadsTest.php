@@ -52,10 +52,10 @@ final class AttachedPayloadsTest extends RemoteCoreTestCase
         $this->assertCount(5, [...$this->jobs('q'), ...$this->jobs('q', 'reserved')]);
     }
 
-    /** Below the level, the repeat gets 409. */
     public function testRefusedRepeatIsNotPushedAnew(): void
     {
-        $this->serveWithPayload("[node]\nfeature_level = 4");
+        $this->serveWithPayload();
+        $this->dir->write('json-only', '/repeat/');
         $this->dir->write('drop-POST-jobs', '');
 
         $this->assertSame([5], $this->evaluate(self::LARGE . self::PUSHES[0]));
@@ -94,9 +94,9 @@ final class AttachedPayloadsTest extends RemoteCoreTestCase
     }
 
     /** The payload has a byte order mark, the form's own signs, and more commas than a document may have. */
-    private function serveWithPayload(string $toml = ''): string
+    private function serveWithPayload(): string
     {
-        $this->serve($toml);
+        $this->serve();
         $large = "\u{FEFF}\0361\né\0" . str_repeat(',', 25_000) . "\"\\\n";
         $this->dir->write('large', $large);
 

@@ -122,8 +122,8 @@ final class Api
     }
 
     /**
-     * Is request() for a change with payloads. It attaches large ones. An older node or a firewall refuses that, each
-     * in its own words. So plain JSON follows any refusal, as a new call: all tries of one number have the same body.
+     * Is request() for a change with payloads. It attaches large ones. If an older node or a firewall refuses that,
+     * plain JSON follows. That is a new call, because all tries of one number have the same body.
      *
      * @param list<string>                       $payloads
      * @param Closure(list<string|null>): string $json     makes the document with these in the payloads' places
@@ -199,10 +199,10 @@ final class Api
     public function ask(Request $request, string $expected): array
     {
         $read = static function (Address $address, int $status, string $text) use ($request, $expected): array {
-            if ($status >= 400 && $status < 500 && $request->mayFallBackToJson()) {
+            $answer = Attachments::decode($text);
+            if (Attachments::mayBeBlamed($status, $answer) && $request->mayFallBackToJson()) {
                 throw new AttachmentsRefused();
             }
-            $answer = Attachments::decode($text);
 
             return $status === 200 && isset($answer[$expected])
                 ? [$answer, $text]

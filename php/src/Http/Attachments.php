@@ -39,6 +39,19 @@ final class Attachments
             && self::areAllowed();
     }
 
+    /**
+     * Whether the form may be the reason for a refusal. Older nodes and firewalls each have their own status for it.
+     * A node that knows the form finds a bad argument if a proxy has passed on only the JSON.
+     *
+     * @param array<mixed> $answer
+     */
+    public static function mayBeBlamed(int $status, array $answer): bool
+    {
+        $isBadArgument = ($answer['code'] ?? 0) < 0;
+
+        return $status >= 400 && $status < 500 && ($isBadArgument || !isset($answer['knows_attached']));
+    }
+
     /** A node or a proxy has taken a push only as plain JSON. */
     public static function avoid(): void
     {

@@ -10,7 +10,8 @@
 //     twin-POST-ack   the next request is passed on twice, and gets the second answer
 //     forget          the open connections stay open, but carry nothing any more, as behind a NAT that has lost them
 //
-// While the file "json-only" is there, it says 403 in place of each request or answer with attached payloads.
+// While the file "json-only" is there, it says 403 in place of each request or answer that has attached payloads
+// and the file's text.
 
 declare(strict_types=1);
 
@@ -61,7 +62,7 @@ while (true) {
 
     if (str_contains($bytes, 'Content-Type: application/json; payloads=attached')) {
         file_put_contents('proxy.log', "attached\n", FILE_APPEND);
-        if (file_exists('json-only')) {
+        if (file_exists('json-only') && str_contains($bytes, file_get_contents('json-only'))) {
             fwrite($line ? $from : $to, "HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
             $doomed[(int) $from] = true;
         }

@@ -1163,6 +1163,7 @@ declare namespace Api {
 		detail: string;
 		held_back?: boolean;
 		index?: number;
+		knows_attached?: boolean;
 		message?: string;
 		newest_id?: string;
 		not_accepted?: boolean;
