@@ -20,6 +20,13 @@ const (
 	freeListRate  = 128 << 10 // bytes per second
 )
 
+// Many commands with payloads of some KiB are committed in portions, because all callers wait for a commit. Small ones
+// reach commitCommands first. A few large ones would pay too many syncs.
+const (
+	portionCommands = 512
+	portionBytes    = 1536 << 10 // of entries
+)
+
 // hasChanges reports whether the data file lacks more than empty batches, which only move sessions and time.
 func (f *FSM) hasChanges() bool { return f.cmds > 0 || f.store.ChangedBytes() > 0 }
 
@@ -55,13 +62,19 @@ func (f *FSM) stopCommitTimer() {
 	}
 }
 
+// hasPortion reports whether a portion is complete. The list of free pages must be a small part of its commit.
+func (f *FSM) hasPortion() bool {
+	return f.cmds >= portionCommands && f.entryBytes >= portionBytes && f.entryBytes >= 8*f.store.FreeListBytes()
+}
+
+func (f *FSM) isNearlyDue() bool {
+	return f.cmds >= commitCommands*7/8 || f.clock.Mono()-f.changedAt >= f.commitDelay()*7/8 || f.hasPortion()
+}
+
 // hastenCommit lets a commit that is nearly due begin now. Nothing is applied during a commit, but right after an entry
 // the state machine is idle anyway, until the next batch is gathered and synced.
 func (f *FSM) hastenCommit() {
-	if f.commitTimer == nil {
-		return
-	}
-	if f.cmds < commitCommands*7/8 && f.clock.Mono()-f.changedAt < f.commitDelay()*7/8 {
+	if f.commitTimer == nil || !f.isNearlyDue() {
 		return
 	}
 	if hadNotFired := f.commitTimer.Stop(); hadNotFired {

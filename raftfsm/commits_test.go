@@ -2,6 +2,8 @@ package raftfsm_test
 
 import (
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -36,4 +38,12 @@ func TestACommitThatIsNearlyDueFollowsAnEntryAtOnce(t *testing.T) {
 
 	a.batch(session, 3, 2, make([]string, 4000)...)
 	expect(true, "after many commands")
+
+	halfPortion := slices.Repeat([]string{strings.Repeat("x", 2048)}, 400)
+	a.batch(session, 4, 3, halfPortion...)
+	expect(false, "after half a portion")
+	a.batch(session, 5, 4, halfPortion...)
+	expect(true, "after a portion")
+	a.batch(session, 6, 5, make([]string, 1000)...)
+	expect(false, "after more commands, but small ones")
 }

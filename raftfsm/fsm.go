@@ -71,6 +71,7 @@ type FSM struct {
 	epoch       []byte        // of the file's content: new when it is made or rebased
 	confIdx     uint64        // of the last raft configuration
 	cmds        int           // commands since the last commit
+	entryBytes  int           // of the entries since then
 	inspected   int           // buckets that Inspect opened since then; each counts like a command
 	commitTimer clock.Timer   // commits after commitDelay; nil without changes
 	changedAt   time.Duration // by Clock.Mono: when that timer was set
@@ -215,6 +216,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 		return err
 	}
 	f.applied = position{l.Index, l.Term}
+	f.entryBytes += len(l.Data)
 	if f.comparing.asked {
 		return f.beginDigest()
 	}

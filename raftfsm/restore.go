@@ -138,6 +138,7 @@ func (f *FSM) swap(path string) error {
 	// Close waits for readers, which raft's goroutine must not do.
 	f.closing.Go(func() { _ = old.Close() })
 	f.cmds = 0
+	f.entryBytes = 0
 	if err := storage.Guard(f.load); err != nil {
 		return fmt.Errorf("read the received data file: %w", err)
 	}

@@ -162,6 +162,7 @@ func (f *FSM) write() error {
 		return wal.DiskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
 	}
 	f.cmds, f.inspected = 0, 0
+	f.entryBytes = 0
 	f.committed.Store(f.applied.index)
 	return nil
 }
