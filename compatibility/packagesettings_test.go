@@ -15,7 +15,7 @@ import (
 
 // withheld are the variables that the packages name, and that a node must not pass on.
 var withheld = []string{
-	"POGOD_URL", "POGOD_TOKEN", "POGOD_TOKEN_FILE", "POGOD_ADMIN_CA", "POGOD_JSON_ONLY", // the way to another node
+	"POGOD_URL", "POGOD_TOKEN", "POGOD_TOKEN_FILE", "POGOD_ADMIN_CA", "POGOD_SIMPLE_HTTP", // the way to another node
 	"POGOD_SOCKET", // the node sets its own
 	"POGOD_MODE",   // a key of the node, which queue:listen sets
 

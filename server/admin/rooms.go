@@ -52,7 +52,7 @@ func newRooms(memory int64, files int) rooms {
 		remoteWorkers: {kept: room{size: maxKept}, passing: room{size: maxPassing}},
 		applications: {
 			kept:    room{size: min(maxKept, files/4, int(memory/memoryPerKept))},
-			passing: room{size: min(maxPassing, files/4)},
+			passing: room{size: min(maxPassing, files/3)}, // with 1,024 files, still more than may wait for locks
 		},
 	}
 }

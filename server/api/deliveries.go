@@ -14,6 +14,7 @@ var (
 			"neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. " +
 			"From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.",
 		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: outputBody,
+		GivesAttached: true,
 	}))
 	ReleaseDelivery = post[Release, Offered](deliveryPath+"/release", Operators|App, ofDelivery(Route{
 		ID: "releaseDelivery", Summary: "Let a job be tried again, or fail after its last attempt",

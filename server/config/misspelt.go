@@ -12,7 +12,7 @@ import (
 // notKeys are variables that other parts of pogod read.
 var notKeys = []string{
 	"POGOD_SOCKET", "POGOD_URL", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE",
-	"POGOD_QUEUES", "POGOD_WORKER_NAME", "POGOD_SCHEDULER", "POGOD_JSON_ONLY",
+	"POGOD_QUEUES", "POGOD_WORKER_NAME", "POGOD_SCHEDULER", "POGOD_SIMPLE_HTTP",
 }
 
 // misspelt refuses an environment variable whose name is almost that of a key, because it was meant

@@ -44,7 +44,7 @@ final class AttachedPayloadsTest extends RemoteCoreTestCase
         $this->dir->write($fault, '');
         $code = self::LARGE . implode(self::PUSHES) . '$pogod->pushMany("small", ["a"]);' . self::TAKE;
 
-        $this->assertSame([1, 1, 1, true], $this->evaluate($code, ['POGOD_JSON_ONLY' => $jsonOnly]));
+        $this->assertSame([1, 1, 1, true], $this->evaluate($code, ['POGOD_SIMPLE_HTTP' => $jsonOnly]));
 
         $this->assertSame([$attached, $tries], [$this->seen('attached'), $this->seen('POST-jobs')]);
         $this->assertSame([2, 1], [$this->seen('POST-batch'), $this->seen('POST-pushes')]);
@@ -78,7 +78,7 @@ final class AttachedPayloadsTest extends RemoteCoreTestCase
                 }
             }';
 
-        $this->assertSame($this->evaluate($code, ['POGOD_JSON_ONLY' => '1']), $this->evaluate($code));
+        $this->assertSame($this->evaluate($code, ['POGOD_SIMPLE_HTTP' => '1']), $this->evaluate($code));
         $this->assertSame([9, []], [$this->seen('attached'), $this->jobs('q')]);
     }
 

@@ -187,9 +187,12 @@ final class KeptConnectionTest extends RemoteCoreTestCase
         $this->assertNotSame($port, $later->port);
     }
 
-    public function testNoneIsKeptUnlessTheNodeOffersIt(): void
+    #[TestWith(['proxy_hide_header Pogod-Keep;', ''])]
+    #[TestWith(['', '1'])]
+    public function testNoneIsKeptUnlessBothSidesWantIt(string $directive, string $isSimple): void
     {
-        $this->serveBehindNginx('proxy_hide_header Pogod-Keep;');
+        $this->serveBehindNginx($directive);
+        $this->settings['POGOD_SIMPLE_HTTP'] = $isSimple;
         $port = explode(':', $this->page('$push("");')->port)[1];
 
         $established = sprintf('/:%04X \w+:%04X 01 /', $port, 8090);

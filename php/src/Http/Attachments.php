@@ -26,17 +26,12 @@ final class Attachments
     /** For all clusters of this process: JSON is only slower. */
     private static float $avoidedUntil = -INF;
 
-    public static function areAllowed(): bool
-    {
-        return !filter_var(Setting::of(null, 'POGOD_JSON_ONLY'), FILTER_VALIDATE_BOOL);
-    }
-
     /** @param list<string> $payloads */
     public static function suit(array $payloads): bool
     {
         return array_sum(array_map(strlen(...), $payloads)) >= self::LEAST_BYTES
             && Clock::now() >= self::$avoidedUntil
-            && self::areAllowed();
+            && !Setting::wantsSimpleHttp();
     }
 
     /**

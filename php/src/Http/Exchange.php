@@ -59,7 +59,12 @@ final class Exchange
             return $this->sent < strlen($this->bytes)
                 ? $this->write("$lines\r\nExpect: 100-continue\r\n\r\n") && self::statusOf($this->readHead()) === 100
                 : $this->request->method === 'GET' && $this->write($this->bytes) && $this->fill();
-        } catch (Lost) {
+        } catch (Lost $e) {
+            if ($e->isLate) {
+                error_log("pogod: a kept connection to {$this->address->name} was silent, so this page connects anew. "
+                    . 'If all pages say so, a proxy lacks "Expect: 100-continue": set POGOD_SIMPLE_HTTP=1.');
+            }
+
             return false;
         } finally {
             $this->deadline = $deadline;

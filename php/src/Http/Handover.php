@@ -37,7 +37,8 @@ final class Handover
     /** Returns null if no stream is to be handed over, or if another connection of this page does that. */
     public static function claim(Dialer $dialer): ?self
     {
-        $name = PHP_SAPI === 'cli' || $dialer->address->isSocket() ? null : self::nameFor($dialer);
+        $isWanted = PHP_SAPI !== 'cli' && !$dialer->address->isSocket() && !Setting::wantsSimpleHttp();
+        $name = $isWanted ? self::nameFor($dialer) : null;
         if ($name === null || isset(self::$claimed[$name]) || count(self::$claimed) >= self::MOST_NAMES) {
             return null;
         }

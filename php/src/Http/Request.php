@@ -87,6 +87,6 @@ final class Request
     /** A firewall may block such an answer. So only a first try asks for it, and only if another would follow. */
     private function acceptsAttachments(): bool
     {
-        return $this->tries === 1 && $this->patience > 0 && Attachments::areAllowed();
+        return $this->tries === 1 && $this->patience > 0 && !Setting::wantsSimpleHttp();
     }
 }

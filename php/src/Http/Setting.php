@@ -18,4 +18,10 @@ final class Setting
     {
         return trim($given ?: (string) ($_ENV[$variable] ?? $_SERVER[$variable] ?? getenv($variable))) ?: null;
     }
+
+    /** For a proxy that cannot cope with attached payloads, or with connections that outlive their pages. */
+    public static function wantsSimpleHttp(): bool
+    {
+        return filter_var(self::of(null, 'POGOD_SIMPLE_HTTP'), FILTER_VALIDATE_BOOL);
+    }
 }
