@@ -1913,6 +1913,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: Say that a job is done
       tags: [workers]
+      x-gives-attached: true
       x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/deliveries/{delivery}/fail:
     parameters:
