@@ -14,7 +14,7 @@ spl_autoload_register(static function (string $class): void {
     }
 
     $file = __DIR__ . strtr(substr($class, strlen('Pogod')), '\\', '/') . '.php';
-    if (is_file($file)) {
+    if (realpath($file) || is_file($file)) { // the first is cached between pages, but finds nothing in a phar
         require $file;
     }
 }, prepend: true);

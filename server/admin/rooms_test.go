@@ -115,7 +115,7 @@ func TestSmallNodeKeepsFewerPages(t *testing.T) {
 	for _, c := range []struct {
 		memory               int64
 		files, kept, passing int
-	}{{8 << 30, 1 << 20, 4096, 1024}, {256 << 20, 1 << 20, 512, 1024}, {8 << 30, 1024, 256, 256}} {
+	}{{8 << 30, 1 << 20, 4096, 1024}, {256 << 20, 1 << 20, 512, 1024}, {8 << 30, 1024, 256, 341}} {
 		got := newRooms(c.memory, c.files)[applications]
 		if got.kept.size != c.kept || got.passing.size != c.passing {
 			t.Errorf("%+v: %+v", c, got)

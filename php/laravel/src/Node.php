@@ -38,6 +38,7 @@ final class Node
             'token' => env('POGOD_TOKEN'),
             'token_file' => env('POGOD_TOKEN_FILE'),
             'authority' => env('POGOD_ADMIN_CA'),
+            'simple_http' => env('POGOD_SIMPLE_HTTP'),
             'scheduler' => env('POGOD_SCHEDULER'),
         ];
     }

@@ -24,6 +24,7 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
 use Laravel\Octane\Events\RequestTerminated;
 use Laravel\Pulse\Pulse;
+use Pogod\Http\Setting;
 use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Check\CheckSetupCommand;
@@ -68,6 +69,7 @@ final class PogodServiceProvider extends ServiceProvider
         SharedCode::load();
 
         $this->setDefaults('services.pogod', Node::settings());
+        Setting::$simpleHttp = config('services.pogod.simple_http');
         $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();
         $this->registerBroadcaster();

@@ -13,6 +13,9 @@ use SensitiveParameter;
  */
 final class Setting
 {
+    /** POGOD_SIMPLE_HTTP, from a framework whose cached configuration hides .env. */
+    public static mixed $simpleHttp = null;
+
     /** Some readers of .env fill only the arrays. */
     public static function of(#[SensitiveParameter] ?string $given, string $variable): ?string
     {
@@ -22,6 +25,6 @@ final class Setting
     /** For a proxy that cannot cope with attached payloads, or with connections that outlive their pages. */
     public static function wantsSimpleHttp(): bool
     {
-        return filter_var(self::of(null, 'POGOD_SIMPLE_HTTP'), FILTER_VALIDATE_BOOL);
+        return filter_var(self::$simpleHttp ?? self::of(null, 'POGOD_SIMPLE_HTTP'), FILTER_VALIDATE_BOOL);
     }
 }

@@ -26,7 +26,7 @@ final class Options
     /** @param string|null $connection its settings apply */
     public static function of(string $payload, ?string $connection = null): array
     {
-        return self::ofDecoded(RawPayload::decode($payload), $connection);
+        return self::ofDecoded(RawPayload::outline($payload), $connection);
     }
 
     /**

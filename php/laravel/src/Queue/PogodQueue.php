@@ -75,7 +75,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function pushRaw($payload, $queue = null, array $options = []): string
     {
-        $decoded = RawPayload::decode($payload);
+        $decoded = RawPayload::outline($payload);
         FailedJob::refuseCopy($this->getQueue($queue), $decoded);
 
         return $this->pushNow($this->pushOf($payload, $queue, $options, $decoded));
@@ -257,7 +257,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     private function pushOf(string $payload, mixed $queue, array $options, ?array $decoded = null): Push
     {
-        $decoded ??= RawPayload::decode($payload);
+        $decoded ??= RawPayload::outline($payload);
         $options += Options::ofDecoded($decoded, $this->connectionName);
         $options += array_filter(['unique_key' => Key::in($decoded)]);
 
@@ -267,7 +267,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     private function dispatchOf(DispatchLock $lock, string $payload, string $queue, mixed $delay): Dispatch
     {
         $job = $lock->job;
-        $decoded = RawPayload::decode($payload);
+        $decoded = RawPayload::outline($payload);
         $isLaravel10 = !property_exists(JobQueued::class, 'queue');
         $timing = match (true) {
             $this->shouldDispatchAfterCommit($job) && $this->container->bound('db.transactions') => Timing::AfterCommit,

@@ -7,10 +7,16 @@ namespace Pogod\Laravel\Queue;
 /** @internal */
 final class RawPayload
 {
-    /** @return array<mixed> without a job's members if it is no JSON object */
-    public static function decode(string $payload): array
+    /**
+     * Decodes all but the serialized job. That may be large, and to skip it is many times faster.
+     *
+     * @return array<mixed> without a job's members if it is no JSON object
+     */
+    public static function outline(string $payload): array
     {
-        return (array) json_decode($payload, true);
+        $short = preg_replace('/"command":"\K(?:[^"\\\\]++|\\\\.)*+/', '', $payload, limit: 1);
+
+        return (array) json_decode($short ?? $payload, true);
     }
 
     /** Adds a member at the end of a job's JSON object, and leaves the rest byte for byte. */

@@ -62,7 +62,7 @@ final class RetryCommand extends LaravelCommand
         } elseif ($this->option('from-start')) {
             $this->pushCopy($record);
         } elseif ($failed) {
-            FailedJob::refuseCopy($record->queue, RawPayload::decode($record->payload));
+            FailedJob::refuseCopy($record->queue, RawPayload::outline($record->payload));
             $this->pushCopy($record);
         } else {
             throw new RuntimeException(
@@ -78,7 +78,7 @@ final class RetryCommand extends LaravelCommand
         $answer = $this->laravel['queue']->connection($record->connection)->send($payload, $record->queue);
 
         if (isset($answer['duplicate'])) {
-            $key = Key::in(RawPayload::decode($payload));
+            $key = Key::in(RawPayload::outline($payload));
 
             throw new RuntimeException("Job $record->id is not retried: job {$answer['id']} has its key [$key].");
         }

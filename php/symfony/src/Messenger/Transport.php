@@ -123,7 +123,8 @@ class Transport implements
     {
         $this->settle($envelope, function (JobStamp $stamp) use ($envelope): int {
             // A middleware may ack before the handler has run.
-            $outcome = $envelope->last(HandledStamp::class) ? Outcome::done() : Outcome::ack(mayLag: true);
+            $hasRun = count($envelope->all(HandledStamp::class)) > count($stamp->payload->handled);
+            $outcome = $hasRun ? Outcome::done() : Outcome::ack(mayLag: true);
             $code = $stamp->attempt->end($outcome)->code;
 
             return $code === Code::FAILED && $this->queue->deleteUnlessRunning($stamp->job) ? Code::ACCEPTED : $code;
