@@ -10,6 +10,7 @@ use App\Compare\Jobs\Task;
 use App\Compare\Jobs\WithAttributes;
 use App\Compare\Jobs\WithMethods;
 use DateInterval;
+use Generator;
 use Illuminate\Queue\Attributes\DebounceFor;
 use Illuminate\Queue\Attributes\Tries;
 
@@ -23,9 +24,19 @@ return [
         ['ran a#1', 'ran b#1', 'ran c#1'],
     ),
     'the more urgent queue goes first' => new Scenario(
-        function (Stage $stage): void {
-            array_map(dispatch(...), [new Task('a'), (new Task('b'))->onQueue('high')]);
-            $stage->awaitNoneReserved();
+        // A node gives a worker's later queues a turn now and then, but never in two such rounds in a row.
+        function (Stage $stage): Generator {
+            for ($round = 1; $round <= 2; $round++) {
+                array_map(dispatch(...), [new Task('a'), (new Task('b'))->onQueue('high')]);
+                $stage->awaitNoneReserved();
+                yield;
+
+                $lines = Record::take();
+                if (current(preg_grep('/^ran /', $lines)) === 'ran b#1') {
+                    break;
+                }
+            }
+            array_map(Record::add(...), $lines);
         },
         ['JobProcessing b#1 on high', 'ran a#1'],
     ),
