@@ -59,10 +59,10 @@ final class RestartsTest extends TestCase
         $this->assertSame([], $count > 1 ? Ledger::of('refused') : []);
     }
 
-    public function testBulkPassesTheUsualLimitOfNginx(): void
+    public function testBulkPassesALowLimitOfNginx(): void
     {
         $nodes = $this->startNodes(1);
-        (new Balancer($this->project, $nodes))->nginx(['client_max_body_size 24m;' => '']);
+        (new Balancer($this->project, $nodes))->nginx(['client_max_body_size 24m;' => 'client_max_body_size 800k;']);
         $this->project->boot();
 
         $said = $this->project->run($this->script('
