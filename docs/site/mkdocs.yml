@@ -53,6 +53,7 @@ nav:
       - Reaching a node: docs/php-client.md
       - Coming from Pogo: docs/from-pogo.md
       - Other languages: docs/other-languages.md
+      - Busy workers: docs/busy-workers.md
   - In every track:
       - Options of a job: docs/queue.md
       - Steps: docs/steps.md

@@ -69,7 +69,6 @@ final class PogodServiceProvider extends ServiceProvider
         SharedCode::load();
 
         $this->setDefaults('services.pogod', Node::settings());
-        Setting::$simpleHttp = config('services.pogod.simple_http');
         $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();
         $this->registerBroadcaster();
@@ -77,6 +76,7 @@ final class PogodServiceProvider extends ServiceProvider
         SqliteTransactions::register($this->app['events']);
 
         if (Gateway::isRemote()) {
+            Setting::$simpleHttp = config('services.pogod.simple_http');
             $this->app->extend('queue.worker', static fn (object $stock): object =>
                 Connector::drives(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());

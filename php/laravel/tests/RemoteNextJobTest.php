@@ -80,6 +80,18 @@ final class RemoteNextJobTest extends TestCase
         $this->assertSame([0, 0], [Queue::size(), $this->requests->count('"next"')]);
     }
 
+    public function testSimpleHttpKeepsOffersAlsoWithACachedConfiguration(): void
+    {
+        $this->push(4);
+        $this->project->run(
+            "POGOD_SIMPLE_HTTP=1 POGOD_URL=http://{$this->requests->address} " . PlainPhp::command()
+                . ' artisan config:cache',
+        );
+        $this->awaitEnd($this->start('--max-jobs=4'));
+
+        $this->assertSame([4, 0], [$this->requests->count('/ack '), $this->requests->count('"accept"')]);
+    }
+
     private function pauseAndStop(Process $worker): void
     {
         $worker->signal(SIGUSR2);

@@ -22,7 +22,7 @@ final class Setting
         return trim($given ?: (string) ($_ENV[$variable] ?? $_SERVER[$variable] ?? getenv($variable))) ?: null;
     }
 
-    /** For a proxy that cannot cope with attached payloads, or with connections that outlive their pages. */
+    /** Turns off attached payloads, connections that outlive their pages, and acks that accept the next job. */
     public static function wantsSimpleHttp(): bool
     {
         return filter_var(self::$simpleHttp ?? self::of(null, 'POGOD_SIMPLE_HTTP'), FILTER_VALIDATE_BOOL);

@@ -8,6 +8,7 @@ use Pogod\Attempts\Lease;
 use Pogod\Attempts\Outcome;
 use Pogod\Http\Api;
 use Pogod\Http\RunningJob;
+use Pogod\Http\Setting;
 use Pogod\Node\Answer;
 use Pogod\Node\Clock;
 use Pogod\Node\Code;
@@ -60,7 +61,7 @@ final class RemoteLease implements Lease, RunningJob
     /** When it was accepted, or awaitNode() last had an answer. */
     private float $heardAt;
 
-    /** Its node lets an ack accept the next job. */
+    /** Its ack may accept the next job. */
     private readonly bool $acceptsNext;
 
     /** That of its outcome, until a node has answered. */
@@ -77,7 +78,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
-        $this->acceptsNext = $message['accepts_next'] ?? false;
+        $this->acceptsNext = !empty($message['accepts_next']) && !Setting::wantsSimpleHttp();
     }
 
     public function origin(): string
@@ -220,7 +221,8 @@ final class RemoteLease implements Lease, RunningJob
 
         if (!$this->mayHaveEnded || $this->hasRunOut()) {
             error_log("pogod: the $outcome->verb of delivery $this->id of queue $this->queue has found its lease gone. "
-                . 'If that has timed out or was freed, the job may run again, or have failed.');
+                . 'If that has timed out or was freed, the job may run again, or have failed.'
+                . ($this->wish?->accepts ? ' The same holds for a next job that this ack may have accepted.' : ''));
         }
 
         // A repeat finds the lease gone that its first try has ended.
