@@ -75,8 +75,10 @@ final class PogodServiceProvider extends ServiceProvider
         $this->registerCache();
         SqliteTransactions::register($this->app['events']);
 
-        if (Gateway::isRemote()) {
+        if (config('services.pogod.simple_http') !== null) {
             Setting::$simpleHttp = config('services.pogod.simple_http');
+        }
+        if (Gateway::isRemote()) {
             $this->app->extend('queue.worker', static fn (object $stock): object =>
                 Connector::drives(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());

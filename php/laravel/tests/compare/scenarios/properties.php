@@ -24,9 +24,10 @@ return [
         ['ran a#1', 'ran b#1', 'ran c#1'],
     ),
     'the more urgent queue goes first' => new Scenario(
-        // A node gives a worker's later queues a turn now and then, but never in two such rounds in a row.
+        // A node gives its own worker's later queues a turn now and then, but never in two such rounds in a row.
         function (Stage $stage): Generator {
-            for ($round = 1; $round <= 2; $round++) {
+            $isRemote = (bool) config('services.pogod.url');
+            for ($round = 1; $round <= ($isRemote ? 1 : 2); $round++) {
                 array_map(dispatch(...), [new Task('a'), (new Task('b'))->onQueue('high')]);
                 $stage->awaitNoneReserved();
                 yield;
