@@ -62,7 +62,7 @@ func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, 
 // memory of the node that delivers it.
 func (j *Job) needsOffer() bool { return j.Options().AtMostOnce || j.PayloadSize() > LargePayload }
 
-// firstWithJobs returns the first queue of a QueueList that has ready jobs, and is neither paused nor held, or nil.
+// firstWithJobs returns the first queue of a list that has ready jobs, and is neither paused nor held, or nil.
 func (s *State) firstWithJobs(list string) *queueState {
 	for name := range strings.SplitSeq(list, "/") {
 		q := s.queues.byName[name]
@@ -79,15 +79,15 @@ func (s *State) firstWithJobs(list string) *queueState {
 // Under a limit, other workers wait although jobs are ready. An ack would always come before them.
 func (s *State) ShouldAcceptNext(lease uint64, queues []string, timeout time.Duration) bool {
 	done := s.remote.byLease[lease]
-	q := s.firstWithJobs(QueueList(queues))
+	q := s.firstWithJobs(JoinNames(queues))
 	if done == nil || q == nil || q.gated() {
 		return false
 	}
 	return !done.needsOffer() && done.ReservedAt+q.remoteLease(done, timeout) >= done.Deadline
 }
 
-// QueueList returns the Key of an Ack that asks for a job from these queues.
-func QueueList(queues []string) string { return strings.Join(queues, "/") }
+// JoinNames returns the Key of an Ack that asks for a job from these queues.
+func JoinNames(queues []string) string { return strings.Join(queues, "/") }
 
 // AcceptedWith returns the delivery that the Ack of this job and lease has accepted, or fails with ErrNotHeld.
 func (r *RemoteLeases) AcceptedWith(acked command.JobID, lease uint64) (Delivery, error) {

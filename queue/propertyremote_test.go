@@ -84,7 +84,7 @@ func (p *pair) ackAndAccept(t *rapid.T) {
 	for _, j := range p.model.in(nil, isReserved) {
 		ack := command.Command{
 			Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: "pod",
-			Key:   queue.QueueList([]string{"none", p.name(t), p.name(t)}),
+			Key:   queue.JoinNames([]string{"none", p.name(t), p.name(t)}),
 			Delay: oneOf[uint64](drawer(t), 200_000, 200_000, 0, 40),
 		}
 		r := p.apply(&ack)

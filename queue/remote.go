@@ -31,7 +31,7 @@ const (
 )
 
 // OfferWorker returns the worker for which a node reserves its offers from these queues.
-func OfferWorker(queues []string) string { return offerPrefix + QueueList(queues) }
+func OfferWorker(queues []string) string { return offerPrefix + JoinNames(queues) }
 
 // IsOffer reports whether the jobs that are reserved for a worker are offers.
 func IsOffer(worker string) bool { return strings.HasPrefix(worker, offerPrefix) }

@@ -31,7 +31,7 @@ func (g *generator) workRemotely() []command.Command {
 		d := oneOf(g, remote...)
 		return only(command.Command{
 			Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),
-			Key: queue.QueueList([]string{g.reserve()[0].Queue, d.Queue}),
+			Key: queue.JoinNames([]string{g.reserve()[0].Queue, d.Queue}),
 		})
 	case len(remote) > 0 && g.oneIn(2):
 		lock := g.keyed(oneOf(g, command.Lock, command.Lock, command.ExtendLock))
@@ -109,7 +109,7 @@ func stageBusyWorker(g *generator) {
 	lease := s.play(accept).NewLease()
 
 	next := s.onJob(accept.Job, command.Command{
-		Op: command.Ack, Lease: lease, Worker: "pod", Delay: 60_000, Key: queue.QueueList([]string{stageQueue}),
+		Op: command.Ack, Lease: lease, Worker: "pod", Delay: 60_000, Key: queue.JoinNames([]string{stageQueue}),
 	})
 	s.onJob(next.Job, command.Command{Op: command.Accept, Lease: lease, Worker: "pod"})
 	s.onJob(next.Job, command.Command{Op: command.Release, Lease: next.NewLease(), Cause: command.Unstarted})

@@ -33,7 +33,7 @@ func (r *Remote) ShouldAcceptNext(d *queue.Delivery, next Next) (should bool) {
 func (r *Remote) AckAndAccept(ctx context.Context, d *queue.Delivery, output string, next Next) (*queue.Delivery, error) {
 	cmd := Ending{Op: command.Ack, Output: output}.command(d)
 	cmd.Worker = next.Worker
-	cmd.Key = queue.QueueList(next.Queues)
+	cmd.Key = queue.JoinNames(next.Queues)
 	cmd.Delay = millis(next.Timeout)
 
 	result, err := r.settle(ctx, d, cmd)
