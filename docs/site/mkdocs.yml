@@ -104,6 +104,7 @@ nav:
       - HTTP API: docs/reference/api.md
       - Metrics: docs/reference/metrics.md
       - Benchmarks: docs/benchmarks.md
+      - Large loads: docs/large-loads.md
       - Release notes: docs/release-notes.md
       - Upgrading from 0.1: docs/upgrading-from-0.1.md
   - Internals:
