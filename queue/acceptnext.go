@@ -12,8 +12,11 @@ import (
 
 // ack applies an Ack. If that accepts a job, the result has the job and its lease.
 func (s *State) ack(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	if c.Key == "" {
+		return s.settle(env, q, c)
+	}
 	done := s.held(env, q, c)
-	if c.Key == "" || done == nil || !done.IsRemote() || done.Worker != remotePrefix+c.Worker {
+	if done == nil || !done.IsRemote() || done.Worker != remotePrefix+c.Worker {
 		return s.settle(env, q, c)
 	}
 

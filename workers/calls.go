@@ -178,7 +178,8 @@ func (rs *Runners) Closed(c *link.Conn) {
 	needsReason := len(l.kept.held) > 0 || a != nil && !interrupted
 	rs.mu.Unlock()
 
-	cause, reason, hasExited := command.Interrupted, queue.ReasonWorkerLost, false
+	cause, reason := command.Interrupted, queue.ReasonWorkerLost
+	hasExited := false
 	if needsReason {
 		if e, ok := rs.cfg.Processes.Ended(c.Peer.PID); ok {
 			cause, reason = lostBy(e)

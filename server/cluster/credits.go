@@ -36,7 +36,9 @@ func (f *Forwarder) SetCredits(cr leader.Credits) {
 	local, pc, _ := f.routeLocked()
 	sent := &f.sent
 	known := pc != nil && sent.to == pc && sent.last.Same(&cr)
-	f.credits, sent.to, sent.last = nil, pc, cr
+	f.credits = nil
+	sent.to = pc
+	sent.last = cr
 	switch {
 	case cr.Follows && !local:
 		f.credits, sent.to = &cr, nil
