@@ -17,6 +17,9 @@ final class ReminderProcess
     /** Seconds of one wait. Some systems refuse a long one. */
     private const LONGEST_WAIT = 600.0;
 
+    /** Microseconds in which lines gather. To wake this process for each would cost a tenth of an empty job. */
+    private const NAP = 20_000;
+
     /** Each line of the input has the time of the worker's alarm by now(), or 0 for none. */
     public static function run(int $worker): void
     {
@@ -25,7 +28,8 @@ final class ReminderProcess
 
         while (!feof(STDIN)) {
             if (self::awaitInput($signalAt)) {
-                $dueAt = (float) fgets(STDIN);
+                usleep(self::NAP);
+                $dueAt = (float) self::lastLine();
                 $pause = self::FIRST_PAUSE;
                 $signalAt = $dueAt > 0 ? $dueAt + $pause : INF;
             } elseif (self::now() >= $signalAt) {
@@ -36,6 +40,15 @@ final class ReminderProcess
                 $signalAt = self::now() + $pause;
             }
         }
+    }
+
+    private static function lastLine(): string
+    {
+        do {
+            $line = (string) fgets(STDIN);
+        } while (!feof(STDIN) && self::awaitInput(0.0));
+
+        return $line;
     }
 
     private static function awaitInput(float $until): bool
