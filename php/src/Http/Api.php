@@ -29,6 +29,9 @@ final class Api
 
     private readonly SensitiveParameterValue $token;
 
+    /** That of the credentials. */
+    private ?string $digest = null;
+
     /** More lines for the head of each request. */
     private string $headers = '';
 
@@ -77,9 +80,9 @@ final class Api
     /** The same for all instances that also have the same credentials. */
     public function identity(): string
     {
-        $settings = [$this->destination(), $this->token->getValue(), $this->tokenFile, $this->authority];
+        $this->digest ??= hash('sha256', serialize([$this->token->getValue(), $this->tokenFile, $this->authority]));
 
-        return hash('sha256', serialize($settings));
+        return "$this->digest {$this->destination()}";
     }
 
     /** From now on, its requests name this remote job as their origin, and sit out an outage. */

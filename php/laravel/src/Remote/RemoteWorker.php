@@ -29,6 +29,9 @@ final class RemoteWorker extends Worker
     /** Null on another connection. */
     private ?Polls $polls = null;
 
+    /** That of daemon(), from its first round on. */
+    private ?Loop $loop = null;
+
     /** False if the worker ends after a round without a job. */
     private bool $waitsForJobs = false;
 
@@ -50,6 +53,7 @@ final class RemoteWorker extends Worker
     public function daemon(mixed $connectionName, mixed $queue, WorkerOptions $options): mixed
     {
         $this->waitsForJobs = !$options->stopWhenEmpty;
+        $this->loop = null;
 
         try {
             return parent::daemon($connectionName, self::queuesOf($connectionName, $queue), $options);
@@ -152,12 +156,13 @@ final class RemoteWorker extends Worker
         $this->polls->beginRound($timeout);
 
         if ($queues !== null) {
-            Node::gateway()->poller()->enter(new Loop(
+            $this->loop ??= new Loop(
                 array_map($connection->getQueue(...), explode(',', $queues)),
                 fn (): bool => $this->shouldQuit || $this->paused,
                 $timeout,
                 hasOtherWork: isset(self::$popCallbacks[$this->name ?? '']),
-            ));
+            );
+            Node::gateway()->poller()->enter($this->loop);
         }
     }
 
