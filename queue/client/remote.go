@@ -119,7 +119,8 @@ func (r *Remote) Decline(ctx context.Context, name, offer string) error {
 	if err != nil {
 		return err
 	}
-	return r.propose(ctx, cmd, ErrNoOffer)
+	_, err = r.propose(ctx, cmd, ErrNoOffer)
+	return err
 }
 
 // Held returns a delivery that a remote worker holds, or fails with ErrNotHeld.
@@ -186,18 +187,11 @@ func (e Ending) command(d *queue.Delivery) *command.Command {
 }
 
 func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Command) (command.Result, error) {
-	result, err := r.replica.operate(ctx, cmd)
-	switch {
-	case err != nil:
-		return result, err
-	case result.Code != command.Accepted:
-		return result, queue.ErrNotHeld
-	}
-
-	if r.OnSettled != nil && cmd.Cause != command.Unstarted {
+	result, err := r.propose(ctx, cmd, queue.ErrNotHeld)
+	if err == nil && r.OnSettled != nil && cmd.Cause != command.Unstarted {
 		r.OnSettled(d, time.Duration(r.replica.Now()-d.ReservedAt)*time.Millisecond)
 	}
-	return result, nil
+	return result, err
 }
 
 // AckLate acks a delivery that Held has not found. It fails with ErrNotHeld, unless that is a remote lease that has run
@@ -218,14 +212,16 @@ func (r *Remote) AckLate(ctx context.Context, name, delivery, output string) err
 	if err := r.replica.weigh(cmd); err != nil {
 		return err
 	}
-	return r.propose(ctx, cmd, queue.ErrNotHeld)
+	_, err = r.propose(ctx, cmd, queue.ErrNotHeld)
+	return err
 }
 
 // Touch is Attempts.Touch for a delivery from Held.
 func (r *Remote) Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error {
-	return r.propose(ctx, &command.Command{
+	_, err := r.propose(ctx, &command.Command{
 		Op: command.Touch, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Delay: millis(run), Moves: d.PayloadSize(),
 	}, queue.ErrNotHeld)
+	return err
 }
 
 // Free ends the attempt of a remote worker as an interruption, and returns that worker's name. With a name in only, it
@@ -248,7 +244,8 @@ func (r *Remote) Free(ctx context.Context, name, job, only string) (worker strin
 	}
 
 	ended := fmt.Errorf("%w: its attempt has just ended", queue.ErrNotRemote)
-	return worker, r.propose(ctx, d.Release(command.Interrupted, queue.ReasonFreed), ended)
+	_, err = r.propose(ctx, d.Release(command.Interrupted, queue.ReasonFreed), ended)
+	return worker, err
 }
 
 // running returns the delivery that a job has now. It is zero if the job is not reserved.
@@ -267,12 +264,12 @@ func (r *Remote) running(ctx context.Context, name, job string) (d queue.Deliver
 }
 
 // propose fails with notHeld if the lease of the command has ended.
-func (r *Remote) propose(ctx context.Context, cmd *command.Command, notHeld error) error {
+func (r *Remote) propose(ctx context.Context, cmd *command.Command, notHeld error) (command.Result, error) {
 	result, err := r.replica.operate(ctx, cmd)
 	if err == nil && result.Code != command.Accepted {
-		return notHeld
+		return result, notHeld
 	}
-	return err
+	return result, err
 }
 
 func (r *Remote) needLevel(ctx context.Context) error {
