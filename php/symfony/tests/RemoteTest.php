@@ -69,6 +69,16 @@ final class RemoteTest extends TestCase
         $this->assertSame(0, $worker->stop(15));
     }
 
+    public function testPollHoldsNoOfferBehindAnotherTransport(): void
+    {
+        $this->recordRequests();
+        $this->send('low', 'Task("a")');
+        $this->console('messenger:consume async memory low --limit=1');
+
+        $this->assertGreaterThan(0, $this->requests->count('"queues":\["low"\],"wait"'));
+        $this->assertSame(0, $this->requests->count(',"low"\],"wait"'));
+    }
+
     public function testWorkerAndItsMessageOutliveTheNode(): void
     {
         $this->send('low', 'Task("a", ["hang"])', 'Task("b", ["hang"])');
