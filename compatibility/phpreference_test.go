@@ -41,6 +41,7 @@ func TestReferenceOfPHP(t *testing.T) {
 		{"Functions", "pogo"},
 		{"Functions for many short jobs", "pogo-batches"},
 		{"Functions for steps", "pogo-steps"},
+		{"Functions for progress and results", "pogo-reports"},
 		{"Functions for outboxes", "pogo-outbox"},
 		{"Functions for frameworks", "pogo-frameworks"},
 		{"Functions for pages", "pogo-pages"},
@@ -54,7 +55,7 @@ func TestReferenceOfPHP(t *testing.T) {
 	if listed := strings.Count(want, "\n### "); listed != declared {
 		t.Fatalf("the reference lists %d of the %d functions in the stubs", listed, declared)
 	}
-	for _, class := range []string{"Client", "Worker", "Job"} {
+	for _, class := range []string{"Client", "Worker", "Job", "Handle", "JobStatus", "Progress"} {
 		want += phpDeclarationsAsMarkdown(read("php/src/" + class + ".php"))
 	}
 

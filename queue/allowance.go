@@ -51,7 +51,7 @@ func (j *Job) attached() int { return j.Kept.weight() + int(j.trailWeight) }
 
 // Size is the size of a job in memory and in the data file, without its fixed part.
 func (j *Job) Size() int {
-	n := j.PayloadSize() + len(j.Output) + len(j.Reason)
+	n := j.PayloadSize() + len(j.Output) + len(j.Reason) + j.reportedSize()
 	for i := range j.History {
 		n += len(j.History[i].Reason) + len(j.History[i].Output)
 	}

@@ -77,6 +77,8 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.ack(env, q, c)
 	case command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor:
 		return s.settle(env, q, c)
+	case command.Report:
+		return s.report(env, q, c), nil
 	case command.Accept:
 		return s.accept(env, q, c)
 	case command.KeepStep:

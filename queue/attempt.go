@@ -132,7 +132,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		return command.Result{}, err
 	}
 	if c.Cause != command.Unstarted { // an unstarted attempt printed nothing: keep the earlier output
-		j.Output = c.Output
+		j.takeLastReport(c)
 	}
 	if len(c.Payload) > 0 {
 		s.replacePayload(j, c.Payload)
@@ -216,6 +216,7 @@ func (s *State) unreserve(j *Job) {
 	j.ReservedAt = 0
 	j.Deadline = 0
 	j.Stopping = false
+	j.Reported = Reported{}
 	j.turnBefore = 0
 	j.queue.gauges.Reserved--
 	j.queue.endTurn(j)

@@ -1,8 +1,12 @@
 package queue
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
-// The node does not know which step is at work. When one throws, the PHP package prints a line that names it:
+// The node does not know which step is at work. When one throws, the PHP package reports its name. Below feature level
+// 5, and up to release 0.5, it prints a line in place of that:
 //
 //	step "charge" has thrown RuntimeException, and is not finished
 //
@@ -40,7 +44,7 @@ func (a *Attempt) FailedStep() string {
 	switch a.Outcome {
 	case Failed, Released, Unsettled, Broke:
 		_, name := failedStepIn(a.Output)
-		return name
+		return cmp.Or(a.failedStep, name)
 	default:
 		return ""
 	}

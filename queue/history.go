@@ -50,6 +50,8 @@ type Attempt struct {
 	Outcome   Outcome
 	Reason    string // only its beginning
 	Output    string // the end of what it printed
+
+	failedStep string // see FailedStep
 }
 
 // A job is rewritten after each attempt, so its history is short. Job.Reason and Job.Output have
@@ -69,6 +71,7 @@ func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
 	j.History = append(earlier, Attempt{
 		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Worker: j.Worker,
 		Outcome: outcome, Reason: cut.First(reason, keptText), Output: cut.Last(j.Output, keptText),
+		failedStep: j.Reported.failedStep,
 	})
 }
 
@@ -122,7 +125,8 @@ func encodeHistory(history []Attempt) (list []byte) {
 		b = tagged.Bytes(b, 5, a.Worker)
 		b = tagged.Uint(b, 6, uint64(a.Outcome))
 		b = tagged.Bytes(b, 7, a.Reason)
-		list = tagged.Item(list, tagged.Bytes(b, 8, a.Output))
+		b = tagged.Bytes(b, 8, a.Output)
+		list = tagged.Item(list, tagged.Bytes(b, 9, a.failedStep))
 	}
 	return list
 }
@@ -149,6 +153,8 @@ func (j *Job) decodeAttempt(item []byte) error {
 			a.Reason = string(r.Bytes())
 		case 8:
 			a.Output = string(r.Bytes())
+		case 9:
+			a.failedStep = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}

@@ -66,6 +66,9 @@ type Job struct {
 	WaitsFor      Wait   // ready jobs only; not stored, but set by State.Job and State.Explain
 	Stopped       bool   // a completed job that was deleted while it ran; not stored, but read from its History
 
+	Progress string // JSON: the last that any of its attempts has reported; "": none has
+	Result   []byte // JSON; completed jobs only
+
 	Kept   StepTotals // of its steps, which are stored beside it
 	Awaits StepKey    // the sleep or the signal for which it is delayed; zero: none
 	Steps  []Step     // in their order; not stored with the job, but set by State.Follow
@@ -78,6 +81,7 @@ type Job struct {
 	ReservedAt int64  // unix milliseconds
 	Deadline   int64  // unix milliseconds; the lease expires then
 	Stopping   bool   // somebody has deleted it: this attempt is its last
+	Reported   Reported
 
 	State JobState
 
@@ -234,6 +238,12 @@ const (
 
 	jobReplacementMillis = 42
 	jobReplacementSeq    = 43
+
+	jobProgress        = 44
+	jobResult          = 45
+	jobReportedOutput  = 46
+	jobReportMadeAt    = 47
+	jobReportWrittenAt = 48
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -245,6 +255,7 @@ func (j *Job) encode() []byte {
 	history := encodeHistory(j.History)
 
 	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Worker) + len(j.Node) + len(options) + len(history)
+	size += j.reportedSize()
 	numbers := 64 // bytes that most jobs need for their other fields
 	if size > LargePayload {
 		numbers = storage.PageSize // all do, so that this one is not copied again
@@ -298,7 +309,13 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobTurnBefore, j.turnBefore)
 	b = tagged.Uint(b, jobLapsedLease, j.lapsedLease)
 	b = tagged.Uint(b, jobReplacementMillis, uint64(j.replacement.Millis))
-	return tagged.Uint(b, jobReplacementSeq, j.replacement.Seq)
+	b = tagged.Uint(b, jobReplacementSeq, j.replacement.Seq)
+
+	b = tagged.Bytes(b, jobProgress, j.Progress)
+	b = tagged.Bytes(b, jobResult, j.Result)
+	b = tagged.Bytes(b, jobReportedOutput, j.Reported.Output)
+	b = tagged.Uint(b, jobReportMadeAt, uint64(j.Reported.madeAt))
+	return tagged.Uint(b, jobReportWrittenAt, uint64(j.Reported.writtenAt))
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -310,7 +327,7 @@ func (j *Job) Recycle() {
 	spareJobs.Put(j)
 }
 
-// decodeJob reads a stored job and its queue's number, 0 when it has none. The payload aliases b.
+// decodeJob reads a stored job and its queue's number, 0 when it has none. Payload and result alias b.
 func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 	j = spareJobs.Get().(*Job)
 	r := tagged.Read(b)
@@ -406,6 +423,17 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.replacement.Millis = int64(r.Uint())
 		case jobReplacementSeq:
 			j.replacement.Seq = r.Uint()
+
+		case jobProgress:
+			j.Progress = string(r.Bytes())
+		case jobResult:
+			j.Result = r.Bytes()
+		case jobReportedOutput:
+			j.Reported.Output = string(r.Bytes())
+		case jobReportMadeAt:
+			j.Reported.madeAt = int64(r.Uint())
+		case jobReportWrittenAt:
+			j.Reported.writtenAt = int64(r.Uint())
 		default:
 			r.Unknown(tag)
 		}
@@ -429,6 +457,7 @@ func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(make([]byt
 func (j *Job) Detached() *Job {
 	own := *j
 	own.Payload = bytes.Clone(j.Payload)
+	own.Result = bytes.Clone(j.Result)
 	return &own
 }
 

@@ -35,7 +35,7 @@ func (s *State) ackLate(env *Env, q *queueState, c *command.Command) (command.Re
 		return command.Result{}, err
 	}
 
-	attempt := j.amendToAcked(env.Now, c.Output)
+	attempt := j.amendToAcked(env.Now, c)
 	q.counters.Acked++
 	env.reportCompleted(q, j, Acked, attempt.StartedAt)
 	return command.Result{Code: command.Accepted}, q.retire(env, j)
@@ -58,14 +58,16 @@ func (s *State) withdraw(env *Env, q *queueState, id command.JobID) (*Job, error
 }
 
 // amendToAcked corrects the job's last attempt, which was taken for timed out, and returns it.
-func (j *Job) amendToAcked(now int64, output string) *Attempt {
+func (j *Job) amendToAcked(now int64, ack *command.Command) *Attempt {
 	j.Reason = ""
-	j.Output = output
+	j.Output = cmp.Or(ack.Output, j.Output)
+	j.Progress = cmp.Or(ack.Progress, j.Progress)
+	j.Result = ack.Result
 
 	last := &j.History[len(j.History)-1]
 	last.EndedAt = now
 	last.Outcome = Acked
 	last.Reason = ""
-	last.Output = cut.Last(output, keptText)
+	last.Output = cut.Last(j.Output, keptText)
 	return last
 }

@@ -74,6 +74,9 @@ type modelJob struct {
 	lapsed      uint64    // the remote lease that has run out, until another attempt ends
 	replacement *modelJob // stopping: it waits for this job's end
 
+	progress, result string
+	reported         modelReport // reserved
+
 	steps  modelSteps
 	awaits *modelStep // delayed: its sleep or its wait
 }
@@ -241,6 +244,8 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.retry(q, c, o)
 	case command.Rerun, command.Correct:
 		return m.runAgain(q, c, o)
+	case command.Report:
+		return m.report(q, c)
 	case command.Accept:
 		return m.accept(q, c, o)
 	case command.KeepStep:

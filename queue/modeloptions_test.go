@@ -16,9 +16,9 @@ import (
 // The model of a job's options, and of what is kept of its life.
 
 type modelAttempt struct {
-	number                                uint64
-	started, ended                        int64
-	node, worker, outcome, reason, output string
+	number                                            uint64
+	started, ended                                    int64
+	node, worker, outcome, reason, output, failedStep string
 }
 
 var modelOutcomes = map[command.Cause]string{
@@ -59,7 +59,7 @@ func (j *modelJob) limits() modelLimits {
 
 // weight is its texts, and a page for each tag, for a unique key and for an expiry, and its trail and steps.
 func (j *modelJob) weight() int {
-	n := len(j.payload) + len(j.output) + len(j.reason)
+	n := len(j.payload) + len(j.output) + len(j.reason) + len(j.progress) + len(j.result) + len(j.reported.output)
 	for _, a := range j.history {
 		n += len(a.reason) + len(a.output)
 	}
@@ -239,7 +239,7 @@ func (m *model) expireAll(q *modelQueue, r *ration) {
 // note ends an attempt.
 func (m *model) note(j *modelJob, outcome, reason string) {
 	j.lapsed = 0
-	a := modelAttempt{j.attempts, j.reservedAt, m.now, j.node(), j.worker, outcome, reason, j.output}
+	a := modelAttempt{j.attempts, j.reservedAt, m.now, j.node(), j.worker, outcome, reason, j.output, j.reported.failedStep}
 	if j.history = append(j.history, a); len(j.history) > 10 {
 		j.history = j.history[1:]
 	}

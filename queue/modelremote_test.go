@@ -118,7 +118,8 @@ func (m *model) takeBack(j *modelJob, cause command.Cause, reason string) {
 		m.release(j, command.Unstarted, 0, "")
 		return
 	}
-	j.output = ""
+	j.output = j.reported.output
+	j.forgetReport()
 	m.release(j, cause, 0, reason)
 }
 
@@ -136,8 +137,9 @@ func (m *model) ackLate(q *modelQueue, c *command.Command) command.Result {
 		m.release(j, command.Unstarted, 0, "")
 	}
 	last := &j.history[len(j.history)-1]
-	*last = modelAttempt{last.number, last.started, m.now, "", last.worker, "acked", "", c.Output}
-	j.reason, j.output = "", c.Output
+	j.reason, j.output = "", cmp.Or(c.Output, j.output)
+	j.progress, j.result = cmp.Or(c.Progress, j.progress), string(c.Result)
+	*last = modelAttempt{last.number, last.started, m.now, "", last.worker, "acked", "", j.output, ""}
 	q.counters[acked]++
 	m.retire(j)
 	return command.Result{Code: command.Accepted}

@@ -12,6 +12,9 @@ func (m *model) drop(j *modelJob) {
 }
 
 func (m *model) settle(j *modelJob, c *command.Command) {
+	if c.Op != command.Touch {
+		defer j.forgetReport()
+	}
 	j.payload = cmp.Or(string(c.Payload), j.payload)
 	switch c.Op {
 	case command.Touch:
@@ -19,20 +22,20 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 			j.deadline, j.spared = later, 0
 		}
 	case command.Postpone:
-		j.output = c.Output
+		j.takeLastReport(c)
 		m.toBack(j.group())
 		m.postpone(j, c)
 	case command.Sleep, command.WaitFor:
-		j.output = c.Output
+		j.takeLastReport(c)
 		m.toBack(j.group())
 		m.suspend(j, c)
 	case command.Ack:
-		j.output = c.Output
+		j.takeLastReport(c)
 		m.toBack(j.group())
 		m.complete(j, "acked")
 		j.queue.counters[acked]++
 	case command.Fail:
-		j.output = c.Output
+		j.takeLastReport(c)
 		m.toBack(j.group())
 		if !m.stops(j) {
 			m.note(j, "failed", c.Reason)
@@ -40,7 +43,7 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 		}
 	default:
 		if c.Cause != command.Unstarted {
-			j.output = c.Output
+			j.takeLastReport(c)
 		}
 		m.release(j, c.Cause, int64(c.Delay), c.Reason)
 	}

@@ -210,6 +210,7 @@ func (p *pair) settle(t *rapid.T) {
 	}).Draw(t, "verb")
 	if c.Op == command.Touch {
 		c.Delay = rapid.SampledFrom([]uint64{0, 30, 3000}).Draw(t, "more time")
+		p.reportBefore(t, c)
 		p.apply(c)
 		return
 	}
@@ -226,6 +227,7 @@ func (p *pair) settle(t *rapid.T) {
 		c.Payload = []byte(rapid.SampledFrom([]string{"", "", "", "n", "a longer one"}).Draw(t, "new payload"))
 	}
 	c.Output = rapid.SampledFrom([]string{"", "half way", "é\n"}).Draw(t, "output")
+	p.reportBefore(t, c)
 	p.apply(c)
 }
 

@@ -144,9 +144,11 @@ func (p *pair) compareList(q *modelQueue, place modelPlace, tag string) []*model
 
 func (p *pair) compareJob(j *queue.Job, w *modelJob) {
 	got := fmt.Sprintln(j.ID, j.FirstID(), int(j.State), string(j.Payload), j.Reason, j.Output, j.EndedAt,
-		j.Attempts, j.Spent(), j.Crashes, *j.Options(), j.History, j.Stopping, j.PushedBy)
+		j.Attempts, j.Spent(), j.Crashes, *j.Options(), j.History, j.Stopping, j.PushedBy,
+		j.Progress, string(j.Result), j.Reported.Output)
 	want := fmt.Sprintln(w.id, w.first, w.place, w.payload, w.reason, w.output, w.endedAt,
-		w.attempts, w.spent(), w.crashes, w.options, w.history, w.stopping, w.origin)
+		w.attempts, w.spent(), w.crashes, w.options, w.history, w.stopping, w.origin,
+		w.progress, w.result, w.reported.output)
 	if got != want {
 		p.Fatalf("a job of %s is %swant %s", w.queue.name, got, want)
 	}

@@ -115,6 +115,7 @@ func (p *pair) outage(t *rapid.T) {
 func (p *pair) ackLate(t *rapid.T) {
 	j := p.someReserved(t)
 	ack := &command.Command{Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Output: "late"}
+	p.reportBefore(t, ack)
 	p.m.Now = max(p.m.Now, j.deadline)
 	p.model.now = p.m.Now
 	p.apply(&command.Command{Op: command.Tick})

@@ -22,7 +22,7 @@ func FuzzStored(f *testing.F) {
 		Interruptions: 1, Reason: "it threw",
 		EndedAt: 9, Lease: 58, Session: 4, Worker: "jobs", ReservedAt: 7, Deadline: 8, Output: "half way", queue: q,
 		stored: true, order: 57, Crashes: 2,
-		History: []Attempt{{1, 2, 3, "node", "jobs", Broke, "it threw", "half way"}}, Node: "node", Stopping: true,
+		History: []Attempt{{1, 2, 3, "node", "jobs", Broke, "it threw", "half way", "pay"}}, Node: "node", Stopping: true,
 		options: &command.Options{
 			Priority: 3, Backoff: []time.Duration{time.Second}, UniqueKey: "k", Tags: []string{"t"},
 		},

@@ -157,7 +157,7 @@ func (s *State) takeBack(env *Env, j *Job, cause command.Cause, reason string) e
 	if env.isOffer(j) {
 		return s.giveBack(env, j)
 	}
-	j.Output = "" // only the holder had it
+	j.Output = j.Reported.Output // only the holder had the rest
 	return s.release(env, j, cause, 0, reason)
 }
 

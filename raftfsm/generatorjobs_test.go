@@ -169,7 +169,14 @@ func (g *generator) settlement() command.Command {
 		return command.Command{Op: op, Delay: g.delay()}
 	}
 
-	c := command.Command{Op: op, Output: oneOf(g, "", "out")}
+	c := command.Command{Op: op, Output: oneOf(g, "", "out"), Progress: oneOf(g, "", `{"done":1}`)}
+	if g.oneIn(8) {
+		c.Op, c.Time = command.Report, oneOf[int64](g, 1, 1<<62)
+		return c
+	}
+	if op == command.Ack && g.oneIn(2) {
+		c.Result = g.payload()
+	}
 	if op == command.Postpone {
 		c.Delay, c.Holds = g.delay(), command.Holds(g.below(3))
 	}
@@ -177,7 +184,7 @@ func (g *generator) settlement() command.Command {
 		c.Delay, c.Cause = g.delay(), command.Cause(g.below(7))
 	}
 	if op == command.Release || op == command.Fail {
-		c.Reason = oneOf(g, "", "broke")
+		c.Reason, c.Step = oneOf(g, "", "broke"), oneOf(g, "", "charge")
 		if g.sometimes("new payloads", 3) {
 			c.Payload = g.payload()
 		}

@@ -82,7 +82,8 @@ func (g *generator) oddPush() []command.Command {
 func (g *generator) suspend() command.Command {
 	return command.Command{
 		Op: oneOf(g, command.Sleep, command.WaitFor), Step: g.stepName(), Output: oneOf(g, "", "out"),
-		Delay: oneOf(g, g.delay(), g.delay(), math.MaxInt64),
+		Progress: oneOf(g, "", `{"done":2}`),
+		Delay:    oneOf(g, g.delay(), g.delay(), math.MaxInt64),
 	}
 }
 

@@ -17,7 +17,7 @@ var queues = machine{
 		command.DeleteMany, command.Count, command.Pause, command.Resume, command.RemoveQueue,
 		command.PromoteMany, command.RetryMany, command.Postpone, command.SetLimits, command.Rerun, command.Correct,
 		command.KeepStep, command.Sleep, command.WaitFor, command.Signal,
-		command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox, command.Accept,
+		command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox, command.Accept, command.Report,
 	},
 	pushes: []command.Op{command.Push, command.PushMany},
 	open:   openQueues,

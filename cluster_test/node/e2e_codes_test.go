@@ -111,6 +111,7 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_queue_restart_failed(string $queue, string $failedId): string",
 		"pogo_queue_push_each(array $pushes): string",
 		"pogo_outbox(string $call, array $arguments, float $timeout = 10.0): string",
+		"pogo_queue_report(string $queue, string $deliveryId, array $report): string",
 		"pogo_worker_wait(float $seconds): string",
 		"pogo_worker_sleep(float $seconds): bool",
 		"pogo_worker_revision(string $revision): bool",

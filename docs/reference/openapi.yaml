@@ -509,6 +509,32 @@ paths:
       summary: Get the findings of pogod doctor for this node
       tags: [node]
       x-roles: [read, operate, admin]
+  /api/v1/handles/{handle}:
+    get:
+      description: It finds the job with the tag `handle:HANDLE`, in any queue, also after a retry. Of several, it takes one that has not ended, or else the last that has ended.
+      operationId: getHandle
+      parameters:
+        - description: Seconds to wait for the job's end. A node that is busy or stops answers sooner.
+          in: query
+          name: wait
+          schema: {maximum: 20, minimum: 0, type: number}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobOfHandle'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get the state, the progress and the result of the job with a handle
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+    parameters:
+      - {$ref: '#/components/parameters/handle'}
   /api/v1/history:
     get:
       description: It covers the whole cluster, and may be three seconds old. It leaves out the runs of schedules that have a script, a command or a worker.
@@ -2006,6 +2032,39 @@ paths:
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
       summary: Let a job be tried again, or fail after its last attempt
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/report:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      description: The node answers at once, and writes a job's latest report at most once a second. Send the last one with the call that settles. The attempt gets no more time. It needs feature level 5.
+      operationId: reportDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              progress: {done: 412, message: Resizing, total: 500}
+            schema: {$ref: '#/components/schemas/AttemptReport'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say how far a job is, and what it has logged
       tags: [workers]
       x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/deliveries/{delivery}/sleep:
@@ -3811,6 +3870,12 @@ components:
       name: delivery
       required: true
       schema: {type: string}
+    handle:
+      description: What follows "handle:" in a tag of the job.
+      in: path
+      name: handle
+      required: true
+      schema: {type: string}
     job:
       description: The id of a job, such as 1763849472123-57.
       in: path
@@ -3934,7 +3999,14 @@ components:
           oneOf:
             - {$ref: '#/components/schemas/Next'}
             - {type: "null"}
-        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
+        result:
+          description: JSON of at most 1 MiB, in a string; the completed job keeps it
+          type: [string, "null"]
       type: object
     Acked:
       properties:
@@ -3983,9 +4055,7 @@ components:
       properties:
         attempt: {format: int64, type: integer}
         ended_at: {format: date-time, type: string}
-        failed_step:
-          description: The step that has thrown, if the job began no step after it. The PHP package names it in the output.
-          type: string
+        failed_step: {description: 'The step that has thrown, if the job began no step after it.', type: string}
         node: {description: '"" for a remote worker', type: string}
         outcome: {type: string}
         output: {type: string}
@@ -3994,10 +4064,24 @@ components:
         worker: {type: string}
       required: [attempt, started_at, ended_at, node, worker, outcome, reason, output]
       type: object
+    AttemptReport:
+      additionalProperties: false
+      properties:
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
+      type: object
     Await:
       additionalProperties: false
       properties:
         name: {maxLength: 256, minLength: 1, type: string}
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
         timeout:
           description: seconds; by default it waits for ever
           maximum: 315360000
@@ -4273,6 +4357,9 @@ components:
         payload: {type: string}
         queue: {type: string}
         retried: {description: the job was made from one that had ended, type: boolean}
+        takes_reports:
+          description: It may report, and settle with progress, result and failed_step. An older node would refuse that too.
+          type: boolean
         timeout: {description: 'seconds; the worker must settle, touch or stop within them', type: number}
         unfinished: {$ref: '#/components/schemas/Unfinished', description: 'the last attempts, if no handler has settled them'}
       required: [id, queue, payload, attempts, job, timeout]
@@ -4343,12 +4430,19 @@ components:
     Fail:
       additionalProperties: false
       properties:
+        failed_step:
+          description: The step that has thrown.
+          type: [string, "null"]
         next:
           oneOf:
             - {$ref: '#/components/schemas/Next'}
             - {type: "null"}
-        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
         payload: {description: in place of the job's, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
         reason: {description: its first 8 KiB are kept, type: string}
       type: object
     FailedJob:
@@ -4689,6 +4783,7 @@ components:
         payload_bytes: {description: a completed job may have kept fewer, format: int64, type: integer}
         payload_corrected: {description: One of the retries had a corrected payload., type: boolean}
         priority: {format: int64, type: integer}
+        progress: {$ref: '#/components/schemas/Progress', description: the last that it has reported}
         pushed_at: {format: date-time, type: string}
         queue: {type: string}
         reason: {description: 'why it failed, or why an attempt last went wrong', type: string}
@@ -4696,6 +4791,9 @@ components:
           format: date-time
           type: [string, "null"]
         reserved_by: {description: the id of that worker's node; "" for a remote worker, type: string}
+        result:
+          description: 'What a completed job has left: JSON, in a string. Lists leave it out.'
+          type: string
         state: {type: string}
         step_count: {description: 'how many steps, sleeps and signals it keeps', format: int64, type: integer}
         steps:
@@ -4777,6 +4875,21 @@ components:
           type: array
         sleeping: {description: delayed jobs that sleep between their steps, format: int64, type: integer}
       required: [reasons, messages, names, queues, sleeping, awaiting_signal]
+      type: object
+    JobOfHandle:
+      properties:
+        attempts: {description: 'so far, including a running one', format: int64, type: integer}
+        ended_at: {format: date-time, type: string}
+        id: {type: string}
+        progress: {$ref: '#/components/schemas/Progress'}
+        queue: {type: string}
+        reason: {description: of a failed job, type: string}
+        result: {description: 'of a completed job: JSON, in a string', type: string}
+        state:
+          description: 'unknown: the job is not pushed yet, or is no longer kept. stopped: it was deleted while it ran.'
+          enum: [unknown, ready, delayed, reserved, failed, completed, stopped]
+          type: string
+      required: [state, attempts]
       type: object
     JobOutput:
       properties:
@@ -5815,7 +5928,11 @@ components:
           oneOf:
             - {$ref: '#/components/schemas/Next'}
             - {type: "null"}
-        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
       type: object
     Problem:
       description: An error, as in RFC 9457.
@@ -5894,6 +6011,13 @@ components:
         running: {description: those in an attempt, format: int64, type: integer}
         total: {format: int64, type: integer}
       required: [total, running]
+      type: object
+    Progress:
+      properties:
+        done: {minimum: 0, type: number}
+        message: {description: 'at most 1,024 bytes', type: string}
+        total: {description: absent if the job does not know it, minimum: 0, type: number}
+      required: [done]
       type: object
     Published:
       properties:
@@ -6269,12 +6393,19 @@ components:
           maximum: 315360000
           minimum: 0
           type: [number, "null"]
+        failed_step:
+          description: The step that has thrown.
+          type: [string, "null"]
         next:
           oneOf:
             - {$ref: '#/components/schemas/Next'}
             - {type: "null"}
-        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
         payload: {description: in place of the job's, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
         reason: {description: its first 8 KiB are kept, type: string}
       type: object
     Reloaded:
@@ -6772,6 +6903,11 @@ components:
       properties:
         delay: {description: seconds, maximum: 315360000, minimum: 0, type: number}
         name: {maxLength: 256, minLength: 1, type: string}
+        output: {description: all that the attempt has printed; its last 8 KiB are kept, type: string}
+        progress:
+          oneOf:
+            - {$ref: '#/components/schemas/Progress'}
+            - {type: "null"}
       required: [name, delay]
       type: object
     StackFrame:

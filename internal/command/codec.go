@@ -49,6 +49,8 @@ const (
 	tagFromStart   = 37
 	tagOutbox      = 38
 	tagAfter       = 39
+	tagProgress    = 40
+	tagResult      = 41
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -115,6 +117,8 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bool(b, tagFromStart, c.FromStart)
 	b = tagged.Bytes(b, tagOutbox, c.Outbox)
 	b = tagged.Bytes(b, tagAfter, c.After)
+	b = tagged.Bytes(b, tagProgress, c.Progress)
+	b = tagged.Bytes(b, tagResult, c.Result)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -193,7 +197,7 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 
 // texts are the tags of the fields that are bytes; the others are numbers.
 var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagWorker, tagHash, tagDefinitions, tagOutput,
-	tagTag, tagText, tagKey, tagStep, tagOutbox, tagAfter)
+	tagTag, tagText, tagKey, tagStep, tagOutbox, tagAfter, tagProgress, tagResult)
 
 // greatest is the greatest value of a number, by its tag.
 var greatest = func() (most [64]uint64) {
@@ -288,6 +292,10 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Outbox = string(r.Bytes())
 	case tagAfter:
 		c.After = string(r.Bytes())
+	case tagProgress:
+		c.Progress = string(r.Bytes())
+	case tagResult:
+		c.Result = r.Bytes()
 	}
 }
 

@@ -38,10 +38,12 @@
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Accept          queue, job, lease, worker, delay  turns an offer into a remote lease; delay is a default time-out
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
-//	Ack             queue, job, lease, output
+//	Report          queue, job, lease, time, progress, output  what an attempt had said by that time;
+//	                                       each command that settles may have a progress too
+//	Ack             queue, job, lease, output, result
 //	                worker, key, delay  if set: it accepts that remote worker's next job, from the queues in key
-//	Release         queue, job, lease, delay, reason, cause, output, payload (a new one)
-//	Fail            queue, job, lease, reason, output, payload (a new one)
+//	Release         queue, job, lease, delay, reason, cause, output, payload (a new one), step
+//	Fail            queue, job, lease, reason, output, payload (a new one), step
 //	KeepStep        queue, job, lease, step, payload, pushes  keeps a result, with all of the pushes or not at all
 //	Sleep           queue, job, lease, step, delay, output  a Postpone that is kept as a step
 //	WaitFor         queue, job, lease, step, delay, output  likewise, but a signal of that name ends it

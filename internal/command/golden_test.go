@@ -34,7 +34,7 @@ var opNames = map[Op]string{
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
 	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox", Accept: "Accept",
-	NoteBackup: "NoteBackup", ReportTasks: "ReportTasks", Once: "Once",
+	NoteBackup: "NoteBackup", ReportTasks: "ReportTasks", Once: "Once", Report: "Report",
 }
 
 // full holds each command with all its fields set.
@@ -118,6 +118,7 @@ var full = []Command{
 	{Op: NoteBackup, Payload: []byte{4, 7}, Delay: 5000},
 	{Op: ReportTasks, Key: "laravel", Items: []byte{2, 2, 1}},
 	{Op: Once, Payload: []byte{7, 9}, Number: 2, From: 77, Count: 3, Time: 5000, Flags: Tied},
+	{Op: Report, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Time: 5000, Progress: "{}", Output: "z"},
 }
 
 // described holds the commands with the fields that they got later.
@@ -138,11 +139,21 @@ var described = []Command{
 	{Op: Ack, Worker: "pod-1:42", Key: "high/low", Delay: 60_000},
 }
 
+// reported holds the commands that settle, with what they got for reports.
+var reported = []Command{
+	{Op: Ack, Progress: "{}", Result: []byte("7")},
+	{Op: Release, Progress: "{}", Step: "charge"},
+	{Op: Fail, Progress: "{}", Step: "charge"},
+	{Op: Postpone, Progress: "{}"},
+	{Op: Sleep, Progress: "{}"},
+	{Op: WaitFor, Progress: "{}"},
+}
+
 // rowPush is a push with the fields that it got for outboxes.
 var rowPush = Command{Op: Push, Outbox: "shop", Key: "row-2", After: "row-1", Number: 7}
 
 // samples have each field of each command.
-var samples = slices.Concat(full, described, []Command{rowPush})
+var samples = slices.Concat(full, described, reported, []Command{rowPush})
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
@@ -169,6 +180,9 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	}
 	for _, c := range described {
 		add(opNames[c.Op]+" described", encode(t, &c))
+	}
+	for _, c := range reported {
+		add(opNames[c.Op]+" reported", encode(t, &c))
 	}
 	add("Push of a row", encode(t, &rowPush))
 	for cause := Asked; cause <= lastCause; cause++ {
@@ -297,6 +311,7 @@ func clearField(c *Command, tag uint64) {
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
 		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart", tagOutbox: "Outbox", tagAfter: "After",
+		tagProgress: "Progress", tagResult: "Result",
 	}
 	switch tag {
 	case tagMillis:

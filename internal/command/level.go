@@ -142,7 +142,14 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{
 			Once: bits(tagPayload, tagNumber, tagFrom, tagCount, tagTime, tagFlags),
-			Ack:  bits(tagWorker, tagKey, tagDelay),
+			Ack:  bits(tagWorker, tagKey, tagDelay, tagProgress, tagResult),
+
+			Report:   bits(tagQueue, tagMillis, tagSeq, tagLease, tagTime, tagProgress, tagOutput),
+			Release:  bits(tagProgress, tagStep),
+			Fail:     bits(tagProgress, tagStep),
+			Postpone: bits(tagProgress),
+			Sleep:    bits(tagProgress),
+			WaitFor:  bits(tagProgress),
 		},
 		Rules: bits(
 			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers,
@@ -317,6 +324,12 @@ func (f *Features) HasRemoteWorkers() bool {
 
 // AcksAcceptNext reports whether the ack of a remote worker may accept its next job.
 func (f *Features) AcksAcceptNext() bool { return f.Commands[Ack].Has(tagWorker) }
+
+// TakesReports reports whether a job may have progress and a result.
+func (f *Features) TakesReports() bool {
+	_, ok := f.Commands[Report]
+	return ok
+}
 
 // KeepsAnswers reports whether a call over HTTP may have a number.
 func (f *Features) KeepsAnswers() bool {

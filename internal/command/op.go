@@ -82,6 +82,8 @@ const (
 	ReportTasks Op = 61
 
 	Once Op = 62
+
+	Report Op = 63
 )
 
 // names of the commands, for people.
@@ -99,6 +101,7 @@ var names = map[Op]string{
 	PushMany:     "push many",
 	Accept:       "accept",
 	Touch:        "touch",
+	Report:       "report on an attempt",
 	Ack:          "ack",
 	Release:      "release",
 	Fail:         "fail",

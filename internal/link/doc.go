@@ -160,6 +160,10 @@
 //	Signal         queue, job id, unique key, name, value, [origin]   either the id or the key is ""
 //	RestartFailed  queue, failed id
 //
+// # Reports
+//
+//	Report  queue, delivery, report  the report is JSON, as client.Report has it
+//
 // # Outboxes
 //
 // Each answer is a code and JSON, or BadArgument.

@@ -114,6 +114,8 @@ const (
 
 	PushEach Op = 166
 	Outbox   Op = 167
+
+	Report Op = 168
 )
 
 // ForKV reports whether the operation is one of locks and values.

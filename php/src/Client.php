@@ -7,10 +7,12 @@ namespace Pogod;
 use Pogod\Http\Api;
 use Pogod\Http\Setting;
 use Pogod\Node\Gateway;
+use Pogod\Node\Handles;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
 use Pogod\Scopes\BlockScope;
 use Pogod\Scopes\Scopes;
+use RuntimeException;
 use SensitiveParameter;
 use ValueError;
 
@@ -149,6 +151,21 @@ final class Client
         $held = Scopes::step()?->holdMany($queue, $payloads, $options);
 
         return ($held ?? $this->node->pushMany($queue, $payloads, $options))->json();
+    }
+
+    /**
+     * Tells what has become of the job with a handle's tag. It has no native function. A text that cannot be a handle
+     * is `unknown`.
+     *
+     * @param float $wait seconds to wait for the job's end, up to an hour
+     *
+     * @throws RuntimeException if no node can tell
+     */
+    public function job(Handle|string $handle, float $wait = 0.0): JobStatus
+    {
+        Scopes::flush();
+
+        return (new Handles($this->node, RuntimeException::class))->status((string) $handle, $wait);
     }
 
     /** Stands for `pogo_queue_status`. */

@@ -9,6 +9,7 @@ use DateInterval;
 use DateTimeInterface;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
+use Pogod\Attempts\Report;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Steps\NodeJournal;
 use ValueError;
@@ -91,6 +92,34 @@ final readonly class Job
         return $this->attempt()->lease->touch($seconds);
     }
 
+    /**
+     * Says how far the job is. Call it as often as you like: pogod writes the latest value once a second. It neither
+     * fails nor waits if pogod is away.
+     *
+     * @throws ValueError for a number below 0, or a message of over 1,024 bytes
+     */
+    public function progress(int|float $done, int|float|null $total = null, string $message = ''): void
+    {
+        $this->report()->setProgress($done, $total, $message);
+    }
+
+    /**
+     * Sets what the job leaves if this attempt completes it.
+     *
+     * @throws ValueError      for a value that is not fit for JSON, or has over 1 MiB as that
+     * @throws \LogicException within a step
+     */
+    public function result(mixed $value): void
+    {
+        $this->report()->setResult($value);
+    }
+
+    /** Adds a line to the output on the job's page, also from a remote worker. Its first 2 KiB are kept. */
+    public function log(string $line): void
+    {
+        $this->report()->log($line);
+    }
+
     /** Whether postpone() was called, or sleep() or waitFor() has ended the attempt. */
     public function isPostponed(): bool
     {
@@ -138,5 +167,10 @@ final readonly class Job
     public function attempt(): Attempt
     {
         return $this->marks['attempt'] ??= OpenAttempts::find($this->queue, $this->id);
+    }
+
+    private function report(): Report
+    {
+        return ($this->marks['steps'] ?? null)?->fakedReport() ?? $this->attempt()->report();
     }
 }

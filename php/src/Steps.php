@@ -9,8 +9,10 @@ use DateTimeImmutable;
 use DateTimeInterface;
 use JsonException;
 use LogicException;
+use Pogod\Attempts\Report;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
+use Pogod\Steps\Fake;
 use Pogod\Steps\Journal;
 use Pogod\Steps\StepException;
 use Pogod\Steps\Suspended;
@@ -128,6 +130,16 @@ final class Steps
     public function forbidsRetry(Throwable $e): bool
     {
         return $this->unkeepable !== [] && !$e instanceof Suspended;
+    }
+
+    /**
+     * Null unless a Fake stands for pogod.
+     *
+     * @internal
+     */
+    public function fakedReport(): ?Report
+    {
+        return $this->journal instanceof Fake ? $this->journal->report() : null;
     }
 
     /** @internal */

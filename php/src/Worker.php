@@ -73,6 +73,7 @@ final class Worker
 
             return;
         } catch (Throwable $e) {
+            $job->attempt()->report()->flush();
             if ($job->steps()->forbidsRetry($e)) {
                 $job->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
             }

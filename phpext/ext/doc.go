@@ -18,6 +18,7 @@
 //	6   locks.c       the functions of section Locks and values
 //	6   reserve.c     pogo_queue_reserve, and the end of what a request holds
 //	6   settle.c      pogo_queue_settle_many
+//	6   report.c      pogo_queue_report
 //	6   outbox.c      pogo_outbox
 //	6   pushes.c      lists of pushes, and pogo_queue_push_each
 //	5   dispatch.c    the functions of section Dispatch, the results of a pool's processes

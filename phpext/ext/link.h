@@ -73,6 +73,7 @@ enum pogo_op {
   POGO_RESTART_FAILED = 165,
   POGO_PUSH_EACH = 166,
   POGO_OUTBOX = 167,
+  POGO_REPORT = 168,
 };
 
 enum pogo_role { POGO_ROLE_PHP = 1, POGO_ROLE_WORKER = 2 };

@@ -67,6 +67,9 @@ FUNCTION(pogo_queue_restart_failed, IS_STRING, 2, STRING(queue) STRING(failedId)
 FUNCTION(pogo_queue_push_each, IS_STRING, 1, ARRAY(pushes))
 FUNCTION(pogo_outbox, IS_STRING, 2, STRING(call) ARRAY(arguments) OPTIONAL(IS_DOUBLE, timeout, "10.0"))
 
+/* Progress and results: report.c */
+FUNCTION(pogo_queue_report, IS_STRING, 3, STRING(queue) STRING(deliveryId) ARRAY(report))
+
 /* The loop of a worker script: loop.c */
 FUNCTION(pogo_worker_wait, IS_STRING, 1, FLOAT(seconds))
 FUNCTION(pogo_worker_sleep, _IS_BOOL, 1, FLOAT(seconds))

@@ -86,6 +86,8 @@ type Server struct {
 	KV kv.Store
 	// Steps keeps the steps of jobs. Set it before the link listens.
 	Steps Steps
+	// Reports takes those of running jobs. Set it before the link listens.
+	Reports Reports
 	// Outbox answers pogo_outbox and pogo_queue_push_each. Set it before the link listens.
 	Outbox *outbox.API
 	// Budget is that of the node's memory; nil: none. Set it before the link listens.
@@ -166,6 +168,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 
 	case link.Steps, link.KeepStep, link.Sleep, link.WaitFor, link.Signal:
 		return stepCall{s, c}.serve(op, f)
+	case link.Report:
+		return s.report(c, f)
 	case link.PushEach:
 		return outboxCall{s, c}.pushEach(f)
 	case link.Outbox:

@@ -30,13 +30,13 @@ func (r *Remote) ShouldAcceptNext(d *queue.Delivery, next Next) (should bool) {
 }
 
 // AckAndAccept acks a delivery from Held, and returns the next one, or nil. Errors: ErrNotHeld.
-func (r *Remote) AckAndAccept(ctx context.Context, d *queue.Delivery, output string, next Next) (*queue.Delivery, error) {
-	cmd := Ending{Op: command.Ack, Output: output}.command(d)
+func (r *Remote) AckAndAccept(ctx context.Context, d *queue.Delivery, last Report, next Next) (*queue.Delivery, error) {
+	cmd := Ending{Op: command.Ack}.command(d)
 	cmd.Worker = next.Worker
 	cmd.Key = queue.JoinNames(next.Queues)
 	cmd.Delay = millis(next.Timeout)
 
-	result, err := r.settle(ctx, d, cmd)
+	result, err := r.settle(ctx, d, cmd, last)
 	if err != nil || result.NewLease() == 0 {
 		return nil, err
 	}

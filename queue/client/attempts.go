@@ -16,9 +16,11 @@ type Attempts struct {
 	// OnFail is called when a handler's own call has failed its job. It is optional; set it before the first Begin.
 	OnFail func(d *queue.Delivery, reason string)
 	// OnAck is called for the ack of an attempt on this node, while that is not committed. It is optional too.
+	// An ack with a result is left out: nobody could repeat it from its lease alone.
 	OnAck func(lease uint64)
 
 	replica *Replica
+	reports *ReportWriter
 	refused *unreported
 
 	mu      sync.Mutex          // guards the rest; held for map operations only
@@ -35,6 +37,7 @@ type attempt struct {
 	posted   bool   // AckAsync was called: the proposer keeps that ack until it has an outcome
 	before   func() // called before a settling call is proposed; nil: nothing
 	printed  tail   // what it printed last
+	report   Report // its result and its failed step
 }
 
 // Begin records that an attempt starts on this node. Every Begin needs an End. If settling is not

@@ -19,6 +19,8 @@ type Client struct {
 
 	Outboxes *Outboxes
 	Remote   *Remote
+	Reports  *ReportWriter
+	Handles  *Handles
 }
 
 // New returns a client that proposes to p, and reads from r.
@@ -34,7 +36,8 @@ func New(p Proposer, r Reader) *Client {
 	retrier := &Retrier{replica: replica}
 	statistics := &Statistics{replica: replica, refused: refused}
 	pusher := &Pusher{replica: replica, refused: refused}
-	attempts := &Attempts{replica: replica, refused: refused, running: map[uint64]*attempt{}}
+	reports := &ReportWriter{Clock: clock.System(), replica: replica, unwritten: map[uint64]*command.Command{}}
+	attempts := &Attempts{replica: replica, reports: reports, refused: refused, running: map[uint64]*attempt{}}
 
 	return &Client{
 		Replica:    replica,
@@ -45,7 +48,9 @@ func New(p Proposer, r Reader) *Client {
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,
-		Remote:     &Remote{replica: replica},
+		Remote:     &Remote{replica: replica, reports: reports},
+		Reports:    reports,
+		Handles:    &Handles{replica},
 		Outboxes:   &Outboxes{IsCutOff: func() bool { return false }, replica: replica, pusher: pusher},
 	}
 }

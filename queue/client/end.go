@@ -30,13 +30,16 @@ func (as *Attempts) End(
 	a := cmp.Or(as.running[d.Lease], &attempt{})
 	delete(as.running, d.Lease)
 	asked, posted := a.verdict.op != 0, a.posted
-	output := ""
+	var cmd *command.Command
 	switch {
 	case posted:
 	case a.unheard || a.verdict.open != nil:
 		as.rememberUnheard(a)
-	case !asked && cause != command.Unstarted:
-		output = a.printed.textFor(reason)
+	case !asked:
+		cmd = d.Release(cause, CutReason(reason))
+		if cause != command.Unstarted {
+			as.addReport(a, cmd)
+		}
 	}
 	as.mu.Unlock()
 
@@ -46,9 +49,6 @@ func (as *Attempts) End(
 	case asked:
 		return as.settleFor(ctx, a)
 	}
-
-	cmd := d.Release(cause, CutReason(reason))
-	cmd.Output = output
 	return as.release(ctx, cmd)
 }
 
@@ -77,6 +77,7 @@ func (as *Attempts) rememberUnheard(a *attempt) {
 	d.Payload = nil
 	a.delivery, a.before = &d, nil
 	a.printed = tail{}
+	a.report = Report{}
 	as.unheard = append(as.unheard, a)
 	if len(as.unheard) > maxUnheard {
 		as.unheard = slices.Delete(as.unheard, 0, 1)

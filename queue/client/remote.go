@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/internal/cut"
 	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/storage"
@@ -20,6 +19,7 @@ type Remote struct {
 	OnSettled func(d *queue.Delivery, ran time.Duration)
 
 	replica *Replica
+	reports *ReportWriter
 }
 
 // ErrNoRemoteWorkers is the command.ErrHeldBack of remote workers.
@@ -152,7 +152,7 @@ func (r *Remote) find(ctx context.Context, id command.JobID, lease uint64) (*que
 // Ending is how a remote worker ends an attempt.
 type Ending struct {
 	Op      command.Op // Ack, Release, Fail or Postpone
-	Output  string
+	Report  Report
 	Delay   time.Duration // for Release and Postpone
 	Cause   command.Cause // for Release
 	Holds   command.Holds // for Postpone
@@ -167,7 +167,7 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 		return err
 	}
 
-	_, err := r.settle(ctx, d, e.command(d))
+	_, err := r.settle(ctx, d, e.command(d), e.Report)
 	return err
 }
 
@@ -177,7 +177,7 @@ func (e Ending) command(d *queue.Delivery) *command.Command {
 	}
 
 	cmd := &command.Command{
-		Op: e.Op, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Output: cut.LastValid(e.Output, MaxOutput),
+		Op: e.Op, Queue: d.Queue, Job: d.Job, Lease: d.Lease,
 		Delay: millis(e.Delay), Cause: e.Cause, Holds: e.Holds, Reason: CutReason(e.Reason), Payload: e.Payload,
 	}
 	if e.Op != command.Ack {
@@ -186,7 +186,11 @@ func (e Ending) command(d *queue.Delivery) *command.Command {
 	return cmd
 }
 
-func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Command) (command.Result, error) {
+func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Command, last Report) (command.Result, error) {
+	if err := r.addReport(ctx, cmd, last); err != nil {
+		return command.Result{}, err
+	}
+
 	result, err := r.propose(ctx, cmd, queue.ErrNotHeld)
 	if err == nil && r.OnSettled != nil && cmd.Cause != command.Unstarted {
 		r.OnSettled(d, time.Duration(r.replica.Now()-d.ReservedAt)*time.Millisecond)
@@ -196,8 +200,12 @@ func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Com
 
 // AckLate acks a delivery that Held has not found. It fails with ErrNotHeld, unless that is a remote lease that has run
 // out, and its job still waits.
-func (r *Remote) AckLate(ctx context.Context, name, delivery, output string) error {
-	cmd := onLease(&command.Command{Op: command.Ack, Queue: name, Output: cut.LastValid(output, MaxOutput)}, delivery)
+func (r *Remote) AckLate(ctx context.Context, name, delivery string, last Report) error {
+	cmd := onLease(&command.Command{Op: command.Ack, Queue: name}, delivery)
+	if err := r.addReport(ctx, cmd, last); err != nil {
+		return err
+	}
+
 	err := r.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
 		counts, err := state.TakesLateAck(tx, cmd)
 		if err == nil && !counts { // the command could ack the job of a node's own process

@@ -155,7 +155,7 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 		a = &attempt{} // the attempt runs on another node, has ended, or the id is wrong
 	}
 	if a.verdict.op == 0 {
-		a.adopt(asked, keepsCompleted)
+		as.adopt(a, asked, keepsCompleted)
 	}
 	v, before := a.verdict, a.before
 	if v.op == asked.Op && v.open != nil {
@@ -174,13 +174,13 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 	return a, v.open, nil
 }
 
-// adopt completes cmd, and makes it the verdict. Attempts.mu is held.
-func (a *attempt) adopt(cmd *command.Command, keepsCompleted bool) {
+// adopt completes cmd, and makes it the verdict. mu is held.
+func (as *Attempts) adopt(a *attempt, cmd *command.Command, keepsCompleted bool) {
 	if cmd.Op != command.Ack && a.delivery != nil {
 		cmd.Moves = max(cmd.Moves, a.delivery.PayloadSize())
 	}
 	if cmd.Op != command.Ack || keepsCompleted {
-		cmd.Output = a.printed.textFor(cmd.Reason)
+		as.addReport(a, cmd)
 	}
 	a.verdict = verdictOf(cmd, a.delivery)
 }

@@ -77,7 +77,7 @@ func isAck(cmd *command.Command) bool { return cmd.Op == command.Ack }
 // reportAcks calls OnAck, which is set, for the acks among the verdicts.
 func (as *Attempts) reportAcks(cmds []*command.Command) {
 	for _, cmd := range cmds {
-		if isAck(cmd) && as.isOpenHere(cmd) {
+		if isAck(cmd) && cmd.Result == nil && as.isOpenHere(cmd) {
 			as.OnAck(cmd.Lease)
 		}
 	}

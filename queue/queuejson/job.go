@@ -40,6 +40,8 @@ type JobStatus struct {
 
 	Origin *command.OriginStatus `json:"origin"` // what has pushed it; null: not known
 
+	Progress *Progress `json:"progress,omitempty"` // the last that it has reported
+
 	StepCount uint64 `json:"step_count"` // how many steps, sleeps and signals it keeps
 
 	// The sleep or the signal for which it is delayed, at most until due_at. A wait without a time-out is due in ten
@@ -73,7 +75,7 @@ type AttemptStatus struct {
 	Reason    string    `json:"reason"`
 	Output    string    `json:"output"`
 
-	// The step that has thrown, if the job began no step after it. The PHP package names it in the output.
+	// The step that has thrown, if the job began no step after it.
 	FailedStep string `json:"failed_step,omitempty"`
 }
 
@@ -88,7 +90,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		ReservedAt: Moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
 		StepCount: j.Kept.Count, Awaits: awaitedBy(j), UncountedAttempts: j.Attempts - j.Spent(),
-		DeadLetter: j.IsDeadLetter(),
+		DeadLetter: j.IsDeadLetter(), Progress: ProgressOf(j),
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
@@ -121,7 +123,7 @@ func JobSize(j *queue.Job) int {
 	size := func(texts ...string) int { return keys + QuotedSize(strings.Join(texts, "")) }
 
 	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
-	n += size(j.Name(), j.Group(), j.PushedBy, j.Awaits.Name)
+	n += size(j.Name(), j.Group(), j.PushedBy, j.Awaits.Name, j.Progress)
 	for _, a := range j.History {
 		n += size(a.Reason, a.Output, a.Worker, a.FailedStep())
 	}

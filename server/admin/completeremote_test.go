@@ -6,6 +6,7 @@ import (
 
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/queue/queuejson"
 	"pogod/server/admin/handlers"
 	"pogod/workers"
 )
@@ -41,7 +42,9 @@ func (r remote) Settle(context.Context, *queue.Delivery, client.Ending) error {
 	return r.c.did("settle")
 }
 
-func (r remote) AckLate(context.Context, string, string, string) error { return r.c.did("settle") }
+func (r remote) AckLate(context.Context, string, string, client.Report) error {
+	return r.c.did("settle")
+}
 
 func (r remote) Touch(context.Context, *queue.Delivery, time.Duration) error { return r.c.did("touch") }
 
@@ -73,10 +76,26 @@ func (remote) Admit(workers.Poll) bool                            { return true 
 func (remote) AcksAcceptNext() bool                               { return true }
 func (remote) ShouldAcceptNext(*queue.Delivery, client.Next) bool { return true }
 
-func (r remote) AckAndAccept(context.Context, *queue.Delivery, string, client.Next) (*queue.Delivery, error) {
+func (r remote) AckAndAccept(context.Context, *queue.Delivery, client.Report, client.Next) (*queue.Delivery, error) {
 	return sample[*queue.Delivery](r.c), r.c.did("settle")
 }
 
 func (remote) AcceptAgain(context.Context, string, string) (*queue.Delivery, error) {
 	return nil, queue.ErrNotHeld
+}
+
+func (remote) TakesReports() bool { return true }
+
+func (r remote) Report(context.Context, *queue.Delivery, *queuejson.Progress, string) error {
+	return r.c.did("report")
+}
+
+func (c *complete) Handles() handlers.Handles { return remote{c} }
+
+func (r remote) Find(context.Context, string) (*queue.Job, string, error) {
+	return &queue.Job{State: queue.IsCompleted, Progress: `{"done":1}`, Result: []byte("7"), EndedAt: 1}, "mail", r.c.err
+}
+
+func (r remote) Peek(ctx context.Context, handle string) (*queue.Job, string, error) {
+	return r.Find(ctx, handle)
 }

@@ -33,8 +33,9 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /remote-schedulers/{scheduler}/tasks", "GET /setup",
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
 		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
+		"GET /handles/{handle}",
 	}
-	for _, verb := range []string{"ack", "release", "fail", "postpone", "touch", "steps", "sleep", "wait"} {
+	for _, verb := range []string{"ack", "release", "fail", "postpone", "touch", "report", "steps", "sleep", "wait"} {
 		want = append(want, "POST /queues/{queue}/deliveries/{delivery}/"+verb)
 	}
 	var got []string

@@ -106,6 +106,12 @@ components:
       required: true
       description: The id of a job, such as 1763849472123-57.
       schema: {type: string}
+    handle:
+      name: handle
+      in: path
+      required: true
+      description: What follows "handle:" in a tag of the job.
+      schema: {type: string}
     offer:
       name: offer
       in: path

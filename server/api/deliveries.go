@@ -13,7 +13,7 @@ var (
 			"settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has " +
 			"neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. " +
 			"From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.",
-		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: outputBody,
+		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: resultBody,
 		GivesAttached: true,
 	}))
 	ReleaseDelivery = post[Release, Offered](deliveryPath+"/release", Operators|App, ofDelivery(Route{
@@ -37,6 +37,12 @@ var (
 		Description: "It also gets 409 if somebody has deleted the job. Stop the work then, and release the job.",
 		Example:     `{"timeout":600}`, OptionalBody: true,
 	}))
+	ReportDelivery = post[AttemptReport, queuejson.Done](deliveryPath+"/report", Operators|App, ofDelivery(Route{
+		ID: "reportDelivery", Summary: "Say how far a job is, and what it has logged",
+		Description: "The node answers at once, and writes a job's latest report at most once a second. " +
+			"Send the last one with the call that settles. The attempt gets no more time. It needs feature level 5.",
+		Example: `{"progress":{"done":412,"total":500,"message":"Resizing"}}`, MaxBody: outputBody,
+	}))
 	ListSteps = get[queuejson.ListedSteps](deliveryPath+"/steps", Readers|App, ofWorker(Route{
 		ID: "listSteps", Summary: "List the steps that a job has kept", Problems: []int{409, 504},
 	}))
@@ -48,11 +54,11 @@ var (
 	}))
 	SleepDelivery = post[Sleep, queuejson.Suspension](deliveryPath+"/sleep", Operators|App, ofDelivery(Route{
 		ID: "sleepDelivery", Summary: "Let a job go on later, unless it has slept under that name",
-		Example: `{"name":"cool-off","delay":86400}`,
+		Example: `{"name":"cool-off","delay":86400}`, MaxBody: outputBody,
 	}))
 	AwaitSignal = post[Await, queuejson.Suspension](deliveryPath+"/wait", Operators|App, ofDelivery(Route{
 		ID: "awaitSignal", Summary: "Let a job wait for a signal, unless that came or timed out before this attempt",
-		Example: `{"name":"paid","timeout":3600}`,
+		Example: `{"name":"paid","timeout":3600}`, MaxBody: outputBody,
 	}))
 )
 
@@ -67,6 +73,7 @@ var FreeJob = post[Free, Freed](v1+"/queues/{queue}/jobs/{job}/free", Operators,
 const (
 	deliveryPath = v1 + "/queues/{queue}/deliveries/{delivery}"
 	outputBody   = 1 << 20
+	resultBody   = 4 << 20 // room for the largest result as a string
 )
 
 // ofDelivery completes a route that changes a delivery.
@@ -75,10 +82,22 @@ func ofDelivery(r Route) Route {
 	return ofWorker(r)
 }
 
-// Ack is the body of an ack. All bodies that settle have its members.
+// AttemptReport is the body of ReportDelivery. Each body that may end an attempt has its members.
+type AttemptReport struct {
+	Output   string              `json:"output,omitempty"` // all that the attempt has printed; its last 8 KiB are kept
+	Progress *queuejson.Progress `json:"progress,omitempty"`
+}
+
+// Settle has the members of all bodies that settle.
+type Settle struct {
+	AttemptReport
+	Next *Next `json:"next,omitempty"`
+}
+
+// Ack is the body of an ack.
 type Ack struct {
-	Output string `json:"output,omitempty"` // what the attempt has printed; its last 8 KiB are kept
-	Next   *Next  `json:"next,omitempty"`
+	Settle
+	Result *string `json:"result,omitempty"` // JSON of at most 1 MiB, in a string; the completed job keeps it
 }
 
 // AcceptsNext reports whether the worker would take its next job without an offer.
@@ -117,7 +136,9 @@ func (v Next) Check() (form string, ok bool) {
 type Fail struct {
 	Reason  string `json:"reason,omitempty"`  // its first 8 KiB are kept
 	Payload string `json:"payload,omitempty"` // in place of the job's
-	Ack
+	// The step that has thrown.
+	FailedStep *string `json:"failed_step,omitempty"`
+	Settle
 }
 
 // Release is the body of ReleaseDelivery.
@@ -134,7 +155,7 @@ type Release struct {
 type Postpone struct {
 	Delay Span   `json:"delay,omitempty"`                              // seconds
 	Hold  string `json:"hold,omitempty" schema:"enum: [group, queue]"` // what waits with the job
-	Ack
+	Settle
 }
 
 // Touch is the body of TouchDelivery.
@@ -147,12 +168,14 @@ type Touch struct {
 type Sleep struct {
 	Name  string `json:"name" schema:"minLength: 1, maxLength: 256"`
 	Delay Span   `json:"delay"` // seconds
+	AttemptReport
 }
 
 // Await is the body of AwaitSignal.
 type Await struct {
 	Name    string `json:"name" schema:"minLength: 1, maxLength: 256"`
 	Timeout *Span  `json:"timeout,omitempty"` // seconds; by default it waits for ever
+	AttemptReport
 }
 
 // Free is the body of FreeJob.

@@ -87,6 +87,9 @@ type JobWithTrail struct {
 
 	// Its steps, sleeps and signals, in the order in which they began.
 	Steps []queuejson.StepStatus `json:"steps" schema:"optional"`
+
+	// What a completed job has left: JSON, in a string. Lists leave it out.
+	Result string `json:"result,omitempty"`
 }
 
 // StateWord names a job's state for people, who must not take a stopped job for a completed one.

@@ -84,6 +84,8 @@ type Delivery struct {
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
 	// Its ack may have next.accept. An older node would refuse that.
 	AcceptsNext bool `json:"accepts_next,omitempty"`
+	// It may report, and settle with progress, result and failed_step. An older node would refuse that too.
+	TakesReports bool `json:"takes_reports,omitempty"`
 }
 
 // WorkerName names a remote worker.

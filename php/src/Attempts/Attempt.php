@@ -20,16 +20,17 @@ final class Attempt
     /** The outcome, until a node has answered it. */
     private ?Outcome $owed = null;
 
+    private ?Report $report = null;
     private ?Answer $answer = null;
-    private bool $isReporting = false;
+    private bool $isSettling = false;
 
-    /** @param Lease|null $lease null for a job that was only listed, so that there is nothing to report */
+    /** @param Lease|null $lease null for a job that was only listed, so that there is nothing to settle */
     public function __construct(public readonly ?Lease $lease)
     {
     }
 
     /**
-     * Reports the outcome. A later call with the same verb stands for the first, and any other changes nothing.
+     * Sends the outcome. A later call with the same verb stands for the first, and any other changes nothing.
      *
      * @param float|null $patience see Lease
      *
@@ -38,13 +39,19 @@ final class Attempt
     public function end(Outcome $outcome, ?float $patience = null): Answer
     {
         if ($this->verb === null) {
+            $this->report?->flush();
             $this->owed = $outcome;
             $this->verb = $outcome->verb;
         } elseif ($this->verb !== $outcome->verb) {
             return new Answer(Code::FAILED, 'the delivery was settled in another way', ['not_held' => true]);
         }
 
-        return $this->answer ?? $this->report($patience);
+        return $this->answer ?? $this->settle($patience);
+    }
+
+    public function report(): Report
+    {
+        return $this->report ??= new Report($this->lease);
     }
 
     public function hasEnded(): bool
@@ -64,22 +71,22 @@ final class Attempt
     }
 
     /** True while it waits for the node to take its outcome. */
-    public function isReporting(): bool
+    public function isSettling(): bool
     {
-        return $this->isReporting;
+        return $this->isSettling;
     }
 
-    private function report(?float $patience): Answer
+    private function settle(?float $patience): Answer
     {
-        $this->isReporting = true;
+        $this->isSettling = true;
         try {
-            $answer = $this->lease?->report($this->owed, $patience) ?? new Answer(Code::ACCEPTED);
+            $answer = $this->lease?->settle($this->owed, $patience) ?? new Answer(Code::ACCEPTED);
         } catch (ValueError $e) {
             $this->goOn();
 
             throw $e;
         } finally {
-            $this->isReporting = false;
+            $this->isSettling = false;
         }
 
         // The handler of a signal may have got an answer meanwhile.

@@ -18,7 +18,7 @@ interface Lease
      *
      * @param float|null $patience the most seconds to wait for a node, once the handler has gone
      */
-    public function report(Outcome $outcome, ?float $patience): Answer;
+    public function settle(Outcome $outcome, ?float $patience): Answer;
 
     /**
      * @param int $seconds 0: the job's whole time-out
@@ -35,6 +35,11 @@ interface Lease
     /** @param list<array<string, mixed>> $pushes */
     public function keepStep(string $name, string $result, array $pushes): Answer;
 
-    /** Logs a line, which pogod keeps in the attempt's output. Of a remote worker it keeps only the last one. */
-    public function log(string $line): void;
+    /**
+     * It does not wait for the cluster.
+     *
+     * @param array<string, mixed> $members  one key of pogo_queue_report
+     * @param bool                 $isUrgent the job may be silent for long after it
+     */
+    public function report(array $members, bool $isUrgent): Answer;
 }

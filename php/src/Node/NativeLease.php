@@ -16,6 +16,9 @@ use Pogod\Attempts\Outcome;
  */
 final class NativeLease implements Lease
 {
+    /** After a kill, a node could not make up for an ack that has a result. So that ack must not lag. */
+    private bool $hasResult = false;
+
     public function __construct(private readonly string $queue, private readonly string $id)
     {
     }
@@ -28,7 +31,7 @@ final class NativeLease implements Lease
         return $message ? new Delivery($message, new Attempt(new self($message['queue'], $message['id']))) : null;
     }
 
-    public function report(Outcome $outcome, ?float $patience): Answer
+    public function settle(Outcome $outcome, ?float $patience): Answer
     {
         if ($outcome->verb === 'sleep' || $outcome->verb === 'wait') {
             $answer = Answer::patiently(fn (): Answer => $this->suspend(...$outcome->members));
@@ -37,7 +40,7 @@ final class NativeLease implements Lease
         }
 
         $code = match ($outcome->verb) {
-            'ack' => $outcome->mayLag && function_exists('pogo_queue_ack_async')
+            'ack' => $outcome->mayLag && !$this->hasResult && function_exists('pogo_queue_ack_async')
                 ? pogo_queue_ack_async($this->queue, $this->id)
                 : pogo_queue_ack($this->queue, $this->id),
             'release' => isset($outcome->members['delay']) ? $this->release(...$outcome->members) : Code::ACCEPTED,
@@ -76,9 +79,24 @@ final class NativeLease implements Lease
         return Answer::decode(pogo_queue_step($this->queue, $this->id, $name, $result, $pushes));
     }
 
-    public function log(string $line): void
+    public function report(array $members, bool $isUrgent): Answer
     {
-        error_log($line);
+        if (!function_exists('pogo_queue_report')) {
+            return new Answer(Code::UNAVAILABLE, 'pogo.so is missing or too old', ['node_older' => true]);
+        }
+
+        // An older node warns.
+        $call = fn (): Answer => Answer::decode(@pogo_queue_report($this->queue, $this->id, $members));
+        if (!isset($members['result'])) {
+            return $call();
+        }
+
+        $this->hasResult = true;
+        do { // a large one may find the node's memory in use; the attempt's time-out ends that
+            $answer = $call();
+        } while ($answer->says('not_accepted') && $answer->isWorthRepeating());
+
+        return $answer;
     }
 
     private function release(int|float $delay, ?string $payload = null, string $reason = ''): int

@@ -30,6 +30,9 @@ final class Cluster
     /** Seconds for which a poll is repeated. That covers an election. */
     private const PATIENCE_OF_POLL = 10.0;
 
+    /** Seconds for a call that must not hold its job up. */
+    private const TIME_TO_TELL = 0.5;
+
     public readonly string $destination;
 
     /** Until then, a failure is more likely a wrong setting than an outage. */
@@ -70,6 +73,24 @@ final class Cluster
         $this->isAway = !$isFinal && ($this->isAway || $patience > 0);
 
         return new Reply($answer, $isFinal, $request?->doubt !== null);
+    }
+
+    /**
+     * Tries each address once, briefly. False: no node has taken it.
+     *
+     * @param array<string, mixed> $members
+     */
+    public function tell(string $path, array $members): bool
+    {
+        try {
+            $body = QueueCalls::document($members);
+            $request = new Request('POST', "/api/v1/$path", $body, '', self::TIME_TO_TELL, Repeat::Always);
+            $this->api->ask($request, 'code');
+        } catch (Refused | Unsent | Lost | ValueError) {
+            return false;
+        }
+
+        return true;
     }
 
     public function isShutOut(): bool

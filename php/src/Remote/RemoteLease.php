@@ -55,8 +55,10 @@ final class RemoteLease implements Lease, RunningJob
     /** A try of that may have taken effect. That includes one which a signal handler has interrupted. */
     private bool $mayHaveEnded = false;
 
-    /** @var array{output?: string} what a release or a fail sends as the attempt's output */
-    private array $output = [];
+    /** From its first report on. */
+    private ?Reporter $reporter = null;
+
+    private readonly bool $takesReports;
 
     /** When it was accepted, or awaitNode() last had an answer. */
     private float $heardAt;
@@ -78,6 +80,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
+        $this->takesReports = !empty($message['takes_reports']);
         $this->acceptsNext = !empty($message['accepts_next']) && !Setting::wantsSimpleHttp();
     }
 
@@ -91,10 +94,16 @@ final class RemoteLease implements Lease, RunningJob
         return max($this->deadline->left(), self::SHORTEST_WAIT);
     }
 
-    public function log(string $line): void
+    public function report(array $members, bool $isUrgent): Answer
     {
-        error_log($line);
-        $this->output = ['output' => self::cut($line) . "\n"];
+        if ($this->isEnding) {
+            return new Answer(Code::FAILED, 'the job is settled already', ['not_held' => true]);
+        }
+
+        $path = $this->takesReports ? $this->path('report') : null;
+        $this->reporter ??= new Reporter($this->cluster, $path, $this->heardAt);
+
+        return $this->reporter->add($members, $isUrgent);
     }
 
     /** Any answer to a touch shows that a leader takes changes, also after the lease has ended. */
@@ -109,7 +118,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->heardAt = Clock::now();
     }
 
-    public function report(Outcome $outcome, ?float $patience): Answer
+    public function settle(Outcome $outcome, ?float $patience): Answer
     {
         if (($outcome->members['payload'] ?? null) === '') {
             throw new ValueError('the payload must not be empty');
@@ -236,18 +245,22 @@ final class RemoteLease implements Lease, RunningJob
         if (isset($members['reason'])) {
             $members['reason'] = self::cut($members['reason']);
         }
-        if ($outcome->verb === 'release' || $outcome->verb === 'fail') {
-            $members += $this->output;
-        }
 
-        if ($patience === null && ($outcome->verb === 'sleep' || $outcome->verb === 'wait')) {
-            return $this->cluster->insist($path, $members);
-        }
-        if ($patience === null) {
+        $suspends = $outcome->verb === 'sleep' || $outcome->verb === 'wait';
+        if ($patience === null && !$suspends) {
             $this->wish ??= $this->poller->wish($outcome->isLast && $this->acceptsNext);
         }
 
-        $reply = $this->cluster->call($path, $members + ($this->wish?->members() ?? []), $patience);
+        $members += $this->wish?->members() ?? [];
+        $call = fn (array $report, ?float $patience): Reply => $suspends && $patience === null
+            ? $this->cluster->insist($path, $members + $report)
+            : $this->cluster->call($path, $members + $report, $patience);
+        $reply = $this->reporter?->sendWith($outcome->verb, $call, $patience) ?? $call([], $patience);
+
+        // Another attempt would only repeat the job's effects.
+        if ($outcome->verb === 'ack' && $reply->answer->code === Code::TOO_LARGE) {
+            return $this->send(Outcome::fail("Done, but its result is refused: {$reply->answer->message}"), $patience);
+        }
 
         $wish = $this->wish; // a signal handler may have had this answer meanwhile
         if ($wish !== null && $reply->answer->isAccepted()) {

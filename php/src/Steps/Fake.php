@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Steps;
 
 use LogicException;
+use Pogod\Attempts\Report;
+use Pogod\Progress;
 use Pogod\Steps;
 
 /**
@@ -36,6 +38,11 @@ final class Fake implements Journal
 
     private bool $finished = false;
 
+    /** Of the last attempt. */
+    private ?Report $report = null;
+
+    private ?Progress $earlierProgress = null;
+
     /**
      * Makes one attempt. It ends when the handler returns, sleeps or waits. An exception of the handler goes on, and
      * the next run() is the retry.
@@ -47,6 +54,8 @@ final class Fake implements Journal
         $this->handler = $handler;
         $this->awaited = null;
         $this->finished = false;
+        $this->earlierProgress = $this->progress();
+        $this->report = null;
 
         $steps = new Steps($this);
         try {
@@ -111,10 +120,33 @@ final class Fake implements Journal
         return array_map(Value::decode(...), $this->results);
     }
 
+    /** The last progress that the job has reported, or null. */
+    public function progress(): ?Progress
+    {
+        return $this->report?->progress() ?? $this->earlierProgress;
+    }
+
+    /** The result that the job has left. It is null until the job is finished. */
+    public function result(): mixed
+    {
+        return $this->finished ? $this->report?->result() : null;
+    }
+
+    /** @internal */
+    public function report(): Report
+    {
+        return $this->report ??= new Report();
+    }
+
     /** @internal */
     public function step(string $name, callable $work): string
     {
-        return $this->results[$name] ??= $work();
+        $this->report()->step = $name;
+        try {
+            return $this->results[$name] ??= $work();
+        } finally {
+            $this->report()->step = null;
+        }
     }
 
     /** @internal */

@@ -22,7 +22,7 @@ class NodeJournal implements Journal
 {
     protected readonly Kept $kept;
 
-    /** Whether the output names a step that has thrown, and the job has begun no step since. */
+    /** Whether pogod knows of a step that has thrown, and the job has begun no step since. */
     private bool $hasNamedStep = false;
 
     public function __construct(protected readonly Attempt $attempt)
@@ -87,12 +87,15 @@ class NodeJournal implements Journal
     /** @param callable(): string $work */
     protected function work(StepScope $step, callable $work): string
     {
+        $this->attempt->report()->step = $step->name;
         try {
             return $step->run($work);
         } catch (Throwable $e) {
-            $this->tellOfThrow("step \"$step->name\"", $e);
+            $this->tellOfThrow($step->name, $e);
 
             throw $e;
+        } finally {
+            $this->attempt->report()->step = null;
         }
     }
 
@@ -126,24 +129,30 @@ class NodeJournal implements Journal
         });
     }
 
-    /** pogod finds the failed step of an attempt by these words, which must be in one line. */
-    private function tellOfThrow(string $what, Throwable $e): void
+    private function tellOfThrow(string $name, Throwable $e): void
     {
-        if ($e instanceof Suspended) { // it only ends the handler, as after a release
-            return;
+        if (!$e instanceof Suspended) { // that only ends the handler, as after a release
+            $this->nameFailedStep($name, "step \"$name\" has thrown " . get_debug_type($e) . ', and is not finished');
         }
-
-        $line = "$what has thrown " . get_debug_type($e) . ', and is not finished';
-        $this->attempt->lease->log(strtr($line, "\0\n", '  '));
-        $this->hasNamedStep = true;
     }
 
-    /** After these words, pogod no longer takes the step that has thrown for the attempt's failed step. */
     private function tellOfCatch(): void
     {
         if ($this->hasNamedStep) {
-            $this->attempt->lease->log("a step's exception was caught, and the job goes on");
-            $this->hasNamedStep = false;
+            $this->nameFailedStep('', "a step's exception was caught, and the job goes on");
+        }
+    }
+
+    /** @param string $line what says the same to a cluster below feature level 5, which reads it from the output */
+    private function nameFailedStep(string $name, string $line): void
+    {
+        $this->hasNamedStep = $name !== '';
+        $lease = $this->attempt->lease;
+        $line = strtr($line, "\0\n", '  ');
+
+        $isTooNew = static fn (array $members): bool => $lease->report($members, isUrgent: false)->isTooNew();
+        if ($isTooNew(['failed_step' => $name]) && $isTooNew(['output' => "$line\n"])) {
+            error_log($line);
         }
     }
 

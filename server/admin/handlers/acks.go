@@ -36,19 +36,20 @@ func (h acks) serve(c *call.Call) (api.Acked, error) {
 }
 
 func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
+	last := client.Report{Progress: asked.Progress, Output: asked.Output, Result: asked.Result}
 	d, err := findDelivery(c, h.leases)
 	switch {
 	case errors.Is(err, queue.ErrNotHeld):
-		return api.Acked{Offered: offered(nil)}, h.leases.AckLate(c.Ctx, c.Name, c.ID, asked.Output)
+		return api.Acked{Offered: offered(nil)}, h.leases.AckLate(c.Ctx, c.Name, c.ID, last)
 	case err != nil:
 		return api.Acked{}, err
 	}
 
 	if asked.AcceptsNext() && h.mayAccept(c, d, asked.Next) {
-		return accepted(h.leases.AckAndAccept(c.Ctx, d, asked.Output, nextOf(asked.Next)))
+		return accepted(h.leases.AckAndAccept(c.Ctx, d, last, nextOf(asked.Next)))
 	}
 
-	offer, err := h.settleAndPoll(c, d, asked, client.Ending{Op: command.Ack})
+	offer, err := h.settleAndPoll(c, d, asked.Next, client.Ending{Op: command.Ack, Report: last})
 	return api.Acked{Offered: offered(offer)}, err
 }
 
@@ -67,6 +68,7 @@ func accepted(d *queue.Delivery, err error) (api.Acked, error) {
 	if err == nil && d != nil {
 		answer.Delivery = new(delivered(d, string(d.Payload)))
 		answer.Delivery.AcceptsNext = true
+		answer.Delivery.TakesReports = true // it is the same feature level
 	}
 	return answer, err
 }

@@ -27,6 +27,7 @@ func (h deliveries) handlers() []call.Handler {
 		call.WithBody(api.FailDelivery, h.fail),
 		call.WithBody(api.PostponeDelivery, h.postpone),
 		call.WithBody(api.TouchDelivery, h.touch),
+		call.WithBody(api.ReportDelivery, h.report),
 		call.WithBody(api.FreeJob, h.free),
 	}
 }
@@ -55,7 +56,8 @@ var errCause = errors.New("cause must be error, timed_out, crashed, abandoned or
 
 func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error) {
 	cause, known := causes[asked.Cause]
-	e := client.Ending{Op: command.Release, Cause: cause, Reason: asked.Reason, Payload: []byte(asked.Payload)}
+	e := badEnding(command.Release, asked.Fail)
+	e.Cause = cause
 	switch {
 	case !known || asked.Cause != "" && asked.Delay != nil:
 		return api.Offered{}, call.BadArgument(errCause)
@@ -66,11 +68,16 @@ func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error
 	case cause == command.Interrupted: // only with this reason does the attempt count as unfinished
 		e.Reason = queue.ReasonAbandoned
 	}
-	return h.settle(c, asked.Ack, e)
+	return h.settle(c, asked.Settle, e)
 }
 
 func (h deliveries) fail(c *call.Call, asked api.Fail) (api.Offered, error) {
-	return h.settle(c, asked.Ack, client.Ending{Op: command.Fail, Reason: asked.Reason, Payload: []byte(asked.Payload)})
+	return h.settle(c, asked.Settle, badEnding(command.Fail, asked))
+}
+
+func badEnding(op command.Op, asked api.Fail) client.Ending {
+	last := client.Report{FailedStep: asked.FailedStep}
+	return client.Ending{Op: op, Reason: asked.Reason, Payload: []byte(asked.Payload), Report: last}
 }
 
 var holds = map[string]command.Holds{"": command.HoldsNothing, "group": command.HoldsGroup, "queue": command.HoldsQueue}
@@ -80,15 +87,18 @@ func (h deliveries) postpone(c *call.Call, asked api.Postpone) (api.Offered, err
 	if !known {
 		return api.Offered{}, call.BadArgument(errors.New("hold must be group or queue"))
 	}
-	return h.settle(c, asked.Ack, client.Ending{Op: command.Postpone, Delay: duration(asked.Delay), Holds: hold})
+	return h.settle(c, asked.Settle, client.Ending{Op: command.Postpone, Delay: duration(asked.Delay), Holds: hold})
 }
 
-func (h deliveries) settle(c *call.Call, asked api.Ack, e client.Ending) (api.Offered, error) {
+func (h deliveries) settle(c *call.Call, asked api.Settle, e client.Ending) (api.Offered, error) {
 	d, err := deliveryOf(c, h.leases)
 	if err != nil {
 		return api.Offered{}, err
 	}
-	offer, err := h.settleAndPoll(c, d, asked, e)
+
+	e.Report.Progress = asked.Progress
+	e.Report.Output = asked.Output
+	offer, err := h.settleAndPoll(c, d, asked.Next, e)
 	if err != nil {
 		return api.Offered{}, refused(c.Subject, err)
 	}
@@ -99,11 +109,10 @@ func (h deliveries) settle(c *call.Call, asked api.Ack, e client.Ending) (api.Of
 
 // settleAndPoll ends an attempt, and may return an offer. A queue in "next" that cannot be polled does not keep finished
 // work from being settled: the worker gets no offer, and its poll then says why.
-func (h deliveries) settleAndPoll(c *call.Call, d *queue.Delivery, asked api.Ack, e client.Ending) (*queue.Delivery, error) {
-	e.Output = asked.Output
+func (h deliveries) settleAndPoll(c *call.Call, d *queue.Delivery, next *api.Next, e client.Ending) (*queue.Delivery, error) {
 	settle := func() error { return h.leases.Settle(c.Ctx, d, e) }
 
-	if next := asked.Next; next != nil && h.leases.Offerable(next.Queues) {
+	if next != nil && h.leases.Offerable(next.Queues) {
 		return h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Queues), settle)
 	}
 	return nil, settle()
@@ -129,6 +138,19 @@ func (h deliveries) touch(c *call.Call, asked api.Touch) (queuejson.Done, error)
 		return queuejson.Done{}, err
 	}
 	return queuejson.Succeeded, refused(c.Subject, h.leases.Touch(c.Ctx, d, duration(asked.Timeout)))
+}
+
+func (h deliveries) report(c *call.Call, asked api.AttemptReport) (queuejson.Done, error) {
+	return queuejson.Succeeded, takeReport(c, h.leases, asked)
+}
+
+// takeReport refuses what deliveryOf refuses, even if the report is empty.
+func takeReport(c *call.Call, leases Leases, asked api.AttemptReport) error {
+	d, err := deliveryOf(c, leases)
+	if err != nil || asked == (api.AttemptReport{}) {
+		return err
+	}
+	return refused(c.Subject, leases.Report(c.Ctx, d, asked.Progress, asked.Output))
 }
 
 func (h deliveries) free(c *call.Call, asked api.Free) (api.Freed, error) {

@@ -122,7 +122,7 @@ func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
 		return api.JobWithTrail{}, refused(c.Subject, err)
 	}
 	return api.JobWithTrail{
-		ListedJob: queuejson.OfJob(j, c.Name), Steps: queuejson.OfSteps(j.Steps),
+		ListedJob: queuejson.OfJob(j, c.Name), Steps: queuejson.OfSteps(j.Steps), Result: string(j.Result),
 		Trail: queuejson.OfTrail(trail), TrailOmitted: trail.Omitted, PayloadCorrected: trail.Corrected,
 	}, nil
 }

@@ -31,6 +31,7 @@ type Node struct {
 	QueueStatus QueueStatus
 	Searcher    Searcher
 	Running     Running
+	Handles     Handles
 	OutboxCalls OutboxCalls
 	Outboxes    Outboxes
 
@@ -90,6 +91,7 @@ func (n *Node) Handlers() []call.Handler {
 		pushes{n.Client}.handlers(),
 		jobs{n.Client, n.QueueStatus, filters}.handlers(),
 		runningJobs{n.Client, n.Running}.handlers(),
+		(&handles{jobs: n.Handles, leaving: n.Leaving}).handlers(),
 		failedJobs{n.Client, filters}.handlers(),
 		retries{n.Client, filters}.handlers(),
 		searches{n.Searcher, filters, n.Shared}.handlers(),

@@ -29,13 +29,16 @@ type Leases interface {
 	Decline(ctx context.Context, name, offer string) error
 	Held(ctx context.Context, delivery string) (*queue.Delivery, error)
 	Settle(ctx context.Context, d *queue.Delivery, e client.Ending) error
-	AckLate(ctx context.Context, name, delivery, output string) error
+	AckLate(ctx context.Context, name, delivery string, last client.Report) error
 	Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error
 	Free(ctx context.Context, name, job, only string) (worker string, err error)
 
+	TakesReports() bool
+	Report(ctx context.Context, d *queue.Delivery, progress *queuejson.Progress, output string) error
+
 	AcksAcceptNext() bool
 	ShouldAcceptNext(d *queue.Delivery, next client.Next) bool
-	AckAndAccept(ctx context.Context, d *queue.Delivery, output string, next client.Next) (*queue.Delivery, error)
+	AckAndAccept(ctx context.Context, d *queue.Delivery, last client.Report, next client.Next) (*queue.Delivery, error)
 	AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error)
 }
 
@@ -102,6 +105,7 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 	payload, err := h.leases.Payload(c.Ctx, d)
 	answer := delivered(d, payload)
 	answer.AcceptsNext = h.leases.AcksAcceptNext()
+	answer.TakesReports = h.leases.TakesReports()
 	return answer, refused(c.Subject, err)
 }
 

@@ -2,6 +2,7 @@ package handlers
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -17,6 +18,11 @@ type Running interface {
 	JobOutput(ctx context.Context, j *queue.Job) (string, error)
 	JobStack(ctx context.Context, j *queue.Job) (link.Stack, error)
 }
+
+var (
+	errNoRemoteOutput = errors.New("it runs in a remote worker, which has reported no output")
+	errNoRemoteStack  = errors.New("it runs in a remote worker, into which pogod cannot look")
+)
 
 // runningJobs shows what a job does now, on whichever node it runs.
 type runningJobs struct {
@@ -34,6 +40,13 @@ func (h runningJobs) handlers() []call.Handler {
 func (h runningJobs) output(c *call.Call) (api.JobOutput, error) {
 	var doc api.JobOutput
 	err := h.look(c, &doc.CurrentAttempt, func(j *queue.Job) (err error) {
+		doc.Output = j.Reported.Output
+		switch {
+		case doc.Output != "":
+			return nil
+		case j.IsRemote():
+			return errNoRemoteOutput
+		}
 		doc.Output, err = h.running.JobOutput(c.Ctx, j)
 		return err
 	})
@@ -44,6 +57,9 @@ func (h runningJobs) stack(c *call.Call) (api.JobStack, error) {
 	var attempt api.CurrentAttempt
 	var stack link.Stack
 	err := h.look(c, &attempt, func(j *queue.Job) (err error) {
+		if j.IsRemote() {
+			return errNoRemoteStack
+		}
 		stack, err = h.running.JobStack(c.Ctx, j)
 		return err
 	})
@@ -69,10 +85,6 @@ func (h runningJobs) look(c *call.Call, doc *api.CurrentAttempt, take func(*queu
 	}
 
 	doc.Running, doc.Node = true, j.Node
-	if j.IsRemote() {
-		doc.Unavailable = "it runs in a remote worker, into which pogod cannot look"
-		return nil
-	}
 	if err := take(j); err != nil {
 		doc.Unavailable = err.Error()
 	}

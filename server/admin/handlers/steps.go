@@ -59,7 +59,7 @@ func (h steps) keep(c *call.Call, work client.Work) (queuejson.KeptStep, error) 
 }
 
 func (h steps) sleep(c *call.Call, asked api.Sleep) (queuejson.Suspension, error) {
-	if _, err := deliveryOf(c, h.leases); err != nil {
+	if err := takeReport(c, h.leases, asked.AttemptReport); err != nil {
 		return queuejson.Suspension{}, err
 	}
 
@@ -68,7 +68,7 @@ func (h steps) sleep(c *call.Call, asked api.Sleep) (queuejson.Suspension, error
 }
 
 func (h steps) wait(c *call.Call, asked api.Await) (queuejson.Suspension, error) {
-	if _, err := deliveryOf(c, h.leases); err != nil {
+	if err := takeReport(c, h.leases, asked.AttemptReport); err != nil {
 		return queuejson.Suspension{}, err
 	}
 

@@ -132,7 +132,7 @@ class PogodJob extends Job implements JobContract
     /** True while the job only waits for the node to take its outcome. */
     public function isSettling(): bool
     {
-        return $this->attempt->isReporting();
+        return $this->attempt->isSettling();
     }
 
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */

@@ -45,7 +45,7 @@ final class Workers
     /** Settles a job behind its back. */
     public static function settle(PogodJob $job, Outcome $outcome): void
     {
-        (fn () => $this->attempt->lease->report($outcome, null))->call($job);
+        (fn () => $this->attempt->lease->settle($outcome, null))->call($job);
     }
 
     /** Starts the project's node, and the workers that its pogod.toml asks for. */

@@ -11,7 +11,7 @@
 //     forget          the open connections stay open, but carry nothing any more, as behind a NAT that has lost them
 //
 // While the file "json-only" is there, it says 403 in place of each request or answer that has attached payloads
-// and the file's text.
+// and the file's text. "refuse-403" and "refuse-413" give that status to each request with their text.
 
 declare(strict_types=1);
 
@@ -64,6 +64,13 @@ while (true) {
         file_put_contents('proxy.log', "attached\n", FILE_APPEND);
         if (file_exists('json-only') && str_contains($bytes, file_get_contents('json-only'))) {
             fwrite($line ? $from : $to, "HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+            $doomed[(int) $from] = true;
+        }
+    }
+
+    foreach ($line ? glob('refuse-*') : [] as $file) {
+        if (str_contains($bytes, file_get_contents($file))) {
+            fwrite($from, 'HTTP/1.1 ' . substr($file, -3) . " No\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
             $doomed[(int) $from] = true;
         }
     }

@@ -10,6 +10,8 @@ declare namespace Api {
 	interface Ack {
 		next?: Next | null;
 		output?: string;
+		progress?: Progress | null;
+		result?: string | null;
 	}
 
 	interface Acked {
@@ -49,8 +51,15 @@ declare namespace Api {
 		worker: string;
 	}
 
+	interface AttemptReport {
+		output?: string;
+		progress?: Progress | null;
+	}
+
 	interface Await {
 		name: string;
+		output?: string;
+		progress?: Progress | null;
 		timeout?: number | null;
 	}
 
@@ -221,6 +230,7 @@ declare namespace Api {
 		payload: string;
 		queue: string;
 		retried?: boolean;
+		takes_reports?: boolean;
 		timeout: number;
 		unfinished?: Unfinished;
 	}
@@ -271,9 +281,11 @@ declare namespace Api {
 	}
 
 	interface Fail {
+		failed_step?: string | null;
 		next?: Next | null;
 		output?: string;
 		payload?: string;
+		progress?: Progress | null;
 		reason?: string;
 	}
 
@@ -484,11 +496,13 @@ declare namespace Api {
 		payload_bytes: number;
 		payload_corrected?: boolean;
 		priority: number;
+		progress?: Progress;
 		pushed_at: Time;
 		queue: string;
 		reason: string;
 		reserved_at: Time | null;
 		reserved_by: string;
+		result?: string;
 		state: string;
 		step_count: number;
 		steps?: Array<Step>;
@@ -532,6 +546,17 @@ declare namespace Api {
 		queues: Array<JobShare>;
 		reasons: Array<JobShare>;
 		sleeping: number;
+	}
+
+	interface JobOfHandle {
+		attempts: number;
+		ended_at?: Time;
+		id?: string;
+		progress?: Progress;
+		queue?: string;
+		reason?: string;
+		result?: string;
+		state: "unknown" | "ready" | "delayed" | "reserved" | "failed" | "completed" | "stopped";
 	}
 
 	interface JobOutput {
@@ -1155,6 +1180,7 @@ declare namespace Api {
 		hold?: "group" | "queue";
 		next?: Next | null;
 		output?: string;
+		progress?: Progress | null;
 	}
 
 	interface Problem {
@@ -1199,6 +1225,12 @@ declare namespace Api {
 	interface Processes {
 		running: number;
 		total: number;
+	}
+
+	interface Progress {
+		done: number;
+		message?: string;
+		total?: number;
 	}
 
 	interface Published {
@@ -1390,9 +1422,11 @@ declare namespace Api {
 	interface Release {
 		cause?: "error" | "timed_out" | "crashed" | "abandoned" | "unstarted";
 		delay?: number | null;
+		failed_step?: string | null;
 		next?: Next | null;
 		output?: string;
 		payload?: string;
+		progress?: Progress | null;
 		reason?: string;
 	}
 
@@ -1697,6 +1731,8 @@ declare namespace Api {
 	interface Sleep {
 		delay: number;
 		name: string;
+		output?: string;
+		progress?: Progress | null;
 	}
 
 	interface StackFrame {

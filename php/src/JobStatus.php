@@ -1,0 +1,79 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod;
+
+use JsonSerializable;
+
+/** What has become of a job. */
+final readonly class JobStatus implements JsonSerializable
+{
+    /**
+     * @param string      $state  `unknown`, `ready`, `delayed`, `reserved`, `completed`, `failed` or `stopped`
+     * @param mixed       $result of a completed job, as json_decode() gives it back: objects become arrays
+     * @param string|null $error  the reason of a failed job. It may have paths and a stack trace.
+     * @param string|null $id     as `pogod queue show` takes it. A retry by hand changes it.
+     */
+    public function __construct(
+        public string $state = 'unknown',
+        public ?Progress $progress = null,
+        public mixed $result = null,
+        public ?string $error = null,
+        public int $attempts = 0,
+        public ?string $queue = null,
+        public ?string $id = null,
+    ) {
+    }
+
+    /** False if the job is not pushed yet, was deleted, or is no longer kept. */
+    public function isKnown(): bool
+    {
+        return $this->state !== 'unknown';
+    }
+
+    /** Whether a worker has the job. */
+    public function isRunning(): bool
+    {
+        return $this->state === 'reserved';
+    }
+
+    /** Whether the job is done. */
+    public function isCompleted(): bool
+    {
+        return $this->state === 'completed';
+    }
+
+    /** Whether the job has no try left. */
+    public function hasFailed(): bool
+    {
+        return $this->state === 'failed';
+    }
+
+    /** Whether it is completed, has failed, or was deleted while it ran. */
+    public function hasEnded(): bool
+    {
+        return $this->isCompleted() || $this->hasFailed() || $this->state === 'stopped';
+    }
+
+    /**
+     * What a page may send to a browser. The error is left out.
+     *
+     * @return array{state: string, ended: bool, progress: Progress|null, result: mixed}
+     */
+    public function jsonSerialize(): array
+    {
+        return [
+            'state' => $this->state,
+            'ended' => $this->hasEnded(),
+            'progress' => $this->progress,
+            'result' => $this->result,
+        ];
+    }
+
+    /** @internal */
+    public function withResult(mixed $result): self
+    {
+        return new self(...['result' => $result] + get_object_vars($this));
+    }
+}

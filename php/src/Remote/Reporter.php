@@ -1,0 +1,116 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Closure;
+use Pogod\Node\Answer;
+use Pogod\Node\Clock;
+use Pogod\Node\Code;
+
+/**
+ * Keeps what a remote attempt reports, as a node does for its own. It sends that once a second, and with the outcome.
+ *
+ * PHP has no timer, so what is held back waits for the job's next report. A few urgent ones therefore go at once.
+ *
+ * @internal
+ */
+final class Reporter
+{
+    private const MOST_OUTPUT_BYTES = 8 << 10;
+    private const URGENT_A_SECOND = 3;
+
+    /** After a call that has failed, the job works for so many times as long before the next. */
+    private const REST_FACTOR = 50;
+
+    /** @var array<string, mixed> as the HTTP API names them */
+    private array $members = [];
+
+    /** When the next call is due. A job that ends sooner, and only logs, makes none. */
+    private float $dueAt;
+
+    private int $urgentLeft = self::URGENT_A_SECOND;
+    private bool $hasSent = false;
+
+    /** @param string|null $path null if the cluster takes no reports, but only the output with an outcome */
+    public function __construct(private readonly Cluster $cluster, private readonly ?string $path, float $begunAt)
+    {
+        $this->dueAt = $begunAt + 1;
+    }
+
+    /** @param array<string, mixed> $members see Lease */
+    public function add(array $members, bool $isUrgent): Answer
+    {
+        if (isset($members['output'])) {
+            $output = substr(($this->members['output'] ?? '') . $members['output'], -self::MOST_OUTPUT_BYTES);
+            $members['output'] = ltrim($output, "\x80..\xBF"); // the rest of a character that was cut
+        } elseif ($this->path === null) {
+            return new Answer(Code::FAILED, 'not all nodes support this yet', ['held_back' => true]);
+        }
+        $this->members = $members + $this->members;
+
+        if ($this->path !== null && (isset($members['output']) || isset($members['progress']))) {
+            $this->sendIfDue($isUrgent && ($this->hasSent || isset($members['progress'])));
+        }
+
+        return new Answer(Code::ACCEPTED);
+    }
+
+    /**
+     * Sends an outcome with the last report. A firewall may refuse what the job has logged, so that is left out then.
+     *
+     * @param Closure(array<string, mixed>, ?float): Reply $call takes further members, and a patience
+     */
+    public function sendWith(string $verb, Closure $call, ?float $patience): Reply
+    {
+        $first = $call($this->membersFor($verb), 0.0);
+        $isBlocked = $first->isFinal
+            ? $first->answer->code === Code::UNAVAILABLE || $first->answer->says('proxy_limit')
+            : $this->cluster->isShutOut();
+
+        if ($isBlocked) {
+            $this->members = $this->only('result', 'failed_step');
+        } elseif ($first->isFinal) {
+            return $first;
+        }
+        $last = $call($this->membersFor($verb), $patience);
+
+        return new Reply($last->answer, $last->isFinal, $first->wasInDoubt || $last->wasInDoubt);
+    }
+
+    /** @return array<string, mixed> */
+    private function membersFor(string $verb): array
+    {
+        return match ($verb) {
+            'ack' => $this->only('progress', 'output', 'result'),
+            'release', 'fail' => $this->only('progress', 'output', 'failed_step'),
+            default => $this->path === null ? [] : $this->only('progress', 'output'),
+        };
+    }
+
+    private function sendIfDue(bool $isUrgent): void
+    {
+        $start = Clock::now();
+        if ($start >= $this->dueAt) {
+            $this->dueAt = $start + 1;
+            $this->urgentLeft = self::URGENT_A_SECOND;
+        } elseif ($isUrgent && $this->urgentLeft > 0) {
+            $this->urgentLeft--;
+        } else {
+            return;
+        }
+
+        $this->hasSent = true;
+        if (!$this->cluster->tell($this->path, $this->only('progress', 'output'))) {
+            $this->dueAt = $start + 1 + self::REST_FACTOR * (Clock::now() - $start);
+            $this->urgentLeft = 0;
+        }
+    }
+
+    /** @return array<string, mixed> */
+    private function only(string ...$names): array
+    {
+        return array_intersect_key($this->members, array_flip($names));
+    }
+}
