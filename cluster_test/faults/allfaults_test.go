@@ -108,6 +108,7 @@ func newBesieged(t *testing.T) *siege {
 		admitRemoteWorkers(n)
 		declareOverdueQueue(n)
 		declareNumberedQueue(n)
+		declareResultQueue(n)
 		declareOutboxQueue(n)
 		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)

@@ -33,7 +33,7 @@ const longRun = 5 * time.Minute
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
 // become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. They
 // take jobs of the other loads too, and their late acks must count. A daemon that leaves children must never run twice.
-// A numbered call must take effect once.
+// A numbered call must take effect once. A completed job that is kept must have its result.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
@@ -73,6 +73,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 			admitRemoteWorkers(n)
 			declareOverdueQueue(n)
 			declareNumberedQueue(n)
+			declareResultQueue(n)
 			declareOutboxQueue(n)
 			declareBackfills(n)
 			n.PHP += harness.UnrulyDaemon("sleep 5")
@@ -89,6 +90,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.fills = startBackfillLoad(s.c)
 	s.remote.share(s.rows, s.fills)
 	s.remote.startLateAcker()
+	s.remote.startResultWorker()
 	s.comparisons = startCompareLoad(s.c)
 	plan := newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds)
 	if names == "all" { // also a short run has a repair

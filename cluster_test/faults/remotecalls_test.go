@@ -18,6 +18,7 @@ import (
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/api"
 )
 
@@ -74,6 +75,8 @@ type remoteAnswer struct {
 	Offer       *remoteID
 	Delivery    *remoteAnswer
 	AcceptsNext bool `json:"accepts_next"`
+	State       string
+	Progress    *queuejson.Progress
 	Queue       string
 	Payload     string
 	Group       string

@@ -64,6 +64,7 @@ func nodesForRemote(t *testing.T, nodes int, bug string) *harness.Cluster {
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
 		declareNumberedQueue(n)
+		declareResultQueue(n)
 		n.Env = []string{bugEnv + "=" + bug}
 	}
 

@@ -67,6 +67,8 @@ const (
 	LockLost      Kind = "tied lock lost"                // while its lease held, or after it was untied
 	LockStranded  Kind = "tied lock stranded"            // held after the end of its lease
 
+	ResultLost Kind = "result lost" // or wrong, or its job is not kept
+
 	RowTwice Kind = "row pushed twice" // one row of an outbox made two jobs
 	RowLost  Kind = "row never pushed" // or its job never came
 
@@ -90,7 +92,7 @@ var kinds = []Kind{
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
 	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
-	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded,
+	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded, ResultLost,
 }
 
 // Violation is one thing that should not have happened.

@@ -249,6 +249,7 @@ const (
 	QueueRemote      = "remote"
 	QueueStepsRemote = "steps-remote" // their share of the jobs of stepLoad
 	QueueKeptLease   = "kept-lease"   // for one job that runs through an upgrade
+	QueueResults     = "results"      // its jobs report progress, and leave results
 	QueueOverdue     = "overdue"      // its jobs are acked after their leases have run out
 )
 

@@ -351,7 +351,7 @@ func (r *Report) compare(queues map[string]QueueStatus) {
 		if slices.Contains([]string{ // nor are these
 			QueueUnique, QueueRanked, QueueTrail, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
 			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren, QueueRows,
-			QueueRemote, QueueStepsRemote, QueueKeptLease, QueueOverdue, QueueNumbered,
+			QueueRemote, QueueStepsRemote, QueueKeptLease, QueueOverdue, QueueNumbered, QueueResults,
 		}, name) {
 			continue
 		}
