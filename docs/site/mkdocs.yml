@@ -36,6 +36,7 @@ nav:
       - First job: docs/laravel.md
       - Jobs and workers: docs/laravel-queues.md
       - Steps: docs/laravel-steps.md
+      - Progress and results: docs/laravel-progress.md
       - The outbox: docs/laravel-outbox.md
       - Remote workers: docs/laravel-remote.md
       - Moving to pogod, and back: docs/moving.md
@@ -44,6 +45,7 @@ nav:
   - Symfony:
       - First message: docs/symfony.md
       - Steps: docs/symfony-steps.md
+      - Progress and results: docs/symfony-progress.md
       - The outbox: docs/symfony-outbox.md
       - The Scheduler: docs/symfony-scheduler.md
       - Remote workers: docs/symfony-remote.md
@@ -57,6 +59,7 @@ nav:
   - In every track:
       - Options of a job: docs/queue.md
       - Steps: docs/steps.md
+      - Progress and results: docs/progress.md
       - The outbox: docs/outbox.md
       - Remote workers: docs/remote-workers.md
       - Schedules: docs/scheduler.md
@@ -81,6 +84,7 @@ nav:
           - Operating a node: docs/operations.md
           - The dashboard: docs/dashboard.md
           - Finding and retrying jobs: docs/finding-jobs.md
+          - Completed jobs: docs/completed-jobs.md
           - Notices: docs/notices.md
           - Backups: docs/backups.md
           - Upgrading: docs/upgrading.md
