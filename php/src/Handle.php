@@ -9,9 +9,9 @@ use Stringable;
 use ValueError;
 
 /** Names a job before it is pushed, so that the application can ask for it later. Keep it as a string. */
-final readonly class Handle implements JsonSerializable, Stringable
+final class Handle implements JsonSerializable, Stringable
 {
-    private string $text;
+    private readonly string $text;
 
     /**
      * @param string|null $text 1 to 100 of `A-Z a-z 0-9 _ . : -`, with a letter or a digit first. Without it, the

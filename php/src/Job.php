@@ -93,8 +93,8 @@ final readonly class Job
     }
 
     /**
-     * Says how far the job is. Call it as often as you like: pogod writes the latest value once a second. It neither
-     * fails nor waits if pogod is away.
+     * Says how far the job is. Call it as often as you like: pogod writes at most one value a second. The last of many
+     * quick calls may show only with the next one. It does not fail if pogod is away.
      *
      * @throws ValueError for a number below 0, or a message of over 1,024 bytes
      */

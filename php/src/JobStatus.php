@@ -7,7 +7,7 @@ namespace Pogod;
 use JsonSerializable;
 
 /** What has become of a job. */
-final readonly class JobStatus implements JsonSerializable
+final class JobStatus implements JsonSerializable
 {
     /**
      * @param string      $state  `unknown`, `ready`, `delayed`, `reserved`, `completed`, `failed` or `stopped`
@@ -16,13 +16,13 @@ final readonly class JobStatus implements JsonSerializable
      * @param string|null $id     as `pogod queue show` takes it. A retry by hand changes it.
      */
     public function __construct(
-        public string $state = 'unknown',
-        public ?Progress $progress = null,
-        public mixed $result = null,
-        public ?string $error = null,
-        public int $attempts = 0,
-        public ?string $queue = null,
-        public ?string $id = null,
+        public readonly string $state = 'unknown',
+        public readonly ?Progress $progress = null,
+        public readonly mixed $result = null,
+        public readonly ?string $error = null,
+        public readonly int $attempts = 0,
+        public readonly ?string $queue = null,
+        public readonly ?string $id = null,
     ) {
     }
 

@@ -8,7 +8,7 @@ use JsonSerializable;
 use ValueError;
 
 /** How far a job has come. */
-final readonly class Progress implements JsonSerializable
+final class Progress implements JsonSerializable
 {
     private const MOST_MESSAGE_BYTES = 1024;
 
@@ -18,9 +18,9 @@ final readonly class Progress implements JsonSerializable
      * @throws ValueError for a number that is below 0 or not finite, or a message of over 1,024 bytes
      */
     public function __construct(
-        public int|float $done,
-        public int|float|null $total = null,
-        public string $message = '',
+        public readonly int|float $done,
+        public readonly int|float|null $total = null,
+        public readonly string $message = '',
     ) {
         if (!is_finite($done + $total) || min($done, $total ?? 0) < 0) {
             throw new ValueError("a progress needs finite numbers from 0 on, not $done of " . ($total ?? 'null'));

@@ -58,7 +58,7 @@ typedef struct {
   zend_string *name; /* of the worker */
   bool pool;         /* it serves the pool of that name, and no queue */
   uint64_t lease;    /* of the attempt that runs, or the number of the task; 0 between attempts */
-  zend_string *unsettled; /* the message of that attempt, until its script tries to settle any job; NULL: none */
+  zend_string *unsettled; /* the message of that attempt, until its script settles, or sets a result; NULL: none */
   uint64_t serial;   /* of the connection that has brought the attempt, or the next delivery */
   struct {           /* for a pool: the last task and its outcome, until the node has them */
     uint64_t number;

@@ -4,6 +4,7 @@
 #include "base.h"
 
 #include "answer.h"
+#include "arguments.h"
 #include "dispatch.h"
 #include "link.h"
 #include "printed.h"
@@ -19,6 +20,9 @@ ZEND_FUNCTION(pogo_queue_report) {
 
   if (pogo_in_worker()) { /* what it has printed before comes first in the output */
     pogo_printed_flush();
+  }
+  if (pogo_member(Z_ARRVAL_P(report), "result")) { /* its ack must wait: after a kill, nobody could make up for it */
+    pogo_forget(&POGO_G(worker).unsettled);
   }
 
   smart_str json = {0};

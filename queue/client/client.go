@@ -50,7 +50,7 @@ func New(p Proposer, r Reader) *Client {
 		Lister:     lister,
 		Remote:     &Remote{replica: replica, reports: reports},
 		Reports:    reports,
-		Handles:    &Handles{replica},
+		Handles:    &Handles{IsCutOff: func() bool { return false }, replica: replica},
 		Outboxes:   &Outboxes{IsCutOff: func() bool { return false }, replica: replica, pusher: pusher},
 	}
 }

@@ -25,7 +25,15 @@ var handleForm = regexp.MustCompile(`^[A-Za-z0-9][\w.:-]{0,99}$`)
 var ErrBadHandle = OptionError("a handle has 1 to 100 of A-Z a-z 0-9 _ . : - and begins with a letter or a digit")
 
 // Handles finds jobs by their handles.
-type Handles struct{ replica *Replica }
+type Handles struct {
+	// Alone says that there is no other node, and IsCutOff that this one has lost its leader. Set both before any call.
+	Alone    bool
+	IsCutOff func() bool
+
+	replica *Replica
+}
+
+var errCutOff = errors.New("it has no contact with a leader")
 
 // Find returns the job with a handle, and its queue. The job is nil if the cluster has none. Before it says so, or
 // that the job has ended, it catches up with the leader: another node may just have pushed or retried the job.
@@ -38,7 +46,7 @@ func (h *Handles) Find(ctx context.Context, handle string) (j *queue.Job, name s
 	}
 
 	j, name, err = h.Peek(ctx, handle)
-	if err != nil || j != nil && !j.State.Ended() { // whoever hears that asks again
+	if err != nil || h.Alone || j != nil && !j.State.Ended() { // whoever hears that asks again
 		return j, name, err
 	}
 	if err := h.replica.CatchUp(ctx); err != nil {
@@ -49,6 +57,10 @@ func (h *Handles) Find(ctx context.Context, handle string) (j *queue.Job, name s
 
 // Peek is Find in this node's copy as it is.
 func (h *Handles) Peek(ctx context.Context, handle string) (j *queue.Job, name string, err error) {
+	if h.IsCutOff() {
+		return nil, "", errCutOff
+	}
+
 	for ctx.Err() == nil {
 		seen, err := h.look(handlePrefix + handle)
 		if err != nil || seen.Queue == "" {

@@ -173,6 +173,10 @@ func TestHandleLeadsToTheLatestJob(t *testing.T) {
 	if j, _, err := r.Handles.Find(t.Context(), "plain"); j != nil || err != nil {
 		t.Fatalf("another tag is a handle: %v, %v", j, err)
 	}
+	r.Handles.IsCutOff = func() bool { return r.n.Err == nil }
+	if _, _, err := r.Handles.Find(t.Context(), "h"); err == nil {
+		t.Fatal("a node without a leader says that the job is ready")
+	}
 	r.n.Err = command.ErrNotAccepted
 	_, _, err = r.Handles.Find(t.Context(), "other")
 	queuetest.Want(t, "a node that is cut off", err, command.ErrNotAccepted)

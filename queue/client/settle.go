@@ -79,7 +79,8 @@ func (s *Settlement) command() *command.Command {
 	return &command.Command{Op: s.Op, Queue: s.Queue, Delay: millis(s.Delay), Reason: CutReason(s.Reason)}
 }
 
-// SettleMany settles deliveries in one commit. It returns for each what Ack, Release, Fail or Postpone would.
+// SettleMany settles deliveries in one commit, or one for each 4 MiB of results.
+// It returns for each what Ack, Release, Fail or Postpone would.
 func (as *Attempts) SettleMany(ctx context.Context, all []Settlement) []error {
 	errs := make([]error, len(all))
 	var places []int // in all, of those that are proposed
@@ -99,15 +100,25 @@ func (as *Attempts) SettleMany(ctx context.Context, all []Settlement) []error {
 		attempts = append(attempts, a)
 		cmds = append(cmds, cmd)
 	}
-	if len(cmds) == 0 {
-		return errs
-	}
 
-	err := as.proposeVerdicts(ctx, attempts, cmds)
+	var err error
+	for from := 0; from < len(cmds) && err == nil; {
+		to := from + countFitting(cmds[from:])
+		err = as.proposeVerdicts(ctx, attempts[from:to], cmds[from:to])
+		from = to
+	}
 	for i, place := range places {
 		errs[place] = as.endSettling(attempts[i], all[place].Queue, err)
 	}
 	return errs
+}
+
+// countFitting returns how many commands go into the next entry.
+func countFitting(cmds []*command.Command) (n int) {
+	for size := 0; n < len(cmds) && size < 4<<20; n++ {
+		size += len(cmds[n].Result)
+	}
+	return n
 }
 
 // SettleAs is Release or Fail, and gives the job another payload, which must not be empty. A Release keeps its Reason.

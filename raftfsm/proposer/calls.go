@@ -178,7 +178,7 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 func expectedSize(all []*command.Command) (size int) {
 	for _, c := range all {
 		size += 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
-		size += len(c.Queue) + len(c.Pushes)
+		size += len(c.Queue) + len(c.Pushes) + len(c.Result)
 	}
 	return size
 }

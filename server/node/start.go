@@ -214,6 +214,8 @@ func (n *node) startClients(ttl time.Duration) {
 	n.queue = client.New(numbering, n.group.FSM)
 	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
 	n.queue.Outboxes.IsCutOff = n.isCutOff
+	n.queue.Handles.Alone = n.cluster == nil
+	n.queue.Handles.IsCutOff = n.isCutOff
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
 		Proposer: numbering, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,

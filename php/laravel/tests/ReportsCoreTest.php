@@ -75,7 +75,8 @@ final class ReportsCoreTest extends RemoteCoreTestCase
     }
 
     #[TestWith(['deny-POST-report', '', 'completed', 'file'])]
-    #[TestWith(['refuse-403', 'select', 'completed', 'file'])]
+    #[TestWith(['refuse-403', '"result"', 'failed', null])]
+    #[TestWith(['refuse-406', 'select', 'completed', 'file'])]
     #[TestWith(['refuse-413', '"result"', 'failed', null])]
     public function testProxyMakesNoJobRunAgain(string $file, string $text, string $state, ?string $result): void
     {
@@ -85,6 +86,20 @@ final class ReportsCoreTest extends RemoteCoreTestCase
 
         $status = $this->ask(30);
         $this->assertSame([$state, 1, $result], [$status->state, $status->attempts, $status->result]);
+    }
+
+    public function testBatchIsSettledWithMoreResultsThanFitAnEntry(): void
+    {
+        $this->serve();
+        pogo_queue_push_many('q', array_fill(0, 20, 'job'));
+        for ($acks = []; count($acks) < 20;) {
+            $id = json_decode(pogo_queue_reserve(['q'], 20))->id;
+            pogo_queue_report('q', $id, ['result' => json_encode(str_repeat('x', 1_000_000))]);
+            $acks[] = ['queue' => 'q', 'id' => $id, 'ack' => true];
+        }
+
+        $this->assertTrue(json_decode(pogo_queue_settle_many($acks))->ok);
+        $this->assertSame([], $this->jobs('q', 'reserved'));
     }
 
     public function testFakeKnowsProgressAndResult(): void

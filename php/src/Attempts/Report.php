@@ -23,15 +23,17 @@ final class Report
     /** One long line must not push all others out of the 8 KiB that pogod keeps. */
     private const MOST_LINE_BYTES = 2 << 10;
 
-    /** Seconds in which a tight loop passes on only its milestones. */
-    private const SHORTEST_PAUSE = 0.005;
+    /** Beside its milestones, a tight loop passes on so many values in so many seconds. */
+    private const BURST = 5;
+    private const BURST_SECONDS = 0.025;
 
     /** The name of the step whose work runs. */
     public ?string $step = null;
 
     private ?Progress $progress = null;
     private ?Progress $passed = null;
-    private float $passedAt = -INF;
+    private float $burstEndsAt = -INF;
+    private int $inBurst = 0;
 
     /** JSON. */
     private ?string $result = null;
@@ -44,7 +46,13 @@ final class Report
     public function setProgress(int|float $done, int|float|null $total, string $message): void
     {
         $this->progress = new Progress($done, $total, self::text($message));
-        if (Clock::now() - $this->passedAt >= self::SHORTEST_PAUSE || $this->isAtMilestone()) {
+        if (Clock::now() >= $this->burstEndsAt) {
+            $this->burstEndsAt = Clock::now() + self::BURST_SECONDS;
+            $this->inBurst = 0;
+        }
+
+        $this->inBurst++;
+        if ($this->inBurst <= self::BURST || $this->isAtMilestone()) {
             $this->flush();
         }
     }
@@ -81,7 +89,6 @@ final class Report
         $isUrgent = $this->isAtMilestone();
         $this->passed = $this->progress;
         $this->lease?->report(['progress' => get_object_vars($this->progress)], $isUrgent);
-        $this->passedAt = Clock::now();
     }
 
     public function progress(): ?Progress

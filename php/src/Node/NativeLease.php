@@ -16,9 +16,6 @@ use Pogod\Attempts\Outcome;
  */
 final class NativeLease implements Lease
 {
-    /** After a kill, a node could not make up for an ack that has a result. So that ack must not lag. */
-    private bool $hasResult = false;
-
     public function __construct(private readonly string $queue, private readonly string $id)
     {
     }
@@ -40,7 +37,7 @@ final class NativeLease implements Lease
         }
 
         $code = match ($outcome->verb) {
-            'ack' => $outcome->mayLag && !$this->hasResult && function_exists('pogo_queue_ack_async')
+            'ack' => $outcome->mayLag && function_exists('pogo_queue_ack_async')
                 ? pogo_queue_ack_async($this->queue, $this->id)
                 : pogo_queue_ack($this->queue, $this->id),
             'release' => isset($outcome->members['delay']) ? $this->release(...$outcome->members) : Code::ACCEPTED,
@@ -91,7 +88,6 @@ final class NativeLease implements Lease
             return $call();
         }
 
-        $this->hasResult = true;
         do { // a large one may find the node's memory in use; the attempt's time-out ends that
             $answer = $call();
         } while ($answer->says('not_accepted') && $answer->isWorthRepeating());

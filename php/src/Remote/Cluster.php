@@ -70,7 +70,7 @@ final class Cluster
             $isFinal = !$e instanceof Lost && $e->isFinal();
             $this->isShutOut = $e instanceof Unsent && in_array($e->getCode(), [401, 403], true);
         }
-        $this->isAway = !$isFinal && ($this->isAway || $patience > 0);
+        $this->isAway = !$isFinal && ($this->isAway || $patience >= 1);
 
         return new Reply($answer, $isFinal, $request?->doubt !== null);
     }

@@ -252,14 +252,18 @@ final class RemoteLease implements Lease, RunningJob
         }
 
         $members += $this->wish?->members() ?? [];
-        $call = fn (array $report, ?float $patience): Reply => $suspends && $patience === null
-            ? $this->cluster->insist($path, $members + $report)
-            : $this->cluster->call($path, $members + $report, $patience);
-        $reply = $this->reporter?->sendWith($outcome->verb, $call, $patience) ?? $call([], $patience);
+        $call = fn (string $path, array $members, ?float $patience): Reply => $suspends && $patience === null
+            ? $this->cluster->insist($path, $members)
+            : $this->cluster->call($path, $members, $patience);
 
-        // Another attempt would only repeat the job's effects.
-        if ($outcome->verb === 'ack' && $reply->answer->code === Code::TOO_LARGE) {
-            return $this->send(Outcome::fail("Done, but its result is refused: {$reply->answer->message}"), $patience);
+        $report = $this->reporter?->membersFor($outcome->verb) ?? [];
+        $reply = $report === [] ? $call($path, $members, $patience) : (new LastReport(
+            static fn (array $report, ?float $patience): Reply => $call($path, $members + $report, $patience),
+            fn (?float $patience): Reply => $call($this->path('touch'), ['timeout' => 0.001], $patience),
+            $patience,
+        ))->send($report);
+        if ($reply->answer->says('result_blocked')) { // another attempt would only repeat the job's effects
+            return $this->send(Outcome::fail('It is done, but a proxy refuses its result, or its size.'), $patience);
         }
 
         $wish = $this->wish; // a signal handler may have had this answer meanwhile

@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
-use Closure;
 use Pogod\Node\Answer;
 use Pogod\Node\Clock;
 use Pogod\Node\Code;
@@ -24,10 +23,13 @@ final class Reporter
     /** After a call that has failed, the job works for so many times as long before the next. */
     private const REST_FACTOR = 50;
 
+    /** The last call of this process. Many short jobs that only log must not each make one. */
+    private static float $sentAt = -INF;
+
     /** @var array<string, mixed> as the HTTP API names them */
     private array $members = [];
 
-    /** When the next call is due. A job that ends sooner, and only logs, makes none. */
+    /** When the next call is due. */
     private float $dueAt;
 
     private int $urgentLeft = self::URGENT_A_SECOND;
@@ -51,36 +53,15 @@ final class Reporter
         $this->members = $members + $this->members;
 
         if ($this->path !== null && (isset($members['output']) || isset($members['progress']))) {
-            $this->sendIfDue($isUrgent && ($this->hasSent || isset($members['progress'])));
+            $mayHurry = $this->hasSent || isset($members['progress']) || Clock::now() - self::$sentAt >= 1;
+            $this->sendIfDue($isUrgent && $mayHurry);
         }
 
         return new Answer(Code::ACCEPTED);
     }
 
-    /**
-     * Sends an outcome with the last report. A firewall may refuse what the job has logged, so that is left out then.
-     *
-     * @param Closure(array<string, mixed>, ?float): Reply $call takes further members, and a patience
-     */
-    public function sendWith(string $verb, Closure $call, ?float $patience): Reply
-    {
-        $first = $call($this->membersFor($verb), 0.0);
-        $isBlocked = $first->isFinal
-            ? $first->answer->code === Code::UNAVAILABLE || $first->answer->says('proxy_limit')
-            : $this->cluster->isShutOut();
-
-        if ($isBlocked) {
-            $this->members = $this->only('result', 'failed_step');
-        } elseif ($first->isFinal) {
-            return $first;
-        }
-        $last = $call($this->membersFor($verb), $patience);
-
-        return new Reply($last->answer, $last->isFinal, $first->wasInDoubt || $last->wasInDoubt);
-    }
-
-    /** @return array<string, mixed> */
-    private function membersFor(string $verb): array
+    /** @return array<string, mixed> what an outcome takes along */
+    public function membersFor(string $verb): array
     {
         return match ($verb) {
             'ack' => $this->only('progress', 'output', 'result'),
@@ -102,6 +83,7 @@ final class Reporter
         }
 
         $this->hasSent = true;
+        self::$sentAt = $start;
         if (!$this->cluster->tell($this->path, $this->only('progress', 'output'))) {
             $this->dueAt = $start + 1 + self::REST_FACTOR * (Clock::now() - $start);
             $this->urgentLeft = 0;

@@ -11,7 +11,7 @@
 //     forget          the open connections stay open, but carry nothing any more, as behind a NAT that has lost them
 //
 // While the file "json-only" is there, it says 403 in place of each request or answer that has attached payloads
-// and the file's text. "refuse-403" and "refuse-413" give that status to each request with their text.
+// and the file's text. A file such as "refuse-403" gives that status to each request with its text.
 
 declare(strict_types=1);
 
