@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Pogod\Attempts\Report;
+
 /**
  * For a job that runs at once, without a queue. Steps simply run. No time passes, as none does for a delay there.
  *
@@ -14,9 +16,18 @@ final class InlineJournal implements Journal
     /** @var array<string, string> */
     private array $results = [];
 
+    public function __construct(private readonly Report $report = new Report())
+    {
+    }
+
     public function step(string $name, callable $work): string
     {
-        return $this->results[$name] = $work();
+        $this->report->step = $name;
+        try {
+            return $this->results[$name] = $work();
+        } finally {
+            $this->report->step = null;
+        }
     }
 
     public function sleep(string $name, float $seconds): void
