@@ -49,6 +49,7 @@ use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
+use Pogod\Laravel\Reports\JobLog;
 use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\Schedule\RemoteRun;
 use Pogod\Laravel\Steps\EncryptedResults;
@@ -103,6 +104,9 @@ final class PogodServiceProvider extends ServiceProvider
         if (Gateway::isRemote() && $this->app->runningInConsole()) {
             $this->app['events']->subscribe(new RemoteRun());
         }
+        if ($this->app->runningInConsole()) {
+            JobLog::listen();
+        }
         if (Outboxes::areConfigured()) {
             $this->bootOutbox();
         }
@@ -155,6 +159,7 @@ final class PogodServiceProvider extends ServiceProvider
             'outbox_fallback' => env(Outboxes::FALLBACK_VARIABLE, false),
             'steps_strict' => env(Handler::STRICT_VARIABLE, false),
             'steps_encrypt' => env(EncryptedResults::VARIABLE, false),
+            'job_log' => env(JobLog::VARIABLE),
             'replaces' => env(Replaced::VARIABLE),
         ]);
         Replaced::apply();

@@ -10,7 +10,7 @@ use Pogod\Laravel\Tests\Support\TestCase;
 
 final class InstallTest extends TestCase
 {
-    private const OF_STEPS = "POGOD_STEPS_STRICT=true\nPOGOD_STEPS_ENCRYPT=true\n";
+    private const OF_NEW = "POGOD_STEPS_STRICT=true\nPOGOD_STEPS_ENCRYPT=true\nPOGOD_JOB_LOG=info\n";
 
     protected function setUp(): void
     {
@@ -63,7 +63,7 @@ final class InstallTest extends TestCase
         $this->install();
 
         $this->assertSame(
-            "BROADCAST_CONNECTION=ably\nQUEUE_CONNECTION=pogod\n" . self::OF_STEPS . "DB_TRANSACTION_MODE=IMMEDIATE\n",
+            "BROADCAST_CONNECTION=ably\nQUEUE_CONNECTION=pogod\n" . self::OF_NEW . "DB_TRANSACTION_MODE=IMMEDIATE\n",
             $this->project->read('.env'),
         );
     }
@@ -84,7 +84,7 @@ final class InstallTest extends TestCase
         $this->project->write('.env', implode("\r\n", array_keys($lines)));
         $this->project->write('.gitignore', "/.pogod\r\n\r\n/vendor");
         $expected = collect($lines)->map(fn ($new, $old) => $new ?? $old)->implode("\r\n");
-        $expected .= "\r\nPOGOD_STEPS_STRICT=true\r\nPOGOD_STEPS_ENCRYPT=true";
+        $expected .= "\r\nPOGOD_STEPS_STRICT=true\r\nPOGOD_STEPS_ENCRYPT=true\r\nPOGOD_JOB_LOG=info";
 
         foreach (['once', 'twice'] as $run) {
             $this->install();
@@ -115,7 +115,7 @@ final class InstallTest extends TestCase
 
             TOML, $this->project->read('pogod.toml'));
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));
-        $env = "QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n" . self::OF_STEPS;
+        $env = "QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n" . self::OF_NEW;
         $this->assertSame($env, $this->project->read('.env'));
         $this->assertMatchesRegularExpression('/crontab.*wait in redis.*ping_interval/s', $said);
         $this->project->run('pogod config check');

@@ -22,6 +22,7 @@ use PDOException;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Attempts\Outcome;
+use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Tests\Support\FailingStore;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
@@ -66,6 +67,22 @@ final class StandbyTest extends OutboxTestCase
 
         $this->assertSame([[], ['holder'], []], [Ledger::all(), $this->pushed(), $this->pushed('failed')]);
         $this->assertCount(1, $this->store->uniqueLocks());
+    }
+
+    public function testHandleOfADroppedDuplicateIsUnknown(): void
+    {
+        DB::beginTransaction();
+        $row = Pogod::dispatch((new Step('row'))->onQueue('others'));
+        $this->assertFalse(Pogod::job($row)->isKnown());
+        DB::commit();
+
+        $this->beginWithDuplicates(new UniqueStep('standby', labels: ['handle:standby']));
+        DB::commit();
+        $this->workOnce();
+        $this->project->await('it is acked', fn () => $this->pushed('completed'));
+
+        $handles = [$row, 'standby', Pogod::dispatch(new UniqueStep('duplicate'))];
+        $this->assertSame(['ready', 'unknown', 'unknown'], array_column(array_map(Pogod::job(...), $handles), 'state'));
     }
 
     public function testAnAdmissionOutlivesTheStore(): void

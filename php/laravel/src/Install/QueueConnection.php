@@ -10,6 +10,7 @@ use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\QueueConfig;
 use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\Queue\Settings;
+use Pogod\Laravel\Reports\JobLog;
 use Pogod\Laravel\Steps\EncryptedResults;
 use Pogod\Laravel\Steps\Handler;
 
@@ -90,6 +91,9 @@ final class QueueConnection
         if ($isNew) { // no older worker and no older code depends on the defaults
             $plan->choose(Handler::STRICT_VARIABLE, true, Handler::STRICT_SETTING);
             $plan->choose(EncryptedResults::VARIABLE, true, EncryptedResults::SETTING);
+        }
+        if ($isNew && config(JobLog::SETTING) === null) {
+            $plan->choose(JobLog::VARIABLE, 'info', JobLog::SETTING);
         }
     }
 

@@ -17,11 +17,13 @@ use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
+use Pogod\Attempts\Report;
 use Pogod\Laravel\Databases;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Reports\Result;
 use Pogod\Laravel\Steps\JobSteps;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
@@ -163,6 +165,12 @@ class PogodJob extends Job implements JobContract
     public function keptSteps(): Kept
     {
         return $this->kept ??= Kept::ofFailed($this->attempt, Node::gateway(), $this->queue, $this->getJobId());
+    }
+
+    /** @internal */
+    public function attemptReport(): Report
+    {
+        return $this->attempt->report();
     }
 
     /** @internal */
@@ -403,6 +411,9 @@ class PogodJob extends Job implements JobContract
         $isDone = $this->isDeleted() && ($this->phase === Phase::Delivered || $this->phase === Phase::Returned);
         if ($isLate && !$isRecorded && !$isDone && !$this->hasSteps()) {
             rescue(fn () => LateFailure::recordAnywhere($this, $cause));
+        }
+        if ($isRecorded) {
+            rescue(fn () => Result::correctState($this, 'failed', Reason::of($cause)));
         }
 
         $this->outcome = $isRecorded ? Outcome::ack() : Outcome::fail(Reason::of($cause));

@@ -19,6 +19,16 @@ final class RawPayload
         return (array) json_decode($short ?? $payload, true);
     }
 
+    /**
+     * As for Laravel, the payload says so, and not the class.
+     *
+     * @param array<mixed> $decoded all of it, not its outline
+     */
+    public static function isEncrypted(array $decoded): bool
+    {
+        return !str_starts_with($decoded['data']['command'] ?? 'O:', 'O:');
+    }
+
     /** Adds a member at the end of a job's JSON object, and leaves the rest byte for byte. */
     public static function with(string $payload, string $member, mixed $value): string
     {

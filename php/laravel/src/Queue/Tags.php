@@ -11,12 +11,14 @@ use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Support\Arr;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\Reports\Tracking;
 use ReflectionClass;
 use Stringable;
 use Traversable;
 
 /**
  * Finds the tags of a job: what its tags() says, or else the models in its properties, as App\Models\User:1.
+ * Its handle and its recipients are added.
  *
  * @internal
  */
@@ -28,6 +30,22 @@ final class Tags
     /** @return array<mixed> Options makes them fit for the node */
     public static function of(object $job): array
     {
+        $handle = (array) Tracking::handleOf($job)?->tag();
+        $isMail = $job instanceof SendQueuedMailable || $job instanceof SendQueuedNotifications;
+        $recipients = $isMail ? Recipients::tagsOf($job) : [];
+
+        // The last tags are cut off, so a long list of recipients comes after the job's own.
+        return [...$handle, ...array_slice($recipients, 0, 1), ...self::ofJob($job), ...array_slice($recipients, 1)];
+    }
+
+    public static function ofBatch(string $id): string
+    {
+        return "batch:$id";
+    }
+
+    /** @return array<mixed> */
+    private static function ofJob(object $job): array
+    {
         $own = self::hasTags($job) ? $job->tags() : [];
         $own = $own instanceof Traversable ? Collection::make($own)->all() : Arr::wrap($own);
 
@@ -38,11 +56,6 @@ final class Tags
             $job instanceof BroadcastEvent => self::ofWrapped($job->event),
             default => self::ofModels(get_mangled_object_vars($job)),
         };
-    }
-
-    public static function ofBatch(string $id): string
-    {
-        return "batch:$id";
     }
 
     /** @return list<string> */

@@ -37,10 +37,7 @@ final class Worker extends LaravelWorker
     /** PHP has the constant only with pcntl. */
     private const SIGTERM = 15;
 
-    /**
-     * pogod keeps the last KiB of an earlier attempt's output. A longer trace would lose its message, or the line
-     * before it that names the step.
-     */
+    /** pogod keeps the last KiB of an earlier attempt's output. A longer trace would lose its message. */
     private const TRACE_BYTES = 850;
 
     private readonly string $connection;

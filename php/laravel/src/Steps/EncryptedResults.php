@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Steps;
 
 use Illuminate\Support\Facades\Crypt;
 use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\RawPayload;
 use Pogod\Steps\Value;
 
 /**
@@ -18,7 +19,7 @@ final class EncryptedResults
     public const VARIABLE = 'POGOD_STEPS_ENCRYPT';
     public const SETTING = 'queue.connections.pogod.steps_encrypt';
 
-    private const MEMBER = 'pogodEncrypted';
+    public const MEMBER = 'pogodEncrypted';
 
     /** The JSON that pogod is to keep for that of a result. */
     public static function seal(PogodJob $job, string $result): string
@@ -36,9 +37,8 @@ final class EncryptedResults
         return $isSealed ? Value::decode(Crypt::decrypt($kept[self::MEMBER], unserialize: false)) : $kept;
     }
 
-    /** As for Laravel, the payload says so, and not the class. */
     private static function isEncrypted(?object $job): bool
     {
-        return $job instanceof PogodJob && !str_starts_with($job->payload()['data']['command'] ?? 'O:', 'O:');
+        return $job instanceof PogodJob && RawPayload::isEncrypted($job->payload());
     }
 }

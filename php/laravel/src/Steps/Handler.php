@@ -14,9 +14,11 @@ use Illuminate\Notifications\Notification;
 use Illuminate\Queue\Jobs\FakeJob;
 use Illuminate\Queue\Jobs\SyncJob;
 use Illuminate\Support\Facades\Log;
+use Pogod\Attempts\Report;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\Postponement;
+use Pogod\Laravel\Reports\JobReport;
 use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\StepsFake;
 use Pogod\Steps;
@@ -62,8 +64,8 @@ final class Handler
             $job instanceof PogodJob => self::kept($handler, $job),
 
             // One payload is one run. Without one, nothing tells a second call of handle() from the first.
-            $job instanceof SyncJob && $job->uuid() !== null => self::give($handler, self::inline()),
-            $job === null, $job instanceof SyncJob, $job instanceof FakeJob => self::inline(),
+            $job instanceof SyncJob && $job->uuid() !== null => self::give($handler, self::inline($job)),
+            $job === null, $job instanceof SyncJob, $job instanceof FakeJob => self::inline($job ?? $handler),
 
             default => throw new StepException(
                 $handler::class . " has steps, which the connection [{$job->getConnectionName()}] cannot keep: "
@@ -79,6 +81,12 @@ final class Handler
         self::$local ??= new WeakMap();
 
         return self::$local[$handler->job ?? $handler] = $steps;
+    }
+
+    /** Null unless StepsFake runs the job. */
+    public static function fakedReport(object $job): ?Report
+    {
+        return (self::$local[$job] ?? null)?->fakedReport();
     }
 
     /** @param callable(): mixed $work */
@@ -128,7 +136,7 @@ final class Handler
         }
         Log::warning($why);
 
-        return self::inline();
+        return self::inline($message);
     }
 
     /** Once the handler has ended, no step runs. */
@@ -141,9 +149,9 @@ final class Handler
         }));
     }
 
-    private static function inline(): Steps
+    private static function inline(object $job): Steps
     {
-        return new Steps(new InlineJournal());
+        return new Steps(new InlineJournal(JobReport::of($job)));
     }
 
     /** By Carbon's clock, which a test may have set. */

@@ -11,6 +11,7 @@ use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\RawPayload;
+use Pogod\Laravel\Reports\Result;
 use Pogod\Node\Code;
 use Pogod\Outbox\Report;
 
@@ -63,6 +64,7 @@ final class Standby
         } elseif ($verdict === Verdict::Drop) {
             $name = Report::plain($job->resolveName());
             Log::info("pogod has dropped $name as a duplicate: another job had its lock.");
+            Result::correctState($job, 'unknown');
             $job->delete();
         }
 

@@ -1,0 +1,43 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Illuminate\Queue\InteractsWithQueue;
+use Pogod\Laravel\Reports\JobReport;
+use Pogod\Laravel\Reports\Result;
+
+/** For jobs and queued listeners that say how far they are, or leave a result. Other drivers only check the values. */
+trait Reports
+{
+    use InteractsWithQueue;
+
+    /**
+     * Is a property so that it is serialized with a chain.
+     *
+     * @internal
+     */
+    public string $pogodHandle;
+
+    /**
+     * Says how far the job is. Call it as often as you like: pogod writes the latest value once a second.
+     *
+     * @throws \ValueError for a number below 0, or a message of over 1,024 bytes
+     */
+    public function progress(int|float $done, int|float|null $total = null, string $message = ''): void
+    {
+        JobReport::of($this->job ?? $this)->setProgress($done, $total, $message);
+    }
+
+    /**
+     * Sets what the job leaves if this attempt completes it.
+     *
+     * @throws \ValueError     for a value that is not fit for JSON, or has over 1 MiB as that; encrypted, 512 KiB
+     * @throws \LogicException within a step
+     */
+    public function result(mixed $value): void
+    {
+        JobReport::of($this->job ?? $this)->setResult(Result::toKeep($this, $this->job, $value));
+    }
+}

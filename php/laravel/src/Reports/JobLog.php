@@ -1,0 +1,134 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Reports;
+
+use Illuminate\Log\Events\MessageLogged;
+use Illuminate\Log\Logger;
+use Illuminate\Queue\Jobs\Job;
+use Illuminate\Support\Collection;
+use Monolog\Formatter\LineFormatter;
+use Monolog\Handler\ErrorLogHandler;
+use Monolog\Handler\NullHandler;
+use Monolog\Handler\StreamHandler;
+use Monolog\Handler\TestHandler;
+use Monolog\Logger as Monolog;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\RawPayload;
+use Pogod\Laravel\Queue\Worker;
+use Throwable;
+
+/**
+ * Copies what a job logs to its output.
+ *
+ * Laravel's event names neither the channel nor the job, so both are taken from the call stack. A job that logs nothing
+ * then pays nothing, and no line can reach another job.
+ *
+ * @internal
+ */
+final class JobLog
+{
+    public const VARIABLE = 'POGOD_JOB_LOG';
+    public const SETTING = 'queue.connections.pogod.job_log';
+
+    private const LEVELS = ['debug', 'info', 'notice', 'warning', 'error', 'critical', 'alert', 'emergency'];
+
+    private bool $isCopying = false;
+
+    /** @param value-of<self::LEVELS> $level the lowest that is copied */
+    private function __construct(private readonly string $level)
+    {
+    }
+
+    public static function listen(): void
+    {
+        $setting = config(self::SETTING);
+        $switch = filter_var($setting, FILTER_VALIDATE_BOOL, FILTER_NULL_ON_FAILURE);
+        if ($switch === false) {
+            return;
+        }
+
+        $level = $switch ? 'info' : strtolower((string) $setting);
+        if (in_array($level, self::LEVELS, true)) {
+            app('events')->listen(MessageLogged::class, (new self($level))->hear(...));
+        } else {
+            error_log('pogod: ' . self::VARIABLE . " is ignored: \"$level\" is no log level, such as info");
+        }
+    }
+
+    private function hear(MessageLogged $event): void
+    {
+        if ($this->isCopying) { // a value of the context may log when it is read
+            return;
+        }
+
+        $this->isCopying = true;
+        try {
+            $this->copy($event);
+        } catch (Throwable) {
+            // The channel has the line, and its copy must not fail the job.
+        } finally {
+            $this->isCopying = false;
+        }
+    }
+
+    private function copy(MessageLogged $event): void
+    {
+        $frames = debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT | DEBUG_BACKTRACE_IGNORE_ARGS);
+        $callers = new Collection(array_column($frames, 'object'));
+        $jobs = $callers->whereInstanceOf(Job::class); // one may run another by dispatchSync()
+        $job = $jobs->whereInstanceOf(PogodJob::class)->first();
+        if ($job === null || $jobs->contains(static fn (Job $one): bool => RawPayload::isEncrypted($one->payload()))) {
+            return;
+        }
+
+        $channel = $callers->whereInstanceOf(Logger::class)->first()?->getLogger();
+        if (!$channel instanceof Monolog || !self::reaches($event, $channel, self::writes(...))) {
+            return;
+        }
+        if (self::reaches($event, $channel, self::prints(...)) && $callers->whereInstanceOf(Worker::class)->all()) {
+            return;
+        }
+
+        // The channel's processors stay, because they may remove secrets.
+        $lines = new TestHandler($this->level);
+        $lines->setFormatter(self::formatter());
+        (clone $channel)->setHandlers([$lines])->log($event->level, $event->message, $event->context);
+        foreach ($lines->getRecords() as $record) {
+            $job->attemptReport()->log(rtrim($record['formatted']));
+        }
+    }
+
+    /** @param callable(object): bool $kind chooses among the channel's handlers */
+    private static function reaches(MessageLogged $event, Monolog $channel, callable $kind): bool
+    {
+        $handlers = array_values(array_filter($channel->getHandlers(), $kind));
+
+        return (clone $channel)->setHandlers($handlers)->isHandling(Monolog::toMonologLevel($event->level));
+    }
+
+    /** By default, Laravel logs deprecations to a channel that drops them. */
+    private static function writes(object $handler): bool
+    {
+        return !$handler instanceof NullHandler;
+    }
+
+    /** Whether a node has the line in its worker's output already. php://stderr only reaches the node's log. */
+    private static function prints(object $handler): bool
+    {
+        return $handler instanceof StreamHandler
+            ? $handler->getUrl() === 'php://output'
+            : $handler instanceof ErrorLogHandler && !ini_get('error_log');
+    }
+
+    private static function formatter(): LineFormatter
+    {
+        $format = '[%datetime%] %level_name%: %message% %context%';
+        $formatter = new LineFormatter($format, 'H:i:sP', ignoreEmptyContextAndExtra: true);
+        $formatter->setMaxNormalizeDepth(5);
+        $formatter->setMaxNormalizeItemCount(20);
+
+        return $formatter;
+    }
+}

@@ -1,0 +1,75 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Reports;
+
+use Illuminate\Contracts\Queue\ShouldBeEncrypted;
+use Illuminate\Support\Facades\Crypt;
+use Pogod\Attempts\Report;
+use Pogod\JobStatus;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\RawPayload;
+use Pogod\Laravel\Steps\EncryptedResults;
+use Pogod\Steps\Value;
+use ValueError;
+
+/**
+ * What pogod keeps as a job's result: the value, its encrypted form, or the true state of a job that was only acked.
+ *
+ * @internal
+ */
+final class Result
+{
+    private const ENCRYPTED = EncryptedResults::MEMBER;
+    private const STATE = 'pogodState';
+
+    /** Laravel's encryption makes 16 bytes of 9, and that must fit into 1 MiB. */
+    private const MOST_BYTES_TO_ENCRYPT = 512 << 10;
+
+    /** @param object|null $job the driver's */
+    public static function toKeep(object $handler, ?object $job, mixed $value): mixed
+    {
+        $json = Report::encode($value);
+
+        // A value may come from a visitor, and must not pass for one of the other forms.
+        $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . self::STATE . ')":/', $json) === 1;
+        $isSecret = $handler instanceof ShouldBeEncrypted
+            || ($job instanceof PogodJob && RawPayload::isEncrypted($job->payload()));
+        if (!$isSecret && !$isAmbiguous) {
+            return $value;
+        }
+
+        if (strlen($json) > self::MOST_BYTES_TO_ENCRYPT) {
+            throw new ValueError('an encrypted result has ' . strlen($json)
+                . ' bytes as JSON, and may have 512 KiB: store it, and give its path');
+        }
+
+        return $job instanceof PogodJob ? [self::ENCRYPTED => Crypt::encrypt($json, serialize: false)] : $value;
+    }
+
+    /** For a job that is acked although it is not done. Its handle must not say `completed`. */
+    public static function correctState(PogodJob $job, string $state, ?string $error = null): void
+    {
+        if (Tracking::handleIn((array) ($job->payload()['tags'] ?? [])) !== null) {
+            $job->attemptReport()->setResult([self::STATE => [$state, $error]]);
+        }
+    }
+
+    /** The status for the application, of that which pogod has given. */
+    public static function open(JobStatus $status): JobStatus
+    {
+        $kept = $status->result;
+        $members = is_array($kept) ? array_keys($kept) : [];
+        if ($members === [self::ENCRYPTED]) {
+            return $status->withResult(Value::decode(Crypt::decrypt($kept[self::ENCRYPTED], unserialize: false)));
+        }
+        if ($members === [self::STATE]) {
+            [$state, $error] = $kept[self::STATE];
+
+            return new JobStatus($state, $status->progress, error: $error, attempts: $status->attempts);
+        }
+
+        return $status;
+    }
+}
