@@ -128,8 +128,7 @@ final class ReportsTest extends StepsTestCase
             Log::build(['driver' => 'errorlog'])->info('to error_log');
             Log::build(['driver' => 'monolog', 'handler' => 'Monolog\Handler\NullHandler'])->error('dropped');
 
-            Log::pushProcessor(fn (mixed $record): mixed =>
-                is_array($record) ? ['context' => []] + $record : $record->with(context: []));
+            Log::pushProcessor(fn (object $record): object => $record->with(context: []));
             Log::info('login', ['password' => 'secret']);
             Queue::after(fn (): mixed => Log::info('between jobs'));
         }));
