@@ -5,7 +5,9 @@ declare(strict_types=1);
 namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 
 use Pogod\Client;
+use Pogod\Symfony\Jobs;
 use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Reports;
 use Pogod\Symfony\Signals;
 use Pogod\Symfony\Steps;
 use Pogod\Symfony\Steps\DispatchMiddleware;
@@ -21,6 +23,8 @@ return static function (ContainerConfigurator $container): void {
 
     // These are public, so that a test finds them also if nothing else uses them.
     $services->set(Steps::class)->public()->args([service(Running::class)]);
+    $services->set(Reports::class)->public();
+    $services->set(Jobs::class)->public()->args([service(Client::class)]);
     $services->set(Signals::class)->public()
         ->args([abstract_arg('the transports'), service(Client::class), service(Running::class)]);
 

@@ -7,6 +7,8 @@ namespace Pogod\Symfony;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Symfony\Lock\StoresPass;
+use Pogod\Symfony\Logs\JobLog;
+use Pogod\Symfony\Logs\LogsPass;
 use Pogod\Symfony\Messenger\TransportsPass;
 use Pogod\Symfony\Outbox\AfterBus\AfterBusPass;
 use Pogod\Symfony\Outbox\OutboxesPass;
@@ -38,6 +40,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         $container->addCompilerPass(new LocksPass());
         $container->addCompilerPass(new OutboxesPass(), priority: 64);
         $container->addCompilerPass(new ConnectionsPass(), priority: 64);
+        $container->addCompilerPass(new LogsPass(), priority: -64);
     }
 
     public function boot(): void
@@ -64,6 +67,12 @@ final class PogodSymfonyBundle extends AbstractBundle
 
         $steps = $definition->rootNode()->children()->booleanNode('steps_strict')->defaultFalse();
         $steps->info('Whether a step fails that returns with changes that are not flushed or committed.');
+
+        $log = $definition->rootNode()->children()->scalarNode('job_log')->defaultFalse();
+        $log->info("The level from which a job's page shows what its handlers have logged.")->example('info');
+        $log->validate()
+            ->ifNotInArray([false, null, '', ...JobLog::LEVELS])
+            ->thenInvalid('%s is no log level, such as "info".');
     }
 
     /** @param array<string, mixed> $config */
@@ -88,6 +97,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         $builder->setParameter(OutboxesPass::STRICT, $config['outbox_strict']);
         $builder->setParameter(OutboxesPass::FALLBACK, $config['outbox_fallback']);
         $builder->setParameter('pogod.steps_strict', $config['steps_strict']);
+        $builder->setParameter(LogsPass::SETTING, $config['job_log']);
         if ($config['outbox'] !== []) {
             $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
             $container->import('../config/outbox.php');

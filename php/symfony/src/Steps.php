@@ -72,6 +72,7 @@ final class Steps
 
     /**
      * For a test: runs one job up to its first sleep or wait. The fake lets it go on, and so does the service Signals.
+     * It also has what the handler has given to Reports.
      *
      * @param callable(): mixed $handle calls the handler
      * @param Fake              $fake   one that has early signals, or the steps of an attempt that has thrown

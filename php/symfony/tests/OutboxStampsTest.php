@@ -11,6 +11,26 @@ use Pogod\Symfony\Tests\Support\Project;
 /** Messenger's stamps that meet the outbox, and the warnings about messages that it cannot protect. */
 final class OutboxStampsTest extends OutboxTestCase
 {
+    public function testHandleIsKnownFromTheCommitOn(): void
+    {
+        if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) {
+            $this->markTestSkipped('That node finds no job by a handle.');
+        }
+
+        $this->assertSame(['unknown', 'ready'], $this->evaluate(<<<'PHP'
+            $shop->migrate();
+            $stamp = new Pogod\Symfony\Stamp\HandleStamp();
+            $state = fn () => $container->get(Pogod\Symfony\Jobs::class)->job($stamp->handle)->state;
+
+            $db->beginTransaction();
+            $shop->send('a', $stamp);
+            $before = $state();
+            $db->commit();
+
+            return [$before, $state()];
+            PHP));
+    }
+
     #[TestWith(['pogod://'])]
     #[TestWith(['sqlite:var/locks.db'])]
     public function testTheLockOfADeduplicateStampEndsWithItsRow(string $store): void

@@ -235,7 +235,8 @@ final class StepsTest extends TestCase
             PHP);
 
         $history = $this->awaitJobs(1, 'failed')[0]['history'];
-        $this->assertSame('charge card', end($history)['failed_step'] ?? null);
+        $name = getenv('RELEASED_NODE') === '0.5' ? 'charge card' : "charge\ncard"; // that node reads it from a line
+        $this->assertSame($name, end($history)['failed_step'] ?? null);
     }
 
     public function testSkippedCopyStillGoesOnFromItsStep(): void

@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Messenger;
 
 use Pogod\Attempts\Attempt;
 use Pogod\Pushes\Succession;
+use Pogod\Symfony\Reports\HandlerResults;
 use Pogod\Symfony\Stamp\UniqueKeyStamp;
 use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Envelope;
@@ -39,6 +40,7 @@ final class JobStamp implements NonSendableStampInterface
         public readonly ?string $reason = null,
         public readonly int $retries = 0,
         public readonly bool $isHandedOver = false,
+        public readonly HandlerResults $results = new HandlerResults(),
     ) {
     }
 

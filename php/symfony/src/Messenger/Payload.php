@@ -14,10 +14,10 @@ use Symfony\Component\Messenger\Exception\TransportException;
  * without its slashes. The dashboard can show that as a tree, and hide the secrets in it. Any other payload is a body.
  *
  * A message in a failure transport on pogod is two jobs, which name each other by queue and id: the failed one has
- * `copy`, and the copy has `record`. If the failed one has steps, the copy has `resumes` in place of `record`.
+ * `copy`, and the copy has `record`. If the failed one has steps or a handle, the copy has `resumes` instead.
  *
  * `handled` names the handlers that were done when the job went to sleep. It and `resumes` stand for stamps, which not
- * every serializer keeps.
+ * every serializer keeps. `result` is the JSON that a handler has left which is done, while another is not.
  *
  * @internal
  */
@@ -38,6 +38,7 @@ final class Payload
         public readonly ?array $record = null,
         public readonly ?array $resumes = null,
         public readonly array $handled = [],
+        public readonly ?string $result = null,
     ) {
     }
 
@@ -60,6 +61,7 @@ final class Payload
             $fields['record'] ?? null,
             $fields['resumes'] ?? null,
             $fields['handled'] ?? [],
+            $fields['result'] ?? null,
         );
     }
 
@@ -73,11 +75,12 @@ final class Payload
         };
         $more = ['headers' => $this->encoded['headers'] ?? null, 'copy' => $this->copy, 'record' => $this->record];
         $more += ['resumes' => $this->resumes, 'handled' => $this->handled];
+        $result = $this->result === null ? [] : ['result' => $this->result];
 
         try {
             $flags = JSON_THROW_ON_ERROR | JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE;
 
-            return json_encode($fields + array_filter($more), $flags);
+            return json_encode($fields + array_filter($more) + $result, $flags);
         } catch (JsonException $e) {
             throw new TransportException("The headers of the message are no text: {$e->getMessage()}.", 0, $e);
         }

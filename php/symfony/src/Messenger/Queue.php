@@ -22,7 +22,6 @@ use Pogod\Symfony\Stamp\DuplicateStamp;
 use Pogod\Symfony\Stamp\GroupStamp;
 use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Stamp\PriorityStamp;
-use Pogod\Symfony\Stamp\TagsStamp;
 use Pogod\Symfony\Stamp\UniqueKeyStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
@@ -212,13 +211,12 @@ final class Queue
     private function pushOf(Envelope $envelope, Payload $payload, ?Closure $then = null): Push
     {
         $class = get_debug_type($envelope->getMessage());
-        $tags = array_merge(...array_column($envelope->all(TagsStamp::class), 'tags'));
         $options = [
             'name' => strlen($class) <= self::NAME_BYTES ? $class : null,
             'delay' => self::delayOf($envelope) ?: null,
             'priority' => $envelope->last(PriorityStamp::class)?->priority,
             'group' => $envelope->last(GroupStamp::class)?->group,
-            'tags' => array_values(array_unique($tags)) ?: null,
+            'tags' => Tags::of($envelope, $payload) ?: null,
             'timeout' => $this->dsn->timeout,
             'unique_key' => $this->keyOf($envelope, $payload),
             // Messenger decides when a message has failed.

@@ -106,6 +106,8 @@ class Transport implements
             return [];
         }
 
+        $stamp->results->restore($payload->result, $job->attempt->report());
+
         return [$envelope];
     }
 
@@ -133,7 +135,7 @@ class Transport implements
 
     public function reject(Envelope $envelope): void
     {
-        // A command has deleted the copy of a message with steps, so its failed job goes too.
+        // A command has deleted the copy of a message with steps or a handle, so its failed job goes too.
         $stamp = JobStamp::of($envelope);
         $failed = $envelope->last(FailedJobStamp::class);
         $isSentAgain = $this->deliveries->sentOn($stamp)->isSentAgain;
@@ -211,10 +213,11 @@ class Transport implements
     {
         $failed = $envelope->last(FailedJobStamp::class);
         $encoded = $this->serializer->encode($envelope->withoutAll(FailedJobStamp::class)->withoutAll(JobStamp::class));
+        $result = $envelope->last(JobStamp::class)?->results->toCarry($envelope->all(HandledStamp::class));
 
         return $failed
-            ? new Payload($encoded, resumes: [$failed->queue, $failed->job])
-            : new Payload($encoded, record: $record);
+            ? new Payload($encoded, resumes: [$failed->queue, $failed->job], result: $result)
+            : new Payload($encoded, record: $record, result: $result);
     }
 
     private function push(Envelope $envelope, ?JobStamp $from): Envelope
@@ -310,9 +313,9 @@ class Transport implements
     private function failedPayload(Envelope $envelope, JobStamp $stamp, ?array $copy): ?string
     {
         try {
-            $encoded = $this->encode($envelope->with(new RedeliveryStamp(0)))->encoded;
+            $next = $this->encode($envelope->with(new RedeliveryStamp(0)));
 
-            return (new Payload($encoded, $copy, resumes: $stamp->payload->resumes))->text();
+            return (new Payload($next->encoded, $copy, null, $stamp->payload->resumes, result: $next->result))->text();
         } catch (Throwable) { // the handler has put something into its message that cannot be serialized
             return null;
         }

@@ -16,6 +16,9 @@ use Symfony\Component\DependencyInjection\Reference;
  */
 final class BusesPass implements CompilerPassInterface
 {
+    /** A decorator around ours might list all handlers before the first one runs. */
+    private const OUTERMOST = -4096;
+
     public function process(ContainerBuilder $container): void
     {
         // FailedJobs makes the handlers of a failed message to look at them, which may be what has ended PHP.
@@ -25,7 +28,7 @@ final class BusesPass implements CompilerPassInterface
             if ($container->hasParameter("$bus.middleware")) {
                 self::addMiddleware($container, $bus);
                 $container->register("$bus.pogod.handlers_locator", HandlersLocator::class)
-                    ->setDecoratedService("$bus.messenger.handlers_locator")
+                    ->setDecoratedService("$bus.messenger.handlers_locator", priority: self::OUTERMOST)
                     ->setArguments([new Reference('.inner')])
                     ->setTags($tags);
             }

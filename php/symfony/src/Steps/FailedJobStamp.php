@@ -7,7 +7,7 @@ namespace Pogod\Symfony\Steps;
 use Symfony\Component\Messenger\Stamp\StampInterface;
 
 /**
- * On a message in a failure transport: the failed job that has its steps. Failure transports store this class's name.
+ * On a message in a failure transport: the failed job with its steps or its handle. Transports store this class's name.
  *
  * @internal
  */

@@ -8,6 +8,8 @@ use Closure;
 use Pogod\Attempts\Attempt;
 use Pogod\Client;
 use Pogod\Symfony\Messenger\JobStamp;
+use Pogod\Symfony\Stamp\HandleStamp;
+use Pogod\Symfony\Stamp\SuspendedStamp;
 use Pogod\Symfony\Steps;
 use Psr\Container\ContainerInterface;
 use Psr\Log\LoggerInterface;
@@ -17,6 +19,7 @@ use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Handler\HandlersLocatorInterface;
+use Symfony\Component\Messenger\Stamp\ConsumedByWorkerStamp;
 use Symfony\Component\Messenger\Stamp\ReceivedStamp;
 use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
@@ -24,8 +27,8 @@ use Throwable;
 use WeakMap;
 
 /**
- * A failure transport gets a copy of a message, but the steps stay with the failed job. So such a copy is never
- * handled. It names that job, and its retry is a retry of the job.
+ * A failure transport gets a copy of a message, but its steps and its handle stay with the failed job. So such a copy
+ * is never handled. It names that job, and its retry is a retry of the job.
  *
  * @internal
  */
@@ -74,7 +77,7 @@ final class FailedJobs
         $this->stepped[$attempt] = true;
     }
 
-    /** For a message that has failed for good. Null: it has nothing to do with steps, and its copy can run. */
+    /** For a message that has failed for good. Null: it has neither steps nor a handle, and its copy can run. */
     public function stampFor(Envelope $envelope, JobStamp $stamp): ?FailedJobStamp
     {
         if (!self::isOriginal($envelope, $stamp)) {
@@ -82,17 +85,33 @@ final class FailedJobs
         }
 
         // It may have failed before its first step, or by a crash, of which this process knows nothing.
-        return isset($this->stepped[$stamp->attempt]) || $this->hasHandlerWithSteps($envelope) || self::hasKept($stamp)
-            ? new FailedJobStamp($stamp->queue, $stamp->job)
-            : null;
+        $needsItsJob = $envelope->last(HandleStamp::class)
+            || isset($this->stepped[$stamp->attempt])
+            || $this->hasHandlerWithSteps($envelope)
+            || self::hasKept($stamp);
+
+        return $needsItsJob ? new FailedJobStamp($stamp->queue, $stamp->job) : null;
+    }
+
+    /** Retries the failed job of a copy that a worker has received. Null: the message is no such copy. */
+    public function resume(Envelope $envelope): ?Envelope
+    {
+        $failed = $envelope->last(FailedJobStamp::class);
+        if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class)) {
+            return null;
+        }
+
+        $this->retry($envelope, $failed);
+
+        return $envelope->with(new SuspendedStamp());
     }
 
     /** @throws TransportException|UnrecoverableMessageHandlingException if the job is not retried */
-    public function retry(Envelope $copy, FailedJobStamp $failed): void
+    private function retry(Envelope $copy, FailedJobStamp $failed): void
     {
         if (!$this->hasRetryLeft($copy)) {
             throw new UnrecoverableMessageHandlingException(
-                'This message has used up the retries of the failure transport. To go on from its failed step, run '
+                'This message has used up the retries of the failure transport. To retry its job, run '
                 . "\"pogod queue retry $failed->queue $failed->job\".",
             );
         }
@@ -100,16 +119,16 @@ final class FailedJobs
         $answer = ($this->client)()->node()->retryFailed($failed->queue, $failed->job);
         if (!$answer->isAccepted()) {
             $why = $answer->says('gone')
-                ? 'it was retried already, or was removed. To do all steps again, dispatch the message anew.'
+                ? 'it was retried already, or was removed. To start over, dispatch the message anew.'
                 : $answer->message;
 
             throw new TransportException(
-                "The steps of this message are with the failed job $failed->job of \"$failed->queue\", but $why",
+                "This message belongs to the failed job $failed->job of \"$failed->queue\", but $why",
                 $answer->code,
             );
         }
 
-        $this->logger->notice('The message goes on from its failed step, as job {job} of "{queue}".', [
+        $this->logger->notice('The message goes on as job {job} of "{queue}".', [
             'job' => $answer->id,
             'queue' => $failed->queue,
         ]);

@@ -7,6 +7,8 @@ namespace Pogod\Symfony\Steps;
 use LogicException;
 use Pogod\Steps;
 use Pogod\Steps\Fake;
+use Pogod\Symfony\Reports\HandlerReport;
+use Pogod\Symfony\Reports\HandlerResults;
 use Pogod\Symfony\SignalOutcome;
 use Pogod\Symfony\Stamp\UniqueKeyStamp;
 use Symfony\Component\Messenger\Envelope;
@@ -24,6 +26,7 @@ final class FakeJob
 {
     private ?Envelope $envelope = null;
     private int $attempts = 0;
+    private ?string $carriedResult = null;
 
     /** @var list<HandledStamp> */
     private array $handled = [];
@@ -37,7 +40,10 @@ final class FakeJob
 
     public function call(callable $handle): void
     {
-        $this->run(fn (HandlerSteps $attempt): mixed => $this->running->within($attempt, $handle));
+        $this->run(function (HandlerSteps $attempt) use ($handle): void {
+            $report = new HandlerReport($this->fake->report());
+            $report->during(fn (): mixed => $this->running->within($attempt, $handle));
+        });
     }
 
     public function dispatch(MessageBusInterface $bus, Envelope $envelope): void
@@ -48,10 +54,15 @@ final class FakeJob
         $envelope = $envelope->withoutAll(DeduplicateStamp::class)->with(new TransportNamesStamp([]));
 
         $this->run(function (HandlerSteps $attempt) use ($bus, $envelope): void {
+            $results = new HandlerResults();
+            $results->restore($this->carriedResult, $this->fake->report());
+            $report = new HandlerReport($this->fake->report(), $results);
+
             try {
-                $bus->dispatch($envelope->with($attempt, ...$this->handled));
+                $bus->dispatch($envelope->with($attempt, $report, ...$this->handled));
             } finally {
                 $this->handled = $attempt->handled ?: $this->handled;
+                $this->carriedResult = $results->toCarry($this->handled);
             }
         });
     }

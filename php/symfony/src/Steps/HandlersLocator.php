@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use Pogod\Symfony\Reports\HandlerReport;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Handler\HandlersLocatorInterface;
 
@@ -20,7 +21,8 @@ final class HandlersLocator implements HandlersLocatorInterface
 
     public function getHandlers(Envelope $envelope): iterable
     {
-        return $envelope->last(HandlerSteps::class)?->follow(fn (): iterable => $this->inner->getHandlers($envelope))
-            ?? $this->inner->getHandlers($envelope);
+        $list = fn (): iterable => $this->inner->getHandlers($envelope);
+
+        return HandlerReport::follow($envelope, $envelope->last(HandlerSteps::class)?->follow($list) ?? $list());
     }
 }

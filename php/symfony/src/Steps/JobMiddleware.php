@@ -11,7 +11,6 @@ use Pogod\Steps\DeferringJournal;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Messenger\Payload;
-use Pogod\Symfony\Stamp\SuspendedStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Middleware\MiddlewareInterface;
@@ -36,10 +35,8 @@ final class JobMiddleware implements MiddlewareInterface
         if (!$envelope->last(ConsumedByWorkerStamp::class)) {
             return $stack->next()->handle($envelope, $stack);
         }
-        if ($failed = $envelope->last(FailedJobStamp::class)) {
-            $this->failedJobs->retry($envelope, $failed);
-
-            return $envelope->with(new SuspendedStamp());
+        if ($resumed = $this->failedJobs->resume($envelope)) {
+            return $resumed;
         }
 
         $stamp = $envelope->last(JobStamp::class);
@@ -79,7 +76,8 @@ final class JobMiddleware implements MiddlewareInterface
      */
     private static function keepHandled(HandlerSteps $steps, JobStamp $stamp): int
     {
-        $payload = new Payload($stamp->payload->encoded, handled: self::names($steps->handled));
+        $result = $stamp->results->toCarry($steps->handled);
+        $payload = new Payload($stamp->payload->encoded, handled: self::names($steps->handled), result: $result);
         $outcome = Outcome::releaseAs($payload->text(), 0.0, 'Its handlers without steps are done');
         $code = $stamp->attempt->end($outcome)->code;
         if ($code === Code::TOO_LARGE) {

@@ -10,6 +10,7 @@ use Symfony\Component\DependencyInjection\Argument\IteratorArgument;
 use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Definition;
+use Symfony\Component\DependencyInjection\Reference;
 use Symfony\Component\Messenger\MessageBus;
 
 /**
@@ -20,7 +21,7 @@ use Symfony\Component\Messenger\MessageBus;
  */
 final class UnusedPass implements CompilerPassInterface
 {
-    private const MIDDLEWARE = [DispatchMiddleware::class, JobMiddleware::class, HandlersMiddleware::class];
+    private const MIDDLEWARE = [DispatchMiddleware::class, HandlersMiddleware::class];
 
     public function process(ContainerBuilder $container): void
     {
@@ -31,6 +32,10 @@ final class UnusedPass implements CompilerPassInterface
         }
 
         $container->getDefinition(Running::class)->setArgument(0, false);
+        $container->getDefinition(JobMiddleware::class)
+            ->setClass(ResumeMiddleware::class)
+            ->setArguments([new Reference(FailedJobs::class)]);
+
         foreach ($container->getDefinitions() as $definition) { // a decorator has taken the id and the tag of its bus
             if ($definition->getClass() === MessageBus::class) {
                 self::removeMiddleware($container, $definition);

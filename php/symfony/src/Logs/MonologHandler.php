@@ -1,0 +1,77 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Logs;
+
+use Monolog\Handler\AbstractHandler;
+use Monolog\Handler\ErrorLogHandler;
+use Monolog\Handler\Handler;
+use Monolog\Handler\HandlerInterface;
+use Monolog\Handler\StreamHandler;
+use Monolog\Logger;
+use Monolog\LogRecord;
+
+/**
+ * The first handler of each of Monolog's channels. It lets every record go on. A record of Monolog 2 is an array.
+ *
+ * @internal
+ */
+final class MonologHandler extends Handler
+{
+    private const CONSOLE_HANDLER = 'Symfony\Bridge\Monolog\Handler\ConsoleHandler';
+    private const FRAMEWORK_CHANNELS = [
+        'cache', 'deprecation', 'doctrine', 'event', 'http_client', 'lock', 'mailer', 'messenger', 'php',
+    ];
+
+    /** @param list<HandlerInterface> $others those that follow it */
+    public function __construct(private readonly JobLog $log, private readonly array $others)
+    {
+    }
+
+    public function isHandling(array|LogRecord $record): bool
+    {
+        return $this->log->takes(self::levelOf($record));
+    }
+
+    public function handle(array|LogRecord $record): bool
+    {
+        $level = self::levelOf($record);
+        $isNoise = JobLog::isRoutine($level) && in_array($record['channel'], self::FRAMEWORK_CHANNELS, true);
+        if ($this->log->takes($level) && !$isNoise && !$this->willBeInOutput($record)) {
+            $this->log->add($level, $record['message'], $record['context']);
+        }
+
+        return false;
+    }
+
+    private static function levelOf(array|LogRecord $record): string
+    {
+        return strtolower(is_array($record) ? Logger::getLevelName($record['level']) : $record->level->name);
+    }
+
+    private function willBeInOutput(array|LogRecord $record): bool
+    {
+        foreach (JobLog::hasPrinted() ? $this->others : [] as $handler) {
+            if (!$handler instanceof AbstractHandler || !$handler->isHandling($record)) {
+                continue;
+            }
+            if (self::prints($handler)) {
+                return true;
+            }
+            if (!$handler->getBubble()) {
+                return false;
+            }
+        }
+
+        return false;
+    }
+
+    /** php://stderr and php://stdout are the process's, and not the job's. */
+    private static function prints(AbstractHandler $handler): bool
+    {
+        return is_a($handler, self::CONSOLE_HANDLER)
+            || ($handler instanceof ErrorLogHandler && JobLog::hasErrorLog())
+            || ($handler instanceof StreamHandler && $handler->getUrl() === 'php://output');
+    }
+}
