@@ -77,13 +77,13 @@ func TestDoctrinesTransportBringsTheOutbox(t *testing.T) {
 	}
 }
 
-func TestOnlyANewInstallationGetsStrictSteps(t *testing.T) {
+func TestOnlyANewInstallationGetsStrictStepsAndAJobLog(t *testing.T) {
 	t.Parallel()
 	const bundle = "vendor/pogod/pogod/php/symfony/src/PogodSymfonyBundle.php"
 	for name, all := range map[string]map[string]string{
-		"new":          {bundle: "steps_strict"},
+		"new":          {bundle: "steps_strict job_log"},
 		"older bundle": {bundle: fallbackKey},
-		"installed":    {bundle: "steps_strict", config.DefaultFile: ""},
+		"installed":    {bundle: "steps_strict job_log", config.DefaultFile: ""},
 	} {
 		p := lookAtShop(t, all)
 		for _, change := range p.Changes {
@@ -92,9 +92,12 @@ func TestOnlyANewInstallationGetsStrictSteps(t *testing.T) {
 			}
 		}
 
-		setting := p.read(packagesDir + "/pogod_steps.yaml")
-		if strings.Contains(setting, "steps_strict: true") != (name == "new") {
-			t.Errorf("%s: the setting is %q", name, setting)
+		lines := map[string]string{"pogod_steps.yaml": "steps_strict: true", "pogod_log.yaml": "job_log: info"}
+		for file, line := range lines {
+			setting := p.read(packagesDir + "/" + file)
+			if strings.Contains(setting, line) != (name == "new") {
+				t.Errorf("%s: %s has %q", name, file, setting)
+			}
 		}
 	}
 }

@@ -52,7 +52,8 @@ func (p *Plan) symfonyJobs() jobs {
 		p.Edits = append(p.Edits, "add to "+bundlesFile+": "+bundleClass+"::class => ['all' => true],")
 	}
 
-	p.setStrictSteps()
+	p.setIfNew("pogod_steps.yaml", "steps_strict", strictSteps)
+	p.setIfNew("pogod_log.yaml", "job_log", jobLog)
 
 	j := jobs{
 		script: strings.ReplaceAll(messengerWorker, usualKernel, p.kernelClass()),
@@ -69,13 +70,22 @@ func (p *Plan) symfonyJobs() jobs {
 	return j
 }
 
-// setStrictSteps lets the tests of a new installation find the steps that leave changes unsaved.
-func (p *Plan) setStrictSteps() {
-	const file, key = packagesDir + "/pogod_steps.yaml", "steps_strict"
+const strictSteps = `when@test:
+    pogod:
+        steps_strict: true # a step must flush and commit its own changes
+`
+
+const jobLog = `pogod:
+    job_log: info # from this level on, a job's page shows what it has logged, secrets included; false: nothing
+`
+
+// setIfNew plans a file of the bundle's configuration, for a new installation whose bundle knows the file's key.
+func (p *Plan) setIfNew(name, key, text string) {
+	file := packagesDir + "/" + name
 	if p.Has(config.DefaultFile) || p.Has(file) || !p.bundleKnows(key) {
 		return
 	}
-	p.create(file, "when@test:\n    pogod:\n        "+key+": true # a step must flush and commit its own changes\n")
+	p.create(file, text)
 }
 
 func messengerTables(q queues) string {
