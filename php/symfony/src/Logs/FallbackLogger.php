@@ -46,10 +46,10 @@ final class FallbackLogger extends Logger
     /** Symfony has no getters for the logger's level and stream. */
     private function isInOutput(string $level): bool
     {
-        $usesErrorLog = fn (): bool => !isset($this->handle)
-            && isset($this->minLevelIndex)
-            && constant(Logger::class . '::LEVELS')[$level] >= $this->minLevelIndex;
+        $usesErrorLog = static fn (Logger $logger): bool => !isset($logger->handle)
+            && isset($logger->minLevelIndex)
+            && constant(Logger::class . '::LEVELS')[$level] >= $logger->minLevelIndex;
 
-        return JobLog::hasErrorLog() && Closure::bind($usesErrorLog, $this, Logger::class)();
+        return JobLog::hasErrorLog() && Closure::bind($usesErrorLog, null, Logger::class)($this);
     }
 }

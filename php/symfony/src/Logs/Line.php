@@ -23,19 +23,19 @@ final class Line
 
     private int $values = 0;
 
-    /** @param array<mixed> $context what the message has no placeholder for follows it as JSON */
-    public static function of(string $level, string $message, array $context): string
+    /** @param array<mixed> $context what the template has no placeholder for follows it as JSON */
+    public static function of(string $level, string $template, array $context): string
     {
         $rest = (new self())->members($context);
         $placeholders = [];
         foreach ($rest as $key => $value) {
-            if (str_contains($message, "{{$key}}")) {
+            if (str_contains($template, "{{$key}}")) {
                 $placeholders["{{$key}}"] = is_string($value) ? $value : json_encode($value, self::JSON);
                 unset($rest[$key]);
             }
         }
 
-        $line = sprintf('[%s] %s: %s', date('H:i:sP'), strtoupper($level), strtr($message, $placeholders));
+        $line = sprintf('[%s] %s: %s', date('H:i:sP'), strtoupper($level), strtr($template, $placeholders));
 
         return $rest === [] ? $line : "$line " . json_encode($rest, self::JSON);
     }
