@@ -76,6 +76,7 @@ final class ReportsCoreTest extends RemoteCoreTestCase
 
     #[TestWith(['deny-POST-report', '', 'completed', 'file'])]
     #[TestWith(['refuse-403', '"result"', 'failed', null])]
+    #[TestWith(['refuse-504', 'select', 'completed', 'file'])]
     #[TestWith(['refuse-406', 'select', 'completed', 'file'])]
     #[TestWith(['refuse-413', '"result"', 'failed', null])]
     public function testProxyMakesNoJobRunAgain(string $file, string $text, string $state, ?string $result): void
@@ -86,6 +87,7 @@ final class ReportsCoreTest extends RemoteCoreTestCase
 
         $status = $this->ask(30);
         $this->assertSame([$state, 1, $result], [$status->state, $status->attempts, $status->result]);
+        $this->assertSame(1, $status->progress->done);
     }
 
     public function testBatchIsSettledWithMoreResultsThanFitAnEntry(): void

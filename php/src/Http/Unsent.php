@@ -27,6 +27,12 @@ final class Unsent extends RuntimeException
         return $this->getCode() === 400 || $this->getCode() === 413;
     }
 
+    /** A 4xx that does not ask for a later try. */
+    public function isRejection(): bool
+    {
+        return intdiv($this->getCode(), 100) === 4 && !in_array($this->getCode(), [408, 429], true);
+    }
+
     /** @return array<string, true> the further members of the call's answer */
     public function marks(): array
     {

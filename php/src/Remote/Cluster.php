@@ -58,6 +58,7 @@ final class Cluster
     {
         $patience = $this->isAway ? 0.0 : $patience ?? self::PATIENCE;
         $request = null;
+        $isRejected = false;
         $this->isShutOut = false;
 
         try {
@@ -69,10 +70,11 @@ final class Cluster
             $answer = Answer::of($this->api->failure($e));
             $isFinal = !$e instanceof Lost && $e->isFinal();
             $this->isShutOut = $e instanceof Unsent && in_array($e->getCode(), [401, 403], true);
+            $isRejected = $e instanceof Unsent && $e->isRejection();
         }
         $this->isAway = !$isFinal && ($this->isAway || $patience >= 1);
 
-        return new Reply($answer, $isFinal, $request?->doubt !== null);
+        return new Reply($answer, $isFinal, $request?->doubt !== null, $isRejected);
     }
 
     /**
@@ -114,7 +116,7 @@ final class Cluster
             $reply = $this->call($path, $members, expected: $expected);
             $wasInDoubt = $wasInDoubt || $reply->wasInDoubt;
             if ($reply->isFinal || $this->isShutOut) {
-                return new Reply($reply->answer, $reply->isFinal, $wasInDoubt);
+                return new Reply($reply->answer, $reply->isFinal, $wasInDoubt, $reply->isRejected);
             }
 
             error_log("pogod: a job waits for a node, and goes on trying: {$reply->answer->message}");

@@ -6,12 +6,11 @@ namespace Pogod\Remote;
 
 use Closure;
 use Pogod\Node\Answer;
-use Pogod\Node\Clock;
 use Pogod\Node\Code;
 
 /**
  * Sends an outcome with its attempt's last report. A firewall may block what the job has logged, in any way, and that
- * must not make the job run again. So a body is blamed if it fails between two other calls that a node takes.
+ * must not make the job run again. So the report gets shorter for as long as only smaller calls reach a node.
  *
  * @internal
  */
@@ -20,14 +19,11 @@ final class LastReport
     /** Seconds for a handful of tries. */
     private const SOME_TRIES = 0.3;
 
-    /** Seconds within which a firewall has refused them. A node that lacks memory is slower. */
-    private const AT_ONCE = 3.0;
-
     private bool $wasInDoubt = false;
 
     /**
      * @param Closure(array<string, mixed>, ?float): Reply $call  sends the outcome with more members, and a patience
-     * @param Closure(?float): Reply                       $probe makes a small change
+     * @param Closure(): Reply                             $probe makes a small change
      */
     public function __construct(
         private readonly Closure $call,
@@ -43,33 +39,19 @@ final class LastReport
      */
     public function send(array $report): Reply
     {
-        $reply = $this->sendUnlessBlocked($report);
-        if ($reply !== null || !isset($report['result'])) {
-            return $reply ?? $this->call([], $this->patience);
+        $withoutOutput = array_diff_key($report, ['output' => true]);
+        $onlyResult = array_intersect_key($report, ['result' => true]);
+
+        foreach ([$report, $report, $withoutOutput, $onlyResult] as $members) { // the first may have met an outage
+            $reply = $this->call($members, self::SOME_TRIES);
+            if (self::isOfNode($reply) || !self::isOfNode(($this->probe)())) {
+                return $reply;
+            }
         }
 
-        return $this->sendUnlessBlocked(['result' => $report['result']])
-            ?? new Reply(new Answer(Code::FAILED, '', ['result_blocked' => true]), true, $this->wasInDoubt);
-    }
-
-    /** @param array<string, mixed> $members */
-    private function sendUnlessBlocked(array $members): ?Reply
-    {
-        $reply = $this->call($members, self::SOME_TRIES);
-        if (self::isOfNode($reply)) {
-            return $reply;
-        }
-
-        $isReachable = self::isOfNode(($this->probe)($this->patience));
-        $start = Clock::now();
-        $reply = $this->call($members, self::SOME_TRIES);
-        if (self::isOfNode($reply)) {
-            return $reply;
-        }
-
-        $isBlocked = $isReachable && Clock::now() - $start < self::AT_ONCE && self::isOfNode(($this->probe)(0.0));
-
-        return $isBlocked ? null : $reply;
+        return $reply->isRejected && $onlyResult !== []
+            ? new Reply(new Answer(Code::FAILED, '', ['result_blocked' => true]), true, $this->wasInDoubt)
+            : $this->call($onlyResult, $this->patience);
     }
 
     /** @param array<string, mixed> $members */
@@ -78,11 +60,11 @@ final class LastReport
         $reply = ($this->call)($members, $patience);
         $this->wasInDoubt = $this->wasInDoubt || $reply->wasInDoubt;
 
-        return new Reply($reply->answer, $reply->isFinal, $this->wasInDoubt);
+        return new Reply($reply->answer, $reply->isFinal, $this->wasInDoubt, $reply->isRejected);
     }
 
     private static function isOfNode(Reply $reply): bool
     {
-        return $reply->isFinal && $reply->answer->code !== Code::UNAVAILABLE && !$reply->answer->says('proxy_limit');
+        return $reply->isFinal && !$reply->isRejected;
     }
 }

@@ -259,7 +259,7 @@ final class RemoteLease implements Lease, RunningJob
         $report = $this->reporter?->membersFor($outcome->verb) ?? [];
         $reply = $report === [] ? $call($path, $members, $patience) : (new LastReport(
             static fn (array $report, ?float $patience): Reply => $call($path, $members + $report, $patience),
-            fn (?float $patience): Reply => $call($this->path('touch'), ['timeout' => 0.001], $patience),
+            fn (): Reply => $call($this->path('touch'), ['timeout' => 0.001], $patience),
             $patience,
         ))->send($report);
         if ($reply->answer->says('result_blocked')) { // another attempt would only repeat the job's effects

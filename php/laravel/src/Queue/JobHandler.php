@@ -12,6 +12,7 @@ use Illuminate\Queue\Middleware\SkipIfBatchCancelled;
 use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Log;
+use Pogod\Laravel\Reports\Result;
 use Pogod\Laravel\Steps\Boundary;
 use Pogod\Laravel\Unique\Debounce;
 use Pogod\Laravel\Unique\LockNote;
@@ -95,9 +96,14 @@ final class JobHandler extends CallQueuedHandler
     /** @param PogodJob $job */
     protected function deleteDebouncedJob(mixed $job, mixed $command): void
     {
-        $this->verdict === Verdict::Wait
-            ? $job->postpone(Verdict::ASKS_AGAIN_AFTER)
-            : parent::deleteDebouncedJob($job, $command);
+        if ($this->verdict === Verdict::Wait) {
+            $job->postpone(Verdict::ASKS_AGAIN_AFTER);
+
+            return;
+        }
+
+        Result::correctState($job, 'unknown');
+        parent::deleteDebouncedJob($job, $command);
     }
 
     protected function resolveHandler(mixed $job, mixed $command): mixed

@@ -66,11 +66,18 @@ final class Tags
         foreach (array_slice($recipients, 0, self::MOST) as $recipient) {
             $address = $recipient->getAddress();
             $tag = 'to:' . mb_strtolower($address, 'UTF-8');
-            if (strlen($tag) <= self::MOST_BYTES && str_contains($readable, $address)) {
+            if (strlen($tag) <= self::MOST_BYTES && self::shows($readable, $address)) {
                 $tags[] = $tag;
             }
         }
 
         return $tags;
+    }
+
+    private static function shows(string $body, string $address): bool
+    {
+        return str_contains($body, $address)
+            || str_contains($body, addslashes($address))
+            || str_contains($body, json_encode($address, JSON_INVALID_UTF8_SUBSTITUTE));
     }
 }
