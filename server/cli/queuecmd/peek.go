@@ -12,6 +12,7 @@ import (
 	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/cli/console"
+	"pogod/server/cli/jobdata"
 	"pogod/server/cli/view"
 )
 
@@ -23,11 +24,11 @@ func peekCommand(con *console.Console) *cobra.Command {
 		Long: `peek lists the jobs that wait for a worker, in the order of delivery. But jobs with a
 group come last in their priority, whatever the turns and the order of groups. peek reserves
 nothing, and names the limit, hold or pause that a job waits for. Payloads are cut to one
-line. --json shows them in full.
+line. Of Laravel's and Symfony's, it has the job's own data. --json shows them in full.
 
 --state lists other jobs: delayed (the next due first), reserved (the oldest first),
 failed or completed (the newest first). Among the delayed jobs are those that sleep or wait
-for a signal, with what they await.
+for a signal, with what they await. A job that has reported progress is listed with it.
 
 Each page says how to get the next one. Pages are smaller when jobs are large.`,
 		Example: `  pogod queue peek mail
@@ -61,10 +62,11 @@ func printJobs(w io.Writer, page *api.JobPage, now time.Time, p view.Paint) {
 	if slices.ContainsFunc(page.Jobs, func(j job) bool { return j.Priority != queue.DefaultPriority }) {
 		list.Add(">PRIORITY", func(j *job) view.Cell { return view.Count(j.Priority, "") })
 	}
+	list.AddText("PROGRESS", 60, progressOf)
 	list.AddText("WAITS FOR", view.NameWidth, func(j *job) string { return string(j.WaitsFor) })
 	list.AddText("AWAITS", view.NameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.AddText("TAGS", 40, func(j *job) string { return strings.Join(j.Tags, ",") })
-	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(j.Payload, 80) })
+	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload), 80) })
 
 	list.Print(w, p)
 	if page.NextCursor != nil {

@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"pogod/internal/terminal"
+	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
@@ -17,6 +19,8 @@ import (
 )
 
 // The commands that show what a running job does now.
+
+const nothingLogged = "nothing was logged; a setting brings the framework's log: see docs/progress.md"
 
 func stackCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
@@ -45,10 +49,11 @@ a schedule with the key worker, have one, and only if pogod has started them.`,
 func outputCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "output QUEUE JOB",
-		Short: "Show what a running job has printed so far",
-		Long: `output prints the last 8 KiB that the running attempt of a job has printed. In a cluster
-you can ask any node. It fails if the job does not run, or if pogod does not get its
-output. "pogod queue show" has the output of attempts that have ended.`,
+		Short: "Show what a running job has printed or logged so far",
+		Long: `output prints the last 8 KiB that the running attempt of a job has printed or logged. Of a
+remote worker it has only what was logged. In a cluster you can ask any node. It fails if the
+job does not run, or if pogod does not get its output. "pogod queue show" has the output of
+attempts that have ended.`,
 		Example: `  pogod queue output mail 1763849472123-57`,
 	}
 
@@ -99,6 +104,30 @@ func printStack(w io.Writer, doc *api.JobStack, p view.Paint) {
 	}
 }
 
+// progressOf describes in one line how far a job has come. It returns "" if the job has not said.
+func progressOf(j *api.ListedJob) string {
+	p := j.Progress
+	if p == nil {
+		return ""
+	}
+
+	number := func(n float64) string { return strconv.FormatFloat(n, 'g', 15, 64) }
+	text := number(p.Done) + " done"
+	if p.Total != nil {
+		percent := 100
+		if p.Done < *p.Total {
+			percent = int(max(0, min(99, 100*p.Done / *p.Total)))
+		}
+		bar := strings.Repeat("#", percent/10) + strings.Repeat("-", 10-percent/10)
+		text = fmt.Sprintf("[%s] %d%%, %s of %s", bar, percent, number(p.Done), number(*p.Total))
+	}
+
+	if p.Message != "" {
+		text += ": " + terminal.Line(p.Message)
+	}
+	return text
+}
+
 // printSoFar adds to "queue show" what a running job has printed. It adds nothing to any other job.
 func printSoFar(ctx context.Context, q *ask.Question, job *api.ListedJob) {
 	if job.State != "reserved" {
@@ -111,16 +140,22 @@ func printSoFar(ctx context.Context, q *ask.Question, job *api.ListedJob) {
 
 	fmt.Fprintln(q.Stdout)
 	label, name := view.Labels(q.Stdout, q.Colours(), 8), "so far"
+	_, isRemote := queue.RemoteName(job.Worker)
 	switch {
-	case doc.Unavailable != "":
+	case doc.Unavailable != "" && !isRemote: // a remote job's is unavailable until some is reported
 		label(name, "no output is shown: "+terminal.Line(doc.Unavailable))
 		return
 	case doc.Output == "":
-		label(name, "it has printed nothing")
+		label(name, nothingLogged)
 	}
 	for line := range strings.Lines(doc.Output) {
 		label(name, terminal.Line(strings.TrimRight(line, "\r\n")))
 		name = ""
+	}
+
+	if isRemote {
+		label("stack", "none: it runs in a remote worker")
+		return
 	}
 	label("stack", fmt.Sprintf("pogod queue stack %s %s", terminal.Line(job.Queue), terminal.Line(job.ID)))
 }

@@ -20,8 +20,12 @@ import (
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
+	"pogod/server/cli/jobdata"
 	"pogod/server/cli/view"
 )
+
+// How much of a job is printed: columns of a payload or a result, and lines and columns of its own data.
+const longestValue, mostDataLines, dataWidth = 2000, 40, 200
 
 func showCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
@@ -30,8 +34,9 @@ func showCommand(con *console.Console) *cobra.Command {
 		Long: `show prints what is in a queue now, and what has happened to its jobs since the queue
 was created. "pogod queue ls" lists the names of the queues.
 
-With the id of a job, it prints that job's name, origin, state, options, payload and
-last ten attempts. A completed job can be shown while it is among the newest max_completed.
+With the id of a job, it prints that job's name, origin, state, progress, options, payload,
+result, output and last ten attempts. Of a job of Laravel or Symfony it prints the job's own
+data, and --json has the whole payload. A completed job can be shown while it is kept.
 With the id of a job that was retried, it prints the newest job, and the jobs and attempts
 before it.
 
@@ -202,6 +207,7 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 		label("retry of", j.OriginalID)
 	}
 	label("state", stateOf(j, now))
+	label("progress", progressOf(j))
 	if j.WaitsFor != "" {
 		label("waits", "for "+waitOf(j.WaitsFor))
 	}
@@ -212,13 +218,13 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	label("pushed", fmt.Sprintf("%s ago, at %s", view.Age(now, &j.PushedAt), j.PushedAt.Format(time.RFC3339)))
 	label("options", optionsOf(j))
 	label("tags", strings.Join(j.Tags, ", "))
-	shown := terminal.Cut(j.Payload, 2000)
-	label("payload", shown)
-	if uint64(len(shown)) != j.PayloadBytes {
-		label("", "("+disk.Size(int64(j.PayloadBytes))+" in all)")
-	}
+	payloadLines(label, j)
+	label("result", terminal.Cut(jobdata.Result(job.Result), longestValue))
 	label("reason", j.Reason)
 	label("output", j.Output)
+	if j.Output == "" && j.EndedAt != nil && j.Attempts > 0 {
+		label("output", nothingLogged)
+	}
 
 	if hasTimeLine(job) {
 		printTimeLine(w, job, now, p)
@@ -233,6 +239,30 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 		fmt.Fprintln(w)
 		view.Table(w, p, attemptColumns, rows)
 	}
+}
+
+// payloadLines prints a job's own data if a framework has wrapped it, and else its payload.
+func payloadLines(label func(name, text string), j *api.ListedJob) {
+	size := disk.Size(int64(j.PayloadBytes))
+	data, ok := jobdata.Of(j.Payload)
+	if !ok {
+		shown := terminal.Cut(j.Payload, longestValue)
+		label("payload", shown)
+		if uint64(len(shown)) != j.PayloadBytes {
+			label("", "("+size+" in all)")
+		}
+		return
+	}
+
+	name := "data"
+	for _, line := range data[:min(len(data), mostDataLines)] {
+		label(name, terminal.Cut(terminal.Line(line), dataWidth))
+		name = ""
+	}
+	if len(data) > mostDataLines {
+		label("", fmt.Sprintf("and %d more", len(data)-mostDataLines))
+	}
+	label("payload", size+": --json shows it")
 }
 
 // hasTimeLine reports whether a job has steps. If its first one has thrown, only an attempt tells of that.

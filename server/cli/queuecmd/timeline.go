@@ -11,6 +11,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/server/api"
+	"pogod/server/cli/jobdata"
 	"pogod/server/cli/view"
 )
 
@@ -145,7 +146,7 @@ func resultOf(s *queuejson.StepStatus) string {
 	if s.Result == nil || *s.Result == "null" {
 		return "done"
 	}
-	return terminal.Cut(terminal.Line(*s.Result), resultWidth)
+	return terminal.Cut(terminal.Line(jobdata.Result(*s.Result)), resultWidth)
 }
 
 // pushedBy has a line for each of the first jobs that a step has pushed.
