@@ -57,6 +57,7 @@ done
 start php visitors.php "$POGOD_WEB_LISTEN"
 
 printf 'The dashboard is at http://%s/\n' "$POGOD_ADMIN_LISTEN"
-printf 'Its plots fill as the shop works. The log is %s. End it with Ctrl-C.\n' "$scratch/log"
+printf 'Export the orders, with a live bar, at http://%s/\n' "$POGOD_WEB_LISTEN"
+printf 'The plots fill as the shop works. The log is %s. End it with Ctrl-C.\n' "$scratch/log"
 wait -n || true
 give_up "the shop has stopped"

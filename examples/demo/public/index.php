@@ -5,6 +5,7 @@
 declare(strict_types=1);
 
 use Shop\Chance;
+use Shop\Downloads;
 use Shop\Lock;
 use Shop\Mail;
 use Shop\Queue;
@@ -13,11 +14,15 @@ use Shop\Services;
 require __DIR__ . '/../autoload.php';
 
 header('Content-Type: text/plain; charset=utf-8');
+[, $page, $id] = explode('/', (string) parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH)) + ['', '', ''];
+if ($page === '' || $page === 'downloads') {
+    Downloads::answer($id);
+    exit;
+}
 if ($_SERVER['REQUEST_METHOD'] !== 'POST') {
-    exit("This shop has only invented visitors. Watch their jobs at the dashboard's address.\n");
+    exit("This page has only invented visitors. Watch their jobs at the dashboard's address.\n");
 }
 
-[, $page, $id] = explode('/', (string) parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH)) + ['', '', ''];
 $customer = Chance::customer();
 $product = Chance::product();
 
@@ -57,7 +62,7 @@ switch ($page) {
         echo Services::discount($id), " % off\n";
         break;
     case 'exports':
-        Queue::push('exports', 'ExportOrders', ['format' => Chance::oneOf(['csv', 'xlsx']), 'until' => date('Y-m-d')]);
+        Queue::push('exports', 'ExportOrders', ['format' => 'csv', 'until' => date('Y-m-d')]);
         break;
     default:
         http_response_code(404);

@@ -141,8 +141,9 @@ final class Jobs
     private function buildSalesReport(int $days): void
     {
         Lock::forThisAttempt('report:sales');
-        foreach (['orders', 'refunds', 'taxes', 'shipping'] as $table) {
-            echo "Summing the $table of $days days\n";
+        foreach (['orders', 'refunds', 'taxes', 'shipping'] as $done => $table) {
+            $this->job->progress($done, message: "Summing the $table");
+            $this->job->log("Summing the $table of $days days");
             Chance::work(600 + $days * 20);
         }
     }
@@ -154,9 +155,8 @@ final class Jobs
         echo Services::statement();
     }
 
-    private function exportOrders(string $format, string $until): void
+    private function exportOrders(string $format, string $until, ?string $handle = null): void
     {
-        Chance::work(1500);
-        echo "Wrote exports/orders-$until.$format\n";
+        (new Export($this->job, $handle))->write("orders-$until.$format");
     }
 }
