@@ -14,20 +14,35 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// The shop of make demo works: its visitors order and listen, jobs push jobs, its schedules run, and it holds locks.
-func TestDemoShop(t *testing.T) {
-	t.Parallel()
+// serveDemo starts the shop of make demo without its visitors.
+func serveDemo(t *testing.T) (s *site, app string) {
+	t.Helper()
 	app, err := filepath.Abs("../../examples/demo")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := newSite(t, app, "")
+	s = newSite(t, app, "")
 	harness.WriteFile(t, s.config(), harness.ReadFile(t, filepath.Join(app, "pogod.toml")))
 	s.Env = []string{
 		"POGOD_PHP_APP=" + app, "POGOD_ADMIN_SOCKET=" + s.Own(),
 		"POGOD_WEB_LISTEN=127.0.0.1:0", "POGOD_ADMIN_LISTEN=127.0.0.1:0", "POGOD_WEBSOCKET_LISTEN=127.0.0.1:0",
 	}
 	s.serve(t)
+	return s, app
+}
+
+// An export's bar moves by the hub's events. Its download is offered also after a reload, and to a late socket.
+func TestBrowserExportsInTheDemo(t *testing.T) {
+	t.Parallel()
+	s, _ := serveDemo(t)
+	s.Insist("queue", "pause", "downloads")
+	inBrowser(t, "demo", s.web+"/", "--origin", s.dashboardURL(), "--screenshots", *screenshots)
+}
+
+// The shop of make demo works: its visitors order and listen, jobs push jobs, its schedules run, and it holds locks.
+func TestDemoShop(t *testing.T) {
+	t.Parallel()
+	s, app := serveDemo(t)
 
 	visitors := exec.CommandContext(t.Context(), s.Bin, "php", filepath.Join(app, "visitors.php"),
 		strings.TrimPrefix(s.web, "http://"))

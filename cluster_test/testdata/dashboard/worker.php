@@ -1,7 +1,8 @@
 <?php
 
-// Does what a job's payload says: prints "print", takes "lock" for its attempt, and then fails with "fail", throws
-// "throw", is postponed while it holds what "postpone" names, runs on, runs the file "include", or is done.
+// Does what a job's payload says: prints "print", reports "report", takes "lock" for its attempt, and then fails with
+// "fail", throws "throw", is postponed while it holds what "postpone" names, runs on, runs the file "include", or is
+// done.
 
 declare(strict_types=1);
 
@@ -9,6 +10,9 @@ $handle = static function (string $message): void {
     $job = json_decode($message, true, 512, JSON_THROW_ON_ERROR);
     $plan = json_decode($job['payload'], true, 512, JSON_THROW_ON_ERROR);
     echo $plan['print'] ?? '';
+    if (isset($plan['report'])) {
+        pogo_queue_report($job['queue'], $job['id'], $plan['report']);
+    }
     if (isset($plan['lock'])) {
         pogo_lock_acquire($plan['lock'], 'worker', 0, ['tied' => true]);
     }

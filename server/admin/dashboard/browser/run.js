@@ -4,10 +4,12 @@ import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
 import { back } from "./back.js";
+import { demo } from "./demo.js";
 import { figures } from "./figures.js";
 import { free } from "./free.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
+import { progress } from "./progress.js";
 import { retry } from "./retry.js";
 import { scheduled } from "./scheduled.js";
 import { steps } from "./steps.js";
@@ -21,6 +23,8 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   back        VIEW --count N
   trail       --job ID
   steps       VIEW VIEW VIEW VIEW
+  progress    VIEW... --route PATH
+  demo        --origin DASHBOARD
   figures     VIEW
   free        VIEW... --worker NAME --job ID
   locks       --lock NAME
@@ -39,6 +43,8 @@ const checks = {
 	back,
 	trail,
 	steps,
+	progress,
+	demo,
 	figures,
 	free,
 	locks,
@@ -133,7 +139,7 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, trail, locks, limits, scheduled, foreign].includes(options.check) && options.views.length === 0)
+	(![retry, trail, locks, limits, scheduled, foreign, demo].includes(options.check) && options.views.length === 0)
 ) {
 	console.error(usage);
 	process.exit(2);

@@ -50,6 +50,9 @@ export function parseJSON(text) {
 	return fromJSON(`[${text}]`)?.members?.[0]?.[1] ?? { kind: "string", text };
 }
 
+/** @param {string} result of a job or a step, as JSON @returns {boolean} */
+export const isEncrypted = (result) => /^\{"pogodEncrypted":"[^"]*"\}$/.test(result);
+
 /**
  * Opens a string that holds one of those forms, as Laravel's command does.
  * @param {Value} value
@@ -86,7 +89,7 @@ function fromJSON(text) {
 }
 
 /** @param {Value | undefined} value @param {string} key @returns {Value | undefined} */
-function member(value, key) {
+export function member(value, key) {
 	return value?.members?.find(([name]) => name === key)?.[1];
 }
 
@@ -106,38 +109,11 @@ export function mostAttempts({ payload, attempts, max_attempts: most = 0 }) {
 /** @param {string} payload @returns {boolean} whether Laravel limits the job's attempts, by its own count */
 export const countsOwnTries = (payload) => laravelTries.test(payload);
 
-/** What Laravel's traits put into every job. */
-const plumbing = new RegExp(
-	"^(?:job|connection|queue|delay|afterCommit|middleware|chain\\w+|batchId|messageGroup|deduplicator|" +
-		"tries|timeout|backoff)$",
-);
-
-const messengerMark = '{"messenger":1,';
-
-/**
- * The message in an envelope of Symfony's Messenger. A list has only the beginning of a payload, which may do.
- * @param {string} payload
- * @returns {Value} an empty text if the message is cut off, or binary
- */
-function message(payload) {
-	const field = /^"(?:php|body)":"(?:[^"\\]|\\.)*"/.exec(payload.slice(messengerMark.length))?.[0];
-	const fields = parse(`{${field ?? ""}}`);
-	const [php, body] = [member(fields, "php"), member(fields, "body")];
-	return (php ? member(opened(php), "message") : body && opened(body)) ?? { kind: "string", text: "" };
-}
-
-/**
- * The arguments of a job in one line.
- * @param {string} payload
- * @returns {string}
- */
-export function summary(payload) {
-	const whole = payload.startsWith(messengerMark) ? message(payload) : parse(payload);
+/** @param {Value} whole @returns {string} */
+export function inOneLine(whole) {
 	if (!whole.members) return withoutSecrets(whole.text.slice(0, 400)).slice(0, 200);
 
-	const command = member(member(whole, "data"), "command");
-	const members = command ? (opened(command).members ?? []).filter(([key]) => !plumbing.test(key)) : whole.members;
-	const given = members.filter(([, value]) => value.text !== "null");
+	const given = whole.members.filter(([, value]) => value.text !== "null");
 	return line(given, 0).slice(0, 200);
 }
 
@@ -150,8 +126,8 @@ function line(members, depth) {
 	return parts.join(", ") + (members.length > 8 ? ", …" : "");
 }
 
-/** @param {Value} value @param {number} depth @returns {string} */
-function brief(value, depth) {
+/** @param {Value} value @param {number} [depth] @returns {string} */
+export function brief(value, depth = 0) {
 	/** @param {string} name @returns {string} */
 	const last = (name) => name.slice(name.lastIndexOf("\\") + 1);
 	if (!value.members) return withoutSecrets(value.text.slice(0, 400)).slice(0, 80);

@@ -8,9 +8,15 @@ const deepest = 64;
  * @param {string} text
  * @returns {Value | undefined} undefined: it is not that form, or it is cut off
  */
-export function unserialize(text) {
+export const unserialize = (text) => read(text, { lenient: false });
+
+/** @param {string} text @returns {Value | undefined} what comes before a cut or a fault, with a mark in its place */
+export const unserializeBeginning = (text) => read(text, { lenient: true });
+
+/** @param {string} text @param {{lenient: boolean}} how @returns {Value | undefined} */
+function read(text, { lenient }) {
 	if (!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(text)) return undefined;
-	const reader = new Reader(text);
+	const reader = new Reader(text, lenient);
 	try {
 		const value = reader.value(0);
 		return reader.atEnd() ? value : undefined;
@@ -25,16 +31,19 @@ const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 /** PHP counts lengths in bytes. */
 class Reader {
 	#bytes;
+	#lenient;
 	#at = 0;
+	#gaveUp = false;
 
-	/** @param {string} text */
-	constructor(text) {
+	/** @param {string} text @param {boolean} lenient */
+	constructor(text, lenient) {
+		this.#lenient = lenient;
 		this.#bytes = new TextEncoder().encode(text);
 	}
 
 	/** @returns {boolean} */
 	atEnd() {
-		return this.#at === this.#bytes.length;
+		return this.#gaveUp || this.#at === this.#bytes.length;
 	}
 
 	/** @param {number} depth @returns {Value} */
@@ -78,13 +87,28 @@ class Reader {
 
 		/** @type {[string, Value][]} */
 		const members = [];
-		while (members.length < n) {
-			// A private or protected property has its class or a star before its name, between two zero bytes.
-			const key = this.value(depth + 1).text;
-			members.push([key.startsWith("\0") ? key.slice(key.lastIndexOf("\0") + 1) : key, this.value(depth + 1)]);
+		let key = "…";
+		try {
+			while (members.length < n) {
+				key = this.#key(depth + 1);
+				members.push([key, this.value(depth + 1)]);
+				if (this.#gaveUp) return members;
+				key = "…";
+			}
+			this.#expect("}");
+		} catch (thrown) {
+			if (!this.#lenient || !(thrown instanceof SyntaxError)) throw thrown;
+			this.#gaveUp = true;
+			members.push([key, { kind: "literal", text: "cut off" }]);
 		}
-		this.#expect("}");
 		return members;
+	}
+
+	/** @param {number} depth @returns {string} */
+	#key(depth) {
+		// A private or protected property has its class or a star before its name, between two zero bytes.
+		const { text } = this.value(depth);
+		return text.startsWith("\0") ? text.slice(text.lastIndexOf("\0") + 1) : text;
 	}
 
 	/** @param {string} open @param {string} close @returns {string} */

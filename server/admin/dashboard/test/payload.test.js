@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import test from "node:test";
-import { hidden, mostAttempts, parse, summary, withoutSecrets } from "../src/payload.js";
+import { ownData, summary } from "../src/jobdata.js";
+import { hidden, mostAttempts, parse, withoutSecrets } from "../src/payload.js";
 
 /** A tree in few characters. */
 function shape({ kind, text, members }) {
@@ -39,8 +41,16 @@ test("a key of JSON is only a text", () => {
 test("a row shows the arguments of a job", () => {
 	assert.equal(summary('{"to":"ada","cc":null,"items":[1,{"sku":"x"}]}'), "to: ada, items: [1, {sku: x}]");
 	assert.equal(summary(laravel(`O:4:"Mail":2:{s:4:"user";${user}s:5:"queue";s:1:"q";}`)), "user: User 7");
-	assert.equal(summary(laravel("eyJpdiI6ImVuY3J5cHRlZCJ9")), "");
+	assert.equal(summary(laravel("eyJpdiI6ImVuY3J5cHRlZCJ9")), "encrypted");
 	assert.equal(summary("plain words"), "plain words");
+});
+
+test("a job's own data is found as on the command line, wherever the payload is cut", () => {
+	const file = new URL("../../../cli/jobdata/testdata/payloads.json", import.meta.url);
+	for (const { payload, line } of JSON.parse(readFileSync(file, "utf8"))) {
+		assert.equal(summary(payload), line);
+		for (let end = 0; end < payload.length; end++) assert.doesNotThrow(() => ownData(payload.slice(0, end)));
+	}
 });
 
 test("a row shows no secret, however the payload is written or cut", () => {

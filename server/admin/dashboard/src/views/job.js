@@ -3,19 +3,19 @@ import { useMemo, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
 import { pathOf } from "../api.js";
 import { attemptsOf, backoffOf, howPostponed, lastFinished } from "../attempts.js";
-import { age, bytes, duration, plural, span, stateNames, unix, withException } from "../format.js";
-import { parse } from "../payload.js";
+import { age, duration, plural, span, stateNames, unix, withException } from "../format.js";
 import { calmly, often, seldom, usePoll } from "../poll.js";
 import { inGaps } from "../steps.js";
 import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
 import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, Text, When } from "../parts/layout.js";
+import { Progress } from "../parts/progress.js";
 import { isOffer, remoteName } from "../parts/remote.js";
-import { Tree } from "../parts/tree.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
 import { JobActions, RunAgain, StateBadge } from "./jobactions.js";
-import { Running } from "./running.js";
+import { Payload, Result } from "./jobvalues.js";
+import { NoOutput, Running } from "./running.js";
 import { Awaits, StepName, Steps, Until } from "./steps.js";
 
 /** A larger job is not fetched every few seconds. */
@@ -26,8 +26,8 @@ const largeSteps = 256 << 10;
 const stepBytes = 256;
 
 /** @param {Api.Job} job @returns {number} milliseconds until it is fetched again */
-function pauseFor({ payload, state, steps = [] }) {
-	if (payload.length > largePayload) return seldom * 4;
+function pauseFor({ payload, state, progress, result = "", steps = [] }) {
+	if (payload.length + result.length > largePayload) return state === "reserved" && progress ? calmly : seldom * 4;
 	const size = steps.reduce((sum, step) => sum + stepBytes + (step.result?.length ?? 0), 0);
 	if (size <= largeSteps) return often;
 	return state === "ready" || state === "reserved" ? calmly : seldom;
@@ -75,14 +75,18 @@ export function Job({ params: { queue = "", id = "", stack } }) {
 			pogod has pushed this job to report a failed job. Its payload says which one.
 		<//>`}
 		${job.awaits && html`<${Note} tone="calm"><${Awaits} awaits=${job.awaits} /> <${Until} job=${job} />.<//>`}
+		${job.progress && html`<${Card} title=${job.state === "reserved" ? "Progress" : "Last progress"}>
+			<div class="inside"><${Progress} of=${job.progress} running=${job.state === "reserved"} /></div>
+		<//>`}
+		${job.result && html`<${Result} text=${job.result} />`}
 		${job.state === "reserved" && html`
 			<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />
 		`}
 		<div class="job">
 			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
 			<div class="stack">
-				<${Card} title="Details"><${Details} job=${job} /><//>
 				<${Payload} job=${job} kept=${kept} />
+				<${Card} title="Details"><${Details} job=${job} /><//>
 			</div>
 		</div>`;
 }
@@ -107,22 +111,6 @@ function Details({ job }) {
 		["Expires", job.expires_at && html`<${When} at=${job.expires_at} />`],
 		["Unique key", job.unique_key],
 	]} />`;
-}
-
-/** @param {{job: Api.Job, kept: number}} props kept is in bytes @returns {Drawn} */
-function Payload({ job: { payload, payload_bytes: size }, kept }) {
-	const [raw, setRaw] = useState(false);
-	const value = useMemo(() => parse(payload), [payload]);
-
-	const aside = html`${kept < size ? `the first ${bytes(kept)} of ${bytes(size)}` : bytes(size)}
-		<button class="link" onClick=${() => setRaw(!raw)}>${raw ? "Show as a tree" : "Show as text"}</button>`;
-
-	return html`<${Card} title="Payload" aside=${aside}>
-		${kept < size && html`<${Note} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
-		${raw
-			? html`<${Text} label="Payload">${payload}<//>`
-			: html`<div class="tree"><${Tree} value=${value} /></div>`}
-	<//>`;
 }
 
 /** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */
@@ -226,7 +214,9 @@ function Present({ job, nameOf }) {
 			<p class="muted">
 				for ${age(job.reserved_at ?? job.pushed_at)}, in ${placeOf(job.worker, job.reserved_by, nameOf)}
 			</p>
-			${job.lease_ends_at && html`<p class="muted">It times out <${When} at=${job.lease_ends_at} />.</p>`}
+			${job.lease_ends_at && html`<p class="muted">
+				It times out <${When} at=${job.lease_ends_at} />. A remote worker’s stack is unavailable.
+			</p>`}
 		<//>
 	`;
 }
@@ -302,6 +292,7 @@ function Attempt({ attempt: a, after, open, nameOf, steps }) {
 		${!free && a.outcome !== "acked" && html`<${HowFar} attempt=${a} steps=${steps} />`}
 		<${Reason} text=${reason} open=${open} />
 		<${Output} text=${output} open=${open} />
+		${open && !free && !a.output && html`<${NoOutput} />`}
 	<//>`;
 }
 

@@ -4,12 +4,13 @@ import { go, here, to, toJob } from "../address.js";
 import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
 import { attemptsInBrief, attemptsOf } from "../attempts.js";
 import { count, headline, plural, sentence, stateNames } from "../format.js";
-import { summary } from "../payload.js";
+import { summary } from "../jobdata.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { waitsForever } from "../steps.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { Badge, Card, Empty, Heading, Name, Note, When } from "../parts/layout.js";
+import { Progress, useProgress } from "../parts/progress.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Table } from "../parts/table.js";
 import { causeOf } from "../parts/waits.js";
@@ -136,10 +137,12 @@ const timeTitles = new Map([
  */
 function Results({ results, state = "", narrowed }) {
 	const { jobs, searching, cursor, scanned, total, requests, problem } = results;
+	// A list stands still under the pointer and after a long search, but its bars go on.
+	const progressOf = useProgress(jobs.some((job) => job.state === "reserved" && job.progress));
 
 	/** @type {(import("../parts/table.js").Column<Api.FoundJob> | false)[]} */
 	const columns = [
-		{ title: "Job", cell: (job) => html`<${About} job=${job} withState=${!state} />` },
+		{ title: "Job", cell: (job) => html`<${About} job=${job} withState=${!state} latest=${progressOf(job)} />` },
 		{
 			title: "Queue",
 			style: "w9 medium",
@@ -196,10 +199,14 @@ function Results({ results, state = "", narrowed }) {
 	<//>`;
 }
 
-/** @param {{job: Api.FoundJob, withState: boolean}} props @returns {Drawn} */
-function About({ job, withState }) {
+/** @param {{job: Api.FoundJob, withState: boolean, latest?: Api.Progress}} props @returns {Drawn} */
+function About({ job, withState, latest }) {
 	const line = useMemo(() => summary(job.payload), [job.payload]);
 	const waits = job.waits_for && job.waits_for !== "pause" && `Waits for ${causeOf(job.waits_for)}`;
+
+	// If the job ends while its row stands still, its bar must not go back.
+	const known = useMemo(() => ({ progress: job.progress }), [job]);
+	known.progress = latest ?? known.progress;
 
 	return html`<div class="with-badge">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
@@ -208,6 +215,9 @@ function About({ job, withState }) {
 		</div>
 		${job.dead_letter && html`<p class="muted">Report of a failed job</p>`}
 		${line && html`<p class="arguments">${line}</p>`}
+		${job.progress && job.state !== "completed" && html`
+			<${Progress} of=${known.progress} running=${job.state === "reserved"} />
+		`}
 		${job.awaits && html`<p class="muted"><${Awaits} awaits=${job.awaits} /></p>`}
 		${(job.group || waits) && html`<p class="grouped muted">
 			${job.group && html`<a class="tag" href=${here({ queue: job.queue, group: job.group })} title=${job.group}>

@@ -5,16 +5,18 @@ import { age, count, plural } from "../format.js";
 import { often, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Card, Empty, Missing, Name, Note, When } from "../parts/layout.js";
+import { Progress } from "../parts/progress.js";
 import { FreeButton } from "../parts/remote.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 
 /** @typedef {{worker: Api.RemoteWorker, job?: Api.RemoteJob}} Row */
+/** @typedef {import("../parts/progress.js").ProgressOf} ProgressOf */
 
 /** @param {Api.Overview} overview @returns {number} an older node does not count them */
 export const countRemote = (overview) => overview.remote_workers?.total ?? 0;
 
-/** @param {{params: Record<string, string>}} props @returns {Drawn} */
-export function RemoteWorkers({ params }) {
+/** @param {{params: Record<string, string>, progressOf: ProgressOf}} props @returns {Drawn} */
+export function RemoteWorkers({ params, progressOf }) {
 	const from = firstRow(params);
 	const path = withQuery("remote-workers", { match: params.match, limit: pageSize, offset: from || "" });
 	/** @type {import("../poll.js").Polled<Api.RemoteWorkerList>} */
@@ -30,14 +32,14 @@ export function RemoteWorkers({ params }) {
 			One is listed while it holds a job, and for 30 seconds after its last poll.
 		<//>`}
 		${!!data?.total && html`
-			<${WorkerTable} workers=${data.workers} />
+			<${WorkerTable} workers=${data.workers} progressOf=${progressOf} />
 			<${Pages} from=${from} total=${data.total} />
 		`}
 	<//>`;
 }
 
-/** @param {{workers: Api.RemoteWorker[]}} props @returns {Drawn} */
-function WorkerTable({ workers }) {
+/** @param {{workers: Api.RemoteWorker[], progressOf: ProgressOf}} props @returns {Drawn} */
+function WorkerTable({ workers, progressOf }) {
 	/** @type {(import("../parts/table.js").Column<Row> | false)[]} */
 	const columns = [
 		{
@@ -46,7 +48,7 @@ function WorkerTable({ workers }) {
 			cell: ({ worker: { name, queues } }) => html`<bdi>${name}</bdi>
 				<p class="muted" title=${queues.join(", ")}>${queues.join(", ")}</p>`,
 		},
-		{ title: "Job", cell: (row) => html`<${Work} ...${row} />` },
+		{ title: "Job", cell: (row) => html`<${Work} ...${row} progressOf=${progressOf} />` },
 		{ title: "Running", style: "number w6 small", cell: ({ job }) => job && age(job.since) },
 		{
 			title: "Times out",
@@ -67,8 +69,8 @@ function WorkerTable({ workers }) {
 	return html`<${Table} label="Remote workers" columns=${columns} rows=${workers.flatMap(rowsOf)} id=${id} />`;
 }
 
-/** @param {Row} props @returns {Drawn} */
-function Work({ worker, job }) {
+/** @param {Row & {progressOf: ProgressOf}} props @returns {Drawn} */
+function Work({ worker, job, progressOf }) {
 	if (!job) return html`None<p class="muted">polled <${When} at=${worker.polled_at} /></p>`;
 
 	const unlisted = job === worker.jobs.at(-1) ? worker.job_count - worker.jobs.length : 0;
@@ -76,5 +78,6 @@ function Work({ worker, job }) {
 		<p class="muted">
 			of ${job.queue}${job.attempt > 1 && `, attempt ${job.attempt}`}
 			${unlisted > 0 && `, and ${plural(unlisted, "more job")}`}
-		</p>`;
+		</p>
+		<${Progress} of=${progressOf(job)} running />`;
 }

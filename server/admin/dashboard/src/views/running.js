@@ -10,17 +10,20 @@ import { isOffer, remoteName } from "../parts/remote.js";
 /** @param {{job: Api.Job, take: boolean}} props take: show the stack without being asked @returns {Drawn} */
 export function Running({ job: { queue, id, worker }, take }) {
 	if (isOffer(worker)) return null;
-	if (remoteName(worker)) {
-		return html`<${Note} tone="calm">
-			A remote worker has this job, so its stack and its output so far are unavailable.
-		<//>`;
-	}
 
 	const path = pathOf("queues", queue, "jobs", id);
+	const remote = !!remoteName(worker);
 	return html`<div class="running">
-		<${Stack} path="${path}/stack" take=${take} />
-		<${OutputSoFar} path="${path}/output" />
+		<${OutputSoFar} path="${path}/output" remote=${remote} />
+		${!remote && html`<${Stack} path="${path}/stack" take=${take} />`}
 	</div>`;
+}
+
+/** @returns {Drawn} */
+export function NoOutput() {
+	return html`<p class="muted">
+		Nothing was logged. A setting brings the framework’s log here: see <code>docs/progress.md</code>.
+	</p>`;
 }
 
 /** @param {{path: string, take: boolean}} props @returns {Drawn} */
@@ -94,8 +97,8 @@ function Frames({ stack: { frames, cut } }) {
 /** How near to its end, in pixels, the output must be scrolled to follow new lines. */
 const nearTheEnd = 8;
 
-/** @param {{path: string}} props @returns {Drawn} */
-function OutputSoFar({ path }) {
+/** @param {{path: string, remote: boolean}} props @returns {Drawn} */
+function OutputSoFar({ path, remote }) {
 	/** @type {import("../poll.js").Polled<Api.JobOutput>} */
 	const { data, problem } = usePoll(path, often);
 	// eslint-disable-next-line no-control-regex -- the colours of a terminal
@@ -111,11 +114,15 @@ function OutputSoFar({ path }) {
 		follows.current = scrollHeight - scrollTop - clientHeight < nearTheEnd;
 	};
 
-	const why = data ? data.unavailable && `No output can be shown: ${data.unavailable}` : problem?.message;
+	// The node calls a remote job's output unavailable until some is reported.
+	const unavailable = !(remote && data?.running) && data?.unavailable;
+	const why = data ? unavailable && `No output can be shown: ${unavailable}` : problem?.message;
+	const instead = why ? html`<p class="muted">${sentence(why)}</p>` : data && html`<${NoOutput} />`;
+
 	return html`<${Card} title="Output so far"><div class="inside">
 		${text
 			? html`<pre ref=${box} onScroll=${onScroll} tabindex="0" role="group"
 				aria-label="Output so far">${text}</pre>`
-			: html`<p class="muted">${why ? sentence(why) : data && "It has printed nothing yet."}</p>`}
+			: instead}
 	</div><//>`;
 }

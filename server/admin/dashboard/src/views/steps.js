@@ -2,7 +2,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { toJob } from "../address.js";
 import { bytes, count, duration, moment, plural, unix } from "../format.js";
-import { isSecret, parseJSON, summary } from "../payload.js";
+import { inOneLine, isEncrypted, isSecret, parseJSON } from "../payload.js";
 import { timeOf, waitsForever } from "../steps.js";
 import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
@@ -96,10 +96,11 @@ function Result({ step: { kind, name }, text }) {
 	const discreet = text.length > longResult || isSecret(name);
 	const value = useMemo(() => (discreet && !open ? undefined : parseJSON(text)), [text, discreet && !open]);
 	const gist = useMemo(
-		() => (discreet || !value?.members ? bytes(new Blob([text]).size) : summary(text) || "empty"),
+		() => (discreet || !value?.members ? bytes(new Blob([text]).size) : inOneLine(value) || "empty"),
 		[text, discreet],
 	);
 
+	if (isEncrypted(text)) return html`<p class="result muted">${label} encrypted</p>`;
 	if (value && !discreet && !value.members && text.length <= shortResult) {
 		return html`<p class="result">
 			<span class="muted">${label} </span><span class="tree"><${Tree} value=${value} /></span>

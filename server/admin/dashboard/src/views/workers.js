@@ -5,11 +5,14 @@ import { often, usePoll } from "../poll.js";
 import { RangeChoice, rangeOf } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
+import { Progress, useProgress } from "../parts/progress.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
 import { Daemons, FailingDaemons } from "./daemons.js";
 import { countRemote, RemoteWorkers } from "./remoteworkers.js";
 import { ProcessPlots, scales, scalingOf } from "./scaling.js";
+
+/** @typedef {import("../parts/progress.js").ProgressOf} ProgressOf */
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Workers({ params, overview }) {
@@ -17,6 +20,7 @@ export function Workers({ params, overview }) {
 	const polled = usePoll("nodes", often);
 	const nodes = polled.data?.nodes;
 	const scaling = scalingOf(nodes?.find((node) => node.self)?.report);
+	const progressOf = useProgress(overview.jobs.reserved > 0);
 	const range = rangeOf(params);
 	const withRemote = countRemote(overview) > 0 || !!params.match;
 	const shown = withRemote ? nodes?.filter((node) => !runsNothing(node)) : nodes;
@@ -26,12 +30,12 @@ export function Workers({ params, overview }) {
 			${scaling.length > 0 && html`<${RangeChoice} range=${range} />`}
 		<//>
 		${nodes && html`<${FailingDaemons} nodes=${nodes} />`}
-		${withRemote && html`<${RemoteWorkers} params=${params} />`}
+		${withRemote && html`<${RemoteWorkers} params=${params} progressOf=${progressOf} />`}
 		${!nodes && html`<${Missing} of=${polled} />`}
 		${shown?.map((node) => html`
 			${overview.nodes.total > 1 && html`<h2 class="part">${titleOf(node)}</h2>`}
 			${node.self && scaling.length > 0 && html`<${ProcessPlots} scaling=${scaling} range=${range} />`}
-			<${OfNode} key=${node.id} node=${node} withRemote=${withRemote} />
+			<${OfNode} key=${node.id} node=${node} withRemote=${withRemote} progressOf=${progressOf} />
 		`)}`;
 }
 
@@ -39,8 +43,8 @@ export function Workers({ params, overview }) {
 const runsNothing = ({ report }) =>
 	!!report && !report.web.mode && !report.daemons && report.workers.length + report.pools.length === 0;
 
-/** @param {{node: Api.NodeView, withRemote: boolean}} props @returns {Drawn} */
-function OfNode({ node, withRemote }) {
+/** @param {{node: Api.NodeView, withRemote: boolean, progressOf: ProgressOf}} props @returns {Drawn} */
+function OfNode({ node, withRemote, progressOf }) {
 	const { report } = node;
 	if (!report) {
 		return html`<${Note} tone=${node.up ? "warn" : "bad"}>
@@ -63,12 +67,12 @@ function OfNode({ node, withRemote }) {
 					: html`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
 		<//>`}
-		<${Cards} workers=${own} />
+		<${Cards} workers=${own} progressOf=${progressOf} />
 		<${Others} report=${report} />
-		<${Cards} workers=${others} />
+		<${Cards} workers=${others} progressOf=${progressOf} />
 		<${Daemons} daemons=${report.daemons} />
 		${passing.length > 0 && html`<${Card} title="Runs of schedules, and other processes">
-			<${Processes} label="Other processes" list=${passing} />
+			<${Processes} label="Other processes" list=${passing} progressOf=${progressOf} />
 		<//>`}
 	`;
 }
@@ -76,10 +80,10 @@ function OfNode({ node, withRemote }) {
 /** @param {Api.WorkerReport} worker @returns {boolean} */
 const takesJobs = ({ kind, sweeper }) => kind !== "schedule" && !sweeper;
 
-/** @param {{workers: Api.WorkerReport[]}} props @returns {Drawn} */
-function Cards({ workers }) {
+/** @param {{workers: Api.WorkerReport[], progressOf: ProgressOf}} props @returns {Drawn} */
+function Cards({ workers, progressOf }) {
 	return html`<div class="workers">
-		${workers.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
+		${workers.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} progressOf=${progressOf} />`)}
 	</div>`;
 }
 
@@ -90,13 +94,14 @@ const stateWords = new Map([
 	["running", "Busy"],
 ]);
 
-/** @param {{label: string, list: Api.Activity[]}} props @returns {Drawn} */
-function Processes({ label, list }) {
+/** @param {{label: string, list: Api.Activity[], progressOf: ProgressOf}} props @returns {Drawn} */
+function Processes({ label, list, progressOf }) {
 	/** @type {import("../parts/table.js").Column<Api.Activity>[]} */
 	const columns = [
 		{ title: "Process", style: "w6 muted", cell: ({ pid }) => pid || none },
 		{
 			title: "Job",
+			style: "work",
 			cell: ({ job, state }) => !job
 				? html`<span class="muted">${stateWords.get(state) ?? state}</span>`
 				: html`<div class="with-badge">
@@ -104,7 +109,8 @@ function Processes({ label, list }) {
 						${job.name ? html`<${Name} name=${job.name} />` : `${job.id} of ${job.queue}`}
 					</a>
 					${job.attempt > 1 && html`<${Badge} tone="warn">Attempt ${job.attempt}<//>`}
-				</div>`,
+				</div>
+				<${Progress} of=${progressOf(job)} running />`,
 		},
 		{ title: "Running", style: "number w6", cell: ({ job }) => job && age(job.since) },
 		{
@@ -120,8 +126,8 @@ function Processes({ label, list }) {
 	return html`<${Table} label=${label} columns=${columns} rows=${list} id=${id} />`;
 }
 
-/** @param {{worker: Api.WorkerReport}} props @returns {Drawn} */
-function Worker({ worker }) {
+/** @param {{worker: Api.WorkerReport, progressOf: ProgressOf}} props @returns {Drawn} */
+function Worker({ worker, progressOf }) {
 	const name = worker.schedule ? `Schedule ${worker.schedule}` : worker.name;
 	const title = html`${name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
 	const processes = Math.max(worker.processes, worker.list.length);
@@ -129,7 +135,7 @@ function Worker({ worker }) {
 
 	return html`<${Card} title=${title} aside="${worker.running} of ${processes} busy${bounds}">
 		<div class="tags inside"><${Serves} worker=${worker} /></div>
-		<${Processes} label="Processes of ${worker.name}" list=${worker.list} />
+		<${Processes} label="Processes of ${worker.name}" list=${worker.list} progressOf=${progressOf} />
 		${worker.last_error && html`
 			<footer class=${worker.stalled ? "stalled" : "last-error"} title=${worker.last_error}>
 				<p>Last error <${When} at=${worker.last_error_at} />: ${headline(worker.last_error)}</p>
