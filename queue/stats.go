@@ -17,6 +17,9 @@ type Stats struct {
 	OldestPending   time.Time // earliest push time among the first jobs of each priority; zero: none is ready
 	WaitingSince    time.Time // since when the job that has waited longest has been ready; zero likewise
 
+	KeepsCompleted bool
+	CompletedSince int64 // unix milliseconds; no job that completed later was dropped. 0: none ever was, or none is kept
+
 	Limits     Limits // in force
 	Configured Limits // without the override
 	Groups     uint64 // that have jobs, a hold, or a rate that has not recovered
@@ -105,7 +108,29 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 		}
 		st.WaitingSince = earliest(st.WaitingSince, r.ReadySince())
 	})
+	if err != nil {
+		return st, err
+	}
+
+	st.CompletedSince, err = q.completedSince(tx)
 	return st, err
+}
+
+// completedSince returns Stats.CompletedSince.
+func (q *queueState) completedSince(tx *storage.Tx) (since int64, err error) {
+	ended := q.counters.Acked
+	if q.gauges.Completed >= q.def.MaxCompleted {
+		ended += q.counters.Deleted // some may have been stopped, and kept
+	}
+	if ended <= q.gauges.Completed {
+		return 0, nil
+	}
+
+	err = q.scan(tx, IsCompleted, nil, func(oldest Record) bool {
+		since = oldest.EndedAt
+		return false
+	})
+	return since, err
 }
 
 // earliest returns the earlier of two times, or the second if the first is zero.
@@ -121,6 +146,7 @@ func (q *queueState) describe(st *Stats) {
 	st.Declared = q.declared
 	st.Paused = q.paused
 	st.MaxPayloadBytes = q.def.MaxPayloadBytes
+	st.KeepsCompleted = q.def.MaxCompleted > 0
 	st.Limits = q.limits
 	st.Configured = q.def.Limits
 	st.Groups = q.groups.count
