@@ -125,3 +125,32 @@ func benchmarkReasons(b *testing.B, n *searchNode, fresh func() *search.Searcher
 		}
 	})
 }
+
+// BenchmarkCompleted searches 100,000 completed jobs of 1 KB to their end.
+func BenchmarkCompleted(b *testing.B) {
+	const kept = 100_000
+	n := newSearchNode(b, queue.Definition{MaxCompleted: kept})
+	for i := range kept {
+		tags := []string{fmt.Sprint("order:", i), fmt.Sprintf("to:user%d@example.org", i)}
+		payload := searchedPayload(i) + strings.Repeat(" ", 650)
+		n.add("mail", queue.IsCompleted, payload, "", command.Options{Name: `App\Mail\Shipped`, Tags: tags})
+		if i%5000 == 0 {
+			n.Commit()
+		}
+	}
+	n.Commit()
+	n.clock.step = 0
+	n.Searcher = search.NewSearcher(n.Client(), n, clock.System())
+
+	for name, q := range map[string]search.Query{
+		"order": {Words: "order: 4711"}, "address": {Words: "to: ada@example.org"},
+		"tag": {Filter: queue.Filter{Tag: "order:4711"}}, "name": {Filter: queue.Filter{Name: "Other"}},
+	} {
+		measure(b, "by="+name, nil, func() { n.found(q, 50) })
+	}
+	measure(b, "count=all", nil, func() {
+		if count, _, err := n.Count(b.Context(), inState(queue.IsCompleted), nil); count != kept {
+			b.Fatal(count, err)
+		}
+	})
+}

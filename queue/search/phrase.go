@@ -15,6 +15,7 @@ import (
 // phrase finds what a person has typed, in any case. It reuses its buffers, so it is not safe for concurrent use.
 type phrase struct {
 	wanted  []byte   // folded
+	digits  []byte   // as digitsOf finds them
 	printed *printed // nil: the phrase is no "key: value"
 
 	exact     bool // it is one with a number, so it does not find a longer number
@@ -25,32 +26,35 @@ type phrase struct {
 
 func newPhrase(text string) *phrase {
 	return &phrase{
-		wanted: appendFolded(nil, []byte(text)), printed: newPrinted(text),
+		wanted: appendFolded(nil, []byte(text)), digits: digitsOf(text), printed: newPrinted(text),
 		exact: endsInNumber.MatchString(text), escapable: !alphanumeric.MatchString(text),
 	}
 }
 
 var (
-	endsInNumber = regexp.MustCompile(`: \d+$`)
+	endsInNumber = regexp.MustCompile(`(: |\pL:)\d+$`)
+	numberForm   = regexp.MustCompile(`\d+`)
 	alphanumeric = regexp.MustCompile(`^[a-zA-Z0-9]*$`)
 )
 
+// digitsOf returns the first number in a text. Digits have no case and no escapes, so a payload that lacks them is
+// passed over as it is.
+func digitsOf(text string) []byte { return numberForm.Find([]byte(text)) }
+
 func (p *phrase) inJob(j *queue.Job) bool {
+	tags := j.Options().Tags
 	inText := func(text string) bool { return p.in([]byte(text)) }
-	return inText(j.Name()) || inText(j.Group()) || slices.ContainsFunc(j.Options().Tags, inText) ||
-		p.inJSON(j.Payload) || inText(j.Reason) || p.inPrint(j.Payload)
+	return inText(j.Name()) || inText(j.Group()) || slices.ContainsFunc(tags, inText) ||
+		p.inJSON(j.Payload) || inText(j.Reason) || p.printed != nil && p.printed.in(tags, j.Payload, p.foldPayload)
 }
 
-func (p *phrase) inPrint(payload []byte) bool {
-	if p.printed == nil {
-		return false
-	}
+func (p *phrase) foldPayload(payload []byte) []byte {
 	folded := appendFolded(p.folded[:0], payload)
 	if len(payload) > usualPage { // parsing it needs the room of the buffers
 		p.folded = nil
 		p.unescaped = nil
 	}
-	return p.printed.in(payload, folded)
+	return folded
 }
 
 func (p *phrase) in(text []byte) bool {
@@ -73,6 +77,9 @@ const jsonDepth = 2
 
 // inJSON also finds the phrase where JSON has escaped it, such as App\Jobs in "App\\Jobs".
 func (p *phrase) inJSON(text []byte) bool {
+	if !bytes.Contains(text, p.digits) {
+		return false
+	}
 	for depth := 0; !p.in(text); depth++ {
 		if depth == jsonDepth || !p.escapable || bytes.IndexByte(text, '\\') < 0 {
 			return false
@@ -82,6 +89,8 @@ func (p *phrase) inJSON(text []byte) bool {
 	}
 	return true
 }
+
+func fold(text string) string { return string(appendFolded(nil, []byte(text))) }
 
 // appendFolded appends text in lower case.
 func appendFolded(b, text []byte) []byte {

@@ -18,7 +18,9 @@ type printed struct {
 // term is one "key: value". Both are folded.
 type term struct {
 	key, value string
-	hint       []byte   // a word that the payload must contain, which saves most from being parsed
+	thing      string   // the key, as thingOf writes it
+	digits     []byte   // of the value, as digitsOf finds them
+	hints      [][]byte // words that the payload must contain, which saves most from being parsed
 	search     *printed // that it is a part of
 }
 
@@ -32,7 +34,7 @@ var (
 
 // newPrinted returns nil if the text does not have that form.
 func newPrinted(text string) *printed {
-	text = string(appendFolded(nil, []byte(text)))
+	text = fold(text)
 	if at := strings.IndexAny(text, "…•"); at >= 0 { // a list has left the rest out, or hidden it
 		text = unfinished.ReplaceAllString(text[:at], "")
 	}
@@ -43,7 +45,8 @@ func newPrinted(text string) *printed {
 		if form == nil {
 			return nil
 		}
-		p.terms = append(p.terms, term{form[1], form[2], hintOf(form[1] + " " + form[2]), p})
+		key, value := form[1], form[2]
+		p.terms = append(p.terms, term{key, value, thingOf(key), digitsOf(value), hintsOf(key + " " + value), p})
 	}
 	return p
 }
@@ -67,24 +70,49 @@ func splitTerms(text string) (parts []string) {
 	return append(parts, text[from:])
 }
 
-// hintOf returns the last word of a term that every form of a payload writes as it is printed.
-func hintOf(text string) []byte {
-	for _, word := range slices.Backward(wordForm.FindAllString(text, -1)) {
-		if word != "true" && word != "false" && word != "null" {
-			return []byte(word)
+// hintsOf returns words of a term that every form of a payload writes as they are printed: the last one, and those
+// before an @, because most addresses end alike.
+func hintsOf(text string) (hints [][]byte) {
+	for part := range strings.SplitSeq(text, "@") {
+		for _, word := range slices.Backward(wordForm.FindAllString(part, -1)) {
+			if word != "true" && word != "false" && word != "null" {
+				hints = append(hints, []byte(word))
+				break
+			}
 		}
 	}
-	return nil
+	return hints
 }
 
-// in tests a payload. folded is the same in lower case.
-func (p *printed) in(payload, folded []byte) bool {
-	if slices.ContainsFunc(p.terms, func(t term) bool { return !bytes.Contains(folded, t.hint) }) {
+// lacksHint reports whether a folded payload cannot have the term.
+func (t *term) lacksHint(folded []byte) bool {
+	return slices.ContainsFunc(t.hints, func(hint []byte) bool { return !bytes.Contains(folded, hint) })
+}
+
+// in reports whether each term is a tag or in the payload. lower returns a payload in lower case.
+func (p *printed) in(tags []string, payload []byte, lower func([]byte) []byte) bool {
+	var untagged []*term
+	for i := range p.terms {
+		t := &p.terms[i]
+		if slices.ContainsFunc(tags, t.isTag) {
+			continue
+		}
+		if !bytes.Contains(payload, t.digits) {
+			return false
+		}
+		untagged = append(untagged, t)
+	}
+	if len(untagged) == 0 {
+		return true
+	}
+
+	folded := lower(payload)
+	if slices.ContainsFunc(untagged, func(t *term) bool { return t.lacksHint(folded) }) {
 		return false
 	}
 
 	whole := p.opened(&datum{text: string(payload), isString: true})
-	return !slices.ContainsFunc(p.terms, func(t term) bool { return !t.within(whole, 0) })
+	return !slices.ContainsFunc(untagged, func(t *term) bool { return !t.within(whole, 0) })
 }
 
 // within reports whether a datum has the member, or one of its members has.
@@ -96,8 +124,8 @@ func (t *term) within(d *datum, depth int) bool {
 }
 
 func (t *term) inMember(m member, depth int) bool {
-	hasKey := string(appendFolded(nil, []byte(m.key))) == t.key
-	return hasKey && t.describes(m.datum, depth) || t.within(m.datum, depth+1)
+	hasKey := fold(m.key) == t.key
+	return hasKey && t.describes(m.datum, depth) || t.isReference(m) || t.within(m.datum, depth+1)
 }
 
 // describes reports whether the term's value is how a datum begins in print, or is its id or one of its elements.
@@ -141,20 +169,18 @@ func (p *printer) write(text string) {
 }
 
 func (p *printer) datum(d *datum) {
-	lastPart := func(class string) string { return class[strings.LastIndexByte(class, '\\')+1:] }
-
 	d = p.search.opened(d)
 	model, id := d.model()
 	switch {
 	case id != nil:
-		p.write(lastPart(model) + " ")
+		p.write(withoutNamespace(model) + " ")
 		p.datum(id)
 	case d.isList:
 		p.members("[", d.members, "]")
 	case !d.isObject:
 		p.write(d.text)
 	case d.text != "":
-		p.write(lastPart(d.text))
+		p.write(withoutNamespace(d.text))
 	default:
 		p.members("{", d.members, "}")
 	}

@@ -17,7 +17,7 @@ type Query struct {
 	queue.Filter                  // but not its Age
 
 	Unnamed bool   // it has no name
-	Words   string // a part of its name, group, tag, payload or reason, in any case; or "key: value" of its payload
+	Words   string // a part of its name, group, tag, payload or reason, in any case; or a "key: value"
 }
 
 // searchOrder begins with the states that people look for most.

@@ -17,6 +17,7 @@ type sieve struct {
 type evidence struct {
 	term      int
 	asElement bool // it is the term's value, so the key of its list may be the term's key
+	asID      bool // it is the whole value, so its list or object may be a reference
 }
 
 func (s *sieve) add(m member) {
@@ -39,10 +40,13 @@ func (s *sieve) showsMore(m member) bool {
 	before := len(s.known)
 	for i := range s.search.terms {
 		t := &s.search.terms[i]
-		if e := (evidence{i, false}); !s.known[e] && t.inMember(m, 0) {
+		if e := (evidence{term: i}); !s.known[e] && t.inMember(m, 0) {
 			s.known[e] = true
 		}
-		if e := (evidence{i, true}); s.into.isList && !s.known[e] && t.describes(m.datum, 0) {
+		if e := (evidence{term: i, asElement: true}); s.into.isList && !s.known[e] && t.describes(m.datum, 0) {
+			s.known[e] = true
+		}
+		if e := (evidence{term: i, asID: true}); s.into.mayHaveIDIn(m) && !s.known[e] && t.identifies(m.datum, 0) {
 			s.known[e] = true
 		}
 	}

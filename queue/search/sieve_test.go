@@ -1,6 +1,7 @@
 package search
 
 import (
+	"bytes"
 	"fmt"
 	"strings"
 	"testing"
@@ -23,7 +24,7 @@ func TestALongPayloadIsSearchedWholeButNotKept(t *testing.T) {
 		"ids: [7999": false, "rows: 7999": false, "user: 8000": false,
 	} {
 		p := newPrinted(text)
-		if got := p.in([]byte(payload), []byte(payload)); got != want {
+		if got := p.in(nil, []byte(payload), bytes.ToLower); got != want {
 			t.Errorf("%q: %t", text, got)
 		}
 		if kept := p.opened(&datum{text: payload, isString: true}).values; kept > n {

@@ -1,0 +1,68 @@
+package search_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/search"
+)
+
+func TestASearchSelectsTheJobsOfOneThing(t *testing.T) {
+	t.Parallel()
+	const order, ada = "order: 4711", "to: Ada@example.org"
+	model := func(class, id string) string {
+		return `a:1:{s:4:"what";O:17:"A\ModelIdentifier":2:` +
+			fmt.Sprintf(`{s:5:"class";s:%d:"%s";s:2:"id";%s}}`, len(class), class, id)
+	}
+	long := strings.Repeat("1,", 3000)
+
+	for _, c := range []struct {
+		words, tag, payload string
+		want                uint64
+	}{
+		{order, "order:4711", "", 1},
+		{order, `App\Models\Order:4711`, "", 1},
+		{order, "order:47110", "", 0},
+		{order, "order:4711-b", "", 0},
+		{order, `App\Models\PreOrder:4711`, "", 0},
+		{"order:4711", "order:47110", "", 0},
+		{"order_item: 7", `App\OrderItem:7`, "", 1},
+		{`App\Order: 7`, `App\Order:7`, "", 1},
+		{`App\Order: 7`, `Old\Order:7`, "", 0},
+
+		{order, "", `{"order":{"total":5,"id":4711}}`, 1},
+		{order, "", `{"order":{"lines":[` + long + `1],"id":4711}}`, 1},
+		{order, "", `{"order":{"id":47110}}`, 0},
+		{order, "", `{"order":{"total":4711}}`, 0},
+		{order, "", `{"order":{"id":1,"user":{"id":4711}}}`, 0},
+		{order, "", `{"a":{"order_id":"4711"}}`, 1},
+		{order, "", `{"orderId":{"value":4711}}`, 1},
+		{order, "", `{"orderIds":[` + long + `"4711a",4711]}`, 1},
+		{order, "", `{"orderId":"4711abcd-0000","preorder_id":4711,"order_item_id":4711,"id":4711}`, 0},
+		{"val: 1", "", `{"valid":1}`, 0},
+		{order, "", model(`App\Order`, "i:4711;"), 1},
+		{order, "", model(`App\Order`, "a:2:{i:0;i:1;i:1;i:4711;}"), 1},
+		{order, "", model(`App\User`, "i:4711;"), 0},
+
+		{order + ", paid: true", "order:4711", `{"paid":true}`, 1},
+		{order + ", paid: true", "order:4711", `{"paid":false}`, 0},
+		{ada, "to:ada@example.org", "", 1},
+		{ada, "to:nada@example.org", "", 0},
+		{ada, "to:ada@example.org.uk", "", 0},
+		{"Ada@example.org", "to:ada@example.org", "", 1},
+	} {
+		n := newSearchNode(t, queue.Definition{})
+		n.add("mail", queue.IsFailed, c.payload, "boom", command.Options{Tags: strings.Fields(c.tag)})
+		n.Commit()
+
+		q := inState(queue.IsFailed)
+		q.Words = c.words
+		deleted, _, err := n.Change(t.Context(), search.DeleteJobs, q, nil)
+		if err != nil || deleted.Count != c.want {
+			t.Errorf("%q deletes %d with tag %q and payload %.90s: %v", c.words, deleted.Count, c.tag, c.payload, err)
+		}
+	}
+}
