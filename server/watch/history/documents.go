@@ -40,6 +40,8 @@ type Table struct {
 	Total   Row    `json:"total"`   // without dead letters, notices and webhooks
 	Other   *Row   `json:"other"`   // all that has no row; null: there is nothing
 	Rows    []Row  `json:"rows"`    // the busiest first
+
+	Slower []Slowdown `json:"slower,omitempty"` // the worst first, also those beyond the limit
 }
 
 // Row is a line of a Table. A row for jobs without a name has their queue instead.
@@ -61,6 +63,7 @@ type Row struct {
 type view struct {
 	steps  []*step
 	first  int64 // the number of the first step
+	now    int64 // cluster time, unix milliseconds
 	roster *roster
 	marks  []Mark
 }
@@ -69,8 +72,8 @@ func (h *History) view(r Range) view {
 	h.kept.Lock()
 	defer h.kept.Unlock()
 
-	v := view{roster: h.roster, marks: []Mark{}}
-	v.steps, v.first = h.rings[r].last(h.clusterTime() / 1000)
+	v := view{now: h.clusterTime(), roster: h.roster, marks: []Mark{}}
+	v.steps, v.first = h.rings[r].last(v.now / 1000)
 	for _, m := range h.marks.all {
 		if i := m.At/ranges[r].step - v.first; i >= 0 && i < ranges[r].steps {
 			v.marks = append(v.marks, m)
@@ -196,5 +199,6 @@ func (h *History) table(k kind, r Range, limit int) *Table {
 	if other.events() > 0 || other.wait.n > 0 {
 		t.Other = new(rowOf(Subject{}, &other))
 	}
+	t.Slower = h.slowdowns(busiest)
 	return t
 }

@@ -142,6 +142,7 @@ type figures struct {
 	pushed, done, failed, released uint64
 	postponed                      uint64
 	waiting                        uint64 // the most ready jobs in a sample
+	ran                            uint64 // the sum of a name's run, in milliseconds; it is not packed
 	wait, run                      histogram
 }
 
@@ -156,6 +157,7 @@ func (f *figures) count(pushed, done, failed, released, waiting uint64) {
 func (f *figures) merge(other *figures) {
 	f.count(other.pushed, other.done, other.failed, other.released, other.waiting)
 	f.postponed += other.postponed
+	f.ran += other.ran
 	f.wait.merge(&other.wait)
 	f.run.merge(&other.run)
 }

@@ -26,6 +26,7 @@ type History struct {
 	kept     sync.Mutex
 	rings    [len(ranges)]ring
 	roster   *roster
+	totals   nameTotals
 	marks    markList
 	hosts    map[string]*hostPeaks
 	lastTime int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
@@ -38,6 +39,7 @@ type History struct {
 func New(c clock.Clock) *History {
 	h := &History{roster: &roster{}, hosts: map[string]*hostPeaks{}, promoted: c.Boot(), faded: c.Boot()}
 	h.clock = c
+	h.totals = nameTotals{}
 	h.crowded, h.answers.all = make(chan struct{}, 1), map[any]*answer{}
 	h.Pages = newPages(h)
 	h.places = [kinds]places{newPlaces(ofQueue), newPlaces(ofName)}
@@ -109,6 +111,10 @@ func (h *History) collect(before func()) {
 
 	if changed {
 		h.roster = newRoster(placed)
+		h.totals.dropUnplaced(h.roster)
+	}
+	for t := range tallies {
+		h.totals.add(&tallies[t], h.roster)
 	}
 	for i := range h.rings {
 		r := &h.rings[i]

@@ -167,6 +167,7 @@ func (r *recorder) Ended(job queue.Observed, how queue.Outcome, ran int64) {
 	if how != queue.Interrupted && ran != queue.UnknownTime { // its time includes how long the node was gone
 		q.run.add(ran)
 		n.run.add(ran)
+		n.ran += uint64(max(ran, 0))
 	}
 
 	switch how {
