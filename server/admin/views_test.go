@@ -17,6 +17,8 @@ import (
 	"pogod/server/status"
 )
 
+func (c *complete) Unserved() []string { return nil }
+
 func (c *complete) QueuesSeen(context.Context) ([]api.Queue, error) {
 	return sample[[]api.Queue](c), c.err
 }

@@ -72,7 +72,7 @@ func withSearchFilters(state Parameter, own ...Parameter) []Parameter {
 		state,
 		filter("id", "The id of a job or a delivery."),
 		flag("unnamed", "Only jobs without a name."),
-		filter("q", `An id, a member of the payload such as "order: 1234", or a part of the name, the group, a tag, `+
+		filter("q", `An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, `+
 			"the payload or the reason, in any case."),
 	)
 	return append(filters, own...)
@@ -94,6 +94,19 @@ type SearchProgress struct {
 type FoundJobs struct {
 	Jobs []FoundJob `json:"jobs"`
 	SearchProgress
+	Reach *SearchReach `json:"reach,omitempty"` // on a full or last page, if the search includes completed jobs
+}
+
+// SearchReach says how far back a search reaches among completed jobs.
+type SearchReach struct {
+	Queues []QueueReach `json:"queues"` // up to five that have dropped some, the shortest reach first
+	Total  int          `json:"total"`  // searched queues that have dropped some
+}
+
+// QueueReach says which completed jobs a queue still has.
+type QueueReach struct {
+	Queue string     `json:"queue"`
+	Since *time.Time `json:"since"` // it has all after this time, and maybe older ones of rarer names; null: none
 }
 
 // FoundJob is a job in a list. Its members are those of ListedJob.

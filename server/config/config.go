@@ -239,6 +239,8 @@ type Admin struct {
 	TLS      TLS
 	Tokens   []AdminToken
 	Insecure bool // Options.Insecure; it has no key
+
+	MetricsByName bool
 }
 
 // AdminToken describes a token of the admin endpoint. The token itself is not stored.

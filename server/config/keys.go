@@ -385,6 +385,8 @@ func (a *Admin) keys() []key {
 		tlsRow(&a.TLS, Restart),
 		row("tokens", adminTokens(&a.Tokens), Live,
 			"Who may use the API at listen. With no token nobody may, except on loopback in development mode."),
+		row("metrics_by_name", boolean(&a.MetricsByName, false), Live,
+			"Give the 200 busiest names of jobs their own series in /metrics, 16 for each."),
 		planned("dashboard"),
 	}
 }

@@ -101,6 +101,7 @@ func (n *node) connectAdmin() {
 		Catalog: func() handlers.Catalog { return catalog() },
 
 		Shared: &handlers.Shared{}, Pages: pages, JobHistory: n.history.History,
+		MetricsByName: func() bool { return n.current.Config().Admin.MetricsByName },
 		Views: &status.Views{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
 			Tasks: tasks, Incidents: n.incidents, Pages: pages.PagesWithin,

@@ -46,10 +46,11 @@ func derived(t *testing.T, c *config.Config) string {
 		HTTPS       config.HTTPS
 		Cluster     config.Cluster
 		OnWorker    []workers.Worker
+		ByName      bool
 	}{
 		plan.Sets(c), c.PHP.Fork, plan.Workers(c), plan.TaskPools(c), plan.Daemons(c), definitions.Of(c),
 		c.PHP.KillGrace, c.PHP.Watch, c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"),
-		c.Web.HTTPS, c.Cluster, (&processes.Plan{HasPHP: true, IsWorker: true}).Workers(c),
+		c.Web.HTTPS, c.Cluster, (&processes.Plan{HasPHP: true, IsWorker: true}).Workers(c), c.Admin.MetricsByName,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -89,9 +90,10 @@ var samples = map[string]string{
 	"[[worker]] work_ahead": `true`,
 	"[[worker]] max_jobs":   `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
 	"[[pool]] name": `"p"`, "[[pool]] script": `"p.php"`, "[[pool]] processes": `7`, "[[pool]] max_wait": `"7s"`,
-	"[[pool]] env":          `{ A = "7" }`,
-	"[admin] tokens":        `[{ name = "a", role = "read", hash = "sha256:` + strings.Repeat("7", 64) + `" }]`,
-	"[[pool]] memory_limit": `"77M"`, "[[pool]] ini": `{ precision = 7 }`,
+	"[[pool]] env":            `{ A = "7" }`,
+	"[admin] tokens":          `[{ name = "a", role = "read", hash = "sha256:` + strings.Repeat("7", 64) + `" }]`,
+	"[admin] metrics_by_name": `true`,
+	"[[pool]] memory_limit":   `"77M"`, "[[pool]] ini": `{ precision = 7 }`,
 	"[[schedule]] name": `"s"`, "[[schedule]] cron": `"@hourly"`, "[[schedule]] every": `"7s"`,
 	"[[schedule]] at": `"2077-07-07 07:07"`, "[[schedule]] timezone": `"Europe/Lisbon"`,
 	"[[schedule]] queue": `"q"`, "[[schedule]] payload": `"7"`, "[[schedule]] catch_up": `"all"`,

@@ -64,6 +64,9 @@ func (v *Views) QueuesSeen(ctx context.Context) ([]api.Queue, error) {
 	return all, err
 }
 
+// Unserved returns the queues whose ready jobs no worker takes.
+func (v *Views) Unserved() []string { return v.Status.Subjects.Unserved.List() }
+
 // Situation is what the overview needs of a node, beyond its queues and members.
 type Situation struct {
 	Node      api.OverviewNode
@@ -86,7 +89,7 @@ func (v *Views) Situation() (Situation, error) {
 			ID: v.Status.Node.ID, Name: v.Status.Subjects.Members.Name(), Mode: v.Status.Current().Node.Mode,
 			Version: v.Status.Node.Version,
 		},
-		Unserved: v.Status.Subjects.Unserved.List(), Schedules: schedules,
+		Unserved: v.Unserved(), Schedules: schedules,
 		Names: v.State.Features().Follows(command.JobsDescribed), Locks: v.KV.Available() == nil,
 		Limits: v.State.Features().Commands[command.SetLimits] != 0,
 		Backup: v.Status.Subjects.Backups.Doc(), TroubledTasks: troubled,

@@ -34,7 +34,7 @@ type Unused interface {
 func Handlers(fake Unused, cluster handlers.Cluster) []call.Handler {
 	node := &handlers.Node{
 		CatchUp: func(context.Context) error { return nil }, Shared: &handlers.Shared{},
-		OutboxCalls: outbox.New(nil), Log: slog.New(slog.DiscardHandler),
+		OutboxCalls: outbox.New(nil), Log: slog.New(slog.DiscardHandler), MetricsByName: func() bool { return false },
 	}
 
 	whole := reflect.ValueOf(fake)

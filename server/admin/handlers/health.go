@@ -87,6 +87,9 @@ func (h health) metrics(c *call.Call) error {
 	if h.node != nil {
 		shown.Pages = h.node.JobHistory.Pages.Totals()
 		shown.Outboxes = h.node.Outboxes.Last()
+		if h.node.MetricsByName() {
+			shown.Names = h.node.JobHistory.NameTotals()
+		}
 	}
 	if err := metrics.Write(c.HTTP, shown); err != nil {
 		return call.Fail(fasthttp.StatusInternalServerError, "the metrics cannot be encoded: %v", err)

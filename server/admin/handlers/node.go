@@ -54,6 +54,8 @@ type Node struct {
 	Pages      Pages
 	JobHistory *history.History
 
+	MetricsByName func() bool // the key in effect
+
 	Cluster    Cluster // nil on a single node
 	Members    Members
 	Reloader   Reloader
@@ -88,13 +90,14 @@ func (n *Node) Handlers() []call.Handler {
 
 		queues{n.Client, n.QueueStatus, n.Bench, n.Shared}.handlers(),
 		queueLists{n.Source, n.QueueStatus, n.Views, n.Shared}.handlers(),
+		forecasts{n.QueueStatus, n.Views, n.JobHistory, n.Shared}.handlers(),
 		pushes{n.Client}.handlers(),
 		jobs{n.Client, n.QueueStatus, filters}.handlers(),
 		runningJobs{n.Client, n.Running}.handlers(),
 		(&handles{jobs: n.Handles, leaving: n.Leaving}).handlers(),
 		failedJobs{n.Client, filters}.handlers(),
 		retries{n.Client, filters}.handlers(),
-		searches{n.Searcher, filters, n.Shared}.handlers(),
+		searches{n.Searcher, n.QueueStatus, filters, n.Shared}.handlers(),
 		outboxRoutes{n.OutboxCalls, n.Outboxes}.handlers(),
 
 		offers{n.Polls, n.Leases}.handlers(),

@@ -18,6 +18,7 @@ import (
 // Views is what the handlers need of status.Views.
 type Views interface {
 	QueuesSeen(ctx context.Context) ([]api.Queue, error)
+	Unserved() []string
 	Situation() (status.Situation, error)
 	Findings(ctx context.Context, queues []api.Queue) []api.Finding
 	Upcoming(ctx context.Context, from time.Time, step time.Duration, steps int) ([]api.UpcomingSlots, error)

@@ -27,6 +27,7 @@ type Searcher interface {
 // searches finds and changes the jobs of all queues.
 type searches struct {
 	searcher Searcher
+	status   QueueStatus
 	filters  filters
 	shared   *Shared
 }
@@ -65,6 +66,9 @@ func (h searches) searchJobs(c *call.Call) (call.JSON[api.FoundJobs], error) {
 		doc := api.FoundJobs{Jobs: make([]api.FoundJob, 0, len(jobs)), SearchProgress: searchProgress(progress)}
 		for _, j := range jobs {
 			doc.Jobs = append(doc.Jobs, foundJob(j))
+		}
+		if err == nil && (progress.Next == nil || len(jobs) == int(asked.limit)) {
+			doc.Reach, err = h.reach(c.Ctx, &asked.Query)
 		}
 		if progress.Queues > fewQueues {
 			good = min(max(time.Since(began)*goodPerCost, freshFor), goodAtMost)

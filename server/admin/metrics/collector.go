@@ -6,6 +6,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"pogod/server/api"
+	"pogod/server/watch/history"
 	"pogod/server/watch/outboxes"
 	"pogod/server/web/traffic"
 )
@@ -19,6 +20,7 @@ type Node struct {
 	Status   *api.Status
 	Ready    bool
 	Pages    traffic.Totals
+	Names    []history.NameTotal
 	Outboxes outboxes.List
 }
 
@@ -36,6 +38,7 @@ func (n *Node) Collect(to chan<- prometheus.Metric) {
 	for _, name := range st.Unserved[:min(len(st.Unserved), maxQueueSeries)] {
 		out.put(queueUnserved, 1, name)
 	}
+	out.names(n.Names)
 	out.remoteWorkers(st.RemoteWorkers.RemoteCounts)
 	out.schedules(st.Schedules)
 	out.store(st.KV)

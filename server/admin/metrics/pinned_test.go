@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/pinned"
 	"pogod/server/api"
+	"pogod/server/watch/history"
 	"pogod/server/web/traffic"
 )
 
@@ -22,6 +23,7 @@ func TestPinnedMetrics(t *testing.T) {
 	var text strings.Builder
 	pages := traffic.Totals{{Method: pinned.Sample, Pattern: pinned.Sample}: {}}
 	node := &Node{Status: &status, Ready: true, Pages: pages}
+	node.Names = []history.NameTotal{{Subject: history.Subject{Queue: pinned.Sample, Name: pinned.Sample}}}
 	pinned.Fill(&node.Outboxes)
 	if err := Write(&text, node); err != nil {
 		t.Fatal(err)

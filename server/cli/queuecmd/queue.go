@@ -36,7 +36,7 @@ The filters --since and --before take an age, such as 7d, a past local time, suc
 	}
 
 	return console.Group(cmd, lsCommand(con), showCommand(con), peekCommand(con), failedCommand(con),
-		reasonsCommand(con), searchCommand(con),
+		reasonsCommand(con), searchCommand(con), forecastCommand(con),
 		pushCommand(con), retryCommand(con), rerunCommand(con), runCommand(con), pauseCommand(con), resumeCommand(con),
 		drainCommand(con), workersCommand(con), freeCommand(con),
 		signalCommand(con), stackCommand(con), outputCommand(con), groupsCommand(con), limitCommand(con),
@@ -49,7 +49,8 @@ func lsCommand(con *console.Console) *cobra.Command {
 		Short: "List the queues",
 		Long: `ls lists the queues that are declared or hold a job. It shows how many jobs are ready,
 delayed, reserved by a worker, failed and acked, and how long the oldest ready job has
-waited. A queue that delivers no job because of a pause, a hold or a limit says so.`,
+waited. A queue that delivers no job because of a pause, a hold or a limit says so.
+"pogod queue forecast" says when the ready jobs will be gone.`,
 		Example: `  pogod queue ls
   pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
 	}

@@ -26,8 +26,10 @@ func searchCommand(con *console.Console) *cobra.Command {
 		Short: "Find jobs in all queues, or in one",
 		Long: `search lists the jobs that have TEXT in their name, group, tags, payload or reason,
 in any case. If TEXT is an id, it finds that job, or its newest retry. 'order: 1234' finds a
-member of a payload in JSON or in PHP's serialized form, at any depth. Failed jobs come
-first, then reserved, ready, delayed and completed ones.
+member of a payload in JSON or in PHP's serialized form, at any depth. It also finds that
+id in order_id, in an object or model, and in a tag such as order:1234. Failed jobs come
+first, then reserved, ready, delayed and completed ones. Below them, it says how far back
+the completed jobs reach.
 
 It reads jobs until it has found --limit of them. If you interrupt it, it lists those
 that it has found so far.
@@ -99,6 +101,7 @@ func searchJobs(ctx context.Context, q *ask.Question, query url.Values, limit in
 
 		all.Jobs, all.Scanned = append(all.Jobs, page.Jobs...), all.Scanned+page.Scanned
 		all.Total, all.NextCursor = page.Total, page.NextCursor
+		all.Reach = page.Reach
 		if page.NextCursor == nil || len(all.Jobs) >= limit {
 			return all, nil
 		}
@@ -132,7 +135,26 @@ func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 	} else {
 		list.Print(w, p)
 	}
+	if found.Reach != nil {
+		printReach(w, found.Reach, now, p)
+	}
 	if found.NextCursor != nil {
 		p.Line(w, view.Dim, "there may be more: add --cursor %s", terminal.Line(*found.NextCursor))
+	}
+}
+
+func printReach(w io.Writer, reach *api.SearchReach, now time.Time, p view.Paint) {
+	if reach.Total == 0 {
+		p.Line(w, view.Dim, "no completed job has been dropped yet")
+	}
+	for _, q := range reach.Queues {
+		how := "are not kept"
+		if q.Since != nil {
+			how = "reach back " + view.Age(now, q.Since) + "; older ones may be gone"
+		}
+		p.Line(w, view.Dim, "%s: completed jobs %s", terminal.Line(q.Queue), how)
+	}
+	if more := reach.Total - len(reach.Queues); more > 0 {
+		p.Line(w, view.Dim, "and %s with at least that reach", view.Counted(uint64(more), "more queue"))
 	}
 }

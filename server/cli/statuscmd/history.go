@@ -89,6 +89,10 @@ func NamesCommand(con *console.Console) *cobra.Command {
 listed under their queue. WAIT is the time from when a job was ready until it started, so
 a delay does not count. Half of the attempts took at most P50, and 95% at most P95.
 
+Below the table, it lists those that are slower since the node's last reload or start.
+Their median run time has risen by at least half and 10 ms, and by more than chance
+explains. Each side needs 10 attempts: within the last hour, or else the day or the week.
+
 Dead letters, notices and webhooks show only with --queues, and are not in the total.`,
 		Example: `  pogod names
   pogod names --queues --range week
@@ -260,12 +264,14 @@ func busiest(w io.Writer, t *history.Table, heading string, p view.Paint) {
 			seconds(r.WaitP50), seconds(r.WaitP95), seconds(r.RunP50), seconds(r.RunP95),
 		})
 	}
-	for _, r := range t.Rows {
-		label := cmp.Or(r.Name, r.Queue)
-		if r.Name == "" && heading == "NAME" {
-			label = "(no name, in " + r.Queue + ")"
+	labelOf := func(name, queue string) view.Cell {
+		if name == "" && heading == "NAME" {
+			name = "(no name, in " + queue + ")"
 		}
-		add(view.Excerpt(label, 80), &r)
+		return view.Excerpt(cmp.Or(name, queue), 80)
+	}
+	for _, r := range t.Rows {
+		add(labelOf(r.Name, r.Queue), &r)
 	}
 	if t.Other != nil {
 		add(view.Styled("(other)", view.Dim), t.Other)
@@ -276,4 +282,9 @@ func busiest(w io.Writer, t *history.Table, heading string, p view.Paint) {
 		heading, ">PUSHED", ">COMPLETED", ">FAILED", ">RELEASED", ">WAIT P50", ">P95", ">RUN P50", ">P95",
 	}
 	view.Table(w, p, header, rows)
+
+	for _, s := range t.Slower {
+		p.Line(w, view.Yellow, "%s is slower since the reload: its run p50 went from %s to %s",
+			labelOf(s.Name, s.Queue).Text, seconds(&s.Before).Text, seconds(&s.After).Text)
+	}
 }

@@ -1,0 +1,88 @@
+package handlers
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"pogod/server/admin/call"
+	"pogod/server/api"
+	"pogod/server/watch/history"
+)
+
+// forecasts says when backlogs will clear.
+type forecasts struct {
+	status  QueueStatus
+	views   Views
+	history *history.History
+	shared  *Shared
+}
+
+func (h forecasts) handlers() []call.Handler {
+	return []call.Handler{call.Encoded(api.ListForecasts, h.list)}
+}
+
+func (h forecasts) list(c *call.Call) (call.JSON[api.ForecastList], error) {
+	var name string
+	aName := func(text string) (string, bool) { return text, text != "" }
+	if err := call.ReadOnce(c, "queue", "the name of a queue", &name, aName); err != nil {
+		return nil, err
+	}
+	if name != "" {
+		q, err := h.status.Queue(c.Ctx, name)
+		if err != nil {
+			return nil, refused("queue "+name, err)
+		}
+		return call.Encode(h.of([]*api.Queue{&q}), nil)
+	}
+
+	seen, err := h.shared.seenQueues(c.Ctx, h.views)
+	if err != nil {
+		return nil, err
+	}
+	return show(c, h.shared, view{version: seen.reading}, func() (api.ForecastList, time.Duration, error) {
+		return h.of(seen.byName), freshFor, nil
+	})
+}
+
+func (h forecasts) of(queues []*api.Queue) api.ForecastList {
+	waiting := slices.DeleteFunc(slices.Clone(queues), func(q *api.Queue) bool { return q.Pending == 0 })
+	slices.SortStableFunc(waiting, func(a, b *api.Queue) int { return cmp.Compare(b.Pending, a.Pending) })
+
+	doc := api.ForecastList{Forecasts: []api.Forecast{}, Total: len(waiting)}
+	trendOf, unserved := h.history.Trends(), h.views.Unserved()
+	for _, q := range waiting[:min(len(waiting), history.MaxRows)] {
+		doc.Forecasts = append(doc.Forecasts, forecastOf(q, trendOf(q.Queue, q.Pending), unserved))
+	}
+	return doc
+}
+
+// forecastOf takes a queue that has ready jobs.
+func forecastOf(q *api.Queue, trend history.Trend, unserved []string) api.Forecast {
+	f := api.Forecast{Queue: q.Queue, Pending: q.Pending}
+	perMinute := func() *float64 { return new(math.Round(trend.Change/trend.Seconds*600) / 10) }
+
+	switch {
+	case q.Paused:
+		f.Outlook = api.OutlookPaused
+	case q.HeldUntil != nil:
+		f.Outlook = api.OutlookHeld
+	case slices.Contains(unserved, q.Queue):
+		f.Outlook = api.OutlookUnserved
+	case trend.Change < 0:
+		f.Outlook = api.OutlookClears
+		f.PerMinute = perMinute()
+		f.ClearsIn = new(math.Ceil(float64(q.Pending) * trend.Seconds / -trend.Change))
+	case q.OldestWait() == nil: // only a parked queue hides its wait
+		f.Outlook = api.OutlookParked
+	case trend.Change > 0:
+		f.Outlook = api.OutlookGrows
+		f.PerMinute = perMinute()
+	case trend.Seconds >= time.Minute.Seconds():
+		f.Outlook = api.OutlookSteady
+	default:
+		f.Outlook = api.OutlookUnknown
+	}
+	return f
+}
