@@ -10,6 +10,7 @@ import { free } from "./free.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { progress } from "./progress.js";
+import { questions } from "./questions.js";
 import { retry } from "./retry.js";
 import { scheduled } from "./scheduled.js";
 import { steps } from "./steps.js";
@@ -30,6 +31,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   locks       --lock NAME
   limits      --queue NAME --group NAME
   scheduled   --task NAME --reason TEXT
+  questions   VIEW --queue NAME [--screenshots DIRECTORY]
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -50,6 +52,7 @@ const checks = {
 	locks,
 	limits,
 	scheduled,
+	questions,
 	views,
 	"signed-out": signedOut,
 	link,

@@ -20,7 +20,7 @@ import { JobActions, StateBadge } from "./jobactions.js";
 import { describe, isTallied } from "./jobfilter.js";
 import { PeriodChoice } from "./period.js";
 import { countsOf, QueueBadge } from "./queues.js";
-import { useSearch } from "./search.js";
+import { Reach, useSearch } from "./search.js";
 import { Awaits } from "./steps.js";
 
 /** The parameters that one can type a value for. */
@@ -85,7 +85,8 @@ export function Jobs({ params: filter, overview }) {
 		${byReason && (reasons.data?.reasons.length ?? 0) > 1 && html`
 			<${Reasons} polled=${reasons} filter=${filter} most=${4} />
 		`}
-		<div ref=${list}><${Results} results=${results} state=${state} narrowed=${narrowed.length > 0} /></div>`;
+		<div ref=${list}><${Results} results=${results} state=${state} narrowed=${narrowed.length > 0} /></div>
+		<${Reach} reach=${results.reach} />`;
 }
 
 /** @param {{queue?: string}} props @returns {Drawn} */
@@ -247,7 +248,7 @@ function NoJobs({ state, narrowed }) {
 		return html`<${Empty} title="No job matches">
 			${state
 				? html`Remove a filter, or <a href=${here({ state: "", reason: "" })}>look in all states</a>.`
-				: "Remove a filter. Of completed jobs only the latest are kept."}
+				: "Remove a filter."}
 		<//>`;
 	}
 

@@ -27,6 +27,16 @@ const rate = (row, seconds) => (seconds ? amount((row.done * 60) / seconds) : no
 const failing = ({ done, failed }) =>
 	failed ? `${amount(Math.round((failed * 1000) / (done + failed)) / 10)}%` : none;
 
+/**
+ * @param {Api.HistoryTable | undefined} table
+ * @param {Api.HistoryRow} row
+ * @returns {string} "" unless its jobs have become slower
+ */
+function slowdownOf(table, row) {
+	const found = table?.slower?.find(({ name, queue }) => name === row.name && queue === row.queue);
+	return found ? `Slower since the reload: from ${duration(found.before)} to ${duration(found.after)}` : "";
+}
+
 /** @param {ViewProps} props @returns {Drawn} */
 export function Names({ params, overview }) {
 	const range = rangeOf(params);
@@ -35,9 +45,12 @@ export function Names({ params, overview }) {
 	const from = firstRow(params);
 
 	const { rows = [], other = null, seconds = 0 } = polled.data ?? {};
+	const slowdowns = new Map(rows.map((row) => [row, slowdownOf(polled.data, row)]));
 	const found = rows
 		.filter((row) => matches(row.name || row.queue, params.match))
 		.sort((a, b) => (b[order] ?? -1) - (a[order] ?? -1));
+	const slowerFirst = !params.order && !!polled.data?.slower;
+	if (slowerFirst) found.sort((a, b) => Number(!slowdowns.get(a)) - Number(!slowdowns.get(b)));
 	if (other && !params.match) found.push(other);
 
 	/**
@@ -64,7 +77,8 @@ export function Names({ params, overview }) {
 					${row.name
 						? html`<${Name} name=${row.name} />`
 						: html`<span class="muted">Unnamed in </span>${row.queue}`}
-				</a>`,
+				</a>
+				${slowdowns.get(row) && html`<p class="remark warn">${slowdowns.get(row)}</p>`}`,
 		},
 		{ title: "Completed", order: "done", style: "number w7", cell: (row) => count(row.done) },
 		{ title: "A minute", style: "number w6 large", cell: (row) => rate(row, seconds) },
@@ -97,7 +111,8 @@ export function Names({ params, overview }) {
 				Laravel's jobs are named after their class.
 			<//>`}
 			${found.length > 0 && html`
-				<${Table} label="Names" columns=${columns} order=${order} rows=${found.slice(from, from + pageSize)}
+				<${Table} label="Names" columns=${columns} order=${slowerFirst ? undefined : order}
+					rows=${found.slice(from, from + pageSize)}
 					id=${(/** @type {Api.HistoryRow} */ row) => `${row.queue} ${row.name}`} />
 				<${Pages} from=${from} total=${found.length} />
 			`}
@@ -113,12 +128,14 @@ export function OneName({ params }) {
 	const reasons = useReasons(filter);
 	const { data } = useNames(range);
 	const row = data?.rows.find((r) => r.name === name && (name || r.queue === queue));
+	const slowdown = row && slowdownOf(data, row);
 
 	const above = ["Names", to("names", { range: params.range })];
 	return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${above}>
 			<a class="button" href=${to("jobs", filter)}>Show its jobs</a>
 			<${RangeChoice} range=${range} />
 		<//>
+		${slowdown && html`<${Note} tone="warn">${slowdown}, in the median.<//>`}
 		<div class="figures">
 			<${Figure} label="Completed" value=${row ? count(row.done) : none}
 				note="${row && data ? rate(row, data.seconds) : 0} a minute"

@@ -1,16 +1,20 @@
 import { to } from "../address.js";
 import { mayOperate, pathOf, withQuery } from "../api.js";
-import { age, amount, count, duration, none } from "../format.js";
+import { age, amount, count, duration, none, now, unix } from "../format.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { PauseButton } from "../parts/action.js";
+import { outlookOf, useForecasts } from "../parts/forecast.js";
 import { CountPlots, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
 import { html } from "../parts/html.js";
-import { Badge, Card, Choice, CountLink, Empty, Figure, Heading, Match, Missing } from "../parts/layout.js";
+import { Badge, Card, Choice, CountLink, Empty, Figure, Heading, Match, Missing, Note } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 import { briefly, causeOf } from "../parts/waits.js";
 import { Groups } from "./groups.js";
 import { Limits, OverrideButton, PauseForButton, Resumes } from "./limits.js";
+
+/** The seconds that a job must have waited until a table speaks of a backlog. */
+const backlogAfter = 10;
 
 /** @param {Api.Queue} queue @returns {Api.OverviewJobs} */
 export function countsOf({ pending, delayed, reserved, failed, completed }) {
@@ -83,6 +87,14 @@ const standsStill = (queue) => queue.paused || !!queue.held_until;
  */
 export function QueueTable({ queues, unserved, hour, brief }) {
 	const figures = new Map(hour?.rows.map((row) => [row.queue, row]));
+	const forecastOf = useForecasts();
+
+	/** @param {Api.Queue} q @returns {Drawn} nothing for jobs that only pass through, or rows would jump */
+	const backlog = (q) => {
+		const forecast = forecastOf(q);
+		if (!forecast || !q.waiting_since || now() - unix(q.waiting_since) < backlogAfter) return null;
+		return html`<p class="remark muted">Backlog ${outlookOf(forecast)}</p>`;
+	};
 
 	/**
 	 * @param {string} title
@@ -110,7 +122,7 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 			cell: (q) => html`<div class="with-badge">
 				<a class="row" href=${to("queue", { name: q.queue })}>${q.queue}</a>
 				<${QueueBadge} queue=${q} unserved=${unserved} />
-			</div>`,
+			</div>${backlog(q)}`,
 		},
 		jobs("Ready", "ready", ""),
 		!brief && jobs("Delayed", "delayed", "medium"),
@@ -146,6 +158,7 @@ export function OneQueue({ params, overview }) {
 	const range = rangeOf(params);
 	const history = useHistory(range, { queue });
 	const reasons = useReasons({ queue });
+	const forecastOf = useForecasts(queue);
 	const { data } = polled;
 
 	const badge = data && html`
@@ -164,6 +177,7 @@ export function OneQueue({ params, overview }) {
 	/** @param {Api.State} state @returns {{value: string, href: string}} */
 	const jobs = (state) => ({ value: count(countsOf(data)[state]), href: to("jobs", { queue, state }) });
 	const awaited = !data.waits_for ? "a process" : /pause|hold/.test(data.waits_for) ? "a resume" : "a limit";
+	const forecast = forecastOf(data);
 	return html`${heading}
 		<div class="figures">
 			<${Figure} label="Ready" ...${jobs("ready")} note="wait for ${awaited}" />
@@ -175,6 +189,9 @@ export function OneQueue({ params, overview }) {
 				tone=${data.failed ? "bad" : undefined} />
 			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
 		</div>
+		<${Note} tone=${forecast?.outlook === "grows" ? "warn" : "calm"}>
+			The backlog ${forecast ? outlookOf(forecast) : data.pending ? "has no forecast yet" : "is clear"}.
+		<//>
 		<div class="restraints"><${Limits} queue=${data} /><${Groups} queue=${data} /></div>
 		<${CountPlots} history=${history} />
 		<${TimePlots} history=${history} />

@@ -1,8 +1,10 @@
 // A search goes on in short requests, so its first results show at once, and it stops when nobody asks for more.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { get, problemOf, withQuery } from "../api.js";
+import { age, plural } from "../format.js";
 import { place, remember } from "../place.js";
 import { inUse, often, repeat, useBusy } from "../poll.js";
+import { html } from "../parts/html.js";
 import { pageSize } from "../parts/table.js";
 
 /**
@@ -14,6 +16,7 @@ import { pageSize } from "../parts/table.js";
  * @property {string | null} cursor null: there is no more
  * @property {number} requests that it took
  * @property {boolean} searching
+ * @property {Api.SearchReach | null} [reach]
  * @property {Error} [problem]
  */
 
@@ -58,6 +61,7 @@ export function useSearch(filter, list) {
 					jobs,
 					scanned: r.scanned + step.scanned,
 					total: step.total,
+					reach: step.reach,
 					cursor: step.next_cursor,
 					requests: r.requests + 1,
 					searching: step.next_cursor !== null && jobs.length < wanted,
@@ -101,4 +105,24 @@ export function useSearch(filter, list) {
 			show({ ...latest.current, searching: false });
 		},
 	};
+}
+
+/**
+ * A job that is not found may still have run, so a search says how far back it has looked.
+ * @param {{reach?: Api.SearchReach | null}} props
+ * @returns {Drawn}
+ */
+export function Reach({ reach }) {
+	if (!reach) return null;
+
+	const spans = reach.queues.flatMap(({ queue, since }) => (since ? [`${age(since)} in ${queue}`] : []));
+	const keepNone = reach.queues.filter(({ since }) => !since).map(({ queue }) => queue);
+	const more = reach.total - reach.queues.length;
+	const sentences = [
+		reach.total === 0 && "No completed job has been dropped yet.",
+		keepNone.length > 0 && `Completed jobs are not kept in ${keepNone.join(", ")}.`,
+		spans.length > 0 && `Completed jobs reach back ${spans.join(", ")}. Older ones may be gone.`,
+		more > 0 && `${plural(more, "more queue has", "more queues have")} dropped some.`,
+	];
+	return html`<p class="reach muted">${sentences.filter(Boolean).join(" ")}</p>`;
 }
