@@ -133,6 +133,8 @@ type FoundJob struct {
 	Group        string     `json:"group"`     // "": it has none
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 
+	Progress *queuejson.Progress `json:"progress,omitempty"` // the last that it has reported
+
 	StepCount uint64             `json:"step_count"`
 	Awaits    *queuejson.Awaited `json:"awaits"` // the sleep or the signal for which it is delayed
 

@@ -14,6 +14,7 @@ import (
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
+	"pogod/server/cli/jobdata"
 	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
 )
@@ -128,7 +129,7 @@ func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 	})
 	list.AddText("AWAITS", view.NameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.AddText("REASON", 50, func(j *job) string { return j.Reason })
-	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(j.Payload, 50) })
+	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload), 50) })
 
 	if len(found.Jobs) == 0 {
 		p.Line(w, view.Dim, "no job found")
