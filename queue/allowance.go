@@ -28,6 +28,12 @@ func (a *allowance) take(j *Job) {
 	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + j.attached()
 }
 
+// takeWithName is take for a job that enters or leaves the ledger, in which its name may be on a page of its own.
+func (a *allowance) takeWithName(j *Job) {
+	a.take(j)
+	a.env.Budget -= storage.PageSize
+}
+
 // affordsReserving reports whether an entry may reserve more. It has a Reserve for each node, worker and queue, and each
 // takes at least one job. What other commands have moved does not count, or they could keep all workers idle.
 func (e *Env) affordsReserving() bool {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/internal/cut"
 )
 
 // reserve hands the first ready jobs of a queue to a live session. Expired jobs among them fail here, because no Tick
@@ -328,9 +327,6 @@ func (s *State) stopped(env *Env, j *Job) error {
 	return s.complete(env, j, Stopped)
 }
 
-// keptPayload is how much of its payload a completed job keeps, in bytes. Only with all of it can it run again.
-const keptPayload = 16 << 10
-
 // complete ends the last attempt of a reserved job. j must not be used afterwards.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	env.reportCompleted(j.queue, j, outcome, j.ReservedAt)
@@ -347,30 +343,4 @@ func (e *Env) reportCompleted(q *queueState, j *Job, outcome Outcome, startedAt 
 	if j.Schedule != "" {
 		e.Ended(j, outcome, startedAt)
 	}
-}
-
-func (q *queueState) keepsCompleted(env *Env, j *Job) bool {
-	return q.def.MaxCompleted > 0 || !env.affordsErasing(j)
-}
-
-// retire keeps a job as completed, or deletes it. If the queue keeps too many, the oldest is deleted. The caller has
-// removed j from its previous state, and must not use it afterwards.
-func (q *queueState) retire(env *Env, j *Job) error {
-	defer j.Recycle()
-	if err := q.leave(env, j); err != nil {
-		return err
-	}
-	if !q.keepsCompleted(env, j) {
-		env.Budget -= env.costOfErasing(j)
-		return q.erase(env.Tx, j)
-	}
-
-	kept := cut.First(j.Payload, keptPayload)
-	j.Omitted = uint64(len(j.Payload) - len(kept))
-	j.Payload = kept
-	j.EndedAt = env.Now
-	if err := q.insert(env.Tx, j, IsCompleted, env.next()); err != nil {
-		return err
-	}
-	return q.trimOldestCompleted(env)
 }

@@ -256,7 +256,8 @@ func TestStatusJSON(t *testing.T) {
 				`"dropped_shutdown":0,` +
 				`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":null,` +
 				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
-				`"idempotency_keys":0,` + unlimited + `"waiting_since":null,"backlog":0,"suspects":0}`,
+				`"idempotency_keys":0,` + unlimited + `"waiting_since":null,"backlog":0,` +
+				`"keeps_completed":false,"completed_since":null,"suspects":0}`,
 		},
 		{
 			queuejson.OfQueue(&st, true),
@@ -267,7 +268,8 @@ func TestStatusJSON(t *testing.T) {
 				`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":"1970-01-01T00:16:40Z",` +
 				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
 				`"idempotency_keys":0,` + unlimited +
-				`"waiting_since":"1970-01-01T00:16:40Z","backlog":1,"suspects":0}`,
+				`"waiting_since":"1970-01-01T00:16:40Z","backlog":1,` +
+				`"keeps_completed":false,"completed_since":null,"suspects":0}`,
 		},
 	} {
 		if got, err := json.Marshal(c.status); err != nil || string(got) != c.want {

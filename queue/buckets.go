@@ -30,6 +30,9 @@ import (
 //	trails                     seq of the first job (8)              trail
 //	earlier-ids                seq of a later, replaced job (8)      seq of the first job (8)
 //	steps                      seq of first job (8), kind (1), name  step
+//	name-jobs                  length, name, a completed job's key   nothing
+//	name-tallies               length, name                          tally, see ledger.go
+//	name-ranks                 tally                                 nothing
 //
 // All queues share these, at the top of the file:
 //
@@ -73,6 +76,9 @@ const (
 	stepRecords
 	failedKeys
 	lastHolders
+	nameJobs
+	nameTallies
+	nameRanks
 )
 
 var bucketNames = [...]string{
@@ -82,7 +88,7 @@ var bucketNames = [...]string{
 	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
 	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
 	trailRecords: "trails", earlierIDs: "earlier-ids", stepRecords: "steps", failedKeys: "failed-keys",
-	lastHolders: "last-holders",
+	lastHolders: "last-holders", nameJobs: "name-jobs", nameTallies: "name-tallies", nameRanks: "name-ranks",
 }
 
 // open returns the bucket of the queue with that number.

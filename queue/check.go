@@ -12,6 +12,7 @@ import (
 func (s *State) Check(tx *storage.Tx) error {
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
+		c.tallies = map[string]tally{}
 		for _, j := range s.reserved {
 			if j.queue == q {
 				if err := c.count(Record{Job: j}); err != nil {
@@ -19,7 +20,7 @@ func (s *State) Check(tx *storage.Tx) error {
 				}
 			}
 		}
-		if err := errors.Join(c.countRecords(), c.expectGroups(), c.compare()); err != nil {
+		if err := errors.Join(c.countRecords(), c.expectGroups(), c.expectLedger(), c.compare()); err != nil {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
@@ -33,6 +34,8 @@ type census struct {
 	gauges  Gauges
 	entries map[indexEntry]string // with their values
 	groups  map[string]*group     // by name; only their counts are set
+	ledger  ledger                // only its sums are set
+	tallies map[string]tally      // by the key of the name
 }
 
 type indexEntry struct {
@@ -79,6 +82,9 @@ func (c *census) count(r Record) error {
 			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
 		}
 	}
+	if c.queue.ledger.has(r) {
+		c.countInLedger(r)
+	}
 	if r.keyListed {
 		return c.countListed(r)
 	}
@@ -101,6 +107,32 @@ func (c *census) count(r Record) error {
 		c.expect(uniqueKeys, []byte(r.Options().UniqueKey), holder.encode())
 	}
 	return err
+}
+
+// countInLedger must get the oldest job first.
+func (c *census) countInLedger(r Record) {
+	c.ledger.jobs++
+	c.ledger.bytes += r.completedBytes()
+	c.expect(nameJobs, append(r.nameKey(), r.key...), nil)
+
+	name := string(r.nameKey())
+	t, known := c.tallies[name]
+	if !known {
+		t.oldest = r.key
+	}
+	t.jobs++
+	c.tallies[name] = t
+}
+
+func (c *census) expectLedger() error {
+	for name, t := range c.tallies {
+		c.expect(nameTallies, []byte(name), t.encode())
+		c.expect(nameRanks, t.encode(), nil)
+	}
+	if says := c.queue.ledger; says.jobs != c.ledger.jobs || says.bytes != c.ledger.bytes {
+		return fmt.Errorf("%w: its ledger holds %+v and says %+v", ErrInconsistent, c.ledger, says)
+	}
+	return nil
 }
 
 // countListed expects a failed job's entry in failedKeys. That of the last job with a key may have been emptied.
@@ -179,6 +211,7 @@ func (c *census) compare() error {
 	for _, in := range []bucket{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
 		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys, lastHolders,
+		nameJobs, nameTallies, nameRanks,
 	} {
 		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

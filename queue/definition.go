@@ -28,7 +28,9 @@ type Definition struct {
 	MaxCrashes         uint64          // crashes of its PHP process that fail a job; 0: unlimited
 	MaxFailed          uint64          // failed jobs that are kept, the newest; 0: all
 	RetainFailed       time.Duration   // how long one is kept, whole milliseconds; 0: for ever
-	MaxCompleted       uint64          // completed jobs that are kept, the newest; 0: none
+	MaxCompleted       uint64          // completed jobs that are kept; 0: none
+	MaxCompletedBytes  uint64          // of those jobs; 0: the newest are kept, whatever their age and name
+	RetainCompleted    time.Duration   // how long one is kept, with MaxCompletedBytes; 0: for ever
 	MaxIdempotencyKeys uint64          // how many are kept at a time
 	FailedTo           string          // the queue that gets a dead letter of each job that fails; "": none
 	Limits             Limits          // of how fast jobs are handed out
@@ -91,6 +93,8 @@ func (d *Definition) fields() tagged.Fields {
 
 		14: &l.Concurrency, 15: &l.Rate.Count, 16: &l.Rate.Per, 17: &l.Rate.Burst,
 		18: &l.GroupConcurrency, 19: &l.GroupRate.Count, 20: &l.GroupRate.Per, 21: &l.GroupRate.Burst,
+
+		22: &d.MaxCompletedBytes, 23: &d.RetainCompleted,
 	}
 }
 

@@ -46,43 +46,6 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 	return errors.Join(err, q.eraseAll(env.Tx, gone))
 }
 
-// trimCompleted deletes the oldest completed jobs while there are more than max_completed.
-func (q *queueState) trimCompleted(a *allowance) error {
-	var oldest []Record
-	more := func() bool { return q.gauges.Completed-uint64(len(oldest)) > q.def.MaxCompleted && !a.spent() }
-	if !more() {
-		return nil
-	}
-
-	err := q.scan(a.env.Tx, IsCompleted, nil, func(r Record) bool {
-		a.take(r.Job)
-		oldest = append(oldest, r)
-		return more()
-	})
-	err = errors.Join(err, q.removeFirst(a.env.Tx, oldest), q.eraseAll(a.env.Tx, oldest))
-	for _, r := range oldest {
-		r.Recycle()
-	}
-	return err
-}
-
-// trimOldestCompleted is trimCompleted for one job, unless the entry cannot afford its steps and its trail.
-func (q *queueState) trimOldestCompleted(env *Env) (err error) {
-	affordable := true
-	if env.Budget <= 0 {
-		err = q.scan(env.Tx, IsCompleted, nil, func(oldest Record) bool {
-			affordable = env.affordsErasing(oldest.Job)
-			return false
-		})
-	}
-
-	if err != nil || !affordable {
-		q.updateDue()
-		return err
-	}
-	return q.trimCompleted(env.allow(1))
-}
-
 // loadFailedAt reads when the oldest failed job failed. Call it after failed jobs were removed or retain_failed
 // changed.
 func (q *queueState) loadFailedAt(tx *storage.Tx) error {
@@ -119,9 +82,10 @@ func (q *queueState) checkIdle(env *Env) (needless bool) {
 	return false
 }
 
-// remembers reports whether the queue's earlier jobs still bind later ones: by an idempotency key, or by the rate.
+// remembers reports whether the queue's earlier jobs still matter: they are kept by age, or they bind later ones by an
+// idempotency key or the rate.
 func (q *queueState) remembers(env *Env) bool {
-	if q.gauges.IdempotencyKeys > 0 {
+	if q.gauges.IdempotencyKeys > 0 || (q.def.keepsByAge() && q.gauges.Completed > 0) {
 		return true
 	}
 	_, recovered := q.limits.Rate.times(q.throttle.pace)

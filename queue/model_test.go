@@ -16,6 +16,8 @@ type modelLimits struct {
 	messages, bytes, payload, attempts uint64
 	crashes                            uint64
 	failed, completed, keys            uint64 // that are kept
+	completedBytes                     uint64
+	retainCompleted                    int64 // milliseconds
 	failedTo                           string
 	retain                             int64   // milliseconds
 	timeout                            int64   // milliseconds
@@ -63,6 +65,7 @@ type modelJob struct {
 	lastWithKey             bool   // no later job has had that key
 	failedLevel             uint64 // the feature level at which it failed
 	keepsPlace              bool   // delayed: its turn stays
+	counted                 bool   // completed: its name and its bytes count
 
 	replaced  []*modelJob // all that retries have replaced with it, from level 3 on
 	corrected bool        // its successor got another payload
@@ -120,6 +123,9 @@ type modelQueue struct {
 	checkIdle int64  // when somebody looks whether it is needed
 	idle      bool   // it was empty at the last look
 	seen      uint64 // jobs that it had been given
+
+	oldestAt     int64 // when the oldest completed job ended, as of the last look
+	droppedUntil int64
 }
 
 type model struct {

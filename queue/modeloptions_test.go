@@ -283,31 +283,6 @@ func (m *model) complete(j *modelJob, outcome string) {
 	m.retire(j)
 }
 
-// retire leaves it to a Tick to delete a job with steps or a trail if the entry has no room left.
-func (m *model) retire(j *modelJob) {
-	if j.queue.limits.completed == 0 && m.mayErase(j) {
-		m.rationed.room -= m.erasing(j)
-		m.drop(j)
-		return
-	}
-	m.turn++
-	j.place, j.turn, j.endedAt, j.stopping = isCompleted, m.turn, m.now, false
-
-	if completed := m.in(j.queue, isCompleted); m.mayErase(completed[len(completed)-1]) {
-		one := &ration{jobs: 1, room: m.rationed.room}
-		m.trimCompleted(j.queue, one)
-		m.rationed.room = one.room
-	}
-}
-
-func (m *model) trimCompleted(q *modelQueue, r *ration) {
-	for i, j := range slices.Backward(m.in(q, isCompleted)) { // the oldest first
-		if uint64(i) >= q.limits.completed && r.take(j) {
-			m.drop(j)
-		}
-	}
-}
-
 func (m *model) pushNotices(o observed) {
 	var pushed []*modelJob
 	for _, failed := range m.notices {

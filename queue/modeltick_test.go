@@ -52,7 +52,8 @@ func (m *model) looks(q *modelQueue) bool {
 	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
 	empty := jobs == 0 && !q.paused && q.timesDue() == math.MaxInt64 && len(q.existing()) == 0
 	paced := m.level > 2 && q.pace.recoveredAt(q.inForce().rate) > m.now
-	if empty && q.idle && !paced && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
+	keeps := q.limits.byAge() && len(m.completed(q)) > 0
+	if empty && q.idle && !paced && !keeps && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
 		m.remove(q)
 		return true
 	}
@@ -101,7 +102,7 @@ func (m *model) nextDue() int64 {
 				due = min(due, oldest.endedAt+q.limits.retain)
 			}
 		}
-		if uint64(len(m.in(q, isCompleted))) > q.limits.completed {
+		if m.keepsTooMuch(q) || len(m.uncounted(q)) > 0 {
 			return m.now
 		}
 		for _, p := range q.pushes {
@@ -110,7 +111,7 @@ func (m *model) nextDue() int64 {
 		if q.auto {
 			due = min(due, q.checkIdle)
 		}
-		due = min(due, q.timesDue())
+		due = min(due, q.timesDue(), m.ageingDue(q))
 	}
 	return due
 }

@@ -126,6 +126,9 @@ func TestPinnedPlaces(t *testing.T) {
 	keys = append(keys, fmt.Sprintf("key of a row in its round [%x]", roundKey(2, "x")))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
+	named := &Job{options: &command.Options{Name: "x"}}
+	keys = append(keys, fmt.Sprintf("name of completed job [%x]", named.nameKey()))
+	keys = append(keys, fmt.Sprintf("tally of a name [%x]", tally{3, pairKey(1, 2)}.encode()))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		buckets = append(buckets, fmt.Sprintf("%q has %s jobs", bucketNames[in.jobs], state),

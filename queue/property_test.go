@@ -42,7 +42,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 		p := newPair(rt, dir, rapid.Uint64Range(1, command.MaxLevel()).Draw(rt, "level"))
 		defer p.close()
 		p.define(modelDefinitions{queues: map[string]modelLimits{
-			"a": {timeout: 1000, completed: 2},
+			"a": p.withRetention(rt, modelLimits{timeout: 1000, completed: 2}),
 			"b": {timeout: 100, attempts: 2, crashes: 2, backoff: []int64{10, 200}, failedTo: "a"},
 		}})
 		actions := map[string]func(*rapid.T){
@@ -93,6 +93,9 @@ func TestStateAgreesWithModel(t *testing.T) {
 			actions["rerun"], actions["chain"] = p.runAgain, p.chain
 			maps.Copy(actions, p.stepActions())
 			actions["rows"], actions["outbox"] = p.pushRows, p.tendOutbox
+		}
+		if p.m.Level > 4 {
+			actions["complete"], actions["complete2"] = p.completeSome, p.completeSome
 		}
 		maps.Copy(actions, p.remoteActions())
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
@@ -340,7 +343,7 @@ func (p *pair) drawLimits(t *rapid.T) modelLimits {
 	if p.m.Level > 1 && rapid.Bool().Draw(t, "limited") {
 		caps = someCaps(drawer(t))
 	}
-	return modelLimits{
+	return p.withRetention(t, modelLimits{
 		caps:     caps,
 		messages: rapid.SampledFrom([]uint64{0, 0, 1, 5}).Draw(t, "messages"),
 		bytes:    rapid.SampledFrom([]uint64{0, 0, 30, 100}).Draw(t, "bytes"),
@@ -355,7 +358,7 @@ func (p *pair) drawLimits(t *rapid.T) modelLimits {
 		completed: rapid.SampledFrom([]uint64{0, 1, 4}).Draw(t, "max completed"),
 		keys:      rapid.SampledFrom([]uint64{0, 1}).Draw(t, "max idempotency keys"),
 		failedTo:  rapid.SampledFrom([]string{"", "a", "b", "made"}).Draw(t, "failed to"),
-	}
+	})
 }
 
 func (p *pair) redefine(t *rapid.T) {
@@ -386,6 +389,7 @@ func definition(l modelLimits) queue.Definition {
 		MaxMessages: l.messages, MaxBytes: l.bytes, MaxPayloadBytes: l.payload, MaxAttempts: l.attempts,
 		MaxCrashes: l.crashes, Limits: l.caps.real(),
 		MaxCompleted: l.completed, MaxIdempotencyKeys: l.keys, FailedTo: l.failedTo,
+		MaxCompletedBytes: l.completedBytes, RetainCompleted: time.Duration(l.retainCompleted) * time.Millisecond,
 		MaxFailed: l.failed, RetainFailed: time.Duration(l.retain) * time.Millisecond,
 		VisibilityTimeout: time.Duration(l.timeout) * time.Millisecond,
 	}
@@ -509,6 +513,10 @@ func (p *pair) compareQueue(name string) {
 	want.Name, want.Declared, want.Paused = name, q.declared, q.paused
 	want.MaxPayloadBytes, want.OldestPending = q.limits.payload, time.Time{}
 	want.WaitingSince = time.Time{}
+	want.KeepsCompleted = q.limits.completed > 0
+	if q.droppedUntil > 0 {
+		want.CompletedSince = q.droppedUntil
+	}
 	want.Gauges = queue.Gauges{
 		Ready: uint64(len(ready)), Delayed: uint64(len(p.model.in(q, isDelayed))),
 		Reserved: uint64(len(p.model.in(q, isReserved))), Failed: uint64(len(p.model.in(q, isFailed))), Bytes: bytes,

@@ -102,12 +102,12 @@ func (p *pair) stepActions() map[string]func(*rapid.T) {
 func (p *pair) defineForSteps(t *rapid.T) {
 	intN := drawer(t)
 	limits := func() modelLimits {
-		return modelLimits{
+		return p.withRetention(t, modelLimits{
 			messages: oneOf[uint64](intN, 0, 0, 6), bytes: oneOf[uint64](intN, 0, 0, 40, 150),
 			attempts: oneOf[uint64](intN, 0, 1, 2), failed: oneOf[uint64](intN, 0, 0, 1),
 			completed: oneOf[uint64](intN, 0, 1, 4), failedTo: oneOf(intN, "", "", "b"), timeout: 1000,
 			caps: modelCaps{groupConcurrency: oneOf[uint64](intN, 0, 1, 1, 2)},
-		}
+		})
 	}
 	p.define(modelDefinitions{
 		defaults: limits(), auto: intN(2) == 0, queues: map[string]modelLimits{"a": limits(), "b": limits()},

@@ -50,10 +50,7 @@ func (r *queueSet) number(id uint64) *queueState {
 
 // due returns when a Tick has something to do for the queue.
 func (q *queueState) due() int64 {
-	if q.gauges.Completed > q.def.MaxCompleted { // max_completed was lowered, or see Env.affordsErasing
-		return 0
-	}
-	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue(), q.throttleDue())
+	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue())
 }
 
 // wake makes sure that a Tick comes by the time at. It lowers one of the queue's bounds.

@@ -121,6 +121,11 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	if state == IsFailed {
 		q.lastFailed = place
 	}
+	if state == IsCompleted && q.def.keepsByAge() && !q.ledgerLags() {
+		if err := q.addToLedger(tx, Record{j, key}); err != nil {
+			return err
+		}
+	}
 	*q.gauges.of(state)++
 	q.dirty = true
 	q.show()
@@ -149,6 +154,11 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 
 	if r.placeKept() {
 		if err := q.delete(tx, bucketsOf[r.State].places, seqKey(r.ID.Seq)); err != nil {
+			return err
+		}
+	}
+	if q.ledger.has(r) {
+		if err := q.removeFromLedger(tx, r); err != nil {
 			return err
 		}
 	}

@@ -109,6 +109,9 @@ type queueState struct {
 	throttle throttle
 	groups   groupSet
 
+	ledger       ledger
+	droppedUntil int64 // when the newest job completed that was dropped; see the rule DropsNoted
+
 	readyNow atomic.Uint64        // how many may be reserved, for Table
 	gateNow  atomic.Pointer[Gate] // likewise; nil while nothing limits the queue
 	newest   newestReady          // likewise
@@ -365,11 +368,12 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 }
 
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
-func (q *queueState) fields(def, throttle, groups *[]byte) tagged.Fields {
+func (q *queueState) fields(def, throttle, groups, ledger *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
 		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: throttle, 11: groups,
+		12: ledger, 13: &q.droppedUntil,
 
 		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
 		21: &c.Enqueued, 22: &c.ReservedTotal, 23: &c.Acked, 24: &c.Released, 25: &c.FailedTotal,
@@ -384,17 +388,18 @@ func (q *queueState) encode() []byte {
 	def := q.def.encode()
 	throttle := q.throttle.encode()
 	groups := q.groups.fields().Append(nil)
-	return q.fields(&def, &throttle, &groups).Append(make([]byte, 0, 160))
+	ledger := q.ledger.fields().Append(nil)
+	return q.fields(&def, &throttle, &groups, &ledger).Append(make([]byte, 0, 160))
 }
 
 func decodeQueueState(p []byte) (q *queueState, err error) {
 	q = &queueState{}
-	var def, throttle, groups []byte
-	if err := q.fields(&def, &throttle, &groups).Decode(p); err != nil {
+	var def, throttle, groups, ledger []byte
+	if err := q.fields(&def, &throttle, &groups, &ledger).Decode(p); err != nil {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
-	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups))
+	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups), q.ledger.fields().Decode(ledger))
 }
 
 // DefinitionsHash returns the hash that the last Define carried.

@@ -18,7 +18,7 @@ type Stats struct {
 	WaitingSince    time.Time // since when the job that has waited longest has been ready; zero likewise
 
 	KeepsCompleted bool
-	CompletedSince int64 // unix milliseconds; no job that completed later was dropped. 0: none ever was, or none is kept
+	CompletedSince int64 // unix milliseconds; no job that completed later was dropped. 0: none ever was
 
 	Limits     Limits // in force
 	Configured Limits // without the override
@@ -114,23 +114,6 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 
 	st.CompletedSince, err = q.completedSince(tx)
 	return st, err
-}
-
-// completedSince returns Stats.CompletedSince.
-func (q *queueState) completedSince(tx *storage.Tx) (since int64, err error) {
-	ended := q.counters.Acked
-	if q.gauges.Completed >= q.def.MaxCompleted {
-		ended += q.counters.Deleted // some may have been stopped, and kept
-	}
-	if ended <= q.gauges.Completed {
-		return 0, nil
-	}
-
-	err = q.scan(tx, IsCompleted, nil, func(oldest Record) bool {
-		since = oldest.EndedAt
-		return false
-	})
-	return since, err
 }
 
 // earliest returns the earlier of two times, or the second if the first is zero.

@@ -44,6 +44,7 @@ func newChurn(t *testing.T) *churn {
 		Limits: queue.Limits{GroupConcurrency: 1, GroupRate: queue.Rate{Count: 1, Per: 2 * time.Hour}},
 	}
 	noticed, paced := def, def
+	noticed.MaxCompletedBytes, noticed.RetainCompleted = 1<<20, time.Hour
 	noticed.FailedTo = "notices"
 	paced.Limits.Rate = queue.Rate{Count: 1, Per: 36 * time.Hour}
 	hourly := cron.Definition{Every: time.Hour, Queue: command.RunQueues + "hourly", Payload: cron.Slot}

@@ -70,6 +70,8 @@ func (g *generator) queueDefinition() queue.Definition {
 		MaxFailed:          g.below(3) * 2,
 		RetainFailed:       g.secondsBelow(3) * 10,
 		MaxCompleted:       g.below(3) * 2,
+		MaxCompletedBytes:  g.below(3) * 1000,
+		RetainCompleted:    g.secondsBelow(3) * 10,
 		MaxIdempotencyKeys: g.below(2) * 4,
 		Source:             queue.Source(g.below(3)),
 		Limits:             g.limits(),

@@ -44,6 +44,7 @@ var stagings = []staging{
 	{5, stageBusyWorker},
 	{2, stageUnlockByFence},
 	{5, stageReservingBeyondBudget},
+	{5, stageKeepingByAge},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
@@ -138,6 +139,20 @@ func stageJobThatStops(g *generator) {
 	s.onJob(job, approval(""))
 	s.inAttempt(job, stepThatPushes(pushWith(command.Options{})))
 	s.inAttempt(job, suspension(oneOf(g, command.Sleep, command.WaitFor), time.Second))
+}
+
+// stageKeepingByAge switches it on and off while jobs are kept, and then lets them age.
+func stageKeepingByAge(g *generator) {
+	var s stage
+	for _, bytes := range []uint64{0, 1200, 0, 1200} {
+		s = newStage(g, queue.Definition{MaxCompleted: 4, MaxCompletedBytes: bytes, RetainCompleted: 5 * time.Second})
+		for range 2 {
+			job := s.start(pushWith(command.Options{Name: oneOf(g, "Invoice", "News", "News")}))
+			s.inAttempt(job, command.Command{Op: command.Ack})
+		}
+		s.tickAfter(time.Second)
+	}
+	s.tickAfter(5 * time.Second)
 }
 
 func stageLateSignal(g *generator) {

@@ -101,7 +101,7 @@ func testStatusShape(t *testing.T, s *site) {
 			"paused", "deleted", "purged", "retried", "trimmed", "completed", "expired",
 			"duplicates", "idempotency_keys", "suspects",
 			"postponed", "waits_for", "groups", "limits", "configured_limits", "override_until", "paused_until",
-			"held_until", "waiting_since", "backlog",
+			"held_until", "waiting_since", "backlog", "keeps_completed", "completed_since",
 		}
 		if len(doc.Queues) != 1 || len(doc.Queues[0]) != len(want) {
 			t.Fatalf("%d keys are wanted: %s", len(want), text)

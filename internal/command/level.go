@@ -153,7 +153,8 @@ var levels = []Features{
 		},
 		Rules: bits(
 			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers,
-			ReservingBudgeted),
+			ReservingBudgeted, DropsNoted),
+		QueueSettings: span(22, 23),
 	},
 }
 
@@ -228,6 +229,8 @@ const (
 	RemoteSchedulers Rule = 31
 	// ReservingBudgeted: an entry that has reserved 8 MiB of payloads reserves no more.
 	ReservingBudgeted Rule = 32
+	// DropsNoted: a queue stores when the newest job completed that it has not kept.
+	DropsNoted Rule = 33
 )
 
 // Features is what a feature level has.

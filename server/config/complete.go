@@ -16,6 +16,9 @@ func (d *decoder) complete() error {
 	c.Node.DataDir, c.PHP.App = resolve(d.base, c.Node.DataDir), resolve(d.base, c.PHP.App)
 	c.completeScripts()
 	c.declareQueues()
+	if err := d.checkRetention(); err != nil {
+		return err
+	}
 
 	ofMachine := cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
 		d.checkMemoryLimit())

@@ -197,6 +197,9 @@ type Queue struct {
 	RetainFailed       time.Duration
 	FailedTo           string
 	MaxCompleted       int64
+	MaxCompletedBytes  int64
+	RetainCompleted    time.Duration // it has no effect without MaxCompletedBytes
+	wrongRetention     error         // see retention
 	MaxIdempotencyKeys int64
 	MaxMessages        int64
 	MaxBytes           int64

@@ -58,7 +58,7 @@ func TestWithoutFile(t *testing.T) {
 	}
 	def := Queue{
 		Name: "default", MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Second, MaxAttempts: 3, MaxCrashes: 3,
-		MaxCompleted: 1000, MaxIdempotencyKeys: 1_000_000,
+		MaxCompleted: 1000, RetainCompleted: 168 * time.Hour, MaxIdempotencyKeys: 1_000_000,
 		Backoff: []time.Duration{time.Second, 10 * time.Second},
 	}
 	every := def
@@ -242,6 +242,7 @@ ini = { precision = 5 }
 		Backoff: []time.Duration{}, MaxBytes: 65536,
 	}
 	def.MaxCompleted, def.MaxIdempotencyKeys = 1000, 1_000_000
+	def.RetainCompleted = 168 * time.Hour
 	named := func(name string) Queue { q := def; q.Name = name; return q }
 	mail := named("mail")
 	mail.MaxMessages = 1000
@@ -390,10 +391,10 @@ extension_dir = "x"
 	got := strings.Join(c.Inert, "\n")
 	want := strings.TrimSpace(strings.ReplaceAll(`
 pogod.toml:2: [node] id @
-pogod.toml:4: [queue] retain_completed @
-pogod.toml:6: [queue.mail] retain_completed @
 pogod.toml:29: [cluster] tls @
 pogod.toml:31: [admin] dashboard @
+pogod.toml:4: [queue] retain_completed has no effect without max_completed_bytes
+pogod.toml:6: [queue.mail] retain_completed has no effect without max_completed_bytes
 [cluster] bootstrap_expect has no effect without [cluster] secret: an empty node founds no cluster
 `, "@", "is not built yet and has no effect"))
 	if got != want {

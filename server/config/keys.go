@@ -152,7 +152,11 @@ func (q *Queue) keys() []key {
 		row("failed_to", text(&q.FailedTo, "", must("the name of a queue", checkFailedTo)), Live,
 			`The queue that gets a dead letter for each failed job. Naming it declares it. "" means none.`),
 		row("max_completed", integer(&q.MaxCompleted, 1000, upToMillion), Live,
-			"How many of the newest completed jobs are kept. 0 keeps none."),
+			"How many completed jobs are kept. 0 keeps none."),
+		row("max_completed_bytes", integer(&q.MaxCompletedBytes, 0, anyCount), Live,
+			"The total size of the completed jobs. With 0, the newest are kept, whatever their size, age and name."),
+		row("retain_completed", retention(q), Live,
+			"How long a completed job is kept, if max_completed_bytes is set. 0s means no limit."),
 		row("max_idempotency_keys", integer(&q.MaxIdempotencyKeys, 1_000_000, anyCount), Live,
 			"How many idempotency keys are kept, each for a day. 0 means no limit."),
 		row("max_messages", integer(&q.MaxMessages, 0, anyCount), Live,
@@ -168,7 +172,6 @@ func (q *Queue) keys() []key {
 		row("group_concurrency", integer(&q.GroupConcurrency, 0, upToMillion), Live,
 			"How many jobs of each group run at a time. With 1 they also run in order. 0 means no limit."),
 		row("group_rate", rate(&q.GroupRate), Live, `How many jobs of each group start in a time. "" means no limit.`),
-		planned("retain_completed"),
 	}
 }
 

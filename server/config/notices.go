@@ -47,6 +47,10 @@ func (q Queue) withOwnLimits() Queue {
 	if IsOwnQueue(q.Name) {
 		q.MaxPayloadBytes = max(q.MaxPayloadBytes, webhookBytes)
 	}
+	if q.Name == NoticeQueue && q.MaxCompletedBytes > 0 { // the newest must stay, however old it is
+		q.MaxCompletedBytes = 0
+		q.MaxCompleted = KeptNotices
+	}
 	if q.Name == NoticeQueue {
 		q.MaxCompleted = max(q.MaxCompleted, KeptNotices)
 	}

@@ -80,6 +80,7 @@ var samples = map[string]string{
 	"[queue] parked":        `true`,
 	"[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
 	"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
+	"[queue] max_completed_bytes": `7`, "[queue] retain_completed": `"7s"`,
 	"[queue] concurrency": `7`, "[queue] group_concurrency": `7`, "[queue] rate": `"7/s"`, "[queue] group_rate": `"7/m"`,
 	"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
 	"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`,
@@ -140,6 +141,9 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 		var b strings.Builder
 		for _, table := range tables {
 			b.WriteString(table + "\n")
+			if table == "[queue]" && key != "[queue] max_completed_bytes" { // retain_completed needs it
+				b.WriteString("max_completed_bytes = 1\n")
+			}
 			if name, ok := strings.CutPrefix(key, table+" "); ok {
 				b.WriteString(name + " = " + samples[key] + "\n")
 			}

@@ -94,7 +94,7 @@ func messengerTables(q queues) string {
 auto_create = true
 visibility_timeout = "1h" # the time for one attempt, as Symfony's redeliver_timeout
 max_payload_bytes = 15_000_000 # a mail has its attachments in it
-`
+` + keepAWeek
 	for _, name := range q.parked {
 		text += "\n" + config.TableHeader("[queue."+name+"]") +
 			"\nparked = true # a failure transport: its messages wait for messenger:failed:retry\n"

@@ -30,12 +30,16 @@ func definition(q config.Queue) queue.Definition {
 	limits := queue.Limits{Concurrency: uint64(q.Concurrency), GroupConcurrency: uint64(q.GroupConcurrency)}
 	limits.Rate, _ = queue.ParseRate(q.Rate) // the configuration has checked both
 	limits.GroupRate, _ = queue.ParseRate(q.GroupRate)
+	if q.MaxCompletedBytes == 0 {
+		q.RetainCompleted = 0 // it has no effect, so it must not make definitions differ
+	}
+
 	return queue.Definition{
 		MaxMessages: uint64(q.MaxMessages), MaxBytes: uint64(q.MaxBytes), MaxPayloadBytes: uint64(q.MaxPayloadBytes),
 		MaxAttempts: uint64(q.MaxAttempts), VisibilityTimeout: q.VisibilityTimeout, Backoff: q.Backoff,
 		MaxCrashes: uint64(q.MaxCrashes), MaxFailed: uint64(q.MaxFailed), RetainFailed: q.RetainFailed,
 		FailedTo: q.FailedTo, MaxCompleted: uint64(q.MaxCompleted), MaxIdempotencyKeys: uint64(q.MaxIdempotencyKeys),
-		Limits: limits,
+		MaxCompletedBytes: uint64(q.MaxCompletedBytes), RetainCompleted: q.RetainCompleted, Limits: limits,
 	}
 }
 

@@ -62,6 +62,7 @@ func (s *Submitter) rememberEarly(name string, q queue.Definition) queue.Definit
 		q.MaxFailed = 0
 		q.RetainFailed = 0
 		q.MaxCompleted = keepAll
+		q.MaxCompletedBytes = 0
 	}
 	if s.early == nil {
 		s.early = map[string]queue.Definition{}

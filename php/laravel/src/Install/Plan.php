@@ -64,7 +64,7 @@ final class Plan
 
     public function __construct()
     {
-        $this->toml = self::stub('pogod.toml');
+        $this->toml = Toml::forThisNode(self::stub('pogod.toml'));
     }
 
     public static function stub(string $name): string

@@ -32,6 +32,16 @@ final class Toml
         return $known[(string) $text] ??= new self((string) $text);
     }
 
+    /** Turns the keys for completed jobs into comments if this machine's pogod cannot keep jobs by age. */
+    public static function forThisNode(string $text): string
+    {
+        if (self::of("[queue]\nmax_completed_bytes = 1\n")->refusal === null) {
+            return $text;
+        }
+
+        return preg_replace('/^(?=retain_completed|max_completed)/m', '# from pogod 0.6: ', $text);
+    }
+
     private function __construct(string $text)
     {
         // The checkout's own data directory may be too long for a socket.

@@ -120,6 +120,8 @@ func changeQueue(d, before, after queue.Definition) queue.Definition {
 		MaxFailed:          changed(d.MaxFailed, before.MaxFailed, after.MaxFailed),
 		RetainFailed:       changed(d.RetainFailed, before.RetainFailed, after.RetainFailed),
 		MaxCompleted:       changed(d.MaxCompleted, before.MaxCompleted, after.MaxCompleted),
+		MaxCompletedBytes:  changed(d.MaxCompletedBytes, before.MaxCompletedBytes, after.MaxCompletedBytes),
+		RetainCompleted:    changed(d.RetainCompleted, before.RetainCompleted, after.RetainCompleted),
 		MaxIdempotencyKeys: changed(d.MaxIdempotencyKeys, before.MaxIdempotencyKeys, after.MaxIdempotencyKeys),
 		FailedTo:           changed(d.FailedTo, before.FailedTo, after.FailedTo),
 		Source:             changed(d.Source, before.Source, after.Source),

@@ -18,6 +18,7 @@ func TestChangeOfDefinitions(t *testing.T) {
 		MaxMessages: 9, MaxBytes: 9000, MaxPayloadBytes: 1000, MaxAttempts: 3, VisibilityTimeout: time.Minute,
 		Backoff:    []time.Duration{time.Second},
 		MaxCrashes: 2, MaxFailed: 50, RetainFailed: time.Hour, MaxCompleted: 5, MaxIdempotencyKeys: 6, FailedTo: "dead",
+		MaxCompletedBytes: 7, RetainCompleted: time.Minute,
 	}
 	with := func(f func(d *queue.Definition)) queue.Definition {
 		d := base

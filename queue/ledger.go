@@ -1,0 +1,163 @@
+package queue
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"slices"
+
+	"pogod/internal/tagged"
+	"pogod/storage"
+)
+
+// ledger counts a queue's completed jobs by name, so that a flood of one name pushes out only its own jobs. The names
+// are in buckets, because each job may have another.
+//
+// It has the jobs up to a place. So a change of the settings rewrites nothing: when max_completed_bytes is set, Ticks
+// add the later jobs, and when it is removed, the ledger empties as its jobs go.
+type ledger struct {
+	upTo  uint64
+	jobs  uint64
+	bytes uint64 // see Job.completedBytes
+
+	// When the oldest job completed, which may be gone by now. It is stored, so that all replicas look at the same Tick.
+	oldestAt int64
+}
+
+// fields has the tags of a stored ledger. Append-only.
+func (l *ledger) fields() tagged.Fields {
+	return tagged.Fields{1: &l.upTo, 2: &l.jobs, 3: &l.bytes, 4: &l.oldestAt}
+}
+
+func (l *ledger) has(r Record) bool { return r.State == IsCompleted && r.Place() <= l.upTo }
+
+// completedBytes is what a completed job counts against max_completed_bytes. Stored sums depend on this formula.
+func (j *Job) completedBytes() uint64 {
+	const perJob, perEntry = 256, 64 // for numbers, keys and checksums
+
+	o := j.Options()
+	texts := j.Size() + len(j.PushedBy) + len(o.UniqueKey) + len(o.IdempotencyKey) + len(o.Group)
+	indexed := len(o.Name)
+	for _, tag := range o.Tags {
+		indexed += len(tag)
+	}
+	entries := uint64(len(o.Tags)+len(j.History)) + j.Kept.Count
+	return perJob + perEntry*entries + uint64(texts+2*indexed) + j.Kept.Bytes + j.trailWeight
+}
+
+// nameKey is the key of a job's name, and the prefix of the jobs that have it.
+func (j *Job) nameKey() []byte { return tagged.Item(nil, j.Name()) }
+
+// tally is what the ledger knows of a name.
+type tally struct {
+	jobs   uint64
+	oldest []byte // that job's key
+}
+
+// encode returns bytes that sort the name with the most jobs first, and among equals the one with the oldest job.
+func (t tally) encode() []byte {
+	b := make([]byte, 0, 8+len(t.oldest)+storage.SealSize)
+	return append(binary.BigEndian.AppendUint64(b, ^t.jobs), t.oldest...)
+}
+
+func decodeTally(b []byte) tally {
+	if b == nil {
+		return tally{}
+	}
+	return tally{^binary.BigEndian.Uint64(b), b[8:]}
+}
+
+// ledgerLags reports whether the ledger is needed, and lacks jobs.
+func (q *queueState) ledgerLags() bool {
+	return q.def.keepsByAge() && q.ledger.jobs < q.gauges.Completed
+}
+
+// catchUpLedger adds the jobs that the ledger lacks, until it has all or a is spent.
+func (q *queueState) catchUpLedger(a *allowance) error {
+	for q.ledgerLags() && !a.spent() {
+		r, err := q.firstCompleted(a.env.Tx, seqKey(q.ledger.upTo+1))
+		if err != nil {
+			return err
+		}
+		a.takeWithName(r.Job)
+		if err := q.addToLedger(a.env.Tx, r); err != nil {
+			return err
+		}
+		r.Recycle()
+	}
+	return nil
+}
+
+// addToLedger adds the first job that the ledger lacks.
+func (q *queueState) addToLedger(tx *storage.Tx, r Record) error {
+	l := &q.ledger
+	if l.jobs == 0 || r.EndedAt < l.oldestAt {
+		l.oldestAt = r.EndedAt
+	}
+	l.upTo = r.Place()
+	l.jobs++
+	l.bytes += r.completedBytes()
+	q.dirty = true
+
+	name := r.nameKey()
+	stored, err := q.get(tx, nameTallies, name)
+	if err != nil {
+		return err
+	}
+	t := decodeTally(stored)
+	t.jobs++
+	if t.jobs == 1 {
+		t.oldest = r.key
+	}
+	return errors.Join(q.put(tx, nameJobs, slices.Concat(name, r.key), nil), q.replaceTally(tx, name, stored, t))
+}
+
+// removeFromLedger removes any of the ledger's jobs.
+func (q *queueState) removeFromLedger(tx *storage.Tx, r Record) error {
+	q.ledger.jobs--
+	q.ledger.bytes -= r.completedBytes()
+
+	name := r.nameKey()
+	stored, err := q.get(tx, nameTallies, name)
+	if stored == nil {
+		return cmp.Or(err, q.lacks("the name of the completed job "+r.ID.String()))
+	}
+	entry := slices.Concat(name, r.key)
+	if err := q.delete(tx, nameJobs, entry); err != nil {
+		return err
+	}
+
+	t := decodeTally(stored)
+	t.jobs--
+	if t.jobs > 0 && bytes.Equal(t.oldest, r.key) {
+		next, err := q.first(tx, nameJobs, name, entry)
+		if next == nil {
+			return cmp.Or(err, q.lacks("a completed job with the name "+r.Name()))
+		}
+		t.oldest = next[len(name):]
+	}
+	return q.replaceTally(tx, name, stored, t)
+}
+
+// replaceTally stores the tally of a name, given the one that is stored, or nil.
+func (q *queueState) replaceTally(tx *storage.Tx, name, stored []byte, t tally) error {
+	if stored != nil {
+		if err := q.delete(tx, nameRanks, stored); err != nil {
+			return err
+		}
+	}
+	if t.jobs == 0 {
+		return q.delete(tx, nameTallies, name)
+	}
+	return errors.Join(q.put(tx, nameRanks, t.encode(), nil), q.put(tx, nameTallies, name, t.encode()))
+}
+
+// oldestOfCommonestName returns the oldest job of the name that has the most. The ledger must have a job.
+func (q *queueState) oldestOfCommonestName(tx *storage.Tx) (Record, error) {
+	first, err := q.first(tx, nameRanks, nil, nil)
+	if first == nil {
+		return Record{}, cmp.Or(err, q.lacks("the names of its completed jobs"))
+	}
+	return q.firstCompleted(tx, decodeTally(first).oldest)
+}

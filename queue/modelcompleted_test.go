@@ -1,0 +1,170 @@
+package queue_test
+
+import (
+	"math"
+	"slices"
+
+	"pogod/internal/command"
+
+	"pgregory.net/rapid"
+)
+
+// The model of completed jobs. It counts names and bytes anew for each decision.
+
+func (l modelLimits) byAge() bool { return l.completed > 0 && l.completedBytes > 0 }
+
+func (j *modelJob) completedBytes() uint64 {
+	o := j.options
+	n := 256 + len(j.payload+j.output+j.reason+j.progress+j.result+j.origin+o.UniqueKey+o.IdempotencyKey+o.Group)
+	for _, a := range j.history {
+		n += 64 + len(a.reason+a.output)
+	}
+	for _, tag := range o.Tags {
+		n += 64 + 2*len(tag)
+	}
+	return uint64(n + 2*len(o.Name) + 64*len(j.steps) + j.steps.bytes() + j.trailWeight())
+}
+
+// retire leaves it to a Tick to delete a job with steps or a trail if the entry has no room left.
+func (m *model) retire(j *modelJob) {
+	q, l := j.queue, j.queue.limits
+	j.endedAt = m.now
+	j.forgetReport()
+	if (l.completed == 0 || l.byAge() && j.completedBytes() > l.completedBytes) && m.mayErase(j) {
+		m.rationed.room -= m.erasing(j)
+		m.dropCompleted(j)
+		return
+	}
+	m.turn++
+	j.place, j.turn, j.stopping = isCompleted, m.turn, false
+	if len(m.uncounted(q)) == 1 {
+		m.countCompleted(j)
+	}
+
+	if m.mayErase(m.nextToDrop(q)) {
+		few := &ration{jobs: 1, room: m.rationed.room}
+		if l.byAge() {
+			few.jobs = 16
+		}
+		m.applyCaps(q, few)
+		m.rationed.room = few.room
+	}
+}
+
+// completed has the oldest first.
+func (m *model) completed(q *modelQueue) []*modelJob {
+	all := m.in(q, isCompleted)
+	slices.Reverse(all)
+	return all
+}
+
+func isCounted(j *modelJob) bool { return j.counted }
+
+func (m *model) uncounted(q *modelQueue) []*modelJob {
+	if !q.limits.byAge() {
+		return nil
+	}
+	return slices.DeleteFunc(m.completed(q), isCounted)
+}
+
+func (m *model) countCompleted(j *modelJob) {
+	if q := j.queue; !slices.ContainsFunc(m.completed(q), isCounted) || j.endedAt < q.oldestAt {
+		q.oldestAt = j.endedAt
+	}
+	j.counted = true
+}
+
+func (m *model) dropCompleted(j *modelJob) {
+	if m.level > 4 {
+		j.queue.droppedUntil = max(j.queue.droppedUntil, j.endedAt)
+	}
+	m.drop(j)
+}
+
+func (m *model) nextToDrop(q *modelQueue) *modelJob {
+	all := m.completed(q)
+	if !q.limits.byAge() || len(m.uncounted(q)) > 0 {
+		return all[0]
+	}
+	jobs := map[string]int{}
+	for _, j := range all {
+		jobs[j.options.Name]++
+	}
+	return slices.MaxFunc(all, func(a, b *modelJob) int { return jobs[a.options.Name] - jobs[b.options.Name] })
+}
+
+func (m *model) keepsTooMuch(q *modelQueue) bool {
+	var jobs, bytes uint64
+	for _, j := range m.completed(q) {
+		jobs++
+		bytes += j.completedBytes()
+	}
+	return jobs > q.limits.completed || q.limits.byAge() && bytes > q.limits.completedBytes
+}
+
+func (m *model) applyCaps(q *modelQueue, r *ration) {
+	for _, j := range m.uncounted(q) {
+		if r.take(j) {
+			r.room -= 4096
+			m.countCompleted(j)
+		}
+	}
+	for m.keepsTooMuch(q) && r.take(m.nextToDrop(q)) {
+		if q.limits.byAge() {
+			r.room -= 4096
+		}
+		m.dropCompleted(m.nextToDrop(q))
+	}
+}
+
+// agedAt is the first full second or minute at which a job is too old.
+func (l modelLimits) agedAt(endedAt int64) int64 {
+	step := 60_000.0
+	if l.retainCompleted < 60_000 {
+		step = 1000
+	}
+	return int64(math.Ceil(float64(endedAt+l.retainCompleted)/step) * step)
+}
+
+func (m *model) ageingDue(q *modelQueue) int64 {
+	if !q.limits.byAge() || q.limits.retainCompleted == 0 || !slices.ContainsFunc(m.completed(q), isCounted) {
+		return math.MaxInt64
+	}
+	return q.limits.agedAt(q.oldestAt)
+}
+
+func (m *model) trimCompleted(q *modelQueue, r *ration) {
+	if m.ageingDue(q) <= m.now {
+		for _, j := range m.completed(q) {
+			q.oldestAt = j.endedAt
+			if q.limits.agedAt(j.endedAt) > m.now || !r.take(j) {
+				break
+			}
+			m.dropCompleted(j)
+		}
+	}
+	m.applyCaps(q, r)
+}
+
+// withRetention sometimes lets a queue keep its completed jobs by age.
+func (p *pair) withRetention(t *rapid.T, l modelLimits) modelLimits {
+	if p.m.Level > 4 {
+		l.completedBytes = oneOf[uint64](drawer(t), 0, 340, 1100, 6000)
+		l.retainCompleted = oneOf[int64](drawer(t), 0, 50, 70_000, 3*modelDay)
+	}
+	return l
+}
+
+// completeSome runs jobs of several names to their end, which few random steps come to.
+func (p *pair) completeSome(t *rapid.T) {
+	name, session := p.name(t), p.all[len(p.all)-1]
+	for range 3 {
+		o := command.Options{Name: oneOf(drawer(t), "", "m", "n", "n")}
+		p.apply(&command.Command{Op: command.Push, Queue: name, Options: o.Encode()})
+	}
+	before := len(p.handed)
+	p.apply(&command.Command{Op: command.Reserve, Queue: name, Session: session, Count: 3})
+	for _, d := range p.handed[before:] {
+		p.apply(&command.Command{Op: command.Ack, Queue: name, Job: d.Job, Lease: d.Lease})
+	}
+}
