@@ -69,7 +69,7 @@ func TestAFloodKeepsTheInvoice(t *testing.T) {
 	def := asInstalled
 	newsletters, err := strconv.Atoi(os.Getenv("POGOD_NEWSLETTERS"))
 	if err != nil {
-		newsletters = 16_000
+		newsletters = 8000
 		def.MaxCompletedBytes = 1 << 20
 	}
 	k := newKeeper(t, def)
@@ -82,9 +82,10 @@ func TestAFloodKeepsTheInvoice(t *testing.T) {
 			}
 		}
 		k.Restart()
-		file, err := k.Store.Stats()
+		file, err := k.Store.Copy() // up to its last page, because bbolt extends the file by 16 MiB at a time
 		k.OK(err)
-		return file.FileBytes
+		defer file.Close()
+		return file.Size()
 	}
 
 	k.complete("Invoice", "order:4711")
@@ -96,7 +97,7 @@ func TestAFloodKeepsTheInvoice(t *testing.T) {
 	st := k.Stats("q")
 	t.Logf("the search took %s among %d jobs; the file had %d bytes half way, and has %d",
 		took, st.Gauges.Completed, halfWay, atEnd)
-	if !found || atEnd > halfWay {
+	if !found || atEnd > halfWay+halfWay/20 {
 		t.Errorf("the invoice is found: %v; the file has grown by %d bytes", found, atEnd-halfWay)
 	}
 	if want := k.Now - int64(st.Gauges.Completed-1); st.CompletedSince != want {

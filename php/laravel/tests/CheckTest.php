@@ -23,7 +23,7 @@ final class CheckTest extends MoveTestCase
 
     public function testARightSetUpGetsAFewLinesAndKeepsNothing(): void
     {
-        $this->serve(1, ["[queue]\n" => "[queue]\nmax_completed = 10\n"]);
+        $this->serve(1, ['max_completed = 25_000' => 'max_completed = 10']);
         $state = fn (): array => [
             $this->project->run('find storage -type f -not -path "*/cache/*" | sort'),
             array_column(json_decode(pogo_queue_status())->queues, 'queue'),

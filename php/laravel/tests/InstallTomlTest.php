@@ -65,6 +65,17 @@ final class InstallTomlTest extends TestCase
         $this->assertStringContainsString('Nothing was changed', $this->install($stages));
     }
 
+    public function testKeepsAWeekOnlyIfTheNodeCan(): void
+    {
+        $this->install('--queue-only');
+        $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
+
+        $this->project->write('older/pogod', "#!/bin/sh\n! grep ^max_completed_bytes >&2");
+        $this->project->run('chmod +x older/pogod && rm pogod.toml');
+        $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
+        $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
+    }
+
     private function install(string $options): string
     {
         return $this->project->run("pogod php artisan pogod:install $options");
