@@ -18,7 +18,8 @@ const (
 )
 
 func declareResultQueue(n *harness.Node) {
-	n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\nmax_completed = %d\n", harness.QueueResults, keptResults)
+	const keys = "max_crashes = 0\nmax_completed = %d\nmax_completed_bytes = '1MiB'\n"
+	n.PHP += fmt.Sprintf(stepSection+keys, harness.QueueResults, keptResults)
 }
 
 // resultWorker pushes jobs with handles, runs them one by one, and asks any node for them. Its first job has a name of
