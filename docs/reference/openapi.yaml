@@ -509,6 +509,31 @@ paths:
       summary: Get the findings of pogod doctor for this node
       tags: [node]
       x-roles: [read, operate, admin]
+  /api/v1/forecasts:
+    get:
+      description: A forecast continues the net rate of up to five minutes. It does not foresee delayed jobs. The answer may be two seconds old.
+      operationId: listForecasts
+      parameters:
+        - description: Only this queue.
+          in: query
+          name: queue
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ForecastList'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say when each queue will have no ready job left
+      tags: [queues]
+      x-roles: [read, operate, admin]
   /api/v1/handles/{handle}:
     get:
       description: It finds the job with the tag `handle:HANDLE`, in any queue, also after a retry. Of several, it takes one that has not ended, or else the last that has ended.
@@ -717,7 +742,7 @@ paths:
           in: query
           name: unnamed
           schema: {type: boolean}
-        - description: 'An id, a member of the payload such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
+        - description: 'An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
           in: query
           name: q
           schema: {minLength: 1, type: string}
@@ -804,7 +829,7 @@ paths:
           in: query
           name: unnamed
           schema: {type: boolean}
-        - description: 'An id, a member of the payload such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
+        - description: 'An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
           in: query
           name: q
           schema: {minLength: 1, type: string}
@@ -918,7 +943,7 @@ paths:
           in: query
           name: unnamed
           schema: {type: boolean}
-        - description: 'An id, a member of the payload such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
+        - description: 'An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
           in: query
           name: q
           schema: {minLength: 1, type: string}
@@ -4523,6 +4548,30 @@ components:
         result: {description: 'JSON, as text', type: string}
       required: [name, result]
       type: object
+    Forecast:
+      properties:
+        clears_in:
+          description: seconds; null unless it clears
+          type: [number, "null"]
+        outlook:
+          enum: [clears, grows, steady, paused, held, parked, unserved, unknown]
+          type: string
+        pending: {description: ready jobs, format: int64, type: integer}
+        per_minute:
+          description: their net change; null unless it clears or grows
+          type: [number, "null"]
+        queue: {type: string}
+      required: [queue, pending, outlook, per_minute, clears_in]
+      type: object
+    ForecastList:
+      properties:
+        forecasts:
+          description: of the 200 queues with the most ready jobs, in that order
+          items: {$ref: '#/components/schemas/Forecast'}
+          type: array
+        total: {description: queues that have ready jobs, format: int64, type: integer}
+      required: [forecasts, total]
+      type: object
     ForgottenTask:
       properties:
         id: {type: string}
@@ -4559,6 +4608,7 @@ components:
         payload: {description: the first 4 KiB, type: string}
         payload_bytes: {format: int64, type: integer}
         priority: {format: int64, type: integer}
+        progress: {$ref: '#/components/schemas/Progress', description: the last that it has reported}
         pushed_at: {format: date-time, type: string}
         queue: {type: string}
         reason: {description: 'the first line, up to 512 bytes', type: string}
@@ -4590,6 +4640,9 @@ components:
         next_cursor:
           description: 'where the search goes on; null: it is over'
           type: [string, "null"]
+        reach:
+          $ref: '#/components/schemas/SearchReach'
+          description: on a full or last page, if the search includes completed jobs
         scanned: {description: jobs that this request has read, format: int64, type: integer}
         total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
       required: [jobs, scanned, total, next_cursor]
@@ -4675,6 +4728,10 @@ components:
           items: {$ref: '#/components/schemas/HistoryRow'}
           type: array
         seconds: {description: of the range that the node has recorded, format: int64, type: integer}
+        slower:
+          description: the worst first, also those beyond the limit
+          items: {$ref: '#/components/schemas/Slowdown'}
+          type: array
         total: {$ref: '#/components/schemas/HistoryRow', description: 'without dead letters, notices and webhooks'}
       required: [seconds, total, other, rows]
       type: object
@@ -6231,6 +6288,10 @@ components:
           format: int64
           type: integer
         completed: {description: jobs that are kept after they ran, format: int64, type: integer}
+        completed_since:
+          description: 'No job that completed after this time has been dropped; null: none ever was.'
+          format: date-time
+          type: [string, "null"]
         configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
         delayed: {description: jobs that are not due yet, format: int64, type: integer}
         deleted: {description: jobs deleted while they waited or ran, format: int64, type: integer}
@@ -6248,6 +6309,7 @@ components:
           format: date-time
           type: [string, "null"]
         idempotency_keys: {description: that are kept, format: int64, type: integer}
+        keeps_completed: {description: 'false: max_completed is 0', type: boolean}
         limits: {$ref: '#/components/schemas/Limits', description: in force}
         max_payload_bytes: {description: 'bytes; 0: no limit of the queue''s own', format: int64, type: integer}
         oldest_pending_at:
@@ -6284,7 +6346,7 @@ components:
         waits_for:
           description: why none of its ready jobs may start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
-      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog]
+      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog, keeps_completed, completed_since]
       type: object
     QueueList:
       properties:
@@ -6298,6 +6360,15 @@ components:
           format: int64
           type: integer
       required: [queues, ready]
+      type: object
+    QueueReach:
+      properties:
+        queue: {type: string}
+        since:
+          description: 'it has all after this time, and maybe older ones of rarer names; null: none'
+          format: date-time
+          type: [string, "null"]
+      required: [queue, since]
       type: object
     Raft:
       properties:
@@ -6820,6 +6891,15 @@ components:
         runs: {description: completed since the node started, format: int64, type: integer}
       required: [running, runs, bytes, last_end_at]
       type: object
+    SearchReach:
+      properties:
+        queues:
+          description: up to five that have dropped some, the shortest reach first
+          items: {$ref: '#/components/schemas/QueueReach'}
+          type: array
+        total: {description: searched queues that have dropped some, format: int64, type: integer}
+      required: [queues, total]
+      type: object
     Session:
       properties:
         expires_at: {format: date-time, type: string}
@@ -6909,6 +6989,14 @@ components:
             - {$ref: '#/components/schemas/Progress'}
             - {type: "null"}
       required: [name, delay]
+      type: object
+    Slowdown:
+      properties:
+        after: {description: and since, type: number}
+        before: {description: the median of the seconds that an attempt ran before, type: number}
+        name: {type: string}
+        queue: {description: empty for a name, type: string}
+      required: [name, queue, before, after]
       type: object
     StackFrame:
       properties:

@@ -19,6 +19,7 @@ final class Relayed
             'apps',
             'apps/NAME/channels',
             'doctor',
+            'forecasts',
             'history',
             'history/names',
             'history/pages',

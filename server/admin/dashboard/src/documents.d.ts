@@ -342,6 +342,19 @@ declare namespace Api {
 		result: string;
 	}
 
+	interface Forecast {
+		clears_in: number | null;
+		outlook: "clears" | "grows" | "steady" | "paused" | "held" | "parked" | "unserved" | "unknown";
+		pending: number;
+		per_minute: number | null;
+		queue: string;
+	}
+
+	interface ForecastList {
+		forecasts: Array<Forecast>;
+		total: number;
+	}
+
 	interface ForgottenTask {
 		id: string;
 	}
@@ -367,6 +380,7 @@ declare namespace Api {
 		payload: string;
 		payload_bytes: number;
 		priority: number;
+		progress?: Progress;
 		pushed_at: Time;
 		queue: string;
 		reason: string;
@@ -384,6 +398,7 @@ declare namespace Api {
 	interface FoundJobs {
 		jobs: Array<FoundJob>;
 		next_cursor: string | null;
+		reach?: SearchReach;
 		scanned: number;
 		total: number;
 	}
@@ -436,6 +451,7 @@ declare namespace Api {
 		other: HistoryRow | null;
 		rows: Array<HistoryRow>;
 		seconds: number;
+		slower?: Array<Slowdown>;
 		total: HistoryRow;
 	}
 
@@ -1337,6 +1353,7 @@ declare namespace Api {
 		backend_errors: number;
 		backlog: number;
 		completed: number;
+		completed_since: Time | null;
 		configured_limits: Limits;
 		delayed: number;
 		deleted: number;
@@ -1351,6 +1368,7 @@ declare namespace Api {
 		groups: number;
 		held_until: Time | null;
 		idempotency_keys: number;
+		keeps_completed: boolean;
 		limits: Limits;
 		max_payload_bytes: number;
 		oldest_pending_at: Time | null;
@@ -1375,6 +1393,11 @@ declare namespace Api {
 		queues: Array<Queue>;
 		ready: boolean;
 		total?: number;
+	}
+
+	interface QueueReach {
+		queue: string;
+		since: Time | null;
 	}
 
 	interface Raft {
@@ -1682,6 +1705,11 @@ declare namespace Api {
 		runs: number;
 	}
 
+	interface SearchReach {
+		queues: Array<QueueReach>;
+		total: number;
+	}
+
 	interface Session {
 		expires_at: Time;
 		name: string;
@@ -1733,6 +1761,13 @@ declare namespace Api {
 		name: string;
 		output?: string;
 		progress?: Progress | null;
+	}
+
+	interface Slowdown {
+		after: number;
+		before: number;
+		name: string;
+		queue: string;
 	}
 
 	interface StackFrame {
