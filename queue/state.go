@@ -399,7 +399,8 @@ func decodeQueueState(p []byte) (q *queueState, err error) {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
-	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups), q.ledger.fields().Decode(ledger))
+	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups),
+		q.ledger.fields().Decode(ledger))
 }
 
 // DefinitionsHash returns the hash that the last Define carried.

@@ -236,6 +236,7 @@ func TestStatus(t *testing.T) {
 	for key, v := range unknown {
 		want := map[string]any{
 			"queue": "no", "ready": false, "paused": false, "waits_for": "", "limits": none, "configured_limits": none,
+			"keeps_completed": false,
 		}[key]
 		if !reflect.DeepEqual(v, want) && (v != float64(0) || want != nil) {
 			t.Errorf("%s is %v", key, v)

@@ -8,7 +8,7 @@ import (
 	"pogod/queue/queuejson"
 )
 
-// briefStatus is a status without its limits, waits and backlog. Each field hides the one of that name.
+// briefStatus is a status without its limits, waits, backlog and retention. Each field hides the one of that name.
 type briefStatus struct {
 	queuejson.Status
 
@@ -20,6 +20,8 @@ type briefStatus struct {
 	HeldUntil        struct{} `json:"held_until,omitzero"`
 	WaitingSince     struct{} `json:"waiting_since,omitzero"`
 	Backlog          struct{} `json:"backlog,omitzero"`
+	KeepsCompleted   struct{} `json:"keeps_completed,omitzero"`
+	CompletedSince   struct{} `json:"completed_since,omitzero"`
 }
 
 // status falls back to the brief form, in which queue.MaxQueues fit one answer.

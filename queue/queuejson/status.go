@@ -64,7 +64,7 @@ type Status struct {
 
 	KeepsCompleted bool `json:"keeps_completed"` // false: max_completed is 0
 
-	// No job that completed after this time has been dropped; null: none ever was.
+	// No job that completed after this time has been dropped; null: none ever was, or the queue keeps none.
 	CompletedSince *time.Time `json:"completed_since"`
 
 	formerStatus
@@ -86,7 +86,10 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 		Postponed: n.Postponed, WaitsFor: st.WaitsFor, Groups: st.Groups,
 		Limits: OfLimits(st.Limits), ConfiguredLimits: OfLimits(st.Configured),
 		OverrideUntil: Moment(st.OverrideUntil), PausedUntil: Moment(st.PausedUntil), HeldUntil: Moment(st.HeldUntil),
-		Backlog: backlogOf(st), KeepsCompleted: st.KeepsCompleted, CompletedSince: Moment(st.CompletedSince),
+		Backlog: backlogOf(st), KeepsCompleted: st.KeepsCompleted,
+	}
+	if st.KeepsCompleted {
+		s.CompletedSince = Moment(st.CompletedSince)
 	}
 	if !st.OldestPending.IsZero() {
 		s.OldestPendingAt = new(st.OldestPending.UTC())
