@@ -32,7 +32,7 @@ import (
 //	steps                      seq of first job (8), kind (1), name  step
 //	name-jobs                  length, name, a completed job's key   nothing
 //	name-tallies               length, name                          tally, see ledger.go
-//	name-ranks                 tally                                 nothing
+//	name-ranks                 see tally.ranks                       nothing
 //
 // All queues share these, at the top of the file:
 //

@@ -121,13 +121,16 @@ func (c *census) countInLedger(r Record) {
 		t.oldest = r.key
 	}
 	t.jobs++
+	t.bytes += r.completedBytes()
 	c.tallies[name] = t
 }
 
 func (c *census) expectLedger() error {
 	for name, t := range c.tallies {
 		c.expect(nameTallies, []byte(name), t.encode())
-		c.expect(nameRanks, t.encode(), nil)
+		for _, rank := range t.ranks() {
+			c.expect(nameRanks, rank, nil)
+		}
 	}
 	if says := c.queue.ledger; says.jobs != c.ledger.jobs || says.bytes != c.ledger.bytes {
 		return fmt.Errorf("%w: its ledger holds %+v and says %+v", ErrInconsistent, c.ledger, says)

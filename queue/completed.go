@@ -154,10 +154,13 @@ func (q *queueState) trimByName(a *allowance) error {
 
 // nextToDrop returns the job that goes first at a cap. The queue must have a completed job.
 func (q *queueState) nextToDrop(tx *storage.Tx) (Record, error) {
-	if q.def.keepsByAge() && !q.ledgerLags() {
-		return q.oldestOfCommonestName(tx)
+	switch {
+	case !q.def.keepsByAge() || q.ledgerLags():
+		return q.firstCompleted(tx, nil)
+	case q.ledger.bytes > q.def.MaxCompletedBytes:
+		return q.oldestOfLargestName(tx, byBytes)
 	}
-	return q.firstCompleted(tx, nil)
+	return q.oldestOfLargestName(tx, byJobs)
 }
 
 // firstCompleted returns the first completed job at or after a key. There must be one.

@@ -106,6 +106,26 @@ func TestAFloodKeepsTheInvoice(t *testing.T) {
 	k.Check()
 }
 
+func TestAFewLargeResultsKeepManyInvoices(t *testing.T) {
+	t.Parallel()
+	k := newKeeper(t, queue.Definition{MaxCompleted: 1000, MaxCompletedBytes: 1 << 20})
+	for n := range 100 {
+		k.complete("Invoice", recipient(n))
+	}
+	for range 20 {
+		k.Push("q", "an export")
+		ack := queuetest.Settle(command.Ack, &k.Reserve("q", k.session, 1)[0])
+		ack.Result = make([]byte, 100_000)
+		k.Apply(ack)
+	}
+
+	k.pass(0)
+	k.Check()
+	if kept := k.Stats("q").Gauges.Completed; kept != 109 || !k.has(recipient(0)) {
+		t.Errorf("%d jobs are kept, and the first invoice: %v", kept, k.has(recipient(0)))
+	}
+}
+
 func TestKeepingByAgeIsSwitchedOnAndOff(t *testing.T) {
 	t.Parallel()
 	k := newKeeper(t, queue.Definition{MaxCompleted: 5000})

@@ -52,20 +52,36 @@ func (j *Job) nameKey() []byte { return tagged.Item(nil, j.Name()) }
 // tally is what the ledger knows of a name.
 type tally struct {
 	jobs   uint64
+	bytes  uint64
 	oldest []byte // that job's key
 }
 
-// encode returns bytes that sort the name with the most jobs first, and among equals the one with the oldest job.
-func (t tally) encode() []byte {
-	b := make([]byte, 0, 8+len(t.oldest)+storage.SealSize)
-	return append(binary.BigEndian.AppendUint64(b, ^t.jobs), t.oldest...)
-}
+func (t tally) encode() []byte { return append(pairKey(t.jobs, t.bytes), t.oldest...) }
 
 func decodeTally(b []byte) tally {
 	if b == nil {
 		return tally{}
 	}
-	return tally{^binary.BigEndian.Uint64(b), b[8:]}
+	return tally{binary.BigEndian.Uint64(b), binary.BigEndian.Uint64(b[8:]), b[16:]}
+}
+
+// measure is what names are ranked by. Each cap has its own, or a few large jobs would push out all small ones.
+type measure byte
+
+const (
+	byJobs measure = iota
+	byBytes
+)
+
+// ranks returns a key for each measure. They sort the name with the most first, and among equals the oldest job.
+func (t tally) ranks() [][]byte {
+	if t.jobs == 0 {
+		return nil
+	}
+	return [][]byte{
+		slices.Concat([]byte{byte(byJobs)}, seqKey(^t.jobs), t.oldest),
+		slices.Concat([]byte{byte(byBytes)}, seqKey(^t.bytes), t.oldest),
+	}
 }
 
 // ledgerLags reports whether the ledger is needed, and lacks jobs.
@@ -107,6 +123,7 @@ func (q *queueState) addToLedger(tx *storage.Tx, r Record) error {
 	}
 	t := decodeTally(stored)
 	t.jobs++
+	t.bytes += r.completedBytes()
 	if t.jobs == 1 {
 		t.oldest = r.key
 	}
@@ -130,6 +147,7 @@ func (q *queueState) removeFromLedger(tx *storage.Tx, r Record) error {
 
 	t := decodeTally(stored)
 	t.jobs--
+	t.bytes -= r.completedBytes()
 	if t.jobs > 0 && bytes.Equal(t.oldest, r.key) {
 		next, err := q.first(tx, nameJobs, name, entry)
 		if next == nil {
@@ -141,23 +159,26 @@ func (q *queueState) removeFromLedger(tx *storage.Tx, r Record) error {
 }
 
 // replaceTally stores the tally of a name, given the one that is stored, or nil.
-func (q *queueState) replaceTally(tx *storage.Tx, name, stored []byte, t tally) error {
-	if stored != nil {
-		if err := q.delete(tx, nameRanks, stored); err != nil {
-			return err
-		}
+func (q *queueState) replaceTally(tx *storage.Tx, name, stored []byte, t tally) (err error) {
+	for _, rank := range decodeTally(stored).ranks() {
+		err = errors.Join(err, q.delete(tx, nameRanks, rank))
 	}
+	for _, rank := range t.ranks() {
+		err = errors.Join(err, q.put(tx, nameRanks, rank, nil))
+	}
+
 	if t.jobs == 0 {
-		return q.delete(tx, nameTallies, name)
+		return errors.Join(err, q.delete(tx, nameTallies, name))
 	}
-	return errors.Join(q.put(tx, nameRanks, t.encode(), nil), q.put(tx, nameTallies, name, t.encode()))
+	return errors.Join(err, q.put(tx, nameTallies, name, t.encode()))
 }
 
-// oldestOfCommonestName returns the oldest job of the name that has the most. The ledger must have a job.
-func (q *queueState) oldestOfCommonestName(tx *storage.Tx) (Record, error) {
-	first, err := q.first(tx, nameRanks, nil, nil)
+// oldestOfLargestName returns the oldest job of the name that has the most. The ledger must have a job.
+func (q *queueState) oldestOfLargestName(tx *storage.Tx, by measure) (Record, error) {
+	prefix := []byte{byte(by)}
+	first, err := q.first(tx, nameRanks, prefix, prefix)
 	if first == nil {
 		return Record{}, cmp.Or(err, q.lacks("the names of its completed jobs"))
 	}
-	return q.firstCompleted(tx, decodeTally(first).oldest)
+	return q.firstCompleted(tx, first[1+8:])
 }

@@ -86,11 +86,16 @@ func (m *model) nextToDrop(q *modelQueue) *modelJob {
 	if !q.limits.byAge() || len(m.uncounted(q)) > 0 {
 		return all[0]
 	}
-	jobs := map[string]int{}
+	most, bytes, total := map[string]int{}, map[string]int{}, uint64(0)
 	for _, j := range all {
-		jobs[j.options.Name]++
+		most[j.options.Name]++
+		bytes[j.options.Name] += int(j.completedBytes())
+		total += j.completedBytes()
 	}
-	return slices.MaxFunc(all, func(a, b *modelJob) int { return jobs[a.options.Name] - jobs[b.options.Name] })
+	if total > q.limits.completedBytes {
+		most = bytes
+	}
+	return slices.MaxFunc(all, func(a, b *modelJob) int { return most[a.options.Name] - most[b.options.Name] })
 }
 
 func (m *model) keepsTooMuch(q *modelQueue) bool {

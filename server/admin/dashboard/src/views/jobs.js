@@ -239,7 +239,7 @@ const whenEmpty = new Map([
 	],
 	["reserved", ["No job is reserved", "A job shows here while a worker runs it."]],
 	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],
-	["completed", ["No completed jobs", "Each queue keeps its latest ones: max_completed says how many."]],
+	["completed", ["No completed jobs", "A queue's max_completed and retain_completed say how many it keeps."]],
 ]);
 
 /** @param {{state: string, narrowed: boolean}} props @returns {Drawn} */
