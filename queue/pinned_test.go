@@ -128,7 +128,8 @@ func TestPinnedPlaces(t *testing.T) {
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
 	named := &Job{options: &command.Options{Name: "x"}}
 	keys = append(keys, fmt.Sprintf("name of completed job [%x]", named.nameKey()))
-	keys = append(keys, fmt.Sprintf("tally of a name [%x]", tally{3, pairKey(1, 2)}.encode()))
+	keys = append(keys, fmt.Sprintf("tally of a name [%x]", tally{3, 4, pairKey(1, 2)}.encode()))
+	keys = append(keys, fmt.Sprintf("ranks of a name %x", tally{3, 4, pairKey(1, 2)}.ranks()))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		buckets = append(buckets, fmt.Sprintf("%q has %s jobs", bucketNames[in.jobs], state),
