@@ -64,12 +64,12 @@ func (s *Submitter) withFirst(now, file queue.Definitions) queue.Definitions {
 func beforeFirst(now, file queue.Definitions) queue.Definitions {
 	before, first := merge.Known(now, file), raftfsm.DefinitionsWithin(file, command.At(1))
 	if now.Default.Same(first.Default) {
-		before.Default.Limits = now.Default.Limits
+		before.Default = now.Default
 	}
 	for name, q := range before.Queues {
-		if now.Queues[name].Same(first.Queues[name]) {
-			q.Limits = now.Queues[name].Limits
-			before.Queues[name] = q
+		if taken := now.Queues[name]; taken.Same(first.Queues[name]) {
+			taken.Source = q.Source
+			before.Queues[name] = taken
 		}
 	}
 	for name := range before.Schedules {

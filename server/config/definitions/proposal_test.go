@@ -32,3 +32,17 @@ func TestAFirstProposalAfterTheLevelHasRisenBringsTheLimits(t *testing.T) {
 		t.Errorf("the default has %+v", next.Default.Limits)
 	}
 }
+
+func TestSuchAProposalAlsoBringsTheRetention(t *testing.T) {
+	t.Parallel()
+	byAge := queue.Definition{MaxCompleted: 3, MaxCompletedBytes: 1 << 20, RetainCompleted: time.Hour}
+	declared := byAge
+	declared.Source = queue.FromTable
+	file := queue.Definitions{Default: byAge, Queues: map[string]queue.Definition{"mail": declared}}
+
+	now := raftfsm.DefinitionsWithin(file, command.At(1))
+	next := merge.File(now, beforeFirst(now, file), file)
+	if !next.Default.Same(byAge) || !next.Queues["mail"].Same(byAge) {
+		t.Errorf("%+v", next)
+	}
+}
