@@ -19,6 +19,8 @@ const (
 
 	// trimmedByAck is how many jobs may make room for one that completes. A Tick drops the rest.
 	trimmedByAck = 16
+	// shareOfName divides the cap of bytes. Up to that much, a name loses no job for its size.
+	shareOfName = 8
 )
 
 func (d *Definition) keepsByAge() bool { return d.MaxCompleted > 0 && d.MaxCompletedBytes > 0 }
@@ -154,13 +156,19 @@ func (q *queueState) trimByName(a *allowance) error {
 
 // nextToDrop returns the job that goes first at a cap. The queue must have a completed job.
 func (q *queueState) nextToDrop(tx *storage.Tx) (Record, error) {
-	switch {
-	case !q.def.keepsByAge() || q.ledgerLags():
+	if !q.def.keepsByAge() || q.ledgerLags() {
 		return q.firstCompleted(tx, nil)
-	case q.ledger.bytes > q.def.MaxCompletedBytes:
-		return q.oldestOfLargestName(tx, byBytes)
 	}
-	return q.oldestOfLargestName(tx, byJobs)
+
+	// A few large jobs must not push out all small ones. But one large result must stay until its page has read it.
+	if q.ledger.bytes > q.def.MaxCompletedBytes {
+		r, bytes, err := q.oldestOfLargestName(tx, byBytes)
+		if err != nil || bytes > max(q.def.MaxCompletedBytes/shareOfName, r.completedBytes()) {
+			return r, err
+		}
+	}
+	r, _, err := q.oldestOfLargestName(tx, byJobs)
+	return r, err
 }
 
 // firstCompleted returns the first completed job at or after a key. There must be one.

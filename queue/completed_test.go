@@ -126,6 +126,22 @@ func TestAFewLargeResultsKeepManyInvoices(t *testing.T) {
 	}
 }
 
+func TestOneLargeResultStaysInAFullQueue(t *testing.T) {
+	t.Parallel()
+	k := newKeeper(t, queue.Definition{MaxCompleted: 1000, MaxCompletedBytes: 100_000})
+	for n := range 200 {
+		k.complete(strconv.Itoa(n % 50))
+	}
+	id := k.Push("q", "an export")
+	ack := queuetest.Settle(command.Ack, &k.Reserve("q", k.session, 1)[0])
+	ack.Result = make([]byte, 30_000)
+	k.Apply(ack)
+
+	k.pass(0)
+	_, err := k.State.Job(k.Tx(), "q", id, k.Now)
+	k.OK(err)
+}
+
 func TestKeepingByAgeIsSwitchedOnAndOff(t *testing.T) {
 	t.Parallel()
 	k := newKeeper(t, queue.Definition{MaxCompleted: 5000})

@@ -85,7 +85,7 @@ func (q *queueState) checkIdle(env *Env) (needless bool) {
 // remembers reports whether the queue's earlier jobs still matter: they are kept by age, or they bind later ones by an
 // idempotency key or the rate.
 func (q *queueState) remembers(env *Env) bool {
-	if q.gauges.IdempotencyKeys > 0 || (q.def.keepsByAge() && q.gauges.Completed > 0) {
+	if q.gauges.IdempotencyKeys > 0 || (q.def.keepsByAge() && q.def.RetainCompleted > 0 && q.gauges.Completed > 0) {
 		return true
 	}
 	_, recovered := q.limits.Rate.times(q.throttle.pace)

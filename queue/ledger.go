@@ -65,7 +65,7 @@ func decodeTally(b []byte) tally {
 	return tally{binary.BigEndian.Uint64(b), binary.BigEndian.Uint64(b[8:]), b[16:]}
 }
 
-// measure is what names are ranked by. Each cap has its own, or a few large jobs would push out all small ones.
+// measure is what names are ranked by.
 type measure byte
 
 const (
@@ -173,12 +173,14 @@ func (q *queueState) replaceTally(tx *storage.Tx, name, stored []byte, t tally) 
 	return errors.Join(err, q.put(tx, nameTallies, name, t.encode()))
 }
 
-// oldestOfLargestName returns the oldest job of the name that has the most. The ledger must have a job.
-func (q *queueState) oldestOfLargestName(tx *storage.Tx, by measure) (Record, error) {
+// oldestOfLargestName returns the oldest job of the name that has the most, and how much that is.
+// The ledger must have a job.
+func (q *queueState) oldestOfLargestName(tx *storage.Tx, by measure) (r Record, most uint64, err error) {
 	prefix := []byte{byte(by)}
 	first, err := q.first(tx, nameRanks, prefix, prefix)
 	if first == nil {
-		return Record{}, cmp.Or(err, q.lacks("the names of its completed jobs"))
+		return r, 0, cmp.Or(err, q.lacks("the names of its completed jobs"))
 	}
-	return q.firstCompleted(tx, first[1+8:])
+	r, err = q.firstCompleted(tx, first[1+8:])
+	return r, ^binary.BigEndian.Uint64(first[1:]), err
 }

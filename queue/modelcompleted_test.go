@@ -92,8 +92,10 @@ func (m *model) nextToDrop(q *modelQueue) *modelJob {
 		bytes[j.options.Name] += int(j.completedBytes())
 		total += j.completedBytes()
 	}
-	if total > q.limits.completedBytes {
-		most = bytes
+	large := slices.MaxFunc(all, func(a, b *modelJob) int { return bytes[a.options.Name] - bytes[b.options.Name] })
+	name, limit := large.options.Name, q.limits.completedBytes
+	if total > limit && most[name] > 1 && bytes[name] > int(limit/8) {
+		return large
 	}
 	return slices.MaxFunc(all, func(a, b *modelJob) int { return most[a.options.Name] - most[b.options.Name] })
 }

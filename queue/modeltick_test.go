@@ -52,7 +52,7 @@ func (m *model) looks(q *modelQueue) bool {
 	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
 	empty := jobs == 0 && !q.paused && q.timesDue() == math.MaxInt64 && len(q.existing()) == 0
 	paced := m.level > 2 && q.pace.recoveredAt(q.inForce().rate) > m.now
-	keeps := q.limits.byAge() && len(m.completed(q)) > 0
+	keeps := q.limits.byAge() && q.limits.retainCompleted > 0 && len(m.completed(q)) > 0
 	if empty && q.idle && !paced && !keeps && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
 		m.remove(q)
 		return true

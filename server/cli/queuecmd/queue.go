@@ -119,7 +119,7 @@ func removeCommand(con *console.Console) *cobra.Command {
 		Long: `remove removes a queue that has no jobs, with its statistics, completed jobs and
 idempotency keys. The queue must be one that a push created, or one that is no longer in
 the configuration. A queue that a push created is created again by the next push. It is
-also removed automatically after it has been empty for a day.`,
+also removed automatically after it has been empty for a day, and keeps no job by age.`,
 		Example: `  pogod queue remove sms
   pogod queue clear sms --yes && pogod queue purge sms --yes && pogod queue remove sms`,
 	}
