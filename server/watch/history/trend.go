@@ -14,6 +14,9 @@ const (
 	// A change of fewer jobs may be chance. So may one below the root of the number of jobs that came and went.
 	leastChange = 3
 
+	// Rises have ended after this many times the longest pause between them.
+	overdue = 1.5
+
 	// A fall has ended if the last stallSteps show none, although at its rate stallJobs would have left.
 	stallSteps = 4
 	stallJobs  = 10
@@ -74,8 +77,8 @@ func (c course) trend() Trend {
 		return Trend{}
 	}
 
-	// The pushes that have built a backlog say nothing about how it clears, so a fall counts from the first peak.
-	peak := 0
+	// The pushes that have built a backlog say nothing about how it clears, so a fall counts from the peak after them.
+	peak := c.endOfRises()
 	for peak < present-1 && c.levels[peak+1].most >= c.levels[peak].most {
 		peak++
 	}
@@ -94,6 +97,27 @@ func (c course) trend() Trend {
 		}
 	}
 	return fall
+}
+
+// endOfRises returns the last step in which the backlog rose, if it has fallen since. It returns 0 while the pauses
+// between the rises give reason to expect another, as when jobs come each minute.
+func (c course) endOfRises() int {
+	last, longestPause := 0, 1
+	for step := 1; step < len(c.levels); step++ {
+		if c.levels[step].most <= c.levels[step-1].most {
+			continue
+		}
+		if last > 0 {
+			longestPause = max(longestPause, step-last)
+		}
+		last = step
+	}
+
+	pause := len(c.levels) - 1 - last
+	if float64(pause) <= overdue*float64(longestPause) || c.ready >= c.levels[last].most {
+		return 0
+	}
+	return last
 }
 
 // riseAfter measures from the end of a step, where a rising backlog is highest.

@@ -24,6 +24,9 @@ func TestTrends(t *testing.T) {
 		"after a pause":         {[]phase{burst, {100, 0, 0}, {30, 0, 10}}, -10},
 		"growth":                {[]phase{{100, 15, 10}}, 5},
 		"growth in bursts":      {slices.Repeat([]phase{{1, 900, 5}, {59, 0, 5}}, 10), 8.5},
+		"a dip before the peak": {[]phase{{1, 2000, 0}, {20, 5, 10}, {100, 100, 10}, {30, 0, 100}}, -100},
+		"a second burst":        {[]phase{{1, 5000, 0}, {40, 0, 50}, burst, {30, 0, 50}}, -50},
+		"bursts have ended":     {append(slices.Repeat([]phase{{1, 900, 5}, {59, 0, 5}}, 10), phase{50, 0, 5}), -5},
 		"workers hang":          {[]phase{burst, {100, 0, 10}, {55, 0, 0}}, 0},
 		// The true rate is -0.1. Just before the next six end, the estimate is at its most cautious.
 		"slow jobs":  {append([]phase{burst}, slices.Repeat([]phase{{1, 0, 6}, {59, 0, 0}}, 9)...), -0.08},
