@@ -32,7 +32,7 @@ func newPhrase(text string) *phrase {
 }
 
 var (
-	endsInNumber = regexp.MustCompile(`(: |\pL:)\d+$`)
+	endsInNumber = regexp.MustCompile(`: \d+$`)
 	numberForm   = regexp.MustCompile(`\d+`)
 	alphanumeric = regexp.MustCompile(`^[a-zA-Z0-9]*$`)
 )

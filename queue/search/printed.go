@@ -144,7 +144,15 @@ func (t *term) describes(d *datum, depth int) bool {
 	if _, id := d.model(); id != nil {
 		return t.describes(id, depth+1)
 	}
-	return d.isList && slices.ContainsFunc(d.members, func(m member) bool { return t.describes(m.datum, depth+1) })
+	return slices.ContainsFunc(d.members, func(m member) bool {
+		return (d.isList || d.hasHeaderTextIn(m)) && t.describes(m.datum, depth+1)
+	})
+}
+
+// hasHeaderTextIn reports whether a member is what a list prints for a header of one of Symfony's mails.
+func (d *datum) hasHeaderTextIn(m member) bool {
+	return strings.HasPrefix(d.text, `Symfony\Component\Mime\`) &&
+		(m.key == "value" || m.key == "address" || m.key == "addresses")
 }
 
 // utf8Slack is printed beyond the length of a value: for what follows it, and for letters that fold to shorter ones.

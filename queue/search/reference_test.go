@@ -17,6 +17,10 @@ func TestASearchSelectsTheJobsOfOneThing(t *testing.T) {
 		return `a:1:{s:4:"what";O:17:"A\ModelIdentifier":2:` +
 			fmt.Sprintf(`{s:5:"class";s:%d:"%s";s:2:"id";%s}}`, len(class), class, id)
 	}
+	const headers = `a:2:{s:2:"to";a:1:{i:0;O:47:"Symfony\Component\Mime\Header\MailboxListHeader":1:{s:9:"addresses";` +
+		`a:1:{i:0;O:30:"Symfony\Component\Mime\Address":1:{s:7:"address";s:15:"ada@example.org";}}}}` +
+		`s:7:"subject";a:1:{i:0;O:48:"Symfony\Component\Mime\Header\UnstructuredHeader":2:` +
+		`{s:7:"charset";s:5:"utf-8";s:5:"value";s:14:"Welcome aboard";}}}`
 	long := strings.Repeat("1,", 3000)
 
 	for _, c := range []struct {
@@ -28,7 +32,7 @@ func TestASearchSelectsTheJobsOfOneThing(t *testing.T) {
 		{order, "order:47110", "", 0},
 		{order, "order:4711-b", "", 0},
 		{order, `App\Models\PreOrder:4711`, "", 0},
-		{"order:4711", "order:47110", "", 0},
+		{"date:202601", "date:20260102", "", 1},
 		{"order_item: 7", `App\OrderItem:7`, "", 1},
 		{`App\Order: 7`, `App\Order:7`, "", 1},
 		{`App\Order: 7`, `Old\Order:7`, "", 0},
@@ -49,6 +53,9 @@ func TestASearchSelectsTheJobsOfOneThing(t *testing.T) {
 
 		{order + ", paid: true", "order:4711", `{"paid":true}`, 1},
 		{order + ", paid: true", "order:4711", `{"paid":false}`, 0},
+		{ada + ", subject: Welcome", "", headers, 1},
+		{"subject: utf-8", "", headers, 0},
+		{"from: ada@example.org", "", headers, 0},
 		{ada, "to:ada@example.org", "", 1},
 		{ada, "to:nada@example.org", "", 0},
 		{ada, "to:ada@example.org.uk", "", 0},
