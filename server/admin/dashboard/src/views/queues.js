@@ -91,7 +91,7 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 
 	/** @param {Api.Queue} q @returns {Drawn} nothing for jobs that only pass through, or rows would jump */
 	const backlog = (q) => {
-		const forecast = forecastOf(q);
+		const forecast = forecastOf?.(q);
 		if (!forecast || !q.waiting_since || now() - unix(q.waiting_since) < backlogAfter) return null;
 		return html`<p class="remark muted">Backlog ${outlookOf(forecast)}</p>`;
 	};
@@ -158,7 +158,6 @@ export function OneQueue({ params, overview }) {
 	const range = rangeOf(params);
 	const history = useHistory(range, { queue });
 	const reasons = useReasons({ queue });
-	const forecastOf = useForecasts(queue);
 	const { data } = polled;
 
 	const badge = data && html`
@@ -177,7 +176,6 @@ export function OneQueue({ params, overview }) {
 	/** @param {Api.State} state @returns {{value: string, href: string}} */
 	const jobs = (state) => ({ value: count(countsOf(data)[state]), href: to("jobs", { queue, state }) });
 	const awaited = !data.waits_for ? "a process" : /pause|hold/.test(data.waits_for) ? "a resume" : "a limit";
-	const forecast = forecastOf(data);
 	return html`${heading}
 		<div class="figures">
 			<${Figure} label="Ready" ...${jobs("ready")} note="wait for ${awaited}" />
@@ -189,11 +187,20 @@ export function OneQueue({ params, overview }) {
 				tone=${data.failed ? "bad" : undefined} />
 			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
 		</div>
-		<${Note} tone=${forecast?.outlook === "grows" ? "warn" : "calm"}>
-			The backlog ${forecast ? outlookOf(forecast) : data.pending ? "has no forecast yet" : "is clear"}.
-		<//>
+		${polled.problem?.status !== 404 && html`<${Backlog} queue=${data} />`}
 		<div class="restraints"><${Limits} queue=${data} /><${Groups} queue=${data} /></div>
 		<${CountPlots} history=${history} />
 		<${TimePlots} history=${history} />
 		<${Reasons} polled=${reasons} filter=${{ queue }} />`;
+}
+
+/** @param {{queue: Api.Queue}} props it must exist, or its 404 would end the forecasts @returns {Drawn} */
+function Backlog({ queue }) {
+	const forecastOf = useForecasts(queue.queue);
+	if (!forecastOf) return null;
+
+	const forecast = forecastOf(queue);
+	return html`<${Note} tone=${forecast?.outlook === "grows" ? "warn" : "calm"}>
+		The backlog ${forecast ? outlookOf(forecast) : queue.pending ? "has no forecast yet" : "is clear"}.
+	<//>`;
 }
