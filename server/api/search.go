@@ -100,7 +100,7 @@ type FoundJobs struct {
 // SearchReach says how far back a search reaches among completed jobs.
 type SearchReach struct {
 	Queues []QueueReach `json:"queues"` // up to five that have dropped some, the shortest reach first
-	Total  int          `json:"total"`  // searched queues that have dropped some
+	Total  int          `json:"total"`  // searched queues that are known to have dropped some
 }
 
 // QueueReach says which completed jobs a queue still has.

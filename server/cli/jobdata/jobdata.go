@@ -18,15 +18,17 @@ const (
 )
 
 var (
-	laravel   = regexp.MustCompile(`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":` + inString)
-	messenger = regexp.MustCompile(`^\{"messenger":1,"(php|body)":` + inString)
-	sealed    = regexp.MustCompile(`^\{"pogodEncrypted":"[^"]*"\}$`)
-	headerKey = regexp.MustCompile(`^(value|address|date|\d+)$`)
+	laravel     = regexp.MustCompile(`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":` + inString)
+	messenger   = regexp.MustCompile(`^\{"messenger":1,"(php|body)":` + inString)
+	sealed      = regexp.MustCompile(`^\{"pogodEncrypted":"[^"]*"\}$`)
+	laravelMail = regexp.MustCompile(`^Illuminate\\.*\\SendQueued(Mailable|Notifications)$`)
+	mailInJSON  = regexp.MustCompile(`^\{"message":\{.*"(textCharset|htmlTemplate)":`)
+	headerKey   = regexp.MustCompile(`^(value|address|date|\d+)$`)
 )
 
 // plumbing is what Laravel's traits and wrappers put into a job.
 var plumbing = []string{
-	"job", "connection", "queue", "delay", "afterCommit", "middleware", "chained", "chainConnection", "chainQueue",
+	"connection", "queue", "delay", "afterCommit", "middleware", "chained", "chainConnection", "chainQueue",
 	"chainCatchCallbacks", "batchId", "messageGroup", "deduplicator", "debounceOwner", "uniqueLockOwner", "tries",
 	"timeout", "backoff", "maxExceptions",
 }
@@ -40,6 +42,19 @@ var mailParts = map[string]map[string]string{
 // Of returns a text such as "order: 4711" for each member of a job's own data. ok is false if no framework has written
 // the payload, or if it cannot be read.
 func Of(payload string) (data []string, ok bool) {
+	own, ok := read(payload)
+	return lines(own.members), ok
+}
+
+type ownData struct {
+	members []value
+	isMail  bool // or a notification
+}
+
+// only returns one member, which is printed without a key.
+func only(whole string) []value { return []value{{key: "0", kind: text, text: whole}} }
+
+func read(payload string) (own ownData, ok bool) {
 	payload = payload[:min(len(payload), mostRead)]
 	if found := laravel.FindStringSubmatch(payload); found != nil {
 		return ofLaravel(unquoted(found[1]))
@@ -47,26 +62,18 @@ func Of(payload string) (data []string, ok bool) {
 
 	found := messenger.FindStringSubmatch(payload)
 	if found == nil {
-		return nil, false
+		return ownData{}, false
 	}
 	form, body := found[1], unquoted(found[2])
 	if form == "body" {
-		return []string{body}, true
+		return ownData{only(body), mailInJSON.MatchString(body)}, true
 	}
 
 	message := unserialize(body).member("message")
 	if message.text == `Symfony\Component\Mailer\Messenger\SendEmailMessage` {
-		return lines(ofMail(message.member("message"))), true
+		return ownData{members: ofMail(message.member("message")), isMail: true}, true
 	}
-	return lines(message.members), message.kind == object
-}
-
-// Summary returns a job's own data as one text, or else its payload.
-func Summary(payload string) string {
-	if data, ok := Of(payload); ok {
-		return strings.Join(data, ", ")
-	}
-	return payload
+	return ownData{members: message.members}, message.kind == object
 }
 
 // Result returns the result of a job or a step as it is, or the word "encrypted".
@@ -82,14 +89,13 @@ func unquoted(inside string) (plain string) {
 	return plain
 }
 
-func ofLaravel(serialized string) (data []string, ok bool) {
+func ofLaravel(serialized string) (own ownData, ok bool) {
 	if strings.HasPrefix(serialized, "eyJpdiI6") { // {"iv": in Base64
-		return []string{encrypted}, true
+		return ownData{members: only(encrypted)}, true
 	}
 
 	command := unserialize(serialized)
-	own := slices.DeleteFunc(unwrapped(command), func(m value) bool { return slices.Contains(plumbing, m.key) })
-	return lines(own), command.kind == object
+	return ownData{unwrapped(command), laravelMail.MatchString(command.text)}, command.kind == object
 }
 
 // unwrapped returns the members of the mail, event or notification in a command, or else the command's own.
@@ -109,7 +115,11 @@ func unwrapped(command value) []value {
 		}
 		return data
 	}
-	return command.members
+	return slices.DeleteFunc(command.members, isPlumbing)
+}
+
+func isPlumbing(m value) bool {
+	return slices.Contains(plumbing, m.key) || m.key == "job" && m.text == "null" // Laravel's is null until the job runs
 }
 
 func ofMail(mail value) (members []value) {

@@ -7,20 +7,23 @@ import (
 	"testing"
 )
 
-// The frameworks' own classes have written these payloads. The dashboard's tests read them too.
+// The frameworks' own classes have written the long payloads. The dashboard's tests read them too.
 func TestOwnDataIsFoundWhereverThePayloadIsCut(t *testing.T) {
 	t.Parallel()
 	file, err := os.ReadFile("testdata/payloads.json")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var cases []struct{ Name, Payload, Line string }
+	var cases []struct {
+		Name, Payload, Line string
+		Tags                []string
+	}
 	if err := json.Unmarshal(file, &cases); err != nil {
 		t.Fatal(err)
 	}
 
 	for _, c := range cases {
-		if got := Summary(c.Payload); got != c.Line {
+		if got := Summary(c.Payload, c.Tags); got != c.Line {
 			t.Errorf("%s: got %s, want %s", c.Name, got, c.Line)
 		}
 

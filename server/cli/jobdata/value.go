@@ -39,6 +39,10 @@ func (v value) given() []value {
 	})
 }
 
+func (v value) isModel() bool {
+	return v.kind == object && strings.HasSuffix(v.text, `\ModelIdentifier`)
+}
+
 func (v value) isList() bool {
 	for i, m := range v.members {
 		if m.key != strconv.Itoa(i) {
@@ -62,7 +66,7 @@ func lines(members []value) []string {
 
 func (v value) String() string {
 	switch {
-	case v.kind == object && strings.HasSuffix(v.text, `\ModelIdentifier`):
+	case v.isModel():
 		return shortName(v.member("class").text) + " " + v.member("id").String()
 	case v.kind == object:
 		return shortName(v.text) + " {" + strings.Join(lines(v.given()), ", ") + "}"

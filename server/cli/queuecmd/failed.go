@@ -52,7 +52,7 @@ func failedJobs(w io.Writer, page *api.FailedPage, now time.Time, p view.Paint) 
 	list.Add(">FAILED", func(j *job) view.Cell { return view.Plain(view.Age(now, &j.FailedAt) + " ago") })
 	list.Add(">ATTEMPTS", func(j *job) view.Cell { return view.Count(j.Attempts, "") })
 	list.Add("REASON", func(j *job) view.Cell { return view.Excerpt(j.Reason, 60) })
-	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload), 60) })
+	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload, nil), 60) })
 
 	list.Print(w, p)
 	if page.NextCursor != nil {

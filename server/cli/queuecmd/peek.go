@@ -66,7 +66,7 @@ func printJobs(w io.Writer, page *api.JobPage, now time.Time, p view.Paint) {
 	list.AddText("WAITS FOR", view.NameWidth, func(j *job) string { return string(j.WaitsFor) })
 	list.AddText("AWAITS", view.NameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.AddText("TAGS", 40, func(j *job) string { return strings.Join(j.Tags, ",") })
-	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload), 80) })
+	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload, j.Tags), 80) })
 
 	list.Print(w, p)
 	if page.NextCursor != nil {

@@ -129,7 +129,7 @@ func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 	})
 	list.AddText("AWAITS", view.NameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.AddText("REASON", 50, func(j *job) string { return j.Reason })
-	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload), 50) })
+	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload, j.Tags), 50) })
 
 	if len(found.Jobs) == 0 {
 		p.Line(w, view.Dim, "no job found")
@@ -146,7 +146,7 @@ func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 
 func printReach(w io.Writer, reach *api.SearchReach, now time.Time, p view.Paint) {
 	if reach.Total == 0 {
-		p.Line(w, view.Dim, "no completed job has been dropped yet")
+		p.Line(w, view.Dim, "completed jobs are found only while they are kept")
 	}
 	for _, q := range reach.Queues {
 		how := "are not kept"

@@ -5,6 +5,7 @@ import { unserializeBeginning } from "./unserialize.js";
 /**
  * @typedef {import("./payload.js").Value} Value
  * @typedef {[string, Value][]} Members
+ * @typedef {Value & {heading?: Members}} Data heading is all that a list may show of a mail or a notification
  */
 
 /** Characters of a payload. */
@@ -17,9 +18,12 @@ const messenger = new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${i
 
 /** What Laravel's traits and wrappers put into a job. */
 const plumbing = new RegExp(
-	"^(?:job|connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|" +
+	"^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|" +
 		"messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|maxExceptions)$",
 );
+
+const laravelMail = /^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/;
+const mailInJSON = /^\{"message":\{.*"(textCharset|htmlTemplate)":/;
 
 /** Symfony serializes a mail as a list. These are the names of its places. */
 const mailParts = new Map([
@@ -29,7 +33,7 @@ const mailParts = new Map([
 
 /**
  * @param {string} payload
- * @returns {Value | undefined} undefined: no framework has written the payload, or it cannot be read
+ * @returns {Data | undefined} undefined: no framework has written the payload, or it cannot be read
  */
 export function ownData(payload) {
 	const beginning = payload.slice(0, mostRead);
@@ -37,19 +41,33 @@ export function ownData(payload) {
 	if (command) return ofLaravel(unquoted(command));
 
 	const [, form, body = ""] = messenger.exec(beginning) ?? [];
-	if (form === "body") return parse(unquoted(body));
+	if (form === "body") return ofJSON(unquoted(body));
 
 	const message = member(unserializeBeginning(unquoted(body)), "message");
 	if (message?.text !== "Symfony\\Component\\Mailer\\Messenger\\SendEmailMessage") return message;
 	return ofMail(member(message, "message") ?? message);
 }
 
-/** @param {string} payload @returns {string} the arguments of a job in one line */
-export function summary(payload) {
+/** @param {string} payload @param {string[]} [tags] @returns {string} the arguments of a job in one line */
+export function summary(payload, tags = []) {
 	const data = ownData(payload);
+	if (data?.heading) return inOneLine(objectOf(withRecipients(data.heading, tags)));
 	if (data) return inOneLine(data);
 	return payload.startsWith('{"messenger":1,') ? "" : inOneLine(parse(payload));
 }
+
+/** @param {Members} mail @returns {Members} without the content, which may have a code or a link that signs in */
+const headingOf = (mail) => mail.filter(([key, value]) => /^(to|cc|bcc|subject)$/.test(key) || isModel(value));
+
+/** @param {Members} heading its recipients may have been cut off @param {string[]} tags @returns {Members} */
+function withRecipients(heading, tags) {
+	const tagged = tags.filter((tag) => tag.startsWith("to:")).map((tag) => tag.slice("to:".length));
+	if (tagged.length === 0 || heading.some(([key]) => key === "to")) return heading;
+	return [["to", { kind: "string", text: tagged.join(", ") }], ...heading];
+}
+
+/** @param {string} body of a message of Symfony @returns {Data} */
+const ofJSON = (body) => (mailInJSON.test(body) ? { ...parse(body), heading: [] } : parse(body));
 
 /** @param {string} inside a string of JSON @returns {string} */
 const unquoted = (inside) => member(parse(`["${inside}"]`), "0")?.text ?? "";
@@ -63,21 +81,26 @@ const given = (members = []) =>
 		kind === "literal" ? text !== "null" : text !== "" || inside?.length !== 0,
 	);
 
-/** @param {string} serialized @returns {Value | undefined} */
+/** @param {string} serialized @returns {Data | undefined} */
 function ofLaravel(serialized) {
 	if (serialized.startsWith("eyJpdiI6")) return { kind: "literal", text: "encrypted" }; // {"iv": in Base64
 
 	const command = unserializeBeginning(serialized);
 	if (!command?.members) return undefined;
 
-	const own = unwrapped(command).filter(([key]) => !plumbing.test(key));
-	return objectOf(own.map(([key, value]) => [key, withModelNamed(value)]));
+	const own = unwrapped(command);
+	const data = objectOf(own.map(([key, value]) => [key, withModelNamed(value)]));
+	return laravelMail.test(command.text) ? { ...data, heading: headingOf(own) } : data;
 }
 
+/** @param {Value} value @returns {boolean} */
+const isModel = ({ kind, text }) => kind === "object" && text.endsWith("\\ModelIdentifier");
+
 /** @param {Value} value @returns {Value} */
-function withModelNamed(value) {
-	return value.text.endsWith("\\ModelIdentifier") && value.members ? { kind: "literal", text: brief(value) } : value;
-}
+const withModelNamed = (value) => (isModel(value) ? { kind: "literal", text: brief(value) } : value);
+
+/** @param {[string, Value]} member Laravel's own "job" is null until the job runs @returns {boolean} */
+const isPlumbing = ([key, { text }]) => plumbing.test(key) || (key === "job" && text === "null");
 
 /** @param {Value} command @returns {Members} those of the mail, event or notification in it, or else its own */
 function unwrapped(command) {
@@ -97,10 +120,10 @@ function unwrapped(command) {
 			return data.length === 1 && data[0][1].members ? given(data[0][1].members) : data;
 		}
 	}
-	return members;
+	return members.filter((one) => !isPlumbing(one));
 }
 
-/** @param {Value} mail @returns {Value} */
+/** @param {Value} mail @returns {Data} */
 function ofMail(mail) {
 	const headers = member(headersIn(mail), "headers")?.members ?? [];
 	/** @type {Members} */
@@ -109,7 +132,8 @@ function ofMail(mail) {
 	const names = mailParts.get(mail.text);
 	/** @type {Members} */
 	const parts = names ? given(mail.members).map(([i, part]) => [names[Number(i)], part]) : [["message", mail]];
-	return objectOf([...lines, ...parts.filter(([name]) => name)]);
+	const heading = headingOf(lines).filter(([, { text }]) => text);
+	return { ...objectOf([...lines, ...parts.filter(([name]) => name)]), heading };
 }
 
 /** @param {Value} mail each class has a list for its parent's data @returns {Value | undefined} */

@@ -47,8 +47,8 @@ test("a row shows the arguments of a job", () => {
 
 test("a job's own data is found as on the command line, wherever the payload is cut", () => {
 	const file = new URL("../../../cli/jobdata/testdata/payloads.json", import.meta.url);
-	for (const { payload, line } of JSON.parse(readFileSync(file, "utf8"))) {
-		assert.equal(summary(payload), line);
+	for (const { payload, tags, line } of JSON.parse(readFileSync(file, "utf8"))) {
+		assert.equal(summary(payload, tags), line);
 		for (let end = 0; end < payload.length; end++) assert.doesNotThrow(() => ownData(payload.slice(0, end)));
 	}
 });

@@ -202,7 +202,7 @@ function Results({ results, state = "", narrowed }) {
 
 /** @param {{job: Api.FoundJob, withState: boolean, latest?: Api.Progress}} props @returns {Drawn} */
 function About({ job, withState, latest }) {
-	const line = useMemo(() => summary(job.payload), [job.payload]);
+	const line = useMemo(() => summary(job.payload, job.tags), [job.payload, job.id]);
 	const waits = job.waits_for && job.waits_for !== "pause" && `Waits for ${causeOf(job.waits_for)}`;
 
 	// If the job ends while its row stands still, its bar must not go back.

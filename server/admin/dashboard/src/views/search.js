@@ -119,7 +119,7 @@ export function Reach({ reach }) {
 	const keepNone = reach.queues.filter(({ since }) => !since).map(({ queue }) => queue);
 	const more = reach.total - reach.queues.length;
 	const sentences = [
-		reach.total === 0 && "No completed job has been dropped yet.",
+		reach.total === 0 && "Completed jobs are found only while they are kept.",
 		keepNone.length > 0 && `Completed jobs are not kept in ${keepNone.join(", ")}.`,
 		spans.length > 0 && `Completed jobs reach back ${spans.join(", ")}. Older ones may be gone.`,
 		more > 0 && `${plural(more, "more queue has", "more queues have")} dropped some.`,
