@@ -64,7 +64,7 @@ type Status struct {
 
 	KeepsCompleted bool `json:"keeps_completed"` // false: max_completed is 0
 
-	// No job that completed after this time has been dropped; null: none ever was, or the queue keeps none.
+	// No job that completed after this time has been dropped; null: none is known to have been, or the queue keeps none.
 	CompletedSince *time.Time `json:"completed_since"`
 
 	formerStatus

@@ -21,13 +21,13 @@ trait Reports
     public string $pogodHandle;
 
     /**
-     * Says how far the job is. Call it as often as you like: pogod writes the latest value once a second.
+     * Says how far the job is. Call it as often as you like: pogod writes at most one value a second.
      *
      * @throws \ValueError for a number below 0, or a message of over 1,024 bytes
      */
     public function progress(int|float $done, int|float|null $total = null, string $message = ''): void
     {
-        JobReport::of($this->job ?? $this)->setProgress($done, $total, $message);
+        JobReport::of(JobReport::jobOf($this) ?? $this)->setProgress($done, $total, $message);
     }
 
     /**
@@ -38,6 +38,7 @@ trait Reports
      */
     public function result(mixed $value): void
     {
-        JobReport::of($this->job ?? $this)->setResult(Result::toKeep($this, $this->job, $value));
+        $job = JobReport::jobOf($this);
+        JobReport::of($job ?? $this)->setResult(Result::toKeep($this, $job, $value));
     }
 }

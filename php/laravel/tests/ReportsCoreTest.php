@@ -27,6 +27,7 @@ final class ReportsCoreTest extends RemoteCoreTestCase
             if (!file_exists("$dir/mended")) {
                 $job->step("load", fn () => throw new DomainException("no file"));
             }
+            array_map($job->log(...), ["a", "b", "c"]);
             $job->progress(0, null, "Loading");
             $job->progress(0, 100000, "caf\xE9.csv");
             $job->log("<b>begun</b>");
@@ -58,8 +59,8 @@ final class ReportsCoreTest extends RemoteCoreTestCase
         $done = $this->ask(60);
         $this->assertEquals(new Progress(99999, 100000), $done->progress);
         $this->assertSame(['rows' => 1.0, 'text' => str_repeat('"', 500000)], $done->result);
-        $this->assertSame("<b>begun</b>\n", $this->jobs('default', 'completed')[0]['output']);
-        $this->assertLessThanOrEqual(4 * (time() - $began + 3), $this->seen('POST-report'));
+        $this->assertSame("a\nb\nc\n<b>begun</b>\n", $this->jobs('default', 'completed')[0]['output']);
+        $this->assertLessThanOrEqual(6 * (time() - $began + 3), $this->seen('POST-report'));
         $this->assertSame(['completed'], $this->evaluate('$note($pogod->job("h", 1)->state);'));
     }
 

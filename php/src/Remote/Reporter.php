@@ -18,7 +18,7 @@ use Pogod\Node\Code;
 final class Reporter
 {
     private const MOST_OUTPUT_BYTES = 8 << 10;
-    private const URGENT_A_SECOND = 3;
+    private const URGENT_A_SECOND = ['progress' => 3, 'output' => 2];
 
     /** After a call that has failed, the job works for so many times as long before the next. */
     private const REST_FACTOR = 50;
@@ -32,7 +32,9 @@ final class Reporter
     /** When the next call is due. */
     private float $dueAt;
 
-    private int $urgentLeft = self::URGENT_A_SECOND;
+    /** @var array<string, int> */
+    private array $urgentLeft = self::URGENT_A_SECOND;
+
     private bool $hasSent = false;
 
     /** @param string|null $path null if the cluster takes no reports, but only the output with an outcome */
@@ -54,7 +56,7 @@ final class Reporter
 
         if ($this->path !== null && (isset($members['output']) || isset($members['progress']))) {
             $mayHurry = $this->hasSent || isset($members['progress']) || Clock::now() - self::$sentAt >= 1;
-            $this->sendIfDue($isUrgent && $mayHurry);
+            $this->sendIfDue(key($members), $isUrgent && $mayHurry);
         }
 
         return new Answer(Code::ACCEPTED);
@@ -70,14 +72,14 @@ final class Reporter
         };
     }
 
-    private function sendIfDue(bool $isUrgent): void
+    private function sendIfDue(string $kind, bool $isUrgent): void
     {
         $start = Clock::now();
         if ($start >= $this->dueAt) {
             $this->dueAt = $start + 1;
             $this->urgentLeft = self::URGENT_A_SECOND;
-        } elseif ($isUrgent && $this->urgentLeft > 0) {
-            $this->urgentLeft--;
+        } elseif ($isUrgent && !empty($this->urgentLeft[$kind])) {
+            $this->urgentLeft[$kind]--;
         } else {
             return;
         }
@@ -86,7 +88,7 @@ final class Reporter
         self::$sentAt = $start;
         if (!$this->cluster->tell($this->path, $this->only('progress', 'output'))) {
             $this->dueAt = $start + 1 + self::REST_FACTOR * (Clock::now() - $start);
-            $this->urgentLeft = 0;
+            $this->urgentLeft = [];
         }
     }
 

@@ -17,7 +17,7 @@ use ValueError;
 final class Reports
 {
     /**
-     * Says how far the job is. Call it as often as you like: pogod writes the latest value once a second.
+     * Says how far the job is. Call it as often as you like: pogod writes at most one value a second.
      *
      * @throws ValueError for a number below 0, or a message of over 1,024 bytes
      */

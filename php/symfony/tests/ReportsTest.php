@@ -56,6 +56,19 @@ final class ReportsTest extends TestCase
         $this->assertSame([0, 'mended'], [$this->job('failing')->result, $this->job('json')->result]);
     }
 
+    public function testCopyRunsItselfIfItsFailedJobIsPurged(): void
+    {
+        $this->project = Project::installed('reports');
+        $this->serve();
+        $this->evaluate('$send("purged", new Export(\'$act("purged", ["throw"]); App\Ledger::note("ran");\'));');
+        $this->project->run("pogod queue purge {$this->job('purged')->queue} --yes");
+
+        $this->project->write('var/mended', '');
+        $this->console('messenger:failed:retry --force --transport=failed');
+        $this->assertCount(1, $this->project->ledger('ran'));
+        $this->assertSame([], $this->jobs('ready', 'failed'));
+    }
+
     public function testWithStepsAndTheirFakes(): void
     {
         $this->project = Project::installed('steps');

@@ -30,7 +30,7 @@ var (
 var plumbing = []string{
 	"connection", "queue", "delay", "afterCommit", "middleware", "chained", "chainConnection", "chainQueue",
 	"chainCatchCallbacks", "batchId", "messageGroup", "deduplicator", "debounceOwner", "uniqueLockOwner", "tries",
-	"timeout", "backoff", "maxExceptions",
+	"timeout", "backoff", "maxExceptions", "pogodHandle",
 }
 
 // mailParts names the places of the list as which Symfony serializes a mail.
@@ -65,6 +65,9 @@ func read(payload string) (own ownData, ok bool) {
 		return ownData{}, false
 	}
 	form, body := found[1], unquoted(found[2])
+	if strings.HasPrefix(body, "TzozNjpc") { // an envelope in Base64, as for a mail with a binary attachment
+		return ownData{members: only("binary"), isMail: true}, true
+	}
 	if form == "body" {
 		return ownData{only(body), mailInJSON.MatchString(body)}, true
 	}

@@ -20,7 +20,7 @@ import (
 
 // The commands that show what a running job does now.
 
-const nothingLogged = "nothing was logged; a setting brings the framework's log: see docs/progress.md"
+const nothingLogged = "none; a framework's log needs a setting: see docs/progress.md"
 
 func stackCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{

@@ -221,8 +221,9 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	payloadLines(label, j)
 	label("result", terminal.Cut(jobdata.Result(job.Result), longestValue))
 	label("reason", j.Reason)
-	label("output", j.Output)
-	if j.Output == "" && j.EndedAt != nil && j.Attempts > 0 {
+	output := lastOutput(j)
+	label("output", output)
+	if output == "" && j.EndedAt != nil && j.Attempts > 0 {
 		label("output", nothingLogged)
 	}
 
@@ -354,4 +355,17 @@ func optionsOf(j *api.ListedJob) string {
 		text += fmt.Sprintf(" for %v s", j.UniqueFor)
 	}
 	return text
+}
+
+// lastOutput goes back to an attempt that has any. Laravel fails a crashed job in a further attempt, which is silent.
+func lastOutput(j *api.ListedJob) string {
+	if j.Output != "" || j.EndedAt == nil {
+		return j.Output
+	}
+	for _, a := range slices.Backward(j.History) {
+		if a.Output != "" {
+			return fmt.Sprintf("of attempt %d:\n%s", a.Attempt, a.Output)
+		}
+	}
+	return ""
 }

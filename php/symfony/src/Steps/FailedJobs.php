@@ -28,7 +28,7 @@ use WeakMap;
 
 /**
  * A failure transport gets a copy of a message, but its steps and its handle stay with the failed job. So such a copy
- * is never handled. It names that job, and its retry is a retry of the job.
+ * names that job, and its retry is a retry of the job.
  *
  * @internal
  */
@@ -93,17 +93,25 @@ final class FailedJobs
         return $needsItsJob ? new FailedJobStamp($stamp->queue, $stamp->job) : null;
     }
 
-    /** Retries the failed job of a copy that a worker has received. Null: the message is no such copy. */
+    /** Retries the failed job of a copy that a worker has received. Null: the message is to be handled itself. */
     public function resume(Envelope $envelope): ?Envelope
     {
         $failed = $envelope->last(FailedJobStamp::class);
-        if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class)) {
+        if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class) || $this->isAllThatIsLeft($envelope, $failed)) {
             return null;
         }
 
         $this->retry($envelope, $failed);
 
         return $envelope->with(new SuspendedStamp());
+    }
+
+    /** Whether a message has needed its job only for the handle, and neither that job nor a retry of it is kept. */
+    private function isAllThatIsLeft(Envelope $copy, FailedJobStamp $failed): bool
+    {
+        return $copy->last(HandleStamp::class) !== null
+            && !$this->hasHandlerWithSteps($copy)
+            && ($this->client)()->node()->job($failed->queue, $failed->job)->says('gone');
     }
 
     /** @throws TransportException|UnrecoverableMessageHandlingException if the job is not retried */

@@ -19,7 +19,7 @@ const messenger = new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${i
 /** What Laravel's traits and wrappers put into a job. */
 const plumbing = new RegExp(
 	"^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|" +
-		"messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|maxExceptions)$",
+		"messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|maxExceptions|pogodHandle)$",
 );
 
 const laravelMail = /^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/;
@@ -41,6 +41,8 @@ export function ownData(payload) {
 	if (command) return ofLaravel(unquoted(command));
 
 	const [, form, body = ""] = messenger.exec(beginning) ?? [];
+	// An envelope in Base64, as for a mail with a binary attachment.
+	if (body.startsWith("TzozNjpc")) return { kind: "literal", text: "binary", heading: [] };
 	if (form === "body") return ofJSON(unquoted(body));
 
 	const message = member(unserializeBeginning(unquoted(body)), "message");
