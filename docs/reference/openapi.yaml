@@ -6289,7 +6289,7 @@ components:
           type: integer
         completed: {description: jobs that are kept after they ran, format: int64, type: integer}
         completed_since:
-          description: 'No job that completed after this time has been dropped; null: none ever was.'
+          description: 'No job that completed after this time has been dropped; null: none is known to have been, or the queue keeps none.'
           format: date-time
           type: [string, "null"]
         configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
@@ -6897,7 +6897,7 @@ components:
           description: up to five that have dropped some, the shortest reach first
           items: {$ref: '#/components/schemas/QueueReach'}
           type: array
-        total: {description: searched queues that have dropped some, format: int64, type: integer}
+        total: {description: searched queues that are known to have dropped some, format: int64, type: integer}
       required: [queues, total]
       type: object
     Session:
