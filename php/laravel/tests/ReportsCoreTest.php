@@ -79,6 +79,7 @@ final class ReportsCoreTest extends RemoteCoreTestCase
     #[TestWith(['refuse-403', '"result"', 'failed', null])]
     #[TestWith(['refuse-504', 'select', 'completed', 'file'])]
     #[TestWith(['refuse-406', 'select', 'completed', 'file'])]
+    #[TestWith(['refuse-500', '"result"', 'failed', null])]
     #[TestWith(['refuse-413', '"result"', 'failed', null])]
     public function testProxyMakesNoJobRunAgain(string $file, string $text, string $state, ?string $result): void
     {
@@ -86,7 +87,7 @@ final class ReportsCoreTest extends RemoteCoreTestCase
         $this->dir->write($file, $text);
         $this->push(attempts: 3);
 
-        $status = $this->ask(30);
+        $status = $this->ask(90);
         $this->assertSame([$state, 1, $result], [$status->state, $status->attempts, $status->result]);
         $this->assertSame(1, $status->progress->done);
     }

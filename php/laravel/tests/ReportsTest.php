@@ -6,8 +6,10 @@ namespace Pogod\Laravel\Tests;
 
 use App\Export;
 use App\ExportListener;
+use App\ExportNotice;
 use App\Ledger;
 use App\Step;
+use Illuminate\Notifications\AnonymousNotifiable;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Crypt;
 use Illuminate\Support\Facades\DB;
@@ -70,6 +72,8 @@ final class ReportsTest extends StepsTestCase
         });
         Event::listen(Handle::class, ExportListener::class);
         event(new Handle('event'));
+        (new AnonymousNotifiable())->notify(new ExportNotice());
+        $this->assertSame('sent', Pogod::job('notice', wait: 30)->result);
 
         foreach (['first', 'second', 'batch', 'nested', 'bulk', 'block', 'child', 'commit', 'event'] as $handle) {
             $this->assertSame('completed', Pogod::job($handle, wait: 30)->state, $handle);

@@ -19,6 +19,9 @@ final class LastReport
     /** Seconds for a handful of tries. */
     private const SOME_TRIES = 0.3;
 
+    /** Seconds before a result is given up. Each probe leaves the lease 15. */
+    private const MANY_TRIES = 8.0;
+
     private bool $wasInDoubt = false;
 
     /**
@@ -42,16 +45,34 @@ final class LastReport
         $withoutOutput = array_diff_key($report, ['output' => true]);
         $onlyResult = array_intersect_key($report, ['result' => true]);
 
-        foreach ([$report, $report, $withoutOutput, $onlyResult] as $members) { // the first may have met an outage
-            $reply = $this->call($members, self::SOME_TRIES);
-            if (self::isOfNode($reply) || !self::isOfNode(($this->probe)())) {
+        foreach ([$report, $report, $withoutOutput] as $members) { // the first may have met an outage
+            $reply = $this->sendUnlessBlocked($members, self::SOME_TRIES);
+            if ($reply !== null) {
                 return $reply;
             }
         }
+        if ($onlyResult === []) {
+            return $this->call([], $this->patience);
+        }
 
-        return $reply->isRejected && $onlyResult !== []
-            ? new Reply(new Answer(Code::FAILED, '', ['result_blocked' => true]), true, $this->wasInDoubt)
-            : $this->call($onlyResult, $this->patience);
+        return $this->sendUnlessBlocked($onlyResult, self::MANY_TRIES)
+            ?? new Reply(new Answer(Code::FAILED, '', ['result_blocked' => true]), true, $this->wasInDoubt);
+    }
+
+    /** @param array<string, mixed> $members */
+    private function sendUnlessBlocked(array $members, float $patience): ?Reply
+    {
+        $reply = $this->call($members, self::SOME_TRIES);
+        if (!$reply->isFinal && !$reply->isRejected) { // or the probe would take the turn of a balancer's good node
+            $reply = $this->call($members, $patience);
+        }
+        if (self::isOfNode($reply)) {
+            return $reply;
+        }
+
+        $probed = ($this->probe)();
+
+        return self::isOfNode($probed) ? null : new Reply($probed->answer, false, $this->wasInDoubt);
     }
 
     /** @param array<string, mixed> $members */

@@ -263,7 +263,7 @@ final class RemoteLease implements Lease, RunningJob
             $patience,
         ))->send($report);
         if ($reply->answer->says('result_blocked')) { // another attempt would only repeat the job's effects
-            return $this->send(Outcome::fail('It is done, but a proxy refuses its result, or its size.'), $patience);
+            return $this->send(Outcome::fail('It is done, but its result does not get past a proxy.'), $patience);
         }
 
         $wish = $this->wish; // a signal handler may have had this answer meanwhile

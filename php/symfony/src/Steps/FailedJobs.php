@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Steps;
 use Closure;
 use Pogod\Attempts\Attempt;
 use Pogod\Client;
+use Pogod\Node\Code;
 use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Stamp\HandleStamp;
 use Pogod\Symfony\Stamp\SuspendedStamp;
@@ -97,7 +98,14 @@ final class FailedJobs
     public function resume(Envelope $envelope): ?Envelope
     {
         $failed = $envelope->last(FailedJobStamp::class);
-        if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class) || $this->isAllThatIsLeft($envelope, $failed)) {
+        if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class)) {
+            return null;
+        }
+        if ($this->isAllThatIsLeft($envelope, $failed)) {
+            $this->logger->warning('Job {job} is no longer kept, so its copy runs. A retry may have run before.', [
+                'job' => $failed->job,
+            ]);
+
             return null;
         }
 
@@ -109,9 +117,12 @@ final class FailedJobs
     /** Whether a message has needed its job only for the handle, and neither that job nor a retry of it is kept. */
     private function isAllThatIsLeft(Envelope $copy, FailedJobStamp $failed): bool
     {
-        return $copy->last(HandleStamp::class) !== null
-            && !$this->hasHandlerWithSteps($copy)
-            && ($this->client)()->node()->job($failed->queue, $failed->job)->says('gone');
+        if ($copy->last(HandleStamp::class) === null || $this->hasHandlerWithSteps($copy)) {
+            return false;
+        }
+        $answer = ($this->client)()->node()->job($failed->queue, $failed->job);
+
+        return $answer->says('gone') && $answer->code !== Code::UNAVAILABLE; // that is a proxy's 404
     }
 
     /** @throws TransportException|UnrecoverableMessageHandlingException if the job is not retried */
