@@ -141,8 +141,12 @@ func TestRefusedReportChangesNothing(t *testing.T) {
 	r := newReporting(t)
 	long := `"` + strings.Repeat("x", queue.MaxStepBytes) + `"`
 	for i, bad := range []client.Report{
-		at(-1), {Progress: &queuejson.Progress{Message: long}}, {Result: new("{")}, {Result: new("")},
-		{Result: &long, Progress: at(1).Progress}, {FailedStep: &long},
+		at(-1),
+		{Progress: &queuejson.Progress{Message: long}},
+		{Result: new("{")},
+		{Result: new("")},
+		{Result: &long, Progress: at(1).Progress},
+		{FailedStep: &long},
 	} {
 		if r.TakeReport("q", r.d.ID(), bad) == nil {
 			t.Errorf("report %d is taken", i)
