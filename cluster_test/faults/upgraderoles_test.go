@@ -84,12 +84,22 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 // newerMembers removes, from an error that lists the members of a body, those that were added since 0.4.
 var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "")
 
+// forReports does the same for the routes that have got members for reports, and a longer body for those.
+var forReports = map[*api.Route][]string{
+	api.AckDelivery.Route:      {", progress (optional)", "", ", result (optional)", "", "4194304", "1048576"},
+	api.ReleaseDelivery.Route:  {", progress (optional)", "", ", failed_step (optional)", ""},
+	api.FailDelivery.Route:     {", progress (optional)", "", ", failed_step (optional)", ""},
+	api.PostponeDelivery.Route: {", progress (optional)", ""},
+	api.SleepDelivery.Route:    {", output (optional), progress (optional)", "", "1048576", "4096"},
+	api.AwaitSignal.Route:      {", output (optional), progress (optional)", "", "1048576", "4096"},
+}
+
 // keeps says whether an answer has the status and the members of an earlier one. An error also keeps their values.
-func (a apiAnswer) keeps(earlier apiAnswer) bool {
+func (a apiAnswer) keeps(earlier apiAnswer, route *api.Route) bool {
 	for name, value := range earlier.doc {
 		now, has := a.doc[name]
 		if text, is := now.(string); is && now != value {
-			now = newerMembers.Replace(text)
+			now = strings.NewReplacer(forReports[route]...).Replace(newerMembers.Replace(text))
 		}
 		if !has || a.status != http.StatusOK && now != value {
 			return false
@@ -158,7 +168,7 @@ func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {
 				{"PUT", "", ""},
 			} {
 				want := c.ask(release, sent.method, path+sent.query, sent.body)
-				if got := c.ask(current, sent.method, path+sent.query, sent.body); !got.keeps(want) {
+				if got := c.ask(current, sent.method, path+sent.query, sent.body); !got.keeps(want, route) {
 					t.Errorf("%s, %s, %q:\n got %v\nwant %v", c.name, path, sent, got, want)
 				}
 			}
