@@ -17,8 +17,9 @@ const (
 	signProgress = "progress read by a handle"
 )
 
+// declareResultQueue sets no limit of age, because a fault may set a clock a year ahead.
 func declareResultQueue(n *harness.Node) {
-	const keys = "max_crashes = 0\nmax_completed = %d\nmax_completed_bytes = '1MiB'\n"
+	const keys = "max_crashes = 0\nmax_completed = %d\nmax_completed_bytes = '1MiB'\nretain_completed = '0s'\n"
 	n.PHP += fmt.Sprintf(stepSection+keys, harness.QueueResults, keptResults)
 }
 

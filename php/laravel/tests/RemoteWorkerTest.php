@@ -77,7 +77,7 @@ final class RemoteWorkerTest extends TestCase
         $ofNode = ['id' => '1-1:1', 'job' => '1-1', 'queue' => 'default', 'payload' => $payload, 'attempts' => 1];
 
         $lease = $this->createMock(Lease::class);
-        $lease->method('report')->willReturn(new Answer(Code::ACCEPTED));
+        $lease->method('settle')->willReturn(new Answer(Code::ACCEPTED));
         $lease->expects($this->once())->method('touch')->with(self::YEAR);
 
         Queue::jobOf(new Delivery($ofNode, new Attempt($lease)))->fire();

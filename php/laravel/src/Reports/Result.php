@@ -22,7 +22,7 @@ use ValueError;
 final class Result
 {
     private const ENCRYPTED = EncryptedResults::MEMBER;
-    private const STATE = 'pogodState';
+    private const STATE_MEMBER = 'pogodState';
 
     /** Laravel's encryption makes 16 bytes of 9, and that must fit into 1 MiB. */
     private const MOST_BYTES_TO_ENCRYPT = 512 << 10;
@@ -33,7 +33,7 @@ final class Result
         $json = Report::encode($value);
 
         // A value may come from a visitor, and must not pass for one of the other forms.
-        $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . self::STATE . ')":/', $json) === 1;
+        $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . self::STATE_MEMBER . ')":/', $json) === 1;
         $isSecret = $handler instanceof ShouldBeEncrypted
             || ($job instanceof PogodJob && RawPayload::isEncrypted($job->payload()));
         if (!$isSecret && !$isAmbiguous) {
@@ -52,7 +52,7 @@ final class Result
     public static function correctState(PogodJob $job, string $state, ?string $error = null): void
     {
         if (Tracking::handleIn((array) ($job->payload()['tags'] ?? [])) !== null) {
-            $job->attemptReport()->setResult([self::STATE => [$state, $error]]);
+            $job->attemptReport()->setResult([self::STATE_MEMBER => [$state, $error]]);
         }
     }
 
@@ -64,8 +64,8 @@ final class Result
         if ($members === [self::ENCRYPTED]) {
             return $status->withResult(Value::decode(Crypt::decrypt($kept[self::ENCRYPTED], unserialize: false)));
         }
-        if ($members === [self::STATE]) {
-            [$state, $error] = $kept[self::STATE];
+        if ($members === [self::STATE_MEMBER]) {
+            [$state, $error] = $kept[self::STATE_MEMBER];
 
             return new JobStatus($state, $status->progress, error: $error, attempts: $status->attempts);
         }
