@@ -28,7 +28,7 @@ final class Report
     private const BURST_SECONDS = 0.025;
 
     /** The name of the step whose work runs. */
-    public ?string $step = null;
+    private ?string $step = null;
 
     private ?Progress $progress = null;
     private ?Progress $passed = null;
@@ -69,6 +69,21 @@ final class Report
         $answer = $this->lease?->report(['result' => $this->result], isUrgent: false);
         if ($answer?->isAccepted() === false) {
             error_log("pogod: a job's result is not kept: $answer->message");
+        }
+    }
+
+    /**
+     * Calls the work of a step, which must not set the result.
+     *
+     * @param callable(): string $work
+     */
+    public function duringStep(string $name, callable $work): string
+    {
+        $this->step = $name;
+        try {
+            return $work();
+        } finally {
+            $this->step = null;
         }
     }
 

@@ -141,12 +141,7 @@ final class Fake implements Journal
     /** @internal */
     public function step(string $name, callable $work): string
     {
-        $this->report()->step = $name;
-        try {
-            return $this->results[$name] ??= $work();
-        } finally {
-            $this->report()->step = null;
-        }
+        return $this->results[$name] ??= $this->report()->duringStep($name, $work);
     }
 
     /** @internal */

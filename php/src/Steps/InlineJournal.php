@@ -22,12 +22,7 @@ final class InlineJournal implements Journal
 
     public function step(string $name, callable $work): string
     {
-        $this->report->step = $name;
-        try {
-            return $this->results[$name] = $work();
-        } finally {
-            $this->report->step = null;
-        }
+        return $this->results[$name] = $this->report->duringStep($name, $work);
     }
 
     public function sleep(string $name, float $seconds): void

@@ -87,15 +87,12 @@ class NodeJournal implements Journal
     /** @param callable(): string $work */
     protected function work(StepScope $step, callable $work): string
     {
-        $this->attempt->report()->step = $step->name;
         try {
-            return $step->run($work);
+            return $this->attempt->report()->duringStep($step->name, static fn (): string => $step->run($work));
         } catch (Throwable $e) {
             $this->tellOfThrow($step->name, $e);
 
             throw $e;
-        } finally {
-            $this->attempt->report()->step = null;
         }
     }
 
