@@ -26,6 +26,9 @@ func (a *allowance) spent() bool { return a.moved >= a.jobs || (a.moved > 0 && a
 func (a *allowance) take(j *Job) {
 	a.moved++
 	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + j.attached()
+	if j.IsChild() { // its family may be on a page of its own
+		a.env.Budget -= storage.PageSize
+	}
 }
 
 // takeWithName is take for a job that enters or leaves the ledger, in which its name may be on a page of its own.

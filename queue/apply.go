@@ -36,6 +36,7 @@ func (s *State) afterCommand(env *Env) (err error) {
 	if len(s.deadLetters) > 0 {
 		err = s.pushDeadLetters(env)
 	}
+	err = errors.Join(err, s.chores(env).wakeParents())
 	for _, q := range s.failedChanged {
 		err = errors.Join(err, q.loadFailedAt(env.Tx))
 	}
@@ -75,7 +76,8 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	switch c.Op {
 	case command.Ack:
 		return s.ack(env, q, c)
-	case command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor:
+	case command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor,
+		command.AwaitChildren:
 		return s.settle(env, q, c)
 	case command.Report:
 		return s.report(env, q, c), nil
@@ -83,6 +85,8 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.accept(env, q, c)
 	case command.KeepStep:
 		return s.keepStep(env, q, c)
+	case command.PushChildren:
+		return s.pushChildren(env, q, c)
 	case command.Signal:
 		return s.signal(env, q, c)
 

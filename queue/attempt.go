@@ -152,6 +152,9 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		err = s.postponeAttempt(env, j, c)
 	case c.Op == command.Sleep || c.Op == command.WaitFor:
 		err = s.suspend(env, j, c)
+	case c.Op == command.AwaitChildren:
+		s.undoAttempt(env, j)
+		err = q.steps(env.Tx, j).awaitChildren(env, c)
 	default:
 		env.reportEnded(j, Failed)
 		j.endAttempt(env.Now, Failed, c.Reason)
@@ -318,7 +321,7 @@ func (s *State) deleteUnstarted(env *Env, j *Job) error {
 	q := j.queue
 	s.unreserve(j)
 	q.counters.Deleted++
-	return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
+	return errors.Join(q.leave(env, j, ChildCancelled), q.erase(env.Tx, j))
 }
 
 // stopped ends a job that was deleted while it ran.
@@ -334,7 +337,7 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 		j.endAttempt(env.Now, outcome, "")
 	}
 	s.unreserve(j)
-	return j.queue.retire(env, j)
+	return j.queue.retire(env, j, outcome)
 }
 
 // reportCompleted tells the observer and the job's schedule of the end of its last attempt.

@@ -69,12 +69,12 @@ func (q *queueState) discard(env *Env, r Record) error {
 	}
 	if r.State.waits() {
 		q.counters.Deleted++
-		if err := q.leave(env, r.Job); err != nil {
+		if err := q.leave(env, r.Job, ChildCancelled); err != nil {
 			return err
 		}
 	}
 
-	err := errors.Join(q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
+	err := errors.Join(q.steps(env.Tx, r.Job).cancelChildren(), q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
 	if err == nil && r.keyListed {
 		return q.failedHolders(env.Tx).discarded(r, env.Features)
 	}
@@ -133,7 +133,7 @@ func (s *State) askToStop(env *Env, j *Job) error {
 	if !env.Features.Follows(command.DeletingFreesKey) {
 		return nil
 	}
-	return j.queue.freeUnique(env, j)
+	return errors.Join(j.queue.freeUnique(env, j), j.queue.steps(env.Tx, j).cancelChildren())
 }
 
 // lookUp is find in all states.

@@ -31,9 +31,13 @@ func (q *queueState) keepsCompleted(env *Env, j *Job) bool {
 
 // retire keeps a job as completed, or deletes it. If the queue then keeps too much, others are dropped. The caller has
 // removed j from its previous state, and must not use it afterwards.
-func (q *queueState) retire(env *Env, j *Job) error {
+func (q *queueState) retire(env *Env, j *Job, outcome Outcome) error {
 	defer j.Recycle()
-	if err := q.leave(env, j); err != nil {
+	asChild := ChildCompleted
+	if outcome == Stopped {
+		asChild = ChildCancelled
+	}
+	if err := q.leave(env, j, asChild); err != nil {
 		return err
 	}
 

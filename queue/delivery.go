@@ -30,7 +30,8 @@ type Delivery struct {
 	Stopping   bool          // somebody has deleted the job: the attempt must stop
 	Last       bool          // the job fails if this attempt is spent
 	Retried    bool          // the job was made from a failed one
-	Attached   int           // what deleting its steps and its trail costs of EntryBudget
+	IsChild    bool
+	Attached   int // what deleting its steps and its trail costs of EntryBudget
 	Unfinished Unfinished
 }
 
@@ -57,7 +58,7 @@ func (j *Job) delivery() Delivery {
 		Group: j.Group(), Priority: j.Priority(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
-		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(),
+		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(), IsChild: j.IsChild(),
 		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond,
 	}
 	if j.PayloadSize() > LargePayload {

@@ -25,6 +25,7 @@
 // new job, and the ids of the jobs before it lead there (trail.go).
 //
 // A job may keep the results of its steps (step.go). While it sleeps, or waits for a signal, it is delayed.
+// So it is while it waits for its children (family.go).
 //
 // A reserved job belongs to the session of a node, until a remote worker accepts it (remote.go).
 //

@@ -1,6 +1,9 @@
 package queue
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 // The errors of calls that concern queues. The state machine answers with a command.Result, and package client turns
 // that into one of these.
@@ -48,6 +51,17 @@ var (
 	ErrNoReceiver = errors.New("there is no such job, or it is done or deleted")
 	// ErrSignalLate is returned for a signal after the time-out of the wait for it. Code 7.
 	ErrSignalLate = errors.New("it comes too late: the job's wait for it has timed out")
+	// ErrFamilyLimit is returned for children that their parent has no room for. Code 3.
+	ErrFamilyLimit = fmt.Errorf("%w, and gets no further children once their outcomes have 64 MiB", ErrStepLimit)
+	// ErrTooDeep is returned for children beyond MaxGenerations. Code 7.
+	ErrTooDeep = errors.New("children may be nested at most 10 deep")
+	// ErrChildIsDuplicate is returned for a child whose unique key is taken. Code 7.
+	ErrChildIsDuplicate = errors.New("another job has its unique key, so it would never run")
+	// ErrChildIsBlocked is returned for a child in the ordered group of a job above it. Code 7.
+	ErrChildIsBlocked = errors.New("in its ordered group it would stand behind a job that waits for it: " +
+		"give it another group or queue")
+	// ErrNoChildren is returned for children that were not pushed, or not since a retry of their parent. Code 7.
+	ErrNoChildren = errors.New("the job has pushed no children under this name")
 	// ErrLookAgain is returned for the push of a row that may be gone, or that must wait for an earlier row. Code 7.
 	ErrLookAgain = errors.New("a new round has begun, or an earlier row of its group waits: read the rows again")
 	// ErrNeverFits is returned for the row of an outbox that even an empty queue has no room for. Code 3.

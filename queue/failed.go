@@ -12,7 +12,7 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	if err := q.failedHolders(env.Tx).add(j, env.Features); err != nil {
 		return err
 	}
-	if err := errors.Join(q.leave(env, j), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
+	if err := errors.Join(q.leave(env, j, ChildFailed), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
 		return err
 	}
 
@@ -45,6 +45,9 @@ func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
+	for _, r := range gone {
+		err = errors.Join(err, q.steps(env.Tx, r.Job).cancelChildren())
+	}
 	err = errors.Join(err, q.eraseAll(env.Tx, gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
 }

@@ -119,6 +119,9 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 		if err := errors.Join(records.Delete(number), env.Tx.Drop(jobsBucket, number)); err != nil {
 			return err
 		}
+		if err := s.queues.families(env.Tx).dropOfQueue(uint64(q.id)); err != nil {
+			return err
+		}
 		s.Table().queues.Delete(q.name)
 	}
 	s.queues.remove(queues)

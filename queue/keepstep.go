@@ -55,13 +55,12 @@ func (s *Step) listPushes(pushes []command.Command) {
 
 // pushFor applies the pushes of a step, which have passed their rehearsal, and gives the step their ids.
 func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Command) error {
-	origin := command.Origin{Kind: command.FromJob, Name: parent.Name(), Queue: parent.queue.name, Job: parent.ID}
-	pushedBy, unnamed := origin.Encode(), step.Pushed
+	pushedBy, unnamed := parent.asOrigin().Encode(), step.Pushed
 	place := 0
 	for i := range pushes {
 		push := &pushes[i]
 		push.Origin = pushedBy
-		r, err := s.pushChild(env, parent, push)
+		r, err := s.pushOfStep(env, parent, push)
 		if err != nil {
 			return err
 		}
@@ -85,9 +84,9 @@ func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Comm
 	return nil
 }
 
-// pushChild applies one push of a step. A job that has its parent's unique key goes on for the parent, and takes the
+// pushOfStep applies one push of a step. A job that has its parent's unique key goes on for the parent, and takes the
 // key over. Otherwise it would be dropped as a duplicate of a job that is about to end.
-func (s *State) pushChild(env *Env, parent *Job, push *command.Command) (command.Result, error) {
+func (s *State) pushOfStep(env *Env, parent *Job, push *command.Command) (command.Result, error) {
 	q, key := parent.queue, parent.Options().UniqueKey
 	if key == "" || push.Queue != q.name {
 		return s.apply(env, push)
@@ -105,4 +104,9 @@ func (s *State) pushChild(env *Env, parent *Job, push *command.Command) (command
 		return command.Result{}, err
 	}
 	return s.apply(env, push)
+}
+
+// asOrigin returns the origin of the jobs that a reserved job pushes.
+func (j *Job) asOrigin() command.Origin {
+	return command.Origin{Kind: command.FromJob, Name: j.Name(), Queue: j.queue.name, Job: j.ID}
 }

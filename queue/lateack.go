@@ -38,7 +38,7 @@ func (s *State) ackLate(env *Env, q *queueState, c *command.Command) (command.Re
 	attempt := j.amendToAcked(env.Now, c)
 	q.counters.Acked++
 	env.reportCompleted(q, j, Acked, attempt.StartedAt)
-	return command.Result{Code: command.Accepted}, q.retire(env, j)
+	return command.Result{Code: command.Accepted}, q.retire(env, j, Acked)
 }
 
 // withdraw removes a job that waits or is offered.

@@ -43,7 +43,7 @@ func (j *Job) completedBytes() uint64 {
 		indexed += len(tag)
 	}
 	entries := uint64(len(o.Tags)+len(j.History)) + j.Kept.Count
-	return perJob + perEntry*entries + uint64(texts+2*indexed) + j.Kept.Bytes + j.trailWeight
+	return perJob + perEntry*entries + uint64(texts+2*indexed) + j.Kept.Bytes + j.Kept.FamilyBytes + j.trailWeight
 }
 
 // nameKey is the key of a job's name, and the prefix of the jobs that have it.

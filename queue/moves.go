@@ -27,6 +27,8 @@ func (s *State) Moves(tx *storage.Tx, c *command.Command) (size int, ok bool, er
 	}
 
 	switch c.Op {
+	case command.PushChildren, command.AwaitChildren: // a retried parent rewrites the children of one family
+		return r.Size() + int(r.Kept.Bytes+min(r.Kept.FamilyBytes, MaxChildResults)), true, nil
 	case command.KeepStep, command.Sleep, command.WaitFor, command.Signal: // a step may share a page with all others
 		return r.Size() + int(r.Kept.Bytes), true, nil
 	}

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"errors"
 	"math"
 
 	"pogod/internal/command"
@@ -86,7 +87,7 @@ func (q *queueState) duplicate(of claim) command.Result {
 }
 
 // admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
-// get the options and the schedule of base, and the origin and their own options from c.
+// get the options, the schedule and the family of base, and the origin and their own options from c.
 func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
 	predecessor := base.Options().TakesKeyFrom
 	if base.Options().IsSuccessor() {
@@ -118,7 +119,7 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 		r.Count = uint64(len(payloads))
 	}
 	for i, p := range payloads {
-		j := &Job{Payload: p, Schedule: base.Schedule, PushedBy: c.Origin, options: base.options}
+		j := &Job{Payload: p, Schedule: base.Schedule, PushedBy: c.Origin, options: base.options, child: base.child}
 		delay := c.Delay
 		if each != nil {
 			j.options, delay = &each[i].Options, each[i].Delay
@@ -178,10 +179,11 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	return q.delayNew(env, j, delay)
 }
 
-// leave frees the bytes and the unique key of a job that will not run again, and lets its replacement go.
-func (q *queueState) leave(env *Env, j *Job) error {
+// leave frees the bytes and the unique key of a job that will not run again, tells its family, and lets its
+// replacement go.
+func (q *queueState) leave(env *Env, j *Job, asChild ChildState) error {
 	q.gauges.Bytes -= j.bytes()
-	if err := q.freeUnique(env, j); err != nil {
+	if err := errors.Join(q.freeUnique(env, j), q.set.families(env.Tx).endChild(j, asChild)); err != nil {
 		return err
 	}
 	return q.promoteReplacement(env, j)

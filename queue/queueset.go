@@ -17,6 +17,8 @@ type queueSet struct {
 	stale  bool
 	lags   lags // they move what is due
 
+	familySet familySet
+
 	moved     *int64        // State.moved
 	touched   []*group      // those that the current command has changed
 	relimited []*queueState // those whose limits of groups it has changed

@@ -130,7 +130,22 @@ func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, e
 		return command.Result{}, err
 	}
 	j.trailWeight = trail.weight()
-	err = errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
+	err = errors.Join(q.remove(env.Tx, old), q.enterAs(env, j, old.Job))
 	trail.Newest = j.ID
 	return command.Result{Code: command.Accepted, Job: j.ID}, errors.Join(err, q.trails(env.Tx).store(trail))
+}
+
+// enterAs is enter for a job that replaces old, also as a child.
+func (q *queueState) enterAs(env *Env, j, old *Job) error {
+	families := q.set.families(env.Tx)
+	f, c, err := families.childOf(old)
+	if err != nil || f == nil {
+		return errors.Join(err, q.enter(env, j, 0))
+	}
+
+	j.child = old.child
+	if err := q.enter(env, j, 0); err != nil {
+		return err
+	}
+	return families.replaceChild(f, c, j.ID)
 }

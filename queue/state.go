@@ -279,11 +279,12 @@ func (s *State) Unwritten() int { return s.unwritten }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
-	if s.settingsDirty {
+	if s.settingsDirty || s.queues.familySet.dirty {
 		if err := tx.Put(settingsBucket, settingsKey, s.encodeSettings()); err != nil {
 			return err
 		}
 		s.settingsDirty = false
+		s.queues.familySet.dirty = false
 	}
 
 	for _, q := range s.queues.all {
@@ -347,6 +348,7 @@ func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.F
 	return tagged.Fields{
 		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues,
 		8: &s.queues.lags.from, 9: &s.queues.lags.term, 10: leaps, 11: &s.restoredAt,
+		12: &s.queues.familySet.count, 13: &s.queues.familySet.chores,
 	}
 }
 
@@ -409,7 +411,7 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans || len(s.deadLetters) > 0 {
+	if s.orphans || len(s.deadLetters) > 0 || s.queues.familySet.chores > 0 {
 		return 0
 	}
 	return min(s.firstDeadline, s.queues.next())

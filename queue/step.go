@@ -30,9 +30,13 @@ const (
 	WorkStep   StepKind = 1 // a result of the handler
 	SleepStep  StepKind = 2
 	SignalStep StepKind = 3 // a signal, the wait for it, or both
+
+	ChildrenStep StepKind = 4 // jobs that it has pushed, and the wait for them
 )
 
-var stepKindNames = map[StepKind]string{WorkStep: "step", SleepStep: "sleep", SignalStep: "signal"}
+var stepKindNames = map[StepKind]string{
+	WorkStep: "step", SleepStep: "sleep", SignalStep: "signal", ChildrenStep: "children",
+}
 
 // String returns the name used in JSON.
 func (k StepKind) String() string { return stepKindNames[k] }
@@ -43,13 +47,15 @@ type StepKey struct {
 	Name string
 }
 
-// StepKeyOf returns the step that a KeepStep, Sleep, WaitFor or Signal is about.
+// StepKeyOf returns the step that a command is about.
 func StepKeyOf(c *command.Command) StepKey {
 	switch c.Op {
 	case command.KeepStep:
 		return StepKey{WorkStep, c.Step}
 	case command.Sleep:
 		return StepKey{SleepStep, c.Step}
+	case command.PushChildren, command.AwaitChildren:
+		return StepKey{ChildrenStep, c.Step}
 	}
 	return StepKey{SignalStep, c.Step}
 }
@@ -70,6 +76,11 @@ type Step struct {
 
 	Pushed      []PushedJob // the first few
 	PushedCount uint64
+
+	// Only of a ChildrenStep.
+	Family      *Family // not stored with the step, but set by State.Follow
+	family      uint64  // its number
+	familyBytes uint64  // what it kept when the step began or ended
 
 	order      uint64 // a value of the counter
 	duplicates string // a bit for each of its jobs, up to the last duplicate; the lowest bit of a byte comes first
@@ -131,6 +142,7 @@ func (s *Step) size() uint64 {
 // StepTotals is how much a job keeps. It is in the job's record, so no command has to read all steps.
 type StepTotals struct {
 	Count, Bytes uint64
+	FamilyBytes  uint64 // 0: the job has no family
 }
 
 // with returns the totals after a step has been added. It replaces old, unless that is nil.
@@ -138,11 +150,11 @@ func (t StepTotals) with(old, step *Step) StepTotals {
 	if old != nil {
 		t = t.without(old)
 	}
-	return StepTotals{t.Count + 1, t.Bytes + step.size()}
+	return StepTotals{t.Count + 1, t.Bytes + step.size(), t.FamilyBytes + step.familyBytes}
 }
 
 func (t StepTotals) without(step *Step) StepTotals {
-	return StepTotals{t.Count - 1, t.Bytes - step.size()}
+	return StepTotals{t.Count - 1, t.Bytes - step.size(), t.FamilyBytes - step.familyBytes}
 }
 
 func (t StepTotals) withinLimits() bool { return t.Count <= MaxSteps && t.Bytes <= MaxStepBytes }
@@ -153,7 +165,8 @@ func (t StepTotals) weight() int {
 	if t.Count == 0 {
 		return 0
 	}
-	return storage.PageSize + int(t.Bytes+t.Count*record)
+	families := min(t.Count, t.FamilyBytes/recordBytes) // at most; each may be on a page of its own
+	return storage.PageSize + int(t.Bytes+t.Count*record+families*storage.PageSize)
 }
 
 // beside estimates the bytes that a commit writes again with a changed step. A page holds up to four steps, however
@@ -164,7 +177,7 @@ func (t StepTotals) beside() int { return int(min(t.Bytes, 4*t.Bytes/max(t.Count
 func (s *Step) fields(pushed *[]byte) tagged.Fields {
 	return tagged.Fields{
 		1: &s.order, 2: &s.Attempt, 3: &s.EndedAt, 4: &s.Result, 5: &s.StartedAt, 6: &s.Lasts, 7: &s.SentBy,
-		8: pushed, 9: &s.PushedCount, 10: &s.duplicates,
+		8: pushed, 9: &s.PushedCount, 10: &s.duplicates, 11: &s.family, 12: &s.familyBytes,
 	}
 }
 

@@ -7,12 +7,15 @@ import (
 
 // What a node reads of the steps of a running job. Each read takes a command for its queue, job and lease.
 
-// Awaitable says what would come of a Sleep or a WaitFor. It returns the step if that has ended, so that the handler
-// may go on, and nil if the job would wait. It fails with ErrUnknownQueue, ErrNotHeld or ErrStepLimit.
+// Awaitable says what would come of a sleep or a wait. It returns the step if that has ended, so that the handler
+// may go on, and nil if the job would wait. It fails with ErrUnknownQueue, ErrNotHeld, ErrStepLimit or ErrNoChildren.
 func (s *State) Awaitable(tx *storage.Tx, c *command.Command) (*Step, error) {
 	steps, err := s.stepsOfLease(tx, c)
 	if err != nil {
 		return nil, err
+	}
+	if c.Op == command.AwaitChildren {
+		return nil, steps.checkPushed(c.Step) // it always ends the attempt, and the next one reads the outcomes
 	}
 
 	old, err := steps.find(StepKeyOf(c))

@@ -3,6 +3,7 @@ package queue
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -93,6 +94,11 @@ func (ss steps) endAwaited(now int64) error {
 
 	ended := *old
 	ended.EndedAt = now
+	if ended.Kind == ChildrenStep {
+		if err := ss.closeFamily(&ended); err != nil {
+			return err
+		}
+	}
 	return ss.put(old, &ended)
 }
 
@@ -101,6 +107,9 @@ func (ss steps) dropAll() error {
 	count := int(ss.job.Kept.Count)
 	if count == 0 {
 		return nil
+	}
+	if err := ss.eachFamily(families.drop); err != nil {
+		return err
 	}
 
 	prefix, keys := ss.prefix(), make([][]byte, 0, count)
@@ -129,6 +138,9 @@ func (ss steps) dropAll() error {
 func (ss steps) dropAllButSignals() error {
 	all, err := ss.all()
 	if err != nil || len(all) == 0 {
+		return err
+	}
+	if err := errors.Join(ss.cancelChildren(), ss.eachFamily(families.drop)); err != nil {
 		return err
 	}
 

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"errors"
 	"time"
 
 	"pogod/internal/command"
@@ -35,5 +36,35 @@ func (s *State) suspend(env *Env, j *Job, c *command.Command) error {
 		return err
 	}
 	j.Awaits = step.StepKey
+	return q.requeue(env, j, uint64(delay))
+}
+
+// awaitChildren is suspend for an AwaitChildren. The last child may have ended by now, and then the job is ready at once.
+func (ss steps) awaitChildren(env *Env, c *command.Command) error {
+	q, j := ss.queue, ss.job
+	old, err := ss.find(StepKeyOf(c))
+	if err != nil {
+		return err
+	}
+	f, err := ss.familyNamed(c.Step)
+	if err != nil || f == nil || f.stageFor(j) != StageOpen {
+		return errors.Join(err, q.putBack(env, j, 0))
+	}
+
+	delay := max(c.Lasts(), 1)
+	step := *old
+	step.StartedAt = env.Now
+	step.Lasts = time.Duration(delay) * time.Millisecond
+	if err := ss.put(old, &step); err != nil {
+		return err
+	}
+
+	j.Awaits = step.StepKey
+	switch {
+	case f.Open() == 0:
+		return errors.Join(ss.endAwaited(env.Now), q.putBack(env, j, 0))
+	case f.group == "": // its group may have become ordered, with a child behind it
+		return q.delay(env, j, uint64(delay))
+	}
 	return q.requeue(env, j, uint64(delay))
 }

@@ -26,6 +26,9 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+	if err := s.chores(env).do(a); err != nil {
+		return command.Result{}, err
+	}
 
 	var needless []*queueState
 	trimmed := uint64(0)

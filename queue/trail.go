@@ -204,7 +204,7 @@ func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64
 		return nil, nil, err
 	}
 	t, err := q.trails(tx).of(j)
-	return j, t, err
+	return j, t, errors.Join(err, q.steps(tx, j).addRelatives())
 }
 
 // SizeOfFollowed returns about how many bytes Follow would copy, and 0 if there is no such job.

@@ -80,7 +80,7 @@ func (s *State) AddWaits(all []Stats, now int64) {
 	}
 }
 
-// Explain sets WaitsFor in jobs that were read from a queue.
+// Explain sets WaitsFor, Parent and Children in jobs that were read from a queue.
 func (s *State) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) (err error) {
 	q := s.queues.byName[queue]
 	if q == nil {
@@ -88,6 +88,9 @@ func (s *State) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) (e
 	}
 	for _, j := range jobs {
 		if j.WaitsFor, err = q.jobWaitsFor(tx, j, now); err != nil {
+			return err
+		}
+		if err := q.steps(tx, j).addRelatives(); err != nil {
 			return err
 		}
 	}

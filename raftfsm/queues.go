@@ -16,7 +16,7 @@ var queues = machine{
 		command.RetryFailed, command.RetryAll, command.ForgetFailed, command.PurgeFailed, command.Clear, command.Delete,
 		command.DeleteMany, command.Count, command.Pause, command.Resume, command.RemoveQueue,
 		command.PromoteMany, command.RetryMany, command.Postpone, command.SetLimits, command.Rerun, command.Correct,
-		command.KeepStep, command.Sleep, command.WaitFor, command.Signal,
+		command.KeepStep, command.Sleep, command.WaitFor, command.Signal, command.PushChildren, command.AwaitChildren,
 		command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox, command.Accept, command.Report,
 	},
 	pushes: []command.Op{command.Push, command.PushMany},

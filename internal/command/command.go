@@ -96,7 +96,7 @@ type Command struct {
 	Each        []byte // PushMany: a tagged list with Own.Encode for each job; see OptionsOfEach
 	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group; Signal: a unique key
 	Step        string // the name of a step, a sleep or a signal; Release, Fail: the step that has thrown
-	Pushes      []byte // KeepStep: encoded commands, see DecodePushes. Aliases the entry, too
+	Pushes      []byte // KeepStep, PushChildren: encoded commands, see DecodePushes. Aliases the entry, too
 	Outbox      string // its name. A Push that has one also has the Key of its row, and the round as Number
 	After       string // Push: the key of a row that must have been pushed
 	Progress    string // JSON that a job has reported; "": it stays

@@ -47,6 +47,8 @@
 //	KeepStep        queue, job, lease, step, payload, pushes  keeps a result, with all of the pushes or not at all
 //	Sleep           queue, job, lease, step, delay, output  a Postpone that is kept as a step
 //	WaitFor         queue, job, lease, step, delay, output  likewise, but a signal of that name ends it
+//	AwaitChildren   queue, job, lease, step, delay, output  likewise, but the end of that step's last child does
+//	PushChildren    queue, job, lease, step, items, pushes  pushes all children of a step or none; items are their keys
 //	Signal          queue, job or key, step, payload, origin  key is the job's unique key
 //	SweepOutbox     outbox, worker, payload  that sweeper has the outbox for a while; payload is its report
 //	ForgetReceipts  outbox, to             those up to that place, and a new round begins

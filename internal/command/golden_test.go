@@ -33,6 +33,7 @@ var opNames = map[Op]string{
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
+	PushChildren: "PushChildren", AwaitChildren: "AwaitChildren",
 	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox", Accept: "Accept",
 	NoteBackup: "NoteBackup", ReportTasks: "ReportTasks", Once: "Once", Report: "Report",
 }
@@ -147,6 +148,14 @@ var reported = []Command{
 	{Op: Postpone, Progress: "{}"},
 	{Op: Sleep, Progress: "{}"},
 	{Op: WaitFor, Progress: "{}"},
+	{
+		Op: PushChildren, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Step: "resize", Items: []byte("\x01a"),
+		Pushes: []byte("\x10\x06\x03\x01q\x0b\x01p"),
+	},
+	{
+		Op: AwaitChildren, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Step: "resize", Delay: 5000,
+		Output: "z", Progress: "{}",
+	},
 }
 
 // rowPush is a push with the fields that it got for outboxes.

@@ -150,6 +150,9 @@ var levels = []Features{
 			Postpone: bits(tagProgress),
 			Sleep:    bits(tagProgress),
 			WaitFor:  bits(tagProgress),
+
+			PushChildren:  bits(tagQueue, tagMillis, tagSeq, tagLease, tagStep, tagItems, tagPushes),
+			AwaitChildren: bits(tagQueue, tagMillis, tagSeq, tagLease, tagStep, tagDelay, tagOutput, tagProgress),
 		},
 		Rules: bits(
 			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers,
@@ -331,6 +334,12 @@ func (f *Features) AcksAcceptNext() bool { return f.Commands[Ack].Has(tagWorker)
 // TakesReports reports whether a job may have progress and a result.
 func (f *Features) TakesReports() bool {
 	_, ok := f.Commands[Report]
+	return ok
+}
+
+// HasChildren reports whether a job may push children, and wait for them.
+func (f *Features) HasChildren() bool {
+	_, ok := f.Commands[PushChildren]
 	return ok
 }
 

@@ -84,6 +84,9 @@ const (
 	Once Op = 62
 
 	Report Op = 63
+
+	PushChildren  Op = 64
+	AwaitChildren Op = 65
 )
 
 // names of the commands, for people.
@@ -127,6 +130,9 @@ var names = map[Op]string{
 	Sleep:    "sleep",
 	WaitFor:  "wait for a signal",
 	Signal:   "signal",
+
+	PushChildren:  "push children",
+	AwaitChildren: "wait for children",
 
 	SweepOutbox:    "sweep an outbox",
 	ForgetReceipts: "forget receipts",
@@ -172,5 +178,5 @@ func (o Op) NamesQueue() bool { return known[o].fields.Has(tagQueue) }
 
 // Settles reports whether the command ends the attempt whose lease it names.
 func (o Op) Settles() bool {
-	return o == Ack || o == Release || o == Fail || o == Postpone || o == Sleep || o == WaitFor
+	return o == Ack || o == Release || o == Fail || o == Postpone || o == Sleep || o == WaitFor || o == AwaitChildren
 }

@@ -1,0 +1,65 @@
+package queue
+
+import "pogod/internal/command"
+
+// A child that could never end is refused, and with it all its siblings.
+
+// inQueue is a group or a unique key, with the name of its queue.
+type inQueue struct{ queue, name string }
+
+// check answers Accepted if all children can be pushed. It changes nothing.
+func (fan *fanOut) check() (command.Result, error) {
+	blocked, generation, err := fan.ancestry()
+	if err != nil || generation > MaxGenerations && len(fan.births) > 0 {
+		return command.Result{Code: command.Unmet}, err
+	}
+
+	r := rehearsal{state: fan.state, env: fan.env, copies: map[string]*queueState{}}
+	keys := map[inQueue]bool{}
+	for i := range fan.births {
+		b := &fan.births[i]
+		key, group := inQueue{b.push.Queue, b.options.UniqueKey}, inQueue{b.push.Queue, b.options.Group}
+		_, holder, err := r.claims(b.push.Queue, b.options)
+
+		answer := command.Result{Code: command.Unmet, Duplicate: holder.exists() || keys[key]}
+		if err == nil && !answer.Duplicate && !blocked[group] {
+			answer, err = r.push(&b.push)
+		}
+		if err != nil || answer.Code != command.Accepted {
+			answer.Next = uint64(b.index + 1)
+			return answer, err
+		}
+		keys[key] = key.name != ""
+	}
+	return command.Result{Code: command.Accepted}, nil
+}
+
+// ancestry returns the groups that wait with the parent or with a job above it, and the generation of the children.
+func (fan *fanOut) ancestry() (blocked map[inQueue]bool, generation int, err error) {
+	blocked = map[inQueue]bool{}
+	block := func(q *queueState, group string) {
+		if q != nil && group != "" {
+			blocked[inQueue{q.name, group}] = true
+		}
+	}
+
+	block(fan.parent.queue, fan.parent.orderedGroup())
+	generation = 1
+	for id := fan.parent.child.family; id.exists(); generation++ {
+		f, err := fan.steps.families().find(id)
+		if err != nil || f == nil || f.dropped {
+			return blocked, generation, err
+		}
+		block(fan.state.queues.number(id.queue), f.group)
+		id = f.above
+	}
+	return blocked, generation, nil
+}
+
+// orderedGroup returns the group that would wait with a reserved job, or "".
+func (j *Job) orderedGroup() string {
+	if !j.queue.limits.ordered() {
+		return ""
+	}
+	return j.Group()
+}

@@ -1,0 +1,148 @@
+package queue
+
+import (
+	"cmp"
+
+	"pogod/internal/command"
+	"pogod/storage"
+)
+
+// Stage says what a handler has to do about the children of a step.
+type Stage string
+
+// The stages, as JSON has them.
+const (
+	StageNew     Stage = "new"     // push them
+	StageRetried Stage = "retried" // push them again: a retry has made the job, and not all have completed
+	StageOpen    Stage = "open"    // wait for them
+	StageEnded   Stage = "ended"   // go on
+)
+
+// Offspring is the children of a step, as their parent's handler sees them.
+type Offspring struct {
+	Stage    Stage
+	Total    uint64
+	Gone     []string // at StageRetried: the keys of the only children that would be pushed
+	Outcomes []Child  // at StageEnded
+	TimedOut bool     // likewise
+}
+
+// OffspringOf reads the children of the step that a command names. It fails as KeptStep does.
+func (s *State) OffspringOf(tx *storage.Tx, c *command.Command) (Offspring, error) {
+	steps, err := s.stepsOfLease(tx, c)
+	if err != nil {
+		return Offspring{}, err
+	}
+	f, err := steps.familyNamed(c.Step)
+	if err != nil || f == nil {
+		return Offspring{Stage: StageNew}, err
+	}
+
+	o := Offspring{Stage: f.stageFor(steps.job), Total: f.Total}
+	if o.Stage == StageOpen {
+		return o, nil
+	}
+	children, err := steps.families().children(f)
+	if err != nil {
+		return o, err
+	}
+
+	if o.Stage == StageRetried {
+		gone, err := s.goneAmong(tx, children)
+		o.Gone = sortedKeys(gone)
+		return o, err
+	}
+	for i := range children {
+		children[i] = children[i].Outcome()
+	}
+	o.Outcomes, o.TimedOut = children, f.TimedOut
+	return o, nil
+}
+
+func (f *Family) stageFor(parent *Job) Stage {
+	switch {
+	case f.isOfEarlierJob(parent):
+		return StageRetried
+	case f.Closed:
+		return StageEnded
+	}
+	return StageOpen
+}
+
+// familyNamed returns the family of the ChildrenStep with a name, or nil.
+func (ss steps) familyNamed(name string) (*Family, error) {
+	step, err := ss.find(StepKey{ChildrenStep, name})
+	if step == nil {
+		return nil, err
+	}
+	return ss.familyOf(step)
+}
+
+// checkPushed fails with ErrNoChildren unless the job may wait for the children of a step.
+func (ss steps) checkPushed(name string) error {
+	f, err := ss.familyNamed(name)
+	if err != nil || f == nil || f.isOfEarlierJob(ss.job) {
+		return cmp.Or(err, ErrNoChildren)
+	}
+	return nil
+}
+
+// Children returns a family and its children as they are now. It is that of the job with an id, or of the newest job
+// that has replaced it. It fails as Job does, and with ErrNoChildren.
+func (s *State) Children(tx *storage.Tx, queue string, id command.JobID, step string) (*Family, []Child, error) {
+	q := s.queues.byName[queue]
+	if q == nil {
+		return nil, nil, s.Table().Unknown(queue)
+	}
+	r, err := s.receiver(tx, q, &command.Command{Job: id})
+	if r.Job == nil {
+		return nil, nil, cmp.Or(err, ErrNoJob)
+	}
+
+	f, err := q.steps(tx, r.Job).familyNamed(step)
+	if err != nil || f == nil {
+		return nil, nil, cmp.Or(err, ErrNoChildren)
+	}
+	children, err := s.queues.families(tx).children(f)
+	return f, children, err
+}
+
+// Parent says whose child a job is.
+type Parent struct {
+	Queue string
+	Job   command.JobID
+	Step  string
+	Key   string // of the child
+}
+
+// addRelatives sets Parent and Children in a copy of a job, and the families of its Steps.
+func (ss steps) addRelatives() (err error) {
+	j := ss.job
+	for i := range j.Steps {
+		if step := &j.Steps[i]; step.Kind == ChildrenStep && err == nil {
+			step.Family, err = ss.familyOf(step)
+		}
+	}
+	if j.Awaits.Kind == ChildrenStep && err == nil {
+		j.Children, err = ss.familyNamed(j.Awaits.Name)
+	}
+	if err != nil || !j.IsChild() {
+		return err
+	}
+	return ss.addParent()
+}
+
+func (ss steps) addParent() error {
+	id := ss.job.child
+	q := ss.queue.set.number(id.family.queue)
+	f, err := ss.families().find(id.family)
+	if err != nil || q == nil || f == nil || f.dropped {
+		return err
+	}
+
+	c, err := ss.families().getChild(f, id.place)
+	if err == nil {
+		ss.job.Parent = &Parent{q.name, f.Parent, f.Step, c.Key}
+	}
+	return err
+}

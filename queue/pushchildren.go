@@ -1,0 +1,226 @@
+package queue
+
+import (
+	"errors"
+	"fmt"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/storage"
+)
+
+// fanOut is one PushChildren.
+type fanOut struct {
+	state  *State
+	env    *Env
+	parent *Job
+	steps  steps
+
+	family   *Family
+	children []Child
+	births   []birth
+}
+
+// birth is the push of one child.
+type birth struct {
+	key     string
+	index   int // in its command
+	push    command.Command
+	options *command.Options
+	child   *Child
+}
+
+// pushChildren keeps a ChildrenStep and pushes its children. It does all of that or nothing, and a repeat answers
+// Duplicate. A job that a retry has made takes the family of that step over: the failed children are retried, and
+// only those that are gone are pushed.
+//
+// It answers as keepStep does, and with Unmet beyond MaxGenerations. A push is also refused with Unmet: with Duplicate
+// if its unique key is taken, and otherwise because it would stand behind a job that waits for it.
+func (s *State) pushChildren(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	j, key := s.held(env, q, c), StepKeyOf(c)
+	births, ok := birthsOf(c)
+	if j == nil || j.Stopping || env.isOffer(j) || !key.valid() || !ok {
+		return failure(command.Failure)
+	}
+
+	fan := fanOut{state: s, env: env, parent: j, steps: q.steps(env.Tx, j), births: births}
+	old, err := fan.steps.find(key)
+	switch {
+	case err != nil:
+		return command.Result{}, err
+	case old != nil:
+		return fan.takeOver(old)
+	case !fan.steps.haveRoomFor(nil, &Step{StepKey: key}) || j.Kept.FamilyBytes >= MaxFamilyBytes:
+		return failure(command.TooLarge)
+	}
+	return fan.found(key.Name)
+}
+
+// birthsOf reads a PushChildren. ok is false unless each job has a key of its own, and can only become a new job.
+func birthsOf(c *command.Command) (all []birth, ok bool) {
+	pushes, errPushes := command.DecodePushes(c.Pushes)
+	keys := map[string]bool{}
+	errKeys := tagged.Each(c.Items, func(key []byte) error {
+		keys[string(key)] = true
+		all = append(all, birth{key: string(key), index: len(all)})
+		return nil
+	})
+	if errPushes != nil || errKeys != nil || len(all) != len(pushes) || len(keys) != len(all) {
+		return nil, false
+	}
+
+	for i, push := range pushes {
+		o, err := command.DecodeOptions(push.Options)
+		if err != nil || push.Op != command.Push || len(all[i].key) > MaxChildKey || !SuitsChild(o) {
+			return nil, false
+		}
+		all[i].push, all[i].options = push, o
+	}
+	return all, true
+}
+
+// SuitsChild reports whether a child may have these options.
+func SuitsChild(o *command.Options) bool { return o.IdempotencyKey == "" && !o.IsSuccessor() }
+
+// found makes a new family.
+func (fan *fanOut) found(name string) (command.Result, error) {
+	total := uint64(len(fan.births))
+	f := &Family{Step: name, Total: total, swept: total, bytes: recordBytes}
+	fan.family = f
+	if r, err := fan.check(); err != nil || r.Code != command.Accepted {
+		return r, err
+	}
+
+	f.id = familyID{uint64(fan.parent.queue.id), fan.env.next()}
+	fan.children = make([]Child, total)
+	for place := range total {
+		c := &fan.children[place]
+		*c = Child{Key: fan.births[place].key, id: childID{f.id, place}}
+		f.count(c, 1)
+		fan.births[place].child = c
+	}
+
+	set := fan.steps.families().set
+	set.count++
+	set.dirty = true
+	return command.Result{Code: command.Accepted}, fan.begin(nil)
+}
+
+// takeOver opens the family of an earlier job again.
+func (fan *fanOut) takeOver(old *Step) (command.Result, error) {
+	f, err := fan.steps.familyOf(old)
+	if err != nil || !f.isOfEarlierJob(fan.parent) {
+		return command.Result{Code: command.Accepted, Duplicate: true}, err
+	}
+	fan.family = f
+	if fan.children, err = fan.steps.families().children(f); err != nil {
+		return command.Result{}, err
+	}
+
+	gone, err := fan.state.goneAmong(fan.env.Tx, fan.children)
+	if err != nil {
+		return command.Result{}, err
+	}
+	fan.keepBirthsOf(gone)
+	if r, err := fan.check(); err != nil || r.Code != command.Accepted {
+		return r, err
+	}
+
+	f.Closed = false
+	f.TimedOut = false
+	for i := range fan.children {
+		c := &fan.children[i]
+		c.fixed = ChildOpen
+		if c.State == ChildFailed && gone[c.Key] == nil {
+			f.change(c, ChildOpen, "", "")
+			c.awaitsRetry = true
+			f.swept = 0
+		}
+	}
+	return command.Result{Code: command.Accepted}, fan.begin(old)
+}
+
+// goneAmong returns, by their keys, the children that have ended badly and have no failed job to retry.
+func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Child, err error) {
+	gone = map[string]*Child{}
+	for i := range children {
+		c := &children[i]
+		if c.State == ChildOpen || c.State == ChildCompleted {
+			continue
+		}
+
+		var place []byte
+		if q := s.queues.byName[c.Queue]; q != nil && q.gauges.Failed > 0 {
+			if place, err = q.get(tx, failedPlaces, seqKey(c.Job.Seq)); err != nil {
+				return nil, err
+			}
+		}
+		if place == nil {
+			gone[c.Key] = c
+		}
+	}
+	return gone, nil
+}
+
+func (fan *fanOut) keepBirthsOf(children map[string]*Child) {
+	kept := fan.births[:0]
+	for _, b := range fan.births {
+		if b.child = children[b.key]; b.child != nil {
+			kept = append(kept, b)
+		}
+	}
+	fan.births = kept
+}
+
+// begin pushes the children that have passed check, and stores them with their family and its step.
+func (fan *fanOut) begin(old *Step) error {
+	j, f, fs := fan.parent, fan.family, fan.steps.families()
+	f.Parent = j.ID
+	f.above = j.child.family
+	f.group = j.orderedGroup()
+	pushedBy := j.asOrigin().Encode()
+	for i := range fan.births {
+		if err := fan.push(&fan.births[i], pushedBy); err != nil {
+			return err
+		}
+	}
+
+	err := fs.put(f)
+	if f.swept < f.Total {
+		err = fs.putWithChore(f)
+	}
+	for i := range fan.children {
+		err = errors.Join(err, fs.putChild(&fan.children[i]))
+	}
+
+	step := &Step{StepKey: StepKey{ChildrenStep, f.Step}, Attempt: j.Attempts, StartedAt: fan.env.Now, Lasts: Forever}
+	step.order = fan.env.next()
+	step.family = f.id.number
+	step.familyBytes = f.bytes
+	if f.Open() == 0 {
+		step.EndedAt = fan.env.Now
+		err = errors.Join(err, fs.close(f))
+	}
+	fan.state.rewrite(j)
+	return errors.Join(err, fan.steps.put(old, step))
+}
+
+func (fan *fanOut) push(b *birth, pushedBy string) error {
+	c, f := b.child, fan.family
+	base := &Job{child: c.id}
+	if len(b.push.Options) > 0 {
+		base.options = b.options
+	}
+	b.push.Origin = pushedBy
+
+	q := fan.state.open(b.push.Queue, fan.env.Now)
+	r, err := q.admit(fan.env, &b.push, base, [][]byte{b.push.Payload})
+	if err != nil || r.Code != command.Accepted || r.Duplicate {
+		return errors.Join(err, fmt.Errorf("%w: queue %s refuses a child that it has agreed to", ErrInconsistent, q.name))
+	}
+
+	f.count(c, -1)
+	*c = Child{Key: c.Key, Queue: q.name, Job: r.Job, id: c.id}
+	f.count(c, 1)
+	return nil
+}
