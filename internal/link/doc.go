@@ -157,6 +157,9 @@
 //	KeepStep       queue, delivery, name, result, pushes   a field of fields, three for each push, as PushMany has them
 //	Sleep          queue, delivery, name, time
 //	WaitFor        queue, delivery, name, time
+//	PushChildren   queue, delivery, name, keys, pushes     keys is a field of fields, one for each push
+//	Offspring      queue, delivery, name
+//	AwaitChildren  queue, delivery, name, time
 //	Signal         queue, job id, unique key, name, value, [origin]   either the id or the key is ""
 //	RestartFailed  queue, failed id
 //

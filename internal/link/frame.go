@@ -116,6 +116,10 @@ const (
 	Outbox   Op = 167
 
 	Report Op = 168
+
+	PushChildren  Op = 169
+	Offspring     Op = 170
+	AwaitChildren Op = 171
 )
 
 // ForKV reports whether the operation is one of locks and values.

@@ -74,7 +74,7 @@ func (op Op) use() memory.Use {
 	switch op {
 	case Push, PushWith, PushMany, PushEach, Outbox, Signal, KVSet, KVAdd:
 		return memory.Change
-	case Fail, FailAs, ReleaseAs, SettleMany, Ended, KeepStep:
+	case Fail, FailAs, ReleaseAs, SettleMany, Ended, KeepStep, PushChildren:
 		return memory.Settle
 	}
 	return memory.Local

@@ -22,9 +22,9 @@ declare(strict_types=1);
 /**
  * Lists what the job of a delivery has kept, in the order in which it began. It needs no commit.
  *
- * Each step has `kind` (`step`, `sleep` or `signal`), `name`, `ended_at`, `timed_out` and `result`, and the other keys
- * that the HTTP API shows. `ended_at` is null for a sleep or a wait that has not ended. `result` is a string with JSON,
- * or null.
+ * Each step has `kind` (`step`, `sleep`, `signal` or `children`), `name`, `ended_at`, `timed_out` and `result`, and the
+ * other keys that the HTTP API shows. `ended_at` is null for a sleep or a wait that has not ended. `result` is a string
+ * with JSON, or null.
  *
  * @return string JSON: `{"ok":true,"code":1,"steps":[...],"max_steps":1000}`
  */
@@ -116,6 +116,45 @@ function pogo_queue_sleep(string $queue, string $deliveryId, string $name, float
  * @throws ValueError for a bad name, or a time-out out of bounds
  */
 function pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?float $timeout = null): string
+{
+}
+
+/**
+ * Pushes the children of a step: all of them in one commit, or none. Only a job's first call with a name pushes. After
+ * a retry of the job, it runs those children again that have not completed. It needs feature level 5.
+ *
+ * It has the limits of `pogo_queue_step`. It answers code 7 beyond 10 generations, for a child whose unique key is
+ * taken, and for one in the ordered group of a job that waits for it.
+ *
+ * @param array<array-key, array{queue: string, payload: string, options?: array<string, mixed>}> $children
+ *        by keys of up to 256 bytes
+ *
+ * @return string JSON, as `pogo_queue_children` returns it
+ *
+ * @throws ValueError for a bad name, key or option, and for `idempotency_key` and `takes_key_from`
+ */
+function pogo_queue_push_children(string $queue, string $deliveryId, string $name, array $children): string
+{
+}
+
+/**
+ * Says how far the children of a step are. At the `stage` `new` or `retried`, push them. At `retried`, only those with
+ * a key in `gone` are needed. At `open`, call `pogo_queue_join`. At `ended`, each of the `outcomes` has `key`, `queue`,
+ * `id` and `state` (`completed`, `failed` or `cancelled`), and may have `result` or `reason`.
+ *
+ * @return string JSON: `{"ok":true,"code":1,"stage":"ended","total":2,"gone":[],"outcomes":[...],"timed_out":false}`
+ */
+function pogo_queue_children(string $queue, string $deliveryId, string $name): string
+{
+}
+
+/**
+ * Is `pogo_queue_wait_for` for a job that the end of its last child wakes. It always settles the delivery, or answers
+ * code 7 if the children were not pushed. The time-out cancels those that have not ended.
+ *
+ * @return string JSON: `{"ok":true,"code":1,"suspended":true,"result":null}`
+ */
+function pogo_queue_join(string $queue, string $deliveryId, string $name, ?float $timeout = null): string
 {
 }
 

@@ -1,6 +1,6 @@
 //go:build php
 
-/* The functions for steps, sleeps and signals. The node checks names, results and options. */
+/* The functions for steps, sleeps, signals and children. The node checks names, results and options. */
 #include "base.h"
 
 #include "answer.h"
@@ -66,7 +66,7 @@ ZEND_FUNCTION(pogo_queue_sleep) {
   suspend(return_value, &r);
 }
 
-ZEND_FUNCTION(pogo_queue_wait_for) {
+static void wait_for(INTERNAL_FUNCTION_PARAMETERS, int op) {
   zend_string *queue, *id, *name;
   double seconds = 0;
   bool forever = true;
@@ -84,8 +84,53 @@ ZEND_FUNCTION(pogo_queue_wait_for) {
     RETURN_THROWS();
   }
 
-  pogo_request r = POGO_REQUEST(POGO_WAIT_FOR, pogo_text(queue), pogo_text(id), pogo_text(name), pogo_millis(seconds));
+  pogo_request r = POGO_REQUEST(op, pogo_text(queue), pogo_text(id), pogo_text(name), pogo_millis(seconds));
   suspend(return_value, &r);
+}
+
+ZEND_FUNCTION(pogo_queue_wait_for) { wait_for(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_WAIT_FOR); }
+ZEND_FUNCTION(pogo_queue_join) { wait_for(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_AWAIT_CHILDREN); }
+
+ZEND_FUNCTION(pogo_queue_children) {
+  zend_string *queue, *id, *name;
+  ZEND_PARSE_PARAMETERS_START(3, 3)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+    Z_PARAM_STR(name)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_call_json(return_value, &POGO_REQUEST(POGO_OFFSPRING, pogo_text(queue), pogo_text(id), pogo_text(name)));
+}
+
+/* Writes a field for each key of an array. */
+static void append_keys(smart_str *fields, HashTable *array) {
+  zend_ulong number;
+  zend_string *key;
+  ZEND_HASH_FOREACH_KEY(array, number, key) {
+    zend_string *text = key ? zend_string_copy(key) : zend_long_to_str((zend_long)number);
+    pogo_append(fields, pogo_text(text));
+    zend_string_release(text);
+  } ZEND_HASH_FOREACH_END();
+}
+
+ZEND_FUNCTION(pogo_queue_push_children) {
+  zend_string *queue, *id, *name;
+  HashTable *children;
+  ZEND_PARSE_PARAMETERS_START(4, 4)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+    Z_PARAM_STR(name)
+    Z_PARAM_ARRAY_HT(children)
+  ZEND_PARSE_PARAMETERS_END();
+
+  smart_str keys = {0}, pushes = {0};
+  append_keys(&keys, children);
+  if (pogo_take_pushes(&pushes, 4, children)) {
+    pogo_call_json(return_value, &POGO_REQUEST(POGO_PUSH_CHILDREN, pogo_text(queue), pogo_text(id), pogo_text(name),
+                                               pogo_text(keys.s), pogo_text(pushes.s)));
+  }
+  smart_str_free(&keys);
+  smart_str_free(&pushes);
 }
 
 /* The fields of a signal that may name its job. */

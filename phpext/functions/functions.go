@@ -88,6 +88,8 @@ type Server struct {
 	Steps Steps
 	// Reports takes those of running jobs. Set it before the link listens.
 	Reports Reports
+	// Parents runs the children of jobs. Set it before the link listens.
+	Parents Parents
 	// Outbox answers pogo_outbox and pogo_queue_push_each. Set it before the link listens.
 	Outbox *outbox.API
 	// Budget is that of the node's memory; nil: none. Set it before the link listens.
@@ -166,7 +168,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.Ended:
 		return s.ended(c, f)
 
-	case link.Steps, link.KeepStep, link.Sleep, link.WaitFor, link.Signal:
+	case link.Steps, link.KeepStep, link.Sleep, link.WaitFor, link.Signal,
+		link.PushChildren, link.Offspring, link.AwaitChildren:
 		return stepCall{s, c}.serve(op, f)
 	case link.Report:
 		return s.report(c, f)

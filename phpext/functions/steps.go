@@ -36,6 +36,10 @@ func (call stepCall) serve(op link.Op, f *link.Fields) error {
 		return call.keep(f)
 	case link.Signal:
 		return call.signal(f)
+	case link.PushChildren:
+		return call.pushChildren(f)
+	case link.Offspring:
+		return call.offspring(f)
 	}
 	return call.suspend(op, f)
 }
@@ -119,8 +123,11 @@ func (call stepCall) suspend(op link.Op, f *link.Fields) error {
 
 	s := call.server
 	suspend := s.Steps.Sleep
-	if op == link.WaitFor {
+	switch op {
+	case link.WaitFor:
 		suspend = s.Steps.WaitFor
+	case link.AwaitChildren:
+		suspend = s.Parents.AwaitChildren
 	}
 	ended, err := suspend(s.ctx, name, delivery, step, lasts)
 	return call.answer(queuejson.OfSuspension(ended), err)

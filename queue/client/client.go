@@ -21,6 +21,7 @@ type Client struct {
 	Remote   *Remote
 	Reports  *ReportWriter
 	Handles  *Handles
+	Parents  *Parents
 }
 
 // New returns a client that proposes to p, and reads from r.
@@ -38,12 +39,14 @@ func New(p Proposer, r Reader) *Client {
 	pusher := &Pusher{replica: replica, refused: refused}
 	reports := &ReportWriter{Clock: clock.System(), replica: replica, unwritten: map[uint64]*command.Command{}}
 	attempts := &Attempts{replica: replica, reports: reports, refused: refused, running: map[uint64]*attempt{}}
+	stepper := &Stepper{replica: replica, pusher: pusher, attempts: attempts}
 
 	return &Client{
 		Replica:    replica,
 		Pusher:     pusher,
 		Attempts:   attempts,
-		Stepper:    &Stepper{replica: replica, pusher: pusher, attempts: attempts},
+		Stepper:    stepper,
+		Parents:    &Parents{stepper},
 		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister, retrier: retrier},
 		Retrier:    retrier,
 		Statistics: statistics,

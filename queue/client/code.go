@@ -21,7 +21,9 @@ func Code(err error) command.Code {
 		return command.ShuttingDown
 	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrTooManyQueues):
 		return command.UnknownQueue
-	case errors.Is(err, queue.ErrSignalLate), errors.Is(err, queue.ErrLookAgain):
+	case errors.Is(err, queue.ErrSignalLate), errors.Is(err, queue.ErrLookAgain), errors.Is(err, queue.ErrTooDeep),
+		errors.Is(err, queue.ErrChildIsDuplicate), errors.Is(err, queue.ErrChildIsBlocked),
+		errors.Is(err, queue.ErrNoChildren):
 		return command.Unmet
 	}
 	return command.Failure

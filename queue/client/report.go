@@ -117,7 +117,7 @@ func (r *Remote) addReport(ctx context.Context, cmd *command.Command, last Repor
 		}
 	}
 
-	if keeps, _ := r.replica.Queues().KeepsCompleted(cmd.Queue); keeps || cmd.Op != command.Ack {
+	if keeps, _ := r.replica.Queues().KeepsCompleted(cmd.Queue); keeps || cmd.Op != command.Ack || last.Result != nil {
 		last.addTo(cmd)
 		r.reports.complete(cmd)
 	}

@@ -190,7 +190,7 @@ func (as *Attempts) adopt(a *attempt, cmd *command.Command, keepsCompleted bool)
 	if cmd.Op != command.Ack && a.delivery != nil {
 		cmd.Moves = max(cmd.Moves, a.delivery.PayloadSize())
 	}
-	if cmd.Op != command.Ack || keepsCompleted {
+	if cmd.Op != command.Ack || keepsCompleted || a.report.Result != nil { // a parent may wait for that
 		as.addReport(a, cmd)
 	}
 	a.verdict = verdictOf(cmd, a.delivery)

@@ -24,6 +24,7 @@ type Message struct {
 	Attempts uint64 `json:"attempts"`          // including this one
 	Job      string `json:"job"`               // its id, which is the same in each attempt
 	Retried  bool   `json:"retried,omitempty"` // the job was made from one that had ended
+	Child    bool   `json:"child,omitempty"`   // a parent may wait for its outcome
 	Group    string `json:"group,omitempty"`
 
 	Unfinished queue.Unfinished `json:"unfinished,omitzero"` // the last attempts, if no handler has settled them
@@ -31,7 +32,7 @@ type Message struct {
 
 // OfDelivery returns the message of a delivery.
 func OfDelivery(d *queue.Delivery, payload string) Message {
-	return Message{d.ID(), d.Queue, payload, d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished}
+	return Message{d.ID(), d.Queue, payload, d.Attempts, d.Job.String(), d.Retried, d.IsChild, d.Group, d.Unfinished}
 }
 
 // ListedSteps is the JSON of pogo_queue_steps.

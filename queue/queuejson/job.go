@@ -44,9 +44,12 @@ type JobStatus struct {
 
 	StepCount uint64 `json:"step_count"` // how many steps, sleeps and signals it keeps
 
-	// The sleep or the signal for which it is delayed, at most until due_at. A wait without a time-out is due in ten
-	// years.
+	// The sleep, the signal or the children for which it is delayed, at most until due_at. A wait without a time-out is
+	// due in ten years.
 	Awaits *Awaited `json:"awaits"`
+
+	Children *FamilyStatus `json:"children,omitempty"` // for which it waits
+	Parent   *ParentStatus `json:"parent,omitempty"`   // while that job is kept
 
 	Priority    uint64     `json:"priority"`
 	Tags        []string   `json:"tags"`
@@ -90,7 +93,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		ReservedAt: Moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
 		StepCount: j.Kept.Count, Awaits: awaitedBy(j), UncountedAttempts: j.Attempts - j.Spent(),
-		DeadLetter: j.IsDeadLetter(), Progress: ProgressOf(j),
+		DeadLetter: j.IsDeadLetter(), Progress: ProgressOf(j), Children: OfFamily(j.Children), Parent: ofParent(j.Parent),
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
@@ -124,6 +127,9 @@ func JobSize(j *queue.Job) int {
 
 	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
 	n += size(j.Name(), j.Group(), j.PushedBy, j.Awaits.Name, j.Progress)
+	if j.IsChild() { // its parent may not have been read yet
+		n += keys + 6*(queue.MaxQueueName+queue.MaxStepName+queue.MaxChildKey)
+	}
 	for _, a := range j.History {
 		n += size(a.Reason, a.Output, a.Worker, a.FailedStep())
 	}

@@ -7,9 +7,9 @@ import (
 	"pogod/queue"
 )
 
-// Awaited is the sleep or the signal for which a job is delayed. The job's due_at says until when.
+// Awaited is the sleep, the signal or the children for which a job is delayed. The job's due_at says until when.
 type Awaited struct {
-	Kind string `json:"kind"` // sleep or signal
+	Kind string `json:"kind"` // sleep, signal or children
 	Name string `json:"name"`
 }
 
@@ -22,7 +22,7 @@ func awaitedBy(j *queue.Job) *Awaited {
 
 // StepStatus is a queue.Step in JSON.
 type StepStatus struct {
-	Kind      string     `json:"kind"` // step, sleep or signal; a signal includes the wait for it
+	Kind      string     `json:"kind"` // step, sleep, signal or children; the last two include their wait
 	Name      string     `json:"name"`
 	Attempt   uint64     `json:"attempt"`    // 0: a signal that came before any wait
 	StartedAt *time.Time `json:"started_at"` // of a sleep or a wait
@@ -39,6 +39,8 @@ type StepStatus struct {
 
 	// The places, counted from 0, of the step's jobs that were dropped because an earlier job had the key.
 	Duplicates []int `json:"duplicates,omitempty"`
+
+	Children *FamilyStatus `json:"children,omitempty"` // not among the steps of a delivery
 }
 
 // PushedJob is a queue.PushedJob in JSON.
@@ -62,10 +64,13 @@ func ofStep(step *queue.Step) StepStatus {
 		Kind: step.Kind.String(), Name: step.Name, Attempt: step.Attempt,
 		StartedAt: Moment(step.StartedAt), EndedAt: Moment(step.EndedAt), TimedOut: step.TimedOut(),
 		SentBy: command.StatusOfOrigin(step.SentBy), Pushed: []PushedJob{}, PushedCount: step.PushedCount,
-		Duplicates: step.Duplicates(),
+		Duplicates: step.Duplicates(), Children: OfFamily(step.Family),
 	}
 	if step.StartedAt != 0 && step.Lasts < queue.Forever {
 		s.Until = Moment(step.StartedAt + step.Lasts.Milliseconds())
+	}
+	if step.Family != nil {
+		s.TimedOut = step.Family.TimedOut
 	}
 	if step.Result != "" {
 		s.Result = &step.Result

@@ -171,7 +171,7 @@ type Sleep struct {
 	AttemptReport
 }
 
-// Await is the body of AwaitSignal.
+// Await is the body of AwaitSignal and AwaitChildren.
 type Await struct {
 	Name    string `json:"name" schema:"minLength: 1, maxLength: 256"`
 	Timeout *Span  `json:"timeout,omitempty"` // seconds; by default it waits for ever

@@ -93,7 +93,7 @@ func (n *node) connectAdmin() {
 
 		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
 		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
-		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles,
+		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles, Parents: n.queue.Parents,
 
 		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue}, ScheduledTasks: tasks,
 		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},

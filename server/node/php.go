@@ -59,6 +59,7 @@ func (n *node) startPHP() (err error) {
 	handler.Budget = n.budget
 	handler.KV = n.kv
 	handler.Steps = n.queue
+	handler.Parents = n.queue.Parents
 	handler.Reports = n.queue
 	handler.Outbox = outbox.New(n.queue)
 	handler.Taker = n.takers().Describe

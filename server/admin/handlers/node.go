@@ -35,9 +35,10 @@ type Node struct {
 	OutboxCalls OutboxCalls
 	Outboxes    Outboxes
 
-	Polls  Polls
-	Leases Leases
-	Steps  Steps
+	Polls   Polls
+	Leases  Leases
+	Steps   Steps
+	Parents Parents
 
 	ScheduledTasks ScheduledTasks
 
@@ -103,6 +104,7 @@ func (n *Node) Handlers() []call.Handler {
 		offers{n.Polls, n.Leases}.handlers(),
 		deliveries{n.Polls, n.Leases, n.Log}.handlers(),
 		steps{n.Leases, n.Steps}.handlers(),
+		children{n.Leases, n.Parents}.handlers(),
 
 		schedules{n.Cron, n.Timetable, n.Views, n.Shared}.handlers(),
 		scheduledTasks{n.ScheduledTasks}.handlers(),

@@ -39,6 +39,7 @@ func refusal(subject string, err error) *call.Problem {
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
 		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse),
+		isAny(err, queue.ErrTooDeep, queue.ErrChildIsDuplicate, queue.ErrChildIsBlocked, queue.ErrNoChildren),
 		isAny(err, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten, numbered.ErrOutdated):
 		status = fasthttp.StatusConflict
 	case isAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit, queue.ErrRemoteLimit):

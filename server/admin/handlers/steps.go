@@ -72,10 +72,13 @@ func (h steps) wait(c *call.Call, asked api.Await) (queuejson.Suspension, error)
 		return queuejson.Suspension{}, err
 	}
 
-	timeout := queue.Forever
-	if asked.Timeout != nil {
-		timeout = duration(*asked.Timeout)
-	}
-	ended, err := h.client.WaitFor(c.Ctx, c.Name, c.ID, asked.Name, timeout)
+	ended, err := h.client.WaitFor(c.Ctx, c.Name, c.ID, asked.Name, timeoutOfWait(asked))
 	return queuejson.OfSuspension(ended), refused(c.Subject, err)
+}
+
+func timeoutOfWait(asked api.Await) time.Duration {
+	if asked.Timeout == nil {
+		return queue.Forever
+	}
+	return duration(*asked.Timeout)
 }

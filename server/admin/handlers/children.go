@@ -1,0 +1,66 @@
+package handlers
+
+import (
+	"context"
+	"time"
+
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/outbox"
+	"pogod/queue/queuejson"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+)
+
+// Parents is what the handlers need of client.Parents.
+type Parents interface {
+	Offspring(ctx context.Context, queue, delivery, name string) (queue.Offspring, error)
+	PushChildren(ctx context.Context, queue, delivery string, fan client.FanOut) (queue.Offspring, error)
+	AwaitChildren(ctx context.Context, queue, delivery, name string, timeout time.Duration) (ended *queue.Step, err error)
+}
+
+// children serves the child jobs of steps.
+type children struct {
+	leases  Leases
+	parents Parents
+}
+
+func (h children) handlers() []call.Handler {
+	return []call.Handler{
+		call.WithReader(api.PushChildren, readFanOut, h.push),
+		call.Answer(api.GetOffspring, h.offspring),
+		call.WithBody(api.AwaitChildren, h.wait),
+	}
+}
+
+func readFanOut(c *call.Call) (client.FanOut, error) {
+	fan, err := outbox.ReadFanOut(c.Body)
+	return fan, refused(c.Subject, err)
+}
+
+func (h children) push(c *call.Call, fan client.FanOut) (queuejson.Offspring, error) {
+	if _, err := deliveryOf(c, h.leases); err != nil {
+		return queuejson.Offspring{}, err
+	}
+
+	o, err := h.parents.PushChildren(c.Ctx, c.Name, c.ID, fan)
+	return queuejson.OfOffspring(o), refused(c.Subject, err)
+}
+
+func (h children) offspring(c *call.Call) (queuejson.Offspring, error) {
+	if _, err := deliveryOf(c, h.leases); err != nil {
+		return queuejson.Offspring{}, err
+	}
+
+	o, err := h.parents.Offspring(c.Ctx, c.Name, c.ID, string(c.HTTP.QueryArgs().Peek("name")))
+	return queuejson.OfOffspring(o), refused(c.Subject, err)
+}
+
+func (h children) wait(c *call.Call, asked api.Await) (queuejson.Suspension, error) {
+	if err := takeReport(c, h.leases, asked.AttemptReport); err != nil {
+		return queuejson.Suspension{}, err
+	}
+
+	ended, err := h.parents.AwaitChildren(c.Ctx, c.Name, c.ID, asked.Name, timeoutOfWait(asked))
+	return queuejson.OfSuspension(ended), refused(c.Subject, err)
+}
