@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod;
 
 use ArrayObject;
+use Closure;
 use DateInterval;
 use DateTimeInterface;
 use Pogod\Attempts\Attempt;
@@ -120,7 +121,7 @@ final readonly class Job
         $this->report()->log($line);
     }
 
-    /** Whether postpone() was called, or sleep() or waitFor() has ended the attempt. */
+    /** Whether postpone() was called, or a sleep or a wait has ended the attempt. */
     public function isPostponed(): bool
     {
         return isset($this->marks['postponed']) || ($this->marks['steps'] ?? null)?->suspension() !== null;
@@ -134,6 +135,38 @@ final readonly class Job
     public function step(string $name, callable $work): mixed
     {
         return $this->steps()->step($name, $work);
+    }
+
+    /**
+     * Is step() with tries and a back-off of its own. See Steps::tryStep().
+     *
+     * @param callable(): mixed                 $work
+     * @param int|float|list<int|float>         $backoff
+     * @param (callable(\Throwable): bool)|null $when
+     */
+    public function tryStep(
+        string $name,
+        callable $work,
+        int $tries = 3,
+        int|float|array $backoff = 0,
+        ?callable $when = null,
+    ): mixed {
+        return $this->steps()->tryStep($name, $work, $tries, $backoff, $when);
+    }
+
+    /**
+     * Runs child jobs, and returns their results by their keys. See Steps::all().
+     *
+     * @param iterable<Child>|Closure(): iterable<Child> $children
+     *
+     * @return array<array-key, mixed>
+     */
+    public function all(
+        string $name,
+        iterable|Closure $children,
+        DateTimeInterface|DateInterval|int|float|null $timeout = null,
+    ): array {
+        return $this->steps()->all($name, $children, $timeout);
     }
 
     /** Lets the job go on after a time, without a process. See Steps::sleep(). */

@@ -4,18 +4,26 @@ declare(strict_types=1);
 
 namespace Pogod;
 
+use Closure;
 use DateInterval;
 use DateTimeImmutable;
 use DateTimeInterface;
 use JsonException;
 use LogicException;
 use Pogod\Attempts\Report;
+use Pogod\Children\Dispatcher;
+use Pogod\Children\FanOut;
+use Pogod\Children\PlainDispatcher;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
+use Pogod\Remote\TimedOut;
+use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\Fake;
 use Pogod\Steps\Journal;
 use Pogod\Steps\StepException;
+use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
+use Pogod\Steps\Tries;
 use Pogod\Steps\Value;
 use Pogod\Transactions\Watch;
 use Throwable;
@@ -40,7 +48,11 @@ final class Steps
     /** @var array<string, Throwable> the steps whose work is done and can never be kept, with the reasons */
     private array $unkeepable = [];
 
+    /** @var list<StepFailed|ChildrenFailed> those that each further attempt would throw too */
+    private array $verdicts = [];
+
     private ?Watch $transactions = null;
+    private ?Dispatcher $dispatcher = null;
 
     /** @internal */
     public function __construct(private readonly Journal $journal)
@@ -80,6 +92,74 @@ final class Steps
     }
 
     /**
+     * Is step() with tries of its own. After an exception of $work the job sleeps for the back-off, and spends no
+     * attempt. A crash or a time-out still spends one.
+     *
+     * @param callable(): mixed                $work
+     * @param int                              $tries   1 to 100
+     * @param int|float|list<int|float>        $backoff seconds before the 2nd, 3rd, ... try; the last repeats
+     * @param (callable(Throwable): bool)|null $when    an exception for which it is false leaves as it does step()
+     *
+     * @throws StepFailed after the last try
+     */
+    public function tryStep(
+        string $name,
+        callable $work,
+        int $tries = 3,
+        int|float|array $backoff = 0,
+        ?callable $when = null,
+    ): mixed {
+        $plan = new Tries($name, $this->journal->jobId(), $tries, $backoff);
+        $noted = static function () use ($work, &$thrown): mixed {
+            try {
+                return $work();
+            } catch (Throwable $e) {
+                throw $thrown = $e;
+            }
+        };
+
+        for ($try = 1; !$this->hasFinished($name); $try++) {
+            if (!$this->hasFinished($plan->recordOf($try))) {
+                try {
+                    return $this->step($name, $noted);
+                } catch (Throwable $e) {
+                    if ($e !== $thrown || !$this->mayTryAgain($e) || ($when && !$when($e))) {
+                        throw $e;
+                    }
+                }
+            }
+            $this->backOff($plan, $try, $thrown);
+        }
+
+        return $this->step($name, $work);
+    }
+
+    /**
+     * Pushes child jobs, once, and returns their results by their keys. Until all have ended, the job waits as in
+     * sleep().
+     *
+     * @param iterable<Child>|Closure(): iterable<Child> $children up to 1,000; a closure is called only to push them
+     *
+     * @return array<array-key, mixed> what each has set as its result, or null
+     *
+     * @throws ChildrenFailed if one has failed or was cancelled, or after the time-out, which cancels the rest
+     * @throws StepException  if they are refused; then none was pushed
+     */
+    public function all(
+        string $name,
+        iterable|Closure $children,
+        DateTimeInterface|DateInterval|int|float|null $timeout = null,
+    ): array {
+        $seconds = $timeout === null ? null : self::seconds($name, $timeout);
+        $fan = new FanOut($name, $children, $seconds, $this->dispatcher ?? new PlainDispatcher());
+        try {
+            return $this->pass('children', $name, fn (): array => $this->journal->all($fan));
+        } catch (ChildrenFailed $e) {
+            $this->giveUp($e);
+        }
+    }
+
+    /**
      * Ends the attempt by an exception, and lets the job go on after a time. That spends no attempt.
      *
      * @param DateTimeInterface|DateInterval|int|float $until a moment, or seconds from now
@@ -114,7 +194,7 @@ final class Steps
      */
     public function finished(): array
     {
-        return $this->journal->results();
+        return Tries::withoutRecords($this->journal->results());
     }
 
     /** Why the attempt is over, even if its handler has caught that. Null: it is not, and has to settle its job. */
@@ -125,11 +205,11 @@ final class Steps
 
     /**
      * Whether an exception is to fail the job at once. That is so for any after a step that can never be kept, because
-     * a retry would only repeat the step's effects.
+     * a retry would only repeat the step's effects. It is also so for this job's StepFailed and ChildrenFailed.
      */
     public function forbidsRetry(Throwable $e): bool
     {
-        return $this->unkeepable !== [] && !$e instanceof Suspended;
+        return in_array($e, $this->verdicts, true) || ($this->unkeepable !== [] && !$e instanceof Suspended);
     }
 
     /**
@@ -150,6 +230,14 @@ final class Steps
         return $this;
     }
 
+    /** @internal */
+    public function dispatchWith(Dispatcher $dispatcher): self
+    {
+        $this->dispatcher = $dispatcher;
+
+        return $this;
+    }
+
     /**
      * For a step whose work is done, but has not saved its rows. A retry would do the same.
      *
@@ -160,6 +248,46 @@ final class Steps
         $this->unkeepable[$name] = new LogicException("step \"$name\" $why.");
 
         throw $this->unkeepable[$name];
+    }
+
+    private function hasFinished(string $step): bool
+    {
+        $this->check($step);
+        try {
+            return $this->journal->hasEnded('step', $step);
+        } catch (Suspended $e) {
+            throw $this->suspended = $e;
+        }
+    }
+
+    private function mayTryAgain(Throwable $e): bool
+    {
+        return !$e instanceof Suspended && !$e instanceof TimedOut && !$this->forbidsRetry($e);
+    }
+
+    /**
+     * Returns only if the next try is due.
+     *
+     * @param Throwable|null $e null if this try has failed in an earlier attempt
+     */
+    private function backOff(Tries $plan, int $try, ?Throwable $e): void
+    {
+        $record = $plan->recordOf($try);
+        $describe = static fn (): string => Tries::describe($e);
+        $error = $this->pass('step', $record, fn (): string => $this->journal->step($record, $describe));
+        if ($try >= $plan->count) {
+            $this->giveUp(new StepFailed($plan->step, Value::decode($error), $e));
+        }
+
+        $this->sleep($plan->sleepAfter($try), $plan->secondsAfter($try));
+    }
+
+    private function giveUp(StepFailed|ChildrenFailed $verdict): never
+    {
+        $this->passed[$verdict->step] = true;
+        $this->verdicts[] = $verdict;
+
+        throw $verdict;
     }
 
     /** Does the work of a step, and returns its result as JSON. No transaction outlasts it. */
@@ -185,10 +313,14 @@ final class Steps
     }
 
     /**
-     * @param 'step'|'sleep'|'signal' $kind
-     * @param callable(): ?string     $ask
+     * @template T
+     *
+     * @param 'step'|'sleep'|'signal'|'children' $kind
+     * @param callable(): T                      $ask
+     *
+     * @return T
      */
-    private function pass(string $kind, string $name, callable $ask): ?string
+    private function pass(string $kind, string $name, callable $ask): mixed
     {
         $this->check($name);
         if ($kind !== 'step' && $this->unkeepable !== []) { // that step would run again after the sleep
@@ -215,7 +347,7 @@ final class Steps
     private function refuseTransaction(string $kind, string $name): void
     {
         $open = $this->transactions?->open();
-        if ($open && !$this->journal->hasEnded($kind, $name)) {
+        if ($open && ($kind === 'children' || !$this->journal->hasEnded($kind, $name))) { // children may run again
             throw new LogicException(
                 "$kind \"$name\" is within a transaction on [$open[0]]: end that first, or put it inside a step",
             );

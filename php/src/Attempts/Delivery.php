@@ -23,6 +23,9 @@ final class Delivery
     /** The node has made this job of one that had ended. */
     public readonly bool $isRetried;
 
+    /** A parent may wait for its outcome, so no copy can stand for it. */
+    public readonly bool $isChild;
+
     /** The seconds of this attempt, if its worker must keep that time. Null: the node does. */
     public readonly ?float $timeout;
 
@@ -39,6 +42,7 @@ final class Delivery
         $this->attempts = $message['attempts'];
         $this->group = $message['group'] ?? '';
         $this->isRetried = $message['retried'] ?? false;
+        $this->isChild = $message['child'] ?? false;
         $this->timeout = $message['timeout'] ?? null;
         $this->unfinished = $message['unfinished'] ?? null;
     }

@@ -35,6 +35,13 @@ interface Lease
     /** @param list<array<string, mixed>> $pushes */
     public function keepStep(string $name, string $result, array $pushes): Answer;
 
+    public function children(string $name): Answer;
+
+    /** @param array<array-key, array<string, mixed>> $pushes by the keys of the children */
+    public function pushChildren(string $name, array $pushes): Answer;
+
+    public function jobId(): string;
+
     /**
      * It does not wait for the cluster.
      *

@@ -12,10 +12,10 @@ namespace Pogod\Attempts;
 final class Outcome
 {
     /**
-     * @param 'ack'|'release'|'fail'|'postpone'|'sleep'|'wait' $verb
-     * @param array<string, mixed>                             $members as the HTTP API names them; null if not given
-     * @param bool                                             $mayLag  with `work_ahead`, it does not wait for the disk
-     * @param bool                                             $isLast  the handler has returned, so its worker is free
+     * @param string               $verb    ack, release, fail, postpone, sleep, wait or join
+     * @param array<string, mixed> $members as the HTTP API names them; null if not given
+     * @param bool                 $mayLag  with `work_ahead`, it does not wait for the disk
+     * @param bool                 $isLast  the handler has returned, so its worker is free
      */
     private function __construct(
         public readonly string $verb,
@@ -72,6 +72,12 @@ final class Outcome
         return new self('wait', ['name' => $name, 'timeout' => $timeout]);
     }
 
+    /** The wait for the children of a step. */
+    public static function join(string $name, ?float $timeout): self
+    {
+        return new self('join', ['name' => $name, 'timeout' => $timeout]);
+    }
+
     /**
      * For a handler that has gone without a verdict. A node sees to that itself, unless the worker is remote.
      *
@@ -86,6 +92,11 @@ final class Outcome
     public static function abandonFor(int $seconds, string $reason): self
     {
         return new self('release', ['delay' => $seconds, 'reason' => $reason]);
+    }
+
+    public function suspends(): bool
+    {
+        return in_array($this->verb, ['sleep', 'wait', 'join'], true);
     }
 
     public function givesBack(): bool

@@ -30,8 +30,8 @@ final class NativeLease implements Lease
 
     public function settle(Outcome $outcome, ?float $patience): Answer
     {
-        if ($outcome->verb === 'sleep' || $outcome->verb === 'wait') {
-            $answer = Answer::patiently(fn (): Answer => $this->suspend(...$outcome->members));
+        if ($outcome->suspends()) {
+            $answer = Answer::patiently(fn (): Answer => $this->suspend($outcome->verb, ...$outcome->members));
 
             return $answer->isWorthRepeating() ? Answer::owed($answer->message) : $answer;
         }
@@ -76,6 +76,23 @@ final class NativeLease implements Lease
         return Answer::decode(pogo_queue_step($this->queue, $this->id, $name, $result, $pushes));
     }
 
+    public function children(string $name): Answer
+    {
+        return function_exists('pogo_queue_children')
+            ? Answer::decode(@pogo_queue_children($this->queue, $this->id, $name)) // an older node warns
+            : new Answer(Code::UNAVAILABLE, 'this pogo.so is too old for children: upgrade it', ['node_older' => true]);
+    }
+
+    public function pushChildren(string $name, array $pushes): Answer
+    {
+        return Answer::decode(pogo_queue_push_children($this->queue, $this->id, $name, $pushes));
+    }
+
+    public function jobId(): string
+    {
+        return explode(':', $this->id)[0];
+    }
+
     public function report(array $members, bool $isUrgent): Answer
     {
         if (!function_exists('pogo_queue_report')) {
@@ -116,10 +133,12 @@ final class NativeLease implements Lease
             : Code::UNMET;
     }
 
-    private function suspend(string $name, ?float $delay = null, ?float $timeout = null): Answer
+    private function suspend(string $verb, string $name, ?float $delay = null, ?float $timeout = null): Answer
     {
-        return Answer::decode($delay === null
-            ? pogo_queue_wait_for($this->queue, $this->id, $name, $timeout)
-            : pogo_queue_sleep($this->queue, $this->id, $name, $delay));
+        return Answer::decode(match ($verb) {
+            'sleep' => pogo_queue_sleep($this->queue, $this->id, $name, $delay),
+            'wait' => pogo_queue_wait_for($this->queue, $this->id, $name, $timeout),
+            'join' => pogo_queue_join($this->queue, $this->id, $name, $timeout),
+        });
     }
 }

@@ -50,7 +50,7 @@ final class Wording
 
     public static function namesStep(string $message): bool
     {
-        return preg_match('/^(step|sleep|signal) "/', $message) === 1;
+        return preg_match('/^(step|sleep|signal|children) "/', $message) === 1;
     }
 
     public static function isTimeOut(string $reason): bool

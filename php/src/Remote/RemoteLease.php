@@ -58,6 +58,7 @@ final class RemoteLease implements Lease, RunningJob
     /** From its first report on. */
     private ?Reporter $reporter = null;
 
+    /** The cluster has feature level 5. An older node does not even know the routes of reports and children. */
     private readonly bool $takesReports;
 
     /** When it was accepted, or awaitNode() last had an answer. */
@@ -160,12 +161,32 @@ final class RemoteLease implements Lease, RunningJob
 
     public function steps(): Answer
     {
-        return $this->callSteps(null);
+        return $this->call('steps', null);
     }
 
     public function keepStep(string $name, string $result, array $pushes): Answer
     {
-        return $this->callSteps(['name' => $name, 'result' => $result, 'pushes' => $pushes]);
+        return $this->call('steps', ['name' => $name, 'result' => $result, 'pushes' => $pushes]);
+    }
+
+    public function children(string $name): Answer
+    {
+        return $this->takesReports
+            ? $this->call('children?name=' . rawurlencode($name), null)
+            : new Answer(Code::FAILED, 'child jobs need feature level 5: upgrade all nodes', ['held_back' => true]);
+    }
+
+    public function pushChildren(string $name, array $pushes): Answer
+    {
+        $withKey = static fn (int|string $key, array $push): array => ['key' => (string) $key] + $push;
+        $children = array_map($withKey, array_keys($pushes), $pushes);
+
+        return $this->call('children', ['name' => $name, 'children' => $children]);
+    }
+
+    public function jobId(): string
+    {
+        return explode(':', $this->id)[0];
     }
 
     public function hasRunOut(): bool
@@ -246,7 +267,7 @@ final class RemoteLease implements Lease, RunningJob
             $members['reason'] = self::cut($members['reason']);
         }
 
-        $suspends = $outcome->verb === 'sleep' || $outcome->verb === 'wait';
+        $suspends = $outcome->suspends();
         if ($patience === null && !$suspends) {
             $this->wish ??= $this->poller->wish($outcome->isLast && $this->acceptsNext);
         }
@@ -284,9 +305,9 @@ final class RemoteLease implements Lease, RunningJob
     }
 
     /** @param array<string, mixed>|null $members */
-    private function callSteps(?array $members): Answer
+    private function call(string $verb, ?array $members): Answer
     {
-        $call = fn (): Answer => $this->cluster->insist($this->path('steps'), $members)->answer;
+        $call = fn (): Answer => $this->cluster->insist($this->path($verb), $members)->answer;
 
         return Alarm::suspendDuring($call, $this->makeUpFor(...));
     }

@@ -32,7 +32,8 @@ final class StepScope extends Scope
     /** @var array<class-string, object> */
     private array $subscribers = [];
 
-    public function __construct(public readonly string $name)
+    /** @param 'step'|'children' $kind */
+    public function __construct(public readonly string $name, public readonly string $kind = 'step')
     {
         parent::__construct();
     }
@@ -79,6 +80,11 @@ final class StepScope extends Scope
         $results = array_fill(0, count($pushes), Answer::held()->fields);
 
         return Answer::held(['code' => Code::ACCEPTED, 'results' => $results]);
+    }
+
+    public function countHeld(): int
+    {
+        return count($this->held);
     }
 
     /** The job's next attempt takes back what the step has left half done. */

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Pogod\Children\FanOut;
+
 /**
  * For code that handles a job's failure. It gives what the job has finished, and does nothing more.
  *
@@ -28,6 +30,16 @@ final class ClosedJournal implements Journal
     public function waitFor(string $name, ?float $timeout): ?string
     {
         return $this->result('signal', $name);
+    }
+
+    public function all(FanOut $fan): never
+    {
+        throw new NotFinished("$fan->what: their job has failed. If they are the cause, its exception has them.");
+    }
+
+    public function jobId(): string
+    {
+        return self::NO_JOB;
     }
 
     public function hasEnded(string $kind, string $name): bool

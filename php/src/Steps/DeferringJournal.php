@@ -18,7 +18,7 @@ use Throwable;
  */
 class DeferringJournal extends NodeJournal
 {
-    /** @var array{string, string, Outcome}|null the sleep or the wait, unless the node has refused it */
+    /** @var array{string, Outcome}|null the sleep or the wait, unless the node has refused it */
     protected ?array $deferred = null;
 
     /** @param Succession $succession for what a step pushes through an outbox */
@@ -47,21 +47,17 @@ class DeferringJournal extends NodeJournal
         return parent::work($step, fn (): string => $this->succession->during($work));
     }
 
-    protected function suspend(string $kind, string $name, Outcome $outcome): ?string
+    protected function leave(string $what, Outcome $outcome): ?string
     {
-        if ($this->kept->has($kind, $name)) {
-            return $this->kept->result($kind, $name);
-        }
+        $this->deferred = [$what, $outcome];
 
-        $this->deferred = [$kind, $name, $outcome];
-
-        throw new Suspended("$kind \"$name\": the job goes on later");
+        throw new Suspended("$what: the job goes on later");
     }
 
     private function reportDeferred(): Suspended
     {
         try {
-            parent::suspend(...$this->deferred);
+            parent::leave(...$this->deferred);
         } catch (Suspended $e) {
             return $e;
         } catch (Throwable $e) {

@@ -4,8 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Closure;
 use LogicException;
 use Pogod\Attempts\Report;
+use Pogod\Children\FakeFamily;
+use Pogod\Children\FanOut;
 use Pogod\Progress;
 use Pogod\Steps;
 
@@ -17,7 +20,7 @@ use Pogod\Steps;
  *     $fake->signal('delivered');                               // runs the handler again
  *     $fake->skip('before-review');
  *
- * Jobs that a step pushes are pushed as they would be outside a step.
+ * Jobs that a step pushes are pushed as they would be outside a step. Children run at once, one after the other.
  */
 final class Fake implements Journal
 {
@@ -37,6 +40,12 @@ final class Fake implements Journal
     private mixed $handler = null;
 
     private bool $finished = false;
+    private int $retries = 0;
+
+    /** @var array<string, FakeFamily> */
+    private array $families = [];
+
+    private ?Closure $childHandler = null;
 
     /** Of the last attempt. */
     private ?Report $report = null;
@@ -68,6 +77,32 @@ final class Fake implements Journal
         return $this;
     }
 
+    /** Is a retry by hand: steps get new tries, and the children that have not completed run again. */
+    public function retry(): self
+    {
+        $this->retries++;
+
+        return $this->run($this->handler ?? throw new LogicException('the job has not run yet'));
+    }
+
+    /**
+     * Says what the children of all() do. In a framework, that is in place of their own handlers.
+     *
+     * @param callable(mixed, array-key): mixed $handler gets a child and its key, and returns its result or throws
+     */
+    public function runChildrenWith(callable $handler): self
+    {
+        $this->childHandler = $handler(...);
+
+        return $this;
+    }
+
+    /** @return array<array-key, mixed> what all() has got under that name */
+    public function children(string $name): array
+    {
+        return $this->families[$name]->children ?? [];
+    }
+
     /** Sends a signal, also before the first run(). A job that waits for it goes on. */
     public function signal(string $name, mixed $value = true): self
     {
@@ -79,7 +114,10 @@ final class Fake implements Journal
         return $this->wake($name);
     }
 
-    /** Ends a sleep, or lets a wait time out, also before the first run(). Without a name: the present one. */
+    /**
+     * Ends a sleep, or lets a wait time out, also before the first run(). Without a name: the present one.
+     * Before all() is reached, it lets that time out.
+     */
     public function skip(?string $name = null): self
     {
         $name ??= $this->awaits() ?? throw new LogicException('the job neither sleeps nor waits');
@@ -117,7 +155,7 @@ final class Fake implements Journal
     /** @return array<string, mixed> the results of the finished steps, by their names */
     public function results(): array
     {
-        return array_map(Value::decode(...), $this->results);
+        return array_map(Value::decode(...), Tries::withoutRecords($this->results));
     }
 
     /** The last progress that the job has reported, or null. */
@@ -158,6 +196,23 @@ final class Fake implements Journal
         }
 
         return $this->signals[$name] ?? null;
+    }
+
+    /** @internal */
+    public function all(FanOut $fan): array
+    {
+        if (!isset($this->families[$fan->name])) {
+            $family = new FakeFamily($fan->children());
+            $this->families[$fan->name] = $this->hasSkipped($fan->name) ? $family->timeOut($this->jobId()) : $family;
+        }
+
+        return $this->families[$fan->name]->results($fan, $this->jobId(), $this->childHandler);
+    }
+
+    /** @internal */
+    public function jobId(): string
+    {
+        return "0-$this->retries";
     }
 
     /** @internal */

@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Steps;
 
 use Pogod\Attempts\Report;
+use Pogod\Children\FakeFamily;
+use Pogod\Children\FanOut;
 
 /**
  * For a job that runs at once, without a queue. Steps simply run. No time passes, as none does for a delay there.
@@ -39,6 +41,16 @@ final class InlineJournal implements Journal
         }
 
         return null;
+    }
+
+    public function all(FanOut $fan): array
+    {
+        return (new FakeFamily($fan->children()))->results($fan, self::NO_JOB);
+    }
+
+    public function jobId(): string
+    {
+        return self::NO_JOB;
     }
 
     public function hasEnded(string $kind, string $name): bool

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Pogod\Children\FanOut;
+
 /**
  * Where the steps of a job are kept. Results and values are JSON. Each method may throw Suspended or StepException.
  *
@@ -11,6 +13,9 @@ namespace Pogod\Steps;
  */
 interface Journal
 {
+    /** The id of a job that pogod does not run. */
+    public const NO_JOB = '0-0';
+
     /**
      * Returns the result that is kept, or else calls $work and keeps what that returns.
      *
@@ -23,6 +28,18 @@ interface Journal
 
     /** Returns only if the wait is over: with the value of the signal, or null after the time-out. */
     public function waitFor(string $name, ?float $timeout): ?string;
+
+    /**
+     * Returns only if all children have completed.
+     *
+     * @return array<array-key, mixed> their decoded results
+     *
+     * @throws ChildrenFailed
+     */
+    public function all(FanOut $fan): array;
+
+    /** Only a retry by hand changes it. */
+    public function jobId(): string;
 
     /** @param 'step'|'sleep'|'signal' $kind */
     public function hasEnded(string $kind, string $name): bool;

@@ -20,7 +20,10 @@ final class Kept
     /** @var array<string, array<string, array<string, mixed>>> as the node lists them, by kind and name */
     private array $ended = [];
 
-    private int $room = 0;
+    /** @var array<string, true> the kinds and names of all that the job keeps, ended or not */
+    private array $begun = [];
+
+    private int $most = 0;
 
     /** @param (Closure(): Answer)|null $list null once it was asked */
     public function __construct(private ?Closure $list)
@@ -101,13 +104,18 @@ final class Kept
     /** Whether the job may keep one more step. Ask has() first. */
     public function hasRoom(): bool
     {
-        return $this->room > 0;
+        return count($this->begun) < $this->most;
     }
 
     public function add(string $name, string $result): void
     {
         $this->ended['step'][$name] = ['result' => $result];
-        $this->room--;
+        $this->takeRoomFor('step', $name);
+    }
+
+    public function takeRoomFor(string $kind, string $name): void
+    {
+        $this->begun["$kind $name"] = true;
     }
 
     private function read(string $what): void
@@ -119,10 +127,11 @@ final class Kept
         $listed = self::expect($what, Answer::patiently($this->list)) + ['steps' => [], 'max_steps' => 0];
         $this->list = null;
         foreach ($listed['steps'] as $step) {
+            $this->takeRoomFor($step['kind'], $step['name']);
             if ($step['ended_at'] !== null) {
                 $this->ended[$step['kind']][$step['name']] = $step;
             }
         }
-        $this->room = $listed['max_steps'] - count($listed['steps']);
+        $this->most = $listed['max_steps'];
     }
 }

@@ -4,8 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Closure;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
+use Pogod\Children\FanOut;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Pushes\Dropped;
@@ -44,8 +46,10 @@ class NodeJournal implements Journal
         }
 
         $step = new StepScope($name);
+        $lease = $this->attempt->lease;
         try {
-            $answer = $this->keep($step, $this->work($step, $work));
+            $result = $this->work($step, $work);
+            $answer = self::keep($step, fn (): Answer => $lease->keepStep($name, $result, $step->pushes()));
             $this->kept->add($name, Kept::expect($what, $answer)['result']);
         } catch (Throwable $e) {
             $step->drop();
@@ -66,6 +70,29 @@ class NodeJournal implements Journal
     public function waitFor(string $name, ?float $timeout): ?string
     {
         return $this->suspend('signal', $name, Outcome::waitFor($name, $timeout));
+    }
+
+    public function all(FanOut $fan): array
+    {
+        $this->tellOfCatch();
+
+        $ask = fn (): Answer => $this->attempt->lease->children($fan->name);
+        $said = Kept::expect($fan->what, Answer::patiently($ask));
+        $said = match ($said['stage']) {
+            'new' => $this->pushChildren($fan, $fan->children()),
+            'retried' => $this->pushChildren($fan, $fan->childrenAgain($said['gone'], $said['total'])),
+            default => $said,
+        };
+        if ($said['stage'] === 'open') {
+            $this->leave($fan->what, Outcome::join($fan->name, $fan->timeout));
+        }
+
+        return $fan->results($fan->read($said['outcomes']), $said['timed_out']);
+    }
+
+    public function jobId(): string
+    {
+        return $this->attempt->lease->jobId();
     }
 
     public function hasEnded(string $kind, string $name): bool
@@ -99,11 +126,14 @@ class NodeJournal implements Journal
     /** Returns only if the sleep or the wait is over. */
     protected function suspend(string $kind, string $name, Outcome $outcome): ?string
     {
-        if ($this->kept->has($kind, $name)) {
-            return $this->kept->result($kind, $name);
-        }
+        return $this->kept->has($kind, $name)
+            ? $this->kept->result($kind, $name)
+            : $this->leave("$kind \"$name\"", $outcome);
+    }
 
-        $what = "$kind \"$name\"";
+    /** Ends the attempt. It returns only for a signal that has come meanwhile, with its value. */
+    protected function leave(string $what, Outcome $outcome): ?string
+    {
         $answer = $this->attempt->end($outcome);
         if ($answer->isWorthRepeating()) {
             throw new Suspended("$what: $answer->message", isLost: true);
@@ -114,12 +144,46 @@ class NodeJournal implements Journal
         return $said['suspended'] ? throw new Suspended("$what: the job goes on later") : $said['result'];
     }
 
-    private function keep(StepScope $step, string $result): Answer
+    /**
+     * @param array<array-key, mixed> $children
+     *
+     * @return array<string, mixed> the node's answer
+     */
+    private function pushChildren(FanOut $fan, array $children): array
     {
-        return Answer::patiently(function () use ($step, $result): Answer {
+        $step = new StepScope($fan->name, 'children');
+        try {
+            $this->work($step, static function () use ($fan, $children, $step): string {
+                $fan->push($children, $step);
+
+                return 'null';
+            });
+            $pushes = $step->pushes();
+            if (count($pushes) !== count($children)) {
+                throw new StepException("$fan->what: their dispatch has pushed other jobs too");
+            }
+
+            $pushes = array_combine(array_keys($children), $pushes);
+            $answer = self::keep($step, fn (): Answer => $this->attempt->lease->pushChildren($fan->name, $pushes));
+            $said = Kept::expect($fan->what, $answer);
+        } catch (Throwable $e) {
+            $step->drop();
+
+            throw $e;
+        }
+        $step->keep();
+        $this->kept->takeRoomFor('children', $fan->name);
+
+        return $said;
+    }
+
+    /** @param Closure(): Answer $call asks the node to keep the step */
+    private static function keep(StepScope $step, Closure $call): Answer
+    {
+        return Answer::patiently(static function () use ($step, $call): Answer {
             $wasInDoubt = $step->isInDoubt;
             $step->isInDoubt = true;
-            $answer = $this->attempt->lease->keepStep($step->name, $result, $step->pushes());
+            $answer = $call();
             $step->isInDoubt = $wasInDoubt || $answer->isAccepted() || $answer->isWorthRepeating();
 
             return $answer;

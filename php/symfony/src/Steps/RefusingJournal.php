@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use Pogod\Children\FanOut;
 use Pogod\Steps\Journal;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\RecoverableMessageHandlingException;
@@ -36,6 +37,16 @@ final class RefusingJournal implements Journal
     public function waitFor(string $name, ?float $timeout): never
     {
         $this->refuse("signal \"$name\"");
+    }
+
+    public function all(FanOut $fan): never
+    {
+        $this->refuse($fan->what);
+    }
+
+    public function jobId(): string
+    {
+        return self::NO_JOB;
     }
 
     public function hasEnded(string $kind, string $name): bool
