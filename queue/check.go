@@ -34,7 +34,7 @@ type census struct {
 	gauges  Gauges
 	entries map[indexEntry]string // with their values
 	groups  map[string]*group     // by name; only their counts are set
-	ledger  ledger                // only its sums are set
+	ledger  ledgerHead            // only its sums are set
 	tallies map[string]tally      // by the key of the name
 }
 

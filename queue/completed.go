@@ -141,7 +141,7 @@ func (q *queueState) trimAged(a *allowance) error {
 
 // trimByName drops jobs while a cap is exceeded. The ledger must have all jobs first, or it could choose a rare name.
 func (q *queueState) trimByName(a *allowance) error {
-	if err := q.catchUpLedger(a); err != nil {
+	if err := q.ledgerIn(a.env.Tx).catchUp(a); err != nil {
 		return err
 	}
 
@@ -166,12 +166,12 @@ func (q *queueState) nextToDrop(tx *storage.Tx) (Record, error) {
 
 	// A few large jobs must not push out all small ones. But one large result must stay until its page has read it.
 	if q.ledger.bytes > q.def.MaxCompletedBytes {
-		r, bytes, err := q.oldestOfLargestName(tx, byBytes)
+		r, bytes, err := q.ledgerIn(tx).oldestOfLargestName(byBytes)
 		if err != nil || bytes > max(q.def.MaxCompletedBytes/shareOfName, r.completedBytes()) {
 			return r, err
 		}
 	}
-	r, _, err := q.oldestOfLargestName(tx, byJobs)
+	r, _, err := q.ledgerIn(tx).oldestOfLargestName(byJobs)
 	return r, err
 }
 

@@ -17,6 +17,15 @@ import (
 // It has the jobs up to a place. So a change of the settings rewrites nothing: when max_completed_bytes is set, Ticks
 // add the later jobs, and when it is removed, the ledger empties as its jobs go.
 type ledger struct {
+	*ledgerHead
+	queue *queueState
+	tx    *storage.Tx
+}
+
+func (q *queueState) ledgerIn(tx *storage.Tx) ledger { return ledger{&q.ledger, q, tx} }
+
+// ledgerHead is the part of a ledger that is stored with its queue, and needs no transaction.
+type ledgerHead struct {
 	upTo  uint64
 	jobs  uint64
 	bytes uint64 // see Job.completedBytes
@@ -25,12 +34,12 @@ type ledger struct {
 	oldestAt int64
 }
 
-// fields has the tags of a stored ledger. Append-only.
-func (l *ledger) fields() tagged.Fields {
+// fields has the tags of a stored head. Append-only.
+func (l *ledgerHead) fields() tagged.Fields {
 	return tagged.Fields{1: &l.upTo, 2: &l.jobs, 3: &l.bytes, 4: &l.oldestAt}
 }
 
-func (l *ledger) has(r Record) bool { return r.State == IsCompleted && r.Place() <= l.upTo }
+func (l *ledgerHead) has(r Record) bool { return r.State == IsCompleted && r.Place() <= l.upTo }
 
 // completedBytes is what a completed job counts against max_completed_bytes. Stored sums depend on this formula.
 func (j *Job) completedBytes() uint64 {
@@ -89,15 +98,15 @@ func (q *queueState) ledgerLags() bool {
 	return q.def.keepsByAge() && q.ledger.jobs < q.gauges.Completed
 }
 
-// catchUpLedger adds the jobs that the ledger lacks, until it has all or a is spent.
-func (q *queueState) catchUpLedger(a *allowance) error {
-	for q.ledgerLags() && !a.spent() {
-		r, err := q.firstCompleted(a.env.Tx, seqKey(q.ledger.upTo+1))
+// catchUp adds the jobs that the ledger lacks, until it has all or a is spent.
+func (l ledger) catchUp(a *allowance) error {
+	for l.queue.ledgerLags() && !a.spent() {
+		r, err := l.queue.firstCompleted(l.tx, seqKey(l.upTo+1))
 		if err != nil {
 			return err
 		}
 		a.takeWithName(r.Job)
-		if err := q.addToLedger(a.env.Tx, r); err != nil {
+		if err := l.add(r); err != nil {
 			return err
 		}
 		r.Recycle()
@@ -105,19 +114,18 @@ func (q *queueState) catchUpLedger(a *allowance) error {
 	return nil
 }
 
-// addToLedger adds the first job that the ledger lacks.
-func (q *queueState) addToLedger(tx *storage.Tx, r Record) error {
-	l := &q.ledger
+// add adds the first job that the ledger lacks.
+func (l ledger) add(r Record) error {
 	if l.jobs == 0 || r.EndedAt < l.oldestAt {
 		l.oldestAt = r.EndedAt
 	}
 	l.upTo = r.Place()
 	l.jobs++
 	l.bytes += r.completedBytes()
-	q.dirty = true
+	l.queue.dirty = true
 
 	name := r.nameKey()
-	stored, err := q.get(tx, nameTallies, name)
+	stored, err := l.queue.get(l.tx, nameTallies, name)
 	if err != nil {
 		return err
 	}
@@ -127,21 +135,21 @@ func (q *queueState) addToLedger(tx *storage.Tx, r Record) error {
 	if t.jobs == 1 {
 		t.oldest = r.key
 	}
-	return errors.Join(q.put(tx, nameJobs, slices.Concat(name, r.key), nil), q.replaceTally(tx, name, stored, t))
+	return errors.Join(l.queue.put(l.tx, nameJobs, slices.Concat(name, r.key), nil), l.replaceTally(name, stored, t))
 }
 
-// removeFromLedger removes any of the ledger's jobs.
-func (q *queueState) removeFromLedger(tx *storage.Tx, r Record) error {
-	q.ledger.jobs--
-	q.ledger.bytes -= r.completedBytes()
+// remove removes any of the ledger's jobs.
+func (l ledger) remove(r Record) error {
+	l.jobs--
+	l.bytes -= r.completedBytes()
 
 	name := r.nameKey()
-	stored, err := q.get(tx, nameTallies, name)
+	stored, err := l.queue.get(l.tx, nameTallies, name)
 	if stored == nil {
-		return cmp.Or(err, q.lacks("the name of the completed job "+r.ID.String()))
+		return cmp.Or(err, l.queue.lacks("the name of the completed job "+r.ID.String()))
 	}
 	entry := slices.Concat(name, r.key)
-	if err := q.delete(tx, nameJobs, entry); err != nil {
+	if err := l.queue.delete(l.tx, nameJobs, entry); err != nil {
 		return err
 	}
 
@@ -149,38 +157,38 @@ func (q *queueState) removeFromLedger(tx *storage.Tx, r Record) error {
 	t.jobs--
 	t.bytes -= r.completedBytes()
 	if t.jobs > 0 && bytes.Equal(t.oldest, r.key) {
-		next, err := q.first(tx, nameJobs, name, entry)
+		next, err := l.queue.first(l.tx, nameJobs, name, entry)
 		if next == nil {
-			return cmp.Or(err, q.lacks("a completed job with the name "+r.Name()))
+			return cmp.Or(err, l.queue.lacks("a completed job with the name "+r.Name()))
 		}
 		t.oldest = next[len(name):]
 	}
-	return q.replaceTally(tx, name, stored, t)
+	return l.replaceTally(name, stored, t)
 }
 
 // replaceTally stores the tally of a name, given the one that is stored, or nil.
-func (q *queueState) replaceTally(tx *storage.Tx, name, stored []byte, t tally) (err error) {
+func (l ledger) replaceTally(name, stored []byte, t tally) (err error) {
 	for _, rank := range decodeTally(stored).ranks() {
-		err = errors.Join(err, q.delete(tx, nameRanks, rank))
+		err = errors.Join(err, l.queue.delete(l.tx, nameRanks, rank))
 	}
 	for _, rank := range t.ranks() {
-		err = errors.Join(err, q.put(tx, nameRanks, rank, nil))
+		err = errors.Join(err, l.queue.put(l.tx, nameRanks, rank, nil))
 	}
 
 	if t.jobs == 0 {
-		return errors.Join(err, q.delete(tx, nameTallies, name))
+		return errors.Join(err, l.queue.delete(l.tx, nameTallies, name))
 	}
-	return errors.Join(err, q.put(tx, nameTallies, name, t.encode()))
+	return errors.Join(err, l.queue.put(l.tx, nameTallies, name, t.encode()))
 }
 
 // oldestOfLargestName returns the oldest job of the name that has the most, and how much that is.
 // The ledger must have a job.
-func (q *queueState) oldestOfLargestName(tx *storage.Tx, by measure) (r Record, most uint64, err error) {
+func (l ledger) oldestOfLargestName(by measure) (r Record, most uint64, err error) {
 	prefix := []byte{byte(by)}
-	first, err := q.first(tx, nameRanks, prefix, prefix)
+	first, err := l.queue.first(l.tx, nameRanks, prefix, prefix)
 	if first == nil {
-		return r, 0, cmp.Or(err, q.lacks("the names of its completed jobs"))
+		return r, 0, cmp.Or(err, l.queue.lacks("the names of its completed jobs"))
 	}
-	r, err = q.firstCompleted(tx, first[1+8:])
+	r, err = l.queue.firstCompleted(l.tx, first[1+8:])
 	return r, ^binary.BigEndian.Uint64(first[1:]), err
 }

@@ -122,7 +122,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 		q.lastFailed = place
 	}
 	if state == IsCompleted && q.def.keepsByAge() && !q.ledgerLags() {
-		if err := q.addToLedger(tx, Record{j, key}); err != nil {
+		if err := q.ledgerIn(tx).add(Record{j, key}); err != nil {
 			return err
 		}
 	}
@@ -158,7 +158,7 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 		}
 	}
 	if q.ledger.has(r) {
-		if err := q.removeFromLedger(tx, r); err != nil {
+		if err := q.ledgerIn(tx).remove(r); err != nil {
 			return err
 		}
 	}

@@ -109,7 +109,7 @@ type queueState struct {
 	throttle throttle
 	groups   groupSet
 
-	ledger       ledger
+	ledger       ledgerHead
 	droppedUntil int64 // when the newest job completed that was dropped; see the rule DropsNoted
 
 	readyNow atomic.Uint64        // how many may be reserved, for Table
