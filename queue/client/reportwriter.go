@@ -31,9 +31,9 @@ type ReportWriter struct {
 
 	replica *Replica
 
-	mu        sync.Mutex                  // guards the rest
+	// A round is due or runs exactly while unwritten has a report. So only a round may delete from it.
+	mu        sync.Mutex                  // guards unwritten
 	unwritten map[uint64]*command.Command // at most one for each lease; never changed, only replaced
-	isAtWork  bool                        // a round is due, or runs
 }
 
 // add takes a report. What is "" stays as it was.
@@ -49,11 +49,10 @@ func (w *ReportWriter) add(d *queue.Delivery, progress, output string) {
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.unwritten[d.Lease] = cmd
-	if !w.isAtWork {
-		w.isAtWork = true
+	if len(w.unwritten) == 0 {
 		w.Clock.AfterFunc(writeEvery, w.round)
 	}
+	w.unwritten[d.Lease] = cmd
 }
 
 // complete adds what is not written yet to a later command on the same lease.
@@ -81,8 +80,7 @@ func (w *ReportWriter) round() {
 			delete(w.unwritten, cmd.Lease)
 		}
 	}
-	w.isAtWork = len(w.unwritten) > 0
-	if w.isAtWork {
+	if len(w.unwritten) > 0 {
 		w.Clock.AfterFunc(writeEvery, w.round)
 	}
 }
