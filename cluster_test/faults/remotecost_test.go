@@ -81,19 +81,29 @@ func (m *remoteCost) startWorkers(count, first int, handle func()) (stop func())
 	return func() { cancel(); workers.Wait() }
 }
 
-// ackAll is the loop of a worker whose jobs never fail.
+// ackAll is the loop of a worker whose jobs never fail. Each ack asks to accept the next job.
 func ackAll(k *remoteCaller, name string, handle func()) {
 	defer k.close()
-	withNext := jsonObject{"next": jsonObject{"worker": name, "queues": []string{harness.QueueRemote}}}
+	withNext := jsonObject{"next": jsonObject{
+		"worker": name, "queues": []string{harness.QueueRemote}, "accept": true, "timeout": longTimeout.Seconds(),
+	}}
+	work := func(delivery string) remoteAnswer {
+		handle()
+		return k.ask(remoteID{harness.QueueRemote, delivery}.calling("ack", withNext))
+	}
+
+	var last remoteAnswer
 	for k.ctx.Err() == nil {
-		offer := k.ask(polling(name, longestPoll, harness.QueueRemote)).Offer
-		for offer != nil {
-			got := k.ask(offer.accepting(name, longTimeout))
-			if !got.accepted() {
-				break
+		switch {
+		case last.Delivery != nil:
+			last = work(last.Delivery.ID)
+		case last.Offer != nil:
+			last = k.ask(last.Offer.accepting(name, longTimeout))
+			if last.accepted() {
+				last = work(last.ID)
 			}
-			handle()
-			offer = k.ask(remoteID{offer.Queue, got.ID}.calling("ack", withNext)).Offer
+		default:
+			last = k.ask(polling(name, longestPoll, harness.QueueRemote))
 		}
 	}
 }
