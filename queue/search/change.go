@@ -29,14 +29,14 @@ type Action uint8
 const (
 	RetryJobs   Action = iota // failed jobs become new jobs
 	DeleteJobs                // as with Operator.Delete, so reserved jobs are asked to stop; but also completed jobs
-	RunJobs                   // delayed jobs become ready
+	RunJobs                   // delayed jobs become ready, unless they wait for children
 	RestartJobs               // RetryJobs, from the start
 )
 
 // Changed counts the jobs of one Change.
 type Changed struct {
 	Count   uint64
-	Skipped uint64 // they had left their state by then, or another job has their unique key
+	Skipped uint64 // they had left their state by then, they wait for children, or another job has their unique key
 }
 
 // One Change takes at most changedAtOnce jobs, which fill two of the client's commands. It sends the commands of

@@ -18,7 +18,7 @@ type Contents struct {
 	Names    Shares // "": none
 	Queues   Shares
 
-	Sleeping, AwaitingSignal uint64 // delayed jobs that are between their steps
+	Sleeping, AwaitingSignal, AwaitingChildren uint64 // delayed jobs that are between their steps
 }
 
 // Share is how many jobs have a text.
@@ -68,6 +68,8 @@ func (s *Searcher) Contents(ctx context.Context, q Query, from *Cursor) (Content
 			c.Sleeping++
 		case queue.SignalStep:
 			c.AwaitingSignal++
+		case queue.ChildrenStep:
+			c.AwaitingChildren++
 		}
 	})
 	return c, p, err

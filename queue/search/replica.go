@@ -24,15 +24,23 @@ type Replica interface {
 	ClusterTime() int64
 }
 
-// explain sets WaitsFor in jobs of one state that were read from a queue.
+// explain sets WaitsFor, Parent and Children in jobs that were read from a queue. It takes the state machine's lock only
+// if one of them may have any.
 func explain(r Replica, name string, jobs []*queue.Job) error {
-	if len(jobs) == 0 || jobs[0].State != queue.IsReady {
-		return nil
-	}
-	if table := r.Queues(); table.Gate(name) == nil && !table.Paused(name) {
+	if !slices.ContainsFunc(jobs, hasRelatives) && !mayBeHeldBack(r, name, jobs) {
 		return nil
 	}
 	return r.Inspect(func(s *queue.State, tx *storage.Tx) error { return s.Explain(tx, name, jobs, r.ClusterTime()) })
+}
+
+func hasRelatives(j *queue.Job) bool { return j.IsChild() || j.Awaits.Kind == queue.ChildrenStep }
+
+func mayBeHeldBack(r Replica, name string, jobs []*queue.Job) bool {
+	if !slices.ContainsFunc(jobs, func(j *queue.Job) bool { return j.State == queue.IsReady }) {
+		return false
+	}
+	table := r.Queues()
+	return table.Gate(name) != nil || table.Paused(name)
 }
 
 // whole returns a reserved job with its payload, or nil if its lease has ended meanwhile.

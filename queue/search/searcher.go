@@ -82,15 +82,15 @@ func (s *Searcher) Search(ctx context.Context, q Query, from *Cursor, limit int)
 	return jobs, sl.Progress, cmp.Or(err, s.explain(jobs))
 }
 
-// explain sets WaitsFor in the ready ones.
+// explain sets WaitsFor in the ready ones, and the relatives of those that have any.
 func (s *Searcher) explain(found []Found) (err error) {
-	ready := map[string][]*queue.Job{}
+	byQueue := map[string][]*queue.Job{}
 	for _, f := range found {
-		if f.State == queue.IsReady {
-			ready[f.Queue] = append(ready[f.Queue], f.Job)
+		if f.State == queue.IsReady || hasRelatives(f.Job) {
+			byQueue[f.Queue] = append(byQueue[f.Queue], f.Job)
 		}
 	}
-	for name, jobs := range ready {
+	for name, jobs := range byQueue {
 		err = cmp.Or(err, explain(s.backend, name, jobs))
 	}
 	return err
