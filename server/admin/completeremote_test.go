@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuejson"
@@ -98,4 +99,35 @@ func (r remote) Find(context.Context, string) (*queue.Job, string, error) {
 
 func (r remote) Peek(ctx context.Context, handle string) (*queue.Job, string, error) {
 	return r.Find(ctx, handle)
+}
+
+func (c *complete) Parents() handlers.Parents { return remote{c} }
+
+func (r remote) children() []queue.Child {
+	all := []queue.Child{{State: queue.ChildFailed}}
+	if r.c.full {
+		all = append(all, queue.Child{State: queue.ChildFailed, Reason: "no"},
+			queue.Child{State: queue.ChildCompleted, Result: "7"})
+	}
+	return all
+}
+
+func (r remote) Offspring(context.Context, string, string, string) (queue.Offspring, error) {
+	return queue.Offspring{Stage: queue.StageEnded, Gone: sample[[]string](r.c), Outcomes: r.children()}, r.c.err
+}
+
+func (r remote) PushChildren(context.Context, string, string, client.FanOut) (queue.Offspring, error) {
+	return queue.Offspring{Stage: queue.StageOpen}, r.c.did("push children")
+}
+
+func (r remote) AwaitChildren(context.Context, string, string, string, time.Duration) (*queue.Step, error) {
+	return nil, r.c.did("join")
+}
+
+func (r remote) Children(context.Context, string, string, string) (*queue.Family, []queue.Child, error) {
+	return &queue.Family{}, r.children(), r.c.err
+}
+
+func (c *complete) RetryThese(context.Context, string, []command.JobID) (n, skipped uint64, err error) {
+	return 1, 0, c.did("retry these")
 }

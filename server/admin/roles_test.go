@@ -34,6 +34,8 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
 		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
 		"GET /handles/{handle}",
+		"GET /queues/{queue}/deliveries/{delivery}/children", "POST /queues/{queue}/deliveries/{delivery}/children",
+		"POST /queues/{queue}/deliveries/{delivery}/join",
 	}
 	for _, verb := range []string{"ack", "release", "fail", "postpone", "touch", "report", "steps", "sleep", "wait"} {
 		want = append(want, "POST /queues/{queue}/deliveries/{delivery}/"+verb)

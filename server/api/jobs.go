@@ -49,13 +49,15 @@ var (
 	})
 	DeleteJob = del[Removed](v1+"/queues/{queue}/jobs/{job}", Operators|App, Route{
 		ID: "deleteJob", Tag: "queues", Summary: "Delete a job, or ask a running one to stop",
-		Relayed: true, Problems: []int{404, 504},
+		Description: "That cancels its children that have not ended, and theirs.",
+		Relayed:     true, Problems: []int{404, 504},
 	})
 	RunJob = post[Empty, Pushed](v1+"/queues/{queue}/jobs/{job}/run", Operators, Route{
 		ID: "runJob", Tag: "queues", Summary: "Make a delayed job ready now",
-		Description: "That ends its sleep early, or lets its wait for a signal time out.",
-		Success:     "The job is ready now, or was ready before. A job in any other state gets 409.",
-		Relayed:     true, Problems: []int{404, 409, 504},
+		Description: "That ends its sleep early, or lets its wait for a signal time out. A job that waits for its " +
+			"children gets 409.",
+		Success: "The job is ready now, or was ready before. A job in any other state gets 409.",
+		Relayed: true, Problems: []int{404, 409, 504},
 	})
 )
 

@@ -35,8 +35,9 @@ var (
 	})
 	RetryFailed = post[Empty, Pushed](v1+"/queues/{queue}/failed/{job}/retry", Operators|App, Route{
 		ID: "retryFailed", Tag: "queues", Summary: "Retry one failed job as a new job",
-		Description: "A job with steps keeps them, and goes on at the step that failed.",
-		Relayed:     true, Problems: []int{404, 409, 504, 507},
+		Description: "A job with steps keeps them, and goes on at the step that failed. Of its children, only " +
+			"the failed and the cancelled ones run again.",
+		Relayed: true, Problems: []int{404, 409, 504, 507},
 	})
 	RestartFailed = post[Empty, Pushed](v1+"/queues/{queue}/failed/{job}/restart", Operators|App, Route{
 		ID: "restartFailed", Tag: "queues", Summary: "Retry one failed job from the start",

@@ -49,10 +49,11 @@ var (
 	})
 	RunJobs = post[JobChange, ChangedJobs](v1+"/jobs/run", Operators, Route{
 		ID: "runJobs", Tag: "queues", Summary: "Make the delayed jobs that match ready",
-		Description: "The state must be delayed. Their sleeps end early, and their waits for signals time out.",
-		Success:     changedInParts,
-		Example:     `{"state":"delayed","queue":"mail"}`,
-		Relayed:     true, Problems: []int{400, 404, 504},
+		Description: "The state must be delayed. Their sleeps end early, and their waits for signals time out. " +
+			"Jobs that wait for children are skipped.",
+		Success: changedInParts,
+		Example: `{"state":"delayed","queue":"mail"}`,
+		Relayed: true, Problems: []int{400, 404, 504},
 	})
 )
 
@@ -136,7 +137,10 @@ type FoundJob struct {
 	Progress *queuejson.Progress `json:"progress,omitempty"` // the last that it has reported
 
 	StepCount uint64             `json:"step_count"`
-	Awaits    *queuejson.Awaited `json:"awaits"` // the sleep or the signal for which it is delayed
+	Awaits    *queuejson.Awaited `json:"awaits"` // the sleep, the signal or the children for which it is delayed
+
+	Children *queuejson.FamilyStatus `json:"children,omitempty"` // for which it waits
+	Parent   *queuejson.ParentStatus `json:"parent,omitempty"`   // while that job is kept
 
 	// Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
 	UncountedAttempts uint64 `json:"uncounted_attempts,omitempty"`
@@ -181,6 +185,8 @@ type JobContents struct {
 
 	Sleeping       uint64 `json:"sleeping"`        // delayed jobs that sleep between their steps
 	AwaitingSignal uint64 `json:"awaiting_signal"` // delayed jobs that wait for a signal
+
+	AwaitingChildren uint64 `json:"awaiting_children,omitempty"` // delayed jobs that wait for their children
 }
 
 // JobShare is how many jobs have a text.
@@ -200,7 +206,7 @@ func ContentsOf(c *search.Contents, most int) *JobContents {
 	}
 	return &JobContents{
 		Reasons: largest(c.Reasons), Messages: largest(c.Messages), Names: largest(c.Names), Queues: largest(c.Queues),
-		Sleeping: c.Sleeping, AwaitingSignal: c.AwaitingSignal,
+		Sleeping: c.Sleeping, AwaitingSignal: c.AwaitingSignal, AwaitingChildren: c.AwaitingChildren,
 	}
 }
 
@@ -225,7 +231,7 @@ type JobReason struct {
 // ChangedJobs is the answer of one request of a change of many jobs.
 type ChangedJobs struct {
 	Count   uint64 `json:"count"`   // of this request alone
-	Skipped uint64 `json:"skipped"` // they had left their state, or another job has their unique key
+	Skipped uint64 `json:"skipped"` // they had left their state, wait for children, or another job has their unique key
 	SearchProgress
 	Until string `json:"until"` // later jobs stay
 	Period

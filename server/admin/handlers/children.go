@@ -17,9 +17,10 @@ type Parents interface {
 	Offspring(ctx context.Context, queue, delivery, name string) (queue.Offspring, error)
 	PushChildren(ctx context.Context, queue, delivery string, fan client.FanOut) (queue.Offspring, error)
 	AwaitChildren(ctx context.Context, queue, delivery, name string, timeout time.Duration) (ended *queue.Step, err error)
+	Children(ctx context.Context, queue, job, name string) (*queue.Family, []queue.Child, error)
 }
 
-// children serves the child jobs of steps.
+// children lets remote workers push child jobs, and wait for them.
 type children struct {
 	leases  Leases
 	parents Parents
@@ -48,11 +49,15 @@ func (h children) push(c *call.Call, fan client.FanOut) (queuejson.Offspring, er
 }
 
 func (h children) offspring(c *call.Call) (queuejson.Offspring, error) {
+	var step string
+	if err := c.ReadText("name", &step); err != nil {
+		return queuejson.Offspring{}, err
+	}
 	if _, err := deliveryOf(c, h.leases); err != nil {
 		return queuejson.Offspring{}, err
 	}
 
-	o, err := h.parents.Offspring(c.Ctx, c.Name, c.ID, string(c.HTTP.QueryArgs().Peek("name")))
+	o, err := h.parents.Offspring(c.Ctx, c.Name, c.ID, step)
 	return queuejson.OfOffspring(o), refused(c.Subject, err)
 }
 

@@ -149,6 +149,9 @@ func (h jobs) runJob(c *call.Call) (api.Pushed, error) {
 	switch {
 	case err != nil:
 		return api.Pushed{}, refused(c.Subject, err)
+	case j.Awaits.Kind == queue.ChildrenStep:
+		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
+			"%s: it waits for its children, and cannot be run before they have ended", c.Subject)
 	case j.State != queue.IsReady:
 		return api.Pushed{}, call.Fail(fasthttp.StatusConflict, "%s: it is %s, and only a delayed job can be run early",
 			c.Subject, j.State)

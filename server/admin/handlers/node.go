@@ -74,6 +74,7 @@ type QueueClient interface {
 	pushClient
 	jobClient
 	retryClient
+	familyClient
 }
 
 // Handlers returns the handlers for one listener, which has its own limits for backups and for waiters.
@@ -105,6 +106,7 @@ func (n *Node) Handlers() []call.Handler {
 		deliveries{n.Polls, n.Leases, n.Log}.handlers(),
 		steps{n.Leases, n.Steps}.handlers(),
 		children{n.Leases, n.Parents}.handlers(),
+		families{n.Client, n.Parents}.handlers(),
 
 		schedules{n.Cron, n.Timetable, n.Views, n.Shared}.handlers(),
 		scheduledTasks{n.ScheduledTasks}.handlers(),

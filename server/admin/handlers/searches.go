@@ -142,7 +142,7 @@ func foundJob(f search.Found) api.FoundJob {
 		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: reason.Line(j.Reason), Stopping: j.Stopping,
 		Group: j.Group, WaitsFor: j.WaitsFor, Stopped: j.Stopped, OriginalID: j.OriginalID,
 		StepCount: j.StepCount, Awaits: j.Awaits, Worker: j.Worker, UncountedAttempts: j.UncountedAttempts,
-		DeadLetter: j.DeadLetter, Progress: j.Progress,
+		DeadLetter: j.DeadLetter, Progress: j.Progress, Children: j.Children, Parent: j.Parent,
 	}
 }
 
