@@ -33,6 +33,7 @@ type stepNode struct {
 	*client.Stepper
 	*search.Lister
 	searcher *search.Searcher
+	parents  *client.Parents
 	commands *trailNode
 	machine  *queuetest.Node
 	session  uint64
@@ -44,7 +45,7 @@ func newStepNode(t *testing.T) *stepNode {
 	machine.Now = noon.Add(-24 * time.Hour).UnixMilli()
 	n := &stepNode{
 		Pusher: c.Pusher, Operator: c.Operator, Retrier: c.Retrier, Stepper: c.Stepper, Lister: c.Lister,
-		machine: machine, session: session,
+		machine: machine, session: session, parents: c.Parents,
 	}
 	n.searcher = search.NewSearcher(c, n, clock.NewFake(noon))
 	n.commands = &trailNode{t: t, address: serveOpen(t, n, nil).Addr().String()}
@@ -52,6 +53,7 @@ func newStepNode(t *testing.T) *stepNode {
 }
 
 func (n *stepNode) Searcher() handlers.Searcher { return n.searcher }
+func (n *stepNode) Parents() handlers.Parents   { return n.parents }
 
 func (n *stepNode) Marked(f func(*queue.State, queue.Mark)) error {
 	f(n.machine.State, queue.Mark{Counter: n.machine.Counter, Time: n.machine.Now})
@@ -83,12 +85,12 @@ func (n *stepNode) step(name, result string, pushes ...client.StepPush) {
 	n.machine.OK(err)
 }
 
-// settle ends the attempt. name is that of a sleep or a signal, or else a reason.
+// settle ends the attempt. name is that of a sleep or a wait, or else a reason.
 func (n *stepNode) settle(how command.Op, name string, lasts time.Duration) {
 	n.pass(time.Second)
 	cmd := queuetest.Settle(how, &n.running)
 	cmd.Delay = uint64(lasts.Milliseconds())
-	if how == command.Sleep || how == command.WaitFor {
+	if how == command.Sleep || how == command.WaitFor || how == command.AwaitChildren {
 		cmd.Step = name
 	} else {
 		cmd.Reason = name

@@ -24,7 +24,8 @@ meanwhile may or may not be deleted. On a terminal it asks for confirmation, unl
 give --yes.
 
 Jobs that sleep or wait for a signal are delayed, so clear deletes them too, and their
-remaining steps never run. --state ready keeps them.
+remaining steps never run. So it is with jobs that wait for children, which are cancelled.
+--state ready keeps them all.
 
 The flags filter the jobs. --state selects the jobs of one state instead. Reserved jobs
 are asked to stop, as with delete.`,

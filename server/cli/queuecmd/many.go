@@ -169,6 +169,7 @@ func (m *manyJobs) add(some *api.CountedJobs) {
 	m.found.Count += some.Count
 	m.found.Sleeping += some.Contents.Sleeping
 	m.found.AwaitingSignal += some.Contents.AwaitingSignal
+	m.found.AwaitingChildren += some.Contents.AwaitingChildren
 	add(m.found.Reasons, some.Contents.Reasons)
 	add(m.found.Messages, some.Contents.Messages)
 	add(m.found.Names, some.Contents.Names)

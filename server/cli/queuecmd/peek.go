@@ -27,8 +27,8 @@ nothing, and names the limit, hold or pause that a job waits for. Payloads are c
 line. Of Laravel's and Symfony's, it has the job's own data. --json shows them in full.
 
 --state lists other jobs: delayed (the next due first), reserved (the oldest first),
-failed or completed (the newest first). Among the delayed jobs are those that sleep or wait
-for a signal, with what they await. A job that has reported progress is listed with it.
+failed or completed (the newest first). Among the delayed jobs are those that sleep or wait,
+with what they await. A job that has reported progress is listed with it.
 
 Each page says how to get the next one. Pages are smaller when jobs are large.`,
 		Example: `  pogod queue peek mail
@@ -65,6 +65,8 @@ func printJobs(w io.Writer, page *api.JobPage, now time.Time, p view.Paint) {
 	list.AddText("PROGRESS", 60, progressOf)
 	list.AddText("WAITS FOR", view.NameWidth, func(j *job) string { return string(j.WaitsFor) })
 	list.AddText("AWAITS", view.NameWidth, func(j *job) string { return awaited(j.Awaits) })
+	list.AddText("CHILDREN", 60, func(j *job) string { return tallyOf(j.Children) })
+	list.AddText("PARENT", 80, func(j *job) string { return parentOf(j.Parent) })
 	list.AddText("TAGS", 40, func(j *job) string { return strings.Join(j.Tags, ",") })
 	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload, j.Tags), 80) })
 

@@ -36,7 +36,7 @@ The filters --since and --before take an age, such as 7d, a past local time, suc
 	}
 
 	return console.Group(cmd, lsCommand(con), showCommand(con), peekCommand(con), failedCommand(con),
-		reasonsCommand(con), searchCommand(con), forecastCommand(con),
+		reasonsCommand(con), searchCommand(con), forecastCommand(con), childrenCommand(con),
 		pushCommand(con), retryCommand(con), rerunCommand(con), runCommand(con), pauseCommand(con), resumeCommand(con),
 		drainCommand(con), workersCommand(con), freeCommand(con),
 		signalCommand(con), stackCommand(con), outputCommand(con), groupsCommand(con), limitCommand(con),
@@ -67,7 +67,7 @@ func forgetCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "forget QUEUE ID",
 		Short:   "Delete a failed job",
-		Long:    `forget permanently deletes one failed job.`,
+		Long:    `forget permanently deletes one failed job, and cancels the children that it has left open.`,
 		Example: `  pogod queue forget mail 1763849472123-57`,
 	}
 
@@ -86,7 +86,8 @@ stop: PHP is interrupted as at a time-out, and the job is not tried again. A rem
 worker hears of it only at its next touch or step, and may finish the job first.
 
 A job that sleeps or waits for a signal is delayed. If you delete it, its remaining steps
-never run, and nothing undoes those that it has done.`,
+never run, and nothing undoes those that it has done. Deleting a parent cancels its
+children that have not ended, and theirs.`,
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 
@@ -94,7 +95,7 @@ never run, and nothing undoes those that it has done.`,
 	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
 		before := jobBeforeChange(ctx, q, args[0], args[1])
 		return ask.Show(ctx, q, onQueue(api.DeleteJob, args[0], args[1]), func(r *api.Removed) error {
-			return q.Printf("%s\n", jobs(r.Count, "job", effectOfDelete(&before, r)))
+			return q.Printf("%s\n", jobs(r.Count, "job", effectOfDelete(&before.ListedJob, r)+childrenOfDelete(&before)))
 		})
 	})
 }

@@ -3,6 +3,7 @@ package queuecmd
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -25,6 +26,7 @@ retry itself takes only the newest id, so the job does not run twice if you repe
 
 A job with steps keeps their results, and goes on at the step that failed. With
 --from-start it does all its steps, sleeps and waits again, and keeps only its signals.
+A parent runs its failed and cancelled children again, or with --from-start all of them.
 
 --payload-file gives the new job a corrected payload: all bytes of the file, including a
 final newline. They must be UTF-8, or UTF-16 with a byte order mark. JSON loses such a
@@ -70,7 +72,7 @@ asks first.`,
 		case payloadFile != "":
 			return correct(ctx, q, args[0], args[1], string(payloadFile), map[string]any{})
 		}
-		return newJob(ctx, q, onQueue(api.RetryFailed, args[0], args[1]))
+		return retryOne(ctx, q, args[0], args[1])
 	})
 
 	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
@@ -95,6 +97,18 @@ asks first.`,
 		return ask.Takes(cmd.Use, queueArg, failedJobArg)(cmd, args)
 	}
 	return which.orAllQueues(cmd)
+}
+
+// retryOne retries one job, and says what that does to its children.
+func retryOne(ctx context.Context, q *ask.Question, name, id string) error {
+	before := jobBeforeChange(ctx, q, name, id)
+	if err := newJob(ctx, q, onQueue(api.RetryFailed, name, id)); err != nil {
+		return err
+	}
+	if effect := childrenOfRetry(&before); effect != "" {
+		fmt.Fprintln(q.Stderr, "the new job", effect)
+	}
+	return nil
 }
 
 // restart retries one job from the start, with a corrected payload if there is a file.

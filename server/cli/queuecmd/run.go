@@ -30,7 +30,7 @@ the jobs.
 A job that sleeps or waits for a signal is delayed too. run ends its sleep early, or lets
 its wait time out: the job goes on without the signal, and refuses it from then on. For
 such jobs run asks first on a terminal, unless you give --yes. To wake a job with its
-signal, use "pogod queue signal".`,
+signal, use "pogod queue signal". A job that waits for its children goes on waiting.`,
 		Example: `  pogod queue run mail 1763849472123-57
   pogod queue run mail --all --error 'timed out'`,
 	}
@@ -67,6 +67,7 @@ signal, use "pogod queue signal".`,
 func runOne(ctx context.Context, q *ask.Question, name, id string, given consent) error {
 	var effect string
 	switch j := jobBeforeChange(ctx, q, name, id); {
+	case awaitsChildren(j.Awaits): // the node refuses, and says why
 	case awaitsSignal(j.Awaits):
 		effect = "this lets the wait for " + awaited(j.Awaits) + " time out: the job goes on without it"
 	case j.Awaits != nil:
@@ -86,6 +87,11 @@ func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, 
 		return err
 	}
 
+	parents := m.found.AwaitingChildren
+	if parents > 0 {
+		fmt.Fprintf(q.Stderr, "this leaves %s waiting for children\n", view.Counted(parents, "job"))
+	}
+
 	var effects []string
 	if n := m.found.Sleeping; n > 0 {
 		effects = append(effects, "ends "+view.Counted(n, "sleep")+" early")
@@ -97,6 +103,10 @@ func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, 
 		if err := warnOfRun(ctx, q, "this "+strings.Join(effects, ", and "), given); err != nil {
 			return err
 		}
+	}
+	if given.dry && parents > 0 {
+		n := m.found.Count - parents
+		return dryRun(q, name, n, jobs(n, which.kind(), "would be made ready"))
 	}
 	if given.dry {
 		return dryRunOn(ctx, q, name, which, "made ready")

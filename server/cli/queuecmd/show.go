@@ -42,7 +42,8 @@ before it.
 
 A job with steps has a time line in place of the list of attempts. It also has the steps
 with their results and the jobs that they pushed, the sleeps, and the signals with their
-senders. Results are cut to one line. --json shows them in full.
+senders. Results are cut to one line. --json shows them in full. A child names its parent,
+and a parent counts its children and lists the first that have failed.
 
 The counters of --json add up: enqueued = pending + delayed + reserved + acked +
 failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
@@ -177,6 +178,7 @@ func showJob(ctx context.Context, q *ask.Question, name, id string) error {
 			q.Colours().Line(q.Stdout, view.Yellow, "%s was retried: this is its newest job", terminal.Line(id))
 		}
 		printJob(q.Stdout, job, q.Now(), q.Colours())
+		printFailedChildren(ctx, q, job)
 		printSoFar(ctx, q, &job.ListedJob)
 		earlierJobs(q.Stdout, job, q.Now(), q.Colours())
 		return nil
@@ -212,6 +214,7 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 		label("waits", "for "+waitOf(j.WaitsFor))
 	}
 	label("waits", suspension(j, now))
+	familyLines(label, job)
 	label("a retry", whereRetryGoesOn(job))
 	label("node", j.ReservedBy)
 	label("lease", leaseOf(j, now))

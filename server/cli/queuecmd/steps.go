@@ -1,6 +1,7 @@
 package queuecmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,7 +19,7 @@ import (
 	"pogod/server/cli/view"
 )
 
-// A job that sleeps or waits for a signal is delayed, but half of its work may be done. This file has the words with
+// A job that sleeps or waits is delayed, but half of its work may be done. This file has the words with
 // which the commands tell it from other delayed jobs.
 
 // lacksSteps is the remote.Advice.Lack of the commands that need steps.
@@ -31,17 +32,24 @@ func quotedName(name string) string { return `"` + terminal.Cut(terminal.Line(na
 
 func awaitsSignal(a *queuejson.Awaited) bool { return a != nil && a.Kind == queue.SignalStep.String() }
 
+// isWait reports whether the due time of a job is a time-out.
+func isWait(a *queuejson.Awaited) bool { return awaitsSignal(a) || awaitsChildren(a) }
+
 // awaited names what a job awaits, as in `signal "paid"`. It returns "" for nil.
 func awaited(a *queuejson.Awaited) string {
 	if a == nil {
 		return ""
 	}
-	return terminal.Line(a.Kind) + " " + quotedName(a.Name)
+	return stepTitle(a.Kind, a.Name)
+}
+
+func stepTitle(kind, name string) string {
+	return cmp.Or(tryOf(kind, name), terminal.Line(kind)+" "+quotedName(name))
 }
 
 // waitsForever reports whether a job waits without a time-out. It is then due ten years after its last attempt.
 func waitsForever(j *api.ListedJob) bool {
-	if !awaitsSignal(j.Awaits) || j.DueAt == nil || len(j.History) == 0 {
+	if !isWait(j.Awaits) || j.DueAt == nil || len(j.History) == 0 {
 		return false
 	}
 	return j.DueAt.Sub(j.History[len(j.History)-1].EndedAt) >= queue.Forever
@@ -58,7 +66,7 @@ func suspension(j *api.ListedJob, now time.Time) string {
 	switch {
 	case waitsForever(j):
 		text = "for " + awaited(j.Awaits)
-	case awaitsSignal(j.Awaits):
+	case isWait(j.Awaits):
 		text = fmt.Sprintf("for %s, at most until %s", awaited(j.Awaits), end)
 	}
 
@@ -75,13 +83,17 @@ func whereRetryGoesOn(j *api.JobWithTrail) string {
 	}
 
 	const otherwise = "; with --from-start it does its steps again"
+	if effect := childrenOfRetry(j); effect != "" {
+		return effect + otherwise
+	}
 	for _, s := range slices.Backward(j.Steps) {
-		step := awaited(&queuejson.Awaited{Kind: s.Kind, Name: s.Name})
+		step := stepTitle(s.Kind, s.Name)
 		switch {
 		case s.Kind == queue.SignalStep.String() && s.Result != nil: // the handler may not be so far
-		case s.EndedAt == nil:
+		case tryOf(s.Kind, s.Name) != "": // a retry counts the tries anew
+		case s.EndedAt == nil, s.Children != nil && s.Children.Open > 0:
 			return "waits anew for " + step + otherwise
-		case s.TimedOut:
+		case s.TimedOut && s.Children == nil:
 			return "goes on after the time-out of " + step + otherwise
 		default:
 			return "goes on after " + step + otherwise
@@ -92,12 +104,12 @@ func whereRetryGoesOn(j *api.JobWithTrail) string {
 
 // jobBeforeChange returns a job that a command is about to change, for the command's messages. It is the zero job if it
 // cannot be read: the role may not allow that, and the change itself will say what else is wrong.
-func jobBeforeChange(ctx context.Context, q *ask.Question, name, id string) api.ListedJob {
+func jobBeforeChange(ctx context.Context, q *ask.Question, name, id string) api.JobWithTrail {
 	j, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJob, name, id))
 	if err != nil || j.ID != id {
-		return api.ListedJob{}
+		return api.JobWithTrail{}
 	}
-	return j.ListedJob
+	return j
 }
 
 // countSuspended counts the delayed jobs of a queue that a filter chooses, unless it chooses another state. The count
@@ -120,11 +132,16 @@ func countSuspended(ctx context.Context, q *ask.Question, name string, which job
 
 // halfDone says how many of the counted jobs are between their steps, in a line. It returns "" if none is.
 func halfDone(found *search.Contents) string {
-	if found.Sleeping+found.AwaitingSignal == 0 {
+	if found.Sleeping+found.AwaitingSignal+found.AwaitingChildren == 0 {
 		return ""
 	}
-	return fmt.Sprintf("delayed jobs with steps left to do: %d in a sleep, %d waiting for a signal\n",
+
+	text := fmt.Sprintf("delayed jobs with steps left to do: %d in a sleep, %d waiting for a signal",
 		found.Sleeping, found.AwaitingSignal)
+	if found.AwaitingChildren > 0 {
+		text += fmt.Sprintf(", %d waiting for children, which are cancelled with them", found.AwaitingChildren)
+	}
+	return text + "\n"
 }
 
 // noteHalfDone prints halfDone for the jobs of a queue that a filter chooses. It is only a hint, so the command

@@ -57,9 +57,12 @@ func (l *timeLine) add(at time.Time, attempt uint64, what string, details ...str
 func (l *timeLine) addStep(s *queuejson.StepStatus) {
 	name := quotedName(s.Name)
 	switch {
+	case s.Children != nil:
+		l.addChildren(s)
+		return
 	case s.StartedAt == nil:
 	case s.Kind == queue.SleepStep.String():
-		l.add(*s.StartedAt, s.Attempt, "sleep "+name, "for "+planned(s)+endedEarly(s))
+		l.add(*s.StartedAt, s.Attempt, stepTitle(s.Kind, s.Name), "for "+planned(s)+endedEarly(s))
 		return
 	case s.Until == nil:
 		l.add(*s.StartedAt, s.Attempt, "wait for "+name, "no time-out")
@@ -71,10 +74,25 @@ func (l *timeLine) addStep(s *queuejson.StepStatus) {
 	case s.EndedAt == nil:
 	case s.TimedOut:
 		l.add(*s.EndedAt, s.Attempt, "time-out of "+name, "no signal came"+endedEarly(s))
+	case tryOf(s.Kind, s.Name) != "":
+		l.add(*s.EndedAt, s.Attempt, tryOf(s.Kind, s.Name), "failed: "+resultOf(s))
 	case s.SentBy != nil:
 		l.add(*s.EndedAt, s.Attempt, s.Kind+" "+name, resultOf(s), "sent by "+view.OriginOf(s.SentBy))
 	default:
 		l.add(*s.EndedAt, s.Attempt, s.Kind+" "+name, append([]string{resultOf(s)}, pushedBy(s)...)...)
+	}
+}
+
+// addChildren counts the children as they are now, which may be later than the step's end.
+func (l *timeLine) addChildren(s *queuejson.StepStatus) {
+	title, tally := stepTitle(s.Kind, s.Name), tallyOf(s.Children)
+	switch {
+	case s.TimedOut && s.EndedAt != nil:
+		l.add(*s.EndedAt, s.Attempt, "time-out of "+title, tally)
+	case s.EndedAt != nil:
+		l.add(*s.EndedAt, s.Attempt, title, tally)
+	case s.StartedAt != nil:
+		l.add(*s.StartedAt, s.Attempt, "wait for "+title, tally)
 	}
 }
 
