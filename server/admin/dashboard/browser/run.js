@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
 import { back } from "./back.js";
+import { children } from "./children.js";
 import { demo } from "./demo.js";
 import { figures } from "./figures.js";
 import { free } from "./free.js";
@@ -24,6 +25,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   back        VIEW --count N
   trail       --job ID
   steps       VIEW VIEW VIEW VIEW
+  children    VIEW [--screenshots DIRECTORY]
   progress    VIEW... --route PATH
   demo        --origin DASHBOARD
   figures     VIEW
@@ -45,6 +47,7 @@ const checks = {
 	back,
 	trail,
 	steps,
+	children,
 	progress,
 	demo,
 	figures,

@@ -77,7 +77,7 @@ function unfold(page) {
 	});
 }
 
-async function checkWidth(visit) {
+export async function checkWidth(visit) {
 	const beyond = () => visit.page.locator("html").evaluate((html) => html.scrollWidth - html.clientWidth);
 	// A plot takes its size a moment after it appears.
 	if (!(await eventually(async () => (await beyond()) <= 0))) {

@@ -37,7 +37,7 @@ const views = new Map([
 	["queues", [Queues, "queues"]],
 	["queue", [OneQueue, "queues", "name"]],
 	["jobs", [Jobs, "jobs"]],
-	["job", [Job, "jobs", "queue", "id"]],
+	["job", [Job, "jobs", "queue", "id", "step"]],
 	["names", [Names, "names"]],
 	["name", [OneName, "names", "name", "queue"]],
 	["batches", [Batches, "batches"]],

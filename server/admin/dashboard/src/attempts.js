@@ -1,6 +1,7 @@
 // The words for a job's attempts.
 import { unix } from "./format.js";
 import { countsOwnTries, mostAttempts } from "./payload.js";
+import { finished } from "./steps.js";
 
 /** @typedef {Pick<Api.Job, "payload" | "attempts" | "max_attempts" | "uncounted_attempts">} Counted */
 
@@ -60,5 +61,6 @@ export function howPostponed({ ended_at: ended }, steps) {
  * @returns {Api.Step | undefined}
  */
 export function lastFinished({ ended_at: ended }, steps) {
-	return steps.findLast((step) => step.kind === "step" && !!step.ended_at && unix(step.ended_at) <= unix(ended));
+	const work = finished(steps).filter((step) => step.kind === "step" || step.kind === "children");
+	return work.findLast((step) => !!step.ended_at && unix(step.ended_at) <= unix(ended));
 }

@@ -5,12 +5,12 @@ import { count, unix } from "./format.js";
 const forever = 10 * 365 * 86_400;
 
 /**
- * Whether a job waits for a signal without a time-out. Its due_at means nothing to a reader then.
+ * Whether a job waits without a time-out. Its due_at means nothing to a reader then.
  * @param {Pick<Api.FoundJob, "awaits" | "due_at" | "pushed_at">} job
  * @returns {boolean}
  */
 export function waitsForever({ awaits, due_at: due, pushed_at: pushed }) {
-	return awaits?.kind === "signal" && !!due && unix(due) - unix(pushed) >= forever;
+	return !!awaits && awaits.kind !== "sleep" && !!due && unix(due) - unix(pushed) >= forever;
 }
 
 /**
@@ -19,7 +19,27 @@ export function waitsForever({ awaits, due_at: due, pushed_at: pushed }) {
  * @returns {Api.Step[]}
  */
 export function finished(steps) {
-	return steps.filter((step) => step.ended_at && (step.kind !== "signal" || step.timed_out));
+	return steps.filter((step) => {
+		if (!step.ended_at || tryOf(step)) return false;
+		if (step.children) return step.children.completed === step.children.total;
+		return step.kind !== "signal" || step.timed_out;
+	});
+}
+
+/** php/src/Steps/Tries.php makes these names. */
+const tryNames = new Map([
+	["step", /^(.*): try (\d+) of job \d+-\d+ failed$/s],
+	["sleep", /^(.*): back-off (\d+) of job \d+-\d+$/s],
+]);
+
+/**
+ * A step with tries of its own keeps each failure as a step, and the back-off after it as a sleep.
+ * @param {Api.Awaited} record
+ * @returns {{step: string, number: number} | undefined} the try that has failed, if it is such a record
+ */
+export function tryOf({ kind, name }) {
+	const parts = tryNames.get(kind)?.exec(name);
+	return parts ? { step: parts[1], number: Number(parts[2]) } : undefined;
 }
 
 /**

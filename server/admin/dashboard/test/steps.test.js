@@ -31,3 +31,13 @@ test("only a wait of ten years has no time-out", () => {
 	const job = (kind, years) => ({ awaits: { kind }, pushed_at: at(0), due_at: at(years * 365 * 86_400) });
 	assert.deepEqual([job("signal", 10), job("signal", 9), job("sleep", 10)].map(waitsForever), [true, false, false]);
 });
+
+test("failed tries and failed children are not finished", () => {
+	const steps = [
+		step("step", "a\nb: try 1 of job 1-2 failed", 1),
+		step("sleep", "a\nb: back-off 1 of job 1-2", 2),
+		step("children", "some", 3, { children: { total: 2, completed: 1 } }),
+		step("children", "all", 4, { children: { total: 2, completed: 2 } }),
+	];
+	assert.deepEqual(names(finished(steps)), ["all"]);
+});

@@ -64,16 +64,19 @@ export function firstRow(params) {
 	return /^\d{1,9}$/.test(params.from ?? "") ? Number(params.from) : 0;
 }
 
-/** @param {{from: number, total: number, param?: string}} props param holds the first row @returns {Drawn} */
-export function Pages({ from, total, param = "from" }) {
-	if (total <= pageSize && from === 0) return null;
+/**
+ * @param {{from: number, total: number, param?: string, size?: number}} props param holds the first row
+ * @returns {Drawn}
+ */
+export function Pages({ from, total, param = "from", size = pageSize }) {
+	if (total <= size && from === 0) return null;
 
-	const end = Math.min(from + pageSize, total);
+	const end = Math.min(from + size, total);
 	return html`<footer>
 		<span>${count(Math.min(from + 1, end))} to ${count(end)} of ${count(total)}</span>
 		<div class="actions">
 			${from > 0 && html`
-				<a class="button" href=${here({ [param]: Math.max(from - pageSize, 0) || "" })}>Previous</a>
+				<a class="button" href=${here({ [param]: Math.max(from - size, 0) || "" })}>Previous</a>
 			`}
 			${end < total && html`<a class="button" href=${here({ [param]: end })}>Next</a>`}
 		</div>

@@ -16,6 +16,7 @@ import { describe } from "./jobfilter.js";
  * @property {string} doing
  * @property {string} done
  * @property {string} effect
+ * @property {string} [skips] why else it leaves a job out
  * @property {boolean} [danger]
  * @property {Params} [options] what its request has beside the filter
  */
@@ -26,7 +27,8 @@ const retry = {
 	verb: "Retry",
 	doing: "Retrying",
 	done: "Retried",
-	effect: "Each becomes a new job in its queue. One with steps goes on from its failed step.",
+	effect: "Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",
+	skips: ", or had a unique key that is taken",
 };
 
 /** @type {Deed} */
@@ -42,7 +44,8 @@ const run = {
 	verb: "Run",
 	doing: "Making ready",
 	done: "Made ready",
-	effect: "Their delay ends now. That ends a sleep too, and a wait for a signal times out.",
+	effect: "Their delay or sleep ends now, and a wait for a signal times out. A wait for children goes on.",
+	skips: ", or waited for children",
 };
 
 /** @type {Deed} */
@@ -51,7 +54,7 @@ const remove = {
 	verb: "Delete",
 	doing: "Deleting",
 	done: "Deleted",
-	effect: "This cannot be undone.",
+	effect: "This cannot be undone. Their open children are cancelled.",
 	danger: true,
 };
 
@@ -61,7 +64,7 @@ const stop = {
 	verb: "Stop",
 	doing: "Stopping",
 	done: "Stopped",
-	effect: `They are interrupted, and not tried again. ${stopsLate}`,
+	effect: `They are interrupted, and not tried again. Their open children are cancelled. ${stopsLate}`,
 };
 
 /** @type {Map<unknown, Deed[]>} */
@@ -201,8 +204,8 @@ function Bulk({ deed: offered, filter, reason, close }) {
 		ended: `${deed.done} ${plural(done, "job")}`,
 	}[phase];
 
-	const orTaken = skipped ? ", or had a unique key that is taken" : "";
-	const leftOut = done < matched ? `The other ${plural(matched - done, "job")} had changed meanwhile${orTaken}.` : "";
+	const orElse = skipped ? (deed.skips ?? "") : "";
+	const leftOut = done < matched ? `The other ${plural(matched - done, "job")} had changed meanwhile${orElse}.` : "";
 	const text = {
 		counting: `${jobs} so far.`,
 		asking: matched ? `${deed.effect} Jobs that come after this count are left alone.` : "",

@@ -13,10 +13,11 @@ import { Progress } from "../parts/progress.js";
 import { isOffer, remoteName } from "../parts/remote.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
+import { ChildOf, Family } from "./family.js";
 import { JobActions, RunAgain, StateBadge } from "./jobactions.js";
 import { Payload, Result } from "./jobvalues.js";
 import { NoOutput, Running } from "./running.js";
-import { Awaits, StepName, Steps, Until } from "./steps.js";
+import { Awaits, ChildrenLink, StepName, Steps, Until } from "./steps.js";
 
 /** A larger job is not fetched every few seconds. */
 const largePayload = 64 << 10;
@@ -34,7 +35,8 @@ function pauseFor({ payload, state, progress, result = "", steps = [] }) {
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Job({ params: { queue = "", id = "", stack } }) {
+export function Job({ params }) {
+	const { queue = "", id = "", stack } = params;
 	const [pause, setPause] = useState(often);
 	/** @type {import("../poll.js").Polled<Api.Job>} */
 	const polled = usePoll(pathOf("queues", queue, "jobs", id), pause);
@@ -74,6 +76,9 @@ export function Job({ params: { queue = "", id = "", stack } }) {
 		${job.dead_letter && html`<${Note} tone="calm">
 			pogod has pushed this job to report a failed job. Its payload says which one.
 		<//>`}
+		${job.parent && html`<${Note} tone="calm">
+			<${ChildOf} parent=${job.parent} />, in its step <${StepName} name=${job.parent.step} />.
+		<//>`}
 		${job.awaits && html`<${Note} tone="calm"><${Awaits} awaits=${job.awaits} /> <${Until} job=${job} />.<//>`}
 		${job.progress && html`<${Card} title=${job.state === "reserved" ? "Progress" : "Last progress"}>
 			<div class="inside"><${Progress} of=${job.progress} running=${job.state === "reserved"} /></div>
@@ -82,6 +87,7 @@ export function Job({ params: { queue = "", id = "", stack } }) {
 		${job.state === "reserved" && html`
 			<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />
 		`}
+		<${Family} job=${job} params=${params} />
 		<div class="job">
 			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
 			<div class="stack">
@@ -203,6 +209,7 @@ function Present({ job, nameOf }) {
 		const title = html`<span class="muted"><${Awaits} awaits=${awaits} /></span>`;
 		return html`<${Event} title=${title} at=${since} tone="accent">
 			<p class="muted"><${Until} job=${job} /></p>
+			${job.children && html`<${ChildrenLink} name=${awaits.name} counts=${job.children} />`}
 		<//>`;
 	}
 

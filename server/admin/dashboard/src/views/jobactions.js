@@ -1,6 +1,7 @@
 // What can be done with one job.
 import { toJob } from "../address.js";
 import { pathOf, send } from "../api.js";
+import { cancelledWith, relativesOfDelete } from "../family.js";
 import { stateNames } from "../format.js";
 import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
@@ -49,6 +50,7 @@ export function RunAgain({ job, onGone }) {
 export function JobActions({ job, inRow, onGone }) {
 	const { id, queue, state, stopping, awaits } = job;
 	const remote = state === "reserved" && remoteName(job.worker);
+	const cancels = cancelledWith(job) > 0;
 	const retry = async (route = "retry") => {
 		/** @type {{queue: string, id: string}} */
 		const made = await send("POST", pathOf("queues", queue, "failed", id, route));
@@ -67,7 +69,7 @@ export function JobActions({ job, inRow, onGone }) {
 		if (answer.stopping) return { text: `The job was asked to stop.${remote ? ` ${stopsLate}` : ""}` };
 
 		onGone?.();
-		return { text: "Deleted the job." };
+		return { text: cancels ? "Deleted the job. Its open children are being cancelled." : "Deleted the job." };
 	};
 
 	const of = inRow ? `job ${id}` : undefined;
@@ -82,7 +84,7 @@ export function JobActions({ job, inRow, onGone }) {
 
 	// A row has room for one button. For a job that waits, that is the signal.
 	const waits = awaits?.kind === "signal";
-	const runs = state === "delayed" && !(waits && inRow);
+	const runs = state === "delayed" && awaits?.kind !== "children" && !(waits && inRow);
 
 	return html`${state === "failed" && retryButton}
 		${waits && html`<${SignalButton} job=${job} label=${inRow ? "Signal…" : "Send a signal…"} style=${style} />`}
@@ -91,8 +93,8 @@ export function JobActions({ job, inRow, onGone }) {
 		${!waits && !inRow && takesSignals(job) && html`<${SignalButton} job=${job} label="Send a signal…" />`}
 		${remote && !inRow && html`<${FreeButton} job=${job} worker=${remote} />`}
 		${state !== "completed" && !stopping && html`
-			<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
-					ask=${[`${verb} job ${id}?`, effect]}>
+			<${Action} verb=${cancels ? `${verb} and cancel children` : verb} of=${of} style=${inRow ? "plain" : ""}
+					act=${remove} ask=${[`${verb} job ${id}?`, `${effect} ${relativesOfDelete(job)}`]}>
 				${inRow ? html`<${Icon} name="delete" />` : undefined}
 			<//>
 		`}`;

@@ -15,6 +15,7 @@ import { Reasons, useReasons } from "../parts/reasons.js";
 import { Table } from "../parts/table.js";
 import { causeOf } from "../parts/waits.js";
 import { BulkButtons } from "./bulk.js";
+import { ChildOf, Tally } from "./family.js";
 import { HoldButton } from "./groups.js";
 import { JobActions, StateBadge } from "./jobactions.js";
 import { describe, isTallied } from "./jobfilter.js";
@@ -220,6 +221,8 @@ function About({ job, withState, latest }) {
 			<${Progress} of=${known.progress} running=${job.state === "reserved"} />
 		`}
 		${job.awaits && html`<p class="muted"><${Awaits} awaits=${job.awaits} /></p>`}
+		${job.children && html`<${Tally} of=${job.children} />`}
+		${job.parent && html`<p class="muted"><${ChildOf} parent=${job.parent} /></p>`}
 		${(job.group || waits) && html`<p class="grouped muted">
 			${job.group && html`<a class="tag" href=${here({ queue: job.queue, group: job.group })} title=${job.group}>
 				<span class="muted">Group </span><bdi>${job.group}</bdi>
@@ -235,7 +238,7 @@ const whenEmpty = new Map([
 	["ready", ["No job is ready", "Each job has found a free process."]],
 	[
 		"delayed",
-		["No job is delayed", "Jobs show here while they wait for their time, their next attempt or a signal."],
+		["No job is delayed", "Jobs show here while they wait for their time, an attempt, a signal or children."],
 	],
 	["reserved", ["No job is reserved", "A job shows here while a worker runs it."]],
 	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],

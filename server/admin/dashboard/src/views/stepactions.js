@@ -1,16 +1,18 @@
 // What can be done with a job that has steps: send it a signal, and choose where its retry begins.
 import { pathOf, Problem, send } from "../api.js";
-import { finished, namesOf } from "../steps.js";
+import { childrenOfRetry, retriedWith } from "../family.js";
+import { finished, namesOf, tryOf } from "../steps.js";
 import { Field, FormButton } from "../parts/form.js";
 import { html } from "../parts/html.js";
 
 /**
  * Any job that will still run may come to a wait. A node that counts no steps knows no signals.
+ * Beside a wait for children, the button would seem to end that wait.
  * @param {Api.FoundJob} job
  * @returns {boolean}
  */
-export function takesSignals({ state, stopping, step_count: steps }) {
-	return steps !== undefined && state !== "completed" && !stopping;
+export function takesSignals({ state, stopping, awaits, step_count: steps }) {
+	return steps !== undefined && state !== "completed" && !stopping && awaits?.kind !== "children";
 }
 
 /**
@@ -67,7 +69,7 @@ function signalBody(job, name, value) {
  * @returns {boolean}
  */
 export function hasProgress({ steps, step_count: all = 0 }) {
-	return (steps ? finished(steps).length : all) > 0;
+	return steps ? finished(steps).length > 0 || steps.some((step) => step.children) : all > 0;
 }
 
 /**
@@ -77,22 +79,28 @@ export function hasProgress({ steps, step_count: all = 0 }) {
  * @param {string} props.style
  * @returns {Drawn}
  */
-export function RetryButton({ job: { id, steps }, retry, style }) {
-	const done = steps ? html`<bdi>${namesOf(finished(steps))}</bdi>` : "all that it has finished";
+export function RetryButton({ job, retry, style }) {
+	const { id, steps } = job;
+	const names = namesOf(finished(steps ?? []));
+	const done = names ? html`<bdi>${names}</bdi>` : "all that it has finished";
+	const label = retriedWith(job) ? "Retry with failed children…" : "Retry…";
+	const pushed = steps?.some((step) => step.children) ? "All children and other jobs" : "Jobs";
 
-	return html`<${FormButton} label="Retry…" of="job ${id}" style=${style} title="Retry job ${id}?" verb="Retry"
+	return html`<${FormButton} label=${label} of="job ${id}" style=${style} title="Retry job ${id}?" verb="Retry"
 			act=${(/** @type {Record<string, string>} */ values) => retry(values.route)}>
 		<div class="options" role="radiogroup" aria-label="Where it begins">
 			<label class="option">
 				<input type="radio" name="route" value="retry" defaultChecked />
 				<b>From the failed step</b>
-				<span class="muted">It skips ${done}. The step that failed runs again, and then the rest.</span>
+				<span class="muted">
+					It skips ${done}. The step that failed runs again, and then the rest. ${childrenOfRetry(job)}
+				</span>
 			</label>
 			<label class="option">
 				<input type="radio" name="route" value="restart" />
 				<b>From the start</b>
 				<span class="muted">
-					It repeats ${done}. Jobs that a step has pushed are pushed again. Only signals are kept.
+					It repeats ${done}. ${pushed} that a step has pushed are pushed again. Only signals are kept.
 				</span>
 			</label>
 		</div>
@@ -105,6 +113,8 @@ export function RetryButton({ job: { id, steps }, retry, style }) {
  * @returns {[string, string, string]}
  */
 export function beforeRunning({ kind, name }) {
+	const failed = tryOf({ kind, name });
+	if (failed) return ["End the back-off now?", `The step “${failed.step}” gets its next try.`, "Cancel"];
 	if (kind === "sleep") return ["End the sleep now?", `The sleep “${name}” ends, and the job goes on.`, "Cancel"];
 
 	const effect = `The wait for “${name}” times out. The job goes on without that signal, and refuses it if it comes.`;

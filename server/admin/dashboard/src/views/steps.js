@@ -1,9 +1,10 @@
 // The steps, sleeps and signals on a job's time line.
 import { useMemo, useState } from "preact/hooks";
-import { toJob } from "../address.js";
+import { here, toJob } from "../address.js";
+import { tallyOf } from "../family.js";
 import { bytes, count, duration, moment, plural, unix } from "../format.js";
 import { inOneLine, isEncrypted, isSecret, parseJSON } from "../payload.js";
-import { timeOf, waitsForever } from "../steps.js";
+import { timeOf, tryOf, waitsForever } from "../steps.js";
 import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
 import { When } from "../parts/layout.js";
@@ -23,6 +24,9 @@ export function StepName({ name }) {
 
 /** @param {{awaits: Api.Awaited}} props @returns {Drawn} */
 export function Awaits({ awaits: { kind, name } }) {
+	const failed = tryOf({ kind, name });
+	if (failed) return html`Waits for try ${failed.number + 1} of <${StepName} name=${failed.step} />`;
+	if (kind === "children") return html`Waits for the children of <${StepName} name=${name} />`;
 	return html`${kind === "sleep" ? "Sleeps at" : "Waits for the signal"} <${StepName} name=${name} />`;
 }
 
@@ -30,6 +34,11 @@ export function Awaits({ awaits: { kind, name } }) {
 export function Until({ job }) {
 	if (!job.due_at || waitsForever(job)) return "without a time-out";
 	return html`until ${moment(unix(job.due_at))} (<${When} at=${job.due_at} />)`;
+}
+
+/** @param {{name: string, counts: Api.Family}} props name is that of their step @returns {Drawn} */
+export function ChildrenLink({ name, counts }) {
+	return html`<p><a href=${here({ step: name, state: "", from: "" })}>${tallyOf(counts)}</a></p>`;
 }
 
 /**
@@ -57,17 +66,24 @@ export function Steps({ steps }) {
 /** @param {{step: Api.Step}} props @returns {Drawn} */
 function Step({ step }) {
 	const [what, tone] = wordsOf(step);
-	const title = html`<span class="muted">${what}</span> <${StepName} name=${step.name} />`;
+	const failed = tryOf(step);
+	const title = html`<span class="muted">${what}</span> <${StepName} name=${failed?.step ?? step.name} />`;
+	const Outcome = failed ? Thrown : Result;
 
 	return html`<${Event} title=${title} at=${timeOf(step)} tone="${tone} step">
 		<p class="muted">${courseOf(step)}${step.sent_by && html`, sent <${Origin} origin=${step.sent_by} />`}</p>
-		${step.result && step.result !== "null" && html`<${Result} step=${step} text=${step.result} />`}
+		${step.result && step.result !== "null" && html`<${Outcome} step=${step} text=${step.result} />`}
+		${step.children && html`<${ChildrenLink} name=${step.name} counts=${step.children} />`}
 		${step.pushed_count > 0 && html`<${Pushed} step=${step} />`}
 	<//>`;
 }
 
 /** @param {Api.Step} step @returns {[string, import("../parts/layout.js").Tone]} */
-function wordsOf({ kind, ended_at: ended, timed_out: timedOut }) {
+function wordsOf({ kind, name, children, ended_at: ended, timed_out: timedOut }) {
+	const failed = tryOf({ kind, name });
+	if (failed) return kind === "step" ? [`Failed try ${failed.number} of`, "bad"] : ["Back-off of", "calm"];
+	if (children?.failed || children?.cancelled) return ["Children of", "bad"];
+	if (children) return ["Children of", children.open ? "accent" : "good"];
 	if (kind === "step") return ["Step", "good"];
 	if (kind === "sleep") return ["Sleep", ended ? "calm" : "warn"];
 	return ended && !timedOut ? ["Signal", "accent"] : ["No signal", "warn"];
@@ -79,14 +95,22 @@ function wordsOf({ kind, ended_at: ended, timed_out: timedOut }) {
  * @returns {string}
  */
 function courseOf({ kind, started_at: started, ended_at: ended, until, timed_out: timedOut }) {
-	if (kind === "step") return "";
+	if (kind === "step" || (kind === "children" && !ended)) return "";
 	if (!started) return "came before any wait for it";
 	if (!ended) return "was cut off, because the job expired";
 
 	const lasted = duration(unix(ended) - unix(started));
+	if (kind === "children") return `${timedOut ? "timed out" : "ended"} after ${lasted}`;
+
 	const early = !until || unix(ended) < unix(until) ? ", ended early by “Run now”" : "";
 	if (kind === "sleep") return `slept for ${lasted}${early}`;
 	return timedOut ? `timed out after ${lasted}${early}` : `came after a wait of ${lasted}`;
+}
+
+/** @param {{text: string}} props text is the error of a failed try, in JSON @returns {Drawn} */
+function Thrown({ text }) {
+	if (isEncrypted(text)) return html`<p class="result muted">Error encrypted</p>`;
+	return html`<p class="why">${text.startsWith('"') ? JSON.parse(text) : text}</p>`;
 }
 
 /** @param {{step: Api.Step, text: string}} props text is JSON @returns {Drawn} */
