@@ -51,7 +51,7 @@ until "$pogod" queue pause exports >/dev/null 2>&1; do
 	kill -0 "${pids[0]}" 2>/dev/null || give_up "the node did not start. If a port is taken: make demo PORT=9080"
 	sleep 0.2
 done
-for schedule in import-catalogue exchange-rates sales-report reconcile; do
+for schedule in import-catalogue exchange-rates sales-report reconcile lookbook; do
 	"$pogod" cron run "$schedule" >/dev/null
 done
 start php visitors.php "$POGOD_WEB_LISTEN"

@@ -53,9 +53,10 @@ func TestDemoShop(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = visitors.Wait() }) // the test's context has ended it
 
-	for _, schedule := range []string{"import-catalogue", "exchange-rates", "reconcile"} {
+	for _, schedule := range []string{"import-catalogue", "exchange-rates", "reconcile", "lookbook"} {
 		s.Run("cron", "run", schedule)
 	}
+	s.awaitJobs(t, "lookbooks", "delayed", 1)
 	for _, queue := range []string{"payments", "mail", "default", "images"} {
 		s.awaitJobs(t, queue, "completed", 1)
 	}

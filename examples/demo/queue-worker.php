@@ -16,7 +16,7 @@ $handle = static function (string $message): void {
     } catch (Shop\TooManyRequests $refusal) {
         echo $refusal->getMessage(), "\n";
         pogo_queue_postpone($job->queue, $job->id, $refusal->retryAfter, 'group');
-    } catch (DomainException $final) {
+    } catch (DomainException | Pogod\Steps\ChildrenFailed $final) {
         echo $final, "\n";
         pogo_queue_fail($job->queue, $job->id, $final->getMessage());
     }

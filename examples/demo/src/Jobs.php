@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Shop;
 
 use Pogod\Job;
+use RuntimeException;
 
 /**
  * A method for each type of job. Its parameters are the members of the job's data.
@@ -108,6 +109,27 @@ final class Jobs
     {
         Chance::work(25);
         pogo_websocket_publish('shop', 'prices', 'changed', json_encode($product));
+    }
+
+    /** A job with children. It holds no process while they run, and fails if one of them has failed. */
+    private function makeLookbook(int $photos): void
+    {
+        $children = [];
+        foreach (range(1, $photos) as $n) {
+            $children["$n.jpg"] = Queue::child('images', 'FetchPhoto', ['name' => "$n.jpg"], ['group' => 'Studio']);
+        }
+
+        $sizes = $this->job->all('photos', $children, timeout: 15 * 60);
+        $this->job->result(['pages' => count($sizes), 'bytes' => array_sum($sizes)]);
+    }
+
+    private function fetchPhoto(string $name): void
+    {
+        Chance::work(400);
+        if (Chance::percent(4)) {
+            throw new RuntimeException("The studio has broken off the download of $name");
+        }
+        $this->job->result(mt_rand(200_000, 900_000));
     }
 
     /** @param list<int> $widths */

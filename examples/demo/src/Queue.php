@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Shop;
 
+use Pogod\Child;
 use RuntimeException;
 
 /** Pushes jobs in two forms: plain JSON, and as Laravel writes them, with a serialized object inside. */
@@ -16,6 +17,17 @@ final class Queue
     public static function push(string $queue, string $type, array $data, array $options = []): void
     {
         self::send($queue, ['type' => $type, 'data' => $data], ['name' => "Shop\\Jobs\\$type"] + $options);
+    }
+
+    /**
+     * @param array<string, mixed> $data
+     * @param array<string, mixed> $options as of pogo_queue_push_with
+     */
+    public static function child(string $queue, string $type, array $data, array $options = []): Child
+    {
+        $payload = json_encode(['type' => $type, 'data' => $data], JSON_THROW_ON_ERROR);
+
+        return new Child($queue, $payload, ['name' => "Shop\\Jobs\\$type"] + $options);
     }
 
     /** @param array<string, mixed> $options as of pogo_queue_push_with */
