@@ -140,4 +140,6 @@ type JobSteps struct {
 	State   string                 `json:"state"`
 	Payload string                 `json:"payload"`
 	Steps   []queuejson.StepStatus `json:"steps"`
+
+	Parent *queuejson.ParentStatus `json:"parent,omitempty"` // of a child, while that job is kept
 }
