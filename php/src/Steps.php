@@ -8,18 +8,16 @@ use Closure;
 use DateInterval;
 use DateTimeImmutable;
 use DateTimeInterface;
-use JsonException;
-use LogicException;
 use Pogod\Attempts\Report;
 use Pogod\Children\Dispatcher;
 use Pogod\Children\FanOut;
 use Pogod\Children\PlainDispatcher;
-use Pogod\Node\Code;
 use Pogod\Node\Limits;
 use Pogod\Remote\TimedOut;
 use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\Fake;
 use Pogod\Steps\Journal;
+use Pogod\Steps\Passage;
 use Pogod\Steps\StepException;
 use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
@@ -35,28 +33,13 @@ use ValueError;
  */
 final class Steps
 {
-    private const MAX_NAME = 256;
-
-    /** @var array<string, true> the names that this attempt has gone past */
-    private array $passed = [];
-
-    /** The name of the step whose work runs. */
-    private ?string $running = null;
-
-    private ?Suspended $suspended = null;
-
-    /** @var array<string, Throwable> the steps whose work is done and can never be kept, with the reasons */
-    private array $unkeepable = [];
-
-    /** @var list<StepFailed|ChildrenFailed> those that each further attempt would throw too */
-    private array $verdicts = [];
-
-    private ?Watch $transactions = null;
+    private readonly Passage $passage;
     private ?Dispatcher $dispatcher = null;
 
     /** @internal */
     public function __construct(private readonly Journal $journal)
     {
+        $this->passage = new Passage($journal);
     }
 
     /**
@@ -71,24 +54,7 @@ final class Steps
      */
     public function step(string $name, callable $work): mixed
     {
-        $isDone = false;
-        $encoded = function () use ($name, $work, &$isDone): string {
-            $result = $this->perform($name, $work);
-            $isDone = true;
-
-            return $result;
-        };
-
-        try {
-            return Value::decode($this->pass('step', $name, fn (): string => $this->journal->step($name, $encoded)));
-        } catch (StepException | ValueError $e) {
-            $isForGood = $e instanceof ValueError || in_array($e->getCode(), [Code::TOO_LARGE, Code::UNKNOWN_QUEUE]);
-            if ($isDone && $isForGood) {
-                $this->unkeepable[$name] = $e;
-            }
-
-            throw $e;
-        }
+        return $this->passage->step($name, $work);
     }
 
     /**
@@ -109,29 +75,7 @@ final class Steps
         int|float|array $backoff = 0,
         ?callable $when = null,
     ): mixed {
-        $plan = new Tries($name, $this->journal->jobId(), $tries, $backoff);
-        $noted = static function () use ($work, &$thrown): mixed {
-            try {
-                return $work();
-            } catch (Throwable $e) {
-                throw $thrown = $e;
-            }
-        };
-
-        for ($try = 1; !$this->hasFinished($name); $try++) {
-            if (!$this->hasFinished($plan->recordOf($try))) {
-                try {
-                    return $this->step($name, $noted);
-                } catch (Throwable $e) {
-                    if ($e !== $thrown || !$this->mayTryAgain($e) || ($when && !$when($e))) {
-                        throw $e;
-                    }
-                }
-            }
-            $this->backOff($plan, $try, $thrown);
-        }
-
-        return $this->step($name, $work);
+        return (new Tries($this->passage, $name, $tries, $backoff))->run($work, $when);
     }
 
     /**
@@ -153,9 +97,9 @@ final class Steps
         $seconds = $timeout === null ? null : self::seconds($name, $timeout);
         $fan = new FanOut($name, $children, $seconds, $this->dispatcher ?? new PlainDispatcher());
         try {
-            return $this->pass('children', $name, fn (): array => $this->journal->all($fan));
+            return $this->passage->pass('children', $name, fn (): array => $this->journal->all($fan));
         } catch (ChildrenFailed $e) {
-            $this->giveUp($e);
+            $this->passage->giveUp($e);
         }
     }
 
@@ -168,8 +112,7 @@ final class Steps
      */
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
     {
-        $seconds = self::seconds($name, $until);
-        $this->pass('sleep', $name, fn () => $this->journal->sleep($name, $seconds));
+        $this->passage->sleep($name, self::seconds($name, $until));
     }
 
     /**
@@ -182,7 +125,7 @@ final class Steps
     public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout = null): mixed
     {
         $seconds = $timeout === null ? null : self::seconds($name, $timeout);
-        $value = $this->pass('signal', $name, fn (): ?string => $this->journal->waitFor($name, $seconds));
+        $value = $this->passage->pass('signal', $name, fn (): ?string => $this->journal->waitFor($name, $seconds));
 
         return Value::decode($value ?? 'null');
     }
@@ -200,7 +143,7 @@ final class Steps
     /** Why the attempt is over, even if its handler has caught that. Null: it is not, and has to settle its job. */
     public function suspension(): ?Suspended
     {
-        return $this->suspended;
+        return $this->passage->suspension();
     }
 
     /**
@@ -209,7 +152,7 @@ final class Steps
      */
     public function forbidsRetry(Throwable $e): bool
     {
-        return in_array($e, $this->verdicts, true) || ($this->unkeepable !== [] && !$e instanceof Suspended);
+        return $this->passage->forbidsRetry($e);
     }
 
     /**
@@ -225,7 +168,7 @@ final class Steps
     /** @internal */
     public function refuseWithin(?Watch $transactions): self
     {
-        $this->transactions = $transactions;
+        $this->passage->transactions = $transactions;
 
         return $this;
     }
@@ -245,130 +188,7 @@ final class Steps
      */
     public function refuseResult(string $name, string $why): never
     {
-        $this->unkeepable[$name] = new LogicException("step \"$name\" $why.");
-
-        throw $this->unkeepable[$name];
-    }
-
-    private function hasFinished(string $step): bool
-    {
-        $this->check($step);
-        try {
-            return $this->journal->hasEnded('step', $step);
-        } catch (Suspended $e) {
-            throw $this->suspended = $e;
-        }
-    }
-
-    private function mayTryAgain(Throwable $e): bool
-    {
-        return !$e instanceof Suspended && !$e instanceof TimedOut && !$this->forbidsRetry($e);
-    }
-
-    /**
-     * Returns only if the next try is due.
-     *
-     * @param Throwable|null $e null if this try has failed in an earlier attempt
-     */
-    private function backOff(Tries $plan, int $try, ?Throwable $e): void
-    {
-        $record = $plan->recordOf($try);
-        $describe = static fn (): string => Tries::describe($e);
-        $error = $this->pass('step', $record, fn (): string => $this->journal->step($record, $describe));
-        if ($try >= $plan->count) {
-            $this->giveUp(new StepFailed($plan->step, Value::decode($error), $e));
-        }
-
-        $this->sleep($plan->sleepAfter($try), $plan->secondsAfter($try));
-    }
-
-    private function giveUp(StepFailed|ChildrenFailed $verdict): never
-    {
-        $this->passed[$verdict->step] = true;
-        $this->verdicts[] = $verdict;
-
-        throw $verdict;
-    }
-
-    /** Does the work of a step, and returns its result as JSON. No transaction outlasts it. */
-    private function perform(string $name, callable $work): string
-    {
-        try {
-            $result = $work();
-        } finally {
-            $open = $this->transactions?->rollBack();
-        }
-
-        if ($open) {
-            $this->refuseResult($name, "left a transaction open on [$open[0]]: rolled back. Commit it inside the step");
-        }
-
-        try {
-            return Value::encode($result);
-        } catch (JsonException $e) {
-            $why = "step \"$name\": its result is not fit for JSON: {$e->getMessage()}";
-
-            throw $this->unkeepable[$name] = new StepException($why, 0, $e);
-        }
-    }
-
-    /**
-     * @template T
-     *
-     * @param 'step'|'sleep'|'signal'|'children' $kind
-     * @param callable(): T                      $ask
-     *
-     * @return T
-     */
-    private function pass(string $kind, string $name, callable $ask): mixed
-    {
-        $this->check($name);
-        if ($kind !== 'step' && $this->unkeepable !== []) { // that step would run again after the sleep
-            throw reset($this->unkeepable);
-        }
-
-        $this->running = $name;
-        try {
-            $this->refuseTransaction($kind, $name);
-            $answer = $ask();
-        } catch (Suspended $e) {
-            throw $this->suspended = $e;
-        } finally {
-            $this->running = null;
-        }
-
-        unset($this->unkeepable[$name]);
-        $this->passed[$name] = true; // only now, so that a handler may try a step again that has thrown
-
-        return $answer;
-    }
-
-    /** A rollback would undo the writes of a step that is kept. A sleep or a wait would never reach the commit. */
-    private function refuseTransaction(string $kind, string $name): void
-    {
-        $open = $this->transactions?->open();
-        if ($open && ($kind === 'children' || !$this->journal->hasEnded($kind, $name))) { // children may run again
-            throw new LogicException(
-                "$kind \"$name\" is within a transaction on [$open[0]]: end that first, or put it inside a step",
-            );
-        }
-    }
-
-    private function check(string $name): void
-    {
-        if ($this->suspended) {
-            throw $this->suspended;
-        }
-        if ($name === '' || strlen($name) > self::MAX_NAME || !preg_match('//u', $name)) {
-            throw new ValueError('the name of a step must be 1 to ' . self::MAX_NAME . ' bytes of UTF-8');
-        }
-        if ($this->running !== null) {
-            throw new LogicException("\"$name\" is within the step \"$this->running\": put it before or after that");
-        }
-        if (isset($this->passed[$name])) {
-            throw new LogicException("the name \"$name\" is used twice in one job: in a loop, add the item's id to it. "
-                . 'A job can wait for each signal only once.');
-        }
+        $this->passage->refuseResult($name, $why);
     }
 
     private static function seconds(string $name, DateTimeInterface|DateInterval|int|float $until): float

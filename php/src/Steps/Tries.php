@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Steps;
 
 use Pogod\Node\Limits;
+use Pogod\Remote\TimedOut;
 use Throwable;
 use ValueError;
 
@@ -27,9 +28,9 @@ final class Tries
 
     /** @param int|float|array<int|float> $backoff */
     public function __construct(
-        public readonly string $step,
-        private readonly string $job,
-        public readonly int $count,
+        private readonly Passage $passage,
+        private readonly string $step,
+        private readonly int $count,
         int|float|array $backoff,
     ) {
         if ($count < 1 || $count > self::MOST) {
@@ -60,26 +61,72 @@ final class Tries
         return array_filter($steps, static fn (int|string $name): bool => !self::isRecord($name), ARRAY_FILTER_USE_KEY);
     }
 
+    /** See Steps::tryStep(). */
+    public function run(callable $work, ?callable $when): mixed
+    {
+        $thrown = null; // only the work's own exceptions count, and no refusal of the step
+        $noted = static function () use ($work, &$thrown): mixed {
+            try {
+                return $work();
+            } catch (Throwable $e) {
+                throw $thrown = $e;
+            }
+        };
+
+        for ($try = 1; !$this->passage->hasFinished($this->step); $try++) {
+            if (!$this->passage->hasFinished($this->recordOf($try))) {
+                try {
+                    return $this->passage->step($this->step, $noted);
+                } catch (Throwable $e) {
+                    if ($e !== $thrown || $this->endsAttempt($e) || ($when && !$when($e))) {
+                        throw $e;
+                    }
+                }
+            }
+            $this->backOff($try, $thrown);
+        }
+
+        return $this->passage->step($this->step, $work);
+    }
+
+    private function endsAttempt(Throwable $e): bool
+    {
+        return $e instanceof Suspended || $e instanceof TimedOut || $this->passage->forbidsRetry($e);
+    }
+
+    /**
+     * Returns only if the next try is due.
+     *
+     * @param Throwable|null $e null if this try has failed in an earlier attempt
+     */
+    private function backOff(int $try, ?Throwable $e): void
+    {
+        $record = $this->recordOf($try);
+        $keep = fn (): string => $this->passage->journal->step($record, static fn (): string => self::describe($e));
+        $error = $this->passage->pass('step', $record, $keep);
+        if ($try >= $this->count) {
+            $this->passage->giveUp(new StepFailed($this->step, Value::decode($error), $e));
+        }
+
+        $seconds = $this->backoff[min($try, count($this->backoff)) - 1];
+        $this->passage->sleep($this->nameOf("back-off $try"), (float) $seconds);
+    }
+
+    private function recordOf(int $try): string
+    {
+        return $this->nameOf("try $try") . ' failed';
+    }
+
+    private function nameOf(string $what): string
+    {
+        return Limits::name($this->step, self::MOST_NAME_BYTES) . ": $what of job {$this->passage->journal->jobId()}";
+    }
+
     /** The JSON of a record. */
-    public static function describe(Throwable $e): string
+    private static function describe(Throwable $e): string
     {
         $text = substr(get_debug_type($e) . ": {$e->getMessage()}", 0, self::MOST_ERROR_BYTES);
 
         return json_encode($text, JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_UNICODE | JSON_UNESCAPED_SLASHES);
-    }
-
-    public function recordOf(int $try): string
-    {
-        return Limits::name($this->step, self::MOST_NAME_BYTES) . ": try $try of job $this->job failed";
-    }
-
-    public function sleepAfter(int $try): string
-    {
-        return Limits::name($this->step, self::MOST_NAME_BYTES) . ": back-off $try of job $this->job";
-    }
-
-    public function secondsAfter(int $try): float
-    {
-        return (float) $this->backoff[min($try, count($this->backoff)) - 1];
     }
 }
