@@ -27,7 +27,7 @@ final class FanOut
     /** The call, for a message. */
     public readonly string $what;
 
-    /** @param iterable<mixed>|Closure(): iterable<mixed> $given */
+    /** @param iterable<mixed>|Closure(): mixed $given */
     public function __construct(
         public readonly string $name,
         private readonly iterable|Closure $given,
@@ -44,8 +44,13 @@ final class FanOut
      */
     public function children(): array
     {
+        $given = $this->given instanceof Closure ? ($this->given)() : $this->given;
+        if (!is_iterable($given)) {
+            throw new ValueError("$this->what: the closure must return them, and returns " . get_debug_type($given));
+        }
+
         $children = [];
-        foreach ($this->given instanceof Closure ? ($this->given)() : $this->given as $key => $child) {
+        foreach ($given as $key => $child) {
             $this->checkKey($key, $children);
             $refusal = $this->dispatcher->refusalOf($child);
             if ($refusal !== null) {
@@ -96,7 +101,9 @@ final class FanOut
 
             $jobs = $step->countHeld() - $before;
             if ($jobs !== 1) {
-                throw new StepException("$this->what: child \"$key\" must become one job of pogod, and has become $jobs");
+                $why = "must become one job of pogod, and has become $jobs";
+
+                throw new StepException("$this->what: child \"$key\" $why");
             }
         }
     }
