@@ -89,6 +89,17 @@ final class NodeQueue
         }
     }
 
+    /** Whether a job of any queue has a parent. */
+    public function isChild(string $queue, string $id): bool
+    {
+        $job = $this->node->jobForApp($queue, $id);
+        if ($job->lacksJob()) { // a node that lacks the route has no children
+            return false;
+        }
+
+        return isset($job->expect("read job $id of $queue", RuntimeException::class)['parent']);
+    }
+
     /** Deletes a job of any queue, unless it is gone. False: it has run meanwhile. */
     public function delete(string $queue, string $id): bool
     {

@@ -153,6 +153,9 @@ final class Out implements Direction
                 if ($listed['step_count'] > 0 || $listed['awaits'] !== null) {
                     throw new Unfit('it has steps, which only pogod can run');
                 }
+                if ($this->isChild($listed)) {
+                    throw new Unfit('it is a child, whose parent needs it in pogod');
+                }
                 $dueAt = $listed['state'] === 'delayed' ? (new DateTimeImmutable($listed['due_at']))->format('U.u') : 0;
                 $jobs[$index] = new MovedJob($listed['id'], $this->route->payloads->export($listed), (float) $dueAt);
             } catch (Unfit $e) {
@@ -161,5 +164,13 @@ final class Out implements Direction
         }
 
         return $jobs;
+    }
+
+    /** @param array<string, mixed> $listed it may stand for a failed child, which its parent would push again */
+    private function isChild(array $listed): bool
+    {
+        $isChild = fn (array $twin): bool => $this->route->pogod->isChild(...$twin);
+
+        return isset($listed['parent']) || array_filter($this->route->payloads->twinsOf($listed), $isChild) !== [];
     }
 }

@@ -314,14 +314,20 @@ final class Gateway
     /** A job with its `payload` and `steps`, in any state. */
     public function job(string $queue, string $id): Answer
     {
-        $api = $this->http(self::SECONDS_TO_READ);
-        $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id);
-        $answer = $api->forJob(OpenAttempts::runningAt($api))->read("$path/steps", 'id');
+        $answer = $this->jobForApp($queue, $id);
 
         // An older node shows a job only to a reader. Its 404 for the path has no code.
-        $lacksRoute = $answer->says('gone') && $answer->code === Code::UNAVAILABLE;
+        return $answer->says('gone') && $answer->code === Code::UNAVAILABLE
+            ? $this->http(self::SECONDS_TO_READ)->asReader()->read(self::pathOfJob($queue, $id), 'id')
+            : $answer;
+    }
 
-        return $lacksRoute ? $api->asReader()->read($path, 'id') : $answer;
+    /** Is job() with only the application's token. A node that lacks the route says "gone". */
+    public function jobForApp(string $queue, string $id): Answer
+    {
+        $api = $this->http(self::SECONDS_TO_READ);
+
+        return $api->forJob(OpenAttempts::runningAt($api))->read(self::pathOfJob($queue, $id) . '/steps', 'id');
     }
 
     /** For what no native function does. It leads to the node that a push would reach. */
@@ -401,5 +407,10 @@ final class Gateway
     private function locks(): StoreCalls|TiedLocks
     {
         return OpenAttempts::runningAt($this->api)?->locks->through($this->store()) ?? $this->store();
+    }
+
+    private static function pathOfJob(string $queue, string $id): string
+    {
+        return 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id);
     }
 }
