@@ -98,6 +98,24 @@ final class MoveTest extends MoveTestCase
         $this->assertSame(['large 1', 'large 2', 'b', 'large 2'], $this->namesOf($popped));
     }
 
+    public function testChildrenStay(): void
+    {
+        $this->serveBeside('redis');
+        dispatch(new Traveller('parent'));
+        $parent = json_decode(pogo_queue_reserve(['default'], 60));
+        $child = ['queue' => 'default', 'payload' => $parent->payload];
+        $delayed = $child + ['options' => ['delay' => 600]];
+        pogo_queue_push_children('default', $parent->id, 'all', [$child, $child, $delayed]);
+        pogo_queue_join('default', $parent->id, 'all');
+        pogo_queue_fail('default', json_decode(pogo_queue_reserve(['default'], 60))->id);
+        dispatch(new Traveller('no child'));
+
+        [, $said] = $this->move('pogod old');
+        $this->assertStringContainsString('2 of default stay: it is a child', $said);
+        $this->assertStringContainsString('1 of default stay: it has failed, and is a child', $said);
+        $this->assertSame([3, 1, 1], [Queue::size(), count($this->jobs('failed')), Queue::connection('old')->size()]);
+    }
+
     public function testFailedJobsGoOutAndJobsWithStepsStay(): void
     {
         $this->serveBeside('redis');

@@ -72,6 +72,20 @@ final class MoveTest extends TestCase
         $this->assertStringContainsString('and the other doctrine://', $this->move('sync async || :'));
     }
 
+    public function testTheMessageOfAFailedChildStays(): void
+    {
+        $this->serveBeside('sqlite', workers: 1);
+        $this->evaluate('$send("failed", new App\Task("a", ["throw", "throw", "throw"]));');
+        $parent = json_decode(pogo_queue_reserve(['failed'], 60));
+        pogo_queue_push_children('failed', $parent->id, 'all', [['queue' => 'default', 'payload' => $parent->payload]]);
+        pogo_queue_sleep('failed', $parent->id, 'aside', 3600);
+        $this->awaitJobs(1, 'failed');
+        $this->awaitJobs(1, 'ready', 'failed');
+
+        $this->assertStringContainsString('1 of failed stay: it is a child', $this->move('failed old_failed || :'));
+        $this->assertCount(1, $this->jobs('failed'));
+    }
+
     /** SQLite keeps that transaction open, so its own connection still sees the receipt. */
     public function testACommitThatFailsLeavesTheMessagesInPogod(): void
     {

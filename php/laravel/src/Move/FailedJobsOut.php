@@ -58,7 +58,9 @@ final class FailedJobsOut
             }
 
             $job = json_decode($record->payload, true);
-            $reason = $this->reasonToStay($job, $room);
+            $reason = $queue->isChild($queue->name, $id)
+                ? 'is a child, whose parent needs it in pogod'
+                : $this->reasonToStay($job, $room);
             if ($reason !== null) {
                 $tally->stays("it has failed, and $reason", $id);
                 continue;
