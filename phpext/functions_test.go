@@ -61,6 +61,9 @@ pogo_queue_collecting(): bool
 pogo_queue_uncollected(callable $work): mixed
 pogo_queue_sleep(string $queue, string $deliveryId, string $name, float $seconds): string
 pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?float $timeout = NULL): string
+pogo_queue_push_children(string $queue, string $deliveryId, string $name, array $children): string
+pogo_queue_children(string $queue, string $deliveryId, string $name): string
+pogo_queue_join(string $queue, string $deliveryId, string $name, ?float $timeout = NULL): string
 pogo_queue_signal(string $queue, string $jobId, string $name, string $value = 'true'): string
 pogo_queue_signal_key(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
 pogo_queue_restart_failed(string $queue, string $failedId): string

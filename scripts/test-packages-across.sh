@@ -18,6 +18,7 @@ trap 'rm -rf "$work"' EXIT
 
 laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together'
 laravel+='|CacheLocks|WithoutExtension|KeptConnection|ReleasedJobs)Test::|testOlderLevelLeaves|testLargePayloadsArrive'
+laravel+='|testOlderNodeHasTriesButNoChildren'
 symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.

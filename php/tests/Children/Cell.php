@@ -100,7 +100,7 @@ final class Cell
     {
         $this->parent = $this->subject()->parent->id;
         if ($this->childEnd !== 'expired' || $this->parentEnd === 'restored') {
-            $this->await('the sibling has completed', fn (): bool => $this->parent('delayed')?->children->completed > 0);
+            $this->await('the sibling is done', fn (): bool => $this->parent('delayed')?->children->completed > 0);
         }
         while ($this->parentEnd === 'restored' && !$this->table->isRestored) {
             Fiber::suspend();
@@ -167,7 +167,7 @@ final class Cell
     private function child(string $key, string $queue, string $state): object
     {
         $isIt = fn (object $job): bool => ($job->parent->step ?? '') === $this->name && $job->parent->key === $key;
-        $find = fn (): object|false => current(array_filter($this->table->jobs($queue, $state), $isIt));
+        $find = fn (): mixed => current(array_filter($this->table->jobs($queue, $state), $isIt));
 
         return $this->await("the $key is $state", $find);
     }

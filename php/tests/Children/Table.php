@@ -71,10 +71,11 @@ final class Table
     /** @param list<Fiber> $fibers they run until each has ended, or needs the restore */
     private function advance(array $fibers): void
     {
+        $goOn = fn (Fiber $cell): ?string => $cell->isStarted() ? $cell->resume() : $cell->start();
         for ($deadline = time() + 120; time() < $deadline; usleep(50_000)) {
             $this->listed = [];
             $fibers = array_filter($fibers, fn (Fiber $cell): bool => !$cell->isTerminated());
-            $awaited = array_map(fn (Fiber $one): ?string => $one->isStarted() ? $one->resume() : $one->start(), $fibers);
+            $awaited = array_map($goOn, $fibers);
             if (!array_filter($awaited)) {
                 return;
             }
