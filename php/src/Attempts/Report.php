@@ -60,11 +60,17 @@ final class Report
     /** @throws ValueError|LogicException */
     public function setResult(mixed $value): void
     {
+        $this->setEncodedResult(self::encode($value));
+    }
+
+    /** @param string $json from encode() */
+    public function setEncodedResult(string $json): void
+    {
         if ($this->step !== null) {
             throw new LogicException("the job's result is set within the step \"$this->step\", which a later attempt "
                 . 'skips: return the value from the step, and set the result after it');
         }
-        $this->result = self::encode($value);
+        $this->result = $json;
 
         $answer = $this->lease?->report(['result' => $this->result], isUrgent: false);
         if ($answer?->isAccepted() === false) {
