@@ -16,9 +16,10 @@ final class Family
     /**
      * Is the handler of parents and children. Each has two tries and no back-off, and sets what this returns as result.
      *
+     * @param Steps|object                         $steps or a job with its methods
      * @param Closure(string, string, ?int): mixed $child makes a child of its name, its queue, and seconds to expiry
      */
-    public static function handle(string $name, Steps $steps, Closure $child): string
+    public static function handle(string $name, object $steps, Closure $child): string
     {
         [$childEnd, $parentEnd, $timeout, $key] = explode(', ', $name) + [3 => null];
         if ($key === null) {
@@ -59,7 +60,7 @@ final class Family
         }
     }
 
-    private static function runParent(string $cell, Steps $steps, Closure $children, ?int $timeout): void
+    private static function runParent(string $cell, object $steps, Closure $children, ?int $timeout): void
     {
         try {
             self::note($cell, $steps->all($cell, $children, $timeout));
@@ -71,7 +72,7 @@ final class Family
         }
     }
 
-    private static function runChild(string $name, Steps $steps, string $key, string $end): void
+    private static function runChild(string $name, object $steps, string $key, string $end): void
     {
         if (in_array($key, ['subject', 'gate'])) {
             $steps->waitFor('go');
