@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Generator;
+use Pogod\Attempts\Delivery;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Node\CheckedStore;
@@ -96,6 +97,16 @@ final class Node
         return $push->explain($answer)->toException("push to [$push->queue]", PogodException::class);
     }
 
+    public static function refusalOfOutcome(Delivery $delivery, Answer $answer): PogodException
+    {
+        return new PogodException(
+            "pogod did not take the outcome of job $delivery->job of [$delivery->queue], code $answer->code: "
+            . 'its time was up, its node was lost, or the cluster did not answer in time. '
+            . 'The outcome may still take effect, or the job may be delivered again.',
+            $answer->code,
+        );
+    }
+
     /** @return list<array<string, mixed>> the figures of one queue, or of all */
     public static function status(?string $queue = null): array
     {
@@ -118,6 +129,18 @@ final class Node
                 yield $at => $job;
             }
         }
+    }
+
+    /** @return array<string, mixed>|null the job of a delivery, as the node lists it */
+    public static function reservedJob(Delivery $delivery): ?array
+    {
+        foreach (self::jobs($delivery->queue, 'reserved') as $job) {
+            if ($job['id'] === $delivery->job) {
+                return $job;
+            }
+        }
+
+        return null;
     }
 
     private static function newClient(): Client

@@ -39,6 +39,6 @@ trait Reports
     public function result(mixed $value): void
     {
         $job = JobReport::jobOf($this);
-        JobReport::of($job ?? $this)->setResult(Result::toKeep($this, $job, $value));
+        JobReport::of($job ?? $this)->setEncodedResult(Result::toKeep($this, $job, $value));
     }
 }

@@ -8,6 +8,7 @@ use Closure;
 use Illuminate\Queue\Jobs\SyncJob;
 use LogicException;
 use PHPUnit\Framework\Assert;
+use Pogod\Laravel\Children\InlineChild;
 use Pogod\Laravel\Steps\Boundary;
 use Pogod\Laravel\Steps\Handler;
 use Pogod\Laravel\Steps\Key;
@@ -109,7 +110,7 @@ final class StepsFake
     public function handle(object $command, Closure $next): mixed
     {
         $job = $command->job ?? null;
-        if (!$job instanceof SyncJob || !Stepped::isIn($job->payload())) {
+        if (!$job instanceof SyncJob || $job instanceof InlineChild || !Stepped::isIn($job->payload())) {
             return $next($command);
         }
 

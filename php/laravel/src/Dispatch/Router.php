@@ -11,6 +11,7 @@ use Illuminate\Bus\DatabaseBatchRepository;
 use Illuminate\Database\DatabaseTransactionRecord;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Caller;
+use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Covered;
 use Pogod\Laravel\Outbox\OpenTransactions;
@@ -24,10 +25,10 @@ use Pogod\Scopes\Scopes;
 use Pogod\Scopes\TransactionScope;
 
 /**
- * Decides when and how jobs are pushed: all bulks, and single jobs if there is an outbox or a block.
+ * Decides when and how jobs are pushed: all bulks and children, and single jobs if there is an outbox or a block.
  *
  * While a transaction with an outbox is open, a job waits for all open transactions. The one that began first commits
- * last, so only that one can take the job as a row. The job waits for the others in memory.
+ * last, so only that one can take the job as a row. The job waits for the others in memory. A child waits for none.
  *
  * @internal
  */
@@ -43,13 +44,13 @@ final class Router
 
     public static function isNeeded(): bool
     {
-        return Outboxes::areConfigured() || Scopes::holder() instanceof BlockScope;
+        return Outboxes::areConfigured() || Scopes::holder() instanceof BlockScope || JobDispatcher::isPushing();
     }
 
     /** @return class-string<Scope>|null the kind of scope for whose end the job's push waits, if it is made now */
     public static function waitOf(object $job): ?string
     {
-        if (($job->afterCommit ?? null) !== false && Outboxes::inTransaction() !== []) {
+        if (($job->afterCommit ?? null) !== false && Outboxes::inTransaction() !== [] && !JobDispatcher::isPushing()) {
             return TransactionScope::class;
         }
         $holder = Scopes::holder();
@@ -150,7 +151,7 @@ final class Router
     {
         $timing = $dispatches[0]->timing;
         $waitsForNone = $timing === Timing::Unsaid && $this->outboxes === [];
-        if ($waitsForNone || $timing === Timing::BeforeCommit) {
+        if ($waitsForNone || $timing === Timing::BeforeCommit || JobDispatcher::isPushing()) {
             return $push(null);
         }
 

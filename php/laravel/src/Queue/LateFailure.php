@@ -93,17 +93,9 @@ final class LateFailure
     public static function reasonOf(Delivery $delivery): ?string
     {
         $reason = self::reasonIn($delivery->payload);
-        if ($reason === null) {
-            return null;
-        }
+        $job = $reason === null ? null : Node::reservedJob($delivery);
 
-        foreach (Node::jobs($delivery->queue, 'reserved') as $job) {
-            if ($job['id'] === $delivery->job && $job['original_id'] !== $job['id']) {
-                return null;
-            }
-        }
-
-        return $reason;
+        return $job && $job['original_id'] !== $job['id'] ? null : $reason;
     }
 
     /** The payload as the job had it. */

@@ -22,15 +22,12 @@ use Pogod\Laravel\Databases;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Reports\Result;
 use Pogod\Laravel\Steps\JobSteps;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use Pogod\Laravel\Unique\Standby;
-use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Pushes\Push;
 use Pogod\Pushes\Succession;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\OpenAttempts;
@@ -41,8 +38,8 @@ use Throwable;
 /**
  * One delivery of a job. delete(), release(), postpone() and fail() choose its outcome, and settle() reports that.
  *
- * A job with steps is acked or released only when it has returned. So it can still keep a step, and never needs a copy,
- * which would not have its steps.
+ * A job with steps, or a child, is acked or released only when it has returned. So it can still keep a step or set its
+ * result, and never needs a Copy.
  */
 class PogodJob extends Job implements JobContract
 {
@@ -59,6 +56,9 @@ class PogodJob extends Job implements JobContract
 
     /** The outcome that the job has chosen. Only fail() replaces a postponement. */
     private ?Outcome $outcome = null;
+
+    /** Replaces the ack of a child that has thrown: its parent must not take it for completed. */
+    private ?Outcome $failure = null;
 
     private bool $hasCalledFailed = false;
 
@@ -193,8 +193,8 @@ class PogodJob extends Job implements JobContract
 
     public function fire(): void
     {
-        // A listener of JobProcessing may have postponed it, or released it so that its steps are out of reach.
-        if ($this->outcome !== null && ($this->isPostponed() || $this->hasSteps())) {
+        // A listener of JobProcessing may have postponed it, or released it so that it can keep no step or result.
+        if ($this->outcome !== null && ($this->isPostponed() || !$this->mayBeCopied())) {
             return;
         }
 
@@ -204,6 +204,7 @@ class PogodJob extends Job implements JobContract
             $this->phase = Phase::Returned;
             $this->steps?->finish();
         } catch (Throwable $e) {
+            $this->failure = $this->delivery->isChild ? Outcome::fail(Reason::of($e)) : null;
             $this->leaveToWorker();
 
             throw $e;
@@ -238,15 +239,15 @@ class PogodJob extends Job implements JobContract
         }
 
         $seconds = max(0, $this->secondsUntil($delay));
-        $isGone = $this->isDeletedOrReleased() && $this->attempt() === null;
+        $isGone = $this->isDeletedOrReleased() && !$this->holdsOutcome();
         parent::release($delay);
 
         if (!$isGone) {
             $this->choose($this->outcome?->verb === 'release' ? $this->outcome : Outcome::release($seconds));
-        } elseif (!$this->hasSteps()) {
-            Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
+        } elseif ($this->mayBeCopied()) {
+            Node::expect("release job {$this->getJobId()}", Copy::push($this, $this->attempts(), $seconds));
         } elseif ($this->steps === null && $this->isDeleted()) {
-            report("Job {$this->getJobId()} has steps and has ended, so it cannot be released.");
+            report("Job {$this->getJobId()} has ended, and has steps or a parent, so it cannot be released.");
         }
     }
 
@@ -310,17 +311,9 @@ class PogodJob extends Job implements JobContract
     /** @return array{outcome: string, reason: string}|null the attempt before this one, as the node has kept it */
     public function previousAttempt(): ?array
     {
-        if ($this->delivery->attempts === 1) {
-            return null;
-        }
+        $listed = $this->delivery->attempts === 1 ? null : Node::reservedJob($this->delivery);
 
-        foreach (Node::jobs($this->queue, 'reserved') as $job) {
-            if ($job['id'] === $this->getJobId()) {
-                return collect($job['history'])->last(fn (array $attempt) => $attempt['outcome'] !== 'postponed');
-            }
-        }
-
-        return null;
+        return collect($listed['history'] ?? [])->last(fn (array $one): bool => $one['outcome'] !== 'postponed');
     }
 
     protected function resolve($class)
@@ -396,7 +389,7 @@ class PogodJob extends Job implements JobContract
         }
 
         $this->outcome = $outcome;
-        $mayWait = $outcome->verb === 'postpone' || ($this->steps !== null && $outcome->verb !== 'fail');
+        $mayWait = $outcome->verb === 'postpone' || ($this->holdsOutcome() && $outcome->verb !== 'fail');
 
         return ($mayWait && $this->phase === Phase::Running) || $this->settle();
     }
@@ -406,10 +399,9 @@ class PogodJob extends Job implements JobContract
         $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
 
         // A job that is done, or that a listener has deleted before its start, has not failed: nobody is to retry it.
-        // A late record is a copy, whose retry would do all steps again.
         $isLate = !$this->hasCalledFailed && !in_array($this->attempt->verb(), [null, 'fail'], true);
         $isDone = $this->isDeleted() && ($this->phase === Phase::Delivered || $this->phase === Phase::Returned);
-        if ($isLate && !$isRecorded && !$isDone && !$this->hasSteps()) {
+        if ($isLate && !$isRecorded && !$isDone && $this->mayBeCopied()) {
             rescue(fn () => LateFailure::recordAnywhere($this, $cause));
         }
         if ($isRecorded) {
@@ -426,7 +418,7 @@ class PogodJob extends Job implements JobContract
     /**
      * Reports the outcome. A refusal is not thrown: Laravel would take it for an error of the job.
      *
-     * Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused.
+     * Where pogod cannot postpone, a copy takes the job's place. False: none may, or the copy was refused.
      */
     private function settle(): bool
     {
@@ -434,22 +426,18 @@ class PogodJob extends Job implements JobContract
             return true;
         }
 
-        $answer = $this->attempt->end($this->outcome);
-        if ($this->outcome->verb === 'postpone' && $answer->leavesLease()) {
+        $outcome = $this->outcome->verb === 'ack' ? $this->failure ?? $this->outcome : $this->outcome;
+        $answer = $this->attempt->end($outcome);
+        if ($this->isPostponed() && $answer->leavesLease()) {
             $seconds = $this->outcome->wholeSeconds();
-            if ($this->hasSteps() || !$this->pushCopy($this->attempts() - 1, $seconds)->isAccepted()) {
+            if (!$this->mayBeCopied() || !Copy::push($this, $this->attempts() - 1, $seconds)->isAccepted()) {
                 return false;
             }
             $answer = $this->attempt->end(Outcome::ack());
         }
 
         if ($answer->code !== Code::ACCEPTED) {
-            report(new PogodException(
-                "pogod did not take the outcome of job {$this->getJobId()} of [$this->queue], code $answer->code: "
-                . 'its time was up, its node was lost, or the cluster did not answer in time. '
-                . 'The outcome may still take effect, or the job may be delivered again.',
-                $answer->code,
-            ));
+            report(Node::refusalOfOutcome($this->delivery, $answer));
         }
 
         return true;
@@ -484,13 +472,14 @@ class PogodJob extends Job implements JobContract
         return rescue(fn () => Stepped::isIn($this->payload()), false, report: false);
     }
 
-    private function pushCopy(int $attempts, int $delay): Answer
+    private function mayBeCopied(): bool
     {
-        $changes = ['attempts' => $attempts] + ($this->isRetried() ? ['retryUntil' => $this->retryUntil()] : []);
-        $copy = json_encode($changes + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
-        $options = ['delay' => $delay, 'group' => $this->group()] + Options::of($copy, $this->connectionName);
+        return !$this->delivery->isChild && !$this->hasSteps();
+    }
 
-        return Node::sender()->pushPastBlock(new Push($this->queue, $copy, $options));
+    private function holdsOutcome(): bool
+    {
+        return $this->phase === Phase::Running && ($this->steps !== null || $this->delivery->isChild);
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */

@@ -14,6 +14,7 @@ use Illuminate\Queue\Queue;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
 use Pogod\Attempts\Source;
+use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Databases;
 use Pogod\Laravel\Dispatch\BulkGate;
 use Pogod\Laravel\Dispatch\Dispatch;
@@ -211,7 +212,11 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             $payload[Group::KEY] = $group;
         }
 
-        return $payload + array_filter(['tags' => Tags::of($job), Key::MEMBER => Key::of($job)]);
+        return $payload + array_filter([
+            'tags' => Tags::of($job),
+            Key::MEMBER => Key::of($job),
+            JobDispatcher::MEMBER => JobDispatcher::isPushing(),
+        ]);
     }
 
     /** Tracers make a span of each push(), later() and pushRaw(). As with Redis, only push() calls another of them. */

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Console\RetryCommand as LaravelCommand;
+use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
@@ -38,8 +39,9 @@ final class RetryCommand extends LaravelCommand
     /** @param stdClass $job */
     protected function retryJob(mixed $job): void
     {
-        if (Connector::drives($job->connection) && Stepped::isIn(json_decode($job->payload, true))) {
-            $this->retryWithSteps($job);
+        $payload = Connector::drives($job->connection) ? json_decode($job->payload, true) : null;
+        if (Stepped::isIn($payload) || isset($payload[JobDispatcher::MEMBER])) {
+            $this->retryOnNode($job);
 
             return;
         }
@@ -51,7 +53,7 @@ final class RetryCommand extends LaravelCommand
     }
 
     /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
-    private function retryWithSteps(stdClass $record): void
+    private function retryOnNode(stdClass $record): void
     {
         $id = $this->laravel['queue.failer'] instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
         $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
@@ -61,6 +63,12 @@ final class RetryCommand extends LaravelCommand
             $failed->retry($this->option('from-start'));
         } elseif ($this->option('from-start')) {
             $this->pushCopy($record);
+        } elseif (isset(json_decode($record->payload, true)[JobDispatcher::MEMBER])) {
+            $why = $failed ? 'a listener has changed its payload' : 'it was retried with its parent, or deleted';
+
+            throw new RuntimeException(
+                "Job $id is not retried: $why. Its parent would not know a copy. To push one, add --from-start.",
+            );
         } elseif ($failed) {
             FailedJob::refuseCopy($record->queue, RawPayload::outline($record->payload));
             $this->pushCopy($record);

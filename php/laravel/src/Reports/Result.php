@@ -27,8 +27,12 @@ final class Result
     /** Laravel's encryption makes 16 bytes of 9, and that must fit into 1 MiB. */
     private const MOST_BYTES_TO_ENCRYPT = 512 << 10;
 
-    /** @param object|null $job the driver's */
-    public static function toKeep(object $handler, ?object $job, mixed $value): mixed
+    /**
+     * @param object|null $job the driver's
+     *
+     * @return string JSON
+     */
+    public static function toKeep(object $handler, ?object $job, mixed $value): string
     {
         $json = Report::encode($value);
 
@@ -37,7 +41,7 @@ final class Result
         $isSecret = $handler instanceof ShouldBeEncrypted
             || ($job instanceof PogodJob && RawPayload::isEncrypted($job->payload()));
         if (!$isSecret && !$isAmbiguous) {
-            return $value;
+            return $json;
         }
 
         if (strlen($json) > self::MOST_BYTES_TO_ENCRYPT) {
@@ -45,7 +49,17 @@ final class Result
                 . ' bytes as JSON, and may have 512 KiB: store it, and give its path');
         }
 
-        return $job instanceof PogodJob ? [self::ENCRYPTED => Crypt::encrypt($json, serialize: false)] : $value;
+        return $job instanceof PogodJob
+            ? Report::encode([self::ENCRYPTED => Crypt::encrypt($json, serialize: false)])
+            : $json;
+    }
+
+    /** The result for a decoded value that pogod has kept, encrypted or not. */
+    public static function decrypt(mixed $kept): mixed
+    {
+        $isEncrypted = is_array($kept) && array_keys($kept) === [self::ENCRYPTED];
+
+        return $isEncrypted ? Value::decode(Crypt::decrypt($kept[self::ENCRYPTED], unserialize: false)) : $kept;
     }
 
     /** For a job that is acked although it is not done. Its handle must not say `completed`. */
@@ -60,16 +74,12 @@ final class Result
     public static function open(JobStatus $status): JobStatus
     {
         $kept = $status->result;
-        $members = is_array($kept) ? array_keys($kept) : [];
-        if ($members === [self::ENCRYPTED]) {
-            return $status->withResult(Value::decode(Crypt::decrypt($kept[self::ENCRYPTED], unserialize: false)));
-        }
-        if ($members === [self::STATE_MEMBER]) {
+        if (is_array($kept) && array_keys($kept) === [self::STATE_MEMBER]) {
             [$state, $error] = $kept[self::STATE_MEMBER];
 
             return new JobStatus($state, $status->progress, error: $error, attempts: $status->attempts);
         }
 
-        return $status;
+        return $status->withResult(self::decrypt($kept));
     }
 }

@@ -26,6 +26,8 @@ use Pogod\Steps\Kept;
  * So each lock is noted in pogod's store until the result is kept. If the step is cut off, the next attempt frees them.
  * In doubt a lock is freed: that may let a second job in, but loses none.
  *
+ * The notes of all() stay until the parent goes on, because a child that is cancelled cannot free its own lock.
+ *
  * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: string}
  *
  * @internal
@@ -52,7 +54,9 @@ final class ChildLocks
     {
         $this->freeAll();
         $step->attach($this);
-        $step->onKept(fn () => rescue($this->notes->clear(...)));
+        if ($step->kind === 'step') {
+            $step->onKept(fn () => rescue($this->notes->clear(...)));
+        }
         $step->onDropped(fn () => rescue($this->freeAll(...)));
     }
 

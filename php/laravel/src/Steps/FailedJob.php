@@ -11,8 +11,8 @@ use Pogod\Laravel\Queue\Group;
 use RuntimeException;
 
 /**
- * A failed job with HasSteps, as pogod keeps it. Only the node can retry it with its steps. A copy of its payload,
- * which is how Laravel retries, would do them all again.
+ * A failed job, as pogod keeps it. Only the node can retry it with its steps and its parent. A copy of its payload,
+ * which is how Laravel retries, has neither.
  *
  * @internal
  */

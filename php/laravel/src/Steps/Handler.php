@@ -4,9 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Steps;
 
+use Closure;
 use DateInterval;
 use DateTimeInterface;
 use Illuminate\Broadcasting\PendingBroadcast;
+use Illuminate\Contracts\Debug\ExceptionHandler;
 use Illuminate\Contracts\Mail\Mailable;
 use Illuminate\Contracts\Queue\Job;
 use Illuminate\Foundation\Bus\PendingDispatch;
@@ -16,6 +18,7 @@ use Illuminate\Queue\Jobs\SyncJob;
 use Illuminate\Support\Facades\Log;
 use Pogod\Attempts\Report;
 use Pogod\Laravel\Caller;
+use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\Postponement;
 use Pogod\Laravel\Reports\JobReport;
@@ -26,6 +29,7 @@ use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\InlineJournal;
 use Pogod\Steps\Kept;
 use Pogod\Steps\StepException;
+use Throwable;
 use WeakMap;
 
 /**
@@ -92,14 +96,39 @@ final class Handler
     /** @param callable(): mixed $work */
     public function step(string $name, callable $work): mixed
     {
-        $kept = $this->steps->step($name, static function () use ($work): mixed {
-            $result = $work();
+        return EncryptedResults::open($this->job, $this->steps->step($name, self::dispatching($work)));
+    }
 
-            // These do their work in their destructor, as this function returns.
-            return $result instanceof PendingDispatch || $result instanceof PendingBroadcast ? null : $result;
-        });
+    /** @param int|float|list<int|float> $backoff */
+    public function tryStep(string $name, callable $work, int $tries, int|float|array $backoff, ?callable $when): mixed
+    {
+        $absorbs = static function (Throwable $e) use ($when): bool {
+            $isAbsorbed = $when === null || $when($e);
+            if ($isAbsorbed && app()->bound(ExceptionHandler::class)) {
+                report($e);
+            }
+
+            return $isAbsorbed;
+        };
+        $kept = $this->steps->tryStep($name, self::dispatching($work), $tries, $backoff, $absorbs);
 
         return EncryptedResults::open($this->job, $kept);
+    }
+
+    /**
+     * @param iterable<mixed>|Closure(): iterable<mixed> $children
+     *
+     * @return array<array-key, mixed>
+     */
+    public function all(
+        string $name,
+        iterable|Closure $children,
+        DateTimeInterface|DateInterval|int|float|null $timeout,
+    ): array {
+        $isOnPogod = $this->job instanceof PogodJob && $this->job->attempt()?->steps() === $this->steps;
+        $this->steps->dispatchWith(new JobDispatcher($isOnPogod));
+
+        return $this->steps->all($name, $children, $timeout === null ? null : self::seconds($timeout));
     }
 
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
@@ -116,6 +145,16 @@ final class Handler
     public function finished(): array
     {
         return array_map(fn (mixed $kept) => EncryptedResults::open($this->job, $kept), $this->steps->finished());
+    }
+
+    /** What dispatch() and broadcast() return does its work in its destructor, which must run within the step. */
+    private static function dispatching(callable $work): Closure
+    {
+        return static function () use ($work): mixed {
+            $result = $work();
+
+            return $result instanceof PendingDispatch || $result instanceof PendingBroadcast ? null : $result;
+        };
     }
 
     private static function kept(object $handler, PogodJob $job): Steps

@@ -8,14 +8,17 @@ use Closure;
 use Illuminate\Support\Facades\Log;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
+use Pogod\Children\FanOut;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Node\Answer;
 use Pogod\Scopes\Scopes;
 use Pogod\Scopes\StepScope;
 use Pogod\Steps;
+use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\DeferringJournal;
 use Pogod\Steps\Kept;
 use Pogod\Steps\Suspended;
+use Pogod\Steps\Tries;
 use Pogod\Transactions\Watch;
 use Throwable;
 
@@ -70,6 +73,20 @@ final class JobSteps extends DeferringJournal
         });
     }
 
+    public function all(FanOut $fan): array
+    {
+        try {
+            $results = $this->ask(fn (): array => parent::all($fan));
+        } catch (ChildrenFailed $e) {
+            rescue($this->locks->freeAll(...));
+
+            throw $e;
+        }
+        rescue($this->locks->freeAll(...));
+
+        return $results;
+    }
+
     public function hasEnded(string $kind, string $name): bool
     {
         return $this->ask(fn (): bool => parent::hasEnded($kind, $name));
@@ -85,7 +102,7 @@ final class JobSteps extends DeferringJournal
         return array_filter(array_column($steps, 'attempt')) !== [];
     }
 
-    /** Fails the job for a step that no attempt can keep. */
+    /** Fails the job for an exception that each further attempt would throw too. */
     public function failIfHopeless(Throwable $e): void
     {
         if ($this->steps->forbidsRetry($e) && !$this->job->hasFailed()) {
@@ -150,7 +167,7 @@ final class JobSteps extends DeferringJournal
         }
         rescue(fn () => $this->children->noteKeyed($step)); // an error must not make the step's work run again
 
-        return EncryptedResults::seal($this->job, $result);
+        return Tries::isRecord($step->name) ? $result : EncryptedResults::seal($this->job, $result);
     }
 
     protected function suspend(string $kind, string $name, Outcome $outcome): ?string

@@ -9,6 +9,7 @@ use Illuminate\Cache\Lock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
 use Pogod\Laravel\Cache\PogodLock;
+use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\OpenTransactions;
@@ -241,7 +242,7 @@ final class UniqueClaim
         // Two jobs of this process that wait for the same end are stored or undone together.
         $isTwin = isset(self::$provisional[$holder]) && self::$provisional[$holder] === $this->wait;
         $store = UniqueLocks::nameOf($this->cache);
-        if ($isTwin || $store === null) {
+        if ($isTwin || $store === null || JobDispatcher::isPushing()) { // a worker may drop a standby, but no child
             return false;
         }
         if (!$provisional->addStandby()) {

@@ -12,7 +12,7 @@ use Pogod\Tests\Server;
 /** The tests of a class share a node without workers. Each has an application of its own, and its own default queue. */
 abstract class OutboxTestCase extends TestCase
 {
-    private static Project $home;
+    protected static Project $home;
     private static Server $node;
 
     protected string $queue;
