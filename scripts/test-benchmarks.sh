@@ -14,7 +14,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The longest come first. Each often waits, so more run at once than there are cores.
 parts=(peers_three laravel peers_one laravel_cluster symfony php peers_events web laravel_locks laravel_outbox
-	laravel_pages symfony_outbox laravel_remote laravel_slow_disk laravel_move go)
+	laravel_pages symfony_outbox laravel_remote laravel_slow_disk laravel_move laravel_children go)
 at_once=4
 
 programs=$PWD/bin/benchmarks
@@ -48,6 +48,7 @@ part_laravel_pages() { measure '[0-9] pages/s' scripts/test-laravel.sh bench-pag
 part_laravel_locks() { measure '[0-9] locks/s' scripts/test-laravel.sh bench-locks 1 0.02; }
 part_laravel_outbox() { measure 'p50 +[1-9]' scripts/test-laravel.sh bench-outbox 1 2; }
 part_laravel_move() { measure 'pogod old: 20 of 20 jobs' scripts/test-laravel.sh bench-move 20 30; }
+part_laravel_children() { measure '[0-9] ms' scripts/test-laravel.sh bench-children 1 1 10; }
 part_symfony() { measure '[0-9] handled/s' scripts/test-symfony.sh bench 1 1 --seconds 0.05 --ways all; }
 part_symfony_outbox() { measure 'together\(\) [0.]*[1-9]' scripts/test-symfony.sh bench-outbox 1 2; }
 part_peers_one() { measure 'side=redis .* ops=[1-9]' "${peers[@]}" -nodes 1 -payload 2048 -other bin/pogod; }

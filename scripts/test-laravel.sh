@@ -13,6 +13,7 @@
 #   scripts/test-laravel.sh bench-locks 5           locks, beside SQLite, MariaDB and Redis
 #   scripts/test-laravel.sh bench-outbox 5          the outbox and together()
 #   scripts/test-laravel.sh bench-move 100000       pogod:move with so many jobs
+#   scripts/test-laravel.sh bench-children 5        all(), beside Bus::batch() on Redis with MariaDB
 #
 # REMOTE_PHP may name another php command for WORKERS=remote.
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
@@ -96,7 +97,7 @@ test_files() {
 	} | awk '!seen[$0]++'
 }
 
-if [[ ${1:-} =~ ^bench(-pages|-locks|-outbox|-move)?$ ]]; then
+if [[ ${1:-} =~ ^bench(-pages|-locks|-outbox|-move|-children)?$ ]]; then
 	PATH+=:$DATABASES/usr/bin # for redis-server
 	run_php "php/laravel/tests/$1.php" "${@:2}"
 	exit
