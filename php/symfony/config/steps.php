@@ -5,8 +5,10 @@ declare(strict_types=1);
 namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 
 use Pogod\Client;
+use Pogod\Symfony\Children\Routing;
 use Pogod\Symfony\Jobs;
 use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Messenger\TransportFactory;
 use Pogod\Symfony\Reports;
 use Pogod\Symfony\Signals;
 use Pogod\Symfony\Steps;
@@ -29,7 +31,20 @@ return static function (ContainerConfigurator $container): void {
         ->args([abstract_arg('the transports'), service(Client::class), service(Running::class)]);
 
     $services->set(Running::class)
-        ->args([true, service(Connections::class)->nullOnInvalid(), service(Unsaved::class)->nullOnInvalid()]);
+        ->args([
+            true,
+            service(Connections::class)->nullOnInvalid(),
+            service(Unsaved::class)->nullOnInvalid(),
+            service(Routing::class),
+            service('logger'),
+        ])
+        ->tag('monolog.logger', ['channel' => 'messenger']);
+    $services->set(Routing::class)->args([
+        service_closure('messenger.routable_message_bus')->nullOnInvalid(),
+        service_closure('messenger.senders_locator')->nullOnInvalid(),
+        service_closure(TransportFactory::class),
+    ]);
+
     $services->set(FailureListener::class)
         ->args([service(Running::class), service(Client::class)])
         ->tag('kernel.event_subscriber');

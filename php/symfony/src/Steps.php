@@ -4,12 +4,18 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony;
 
+use Closure;
 use DateInterval;
 use DateTimeInterface;
+use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\Fake;
+use Pogod\Steps\StepException;
+use Pogod\Steps\StepFailed;
 use Pogod\Symfony\Steps\Running;
 use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Exception\UnrecoverableExceptionInterface;
 use Symfony\Component\Messenger\MessageBusInterface;
+use Throwable;
 
 /**
  * Steps, sleeps and signals for the handler that runs. A handler runs from its top at each attempt, and goes past
@@ -38,6 +44,58 @@ final class Steps
     public function step(string $name, callable $work): mixed
     {
         return $this->running->steps()->step($name, $work);
+    }
+
+    /**
+     * Is step() with tries of its own. After an exception of $work, which is logged, the job sleeps for the back-off.
+     * That is no retry of Messenger. An unrecoverable exception gets no further try.
+     *
+     * @param callable(): mixed                $work
+     * @param int                              $tries   1 to 100
+     * @param int|float|list<int|float>        $backoff seconds before the 2nd, 3rd, ... try; the last repeats
+     * @param (callable(Throwable): bool)|null $when    an exception for which it is false leaves as it does step()
+     *
+     * @throws StepFailed after the last try; Messenger does not retry that
+     */
+    public function tryStep(
+        string $name,
+        callable $work,
+        int $tries = 3,
+        int|float|array $backoff = 0,
+        ?callable $when = null,
+    ): mixed {
+        $spendsTry = function (Throwable $e) use ($name, $when): bool {
+            if ($e instanceof UnrecoverableExceptionInterface || ($when && !$when($e))) {
+                return false;
+            }
+
+            $context = ['step' => $name, 'error' => $e->getMessage(), 'exception' => $e];
+            $this->running->logger?->warning('A try of the step "{step}" has failed: {error}', $context);
+
+            return true;
+        };
+
+        return $this->running->steps()->tryStep($name, $work, $tries, $backoff, $spendsTry);
+    }
+
+    /**
+     * Dispatches messages as child jobs, once, and returns their results by their keys. Until all have ended, the job
+     * waits as in sleep(). Each goes through the default bus, or that of its BusNameStamp, to one transport on pogod.
+     *
+     * @param iterable<object>|Closure(): iterable<object> $children up to 1,000 messages or Envelopes; a closure is
+     *                                                               called only to dispatch them
+     *
+     * @return array<array-key, mixed> what each has given to Reports::result(), or null
+     *
+     * @throws ChildrenFailed if one has failed or was cancelled, or after the time-out; Messenger does not retry that
+     * @throws StepException  if they are refused; then none was pushed
+     */
+    public function all(
+        string $name,
+        iterable|Closure $children,
+        DateTimeInterface|DateInterval|int|float|null $timeout = null,
+    ): array {
+        return $this->running->stepsOfParent()->all($name, $children, $timeout);
     }
 
     /**

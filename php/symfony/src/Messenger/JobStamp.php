@@ -28,6 +28,7 @@ final class JobStamp implements NonSendableStampInterface
      * @param string|null $reason       the exception, once the message has failed
      * @param int         $retries      its count when it failed. A retry has a higher one, unlike a listener's copy.
      * @param bool        $isHandedOver a failure transport gets it that will not say when it is mended
+     * @param bool        $isChild      see Delivery
      */
     public function __construct(
         public readonly string $queue,
@@ -41,6 +42,7 @@ final class JobStamp implements NonSendableStampInterface
         public readonly int $retries = 0,
         public readonly bool $isHandedOver = false,
         public readonly HandlerResults $results = new HandlerResults(),
+        public readonly bool $isChild = false,
     ) {
     }
 

@@ -14,7 +14,7 @@ use Symfony\Component\Messenger\Exception\TransportException;
  * without its slashes. The dashboard can show that as a tree, and hide the secrets in it. Any other payload is a body.
  *
  * A message in a failure transport on pogod is two jobs, which name each other by queue and id: the failed one has
- * `copy`, and the copy has `record`. If the failed one has steps or a handle, the copy has `resumes` instead.
+ * `copy`, and the copy has `record`. If the failed one has steps, a handle or a parent, the copy has `resumes`.
  *
  * `handled` names the handlers that were done when the job went to sleep. It and `resumes` stand for stamps, which not
  * every serializer keeps. `result` is the JSON that a handler has left which is done, while another is not.

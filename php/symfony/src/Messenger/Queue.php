@@ -15,6 +15,7 @@ use Pogod\Pushes\Dropped;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
 use Pogod\Scopes\Scopes;
+use Pogod\Symfony\Children\ChildStamp;
 use Pogod\Symfony\Outbox\Fallback;
 use Pogod\Symfony\Outbox\Store;
 use Pogod\Symfony\Outbox\Stores;
@@ -66,7 +67,7 @@ final class Queue
     {
         $release = $this->deduplication?->releaseOf($envelope);
         $then = static fn (Answer $said) => $said->isAccepted() && !$said->isDuplicate ? null : $release?->__invoke();
-        $store = $this->outboxes?->current();
+        $store = $envelope->last(ChildStamp::class) ? null : $this->outboxes?->current();
         $transaction = $release ? $store?->transaction() : null;
         try {
             if ($transaction) {

@@ -8,6 +8,7 @@ use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
 use Pogod\Node\Code;
+use Pogod\Symfony\Children\ChildStamp;
 use Pogod\Symfony\Steps\FailedJobStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\MessageDecodingFailedException;
@@ -91,7 +92,15 @@ class Transport implements
 
         $payload = Payload::read($job->payload);
         $givenUp = $beyond >= 0 ? "The handler did not finish: {$job->unfinished['reason']}" : null;
-        $stamp = new JobStamp($job->queue, $job->job, $payload, $job->attempt, $job->timeout, $givenUp);
+        $stamp = new JobStamp(
+            $job->queue,
+            $job->job,
+            $payload,
+            $job->attempt,
+            $job->timeout,
+            $givenUp,
+            isChild: $job->isChild,
+        );
         try {
             $envelope = $this->decode($stamp);
         } catch (MessageDecodingFailedException $e) {
@@ -129,13 +138,16 @@ class Transport implements
             $outcome = $hasRun ? Outcome::done() : Outcome::ack(mayLag: true);
             $code = $stamp->attempt->end($outcome)->code;
 
-            return $code === Code::FAILED && $this->queue->deleteUnlessRunning($stamp->job) ? Code::ACCEPTED : $code;
+            // A child that is late runs again. Deleted, it would count as cancelled, and have no result.
+            $mayDelete = $code === Code::FAILED && !$stamp->isChild;
+
+            return $mayDelete && $this->queue->deleteUnlessRunning($stamp->job) ? Code::ACCEPTED : $code;
         });
     }
 
     public function reject(Envelope $envelope): void
     {
-        // A command has deleted the copy of a message with steps or a handle, so its failed job goes too.
+        // A command has deleted a copy that only stands for its failed job, so that job goes too.
         $stamp = JobStamp::of($envelope);
         $failed = $envelope->last(FailedJobStamp::class);
         $isSentAgain = $this->deliveries->sentOn($stamp)->isSentAgain;
@@ -212,7 +224,9 @@ class Transport implements
     private function encode(Envelope $envelope, ?array $record = null): Payload
     {
         $failed = $envelope->last(FailedJobStamp::class);
-        $encoded = $this->serializer->encode($envelope->withoutAll(FailedJobStamp::class)->withoutAll(JobStamp::class));
+        $encoded = $this->serializer->encode(
+            $envelope->withoutAll(FailedJobStamp::class)->withoutAll(JobStamp::class)->withoutAll(ChildStamp::class),
+        );
         $result = $envelope->last(JobStamp::class)?->results->toCarry($envelope->all(HandledStamp::class));
 
         return $failed

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use Pogod\Symfony\Children\ChildStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Middleware\MiddlewareInterface;
@@ -24,7 +25,9 @@ final class DispatchMiddleware implements MiddlewareInterface
 
     public function handle(Envelope $envelope, StackInterface $stack): Envelope
     {
-        return $stack->next()->handle($this->running->isInStep() ? self::fitForStep($envelope) : $envelope, $stack);
+        $isOfStep = $this->running->isInStep() || $envelope->last(ChildStamp::class);
+
+        return $stack->next()->handle($isOfStep ? self::fitForStep($envelope) : $envelope, $stack);
     }
 
     private static function fitForStep(Envelope $envelope): Envelope

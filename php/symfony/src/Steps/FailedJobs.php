@@ -7,7 +7,9 @@ namespace Pogod\Symfony\Steps;
 use Closure;
 use Pogod\Attempts\Attempt;
 use Pogod\Client;
+use Pogod\Node\Answer;
 use Pogod\Node\Code;
+use Pogod\Symfony\Children\FailedChildStamp;
 use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Stamp\HandleStamp;
 use Pogod\Symfony\Stamp\SuspendedStamp;
@@ -28,8 +30,8 @@ use Throwable;
 use WeakMap;
 
 /**
- * A failure transport gets a copy of a message, but its steps and its handle stay with the failed job. So such a copy
- * names that job, and its retry is a retry of the job.
+ * A failure transport gets a copy of a message, but its steps, its handle and its parent stay with the failed job. So
+ * such a copy names that job, and its retry is a retry of the job.
  *
  * @internal
  */
@@ -78,7 +80,7 @@ final class FailedJobs
         $this->stepped[$attempt] = true;
     }
 
-    /** For a message that has failed for good. Null: it has neither steps nor a handle, and its copy can run. */
+    /** For a message that has failed for good. Null: it has no steps, handle or parent, and its copy can run. */
     public function stampFor(Envelope $envelope, JobStamp $stamp): ?FailedJobStamp
     {
         if (!self::isOriginal($envelope, $stamp)) {
@@ -86,7 +88,8 @@ final class FailedJobs
         }
 
         // It may have failed before its first step, or by a crash, of which this process knows nothing.
-        $needsItsJob = $envelope->last(HandleStamp::class)
+        $needsItsJob = $stamp->isChild
+            || $envelope->last(HandleStamp::class)
             || isset($this->stepped[$stamp->attempt])
             || $this->hasHandlerWithSteps($envelope)
             || self::hasKept($stamp);
@@ -101,6 +104,15 @@ final class FailedJobs
         if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class)) {
             return null;
         }
+        if ($envelope->last(FailedChildStamp::class) && $this->isPastRetry($failed)) {
+            $this->logger->warning(
+                'The child job {job} was retried already, or was removed, so its copy is dropped. '
+                . 'If it has not completed, a retry of its parent runs it.',
+                ['job' => $failed->job],
+            );
+
+            return $envelope->with(new SuspendedStamp());
+        }
         if ($this->isAllThatIsLeft($envelope, $failed)) {
             $this->logger->warning('Job {job} is no longer kept, so its copy runs. A retry may have run before.', [
                 'job' => $failed->job,
@@ -114,14 +126,29 @@ final class FailedJobs
         return $envelope->with(new SuspendedStamp());
     }
 
+    /** A refused retry would not tell: the copy is sent while its job still runs. */
+    private function isPastRetry(FailedJobStamp $failed): bool
+    {
+        $answer = ($this->client)()->node()->job($failed->queue, $failed->job);
+
+        return $answer->isAccepted()
+            ? $answer->id !== $failed->job || $answer->fields['state'] === 'completed'
+            : self::isGone($answer);
+    }
+
     /** Whether a message has needed its job only for the handle, and neither that job nor a retry of it is kept. */
     private function isAllThatIsLeft(Envelope $copy, FailedJobStamp $failed): bool
     {
-        if ($copy->last(HandleStamp::class) === null || $this->hasHandlerWithSteps($copy)) {
+        $mayRun = $copy->last(HandleStamp::class) && !$copy->last(FailedChildStamp::class);
+        if (!$mayRun || $this->hasHandlerWithSteps($copy)) {
             return false;
         }
-        $answer = ($this->client)()->node()->job($failed->queue, $failed->job);
 
+        return self::isGone(($this->client)()->node()->job($failed->queue, $failed->job));
+    }
+
+    private static function isGone(Answer $answer): bool
+    {
         return $answer->says('gone') && $answer->code !== Code::UNAVAILABLE; // that is a proxy's 404
     }
 

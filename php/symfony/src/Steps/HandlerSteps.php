@@ -9,6 +9,7 @@ use DateInterval;
 use DateTimeInterface;
 use Generator;
 use LogicException;
+use Pogod\Children\Dispatcher;
 use Pogod\Steps;
 use Pogod\Steps\Suspended;
 use Pogod\Symfony\Transactions\Unsaved;
@@ -54,14 +55,33 @@ final class HandlerSteps implements NonSendableStampInterface
 
     public function step(string $name, callable $work): mixed
     {
-        if ($this->isInTransaction) {
-            throw new UnrecoverableMessageHandlingException(
-                "step \"$name\": doctrine_transaction could roll it back after it is kept. Handle the message on a bus "
-                . 'without that middleware, and call wrapInTransaction() within the step.',
-            );
-        }
+        $this->refuseTransaction("step \"$name\"");
 
         return $this->pass($name, fn (): mixed => $this->steps->step($name, fn (): mixed => $this->work($name, $work)));
+    }
+
+    /** @param int|float|list<int|float> $backoff */
+    public function tryStep(string $name, callable $work, int $tries, int|float|array $backoff, callable $when): mixed
+    {
+        $this->refuseTransaction("step \"$name\"");
+        $checked = fn (): mixed => $this->work($name, $work);
+
+        return $this->pass($name, fn (): mixed => $this->steps->tryStep($name, $checked, $tries, $backoff, $when));
+    }
+
+    /**
+     * @param iterable<object>|Closure(): iterable<object> $children
+     *
+     * @return array<array-key, mixed>
+     */
+    public function all(
+        string $name,
+        iterable|Closure $children,
+        DateTimeInterface|DateInterval|int|float|null $timeout,
+    ): array {
+        $this->refuseTransaction("children \"$name\"");
+
+        return $this->pass($name, fn (): array => $this->steps->all($name, $children, $timeout));
     }
 
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
@@ -83,6 +103,16 @@ final class HandlerSteps implements NonSendableStampInterface
     public function refuseWithin(?Watch $transactions): void
     {
         $this->steps->refuseWithin($transactions);
+    }
+
+    public function dispatchWith(Dispatcher $dispatcher): void
+    {
+        $this->steps->dispatchWith($dispatcher);
+    }
+
+    public function isFaked(): bool
+    {
+        return $this->steps->fakedReport() !== null;
     }
 
     /**
@@ -115,7 +145,7 @@ final class HandlerSteps implements NonSendableStampInterface
     /**
      * Leaves out what only tells of the suspension. An attempt that has lost its job has no say at all.
      *
-     * A step that can never be kept stands alone, because Messenger retries if any other exception allows that.
+     * An exception that forbids a retry stands alone, because Messenger retries if any other exception allows that.
      *
      * @param array<Throwable> $thrown by handler
      *
@@ -173,6 +203,16 @@ final class HandlerSteps implements NonSendableStampInterface
             $this->interrupted[$this->handler] = true;
 
             throw $e;
+        }
+    }
+
+    private function refuseTransaction(string $what): void
+    {
+        if ($this->isInTransaction) {
+            throw new UnrecoverableMessageHandlingException(
+                "$what: doctrine_transaction could roll it back after it is kept. Handle the message on a bus "
+                . 'without that middleware, and call wrapInTransaction() within a step.',
+            );
         }
     }
 

@@ -6,6 +6,8 @@ namespace Pogod\Symfony\Steps;
 
 use Pogod\Steps;
 use Pogod\Steps\InlineJournal;
+use Pogod\Steps\StepException;
+use Pogod\Symfony\Children\ChildStamp;
 use Pogod\Symfony\Stamp\SuspendedStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\HandlerFailedException;
@@ -30,6 +32,12 @@ final class HandlersMiddleware implements MiddlewareInterface
 
     public function handle(Envelope $envelope, StackInterface $stack): Envelope
     {
+        if ($envelope->last(ChildStamp::class)?->isQueued) {
+            $class = get_debug_type($envelope->getMessage());
+
+            throw new StepException("$class cannot be a child: its bus would handle it at once, despite the routing");
+        }
+
         $handle = static fn (): Envelope => $stack->next()->handle($envelope, $stack);
 
         $steps = $envelope->last(HandlerSteps::class);

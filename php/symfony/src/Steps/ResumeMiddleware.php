@@ -9,7 +9,7 @@ use Symfony\Component\Messenger\Middleware\MiddlewareInterface;
 use Symfony\Component\Messenger\Middleware\StackInterface;
 
 /**
- * What an application without steps needs of JobMiddleware, for its messages with a handle.
+ * What an application without steps needs of JobMiddleware, for its messages with a handle or a parent.
  *
  * @internal
  */

@@ -10,9 +10,12 @@ use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Fake;
 use Pogod\Steps\InlineJournal;
 use Pogod\Steps\Kept;
+use Pogod\Symfony\Children\MessageDispatcher;
+use Pogod\Symfony\Children\Routing;
 use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Connections;
 use Pogod\Transactions\Watch;
+use Psr\Log\LoggerInterface;
 
 /**
  * The steps of the messages whose handlers run. Nothing stays of a message after its handlers, so this needs no reset.
@@ -35,6 +38,8 @@ final class Running
         private readonly bool $isOnBuses = true,
         private readonly ?Connections $connections = null,
         private readonly ?Unsaved $unsaved = null,
+        private readonly ?Routing $routing = null,
+        public readonly ?LoggerInterface $logger = null,
     ) {
     }
 
@@ -45,6 +50,16 @@ final class Running
         }
 
         return end($this->stack) ?: new Steps($this->failed ? new ClosedJournal($this->failed) : new InlineJournal());
+    }
+
+    /** Is steps() for a call of all(). */
+    public function stepsOfParent(): HandlerSteps|Steps
+    {
+        $steps = $this->steps();
+        $isQueued = $steps instanceof HandlerSteps && !$steps->isFaked();
+        $steps->dispatchWith(new MessageDispatcher($this->routing, $isQueued));
+
+        return $steps;
     }
 
     /** Calls $handle with these steps, and returns its result. */
