@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Tests\Children;
 
 use Closure;
-use Pogod\Steps;
 use Pogod\Steps\ChildOutcome;
 use Pogod\Steps\ChildrenFailed;
 use RuntimeException;

@@ -96,7 +96,8 @@ final class Table
 
     private function count(string ...$gauges): int
     {
-        $queues = json_decode($this->client->status())->queues;
+        $queues = array_column(json_decode($this->client->status())->queues, null, 'queue');
+        unset($queues['failed']); // the copies in Symfony's failure transport
 
         return array_sum(array_map(fn (string $gauge): int => array_sum(array_column($queues, $gauge)), $gauges));
     }
