@@ -102,7 +102,7 @@ nav:
   - Reference:
       - Promises: docs/reliability.md
       - Codes: docs/codes.md
-      - Steps, signals and children: docs/reference/steps.md
+      - Steps, signals and children: docs/details/steps.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md
       - PHP functions and classes: docs/reference/php.md
