@@ -18,6 +18,7 @@ type Stock struct {
 	WithSteps uint64 // unfinished jobs that have kept a step, a sleep or a signal
 	Awaiting  uint64 // those of them that wait for a signal
 	TimedOut  uint64 // those of these whose wait has passed by now
+	Overdue   uint64 // parents whose wait for their children has passed by now
 	First     []*Job // the first of those with steps, without their payloads
 }
 
@@ -35,8 +36,11 @@ func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock
 			if j.Awaits.Kind == SignalStep {
 				stock.Awaiting++
 			}
-			if j.waitEndsBy(now) {
+			if j.waitEndsBy(SignalStep, now) {
 				stock.TimedOut++
+			}
+			if j.waitEndsBy(ChildrenStep, now) {
+				stock.Overdue++
 			}
 			if len(stock.First) < mostListed {
 				listed := &Job{ID: j.ID, Kept: j.Kept, Awaits: j.Awaits, options: j.options}
@@ -53,15 +57,15 @@ func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock
 	return all, nil
 }
 
-func (j *Job) waitEndsBy(at int64) bool { return j.Awaits.Kind == SignalStep && j.DueAt <= at }
+func (j *Job) waitEndsBy(kind StepKind, at int64) bool { return j.Awaits.Kind == kind && j.DueAt <= at }
 
-// ExtendWaits lets no wait for a signal time out before a time, in unix milliseconds. It is for a data file that no
-// node uses: a pause alone would not keep a wait from timing out, and its signal would then be refused.
+// ExtendWaits lets no wait time out before a time, in unix milliseconds. It is for a data file that no node uses. A pause
+// alone would not keep a wait from timing out, which refuses its signal, or cancels its children.
 func ExtendWaits(s *State, tx *storage.Tx, until int64) error {
 	for _, q := range s.queues.all {
 		var waiting []command.JobID
 		err := eachWithSteps(s, tx, q, func(j *Job) {
-			if j.waitEndsBy(until) {
+			if j.waitEndsBy(SignalStep, until) || j.waitEndsBy(ChildrenStep, until) {
 				waiting = append(waiting, j.ID)
 			}
 		})

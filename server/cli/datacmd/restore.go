@@ -57,8 +57,8 @@ jobs keep their due time. Jobs that were running are ready again, and lose no at
 
 With --paused, the node starts with the backup's queues and schedules paused, so that
 you can delete jobs that must not run twice. "pogod queue resume --all" and
-"pogod cron resume --all" end that. No wait for a signal times out within the next
-24 hours, so that you can send the lost signals again.
+"pogod cron resume --all" end that. No wait for a signal or for children times out
+within 24 hours, so that you can send the lost signals again.
 
 At its first start, the node removes the schedules that its configuration lacks, before
 any can fire. Their jobs are kept. The other schedules continue where they were.

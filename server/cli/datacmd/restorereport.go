@@ -35,6 +35,8 @@ type contents struct {
 	TimedOut  uint64         `json:"timed_out_waits"`  // those of these whose time-out has passed since
 	Jobs      []jobWithSteps `json:"jobs_with_steps"`  // the first of them
 
+	Overdue uint64 `json:"timed_out_parents,omitempty"` // whose wait for their children has passed since
+
 	Runs       []string `json:"unfinished_runs"`       // the names of their schedules
 	CatchingUp []string `json:"catching_up_schedules"` // they have been due since, and make up for late slots
 
@@ -93,6 +95,7 @@ func (c *contents) add(q *queue.Stock) {
 	c.WithSteps += q.WithSteps
 	c.Awaiting += q.Awaiting
 	c.TimedOut += q.TimedOut
+	c.Overdue += q.Overdue
 	if q.Paused {
 		c.PausedQueues = append(c.PausedQueues, q.Name)
 	}
@@ -174,6 +177,10 @@ func (r *restored) loses() []string {
 	}
 	if c.TimedOut > 0 && !r.Paused {
 		all = append(all, "the chance of that for "+view.Counted(c.TimedOut, "wait")+
+			" whose time-out has passed: --paused gives you a day")
+	}
+	if c.Overdue > 0 && !r.Paused {
+		all = append(all, "the open children of "+view.Counted(c.Overdue, "job")+
 			" whose time-out has passed: --paused gives you a day")
 	}
 	if len(c.Outboxes) > 0 {
