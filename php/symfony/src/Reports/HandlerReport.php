@@ -66,8 +66,9 @@ final class HandlerReport implements NonSendableStampInterface
 
     public function setResult(mixed $value): void
     {
-        $this->report->setResult($value);
-        $this->results->note($this->handler, Report::encode($value));
+        $json = Report::encode($value);
+        $this->report->setEncodedResult($json);
+        $this->results->note($this->handler, $json);
     }
 
     private static function ofMessage(Envelope $envelope): ?self
