@@ -1030,7 +1030,7 @@ paths:
       x-roles: [operate, admin]
   /api/v1/jobs/run:
     post:
-      description: The state must be delayed. Their sleeps end early, and their waits for signals time out.
+      description: The state must be delayed. Their sleeps end early, and their waits for signals time out. Jobs that wait for children are skipped.
       operationId: runJobs
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -1966,6 +1966,69 @@ paths:
       tags: [workers]
       x-gives-attached: true
       x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/children:
+    get:
+      operationId: getOffspring
+      parameters:
+        - description: The name of the step.
+          example: resize
+          in: query
+          name: name
+          required: true
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offspring'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say how far the children of a step are, and push nothing
+      tags: [workers]
+      x-roles: [app, read, operate, admin]
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      description: 'Call it in each attempt: only the first call of a name pushes. Unless the stage is `ended`, wait for the children. After a retry of the job, it runs those again that have not completed. It needs feature level 5.'
+      operationId: pushChildren
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              children:
+                - {key: a.jpg, payload: a.jpg, queue: images}
+              name: resize
+            schema: {$ref: '#/components/schemas/FanOut'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offspring'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        "507": {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Push the children of a step, or get their outcomes
+      tags: [workers]
+      x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/deliveries/{delivery}/fail:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -1995,6 +2058,38 @@ paths:
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
       summary: Give a job up
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/join:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      description: It always ends the attempt. The time-out cancels the children that have not ended.
+      operationId: awaitChildren
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {name: resize, timeout: 3600}
+            schema: {$ref: '#/components/schemas/Await'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Suspension'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Let a job wait for the children of a step
       tags: [workers]
       x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/deliveries/{delivery}/postpone:
@@ -2423,7 +2518,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
     post:
-      description: A job with steps keeps them, and goes on at the step that failed.
+      description: A job with steps keeps them, and goes on at the step that failed. Of its children, only the failed and the cancelled ones run again.
       operationId: retryFailed
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -2731,6 +2826,7 @@ paths:
       x-takes-attached: true
   /api/v1/queues/{queue}/jobs/{job}:
     delete:
+      description: That cancels its children that have not ended, and theirs.
       operationId: deleteJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -2773,6 +2869,87 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
+  /api/v1/queues/{queue}/jobs/{job}/children:
+    get:
+      description: For the id of a job that was retried, the answer is about the newest job.
+      operationId: listChildren
+      parameters:
+        - description: The name of the step.
+          example: resize
+          in: query
+          name: name
+          required: true
+          schema: {type: string}
+        - description: Only children in this state.
+          in: query
+          name: state
+          schema:
+            enum: [failed, cancelled, open, completed]
+            type: string
+        - description: The most children in the answer.
+          in: query
+          name: limit
+          schema: {default: 1000, format: int64, maximum: 1000, minimum: 1, type: integer}
+        - description: How many children to skip.
+          in: query
+          name: offset
+          schema: {default: 0, format: int64, minimum: 0, type: integer}
+        - description: Adds their results, which may have 4 MiB in total.
+          in: query
+          name: results
+          schema: {type: boolean}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChildPage'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get the children of a job's step, as they are now
+      tags: [queues]
+      x-roles: [read, operate, admin]
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+  /api/v1/queues/{queue}/jobs/{job}/children/retry:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      description: 'A child stays failed if it has no failed job, or another job has its unique key. Once the wait has ended, the answer is 409: retry the parent then.'
+      operationId: retryChildren
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {name: resize}
+            schema: {$ref: '#/components/schemas/ChildrenRetry'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        "507": {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Retry the failed children for which a job still waits
+      tags: [queues]
+      x-roles: [operate, admin]
   /api/v1/queues/{queue}/jobs/{job}/correct:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2894,7 +3071,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
     post:
-      description: That ends its sleep early, or lets its wait for a signal time out.
+      description: That ends its sleep early, or lets its wait for a signal time out. A job that waits for its children gets 409.
       operationId: runJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -4116,7 +4293,7 @@ components:
       type: object
     Awaited:
       properties:
-        kind: {description: sleep or signal, type: string}
+        kind: {description: 'sleep, signal or children', type: string}
         name: {type: string}
       required: [kind, name]
       type: object
@@ -4198,7 +4375,7 @@ components:
         scanned: {description: jobs that this request has read, format: int64, type: integer}
         since: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
         skipped:
-          description: they had left their state, or another job has their unique key
+          description: they had left their state, wait for children, or another job has their unique key
           format: int64
           type: integer
         total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
@@ -4229,6 +4406,33 @@ components:
           items: {type: string}
           type: array
       required: [channels, total, estimated, unanswered]
+      type: object
+    Child:
+      properties:
+        id: {type: string}
+        key: {type: string}
+        queue: {type: string}
+        reason: {description: 'of a failed child: its first 512 bytes', type: string}
+        result: {description: 'of a completed child: JSON, in a string', type: string}
+        state:
+          enum: [open, completed, failed, cancelled]
+          type: string
+      required: [key, queue, id, state]
+      type: object
+    ChildPage:
+      properties:
+        children:
+          items: {$ref: '#/components/schemas/ListedChild'}
+          type: array
+        counts: {$ref: '#/components/schemas/Family', description: 'of all its children, whatever the query'}
+        queue: {description: of the parent, type: string}
+      required: [queue, counts, children]
+      type: object
+    ChildrenRetry:
+      additionalProperties: false
+      properties:
+        name: {description: of the step, maxLength: 256, minLength: 1, type: string}
+      required: [name]
       type: object
     Clock:
       properties:
@@ -4375,6 +4579,7 @@ components:
           description: Its ack may have next.accept. An older node would refuse that.
           type: boolean
         attempts: {description: including this one, format: int64, type: integer}
+        child: {description: a parent may wait for its outcome, type: boolean}
         group: {type: string}
         id: {description: of the delivery; all calls about this attempt name it, type: string}
         job: {description: 'its id, which is the same in each attempt', type: string}
@@ -4520,6 +4725,25 @@ components:
           type: array
       required: [queue, reasons]
       type: object
+    Family:
+      properties:
+        cancelled: {format: int64, type: integer}
+        completed: {format: int64, type: integer}
+        failed: {format: int64, type: integer}
+        open: {description: they wait or run, format: int64, type: integer}
+        total: {format: int64, type: integer}
+      required: [total, open, completed, failed, cancelled]
+      type: object
+    FanOut:
+      additionalProperties: false
+      properties:
+        children:
+          description: at most 1,000, with 14 MiB
+          items: {$ref: '#/components/schemas/NewChild'}
+          type: array
+        name: {maxLength: 256, minLength: 1, type: string}
+      required: [name, children]
+      type: object
     Finding:
       properties:
         advice: {description: what to do; "" for ok, type: string}
@@ -4589,10 +4813,11 @@ components:
       properties:
         attempts: {format: int64, type: integer}
         awaits:
-          description: the sleep or the signal for which it is delayed
+          description: the sleep, the signal or the children for which it is delayed
           oneOf:
             - {$ref: '#/components/schemas/Awaited'}
             - {type: "null"}
+        children: {$ref: '#/components/schemas/Family', description: for which it waits}
         dead_letter: {description: pogod has pushed it to report a failed job, type: boolean}
         due_at:
           format: date-time
@@ -4605,6 +4830,7 @@ components:
         max_attempts: {description: 'its own, or else its queue''s; 0: unlimited', format: int64, type: integer}
         name: {type: string}
         original_id: {description: the first of its chain of retries, type: string}
+        parent: {$ref: '#/components/schemas/Parent', description: while that job is kept}
         payload: {description: the first 4 KiB, type: string}
         payload_bytes: {format: int64, type: integer}
         priority: {format: int64, type: integer}
@@ -4800,7 +5026,7 @@ components:
         at_most_once: {type: boolean}
         attempts: {description: 'so far, including a running one', format: int64, type: integer}
         awaits:
-          description: The sleep or the signal for which it is delayed, at most until due_at. A wait without a time-out is due in ten years.
+          description: The sleep, the signal or the children for which it is delayed, at most until due_at. A wait without a time-out is due in ten years.
           oneOf:
             - {$ref: '#/components/schemas/Awaited'}
             - {type: "null"}
@@ -4808,6 +5034,7 @@ components:
           description: seconds
           items: {type: number}
           type: array
+        children: {$ref: '#/components/schemas/Family', description: for which it waits}
         dead_letter: {description: pogod has pushed it to report a failed job, type: boolean}
         due_at:
           format: date-time
@@ -4836,6 +5063,7 @@ components:
             - {type: "null"}
         original_id: {description: the first of its chain of retries, type: string}
         output: {description: the end of what its last attempt printed, type: string}
+        parent: {$ref: '#/components/schemas/Parent', description: while that job is kept}
         payload: {type: string}
         payload_bytes: {description: a completed job may have kept fewer, format: int64, type: integer}
         payload_corrected: {description: One of the retries had a corrected payload., type: boolean}
@@ -4915,6 +5143,7 @@ components:
     JobContents:
       description: What the jobs of one request are. Each list has the 50 most frequent of the first 1,000 texts.
       properties:
+        awaiting_children: {description: delayed jobs that wait for their children, format: int64, type: integer}
         awaiting_signal: {description: delayed jobs that wait for a signal, format: int64, type: integer}
         messages:
           description: the first lines of their reasons
@@ -5019,6 +5248,7 @@ components:
     JobSteps:
       properties:
         id: {type: string}
+        parent: {$ref: '#/components/schemas/Parent', description: 'of a child, while that job is kept'}
         payload: {type: string}
         state: {type: string}
         steps:
@@ -5099,6 +5329,19 @@ components:
           enum: [read, operate]
           type: string
       required: [code, role, expires_at, dashboard, listen, open]
+      type: object
+    ListedChild:
+      properties:
+        id: {type: string}
+        job_state: {description: '"": no job has this id any more', type: string}
+        key: {type: string}
+        queue: {type: string}
+        reason: {description: 'of a failed child: its first 512 bytes', type: string}
+        result: {description: 'of a completed child: JSON, in a string', type: string}
+        state:
+          enum: [open, completed, failed, cancelled]
+          type: string
+      required: [key, queue, id, state, job_state]
       type: object
     ListedSteps:
       properties:
@@ -5281,6 +5524,15 @@ components:
         reason: {type: string}
       required: [node, reason]
       type: object
+    NewChild:
+      additionalProperties: false
+      properties:
+        key: {description: no sibling has it, maxLength: 256, type: string}
+        options: {}
+        payload: {type: string}
+        queue: {type: string}
+      required: [key, queue, payload]
+      type: object
     Next:
       additionalProperties: false
       description: Asks for the next offer in the same commit.
@@ -5442,6 +5694,26 @@ components:
             - {type: "null"}
         ok: {const: true, type: boolean}
       required: [ok, code, offer]
+      type: object
+    Offspring:
+      properties:
+        code: {const: 1, format: int64, type: integer}
+        gone:
+          description: 'at retried: the keys of the only children that would be pushed'
+          items: {type: string}
+          type: array
+        ok: {const: true, type: boolean}
+        outcomes:
+          description: 'at ended: in the order of their first push'
+          items: {$ref: '#/components/schemas/Child'}
+          type: array
+        stage:
+          description: At new and at retried, push the children. At open, wait for them.
+          enum: [new, retried, open, ended]
+          type: string
+        timed_out: {type: boolean}
+        total: {format: int64, type: integer}
+      required: [ok, code, stage, total, gone, outcomes, timed_out]
       type: object
     OldestWait:
       properties:
@@ -5835,6 +6107,14 @@ components:
           type: [number, "null"]
         requests: {format: int64, type: integer}
       required: [requests, failed, p50, p95]
+      type: object
+    Parent:
+      properties:
+        id: {type: string}
+        key: {description: of the child, type: string}
+        queue: {type: string}
+        step: {type: string}
+      required: [queue, id, step, key]
       type: object
     Pause:
       additionalProperties: false
@@ -7078,6 +7358,7 @@ components:
     Step:
       properties:
         attempt: {description: '0: a signal that came before any wait', format: int64, type: integer}
+        children: {$ref: '#/components/schemas/Family', description: not among the steps of a delivery}
         duplicates:
           description: The places, counted from 0, of the step's jobs that were dropped because an earlier job had the key.
           items: {format: int64, type: integer}
@@ -7086,7 +7367,9 @@ components:
           description: 'null: it has not ended'
           format: date-time
           type: [string, "null"]
-        kind: {description: 'step, sleep or signal; a signal includes the wait for it', type: string}
+        kind:
+          description: step, sleep, signal or children; the last two include their wait
+          type: string
         name: {type: string}
         pushed:
           description: the first 20 jobs that the step has pushed

@@ -141,6 +141,25 @@ declare namespace Api {
 		unanswered: Array<string>;
 	}
 
+	interface Child {
+		id: string;
+		key: string;
+		queue: string;
+		reason?: string;
+		result?: string;
+		state: "open" | "completed" | "failed" | "cancelled";
+	}
+
+	interface ChildPage {
+		children: Array<ListedChild>;
+		counts: Family;
+		queue: string;
+	}
+
+	interface ChildrenRetry {
+		name: string;
+	}
+
 	interface Clock {
 		ahead_ms: number;
 		median: Time | null;
@@ -223,6 +242,7 @@ declare namespace Api {
 	interface Delivery {
 		accepts_next?: boolean;
 		attempts: number;
+		child?: boolean;
 		group?: string;
 		id: string;
 		job: string;
@@ -324,6 +344,19 @@ declare namespace Api {
 		reasons: Array<FailedReason>;
 	}
 
+	interface Family {
+		cancelled: number;
+		completed: number;
+		failed: number;
+		open: number;
+		total: number;
+	}
+
+	interface FanOut {
+		children: Array<NewChild>;
+		name: string;
+	}
+
 	interface Finding {
 		advice: string;
 		check: string;
@@ -369,6 +402,7 @@ declare namespace Api {
 	interface FoundJob {
 		attempts: number;
 		awaits: Awaited | null;
+		children?: Family;
 		dead_letter?: boolean;
 		due_at: Time | null;
 		ended_at: Time | null;
@@ -377,6 +411,7 @@ declare namespace Api {
 		max_attempts: number;
 		name: string;
 		original_id: string;
+		parent?: Parent;
 		payload: string;
 		payload_bytes: number;
 		priority: number;
@@ -494,6 +529,7 @@ declare namespace Api {
 		attempts: number;
 		awaits: Awaited | null;
 		backoff?: Array<number>;
+		children?: Family;
 		dead_letter?: boolean;
 		due_at: Time | null;
 		ended_at: Time | null;
@@ -508,6 +544,7 @@ declare namespace Api {
 		origin: Origin | null;
 		original_id: string;
 		output: string;
+		parent?: Parent;
 		payload: string;
 		payload_bytes: number;
 		payload_corrected?: boolean;
@@ -556,6 +593,7 @@ declare namespace Api {
 	}
 
 	interface JobContents {
+		awaiting_children?: number;
 		awaiting_signal: number;
 		messages: Array<JobShare>;
 		names: Array<JobShare>;
@@ -629,6 +667,7 @@ declare namespace Api {
 
 	interface JobSteps {
 		id: string;
+		parent?: Parent;
 		payload: string;
 		state: string;
 		steps: Array<Step>;
@@ -692,6 +731,16 @@ declare namespace Api {
 		listen: string;
 		open: boolean;
 		role: "read" | "operate";
+	}
+
+	interface ListedChild {
+		id: string;
+		job_state: string;
+		key: string;
+		queue: string;
+		reason?: string;
+		result?: string;
+		state: "open" | "completed" | "failed" | "cancelled";
 	}
 
 	interface ListedSteps {
@@ -814,6 +863,13 @@ declare namespace Api {
 		reason: string;
 	}
 
+	interface NewChild {
+		key: string;
+		options?: unknown;
+		payload: string;
+		queue: string;
+	}
+
 	interface Next {
 		accept?: boolean;
 		queues: Array<string>;
@@ -904,6 +960,16 @@ declare namespace Api {
 		code: number;
 		offer: Offer | null;
 		ok: boolean;
+	}
+
+	interface Offspring {
+		code: number;
+		gone: Array<string>;
+		ok: boolean;
+		outcomes: Array<Child>;
+		stage: "new" | "retried" | "open" | "ended";
+		timed_out: boolean;
+		total: number;
 	}
 
 	interface OldestWait {
@@ -1133,6 +1199,13 @@ declare namespace Api {
 		p50: number | null;
 		p95: number | null;
 		requests: number;
+	}
+
+	interface Parent {
+		id: string;
+		key: string;
+		queue: string;
+		step: string;
 	}
 
 	interface Pause {
@@ -1803,6 +1876,7 @@ declare namespace Api {
 
 	interface Step {
 		attempt: number;
+		children?: Family;
 		duplicates?: Array<number>;
 		ended_at: Time | null;
 		kind: string;
