@@ -32,11 +32,11 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 }
 
 // afterCommand does the work that a command has deferred to its end.
-func (s *State) afterCommand(env *Env) (err error) {
+func (s *State) afterCommand(env *Env) error {
+	err := s.chores(env).wakeParents()
 	if len(s.deadLetters) > 0 {
-		err = s.pushDeadLetters(env)
+		err = errors.Join(err, s.pushDeadLetters(env))
 	}
-	err = errors.Join(err, s.chores(env).wakeParents())
 	for _, q := range s.failedChanged {
 		err = errors.Join(err, q.loadFailedAt(env.Tx))
 	}

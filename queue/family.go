@@ -76,6 +76,11 @@ func (f *Family) Open() uint64 { return f.Total - f.Completed - f.Failed - f.Can
 // isOfEarlierJob reports whether a job that a retry has made has yet to take the family over.
 func (f *Family) isOfEarlierJob(j *Job) bool { return f.Parent != j.ID && !f.succeeded }
 
+// cancels reports whether a child has been open ever since the family was closed.
+func (f *Family) cancels(c *Child) bool {
+	return f.Closed && c.State == ChildOpen && c.fixed == ChildOpen
+}
+
 // count adds a child to the sums, or with -1 takes it out.
 func (f *Family) count(c *Child, sign int) {
 	n := uint64(sign)
@@ -154,6 +159,9 @@ func (c *Child) Outcome() Child {
 		seen.Result = ""
 	case c.State == ChildOpen:
 		seen.State = ChildCancelled
+	}
+	if seen.State != ChildFailed {
+		seen.Reason = ""
 	}
 	return seen
 }

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
-	"pogod/storage"
+	"pogod/internal/tagged"
 )
 
 // chores change the jobs of a family: they wake its parent, and cancel or retry its children. They also delete its
@@ -89,7 +89,7 @@ func (cs chores) visitNextChild(f *Family) error {
 	switch {
 	case c.awaitsRetry:
 		err = cs.retry(f, c)
-	case f.Closed && c.State == ChildOpen && c.fixed == ChildOpen:
+	case f.cancels(c):
 		err = cs.cancel(c)
 	}
 	if err != nil || !f.dropped {
@@ -107,13 +107,8 @@ func (cs chores) cancel(c *Child) error {
 // retry replaces the failed job of a child, which so keeps its steps and its own children.
 func (cs chores) retry(f *Family, c *Child) error {
 	if q := cs.state.queues.byName[c.Queue]; q != nil && !f.Closed {
-		cmd := &command.Command{Op: command.RetryFailed, Queue: c.Queue, Job: c.Job}
-		size, _, err := cs.state.Moves(cs.env.Tx, cmd)
-		if err != nil {
-			return err
-		}
-		cs.env.Budget -= size + storage.PageSize
-		if r, err := cs.state.retryFailed(cs.env, q, cmd); err != nil || r.Code == command.Accepted {
+		r, err := cs.state.retryMany(cs.env, q, &command.Command{Items: tagged.Item(nil, c.Job.String())})
+		if err != nil || r.Count > 0 {
 			return err
 		}
 	}

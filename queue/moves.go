@@ -27,10 +27,21 @@ func (s *State) Moves(tx *storage.Tx, c *command.Command) (size int, ok bool, er
 	}
 
 	switch c.Op {
-	case command.PushChildren, command.AwaitChildren: // a retried parent rewrites the children of one family
-		return r.Size() + int(r.Kept.Bytes+min(r.Kept.FamilyBytes, MaxChildResults)), true, nil
-	case command.KeepStep, command.Sleep, command.WaitFor, command.Signal: // a step may share a page with all others
+	case command.PushChildren:
+		family, err := q.steps(tx, r.Job).costOfTakingOver(c.Step)
+		return r.Size() + int(r.Kept.Bytes) + family, true, err
+	case command.KeepStep, command.Sleep, command.WaitFor, command.Signal, command.AwaitChildren:
+		// A step may share a page with all others.
 		return r.Size() + int(r.Kept.Bytes), true, nil
 	}
 	return r.Size() + r.attached(), true, nil
+}
+
+// costOfTakingOver is for a retried parent. It rewrites the children of a step, and may look up the job of each.
+func (ss steps) costOfTakingOver(name string) (int, error) {
+	f, err := ss.familyNamed(name)
+	if f == nil {
+		return 0, err
+	}
+	return int(f.bytes + f.Total*storage.PageSize), err
 }

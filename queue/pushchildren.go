@@ -177,7 +177,9 @@ func (fan *fanOut) begin(old *Step) error {
 	j, f, fs := fan.parent, fan.family, fan.steps.families()
 	f.Parent = j.ID
 	f.above = j.child.family
-	f.group = j.orderedGroup()
+	if old == nil || f.group != "" { // otherwise an earlier child may be in that group
+		f.group = j.orderedGroup()
+	}
 	pushedBy := j.asOrigin().Encode()
 	for i := range fan.births {
 		if err := fan.push(&fan.births[i], pushedBy); err != nil {
