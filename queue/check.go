@@ -10,9 +10,11 @@ import (
 // Check compares gauges and indexes with the jobs that the transaction holds, for tests and after
 // faults. It reads everything.
 func (s *State) Check(tx *storage.Tx) error {
+	families := newFamilyCensus(&s.queues, tx)
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
 		c.tallies = map[string]tally{}
+		c.families = families
 		for _, j := range s.reserved {
 			if j.queue == q {
 				if err := c.count(Record{Job: j}); err != nil {
@@ -24,7 +26,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return Outboxes{tx}.check()
+	return errors.Join(families.compare(), Outboxes{tx}.check())
 }
 
 // census is the gauges and indexes that a queue should have, computed from its jobs.
@@ -36,6 +38,8 @@ type census struct {
 	groups  map[string]*group     // by name; only their counts are set
 	ledger  ledgerHead            // only its sums are set
 	tallies map[string]tally      // by the key of the name
+
+	families *familyCensus // of all queues
 }
 
 type indexEntry struct {
@@ -71,7 +75,7 @@ func (c *census) countRecords() error {
 
 func (c *census) count(r Record) error {
 	*c.gauges.of(r.State)++
-	if err := errors.Join(c.countTrail(r.Job), c.countSteps(r.Job)); err != nil {
+	if err := errors.Join(c.countTrail(r.Job), c.countSteps(r.Job), c.families.countChild(c.queue, r.Job)); err != nil {
 		return err
 	}
 	if r.State != IsReserved {
@@ -198,6 +202,9 @@ func (c *census) countSteps(j *Job) error {
 		totals = totals.with(nil, &step)
 		awaitsWell = awaitsWell || (step.StepKey == j.Awaits && !step.Ended() && j.State == IsDelayed)
 		c.expect(stepRecords, steps.key(step.StepKey), step.encode())
+		if err := c.families.countStep(steps, &step); err != nil {
+			return err
+		}
 	}
 	if totals != j.Kept || !awaitsWell {
 		return fmt.Errorf("%w: job %s has the steps %+v, says %+v, and awaits %+v",
