@@ -32,8 +32,10 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 }
 
 // afterCommand does the work that a command has deferred to its end.
-func (s *State) afterCommand(env *Env) error {
-	err := s.chores(env).wakeParents()
+func (s *State) afterCommand(env *Env) (err error) {
+	if len(s.queues.familySet.complete) > 0 {
+		err = s.chores(env).wakeParents()
+	}
 	if len(s.deadLetters) > 0 {
 		err = errors.Join(err, s.pushDeadLetters(env))
 	}

@@ -59,7 +59,8 @@ func (s *State) pushChildren(env *Env, q *queueState, c *command.Command) (comma
 // birthsOf reads a PushChildren. ok is false unless each job has a key of its own, and can only become a new job.
 func birthsOf(c *command.Command) (all []birth, ok bool) {
 	pushes, errPushes := command.DecodePushes(c.Pushes)
-	keys := map[string]bool{}
+	all = make([]birth, 0, len(pushes))
+	keys := make(map[string]bool, len(pushes))
 	errKeys := tagged.Each(c.Items, func(key []byte) error {
 		keys[string(key)] = true
 		all = append(all, birth{key: string(key), index: len(all)})
