@@ -60,7 +60,7 @@ func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64, origi
 			m.Commit()
 			env.Tx = m.Tx()
 		}
-		env.Budget = queue.EntryBudget
+		env.Budget, env.Leased = queue.EntryBudget, 0
 		if r, err := m.State.Apply(env, c); err != nil || r.Code != command.Accepted {
 			b.Fatal(r, err)
 		}
