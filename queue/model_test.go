@@ -82,6 +82,7 @@ type modelJob struct {
 
 	steps  modelSteps
 	awaits *modelStep // delayed: its sleep or its wait
+	child  *modelChild
 }
 
 func (j *modelJob) spent() uint64 { return j.attempts - j.interruptions }
@@ -148,6 +149,9 @@ type model struct {
 	relimited []*modelQueue // those whose limits of groups the command has changed
 
 	outboxes modelOutboxes
+
+	families []*modelFamily // the oldest first
+	toWake   []*modelFamily // those whose last child the command has ended
 }
 
 // observed is what only the machine can choose: ids and leases. The model demands
@@ -161,6 +165,8 @@ type observed struct {
 	to     uint64 // and how far
 
 	override modelOverride // what the payload of a SetLimits says
+
+	successor func(*modelJob) uint64 // the number that a Tick has given to the retry of a child
 }
 
 // ration is what one command may move: 1,000 jobs, and one behind which the bytes of all
@@ -228,6 +234,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	m.ration()
 	defer m.fileChanged()
 	defer m.pushNotices(o)
+	defer m.wakeParents()
 	if c.Outbox != "" {
 		return m.outboxes.apply(m, c, o)
 	}
@@ -237,7 +244,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.Reserve:
 		return m.reserve(c, o)
 	case command.Tick:
-		return m.tick(c)
+		return m.tick(c, o)
 	case command.Count:
 		return m.count(c)
 	}
@@ -256,12 +263,14 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.accept(q, c, o)
 	case command.KeepStep:
 		return m.keepStep(q, c, o)
+	case command.PushChildren:
+		return m.pushChildren(q, c, o)
 	case command.Signal:
 		return m.signal(q, c)
 	case command.ForgetFailed:
 		if j := m.failed(q, c.Job); j != nil {
-			m.drop(j)
-			q.counters[purged]++
+			m.rationed.take(j)
+			m.discard(j)
 			return command.Result{Code: command.Accepted, Count: 1}
 		}
 		return command.Result{Code: command.Accepted}
@@ -353,7 +362,8 @@ func (m *model) enter(q *modelQueue, payload string, o observed) *modelJob {
 // ready puts a job behind those that wait, unless it has kept its place. That ends its sleep or its wait.
 func (m *model) ready(j *modelJob) {
 	if j.awaits != nil {
-		j.awaits.ended, j.awaits = m.now, nil
+		j.awaits.end(m.now)
+		j.awaits = nil
 	}
 	if j.place == isDelayed && m.level > 2 {
 		j.delayEnded = min(j.due, m.now)
@@ -421,13 +431,14 @@ func (m *model) retry(q *modelQueue, c *command.Command, o observed) command.Res
 }
 
 func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJob {
-	m.drop(old)
+	m.unlist(old)
 	if old.place == isFailed {
 		old.queue.counters[retried]++
 	}
 	j := m.enter(old.queue, old.payload, o)
 	j.first, j.notice, j.origin = old.first, old.notice, old.origin
 	j.steps = old.stepsAfter(retry)
+	j.passOnFamilies(old)
 	if m.level > 2 {
 		j.replaced = append(old.replaced, old)
 	}
@@ -443,8 +454,7 @@ func (m *model) purge(q *modelQueue) command.Result {
 		if !r.take(j) {
 			break
 		}
-		m.drop(j)
-		q.counters[purged]++
+		m.discard(j)
 	}
 	return command.Result{Code: command.Accepted, Count: uint64(r.moved), More: r.moved < len(jobs)}
 }

@@ -18,8 +18,7 @@ func (m *model) clear(q *modelQueue, c *command.Command, o observed) command.Res
 			if !a.take(j) {
 				return true
 			}
-			m.drop(j)
-			q.counters[deleted]++
+			m.discard(j)
 			r.Count++
 		}
 		return false
@@ -44,6 +43,7 @@ func (m *model) clear(q *modelQueue, c *command.Command, o observed) command.Res
 func (m *model) deleteJob(q *modelQueue, c *command.Command) command.Result {
 	for _, j := range m.jobs {
 		if j.queue == q && j.id == c.Job && j.place != isCompleted {
+			m.rationed.take(j)
 			m.discard(j)
 			return command.Result{Code: command.Accepted, Count: 1, Running: j.place == isReserved}
 		}
@@ -52,6 +52,7 @@ func (m *model) deleteJob(q *modelQueue, c *command.Command) command.Result {
 }
 
 func (m *model) discard(j *modelJob) {
+	j.cancelChildren()
 	switch j.place {
 	case isReserved:
 		j.stopping = true
@@ -61,6 +62,7 @@ func (m *model) discard(j *modelJob) {
 		j.queue.counters[purged]++
 	case isReady, isDelayed:
 		j.queue.counters[deleted]++
+		m.endChild(j, "cancelled", "", "")
 	}
 	m.drop(j)
 }

@@ -22,6 +22,9 @@ func (j *modelJob) completedBytes() uint64 {
 	for _, tag := range o.Tags {
 		n += 64 + 2*len(tag)
 	}
+	for _, s := range j.steps {
+		n += s.familyBytes
+	}
 	return uint64(n + 2*len(o.Name) + 64*len(j.steps) + j.steps.bytes() + j.trailWeight())
 }
 

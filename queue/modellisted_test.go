@@ -21,6 +21,7 @@ func (m *model) moveListed(q *modelQueue, c *command.Command, o observed) comman
 
 		switch {
 		case i < 0 || !a.take(jobs[i]):
+		case jobs[i].awaits != nil && jobs[i].awaits.family != nil:
 		case c.Op == command.PromoteMany:
 			m.ready(jobs[i])
 			r.Count++

@@ -57,13 +57,16 @@ func (j *modelJob) limits() modelLimits {
 	return l
 }
 
-// weight is its texts, and a page for each tag, for a unique key and for an expiry, and its trail and steps.
+// weight is its texts, and a page for each tag, a unique key, an expiry and a parent, and its trail and steps.
 func (j *modelJob) weight() int {
 	n := len(j.payload) + len(j.output) + len(j.reason) + len(j.progress) + len(j.result) + len(j.reported.output)
 	for _, a := range j.history {
 		n += len(a.reason) + len(a.output)
 	}
 	n += j.trailWeight() + j.steps.weight()
+	if j.child != nil {
+		n += 4096
+	}
 	o := &j.options
 	return n + 4096*(len(o.Tags)+min(len(o.UniqueKey), 1)+min(int(o.Expires), 1)+min(len(o.Group), 1))
 }
@@ -263,6 +266,7 @@ func (m *model) stops(j *modelJob) bool {
 		return false
 	}
 	j.queue.counters[deleted]++
+	m.endChild(j, "cancelled", "", "")
 	m.complete(j, "stopped")
 	return true
 }

@@ -75,6 +75,7 @@ func (m *model) accept(q *modelQueue, c *command.Command, o observed) command.Re
 func (m *model) ackAndAccept(done *modelJob, c *command.Command, o observed) command.Result {
 	promised := done.deadline
 	m.settle(done, c)
+	m.wakeParents()
 	m.fileChanged()
 
 	j := m.nextOfQueues(strings.Split(c.Key, "/"))
@@ -141,6 +142,7 @@ func (m *model) ackLate(q *modelQueue, c *command.Command) command.Result {
 	j.progress, j.result = cmp.Or(c.Progress, j.progress), string(c.Result)
 	*last = modelAttempt{last.number, last.started, m.now, "", last.worker, "acked", "", j.output, ""}
 	q.counters[acked]++
+	m.endChild(j, "completed", j.result, "")
 	m.retire(j)
 	return command.Result{Code: command.Accepted}
 }

@@ -8,6 +8,11 @@ import (
 )
 
 func (m *model) drop(j *modelJob) {
+	j.dropFamilies()
+	m.unlist(j)
+}
+
+func (m *model) unlist(j *modelJob) {
 	m.jobs = slices.DeleteFunc(m.jobs, func(o *modelJob) bool { return o == j })
 }
 
@@ -29,9 +34,14 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 		j.takeLastReport(c)
 		m.toBack(j.group())
 		m.suspend(j, c)
+	case command.AwaitChildren:
+		j.takeLastReport(c)
+		m.toBack(j.group())
+		m.awaitChildren(j, c)
 	case command.Ack:
 		j.takeLastReport(c)
 		m.toBack(j.group())
+		m.endChild(j, "completed", j.result, "")
 		m.complete(j, "acked")
 		j.queue.counters[acked]++
 	case command.Fail:
@@ -54,6 +64,7 @@ func (m *model) fail(j *modelJob, reason string) {
 	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
 	j.awaits, j.failedLevel = nil, m.level
 	j.queue.counters[failedTotal]++
+	m.endChild(j, "failed", "", reason)
 	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
 		j.failedTo = to
 		m.notices = append(m.notices, j)
@@ -76,6 +87,7 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 			m.rationed.room -= m.erasing(j)
 		}
 		j.queue.counters[deleted]++
+		m.endChild(j, "cancelled", "", "")
 		m.promoteReplacement(j)
 		m.drop(j)
 		return
@@ -129,6 +141,7 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 func (m *model) endSession(session uint64) {
 	delete(m.live, session)
 	m.freeOrphans(m.ration())
+	m.wakeParents()
 	m.fileChanged()
 }
 

@@ -19,6 +19,7 @@ const (
 
 var modelKinds = map[command.Op]string{
 	command.KeepStep: "step", command.Sleep: "sleep", command.WaitFor: "signal", command.Signal: "signal",
+	command.PushChildren: "children", command.AwaitChildren: "children",
 }
 
 type modelStep struct {
@@ -27,6 +28,9 @@ type modelStep struct {
 	started, lasts, ended int64
 	result, sentBy        string
 	pushed                []modelPushed // all of them
+
+	family      *modelFamily
+	familyBytes int // when the step began or ended
 }
 
 type modelPushed struct {
@@ -59,7 +63,12 @@ func (all modelSteps) bytes() (n int) {
 }
 
 func (all modelSteps) weight() int {
-	return min(len(all), 1)*4096 + all.bytes() + 512*len(all)
+	familyBytes := 0
+	for _, s := range all {
+		familyBytes += s.familyBytes
+	}
+	pages := min(len(all), 1) + min(len(all), familyBytes/128)
+	return pages*4096 + all.bytes() + 512*len(all)
 }
 
 // like returns the step of the same kind and name, or nil.

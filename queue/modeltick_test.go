@@ -9,7 +9,7 @@ import (
 	"pogod/internal/command"
 )
 
-func (m *model) tick(c *command.Command) command.Result {
+func (m *model) tick(c *command.Command, o observed) command.Result {
 	r := m.ration()
 	m.freeOrphans(r)
 	late := slices.DeleteFunc(m.in(nil, isReserved), func(j *modelJob) bool { return j.deadline > m.now })
@@ -32,6 +32,7 @@ func (m *model) tick(c *command.Command) command.Result {
 			}
 		}
 	}
+	m.doChores(r, o)
 	answer := command.Result{Code: command.Accepted}
 	m.takeTurns(r, &answer)
 	answer.Count, m.cutShort = uint64(r.moved), r.spent()
@@ -64,6 +65,7 @@ func (m *model) looks(q *modelQueue) bool {
 func (m *model) remove(q *modelQueue) {
 	m.queues = slices.DeleteFunc(m.queues, func(o *modelQueue) bool { return o == q })
 	m.jobs = slices.DeleteFunc(m.jobs, func(j *modelJob) bool { return j.queue == q })
+	m.dropFamilyOf(q)
 }
 
 func modelTimeoutReason(ms int64) string {
@@ -72,7 +74,7 @@ func modelTimeoutReason(ms int64) string {
 
 // jobsDue is when something happens to a job by itself, but to a failed one.
 func (m *model) jobsDue() int64 {
-	if len(m.orphans()) > 0 {
+	if len(m.orphans()) > 0 || m.nextChore() != nil {
 		return m.now
 	}
 	due := int64(math.MaxInt64)
@@ -129,20 +131,21 @@ func (m *model) takeTurns(r *ration, answer *command.Result) {
 		first = 1
 	}
 
+	done := map[*modelQueue]bool{}
 	for most := first; most <= all; most *= 2 {
 		for _, q := range order {
-			if slices.Contains(m.queues, q) {
+			if !done[q] {
 				r.jobs = min(r.moved+most, all)
-				m.takeTurn(q, r, answer)
+				done[q] = m.takeTurn(q, r, answer)
 			}
 		}
 	}
 	r.jobs = all
 }
 
-func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) {
+func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) (done bool) {
 	if r.spent() {
-		return
+		return false
 	}
 	m.endTimes(q)
 	m.expireAll(q, r)
@@ -162,7 +165,10 @@ func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) {
 	m.trimCompleted(q, r)
 	m.forgetPushes(q, r)
 	m.tidyGroups(q, r)
+
+	done = !r.spent()
 	if q.auto && q.checkIdle <= m.now && r.take(&modelJob{}) && m.looks(q) {
 		answer.To++
 	}
+	return done
 }

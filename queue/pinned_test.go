@@ -82,6 +82,12 @@ func TestPinnedOutboxes(t *testing.T) {
 	pinFields(t, "outbox-round", (*roundRecord).fields)
 }
 
+func TestPinnedFamilies(t *testing.T) {
+	t.Parallel()
+	pinFields(t, "family", (*Family).fields)
+	pinFields(t, "child", (*Child).fields)
+}
+
 func TestPinnedClaim(t *testing.T) {
 	t.Parallel()
 	store, err := storage.Open(filepath.Join(t.TempDir(), "state.db"))
@@ -124,6 +130,7 @@ func TestPinnedPlaces(t *testing.T) {
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
 	keys = append(keys, fmt.Sprintf("receipt in its line [%x]", lineKey("x", Receipt{Place: 2})))
 	keys = append(keys, fmt.Sprintf("key of a row in its round [%x]", roundKey(2, "x")))
+	keys = append(keys, fmt.Sprintf("child in its family [%x]", childID{familyID{1, 2}, 3}.key()))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
 	named := &Job{options: &command.Options{Name: "x"}}

@@ -96,6 +96,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 		}
 		if p.m.Level > 4 {
 			actions["complete"], actions["complete2"] = p.completeSome, p.completeSome
+			maps.Copy(actions, p.childActions())
 		}
 		maps.Copy(actions, p.remoteActions())
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
@@ -133,6 +134,7 @@ func (p *pair) applySeen(c *command.Command, o observed) command.Result {
 	before := p.m.Counter
 	got := p.m.Apply(c)
 	o.job, o.first, o.last, o.next, o.to = got.Job, before+1, p.m.Counter, got.Next, got.To
+	o.successor = p.successor
 	if c.Op == command.Reserve {
 		fresh := p.m.Newer(c.Session, before)
 		p.handed = append(p.handed, fresh...)
@@ -382,6 +384,9 @@ func (p *pair) define(d modelDefinitions) {
 	}
 	p.m.Define(defs)
 	p.model.define(d)
+	if p.model.sweeping() {
+		p.apply(&command.Command{Op: command.Tick})
+	}
 }
 
 func definition(l modelLimits) queue.Definition {
@@ -475,7 +480,7 @@ func (p *pair) compare(t *rapid.T) {
 		p.Fatalf("a node without a session would give back %+v", held)
 	}
 	for _, j := range p.model.jobs {
-		if len(j.steps) > 0 {
+		if len(j.steps) > 0 || j.child != nil {
 			p.compareSteps(j)
 		}
 	}
@@ -582,7 +587,7 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
-			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra,
+			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra, IsChild: j.child != nil,
 			Priority: j.options.Priority.Or(queue.DefaultPriority),
 		}
 		isMoreUrgent := func(other *modelJob) bool { return other.options.Priority.Or(queue.DefaultPriority) > d.Priority }

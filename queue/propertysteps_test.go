@@ -320,10 +320,12 @@ func (p *pair) compareAwaitable(c *command.Command) {
 	}
 }
 
-// compareSteps compares the steps of a job, and what it awaits.
+// compareSteps compares the steps of a job, its relatives, and what it awaits.
 func (p *pair) compareSteps(w *modelJob) {
 	j, _, err := p.m.State.Follow(p.m.Tx(), w.queue.name, w.id, p.m.Now)
 	p.m.OK(err)
+
+	p.compareRelatives(j, w)
 
 	awaits := &modelStep{}
 	if w.awaits != nil {
