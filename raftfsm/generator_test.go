@@ -124,6 +124,11 @@ func (g *generator) playEntry(e plannedEntry) {
 		commands = append(commands, g.reportTasks()...)
 	}
 
+	g.draw(e.seed + 4) // so do children
+	if g.fsm.Features().HasChildren() && g.sometimes("children", 3) {
+		commands = append(commands, g.fanOut()...)
+	}
+
 	g.draw(e.seed + 2)
 	if lag == command.EndsLag {
 		commands = append(commands, command.Command{Op: command.SetTime, Time: g.now + int64(g.below(20_000))})
@@ -245,7 +250,8 @@ func (g *generator) learn(a answered) {
 		}
 	case command.Push, command.PushMany, command.RetryFailed, command.Rerun, command.Correct:
 		g.jobs = append(g.jobs, knownJob{a.Queue, a.result.Job})
-	case command.Ack, command.Fail, command.Release, command.Postpone, command.Sleep, command.WaitFor:
+	case command.Ack, command.Fail, command.Release, command.Postpone, command.Sleep, command.WaitFor,
+		command.AwaitChildren:
 		g.jobs = append(g.jobs, knownJob{a.Queue, a.Job})
 	case command.Lock:
 		g.fence = a.result.Count

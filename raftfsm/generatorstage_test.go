@@ -3,6 +3,7 @@
 package raftfsm_test
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"time"
@@ -116,7 +117,7 @@ func stepThatPushes(pushes ...command.Command) command.Command {
 	return c
 }
 
-// suspension is a Sleep or a WaitFor.
+// suspension is a Sleep, a WaitFor or an AwaitChildren.
 func suspension(op command.Op, lasts time.Duration) command.Command {
 	return command.Command{Op: op, Step: "s", Delay: uint64(lasts.Milliseconds())}
 }
@@ -153,9 +154,9 @@ const (
 	stagedEvery    = 3 * time.Second
 )
 
-// schedule adds a schedule for the stage's queue, until remove is called.
+// schedule adds a schedule until remove is called. By default it is for the stage's queue.
 func (s stage) schedule(def cron.Definition) (remove func()) {
-	def.Every, def.Queue = stagedEvery, stageQueue
+	def.Every, def.Queue = stagedEvery, cmp.Or(def.Queue, stageQueue)
 	def.Payload = cron.Slot
 	d, _ := s.g.fsm.Definitions()
 	without := s.g.defineWithin(d)[0]

@@ -45,6 +45,10 @@ var stagings = []staging{
 	{2, stageUnlockByFence},
 	{5, stageReservingBeyondBudget},
 	{5, stageKeepingByAge},
+	{5, stageParentRetried},
+	{5, stageGrandparentDeleted},
+	{5, stageWakingBeyondBudget},
+	{5, stageRunWithChildren},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 

@@ -40,6 +40,10 @@ func BenchmarkLongestHold(b *testing.B) {
 		{"jobs=1000/steps=1000", func(h *holds) { h.steps(queue.MaxSteps-1, 1) }},
 		{"jobs=1000/stepMiB=1", func(h *holds) { h.steps(1, queue.MaxStepBytes-100) }},
 		{"receipts=300000", (*holds).receipts},
+		{"parents=1000/MiB=1", (*holds).wakeParents},
+		{"cancelledChildren=10000", (*holds).cancelDescendants},
+		{"retriedChildren=1000/MiB=1", (*holds).retryChildren},
+		{"erasedChildren=100000", (*holds).eraseFamilies},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {

@@ -62,6 +62,13 @@ var meetings = []meeting{
 	{"a late ack completes a job that is offered again", 5, 0, lateAckEndsOffer},
 	{"the end of a replaced job lets its replacement go", 5, 0, ackPromotesReplacement},
 
+	{"the ack of the last child wakes its parent", 5, 0, wakesParent(command.Ack, 1)},
+	{"a Tick ends the wait for an open child", 5, 0, wakesParent(command.Tick, 1)},
+	{"a Tick wakes a parent that an entry could not afford", 5, 0, wakesParent(command.Tick, 0)},
+	{"a Tick cancels a child that waits for its own children", 5, 0, tickCancelsParent},
+	{"a Tick retries the failed child of a retried parent", 5, 0, tickRetriesChild},
+	{"a parent goes with its queue of runs", 5, 0, definitionsRemoveParent},
+
 	{"a session ends with more jobs than one command frees", 1, 0, sessionLeavesJobs},
 	{"a retry of all leaves jobs to the next command", 1, 0, leavesMore(command.RetryAll)},
 	{"clearing leaves jobs to the next command", 1, 0, leavesMore(command.Clear)},

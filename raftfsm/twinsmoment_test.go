@@ -102,6 +102,9 @@ func (v *view) readJobs(s *queue.State, tx *storage.Tx, q *queue.Summary) error 
 		jobs = append(jobs, stored...)
 	}
 
+	if err := s.Explain(tx, q.Name, jobs, 0); err != nil { // for their relatives
+		return err
+	}
 	stats, err := s.Stats(tx, q.Name)
 	for _, j := range jobs {
 		v.jobs[j.ID] = &seenJob{j, q.Name, stats.Limits}
