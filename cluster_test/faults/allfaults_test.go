@@ -109,9 +109,11 @@ func newBesieged(t *testing.T) *siege {
 		declareOverdueQueue(n)
 		declareNumberedQueue(n)
 		declareResultQueue(n)
+		declareFamilyQueues(n)
 		declareOutboxQueue(n)
 		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)
+		declareFamilyWorker(n, s.pages.app)
 		n.FastWay, n.NoScripts, n.Settings = true, true, fmt.Sprintf("name = 'n%d'\n", i)
 		if i == 1 { // its large jobs take turns
 			n.Settings += "memory_bytes = '128M'\n"

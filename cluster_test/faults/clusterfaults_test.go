@@ -33,7 +33,8 @@ const longRun = 5 * time.Minute
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
 // become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. They
 // take jobs of the other loads too, and their late acks must count. A daemon that leaves children must never run twice.
-// A numbered call must take effect once. A completed job that is kept must have its result.
+// A numbered call must take effect once. A completed job that is kept must have its result. A parent must push each
+// child once, go on only when all have ended, and get their outcomes.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
@@ -59,9 +60,11 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	total := time.Duration(harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)) * time.Second
 	s, kinds := &siege{}, strikeKinds
 	stepQueues := []string{harness.QueueSteps, harness.QueueStepsRemote}
+	var familiesInPHP []string
 	if names != "" {
 		s, kinds = newBesieged(t), strikeKindsOf(t, names)
 		stepQueues = append(stepQueues, harness.QueueStepsPHP)
+		familiesInPHP = []string{harness.QueueFamiliesPHP}
 		s.pages.start()
 		s.hub = startHubLoad(s.c, seed, lightHub)
 		s.hub.calm.Store(false)
@@ -74,6 +77,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 			declareOverdueQueue(n)
 			declareNumberedQueue(n)
 			declareResultQueue(n)
+			declareFamilyQueues(n)
 			declareOutboxQueue(n)
 			declareBackfills(n)
 			n.PHP += harness.UnrulyDaemon("sleep 5")
@@ -84,6 +88,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	s.remote = startRemoteLoad(s.stepped, remotePace)
+	s.families = startFamilyLoad(s.c, seed, familyPace, familiesInPHP...)
 	s.limits.shareWithRemoteWorkers(startsLevel)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.numbered = startNumberedLoad(s.c)
@@ -156,6 +161,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.stepped != nil {
 		s.stepped.requireEnough(lasted)
 	}
+	if s.families != nil {
+		s.families.windDown(lasted)
+	}
 	if s.remote != nil {
 		s.remote.windDown(lasted)
 	}
@@ -184,6 +192,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.numbered != nil {
 		found = append(found, s.numbered.finish()...)
+	}
+	if s.families != nil {
+		found = append(found, s.families.finish()...)
 	}
 	if s.rows != nil {
 		found = append(found, s.rows.finish()...)

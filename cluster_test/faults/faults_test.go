@@ -126,6 +126,7 @@ type siege struct {
 	keys     *keyLoad              // nil: there is no load of locks and counters
 	limits   *limitLoad            // nil: there is no load of queues with limits
 	stepped  *stepLoad             // nil: there is no load of jobs with steps
+	families *familyLoad           // nil: there is no load of parents with children
 	remote   *remoteLoad           // nil: there are no remote workers
 	rows     *outboxLoad           // nil: there is no load of an outbox
 	numbered *numberedLoad

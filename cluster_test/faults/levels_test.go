@@ -12,6 +12,8 @@ const (
 	stepsLevel  = 3 // it adds steps, trails and outboxes
 	remoteLevel = 4 // it adds remote workers, scheduled tasks and the last backup
 	startsLevel = 5 // an offer is no start, and a deleted job frees its key at once
+
+	childrenLevel = 5 // it also adds children, progress and results
 )
 
 // oldRelease is a release that can be replaced one node at a time.

@@ -81,6 +81,7 @@ type remoteAnswer struct {
 	Payload     string
 	Group       string
 	Attempts    int
+	Retried     bool
 	Timeout     float64
 	Fence       uint64
 	Tied        bool

@@ -65,6 +65,7 @@ func nodesForRemote(t *testing.T, nodes int, bug string) *harness.Cluster {
 		admitRemoteWorkers(n)
 		declareNumberedQueue(n)
 		declareResultQueue(n)
+		declareFamilyQueues(n)
 		n.Env = []string{bugEnv + "=" + bug}
 	}
 

@@ -31,6 +31,10 @@ type stepAnswer struct {
 	Steps                      []queuejson.StepStatus
 	Jobs                       []queuejson.JobStatus
 
+	Stage    queue.Stage
+	Outcomes []harness.ChildOutcome
+	TimedOut bool `json:"timed_out"`
+
 	repeated bool // an earlier call may have taken effect
 }
 
@@ -115,6 +119,7 @@ func (k *stepCaller) reserve(name string) (d stepDelivery, ok bool) {
 	var got struct {
 		ID, Payload string
 		Attempts    int
+		Retried     bool
 	}
 	code, body := k.call(link.Request(nil, link.Reserve).String(name).Int(1000))
 	if code != command.Accepted || json.Unmarshal(body, &got) != nil {
@@ -122,6 +127,7 @@ func (k *stepCaller) reserve(name string) (d stepDelivery, ok bool) {
 	}
 
 	d = stepDelivery{Delivery: queue.Delivery{Queue: name}, payload: got.Payload, attempts: got.Attempts}
+	d.Retried = got.Retried
 	d.Job, d.Lease, ok = queue.ParseDeliveryID(got.ID)
 	return d, ok
 }

@@ -1,7 +1,6 @@
 package faults_test
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -85,32 +84,22 @@ func stepRecord(t *testing.T) string { return filepath.Join(t.ArtifactDir(), "st
 
 // declareStepWorker lets a node with PHP run the jobs of QueueStepsPHP. app is the folder of its application.
 func declareStepWorker(n *harness.Node, app string) {
-	script, err := filepath.Abs("../testdata/app/workers/step-load.php")
-	if err != nil {
-		n.T.Fatal(err)
-	}
-	harness.WriteFile(n.T, filepath.Join(app, "steps.php"), fmt.Appendf(nil, "<?php require %q;", script))
-
-	n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n\n[[worker]]\nname = 'steps'\nscript = 'steps.php'\n"+
+	installWorker(n.T, app, "step-load.php")
+	n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n\n[[worker]]\nname = 'steps'\nscript = 'step-load.php'\n"+
 		"queues = [%[1]q]\nprocesses = 2\nenv = { RECORD = %q }\n", harness.QueueStepsPHP, stepRecord(n.T))
 }
 
 // startStepLoad pushes a job after each pace. queues has QueueSteps, and the others that have workers.
 func startStepLoad(c *harness.Cluster, seed uint64, pace time.Duration, queues []string) *stepLoad {
 	hasAtLeast(c.Nodes[0], stepsLevel)
-	record, err := os.OpenFile(stepRecord(c.T), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
-	if err != nil {
-		c.T.Fatal(err)
-	}
-
 	l := &stepLoad{
-		c: c, queues: queues, record: record,
+		c: c, queues: queues, record: openRecord(c.T, stepRecord(c.T)),
 		cues: map[[2]int]chan struct{}{}, abandoned: map[[2]int]*stepAttempt{},
 	}
 	var pushing context.Context
 	l.ctx, l.stop = context.WithCancel(c.T.Context())
 	pushing, l.stopPushes = context.WithCancel(l.ctx)
-	c.T.Cleanup(func() { l.stop(); l.pushes.Wait(); l.clients.Wait(); record.Close() })
+	c.T.Cleanup(func() { l.stop(); l.pushes.Wait(); l.clients.Wait() })
 
 	// All of these are ended by finish.
 	l.pushes.Go(func() { l.produce(pushing, rand.New(rand.NewPCG(seed, 3)), pace) })
@@ -281,16 +270,7 @@ func (l *stepLoad) retryFailed(k *stepCaller) {
 
 // judge checks what is on record so far.
 func (l *stepLoad) judge() *harness.StepFindings {
-	var record []harness.StepEvent
-	for line := range bytes.Lines(harness.ReadFile(l.c.T, l.record.Name())) {
-		var e harness.StepEvent
-		if err := json.Unmarshal(line, &e); err == nil {
-			record = append(record, e)
-		} else if bytes.HasSuffix(line, []byte("\n")) { // else it is being written
-			l.c.T.Fatalf("%q: %v", line, err)
-		}
-	}
-
+	record := readRecord[harness.StepEvent](l.c.T, l.record.Name())
 	f := harness.CheckSteps(record)
 	for _, name := range l.queues {
 		ended := map[int]bool{}

@@ -69,6 +69,10 @@ const (
 
 	ResultLost Kind = "result lost" // or wrong, or its job is not kept
 
+	WentOnEarly    Kind = "parent went on early" // before a child had ended
+	OutcomeWrong   Kind = "outcome wrong"        // no attempt of the child has ended so
+	OutcomeChanged Kind = "outcome changed"      // for one job; or a result did, with the retry of its parent
+
 	RowTwice Kind = "row pushed twice" // one row of an outbox made two jobs
 	RowLost  Kind = "row never pushed" // or its job never came
 
@@ -93,6 +97,7 @@ var kinds = []Kind{
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
 	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
 	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded, ResultLost,
+	WentOnEarly, OutcomeWrong, OutcomeChanged,
 }
 
 // Violation is one thing that should not have happened.

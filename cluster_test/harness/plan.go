@@ -253,6 +253,13 @@ const (
 	QueueOverdue     = "overdue"      // its jobs are acked after their leases have run out
 )
 
+// The queues of parents and their children, by who runs them in familyLoad.
+const (
+	QueueFamilies       = "families" // also that of keptFamily
+	QueueFamiliesRemote = "families-remote"
+	QueueFamiliesPHP    = "families-php"
+)
+
 // QueueNumbered keeps the jobs of numberedLoad until they are judged.
 const QueueNumbered = "numbered"
 

@@ -70,7 +70,7 @@ const (
 	signAttempts   = "deliveries whose attempts were judged"
 )
 
-// StepFindings are what CheckSteps has found.
+// StepFindings are what CheckSteps or CheckFamilies has found.
 type StepFindings struct {
 	Violations []Violation    // whatever happens later
 	Missing    []Violation    // violations if the load is over
