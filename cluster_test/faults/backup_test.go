@@ -38,7 +38,7 @@ func backup(n *harness.Node, file string) (doc saved) {
 
 // TestBackupAndRestore saves a follower under load, and begins a new cluster of three with
 // that: jobs of every state are there, on all nodes, and go on. So are locks and values, and
-// steps, sleeps and signals. The job of a remote worker is ready again.
+// steps, sleeps, signals and children. The job of a remote worker is ready again.
 // POGOD_BACKUP_JOBS says how many jobs there are, 2,000 without.
 func TestBackupAndRestore(t *testing.T) {
 	t.Parallel()
@@ -47,11 +47,13 @@ func TestBackupAndRestore(t *testing.T) {
 	old := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		declareStepQueues(n)
 		declareRemoteQueues(n)
+		declareFamilyQueues(n)
 	})
 	leads := old.Leader()
 	lead, follower := old.Nodes[leads], old.Nodes[(leads+1)%3]
 
 	keys, steps := keepKeys(follower), keepSteps(follower)
+	family := keepFamily(follower)
 	remote := startRemoteJob(follower, "saved", longTimeout)
 	worker := lead.Caller(link.RoleWorker, harness.WorkerExt)
 	lead.Done("push", harness.QueueLater, "to fail")
@@ -80,6 +82,7 @@ func TestBackupAndRestore(t *testing.T) {
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		declareStepQueues(n)
 		declareRemoteQueues(n)
+		declareFamilyQueues(n)
 		if n.Addr != old.Nodes[0].Addr {
 			return
 		}
@@ -104,9 +107,11 @@ func TestBackupAndRestore(t *testing.T) {
 		}
 		keys.areOn(n)
 		steps.areOn(n)
+		family.isOn(n)
 	}
 	remote.isRestoredOn(c.Nodes[1], unsaved)
 	steps.endOn(c.Nodes[0])
+	family.endOn(c.Nodes[2])
 	testRestoredClusterWorks(t, c, running)
 }
 

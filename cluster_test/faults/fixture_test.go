@@ -61,6 +61,9 @@ type account struct {
 	Remote *remoteWork       `json:"remote,omitempty"`
 	Tasks  map[string]fields `json:"tasks,omitempty"`  // the scheduled tasks with their runs, by name
 	Backup fields            `json:"backup,omitempty"` // the last one
+
+	// From childrenLevel on.
+	Family *keptFamily `json:"family,omitempty"`
 }
 
 // takenKey is a push with a unique or idempotency key, which must not make another job.

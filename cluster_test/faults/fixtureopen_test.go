@@ -181,6 +181,7 @@ func (o *opening) check() {
 	o.refusesEndedLeases(n)
 	o.reusedKeyLeadsNowhere(n)
 	o.tasksGoOn(n)
+	o.familyGoesOn(n, want)
 	now, later := o.queuesByTime(want)
 	o.deliver(n, want, now, "ready")
 	o.signalsArrive(n, want)
@@ -207,6 +208,16 @@ func (o *opening) check() {
 	for _, n := range o.Nodes {
 		o.hasCertificate(n)
 	}
+}
+
+// familyGoesOn takes the parent and its children to their ends.
+func (o *opening) familyGoesOn(n *harness.Node, want listings) {
+	if o.Family == nil {
+		return
+	}
+	o.Family.endOn(n)
+	delete(want, jobsPath(harness.QueueFamilies, "ready"))
+	delete(want, jobsPath(harness.QueueFamilies, "delayed"))
 }
 
 // queuesByTime returns the queues that deliver their ready jobs now, and those that do after storyDelay.

@@ -241,6 +241,9 @@ func (s *story) present() {
 		s.remoteLease()
 		s.push(offersQueue, "is only offered", 0)
 	}
+	if s.level >= childrenLevel {
+		s.Family = keepFamily(s.Node)
+	}
 }
 
 func (s *story) otherQueues() {

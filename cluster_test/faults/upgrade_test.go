@@ -37,7 +37,8 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // that has them. Below it, the first two are refused, and the others ignored. Steps and outboxes are under load if
 // the release has them. Otherwise they are refused until the level has risen, and then a job that the release has
 // pushed does its steps. Remote workers too are either under load or refused until then. If the release has them, one
-// keeps its lease and its tied lock through the whole upgrade. At the end the release is refused.
+// keeps its lease and its tied lock through the whole upgrade. Children, progress and results are refused until the
+// level has risen, and then a job that the release has pushed uses them. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
 	releases := slices.Concat(oldReleases[:1], harness.OneOf(t, oldReleases[1:])) // each sample has the newest
@@ -77,6 +78,8 @@ type upgrade struct {
 	workers *remoteLoad
 	lease   *keptLease
 	remote  earlyRemoteJob
+
+	family *keptFamily // it begins at childrenLevel
 }
 
 // newUpgrade starts three nodes of the release. It takes the paths of both pogods, and prepare as NewCluster does.
@@ -87,6 +90,7 @@ func newUpgrade(t *testing.T, from oldRelease, release, current string, prepare 
 		prepare(n)
 		declareOptionQueues(n)
 		declareStepQueues(n)
+		declareFamilyQueues(n)
 		if from.level >= remoteLevel {
 			admitRemoteWorkers(n)
 			declareLeaseQueue(n)
@@ -135,6 +139,11 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	} else {
 		u.remote = pushForRemote(u.Nodes[0])
 	}
+
+	u.family = pushForFamily(u.Nodes[0])
+	if u.from.level >= childrenLevel {
+		u.family.beginOn(u.Nodes[0])
+	}
 }
 
 // startLimitsAndKeys starts the loads that need limitsLevel. They will run for at least so long.
@@ -182,6 +191,10 @@ func (u *upgrade) roll() {
 	} else {
 		u.lease.endsOn(u.Nodes[1])
 	}
+	if level < childrenLevel {
+		u.family.beginOn(u.Nodes[1])
+	}
+	u.family.endOn(u.Nodes[2])
 }
 
 // beginStepsAndOutboxes uses what was refused before the level rose.
@@ -240,6 +253,9 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			}
 			if n.Bin == u.current && level < remoteLevel {
 				u.remote.isRefusedOn(n)
+			}
+			if n.Bin == u.current && level < childrenLevel {
+				u.family.isRefusedOn(n, level)
 			}
 			if u.lease != nil {
 				u.lease.isOn(n)
