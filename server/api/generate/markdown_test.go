@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -17,8 +18,9 @@ import (
 
 func TestReferenceOfTheAPI(t *testing.T) {
 	t.Parallel()
-	p := &apiPage{doc: openAPI(t)}
+	p := &apiPage{doc: openAPI(t), explainedAt: map[string]string{}}
 	p.printf("# HTTP API\n\n%s", at(p.doc, "info")["description"])
+	p.pathParameters()
 
 	for _, tag := range tagsOf(p.doc) {
 		p.printf("\n## Routes: %s\n", tag)
@@ -42,6 +44,8 @@ func tagsOf(doc object) []string {
 type apiPage struct {
 	doc  object
 	text strings.Builder
+
+	explainedAt map[string]string // for the line of a query parameter: a link to the first route that has it
 }
 
 func (p *apiPage) printf(format string, args ...any) { fmt.Fprintf(&p.text, format, args...) }
@@ -52,18 +56,7 @@ func (p *apiPage) route(r *api.Route) {
 	p.printf("\n### %s\n\n%s\n\n", r, strings.TrimSpace(r.Summary+". "+r.Description))
 	p.printf("- Roles: %s.\n", joined(o["x-roles"], ", "))
 
-	for _, name := range namesIn(r.Path) {
-		param := at(p.doc, "components", "parameters", name)
-		p.printf("- `{%s}` (%s): %s\n", name, typeOf(at(param, "schema")), description(param))
-	}
-	for _, param := range list(o["parameters"])[:len(r.Query)] { // without pretty, which the introduction has
-		param := param.(object)
-		kind := typeOf(at(param, "schema"))
-		if param["required"] == true {
-			kind += ", required"
-		}
-		p.printf("- `?%s=` (%s): %s\n", param["name"], kind, description(param))
-	}
+	p.query(r, list(o["parameters"])[:len(r.Query)]) // without pretty, which the introduction has
 
 	if r.HasBody() {
 		body := at(o, "requestBody")
@@ -75,6 +68,56 @@ func (p *apiPage) route(r *api.Route) {
 	if statuses := errorStatuses(r); len(statuses) > 0 {
 		p.printf("- [Errors](#errors): %s.\n", strings.Join(lists.Map(statuses, strconv.Itoa), ", "))
 	}
+}
+
+// pathParameters explains the parts of all paths.
+func (p *apiPage) pathParameters() {
+	var names []string
+	for _, r := range api.Routes() {
+		names = append(names, namesIn(r.Path)...)
+	}
+	slices.Sort(names)
+
+	p.printf("\n## Parts of a path\n\n")
+	for _, name := range slices.Compact(names) {
+		param := at(p.doc, "components", "parameters", name)
+		p.printf("- `{%s}` (%s): %s\n", name, typeOf(at(param, "schema")), description(param))
+	}
+}
+
+// query writes the parameters of a route. For several that an earlier route has explained, it links there.
+func (p *apiPage) query(r *api.Route, params []any) {
+	names, lines := map[string][]string{}, map[string]string{} // by the link; "": this route explains them
+	for _, param := range params {
+		param := param.(object)
+		kind := typeOf(at(param, "schema"))
+		if param["required"] == true {
+			kind += ", required"
+		}
+
+		name := fmt.Sprintf("`?%s=`", param["name"])
+		line := fmt.Sprintf("- %s (%s): %s\n", name, kind, description(param))
+		link := p.explainedAt[line]
+		names[link] = append(names[link], name)
+		lines[link] += line
+		p.explainedAt[line] = cmp.Or(link, linkTo(r.String()))
+	}
+
+	for _, link := range slices.Sorted(maps.Keys(names)) {
+		if link == "" || len(names[link]) < fewestShared {
+			p.printf("%s", lines[link])
+		} else {
+			p.printf("- %s: as for %s.\n", strings.Join(names[link], ", "), link)
+		}
+	}
+}
+
+// fewestShared is how many lines a link must save.
+const fewestShared = 4
+
+func linkTo(heading string) string {
+	anchor := strings.NewReplacer(" ", "-", "/", "", "{", "", "}", "", ".", "").Replace(strings.ToLower(heading))
+	return fmt.Sprintf("[%s](#%s)", heading, anchor)
 }
 
 // errors writes the meaning of each status.
@@ -101,11 +144,42 @@ func (p *apiPage) documents() {
 		if text := description(schema); text != "" {
 			p.printf("%s\n\n", text)
 		}
-		p.printf("| Member | Type | Meaning |\n|---|---|---|\n")
-		for _, m := range membersOf(schema) {
-			p.printf("| `%s`%s | %s | %s |\n", m.name, m.mark, typeOf(m.schema), description(m.schema))
+		p.members(schema, schemas)
+	}
+}
+
+// members writes those of a schema. It links to the largest other schema that has only some of the same.
+func (p *apiPage) members(schema, schemas object) {
+	own := linesOfMembers(schema)
+	var base string
+	var shared []string
+	for _, name := range sortedKeys(schemas) {
+		other := linesOfMembers(at(schemas, name))
+		isPart := len(other) < len(own) && len(without(other, own)) == 0
+		if isPart && len(other) >= fewestShared && len(other) > len(shared) {
+			base, shared = name, other
 		}
 	}
+
+	if base != "" {
+		p.printf("- All members of %s.\n", linkTo(base))
+	}
+	p.printf("%s", strings.Join(without(own, shared), ""))
+}
+
+func linesOfMembers(schema object) (lines []string) {
+	if schema["properties"] == nil {
+		return nil
+	}
+	for _, m := range membersOf(schema) {
+		line := fmt.Sprintf("- `%s`%s (%s): %s", m.name, m.mark, typeOf(m.schema), description(m.schema))
+		lines = append(lines, strings.TrimSuffix(line, ": ")+"\n")
+	}
+	return lines
+}
+
+func without(lines, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return slices.Contains(others, line) })
 }
 
 // contentOf names the schema of a body or an answer, or else its media type.
@@ -126,8 +200,7 @@ func typeOf(schema object) string {
 	var text string
 	switch {
 	case schema["$ref"] != nil:
-		name := path.Base(schema["$ref"].(string))
-		return fmt.Sprintf("[%s](#%s)", name, strings.ToLower(name))
+		return linkTo(path.Base(schema["$ref"].(string)))
 	case schema["oneOf"] != nil:
 		return typesOf(schema["oneOf"].([]any), "; or ")
 	case schema["const"] != nil:
