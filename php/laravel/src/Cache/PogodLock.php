@@ -12,7 +12,7 @@ use Illuminate\Database\Connection;
 use Illuminate\Support\Sleep;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\StepLocks;
 use Pogod\Node\Clock;
 use Pogod\Node\Limits;
 
@@ -150,7 +150,7 @@ final class PogodLock extends Lock
     {
         $owner = Names::owner($this->owner);
         $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, self::TIED)];
-        ChildLocks::ofRunningStep()?->noteOwn($this->name, $this->key, $owner);
+        StepLocks::ofRunningStep()?->noteOwn($this->name, $this->key, $owner);
 
         try {
             $answer = Node::store()->acquire($this->key, $owner, Limits::seconds($this->seconds), $options);

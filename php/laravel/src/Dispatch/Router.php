@@ -17,7 +17,7 @@ use Pogod\Laravel\Outbox\Covered;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Outbox\Unprotected;
-use Pogod\Laravel\Steps\ChildJobs;
+use Pogod\Laravel\Steps\AwaitedJobs;
 use Pogod\Laravel\Unique\DispatchLock;
 use Pogod\Scopes\BlockScope;
 use Pogod\Scopes\Scope;
@@ -86,7 +86,7 @@ final class Router
         }
 
         [$later, $now] = $bulk->partition(static fn (Dispatch $one): bool => $one->timing === Timing::AfterCommit);
-        ChildJobs::noteBulk($bulk->pluck('lock.job'));
+        AwaitedJobs::noteBulk($bulk->pluck('lock.job'));
         BulkPush::send($now->all());
         if ($later->isNotEmpty()) {
             app('db.transactions')->addCallback(static fn () => BulkPush::send($later->all()));
@@ -130,7 +130,7 @@ final class Router
         $this->whenDue($dispatches, function (?Covered $covered) use ($dispatches): void {
             $taker = $covered ?? $this->outboxOutside();
             if (!$taker?->takesRows()) {
-                ChildJobs::noteBulk(collect($dispatches)->pluck('lock.job'));
+                AwaitedJobs::noteBulk(collect($dispatches)->pluck('lock.job'));
                 BulkPush::send($dispatches);
 
                 return;

@@ -30,8 +30,8 @@ use Throwable;
 final class JobSteps extends DeferringJournal
 {
     private readonly Steps $steps;
-    private readonly ChildLocks $locks;
-    private readonly ChildJobs $children;
+    private readonly StepLocks $locks;
+    private readonly AwaitedJobs $awaited;
 
     /** Code runs that is no part of the handler, such as failed(). */
     private bool $isAside = false;
@@ -44,16 +44,16 @@ final class JobSteps extends DeferringJournal
     {
         parent::__construct($attempt, $job->succession());
         $this->steps = (new Steps($this))->refuseWithin($transactions);
-        $this->locks = new ChildLocks($job, $this->keptNow(...));
-        $this->children = new ChildJobs($job, $this->keptNow(...));
+        $this->locks = new StepLocks($job, $this->keptNow(...));
+        $this->awaited = new AwaitedJobs($job, $this->keptNow(...));
         Boundary::addToBus(new Boundary());
     }
 
     /** For a job that fails: takes back what a step of any attempt has left half done. */
     public static function takeBack(PogodJob $job): void
     {
-        rescue((new ChildLocks($job, $job->keptSteps(...)))->freeAll(...), report: false);
-        rescue((new ChildJobs($job, $job->keptSteps(...)))->settle(...));
+        rescue((new StepLocks($job, $job->keptSteps(...)))->freeAll(...), report: false);
+        rescue((new AwaitedJobs($job, $job->keptSteps(...)))->settle(...));
     }
 
     /** Null for code that is no part of the handler. */
@@ -66,7 +66,7 @@ final class JobSteps extends DeferringJournal
     {
         return $this->ask(function () use ($name, $work): string {
             if ($this->kept->has('step', $name)) {
-                $this->settleChildren();
+                $this->settleAwaited();
             }
 
             return parent::step($name, $work);
@@ -140,7 +140,7 @@ final class JobSteps extends DeferringJournal
         } elseif ($isDone && ($this->job->attempts() > 1 || $this->job->isRetried())) {
             // An earlier attempt may have died in a step that this one has not reached.
             rescue($this->locks->freeAll(...));
-            rescue($this->settleChildren(...));
+            rescue($this->settleAwaited(...));
         }
     }
 
@@ -159,13 +159,13 @@ final class JobSteps extends DeferringJournal
     protected function work(StepScope $step, callable $work): string
     {
         $this->locks->subscribeTo($step);
-        $this->children->subscribeTo($step);
+        $this->awaited->subscribeTo($step);
 
         $result = parent::work($step, fn (): string => $this->withAlarmAside($work));
         if ($this->job->hasFailed() || $this->job->isReleased()) {
             throw new Suspended("step \"$step->name\" has failed or released its job, and is not finished");
         }
-        rescue(fn () => $this->children->noteKeyed($step)); // an error must not make the step's work run again
+        rescue(fn () => $this->awaited->noteKeyed($step)); // an error must not make the step's work run again
 
         return Tries::isRecord($step->name) ? $result : EncryptedResults::seal($this->job, $result);
     }
@@ -218,10 +218,10 @@ final class JobSteps extends DeferringJournal
     }
 
     /** The attempt that has kept the last step may have died just after that. */
-    private function settleChildren(): void
+    private function settleAwaited(): void
     {
         if ($this->transactions->open() === []) {
-            $this->children->settle();
+            $this->awaited->settle();
         }
     }
 }

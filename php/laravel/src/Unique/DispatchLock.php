@@ -14,7 +14,7 @@ use Illuminate\Database\Connection;
 use Illuminate\Events\CallQueuedListener;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\StepLocks;
 use Pogod\Node\Answer;
 use Pogod\Scopes\Scope;
 use Pogod\Scopes\Scopes;
@@ -99,7 +99,7 @@ final class DispatchLock
     public function beforePush(): void
     {
         if (!$this->claim?->isTakenHere && $this->holdsUniqueLock()) {
-            ChildLocks::ofRunningStep()?->note($this->job, $this->owner());
+            StepLocks::ofRunningStep()?->note($this->job, $this->owner());
         }
         if (!empty($this->job->debounceOwner) && Router::waitOf($this->job) !== null) {
             $this->unmarkToken = (new Debounce($this->job))->mark();

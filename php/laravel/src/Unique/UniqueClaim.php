@@ -14,7 +14,7 @@ use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\StepLocks;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Scopes\TransactionScope;
 use Pogod\Scopes\WhenFreed;
@@ -111,7 +111,7 @@ final class UniqueClaim
     /** The job is stored. It does not throw. */
     public function confirm(): void
     {
-        ChildLocks::ofRunningStep()?->spare($this->owner());
+        StepLocks::ofRunningStep()?->spare($this->owner());
         if ($this->awaitsPush) {
             rescue(fn () => $this->lock->refresh($this->seconds));
         }

@@ -12,8 +12,8 @@ use Illuminate\Contracts\Queue\ShouldQueue;
 use Illuminate\Database\ConnectionInterface;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Databases;
-use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Destination;
+use Pogod\Laravel\Steps\StepLocks;
 use WeakMap;
 
 /**
@@ -51,13 +51,13 @@ final class UniqueLocks
         self::$claims ??= new WeakMap();
         if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
             self::$claims[$job] = new UniqueClaim($cache, $lock, $name, $seconds); // that driver may pass the job on
-            ChildLocks::ofRunningStep()?->spare((string) $lock->owner());
+            StepLocks::ofRunningStep()?->spare((string) $lock->owner());
 
             return $lock;
         }
 
         Databases::forgetFailedCommits(); // such a commit may still have this lock
-        $lock = ChildLocks::ofRunningStep()?->beforeTaking($job, $lock) ?? $lock;
+        $lock = StepLocks::ofRunningStep()?->beforeTaking($job, $lock) ?? $lock;
         if (!$job instanceof ShouldQueue) { // an event, for which Laravel pushes another object
             return $lock;
         }

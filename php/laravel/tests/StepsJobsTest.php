@@ -25,7 +25,7 @@ use Pogod\Laravel\Tests\Support\Workers;
 
 /** The locks, batches and chains of a step's jobs, wherever its process dies. */
 #[Group(Workers::ANY)]
-final class StepsChildrenTest extends StepsTestCase
+final class StepsJobsTest extends StepsTestCase
 {
     /** A step adds two jobs to a batch, of which the node drops one. Each write, commit and log line kills once. */
     #[TestWith([false])]

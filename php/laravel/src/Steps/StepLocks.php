@@ -32,7 +32,7 @@ use Pogod\Steps\Kept;
  *
  * @internal
  */
-final class ChildLocks
+final class StepLocks
 {
     private readonly Notes $notes;
 

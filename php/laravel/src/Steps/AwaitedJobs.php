@@ -23,7 +23,7 @@ use Pogod\Steps\Kept;
  *
  * @internal
  */
-final class ChildJobs
+final class AwaitedJobs
 {
     /** A value of the store has at most 1 MiB, and JSON may double a payload. */
     private const BYTES_IN_NOTE = 480 << 10;
