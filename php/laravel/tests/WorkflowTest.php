@@ -249,9 +249,12 @@ final class WorkflowTest extends OutboxTestCase
         $this->assertSame([], app('queue.failer')->ids($this->queue));
     }
 
-    public function testARowOfAChildThatItsParentHasRetriedIsNotCopied(): void
+    #[TestWith(['all'])]
+    #[TestWith(['all --from-start'])]
+    public function testARowOfAChildThatItsParentHasRetriedIsDropped(string $arguments): void
     {
         $this->keepFailuresInLaravel();
+        dispatch(new Part('other', failsOnce: true));
         dispatch(Workflow::of([new Part('a', failsOnce: true)]));
         $this->work();
         [$parent, $child] = app('queue.failer')->ids($this->queue);
@@ -259,8 +262,12 @@ final class WorkflowTest extends OutboxTestCase
         $this->workOnce();
         $this->project->await('the child is retried', fn (): array => $this->jobs('ready', $this->queue));
 
-        $refusal = $this->thrownBy(fn (): int => Artisan::call("queue:retry $child"));
-        $this->assertStringContainsString('was retried with its parent', $refusal->getMessage());
+        Artisan::call("queue:retry $arguments");
+        $this->assertStringContainsString("$child was retried already", Artisan::output());
+        $this->work();
+
+        $runs = ['succeed', 'RuntimeException', 'succeed'];
+        $this->assertSame([$runs, $runs, []], [Ledger::of('a'), Ledger::of('other'), app('queue.failer')->ids()]);
     }
 
     public function testAChildIsNotCopiedButMayBeForgotten(): void

@@ -58,16 +58,21 @@ final class RetryCommand extends LaravelCommand
         $id = $this->laravel['queue.failer'] instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
         $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
         $failed = FailedJob::find($index, $record->queue, (string) $id);
+        $isChild = isset(json_decode($record->payload, true)[JobDispatcher::MEMBER]);
 
         if ($failed?->has($record->payload)) {
             $failed->retry($this->option('from-start'));
+        } elseif ($isChild && !$failed) {
+            $this->components->warn(
+                "The child job $id was retried already, or was removed, so its row is dropped. "
+                    . 'If it has not completed, a retry of its parent runs it.',
+            );
         } elseif ($this->option('from-start')) {
             $this->pushCopy($record);
-        } elseif (isset(json_decode($record->payload, true)[JobDispatcher::MEMBER])) {
-            $why = $failed ? 'a listener has changed its payload' : 'it was retried with its parent, or deleted';
-
+        } elseif ($isChild) {
             throw new RuntimeException(
-                "Job $id is not retried: $why. Its parent would not know a copy. To push one, add --from-start.",
+                "Job $id is not retried: a listener has changed its payload. Its parent would not know a copy. "
+                    . 'To push one, add --from-start.',
             );
         } elseif ($failed) {
             FailedJob::refuseCopy($record->queue, RawPayload::outline($record->payload));
