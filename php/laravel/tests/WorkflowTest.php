@@ -119,6 +119,28 @@ final class WorkflowTest extends OutboxTestCase
         $this->assertTrue($this->isLocked('held'));
     }
 
+    #[TestWith(['array'])]
+    #[TestWith(['collection'])]
+    #[TestWith(['generator'])]
+    public function testChildrenThatDispatchThemselvesAreTakenBack(string $form): void
+    {
+        dispatch(new Workflow(static function (Workflow $job) use ($form): void {
+            $make = static fn (): array => [dispatch(new Part('a')), dispatch(new UniqueStep('b'))];
+            $job->gather(match ($form) {
+                'array' => $make,
+                'collection' => static fn (): iterable => collect($make()),
+                'generator' => static fn (): iterable => yield from $make(),
+            });
+        }));
+        $before = ini_set('zend.exception_ignore_args', '0');
+        $this->workOnce();
+        ini_set('zend.exception_ignore_args', $before);
+        gc_collect_cycles();
+
+        $this->assertSame([0, false], [Queue::size(), $this->isLocked()]);
+        $this->assertStringContainsString('write new Part(...)', $this->lastFailure()['reason']);
+    }
+
     public function testAChildIsNoStandby(): void
     {
         $this->cover();

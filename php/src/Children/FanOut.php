@@ -40,6 +40,9 @@ final class FanOut
     /**
      * Call it only once: they may come from a generator.
      *
+     * A refused child may dispatch itself in its destructor. So it is no argument of a call that throws, whose trace
+     * would keep it beyond the step.
+     *
      * @return array<array-key, mixed>
      */
     public function children(): array
@@ -77,7 +80,7 @@ final class FanOut
      */
     public function childrenAgain(array $gone, int $total): array
     {
-        $children = $gone === [] ? [] : $this->children();
+        $children = $this->children();
 
         // In a list of another length, a key may stand for another child by now.
         if ($children !== [] && array_is_list($children) && count($children) !== $total) {

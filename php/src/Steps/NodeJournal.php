@@ -78,9 +78,10 @@ class NodeJournal implements Journal
 
         $ask = fn (): Answer => $this->attempt->lease->children($fan->name);
         $said = Kept::expect($fan->what, Answer::patiently($ask));
+        $again = static fn (): array => $fan->childrenAgain($said['gone'], $said['total']);
         $said = match ($said['stage']) {
-            'new' => $this->pushChildren($fan, $fan->children()),
-            'retried' => $this->pushChildren($fan, $fan->childrenAgain($said['gone'], $said['total'])),
+            'new' => $this->pushChildren($fan, $fan->children(...)),
+            'retried' => $this->pushChildren($fan, $said['gone'] === [] ? null : $again),
             default => $said,
         };
         if ($said['stage'] === 'open') {
@@ -145,22 +146,28 @@ class NodeJournal implements Journal
     }
 
     /**
-     * @param array<array-key, mixed> $children
+     * The children are made within the step, so that a refusal takes back whatever is dispatched meanwhile.
+     *
+     * @param (Closure(): array<array-key, mixed>)|null $make null if the node has them all
      *
      * @return array<string, mixed> the node's answer
      */
-    private function pushChildren(FanOut $fan, array $children): array
+    private function pushChildren(FanOut $fan, ?Closure $make): array
     {
         $step = new StepScope($fan->name, 'children');
+        $children = [];
         try {
-            $this->work($step, static function () use ($fan, $children, $step): string {
-                $fan->push($children, $step);
+            if ($make !== null) {
+                $this->work($step, static function () use ($fan, $make, $step, &$children): string {
+                    $children = $make();
+                    $fan->push($children, $step);
 
-                return 'null';
-            });
+                    return 'null';
+                });
+            }
             $pushes = $step->pushes();
             if (count($pushes) !== count($children)) {
-                throw new StepException("$fan->what: their dispatch has pushed other jobs too");
+                throw new StepException("$fan->what: making or dispatching them has pushed other jobs too");
             }
 
             $pushes = array_combine(array_keys($children), $pushes);

@@ -9,6 +9,7 @@ use Illuminate\Contracts\Bus\Dispatcher as Bus;
 use Illuminate\Contracts\Mail\Mailable;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Contracts\Queue\ShouldQueue;
+use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Notifications\Notification;
 use Illuminate\Support\Testing\Fakes\BusFake;
 use Illuminate\Support\Testing\Fakes\QueueFake;
@@ -43,6 +44,8 @@ final class JobDispatcher implements Dispatcher
     public function refusalOf(mixed $child): ?string
     {
         return match (true) {
+            $child instanceof PendingDispatch =>
+                'dispatches itself: write new ' . class_basename(self::jobOf($child)) . '(...), without dispatch()',
             !$child instanceof ShouldQueue, $child instanceof Mailable, $child instanceof Notification =>
                 'must be a job with ShouldQueue, and is ' . get_debug_type($child),
             !empty($child->chained) => 'has a chain, for which its parent would not wait: give it steps instead',
@@ -75,6 +78,11 @@ final class JobDispatcher implements Dispatcher
     public function open(mixed $kept): mixed
     {
         return Result::decrypt($kept);
+    }
+
+    private static function jobOf(PendingDispatch $dispatch): object
+    {
+        return (fn (): object => $this->job)->call($dispatch);
     }
 
     private static function isDebounced(object $job): bool
