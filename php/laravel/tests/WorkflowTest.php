@@ -14,6 +14,7 @@ use App\UniqueStep;
 use App\Workflow;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Bus\UniqueLock;
+use Illuminate\Cache\Repository;
 use Illuminate\Database\Eloquent\ModelNotFoundException;
 use Illuminate\Queue\Events\JobFailed;
 use Illuminate\Queue\Events\JobProcessing;
@@ -165,6 +166,57 @@ final class WorkflowTest extends OutboxTestCase
         $this->work();
 
         $this->assertSame([['cancelled'], false], [Ledger::of('all'), $this->isLocked()]);
+    }
+
+    public function testOpenChildrenKeepTheirLocks(): void
+    {
+        dispatch(new Workflow(static function (Workflow $job): void {
+            $job->all('a', []);
+            throw_if(count(Ledger::of('crashed')) === 1 && Ledger::of('failed') === []);
+            try {
+                $job->all('b', [new UniqueStep('b', queue: 'elsewhere')]);
+            } finally {
+                if (Ledger::of('crashed') === []) {
+                    Ledger::add('crashed', 'before the wait');
+                    posix_kill(getmypid(), 9);
+                }
+            }
+        }, tries: 2));
+        $this->project->run(Workers::php() . " artisan queue:work --once --queue=$this->queue || true");
+        Operator::freeJobsOfDeadWorkers(self::$home->dir);
+        $this->workOnce();
+        $this->assertSame([['RuntimeException'], true], [Ledger::of('failed'), $this->isLocked()]);
+
+        Artisan::call("queue:retry --queue=$this->queue");
+        $this->workOnce();
+        $this->assertSame([[], true], [$this->jobs('failed', $this->queue), $this->isLocked()]);
+    }
+
+    public function testAParentThatFailsEarlyFreesTheLocksOfCancelledChildren(): void
+    {
+        dispatch(new Workflow(static function (Workflow $job): void {
+            throw_unless(Journey::isFirst());
+            $job->gather([new UniqueStep('a', delay: 3600)], 0.01);
+        }));
+        $this->work();
+
+        $this->assertSame([['RuntimeException'], false], [Ledger::of('failed'), $this->isLocked()]);
+    }
+
+    public function testAParentLeavesTheLockOfALaterJob(): void
+    {
+        Repository::macro('lock', fn (mixed ...$arguments): object => $this->getStore()->lock(...$arguments));
+        try {
+            dispatch(Workflow::of([new UniqueStep('a')]));
+            $this->workOnce();
+            $this->workOnce();
+            dispatch(new UniqueStep('later', queue: 'elsewhere'));
+            $this->work();
+        } finally {
+            Repository::flushMacros();
+        }
+
+        $this->assertSame([['[null]'], true], [Ledger::of('all'), $this->isLocked()]);
     }
 
     public function testACrashBeforeThePushLeavesNoLock(): void

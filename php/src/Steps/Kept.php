@@ -92,6 +92,14 @@ final class Kept
         return array_map(static fn (array $step): mixed => Value::decode($step['result']), $this->ended['step'] ?? []);
     }
 
+    /** @return list<string> those of that kind that have ended */
+    public function namesOf(string $kind): array
+    {
+        $this->read('the finished steps');
+
+        return array_map(strval(...), array_keys($this->ended[$kind] ?? []));
+    }
+
     /** @return list<int> the places of a step's jobs that were dropped; an older node knows that of the first few */
     public function duplicatesOf(string $name): array
     {

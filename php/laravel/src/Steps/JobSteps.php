@@ -52,7 +52,7 @@ final class JobSteps extends DeferringJournal
     /** For a job that fails: takes back what a step of any attempt has left half done. */
     public static function takeBack(PogodJob $job): void
     {
-        rescue((new StepLocks($job, $job->keptSteps(...)))->freeAll(...), report: false);
+        rescue((new StepLocks($job, $job->keptSteps(...)))->freeLeftovers(...), report: false);
         rescue((new AwaitedJobs($job, $job->keptSteps(...)))->settle(...));
     }
 
@@ -78,11 +78,11 @@ final class JobSteps extends DeferringJournal
         try {
             $results = $this->ask(fn (): array => parent::all($fan));
         } catch (ChildrenFailed $e) {
-            rescue($this->locks->freeAll(...));
+            rescue(fn () => $this->locks->freeChildren($fan->name));
 
             throw $e;
         }
-        rescue($this->locks->freeAll(...));
+        rescue(fn () => $this->locks->forgetChildren($fan->name));
 
         return $results;
     }
@@ -139,7 +139,7 @@ final class JobSteps extends DeferringJournal
             $this->noteLoss($this->endAttempt($this->loss ?? $this->steps->suspension()));
         } elseif ($isDone && ($this->job->attempts() > 1 || $this->job->isRetried())) {
             // An earlier attempt may have died in a step that this one has not reached.
-            rescue($this->locks->freeAll(...));
+            rescue($this->locks->freeLeftovers(...));
             rescue($this->settleAwaited(...));
         }
     }

@@ -26,7 +26,8 @@ use Pogod\Steps\Kept;
  * So each lock is noted in pogod's store until the result is kept. If the step is cut off, the next attempt frees them.
  * In doubt a lock is freed: that may let a second job in, but loses none.
  *
- * The notes of all() stay until the parent goes on, because a child that is cancelled cannot free its own lock.
+ * A child that is cancelled cannot free its lock. So once children are pushed, their notes move to a list of their own
+ * all(), and stay there until that has ended.
  *
  * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: string}
  *
@@ -34,6 +35,8 @@ use Pogod\Steps\Kept;
  */
 final class StepLocks
 {
+    private const LOCKS_IN_NOTE = 100;
+
     private readonly Notes $notes;
 
     /** @var array<string, true> the owners of the locks whose jobs are stored, whatever becomes of the step */
@@ -52,12 +55,14 @@ final class StepLocks
 
     public function subscribeTo(StepScope $step): void
     {
-        $this->freeAll();
-        $step->attach($this);
-        if ($step->kind === 'step') {
-            $step->onKept(fn () => rescue($this->notes->clear(...)));
+        $this->freeUnfinished();
+        if ($step->kind === 'children') {
+            $this->freeChildren($step->name); // those that are gone need their locks again
+            $step->onKept(fn () => rescue(fn () => $this->noteChildren($step->name)));
         }
-        $step->onDropped(fn () => rescue($this->freeAll(...)));
+        $step->attach($this);
+        $step->onKept(fn () => rescue($this->notes->clear(...)));
+        $step->onDropped(fn () => rescue($this->freeUnfinished(...)));
     }
 
     /** Notes a lock first, so that no crash can come between the two. Returns the lock that is to be taken. */
@@ -102,15 +107,54 @@ final class StepLocks
         $this->spared[$owner] = true;
     }
 
-    /** Frees the locks of the step that is not finished, also if an earlier attempt has taken them. */
-    public function freeAll(): void
+    /** For a job that ends. Children for which it was still waiting run on, and keep their locks. */
+    public function freeLeftovers(): void
     {
-        foreach ($this->notes->all() as $note) {
-            if (!isset($this->spared[$note['owner'] ?? ''])) {
-                self::free($note);
-            }
+        $this->freeUnfinished();
+        array_map($this->freeChildren(...), ($this->kept)()->namesOf('children'));
+    }
+
+    public function freeChildren(string $step): void
+    {
+        $notes = $this->notesOfChildren($step);
+        foreach ($notes->all() as $note) {
+            array_map(self::free(...), $note['locks']);
         }
+        $notes->clear();
+    }
+
+    /** For children that have all completed, and so have freed their locks. */
+    public function forgetChildren(string $step): void
+    {
+        $notes = $this->notesOfChildren($step);
+        if ($notes->all() !== []) {
+            $notes->clear();
+        }
+    }
+
+    private function noteChildren(string $step): void
+    {
+        $notes = $this->notesOfChildren($step);
+        foreach (array_chunk($this->unfinished(), self::LOCKS_IN_NOTE) as $locks) {
+            $notes->add(['locks' => $locks]);
+        }
+    }
+
+    private function notesOfChildren(string $step): Notes
+    {
+        return new Notes('child-locks:' . hash('xxh128', $step), $this->job);
+    }
+
+    private function freeUnfinished(): void
+    {
+        array_map(self::free(...), $this->unfinished());
         $this->notes->clear();
+    }
+
+    /** @return array<Note> the locks of the step that is not finished, also if an earlier attempt has taken them */
+    private function unfinished(): array
+    {
+        return array_filter($this->notes->all(), fn (array $note): bool => !isset($this->spared[$note['owner'] ?? '']));
     }
 
     /** @param Note $note */
