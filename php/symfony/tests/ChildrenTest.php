@@ -116,6 +116,9 @@ final class ChildrenTest extends TestCase
         $retry = fn (string $ids): string
             => $this->console("messenger:failed:retry -vv --force --transport=$failures $ids");
         [$first, $second, , $parent] = $copies();
+        $payloads = array_column([...$this->jobs('failed', $queue), ...$this->jobs('ready', 'failed')], 'payload');
+        preg_match_all('/Pogod[\w\\\\]+\\\\(\w+Stamp)/', implode($payloads), $stamps);
+        $this->assertSame(['FailureCountStamp'], array_unique($stamps[1]), '0.5 must know the stored stamps');
         $this->project->write('var/mended', '');
 
         $said = $retry("$first");
@@ -132,6 +135,15 @@ final class ChildrenTest extends TestCase
         $this->assertSame([[0, 1, 2, 3]], $this->got());
         $this->assertEqualsCanonicalizing(['done 0', 'done 1', 'done 2', 'done 3'], $this->project->ledger('done'));
         $this->assertSame([[], []], [$copies(), $this->jobs('failed', $queue)]);
+    }
+
+    #[Group('local-only')]
+    public function testStampOfAJobWithoutAParentIsStoredAsBefore(): void
+    {
+        $stored = 'O:34:"Pogod\Symfony\Steps\FailedJobStamp":2:{s:5:"queue";s:1:"q";s:3:"job";s:3:"1-2";}';
+        $seen = $this->project->evaluate("\$old = unserialize('$stored'); return [\$old->isChild, serialize(\$old)];");
+
+        $this->assertSame([false, $stored], $seen);
     }
 
     #[Group('local-only')] // a remote worker loses its job only after half a minute

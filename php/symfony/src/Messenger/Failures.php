@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
-use Pogod\Symfony\Children\FailedChildStamp;
 use Pogod\Symfony\Steps\FailedJobs;
 use Pogod\Symfony\Steps\FailureCountStamp;
 use Psr\Container\ContainerInterface;
@@ -71,9 +70,6 @@ final class Failures implements EventSubscriberInterface
             return;
         }
 
-        if ($stamp->isChild && !$event->getEnvelope()->last(FailedChildStamp::class)) {
-            $event->addStamps(new FailedChildStamp());
-        }
         if ($failedJob = $this->failedJobs->stampFor($event->getEnvelope(), $stamp)) {
             $before = $event->getEnvelope()->last(FailureCountStamp::class)?->count ?? 0;
             $event->addStamps($failedJob, new FailureCountStamp($before + 1));

@@ -29,7 +29,7 @@ final class Payload
      * @param array{body: string, headers?: array<string, mixed>} $encoded as a serializer has it
      * @param array{string, string}|null                          $copy
      * @param array{string, string}|null                          $record
-     * @param array{string, string}|null                          $resumes
+     * @param array{0: string, 1: string, 2?: true}|null          $resumes the arguments of a FailedJobStamp
      * @param list<string>                                        $handled
      */
     public function __construct(

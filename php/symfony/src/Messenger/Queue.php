@@ -240,7 +240,7 @@ final class Queue
         if ($payload->record) {
             return "failed:{$payload->record[1]}";
         }
-        if ($from && $payload->resumes === [$from->queue, $from->job]) {
+        if ($from && array_slice($payload->resumes ?? [], 0, 2) === [$from->queue, $from->job]) {
             return "failed:$from->job";
         }
 

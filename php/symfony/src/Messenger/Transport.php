@@ -230,7 +230,7 @@ class Transport implements
         $result = $envelope->last(JobStamp::class)?->results->toCarry($envelope->all(HandledStamp::class));
 
         return $failed
-            ? new Payload($encoded, resumes: [$failed->queue, $failed->job], result: $result)
+            ? new Payload($encoded, resumes: array_values($failed->__serialize()), result: $result)
             : new Payload($encoded, record: $record, result: $result);
     }
 

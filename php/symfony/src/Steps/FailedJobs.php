@@ -9,7 +9,6 @@ use Pogod\Attempts\Attempt;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Symfony\Children\FailedChildStamp;
 use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Stamp\HandleStamp;
 use Pogod\Symfony\Stamp\SuspendedStamp;
@@ -94,7 +93,7 @@ final class FailedJobs
             || $this->hasHandlerWithSteps($envelope)
             || self::hasKept($stamp);
 
-        return $needsItsJob ? new FailedJobStamp($stamp->queue, $stamp->job) : null;
+        return $needsItsJob ? new FailedJobStamp($stamp->queue, $stamp->job, $stamp->isChild) : null;
     }
 
     /** Retries the failed job of a copy that a worker has received. Null: the message is to be handled itself. */
@@ -104,7 +103,7 @@ final class FailedJobs
         if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class)) {
             return null;
         }
-        if ($envelope->last(FailedChildStamp::class) && $this->isPastRetry($failed)) {
+        if ($failed->isChild && $this->isPastRetry($failed)) {
             $this->logger->warning(
                 'The child job {job} was retried already, or was removed, so its copy is dropped. '
                 . 'If it has not completed, a retry of its parent runs it.',
@@ -139,7 +138,7 @@ final class FailedJobs
     /** Whether a message has needed its job only for the handle, and neither that job nor a retry of it is kept. */
     private function isAllThatIsLeft(Envelope $copy, FailedJobStamp $failed): bool
     {
-        $mayRun = $copy->last(HandleStamp::class) && !$copy->last(FailedChildStamp::class);
+        $mayRun = $copy->last(HandleStamp::class) && !$failed->isChild;
         if (!$mayRun || $this->hasHandlerWithSteps($copy)) {
             return false;
         }
