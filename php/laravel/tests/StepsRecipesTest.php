@@ -20,7 +20,10 @@ use Pogod\Tests\Guide;
 final class StepsRecipesTest extends StepsTestCase
 {
     private const OTHERS = [
-        'Order' => '{ public $id = 7; public $photos = [11 => "sea", 12 => "hill"]; }',
+        'Order' => '{
+            public $id = 7;
+            function __get($photos) { return collect([["id" => 11, "path" => "sea"], ["id" => 12, "path" => "hill"]]); }
+        }',
         'Payments' => '{ static function charge($order) { return "ch_$order->id"; } }',
         'Lab' => '{
             static function print($photo) { return "$photo.pdf"; }
