@@ -278,6 +278,10 @@ docs: ## write the generated pages of docs/reference anew
 dashboard: ## bundle server/admin/dashboard/src into the files that pogod embeds (needs npm)
 	scripts/dashboard.sh files
 
+.PHONY: pictures
+pictures: build setup-tests ## renew the manual's pictures of the dashboard, from the demo (PORT=8080 and the next two)
+	scripts/pictures.sh "$(PORT)"
+
 .PHONY: address
 address: ## write the repository's address into the documents and packages (URL=https://github.com/OWNER/pogod)
 	scripts/address.sh "$${URL:-}"

@@ -10,6 +10,7 @@ import { figures } from "./figures.js";
 import { free } from "./free.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
+import { pictures } from "./pictures.js";
 import { progress } from "./progress.js";
 import { questions } from "./questions.js";
 import { retry } from "./retry.js";
@@ -28,6 +29,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   children    VIEW [--screenshots DIRECTORY]
   progress    VIEW... --route PATH
   demo        --origin DASHBOARD
+  pictures    --screenshots DIRECTORY
   figures     VIEW
   free        VIEW... --worker NAME --job ID
   locks       --lock NAME
@@ -50,6 +52,7 @@ const checks = {
 	children,
 	progress,
 	demo,
+	pictures,
 	figures,
 	free,
 	locks,
@@ -145,7 +148,8 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, trail, locks, limits, scheduled, foreign, demo].includes(options.check) && options.views.length === 0)
+	(![retry, trail, locks, limits, scheduled, foreign, demo, pictures].includes(options.check) &&
+		options.views.length === 0)
 ) {
 	console.error(usage);
 	process.exit(2);
