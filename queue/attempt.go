@@ -137,8 +137,14 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		s.replacePayload(j, c.Payload)
 	}
 
-	var err error
+	refused, err := s.queues.families(env.Tx).refuseResult(j)
 	switch {
+	case err != nil:
+	case refused && j.Stopping:
+		err = s.stopped(env, j)
+	case refused:
+		s.endFailedAttempt(env, j, reasonResultTooLarge)
+		err = s.fail(env, q, j, reasonResultTooLarge)
 	case c.Op == command.Ack: // even if the job was asked to stop: its work is done
 		q.counters.Acked++
 		err = s.complete(env, j, Acked)
@@ -156,12 +162,17 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		s.undoAttempt(env, j)
 		err = q.steps(env.Tx, j).awaitChildren(env, c)
 	default:
-		env.reportEnded(j, Failed)
-		j.endAttempt(env.Now, Failed, c.Reason)
-		s.unreserve(j)
+		s.endFailedAttempt(env, j, c.Reason)
 		err = s.fail(env, q, j, c.Reason)
 	}
 	return command.Result{Code: command.Accepted}, err
+}
+
+// endFailedAttempt ends the last attempt of a reserved job. The caller stores the job as failed.
+func (s *State) endFailedAttempt(env *Env, j *Job, reason string) {
+	env.reportEnded(j, Failed)
+	j.endAttempt(env.Now, Failed, reason)
+	s.unreserve(j)
 }
 
 // replacePayload is for a reserved job that is being settled. The job was accepted, so a full queue does not refuse it.
@@ -218,6 +229,7 @@ func (s *State) unreserve(j *Job) {
 	j.ReservedAt = 0
 	j.Deadline = 0
 	j.Stopping = false
+	j.abandoned = false
 	j.Reported = Reported{}
 	j.turnBefore = 0
 	j.queue.gauges.Reserved--
@@ -241,6 +253,10 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	}
 
 	switch {
+	case j.abandoned && cause == command.Unstarted:
+		s.unreserve(j)
+		j.Attempts--
+		return s.failAbandoned(env, q, j)
 	case j.Stopping && cause == command.Unstarted:
 		return s.deleteUnstarted(env, j)
 	case j.Stopping:
@@ -324,8 +340,12 @@ func (s *State) deleteUnstarted(env *Env, j *Job) error {
 	return errors.Join(q.leave(env, j, ChildCancelled), q.erase(env.Tx, j))
 }
 
-// stopped ends a job that was deleted while it ran.
+// stopped ends a job that was deleted or abandoned while it ran.
 func (s *State) stopped(env *Env, j *Job) error {
+	if j.abandoned {
+		s.endFailedAttempt(env, j, reasonParentTimedOut)
+		return s.failAbandoned(env, j.queue, j)
+	}
 	j.queue.counters.Deleted++
 	return s.complete(env, j, Stopped)
 }

@@ -38,6 +38,9 @@ func (fc *familyCensus) countStep(ss steps, step *Step) error {
 		return f.id.inconsistent("does not fit step %q of job %s", step.Name, j.ID)
 	}
 	fc.owned[f.id] = true
+	if f.resultBytes > MaxChildResults || (!step.Ended() && step.familyBytes < MaxChildResults) {
+		return f.id.inconsistent("may get more results than job %s counts", j.ID)
+	}
 
 	willWake := f.stageFor(j) == StageOpen && (f.Open() > 0 || f.hasChore)
 	if j.Awaits == step.StepKey && !willWake {
@@ -48,6 +51,9 @@ func (fc *familyCensus) countStep(ss steps, step *Step) error {
 
 // countChild expects that a job which waits or runs is open in its family, unless that has let it go.
 func (fc *familyCensus) countChild(q *queueState, j *Job) error {
+	if j.abandoned && (!j.Stopping || j.Kept.Count == 0) {
+		return j.child.family.inconsistent("has abandoned job %s, which does not stop or has no step", j.ID)
+	}
 	if !j.IsChild() || j.State.Ended() {
 		return nil
 	}
@@ -64,7 +70,7 @@ func (fc *familyCensus) countChild(q *queueState, j *Job) error {
 	switch {
 	case c.Job != j.ID || c.Queue != q.name || c.State != ChildOpen || c.awaitsRetry:
 		return f.id.inconsistent("does not wait for its job %s", j.ID)
-	case f.cancels(c) && c.id.place < f.swept && !j.Stopping:
+	case f.abandons(c) && c.id.place < f.swept && (!j.Stopping || f.cancelled && j.abandoned):
 		return f.id.inconsistent("would never cancel job %s", j.ID)
 	}
 	return nil
@@ -122,8 +128,8 @@ func (fc *familyCensus) compareChore(f *Family) error {
 	if err != nil {
 		return err
 	}
-	needsChore := f.dropped || f.swept != f.Total
-	if f.hasChore != (listed != nil) || (needsChore && !f.hasChore) {
+	needsChore := f.dropped || f.cancelled || f.swept != f.Total
+	if f.hasChore != (listed != nil) || (needsChore && !f.hasChore) || (f.cancelled && !f.Closed) {
 		return f.id.inconsistent("does not fit the list of chores")
 	}
 	return nil

@@ -5,10 +5,12 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 func TestRefusedChildrenChangeNoByte(t *testing.T) {
@@ -98,7 +100,7 @@ func TestResultsAndReasonsOfChildrenAreLimited(t *testing.T) {
 	if !strings.Contains(last[0].Reason, "4 MiB") || last[1].State != queue.ChildCompleted || len(last[2].Reason) != 512 {
 		t.Errorf("the last outcomes are %+v", last)
 	}
-	if gone := n.offspring(n.failAndRetry(parent)).Gone; len(gone) != 1 || gone[0] != last[0].Key {
+	if gone := n.offspring(n.failAndRetry(parent)).Gone; len(gone) > 0 {
 		t.Errorf("a retry would push %q", gone)
 	}
 	n.Check()
@@ -126,4 +128,42 @@ func TestTheFamiliesOfAJobAreLimitedAndErasedInSeveralEntries(t *testing.T) {
 	n.ack(parent, "")
 	n.tickWithinBudget(queue.MaxFamilyBytes / queue.EntryBudget)
 	n.wantNoFamily()
+}
+
+func TestFamiliesThatAreNotAwaitedCountWithTheResultsThatTheyMayGet(t *testing.T) {
+	t.Parallel()
+	n := newNursery(t)
+	parent := n.parent(command.Options{})
+	for i := range queue.MaxFamilyBytes / queue.MaxChildResults {
+		c := n.children(parent, jobsIn("kids", 1)...)
+		c.Step = strconv.Itoa(i)
+		n.must(c)
+	}
+	further := n.children(parent, jobsIn("kids", 1)...)
+	if r := n.Apply(further); r.Code != command.TooLarge {
+		t.Errorf("a further family: %+v", r)
+	}
+
+	n.ack(n.next("kids"), "1")
+	n.must(&command.Command{Op: command.AwaitChildren, Queue: "parents", Job: parent.Job, Lease: parent.Lease, Step: "0"})
+	n.fanOut(n.next("parents"), jobsIn("kids", 1)...)
+	n.Check()
+}
+
+func TestAChildWhoseResultDoesNotFitFailsWithItsSteps(t *testing.T) {
+	t.Parallel()
+	for _, ackAfter := range []time.Duration{0, 2 * time.Hour} {
+		n := newNursery(t)
+		n.must(n.children(n.parent(command.Options{}), jobsIn("q", 2)...))
+		n.ack(n.next("q"), strings.Repeat("1", queue.MaxChildResults))
+		child := remoteQueue{n.Machine, n.session}.take()
+		n.must(stepWith(n.Machine, child, "first"))
+
+		n.pass(ackAfter)
+		n.ack(child, "1")
+		n.wantFailed(child, modelOverflow)
+		if r := n.Apply(queuetest.Settle(command.Ack, child)); r.Code != command.Failure {
+			t.Errorf("a second ack: %+v", r)
+		}
+	}
 }

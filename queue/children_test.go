@@ -327,3 +327,29 @@ func TestFamiliesGoWithAQueueOfRuns(t *testing.T) {
 	n.wantNoFamily()
 	n.wantReady("kids", 2)
 }
+
+func TestARestoreFindsAndExtendsTheWaitForChildren(t *testing.T) {
+	t.Parallel()
+	n := newNursery(t)
+	n.fanOut(n.parent(command.Options{}), jobsIn("kids", 1)...)
+	wantOverdueFrom := func(due int64) {
+		for now, want := range map[int64]uint64{due - 1: 0, due: 1} {
+			all, err := queue.TakeStock(n.State, n.Tx(), now, 0)
+			n.OK(err)
+			if parents := all[1]; parents.Overdue != want || parents.TimedOut+parents.Awaiting > 0 {
+				t.Errorf("%d ms before the time-out: %+v", due-now, parents)
+			}
+		}
+	}
+	n.OK(queue.ExtendWaits(n.State, n.Tx(), n.Now)) // it shortens none
+	wantOverdueFrom(n.Now + childrenTimeout.Milliseconds())
+
+	until := n.Now + time.Hour.Milliseconds()
+	n.OK(queue.ExtendWaits(n.State, n.Tx(), until))
+	n.Restart()
+	wantOverdueFrom(until)
+	n.pass(time.Hour - time.Millisecond)
+	n.wantReady("kids", 1)
+	n.ack(n.next("kids"), "1")
+	n.wantOutcomes(n.next("parents"), "completed 1")
+}

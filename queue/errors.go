@@ -52,7 +52,7 @@ var (
 	// ErrSignalLate is returned for a signal after the time-out of the wait for it. Code 7.
 	ErrSignalLate = errors.New("it comes too late: the job's wait for it has timed out")
 	// ErrFamilyLimit is returned for children that their parent has no room for. Code 3.
-	ErrFamilyLimit = fmt.Errorf("%w, and gets no further children once their outcomes have 64 MiB", ErrStepLimit)
+	ErrFamilyLimit = fmt.Errorf("%w, and gets no further children once their outcomes may have 64 MiB", ErrStepLimit)
 	// ErrTooDeep is returned for children beyond MaxGenerations. Code 7.
 	ErrTooDeep = errors.New("children may be nested at most 10 deep")
 	// ErrChildIsDuplicate is returned for a child whose unique key is taken. Code 7.

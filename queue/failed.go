@@ -8,11 +8,19 @@ import (
 
 // fail stores a job as failed. The caller has already removed it from its previous state.
 func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
+	return s.failAs(env, q, j, reason, ChildFailed)
+}
+
+func (s *State) failAbandoned(env *Env, q *queueState, j *Job) error {
+	return s.failAs(env, q, j, reasonParentTimedOut, ChildCancelled)
+}
+
+func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild ChildState) error {
 	j.Reason, j.EndedAt = reason, env.Now
 	if err := q.failedHolders(env.Tx).add(j, env.Features); err != nil {
 		return err
 	}
-	if err := errors.Join(q.leave(env, j, ChildFailed), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
+	if err := errors.Join(q.leave(env, j, asChild), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
 		return err
 	}
 

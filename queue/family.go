@@ -14,15 +14,16 @@ import (
 const (
 	MaxChildKey     = 256      // bytes
 	MaxChildResults = 4 << 20  // bytes of the results of one family
-	MaxFamilyBytes  = 64 << 20 // a job whose families keep so much gets no further one
+	MaxFamilyBytes  = 64 << 20 // a job whose families may keep so much gets no further one
 	MaxGenerations  = 10       // of children, below a job that is none
 
 	keptChildReason = 512 // bytes
 	recordBytes     = 128 // what a family or a child counts beside its texts
 )
 
-// Why a child has failed, although its job says otherwise.
+// Why a child has failed, although its handler has not.
 const (
+	reasonParentTimedOut = "cancelled: its parent's wait has timed out"
 	reasonResultTooLarge = "it is done, but its result does not fit: the children of one call may return 4 MiB in total"
 	reasonNotRetried     = "it was not retried: it is gone, its queue is full, or another job has its unique key"
 )
@@ -65,9 +66,10 @@ type Family struct {
 	bytes       uint64   // see Child.size
 	resultBytes uint64
 
-	hasChore bool   // it is in choresBucket
-	swept    uint64 // how many of its children that chore has dealt with
-	dropped  bool   // its step is gone, and the chore deletes it
+	hasChore  bool   // it is in choresBucket
+	swept     uint64 // how many of its children that chore has dealt with
+	cancelled bool   // a job above was deleted or starts anew, and the chore deletes all open descendants
+	dropped   bool   // its step is gone, and the chore deletes it
 }
 
 // Open is how many children wait or run.
@@ -76,10 +78,12 @@ func (f *Family) Open() uint64 { return f.Total - f.Completed - f.Failed - f.Can
 // isOfEarlierJob reports whether a job that a retry has made has yet to take the family over.
 func (f *Family) isOfEarlierJob(j *Job) bool { return f.Parent != j.ID && !f.succeeded }
 
-// cancels reports whether a child has been open ever since the family was closed.
-func (f *Family) cancels(c *Child) bool {
+// abandons reports whether a child has been open ever since the family was closed.
+func (f *Family) abandons(c *Child) bool {
 	return f.Closed && c.State == ChildOpen && c.fixed == ChildOpen
 }
+
+func (f *Family) roomForResults() uint64 { return MaxChildResults - f.resultBytes }
 
 // count adds a child to the sums, or with -1 takes it out.
 func (f *Family) count(c *Child, sign int) {
@@ -116,14 +120,14 @@ func (f *Family) fields() tagged.Fields {
 	return tagged.Fields{
 		1: &f.Step, 2: &f.Parent.Millis, 3: &f.Parent.Seq, 4: &f.Total, 5: &f.Completed, 6: &f.Failed, 7: &f.Cancelled,
 		8: &f.Closed, 9: &f.TimedOut, 10: &f.above.queue, 11: &f.above.number, 12: &f.group, 13: &f.bytes,
-		14: &f.resultBytes, 15: &f.hasChore, 16: &f.swept, 17: &f.dropped, 18: &f.succeeded,
+		14: &f.resultBytes, 15: &f.hasChore, 16: &f.swept, 17: &f.dropped, 18: &f.succeeded, 19: &f.cancelled,
 	}
 }
 
 // ChildState says whether a child has ended, and how. Numbers are append-only.
 type ChildState uint8
 
-// The states. A child that has expired has failed, and one that was deleted is cancelled.
+// The states. A child that has expired has failed, and one that was deleted or abandoned is cancelled.
 const (
 	ChildOpen ChildState = iota
 	ChildCompleted
@@ -165,6 +169,8 @@ func (c *Child) Outcome() Child {
 	}
 	return seen
 }
+
+func (c *Child) endedBadly() bool { return c.State == ChildFailed || c.State == ChildCancelled }
 
 func (c *Child) size() uint64 {
 	return uint64(recordBytes + len(c.Key) + len(c.Queue) + len(c.Result) + len(c.Reason))

@@ -89,7 +89,10 @@ func (cs chores) visitNextChild(f *Family) error {
 	switch {
 	case c.awaitsRetry:
 		err = cs.retry(f, c)
-	case f.cancels(c):
+	case f.abandons(c) && !f.cancelled:
+		err = cs.abandon(c)
+	}
+	if err == nil && f.cancelled {
 		err = cs.cancel(c)
 	}
 	if err != nil || !f.dropped {
@@ -98,10 +101,49 @@ func (cs chores) visitNextChild(f *Family) error {
 	return cs.families.delete(childrenBucket, c.id.key())
 }
 
+// cancel deletes the job of an open child. A failed job stays, but its own children are cancelled.
 func (cs chores) cancel(c *Child) error {
-	q := cs.state.queues.byName[c.Queue] // a queue with an open job is not removed
-	_, err := cs.state.deleteIn(cs.env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved))
-	return err
+	q := cs.state.queues.byName[c.Queue]
+	if q == nil || c.State == ChildCompleted {
+		return nil
+	}
+	if c.State == ChildOpen {
+		_, err := cs.state.deleteIn(cs.env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved))
+		return err
+	}
+
+	r, err := q.find(cs.env.Tx, c.Job, IsFailed)
+	if r.Job == nil {
+		return err
+	}
+	cs.env.allow(1).take(r.Job)
+	return q.steps(cs.env.Tx, r.Job).cancelChildren()
+}
+
+// abandon ends an open child after a time-out. One with steps becomes a failed job, so that a retry repeats none.
+func (cs chores) abandon(c *Child) error {
+	s, env := cs.state, cs.env
+	q := s.queues.byName[c.Queue] // a queue with an open job is not removed
+	r, err := s.lookUp(env.Tx, q, c.Job)
+	if r.Job == nil || r.Stopping {
+		return err
+	}
+	if r.Kept.Count == 0 {
+		return cs.cancel(c)
+	}
+
+	env.allow(1).take(r.Job)
+	if err := q.steps(env.Tx, r.Job).eachFamily(families.abandon); err != nil {
+		return err
+	}
+	if r.State == IsReserved {
+		r.Stopping = true
+		r.abandoned = true
+		s.rewrite(r.Job)
+		return q.freeUnique(env, r.Job) // see askToStop
+	}
+	env.Tx.Scattered(1)
+	return errors.Join(q.remove(env.Tx, r), s.failAbandoned(env, q, r.Job))
 }
 
 // retry replaces the failed job of a child, which so keeps its steps and its own children.
@@ -120,6 +162,7 @@ func (cs chores) retry(f *Family, c *Child) error {
 func (cs chores) finish(f *Family) error {
 	fs := cs.families
 	f.hasChore = false
+	f.cancelled = false // a child that is retried from now on may run
 	fs.set.chores--
 	fs.set.dirty = true
 	fs.tx.Scattered(1)

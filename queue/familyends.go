@@ -22,6 +22,19 @@ func (fs families) childOf(j *Job) (*Family, *Child, error) {
 	return f, c, err
 }
 
+// refuseResult takes away the result of an acked job if its family has no room for that. The job must then fail.
+func (fs families) refuseResult(j *Job) (refused bool, err error) {
+	if len(j.Result) == 0 {
+		return false, nil
+	}
+	f, _, err := fs.childOf(j)
+	if err != nil || f == nil || uint64(len(j.Result)) <= f.roomForResults() {
+		return false, err
+	}
+	j.Result = nil
+	return true, nil
+}
+
 // endChild counts a job that will not run again, if it is a child.
 func (fs families) endChild(j *Job, as ChildState) error {
 	f, c, err := fs.childOf(j)
@@ -30,8 +43,6 @@ func (fs families) endChild(j *Job, as ChildState) error {
 		return err
 	case as == ChildFailed:
 		f.change(c, as, "", j.Reason)
-	case f.resultBytes+uint64(len(j.Result)) > MaxChildResults:
-		f.change(c, ChildFailed, "", reasonResultTooLarge)
 	default:
 		f.change(c, as, string(j.Result), "")
 	}
@@ -53,7 +64,7 @@ func (fs families) putChanged(f *Family, c *Child) error {
 	return errors.Join(fs.putChild(c), fs.put(f))
 }
 
-// close fixes the outcomes, and has the open children cancelled.
+// close fixes the outcomes, and has the open children abandoned.
 func (fs families) close(f *Family) error {
 	if f.Closed {
 		return nil
@@ -64,6 +75,24 @@ func (fs families) close(f *Family) error {
 		return fs.sweep(f)
 	}
 	return fs.put(f)
+}
+
+// abandon is for the family of an abandoned child. Without open children, it waits for that child's retry as it is.
+func (fs families) abandon(f *Family) error {
+	if f.Open() == 0 {
+		return nil
+	}
+	return fs.close(f)
+}
+
+// cancel has all open descendants deleted, even if the family was closed before.
+func (fs families) cancel(f *Family) error {
+	if f.Completed == f.Total {
+		return nil
+	}
+	f.Closed = true
+	f.cancelled = true
+	return fs.sweep(f)
 }
 
 // drop has a family deleted. Unless it was closed, its children go on as ordinary jobs.
@@ -118,7 +147,7 @@ func (ss steps) eachFamily(change func(families, *Family) error) error {
 }
 
 // cancelChildren is for a job that somebody deletes, or starts anew.
-func (ss steps) cancelChildren() error { return ss.eachFamily(families.close) }
+func (ss steps) cancelChildren() error { return ss.eachFamily(families.cancel) }
 
 // closeFamily is for a ChildrenStep that ends. The caller stores the step.
 func (ss steps) closeFamily(step *Step) error {

@@ -36,6 +36,16 @@ func (s *State) ackLate(env *Env, q *queueState, c *command.Command) (command.Re
 	}
 
 	attempt := j.amendToAcked(env.Now, c)
+	refused, err := s.queues.families(env.Tx).refuseResult(j)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if refused {
+		attempt.Outcome = Failed
+		attempt.Reason = reasonResultTooLarge
+		return command.Result{Code: command.Accepted}, s.fail(env, q, j, reasonResultTooLarge)
+	}
+
 	q.counters.Acked++
 	env.reportCompleted(q, j, Acked, attempt.StartedAt)
 	return command.Result{Code: command.Accepted}, q.retire(env, j, Acked)

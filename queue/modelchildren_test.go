@@ -7,7 +7,12 @@ import (
 )
 
 // The model of children. A family points to its jobs and has no sums. When its parent stops waiting, it makes a copy
-// of the outcomes. No result or reason of the model is long enough to meet a limit.
+// of the outcomes. No reason of the model is long enough to be cut, and no job has enough families to be refused.
+
+const (
+	modelAbandoned = "cancelled: its parent's wait has timed out"
+	modelOverflow  = "it is done, but its result does not fit: the children of one call may return 4 MiB in total"
+)
 
 type modelOutcome struct{ key, state, result, reason string }
 
@@ -49,6 +54,22 @@ func (f *modelFamily) bytes() int {
 		n += c.bytes()
 	}
 	return n
+}
+
+func (f *modelFamily) room() int {
+	n := 4 << 20
+	for _, c := range f.children {
+		n -= len(c.result)
+	}
+	return n
+}
+
+func (j *modelJob) resultOverflows() bool {
+	return j.standsForChild() && len(j.result) > j.child.family.room()
+}
+
+func (m *model) hasFailedJob(c *modelChild) bool {
+	return c.job.place == isFailed && slices.Contains(m.jobs, c.job)
 }
 
 func (j *modelJob) families() (all []*modelFamily) {
@@ -120,7 +141,11 @@ func (f *modelFamily) close() {
 
 func (j *modelJob) cancelChildren() {
 	for _, f := range j.families() {
-		f.close()
+		if f.count("completed") < len(f.children) {
+			f.close()
+			f.cancelled = true
+			f.visitAll()
+		}
 	}
 }
 
@@ -149,7 +174,7 @@ func (j *modelJob) passOnFamilies(old *modelJob) {
 // gone lists the keys of the children that a retried parent must push anew.
 func (m *model) gone(f *modelFamily) (keys []string) {
 	for _, c := range f.children {
-		if c.state == "cancelled" || c.state == "failed" && !slices.Contains(m.jobs, c.job) {
+		if (c.state == "cancelled" || c.state == "failed") && !m.hasFailedJob(c) {
 			keys = append(keys, c.key)
 		}
 	}
@@ -211,7 +236,7 @@ func (m *model) pushChildren(q *modelQueue, c *command.Command, o observed) comm
 	m.bear(j, step.family, births, o.first)
 
 	step.attempt, step.started, step.lasts = j.attempts, m.now, modelForever
-	step.familyBytes = step.family.bytes()
+	step.familyBytes = step.family.bytes() + step.family.room()
 	if step.family.count("open") == 0 {
 		step.end(m.now)
 	}
@@ -252,9 +277,10 @@ func (m *model) tryBirths(parent *modelJob, births []modelBirth) command.Result 
 
 func (m *model) reopen(f *modelFamily) {
 	f.closed, f.timedOut, f.outcomes = false, false, nil
+	f.cancelled = false
 	for _, c := range f.children {
 		c.toCancel = false
-		if c.state == "failed" && slices.Contains(m.jobs, c.job) {
+		if c.state != "open" && m.hasFailedJob(c) {
 			c.become("open", "", "")
 			c.toRetry = true
 			f.visitAll()

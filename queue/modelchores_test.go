@@ -12,6 +12,7 @@ import (
 type modelChore struct {
 	wantsTick bool
 	unvisited []*modelChild
+	cancelled bool
 	dropped   bool
 }
 
@@ -87,7 +88,7 @@ func (m *model) doChores(r *ration, o observed) {
 			m.families = slices.DeleteFunc(m.families, func(other *modelFamily) bool { return other == f })
 			m.dropFamilyOf(f.parent.queue)
 		default:
-			f.wantsTick = false
+			f.wantsTick, f.cancelled = false, false
 			m.wake(f)
 		}
 		if r.room <= half {
@@ -101,11 +102,37 @@ func (m *model) visit(c *modelChild, o observed) {
 	switch {
 	case c.toRetry:
 		m.retryChild(c, o)
-	case c.toCancel:
+	case c.family.cancelled && c.state == "open":
 		m.rationed.room -= c.job.weight()
 		m.discard(c.job)
+	case c.toCancel && !c.job.stopping:
+		m.rationed.room -= c.job.weight()
+		m.abandon(c.job)
+	}
+	if c.family.cancelled && m.hasFailedJob(c) {
+		m.rationed.room -= c.job.weight()
+		c.job.cancelChildren()
 	}
 	c.erased = c.family.dropped
+}
+
+func (m *model) abandon(j *modelJob) {
+	if len(j.steps) == 0 {
+		m.discard(j)
+		return
+	}
+	for _, f := range j.families() {
+		if f.count("open") > 0 {
+			f.close()
+		}
+	}
+
+	j.abandoned = true
+	if j.place == isReserved {
+		j.stopping, j.hasKey = true, false
+	} else {
+		m.fail(j, modelAbandoned)
+	}
 }
 
 func (m *model) retryChild(c *modelChild, o observed) {

@@ -265,6 +265,11 @@ func (m *model) stops(j *modelJob) bool {
 	if !j.stopping {
 		return false
 	}
+	if j.abandoned {
+		m.note(j, "failed", modelAbandoned)
+		m.fail(j, modelAbandoned)
+		return true
+	}
 	j.queue.counters[deleted]++
 	m.endChild(j, "cancelled", "", "")
 	m.complete(j, "stopped")

@@ -41,16 +41,18 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 	case command.Ack:
 		j.takeLastReport(c)
 		m.toBack(j.group())
+		if j.resultOverflows() {
+			j.result = ""
+			m.failAttempt(j, modelOverflow)
+			return
+		}
 		m.endChild(j, "completed", j.result, "")
 		m.complete(j, "acked")
 		j.queue.counters[acked]++
 	case command.Fail:
 		j.takeLastReport(c)
 		m.toBack(j.group())
-		if !m.stops(j) {
-			m.note(j, "failed", c.Reason)
-			m.fail(j, c.Reason)
-		}
+		m.failAttempt(j, c.Reason)
 	default:
 		if c.Cause != command.Unstarted {
 			j.takeLastReport(c)
@@ -59,12 +61,27 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 	}
 }
 
+func (m *model) failAttempt(j *modelJob, reason string) {
+	if !m.stops(j) {
+		m.note(j, "failed", reason)
+		m.fail(j, reason)
+	}
+}
+
 func (m *model) fail(j *modelJob, reason string) {
+	if j.abandoned {
+		m.promoteReplacement(j)
+	}
 	m.turn++
 	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
 	j.awaits, j.failedLevel = nil, m.level
 	j.queue.counters[failedTotal]++
-	m.endChild(j, "failed", "", reason)
+	if j.abandoned {
+		m.endChild(j, "cancelled", "", "")
+	} else {
+		m.endChild(j, "failed", "", reason)
+	}
+	j.stopping, j.abandoned = false, false
 	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
 		j.failedTo = to
 		m.notices = append(m.notices, j)
@@ -81,6 +98,11 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 	}
 	if cause == command.Unstarted && m.level > 2 {
 		m.refund(j)
+	}
+	if j.abandoned && cause == command.Unstarted {
+		j.attempts--
+		m.fail(j, modelAbandoned)
+		return
 	}
 	if j.stopping && cause == command.Unstarted && (m.level < 4 || m.mayErase(j)) {
 		if m.level > 3 {

@@ -94,6 +94,9 @@ func (p *pair) endAttempt(t *rapid.T, j *modelJob) {
 	switch c.Op {
 	case command.Ack:
 		c.Result = someResult(drawer(t))
+		if j.standsForChild() && drawer(t)(16) == 9 {
+			c.Result = make([]byte, j.child.family.room()+1)
+		}
 	case command.Fail:
 		c.Reason = oneOf(drawer(t), "boom", "it threw")
 	}

@@ -129,10 +129,11 @@ func (fan *fanOut) takeOver(old *Step) (command.Result, error) {
 
 	f.Closed = false
 	f.TimedOut = false
+	f.cancelled = false
 	for i := range fan.children {
 		c := &fan.children[i]
 		c.fixed = ChildOpen
-		if c.State == ChildFailed && gone[c.Key] == nil {
+		if c.endedBadly() && gone[c.Key] == nil {
 			f.change(c, ChildOpen, "", "")
 			c.awaitsRetry = true
 			f.swept = 0
@@ -146,7 +147,7 @@ func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Ch
 	gone = map[string]*Child{}
 	for i := range children {
 		c := &children[i]
-		if c.State == ChildOpen || c.State == ChildCompleted {
+		if !c.endedBadly() {
 			continue
 		}
 
@@ -203,6 +204,8 @@ func (fan *fanOut) begin(old *Step) error {
 	if f.Open() == 0 {
 		step.EndedAt = fan.env.Now
 		err = errors.Join(err, fs.close(f))
+	} else {
+		step.familyBytes += f.roomForResults()
 	}
 	fan.state.rewrite(j)
 	return errors.Join(err, fan.steps.put(old, step))

@@ -80,7 +80,7 @@ type Step struct {
 	// Only of a ChildrenStep.
 	Family      *Family // not stored with the step, but set by State.Follow
 	family      uint64  // its number
-	familyBytes uint64  // what it kept when the step began or ended
+	familyBytes uint64  // what it kept when the step ended; until then, with all results that it may get
 
 	order      uint64 // a value of the counter
 	duplicates string // a bit for each of its jobs, up to the last duplicate; the lowest bit of a byte comes first

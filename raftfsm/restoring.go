@@ -34,7 +34,7 @@ func ReadContents(path string, c clock.Clock, mostListed int) (in Contents, err 
 	return in, err
 }
 
-// PauseInFile pauses these queues and all schedules in a closed data file. No wait for a signal times out within grace.
+// PauseInFile pauses these queues and all schedules in a closed data file. No wait times out within grace.
 func PauseInFile(path string, c clock.Clock, queues []string, grace time.Duration) error {
 	_, err := changeFile(path, c, func(f *FSM) error {
 		tx, err := f.store.Tx()

@@ -65,6 +65,15 @@ func TestAParentThatHasFailed(t *testing.T) {
 	n.says("", []string{"retry", "q", id}, effect)
 }
 
+func TestDeletingAParentCountsAChildThatWasRetriedAfterItsWait(t *testing.T) {
+	t.Parallel()
+	n := newStepNode(t)
+	id := n.parent()
+	n.commands.does("", "clear", "q", "--state", "ready")
+	n.commands.does("", "retry", "q", n.running.Job.String())
+	n.says("", []string{"delete", "q", id}, "cancels 1 open child job")
+}
+
 func TestAFailedTryIsNoFinishedStep(t *testing.T) {
 	t.Parallel()
 	n := newStepNode(t)

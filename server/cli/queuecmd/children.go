@@ -190,7 +190,7 @@ func childrenOfRetry(j *api.JobWithTrail) string {
 func childrenOfDelete(j *api.JobWithTrail) string {
 	var open uint64
 	for _, s := range j.Steps {
-		if s.Children != nil && s.EndedAt == nil {
+		if s.Children != nil {
 			open += s.Children.Open
 		}
 	}

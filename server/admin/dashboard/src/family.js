@@ -21,9 +21,8 @@ const sum = (steps, state) => steps.reduce((n, step) => n + (step.children?.[sta
 export const retriedWith = ({ steps = [] }) => sum(steps, "failed") + sum(steps, "cancelled");
 
 /** @param {Parent} job @returns {number} how many children its deletion is known to cancel */
-export function cancelledWith({ steps = [], children }) {
-	const awaited = steps.filter((step) => !step.ended_at);
-	return children?.open ?? sum(awaited, "open");
+export function cancelledWith({ steps, children }) {
+	return steps ? sum(steps, "open") : (children?.open ?? 0);
 }
 
 /** @param {Parent} job @returns {string} */
@@ -41,6 +40,7 @@ export function relativesOfDelete(job) {
 	const isUnknown = !job.steps && !job.children && !!job.step_count;
 	const sentences = [
 		open > 0 && `It cancels ${childCount(open, "open")}, and any open descendants.`,
+		!open && retriedWith(job) > 0 && "If it has open descendants, they are cancelled.",
 		isUnknown && "If it has open children, they are cancelled.",
 		job.parent && job.state !== "failed" && "Its parent counts it as cancelled.",
 	];

@@ -1,0 +1,21 @@
+package datacmd
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/queue"
+	"pogod/raftfsm"
+)
+
+func TestOnlyAnUnpausedRestoreLosesTheChildrenOfOverdueParents(t *testing.T) {
+	t.Parallel()
+	in := raftfsm.Contents{Queues: []queue.Stock{{Name: "a", Overdue: 1}, {Name: "b", Overdue: 2}}}
+	for _, paused := range []bool{false, true} {
+		r := restored{Paused: paused, Contents: contentsOf(&in, time.Time{})}
+		if text := strings.Join(r.loses(), "\n"); strings.Contains(text, "the open children of 3 jobs") == paused {
+			t.Errorf("paused is %v, and it loses:\n%s", paused, text)
+		}
+	}
+}
