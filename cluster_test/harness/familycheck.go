@@ -3,6 +3,7 @@ package harness
 import (
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 )
@@ -171,12 +172,21 @@ func (c familyCheck) checkPush(e *FamilyEvent) {
 	switch {
 	case e.Retried || id == e.ID:
 		return
-	case isKnown || len(p.pushes) > p.cancelled:
+	case isKnown || len(p.pushes) > p.cancelled+c.abandonments(e):
 		c.violate(ChildTwice, e, "it was pushed before, as %v", p.pushes)
 	case len(p.pushes) > 0:
 		c.Signs[signPushedAnew]++
 	}
 	p.pushes[e.Name] = e.ID
+}
+
+// abandonments counts the time-outs that have cancelled a job's parent, which then sees no outcomes.
+func (c familyCheck) abandonments(e *FamilyEvent) int {
+	if e.Plan != RootTimesOut {
+		return 0
+	}
+	parent := FamilyEvent{Name: path.Dir(e.Name)}
+	return c.at(parent.place()).cancelled
 }
 
 func (c familyCheck) checkParent(e *FamilyEvent) {
