@@ -160,9 +160,9 @@ final class Passage
     {
         $open = $this->transactions?->open();
         if ($open && ($kind === 'children' || !$this->journal->hasEnded($kind, $name))) { // children may run again
-            throw new LogicException(
-                "$kind \"$name\" is within a transaction on [$open[0]]: end that first, or put it inside a step",
-            );
+            $advice = $kind === 'children' ? 'end that first' : 'end that first, or put it inside a step';
+
+            throw new LogicException("$kind \"$name\" is within a transaction on [$open[0]]: $advice");
         }
     }
 

@@ -77,6 +77,7 @@ final class ChildrenTest extends TestCase
             '$to($task, "sqlite")' => 'goes to "sqlite"',
             '$to($task, "async", "abroad")' => 'goes to "async" and "abroad"',
             '$with($task, new Stamp\ReceivedStamp("async"))' => 'was received',
+            '$with($task, new Stamp\SentStamp("async"))' => 'was sent already',
             '$with($task, new Stamp\BusNameStamp("bare.bus"))' => 'would handle it at once',
             '$with($task, new Stamp\BusNameStamp("unknown"))' => 'does not exist',
             '$with($task, new \Pogod\Symfony\Stamp\UniqueKeyStamp("parent"))' => 'unique key',

@@ -12,6 +12,7 @@ import (
 	"pogod/internal/terminal"
 	"pogod/queue"
 	"pogod/queue/queuejson"
+	"pogod/queue/reason"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
@@ -106,12 +107,12 @@ func printChildren(w io.Writer, children []api.ListedChild, p view.Paint) {
 		switch c.JobState {
 		case "":
 			return view.Plain(c.ID + " (gone)")
-		case c.State:
+		case c.State, queue.IsCompleted.String(): // so is a job that was stopped
 			return view.Plain(c.ID)
 		}
 		return view.Plain(c.ID + " (" + c.JobState + ")")
 	})
-	list.AddText("REASON", reasonWidth, func(c *child) string { return c.Reason })
+	list.AddText("REASON", reasonWidth, func(c *child) string { return reason.Line(c.Reason) })
 	list.AddText("RESULT", resultWidth, func(c *child) string { return jobdata.Result(c.Result) })
 	list.Print(w, p)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
@@ -107,6 +108,9 @@ func retryOne(ctx context.Context, q *ask.Question, name, id string) error {
 	}
 	if effect := childrenOfRetry(&before); effect != "" {
 		fmt.Fprintln(q.Stderr, "the new job", effect)
+	}
+	if before.Parent != nil {
+		fmt.Fprintln(q.Stderr, "if its parent has failed, retry that too:", terminal.Line(parentOf(before.Parent)))
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ use Symfony\Component\Messenger\Exception\HandlerFailedException;
 use Symfony\Component\Messenger\Message\DefaultStampsProviderInterface;
 use Symfony\Component\Messenger\Stamp\DeduplicateStamp;
 use Symfony\Component\Messenger\Stamp\ReceivedStamp;
+use Symfony\Component\Messenger\Stamp\SentStamp;
 
 /**
  * A child is a message, or an Envelope.
@@ -41,6 +42,9 @@ final class MessageDispatcher implements Dispatcher
         }
         if ($envelope->last(ReceivedStamp::class)) {
             return 'was received from a transport: put its message into a new Envelope';
+        }
+        if ($envelope->last(SentStamp::class)) {
+            return 'was sent already: give the message itself, without dispatch()';
         }
 
         return $this->isQueued ? $this->routing()->refusalOf($envelope) : null;
