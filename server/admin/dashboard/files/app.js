@@ -1,67 +1,67 @@
-var xr,We,oc,gp,Zn,Xi,sc,rc,Bl,br,Ls,lc,zl,jl,Hl,bp,yr={},vr=[],_p=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,Sr=Array.isArray;function An(e,t){for(var n in t)e[n]=t[n];return e}
+var Sr,We,oc,gp,Zn,Xi,sc,rc,Bl,_r,Ls,lc,zl,jl,Hl,bp,vr={},kr=[],_p=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,Tr=Array.isArray;function An(e,t){for(var n in t)e[n]=t[n];return e}
 function Vl(e){e&&e.parentNode&&e.parentNode.removeChild(e)}function Ul(e,t,n){var o,s,r,a={};for(r in t)r=="key"?o=t[r]:r=="ref"?s=t[r]:a[r]=t[r];if(arguments.length>2&&(a.children=arguments.length>3?
-xr.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(r in e.defaultProps)a[r]===void 0&&(a[r]=e.defaultProps[r]);return _r(e,a,o,s,null)}function _r(e,t,n,o,s){var r={type:e,props:t,
-key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++oc,__i:-1,__u:0};return s==null&&We.vnode!=null&&We.vnode(r),r}function Tr(e){return e.children}function wr(e,t){this.props=e,this.context=t}function _o(e,t){if(t==null)return e.__?_o(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
+Sr.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(r in e.defaultProps)a[r]===void 0&&(a[r]=e.defaultProps[r]);return wr(e,a,o,s,null)}function wr(e,t,n,o,s){var r={type:e,props:t,
+key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++oc,__i:-1,__u:0};return s==null&&We.vnode!=null&&We.vnode(r),r}function Mr(e){return e.children}function yr(e,t){this.props=e,this.context=t}function _o(e,t){if(t==null)return e.__?_o(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
 return n.__e;return typeof e.type=="function"?_o(e):null}function wp(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],r=An({},t);r.__v=t.__v+1,We.vnode&&We.vnode(r),Gl(e.__P,r,t,e.__n,e.__P.namespaceURI,
 32&t.__u?[n]:null,o,n??_o(t),!!(32&t.__u),s),r.__v=t.__v,r.__.__k[r.__i]=r,fc(o,r,s),t.__e=t.__=null,r.__e!=n&&ac(r)}}function ac(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
-function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),ac(e)}function ec(e){(!e.__d&&(e.__d=!0)&&Zn.push(e)&&!kr.__r++||Xi!=We.debounceRendering)&&((Xi=We.debounceRendering)||sc)(kr)}function kr(){
-try{for(var e,t=1;Zn.length;)Zn.length>t&&Zn.sort(rc),e=Zn.shift(),t=Zn.length,wp(e)}finally{Zn.length=kr.__r=0}}function ic(e,t,n,o,s,r,a,i,c,f,p){var h,m,_,y,v,M,N=o&&o.__k||vr,k=t.length;for(c=yp(n,
-t,N,c,k),h=0;h<k;h++)(_=n.__k[h])!=null&&(m=_.__i!=-1&&N[_.__i]||yr,_.__i=h,M=Gl(e,_,m,s,r,a,i,c,f,p),y=_.__e,_.ref&&m.ref!=_.ref&&(m.ref&&Jl(m.ref,null,_),p.push(_.ref,_.__c||y,_)),v==null&&y!=null&&
+function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),ac(e)}function ec(e){(!e.__d&&(e.__d=!0)&&Zn.push(e)&&!xr.__r++||Xi!=We.debounceRendering)&&((Xi=We.debounceRendering)||sc)(xr)}function xr(){
+try{for(var e,t=1;Zn.length;)Zn.length>t&&Zn.sort(rc),e=Zn.shift(),t=Zn.length,wp(e)}finally{Zn.length=xr.__r=0}}function ic(e,t,n,o,s,r,a,i,c,f,p){var h,m,_,y,v,M,N=o&&o.__k||kr,k=t.length;for(c=yp(n,
+t,N,c,k),h=0;h<k;h++)(_=n.__k[h])!=null&&(m=_.__i!=-1&&N[_.__i]||vr,_.__i=h,M=Gl(e,_,m,s,r,a,i,c,f,p),y=_.__e,_.ref&&m.ref!=_.ref&&(m.ref&&Jl(m.ref,null,_),p.push(_.ref,_.__c||y,_)),v==null&&y!=null&&
 (v=y),4&_.__u?(c=cc(_,c,e),m.__e&&(m.__e=null)):typeof _.type=="function"&&M!==void 0?c=M:y&&(c=y.nextSibling),_.__u&=-7);return n.__e=v,c}function yp(e,t,n,o,s){var r,a,i,c,f,p=n.length,h=p,m=0;for(e.
-__k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=_r(null,a,null,null,
-null):Sr(a)?a=e.__k[r]=_r(Tr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=_r(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+m,a.__=e,a.__b=e.__b+1,i=null,(f=a.__i=
+__k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=wr(null,a,null,null,
+null):Tr(a)?a=e.__k[r]=wr(Mr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=wr(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+m,a.__=e,a.__b=e.__b+1,i=null,(f=a.__i=
 vp(a,n,c,h))!=-1&&(h--,(i=n[f])&&(i.__u|=2)),i==null||i.__v==null?(f==-1&&(s>p?m--:s<p&&m++),typeof a.type!="function"&&(a.__u|=4)):f!=c&&(f==c-1?m--:f==c+1?m++:(f>c?m--:m++,a.__u|=4))):e.__k[r]=null;
 if(h)for(r=0;r<p;r++)(i=n[r])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=_o(i)),mc(i,i));return o}function cc(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
 cc(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=_o(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function vp(e,t,n,o){var s,r,a,i=e.key,c=e.type,f=t[n],p=f!=null&&(2&f.__u)==0;if(f===null&&i==null||p&&i==f.key&&c==f.type)return n;if(o>(p?1:0)){for(s=n-1,r=n+1;s>=0||r<t.length;)if((f=t[a=s>=0?s--:
-r++])!=null&&(2&f.__u)==0&&i==f.key&&c==f.type)return a}return-1}function tc(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||_p.test(t)?n:n+"px"}function gr(e,t,n,o,s){var r,
+r++])!=null&&(2&f.__u)==0&&i==f.key&&c==f.type)return a}return-1}function tc(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||_p.test(t)?n:n+"px"}function br(e,t,n,o,s){var r,
 a;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||tc(e.style,t,"");if(n)for(t in n)o&&n[t]==o[t]||tc(e.style,t,n[t])}else if(t[0]==
 "o"&&t[1]=="n")r=t!=(t=t.replace(lc,"$1")),a=t.toLowerCase(),t=a in e||t=="onFocusOut"||t=="onFocusIn"?a.slice(2):t.slice(2),e.l||(e.l={}),e.l[t+r]=n,n?o?n[Ls]=o[Ls]:(n[Ls]=zl,e.addEventListener(t,r?Hl:
 jl,r)):e.removeEventListener(t,r?Hl:jl,r);else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&
 t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{e[t]=n??"";break e}catch{}typeof n=="function"||(n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(
-t,t=="popover"&&n==1?"":n))}}function nc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[br]==null)t[br]=zl++;else if(t[br]<n[Ls])return;return n(We.event?We.event(t):t)}}}function Gl(e,t,n,o,s,r,a,i,c,f){
+t,t=="popover"&&n==1?"":n))}}function nc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[_r]==null)t[_r]=zl++;else if(t[_r]<n[Ls])return;return n(We.event?We.event(t):t)}}}function Gl(e,t,n,o,s,r,a,i,c,f){
 var p,h,m,_,y,v,M,N,k,C,P,G,A,se,Z,le,Q=t.type;if(t.constructor!==void 0)return null;128&n.__u&&(c=!!(32&n.__u),r=[i=t.__e=n.__e]),(p=We.__b)&&p(t);e:if(typeof Q=="function"){h=a.length;try{if(k=t.props,
-C=Q.prototype&&Q.prototype.render,P=(p=Q.contextType)&&o[p.__c],G=p?P?P.props.value:p.__:o,n.__c?N=(m=t.__c=n.__c).__=m.__E:(C?t.__c=m=new Q(k,G):(t.__c=m=new wr(k,G),m.constructor=Q,m.render=xp),P&&P.
+C=Q.prototype&&Q.prototype.render,P=(p=Q.contextType)&&o[p.__c],G=p?P?P.props.value:p.__:o,n.__c?N=(m=t.__c=n.__c).__=m.__E:(C?t.__c=m=new Q(k,G):(t.__c=m=new yr(k,G),m.constructor=Q,m.render=xp),P&&P.
 sub(m),m.state||(m.state={}),m.__n=o,_=m.__d=!0,m.__h=[],m._sb=[]),C&&m.__s==null&&(m.__s=m.state),C&&Q.getDerivedStateFromProps!=null&&(m.__s==m.state&&(m.__s=An({},m.__s)),An(m.__s,Q.getDerivedStateFromProps(
 k,m.__s))),y=m.props,v=m.state,m.__v=t,_)C&&Q.getDerivedStateFromProps==null&&m.componentWillMount!=null&&m.componentWillMount(),C&&m.componentDidMount!=null&&m.__h.push(m.componentDidMount);else{if(C&&
 Q.getDerivedStateFromProps==null&&k!==y&&m.componentWillReceiveProps!=null&&m.componentWillReceiveProps(k,G),t.__v==n.__v||!m.__e&&m.shouldComponentUpdate!=null&&m.shouldComponentUpdate(k,m.__s,G)===!1){
-t.__v!=n.__v&&(m.props=k,m.state=m.__s,m.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(R){R&&(R.__=t)}),vr.push.apply(m.__h,m._sb),m._sb=[],m.__h.length&&a.push(m),i=_o(n);break e}m.componentWillUpdate!=
+t.__v!=n.__v&&(m.props=k,m.state=m.__s,m.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(R){R&&(R.__=t)}),kr.push.apply(m.__h,m._sb),m._sb=[],m.__h.length&&a.push(m),i=_o(n);break e}m.componentWillUpdate!=
 null&&m.componentWillUpdate(k,m.__s,G),C&&m.componentDidUpdate!=null&&m.__h.push(function(){m.componentDidUpdate(y,v,M)})}if(m.context=G,m.props=k,m.__P=e,m.__e=!1,A=We.__r,se=0,C)m.state=m.__s,m.__d=
-!1,A&&A(t),p=m.render(m.props,m.state,m.context),vr.push.apply(m.__h,m._sb),m._sb=[];else do m.__d=!1,A&&A(t),p=m.render(m.props,m.state,m.context),m.state=m.__s;while(m.__d&&++se<25);m.state=m.__s,m.
-getChildContext!=null&&(o=An(An({},o),m.getChildContext())),C&&!_&&m.getSnapshotBeforeUpdate!=null&&(M=m.getSnapshotBeforeUpdate(y,v)),Z=p!=null&&p.type===Tr&&p.key==null?dc(p.props.children):p,i=ic(e,
-Sr(Z)?Z:[Z],t,n,o,s,r,a,i,c,f),m.base=t.__e,t.__u&=-161,m.__h.length&&a.push(m),N&&(m.__E=m.__=null)}catch(R){if(a.length=h,t.__v=null,c||r!=null){if(R.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
+!1,A&&A(t),p=m.render(m.props,m.state,m.context),kr.push.apply(m.__h,m._sb),m._sb=[];else do m.__d=!1,A&&A(t),p=m.render(m.props,m.state,m.context),m.state=m.__s;while(m.__d&&++se<25);m.state=m.__s,m.
+getChildContext!=null&&(o=An(An({},o),m.getChildContext())),C&&!_&&m.getSnapshotBeforeUpdate!=null&&(M=m.getSnapshotBeforeUpdate(y,v)),Z=p!=null&&p.type===Mr&&p.key==null?dc(p.props.children):p,i=ic(e,
+Tr(Z)?Z:[Z],t,n,o,s,r,a,i,c,f),m.base=t.__e,t.__u&=-161,m.__h.length&&a.push(m),N&&(m.__E=m.__=null)}catch(R){if(a.length=h,t.__v=null,c||r!=null){if(R.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
 i=i.nextSibling;r!=null&&(r[r.indexOf(i)]=null),t.__e=i}else if(r!=null)for(le=r.length;le--;)Vl(r[le])}else t.__e=n.__e;t.__k==null&&(t.__k=n.__k||[]),R.then||uc(t),We.__e(R,t,n)}}else r==null&&t.__v==
 n.__v?(t.__k=n.__k,t.__e=n.__e):i=t.__e=kp(n.__e,t,n,o,s,r,a,c,f);return(p=We.diffed)&&p(t),128&t.__u?void 0:i}function uc(e){e&&(e.__c&&(e.__c.__e=!0),e.__k&&e.__k.some(uc))}function fc(e,t,n){for(var o=0;o<
 n.length;o++)Jl(n[o],n[++o],n[++o]);We.__c&&We.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){We.__e(r,s.__v)}})}function dc(e){return typeof e!="object"||e==
-null||e.__b>0?e:Sr(e)?e.map(dc):e.constructor!==void 0?null:An({},e)}function kp(e,t,n,o,s,r,a,i,c){var f,p,h,m,_,y,v,M=n.props||yr,N=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
+null||e.__b>0?e:Tr(e)?e.map(dc):e.constructor!==void 0?null:An({},e)}function kp(e,t,n,o,s,r,a,i,c){var f,p,h,m,_,y,v,M=n.props||vr,N=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
 th"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r!=null){for(f=0;f<r.length;f++)if((_=r[f])&&"setAttribute"in _==!!k&&(k?_.localName==k:_.nodeType==3)){e=_,r[f]=null;break}}
 if(e==null){if(k==null)return document.createTextNode(N);e=document.createElementNS(s,k,N.is&&N),i&&(We.__m&&We.__m(t,r),i=!1),r=null}if(k==null)M===N||i&&e.data==N||(e.data=N);else{if(r=k=="textarea"&&
-N.defaultValue!=null?null:r&&xr.call(e.childNodes),!i&&r!=null)for(M={},f=0;f<e.attributes.length;f++)M[(_=e.attributes[f]).name]=_.value;for(f in M)_=M[f],f=="dangerouslySetInnerHTML"?h=_:f=="childre\
-n"||f in N||f=="value"&&"defaultValue"in N||f=="checked"&&"defaultChecked"in N||gr(e,f,null,_,s);for(f in N)_=N[f],f=="children"?m=_:f=="dangerouslySetInnerHTML"?p=_:f=="value"?y=_:f=="checked"?v=_:i&&
-typeof _!="function"||M[f]===_||gr(e,f,_,M[f],s);if(p)i||h&&(p.__html==h.__html||p.__html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[];else if(h&&(e.innerHTML=""),ic(t.type=="template"?e.content:e,Sr(
+N.defaultValue!=null?null:r&&Sr.call(e.childNodes),!i&&r!=null)for(M={},f=0;f<e.attributes.length;f++)M[(_=e.attributes[f]).name]=_.value;for(f in M)_=M[f],f=="dangerouslySetInnerHTML"?h=_:f=="childre\
+n"||f in N||f=="value"&&"defaultValue"in N||f=="checked"&&"defaultChecked"in N||br(e,f,null,_,s);for(f in N)_=N[f],f=="children"?m=_:f=="dangerouslySetInnerHTML"?p=_:f=="value"?y=_:f=="checked"?v=_:i&&
+typeof _!="function"||M[f]===_||br(e,f,_,M[f],s);if(p)i||h&&(p.__html==h.__html||p.__html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[];else if(h&&(e.innerHTML=""),ic(t.type=="template"?e.content:e,Tr(
 m)?m:[m],t,n,o,k=="foreignObject"?"http://www.w3.org/1999/xhtml":s,r,a,r?r[0]:n.__k&&_o(n,0),i,c),r!=null)for(f=r.length;f--;)Vl(r[f]);i&&k!="textarea"||(f="value",k=="progress"&&y==null?e.removeAttribute(
-"value"):y!=null&&(y!==e[f]||k=="progress"&&!y||k=="option"&&y!=M[f])&&gr(e,f,y,M[f],s),f="checked",v!=null&&v!=e[f]&&gr(e,f,v,M[f],s))}return e}function Jl(e,t,n){try{if(typeof e=="function"){var o=typeof e.
+"value"):y!=null&&(y!==e[f]||k=="progress"&&!y||k=="option"&&y!=M[f])&&br(e,f,y,M[f],s),f="checked",v!=null&&v!=e[f]&&br(e,f,v,M[f],s))}return e}function Jl(e,t,n){try{if(typeof e=="function"){var o=typeof e.
 __u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){We.__e(s,n)}}function mc(e,t,n){var o,s;if(We.unmount&&We.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||Jl(o,null,t)),
 (o=e.__c)!=null){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(r){We.__e(r,t)}o.base=o.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&mc(o[s],t,n||typeof e.type!="function");n||
 Vl(e.__e),e.__c=e.__=e.__e=void 0}function xp(e,t,n){return this.constructor(e,n)}function pc(e,t,n){var o,s,r,a;t==document&&(t=document.documentElement),We.__&&We.__(e,t),s=(o=typeof n=="function")?
-null:n&&n.__k||t.__k,r=[],a=[],Gl(t,e=(!o&&n||t).__k=Ul(Tr,null,[e]),s||yr,yr,t.namespaceURI,!o&&n?[n]:s?null:t.firstChild?xr.call(t.childNodes):null,r,!o&&n?n:s?s.__e:t.firstChild,o,a),fc(r,e,a),e.props.
-children=null}xr=vr.slice,We={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&!s.__)try{if((r=s.constructor)&&r.getDerivedStateFromError!=null&&(s.setState(r.getDerivedStateFromError(e)),a=s.__d),s.componentDidCatch!=
-null&&(s.componentDidCatch(e,o||{}),a=s.__d),a)return s.__E=s}catch(i){e=i}throw e}},oc=0,gp=function(e){return e!=null&&e.constructor===void 0},wr.prototype.setState=function(e,t){var n;n=this.__s!=null&&
-this.__s!=this.state?this.__s:this.__s=An({},this.state),typeof e=="function"&&(e=e(An({},n),this.props)),e&&An(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),ec(this))},wr.prototype.forceUpdate=function(e){
-this.__v&&(this.__e=!0,e&&this.__h.push(e),ec(this))},wr.prototype.render=Tr,Zn=[],sc=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,rc=function(e,t){return e.__v.
-__b-t.__v.__b},kr.__r=0,Bl=Math.random().toString(8),br="__d"+Bl,Ls="__a"+Bl,lc=/(PointerCapture)$|Capture$/i,zl=0,jl=nc(!1),Hl=nc(!0),bp=0;var wo,Ye,Ql,hc,Or=0,kc=[],lt=We,$c=lt.__b,gc=lt.__r,bc=lt.diffed,_c=lt.__c,wc=lt.unmount,yc=lt.__;function qs(e,t){lt.__h&&lt.__h(Ye,e,Or||t),Or=0;var n=Ye.__H||(Ye.__H={__:[],__h:[]});return e>=n.__.
-length&&n.__.push({}),n.__[e]}function j(e){return Or=1,Sp(Sc,e)}function Sp(e,t,n){var o=qs(wo++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Sc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],f=o.t(c,i);c!==
+null:n&&n.__k||t.__k,r=[],a=[],Gl(t,e=(!o&&n||t).__k=Ul(Mr,null,[e]),s||vr,vr,t.namespaceURI,!o&&n?[n]:s?null:t.firstChild?Sr.call(t.childNodes):null,r,!o&&n?n:s?s.__e:t.firstChild,o,a),fc(r,e,a),e.props.
+children=null}Sr=kr.slice,We={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&!s.__)try{if((r=s.constructor)&&r.getDerivedStateFromError!=null&&(s.setState(r.getDerivedStateFromError(e)),a=s.__d),s.componentDidCatch!=
+null&&(s.componentDidCatch(e,o||{}),a=s.__d),a)return s.__E=s}catch(i){e=i}throw e}},oc=0,gp=function(e){return e!=null&&e.constructor===void 0},yr.prototype.setState=function(e,t){var n;n=this.__s!=null&&
+this.__s!=this.state?this.__s:this.__s=An({},this.state),typeof e=="function"&&(e=e(An({},n),this.props)),e&&An(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),ec(this))},yr.prototype.forceUpdate=function(e){
+this.__v&&(this.__e=!0,e&&this.__h.push(e),ec(this))},yr.prototype.render=Mr,Zn=[],sc=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,rc=function(e,t){return e.__v.
+__b-t.__v.__b},xr.__r=0,Bl=Math.random().toString(8),_r="__d"+Bl,Ls="__a"+Bl,lc=/(PointerCapture)$|Capture$/i,zl=0,jl=nc(!1),Hl=nc(!0),bp=0;var wo,Ye,Ql,hc,Pr=0,kc=[],lt=We,$c=lt.__b,gc=lt.__r,bc=lt.diffed,_c=lt.__c,wc=lt.unmount,yc=lt.__;function qs(e,t){lt.__h&&lt.__h(Ye,e,Pr||t),Pr=0;var n=Ye.__H||(Ye.__H={__:[],__h:[]});return e>=n.__.
+length&&n.__.push({}),n.__[e]}function j(e){return Pr=1,Sp(Sc,e)}function Sp(e,t,n){var o=qs(wo++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Sc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],f=o.t(c,i);c!==
 f&&(o.__N=[f,o.__[1]],o.__c.setState({}))}],o.__c=Ye,!Ye.__f)){var s=function(i,c,f){if(!o.__c.__H)return!0;var p=!1,h=o.__c.props!==i;if(o.__c.__H.__.some(function(_){if(_.__N){p=!0;var y=_.__[0];_.__=
 _.__N,_.__N=void 0,y!==_.__[0]&&(h=!0)}}),r){var m=r.call(this,i,c,f);return p?m||h:m}return!p||h};Ye.__f=!0;var r=Ye.shouldComponentUpdate,a=Ye.componentWillUpdate;Ye.componentWillUpdate=function(i,c,f){
 if(this.__e){var p=r;r=void 0,s(i,c,f),r=p}a&&a.call(this,i,c,f)},Ye.shouldComponentUpdate=s}return o.__N||o.__}function Ot(e,t){var n=qs(wo++,3);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__H.__h.push(n))}
-function Be(e,t){var n=qs(wo++,4);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__h.push(n))}function ye(e){return Or=5,rt(function(){return{current:e}},[])}function rt(e,t){var n=qs(wo++,7);return Yl(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function xc(e){var t=qs(wo++,10),n=j();return t.__=e,Ye.componentDidCatch||(Ye.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Tp(){for(var e;e=kc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Mr),t.__h.some(Kl),t.__h=[]}catch(n){t.__h=[],lt.__e(n,e.__v)}}}lt.__b=function(e){Ye=null,$c&&$c(e)},lt.__=function(e,t){
+function Be(e,t){var n=qs(wo++,4);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__h.push(n))}function ye(e){return Pr=5,rt(function(){return{current:e}},[])}function rt(e,t){var n=qs(wo++,7);return Yl(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function xc(e){var t=qs(wo++,10),n=j();return t.__=e,Ye.componentDidCatch||(Ye.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Tp(){for(var e;e=kc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),t.__h.some(Kl),t.__h=[]}catch(n){t.__h=[],lt.__e(n,e.__v)}}}lt.__b=function(e){Ye=null,$c&&$c(e)},lt.__=function(e,t){
 e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),yc&&yc(e,t)},lt.__r=function(e){gc&&gc(e),wo=0;var t=(Ye=e.__c).__H;t&&(Ql===Ye?(t.__h=[],Ye.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
-(t.__h.some(Mr),t.__h.some(Kl),t.__h=[],wo=0)),Ql=Ye},lt.diffed=function(e){bc&&bc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(kc.push(t)!==1&&hc===lt.requestAnimationFrame||((hc=lt.requestAnimationFrame)||
-Mp)(Tp)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),Ql=Ye=null},lt.__c=function(e,t){t.some(function(n){try{n.__h.some(Mr),n.__h=n.__h.filter(function(o){return!o.__||Kl(o)})}catch(o){t.
-some(function(s){s.__h&&(s.__h=[])}),t=[],lt.__e(o,n.__v)}}),_c&&_c(e,t)},lt.unmount=function(e){wc&&wc(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{Mr(o)}catch(s){t=s}}),n.__H=void 0,t&&
+(t.__h.some(Or),t.__h.some(Kl),t.__h=[],wo=0)),Ql=Ye},lt.diffed=function(e){bc&&bc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(kc.push(t)!==1&&hc===lt.requestAnimationFrame||((hc=lt.requestAnimationFrame)||
+Mp)(Tp)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),Ql=Ye=null},lt.__c=function(e,t){t.some(function(n){try{n.__h.some(Or),n.__h=n.__h.filter(function(o){return!o.__||Kl(o)})}catch(o){t.
+some(function(s){s.__h&&(s.__h=[])}),t=[],lt.__e(o,n.__v)}}),_c&&_c(e,t)},lt.unmount=function(e){wc&&wc(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{Or(o)}catch(s){t=s}}),n.__H=void 0,t&&
 lt.__e(t,n.__v))};var vc=typeof requestAnimationFrame=="function";function Mp(e){var t,n=function(){clearTimeout(o),vc&&cancelAnimationFrame(t),setTimeout(e)},o=setTimeout(n,35);vc&&(t=requestAnimationFrame(
-n))}function Mr(e){var t=Ye,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),Ye=t}function Kl(e){var t=Ye;e.__c=e.__(),Ye=t}function Yl(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
+n))}function Or(e){var t=Ye,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),Ye=t}function Kl(e){var t=Ye;e.__c=e.__(),Ye=t}function Yl(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
 e[o]})}function Sc(e,t){return typeof t=="function"?t(e):t}var Mc=new URL("../../api/v1/",import.meta.url),Zl=`pogod ${Mc.pathname}`,Op=1e4,yo=new EventTarget,Ve={name:"",role:"",session:!1,tokens:!1},Ln=class extends Error{constructor(t,n,o=0){super(n),this.
-status=t,this.count=o}};function at(e){return e instanceof Ln?e:new Ln(0,String(e))}function Cr(){return Ve.role==="read"||nt()}function nt(){return Ve.role==="operate"||Ve.role==="admin"}function ce(e,t){
+status=t,this.count=o}};function at(e){return e instanceof Ln?e:new Ln(0,String(e))}function Er(){return Ve.role==="read"||nt()}function nt(){return Ve.role==="operate"||Ve.role==="admin"}function ce(e,t){
 let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,r])=>`${s}=${encodeURIComponent(String(r))}`).join("&");return o?`${e}?${o}`:e}function re(...e){return e.map(encodeURIComponent).join(
 "/")}function Mn(e,t){let n=AbortSignal.timeout(Op);return Xl("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function ve(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await Xl(
 e,t,o)}catch(s){if(at(s).status!==419)throw s;return await na(),Xl(e,t,o)}}function os(){yo.dispatchEvent(new Event("change"))}async function Xl(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new Ln(400,
@@ -69,8 +69,8 @@ e,t,o)}catch(s){if(at(s).status!==419)throw s;return await na(),Xl(e,t,o)}}funct
 n"),Ve.csrf_token&&o.set("X-CSRF-TOKEN",Ve.csrf_token));let r;try{r=await fetch(new URL(t,Mc),{...n,method:e,headers:o})}catch{let c=e==="GET"?"":" The change may have been made: look before you try a\
 gain.";throw new Ln(0,`The node does not answer.${c}`)}let a=await r.json().catch(()=>{});if(r.ok&&(a!==void 0||r.status===204))return a;[401,403].includes(r.status)&&t!=="session"&&yo.dispatchEvent(new Event(
 "refused"));let i=a?.detail??a?.message??`The answer (${r.status}) is not one of pogod's.`;throw new Ln(r.status,i,a?.count)}function Pp(e){let t=`${Tc(16)}-${Tc(8)}`;e.set("traceparent",`00-${t}-00`),
-e.set("sentry-trace",`${t}-0`)}function Tc(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Pr="";function ea(){try{return localStorage.getItem(
-Zl)??Pr}catch{return Pr}}function ta(e){Pr="";try{e?localStorage.setItem(Zl,e):localStorage.removeItem(Zl)}catch{Pr=e}}async function na(){let e=ea();try{Ve=await Mn("session")}catch(t){if(at(t).status!==
+e.set("sentry-trace",`${t}-0`)}function Tc(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Cr="";function ea(){try{return localStorage.getItem(
+Zl)??Cr}catch{return Cr}}function ta(e){Cr="";try{e?localStorage.setItem(Zl,e):localStorage.removeItem(Zl)}catch{Cr=e}}async function na(){let e=ea();try{Ve=await Mn("session")}catch(t){if(at(t).status!==
 401||!e)throw t;ea()===e&&ta(""),Ve=await Mn("session")}return Ve}async function Oc(e){let t=await ve("POST","session",e);ta(t.secret)}async function Pc(){try{await ve("DELETE","session")}finally{ta("")}}function S(e,t={}){return ce(`#/${e}`,t)}function it({queue:e,id:t}){return S("job",{queue:e,id:t})}function oa(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
 fromEntries(new URLSearchParams(t))}}function ke(e){let{view:t,params:n}=oa();return S(t,{...n,...e})}function Xn(e){location.hash=e}function vo(e){location.replace(e)}function Cc(){let[e,t]=j(oa);return Ot(
 ()=>{let n=()=>t(oa());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Fs(e){let t;return()=>t??=e()}var Cp=Fs(()=>new Intl.NumberFormat("en")),Ep=Fs(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),Ec=Fs(()=>new Intl.DateTimeFormat(
@@ -80,15 +80,15 @@ e.toFixed(e>=10?1:2)))}function H(e,t,n=`${t}s`){return`${O(e)} ${e===1?t:n}`}fu
 "TiB"][t]}`}function ko(e){return e>0&&e<.01?"<1%":`${Math.floor(e*100+1e-9)}%`}function we(e){return e===null?me:e<.001?"<1 ms":e<.9995?`${Ze(Math.round(e*1e4)/10)} ms`:e<59.95?`${Ze(Math.round(e*10)/
 10)} s`:Ue(Math.round(e))}function Ue(e){let t=Math.max(Math.floor(e),0),n=(o,s,r,a)=>{let i=Math.floor(t%o/r);return`${Math.floor(t/o)} ${s}${i&&t<10*o?` ${i} ${a}`:""}`};return t<60?`${t} s`:t<3600?
 n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var sa=0;function Nc(e){let t=Date.parse(e)-Date.now();Math.abs(t-sa)>3e3&&(sa=t)}var Lt=()=>(Date.now()+sa)/1e3,B=e=>Date.parse(e)/
-1e3,pt=e=>Ue(Lt()-B(e));function Fn(e){let t=Lt()-B(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Ue(t).split(" ",2).join(" ")} ago`:`in ${Ue(t>-60?-t:Math.floor(-t/60)*60)}`}var Er=()=>Ec().formatToParts().
+1e3,pt=e=>Ue(Lt()-B(e));function Fn(e){let t=Lt()-B(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Ue(t).split(" ",2).join(" ")} ago`:`in ${Ue(t>-60?-t:Math.floor(-t/60)*60)}`}var Nr=()=>Ec().formatToParts().
 find(({type:e})=>e==="timeZoneName")?.value??"",Re=e=>Ec().format(e*1e3),Ds=e=>Np().format(e*1e3),Rc=e=>Rp().format(e*1e3);function $e(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
 1):e;return/[.!?]$/.test(t)||!t?t:`${t}.`}function Kt(e){return e.split(`
 `,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}function Ac(e){let t=e.search(/^[\w\\]+(?:: .*)? in \S+:\d+\nStack trace:\n#0 /m);return t<0?{output:e,reason:""}:
-{output:e.slice(0,t),reason:e.slice(t)}}var hn={ready:"Ready",delayed:"Delayed",reserved:"Reserved",failed:"Failed",completed:"Completed"};var Ap=1e4,Lp=350,ra=!1,la=0,Is=()=>history.state??{};function Nr(e){history.replaceState({...Is(),...e},"")}function Lc(e,t){let n=ye(null),o=ye(t);return Be(()=>(o.current!==t&&(n.current?.contains(
+{output:e.slice(0,t),reason:e.slice(t)}}var hn={ready:"Ready",delayed:"Delayed",reserved:"Reserved",failed:"Failed",completed:"Completed"};var Ap=1e4,Lp=350,ra=!1,la=0,Is=()=>history.state??{};function Rr(e){history.replaceState({...Is(),...e},"")}function Lc(e,t){let n=ye(null),o=ye(t);return Be(()=>(o.current!==t&&(n.current?.contains(
 document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Is().top===void 0?void 0:qp(Is())),[e]),n}function qp({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
 a),s=setTimeout(r,Ap);function r(){ra=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:f})=>f===
 t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}ra=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function Fp({
-target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Nr({top:scrollY,link:t.closest("main")?t.hash:void 0})}function Dp(){clearTimeout(la),ra||(la=setTimeout(()=>Nr({top:scrollY,link:void 0}),
+target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Rr({top:scrollY,link:t.closest("main")?t.hash:void 0})}function Dp(){clearTimeout(la),ra||(la=setTimeout(()=>Rr({top:scrollY,link:void 0}),
 Lp))}history.scrollRestoration="manual";addEventListener("click",Fp);addEventListener("scroll",Dp,{passive:!0});addEventListener("popstate",()=>clearTimeout(la));var ge=2e3,Te=5e3,Xe=15e3;function aa(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
 (o=setTimeout(s,t,!1))}let r=()=>s(!0),a=()=>document.hidden||s(!1);return yo.addEventListener("change",r),document.addEventListener("visibilitychange",a),s(!0),()=>{clearTimeout(o),n.abort(),yo.removeEventListener(
 "change",r),document.removeEventListener("visibilitychange",a)}}var Ip=0;function ia(e){Be(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((Ip+=n)>0));return t(Number(e)),
@@ -105,7 +105,7 @@ o=n[p][h],r===1?o==="<"?(f(),c=[c],r=3):a+=o:r===4?a==="--"&&o===">"?(r=1,a=""):
 6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5",channels:"M8 8h.01M5.5 5.5a3.5 3.5 0 000 5M10.5 5.5a3.5 3.5 0 010 5M3.4 3.4a6.5 6.5 0 000 9.2M12.6 3.4a6.5 6.5 0 01\
 0 9.2",cluster:"M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11zM5 4.75h.01M5 11.25h.01",good:"M8 2a6 6 0 100 12A6 6 0 008 2zM5.5 8.2l1.8 1.8 3.2-3.8",warn:"M8 2.2l6.3 11H1.7zM8 6.5v3M8 11.4h.01",bad:"M8 2a6 6 \
 0 100 12A6 6 0 008 2zM8 5v3.5M8 10.8h.01",calm:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5.2h.01",close:"M4.5 4.5l7 7M11.5 4.5l-7 7",delete:"M3 4.5h10M6.5 4.5v-2h3v2M4.5 4.5l.5 9h6l.5-9",theme:"M8 2a\
-6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function Wt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${Wp[e]} /></svg>`}var Rr=()=>{},Wc=()=>{};function xo(e){Wc({content:e})}function ca(e){Rr(e)}function Bc(){let[e,t]=j(void 0),[n,o]=j(void 0),s=ye(null);[Rr,Wc]=[t,o],Ot(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
+6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function Wt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${Wp[e]} /></svg>`}var Ar=()=>{},Wc=()=>{};function xo(e){Wc({content:e})}function ca(e){Ar(e)}function Bc(){let[e,t]=j(void 0),[n,o]=j(void 0),s=ye(null);[Ar,Wc]=[t,o],Ot(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
 return()=>clearTimeout(i)},[e]);let r=()=>s.current?.close();return Be(()=>(n&&s.current?.showModal(),addEventListener("hashchange",r),()=>removeEventListener("hashchange",r)),[n]),l`<dialog ref=${s} aria-labelledby="question" onClose=${()=>s.
 current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<div class="messages" role="status">
@@ -116,7 +116,7 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 					<${Wt} name="close" />
 				</button>
 			</div>`}
-		</div>`}function et({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=j(!1);if(!nt())return null;async function c(){if(!a){i(!0);try{Rr(await n())}catch(p){Rr({text:$e(at(p).message),bad:!0})}i(
+		</div>`}function et({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=j(!1);if(!nt())return null;async function c(){if(!a){i(!0);try{Ar(await n())}catch(p){Ar({text:$e(at(p).message),bad:!0})}i(
 !1),os()}}let f=p=>l`<h2 id="question">${o?.[0]}</h2>
 		<p>${o?.[1]}</p>
 		<div class="actions">
@@ -297,19 +297,19 @@ let n=this.#c();this.#s("{");let o=[],s="\u2026";try{for(;o.length<n;){if(s=this
 throw r;this.#l=!0,o.push([s,{kind:"literal",text:"cut off"}])}return o}#u(t){let{text:n}=this.value(t);return n.startsWith("\0")?n.slice(n.lastIndexOf("\0")+1):n}#n(t,n){let o=this.#c();this.#s(t);let s=this.#r(
 o);return this.#s(n),s}#c(){let t=this.#o(":");if(!/^\d{1,9}$/.test(t))throw new SyntaxError("no length");return Number(t)}#o(t){let n=this.#r(this.#t.indexOf(t.charCodeAt(0),this.#e)-this.#e);return this.#e++,
 n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return Gp.decode(this.#t.subarray(this.#e,this.#e+=t))}};var Zc="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",Jp=new RegExp(Zc,
-"i"),Qp=new RegExp(`(?:${Zc})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),Lr="\u2022\u2022\u2022\u2022\u2022\u2022",js=e=>Jp.test(e);function qr(e){
-let t=Qp.exec(e);return t?e.slice(0,t.index+t[0].length)+Lr:e}function eo(e){return Xc(e)??Kc(e)??{kind:"string",text:e}}function Fr(e){return Xc(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var Hs=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
-test(e);function Ar(e){return e.kind==="string"?eo(e.text):e}function Xc(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
+"i"),Qp=new RegExp(`(?:${Zc})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),qr="\u2022\u2022\u2022\u2022\u2022\u2022",js=e=>Jp.test(e);function Fr(e){
+let t=Qp.exec(e);return t?e.slice(0,t.index+t[0].length)+qr:e}function eo(e){return Xc(e)??Kc(e)??{kind:"string",text:e}}function Dr(e){return Xc(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var Hs=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
+test(e);function Lr(e){return e.kind==="string"?eo(e.text):e}function Xc(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
 {kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function In(e,t){return e?.members?.find(([
 n])=>n===t)?.[1]}var eu=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function tu({payload:e,attempts:t,max_attempts:n=0}){let o=eu.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var $a=e=>eu.test(e);function as(e){
-if(!e.members)return qr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return nu(t,0).slice(0,200)}function nu(e,t){return e.slice(0,8).map(([o,s])=>js(o)?`${o}: ${Lr}`:
-/^\d+$/.test(o)?Bs(Ar(s),t):`${o}: ${Bs(Ar(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Bs(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return qr(e.text.slice(0,400)).slice(
+if(!e.members)return Fr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return nu(t,0).slice(0,200)}function nu(e,t){return e.slice(0,8).map(([o,s])=>js(o)?`${o}: ${qr}`:
+/^\d+$/.test(o)?Bs(Lr(s),t):`${o}: ${Bs(Lr(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Bs(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return Fr(e.text.slice(0,400)).slice(
 0,80);let[o,s]=[In(e,"class"),In(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Bs(s,t)}`;if(e.text)return n(e.text);let r=t<2?nu(e.members,t+1):"\u2026";return e.kind===
-"list"?`[${r}]`:`{${r}}`}var Kp=10*365*86400;function Dr({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&B(t)-B(n)>=Kp}function Vs(e){return e.filter(t=>!t.ended_at||Oo(t)?!1:t.children?t.children.completed===
+"list"?`[${r}]`:`{${r}}`}var Kp=10*365*86400;function Ir({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&B(t)-B(n)>=Kp}function Vs(e){return e.filter(t=>!t.ended_at||Oo(t)?!1:t.children?t.children.completed===
 t.children.total:t.kind!=="signal"||t.timed_out)}var Yp=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function Oo({kind:e,name:t}){let n=Yp.
 get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function ou(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${O(e.length-5)} more`),new Intl.ListFormat(
 "en-GB").format(n)}var zs=e=>e.ended_at??e.started_at??"";function su(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>B(zs(s))-B(zs(r)))){let s=B(zs(o)),r=t.findIndex(
-a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function ru(e){let t=tu(e),n=t&&!$a(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Ir(e){let{spent:t,most:n,uncounted:o}=ru(e);return n?o?`${t} of ${n}, an\
+a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function ru(e){let t=tu(e),n=t&&!$a(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Wr(e){let{spent:t,most:n,uncounted:o}=ru(e);return n?o?`${t} of ${n}, an\
 d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function lu(e){let{spent:t,most:n,uncounted:o}=ru(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function au({payload:e,backoff:t,
 max_attempts:n}){let o=t??[];return $a(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function iu({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
 o wait":"Postponed"}function cu({ended_at:e},t){return Vs(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&B(o.ended_at)<=B(e))}function Ht({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
@@ -318,26 +318,26 @@ o wait":"Postponed"}function cu({ended_at:e},t){return Vs(t).filter(o=>o.kind===
 			${t&&l`<span class="muted">${Re(B(t))} · <${pe} at=${t} /></span>`}
 		</header>
 		${o}
-	</li>`}function Wr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${it(e)}>${n?l`<${Pt} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${S(
-"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function Br(e){let{data:t}=W(e?"jobs?state=reserved&limit=100":"",ge);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function to({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
+	</li>`}function Br({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${it(e)}>${n?l`<${Pt} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${S(
+"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function jr(e){let{data:t}=W(e?"jobs?state=reserved&limit=100":"",ge);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function to({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
 r=s&&l` · <bdi>${s}</bdi>`;if(o===void 0)return l`<div class="progress">
 			${t&&l`<progress key="open" aria-label="Progress"></progress>`}
 			<p><b>${Ze(n)}</b> done${r}</p>
 		</div>`;let a=n>=o?1:n/o;return l`<div class="progress ${t?"":"resting"}">
 		<progress aria-label="Progress" value=${String(a)}></progress>
 		<p><b>${ko(a)}</b> · ${Ze(n)} of ${Ze(o)}${r}</p>
-	</div>`}var is=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],cs=(e="")=>e.startsWith("offer/"),Us="A remote worker hears of it only at its next touch or step, and may finish its job first.";function jr({job:{queue:e,
+	</div>`}var is=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],cs=(e="")=>e.startsWith("offer/"),Us="A remote worker hears of it only at its next touch or step, and may finish its job first.";function Hr({job:{queue:e,
 id:t},worker:n,inRow:o}){let s=async()=>(await ve("POST",re("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=l`Do this only if <b><bdi>${n}</bdi></b> has vanished. The attempt ends, and another
 		worker can take the job. A worker that still lives is not stopped, so the job may run twice. Laravel counts
 		the try, so it fails a job that has no try left.`;return l`<${et} verb="Free job" of=${o?t:void 0} style=${o?"small":""} act=${s}
 		ask=${[`Free job ${t}?`,r,"Cancel"]} />`}var uu=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency l\
 imit"}],["rate",{label:"Rate",cause:"the queue's rate limit"}],["group_hold",{label:"Group held",cause:"the end of the group's hold"}],["group_concurrency",{label:"Group concurrency",cause:"the group'\
-s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),Gs=e=>uu.get(e)?.label??e,Hr=e=>/concurrency|rate/.test(e)?`${Gs(e)} limit`:Gs(e),no=e=>uu.get(e)?.cause??(e||
+s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),Gs=e=>uu.get(e)?.label??e,zr=e=>/concurrency|rate/.test(e)?`${Gs(e)} limit`:Gs(e),no=e=>uu.get(e)?.cause??(e||
 "a free process");function Vr({total:e,completed:t,failed:n,cancelled:o}){let s=[`${O(t)} of ${O(e)}`];return n&&s.push(`${O(n)} failed`),o&&s.push(`${O(o)} cancelled`),s.join(", ")}var us=(e,t)=>H(e,`${t} child`,`${t}\
- children`),Js=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),zr=({steps:e=[]})=>Js(e,"failed")+Js(e,"cancelled");function ga({steps:e=[],children:t}){let n=e.filter(o=>!o.ended_at);return t?.open??
-Js(n,"open")}function fu(e){return e.steps?zr(e)?`It runs ${us(zr(e),Js(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${us(Js(e.steps,"completed"),"completed")}\
-.`:"":"If it has children, only the failed and the cancelled ones run again."}function du(e){let t=ga(e),n=!e.steps&&!e.children&&!!e.step_count;return[t>0&&`It cancels ${us(t,"open")}, and any open d\
-escendants.`,n&&"If it has open children, they are cancelled.",e.parent&&e.state!=="failed"&&"Its parent counts it as cancelled."].filter(Boolean).join(" ")}var mu=100,Zp=600;function Po({value:e,depth:t=0}){let[n,o]=j(mu),{members:s}=e;if(!s)return l`<${pu} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
+ children`),Js=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),Qs=({steps:e=[]})=>Js(e,"failed")+Js(e,"cancelled");function ga({steps:e,children:t}){return e?Js(e,"open"):t?.open??0}function fu(e){return e.
+steps?Qs(e)?`It runs ${us(Qs(e),Js(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${us(Js(e.steps,"completed"),"completed")}.`:"":"If it has children, only the f\
+ailed and the cancelled ones run again."}function du(e){let t=ga(e),n=!e.steps&&!e.children&&!!e.step_count;return[t>0&&`It cancels ${us(t,"open")}, and any open descendants.`,!t&&Qs(e)>0&&"If it has \
+open descendants, they are cancelled.",n&&"If it has open children, they are cancelled.",e.parent&&e.state!=="failed"&&"Its parent counts it as cancelled."].filter(Boolean).join(" ")}var mu=100,Zp=600;function Po({value:e,depth:t=0}){let[n,o]=j(mu),{members:s}=e;if(!s)return l`<${pu} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
 i=()=>o(n+10*mu);return l`<ul>
 		${s.slice(0,n).map(([c,f])=>l`
 			<${Xp} name=${c} value=${f} depth=${t} open=${r&&c!==a} />
@@ -346,26 +346,26 @@ i=()=>o(n+10*mu);return l`<ul>
 			<button class="link" onClick=${i}>${O(s.length-n)} more</button>
 		</li>`}
 		${s.length===0&&l`<li class="muted">empty</li>`}
-	</ul>`}function Xp({name:e,value:t,depth:n,open:o}){let s=rt(()=>Ar(t),[t]),[r,a]=j(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=j(!1),f=l`<bdi class="name">${e}</bdi>`;if(js(e)&&!i&&s.text!=="null")return l`<li>
-			${f} ${Lr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
+	</ul>`}function Xp({name:e,value:t,depth:n,open:o}){let s=rt(()=>Lr(t),[t]),[r,a]=j(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=j(!1),f=l`<bdi class="name">${e}</bdi>`;if(js(e)&&!i&&s.text!=="null")return l`<li>
+			${f} ${qr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
 		</li>`;if(!s.members)return l`<li>${f} <${pu} value=${s} revealed=${i} /></li>`;let p=H(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${f} <span class="muted">${s.
 text||"empty"}</span></li>`:l`<li>
 		<details open=${r} onToggle=${m=>a(m.currentTarget.open)}>
 			<summary>${f} <span class="muted">${s.text||p}</span></summary>
 			${r&&l`<${Po} value=${s} depth=${n+1} />`}
 		</details>
-	</li>`}function pu({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=j(!1),r=t.slice(0,Zp),a=o?t:n?r:qr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
-		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var Qs=5,eh=100,th=4096;function $n({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function Ks({awaits:{kind:e,name:t}}){let n=Oo({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${$n} name=${n.
-step} />`:e==="children"?l`Waits for the children of <${$n} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${$n} name=${t} />`}function ba({job:e}){return!e.due_at||Dr(e)?"without \
+	</li>`}function pu({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=j(!1),r=t.slice(0,Zp),a=o?t:n?r:Fr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
+		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var Ks=5,eh=100,th=4096;function $n({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function Ys({awaits:{kind:e,name:t}}){let n=Oo({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${$n} name=${n.
+step} />`:e==="children"?l`Waits for the children of <${$n} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${$n} name=${t} />`}function ba({job:e}){return!e.due_at||Ir(e)?"without \
 a time-out":l`until ${Re(B(e.due_at))} (<${pe} at=${e.due_at} />)`}function _a({name:e,counts:t}){return l`<p><a href=${ke({step:e,state:"",from:""})}>${Vr(t)}</a></p>`}function hu({steps:e}){let[t,n]=j(
-!1),o=a=>a.map(i=>l`<${nh} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*Qs,r=e.slice(Qs);return l`${o(e.slice(0,Qs))}
+!1),o=a=>a.map(i=>l`<${nh} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*Ks,r=e.slice(Ks);return l`${o(e.slice(0,Ks))}
 		${s&&l`<li class="fold">
 			<button class="link" aria-expanded=${t} onClick=${()=>n(!t)}>
-				${t?"Hide":"Show"} ${H(r.length-Qs,"more step")}
+				${t?"Hide":"Show"} ${H(r.length-Ks,"more step")}
 			</button>
 		</li>`}
-		${o(s&&!t?r.slice(-Qs):r)}`}function nh({step:e}){let[t,n]=oh(e),o=Oo(e),s=l`<span class="muted">${t}</span> <${$n} name=${o?.step??e.name} />`,r=o?rh:lh;return l`<${Ht} title=${s} at=${zs(e)} tone="${n} step">
-		<p class="muted">${sh(e)}${e.sent_by&&l`, sent <${Wr} origin=${e.sent_by} />`}</p>
+		${o(s&&!t?r.slice(-Ks):r)}`}function nh({step:e}){let[t,n]=oh(e),o=Oo(e),s=l`<span class="muted">${t}</span> <${$n} name=${o?.step??e.name} />`,r=o?rh:lh;return l`<${Ht} title=${s} at=${zs(e)} tone="${n} step">
+		<p class="muted">${sh(e)}${e.sent_by&&l`, sent <${Br} origin=${e.sent_by} />`}</p>
 		${e.result&&e.result!=="null"&&l`<${r} step=${e} text=${e.result} />`}
 		${e.children&&l`<${_a} name=${e.name} counts=${e.children} />`}
 		${e.pushed_count>0&&l`<${ah} step=${e} />`}
@@ -374,7 +374,7 @@ a time-out":l`until ${Re(B(e.due_at))} (<${pe} at=${e.due_at} />)`}function _a({
 ended_at:n,until:o,timed_out:s}){if(e==="step"||e==="children"&&!n)return"";if(!t)return"came before any wait for it";if(!n)return"was cut off, because the job expired";let r=we(B(n)-B(t));if(e==="chi\
 ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||B(n)<B(o)?", ended early by \u201CRun now\u201D":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait\
  of ${r}`}function rh({text:e}){return Hs(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function lh({step:{kind:e,name:t},text:n}){let[o,
-s]=j(!1),r=e==="signal"?"Value":"Result",a=n.length>th||js(t),i=rt(()=>a&&!o?void 0:Fr(n),[n,a&&!o]),c=rt(()=>a||!i?.members?Qt(new Blob([n]).size):as(i)||"empty",[n,a]);return Hs(n)?l`<p class="result muted">${r} encrypted</p>`:
+s]=j(!1),r=e==="signal"?"Value":"Result",a=n.length>th||js(t),i=rt(()=>a&&!o?void 0:Dr(n),[n,a&&!o]),c=rt(()=>a||!i?.members?Qt(new Blob([n]).size):as(i)||"empty",[n,a]);return Hs(n)?l`<p class="result muted">${r} encrypted</p>`:
 i&&!a&&!i.members&&n.length<=eh?l`<p class="result">
 			<span class="muted">${r} </span><span class="tree"><${Po} value=${i} /></span>
 		</p>`:l`<details class="result" onToggle=${p=>s(p.currentTarget.open)}>
@@ -423,7 +423,7 @@ let _=await n(m);ca(typeof _=="string"?{text:_}:_),h.isConnected&&s()}catch(_){l
 			<button type="button" onClick=${s}>Cancel</button>
 			<button class="primary" aria-disabled=${r}>${t}</button>
 		</div>
-	</form>`}function Wn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var mh=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function Ys(){let[e,t]=j("900");return l`<${Wn} label="How long">
+	</form>`}function Wn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var mh=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function Zs(){let[e,t]=j("900");return l`<${Wn} label="How long">
 		<select name="for" value=${e} onChange=${o=>t(o.currentTarget.value)}>
 			${mh.map(o=>l`<option value=${o}>${Ue(o)}</option>`)}
 		</select>
@@ -440,7 +440,7 @@ lready, and keeps its first value.`:p.woken?`The signal \u201C${f}\u201D has wok
 		<p class="muted">The first signal of a name counts. It cannot be taken back.</p>
 	<//>`}function ph(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new Ln(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
 stringify(t)},"value":${o}}`}function va({steps:e,step_count:t=0}){return e?Vs(e).length>0||e.some(n=>n.children):t>0}function wu({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=ou(Vs(s??[])),a=r?l`<bdi>${r}</bdi>`:
-"all that it has finished",i=zr(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(f=>f.children)?"All children and other jobs":"Jobs";return l`<${oo} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
+"all that it has finished",i=Qs(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(f=>f.children)?"All children and other jobs":"Jobs";return l`<${oo} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
 			act=${f=>t(f.route)}>
 		<div class="options" role="radiogroup" aria-label="Where it begins">
 			<label class="option">
@@ -473,7 +473,7 @@ failed"&&k}
 		${P&&l`<${et} verb="Run now" of=${_} style=${C?"":y} act=${h}
 			ask=${i?yu(i):void 0} />`}
 		${!C&&!t&&_u(e)&&l`<${ya} job=${e} label="Send a signal…" />`}
-		${c&&!t&&l`<${jr} job=${e} worker=${c} />`}
+		${c&&!t&&l`<${Hr} job=${e} worker=${c} />`}
 		${r!=="completed"&&!a&&l`
 			<${et} verb=${f?`${v} and cancel children`:v} of=${_} style=${t?"plain":""}
 					act=${m} ask=${[`${v} job ${o}?`,`${N} ${du(e)}`]}>
@@ -501,7 +501,7 @@ test(t)?[n.text]:Ou(n))}function Pu({job:{payload:e,payload_bytes:t},kept:n}){le
 		<button class="link" onClick=${()=>s(!o)}>${o?"Show as a tree":"Show as text"}</button>`;return l`<${q} title="Payload" aside=${f}>
 		${n<t&&l`<${Y} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
 		${o?l`<${So} label="Payload">${e}<//>`:l`<div class="tree"><${Po} key=${r} value=${c} /></div>`}
-	<//>`}function Cu({text:e}){let t=rt(()=>Fr(e),[e]);return l`<${q} title="Result">
+	<//>`}function Cu({text:e}){let t=rt(()=>Dr(e),[e]);return l`<${q} title="Result">
 		${Hs(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${Po} value=${t} /></div>`}
 	<//>`}function Eu({job:{queue:e,id:t,worker:n},take:o}){if(cs(n))return null;let s=re("queues",e,"jobs",t),r=!!is(n);return l`<div class="running">
 		<${Ah} path="${s}/output" remote=${r} />
@@ -557,7 +557,7 @@ M=N=>{location.hash===v&&vo(N??h)};return l`<${fe} title=${c.name||`Job ${c.id}`
 		${c.parent&&l`<${Y} tone="calm">
 			<${Ur} parent=${c.parent} />, in its step <${$n} name=${c.parent.step} />.
 		<//>`}
-		${c.awaits&&l`<${Y} tone="calm"><${Ks} awaits=${c.awaits} /> <${ba} job=${c} />.<//>`}
+		${c.awaits&&l`<${Y} tone="calm"><${Ys} awaits=${c.awaits} /> <${ba} job=${c} />.<//>`}
 		${c.progress&&l`<${q} title=${c.state==="reserved"?"Progress":"Last progress"}>
 			<div class="inside"><${to} of=${c.progress} running=${c.state==="reserved"} /></div>
 		<//>`}
@@ -575,7 +575,7 @@ M=N=>{location.hash===v&&vo(N??h)};return l`<${fe} title=${c.name||`Job ${c.id}`
 		</div>`}function Dh({job:e}){return l`<${Yt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],["Payload",e.payload_corrected&&"corrected by \
 an admin"],["Name",e.name&&l`<a href=${S("name",{name:e.name})}><${Pt} name=${e.name} /></a>`],["Queue",l`<a href=${S("queue",{name:e.queue})}>${e.queue}</a>`],["Group",e.group&&l`
 			<a href=${S("jobs",{queue:e.queue,group:e.group})}><bdi>${e.group}</bdi></a>
-		`],["Tags",e.tags.length>0&&l`<div class="tags"><${jc} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Ir(e)],["At most once",e.at_most_once&&
+		`],["Tags",e.tags.length>0&&l`<div class="tags"><${jc} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Wr(e)],["At most once",e.at_most_once&&
 "yes"],["Time-out",e.timeout&&we(e.timeout)],["Back-off",au(e).map(we).join(", ")],["Expires",e.expires_at&&l`<${pe} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var Ih=new Map([["acked",
 ["was acked","good"]],["failed",["failed","bad"]],["error",["threw an error","bad"]],["timed_out",["timed out","bad"]],["crashed",["crashed its process","bad"]],["released",["was released","warn"]],["\
 unsettled",["ended without an ack","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),[Lu,Wh]=[-1/0,1/0];function Bh({job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,
@@ -588,7 +588,7 @@ r.reason.slice(0,200)),c=Oa(a,"earlier attempt");for(let[f,p]of n.entries()){let
 			<${Fu} key="${e.id} ${f}" ...${t} open=${p===r} after=${h} attempt=${m} />
 		`])}return o==="failed"&&s&&c.push([B(s),l`<${Ht} title="The job failed" at=${s} tone="bad">
 			${!i&&l`<${Co} text=${e.reason} open />`}
-		<//>`]),[...c,[Wh,l`<${Hh} job=${e} nameOf=${t.nameOf} />`]]}function Hh({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${Ks} awaits=${o} /></span>`;
+		<//>`]),[...c,[Wh,l`<${Hh} job=${e} nameOf=${t.nameOf} />`]]}function Hh({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${Ys} awaits=${o} /></span>`;
 return l`<${Ht} title=${r} at=${s} tone="accent">
 			<p class="muted"><${ba} job=${e} /></p>
 			${e.children&&l`<${_a} name=${o.name} counts=${e.children} />`}
@@ -604,7 +604,7 @@ n==="reserved"&&l`
 		<//>
 	`}function qu(e,t,n){let o=is(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function zh({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
 return l`<${Ht} title="Pushed" at=${n}>
-			<p class="muted">${t!==e.id&&s}<${Wr} origin=${e.origin} /></p>
+			<p class="muted">${t!==e.id&&s}<${Br} origin=${e.origin} /></p>
 		<//>`;let r=!o||o.outcome==="failed"?"Retried":"Run again";return l`<${Ht} title=${o?.corrected?`${r} with a corrected payload`:r} at=${n} tone="accent">
 		<p class="muted">${s}</p>
 	<//>`}function Vh(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Oa(s,"attempt");for(let[i,c]of n.entries())a.push([B(c.ended_at),l`
@@ -620,7 +620,7 @@ length?e.ended_at:e.started_at} tone=${f}>
 		</p>
 		${!h&&e.outcome!=="acked"&&l`<${Uh} attempt=${e} steps=${s} />`}
 		<${Co} text=${a} open=${n} />
-		<${Zs} text=${i} open=${n} />
+		<${Xs} text=${i} open=${n} />
 		${n&&!h&&!e.output&&l`<${Ma} />`}
 	<//>`}function Uh({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${$n} name=${e.failed_step} /> has thrown.</p>`;let n=cu(e,t);return n&&l`<p class="muted">The last finished step was <${$n} name=${n.
 name} />.</p>`}function Co({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").split(`
@@ -629,7 +629,7 @@ name} />.</p>`}function Co({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"
 		${s&&l`<details open=${t}>
 			<summary>Stack trace</summary>
 			<${So} label="Stack trace">${s}<//>
-		</details>`}`}function Zs({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
+		</details>`}`}function Xs({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
 		<summary>Output</summary>
 		<${So} label="Output">${n}<//>
 	</details>`}function so(e){let[t,n]=j(!1),o=W(e?ce("jobs/reasons",e):"",t?300:Te);return Ot(()=>n(o.data?.complete===!1&&!o.problem),[o.data,o.problem]),o}function ro({polled:e,filter:t,most:n=6}){let[o,s]=j(!1),
@@ -687,11 +687,11 @@ let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOStrin
 	</form>`}var Vu={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Name",name_contains:"Name contains",unnamed:"Name",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",since:"\
 since",before:"before"},Uu={...Object.fromEntries(Object.keys(Vu).map(e=>[e,null])),state:Object.keys(hn),unnamed:["1","true"]};function Kr(e,t){return Object.entries(Vu).filter(([n])=>e[n]).map(([n,o])=>{
 let s=e[n];if(n==="since"||n==="before")return{key:n,label:`${Qr(e.state)} ${o}`,value:Hu(s)};let r=hn[s];return{key:n,label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function Ea(e){
-let t=["state","queue","name","name_contains","unnamed","reason","since","before"];return Object.keys(e).every(n=>t.includes(n))}var Xs={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
-unique key that is taken"},Gu={...Xs,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},Ju={path:"jobs/run",verb:"\
+let t=["state","queue","name","name_contains","unnamed","reason","since","before"];return Object.keys(e).every(n=>t.includes(n))}var er={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
+unique key that is taken"},Gu={...er,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},Ju={path:"jobs/run",verb:"\
 Run",doing:"Making ready",done:"Made ready",effect:"Their delay or sleep ends now, and a wait for a signal times out. A wait for children goes on.",skips:", or waited for children"},Yr={path:"jobs/del\
 ete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their open children are cancelled.",danger:!0},Zh={...Yr,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are \
-interrupted, and not tried again. Their open children are cancelled. ${Us}`},Xh=new Map([["failed",[Xs,Yr]],["delayed",[Ju,Yr]],["ready",[Yr]],["reserved",[Zh]]]);function Qu({filter:e,reason:t}){return nt()?
+interrupted, and not tried again. Their open children are cancelled. ${Us}`},Xh=new Map([["failed",[er,Yr]],["delayed",[Ju,Yr]],["ready",[Yr]],["reserved",[Zh]]]);function Qu({filter:e,reason:t}){return nt()?
 Xh.get(e.state)?.map(n=>{let o=()=>xo(s=>l`
 			<${t$} deed=${n} filter=${e} reason=${t} close=${s} />
 		`);return l`<button key=${n.verb} class=${n.danger?"":"primary"} onClick=${o}>
@@ -711,9 +711,9 @@ h,"job")} so far. It goes on while this stays open.`,ended:_?`It ended before al
 			<${Bu} contents=${a.contents} total=${p} ofGroup=${!!t.reason} />
 		`}
 		<p>${se}</p>
-		${M&&e===Xs&&l`<label class="option">
+		${M&&e===er&&l`<label class="option">
 			<input type="checkbox" checked=${s===Gu}
-				onChange=${()=>r(s===Xs?Gu:Xs)} />
+				onChange=${()=>r(s===er?Gu:er)} />
 			<span>Retry jobs with steps from the start</span>
 		</label>`}
 		${f==="counting"&&l`<progress aria-label="Counted" value=${a.share}></progress>`}
@@ -737,7 +737,7 @@ t>0||!!n.group_concurrency||!!n.group_rate,!f.current)return null;let p=c>Ku&&l`
 					<a class="row" href=${S("jobs",{queue:e,group:o})} title=${o}><bdi>${o}</bdi></a>
 				</div>
 				<p class=${s?"warn":"muted"}>
-					${s?`Held for ${Ue(B(s)-Lt())}`:Hr(r)}
+					${s?`Held for ${Ue(B(s)-Lt())}`:zr(r)}
 				</p>`},{title:"Ready",style:"number w6",cell:({group:o,pending:s})=>l`<${Dn} n=${s} label="ready in ${o}"
 				href=${S("jobs",{queue:e,group:o,state:"ready"})} />`},{title:"Reserved",style:"number w6 small",cell:({group:o,reserved:s})=>l`<${Dn} n=${s} label="reserved in ${o}"
 				href=${S("jobs",{queue:e,group:o,state:"reserved"})} />`},nt()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${Ra} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${Oe} label="Largest groups" columns=${n} rows=${t}
@@ -746,11 +746,11 @@ l`<${oo} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async 
 .`)}
 			title=${l`Hold the group <bdi>${t}</bdi>`}>
 		<p>What runs now will finish. Its other jobs wait, and spend no attempt. The rest of ${e} goes on.</p>
-		<${Ys} />
+		<${Zs} />
 	<//>`}function Aa(e){let[t,n]=j(!1),{data:o,problem:s}=W(t?"":ce("forecasts",{queue:e}),Te);if(s?.status===404&&n(!0),!t)return r=>r.pending>0&&!s?o?.forecasts.find(a=>a.queue===r.queue):void 0}function o$(e){
 let t=e<60?5:e<3600?60:600;return Ue(Math.max(Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function La({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${o$(t??0)}`;case"\
 grows":return`grows by ${Ze(n)} a minute`;case"steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var s$="uplot",r$="u-hz",l$="u-vt",a$="u-title",i$="u-wrap",c$="u-under",u$="u-over",f$="u-axis",Ro="u-off",d$="u-select",m$="u-cursor-x",p$="u-cursor-y",h$="u-cursor-pt",$$="u-legend",g$="u-live",b$="\
-u-inline",_$="u-series",w$="u-marker",Zu="u-label",y$="u-value",tr="width",nr="height";var Xu="bottom",fs="left",qa="right",Xa="#000",ef=Xa+"0",Fa="mousemove",tf="mousedown",Da="mouseup",nf="mouseenter",of="mouseleave",sf="dblclick",v$="resize",k$="scroll",rf="change",nl="dppxchange",ei="\
+u-inline",_$="u-series",w$="u-marker",Zu="u-label",y$="u-value",nr="width",or="height";var Xu="bottom",fs="left",qa="right",Xa="#000",ef=Xa+"0",Fa="mousemove",tf="mousedown",Da="mouseup",nf="mouseenter",of="mouseleave",sf="dblclick",v$="resize",k$="scroll",rf="change",nl="dppxchange",ei="\
 --",bs=typeof window<"u",Ha=bs?document:null,ms=bs?window:null,x$=bs?navigator:null,Ee,Zr;function za(){let e=devicePixelRatio;Ee!=e&&(Ee=e,Zr&&Ua(rf,Zr,za),Zr=matchMedia(`(min-resolution: ${Ee-.001}d\
 ppx) and (max-resolution: ${Ee+.001}dppx)`),Ao(rf,Zr,za),ms.dispatchEvent(new CustomEvent(nl)))}function Zt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function Va(e,t){let n=e.classList;
 n.contains(t)&&n.remove(t)}function Ge(e,t,n){e.style[t]=n+"px"}function gn(e,t,n,o){let s=Ha.createElement(e);return t!=null&&Zt(s,t),n?.insertBefore(s,o),s}function an(e,t){return gn("div",e,t)}var lf=new WeakMap;
@@ -761,8 +761,8 @@ ti)}bs&&za();function bn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=21474836
 for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Wf=e=>e!=null,Bf=e=>e!=null&&e>0,rl=If(Wf),T$=If(Bf);function M$(e,t,n,o=0,s=!1){let r=s?T$:rl,a=s?
 Bf:Wf;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let f=t;f<=n;f++){let p=e[f];a(p)&&(p<i?i=p:p>c&&(c=p))}return[i??Fe,c??-Fe]}function ll(e,t,n,o){
 let s=pf(e),r=pf(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Bn:jf,i=s==1?Xt:cn,c=r==1?cn:Xt,f=i(a($t(e))),p=c(a($t(t))),h=ps(n,f),m=ps(n,p);return n==10&&(f<0&&(h=De(h,-f)),p<0&&(m=De(m,-p))),
-o||n==2?(e=h*s,t=m*r):(e=Uf(e,h),t=al(t,m)),[e,t]}function ni(e,t,n,o){let s=ll(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var oi=.1,df={mode:3,pad:oi},sr={pad:0,soft:null,mode:0},O$={min:sr,max:sr};
-function ol(e,t,n,o){return il(n)?mf(e,t,n):(sr.pad=n,sr.soft=o?0:null,sr.mode=o?3:0,mf(e,t,O$))}function Pe(e,t){return e??t}function P$(e,t,n){for(t=Pe(t,0),n=Pe(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
+o||n==2?(e=h*s,t=m*r):(e=Uf(e,h),t=al(t,m)),[e,t]}function ni(e,t,n,o){let s=ll(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var oi=.1,df={mode:3,pad:oi},rr={pad:0,soft:null,mode:0},O$={min:rr,max:rr};
+function ol(e,t,n,o){return il(n)?mf(e,t,n):(rr.pad=n,rr.soft=o?0:null,rr.mode=o?3:0,mf(e,t,O$))}function Pe(e,t){return e??t}function P$(e,t,n){for(t=Pe(t,0),n=Pe(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
 t++}return!1}function mf(e,t,n){let o=n.min,s=n.max,r=Pe(o.pad,0),a=Pe(s.pad,0),i=Pe(o.hard,-Fe),c=Pe(s.hard,Fe),f=Pe(o.soft,Fe),p=Pe(s.soft,-Fe),h=Pe(o.mode,0),m=Pe(s.mode,0),_=t-e,y=Bn(_),v=qt($t(e),
 $t(t)),M=Bn(v),N=$t(M-y);(_<1e-24||N>10)&&(_=0,(e==0||t==0)&&(_=1e-24,h==2&&f!=Fe&&(r=0),m==2&&p!=-Fe&&(a=0)));let k=_||v||1e3,C=Bn(k),P=ps(10,Xt(C)),G=k*(_==0?e==0?.1:1:r),A=De(Uf(e-G,P/10),24),se=e>=
 f&&(h==1||h==3&&A<=f||h==2&&A>=f)?f:Fe,Z=qt(i,A<se&&e>=se?se:_n(se,A)),le=k*(_==0?t==0?.1:1:a),Q=De(al(t+le,P/10),24),R=t<=p&&(m==1||m==3&&Q>=p||m==2&&Q<=p)?p:-Fe,ie=_n(c,Q>R&&t<=R?R:qt(R,Q));return Z==
@@ -771,8 +771,8 @@ Bn=en.log10,jf=en.log2,E$=(e,t=1)=>en.sinh(e)*t,Ia=(e,t=1)=>en.asinh(e/t),Fe=1/0
 "function"}function be(e){return Hf(e)?e:()=>e}var N$=()=>{},zf=e=>e,Vf=(e,t)=>t,R$=e=>null,$f=e=>!0,gf=(e,t)=>e==t,A$=/\.\d*?(?=9{6,}|0{6,})/gm,Lo=e=>{if(Jf(e)||ao.has(e))return e;let t=`${e}`,n=t.match(
 A$);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${Lo(s)}e${r}`}return De(e,o)};function Eo(e,t){return Lo(De(Lo(e/t))*t)}function al(e,t){return Lo(cn(
 Lo(e/t))*t)}function Uf(e,t){return Lo(Xt(Lo(e/t))*t)}function De(e,t=0){if(Jf(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ht(o)/n}var ao=new Map;function Gf(e){return((""+e).split(".")[1]||
-"").length}function lr(e,t,n,o){let s=[],r=o.map(Gf);for(let a=t;a<n;a++){let i=$t(a),c=De(ps(e,a),i);for(let f=0;f<o.length;f++){let p=e==10?+`${o[f]}e${a}`:o[f]*c,h=(a>=0?0:i)+(a>=r[f]?0:r[f]),m=e==
-10?p:De(p,h);s.push(m),ao.set(m,h)}}return s}var rr={},ri=[],hs=[null,null],lo=Array.isArray,Jf=Number.isInteger,L$=e=>e===void 0;function bf(e){return typeof e=="string"}function il(e){let t=!1;if(e!=
+"").length}function ar(e,t,n,o){let s=[],r=o.map(Gf);for(let a=t;a<n;a++){let i=$t(a),c=De(ps(e,a),i);for(let f=0;f<o.length;f++){let p=e==10?+`${o[f]}e${a}`:o[f]*c,h=(a>=0?0:i)+(a>=r[f]?0:r[f]),m=e==
+10?p:De(p,h);s.push(m),ao.set(m,h)}}return s}var lr={},ri=[],hs=[null,null],lo=Array.isArray,Jf=Number.isInteger,L$=e=>e===void 0;function bf(e){return typeof e=="string"}function il(e){let t=!1;if(e!=
 null){let n=e.constructor;t=n==null||n==Object}return t}function q$(e){return e!=null&&typeof e=="object"}var F$=Object.getPrototypeOf(Uint8Array),Qf="__proto__";function $s(e,t=il){let n;if(lo(e)){let o=e.
 find(s=>s!=null);if(lo(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=$s(e[s],t)}else n=e.slice()}else if(e instanceof F$)n=e.slice();else if(t(e)){n={};for(let o in e)o!=Qf&&(n[o]=$s(e[o],
 t))}else n=e;return n}function ft(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Qf&&(il(e[s])?ft(e[s],$s(o[s])):e[s]=$s(o[s]))}return e}var D$=0,I$=1,W$=2;function B$(e,t,n){
@@ -784,26 +784,26 @@ n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a])
 let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function U$(e,t=100){let n=e.length;if(n<=1)return!0;
 let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=qt(1,Xt((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var Kf=[
 "January","February","March","April","May","June","July","August","September","October","November","December"],Yf=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function Zf(e){
-return e.slice(0,3)}var G$=Yf.map(Zf),J$=Kf.map(Zf),Q$={MMMM:Kf,MMM:J$,WWWW:Yf,WWW:G$};function er(e){return(e<10?"0":"")+e}function K$(e){return(e<10?"00":e<100?"0":"")+e}var Y$={YYYY:e=>e.getFullYear(),
-YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>er(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>er(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
-getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>er(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
-getHours()>=12?"p":"a",mm:e=>er(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>er(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>K$(e.getMilliseconds())};function li(e,t){t=t||Q$;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
+return e.slice(0,3)}var G$=Yf.map(Zf),J$=Kf.map(Zf),Q$={MMMM:Kf,MMM:J$,WWWW:Yf,WWW:G$};function tr(e){return(e<10?"0":"")+e}function K$(e){return(e<10?"00":e<100?"0":"")+e}var Y$={YYYY:e=>e.getFullYear(),
+YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>tr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>tr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
+getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>tr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
+getHours()>=12?"p":"a",mm:e=>tr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>tr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>K$(e.getMilliseconds())};function li(e,t){t=t||Q$;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
 s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?Y$[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var Z$=new Intl.DateTimeFormat().resolvedOptions().
 timeZone;function X$(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Z$?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
-n}var Xf=e=>e%1==0,sl=[1,2,2.5,5],eg=lr(10,-32,0,sl),ed=lr(10,0,32,sl),tg=ed.filter(Xf),No=eg.concat(ed),ai=`
-`,td="{YYYY}",_f=ai+td,nd="{M}/{D}",or=ai+nd,Xr=or+"/{YY}",od="{aa}",ng="{h}:{mm}",ds=ng+od,wf=ai+ds,yf=":{ss}",Ae=null;function sd(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?lr(10,0,3,
-sl).filter(Xf):lr(10,-3,0,sl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
-f=[[a,td,Ae,Ae,Ae,Ae,Ae,Ae,1],[s*28,"{MMM}",_f,Ae,Ae,Ae,Ae,Ae,1],[s,nd,_f,Ae,Ae,Ae,Ae,Ae,1],[o,"{h}"+od,Xr,Ae,or,Ae,Ae,Ae,1],[n,ds,Xr,Ae,or,Ae,Ae,Ae,1],[t,yf,Xr+" "+ds,Ae,or+" "+ds,Ae,wf,Ae,1],[e,yf+"\
-.{fff}",Xr+" "+ds,Ae,or+" "+ds,Ae,wf,Ae,1]];function p(h){return(m,_,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=De(G*e,3),se=Wa(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=De(se*e,3);if(P||
+n}var Xf=e=>e%1==0,sl=[1,2,2.5,5],eg=ar(10,-32,0,sl),ed=ar(10,0,32,sl),tg=ed.filter(Xf),No=eg.concat(ed),ai=`
+`,td="{YYYY}",_f=ai+td,nd="{M}/{D}",sr=ai+nd,Xr=sr+"/{YY}",od="{aa}",ng="{h}:{mm}",ds=ng+od,wf=ai+ds,yf=":{ss}",Ae=null;function sd(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?ar(10,0,3,
+sl).filter(Xf):ar(10,-3,0,sl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
+f=[[a,td,Ae,Ae,Ae,Ae,Ae,Ae,1],[s*28,"{MMM}",_f,Ae,Ae,Ae,Ae,Ae,1],[s,nd,_f,Ae,Ae,Ae,Ae,Ae,1],[o,"{h}"+od,Xr,Ae,sr,Ae,Ae,Ae,1],[n,ds,Xr,Ae,sr,Ae,Ae,Ae,1],[t,yf,Xr+" "+ds,Ae,sr+" "+ds,Ae,wf,Ae,1],[e,yf+"\
+.{fff}",Xr+" "+ds,Ae,sr+" "+ds,Ae,wf,Ae,1]];function p(h){return(m,_,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=De(G*e,3),se=Wa(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=De(se*e,3);if(P||
 C){let le=P?M/r:0,Q=C?M/a:0,R=A==Z?A:De(Wa(se.getFullYear()+Q,se.getMonth()+le,1)*e,3),ie=new Date(ht(R/e)),z=ie.getFullYear(),ee=ie.getMonth();for(let K=0;R<=v;K++){let _e=Wa(z+Q*K,ee+le*K,1),J=_e-h(
 De(_e*e,3));R=De((+_e+J)*e,3),R<=v&&k.push(R)}}else{let le=M>=s?s:M,Q=Xt(y)-Xt(A),R=Z+Q+al(A-Z,le);k.push(R);let ie=h(R),z=ie.getHours()+ie.getMinutes()/n+ie.getSeconds()/o,ee=M/o,K=m.axes[_]._space,_e=N/
 K;for(;R=De(R+M,e==1?0:3),!(R>v);)if(ee>1){let J=Xt(De(z+ee,6))%24,xe=h(R).getHours()-J;xe>1&&(xe=-1),R-=xe*o,z=(z+ee)%24;let Le=k[k.length-1];De((R-Le)/M,3)*_e>=.7&&k.push(R)}else k.push(R)}return k}}
-return[c,f,p]}var[og,sg,rg]=sd(1),[lg,ag,ig]=sd(.001);lr(2,-53,53,[1]);function vf(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function kf(e,t){return(n,o,s,r,a)=>{
+return[c,f,p]}var[og,sg,rg]=sd(1),[lg,ag,ig]=sd(.001);ar(2,-53,53,[1]);function vf(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function kf(e,t){return(n,o,s,r,a)=>{
 let i=t.find(y=>a>=y[0])||t[t.length-1],c,f,p,h,m,_;return o.map(y=>{let v=e(y),M=v.getFullYear(),N=v.getMonth(),k=v.getDate(),C=v.getHours(),P=v.getMinutes(),G=v.getSeconds(),A=M!=c&&i[2]||N!=f&&i[3]||
 k!=p&&i[4]||C!=h&&i[5]||P!=m&&i[6]||G!=_&&i[7]||i[1];return c=M,f=N,p=k,h=C,m=P,_=G,A(v)})}}function cg(e,t){let n=li(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function Wa(e,t,n){return new Date(e,t,n)}
 function xf(e,t){return t(e)}var ug="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Sf(e,t){return(n,o,s,r)=>r==null?ei:t(e(o))}function fg(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?
 n.points.stroke(e,t):null}function dg(e,t){return e.series[t].fill(e,t)}var mg={show:!0,live:!0,isolate:!1,mount:N$,markers:{show:!0,width:2,stroke:fg,fill:dg,dash:"solid"},idx:null,idxs:null,values:[]};
-function pg(e,t){let n=e.cursor.points,o=an(),s=n.size(e,t);Ge(o,tr,s),Ge(o,nr,s);let r=s/-2;Ge(o,"marginLeft",r),Ge(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ge(o,"borderWidth",a),o}function hg(e,t){
+function pg(e,t){let n=e.cursor.points,o=an(),s=n.size(e,t);Ge(o,nr,s),Ge(o,or,s);let r=s/-2;Ge(o,"marginLeft",r),Ge(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ge(o,"borderWidth",a),o}function hg(e,t){
 let n=e.series[t].points;return n._fill||n._stroke}function $g(e,t){let n=e.series[t].points;return n._stroke||n._fill}function gg(e,t){return e.series[t].points.size}var Ba=[0,0];function bg(e,t,n){return Ba[0]=
 t,Ba[1]=n,Ba}function el(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function ja(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var _g={show:!0,x:!0,y:!0,lock:!1,move:bg,points:{one:!1,
 show:pg,size:gg,width:0,stroke:$g,fill:hg},bind:{mousedown:el,mouseup:el,click:el,dblclick:el,mousemove:ja,mouseleave:ja,mouseenter:ja},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
@@ -849,14 +849,14 @@ fill:null,clip:null,band:null,gaps:null,flags:gs},R=Q.stroke,ie=m.dir*(m.ori==0?
 xe<=c;xe+=ie){let Le=h[xe];if(Le==null)continue;let de=se(p[xe]),V=Z(Le);t==1?le(R,de,z):le(R,K,V),le(R,de,V),z=V,K=de}let J=K;s&&t==1&&(J=G+A,le(R,J,z));let[Ft,Je]=ui(r,a);if(f.fill!=null||Ft!=0){let xe=Q.
 fill=new Path2D(R),Le=f.fillTo(r,a,f.min,f.max,Ft),de=Z(Le);le(xe,J,de),le(xe,_e,de)}if(!f.spanGaps){let xe=[];xe.push(...fi(p,h,i,c,ie,se,o));let Le=f.width*Ee/2,de=n||t==1?Le:-Le,V=n||t==-1?-Le:Le;xe.
 forEach(dt=>{dt[0]+=de,dt[1]+=V}),Q.gaps=xe=f.gaps(r,a,i,c,xe),Q.clip=cl(xe,m.ori,M,N,k,C)}return Je!=0&&(Q.band=Je==2?[jn(r,a,i,c,R,-1),jn(r,a,i,c,R,1)]:jn(r,a,i,c,R,Je)),Q})}function Lf(e,t,n,o,s,r,a=Fe){
-if(e.length>1){let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let p=$t(e[c]-e[i]);p<f&&(f=p,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function Ig(e){e=e||rr;let t=Pe(
-e.size,[.6,Fe,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=be(s),a=1-t[0],i=Pe(t[1],Fe),c=Pe(t[2],1),f=Pe(e.disp,rr),p=Pe(e.each,_=>{}),{fill:h,stroke:m}=f;return(_,y,v,M)=>qo(
+if(e.length>1){let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let p=$t(e[c]-e[i]);p<f&&(f=p,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function Ig(e){e=e||lr;let t=Pe(
+e.size,[.6,Fe,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=be(s),a=1-t[0],i=Pe(t[1],Fe),c=Pe(t[2],1),f=Pe(e.disp,lr),p=Pe(e.each,_=>{}),{fill:h,stroke:m}=f;return(_,y,v,M)=>qo(
 _,y,(N,k,C,P,G,A,se,Z,le,Q,R)=>{let ie=N.pxRound,z=n,ee=o*Ee,K=i*Ee,_e=c*Ee,J,Ft;P.ori==0?[J,Ft]=r(_,y):[Ft,J]=r(_,y);let Je=P.dir*(P.ori==0?1:-1),xe=P.ori==0?dl:di,Le=P.ori==0?p:(D,Ie,mt,Bo,uo,yn,fo)=>{
 p(D,Ie,mt,uo,Bo,fo,yn)},de=Pe(_.bands,ri).find(D=>D.series[0]==y),V=de!=null?de.dir:0,dt=N.fillTo(_,y,N.min,N.max,V),Ct=ie(se(dt,G,R,le)),Qe,Ne,un,zt=Q,tt=ie(N.width*Ee),wn=!1,En=null,tn=null,Un=null,
 Do=null;h!=null&&(tt==0||m!=null)&&(wn=!0,En=h.values(_,y,v,M),tn=new Map,new Set(En).forEach(D=>{D!=null&&tn.set(D,new Path2D)}),tt>0&&(Un=m.values(_,y,v,M),Do=new Map,new Set(Un).forEach(D=>{D!=null&&
 Do.set(D,new Path2D)})));let{x0:Io,size:Ms}=f;if(Io!=null&&Ms!=null){z=1,k=Io.values(_,y,v,M),Io.unit==2&&(k=k.map(mt=>_.posToVal(Z+mt*Q,P.key,!0)));let D=Ms.values(_,y,v,M);Ms.unit==2?Ne=D[0]*Q:Ne=A(
-D[0],P,Q,Z)-A(0,P,Q,Z),zt=Lf(k,C,A,P,Q,Z,zt),un=zt-Ne+ee}else zt=Lf(k,C,A,P,Q,Z,zt),un=zt*a+ee,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ie=zf);let ar=un>0,io=zt-un-(ar?tt:0);Ne=ie(Ga(io,_e,K)),Qe=
-(z==0?Ne/2:z==Je?0:Ne)-z*Je*((z==0?ee/2:0)+(ar?tt/2:0));let Et={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Wo=wn?null:new Path2D,Nn=null;if(de!=null)Nn=_.data[de.series[1]];else{let{
+D[0],P,Q,Z)-A(0,P,Q,Z),zt=Lf(k,C,A,P,Q,Z,zt),un=zt-Ne+ee}else zt=Lf(k,C,A,P,Q,Z,zt),un=zt*a+ee,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ie=zf);let ir=un>0,io=zt-un-(ir?tt:0);Ne=ie(Ga(io,_e,K)),Qe=
+(z==0?Ne/2:z==Je?0:Ne)-z*Je*((z==0?ee/2:0)+(ir?tt/2:0));let Et={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Wo=wn?null:new Path2D,Nn=null;if(de!=null)Nn=_.data[de.series[1]];else{let{
 y0:D,y1:Ie}=f;D!=null&&Ie!=null&&(C=Ie.values(_,y,v,M),Nn=D.values(_,y,v,M))}let co=J*Ne,ae=Ft*Ne;for(let D=Je==1?v:M;D>=v&&D<=M;D+=Je){let Ie=C[D];if(Ie==null)continue;if(Nn!=null){let Dt=Nn[D]??0;if(Ie-
 Dt==0)continue;Ct=se(Dt,G,R,le)}let mt=P.distr!=2||f!=null?k[D]:D,Bo=A(mt,P,Q,Z),uo=se(Pe(Ie,dt),G,R,le),yn=ie(Bo-Qe),fo=ie(qt(uo,Ct)),Vt=ie(_n(uo,Ct)),nn=fo-Vt;if(Ie!=null){let Dt=Ie<0?ae:co,fn=Ie<0?
 co:ae;wn?(tt>0&&Un[D]!=null&&xe(Do.get(Un[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),En[D]!=null&&xe(tn.get(En[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn)):xe(Wo,yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),Le(_,y,
@@ -878,7 +878,7 @@ id!=null&&(f.id=e.id),Zt(f,e.class),e.title){let u=an(a$,f);u.textContent=e.titl
 !0);let _=o.under=an(c$,m);m.appendChild(p);let y=o.over=an(u$,m);e=$s(e);let v=+Pe(e.pxAlign,1),M=Af(v);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let N=e.ms||.001,k=o.series=s==1?Ff(e.
 series||[],Mf,Nf,!1):Vg(e.series||[null],Ef),C=o.axes=Ff(e.axes||[],Tf,Pf,!0),P=o.scales={},G=o.bands=e.bands||[];G.forEach(u=>{u.fill=be(u.fill||null),u.dir=Pe(u.dir,-1)});let A=s==2?k[1].facets[0].scale:
 k[0].scale,se={axes:np,series:Ym},Z=(e.drawOrder||["axes","series"]).map(u=>se[u]);function le(u){let d=u.distr==3?$=>Bn($>0?$:u.clamp(o,$,u.min,u.max,u.key)):u.distr==4?$=>Ia($,u.asinh):u.distr==100?
-$=>u.fwd($):$=>$;return $=>{let g=d($),{_min:b,_max:w}=u,x=w-b;return(g-b)/x}}function Q(u){let d=P[u];if(d==null){let $=(e.scales||rr)[u]||rr;if($.from!=null){Q($.from);let g=ft({},P[$.from],$,{key:u});
+$=>u.fwd($):$=>$;return $=>{let g=d($),{_min:b,_max:w}=u,x=w-b;return(g-b)/x}}function Q(u){let d=P[u];if(d==null){let $=(e.scales||lr)[u]||lr;if($.from!=null){Q($.from);let g=ft({},P[$.from],$,{key:u});
 g.valToPct=le(g),P[u]=g}else{d=P[u]=ft({},u==A?dd:Rg,$),d.key=u;let g=d.time,b=d.range,w=lo(b);if((u!=A||s==2&&!g)&&(w&&(b[0]==null||b[1]==null)&&(b={min:b[0]==null?df:{mode:1,hard:b[0],soft:b[0]},max:b[1]==
 null?df:{mode:1,hard:b[1],soft:b[1]}},w=!1),!w&&il(b))){let x=b;b=(T,E,L)=>E==null?hs:ol(E,L,x)}d.range=be(b||(g?Ug:u==A?d.distr==3?Jg:d.distr==4?Qg:vd:d.distr==3?kd:d.distr==4?xd:Gg)),d.auto=be(w?!1:
 d.auto),d.clamp=be(d.clamp||Ng),d._min=d._max=null,d.valToPct=le(d)}}}Q("x"),Q("y"),s==1&&k.forEach(u=>{Q(u.scale)}),C.forEach(u=>{Q(u.scale)});for(let u in e.scales)Q(u);let R=P[A],ie=R.distr,z,ee;R.
@@ -886,15 +886,15 @@ ori==0?(Zt(f,r$),z=r,ee=a):(Zt(f,l$),z=a,ee=r);let K={};for(let u in P){let d=P[
 fmtDate||li,Ft=N==1?rg(_e):ig(_e),Je=kf(_e,vf(N==1?sg:ag,J)),xe=Sf(_e,xf(ug,J)),Le=[],de=o.legend=ft({},mg,e.legend),V=o.cursor=ft({},_g,{drag:{y:s==2}},e.cursor),dt=de.show,Ct=V.show,Qe=de.markers;de.
 idxs=Le,Qe.width=be(Qe.width),Qe.dash=be(Qe.dash),Qe.stroke=be(Qe.stroke),Qe.fill=be(Qe.fill);let Ne,un,zt,tt=[],wn=[],En,tn=!1,Un={};if(de.live){let u=k[1]?k[1].values:null;tn=u!=null,En=tn?u(o,1,0):
 {_:0};for(let d in En)Un[d]=ei}if(dt)if(Ne=gn("table",$$,f),zt=gn("tbody",null,Ne),de.mount(o,Ne),tn){un=gn("thead",null,Ne,zt);let u=gn("tr",null,un);gn("th",null,u);for(var Do in En)gn("th",Zu,u).textContent=
-Do}else Zt(Ne,b$),de.live&&Zt(Ne,g$);let Io={show:!0},Ms={show:!1};function ar(u,d){if(d==0&&(tn||!de.live||s==2))return hs;let $=[],g=gn("tr",_$,zt,zt.childNodes[d]);Zt(g,u.class),u.show||Zt(g,Ro);let b=gn(
+Do}else Zt(Ne,b$),de.live&&Zt(Ne,g$);let Io={show:!0},Ms={show:!1};function ir(u,d){if(d==0&&(tn||!de.live||s==2))return hs;let $=[],g=gn("tr",_$,zt,zt.childNodes[d]);Zt(g,u.class),u.show||Zt(g,Ro);let b=gn(
 "th",null,g);if(Qe.show){let T=an(w$,b);if(d>0){let E=Qe.width(o,d);E&&(T.style.border=E+"px "+Qe.dash(o,d)+" "+Qe.stroke(o,d)),T.style.background=Qe.fill(o,d)}}let w=an(Zu,b);u.label instanceof HTMLElement?
 w.appendChild(u.label):w.textContent=u.label,d>0&&(Qe.show||(w.style.color=u.width>0?Qe.stroke(o,d):Qe.fill(o,d)),Et("click",b,T=>{if(V._lock)return;po(T);let E=k.indexOf(u);if((T.ctrlKey||T.metaKey)!=
 de.isolate){let L=k.some((F,I)=>I>0&&I!=E&&F.show);k.forEach((F,I)=>{I>0&&kn(I,L?I==E?Io:Ms:Io,!0,ut.setSeries)})}else kn(E,{show:!u.show},!0,ut.setSeries)},!1),Ho&&Et(nf,b,T=>{V._lock||(po(T),kn(k.indexOf(
 u),ts,!0,ut.setSeries))},!1));for(var x in En){let T=gn("td",y$,g);T.textContent="--",$.push(T)}return[g,$]}let io=new Map;function Et(u,d,$,g=!0){let b=io.get(d)||{},w=V.bind[u](o,d,$,g);w&&(Ao(u,d,b[u]=
 w),io.set(d,b))}function Wo(u,d,$){let g=io.get(d)||{};for(let b in g)(u==null||b==u)&&(Ua(b,d,g[b]),delete g[b]);u==null&&io.delete(d)}let Nn=0,co=0,ae=0,D=0,Ie=0,mt=0,Bo=Ie,uo=mt,yn=ae,fo=D,Vt=0,nn=0,
-Dt=0,fn=0;o.bbox={};let bl=!1,ir=!1,jo=!1,mo=!1,cr=!1,on=!1;function _l(u,d,$){($||u!=o.width||d!=o.height)&&ki(u,d),Jo(!1),jo=!0,ir=!0,Qo()}function ki(u,d){o.width=Nn=ae=u,o.height=co=D=d,Ie=mt=0,zm(),
+Dt=0,fn=0;o.bbox={};let bl=!1,cr=!1,jo=!1,mo=!1,ur=!1,on=!1;function _l(u,d,$){($||u!=o.width||d!=o.height)&&ki(u,d),Jo(!1),jo=!0,cr=!0,Qo()}function ki(u,d){o.width=Nn=ae=u,o.height=co=D=d,Ie=mt=0,zm(),
 Vm();let $=o.bbox;Vt=$.left=Eo(Ie*Ee,.5),nn=$.top=Eo(mt*Ee,.5),Dt=$.width=Eo(ae*Ee,.5),fn=$.height=Eo(D*Ee,.5)}let Bm=3;function jm(){let u=!1,d=0;for(;!u;){d++;let $=ep(d),g=tp(d);u=d==Bm||$&&g,u||(ki(
-o.width,o.height),ir=!0)}}function Hm({width:u,height:d}){_l(u,d)}o.setSize=Hm;function zm(){let u=!1,d=!1,$=!1,g=!1;C.forEach((b,w)=>{if(b.show&&b._show){let{side:x,_size:T}=b,E=x%2,L=b.label!=null?b.
+o.width,o.height),cr=!0)}}function Hm({width:u,height:d}){_l(u,d)}o.setSize=Hm;function zm(){let u=!1,d=!1,$=!1,g=!1;C.forEach((b,w)=>{if(b.show&&b._show){let{side:x,_size:T}=b,E=x%2,L=b.label!=null?b.
 labelSize:0,F=T+L;F>0&&(E?(ae-=F,x==3?(Ie+=F,g=!0):$=!0):(D-=F,x==0?(mt+=F,u=!0):d=!0))}}),ho[0]=u,ho[1]=$,ho[2]=d,ho[3]=g,ae-=Gn[1]+Gn[3],Ie+=Gn[3],D-=Gn[2]+Gn[0],mt+=Gn[0]}function Vm(){let u=Ie+ae,
 d=mt+D,$=Ie,g=mt;function b(w,x){switch(w){case 1:return u+=x,u-x;case 2:return d+=x,d-x;case 3:return $-=x,$+x;case 0:return g-=x,g+x}}C.forEach((w,x)=>{if(w.show&&w._show){let T=w.side;w._pos=b(T,w.
 _size),w.label!=null&&(w._lpos=b(T,w.labelSize))}})}if(V.dataIdx==null){let u=V.hover,d=u.skip=new Set(u.skip??[]);d.add(void 0);let $=u.prox=be(u.prox),g=u.bias??=0;V.dataIdx=(b,w,x,T)=>{if(w==0)return x;
@@ -905,7 +905,7 @@ be(Mt.stroke),Mt.width=be(Mt.width),Mt.fill=be(Mt.fill);let vn=o.focus=ft({},e.f
 HTMLElement)return Zt($,h$),Zt($,u.class),Pn($,-10,-10,ae,D),y.insertBefore($,sn[d]),$}function Si(u,d){if(s==1||d>0){let $=s==1&&P[u.scale].time,g=u.value;u.value=$?bf(g)?Sf(_e,xf(g,J)):g||xe:g||Pg,u.
 label=u.label||($?yg:wg)}if(zo||d>0){u.width=u.width==null?1:u.width,u.paths=u.paths||Hg||R$,u.fillTo=be(u.fillTo||Ag),u.pxAlign=+Pe(u.pxAlign,v),u.pxRound=Af(u.pxAlign),u.stroke=be(u.stroke||null),u.
 fill=be(u.fill||null),u._stroke=u._fill=u._paths=u._focus=null;let $=Cg(qt(1,u.width),1),g=u.points=ft({},{size:$,width:qt(1,$*.2),stroke:u.stroke,space:$*2,paths:zg,_stroke:null,_fill:null},u.points);
-g.show=be(g.show),g.filter=be(g.filter),g.fill=be(g.fill),g.stroke=be(g.stroke),g.paths=be(g.paths),g.pxAlign=u.pxAlign}if(dt){let $=ar(u,d);tt.splice(d,0,$[0]),wn.splice(d,0,$[1]),de.values.push(null)}
+g.show=be(g.show),g.filter=be(g.filter),g.fill=be(g.fill),g.stroke=be(g.stroke),g.paths=be(g.paths),g.pxAlign=u.pxAlign}if(dt){let $=ir(u,d);tt.splice(d,0,$[0]),wn.splice(d,0,$[1]),de.values.push(null)}
 if(Ct){Le.splice(d,0,null);let $=null;zo?d==0&&($=xi(u,d)):d>0&&($=xi(u,d)),sn.splice(d,0,$),Vo.splice(d,0,0),Uo.splice(d,0,0)}yt("addSeries",d)}function Um(u,d){d=d??k.length,u=s==1?Za(u,d,Mf,Nf):Za(
 u,d,{},Ef),k.splice(d,0,u),Si(k[d],d)}o.addSeries=Um;function Gm(u){if(k.splice(u,1),dt){de.values.splice(u,1),wn.splice(u,1);let d=tt.splice(u,1)[0];Wo(null,d.firstChild),d.remove()}Ct&&(Le.splice(u,
 1),sn.splice(u,1)[0].remove(),Vo.splice(u,1),Uo.splice(u,1)),yt("delSeries",u)}o.delSeries=Gm;let ho=[!1,!1,!1,!1];function Jm(u,d){if(u._show=u.show,u.show){let $=u.side%2,g=P[u.scale];g==null&&(u.scale=
@@ -914,11 +914,11 @@ b?N==1?og:lg:No)),u.splits=be(u.splits||(b&&g.distr==1?Ft:g.distr==3?Ja:g.distr=
 border.stroke);let w=u.values;u.values=lo(w)&&!lo(w[0])?be(w):b?lo(w)?kf(_e,vf(w,J)):bf(w)?cg(_e,w):w||Je:w||vg,u.filter=be(u.filter||(g.distr>=3&&g.log==10?Mg:g.distr==3&&g.log==2?Og:Vf)),u.font=Df(u.
 font),u.labelFont=Df(u.labelFont),u._size=u.size(o,null,d,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(ho[d]=!0,u._el=an(f$,m))}}function Os(u,d,$,g){let[b,w,x,T]=$,E=d%
 2,L=0;return E==0&&(T||w)&&(L=d==0&&!b||d==2&&!x?ht(Tf.size/3):0),E==1&&(b||x)&&(L=d==1&&!w||d==3&&!T?ht(Pf.size/2):0),L}let Ti=o.padding=(e.padding||[Os,Os,Os,Os]).map(u=>be(Pe(u,Os))),Gn=o._padding=
-Ti.map((u,d)=>u(o,d,ho,0)),St,gt=null,bt=null,ur=s==1?k[0].idxs:null,dn=null,Ps=!1;function Mi(u,d){if(t=u??[],o.data=o._data=t,s==2){St=0;for(let $=1;$<k.length;$++)St+=t[$][0].length}else{t.length==
+Ti.map((u,d)=>u(o,d,ho,0)),St,gt=null,bt=null,fr=s==1?k[0].idxs:null,dn=null,Ps=!1;function Mi(u,d){if(t=u??[],o.data=o._data=t,s==2){St=0;for(let $=1;$<k.length;$++)St+=t[$][0].length}else{t.length==
 0&&(o.data=o._data=t=[[]]),dn=t[0],St=dn.length;let $=t;if(ie==2){$=t.slice();let g=$[0]=Array(St);for(let b=0;b<St;b++)g[b]=b}o._data=t=$}if(Jo(!0),yt("setData"),ie==2&&(jo=!0),d!==!1){let $=R;$.auto(
-o,Ps)?wl():Qn(A,$.min,$.max),mo=mo||V.left>=0,on=!0,Qo()}}o.setData=Mi;function wl(){Ps=!0;let u,d;s==1&&(St>0?(gt=ur[0]=0,bt=ur[1]=St-1,u=t[0][gt],d=t[0][bt],ie==2?(u=gt,d=bt):u==d&&(ie==3?[u,d]=ll(u,
-u,R.log,!1):ie==4?[u,d]=ni(u,u,R.log,!1):R.time?d=u+ht(86400/N):[u,d]=ol(u,d,oi,!0))):(gt=ur[0]=u=null,bt=ur[1]=d=null)),Qn(A,u,d)}let fr,Go,yl,vl,kl,xl,Sl,Tl,Ml,It;function Oi(u,d,$,g,b,w){u??=ef,$??=
-ri,g??="butt",b??=ef,w??="round",u!=fr&&(h.strokeStyle=fr=u),b!=Go&&(h.fillStyle=Go=b),d!=yl&&(h.lineWidth=yl=d),w!=kl&&(h.lineJoin=kl=w),g!=xl&&(h.lineCap=xl=g),$!=vl&&h.setLineDash(vl=$)}function Pi(u,d,$,g){
+o,Ps)?wl():Qn(A,$.min,$.max),mo=mo||V.left>=0,on=!0,Qo()}}o.setData=Mi;function wl(){Ps=!0;let u,d;s==1&&(St>0?(gt=fr[0]=0,bt=fr[1]=St-1,u=t[0][gt],d=t[0][bt],ie==2?(u=gt,d=bt):u==d&&(ie==3?[u,d]=ll(u,
+u,R.log,!1):ie==4?[u,d]=ni(u,u,R.log,!1):R.time?d=u+ht(86400/N):[u,d]=ol(u,d,oi,!0))):(gt=fr[0]=u=null,bt=fr[1]=d=null)),Qn(A,u,d)}let dr,Go,yl,vl,kl,xl,Sl,Tl,Ml,It;function Oi(u,d,$,g,b,w){u??=ef,$??=
+ri,g??="butt",b??=ef,w??="round",u!=dr&&(h.strokeStyle=dr=u),b!=Go&&(h.fillStyle=Go=b),d!=yl&&(h.lineWidth=yl=d),w!=kl&&(h.lineJoin=kl=w),g!=xl&&(h.lineCap=xl=g),$!=vl&&h.setLineDash(vl=$)}function Pi(u,d,$,g){
 d!=Go&&(h.fillStyle=Go=d),u!=Sl&&(h.font=Sl=u),$!=Tl&&(h.textAlign=Tl=$),g!=Ml&&(h.textBaseline=Ml=g)}function Ol(u,d,$,g,b=0){if(g.length>0&&u.auto(o,Ps)&&(d==null||d.min==null)){let w=Pe(gt,0),x=Pe(
 bt,g.length-1),T=$.min==null?M$(g,w,x,b,u.distr==3):[$.min,$.max];u.min=_n(u.min,$.min=T[0]),u.max=qt(u.max,$.max=T[1])}}let Ci={min:null,max:null};function Qm(){for(let g in P){let b=P[g];K[g]==null&&
 (b.min==null||K[A]!=null&&b.auto(o,Ps))&&(K[g]=Ci)}for(let g in P){let b=P[g];K[g]==null&&b.from!=null&&K[b.from]!=null&&(K[g]=Ci)}K[A]!=null&&Jo(!0);let u={};for(let g in K){let b=K[g];if(b!=null){let w=u[g]=
@@ -936,10 +936,10 @@ show(o,$,gt,bt,b),x=d.points.filter(o,$,w,b);(w||x)&&(d.points._paths=d.points.p
 let $=d?k[u].points:k[u];$._stroke=$.stroke(o,u),$._fill=$.fill(o,u)}function Ni(u,d){let $=d?k[u].points:k[u],{stroke:g,fill:b,clip:w,flags:x,_stroke:T=$._stroke,_fill:E=$._fill,_width:L=$.width}=$._paths;
 L=De(L*Ee,3);let F=null,I=L%2/2;d&&E==null&&(E=L>0?"#fff":T);let te=$.pxAlign==1&&I>0;if(te&&h.translate(I,I),!d){let Ce=Vt-L/2,Se=nn-L/2,he=Dt+L,X=fn+L;F=new Path2D,F.rect(Ce,Se,he,X)}d?Pl(T,L,$.dash,
 $.cap,E,g,b,x,w):Zm(u,T,L,$.dash,$.cap,E,g,b,x,F,w),te&&h.translate(-I,-I)}function Zm(u,d,$,g,b,w,x,T,E,L,F){let I=!1;E!=0&&G.forEach((te,Ce)=>{if(te.series[0]==u){let Se=k[te.series[1]],he=t[te.series[1]],
-X=(Se._paths||rr).band;lo(X)&&(X=te.dir==1?X[0]:X[1]);let U,ze=null;Se.show&&X&&P$(he,gt,bt)?(ze=te.fill(o,Ce)||w,U=Se._paths.clip):X=null,Pl(d,$,g,b,ze,x,T,E,L,F,U,X),I=!0}}),I||Pl(d,$,g,b,w,x,T,E,L,
-F)}let Ri=gs|Ka;function Pl(u,d,$,g,b,w,x,T,E,L,F,I){Oi(u,d,$,g,b),(E||L||I)&&(h.save(),E&&h.clip(E),L&&h.clip(L)),I?(T&Ri)==Ri?(h.clip(I),F&&h.clip(F),mr(b,x),dr(u,w,d)):T&Ka?(mr(b,x),h.clip(I),dr(u,
-w,d)):T&gs&&(h.save(),h.clip(I),F&&h.clip(F),mr(b,x),h.restore(),dr(u,w,d)):(mr(b,x),dr(u,w,d)),(E||L||I)&&h.restore()}function dr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,b)=>{h.strokeStyle=fr=b,h.
-stroke(g)}):d!=null&&u&&h.stroke(d))}function mr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Go=g,h.fill($)}):d!=null&&u&&h.fill(d)}function Xm(u,d,$,g){let b=C[u],w;if(g<=0)w=[0,0];else{let x=b.
+X=(Se._paths||lr).band;lo(X)&&(X=te.dir==1?X[0]:X[1]);let U,ze=null;Se.show&&X&&P$(he,gt,bt)?(ze=te.fill(o,Ce)||w,U=Se._paths.clip):X=null,Pl(d,$,g,b,ze,x,T,E,L,F,U,X),I=!0}}),I||Pl(d,$,g,b,w,x,T,E,L,
+F)}let Ri=gs|Ka;function Pl(u,d,$,g,b,w,x,T,E,L,F,I){Oi(u,d,$,g,b),(E||L||I)&&(h.save(),E&&h.clip(E),L&&h.clip(L)),I?(T&Ri)==Ri?(h.clip(I),F&&h.clip(F),pr(b,x),mr(u,w,d)):T&Ka?(pr(b,x),h.clip(I),mr(u,
+w,d)):T&gs&&(h.save(),h.clip(I),F&&h.clip(F),pr(b,x),h.restore(),mr(u,w,d)):(pr(b,x),mr(u,w,d)),(E||L||I)&&h.restore()}function mr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,b)=>{h.strokeStyle=dr=b,h.
+stroke(g)}):d!=null&&u&&h.stroke(d))}function pr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Go=g,h.fill($)}):d!=null&&u&&h.fill(d)}function Xm(u,d,$,g){let b=C[u],w;if(g<=0)w=[0,0];else{let x=b.
 _space=b.space(o,u,d,$,g),T=b._incrs=b.incrs(o,u,d,$,g,x);w=Kg(d,$,T,g,x)}return b._found=w}function Cl(u,d,$,g,b,w,x,T,E,L){let F=x%2/2;v==1&&h.translate(F,F),Oi(T,x,E,L,T),h.beginPath();let I,te,Ce,
 Se,he=b+(g==0||g==3?-w:w);$==0?(te=b,Se=he):(I=b,Ce=he);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?I=Ce=u[X]:te=Se=u[X],h.moveTo(I,te),h.lineTo(Ce,Se));h.stroke(),v==1&&h.translate(-F,-F)}function ep(u){
 let d=!0;return C.forEach(($,g)=>{if(!$.show)return;let b=P[$.scale];if(b.min==null){$._show&&(d=!1,$._show=!1,Jo(!1));return}else $._show||(d=!1,$._show=!0,Jo(!1));let w=$.side,x=w%2,{min:T,max:E}=b,
@@ -954,17 +954,17 @@ length;Rt++){let Jt=pn[Rt];if(Jt!=null){g==0?b=ln[Rt]:w=ln[Rt],Jt=""+Jt;let bo=J
 `)==-1?[Jt]:Jt.split(/\n/gm);for(let At=0;At<bo.length;At++){let Zi=bo[At];qe?(h.save(),h.translate(b,w+At*Gt),h.rotate(qe),h.fillText(Zi,0,0),h.restore()):h.fillText(Zi,b,w+At*Gt)}}}X.show&&Cl(ln,X.filter(
 o,Se,u,L,he),g,$,st,ot,De(X.width*Ee,3),X.stroke(o,u),X.dash,X.cap);let Tn=d.grid;Tn.show&&Cl(ln,Tn.filter(o,Se,u,L,he),g,g==0?2:1,g==0?nn:Vt,g==0?fn:Dt,De(Tn.width*Ee,3),Tn.stroke(o,u),Tn.dash,Tn.cap),
 U.show&&Cl([st],[1],g==0?1:0,g==0?1:2,g==1?nn:Vt,g==1?fn:Dt,De(U.width*Ee,3),U.stroke(o,u),U.dash,U.cap)}yt("drawAxes")}function Jo(u){k.forEach((d,$)=>{$>0&&(d._paths=null,u&&(s==1?(d.min=null,d.max=
-null):d.facets.forEach(g=>{g.min=null,g.max=null})))})}let pr=!1,El=!1,Cs=[];function op(){El=!1;for(let u=0;u<Cs.length;u++)yt(...Cs[u]);Cs.length=0}function Qo(){pr||(H$(Ai),pr=!0)}function sp(u,d=!1){
-pr=!0,El=d,u(o),Ai(),d&&Cs.length>0&&queueMicrotask(op)}o.batch=sp;function Ai(){if(bl&&(Qm(),bl=!1),jo&&(jm(),jo=!1),ir){if(Ge(_,fs,Ie),Ge(_,"top",mt),Ge(_,tr,ae),Ge(_,nr,D),Ge(y,fs,Ie),Ge(y,"top",mt),
-Ge(y,tr,ae),Ge(y,nr,D),Ge(m,tr,Nn),Ge(m,nr,co),p.width=ht(Nn*Ee),p.height=ht(co*Ee),C.forEach(({_el:u,_show:d,_size:$,_pos:g,side:b})=>{if(u!=null)if(d){let w=b===3||b===0?$:0,x=b%2==1;Ge(u,x?"left":"\
-top",g-w),Ge(u,x?"width":"height",$),Ge(u,x?"top":"left",x?mt:Ie),Ge(u,x?"height":"width",x?D:ae),Va(u,Ro)}else Zt(u,Ro)}),fr=Go=yl=kl=xl=Sl=Tl=Ml=vl=null,It=1,Rs(!0),Ie!=Bo||mt!=uo||ae!=yn||D!=fo){Jo(
+null):d.facets.forEach(g=>{g.min=null,g.max=null})))})}let hr=!1,El=!1,Cs=[];function op(){El=!1;for(let u=0;u<Cs.length;u++)yt(...Cs[u]);Cs.length=0}function Qo(){hr||(H$(Ai),hr=!0)}function sp(u,d=!1){
+hr=!0,El=d,u(o),Ai(),d&&Cs.length>0&&queueMicrotask(op)}o.batch=sp;function Ai(){if(bl&&(Qm(),bl=!1),jo&&(jm(),jo=!1),cr){if(Ge(_,fs,Ie),Ge(_,"top",mt),Ge(_,nr,ae),Ge(_,or,D),Ge(y,fs,Ie),Ge(y,"top",mt),
+Ge(y,nr,ae),Ge(y,or,D),Ge(m,nr,Nn),Ge(m,or,co),p.width=ht(Nn*Ee),p.height=ht(co*Ee),C.forEach(({_el:u,_show:d,_size:$,_pos:g,side:b})=>{if(u!=null)if(d){let w=b===3||b===0?$:0,x=b%2==1;Ge(u,x?"left":"\
+top",g-w),Ge(u,x?"width":"height",$),Ge(u,x?"top":"left",x?mt:Ie),Ge(u,x?"height":"width",x?D:ae),Va(u,Ro)}else Zt(u,Ro)}),dr=Go=yl=kl=xl=Sl=Tl=Ml=vl=null,It=1,Rs(!0),Ie!=Bo||mt!=uo||ae!=yn||D!=fo){Jo(
 !1);let u=ae/yn,d=D/fo;if(Ct&&!mo&&V.left>=0){V.left*=u,V.top*=d,Ko&&Pn(Ko,ht(V.left),0,ae,D),Yo&&Pn(Yo,0,ht(V.top),ae,D);for(let $=0;$<sn.length;$++){let g=sn[$];g!=null&&(Vo[$]*=u,Uo[$]*=d,Pn(g,cn(Vo[$]),
-cn(Uo[$]),ae,D))}}if(He.show&&!cr&&He.left>=0&&He.width>0){He.left*=u,He.width*=u,He.top*=d,He.height*=d;for(let $ in Fl)Ge(es,$,He[$])}Bo=Ie,uo=mt,yn=ae,fo=D}yt("setSize"),ir=!1}Nn>0&&co>0&&(h.clearRect(
-0,0,p.width,p.height),yt("drawClear"),Z.forEach(u=>u()),yt("draw")),He.show&&cr&&(hr(He),cr=!1),Ct&&mo&&(go(null,!0,!1),mo=!1),de.show&&de.live&&on&&(Ll(),on=!1),c||(c=!0,o.status=1,yt("ready")),Ps=!1,
-pr=!1}o.redraw=(u,d)=>{jo=d||!1,u!==!1?Qn(A,R.min,R.max):Qo()};function Nl(u,d){let $=P[u];if($.from==null){if(St==0){let g=$.range(o,d.min,d.max,u);d.min=g[0],d.max=g[1]}if(d.min>d.max){let g=d.min;d.
+cn(Uo[$]),ae,D))}}if(He.show&&!ur&&He.left>=0&&He.width>0){He.left*=u,He.width*=u,He.top*=d,He.height*=d;for(let $ in Fl)Ge(es,$,He[$])}Bo=Ie,uo=mt,yn=ae,fo=D}yt("setSize"),cr=!1}Nn>0&&co>0&&(h.clearRect(
+0,0,p.width,p.height),yt("drawClear"),Z.forEach(u=>u()),yt("draw")),He.show&&ur&&($r(He),ur=!1),Ct&&mo&&(go(null,!0,!1),mo=!1),de.show&&de.live&&on&&(Ll(),on=!1),c||(c=!0,o.status=1,yt("ready")),Ps=!1,
+hr=!1}o.redraw=(u,d)=>{jo=d||!1,u!==!1?Qn(A,R.min,R.max):Qo()};function Nl(u,d){let $=P[u];if($.from==null){if(St==0){let g=$.range(o,d.min,d.max,u);d.min=g[0],d.max=g[1]}if(d.min>d.max){let g=d.min;d.
 min=d.max,d.max=g}if(St>1&&d.min!=null&&d.max!=null&&d.max-d.min<1e-16)return;u==A&&$.distr==2&&St>0&&(d.min=bn(d.min,t[0]),d.max=bn(d.max,t[0]),d.min==d.max&&d.max++),K[u]=d,bl=!0,Qo()}}o.setScale=Nl;
 let Rl,Al,Ko,Yo,Li,qi,Zo,Xo,Fi,Di,je,Ke,Jn=!1,Tt=V.drag,_t=Tt.x,wt=Tt.y;Ct&&(V.x&&(Rl=an(m$,y)),V.y&&(Al=an(p$,y)),R.ori==0?(Ko=Rl,Yo=Al):(Ko=Al,Yo=Rl),je=V.left,Ke=V.top);let He=o.select=ft({show:!0,
-over:!0,left:0,width:0,top:0,height:0},e.select),es=He.show?an(d$,He.over?y:_):null;function hr(u,d){if(He.show){for(let $ in u)He[$]=u[$],$ in Fl&&Ge(es,$,u[$]);d!==!1&&yt("setSelect")}}o.setSelect=hr;
+over:!0,left:0,width:0,top:0,height:0},e.select),es=He.show?an(d$,He.over?y:_):null;function $r(u,d){if(He.show){for(let $ in u)He[$]=u[$],$ in Fl&&Ge(es,$,u[$]);d!==!1&&yt("setSelect")}}o.setSelect=$r;
 function rp(u){if(k[u].show)dt&&Va(tt[u],Ro);else if(dt&&Zt(tt[u],Ro),Ct){let $=zo?sn[0]:sn[u];$!=null&&Pn($,-10,-10,ae,D)}}function Qn(u,d,$){Nl(u,{min:d,max:$})}function kn(u,d,$,g){d.focus!=null&&up(
 u),d.show!=null&&k.forEach((b,w)=>{w>0&&(u==w||u==null)&&(b.show=d.show,rp(w),s==2?(Qn(b.facets[0].scale,null,null),Qn(b.facets[1].scale,null,null)):Qn(b.scale,null,null),Qo())}),$!==!1&&yt("setSeries",
 u,d),g&&As("setSeries",o,u,d)}o.setSeries=kn;function lp(u,d){ft(G[u],d)}function ap(u,d){u.fill=be(u.fill||null),u.dir=Pe(u.dir,-1),d=d??G.length,G.splice(d,0,u)}function ip(u){u==null?G.length=0:G.splice(
@@ -972,7 +972,7 @@ u,1)}o.addBand=ap,o.setBand=lp,o.delBand=ip;function cp(u,d){k[u].alpha=d,Ct&&sn
 let d=u==null,$=vn.alpha!=1;k.forEach((g,b)=>{if(s==1||b>0){let w=d||b==0||b==u;g._focus=d?null:w,$&&cp(b,w?1:vn.alpha)}}),$o=u,$&&Qo()}}dt&&Ho&&Et(of,Ne,u=>{V._lock||(po(u),$o!=null&&kn(null,ts,!0,ut.
 setSeries))});function xn(u,d,$){let g=P[d];$&&(u=u/Ee-(g.ori==1?mt:Ie));let b=ae;g.ori==1&&(b=D,u=b-u),g.dir==-1&&(u=b-u);let w=g._min,x=g._max,T=u/b,E=w+(x-w)*T,L=g.distr;return L==3?ps(10,E):L==4?E$(
 E,g.asinh):L==100?g.bwd(E):E}function fp(u,d){let $=xn(u,A,d);return bn($,t[0],gt,bt)}o.valToIdx=u=>bn(u,t[0]),o.posToIdx=fp,o.posToVal=xn,o.valToPos=(u,d,$)=>P[d].ori==0?r(u,P[d],$?Dt:ae,$?Vt:0):a(u,
-P[d],$?fn:D,$?nn:0),o.setCursor=(u,d,$)=>{je=u.left,Ke=u.top,go(null,d,$)};function Ii(u,d){Ge(es,fs,He.left=u),Ge(es,tr,He.width=d)}function Wi(u,d){Ge(es,"top",He.top=u),Ge(es,nr,He.height=d)}let Es=R.
+P[d],$?fn:D,$?nn:0),o.setCursor=(u,d,$)=>{je=u.left,Ke=u.top,go(null,d,$)};function Ii(u,d){Ge(es,fs,He.left=u),Ge(es,nr,He.width=d)}function Wi(u,d){Ge(es,"top",He.top=u),Ge(es,or,He.height=d)}let Es=R.
 ori==0?Ii:Wi,Ns=R.ori==1?Ii:Wi;function dp(){if(dt&&de.live)for(let u=s==2?1:0;u<k.length;u++){if(u==0&&tn)continue;let d=de.values[u],$=0;for(let g in d)wn[u][$++].firstChild.nodeValue=d[g]}}function Ll(u,d){
 if(u!=null&&(u.idxs?u.idxs.forEach(($,g)=>{Le[g]=$}):L$(u.idx)||Le.fill(u.idx),de.idx=Le[0]),dt&&de.live){for(let $=0;$<k.length;$++)($>0||s==1&&!tn)&&mp($,Le[$]);dp()}on=!1,d!==!1&&yt("setLegend")}o.
 setLegend=Ll;function mp(u,d){let $=k[u],g=u==0&&ie==2?dn:t[u],b;tn?b=$.values(o,u,d)??Un:(b=$.value(o,d==null?null:g[d],u,d),b=b==null?Un:{_:b}),de.values[u]=b}function go(u,d,$){Fi=je,Di=Ke,[je,Ke]=
@@ -995,17 +995,17 @@ yt("syncRect",Yn))}function Bi(u,d,$,g,b,w,x){V._lock||Jn&&u!=null&&u.movementX=
 null&&Rs(!1),po(u),u!=null)$=u.clientX-Yn.left,g=u.clientY-Yn.top;else{if($<0||g<0){je=-10,Ke=-10;return}let[L,F]=ut.scales,I=d.cursor.sync,[te,Ce]=I.values,[Se,he]=I.scales,[X,U]=ut.match,ze=d.axes[0].
 side%2==1,ot=R.ori==0?ae:D,vt=R.ori==1?ae:D,qe=ze?w:b,st=ze?b:w,Ut=ze?g:$,Nt=ze?$:g;if(Se!=null?$=X(L,Se)?i(te,P[L],ot,0):-10:$=ot*(Ut/qe),he!=null?g=U(F,he)?i(Ce,P[F],vt,0):-10:g=vt*(Nt/st),R.ori==1){
 let rn=$;$=g,g=rn}}E&&(d==null||d.cursor.event.type==Fa)&&(($<=1||$>=ae-1)&&($=Eo($,ae)),(g<=1||g>=D-1)&&(g=Eo(g,D))),T?(Li=$,qi=g,[Zo,Xo]=V.move(o,$,g)):(je=$,Ke=g)}let Fl={width:0,height:0,left:0,top:0};
-function Dl(){hr(Fl,!1)}let ji,Hi,zi,Vi;function Ui(u,d,$,g,b,w,x){Jn=!0,_t=wt=Tt._x=Tt._y=!1,ql(u,d,$,g,b,w,x,!0,!1),u!=null&&(Et(Da,Ha,Gi,!1),As(tf,o,Zo,Xo,ae,D,null));let{left:T,top:E,width:L,height:F}=He;
-ji=T,Hi=E,zi=L,Vi=F}function Gi(u,d,$,g,b,w,x){Jn=Tt._x=Tt._y=!1,ql(u,d,$,g,b,w,x,!1,!0);let{left:T,top:E,width:L,height:F}=He,I=L>0||F>0,te=ji!=T||Hi!=E||zi!=L||Vi!=F;if(I&&te&&hr(He),Tt.setScale&&I&&
+function Dl(){$r(Fl,!1)}let ji,Hi,zi,Vi;function Ui(u,d,$,g,b,w,x){Jn=!0,_t=wt=Tt._x=Tt._y=!1,ql(u,d,$,g,b,w,x,!0,!1),u!=null&&(Et(Da,Ha,Gi,!1),As(tf,o,Zo,Xo,ae,D,null));let{left:T,top:E,width:L,height:F}=He;
+ji=T,Hi=E,zi=L,Vi=F}function Gi(u,d,$,g,b,w,x){Jn=Tt._x=Tt._y=!1,ql(u,d,$,g,b,w,x,!1,!0);let{left:T,top:E,width:L,height:F}=He,I=L>0||F>0,te=ji!=T||Hi!=E||zi!=L||Vi!=F;if(I&&te&&$r(He),Tt.setScale&&I&&
 te){let Ce=T,Se=L,he=E,X=F;if(R.ori==1&&(Ce=E,Se=F,he=T,X=L),_t&&Qn(A,xn(Ce,A),xn(Ce+Se,A)),wt)for(let U in P){let ze=P[U];U!=A&&ze.from==null&&ze.min!=Fe&&Qn(U,xn(he+X,U),xn(he,U))}Dl()}else V.lock&&
 (V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Wo(Da,Ha),As(Da,o,je,Ke,ae,D,null))}function pp(u,d,$,g,b,w,x){if(V._lock)return;po(u);let T=Jn;if(Jn){let E=!0,L=!0,F=10,I,te;R.ori==0?(I=_t,te=wt):(I=wt,
 te=_t),I&&te&&(E=je<=F||je>=ae-F,L=Ke<=F||Ke>=D-F),I&&E&&(je=je<Zo?0:ae),te&&L&&(Ke=Ke<Xo?0:D),go(null,!0,!0),Jn=!1}je=-10,Ke=-10,Le.fill(null),go(null,!0,!0),T&&(Jn=T)}function Ji(u,d,$,g,b,w,x){V._lock||
 (po(u),wl(),Dl(),u!=null&&As(sf,o,je,Ke,ae,D,null))}function Qi(){C.forEach(Yg),_l(o.width,o.height,!0)}Ao(nl,ms,Qi);let ns={};ns.mousedown=Ui,ns.mousemove=Bi,ns.mouseup=Gi,ns.dblclick=Ji,ns.setSeries=
-(u,d,$,g)=>{let b=ut.match[2];$=b(o,d,$),$!=-1&&kn($,g,!0,!1)},Ct&&(Et(tf,y,Ui),Et(Fa,y,Bi),Et(nf,y,u=>{po(u),Rs(!1)}),Et(of,y,pp),Et(sf,y,Ji),Ya.add(o),o.syncRect=Rs);let $r=o.hooks=e.hooks||{};function yt(u,d,$){
-El?Cs.push([u,d,$]):u in $r&&$r[u].forEach(g=>{g.call(null,o,d,$)})}(e.plugins||[]).forEach(u=>{for(let d in u.hooks)$r[d]=($r[d]||[]).concat(u.hooks[d])});let Ki=(u,d,$)=>$,ut=ft({key:null,setSeries:!1,
+(u,d,$,g)=>{let b=ut.match[2];$=b(o,d,$),$!=-1&&kn($,g,!0,!1)},Ct&&(Et(tf,y,Ui),Et(Fa,y,Bi),Et(nf,y,u=>{po(u),Rs(!1)}),Et(of,y,pp),Et(sf,y,Ji),Ya.add(o),o.syncRect=Rs);let gr=o.hooks=e.hooks||{};function yt(u,d,$){
+El?Cs.push([u,d,$]):u in gr&&gr[u].forEach(g=>{g.call(null,o,d,$)})}(e.plugins||[]).forEach(u=>{for(let d in u.hooks)gr[d]=(gr[d]||[]).concat(u.hooks[d])});let Ki=(u,d,$)=>$,ut=ft({key:null,setSeries:!1,
 filters:{pub:$f,sub:$f},scales:[A,k[1]?k[1].scale:null],match:[gf,gf,Ki],values:[null,null]},V.sync);ut.match.length==2&&ut.match.push(Ki),V.sync=ut;let Yi=ut.key,Il=md(Yi);function As(u,d,$,g,b,w,x){
 ut.filters.pub(u,d,$,g,b,w,x)&&Il.pub(u,d,$,g,b,w,x)}Il.sub(o);function hp(u,d,$,g,b,w,x){ut.filters.sub(u,d,$,g,b,w,x)&&ns[u](null,d,$,g,b,w,x)}o.pub=hp;function $p(){Il.unsub(o),Ya.delete(o),io.clear(),
-Ua(nl,ms,Qi),f.remove(),Ne?.remove(),yt("destroy")}o.destroy=$p;function Wl(){yt("init",e,t),Mi(t||e.data,!1),K[A]?Nl(A,K[A]):wl(),cr=He.show&&(He.width>0||He.height>0),mo=on=!0,_l(e.width,e.height)}return k.
+Ua(nl,ms,Qi),f.remove(),Ne?.remove(),yt("destroy")}o.destroy=$p;function Wl(){yt("init",e,t),Mi(t||e.data,!1),K[A]?Nl(A,K[A]):wl(),ur=He.show&&(He.width>0||He.height>0),mo=on=!0,_l(e.width,e.height)}return k.
 forEach(Si),C.forEach(Jm),n?n instanceof HTMLElement?(n.appendChild(f),Wl()):n(o,Wl):Wl(),o}xt.assign=ft;xt.fmtNum=si;xt.rangeNum=ol;xt.rangeLog=ll;xt.rangeAsinh=ni;xt.orient=qo;xt.pxRatio=Ee;xt.join=
 j$;xt.fmtDate=li,xt.tzDate=X$;xt.sync=md;{xt.addGap=Lg,xt.clipGaps=cl;let e=xt.paths={points:_d};e.linear=yd,e.stepped=Dg,e.bars=Ig,e.spline=Bg}var Sd=150,ys=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],vs=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Cn(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
 a=ye(null),i=ye(void 0),c=ye(e),[f,p]=j(null);c.current=e,Be(()=>{let m=a.current,_=new xt({...Zg(()=>c.current,p),width:m.clientWidth,height:Sd},[[]],m);i.current=_;let y=new ResizeObserver(()=>_.setSize(
@@ -1013,7 +1013,7 @@ a=ye(null),i=ye(void 0),c=ye(e),[f,p]=j(null);c.current=e,Be(()=>{let m=a.curren
 Be(()=>{let m=o.map(({values:_})=>r?_.map(y=>y===null?y:Math.max(y,ys[0])):_);i.current?.setData([n,...m])},[n]);let h=({values:m})=>(f===null?m.findLast(_=>_!==null):m[f])??null;return l`<section class="card plot">
 		<header>
 			<h2>${t}</h2>
-			<div class="aside">${f!==null&&n[f]?Re(n[f]):Er()}</div>
+			<div class="aside">${f!==null&&n[f]?Re(n[f]):Nr()}</div>
 		</header>
 		<div class="legend">
 			${o.map(m=>l`
@@ -1025,12 +1025,12 @@ Be(()=>{let m=o.map(({values:_})=>r?_.map(y=>y===null?y:Math.max(y,ys[0])):_);i.
 sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let p=Math.min(ys.findLastIndex(m=>m<=(c??.01)),ys.length-2),h=ys.find((m,_)=>_>p&&m>=(f??1))??f;return[ys[Math.max(p,0)],h]}}:{
 range:(i,c,f)=>[0,Math.max((f??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,f,p,h)=>c.map(m=>h>=86400||Ds(m)==="00:00"?Rc(m):Ds(m))},{...r,size:60,space:28,grid:{stroke:()=>vs(
 "line"),width:1},values:(i,c)=>c.map(f=>f===null?"":s(f)),...o&&{splits:(i,c,f,p)=>ys.filter(h=>h>=f&&h<=p),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>vs(i.colour),dash:i.dashed?
-[4,4]:void 0,fill:i.filled?()=>`${vs(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>vs(i.colour),filter:Xg}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>eb(i,e().marks)]}}}function Xg(e,t){
-let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function eb(e,t){let{ctx:n,bbox:o}=e,s=xt.pxRatio;n.save(),n.strokeStyle=n.fillStyle=vs("muted"),
+[4,4]:void 0,fill:i.filled?()=>`${vs(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>vs(i.colour),filter:Xg}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>e0(i,e().marks)]}}}function Xg(e,t){
+let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function e0(e,t){let{ctx:n,bbox:o}=e,s=xt.pxRatio;n.save(),n.strokeStyle=n.fillStyle=vs("muted"),
 n.lineWidth=s,n.font=`${10*s}px Inter, sans-serif`,n.textAlign="center",n.textBaseline="bottom",n.setLineDash([2*s,3*s]);let r=-1/0;for(let{at:a,kind:i}of t){let c=Math.min(Math.round(e.valToPos(a,"x",
 !0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let f=Math.max(c,o.left+14*s);f-r>40*s&&n.fillText(i,r=f,o.top)}n.restore()}var Td=[["hour","Hour"],["day","Day"],["week","Week"]];function Hn(e){return Td.some(([t])=>t===e.range)?e.range:"hour"}function zn({range:e}){return l`<${On} label="Time range" options=${Td} param="range" value=${e} />`}
 function ks(e,t){return W(ce("history",{range:e,...t}),e==="hour"?Te*2:Xe)}function ml(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
-(o,s)=>o+s)*60/(n.length*e.step):null}var tb=30;function mi(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-tb),0)}function pi({from:e,step:t},n){let o=Lt()-(e+(n.length-1)*t),s=n.length-+(o<
+(o,s)=>o+s)*60/(n.length*e.step):null}var t0=30;function mi(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-t0),0)}function pi({from:e,step:t},n){let o=Lt()-(e+(n.length-1)*t),s=n.length-+(o<
 30),r=mi(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((f,p)=>f===null?f:f*60/(p===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,f)=>e+(r+f)*t),cut:a,perMinute:i}}function Md(e){let{times:t,cut:n,
 perMinute:o}=pi(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
 run_p50),run_p95:n(e.run_p95)}}function xs({history:e,backlog:t=!0}){let{data:n}=e,o=rt(()=>n&&Md(n),[n]);if(!n||!o)return l`<div class="plots absent"><${oe} of=${e} /></div>`;if(!n.tracked)return l`<${q}>
@@ -1068,12 +1068,12 @@ POST",re("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of $
 			Write a rate as <code>10/s</code>, <code>5/10s</code> or <code>100/m burst 20</code>.
 		</p>
 		<div class="fields">${s}</div>
-		<${Ys} />
+		<${Zs} />
 	<//>`}function Nd({queue:e}){return l`<${oo} label="Pause for…" of=${e} title="Pause ${e} for a time" verb="Pause" act=${async n=>(await ve("POST",re("queues",e,"pause"),{for:Number(n.for)}),`Pause\
 d ${e} for ${Ue(Number(n.for))}.`)}>
 		<p>What runs now will finish. The queue resumes by itself.</p>
-		<${Ys} />
-	<//>`}function Rd({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${pe} at=${o} /></span>`}var nb=10;function pl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Ad({params:e,overview:t}){let n=e.order==="name"?"name":
+		<${Zs} />
+	<//>`}function Rd({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${pe} at=${o} /></span>`}var n0=10;function pl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Ad({params:e,overview:t}){let n=e.order==="name"?"name":
 "load",o=Bt(e),s=W(ce("queues",{match:e.match,order:n,limit:ct,offset:o||""}),ge),r=W("history/queues?range=hour",Xe),{data:a}=s,i=[["load","Fullest"],["name","A to Z"]],c=e.match?l`<${ne} title="No queue has such a name">Try a shorter part of it.<//>`:
 l`<${$i} />`;return l`<${fe} title="Queues">
 			<${kt} label="Find a queue" value=${e.match} />
@@ -1091,9 +1091,9 @@ l`<${$i} />`;return l`<${fe} title="Queues">
 		Then push a job.
 	<//>`}function hl({queue:e,unserved:t}){if(e.paused)return l`<${ue} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ue} tone="bad">No worker<//>`;if(e.held_until)return l`<${ue} tone="warn">Held<//>`;
 let n=e.waits_for;return n&&l`<span class="badge accent" title="Its jobs wait for ${no(n)}">
-		${Hr(n)}
+		${zr(n)}
 	</span>`}var Ld=e=>e.paused||!!e.held_until;function gi({queues:e,unserved:t,hour:n,brief:o}){let s=new Map(n?.rows.map(p=>[p.queue,p])),r=Aa(),a=p=>{let h=r?.(p);return!h||!p.waiting_since||Lt()-B(p.
-waiting_since)<nb?null:l`<p class="remark muted">Backlog ${La(h)}</p>`},i=(p,h,m)=>({title:p,style:`number w6 ${m}`,cell:_=>l`<${Dn} n=${pl(_)[h]} href=${S("jobs",{queue:_.queue,state:h})}
+waiting_since)<n0?null:l`<p class="remark muted">Backlog ${La(h)}</p>`},i=(p,h,m)=>({title:p,style:`number w6 ${m}`,cell:_=>l`<${Dn} n=${pl(_)[h]} href=${S("jobs",{queue:_.queue,state:h})}
 			label="${p.toLowerCase()} in ${_.queue}" tone=${h==="failed"?"bad":void 0} />`}),c=p=>{let h=s.get(p.queue);return h&&n?.seconds?Ze(h.done*60/n.seconds):me},f=[{title:"Queue",cell:p=>l`<div class="with-badge">
 				<a class="row" href=${S("queue",{name:p.queue})}>${p.queue}</a>
 				<${hl} queue=${p} unserved=${t} />
@@ -1119,28 +1119,28 @@ pt(p.waiting_since):l`<span class="faint">${me}</span>`},!o&&{title:"Completed/m
 				tone=${i.failed?"bad":void 0} />
 			<${Me} label="Completed" ...${p("completed")} note="are kept" />
 		</div>
-		${o.problem?.status!==404&&l`<${ob} queue=${i} />`}
+		${o.problem?.status!==404&&l`<${o0} queue=${i} />`}
 		<div class="restraints"><${Cd} queue=${i} /><${Yu} queue=${i} /></div>
 		<${xs} history=${r} />
 		<${Ss} history=${r} />
-		<${ro} polled=${a} filter=${{queue:n}} />`}function ob({queue:e}){let t=Aa(e.queue);if(!t)return null;let n=t(e);return l`<${Y} tone=${n?.outlook==="grows"?"warn":"calm"}>
+		<${ro} polled=${a} filter=${{queue:n}} />`}function o0({queue:e}){let t=Aa(e.queue);if(!t)return null;let n=t(e);return l`<${Y} tone=${n?.outlook==="grows"?"warn":"calm"}>
 		The backlog ${n?La(n):e.pending?"has no forecast yet":"is clear"}.
 	<//>`}var $l=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Fd(e,t){let n=ce("jobs",e),[o,s]=j($l(n)),r=ye(o),a=ye(new AbortController),i=p=>s(r.current=p);async function c(p,h){
 a.current.abort();let{signal:m}=a.current=new AbortController;for(let _=p;_.searching;){try{let y=Math.min(h-_.jobs.length,4*ct),v=await Mn(ce("jobs",{...e,limit:y,cursor:_.cursor??""}),m),M=new Set(_.
 jobs.map(k=>k.id)),N=[..._.jobs,...v.jobs.filter(k=>!M.has(k.id))];_={of:n,jobs:N,scanned:_.scanned+v.scanned,total:v.total,reach:v.reach,cursor:v.next_cursor,requests:_.requests+1,searching:v.next_cursor!==
 null&&N.length<h}}catch(y){_={...r.current,searching:!1,problem:at(y)}}if(m.aborted)return;i(_)}}Be(()=>{i($l(n));let p=aa(async(h,m)=>{let{jobs:_,requests:y,searching:v,cursor:M,problem:N}=r.current,
 k=y<=1&&!v&&(M===null||_.length>=ct||!!N),C=Math.max(_.length,Is().rows??0,ct);(m||k&&!ss(t.current))&&await c($l(n),C)},ge*1.5);return()=>{p(),a.current.abort()}},[n]);let f=o.of===n?o:$l(n);return ia(
-f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Nr({rows:f.jobs.length+ct}),c(r.current,f.jobs.length+ct)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Dd({
+f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Rr({rows:f.jobs.length+ct}),c(r.current,f.jobs.length+ct)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Dd({
 reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${pt(a)} in ${r}`]:[]),n=e.queues.filter(({since:r})=>!r).map(({queue:r})=>r),o=e.total-e.queues.length,s=[e.total===0&&"Com\
 pleted jobs are found only while they are kept.",n.length>0&&`Completed jobs are not kept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${H(
-o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.filter(Boolean).join(" ")}</p>`}var sb={q:"Anywhere",id:"Id",name_contains:"Name",name:"Whole name",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Id({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
+o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.filter(Boolean).join(" ")}</p>`}var s0={q:"Anywhere",id:"Id",name_contains:"Name",name:"Whole name",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Id({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
 keys(e).filter(C=>C!=="queue"&&C!=="state"),{data:i}=W(n?re("queues",n):"",ge),c=n?i?.queue===n&&pl(i):t.jobs,f=o==="failed"&&!s&&Ea(e),p=Ea(e)?{...e,state:""}:{queue:n,reason:s},h=so(f||s?p:void 0),m=ye(
 null),_=Fd(e,m),y=Kt(h.data?.reasons.find(({key:C})=>C===s)?.label??""),v=Kr(e,y).filter(({key:C})=>C!=="state"),M=n&&i&&l`<${hl} queue=${i} unserved=${t.unserved} />`,N=a.length===0&&c,k=_.jobs.some(
 C=>C.waits_for==="group_hold");return l`<${fe} title="Jobs" above=${n&&[n,S("queue",{name:n})]} badge=${M}>
 			${n&&r&&t.limits&&l`<${Ra} queue=${n} group=${r} held=${k} />`}
 			<${Qu} filter=${e} reason=${y} />
 		<//>
-		<${rb} queue=${n} />
+		<${r0} queue=${n} />
 		<${zu} filter=${e} reloadedAt=${t.reloaded_at} />
 		${v.length>0&&l`<div class="chips">
 			${v.map(({key:C,label:P,value:G})=>l`<a class="chip" href=${ke({[C]:""})} title=${G}>
@@ -1163,23 +1163,23 @@ C=>C.waits_for==="group_hold");return l`<${fe} title="Jobs" above=${n&&[n,S("que
 		${f&&(h.data?.reasons.length??0)>1&&l`
 			<${ro} polled=${h} filter=${e} most=${4} />
 		`}
-		<div ref=${m}><${ab} results=${_} state=${o} narrowed=${a.length>0} /></div>
-		<${Dd} reach=${_.reach} />`}function rb({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);Ot(()=>n(e),[e]);let r=W(o?ce("queues",{match:t.trim(),order:"load",limit:20}):"",Xe);function a(i){i.preventDefault();
+		<div ref=${m}><${a0} results=${_} state=${o} narrowed=${a.length>0} /></div>
+		<${Dd} reach=${_.reach} />`}function r0({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);Ot(()=>n(e),[e]);let r=W(o?ce("queues",{match:t.trim(),order:"load",limit:20}):"",Xe);function a(i){i.preventDefault();
 let{field:c,words:f}=i.target;Xn(ke({queue:t.trim(),...f.value.trim()&&{[c.value]:f.value.trim()}})),f.value=""}return l`<form class="search" role="search" onSubmit=${a}>
 		<input type="search" name="words" aria-label="Search jobs"
 			placeholder="Id, name, tag, error, or order: 1234" />
 		<select name="field" aria-label="Where to search">
-			${Object.entries(sb).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
+			${Object.entries(s0).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
 		</select>
 		<input list="queues" aria-label="Queue" placeholder="All queues" autocomplete="off" value=${t}
 			onInput=${i=>n(i.currentTarget.value)}
 			onFocus=${()=>s(!0)} onBlur=${()=>s(!1)} />
 		<datalist id="queues">${r.data?.queues.map(i=>l`<option value=${i.queue}></option>`)}</datalist>
 		<button>Search</button>
-	</form>`}var lb=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function ab({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
-cursor:r,scanned:a,total:i,requests:c,problem:f}=e,p=Br(o.some(y=>y.state==="reserved"&&y.progress)),h=[{title:"Job",cell:y=>l`<${ib} job=${y} withState=${!t} latest=${p(y)} />`},{title:"Queue",style:"\
-w9 medium",cell:y=>l`<a class="quiet" href=${ke({queue:y.queue})}>${y.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:y=>l`<span title=${Ir(y)}>${lu(y)}</span>`},{title:lb.get(t)??"W\
-hen",style:"number w7 muted",cell:y=>Dr(y)?"no time-out":l`<${pe} at=${y.ended_at??y.reserved_at??y.due_at??y.pushed_at} />`},nt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:y=>l`<${Jr} job=${y} inRow />`}],
+	</form>`}var l0=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function a0({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
+cursor:r,scanned:a,total:i,requests:c,problem:f}=e,p=jr(o.some(y=>y.state==="reserved"&&y.progress)),h=[{title:"Job",cell:y=>l`<${i0} job=${y} withState=${!t} latest=${p(y)} />`},{title:"Queue",style:"\
+w9 medium",cell:y=>l`<a class="quiet" href=${ke({queue:y.queue})}>${y.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:y=>l`<span title=${Wr(y)}>${lu(y)}</span>`},{title:l0.get(t)??"W\
+hen",style:"number w7 muted",cell:y=>Ir(y)?"no time-out":l`<${pe} at=${y.ended_at??y.reserved_at??y.due_at??y.pushed_at} />`},nt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:y=>l`<${Jr} job=${y} inRow />`}],
 m=c>0&&r!==null,_=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))}`:`${O(o.length)} of ${O(i)}`;return l`<${q}>
 		${f&&(at(f).status===404?l`<${ne} title="No queue has this name">
 				Look in <a href=${ke({queue:""})}>all queues</a>, or see <a href=${S("queues")}>their names</a>.
@@ -1201,8 +1201,8 @@ m=c>0&&r!==null,_=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))
 			</footer>
 		`}
 		${c===0&&!f&&l`<div class="loading"></div>`}
-		${o.length===0&&r===null&&l`<${ub} state=${t} narrowed=${n} />`}
-	<//>`}function ib({job:e,withState:t,latest:n}){let o=rt(()=>xu(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${no(e.waits_for)}`,r=rt(()=>({progress:e.progress}),
+		${o.length===0&&r===null&&l`<${u0} state=${t} narrowed=${n} />`}
+	<//>`}function i0({job:e,withState:t,latest:n}){let o=rt(()=>xu(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${no(e.waits_for)}`,r=rt(()=>({progress:e.progress}),
 [e]);return r.progress=n??r.progress,l`<div class="with-badge">
 			<a class="row" href=${it(e)}>${e.name?l`<${Pt} name=${e.name} />`:e.id}</a>
 			${(t||e.stopping||e.stopped)&&l`<${Gr} job=${e} />`}
@@ -1213,7 +1213,7 @@ m=c>0&&r!==null,_=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))
 		${e.progress&&e.state!=="completed"&&l`
 			<${to} of=${r.progress} running=${e.state==="reserved"} />
 		`}
-		${e.awaits&&l`<p class="muted"><${Ks} awaits=${e.awaits} /></p>`}
+		${e.awaits&&l`<p class="muted"><${Ys} awaits=${e.awaits} /></p>`}
 		${e.children&&l`<${wa} of=${e.children} />`}
 		${e.parent&&l`<p class="muted"><${Ur} parent=${e.parent} /></p>`}
 		${(e.group||s)&&l`<p class="grouped muted">
@@ -1224,19 +1224,19 @@ m=c>0&&r!==null,_=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))
 		</p>`}
 		${e.reason&&e.state!=="completed"&&l`
 			<p class="reason ${e.state==="failed"?"bad":"muted"}">${Kt(e.reason)}</p>
-		`}`}var cb=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
+		`}`}var c0=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
 n."]],["reserved",["No job is reserved","A job shows here while a worker runs it."]],["failed",["No failed jobs","A job that has used up its attempts is kept here, until you retry or delete it."]],["c\
-ompleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function ub({state:e,narrowed:t}){if(t)return l`<${ne} title="No job matches">
+ompleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function u0({state:e,narrowed:t}){if(t)return l`<${ne} title="No job matches">
 			${e?l`Remove a filter, or <a href=${ke({state:"",reason:""})}>look in all states</a>.`:"Remove a filter."}
-		<//>`;let[n,o]=cb.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${ne} title=${n}>${o}<//>`}function jd({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${fe} title="Locks"><${kt} label="Name begins with" param="prefix" value=${e} /><//>
-		<${fb} />
-		<${db} prefix=${e} from=${t} />`:l`<${fe} title="Locks" />
+		<//>`;let[n,o]=c0.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${ne} title=${n}>${o}<//>`}function jd({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${fe} title="Locks"><${kt} label="Name begins with" param="prefix" value=${e} /><//>
+		<${f0} />
+		<${d0} prefix=${e} from=${t} />`:l`<${fe} title="Locks" />
 			<${q}>
 				<${ne} title="The cluster's feature level is too low for locks">
 					Locks and values need level 2. It rises once all <a href=${S("cluster")}>nodes</a> run this
 					version of pogod, and none has <code>feature_level</code> in its pogod.toml.
 				<//>
-			<//>`}var Wd=.9;function fb(){let{data:e}=W("kv",ge);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries({locks:t,values:n}).map(
+			<//>`}var Wd=.9;function f0(){let{data:e}=W("kv",ge);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries({locks:t,values:n}).map(
 ([c,f])=>({name:c,share:Math.max(f.keys/o.keys,f.bytes/o.bytes),note:`${Qt(f.bytes)} of ${Qt(o.bytes)}`})),i=`of at most ${qn(o.keys)}`;return l`${a.map(({name:c,share:f})=>f>=Wd&&l`<${Y} tone="warn">
 			<b>The space for ${c} is ${ko(f)} full.</b> When it is full, new ones are refused.
 		<//>`)}
@@ -1248,14 +1248,14 @@ ompleted",["No completed jobs","A queue's max_completed and retain_completed say
 			<${Me} label="Values" value=${O(n.keys)} note=${i} />
 			${a.map(({name:c,share:f,note:p})=>l`<${Me} label="Space used by ${c}"
 				value=${ko(f)} note=${p} tone=${f>=Wd?"warn":void 0} />`)}
-		</div>`}function db({prefix:e,from:t}){let n=W(ce("locks",{prefix:e,cursor:t,limit:ct}),ge),o=ls();if(!n.data)return l`<${q}><${oe} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
-style:"lock",cell:({name:c})=>l`<${hb} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:f,node:p,owner:h,holder:m})=>l`<${$b} origin=${f} />
+		</div>`}function d0({prefix:e,from:t}){let n=W(ce("locks",{prefix:e,cursor:t,limit:ct}),ge),o=ls();if(!n.data)return l`<${q}><${oe} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
+style:"lock",cell:({name:c})=>l`<${h0} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:f,node:p,owner:h,holder:m})=>l`<${$0} origin=${f} />
 				<p class="muted" title="Owner ${h}">on <bdi>${o(p)}</bdi>, owner <bdi>${h}</bdi></p>
-				<${gb} state=${m} name=${c} />`},bi("Held for","w7",({since:c})=>l`
+				<${g0} state=${m} name=${c} />`},bi("Held for","w7",({since:c})=>l`
 			<time datetime=${c} title="Since ${Re(B(c))}">${pt(c)}</time>
-		`),bi("Expires","w9",c=>l`<${bb} lock=${c} at=${a} />`),bi("Fence","w8 muted",({fence:c})=>l`<span title="Fencing number ${c}">${c}</span>`),nt()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${_b} lock=${c} />`}];
+		`),bi("Expires","w9",c=>l`<${b0} lock=${c} at=${a} />`),bi("Fence","w8 muted",({fence:c})=>l`<span title="Fencing number ${c}">${c}</span>`),nt()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${_0} lock=${c} />`}];
 return l`<div class="locks"><${q}>
-		${s.length===0?l`<${mb} prefix=${e} paged=${!!(t||r)} />`:l`<${Oe} label="Locks" columns=${i} rows=${s}
+		${s.length===0?l`<${m0} prefix=${e} paged=${!!(t||r)} />`:l`<${Oe} label="Locks" columns=${i} rows=${s}
 				id=${c=>c.name} />`}
 		${(t||r)&&l`<footer>
 			<span>In the order of their names</span>
@@ -1264,30 +1264,30 @@ return l`<div class="locks"><${q}>
 				${r&&l`<a class="button" href=${ke({from:r})}>Next</a>`}
 			</div>
 		</footer>`}
-	<//></div>`}function bi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function mb({prefix:e,paged:t}){return t?l`<${ne} title="No lock on this page">They were released, or have expired.<//>`:
+	<//></div>`}function bi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function m0({prefix:e,paged:t}){return t?l`<${ne} title="No lock on this page">They were released, or have expired.<//>`:
 e?l`<${ne} title="No lock name begins with that">
 			Upper and lower case differ, and Laravel's names begin with the prefix of its cache.
 			See <a href=${ke({prefix:""})}>all locks</a>.
 		<//>`:l`<${ne} title="No lock is held">
 		Take one with <code>pogo_lock_acquire()</code>, or with <code>Cache::lock()</code> on one of pogod's cache
 		stores. It shows here until it is released or expires.
-	<//>`}var Hd="laravel_unique_job:",pb=[[Hd,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function hb({name:e}){let[t,n]=pb.find(([s])=>e.
+	<//>`}var Hd="laravel_unique_job:",p0=[[Hd,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function h0({name:e}){let[t,n]=p0.find(([s])=>e.
 includes(s))??[];if(!t)return l`<bdi>${gl(e)}</bdi>`;let o=e.slice(0,e.indexOf(t)+t.length);return l`<bdi><span class="muted">${gl(o)}</span>${gl(e.slice(o.length))}</bdi>
-		<a class="tag" href=${ke({prefix:o,from:""})}>${n}</a>`}function gl(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function $b({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
+		<a class="tag" href=${ke({prefix:o,from:""})}>${n}</a>`}function gl(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function $0({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
 let{kind:t,name:n,id:o}=e,s=t==="job"?it(e):t==="schedule"&&S("schedule",{name:n}),r=l`<${Pt} name=${n||o} />`;return l`<div title=${n}>
 		<span class="muted">${t==="api"?"API":t[0].toUpperCase()+t.slice(1)} </span>
 		${s?l`<a href=${s}>${r}</a>`:r}
 	</div>`}var Bd={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
- unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function gb({state:e="\
-unknown",name:t}){let{text:n,tone:o,hint:s}=Bd[e]??Bd.unknown,r=e==="ended"&&t.includes(Hd);return l`<p class="holder-state" title=${s}><${ue} tone=${r?"calm":o}>${n}<//></p>`}function bb({lock:{expires_in:e,
+ unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function g0({state:e="\
+unknown",name:t}){let{text:n,tone:o,hint:s}=Bd[e]??Bd.unknown,r=e==="ended"&&t.includes(Hd);return l`<p class="holder-state" title=${s}><${ue} tone=${r?"calm":o}>${n}<//></p>`}function b0({lock:{expires_in:e,
 tied:t},at:n}){let o=B(n)+(e??0),s=o-Lt()<1?"now":`in ${Ue(o-Lt())}`;return l`${e!==null&&l`<span title=${Re(o)}>${s}</span>`}
 		${e===null&&(t?"with its job":"never")}
-		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function _b({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ve("POST","locks/force-release",{name:e,fence:n});return a.
+		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function _0({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ve("POST","locks/force-release",{name:e,fence:n});return a.
 ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and was not released. Look at its new holder.",bad:!0}:{text:"The lock was free already."}},r=l`<b><bdi>${gl(e)}</bdi></b> is held by <bdi>${t}</bdi>.
 		${" "}${o==="ended"?"What took it has ended.":"The holder is not stopped, and is not told."}
-		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${et} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var wb=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],zd=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},Vd=e=>W(ce("history/names",{range:e}),Te*2),Ud=(e,t)=>t?Ze(e.done*60/t):
+		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${et} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var w0=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],zd=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},Vd=e=>W(ce("history/names",{range:e}),Te*2),Ud=(e,t)=>t?Ze(e.done*60/t):
 me,Gd=({done:e,failed:t})=>t?`${Ze(Math.round(t*1e3/(e+t))/10)}%`:me;function Jd(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${we(n.
-before)} to ${we(n.after)}`:""}function Qd({params:e,overview:t}){let n=Hn(e),o=Vd(n),s=wb.find(v=>v===e.order)??"done",r=Bt(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},f=new Map(a.map(v=>[v,Jd(
+before)} to ${we(n.after)}`:""}function Qd({params:e,overview:t}){let n=Hn(e),o=Vd(n),s=w0.find(v=>v===e.order)??"done",r=Bt(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},f=new Map(a.map(v=>[v,Jd(
 o.data,v)])),p=a.filter(v=>rs(v.name||v.queue,e.match)).sort((v,M)=>(M[s]??-1)-(v[s]??-1)),h=!e.order&&!!o.data?.slower;h&&p.sort((v,M)=>+!f.get(v)-+!f.get(M)),i&&!e.match&&p.push(i);let m=(v,M,N)=>({
 title:v,order:M,style:`number w7 ${N}`,cell:k=>we(k[M])}),_=[{title:"Name",cell:v=>v===i?l`<span class="muted">All others</span>`:l`<a class="row"
 						href=${S("name",{name:v.name,queue:v.name?"":v.queue,range:e.range})}>
@@ -1334,36 +1334,36 @@ range})];return l`<${fe} title=${t||`Unnamed in ${n}`} above=${p}>
 		<${xs} history=${r} backlog=${!1} />
 		<${Ss} history=${r} />
 		<${ro} polled=${a} filter=${o} />`}function Yd(e){return(e?`last backup ${Ue(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function*Zd(e){e?.overdue&&(yield{tone:"warn",href:S("schedules"),text:`The last good backup is ${Ue(
-e.age_seconds)} old.`,advice:"See whether its schedule fails, is paused or was removed."})}var yb={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function Xd({list:e}){if(!e?.total)return null;let{outboxes:t,total:n}=e;return l`<${q} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
-		<ul class="outboxes">${t.map(o=>l`<${vb} key=${o.name} outbox=${o} />`)}</ul>
+e.age_seconds)} old.`,advice:"See whether its schedule fails, is paused or was removed."})}var y0={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function Xd({list:e}){if(!e?.total)return null;let{outboxes:t,total:n}=e;return l`<${q} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
+		<ul class="outboxes">${t.map(o=>l`<${v0} key=${o.name} outbox=${o} />`)}</ul>
 		${n>t.length&&l`<footer>
 			<span>${O(t.length)} of ${O(n)}. <code>pogod outbox ls</code> lists all.</span>
 		</footer>`}
-	<//>`}function vb({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:f}=e,p=[[i?"Were waiting":"Waiting",a===null?me:O(n)],["Refused",a===null?me:
+	<//>`}function v0({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:f}=e,p=[[i?"Were waiting":"Waiting",a===null?me:O(n)],["Refused",a===null?me:
 O(o)],["Oldest row",r===null?me:Ue(r)],["Receipts",O(c)]];return l`<li>
 		<div>
 			<div class="name">
 				<bdi>${t}</bdi>
-				${f&&l`<${ue} tone="warn">${yb[f]??f}<//>`}
+				${f&&l`<${ue} tone="warn">${y0[f]??f}<//>`}
 			</div>
-			<p class="muted"><${kb} outbox=${e} /></p>
+			<p class="muted"><${k0} outbox=${e} /></p>
 		</div>
 		<dl>${p.map(([h,m])=>l`<div><dt>${h}</dt><dd>${m}</dd></div>`)}</dl>
 		${s&&l`<p class="refusal"><span class="muted">Refused:</span> <bdi>${s}</bdi></p>`}
-	</li>`}function kb({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Ue(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Ue(e)} ago by <bdi>${n}</bdi>`}
-function*em(e){for(let{name:t,problem:n,advice:o}of e?.outboxes??[])n&&(yield{tone:"warn",text:`Outbox ${t}: ${n}.`,advice:$e(o)})}var xb=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],Sb=["failed","requests","p50","p95"],tm=5;function nm({params:e}){let{since:t="1h",route:n=""}=e,o=W(ce("pages",{since:t,
+	</li>`}function k0({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Ue(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Ue(e)} ago by <bdi>${n}</bdi>`}
+function*em(e){for(let{name:t,problem:n,advice:o}of e?.outboxes??[])n&&(yield{tone:"warn",text:`Outbox ${t}: ${n}.`,advice:$e(o)})}var x0=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],S0=["failed","requests","p50","p95"],tm=5;function nm({params:e}){let{since:t="1h",route:n=""}=e,o=W(ce("pages",{since:t,
 route:n}),["reload","1h"].includes(t)?ge:Xe),{data:s}=o,r=n?["Pages",S("pages",{since:e.since})]:void 0,a=l`<${fe} title=${n||"Pages"} above=${r}>
 		${!n&&l`<${kt} label="Find a route" value=${e.match} />`}
-		<${On} label="Time range" options=${xb} param="since" value=${t} />
+		<${On} label="Time range" options=${x0} param="since" value=${t} />
 	<//>`;return s?l`${a}
 		${s.missing.map(({node:i,reason:c})=>l`<${Y} tone="warn">
 			<b>The pages of node ${i} are missing.</b> ${$e(c)}
 		<//>`)}
 		<${am} sums=${s.total} label="Requests" note="since ${Re(B(s.since))}" />
-		<${Tb} pages=${s} params=${e} />
-		${s.errors.length>0&&l`<${Mb} errors=${s.errors.filter(i=>rm(i,e))} />`}
-		<${Pb} range=${Ob(s.since)} route=${n} />
-		${s.nodes.length+s.missing.length>1&&l`<${Cb} nodes=${s.nodes} />`}`:l`${a}<${oe} of=${o} />`}function om({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
+		<${T0} pages=${s} params=${e} />
+		${s.errors.length>0&&l`<${M0} errors=${s.errors.filter(i=>rm(i,e))} />`}
+		<${P0} range=${O0(s.since)} route=${n} />
+		${s.nodes.length+s.missing.length>1&&l`<${C0} nodes=${s.nodes} />`}`:l`${a}<${oe} of=${o} />`}function om({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
 `${H(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${am} sums=${e} label="Pages" note=${t} href=${S("pages")} />`}function*sm({seconds:e,requests:t,
 failed:n,failing:o,failed_since_reload:s,worst:r,missing:a}){let i=S("pages",{since:"reload"}),c=`in the last ${e/60} minutes`;if(o>0){let f=o<n?O(o):"All";yield{tone:n>=t/20?"bad":"warn",href:i,text:`${O(
 n)} of ${H(t,"page")} failed ${c}.`,advice:`${f} of them since the last reload${r?`, most often ${_i(r)}`:""}.`}}else if(s>0){let f=`${H(s,"page has","pages have")} failed since the last reload.`;yield{
@@ -1379,7 +1379,7 @@ requests:t})=>e?ko(e/t):me;function am({sums:e,label:t,note:n,href:o}){return l`
 {title:"Share",style:"number w5 medium muted",cell:lm},{title:"p50",order:"p50",style:"number w6 medium",cell:e=>we(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>we(e.p95)}];function cm({
 route:e}){return l`<a class="row route" href=${ke({route:e.route,match:"",from:""})}>
 		<span class="muted">${e.method}</span> <bdi>${e.route}</bdi>
-	</a>`}function Tb({pages:{routes:e,other:t},params:n}){let o=Sb.find(i=>i===n.order)??"failed",s=Bt(n),r=e.filter(i=>rm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
+	</a>`}function T0({pages:{routes:e,other:t},params:n}){let o=S0.find(i=>i===n.order)??"failed",s=Bt(n),r=e.filter(i=>rm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
 guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${cm} route=${i} />`:l`<span class="muted">All others</span>`},...im];return l`<${q}>
 		${r.length===0&&l`<${ne} title=${n.match?"No such route":"No pages in this time"}>
 			Each request that PHP answers is counted here. Static files and WebSockets are not.
@@ -1392,7 +1392,7 @@ guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${cm} route=${i} />`:l`<sp
 		${r.some(i=>i.guessed)&&l`<footer>
 			<p>Some routes are guessed from paths. A page names its own with <code>pogo_page_route()</code>.</p>
 		</footer>`}
-	<//>`}function Mb({errors:e}){let[t,n]=j(!1),o=ye(null),s=ye(e);if(ss(o.current)||(s.current=e),e.length===0)return null;let r=e.length>tm&&l`<button class="link" onClick=${()=>n(!t)}>
+	<//>`}function M0({errors:e}){let[t,n]=j(!1),o=ye(null),s=ye(e);if(ss(o.current)||(s.current=e),e.length===0)return null;let r=e.length>tm&&l`<button class="link" onClick=${()=>n(!t)}>
 		${t?"Show fewer":`Show all ${O(e.length)}`}
 	</button>`;return l`<${q} title="Latest errors" aside=${r}>
 		<ul class="page-errors" ref=${o}>
@@ -1405,12 +1405,12 @@ guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${cm} route=${i} />`:l`<sp
 				<p class=${a.message?"":"muted"}>${a.message||"The page gave no reason."}</p>
 			</li>`)}
 		</ul>
-	<//>`}function Ob(e){let t=(Lt()-B(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function Pb({range:e,route:t}){let n=W(ce("history/pages",{range:e,route:t}),e==="hour"?Te*2:Xe),{data:o}=n,s=rt(()=>o&&
+	<//>`}function O0(e){let t=(Lt()-B(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function P0({range:e,route:t}){let n=W(ce("history/pages",{range:e,route:t}),e==="hour"?Te*2:Xe),{data:o}=n,s=rt(()=>o&&
 pi(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${oe} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
 {label:"Failed",colour:"bad",values:s.perMinute(o.failed)}],i=[{label:"p95",colour:"faint",values:s.cut(o.p95)},{label:"p50",colour:"accent",values:s.cut(o.p50)}];return l`<div class="plots">
 		<${Cn} ...${r} title="Pages a minute" lines=${a} format=${Ze} tick=${qn} />
 		<${Cn} ...${r} title="Page time" lines=${i} format=${we} tick=${we} log />
-	</div>`}function Cb({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${pe} at=${n.since} />`},...im.map(n=>({...n,order:void 0}))];
+	</div>`}function C0({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${pe} at=${n.since} />`},...im.map(n=>({...n,order:void 0}))];
 return l`<${q} title="By node">
 		<${Oe} label="Pages by node" columns=${t} rows=${e}
 			id=${n=>n.node} />
@@ -1424,35 +1424,35 @@ return l`<${q} title="By node">
 			One is listed while it holds a job, and for 30 seconds after its last poll.
 		<//>`}
 		${!!r?.total&&l`
-			<${Eb} workers=${r.workers} progressOf=${t} />
+			<${E0} workers=${r.workers} progressOf=${t} />
 			<${jt} from=${n} total=${r.total} />
 		`}
-	<//>`}function Eb({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a}})=>l`<bdi>${r}</bdi>
-				<p class="muted" title=${a.join(", ")}>${a.join(", ")}</p>`},{title:"Job",cell:r=>l`<${Nb} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&pt(r.since)},{title:"\
-Times out",style:"number w8 medium",cell:({job:r})=>r&&l`<${pe} at=${r.lease_ends_at} />`},nt()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${jr} job=${a} worker=${r.name} inRow />`}],
+	<//>`}function E0({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a}})=>l`<bdi>${r}</bdi>
+				<p class="muted" title=${a.join(", ")}>${a.join(", ")}</p>`},{title:"Job",cell:r=>l`<${N0} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&pt(r.since)},{title:"\
+Times out",style:"number w8 medium",cell:({job:r})=>r&&l`<${pe} at=${r.lease_ends_at} />`},nt()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${Hr} job=${a} worker=${r.name} inRow />`}],
 o=r=>r.jobs.length?r.jobs.map(a=>({worker:r,job:a})):[{worker:r}],s=({worker:r,job:a})=>`${a?r.jobs.indexOf(a):0} ${r.name}`;return l`<${Oe} label="Remote workers" columns=${n} rows=${e.flatMap(o)} id=${s} />`}
-function Nb({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">polled <${pe} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${it(t)}>${t.
+function N0({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">polled <${pe} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${it(t)}>${t.
 name?l`<${Pt} name=${t.name} />`:t.id}</a>
 		<p class="muted">
 			of ${t.queue}${t.attempt>1&&`, attempt ${t.attempt}`}
 			${o>0&&`, and ${H(o,"more job")}`}
 		</p>
 		<${to} of=${n(t)} running />`}var fm={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},dm=({id:e})=>S("scheduled-task",{id:e});function mm({task:e}){
-return e.paused?l`<${ue} tone="warn">Paused<//>`:e.hanging_since?l`<${ue} tone="bad">Hanging<//>`:e.failing_since?l`<${ue} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ue} tone="bad">Overdue<//>`}function Rb({
+return e.paused?l`<${ue} tone="warn">Paused<//>`:e.hanging_since?l`<${ue} tone="bad">Hanging<//>`:e.failing_since?l`<${ue} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ue} tone="bad">Overdue<//>`}function R0({
 task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&B(t)>B(e.started_at)))return l`Skipped<p class="muted"><${pe} at=${t} /></p>`;if(!e)return l`<span class="faint">${me}</span>`;let[n,o]=fm[e.outcome];
-return l`<span class=${o}>${n}</span><p class="muted"><${pe} at=${e.started_at} /></p>`}var Ab=[{title:"Task",cell:e=>l`<div class="with-badge">
+return l`<span class=${o}>${n}</span><p class="muted"><${pe} at=${e.started_at} /></p>`}var A0=[{title:"Task",cell:e=>l`<div class="with-badge">
 				<a class="row" href=${dm(e)}><${Pt} name=${e.name} /></a>
 				<${mm} task=${e} />
 			</div>
 			<p class="arguments"><bdi>${e.rule}</bdi></p>
-			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${Rb} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
+			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${R0} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
 ended_at?we(e.duration_ms/1e3):me},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&B(e)<=Lt()?"due":l`<${pe} at=${e} />`}];function wi({schedule:e,params:t}){let n=Bt({from:t["tasks-from"]??""}),
 o={schedule:e,match:t.task,limit:ct,offset:n||""},s=W(ce("scheduled-tasks",o),Te),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${kt} label="Find a task" param="task" page="tasks-from" value=${t.
 task} />`;return l`<${q} title="Scheduled tasks" aside=${a}>
 		${!r&&l`<${oe} of=${s} />`}
 		${r?.total===0&&l`<${ne} title="No scheduled task has such a name" />`}
 		${!!r?.total&&l`
-			<${Oe} label="Scheduled tasks" columns=${Ab} rows=${r.tasks}
+			<${Oe} label="Scheduled tasks" columns=${A0} rows=${r.tasks}
 				id=${i=>i.id} />
 			<${jt} from=${n} total=${r.total} param="tasks-from" />
 		`}
@@ -1465,7 +1465,7 @@ rule}</bdi></code>`],["Next",n.next_at&&`${Re(B(n.next_at))}, ${Fn(n.next_at)}`]
 ging since",n.hanging_since&&Re(B(n.hanging_since))],["Failing since",n.failing_since&&Re(B(n.failing_since))],["Last skipped",n.skipped_at&&`${Fn(n.skipped_at)}: ${n.skip_reason}`]],i=o.find(c=>c.error)??
 o.find(c=>c.ended_at);return l`<${fe} title=${n.name} above=${["Schedules",S("schedules")]}
 			badge=${l`<${mm} task=${n} />`}>
-			<${Lb} task=${n} />
+			<${L0} task=${n} />
 		<//>
 		${n.stayed_out_at&&l`<${Y} tone="bad">
 			<b>It is overdue: it was due at ${Re(B(n.stayed_out_at))}, and has not run.</b>${" "}
@@ -1477,43 +1477,43 @@ o.find(c=>c.ended_at);return l`<${fe} title=${n.name} above=${["Schedules",S("sc
 					Its runs will show here, each with its output.
 				<//>`}
 				${o.length>0&&l`<ol class="timeline">
-					${o.map(c=>l`<${qb} key=${c.started_at} run=${c} open=${c===i} />`)}
+					${o.map(c=>l`<${q0} key=${c.started_at} run=${c} open=${c===i} />`)}
 				</ol>`}
 			<//>
 			<div class="stack">
 				<${q} title="Details"><${Yt} rows=${a} /><//>
 			</div>
-		</div>`}function Lb({task:e}){return l`<${et} verb="Forget" act=${async()=>(await ve("DELETE",re("scheduled-tasks",e.id)),Xn(S("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
-his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function qb({run:e,open:t}){let[n,o]=fm[e.outcome];return l`<li class="event-${o}">
+		</div>`}function L0({task:e}){return l`<${et} verb="Forget" act=${async()=>(await ve("DELETE",re("scheduled-tasks",e.id)),Xn(S("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
+his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function q0({run:e,open:t}){let[n,o]=fm[e.outcome];return l`<li class="event-${o}">
 		<header>
 			<h3>${n} <span class="muted">${e.ended_at&&`after ${we(e.duration_ms/1e3)}`}</span></h3>
 			<span class="muted">${Re(B(e.started_at))}</span>
 		</header>
 		<${Co} text=${e.error} open=${t} />
-		<${Zs} text=${e.output} open=${t} />
-	</li>`}function Fb(e){return e.hanging_since?["hangs",`A run began ${Fn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Fn(e.stayed_out_at??
-"")}.`]}function*hm(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=Fb(o);yield{tone:"warn",href:dm(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${H(
-n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:S("schedules"),text:o}}}var Db=4;function gm({overview:e}){let t=W("doctor",Xe),n=W("notices",Xe),[o,s]=j(!1),r=Bb(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:_})=>_!=="calm"),i=Math.min(Math.max(a.length,2),Db),
+		<${Xs} text=${e.output} open=${t} />
+	</li>`}function F0(e){return e.hanging_since?["hangs",`A run began ${Fn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Fn(e.stayed_out_at??
+"")}.`]}function*hm(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=F0(o);yield{tone:"warn",href:dm(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${H(
+n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:S("schedules"),text:o}}}var D0=4;function gm({overview:e}){let t=W("doctor",Xe),n=W("notices",Xe),[o,s]=j(!1),r=B0(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:_})=>_!=="calm"),i=Math.min(Math.max(a.length,2),D0),
 c=a[0]?.tone??"good",f=a.length?`${H(a.length,"thing needs","things need")} attention`:"All is well",p=H(e.nodes.total,"node"),h=H(e.queues.total,"queue"),m=(o?r:r.slice(0,i)).map(({tone:_,text:y,advice:v,
 href:M})=>l`<li class=${_}>
 		<p>${M?l`<a href=${M}>${y}</a>`:l`<b>${y}</b>`} <span class="muted">${v}</span></p>
 	</li>`);return l`<section class="card health" aria-label="Health">
 		<header>
 			<h2 class=${c}><${Wt} name=${c} />${f}</h2>
-			<div class="aside">${p} · ${h} · ${Ib(e)} · ${Yd(e.backup)}</div>
+			<div class="aside">${p} · ${h} · ${I0(e)} · ${Yd(e.backup)}</div>
 		</header>
 		${r.length>0&&l`<ul>${m}</ul>`}
 		${r.length>i&&l`<footer>
 			<button class="link" onClick=${()=>s(!o)}>
-				${o?"Show fewer":Wb(a.length-i,r.length-Math.max(a.length,i))}
+				${o?"Show fewer":W0(a.length-i,r.length-Math.max(a.length,i))}
 			</button>
 		</footer>`}
-	</section>`}function Ib(e){let t=H(e.processes.total,"worker process","worker processes");if(Fo(e)===0)return t;let n=H(Fo(e),"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function Wb(e,t){
-return`Show ${[e>0&&`${e} more`,t>0&&H(t,"hint")].filter(Boolean).join(", and ")}`}function Bb(e,t,n){let o=[...jb(e),...Zd(e.backup),...em(e.outboxes),...hm(e.troubled_tasks),...Hb(e,t),...zb(e.notes,
-n)],s=["bad","warn","calm"];return[...sm(e.pages),...o].sort((r,a)=>s.indexOf(r.tone)-s.indexOf(a.tone))}function*jb({nodes:e,ready:t,reason:n,names:o}){let s=S("cluster");e.leader?t||(yield{tone:"bad",
+	</section>`}function I0(e){let t=H(e.processes.total,"worker process","worker processes");if(Fo(e)===0)return t;let n=H(Fo(e),"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function W0(e,t){
+return`Show ${[e>0&&`${e} more`,t>0&&H(t,"hint")].filter(Boolean).join(", and ")}`}function B0(e,t,n){let o=[...j0(e),...Zd(e.backup),...em(e.outboxes),...hm(e.troubled_tasks),...H0(e,t),...z0(e.notes,
+n)],s=["bad","warn","calm"];return[...sm(e.pages),...o].sort((r,a)=>s.indexOf(r.tone)-s.indexOf(a.tone))}function*j0({nodes:e,ready:t,reason:n,names:o}){let s=S("cluster");e.leader?t||(yield{tone:"bad",
 href:s,text:"This node is not ready.",advice:$e(n)}):yield{tone:"bad",href:s,text:"The cluster has no leader.",advice:"Nothing can change until most of its voting nodes are up."};let r=e.leader?"The o\
 thers go on without it. Start it again, or replace it.":"Start it again.";for(let a of e.down)yield{tone:"bad",href:s,text:`Node ${a} is down.`,advice:r};for(let a of o?e.silent:[])yield{tone:"warn",href:s,
-text:`Node ${a} does not answer.`,advice:"It may hang, or be overloaded."}}function*Hb({unserved:e,schedules:t,queues:n,jobs:o},s){for(let r of e)yield{tone:"warn",href:S("queue",{name:r}),text:`No wo\
+text:`Node ${a} does not answer.`,advice:"It may hang, or be overloaded."}}function*H0({unserved:e,schedules:t,queues:n,jobs:o},s){for(let r of e)yield{tone:"warn",href:S("queue",{name:r}),text:`No wo\
 rker takes the jobs of ${r}.`,advice:"Add the queue to a [[worker]] and reload the configuration, or start a remote worker for it."};for(let r of t.failing)yield{tone:"warn",href:S("schedule",{name:r}),
 text:`The schedule ${r} is failing.`,advice:"Its runs show why."};for(let r of t.paused_names)yield{tone:"warn",href:S("schedule",{name:r}),text:`The schedule ${r} is paused.`,advice:"It starts no run\
  until you resume it."};for(let{kind:r,subject:a,text:i}of s){let c={tone:"warn",text:$e(i)};if(r==="wait"&&!e.includes(a)){let f=n.limited.find(({queue:p})=>p===a);yield{...c,href:S(a?"queue":"queues",
@@ -1523,7 +1523,7 @@ reserved until its lease ends."};else if(r==="schedule_missed"){let f=S(a?"sched
 t goes on with its next run.";yield{...c,href:f,advice:h}}}if(o.failed>0){let r=`${H(o.failed,"job has","jobs have")} failed.`;yield{tone:"warn",href:S("jobs",{state:"failed"}),text:r,advice:"Look at \
 the reasons, then retry or delete."}}if(n.paused_total===1){let[r]=n.paused;yield{tone:"calm",href:S("queue",{name:r}),text:`The queue ${r} is paused.`,advice:"Its jobs wait until you resume it."}}else if(n.
 paused_total>1){let r=n.paused.join(", ")+(n.paused_total>n.paused.length?", \u2026":".");yield{tone:"calm",href:S("queues"),text:`${H(n.paused_total,"queue")} are paused:`,advice:r}}}var $m=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;
-function*zb(e,t){for(let{check:n,level:o,text:s,advice:r}of t)if(!(o==="ok"||/^queues?\b/.test(n)||n==="failed pages")&&!($m.test(s)||r==="do what the line says"))if(n==="node"){let a=s.startsWith("da\
+function*z0(e,t){for(let{check:n,level:o,text:s,advice:r}of t)if(!(o==="ok"||/^queues?\b/.test(n)||n==="failed pages")&&!($m.test(s)||r==="do what the line says"))if(n==="node"){let a=s.startsWith("da\
 emon ")?S("workers"):void 0;yield{tone:o==="problem"?"bad":"warn",href:a,text:$e(s),advice:$e(r)}}else{let a=`${n[0].toUpperCase()}${n.slice(1)}:`;yield{tone:o==="problem"?"bad":"calm",text:a,advice:`${s}\
 . ${$e(r)}`}}for(let n of e.filter(o=>!$m.test(o))){let[,o=n,s=""]=/^(.{12,}?)[:.] (.*)$/s.exec(n)??[];t.some(r=>r.text.startsWith(o)&&r.text!==n)||(yield{tone:"warn",text:$e(o),advice:$e(s)})}}function bm({params:e,overview:t}){let n=Hn(e),o=ks(n),s=W(n==="hour"?"":"history?range=hour",ge*5),r=o.data?.step===10?o.data:s.data,a=W("queues?order=load&limit=6",ge*2),i=so({}),{jobs:c,oldest:f}=t;
 return l`<${fe} title="Overview"><${zn} range=${n} /><//>
@@ -1539,7 +1539,7 @@ return l`<${fe} title="Overview"><${zn} range=${n} /><//>
 				note=${f?`in ${f.queue}`:c.ready?"all are paused or parked":"no job waits"}
 				href=${f?S("queue",{name:f.queue}):S("queues")} />
 			<${Me} label="Reserved" value=${O(c.reserved)}
-				note="on ${Vb(t)}" href=${S("workers")} />
+				note="on ${V0(t)}" href=${S("workers")} />
 			<${Me} label="Failed" value=${O(c.failed)} tone=${c.failed?"bad":void 0}
 				note="${Ze(ml(r,"failed"))} more a minute" href=${S("jobs",{state:"failed"})} />
 		</div>
@@ -1556,7 +1556,7 @@ return l`<${fe} title="Overview"><${zn} range=${n} /><//>
 				`}
 			<//>
 		</div>
-		<${Ss} history=${o} />`}function Vb(e){let t=H(e.processes.total,"process","processes"),n=Fo(e);return n===0?t:e.processes.total>0?`${t}, ${O(n)} remote`:H(n,"remote worker")}function _m({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=W(t?re("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=H(o.slots.length,
+		<${Ss} history=${o} />`}function V0(e){let t=H(e.processes.total,"process","processes"),n=Fo(e);return n===0?t:e.processes.total>0?`${t}, ${O(n)} remote`:H(n,"remote worker")}function _m({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=W(t?re("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=H(o.slots.length,
 "run"),i=s===r?`of ${Re(B(s))}`:`from ${Re(B(s))} to ${Re(B(r))}`,c=async()=>{let{ids:h}=await ve("POST",ce(re("schedules",e,"backfill-missed"),{from:s,to:r}));return{text:`Pushed ${H(h.length,"job")}\
  of ${e}.`}},f=[`Back-fill ${a} of ${e}?`,`Each run ${i} is pushed now, the oldest first.`,"Cancel"],p=l`<${et} verb="Back-fill ${a}" act=${c} ask=${f} style="primary" />`;return l`<${q} title="Missed runs" aside=${nt()&&
 p}>
@@ -1573,7 +1573,7 @@ href:it({queue:t,id:r})}}} style=${o??"primary"} />
 "run")} in the next 24 hours`,s=[...n.quarters].map((r,a)=>r==="1"?`M${a} 0h1v1h-1z`:"").join("");return l`<svg class="day" viewBox="0 0 96 1" preserveAspectRatio="none" role="img" aria-label=${o}>
 		<title>${o}</title>
 		<path d=${s} />
-	</svg>`}function Tm({upcoming:e}){let t=e?[32,64].map(n=>`${Ds(e.from+n*e.step)} ${Er()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Mm({params:e}){
+	</svg>`}function Tm({upcoming:e}){let t=e?[32,64].map(n=>`${Ds(e.from+n*e.step)} ${Nr()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Mm({params:e}){
 let t=W("schedules",Te),n=W("schedules/upcoming",Xe*4),o=Bt(e),s=(t.data?.schedules??[]).filter(c=>rs(c.name,e.match)).sort((c,f)=>Number(yi(f)||f.paused)-Number(yi(c)||c.paused)),a=[{title:"Schedule",
 cell:c=>l`<div class="with-badge">
 					<a class="row" href=${S("schedule",{name:c.name})}>${c.name}</a>
@@ -1612,7 +1612,7 @@ iled",i.failed>0&&O(i.failed)],["Failing since",i.failing_since&&Re(B(i.failing_
 				<//>`}
 				${!!p?.length&&l`<ol class="timeline">
 					${p.map((_,y)=>l`
-						<${Ub} key=${_.job} run=${_} queue=${i.queue} nameOf=${a} open=${y===0} />
+						<${U0} key=${_.job} run=${_} queue=${i.queue} nameOf=${a} open=${y===0} />
 					`)}
 				</ol>`}
 			<//>
@@ -1629,7 +1629,7 @@ iled",i.failed>0&&O(i.failed)],["Failing since",i.failing_since&&Re(B(i.failing_
 					<//>`}
 				<//>
 			</div>
-		</div>`}function Ub({run:e,queue:t,open:n,nameOf:o}){let[s,r]=wm.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${we(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
+		</div>`}function U0({run:e,queue:t,open:n,nameOf:o}){let[s,r]=wm.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${we(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
 attempts>1&&`at attempt ${e.attempts}`];return l`<li class="event-${r}">
 		<header>
 			<h3>
@@ -1639,10 +1639,10 @@ attempts>1&&`at attempt ${e.attempts}`];return l`<li class="event-${r}">
 			${a&&l`<span class="muted">${Re(B(a))}</span>`}
 		</header>
 		${e.outcome!=="ok"&&l`<${Co} text=${e.reason||e.cut_off} open=${n} />`}
-		<${Zs} text=${e.output} open=${n} />
-	</li>`}var vi=`pogod wanted ${location.pathname}`,Gb=10*6e4;function Jb(e){To(t=>t.setItem(vi,`${Date.now()} ${e}`))}function Qb(){let[,e,t=""]=/^(\d+) (.*)$/.exec(To(n=>n.getItem(vi))??"")??[];return To(n=>n.
-removeItem(vi)),Date.now()-Number(e)<Gb?t:""}function Pm({address:{view:e,params:t},onDone:n}){let[o,s]=j({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await Oc(i),await n();let c=Qb();
-e==="sign-in"&&vo(t.view?`#/${t.view}`:c||S(""))}catch(c){s({busy:!1,refusal:$e(at(c).message)})}}Be(()=>{e!=="sign-in"&&Jb(S(e,t))},[e,t]),Be(()=>{e!=="sign-in"||!t.code||(vo(S("sign-in",{view:t.view})),
+		<${Xs} text=${e.output} open=${n} />
+	</li>`}var vi=`pogod wanted ${location.pathname}`,G0=10*6e4;function J0(e){To(t=>t.setItem(vi,`${Date.now()} ${e}`))}function Q0(){let[,e,t=""]=/^(\d+) (.*)$/.exec(To(n=>n.getItem(vi))??"")??[];return To(n=>n.
+removeItem(vi)),Date.now()-Number(e)<G0?t:""}function Pm({address:{view:e,params:t},onDone:n}){let[o,s]=j({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await Oc(i),await n();let c=Q0();
+e==="sign-in"&&vo(t.view?`#/${t.view}`:c||S(""))}catch(c){s({busy:!1,refusal:$e(at(c).message)})}}Be(()=>{e!=="sign-in"&&J0(S(e,t))},[e,t]),Be(()=>{e!=="sign-in"||!t.code||(vo(S("sign-in",{view:t.view})),
 r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData(i.target).get("token");o.busy||r({token:String(c).trim()})}return l`<main class="alone" aria-busy=${o.busy}>
 		<img src=${fa} alt="" width="36" height="36" />
 		<${fe} title="Sign in to pogod" />
@@ -1660,34 +1660,34 @@ r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData
 		${!Ve.tokens&&l`<p class="muted">
 			For a lasting way in, make a token with <code>pogod admin token</code>.
 		</p>`}
-		${Cr()&&!o.busy&&l`<p><a href=${S("")}>Go on as ${Ve.name}</a></p>`}
-	</main>`}var Vn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function Kb({view:e,params:t}){return new Map([["pages",Vn("since","route","match","order","from")],["jobs",Uu],["queues",Vn("match","order","from")],
+		${Er()&&!o.busy&&l`<p><a href=${S("")}>Go on as ${Ve.name}</a></p>`}
+	</main>`}var Vn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function K0({view:e,params:t}){return new Map([["pages",Vn("since","route","match","order","from")],["jobs",Uu],["queues",Vn("match","order","from")],
 ["names",Vn("match","order","from","range")],["name",Vn(t.name?"name":"queue","range")],["batches",Vn("match","from")],["schedules",Vn("match","from","task","tasks-from")],["workers",Vn("match","from",
-"range")],["locks",Vn("prefix","from")],["channels",Vn("app","match")]]).get(e)}function Yb(e){let t=Kb(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);for(let[o,s]of Object.
+"range")],["locks",Vn("prefix","from")],["channels",Vn("app","match")]]).get(e)}function Y0(e){let t=K0(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);for(let[o,s]of Object.
 entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s==="")return{name:o,why:"\
-is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Cm({address:e,children:t}){let n=Yb(e);return n?l`<${fe} title="Not understood" />
+is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Cm({address:e,children:t}){let n=Y0(e);return n?l`<${fe} title="Not understood" />
 		<${q}><${ne} title="This address has a filter that is not understood">
 			<code><bdi>${n.name}</bdi></code> ${n.why}. Mend the address,${" "}
 			<a href=${ke({[n.name]:""})}>leave this filter out</a>, or${" "}
 			<a href=${S("")}>begin at the overview</a>.
-		<//><//>`:t}var Zb=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?Rm(e):me},{title:"State",style:"w7",cell:e0},{title:"Process",style:"\
+		<//><//>`:t}var Z0=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?Rm(e):me},{title:"State",style:"w7",cell:eb},{title:"Process",style:"\
 number w6 small muted",cell:({pid:e})=>e||me},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?pt(e):me},{title:"Restarts",style:"number w6",cell:({restarts:e})=>O(e)}];function Em({daemons:e=[]}){
 return e.length>0&&l`<${q}>
-		<${Oe} label="Daemons" columns=${Zb} rows=${e}
+		<${Oe} label="Daemons" columns=${Z0} rows=${e}
 			id=${t=>t.name} />
 	<//>`}function Nm({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${Mo(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
-			<${Xb} key="${t.id} ${s.name}" daemon=${s} where=${n} />
-		`)})}function Xb({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${q}>
+			<${X0} key="${t.id} ${s.name}" daemon=${s} where=${n} />
+		`)})}function X0({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${q}>
 		<${Y} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${Rm(e)}<//>
 		${o&&l`<${So} label="Last output of ${n}${t}">${o}<//>`}
-	<//>`}function e0({state:e,failing:t}){return t?l`<${ue} tone="bad">Failing<//>`:e==="running"?l`<${ue} tone="good">Running<//>`:l`<${ue} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Rm({
+	<//>`}function eb({state:e,failing:t}){return t?l`<${ue} tone="bad">Failing<//>`:e==="running"?l`<${ue} tone="good">Running<//>`:l`<${ue} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Rm({
 last_exit:e,last_exit_at:t}){return l`<${pe} at=${t} />: ${e}`}var Ts=e=>e.max_processes>e.processes;function Am(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
 ...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(Ts):[]}function Lm({scaling:e,range:t}){let n=W(ce("history/processes",{range:t}),t==="hour"?Te*2:Xe),{data:o}=n;return o?l`<div class="plots">
-		${e.map(s=>l`<${t0} key=${s.host} of=${s} history=${o} />`)}
-	</div>`:l`<div class="plots absent"><${oe} of=${n} /></div>`}function t0({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=rt(()=>{let i=s.hosts.find(({name:h})=>h===e);if(!i)return;
+		${e.map(s=>l`<${tb} key=${s.host} of=${s} history=${o} />`)}
+	</div>`:l`<div class="plots absent"><${oe} of=${n} /></div>`}function tb({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=rt(()=>{let i=s.hosts.find(({name:h})=>h===e);if(!i)return;
 let c=mi(i.processes,i.processes.length),f=i.processes.map((h,m)=>s.from+m*s.step).slice(c),p=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
 busy.slice(c)},{label:"Least",colour:"faint",values:f.map(()=>n),dashed:!0},{label:"Most",colour:"faint",values:f.map(()=>o),dashed:!0}];return{times:f,lines:p}},[s,n,o]),a=i=>Number.isInteger(i)?String(
-i):"";return r&&l`<${Cn} ...${r} title=${t} marks=${s.marks} format=${Ze} tick=${a} />`}function Dm({params:e,overview:t}){let n=W("nodes",ge),o=n.data?.nodes,s=Am(o?.find(f=>f.self)?.report),r=Br(t.jobs.reserved>0),a=Hn(e),i=Fo(t)>0||!!e.match,c=i?o?.filter(f=>!n0(f)):o;return l`<${fe} title="Workers">
+i):"";return r&&l`<${Cn} ...${r} title=${t} marks=${s.marks} format=${Ze} tick=${a} />`}function Dm({params:e,overview:t}){let n=W("nodes",ge),o=n.data?.nodes,s=Am(o?.find(f=>f.self)?.report),r=jr(t.jobs.reserved>0),a=Hn(e),i=Fo(t)>0||!!e.match,c=i?o?.filter(f=>!nb(f)):o;return l`<${fe} title="Workers">
 			${i&&l`<${kt} label="Find a remote worker" value=${e.match} />`}
 			${s.length>0&&l`<${zn} range=${a} />`}
 		<//>
@@ -1697,8 +1697,8 @@ i):"";return r&&l`<${Cn} ...${r} title=${t} marks=${s.marks} format=${Ze} tick=$
 		${c?.map(f=>l`
 			${t.nodes.total>1&&l`<h2 class="part">${Mo(f)}</h2>`}
 			${f.self&&s.length>0&&l`<${Lm} scaling=${s} range=${a} />`}
-			<${o0} key=${f.id} node=${f} withRemote=${i} progressOf=${r} />
-		`)}`}var n0=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function o0({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${Y} tone=${e.up?"warn":"b\
+			<${ob} key=${f.id} node=${f} withRemote=${i} progressOf=${r} />
+		`)}`}var nb=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function ob({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${Y} tone=${e.up?"warn":"b\
 ad"}>
 			${e.up?$e(e.error):`Node ${Mo(e)} is down.`}
 		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(qm),a=s.filter(c=>!qm(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
@@ -1709,48 +1709,48 @@ ad"}>
 			<//>
 		<//>`}
 		<${Fm} workers=${r} progressOf=${n} />
-		<${i0} report=${o} />
+		<${ib} report=${o} />
 		<${Fm} workers=${a} progressOf=${n} />
 		<${Em} daemons=${o.daemons} />
 		${i.length>0&&l`<${q} title="Runs of schedules, and other processes">
 			<${Im} label="Other processes" list=${i} progressOf=${n} />
 		<//>`}
 	`}var qm=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function Fm({workers:e,progressOf:t}){return l`<div class="workers">
-		${e.map(n=>l`<${r0} key=${n.name} worker=${n} progressOf=${t} />`)}
-	</div>`}var s0=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function Im({label:e,list:t,progressOf:n}){return l`<${Oe} label=${e} columns=${[{title:"\
+		${e.map(n=>l`<${rb} key=${n.name} worker=${n} progressOf=${t} />`)}
+	</div>`}var sb=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function Im({label:e,list:t,progressOf:n}){return l`<${Oe} label=${e} columns=${[{title:"\
 Process",style:"w6 muted",cell:({pid:r})=>r||me},{title:"Job",style:"work",cell:({job:r,state:a})=>r?l`<div class="with-badge">
 					<a class="row" href=${it(r)}>
 						${r.name?l`<${Pt} name=${r.name} />`:`${r.id} of ${r.queue}`}
 					</a>
 					${r.attempt>1&&l`<${ue} tone="warn">Attempt ${r.attempt}<//>`}
 				</div>
-				<${to} of=${n(r)} running />`:l`<span class="muted">${s0.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&pt(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
+				<${to} of=${n(r)} running />`:l`<span class="muted">${sb.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&pt(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
 l`<a aria-label="Stack of job ${r.id}"
-				href=${S("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function r0({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
+				href=${S("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function rb({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
 name,o=l`${n} ${e.stalled&&l`<${ue} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=Ts(e)?` \xB7 ${Wm(e)} processes`:"";return l`<${q} title=${o} aside="${e.running} of ${s} busy${r}">
-		<div class="tags inside"><${l0} worker=${e} /></div>
+		<div class="tags inside"><${lb} worker=${e} /></div>
 		<${Im} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
 		${e.last_error&&l`
 			<footer class=${e.stalled?"stalled":"last-error"} title=${e.last_error}>
 				<p>Last error <${pe} at=${e.last_error_at} />: ${Kt(e.last_error)}</p>
 			</footer>
 		`}
-	<//>`}function l0({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${S("schedule",{name:e})}>Its runs</a>`:
+	<//>`}function lb({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${S("schedule",{name:e})}>Its runs</a>`:
 l`${n.slice(0,12).map(o=>l`<a class="tag" href=${S("queue",{name:o})}>${o}</a>`)}
-		${n.length>12&&l`<span class="muted">and ${H(n.length-12,"more queue")}</span>`}`}var Wm=e=>Ts(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,a0=e=>Ts(e)?e.current_processes:e.processes;
-function i0({report:{web:e,pools:t}}){let n={...e,name:`Pages, in ${e.mode} mode`,running:e.busy,queued:e.waiting,done:e.requests,failed:e.failures??null},o=[...e.mode?[n]:[],...t.map(r=>({...r,name:`\
-Pool ${r.name}`}))],s=[{title:"Pages and pools",cell:r=>r.name},{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${a0(r)}`},o.some(Ts)&&{title:"Processes",style:"number w7 small",cell:Wm},{title:"\
+		${n.length>12&&l`<span class="muted">and ${H(n.length-12,"more queue")}</span>`}`}var Wm=e=>Ts(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,ab=e=>Ts(e)?e.current_processes:e.processes;
+function ib({report:{web:e,pools:t}}){let n={...e,name:`Pages, in ${e.mode} mode`,running:e.busy,queued:e.waiting,done:e.requests,failed:e.failures??null},o=[...e.mode?[n]:[],...t.map(r=>({...r,name:`\
+Pool ${r.name}`}))],s=[{title:"Pages and pools",cell:r=>r.name},{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${ab(r)}`},o.some(Ts)&&{title:"Processes",style:"number w7 small",cell:Wm},{title:"\
 Waiting",style:"number w6",cell:r=>O(r.queued)},{title:"Served",style:"number w8 small",cell:r=>O(r.done)},{title:"Failed",style:"number w6 small",cell:({failed:r})=>r===null?me:O(r)}];return o.length>
 0&&l`<${q}>
 		<${Oe} label="Pages and pools" columns=${s} rows=${o}
 			id=${r=>r.name} />
-	<//>`}var c0=new Map([["",[bm,""]],["pages",[nm,"pages","route"]],["queues",[Ad,"queues"]],["queue",[qd,"queues","name"]],["jobs",[Id,"jobs"]],["job",[Au,"jobs","queue","id","step"]],["names",[Qd,"names"]],
+	<//>`}var cb=new Map([["",[bm,""]],["pages",[nm,"pages","route"]],["queues",[Ad,"queues"]],["queue",[qd,"queues","name"]],["jobs",[Id,"jobs"]],["job",[Au,"jobs","queue","id","step"]],["names",[Qd,"names"]],
 ["name",[Kd,"names","name","queue"]],["batches",[Gc,"batches"]],["schedules",[Mm,"schedules"]],["schedule",[Om,"schedules","name"]],["scheduled-task",[pm,"schedules","id"]],["locks",[jd,"locks"]],["wo\
-rkers",[Dm,"workers"]],["channels",[Jc,"channels"]],["cluster",[Qc,"cluster"]]]);function u0(){let e=Cc(),[t,n]=j({}),o=ye(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await na()})}catch(r){
+rkers",[Dm,"workers"]],["channels",[Jc,"channels"]],["cluster",[Qc,"cluster"]]]);function ub(){let e=Cc(),[t,n]=j({}),o=ye(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await na()})}catch(r){
 let a=at(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Te)}o.current=!1}}return Be(()=>{s(),yo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
-data?!Cr()||e.view==="sign-in"?l`<${Pm} address=${e} onDone=${s} />`:l`<${f0} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${oe} of=${t} /></main>`}function f0({address:e,
-onSignOut:t}){let{view:n,params:o}=e,s=W("overview",ge),{data:r,problem:a}=s;Be(()=>r&&Nc(r.at),[r]),qc(),m0();let[i,c,...f]=c0.get(n)??[p0,"none"],p=JSON.stringify([n,f.map(y=>o[y])]),h=Lc(e,p),m=r&&
-!a&&!r.nodes.leader&&n!==""&&n!=="cluster",_=r?l`<${d0} key=${p}>
+data?!Er()||e.view==="sign-in"?l`<${Pm} address=${e} onDone=${s} />`:l`<${fb} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${oe} of=${t} /></main>`}function fb({address:e,
+onSignOut:t}){let{view:n,params:o}=e,s=W("overview",ge),{data:r,problem:a}=s;Be(()=>r&&Nc(r.at),[r]),qc(),mb();let[i,c,...f]=cb.get(n)??[pb,"none"],p=JSON.stringify([n,f.map(y=>o[y])]),h=Lc(e,p),m=r&&
+!a&&!r.nodes.leader&&n!==""&&n!=="cluster",_=r?l`<${db} key=${p}>
 			<${Cm} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
 		<//>`:l`<${oe} of=${s} />`;return l`<button class="skip" onClick=${()=>h.current?.focus()}>Skip to the content</button>
 		<${Hc} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
@@ -1765,10 +1765,10 @@ onSignOut:t}){let{view:n,params:o}=e,s=W("overview",ge),{data:r,problem:a}=s;Be(
 			</div>
 			${_}
 		</main>
-		<${Bc} />`}function d0({children:e}){let[t]=xc(n=>reportError(n));return t?l`<${Y} tone="bad">
+		<${Bc} />`}function db({children:e}){let[t]=xc(n=>reportError(n));return t?l`<${Y} tone="bad">
 		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.
 		Otherwise this is a bug: ${String(t)}
-	<//>`:e}function m0(){Ot(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
+	<//>`:e}function mb(){Ot(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
 if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),Xn(S("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
-down",t)},[])}function p0(){return l`<${fe} title="Not found" />
-		<${q}><${ne} title="No view has this address">Begin at <a href=${S("")}>the overview</a>.<//><//>`}document.body.replaceChildren();pc(l`<${u0} />`,document.body);
+down",t)},[])}function pb(){return l`<${fe} title="Not found" />
+		<${q}><${ne} title="No view has this address">Begin at <a href=${S("")}>the overview</a>.<//><//>`}document.body.replaceChildren();pc(l`<${ub} />`,document.body);
