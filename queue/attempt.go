@@ -229,7 +229,7 @@ func (s *State) unreserve(j *Job) {
 	j.ReservedAt = 0
 	j.Deadline = 0
 	j.Stopping = false
-	j.abandoned = false
+	j.recalled = false
 	j.Reported = Reported{}
 	j.turnBefore = 0
 	j.queue.gauges.Reserved--
@@ -253,10 +253,10 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	}
 
 	switch {
-	case j.abandoned && cause == command.Unstarted:
+	case j.recalled && cause == command.Unstarted:
 		s.unreserve(j)
 		j.Attempts--
-		return s.failAbandoned(env, q, j)
+		return s.failRecalled(env, q, j)
 	case j.Stopping && cause == command.Unstarted:
 		return s.deleteUnstarted(env, j)
 	case j.Stopping:
@@ -340,11 +340,11 @@ func (s *State) deleteUnstarted(env *Env, j *Job) error {
 	return errors.Join(q.leave(env, j, ChildCancelled), q.erase(env.Tx, j))
 }
 
-// stopped ends a job that was deleted or abandoned while it ran.
+// stopped ends a job that was deleted or recalled while it ran.
 func (s *State) stopped(env *Env, j *Job) error {
-	if j.abandoned {
+	if j.recalled {
 		s.endFailedAttempt(env, j, reasonParentTimedOut)
-		return s.failAbandoned(env, j.queue, j)
+		return s.failRecalled(env, j.queue, j)
 	}
 	j.queue.counters.Deleted++
 	return s.complete(env, j, Stopped)

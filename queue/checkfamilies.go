@@ -51,8 +51,8 @@ func (fc *familyCensus) countStep(ss steps, step *Step) error {
 
 // countChild expects that a job which waits or runs is open in its family, unless that has let it go.
 func (fc *familyCensus) countChild(q *queueState, j *Job) error {
-	if j.abandoned && (!j.Stopping || j.Kept.Count == 0) {
-		return j.child.family.inconsistent("has abandoned job %s, which does not stop or has no step", j.ID)
+	if j.recalled && (!j.Stopping || j.Kept.Count == 0) {
+		return j.child.family.inconsistent("has recalled job %s, which does not stop or has no step", j.ID)
 	}
 	if !j.IsChild() || j.State.Ended() {
 		return nil
@@ -70,7 +70,7 @@ func (fc *familyCensus) countChild(q *queueState, j *Job) error {
 	switch {
 	case c.Job != j.ID || c.Queue != q.name || c.State != ChildOpen || c.awaitsRetry:
 		return f.id.inconsistent("does not wait for its job %s", j.ID)
-	case f.abandons(c) && c.id.place < f.swept && (!j.Stopping || f.cancelled && j.abandoned):
+	case f.recalls(c) && c.id.place < f.swept && (!j.Stopping || f.cancelled && j.recalled):
 		return f.id.inconsistent("would never cancel job %s", j.ID)
 	}
 	return nil

@@ -61,8 +61,8 @@ func TestTheRetryAfterATimeOutRepeatsNothing(t *testing.T) {
 	n.must(queuetest.Settle(command.Postpone, halfDone))
 
 	n.pass(childrenTimeout - time.Second)
-	n.wantFailed(middle, modelAbandoned)
-	n.wantFailed(halfDone, modelAbandoned)
+	n.wantFailed(middle, modelRecalled)
+	n.wantFailed(halfDone, modelRecalled)
 	n.wantReady("grandchildren", 0)
 	parent := n.next("parents")
 	n.wantOutcomes(parent, "cancelled")
@@ -103,10 +103,29 @@ func TestARunningChildWithStepsFailsAfterATimeOutUnlessItIsAckedOrDeleted(t *tes
 	n.must(giveBack)
 
 	for _, d := range kids[2:] {
-		n.wantFailed(&d, modelAbandoned)
+		n.wantFailed(&d, modelRecalled)
 	}
 	if failed := n.Stats("kids").Gauges.Failed; failed != 3 {
 		t.Errorf("%d jobs have failed", failed)
 	}
 	n.wantOutcomes(n.next("parents"), "completed 0", "cancelled", "cancelled", "cancelled", "cancelled")
+}
+
+func TestARecalledChildTakesSignalsAndGoesWithItsParent(t *testing.T) {
+	t.Parallel()
+	n := newNursery(t)
+	n.fanOut(n.parent(command.Options{}), jobsIn("kids", 1)...)
+	kid := n.next("kids")
+	n.must(stepWith(n.Machine, kid, "first"))
+	n.pass(childrenTimeout)
+
+	n.must(&command.Command{Op: command.Signal, Queue: "kids", Job: kid.Job, Step: "paid", Payload: []byte("1")})
+	n.fail(kid, "boom")
+	n.wantFailed(kid, modelRecalled)
+
+	n.onJob(command.Delete, n.next("parents"))
+	n.pass(0)
+	if failed := n.Stats("kids").Gauges.Failed; failed != 0 {
+		t.Errorf("%d jobs are left for a retry of all", failed)
+	}
 }

@@ -129,7 +129,7 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 // dropped meanwhile for a job that will not finish.
 func (s *State) askToStop(env *Env, j *Job) error {
 	j.Stopping = true
-	j.abandoned = false
+	j.recalled = false
 	s.rewrite(j)
 	if !env.Features.Follows(command.DeletingFreesKey) {
 		return nil

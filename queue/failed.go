@@ -11,7 +11,8 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	return s.failAs(env, q, j, reason, ChildFailed)
 }
 
-func (s *State) failAbandoned(env *Env, q *queueState, j *Job) error {
+// failRecalled makes no dead letter, whose handler might undo steps that the job's retry will skip.
+func (s *State) failRecalled(env *Env, q *queueState, j *Job) error {
 	return s.failAs(env, q, j, reasonParentTimedOut, ChildCancelled)
 }
 
@@ -38,7 +39,7 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 		}
 		env.Ended(j, Failed, startedAt)
 	}
-	if to := q.def.FailedTo; to != "" && to != q.name && !j.isDeadLetter {
+	if to := q.def.FailedTo; to != "" && to != q.name && !j.isDeadLetter && asChild == ChildFailed {
 		s.deadLetters = append(s.deadLetters, deadLetter{to, deadLetterOf(q.name, j)})
 	}
 	return nil

@@ -78,8 +78,8 @@ func (f *Family) Open() uint64 { return f.Total - f.Completed - f.Failed - f.Can
 // isOfEarlierJob reports whether a job that a retry has made has yet to take the family over.
 func (f *Family) isOfEarlierJob(j *Job) bool { return f.Parent != j.ID && !f.succeeded }
 
-// abandons reports whether a child has been open ever since the family was closed.
-func (f *Family) abandons(c *Child) bool {
+// recalls reports whether a child has been open ever since the family was closed.
+func (f *Family) recalls(c *Child) bool {
 	return f.Closed && c.State == ChildOpen && c.fixed == ChildOpen
 }
 
@@ -127,7 +127,7 @@ func (f *Family) fields() tagged.Fields {
 // ChildState says whether a child has ended, and how. Numbers are append-only.
 type ChildState uint8
 
-// The states. A child that has expired has failed, and one that was deleted or abandoned is cancelled.
+// The states. A child that has expired has failed, and one that was deleted or recalled is cancelled.
 const (
 	ChildOpen ChildState = iota
 	ChildCompleted

@@ -89,8 +89,8 @@ func (cs chores) visitNextChild(f *Family) error {
 	switch {
 	case c.awaitsRetry:
 		err = cs.retry(f, c)
-	case f.abandons(c) && !f.cancelled:
-		err = cs.abandon(c)
+	case f.recalls(c) && !f.cancelled:
+		err = cs.recall(c)
 	}
 	if err == nil && f.cancelled {
 		err = cs.cancel(c)
@@ -101,14 +101,14 @@ func (cs chores) visitNextChild(f *Family) error {
 	return cs.families.delete(childrenBucket, c.id.key())
 }
 
-// cancel deletes the job of an open child. A failed job stays, but its own children are cancelled.
+// cancel deletes the job of an open or recalled child. One that has failed stays, but its own children are cancelled.
 func (cs chores) cancel(c *Child) error {
 	q := cs.state.queues.byName[c.Queue]
 	if q == nil || c.State == ChildCompleted {
 		return nil
 	}
-	if c.State == ChildOpen {
-		_, err := cs.state.deleteIn(cs.env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved))
+	if c.State != ChildFailed {
+		_, err := cs.state.deleteIn(cs.env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved, IsFailed))
 		return err
 	}
 
@@ -120,8 +120,8 @@ func (cs chores) cancel(c *Child) error {
 	return q.steps(cs.env.Tx, r.Job).cancelChildren()
 }
 
-// abandon ends an open child after a time-out. One with steps becomes a failed job, so that a retry repeats none.
-func (cs chores) abandon(c *Child) error {
+// recall ends an open child after a time-out. One with steps becomes a failed job, whose retry goes on after them.
+func (cs chores) recall(c *Child) error {
 	s, env := cs.state, cs.env
 	q := s.queues.byName[c.Queue] // a queue with an open job is not removed
 	r, err := s.lookUp(env.Tx, q, c.Job)
@@ -133,17 +133,17 @@ func (cs chores) abandon(c *Child) error {
 	}
 
 	env.allow(1).take(r.Job)
-	if err := q.steps(env.Tx, r.Job).eachFamily(families.abandon); err != nil {
+	if err := q.steps(env.Tx, r.Job).eachFamily(families.recall); err != nil {
 		return err
 	}
 	if r.State == IsReserved {
 		r.Stopping = true
-		r.abandoned = true
+		r.recalled = true
 		s.rewrite(r.Job)
-		return q.freeUnique(env, r.Job) // see askToStop
+		return nil
 	}
 	env.Tx.Scattered(1)
-	return errors.Join(q.remove(env.Tx, r), s.failAbandoned(env, q, r.Job))
+	return errors.Join(q.remove(env.Tx, r), s.failRecalled(env, q, r.Job))
 }
 
 // retry replaces the failed job of a child, which so keeps its steps and its own children.

@@ -64,7 +64,7 @@ func (fs families) putChanged(f *Family, c *Child) error {
 	return errors.Join(fs.putChild(c), fs.put(f))
 }
 
-// close fixes the outcomes, and has the open children abandoned.
+// close fixes the outcomes, and has the open children recalled.
 func (fs families) close(f *Family) error {
 	if f.Closed {
 		return nil
@@ -77,8 +77,8 @@ func (fs families) close(f *Family) error {
 	return fs.put(f)
 }
 
-// abandon is for the family of an abandoned child. Without open children, it waits for that child's retry as it is.
-func (fs families) abandon(f *Family) error {
+// recall is for the family of a recalled child. Without open children, it waits for that child's retry as it is.
+func (fs families) recall(f *Family) error {
 	if f.Open() == 0 {
 		return nil
 	}

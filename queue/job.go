@@ -79,13 +79,13 @@ type Job struct {
 	Worker     string // the worker that it is for
 	ReservedAt int64  // unix milliseconds
 	Deadline   int64  // unix milliseconds; the lease expires then
-	Stopping   bool   // it was deleted or abandoned: this attempt is its last
+	Stopping   bool   // it was deleted or recalled: this attempt is its last
 	Reported   Reported
 
 	State JobState
 
 	stored        bool             // it is stored as reserved in the transaction
-	abandoned     bool             // it stops because its parent's wait has timed out, and then fails
+	recalled      bool             // it stops because its parent's wait has timed out, and then fails
 	keyListed     bool             // it has failed, and is in the bucket failedKeys
 	failedWithKey bool             // it has failed, and is in the bucket lastHolders until a later job takes its key
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails

@@ -68,7 +68,7 @@ const (
 	jobFamilyQueue  = 50
 	jobFamilyNumber = 51
 	jobChildPlace   = 52
-	jobAbandoned    = 53
+	jobRecalled     = 53
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -146,7 +146,7 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobFamilyQueue, j.child.family.queue)
 	b = tagged.Uint(b, jobFamilyNumber, j.child.family.number)
 	b = tagged.Uint(b, jobChildPlace, j.child.place)
-	return tagged.Bool(b, jobAbandoned, j.abandoned)
+	return tagged.Bool(b, jobRecalled, j.recalled)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -274,8 +274,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.child.family.number = r.Uint()
 		case jobChildPlace:
 			j.child.place = r.Uint()
-		case jobAbandoned:
-			j.abandoned = r.Uint() == 1
+		case jobRecalled:
+			j.recalled = r.Uint() == 1
 		default:
 			r.Unknown(tag)
 		}

@@ -61,7 +61,7 @@ type modelJob struct {
 	history                 []modelAttempt
 	failedTo                string // where its notice goes
 	stopping, notice        bool
-	abandoned               bool   // stopping: it will fail
+	recalled                bool   // stopping: it will fail
 	hasKey                  bool   // its unique key
 	lastWithKey             bool   // no later job has had that key
 	failedLevel             uint64 // the feature level at which it failed

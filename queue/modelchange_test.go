@@ -55,7 +55,7 @@ func (m *model) discard(j *modelJob) {
 	j.cancelChildren()
 	switch j.place {
 	case isReserved:
-		j.stopping, j.abandoned = true, false
+		j.stopping, j.recalled = true, false
 		j.hasKey = j.hasKey && m.level < 5
 		return
 	case isFailed:

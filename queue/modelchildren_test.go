@@ -10,8 +10,8 @@ import (
 // of the outcomes. No reason of the model is long enough to be cut, and no job has enough families to be refused.
 
 const (
-	modelAbandoned = "cancelled: its parent's wait has timed out"
-	modelOverflow  = "it is done, but its result does not fit: the children of one call may return 4 MiB in total"
+	modelRecalled = "cancelled: its parent's wait has timed out"
+	modelOverflow = "it is done, but its result does not fit: the children of one call may return 4 MiB in total"
 )
 
 type modelOutcome struct{ key, state, result, reason string }

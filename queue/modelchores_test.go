@@ -102,12 +102,12 @@ func (m *model) visit(c *modelChild, o observed) {
 	switch {
 	case c.toRetry:
 		m.retryChild(c, o)
-	case c.family.cancelled && c.state == "open":
+	case c.family.cancelled && (c.state == "open" || c.state == "cancelled" && m.hasFailedJob(c)):
 		m.rationed.room -= c.job.weight()
 		m.discard(c.job)
 	case c.toCancel && !c.job.stopping:
 		m.rationed.room -= c.job.weight()
-		m.abandon(c.job)
+		m.recall(c.job)
 	}
 	if c.family.cancelled && m.hasFailedJob(c) {
 		m.rationed.room -= c.job.weight()
@@ -116,7 +116,7 @@ func (m *model) visit(c *modelChild, o observed) {
 	c.erased = c.family.dropped
 }
 
-func (m *model) abandon(j *modelJob) {
+func (m *model) recall(j *modelJob) {
 	if len(j.steps) == 0 {
 		m.discard(j)
 		return
@@ -127,11 +127,11 @@ func (m *model) abandon(j *modelJob) {
 		}
 	}
 
-	j.abandoned = true
+	j.recalled = true
 	if j.place == isReserved {
-		j.stopping, j.hasKey = true, false
+		j.stopping = true
 	} else {
-		m.fail(j, modelAbandoned)
+		m.fail(j, modelRecalled)
 	}
 }
 

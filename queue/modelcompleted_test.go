@@ -40,7 +40,7 @@ func (m *model) retire(j *modelJob) {
 	}
 	m.turn++
 	j.place, j.turn, j.stopping = isCompleted, m.turn, false
-	j.abandoned = false
+	j.recalled = false
 	if len(m.uncounted(q)) == 1 {
 		m.countCompleted(j)
 	}

@@ -265,9 +265,9 @@ func (m *model) stops(j *modelJob) bool {
 	if !j.stopping {
 		return false
 	}
-	if j.abandoned {
-		m.note(j, "failed", modelAbandoned)
-		m.fail(j, modelAbandoned)
+	if j.recalled {
+		m.note(j, "failed", modelRecalled)
+		m.fail(j, modelRecalled)
 		return true
 	}
 	j.queue.counters[deleted]++

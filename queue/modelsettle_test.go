@@ -69,23 +69,23 @@ func (m *model) failAttempt(j *modelJob, reason string) {
 }
 
 func (m *model) fail(j *modelJob, reason string) {
-	if j.abandoned {
+	if j.recalled {
 		m.promoteReplacement(j)
 	}
 	m.turn++
 	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
 	j.awaits, j.failedLevel = nil, m.level
 	j.queue.counters[failedTotal]++
-	if j.abandoned {
+	if j.recalled {
 		m.endChild(j, "cancelled", "", "")
 	} else {
 		m.endChild(j, "failed", "", reason)
 	}
-	j.stopping, j.abandoned = false, false
-	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
+	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice && !j.recalled {
 		j.failedTo = to
 		m.notices = append(m.notices, j)
 	}
+	j.stopping, j.recalled = false, false
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
@@ -99,9 +99,9 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 	if cause == command.Unstarted && m.level > 2 {
 		m.refund(j)
 	}
-	if j.abandoned && cause == command.Unstarted {
+	if j.recalled && cause == command.Unstarted {
 		j.attempts--
-		m.fail(j, modelAbandoned)
+		m.fail(j, modelRecalled)
 		return
 	}
 	if j.stopping && cause == command.Unstarted && (m.level < 4 || m.mayErase(j)) {

@@ -283,7 +283,7 @@ func (m *model) signal(q *modelQueue, c *command.Command) command.Result {
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: j.id}
 	case wait != nil && wait.ended != 0:
 		return command.Result{Code: command.Unmet}
-	case j.place == isCompleted || j.stopping:
+	case j.place == isCompleted || j.stopping && !j.recalled:
 		return command.Result{Code: command.Failure}
 	case wait != nil:
 		*signal = *wait

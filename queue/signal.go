@@ -27,7 +27,7 @@ func (s *State) signal(env *Env, q *queueState, c *command.Command) (command.Res
 		return failure(command.Unmet)
 	case old != nil && old.Ended():
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: r.ID}, nil
-	case r.State == IsCompleted || r.Stopping:
+	case r.State == IsCompleted || r.Stopping && !r.recalled:
 		return failure(command.Failure)
 	}
 

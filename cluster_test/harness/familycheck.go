@@ -172,7 +172,7 @@ func (c familyCheck) checkPush(e *FamilyEvent) {
 	switch {
 	case e.Retried || id == e.ID:
 		return
-	case isKnown || len(p.pushes) > p.cancelled+c.abandonments(e):
+	case isKnown || len(p.pushes) > p.cancelled+c.recalls(e):
 		c.violate(ChildTwice, e, "it was pushed before, as %v", p.pushes)
 	case len(p.pushes) > 0:
 		c.Signs[signPushedAnew]++
@@ -180,8 +180,8 @@ func (c familyCheck) checkPush(e *FamilyEvent) {
 	p.pushes[e.Name] = e.ID
 }
 
-// abandonments counts the time-outs that have cancelled a job's parent, which then sees no outcomes.
-func (c familyCheck) abandonments(e *FamilyEvent) int {
+// recalls counts the time-outs that have cancelled a job's parent, which then sees no outcomes.
+func (c familyCheck) recalls(e *FamilyEvent) int {
 	if e.Plan != RootTimesOut {
 		return 0
 	}
