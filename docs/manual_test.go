@@ -108,7 +108,7 @@ func TestNamedFilesExist(t *testing.T) {
 // Nobody reads the benchmarks or the release notes from end to end, so each of those is one longer page.
 var ownLimits = map[string]int{"README.md": 1200, "docs/benchmarks.md": 3500, "docs/release-notes.md": 3500}
 
-// Each page has a limit. The whole manual has none, because such a limit makes writers squeeze their sentences.
+// Each page has a limit of its own, beside that of all guides together.
 func TestEachPageIsShort(t *testing.T) {
 	for name, text := range documents(t) {
 		if path.Dir(name) == "docs/reference" {
@@ -122,5 +122,21 @@ func TestEachPageIsShort(t *testing.T) {
 		if words := len(strings.Fields(text)); path.Base(name) != "DESIGN.md" && words > limit {
 			t.Errorf("%s has %d words, and may have %d: split it, or leave out what few need", name, words, limit)
 		}
+	}
+}
+
+// The guides are docs/*.md. The reference, in the folders below, is for looking things up and does not count.
+func TestTheGuidesTogetherAreShort(t *testing.T) {
+	const limit = 50_000
+	words := 0
+	for name, text := range documents(t) {
+		if path.Dir(name) == "docs" {
+			words += len(strings.Fields(text))
+		}
+	}
+
+	if words > limit {
+		t.Errorf("docs/*.md have %d words, and may have %d: move what few need to the reference, "+
+			"but do not squeeze sentences", words, limit)
 	}
 }

@@ -36,17 +36,14 @@ nav:
       - First job: docs/laravel.md
       - Jobs and workers: docs/laravel-queues.md
       - Steps: docs/laravel-steps.md
-      - Progress and results: docs/laravel-progress.md
-      - The outbox: docs/laravel-outbox.md
       - Remote workers: docs/laravel-remote.md
+      - Sail, Herd, WSL and Forge: docs/environments.md
       - Moving to pogod, and back: docs/moving.md
       - Checking a server: docs/checking.md
       - Coming from Horizon: docs/from-horizon.md
   - Symfony:
       - First message: docs/symfony.md
       - Steps: docs/symfony-steps.md
-      - Progress and results: docs/symfony-progress.md
-      - The outbox: docs/symfony-outbox.md
       - The Scheduler: docs/symfony-scheduler.md
       - Remote workers: docs/symfony-remote.md
   - Other PHP:
@@ -55,7 +52,6 @@ nav:
       - Reaching a node: docs/php-client.md
       - Coming from Pogo: docs/from-pogo.md
       - Other languages: docs/other-languages.md
-      - Busy workers: docs/busy-workers.md
   - In every track:
       - Options of a job: docs/queue.md
       - Steps: docs/steps.md
@@ -103,6 +99,8 @@ nav:
       - Promises: docs/reliability.md
       - Codes: docs/codes.md
       - Steps, signals and children: docs/details/steps.md
+      - Limits in Laravel and Symfony: docs/details/frameworks.md
+      - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md
       - PHP functions and classes: docs/reference/php.md

@@ -46,6 +46,20 @@ final class Client
     /**
      * The arguments count only for calls over HTTP. For one that is null or empty, its variable is read.
      *
+     * Of several addresses, each gets 2 seconds to connect. One that has failed is tried last. If the failure took half
+     * a second or more, other scripts do the same for five minutes: they see a directory `pogod-away-*` among the
+     * temporary files.
+     *
+     * A page checks a kept connection first, and opens a new one after half a second of silence. A first read that
+     * takes that long is sent twice. No connection is kept after a fatal error, if `open_basedir` hides the file in
+     * POGOD_ADMIN_CA, or to a node of 0.5 or older. A process holds one descriptor for each URL.
+     *
+     * Connecting with `https://` is much slower if PHP must parse a whole file of certificates, as with
+     * `openssl.cafile`. To avoid that, set POGOD_ADMIN_CA to a file with only the one that you need.
+     *
+     * With POGOD_SIMPLE_HTTP=1, each page opens its own connection, large payloads travel within the JSON, and a remote
+     * worker accepts each job just before it begins. Set it also if a firewall blocks attached payloads.
+     *
      * @param string|null $url       POGOD_URL: the node's [admin] listen, or a proxy, or several with commas between
      *                               them. Without it, the node's socket.
      * @param string|null $token     POGOD_TOKEN: for the URL, with the role app
@@ -103,6 +117,8 @@ final class Client
      * are pushed at the end, also if `$work` throws, in one commit for each 1,000 jobs or 4 MiB.
      *
      * That covers every Client in this fiber, and the jobs of Laravel and Symfony, but not the native functions.
+     *
+     * together() does not collect the jobs of a step within `$work`. `PushesFailed` lists up to 1,000 `failures`.
      *
      * @template T
      *

@@ -49,6 +49,15 @@ declare(strict_types=1);
  * does not free it. After `pogo_queue_reserve`, the handler ends with the request, or when the script asks for a job
  * while it holds no unsettled one. Outside an attempt nothing is tied, and the answer has `"tied":false`.
  *
+ * Calls with `wait` get the lock in the order in which they came, but a call without it may overtake them.
+ *
+ * For a tied lock, a node counts as gone after about 7 seconds. A worker that you started yourself, such as
+ * `queue:work`, may then still run the job. A remote job keeps its tied locks if a node dies. If its worker is killed,
+ * they are freed when its lease ends.
+ *
+ * After a restore or a recovery, `fence` jumps ahead so that no number repeats. That needs a correct clock on the
+ * machine where you restore.
+ *
  * @param string $owner   who may release and refresh it, such as a random token
  * @param array{wait?: int|float|null, tied?: bool|null} $options
  *
@@ -137,6 +146,8 @@ function pogo_kv_add(string $key, string $value, float $seconds = 0.0): string
 /**
  * Adds to a counter, which is a value that is a decimal integer of 64 bits. Any other value, or an overflow, gives
  * *failed* (5).
+ *
+ * The call may report the limit for a moment after another node has lowered the counter.
  *
  * @param int      $by      may be negative
  * @param float    $seconds applies only if the key has no value, which counts as 0

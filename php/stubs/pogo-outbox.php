@@ -29,6 +29,10 @@ declare(strict_types=1);
  * There are at most 10,000 outboxes, each with 5,000,000 receipts. Beyond that, a push gets *failed* (5). While not all
  * nodes are upgraded, all calls but `check` get *failed* (5) with `"held_back":true`.
  *
+ * The packages forget a receipt after about five minutes. It takes about 300 bytes. If nobody sweeps, receipts stay,
+ * and at their limit new rows wait in the table. The node also remembers the keys of up to 1,000,000 receipts that it
+ * has just removed.
+ *
  * @param 'check'|'look'|'push'|'sweep'|'receipts'|'forget' $call
  * @param array<string, mixed> $arguments
  * @param float $timeout seconds; after that, a node that is silent counts as away, with code 2 or 5

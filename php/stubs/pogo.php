@@ -255,6 +255,8 @@ function pogo_queue_purge_failed(string $queue): string {}
  *   push. If nothing is ready it returns `null` at once, and it also does if another worker gets the job first.
  * - A job that waits for a limit or a hold is not ready in this sense. A wait gets it as soon as it may start.
  * - If a script takes one job after another from a backlog in one queue, each settle also reserves its next job.
+ *   That needs a single node, 16 waiting jobs, and a queue without limits or groups. The job goes back uncounted after
+ *   40 ms, or if a more urgent one arrives.
  * - During the wait, `pcntl_signal` handlers run if `pcntl_async_signals(true)` is set, and then the wait continues. A
  *   handler that throws ends it, and so does a PHP time limit.
  * - If there is no node, the call retries until `$wait` is over. On the command line it also does so while the node
@@ -309,6 +311,9 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  *
  * A push that is refused does not use up its key. The node checks the options, so without a node the answer is
  * *unavailable* (2).
+ *
+ * Jobs with the same priority and group start in the order in which they became ready. A job that expires fails with
+ * the reason `expired`, even in a paused queue. An attempt that has begun may finish.
  *
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
@@ -386,6 +391,8 @@ function pogo_queue_list(string $queue, string $state, int $limit = 100, string 
 
 /**
  * Deletes a job that waits or has failed. One that runs is asked to stop, and is not tried again.
+ *
+ * A running job is kept among the completed jobs, with `"stopped":true` unless it finished anyway.
  *
  * @return int *accepted* (1), *unavailable* (2) or *queue unknown* (6); *failed* (5) when there is no such job, it is
  *     done, or there is no quorum
@@ -557,6 +564,7 @@ function pogo_websocket_publish_with(
  *   for the node to receive that. Text in PHP's output buffers is not printed yet, and later output goes only to the
  *   log. Nothing is kept if the node lost the attempt, if the attempt still ran when its timed-out job was freed, or if
  *   the worker runs on the command line.
+ * - If jobs print faster than the node can log, it drops lines and says so.
  *
  * **In a pool** the callable gets `{"class":"...","args":{...}}`. It returns `['ok' => true, 'result' => ...]` or
  * `['ok' => false, 'error' => '...']`, as an array or as JSON.

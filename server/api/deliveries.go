@@ -9,10 +9,13 @@ import (
 var (
 	AckDelivery = post[Ack, Acked](deliveryPath+"/ack", Operators|App, ofDelivery(Route{
 		ID: "ackDelivery", Summary: "Say that a job is done",
-		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has " +
-			"settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has " +
-			"neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. " +
-			"From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.",
+		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that " +
+			"has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it " +
+			"has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node " +
+			"answers. From feature level 5 on, an ack also counts after its lease has run out, while the job " +
+			"still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, " +
+			"if its queue has a concurrency or a rate, or if its lease would end before the last one. So it " +
+			"does if either job is over 64 KiB or runs at most once.",
 		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: resultBody,
 		GivesAttached: true,
 	}))

@@ -20,9 +20,10 @@ var (
 	})
 	CountAllJobs = get[CountedJobs](v1+"/jobs/count", Readers, Route{
 		ID: "countAllJobs", Tag: "queues", Summary: "Count the jobs that a search finds",
-		Description: "One request may count only a part. Send its next_cursor as cursor until it is null, and add up " +
-			"the counts. Beside cursor, since and before must be those of the first answer. Without other filters " +
-			"than queue and state, one request is enough.",
+		Description: "One request may count only a part. Send its next_cursor as cursor until it is null, and " +
+			"add up the counts. Beside cursor, since and before must be those of the first answer. Without " +
+			"other filters than queue and state, one request is enough. To change only the jobs that were " +
+			"counted, send the answer's until, since and before with the retry or deletion.",
 		Query:   withSearchFilters(inAnyState, flag("contents", "Also say what the jobs are."), pageCursor),
 		Relayed: true, Problems: []int{400, 404},
 	})

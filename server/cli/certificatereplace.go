@@ -51,7 +51,12 @@ new certificate about a second after it is stored, which may be after the comman
 It exits with 1 if an order or a revocation fails, or the time of --wait is over. The
 request is stored, so the cluster goes on all the same: "pogod certificate ls" shows how
 far it is. Authorities issue only a few certificates a week for one name, so do not
-repeat the command without need.`,
+repeat the command without need.
+
+Revoking begins five seconds after the new certificate is there, and covers up to nine
+earlier ones. A node that is cut off from the others keeps serving the old one.
+Certificates of a former acme_directory are not revoked, so replace them if you go back
+to it.`,
 		Example: `  pogod certificate replace shop.example
   pogod certificate replace --all --revoke`,
 	}

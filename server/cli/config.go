@@ -24,7 +24,12 @@ func configCommand(con *console.Console) *cobra.Command {
 		Short: "Check, show or reload a configuration, or list its keys",
 		Long: `These commands read a configuration as "pogod serve" would. Environment variables
 override the file, and flags override both. Only reload needs a running node. The other
-commands change nothing.`,
+commands change nothing.
+
+Lists, tables and [node] socket have no variable. A relative path in a variable starts
+at the working directory. A misspelt POGOD_ variable is refused. So are durations
+without a unit or in months or years, paths with ~ or $HOME (write ${HOME}), and a
+memory_limit below 2M other than -1.`,
 		Example: `  pogod config check && pogod serve
   pogod config show      every value, and where it comes from
   pogod config docs      every key, with its type, default and bounds`,

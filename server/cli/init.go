@@ -52,6 +52,12 @@ WordPress, MediaWiki and DokuWiki get their recipe, and no worker. What .htacces
 deny becomes rules in the new pogod.toml, and init lists the lines that it leaves out.
 If it cannot convert a denial, it names the line and writes nothing.
 
+A denial that depends on a cookie, the host or certain users cannot be converted.
+Headers, and filters on queries, user agents or referers, are left out. So are complex
+lookaheads and lookbehinds, and the rule may then refuse more than Apache does. pogod
+looks for .htaccess among at most 100,000 files and folders, and 5,000 in one folder. A
+starting node prints at most ten warnings about them, and "pogod doctor" shows more.
+
 With --remote, the node runs no PHP, and remote workers take its jobs over HTTP. init
 writes a pogod.toml with a new token for them, and shows that token once. It refuses a
 directory that has a pogod.toml.

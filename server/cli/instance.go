@@ -40,7 +40,17 @@ DIR is the directory that has all releases of the application. If it has a link
 "current", the node serves that. DIR also gets an empty directory .pogod, which keeps a
 copy of the application from using the machine's node.
 
-NAME has at most 26 lower-case letters, digits and hyphens, and begins with a letter.`,
+NAME has at most 26 lower-case letters, digits and hyphens, and begins with a letter.
+
+Two instances of one user are not protected from each other, and that user's primary
+group can read the configuration. Set variables and a umask with "systemctl edit
+pogod@NAME". An instance refuses the ports 8080 to 8083. "config check", and commands
+that need a stopped node, need --config with the instance's file.
+
+In DIR, calls fail if pogo.socket, POGOD_SOCKET or POGOD_ADMIN names another node, but
+--config, --data and --admin can choose one. A script outside all instances reaches the
+instance of its working directory, or else that of its user pogod-NAME, or else the
+machine's node.`,
 		Example: `  sudo pogod instance add shop /srv/shop --user www-data --start
   sudo pogod instance add staging /srv/staging`,
 		Args: func(cmd *cobra.Command, args []string) error {

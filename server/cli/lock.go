@@ -46,6 +46,8 @@ that took it. A tied lock is freed when the handler of its job has ended.
 HOLDER says whether that page, job or command is still running, or has ended without
 releasing the lock. It is unknown if the holder's node does not answer, for a lock taken
 over HTTP, as by a remote worker, and for a page of a php-fpm process that still runs.
+HOLDER is also unknown for a lock from another container. "ended" is not always a fault:
+a page takes the lock of a unique job, and the job releases it.
 
 Each page says how to get the next one. --json has the owners in full.`,
 		Example: `  pogod lock ls

@@ -30,7 +30,10 @@ again.
 
 In a cluster, reload affects only the node that you ask. With --all it reloads one node
 after the other. It stops at the first node whose new hosts do not start, so the
-remaining nodes keep the code that works. Members that are down are skipped.`,
+remaining nodes keep the code that works. Members that are down are skipped.
+
+About ten minutes after a reload, pages that still run the old code are ended, even
+event streams.`,
 		Example: `  ln -sfn releases/42 current && pogod php reload
   pogod php reload --config /etc/pogod/pogod.toml
   pogod php reload --all

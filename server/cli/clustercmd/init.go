@@ -32,7 +32,10 @@ pretend to be any of its nodes. Protect it like a password.
 A node's certificate is valid for three years, and the node renews it when one is left.
 To replace it yourself, write node.pem and node-key.pem there: issued for this node, signed
 by ca.pem, with an ECDSA, RSA or Ed25519 key. The node loads them within seconds. If they
-are unusable, it keeps the old pair and says why.`,
+are unusable, it keeps the old pair and says why.
+
+The authority's certificate is valid for 20 years, and cannot be renewed or changed. To
+revoke a stolen key, create a new cluster.`,
 		Example: `  pogod cluster init
   pogod cluster init --config /etc/pogod/pogod.toml
   pogod cluster init --data /srv/pogod --json`,

@@ -27,7 +27,9 @@ slots. A day or a time without a zone is in the schedule's time zone, and a day 
 as a whole.
 
 --missed takes only the slots that the schedule missed last, and gives none of them a
-second job. It needs no range. With a range, it gives up the missed slots before it.`,
+second job. It needs no range. With a range, it gives up the missed slots before it.
+
+pogod remembers only the latest series of missed slots, and none with catch_up = "none".`,
 		Example: `  pogod cron backfill report --missed
   pogod cron backfill report --from 2026-03-01 --to 2026-03-08
   pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-01T12:00:00Z`,

@@ -28,7 +28,13 @@ Those that fail, hang or are overdue come first.
 
 With TASK it shows the last runs of one, and the error and output of the last that has
 failed, or else of the newest. --json has those of all runs. TASK is an id, a name, or a
-part of a name or of a command that only one task has.`,
+part of a name or of a command that only one task has.
+
+A cluster watches 10,000 tasks. Further ones run unwatched. A task keeps 10 ended runs,
+always with its last failure, and shows 20 that go on at once. A run keeps the last 4
+KiB of its output, and the first 2 KiB of its error. Names, commands and rules are cut
+at 256 bytes. Whoever may read jobs may read all this. A notice has only the name, which
+may be the command.`,
 		Example: `  pogod cron tasks
   pogod cron tasks invoices:send
   pogod cron tasks --json | jq -r '.tasks[] | select(.failing_since) | .name'`,

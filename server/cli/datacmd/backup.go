@@ -77,7 +77,20 @@ of --copy runs, with the file's path in place of {{file}}, and its name in place
 {{name}}. Only if all has gone well are this node's oldest files deleted, down to --keep.
 
 --dir is a directory of this machine, in which {{data_dir}} stands for the node's data
-directory. Give each schedule its own. Repeat --copy to make several copies.`,
+directory. Give each schedule its own. Repeat --copy to make several copies.
+
+A run with --dir is slow, so that pushes stay quick. If it needs more than an hour,
+raise the schedule's timeout. It fails if the node's disk comes near min_free_bytes. A
+relative --dir begins in the application's directory when a schedule runs it. --keep
+never deletes files that --copy creates, or those of the id that a node had before a
+restore or a loss of data.
+
+Every --copy must succeed. Otherwise the file stays as not-copied-ID.backup until the
+next backup. A pipeline fails with any of its parts only if bash is installed. A failed
+line with {{file}} fails the copy, unless it has && or "|| true", or the command reads
+$?. A command that never opens the file fails if a line has failed or has read the
+standard input, so use "ssh -n". That check is off on ZFS, btrfs and network file
+systems.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'

@@ -62,6 +62,7 @@ within 24 hours, so that you can send the lost signals again.
 
 At its first start, the node removes the schedules that its configuration lacks, before
 any can fire. Their jobs are kept. The other schedules continue where they were.
+If another node adds a removed schedule again, --paused does not apply to it.
 
 restore works on the data directory, so the node must be stopped. For a new cluster,
 restore on its first node, before or after "pogod cluster init". Then join the other

@@ -31,7 +31,12 @@ Reasons form one group if they differ only in numbers, ids, addresses, times, qu
 values or SQL. Statuses and error codes keep them apart. ` + reason.Varies + ` stands for what differs.
 
 To select a group's jobs in failed, retry or purge, pass its KEY to --reason. With
---dry-run, retry and purge show the group's messages, names and queues.`,
+--dry-run, retry and purge show the group's messages, names and queues.
+
+Only the first 512 bytes of a reason's words are compared. The list has the 200 largest
+groups. The log has no line for a job that failed because its node died, for one that
+expired while the cluster was down, or for a schedule's expired run. So count failures
+with the metrics.`,
 		Example: `  pogod queue reasons mail
   pogod queue reasons --all-queues --since reload
   pogod queue reasons mail --before 24h --json | jq '.reasons[0]'`,

@@ -40,7 +40,11 @@ queue becomes full, retry stops, and you can run it again later.
 
 --all-queues takes the failed jobs of all queues. With it, or with --reason, --since,
 --search, --name-contains or --all --from-start, retry on a terminal shows the jobs and
-asks first.`,
+asks first.
+
+A job keeps its first id, the last 100 jobs that it has replaced and their last 20
+attempts, in less than 80 KiB. A retry of a failed job may take the queue beyond
+max_bytes. The payload of a schedule's own run cannot be corrected.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail 1763849472123-57 --payload-file corrected.json
   pogod queue retry orders 1763849472123-58 --from-start

@@ -31,7 +31,10 @@ is at, the innermost first, without arguments. The job is not disturbed. In a cl
 you can ask any node. "pogod queue peek QUEUE --state reserved" lists the jobs that run.
 
 It fails if there is no stack, and says why. Only the processes of a [[worker]], and of
-a schedule with the key worker, have one, and only if pogod has started them.`,
+a schedule with the key worker, have one, and only if pogod has started them.
+
+A stack has at most 64 frames. A job taken with pogo_queue_reserve has one only while
+its script has no other job reserved, and pogod does not get what it prints.`,
 		Example: `  pogod queue stack mail 1763849472123-57
   pogod queue stack mail 1763849472123-57 --json | jq '.frames[0]'`,
 	}

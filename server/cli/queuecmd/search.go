@@ -37,7 +37,15 @@ that it has found so far.
 
 It does not matter whether JSON has escaped the text, but a search in one field is
 exact. Ids and whole tags are looked up, and anything else is read job by job. The runs
-of a schedule with a queue of its own are found only by id or queue.`,
+of a schedule with a queue of its own are found only by id or queue.
+
+A mail of Laravel or Symfony has a tag such as to:ada@example.org for each recipient, up
+to 16 tags in all. An encrypted mail has none. In Laravel, addresses from envelope(),
+build() and routeNotificationForMail() are missed.
+
+A time without a zone is local in a command, and UTC in the API. "reload" is the last
+reload or start of the node that answers. "previous-reload" is the one before, whose
+time is exact only to the second once the node has restarted.`,
 		Example: `  pogod queue search ada@example.org
   pogod queue search 1763849472123-57
   pogod queue search 'order: 1234' --since 2h

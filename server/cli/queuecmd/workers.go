@@ -27,7 +27,14 @@ worker of the cluster that holds a job, or has polled any node within 30 seconds
 "pogod status" shows a node's own workers.
 
 A worker does not poll while it runs a job, so pogod cannot tell whether it still lives.
-If it has vanished, its job waits until the lease ends, or until "pogod queue free".`,
+If it has vanished, its job waits until the lease ends, or until "pogod queue free".
+Until then, pogod does not warn that its queues have no worker.
+
+Processes with the same name count as one worker, with their ten oldest jobs. Idle
+workers may be missing if a node has over about 3,000 (256 KiB), or does not answer
+within 300 ms. Polls are not stored, so after a restart a busy worker shows only its
+job's queue. "pogod status" shows the first 20 workers. Histograms count them all as
+remote/all.`,
 		Example: `  pogod queue workers
   pogod queue workers mail --match pod-7
   pogod queue workers --json | jq .total`,

@@ -39,6 +39,9 @@ of their own queues, and among the ready jobs.
 Percentiles come from histograms: they are usually within a few percent, and at worst
 off by half. Times above 3.5 hours share a bucket.
 
+A point covers 10 seconds in the last hour, 10 minutes in the last day, and an hour in
+the last week.
+
 Each node records the whole cluster by itself, outside the log, in at most 64 MiB. It
 marks its own starts and reloads. It saves the file "history" in its data directory at a
 stop, and every 1 to 15 minutes, depending on its size. A plot has a hole for what the

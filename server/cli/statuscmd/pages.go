@@ -38,7 +38,17 @@ took at most P50, and 95% at most P95. A route with ~ was guessed from the path.
 
 "--since reload" has exactly the pages of the code that each node runs now. Any other time
 is rounded down to a step of the history, which keeps a week. "pogod history --pages"
-plots the pages over time.`,
+plots the pages over time.
+
+Static files, WebSockets, answers of rules and requests to /pogod are not counted. In
+Laravel and Symfony, an exception after a streamed answer has begun is not counted as a
+failure. A page's time includes its wait for a process, and ends at
+fastcgi_finish_request, or when an event stream begins.
+
+The 200 busiest named routes and 50 guessed ones are kept, and the rest count as
+"other". For that choice, a failure counts as ten requests. A guess keeps at most three
+parts of the path. The latest 100 errors are kept, at most 5 of one route. None of this
+is in backups.`,
 		Example: `  pogod pages --since reload
   pogod pages --route '/orders/{order}' --since 24h
   pogod pages --json | jq '.routes[] | select(.failed > 0)'`,
