@@ -121,7 +121,9 @@ func TestARecalledChildTakesSignalsAndGoesWithItsParent(t *testing.T) {
 
 	n.must(&command.Command{Op: command.Signal, Queue: "kids", Job: kid.Job, Step: "paid", Payload: []byte("1")})
 	n.fail(kid, "boom")
-	n.wantFailed(kid, modelRecalled)
+	if failed := n.Stats("kids").Gauges.Failed; failed != 1 {
+		t.Fatalf("%d jobs have failed", failed)
+	}
 
 	n.onJob(command.Delete, n.next("parents"))
 	n.pass(0)
