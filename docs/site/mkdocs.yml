@@ -99,6 +99,7 @@ nav:
       - Promises: docs/reliability.md
       - Codes: docs/codes.md
       - Steps, signals and children: docs/details/steps.md
+      - Steps in Laravel and Symfony: docs/details/framework-steps.md
       - Limits in Laravel and Symfony: docs/details/frameworks.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
