@@ -808,7 +808,7 @@ paths:
       x-roles: [read, operate, admin]
   /api/v1/jobs/count:
     get:
-      description: One request may count only a part. Send its next_cursor as cursor until it is null, and add up the counts. Beside cursor, since and before must be those of the first answer. Without other filters than queue and state, one request is enough.
+      description: One request may count only a part. Send its next_cursor as cursor until it is null, and add up the counts. Beside cursor, since and before must be those of the first answer. Without other filters than queue and state, one request is enough. To change only the jobs that were counted, send the answer's until, since and before with the retry or deletion.
       operationId: countAllJobs
       parameters:
         - description: Only this queue.
@@ -1935,7 +1935,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.
+      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, if its queue has a concurrency or a rate, or if its lease would end before the last one. So it does if either job is over 64 KiB or runs at most once.
       operationId: ackDelivery
       parameters:
         - {$ref: '#/components/parameters/pretty'}
