@@ -156,7 +156,7 @@ func TestAChildWhoseResultDoesNotFitFailsWithItsSteps(t *testing.T) {
 		n := newNursery(t)
 		n.must(n.children(n.parent(command.Options{}), jobsIn("q", 2)...))
 		n.ack(n.next("q"), strings.Repeat("1", queue.MaxChildResults))
-		child := remoteQueue{n.Machine, n.session}.take()
+		child := remoteQueue(n).take()
 		n.must(stepWith(n.Machine, child, "first"))
 
 		n.pass(ackAfter)
