@@ -74,6 +74,23 @@ func TestOneCommandFillsInTheAddress(t *testing.T) {
 	}
 }
 
+func TestTheAddressOfThePHPPackageFollows(t *testing.T) {
+	const page = "vcs @-php\n[package](@-php), `@-php.git`, @.git and @-php."
+	c := newClone(t)
+	first, _ := c.run("scripts/address.sh")
+	c.write("page.md", strings.ReplaceAll(page, "@", first))
+
+	for _, address := range []string{"https://host.example/a/jobs", "https://host.example/a/jobs-php", first} {
+		if said, err := c.run("scripts/address.sh", address+".git"); err != nil {
+			t.Fatal(said, err)
+		}
+
+		if got, _ := c.run("cat", "page.md"); got != strings.ReplaceAll(page, "@", address) {
+			t.Errorf("after %s.git, the page has\n%s", address, got)
+		}
+	}
+}
+
 func TestAWrongAddressChangesNothing(t *testing.T) {
 	c := newClone(t)
 	for _, typed := range []string{"", "pogod", "https://host.example", "https://host.example/a,b", "https://a.example/b\nc"} {

@@ -21,8 +21,9 @@ new=$(sed -E -e 's,^ssh://git@([^:/]+)(:[0-9]+)?/,https://\1/,' -e 's,^git@([^:/
 [[ $# -eq 1 && $new =~ ^https://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9._~-]+)+$ ]] ||
 	die "\"$*\" is no address of a repository. Write it as https://HOST/OWNER/NAME"
 
-# The end of the address counts, so that one which begins with the old one is left alone.
-old="${address//./\\.}([^A-Za-z0-9._~/-]|\.?\s|\.?$)"
+# The end of the address counts, so that one which begins with the old one is left alone. With "-php", it is the
+# address of the Composer package's repository.
+old="${address//./\\.}((-php)?(\.git)?([^A-Za-z0-9._~/-]|\.?\s|\.?$))"
 mapfile -d '' files < <(git grep -lzE "$old")
 [ ${#files[@]} -gt 0 ] || die "git finds no file that names $address. Run this in a clone"
 
