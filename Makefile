@@ -22,6 +22,7 @@ ROLLS       ?= 20
 SUITE       ?= bookworm
 TEST        ?=
 SCREENSHOTS ?=
+ARCHES      ?=
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
@@ -90,7 +91,18 @@ uninstall: ## remove what make install has put there; configuration and data sta
 
 .PHONY: dist
 dist: build ## a Debian package and a tarball for this distribution, the node alone, Composer's archives, in dist/
-	scripts/dist.sh "$(VERSION)" dist
+	scripts/dist.sh "$(VERSION)" dist $(ARCHES)
+
+.PHONY: composer-tree
+composer-tree: ## the Composer package as its own repository has it, in dist/pogod-php
+	rm -rf dist/pogod-php
+	scripts/composer-tree.sh dist/pogod-php
+	echo "Wrote dist/pogod-php" >&2
+
+.PHONY: node-image
+node-image: ARCHES = amd64 arm64
+node-image: dist ## the node alone for amd64 and arm64, in dist/node and as an image in Buildah's store
+	scripts/node-image.sh "$(VERSION)" dist/node
 
 .PHONY: site
 site: ## the manual as a website with search, in dist/site; it opens without a web server
@@ -126,6 +138,16 @@ test-bare: ## make run on a bare system (SUITE=bookworm, trixie; TEST=yes: make 
 .PHONY: test-dist
 test-dist: build ## a page, a worker and a schedule from the files of make dist and make install (needs root)
 	scripts/test-dist.sh "$(VERSION)"
+
+.PHONY: test-composer
+test-composer: build ## publish the Composer package to a local repository, and run a job in both frameworks
+	scripts/test-composer.sh
+
+# This compiles everything for a second architecture, so the release's workflow runs it, and .ci/run does not.
+.PHONY: test-release
+test-release: ARCHES = amd64 arm64
+test-release: dist ## the arm64 node under qemu, and the node's image from a local registry (needs root)
+	scripts/test-release.sh "$(VERSION)" dist/node
 
 .PHONY: test-package
 test-package: ## the package on a bare system with systemd (SUITE=bookworm, trixie; DEB=file: not built; needs root)

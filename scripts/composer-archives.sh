@@ -45,12 +45,10 @@ pack() {
 	printf '%s\n' "$file"
 }
 
-mkdir -p "$work"/pogod/php/{laravel,symfony} "$work/laravel"
-cp -r php/{src,stubs} "$work/pogod/php/"
-cp -r php/laravel/{src,stubs} "$work/pogod/php/laravel/"
-cp -r php/symfony/{src,config} "$work/pogod/php/symfony/"
+scripts/composer-tree.sh "$work/pogod"
 pack pogod .
 
+mkdir "$work/laravel"
 cp -r php/laravel/{src,stubs} "$work/laravel/"
 cp -r php/src "$work/laravel/client" # where Pogod\Laravel\SharedCode looks for it
 pack laravel php/laravel

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Makes the files of a release from what is built in bin/, for the distribution that it runs on:
 #
-#   scripts/dist.sh VERSION DIRECTORY
+#   scripts/dist.sh VERSION DIRECTORY [ARCH...]
 #
 #   pogod_VERSION-1~debian12_amd64.deb     the package
 #   pogod-VERSION-debian12-amd64.tar.gz    the same files, for /usr/local
-#   node/                                  the node alone: one static program, for any Linux
+#   node/                                  the node alone: one static program, for any Linux; for each ARCH, or this machine
 #   composer/                              the PHP packages
 #   SHA256SUMS
 #
@@ -74,18 +74,27 @@ make_tarball() {
 	pack "$name" "$work/out"
 }
 
-# The node has a directory of its own, so that the pattern pogod-*.tar.gz finds one file.
+# make_node ARCH: the node has a directory of its own, so that the pattern pogod-*.tar.gz finds one file.
 make_node() {
-	local name=pogod-node-$version-linux-$ARCH
-	install -D --strip -t "$work/$name" bin/pogod
+	local name=pogod-node-$version-linux-$1
+	if [ "$1" = "$ARCH" ]; then
+		install -D --strip -t "$work/$name" bin/pogod
+	else
+		"$here/env.sh" env CGO_ENABLED=0 GOARCH="$1" \
+			go build -buildvcs=false -ldflags "-s -X main.version=$version" -o "$work/$name/pogod" .
+	fi
 	install -m 644 -t "$work/$name" LICENSE bin/share/third-party-licenses
 	"$here/manual.sh" "$work/$name"
-	mkdir "$work/out/node"
+	mkdir -p "$work/out/node"
 	pack "$name" "$work/out/node"
 }
 
-[ $# -eq 2 ] || die "usage: scripts/dist.sh VERSION DIRECTORY"
+[ $# -ge 2 ] || die "usage: scripts/dist.sh VERSION DIRECTORY [ARCH...]"
 version=${1#v} out=$2
+shift 2
+for arch; do
+	[[ $arch =~ ^(amd64|arm64)$ ]] || die "the node is made for amd64 and arm64, not for \"$arch\""
+done
 [[ $version =~ ^[0-9][0-9A-Za-z.+~-]*$ ]] || die "\"$1\" is no version of a package: write it as 1.2.0 or 1.2.0-rc1"
 command -v dpkg >/dev/null || die "a package is made on Debian or Ubuntu. Here, use make install"
 describe
@@ -97,7 +106,9 @@ trap 'rm -rf "$work"' EXIT
 ( # steps have a trap of their own
 	begin "package" make_package
 	begin "tarball" make_tarball
-	begin "the node alone" make_node
+	for arch in "${@:-$ARCH}"; do
+		begin "the node alone for $arch" make_node "$arch"
+	done
 	finish
 )
 cp -R "$work/deb/usr/share/pogod/composer" "$work/out"

@@ -6,7 +6,7 @@ cd "$here/.."
 
 "$here/linters.sh"
 shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
-	packaging/testdata/*.sh packaging/container/pogod-health examples/remote/*.sh
+	packaging/testdata/*.sh packaging/container/pogod-health packaging/node-image/pogod examples/remote/*.sh
 actionlint=$("$here/tool.sh" actionlint)
 "$actionlint" .github/workflows/*.yml
 "$here/lint-php.sh"

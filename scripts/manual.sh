@@ -13,7 +13,7 @@ address=$(scripts/address.sh)
 
 files() {
 	printf '%s\n' README.md SECURITY.md CONTRIBUTING.md
-	find docs -type f \( -name '*.md' -o -name '*.png' -o -name openapi.yaml \)
+	find docs -type f \( -name '*.md' -o -name '*.png' -o -name '*.svg' -o -name openapi.yaml \)
 }
 
 # links PAGE prints the files that a page links to, as it writes them.

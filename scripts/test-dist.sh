@@ -14,6 +14,8 @@ cd "$here/.."
 . "$here/apt.sh"
 # shellcheck source=packaging/testdata/shop.sh
 . packaging/testdata/shop.sh
+# shellcheck source=packaging/testdata/remote.sh
+. packaging/testdata/remote.sh
 
 as_nobody=(setpriv --reuid nobody --regid nogroup --clear-groups env -i PATH=/usr/bin:/bin)
 
@@ -45,19 +47,14 @@ serve() {
 	wait "$node" || fail "the node has not stopped cleanly"
 }
 
-# post PATH JSON prints the answer of the node's API.
-post() {
-	curl --silent --show-error --fail --noproxy '*' --oauth2-bearer "$token" --json "$2" "$url/api/v1/$1"
-}
-
-# serve_alone PROGRAM is a first process too.
+# serve_alone PROGRAM [EMULATOR] is a first process too.
 serve_alone() {
-	local pogod=(chroot --userspec 65534:65534 /run /pogod) node said url token offer delivery
+	local pogod=(chroot --userspec 65534:65534 /run ${2:+"/${2##*/}"} /pogod) node said url token
 	unset "${!POGOD_@}"
 	mount -t tmpfs -o mode=755,uid=65534 tmpfs /run
 	mount --mkdir -t proc proc /run/proc
 	ip link set lo up
-	cp "$1" /run
+	cp "$@" /run
 
 	said=$("${pogod[@]}" init --remote)
 	url=$(sed -n 's/^ *POGOD_URL=//p' <<<"$said")
@@ -66,9 +63,7 @@ serve_alone() {
 	node=$!
 	wait_for "the push" post queues/default/jobs '{"payload":"alone"}'
 
-	offer=$(post offers '{"worker":"w","queues":["default"],"wait":20}' | jq -er .offer.id)
-	delivery=$(post "queues/default/offers/$offer/accept" '{"worker":"w"}' | jq -er 'select(.payload == "alone").id')
-	post "queues/default/deliveries/$delivery/ack" '{}'
+	run_job alone
 	"${pogod[@]}" status --json | jq -e '.queues[] | select(.queue == "default").acked == 1' ||
 		fail "the job of the remote worker is not done"
 

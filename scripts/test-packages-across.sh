@@ -25,7 +25,7 @@ symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 run() {
 	local dir pid status=0
 	dir=$(mktemp -d -p "$work")
-	cp -a "$1"/{php,docs,server,composer.json,LICENSE} scripts "$2/bin" "$dir"
+	cp -a "$1"/{php,docs,server,composer.json,LICENSE} scripts packaging "$2/bin" "$dir"
 	cp "$1"/scripts/test-{laravel,symfony}.sh "$dir/scripts"
 
 	SYMFONY_SUITES=forky WORKERS=local "$dir/scripts/test-symfony.sh" --filter "$symfony" \

@@ -1,18 +1,40 @@
 # For a tag such as v0.5.0: runs the tests, builds all files of a release, and attaches them to a draft.
+# When the draft is published: publishes the Composer package, and the image of the node alone. Both can be run again.
 name: Release
 
 on:
   push:
     tags: ["v[0-9]*"]
+  release:
+    types: [published]
 
 permissions:
   contents: read
 
 jobs:
   test:
+    if: github.event_name == 'push'
     uses: ./.github/workflows/ci.yml
 
+  test-release:
+    if: github.event_name == 'push'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: debian:12
+      options: --privileged --init # the test makes namespaces, and runs containers
+    steps:
+      - name: Install git and make
+        run: apt-get update && apt-get install --yes --no-install-recommends git make ca-certificates
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Take the checkout over from the runner's user
+        run: chown -R root:root .
+      - run: make test-release VERSION="${GITHUB_REF_NAME#v}"
+
   packages:
+    if: github.event_name == 'push'
     strategy:
       matrix:
         system: ["debian:12", "debian:13", "ubuntu:24.04"]
@@ -29,11 +51,12 @@ jobs:
       - name: Build the package and the tarball
         env:
           DEBEMAIL: ${{ vars.DEBEMAIL }}
+          ARCHES: ${{ matrix.system == 'debian:12' && 'amd64 arm64' || '' }}
         run: |
           make dist VERSION="${GITHUB_REF_NAME#v}"
           mkdir release
           mv dist/*.deb dist/*.tar.gz release
-      - name: Add the static program, the PHP packages and the site, which suit every system
+      - name: Add the static programs, the PHP packages and the site, which suit every system
         if: matrix.system == 'debian:12'
         run: |
           mv dist/node/* dist/composer/* release
@@ -48,6 +71,7 @@ jobs:
           if-no-files-found: error
 
   image:
+    if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
@@ -67,7 +91,7 @@ jobs:
           if-no-files-found: error
 
   draft:
-    needs: [test, packages, image]
+    needs: [test, test-release, packages, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -86,3 +110,50 @@ jobs:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
           PRERELEASE: ${{ contains(github.ref_name, '-') }}
+
+  publish-php:
+    if: github.event_name == 'release' && startsWith(github.ref_name, 'v')
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Commit and tag the Composer package in its own repository
+        env:
+          GH_TOKEN: ${{ secrets.PHP_REPOSITORY_TOKEN }}
+          DEBEMAIL: ${{ vars.DEBEMAIL }}
+        run: |
+          : "${GH_TOKEN:?set the secret PHP_REPOSITORY_TOKEN to a token that may push to $GITHUB_REPOSITORY-php}"
+          gh auth setup-git
+          scripts/composer-publish.sh "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY-php"
+
+  publish-image:
+    if: github.event_name == 'release' && startsWith(github.ref_name, 'v')
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:12
+      options: --privileged # for Buildah
+    permissions:
+      contents: read
+      packages: write
+    env:
+      REGISTRY: ${{ vars.REGISTRY }}
+      STORAGE_DRIVER: vfs # an overlay cannot lie on that of the job's container
+    steps:
+      - name: Check that the registry is named
+        run: |
+          : "${REGISTRY:?set this variable of the repository to the host of its container registry}"
+      - name: Install gh and Buildah
+        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git gh buildah
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Build the image from the released programs, and push it
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release download "$GITHUB_REF_NAME" --dir release --pattern 'pogod-node-*' --pattern SHA256SUMS
+          env -C release sha256sum --check --ignore-missing SHA256SUMS
+          printf %s "$GH_TOKEN" | buildah login --username "$GITHUB_ACTOR" --password-stdin "$REGISTRY"
+          scripts/node-image.sh "$GITHUB_REF_NAME" release "$REGISTRY/$GITHUB_REPOSITORY-node"

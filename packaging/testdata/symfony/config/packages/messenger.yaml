@@ -1,0 +1,6 @@
+framework:
+    messenger:
+        transports:
+            async: 'pogod://default'
+        routing:
+            stdClass: async
