@@ -21,7 +21,7 @@ resolve() { git rev-parse --verify --quiet "$1" || true; }
 [ $# -eq 2 ] || die "usage: scripts/composer-publish.sh VERSION URL"
 tag=v${1#v} url=$2
 [[ $tag =~ ^v[0-9]+\.[0-9]+(\.[0-9]+)?(-(alpha|beta|rc)\.?[0-9]*)?$ ]] ||
-	die "Composer would ignore the tag $tag. Write the version as 1.2.0 or 1.2.0-rc1"
+	die "$tag is no tag for Composer's package. Write the version as 1.2.0 or 1.2.0-rc1"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -95,7 +95,7 @@ shift 2
 for arch; do
 	[[ $arch =~ ^(amd64|arm64)$ ]] || die "the node is made for amd64 and arm64, not for \"$arch\""
 done
-[[ $version =~ ^[0-9][0-9A-Za-z.+~-]*$ ]] || die "\"$1\" is no version of a package: write it as 1.2.0 or 1.2.0-rc1"
+[[ $version =~ ^[0-9][0-9A-Za-z.+~-]*$ ]] || die "\"$version\" is no version: write it as 1.2.0 or 1.2.0-rc1"
 command -v dpkg >/dev/null || die "a package is made on Debian or Ubuntu. Here, use make install"
 describe
 nfpm=$("$here/tool.sh" nfpm)

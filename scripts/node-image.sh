@@ -24,9 +24,10 @@ unpack() {
 	tar --extract --file "$(archive "$1")" --directory "$dir/node" --strip-components 1
 
 	(cd "$dir" && apt_of_all download --quiet {busybox-static,tini}:"$1" ca-certificates)
+	echo "These are Debian's packages, unchanged. Debian's archive of snapshots has their sources." >"$dir/debian-packages"
 	for deb in "$dir"/*.deb; do
 		dpkg-deb --extract "$deb" "$dir"
-		dpkg-deb --show "$deb" >>"$dir/debian-packages"
+		dpkg-deb --field "$deb" Package Version Source Built-Using >>"$dir/debian-packages"
 	done
 }
 
@@ -52,6 +53,7 @@ lay_out() (
 	install -D -m 644 -t root/etc/pogod "$work/pogod.toml"
 	install -D -m 644 -t root/usr/share/doc/pogod node/{LICENSE,third-party-licenses} debian-packages
 	cp --parents usr/share/doc/*/copyright root
+	cp --parents /usr/share/common-licenses/{GPL-2,LGPL-2.1,MPL-2.0} /usr/share/doc/libc6/copyright root
 
 	install -D usr/bin/tini-static root/bin/tini
 	install usr/bin/busybox root/bin

@@ -38,7 +38,7 @@ check_publishing() {
 	refs=$(published show-ref)
 	publish 0.10.0
 	refused 0.7.0 "with other files"
-	refused nightly "would ignore"
+	refused nightly "is no tag"
 	[ "$(published show-ref)" = "$refs" ] || fail "a repeated or refused run has changed the repository"
 }
 

@@ -1,5 +1,6 @@
 # For a tag such as v0.5.0: runs the tests, builds all files of a release, and attaches them to a draft.
-# When the draft is published: publishes the Composer package, and the image of the node alone. Both can be run again.
+# When the draft is published: publishes the Composer package, and the image of the node alone. Both can be run again,
+# which gives the image that day's BusyBox and certificates.
 name: Release
 
 on:
@@ -15,6 +16,24 @@ jobs:
   test:
     if: github.event_name == 'push'
     uses: ./.github/workflows/ci.yml
+
+  # What would stop the publishing must show before the release is public.
+  settings:
+    if: github.event_name == 'push'
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Check the tag, the registry and the token
+        env:
+          REGISTRY: ${{ vars.REGISTRY }}
+          TOKEN: ${{ secrets.PHP_REPOSITORY_TOKEN != '' || '' }}
+        run: |
+          : "${REGISTRY:?set this variable of the repository to the host of its container registry}"
+          : "${TOKEN:?set the secret PHP_REPOSITORY_TOKEN to a token that may push to $GITHUB_REPOSITORY-php}"
+          git init --bare "$RUNNER_TEMP/trial"
+          scripts/composer-publish.sh "$GITHUB_REF_NAME" "$RUNNER_TEMP/trial"
 
   test-release:
     if: github.event_name == 'push'
@@ -91,7 +110,7 @@ jobs:
           if-no-files-found: error
 
   draft:
-    needs: [test, test-release, packages, image]
+    needs: [settings, test, test-release, packages, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -112,18 +131,22 @@ jobs:
           PRERELEASE: ${{ contains(github.ref_name, '-') }}
 
   publish-php:
+    concurrency: publish-php
     if: github.event_name == 'release' && startsWith(github.ref_name, 'v')
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - name: Check that the release comes from a tested draft
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: gh release download "$GITHUB_REF_NAME" --dir "$RUNNER_TEMP" --pattern SHA256SUMS
       - name: Commit and tag the Composer package in its own repository
         env:
           GH_TOKEN: ${{ secrets.PHP_REPOSITORY_TOKEN }}
           DEBEMAIL: ${{ vars.DEBEMAIL }}
         run: |
-          : "${GH_TOKEN:?set the secret PHP_REPOSITORY_TOKEN to a token that may push to $GITHUB_REPOSITORY-php}"
           gh auth setup-git
           scripts/composer-publish.sh "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY-php"
 
@@ -140,9 +163,6 @@ jobs:
       REGISTRY: ${{ vars.REGISTRY }}
       STORAGE_DRIVER: vfs # an overlay cannot lie on that of the job's container
     steps:
-      - name: Check that the registry is named
-        run: |
-          : "${REGISTRY:?set this variable of the repository to the host of its container registry}"
       - name: Install gh and Buildah
         run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git gh buildah
       - uses: actions/checkout@v6

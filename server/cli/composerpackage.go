@@ -15,7 +15,7 @@ import (
 )
 
 // gitAddress is written by scripts/address.sh.
-const gitAddress = "https://git.example/pogod   # a placeholder: use the address where you found pogod"
+const gitAddress = "https://git.example/pogod-php   # a placeholder: use the real address"
 
 const (
 	addArchive     = `composer config repositories.pogod "$(pogod composer-package)"`
