@@ -52,7 +52,7 @@ nav:
       - Reaching a node: docs/php-client.md
       - Coming from Pogo: docs/from-pogo.md
       - Other languages: docs/other-languages.md
-  - In every track:
+  - Features:
       - Options of a job: docs/queue.md
       - Steps: docs/steps.md
       - Progress and results: docs/progress.md
