@@ -8,7 +8,9 @@ info:
     - `[node] socket`, where everybody has the role app.
     - `[admin] listen`, where a token or a session gives the role. `pogod admin token` makes a token.
 
-    An application may ask for one of its users, with the headers `Pogod-Role` (read or operate) and
+    ## Roles
+
+    An application may act on behalf of one of its users, with the headers `Pogod-Role` (read or operate) and
     `Pogod-User` (percent-encoded UTF-8, cut after 128 bytes). The request then has exactly that role, and
     cannot reload, sign in or make links. This needs one of the sockets, or a token with at least that role.
 
@@ -17,23 +19,32 @@ info:
     The role app may send no filter: only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
     It may name a lock or a key, and list locks by `prefix`.
 
+    ## Requests
+
     POST and DELETE need `Content-Type: application/json`. Without a body they may leave it out, if they have
     a token, and neither `Origin` nor `Sec-Fetch-Site`. On loopback and on the
-    sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
-    its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
+    sockets, `Host` must be localhost or a loopback address. If the address asks for a token, `Host` may also be a
+    proxy's name, for the dashboard's files and for requests with a token or a session.
+    HEAD works like GET. A body may have 4 KiB,
     that for a lock or a sweep 16 KiB, that for a value just over 6 MiB, and that of pushes or an event 24 MiB.
-    A poll may have 64 KiB, an ack or a postponement 1 MiB, and a release, a failure or a step 24 MiB.
+    A poll may have 64 KiB, a postponement, a report or a wait 1 MiB, and an ack 4 MiB.
+    A release, a failure, a step or its children may have 24 MiB.
     Later versions may add members to any answer.
     `?pretty` indents a JSON answer. At `[admin] listen`, one of 12 KiB or more is compressed if the client
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
     `Origin`, if it has one, must be its `Host` or this machine.
 
+    ## Repeating a call
+
     A push, a signal, and a change of one lock or one value can be repeated, and take effect once. Give each
     such call the header `Pogod-Call: CLIENT NUMBER`. CLIENT has 32 random hexadecimal digits. A client makes one call
     at a time, and NUMBER grows with each, from 1 on. After an unknown outcome, send the same body to any node, with
     `/api/v1/repeat/` in place of `/api/v1/`. Add a blank and the milliseconds since the first try to the header.
-    The repeat gets the first try's answer, or makes the change if that has not. It gets 409 with the outcome
+    If the first try took effect, the repeat gets its answer. Otherwise it makes the change.
+    It gets 409 with the outcome
     `unknown` below feature level 5, and if the cluster may have dropped that answer.
+
+    ## Attached payloads
 
     Payloads may follow the JSON as they are, with the type `application/json; payloads=attached`. Each is the
     byte 0x1E, its length in bytes as decimal digits, a line feed, and its bytes. It takes the place of the next
@@ -41,6 +52,8 @@ info:
     A node of 0.5 refuses it with 400 or 413, and does nothing. A delivery, a job and a list of jobs have that form
     (`x-gives-attached`) if `Accept` names the type, and their payloads have 8 KiB or more together. Such an answer
     is neither indented nor compressed.
+
+    ## Reads, locks and values
 
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
@@ -50,6 +63,8 @@ info:
     met" (7).
     A name or a key has 1 to 1,024 bytes of UTF-8, an owner 1 to 256, and a value up to 1 MiB. A change takes
     no parameter but `pretty`.
+
+    ## Connections and logs
 
     At `[admin] listen`, TLS is 1.2 or later. At most 512 connections without a valid token stay open,
     and they cannot block those with one: another closes the oldest from the address that has the most.
