@@ -82,7 +82,8 @@ func (d *difference) begin() {
 			doc, err := n.Document(d.c.T.Context(), "")
 			return hasBegunRepair(n) || err == nil && doc.Raft.Committed >= entry
 		})
-		return !hasBegunRepair(n) && !fileHas(dataFileOf(n), d.word(i))
+		// A read of the data file could miss the word, because each commit moves its page.
+		return !hasBegunRepair(n) && !fileHas(filepath.Join(n.Home, "stored"), d.word(i))
 	})
 }
 

@@ -69,5 +69,8 @@ func (f *FSM) storeOddity(tx *storage.Tx, l *raft.Log) error {
 	if o == nil || o.entry <= f.applied.index || o.entry > l.Index {
 		return nil
 	}
+	if err := os.WriteFile(filepath.Join(repairDir, "stored"), []byte(o.value), 0o600); err != nil {
+		return err
+	}
 	return tx.Put(metaBucket, keyOddity, []byte(o.value))
 }
