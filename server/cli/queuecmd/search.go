@@ -39,7 +39,7 @@ It does not matter whether JSON has escaped the text, but a search in one field 
 exact. Ids and whole tags are looked up, and anything else is read job by job. The runs
 of a schedule with a queue of its own are found only by id or queue.
 
-A mail of Laravel or Symfony has a tag such as to:ada@example.org for each recipient, up
+A mail of Laravel or Symfony has the tag to:ADDRESS for each recipient, up
 to 16 tags in all. An encrypted mail has none. In Laravel, addresses from envelope(),
 build() and routeNotificationForMail() are missed.
 
