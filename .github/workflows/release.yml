@@ -17,7 +17,7 @@ jobs:
     if: github.event_name == 'push'
     uses: ./.github/workflows/ci.yml
 
-  # What would stop the publishing must show before the release is public.
+  # A wrong tag or a missing setting must show before the release is public.
   settings:
     if: github.event_name == 'push'
     runs-on: ubuntu-24.04
