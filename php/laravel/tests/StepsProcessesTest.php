@@ -99,7 +99,7 @@ final class StepsProcessesTest extends StepsTestCase
         dispatch(new Journey($handler, tries: 2));
         dispatch(new Journey($handler, tries: 1));
         $this->project->await('one has failed', fn () => Queue::size('mourners'));
-        $this->project->await('one is done', fn () => Queue::size('children-2'));
+        $this->project->await('one is done', fn () => Queue::size('children-2') && !Queue::size());
 
         // The lock stays with a child that was pushed, and with no other.
         $this->assertSame(0, Queue::size('children-1'));
