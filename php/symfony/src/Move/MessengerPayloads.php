@@ -35,6 +35,7 @@ final class MessengerPayloads implements Payloads
     {
         $payload = Payload::read($listed['payload']);
         $reason = match (true) {
+            isset($payload->resumes[2]) => 'it is a child, whose parent needs it in pogod',
             $payload->resumes !== null || $payload->handled !== [] => 'it has steps, which only pogod can run',
             $payload->copy !== null => 'it was retried in pogod, and has a copy in the failure transport',
             !preg_match('/^[^\0]*+$/uD', $payload->encoded['body']) => 'its body is no text',
