@@ -167,7 +167,8 @@ func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Ch
 func (fan *fanOut) keepBirthsOf(children map[string]*Child) {
 	kept := fan.births[:0]
 	for _, b := range fan.births {
-		if b.child = children[b.key]; b.child != nil {
+		b.child = children[b.key]
+		if b.child != nil {
 			kept = append(kept, b)
 		}
 	}
@@ -176,7 +177,8 @@ func (fan *fanOut) keepBirthsOf(children map[string]*Child) {
 
 // begin pushes the children that have passed check, and stores them with their family and its step.
 func (fan *fanOut) begin(old *Step) error {
-	j, f, fs := fan.parent, fan.family, fan.steps.families()
+	j, f := fan.parent, fan.family
+	fs := fan.steps.families()
 	f.Parent = j.ID
 	f.above = j.child.family
 	if old == nil || f.group != "" { // otherwise an earlier child may be in that group
