@@ -11,6 +11,7 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/storage"
 )
 
@@ -133,7 +134,7 @@ func (w *world) restart() {
 // fired once or missed, never both, and where each is caught up with none is missed.
 func TestEachSlotIsFiredOnceOrMissed(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(40) {
+	for seed := range testseed.Series(40) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		w := newWorld(t)
 		all := map[string]cron.Definition{}

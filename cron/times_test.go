@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/cron"
+	"pogod/internal/testseed"
 )
 
 // pass lets time go on under a leader.
@@ -39,7 +40,7 @@ func TestTimeThatIsSetBack(t *testing.T) {
 
 func TestNoSlotTwiceHoweverTimeIsSet(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(20) {
+	for seed := range testseed.Series(20) {
 		random, w := rand.New(rand.NewPCG(seed, 2)), newWorld(t)
 		d := cron.Definition{Every: time.Minute, Queue: "q", Payload: cron.Slot, Window: 3 * time.Minute}
 		d.CatchUp = cron.CatchUp(seed % 3)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 )
 
 // item is a lock or a value of the naive model, which counts its time down instead of knowing a clock.
@@ -134,7 +135,7 @@ func randomCommand(r *rand.Rand, lastFence uint64) command.Command {
 // Two replicas get the same entries, and only one is restarted now and then.
 func TestTheStateAgreesWithANaiveModel(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(12) {
+	for seed := range testseed.Series(12) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		m := &model{locks: map[string]*item{}, values: map[string]*item{}}
 		both, session := []*replica{newReplica(t), newReplica(t)}, uint64(1)

@@ -3,10 +3,11 @@
 package phpext
 
 import (
-	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
+
+	"pogod/internal/testseed"
 )
 
 // raceRounds is how many interrupts come at the moment of settling.
@@ -21,7 +22,7 @@ func TestInterruptAtSettling(t *testing.T) {
 	spread := int64(150 * time.Microsecond)
 	n.mu.Lock()
 	n.beforeAck = func(n *node, lease uint64) func() {
-		offset := time.Duration(rand.Int64N(2*spread) - spread)
+		offset := time.Duration(testseed.N(2*spread) - spread)
 		sent := make(chan struct{})
 		go func() { // ended by itself, after the offset at the latest
 			spin(offset)

@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/internal/testseed"
 	"pogod/queue"
 	"pogod/queue/queuetest"
 )
@@ -131,7 +132,7 @@ func TestReplicasAgree(t *testing.T) {
 	if testing.Short() {
 		seeds = 2
 	}
-	for seed := range seeds {
+	for seed := range testseed.Series(seeds) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
@@ -143,13 +144,13 @@ func TestReplicasAgree(t *testing.T) {
 			}
 			// The leader of this log commits once, at the end.
 			first := replica("first")
-			log, answers := generate(first, rand.New(rand.NewPCG(uint64(seed), 1)), 3000)
+			log, answers := generate(first, rand.New(rand.NewPCG(seed, 1)), 3000)
 			first.Commit()
 			first.Check()
 			first.Close()
 			want := dump(t, first.Path)
 
-			r := rand.New(rand.NewPCG(uint64(seed), 2))
+			r := rand.New(rand.NewPCG(seed, 2))
 			second, third := replica("second"), replica("third")
 			replay(t, second, log, answers, func() string { return pick(r, 100, "commit", 400, "restart") })
 			replay(t, third, log, answers, func() string { return pick(r, 60, "commit", 600, "crash") })

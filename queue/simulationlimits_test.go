@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/queue"
 	"pogod/queue/queuetest"
 )
@@ -34,7 +35,7 @@ func TestLimitsKeepTheirPromises(t *testing.T) {
 			t.Parallel()
 			a := &audit{
 				Machine: queuetest.NewMachine(t, filepath.Join(t.TempDir(), "first")), limits: limits,
-				random: rand.New(rand.NewPCG(uint64(seed), 3)),
+				random: rand.New(rand.NewPCG(testseed.Or(0)+uint64(seed), 3)),
 				starts: map[string][]int64{}, lines: map[string][]command.JobID{},
 			}
 			a.run(3000)

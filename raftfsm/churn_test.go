@@ -12,6 +12,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/internal/heapuse"
+	"pogod/internal/testseed"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -35,7 +36,7 @@ const (
 )
 
 func newChurn(t *testing.T) *churn {
-	c := &churn{replica: newReplica(t, "churning"), random: rand.New(rand.NewPCG(1, 2))}
+	c := &churn{replica: newReplica(t, "churning"), random: testseed.Rand(2)}
 	t.Cleanup(c.close)
 	c.time = firstTime
 

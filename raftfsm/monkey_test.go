@@ -3,20 +3,20 @@ package raftfsm_test
 import (
 	"errors"
 	"math"
-	"math/rand/v2"
 	"path/filepath"
 	"testing"
 	"time"
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/queue"
 )
 
 // FuzzExtremes gives the state machine extreme names and times, which the generator never makes. None stops it, and a
 // node that was started again meanwhile has the same state. Each 4 bytes are one command.
 func FuzzExtremes(f *testing.F) {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testseed.Rand(2)
 	for range 40 {
 		p := make([]byte, 1000)
 		for i := range p {

@@ -4,12 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"pogod/internal/testseed"
 )
 
 func must(t *testing.T, err error) {
@@ -67,7 +68,7 @@ func TestReadersDoNotSeeWhereAValueIs(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "f")
 	s, want := open1(t, path), map[string]string{}
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testseed.Rand(2)
 	sizes := []int{0, 10, 2000, largeValue, largeValue + 1, 5 * largeValue}
 
 	for round := range 40 {

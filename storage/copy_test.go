@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"testing"
+
+	"pogod/internal/testseed"
 )
 
 // A copy is the file of one commit, whatever is written meanwhile, however its bytes
@@ -49,7 +50,7 @@ func TestCopyIsOneCommit(t *testing.T) {
 		t.Fatal(err)
 	}
 	for p := sent.Bytes(); len(p) > 0; {
-		n := min(len(p), 1+rand.IntN(9000)/(1+rand.IntN(3000)))
+		n := min(len(p), 1+testseed.N(9000)/(1+testseed.N(3000)))
 		if _, err := in.Write(p[:n]); err != nil {
 			t.Fatal(err)
 		}

@@ -4,7 +4,6 @@ package faults_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 )
 
 // aheadLateBy is how much work_ahead may delay a job, or a pause.
@@ -51,7 +51,7 @@ func measureBehindLongJob(n *harness.Node, record string, processes int) {
 	var is harness.QueueStatus
 	for range harness.EnvInt(t, "POGOD_LONG_JOBS", 3) {
 		n.Done("pause", measured)
-		pushMeasured(n, 500+rand.N(100), "short 1", noGroup)
+		pushMeasured(n, 500+testseed.N(100), "short 1", noGroup)
 		k.MustPush(measured, "long 10000")
 		pushMeasured(n, 20, "short 1", noGroup)
 		n.Done("resume", measured)
@@ -97,7 +97,7 @@ func measurePauses(c *harness.Cluster, record string) {
 		k := n.Caller(link.RolePHP, "")
 		pushMeasured(n, 2000, "short 1", noGroup)
 		n.Done("resume", measured)
-		harness.Pause(t.Context(), 150*time.Millisecond+rand.N(50*time.Millisecond))
+		harness.Pause(t.Context(), 150*time.Millisecond+testseed.N(50*time.Millisecond))
 
 		called := wallClock()
 		if code, body := k.Call(link.Request(nil, link.Pause).String(measured)); code != 1 {

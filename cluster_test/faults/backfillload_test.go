@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"net/http"
 	"net/url"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/server/api"
 )
 
@@ -140,14 +140,14 @@ func (b *backfiller) consume(ctx context.Context, n *harness.Node) {
 
 func (b *backfiller) noteJob(d stepDelivery) { b.judge.delivered(d.Job.String(), d.payload) }
 
-func (b *backfiller) anyNode() *harness.Node { return b.nodes[rand.IntN(len(b.nodes))] }
+func (b *backfiller) anyNode() *harness.Node { return b.nodes[testseed.N(len(b.nodes))] }
 
 // operate lets slots be missed, and then back-fills them a few at a time, so that its calls meet many faults.
 func (b *backfiller) operate(ctx context.Context) {
 	for ctx.Err() == nil {
-		b.missSlots(ctx, 2+rand.IntN(mostMissed-1))
+		b.missSlots(ctx, 2+testseed.N(mostMissed-1))
 		for harness.Pause(ctx, backfillPace) && b.fillMissed() {
-			b.fillRange(1 + rand.IntN(2))
+			b.fillRange(1 + testseed.N(2))
 		}
 	}
 }
@@ -193,7 +193,7 @@ func (b *backfiller) fillMissed() (goesOn bool) {
 	if len(slots) == 0 {
 		return false
 	}
-	slots = slots[:min(len(slots), 1+rand.IntN(2))]
+	slots = slots[:min(len(slots), 1+testseed.N(2))]
 
 	var beside sync.WaitGroup
 	beside.Go(func() { b.postMissed(b.anyNode(), slots) }) // ended by its answer

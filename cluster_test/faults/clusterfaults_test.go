@@ -43,13 +43,7 @@ const longRun = 5 * time.Minute
 //
 // A long run fails unless each of its kinds has struck, and so does a run with named kinds. Those that the plan has not
 // reached come after it.
-func TestClusterFaults(t *testing.T) {
-	seed := uint64(1)
-	if os.Getenv("POGOD_SEED") != "" {
-		seed = harness.NewSeed(t)
-	}
-	runFaults(t, seed, os.Getenv("POGOD_FAULTS"))
-}
+func TestClusterFaults(t *testing.T) { runFaults(t, harness.NewSeed(t), os.Getenv("POGOD_FAULTS")) }
 
 // TestFaultsOfAllKinds is TestClusterFaults with POGOD_FAULTS=all. Its short plan has a kill, partitions, and faults of
 // disks and clocks.

@@ -11,6 +11,7 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/queue"
 )
 
@@ -100,7 +101,7 @@ func (a *familyAttempt) goesOnAfter(call string, answer stepAnswer) bool {
 }
 
 func (a *familyAttempt) survive() bool {
-	survives := rand.IntN(20) > 0
+	survives := testseed.N(20) > 0
 	if !survives {
 		a.calls.abandon()
 	}

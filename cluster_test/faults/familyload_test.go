@@ -15,6 +15,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/queue"
 )
 
@@ -153,7 +154,7 @@ func (l *familyLoad) retryOn(n *harness.Node) {
 	k := l.caller(n)
 	defer k.close()
 
-	for harness.Pause(l.ctx, rand.N(3*time.Second)) {
+	for harness.Pause(l.ctx, testseed.N(3*time.Second)) {
 		for _, name := range l.queues {
 			for _, job := range k.ask(listing(name, queue.IsFailed)).Jobs {
 				isRoot := !strings.Contains(job.Payload, `"Root"`)

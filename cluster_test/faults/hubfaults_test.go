@@ -21,7 +21,7 @@ import (
 // long, and then presence has 15 s to be right again.
 func TestHubFaults(t *testing.T) {
 	t.Parallel()
-	c, seed := newHubs(t, ""), uint64(harness.EnvInt(t, "POGOD_SEED", 1))
+	c, seed := newHubs(t, ""), harness.NewSeed(t)
 	total := time.Duration(harness.EnvInt(t, "POGOD_HUB_SECONDS", 20)) * time.Second
 	hub := startHubLoad(c, seed, fullHub)
 	jobs := c.StartLoad(harness.LoadSpec{

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"strconv"
@@ -18,6 +17,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 )
 
 // largeQueues are served by different workers, so that one entry may reserve a job of each.
@@ -76,7 +76,7 @@ func newLargeLoad(t *testing.T, nodes []*harness.Node) *largeLoad {
 	return l
 }
 
-func (l *largeLoad) anySocket() string { return l.sockets[rand.N(len(l.sockets))] }
+func (l *largeLoad) anySocket() string { return l.sockets[testseed.N(len(l.sockets))] }
 
 // call asks any node. The status is 0 if there was no whole answer.
 func (l *largeLoad) call(ctx context.Context, method, path string, body ...[]byte) (status int, answer []byte) {
@@ -137,7 +137,7 @@ func (l *largeLoad) push(ctx context.Context, send largeSender, lines int) {
 			continue
 		}
 		number, began := l.last.Add(1), time.Now()
-		queue := largeQueues[rand.N(len(largeQueues))]
+		queue := largeQueues[testseed.N(len(largeQueues))]
 		isAccepted := send(ctx, queue, fmt.Appendf(nil, "%0*d", numberDigits, number), lines)
 
 		l.mu.Lock()

@@ -6,7 +6,6 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"sync"
 	"testing"
@@ -14,6 +13,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 )
 
 // TestManyTaggedJobs has POGOD_TAGGED_JOBS jobs wait, 5,000 without, with two tags and a priority each.
@@ -35,7 +35,7 @@ func TestManyTaggedJobs(t *testing.T) {
 		pushing.Go(func() { pushes = pushesUntil(ctx, c, lead) }) // ended by stop
 		for range times {
 			begin := time.Now()
-			do(rand.IntN(len(ids)))
+			do(testseed.N(len(ids)))
 			took = append(took, time.Since(begin))
 			harness.Pause(ctx, harness.PollPause)
 		}
@@ -76,7 +76,7 @@ func pushTagged(n *harness.Node, jobs int) []string {
 		all.Go(func() { // ended by the answers
 			for call := first; call < len(ids); call += callers {
 				field := fmt.Appendf(binary.LittleEndian.AppendUint32(nil, 256), "shop-%-251d", call%10)
-				options := fmt.Sprintf(`{"priority":%d,"tags":["user:%d","shop:%d"]}`, rand.IntN(10), call, call%10)
+				options := fmt.Sprintf(`{"priority":%d,"tags":["user:%d","shop:%d"]}`, testseed.N(10), call, call%10)
 				_, body := k.Call(link.Request(nil, link.PushMany).String(harness.QueueNow).Bytes(bytes.Repeat(field,
 					perCall)).String(options))
 

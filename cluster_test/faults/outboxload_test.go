@@ -16,6 +16,7 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/queue/outbox"
 )
 
@@ -168,11 +169,11 @@ func (p *outboxProcess) repeat(rest time.Duration, turn func(*outboxProcess)) {
 
 // survives is called between two acts. It is false if the process dies there. It may stall first.
 func (p *outboxProcess) survives() bool {
-	switch rand.IntN(p.mishaps) {
+	switch testseed.N(p.mishaps) {
 	case 0:
 		return false
 	case 1:
-		return harness.Pause(p.ctx, rand.N(longestStall))
+		return harness.Pause(p.ctx, testseed.N(longestStall))
 	}
 	return true
 }

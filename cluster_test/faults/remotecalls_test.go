@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"net/url"
@@ -16,6 +15,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/queue/queuejson"
@@ -143,7 +143,7 @@ func (k *remoteCaller) askUntil(ctx context.Context, r remoteRequest) remoteAnsw
 	for {
 		a := k.try(r, r.wait+answerWithin)
 		a.repeated, a.forgotten = repeated, forgotten
-		isForgotten := k.forget > 0 && rand.IntN(k.forget) == 0
+		isForgotten := k.forget > 0 && testseed.N(k.forget) == 0
 		if a.isFinal() && !isForgotten {
 			return a
 		}
@@ -217,7 +217,7 @@ func (k *remoteCaller) send(ctx context.Context, r remoteRequest) (*http.Respons
 	}
 
 	if k.transport == nil {
-		k.transport = k.via.transportTo(k.nodes[rand.IntN(len(k.nodes))])
+		k.transport = k.via.transportTo(k.nodes[testseed.N(len(k.nodes))])
 	}
 	return k.transport.RoundTrip(request)
 }

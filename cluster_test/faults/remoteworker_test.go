@@ -3,11 +3,11 @@ package faults_test
 import (
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"strings"
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/testseed"
 )
 
 const (
@@ -89,9 +89,9 @@ func (w *remoteWorker) die(sign string) {
 }
 
 func (w *remoteWorker) poll() {
-	request := polling(w.name(), time.Duration(min(rand.IntN(8), 1))*time.Second, remoteQueues...)
+	request := polling(w.name(), time.Duration(min(testseed.N(8), 1))*time.Second, remoteQueues...)
 	if request.wait > 0 && w.isTurnOf(signKilledPolling, 29) {
-		w.caller.try(request, rand.N(50*time.Millisecond))
+		w.caller.try(request, testseed.N(50*time.Millisecond))
 		w.die(signKilledPolling)
 		return
 	}
@@ -118,7 +118,7 @@ func (w *remoteWorker) decline(offer remoteID) {
 
 // roam sends some calls to another node than the one before, as a balancer does.
 func (w *remoteWorker) roam() {
-	if rand.IntN(6) == 0 {
+	if testseed.N(6) == 0 {
 		w.caller.close()
 	}
 }
@@ -195,8 +195,8 @@ func (w *remoteWorker) run(a *remoteAttempt, payload string) {
 		a.touch()
 	}
 
-	harness.Pause(w.load.rough, rand.N(100*time.Millisecond))
-	if w.isTurnOf(signLongRun, 23) && harness.Pause(w.load.rough, ttl+rand.N(harness.RemoteGrace)) {
+	harness.Pause(w.load.rough, testseed.N(100*time.Millisecond))
+	if w.isTurnOf(signLongRun, 23) && harness.Pause(w.load.rough, ttl+testseed.N(harness.RemoteGrace)) {
 		w.load.count(signLongRun)
 		a.lookAtLock()
 	}
@@ -219,7 +219,7 @@ func (w *remoteWorker) run(a *remoteAttempt, payload string) {
 }
 
 func (w *remoteWorker) settle(a *remoteAttempt, call string, body jsonObject) {
-	if w.load.rough.Err() == nil && rand.IntN(3) > 0 { // a lost answer would keep the next job for 5 s
+	if w.load.rough.Err() == nil && testseed.N(3) > 0 { // a lost answer would keep the next job for 5 s
 		next := jsonObject{"worker": w.name(), "queues": remoteQueues}
 		if a.acceptsNext && a.until > w.load.now()+longTimeout/2 { // so the next lease outlasts all faults too
 			next["accept"], next["timeout"] = true, longTimeout.Seconds()
@@ -241,7 +241,7 @@ func (w *remoteWorker) settle(a *remoteAttempt, call string, body jsonObject) {
 
 // dieWith leaves an attempt to the operator, who frees it soon, or when it has had the time to run out.
 func (w *remoteWorker) dieWith(a *remoteAttempt) {
-	l, after := w.load, rand.N(time.Second)
+	l, after := w.load, testseed.N(time.Second)
 	if a.id.Queue == harness.QueueRemote && a.until < l.now()+time.Minute {
 		after = 2 * time.Minute
 	}

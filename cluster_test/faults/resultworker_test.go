@@ -2,12 +2,12 @@ package faults_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strconv"
 	"testing"
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/testseed"
 )
 
 const (
@@ -56,7 +56,7 @@ func (w *resultWorker) turn() {
 	}
 	w.results = append(w.results, result)
 
-	for _, kept := range []int{0, number, max(number-rand.IntN(keptResults-1), 0)} {
+	for _, kept := range []int{0, number, max(number-testseed.N(keptResults-1), 0)} {
 		w.judge(kept)
 	}
 }

@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 )
@@ -62,7 +62,7 @@ const repeatAfter = 100 * time.Millisecond
 // call makes one call. Its code is 0 if there was no answer.
 func (k *stepCaller) call(request link.Builder) (command.Code, []byte) {
 	if k.conn == nil {
-		conn, err := link.Dial(k.ctx, k.nodes[rand.IntN(len(k.nodes))].Socket(), link.RolePHP, "")
+		conn, err := link.Dial(k.ctx, k.nodes[testseed.N(len(k.nodes))].Socket(), link.RolePHP, "")
 		if err != nil {
 			return 0, nil
 		}
@@ -94,7 +94,7 @@ func (k *stepCaller) ask(request link.Builder) stepAnswer {
 			a.Message = string(body)
 		}
 
-		isForgotten := k.forget > 0 && rand.IntN(k.forget) == 0
+		isForgotten := k.forget > 0 && testseed.N(k.forget) == 0
 		if !a.isOpen() && !isForgotten {
 			return a
 		}

@@ -3,12 +3,12 @@ package faults_test
 import (
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"strconv"
 	"time"
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 )
 
 // stepCalls are what a handler does with one delivery, over the link or as a remote worker.
@@ -124,7 +124,7 @@ func (a *stepAttempt) keep(step int, call func(step, result, child string) stepA
 
 // survive ends some attempts within a step.
 func (a *stepAttempt) survive(step int) bool {
-	switch luck := rand.IntN(100); {
+	switch luck := testseed.N(100); {
 	case step == a.job.StallsAt && a.delivery.attempts == 1:
 		a.abandon(step)
 		a.calls.stall()

@@ -16,6 +16,7 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/queue"
 )
 
@@ -194,7 +195,7 @@ func (l *stepLoad) push(job stepJob, plan signalPlan) {
 	}
 	l.note(harness.StepEvent{What: harness.JobPushed, Job: job.Number, ID: a.ID})
 
-	after := plan.least + rand.N(plan.most-plan.least+1)
+	after := plan.least + testseed.N(plan.most-plan.least+1)
 	for sender := range plan.senders {
 		l.clients.Go(func() { // ended by finish
 			select {
@@ -207,7 +208,7 @@ func (l *stepLoad) push(job stepJob, plan signalPlan) {
 
 			// A job that has failed has no unique key, but its first id always leads to it.
 			value := uint64(100*job.Number + 10*sender)
-			if rand.IntN(2) == 0 || l.signal(job.Number, receiver{queue: name, key: key}, value+1).Gone {
+			if testseed.N(2) == 0 || l.signal(job.Number, receiver{queue: name, key: key}, value+1).Gone {
 				l.signal(job.Number, receiver{queue: name, id: a.ID}, value+2)
 			}
 		})

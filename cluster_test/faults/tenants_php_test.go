@@ -4,7 +4,6 @@ package faults_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +13,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/internal/testseed"
 	"pogod/queue/queuejson"
 )
 
@@ -82,7 +82,7 @@ func measureTenants(n *harness.Node, record, phase string) {
 	overtaken := 0
 
 	for i := range tenants {
-		harness.Pause(t.Context(), rand.N(40*time.Millisecond)) // to meet each moment of a job
+		harness.Pause(t.Context(), testseed.N(40*time.Millisecond)) // to meet each moment of a job
 		word := fmt.Sprint(phase, i)
 		push := link.Request(nil, link.PushWith).String(measured).String(word + " 0")
 		if !k.ask(push.String(asJSON(map[string]string{"group": word})), nil) {

@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 )
 
 // balancer sends each call of a remoteConsumer to any node.
@@ -76,7 +76,7 @@ func (b *balancer) try(path string, body map[string]any, within time.Duration) (
 	request, _ := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(text)) // it is well-formed
 	request.Header.Set("Content-Type", "application/json")
 
-	response, err := b.nodes[rand.IntN(len(b.nodes))].RoundTrip(request)
+	response, err := b.nodes[testseed.N(len(b.nodes))].RoundTrip(request)
 	if err != nil {
 		return workerAnswer{}
 	}

@@ -3,13 +3,14 @@ package harness
 import (
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	jobs "pogod/queue"
+
+	"pogod/internal/testseed"
 )
 
 const (
@@ -64,7 +65,7 @@ func (k *remoteConsumer) run() {
 func (k *remoteConsumer) takeNext() *Delivery {
 	d := k.next
 	k.next = nil
-	if d != nil && rand.IntN(4) == 0 {
+	if d != nil && testseed.N(4) == 0 {
 		k.call(d, "release", map[string]any{"cause": "unstarted"})
 		return nil
 	}

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 )
 
 // EnvInt is a number from the environment.
@@ -33,17 +34,10 @@ func EnvInt(t *testing.T, name string, otherwise int) int {
 	return n
 }
 
-// NewSeed is POGOD_SEED, or a random one, which is printed.
+// NewSeed is POGOD_SEED, or 1. It is printed.
 func NewSeed(t *testing.T) uint64 {
 	t.Helper()
-	seed := rand.Uint64()
-	if s := os.Getenv("POGOD_SEED"); s != "" {
-		n, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatalf("POGOD_SEED must be a number, not %q", s)
-		}
-		seed = n
-	}
+	seed := testseed.Or(1)
 	t.Logf("POGOD_SEED=%d", seed)
 	return seed
 }

@@ -70,7 +70,7 @@ func testDispatchMessage(t *testing.T, s *site) {
 func testDispatchMany(t *testing.T, s *site) {
 	for order, code := range map[string]string{
 		"as dispatched": ``, "reverse": `$handles = array_reverse($handles, true);`,
-		"random": `$keys = array_keys($handles); shuffle($keys); ` +
+		"random": fmt.Sprintf(`mt_srand(%d); $keys = array_keys($handles); shuffle($keys); `, harness.NewSeed(t)) +
 			`$handles = array_replace(array_flip($keys), $handles);`,
 	} {
 		s.evals(t, `

@@ -76,11 +76,12 @@ func TestE2EDispatchInterrupts(t *testing.T) {
 	before := s.pool(t, "one")
 	s.evals(t, fmt.Sprintf(`
 		set_time_limit(0);
+		mt_srand(%d);
 		$wrong = [];
 		for ($i = 0; $i < %d; $i++) {
-			$late = pogo_dispatch('Busy', [random_int(0, 300)], 'one');
+			$late = pogo_dispatch('Busy', [mt_rand(0, 300)], 'one');
 			$next = pogo_dispatch('Echo', [$i], 'one');
-			if ($i %% 3 === 0) usleep(random_int(0, 150));
+			if ($i %% 3 === 0) usleep(mt_rand(0, 150));
 			$late = thrown(fn () => pogo_await($late, 0));
 			if ($late !== 'nothing' && !str_contains($late, 'and is cancelled')) $wrong[] = $late;
 			try {
@@ -89,7 +90,7 @@ func TestE2EDispatchInterrupts(t *testing.T) {
 				$wrong[] = $e->getMessage();
 			}
 		}
-		return $wrong;`, rounds), `[]`)
+		return $wrong;`, harness.NewSeed(t), rounds), `[]`)
 	s.settled(t, "one")
 	after := s.pool(t, "one")
 	t.Logf("cancelled %d of %d in their moment; %d scripts were stopped",

@@ -16,10 +16,11 @@ import (
 	"time"
 
 	"pogod/cron/slots"
+	"pogod/internal/testseed"
 )
 
 var (
-	seed    = flag.Uint64("seed", 1, "of the expressions that are compared with Laravel's")
+	seed    = flag.Uint64("seed", testseed.Or(1), "of the expressions that are compared with Laravel's")
 	library = flag.String("laravel", "/usr/share/php", "the directory that has Cron/autoload.php")
 )
 

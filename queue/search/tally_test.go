@@ -2,12 +2,12 @@ package search_test
 
 import (
 	"context"
-	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/queue"
 	"pogod/queue/search"
 )
@@ -43,7 +43,7 @@ func TestReasonsOfJobsWithoutAName(t *testing.T) {
 func TestReasonsFollowTheFailedJobs(t *testing.T) {
 	t.Parallel()
 	n := newSearchNode(t, queue.Definition{MaxFailed: 9})
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testseed.Rand(2)
 	pick := func(from ...string) string { return from[random.IntN(len(from))] }
 
 	for round := range 16 {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/storage"
 )
 
@@ -86,7 +87,7 @@ type modelCall struct {
 
 func TestModel(t *testing.T) {
 	t.Parallel()
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testseed.Rand(2)
 	tr := newTrial(t, Size{Clients: 6, Bytes: 330})
 	model := make([]modelCall, 20)
 	seen := map[Verdict]int{}

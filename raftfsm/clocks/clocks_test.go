@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"log/slog"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +13,7 @@ import (
 	"go.uber.org/goleak"
 
 	"pogod/internal/clock"
+	"pogod/internal/testseed"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -69,7 +69,7 @@ func (b *bench) wants(t *testing.T, what string, ahead time.Duration, known bool
 // them were measured, and whether this node votes.
 func TestClusterTimeIsTheMedianOfTheVotersClocks(t *testing.T) {
 	t.Parallel()
-	r := rand.New(rand.NewPCG(1, 2))
+	r := testseed.Rand(2)
 	ids := []string{"own", "a", "b", "c", "d", "e", "f"}
 	for range 5000 {
 		b := newBench(ids[r.IntN(2):][:1+r.IntN(6)]...)

@@ -3,16 +3,17 @@ package wal
 import (
 	"bytes"
 	"errors"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"testing"
+
+	"pogod/internal/testseed"
 )
 
 func TestZerosChangeNoByteOfASegment(t *testing.T) {
 	t.Parallel()
 	const size = 4*zerosAhead + 100
-	dir, random := t.TempDir(), rand.New(rand.NewPCG(1, 2))
+	dir, random := t.TempDir(), testseed.Rand(2)
 	f, err := Disk().Create(dir, "s", size)
 
 	for want := []byte{}; len(want) <= size; {

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"pogod/internal/testseed"
 )
 
 // In this site, whatever has "secret" in its name on the disk must not be sent or run.
@@ -115,7 +117,7 @@ func TestNoSpellingPassesAGuard(t *testing.T) {
 		})
 	}
 
-	random := rand.New(rand.NewPCG(57, 2))
+	random := rand.New(rand.NewPCG(testseed.Or(57), 2))
 	for _, p := range guardedPaths {
 		reached := 0
 		for i := range 150 {

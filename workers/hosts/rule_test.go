@@ -1,9 +1,10 @@
 package hosts
 
 import (
-	"math/rand/v2"
 	"testing"
 	"time"
+
+	"pogod/internal/testseed"
 )
 
 func TestRuleGrows(t *testing.T) {
@@ -99,7 +100,7 @@ func TestRuleFollowsABurst(t *testing.T) {
 
 func TestRuleIsSteadyUnderASteadyLoad(t *testing.T) {
 	t.Parallel()
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testseed.Rand(2)
 	for name, c := range map[string]struct {
 		arrive func() int
 		most   int // changes in an hour

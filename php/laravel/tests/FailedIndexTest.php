@@ -8,8 +8,7 @@ use Illuminate\Support\Arr;
 use Pogod\Laravel\Queue\FailedIndex;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
-use Random\Engine\Mt19937;
-use Random\Randomizer;
+use Pogod\Tests\Seed;
 
 final class FailedIndexTest extends TestCase
 {
@@ -20,7 +19,7 @@ final class FailedIndexTest extends TestCase
 
     public function testAnswersAsTheListDoesWhileThatChanges(): void
     {
-        $random = new Randomizer(new Mt19937(58));
+        $random = Seed::randomizer();
         $uuid = fn (): string => 'job ' . $random->getInt(1, 300);
         $index = new FailedIndex('default');
         $this->failJobs(array_map($uuid, range(1, 200)));

@@ -9,7 +9,9 @@ use App\Step;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Seed;
 use Pogod\Tests\Server;
+use Random\Randomizer;
 
 /** A single node as installed dies under a backlog of jobs with one try. KILLS and CUTS say how often. */
 final class KillTest extends TestCase
@@ -20,6 +22,7 @@ final class KillTest extends TestCase
     /** Shuts ext4 down without writing its journal. */
     private const CUT = 'perl -e \'open(D, "<", "disk") && ioctl(D, 0x8004587d, my $how = pack("L", 2)) or die $!\'';
 
+    private Randomizer $random;
     private int $pushed = 0;
     private bool $mounted = false;
 
@@ -113,7 +116,8 @@ final class KillTest extends TestCase
         Queue::bulk($jobs);
         pogo_queue_resume('default');
 
-        $left = self::BACKLOG - random_int(1, 600);
+        $this->random ??= Seed::randomizer();
+        $left = self::BACKLOG - $this->random->getInt(1, 600);
         $this->project->await('some jobs have run', fn () => Queue::size() <= $left);
     }
 

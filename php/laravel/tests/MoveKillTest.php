@@ -20,10 +20,10 @@ use Pogod\Laravel\Tests\Support\DyingStore;
 use Pogod\Laravel\Tests\Support\MoveTestCase;
 use Pogod\Move\Mover;
 use Pogod\Move\OtherQueue;
-use Random\Engine\Mt19937;
+use Pogod\Tests\Seed;
 use Random\Randomizer;
 
-/** MOVE_JOBS sets how many jobs are moved under kills, and MOVE_SEED when these come. */
+/** MOVE_JOBS sets how many jobs are moved under kills, and POGOD_SEED when these come. */
 final class MoveKillTest extends MoveTestCase
 {
     /** The mover dies at each moment in turn. The next one goes the same way, or the other. */
@@ -55,7 +55,7 @@ final class MoveKillTest extends MoveTestCase
     public function testThereAndBackWhileWorkersRun(string $kind): void
     {
         $count = (int) getenv('MOVE_JOBS') ?: 1000;
-        $random = new Randomizer(new Mt19937((int) getenv('MOVE_SEED')));
+        $random = Seed::randomizer();
         $this->serveBeside($kind, workers: 2);
         Queue::push(new Traveller('first')); // so that no probe has to wait for their start
         $this->awaitEmptyQueues();

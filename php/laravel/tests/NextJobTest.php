@@ -8,6 +8,7 @@ use App\Ledger;
 use App\Step;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Seed;
 
 /** Under a backlog, the ack of queue:work reserves its next job. KILLS says how often it is killed. */
 final class NextJobTest extends TestCase
@@ -93,10 +94,11 @@ final class NextJobTest extends TestCase
             }
             PHP);
 
+        $random = Seed::randomizer();
         $crashes = 0;
         for ($kill = 0; $kill < (int) (getenv('KILLS') ?: 6); $kill++) {
             $this->push(40 - Queue::size());
-            $env = ['KILL_AFTER' => random_int(5, 12)];
+            $env = ['KILL_AFTER' => $random->getInt(5, 12)];
             if ($kill % 3 === 1) {
                 $env['VICTIM'] = $this->server->process->getPid();
             } elseif ($kill % 3 === 2) {

@@ -18,7 +18,7 @@ use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Tests\Support\FailingStore;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
-use Random\Engine\Mt19937;
+use Pogod\Tests\Seed;
 use Random\Randomizer;
 use RuntimeException;
 
@@ -49,7 +49,7 @@ final class ScopesModelTest extends OutboxTestCase
     public function testKeptJobsRunOnceAndLeaveNoLock(bool $hasOutbox): void
     {
         $this->hasOutbox = $hasOutbox;
-        $this->random = new Randomizer(new Mt19937((int) (getenv('POGOD_SEED') ?: 1)));
+        $this->random = Seed::randomizer();
         if ($hasOutbox) {
             $this->cover();
         }

@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Tests;
 
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
+use Pogod\Tests\Seed;
 use Pogod\Tests\Server;
 
 final class SchedulerTest extends TestCase
@@ -47,12 +48,13 @@ final class SchedulerTest extends TestCase
         $lost->kill();
         $this->awaitTick();
 
+        $random = Seed::randomizer();
         $faults = (int) (getenv('SCHEDULER_FAULTS') ?: 1);
         for ($fault = 1; $fault < $faults; $fault++) {
             $lost->process->isRunning() || $lost->start();
             $this->awaitTick();
             $this->awaitTick();
-            usleep(random_int(0, 1) * random_int(0, 1_000_000));
+            usleep($random->getInt(0, 1) * $random->getInt(0, 1_000_000));
 
             ['pid' => $pid, 'data' => $data] = $this->lastBoot();
             $lost = $nodes[$data];

@@ -8,6 +8,7 @@ use PHPUnit\Framework\Assert;
 use Pogod\Outbox\Database;
 use Pogod\Tests\DatabaseServer;
 use Pogod\Tests\Directory;
+use Pogod\Tests\Seed;
 use Pogod\Tests\Server;
 
 /**
@@ -54,9 +55,10 @@ final class Crashes
 
     private function run(Server $node, string $writer): void
     {
+        $random = Seed::randomizer();
         $writers = [];
         foreach (['sqlite', 'mysql', 'pgsql', 'mysql', 'pgsql'] as $kind) {
-            $writers[] = $this->project->start("$writer $kind");
+            $writers[] = $this->project->start("$writer $kind {$random->nextInt()}");
         }
 
         $orders = (int) getenv('POGOD_ORDERS') ?: 150;

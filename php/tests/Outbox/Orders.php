@@ -6,11 +6,15 @@ namespace Pogod\Tests\Outbox;
 
 use Closure;
 use DomainException;
+use Random\Engine\Mt19937;
+use Random\Randomizer;
 use Throwable;
 
 /** What a booted application does in a run of Crashes: it writes orders in child processes, and kills them. */
 final class Orders
 {
+    private Randomizer $random;
+
     /**
      * @param Closure(Closure): void $transaction runs a closure in a transaction, or in a savepoint within one
      * @param Closure(string): void  $order       writes the order with that name, and dispatches its job
@@ -20,9 +24,10 @@ final class Orders
     }
 
     /** Call it before the application has connected to its database. It notes each kill in the file kills. */
-    public function writeUntilStopped(): void
+    public function writeUntilStopped(int $seed): void
     {
         while (!file_exists('stop')) {
+            $this->random = new Randomizer(new Mt19937($seed++)); // each child makes other choices
             [$told, $tell] = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
             $child = pcntl_fork();
             if ($child === 0) {
@@ -32,7 +37,7 @@ final class Orders
             // Its first transaction may take long on a busy machine.
             fclose($tell);
             $classes = explode(' ', trim((string) fgets($told)));
-            usleep(random_int(0, 40_000));
+            usleep($this->random->getInt(0, 40_000));
             posix_kill($child, SIGKILL);
             pcntl_waitpid($child, $status);
             file_put_contents('kills', '.', FILE_APPEND);
@@ -65,10 +70,10 @@ final class Orders
     private function write(): void
     {
         $this->orderOne();
-        if (random_int(1, 5) === 1) {
+        if ($this->random->getInt(1, 5) === 1) {
             $this->attempt($this->orderOne(...));
         }
-        if (random_int(1, 5) === 1) {
+        if ($this->random->getInt(1, 5) === 1) {
             $this->orderOne();
         }
     }
@@ -79,7 +84,7 @@ final class Orders
         try {
             ($this->transaction)(function () use ($work): void {
                 $work();
-                if (random_int(1, 5) === 1) {
+                if ($this->random->getInt(1, 5) === 1) {
                     throw new DomainException('rolled back');
                 }
             });

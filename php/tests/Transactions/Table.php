@@ -9,6 +9,7 @@ use PHPUnit\Framework\Assert;
 use Pogod\Client;
 use Pogod\Tests\DatabaseServer;
 use Pogod\Tests\Directory;
+use Pogod\Tests\Seed;
 
 /**
  * Crosses what a job does with the transaction that it does it in. One process runs all cells, and after each another
@@ -45,7 +46,7 @@ final class Table
      */
     public static function settings(): iterable
     {
-        $turn = (int) (getenv('POGOD_SEED') ?: date('z'));
+        $turn = Seed::ofRun();
         foreach (['outbox' => true, 'no outbox' => false] as $outbox => $hasOutbox) {
             foreach (["pogod's worker" => false, 'stock worker' => true] as $worker => $isStock) {
                 $turn++;

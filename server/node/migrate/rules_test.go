@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"pogod/internal/testseed"
 )
 
 // The release itself applies a random log. Its data file must migrate to exactly what the log alone migrates to.
@@ -25,7 +27,7 @@ func TestTheRulesAreThoseOfTheRelease(t *testing.T) {
 	}
 	must(t, err)
 
-	for seed := range uint64(8) {
+	for seed := range testseed.Series(8) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			applied, replayed := randomLog(t, seed, 400), t.TempDir()
 			serve(t, filepath.Join(strings.TrimSpace(string(out)), "pogod"), applied)

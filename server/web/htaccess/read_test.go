@@ -2,10 +2,11 @@ package htaccess
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
+
+	"pogod/internal/testseed"
 )
 
 func (s Scope) short() string {
@@ -246,7 +247,7 @@ func TestOthersAreThoseThatWouldBeMissed(t *testing.T) {
 // A scope has a path exactly if Apache's search in the name, below the folder or in the whole path finds something.
 func TestScopesMatchWhatTheExpressionFinds(t *testing.T) {
 	t.Parallel()
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testseed.Rand(2)
 	join := func(most int, from ...string) (text string) {
 		for range 1 + random.IntN(most) {
 			text += from[random.IntN(len(from))]

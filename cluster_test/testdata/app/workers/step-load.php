@@ -24,7 +24,7 @@ Pogod\Worker::run(function (Pogod\Job $job): void {
             sleep(2); // past its time-out
         }
 
-        $luck = random_int(0, 99);
+        $luck = crc32("$lease $step") % 100;
         if ($luck < 2) { // the handler goes on, with a lease that is gone
             pogo_queue_fail($job->queue, $job->id, 'on purpose');
         }

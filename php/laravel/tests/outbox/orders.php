@@ -22,4 +22,4 @@ $orders = new Orders(
         dispatch(new Step($name))->onQueue($kind)->afterCommit();
     },
 );
-$orders->writeUntilStopped();
+$orders->writeUntilStopped((int) $argv[2]);

@@ -43,4 +43,4 @@ $order = function (string $name) use ($connection, $send, $hasOutbox, &$waiting)
     $hasOutbox ? $send($name) : array_push($waiting, $name);
 };
 
-(new Orders($transaction, $order))->writeUntilStopped();
+(new Orders($transaction, $order))->writeUntilStopped((int) $argv[2]);

@@ -46,6 +46,7 @@ final class Ledger
     private static function fillMemory(): never
     {
         ini_set('memory_limit', '32M');
+        mt_srand(1);
         for ($chain = [];;) {
             $chain = [$chain, str_repeat('x', mt_rand(1, 3000))];
         }

@@ -2,12 +2,13 @@ package wal
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"pogod/internal/testseed"
 )
 
 // slowFile is the variable that names a file with "SHARE MOST": SHARE percent of the log's reads
@@ -55,8 +56,8 @@ type slowLog struct {
 
 // GetLog implements raft.LogStore.
 func (s *slowLog) GetLog(index uint64, l *raft.Log) error {
-	if now := s.now.Load(); now.most > 0 && rand.IntN(100) < now.share {
-		time.Sleep(rand.N(now.most))
+	if now := s.now.Load(); now.most > 0 && testseed.N(100) < now.share {
+		time.Sleep(testseed.N(now.most))
 	}
 	err := s.Recent.GetLog(index, l)
 	if err == nil && l.Type == raft.LogNoop && secondRead > 0 && s.first.Swap(index) == index {
