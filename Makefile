@@ -27,17 +27,14 @@ ARCHES      ?=
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
 
-# A test's folder or build tag says which target runs it; see CONTRIBUTING.md. Tests start programs that Go's cache of
-# results knows nothing of, so nothing is taken from it. go vet is left to make lint.
-ONCE        := -count=1 -vet=off -timeout 30m
+# A test's folder or build tag says which target runs it; see CONTRIBUTING.md.
+TESTS       := scripts/go-test.sh
 TAGGED      := scripts/test-tag.sh --php
-# The packages that start no nodes.
+# The packages that start no nodes. Of those, make test has the state machines, and test-docs the documents.
 UNITS        = $$($(GO) list ./... | grep -v /cluster_test)
-# These of them only compute, so the race detector would find nothing. So does queue, which make test has.
-UNRACED     := docs compatibility queue/queuejson server/api/generate
-RACED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,queue $(UNRACED)))
-# These tests of raftfsm only compute, in memory and without a deadline, so they can run in the background.
-REPLICAS    := '^Test(Twins|TheStateStopsGrowing)'
+MACHINES    := queue cron kv vault
+DOCUMENTS   := docs compatibility server/api/generate
+UNITS_BUT    = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(1)))
 # The first example needs no extension of PHP. Any other application may.
 FOR_APP     := $(if $(filter examples/hello,$(APP)),programs,build)
 # Not every shell expands the ~ of APP=~/shop.
@@ -115,8 +112,7 @@ clean: ## remove what was built here (the cache outside the checkout stays)
 ##@ Check
 
 .PHONY: check
-check: ## before a commit: lint, and the tests that start no nodes; under three minutes once all is compiled
-	scripts/stages.sh lint test-quick
+check: lint test-quick ## before a commit: lint, and the tests that start no nodes
 
 # Go's cache of results is used here, so only the packages that a change touches are tested again. Many tests wait,
 # so more packages run at once than there are cores.
@@ -128,7 +124,7 @@ test-quick:
 .PHONY: test
 test: programs ## install what is needed, build, and see that pogod works; .ci/run tests much more
 	echo "Testing. This takes a few minutes."
-	$(GO_PHP) test $(ONCE) ./cluster_test/smoke ./phpext ./queue ./cron ./kv ./vault
+	$(TESTS) --php ./cluster_test/smoke ./phpext $(addprefix ./,$(MACHINES))
 	echo "Passed: the state machines, the PHP functions, one node, three nodes and a kill."
 
 .PHONY: test-bare
@@ -157,6 +153,10 @@ test-package: ## the package on a bare system with systemd (SUITE=bookworm, trix
 test-image: ## build the container image with buildah, and run an application in it (needs root)
 	scripts/test-image.sh
 
+.PHONY: setup
+setup:
+	scripts/setup.sh
+
 .PHONY: setup-tests
 setup-tests:
 	scripts/system.sh
@@ -164,43 +164,43 @@ setup-tests:
 # Tests of nodes mostly wait, so more run at once than there are cores.
 .PHONY: test-node
 test-node: build setup-tests ## one node from outside: its commands, pages, workers and sockets
-	$(GO_PHP) test $(ONCE) -parallel 4 $$($(GO_PHP) list ./cluster_test/... | grep -Ev '/(smoke|faults)$$')
+	$(TESTS) --php -parallel 4 $$($(GO_PHP) list ./cluster_test/... | grep -Ev '/(smoke|faults)$$')
 
 .PHONY: test-extension
 test-extension: setup-tests ## the C extension under valgrind and thousands of interrupts, and the order of its files
-	$(TAGGED) extension $(ONCE)
+	$(TAGGED) extension
 
 .PHONY: test-faults
 test-faults: build setup-tests ## kills, partitions, failing disks and the deliberate bugs (needs root)
-	$(GO_PHP) test $(ONCE) -parallel 4 ./cluster_test/faults
+	$(TESTS) --php -parallel 4 ./cluster_test/faults
 
 .PHONY: test-members
 test-members: setup-tests ## each way of joining meets restart, wipe, clone and more
-	POGOD_CELLS=all $(TAGGED) samples $(ONCE) -run '^TestWaysOfJoining$$'
+	POGOD_CELLS=all $(TAGGED) samples -run '^TestWaysOfJoining$$'
 
 .PHONY: test-repairs
 test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a full disk, a lagging node and a leave
-	POGOD_CELLS=all $(TAGGED) samples $(ONCE) -run '^TestRepairs$$'
+	POGOD_CELLS=all $(TAGGED) samples -run '^TestRepairs$$'
 
 # Without -v, a run that passes would not show its seed and its cells.
 .PHONY: test-samples
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
-	$(TAGGED) samples $(ONCE) -v
+	$(TAGGED) samples -v
 
 # A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, only a sample of them runs.
 .PHONY: test-upgrade
 test-upgrade: export POGOD_CELLS ?= all
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds
-	$(TAGGED) upgrade $(ONCE) -parallel 2
+	$(TAGGED) upgrade -parallel 2
 
 .PHONY: test-laravel
-test-laravel: build ## the Laravel package, with Debian 13's Laravel (LARAVEL_SUITE=sid)
+test-laravel: build ## the Laravel package, with Debian 13's Laravel
 	scripts/test-laravel.sh
 
-# Debian's sid moves, so this is no part of .ci/run. It tests the last commit.
+# Debian's sid moves, so this is no part of the gate.
 .PHONY: test-laravel-newest
-test-laravel-newest: ## the same with the Laravel of sid, on a bare Debian 13 with its PHP (needs root)
-	scripts/bare.sh trixie test-laravel LARAVEL_SUITE=sid
+test-laravel-newest: build ## the same with the Laravel of sid
+	LARAVEL_SUITE=sid scripts/test-laravel.sh
 
 .PHONY: test-symfony
 test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4
@@ -218,52 +218,47 @@ test-packages-across: build ## both packages with the nodes of 0.5 and 0.4, and 
 .PHONY: test-pages
 test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner
 	root=$$(scripts/fpm.sh); symfony=$$(scripts/framework.sh symfony forky); \
-		$(TAGGED) pages $(ONCE) -fpm "$$root" -symfony "$$symfony"
+		$(TAGGED) pages -fpm "$$root" -symfony "$$symfony"
 
 .PHONY: test-https
 test-https: build setup-tests ## automatic certificates from pebble (needs root)
-	$(TAGGED) https $(ONCE) -parallel 4
+	$(TAGGED) https -parallel 4
+
+.PHONY: test-javascript
+test-javascript: ## the dashboard's functions, without a browser
+	scripts/dashboard.sh test
 
 .PHONY: test-dashboard
 test-dashboard: build setup-tests ## the dashboard in Chromium (SCREENSHOTS=directory)
 	scripts/dashboard.sh install
-	node --test server/admin/dashboard/test/*.test.js
-	$(TAGGED) dashboard $(ONCE) -parallel 3 -screenshots "$(abspath $(SCREENSHOTS))"
+	$(TAGGED) dashboard -parallel 3 -screenshots "$(abspath $(SCREENSHOTS))"
 
 .PHONY: test-site
 test-site: site setup-tests ## the links and the search of the manual's website, in Chromium
-	$(TAGGED) site $(ONCE) -site "$(CURDIR)/dist/site"
+	$(TAGGED) site -site "$(CURDIR)/dist/site"
 
 .PHONY: test-benchmarks
 test-benchmarks: build setup-tests ## each benchmark script in each of its ways, for a moment
 	scripts/test-benchmarks.sh
 
+.PHONY: test-docs
+test-docs: ## the manual, and the released names
+	$(TESTS) $(addprefix ./,$(DOCUMENTS))
+
 # The two longest begin first. Many tests wait, so more packages run at once than there are cores.
+.PHONY: test-units
+test-units: setup-tests ## the other packages that start no nodes
+	$(TESTS) -p 4 pogod/raftfsm pogod/wshub $(call UNITS_BUT,$(MACHINES) $(DOCUMENTS))
+
+# Those that are left out only compute, so the race detector would find nothing.
 .PHONY: test-race
-test-race: ## the packages that start no nodes, under the race detector
-	CGO_ENABLED=1 $(GO) test -race $(ONCE) -p 3 pogod/raftfsm pogod/wshub $(RACED)
+test-race: setup-tests ## the packages that start no nodes, under the race detector
+	CGO_ENABLED=1 $(TESTS) -race -p 3 pogod/raftfsm pogod/wshub $(call UNITS_BUT,queue queue/queuejson $(DOCUMENTS))
 
-.PHONY: test-norace
-test-norace: setup-tests ## the documents, the released names, and the tests that are too slow for the race detector
-	$(GO) test $(ONCE) $(addprefix ./,$(UNRACED))
-	scripts/test-tag.sh '!race' $(ONCE) -p 3 -skip $(REPLICAS)
-
-.PHONY: test-replicas
-test-replicas: ## twin replicas on random logs, and a state in steady churn
-	$(GO) test $(ONCE) -timeout 2h -run $(REPLICAS) ./raftfsm
-
-# This fills Go's cache with the packages and their tests. It links nothing, because Go would not keep that.
-.PHONY: compile-race
-compile-race:
-	CGO_ENABLED=1 $(GO) list -race -test -export $(RACED) >/dev/null
-
-# What .ci/run does in the background. Nothing here may have a deadline, install a package or replace bin/pogod.
-.PHONY: background prebuild
-background:
-	scripts/stages.sh prebuild test-replicas compile-race lint
-
-prebuild:
-	scripts/prebuild.sh
+.PHONY: test-random
+test-random: setup-tests ## the packages with random tests (POGOD_SEED=n, RAPID_SEED=n), and a minute of twin replicas
+	POGOD_TWIN_SECONDS=60 $(TESTS) -p 3 $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' $(UNITS) | \
+		awk '/[[ ](pogod.internal.testseed|pgregory.net.rapid)[] ]/ { print $$1 }')
 
 .PHONY: test-asan
 test-asan: ## the tests of the C extension under AddressSanitizer
@@ -319,11 +314,6 @@ fixtures: ## save data of a released commit, which every later one must open (RE
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 	scripts/fuzz.sh $(FUZZTIME)
-
-.PHONY: setup-lint
-setup-lint:
-	scripts/linters.sh
-	scripts/dashboard.sh install
 
 .PHONY: lint
 lint: ## check Go code, PHP code, JavaScript, shell scripts and workflows

@@ -1,9 +1,7 @@
-// Package cluster_test has the tests with real processes in its folders. Its own test guards their build tags.
+// Package cluster_test has the tests with real processes in its folders. Its own tests guard the stages of .ci/run.
 package cluster_test
 
 import (
-	"io/fs"
-	"os"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -22,25 +20,11 @@ var (
 // A test whose tags no stage sets would never run, and nothing else would say so.
 func TestAStageRunsEachTaggedTest(t *testing.T) {
 	ofStages := tagsOfStages(t)
-	checkout := os.DirFS("..")
-	err := fs.WalkDir(checkout, ".", func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case entry.IsDir() && foreignFolder.MatchString(entry.Name()) && path != ".":
-			return fs.SkipDir
-		case !strings.HasSuffix(path, "_test.go"):
-			return nil
-		}
-
-		source, err := fs.ReadFile(checkout, path)
-		if line := buildLine.FindSubmatch(source); line != nil && !hasStage(path, string(line[1]), ofStages) {
+	for path, source := range readTests(t) {
+		line := buildLine.FindStringSubmatch(source)
+		if strings.HasSuffix(path, "_test.go") && line != nil && !hasStage(path, line[1], ofStages) {
 			t.Errorf("no stage of .ci/run runs %s, which has %q: see CONTRIBUTING.md", path, line[0])
 		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
 }
 

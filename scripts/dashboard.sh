@@ -4,6 +4,7 @@
 #   scripts/dashboard.sh install   installs the packages, unless they are there
 #   scripts/dashboard.sh files     bundles src/ and its libraries into files/, which is committed
 #   scripts/dashboard.sh lint      checks that files/ is that bundle, then runs ESLint, Prettier and TypeScript
+#   scripts/dashboard.sh test      runs the tests in test/
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/../server/admin/dashboard"
@@ -53,6 +54,12 @@ lint() {
 	return "$status"
 }
 
+run_tests() {
+	local reporters=(--test-reporter spec --test-reporter-destination stdout)
+	[ -z "${TEST_RESULTS:-}" ] || reporters+=(--test-reporter junit --test-reporter-destination "$TEST_RESULTS/node.xml")
+	node --test "${reporters[@]}" test/*.test.js
+}
+
 mkdir -p "$(cache_dir)"
 case "${1:-}" in
 install) install_pinned ;;
@@ -66,5 +73,9 @@ lint)
 	install_pinned
 	lint
 	;;
-*) die "usage: scripts/dashboard.sh install | files | lint" ;;
+test)
+	install_pinned
+	run_tests
+	;;
+*) die "usage: scripts/dashboard.sh install | files | lint | test" ;;
 esac

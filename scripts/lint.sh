@@ -1,21 +1,52 @@
 #!/usr/bin/env bash
-# Checks shell scripts, workflows, PHP, JavaScript and Go.
+# Checks shell scripts, workflows, PHP, JavaScript and Go. It goes on after a failure.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
+# shellcheck source=scripts/progress.sh
+. "$here/progress.sh"
 
-"$here/linters.sh"
-shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
-	packaging/testdata/*.sh packaging/container/pogod-health packaging/node-image/pogod examples/remote/*.sh
-actionlint=$("$here/tool.sh" actionlint)
-"$actionlint" .github/workflows/*.yml
-"$here/lint-php.sh"
-"$here/dashboard.sh" lint
+lint_shell() {
+	shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
+		packaging/testdata/*.sh packaging/container/pogod-health packaging/node-image/pogod examples/remote/*.sh
+}
+
+lint_workflows() {
+	local actionlint
+	actionlint=$("$here/tool.sh" actionlint)
+	"$actionlint" .github/workflows/*.yml
+}
+
+lint_php() { "$here/lint-php.sh"; }
+lint_javascript() { "$here/dashboard.sh" lint; }
 
 # The build with PHP and with the tags of all stages has every file of the build without them.
-golangci_lint=$("$here/tool.sh" golangci-lint)
-tags=$(.ci/run --tags)
-POGOD_TAGS=$tags "$here/env.sh" --php "$golangci_lint" run ./...
+lint_go() {
+	local golangci_lint tags
+	golangci_lint=$("$here/tool.sh" golangci-lint)
+	tags=$(.ci/run --tags)
+	POGOD_TAGS=$tags "$here/env.sh" --php "$golangci_lint" run ./...
 
-# The stages build these tests with PHP. The manual also runs some without it.
-"$here/env.sh" go list -test -export ./cluster_test/... >/dev/null
+	# The stages build these tests with PHP. The manual also runs some without it.
+	"$here/env.sh" go list -test -export ./cluster_test/... >/dev/null
+}
+
+"$here/linters.sh"
+"$here/dashboard.sh" install
+logs=$(mktemp -d)
+trap 'jobs -p | xargs -r kill; rm -rf "$logs"' EXIT
+
+# Most of them use one core, so they run side by side.
+languages=(go shell workflows javascript php)
+declare -A pids
+for language in "${languages[@]}"; do
+	"lint_$language" >"$logs/$language" 2>&1 &
+	pids[$language]=$!
+done
+
+failed=()
+for language in "${languages[@]}"; do
+	wait "${pids[$language]}" || failed+=("$language")
+	cat "$logs/$language"
+done
+[ ${#failed[@]} -eq 0 ] || die "lint has failed for: ${failed[*]}"

@@ -1,84 +1,52 @@
-#!/usr/bin/env bash
-# Runs make targets one after the other, stops at the first that fails, and says at the end how long each took:
+# shellcheck shell=bash
+# Runs stages one after the other, goes on after a failure, and reports on all of them. Sourced by .ci/run, not run.
 #
-#   scripts/stages.sh setup lint build
-#   scripts/stages.sh +lint test lint     lint begins at its plus sign, on processor time that nothing else wants
+# A stage is a command. Those that run tests heed these variables:
 #
-# What such a stage prints, and whether it fails, is shown at its second place. It has only the seconds that were waited
-# for it there. One stage at a time can begin early.
-#
-# A target that has been a stage is not made again for a later stage that needs it.
-set -euo pipefail
+#   TEST_ONLY, TEST_EXCEPT   tests to run or to leave out, with "|" between them: TestName, SomeTest::testName, SomeTest
+#   TEST_MINUTES             when a process that runs tests is taken to hang
+#   TEST_RESULTS             a directory for their results, in JUnit's XML
 
-names=()
-seconds=()
-made=() # options of make
-result=passed
-early_stage='' early_pid='' early_log=''
-
-report() {
-	local i total=0
-	printf '\n%-18s %8s\n' stage seconds
-	for i in "${!names[@]}"; do
-		printf '%-18s %8d\n' "${names[i]}" "${seconds[i]}"
-		total=$((total + seconds[i]))
-	done
-	printf '%-18s %8d  %s\n' total "$total" "$result"
+# begin_stages DIRECTORY empties it. Each stage gets a folder there, which cluster_test/report reads.
+begin_stages() {
+	stages_dir=$1
+	stages_passed=()
+	rm -rf "$stages_dir"
+	mkdir -p "$stages_dir"
+	trap 'jobs -p | xargs -r kill' EXIT
 }
 
-# begin_early STAGE starts it in a session of its own, so that all its processes can be ended. Linux may share the
-# processor among sessions before it looks at priorities (autogroup in sched(7)), so the session gets a low one too.
-begin_early() {
-	early_stage=$1
-	early_log=$(mktemp)
-	setsid bash -c '{ echo 19 >/proc/self/autogroup; } 2>/dev/null; exec chrt --idle 0 "$@"' - \
-		"${MAKE:-make}" --no-print-directory "$1" >"$early_log" 2>&1 </dev/null &
-	early_pid=$!
-	trap end_early EXIT
-}
+# stage NAME COMMAND... lets the command write to a file: a process that it leaves behind would keep a pipe open.
+stage() {
+	local dir=$stages_dir/$1 began=$SECONDS verdict=failed pid TIMEFORMAT='%0U %0S'
+	mkdir "$dir"
+	touch "$dir/log"
+	echo "${TEST_ONLY:-}" >"$dir/only"
+	printf '\n== %s\n' "$1"
 
-await_early() {
-	local status=0
-	wait "$early_pid" || status=$?
-	early_stage=''
-	cat "$early_log"
-	rm -f "$early_log"
-	return "$status"
-}
-
-end_early() {
-	[ -n "$early_stage" ] || return 0
-	kill -- "$early_pid" "-$early_pid" 2>/dev/null || true # at first there is no group yet
-	rm -f "$early_log"
-}
-
-for stage in "$@"; do
-	if [[ $stage == +* ]]; then
-		begin_early "${stage#+}"
-		continue
+	TEST_RESULTS=$(realpath "$dir") env --default-signal=INT,QUIT "${@:2}" >>"$dir/log" 2>&1 </dev/null &
+	pid=$!
+	tail --lines +1 --follow --sleep-interval 0.1 --pid "$pid" "$dir/log" &
+	if { time wait "$pid"; } 2>"$dir/processor"; then
+		verdict=passed
+		stages_passed+=("$1")
 	fi
+	wait
 
-	printf '\n== %s\n' "$stage"
-	start=$SECONDS
-	status=0
-	if [ "$stage" = "$early_stage" ]; then
-		await_early || status=$?
-	else
-		"${MAKE:-make}" --no-print-directory "${made[@]}" "$stage" || status=$?
-	fi
+	echo "$1 $verdict $((SECONDS - began)) $(tail -n 1 "$dir/processor")" >>"$stages_dir/stages"
+}
 
-	names+=("$stage")
-	made+=("--assume-old=$stage")
-	seconds+=($((SECONDS - start)))
-	if [ "$status" -ne 0 ]; then
-		result="FAILED in $stage"
-		report
-		exit "$status"
+# make_stage TARGET does not make again what has passed as a stage.
+make_stage() {
+	stage "$1" make --no-print-directory "${stages_passed[@]/#/--assume-old=}" "$1"
+}
+
+# end_stages COMMAND reports, and fails if a stage has failed. With the name of a stage, the command repeats it.
+end_stages() {
+	local report=$stages_dir/report
+	if ! scripts/env.sh go build -buildvcs=false -o "$report" ./cluster_test/report; then
+		cat "$stages_dir/stages"
+		return 1
 	fi
-done
-if [ -n "$early_stage" ]; then
-	result="FAILED: $early_stage has no second place"
-	report
-	exit 2
-fi
-report
+	"$report" "$stages_dir" "$1"
+}

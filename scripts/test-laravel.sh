@@ -26,6 +26,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/apt.sh
 # shellcheck source=scripts/quick-php.sh
 . scripts/quick-php.sh
+# shellcheck source=scripts/phpunit.sh
+. scripts/phpunit.sh
 
 need "the tests" curl ca-certificates git openssl
 [[ ${1:-} == bench* ]] || need "the tests" chromium e2fsprogs mount
@@ -50,17 +52,18 @@ run_php() (
 
 	SCRATCH=$(mktemp -d "$work/s.XXX")
 	export SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock
-	env --default-signal=INT,QUIT "${php[@]}" -d "include_path=$DISTRIBUTION/share/php" "$@"
+	in_time env --default-signal=INT,QUIT "${php[@]}" -d "include_path=$DISTRIBUTION/share/php" "$@"
 )
 
 # tests/Support/Workers.php has the groups.
 run_phpunit() {
-	local groups=()
+	local groups=() options
 	if [ "${WORKERS:-}" = remote ]; then
 		groups=(--group any-workers --exclude-group workers-on-node)
 	fi
 
-	run_php "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "${groups[@]}" "$@"
+	phpunit_options "laravel-${WORKERS:-local}"
+	run_php "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "${groups[@]}" "$@" "${options[@]}"
 }
 
 # A process waits for half of its time, so four of them keep two cores busy. One has the remote workers.

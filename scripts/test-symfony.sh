@@ -16,6 +16,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/apt.sh
 # shellcheck source=scripts/quick-php.sh
 . scripts/quick-php.sh
+# shellcheck source=scripts/phpunit.sh
+. scripts/phpunit.sh
 
 need "the tests" curl ca-certificates git
 DISTRIBUTION=$(scripts/framework.sh laravel) # it has PHPUnit and Composer
@@ -32,7 +34,8 @@ php_with() {
 	symfony=$(scripts/framework.sh symfony "$1")
 	scratch=$(mktemp -d "$work/s.XXX")
 	SYMFONY=$symfony WORKERS=$2 SCRATCH=$scratch POGOD_SOCKET=$scratch/pogod.sock \
-		PACKAGE=$work/package.${scratch##*.} pogod php -d "include_path=$DISTRIBUTION/share/php" "${@:3}" || status=$?
+		PACKAGE=$work/package.${scratch##*.} \
+		in_time pogod php -d "include_path=$DISTRIBUTION/share/php" "${@:3}" || status=$?
 
 	rm -rf "$scratch" "$work/package.${scratch##*.}" || true # this is slow, and the others still run
 	return "$status"
@@ -40,7 +43,9 @@ php_with() {
 
 # start SUITE WORKERS ARGUMENT... runs PHPUnit in the background.
 start() {
-	php_with "$1" "$2" "$DISTRIBUTION/bin/phpunit" --configuration php/symfony/phpunit.xml "${@:3}" \
+	local options
+	phpunit_options "symfony-$1-$2"
+	php_with "$1" "$2" "$DISTRIBUTION/bin/phpunit" --configuration php/symfony/phpunit.xml "${@:3}" "${options[@]}" \
 		>"$work/${#pids[@]}.log" 2>&1 &
 	pids+=($!)
 	titles+=("Symfony of $1, with $2 workers:")
@@ -48,13 +53,19 @@ start() {
 
 # start_local SUITE [ARGUMENT...] runs all tests in two halves, because each often waits. Only one needs databases.
 start_local() {
-	local half='Tests.(Fallback|Move|Outbox\w*|Scheduler|Sweeper|Transactions)Test::'
+	local half='/(Fallback|Move|Outbox\w*|Scheduler|Sweeper|Transactions)Test\.php$' files
 	if [ $# -gt 1 ]; then
 		start "$1" local --exclude-group remote-only "${@:2}"
 	else
-		start "$1" local --exclude-group remote-only --filter "/$half/"
-		start "$1" local --exclude-group remote-only --exclude-filter "/$half/"
+		mapfile -t files < <(test_files | grep -E "$half")
+		start "$1" local --exclude-group remote-only "${files[@]}"
+		mapfile -t files < <(test_files | grep -Ev "$half")
+		start "$1" local --exclude-group remote-only "${files[@]}"
 	fi
+}
+
+test_files() {
+	find php/symfony/tests -name '*Test.php' | LC_ALL=C sort
 }
 
 read -ra suites <<<"${SYMFONY_SUITES:-trixie forky}"

@@ -11,9 +11,9 @@ cd "$here/.."
 # shellcheck source=scripts/progress.sh
 . "$here/progress.sh"
 
-go=("$here/env.sh" go)
+php=()
 if [ "${1:-}" = --php ]; then
-	go=("$here/env.sh" --php go)
+	php=(--php)
 	shift
 fi
 [ $# -gt 0 ] || die "usage: scripts/test-tag.sh [--php] TAG [ARGUMENT...]"
@@ -29,7 +29,7 @@ fi
 # files TAGS prints the Go files of that build, relative to the checkout.
 files() {
 	local each='{{$.ImportPath}}/{{println .}}{{end}}'
-	POGOD_TAGS=$1 "${go[@]}" list -find -buildvcs=false \
+	POGOD_TAGS=$1 "$here/env.sh" "${php[@]}" go list -find -buildvcs=false \
 		-f "{{range .GoFiles}}$each{{range .TestGoFiles}}$each{{range .XTestGoFiles}}$each" ./... |
 		sed 's/^pogod/./' | sort
 }
@@ -48,4 +48,4 @@ done < <(comm -23 <(echo "$all") <(echo "$usual"))
 
 names=$(grep -hoP '^func \K(Test|Fuzz|Example)\w*' "${tests[@]}" | paste -sd '|')
 mapfile -t packages < <(dirname "${tests[@]}" | sort -u)
-POGOD_TAGS=$with exec "${go[@]}" test "${packages[@]}" -run "^($names)\$" "$@"
+POGOD_TAGS=$with exec "$here/go-test.sh" "${php[@]}" "${packages[@]}" -run "^($names)\$" "$@"

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Prints the path of a development tool, built once at the version that a go.mod in tools/ pins and kept in the cache:
 #
-#   scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint
+#   scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint | gotestsum
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
 . "$here/progress.sh"
 
-# nfpm and actionlint each have a go.mod of their own, so that their libraries do not change those of the linter.
+# Some have a go.mod of their own, so that their libraries do not change those of the linter.
 pins=tools
 case ${1:-} in
 golangci-lint) module=github.com/golangci/golangci-lint/v2 command=/cmd/golangci-lint expected="2 to 4 minutes" ;;
@@ -16,7 +16,8 @@ benchstat) module=golang.org/x/perf command=/cmd/benchstat expected="a few secon
 govulncheck) module=golang.org/x/vuln command=/cmd/govulncheck expected="about 20 s" ;;
 nfpm) module=github.com/goreleaser/nfpm/v2 command=/cmd/nfpm expected="about 30 s" pins=tools/nfpm ;;
 actionlint) module=github.com/rhysd/actionlint command=/cmd/actionlint expected="about 10 s" pins=tools/actionlint ;;
-*) die "usage: scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint" ;;
+gotestsum) module=gotest.tools/gotestsum command="" expected="a few seconds" pins=tools/gotestsum ;;
+*) die "usage: scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint | gotestsum" ;;
 esac
 
 cd "$(dirname "$here")/$pins"

@@ -6,12 +6,20 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      run:
+        description: '"long" for the long run, in place of the gate'
+        type: string
+        default: ""
 
 permissions:
   contents: read
 
+env:
+  RUN: ${{ inputs.run }}
+
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.ref }}-${{ inputs.run }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -23,7 +31,7 @@ jobs:
       - uses: actions/checkout@v6
       - id: list
         run: |
-          stages=$(.ci/run --list)
+          stages=$(.ci/run ${RUN:+"$RUN"} --list)
           echo "stages=$stages" >>"$GITHUB_OUTPUT"
 
   stage:
@@ -34,7 +42,7 @@ jobs:
       matrix:
         stage: ${{ fromJSON(needs.list.outputs.stages) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     container:
       image: debian:12
       # The tests make network namespaces, mount loop devices that appear later, and leave orphans to be reaped.
@@ -48,6 +56,6 @@ jobs:
           persist-credentials: false
       - name: Take the checkout over from the runner's user
         run: chown -R root:root .
-      - run: .ci/run "$STAGE"
+      - run: .ci/run ${RUN:+"$RUN"} "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}

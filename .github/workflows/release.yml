@@ -1,4 +1,4 @@
-# For a tag such as v0.5.0: runs the tests, builds all files of a release, and attaches them to a draft.
+# For a tag such as v0.5.0: runs the gate and the long run, and attaches all files of a release to a draft.
 # When the draft is published: publishes the Composer package, and the image of the node alone. Both can be run again,
 # which gives the image that day's BusyBox and certificates.
 name: Release
@@ -16,6 +16,12 @@ jobs:
   test:
     if: github.event_name == 'push'
     uses: ./.github/workflows/ci.yml
+
+  long:
+    if: github.event_name == 'push'
+    uses: ./.github/workflows/ci.yml
+    with:
+      run: long
 
   # A wrong tag or a missing setting must show before the release is public.
   settings:
@@ -110,7 +116,7 @@ jobs:
           if-no-files-found: error
 
   draft:
-    needs: [settings, test, test-release, packages, image]
+    needs: [settings, test, long, test-release, packages, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
