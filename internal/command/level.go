@@ -159,6 +159,7 @@ var levels = []Features{
 			ReservingBudgeted, DropsNoted),
 		QueueSettings: span(22, 23),
 	},
+	{},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
