@@ -63,7 +63,10 @@ type account struct {
 	Backup fields            `json:"backup,omitempty"` // the last one
 
 	// From childrenLevel on.
-	Family *keptFamily `json:"family,omitempty"`
+	Family  *keptFamily         `json:"family,omitempty"`
+	Held    map[string]remoteID `json:"held,omitempty"`    // by queue: a delivery that the remote worker will use again
+	Answers map[string]fields   `json:"answers,omitempty"` // about handles and children, by path
+	Calls   []answeredCall      `json:"calls,omitempty"`
 }
 
 // takenKey is a push with a unique or idempotency key, which must not make another job.
@@ -94,6 +97,14 @@ func jobsPath(queue, state string) string { return queuePath(queue) + "/jobs?sta
 func failedPath(queue string) string      { return queuePath(queue) + "/failed" }
 func groupsPath(queue string) string      { return queuePath(queue) + "/groups" }
 func scheduleRunsPath(name string) string { return "schedules/" + name + "/history" }
+
+// leaveOutWaiting is for queues whose jobs a check has taken to their ends.
+func (l listings) leaveOutWaiting(queues ...string) {
+	for _, name := range queues {
+		delete(l, jobsPath(name, "ready"))
+		delete(l, jobsPath(name, "delayed"))
+	}
+}
 
 // askAPI makes a request below /api/v1/ that must succeed.
 func askAPI(n *harness.Node, method, path, body string) (doc fields) {

@@ -120,6 +120,7 @@ func (m *fixtureMaker) single() {
 
 	s.restore(backup)
 	m.save("restored", readFiles(m.t, s.Dir))
+	s.requireChore()
 }
 
 // firstLives tells the parts of the story that need a start of their own.
@@ -264,6 +265,9 @@ func (s *story) ask() {
 	}
 	if s.level >= remoteLevel {
 		s.Tasks = taskAnswers(s.Node)
+	}
+	if s.level >= childrenLevel {
+		s.askAnswers()
 	}
 }
 

@@ -24,11 +24,9 @@ func TestFixturesOpen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, commit := range []string{
-		harness.FirstRelease, harness.SecondRelease, harness.ThirdRelease, harness.FourthRelease, harness.FifthRelease,
-	} {
-		if !slices.Contains(releases, filepath.Join(fixturesDir, commit)) {
-			t.Errorf("the fixtures of %s are missing", commit)
+	for _, r := range append([]oldRelease{{commit: harness.FirstRelease}}, oldReleases...) {
+		if !slices.Contains(releases, filepath.Join(fixturesDir, r.commit)) {
+			t.Errorf("the fixtures of %s are missing", r.commit)
 		}
 	}
 
@@ -42,6 +40,7 @@ func TestFixturesOpen(t *testing.T) {
 				if err := json.Unmarshal(text, &o.account); err != nil {
 					t.Fatal(err)
 				}
+				o.leaveOutRestoredQueues()
 				o.skew = time.Until(o.At.Add(time.Minute))
 				test(o)
 				o.check()
@@ -167,6 +166,7 @@ func (o *opening) check() {
 		o.hasOutboxes(n)
 		o.hasTasks(n)
 		o.hasLastBackup(n)
+		o.hasAnswers(n)
 	}
 	o.equalHashes()
 	if o.T.Failed() {
@@ -181,7 +181,9 @@ func (o *opening) check() {
 	o.refusesEndedLeases(n)
 	o.reusedKeyLeadsNowhere(n)
 	o.tasksGoOn(n)
-	o.familyGoesOn(n, want)
+	o.familiesGoOn(n, want)
+	o.heldJobsGoOn(n, want)
+	o.resultsMakeRoom(n)
 	now, later := o.queuesByTime(want)
 	o.deliver(n, want, now, "ready")
 	o.signalsArrive(n, want)
@@ -198,6 +200,8 @@ func (o *opening) check() {
 	o.deliver(n, want, later, "ready")
 	o.storeGoesOn(n)
 	o.remoteLeaseGoesOn(n)
+	o.resultsAge(n)
+	o.callsTakeEffectOnce(n)
 
 	for _, q := range listed(n, "queues") {
 		if q.number("pending")+q.number("delayed")+q.number("reserved") > 0 {
@@ -207,17 +211,8 @@ func (o *opening) check() {
 	o.equalHashes()
 	for _, n := range o.Nodes {
 		o.hasCertificate(n)
+		o.hasNoChores(n)
 	}
-}
-
-// familyGoesOn takes the parent and its children to their ends.
-func (o *opening) familyGoesOn(n *harness.Node, want listings) {
-	if o.Family == nil {
-		return
-	}
-	o.Family.endOn(n)
-	delete(want, jobsPath(harness.QueueFamilies, "ready"))
-	delete(want, jobsPath(harness.QueueFamilies, "delayed"))
 }
 
 // queuesByTime returns the queues that deliver their ready jobs now, and those that do after storyDelay.

@@ -22,6 +22,8 @@ type remoteWork struct {
 	Accepted remoteID `json:"accepted"` // the offer that has led to Delivery
 	Delivery remoteID `json:"delivery"`
 	Offer    remoteID `json:"offer"` // of another job; it was never accepted
+
+	Output string `json:"output,omitempty"` // that Delivery has reported; no list shows it while that runs
 }
 
 // offer polls a queue in which a job is ready.
@@ -59,6 +61,18 @@ func (s *story) remoteLease() {
 	s.Remote = &remoteWork{Accepted: offer, Delivery: id}
 }
 
+// remoteReport lets the job of remoteLease say how far it is, and what it has printed.
+func (s *story) remoteReport() {
+	id := s.Remote.Delivery
+	s.Remote.Output = "half way\n"
+	remoteCallerAt(s.Node).must(id.calling("report", jsonObject{
+		"progress": jsonObject{"done": 412, "total": 500, "message": "Resizing"}, "output": s.Remote.Output,
+	}))
+	harness.Eventually(s.T, "the report is written", func() bool {
+		return askAPI(s.Node, "GET", jobPath(id.Queue, id.job()), "")["progress"] != nil
+	})
+}
+
 // openOffer leaves an offer. The node takes that back after five seconds, so it is the last part of the story.
 func (s *story) openOffer() {
 	if s.Remote != nil {
@@ -77,6 +91,14 @@ func (s *story) requireOffer() {
 func runsRemotely(job fields) bool {
 	_, is := queue.RemoteName(job.text("worker"))
 	return is
+}
+
+// reportedOutput returns what the cluster knows of the output of a reserved job.
+func (o *opening) reportedOutput(job fields) string {
+	if o.Remote == nil || job.text("id") != o.Remote.Delivery.job() {
+		return ""
+	}
+	return o.Remote.Output
 }
 
 // isRestored reports whether the state has come through a backup, which ends all remote leases.
@@ -119,6 +141,7 @@ func (o *opening) remoteLeaseGoesOn(n *harness.Node) {
 	}
 
 	k.must(id.acking())
+	o.hasAnswer(n, jobPath(id.Queue, id.job()), fields{"state": "completed", "output": o.Remote.Output})
 	if isHeld(n, lockPath+leaseLock) {
 		o.T.Error("the tied lock has outlasted its lease")
 	}

@@ -43,7 +43,7 @@ func (o *opening) afterRestart() listings {
 			case queue.IsOffer(job.text("worker")):
 				takeOfferBack(q, job)
 			default:
-				began := interrupt(o.T, job, o.interruption())
+				began := interrupt(o.T, job, o.interruption(), o.reportedOutput(job))
 				if q["waiting_since"] == nil { // or else another job has waited for longer
 					replaceTold(q, fields{"waiting_since": laterThan(began)})
 				}
@@ -80,7 +80,7 @@ func takeOfferBack(q, job fields) {
 }
 
 // interrupt ends the attempt of a reserved job, and returns when that began. Its number of attempts stays.
-func interrupt(t *testing.T, job fields, reason string) time.Time {
+func interrupt(t *testing.T, job fields, reason, output string) time.Time {
 	t.Helper()
 	began, err := time.Parse(time.RFC3339, job.text("reserved_at"))
 	if err != nil {
@@ -91,10 +91,10 @@ func interrupt(t *testing.T, job fields, reason string) time.Time {
 		job["history"] = append(slices.Clone(history), map[string]any{
 			"attempt": job["attempts"], "started_at": job["reserved_at"], "ended_at": laterThan(began),
 			"node": job["reserved_by"], "worker": job["worker"],
-			"outcome": "interrupted", "reason": reason, "output": "",
+			"outcome": "interrupted", "reason": reason, "output": output,
 		})
 	}
-	job["reason"], job["output"] = reason, ""
+	job["reason"], job["output"] = reason, output
 	replaceTold(job, fields{"reserved_at": nil, "reserved_by": "", "worker": ""})
 	replaceTold(job, fields{"uncounted_attempts": job.number("uncounted_attempts") + 1})
 	delete(job, "lease_ends_at")

@@ -43,6 +43,10 @@ func newStory(n *releasedNode) *story {
 	if n.level >= remoteLevel {
 		s.Config += overfilledQueue
 	}
+	if n.level >= childrenLevel {
+		s.Config += familyQueues + resultQueues + replacingSchedule
+		s.Held, s.Answers = map[string]remoteID{}, map[string]fields{}
+	}
 	return s
 }
 
@@ -189,6 +193,11 @@ func (s *story) past() {
 
 // present leaves jobs in every state.
 func (s *story) present() {
+	var late remoteID
+	if s.level >= childrenLevel {
+		late = s.shortLeases()
+	}
+
 	s.failed("mail", `{"to":"zoë@example.org","subject":"<b>✓</b>"}`, "550 no such user\nat Mailer.php:12")
 	retried := askAPI(s.Node, "POST", "queues/mail/failed/"+s.failed("mail", "fails twice", "once")+"/retry", "")
 	again := s.link.take("mail")
@@ -242,7 +251,15 @@ func (s *story) present() {
 		s.push(offersQueue, "is only offered", 0)
 	}
 	if s.level >= childrenLevel {
-		s.Family = keepFamily(s.Node)
+		s.families()
+		s.results()
+		s.progress()
+		s.numberedCalls()
+		s.remoteScheduler()
+		s.remoteReport()
+		s.heldJobs()
+		s.reorderedSignal()
+		s.lateAcks(late)
 	}
 }
 
@@ -294,7 +311,7 @@ func (s *story) tries() {
 	s.LastAttempts[s.holder.take("tries").Job] = 3 + 2 // max_attempts, that interruption and the next
 }
 
-// letGo ends all attempts but the remote one, as a node does before it stops.
+// letGo ends all attempts but the remote ones, as a node does before it stops.
 func (s *story) letGo() {
 	if s.suspect != nil {
 		s.suspect()

@@ -14,14 +14,21 @@ const (
 	tasksPath      = "scheduled-tasks"
 	runningTask    = "runs"
 	backgroundTask = "runs in the background"
+	remoteTask     = "runs on another machine"
 	manyTaskRuns   = 12 // more than a task keeps
 
 	storyOutage = 2*time.Minute + 5*time.Second // a shorter one excuses no task
 )
 
-func reportTasks(n *harness.Node, report fields) {
+// Where the two schedulers of the story report.
+const (
+	ownScheduler    = "schedules/report/tasks"
+	remoteScheduler = "remote-schedulers/web-1/tasks"
+)
+
+func reportTasks(n *harness.Node, scheduler string, report fields) {
 	n.T.Helper()
-	if answer := askAPI(n, "POST", "schedules/report/tasks", asJSON(report)); answer.number("left_out") > 0 {
+	if answer := askAPI(n, "POST", scheduler, asJSON(report)); answer.number("left_out") > 0 {
 		n.T.Fatalf("%v was answered %v", report, answer)
 	}
 }
@@ -30,7 +37,7 @@ func reportTasks(n *harness.Node, report fields) {
 func (s *story) standStill() {
 	const config = "[queue.reports]\n[[schedule]]\nname = 'report'\nat = '2099-01-01 00:00'\nqueue = 'reports'\n"
 	s.begin(config)
-	reportTasks(s.Node, fields{"tasks": []fields{{"key": "early", "name": "early"}}})
+	reportTasks(s.Node, ownScheduler, fields{"tasks": []fields{{"key": "early", "name": "early"}}})
 	s.Stop()
 
 	s.outage = time.Now()
@@ -55,9 +62,9 @@ func (s *story) scheduledTasks() {
 		tasks = append(tasks, fields{"key": "is excused", "name": "is excused", "next": due.UnixMilli()})
 	}
 	tasks[1]["next"] = ago(30)
-	reportTasks(s.Node, fields{"tasks": tasks})
+	reportTasks(s.Node, ownScheduler, fields{"tasks": tasks})
 	tasks[1]["next"] = tomorrow // so its earlier time has passed without a run
-	reportTasks(s.Node, fields{"tasks": tasks[1:]})
+	reportTasks(s.Node, ownScheduler, fields{"tasks": tasks[1:]})
 
 	var runs []fields
 	for i := range manyTaskRuns {
@@ -75,7 +82,17 @@ func (s *story) scheduledTasks() {
 		})
 	}
 	skip := fields{"key": "is skipped", "next": tomorrow, "at": ago(1), "reason": "it overlaps"}
-	reportTasks(s.Node, fields{"runs": runs, "skips": []fields{skip}})
+	reportTasks(s.Node, ownScheduler, fields{"runs": runs, "skips": []fields{skip}})
+}
+
+// remoteScheduler leaves the running task of a scheduler that no schedule runs.
+func (s *story) remoteScheduler() {
+	now := time.Now()
+	tomorrow := now.AddDate(0, 0, 1).UnixMilli()
+	reportTasks(s.Node, remoteScheduler, fields{
+		"tasks": []fields{{"key": remoteTask, "name": remoteTask, "rule": "0 4 * * *", "next": tomorrow}},
+		"runs":  []fields{{"key": remoteTask, "next": tomorrow, "started_at": now.UnixMilli(), "outcome": "running"}},
+	})
 }
 
 // taskAnswers returns each task with its runs, by its name.
@@ -121,20 +138,27 @@ func (o *opening) hasTasks(n *harness.Node) {
 	}
 }
 
-// tasksGoOn reports the end of the run that has begun under the release.
+// tasksGoOn reports the ends of the runs that have begun under the release.
 func (o *opening) tasksGoOn(n *harness.Node) {
 	if o.Tasks == nil {
 		return
 	}
-	began, err := time.Parse(time.RFC3339, o.startOfRun(runningTask))
+	o.taskEnds(n, ownScheduler, runningTask)
+	if o.level() >= childrenLevel {
+		o.taskEnds(n, remoteScheduler, remoteTask)
+	}
+}
+
+func (o *opening) taskEnds(n *harness.Node, scheduler, task string) {
+	began, err := time.Parse(time.RFC3339, o.startOfRun(task))
 	if err != nil {
 		o.T.Fatal(err)
 	}
 
-	run := fields{"key": runningTask, "started_at": began.UnixMilli(), "ended_at": o.At.UnixMilli(), "outcome": "ok"}
-	reportTasks(n, fields{"runs": []fields{run}})
-	want := o.taskEndedAs(runningTask, "ok")
-	for _, difference := range differences("the task that has ended", want, taskAnswers(n)[runningTask]) {
+	run := fields{"key": task, "started_at": began.UnixMilli(), "ended_at": o.At.UnixMilli(), "outcome": "ok"}
+	reportTasks(n, scheduler, fields{"runs": []fields{run}})
+	want := o.taskEndedAs(task, "ok")
+	for _, difference := range differences("the task that has ended", want, taskAnswers(n)[task]) {
 		o.T.Error(difference)
 	}
 }

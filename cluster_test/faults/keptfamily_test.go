@@ -38,12 +38,17 @@ func pushForFamily(n *harness.Node) *keptFamily {
 	return &keptFamily{v.must(pushingOnce(harness.QueueFamilies, "parent", "parent", 0)).ID}
 }
 
-// takeRelative reserves the next job, which must have that payload.
 func (v stepVisit) takeRelative(payload string) *stepDelivery {
+	v.t.Helper()
+	return v.takeFrom(harness.QueueFamilies, payload)
+}
+
+// takeFrom reserves the next job of a queue, which must have that payload.
+func (v stepVisit) takeFrom(queue, payload string) *stepDelivery {
 	v.t.Helper()
 	var d stepDelivery
 	harness.Eventually(v.t, payload+" is delivered", func() (ok bool) {
-		d, ok = v.reserve(harness.QueueFamilies)
+		d, ok = v.reserve(queue)
 		return ok
 	})
 	if d.payload != payload {

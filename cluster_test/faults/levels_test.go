@@ -23,6 +23,7 @@ type oldRelease struct {
 }
 
 var oldReleases = []oldRelease{
+	{harness.SixthRelease, childrenLevel},
 	{harness.FifthRelease, remoteLevel},
 	{harness.FourthRelease, stepsLevel},
 	{harness.ThirdRelease, limitsLevel},

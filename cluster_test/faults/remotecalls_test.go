@@ -63,6 +63,8 @@ type remoteRequest struct {
 	body jsonObject // nil: it is a GET
 	wait time.Duration
 	call string // its api.CallHeader, if it has one
+
+	origin string // its api.OriginHeader, if it has one
 }
 
 // remoteAnswer is the answer to any remoteRequest.
@@ -211,6 +213,9 @@ func (k *remoteCaller) send(ctx context.Context, r remoteRequest) (*http.Respons
 	request.Header.Set("Content-Type", "application/json")
 	if r.call != "" {
 		request.Header.Set(api.CallHeader, r.call)
+	}
+	if r.origin != "" {
+		request.Header.Set(api.OriginHeader, r.origin)
 	}
 	if k.via.token != "" {
 		request.Header.Set("Authorization", "Bearer "+k.via.token)

@@ -14,6 +14,7 @@ const (
 	ThirdRelease  = "cb473ce"
 	FourthRelease = "e662735"
 	FifthRelease  = "42a18d2"
+	SixthRelease  = "52d9f02"
 )
 
 // noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.
