@@ -37,8 +37,9 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // that has them. Below it, the first two are refused, and the others ignored. Steps and outboxes are under load if
 // the release has them. Otherwise they are refused until the level has risen, and then a job that the release has
 // pushed does its steps. Remote workers too are either under load or refused until then. If the release has them, one
-// keeps its lease and its tied lock through the whole upgrade. Children, progress and results are refused until the
-// level has risen, and then a job that the release has pushed uses them. At the end the release is refused.
+// keeps its lease and its tied lock through the whole upgrade. Children, progress, results and numbered calls are under
+// load if the release has them. Otherwise the first three are refused until the level has risen, and then a job that
+// the release has pushed uses them. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
 	releases := slices.Concat(oldReleases[:1], harness.OneOf(t, oldReleases[1:])) // each sample has the newest
@@ -79,7 +80,10 @@ type upgrade struct {
 	lease   *keptLease
 	remote  earlyRemoteJob
 
-	family *keptFamily // it begins at childrenLevel
+	// A release with childrenLevel has the two loads, and any other has the job that waits for that level.
+	families *familyLoad
+	numbered *numberedLoad
+	family   *keptFamily
 }
 
 // newUpgrade starts three nodes of the release. It takes the paths of both pogods, and prepare as NewCluster does.
@@ -99,6 +103,10 @@ func newUpgrade(t *testing.T, from oldRelease, release, current string, prepare 
 		}
 		if from.level >= stepsLevel {
 			declareOutboxQueue(n)
+		}
+		if from.level >= childrenLevel {
+			declareNumberedQueue(n)
+			declareResultQueue(n)
 		}
 		n.PHP += from.limitSections() + eachSecond() + hubApp
 	})
@@ -140,10 +148,14 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 		u.remote = pushForRemote(u.Nodes[0])
 	}
 
-	u.family = pushForFamily(u.Nodes[0])
 	if u.from.level >= childrenLevel {
-		u.family.beginOn(u.Nodes[0])
+		u.families = startFamilyLoad(u.Cluster, spec.Seed, familyPace)
+		u.numbered = startNumberedLoad(u.Cluster)
+		u.workers.startResultWorker()
+	} else {
+		u.family = pushForFamily(u.Nodes[0])
 	}
+	u.options.hasRemoteWorkers.Store(u.from.level >= startsLevel)
 }
 
 // startLimitsAndKeys starts the loads that need limitsLevel. They will run for at least so long.
@@ -193,8 +205,8 @@ func (u *upgrade) roll() {
 	}
 	if level < childrenLevel {
 		u.family.beginOn(u.Nodes[1])
+		u.family.endOn(u.Nodes[2])
 	}
-	u.family.endOn(u.Nodes[2])
 }
 
 // beginStepsAndOutboxes uses what was refused before the level rose.
@@ -292,6 +304,10 @@ func (u *upgrade) String() string {
 func (u *upgrade) judge(extra func(*harness.History) error) {
 	t := u.T
 	t.Helper()
+	if u.from.level >= childrenLevel {
+		u.families.windDown(0)
+		u.numbered.windDown()
+	}
 	if u.workers != nil {
 		u.workers.calmDown()
 	}
@@ -304,6 +320,12 @@ func (u *upgrade) judge(extra func(*harness.History) error) {
 	}
 	if u.workers != nil {
 		found = append(found, u.workers.finish()...)
+	}
+	if u.from.level >= childrenLevel {
+		found = slices.Concat(found, u.families.finish(), u.numbered.finish())
+		if u.workers.signsSoFar()[signResult] == 0 {
+			t.Error("no result was read by its handle")
+		}
 	}
 	if u.options.duplicates == 0 || u.options.rounds == 0 {
 		t.Error("the load of options was too thin")

@@ -46,6 +46,10 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	if from.level >= remoteLevel {
 		lease = keepLease(current)
 	}
+	var family *keptFamily
+	if from.level >= childrenLevel {
+		family = keepFamily(current)
+	}
 	hasAll := func(n *harness.Node) {
 		t.Helper()
 		hasStocked(n, want)
@@ -54,6 +58,9 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 		}
 		if steps != nil {
 			steps.areOn(n)
+		}
+		if family != nil {
+			family.isOn(n)
 		}
 	}
 
@@ -75,6 +82,7 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	restored := harness.NewNode(t, u.release, "")
 	restored.PHP = eachSecond()
 	declareStepQueues(restored)
+	declareFamilyQueues(restored)
 	if err := restored.Configure(); err != nil {
 		t.Fatal(err)
 	}
@@ -127,8 +135,8 @@ func firstEntry(n *harness.Node) uint64 {
 }
 
 // TestSingleNodeUpgrade upgrades a node that holds its level, uses it, kills it, and takes it
-// back to the release. Then it is upgraded for good. All jobs stay, with their steps and remote leases, and each slot
-// fires once.
+// back to the release. Then it is upgraded for good. All jobs stay, with their steps, children and remote leases,
+// and each slot fires once.
 func TestSingleNodeUpgrade(t *testing.T) {
 	t.Parallel()
 	fromEachRelease(t, oldReleases, testSingleNodeUpgrade)
@@ -141,6 +149,7 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	declareStepQueues(n)
 	declareRemoteQueues(n)
 	declareLeaseQueue(n)
+	declareFamilyQueues(n)
 	n.Up()
 	begin := time.Now()
 	reaches(n, from.level)
@@ -154,6 +163,10 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	var lease *keptLease
 	if from.level >= remoteLevel {
 		lease = keepLease(n)
+	}
+	var family *keptFamily
+	if from.level >= childrenLevel {
+		family = keepFamily(n)
 	}
 
 	var keys *keptKeys
@@ -174,6 +187,9 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 		}
 		if lease != nil {
 			lease.isOn(n)
+		}
+		if family != nil {
+			family.isOn(n)
 		}
 	}
 
@@ -202,6 +218,9 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	hasNoEarlyKeys(n)
 	if lease != nil {
 		lease.endsOn(n)
+	}
+	if family != nil {
+		family.endOn(n)
 	}
 	if found := finishSchedules((&harness.Cluster{T: t, Nodes: []*harness.Node{n}}), begin); len(found) > 0 {
 		t.Error(found)

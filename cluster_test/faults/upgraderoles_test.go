@@ -136,7 +136,7 @@ func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
 }
 
 // routesOfRelease says how many routes each release has.
-var routesOfRelease = map[string]int{harness.FourthRelease: 102, harness.FifthRelease: 122}
+var routesOfRelease = map[string]int{harness.FourthRelease: 102, harness.FifthRelease: 122, harness.SixthRelease: 132}
 
 // compareAnswers sends the same requests to both versions in the same order, so that their states stay alike.
 func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {
