@@ -211,7 +211,8 @@ test-symfony-newest: ## the same with the Symfony of experimental, on a bare Deb
 	scripts/bare.sh trixie test-symfony SYMFONY_SUITES=experimental
 
 .PHONY: test-packages-across
-test-packages-across: build ## both packages with the nodes of 0.5 and 0.4, and their packages with this node
+test-packages-across: build ## both packages with the nodes of 0.6, 0.5 and 0.4, and their packages with this node
+	scripts/test-packages-across.sh 0.6 52d9f02c
 	scripts/test-packages-across.sh 0.5 42a18d2c
 	scripts/test-packages-across.sh 0.4 e6627353
 

@@ -4,7 +4,7 @@
 #
 #   scripts/test-packages-across.sh VERSION COMMIT
 #
-# VERSION is the number of the release, such as 0.5. The tests get it as RELEASED_NODE, and avoid what that node lacks.
+# VERSION is the number of the release, such as 0.6. The tests get it as RELEASED_NODE, and avoid what that node lacks.
 # With RELEASED_PACKAGES, they also finish the jobs that the release's packages have begun.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -20,6 +20,12 @@ laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together'
 laravel+='|CacheLocks|WithoutExtension|KeptConnection|ReleasedJobs)Test::|testOlderLevelLeaves|testLargePayloadsArrive'
 laravel+='|testOlderNodeHasTriesButNoChildren'
 symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
+
+# Later releases have children, reports and repeated calls.
+if [[ $1 != 0.[45] ]]; then
+	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls)Test::'
+	symfony+='|Tests.(Children|Reports)Test::'
+fi
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.
 run() {

@@ -228,8 +228,9 @@ final class KeptConnectionTest extends RemoteCoreTestCase
         return $this->dir->await('pages share a connection', function (): ?string {
             $pages = array_map($this->page(...), ['$push("", "warm");', '$pogod->status();', '$push("", "warm");']);
             $ports = array_unique(array_column($pages, 'port'));
+            $keepsNone = in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true);
 
-            return count($ports) === 1 || getenv('RELEASED_NODE') ? $ports[0] : null;
+            return count($ports) === 1 || $keepsNone ? $ports[0] : null;
         });
     }
 

@@ -171,7 +171,8 @@ final class PlainChildrenTest extends RemoteCoreTestCase
     public function testOlderNodeHasTriesButNoChildren(bool $isRemote): void
     {
         getenv('RELEASED_NODE') === '0.4' && $isRemote && $this->markTestSkipped('That node has no remote workers.');
-        $this->work($isRemote, getenv('RELEASED_NODE') ? '' : "[node]\nfeature_level = 4");
+        $lacksChildren = in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true);
+        $this->work($isRemote, $lacksChildren ? '' : "[node]\nfeature_level = 4");
 
         $this->assertSame(['second'], $this->job(<<<'PHP'
             note($job->tryStep('try', fn () => turn('try') < 2 ? throw new Exception() : 'second'));

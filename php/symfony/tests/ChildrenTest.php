@@ -17,7 +17,7 @@ final class ChildrenTest extends TestCase
 {
     protected function setUp(): void
     {
-        if (getenv('RELEASED_NODE')) {
+        if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) {
             $this->markTestSkipped('That node has no children.');
         }
         $this->project = Project::installed('outbox', 'children');

@@ -54,7 +54,7 @@ final class Project extends Directory
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
             $project->replace('pogod.toml', '8388608', '1048576');
-            if (getenv('RELEASED_NODE')) { // which does not know the key
+            if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) { // which does not know the key
                 $project->replace('pogod.toml', 'max_completed_bytes', '# max_completed_bytes');
             }
         });
