@@ -43,6 +43,7 @@ var stagings = []staging{
 	{4, stageSignalAfterExpiredWait},
 	{5, stageBusyWorker},
 	{2, stageUnlockByFence},
+	{2, stageValueExtended},
 	{5, stageReservingBeyondBudget},
 	{5, stageKeepingByAge},
 	{5, stageParentRetried},
@@ -265,6 +266,13 @@ func stageUnlockByFence(g *generator) {
 	owner := []byte("me")
 	s.play(command.Command{Op: command.Lock, Key: s.key, Payload: owner})
 	s.play(command.Command{Op: command.Unlock, Key: s.key, Payload: owner, Count: g.fence, Flags: command.IfEqual})
+}
+
+// stageValueExtended gives a lasting value a time to live.
+func stageValueExtended(g *generator) {
+	s := newStage(g, queue.Definition{})
+	s.play(command.Command{Op: command.SetValue, Key: s.key, Payload: []byte("kept")})
+	s.play(command.Command{Op: command.ExtendValue, Key: s.key, Delay: 1000})
 }
 
 // stageRise stores steps, failed keys and receipts at level 3, and uses them at level 4. A later job takes the failed
