@@ -88,7 +88,8 @@ func (o *opening) callsTakeEffectOnce(n *harness.Node) {
 	age := time.Since(o.At) + o.skew + lostBefore // by the nodes' clocks
 
 	for _, c := range o.Calls {
-		for _, difference := range differences("the repeat of "+c.Path, c.Answer, answerOf(n, c.repeat(lastNumber, age))) {
+		got := answerOf(n, c.repeat(lastNumber, age))
+		for _, difference := range differences("the repeat of "+c.Path, c.Answer, got) {
 			o.T.Error(difference)
 		}
 	}

@@ -169,7 +169,8 @@ func (o *opening) impatientParentGoesOn(n *harness.Node, v stepVisit) {
 	}
 
 	parent := v.takeFrom(impatientQueue, "parent")
-	if a := v.getsOutcomes(parent, ofImpatient, `completed "before"`, "cancelled", "cancelled", "cancelled"); !a.TimedOut {
+	a := v.getsOutcomes(parent, ofImpatient, `completed "before"`, "cancelled", "cancelled", "cancelled")
+	if !a.TimedOut {
 		o.T.Errorf("the wait has timed out, but the parent has got %+v", a)
 	}
 	v.complete(parent, "null")

@@ -45,7 +45,7 @@ func pushWithHandle(n *harness.Node, queue, name, handle string) {
 func (s *story) pushWithHandle(queue, name, handle string) {
 	s.T.Helper()
 	pushWithHandle(s.Node, queue, name, handle)
-	s.Answers[handlePath(handle)] = nil
+	s.Answers[handlePath(handle)] = nil // until askAnswers
 }
 
 // results leaves queues that are at their caps of completed jobs, and have dropped some.

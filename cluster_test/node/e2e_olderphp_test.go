@@ -38,6 +38,7 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 	today, second := filepath.Dir(pogod(t)), harness.ReleasedWithPHP(t, harness.SecondRelease)
 	third, fourth := harness.ReleasedWithPHP(t, harness.ThirdRelease), harness.ReleasedWithPHP(t, harness.FourthRelease)
 	fifth, sixth := harness.ReleasedWithPHP(t, harness.FifthRelease), harness.ReleasedWithPHP(t, harness.SixthRelease)
+	all := []string{second, third, fourth, fifth, sixth, today}
 	for name, c := range map[string]struct {
 		extension string
 		nodes     []string
@@ -49,7 +50,7 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 		harness.FourthRelease: {filepath.Join(fourth, "pogo.so"), []string{fourth, today}, 26},
 		harness.FifthRelease:  {filepath.Join(fifth, "pogo.so"), []string{fifth, today}, 26},
 		harness.SixthRelease:  {filepath.Join(sixth, "pogo.so"), []string{sixth, today}, 26},
-		"today":               {filepath.Join(today, "pogo.so"), []string{second, third, fourth, fifth, sixth, today}, 26},
+		"today":               {filepath.Join(today, "pogo.so"), all, 26},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
