@@ -36,9 +36,11 @@ need "the tests" curl ca-certificates git openssl
 [ -n "${PHP_CONFIG:-}" ] || FPM_BIN=$(echo "${NGINX_BIN%/*}"/php-fpm*)
 [ -z "${JOB_SECONDS:-}${RESTARTS:-}" ] || need "the tests" haproxy
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
+PHP_TOOLS=$(scripts/framework.sh laravel) # it has PHPUnit and Composer
 DATABASES=$(scripts/databases.sh)
-export DISTRIBUTION DATABASES NGINX_BIN FPM_BIN PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
+export DISTRIBUTION PHP_TOOLS DATABASES NGINX_BIN FPM_BIN PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
+pogod php php/laravel/tests/version.php >&2
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -52,7 +54,7 @@ run_php() (
 
 	SCRATCH=$(mktemp -d "$work/s.XXX")
 	export SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock
-	in_time env --default-signal=INT,QUIT "${php[@]}" -d "include_path=$DISTRIBUTION/share/php" "$@"
+	in_time env --default-signal=INT,QUIT "${php[@]}" -d "include_path=$PHP_TOOLS/share/php" "$@"
 )
 
 # tests/Support/Workers.php has the groups.
@@ -63,7 +65,7 @@ run_phpunit() {
 	fi
 
 	phpunit_options "laravel-${WORKERS:-local}"
-	run_php "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "${groups[@]}" "$@" "${options[@]}"
+	run_php "$PHP_TOOLS/bin/phpunit" --configuration php/laravel/phpunit.xml "${groups[@]}" "$@" "${options[@]}"
 }
 
 # A process waits for half of its time, so four of them keep two cores busy. One has the remote workers.
