@@ -269,6 +269,8 @@ final class SchedulerTest extends TestCase
     public function testEachRecurringMessageIsAScheduledTask(): void
     {
         $this->project = Project::installed('scheduler');
+        $yearly = new \DateTimeImmutable('first day of +6 months UTC'); // never about now
+        $this->project->write('var/yearly', $yearly->format('0 0 1 n *'));
         $this->project->write('run', <<<'PHP'
             use Symfony\Component\{Console, Messenger, Scheduler, Scheduler\RecurringMessage as R};
             $mixed = fn () => [new App\Task('bad', ['throw']), new App\Task('good')];
@@ -276,16 +278,13 @@ final class SchedulerTest extends TestCase
                 R::every(1, new Scheduler\Trigger\CallbackMessageProvider($mixed, uniqid(), 'mixed')),
                 R::every(1, new Messenger\Message\RedispatchMessage(new App\Task('sent'), 'async')),
                 R::every(1, new Console\Messenger\RunCommandMessage('help list')),
-                R::cron('0 0 1 1 *', new App\Task('yearly'), 'UTC'),
+                R::cron(file_get_contents('var/yearly'), new App\Task('yearly'), 'UTC'),
                 R::every(1, new App\Task('last', ['crash'])),
             );
             (new Symfony\Bundle\FrameworkBundle\Console\Application($kernel))
                 ->run(new Console\Input\StringInput('pogod:schedule trial'));
             PHP);
-        $toml = "[[schedule]]\nname = 'symfony'\nevery = '365d'\ncommand = 'exec php evaluate.php <run'";
-        $this->project->write('pogod.toml', $toml);
-        $this->serveSchedule();
-        $this->server->run('pogod cron run symfony');
+        $this->startRun('exec php evaluate.php <run');
         $this->project->await('it has crashed', fn () => $this->outcomes() === ['failed']);
 
         $show = fn (string $what) => $this->server->run("pogod cron tasks $what");
@@ -294,7 +293,7 @@ final class SchedulerTest extends TestCase
             'mixed: failed',
             'App\Task via async: ok',
             'help list: ok',
-            'App\Task: ' . (gmdate('Y') + 1) . '-01-01T00:00:00Z',
+            'App\Task: ' . $yearly->format('Y-m') . '-01T00:00:00Z',
             'App\Task: cut_off',
         ], array_map($sum, json_decode($show('--json'), true)['tasks']));
 
@@ -320,12 +319,19 @@ final class SchedulerTest extends TestCase
     }
 
     /** Starts a node, and has it run the command as a run that may stay. */
-    private function runOnce(string $command): void
+    private function startRun(string $command): void
     {
-        $toml = "[[schedule]]\nname = 'symfony'\nevery = '365d'\ncommand = '$command'";
+        // Only an interval lets a run stay. Its slots count from 1970, and none may come today.
+        $days = intdiv(time(), 86400) % 365 === 364 ? 364 : 365;
+        $toml = "[[schedule]]\nname = 'symfony'\nevery = '{$days}d'\ncommand = '$command'";
         $this->project->write('pogod.toml', $toml);
         $this->serveSchedule();
         $this->server->run('pogod cron run symfony');
+    }
+
+    private function runOnce(string $command): void
+    {
+        $this->startRun($command);
         $this->project->await('it has ended', fn () => array_intersect($this->outcomes(), ['ok', 'failed']));
     }
 
