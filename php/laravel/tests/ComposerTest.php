@@ -32,7 +32,7 @@ final class ComposerTest extends TestCase
         $this->project->run(PlainPhp::command() . ' artisan pogod:install');
         $node = "[node]\nsocket = 'node.sock'\ngroup = '" . self::GROUP . "'\n";
         $this->project->replace('pogod.toml', "[queue]\n", "{$node}[queue]\n");
-        $this->project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
+        $this->project->withSchedulesByHand();
         $this->project->replace('pogod.toml', 'processes = 4', 'processes = 1');
         $this->project->replace('app/ConsoleKernel.php', "'scheduled command'", "'pushed', 'throw'");
         $this->shareWithOthers();

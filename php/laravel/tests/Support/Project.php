@@ -42,13 +42,13 @@ final class Project extends Directory
         return $template->copy();
     }
 
-    /** The same after pogod:install. Its schedule runs only when asked, and nothing waits after a crash. */
+    /** The same after pogod:install. Its schedules run only when asked, and nothing waits after a crash. */
     public static function installed(): self
     {
         static $template;
         $template ??= tap(self::withPackage()->keep(), function (self $project) {
             $project->run(Workers::php() . ' artisan pogod:install');
-            $project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
+            $project->withSchedulesByHand();
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
             $project->replace('pogod.toml', 'max_processes = 64', '# max_processes = 64');
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
@@ -84,6 +84,15 @@ final class Project extends Directory
         }
 
         return $this->withoutScheduler();
+    }
+
+    /** The clock then starts neither the scheduler nor the nightly backup. */
+    public function withSchedulesByHand(): self
+    {
+        $this->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
+        $this->replace('pogod.toml', 'cron = "17 3 * * *"', 'at = "2099-01-01 03:17"');
+
+        return $this;
     }
 
     public function withoutScheduler(): self
