@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
-# Prints the path of a development tool, built once at the version that a go.mod in tools/ pins and kept in the cache:
+# Prints the path of a development tool, built once at a pinned version and kept in the cache:
 #
-#   scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint | gotestsum
+#   scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint | gotestsum | mago
+#
+# A go.mod in tools/ pins each of the tools that are written in Go.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
@@ -17,7 +19,8 @@ govulncheck) module=golang.org/x/vuln command=/cmd/govulncheck expected="about 2
 nfpm) module=github.com/goreleaser/nfpm/v2 command=/cmd/nfpm expected="about 30 s" pins=tools/nfpm ;;
 actionlint) module=github.com/rhysd/actionlint command=/cmd/actionlint expected="about 10 s" pins=tools/actionlint ;;
 gotestsum) module=gotest.tools/gotestsum command="" expected="a few seconds" pins=tools/gotestsum ;;
-*) die "usage: scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint | gotestsum" ;;
+mago) exec "$here/mago.sh" ;;
+*) die "usage: scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint | gotestsum | mago" ;;
 esac
 
 cd "$(dirname "$here")/$pins"
