@@ -82,6 +82,7 @@ final class Client
         }
 
         // A script may have required this file without an autoloader.
+        // @mago-expect analysis:unused-statement the right side is there for its effect
         class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
         $this->node = new Gateway(static fn (): Api => new Api(

@@ -43,6 +43,7 @@ final class Progress implements JsonSerializable
     /** @return array{done: int|float, total: int|float|null, message: string, percent: int|null} */
     public function jsonSerialize(): array
     {
+        // @mago-expect analysis:invalid-return-statement the properties are the other keys
         return get_object_vars($this) + ['percent' => $this->percent()];
     }
 }

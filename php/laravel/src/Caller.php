@@ -62,6 +62,7 @@ final class Caller
     {
         foreach (debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT, 2 * self::NEAR) as $frame) {
             if (($frame['object'] ?? null) instanceof PendingDispatch) {
+                // @mago-expect analysis:non-existent-property call() binds the closure to another object
                 return (fn (): bool => (bool) $this->afterResponse)->call($frame['object']);
             }
         }

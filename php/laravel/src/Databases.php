@@ -40,6 +40,8 @@ final class Databases implements Connections
     {
         $connections = self::$last?->app === Container::getInstance() ? self::$last : self::current();
 
+        // The test with ?-> has ruled out null.
+        // @mago-expect analysis:possibly-null-property-access(2),possibly-null-argument(2)
         return $connections->databases?->getConnections() === []
             ? $connections->ofNone ??= new Watch($connections)
             : new Watch($connections);
@@ -48,6 +50,7 @@ final class Databases implements Connections
     /** Whether the application of the last watch() has none. That spares a short job the other questions. */
     public static function areNone(): bool
     {
+        // @mago-expect analysis:possibly-null-property-access watch() has set it
         return self::$last->databases?->getConnections() === [];
     }
 
@@ -80,6 +83,7 @@ final class Databases implements Connections
             }
         }
 
+        // @mago-expect analysis:invalid-return-statement array_filter() drops each 0
         return $depths === [] ? [] : array_filter($depths);
     }
 
@@ -89,6 +93,7 @@ final class Databases implements Connections
         try {
             $connection->rollBack($depth + $this->levelOfTest());
             if (self::hasUncounted($connection)) {
+                // @mago-expect analysis:possible-method-access-on-null hasUncounted() has seen the PDO
                 $connection->getRawPdo()->rollBack();
             }
         } catch (Throwable $e) {
@@ -112,6 +117,7 @@ final class Databases implements Connections
 
             // A record is also still there while the callbacks of its rollback run.
             if (!array_filter($connections, $isItsOpen) && !Caller::rollsBack()) {
+                // @mago-expect analysis:possible-method-access-on-null without records, the loop is empty
                 $records->rollback($record->connection, 0);
             }
         }
@@ -131,6 +137,7 @@ final class Databases implements Connections
         $mayBeInUse = array_filter(self::current()->all(), $isOpenToo) || self::current()->levelOfTest() > 0
             || Caller::rollsBack();
         if (!$mayBeInUse) {
+            // @mago-expect analysis:possibly-null-argument(2) Laravel's own records have the same name
             $records->rollback($name, 0);
             $records->begin($name, 1);
         }
@@ -153,6 +160,7 @@ final class Databases implements Connections
             self::$last = new self($app);
         }
 
+        // @mago-expect analysis:invalid-return-statement,nullable-return-statement it was set above
         return self::$last;
     }
 

@@ -80,6 +80,7 @@ final class Attempt
     {
         $this->isSettling = true;
         try {
+            // @mago-expect analysis:possibly-null-argument only an outcome that is owed is settled
             $answer = $this->lease?->settle($this->owed, $patience) ?? new Answer(Code::ACCEPTED);
         } catch (ValueError $e) {
             $this->goOn();

@@ -109,6 +109,7 @@ final class Report
 
         $isUrgent = $this->isAtMilestone();
         $this->passed = $this->progress;
+        // @mago-expect analysis:possibly-null-argument it differs from the last one, so it is set
         $this->lease?->report(['progress' => get_object_vars($this->progress)], $isUrgent);
     }
 
@@ -141,6 +142,8 @@ final class Report
     {
         $tenth = static fn (Progress $progress): int => intdiv($progress->percent() ?? 0, 10);
 
+        // flush() has progress. If none was passed before, the messages differ.
+        // @mago-expect analysis:possibly-null-property-access,possibly-null-argument(2)
         return $this->progress->message !== $this->passed?->message
             || $tenth($this->progress) !== $tenth($this->passed);
     }
@@ -148,6 +151,8 @@ final class Report
     /** Replaces bytes that are not UTF-8, as in the name of a file. The text gets no longer. */
     private static function text(string $bytes): string
     {
+        // With these flags, any text can be encoded.
+        // @mago-expect analysis:invalid-return-statement,possibly-false-argument
         return preg_match('//u', $bytes) === 1
             ? $bytes
             : str_replace("\u{FFFD}", '?', json_decode(json_encode($bytes, JSON_INVALID_UTF8_SUBSTITUTE)));

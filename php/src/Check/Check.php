@@ -50,6 +50,7 @@ final class Check
     {
         try {
             return match ($topic) {
+                // @mago-expect analysis:possible-method-access-on-null no topic is looked at without the node's setup
                 Topic::Node => [$this->setup->compareWith($this->application->viewpoint()->directory)],
                 Topic::Connections => $this->application->connections(),
                 Topic::Transactions => $this->application->transactions(),
@@ -68,6 +69,7 @@ final class Check
     {
         $node = $this->application->viewpoint()->node;
 
+        // @mago-expect analysis:possibly-null-argument no topic is looked at without the node's setup
         return $this->queues ??= new Queues($node, $this->setup, $this->application->queues());
     }
 
@@ -106,6 +108,7 @@ final class Check
     private function scheduler(): array
     {
         $machine = new Machine($this->application->viewpoint()->directory);
+        // @mago-expect analysis:possibly-null-argument no topic is looked at without the node's setup
         $find = fn (Scheduler $scheduler): Finding => $scheduler->find($this->setup, $machine);
 
         return array_map($find, $this->application->schedulers());

@@ -53,6 +53,7 @@ final class Comparison
         $them = $this->job['user'];
 
         return match (true) {
+            // @mago-expect analysis:possibly-undefined-string-array-index(5) a probe adds these to both sights
             !$this->caller['wrote'] => Finding::problem(
                 "This command, as $us, cannot write to $storage.",
                 'Run it as the user of your pages.',

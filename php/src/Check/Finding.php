@@ -47,6 +47,8 @@ final class Finding
     public static function quoted(array $names): string
     {
         $flags = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_INVALID_UTF8_SUBSTITUTE;
+        // With these flags, any text can be encoded.
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement
         $quote = static fn (int|string $name): string => json_encode((string) $name, $flags);
 
         return implode(', ', array_map($quote, $names));

@@ -37,6 +37,7 @@ final class Queues
 
         $this->used = array_values(preg_grep(Limits::QUEUE_NAME, $names));
         $this->unserved = $setup->unserved($this->used);
+        // @mago-expect analysis:invalid-property-assignment-value(2) the node names each queue
         $this->paused = array_column(array_filter($all, static fn (array $queue): bool => $queue['paused']), 'queue');
         $this->busy = array_column($busy, 'queue');
     }

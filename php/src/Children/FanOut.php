@@ -130,6 +130,7 @@ final class FanOut
      */
     public function read(array $listed): array
     {
+        // @mago-expect analysis:invalid-argument array_column() gives whole rows here
         return array_map(fn (array $child): ChildOutcome => new ChildOutcome(
             $child['state'],
             $this->dispatcher->open(Value::decode($child['result'] ?? 'null')),

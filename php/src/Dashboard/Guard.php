@@ -66,6 +66,7 @@ final class Guard
 
         $own = [$this->request->getHost(), ...$this->hosts];
 
+        // @mago-expect analysis:possibly-null-argument has() has found the header
         return !in_array((string) parse_url($headers->get('Origin'), PHP_URL_HOST), $own, true);
     }
 }

@@ -48,6 +48,8 @@ final class Relay
         $segments = explode('/', explode('?', $this->request->getRequestUri())[0]);
         $name = rawurldecode(end($segments));
         if ($name !== '') {
+            // Only a streamed response has no content.
+            // @mago-expect analysis:possibly-false-argument,possibly-invalid-argument
             $page->setContent(str_replace('"assets/', '"' . rawurlencode($name) . '/assets/', $page->getContent()));
         }
 
@@ -72,6 +74,7 @@ final class Relay
     /** @param array<string, mixed> $more what the application adds to the node's answer */
     public function session(array $more): Response
     {
+        // @mago-expect analysis:possibly-false-argument only a streamed response has no content
         $document = $more + (array) json_decode(self::expect($this->passOn(['session']))->getContent(), true);
         $body = json_encode($document, JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR);
 
@@ -135,6 +138,7 @@ final class Relay
     /** For what every node with a dashboard has. */
     private static function expect(Response $answer): Response
     {
+        // @mago-expect analysis:possibly-false-argument only a streamed response has no content
         $detail = json_decode($answer->getContent(), true)['detail'] ?? 'no reason was given';
 
         return match ($answer->getStatusCode()) {

@@ -45,6 +45,7 @@ final class Address
         $each = array_unique(preg_split('~[\s,;]+(?=https?://)~i', trim($urls, " \t\r\n,;")));
         $seconds = count($each) > 1 ? self::CONNECT_AMONG_OTHERS : self::CONNECT_ALONE;
 
+        // @mago-expect analysis:invalid-return-statement a split gives at least one part
         return array_map(static fn (string $url): self => self::ofUrl($url, $seconds), array_values($each));
     }
 

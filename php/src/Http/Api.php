@@ -241,6 +241,7 @@ final class Api
             Lost::class => Code::FAILED,
         };
 
+        // @mago-expect analysis:invalid-return-statement pogod's exceptions have numbers as codes
         return ['ok' => false, 'code' => $code, 'message' => $this->error ??= $e->getMessage()]
             + ($e instanceof Lost ? [] : $e->marks());
     }
@@ -303,6 +304,7 @@ final class Api
             return '';
         }
 
+        // @mago-expect analysis:possibly-null-argument(4) without a token, there is a file
         $token ??= @is_file($this->tokenFile) && is_readable($this->tokenFile)
             ? file_get_contents($this->tokenFile, length: 4096)
             : throw new Unsent("POGOD_TOKEN_FILE names $this->tokenFile, which cannot be read", Unsent::BAD_SETTING);

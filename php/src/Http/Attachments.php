@@ -91,6 +91,7 @@ final class Attachments
             }
         });
 
+        // @mago-expect analysis:invalid-return-statement array_walk_recursive() leaves it an array
         return $at === strlen($body) ? $answer : [];
     }
 }

@@ -67,6 +67,8 @@ final class ChangeOfJob
         $fields = json_decode($answer, true);
         unset($fields['message']);
 
+        // What came from JSON can be encoded again.
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement
         return json_encode(['ok' => true, 'code' => Code::ACCEPTED] + $fields);
     }
 }

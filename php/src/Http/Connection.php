@@ -134,6 +134,7 @@ final class Connection
         }
 
         // It may be a message of TLS itself, or the descriptor is too high for stream_select().
+        // @mago-expect analysis:possibly-null-argument(4) only an open connection is asked
         stream_set_blocking($this->stream, false);
         $byte = fread($this->stream, 1);
         stream_set_blocking($this->stream, true);

@@ -37,6 +37,8 @@ final class Dialer
             $this->warning = null;
             set_error_handler($this->noteWarning(...), E_WARNING | E_NOTICE);
             try {
+                // stream_socket_client() sets both.
+                // @mago-expect analysis:possibly-undefined-variable(2),possibly-null-argument
                 $stream = stream_socket_client($remote, $code, $error, $seconds, $flags, $this->context($trusted));
             } finally {
                 restore_error_handler();

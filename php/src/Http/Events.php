@@ -42,6 +42,7 @@ final class Events
         try {
             $this->api->request('POST', 'apps/' . Api::segment($app) . '/events', 'channels', $body);
         } catch (Refused $e) {
+            // @mago-expect analysis:invalid-return-statement pogod's exceptions have numbers as codes
             return $e->getCode();
         } catch (Unsent | Lost $e) {
             return $e->getCode() === 413 ? HubCode::TOO_LARGE : HubCode::UNAVAILABLE;

@@ -154,6 +154,7 @@ final class Exchange
             $status = 0;
         }
 
+        // @mago-expect analysis:possibly-undefined-variable(2) the status is 0 unless all are set
         return $status >= 400 && $status < 500
             ? [$status, $body, $head]
             : throw new Unsent("{$this->address->name} did not take the whole request");
@@ -193,6 +194,7 @@ final class Exchange
     /** Reads up to an empty line. */
     private function readFields(): string
     {
+        // @mago-expect analysis:possibly-undefined-variable(2) preg_match() sets it
         while (!preg_match('/^\r?\n/m', $this->buffer, $found, PREG_OFFSET_CAPTURE)) {
             $this->fillHead();
         }
@@ -204,9 +206,11 @@ final class Exchange
         return $fields;
     }
 
+    /** @mago-expect analysis:missing-return-statement the loop ends only by a return or a throw */
     private function readChunks(): string
     {
         for ($body = '';; $this->readLine()) {
+            // @mago-expect analysis:possibly-undefined-variable preg_match() sets it
             if (!preg_match('/^0*[\da-f]{1,7}\b/i', $this->readLine(), $digits)) {
                 throw $this->lost('is not HTTP');
             }
@@ -219,6 +223,7 @@ final class Exchange
             if (strlen($body) + $size > self::MOST_BODY) {
                 throw $this->lost('is too long');
             }
+            // @mago-expect analysis:possibly-invalid-argument seven digits fit an int
             $body .= $this->read($size);
         }
     }

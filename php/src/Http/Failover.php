@@ -41,6 +41,8 @@ final class Failover
      * @return T
      *
      * @throws Refused|Unsent|Lost|Interrupted
+     *
+     * @mago-expect analysis:missing-return-statement the loop ends only by a return or a throw
      */
     public function run(#[SensitiveParameter] Closure $try): mixed
     {
@@ -62,6 +64,7 @@ final class Failover
                 $begun = $roundEnded;
             }
             if ($roundEnded >= $this->endFrom($begun)) {
+                // @mago-expect analysis:invalid-throw each failure has set one of them
                 throw $this->request->doubt ?? $this->refusal;
             }
             $this->pause($pause);
@@ -92,6 +95,7 @@ final class Failover
     private function noteFailure(Refused|Unsent|Lost $e, Address $address, float $seconds): void
     {
         if ($this->leavesDoubt($e)) {
+            // @mago-expect analysis:invalid-throw leavesDoubt() has tested it
             throw $this->request->doubt;
         }
         if (!$e instanceof Lost && $e->isFinal()) {

@@ -20,6 +20,7 @@ final class Instances
     {
         // open_basedir may hide the links. The directory .pogod of the application then keeps PHP from other nodes.
         foreach (@is_dir($links) ? (@scandir($links) ?: []) : [] as $file) {
+            // @mago-expect analysis:possibly-undefined-variable preg_match() sets it
             if (preg_match('/^([^.].*)\.app$/D', $file, $match)) {
                 $this->applications[$match[1]] = (string) @realpath("$links/$file");
             }

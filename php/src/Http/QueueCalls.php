@@ -108,6 +108,8 @@ final class QueueCalls
         } catch (JsonException $e) {
             throw new ValueError("the arguments cannot be sent: {$e->getMessage()}");
         }
+        // self::JSON throws in place of false.
+        // @mago-expect analysis:possibly-false-argument,falsable-return-statement,invalid-return-statement
         self::checkSize(strlen($body));
 
         return $body;
@@ -122,6 +124,7 @@ final class QueueCalls
             $status = ['queues' => []];
         }
 
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement self::JSON throws in place of false
         return json_encode(['ready' => $status['ready'] ?? false, 'queues' => $status['queues']], self::JSON);
     }
 
@@ -144,6 +147,7 @@ final class QueueCalls
         return $this->answer(function () use ($queue, $limit): array {
             $page = $this->api->request('GET', self::path($queue, 'failed?limit=' . self::clamp($limit)), 'failed');
             foreach ($page['failed'] as $i => $job) {
+                // @mago-expect analysis:invalid-method-access the node writes RFC 3339
                 $page['failed'][$i]['failed_at'] = date_create($job['failed_at'])->format('Y-m-d\TH:i:s.vp');
             }
 
@@ -230,6 +234,7 @@ final class QueueCalls
         }
         $body = json_encode(['for' => max(round($seconds, 3), 0.001)], self::JSON);
 
+        // @mago-expect analysis:possibly-false-argument self::JSON throws in place of false
         return $this->switch($queue, 'pause', $body);
     }
 
@@ -313,6 +318,7 @@ final class QueueCalls
             }
         }
 
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement self::JSON throws in place of false
         return json_encode($answer, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
     }
 
@@ -336,6 +342,8 @@ final class QueueCalls
 
         self::checkSize(array_sum(array_map(strlen(...), $payloads)));
 
+        // self::JSON throws in place of false.
+        // @mago-expect analysis:invalid-return-statement(2),falsable-return-statement
         return static function (array $placed) use ($options, $place): string {
             $encoded = array_map(fn (?string $text): ?string => $text === null ? null : base64_encode($text), $placed);
             try {

@@ -19,6 +19,7 @@ final class Setting
     /** Some readers of .env fill only the arrays. */
     public static function of(#[SensitiveParameter] ?string $given, string $variable): ?string
     {
+        // @mago-expect analysis:array-to-string-conversion a variable of the environment is a text
         return trim($given ?: (string) ($_ENV[$variable] ?? $_SERVER[$variable] ?? getenv($variable))) ?: null;
     }
 

@@ -38,6 +38,8 @@ final class Socket
 
         $named = get_cfg_var('pogo.socket') ?: getenv('POGOD_SOCKET');
         $own = $directory === null ? self::instanceOfScript($instances) : $instances->socketAt($directory);
+        // The setting is a text.
+        // @mago-expect analysis:possibly-invalid-argument,array-to-string-conversion,invalid-return-statement
         if ($own !== null && $named && $named !== $own && @realpath($named) !== (@realpath($own) ?: $own)) {
             throw new Unsent(
                 "no node is reachable: this application has its own node at $own, "

@@ -90,6 +90,7 @@ final class StoreCalls
     /** @param array<string, string|int|float|null> $members those that are null are left out */
     public function change(string $path, array $members): string
     {
+        // @mago-expect analysis:possibly-invalid-argument a ttl is a number
         self::checkSeconds($path, $members['ttl'] ?? 0.0);
 
         return $this->call('POST', $path, array_filter($members, fn (mixed $value): bool => $value !== null));
@@ -117,6 +118,8 @@ final class StoreCalls
                 : ['', json_encode($members, self::JSON)];
             $repeat = $path === 'kv/clear' ? Repeat::Never : Repeat::Numbered;
             $send = fn (): string => $this->api->ask(
+                // self::JSON throws in place of false.
+                // @mago-expect analysis:possibly-false-argument,falsable-return-statement,invalid-return-statement
                 $this->api->prepare($method, $path . $query, $body, $longer, $repeat),
                 $expected,
             )[1];
@@ -136,6 +139,7 @@ final class StoreCalls
     {
         foreach (array_intersect_key($members, self::TEXTS) as $member => $text) {
             [$what, $most, $mayBeEmpty] = self::TEXTS[$member];
+            // @mago-expect analysis:possibly-invalid-argument(2) the members in TEXTS are texts
             $bytes = strlen($text);
 
             if ($bytes === 0 && !$mayBeEmpty) {

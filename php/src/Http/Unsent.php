@@ -30,6 +30,7 @@ final class Unsent extends RuntimeException
     /** A 4xx that does not ask for a later try. */
     public function isRejection(): bool
     {
+        // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
         return intdiv($this->getCode(), 100) === 4 && !in_array($this->getCode(), [408, 429], true);
     }
 

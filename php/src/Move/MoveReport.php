@@ -37,6 +37,7 @@ final class MoveReport
     /** @param 'left'|'running' $figure of all tallies */
     public function countOf(string $figure): int
     {
+        // @mago-expect analysis:invalid-return-statement each figure is an int
         return array_sum(array_column($this->tallies, $figure));
     }
 

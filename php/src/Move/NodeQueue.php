@@ -59,6 +59,8 @@ final class NodeQueue
      *
      * @param list<string>               $payloads
      * @param list<array<string, mixed>> $each     their options
+     *
+     * @mago-expect analysis:missing-return-statement the loop ends only by a return or a throw
      */
     public function push(array $payloads, array $each, Token $token): Answer
     {

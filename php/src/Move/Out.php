@@ -169,6 +169,7 @@ final class Out implements Direction
     /** @param array<string, mixed> $listed it may stand for a failed child, which its parent would push again */
     private function isChild(array $listed): bool
     {
+        // @mago-expect analysis:too-few-arguments the array has the arguments
         $isChild = fn (array $twin): bool => $this->route->pogod->isChild(...$twin);
 
         return isset($listed['parent']) || array_filter($this->route->payloads->twinsOf($listed), $isChild) !== [];

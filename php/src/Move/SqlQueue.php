@@ -295,6 +295,7 @@ abstract class SqlQueue implements OtherQueue
     /** @return array{string, string} what name() has got; the kind of an ordinary queue is "" */
     private static function parts(string $name): array
     {
+        // @mago-expect analysis:invalid-return-statement the sum has both parts
         return str_starts_with($name, self::PREFIX) ? array_slice(explode(':', $name, 3), 1) + ['', ''] : ['', $name];
     }
 }

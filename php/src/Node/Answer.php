@@ -108,6 +108,8 @@ final class Answer
     /** The answer that an exception was made of, or else one with its code and message. */
     public static function behind(Throwable $e): self
     {
+        // Only pogod's exceptions come here, and their codes are numbers.
+        // @mago-expect analysis:possibly-invalid-argument
         return self::$thrown[$e] ?? new self($e->getCode(), $e->getMessage());
     }
 
@@ -136,6 +138,7 @@ final class Answer
      */
     public function toException(string $what, string $class, ?Throwable $cause = null): Throwable
     {
+        // @mago-expect analysis:too-many-arguments the class is an exception with the usual constructor
         $e = new $class("pogod could not $what: $this->message", $this->code, $cause);
         self::$thrown ??= new WeakMap();
         self::$thrown[$e] = $this;
@@ -168,6 +171,7 @@ final class Answer
     /** @return list<self> the answers to the pushes of a call; none if the call was refused as a whole */
     public function results(): array
     {
+        // @mago-expect analysis:invalid-return-statement the node sends a list
         return array_map(self::of(...), $this->fields['results'] ?? []);
     }
 

@@ -46,6 +46,7 @@ final class Gateway
     /** @param array<string, mixed> $data of any release: with the extension, a stored job may hold a Client */
     public function __unserialize(array $data): void
     {
+        // @mago-expect analysis:invalid-property-write(2) unserialize() runs no constructor, so this is the first write
         $this->api = null;
         $this->directory = null;
     }
@@ -333,6 +334,7 @@ final class Gateway
     /** For what no native function does. It leads to the node that a push would reach. */
     public function http(float $timeout): Api
     {
+        // @mago-expect analysis:possible-method-access-on-null there is an Api wherever the extension lacks a call
         return self::isRemote()
             ? $this->api->copy($timeout)
             : new Api(null, null, null, null, $this->directory, $timeout);
@@ -342,6 +344,7 @@ final class Gateway
     public function usesUrl(): bool
     {
         try {
+            // @mago-expect analysis:possible-method-access-on-null there is an Api wherever the extension lacks a call
             return self::isRemote() && str_contains($this->api->destination(), '://');
         } catch (Unsent) { // of the search for a socket
             return false;
@@ -391,6 +394,8 @@ final class Gateway
 
     private function api(): Api
     {
+        // There is an Api wherever the extension lacks a call.
+        // @mago-expect analysis:possible-method-access-on-null,possibly-null-argument
         return $this->api->forJob(OpenAttempts::runningAt($this->api));
     }
 
@@ -406,6 +411,7 @@ final class Gateway
 
     private function locks(): StoreCalls|TiedLocks
     {
+        // @mago-expect analysis:possibly-null-argument there is an Api wherever the extension lacks a call
         return OpenAttempts::runningAt($this->api)?->locks->through($this->store()) ?? $this->store();
     }
 

@@ -28,6 +28,7 @@ final class HostedSource implements Source
         }
 
         $this->start();
+        // @mago-expect analysis:possibly-null-property-access the test with ?-> has ruled out null
         $this->running = $offer->attempt;
 
         return $offer;

@@ -31,6 +31,8 @@ final class NativeLease implements Lease
     public function settle(Outcome $outcome, ?float $patience): Answer
     {
         if ($outcome->suspends()) {
+            // An Outcome has one of these verbs, and the members for it.
+            // @mago-expect analysis:too-few-arguments(3),match-not-exhaustive
             $answer = Answer::patiently(fn (): Answer => $this->suspend($outcome->verb, ...$outcome->members));
 
             return $answer->isWorthRepeating() ? Answer::owed($answer->message) : $answer;
@@ -114,6 +116,7 @@ final class NativeLease implements Lease
 
     private function release(int|float $delay, ?string $payload = null, string $reason = ''): int
     {
+        // @mago-expect analysis:possibly-invalid-argument without a payload, the delay is an int
         return $payload === null
             ? pogo_queue_release($this->queue, $this->id, $delay)
             : pogo_queue_release_as($this->queue, $this->id, $payload, $delay, $reason);
@@ -135,6 +138,8 @@ final class NativeLease implements Lease
 
     private function suspend(string $verb, string $name, ?float $delay = null, ?float $timeout = null): Answer
     {
+        // Only these verbs suspend, and a sleep has a delay.
+        // @mago-expect analysis:match-not-exhaustive,possibly-null-argument
         return Answer::decode(match ($verb) {
             'sleep' => pogo_queue_sleep($this->queue, $this->id, $name, $delay),
             'wait' => pogo_queue_wait_for($this->queue, $this->id, $name, $timeout),

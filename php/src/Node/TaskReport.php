@@ -38,6 +38,7 @@ enum TaskReport
     {
         try {
             if (str_starts_with($schedule, self::REMOTE)) {
+                // @mago-expect analysis:possible-method-access-on-null a remote scheduler passes its node
                 $api = $node->http($seconds);
                 $path = 'remote-schedulers/' . Api::segment(substr($schedule, strlen(self::REMOTE))) . '/tasks';
             } else {

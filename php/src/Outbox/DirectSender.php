@@ -47,6 +47,7 @@ final class DirectSender implements Sender
             $answers = array_replace($answers, $this->store($open, $away));
         }
 
+        // @mago-expect analysis:invalid-return-statement each push has got its answer
         return array_values($answers);
     }
 

@@ -23,12 +23,14 @@ final class LastInsertId
     {
         $this->pdo = $database->pdo();
         $isSqlite = $this->pdo?->getAttribute(PDO::ATTR_DRIVER_NAME) === 'sqlite';
+        // @mago-expect analysis:possible-method-access-on-null the test with ?-> has ruled out null
         $this->id = $isSqlite ? (int) $this->pdo->lastInsertId() : 0;
     }
 
     /** Only an insert sets the id, and its rollback does not set it back. No listener sees these statements. */
     public function restore(): void
     {
+        // @mago-expect analysis:possible-method-access-on-null(4) without a PDO, the id is 0
         if ($this->id === 0 || $this->id === (int) $this->pdo->lastInsertId()) {
             return;
         }

@@ -68,6 +68,7 @@ final class OutboxCalls
             'pushes' => $entries,
         ]));
 
+        // @mago-expect analysis:invalid-return-statement at least one push is answered
         return array_combine(array_slice($keys, 0, count($answers)), $answers);
     }
 

@@ -67,6 +67,7 @@ final class Row
     /** The push as it is to be made at a time: a delay counts from the dispatch. */
     public function pushAt(int $now): Push
     {
+        // @mago-expect analysis:possible-method-access-on-null only a row that could be read is pushed
         return $this->push->after(($now - $this->createdAt) / 1000);
     }
 }

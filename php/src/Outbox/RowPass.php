@@ -122,6 +122,7 @@ final class RowPass
         $pushed = array_filter($rows, static fn (int $i): bool => $answers[$i]->isAccepted(), ARRAY_FILTER_USE_KEY);
         foreach ($pushed as $i => $row) {
             if ($answers[$i]->isDuplicate) { // before its row goes, so that a crash cannot hide it
+                // @mago-expect analysis:possibly-null-argument only a row that could be read is pushed
                 Dropped::asDuplicate($row->push, $answers[$i]->id);
             }
         }

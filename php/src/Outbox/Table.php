@@ -211,6 +211,7 @@ final class Table
 
         $pdo = $this->database->pdo();
         $isQuoted = $limit !== INF && $pdo?->getAttribute(PDO::ATTR_EMULATE_PREPARES);
+        // @mago-expect analysis:possibly-false-argument MySQL's driver can quote
         $bytes = strlen($isQuoted ? $pdo->quote($json) : $json) + self::AROUND_PUSH;
 
         return $bytes > $limit
@@ -244,6 +245,7 @@ final class Table
     {
         $lastId = new LastInsertId($this->database);
         $this->database->execute(
+            // @mago-expect analysis:invalid-argument no row is empty
             "INSERT INTO {$this->database->table()} (id, queue_hash, push, bytes, created_at) VALUES "
                 . implode(', ', array_map(RowSet::marks(...), $rows)),
             array_merge(...$rows),

@@ -63,6 +63,7 @@ final class NodeSender implements Sender
             $rest = array_slice($pushes, count($answers));
             $some = Portion::send($rest, $this->pushEach ?? $this->node->pushEach(...));
             if ($some[0]->code === Code::UNAVAILABLE) {
+                // @mago-expect analysis:invalid-return-statement(2) at least one push is answered
                 return [...$answers, ...$this->sendOneByOne($rest)];
             }
             array_push($answers, ...$some);
@@ -102,6 +103,7 @@ final class NodeSender implements Sender
             $answers[] = $last;
         }
 
+        // @mago-expect analysis:invalid-return-statement the test with ?-> has ruled out null
         return $answers;
     }
 

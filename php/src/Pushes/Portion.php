@@ -35,6 +35,7 @@ final class Portion
         while (true) {
             $answer = Answer::to(static fn (): Answer => $call($entries));
             if ($answer->says('results')) {
+                // @mago-expect analysis:invalid-return-statement(2) at least one push is answered
                 return $answer->results();
             }
             if (!$answer->blamesPush() || count($entries) === 1) {
@@ -66,6 +67,7 @@ final class Portion
             $entries[] = $push->entry();
         }
 
+        // @mago-expect analysis:invalid-return-statement the first push always fits
         return $entries;
     }
 }

@@ -32,6 +32,7 @@ final class Succession
     public static function complete(string $queue, array $options): array
     {
         $from = self::$current;
+        // @mago-expect analysis:possibly-null-property-access(3) the test with ?-> has ruled out null
         $isSuccessor = $from?->key !== null && $from->queue === $queue && $from->key === ($options['unique_key'] ?? '');
 
         return $isSuccessor ? $options + ['takes_key_from' => $from->job] : $options;

@@ -69,6 +69,7 @@ final class Alarm
         pcntl_signal(SIGALRM, static function () use ($onTimeOut): void {
             $left = self::$deadline?->left();
             if ($left > 0) {
+                // @mago-expect analysis:possibly-null-argument null is not above 0
                 self::set((int) ceil($left));
             } elseif ($left !== null) {
                 $onTimeOut();

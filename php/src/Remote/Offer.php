@@ -38,6 +38,7 @@ final class Offer extends NextJob
         $attempt = OpenAttempts::begin(new RemoteLease($this->poller, $answer->fields));
 
         // The lease has run while the job was on its way.
+        // @mago-expect analysis:possible-method-access-on-null it was begun with a lease
         if (Clock::now() - $start > self::OLD_AFTER && $attempt->lease->touch() !== Code::ACCEPTED) {
             $attempt->end(Outcome::postpone());
 

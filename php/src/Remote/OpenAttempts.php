@@ -88,6 +88,7 @@ final class OpenAttempts
     {
         self::$running = null;
         foreach (self::own() as $key => $attempt) {
+            /** @var RemoteLease $lease */
             $lease = $attempt->lease;
             if (!$attempt->hasEnded() && !$lease->hasRunOut()) {
                 self::$running = $lease;
@@ -114,6 +115,7 @@ final class OpenAttempts
         Alarm::suspendDuring(static function () use ($cause, $reason): void {
             $until = Clock::now() + self::PATIENCE_AT_END;
             foreach (self::own() as $attempt) {
+                /** @var RemoteLease $lease */
                 $lease = $attempt->lease;
                 $lease->locks->free();
                 self::finish($attempt, $cause, $reason, max(0.0, $until - Clock::now()));
@@ -141,6 +143,8 @@ final class OpenAttempts
     private static function finish(Attempt $attempt, string $cause, string $reason, ?float $patience): void
     {
         if ($attempt->owed()) {
+            // owed() was tested, and add() takes only a RemoteLease.
+            // @mago-expect analysis:possibly-null-argument,non-existent-property,possibly-null-property-access
             $answer = Answer::to(static fn (): Answer => $attempt->end($attempt->owed(), $patience));
             $reason = $answer->message ?: $reason;
         }

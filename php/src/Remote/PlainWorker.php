@@ -132,6 +132,7 @@ final class PlainWorker
 
     private function work(callable $handler, Delivery $taken): void
     {
+        // @mago-expect analysis:possibly-null-argument(2) a remote delivery has an id and a time-out
         $job = new Job($taken->id, $taken->queue, $taken->payload, $taken->attempts, $taken->job, $taken->group);
         $this->timedOut = null;
 

@@ -27,6 +27,7 @@ final class PollFailed extends RuntimeException
     public static function of(Refused|Unsent|Lost $e, bool $hasWorked): self
     {
         if ($e instanceof Refused) {
+            // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
             return new self($e->getMessage(), $e->getCode(), $e->heldBack);
         }
 

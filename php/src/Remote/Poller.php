@@ -84,6 +84,7 @@ final class Poller implements Source
         while (!$this->stops() && $this->hasJobOf($queue)) {
             $job = $this->next;
             $this->next = null;
+            // @mago-expect analysis:possible-method-access-on-null hasJobOf() has set it
             $delivery = $job->begin($timeout);
             if ($delivery !== null) {
                 return $delivery;

@@ -52,6 +52,7 @@ final class Reminder
 
         $this->dueAt = $seconds > 0 ? Clock::now() + $seconds : INF;
         $this->handler = pcntl_signal_get_handler(SIGALRM);
+        // @mago-expect analysis:possibly-null-argument it was tested above
         self::quietly(fn (): mixed => fprintf($this->pipe, "%F\n", $seconds > 0 ? $this->dueAt : 0));
     }
 

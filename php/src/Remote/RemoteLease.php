@@ -344,6 +344,7 @@ final class RemoteLease implements Lease, RunningJob
     /** A reason may be any bytes, and a request carries only UTF-8. */
     private static function cut(string $text): string
     {
+        // @mago-expect analysis:possibly-false-argument with these flags, any text can be encoded
         return json_decode(json_encode(substr($text, 0, self::MOST_REASON_BYTES + 3), JSON_INVALID_UTF8_SUBSTITUTE));
     }
 }

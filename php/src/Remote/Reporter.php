@@ -56,6 +56,7 @@ final class Reporter
 
         if ($this->path !== null && (isset($members['output']) || isset($members['progress']))) {
             $mayHurry = $this->hasSent || isset($members['progress']) || Clock::now() - self::$sentAt >= 1;
+            // @mago-expect analysis:possibly-null-argument isset() has found a member
             $this->sendIfDue(key($members), $isUrgent && $mayHurry);
         }
 
@@ -86,6 +87,7 @@ final class Reporter
 
         $this->hasSent = true;
         self::$sentAt = $start;
+        // @mago-expect analysis:possibly-null-argument add() comes here only with a path
         if (!$this->cluster->tell($this->path, $this->only('progress', 'output'))) {
             $this->dueAt = $start + 1 + self::REST_FACTOR * (Clock::now() - $start);
             $this->urgentLeft = [];

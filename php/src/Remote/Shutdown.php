@@ -40,6 +40,7 @@ final class Shutdown
 
         $error = error_get_last();
         if ($error === null || ($error['type'] & self::FATAL) === 0) {
+            // @mago-expect analysis:invalid-argument its parameter is optional
             register_shutdown_function(self::release(...)); // last, because the others may still settle
 
             return;
@@ -54,6 +55,7 @@ final class Shutdown
 
     private static function release(string $reason = 'the script has ended without settling the job'): void
     {
+        // @mago-expect analysis:possible-method-access-on-null it is set before this is registered
         self::$lastResort->cancel();
         OpenAttempts::abandon(OpenAttempts::$causeAtExit, $reason);
     }

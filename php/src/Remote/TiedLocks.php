@@ -59,6 +59,8 @@ final class TiedLocks
             $this->tied[$name] = new TiedLock($name, $owner, self::expiry($ttl), $delivery !== null);
         }
 
+        // What came from JSON can be encoded again.
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement
         return json_encode(array_replace($answer->fields, ['tied' => $ties]));
     }
 

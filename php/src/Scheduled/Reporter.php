@@ -70,6 +70,7 @@ final class Reporter
     /** For a process that a [[schedule]] has started. */
     public static function ofThisRun(): self
     {
+        // @mago-expect analysis:array-to-string-conversion a variable of the environment is a text
         $variable = static fn (string $name): string => (string) ($_SERVER[$name] ?? getenv($name));
 
         return new self($variable('POGO_SCHEDULE'), 1000 * (int) strtotime($variable('POGO_SCHEDULED_AT')));

@@ -38,6 +38,7 @@ final class Task implements JsonSerializable
     {
         $seconds = $time?->getTimestamp() ?? 0;
 
+        // @mago-expect analysis:possible-method-access-on-null without a time, the seconds are 0
         return $seconds > 0 && $seconds < self::LAST_SECOND ? (int) $time->format('Uv') : 0;
     }
 

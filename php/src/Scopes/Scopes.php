@@ -71,6 +71,7 @@ final class Scopes
     public static function block(): ?BlockScope
     {
         foreach (array_reverse(self::$open[BlockScope::class] ?? []) as $block) {
+            // @mago-expect analysis:non-existent-method each kind has its own list
             if ($block->isOfThisFiber()) {
                 return $block;
             }
@@ -93,6 +94,7 @@ final class Scopes
 
     private static function abandonAll(): void
     {
+        // @mago-expect analysis:possibly-null-argument open() registers this
         foreach (array_reverse(array_merge(...array_values(self::$open))) as $scope) {
             $scope->abandon();
         }

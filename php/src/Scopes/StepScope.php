@@ -107,6 +107,7 @@ final class StepScope extends Scope
      */
     public function subscriber(string $class): ?object
     {
+        // @mago-expect analysis:invalid-return-statement each is kept under its class
         return $this->subscribers[$class] ?? null;
     }
 

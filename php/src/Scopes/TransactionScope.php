@@ -27,6 +27,7 @@ final class TransactionScope extends Scope
     /** It holds the push in memory, for want of an outbox. Call keep() within a block, which then sends it. */
     public function hold(Sender $sender, Push $push): Answer
     {
+        // @mago-expect analysis:possible-method-access-on-null keep() is called within a block
         $this->onKept(static fn (): Answer => Scopes::block()->hold($sender, $push));
 
         return Answer::held();

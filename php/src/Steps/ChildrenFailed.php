@@ -24,6 +24,8 @@ final class ChildrenFailed extends RuntimeException
         $failures = $this->failures();
         $failed = array_filter($failures, static fn (ChildOutcome $child): bool => $child->error !== null);
         $key = array_key_first($failed ?: $failures);
+        // The key is that of a child with an error.
+        // @mago-expect analysis:possibly-null-argument,possibly-null-array-index
         $example = $failed ? 'has failed: ' . explode("\n", $failed[$key]->error)[0] : 'was cancelled.';
 
         parent::__construct(

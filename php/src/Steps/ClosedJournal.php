@@ -19,6 +19,7 @@ final class ClosedJournal implements Journal
 
     public function step(string $name, callable $work): string
     {
+        // @mago-expect analysis:invalid-return-statement,nullable-return-statement only a signal can lack a result
         return $this->result('step', $name);
     }
 

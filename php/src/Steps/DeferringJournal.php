@@ -57,6 +57,7 @@ class DeferringJournal extends NodeJournal
     private function reportDeferred(): Suspended
     {
         try {
+            // @mago-expect analysis:too-few-arguments the array has the arguments
             parent::leave(...$this->deferred);
         } catch (Suspended $e) {
             return $e;

@@ -236,6 +236,7 @@ final class Fake implements Journal
 
     private function wake(string $name): self
     {
+        // @mago-expect analysis:possibly-null-argument only a handler that has run awaits something
         return $this->awaits() === $name ? $this->run($this->handler) : $this;
     }
 }

@@ -34,6 +34,7 @@ final class Kept
     public static function ofFailed(Attempt $attempt, Gateway $node, string $queue, string $job): self
     {
         return new self(static function () use ($attempt, $node, $queue, $job): Answer {
+            // @mago-expect analysis:possible-method-access-on-null a running job has a lease
             $answer = $attempt->hasEnded() ? null : $attempt->lease->steps();
 
             return $answer && !$answer->says('not_held') ? $answer : $node->job($queue, $job);

@@ -39,6 +39,9 @@ class NodeJournal implements Journal
         // Whatever would refuse the step is found out before its work is done.
         $what = "step \"$name\"";
         if ($this->kept->has('step', $name)) {
+            // A running job has a lease, and a kept step a result.
+            // @mago-expect analysis:invalid-return-statement(2),nullable-return-statement(2)
+            // @mago-expect analysis:possible-method-access-on-null
             return $this->kept->result('step', $name);
         }
         if (!$this->kept->hasRoom()) {
@@ -76,6 +79,7 @@ class NodeJournal implements Journal
     {
         $this->tellOfCatch();
 
+        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         $ask = fn (): Answer => $this->attempt->lease->children($fan->name);
         $said = Kept::expect($fan->what, Answer::patiently($ask));
         $again = static fn (): array => $fan->childrenAgain($said['gone'], $said['total']);
@@ -93,6 +97,7 @@ class NodeJournal implements Journal
 
     public function jobId(): string
     {
+        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         return $this->attempt->lease->jobId();
     }
 
@@ -109,6 +114,7 @@ class NodeJournal implements Journal
     /** Asks the node anew. A question about it throws Suspended if the attempt has lost its job. */
     protected function keptNow(): Kept
     {
+        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         return new Kept($this->attempt->lease->steps(...));
     }
 
@@ -171,6 +177,7 @@ class NodeJournal implements Journal
             }
 
             $pushes = array_combine(array_keys($children), $pushes);
+            // @mago-expect analysis:possible-method-access-on-null a running job has a lease
             $answer = self::keep($step, fn (): Answer => $this->attempt->lease->pushChildren($fan->name, $pushes));
             $said = Kept::expect($fan->what, $answer);
         } catch (Throwable $e) {
@@ -218,6 +225,7 @@ class NodeJournal implements Journal
         $lease = $this->attempt->lease;
         $line = strtr($line, "\0\n", '  ');
 
+        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         $isTooNew = static fn (array $members): bool => $lease->report($members, isUrgent: false)->isTooNew();
         if ($isTooNew(['failed_step' => $name]) && $isTooNew(['output' => "$line\n"])) {
             error_log($line);

@@ -102,6 +102,7 @@ final class Tries
     private function backOff(int $try, ?Throwable $e): void
     {
         $record = $this->recordOf($try);
+        // @mago-expect analysis:possibly-null-argument without an exception, the record is kept already
         $keep = fn (): string => $this->passage->journal->step($record, static fn (): string => self::describe($e));
         $error = $this->passage->pass('step', $record, $keep);
         if ($try >= $this->count) {
@@ -127,6 +128,8 @@ final class Tries
     {
         $text = substr(get_debug_type($e) . ": {$e->getMessage()}", 0, self::MOST_ERROR_BYTES);
 
+        // With these flags, any text can be encoded.
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement
         return json_encode($text, JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_UNICODE | JSON_UNESCAPED_SLASHES);
     }
 }

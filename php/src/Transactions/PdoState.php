@@ -20,6 +20,7 @@ final class PdoState
 
     public static function isLost(?PDO $pdo): bool
     {
+        // @mago-expect analysis:possible-method-access-on-null the test with ?-> has ruled out null
         return $pdo?->getAttribute(PDO::ATTR_DRIVER_NAME) === 'pgsql'
             && $pdo->getAttribute(PDO::ATTR_CONNECTION_STATUS) === 'Bad connection.';
     }

@@ -45,6 +45,7 @@ final class PogodSymfonyBundle extends AbstractBundle
 
     public function boot(): void
     {
+        // @mago-expect analysis:possible-method-access-on-null the kernel sets the container before boot()
         Dropped::$listener = fn (Push $push, string $line) => $this->container->get('pogod.logger')->warning($line);
     }
 
@@ -75,7 +76,11 @@ final class PogodSymfonyBundle extends AbstractBundle
             ->thenInvalid('%s is no log level, such as "info".');
     }
 
-    /** @param array<string, mixed> $config */
+    /**
+     * @param array<mixed> $config
+     *
+     * @mago-expect analysis:incompatible-parameter-name(4) Symfony's versions name them differently
+     */
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
         $container->import('../config/client.php');

@@ -43,6 +43,7 @@ final class CacheStores
     /** @param array<string, mixed> $config */
     public static function all(CacheManager $cache, array $config): Repository
     {
+        // @mago-expect analysis:too-many-arguments later versions of Laravel take the settings too
         return $cache->repository(self::pogod($config), $config);
     }
 
@@ -56,6 +57,8 @@ final class CacheStores
         // A package that switches tenants has only the default store made anew, and expects the new prefix or
         // connection there. An array is the exception, for its values are in the instance.
         $values = config("cache.stores.$other.driver") === 'array' ? $cache->store($other) : $cache->resolve($other);
+        // $values is Laravel's Repository. Later versions of repository() take the settings too.
+        // @mago-expect analysis:non-existent-method(2),too-many-arguments
         $class = $values->supportsTags() ? TaggableLocksStore::class : LocksStore::class;
         $pogod = self::pogod(['prefix' => $config['prefix'] ?? config("cache.stores.$other.prefix")]);
 

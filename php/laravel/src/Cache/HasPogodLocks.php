@@ -13,6 +13,7 @@ if (interface_exists(CanFlushLocks::class)) {
     {
     }
 } else {
+    // @mago-expect analysis:duplicate-definition only one of the two is declared
     // phpcs:ignore PSR1.Classes.ClassDeclaration.MultipleClasses -- only one of the two is declared
     interface HasPogodLocks extends LockProvider
     {

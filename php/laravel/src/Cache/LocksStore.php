@@ -112,6 +112,7 @@ class LocksStore implements HasPogodLocks, Store
 
     public function touch(mixed $key, mixed $seconds): mixed
     {
+        // @mago-expect analysis:non-existent-method only a Laravel whose stores have it calls this
         return (self::isShared($key) && $this->pogod->touch($key, $seconds)) ?: $this->values->touch($key, $seconds);
     }
 
@@ -136,6 +137,7 @@ class LocksStore implements HasPogodLocks, Store
     /** Packages that switch tenants do this, and mean the locks too. */
     public function setPrefix(?string $prefix): void
     {
+        // @mago-expect analysis:non-existent-method as without pogod, it depends on the store
         $this->values->setPrefix($prefix);
         $this->pogod->setPrefix($prefix);
     }

@@ -96,6 +96,7 @@ final class PogodLock extends Lock
             $released = true;
         }
         $this->taken = $this->tied = false;
+        // @mago-expect analysis:possible-method-access-on-null inFormer() calls this only if there is a former store
         $this->inFormer(fn () => $this->former->restoreLock($this->name, $this->owner)->release());
 
         return $released;
@@ -105,6 +106,7 @@ final class PogodLock extends Lock
     {
         Node::store()->forceRelease($this->key);
         $this->taken = $this->tied = false;
+        // @mago-expect analysis:possible-method-access-on-null inFormer() calls this only if there is a former store
         $this->inFormer(fn () => $this->former->lock($this->name)->forceRelease());
     }
 
@@ -134,6 +136,8 @@ final class PogodLock extends Lock
     /** Returns the owner as pogod has it. */
     protected function getCurrentOwner(): ?string
     {
+        // Laravel's docblock omits null, which its own locks return too.
+        // @mago-expect analysis:invalid-return-statement,nullable-return-statement
         return Node::store()->ownerOf($this->key);
     }
 

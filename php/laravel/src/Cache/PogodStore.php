@@ -154,6 +154,7 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     private static function encode(mixed $value): string
     {
         if (is_numeric($value) && is_finite((float) $value)) {
+            // @mago-expect analysis:falsable-return-statement,invalid-return-statement the number is finite
             return is_float($value) ? json_encode($value) : (string) $value; // a cast would round the float
         }
         $text = serialize($value);

@@ -23,6 +23,7 @@ final class SchedulingMutex extends CacheSchedulingMutex
     {
         $usesValues = $stock::class === CacheSchedulingMutex::class && !method_exists($stock, 'shouldUseLocks');
 
+        // @mago-expect analysis:possibly-null-argument null is Laravel's default store
         return $usesValues ? (new self($stock->cache))->useStore($stock->store) : $stock;
     }
 

@@ -48,6 +48,7 @@ final class SplitLimiter extends RateLimiter
         if ($limits === []) {
             return $this->jobs->count((string) $key) >= self::most($maxAttempts);
         }
+        // @mago-expect analysis:invalid-property-write this changes the WeakMap, not the property
         $this->verdicts[$limits[0]] ??= [$this->jobs->take(array_map(self::describe(...), $limits))];
 
         return $this->verdicts[$limits[0]][0] === $key;

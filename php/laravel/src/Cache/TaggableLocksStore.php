@@ -12,6 +12,7 @@ final class TaggableLocksStore extends LocksStore
     /** The tags are the other store's, and the locks stay pogod's. */
     public function tags(mixed $names): TaggedCache
     {
+        // @mago-expect analysis:non-existent-method this class is used only for a store with tags
         return $this->values->tags(is_array($names) ? $names : func_get_args())->setStore($this);
     }
 

@@ -94,6 +94,7 @@ final class LaravelApplication implements Application
 
     public function queues(): array
     {
+        // @mago-expect analysis:non-existent-method the connection is a PogodQueue
         $forwarded = static fn (string $name): string => Connector::drives($name)
             ? Queue::connection($name)->getQueue(null)
             : QueueConfig::queueOf($name);

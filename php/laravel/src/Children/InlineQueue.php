@@ -20,6 +20,7 @@ final class InlineQueue extends SyncQueue
         $queue = new self();
         $queue->setContainer(app());
         $queue->setConnectionName('sync');
+        // @mago-expect analysis:invalid-argument Laravel's docblock omits objects
         $queue->push($job);
 
         return $queue->child;

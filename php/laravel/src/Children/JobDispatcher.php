@@ -48,6 +48,7 @@ final class JobDispatcher implements Dispatcher
                 'dispatches itself: write new ' . class_basename(self::jobOf($child)) . '(...), without dispatch()',
             !$child instanceof ShouldQueue, $child instanceof Mailable, $child instanceof Notification =>
                 'must be a job with ShouldQueue, and is ' . get_debug_type($child),
+            // @mago-expect analysis:non-existent-property Queueable adds it
             !empty($child->chained) => 'has a chain, for which its parent would not wait: give it steps instead',
             self::isDebounced($child) => 'is debounced, so another dispatch could drop it',
             $this->isOnPogod && !Destination::isPogod($child) => 'goes to another driver than pogod',
@@ -82,6 +83,8 @@ final class JobDispatcher implements Dispatcher
 
     private static function jobOf(PendingDispatch $dispatch): object
     {
+        // call() binds the closure to another object.
+        // @mago-expect analysis:invalid-return-statement,non-existent-property
         return (fn (): object => $this->job)->call($dispatch);
     }
 
@@ -96,6 +99,7 @@ final class JobDispatcher implements Dispatcher
     /** A test may fake only some classes. */
     private static function isFaked(object $job): bool
     {
+        // @mago-expect analysis:non-existent-method call() binds the closure to another object
         $takesJob = fn (): bool => $this->shouldFakeJob($job);
 
         return (app(Bus::class) instanceof BusFake && $takesJob->call(app(Bus::class)))

@@ -38,10 +38,12 @@ final class Batches
         $found = $read->filter(fn (Batch $batch) => mb_stripos("$batch->id $batch->name", $match) !== false);
         $page = $found->take(self::PAGE);
 
+        // @mago-expect analysis:invalid-return-statement values() makes a list
         return [
             'batches' => $page->map(self::describe(...))->values()->all(),
             'next_cursor' => match (true) {
                 $found->count() > self::PAGE => $page->last()->id,
+                // @mago-expect analysis:possibly-null-property-access the limit is above 0, so there is a last one
                 $read->count() === $limit => $read->last()->id,
                 default => null,
             },

@@ -34,6 +34,7 @@ final class Controller
     public function api(Request $request): Response
     {
         if ($request->hasSession()) {
+            // @mago-expect analysis:non-existent-method Laravel's Store has it
             $request->session()->reflash(); // it is meant for the visitor's next page
         }
 

@@ -29,6 +29,7 @@ final class Problem
         try {
             return $step();
         } catch (Refusal $e) {
+            // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
             self::raise($e->getCode(), $e->getMessage());
         }
     }

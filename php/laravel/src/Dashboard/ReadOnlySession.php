@@ -18,6 +18,7 @@ final class ReadOnlySession extends NullSessionHandler
     {
     }
 
+    /** @mago-expect analysis:incompatible-parameter-name Laravel's handlers have this name */
     public function read(mixed $sessionId): string
     {
         return (string) $this->handler->read($sessionId);

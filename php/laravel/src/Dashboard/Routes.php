@@ -29,6 +29,7 @@ final class Routes
         $guards = [...(array) $config['middleware'], Authorize::class];
 
         $router->group($group, function (Router $router) use ($guards): void {
+            // @mago-expect analysis:invalid-method-access with an argument, middleware() returns the route
             $router->get('/', [Controller::class, 'page'])->middleware($guards)->name('pogod');
 
             // The files are the same for everybody, so they need neither a session nor the gate.
@@ -52,6 +53,7 @@ final class Routes
      */
     public static function rest(Request $request): array
     {
+        // @mago-expect analysis:invalid-method-access,possible-method-access-on-null the request has matched a route
         $before = substr_count(Str::beforeLast($request->route()->uri(), '{rest}'), '/');
 
         return array_map(rawurldecode(...), array_slice(explode('/', $request->getPathInfo()), 1 + $before));

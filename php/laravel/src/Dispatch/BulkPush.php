@@ -76,6 +76,7 @@ final class BulkPush
 
         $this->settleLocks($state === BulkState::Whole ? $this->ids : array_fill_keys(array_keys($this->ids), null));
 
+        // @mago-expect analysis:invalid-return-statement a whole bulk has every id
         return $state === BulkState::Whole
             ? $this->ids
             : throw $this->failure('the outcome is unknown, and either all of its jobs run, or none');
@@ -100,6 +101,7 @@ final class BulkPush
                 $push->key === null ? 1 : self::JOBS_IN_COMMIT, // only a single push takes a unique key
                 count($push->options['tags']),
                 strlen($push->payload),
+                // @mago-expect analysis:possibly-false-argument the options come from a payload's JSON
                 strlen(json_encode($own)) + 1,
             ];
             if ($commit && min($less($room, $needs)) < 0) {
@@ -110,6 +112,7 @@ final class BulkPush
             $room = $less($room, $needs);
         }
 
+        // @mago-expect analysis:invalid-yield-value-type there is at least one push
         yield $commit;
     }
 
@@ -167,6 +170,7 @@ final class BulkPush
         } catch (PogodException $e) {
             throw_unless(count($pushes) > 1 && Answer::behind($e)->says('proxy_limit'), $e);
 
+            // @mago-expect analysis:invalid-return-statement no chunk is empty
             return array_chunk($pushes, intdiv(count($pushes) + 1, 2), preserve_keys: true);
         }
 
@@ -224,6 +228,7 @@ final class BulkPush
         $timeout = fn (Dispatch $push): ?int => $push->options['timeout'] ?? null;
         $sameTimeout = fn (Dispatch $push, int $i, Collection $run) => $timeout($push) === $timeout($run->first());
 
+        // @mago-expect analysis:invalid-argument Laravel's generic types are too loose here
         return collect($pushes)
             ->groupBy('options.delay', preserveKeys: true)
             ->flatMap(fn (Collection $all): Collection => $all->chunkWhile($sameTimeout));
@@ -249,6 +254,7 @@ final class BulkPush
     /** Without a Bulk, workers may be at a job already. To delete it would interrupt it, and leave no record. */
     private function mayHaveBegun(string $id): bool
     {
+        // @mago-expect analysis:possibly-invalid-argument Laravel's generic types are too loose here
         $isReserved = fn (): bool => LazyCollection::make(fn () => yield from Node::jobs($this->queue, 'reserved'))
             ->containsStrict('id', $id);
 

@@ -104,6 +104,8 @@ final class DroppedJob
         $isEncrypted = !str_starts_with($command, 'O:');
         $mayHaveChain = $isEncrypted || preg_match('/"(chained|chainCatchCallbacks)";a:[1-9]/', $command);
         $remnant = Arr::only($job, ['uuid', 'displayName']) + ['data' => Arr::only($job['data'], 'batchId')];
+        // What came from JSON can be encoded again.
+        // @mago-expect analysis:possibly-false-argument,falsable-return-statement,invalid-return-statement
         if ($mayHaveChain && strlen(json_encode($command)) < $mostBytes) {
             $remnant['data']['command'] = $command;
         }
@@ -135,6 +137,7 @@ final class DroppedJob
         }
 
         // A batch has counted both jobs, unless a job has pushed the next of its chain again after a crash.
+        // @mago-expect analysis:non-existent-method Laravel's jobs have it
         $mayBeRepeat = $this->batchId() === null || (Caller::continuesChain() && Caller::now()->job?->attempts() > 1);
         $other = $mayBeRepeat && $holder !== '' ? self::find($queue, $holder) : null;
 
@@ -180,11 +183,13 @@ final class DroppedJob
     {
         report($e);
 
+        // @mago-expect analysis:possibly-null-argument batchId() was tested
         $batch = $this->batchId() === null ? null : Bus::findBatch($this->batchId());
         if ($batch && !in_array($this->payload['uuid'], $batch->failedJobIds, true)) {
             $batch->recordFailedJob($this->payload['uuid'], $e);
         }
         if (!empty($this->command->chainCatchCallbacks)) {
+            // @mago-expect analysis:possible-method-access-on-null empty() has tested it
             rescue(fn () => $this->command->invokeChainCatchCallbacks($e));
         }
     }

@@ -130,6 +130,7 @@ final class Router
         $this->whenDue($dispatches, function (?Covered $covered) use ($dispatches): void {
             $taker = $covered ?? $this->outboxOutside();
             if (!$taker?->takesRows()) {
+                // @mago-expect analysis:invalid-argument Laravel's generic types are too loose here
                 AwaitedJobs::noteBulk(collect($dispatches)->pluck('lock.job'));
                 BulkPush::send($dispatches);
 
@@ -195,6 +196,7 @@ final class Router
     {
         $open = OpenTransactions::now();
         if ($open === []) {
+            // @mago-expect analysis:invalid-method-access only a router with outboxes comes here
             current($this->outboxes)->tellOfUnprotected($dispatches[0]->name(), $why);
 
             return $push(null);
@@ -227,6 +229,7 @@ final class Router
 
         $drop = static function () use ($locks, &$goOn): void {
             $goOn = null;
+            // @mago-expect analysis:invalid-argument array_walk() passes each lock
             array_walk($locks, static fn (DispatchLock $lock) => $lock->free());
         };
         foreach (array_keys($open) as $name) {

@@ -24,6 +24,7 @@ final class FromOption
     public static function named(string $option, ?string $horizonEnvironment): array
     {
         $holdsJobs = fn (string $name): bool => !in_array(self::driver($name), ['pogod', 'sync', 'null'], true);
+        // @mago-expect analysis:invalid-argument PHP makes a string of a number here
         $known = array_filter(array_keys(config('queue.connections')), $holdsJobs);
         $names = array_map(Replaced::present(...), Outboxes::namesIn($option));
         if ($names === [] || array_diff($names, $known) !== []) {

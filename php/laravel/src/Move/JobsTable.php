@@ -89,6 +89,7 @@ final class JobsTable extends SqlQueue
     {
         $rows = $this->database->select($sql, $values, useReadPdo: false);
 
+        // @mago-expect analysis:invalid-return-statement select() returns a list
         return array_map(static fn (mixed $row): array => array_change_key_case((array) $row), $rows);
     }
 

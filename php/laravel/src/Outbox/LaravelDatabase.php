@@ -124,6 +124,7 @@ final class LaravelDatabase implements Database
     {
         $rows = $this->run(fn (): array => $this->connection()->select($sql, $values, useReadPdo: false));
 
+        // @mago-expect analysis:invalid-return-statement select() returns a list
         return array_map(static fn (mixed $row): array => array_change_key_case((array) $row), $rows);
     }
 

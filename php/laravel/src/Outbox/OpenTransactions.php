@@ -59,6 +59,7 @@ final class OpenTransactions
     /** The transaction around a nested one whose commit runs the callbacks. */
     public static function outermost(DatabaseTransactionRecord $record): DatabaseTransactionRecord
     {
+        // @mago-expect analysis:invalid-operand the outermost has no parent, which Laravel's docblock omits
         while ($record->parent && !self::isOutside($record->level - 1)) {
             $record = $record->parent;
         }

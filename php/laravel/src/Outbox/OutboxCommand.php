@@ -37,6 +37,7 @@ final class OutboxCommand extends Command
         $this->status = self::SUCCESS;
         try {
             $chosen = $this->choose($outboxes);
+            // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument the option is declared as an array
             Outbox::deleteRows(array_column($chosen, 'outbox'), array_map(strval(...), $this->option('delete')));
         } catch (InvalidArgumentException | PDOException $e) {
             $this->complain($e->getMessage());
@@ -47,6 +48,7 @@ final class OutboxCommand extends Command
         $reports = array_values(array_filter(array_map($this->visit(...), $chosen)));
         if ($this->option('json')) {
             $flags = JSON_PRETTY_PRINT | JSON_UNESCAPED_SLASHES | JSON_INVALID_UTF8_SUBSTITUTE;
+            // @mago-expect analysis:possibly-false-argument with these flags, any text can be encoded
             $this->output->writeln(json_encode(['outboxes' => $reports], $flags), OutputInterface::OUTPUT_RAW);
         } else {
             $lines = array_map(static fn (Report $report): array => $report->lines(), $reports);
@@ -95,6 +97,8 @@ final class OutboxCommand extends Command
             return $outboxes->chosen();
         }
 
+        // The argument is declared as one text.
+        // @mago-expect analysis:invalid-array-element-key,mismatched-array-index,array-to-string-conversion
         return isset($all[$name]) ? [$name => $all[$name]] : throw new InvalidArgumentException(
             "The connection [$name] has no outbox. These have one: " . implode(', ', array_keys($all)) . '.',
         );

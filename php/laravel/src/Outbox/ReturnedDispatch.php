@@ -34,6 +34,7 @@ final class ReturnedDispatch
         }
 
         DatabaseManager::macro('transaction', function (Closure $callback, mixed ...$others): mixed {
+            // @mago-expect analysis:non-existent-method(2) a macro is bound to the DatabaseManager
             $name = $this->getDefaultConnection();
             $work = static fn (Connection $connection): mixed => ReturnedDispatch::check($callback, $connection, $name);
 
@@ -82,6 +83,8 @@ final class ReturnedDispatch
 
     private static function jobOf(PendingDispatch $pending): ?string
     {
+        // The closures are bound, and a job or an event may have such members.
+        // @mago-expect analysis:non-existent-property(3)
         $job = (fn (): mixed => $this->afterResponse ? null : $this->job)->call($pending);
         $mayWait = $job instanceof ShouldQueue && ($job->afterCommit ?? null) !== false;
 
@@ -90,6 +93,8 @@ final class ReturnedDispatch
 
     private static function eventOf(PendingBroadcast $pending): ?string
     {
+        // The closures are bound, and a job or an event may have such members.
+        // @mago-expect analysis:non-existent-property(2)
         $event = (fn (): mixed => $this->event ?? null)->call($pending);
         $isQueued = $event instanceof ShouldBroadcast && !$event instanceof ShouldBroadcastNow;
 

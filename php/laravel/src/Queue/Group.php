@@ -81,6 +81,7 @@ final class Group
     private static function ofNotification(SendQueuedNotifications $job): mixed
     {
         $channel = $job->channels[0] ?? '';
+        // @mago-expect analysis:non-existent-method a notification may have it, which was tested
         $group = self::has($job->notification, 'withMessageGroups')
             ? $job->notification->withMessageGroups($job->notifiables->first(), $channel)
             : self::askedBy($job->notification);

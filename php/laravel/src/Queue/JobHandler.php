@@ -54,6 +54,8 @@ final class JobHandler extends CallQueuedHandler
     /**
      * @param PogodJob             $job
      * @param array<string, mixed> $data
+     *
+     * @mago-expect analysis:incompatible-parameter-type replace() gives this handler only to a PogodJob
      */
     public function call(Job $job, array $data): void
     {
@@ -64,7 +66,11 @@ final class JobHandler extends CallQueuedHandler
         }
     }
 
-    /** @param PogodJob $job */
+    /**
+     * @param PogodJob $job
+     *
+     * @mago-expect analysis:incompatible-parameter-type replace() gives this handler only to a PogodJob
+     */
     protected function dispatchThroughMiddleware(Job $job, mixed $command): mixed
     {
         if (!$command instanceof __PHP_Incomplete_Class && self::hasMiddleware($command)) {
@@ -73,6 +79,7 @@ final class JobHandler extends CallQueuedHandler
         $result = parent::dispatchThroughMiddleware($job, $command);
 
         // The next job of its chain, and the count of its batch, must not be lost with an open transaction.
+        // @mago-expect analysis:possible-method-access-on-null fire() has begun the watch
         $job->transactions()->end($job);
 
         // dontRelease() is meant for a second job, and not for the second half of one.
@@ -86,6 +93,7 @@ final class JobHandler extends CallQueuedHandler
 
     protected function commandShouldBeDebounced(mixed $command): bool
     {
+        // @mago-expect analysis:non-existent-method only a Laravel that has it calls this
         $this->verdict = parent::commandShouldBeDebounced($command)
             ? (new Debounce($command))->verdict()
             : Verdict::Run;
@@ -103,6 +111,7 @@ final class JobHandler extends CallQueuedHandler
         }
 
         Result::correctState($job, 'unknown');
+        // @mago-expect analysis:non-existent-method only a Laravel that has it calls this
         parent::deleteDebouncedJob($job, $command);
     }
 
@@ -116,6 +125,7 @@ final class JobHandler extends CallQueuedHandler
     protected function ensureUniqueJobLockIsReleased(mixed $command): void
     {
         parent::ensureUniqueJobLockIsReleased($command);
+        // @mago-expect analysis:possibly-null-argument the job outlives its handler's call
         LockNote::release($this->job->get());
     }
 

@@ -77,6 +77,7 @@ final class JobTransactions
         if (self::$events !== app('events')) {
             self::$events = app('events');
             $ends = [TransactionCommitted::class, TransactionRolledBack::class];
+            // @mago-expect analysis:possible-method-access-on-null it was set above
             self::$events->listen($ends, static fn () => self::$deferring?->failIfDue());
         }
     }

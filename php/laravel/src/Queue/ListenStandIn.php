@@ -34,6 +34,7 @@ final class ListenStandIn
         }
 
         if (config('services.pogod.url') || Node::answers('default')) {
+            // @mago-expect analysis:possibly-null-argument(3) Artisan's events have an input and an output
             self::idle($event->output, "pogod's own workers run the jobs.");
         }
 

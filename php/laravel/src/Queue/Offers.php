@@ -100,6 +100,7 @@ final class Offers
     private function makeWay(): void
     {
         [$job, $this->offer] = [$this->offer, null];
+        // @mago-expect analysis:possibly-null-argument without a job, PHP skips the arguments too
         $this->asked = (bool) rescue(fn () => $job?->postpone(self::POSTPONE_FOR, $this->holdFor($job)));
 
         Script::sleep(0.25); // or the whole queue would go round at full speed

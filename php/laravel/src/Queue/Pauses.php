@@ -37,6 +37,7 @@ final class Pauses
         }
 
         $connection = Queue::connection($event->connection);
+        // @mago-expect analysis:non-existent-method(2) the connection is a PogodQueue
         if (!(new PauseOfAll())->takesOver($connection->getQueue($event->queue))) {
             $this->unlessUnknown(fn () => $connection->resume($event->queue));
         }
@@ -54,6 +55,7 @@ final class Pauses
     private function pause(QueuePaused $event): void
     {
         try {
+            // @mago-expect analysis:non-existent-method the connection is a PogodQueue
             $this->unlessUnknown(fn () => Queue::connection($event->connection)->pause($event->queue));
         } catch (PogodException $e) {
             if (!Cache::store()->has($this->key($event))) {
@@ -70,6 +72,7 @@ final class Pauses
     private function pauseFor(QueuePaused $event): void
     {
         if (Cache::store()->has($this->key($event))) {
+            // @mago-expect analysis:unused-statement the right side is there for its effect
             $this->replace($event) || $this->resumed($event);
             Cache::store()->forget($this->key($event));
 
@@ -78,6 +81,7 @@ final class Pauses
 
         // Without the node, Laravel's mark has paused the queue all the same.
         rescue(function () use ($event): void {
+            // @mago-expect analysis:non-existent-method the connection is a PogodQueue
             $status = Node::status(Queue::connection($event->connection)->getQueue($event->queue))[0];
             if (!$status['paused'] || isset($status['paused_until'])) {
                 $this->replace($event);
@@ -90,6 +94,7 @@ final class Pauses
         $queue = Queue::connection($event->connection);
         $time = is_object($event->ttl) ? $event->ttl : (int) $event->ttl; // as the cache reads it
 
+        // @mago-expect analysis:non-existent-method the connection is a PogodQueue
         return (bool) $this->unlessUnknown(fn () => $queue->pauseFor($time, $event->queue));
     }
 

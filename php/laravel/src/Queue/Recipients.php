@@ -49,6 +49,7 @@ final class Recipients
         $channels = (array) $job->channels;
         $isMail = in_array('mail', $channels, true) || in_array(MailChannel::class, $channels, true);
 
+        // @mago-expect analysis:invalid-return-statement Laravel's generic types are too loose here
         return (new Collection($isMail ? $job->notifiables : []))->take(Tags::MOST)->flatMap(self::ofNotifiable(...));
     }
 

@@ -69,6 +69,7 @@ final class Replaced
         $followVariable = in_array('pogod', $ends, true) && array_intersect($ends, self::names()) !== [];
         $original = static fn (string $name): string => $name === 'pogod' ? self::pogod() : self::former($name);
 
+        // @mago-expect analysis:invalid-return-statement array_map() keeps both
         return $areOnOneSide || $followVariable ? array_map($original, $ends) : $ends;
     }
 
@@ -113,6 +114,7 @@ final class Replaced
     {
         $former = self::settingsOf($name);
         config([
+            // @mago-expect analysis:possibly-null-argument,invalid-array-element isReplaceable() has found the settings
             "queue.connections.$name" => self::forPogod($former),
             "queue.connections.$name" . self::SUFFIX => [...$former, self::MARK => true],
         ]);
@@ -146,6 +148,7 @@ final class Replaced
         $queues = app()->resolved('queue') ? app('queue') : null;
         if ($queues instanceof QueueManager) {
             (function () use ($name): void {
+                // @mago-expect analysis:non-existent-property call() binds the closure to another object
                 unset($this->connections[$name]);
             })->call($queues);
             app()->forgetInstance('queue.connection');

@@ -30,6 +30,8 @@ final class RestartCommand extends LaravelCommand
     public function handle(): mixed
     {
         if ($this->laravel->runningUnitTests()) {
+            // Laravel's docblock says void, but Artisan takes a status.
+            // @mago-expect analysis:invalid-return-statement(2)
             return parent::handle();
         }
 

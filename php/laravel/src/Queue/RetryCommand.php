@@ -46,6 +46,8 @@ final class RetryCommand extends LaravelCommand
             return;
         }
 
+        // Laravel's Application has ArrayAccess, unlike its contract.
+        // @mago-expect analysis:impossible-assignment,invalid-array-access,invalid-array-index
         $failer = $this->laravel['queue.failer'];
         if (!$failer instanceof FailedJobs || !$failer->retryInPlace($job)) {
             parent::retryJob($job);
@@ -55,12 +57,15 @@ final class RetryCommand extends LaravelCommand
     /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
     private function retryOnNode(stdClass $record): void
     {
+        // Laravel's Application has ArrayAccess, unlike its contract.
+        // @mago-expect analysis:invalid-array-access,invalid-array-index
         $id = $this->laravel['queue.failer'] instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
         $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
         $failed = FailedJob::find($index, $record->queue, (string) $id);
         $isChild = isset(json_decode($record->payload, true)[JobDispatcher::MEMBER]);
 
         if ($failed?->has($record->payload)) {
+            // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument the option takes no value
             $failed->retry($this->option('from-start'));
         } elseif ($isChild && !$failed) {
             $this->components->warn(
@@ -88,6 +93,8 @@ final class RetryCommand extends LaravelCommand
     private function pushCopy(stdClass $record): void
     {
         $payload = $this->refreshRetryUntil($this->resetAttempts($record->payload));
+        // Laravel's Application has ArrayAccess, unlike its contract.
+        // @mago-expect analysis:invalid-array-access,invalid-array-index
         $answer = $this->laravel['queue']->connection($record->connection)->send($payload, $record->queue);
 
         if (isset($answer['duplicate'])) {

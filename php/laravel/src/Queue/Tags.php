@@ -47,6 +47,7 @@ final class Tags
     private static function ofJob(object $job): array
     {
         $own = self::hasTags($job) ? $job->tags() : [];
+        // @mago-expect analysis:template-constraint-violation Laravel's generic types are too loose here
         $own = $own instanceof Traversable ? Collection::make($own)->all() : Arr::wrap($own);
 
         return $own ?: match (true) {
@@ -68,6 +69,7 @@ final class Tags
         }
 
         // Laravel has no instance until the job runs, and the constructor may be costly.
+        // @mago-expect analysis:possibly-invalid-argument,invalid-method-access method_exists() has found the class
         $listener = fn () => (new ReflectionClass($job->class))->newInstanceWithoutConstructor();
 
         return [...self::ask(fn () => $listener()->tags($event)), ...$tags];

@@ -119,6 +119,7 @@ final class Polls implements Source
 
             throw $e;
         } catch (PollFailed $e) {
+            // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
             $failure = new PogodException($e->getMessage(), $e->getCode(), $e);
             $this->empty = [];
 

@@ -44,6 +44,7 @@ final class RemoteWorker extends Worker
 
         $worker = new self($stock->manager, $stock->events, $stock->exceptions, $stock->isDownForMaintenance);
         foreach (get_object_vars($stock) as $name => $value) {
+            // @mago-expect analysis:invalid-member-selector these are the names of properties
             $worker->$name = $value;
         }
 
@@ -71,6 +72,7 @@ final class RemoteWorker extends Worker
         $this->beginRound($connectionName, WorkCommands::timeoutOfListener() ?? (int) $options->timeout);
 
         try {
+            // @mago-expect analysis:invalid-return-statement it passes on what any version of Laravel returns
             return parent::runNextJob($connectionName, self::queuesOf($connectionName, $queue), $options);
         } finally {
             $this->polls?->endRound();
@@ -88,7 +90,11 @@ final class RemoteWorker extends Worker
         parent::sleep($seconds);
     }
 
-    /** The listeners of WorkerStopping may take long. */
+    /**
+     * The listeners of WorkerStopping may take long.
+     *
+     * @mago-expect analysis:incompatible-parameter-count every parameter is optional
+     */
     public function stop(mixed $status = 0, mixed $options = null, mixed ...$more): mixed
     {
         OpenAttempts::giveBackNext();
@@ -124,6 +130,7 @@ final class RemoteWorker extends Worker
     protected function stopWorkerIfLostConnection(mixed $e): void
     {
         if ($this->polls?->isWrongSetting($e)) {
+            // @mago-expect analysis:invalid-throw a wrong setting is an exception
             throw $e;
         }
 
@@ -157,6 +164,7 @@ final class RemoteWorker extends Worker
 
         if ($queues !== null) {
             $this->loop ??= new Loop(
+                // @mago-expect analysis:non-existent-method the connection is a PogodQueue
                 array_map($connection->getQueue(...), explode(',', $queues)),
                 fn (): bool => $this->shouldQuit || $this->paused,
                 $timeout,
@@ -183,6 +191,7 @@ final class RemoteWorker extends Worker
             $this->resetTimeoutHandler(); // Laravel's alarm also runs without a job, and a poll may outlast it
         }
 
+        // @mago-expect analysis:possible-method-access-on-null only a worker with polls waits for an offer
         return rescue(fn (): bool => $this->polls->await($sleep), false);
     }
 }

@@ -43,6 +43,8 @@ final class WorkCommands
         }
 
         if ($event->command === 'queue:listen') {
+            // Artisan's events have an input and an output.
+            // @mago-expect analysis:possible-method-access-on-null(2),possibly-null-argument(2)
             $_ENV[self::LISTEN_TIMEOUT] = (string) (int) $event->input->getOption('timeout');
         } elseif (!$event->input->hasParameterOption('--once')) { // that has no alarm anyway
             self::warn($event->output, Alarm::warning());
@@ -58,6 +60,7 @@ final class WorkCommands
     /** Unless pogod is the default connection, queue:work and its subclasses are made with Laravel's own worker. */
     public static function replaceWorker(CommandStarting $event): void
     {
+        // @mago-expect analysis:possible-method-access-on-null(2) Artisan's events have an input and an output
         $connection = $event->input->hasArgument('connection') ? $event->input->getArgument('connection') : null;
         if (!is_string($connection) || !Connector::drives($connection) || Connector::drives(config('queue.default'))) {
             return;
@@ -67,6 +70,7 @@ final class WorkCommands
         if ($command instanceof WorkCommand) {
             $stock = app('queue.worker');
             $remote = app()->instance('queue.worker', RemoteWorker::replace($stock));
+            // @mago-expect analysis:non-existent-property(2) call() binds the closure to another object
             (fn () => $this->worker = $this->worker === $stock ? $remote : $this->worker)->call($command);
         }
     }

@@ -35,6 +35,7 @@ final class FakedJob
     /** A later attempt begins with an empty report. */
     public function keepProgress(): void
     {
+        // @mago-expect analysis:possibly-null-argument runAs() comes first
         $this->progress = JobReport::of($this->attempt)->progress() ?? $this->progress;
     }
 

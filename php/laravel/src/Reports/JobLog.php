@@ -96,6 +96,7 @@ final class JobLog
         $lines->setFormatter(self::formatter());
         (clone $channel)->setHandlers([$lines])->log($event->level, $event->message, $event->context);
         foreach ($lines->getRecords() as $record) {
+            // @mago-expect analysis:possibly-invalid-argument a formatter of lines makes a text
             $job->attemptReport()->log(rtrim($record['formatted']));
         }
     }

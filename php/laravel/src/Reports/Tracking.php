@@ -32,6 +32,7 @@ final class Tracking
 
         $handle = $given instanceof Handle ? $given : new Handle($given);
         if (self::hasProperty($job)) {
+            // @mago-expect analysis:non-existent-property hasProperty() has found it
             $job->pogodHandle = (string) $handle;
         } else {
             self::$handles ??= new WeakMap();

@@ -46,6 +46,7 @@ final class Background
         // Laravel does not find a task whose command has changed since it began, and then sends no such event.
         $events->listen(CommandFinished::class, static function (CommandFinished $event): void {
             if ($event->command === 'schedule:finish' && $event->exitCode === 0) {
+                // @mago-expect analysis:possible-method-access-on-null Artisan's events have an input and an output
                 rescue(static fn () => self::finished((int) $event->input->getArgument('code')));
             }
         });
@@ -128,6 +129,7 @@ final class Background
 
     private function note(): string
     {
+        // @mago-expect analysis:falsable-return-statement,invalid-return-statement self::JSON throws in place of false
         return json_encode([$this->schedule, $this->run, $this->output->path, $this->output->from], self::JSON);
     }
 

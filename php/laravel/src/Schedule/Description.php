@@ -64,6 +64,7 @@ final class Description
     /** Returns '' for the closure with which Laravel dispatches a job. */
     private static function callback(CallbackEvent $task): string
     {
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
         $callback = (fn (): mixed => $this->callback)->call($task);
         if (!$callback instanceof Closure) {
             is_callable($callback, true, $name);

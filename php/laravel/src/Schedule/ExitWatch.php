@@ -44,6 +44,7 @@ final class ExitWatch
     public static function begin(string $note = '', string $folder = self::OF_MUTEXES): self
     {
         $path = self::directory($folder) . '/' . self::prefix() . bin2hex(random_bytes(8));
+        // @mago-expect analysis:unused-statement the right side is there for its effect
         is_dir(dirname($path)) || @mkdir(dirname($path), recursive: true);
 
         // The cleaner must not inherit a lock, or it would wait for itself.

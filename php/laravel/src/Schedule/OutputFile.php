@@ -114,6 +114,7 @@ final class OutputFile
     {
         $file = new self(self::prefix() . bin2hex(random_bytes(8)));
         $directory = dirname($file->path);
+        // @mago-expect analysis:unused-statement the right side is there for its effect
         is_dir($directory) || @mkdir($directory, recursive: true);
         if (!function_exists('disk_free_space') || @disk_free_space($directory) < self::LEAST_FREE_BYTES) {
             return null;

@@ -59,6 +59,7 @@ final class RemoteRun
         }
 
         if ($event->exitCode === 0) {
+            // @mago-expect analysis:possible-method-access-on-null it is set with the reporter
             $this->reports->noteRest();
         }
         $this->reporter->close();

@@ -136,6 +136,7 @@ final class TaskReports
 
     private function skip(Event $task, string $reason): void
     {
+        // @mago-expect analysis:possibly-null-argument,possibly-null-array-access a task gets its key before its events
         $this->reporter->skip($this->keys[$task], Description::next($task), $reason);
     }
 
@@ -157,12 +158,15 @@ final class TaskReports
     {
         $task->before(fn () => rescue(function () use ($task): void {
             if ($task === $this->task) {
+                // A task gets its key before its events.
+                // @mago-expect analysis:possibly-null-argument,possibly-null-array-access
                 $this->execution = new Execution($this->reporter, $task, $this->keys[$task]);
                 $this->execution->startRecording();
             }
         }));
 
         $first = fn () => rescue(fn () => $this->execution?->stopRecording());
+        // @mago-expect analysis:non-existent-property(2),null-argument call() binds the closure to another object
         (fn () => array_unshift($this->afterCallbacks, $first))->call($task);
     }
 
@@ -180,6 +184,8 @@ final class TaskReports
         $task = $event->task;
         if ($task === $this->task) {
             // It has no execution if a before() callback has thrown.
+            // A task gets its key before its events.
+            // @mago-expect analysis:possibly-null-argument,possibly-null-array-access
             $execution = $this->takeExecution() ?? new Execution($this->reporter, $task, $this->keys[$task]);
             $execution->fail($event->exception);
         }

@@ -38,6 +38,7 @@ final class Tasks
         $task = $event->task;
         $this->watchMutex($task); // with APP_ENV=testing there is no CommandStarting
 
+        // @mago-expect analysis:non-existent-property(2) later versions of Laravel have it
         if (isset($task->releaseOnTerminationSignals)) {
             $task->releaseOnTerminationSignals = false; // the signals of a PHP host are pogod's
         }

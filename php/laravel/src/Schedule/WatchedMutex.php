@@ -41,6 +41,7 @@ final class WatchedMutex extends CacheEventMutex
     {
         ExitWatch::sweep(static function (string $note): void {
             [$store, $name, $owner] = json_decode($note, flags: JSON_THROW_ON_ERROR);
+            // @mago-expect analysis:non-existent-method only a store with locks leaves a note
             Cache::store($store)->getStore()->restoreLock($name, $owner)->release();
         });
     }

@@ -93,6 +93,7 @@ final class AwaitedJobs
         $kept = ($this->kept)();
         foreach ($this->notes->all() as $note) {
             if (isset($note['tally'])) {
+                // @mago-expect analysis:too-few-arguments the array has the arguments
                 $tally = new BatchTally(...$note['tally']);
                 $kept->has('step', $note['step']) ? $tally->delete() : $tally->takeBack();
             } else {

@@ -86,6 +86,8 @@ final class BatchTally
 
         $this->remove($jobs);
         $batch = $batches->find($this->batch);
+        // It was found above, and has not ended.
+        // @mago-expect analysis:possibly-null-property-access(2),possibly-null-argument(2)
         if ($this->isNew && $batch->totalJobs === 0) {
             $batches->delete($this->batch);
         } elseif ($batch->totalJobs === $this->endedWith) {

@@ -28,6 +28,7 @@ final class Boundary
             return; // middleware then sees the exception, and PogodJob catches it
         }
 
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
         $others = array_filter((fn () => $this->pipes)->call($bus), fn (mixed $other) => !$other instanceof $pipe);
         $bus->pipeThrough([...$others, $pipe]);
     }

@@ -52,6 +52,7 @@ final class Destination extends NullQueue
         };
         rescue(static fn () => (new Dispatcher(app(), $resolver))->dispatchToQueue($job), report: false);
 
+        // @mago-expect analysis:non-existent-property a backed enum has it
         return Connector::drives($name instanceof UnitEnum ? (string) ($name->value ?? $name->name) : $name);
     }
 

@@ -45,6 +45,7 @@ final class FailedJob
         $failed = self::find(new FailedIndex($queue), $queue, $job['uuid'])?->listed;
         if (($failed['step_count'] ?? 0) > 0) {
             throw new RuntimeException(
+                // @mago-expect analysis:possibly-null-array-access(2) it has steps, so it was found
                 "A copy of the failed job {$failed['id']} would do its finished steps again. To keep them, run "
                     . "`pogod queue retry $queue {$failed['id']}`. Or run `queue:retry --from-start`.",
             );

@@ -60,10 +60,12 @@ final class Handler
         $isMessage = $isQueued && ($handler instanceof Mailable || $handler instanceof Notification);
 
         $steps = match (true) {
+            // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument a queued handler has a job
             $caller->isFailing && $isQueued => self::closed($caller->job),
             !$caller->job && Caller::isFailedOf($handler) && app()->bound(StepsFake::class) =>
                 new Steps(new ClosedJournal(Kept::ofResults(app(StepsFake::class)->of($handler)->results()))),
             $isMessage && $caller->job instanceof PogodJob => self::ofMessage($handler),
+            // @mago-expect analysis:possibly-null-array-access,possibly-null-argument isset() has found the entry
             isset(self::$local[$job ?? $handler]) => self::$local[$job ?? $handler],
             $job instanceof PogodJob => self::kept($handler, $job),
 

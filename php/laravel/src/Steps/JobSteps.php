@@ -95,6 +95,7 @@ final class JobSteps extends DeferringJournal
     /** Whether an earlier attempt has got into the handler, and has finished a step, slept or waited. */
     public function isResumed(): bool
     {
+        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         $answer = Answer::patiently($this->attempt->lease->steps(...));
         $hasNone = $answer->isTooNew() || $answer->says('not_held');
         $steps = $hasNone ? [] : Kept::expect('the finished steps', $answer)['steps'];
@@ -136,6 +137,7 @@ final class JobSteps extends DeferringJournal
     {
         $isDone = $this->job->isDeleted() && !$this->job->isReleased();
         if ($this->hasLeft()) {
+            // @mago-expect analysis:possibly-null-argument a job that has left is lost or suspended
             $this->noteLoss($this->endAttempt($this->loss ?? $this->steps->suspension()));
         } elseif ($isDone && ($this->job->attempts() > 1 || $this->job->isRetried())) {
             // An earlier attempt may have died in a step that this one has not reached.

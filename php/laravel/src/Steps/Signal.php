@@ -80,6 +80,7 @@ final class Signal
 
     private function connection(string|UnitEnum|null $name): PogodQueue
     {
+        // @mago-expect analysis:invalid-property-access ?? also covers a string
         $name = $name instanceof BackedEnum ? (string) $name->value : $name->name ?? $name;
         $connection = app('queue')->connection($name);
 

@@ -96,6 +96,7 @@ final class StepLocks
     /** @param string|null $owner null if it is not known */
     public function note(object $job, ?string $owner): void
     {
+        // @mago-expect analysis:non-existent-method call() binds the closure to another object
         $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
         $store = UniqueLocks::nameOf(method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null);
         $this->add(compact('name', 'owner', 'store'));
@@ -154,6 +155,7 @@ final class StepLocks
     /** @return array<Note> the locks of the step that is not finished, also if an earlier attempt has taken them */
     private function unfinished(): array
     {
+        // @mago-expect analysis:invalid-return-statement the notes are those that add() took
         return array_filter($this->notes->all(), fn (array $note): bool => !isset($this->spared[$note['owner'] ?? '']));
     }
 
@@ -163,6 +165,7 @@ final class StepLocks
         $this->notes->add($note);
 
         // This throws if the job is another attempt's. That may have read the notes, and would find the lock taken.
+        // @mago-expect analysis:possibly-null-argument,possibly-null-property-access a note is added only within a step
         ($this->kept)()->has('step', Scopes::step()->name);
     }
 
@@ -175,6 +178,8 @@ final class StepLocks
     private static function free(array $note): void
     {
         if (isset($note['key'])) {
+            // A note with a key has an owner, and any other a store with locks.
+            // @mago-expect analysis:possibly-null-argument,non-existent-method
             Node::store()->release($note['key'], $note['owner']);
 
             return;

@@ -204,6 +204,7 @@ final class DispatchLock
     private function holdsUniqueLock(): bool
     {
         $job = $this->job;
+        // @mago-expect analysis:non-existent-property later versions of Laravel have it
         $unique = $job instanceof ShouldBeUnique
             || ($job instanceof CallQueuedListener && !empty($job->shouldBeUnique));
 

@@ -31,6 +31,7 @@ final class LockNote
     {
         $note = $job->payload()[self::MEMBER] ?? null;
         if ($note !== null && !CacheStores::isOurs(config('cache.default'))) {
+            // @mago-expect analysis:too-few-arguments the array has the arguments
             Node::store()->release(...$note);
         }
     }

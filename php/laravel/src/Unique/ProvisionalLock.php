@@ -27,6 +27,7 @@ final class ProvisionalLock
     /** Null if the lock is free. Laravel 10 has no public method for that. */
     public static function holderOf(Lock $lock): ?string
     {
+        // @mago-expect analysis:non-existent-method(2),non-existent-property the closures are bound to the lock
         $holder = $lock instanceof FileLock
             ? self::holderInFile((fn (): string => $this->store->path($this->name))->call($lock))
             : (fn (): mixed => $this->getCurrentOwner())->call($lock);
@@ -96,6 +97,7 @@ final class ProvisionalLock
 
     private function fact(string $name, ?string $value = null): Lock
     {
+        // @mago-expect analysis:non-existent-method the store has given a lock before
         return $this->store->lock("pogod:$name:$this->owner", self::KEPT_FOR, $value);
     }
 }

@@ -51,6 +51,7 @@ final class Standby
     public static function admits(PogodJob $job): bool
     {
         try {
+            // @mago-expect analysis:too-few-arguments the array has the arguments
             $verdict = (new self(...$job->payload()[self::MEMBER]))->decide($job);
         } catch (Exception $e) {
             report($e);
@@ -77,6 +78,7 @@ final class Standby
         $isAdmitted = self::admits($job);
         if ($isAdmitted) {
             ['store' => $store, 'lock' => $lock, 'owner' => $owner] = $job->payload()[self::MEMBER];
+            // @mago-expect analysis:non-existent-method the store has given a lock before
             rescue(static fn () => Cache::store($store)->restoreLock($lock, $owner)->release());
         }
 
@@ -140,6 +142,7 @@ final class Standby
         }
 
         // The job releases the lock under this owner. After a kill, it is still taken.
+        // @mago-expect analysis:non-existent-method the store has given a lock before
         $store->lock($this->lock, $this->seconds, $this->owner)->get();
         $awaited->end();
 
@@ -149,6 +152,7 @@ final class Standby
     /** Null if the lock is free, or if its holder is dead. */
     private function verdictOfHolder(Store $store): ?Verdict
     {
+        // @mago-expect analysis:non-existent-method the store has given a lock before
         $lock = $store->lock($this->lock);
         $holder = ProvisionalLock::holderOf($lock);
         if ($holder === null) {

@@ -113,6 +113,7 @@ final class UniqueClaim
     {
         StepLocks::ofRunningStep()?->spare($this->owner());
         if ($this->awaitsPush) {
+            // @mago-expect analysis:non-existent-method only a PogodLock awaits a push
             rescue(fn () => $this->lock->refresh($this->seconds));
         }
         if ($this->end) {
@@ -171,6 +172,7 @@ final class UniqueClaim
 
     private function takeBriefly(): bool
     {
+        // @mago-expect analysis:non-existent-method the store has given a lock before
         return (bool) $this->store->lock($this->name, self::SECONDS_IN_DOUBT, $this->owner())->get();
     }
 

@@ -36,6 +36,7 @@ final class UniqueLocks
         }
 
         Repository::macro('lock', function (mixed ...$arguments): mixed {
+            // @mago-expect analysis:non-existent-method,invalid-argument a macro is bound to the cache's Repository
             $lock = $this->getStore()->lock(...$arguments);
             $name = $arguments[0] ?? null;
             $isUnique = $lock instanceof Lock && is_string($name) && str_starts_with($name, UniqueLocks::PREFIX);
@@ -84,12 +85,15 @@ final class UniqueLocks
     /** Null for a cache that is no store of config/cache.php. */
     public static function nameOf(?object $cache): ?string
     {
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
         return (string) array_search($cache, (fn (): array => $this->stores ?? [])->call(app('cache')), true) ?: null;
     }
 
     /** The database connection of a lock that is a row, or null. */
     public static function connectionOf(object $lock): ?ConnectionInterface
     {
+        // call() binds the closure to another object.
+        // @mago-expect analysis:invalid-return-statement,non-existent-property
         return $lock instanceof DatabaseLock ? (fn (): ConnectionInterface => $this->connection)->call($lock) : null;
     }
 

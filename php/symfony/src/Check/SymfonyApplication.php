@@ -99,6 +99,7 @@ final class SymfonyApplication implements Application
         }
 
         $kept = array_diff($this->transports->others(), $this->former());
+        // @mago-expect analysis:invalid-argument an empty list counts as false
         $others = array_filter($kept, $this->transports->routedTo(...));
         if ($others !== []) {
             $findings[] = Finding::note('These still need their own consumers: ' . Finding::quoted($others) . '.');

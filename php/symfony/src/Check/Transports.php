@@ -43,6 +43,7 @@ final class Transports
 
     public function get(string $name): TransportInterface
     {
+        // @mago-expect analysis:possible-method-access-on-null without services, there are no names
         return $this->services->get($name);
     }
 

@@ -35,6 +35,7 @@ final class Routing
     public function refusalOf(Envelope $envelope): ?string
     {
         $senders = $this->sendersOf($envelope);
+        // @mago-expect analysis:possibly-false-argument count() has found one
         if (count($senders) === 1 && $this->isOnPogod((string) key($senders), current($senders))) {
             return null;
         }

@@ -55,12 +55,14 @@ final class Visitors
         $name = $this->tokens?->getToken()?->getUser()?->getUserIdentifier() ?? "guest at {$request->getClientIp()}";
 
         // This drops bytes that are no text, and a character that is cut in two. PHP may lack mbstring.
+        // @mago-expect analysis:possibly-false-argument the flag drops what is no text
         return json_decode(json_encode(substr($name, 0, self::LONGEST_NAME), JSON_INVALID_UTF8_IGNORE));
     }
 
     private function areRolesGiven(): bool
     {
         $hierarchy = $this->parameters->has(self::HIERARCHY) ? $this->parameters->get(self::HIERARCHY) : [];
+        // @mago-expect analysis:possibly-invalid-argument(2),possibly-null-argument(2) the parameter is an array
         $named = array_merge(array_keys($hierarchy), ...array_values($hierarchy));
 
         return array_intersect([self::VIEW, self::OPERATE], $named) !== [];

@@ -46,6 +46,7 @@ final class FallbackLogger extends Logger
     /** Symfony has no getters for the logger's level and stream. */
     private function isInOutput(string $level): bool
     {
+        // @mago-expect analysis:invalid-property-read(2) the closure is bound to Symfony's Logger
         $usesErrorLog = static fn (Logger $logger): bool => !isset($logger->handle)
             && isset($logger->minLevelIndex)
             && constant(Logger::class . '::LEVELS')[$level] >= $logger->minLevelIndex;

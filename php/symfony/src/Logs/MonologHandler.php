@@ -53,6 +53,7 @@ final class MonologHandler extends Handler
     private function willBeInOutput(array|LogRecord $record): bool
     {
         foreach (JobLog::hasPrinted() ? $this->others : [] as $handler) {
+            // @mago-expect analysis:possibly-invalid-argument Monolog 2 has arrays for records
             if (!$handler instanceof AbstractHandler || !$handler->isHandling($record)) {
                 continue;
             }
@@ -70,6 +71,7 @@ final class MonologHandler extends Handler
     /** php://stderr and php://stdout are the process's, and not the job's. */
     private static function prints(AbstractHandler $handler): bool
     {
+        // @mago-expect analysis:impossible-type-comparison(2) the class is one of MonologBridge, which is optional
         return is_a($handler, self::CONSOLE_HANDLER)
             || ($handler instanceof ErrorLogHandler && JobLog::hasErrorLog())
             || ($handler instanceof StreamHandler && $handler->getUrl() === 'php://output');

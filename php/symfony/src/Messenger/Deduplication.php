@@ -35,6 +35,7 @@ final class Deduplication
             return null;
         }
 
+        // @mago-expect analysis:possible-method-access-on-null(2) without a stamp, there are no locks
         $lock = $locks->createLockFromKey($stamp->getKey(), $stamp->getTtl(), false);
 
         return static function () use ($lock): void {

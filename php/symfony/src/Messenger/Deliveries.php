@@ -59,6 +59,7 @@ final class Deliveries
      */
     public function takeFrom(?Source $source, array $queues = [], ?Closure $beforeFlush = null): void
     {
+        // @mago-expect analysis:invalid-property-assignment-value without a source, there are no queues
         $this->sources = array_fill_keys($queues, $source);
         $this->beforeFlush = $beforeFlush;
     }
@@ -116,6 +117,7 @@ final class Deliveries
 
     public function sentOn(JobStamp $from): SentOn
     {
+        // @mago-expect analysis:invalid-property-write this changes the WeakMap, not the property
         return $this->sentOn[$from->attempt] ??= new SentOn();
     }
 
@@ -140,6 +142,7 @@ final class Deliveries
     private function touchAll(int $seconds): void
     {
         foreach ($this->held as ['attempt' => $attempt]) {
+            // @mago-expect analysis:possible-method-access-on-null a running job has a lease
             $attempt->lease->touch($seconds);
         }
     }
@@ -151,6 +154,7 @@ final class Deliveries
         } catch (ValueError $e) {
             throw new TransportException($e->getMessage(), Code::UNKNOWN_QUEUE, $e);
         } catch (PollFailed $e) {
+            // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
             throw new TransportException($e->getMessage(), $e->getCode(), $e);
         }
     }

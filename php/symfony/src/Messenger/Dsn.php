@@ -57,6 +57,7 @@ final class Dsn
     /** @param array<string, mixed> $options */
     public function __construct(string $dsn, array $options)
     {
+        // @mago-expect analysis:possibly-undefined-int-array-index(2),possibly-null-argument(2) the sum has both parts
         [$name, $query] = explode('?', substr(trim($dsn), strlen(self::SCHEME)), 2) + [1 => ''];
         parse_str($query, $fromQuery);
 
@@ -83,6 +84,7 @@ final class Dsn
         $most = filter_var($options['max_unfinished'] ?? 3, FILTER_VALIDATE_INT);
         $fits = $most >= 1 && $most <= self::MOST_UNFINISHED;
         self::expect($fits, $dsn, 'max_unfinished must be from 1 to ' . self::MOST_UNFINISHED);
+        // @mago-expect analysis:invalid-property-assignment-value expect() has refused false
         $this->maxUnfinished = $most;
 
         $wait = $options['block_for'] ?? null;

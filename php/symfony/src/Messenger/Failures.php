@@ -51,6 +51,7 @@ final class Failures implements EventSubscriberInterface
             $headlines[] = get_debug_type($one) . ": {$one->getMessage()} in {$one->getFile()}:{$one->getLine()}";
         }
 
+        // @mago-expect analysis:possible-method-access-on-null the loop has tested getPrevious()
         return implode("\nCaused by ", $headlines) . "\nStack trace:\n" . $e->getTraceAsString();
     }
 

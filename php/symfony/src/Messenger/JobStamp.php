@@ -54,6 +54,7 @@ final class JobStamp implements NonSendableStampInterface
     /** Takes named arguments of the constructor. */
     public function with(mixed ...$changes): self
     {
+        // @mago-expect analysis:too-few-arguments the array has the arguments
         return new self(...$changes + get_object_vars($this));
     }
 

@@ -20,6 +20,7 @@ final class KeepaliveTransport extends Transport implements KeepaliveReceiverInt
     public function keepalive(Envelope $envelope, ?int $seconds = null): void
     {
         $stamp = JobStamp::of($envelope);
+        // @mago-expect analysis:possible-method-access-on-null isRunning() has tested the lease
         $code = $stamp->isRunning() ? $stamp->attempt->lease->keepAlive() : null;
         if ($code !== null && $code !== Code::ACCEPTED) {
             throw new TransportException("pogod could not give job $stamp->job more time.", $code);

@@ -113,6 +113,7 @@ final class Loop
     private function stopIfOutdated(WorkerStartedEvent $event): void
     {
         if ($event->getWorker() === $this->worker && !Script::revision($this->lastRestart())) {
+            // @mago-expect analysis:possible-method-access-on-null it is the event's worker
             $this->worker->stop();
         }
     }

@@ -71,6 +71,8 @@ final class Queue
         $transaction = $release ? $store?->transaction() : null;
         try {
             if ($transaction) {
+                // A transaction implies a store and a release.
+                // @mago-expect analysis:possible-method-access-on-null,possibly-null-argument
                 $store->tellOfUnprotected(get_debug_type($envelope->getMessage()), Deduplication::WARNING);
             }
             $push = $this->pushOf($envelope, $payload, $then);
@@ -176,6 +178,7 @@ final class Queue
     {
         $name = $push->options['name'] ?? 'A message';
         $fallback = $store?->fallback();
+        // @mago-expect analysis:possible-method-access-on-null(3) a fallback implies a store, and a store the outboxes
         if ($fallback && $store->transaction()) {
             $store->tellOfUnprotected($name, Fallback::WARNING);
 
@@ -201,6 +204,8 @@ final class Queue
         return match (true) {
             !$answer->isAccepted() => throw $this->refusal($answer),
             $answer->isHeld() => $sent->withoutAll(TransportMessageIdStamp::class),
+            // Only a row of an outbox has no id.
+            // @mago-expect analysis:possibly-null-argument,possibly-null-property-access
             $answer->id === '' => $sent->withoutAll(TransportMessageIdStamp::class)
                 ->with(new OutboxStamp($store->name)),
             $answer->isDuplicate => $sent->with(new TransportMessageIdStamp($answer->id), new DuplicateStamp()),
@@ -245,6 +250,8 @@ final class Queue
         }
 
         // The job that it came from has the key until it ends, and several failed messages may have had one key.
+        // The test with ?-> has ruled out null.
+        // @mago-expect analysis:possible-method-access-on-null,possibly-null-property-access
         $hasKey = $from?->queue === $this->name && !$from->attempt->hasEnded();
         if ($hasKey || $envelope->last(SentToFailureTransportStamp::class)) {
             return null;

@@ -40,6 +40,7 @@ final class RetryGuard
     /** Says whether the job may run, and if so removes the other. If not, the caller must remove the job. */
     public function claim(JobStamp $stamp): bool
     {
+        // @mago-expect analysis:invalid-property-write this changes the WeakMap, not the property
         return $this->claims[$stamp->attempt] ??= $this->decide($stamp);
     }
 

@@ -76,6 +76,7 @@ final class Tags
 
     private static function shows(string $body, string $address): bool
     {
+        // @mago-expect analysis:possibly-false-argument with these flags, any text can be encoded
         return str_contains($body, $address)
             || str_contains($body, addslashes($address))
             || str_contains($body, json_encode($address, JSON_INVALID_UTF8_SUBSTITUTE));

@@ -55,6 +55,9 @@ class Transport implements
             return $envelope; // such as a "skip" in messenger:failed:retry, of a message that has run meanwhile
         }
 
+        // A message that is failing has a stamp.
+        // @mago-expect analysis:possible-method-access-on-null,possibly-null-property-access(3)
+        // @mago-expect analysis:possibly-null-argument(3)
         $isFailing = $from?->reason !== null && $from->isRunning();
         $retries = RedeliveryStamp::getRetryCountFromEnvelope($envelope);
         $isRetry = $isFailing && $retries > $from->retries;
@@ -85,6 +88,8 @@ class Transport implements
 
         $beyond = ($job->unfinished['attempts'] ?? 0) - $this->queue->dsn->maxUnfinished;
         if ($beyond >= self::TRIES_TO_GIVE_UP) {
+            // Only a job with unfinished attempts is beyond the limit.
+            // @mago-expect analysis:possibly-null-argument,possibly-null-array-access(2)
             $this->failUnread($job, $job->unfinished['reason']);
 
             return [];
@@ -121,7 +126,7 @@ class Transport implements
     }
 
     /**
-     * @param list<string> $queueNames
+     * @param array<string> $queueNames
      *
      * @return list<Envelope>
      */
@@ -237,6 +242,8 @@ class Transport implements
     private function push(Envelope $envelope, ?JobStamp $from): Envelope
     {
         // A message that has failed is removed from its queue next, so no rollback may take this push back.
+        // The test with ?-> has ruled out null.
+        // @mago-expect analysis:possible-method-access-on-null,possibly-null-property-access
         $hasFailed = ($from?->reason !== null && !$from->attempt->hasEnded())
             || $envelope->last(SentToFailureTransportStamp::class);
         $payload = $this->encode($envelope);
@@ -282,6 +289,7 @@ class Transport implements
         $from = JobStamp::of($retry);
         $payload = $this->encode($retry);
         $delay = Queue::delayOf($retry);
+        // @mago-expect analysis:possibly-null-argument only a message with a reason is retried
         $answer = $from->attempt->end(Outcome::releaseAs($payload->text(), $delay, $from->reason));
         if (!$answer->leavesLease()) {
             return $answer->code;

@@ -15,6 +15,8 @@ use Symfony\Component\Messenger\WorkerMetadata;
 /**
  * Makes the transports `pogod://QUEUE`.
  *
+ * @implements TransportFactoryInterface<Transport>
+ *
  * @internal
  */
 final class TransportFactory implements TransportFactoryInterface
@@ -31,7 +33,7 @@ final class TransportFactory implements TransportFactoryInterface
     ) {
     }
 
-    /** @param array<string, mixed> $options */
+    /** @param array<mixed> $options */
     public function createTransport(string $dsn, array $options, SerializerInterface $serializer): Transport
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
@@ -41,7 +43,7 @@ final class TransportFactory implements TransportFactoryInterface
         return new $class($queue, $this->deliveries, $this->retries, $serializer);
     }
 
-    /** @param array<string, mixed> $options */
+    /** @param array<mixed> $options */
     public function supports(string $dsn, array $options): bool
     {
         return str_starts_with($dsn, Dsn::SCHEME);

@@ -81,6 +81,7 @@ final class MessagesTable extends SqlQueue
 
     protected function rowOf(MovedJob $job): array
     {
+        // @mago-expect analysis:possibly-undefined-string-array-index read() always gives headers
         ['body' => $body, 'headers' => $headers] = Payload::read($job->payload)->encoded;
 
         return [

@@ -48,6 +48,7 @@ final class MessengerPayloads implements Payloads
     /** A message in a failure transport takes its failed job along. */
     public function twinsOf(array $listed): array
     {
+        // @mago-expect analysis:invalid-return-statement it is empty, or has the key 0
         return array_filter([Payload::read($listed['payload'])->record]);
     }
 

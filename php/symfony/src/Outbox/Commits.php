@@ -44,6 +44,7 @@ final class Commits
     {
         $savepoint = $this->scope ? Savepoint::in($sql) : null;
         if ($savepoint?->isRollback) {
+            // @mago-expect analysis:possible-method-access-on-null(2) without a scope, there is no savepoint
             $this->scope->rollBackTo($savepoint->name);
         } elseif ($savepoint) {
             $this->scope->addSavepoint($savepoint->name);
@@ -66,6 +67,7 @@ final class Commits
     {
         $isCommitted = false;
         try {
+            // @mago-expect analysis:possible-method-access-on-null only a fallback holds pushes
             if ($this->holdsPushes() && $this->fallback->isDoomed($connection)) {
                 $this->rolledBack();
             }
@@ -98,6 +100,8 @@ final class Commits
         $outer = $this->finishing;
         $this->finishing = $connection;
         try {
+            // Only a fallback holds pushes, and it holds them in the scope.
+            // @mago-expect analysis:possible-method-access-on-null,possibly-null-argument
             $this->holdsPushes() ? $this->fallback->commit($this->takeScope()) : $this->takeScope()?->keep();
             $this->outbox?->committed();
         } finally {

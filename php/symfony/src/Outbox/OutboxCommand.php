@@ -71,6 +71,7 @@ final class OutboxCommand extends Command
         $output->writeln($lines, OutputInterface::OUTPUT_RAW);
 
         if ($input->getOption('work') && $stores !== []) {
+            // @mago-expect analysis:possible-method-access-on-null with stores, there is a Sweeping
             $this->sweeping->work($stores);
         }
 

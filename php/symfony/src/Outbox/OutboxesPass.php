@@ -48,6 +48,8 @@ final class OutboxesPass implements CompilerPassInterface
         }
 
         $stores = [];
+        // The parameter is an array.
+        // @mago-expect analysis:non-iterable-object-iteration,possibly-invalid-iterator,possibly-null-iterator
         foreach ($container->getParameter(self::PARAMETER) as $name) {
             $stores[] = self::register($container, $name, self::connection($container, $name));
         }
@@ -67,6 +69,8 @@ final class OutboxesPass implements CompilerPassInterface
 
         $connections = $container->getParameter('doctrine.connections');
 
+        // The parameter is an array.
+        // @mago-expect analysis:invalid-array-access(2),possibly-invalid-argument,possibly-null-argument
         return new Reference($connections[$name] ?? throw new InvalidConfigurationException(
             "pogod.outbox names the connection \"$name\", but doctrine.dbal has only: "
                 . implode(', ', array_keys($connections)) . '.',

@@ -45,6 +45,7 @@ final class RequestEnd implements EventSubscriberInterface
         }
 
         $isLeftOpen = !$this->hasEndedWell && $this->hasOpen();
+        // @mago-expect analysis:possible-method-access-on-null hasOpen() is false without a watch
         foreach ($isLeftOpen ? $this->transactions->rollBack() : [] as $name) {
             $this->logger->error('A request has left a transaction open on "{name}": rolled back.', ['name' => $name]);
         }

@@ -70,6 +70,7 @@ final class Patterns implements CacheWarmerInterface
 
     private function write(ConfigCacheInterface $cache): void
     {
+        // @mago-expect analysis:possible-method-access-on-null load() has tested the router
         $routes = $this->router->getRouteCollection();
         $patterns = array_map(fn (Route $route): string => $route->getHost() . $route->getPath(), $routes->all());
 

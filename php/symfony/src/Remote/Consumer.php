@@ -123,6 +123,7 @@ final class Consumer implements EventSubscriberInterface
     /** A signal that comes just before a poll's wait does not end that wait. Messenger has no getter for its effect. */
     private function isStopping(): bool
     {
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
         return $this->worker !== null && (fn (): bool => $this->shouldStop ?? false)->call($this->worker);
     }
 

@@ -51,6 +51,9 @@ final class Timeouts implements EventSubscriberInterface
 
         $stamp = $event->getEnvelope()->last(JobStamp::class);
         if ($stamp?->timeout !== null && $event->shouldHandle()) {
+            // The test with ?-> has ruled out null.
+            // @mago-expect analysis:invalid-property-assignment-value,possibly-null-array-index
+            // @mago-expect analysis:possibly-null-property-access(2),possibly-null-argument
             $this->open[$stamp->job] = $stamp->timeout;
             $this->watch($stamp->timeout);
         }

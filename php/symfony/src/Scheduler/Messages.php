@@ -50,6 +50,7 @@ final class Messages implements MessageGeneratorInterface
     {
         $now = $this->span->now();
         $this->plan($now);
+        // @mago-expect analysis:possible-method-access-on-null(2) plan() has set the progress
         if ($this->progress->due($now) === null) {
             return;
         }
@@ -118,6 +119,8 @@ final class Messages implements MessageGeneratorInterface
     private function generate(Place $place, DateTimeImmutable $now): Generator
     {
         $trigger = $place->message->getTrigger();
+        // A place that is due has a next time, and plan() has set the progress.
+        // @mago-expect analysis:possibly-null-argument(2),possible-method-access-on-null(3)
         $next = $trigger->getNextRunDate($place->next);
         if ($next !== null && $next <= $place->next) {
             throw new LogicException("The trigger \"$trigger\" must return a date after the one that it is given.");
@@ -145,6 +148,7 @@ final class Messages implements MessageGeneratorInterface
     /** @return Generator<MessageContext, object> those of the provider's messages that have not ended */
     private function provide(Place $place, MessageContext $context): Generator
     {
+        // @mago-expect analysis:possible-method-access-on-null(3) plan() has set the progress
         $this->progress->begin($place); // the provider runs in the try of its first message
         $messages = $place->message->getMessages($context);
 

@@ -66,6 +66,7 @@ final class Place
 
     public static function date(string $time, DateTimeZone $zone): DateTimeImmutable
     {
+        // @mago-expect analysis:invalid-method-access the time was written in this format
         return DateTimeImmutable::createFromFormat(self::TIME, $time)->setTimezone($zone);
     }
 
@@ -94,6 +95,7 @@ final class Place
 
     public function advance(?DateTimeImmutable $next): void
     {
+        // @mago-expect analysis:invalid-property-assignment-value a place that is due has a next time
         $this->last = $this->next;
         $this->next = $next;
         $this->done = 0;

@@ -91,6 +91,7 @@ final class Progress
 
     public function advance(Place $place, ?DateTimeImmutable $next): void
     {
+        // @mago-expect analysis:invalid-property-assignment-value a place that is due has a next time
         $this->until = max($this->until, $place->next);
         $place->advance($next);
     }

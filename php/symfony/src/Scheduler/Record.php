@@ -86,6 +86,7 @@ final class Record
         return json_decode($value ?? 'null', true, flags: JSON_THROW_ON_ERROR);
     }
 
+    /** @mago-expect analysis:missing-return-statement the loop ends only by a return or a throw */
     private static function retry(Closure $call): mixed
     {
         for ($try = 1;; $try++) {

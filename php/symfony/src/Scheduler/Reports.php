@@ -101,6 +101,7 @@ final class Reports
     public function end(): void
     {
         if ($this->run !== null) {
+            // @mago-expect analysis:possible-method-access-on-null it is set with the run
             $this->reporter->end($this->run->ended($this->error, $this->printed->stop() . $this->output));
             $this->run = $this->printed = null;
         }

@@ -19,6 +19,8 @@ use Symfony\Contracts\Service\ServiceProviderInterface;
 /**
  * Makes the transports of schedule:// during a run of pogod:schedule. Everywhere else they stay Symfony's.
  *
+ * @implements TransportFactoryInterface<SchedulerTransport>
+ *
  * @internal
  */
 final class Run implements TransportFactoryInterface
@@ -67,6 +69,7 @@ final class Run implements TransportFactoryInterface
     public function onStarted(WorkerStartedEvent $event): void
     {
         $this->worker ??= $event->getWorker(); // a handler may run another
+        // @mago-expect analysis:possible-method-access-on-null begin() comes first
         $this->reports->sendIfDue();
     }
 
@@ -80,6 +83,7 @@ final class Run implements TransportFactoryInterface
         foreach ($this->generators as $messages) {
             $messages->messageEnded();
         }
+        // @mago-expect analysis:possible-method-access-on-null(2) begin() comes first
         $this->reports->sendIfDue();
 
         // Only an idle worker is stopped, so that one process handles all that a provider gives for one time.
@@ -91,25 +95,27 @@ final class Run implements TransportFactoryInterface
 
     public function close(): void
     {
+        // @mago-expect analysis:possible-method-access-on-null begin() comes first
         $this->reports->close();
         foreach ($this->generators as $messages) {
             $messages->close();
         }
     }
 
-    /** @param array<string, mixed> $options */
+    /** @param array<mixed> $options */
     public function supports(string $dsn, array $options): bool
     {
         return $this->span !== null && str_starts_with($dsn, 'schedule://');
     }
 
-    /** @param array<string, mixed> $options */
+    /** @param array<mixed> $options */
     public function createTransport(string $dsn, array $options, SerializerInterface $serializer): SchedulerTransport
     {
         $name = (string) parse_url($dsn, PHP_URL_HOST);
         $schedule = $this->schedules->get($name)->getSchedule();
         $tries = getenv('POGO_AT_MOST_ONCE') === '1' ? 1 : self::MOST_TRIES;
         $record = new Record($this->folder, $name);
+        // @mago-expect analysis:possibly-null-argument(2) begin() comes first
         $messages = new Messages($schedule, $record, $this->span, $tries, $this->logger, $this->reports);
         $this->generators[] = $messages;
         if (array_key_exists($name, $this->consumed)) {

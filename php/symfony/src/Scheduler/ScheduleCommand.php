@@ -69,6 +69,7 @@ final class ScheduleCommand extends Command
         $consume->setInteractive(false);
 
         // The command's greeting would fill the node's log.
+        // @mago-expect analysis:possible-method-access-on-null a command that runs has an application
         $status = $this->getApplication()->doRun($consume, $output->isVerbose() ? $output : new NullOutput());
         $this->run->close();
 

@@ -25,6 +25,7 @@ final class Span
     public function __construct(private readonly ClockInterface $clock, private readonly ?Stay $stay, int $every)
     {
         $used = memory_get_usage(true);
+        // @mago-expect analysis:possibly-false-argument PHP always has this setting
         $limit = ini_parse_quantity(ini_get('memory_limit'));
         $this->mostMemory = $used + min(self::MOST_GROWTH, $limit > 0 ? intdiv($limit - $used, 2) : PHP_INT_MAX);
 

@@ -30,6 +30,7 @@ final class Stay
     {
         $descriptor = getenv('POGO_STAY_FD');
         $socket = $descriptor === false ? false : @fopen("php://fd/$descriptor", 'r+');
+        // @mago-expect analysis:possibly-false-array-access the descriptor is open
         if ($socket === false || (fstat($socket)['mode'] & self::FILE_TYPE) !== self::SOCKET) {
             return null;
         }

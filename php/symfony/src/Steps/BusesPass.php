@@ -49,6 +49,8 @@ final class BusesPass implements CompilerPassInterface
 
     private static function addMiddleware(ContainerBuilder $container, string $bus): void
     {
+        // The parameter is a list of middleware.
+        // @mago-expect analysis:possibly-invalid-argument(2),possibly-null-argument
         $list = array_values($container->getParameter("$bus.middleware"));
         $places = array_flip(str_replace('messenger.middleware.', '', array_column($list, 'id')));
 

@@ -76,6 +76,7 @@ final class FailedJobs
 
     public function noteSteps(Attempt $attempt): void
     {
+        // @mago-expect analysis:invalid-property-write this changes the WeakMap, not the property
         $this->stepped[$attempt] = true;
     }
 
@@ -216,6 +217,7 @@ final class FailedJobs
 
     private static function hasKept(JobStamp $stamp): bool
     {
+        // @mago-expect analysis:possible-method-access-on-null isOriginal() has tested the lease
         return !empty($stamp->attempt->lease->steps()->fields['steps']);
     }
 }

@@ -43,6 +43,8 @@ final class FailureListener implements EventSubscriberInterface
     {
         $stamp = $event->getEnvelope()->last(JobStamp::class);
 
+        // The test with ?-> has ruled out null.
+        // @mago-expect analysis:possibly-null-argument(3),possibly-null-property-access(3)
         $this->running->failed = $stamp?->attempt->lease === null
             ? Kept::ofResults([])
             : Kept::ofFailed($stamp->attempt, $this->client->node(), $stamp->queue, $stamp->job);

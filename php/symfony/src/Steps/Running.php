@@ -91,6 +91,7 @@ final class Running
 
     public function fakeJob(Fake $fake): FakeJob
     {
+        // @mago-expect analysis:invalid-return-statement,nullable-return-statement the test with ?-> has ruled out null
         return $this->faked?->fake === $fake ? $this->faked : new FakeJob($fake, $this);
     }
 

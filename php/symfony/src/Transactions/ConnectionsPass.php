@@ -28,6 +28,7 @@ final class ConnectionsPass implements CompilerPassInterface
         }
 
         $ifMade = static fn (string $id) => new Reference($id, ContainerBuilder::IGNORE_ON_UNINITIALIZED_REFERENCE);
+        // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument the parameter is an array
         $connections = array_map($ifMade, $container->getParameter('doctrine.connections'));
         self::registerUnsaved($container, $connections);
         $container->register(Connections::class, DbalConnections::class)->setArguments([

@@ -44,6 +44,7 @@ final class DbalConnections implements Connections
             $depths[$name] = $this->hasUncounted($connection) ? 1 : self::counted($connection);
         }
 
+        // @mago-expect analysis:invalid-return-statement array_filter() drops each 0
         return array_filter($depths);
     }
 
@@ -55,6 +56,7 @@ final class DbalConnections implements Connections
                 $connection->rollBack();
             }
             if ($this->hasUncounted($connection)) {
+                // @mago-expect analysis:possible-method-access-on-null hasUncounted() has seen the PDO
                 self::pdoOf($connection)->rollBack();
             }
         } catch (Throwable) {

@@ -64,6 +64,7 @@ final class EntityChanges
 
     public function postFlush(ManagerEventArgs $event): void
     {
+        // @mago-expect analysis:non-existent-method the ORM's events have an EntityManager
         if ($event->getObjectManager()->getUnitOfWork() === $this->manager->getUnitOfWork()) {
             $this->remember();
         }
@@ -111,6 +112,7 @@ final class EntityChanges
     private function scheduled(): array
     {
         $unit = $this->manager->getUnitOfWork();
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
         $orphans = (fn (): array => $this->orphanRemovals ?? [])->call($unit); // Doctrine has no method for them
 
         return $unit->getScheduledEntityInsertions() + $unit->getScheduledEntityDeletions()

@@ -128,6 +128,7 @@ final class EntityValues
     private function keyOf(string $field): string
     {
         $class = new ReflectionClass($this->class->name);
+        // @mago-expect analysis:invalid-method-access(3) the loop has tested getParentClass()
         while (!$class->hasProperty($field) && $class->getParentClass()) {
             $class = $class->getParentClass();
         }

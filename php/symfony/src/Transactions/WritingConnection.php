@@ -59,8 +59,10 @@ final class WritingConnection extends AbstractConnectionMiddleware
                 parent::__construct($inner);
             }
 
+            /** @mago-expect analysis:incompatible-parameter-count(2) DBAL 3 takes parameters here, and DBAL 4 none */
             public function execute(mixed ...$arguments): Result
             {
+                // @mago-expect analysis:too-many-arguments DBAL 3 takes parameters here, and DBAL 4 none
                 $result = parent::execute(...$arguments);
                 $this->writes->follow($this->sql, (int) $result->rowCount());
 

@@ -26,6 +26,8 @@ final class AfterBusPass implements CompilerPassInterface
 
     private static function addMiddleware(ContainerBuilder $container, string $bus): void
     {
+        // The parameter is a list of middleware.
+        // @mago-expect analysis:possibly-invalid-argument(3),possibly-null-argument,invalid-operand
         $list = array_values($container->getParameter("$bus.middleware"));
         $ids = str_replace('messenger.middleware.', '', array_column($list, 'id'));
         $front = array_search('dispatch_after_current_bus', $ids, true);

@@ -24,6 +24,7 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
     {
         $this->commits->begun();
 
+        // @mago-expect analysis:invalid-return-statement DBAL 3 returns a bool
         return parent::beginTransaction();
     }
 
@@ -42,6 +43,7 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
         $rows = parent::exec($sql);
         $this->commits->follow($sql);
 
+        // @mago-expect analysis:invalid-return-statement DBAL 3 returns an int
         return $rows;
     }
 }
