@@ -212,9 +212,7 @@ test-symfony-newest: ## the same with the Symfony of experimental, on a bare Deb
 
 .PHONY: test-packages-across
 test-packages-across: build ## both packages with the nodes of 0.6, 0.5 and 0.4, and their packages with this node
-	scripts/test-packages-across.sh 0.6 52d9f02c
-	scripts/test-packages-across.sh 0.5 42a18d2c
-	scripts/test-packages-across.sh 0.4 e6627353
+	printf '%s\n' 0.6 52d9f02c 0.5 42a18d2c 0.4 e6627353 | xargs -n 2 scripts/test-packages-across.sh
 
 .PHONY: test-pages
 test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner
