@@ -28,7 +28,7 @@ if [ ! -x "$tool" ]; then
 fi
 if [ ! -x "$tool" ]; then
 	rust=$("$here/rust.sh")
-	say "Building mago $version (about 4 minutes on two cores, once; it is kept in $cache)"
+	say "Building mago $version (5 to 10 minutes on two cores, once; it is kept in $cache)"
 	begin "mago" build "$rust"
 	finish
 fi
