@@ -184,7 +184,7 @@ test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a f
 
 # Without -v, a run that passes would not show its seed and its cells.
 .PHONY: test-samples
-test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
+test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n makes another choice)
 	$(TAGGED) samples -v
 
 # A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, only a sample of them runs.

@@ -2,7 +2,6 @@
 # Runs the Go tests that a build tag adds, wherever they are, and no others. Further arguments are those of "go test".
 #
 #   scripts/test-tag.sh --php upgrade -v
-#   scripts/test-tag.sh '!race'            those that the race detector's build lacks
 #
 # Where the tag adds code that is no test, all tests of that package run.
 set -euo pipefail
@@ -20,11 +19,6 @@ fi
 
 tag=$1
 shift
-if [[ $tag == !* ]]; then
-	with='' without=${tag#!}
-else
-	with=$tag without=''
-fi
 
 # files TAGS prints the Go files of that build, relative to the checkout.
 files() {
@@ -34,8 +28,8 @@ files() {
 		sed 's/^pogod/./' | sort
 }
 
-all=$(files "$with")
-usual=$(files "$without")
+all=$(files "$tag")
+usual=$(files '')
 tests=()
 while read -r file; do
 	if [[ $file == *_test.go ]]; then
@@ -48,4 +42,4 @@ done < <(comm -23 <(echo "$all") <(echo "$usual"))
 
 names=$(grep -hoP '^func \K(Test|Fuzz|Example)\w*' "${tests[@]}" | paste -sd '|')
 mapfile -t packages < <(dirname "${tests[@]}" | sort -u)
-POGOD_TAGS=$with exec "$here/go-test.sh" "${php[@]}" "${packages[@]}" -run "^($names)\$" "$@"
+POGOD_TAGS=$tag exec "$here/go-test.sh" "${php[@]}" "${packages[@]}" -run "^($names)\$" "$@"
