@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Http\Api;
-use Pogod\Http\Setting;
 use Pogod\Node\Gateway;
 use Pogod\Node\Handles;
 use Pogod\Pushes\NodeSender;
@@ -85,14 +84,8 @@ final class Client
         // @mago-expect analysis:unused-statement the right side is there for its effect
         class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
-        $this->node = new Gateway(static fn (): Api => new Api(
-            Setting::of($url, 'POGOD_URL'),
-            $tokenFile && !$token ? null : Setting::of($token, 'POGOD_TOKEN'),
-            Setting::of($tokenFile, 'POGOD_TOKEN_FILE'),
-            Setting::of($authority, 'POGOD_ADMIN_CA'),
-            $directory,
-            $timeout,
-        ), $directory);
+        $api = static fn (): Api => Api::ofSettings($url, $token, $tokenFile, $authority, $directory, $timeout);
+        $this->node = new Gateway($api, $directory);
     }
 
     /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Client;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
@@ -40,6 +41,16 @@ final class WithoutExtensionTest extends TestCase
             $this->assertSame($code, $answer['code'], $way);
             $this->assertStringEndsWith('nothing was done', $answer['message']);
         }
+    }
+
+    public function testClientThatAPhpWithTheExtensionHasStoredWorks(): void
+    {
+        $this->serve(workers: 0);
+        $stored = base64_encode(serialize(new Client()));
+        $code = "echo unserialize(base64_decode('$stored'))->push('default', 'job');";
+
+        $this->assertStringStartsWith('{"ok":true', $this->evaluate($code, "POGOD_URL={$this->startProxy()}/whole"));
+        $this->assertSame(1, Queue::size());
     }
 
     public function testUniqueLockStaysOnlyIfTheJobMayExist(): void

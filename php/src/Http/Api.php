@@ -53,6 +53,25 @@ final class Api
         $this->token = new SensitiveParameterValue($token);
     }
 
+    /** Takes from the environment what is not given. */
+    public static function ofSettings(
+        ?string $url = null,
+        #[SensitiveParameter] ?string $token = null,
+        ?string $tokenFile = null,
+        ?string $authority = null,
+        ?string $directory = null,
+        float $timeout = 30.0,
+    ): self {
+        return new self(
+            Setting::of($url, 'POGOD_URL'),
+            $tokenFile && !$token ? null : Setting::of($token, 'POGOD_TOKEN'),
+            Setting::of($tokenFile, 'POGOD_TOKEN_FILE'),
+            Setting::of($authority, 'POGOD_ADMIN_CA'),
+            $directory,
+            $timeout,
+        );
+    }
+
     /** A copy for no job. */
     public function copy(?float $timeout = null): self
     {

@@ -43,12 +43,14 @@ final class Gateway
         $this->api = Extension::hasStore() && Extension::hasSteps() ? null : $api();
     }
 
-    /** @param array<string, mixed> $data of any release: with the extension, a stored job may hold a Client */
+    /**
+     * A PHP with the extension may store a Client in a job. One without it then takes the node from its environment.
+     *
+     * @param array<string, mixed> $data of any release
+     */
     public function __unserialize(array $data): void
     {
-        // @mago-expect analysis:invalid-property-write(2) unserialize() runs no constructor, so this is the first write
-        $this->api = null;
-        $this->directory = null;
+        $this->__construct(Api::ofSettings(...), null);
     }
 
     /** @param array<string, mixed> $options */
