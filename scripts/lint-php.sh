@@ -22,12 +22,12 @@ check_style() {
 	new_files '*.php' | xargs -r -d '\n' phpcs -s --standard=tools/phpcs/Pogod
 }
 
-# configuration prints Mago's rules, and where the frameworks are. Laravel's directory has Symfony's components too, in
-# an older version. Those that both have are left out: Mago would take either of two classes with one name.
+# configuration prints Mago's rules, and where the frameworks are. Laravel's directory has Symfony's components too.
+# Those that both have are left out: Mago would take either of two classes with one name.
 configuration() {
 	local laravel symfony
 	laravel=$(scripts/framework.sh laravel)/share/php
-	symfony=$(scripts/framework.sh symfony forky)/share/php
+	symfony=$(scripts/framework.sh symfony)/share/php
 	printf 'extends = "%s"\n[source]\nincludes = [\n' "$PWD/tools/mago/mago.toml"
 	printf '  "%s",\n' "$laravel"/{Illuminate,Carbon,Dotenv,Laravel,Monolog,Psr,Ramsey/Uuid,Symfony/Component/Uid} \
 		"$laravel/PHPUnit/Framework/Assert.php" "$symfony"/{Cron,Doctrine,Psr/Cache,Symfony}
@@ -65,5 +65,12 @@ check_types() {
 git cat-file -e "$last_exempt^{commit}" 2>/dev/null ||
 	die "the commit $last_exempt says which PHP files are exempt, and git does not have it here." \
 		"Use a clone with the whole history: git fetch --unshallow"
-check_style
-check_types
+check_style &
+style=$!
+check_types &
+types=$!
+
+status=0
+wait "$style" || status=1
+wait "$types" || status=1
+exit "$status"

@@ -39,6 +39,7 @@ final class NodeSetup
         if (is_file($deployed) && !in_array(hash_file('sha256', $deployed), $files, true)) {
             return $this->node->usesUrl()
                 ? Finding::problem("The node at POGOD_URL does not run $deployed.", 'Deploy it there, or delete it.')
+                // @mago-expect analysis:less-specific-argument a path is no number
                 : self::otherFile($deployed, array_keys($files));
         }
         if ($restartFor !== '') {

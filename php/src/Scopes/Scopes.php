@@ -73,6 +73,7 @@ final class Scopes
         foreach (array_reverse(self::$open[BlockScope::class] ?? []) as $block) {
             // @mago-expect analysis:non-existent-method each kind has its own list
             if ($block->isOfThisFiber()) {
+                // @mago-expect analysis:less-specific-return-statement each kind has its own list
                 return $block;
             }
         }

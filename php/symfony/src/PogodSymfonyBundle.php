@@ -49,6 +49,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         Dropped::$listener = fn (Push $push, string $line) => $this->container->get('pogod.logger')->warning($line);
     }
 
+    /** @mago-expect analysis:non-existent-method(6) the root is an ArrayNodeDefinition */
     public function configure(DefinitionConfigurator $definition): void
     {
         $dashboard = $definition->rootNode()->children()->arrayNode('dashboard')->canBeDisabled()->children();
@@ -76,11 +77,7 @@ final class PogodSymfonyBundle extends AbstractBundle
             ->thenInvalid('%s is no log level, such as "info".');
     }
 
-    /**
-     * @param array<mixed> $config
-     *
-     * @mago-expect analysis:incompatible-parameter-name(4) Symfony's versions name them differently
-     */
+    /** @param array<mixed> $config */
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
         $container->import('../config/client.php');

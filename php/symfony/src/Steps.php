@@ -95,6 +95,7 @@ final class Steps
         iterable|Closure $children,
         DateTimeInterface|DateInterval|int|float|null $timeout = null,
     ): array {
+        // @mago-expect analysis:less-specific-argument the bundle's dispatcher takes messages as children
         return $this->running->stepsOfParent()->all($name, $children, $timeout);
     }
 

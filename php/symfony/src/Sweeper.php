@@ -41,7 +41,7 @@ final class Sweeper implements RunnerInterface
         $this->kernel->boot();
         $container = $this->kernel->getContainer();
 
-        // @mago-expect analysis:nullable-return-statement has() has found the service
+        // @mago-expect analysis:nullable-return-statement,less-specific-return-statement has() has found the service
         return $container->has(Sweeping::class) ? $container->get(Sweeping::class) : throw new LogicException(
             'There is no outbox to sweep. Set pogod.outbox in config/packages/pogod.yaml, '
                 . 'or take this worker out of pogod.toml.',

@@ -58,7 +58,7 @@ final class Worker implements RunnerInterface
         $this->kernel->boot();
         $container = $this->kernel->getContainer();
 
-        // @mago-expect analysis:nullable-return-statement has() has found the service
+        // @mago-expect analysis:nullable-return-statement,less-specific-return-statement has() has found the service
         return $container->has(Loop::class) ? $container->get(Loop::class) : throw new LogicException(
             'A worker needs symfony/messenger, and ' . PogodSymfonyBundle::class . ' in config/bundles.php.',
         );

@@ -20,6 +20,14 @@ function wrongArguments(QueueManager $queues): void
     echo (new DelayStamp())->getDelay(); // finds: too-few-arguments
 }
 
+/** @param array<array-key, int> $counts */
+function keysThatMayBeNumbers(array $counts): void
+{
+    foreach ($counts as $queue => $count) {
+        echo pogo_queue_push($queue, "$count"); // finds: less-specific-argument
+    }
+}
+
 function missingNames(Job $job): void
 {
     $job->noSuchMethod(); // finds: non-existent-method

@@ -41,6 +41,7 @@ final class SchedulingMutex extends CacheSchedulingMutex
     {
         $store = $this->cache->store($this->store)->getStore();
 
+        // @mago-expect analysis:less-specific-return-statement both stores with that interface make such locks
         return $store instanceof HasPogodLocks
             ? $store->lock($event->mutexName() . $time->format('Hi'), self::SECONDS)
             : null;

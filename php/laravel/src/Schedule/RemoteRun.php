@@ -29,6 +29,7 @@ final class RemoteRun
     private ?Reporter $reporter = null;
     private ?TaskReports $reports = null;
 
+    /** @mago-expect analysis:less-specific-argument(2) a listener gets the event that it has named */
     public function subscribe(Dispatcher $events): void
     {
         $events->listen(CommandStarting::class, fn (object $event) => rescue(fn () => $this->starting($event)));

@@ -54,6 +54,7 @@ final class Schema
         $table->addColumn('refusal', Types::TEXT, ['notnull' => false]);
 
         if (method_exists($table, 'addPrimaryKeyConstraint')) { // from DBAL 4.3 on
+            // @mago-expect analysis:non-existent-method DBAL has both methods from 4.3 on
             $table->addPrimaryKeyConstraint(PrimaryKeyConstraint::editor()->setUnquotedColumnNames('id')->create());
         } else {
             $table->setPrimaryKey(['id']);

@@ -59,10 +59,12 @@ final class BusesPass implements CompilerPassInterface
 
         // Without Messenger's own, the last middleware is what calls the handlers.
         $handlers = $places['handle_message'] ?? max(0, count($list) - 1);
+        // @mago-expect analysis:less-specific-argument it is a place in a list
         array_splice($list, $handlers, 0, [['id' => "$bus.pogod.handlers_middleware"]]);
 
         // Not at the very front, because a message gets its default stamps there.
         $front = min($places['dispatch_after_current_bus'] ?? 0, $handlers);
+        // @mago-expect analysis:less-specific-argument it is a place in a list
         array_splice($list, $front, 0, [['id' => DispatchMiddleware::class], ['id' => JobMiddleware::class]]);
         if (FlushMiddleware::isNeeded()) {
             array_unshift($list, ['id' => FlushMiddleware::class]);

@@ -202,6 +202,7 @@ final class FailedJobs
         try {
             foreach ($this->locators as $locator) {
                 foreach ($locator->getHandlers($envelope->withoutAll(HandlerSteps::class)) as $handler) {
+                    // @mago-expect analysis:possibly-invalid-argument Messenger has made a closure of each handler
                     $service = (new ReflectionFunction($handler->getHandler()))->getClosureThis();
                     if ($service && self::takesSteps(new ReflectionClass($service))) {
                         return true;

@@ -81,6 +81,7 @@ final class HandlerSteps implements NonSendableStampInterface
     ): array {
         $this->refuseTransaction("children \"$name\"");
 
+        // @mago-expect analysis:less-specific-argument the bundle's dispatcher takes messages as children
         return $this->pass($name, fn (): array => $this->steps->all($name, $children, $timeout));
     }
 

@@ -45,6 +45,7 @@ final class Unsaved
         $changes = [];
         try {
             foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
+                // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
                 $changes[] = new EntityChanges($manager);
             }
             $result = $work();

@@ -42,6 +42,7 @@ final class AfterBusPass implements CompilerPassInterface
                 ->setArguments([new Reference(Holding::class), new Reference('doctrine'), $manager]);
             array_splice($list, $transaction + 1, 0, [['id' => "$bus.pogod.sending"]]);
         }
+        // @mago-expect analysis:less-specific-argument it is a place in a list
         array_splice($list, $front, 0, [['id' => Holding::class]]);
 
         $container->setParameter("$bus.middleware", $list);

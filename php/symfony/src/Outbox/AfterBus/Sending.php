@@ -27,6 +27,7 @@ final class Sending implements MiddlewareInterface
     {
         $handle = static fn (): Envelope => $stack->next()->handle($envelope, $stack);
 
+        // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
         return $this->holding->aroundHandlers($this->doctrine->getManager($this->manager), $handle);
     }
 }
