@@ -206,6 +206,7 @@ test-laravel-newest: build ## the same with the Laravel of sid
 test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4
 	scripts/test-symfony.sh
 
+# That Symfony needs a newer PHP. The bare system gets the last commit, not your changes.
 .PHONY: test-symfony-newest
 test-symfony-newest: ## the same with the Symfony of experimental, on a bare Debian 13 with its PHP (needs root)
 	scripts/bare.sh trixie test-symfony SYMFONY_SUITES=experimental
@@ -216,8 +217,7 @@ test-packages-across: build ## both packages with the nodes of 0.6, 0.5 and 0.4,
 
 .PHONY: test-pages
 test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner
-	root=$$(scripts/fpm.sh); symfony=$$(scripts/framework.sh symfony forky); \
-		$(TAGGED) pages -fpm "$$root" -symfony "$$symfony"
+	root=$$(scripts/fpm.sh); $(TAGGED) pages -fpm "$$root"
 
 .PHONY: test-https
 test-https: build setup-tests ## automatic certificates from pebble (needs root)

@@ -22,7 +22,15 @@ inside() { # SUITE [ARGUMENT...]
 
 	local start=$SECONDS
 	first_page "$1" "$start"
+	[ -z "${TEST_RESULTS:-}" ] || act_as_stage
 	[ $# -eq 1 ] || "${enter[@]}" make "${@:2}"
+}
+
+# act_as_stage passes on what .ci/run has asked for, and gives it the results.
+act_as_stage() {
+	mkdir "$root/results"
+	mount --bind "$TEST_RESULTS" "$root/results"
+	enter+=(TEST_RESULTS=/results "TEST_ONLY=${TEST_ONLY:-}" "TEST_MINUTES=${TEST_MINUTES:-}" "POGOD_SEED=${POGOD_SEED:-}")
 }
 
 # become_user gives the sources to a new user, without their history, and lets enter run as that user.

@@ -16,7 +16,6 @@ packages() {
 	"$here/fpm.sh"
 	"$here/framework.sh" laravel
 	"$here/framework.sh" symfony
-	"$here/framework.sh" symfony forky
 	"$here/framework.sh" dbal bookworm
 }
 

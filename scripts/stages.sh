@@ -1,16 +1,19 @@
 # shellcheck shell=bash
-# Runs stages one after the other, goes on after a failure, and reports on all of them. Sourced by .ci/run, not run.
+# Runs stages one after the other, goes on after a failure, and reports on all of them. Sourced after progress.sh.
 #
 # A stage is a command. Those that run tests heed these variables:
 #
 #   TEST_ONLY, TEST_EXCEPT   tests to run or to leave out, with "|" between them: TestName, SomeTest::testName, SomeTest
 #   TEST_MINUTES             when a process that runs tests is taken to hang
-#   TEST_RESULTS             a directory for their results, in JUnit's XML
+#   TEST_RESULTS             a directory for their results, in JUnit's XML, and for a file "faults" with anything else
 
 # begin_stages DIRECTORY empties it. Each stage gets a folder there, which cluster_test/report reads.
 begin_stages() {
 	stages_dir=$1
 	stages_passed=()
+	mkdir -p "${stages_dir%/*}"
+	exec 8>"$stages_dir.lock"
+	flock --nonblock 8 || die "another run writes to $stages_dir"
 	rm -rf "$stages_dir"
 	mkdir -p "$stages_dir"
 	trap 'jobs -p | xargs -r kill' EXIT
@@ -24,7 +27,12 @@ stage() {
 	echo "${TEST_ONLY:-}" >"$dir/only"
 	printf '\n== %s\n' "$1"
 
-	TEST_RESULTS=$(realpath "$dir") env --default-signal=INT,QUIT "${@:2}" >>"$dir/log" 2>&1 </dev/null &
+	# Where nobody watches, a stage that hangs is ended with all its processes. Those could not ask for a password.
+	local limit=(timeout --verbose --kill-after 30 "$((${TEST_MINUTES:-0} + 30))m")
+	[ ! -t 0 ] || limit=()
+
+	TEST_RESULTS=$(realpath "$dir") "${limit[@]}" env --default-signal=INT,QUIT "${@:2}" \
+		>>"$dir/log" 2>&1 </dev/null 8>&- &
 	pid=$!
 	tail --lines +1 --follow --sleep-interval 0.1 --pid "$pid" "$dir/log" &
 	if { time wait "$pid"; } 2>"$dir/processor"; then

@@ -4,7 +4,6 @@
 #
 #   scripts/test-benchmarks.sh                  all parts
 #   scripts/test-benchmarks.sh web peers_one    these parts, with their output
-#   scripts/test-benchmarks.sh --compile        only builds its programs, in bin/benchmarks
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -119,10 +118,6 @@ run() {
 	say "$(printf '  %-34s %4d s  %s' "$1" $((SECONDS - began)) "$verdict")"
 }
 
-if [ "$*" = --compile ]; then
-	compile
-	exit
-fi
 for part in "$@"; do
 	declare -F "part_$part" >/dev/null || die "there is no part '$part', only: ${parts[*]}"
 done

@@ -70,7 +70,7 @@ run_phpunit() {
 
 # A process waits for half of its time, so four of them keep two cores busy. One has the remote workers.
 run_all() {
-	local part files pids=() status=0
+	local part files pids=()
 	WORKERS=remote run_phpunit >"$work/0.log" 2>&1 &
 	pids+=($!)
 	for part in 1 2 3; do
@@ -79,13 +79,8 @@ run_all() {
 		pids+=($!)
 	done
 
-	local titles=("With remote workers" "Part "{1..3})
-	for part in "${!pids[@]}"; do
-		wait "${pids[part]}" || status=1
-		say "${titles[part]}:"
-		cat "$work/$part.log"
-	done
-	return "$status"
+	local titles=("The part with remote workers" "Part "{1..3})
+	await_parts "$work"
 }
 
 prepare_php() {

@@ -12,7 +12,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/progress.sh
 
 [ $# -eq 2 ] || die "usage: scripts/test-packages-across.sh VERSION COMMIT"
-release=$(dirname "$(scripts/release.sh --php "$2")")
+programs=$(scripts/release.sh --php "$2")
+release=$(dirname "$programs")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -25,6 +26,12 @@ symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 if [[ $1 != 0.[45] ]]; then
 	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls)Test::'
 	symfony+='|Tests.(Children|Reports)Test::'
+fi
+
+# PHPUnit takes only one filter, and the scripts of a release know no TEST_ONLY.
+if [ -n "${TEST_ONLY:-}" ]; then
+	laravel="Tests.($TEST_ONLY)\b" symfony="Tests.($TEST_ONLY)\b"
+	unset TEST_ONLY
 fi
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.

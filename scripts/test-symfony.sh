@@ -48,7 +48,7 @@ start() {
 	php_with "$1" "$2" "$DISTRIBUTION/bin/phpunit" --configuration php/symfony/phpunit.xml "${@:3}" "${options[@]}" \
 		>"$work/${#pids[@]}.log" 2>&1 &
 	pids+=($!)
-	titles+=("Symfony of $1, with $2 workers:")
+	titles+=("Symfony of $1, with $2 workers")
 }
 
 # start_local SUITE [ARGUMENT...] runs all tests in two halves, because each often waits. Only one needs databases.
@@ -81,7 +81,7 @@ printf '%s\n' "${suites[@]}" | xargs -n 1 -P 0 scripts/framework.sh symfony >/de
 quick_php "$work/php" "$work/s." apcu bcmath curl igbinary redis sockets
 export REMOTE_PHP=${REMOTE_PHP:+env -u PHPRC -u PHP_INI_SCAN_DIR $REMOTE_PHP}
 
-pids=() titles=() status=0
+pids=() titles=()
 workers=${WORKERS:-both}
 [[ $workers =~ ^(local|remote|both)$ ]] || die "WORKERS must be local, remote or both"
 if [ "$workers" != remote ]; then
@@ -96,9 +96,4 @@ if [ "$workers" != local ]; then
 	done
 fi
 
-for i in "${!pids[@]}"; do
-	wait "${pids[i]}" || status=1
-	say "${titles[i]}"
-	cat "$work/$i.log"
-done
-exit "$status"
+await_parts "$work"

@@ -12,7 +12,7 @@ import (
 // TestRollingUpgradePHP is TestRollingUpgrade with PHP workers. Each node runs the host of its
 // own version. It needs the machine for itself.
 func TestRollingUpgradePHP(t *testing.T) {
-	for _, from := range harness.OneOf(t, oldReleases) {
+	for _, from := range harness.FirstOf(t, oldReleases) {
 		t.Run(from.commit, func(t *testing.T) { testRollingUpgradePHP(t, from) })
 	}
 }

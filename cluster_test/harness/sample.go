@@ -36,6 +36,15 @@ func OneOf[T any](t *testing.T, items []T) []T {
 	return []T{items[NewSeed(t)%uint64(len(items))]}
 }
 
+// FirstOf is OneOf, but the sample is the first item.
+func FirstOf[T any](t *testing.T, items []T) []T {
+	t.Helper()
+	if runsAllCells(t) {
+		return items
+	}
+	return items[:1]
+}
+
 func runsAllCells(t *testing.T) bool {
 	t.Helper()
 	asked := os.Getenv("POGOD_CELLS")

@@ -3,16 +3,20 @@
 package node_test
 
 import (
-	"flag"
+	"os/exec"
+	"strings"
 	"testing"
 )
 
-var symfonyRoot = flag.String("symfony", "", "run the worker mode of the Symfony in this `directory` (scripts/framework.sh)")
-
+// Symfony has this runner from 7.4 on.
 func TestSymfonyRunnerOutlivesReloads(t *testing.T) {
-	if *symfonyRoot == "" {
-		t.Fatal("needs -symfony, which make test-pages gives")
-	}
 	t.Parallel()
-	outliveReloads(t, lifeSite(t, "symfony.php", "processes = 4", "SYMFONY="+*symfonyRoot))
+	fetch := exec.CommandContext(t.Context(), "../../scripts/framework.sh", "symfony", "forky")
+	fetch.Stderr = t.Output()
+	root, err := fetch.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	outliveReloads(t, lifeSite(t, "symfony.php", "processes = 4", "SYMFONY="+strings.TrimSpace(string(root))))
 }

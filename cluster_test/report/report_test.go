@@ -27,7 +27,7 @@ const (
 func runStages(t *testing.T, script string) (output string, hasPassed bool) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "bash", "-euo", "pipefail", "-c",
-		`. scripts/stages.sh; begin_stages "$DIR"; `+script+`; end_stages "POGOD_SEED=7 .ci/run long"`)
+		`. scripts/progress.sh; . scripts/stages.sh; begin_stages "$DIR"; `+script+`; end_stages "POGOD_SEED=7 .ci/run long"`)
 	cmd.Dir = "../.."
 	cmd.Env = append(os.Environ(), "DIR="+filepath.Join(t.TempDir(), "run"), "TEST_ONLY=",
 		"OF_GO="+goResults, "OF_PHP="+phpResults)
@@ -77,6 +77,7 @@ func TestTheVerdictOfARun(t *testing.T) {
 		"all pass":                      {"stage a true; stage b " + sound, true},
 		"an early stage fails":          {"stage a false; stage b true", false},
 		"a stage hides a failed test":   {`stage a sh -c 'echo "$OF_GO" >"$TEST_RESULTS/go.1.xml"'`, false},
+		"a stage reports a fault":       {`stage a sh -c 'echo a warning >"$TEST_RESULTS/faults"'`, false},
 		"the tests asked for have run":  {"TEST_ONLY='MoveTest|MoveTest::testBack' stage a " + sound, true},
 		"a test asked for has not run":  {"TEST_ONLY='MoveTest|MoveTest::testBac' stage a " + sound, false},
 		"a stage leaves a process open": {`stage a sh -c 'tail -f /dev/null --pid $PPID &'`, true},

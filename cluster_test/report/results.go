@@ -25,7 +25,7 @@ type stage struct {
 	verdict   verdict
 	log       string // its path
 	tests     []test
-	faults    []string // what is wrong with its results, besides failed tests
+	faults    []string // lines that say what has failed, other than tests
 }
 
 // test is a test, or one case of it.
@@ -87,6 +87,10 @@ func (s *stage) readFolder(dir string) error {
 			continue
 		}
 		s.tests = all.appendTests(s.tests, process)
+	}
+
+	if faults, err := os.ReadFile(filepath.Join(dir, "faults")); err == nil {
+		s.faults = append(s.faults, strings.Split(strings.TrimSpace(string(faults)), "\n")...)
 	}
 
 	only, err := os.ReadFile(filepath.Join(dir, "only"))

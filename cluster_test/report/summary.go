@@ -84,7 +84,7 @@ func writeSeconds(out *strings.Builder, stages []stage) {
 	fmt.Fprintf(out, "%6d %6d  in all\n", seconds, processor)
 }
 
-// writeFailures names each failed test of a stage. If it has none, the end of its log has to say what has failed.
+// writeFailures names each failed test of a stage. If nothing else says what has failed, the end of its log has to.
 func writeFailures(out *strings.Builder, s stage, command string) {
 	fmt.Fprintf(out, "\n== FAILED: %s, see %s\n", s.name, s.log)
 	repeat := command + " " + s.name
@@ -108,7 +108,7 @@ func writeFailures(out *strings.Builder, s stage, command string) {
 		fmt.Fprintf(out, "  %s\n", fault)
 		repeats = append(repeats, repeat)
 	}
-	if !s.hasFailedTest() {
+	if len(repeats) == 0 {
 		writeEndOfLog(out, s.log)
 		repeats = append(repeats, repeat)
 	}
