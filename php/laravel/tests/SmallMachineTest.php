@@ -38,6 +38,7 @@ final class SmallMachineTest extends TestCase
     public function testFourDispatchersOfTheLargestJobs(): void
     {
         $this->project->run('pogod php artisan pogod:install');
+        $this->project->withSchedulesByHand();
         $this->project->write('enclosed', "echo $$ >$this->group/cgroup.procs && exec \"$@\"");
         $this->project->write('dispatch.php', <<<'PHP'
             <?php
@@ -53,6 +54,7 @@ final class SmallMachineTest extends TestCase
         $start = 'POGOD_MODE=production POGOD_PUSH_TIMEOUT=2m POGOD_WEB_PROCESSES=4 sh enclosed pogod serve';
         $this->server = (new Server($this->project))->start($start);
         $seconds = (int) getenv('POGOD_MEMORY_SECONDS');
+        $this->server->run('pogod cron run laravel'); // as at the turn of a minute
         $this->server->run("seq 4 | xargs -P 4 -n 1 sh enclosed pogod php dispatch.php $seconds");
 
         $hasKilled = fn () => !str_contains($this->events(), 'oom_kill 0');
