@@ -262,8 +262,7 @@ final class QueueTest extends TestCase
     #[Group(Workers::ON_NODE)]
     public function testPagesPushUnderPhpFpm(): void
     {
-        $fpm = sprintf('/usr/sbin/php-fpm%d.%d', PHP_MAJOR_VERSION, PHP_MINOR_VERSION);
-        is_file($fpm) || $this->markTestSkipped('php-fpm is not installed.');
+        $fpm = getenv('FPM_BIN') ?: $this->markTestSkipped("It needs the distribution's PHP.");
 
         [$dir, $extension] = [$this->project->dir, dirname(__DIR__, 3) . '/bin/pogo.so'];
         $this->project->write('fpm.conf', "error_log = $dir/storage/logs/fpm.log\n[shop]\nlisten = $dir/fpm.sock\n"
