@@ -154,7 +154,7 @@ func TestPinnedSpellings(t *testing.T) {
 // sources returns the product's source files by their paths, without comments.
 func sources(t *testing.T) map[string]string {
 	source := regexp.MustCompile(`\.(go|c|h|php)$`)
-	notProduct := regexp.MustCompile(`^(\..|bin$|bench$|docs$|examples$|cluster_test$|internal/pinned$)|` +
+	notProduct := regexp.MustCompile(`^(\..|bin$|bench$|docs$|examples$|cluster_test$|internal/(pinned|testseed)$)|` +
 		`_test\.go$|testdata|^wshub/internal/pusher$|/(tests|vendor|node_modules)$`)
 	comment := regexp.MustCompile(`(^|\s)// .*|/\*[ *](?s:.*?)\*/`)
 
