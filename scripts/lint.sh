@@ -22,10 +22,15 @@ lint_javascript() { "$here/dashboard.sh" lint; }
 
 # The build with PHP and with the tags of all stages has every file of the build without them.
 lint_go() {
-	local golangci_lint tags
+	local golangci_lint tags flags
 	golangci_lint=$("$here/tool.sh" golangci-lint)
 	tags=$(.ci/run --tags)
-	POGOD_TAGS=$tags "$here/env.sh" --php "$golangci_lint" run ./...
+
+	# What cgo generates names the checkout that has compiled it, and the linter reads the files there. A flag without
+	# effect keeps Go's cache from giving it those of another checkout, which may be gone.
+	flags=$(POGOD_TAGS=$tags "$here/env.sh" --php go env GOFLAGS)
+	flags+=" -gcflags=pogod/phpext/ext=-D=/$(sha256sum <<<"$PWD" | cut -c 1-16)"
+	"$here/env.sh" --php env "GOFLAGS=$flags" "$golangci_lint" run ./...
 
 	# The stages build these tests with PHP. The manual also runs some without it.
 	"$here/env.sh" go list -test -export ./cluster_test/... >/dev/null
