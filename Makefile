@@ -27,10 +27,10 @@ ARCHES      ?=
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
 
-# A test's folder or build tag says which target runs it; see CONTRIBUTING.md.
+# A test's folder or build tag says which target runs it; see cluster_test/gate.md.
 TESTS       := scripts/go-test.sh
 TAGGED      := scripts/test-tag.sh --php
-# The packages that start no nodes. Of those, make test has the state machines, and test-docs the documents.
+# The packages that start no nodes. make test has phpext and the state machines, and test-docs the documents.
 UNITS        = $$($(GO) list ./... | grep -v /cluster_test)
 MACHINES    := queue cron kv vault
 DOCUMENTS   := docs compatibility server/api/generate
@@ -247,17 +247,12 @@ test-docs: ## the manual, and the released names
 # The two longest begin first. Many tests wait, so more packages run at once than there are cores.
 .PHONY: test-units
 test-units: setup-tests ## the other packages that start no nodes
-	$(TESTS) -p 4 pogod/raftfsm pogod/wshub $(call UNITS_BUT,$(MACHINES) $(DOCUMENTS))
+	$(TESTS) -p 4 pogod/raftfsm pogod/wshub $(call UNITS_BUT,phpext $(MACHINES) $(DOCUMENTS))
 
 # Those that are left out only compute, so the race detector would find nothing.
 .PHONY: test-race
 test-race: setup-tests ## the packages that start no nodes, under the race detector
 	CGO_ENABLED=1 $(TESTS) -race -p 3 pogod/raftfsm pogod/wshub $(call UNITS_BUT,queue queue/queuejson $(DOCUMENTS))
-
-.PHONY: test-random
-test-random: setup-tests ## the packages with random tests (POGOD_SEED=n, RAPID_SEED=n), and a minute of twin replicas
-	POGOD_TWIN_SECONDS=60 $(TESTS) -p 3 $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' $(UNITS) | \
-		awk '/[[ ](pogod.internal.testseed|pgregory.net.rapid)[] ]/ { print $$1 }')
 
 .PHONY: test-asan
 test-asan: ## the tests of the C extension under AddressSanitizer

@@ -23,7 +23,7 @@ func TestAStageRunsEachTaggedTest(t *testing.T) {
 	for path, source := range readTests(t) {
 		line := buildLine.FindStringSubmatch(source)
 		if strings.HasSuffix(path, "_test.go") && line != nil && !hasStage(path, line[1], ofStages) {
-			t.Errorf("no stage of .ci/run runs %s, which has %q: see CONTRIBUTING.md", path, line[0])
+			t.Errorf("no stage of .ci/run runs %s, which has %q: see cluster_test/gate.md", path, line[0])
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 )
 
 // Twin replicas get the same random log, and are treated as differently as nodes can be. Nothing but the log may
@@ -29,24 +30,27 @@ const (
 	twinRoundsShort = 4
 )
 
-// POGOD_SEED=n runs only that seed. POGOD_TWIN_SECONDS=n runs seed after seed for so long, from POGOD_SEED or from a
-// new one.
+// POGOD_SEED=n begins with that seed. POGOD_TWIN_SECONDS=n runs seed after seed for so long.
 func TestTwinsAgree(t *testing.T) {
 	t.Parallel()
-	seed, hasSeed := numberIn(t, "POGOD_SEED")
-	seconds, isLong := numberIn(t, "POGOD_TWIN_SECONDS")
+	if seconds, isLong := numberIn(t, "POGOD_TWIN_SECONDS"); isLong {
+		runTwinsFor(t, testseed.Or(uint64(time.Now().UnixMilli())), seconds)
+		return
+	}
 
-	switch {
-	case isLong && hasSeed:
-		runTwinsFor(t, seed, seconds)
-	case isLong:
-		runTwinsFor(t, uint64(time.Now().UnixMilli()), seconds)
-	case hasSeed:
+	for seed := range testseed.Series(int(seedsOf(twinRoundsShort))) {
 		runTwins(t, seed)
-	case testing.Short():
-		runTwinsUpTo(t, seedsOf(twinRoundsShort))
-	default:
-		runTwinsUpTo(t, seedsOf(twinRounds))
+	}
+}
+
+// With these, the fixed seeds reach all that the levels have.
+func TestTwinsAgreeInLaterRounds(t *testing.T) {
+	t.Parallel()
+	if testing.Short() {
+		t.Skip("it takes minutes")
+	}
+	for seed := seedsOf(twinRoundsShort); seed < seedsOf(twinRounds); seed++ {
+		runTwins(t, seed)
 	}
 }
 
@@ -66,12 +70,6 @@ func numberIn(t *testing.T, variable string) (n uint64, isSet bool) {
 	return n, true
 }
 
-func runTwinsUpTo(t *testing.T, end uint64) {
-	for seed := range end {
-		runTwins(t, seed)
-	}
-}
-
 func runTwinsFor(t *testing.T, first, seconds uint64) {
 	end := time.Now().Add(time.Duration(seconds) * time.Second)
 	seed, entries := first, 0
@@ -85,7 +83,7 @@ func runTwinsFor(t *testing.T, first, seconds uint64) {
 func runTwins(t *testing.T, seed uint64) int {
 	defer func() {
 		if t.Failed() { // also if a replica cannot be opened, which ends the test at once
-			t.Logf("repeat it with: POGOD_SEED=%d go test ./raftfsm -run TestTwinsAgree", seed)
+			t.Logf("repeat it with: POGOD_SEED=%d go test ./raftfsm -run TestTwinsAgree$", seed)
 		}
 	}()
 

@@ -1,12 +1,16 @@
 # shellcheck shell=bash
 # What a stage of .ci/run asks of PHPUnit; stages.sh explains the variables. Sourced by the frameworks' scripts.
 
-# phpunit_options NAME sets options, for a process whose results are to have that name.
+# phpunit_options NAME sets options, for a process whose results are to have that name. In TEST_EXCEPT, a test
+# with "NAME/" before it is left out by that process alone.
 phpunit_options() {
+	local except
+	except=$(tr '|' '\n' <<<"${TEST_EXCEPT:-}" | sed -e "s,^$1/,," -e '\,/,d' | paste -sd '|')
+
 	options=()
 	[ -z "${TEST_RESULTS:-}" ] || options+=(--log-junit "$(mktemp "$TEST_RESULTS/$1.XXX.xml")")
 	[ -z "${TEST_ONLY:-}" ] || options+=(--filter "/\\\\($TEST_ONLY)\\b/")
-	[ -z "${TEST_EXCEPT:-}" ] || options+=(--exclude-filter "/\\\\($TEST_EXCEPT)\\b/")
+	[ -z "$except" ] || options+=(--exclude-filter "/\\\\($except)\\b/")
 }
 
 # in_time COMMAND... ends it if it hangs.

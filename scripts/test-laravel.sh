@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the tests of php/laravel against bin/pogod, or a benchmark:
 #
-#   scripts/test-laravel.sh                         all tests, in four processes side by side
+#   scripts/test-laravel.sh                         all tests, in five processes side by side
 #   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's; then there is one process
 #   WORKERS=remote scripts/test-laravel.sh          only the tests of jobs, with remote workers and without pogo.so
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
@@ -68,9 +68,9 @@ run_phpunit() {
 	run_php "$PHP_TOOLS/bin/phpunit" --configuration php/laravel/phpunit.xml "${groups[@]}" "$@" "${options[@]}"
 }
 
-# A process waits for half of its time, so four of them keep two cores busy. One has the remote workers.
+# A process waits for more than half of its time, so five of them keep two cores busy.
 run_all() {
-	local part files pids=()
+	local part files pids=() titles=("The part with remote workers" "Part "{1..3} "The comparison with queue:work")
 	WORKERS=remote run_phpunit >"$work/0.log" 2>&1 &
 	pids+=($!)
 	for part in 1 2 3; do
@@ -78,8 +78,9 @@ run_all() {
 		run_phpunit "${files[@]}" >"$work/$part.log" 2>&1 &
 		pids+=($!)
 	done
+	run_phpunit php/laravel/tests/CompareTest.php >"$work/4.log" 2>&1 &
+	pids+=($!)
 
-	local titles=("The part with remote workers" "Part "{1..3})
 	await_parts "$work"
 }
 
@@ -91,9 +92,9 @@ prepare_php() {
 # The longest come first, so that each part gets its share of them.
 test_files() {
 	{
-		printf 'php/laravel/tests/%sTest.php\n' Compare MoveKill OutboxCrash Composer Application DashboardRetry \
-			Worker Guide Deployment
-		find php/laravel/tests -name '*Test.php' | LC_ALL=C sort
+		printf 'php/laravel/tests/%sTest.php\n' MoveKill OutboxCrash Composer Check Deployment DashboardRetry \
+			Worker StepsJobs RemoteWorker
+		find php/laravel/tests -name '*Test.php' ! -name CompareTest.php | LC_ALL=C sort
 	} | awk '!seen[$0]++'
 }
 
