@@ -187,7 +187,8 @@ test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a f
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n makes another choice)
 	$(TAGGED) samples -v
 
-# A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, only a sample of them runs.
+# A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, they begin at the newest
+# release alone.
 .PHONY: test-upgrade
 test-upgrade: export POGOD_CELLS ?= all
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds

@@ -13,9 +13,9 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// fromEachRelease runs a test for each.
-func fromEachRelease(t *testing.T, releases []oldRelease, test func(*testing.T, oldRelease)) {
-	for _, from := range releases {
+// fromEachRelease runs a test for each. A sample has only the newest.
+func fromEachRelease(t *testing.T, test func(*testing.T, oldRelease)) {
+	for _, from := range harness.FirstOf(t, oldReleases) {
 		t.Run(from.commit, func(t *testing.T) {
 			t.Parallel()
 			test(t, from)
@@ -42,8 +42,7 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // the release has pushed uses them. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
-	releases := slices.Concat(oldReleases[:1], harness.OneOf(t, oldReleases[1:])) // each sample has the newest
-	fromEachRelease(t, releases, func(t *testing.T, from oldRelease) {
+	fromEachRelease(t, func(t *testing.T, from oldRelease) {
 		u := newUpgrade(t, from, from.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
 		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
 		u.roll()

@@ -19,7 +19,7 @@ import (
 // in both directions. Then the release restores a backup that this version has made.
 func TestDataFilesCrossVersions(t *testing.T) {
 	t.Parallel()
-	fromEachRelease(t, oldReleases, testDataFilesCrossVersions)
+	fromEachRelease(t, testDataFilesCrossVersions)
 }
 
 func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
@@ -139,7 +139,7 @@ func firstEntry(n *harness.Node) uint64 {
 // and each slot fires once.
 func TestSingleNodeUpgrade(t *testing.T) {
 	t.Parallel()
-	fromEachRelease(t, oldReleases, testSingleNodeUpgrade)
+	fromEachRelease(t, testSingleNodeUpgrade)
 }
 
 func testSingleNodeUpgrade(t *testing.T, from oldRelease) {

@@ -129,13 +129,14 @@ func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
 		}
 	}
 
-	for commit := range routesOfRelease {
+	for _, from := range harness.FirstOf(t, oldReleases[:len(routesOfRelease)]) {
+		commit := from.commit
 		t.Run(commit+" with tokens", func(t *testing.T) { compareAnswers(t, commit, tokens.String(), callers) })
 		t.Run(commit+" without tokens", func(t *testing.T) { compareAnswers(t, commit, "", callers[:1]) })
 	}
 }
 
-// routesOfRelease says how many routes each release has.
+// routesOfRelease says how many routes each of the newest releases has.
 var routesOfRelease = map[string]int{harness.FourthRelease: 102, harness.FifthRelease: 122, harness.SixthRelease: 132}
 
 // compareAnswers sends the same requests to both versions in the same order, so that their states stay alike.

@@ -27,16 +27,7 @@ func NewSample(t *testing.T, rows, columns int) Sample {
 	return s
 }
 
-// OneOf is the sample of a list: one of its items, or all of them as for NewSample.
-func OneOf[T any](t *testing.T, items []T) []T {
-	t.Helper()
-	if runsAllCells(t) {
-		return items
-	}
-	return []T{items[NewSeed(t)%uint64(len(items))]}
-}
-
-// FirstOf is OneOf, but the sample is the first item.
+// FirstOf is the sample of a list: its first item, or all of them as for NewSample.
 func FirstOf[T any](t *testing.T, items []T) []T {
 	t.Helper()
 	if runsAllCells(t) {

@@ -14,7 +14,7 @@ const (
 		<testcase classname="pogod/queue" name="TestTable" time="0"><failure>text</failure></testcase>
 		<testcase classname="pogod/queue" name="TestTable/a" time="4"><failure>text</failure></testcase>
 		<testcase classname="pogod/queue" name="TestTable/a/inner" time="4"></testcase>
-		<testcase classname="pogod/queue" name="TestTable/b" time="5"><skipped/></testcase>
+		<testcase classname="pogod/queue" name="TestTable/b/c" time="5"><skipped/></testcase>
 	</testsuite></testsuites>`
 
 	phpResults = `<testsuites><testsuite><testsuite>

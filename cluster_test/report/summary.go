@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,12 +48,17 @@ func summary(stages []stage, command string) string {
 func writeSlowest(out *strings.Builder, stages []stage) {
 	own, ofParts := map[string]float64{}, map[string]float64{}
 	for _, s := range stages {
+		hasInner := map[string]bool{}
+		for _, t := range s.tests {
+			hasInner[t.suite+t.name+path.Dir(t.part)] = true
+		}
+
 		for _, t := range s.tests {
 			name := fmt.Sprintf("%-22s %s %s", s.name, t.suite, t.name)
 			switch {
 			case t.part == "":
 				own[name] += t.seconds
-			case t.part[0] != '/' || strings.Count(t.part, "/") == 1:
+			case !hasInner[t.suite+t.name+t.part]:
 				ofParts[name] += t.seconds
 			}
 		}
@@ -119,8 +125,8 @@ func writeFailures(out *strings.Builder, s stage, command string) {
 	}
 }
 
-func writeEndOfLog(out *strings.Builder, path string) {
-	log, err := os.ReadFile(path)
+func writeEndOfLog(out *strings.Builder, file string) {
+	log, err := os.ReadFile(file)
 	if err != nil {
 		fmt.Fprintf(out, "  %v\n", err)
 		return
