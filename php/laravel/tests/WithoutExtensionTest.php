@@ -47,10 +47,11 @@ final class WithoutExtensionTest extends TestCase
     {
         $this->serve(workers: 0);
         $stored = base64_encode(serialize(new Client()));
-        $code = "echo unserialize(base64_decode('$stored'))->push('default', 'job');";
+        $code = "\$client = unserialize(base64_decode('$stored')); echo \$client->push('default', 'job');"
+            . 'unserialize(serialize($client))->push("default", "the next link of a chain");';
 
         $this->assertStringStartsWith('{"ok":true', $this->evaluate($code, "POGOD_URL={$this->startProxy()}/whole"));
-        $this->assertSame(1, Queue::size());
+        $this->assertSame(2, Queue::size());
     }
 
     public function testUniqueLockStaysOnlyIfTheJobMayExist(): void

@@ -31,7 +31,10 @@ final class Gateway
 
     private const SECONDS_TO_READ = 10;
 
-    /** Null if the extension has all calls. */
+    /** For all that were unserialized. They keep no Api of their own, so that they can be serialized again. */
+    private static ?Api $ofEnvironment = null;
+
+    /** Null if the extension has all calls, or had them in the PHP that has serialized this. */
     private readonly ?Api $api;
 
     /**
@@ -50,7 +53,9 @@ final class Gateway
      */
     public function __unserialize(array $data): void
     {
-        $this->__construct(Api::ofSettings(...), null);
+        // @mago-expect analysis:invalid-property-write(2) unserialize() runs no constructor, so this is the first write
+        $this->api = null;
+        $this->directory = null;
     }
 
     /** @param array<string, mixed> $options */
@@ -336,9 +341,8 @@ final class Gateway
     /** For what no native function does. It leads to the node that a push would reach. */
     public function http(float $timeout): Api
     {
-        // @mago-expect analysis:possible-method-access-on-null there is an Api wherever the extension lacks a call
         return self::isRemote()
-            ? $this->api->copy($timeout)
+            ? $this->baseApi()->copy($timeout)
             : new Api(null, null, null, null, $this->directory, $timeout);
     }
 
@@ -346,8 +350,7 @@ final class Gateway
     public function usesUrl(): bool
     {
         try {
-            // @mago-expect analysis:possible-method-access-on-null there is an Api wherever the extension lacks a call
-            return self::isRemote() && str_contains($this->api->destination(), '://');
+            return self::isRemote() && str_contains($this->baseApi()->destination(), '://');
         } catch (Unsent) { // of the search for a socket
             return false;
         }
@@ -385,7 +388,7 @@ final class Gateway
     /** Why the last call over HTTP failed, or null. */
     public function lastError(): ?string
     {
-        return $this->api?->error;
+        return ($this->api ?? self::$ofEnvironment)?->error;
     }
 
     /** With the extension, all instances have the same node. */
@@ -396,9 +399,15 @@ final class Gateway
 
     private function api(): Api
     {
-        // There is an Api wherever the extension lacks a call.
-        // @mago-expect analysis:possible-method-access-on-null,possibly-null-argument
-        return $this->api->forJob(OpenAttempts::runningAt($this->api));
+        $api = $this->baseApi();
+
+        return $api->forJob(OpenAttempts::runningAt($api));
+    }
+
+    /** Only for a call that the extension lacks. */
+    private function baseApi(): Api
+    {
+        return $this->api ?? (self::$ofEnvironment ??= Api::ofSettings());
     }
 
     private function queues(): QueueCalls
@@ -413,8 +422,7 @@ final class Gateway
 
     private function locks(): StoreCalls|TiedLocks
     {
-        // @mago-expect analysis:possibly-null-argument there is an Api wherever the extension lacks a call
-        return OpenAttempts::runningAt($this->api)?->locks->through($this->store()) ?? $this->store();
+        return OpenAttempts::runningAt($this->baseApi())?->locks->through($this->store()) ?? $this->store();
     }
 
     private static function pathOfJob(string $queue, string $id): string
