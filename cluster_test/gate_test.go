@@ -82,6 +82,8 @@ func TestTheLongRunHasEachMovedTest(t *testing.T) {
 		case len(fields) == 0 || strings.HasPrefix(line, "#"):
 		case len(fields) != 2 || !slices.Contains(gate, fields[0]) || !slices.Contains(long, fields[0]):
 			t.Errorf(".ci/moved: %q must have a stage that both runs have, and then a test", line)
+		case fields[0] == "test":
+			t.Errorf(".ci/moved: %q: the gate runs make test as the README has it", line)
 		case !hasTest(sources, path.Base(fields[1])):
 			t.Errorf(".ci/moved: there is no test %s", fields[1])
 		}

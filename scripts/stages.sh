@@ -27,7 +27,7 @@ stage() {
 	echo "${TEST_ONLY:-}" >"$dir/only"
 	printf '\n== %s\n' "$1"
 
-	# Where nobody watches, a stage that hangs is ended with all its processes. Those could not ask for a password.
+	# Where nobody watches, a stage that hangs is ended with its process group. That could not ask for a password.
 	local limit=(timeout --verbose --kill-after 30 "$((${TEST_MINUTES:-0} + 30))m")
 	[ ! -t 0 ] || limit=()
 
