@@ -263,14 +263,17 @@ func testDispatchBroken(t *testing.T, s *site) {
 		`('Exit', [0])`: worker + `exit(0)`,
 		`('Exit', [7])`: worker + `exit(7)`,
 		`('Memory')`:    worker + `Allowed memory size of `,
+
+		`('EndWhileEncoded', ['exit'])`:   worker + `exit(5)`,
+		`('EndWhileEncoded', ['memory'])`: worker + `Allowed memory size of `,
 	} {
 		if got := s.thrown(t, `pogo_await(pogo_dispatch`+expression+`)`); !strings.HasPrefix(got, want) {
 			t.Errorf("%s\ngot  %s\nwant %s", expression, got, want)
 		}
 	}
 	s.settled(t, "default")
-	if after := s.pool(t, "default"); after.Failed != before.Failed+4 ||
-		after.Restarts != before.Restarts+4 || after.LastError == "" {
+	if after := s.pool(t, "default"); after.Failed != before.Failed+6 ||
+		after.Restarts != before.Restarts+6 || after.LastError == "" {
 		t.Errorf("before %+v\nafter %+v", before, after)
 	}
 }

@@ -13,6 +13,21 @@ final class Loop implements JsonSerializable
     }
 }
 
+final class Ending implements JsonSerializable
+{
+    public function __construct(private readonly string $how)
+    {
+    }
+
+    public function jsonSerialize(): mixed
+    {
+        $this->how === 'exit' && exit(5);
+        for ($all = [];;) {
+            $all = [$all, str_repeat('x', 100_000)];
+        }
+    }
+}
+
 function record(string $name): string
 {
     return getenv('E2E_RECORD') . '/' . $name;
@@ -33,6 +48,8 @@ function perform(string $class, array $args): mixed
         case 'Unencodable':
             return $ok(['resource' => fopen('php://memory', 'r'), 'bytes' => "\xff", 'nan' => NAN,
                 'loop' => new Loop()][$args[0]]);
+        case 'EndWhileEncoded':
+            return $ok(new Ending($args[0]));
         case 'Throw':
             throw new DomainException($args[0]);
         case 'Exit':
