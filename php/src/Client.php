@@ -348,6 +348,24 @@ final class Client
         return $this->node->kvClear($prefix)->json();
     }
 
+    /**
+     * Of what a release has stored in a job, only the time-out counts. 0.3 has stored none.
+     *
+     * @param array<string, mixed> $data
+     *
+     * @internal
+     */
+    public function __unserialize(array $data): void
+    {
+        $timeout = $data["\0" . self::class . "\0timeout"] ?? null;
+        if (is_float($timeout)) {
+            $this->__construct(timeout: $timeout);
+        } else {
+            $this->__construct();
+        }
+        $this->node->markAsStored();
+    }
+
     /** @internal */
     public function node(): Gateway
     {

@@ -31,11 +31,10 @@ final class Gateway
 
     private const SECONDS_TO_READ = 10;
 
-    /** For all that were unserialized. They keep no Api of their own, so that they can be serialized again. */
-    private static ?Api $ofEnvironment = null;
-
-    /** Null if the extension has all calls, or had them in the PHP that has serialized this. */
+    /** Null if the extension has all calls. */
     private readonly ?Api $api;
+
+    private bool $wasStored = false;
 
     /**
      * @param Closure(): Api $api
@@ -46,16 +45,27 @@ final class Gateway
         $this->api = Extension::hasStore() && Extension::hasSteps() ? null : $api();
     }
 
+    /** @return array<string, mixed> an Api refuses to be serialized, because of its token */
+    public function __serialize(): array
+    {
+        return $this->api === null || $this->wasStored ? [] : ['api' => $this->api];
+    }
+
     /**
-     * A PHP with the extension may store a Client in a job. One without it then takes the node from its environment.
+     * A PHP with the extension may store this in a job. One without it then takes the node from its environment.
      *
-     * @param array<string, mixed> $data of any release
+     * @param array<string, mixed> $data
      */
     public function __unserialize(array $data): void
     {
-        // @mago-expect analysis:invalid-property-write(2) unserialize() runs no constructor, so this is the first write
-        $this->api = null;
-        $this->directory = null;
+        $this->__construct(Api::ofSettings(...), null);
+        $this->markAsStored();
+    }
+
+    /** Lets it be serialized again, as in a chain's next link. It has no address or token of its own to lose. */
+    public function markAsStored(): void
+    {
+        $this->wasStored = true;
     }
 
     /** @param array<string, mixed> $options */
@@ -388,7 +398,7 @@ final class Gateway
     /** Why the last call over HTTP failed, or null. */
     public function lastError(): ?string
     {
-        return ($this->api ?? self::$ofEnvironment)?->error;
+        return $this->api?->error;
     }
 
     /** With the extension, all instances have the same node. */
@@ -407,7 +417,7 @@ final class Gateway
     /** Only for a call that the extension lacks. */
     private function baseApi(): Api
     {
-        return $this->api ?? (self::$ofEnvironment ??= Api::ofSettings());
+        return $this->api ?? throw new LogicException('pogo.so has all calls.');
     }
 
     private function queues(): QueueCalls
