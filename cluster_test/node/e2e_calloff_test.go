@@ -5,6 +5,7 @@ package node_test
 import (
 	"bufio"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -52,4 +53,13 @@ func TestE2EInterruptedCallsTakeNothingAway(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestE2EWaitingCallHidesNoLackOfMemory(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, "[queue.empty]\n")
+	out, err := s.plainPHP(t, filepath.Join(filepath.Dir(s.Bin), "pogo.so"), "cli/exhausted.php").CombinedOutput()
+	if err == nil || !strings.Contains(string(out), "Allowed memory size") || strings.Contains(string(out), "gone on") {
+		t.Errorf("%v: %s", err, out)
+	}
 }

@@ -267,3 +267,20 @@ func TestE2EFormThatExhaustsTheMemory(t *testing.T) {
 	s.Logged(t, "Allowed memory size")
 	harness.Eventually(t, "both count as crashes", func() bool { return s.document(t).Web.Crashes == 2 })
 }
+
+// The worker is near its limit, and each pair of brackets costs an array.
+func TestE2EQueryThatExhaustsTheMemory(t *testing.T) {
+	t.Parallel()
+	s := lifeSite(t, "loop.php", "processes = 1", "LIFE=full")
+	before, _ := s.page(t, "/")
+	status, _ := s.page(t, "/?"+strings.Repeat("a[]"+strings.Repeat("[b]", 50)+"&", 200))
+	after, _ := s.page(t, "/")
+
+	if before != http.StatusOK || status != http.StatusInternalServerError || after != http.StatusOK {
+		t.Fatalf("the pages have got %d, %d and %d", before, status, after)
+	}
+	if seen := s.life(t, "last-error"); seen["none"] != 1 {
+		t.Errorf("the script would blame an earlier request for the errors %v", seen)
+	}
+	s.Logged(t, "Allowed memory size")
+}

@@ -3,6 +3,7 @@
 /* The ground floor: the module's globals, and what files of any floor call. */
 #include "base.h"
 
+#include <dlfcn.h>
 #include <pthread.h>
 #include <time.h>
 
@@ -26,6 +27,20 @@ void pogo_pid_rinit(void) {
 }
 
 pid_t pogo_pid(void) { return __atomic_load_n(&pid, __ATOMIC_RELAXED); }
+
+/* The PHP that runs may be older or newer than the one whose headers were compiled. */
+static void(ZEND_FASTCALL *handle_delayed_oom)(void);
+
+static void find_oom_handler(void) { handle_delayed_oom = dlsym(RTLD_DEFAULT, "zend_handle_delayed_oom"); }
+
+bool pogo_script_exits(void) {
+  static pthread_once_t once = PTHREAD_ONCE_INIT;
+  pthread_once(&once, find_oom_handler);
+  if (handle_delayed_oom) {
+    handle_delayed_oom();
+  }
+  return EG(exception) && (zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception)));
+}
 
 void pogo_replace(const char *name, zif_handler handler, zif_handler *previous) {
   zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));

@@ -113,6 +113,10 @@ static inline void pogo_forget(zend_string **s) {
   *s = NULL;
 }
 
+/* Whether the script is on its way to its end, by an exit or for a lack of memory. From 8.2.37 on, PHP only notes such a
+ * lack, and makes an exit of it at its next look at vm_interrupt. This does that now. */
+bool pogo_script_exits(void);
+
 /* The monotonic clock, in milliseconds. */
 int64_t pogo_now_ms(void);
 

@@ -444,8 +444,8 @@ void pogo_task_returned(pogo_worker *w, zval *value) {
     const char *wrong = pogo_json(&s, value);
     if (wrong) {
       smart_str_free(&s);
-      if (EG(exception) && (zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception)))) {
-        return; /* an exit, or a lack of memory: the script must end, and its end is reported */
+      if (pogo_script_exits()) {
+        return; /* its end is reported */
       }
       if (EG(exception)) {
         zend_clear_exception(); /* from jsonSerialize(): the task is over, and its worker can continue */

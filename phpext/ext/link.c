@@ -46,9 +46,9 @@ ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *f
 #ifndef POGO_STATIC
 /* Runs the handlers of signals that came (pcntl_async_signals). The connection has a request in
  * progress, so calls that a handler makes get their own connection. False: a handler threw, exited,
- * or returned in a forked child. */
+ * or returned in a forked child, or the interrupt was for a lack of memory. */
 static bool run_handlers(pogo_link *l) {
-  if (!zend_atomic_bool_exchange_ex(&EG(vm_interrupt), false) || !zend_interrupt_function) {
+  if (!zend_atomic_bool_exchange_ex(&EG(vm_interrupt), false)) {
     return true;
   }
 
@@ -56,7 +56,9 @@ static bool run_handlers(pogo_link *l) {
   pogo_link_init(l);
   l->borrowed = true;
   zend_try {
-    zend_interrupt_function(EG(current_execute_data));
+    if (!pogo_script_exits() && zend_interrupt_function) {
+      zend_interrupt_function(EG(current_execute_data));
+    }
   } zend_catch {
     pogo_link_free(l);
     *l = mine;

@@ -61,9 +61,9 @@ static zend_module_entry *module(const char *name) {
  * superglobals belong to the request. */
 static zend_result on_filter_startup(INIT_FUNC_ARGS) {
   zend_result result = previous_filter_startup ? previous_filter_startup(INIT_FUNC_ARGS_PASSTHRU) : SUCCESS;
-  if (reads_input && EG(exception) && zend_is_unwind_exit(EG(exception))) {
-    /* From 8.2.37 on, PHP turns a lack of memory into an exit. The script ends before it sees this request, so the
-     * error must not be blamed on the one before; see pogo_web_handle_request. */
+  if (reads_input && pogo_script_exits()) {
+    /* The input has exhausted the memory. The script ends before it sees this request, so the error must not be
+     * blamed on the one before; see pogo_web_handle_request. */
     pogo_forget_last_error();
   }
   input_ends();

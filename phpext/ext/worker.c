@@ -271,7 +271,7 @@ ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
   zval_ptr_dtor(&result);
 
   if (EG(exception)) { /* it propagates to the caller, which usually lets the script end */
-    w->exited = zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception));
+    w->exited = pogo_script_exits();
     w->escaped = !w->exited;
     if (w->escaped) {
       pogo_keep_thrown(w, EG(exception));

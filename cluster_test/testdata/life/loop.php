@@ -12,6 +12,10 @@ while (getenv('LIFE') === 'gated' && file_exists(getenv('E2E_RECORD') . '/hold')
     clearstatcache();
 }
 
+if (getenv('LIFE') === 'full') {
+    ini_set('memory_limit', (string) memory_get_usage(true));
+}
+
 $request = null;
 $handler = function () use (&$request): void {
     $request = [parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH), $_GET['id'] ?? ''];
