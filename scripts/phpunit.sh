@@ -1,16 +1,21 @@
 # shellcheck shell=bash
 # What a stage of .ci/run asks of PHPUnit; stages.sh explains the variables. Sourced by the frameworks' scripts.
 
-# phpunit_options NAME sets options, for a process whose results are to have that name. In TEST_EXCEPT, a test
-# with "NAME/" before it is left out by that process alone.
+# phpunit_options NAME sets options, for a process whose results are to have that name.
 phpunit_options() {
-	local except
-	except=$(tr '|' '\n' <<<"${TEST_EXCEPT:-}" | sed -e "s,^$1/,," -e '\,/,d' | paste -sd '|')
+	local only except
+	only=$(tests_of "$1" "${TEST_ONLY:-}")
+	except=$(tests_of "$1" "${TEST_EXCEPT:-}")
 
 	options=()
 	[ -z "${TEST_RESULTS:-}" ] || options+=(--log-junit "$(mktemp "$TEST_RESULTS/$1.XXX.xml")")
-	[ -z "${TEST_ONLY:-}" ] || options+=(--filter "/\\\\($TEST_ONLY)\\b/")
+	[ -z "$only" ] || options+=(--filter "/\\\\($only)\\b/")
 	[ -z "$except" ] || options+=(--exclude-filter "/\\\\($except)\\b/")
+}
+
+# tests_of NAME LIST prints what a list of tests says to that process. A test with "NAME/" before it is for it alone.
+tests_of() {
+	tr '|' '\n' <<<"$2" | sed -e "s,^$1/,," -e '\,/,d' | paste -sd '|'
 }
 
 # in_time COMMAND... ends it if it hangs.

@@ -80,6 +80,8 @@ func TestTheVerdictOfARun(t *testing.T) {
 		"a stage reports a fault":       {`stage a sh -c 'echo a warning >"$TEST_RESULTS/faults"'`, false},
 		"the tests asked for have run":  {"TEST_ONLY='MoveTest|MoveTest::testBack' stage a " + sound, true},
 		"a test asked for has not run":  {"TEST_ONLY='MoveTest|MoveTest::testBac' stage a " + sound, false},
+		"it has run in its process":     {"TEST_ONLY=a/MoveTest stage a " + sound, true},
+		"it has run only in another":    {"TEST_ONLY=b/MoveTest stage a " + sound, false},
 		"a stage leaves a process open": {`stage a sh -c 'tail -f /dev/null --pid $PPID &'`, true},
 	} {
 		if output, hasPassed := runStages(t, c.script); hasPassed != c.passes {

@@ -4,6 +4,7 @@ import (
 	"encoding/xml"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -102,10 +103,12 @@ func (s *stage) readFolder(dir string) error {
 	return err
 }
 
-// hasRun takes the name of a test, or that of a class of them.
-func (s *stage) hasRun(name string) bool {
+// hasRun takes the name of a test, or that of a class of them. A suite and a slash may stand before it.
+func (s *stage) hasRun(asked string) bool {
+	suite, name := path.Split(asked)
 	return slices.ContainsFunc(s.tests, func(t test) bool {
-		return t.name == name || strings.HasPrefix(t.name, name+"::")
+		isNamed := t.name == name || strings.HasPrefix(t.name, name+"::")
+		return isNamed && (suite == "" || suite == t.suite+"/")
 	})
 }
 
