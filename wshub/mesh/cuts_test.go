@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/testseed"
 	"pogod/wshub"
 	"pogod/wshub/internal/pusher"
 )
@@ -20,15 +21,17 @@ const cutChannels = 600
 // While connections between nodes are cut and mended at random, no event arrives twice, and none is
 // lost without a pusher:missed after it.
 func TestRandomCuts(t *testing.T) {
-	seeds, _ := strconv.Atoi(os.Getenv("POGOD_CUTS"))
-	if seeds <= 0 {
-		t.Skip("set POGOD_CUTS to the number of seeds")
-	}
+	t.Parallel()
+	withCutSeeds(t, publishThroughCuts)
+}
 
-	for seed := range seeds {
+// withCutSeeds runs a test with two seeds, or with as many as POGOD_CUTS says.
+func withCutSeeds(t *testing.T, test func(*testing.T, *rand.Rand)) {
+	seeds, _ := strconv.Atoi(os.Getenv("POGOD_CUTS"))
+	for seed := range testseed.Series(max(seeds, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			bubble(t, func(t *testing.T) { publishThroughCuts(t, rand.New(rand.NewSource(int64(seed)))) })
+			bubble(t, func(t *testing.T) { test(t, rand.New(rand.NewSource(int64(seed)))) })
 		})
 	}
 }

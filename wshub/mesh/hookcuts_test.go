@@ -7,9 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand"
-	"os"
 	"slices"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -24,13 +22,7 @@ import (
 // healed, the last report of each channel and member is true, and each change is again reported once.
 func TestWebhooksThroughRandomCuts(t *testing.T) {
 	t.Parallel()
-	seeds, _ := strconv.Atoi(os.Getenv("POGOD_CUTS"))
-	for seed := range max(seeds, 2) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			t.Parallel()
-			bubble(t, func(t *testing.T) { visitThroughCuts(t, rand.New(rand.NewSource(int64(seed)))) })
-		})
-	}
+	withCutSeeds(t, visitThroughCuts)
 }
 
 func visitThroughCuts(t *testing.T, r *rand.Rand) {

@@ -15,7 +15,6 @@ use InvalidArgumentException;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
-use Symfony\Component\Process\ExecutableFinder;
 
 /** The values of both cache stores, beside Laravel's own stores. */
 final class CacheValuesTest extends CacheTestCase
@@ -36,11 +35,11 @@ final class CacheValuesTest extends CacheTestCase
 
     public function testSameResultsAsRedis(): void
     {
-        if (!extension_loaded('redis') || !(new ExecutableFinder())->find('redis-server')) {
-            $this->markTestSkipped('It needs redis-server and php-redis.');
+        if (!extension_loaded('redis')) {
+            $this->markTestSkipped('It needs php-redis.');
         }
         $this->serveWith('pogod');
-        $this->project->start('redis-server --port 0 --save "" --unixsocket storage/redis.sock');
+        $this->project->start('"$DATABASES/usr/bin/redis-server" --port 0 --save "" --unixsocket storage/redis.sock');
         $this->project->await('Redis listens', fn () => rescue(fn () => app('redis')->ping(), report: false));
         config(['cache.stores.redis' => ['driver' => 'redis'], 'cache.stores.pogod-locks.store' => 'redis']);
         $expected = $this->play(Cache::store('redis'));
