@@ -50,9 +50,16 @@ run() {
 	return "$status"
 }
 
+# cross TITLE PACKAGES PROGRAMS names a failure itself, because the scripts of a release write no results.
+cross() {
+	say "$1:"
+	if ! run "$2" "$3"; then
+		status=1
+		[ -z "${TEST_RESULTS:-}" ] || echo "$1, have failed" >>"$TEST_RESULTS/faults"
+	fi
+}
+
 status=0
-say "These packages, with the node of $1:"
-RELEASED_NODE=$1 RELEASED_PACKAGES=$release run . "$release" || status=1
-say "The packages of $1, with this node:"
-run "$release" . || status=1
+RELEASED_NODE=$1 RELEASED_PACKAGES=$release cross "These packages, with the node of $1" . "$release"
+cross "The packages of $1, with this node" "$release" .
 exit "$status"
