@@ -25,6 +25,7 @@ quick_php() {
 
 	quick_hosts "$dir"
 	export PHPRC=$dir PHP_INI_SCAN_DIR=$dir/conf.d
+	export USE_ZEND_ALLOC_HUGE_PAGES=1 # a short process then has far fewer page faults
 }
 
 # quick_hosts DIR lets the PHP hosts of all nodes share what they compile, behind their usual opcache.
