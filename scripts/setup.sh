@@ -11,6 +11,7 @@ no_history=3 # see release.sh; the tests that need such a commit are skipped
 packages() {
 	"$here/system.sh"
 	"$here/linters.sh"
+	"$here/site.sh" --install
 	"$here/dashboard.sh" install
 	"$here/databases.sh"
 	"$here/fpm.sh"

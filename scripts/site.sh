@@ -2,6 +2,7 @@
 # Builds the manual as a website with search, which needs neither a network nor a web server:
 #
 #   scripts/site.sh DIRECTORY      an earlier site there is replaced
+#   scripts/site.sh --install      only installs what that needs
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -52,10 +53,12 @@ offline_search() {
 	printf 'var __worker = %s;\n' "$(jq --raw-input --slurp . "$work"/site/assets/javascripts/workers/search.*.js)"
 }
 
-[ $# -eq 1 ] || die "usage: scripts/site.sh DIRECTORY"
+[ $# -eq 1 ] || die "usage: scripts/site.sh DIRECTORY | --install"
+need "the site" mkdocs mkdocs-material jq
+[ "$1" != --install ] || exit 0
+
 out=$1
 [[ ! -e $out || -e $out/search/search_index.js || -z $(ls -A "$out") ]] || die "$out has other files than a site"
-need "the site" mkdocs mkdocs-material jq
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
