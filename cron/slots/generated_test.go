@@ -90,6 +90,12 @@ func fifthWednesdayOfFebruary(r *rand.Rand) *generated {
 	}}
 }
 
+func halfPastOne(r *rand.Rand) *generated {
+	return &generated{Rand: r, text: "30 1 * * *", both: true, matches: [5]matcher{
+		among(minutes, 30), among(hours, 1), always, always, always,
+	}}
+}
+
 func word(r *rand.Rand) *generated {
 	g := &generated{Rand: r, both: true}
 	i := g.IntN(7)

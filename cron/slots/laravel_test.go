@@ -70,7 +70,10 @@ func TestExpressionsGiveLaravelsTimes(t *testing.T) {
 	for i := range questions {
 		questions[i] = ask(t, generate(r))
 	}
-	questions[0] = ask(t, fifthWednesdayOfFebruary(r))
+
+	// Two rules apply too seldom for each seed to meet them.
+	questions[0] = askAt(t, fifthWednesdayOfFebruary(r), "UTC", instant(t, "2026-01-01 00:00"))
+	questions[1] = askAt(t, halfPastOne(r), "America/New_York", instant(t, "2026-11-01 03:00"))
 
 	took := map[string]int{}
 	for i, a := range answers(t, php("testdata/laravel.php"), questions) {
@@ -104,15 +107,20 @@ func TestExpressionsGiveLaravelsTimes(t *testing.T) {
 // ask computes our times from a random start, and checks them against the generator's.
 func ask(t *testing.T, g *generated) question {
 	t.Helper()
-	q := question{Text: g.text, Zone: "UTC", Count: 3, made: g}
-	q.after = instant(t, "2026-01-01 00:00").Add(time.Duration(g.IntN(4*365*24*60)) * time.Minute)
-	if g.oneIn(20) {
-		q.Zone = "Asia/Kolkata"
-	} else if g.oneIn(30) { // a few hours before its clocks change
-		q.Zone, q.after = "America/New_York", instant(t, []string{"2026-03-08 04:00", "2026-11-01 03:00"}[g.IntN(2)])
+	after := instant(t, "2026-01-01 00:00").Add(time.Duration(g.IntN(4*365*24*60)) * time.Minute)
+	switch {
+	case g.oneIn(20):
+		return askAt(t, g, "Asia/Kolkata", after)
+	case g.oneIn(30): // a few hours before its clocks change
+		return askAt(t, g, "America/New_York", instant(t, []string{"2026-03-08 04:00", "2026-11-01 03:00"}[g.IntN(2)]))
 	}
-	zone, _ := time.LoadLocation(q.Zone)
-	q.after, q.After = q.after.In(zone), q.after.Unix()
+	return askAt(t, g, "UTC", after)
+}
+
+func askAt(t *testing.T, g *generated, zoneName string, after time.Time) question {
+	t.Helper()
+	zone, _ := time.LoadLocation(zoneName)
+	q := question{Text: g.text, Zone: zoneName, Count: 3, After: after.Unix(), after: after.In(zone), made: g}
 
 	spec, err := slots.Read(slots.Spec{Name: "a", Cron: g.text, Timezone: q.Zone})
 	if err != nil {
