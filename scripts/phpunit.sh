@@ -24,7 +24,7 @@ in_time() {
 }
 
 # await_parts DIRECTORY shows the logs of the processes in pids, under their titles, and fails if one has failed. Each
-# log is named after its index. A warning or a risky test fails a process too, but its results do not say so.
+# log is named after its index.
 # shellcheck disable=SC2154 # the caller has both arrays
 await_parts() {
 	local part log status=0
@@ -32,12 +32,22 @@ await_parts() {
 		log=$1/$part.log
 		if ! wait "${pids[part]}"; then
 			status=1
-			if [ -n "${TEST_RESULTS:-}" ] && ! grep -qE '(ERRORS|FAILURES)!' "$log"; then
-				{ echo "${titles[part]} has failed:" && tail -n 20 "$log" | sed 's/^/| /'; } >>"$TEST_RESULTS/faults"
-			fi
+			[ -z "${TEST_RESULTS:-}" ] || beyond_results "${titles[part]}" "$log" >>"$TEST_RESULTS/faults"
 		fi
 		say "${titles[part]}:"
 		cat "$log"
 	done
 	return "$status"
+}
+
+# beyond_results TITLE LOG prints what the results of a failed process may lack: an error of a data provider or of a
+# class's set-up, a warning, or a risky test.
+beyond_results() {
+	if grep -q 'ERRORS!' "$2"; then
+		echo "$1 has errors:"
+		grep -E --max-count 10 --after-context 1 --no-group-separator '^[0-9]+\) ' "$2" | sed 's/^/| /' || true
+	elif ! grep -q 'FAILURES!' "$2"; then
+		echo "$1 has failed:"
+		tail -n 20 "$2" | sed 's/^/| /'
+	fi
 }

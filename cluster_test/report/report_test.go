@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -9,7 +10,7 @@ import (
 )
 
 const (
-	goResults = `<testsuites><testsuite>
+	goResults = `<testsuites><testsuite name="pogod/queue">
 		<testcase classname="pogod/queue" name="TestQuick" time="0.1"></testcase>
 		<testcase classname="pogod/queue" name="TestTable" time="0"><failure>text</failure></testcase>
 		<testcase classname="pogod/queue" name="TestTable/a" time="4"><failure>text</failure></testcase>
@@ -65,6 +66,31 @@ func TestARunGoesOnAndNamesAllFailures(t *testing.T) {
 		`remote MoveTest::testBack with data set "a/b/c" died has ended without its results`,
 		"long test-laravel MoveTest::testBack",
 		"3 passed, 4 failed, 1 skipped")
+}
+
+func TestARunNamesWhatHasFailedOutsideOfTests(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for name, text := range map[string]string{
+		"go.mod":           "module broken\n",
+		"typo/a_test.go":   "package typo\nvar _ = unknown",
+		"panics/a_test.go": "package panics\nimport `testing`\nfunc TestIt(*testing.T) { panic(`on purpose`) }",
+		"0.log":            "There was 1 error:\n\n1) ShopTest\nException: no database\n\nERRORS!\n",
+	} {
+		file := filepath.Join(dir, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(text), 0o644)); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	output, _ := runStages(t, `export BROKEN='`+dir+`'
+		stage test env -C "$BROKEN" "$PWD/scripts/go-test.sh" ./...
+		stage test-laravel bash -c '. scripts/progress.sh; . scripts/phpunit.sh
+			false & pids=($!) titles=(Part); await_parts "$BROKEN"'`)
+
+	requireInOrder(t, output, "FAILED: test,",
+		"broken/panics TestIt | panic: on purpose", "broken/typo TestMain | FAIL broken/typo [build failed]",
+		"FAILED: test-laravel,", "Part has errors: | 1) ShopTest | Exception: no database")
 }
 
 func TestTheVerdictOfARun(t *testing.T) {

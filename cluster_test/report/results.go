@@ -6,6 +6,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -36,7 +37,10 @@ type test struct {
 	part    string // the subtest or the data set, with what divides it from name
 	seconds float64
 	verdict verdict
+	crash   string // the line that says why its whole process has ended, or has not begun
 }
+
+var crashLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |FAIL\t.* \[(build|setup) failed\]).*`)
 
 // readStages reads the file stages, which has a line "NAME VERDICT SECONDS USER SYSTEM" for each, and their folders.
 func readStages(dir string) ([]stage, error) {
@@ -91,7 +95,9 @@ func (s *stage) readFolder(dir string) error {
 	}
 
 	if faults, err := os.ReadFile(filepath.Join(dir, "faults")); err == nil {
-		s.faults = append(s.faults, strings.Split(strings.TrimSpace(string(faults)), "\n")...)
+		for line := range strings.Lines(string(faults)) {
+			s.faults = append(s.faults, strings.TrimSpace(line))
+		}
 	}
 
 	only, err := os.ReadFile(filepath.Join(dir, "only"))
@@ -118,23 +124,23 @@ func (s *stage) hasFailedTest() bool {
 
 // junitSuite is what gotestsum, PHPUnit and Node all write.
 type junitSuite struct {
+	Name   string       `xml:"name,attr"`
 	Suites []junitSuite `xml:"testsuite"`
 	Cases  []junitCase  `xml:"testcase"`
 }
 
 type junitCase struct {
 	Name     string    `xml:"name,attr"`
-	Package  string    `xml:"classname,attr"`
 	PHPClass string    `xml:"class,attr"`
 	Seconds  float64   `xml:"time,attr"`
-	Failure  *struct{} `xml:"failure"`
+	Failure  *string   `xml:"failure"`
 	Error    *struct{} `xml:"error"`
 	Skipped  *struct{} `xml:"skipped"`
 }
 
 func (s junitSuite) appendTests(tests []test, process string) []test {
 	for _, c := range s.Cases {
-		tests = append(tests, c.test(process))
+		tests = append(tests, c.test(process, s.Name))
 	}
 	for _, inner := range s.Suites {
 		tests = inner.appendTests(tests, process)
@@ -142,15 +148,18 @@ func (s junitSuite) appendTests(tests []test, process string) []test {
 	return tests
 }
 
-func (c junitCase) test(process string) test {
+func (c junitCase) test(process, suite string) test {
 	t := test{suite: process, name: c.Name, seconds: c.Seconds, verdict: c.verdict()}
 	switch {
 	case c.PHPClass != "":
 		class := c.PHPClass[strings.LastIndex(c.PHPClass, `\`)+1:]
 		t.name, t.part = cutBefore(class+"::"+c.Name, " with data set ")
 	case process == "go":
-		t.suite = c.Package
+		t.suite = suite
 		t.name, t.part = cutBefore(c.Name, "/")
+		if c.Failure != nil {
+			t.crash = crashLine.FindString(*c.Failure)
+		}
 	}
 	return t
 }

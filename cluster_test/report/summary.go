@@ -104,6 +104,9 @@ func writeFailures(out *strings.Builder, s stage, command string) {
 			continue
 		}
 		fmt.Fprintf(out, "  %s %s%s\n", t.suite, t.name, t.part)
+		if t.crash != "" {
+			fmt.Fprintf(out, "  | %s\n  | Other tests of this package may have failed by that, or not have run.\n", t.crash)
+		}
 		if selectable.MatchString(t.name) && t.name != "TestMain" {
 			repeats = append(repeats, repeat+" "+t.name)
 		} else {
