@@ -61,7 +61,8 @@ final class ReleasedJobsTest extends OutboxTestCase
                 dispatch(new App\KeyedStep($end))->beforeCommit();
                 $end === "kill" ? posix_kill(getmypid(), 9) : DB::$end();
             }');
-        $this->assertSame(7, Queue::size());
+        $standbysOfALock = getenv('RELEASED_NODE') === '0.5' ? 2 : 1; // later releases give them a unique key
+        $this->assertSame(1 + 3 * $standbysOfALock, Queue::size());
 
         Carbon::withTestNow(now()->addMinute(), $this->drain(...));
 
