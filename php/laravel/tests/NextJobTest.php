@@ -15,6 +15,9 @@ final class NextJobTest extends TestCase
 {
     private const WORK = 'pogod php artisan queue:work --quiet --tries=1 --queue=high,default';
 
+    /** As QuickReturn in workers/ahead. */
+    private const QUICK_RETURN_MS = 40;
+
     private int $pushed = 0;
 
     protected function setUp(): void
@@ -24,12 +27,16 @@ final class NextJobTest extends TestCase
 
     public function testAJobCostsOneEntryAndTheLastOneGoesBack(): void
     {
+        $this->listen('before', 'file_put_contents("starts", hrtime(true) / 1e6 . "\n", FILE_APPEND);');
         $this->push(300);
         $entries = fn (): int => json_decode($this->server->run('pogod status --json'))->raft->commit_index;
         $before = $entries();
         $this->server->run(self::WORK . ' --max-jobs=200');
 
-        $this->assertLessThan(300, $entries() - $before);
+        // On a busy machine the worker may come back late. Its job then goes back, and two are reserved singly.
+        $starts = explode("\n", trim($this->project->read('starts')));
+        $late = array_filter(range(1, 199), fn (int $n) => $starts[$n] - $starts[$n - 1] >= self::QUICK_RETURN_MS);
+        $this->assertLessThan(max(300, 230 + 3 * count($late)), $entries() - $before);
         $this->project->await('no job is reserved', fn () => $this->jobs('reserved') === []);
         $this->server->run(self::WORK . ' --stop-when-empty');
         $this->assertSame(array_map(fn (int $n) => "job $n", range(1, 300)), array_keys(Ledger::all()));
@@ -138,7 +145,12 @@ final class NextJobTest extends TestCase
 
     private function afterEachAck(string $code): void
     {
-        $listener = "Queue::after(function () {\n$code\n});\n";
+        $this->listen('after', $code);
+    }
+
+    private function listen(string $event, string $code): void
+    {
+        $listener = "Queue::$event(function () {\n$code\n});\n";
         $routes = $this->project->read('routes/web.php');
         $this->project->write('routes/web.php', $routes . str_replace('Queue::', Queue::class . '::', $listener));
     }
