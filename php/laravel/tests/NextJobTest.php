@@ -34,9 +34,10 @@ final class NextJobTest extends TestCase
         $this->server->run(self::WORK . ' --max-jobs=200');
 
         // On a busy machine the worker may come back late. Its job then goes back, and two are reserved singly.
+        // If none were reserved ahead, there would be 400 entries.
         $starts = explode("\n", trim($this->project->read('starts')));
         $late = array_filter(range(1, 199), fn (int $n) => $starts[$n] - $starts[$n - 1] >= self::QUICK_RETURN_MS);
-        $this->assertLessThan(max(300, 230 + 3 * count($late)), $entries() - $before);
+        $this->assertLessThan(min(max(300, 230 + 3 * count($late)), 380), $entries() - $before);
         $this->project->await('no job is reserved', fn () => $this->jobs('reserved') === []);
         $this->server->run(self::WORK . ' --stop-when-empty');
         $this->assertSame(array_map(fn (int $n) => "job $n", range(1, 300)), array_keys(Ledger::all()));

@@ -39,7 +39,8 @@ final class SmallMachineTest extends TestCase
     {
         $this->project->run('pogod php artisan pogod:install');
         $this->project->withSchedulesByHand();
-        $this->project->write('enclosed', "echo $$ >$this->group/cgroup.procs && exec \"$@\"");
+        $asDeployed = 'env -u USE_ZEND_ALLOC_HUGE_PAGES';
+        $this->project->write('enclosed', "echo $$ >$this->group/cgroup.procs && exec $asDeployed \"$@\"");
         $this->project->write('dispatch.php', <<<'PHP'
             <?php
             require 'vendor/autoload.php';
