@@ -43,11 +43,13 @@ await_parts() {
 # beyond_results TITLE LOG prints what the results of a failed process may lack: an error of a data provider or of a
 # class's set-up, a warning, or a risky test.
 beyond_results() {
-	if grep -q 'ERRORS!' "$2"; then
-		echo "$1 has errors:"
-		grep -E --max-count 10 --after-context 1 --no-group-separator '^[0-9]+\) ' "$2" | sed 's/^/| /' || true
-	elif ! grep -q 'FAILURES!' "$2"; then
+	if ! grep -q 'FAILURES!' "$2" || grep -qE 'Tests: .*(Risky|Warnings): ' "$2"; then
 		echo "$1 has failed:"
-		tail -n 20 "$2" | sed 's/^/| /'
+		quote_causes "$2"
 	fi
+}
+
+# quote_causes LOG prints the head of each thing that PHPUnit has listed, or else the end of the log.
+quote_causes() {
+	{ grep -aE --after-context 2 --no-group-separator '^[0-9]+\) ' "$1" || tail -n 20 "$1"; } | sed 's/^/| /'
 }

@@ -10,6 +10,8 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
 . scripts/progress.sh
+# shellcheck source=scripts/phpunit.sh
+. scripts/phpunit.sh
 
 [ $# -eq 2 ] || die "usage: scripts/test-packages-across.sh VERSION COMMIT"
 programs=$(scripts/release.sh --php "$2")
@@ -53,10 +55,11 @@ run() {
 # cross TITLE PACKAGES PROGRAMS names a failure itself, because the scripts of a release write no results.
 cross() {
 	say "$1:"
-	if ! run "$2" "$3"; then
+	if ! run "$2" "$3" >"$work/log" 2>&1; then
 		status=1
-		[ -z "${TEST_RESULTS:-}" ] || echo "$1, have failed" >>"$TEST_RESULTS/faults"
+		[ -z "${TEST_RESULTS:-}" ] || { echo "$1, have failed:" && quote_causes "$work/log"; } >>"$TEST_RESULTS/faults"
 	fi
+	cat "$work/log"
 }
 
 status=0

@@ -90,7 +90,7 @@ func TestARunNamesWhatHasFailedOutsideOfTests(t *testing.T) {
 
 	requireInOrder(t, output, "FAILED: test,",
 		"broken/panics TestIt | panic: on purpose", "broken/typo TestMain | FAIL broken/typo [build failed]",
-		"FAILED: test-laravel,", "Part has errors: | 1) ShopTest | Exception: no database")
+		"FAILED: test-laravel,", "Part has failed: | 1) ShopTest | Exception: no database")
 }
 
 func TestTheVerdictOfARun(t *testing.T) {
