@@ -60,6 +60,10 @@ final class StepsRecipesTest extends StepsTestCase
 
     public function testTheOrderOfTheGuide(): void
     {
+        if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) {
+            $this->markTestSkipped('That release has no children.');
+        }
+
         $this->serve(workers: 1);
         (new Guide($this->project, 'php'))->follow('laravel-steps.md');
         foreach (self::OTHERS as $class => $code) {
