@@ -10,6 +10,7 @@ use App\Ledger;
 use App\Step;
 use Closure;
 use DomainException;
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
@@ -54,7 +55,8 @@ final class ScopesModelTest extends OutboxTestCase
             $this->cover();
         }
         $store = FailingStore::asDefault();
-        $store->fails = $this->nowAndThen();
+        $fails = $this->nowAndThen();
+        $store->fails = fn (): bool => $fails() && !self::isInLaravelsRollback();
 
         app()->instance('program', fn (Journey $job) => $this->play($job, 0));
         for (; $this->program < self::PROGRAMS; $this->program++) {
@@ -89,6 +91,15 @@ final class ScopesModelTest extends OutboxTestCase
         foreach ($jobs as $job) {
             $job->fire();
         }
+    }
+
+    /** Without an outbox, a newer Laravel frees the lock itself, and lets an error out of the rollback. */
+    private static function isInLaravelsRollback(): bool
+    {
+        $isRelease = fn (array $frame): bool => ($frame['class'] ?? '') === UniqueLock::class
+            && str_ends_with($frame['file'] ?? '', '/Illuminate/Queue/Queue.php');
+
+        return array_filter(debug_backtrace(DEBUG_BACKTRACE_IGNORE_ARGS), $isRelease) !== [];
     }
 
     private function nowAndThen(): Closure
