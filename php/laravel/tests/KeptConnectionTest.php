@@ -9,6 +9,7 @@ use Pogod\Laravel\Tests\Support\Certificate;
 use Pogod\Laravel\Tests\Support\Fpm;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
+use Pogod\Tests\ReleasedNode;
 
 /** The connection that a page of php-fpm leaves to the next. One process runs all pages of a test. */
 final class KeptConnectionTest extends RemoteCoreTestCase
@@ -228,7 +229,7 @@ final class KeptConnectionTest extends RemoteCoreTestCase
         return $this->dir->await('pages share a connection', function (): ?string {
             $pages = array_map($this->page(...), ['$push("", "warm");', '$pogod->status();', '$push("", "warm");']);
             $ports = array_unique(array_column($pages, 'port'));
-            $keepsNone = in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true);
+            $keepsNone = ReleasedNode::isBefore('0.6');
 
             return count($ports) === 1 || $keepsNone ? $ports[0] : null;
         });

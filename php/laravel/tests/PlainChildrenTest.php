@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use PHPUnit\Framework\Attributes\DataProvider;
 use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
+use Pogod\Tests\ReleasedNode;
 
 /** all() and tryStep() in plain PHP. The node keeps no completed job, and its own worker works ahead. */
 final class PlainChildrenTest extends RemoteCoreTestCase
@@ -171,7 +172,7 @@ final class PlainChildrenTest extends RemoteCoreTestCase
     public function testOlderNodeHasTriesButNoChildren(bool $isRemote): void
     {
         getenv('RELEASED_NODE') === '0.4' && $isRemote && $this->markTestSkipped('That node has no remote workers.');
-        $lacksChildren = in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true);
+        $lacksChildren = ReleasedNode::isBefore('0.6');
         $this->work($isRemote, $lacksChildren ? '' : "[node]\nfeature_level = 4");
 
         $this->assertSame(['second'], $this->job(<<<'PHP'

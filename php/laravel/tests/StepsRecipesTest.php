@@ -14,6 +14,7 @@ use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Guide;
+use Pogod\Tests\ReleasedNode;
 
 /** Runs what the manual shows of steps in Laravel. */
 #[Group(Workers::ANY)]
@@ -60,7 +61,7 @@ final class StepsRecipesTest extends StepsTestCase
 
     public function testTheOrderOfTheGuide(): void
     {
-        if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) {
+        if (ReleasedNode::isBefore('0.6')) {
             $this->markTestSkipped('That release has no children.');
         }
 

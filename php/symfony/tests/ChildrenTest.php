@@ -10,6 +10,7 @@ use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\Children\Table;
+use Pogod\Tests\ReleasedNode;
 
 /** all() and tryStep(). The application is in children/, and has Doctrine and an outbox. */
 #[Group('jobs')]
@@ -17,7 +18,7 @@ final class ChildrenTest extends TestCase
 {
     protected function setUp(): void
     {
-        if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) {
+        if (ReleasedNode::isBefore('0.6')) {
             $this->markTestSkipped('That node has no children.');
         }
         $this->project = Project::installed('outbox', 'children');

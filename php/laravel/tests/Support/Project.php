@@ -9,6 +9,7 @@ use Illuminate\Queue\Queue;
 use Illuminate\Support\Env;
 use PDO;
 use Pogod\Tests\Directory;
+use Pogod\Tests\ReleasedNode;
 
 /** A directory with a Laravel application. */
 final class Project extends Directory
@@ -54,7 +55,7 @@ final class Project extends Directory
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
             $project->replace('pogod.toml', '8388608', '1048576');
-            if (in_array(getenv('RELEASED_NODE'), ['0.4', '0.5'], true)) { // which does not know the key
+            if (ReleasedNode::isBefore('0.6')) { // which does not know the key
                 $project->replace('pogod.toml', 'max_completed_bytes', '# max_completed_bytes');
             }
         });
