@@ -20,6 +20,13 @@ const (
 	freeListRate  = 128 << 10 // bytes per second
 )
 
+// A member of a cluster also waits for the time of so many syncs, because it starts no job while its state is old. A
+// commit takes two, and nothing is applied meanwhile.
+const (
+	syncsBetweenCommits = 10
+	longestForSyncs     = 10 * time.Second
+)
+
 // Many commands with payloads of some KiB are committed in portions, because all callers wait for a commit. Small ones
 // reach commitCommands first. A few large ones would pay too many syncs.
 const (
@@ -44,7 +51,11 @@ func (f *FSM) isFull() bool {
 // that deletes many jobs does not pile pages up in memory.
 func (f *FSM) commitDelay() time.Duration {
 	unpaid := f.store.FreeListBytes() - f.store.ChangedBytes()
-	return max(shortestDelay, time.Duration(unpaid)*(time.Second/freeListRate))
+	delay := max(shortestDelay, time.Duration(unpaid)*(time.Second/freeListRate))
+	if f.syncTime != nil {
+		delay = max(delay, min(syncsBetweenCommits*f.syncTime(), longestForSyncs))
+	}
+	return delay
 }
 
 // startCommitTimer starts the timer at the first change.

@@ -89,6 +89,7 @@ type FSM struct {
 	lastSnapshot  func() *marker                  // returns the current snapshot
 	damaged       func(err error)                 // the data file is damaged
 	keepOld       func() error                    // a received file is about to replace the data file
+	syncTime      func() time.Duration            // of the log; nil on a single node
 	observing     observing
 
 	failed    chan struct{} // closed with err set

@@ -18,6 +18,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
+	"pogod/raftfsm/election"
 	"pogod/raftfsm/transport"
 	"pogod/raftfsm/wal"
 )
@@ -65,10 +66,10 @@ type Config struct {
 }
 
 // The timing of a cluster. An election takes one to three times electionTimeout. A session lives
-// for six seconds, so it survives an election.
+// for six seconds, so it survives an election. The lease is as long as raft allows, to outlast the collector's pauses.
 const (
-	electionTimeout = 500 * time.Millisecond
-	leaderLease     = 250 * time.Millisecond
+	electionTimeout = election.Timeout
+	leaderLease     = electionTimeout
 	// commitTimeout is when raft tells idle followers that an entry is committed; the
 	// announcer does it sooner.
 	commitTimeout = 50 * time.Millisecond
@@ -89,6 +90,10 @@ type Group struct {
 	scrub   scrub
 	quit    chan struct{}
 	loops   sync.WaitGroup // snapshotLoop, scrubLoop and watchDisk
+
+	campaign      *election.Campaign // nil on a single node
+	tenure        *election.Tenure   // likewise
+	reconfiguring sync.Mutex         // held from reading raft's settings until they are replaced
 }
 
 // The files in the data directory.
@@ -106,7 +111,7 @@ func (g *Group) raftConfig() *raft.Config {
 	c.Logger = LibraryLog(g.cfg.Log, "raft", slog.LevelError)
 	c.NoSnapshotRestoreOnStart = true // the data file is the state
 	c.BatchApplyCh = true
-	c.MaxAppendEntries = 64
+	c.MaxAppendEntries = transport.RaftEntries
 	c.SnapshotThreshold = math.MaxUint64 // snapshotLoop decides, by bytes
 	c.SnapshotInterval = time.Hour
 	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = electionTimeout, electionTimeout, leaderLease
@@ -130,14 +135,17 @@ func (g *Group) start() (err error) {
 		_, peers = raft.NewInmemTransport(raft.ServerAddress(id))
 		timeAsSingle(c)
 	} else {
-		m := peers.(transport.Member)
-		t := transport.Wrap(streamed{unelectable{m, g.Soundness}, g.streams, g.FSM.Applied}, transport.Config{
+		g.FSM.syncTime = g.log.SyncTime
+		m := g.electing(peers.(transport.Member))
+		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
 			Load:    log.Load,
+			Stub:    func(index uint64) *raft.Log { return stubOf(running.Load(), log, index) },
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
 				r := running.Load() // nil: it has only just started
-				return g.log.Term() == term && !g.Soundness.resigned.Load() && (r == nil || r.State() == raft.Leader)
+				resigned := g.Soundness.resigned.Load() || g.tenure.HasResigned(term)
+				return g.log.Term() == term && !resigned && (r == nil || r.State() == raft.Leader)
 			},
 		})
 		defer func() {
@@ -177,7 +185,26 @@ func (g *Group) start() (err error) {
 	if g.cfg.Transport == nil {
 		return electAtOnce(g.Raft)
 	}
+	g.observeElections()
 	return nil
+}
+
+// reconfigure changes some settings of the running raft.
+func (g *Group) reconfigure(change func(*raft.ReloadableConfig)) error {
+	g.reconfiguring.Lock()
+	defer g.reconfiguring.Unlock()
+	c := g.Raft.ReloadableConfig()
+	change(&c)
+	return g.Raft.ReloadConfig(c)
+}
+
+// stubOf is transport.Config.Stub. The log may have an entry a moment before raft knows that.
+func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
+	var stub raft.Log
+	if r == nil || index > r.LastIndex() || log.GetLog(index, &stub) != nil {
+		return nil
+	}
+	return &stub
 }
 
 // screen is transport.Config.Screen.
@@ -225,12 +252,11 @@ const snapshotPause = time.Second
 // raft.ErrNothingNewToSnapshot when there is nothing to do, and while a member needs the
 // log as it is.
 func (g *Group) Snapshot() error {
-	c := g.Raft.ReloadableConfig()
-	c.TrailingLogs = g.log.Trailing(g.log.Limit())
+	trailing := g.log.Trailing(g.log.Limit())
 	if g.cfg.Transport == nil {
-		c.TrailingLogs = g.log.Trailing(g.log.Limit() / 4)
+		trailing = g.log.Trailing(g.log.Limit() / 4)
 	}
-	if err := g.Raft.ReloadConfig(c); err != nil {
+	if err := g.reconfigure(func(c *raft.ReloadableConfig) { c.TrailingLogs = trailing }); err != nil {
 		return err
 	}
 

@@ -11,7 +11,6 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
-	"pogod/raftfsm/transport"
 	"pogod/raftfsm/wal"
 )
 
@@ -152,30 +151,4 @@ func (s *Soundness) screen(request any) error {
 		return errDiffers
 	}
 	return nil
-}
-
-// unelectable is a transport that asks for no votes once the data file is marked. The node still gives its own.
-type unelectable struct {
-	transport.Member
-	soundness *Soundness
-}
-
-// RequestPreVote implements raft.WithPreVote.
-func (t unelectable) RequestPreVote(
-	id raft.ServerID, to raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
-) error {
-	if t.soundness.IsMarked() {
-		return errDiffers
-	}
-	return t.Member.RequestPreVote(id, to, args, resp)
-}
-
-// RequestVote implements raft.Transport.
-func (t unelectable) RequestVote(
-	id raft.ServerID, to raft.ServerAddress, args *raft.RequestVoteRequest, resp *raft.RequestVoteResponse,
-) error {
-	if t.soundness.IsMarked() {
-		return errDiffers
-	}
-	return t.Member.RequestVote(id, to, args, resp)
 }

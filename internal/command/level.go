@@ -159,7 +159,9 @@ var levels = []Features{
 			ReservingBudgeted, DropsNoted),
 		QueueSettings: span(22, 23),
 	},
-	{},
+	{
+		PeerFrames: span(8, 8) | span(34, 34),
+	},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
@@ -349,6 +351,9 @@ func (f *Features) KeepsAnswers() bool {
 	_, ok := f.Commands[Once]
 	return ok
 }
+
+// ComparesDisks reports whether the members tell each other how quick their disks are.
+func (f *Features) ComparesDisks() bool { return f.PeerFrames.Has(8) }
 
 // HasOutboxes reports whether a push may come from an outbox, and leave a receipt.
 func (f *Features) HasOutboxes() bool { return f.Commands[Push].Has(tagOutbox) }

@@ -26,6 +26,8 @@ var Bounds = [...]time.Duration{
 
 // Syncs tracks how long the syncs of a file take. Pushes wait for the syncs of the log.
 type Syncs struct {
+	Latest SyncTime
+
 	clock clock.Clock
 
 	mu    sync.Mutex // guards the rest; not held across a sync
@@ -47,6 +49,7 @@ func (s *Syncs) Time(sync func() error) error {
 	}
 	end := s.clock.Mono()
 	took := end - begin
+	s.Latest.Add(took)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()

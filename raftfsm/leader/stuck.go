@@ -11,8 +11,8 @@ import (
 	"pogod/internal/clock"
 )
 
-// stuckFor is how long raft may refuse entries during a transfer of leadership. It tries for half a second, and then
-// waits for the member: up to 5 seconds, plus the time to connect.
+// stuckFor is how long raft may refuse entries during a transfer of leadership. It tries for half a second, or for 5
+// on slow disks. Then it waits for the member: up to 5 seconds, plus the time to connect.
 const stuckFor = 15 * time.Second
 
 // errStuck is the reason for a restart after a transfer of leadership has hung.

@@ -12,7 +12,7 @@ import (
 	"pogod/raftfsm"
 )
 
-// The ways to propose commands. Calls are applied in the order in which they were made.
+// The ways to propose commands. Calls are applied in the order in which they were made, except as in fairness.go.
 
 // call is the commands that one caller wants in one batch.
 type call struct {
@@ -26,6 +26,8 @@ type call struct {
 	alone    bool // it gets its own batch, because a batch with it was refused
 	posted   bool // nobody waits for it
 	lingers  bool // it starts no batch yet; guarded by mu
+
+	isPlainPush bool // it only pushes jobs
 
 	// Only for Start:
 	cancelled <-chan struct{}
@@ -142,6 +144,9 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 
 	k.commands = len(all)
 	k.settles = len(all) > 0 && all[0].Op.Settles()
+	k.isPlainPush = !slices.ContainsFunc(all, func(c *command.Command) bool {
+		return c.Op != command.Push && c.Op != command.PushMany && c.Op != command.Once
+	})
 	buf := make([]byte, command.BatchOverhead, command.BatchOverhead+expectedSize(all)) // see largeCall
 	for _, c := range all {
 		if features != nil {
@@ -204,7 +209,7 @@ func (p *Proposer) enqueue(k *call) error {
 		return p.noSpace
 	}
 
-	first := !k.lingers && !p.anyDue()
+	first := !k.lingers && !p.anyDue(p.waiting)
 	p.waiting = append(p.waiting, k)
 	if k.lingers && !p.lingering {
 		p.lingering = true
@@ -215,15 +220,15 @@ func (p *Proposer) enqueue(k *call) error {
 		p.cfg.Clock.AfterFunc(sweepEvery, p.sweep)
 	}
 	endsGathering := len(p.waiting) == p.target || p.settledOnly && !k.settles
-	if p.flying == nil && (first || endsGathering) {
+	if p.flying == nil && (first || endsGathering || p.turn != nil) {
 		p.cond.Broadcast()
 	}
 	return nil
 }
 
-// anyDue reports whether a waiting call wants a batch now. mu is held.
-func (p *Proposer) anyDue() bool {
-	return slices.ContainsFunc(p.waiting, func(k *call) bool { return !k.lingers || p.closing })
+// anyDue reports whether one of the calls wants a batch now. mu is held.
+func (p *Proposer) anyDue(calls []*call) bool {
+	return slices.ContainsFunc(calls, func(k *call) bool { return !k.lingers || p.closing })
 }
 
 // endLingering makes all calls due, also those of a batch that may be taken back.
@@ -276,6 +281,9 @@ func (p *Proposer) giveUp(which func(*call) bool) {
 		}
 	}
 	why := cmp.Or(p.failure, command.ErrNotTaken)
+	if len(withdrawn) > 0 && p.turn != nil { // others may have waited behind them
+		p.cond.Broadcast()
+	}
 	p.mu.Unlock()
 
 	failAll(withdrawn, why)

@@ -215,7 +215,12 @@ func prepareWith(t *testing.T, refuse int, cfg proposer.Config, refusals ...erro
 	}
 	var number uint64
 	cfg.Node, cfg.NextOpening = "n", func() (uint64, error) { number++; return number, nil }
-	cfg.Submitter, cfg.Clock, cfg.Timeout, cfg.Log = b.submitter, b.clock, timeout, slog.New(slog.DiscardHandler)
+	if turns, ok := cfg.Submitter.(*takingTurns); ok {
+		turns.fakeSubmitter = b.submitter
+	} else {
+		cfg.Submitter = b.submitter
+	}
+	cfg.Clock, cfg.Timeout, cfg.Log = b.clock, timeout, slog.New(slog.DiscardHandler)
 	b.Proposer = proposer.New(cfg)
 	t.Cleanup(func() {
 		b.submitter.shutdown()

@@ -37,6 +37,7 @@ func (p *Proposer) run() {
 			p.cond.Wait()
 		}
 		if p.quit {
+			p.endTurn()
 			p.mu.Unlock()
 			return
 		}
@@ -56,6 +57,11 @@ func (p *Proposer) run() {
 		f := p.take()
 		p.mu.Unlock()
 		p.send(f)
+		if f.large() {
+			p.mu.Lock()
+			p.endTurn()
+			p.mu.Unlock()
+		}
 	}
 }
 
@@ -65,7 +71,7 @@ func (p *Proposer) canGoOn() bool {
 	if p.flying != nil {
 		return false
 	}
-	return p.session == 0 || !p.blocked && (p.anyDue() || p.keepAliveDue && !p.closing)
+	return p.session == 0 || !p.blocked && (p.anyDue(p.sendable()) || p.keepAliveDue && !p.closing)
 }
 
 // gather waits until the callers that were just answered call again, or its patience ends. mu is
@@ -167,8 +173,8 @@ func (p *Proposer) pause() {
 
 // take makes a batch of the waiting calls. mu is held.
 func (p *Proposer) take() *flight {
-	n, size := 0, 0
-	for records := 0; n < len(p.waiting) && n < batchCommands && records < batchRecords; {
+	n, size, most := 0, 0, len(p.sendable())
+	for records := 0; n < most && n < batchCommands && records < batchRecords; {
 		records += p.waiting[n].records
 		if n > 0 && (p.waiting[0].alone || p.waiting[n].alone) {
 			break
@@ -188,6 +194,7 @@ func (p *Proposer) take() *flight {
 		}
 	}
 	p.waiting = slices.Delete(p.waiting, 0, n)
+	p.wasBulky = slices.ContainsFunc(f.calls, (*call).isBulky)
 	p.flying = f
 	p.keepAliveDue = false
 	return f

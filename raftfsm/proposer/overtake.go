@@ -17,7 +17,7 @@ type Overtaker interface {
 }
 
 // large reports whether the batch is one command that was too large to share a batch.
-func (f *flight) large() bool { return len(f.calls) == 1 && f.calls[0].large != nil }
+func (f *flight) large() bool { return len(f.calls) == 1 && f.calls[0].isLarge() }
 
 // overtake gets the session confirmed while a large batch is on its way. It does not wait.
 func (p *Proposer) overtake(ctx context.Context) {

@@ -104,6 +104,8 @@ type Proposer struct {
 	skipGather   int           // how many batches will not wait for them
 	patience     patience      // how long the others wait
 	settledOnly  bool          // all calls of the last batch have settled jobs, see forWorkers
+	wasBulky     bool          // the last batch had a bulky call
+	turn         *turn         // for the next large call; nil: none was asked for
 	took         time.Duration // moving average of the time that a batch takes
 	blocked      bool          // there was no leader: wait for retryPause
 	noSpace      error         // why the leader refused pushes at noSpaceAt

@@ -26,6 +26,7 @@ type announcer struct {
 	clock clock.Clock
 	leads func(term uint64) bool                 // whether this node is the leader of that term
 	load  func([]*raft.Log) ([]*raft.Log, error) // see Config.Load
+	stub  func(index uint64) *raft.Log           // see Config.Stub
 
 	mu        sync.Mutex // guards pipelines
 	pipelines map[*pipeline]struct{}
@@ -33,7 +34,8 @@ type announcer struct {
 
 func newAnnouncer(t Member, cfg Config) *announcer {
 	return &announcer{
-		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, pipelines: map[*pipeline]struct{}{},
+		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub,
+		pipelines: map[*pipeline]struct{}{},
 	}
 }
 
@@ -69,6 +71,7 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) (er
 func (a *announcer) AppendEntries(
 	id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
 ) error {
+	args.Entries = a.withBacklog(args.Entries)
 	part := *args // raft keeps args for long, so that gets no data
 	if err := a.prepare(&part, 0); err != nil {
 		return err
@@ -154,14 +157,17 @@ func (p *pipeline) AppendEntries(
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
+	entries, sent := p.a.withBacklog(args.Entries), 0
 	rest := *args
 	for {
 		part := rest
+		part.Entries = entries[sent:]
 		future, err := p.send(&part)
-		if err != nil || len(part.Entries) == len(rest.Entries) {
+		sent += len(part.Entries)
+		if err != nil || sent >= len(args.Entries) {
+			args.Entries = entries[:sent] // raft goes on after these
 			return future, err
 		}
-		rest.Entries = rest.Entries[len(part.Entries):]
 		rest.PrevLogEntry, rest.PrevLogTerm = p.next.PrevLogEntry, p.next.PrevLogTerm
 	}
 }

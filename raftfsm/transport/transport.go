@@ -28,6 +28,8 @@ type Config struct {
 	// Load returns as many of the first entries as fit into one append, at least one, with the data that raft's log
 	// has left out.
 	Load func(entries []*raft.Log) ([]*raft.Log, error)
+	// Stub returns an entry as raft would read it, or nil if raft has none at that index. It may be nil.
+	Stub func(index uint64) *raft.Log
 	// AfterSnapshot returns an append without the part that only this node's snapshot holds.
 	AfterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
 	// Screen sees each request but a heartbeat before raft does. It may refuse any with an error, and an append also

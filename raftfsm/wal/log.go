@@ -27,6 +27,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -369,6 +370,9 @@ func (s *Log) ClosedAt() (uint64, error) { return s.GetUint64(endKey) }
 
 // Syncs returns how long the syncs take.
 func (s *Log) Syncs() disk.SyncStats { return s.syncs.Stats() }
+
+// SyncTime returns how long a sync takes now.
+func (s *Log) SyncTime() time.Duration { return s.syncs.Latest.Get() }
 
 // Limit returns the limit that Open was given.
 func (s *Log) Limit() int64 { return s.limit }

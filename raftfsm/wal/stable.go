@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 
+	"pogod/internal/clock"
 	"pogod/storage"
 )
 
@@ -90,12 +91,14 @@ func (s *Log) RaftStarts() { s.raft = true }
 func number(v uint64) []byte { return binary.LittleEndian.AppendUint64(nil, v) }
 
 func (s *Log) put(key, value []byte) error {
+	begin := clock.System().Mono()
 	err := storage.Guard(func() error {
 		return s.WAL.Set(key, binary.LittleEndian.AppendUint32(slices.Clip(value), stableSum(key, value)))
 	})
 	if err != nil {
 		return fmt.Errorf("write %s: %w", key, err)
 	}
+	s.syncs.Latest.Add((clock.System().Mono() - begin) / 2) // bbolt syncs twice
 	return nil
 }
 

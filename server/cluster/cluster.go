@@ -73,6 +73,7 @@ type Config struct {
 // Services handle the cluster's messages. All except SendState and Differs must be set.
 type Services struct {
 	Raft    Raft
+	Group   Group
 	Leader  Leader
 	Applied func() uint64 // the entry that this node applied last
 	// LeaderChanged is called, from one goroutine, when the leader changes or is lost, and when the connection to it is
@@ -129,6 +130,7 @@ type Cluster struct {
 	connector *connector
 	admission *admission
 	upkeep    *upkeep
+	diskWatch *diskWatch
 	copyCheck *copyCheck
 	closing   sync.Once
 }
@@ -187,10 +189,11 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 	}
 
 	// Requests, and changes of the members.
+	turns := newTurns(cfg.Clock)
 	c.Questions = &Questions{roster: c.Roster}
 	c.Forwarder = &Forwarder{
 		thisNode: node, services: services, table: table, roster: c.Roster,
-		observed: make(chan raft.Observation, observations),
+		observed: make(chan raft.Observation, observations), turns: turns,
 	}
 	c.admission = &admission{
 		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port, forwarder: c.Forwarder,
@@ -203,14 +206,18 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 	c.upkeep = &upkeep{
 		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port, membership: c.Membership,
 		disposal: cfg.Disposal, holdLevel: cfg.HoldLevel,
+		yielder: &yielder{thisNode: node, services: services, membership: c.Membership},
 	}
+	c.diskWatch = &diskWatch{thisNode: node, services: services, roster: c.Roster, membership: c.Membership}
 
 	// Peer connections.
 	c.connector = &connector{
 		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port,
 		dir: cfg.Dir, holdLevel: cfg.HoldLevel,
-		intake:    newIntake(cfg.Dir.Path, func() bool { return services.LowSpace() }),
-		responder: &responder{thisNode: node, services: services, admission: c.admission, membership: c.Membership},
+		intake: newIntake(cfg.Dir.Path, func() bool { return services.LowSpace() }),
+		responder: &responder{
+			thisNode: node, services: services, admission: c.admission, membership: c.Membership, turns: turns,
+		},
 	}
 	c.Seeds = &Seeds{
 		thisNode: node, roster: c.Roster, port: c.port, connector: c.connector,
@@ -265,6 +272,7 @@ func (c *Cluster) Serve(s Services) {
 	})
 	c.spawn(c.connector.sharePeers)
 	c.spawn(c.upkeep.run)
+	c.spawn(c.diskWatch.run)
 	c.spawn(c.copyCheck.reopen)
 	c.spawn(c.Seeds.searchNames)
 	for _, address := range c.cfg.Seeds {

@@ -156,6 +156,7 @@ func (c *connector) detach(pc *peerConn, err error) {
 	p := c.roster.peers[pc.node]
 	if pc.dialed {
 		p.conn, p.up = nil, make(chan struct{})
+		p.disk = nil
 	}
 	c.mu.Unlock()
 	if pc.dialed {
@@ -182,6 +183,13 @@ func (c *connector) handle(pc *peerConn, f frame) error {
 			c.roster.heard(pc.node, p.applied)
 			reply := pong{ping{c.services.Applied(), p.sent}, c.clock.Now(), c.services.LowSpace()}
 			pc.post(appendPong(newFrame(opPong, 32), reply), 0)
+			if !pc.dialed {
+				pc.post(appendLatency(newFrame(opDisk, 24), c.services.Group.Latency()), 0)
+			}
+		}
+	case opDisk:
+		if l := body.latency(); body.done() == nil {
+			c.roster.noteDisk(pc, l)
 		}
 	case opPong:
 		if p := body.pong(); body.done() == nil {

@@ -36,6 +36,7 @@
 //	offer         5 credits
 //	answer        6 class, text, value, time, index, status, last, list of results
 //	objection     7 clone (0 or 1), opening                in place of the hello, to a second holder of an id
+//	disk          8 sync, pending, slow median             disk.Latency in nanoseconds; with each pong to the dialer
 //	submit       16 list of (queue, count), batch, and credits or nothing
 //	open session 17 number                                 the node is that of the certificate
 //	end session  18 session
@@ -54,6 +55,7 @@
 //	digest       31 entry                                  text is how far the node is with hashing its state, as JSON
 //	pages        32 question                               text is about the node's pages; both as in server/web/traffic
 //	inquire      33 question, as JSON                      text is what the node's PHP does now, as JSON
+//	turn         34 bytes                                  answered when that batch should be sent; 0 ends the turn
 //
 //	applied   the index of the last applied entry
 //	wall      the sender's clock, unix microseconds

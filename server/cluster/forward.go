@@ -17,6 +17,7 @@ import (
 var (
 	_ proposer.Submitter = (*Forwarder)(nil)
 	_ proposer.Overtaker = (*Forwarder)(nil)
+	_ proposer.Turns     = (*Forwarder)(nil)
 )
 
 // observations bounds the queue of leader changes. If more come at once, watchLeader asks raft for
@@ -29,6 +30,7 @@ type Forwarder struct {
 	services  *Services
 	table     *peerTable
 	roster    *Roster
+	turns     *turns
 	observed  chan raft.Observation
 	crediting sync.Mutex // keeps credits in their order; taken before mu
 

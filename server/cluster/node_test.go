@@ -31,6 +31,7 @@ type node struct {
 	rules   atomic.Pointer[Disposal]
 	level   atomic.Uint64
 	raft    *fakeRaft
+	group   fakeGroup
 	leader  *fakeLeader
 	real    Leader  // in its place; nil: none
 	applied *uint64 // guarded by raft.mu
@@ -106,7 +107,7 @@ func (n *node) serve() {
 		leads = n.leader
 	}
 	n.Serve(Services{
-		Raft: n.raft, Leader: leads, Level: n.level.Load, Raise: neverRaise,
+		Raft: n.raft, Group: &n.group, Leader: leads, Level: n.level.Load, Raise: neverRaise,
 		Applied: func() uint64 {
 			n.raft.mu.Lock()
 			defer n.raft.mu.Unlock()
@@ -140,6 +141,7 @@ func plainServices(r Raft, l Leader, applied func() uint64, leaderChanged func()
 		Reaches:  func(uint64) bool { return true },
 		Measured: func(string, time.Time, time.Duration, time.Duration) {},
 		LowSpace: func() bool { return false },
+		Group:    &fakeGroup{},
 		Reload:   func(context.Context) error { return errors.ErrUnsupported },
 	}
 }

@@ -15,6 +15,7 @@ type responder struct {
 	services   *Services
 	admission  *admission
 	membership *Membership
+	turns      *turns
 }
 
 // answer begins a request, and finishes it on its own goroutine. It blocks the reader while too many requests are
@@ -61,6 +62,9 @@ func (rs *responder) beginRequest(pc *peerConn, f frame, body *fields) func() (a
 	switch f.op {
 	case opSubmit:
 		return rs.beginSubmit(pc, body, f.share)
+	case opTurn:
+		wait := rs.turns.ask(rs.ctx, pc.node, int(body.uint(maxFrame)))
+		return func() (answer, error) { return answer{}, wait() }
 	case opOpenSession:
 		number := body.uint(math.MaxUint64)
 		return func() (answer, error) { return valueAnswer(lead.OpenSession(pc.node, number)) }

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/wake"
+	"pogod/raftfsm/disk"
 	"pogod/server/cluster/identity"
 )
 
@@ -63,6 +64,7 @@ type peer struct {
 	applied    uint64
 	trip       time.Duration // round-trip time
 	lowSpace   bool          // its disk has little space
+	disk       *disk.Latency // as it last said on conn; nil: it has not
 	caughtUp   bool          // at the last check it was up and had applied nearly everything
 	wiped      time.Time     // when an empty node of its name last asked to join
 	signs      signsOfLife

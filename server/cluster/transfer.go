@@ -6,6 +6,9 @@ import (
 	"fmt"
 
 	"github.com/hashicorp/raft"
+
+	"pogod/internal/wake"
+	"pogod/raftfsm/disk"
 )
 
 // ErrDeclined is wrapped by the errors with which the leader declines a change of members or of
@@ -86,7 +89,7 @@ func (m *Membership) handTo(to string) error {
 }
 
 // successor chooses the next leader: the node with that id if it can lead. For "" it takes the voter that is up and has
-// applied the most. See isBetterSuccessor.
+// applied the most. See fitness.
 func (m *Membership) successor(node string, servers []raft.Server) (string, error) {
 	own, now := m.services.Applied(), m.clock.Now()
 	m.mu.Lock()
@@ -106,7 +109,7 @@ func (m *Membership) successor(node string, servers []raft.Server) (string, erro
 			stuck = id
 			continue
 		}
-		if best == "" || m.isBetterSuccessor(p, m.roster.peers[best]) {
+		if best == "" || m.fitness(p).isBetterThan(m.fitness(m.roster.peers[best])) {
 			best = id
 		}
 	}
@@ -127,13 +130,52 @@ func (m *Membership) successor(node string, servers []raft.Server) (string, erro
 	return "", declined("node %s is down or lags behind the log, so it cannot lead now", node)
 }
 
-// isBetterSuccessor prefers a voter whose state is not known to differ, and then one with free disk space. mu is held.
-func (m *Membership) isBetterSuccessor(p, other *peer) bool {
-	if differs := m.services.Differs; differs != nil && differs(p.id) != differs(other.id) {
-		return differs(other.id)
+// Successor returns the voter that should lead next, or "" if none is known to be up to date.
+func (m *Membership) Successor() string {
+	if !wake.Closed(m.serving) {
+		return ""
 	}
-	if p.lowSpace != other.lowSpace {
+	next, _ := m.bestSuccessor(m.roster.list().servers)
+	return next.id
+}
+
+// bestSuccessor describes the voter that successor chooses.
+func (m *Membership) bestSuccessor(servers []raft.Server) (_ fitness, ok bool) {
+	id, err := m.successor("", servers)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	p := m.roster.peers[id] // nil if it has been removed meanwhile
+	if err != nil || p == nil {
+		return fitness{}, false
+	}
+	return m.fitness(p), true
+}
+
+// fitness says how well a voter would lead. What matters most comes first.
+type fitness struct {
+	id       string
+	differs  bool // its state is known to
+	lowSpace bool
+	disk     *disk.Latency // nil: not known
+	applied  uint64
+}
+
+// fitness needs mu.
+func (m *Membership) fitness(p *peer) fitness {
+	return fitness{p.id, m.services.Differs != nil && m.services.Differs(p.id), p.lowSpace, p.disk, p.applied}
+}
+
+// keepsLeading reports whether the voter would not have to give leadership back.
+func (f fitness) keepsLeading() bool { return !f.differs && !f.lowSpace }
+
+func (f fitness) isBetterThan(other fitness) bool {
+	switch {
+	case f.differs != other.differs:
+		return other.differs
+	case f.lowSpace != other.lowSpace:
 		return other.lowSpace
+	case f.disk != nil && other.disk != nil && max(f.disk.Worst(), other.disk.Worst()) >= disk.SlowSync/muchSlower:
+		return f.disk.Worst() < other.disk.Worst()
 	}
-	return p.applied > other.applied
+	return f.applied > other.applied
 }

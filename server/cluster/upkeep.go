@@ -18,7 +18,7 @@ const (
 const strayChecks = 20
 
 // upkeep is the periodic work on the members. Every node ends the connections of outsiders. The leader also gives
-// votes, raises the feature level, removes dead disposable nodes, and steps down if its disk is nearly full.
+// votes, raises the feature level, removes dead disposable nodes, and steps down if its disk is nearly full or slow.
 type upkeep struct {
 	*thisNode
 	services   *Services
@@ -28,7 +28,7 @@ type upkeep struct {
 	membership *Membership
 	disposal   func() Disposal
 	holdLevel  uint64
-	yieldAt    time.Duration // by Mono: the earliest time for the next yield; guarded by mu
+	yielder    *yielder
 
 	// By node id. Only the goroutine of run uses them.
 	downSince map[string]time.Duration // by Mono
@@ -47,8 +47,11 @@ func (u *upkeep) run() {
 // upToDate reports whether the node is up and has applied nearly as much as this one.
 // thisNode.mu is held.
 func (p *peer) upToDate(applied uint64, now time.Time) bool {
-	return p.conn != nil && now.Sub(p.heard) <= heardWithin && p.applied+lagWithin >= applied
+	return p.isUp(now) && p.applied+lagWithin >= applied
 }
+
+// isUp reports whether the node is connected, and was just heard. thisNode.mu is held.
+func (p *peer) isUp(now time.Time) bool { return p.conn != nil && now.Sub(p.heard) <= heardWithin }
 
 // checkMembers does the leader's periodic work on the members.
 func (u *upkeep) checkMembers() {
@@ -61,7 +64,7 @@ func (u *upkeep) checkMembers() {
 	servers := f.Configuration().Servers
 	if leads {
 		u.raise(servers)
-		u.yield(servers)
+		u.yielder.check(servers)
 	}
 	if leads && u.services.features().PeerFrames.Has(uint64(opAdmitDisposable)) {
 		u.dispose(servers)
@@ -129,35 +132,6 @@ func (u *upkeep) raise(servers []raft.Server) {
 		return
 	}
 	u.log.Info("feature level raised: all members know it", "level", all)
-}
-
-// yieldPause is the time between two attempts of yield.
-const yieldPause = 10 * time.Second
-
-// yield hands leadership over when this node's disk is nearly full, before it must refuse pushes. If all disks are
-// nearly full, it goes on leading.
-func (u *upkeep) yield(servers []raft.Server) {
-	if !u.services.LowSpace() {
-		return
-	}
-
-	to, err := u.membership.successor("", servers)
-	now := u.clock.Mono()
-	u.mu.Lock()
-	next := u.roster.peers[to] // nil if it has been removed meanwhile
-	useless := err != nil || next == nil || next.lowSpace || now < u.yieldAt
-	if !useless {
-		u.yieldAt = now + yieldPause
-	}
-	u.mu.Unlock()
-	if useless {
-		return
-	}
-
-	u.log.Warn("this node has little space on its disk: handing leadership to another node", "node", to)
-	if err := u.membership.handTo(to); err != nil {
-		u.log.Warn("leadership was not handed over", "error", err)
-	}
 }
 
 // dispose removes the disposable nodes that are dead or revoked.

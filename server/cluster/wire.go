@@ -44,6 +44,7 @@ const (
 	opOffer       op = 5
 	opAnswer      op = 6
 	opObjection   op = 7
+	opDisk        op = 8
 	opSubmit      op = 16
 	opOpenSession op = 17
 	opEndSession  op = 18
@@ -64,6 +65,7 @@ const (
 	opDigest  op = 31
 	opPages   op = 32
 	opInquire op = 33
+	opTurn    op = 34
 )
 
 // errMalformed is returned when bytes are not what this file writes.

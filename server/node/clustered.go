@@ -84,7 +84,7 @@ func (n *node) serveCluster() {
 	n.comparer = n.newComparer()
 	n.forPeers.hasPHP = n.build.hasPHP()
 	n.cluster.Serve(cluster.Services{
-		Raft: n.group.Raft, Leader: n.leader, Applied: n.group.FSM.Applied,
+		Raft: n.group.Raft, Group: n.group, Leader: n.leader, Applied: n.group.FSM.Applied,
 		Level: n.group.FSM.Level, Raise: n.leader.Raise,
 		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
 		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.forPeers.reload,

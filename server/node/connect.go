@@ -79,6 +79,7 @@ func (n *node) connectAdmin() {
 		Outboxes:     n.outboxes.Last,
 		OldBackup:    subjects.Backups.Overdue,
 		RemoteJobs:   state.Remote,
+		SlowDisks:    n.slowDisks,
 
 		TroubledTasks: tasks.Troubled, FailingDaemons: (&survey.Daemons{Inquiries: n.inquiries}).Failing,
 	})
@@ -170,4 +171,16 @@ func (n *node) catchUpSoon(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, catchUpWithin)
 	defer cancel()
 	return n.catchUp(ctx)
+}
+
+// slowDisks is notices.Config.SlowDisks. An earlier pogod that leads next would say that such an incident is over.
+func (n *node) slowDisks() map[string]time.Duration {
+	slow := map[string]time.Duration{}
+	if n.cluster != nil {
+		slow = n.cluster.Roster.SlowDisks()
+	}
+	if own := n.group.Latency().SlowMedian; own > 0 && n.group.FSM.Features().ComparesDisks() {
+		slow[nodeName(n.cfg)] = own
+	}
+	return slow
 }

@@ -36,6 +36,7 @@ func (n *node) restartToRepair(ctx context.Context) error {
 // voter can take over, the cluster has no leader until one can.
 func (n *node) resign() {
 	defer n.group.Soundness.Resign()
+	defer n.group.Resign("its state differs from the others")
 	for _, voter := range n.group.Soundness.SoundVoters() {
 		if n.group.Raft.State() != raft.Leader {
 			return

@@ -216,7 +216,14 @@ func (n *node) handOver() {
 	if n.cluster == nil || n.group == nil || n.leader == nil || n.group.Raft.State() != raft.Leader {
 		return
 	}
-	if err := n.group.Raft.LeadershipTransfer().Error(); err != nil {
+
+	var transfer raft.Future
+	if next := n.cluster.Membership.Successor(); next != "" {
+		transfer = n.group.Raft.LeadershipTransferToServer(raft.ServerID(next), raft.ServerAddress(next))
+	} else { // raft knows nothing of disks, but it knows the logs better
+		transfer = n.group.Raft.LeadershipTransfer()
+	}
+	if err := transfer.Error(); err != nil {
 		n.log.Info("leadership was not handed over", "reason", err)
 	}
 }

@@ -25,6 +25,7 @@ const (
 	OutboxTrouble     Kind = "outbox_trouble"
 	DaemonFailing     Kind = "daemon_failing"
 	RemoteJobSilent   Kind = "remote_job_silent"
+	DiskSlow          Kind = "disk_slow"
 
 	ScheduledTaskTrouble Kind = "scheduled_task_trouble"
 )
@@ -163,6 +164,7 @@ var titles = map[Kind]struct{ one, more string }{
 	OutboxTrouble:     {"the trouble with outbox ", "troubles with more outboxes"},
 	DaemonFailing:     {"the failures of daemon ", "failures of more daemons"},
 	RemoteJobSilent:   {"the silence of the remote job ", "more silent remote jobs"},
+	DiskSlow:          {"the slow disk of node ", "slow disks on more nodes"},
 
 	ScheduledTaskTrouble: {"the trouble with the scheduled task ", "troubles with more scheduled tasks"},
 }

@@ -31,6 +31,7 @@ type sight struct {
 	pages        traffic.RecentPages
 	outboxes     []outboxes.Outbox
 	daemons      map[string][]string // as Config.FailingDaemons has them
+	slowDisks    map[string]time.Duration
 }
 
 // finding is a sign of trouble at one check.
@@ -150,6 +151,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.daemons)) {
 		add(failingDaemon(name, s.daemons[name], s.now))
+	}
+	for _, node := range slices.Sorted(maps.Keys(s.slowDisks)) {
+		add(slowDisk(node, s.slowDisks[node], s.now))
 	}
 	add(failingPages(&s.pages, s.now, rules))
 

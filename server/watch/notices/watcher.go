@@ -33,6 +33,7 @@ type Config struct {
 	RemoteJobs     func() []queue.Delivery
 	TroubledTasks  func() ([]scheduled.Status, error)
 	FailingDaemons func(ctx context.Context) map[string][]string // by a daemon's name: the nodes where it fails
+	SlowDisks      func() map[string]time.Duration               // by a node's name: the median of its syncs
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -87,6 +88,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 	s.outboxes = w.cfg.Outboxes().Outboxes
 	s.remoteJobs = w.cfg.RemoteJobs()
 	s.daemons = w.cfg.FailingDaemons(ctx)
+	s.slowDisks = w.cfg.SlowDisks()
 	if rules.PageFailures > 0 {
 		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)
 	}

@@ -36,6 +36,7 @@ type world struct {
 	tasks     []scheduled.Status
 	remote    []queue.Delivery
 	daemons   map[string][]string
+	slowDisks map[string]time.Duration
 	differing []Difference
 	oldBackup *OldBackup
 	domains   []Certificate
@@ -114,6 +115,7 @@ func (w *world) restart() {
 		RemoteJobs:     func() []queue.Delivery { return w.remote },
 		TroubledTasks:  func() ([]scheduled.Status, error) { return w.tasks, nil },
 		FailingDaemons: func(context.Context) map[string][]string { return w.daemons },
+		SlowDisks:      func() map[string]time.Duration { return w.slowDisks },
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }

@@ -1,0 +1,144 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"pogod/internal/wake"
+	"pogod/raftfsm/disk"
+)
+
+// Group is the part of *raftfsm.Group that depends on the speed of disks. None of its methods waits for the disk.
+type Group interface {
+	Latency() disk.Latency
+	ExpectSyncs(own, voter time.Duration)
+	Resign(why string)
+}
+
+const (
+	// disksEvery is the time between two looks at the disks. It is shorter than a follower waits for its leader.
+	disksEvery = 250 * time.Millisecond
+	// syncsOfWrite is more than any one write needs, such as an append that begins a segment while the log is cut.
+	syncsOfWrite = 10
+)
+
+// diskWatch compares this node's disk with those of the other voters. It gives elections the time that they need, and
+// makes a leader resign whose write hangs. It never waits for raft, which may hang with that write.
+type diskWatch struct {
+	*thisNode
+	services   *Services
+	roster     *Roster
+	membership *Membership
+
+	wasPending bool // a write was, at the last look; only the goroutine of run uses it
+}
+
+// run watches until Close.
+func (w *diskWatch) run() {
+	for wake.OnBeat(w.ctx, disksEvery) {
+		servers := w.roster.list().servers
+		own, others := w.services.Group.Latency(), w.roster.otherVoters(servers)
+		w.services.Group.ExpectSyncs(own.Sync, others.neededSync())
+
+		// After a pause of the process, a write looks old at one look.
+		if w.wasPending && w.roster.leads() && others.doBetterAlone(own.Pending) && w.hasSuccessor(servers) {
+			w.services.Group.Resign(fmt.Sprintf(
+				"a write to its disk has not returned for %s, and the disks of the other voters are quicker",
+				own.Pending.Round(100*time.Millisecond)))
+		}
+		w.wasPending = own.Pending >= disk.StallsAfter/2
+	}
+}
+
+func (w *diskWatch) hasSuccessor(servers []raft.Server) bool {
+	next, ok := w.membership.bestSuccessor(servers)
+	return ok && next.keepsLeading()
+}
+
+// voterDisks are the disks of the other voters that are up. Below feature level 6, none is known.
+type voterDisks struct {
+	known    []disk.Latency
+	majority int // of all voters
+}
+
+func (r *Roster) otherVoters(servers []raft.Server) (v voterDisks) {
+	now, voters := r.clock.Now(), 0
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, s := range servers {
+		if s.Suffrage != raft.Voter {
+			continue
+		}
+		voters++
+		if p := r.peers[string(s.ID)]; p != nil && p.disk != nil && p.isUp(now) {
+			v.known = append(v.known, *p.disk)
+		}
+	}
+	v.majority = voters/2 + 1
+	return v
+}
+
+// neededSync returns the sync time of the slowest voter that this node needs for a majority, or 0 if that is not known.
+func (v voterDisks) neededSync() time.Duration {
+	times := []time.Duration{0} // this node's own vote
+	for _, l := range v.known {
+		times = append(times, l.Sync)
+	}
+	if len(times) < v.majority {
+		return 0
+	}
+	slices.Sort(times)
+	return times[v.majority-1]
+}
+
+// doBetterAlone reports whether they have a majority that is much quicker than a leader whose write has that age.
+func (v voterDisks) doBetterAlone(pending time.Duration) bool {
+	quicker := 0
+	for _, l := range v.known {
+		if pending >= max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending) {
+			quicker++
+		}
+	}
+	return quicker >= v.majority
+}
+
+// SlowDisks returns the median sync time of each other member that says that its disk is slow, by its name.
+func (r *Roster) SlowDisks() map[string]time.Duration {
+	slow, names := map[string]time.Duration{}, r.Others()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for id, name := range names {
+		if p := r.peers[id]; p != nil && p.disk != nil && p.disk.SlowMedian > 0 {
+			slow[cmp.Or(name, id)] = p.disk.SlowMedian
+		}
+	}
+	return slow
+}
+
+// noteDisk takes what a peer has said of its disk.
+func (r *Roster) noteDisk(pc *peerConn, l disk.Latency) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if p := r.peers[pc.node]; p != nil && p.conn == pc {
+		p.disk = &l
+	}
+}
+
+// longestLatency bounds the times in an opDisk, so that their multiples do not overflow.
+const longestLatency = time.Hour
+
+func appendLatency(b []byte, l disk.Latency) []byte {
+	for _, d := range []time.Duration{l.Sync, l.Pending, l.SlowMedian} {
+		b = appendUint(b, uint64(min(max(d, 0), longestLatency)))
+	}
+	return b
+}
+
+func (f *fields) latency() disk.Latency {
+	next := func() time.Duration { return time.Duration(f.uint(uint64(longestLatency))) }
+	return disk.Latency{Sync: next(), Pending: next(), SlowMedian: next()}
+}

@@ -1,0 +1,99 @@
+package cluster
+
+import (
+	"cmp"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/raftfsm/disk"
+)
+
+// fakeGroup has the disk that a test gives it.
+type fakeGroup struct {
+	latency  atomic.Pointer[disk.Latency]
+	expected atomic.Int64 // of the voter
+	resigned atomic.Bool
+}
+
+func (g *fakeGroup) Latency() disk.Latency              { return *cmp.Or(g.latency.Load(), &disk.Latency{}) }
+func (g *fakeGroup) ExpectSyncs(_, voter time.Duration) { g.expected.Store(int64(voter)) }
+func (g *fakeGroup) Resign(string)                      { g.resigned.Store(true) }
+
+func newestVoters(t *testing.T) (a, b, c *node) {
+	t.Helper()
+	a, b, c = threeVoters(t)
+	for _, n := range []*node{a, b, c} {
+		n.level.Store(command.MaxLevel())
+	}
+	return a, b, c
+}
+
+func TestASlowLeaderHandsOverToTheQuickVoter(t *testing.T) {
+	t.Parallel()
+	a, b, c := newestVoters(t)
+	slow := &disk.Latency{Sync: 400 * time.Millisecond, SlowMedian: time.Second}
+	for _, n := range []*node{b, c, a} {
+		n.group.latency.Store(slow)
+	}
+	eventually(t, "an election would wait for a slow vote", func() bool {
+		return a.group.expected.Load() == int64(slow.Sync) && len(a.Roster.SlowDisks()) == 2
+	})
+
+	b.group.latency.Store(nil) // c has applied more
+	if got := get(t, a.raft.added, "the hand-over"); got != "leader "+b.id {
+		t.Error(got)
+	}
+	a.journal.await(t, 1, "level=WARN", "much slower", b.id)
+	if got := a.Roster.SlowDisks(); len(got) != 1 || got["name-of-"+c.id] != time.Second {
+		t.Error(got)
+	}
+}
+
+func TestALeaderWhoseWriteHangsResigns(t *testing.T) {
+	t.Parallel()
+	a, _, _ := newestVoters(t)
+	a.group.latency.Store(&disk.Latency{Pending: disk.StallsAfter})
+	eventually(t, "it resigns", a.group.resigned.Load)
+}
+
+func TestWhenTheOthersDoBetterAlone(t *testing.T) {
+	t.Parallel()
+	quick, slow := disk.Latency{Sync: time.Millisecond}, disk.Latency{Sync: 500 * time.Millisecond}
+	for name, c := range map[string]struct {
+		others  []disk.Latency
+		seconds time.Duration
+		want    bool
+	}{
+		"a stall":                   {[]disk.Latency{quick, quick}, 2, true},
+		"a short stall":             {[]disk.Latency{quick, quick}, 1, false},
+		"a voter is down":           {[]disk.Latency{quick}, 9, false},
+		"a voter stalls too":        {[]disk.Latency{quick, {Pending: 2 * time.Second}}, 3, false},
+		"a write of several syncs":  {[]disk.Latency{slow, slow}, 4, false},
+		"a stall beside slow disks": {[]disk.Latency{slow, slow}, 5, true},
+	} {
+		if got := (voterDisks{c.others, 2}).doBetterAlone(c.seconds * time.Second); got != c.want {
+			t.Error(name)
+		}
+	}
+}
+
+func TestEachHandOverForSpeedDelaysTheNext(t *testing.T) {
+	t.Parallel()
+	var s slowness
+	now := time.Minute
+	for _, c := range []struct{ after, want time.Duration }{
+		{0, slowFor}, {time.Minute, 2 * slowFor}, {time.Minute, 4 * slowFor}, {calmFor, slowFor},
+	} {
+		now += c.after
+		began := now
+		for !s.lasts(now) {
+			now += checkEvery
+		}
+		s.yield(now)
+		if now-began != c.want {
+			t.Errorf("%s after the last: %s, want %s", c.after, now-began, c.want)
+		}
+	}
+}

@@ -1,0 +1,22 @@
+package notices
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestASlowDiskNamesItsNode(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.slowDisks = map[string]time.Duration{"b": 400 * time.Millisecond}
+	begun := w.hears(minute, "open disk_slow b")[0]
+	if !strings.HasPrefix(begun.Text, "The disk of node “b” is slow: a sync takes 400ms.") {
+		t.Error(begun.Text)
+	}
+
+	w.restart()
+	w.hears(5 * minute)
+	w.slowDisks = nil
+	w.hears(3*minute, "over disk_slow b")
+}
