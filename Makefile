@@ -178,6 +178,11 @@ test-faults: build setup-tests ## kills, partitions, failing disks and the delib
 test-members: setup-tests ## each way of joining meets restart, wipe, clone and more
 	POGOD_CELLS=all $(TAGGED) samples -run '^TestWaysOfJoining$$'
 
+.PHONY: test-slow-disks
+test-slow-disks: setup-tests ## slow disks meet kills, restarts and transfers, and all are slow for ten minutes
+	POGOD_CELLS=all POGOD_SLOW_SECONDS=600 $(GO) test ./cluster_test/faults -count=1 -timeout 60m -parallel 4 -v \
+		-run '^(TestSlowDisks|TestALeaderStaysIfAllDisksAreSlow)$$'
+
 .PHONY: test-repairs
 test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a full disk, a lagging node and a leave
 	POGOD_CELLS=all $(TAGGED) samples -run '^TestRepairs$$'

@@ -16,8 +16,8 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// allStrikeKinds are those of strikeKinds, and what happens to disks, data, clocks, calls, files and members.
-var allStrikeKinds = append(slices.Clone(strikeKinds),
+// allStrikeKinds are strikeKinds, grayKinds, and what happens to disks, data, clocks, calls, files and members.
+var allStrikeKinds = append(slices.Concat(strikeKinds, grayKinds),
 	strikeKind{harness.FaultWipe, 2, 0, 3 * time.Second},
 	strikeKind{harness.FaultFlip, 2, 0, 3 * time.Second},
 	strikeKind{harness.FaultDisk, 3, time.Second, 8 * time.Second},

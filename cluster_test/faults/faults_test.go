@@ -72,6 +72,9 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 		if n := r.IntN(3); k.kind == harness.FaultStop && n > 0 {
 			plan = append(plan[:len(plan)-1], succession(r, plan[len(plan)-1], n+1, total)...)
 		}
+		if k.kind == harness.FaultThrottle {
+			plan = append(plan, moreThrottles(r, p)...)
+		}
 		next := p.lasts
 		if r.IntN(6) == 0 || beside(k.kind) && r.IntN(3) > 0 {
 			next = time.Duration(r.Float64() * float64(p.lasts))
@@ -101,7 +104,9 @@ func succession(r *rand.Rand, first strike, n int, total time.Duration) (stops [
 
 // beside reports whether a fault is one that others are to meet: it takes nothing away.
 func beside(kind string) bool {
-	return kind == harness.FaultSlow || kind == harness.FaultReads || kind == harness.FaultLoss
+	return slices.Contains([]string{
+		harness.FaultSlow, harness.FaultThrottle, harness.FaultReads, harness.FaultLoss,
+	}, kind)
 }
 
 // ongoing is a fault that lasts.
@@ -114,6 +119,7 @@ type ongoing struct {
 	// it was killed, or its disk failed, or its clock was wrong; it runs again, and not all is as before yet
 	starting bool
 	since    time.Time // of a disk: when the process started that it struck
+	end      func()    // of a gray failure
 }
 
 // siege brings planned faults over a cluster.
@@ -231,7 +237,7 @@ func (s *siege) room(p strike) bool {
 
 // hinders reports whether a node that has a fault cannot have another one, too.
 func hinders(has, other string) bool {
-	disk := []string{harness.FaultSlow, harness.FaultDisk, harness.FaultFull}
+	disk := []string{harness.FaultSlow, harness.FaultThrottle, harness.FaultStall, harness.FaultDisk, harness.FaultFull}
 	return !beside(has) && !beside(other) || has == other || slices.Contains(disk, has) && slices.Contains(disk, other)
 }
 
@@ -247,7 +253,9 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 
 	free := []int{}
 	for i := range s.c.Nodes {
-		needsVoter := slices.Contains([]string{harness.FaultStream, harness.FaultOutage, harness.FaultNamesake}, p.kind)
+		needsVoter := slices.Contains([]string{
+			harness.FaultStream, harness.FaultOutage, harness.FaultNamesake, harness.FaultThrottle,
+		}, p.kind)
 		if ((i == leader) == p.leader || leader < 0) && (i < voters || !needsVoter) {
 			free = append(free, i)
 		}
@@ -296,6 +304,10 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 		return errors.Join(steps(ctx, o), s.heal(o.number))
 	}
 	s.ongoing = append(s.ongoing, o)
+	if harness.IsGray(p.kind) {
+		o.end = s.strikeGray(ctx, o)
+		return nil
+	}
 	switch p.kind {
 	case harness.FaultKill:
 		return s.c.Killed(s.l, o.node, o.number)
@@ -410,6 +422,10 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 			}
 			return false, nil
 		}
+	case harness.IsGray(o.kind):
+		o.end()
+		o.starting, o.until = true, time.Now()
+		return false, nil
 	case o.kind == harness.FaultKill:
 		n.Start()
 		if o.again {

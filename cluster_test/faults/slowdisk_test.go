@@ -12,8 +12,8 @@ import (
 	"pogod/internal/link"
 )
 
-// TestASlowDiskIsToldAndStartsNoElection has the syncs of the leader's disk, and then of a
-// follower's, take 200 ms, and with POGOD_SLOW_DISKS=all 1 s. Nobody else is elected, no push
+// TestASlowDiskIsToldAndStartsNoElection has the syncs of a follower's disk, and then of
+// all disks, take 200 ms, and with POGOD_SLOW_DISKS=all 1 s. Nobody else is elected, no push
 // waits for as long as push_timeout, jobs are worked off, and the node says that its disk is
 // slow, with figures.
 func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
@@ -26,13 +26,17 @@ func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 		delays = append(delays, time.Second)
 	}
 	for _, delay := range delays {
-		for _, who := range []string{"leader", "follower"} {
+		for _, who := range []string{"follower", "cluster"} {
 			i := c.Leader()
 			k := c.Nodes[i].Caller(link.RoleTool, "test")
+			slow := disks
 			if who == "follower" {
 				i = (i + 1) % 3
+				slow = disks[i : i+1]
 			}
-			disks[i].Strike(harness.DiskFault{Delay: delay})
+			for _, d := range slow {
+				d.Strike(harness.DiskFault{Delay: delay})
+			}
 			note := ""
 			harness.Until(t, func() bool {
 				doc, err := c.Nodes[i].Document(t.Context(), "")
@@ -52,7 +56,9 @@ func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 			}
 			slices.Sort(took)
 			t.Logf("syncs of the %s take %s: pushes %v; %s", who, delay, took, note)
-			disks[i].Heal()
+			for _, d := range slow {
+				d.Heal()
+			}
 		}
 	}
 	if now := c.Term(); now != term {

@@ -79,6 +79,8 @@ func (h *History) check(failed []FailedJob) *Report {
 		h.checkJob(h.jobs[id], r.of(h.jobs[id].queue))
 	}
 	h.checkAccepts()
+	h.checkStarts()
+	h.checkBesideGray()
 	h.checkReserved()
 	for _, e := range h.Faults {
 		if e.What == EvFault {
@@ -309,7 +311,8 @@ func (h *History) sessionLost(a *attempt, until int64) bool {
 // excused reports whether a settling call may be answered 5: it took as long as calls may
 // take, or the session may have ended, or the node's disk had failed.
 func (h *History) excused(a *attempt, c *settleCall) bool {
-	return h.dying && h.cutSoon(c.endAt) || h.under(a.Node, span{c.endAt, c.endAt}, FaultDisk, FaultFull) ||
+	return h.dying && h.cutSoon(c.endAt) ||
+		h.under(a.Node, span{c.endAt, c.endAt}, FaultDisk, FaultFull, FaultStall) ||
 		h.pushTimeout > 0 && Micros(c.endAt-c.At) >= h.pushTimeout || h.sessionLost(a, c.endAt)
 }
 

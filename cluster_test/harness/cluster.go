@@ -372,14 +372,20 @@ const PushTimeout = 10 * time.Second
 // cluster.judge.
 func (r *Report) Consistent(t *testing.T, err error) {
 	t.Helper()
+	r.Sound(t, err)
+	if r.accepted == 0 || r.failed == 0 || r.justified() == 0 {
+		Errorf(t, "the load was too thin: some of its kinds of job never came")
+	}
+}
+
+// Sound is Consistent for a load that is too light to have each kind of job.
+func (r *Report) Sound(t *testing.T, err error) {
+	t.Helper()
 	t.Logf("\n%s", r)
 	if err != nil {
 		Errorf(t, "%v", err)
 	}
 	r.requireNoViolation(t)
-	if r.accepted == 0 || r.failed == 0 || r.justified() == 0 {
-		Errorf(t, "the load was too thin: some of its kinds of job never came")
-	}
 }
 
 // LookPause is how long eventually waits before it looks again.

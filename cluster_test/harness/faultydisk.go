@@ -34,6 +34,7 @@ type DiskFault struct {
 	Write syscall.Errno // of write, of room in advance, and of files that are made
 	Lose  bool          // writes succeed, and are in the page cache alone
 	Delay time.Duration // of fsync
+	Until time.Time     // no fsync returns before
 	Fresh bool          // sync fails only for files that were opened during the fault
 }
 
@@ -217,7 +218,7 @@ func (f *faultyFile) Allocate(ctx context.Context, off, size uint64, mode uint32
 // Fsync implements fs.FileFsyncer.
 func (f *faultyFile) Fsync(ctx context.Context, flags uint32) syscall.Errno {
 	fault := f.disk.of(f.path)
-	time.Sleep(fault.Delay)
+	time.Sleep(max(fault.Delay, time.Until(fault.Until)))
 	if fault.Sync != 0 && (f.fresh || !fault.Fresh) {
 		f.disk.Struck.Add(1)
 		return fault.Sync

@@ -35,6 +35,8 @@ const (
 	SlotLost     Kind = "slot not fired"       // or none
 
 	stalled        Kind = "majority accepts nothing"       // two healthy nodes that hear each other, for too long
+	idle           Kind = "majority starts nothing"        // likewise, while a job is ready
+	heldUp         Kind = "held up by a slow node"         // a push failed on a healthy one
 	stranded       Kind = "reserved without an attempt"    // for too long, in a whole cluster
 	refusedChanged Kind = "changed by a refused reload"    // failed jobs or a schedule
 	needChanged    Kind = "declared queue changed by need" // of a file that does not declare it
@@ -97,7 +99,7 @@ var kinds = []Kind{
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
 	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
 	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded, ResultLost,
-	WentOnEarly, OutcomeWrong, OutcomeChanged,
+	WentOnEarly, OutcomeWrong, OutcomeChanged, idle, heldUp,
 }
 
 // Violation is one thing that should not have happened.
@@ -232,8 +234,8 @@ func (h *History) Add(e Event) {
 	}
 	switch e.What {
 	case evDial:
-		if c.lost && c.node == e.Node && c.round == e.round &&
-			!h.dying && !h.under(e.Node, span{c.dialed, e.At}, FaultLeave, FaultDisk, FaultFull, FaultRepair) {
+		if c.lost && c.node == e.Node && c.round == e.round && !h.dying &&
+			!h.under(e.Node, span{c.dialed, e.At}, FaultLeave, FaultDisk, FaultFull, FaultStall, FaultRepair) {
 			h.violate(dropped, "connection %d, while the node lived", e.Conn)
 		}
 		c.lost, c.node, c.round, c.dialed = false, e.Node, e.round, e.At
@@ -293,7 +295,7 @@ func (h *History) Add(e Event) {
 // leaving reports whether a node was about to end by itself at a time, by SIGTERM, for a repair or because
 // its disk failed, so that it handed out nothing and refused pushes.
 func (h *History) leaving(node int, at int64) bool {
-	return h.under(node, span{at, at}, FaultLeave, FaultDisk, FaultFull, FaultRepair)
+	return h.under(node, span{at, at}, FaultLeave, FaultDisk, FaultFull, FaultStall, FaultRepair)
 }
 
 // under reports whether a node was under a fault of such a kind at some time of a stretch, or

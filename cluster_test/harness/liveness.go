@@ -9,7 +9,7 @@ import (
 
 // The bounds of liveness. They are wide: a majority may first need an election and the data file, on a busy machine.
 const (
-	AcceptedWithin = 20 * time.Second // two healthy nodes that hear each other accept a push
+	AcceptedWithin = 20 * time.Second // two healthy nodes that hear each other accept a push, and start a job
 	FreeWithin     = 15 * time.Second // a whole cluster ends a reservation: no handler takes more than 8 s
 	owedWithin     = 5 * time.Second  // of that time, at least so much is after the end of its attempt
 )
@@ -18,12 +18,11 @@ const (
 // for AcceptedWithin, in which no node accepted a push. Each such time is one violation.
 func (h *History) checkAccepts() {
 	accepted, stalls := h.acceptedAt(), map[int]string{}
-	faults := append([]Event{{What: evHeal}}, h.Faults...) // all is well at the beginning
 	for a := range h.nodes - h.workers {
 		for b := range a {
-			healthy := during(faults, h.At, func(active []Event) bool { return canServe(active, a, b) })
+			healthy := h.healthy(a, b)
 			for _, p := range h.Pushes {
-				if p.Code != 5 && p.Code != codeWithdrawn || p.Node != a && p.Node != b {
+				if !p.hasFailed() || p.Node != a && p.Node != b {
 					continue
 				}
 				from := p.EndAt - AcceptedWithin.Microseconds()
@@ -41,13 +40,19 @@ func (h *History) checkAccepts() {
 	}
 }
 
+// healthy returns when two nodes could serve.
+func (h *History) healthy(a, b int) []span {
+	faults := append([]Event{{What: evHeal}}, h.Faults...) // all is well at the beginning
+	return during(faults, h.At, func(active []Event) bool { return canServe(active, a, b) })
+}
+
 // canServe reports whether two of three nodes are healthy and hear each other while these faults last.
 func canServe(active []Event, a, b int) bool {
 	return !slices.ContainsFunc(active, func(e Event) bool {
 		switch e.fault {
 		case FaultLoss, FaultStream, FaultOutage, FaultReload, FaultClock, FaultClone, FaultNamesake, FaultDiffer:
 			return false // what they stop has its own fault
-		case FaultSlow, FaultReads, FaultDisk, FaultFull: // the third node may lead
+		case FaultReads, FaultDisk, FaultFull: // the third node may lead
 			return true
 		}
 		ways := parseWays(e.Where)

@@ -17,6 +17,8 @@ func TestCheckerOfLiveness(t *testing.T) {
 		reserved = "reserved 16000000 now 10-1 1\n"
 		again    = "got 17000000 8 1 now 10-1 5 2 850\n" +
 			"settle 17000010 8 ack 10-1 5 0\nsettled 17000020 8 ack 10-1 5 1\n"
+		startsLate = "got 21000000 9 1 now 10-1 2 1 250\n" +
+			"settle 21000010 9 ack 10-1 2 0\nsettled 21000020 9 ack 10-1 2 1\n"
 	)
 	for _, c := range []struct {
 		name, record string
@@ -29,7 +31,13 @@ func TestCheckerOfLiveness(t *testing.T) {
 		{"two are up, not for long", acked + "fault 1000 1 kill 2\nfault 1000 2 kill 1\nheal 6000000 2\n" + fails, nil},
 		{"two are up, and one is deaf", acked + "fault 1000 1 kill 2\nfault 1000 2 oneway 0>1\n" + fails, nil},
 		{"the push went to the minority", acked + "fault 1000 1 alone 0>1,1>0,0>2,2>0\n" + fails, nil},
-		{"a disk is slow", acked + "fault 1000 1 slow 2\n" + fails, nil},
+		{"the third disk is slow", acked + "fault 1000 1 slow 2\n" + fails, []Kind{stalled}},
+		{"the third is starved", acked + "fault 1000 1 starve 2\n" + fails, []Kind{stalled, heldUp}},
+		{"the third has just stalled", acked + "fault 9000000 1 stall 2\n" + fails, []Kind{stalled}},
+		{"its own link is slow", acked + "fault 1000 1 link 0\n" + fails, nil},
+		{"two disks stall", acked + "fault 1000 1 stall 2\nfault 1000 2 stall 1\n" + fails, nil},
+		{"a job waits beside a slow node", pushOne + "fault 1000 1 throttle 2\n" + startsLate, []Kind{idle}},
+		{"a job waits for a majority", pushOne + "fault 1000 1 kill 2\nfault 1000 2 stall 1\n" + startsLate, nil},
 		{"nobody pushed", acked + "fault 25000000 1 kill 2\n", nil},
 		{
 			"another push was accepted", "dial 10 1 0 0\npush 100 1 1 now ack 0\npushed 6000000 1 1 1 10-1\n" +

@@ -66,10 +66,12 @@ func onThread(f func() error) error {
 }
 
 // ip runs ip(8) in the namespace.
-func (s *Netspace) ip(args string) error {
+func (s *Netspace) ip(args string) error { return s.run("ip", args) }
+
+func (s *Netspace) run(program, args string) error {
 	return s.Do(func() error {
-		if out, err := exec.Command("ip", strings.Fields(args)...).CombinedOutput(); err != nil {
-			return fmt.Errorf("ip %s: %w: %s", args, err, out)
+		if out, err := exec.Command(program, strings.Fields(args)...).CombinedOutput(); err != nil {
+			return fmt.Errorf("%s %s: %w: %s", program, args, err, out)
 		}
 		return nil
 	})

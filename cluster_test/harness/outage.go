@@ -29,6 +29,11 @@ const (
 	FaultOutage = "outage" // it has no quorum for long, by faults that are recorded too
 	FaultReload = "reload" // its file changes
 
+	FaultThrottle = "throttle" // all syncs of its disk take long, for minutes
+	FaultStall    = "stall"    // no sync returns; it may restart by itself
+	FaultStarve   = "starve"   // it gets little processor time
+	FaultLink     = "link"     // its link is slow
+
 	FaultClone    = "clone"    // a copy of its disk boots beside it; the pause for the copy is recorded too
 	FaultNamesake = "namesake" // an empty node with its name waits while it restarts, which is recorded too
 
@@ -202,6 +207,7 @@ func silentNodes(active []Event, nodes, workers int) []bool {
 		var node int
 		if n, _ := fmt.Sscan(e.Where, &node); n == 1 && slices.Contains([]string{
 			FaultKill, FaultPause, FaultStop, FaultDisk, FaultFull, FaultWipe, FaultFlip, FaultStream, FaultRepair,
+			FaultThrottle, FaultStall, FaultStarve, FaultLink,
 		}, e.fault) {
 			down[node] = true
 		}

@@ -1,0 +1,106 @@
+package faults_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+)
+
+// At 300 ms a sync the leader hands over. At 2 s one of its writes may count as hanging first.
+func TestASlowLeaderGivesWay(t *testing.T) {
+	t.Parallel()
+	for _, delay := range []time.Duration{300 * time.Millisecond, 2 * time.Second} {
+		t.Run(delay.String(), func(t *testing.T) {
+			t.Parallel()
+			s := newSlowCluster(t)
+			slow, healthy := s.c.Nodes[s.first], s.node(1)
+			s.throttle(delay, 0)
+			began := time.Now()
+
+			harness.Eventually(t, "pushes are quick again", func() bool { return s.probe(healthy) < 50*time.Millisecond })
+			took := time.Since(began)
+			t.Logf("pushes were quick again after %.1f s", took.Seconds())
+			if took > 15*time.Second {
+				t.Error("that is too late")
+			}
+
+			t.Log(slow.Logged(t, "WARN", "this node", "disk", "other"))
+			s.awaitJobs(healthy)
+			if delay < time.Second { // the notice needs eight slow syncs
+				harness.Eventually(t, "another node has a notice", func() bool {
+					open, _ := s.c.Nodes[healthy].Get(t.Context(), "/api/v1/notices")
+					return strings.Count(string(open), `"disk_slow"`) == 1
+				})
+			}
+			s.judge()
+		})
+	}
+}
+
+// The stall outlasts a session. If the leader kept its place, the other nodes would interrupt their jobs.
+func TestAStalledLeaderLeavesTheOthersTheirSessions(t *testing.T) {
+	t.Parallel()
+	for _, files := range []string{"log", "state.db"} {
+		t.Run(files, func(t *testing.T) {
+			t.Parallel()
+			s := newSlowCluster(t)
+			stall := harness.Stall(stallLasts)
+			stall.Files = "data/" + files
+			s.record(harness.FaultStall, 0)
+			s.strike(stall, []int{0})
+
+			var longest time.Duration
+			for time.Now().Before(stall.Until) {
+				longest = max(longest, s.probe(s.node(1)))
+				harness.Pause(t.Context(), 50*time.Millisecond)
+			}
+			t.Logf("the longest push took %.1f s", longest.Seconds())
+			if longest >= 6*time.Second {
+				t.Error("its session was overdue")
+			}
+			s.c.Nodes[s.first].Logged(t, "WARN", "steps down: a write to its disk has not returned")
+			s.judge()
+		})
+	}
+}
+
+// POGOD_SLOW_SECONDS says for how long.
+func TestALeaderStaysIfAllDisksAreSlow(t *testing.T) {
+	t.Parallel()
+	s := newSlowCluster(t)
+	s.throttle(500*time.Millisecond, 0, 1, 2)
+	end := time.Now().Add(time.Duration(harness.EnvInt(t, "POGOD_SLOW_SECONDS", 20)) * time.Second)
+
+	var longest time.Duration
+	for i := 0; time.Now().Before(end); i++ {
+		longest = max(longest, s.probe(i%voters))
+		s.awaitJobs(i % voters)
+	}
+	t.Logf("%d elections; the longest push took %.1f s", s.elections(), longest.Seconds())
+	if s.elections() > 1 || longest >= harness.PushTimeout {
+		t.Error("that is too much")
+	}
+	s.judge()
+}
+
+// The follower must have kept up, because nothing is committed without it once the leader is dead.
+func TestASlowFollowerKeepsUpWithManyEntries(t *testing.T) {
+	t.Parallel()
+	s := newSlowCluster(t)
+	s.throttle(500*time.Millisecond, 1)
+	for range 6000 { // in appends of 64, they take it 47 s
+		s.probe(s.first)
+	}
+
+	s.killNode(s.first)
+	killed := time.Now()
+	harness.Eventually(t, "a push is accepted", func() bool { return s.probe(s.node(2)) < harness.PushTimeout })
+	took := time.Since(killed)
+	t.Logf("a push was accepted after %.1f s", took.Seconds())
+	if took > harness.AcceptedWithin {
+		t.Error("that is too late")
+	}
+	s.judge()
+}
