@@ -36,8 +36,9 @@ const longRun = 5 * time.Minute
 // A numbered call must take effect once. A completed job that is kept must have its result. A parent must push each
 // child once, go on only when all have ended, and get their outcomes.
 //
-// With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
-// are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
+// With POGOD_FAULTS=all, nodes are slow, disks fail and are full, data is wiped and flipped, clocks are set, calls are
+// lost, files are reloaded, members get twins, and states differ, too.
+// There is a worker node then, and all nodes serve sockets,
 // and pages over HTTPS. That needs the build with PHP. POGOD_FAULTS can also name kinds of faults.
 // POGOD_CLUSTER_SECONDS says how long the run takes.
 //
@@ -45,9 +46,9 @@ const longRun = 5 * time.Minute
 // reached come after it.
 func TestClusterFaults(t *testing.T) { runFaults(t, harness.NewSeed(t), os.Getenv("POGOD_FAULTS")) }
 
-// TestFaultsOfAllKinds is TestClusterFaults with POGOD_FAULTS=all. Its short plan has a kill, partitions, and faults of
-// disks and clocks.
-func TestFaultsOfAllKinds(t *testing.T) { runFaults(t, 195, "all") }
+// TestFaultsOfAllKinds is TestClusterFaults with POGOD_FAULTS=all. Its short plan has a kill, partitions, slow nodes,
+// and faults of disks and clocks.
+func TestFaultsOfAllKinds(t *testing.T) { runFaults(t, 223128, "all") }
 
 // runFaults needs the machine for itself, so its tests are not parallel.
 func runFaults(t *testing.T, seed uint64, names string) {

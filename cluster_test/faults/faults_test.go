@@ -73,7 +73,7 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 			plan = append(plan[:len(plan)-1], succession(r, plan[len(plan)-1], n+1, total)...)
 		}
 		if k.kind == harness.FaultThrottle {
-			plan = append(plan, moreThrottles(r, p)...)
+			plan = append(plan, moreThrottles(p)...)
 		}
 		next := p.lasts
 		if r.IntN(6) == 0 || beside(k.kind) && r.IntN(3) > 0 {
@@ -237,7 +237,10 @@ func (s *siege) room(p strike) bool {
 
 // hinders reports whether a node that has a fault cannot have another one, too.
 func hinders(has, other string) bool {
-	disk := []string{harness.FaultSlow, harness.FaultThrottle, harness.FaultStall, harness.FaultDisk, harness.FaultFull}
+	disk := []string{
+		harness.FaultSlow, harness.FaultThrottle, harness.FaultStall, harness.FaultHang,
+		harness.FaultDisk, harness.FaultFull,
+	}
 	return !beside(has) && !beside(other) || has == other || slices.Contains(disk, has) && slices.Contains(disk, other)
 }
 

@@ -30,7 +30,7 @@ var pageDomains = []string{"a.test", "b.test", "c.test"}
 // stopsPages are the faults in which a node may serve no page. The loss of a quorum is none of them.
 var stopsPages = []string{
 	harness.FaultKill, harness.FaultWipe, harness.FaultFlip, harness.FaultDisk, harness.FaultFull, harness.FaultStream,
-	harness.FaultStall, harness.FaultRepair,
+	harness.FaultHang, harness.FaultRepair,
 }
 
 // pageLoad asks each node for pages over HTTPS, while the nodes renew their certificates and faults strike.

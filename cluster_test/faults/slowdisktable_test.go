@@ -93,8 +93,8 @@ func runSlowCell(t *testing.T, roles []int, delay time.Duration, happens func(*s
 	s.awaitJobs(leader)
 	t.Logf("a leader after %.1f s, a push after %.1f s, jobs after %.1f s; %d elections",
 		led.Seconds(), accepted.Seconds(), time.Since(since).Seconds(), s.elections())
-	if led > harness.AcceptedWithin {
-		harness.Errorf(t, "there was no leader for %s", led)
+	if led > harness.AcceptedWithin || accepted > harness.AcceptedWithin+harness.PushTimeout {
+		harness.Errorf(t, "there was no leader for %s, and no push for %s", led, accepted)
 	}
 	s.judge()
 }
@@ -124,7 +124,11 @@ func (s *slowCluster) node(role int) int { return (s.first + role) % voters }
 func (s *slowCluster) elections() uint64 { return s.c.Term() - s.term }
 
 func (s *slowCluster) throttle(delay time.Duration, roles ...int) {
-	s.record(harness.FaultThrottle, roles...)
+	kind := harness.FaultSlow // which is no excuse for a lost session
+	if delay >= 500*time.Millisecond {
+		kind = harness.FaultThrottle
+	}
+	s.record(kind, roles...)
 	s.strike(harness.DiskFault{Delay: delay}, roles)
 }
 

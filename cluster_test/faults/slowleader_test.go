@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/link"
 )
 
 // At 300 ms a sync the leader hands over. At 2 s one of its writes may count as hanging first.
@@ -70,7 +71,8 @@ func TestAStalledLeaderLeavesTheOthersTheirSessions(t *testing.T) {
 func TestALeaderStaysIfAllDisksAreSlow(t *testing.T) {
 	t.Parallel()
 	s := newSlowCluster(t)
-	s.throttle(500*time.Millisecond, 0, 1, 2)
+	s.record(harness.FaultSlow, 0, 1, 2) // which is no excuse for a lost session
+	s.strike(harness.DiskFault{Delay: 500 * time.Millisecond}, []int{0, 1, 2})
 	end := time.Now().Add(time.Duration(harness.EnvInt(t, "POGOD_SLOW_SECONDS", 20)) * time.Second)
 
 	var longest time.Duration
@@ -103,4 +105,24 @@ func TestASlowFollowerKeepsUpWithManyEntries(t *testing.T) {
 		t.Error("that is too late")
 	}
 	s.judge()
+}
+
+// To each leader in turn, that write looks like a stall of its own disk.
+func TestAJobThatIsSlowOnAllDisksDeposesAtMostOneLeader(t *testing.T) {
+	t.Parallel()
+	c, disks := onFaultyDisks(t)
+	pusher, term := c.Nodes[(c.Leader()+1)%voters], c.Term()
+	for _, d := range disks {
+		d.Strike(harness.DiskFault{Files: "data/log/", PerMiB: 4 * time.Second})
+	}
+
+	pusher.Caller(link.RoleTool, "test").Push(harness.QueuePHP, strings.Repeat("x", 900<<10)) // may take too long
+	harness.Eventually(t, "the job is stored", func() bool {
+		harness.Pause(t.Context(), 200*time.Millisecond)
+		doc, err := pusher.Document(t.Context(), "")
+		return err == nil && doc.Queue(harness.QueuePHP).Pending == 1
+	})
+	if risen := c.Term() - term; risen > 2 { // the votes may be split once
+		t.Errorf("the term has risen by %d", risen)
+	}
 }

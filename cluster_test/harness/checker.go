@@ -312,7 +312,7 @@ func (h *History) sessionLost(a *attempt, until int64) bool {
 // take, or the session may have ended, or the node's disk had failed.
 func (h *History) excused(a *attempt, c *settleCall) bool {
 	return h.dying && h.cutSoon(c.endAt) ||
-		h.under(a.Node, span{c.endAt, c.endAt}, FaultDisk, FaultFull, FaultStall) ||
+		h.under(a.Node, span{c.endAt, c.endAt}, FaultDisk, FaultFull, FaultHang) ||
 		h.pushTimeout > 0 && Micros(c.endAt-c.At) >= h.pushTimeout || h.sessionLost(a, c.endAt)
 }
 

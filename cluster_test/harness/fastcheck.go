@@ -103,7 +103,7 @@ func (h *History) lostLeases(node int, s span, goneAt int64) string {
 	switch {
 	case slices.ContainsFunc(h.cuts, killed):
 		return "node killed"
-	case h.under(node, s, FaultDisk, FaultFull, FaultStall):
+	case h.under(node, s, FaultDisk, FaultFull, FaultHang):
 		return "node failed"
 	case node < len(h.silent) && slices.ContainsFunc(h.silent[node], unheard):
 		return "session ended"

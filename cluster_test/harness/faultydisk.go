@@ -29,13 +29,14 @@ type FaultyDisk struct {
 
 // DiskFault is what is wrong with a disk. Its zero value is nothing.
 type DiskFault struct {
-	Files string        // those whose path has this; "" is all
-	Sync  syscall.Errno // of fsync
-	Write syscall.Errno // of write, of room in advance, and of files that are made
-	Lose  bool          // writes succeed, and are in the page cache alone
-	Delay time.Duration // of fsync
-	Until time.Time     // no fsync returns before
-	Fresh bool          // sync fails only for files that were opened during the fault
+	Files  string        // those whose path has this; "" is all
+	Sync   syscall.Errno // of fsync
+	Write  syscall.Errno // of write, of room in advance, and of files that are made
+	Lose   bool          // writes succeed, and are in the page cache alone
+	Delay  time.Duration // of fsync
+	PerMiB time.Duration // the time that writes take
+	Until  time.Time     // no fsync returns before
+	Fresh  bool          // sync fails only for files that were opened during the fault
 }
 
 // NewFaultyDisk mounts one without a fault. The test is skipped when that needs more rights
@@ -202,6 +203,8 @@ func (f *faultyFile) Write(ctx context.Context, data []byte, off int64) (uint32,
 		return 0, fault.Write
 	case fault.Lose:
 		return uint32(len(data)), 0
+	case fault.PerMiB > 0:
+		time.Sleep(fault.PerMiB * time.Duration(len(data)) >> 20)
 	}
 	return f.LoopbackFile.Write(ctx, data, off)
 }

@@ -11,7 +11,7 @@ import (
 
 // IsGray reports whether a kind of fault makes a node too slow to count as healthy, although it still runs.
 func IsGray(kind string) bool {
-	return slices.Contains([]string{FaultThrottle, FaultStall, FaultStarve, FaultLink}, kind)
+	return slices.Contains([]string{FaultThrottle, FaultStall, FaultHang, FaultStarve, FaultLink}, kind)
 }
 
 // Stall is the fault of a disk that finishes no sync for that long, from now.

@@ -235,7 +235,7 @@ func (h *History) Add(e Event) {
 	switch e.What {
 	case evDial:
 		if c.lost && c.node == e.Node && c.round == e.round && !h.dying &&
-			!h.under(e.Node, span{c.dialed, e.At}, FaultLeave, FaultDisk, FaultFull, FaultStall, FaultRepair) {
+			!h.under(e.Node, span{c.dialed, e.At}, FaultLeave, FaultDisk, FaultFull, FaultHang, FaultRepair) {
 			h.violate(dropped, "connection %d, while the node lived", e.Conn)
 		}
 		c.lost, c.node, c.round, c.dialed = false, e.Node, e.round, e.At
@@ -295,7 +295,7 @@ func (h *History) Add(e Event) {
 // leaving reports whether a node was about to end by itself at a time, by SIGTERM, for a repair or because
 // its disk failed, so that it handed out nothing and refused pushes.
 func (h *History) leaving(node int, at int64) bool {
-	return h.under(node, span{at, at}, FaultLeave, FaultDisk, FaultFull, FaultStall, FaultRepair)
+	return h.under(node, span{at, at}, FaultLeave, FaultDisk, FaultFull, FaultHang, FaultRepair)
 }
 
 // under reports whether a node was under a fault of such a kind at some time of a stretch, or

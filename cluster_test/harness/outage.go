@@ -30,7 +30,8 @@ const (
 	FaultReload = "reload" // its file changes
 
 	FaultThrottle = "throttle" // all syncs of its disk take long, for minutes
-	FaultStall    = "stall"    // no sync returns; it may restart by itself
+	FaultStall    = "stall"    // no sync returns
+	FaultHang     = "hang"     // the same, for so long that it may restart by itself
 	FaultStarve   = "starve"   // it gets little processor time
 	FaultLink     = "link"     // its link is slow
 
@@ -207,7 +208,7 @@ func silentNodes(active []Event, nodes, workers int) []bool {
 		var node int
 		if n, _ := fmt.Sscan(e.Where, &node); n == 1 && slices.Contains([]string{
 			FaultKill, FaultPause, FaultStop, FaultDisk, FaultFull, FaultWipe, FaultFlip, FaultStream, FaultRepair,
-			FaultThrottle, FaultStall, FaultStarve, FaultLink,
+			FaultThrottle, FaultStall, FaultHang, FaultStarve, FaultLink,
 		}, e.fault) {
 			down[node] = true
 		}

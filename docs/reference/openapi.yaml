@@ -5676,7 +5676,7 @@ components:
     Notice:
       properties:
         kind:
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent]
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow]
           type: string
         since: {format: date-time, type: string}
         subject:

@@ -14,6 +14,7 @@ const StallsAfter = 2 * time.Second
 type Latency struct {
 	Sync       time.Duration // see SyncTime
 	Pending    time.Duration // see Pending.Age
+	LastLong   time.Duration // see Pending.LastLong
 	SlowMedian time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
 }
 

@@ -35,3 +35,18 @@ func TestTheAgeIsThatOfThePresentWrite(t *testing.T) {
 		}
 	}
 }
+
+func TestALongWriteIsRememberedBeyondAShorterOne(t *testing.T) {
+	t.Parallel()
+	var d Pending
+	for _, c := range []struct{ seconds, bytes, want int }{{300, 400 * leastRate, 0}, {300, 0, 300}, {100, 0, 300}} {
+		_ = d.Do(func() error {
+			d.since.Add(-int64(c.seconds) * int64(time.Second))
+			d.Allow(c.bytes)
+			return nil
+		})
+		if got := d.LastLong().Truncate(10 * time.Second); got != time.Duration(c.want)*time.Second {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}

@@ -29,11 +29,12 @@ func (k *call) isBulky() bool { return len(k.enc) > bulkyAbove }
 // passing returns the small calls that may go before all bulky ones, and the others. Both keep their order.
 //
 // Calls whose callers still wait are concurrent, so neither can rely on the other. But the node itself acts for a
-// process that has died or timed out during its call. So only a plain push passes another call, or is passed.
+// process that has died or timed out during its call. So only a plain push passes another call, or is passed. A
+// posted ack passes too: its job has made its last call.
 func passing(calls []*call) (first, rest []*call) {
 	onlyPushes := true // are in rest
 	for i, k := range calls {
-		if !k.isBulky() && (k.isPlainPush || onlyPushes) {
+		if !k.isBulky() && (k.isPlainPush || k.posted || onlyPushes) {
 			first = append(first, k)
 			continue
 		}

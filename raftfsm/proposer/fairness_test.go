@@ -52,7 +52,7 @@ func TestCallsThatMayDependOnEachOtherKeepTheirOrder(t *testing.T) {
 	b.propose("y", 0)
 
 	large.applied()
-	b.sends("x", "S", "ray")
+	b.sends("xay", "S", "r")
 }
 
 // takingTurns is a leader whose turns the test gives.
@@ -97,4 +97,17 @@ func TestSmallCallsPassWhileALargeOneAwaitsItsTurn(t *testing.T) {
 	b.clock.Advance(timeout)
 	b.want(late, command.ErrNotAccepted)
 	ends()
+}
+
+func TestNothingPassesACallWhoseCallerHasGoneOn(t *testing.T) {
+	t.Parallel()
+	b := newProposerBench(t)
+	b.propose("A", 1<<20)
+	large := b.batch()
+	ack := &command.Command{Op: command.Ack, Queue: "B", Result: make([]byte, 1<<20)}
+	b.Post(ack, command.Soon, func(command.Result, error) {})
+	b.propose("x", 0)
+
+	large.applied()
+	b.sends("B", "x")
 }

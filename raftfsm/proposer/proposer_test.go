@@ -40,7 +40,7 @@ func TestBatchesAreBoundedAndOneTravels(t *testing.T) {
 		t.Error(second.pushes)
 	}
 	second.applied()
-	for i, want := range []string{"cdd", "e", "large", "f"} {
+	for i, want := range []string{"cdd", "fe", "large"} {
 		x := b.batch()
 		if x.names() != want || x.Watermark != uint64(i+2) {
 			t.Error(x.names(), x.Watermark)

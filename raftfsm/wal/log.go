@@ -174,6 +174,7 @@ func (s *Log) StoreLogs(logs []*raft.Log) error {
 		if s.Appending != nil && len(logs) > 0 {
 			s.Appending(logs[0].Index, logs[len(logs)-1].Index)
 		}
+		s.Pending.Allow(size)
 		return s.storeInParts(sealed(logs))
 	})
 	if err != nil {

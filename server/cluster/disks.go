@@ -56,7 +56,7 @@ func (w *diskWatch) run() {
 
 func (w *diskWatch) hasSuccessor(servers []raft.Server) bool {
 	next, ok := w.membership.bestSuccessor(servers)
-	return ok && next.keepsLeading()
+	return ok && !next.differs
 }
 
 // voterDisks are the disks of the other voters that are up. Below feature level 6, none is known.
@@ -96,10 +96,13 @@ func (v voterDisks) neededSync() time.Duration {
 }
 
 // doBetterAlone reports whether they have a majority that is much quicker than a leader whose write has that age.
+//
+// Followers get an entry only when the leader has written it. So without LastLong, one that takes long on all disks
+// would make each leader resign in turn.
 func (v voterDisks) doBetterAlone(pending time.Duration) bool {
 	quicker := 0
 	for _, l := range v.known {
-		if pending >= max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending) {
+		if pending >= max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending, 2*l.LastLong) {
 			quicker++
 		}
 	}
@@ -132,7 +135,7 @@ func (r *Roster) noteDisk(pc *peerConn, l disk.Latency) {
 const longestLatency = time.Hour
 
 func appendLatency(b []byte, l disk.Latency) []byte {
-	for _, d := range []time.Duration{l.Sync, l.Pending, l.SlowMedian} {
+	for _, d := range []time.Duration{l.Sync, l.Pending, l.LastLong, l.SlowMedian} {
 		b = appendUint(b, uint64(min(max(d, 0), longestLatency)))
 	}
 	return b
@@ -140,5 +143,5 @@ func appendLatency(b []byte, l disk.Latency) []byte {
 
 func (f *fields) latency() disk.Latency {
 	next := func() time.Duration { return time.Duration(f.uint(uint64(longestLatency))) }
-	return disk.Latency{Sync: next(), Pending: next(), SlowMedian: next()}
+	return disk.Latency{Sync: next(), Pending: next(), LastLong: next(), SlowMedian: next()}
 }

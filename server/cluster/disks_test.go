@@ -66,12 +66,13 @@ func TestWhenTheOthersDoBetterAlone(t *testing.T) {
 		seconds time.Duration
 		want    bool
 	}{
-		"a stall":                   {[]disk.Latency{quick, quick}, 2, true},
-		"a short stall":             {[]disk.Latency{quick, quick}, 1, false},
-		"a voter is down":           {[]disk.Latency{quick}, 9, false},
-		"a voter stalls too":        {[]disk.Latency{quick, {Pending: 2 * time.Second}}, 3, false},
-		"a write of several syncs":  {[]disk.Latency{slow, slow}, 4, false},
-		"a stall beside slow disks": {[]disk.Latency{slow, slow}, 5, true},
+		"a stall":                     {[]disk.Latency{quick, quick}, 2, true},
+		"a short stall":               {[]disk.Latency{quick, quick}, 1, false},
+		"a voter is down":             {[]disk.Latency{quick}, 9, false},
+		"a voter stalls too":          {[]disk.Latency{quick, {Pending: 2 * time.Second}}, 3, false},
+		"the last leader was as slow": {[]disk.Latency{quick, {LastLong: 3 * time.Second}}, 3, false},
+		"a write of several syncs":    {[]disk.Latency{slow, slow}, 4, false},
+		"a stall beside slow disks":   {[]disk.Latency{slow, slow}, 5, true},
 	} {
 		if got := (voterDisks{c.others, 2}).doBetterAlone(c.seconds * time.Second); got != c.want {
 			t.Error(name)
@@ -88,12 +89,37 @@ func TestEachHandOverForSpeedDelaysTheNext(t *testing.T) {
 	} {
 		now += c.after
 		began := now
-		for !s.lasts(now) {
+		for !s.lasts(now, disk.SlowSync) {
 			now += checkEvery
 		}
 		s.yield(now)
 		if now-began != c.want {
 			t.Errorf("%s after the last: %s, want %s", c.after, now-began, c.want)
 		}
+	}
+}
+
+func TestSpaceAndSpeedSendLeadershipOnlyOneWay(t *testing.T) {
+	t.Parallel()
+	var all []fitness
+	for _, sync := range []time.Duration{time.Millisecond, 300 * time.Millisecond, 2 * time.Second} {
+		for _, lowSpace := range []bool{false, true} {
+			all = append(all, fitness{lowSpace: lowSpace, disk: &disk.Latency{Sync: sync}})
+		}
+	}
+	yields := func(from, to fitness) bool { return from.yieldsForSpace(to) || from.yieldsForSpeed(to) }
+	for i, a := range all {
+		for k, b := range all {
+			if yields(a, b) && yields(b, a) {
+				t.Errorf("%d and %d take turns", i, k)
+			}
+		}
+	}
+
+	if quick, slow := all[1], all[3]; !yields(slow, quick) {
+		t.Error("a slow leader stays if all lack space")
+	}
+	if quick, crawling := all[1], all[4]; yields(quick, crawling) {
+		t.Error("a node gets leadership that would resign")
 	}
 }

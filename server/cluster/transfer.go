@@ -165,9 +165,6 @@ func (m *Membership) fitness(p *peer) fitness {
 	return fitness{p.id, m.services.Differs != nil && m.services.Differs(p.id), p.lowSpace, p.disk, p.applied}
 }
 
-// keepsLeading reports whether the voter would not have to give leadership back.
-func (f fitness) keepsLeading() bool { return !f.differs && !f.lowSpace }
-
 func (f fitness) isBetterThan(other fitness) bool {
 	switch {
 	case f.differs != other.differs:

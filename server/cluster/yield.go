@@ -25,22 +25,18 @@ type yielder struct {
 
 // check is called at every checkEvery, while this node leads.
 func (y *yielder) check(servers []raft.Server) {
-	own, lacksSpace := y.services.Group.Latency(), y.services.LowSpace()
+	own := fitness{lowSpace: y.services.LowSpace(), disk: new(y.services.Group.Latency())}
 	next, ok := y.membership.bestSuccessor(servers)
 	if !ok {
 		return
 	}
 
 	now := y.clock.Mono()
-	isSlower := next.keepsLeading() && next.disk != nil && own.Sync >= max(disk.SlowSync, muchSlower*next.disk.Worst())
 	y.mu.Lock()
-	forSpeed := isSlower && y.slowness.lasts(now)
-	yields := (forSpeed || lacksSpace && !next.lowSpace) && now >= y.notBefore
+	forSpeed := own.yieldsForSpeed(next) && y.slowness.lasts(now, own.disk.Sync)
+	yields := (forSpeed || own.yieldsForSpace(next)) && now >= y.notBefore
 	if yields {
 		y.notBefore = now + yieldPause
-	}
-	if yields && forSpeed {
-		y.slowness.yield(now)
 	}
 	y.mu.Unlock()
 
@@ -49,14 +45,32 @@ func (y *yielder) check(servers []raft.Server) {
 		return
 	case forSpeed:
 		y.log.Warn("this node's disk is much slower than that of another node: handing leadership to it", "node", next.id,
-			"sync", own.Sync.Round(time.Millisecond), "sync_there", next.disk.Sync.Round(10*time.Microsecond))
+			"sync", own.disk.Sync.Round(time.Millisecond), "sync_there", next.disk.Sync.Round(10*time.Microsecond))
 	default:
 		y.log.Warn("this node has little space on its disk: handing leadership to another node", "node", next.id)
 	}
 	if err := y.membership.handTo(next.id); err != nil && y.membership.roster.leads() {
 		y.log.Warn("leadership was not handed over", "error", err)
+	} else if forSpeed {
+		y.mu.Lock()
+		defer y.mu.Unlock()
+		y.slowness.yield(now)
 	}
 }
+
+// yieldsForSpace reports whether a leader that lacks space does better with that successor.
+func (f fitness) yieldsForSpace(next fitness) bool {
+	return f.lowSpace && !next.lowSpace && (next.disk == nil || next.disk.Worst() < max(crawling, 2*f.disk.Sync))
+}
+
+// yieldsForSpeed reports whether a leader is much slower than a successor that would not hand back.
+func (f fitness) yieldsForSpeed(next fitness) bool {
+	return next.disk != nil && f.disk.Sync >= max(disk.SlowSync, muchSlower*next.disk.Worst()) &&
+		!next.differs && !next.yieldsForSpace(f)
+}
+
+// crawling is the sync time from which a leader may start no jobs.
+const crawling = 600 * time.Millisecond
 
 // muchSlower is the least ratio of two sync times that is worth an election.
 const muchSlower = 4
@@ -78,13 +92,13 @@ type slowness struct {
 }
 
 // lasts notes that the leader is much slower, and reports whether it has been for long enough.
-func (s *slowness) lasts(now time.Duration) bool {
+func (s *slowness) lasts(now, sync time.Duration) bool {
 	if s.seen == 0 || now-s.seen > 3*checkEvery {
 		s.since = now
 	}
 	s.seen = now
 
-	if s.since-s.yielded >= calmFor {
+	if s.since-s.yielded >= calmFor || sync >= crawling {
 		s.doublings = 0
 	}
 	return now-s.since >= slowFor<<s.doublings

@@ -79,6 +79,8 @@ func (t topic) link(dashboard string) string {
 	switch {
 	case t.Subject == "", t.Kind == StateDiffers, t.Kind == CertificateFailed, t.Kind == OutboxTrouble,
 		t.Kind == BackupOverdue:
+	case t.Kind == DiskSlow:
+		view = "cluster"
 	case t.Kind == PageFailures:
 		view = "pages"
 	case t.Kind == DaemonFailing, t.Kind == RemoteJobSilent:

@@ -940,7 +940,7 @@ declare namespace Api {
 	}
 
 	interface Notice {
-		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent";
+		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow";
 		since: Time;
 		subject: string;
 		text: string;
