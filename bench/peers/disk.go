@@ -35,7 +35,14 @@ func newDisk(dir string) (*disk, error) {
 func (d *disk) close() { _ = d.f.Close() }
 
 // probe appends and syncs 4 KiB, one after the other, and returns the median in microseconds.
-func (d *disk) probe(scale float64) (float64, error) { return d.median(int(1000*scale), 0) }
+// A slow disk gets fewer syncs: those of about half a second.
+func (d *disk) probe(scale float64) (float64, error) {
+	us, err := d.median(5, 0)
+	if err != nil {
+		return 0, err
+	}
+	return d.median(int(min(1000, 500_000/us)*scale), 0)
+}
 
 // paced is what one such sync takes when the last one was a while ago, as in the wake-ups: disks and processors doze.
 func (d *disk) paced(scale float64) (float64, error) { return d.median(int(40*scale), wakeEvery) }
