@@ -22,6 +22,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"pogod/bench/slownet/relay"
 )
 
 // options are the flags.
@@ -39,6 +41,7 @@ type options struct {
 	keep        bool
 	events      bool
 	perf        string
+	network     *relay.Network // nil without -round-trip
 }
 
 // scale is the factor for all that prepares a measurement. It is below 1 if -for is under a second.
@@ -75,6 +78,7 @@ func main() {
 	flag.BoolVar(&o.keep, "keep", false, "keep configuration and logs")
 	flag.StringVar(&o.perf, "perf", "",
 		"folder for a perf.data of each measurement's leader; profiled figures are lower")
+	roundTrip := flag.Duration("round-trip", 0, "delay the traffic between the nodes, so that a round trip is so long")
 	flag.Parse()
 
 	var err error
@@ -84,8 +88,14 @@ func main() {
 	if o.payload < leastPayload {
 		err = fmt.Errorf("-payload is at least %d", leastPayload)
 	}
+	if *roundTrip != 0 && (o.nodes == 1 || o.events) {
+		err = errors.New("-round-trip is for jobs on three nodes")
+	}
 	if err == nil {
 		err = o.setSides(*sides)
+	}
+	if err == nil && *roundTrip != 0 {
+		o.network, err = relay.New(*roundTrip)
 	}
 	if err == nil {
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -97,11 +107,11 @@ func main() {
 
 // setSides reads the flag -sides. Another build runs right after pogod, unless the list gives its place.
 func (o *options) setSides(list string) error {
-	known := []string{"pogod", "nats"}
+	known := []string{"pogod", "nats", "redis"}
+	o.sides = []string{"pogod", "nats"}
 	if o.nodes == 1 {
-		known = append(known, "redis")
+		o.sides = append(o.sides, "redis")
 	}
-	o.sides = slices.Clone(known)
 	if list != "" {
 		o.sides = strings.Split(list, ",")
 	}
@@ -115,7 +125,7 @@ func (o *options) setSides(list string) error {
 
 	for _, side := range o.sides {
 		if !slices.Contains(known, side) {
-			return fmt.Errorf("no side %q: there are pogod, nats, redis with -nodes 1, and other with -other", side)
+			return fmt.Errorf("no side %q: there are pogod, nats, redis, and other with -other", side)
 		}
 	}
 	return nil
@@ -243,6 +253,9 @@ func turn(ctx context.Context, o *options, c cluster, side string, round int, g 
 			return err
 		}
 		if err := measure(ctx, o, c, w, nodes, d, s); err != nil {
+			return fmt.Errorf("%s: %w", w.name, err)
+		}
+		if s.roundTrip, err = o.checkNetwork(nodes); err != nil {
 			return fmt.Errorf("%s: %w", w.name, err)
 		}
 		r.add(s)

@@ -27,6 +27,7 @@ type natsSide struct {
 
 type natsNode struct {
 	name, home, listen, monitor, route string
+	advertise                          string // of route
 	process                            *process
 }
 
@@ -37,14 +38,15 @@ func newNATS(o *options, home string) (cluster, error) {
 	}
 
 	c := &natsSide{bin: bin}
-	var routes []string
 	for i := range o.nodes {
 		n := &natsNode{name: fmt.Sprintf("n%d", i), home: filepath.Join(home, fmt.Sprint(i))}
 		if err := freeAddresses(&n.listen, &n.monitor, &n.route); err != nil {
 			return nil, err
 		}
+		if n.advertise, err = o.advertise(n.route); err != nil {
+			return nil, err
+		}
 		c.nodes = append(c.nodes, n)
-		routes = append(routes, "nats-route://"+n.route)
 	}
 
 	for _, n := range c.nodes {
@@ -55,14 +57,25 @@ func newNATS(o *options, home string) (cluster, error) {
 			"always, max_file_store: 50GB }\n",
 			n.name, n.listen, n.monitor, n.home)
 		if o.nodes > 1 {
-			text += fmt.Sprintf("cluster { name: peers, listen: %q, routes: [%s] }\n",
-				n.route, strings.Join(routes, ", "))
+			text += fmt.Sprintf("cluster { name: peers, listen: %q, advertise: %q, routes: [%s] }\n",
+				n.route, n.advertise, c.routes(n))
 		}
 		if err := os.WriteFile(filepath.Join(n.home, "nats.conf"), []byte(text), 0o600); err != nil {
 			return nil, err
 		}
 	}
 	return c, nil
+}
+
+// routes lists the other nodes. Behind a relay, a node would not know its own address in the list.
+func (c *natsSide) routes(from *natsNode) string {
+	var urls []string
+	for _, n := range c.nodes {
+		if n != from {
+			urls = append(urls, "nats-route://"+n.advertise)
+		}
+	}
+	return strings.Join(urls, ", ")
 }
 
 func (c *natsSide) start(ctx context.Context) (err error) {

@@ -83,7 +83,11 @@ func newPogod(o *options, bin, home string) (*pogod, error) {
 
 	for i := range o.nodes {
 		n := &pogodNode{home: filepath.Join(home, fmt.Sprint(i))}
-		if err := freeAddresses(&n.admin, &n.advertise, &n.web); err != nil {
+		var listen string
+		if err := freeAddresses(&n.admin, &listen, &n.web); err != nil {
+			return nil, err
+		}
+		if n.advertise, err = o.advertise(listen); err != nil {
 			return nil, err
 		}
 		public := filepath.Join(n.home, "public") // a node with PHP wants one
@@ -92,8 +96,8 @@ func newPogod(o *options, bin, home string) (*pogod, error) {
 		}
 		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\n"+
 			"processes = %d\n"+
-			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\n[queue]\nauto_create = true\n%s",
-			n.web, pages, n.admin, n.advertise, more)
+			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\nadvertise = %q\n[queue]\nauto_create = true\n%s",
+			n.web, pages, n.admin, listen, n.advertise, more)
 		err := errors.Join(os.WriteFile(filepath.Join(public, "index.php"), page, 0o600),
 			os.WriteFile(n.config(), []byte(text), 0o600))
 		if err != nil {
@@ -182,7 +186,13 @@ func (c *pogod) prepare(ctx context.Context, w *work) ([]node, error) {
 		}
 	}
 
-	s, err := c.nodes[0].status(ctx)
+	var s *pogodStatus
+	err := until(ctx, "a leader", func() (err error) {
+		if s, err = c.nodes[0].status(ctx); err == nil && s.Raft.Leader == "" {
+			return errors.New("the first node knows none")
+		}
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

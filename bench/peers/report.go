@@ -23,6 +23,8 @@ type sample struct {
 	cpu     []float64 // seconds, of each node, the leader's first
 	flushes float64   // of the disk's cache, all nodes together
 	entries float64   // of the log
+
+	roundTrip float64 // between the nodes after it, in microseconds; 0 without a delay
 }
 
 func (s *sample) rate() float64 { return float64(s.Ops) / s.Seconds }
@@ -81,7 +83,7 @@ func (r *report) about(ctx context.Context, o *options) {
 		fmt.Printf("# other=%s\n", firstLine(ctx, o.other, "version"))
 	}
 	if slices.Contains(o.sides, "redis") {
-		fmt.Printf("# redis=%s: streams, appendonly yes, appendfsync always\n",
+		fmt.Printf("# redis=%s: one server, streams, appendonly yes, appendfsync always\n",
 			firstLine(ctx, "redis-server", "--version"))
 	}
 	if slices.Contains(o.sides, "nats") {
@@ -97,9 +99,9 @@ func (r *report) add(s *sample) {
 	r.samples = append(r.samples, s)
 	fmt.Printf("round=%d side=%s work=%q probe_us=%.0f paced_probe_us=%.0f ops=%d seconds=%.2f ops_per_s=%.0f "+
 		"p50_us=%.0f p99_us=%.0f p999_us=%.0f "+
-		"client_cpu_s=%.2f nodes_cpu_s=%.2f flushes=%.0f entries=%.0f mean_batch=%.1f\n",
+		"client_cpu_s=%.2f nodes_cpu_s=%.2f flushes=%.0f entries=%.0f mean_batch=%.1f round_trip_us=%.0f\n",
 		s.round, s.side, s.work.name, s.probe, s.paced, s.Ops, s.Seconds, s.rate(), s.P50, s.P99, s.P999, s.CPU, s.cpu,
-		s.flushes, s.entries, s.batch())
+		s.flushes, s.entries, s.batch(), s.roundTrip)
 }
 
 // moved is how far the disk may be from its median in a good round.
@@ -114,6 +116,11 @@ func (r *report) print(w io.Writer) {
 		func(us float64) bool { return us == 0 }); len(paced) > 0 {
 		fmt.Fprintf(w, "One every %s, as in the wake-ups: %s us. Three of them + 3 ms are %s.\n",
 			wakeEvery, spread(paced), duration(3*median(paced)+3000))
+	}
+	trips := each(r.samples, func(s *sample) float64 { return s.roundTrip })
+	trips = slices.DeleteFunc(trips, func(us float64) bool { return us == 0 })
+	if len(trips) > 0 {
+		fmt.Fprintf(w, "A round trip through a relay, after each measurement: %s us.\n", spread(trips))
 	}
 	r.discard(w)
 
