@@ -21,7 +21,7 @@ const USAGE = <<<'TEXT'
 
     TEXT;
 
-const NOT_FOR_PAGES = ['--ways', '--backlog', '--nodes', '--sync', '--queues', '--dispatch'];
+const NOT_FOR_PAGES = ['--ways', '--backlog', '--nodes', '--sync', '--round-trip', '--queues', '--dispatch'];
 
 const WARM_SECONDS = 0.5;
 

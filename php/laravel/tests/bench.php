@@ -11,6 +11,7 @@ use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Bench\Deployment;
 use Pogod\Laravel\Tests\Support\Bench\Options;
 use Pogod\Laravel\Tests\Support\Bench\SlowDisk;
+use Pogod\Laravel\Tests\Support\Bench\SlowNetwork;
 use Pogod\Laravel\Tests\Support\Bench\Way;
 use Pogod\Laravel\Tests\Support\Disk;
 
@@ -25,7 +26,7 @@ const JOBS_A_SECOND = 11_000;
 const SPARE_JOBS = 1000;
 
 /** A way that runs out of jobs is measured again. From then on, all ways get twice as many. */
-function measure(Way $way, Options $options, string $disk): array
+function measure(Way $way, Options $options, string $disk, ?SlowNetwork $network): array
 {
     static $jobs;
     $warm = $options->shorten(WARM_SECONDS);
@@ -33,12 +34,13 @@ function measure(Way $way, Options $options, string $disk): array
     $jobs ??= $options->backlog ?? SPARE_JOBS + $toRun;
 
     while (true) {
-        $deployment = new Deployment($way, $options, $disk);
+        $deployment = new Deployment($way, $options, $disk, $network);
         try {
             $deployment->start($jobs);
             $deployment->project->await('the work begins', fn (): bool => Queue::size() !== $jobs);
             usleep((int) ($warm * 1e6));
             $result = observe($deployment, $options->seconds);
+            $deployment->checkNetwork();
             throw_if($errors = $deployment->project->read('storage/logs/laravel.log'), $errors);
         } finally {
             $deployment->close();
@@ -130,13 +132,15 @@ function summarize(array $ways, Collection $rounds): void
 function run(Options $options): void
 {
     $disk = $options->sync === null ? getenv('SCRATCH') : SlowDisk::mount($options->sync);
+    $network = $options->roundTrip === null ? null : new SlowNetwork($options->roundTrip);
     describe($options);
 
     [$results, $probes] = [[], []];
     foreach (range(1, $options->rounds) as $round) {
-        printf("\nRound %d, a sync takes %.0f µs\n", $round, $probes[$round] = Disk::probe($disk));
+        printf("\nRound %d, a sync takes %.0f µs", $round, $probes[$round] = Disk::probe($disk));
+        echo $network === null ? "\n" : ", a round trip {$network->probe()} µs\n";
         foreach ($options->ways as $way) {
-            show($way, $results[$round][$way->value] = measure($way, $options, $disk));
+            show($way, $results[$round][$way->value] = measure($way, $options, $disk, $network));
         }
     }
 

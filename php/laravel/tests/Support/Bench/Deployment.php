@@ -33,8 +33,12 @@ final class Deployment
     private array $workers = [];
 
     /** @param string $disk the directory for the servers' data */
-    public function __construct(private readonly Way $way, private readonly Options $options, string $disk)
-    {
+    public function __construct(
+        private readonly Way $way,
+        private readonly Options $options,
+        string $disk,
+        private readonly ?SlowNetwork $network = null,
+    ) {
         $this->project = Project::withPackage();
         $this->pogod = escapeshellarg($options->checkout($way) . '/bin/pogod');
         $this->redisHost = Server::newHost();
@@ -92,6 +96,14 @@ final class Deployment
         $all = collect($this->nodes)->map($this->status(...));
 
         return ['entries' => (int) $all->max('raft.commit_index'), 'syncs' => $all->sum('storage.syncs.count')];
+    }
+
+    /** Throws if the nodes bypass the delay between them. */
+    public function checkNetwork(): void
+    {
+        if (!$this->way->usesRedis()) {
+            $this->network?->check($this->servers);
+        }
     }
 
     /** Leaves nothing for the disk to write during the next measurement. */
@@ -158,14 +170,16 @@ final class Deployment
         $first = $nodes[0];
         $first->run("$this->pogod config check"); // a build may not know a key
 
+        $addresses = array_map($this->advertise(...), $nodes);
         foreach ($nodes as $i => $node) {
+            $pogod = "POGOD_CLUSTER_ADVERTISE=$addresses[$i] $this->pogod";
             if ($i > 0) {
                 $token = $first->run("$this->pogod cluster token");
-                $node->run("$this->pogod cluster join {$first->env['POGOD_CLUSTER_LISTEN']} $token");
+                $node->run("$pogod cluster join $addresses[0] $token");
             } elseif ($count > 1) {
-                $node->run("$this->pogod cluster init");
+                $node->run("$pogod cluster init");
             }
-            $this->servers[] = $node->start("$this->pogod serve --config {$this->configure($i)}")->process->getPid();
+            $this->servers[] = $node->start("$pogod serve --config {$this->configure($i)}")->process->getPid();
         }
 
         if ($count > 1) {
@@ -175,6 +189,14 @@ final class Deployment
         if ($this->way === Way::Remote) {
             Workers::setUrl($this->project, implode(',', array_map(Workers::urlOf(...), $nodes)));
         }
+    }
+
+    /** Returns the address at which the other nodes reach this one. */
+    private function advertise(Server $node): string
+    {
+        $listen = $node->env['POGOD_CLUSTER_LISTEN'];
+
+        return $this->network?->add($listen) ?? $listen;
     }
 
     /** Returns a file that gives the node its share of the workers. Four on three nodes are 2, 1 and 1. */

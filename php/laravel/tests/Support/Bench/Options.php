@@ -19,6 +19,8 @@ final class Options
           --other DIR   a built checkout of another commit, as one more way
           --nodes 3     a cluster on this machine, with the workers spread over it; Redis stays alone
           --sync 5ms    delay each sync of the servers by this time; needs root and FUSE
+          --round-trip 500us
+                        delay the traffic between the nodes, so that a round trip is so long; needs ss
           --queues N    queue:work asks so many queues, and the jobs are in the last
           --dispatch N  the WORKERS processes dispatch jobs with N bytes of text, and nobody runs them
 
@@ -42,6 +44,7 @@ final class Options
         '--other' => null,
         '--nodes' => '1',
         '--sync' => null,
+        '--round-trip' => null,
         '--queues' => '1',
         '--dispatch' => null,
     ];
@@ -53,6 +56,7 @@ final class Options
     public readonly int $nodes;
     public readonly ?string $other;
     public readonly ?string $sync;
+    public readonly ?string $roundTrip;
     public readonly int $queues;
 
     /** The bytes of text in each job, if dispatches are measured. */
@@ -81,6 +85,7 @@ final class Options
 
         ['--ways' => $ways, '--other' => $other, '--nodes' => $nodes, '--sync' => $this->sync] = $named;
         self::check(in_array($nodes, ['1', '3'], true), '--nodes is 1 or 3.');
+        self::check($named['--round-trip'] === null || $nodes === '3', '--round-trip needs --nodes 3.');
         self::check($other === null || is_executable("$other/bin/pogod"), "$other has no bin/pogod.");
 
         [$this->rounds, $this->workers] = $numbers + [5, 4];
@@ -89,6 +94,7 @@ final class Options
         $this->queues = self::number('--queues', $named['--queues']);
         $this->dispatch = $named['--dispatch'] === null ? null : self::number('--dispatch', $named['--dispatch']);
         $this->nodes = (int) $nodes;
+        $this->roundTrip = $named['--round-trip'];
         $this->other = $other === null ? null : realpath($other);
         $this->ways = $this->chooseWays($ways);
     }
