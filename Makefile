@@ -346,6 +346,11 @@ bench-php: build setup-tests ## pushes, job cycles, dispatches and events from P
 bench-laravel: build ## Laravel's jobs beside Redis (ROUNDS=5)
 	scripts/test-laravel.sh bench $(ROUNDS)
 
+.PHONY: bench-cloud
+bench-cloud: ROUNDS = 3
+bench-cloud: build ## pushes and Laravel's jobs with the delays of a cloud, beside NATS and Redis (ROUNDS=3; needs root)
+	scripts/bench-cloud.sh $(ROUNDS)
+
 .PHONY: bench-symfony
 bench-symfony: build ## Messenger beside Redis (ROUNDS=5)
 	scripts/test-symfony.sh bench $(ROUNDS)

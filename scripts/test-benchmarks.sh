@@ -12,7 +12,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/apt.sh
 
 # The longest come first. Each often waits, so more run at once than there are cores.
-parts=(peers_three laravel peers_one laravel_cluster symfony php peers_events web laravel_locks laravel_outbox
+parts=(peers_three cloud laravel peers_one laravel_cluster symfony php peers_events web laravel_locks laravel_outbox
 	laravel_pages symfony_outbox laravel_remote laravel_slow_disk laravel_move laravel_children go)
 at_once=4
 
@@ -33,12 +33,21 @@ part_laravel_cluster() {
 	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 2 --seconds 0.05 --nodes 3 --ways script,work,remote
 }
 
-# This runs bench/slowdisk.
-part_laravel_slow_disk() {
+can_slow_disk() {
 	if [ "$(id -u)" -ne 0 ] || [ ! -e /dev/fuse ]; then
 		echo "Skipped: the slow disk needs root and /dev/fuse"
-		return
+		return 1
 	fi
+}
+
+part_cloud() {
+	can_slow_disk || return 0
+	measure 'a round trip [1-9]' scripts/bench-cloud.sh 1 0.02 1
+}
+
+# This runs bench/slowdisk.
+part_laravel_slow_disk() {
+	can_slow_disk || return 0
 	measure '[0-9] jobs/s' \
 		scripts/test-laravel.sh bench 1 1 --seconds 0.05 --sync 1ms --backlog 1500 --ways script,redis-always
 }
@@ -91,7 +100,7 @@ compile() {
 	local flags=(-buildvcs=false -ldflags=-s -o "$programs/")
 	mkdir -p "$programs"
 	scripts/env.sh go -C bench/peers build "${flags[@]}" . github.com/nats-io/nats-server/v2
-	scripts/env.sh go list -export ./bench/slowdisk >/dev/null # --sync then only links it
+	scripts/env.sh go list -export ./bench/slowdisk ./bench/slownet >/dev/null # the parts then only link them
 	scripts/env.sh go test -c -vet=off "${flags[@]}" ./queue ./wshub
 	scripts/env.sh --php go build "${flags[@]}" ./bench/web
 	scripts/env.sh --php go test -c -vet=off "${flags[@]}" ./cluster_test/node
@@ -99,7 +108,7 @@ compile() {
 
 # Packages are installed here, so that no two parts call apt at once.
 prepare() {
-	need "the benchmarks" curl ca-certificates git openssl php-redis php-laravel-framework
+	need "the benchmarks" curl ca-certificates git iproute2 openssl php-redis php-laravel-framework
 	fpm=$(scripts/fpm.sh)
 	PATH+=:$(scripts/databases.sh)/usr/bin
 
