@@ -55,11 +55,24 @@ final class ScopesModelTest extends OutboxTestCase
             $this->cover();
         }
         $store = FailingStore::asDefault();
+
+        // With some seeds, no error of the first programs strikes where the package itself must get over it.
+        do {
+            $this->runPrograms($store);
+        } while (!str_contains($this->log(), 'the store is away') && $this->program < 10 * self::PROGRAMS);
+
+        $this->assertEquals(array_fill_keys($this->kept, ['succeed']), Ledger::all(), $this->story);
+        $this->assertSame([], $store->uniqueLocks(), $this->story);
+        $this->assertStringContainsString('the store is away', $this->log());
+    }
+
+    private function runPrograms(FailingStore $store): void
+    {
         $fails = $this->nowAndThen();
         $store->fails = fn (): bool => $fails() && !self::isInLaravelsRollback();
 
         app()->instance('program', fn (Journey $job) => $this->play($job, 0));
-        for (; $this->program < self::PROGRAMS; $this->program++) {
+        for ($end = $this->program + self::PROGRAMS; $this->program < $end; $this->program++) {
             $this->story .= "\n";
             Queue::pushOn("$this->queue-programs", new Journey(static fn (Journey $job) => app('program')($job)));
             Queue::pop("$this->queue-programs")->fire();
@@ -73,10 +86,6 @@ final class ScopesModelTest extends OutboxTestCase
 
             return Queue::size() === 0;
         });
-
-        $this->assertEquals(array_fill_keys($this->kept, ['succeed']), Ledger::all(), $this->story);
-        $this->assertSame([], $store->uniqueLocks(), $this->story);
-        $this->assertStringContainsString('the store is away', $this->log());
     }
 
     /** A postponed job waits for the next round, so the order of the jobs does not depend on the machine's speed. */
