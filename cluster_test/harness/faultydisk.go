@@ -2,6 +2,7 @@ package harness
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -221,10 +222,18 @@ func (f *faultyFile) Allocate(ctx context.Context, off, size uint64, mode uint32
 // Fsync implements fs.FileFsyncer.
 func (f *faultyFile) Fsync(ctx context.Context, flags uint32) syscall.Errno {
 	fault := f.disk.of(f.path)
-	time.Sleep(max(fault.Delay, time.Until(fault.Until)))
+	sleepExactly(max(fault.Delay, time.Until(fault.Until)))
 	if fault.Sync != 0 && (f.fresh || !fault.Fresh) {
 		f.disk.Struck.Add(1)
 		return fault.Sync
 	}
 	return f.LoopbackFile.Fsync(ctx, flags)
+}
+
+// sleepExactly is for benchmarks, because Go's timers are up to a millisecond late.
+func sleepExactly(d time.Duration) {
+	left := syscall.NsecToTimespec(int64(d))
+	for goesOn := d > 0; goesOn; {
+		goesOn = errors.Is(syscall.Nanosleep(&left, &left), syscall.EINTR)
+	}
 }
