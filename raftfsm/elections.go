@@ -59,9 +59,10 @@ func (g *Group) barred() error {
 // Latency says how quick this node's disk is now. It does not wait for the disk.
 func (g *Group) Latency() disk.Latency {
 	l := disk.Latency{
-		Sync:     g.log.SyncTime(),
-		Pending:  max(g.log.Pending.Age(), g.FSM.disk.Age()),
-		LastLong: max(g.log.Pending.LastLong(), g.FSM.disk.LastLong()),
+		Sync:        g.log.SyncTime(),
+		Pending:     max(g.log.Pending.Age(), g.FSM.disk.Age()),
+		LargeAppend: g.log.Large.Longest(),
+		IsLarge:     g.log.Large.IsRunning(),
 	}
 	if syncs := g.log.Syncs(); syncs.Slow {
 		l.SlowMedian = syncs.Median

@@ -12,10 +12,12 @@ const StallsAfter = 2 * time.Second
 
 // Latency says how quick a node's disk is now.
 type Latency struct {
-	Sync       time.Duration // see SyncTime
-	Pending    time.Duration // see Pending.Age
-	LastLong   time.Duration // see Pending.LastLong
-	SlowMedian time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
+	Sync        time.Duration // see SyncTime
+	Pending     time.Duration // see Pending.Age
+	LargeAppend time.Duration // see LargeAppends.Longest
+	SlowMedian  time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
+
+	IsLarge bool // see LargeAppends.IsRunning; other nodes are not told
 }
 
 // Worst returns how long the next write may have to wait.

@@ -3,6 +3,8 @@ package disk
 import (
 	"testing"
 	"time"
+
+	"pogod/internal/clock"
 )
 
 func TestSyncTimeFollowsTwoSyncsAndIgnoresOne(t *testing.T) {
@@ -36,16 +38,27 @@ func TestTheAgeIsThatOfThePresentWrite(t *testing.T) {
 	}
 }
 
-func TestALongWriteIsRememberedBeyondAShorterOne(t *testing.T) {
+func TestALongLargeAppendIsRemembered(t *testing.T) {
 	t.Parallel()
-	var d Pending
-	for _, c := range []struct{ seconds, bytes, want int }{{300, 400 * leastRate, 0}, {300, 0, 300}, {100, 0, 300}} {
-		_ = d.Do(func() error {
-			d.since.Add(-int64(c.seconds) * int64(time.Second))
-			d.Allow(c.bytes)
+	now := clock.NewFake(time.UnixMilli(1))
+	l := LargeAppends{Clock: now}
+	for _, c := range []struct {
+		bytes      int
+		took, want time.Duration
+	}{
+		{100, 8 * time.Second, 0},
+		{largeFrom, 4 * time.Second, 4 * time.Second},
+		{largeFrom, time.Second, 4 * time.Second},
+		{100, rememberedFor, 0},
+	} {
+		_ = l.Time(c.bytes, func() error {
+			if l.IsRunning() != (c.bytes == largeFrom) {
+				t.Errorf("%+v is mistaken", c)
+			}
+			now.Advance(c.took)
 			return nil
 		})
-		if got := d.LastLong().Truncate(10 * time.Second); got != time.Duration(c.want)*time.Second {
+		if got := l.Longest(); got != c.want || l.IsRunning() {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}

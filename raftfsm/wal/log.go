@@ -63,6 +63,7 @@ type Log struct {
 	outline outline // of what Check has read, and what was appended since
 
 	Pending disk.Pending // its writes
+	Large   disk.LargeAppends
 
 	GiveUp func(first uint64) error // fails if the entries from first on must be kept; may be nil
 	// SnapshotEnd returns the entry after which an empty log must begin. It is set before raft
@@ -121,6 +122,7 @@ func OpenOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*Log, e
 	s := &Log{
 		meta: &metadb.BoltMetaDB{}, syncs: disk.NewSyncs(clock.System()), limit: limit, full: make(chan struct{}, 1),
 	}
+	s.Large.Clock = clock.System()
 	s.life, s.fail = context.WithCancelCause(context.Background())
 	files := logFiles{on, func(err error) { s.fail(DiskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
 	var err error
@@ -174,8 +176,7 @@ func (s *Log) StoreLogs(logs []*raft.Log) error {
 		if s.Appending != nil && len(logs) > 0 {
 			s.Appending(logs[0].Index, logs[len(logs)-1].Index)
 		}
-		s.Pending.Allow(size)
-		return s.storeInParts(sealed(logs))
+		return s.Large.Time(size, func() error { return s.storeInParts(sealed(logs)) })
 	})
 	if err != nil {
 		return err

@@ -45,7 +45,7 @@ func (w *diskWatch) run() {
 		w.services.Group.ExpectSyncs(own.Sync, others.neededSync())
 
 		// After a pause of the process, a write looks old at one look.
-		if w.wasPending && w.roster.leads() && others.doBetterAlone(own.Pending) && w.hasSuccessor(servers) {
+		if w.wasPending && w.roster.leads() && others.doBetterAlone(own) && w.hasSuccessor(servers) {
 			w.services.Group.Resign(fmt.Sprintf(
 				"a write to its disk has not returned for %s, and the disks of the other voters are quicker",
 				own.Pending.Round(100*time.Millisecond)))
@@ -56,7 +56,7 @@ func (w *diskWatch) run() {
 
 func (w *diskWatch) hasSuccessor(servers []raft.Server) bool {
 	next, ok := w.membership.bestSuccessor(servers)
-	return ok && !next.differs
+	return ok && next.keepsLeading(w.services.LowSpace())
 }
 
 // voterDisks are the disks of the other voters that are up. Below feature level 6, none is known.
@@ -95,14 +95,17 @@ func (v voterDisks) neededSync() time.Duration {
 	return times[v.majority-1]
 }
 
-// doBetterAlone reports whether they have a majority that is much quicker than a leader whose write has that age.
-//
-// Followers get an entry only when the leader has written it. So without LastLong, one that takes long on all disks
-// would make each leader resign in turn.
-func (v voterDisks) doBetterAlone(pending time.Duration) bool {
+// doBetterAlone reports whether they have a majority that is much quicker than the leader's pending write.
+func (v voterDisks) doBetterAlone(leader disk.Latency) bool {
 	quicker := 0
 	for _, l := range v.known {
-		if pending >= max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending, 2*l.LastLong) {
+		limit := max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending)
+		if leader.IsLarge {
+			// Followers get an entry only when the leader has written it. One that takes long on all disks must not
+			// make each leader resign in turn.
+			limit = max(limit, 2*l.LargeAppend)
+		}
+		if leader.Pending >= limit {
 			quicker++
 		}
 	}
@@ -135,7 +138,7 @@ func (r *Roster) noteDisk(pc *peerConn, l disk.Latency) {
 const longestLatency = time.Hour
 
 func appendLatency(b []byte, l disk.Latency) []byte {
-	for _, d := range []time.Duration{l.Sync, l.Pending, l.LastLong, l.SlowMedian} {
+	for _, d := range []time.Duration{l.Sync, l.Pending, l.LargeAppend, l.SlowMedian} {
 		b = appendUint(b, uint64(min(max(d, 0), longestLatency)))
 	}
 	return b
@@ -143,5 +146,5 @@ func appendLatency(b []byte, l disk.Latency) []byte {
 
 func (f *fields) latency() disk.Latency {
 	next := func() time.Duration { return time.Duration(f.uint(uint64(longestLatency))) }
-	return disk.Latency{Sync: next(), Pending: next(), LastLong: next(), SlowMedian: next()}
+	return disk.Latency{Sync: next(), Pending: next(), LargeAppend: next(), SlowMedian: next()}
 }

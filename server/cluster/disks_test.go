@@ -61,20 +61,25 @@ func TestALeaderWhoseWriteHangsResigns(t *testing.T) {
 func TestWhenTheOthersDoBetterAlone(t *testing.T) {
 	t.Parallel()
 	quick, slow := disk.Latency{Sync: time.Millisecond}, disk.Latency{Sync: 500 * time.Millisecond}
+	afterLarge := []disk.Latency{quick, {LargeAppend: 3 * time.Second}}
+	if (voterDisks{afterLarge, 2}).doBetterAlone(disk.Latency{Pending: 4 * time.Second, IsLarge: true}) {
+		t.Error("the last leader was as slow with that job")
+	}
+
 	for name, c := range map[string]struct {
 		others  []disk.Latency
 		seconds time.Duration
 		want    bool
 	}{
-		"a stall":                     {[]disk.Latency{quick, quick}, 2, true},
-		"a short stall":               {[]disk.Latency{quick, quick}, 1, false},
-		"a voter is down":             {[]disk.Latency{quick}, 9, false},
-		"a voter stalls too":          {[]disk.Latency{quick, {Pending: 2 * time.Second}}, 3, false},
-		"the last leader was as slow": {[]disk.Latency{quick, {LastLong: 3 * time.Second}}, 3, false},
-		"a write of several syncs":    {[]disk.Latency{slow, slow}, 4, false},
-		"a stall beside slow disks":   {[]disk.Latency{slow, slow}, 5, true},
+		"a stall":                   {[]disk.Latency{quick, quick}, 2, true},
+		"a short stall":             {[]disk.Latency{quick, quick}, 1, false},
+		"a voter is down":           {[]disk.Latency{quick}, 9, false},
+		"a voter stalls too":        {[]disk.Latency{quick, {Pending: 2 * time.Second}}, 3, false},
+		"a stall after a large job": {afterLarge, 2, true},
+		"a write of several syncs":  {[]disk.Latency{slow, slow}, 4, false},
+		"a stall beside slow disks": {[]disk.Latency{slow, slow}, 5, true},
 	} {
-		if got := (voterDisks{c.others, 2}).doBetterAlone(c.seconds * time.Second); got != c.want {
+		if got := (voterDisks{c.others, 2}).doBetterAlone(disk.Latency{Pending: c.seconds * time.Second}); got != c.want {
 			t.Error(name)
 		}
 	}
@@ -119,7 +124,7 @@ func TestSpaceAndSpeedSendLeadershipOnlyOneWay(t *testing.T) {
 	if quick, slow := all[1], all[3]; !yields(slow, quick) {
 		t.Error("a slow leader stays if all lack space")
 	}
-	if quick, crawling := all[1], all[4]; yields(quick, crawling) {
-		t.Error("a node gets leadership that would resign")
+	if full, slow := all[1], all[4]; !yields(full, slow) {
+		t.Error("a full leader stays")
 	}
 }

@@ -58,15 +58,17 @@ func (y *yielder) check(servers []raft.Server) {
 	}
 }
 
-// yieldsForSpace reports whether a leader that lacks space does better with that successor.
-func (f fitness) yieldsForSpace(next fitness) bool {
-	return f.lowSpace && !next.lowSpace && (next.disk == nil || next.disk.Worst() < max(crawling, 2*f.disk.Sync))
+// keepsLeading reports whether a successor would not hand back. Space matters more than speed, because a leader without
+// it refuses all pushes.
+func (f fitness) keepsLeading(leaderLacksSpace bool) bool {
+	return !f.differs && (!f.lowSpace || leaderLacksSpace)
 }
 
-// yieldsForSpeed reports whether a leader is much slower than a successor that would not hand back.
+func (f fitness) yieldsForSpace(next fitness) bool { return f.lowSpace && !next.lowSpace }
+
 func (f fitness) yieldsForSpeed(next fitness) bool {
-	return next.disk != nil && f.disk.Sync >= max(disk.SlowSync, muchSlower*next.disk.Worst()) &&
-		!next.differs && !next.yieldsForSpace(f)
+	return next.keepsLeading(f.lowSpace) &&
+		next.disk != nil && f.disk.Sync >= max(disk.SlowSync, muchSlower*next.disk.Worst())
 }
 
 // crawling is the sync time from which a leader may start no jobs.

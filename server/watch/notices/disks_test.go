@@ -14,7 +14,7 @@ func TestASlowDiskNamesItsNode(t *testing.T) {
 	if !strings.HasPrefix(begun.Text, "The disk of node “b” is slow: a sync takes 400ms.") {
 		t.Error(begun.Text)
 	}
-	if link := begun.link("https://a.example"); link != "https://a.example/#/cluster" {
+	if link := (topic{DiskSlow, "b"}).link("https://a.example"); link != "https://a.example/#/cluster" {
 		t.Error(link)
 	}
 

@@ -1,0 +1,50 @@
+package disk
+
+import (
+	"sync/atomic"
+	"time"
+
+	"pogod/internal/clock"
+)
+
+// A disk that is throttled in bytes syncs quickly, and yet takes seconds for a large append. That is no stall.
+
+const (
+	largeFrom     = 64 << 10 // bytes
+	rememberedFor = 5 * time.Minute
+)
+
+// LargeAppends follows how long large appends take. One runs at a time.
+type LargeAppends struct {
+	Clock clock.Clock
+
+	running atomic.Bool
+	longest atomic.Pointer[timed]
+}
+
+// Time calls an append of any size.
+func (l *LargeAppends) Time(bytes int, write func() error) error {
+	if bytes < largeFrom {
+		return write()
+	}
+	l.running.Store(true)
+	defer l.running.Store(false)
+
+	begin := l.Clock.Mono()
+	err := write()
+	if end := l.Clock.Mono(); end-begin >= l.Longest()*3/4 { // a similar one renews the memory
+		l.longest.Store(&timed{end, end - begin})
+	}
+	return err
+}
+
+// IsRunning reports whether a large append has not returned yet.
+func (l *LargeAppends) IsRunning() bool { return l.running.Load() }
+
+// Longest returns about the longest time that one has taken in the last minutes.
+func (l *LargeAppends) Longest() time.Duration {
+	if last := l.longest.Load(); last != nil && l.Clock.Mono()-last.end < rememberedFor {
+		return last.took
+	}
+	return 0
+}
