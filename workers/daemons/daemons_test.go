@@ -84,9 +84,10 @@ func (n *node) touch(name string) {
 	}
 }
 
-// slowChild has left its session and its parent. After SIGTERM it stays until there is a file "go".
+// slowChild has left its session and its parent. After SIGTERM it stays until there is a file "go". It counts by
+// itself, because that signal also ends its helpers.
 const slowChild = `(setsid sh -c 'trap "echo asked" TERM; echo up
-	for i in $(seq 3000); do test -e go || sleep 0.02; done; echo gone' &)
+	until test -e go || test $((i += 1)) = 3000; do sleep 0.02; done; echo gone' &)
 `
 
 func TestNoDaemonStartsBeforeTheNodeServes(t *testing.T) {
