@@ -17,8 +17,8 @@ import (
 const (
 	// Timeout is the election time-out on healthy disks. raft waits for one to two times as long.
 	Timeout = 500 * time.Millisecond
-	// SyncsOfVote is how many syncs a node needs to store a new term and its vote.
-	SyncsOfVote = 4
+	// syncsOfVote is how many syncs a node needs to store a new term and its vote.
+	syncsOfVote = 4
 
 	longestTimeout = 16 * time.Second
 	// longestTransfer bounds the time-out of a leader. In a transfer, raft refuses entries for up to twice that time.
@@ -76,7 +76,7 @@ func (c *Campaign) Observe(event any) {
 func (c *Campaign) Expect(own, voter time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.expected = Timeout + (SyncsOfVote * (own + voter)).Truncate(Timeout/5)
+	c.expected = Timeout + (syncsOfVote * (own + voter)).Truncate(Timeout/5)
 	c.adjust()
 }
 

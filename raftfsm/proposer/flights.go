@@ -173,7 +173,8 @@ func (p *Proposer) pause() {
 
 // take makes a batch of the waiting calls. mu is held.
 func (p *Proposer) take() *flight {
-	n, size, most := 0, 0, len(p.sendable())
+	most := len(p.sendable())
+	n, size := 0, 0
 	for records := 0; n < most && n < batchCommands && records < batchRecords; {
 		records += p.waiting[n].records
 		if n > 0 && (p.waiting[0].alone || p.waiting[n].alone) {

@@ -55,8 +55,8 @@ func (w *diskWatch) run() {
 }
 
 func (w *diskWatch) hasSuccessor(servers []raft.Server) bool {
-	next, ok := w.membership.bestSuccessor(servers)
-	return ok && next.keepsLeading(w.services.LowSpace())
+	next, err := w.membership.successor("", servers)
+	return err == nil && next.keepsLeading(w.services.LowSpace())
 }
 
 // voterDisks are the disks of the other voters that are up. Below feature level 6, none is known.

@@ -65,7 +65,7 @@ func (m *Membership) transferHere(node string) error {
 	if err != nil {
 		return err
 	}
-	return m.handTo(to)
+	return m.handTo(to.id)
 }
 
 // handTo hands leadership to a node that successor has chosen.
@@ -90,12 +90,12 @@ func (m *Membership) handTo(to string) error {
 
 // successor chooses the next leader: the node with that id if it can lead. For "" it takes the voter that is up and has
 // applied the most. See fitness.
-func (m *Membership) successor(node string, servers []raft.Server) (string, error) {
+func (m *Membership) successor(node string, servers []raft.Server) (best fitness, _ error) {
 	own, now := m.services.Applied(), m.clock.Now()
 	m.mu.Lock()
 	defer m.mu.Unlock()
 
-	best, stuck, known, votes := "", "", false, false
+	stuck, known, votes := "", false, false
 	for _, s := range servers {
 		id := string(s.ID)
 		if node == id {
@@ -109,25 +109,25 @@ func (m *Membership) successor(node string, servers []raft.Server) (string, erro
 			stuck = id
 			continue
 		}
-		if best == "" || m.fitness(p).isBetterThan(m.fitness(m.roster.peers[best])) {
-			best = id
+		if f := m.fitness(p); best.id == "" || f.isBetterThan(best) {
+			best = f
 		}
 	}
 
 	switch {
-	case best != "":
+	case best.id != "":
 		return best, nil
 	case stuck != "": // this may be temporary
-		return "", fmt.Errorf("node %s did not take over leadership when it was last asked, "+
+		return fitness{}, fmt.Errorf("node %s did not take over leadership when it was last asked, "+
 			"and has applied no entry since", stuck)
 	case node == "":
-		return "", declined("no other voter is up and near the end of the log: `pogod cluster members` shows them")
+		return fitness{}, declined("no other voter is up and near the end of the log: `pogod cluster members` shows them")
 	case !known:
-		return "", declined("node %s is not a member: `pogod cluster members` lists their ids", node)
+		return fitness{}, declined("node %s is not a member: `pogod cluster members` lists their ids", node)
 	case !votes:
-		return "", declined("node %s has no vote, so it cannot lead", node)
+		return fitness{}, declined("node %s has no vote, so it cannot lead", node)
 	}
-	return "", declined("node %s is down or lags behind the log, so it cannot lead now", node)
+	return fitness{}, declined("node %s is down or lags behind the log, so it cannot lead now", node)
 }
 
 // Successor returns the voter that should lead next, or "" if none is known to be up to date.
@@ -135,20 +135,8 @@ func (m *Membership) Successor() string {
 	if !wake.Closed(m.serving) {
 		return ""
 	}
-	next, _ := m.bestSuccessor(m.roster.list().servers)
+	next, _ := m.successor("", m.roster.list().servers)
 	return next.id
-}
-
-// bestSuccessor describes the voter that successor chooses.
-func (m *Membership) bestSuccessor(servers []raft.Server) (_ fitness, ok bool) {
-	id, err := m.successor("", servers)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	p := m.roster.peers[id] // nil if it has been removed meanwhile
-	if err != nil || p == nil {
-		return fitness{}, false
-	}
-	return m.fitness(p), true
 }
 
 // fitness says how well a voter would lead. What matters most comes first.

@@ -26,8 +26,11 @@ type yielder struct {
 // check is called at every checkEvery, while this node leads.
 func (y *yielder) check(servers []raft.Server) {
 	own := fitness{lowSpace: y.services.LowSpace(), disk: new(y.services.Group.Latency())}
-	next, ok := y.membership.bestSuccessor(servers)
-	if !ok {
+	if !own.lowSpace && own.disk.Sync < disk.SlowSync {
+		return
+	}
+	next, err := y.membership.successor("", servers)
+	if err != nil {
 		return
 	}
 
