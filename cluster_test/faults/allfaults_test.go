@@ -82,6 +82,7 @@ func makeFrail(n *harness.Node, env ...string) *harness.FaultyDisk {
 	n.Env = append([]string{
 		harness.SkewEnv + "=" + n.SkewFile(), slowReadsEnv + "=" + slowReadsFile(n), ledgerEnv + "=" + ledgerFile(n),
 		lossesEnv + "=" + lossesFile(n), repairsEnv + "=" + n.Home, "POGOD_SEEDED_LOG_BYTES=4194304",
+		noticeSlowDisks,
 	}, env...)
 	return onFaultyDisk(n)
 }

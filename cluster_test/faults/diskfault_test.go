@@ -14,10 +14,15 @@ import (
 	"pogod/internal/link"
 )
 
+const noticeSlowDisks = "POGOD_NOTICES_SLOW_DISKS=true"
+
 // onFaultyDisks makes three nodes, each on a disk that can have faults.
 func onFaultyDisks(t *testing.T) (c *harness.Cluster, disks []*harness.FaultyDisk) {
 	t.Helper()
-	c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { disks = append(disks, onFaultyDisk(n)) })
+	c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
+		n.Env = append(n.Env, noticeSlowDisks)
+		disks = append(disks, onFaultyDisk(n))
+	})
 	return c, disks
 }
 

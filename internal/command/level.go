@@ -352,9 +352,6 @@ func (f *Features) KeepsAnswers() bool {
 	return ok
 }
 
-// ComparesDisks reports whether the members tell each other how quick their disks are.
-func (f *Features) ComparesDisks() bool { return f.PeerFrames.Has(8) }
-
 // HasOutboxes reports whether a push may come from an outbox, and leave a receipt.
 func (f *Features) HasOutboxes() bool { return f.Commands[Push].Has(tagOutbox) }
 

@@ -370,6 +370,7 @@ func (n *Notices) keys() []key {
 			"This many failed pages in the cluster within failures_within cause a notice. 0 turns this off."),
 		row("failures_within", duration(&n.FailuresWithin, 5*time.Minute, lasting(time.Second, time.Hour)), Live,
 			"The time in which failures are counted."),
+		row("slow_disks", boolean(&n.SlowDisks, false), Live, "A node whose disk is slow causes a notice."),
 		row("over_after", duration(&n.OverAfter, 2*time.Minute, lasting(100*time.Millisecond, 24*time.Hour)), Live,
 			"How long all must be well before a notice says that it is over."),
 		row("dashboard_url", text(&n.DashboardURL, "", must("an http or https URL", checkDashboardURL)), Live,

@@ -20,6 +20,7 @@ type Notices struct {
 	Failures       int
 	PageFailures   int
 	FailuresWithin time.Duration
+	SlowDisks      bool
 	OverAfter      time.Duration
 	DashboardURL   string // "": notices have no link
 }

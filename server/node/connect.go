@@ -173,13 +173,13 @@ func (n *node) catchUpSoon(ctx context.Context) error {
 	return n.catchUp(ctx)
 }
 
-// slowDisks is notices.Config.SlowDisks. An earlier pogod that leads next would say that such an incident is over.
+// slowDisks is notices.Config.SlowDisks.
 func (n *node) slowDisks() map[string]time.Duration {
 	slow := map[string]time.Duration{}
 	if n.cluster != nil {
 		slow = n.cluster.Roster.SlowDisks()
 	}
-	if own := n.group.Latency().SlowMedian; own > 0 && n.group.FSM.Features().ComparesDisks() {
+	if own := n.group.Latency().SlowMedian; own > 0 {
 		slow[nodeName(n.cfg)] = own
 	}
 	return slow

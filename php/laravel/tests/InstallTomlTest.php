@@ -70,10 +70,22 @@ final class InstallTomlTest extends TestCase
         $this->install('--queue-only');
         $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
 
-        $this->project->write('older/pogod', "#!/bin/sh\n! grep ^max_completed_bytes >&2");
+        $this->project->write('older/pogod', "#!/bin/sh\n! grep -e ^max_completed_bytes -e ^slow_disks >&2");
         $this->project->run('chmod +x older/pogod && rm pogod.toml');
         $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
         $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
+    }
+
+    public function testAsksForNoticesOfSlowDisksOnlyIfTheNodeCan(): void
+    {
+        $this->install('--queue-only');
+        $this->assertStringContainsString("\nslow_disks = true", $this->project->read('pogod.toml'));
+
+        $this->project->write('older/pogod', "#!/bin/sh\n! grep ^slow_disks >&2");
+        $this->project->run('chmod +x older/pogod && rm pogod.toml');
+        $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
+        $this->assertStringNotContainsString("\nslow_disks", $this->project->read('pogod.toml'));
+        $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
     }
 
     private function install(string $options): string

@@ -118,7 +118,7 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 		site.scripts = []string{site.index}
 	}
 	p.create(workerScript, j.script)
-	p.create(config.DefaultFile, p.configuration(site, listen)+backupSchedule+j.tables)
+	p.create(config.DefaultFile, p.configuration(site, listen)+noticeSlowDisks+backupSchedule+j.tables)
 	if j.note != "" {
 		p.Notes = append(p.Notes, j.note)
 	}
@@ -259,6 +259,11 @@ root = ` + config.TOML(s.root) + "\n"
 	}
 	return text
 }
+
+const noticeSlowDisks = `
+[notices]
+slow_disks = true
+`
 
 // jobs is how an application runs its jobs.
 type jobs struct {

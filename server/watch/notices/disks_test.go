@@ -10,6 +10,9 @@ func TestASlowDiskNamesItsNode(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.slowDisks = map[string]time.Duration{"b": 400 * time.Millisecond}
+	w.hears(5 * minute)
+
+	w.rules.SlowDisks = true
 	begun := w.hears(minute, "open disk_slow b")[0]
 	if !strings.HasPrefix(begun.Text, "The disk of node “b” is slow: a sync takes 400ms.") {
 		t.Error(begun.Text)

@@ -88,7 +88,9 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 	s.outboxes = w.cfg.Outboxes().Outboxes
 	s.remoteJobs = w.cfg.RemoteJobs()
 	s.daemons = w.cfg.FailingDaemons(ctx)
-	s.slowDisks = w.cfg.SlowDisks()
+	if rules.SlowDisks {
+		s.slowDisks = w.cfg.SlowDisks()
+	}
 	if rules.PageFailures > 0 {
 		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)
 	}

@@ -16,6 +16,12 @@ use Symfony\Component\Process\Process;
  */
 final class Toml
 {
+    /** By release, the newest first: a file that no earlier one accepts, and how the lines that need it begin. */
+    private const NEW_KEYS = [
+        '0.7' => ["[notices]\nslow_disks = true\n", 'slow_disks'],
+        '0.6' => ["[queue]\nmax_completed_bytes = 1\n", 'retain_completed|max_completed'],
+    ];
+
     /** False if this machine has no pogod that reads drafts. */
     public readonly bool $isChecked;
 
@@ -32,14 +38,17 @@ final class Toml
         return $known[(string) $text] ??= new self((string) $text);
     }
 
-    /** Turns the keys for completed jobs into comments if this machine's pogod cannot keep jobs by age. */
+    /** Turns the keys that this machine's pogod is too old for into comments. */
     public static function forThisNode(string $text): string
     {
-        if (self::of("[queue]\nmax_completed_bytes = 1\n")->refusal === null) {
-            return $text;
+        foreach (self::NEW_KEYS as $release => [$probe, $lines]) {
+            if (self::of($probe)->refusal === null) {
+                break;
+            }
+            $text = (string) preg_replace("/^(?=$lines)/m", "# from pogod $release: ", $text);
         }
 
-        return preg_replace('/^(?=retain_completed|max_completed)/m', '# from pogod 0.6: ', $text);
+        return $text;
     }
 
     private function __construct(string $text)
