@@ -469,7 +469,7 @@ func open(key, sealed []byte) ([]byte, error) {
 	if n < 0 {
 		return nil, fmt.Errorf("%w: key %x has %d bytes", ErrCorrupt, key, len(sealed))
 	}
-	sum := crc32.Update(crc32.Checksum(key, castagnoli), castagnoli, sealed[:n])
+	sum := sumMapped(crc32.Checksum(key, castagnoli), sealed[:n])
 	if sum != binary.LittleEndian.Uint32(sealed[n:]) {
 		return nil, fmt.Errorf("%w: key %x does not match its CRC32C", ErrCorrupt, key)
 	}

@@ -1,0 +1,44 @@
+package storage
+
+import (
+	"hash/crc32"
+	"os"
+	"slices"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// bbolt advises random access, so each page of a value that is not cached is a read of its own. Go cannot interrupt a
+// checksum that waits for them. A collection that begins meanwhile stops all other goroutines for that long, with
+// Raft's heartbeats. So a large value is read ahead, and summed in pieces.
+
+const (
+	// pieceBytes is the most that Linux reads ahead for one advice, by default.
+	pieceBytes = 128 << 10
+	// aheadBytes keeps the disk busy, and fits into the cache of a small node.
+	aheadBytes = 8 * pieceBytes
+)
+
+// sumMapped adds a value to a CRC32C. The value may be in the memory map.
+func sumMapped(sum uint32, value []byte) uint32 {
+	if len(value) <= pieceBytes {
+		return crc32.Update(sum, castagnoli, value)
+	}
+
+	for ahead := range slices.Chunk(value, aheadBytes) {
+		readAhead(ahead)
+		for piece := range slices.Chunk(ahead, pieceBytes) {
+			sum = crc32.Update(sum, castagnoli, piece)
+		}
+	}
+	return sum
+}
+
+// readAhead starts to read the pages that begin within b.
+func readAhead(b []byte) {
+	toPage := int(-uintptr(unsafe.Pointer(&b[0])) % uintptr(os.Getpagesize()))
+	for piece := range slices.Chunk(b[min(toPage, len(b)):], pieceBytes) {
+		_ = unix.Madvise(piece, unix.MADV_WILLNEED) // without it, the read is only slower
+	}
+}
