@@ -62,7 +62,7 @@ func (g *Group) Latency() disk.Latency {
 		Sync:        g.log.SyncTime(),
 		Pending:     max(g.log.Pending.Age(), g.FSM.disk.Age()),
 		LargeAppend: g.log.Large.Longest(),
-		IsLarge:     g.log.Large.IsRunning(),
+		Allowance:   g.log.Large.Allowance(),
 	}
 	if syncs := g.log.Syncs(); syncs.Slow {
 		l.SlowMedian = syncs.Median

@@ -10,7 +10,8 @@ import (
 // A disk that is throttled in bytes syncs quickly, and yet takes seconds for a large append. That is no stall.
 
 const (
-	largeFrom     = 64 << 10 // bytes
+	leastSpeed    = 128 << 10 // bytes a second; an append that is slower has stalled
+	largeFrom     = leastSpeed
 	rememberedFor = 5 * time.Minute
 )
 
@@ -18,7 +19,7 @@ const (
 type LargeAppends struct {
 	Clock clock.Clock
 
-	running atomic.Bool
+	running atomic.Int64 // bytes
 	longest atomic.Pointer[timed]
 }
 
@@ -27,8 +28,8 @@ func (l *LargeAppends) Time(bytes int, write func() error) error {
 	if bytes < largeFrom {
 		return write()
 	}
-	l.running.Store(true)
-	defer l.running.Store(false)
+	l.running.Store(int64(bytes))
+	defer l.running.Store(0)
 
 	begin := l.Clock.Mono()
 	err := write()
@@ -38,8 +39,10 @@ func (l *LargeAppends) Time(bytes int, write func() error) error {
 	return err
 }
 
-// IsRunning reports whether a large append has not returned yet.
-func (l *LargeAppends) IsRunning() bool { return l.running.Load() }
+// Allowance returns the longest time that the size of the running append can explain, or 0 if no large one runs.
+func (l *LargeAppends) Allowance() time.Duration {
+	return time.Duration(l.running.Load()) * time.Second / leastSpeed
+}
 
 // Longest returns about the longest time that one has taken in the last minutes.
 func (l *LargeAppends) Longest() time.Duration {

@@ -17,7 +17,7 @@ type Latency struct {
 	LargeAppend time.Duration // see LargeAppends.Longest
 	SlowMedian  time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
 
-	IsLarge bool // see LargeAppends.IsRunning; other nodes are not told
+	Allowance time.Duration // see LargeAppends.Allowance; other nodes are not told
 }
 
 // Worst returns how long the next write may have to wait.

@@ -52,13 +52,13 @@ func TestALongLargeAppendIsRemembered(t *testing.T) {
 		{100, rememberedFor, 0},
 	} {
 		_ = l.Time(c.bytes, func() error {
-			if l.IsRunning() != (c.bytes == largeFrom) {
+			if (l.Allowance() == time.Second) != (c.bytes == largeFrom) {
 				t.Errorf("%+v is mistaken", c)
 			}
 			now.Advance(c.took)
 			return nil
 		})
-		if got := l.Longest(); got != c.want || l.IsRunning() {
+		if got := l.Longest(); got != c.want || l.Allowance() != 0 {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}

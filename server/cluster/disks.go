@@ -99,13 +99,10 @@ func (v voterDisks) neededSync() time.Duration {
 func (v voterDisks) doBetterAlone(leader disk.Latency) bool {
 	quicker := 0
 	for _, l := range v.known {
-		limit := max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending)
-		if leader.IsLarge {
-			// Followers get an entry only when the leader has written it. One that takes long on all disks must not
-			// make each leader resign in turn.
-			limit = max(limit, 2*l.LargeAppend)
-		}
-		if leader.Pending >= limit {
+		// Followers get an entry only when the leader has written it. One that takes long on all disks must not make
+		// each leader resign in turn.
+		forItsSize := min(2*l.LargeAppend, leader.Allowance)
+		if leader.Pending >= max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending, forItsSize) {
 			quicker++
 		}
 	}

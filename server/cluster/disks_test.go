@@ -62,8 +62,11 @@ func TestWhenTheOthersDoBetterAlone(t *testing.T) {
 	t.Parallel()
 	quick, slow := disk.Latency{Sync: time.Millisecond}, disk.Latency{Sync: 500 * time.Millisecond}
 	afterLarge := []disk.Latency{quick, {LargeAppend: 3 * time.Second}}
-	if (voterDisks{afterLarge, 2}).doBetterAlone(disk.Latency{Pending: 4 * time.Second, IsLarge: true}) {
+	if (voterDisks{afterLarge, 2}).doBetterAlone(disk.Latency{Pending: 4 * time.Second, Allowance: time.Minute}) {
 		t.Error("the last leader was as slow with that job")
+	}
+	if !(voterDisks{afterLarge, 2}).doBetterAlone(disk.Latency{Pending: 2 * time.Second, Allowance: time.Second}) {
+		t.Error("a follower's earlier stall excuses an append that is too small for it")
 	}
 
 	for name, c := range map[string]struct {
