@@ -165,7 +165,7 @@ func TestADaemonLivesWithinItsNode(t *testing.T) {
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	const pusher = `push() { curl -sSf --unix-socket "$POGOD_SOCKET" -o /dev/null -d '{"payload":"x"}' \
 		-H 'Content-Type: application/json' http://localhost/api/v1/queues/default/jobs && echo "pushed $1"; }
-		trap 'push last; exit' USR1; push first; sleep 900 & wait`
+		sleep 900 & trap 'push last; exit' USR1; push first; wait`
 	n.PHP = fmt.Sprintf("[[daemon]]\nname = 'pusher'\nstop_signal = 'USR1'\nstop_timeout = '1h'\ncommand = %q\n", pusher)
 	n.Up()
 	n.Logged(t, "pushed first", "daemon=pusher")
