@@ -155,6 +155,9 @@ type siege struct {
 	overlap bool // see harness.LoadSpec
 }
 
+// stuckAfter outlasts each fault with its recovery. The limits of single faults do not count while several last.
+const stuckAfter = 10 * time.Minute
+
 // run does what is planned, and returns when every fault is over. It fails at once, with
 // errDiffer, when the nodes' logs or states are not the same.
 func (s *siege) run(ctx context.Context, plan []strike) error {
@@ -163,6 +166,10 @@ func (s *siege) run(ctx context.Context, plan []strike) error {
 		if err := errors.Join(s.c.Exited(), s.differ()); err != nil {
 			return err
 		}
+		if len(s.ongoing) > 0 && time.Since(s.since) > stuckAfter {
+			return fmt.Errorf("%d faults are not over, %s after the last has begun", len(s.ongoing), stuckAfter)
+		}
+
 		var err error
 		s.ongoing = slices.DeleteFunc(s.ongoing, func(o *ongoing) bool {
 			over, e := s.over(ctx, o)
