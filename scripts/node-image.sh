@@ -35,14 +35,15 @@ apt_of_all() {
 	private_apt "$work/apt" apt-get -o Dir::State::status=/dev/null "${arches[@]/#/-oAPT::Architectures::=}" "$@"
 }
 
-# configure writes the file of "pogod init --remote", with the token and the address of a container.
+# configure writes the file of "pogod init --remote", with the token and the address of a container. An upgrade
+# replaces that file, so it turns on no further notices.
 # shellcheck disable=SC2016 # the node replaces these variables
 configure() {
 	mkdir "$work/init"
 	"$native/node/pogod" init --remote "$work/init" >/dev/null
 	sed -e 's/^listen = .*/listen = "0.0.0.0:8082"/' -e 's/^# For other machines.*/# To encrypt, add a certificate:/' \
 		-e 's/^role = .*/role = "${TOKEN_ROLE}"/' -e 's/^hash = .*/hash = "${TOKEN_HASH}"/' \
-		"$work/init/pogod.toml" >"$work/pogod.toml"
+		-e '/^\[notices]/,/^$/d' "$work/init/pogod.toml" >"$work/pogod.toml"
 }
 
 # lay_out DIRECTORY makes DIRECTORY/root of what is unpacked there.
