@@ -164,6 +164,7 @@ func TestAnotherNodeLeadsWhenTheLeadersDiskHangs(t *testing.T) {
 		harness.Until(t, func() bool { now := c.Leads(); return now >= 0 && now != i },
 			func() string { return "no other node leads" })
 		other.Caller(link.RoleTool, "test").MustPush(harness.QueuePHP, "meanwhile")
+		awaitDiskNotice(other)
 	})
 	harness.Until(t, func() bool {
 		doc, err := c.Nodes[i].Document(t.Context(), "")

@@ -9,10 +9,14 @@ import (
 	"pogod/internal/link"
 )
 
-// At 300 ms a sync the leader hands over. At 2 s one of its writes may count as hanging first.
+// At 300 ms a sync the leader hands over. A slower one must resign before the sessions of the others are overdue.
 func TestASlowLeaderGivesWay(t *testing.T) {
 	t.Parallel()
-	for _, delay := range []time.Duration{300 * time.Millisecond, 2 * time.Second} {
+	for delay, logs := range map[time.Duration]string{
+		300 * time.Millisecond:  "handing leadership",
+		1500 * time.Millisecond: "steps down",
+		2 * time.Second:         "steps down",
+	} {
 		t.Run(delay.String(), func(t *testing.T) {
 			t.Parallel()
 			s := newSlowCluster(t)
@@ -27,17 +31,19 @@ func TestASlowLeaderGivesWay(t *testing.T) {
 				t.Error("that is too late")
 			}
 
-			t.Log(slow.Logged(t, "WARN", "this node", "disk", "other"))
+			t.Log(slow.Logged(t, "WARN", "this node", "disk", logs))
 			s.awaitJobs(healthy)
-			if delay < time.Second { // the notice needs eight slow syncs
-				harness.Eventually(t, "another node has a notice", func() bool {
-					open, _ := s.c.Nodes[healthy].Get(t.Context(), "/api/v1/notices")
-					return strings.Count(string(open), `"disk_slow"`) == 1
-				})
-			}
+			awaitDiskNotice(s.c.Nodes[healthy])
 			s.judge()
 		})
 	}
+}
+
+func awaitDiskNotice(n *harness.Node) {
+	harness.Eventually(n.T, "another node has a notice", func() bool {
+		open, _ := n.Get(n.T.Context(), "/api/v1/notices")
+		return strings.Count(string(open), `"disk_slow"`) == 1
+	})
 }
 
 // The stall outlasts a session. If the leader kept its place, the other nodes would interrupt their jobs.

@@ -17,11 +17,22 @@ type Latency struct {
 	LargeAppend time.Duration // see LargeAppends.Longest
 	SlowMedian  time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
 
-	Allowance time.Duration // see LargeAppends.Allowance; other nodes are not told
+	// Other nodes are not told these:
+	Allowance time.Duration // see LargeAppends.Allowance
+	Earlier   time.Duration // see Pending.Earlier; of the log
 }
 
 // Worst returns how long the next write may have to wait.
 func (l Latency) Worst() time.Duration { return max(l.Sync, l.Pending) }
+
+// Slow returns the time of a sync if the disk counts as slow, otherwise 0. The worst disks end too few syncs for a
+// median.
+func (l Latency) Slow() time.Duration {
+	if l.Sync >= StallsAfter || l.Pending >= HangsAfter*time.Second {
+		return l.Worst()
+	}
+	return l.SlowMedian
+}
 
 // SyncTime is the median of the last three syncs. It follows a change much sooner than SyncStats does, and still
 // ignores a single stall. It does not expire, because a node without a leader syncs nothing.

@@ -22,18 +22,39 @@ func TestSyncTimeFollowsTwoSyncsAndIgnoresOne(t *testing.T) {
 
 func TestTheAgeIsThatOfThePresentWrite(t *testing.T) {
 	t.Parallel()
-	var d Pending
-	for range 2 {
-		began := time.Now()
+	now := clock.NewFake(time.UnixMilli(1))
+	d := Pending{clock: now}
+	for _, c := range []struct{ after, took, earlier time.Duration }{
+		{time.Hour, longWrite / 2, 0},
+		{0, longWrite, 0},
+		{0, time.Millisecond, 0},
+		{longWrite / 2, 3 * longWrite, longWrite},
+		{2 * longWrite, longWrite, 0},
+	} {
+		now.Advance(c.after)
 		_ = d.Do(func() error {
-			time.Sleep(5 * time.Millisecond)
-			if age := d.Age(); age < 5*time.Millisecond || age > time.Since(began) {
-				t.Error(age)
+			now.Advance(c.took)
+			if d.Age() != c.took || d.Earlier() != c.earlier {
+				t.Errorf("%+v: %s after %s", c, d.Age(), d.Earlier())
 			}
 			return nil
 		})
-		if d.Age() != 0 {
+		if d.Age() != 0 || d.Earlier() != 0 {
 			t.Error("an idle disk has a write")
+		}
+	}
+}
+
+func TestTheWorstDisksAreSlowWithoutAMedian(t *testing.T) {
+	t.Parallel()
+	for l, want := range map[Latency]time.Duration{
+		{Sync: time.Millisecond, Pending: 3 * time.Second}: 0,
+		{Sync: time.Millisecond, Pending: time.Minute}:     time.Minute,
+		{Sync: 6 * time.Second}:                            6 * time.Second,
+		{Sync: time.Second, SlowMedian: SlowSync}:          SlowSync,
+	} {
+		if l.Slow() != want {
+			t.Errorf("%+v: %s", l, l.Slow())
 		}
 	}
 }

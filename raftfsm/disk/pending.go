@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"cmp"
 	"sync/atomic"
 	"time"
 
@@ -10,10 +11,15 @@ import (
 // HangsAfter is how many checks may find the same operation pending.
 const HangsAfter = 10
 
+// longWrite is the time from which an operation is remembered, and also for how long.
+const longWrite = StallsAfter / 2
+
 // Pending counts the disk operations that have started (given) and returned (back). Its callers take turns.
 type Pending struct {
 	given, back atomic.Uint64
 	since       atomic.Int64 // by Mono: when the present operation had its turn
+	lastLong    atomic.Pointer[timed]
+	clock       clock.Clock // nil: the system's
 
 	seen  uint64 // the value of back at the last check
 	looks int    // checks since then that found an operation pending
@@ -22,19 +28,36 @@ type Pending struct {
 // Do calls f, which writes to the disk.
 func (d *Pending) Do(f func() error) error {
 	if d.Idle() {
-		d.resetAge()
+		d.since.Store(int64(d.now()))
 	}
 	d.given.Add(1)
-	defer d.back.Add(1)
-	defer d.resetAge() // another may have been waiting
+	defer d.end()
 	return f()
 }
 
-func (d *Pending) resetAge() { d.since.Store(int64(clock.System().Mono())) }
+func (d *Pending) end() {
+	now := d.now()
+	began := time.Duration(d.since.Swap(int64(now))) // another may have been waiting
+	if now-began >= longWrite {
+		d.lastLong.Store(&timed{now, now - began})
+	}
+	d.back.Add(1)
+}
+
+func (d *Pending) now() time.Duration { return cmp.Or(d.clock, clock.System()).Mono() }
+
+// Earlier returns the time of a long operation that ended shortly before the present one began, if that is slow too.
+func (d *Pending) Earlier() time.Duration {
+	last := d.lastLong.Load()
+	if last == nil || d.Age() < longWrite/4 || time.Duration(d.since.Load())-last.end > longWrite {
+		return 0
+	}
+	return last.took
+}
 
 // Age returns how long the present operation has taken so far, or 0 if there is none.
 func (d *Pending) Age() time.Duration {
-	now := clock.System().Mono()
+	now := d.now()
 	if d.Idle() {
 		return 0
 	}

@@ -46,12 +46,19 @@ func (w *diskWatch) run() {
 
 		// After a pause of the process, a write looks old at one look.
 		if w.wasPending && w.roster.leads() && others.doBetterAlone(own) && w.hasSuccessor(servers) {
-			w.services.Group.Resign(fmt.Sprintf(
-				"a write to its disk has not returned for %s, and the disks of the other voters are quicker",
-				own.Pending.Round(100*time.Millisecond)))
+			w.services.Group.Resign(describeStall(own))
 		}
-		w.wasPending = own.Pending >= disk.StallsAfter/2
+		w.wasPending = own.Earlier+own.Pending >= disk.StallsAfter/2
 	}
+}
+
+func describeStall(own disk.Latency) string {
+	const grain = 100 * time.Millisecond
+	text := fmt.Sprint("a write to its disk has not returned for ", own.Pending.Round(grain))
+	if own.Earlier > 0 {
+		text += fmt.Sprint(", just after one that took ", own.Earlier.Round(grain))
+	}
+	return text + ", and the other voters report quicker disks"
 }
 
 func (w *diskWatch) hasSuccessor(servers []raft.Server) bool {
@@ -99,24 +106,35 @@ func (v voterDisks) neededSync() time.Duration {
 func (v voterDisks) doBetterAlone(leader disk.Latency) bool {
 	quicker := 0
 	for _, l := range v.known {
-		// Followers get an entry only when the leader has written it. One that takes long on all disks must not make
-		// each leader resign in turn.
-		forItsSize := min(2*l.LargeAppend, leader.Allowance)
-		if leader.Pending >= max(disk.StallsAfter, syncsOfWrite*l.Sync, 2*l.Pending, forItsSize) {
+		if stallsBeside(leader, l) || crawlsBeside(leader, l) {
 			quicker++
 		}
 	}
 	return quicker >= v.majority
 }
 
-// SlowDisks returns the median sync time of each other member that says that its disk is slow, by its name.
+// stallsBeside reports whether the leader's write takes too long. Followers get an entry only when the leader has
+// written it. One that takes long on all disks must not make each leader resign in turn.
+func stallsBeside(leader, voter disk.Latency) bool {
+	forItsSize := min(2*voter.LargeAppend, leader.Allowance)
+	return leader.Pending >= max(disk.StallsAfter, syncsOfWrite*voter.Sync, 2*voter.Pending, forItsSize)
+}
+
+// crawlsBeside reports whether two slow writes in a row make a stall. A session waits for up to four writes, so it
+// would be overdue before such a leader had handed over.
+func crawlsBeside(leader, voter disk.Latency) bool {
+	return leader.Earlier > max(syncsOfWrite*voter.Sync, muchSlower*max(voter.Pending, voter.LargeAppend)) &&
+		leader.Pending >= max(crawling, disk.StallsAfter-leader.Earlier)
+}
+
+// SlowDisks returns the sync time of each other member that says that its disk is slow, by its name.
 func (r *Roster) SlowDisks() map[string]time.Duration {
 	slow, names := map[string]time.Duration{}, r.Others()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, name := range names {
-		if p := r.peers[id]; p != nil && p.disk != nil && p.disk.SlowMedian > 0 {
-			slow[cmp.Or(name, id)] = p.disk.SlowMedian
+		if p := r.peers[id]; p != nil && p.disk != nil && p.disk.Slow() > 0 {
+			slow[cmp.Or(name, id)] = p.disk.Slow()
 		}
 	}
 	return slow

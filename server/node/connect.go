@@ -179,7 +179,7 @@ func (n *node) slowDisks() map[string]time.Duration {
 	if n.cluster != nil {
 		slow = n.cluster.Roster.SlowDisks()
 	}
-	if own := n.group.Latency().SlowMedian; own > 0 {
+	if own := n.group.Latency().Slow(); own > 0 {
 		slow[nodeName(n.cfg)] = own
 	}
 	return slow

@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// slowDisk finds a node whose syncs have that median.
-func slowDisk(node string, median time.Duration, now time.Time) finding {
+// slowDisk finds a node whose syncs take that long.
+func slowDisk(node string, sync time.Duration, now time.Time) finding {
 	return finding{
 		topic: topic{DiskSlow, node}, since: now, begins: true, lasts: true,
 		text: func() string {
 			return fmt.Sprintf("The disk of node %s is slow: a sync takes %s. Check whether it is throttled or busy.",
-				quoted(node), median.Round(time.Millisecond))
+				quoted(node), sync.Round(time.Millisecond))
 		},
 	}
 }

@@ -33,7 +33,7 @@ type Config struct {
 	RemoteJobs     func() []queue.Delivery
 	TroubledTasks  func() ([]scheduled.Status, error)
 	FailingDaemons func(ctx context.Context) map[string][]string // by a daemon's name: the nodes where it fails
-	SlowDisks      func() map[string]time.Duration               // by a node's name: the median of its syncs
+	SlowDisks      func() map[string]time.Duration               // by a node's name: the time of a sync
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
