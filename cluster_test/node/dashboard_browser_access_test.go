@@ -36,31 +36,43 @@ func addTokens(t *testing.T, s *site) map[string]string {
 
 // In production mode a job is seen only with a token or a link, and only an operator is offered changes.
 func TestBrowserSignsIn(t *testing.T) {
-	s, tokens := startWithTokens(t, shopQueues(t)+harness.Schedule("nightly", "every = '24h'\nqueue = 'mail'"))
+	t.Parallel()
 	const secret = "for members only"
-	id := s.pushPlan(t, "payments", plan{"name": secret, "tags": []string{secret}}, plan{"fail": secret})
-	s.awaitJobs(t, "payments", "failed", 1)
-	job := view("#/job?"+query("queue", "payments", "id", id), secret)
 	failed := view("#/jobs?state=failed", secret)
-	s.holdLock(t, plan{"name": secret, "owner": "test"})
-
-	inBrowser(t, "signed-out", s.dashboardURL(),
-		slices.Concat(view("#/"), failed, job, view("#/names"), view("#/workers"), []string{"--secret", secret})...)
-	inBrowser(t, "views", s.dashboardURL(), view("#/sign-in", "Token")...)
-
-	link := regexp.MustCompile(`http\S+`).FindString(s.Run("dashboard"))
-	if !strings.HasPrefix(link, s.dashboardURL()+"#/sign-in?code=") {
-		t.Fatalf("the link is %q", link)
+	start := func(t *testing.T) (s *site, tokens map[string]string, job []string) {
+		s, tokens = startWithTokens(t, shopQueues(t)+harness.Schedule("nightly", "every = '24h'\nqueue = 'mail'"))
+		id := s.pushPlan(t, "payments", plan{"name": secret, "tags": []string{secret}}, plan{"fail": secret})
+		s.awaitJobs(t, "payments", "failed", 1)
+		s.holdLock(t, plan{"name": secret, "owner": "test"})
+		return s, tokens, view("#/job?"+query("queue", "payments", "id", id), secret)
 	}
-	inBrowser(t, "link", s.dashboardURL(), append(job, "--link", link)...)
-	link = regexp.MustCompile(`http\S+`).FindString(s.Run("dashboard", "--url", s.dashboardURL()+job[1]))
-	inBrowser(t, "link", s.dashboardURL(), append(job, "--link", link)...)
 
-	inBrowser(t, "roles", s.dashboardURL(), slices.Concat(
-		[]string{"--token-file", tokens["operate"], "--reader-token-file", tokens["read"]},
-		failed, job, view("#/queues", "payments"), view("#/schedules", "nightly"), view("#/schedule?name=nightly"),
-		view("#/locks", secret),
-	)...)
+	t.Run("signed out", func(t *testing.T) {
+		s, _, job := start(t)
+		inBrowser(t, "signed-out", s.dashboardURL(),
+			slices.Concat(view("#/"), failed, job, view("#/names"), view("#/workers"), []string{"--secret", secret})...)
+		inBrowser(t, "views", s.dashboardURL(), view("#/sign-in", "Token")...)
+	})
+
+	t.Run("link", func(t *testing.T) {
+		s, _, job := start(t)
+		link := regexp.MustCompile(`http\S+`).FindString(s.Run("dashboard"))
+		if !strings.HasPrefix(link, s.dashboardURL()+"#/sign-in?code=") {
+			t.Fatalf("the link is %q", link)
+		}
+		inBrowser(t, "link", s.dashboardURL(), append(job, "--link", link)...)
+		link = regexp.MustCompile(`http\S+`).FindString(s.Run("dashboard", "--url", s.dashboardURL()+job[1]))
+		inBrowser(t, "link", s.dashboardURL(), append(job, "--link", link)...)
+	})
+
+	t.Run("roles", func(t *testing.T) {
+		s, tokens, job := start(t)
+		inBrowser(t, "roles", s.dashboardURL(), slices.Concat(
+			[]string{"--token-file", tokens["operate"], "--reader-token-file", tokens["read"]},
+			failed, job, view("#/queues", "payments"), view("#/schedules", "nightly"), view("#/schedule?name=nightly"),
+			view("#/locks", secret),
+		)...)
+	})
 }
 
 // Under a name that is not loopback's, a browser without TLS sends no Sec-Fetch-Site. The page may still act.
