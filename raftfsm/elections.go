@@ -59,9 +59,10 @@ func (g *Group) barred() error {
 // Latency says how quick this node's disk is now. It does not wait for the disk.
 func (g *Group) Latency() disk.Latency {
 	l := disk.Latency{
-		Earlier:     g.log.Pending.Earlier(), // before the age, or one write could count twice
 		Sync:        g.log.SyncTime(),
 		Pending:     max(g.log.Pending.Age(), g.FSM.disk.Age()),
+		InARow:      g.log.Pending.InARow(),
+		LastLong:    max(g.log.Pending.LastLong(), g.FSM.disk.LastLong()),
 		LargeAppend: g.log.Large.Longest(),
 		Allowance:   g.log.Large.Allowance(),
 	}

@@ -14,12 +14,13 @@ const StallsAfter = 2 * time.Second
 type Latency struct {
 	Sync        time.Duration // see SyncTime
 	Pending     time.Duration // see Pending.Age
+	LastLong    time.Duration // see Pending.LastLong
 	LargeAppend time.Duration // see LargeAppends.Longest
 	SlowMedian  time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
 
 	// Other nodes are not told these:
 	Allowance time.Duration // see LargeAppends.Allowance
-	Earlier   time.Duration // see Pending.Earlier; of the log
+	InARow    time.Duration // see Pending.InARow; of the log
 }
 
 // Worst returns how long the next write may have to wait.

@@ -24,22 +24,23 @@ func TestTheAgeIsThatOfThePresentWrite(t *testing.T) {
 	t.Parallel()
 	now := clock.NewFake(time.UnixMilli(1))
 	d := Pending{clock: now}
-	for _, c := range []struct{ after, took, earlier time.Duration }{
-		{time.Hour, longWrite / 2, 0},
-		{0, longWrite, 0},
-		{0, time.Millisecond, 0},
-		{longWrite / 2, 3 * longWrite, longWrite},
-		{2 * longWrite, longWrite, 0},
+	for _, c := range []struct{ after, took, inARow, lastLong time.Duration }{
+		{time.Hour, longWrite / 2, 0, 0},
+		{0, longWrite, 0, 0},
+		{0, time.Millisecond, 0, longWrite},
+		{inARowWithin / 2, 3 * longWrite, 4 * longWrite, longWrite},
+		{2 * inARowWithin, longWrite, 0, 3 * longWrite},
+		{recently, longWrite, 0, 0},
 	} {
 		now.Advance(c.after)
 		_ = d.Do(func() error {
 			now.Advance(c.took)
-			if d.Age() != c.took || d.Earlier() != c.earlier {
-				t.Errorf("%+v: %s after %s", c, d.Age(), d.Earlier())
+			if d.Age() != c.took || d.InARow() != c.inARow || d.LastLong() != c.lastLong {
+				t.Errorf("%+v: %s, %s, %s", c, d.Age(), d.InARow(), d.LastLong())
 			}
 			return nil
 		})
-		if d.Age() != 0 || d.Earlier() != 0 {
+		if d.Age() != 0 || d.InARow() != 0 {
 			t.Error("an idle disk has a write")
 		}
 	}

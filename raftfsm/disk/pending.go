@@ -11,8 +11,10 @@ import (
 // HangsAfter is how many checks may find the same operation pending.
 const HangsAfter = 10
 
-// longWrite is the time from which an operation is remembered, and also for how long.
-const longWrite = StallsAfter / 2
+const (
+	longWrite    = 500 * time.Millisecond
+	inARowWithin = time.Second // an idle node writes once in that time
+)
 
 // Pending counts the disk operations that have started (given) and returned (back). Its callers take turns.
 type Pending struct {
@@ -46,13 +48,22 @@ func (d *Pending) end() {
 
 func (d *Pending) now() time.Duration { return cmp.Or(d.clock, clock.System()).Mono() }
 
-// Earlier returns the time of a long operation that ended shortly before the present one began, if that is slow too.
-func (d *Pending) Earlier() time.Duration {
-	last := d.lastLong.Load()
-	if last == nil || d.Age() < longWrite/4 || time.Duration(d.since.Load())-last.end > longWrite {
+// InARow returns the time of the present operation and of one just before it, if both are long. Otherwise it is 0.
+func (d *Pending) InARow() time.Duration {
+	last := d.lastLong.Load() // before the age, or one operation could count twice
+	age := d.Age()
+	if last == nil || age < longWrite || d.now()-age-last.end > inARowWithin {
 		return 0
 	}
-	return last.took
+	return last.took + age
+}
+
+// LastLong returns the time of the last long operation, or 0 if there was none recently.
+func (d *Pending) LastLong() time.Duration {
+	if last := d.lastLong.Load(); last != nil && d.now()-last.end < recently {
+		return last.took
+	}
+	return 0
 }
 
 // Age returns how long the present operation has taken so far, or 0 if there is none.

@@ -48,15 +48,15 @@ func (w *diskWatch) run() {
 		if w.wasPending && w.roster.leads() && others.doBetterAlone(own) && w.hasSuccessor(servers) {
 			w.services.Group.Resign(describeStall(own))
 		}
-		w.wasPending = own.Earlier+own.Pending >= disk.StallsAfter/2
+		w.wasPending = max(own.Pending, own.InARow) >= disk.StallsAfter/2
 	}
 }
 
 func describeStall(own disk.Latency) string {
 	const grain = 100 * time.Millisecond
 	text := fmt.Sprint("a write to its disk has not returned for ", own.Pending.Round(grain))
-	if own.Earlier > 0 {
-		text += fmt.Sprint(", just after one that took ", own.Earlier.Round(grain))
+	if own.Pending < disk.StallsAfter {
+		text = fmt.Sprint("two writes in a row to its disk have taken ", own.InARow.Round(grain))
 	}
 	return text + ", and the other voters report quicker disks"
 }
@@ -121,10 +121,11 @@ func stallsBeside(leader, voter disk.Latency) bool {
 }
 
 // crawlsBeside reports whether two slow writes in a row make a stall. A session waits for up to four writes, so it
-// would be overdue before such a leader had handed over.
+// would be overdue before such a leader had handed over. A voter has little to write meanwhile, so only its last long
+// write may show that all disks share the trouble.
 func crawlsBeside(leader, voter disk.Latency) bool {
-	return leader.Earlier > max(syncsOfWrite*voter.Sync, muchSlower*max(voter.Pending, voter.LargeAppend)) &&
-		leader.Pending >= max(crawling, disk.StallsAfter-leader.Earlier)
+	each := max(syncsOfWrite*voter.Sync, muchSlower*voter.Pending, 2*voter.LastLong)
+	return leader.InARow >= max(disk.StallsAfter, 2*each)
 }
 
 // SlowDisks returns the sync time of each other member that says that its disk is slow, by its name.
@@ -153,7 +154,7 @@ func (r *Roster) noteDisk(pc *peerConn, l disk.Latency) {
 const longestLatency = time.Hour
 
 func appendLatency(b []byte, l disk.Latency) []byte {
-	for _, d := range []time.Duration{l.Sync, l.Pending, l.LargeAppend, l.SlowMedian} {
+	for _, d := range []time.Duration{l.Sync, l.Pending, l.LastLong, l.LargeAppend, l.SlowMedian} {
 		b = appendUint(b, uint64(min(max(d, 0), longestLatency)))
 	}
 	return b
@@ -161,5 +162,5 @@ func appendLatency(b []byte, l disk.Latency) []byte {
 
 func (f *fields) latency() disk.Latency {
 	next := func() time.Duration { return time.Duration(f.uint(uint64(longestLatency))) }
-	return disk.Latency{Sync: next(), Pending: next(), LargeAppend: next(), SlowMedian: next()}
+	return disk.Latency{Sync: next(), Pending: next(), LastLong: next(), LargeAppend: next(), SlowMedian: next()}
 }

@@ -92,19 +92,19 @@ func TestTwoSlowWritesInARowMakeAStall(t *testing.T) {
 	t.Parallel()
 	const ms = time.Millisecond
 	for name, c := range map[string]struct {
-		earlier, pending time.Duration
-		voter            disk.Latency
-		want             bool
+		inARow time.Duration
+		voter  disk.Latency
+		want   bool
 	}{
-		"two slow writes":             {1500 * ms, 600 * ms, disk.Latency{Sync: ms}, true},
-		"too short together":          {1000 * ms, 900 * ms, disk.Latency{Sync: ms}, false},
-		"a quick write after a stall": {8000 * ms, 50 * ms, disk.Latency{Sync: ms}, false},
-		"all disks are slow":          {1500 * ms, 600 * ms, disk.Latency{Sync: 500 * ms}, false},
-		"all have just slowed down":   {1500 * ms, 600 * ms, disk.Latency{Pending: 500 * ms}, false},
-		"large jobs take long on all": {1500 * ms, 600 * ms, disk.Latency{LargeAppend: 1000 * ms}, false},
+		"two slow writes":                {2000 * ms, disk.Latency{Sync: ms}, true},
+		"too short together":             {1900 * ms, disk.Latency{Sync: ms}, false},
+		"minutes after a slow large job": {2000 * ms, disk.Latency{LargeAppend: 4000 * ms}, true},
+		"all disks are slow":             {3000 * ms, disk.Latency{Sync: 500 * ms}, false},
+		"all have just slowed down":      {3000 * ms, disk.Latency{Pending: 500 * ms}, false},
+		"all stall again and again":      {3000 * ms, disk.Latency{LastLong: 1000 * ms}, false},
 	} {
 		others := voterDisks{[]disk.Latency{c.voter, c.voter}, 2}
-		if others.doBetterAlone(disk.Latency{Earlier: c.earlier, Pending: c.pending}) != c.want {
+		if others.doBetterAlone(disk.Latency{InARow: c.inARow, Pending: c.inARow / 2}) != c.want {
 			t.Error(name)
 		}
 	}
