@@ -36,7 +36,7 @@
 //	offer         5 credits
 //	answer        6 class, text, value, time, index, status, last, list of results
 //	objection     7 clone (0 or 1), opening                in place of the hello, to a second holder of an id
-//	disk          8 sync, pending, large, slow median      disk.Latency in nanoseconds; with each pong to the dialer
+//	disk          8 sync, pending, long, large, median     disk.Latency in nanoseconds; with each pong to the dialer
 //	submit       16 list of (queue, count), batch, and credits or nothing
 //	open session 17 number                                 the node is that of the certificate
 //	end session  18 session
