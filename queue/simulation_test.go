@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -33,7 +34,7 @@ func (e event) apply(m *queuetest.Machine) string {
 	case e.ended > 0:
 		m.EndSession(e.ended)
 		return ""
-	case e.set != 0:
+	case e.command == nil:
 		m.SetTime(e.set)
 		return ""
 	}
@@ -132,7 +133,8 @@ func TestReplicasAgree(t *testing.T) {
 	if testing.Short() {
 		seeds = 2
 	}
-	for seed := range testseed.Series(seeds) {
+	const setsTimeByZero = 1074162810
+	for _, seed := range append(slices.Collect(testseed.Series(seeds)), setsTimeByZero) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
