@@ -144,7 +144,7 @@ func (g *Group) start() (err error) {
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
 				r := running.Load() // nil: it has only just started
-				resigned := g.Soundness.resigned.Load() || g.tenure.HasResigned(term)
+				resigned := g.Soundness.silenced.Load() || g.tenure.HasResigned(term)
 				return g.log.Term() == term && !resigned && (r == nil || r.State() == raft.Leader)
 			},
 		})

@@ -52,7 +52,7 @@ type Soundness struct {
 	mark     atomic.Pointer[differing] // nil: the file is not marked
 	differs  chan struct{}             // closed when a running node has marked it
 	tell     func()                    // closes differs, once
-	resigned atomic.Bool
+	silenced atomic.Bool
 }
 
 func newSoundness(cfg Config, log *wal.Log, snaps *snapshotStore) *Soundness {
@@ -65,7 +65,7 @@ func newSoundness(cfg Config, log *wal.Log, snaps *snapshotStore) *Soundness {
 }
 
 // Differs is closed when this node's state differs from the right one, and its data file is marked. The node must then
-// call Resign, stop, and start again. The next Open keeps the file aside, and fetches another.
+// call Silence, stop, and start again. The next Open keeps the file aside, and fetches another.
 //
 // Until then the node stands in no election, and sends its file to nobody. It also takes no snapshot: the right file
 // may be an old one, and only this node's log may have the entries after it.
@@ -82,8 +82,8 @@ func (s *Soundness) SoundVoters() []string {
 	return nil
 }
 
-// Resign makes this node send no more entries, so that it stops leading also if it could not hand over.
-func (s *Soundness) Resign() { s.resigned.Store(true) }
+// Silence makes this node send no more entries, in any term. So it stops leading also if it could not hand over.
+func (s *Soundness) Silence() { s.silenced.Store(true) }
 
 // Pedigree returns that of the present data file.
 func (s *Soundness) Pedigree() Pedigree {

@@ -205,11 +205,11 @@ func silentNodes(active []Event, nodes, workers int) []bool {
 		for _, w := range parseWays(e.Where) {
 			cut[w], cut[Way{w.To, w.From}] = true, true // without answers, no way is of use
 		}
-		var node int
-		if n, _ := fmt.Sscan(e.Where, &node); n == 1 && slices.Contains([]string{
+		silences := IsGray(e.fault) || slices.Contains([]string{
 			FaultKill, FaultPause, FaultStop, FaultDisk, FaultFull, FaultWipe, FaultFlip, FaultStream, FaultRepair,
-			FaultThrottle, FaultStall, FaultHang, FaultStarve, FaultLink,
-		}, e.fault) {
+		}, e.fault)
+		var node int
+		if n, _ := fmt.Sscan(e.Where, &node); n == 1 && silences {
 			down[node] = true
 		}
 	}

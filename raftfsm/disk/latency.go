@@ -10,6 +10,9 @@ import (
 // sessions are overdue.
 const StallsAfter = 2 * time.Second
 
+// slowPending is the age from which one write alone makes a disk count as slow.
+const slowPending = 10 * time.Second
+
 // Latency says how quick a node's disk is now.
 type Latency struct {
 	Sync        time.Duration // see SyncTime
@@ -29,7 +32,7 @@ func (l Latency) Worst() time.Duration { return max(l.Sync, l.Pending) }
 // Slow returns the time of a sync if the disk counts as slow, otherwise 0. The worst disks end too few syncs for a
 // median.
 func (l Latency) Slow() time.Duration {
-	if l.Sync >= StallsAfter || l.Pending >= HangsAfter*time.Second {
+	if l.Sync >= StallsAfter || l.Pending >= slowPending {
 		return l.Worst()
 	}
 	return l.SlowMedian

@@ -95,7 +95,8 @@ func (m *Membership) successor(node string, servers []raft.Server) (best fitness
 	m.mu.Lock()
 	defer m.mu.Unlock()
 
-	stuck, known, votes := "", false, false
+	var stuck string      // a voter that has missed its last transfer
+	var known, votes bool // of the node that was asked for
 	for _, s := range servers {
 		id := string(s.ID)
 		if node == id {

@@ -35,7 +35,7 @@ func (n *node) restartToRepair(ctx context.Context) error {
 // resign ends the leadership of a node whose state differs, because a leader answers from its own state. If no sound
 // voter can take over, the cluster has no leader until one can.
 func (n *node) resign() {
-	defer n.group.Soundness.Resign()
+	defer n.group.Soundness.Silence()
 	defer n.group.Resign("its state differs from the others")
 	for _, voter := range n.group.Soundness.SoundVoters() {
 		if n.group.Raft.State() != raft.Leader {

@@ -70,9 +70,7 @@ final class InstallTomlTest extends TestCase
         $this->install('--queue-only');
         $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
 
-        $this->project->write('older/pogod', "#!/bin/sh\n! grep -e ^max_completed_bytes -e ^slow_disks >&2");
-        $this->project->run('chmod +x older/pogod && rm pogod.toml');
-        $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
+        $this->reinstallForNodeThatRefuses('max_completed_bytes|slow_disks');
         $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
     }
 
@@ -81,11 +79,16 @@ final class InstallTomlTest extends TestCase
         $this->install('--queue-only');
         $this->assertStringContainsString("\nslow_disks = true", $this->project->read('pogod.toml'));
 
-        $this->project->write('older/pogod', "#!/bin/sh\n! grep ^slow_disks >&2");
-        $this->project->run('chmod +x older/pogod && rm pogod.toml');
-        $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
+        $this->reinstallForNodeThatRefuses('slow_disks');
         $this->assertStringNotContainsString("\nslow_disks", $this->project->read('pogod.toml'));
         $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
+    }
+
+    private function reinstallForNodeThatRefuses(string $keys): void
+    {
+        $this->project->write('older/pogod', "#!/bin/sh\n! grep -E '^($keys)' >&2");
+        $this->project->run('chmod +x older/pogod && rm pogod.toml');
+        $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
     }
 
     private function install(string $options): string
