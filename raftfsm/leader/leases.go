@@ -99,11 +99,13 @@ func (l *Leader) unchargedUpTo() int64 {
 	upTo, now := l.inherited(), l.time()
 	for _, s := range l.soft.sessions {
 		lag := s.lag(l.cfg.Clock.Mono())
-		if lag <= stillFrom {
+		unseenFrom := now - (lag + stampWithin).Milliseconds()
+		if s.applied < l.soft.floor { // only an earlier leader knew what it has seen
+			unseenFrom = 0
+		} else if lag <= stillFrom {
 			continue
 		}
 
-		unseenFrom := now - (lag + stampWithin).Milliseconds()
 		held, _ := l.cfg.State.Reserved(nil, s.id)
 		for i := range held {
 			if d := &held[i]; d.ReservedAt >= unseenFrom && d.LeaseEnd() <= now+stampWithin.Milliseconds() {

@@ -182,3 +182,28 @@ func TestALeaseThatItsNodeHasNotAppliedIsNotCharged(t *testing.T) {
 		}
 	}
 }
+
+func TestANewLeaderChargesNoLeaseOfANodeThatHasNotCaughtUp(t *testing.T) {
+	t.Parallel()
+	for _, caughtUp := range []bool{false, true} {
+		b := cluster(t)
+		b.heard(8)
+		d := queue.Delivery{ReservedAt: b.clock.Now().UnixMilli(), Timeout: ttl + openedWithin}
+		b.state.set(func() { b.state.held, b.state.due = map[uint64][]queue.Delivery{8: {d}}, d.LeaseEnd() })
+		b.depose()
+		b.lead()
+		if caughtUp {
+			b.credit(8, 0, "q")
+		}
+
+		for range (d.Timeout + shortLease) / time.Second {
+			b.heard(8)
+			b.heard(9)
+			b.pass(time.Second)
+		}
+		tick := b.entry().commands[0]
+		if charged := tick.Time < d.ReservedAt; tick.Op != command.Tick || charged != caughtUp {
+			t.Errorf("caught up: %t; reserved at %d: %+v", caughtUp, d.ReservedAt, tick)
+		}
+	}
+}
