@@ -66,6 +66,7 @@ func (g *Group) Latency() disk.Latency {
 		LargeAppend: g.log.Large.Longest(),
 		Allowance:   g.log.Large.Allowance(),
 	}
+	l.WroteLarge = g.log.Large.RanWithin(l.InARow)
 	if syncs := g.log.Syncs(); syncs.Slow {
 		l.SlowMedian = syncs.Median
 	}

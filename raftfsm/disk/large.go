@@ -20,6 +20,7 @@ type LargeAppends struct {
 	Clock clock.Clock
 
 	running atomic.Int64 // bytes
+	ended   atomic.Int64 // by Mono
 	longest atomic.Pointer[timed]
 }
 
@@ -33,7 +34,9 @@ func (l *LargeAppends) Time(bytes int, write func() error) error {
 
 	begin := l.Clock.Mono()
 	err := write()
-	if end := l.Clock.Mono(); end-begin >= l.Longest()*3/4 { // a similar one renews the memory
+	end := l.Clock.Mono()
+	l.ended.Store(int64(end))
+	if end-begin >= l.Longest()*3/4 { // a similar one renews the memory
 		l.longest.Store(&timed{end, end - begin})
 	}
 	return err
@@ -42,6 +45,15 @@ func (l *LargeAppends) Time(bytes int, write func() error) error {
 // Allowance returns the longest time that the size of the running append can explain, or 0 if no large one runs.
 func (l *LargeAppends) Allowance() time.Duration {
 	return time.Duration(l.running.Load()) * time.Second / leastSpeed
+}
+
+// RanWithin reports whether one runs, or has ended within a row of writes that has taken so long.
+func (l *LargeAppends) RanWithin(row time.Duration) bool {
+	if l.running.Load() > 0 {
+		return true
+	}
+	ended := time.Duration(l.ended.Load())
+	return ended > 0 && l.Clock.Mono()-ended <= row+inARowWithin
 }
 
 // Longest returns about the longest time that one has taken in the last minutes.

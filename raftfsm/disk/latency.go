@@ -22,8 +22,9 @@ type Latency struct {
 	SlowMedian  time.Duration // SyncStats.Median while the disk counts as slow, otherwise 0
 
 	// Other nodes are not told these:
-	Allowance time.Duration // see LargeAppends.Allowance
-	InARow    time.Duration // see Pending.InARow; of the log
+	Allowance  time.Duration // see LargeAppends.Allowance
+	InARow     time.Duration // see Pending.InARow; of the log
+	WroteLarge bool          // one of those two was a large append
 }
 
 // Worst returns how long the next write may have to wait.

@@ -80,7 +80,7 @@ func TestALongLargeAppendIsRemembered(t *testing.T) {
 			now.Advance(c.took)
 			return nil
 		})
-		if got := l.Longest(); got != c.want || l.Allowance() != 0 {
+		if got := l.Longest(); got != c.want || l.Allowance() != 0 || l.RanWithin(0) != (c.bytes == largeFrom) {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}

@@ -106,7 +106,7 @@ func (v voterDisks) neededSync() time.Duration {
 func (v voterDisks) doBetterAlone(leader disk.Latency) bool {
 	quicker := 0
 	for _, l := range v.known {
-		if stallsBeside(leader, l) || crawlsBeside(leader, l) {
+		if stallsBeside(leader, l) || crawlsBeside(leader, l) && !v.shareTheTrouble(leader) {
 			quicker++
 		}
 	}
@@ -121,11 +121,19 @@ func stallsBeside(leader, voter disk.Latency) bool {
 }
 
 // crawlsBeside reports whether two slow writes in a row make a stall. A session waits for up to four writes, so it
-// would be overdue before such a leader had handed over. A voter has little to write meanwhile, so only its last long
-// write may show that all disks share the trouble.
+// would be overdue before such a leader had handed over.
 func crawlsBeside(leader, voter disk.Latency) bool {
-	each := max(syncsOfWrite*voter.Sync, muchSlower*voter.Pending, 2*voter.LastLong)
+	each := max(syncsOfWrite*voter.Sync, muchSlower*voter.Pending)
+	if leader.WroteLarge {
+		each = max(each, 2*voter.LargeAppend)
+	}
 	return leader.InARow >= max(disk.StallsAfter, 2*each)
+}
+
+// shareTheTrouble reports whether each voter has recently had a write like the leader's two. They have little to write
+// while it crawls, so nothing else shows that.
+func (v voterDisks) shareTheTrouble(leader disk.Latency) bool {
+	return !slices.ContainsFunc(v.known, func(l disk.Latency) bool { return leader.InARow >= muchSlower*l.LastLong })
 }
 
 // SlowDisks returns the sync time of each other member that says that its disk is slow, by its name.

@@ -108,6 +108,14 @@ func TestTwoSlowWritesInARowMakeAStall(t *testing.T) {
 			t.Error(name)
 		}
 	}
+
+	if !(voterDisks{[]disk.Latency{{LastLong: 1000 * ms}, {}}, 2}).doBetterAlone(disk.Latency{InARow: 3000 * ms}) {
+		t.Error("one long write of one voter keeps the leader")
+	}
+	afterLarge := voterDisks{[]disk.Latency{{LargeAppend: 4000 * ms}, {LargeAppend: 4000 * ms}}, 2}
+	if afterLarge.doBetterAlone(disk.Latency{InARow: 5000 * ms, WroteLarge: true}) {
+		t.Error("a large job that is slow on all disks deposes the leader")
+	}
 }
 
 func TestEachHandOverForSpeedDelaysTheNext(t *testing.T) {
