@@ -34,6 +34,7 @@ func TestASlowLeaderGivesWay(t *testing.T) {
 			t.Log(slow.Logged(t, "WARN", "this node", "disk", logs))
 			s.awaitJobs(healthy)
 			awaitDiskNotice(s.c.Nodes[healthy])
+			awaitDiskNote(s.c.Nodes[healthy])
 			s.judge()
 		})
 	}
@@ -43,6 +44,13 @@ func awaitDiskNotice(n *harness.Node) {
 	harness.Eventually(n.T, "another node has a notice", func() bool {
 		open, _ := n.Get(n.T.Context(), "/api/v1/notices")
 		return strings.Count(string(open), `"disk_slow"`) == 1
+	})
+}
+
+func awaitDiskNote(n *harness.Node) {
+	harness.Eventually(n.T, "another node's status names it", func() bool {
+		said, _ := n.Try("status")
+		return strings.Count(said, "the disk of node ") == 1
 	})
 }
 

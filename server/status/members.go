@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -90,7 +92,7 @@ func (ms *Members) raftDoc() api.Raft {
 	}
 }
 
-// notes are those on the cluster as a whole, and on this node's certificate in it.
+// notes are those on the cluster as a whole, on the other members' disks, and on this node's certificate.
 func (ms *Members) notes() (all []string) {
 	if ms.Cluster == nil {
 		return nil
@@ -98,6 +100,11 @@ func (ms *Members) notes() (all []string) {
 
 	if err := cmp.Or(ms.Cluster.MajorityLost(), ms.Cluster.Split()); err != nil {
 		all = append(all, err.Error())
+	}
+	slow := ms.Cluster.SlowDisks()
+	for _, name := range slices.Sorted(maps.Keys(slow)) {
+		all = append(all, fmt.Sprintf("the disk of node %q is slow: a sync takes %s; check whether it is throttled or busy",
+			name, slow[name].Round(time.Millisecond)))
 	}
 	if expires, err := ms.Cluster.Certificate(); err != nil {
 		all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+

@@ -55,6 +55,7 @@ type Session interface {
 // Cluster is the other members. The parts of a cluster.Cluster implement it together.
 type Cluster interface {
 	Members() []cluster.Member
+	SlowDisks() map[string]time.Duration
 	MajorityLost() error
 	Split() error
 	Certificate() (expires time.Time, err error)

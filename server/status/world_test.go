@@ -42,6 +42,7 @@ type world struct {
 	certified   bool
 	notReady    error
 	slow        bool
+	slowOthers  map[string]time.Duration
 	reloadError string
 	differs     string
 	level       uint64
@@ -119,6 +120,8 @@ func (worldCluster) MajorityLost() error             { return nil }
 func (worldCluster) Split() error                    { return nil }
 func (worldCluster) Certificate() (time.Time, error) { return time.Time{}, nil }
 
+func (c worldCluster) SlowDisks() map[string]time.Duration { return c.w.slowOthers }
+
 func (c worldCluster) Members() []cluster.Member {
 	return []cluster.Member{{ID: "a", Self: true, Up: true, Voter: c.w.voter}}
 }
@@ -173,9 +176,10 @@ func TestNotesKeepTheirOrder(t *testing.T) {
 	w.differs = "queues differ"
 	w.level = 1
 	w.notes.Misfit = "a misfit"
+	w.slowOthers = map[string]time.Duration{"c": 2 * time.Second, "b": 300 * time.Millisecond}
 	want := []string{
 		"the disk is slow", api.NoteReload, "daemon ssr keeps failing", "queues differ",
-		"the cluster stays at 1", "a misfit",
+		"the cluster stays at 1", "a misfit", `node "b" is slow: a sync takes 300ms`, `node "c" is slow`,
 	}
 	if got := w.notes.Notes(); !slices.EqualFunc(got, want, strings.Contains) {
 		t.Errorf("%q", got)
