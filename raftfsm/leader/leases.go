@@ -3,6 +3,8 @@ package leader
 import (
 	"slices"
 	"time"
+
+	"pogod/internal/clock"
 )
 
 // A Tick charges a job whose lease has ended. Only the job's node knows whether it has begun, and says so by giving it
@@ -98,12 +100,12 @@ func (l *Leader) mayLoseLease(s *session) bool {
 func (l *Leader) unchargedUpTo() int64 {
 	upTo, now := l.inherited(), l.time()
 	for _, s := range l.soft.sessions {
-		lag := s.lag(l.cfg.Clock.Mono())
-		unseenFrom := now - (lag + stampWithin).Milliseconds()
+		if !l.isBehind(s) {
+			continue
+		}
+		unseenFrom := now - (s.lag(l.cfg.Clock) + stampWithin).Milliseconds()
 		if s.applied < l.soft.floor { // only an earlier leader knew what it has seen
 			unseenFrom = 0
-		} else if lag <= stillFrom {
-			continue
 		}
 
 		held, _ := l.cfg.State.Reserved(nil, s.id)
@@ -116,10 +118,15 @@ func (l *Leader) unchargedUpTo() int64 {
 	return upTo
 }
 
+// isBehind reports whether the session's node may hold old leases that it has not seen. mu is held.
+func (l *Leader) isBehind(s *session) bool {
+	return s.applied < l.soft.floor || s.lag(l.cfg.Clock) > stillFrom
+}
+
 // lag returns the age of the oldest Reserve that the session's credits do not show yet, or 0.
-func (s *session) lag(now time.Duration) time.Duration {
+func (s *session) lag(c clock.Clock) time.Duration {
 	if len(s.proposals) == 0 {
 		return 0
 	}
-	return now - s.proposals[0].madeAt
+	return c.Mono() - s.proposals[0].madeAt
 }

@@ -183,6 +183,29 @@ func TestALeaseThatItsNodeHasNotAppliedIsNotCharged(t *testing.T) {
 	}
 }
 
+// Its credits come before the batch that gives the job back.
+func TestANodeThatHasJustCaughtUpGetsTimeToSpeak(t *testing.T) {
+	t.Parallel()
+	b := cluster(t)
+	b.pass(ttl / 2)
+	b.heard(9)
+	b.credit(8, 1, "q")
+	b.apply(b.push("q", 1))
+	_, _ = b.wait()
+	b.lease(8)
+
+	const early = 100 * time.Millisecond
+	for left := shortLease - early; left > 0; left -= time.Second {
+		b.heard(8)
+		b.heard(9)
+		b.pass(min(left, time.Second))
+	}
+	b.heard(8)
+	b.heard(9)
+	b.credit(8, 0, "q")
+	b.wantTickAfter(speakFor)
+}
+
 func TestANewLeaderChargesNoLeaseOfANodeThatHasNotCaughtUp(t *testing.T) {
 	t.Parallel()
 	for _, caughtUp := range []bool{false, true} {

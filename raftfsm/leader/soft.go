@@ -180,7 +180,11 @@ func (l *Leader) SetCredits(c Credits) {
 		l.mu.Unlock()
 		return // these credits are out of date
 	}
+	wasBehind := l.isBehind(s)
 	l.soft.credit(s, c)
+	if wasBehind && !l.isBehind(s) { // it has only now seen its jobs, and gives them back after its credits
+		s.pulse.since = l.cfg.Clock.Mono()
+	}
 	wantsEntry := !c.Follows && s.hasFreeProcess()
 	l.mu.Unlock()
 	if wantsEntry {
