@@ -20,7 +20,7 @@ type LargeAppends struct {
 	Clock clock.Clock
 
 	running atomic.Int64 // bytes
-	ended   atomic.Int64 // by Mono
+	ended   atomic.Int64 // by Mono: the last long one
 	longest atomic.Pointer[timed]
 }
 
@@ -35,7 +35,9 @@ func (l *LargeAppends) Time(bytes int, write func() error) error {
 	begin := l.Clock.Mono()
 	err := write()
 	end := l.Clock.Mono()
-	l.ended.Store(int64(end))
+	if end-begin >= longWrite {
+		l.ended.Store(int64(end))
+	}
 	if end-begin >= l.Longest()*3/4 { // a similar one renews the memory
 		l.longest.Store(&timed{end, end - begin})
 	}
@@ -47,7 +49,7 @@ func (l *LargeAppends) Allowance() time.Duration {
 	return time.Duration(l.running.Load()) * time.Second / leastSpeed
 }
 
-// RanWithin reports whether one runs, or has ended within a row of writes that has taken so long.
+// RanWithin reports whether one runs, or a long one has ended within a row of writes that has taken so long.
 func (l *LargeAppends) RanWithin(row time.Duration) bool {
 	if l.running.Load() > 0 {
 		return true

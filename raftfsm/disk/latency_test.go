@@ -60,6 +60,19 @@ func TestTheWorstDisksAreSlowWithoutAMedian(t *testing.T) {
 	}
 }
 
+func TestAQuickLargeAppendIsNoPartOfARow(t *testing.T) {
+	t.Parallel()
+	now := clock.NewFake(time.UnixMilli(1))
+	l := LargeAppends{Clock: now}
+	_ = l.Time(largeFrom, func() error {
+		now.Advance(time.Millisecond)
+		return nil
+	})
+	if l.RanWithin(StallsAfter) {
+		t.Error("it would excuse the slow writes after it")
+	}
+}
+
 func TestALongLargeAppendIsRemembered(t *testing.T) {
 	t.Parallel()
 	now := clock.NewFake(time.UnixMilli(1))

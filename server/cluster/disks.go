@@ -104,9 +104,9 @@ func (v voterDisks) neededSync() time.Duration {
 
 // doBetterAlone reports whether they have a majority that is much quicker than the leader's pending write.
 func (v voterDisks) doBetterAlone(leader disk.Latency) bool {
-	quicker := 0
+	quicker, isShared := 0, v.shareTheTrouble(leader)
 	for _, l := range v.known {
-		if stallsBeside(leader, l) || crawlsBeside(leader, l) && !v.shareTheTrouble(leader) {
+		if stallsBeside(leader, l) || crawlsBeside(leader, l) && !isShared {
 			quicker++
 		}
 	}
@@ -124,16 +124,23 @@ func stallsBeside(leader, voter disk.Latency) bool {
 // would be overdue before such a leader had handed over.
 func crawlsBeside(leader, voter disk.Latency) bool {
 	each := max(syncsOfWrite*voter.Sync, muchSlower*voter.Pending)
-	if leader.WroteLarge {
-		each = max(each, 2*voter.LargeAppend)
-	}
 	return leader.InARow >= max(disk.StallsAfter, 2*each)
 }
 
-// shareTheTrouble reports whether each voter has recently had a write like the leader's two. They have little to write
-// while it crawls, so nothing else shows that.
+// shareTheTrouble reports whether they have a majority that has recently had a write like the leader's two. They have
+// little to write while it crawls, so nothing else shows that.
 func (v voterDisks) shareTheTrouble(leader disk.Latency) bool {
-	return !slices.ContainsFunc(v.known, func(l disk.Latency) bool { return leader.InARow >= muchSlower*l.LastLong })
+	alike := 0
+	for _, l := range v.known {
+		longest := l.LastLong
+		if leader.WroteLarge {
+			longest = max(longest, l.LargeAppend)
+		}
+		if leader.InARow < muchSlower*longest {
+			alike++
+		}
+	}
+	return alike >= v.majority
 }
 
 // SlowDisks returns the sync time of each other member that says that its disk is slow, by its name.

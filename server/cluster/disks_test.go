@@ -108,13 +108,25 @@ func TestTwoSlowWritesInARowMakeAStall(t *testing.T) {
 			t.Error(name)
 		}
 	}
+}
 
-	if !(voterDisks{[]disk.Latency{{LastLong: 1000 * ms}, {}}, 2}).doBetterAlone(disk.Latency{InARow: 3000 * ms}) {
-		t.Error("one long write of one voter keeps the leader")
-	}
-	afterLarge := voterDisks{[]disk.Latency{{LargeAppend: 4000 * ms}, {LargeAppend: 4000 * ms}}, 2}
-	if afterLarge.doBetterAlone(disk.Latency{InARow: 5000 * ms, WroteLarge: true}) {
-		t.Error("a large job that is slow on all disks deposes the leader")
+func TestOnlyAMajorityExcusesTwoSlowWrites(t *testing.T) {
+	t.Parallel()
+	quick, long, large := disk.Latency{}, disk.Latency{LastLong: time.Second}, disk.Latency{LargeAppend: 4 * time.Second}
+	for name, c := range map[string]struct {
+		others  []disk.Latency
+		resigns bool
+	}{
+		"one long write of one voter":          {[]disk.Latency{long, quick}, true},
+		"one slow large append of one voter":   {[]disk.Latency{large, quick}, true},
+		"a large job that is slow everywhere":  {[]disk.Latency{large, large}, false},
+		"two of four others have long writes":  {[]disk.Latency{long, long, quick, quick}, true},
+		"most of four others have long writes": {[]disk.Latency{long, long, long, quick}, false},
+	} {
+		others := voterDisks{c.others, (len(c.others)+1)/2 + 1}
+		if others.doBetterAlone(disk.Latency{InARow: 3 * time.Second, WroteLarge: true}) != c.resigns {
+			t.Error(name)
+		}
 	}
 }
 
