@@ -75,7 +75,11 @@ func TestLargeJobsFitThreeSmallNodes(t *testing.T) {
 	if _, differences := c.SameState(); len(differences) > 0 {
 		t.Error(differences)
 	}
-	t.Logf("the term has risen by %d", c.Term()-term)
+	risen := c.Term() - term
+	t.Logf("the term has risen by %d", risen)
+	if risen > 2 { // the nodes share a disk, which may stall once, and the votes may be split
+		t.Error("the load starts elections")
+	}
 }
 
 // underLargeLoad calls strike while 32 clients push large jobs, and twelve workers take them.
