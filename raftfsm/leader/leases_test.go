@@ -183,27 +183,33 @@ func TestALeaseThatItsNodeHasNotAppliedIsNotCharged(t *testing.T) {
 	}
 }
 
-// Its credits come before the batch that gives the job back.
-func TestANodeThatHasJustCaughtUpGetsTimeToSpeak(t *testing.T) {
+// Its credits come before the batch that gives the job back. They show the first job, whether or not there is a second.
+func TestANodeThatHasJustSeenAnOldJobGetsTimeToSpeak(t *testing.T) {
 	t.Parallel()
-	b := cluster(t)
-	b.pass(ttl / 2)
-	b.heard(9)
-	b.credit(8, 1, "q")
-	b.apply(b.push("q", 1))
-	_, _ = b.wait()
-	b.lease(8)
+	for _, jobs := range []int{1, 2} {
+		b := cluster(t)
+		b.pass(ttl / 2)
+		b.heard(9)
+		b.credit(8, jobs, "q")
+		b.apply(b.push("q", 1))
+		_, _ = b.wait()
+		first := b.index
+		b.lease(8)
+		for range jobs - 1 {
+			b.apply(b.push("q", 1))
+			_, _ = b.wait()
+		}
 
-	const early = 100 * time.Millisecond
-	for left := shortLease - early; left > 0; left -= time.Second {
+		for left := shortLease - 100*time.Millisecond; left > 0; left -= time.Second {
+			b.heard(8)
+			b.heard(9)
+			b.pass(min(left, time.Second))
+		}
 		b.heard(8)
 		b.heard(9)
-		b.pass(min(left, time.Second))
+		b.SetCredits(Credits{Session: 8, Applied: first})
+		b.wantTickAfter(speakFor)
 	}
-	b.heard(8)
-	b.heard(9)
-	b.credit(8, 0, "q")
-	b.wantTickAfter(speakFor)
 }
 
 func TestANewLeaderChargesNoLeaseOfANodeThatHasNotCaughtUp(t *testing.T) {

@@ -180,9 +180,10 @@ func (l *Leader) SetCredits(c Credits) {
 		l.mu.Unlock()
 		return // these credits are out of date
 	}
-	wasBehind := l.isBehind(s)
+	wasBehind, unseen := l.isBehind(s), len(s.proposals)
 	l.soft.credit(s, c)
-	if wasBehind && !l.isBehind(s) { // it has only now seen its jobs, and gives them back after its credits
+	if wasBehind && (len(s.proposals) < unseen || !l.isBehind(s)) {
+		// It has only now seen old jobs, and gives them back after its credits.
 		s.pulse.since = l.cfg.Clock.Mono()
 	}
 	wantsEntry := !c.Follows && s.hasFreeProcess()
