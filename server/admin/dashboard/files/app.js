@@ -1523,9 +1523,10 @@ reserved until its lease ends."};else if(r==="schedule_missed"){let f=S(a?"sched
 t goes on with its next run.";yield{...c,href:f,advice:h}}}if(o.failed>0){let r=`${H(o.failed,"job has","jobs have")} failed.`;yield{tone:"warn",href:S("jobs",{state:"failed"}),text:r,advice:"Look at \
 the reasons, then retry or delete."}}if(n.paused_total===1){let[r]=n.paused;yield{tone:"calm",href:S("queue",{name:r}),text:`The queue ${r} is paused.`,advice:"Its jobs wait until you resume it."}}else if(n.
 paused_total>1){let r=n.paused.join(", ")+(n.paused_total>n.paused.length?", \u2026":".");yield{tone:"calm",href:S("queues"),text:`${H(n.paused_total,"queue")} are paused:`,advice:r}}}var $m=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;
-function*z0(e,t){for(let{check:n,level:o,text:s,advice:r}of t)if(!(o==="ok"||/^queues?\b/.test(n)||n==="failed pages")&&!($m.test(s)||r==="do what the line says"))if(n==="node"){let a=s.startsWith("da\
-emon ")?S("workers"):void 0;yield{tone:o==="problem"?"bad":"warn",href:a,text:$e(s),advice:$e(r)}}else{let a=`${n[0].toUpperCase()}${n.slice(1)}:`;yield{tone:o==="problem"?"bad":"calm",text:a,advice:`${s}\
-. ${$e(r)}`}}for(let n of e.filter(o=>!$m.test(o))){let[,o=n,s=""]=/^(.{12,}?)[:.] (.*)$/s.exec(n)??[];t.some(r=>r.text.startsWith(o)&&r.text!==n)||(yield{tone:"warn",text:$e(o),advice:$e(s)})}}function bm({params:e,overview:t}){let n=Hn(e),o=ks(n),s=W(n==="hour"?"":"history?range=hour",ge*5),r=o.data?.step===10?o.data:s.data,a=W("queues?order=load&limit=6",ge*2),i=so({}),{jobs:c,oldest:f}=t;
+function*z0(e,t){let n=t.filter(o=>o.advice!=="do what the line says");for(let{check:o,level:s,text:r,advice:a}of n)if(!(s==="ok"||/^queues?\b/.test(o)||o==="failed pages"||$m.test(r)))if(o==="node"){
+let i=r.startsWith("daemon ")?S("workers"):void 0;yield{tone:s==="problem"?"bad":"warn",href:i,text:$e(r),advice:$e(a)}}else{let i=`${o[0].toUpperCase()}${o.slice(1)}:`;yield{tone:s==="problem"?"bad":
+"calm",text:i,advice:`${r}. ${$e(a)}`}}for(let o of e.filter(s=>!$m.test(s))){let[,s=o,r=""]=/^(.{12,}?)[:.] (.*)$/s.exec(o)??[];n.some(a=>a.text.startsWith(s)&&a.text!==o)||(yield{tone:"warn",text:$e(
+s),advice:$e(r)})}}function bm({params:e,overview:t}){let n=Hn(e),o=ks(n),s=W(n==="hour"?"":"history?range=hour",ge*5),r=o.data?.step===10?o.data:s.data,a=W("queues?order=load&limit=6",ge*2),i=so({}),{jobs:c,oldest:f}=t;
 return l`<${fe} title="Overview"><${zn} range=${n} /><//>
 		<${gm} overview=${t} />
 		<div class="figures">

@@ -202,11 +202,11 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;
 
 /** @param {string[]} notes @param {Api.Findings["findings"]} checks @returns {Generator<Finding>} */
-function* ofDoctor(notes, checks) {
-	for (const { check, level, text, advice } of checks) {
-		// The notes come from the overview, which is fresher.
-		if (level === "ok" || /^queues?\b/.test(check) || check === "failed pages") continue;
-		if (saidAbove.test(text) || advice === "do what the line says") continue;
+export function* ofDoctor(notes, checks) {
+	// Doctor repeats the notes. Those of the overview are fresher, and may have other figures.
+	const own = checks.filter((check) => check.advice !== "do what the line says");
+	for (const { check, level, text, advice } of own) {
+		if (level === "ok" || /^queues?\b/.test(check) || check === "failed pages" || saidAbove.test(text)) continue;
 
 		if (check === "node") {
 			const href = text.startsWith("daemon ") ? to("workers") : undefined;
@@ -220,7 +220,7 @@ function* ofDoctor(notes, checks) {
 
 	for (const note of notes.filter((text) => !saidAbove.test(text))) {
 		const [, text = note, advice = ""] = /^(.{12,}?)[:.] (.*)$/s.exec(note) ?? [];
-		if (!checks.some((check) => check.text.startsWith(text) && check.text !== note)) {
+		if (!own.some((check) => check.text.startsWith(text) && check.text !== note)) {
 			yield { tone: "warn", text: sentence(text), advice: sentence(advice) };
 		}
 	}
