@@ -95,13 +95,14 @@ final class Workers
     {
         $script = escapeshellarg(__DIR__ . '/../supervise.php');
 
-        return $project->start(PlainPhp::command() . " $script --queue=failures,default --timeout=600 $options");
+        return $project->start(PlainPhp::command() . " $script --timeout=600 $options");
     }
 
-    /** Makes --tries=3 of QUEUE_TRIES = "3" in a [[worker]], and so on. */
+    /** Makes --queue of the queues of a [[worker]], --tries=3 of its QUEUE_TRIES = "3", and so on. */
     private static function optionsOf(string $table): string
     {
         preg_match_all('/QUEUE_(\w+) = "(.*?)"/', $table, $found, PREG_SET_ORDER);
+        $found[] = [1 => 'QUEUE', implode(',', json_decode('[' . Str::betweenFirst($table, 'queues = [', ']') . ']'))];
 
         return implode(' ', array_map(fn (array $one): string => '--' . strtolower($one[1]) . "=$one[2]", $found));
     }

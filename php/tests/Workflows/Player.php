@@ -1,0 +1,137 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Tests\Workflows;
+
+use Closure;
+use DomainException;
+use Pogod\Steps\ChildOutcome;
+use Pogod\Steps\ChildrenFailed;
+use Pogod\Steps\StepFailed;
+
+/** Plays one attempt of a plan. This file is copied into the project, and leaves its notes in the folder "played". */
+final class Player
+{
+    private const FOLDER = __DIR__ . '/played';
+
+    /** @var array{tries: int, without: string} what the deployed code has in place of the plan's */
+    private readonly array $deployment;
+
+    /**
+     * @param object                 $steps has the methods of Pogod\Steps
+     * @param Closure(array): object $make  gives the job or the message of a plan
+     * @param Closure(object): mixed $send  dispatches that
+     */
+    public function __construct(
+        private readonly array $plan,
+        private readonly string $id,
+        private readonly object $steps,
+        private readonly Closure $make,
+        private readonly Closure $send,
+    ) {
+        $this->deployment = json_decode(file_get_contents(self::FOLDER . '/deployment'), true);
+    }
+
+    public static function note(string $what, string $path, string $id, array $more = []): void
+    {
+        $line = json_encode(compact('what', 'path', 'id') + $more, JSON_THROW_ON_ERROR);
+        file_put_contents(self::FOLDER . '/notes', "$line\n", FILE_APPEND | LOCK_EX);
+    }
+
+    public function play(): void
+    {
+        $this->say('began', pid: getmypid());
+        try {
+            foreach ($this->plan['moves'] as $place => $move) {
+                $this->move("$move[do] $place", $move);
+            }
+        } finally {
+            $this->say('left', pid: getmypid());
+        }
+        $this->say('returned');
+    }
+
+    private function move(string $name, array $move): void
+    {
+        match ($move['do']) {
+            'step' => $this->step($name, $move, $this->steps->step(...)),
+            'try' => $this->tryStep($name, $move),
+            'sleep' => $this->steps->sleep($name, $move['seconds']),
+            'wait' => $this->branch($name, $this->steps->waitFor($name, $move['seconds'])),
+            'work' => usleep((int) ($move['seconds'] * 1e6)),
+            'throw' => $this->mayFail($name, $move),
+            'all' => $this->all($name, $move),
+        };
+    }
+
+    private function step(string $name, array $move, Closure $step): void
+    {
+        $hasRun = false;
+        $result = $step($name, function () use ($name, $move, &$hasRun): int {
+            $this->say('starts', step: $name);
+            if (isset($move['sends'])) {
+                ($this->send)(($this->make)($move['sends']));
+            }
+            $this->mayFail($name, $move);
+            $hasRun = true;
+
+            return hrtime(true);
+        });
+
+        if ($hasRun) {
+            $this->say('stored', step: $name);
+        }
+        $this->branch($name, $result);
+    }
+
+    private function tryStep(string $name, array $move): void
+    {
+        $tries = max(1, $move['tries'] + $this->deployment['tries']);
+        $step = fn (string $name, Closure $work): mixed => $this->steps->tryStep($name, $work, $tries, 0.01);
+        try {
+            $this->step($name, $move, $step);
+        } catch (StepFailed $e) {
+            $cause = $e->getPrevious();
+            $this->branch($name, [$e->error, get_debug_type($cause), $cause?->getMessage()]);
+            if (!$move['catches']) {
+                throw $e;
+            }
+        }
+    }
+
+    private function all(string $name, array $move): void
+    {
+        $plans = array_diff_key($move['children'], [$this->deployment['without'] => true]);
+        try {
+            $this->branch($name, $this->steps->all($name, fn () => array_map($this->make, $plans), $move['seconds']));
+        } catch (ChildrenFailed $e) {
+            $this->branch($name, array_map(fn (ChildOutcome $one): array => [$one->state, $one->error], $e->outcomes));
+            if (!$move['catches']) {
+                throw $e;
+            }
+        }
+    }
+
+    /** Each call for one move of one plan counts, so retries come further and further. */
+    private function mayFail(string $name, array $move): void
+    {
+        $counter = self::FOLDER . "/{$this->plan['path']} $name";
+        file_put_contents($counter, '.', FILE_APPEND);
+
+        $calls = strlen(file_get_contents($counter));
+        if ($calls <= $move['fails']) {
+            throw new DomainException("call $calls has failed");
+        }
+    }
+
+    private function branch(string $name, mixed $seen): void
+    {
+        $this->say('branch', step: $name, seen: json_encode($seen));
+    }
+
+    private function say(string $what, mixed ...$more): void
+    {
+        self::note($what, $this->plan['path'], $this->id, $more);
+    }
+}
