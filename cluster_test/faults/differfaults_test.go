@@ -103,10 +103,6 @@ func (d *difference) await(what string, done func() bool) {
 	})
 }
 
-// filesPerRepair is how many data files an odd node may need: the one that it fetches, one more if a kill cuts that
-// off, and one from a leader whose log has moved on meanwhile.
-const filesPerRepair = 3
-
 // awaitEnd bounds the time in which a repair makes no progress. A transfer as a whole has no bound, because the files
 // grow with the length of the run.
 func (d *difference) awaitEnd() {
@@ -122,7 +118,7 @@ func (d *difference) awaitEnd() {
 		harness.Pause(d.c.T.Context(), harness.LookPause) // await does not rest while a file grows
 
 		maps.Copy(seen, incoming)
-		if len(seen) > filesPerRepair*len(d.odd) {
+		if len(seen) > harness.FilesPerRepair*len(d.odd) {
 			d.c.T.Fatalf("the repair does not end: the nodes %v have begun to receive %d files", d.odd, len(seen))
 		}
 	}
@@ -134,11 +130,7 @@ func (d *difference) awaitEnd() {
 func (d *difference) incomingSizes() map[string]int64 {
 	sizes := map[string]int64{}
 	for _, i := range d.odd {
-		for _, path := range incomingFiles(d.c.Nodes[i]) {
-			if info, err := os.Stat(path); err == nil { // else its transfer has just ended
-				sizes[path] = info.Size()
-			}
-		}
+		maps.Copy(sizes, d.c.Nodes[i].IncomingSizes())
 	}
 	return sizes
 }
@@ -203,11 +195,6 @@ func isMarked(n *harness.Node) bool {
 }
 
 func hasBegunRepair(n *harness.Node) bool { return isMarked(n) || len(keptFolders(n)) > 0 }
-
-func incomingFiles(n *harness.Node) []string {
-	files, _ := filepath.Glob(filepath.Join(n.Dir, "received-*.db")) // the pattern is valid
-	return files
-}
 
 func keptFolders(n *harness.Node) []string {
 	folders, _ := filepath.Glob(filepath.Join(n.Dir, "differed-*")) // the pattern is valid

@@ -120,6 +120,8 @@ type ongoing struct {
 	starting bool
 	since    time.Time // of a disk: when the process started that it struck
 	end      func()    // of a gray failure
+
+	transfers harness.Transfers
 }
 
 // siege brings planned faults over a cluster.
@@ -404,11 +406,13 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 	if time.Now().Before(o.until) {
 		return false, nil
 	}
-	if o.starting && len(s.ongoing) > 1 { // its time to get ready begins when nothing else is wrong
+
+	// Its time to get ready begins when nothing else is wrong, and it has its data file.
+	n := s.c.Nodes[o.node]
+	if o.starting && len(s.ongoing) > 1 || o.transfers.GoOn(n) {
 		o.until = time.Now()
 	}
 
-	n := s.c.Nodes[o.node]
 	switch {
 	case slices.Contains([]string{
 		harness.FaultWipe, harness.FaultFlip, harness.FaultDisk, harness.FaultFull, harness.FaultClock,

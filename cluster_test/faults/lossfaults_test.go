@@ -135,11 +135,18 @@ func (s *siege) stream(ctx context.Context, o *ongoing) error {
 	return s.heal(gone)
 }
 
-// readyOr waits until the node is ready or done is true, but no longer than most.
+// readyOr waits until the node is ready or done is true, but no longer than most without a part of a data file.
 func readyOr(ctx context.Context, n *harness.Node, most time.Duration, done func() bool) {
-	ctx, cancel := context.WithTimeout(ctx, most)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	late := time.AfterFunc(most, cancel)
+	defer late.Stop()
+
+	var transfers harness.Transfers
 	for !done() && harness.Pause(ctx, harness.LookPause) {
+		if transfers.GoOn(n) {
+			late.Reset(most)
+		}
 		if _, err := n.Get(ctx, "/readyz"); err == nil {
 			return
 		}

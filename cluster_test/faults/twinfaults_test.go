@@ -175,7 +175,11 @@ func hasEnded(n *harness.Node) bool {
 // awaitFirstReady returns the node's status at its first 200, or nil if there is none.
 func awaitFirstReady(ctx context.Context, n *harness.Node, patience time.Duration) *harness.StatusDoc {
 	end, answered := time.Now().Add(harness.ReadyWithin), false
+	var transfers harness.Transfers
 	for time.Now().Before(end) && !hasEnded(n) && harness.Pause(ctx, 8*harness.PollPause) {
+		if transfers.GoOn(n) {
+			end = time.Now().Add(harness.ReadyWithin)
+		}
 		body, err := n.Get(ctx, "/readyz")
 		if body != nil && !answered {
 			end, answered = time.Now().Add(patience), true

@@ -159,6 +159,9 @@ func (c *Cluster) Whole() {
 		if err := n.Ready(); err != nil {
 			c.T.Fatalf("node %d: %v", i, err)
 		}
+	}
+
+	for i, n := range c.Nodes {
 		var last string
 		Until(c.T, func() bool {
 			doc, err := n.Document(c.T.Context(), "")

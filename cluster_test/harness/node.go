@@ -257,12 +257,19 @@ func (n *Node) Stop() {
 // ErrExited is returned when the node ended by itself.
 var ErrExited = errors.New("the node ended by itself")
 
-// Ready waits until the node serves.
+// Ready waits until the node serves. Its time begins anew while it receives a data file.
 func (n *Node) Ready() error {
-	ctx, cancel := context.WithTimeout(context.Background(), ReadyWithin)
+	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+	late := time.AfterFunc(ReadyWithin, cancel)
+	defer late.Stop()
+
+	var transfers Transfers
 	last := errors.New("it was never asked")
 	for {
+		if transfers.GoOn(n) {
+			late.Reset(ReadyWithin)
+		}
 		select {
 		case <-n.Exited:
 			return fmt.Errorf("%w: %w: %s", ErrExited, n.Err, n.LastLine())
