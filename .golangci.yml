@@ -43,9 +43,9 @@ linters:
           list-mode: strict
           files: ["${config-path}/queue/*.go", "!$test"]
           allow:
-            [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, errors$, fmt$, iter$, maps$, math$, slices$,
-             strconv$, strings$, sync$, sync/atomic$, time$, unicode, pogod/internal/command$, pogod/internal/cut$,
-             pogod/internal/tagged$, pogod/internal/typed$, pogod/queue/reason$, pogod/storage$]
+            [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, errors$, fmt$, iter$, maps$, math$, regexp$,
+             slices$, strconv$, strings$, sync$, sync/atomic$, time$, unicode, pogod/internal/command$,
+             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/queue/reason$, pogod/storage$]
         cron:
           list-mode: lax
           files: ["${config-path}/cron/**"]

@@ -46,9 +46,9 @@ func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, 
 		return nil, nil
 	}
 
-	taken, _, err := q.take(env, 1, func(j *Job) bool {
+	taken, _, err := q.take(env, 1, func(j *Job, mayRun bool) bool {
 		lastsEnough := env.Now+q.remoteLease(j, c.RunFor()) >= promised
-		return lastsEnough && !j.needsOffer() && !q.expired(j, env.Now) && s.remote.hasRoomFor(j)
+		return mayRun && lastsEnough && !j.needsOffer() && s.remote.hasRoomFor(j)
 	})
 	if err != nil || len(taken) == 0 {
 		return nil, err

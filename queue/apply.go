@@ -20,6 +20,9 @@ const (
 // result, never an error.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	s.remote.ended = s.remote.ended[:0]
+	if !s.queues.handleSet.isKept && env.Features.Follows(command.HandlesIndexed) {
+		s.queues.handles(env.Tx).begin()
+	}
 	if c.Outbox != "" {
 		return applyToOutbox(s, env, c)
 	}

@@ -31,6 +31,10 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
 		}
+		if r.isWithheld {
+			err = errors.Join(err, q.delay(env, r.Job, withheldFor))
+			continue
+		}
 		r.Session = c.Session
 		r.Node = node
 		r.Worker = c.Worker
@@ -44,26 +48,28 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	return result, err
 }
 
-// takeReady removes ready jobs from the front until n of them have not expired, or the entry's budget is spent.
-func (q *queueState) takeReady(env *Env, n uint64, suits func(*Job) bool) (first []Record, usable uint64, err error) {
+// takeReady removes ready jobs from the front until n of them may run, or the entry's budget is spent.
+func (q *queueState) takeReady(env *Env, n uint64, suits suitability) (first []Record, usable uint64, err error) {
 	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
 	first = make([]Record, 0, min(n, uint64(a.jobs)))
 	allSuit := true
 	wantsMore := func() bool { return allSuit && usable < q.mayReserve(n) && !a.spent() }
 
-	err = q.scan(env.Tx, IsReady, nil, func(r Record) bool {
-		allSuit = suits(r.Job)
+	errScan := q.scan(env.Tx, IsReady, nil, func(r Record) bool {
+		var mayRun bool
+		mayRun, err = q.mayRun(env, r.Job)
+		allSuit = err == nil && suits(r.Job, mayRun)
 		if !allSuit {
 			return false
 		}
 		a.take(r.Job)
 		first = append(first, r)
-		if !q.expired(r.Job, env.Now) {
+		if mayRun {
 			usable++
 		}
 		return wantsMore()
 	})
-	if err != nil {
+	if err = errors.Join(err, errScan); err != nil {
 		return nil, 0, err
 	}
 
@@ -152,7 +158,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		err = s.giveBack(env, j)
 	case c.Op == command.Release:
 		err = s.release(env, j, c.Cause, c.Delay, c.Reason)
-	case j.Stopping:
+	case j.Stopping && !env.failsDespiteRecall(j, c):
 		err = s.stopped(env, j)
 	case c.Op == command.Postpone:
 		err = s.postponeAttempt(env, j, c)
@@ -166,6 +172,12 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		err = s.fail(env, q, j, c.Reason)
 	}
 	return command.Result{Code: command.Accepted}, err
+}
+
+// failsDespiteRecall reports whether a recalled job fails for a reason of its own. Its framework has then dealt with
+// the failure, and would do so again for the reason of the node.
+func (e *Env) failsDespiteRecall(j *Job, c *command.Command) bool {
+	return j.recalled && c.Op == command.Fail && e.Features.Follows(command.RecallsAreFailures)
 }
 
 // endFailedAttempt ends the last attempt of a reserved job. The caller stores the job as failed.

@@ -44,6 +44,7 @@ import (
 //	families                   parent's queue (8), number (8)        family
 //	children                   a family's key, place (2)             child
 //	family-chores              a family's key                        nothing
+//	handles                    see handleKey                         nothing
 //	outboxes                   the name                              outbox
 //	receipts                   the key of a row                      the answer to its push
 //	receipt-lines              length, outbox, place (8)             time of the push, the key of the row

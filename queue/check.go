@@ -26,7 +26,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return errors.Join(families.compare(), Outboxes{tx}.check())
+	return errors.Join(families.compare(), s.queues.handles(tx).check(), Outboxes{tx}.check())
 }
 
 // census is the gauges and indexes that a queue should have, computed from its jobs.
@@ -38,6 +38,7 @@ type census struct {
 	groups  map[string]*group     // by name; only their counts are set
 	ledger  ledgerHead            // only its sums are set
 	tallies map[string]tally      // by the key of the name
+	spared  uint64
 
 	families *familyCensus // of all queues
 }
@@ -89,6 +90,11 @@ func (c *census) count(r Record) error {
 	if c.queue.ledger.has(r) {
 		c.countInLedger(r)
 	}
+	if c.queue.spared.has(r) {
+		if err := c.countSpared(r.Job); err != nil {
+			return err
+		}
+	}
 	if r.keyListed {
 		return c.countListed(r)
 	}
@@ -109,6 +115,16 @@ func (c *census) count(r Record) error {
 	holder, err := c.queue.readClaim(c.tx, uniqueKeys, r.Options().UniqueKey)
 	if holder.job == r.ID {
 		c.expect(uniqueKeys, []byte(r.Options().UniqueKey), holder.encode())
+	}
+	return err
+}
+
+// countSpared expects a family, whose end will let the job go.
+func (c *census) countSpared(j *Job) error {
+	c.spared++
+	f, _, err := c.families.families.childOf(j)
+	if err == nil && f == nil {
+		return fmt.Errorf("%w: job %s is spared, and is no child", ErrInconsistent, j.ID)
 	}
 	return err
 }
@@ -216,6 +232,9 @@ func (c *census) countSteps(j *Job) error {
 func (c *census) compare() error {
 	if c.gauges != c.queue.gauges {
 		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, c.queue.gauges)
+	}
+	if says := c.queue.spared; says.count != c.spared || (says.count == 0) != (says.upTo == 0) {
+		return fmt.Errorf("%w: it spares %d jobs and says %+v", ErrInconsistent, c.spared, says)
 	}
 
 	for _, in := range []bucket{

@@ -24,6 +24,7 @@ func TestCancellingReachesRetriedChildrenAndThoseBelowAFailedOne(t *testing.T) {
 	t.Parallel()
 	for _, end := range []command.Command{{Op: command.Delete}, {Op: command.RetryFailed, FromStart: true}} {
 		n := newNursery(t)
+		n.Level = 5 // at which both reach the children of a failed job, and leave the failed ones
 		n.fanOut(n.parent(command.Options{}), jobsIn("kids", 2)...)
 		byHand, middle := n.next("kids"), n.next("kids")
 		n.must(n.children(middle, jobsIn("grandchildren", 2)...))
@@ -97,18 +98,19 @@ func TestARunningChildWithStepsFailsAfterATimeOutUnlessItIsAckedOrDeleted(t *tes
 	n.onJob(command.Delete, &kids[1])
 	n.fail(&kids[1], "boom")
 	n.fail(&kids[2], "boom")
+	n.wantFailed(&kids[2], "boom")
 	n.must(queuetest.Settle(command.Release, &kids[3]))
 	giveBack := queuetest.Settle(command.Release, &kids[4])
 	giveBack.Cause = command.Unstarted
 	n.must(giveBack)
 
-	for _, d := range kids[2:] {
+	for _, d := range kids[3:] {
 		n.wantFailed(&d, modelRecalled)
 	}
 	if failed := n.Stats("kids").Gauges.Failed; failed != 3 {
 		t.Errorf("%d jobs have failed", failed)
 	}
-	n.wantOutcomes(n.next("parents"), "completed 0", "cancelled", "cancelled", "cancelled", "cancelled")
+	n.wantOutcomes(n.next("parents"), "completed 0", "cancelled", "failed boom", "cancelled", "cancelled")
 }
 
 func TestARecalledChildTakesSignalsAndGoesWithItsParent(t *testing.T) {
@@ -120,7 +122,7 @@ func TestARecalledChildTakesSignalsAndGoesWithItsParent(t *testing.T) {
 	n.pass(childrenTimeout)
 
 	n.must(&command.Command{Op: command.Signal, Queue: "kids", Job: kid.Job, Step: "paid", Payload: []byte("1")})
-	n.fail(kid, "boom")
+	n.must(queuetest.Settle(command.Release, kid))
 	if failed := n.Stats("kids").Gauges.Failed; failed != 1 {
 		t.Fatalf("%d jobs have failed", failed)
 	}

@@ -273,7 +273,7 @@ func TestAParentDoesNotBlockItsChildInAGroupThatHasBecomeOrdered(t *testing.T) {
 	n.wantOutcomes(n.next("parents"), "completed 1")
 }
 
-func TestOnlyAParentThatIsDeletedCancelsItsDescendants(t *testing.T) {
+func TestOnlyAParentThatIsCancelledOrRestartedEndsItsDescendants(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		expired bool
@@ -282,8 +282,9 @@ func TestOnlyAParentThatIsDeletedCancelsItsDescendants(t *testing.T) {
 	}{
 		"deleted":   {end: command.Command{Op: command.Delete}},
 		"cleared":   {end: command.Command{Op: command.Clear}},
-		"forgotten": {expired: true, end: command.Command{Op: command.ForgetFailed}},
-		"purged":    {expired: true, end: command.Command{Op: command.PurgeFailed}},
+		"forgotten": {expired: true, end: command.Command{Op: command.ForgetFailed}, runOn: 2},
+		"purged":    {expired: true, end: command.Command{Op: command.PurgeFailed}, runOn: 2},
+		"removed":   {expired: true, end: command.Command{Op: command.Delete}, runOn: 2},
 		"restarted": {expired: true, end: command.Command{Op: command.RetryFailed, FromStart: true}},
 		"trimmed":   {expired: true, end: command.Command{Op: command.Count}, runOn: 2},
 	} {

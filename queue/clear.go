@@ -74,11 +74,20 @@ func (q *queueState) discard(env *Env, r Record) error {
 		}
 	}
 
-	err := errors.Join(q.steps(env.Tx, r.Job).cancelChildren(), q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
+	err := errors.Join(q.leaveChildren(env, r.Job), q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
 	if err == nil && r.keyListed {
 		return q.failedHolders(env.Tx).discarded(r, env.Features)
 	}
 	return err
+}
+
+// leaveChildren is for a job that is deleted on request. That cancels its children, unless it has ended: whoever tidies
+// up a list has not asked to end other jobs.
+func (q *queueState) leaveChildren(env *Env, j *Job) error {
+	if j.State.Ended() && env.Features.Follows(command.RemovingEndsNothing) {
+		return nil
+	}
+	return q.steps(env.Tx, j).cancelChildren()
 }
 
 // StateBits returns a set of states as a command carries it.
@@ -115,14 +124,20 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 	}
 	a.take(r.Job)
 
+	answer := command.Result{Code: command.Accepted, Count: 1, Running: r.State == IsReserved}
+	return answer, s.delete(a.env, q, r)
+}
+
+// delete is deleteIn for a job that was found.
+func (s *State) delete(env *Env, q *queueState, r Record) error {
 	if r.State == IsReserved {
-		return command.Result{Code: command.Accepted, Count: 1, Running: true}, s.askToStop(a.env, r.Job)
+		return s.askToStop(env, r.Job)
 	}
 	if !slices.Contains(s.failedChanged, q) {
 		s.failedChanged = append(s.failedChanged, q)
 	}
-	a.env.Tx.Scattered(1)
-	return command.Result{Code: command.Accepted, Count: 1}, q.discard(a.env, r)
+	env.Tx.Scattered(1)
+	return q.discard(env, r)
 }
 
 // askToStop marks a reserved job as deleted. Its worker may go on for long, and a push with its unique key must not be

@@ -3,6 +3,7 @@ package queue
 import (
 	"errors"
 	"math"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -21,6 +22,8 @@ const (
 	trimmedByAck = 16
 	// shareOfName divides the cap of bytes. Up to that much, a name loses no job for its size.
 	shareOfName = 8
+	// freshFor is how long after a job's end its page may be yet to read the result.
+	freshFor = 5 * time.Minute
 )
 
 func (d *Definition) keepsByAge() bool { return d.MaxCompleted > 0 && d.MaxCompletedBytes > 0 }
@@ -60,7 +63,7 @@ func (q *queueState) retire(env *Env, j *Job, outcome Outcome) error {
 // makeRoom applies the caps after a job has completed. It leaves to a Tick what the entry cannot afford.
 func (q *queueState) makeRoom(env *Env) error {
 	if env.Budget <= 0 {
-		next, err := q.nextToDrop(env.Tx)
+		next, err := q.nextToDrop(env)
 		if err != nil || !env.affordsErasing(next.Job) {
 			q.updateDue()
 			return err
@@ -146,7 +149,7 @@ func (q *queueState) trimByName(a *allowance) error {
 	}
 
 	for q.keepsTooMuch() && !a.spent() {
-		r, err := q.nextToDrop(a.env.Tx)
+		r, err := q.nextToDrop(a.env)
 		if err != nil {
 			return err
 		}
@@ -159,11 +162,31 @@ func (q *queueState) trimByName(a *allowance) error {
 }
 
 // nextToDrop returns the job that goes first at a cap. The queue must have a completed job.
-func (q *queueState) nextToDrop(tx *storage.Tx) (Record, error) {
+func (q *queueState) nextToDrop(env *Env) (Record, error) {
 	if !q.def.keepsByAge() || q.ledgerLags() {
-		return q.firstCompleted(tx, nil)
+		return q.firstCompleted(env.Tx, nil)
+	}
+	r, err := q.oldestOfLargestName(env.Tx)
+	if err != nil || !q.isFreshResult(env, r) {
+		return r, err
 	}
 
+	// It stays, unless its name is a flood that would push out all others.
+	t, err := q.ledgerIn(env.Tx).tallyOf(r.Job)
+	if err != nil || t.jobs > q.def.MaxCompleted/2 || t.bytes > q.def.MaxCompletedBytes/2 {
+		return r, err
+	}
+	return q.firstCompleted(env.Tx, nil)
+}
+
+// isFreshResult reports whether somebody may be about to ask for a completed job. A parent has its child's result.
+func (q *queueState) isFreshResult(env *Env, r Record) bool {
+	mayBeAskedFor := slices.ContainsFunc(r.Options().Tags, isHandle) || (len(r.Result) > 0 && !r.IsChild())
+	isFresh := r.EndedAt+q.set.lags.since(r.Place())+freshFor.Milliseconds() > env.Now
+	return mayBeAskedFor && isFresh && env.Features.Follows(command.FreshResultsStay)
+}
+
+func (q *queueState) oldestOfLargestName(tx *storage.Tx) (Record, error) {
 	// A few large jobs must not push out all small ones. But one large result must stay until its page has read it.
 	if q.ledger.bytes > q.def.MaxCompletedBytes {
 		r, bytes, err := q.ledgerIn(tx).oldestOfLargestName(byBytes)

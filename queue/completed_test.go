@@ -142,6 +142,34 @@ func TestOneLargeResultStaysInAFullQueue(t *testing.T) {
 	k.OK(err)
 }
 
+func TestFreshResultsOutlastOldJobs(t *testing.T) {
+	t.Parallel()
+	k := newKeeper(t, queue.Definition{MaxCompleted: 20, MaxCompletedBytes: 1 << 20})
+	for n := range 20 {
+		k.complete(fmt.Sprint("Sync ", n), recipient(n))
+	}
+	for n := range 5 {
+		k.complete("Export", fmt.Sprint("handle:", n))
+	}
+	if !k.has("handle:0") || k.has(recipient(4)) || !k.has(recipient(5)) {
+		t.Error("the five oldest jobs have not made room for the results")
+	}
+
+	k.pass(5 * time.Minute)
+	k.complete("Export", "handle:5")
+	if k.has("handle:0") || !k.has(recipient(5)) {
+		t.Error("a result of five minutes has stayed in place of a rare job")
+	}
+
+	for n := range 40 {
+		k.complete("Export", fmt.Sprint("handle:flood", n))
+	}
+	if !k.has(recipient(10)) {
+		t.Error("a flood of results has taken over half of the cap")
+	}
+	k.Check()
+}
+
 func TestKeepingByAgeIsSwitchedOnAndOff(t *testing.T) {
 	t.Parallel()
 	k := newKeeper(t, queue.Definition{MaxCompleted: 5000})

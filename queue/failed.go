@@ -11,7 +11,7 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	return s.failAs(env, q, j, reason, ChildFailed)
 }
 
-// failRecalled makes no dead letter, whose handler might undo steps that the job's retry will skip.
+// failRecalled is fail for a child that its parent sees as cancelled.
 func (s *State) failRecalled(env *Env, q *queueState, j *Job) error {
 	return s.failAs(env, q, j, reasonParentTimedOut, ChildCancelled)
 }
@@ -27,7 +27,7 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 
 	q.counters.FailedTotal++
 	env.reportFailed(q, j)
-	if q.gauges.Failed == 1 {
+	if q.unspared() == 1 {
 		q.failedAt = env.Now
 	}
 	q.updateDue()
@@ -39,7 +39,8 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 		}
 		env.Ended(j, Failed, startedAt)
 	}
-	if to := q.def.FailedTo; to != "" && to != q.name && !j.isDeadLetter && asChild == ChildFailed {
+	isReported := asChild == ChildFailed || env.Features.Follows(command.RecallsAreFailures)
+	if to := q.def.FailedTo; to != "" && to != q.name && !j.isDeadLetter && isReported {
 		s.deadLetters = append(s.deadLetters, deadLetter{to, deadLetterOf(q.name, j)})
 	}
 	return nil
@@ -55,7 +56,7 @@ func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
 	for _, r := range gone {
-		err = errors.Join(err, q.steps(env.Tx, r.Job).cancelChildren())
+		err = errors.Join(err, q.leaveChildren(env, r.Job))
 	}
 	err = errors.Join(err, q.eraseAll(env.Tx, gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err

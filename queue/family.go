@@ -69,6 +69,7 @@ type Family struct {
 	hasChore  bool   // it is in choresBucket
 	swept     uint64 // how many of its children that chore has dealt with
 	cancelled bool   // a job above was deleted or starts anew, and the chore deletes all open descendants
+	restarted bool   // with cancelled: that job starts anew, so the failed descendants go too
 	dropped   bool   // its step is gone, and the chore deletes it
 }
 
@@ -121,6 +122,7 @@ func (f *Family) fields() tagged.Fields {
 		1: &f.Step, 2: &f.Parent.Millis, 3: &f.Parent.Seq, 4: &f.Total, 5: &f.Completed, 6: &f.Failed, 7: &f.Cancelled,
 		8: &f.Closed, 9: &f.TimedOut, 10: &f.above.queue, 11: &f.above.number, 12: &f.group, 13: &f.bytes,
 		14: &f.resultBytes, 15: &f.hasChore, 16: &f.swept, 17: &f.dropped, 18: &f.succeeded, 19: &f.cancelled,
+		20: &f.restarted,
 	}
 }
 

@@ -90,38 +90,43 @@ func (cs chores) visitNextChild(f *Family) error {
 	case c.awaitsRetry:
 		err = cs.retry(f, c)
 	case f.recalls(c) && !f.cancelled:
-		err = cs.recall(c)
+		err = cs.recall(f, c)
 	}
 	if err == nil && f.cancelled {
-		err = cs.cancel(c)
+		err = cs.cancel(f, c)
 	}
 	if err != nil || !f.dropped {
 		return err
 	}
-	return cs.families.delete(childrenBucket, c.id.key())
+	return errors.Join(cs.stopSparing(c), cs.families.delete(childrenBucket, c.id.key()))
 }
 
-// cancel deletes the job of an open or recalled child. One that has failed stays, but its own children are cancelled.
-func (cs chores) cancel(c *Child) error {
+// cancel deletes the job of an open or recalled child, and at a restart also of a failed one. Whether the job stays or
+// not, the same happens to its own children.
+func (cs chores) cancel(f *Family, c *Child) error {
 	q := cs.state.queues.byName[c.Queue]
-	if q == nil || c.State == ChildCompleted {
+	if q == nil || c.State == ChildCompleted && !f.restarted {
 		return nil
 	}
-	if c.State != ChildFailed {
-		_, err := cs.state.deleteIn(cs.env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved, IsFailed))
+	r, err := cs.state.lookUp(cs.env.Tx, q, c.Job)
+	if r.Job == nil || r.State == IsCompleted && !f.restarted {
 		return err
 	}
 
-	r, err := q.find(cs.env.Tx, c.Job, IsFailed)
-	if r.Job == nil {
+	cs.env.allow(1).take(r.Job)
+	passOn := families.cancel
+	if f.restarted {
+		passOn = families.restart
+	}
+	stays := r.State == IsCompleted || c.State == ChildFailed && !f.restarted
+	if err := q.steps(cs.env.Tx, r.Job).eachFamily(passOn); err != nil || stays {
 		return err
 	}
-	cs.env.allow(1).take(r.Job)
-	return q.steps(cs.env.Tx, r.Job).cancelChildren()
+	return cs.state.delete(cs.env, q, r)
 }
 
 // recall ends an open child after a time-out. One with steps becomes a failed job, whose retry goes on after them.
-func (cs chores) recall(c *Child) error {
+func (cs chores) recall(f *Family, c *Child) error {
 	s, env := cs.state, cs.env
 	q := s.queues.byName[c.Queue] // a queue with an open job is not removed
 	r, err := s.lookUp(env.Tx, q, c.Job)
@@ -129,7 +134,7 @@ func (cs chores) recall(c *Child) error {
 		return err
 	}
 	if r.Kept.Count == 0 {
-		return cs.cancel(c)
+		return cs.cancel(f, c)
 	}
 
 	env.allow(1).take(r.Job)
@@ -163,6 +168,7 @@ func (cs chores) finish(f *Family) error {
 	fs := cs.families
 	f.hasChore = false
 	f.cancelled = false // a child that is retried from now on may run
+	f.restarted = false
 	fs.set.chores--
 	fs.set.dirty = true
 	fs.tx.Scattered(1)

@@ -95,7 +95,15 @@ func (fs families) cancel(f *Family) error {
 	return fs.sweep(f)
 }
 
-// drop has a family deleted. Unless it was closed, its children go on as ordinary jobs.
+// restart is cancel for a job that will push its children anew. A failed one that stayed could be retried, and run twice.
+func (fs families) restart(f *Family) error {
+	f.Closed = true
+	f.cancelled = true
+	f.restarted = true
+	return fs.sweep(f)
+}
+
+// drop has a family deleted. Children that it has not cancelled or recalled go on as ordinary jobs.
 func (fs families) drop(f *Family) error {
 	if f.dropped {
 		return nil
@@ -146,7 +154,7 @@ func (ss steps) eachFamily(change func(families, *Family) error) error {
 	})
 }
 
-// cancelChildren is for a job that somebody deletes, or starts anew.
+// cancelChildren is for a job that somebody cancels.
 func (ss steps) cancelChildren() error { return ss.eachFamily(families.cancel) }
 
 // closeFamily is for a ChildrenStep that ends. The caller stores the step.

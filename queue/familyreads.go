@@ -107,6 +107,22 @@ func (s *State) Children(tx *storage.Tx, queue string, id command.JobID, step st
 	return f, children, err
 }
 
+// LatestFamily returns the children for which a job of a queue waits, or else the last that it has pushed, or nil.
+func (s *State) LatestFamily(tx *storage.Tx, queue string, j *Job) (latest *Family, err error) {
+	steps := s.queues.byName[queue].steps(tx, j)
+	if j.Awaits.Kind == ChildrenStep {
+		return steps.familyNamed(j.Awaits.Name)
+	}
+
+	err = steps.eachFamily(func(_ families, f *Family) error {
+		if latest == nil || f.id.number > latest.id.number {
+			latest = f
+		}
+		return nil
+	})
+	return latest, err
+}
+
 // Parent says whose child a job is.
 type Parent struct {
 	Queue string

@@ -39,7 +39,8 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 		return err
 	}
 	for _, tag := range j.options.Tags {
-		if err := q.put(tx, tagIndex, append(tagPrefix(tag, j.State), key...), nil); err != nil {
+		entry := append(tagPrefix(tag, j.State), key...)
+		if err := errors.Join(q.put(tx, tagIndex, entry, nil), q.set.handles(tx).add(q, entry)); err != nil {
 			return err
 		}
 	}
@@ -61,7 +62,8 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 		return err
 	}
 	for _, tag := range j.options.Tags {
-		if err := q.delete(tx, tagIndex, append(tagPrefix(tag, j.State), key...)); err != nil {
+		entry := append(tagPrefix(tag, j.State), key...)
+		if err := errors.Join(q.delete(tx, tagIndex, entry), q.set.handles(tx).remove(q, entry)); err != nil {
 			return err
 		}
 	}

@@ -20,40 +20,55 @@ const idleCheckEvery = 24 * time.Hour
 // trimDue returns when the next failed jobs must be deleted. 0 means now.
 func (q *queueState) trimDue() int64 {
 	switch {
-	case q.def.MaxFailed > 0 && q.gauges.Failed > q.def.MaxFailed:
+	case q.def.MaxFailed > 0 && q.unspared() > q.def.MaxFailed:
 		return 0
-	case q.def.RetainFailed > 0 && q.gauges.Failed > 0:
+	case q.def.RetainFailed > 0 && q.unspared() > 0:
 		return q.failedAt + q.def.RetainFailed.Milliseconds()
 	}
 	return math.MaxInt64
 }
 
-// trim deletes failed jobs, oldest first, that exceed max_failed or are older than retain_failed.
+// trims reports whether a failed job is beyond max_failed or retain_failed, given how many have failed after it.
+func (d *Definition) trims(j *Job, newer uint64, now int64) bool {
+	isTooOld := d.RetainFailed > 0 && j.EndedAt+d.RetainFailed.Milliseconds() <= now
+	return isTooOld || (d.MaxFailed > 0 && newer >= d.MaxFailed)
+}
+
+// trim deletes or spares failed jobs, oldest first, that exceed max_failed or are older than retain_failed.
 // It stops at the first job that stays. After time was set back, later jobs may have earlier times,
 // and only the order of failing is the same for all.
 func (q *queueState) trim(env *Env, a *allowance) error {
 	if q.trimDue() > env.Now {
 		return nil
 	}
-	left := q.gauges.Failed
-	gone, err := q.takeFirst(a, IsFailed, func(r Record) bool {
+
+	var beyond []Record
+	err := q.scanUnspared(env.Tx, func(r Record) bool {
 		q.failedAt = r.EndedAt
-		tooMany := q.def.MaxFailed > 0 && left > q.def.MaxFailed
-		left--
-		return tooMany || (q.def.RetainFailed > 0 && r.EndedAt+q.def.RetainFailed.Milliseconds() <= env.Now)
+		if !q.def.trims(r.Job, q.unspared()-uint64(len(beyond))-1, env.Now) || a.spent() {
+			return false
+		}
+		a.take(r.Job)
+		beyond = append(beyond, r)
+		return true
 	})
+	if err != nil {
+		return err
+	}
+
+	gone, err := q.removeUnneeded(env, beyond)
 	q.counters.Trimmed += uint64(len(gone))
 	return errors.Join(err, q.eraseAll(env.Tx, gone))
 }
 
-// loadFailedAt reads when the oldest failed job failed. Call it after failed jobs were removed or retain_failed
+// loadFailedAt reads when the oldest unspared job failed. Call it after failed jobs were removed or retain_failed
 // changed.
 func (q *queueState) loadFailedAt(tx *storage.Tx) error {
 	defer q.updateDue()
-	if q.def.RetainFailed == 0 || q.gauges.Failed == 0 {
+	if q.def.RetainFailed == 0 || q.unspared() == 0 {
 		return nil
 	}
-	return q.scan(tx, IsFailed, nil, func(oldest Record) bool {
+	return q.scanUnspared(tx, func(oldest Record) bool {
 		q.failedAt = oldest.EndedAt
 		return false
 	})
@@ -115,6 +130,9 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 	}
 
 	for _, q := range queues {
+		if err := s.queues.handles(env.Tx).dropQueue(q); err != nil {
+			return err
+		}
 		number := binary.BigEndian.AppendUint32(nil, q.id)
 		if err := errors.Join(records.Delete(number), env.Tx.Drop(jobsBucket, number)); err != nil {
 			return err

@@ -166,6 +166,12 @@ func (l ledger) remove(r Record) error {
 	return l.replaceTally(name, stored, t)
 }
 
+// tallyOf returns that of a job's name.
+func (l ledger) tallyOf(j *Job) (tally, error) {
+	stored, err := l.queue.get(l.tx, nameTallies, j.nameKey())
+	return decodeTally(stored), err
+}
+
 // replaceTally stores the tally of a name, given the one that is stored, or nil.
 func (l ledger) replaceTally(name, stored []byte, t tally) (err error) {
 	for _, rank := range decodeTally(stored).ranks() {

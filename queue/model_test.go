@@ -66,6 +66,7 @@ type modelJob struct {
 	lastWithKey             bool   // no later job has had that key
 	failedLevel             uint64 // the feature level at which it failed
 	keepsPlace              bool   // delayed: its turn stays
+	isSpared                bool   // failed: the limits have passed it over
 	counted                 bool   // completed: its name and its bytes count
 
 	replaced  []*modelJob // all that retries have replaced with it, from level 3 on
@@ -394,6 +395,11 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 			m.expire(j)
 			continue
 		}
+		if m.withholds(j) {
+			j.place, j.due = isDelayed, m.now+1000
+			m.fileChanged()
+			continue
+		}
 		if n < len(o.leases) {
 			j.lease = m.number(o.leases[n])
 		}
@@ -438,8 +444,8 @@ func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJ
 	}
 	j := m.enter(old.queue, old.payload, o)
 	j.first, j.notice, j.origin = old.first, old.notice, old.origin
-	j.steps = old.stepsAfter(retry)
-	j.passOnFamilies(old)
+	j.steps = m.withoutTries(old.stepsAfter(retry))
+	m.passOnFamilies(j, old)
 	if m.level > 2 {
 		j.replaced = append(old.replaced, old)
 	}

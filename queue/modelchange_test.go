@@ -52,7 +52,9 @@ func (m *model) deleteJob(q *modelQueue, c *command.Command) command.Result {
 }
 
 func (m *model) discard(j *modelJob) {
-	j.cancelChildren()
+	if j.place < isFailed || m.level < 6 {
+		j.cancelChildren()
+	}
 	switch j.place {
 	case isReserved:
 		j.stopping, j.recalled = true, false

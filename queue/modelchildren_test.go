@@ -149,6 +149,32 @@ func (j *modelJob) cancelChildren() {
 	}
 }
 
+func (j *modelJob) restartChildren() {
+	for _, f := range j.families() {
+		f.close()
+		f.cancelled, f.restarted = true, true
+		f.visitAll()
+	}
+}
+
+// withholds reports whether a job may not begin, because its family or one above is being cancelled.
+func (m *model) withholds(j *modelJob) bool {
+	if m.level < 6 || !j.standsForChild() {
+		return false
+	}
+	f := j.child.family
+	if f.cancelled || j.child.toCancel {
+		return true
+	}
+	for !f.dropped && f.parent.child != nil && slices.Contains(m.families, f.parent.child.family) {
+		f = f.parent.child.family
+		if f.cancelled || f.wantsTick && f.closed && f.count("open") > 0 {
+			return true
+		}
+	}
+	return false
+}
+
 func (s *modelStep) end(now int64) {
 	s.ended = now
 	if f := s.family; f != nil {
@@ -159,9 +185,12 @@ func (s *modelStep) end(now int64) {
 }
 
 // passOnFamilies is for a retry, which has made j.
-func (j *modelJob) passOnFamilies(old *modelJob) {
+func (m *model) passOnFamilies(j, old *modelJob) {
 	if len(j.families()) == 0 { // it starts anew
 		old.cancelChildren()
+		if m.level > 5 {
+			old.restartChildren()
+		}
 		old.dropFamilies()
 	}
 	if old.standsForChild() {

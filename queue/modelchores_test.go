@@ -13,6 +13,7 @@ type modelChore struct {
 	wantsTick bool
 	unvisited []*modelChild
 	cancelled bool
+	restarted bool
 	dropped   bool
 }
 
@@ -88,7 +89,7 @@ func (m *model) doChores(r *ration, o observed) {
 			m.families = slices.DeleteFunc(m.families, func(other *modelFamily) bool { return other == f })
 			m.dropFamilyOf(f.parent.queue)
 		default:
-			f.wantsTick, f.cancelled = false, false
+			f.wantsTick, f.cancelled, f.restarted = false, false, false
 			m.wake(f)
 		}
 		if r.room <= half {
@@ -102,18 +103,34 @@ func (m *model) visit(c *modelChild, o observed) {
 	switch {
 	case c.toRetry:
 		m.retryChild(c, o)
-	case c.family.cancelled && (c.state == "open" || c.state == "cancelled" && m.hasFailedJob(c)):
-		m.rationed.room -= c.job.weight()
-		m.discard(c.job)
-	case c.toCancel && !c.job.stopping:
+	case c.toCancel && !c.job.stopping && !c.family.cancelled:
 		m.rationed.room -= c.job.weight()
 		m.recall(c.job)
 	}
-	if c.family.cancelled && m.hasFailedJob(c) {
+	if c.family.cancelled && slices.Contains(m.jobs, c.job) {
+		m.cancelChild(c)
+	}
+	if c.family.dropped && m.hasFailedJob(c) && c.job.isSpared {
 		m.rationed.room -= c.job.weight()
-		c.job.cancelChildren()
+		m.stopSparing(c.job)
 	}
 	c.erased = c.family.dropped
+}
+
+func (m *model) cancelChild(c *modelChild) {
+	j, restarts := c.job, c.family.restarted
+	if j.place == isCompleted && !restarts {
+		return
+	}
+
+	m.rationed.room -= j.weight()
+	j.cancelChildren()
+	if restarts {
+		j.restartChildren()
+	}
+	if j.place != isCompleted && (c.state != "failed" || restarts) {
+		m.discard(j)
+	}
 }
 
 func (m *model) recall(j *modelJob) {

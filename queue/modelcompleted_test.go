@@ -86,6 +86,23 @@ func (m *model) dropCompleted(j *modelJob) {
 }
 
 func (m *model) nextToDrop(q *modelQueue) *modelJob {
+	j := m.nextByName(q)
+	var jobs, bytes uint64
+	for _, other := range m.completed(q) {
+		if other.options.Name == j.options.Name {
+			jobs++
+			bytes += other.completedBytes()
+		}
+	}
+
+	isFlood := 2*jobs > q.limits.completed || 2*bytes > q.limits.completedBytes
+	if m.level > 5 && j.result != "" && j.child == nil && m.now < j.endedAt+5*60_000 && !isFlood {
+		return m.completed(q)[0]
+	}
+	return j
+}
+
+func (m *model) nextByName(q *modelQueue) *modelJob {
 	all := m.completed(q)
 	if !q.limits.byAge() || len(m.uncounted(q)) > 0 {
 		return all[0]
@@ -176,6 +193,10 @@ func (p *pair) completeSome(t *rapid.T) {
 	before := len(p.handed)
 	p.apply(&command.Command{Op: command.Reserve, Queue: name, Session: session, Count: 3})
 	for _, d := range p.handed[before:] {
-		p.apply(&command.Command{Op: command.Ack, Queue: name, Job: d.Job, Lease: d.Lease})
+		var result []byte
+		if p.m.Level > 5 {
+			result = someResult(drawer(t))
+		}
+		p.apply(&command.Command{Op: command.Ack, Queue: name, Job: d.Job, Lease: d.Lease, Result: result})
 	}
 }

@@ -60,7 +60,7 @@ func (m *model) accept(q *modelQueue, c *command.Command, o observed) command.Re
 	if j == nil || !m.isOffered(j) {
 		return command.Result{Code: command.Failure}
 	}
-	if j.stopping || m.level > 4 && !m.mayStart(j) {
+	if j.stopping || m.withholds(j) || m.level > 4 && !m.mayStart(j) {
 		m.release(j, command.Unstarted, 0, "")
 		return command.Result{Code: command.Failure}
 	}
@@ -79,7 +79,7 @@ func (m *model) ackAndAccept(done *modelJob, c *command.Command, o observed) com
 	m.fileChanged()
 
 	j := m.nextOfQueues(strings.Split(c.Key, "/"))
-	if j == nil || j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now {
+	if j == nil || j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now || m.withholds(j) {
 		return command.Result{Code: command.Accepted}
 	}
 	run := cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), j.queue.limits.timeout)

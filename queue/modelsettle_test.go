@@ -52,6 +52,10 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 	case command.Fail:
 		j.takeLastReport(c)
 		m.toBack(j.group())
+		if j.recalled && m.level > 5 {
+			m.promoteReplacement(j)
+			j.stopping, j.recalled = false, false
+		}
 		m.failAttempt(j, c.Reason)
 	default:
 		if c.Cause != command.Unstarted {
@@ -81,7 +85,7 @@ func (m *model) fail(j *modelJob, reason string) {
 	} else {
 		m.endChild(j, "failed", "", reason)
 	}
-	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice && !j.recalled {
+	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice && (!j.recalled || m.level > 5) {
 		j.failedTo = to
 		m.notices = append(m.notices, j)
 	}

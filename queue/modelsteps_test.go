@@ -95,6 +95,14 @@ func (j *modelJob) stepsAfter(retry *command.Command) modelSteps {
 	return slices.DeleteFunc(slices.Clone(j.steps), isNoSignal)
 }
 
+// modelTry is the only name of the tests that belongs to one job of a trail.
+const modelTry = "s: back-off 1 of job 1-2"
+
+func (m *model) withoutTries(steps modelSteps) modelSteps {
+	isTry := func(s *modelStep) bool { return m.level > 5 && s.name == modelTry && s.kind != "signal" && s.family == nil }
+	return slices.DeleteFunc(slices.Clone(steps), isTry)
+}
+
 // refusesRetry reports whether a queue has no room for the job that a retry would make.
 func (m *model) refusesRetry(old *modelJob, retry *command.Command) bool {
 	payload := len(old.payload)

@@ -44,8 +44,53 @@ const modelDay = 24 * 60 * 60 * 1000
 // keeps reports whether a failed job, of which all older ones are gone, stays.
 func (m *model) keeps(j *modelJob) bool {
 	l := j.queue.limits
-	return (l.failed == 0 || uint64(len(m.in(j.queue, isFailed))) <= l.failed) &&
-		(l.retain == 0 || j.endedAt+l.retain > m.now)
+	others := slices.DeleteFunc(m.unspared(j.queue), func(other *modelJob) bool { return other == j })
+	return (l.failed == 0 || uint64(len(others)) < l.failed) && (l.retain == 0 || j.endedAt+l.retain > m.now)
+}
+
+func (m *model) unspared(q *modelQueue) []*modelJob {
+	return slices.DeleteFunc(m.in(q, isFailed), func(j *modelJob) bool { return j.isSpared })
+}
+
+// isNeeded reports whether a failed job has a parent that is kept, and has not completed.
+func (m *model) isNeeded(j *modelJob) bool {
+	if m.level < 6 || !j.standsForChild() {
+		return false
+	}
+	f := j.child.family
+	isCompleted := f.parent.place == isCompleted && slices.Contains(m.jobs, f.parent)
+	return !f.dropped && slices.Contains(m.queues, f.parent.queue) && !isCompleted
+}
+
+func (m *model) stopSparing(j *modelJob) {
+	if !m.keeps(j) {
+		m.drop(j)
+		j.queue.counters[trimmed]++
+		return
+	}
+	for _, other := range m.in(j.queue, isFailed) {
+		other.isSpared = false
+	}
+}
+
+// trim decides on all jobs of a turn before any goes, so a child outlasts a parent in the same turn.
+func (m *model) trim(q *modelQueue, r *ration) (count uint64) {
+	var gone []*modelJob
+	for _, j := range slices.Backward(m.unspared(q)) { // the oldest first
+		if m.keeps(j) || !r.take(j) {
+			break
+		}
+		j.isSpared = true
+		if !m.isNeeded(j) {
+			gone = append(gone, j)
+		}
+	}
+
+	for _, j := range gone {
+		m.drop(j)
+		q.counters[trimmed]++
+	}
+	return uint64(len(gone))
 }
 
 // looks removes a queue that was empty for a day, and reports whether it did.
@@ -95,7 +140,7 @@ func (m *model) jobsDue() int64 {
 func (m *model) nextDue() int64 {
 	due := m.jobsDue()
 	for _, q := range m.queues {
-		if failed := m.in(q, isFailed); len(failed) > 0 {
+		if failed := m.unspared(q); len(failed) > 0 {
 			oldest := failed[len(failed)-1]
 			if !m.keeps(oldest) {
 				return m.now
@@ -154,14 +199,7 @@ func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) (done
 			m.ready(j)
 		}
 	}
-	for _, j := range slices.Backward(m.in(q, isFailed)) { // the oldest first
-		if m.keeps(j) || !r.take(j) {
-			break
-		}
-		m.drop(j)
-		q.counters[trimmed]++
-		answer.Next++
-	}
+	answer.Next += m.trim(q, r)
 	m.trimCompleted(q, r)
 	m.forgetPushes(q, r)
 	m.tidyGroups(q, r)

@@ -131,6 +131,7 @@ func TestPinnedPlaces(t *testing.T) {
 	keys = append(keys, fmt.Sprintf("receipt in its line [%x]", lineKey("x", Receipt{Place: 2})))
 	keys = append(keys, fmt.Sprintf("key of a row in its round [%x]", roundKey(2, "x")))
 	keys = append(keys, fmt.Sprintf("child in its family [%x]", childID{familyID{1, 2}, 3}.key()))
+	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
 	named := &Job{options: &command.Options{Name: "x"}}

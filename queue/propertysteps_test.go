@@ -117,6 +117,7 @@ func (p *pair) defineForSteps(t *rapid.T) {
 // One name begins with another. The last two are refused.
 var someStepNames = []string{
 	"s", "s", "s", "s", "ss", "ss", "t", "t", "é\x00", strings.Repeat("n", 256), strings.Repeat("n", 257), "",
+	modelTry,
 }
 
 func someResult(intN func(int) int) []byte {

@@ -18,6 +18,7 @@ type queueSet struct {
 	lags   lags // they move what is due
 
 	familySet familySet
+	handleSet handleSet
 
 	moved     *int64        // State.moved
 	touched   []*group      // those that the current command has changed
@@ -41,10 +42,18 @@ func (r *queueSet) add(q *queueState) {
 
 // number returns the queue with that number, nil when there is none.
 func (r *queueSet) number(id uint64) *queueState {
-	i, found := slices.BinarySearchFunc(r.all, id, func(q *queueState, id uint64) int {
+	if q := r.from(id); q != nil && uint64(q.id) == id {
+		return q
+	}
+	return nil
+}
+
+// from returns the first queue with that number or a higher one, nil when there is none.
+func (r *queueSet) from(id uint64) *queueState {
+	i, _ := slices.BinarySearchFunc(r.all, id, func(q *queueState, id uint64) int {
 		return cmp.Compare(uint64(q.id), id)
 	})
-	if !found {
+	if i == len(r.all) {
 		return nil
 	}
 	return r.all[i]

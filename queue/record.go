@@ -148,6 +148,9 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 	if r.State == IsReady {
 		q.newest.remove(r.rank(), r.Place())
 	}
+	if q.spared.has(r) {
+		q.spared.remove()
+	}
 	*q.gauges.of(r.State)--
 	q.dirty = true
 	q.show()
@@ -191,12 +194,20 @@ func (q *queueState) eraseAll(tx *storage.Tx, gone []Record) error {
 	return nil
 }
 
-// removeFirst removes the first jobs of a state.
-func (q *queueState) removeFirst(tx *storage.Tx, first []Record) error {
-	for _, r := range slices.Backward(first) { // backwards, because bbolt moves everything after a deleted key
+// removeAll removes jobs that are in the order of their keys.
+func (q *queueState) removeAll(tx *storage.Tx, all []Record) error {
+	for _, r := range slices.Backward(all) { // backwards, because bbolt moves everything after a deleted key
 		if err := q.remove(tx, r); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// removeFirst removes the first jobs of a state.
+func (q *queueState) removeFirst(tx *storage.Tx, first []Record) error {
+	if err := q.removeAll(tx, first); err != nil {
+		return err
 	}
 	if n := len(first); n > 0 {
 		q.heads[first[n-1].State] = bytes.Clone(first[n-1].key)

@@ -116,10 +116,13 @@ func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Res
 	}
 
 	j := s.held(env, q, c)
-	switch {
-	case j == nil || !env.isOffer(j):
+	if j == nil || !env.isOffer(j) {
 		return failure(command.Failure)
-	case j.Stopping || !q.mayStart(env, j):
+	}
+	switch isWithheld, err := q.withholds(env, j); {
+	case err != nil:
+		return command.Result{}, err
+	case j.Stopping || isWithheld || !q.mayStart(env, j):
 		return command.Result{Code: command.Failure}, s.giveBack(env, j)
 	case !s.remote.hasRoomFor(j):
 		return command.Result{Code: command.Full}, s.giveBack(env, j)

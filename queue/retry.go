@@ -98,6 +98,17 @@ func (r retry) bytes(old steps) (int, error) {
 	return size, err
 }
 
+// dropSteps deletes the steps that the new job does not take over.
+func (r retry) dropSteps(ss steps, features *command.Features) error {
+	switch {
+	case r.fromStart:
+		return ss.dropAllButSignals(features)
+	case features.Follows(command.OldTriesDropped):
+		return ss.dropEach((*Step).isOfOneJob)
+	}
+	return nil
+}
+
 // replace turns a job that has ended into a new job with the same options and steps, and notes it as earlier in their
 // trail. The old job stays if the queue is full, or if another job has its unique key by now.
 func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, error) {
@@ -114,10 +125,8 @@ func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, e
 	j := &Job{First: old.FirstID(), Payload: how.payload, options: old.options, isDeadLetter: old.isDeadLetter}
 	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
 	j.Kept = old.Kept
-	if how.fromStart {
-		if err := q.steps(env.Tx, j).dropAllButSignals(); err != nil {
-			return command.Result{}, err
-		}
+	if err := how.dropSteps(q.steps(env.Tx, j), env.Features); err != nil {
+		return command.Result{}, err
 	}
 
 	if !env.Features.Follows(command.TrailsKept) {

@@ -109,6 +109,7 @@ type queueState struct {
 	throttle throttle
 	groups   groupSet
 
+	spared       sparedJobs
 	ledger       ledgerHead
 	droppedUntil int64 // when the newest job completed that was dropped; see the rule DropsNoted
 
@@ -123,7 +124,7 @@ type queueState struct {
 	nextDue    int64 // no delayed job is due before
 	nextExpiry int64 // no waiting job expires before
 	nextKeyEnd int64 // no idempotency key expires before
-	failedAt   int64 // when the oldest failed job failed; valid if RetainFailed is set
+	failedAt   int64 // when the oldest unspared job failed; valid if RetainFailed is set
 
 	// Only for a queue that a push created, see checkIdle.
 	idleCheckAt int64  // when it is checked next
@@ -279,12 +280,13 @@ func (s *State) Unwritten() int { return s.unwritten }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
-	if s.settingsDirty || s.queues.familySet.dirty {
+	if s.settingsDirty || s.queues.familySet.dirty || s.queues.handleSet.dirty {
 		if err := tx.Put(settingsBucket, settingsKey, s.encodeSettings()); err != nil {
 			return err
 		}
 		s.settingsDirty = false
 		s.queues.familySet.dirty = false
+		s.queues.handleSet.dirty = false
 	}
 
 	for _, q := range s.queues.all {
@@ -349,6 +351,7 @@ func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.F
 		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues,
 		8: &s.queues.lags.from, 9: &s.queues.lags.term, 10: leaps, 11: &s.restoredAt,
 		12: &s.queues.familySet.count, 13: &s.queues.familySet.chores,
+		14: &s.queues.handleSet.isKept, 15: &s.queues.handleSet.unlisted, 16: &s.queues.handleSet.unswept,
 	}
 }
 
@@ -375,7 +378,7 @@ func (q *queueState) fields(def, throttle, groups, ledger *[]byte) tagged.Fields
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
 		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: throttle, 11: groups,
-		12: ledger, 13: &q.droppedUntil,
+		12: ledger, 13: &q.droppedUntil, 14: &q.spared.upTo, 15: &q.spared.count,
 
 		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
 		21: &c.Enqueued, 22: &c.ReservedTotal, 23: &c.Acked, 24: &c.Released, 25: &c.FailedTotal,
@@ -411,7 +414,7 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans || len(s.deadLetters) > 0 || s.queues.familySet.chores > 0 {
+	if s.orphans || len(s.deadLetters) > 0 || s.queues.familySet.chores > 0 || s.queues.handleSet.wantsTick() {
 		return 0
 	}
 	return min(s.firstDeadline, s.queues.next())

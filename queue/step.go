@@ -2,6 +2,7 @@ package queue
 
 import (
 	"fmt"
+	"regexp"
 	"time"
 
 	"pogod/internal/command"
@@ -103,6 +104,14 @@ func (s *Step) IsNewerThan(lease uint64) bool { return s.order > lease }
 func (s *Step) TimedOut() bool { return s.Kind == SignalStep && s.Ended() && s.Result == "" }
 
 func (s *Step) isSignal() bool { return s.Kind == SignalStep && s.Result != "" }
+
+// ofOneJob matches the names of the failed tries, the back-offs and the like that the PHP package keeps as steps. They
+// have the id of their job, so a job that replaces it never asks for them.
+var ofOneJob = regexp.MustCompile(`: (?:try \d+ of job \d+-\d+ failed|(?:back-off \d+|former children) of job \d+-\d+)$`)
+
+func (s *Step) isOfOneJob() bool {
+	return (s.Kind == WorkStep || s.Kind == SleepStep) && ofOneJob.MatchString(s.Name)
+}
 
 // Duplicates returns the places, among all jobs of the step, of those for which nothing was pushed. Before the rule
 // DuplicatesMarked, only those in Pushed are known.

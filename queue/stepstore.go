@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"pogod/internal/command"
 	"pogod/storage"
 )
 
@@ -135,20 +136,27 @@ func (ss steps) dropAll() error {
 }
 
 // dropAllButSignals is dropAll for a job that starts again. Nobody would send its signals a second time.
-func (ss steps) dropAllButSignals() error {
-	all, err := ss.all()
-	if err != nil || len(all) == 0 {
+func (ss steps) dropAllButSignals(features *command.Features) error {
+	end := families.cancel
+	if features.Follows(command.RestartDropsFailedChildren) {
+		end = families.restart
+	}
+	if err := errors.Join(ss.eachFamily(end), ss.eachFamily(families.drop)); err != nil {
 		return err
 	}
-	if err := errors.Join(ss.cancelChildren(), ss.eachFamily(families.drop)); err != nil {
+	return ss.dropEach(func(s *Step) bool { return !s.isSignal() })
+}
+
+// dropEach deletes some steps of a job that does not count against its queue's bytes. None may have a family left.
+func (ss steps) dropEach(isUnwanted func(*Step) bool) error {
+	all, err := ss.all()
+	all = slices.DeleteFunc(all, func(s Step) bool { return !isUnwanted(&s) })
+	if err != nil || len(all) == 0 {
 		return err
 	}
 
 	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
 	for i := range all {
-		if all[i].isSignal() {
-			continue
-		}
 		ss.job.Kept = ss.job.Kept.without(&all[i])
 		if err := ss.queue.delete(ss.tx, stepRecords, ss.key(all[i].StepKey)); err != nil {
 			return err

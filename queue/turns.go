@@ -12,9 +12,12 @@ import (
 
 // Which job is next, when a queue has groups or a rate.
 
-// take removes the next ready jobs, until n of them have not expired or a limit is reached. It stops before a
-// job that does not suit.
-func (q *queueState) take(env *Env, n uint64, suits func(*Job) bool) (taken []Record, usable uint64, err error) {
+// suitability says whether a reservation wants a job, given whether that may run.
+type suitability func(j *Job, mayRun bool) bool
+
+// take removes the next ready jobs, until n of them may run or a limit is reached. It stops before a job that does not
+// suit.
+func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
 	rate, now := q.limits.Rate, q.set.steady(env.Now)
 	n = min(n, rate.allows(q.throttle.pace, now))
 	switch {
@@ -31,19 +34,23 @@ func (q *queueState) take(env *Env, n uint64, suits func(*Job) bool) (taken []Re
 	return taken, usable, err
 }
 
-func anyJob(*Job) bool { return true }
+func anyJob(*Job, bool) bool { return true }
 
 // wokenAtOnce is how many sleeping groups one Reserve puts back in line, the longest due first.
 const wokenAtOnce = 256
 
-func (q *queueState) takeInTurns(env *Env, n uint64, suits func(*Job) bool) (taken []Record, usable uint64, err error) {
+func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
 	if err := q.fileDue(env.allow(wokenAtOnce), asleep, &q.groups.wakeAt); err != nil {
 		return nil, 0, err
 	}
 
 	for a := env.allow(command.MaxRecords); usable < n && !a.spent(); {
 		r, err := q.nextInTurn(a)
-		if err != nil || r.Job == nil || !suits(r.Job) {
+		if err != nil || r.Job == nil {
+			return taken, usable, err
+		}
+		mayRun, err := q.mayRun(env, r.Job)
+		if err != nil || !suits(r.Job, mayRun) {
 			return taken, usable, err
 		}
 		a.take(r.Job)
@@ -52,7 +59,7 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits func(*Job) bool) (tak
 		}
 
 		taken = append(taken, r)
-		if !q.expired(r.Job, env.Now) {
+		if mayRun {
 			usable++
 			q.beginTurn(r.Job, q.set.steady(env.Now))
 		}

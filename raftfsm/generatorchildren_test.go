@@ -99,8 +99,52 @@ func stageGrandparentDeleted(g *generator) {
 	s.reserve()
 
 	s.onJob(top, command.Command{Op: command.Delete})
+	s.reserve()
 	g.restoreBackup()
 	g.tickWhileDue()
+}
+
+// stageFailedFamilyEnded has three failed children under a cap of one. One is retried by hand before its parent's end.
+func stageFailedFamilyEnded(end command.Command) func(*generator) {
+	return func(g *generator) {
+		s := newStage(g, queue.Definition{MaxFailed: 1})
+		parent := s.start(pushWith(command.Options{}))
+		s.fanOut(parent, 3, command.Options{})
+		var child command.JobID
+		for range 3 {
+			child = s.next()
+			s.inAttempt(child, command.Command{Op: command.KeepStep, Step: "s: try 1 of job 1-2 failed"})
+			s.inAttempt(child, command.Command{Op: command.Fail})
+		}
+		g.tickWhileDue()
+
+		s.inAttempt(s.next(), command.Command{Op: command.Fail})
+		s.onJob(child, command.Command{Op: command.RetryFailed})
+		s.onJob(parent, end)
+		g.tickWhileDue()
+	}
+}
+
+// stageHalfDoneChildTimedOut has two children with a step: one sleeps, and one fails by itself after the time-out.
+func stageHalfDoneChildTimedOut(g *generator) {
+	s := newStage(g, queue.Definition{FailedTo: "a"})
+	s.fanOut(s.start(pushWith(command.Options{})), 2, command.Options{})
+	s.inAttempt(s.next(), suspension(command.Sleep, time.Hour))
+	running := s.next()
+	s.inAttempt(running, command.Command{Op: command.KeepStep, Step: "s"})
+
+	s.tickAfter(childrenTimeout)
+	g.tickWhileDue()
+	s.inAttempt(running, command.Command{Op: command.Fail, Reason: "boom"})
+}
+
+// stageResultsBesideOldJobs fills a cap with rare names, and then completes jobs with handles.
+func stageResultsBesideOldJobs(g *generator) {
+	s := newStage(g, queue.Definition{MaxCompleted: 4, MaxCompletedBytes: 1 << 20})
+	for _, name := range []string{"a", "b", "c", "export", "export"} {
+		o := command.Options{Name: name, Tags: []string{queue.HandlePrefix + name}}
+		s.inAttempt(s.start(pushWith(o)), command.Command{Op: command.Ack})
+	}
 }
 
 // stageWakingBeyondBudget ends the last child in an entry that has spent its budget.
@@ -156,6 +200,13 @@ func tickCancelsParent(m *moment) bool {
 func tickRetriesChild(m *moment) bool {
 	return m.Op == command.Tick && m.after.hasJob(func(j *seenJob) bool {
 		return j.IsChild() && m.before.jobs[j.ID] == nil
+	})
+}
+
+func reservationWithholds(m *moment) bool {
+	return m.Op == command.Reserve && m.before.hasJob(func(j *seenJob) bool {
+		after := m.after.jobs[j.ID]
+		return j.IsChild() && j.State == queue.IsReady && after != nil && after.State == queue.IsDelayed
 	})
 }
 

@@ -50,6 +50,10 @@ var stagings = []staging{
 	{5, stageGrandparentDeleted},
 	{5, stageWakingBeyondBudget},
 	{5, stageRunWithChildren},
+	{5, stageFailedFamilyEnded(command.Command{Op: command.ForgetFailed})},
+	{5, stageFailedFamilyEnded(command.Command{Op: command.RetryFailed, FromStart: true})},
+	{5, stageHalfDoneChildTimedOut},
+	{5, stageResultsBesideOldJobs},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 

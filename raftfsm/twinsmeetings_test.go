@@ -67,6 +67,7 @@ var meetings = []meeting{
 	{"a Tick wakes a parent that an entry could not afford", 5, 0, wakesParent(command.Tick, 0)},
 	{"a Tick cancels a child that waits for its own children", 5, 0, tickCancelsParent},
 	{"a Tick retries the failed child of a retried parent", 5, 0, tickRetriesChild},
+	{"a reservation withholds a cancelled child", 6, 0, reservationWithholds},
 	{"a parent goes with its queue of runs", 5, 0, definitionsRemoveParent},
 
 	{"a session ends with more jobs than one command frees", 1, 0, sessionLeavesJobs},

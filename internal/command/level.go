@@ -161,6 +161,9 @@ var levels = []Features{
 	},
 	{
 		PeerFrames: span(8, 8) | span(34, 34),
+		Rules: bits(
+			RemovingEndsNothing, RestartDropsFailedChildren, NeededChildrenSpared, RecallsAreFailures,
+			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed),
 	},
 }
 
@@ -237,6 +240,22 @@ const (
 	ReservingBudgeted Rule = 32
 	// DropsNoted: a queue stores when the newest job completed that it has not kept.
 	DropsNoted Rule = 33
+	// RemovingEndsNothing: the children of a failed or completed job go on when it is deleted.
+	RemovingEndsNothing Rule = 34
+	// RestartDropsFailedChildren: a retry from the start also deletes the job's failed descendants.
+	RestartDropsFailedChildren Rule = 35
+	// NeededChildrenSpared: max_failed and retain_failed take no child whose parent may still need it.
+	NeededChildrenSpared Rule = 36
+	// RecallsAreFailures: a child that fails for its parent's time-out gets a dead letter, or keeps its own reason.
+	RecallsAreFailures Rule = 37
+	// CancelledChildrenWithheld: no attempt of a child begins while a chore is on its way to cancel it.
+	CancelledChildrenWithheld Rule = 38
+	// OldTriesDropped: a retry drops the steps that only the job before it has counted its tries with.
+	OldTriesDropped Rule = 39
+	// FreshResultsStay: at a cap, the queue's oldest job goes in place of one whose result a page may be about to read.
+	FreshResultsStay Rule = 40
+	// HandlesIndexed: an index of all queues leads from a handle to its jobs.
+	HandlesIndexed Rule = 41
 )
 
 // Features is what a feature level has.

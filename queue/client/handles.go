@@ -14,10 +14,7 @@ import (
 // An application often has no id for its job, as with an outbox. So it makes up a handle, and tags the job with it.
 // A handle may come from a browser, so it finds no job by any other tag.
 
-const (
-	handlePrefix = "handle:"
-	queuesAtOnce = 100 // for each hold of the state's lock
-)
+const queuesAtOnce = 100 // for each hold of the state's lock
 
 var handleForm = regexp.MustCompile(`^[A-Za-z0-9][\w.:-]{0,99}$`)
 
@@ -35,8 +32,9 @@ type Handles struct {
 
 var errCutOff = errors.New("it has no contact with a leader")
 
-// Find returns the job with a handle, and its queue. The job is nil if the cluster has none. Before it says so, or
-// that the job has ended, it catches up with the leader: another node may just have pushed or retried the job.
+// Find returns the job with a handle, and its queue. The job has its latest Children, and is nil if the cluster has none.
+// Before Find says so, or that the job has ended, it catches up with the leader: another node may just have pushed or
+// retried the job.
 func (h *Handles) Find(ctx context.Context, handle string) (j *queue.Job, name string, err error) {
 	if !handleForm.MatchString(handle) {
 		return nil, "", ErrBadHandle
@@ -62,7 +60,7 @@ func (h *Handles) Peek(ctx context.Context, handle string) (j *queue.Job, name s
 	}
 
 	for ctx.Err() == nil {
-		seen, err := h.look(handlePrefix + handle)
+		seen, err := h.look(queue.HandlePrefix + handle)
 		if err != nil || seen.Queue == "" {
 			return nil, "", err
 		}
@@ -72,6 +70,9 @@ func (h *Handles) Peek(ctx context.Context, handle string) (j *queue.Job, name s
 
 		err = h.replica.Consult(func(state *queue.State, tx *storage.Tx) (err error) {
 			j, err = state.Job(tx, seen.Queue, seen.ID, h.replica.Now())
+			if err == nil {
+				j.Children, err = state.LatestFamily(tx, seen.Queue, j)
+			}
 			return err
 		})
 		if !errors.Is(err, queue.ErrNoJob) && !errors.Is(err, queue.ErrUnknownQueue) { // or it has just been retried
@@ -82,7 +83,12 @@ func (h *Handles) Peek(ctx context.Context, handle string) (j *queue.Job, name s
 }
 
 func (h *Handles) look(tag string) (best queue.Sighting, err error) {
-	for names := range slices.Chunk(slices.Collect(h.replica.Queues().All()), queuesAtOnce) {
+	all, err := h.queuesWith(tag)
+	if err != nil {
+		return best, err
+	}
+
+	for names := range slices.Chunk(all, queuesAtOnce) {
 		err := h.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
 			seen, err := state.Tagged(tx, names, tag)
 			best = best.Or(seen)
@@ -93,4 +99,17 @@ func (h *Handles) look(tag string) (best queue.Sighting, err error) {
 		}
 	}
 	return best, nil
+}
+
+// queuesWith returns the queues that may have a job with a tag. A job stays in its queue, also through a retry.
+func (h *Handles) queuesWith(tag string) (names []string, err error) {
+	isKnown := false
+	err = h.replica.Consult(func(state *queue.State, tx *storage.Tx) (err error) {
+		names, isKnown, err = state.QueuesWithHandle(tx, tag)
+		return err
+	})
+	if err == nil && !isKnown {
+		names = slices.Collect(h.replica.Queues().All())
+	}
+	return names, err
 }

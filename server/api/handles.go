@@ -30,4 +30,7 @@ type JobOfHandle struct {
 	Result   string              `json:"result,omitempty"` // of a completed job: JSON, in a string
 	Reason   string              `json:"reason,omitempty"` // of a failed job
 	EndedAt  *time.Time          `json:"ended_at,omitempty"`
+
+	// Those for which the job waits, or else the last that it has pushed.
+	Children *queuejson.FamilyStatus `json:"children,omitempty"`
 }

@@ -79,7 +79,7 @@ func (h *handles) await(c *call.Call, until time.Time) (*queue.Job, string, erro
 			return j, name, err
 		}
 
-		// A look at thousands of queues takes long, and pushes need the same lock.
+		// Below feature level 6, a look at thousands of queues takes long, and pushes need the same lock.
 		rest := min(10*time.Since(began)*time.Duration(h.waiting.Load()), time.Second)
 		time.Sleep(min(max(pause, rest), time.Until(until)))
 	}
@@ -93,6 +93,7 @@ func jobOfHandle(j *queue.Job, name string) api.JobOfHandle {
 	doc := api.JobOfHandle{
 		State: api.StateWord(j.State.String(), j.Stopped), Queue: name, ID: j.ID.String(), Attempts: j.Attempts,
 		Progress: queuejson.ProgressOf(j), Result: string(j.Result), EndedAt: queuejson.Moment(j.EndedAt),
+		Children: queuejson.OfFamily(j.Children),
 	}
 	if j.State == queue.IsFailed {
 		doc.Reason = j.Reason

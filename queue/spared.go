@@ -1,0 +1,98 @@
+package queue
+
+import (
+	"errors"
+
+	"pogod/internal/command"
+	"pogod/storage"
+)
+
+// A retry of a parent goes on with its failed children, and needs their steps. So max_failed and retain_failed spare a
+// child until its parent is gone. The newer jobs stay as long as they would without it.
+
+// sparedJobs are the oldest failed jobs of a queue, which trim has passed over.
+type sparedJobs struct {
+	upTo  uint64 // a place; 0: there are none
+	count uint64
+}
+
+func (s *sparedJobs) has(r Record) bool { return r.State == IsFailed && r.Place() <= s.upTo }
+
+// remove is for one of them that is no failed job any more.
+func (s *sparedJobs) remove() {
+	s.count--
+	if s.count == 0 {
+		s.upTo = 0
+	}
+}
+
+// unspared counts the failed jobs that trim has yet to look at.
+func (q *queueState) unspared() uint64 { return q.gauges.Failed - q.spared.count }
+
+// scanUnspared is scan for those.
+func (q *queueState) scanUnspared(tx *storage.Tx, f func(Record) (more bool)) error {
+	return q.scan(tx, IsFailed, seqKey(q.spared.upTo+1), f)
+}
+
+// removeUnneeded takes the first unspared jobs. It spares those that a parent needs, and returns the others.
+func (q *queueState) removeUnneeded(env *Env, first []Record) (gone []Record, err error) {
+	spared := q.spared
+	for _, r := range first {
+		isNeeded, err := q.set.isNeeded(env.Tx, r.Job)
+		switch {
+		case err != nil:
+			return nil, err
+		case isNeeded && env.Features.Follows(command.NeededChildrenSpared):
+			spared.count++
+		default:
+			gone = append(gone, r)
+		}
+		spared.upTo = r.Place()
+	}
+	if spared.count == 0 {
+		return gone, q.removeFirst(env.Tx, gone)
+	}
+
+	err = q.removeAll(env.Tx, gone)
+	q.spared = spared
+	q.dirty = true
+	return gone, err
+}
+
+// isNeeded reports whether a failed job has a parent that waits for it, or may be retried with it.
+func (r *queueSet) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
+	f, _, err := r.families(tx).childOf(j)
+	if err != nil || f == nil || f.dropped {
+		return false, err
+	}
+	q := r.number(f.id.queue)
+	if q == nil {
+		return false, nil
+	}
+
+	completedAt, err := q.get(tx, completedPlaces, seqKey(f.Parent.Seq))
+	return completedAt == nil, err
+}
+
+// stopSparing is for a child whose parent is gone.
+func (cs chores) stopSparing(c *Child) error {
+	env, q := cs.env, cs.state.queues.byName[c.Queue]
+	if q == nil || q.spared.count == 0 || !c.endedBadly() {
+		return nil
+	}
+	r, err := q.find(env.Tx, c.Job, IsFailed)
+	if r.Job == nil || !q.spared.has(r) {
+		return err
+	}
+
+	env.allow(1).take(r.Job)
+	if q.def.trims(r.Job, q.unspared(), env.Now) {
+		q.counters.Trimmed++
+		return errors.Join(q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
+	}
+
+	// The limits were raised, or newer jobs have gone. So trim looks at all jobs again.
+	q.spared = sparedJobs{}
+	q.dirty = true
+	return q.loadFailedAt(env.Tx)
+}

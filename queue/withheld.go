@@ -1,0 +1,40 @@
+package queue
+
+import "pogod/internal/command"
+
+// A cancelled child may wait long for its chore, behind those of a million others. It must not begin meanwhile. So a
+// reservation delays it, and the chore deletes it wherever it is by then. That needs no certainty: a job that is
+// withheld by mistake only begins later.
+
+// withheldFor is that delay, in milliseconds.
+const withheldFor = 1000
+
+// withholds reports whether a chore may be on its way to cancel a job. Above the job's own family, it errs towards yes.
+func (q *queueState) withholds(env *Env, j *Job) (bool, error) {
+	if q.set.familySet.chores == 0 || !env.Features.Follows(command.CancelledChildrenWithheld) {
+		return false, nil
+	}
+	families := q.set.families(env.Tx)
+	f, c, err := families.childOf(j)
+	if err != nil || f == nil {
+		return false, err
+	}
+
+	isCancelled := f.cancelled || f.recalls(c)
+	for !isCancelled && !f.dropped && f.above.exists() {
+		if f, err = families.find(f.above); err != nil || f == nil {
+			return false, err
+		}
+		isCancelled = f.cancelled || f.hasChore && f.Closed && f.Open() > 0
+	}
+	return isCancelled, nil
+}
+
+// mayRun reports whether a job that is being reserved has not expired, and is not withheld. It notes the latter.
+func (q *queueState) mayRun(env *Env, j *Job) (_ bool, err error) {
+	if q.expired(j, env.Now) {
+		return false, nil
+	}
+	j.isWithheld, err = q.withholds(env, j)
+	return !j.isWithheld, err
+}
