@@ -10,10 +10,11 @@ use JsonSerializable;
 final class JobStatus implements JsonSerializable
 {
     /**
-     * @param string      $state  `unknown`, `ready`, `delayed`, `reserved`, `completed`, `failed` or `stopped`
-     * @param mixed       $result of a completed job, as json_decode() gives it back: objects become arrays
-     * @param string|null $error  the reason of a failed job. It may have paths and a stack trace.
-     * @param string|null $id     as `pogod queue show` takes it. A retry by hand changes it.
+     * @param string        $state    `unknown`, `ready`, `delayed`, `reserved`, `completed`, `failed` or `stopped`
+     * @param mixed         $result   of a completed job, as json_decode() gives it back: objects become arrays
+     * @param string|null   $error    the reason of a failed job. It may have paths and a stack trace.
+     * @param string|null   $id       as `pogod queue show` takes it. A retry by hand changes it.
+     * @param Progress|null $children how many of those of its latest all() have completed; null if it has none
      */
     public function __construct(
         public readonly string $state = 'unknown',
@@ -23,6 +24,7 @@ final class JobStatus implements JsonSerializable
         public readonly int $attempts = 0,
         public readonly ?string $queue = null,
         public readonly ?string $id = null,
+        public readonly ?Progress $children = null,
     ) {
     }
 
@@ -50,16 +52,16 @@ final class JobStatus implements JsonSerializable
         return $this->state === 'failed';
     }
 
-    /** Whether it is completed, has failed, or was deleted while it ran. */
+    /** Whether it is completed, has failed, was deleted while it ran, or was skipped. */
     public function hasEnded(): bool
     {
         return $this->isCompleted() || $this->hasFailed() || $this->state === 'stopped';
     }
 
     /**
-     * What a page may send to a browser. The error is left out.
+     * What a page may send to a browser. The error is left out, and only a parent has `children`.
      *
-     * @return array{state: string, ended: bool, progress: Progress|null, result: mixed}
+     * @return array{state: string, ended: bool, progress: Progress|null, result: mixed, children?: Progress}
      */
     public function jsonSerialize(): array
     {
@@ -68,7 +70,7 @@ final class JobStatus implements JsonSerializable
             'ended' => $this->hasEnded(),
             'progress' => $this->progress,
             'result' => $this->result,
-        ];
+        ] + ($this->children ? ['children' => $this->children] : []);
     }
 
     /** @internal */

@@ -18,6 +18,7 @@ use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\Fake;
 use Pogod\Steps\Journal;
 use Pogod\Steps\Passage;
+use Pogod\Steps\Record;
 use Pogod\Steps\StepException;
 use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
@@ -137,7 +138,7 @@ final class Steps
      */
     public function finished(): array
     {
-        return Tries::withoutRecords($this->journal->results());
+        return Record::leaveOut($this->journal->results());
     }
 
     /** Why the attempt is over, even if its handler has caught that. Null: it is not, and has to settle its job. */

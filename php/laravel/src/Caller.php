@@ -9,6 +9,7 @@ use Illuminate\Contracts\Cache\Store;
 use Illuminate\Database\DatabaseTransactionsManager;
 use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Queue\Jobs\Job;
+use Illuminate\Queue\Middleware\WithoutOverlapping;
 
 /**
  * Reads from the call stack what Laravel does not pass on. It gives no job to a mail, and in version 10 none to a
@@ -19,6 +20,9 @@ use Illuminate\Queue\Jobs\Job;
 final class Caller
 {
     private const NEAR = 10;
+
+    /** Frames from a macro of the cache to its caller, also through a wrapper of the cache. */
+    private const NEXT_TO_MACRO = 6;
 
     private function __construct(public readonly ?Job $job, public readonly bool $isFailing)
     {
@@ -40,6 +44,32 @@ final class Caller
     public static function isWithin(string $class): bool
     {
         return in_array($class, array_column(self::frames(), 'class'), true);
+    }
+
+    /**
+     * @template T of object
+     *
+     * @param class-string<T> $class
+     *
+     * @return T|null the first such object whose method was called, and has not returned
+     */
+    public static function outermost(string $class): ?object
+    {
+        foreach (array_reverse(array_column(self::frames(), 'object')) as $caller) {
+            if ($caller instanceof $class) {
+                return $caller;
+            }
+        }
+
+        return null;
+    }
+
+    /** Whether WithoutOverlapping asks for a lock. */
+    public static function guardsOverlap(): bool
+    {
+        $callers = array_column(debug_backtrace(DEBUG_BACKTRACE_IGNORE_ARGS, self::NEXT_TO_MACRO), 'class');
+
+        return in_array(WithoutOverlapping::class, $callers, true);
     }
 
     /** The job whose unique lock is asked for. Null also if a store such as "failover" only passes that call on. */

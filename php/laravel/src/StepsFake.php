@@ -16,6 +16,7 @@ use Pogod\Laravel\Steps\Stepped;
 use Pogod\Steps as CoreSteps;
 use Pogod\Steps\Fake;
 use Pogod\Steps\Suspended;
+use Throwable;
 
 /**
  * Stands for pogod in a test. Steps::fake() makes it. It tells jobs apart by their class and their signalKey().
@@ -138,11 +139,23 @@ final class StepsFake
         $this->of($identity)->run(function (CoreSteps $steps) use ($command, $next, $again, &$attempts): void {
             $this->resumed = $steps;
             try {
-                $attempts++ === 0 ? $this->attempt($command, $next) : (clone $again)->fire();
+                $attempts++ === 0 ? $this->attempt($command, $next) : self::fire(clone $again);
             } finally {
                 $this->resumed = null;
             }
         });
+    }
+
+    /** The sync driver fails a job that throws, but it has seen only the first attempt. */
+    private static function fire(SyncJob $job): void
+    {
+        try {
+            $job->fire();
+        } catch (Throwable $e) {
+            $job->fail($e);
+
+            throw $e;
+        }
     }
 
     private function attempt(object $command, Closure $next): void

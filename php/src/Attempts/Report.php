@@ -70,12 +70,18 @@ final class Report
             throw new LogicException("the job's result is set within the step \"$this->step\", which a later attempt "
                 . 'skips: return the value from the step, and set the result after it');
         }
-        $this->result = $json;
+        $this->keepResult(TrueState::escape($json));
+    }
 
-        $answer = $this->lease?->report(['result' => $this->result], isUrgent: false);
-        if ($answer?->isAccepted() === false) {
-            error_log("pogod: a job's result is not kept: $answer->message");
-        }
+    /** For a job with a handle that is about to be acked, although it is not done. */
+    public function setTrueState(TrueState $state): void
+    {
+        $this->keepResult($state->encode());
+    }
+
+    public function hasResult(): bool
+    {
+        return $this->result !== null;
     }
 
     /**
@@ -135,6 +141,16 @@ final class Report
         return strlen($json) <= self::MOST_RESULT_BYTES ? $json : throw new ValueError(
             "a job's result has " . strlen($json) . ' bytes as JSON, and may have 1 MiB: store it, and give its path',
         );
+    }
+
+    private function keepResult(string $json): void
+    {
+        $this->result = $json;
+
+        $answer = $this->lease?->report(['result' => $json], isUrgent: false);
+        if ($answer?->isAccepted() === false) {
+            error_log("pogod: a job's result is not kept: $answer->message");
+        }
     }
 
     /** After such a progress, a job may be silent for long. */

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Children;
 
 use Closure;
+use Pogod\Attempts\TrueState;
 use Pogod\Node\Code;
 use Pogod\Scopes\StepScope;
 use Pogod\Steps\ChildOutcome;
@@ -119,7 +120,7 @@ final class FanOut
 
             return new ChildOutcome('completed', Value::decode(Value::encode($result)));
         } catch (Throwable $e) {
-            return new ChildOutcome('failed', error: get_debug_type($e) . ": {$e->getMessage()}");
+            return new ChildOutcome('failed', error: ChildError::of($e));
         }
     }
 
@@ -133,8 +134,8 @@ final class FanOut
         // @mago-expect analysis:invalid-argument array_column() gives whole rows here
         return array_map(fn (array $child): ChildOutcome => new ChildOutcome(
             $child['state'],
-            $this->dispatcher->open(Value::decode($child['result'] ?? 'null')),
-            $child['state'] === 'failed' ? $child['reason'] ?? '' : null,
+            $this->open($child['result'] ?? 'null'),
+            $child['state'] === 'failed' ? ChildError::inReason($child['reason'] ?? '') : null,
             $child['queue'],
             $child['id'],
         ), array_column($listed, null, 'key'));
@@ -152,6 +153,12 @@ final class FanOut
         return array_map(fn (ChildOutcome $child): mixed => $child->isCompleted()
             ? $child->result
             : throw new ChildrenFailed($this->name, $outcomes, $timedOut), $outcomes);
+    }
+
+    /** A child that was skipped has completed without a result. */
+    private function open(string $json): mixed
+    {
+        return TrueState::in($json) ? null : $this->dispatcher->open(Value::decode($json));
     }
 
     /** @param array<array-key, mixed> $siblings */

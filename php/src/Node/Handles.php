@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Node;
 
+use Pogod\Attempts\TrueState;
 use Pogod\Handle;
 use Pogod\Http\Api;
 use Pogod\JobStatus;
@@ -77,15 +78,18 @@ final class Handles
     private static function statusOf(array $said): JobStatus
     {
         $progress = $said['progress'] ?? null;
+        $children = $said['children'] ?? null;
+        $true = TrueState::in($said['result'] ?? '');
 
         return new JobStatus(
-            $said['state'],
+            $true->state ?? $said['state'],
             $progress ? new Progress($progress['done'], $progress['total'] ?? null, $progress['message'] ?? '') : null,
-            Value::decode($said['result'] ?? 'null'),
-            $said['state'] === 'failed' ? $said['reason'] ?? '' : null,
+            $true ? null : Value::decode($said['result'] ?? 'null'),
+            $said['state'] === 'failed' ? $said['reason'] ?? '' : $true?->error,
             $said['attempts'],
-            $said['queue'] ?? null,
-            $said['id'] ?? null,
+            $true ? null : $said['queue'] ?? null,
+            $true ? null : $said['id'] ?? null,
+            $children ? new Progress($children['completed'], $children['total']) : null,
         );
     }
 }

@@ -17,6 +17,10 @@ final class Limits
     /** The highest max_payload_bytes. */
     public const MOST_PAYLOAD_BYTES = 15 << 20;
 
+    /** Of one job, and of all jobs of one commit. */
+    public const MOST_TAGS_OF_JOB = 16;
+    public const MOST_TAGS = 4000;
+
     /** Of a key, or the name of a lock. */
     public const MOST_NAME_BYTES = 1024;
 

@@ -58,6 +58,11 @@ final class Wording
         return str_starts_with($reason, 'timed out');
     }
 
+    public static function isParentsTimeOut(string $reason): bool
+    {
+        return $reason === "cancelled: its parent's wait has timed out";
+    }
+
     public static function isInDoubt(string $reason): bool
     {
         return str_starts_with($reason, 'in doubt:');

@@ -9,6 +9,7 @@ use Pogod\Node\Answer;
 use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Collector;
+use Pogod\Pushes\AutomaticTags;
 use Pogod\Pushes\Push;
 use Pogod\Pushes\Sender;
 use ValueError;
@@ -23,6 +24,8 @@ final class StepScope extends Scope
     /** The node was asked to keep the step, and has not answered. So it may be kept, even if it is dropped here. */
     public bool $isInDoubt = false;
 
+    public readonly AutomaticTags $automaticTags;
+
     /** @var list<array{mixed, float}> each push with its time */
     private array $held = [];
 
@@ -36,6 +39,7 @@ final class StepScope extends Scope
     public function __construct(public readonly string $name, public readonly string $kind = 'step')
     {
         parent::__construct();
+        $this->automaticTags = new AutomaticTags();
     }
 
     /** Does the work of the step, and returns its result. */
@@ -123,7 +127,7 @@ final class StepScope extends Scope
             $pushes[] = $push;
         }
 
-        return $pushes;
+        return $this->automaticTags->fit($pushes);
     }
 
     /** @return array<int, array<string, mixed>> the pushes with a unique key, by their places among all jobs */

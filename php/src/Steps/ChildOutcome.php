@@ -10,7 +10,8 @@ final class ChildOutcome
     /**
      * @param 'completed'|'failed'|'cancelled' $state  a child that has expired has failed
      * @param mixed                            $result of a completed child
-     * @param string|null                      $error  of a failed child: the first 512 bytes of its reason
+     * @param string|null                      $error  of a failed child: the class and the message of its exception, or
+     *                                                 why pogod has failed it; at most 512 bytes
      * @param string|null                      $id     of its job; null if it has run without pogod, as is its queue
      */
     public function __construct(

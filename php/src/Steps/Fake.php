@@ -155,7 +155,7 @@ final class Fake implements Journal
     /** @return array<string, mixed> the results of the finished steps, by their names */
     public function results(): array
     {
-        return array_map(Value::decode(...), Tries::withoutRecords($this->results));
+        return array_map(Value::decode(...), Record::leaveOut($this->results));
     }
 
     /** The last progress that the job has reported, or null. */

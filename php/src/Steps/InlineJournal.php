@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Closure;
 use Pogod\Attempts\Report;
 use Pogod\Children\FakeFamily;
 use Pogod\Children\FanOut;
@@ -18,7 +19,8 @@ final class InlineJournal implements Journal
     /** @var array<string, string> */
     private array $results = [];
 
-    public function __construct(private readonly Report $report = new Report())
+    /** @param (Closure(string): mixed)|null $onSkip gets each sleep or wait of the handler that is about to pass */
+    public function __construct(private readonly Report $report = new Report(), private readonly ?Closure $onSkip = null)
     {
     }
 
@@ -29,6 +31,9 @@ final class InlineJournal implements Journal
 
     public function sleep(string $name, float $seconds): void
     {
+        if ($seconds > 0 && !Record::is($name)) {
+            $this->onSkip?->__invoke("sleep \"$name\"");
+        }
     }
 
     /** Without a time-out the handler expects that the signal has come, so it must not go on. */
@@ -39,6 +44,7 @@ final class InlineJournal implements Journal
                 "signal \"$name\": a job that runs without a queue can get no signal. In a test, fake its steps.",
             );
         }
+        $this->onSkip?->__invoke("signal \"$name\"");
 
         return null;
     }

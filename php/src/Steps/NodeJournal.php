@@ -82,17 +82,16 @@ class NodeJournal implements Journal
         // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         $ask = fn (): Answer => $this->attempt->lease->children($fan->name);
         $said = Kept::expect($fan->what, Answer::patiently($ask));
-        $again = static fn (): array => $fan->childrenAgain($said['gone'], $said['total']);
         $said = match ($said['stage']) {
             'new' => $this->pushChildren($fan, $fan->children(...)),
-            'retried' => $this->pushChildren($fan, $said['gone'] === [] ? null : $again),
+            'retried' => $this->takeChildrenOver($fan, $said['gone'], $said['total']),
             default => $said,
         };
         if ($said['stage'] === 'open') {
             $this->leave($fan->what, Outcome::join($fan->name, $fan->timeout));
         }
 
-        return $fan->results($fan->read($said['outcomes']), $said['timed_out']);
+        return $fan->results($this->withoutFormer($fan, $fan->read($said['outcomes'])), $said['timed_out']);
     }
 
     public function jobId(): string
@@ -149,6 +148,44 @@ class NodeJournal implements Journal
         $said = Kept::expect($what, $answer);
 
         return $said['suspended'] ? throw new Suspended("$what: the job goes on later") : $said['result'];
+    }
+
+    /**
+     * For a job that a retry has made. A child that is gone, and that the handler no longer lists, is left out from
+     * now on. If the attempt ends before that is kept, the child still counts as failed until the next retry.
+     *
+     * @param list<string> $gone the keys of those that have no job left
+     *
+     * @return array<string, mixed> the node's answer
+     */
+    private function takeChildrenOver(FanOut $fan, array $gone, int $total): array
+    {
+        $again = [];
+        $make = static function () use ($fan, $gone, $total, &$again): array {
+            return $again = $fan->childrenAgain($gone, $total);
+        };
+        $said = $this->pushChildren($fan, $gone === [] ? null : $make);
+
+        $former = array_values(array_diff($gone, array_keys($again)));
+        if ($former !== []) {
+            $this->step(Record::ofFormerChildren($fan->name, $this->jobId()), fn (): string => Value::encode($former));
+        }
+
+        return $said;
+    }
+
+    /**
+     * @param array<array-key, ChildOutcome> $outcomes
+     *
+     * @return array<array-key, ChildOutcome>
+     */
+    private function withoutFormer(FanOut $fan, array $outcomes): array
+    {
+        $record = Record::ofFormerChildren($fan->name, $this->jobId());
+        $failures = array_filter($outcomes, static fn (ChildOutcome $child): bool => !$child->isCompleted());
+        $former = $failures !== [] && $this->kept->has('step', $record) ? $this->kept->result('step', $record) : null;
+
+        return array_diff_key($outcomes, array_flip(Value::decode($former ?? '[]')));
     }
 
     /**

@@ -15,7 +15,8 @@ final class StepFailed extends RuntimeException
 {
     /**
      * @param string         $error    the class and the message of its last exception
-     * @param Throwable|null $previous that exception, only in the attempt in which it was thrown
+     * @param Throwable|null $previous that exception. A later attempt gets one of its class, with its message and its
+     *                                 code, and nothing else.
      */
     public function __construct(
         public readonly string $step,

@@ -10,18 +10,13 @@ use Throwable;
 use ValueError;
 
 /**
- * The tries of one step. Each failure is kept as a step, and each back-off is a sleep. Their names have the job's id,
- * so a job that a retry has made begins to count anew.
+ * The tries of one step. Each failure is kept as a step, and each back-off is a sleep: see Record.
  *
  * @internal
  */
 final class Tries
 {
     private const MOST = 100;
-    private const MOST_ERROR_BYTES = 512;
-
-    /** It leaves room for the rest of a record's name. */
-    private const MOST_NAME_BYTES = 193;
 
     /** @var non-empty-list<int|float> */
     private readonly array $backoff;
@@ -43,22 +38,6 @@ final class Tries
                 throw new ValueError("step \"$step\": its back-off must be seconds, from 0 to ten years");
             }
         }
-    }
-
-    /** Whether a step only records a failure. */
-    public static function isRecord(int|string $step): bool
-    {
-        return preg_match('/: try \d+ of job \d+-\d+ failed$/D', (string) $step) === 1;
-    }
-
-    /**
-     * @param array<string, mixed> $steps by their names
-     *
-     * @return array<string, mixed>
-     */
-    public static function withoutRecords(array $steps): array
-    {
-        return array_filter($steps, static fn (int|string $name): bool => !self::isRecord($name), ARRAY_FILTER_USE_KEY);
     }
 
     /** See Steps::tryStep(). */
@@ -95,7 +74,8 @@ final class Tries
     }
 
     /**
-     * Returns only if the next try is due.
+     * Returns only if the next try is due. The record says whether there is one, so a deployment with other tries
+     * changes nothing for a job that has gone on.
      *
      * @param Throwable|null $e null if this try has failed in an earlier attempt
      */
@@ -103,33 +83,21 @@ final class Tries
     {
         $record = $this->recordOf($try);
         // @mago-expect analysis:possibly-null-argument without an exception, the record is kept already
-        $keep = fn (): string => $this->passage->journal->step($record, static fn (): string => self::describe($e));
-        $error = $this->passage->pass('step', $record, $keep);
-        if ($try >= $this->count) {
-            $this->passage->giveUp(new StepFailed($this->step, Value::decode($error), $e));
+        $encode = fn (): string => FailedTry::encode($e, isTriedAgain: $try < $this->count);
+        $keep = fn (): string => $this->passage->journal->step($record, $encode);
+        $failure = FailedTry::decode($this->passage->pass('step', $record, $keep));
+
+        // A record of 0.6 does not say it, but is followed by its back-off.
+        $sleep = Record::ofBackOff($this->step, $try, $this->passage->journal->jobId());
+        if (!$failure->isTriedAgain && !$this->passage->journal->hasEnded('sleep', $sleep)) {
+            $this->passage->giveUp(new StepFailed($this->step, $failure->error(), $e ?? $failure->exception()));
         }
 
-        $seconds = $this->backoff[min($try, count($this->backoff)) - 1];
-        $this->passage->sleep($this->nameOf("back-off $try"), (float) $seconds);
+        $this->passage->sleep($sleep, (float) $this->backoff[min($try, count($this->backoff)) - 1]);
     }
 
     private function recordOf(int $try): string
     {
-        return $this->nameOf("try $try") . ' failed';
-    }
-
-    private function nameOf(string $what): string
-    {
-        return Limits::name($this->step, self::MOST_NAME_BYTES) . ": $what of job {$this->passage->journal->jobId()}";
-    }
-
-    /** The JSON of a record. */
-    private static function describe(Throwable $e): string
-    {
-        $text = substr(get_debug_type($e) . ": {$e->getMessage()}", 0, self::MOST_ERROR_BYTES);
-
-        // With these flags, any text can be encoded.
-        // @mago-expect analysis:falsable-return-statement,invalid-return-statement
-        return json_encode($text, JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_UNICODE | JSON_UNESCAPED_SLASHES);
+        return Record::ofTry($this->step, $try, $this->passage->journal->jobId());
     }
 }

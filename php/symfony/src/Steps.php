@@ -48,7 +48,8 @@ final class Steps
 
     /**
      * Is step() with tries of its own. After an exception of $work, which is logged, the job sleeps for the back-off.
-     * That is no retry of Messenger. An unrecoverable exception gets no further try.
+     * That is no retry of Messenger. An unrecoverable exception gets no further try. Changes that a try has not
+     * flushed or committed are undone when it throws.
      *
      * @param callable(): mixed                $work
      * @param int                              $tries   1 to 100
@@ -75,7 +76,9 @@ final class Steps
             return true;
         };
 
-        return $this->running->steps()->tryStep($name, $work, $tries, $backoff, $spendsTry);
+        $try = fn (): mixed => $this->running->unsaved ? $this->running->unsaved->undoAtThrow($work) : $work();
+
+        return $this->running->steps()->tryStep($name, $try, $tries, $backoff, $spendsTry);
     }
 
     /**

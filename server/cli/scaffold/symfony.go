@@ -76,7 +76,9 @@ const strictSteps = `when@test:
 `
 
 const jobLog = `pogod:
-    job_log: info # from this level on, a job's page shows what it has logged, secrets included; false: nothing
+    # From this level on, a job's page shows what it has logged; false: nothing. Monolog's formatters do not apply
+    # there, so mask secrets in a processor.
+    job_log: info
 `
 
 // setIfNew plans a file of the bundle's configuration, for a new installation whose bundle knows the file's key.

@@ -94,6 +94,8 @@ final class QueueConnection
         }
         if ($isNew && config(JobLog::SETTING) === null) {
             $plan->choose(JobLog::VARIABLE, 'info', JobLog::SETTING);
+            $plan->todo[] = "A job's page shows its log. Monolog's formatters do not apply there, so mask secrets "
+                . 'in a processor, or set ' . JobLog::VARIABLE . '=false.';
         }
     }
 

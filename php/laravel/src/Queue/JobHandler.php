@@ -32,6 +32,9 @@ final class JobHandler extends CallQueuedHandler
     /** The job and its middleware have returned. A job that deletes itself before that may go on for long. */
     public bool $hasReturned = false;
 
+    /** Its last call has ended by an exception, which middleware may have caught. */
+    public bool $hasThrown = false;
+
     private bool $hasPassedMiddleware = false;
     private ?Verdict $verdict = null;
 
@@ -64,6 +67,11 @@ final class JobHandler extends CallQueuedHandler
         if (!$this->hasPassedMiddleware && self::endsHalfDone($job)) {
             Log::warning("Job {$job->getJobId()} of [{$job->getQueue()}] is skipped, so its last steps are not done.");
         }
+    }
+
+    public function wasSkipped(): bool
+    {
+        return !$this->hasPassedMiddleware || $this->hasThrown;
     }
 
     /**
@@ -118,6 +126,7 @@ final class JobHandler extends CallQueuedHandler
     protected function resolveHandler(mixed $job, mixed $command): mixed
     {
         $this->hasPassedMiddleware = true;
+        $this->hasThrown = false;
 
         return parent::resolveHandler($job, $command);
     }

@@ -20,7 +20,6 @@ final class Options
     private const DEFAULTS = ['max_attempts' => 0];
 
     private const LONGEST_NAME = 256;
-    private const LONGEST_TAG = 128;
     private const MOST_WAITS = 100;
 
     /** @param string|null $connection its settings apply */
@@ -112,11 +111,12 @@ final class Options
     private static function tags(array $job): array
     {
         $batch = is_string($job['data']['batchId'] ?? null) ? Tags::ofBatch($job['data']['batchId']) : '';
+        $name = is_scalar($job['displayName'] ?? null) ? (string) $job['displayName'] : '';
 
         $tags = [];
-        foreach ([$job['displayName'] ?? '', $batch, ...array_values((array) ($job['tags'] ?? []))] as $tag) {
+        foreach ([...Tags::automatic([$name, $batch]), ...array_values((array) ($job['tags'] ?? []))] as $tag) {
             if (is_scalar($tag) && (string) $tag !== '') {
-                $tags[] = mb_strcut((string) $tag, 0, self::LONGEST_TAG);
+                $tags[] = Tags::cut((string) $tag);
             }
         }
 

@@ -204,7 +204,7 @@ class PogodJob extends Job implements JobContract
             $this->phase = Phase::Returned;
             $this->steps?->finish();
         } catch (Throwable $e) {
-            $this->failure = $this->delivery->isChild ? Outcome::fail(Reason::of($e)) : null;
+            $this->failure = $this->delivery->isChild ? Outcome::fail(Reason::ofChild($e)) : null;
             $this->leaveToWorker();
 
             throw $e;
@@ -408,7 +408,8 @@ class PogodJob extends Job implements JobContract
             rescue(fn () => Result::correctState($this, 'failed', Reason::of($cause)));
         }
 
-        $this->outcome = $isRecorded ? Outcome::ack() : Outcome::fail(Reason::of($cause));
+        $reason = $this->delivery->isChild ? Reason::ofChild($cause) : Reason::of($cause);
+        $this->outcome = $isRecorded ? Outcome::ack() : Outcome::fail($reason);
         $this->hasCalledFailed = true;
         if ($this->keepsComingBack()) {
             $this->settle();
@@ -427,6 +428,10 @@ class PogodJob extends Job implements JobContract
         }
 
         $outcome = $this->outcome->verb === 'ack' ? $this->failure ?? $this->outcome : $this->outcome;
+        if ($outcome->verb === 'ack' && $this->wasSkipped() && !$this->attemptReport()->hasResult()) {
+            Result::correctState($this, 'stopped');
+        }
+
         $answer = $this->attempt->end($outcome);
         if ($this->isPostponed() && $answer->leavesLease()) {
             $seconds = $this->outcome->wholeSeconds();
@@ -441,6 +446,12 @@ class PogodJob extends Job implements JobContract
         }
 
         return true;
+    }
+
+    /** Whether its handler has not been called, or has not returned. An application's own handler does not tell. */
+    private function wasSkipped(): bool
+    {
+        return $this->instance instanceof JobHandler ? $this->instance->wasSkipped() : $this->instance === null;
     }
 
     private function isPostponed(): bool

@@ -26,6 +26,7 @@ use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use Pogod\Laravel\Unique\DispatchLock;
+use Pogod\Laravel\Unique\InheritedLock;
 use Pogod\Node\Gateway;
 use Pogod\Node\ReservingSource;
 use Pogod\Pushes\Push;
@@ -204,7 +205,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** Tags, the group and the key go into the payload, so that a job keeps them through queue:retry. */
     protected function createObjectPayload($job, $queue): array
     {
-        $payload = parent::createObjectPayload($job, $queue);
+        $payload = InheritedLock::removeFrom(parent::createObjectPayload($job, $queue), $job);
         if (is_string($job->batchId ?? null)) {
             $payload['data']['batchId'] ??= $job->batchId; // a newer Laravel has put it there
         }

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\MaxAttemptsExceededException;
 use Illuminate\Queue\TimeoutExceededException;
+use Illuminate\Support\Str;
 use Pogod\Laravel\InDoubtException;
 use Pogod\Node\Wording;
 use Throwable;
@@ -20,6 +21,8 @@ final class Reason
     /** Marks a failure for which failed() has been called. */
     private const PREFIX = 'Laravel: ';
 
+    private const AFTER_HEAD = "\nCaused by these, from the first on:\n";
+
     /** What pogod keeps of a reason. */
     private const MOST_BYTES = 8 << 10;
 
@@ -28,6 +31,18 @@ final class Reason
         $text = $e ? ExceptionText::of($e, self::MOST_BYTES - strlen(self::PREFIX)) : 'the job was marked as failed';
 
         return self::PREFIX . $text;
+    }
+
+    /** PHP prints an exception after those that have caused it, but a parent gets only the beginning of a reason. */
+    public static function ofChild(Throwable $e): string
+    {
+        if ($e->getPrevious() === null) {
+            return self::of($e);
+        }
+
+        $head = self::PREFIX . mb_strcut(mb_scrub(ExceptionText::headline($e), 'UTF-8'), 0, 1024) . self::AFTER_HEAD;
+
+        return $head . ExceptionText::of($e, self::MOST_BYTES - strlen($head));
     }
 
     public static function isLaravels(string $reason): bool
@@ -39,7 +54,7 @@ final class Reason
     public static function toText(string $reason, PogodJob $job): string
     {
         if (self::isLaravels($reason)) {
-            return substr($reason, strlen(self::PREFIX));
+            return Str::after(substr($reason, strlen(self::PREFIX)), self::AFTER_HEAD);
         }
 
         $e = self::toException($reason, $job);
@@ -51,7 +66,7 @@ final class Reason
     public static function toException(string $reason, PogodJob $job): MaxAttemptsExceededException
     {
         return match (true) {
-            Wording::isTimeOut($reason) => TimeoutExceededException::forJob($job),
+            Wording::isTimeOut($reason), Wording::isParentsTimeOut($reason) => TimeoutExceededException::forJob($job),
             Wording::isInDoubt($reason) => InDoubtException::forJob($job),
             default => MaxAttemptsExceededException::forJob($job),
         };

@@ -67,6 +67,7 @@ final class RetryCommand extends LaravelCommand
         if ($failed?->has($record->payload)) {
             // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument the option takes no value
             $failed->retry($this->option('from-start'));
+            $this->components = new VanishedJobs($this->output);
         } elseif ($isChild && !$failed) {
             $this->components->warn(
                 "The child job $id was retried already, or was removed, so its row is dropped. "

@@ -12,6 +12,8 @@ use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Support\Arr;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Reports\Tracking;
+use Pogod\Node\Limits;
+use Pogod\Scopes\Scopes;
 use ReflectionClass;
 use Stringable;
 use Traversable;
@@ -25,14 +27,16 @@ use Traversable;
 final class Tags
 {
     /** How many pogod takes for one job. */
-    public const MOST = 16;
+    public const MOST = Limits::MOST_TAGS_OF_JOB;
+
+    private const MOST_BYTES = 128;
 
     /** @return array<mixed> Options makes them fit for the node */
     public static function of(object $job): array
     {
         $handle = (array) Tracking::handleOf($job)?->tag();
         $isMail = $job instanceof SendQueuedMailable || $job instanceof SendQueuedNotifications;
-        $recipients = $isMail ? Recipients::tagsOf($job) : [];
+        $recipients = $isMail ? self::automatic(Recipients::tagsOf($job)) : [];
 
         // The last tags are cut off, so a long list of recipients comes after the job's own.
         return [...$handle, ...array_slice($recipients, 0, 1), ...self::ofJob($job), ...array_slice($recipients, 1)];
@@ -41,6 +45,25 @@ final class Tags
     public static function ofBatch(string $id): string
     {
         return "batch:$id";
+    }
+
+    /**
+     * Tells a running step that it may drop these tags, which the application has not asked for.
+     *
+     * @param list<string> $tags
+     * @return list<string> the same
+     */
+    public static function automatic(array $tags): array
+    {
+        Scopes::step()?->automaticTags->add(array_map(self::cut(...), $tags));
+
+        return $tags;
+    }
+
+    /** What pogod takes of a tag. */
+    public static function cut(string $tag): string
+    {
+        return mb_strcut($tag, 0, self::MOST_BYTES);
     }
 
     /** @return array<mixed> */
@@ -116,7 +139,7 @@ final class Tags
             }
         }
 
-        return array_slice(array_unique($tags), 0, self::MOST);
+        return self::automatic(array_slice(array_unique($tags), 0, self::MOST));
     }
 
     /** A payload is JSON, which cannot hold a binary key. */

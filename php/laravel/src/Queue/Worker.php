@@ -110,6 +110,7 @@ final class Worker extends LaravelWorker
         $this->recordErrors();
         $status = self::EXIT_SUCCESS;
         Script::onSignal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
+        register_shutdown_function($this->freeLocksOfInterruptedJob(...));
 
         if (Script::sleep(0)) {
             rescue(Background::sweep(...), report: false); // a task may have ended while the node was away
@@ -225,6 +226,14 @@ final class Worker extends LaravelWorker
         $this->kill($status, $this->options, $reason, $this->connection, $this->queue);
 
         return false;
+    }
+
+    private function freeLocksOfInterruptedJob(): void
+    {
+        if ($job = $this->offers->running) {
+            rescue(fn () => $this->slate->rollBackTransactions($job)); // a lock may be a row
+            OverlapLocks::release();
+        }
     }
 
     /** Counts the time-out of an attempt towards $maxExceptions, once. */

@@ -4,8 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Reports;
 
+use Illuminate\Bus\Dispatcher;
 use Illuminate\Log\Events\MessageLogged;
 use Illuminate\Log\Logger;
+use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Support\Collection;
 use Monolog\Formatter\LineFormatter;
@@ -17,6 +19,7 @@ use Monolog\Logger as Monolog;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\RawPayload;
 use Pogod\Laravel\Queue\Worker;
+use Pogod\Logs\Processors;
 use Throwable;
 
 /**
@@ -35,6 +38,7 @@ final class JobLog
     private const LEVELS = ['debug', 'info', 'notice', 'warning', 'error', 'critical', 'alert', 'emergency'];
 
     private bool $isCopying = false;
+    private bool $followsEncryptedJob = false;
 
     /** @param value-of<self::LEVELS> $level the lowest that is copied */
     private function __construct(private readonly string $level)
@@ -51,10 +55,31 @@ final class JobLog
 
         $level = $switch ? 'info' : strtolower((string) $setting);
         if (in_array($level, self::LEVELS, true)) {
-            app('events')->listen(MessageLogged::class, (new self($level))->hear(...));
+            $log = new self($level);
+            app('events')->listen(MessageLogged::class, $log->hear(...));
+            app('events')->listen(JobProcessing::class, $log->beginJob(...));
         } else {
             error_log('pogod: ' . self::VARIABLE . " is ignored: \"$level\" is no log level, such as info");
         }
+    }
+
+    /**
+     * Laravel's bus keeps a job until the next one runs, and objects in a circle stay longer still. What those of an
+     * encrypted job log as they are destroyed must not reach another job's page.
+     */
+    private function beginJob(JobProcessing $event): void
+    {
+        $bus = $this->followsEncryptedJob ? app(Dispatcher::class) : null;
+        if ($bus instanceof Dispatcher && !$this->isCopying) {
+            $this->isCopying = true;
+            // @mago-expect analysis:non-existent-property call() binds the closure to another object
+            rescue(fn () => (fn () => $this->pipeline->send(null))->call($bus));
+            rescue(gc_collect_cycles(...));
+            $this->isCopying = false;
+        }
+
+        $payload = rescue($event->job->payload(...), report: false);
+        $this->followsEncryptedJob = is_array($payload) && RawPayload::isEncrypted($payload);
     }
 
     private function hear(MessageLogged $event): void
@@ -91,9 +116,10 @@ final class JobLog
             return;
         }
 
-        // The channel's processors stay, because they may remove secrets.
+        // The processors of the channel and of its handlers stay, because they may remove secrets.
         $lines = new TestHandler($this->level);
         $lines->setFormatter(self::formatter());
+        array_map($lines->pushProcessor(...), array_reverse(Processors::of($channel->getHandlers())));
         (clone $channel)->setHandlers([$lines])->log($event->level, $event->message, $event->context);
         foreach ($lines->getRecords() as $record) {
             // @mago-expect analysis:possibly-invalid-argument a formatter of lines makes a text

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Reports;
 use Illuminate\Contracts\Queue\ShouldBeEncrypted;
 use Illuminate\Support\Facades\Crypt;
 use Pogod\Attempts\Report;
+use Pogod\Attempts\TrueState;
 use Pogod\JobStatus;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\RawPayload;
@@ -22,7 +23,6 @@ use ValueError;
 final class Result
 {
     private const ENCRYPTED = EncryptedResults::MEMBER;
-    private const STATE_MEMBER = 'pogodState';
 
     /** Laravel's encryption makes 16 bytes of 9, and that must fit into 1 MiB. */
     private const MOST_BYTES_TO_ENCRYPT = 512 << 10;
@@ -37,7 +37,7 @@ final class Result
         $json = Report::encode($value);
 
         // A value may come from a visitor, and must not pass for one of the other forms.
-        $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . self::STATE_MEMBER . ')":/', $json) === 1;
+        $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . TrueState::MEMBER . ')":/', $json) === 1;
         $isSecret = $handler instanceof ShouldBeEncrypted
             || ($job instanceof PogodJob && RawPayload::isEncrypted($job->payload()));
         if (!$isSecret && !$isAmbiguous) {
@@ -62,24 +62,21 @@ final class Result
         return $isEncrypted ? Value::decode(Crypt::decrypt($kept[self::ENCRYPTED], unserialize: false)) : $kept;
     }
 
-    /** For a job that is acked although it is not done. Its handle must not say `completed`. */
+    /**
+     * For a job that is acked although it is not done. Its handle must not say `completed`.
+     *
+     * @param 'stopped'|'failed'|'unknown' $state
+     */
     public static function correctState(PogodJob $job, string $state, ?string $error = null): void
     {
         if (Tracking::handleIn((array) ($job->payload()['tags'] ?? [])) !== null) {
-            $job->attemptReport()->setResult([self::STATE_MEMBER => [$state, $error]]);
+            $job->attemptReport()->setTrueState(new TrueState($state, $error));
         }
     }
 
     /** The status for the application, of that which pogod has given. */
     public static function open(JobStatus $status): JobStatus
     {
-        $kept = $status->result;
-        if (is_array($kept) && array_keys($kept) === [self::STATE_MEMBER]) {
-            [$state, $error] = $kept[self::STATE_MEMBER];
-
-            return new JobStatus($state, $status->progress, error: $error, attempts: $status->attempts);
-        }
-
-        return $status->withResult(self::decrypt($kept));
+        return $status->withResult(self::decrypt($status->result));
     }
 }

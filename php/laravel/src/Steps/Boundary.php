@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Steps;
 use Closure;
 use Illuminate\Bus\Dispatcher;
 use Pogod\Laravel\Databases;
+use Pogod\Laravel\Queue\JobHandler;
 use Pogod\Laravel\Queue\PogodJob;
 use Throwable;
 
@@ -44,6 +45,10 @@ final class Boundary
         try {
             return $next($command);
         } catch (Throwable $e) {
+            $handler = $job->getResolvedJob();
+            if ($handler instanceof JobHandler) {
+                $handler->hasThrown = true;
+            }
             $job->attempt()?->failIfHopeless($e); // before any middleware can release the job
 
             return $job->attempt()?->absorbs($e) ? null : throw $e;

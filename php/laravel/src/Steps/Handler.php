@@ -15,20 +15,18 @@ use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Notifications\Notification;
 use Illuminate\Queue\Jobs\FakeJob;
 use Illuminate\Queue\Jobs\SyncJob;
-use Illuminate\Support\Facades\Log;
 use Pogod\Attempts\Report;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\Postponement;
-use Pogod\Laravel\Reports\JobReport;
 use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\StepsFake;
 use Pogod\Steps;
 use Pogod\Steps\ClosedJournal;
-use Pogod\Steps\InlineJournal;
 use Pogod\Steps\Kept;
 use Pogod\Steps\StepException;
+use Pogod\Steps\Suspended;
 use Throwable;
 use WeakMap;
 
@@ -64,14 +62,15 @@ final class Handler
             $caller->isFailing && $isQueued => self::closed($caller->job),
             !$caller->job && Caller::isFailedOf($handler) && app()->bound(StepsFake::class) =>
                 new Steps(new ClosedJournal(Kept::ofResults(app(StepsFake::class)->of($handler)->results()))),
-            $isMessage && $caller->job instanceof PogodJob => self::ofMessage($handler),
+            $isMessage && $caller->job instanceof PogodJob => InlineSteps::ofMessage($handler),
             // @mago-expect analysis:possibly-null-array-access,possibly-null-argument isset() has found the entry
             isset(self::$local[$job ?? $handler]) => self::$local[$job ?? $handler],
             $job instanceof PogodJob => self::kept($handler, $job),
 
             // One payload is one run. Without one, nothing tells a second call of handle() from the first.
-            $job instanceof SyncJob && $job->uuid() !== null => self::give($handler, self::inline($job)),
-            $job === null, $job instanceof SyncJob, $job instanceof FakeJob => self::inline($job ?? $handler),
+            $job instanceof SyncJob && $job->uuid() !== null =>
+                self::give($handler, InlineSteps::of($handler, $job)),
+            $job === null, $job instanceof SyncJob, $job instanceof FakeJob => InlineSteps::of($handler, $job),
 
             default => throw new StepException(
                 $handler::class . " has steps, which the connection [{$job->getConnectionName()}] cannot keep: "
@@ -104,7 +103,8 @@ final class Handler
     /** @param int|float|list<int|float> $backoff */
     public function tryStep(string $name, callable $work, int $tries, int|float|array $backoff, ?callable $when): mixed
     {
-        $absorbs = static function (Throwable $e) use ($when): bool {
+        $isAbsorbed = false;
+        $absorbs = static function (Throwable $e) use ($when, &$isAbsorbed): bool {
             $isAbsorbed = $when === null || $when($e);
             if ($isAbsorbed && app()->bound(ExceptionHandler::class)) {
                 report($e);
@@ -112,9 +112,18 @@ final class Handler
 
             return $isAbsorbed;
         };
-        $kept = $this->steps->tryStep($name, self::dispatching($work), $tries, $backoff, $absorbs);
 
-        return EncryptedResults::open($this->job, $kept);
+        try {
+            $work = Aftermath::withoutDeferred(self::dispatching($work));
+
+            return EncryptedResults::open($this->job, $this->steps->tryStep($name, $work, $tries, $backoff, $absorbs));
+        } catch (Suspended $e) {
+            if ($isAbsorbed) {
+                Aftermath::keepThrottles();
+            }
+
+            throw $e;
+        }
     }
 
     /**
@@ -168,18 +177,6 @@ final class Handler
         return $job->attempt()?->steps() ?? self::closed($job);
     }
 
-    /** The steps of a queued mail or notification simply run, and a retry runs them again. */
-    private static function ofMessage(object $message): Steps
-    {
-        $why = $message::class . ' has steps, which only a job or a listener can keep. Send it from a step of a job.';
-        if (filter_var(config(self::STRICT_SETTING), FILTER_VALIDATE_BOOL)) {
-            throw new StepException($why);
-        }
-        Log::warning($why);
-
-        return self::inline($message);
-    }
-
     /** Once the handler has ended, no step runs. */
     private static function closed(Job $job): Steps
     {
@@ -188,11 +185,6 @@ final class Handler
             isset(self::$local[$job]) => Kept::ofResults(self::$local[$job]->finished()),
             default => Kept::ofResults([]),
         }));
-    }
-
-    private static function inline(object $job): Steps
-    {
-        return new Steps(new InlineJournal(JobReport::of($job)));
     }
 
     /** By Carbon's clock, which a test may have set. */

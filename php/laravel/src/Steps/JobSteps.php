@@ -17,8 +17,8 @@ use Pogod\Steps;
 use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\DeferringJournal;
 use Pogod\Steps\Kept;
+use Pogod\Steps\Record;
 use Pogod\Steps\Suspended;
-use Pogod\Steps\Tries;
 use Pogod\Transactions\Watch;
 use Throwable;
 
@@ -169,7 +169,7 @@ final class JobSteps extends DeferringJournal
         }
         rescue(fn () => $this->awaited->noteKeyed($step)); // an error must not make the step's work run again
 
-        return Tries::isRecord($step->name) ? $result : EncryptedResults::seal($this->job, $result);
+        return Record::is($step->name) ? $result : EncryptedResults::seal($this->job, $result);
     }
 
     protected function suspend(string $kind, string $name, Outcome $outcome): ?string

@@ -12,6 +12,7 @@ use Illuminate\Contracts\Queue\ShouldQueue;
 use Illuminate\Database\ConnectionInterface;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Databases;
+use Pogod\Laravel\Queue\OverlapLocks;
 use Pogod\Laravel\Steps\Destination;
 use Pogod\Laravel\Steps\StepLocks;
 use WeakMap;
@@ -38,6 +39,10 @@ final class UniqueLocks
         Repository::macro('lock', function (mixed ...$arguments): mixed {
             // @mago-expect analysis:non-existent-method,invalid-argument a macro is bound to the cache's Repository
             $lock = $this->getStore()->lock(...$arguments);
+            if ($lock instanceof Lock && Caller::guardsOverlap()) {
+                OverlapLocks::note($lock);
+            }
+
             $name = $arguments[0] ?? null;
             $isUnique = $lock instanceof Lock && is_string($name) && str_starts_with($name, UniqueLocks::PREFIX);
             $job = $isUnique ? Caller::jobToLock() : null;

@@ -11,6 +11,8 @@ use Monolog\Handler\HandlerInterface;
 use Monolog\Handler\StreamHandler;
 use Monolog\Logger;
 use Monolog\LogRecord;
+use Pogod\Logs\Processors;
+use Throwable;
 
 /**
  * The first handler of each of Monolog's channels. It lets every record go on. A record of Monolog 2 is an array.
@@ -39,10 +41,23 @@ final class MonologHandler extends Handler
         $level = self::levelOf($record);
         $isNoise = JobLog::isRoutine($level) && in_array($record['channel'], self::FRAMEWORK_CHANNELS, true);
         if ($this->log->takes($level) && !$isNoise && !$this->willBeInOutput($record)) {
-            $this->log->add($level, $record['message'], $record['context']);
+            $this->copy($level, $record);
         }
 
         return false;
+    }
+
+    private function copy(string $level, array|LogRecord $record): void
+    {
+        try {
+            $record = is_array($record) ? $record : clone $record; // a processor may change its "extra" in place
+            foreach (Processors::of($this->others) as $processor) {
+                $record = $processor($record);
+            }
+            $this->log->add($level, $record['message'], $record['context']);
+        } catch (Throwable) {
+            // The line may still have its secrets, and its copy must not fail the job.
+        }
     }
 
     private static function levelOf(array|LogRecord $record): string

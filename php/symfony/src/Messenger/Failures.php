@@ -4,13 +4,18 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Attempts\TrueState;
+use Pogod\Symfony\Stamp\HandleStamp;
 use Pogod\Symfony\Steps\FailedJobs;
 use Pogod\Symfony\Steps\FailureCountStamp;
+use Pogod\Symfony\Steps\HandlerSteps;
 use Psr\Container\ContainerInterface;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
+use Symfony\Component\Messenger\Event\WorkerMessageHandledEvent;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 use Symfony\Component\Messenger\Exception\HandlerFailedException;
+use Symfony\Component\Messenger\Stamp\HandledStamp;
 use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Contracts\EventDispatcher\EventDispatcherInterface;
 use Throwable;
@@ -35,6 +40,7 @@ final class Failures implements EventSubscriberInterface
     {
         return [
             WorkerMessageFailedEvent::class => [['noteReason', 4096], ['noteHandOver', -99]],
+            WorkerMessageHandledEvent::class => 'noteSkip',
             WorkerMessageReceivedEvent::class => [['dropSecondRetry', -4095], ['giveUp', -4096]],
         ];
     }
@@ -42,7 +48,7 @@ final class Failures implements EventSubscriberInterface
     /** The dashboard groups failures by their first line, so that is the handler's exception, and not its wrapper. */
     public static function reasonOf(Throwable $e): string
     {
-        while ($e instanceof HandlerFailedException && $e->getPrevious()) {
+        while (($e instanceof HandlerFailedException || HandlerSteps::onlyForbidsRetry($e)) && $e->getPrevious()) {
             $e = $e->getPrevious();
         }
 
@@ -60,6 +66,21 @@ final class Failures implements EventSubscriberInterface
         if ($stamp = $event->getEnvelope()->last(JobStamp::class)) {
             $retries = RedeliveryStamp::getRetryCountFromEnvelope($event->getEnvelope());
             $event->addStamps($stamp->with(reason: self::reasonOf($event->getThrowable()), retries: $retries));
+        }
+    }
+
+    /** Middleware may have returned without calling a handler. The message is acked next, but is not done. */
+    public function noteSkip(WorkerMessageHandledEvent $event): void
+    {
+        $envelope = $event->getEnvelope();
+        $stamp = $envelope->last(HandleStamp::class) ? $envelope->last(JobStamp::class) : null;
+        if ($stamp === null || !$stamp->isRunning() || !FailedJobs::isOriginal($envelope, $stamp)) {
+            return;
+        }
+
+        $report = $stamp->attempt->report();
+        if (!$stamp->results->hasReachedHandler && !$envelope->last(HandledStamp::class) && !$report->hasResult()) {
+            $report->setTrueState(new TrueState('stopped'));
         }
     }
 

@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Handle;
+use Pogod\Node\Limits;
+use Pogod\Scopes\Scopes;
 use Pogod\Symfony\Stamp\HandleStamp;
 use Pogod\Symfony\Stamp\TagsStamp;
 use Symfony\Component\Mailer\Envelope as MailEnvelope;
@@ -20,7 +22,7 @@ use Throwable;
  */
 final class Tags
 {
-    private const MOST = 16;
+    private const MOST = Limits::MOST_TAGS_OF_JOB;
     private const MOST_BYTES = 128;
 
     /**
@@ -35,8 +37,9 @@ final class Tags
 
         $message = $envelope->getMessage();
         if ($message instanceof SendEmailMessage) {
-            $all = array_unique([...$tags, ...self::ofMail($message, $payload->encoded['body'])]);
-            $tags = array_slice($all, 0, max(self::MOST, count($tags)));
+            $recipients = array_diff(self::ofMail($message, $payload->encoded['body']), $tags);
+            Scopes::step()?->automaticTags->add($recipients);
+            $tags = array_slice(array_unique([...$tags, ...$recipients]), 0, max(self::MOST, count($tags)));
         }
 
         return array_values($tags);

@@ -91,6 +91,7 @@ final class HandlerReport implements NonSendableStampInterface
         $outer = self::$current;
         try {
             foreach ($handlers as $handler) {
+                $this->results->hasReachedHandler = true;
                 self::$current = $handler->getBatchHandler() === null
                     ? new self($this->report, $this->results, $this->log, $handler->getName())
                     : null; // a batch belongs to many jobs

@@ -16,6 +16,8 @@ use Symfony\Component\Messenger\Stamp\HandledStamp;
  */
 final class HandlerResults
 {
+    public bool $hasReachedHandler = false;
+
     /** @var array<string, string> by handler */
     private array $results = [];
 

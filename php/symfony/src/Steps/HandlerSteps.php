@@ -11,6 +11,8 @@ use Generator;
 use LogicException;
 use Pogod\Children\Dispatcher;
 use Pogod\Steps;
+use Pogod\Steps\ChildrenFailed;
+use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
 use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Watch;
@@ -64,7 +66,15 @@ final class HandlerSteps implements NonSendableStampInterface
     public function tryStep(string $name, callable $work, int $tries, int|float|array $backoff, callable $when): mixed
     {
         $this->refuseTransaction("step \"$name\"");
-        $checked = fn (): mixed => $this->work($name, $work);
+        $checked = function () use ($name, $work): mixed {
+            try {
+                return $this->work($name, $work);
+            } catch (Throwable $e) {
+                $this->unsaved?->rollBack();
+
+                throw $e;
+            }
+        };
 
         return $this->pass($name, fn (): mixed => $this->steps->tryStep($name, $checked, $tries, $backoff, $when));
     }
@@ -161,6 +171,15 @@ final class HandlerSteps implements NonSendableStampInterface
         }
 
         return $this->suspension()?->isLost ? [] : array_diff_key($thrown, $this->interrupted);
+    }
+
+    /** Whether failuresAmong() has made an exception for the verdict within it. */
+    public static function onlyForbidsRetry(Throwable $e): bool
+    {
+        $verdict = $e instanceof UnrecoverableMessageHandlingException ? $e->getPrevious() : null;
+
+        return ($verdict instanceof StepFailed || $verdict instanceof ChildrenFailed)
+            && $verdict->getMessage() === $e->getMessage();
     }
 
     /**

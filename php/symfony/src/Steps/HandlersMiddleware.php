@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Steps;
 
 use Pogod\Steps;
-use Pogod\Steps\InlineJournal;
 use Pogod\Steps\StepException;
 use Pogod\Symfony\Children\ChildStamp;
 use Pogod\Symfony\Stamp\SuspendedStamp;
@@ -43,7 +42,7 @@ final class HandlersMiddleware implements MiddlewareInterface
         $steps = $envelope->last(HandlerSteps::class);
         if ($steps === null) {
             $isQueued = $envelope->last(ConsumedByWorkerStamp::class) !== null;
-            $journal = $isQueued ? new RefusingJournal($envelope) : new InlineJournal();
+            $journal = $isQueued ? new RefusingJournal($envelope) : $this->running->inlineJournal();
 
             return $this->running->within(new Steps($journal), $handle);
         }

@@ -37,7 +37,7 @@ final class Running
     public function __construct(
         private readonly bool $isOnBuses = true,
         private readonly ?Connections $connections = null,
-        private readonly ?Unsaved $unsaved = null,
+        public readonly ?Unsaved $unsaved = null,
         private readonly ?Routing $routing = null,
         public readonly ?LoggerInterface $logger = null,
     ) {
@@ -60,6 +60,16 @@ final class Running
         $steps->dispatchWith(new MessageDispatcher($this->routing, $isQueued));
 
         return $steps;
+    }
+
+    /** For a message that is handled synchronously. Within a job, its sleeps look as if they were kept. */
+    public function inlineJournal(): InlineJournal
+    {
+        $isInJob = array_filter($this->stack, static fn (object $one): bool => $one instanceof HandlerSteps) !== [];
+        $why = '{what} passes at once, because its message is handled synchronously: route that to pogod.';
+        $warn = fn (string $what) => $this->logger?->warning($why, ['what' => $what]);
+
+        return new InlineJournal(onSkip: $isInJob ? $warn : null);
     }
 
     /** Calls $handle with these steps, and returns its result. */

@@ -53,6 +53,32 @@ final class EntityChanges
         return $entity ? $this->manager->getClassMetadata($entity::class)->name : null;
     }
 
+    /** Takes back all such changes. The entities stay managed, because the handler may go on with them. */
+    public function undo(): void
+    {
+        if (!$this->manager->isOpen()) { // it flushes nothing
+            return;
+        }
+
+        // Unlike remove() and detach(), these do not cascade to entities that the step has not touched.
+        $unit = $this->manager->getUnitOfWork();
+        array_map($unit->scheduleForDelete(...), array_diff_key($unit->getScheduledEntityInsertions(), $this->scheduled));
+        $scheduled = $this->scheduled;
+        // @mago-expect analysis:non-existent-property(4) call() binds the closure to another object
+        (function () use ($scheduled): void {
+            $this->orphanRemovals = array_intersect_key($this->orphanRemovals, $scheduled);
+            $this->collectionDeletions = array_intersect_key($this->collectionDeletions, $scheduled);
+        })->call($unit);
+
+        $removed = array_diff_key($unit->getScheduledEntityDeletions(), $this->scheduled);
+        array_map($this->manager->persist(...), $removed);
+        foreach ([...$this->entities()] as $entity) {
+            if (isset($this->values[$entity])) {
+                $this->readerOf($entity)->restore($entity, $this->values[$entity]);
+            }
+        }
+    }
+
     /** The managers of one connection share their events. */
     public function postLoad(LifecycleEventArgs $event): void
     {

@@ -8,6 +8,7 @@ use Closure;
 use Doctrine\DBAL\Connection;
 use Doctrine\Persistence\ManagerRegistry;
 use Pogod\Outbox\Report;
+use Throwable;
 
 /**
  * Finds the rows that a step has not saved, although it has begun no transaction. A later flush or commit may never
@@ -43,19 +44,15 @@ final class Unsaved
         }
 
         $changes = [];
-        try {
-            foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
-                // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
-                $changes[] = new EntityChanges($manager);
-            }
-            $result = $work();
-        } finally {
-            array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
-        }
+        $result = $this->watch($work, $changes);
 
         $warn = static fn (string $why) => error_log(Report::plain("warning: step \"$step\" is kept, but $why."));
         $tell = $this->isStrict ? $refuse : $warn;
-        foreach ($this->uncommitted() as $name) {
+        $uncommitted = $this->uncommitted();
+        if ($this->isStrict) {
+            $this->rollBack();
+        }
+        foreach (array_keys($uncommitted) as $name) {
             $tell("has not committed its writes to [$name]. Call commit() inside the step");
         }
         foreach ($changes as $some) {
@@ -68,21 +65,54 @@ final class Unsaved
         return $result;
     }
 
-    /** @return list<string> the connections, rolled back if the step is refused; Watch finds nested transactions */
+    /** Does one try of a step. If that throws, no later flush writes what it has changed. */
+    public function undoAtThrow(callable $work): mixed
+    {
+        $changes = [];
+        try {
+            return $this->watch($work, $changes);
+        } catch (Throwable $e) {
+            array_map(static fn (EntityChanges $some) => $some->undo(), $changes);
+
+            throw $e;
+        }
+    }
+
+    /** Takes back what the step of the last check() has written without a commit. */
+    public function rollBack(): void
+    {
+        foreach ($this->uncommitted() as $connection) {
+            $connection->rollBack();
+        }
+    }
+
+    /** @param list<EntityChanges> $changes gets those of each manager, also if the work throws */
+    private function watch(callable $work, array &$changes): mixed
+    {
+        try {
+            foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
+                // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
+                $changes[] = new EntityChanges($manager);
+            }
+
+            return $work();
+        } finally {
+            array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
+        }
+    }
+
+    /** @return array<string, Connection> by their names; Watch finds nested transactions */
     private function uncommitted(): array
     {
-        $names = [];
+        $found = [];
         foreach ($this->connections as $name => $connection) {
             $needsCommit = !$connection->isAutoCommit() && $connection->getTransactionNestingLevel() === 1;
             if ($needsCommit && $this->writes[$name]->arePending() && self::isOpen($connection)) {
-                $names[] = (string) $name;
-                if ($this->isStrict) {
-                    $connection->rollBack();
-                }
+                $found[$name] = $connection;
             }
         }
 
-        return $names;
+        return $found;
     }
 
     /** MySQL commits by itself at some statements, such as TRUNCATE. */

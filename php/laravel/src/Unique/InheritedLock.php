@@ -1,0 +1,45 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Unique;
+
+use Illuminate\Bus\UniqueLock;
+use Illuminate\Contracts\Queue\ShouldBeUnique;
+use Illuminate\Support\Arr;
+
+/**
+ * Laravel names a unique job's lock in its Context, and frees that lock if the job's model is missing. A job that the
+ * unique one dispatches inherits the Context, and would so free the lock of a parent that still waits for it.
+ *
+ * @internal
+ */
+final class InheritedLock
+{
+    private const CONTEXT = 'illuminate:log:context';
+    private const KEY = 'laravel_unique_job_key';
+    private const ENTRIES = [self::KEY, 'laravel_unique_job_cache_store', 'laravel_unique_job_lock_owner'];
+
+    /**
+     * @param array<string, mixed> $payload
+     *
+     * @return array<string, mixed>
+     */
+    public static function removeFrom(array $payload, object $job): array
+    {
+        $hidden = $payload[self::CONTEXT]['hidden'] ?? [];
+        if (isset($hidden[self::KEY]) && !self::isOwn($hidden[self::KEY], $job)) {
+            $payload[self::CONTEXT]['hidden'] = Arr::except($hidden, self::ENTRIES);
+        }
+
+        return $payload;
+    }
+
+    private static function isOwn(mixed $serializedKey, object $job): bool
+    {
+        // @mago-expect analysis:non-existent-method call() binds the closure to another object
+        $keyOf = fn (): string => $this->getKey($job);
+
+        return $job instanceof ShouldBeUnique && $serializedKey === serialize($keyOf->call(app(UniqueLock::class)));
+    }
+}

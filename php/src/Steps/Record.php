@@ -1,0 +1,56 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Steps;
+
+use Pogod\Node\Limits;
+
+/**
+ * Names the steps and sleeps that the package keeps for itself. A name has its job's id, so a job that a retry has made
+ * begins anew. The node knows these names, and drops them at a retry.
+ *
+ * @internal
+ */
+final class Record
+{
+    /** It leaves room for the rest of a name. */
+    private const MOST_STEP_BYTES = 193;
+
+    private const NAME = '/: (try \d+ of job \d+-\d+ failed|(back-off \d+|former children) of job \d+-\d+)$/D';
+
+    public static function ofTry(string $step, int $try, string $job): string
+    {
+        return self::name($step, "try $try of job $job failed");
+    }
+
+    public static function ofBackOff(string $step, int $try, string $job): string
+    {
+        return self::name($step, "back-off $try of job $job");
+    }
+
+    public static function ofFormerChildren(string $step, string $job): string
+    {
+        return self::name($step, "former children of job $job");
+    }
+
+    public static function is(int|string $name): bool
+    {
+        return preg_match(self::NAME, (string) $name) === 1;
+    }
+
+    /**
+     * @param array<string, mixed> $steps by their names
+     *
+     * @return array<string, mixed> those of the handler
+     */
+    public static function leaveOut(array $steps): array
+    {
+        return array_filter($steps, static fn (int|string $name): bool => !self::is($name), ARRAY_FILTER_USE_KEY);
+    }
+
+    private static function name(string $step, string $what): string
+    {
+        return Limits::name($step, self::MOST_STEP_BYTES) . ": $what";
+    }
+}
