@@ -10,6 +10,7 @@ use App\ExportNotice;
 use App\Ledger;
 use App\Step;
 use Illuminate\Notifications\AnonymousNotifiable;
+use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Crypt;
 use Illuminate\Support\Facades\DB;
@@ -17,6 +18,7 @@ use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Log;
 use Illuminate\Support\Facades\Queue;
 use JsonSerializable;
+use Monolog\Handler\FingersCrossedHandler;
 use PHPUnit\Framework\Attributes\Group;
 use Pogod\Handle;
 use Pogod\Laravel\Pogod;
@@ -143,6 +145,47 @@ final class ReportsTest extends StepsTestCase
         }
         $this->assertDoesNotMatchRegularExpression('/too low|dropped|secret|between/', $output);
         $this->assertSame('', $this->outputOf(new Export()));
+    }
+
+    public function testNoSecretReachesAPageByAHandlerOrALateDestructor(): void
+    {
+        $this->serve(1);
+        Pogod::job(Pogod::dispatch(new Export(static function (Export $job): void {
+            $job->client = new class ($job) {
+                public function __construct(public object $owner)
+                {
+                }
+
+                public function __destruct()
+                {
+                    Log::info('paid to a secret account');
+                }
+            };
+        }, shouldBeEncrypted: true)), wait: 30);
+
+        $output = $this->outputOf(new Export(static function (): void {
+            gc_collect_cycles();
+            $channel = Log::build(['driver' => 'single', 'path' => storage_path('logs/masked.log')]);
+            $channel->getHandlers()[0]->pushProcessor(fn (object $record): object => $record->with(context: ['***']));
+            $channel->setHandlers([new FingersCrossedHandler($channel->getHandlers()[0], 'debug')]);
+            $channel->info('calling', ['secret']);
+        }));
+
+        $this->assertMatchesRegularExpression('/^\S+ INFO: calling \["\*\*\*"]\n$/D', $output);
+        $this->assertStringContainsString('secret account', $this->log());
+    }
+
+    #[Group(Workers::ON_NODE)] // no other worker is interrupted
+    public function testACancelledJobFreesTheLockOfWithoutOverlapping(): void
+    {
+        $this->serve(1);
+        $guard = [(new WithoutOverlapping('account'))->dontRelease()];
+        $handle = Pogod::dispatch(new Step('first', 'wait', middleware: $guard));
+        $this->project->await('it runs', fn (): array => Ledger::of('first'));
+        Workers::client()->delete('default', Pogod::job($handle)->id);
+
+        $this->assertSame('stopped', Pogod::job($handle, wait: 30)->state);
+        $this->assertSame('completed', Pogod::job(Pogod::dispatch(new Step('next', middleware: $guard)), 30)->state);
     }
 
     public function testQueueWorkFollowsTheCachedSetting(): void

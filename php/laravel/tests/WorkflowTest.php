@@ -22,7 +22,6 @@ use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobRetryRequested;
 use Illuminate\Queue\Failed\FileFailedJobProvider;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
-use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Cache;
@@ -32,14 +31,13 @@ use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
-use Pogod\Laravel\Node;
-use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Laravel\Tests\Support\WorkflowTestCase;
 use RuntimeException;
 
 /** all() and tryStep(), beside what Laravel has for jobs. */
 #[Group(Workers::ANY)]
-final class WorkflowTest extends OutboxTestCase
+final class WorkflowTest extends WorkflowTestCase
 {
     public function testChildrenComeInAnyForm(): void
     {
@@ -391,24 +389,6 @@ final class WorkflowTest extends OutboxTestCase
 
         $this->assertSame(['RuntimeException'], Ledger::of('failed'));
         $this->assertSame(1, substr_count($this->log(), 'ERROR: stolen'));
-    }
-
-    protected function work(): void
-    {
-        while (Queue::size() > 0) {
-            $this->workOnce();
-        }
-    }
-
-    private function workOnce(): void
-    {
-        $this->project->await('a job is ready', fn (): array => $this->jobs('ready', $this->queue));
-        app('queue.worker')->setCache(cache()->store())->runNextJob('pogod', $this->queue, new WorkerOptions(sleep: 0));
-    }
-
-    private function lastFailure(): array
-    {
-        return Node::jobs($this->queue, 'failed')->current();
     }
 
     private function isLocked(string $id = ''): bool

@@ -184,6 +184,53 @@ final class ChildrenTest extends TestCase
         $this->assertEquals(['begin third' => 3, 'begin never' => 2, 'begin other' => 2], $runs);
     }
 
+    public function testAParentLearnsOfItsChildrenWhatItWouldInAFake(): void
+    {
+        $this->serve();
+        $this->send(<<<'PHP'
+            $wrapped = 'throw new \DomainException("no paper", previous: new \LogicException("db"));';
+            try {
+                $steps->all('a', [
+                    new Code($wrapped),
+                    new Code('$steps->tryStep("b", fn () => throw new \Error("jam"), tries: 1);'),
+                    new Code('$result(["pogodState" => ["stopped", null]]);'),
+                ]);
+            } catch (\Pogod\Steps\ChildrenFailed $e) {
+                $got(array_map(fn ($child) => $child->error ?? $child->result, $e->outcomes));
+            }
+            PHP);
+
+        $this->assertSame([[
+            'DomainException: no paper',
+            'Pogod\Steps\StepFailed: step "b" has used up its tries: Error: jam',
+            ['pogodState' => ['stopped', null]],
+        ]], $this->project->await('the parent goes on', $this->got(...)));
+    }
+
+    public function testASynchronousMessageInAJobWarnsOfItsSleep(): void
+    {
+        $this->serve(0);
+        $this->send('$shop->bus->dispatch($to(new Code(\'$steps->sleep("grace", 60);\'), "sync"));');
+
+        $said = $this->console('messenger:consume async --limit=1 --time-limit=60 -v');
+        $this->assertStringContainsString('sleep "grace" passes at once', $said);
+    }
+
+    public function testRecipientsGiveWayToTheOwnTagsOfAStep(): void
+    {
+        $this->serve();
+        $this->send(<<<'PHP'
+            $mail = (new \Symfony\Component\Mime\Email())->from('shop@example.org')->text('Hi')
+                ->to(...array_map(fn ($n) => "$n@example.org", range(1, 15)));
+            $message = new \Symfony\Component\Mailer\Messenger\SendEmailMessage($mail);
+            $child = $to($message, 'hasty')->with(new \Pogod\Symfony\Stamp\TagsStamp(['own']));
+            $steps->all('mails', array_fill(0, 300, $child));
+            PHP);
+
+        $tags = $this->awaitJobs(300, 'ready', 'hasty')[0]['tags'];
+        $this->assertSame([13, 'own', 'to:1@example.org'], [count($tags), $tags[0], $tags[1]]);
+    }
+
     #[Group('local-only')]
     public function testChildrenRunAtOnceWithoutANode(): void
     {

@@ -128,6 +128,7 @@ final class ReportsTest extends TestCase
                 $nest(\'$log->notice("nested");\');
                 $log->error("once");'));
             $send('batch', new \ArrayObject());
+            $send('masked', new Export('$log->info("calling", ["token" => "secret"]);'));
             $send('next', new Export('$log->warning("bad \xff", ["exception" => new Error("why")]);'));
             PHP);
 
@@ -136,6 +137,7 @@ final class ReportsTest extends TestCase
             $this->outputOf('first'),
         );
         $this->assertSame('', $this->outputOf('batch'));
+        $this->assertSame(!in_array('monolog', $folders), str_contains($this->outputOf('masked'), 'secret'));
         $this->assertStringMatchesFormat('[%s] WARNING: bad ? {"exception":"Error: why"}', $this->outputOf('next'));
     }
 

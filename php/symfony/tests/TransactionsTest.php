@@ -143,6 +143,59 @@ final class TransactionsTest extends TestCase
         $this->assertCount(10, $with('/not flushed its change of App.Entity.Purchase/'));
     }
 
+    public function testNoLaterFlushWritesWhatAFailedTryHasChanged(): void
+    {
+        $this->project = Project::installed('outbox');
+        $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+
+        $rows = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm, $manual] = [$shop->steps, $shop->entities, $shop->plain];
+            $manual->executeStatement('create table t (n)');
+            $manual->commit();
+            $old = fn () => $orm->find(App\Entity\Purchase::class, 'old');
+            $single = fn () => $orm->find(App\Entity\Purchase::class, 'single');
+            $early = fn () => $orm->find(App\Entity\Purchase::class, 'early');
+
+            return array_map(function (Closure $work) use ($shop, $steps, $orm, $manual, $single) {
+                $orm->clear();
+                $shop->db->executeStatement("delete from Purchase");
+                $shop->db->executeStatement("insert into Purchase (name, state, whole_id)
+                    values ('old', 'new', null), ('part', 'new', 'old'), ('single', 'new', null)");
+
+                $steps->fake(function () use ($shop, $steps, $orm, $manual, $single, $work) {
+                    $orm->persist(new App\Entity\Purchase('early'));
+                    $held = $single();
+                    $held->state = 'before';
+                    $shop->error(fn () => $steps->tryStep('s', fn () => [$work(), throw new Exception()], tries: 1));
+                    $held->state .= ' and after';
+                    $orm->flush();
+                    $manual->commit();
+                });
+                $rows = $shop->db->fetchAllNumeric('select name, state, whole_id from Purchase order by name');
+
+                return json_encode([$rows, $manual->fetchOne('select count(*) from t')]);
+            }, [
+                'nothing' => fn () => null,
+                'persist' => fn () => $orm->persist(new App\Entity\Purchase('new')),
+                'remove' => fn () => $orm->remove($old()),
+                'change' => fn () => [$old()->state = 'paid', $single()->state = 'paid', $early()->state = 'paid'],
+                'change a proxy' => fn () => $orm->getReference(App\Entity\Purchase::class, 'old')->state = 'paid',
+                'link' => fn () => $single()->whole = $old(),
+                'unlink' => fn () => $old()->parts->first()->whole = null,
+                'cascade' => fn () => $old()->parts->add(new App\Entity\Purchase('cascaded')),
+                'orphan' => fn () => $old()->parts->remove(0),
+                'orphans' => fn () => $old()->parts->clear(),
+                'replace' => fn () => $old()->parts = new Doctrine\Common\Collections\ArrayCollection(),
+                'write' => fn () => $manual->insert('t', ['n' => 1]),
+            ]);
+            PHP, $env);
+
+        $this->assertStringContainsString('["part","new","old"],["single","before and after",null]', $rows['nothing']);
+        $this->assertSame(array_fill_keys(array_keys($rows), $rows['nothing']), $rows);
+    }
+
     public function testAHandlerMayFlushAndCommitAfterItsStep(): void
     {
         $this->project = Project::installed('outbox');
