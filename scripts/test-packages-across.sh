@@ -5,7 +5,8 @@
 #   scripts/test-packages-across.sh VERSION COMMIT
 #
 # VERSION is the number of the release, such as 0.6. The tests get it as RELEASED_NODE, and avoid what that node lacks.
-# With RELEASED_PACKAGES, they also finish the jobs that the release's packages have begun.
+# With RELEASED_PACKAGES, they also finish the jobs that the release's packages have begun, and CURRENT_POGOD
+# takes over from its node.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -26,7 +27,7 @@ symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # Later releases have children, reports and repeated calls.
 if [[ $1 != 0.[45] ]]; then
-	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls)Test::'
+	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls|UpgradedWorkflows)Test::'
 	symfony+='|Tests.(Children|Reports)Test::'
 fi
 
@@ -63,6 +64,7 @@ cross() {
 }
 
 status=0
+export CURRENT_POGOD=$PWD/bin/pogod
 RELEASED_NODE=$1 RELEASED_PACKAGES=$release cross "These packages, with the node of $1" . "$release"
 cross "The packages of $1, with this node" "$release" .
 exit "$status"

@@ -15,7 +15,13 @@ final class ChildError
 {
     /** How the packages begin a reason. The family keeps 512 bytes of it, which may end anywhere. */
     private const REASON = '/^(?:Laravel: )?(?<class>[\w\\\\\x80-\xff]+)(?:@anonymous[^ ]*?)?(?:: (?<message>.*?))?'
-        . ' in (?:(?! in )[^\n])+\.php(?:(?! in )[^\n])*:\d+(?:\n(?:Stack trace|Caused by).*|\n[^\n]{0,11})?$/sD';
+        . ' in (?:' . self::IN_FILE . '|' . self::IN_CLOSURE . ')$/sD';
+
+    private const IN_FILE = '(?:(?! in )[^\n])+\.php(?:(?! in )[^\n])*:\d+'
+        . '(?:\n(?:Stack trace|Caused by).*|\n[^\n]{0,11})?';
+
+    /** A queued closure has its whole code in place of a file's name. */
+    private const IN_CLOSURE = 'laravel-serializable-closure:.*';
 
     public static function of(Throwable $e): string
     {

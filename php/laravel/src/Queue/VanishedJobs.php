@@ -16,6 +16,10 @@ final class VanishedJobs extends Factory
 {
     public function error(string $message): void
     {
-        $this->warn("$message If it is a child, the retry of its parent has taken it along.");
+        if (preg_match('/^Unable to find failed job with ID (\[.*\])/', $message, $id) === 1) {
+            $this->warn("There is no failed job $id[1]. If it was a child, its parent's retry has taken it along.");
+        } else {
+            $this->__call('error', [$message]);
+        }
     }
 }
