@@ -49,7 +49,7 @@ var (
 	})
 	DeleteJob = del[Removed](v1+"/queues/{queue}/jobs/{job}", Operators|App, Route{
 		ID: "deleteJob", Tag: "queues", Summary: "Delete a job, or ask a running one to stop",
-		Description: "That cancels its children that have not ended, and theirs.",
+		Description: "That cancels its children that have not ended, and theirs. Those of a failed job go on.",
 		Relayed:     true, Problems: []int{404, 504},
 	})
 	RunJob = post[Empty, Pushed](v1+"/queues/{queue}/jobs/{job}/run", Operators, Route{

@@ -74,6 +74,18 @@ func TestDeletingAParentCountsAChildThatWasRetriedAfterItsWait(t *testing.T) {
 	n.says("", []string{"delete", "q", id}, "cancels 1 open child job")
 }
 
+func TestDeletingAFailedParentLeavesARetriedChild(t *testing.T) {
+	t.Parallel()
+	n := newStepNode(t)
+	id, child := n.parent(), n.running.Job.String()
+	n.commands.does("", "clear", "q", "--state", "ready")
+	n.reserve()
+	n.settle(command.Fail, "its children", 0)
+	n.commands.does("", "retry", "q", child)
+	n.says("", []string{"delete", "q", id}, "leaves 1 open child job to go on")
+	n.says("", []string{"jobs", "q"}, "ready")
+}
+
 func TestAFailedTryIsNoFinishedStep(t *testing.T) {
 	t.Parallel()
 	n := newStepNode(t)

@@ -31,8 +31,8 @@ func childrenCommand(con *console.Console) *cobra.Command {
 first. A child stays in the list after its job is gone.
 
 --retry retries the failed children while their parent still waits. Once the parent has
-failed, "pogod queue retry" runs it again with them. "pogod queue delete" of the parent
-cancels all that have not ended.`,
+failed, "pogod queue retry" runs it again with them. "pogod queue delete" of a parent
+that waits cancels all that have not ended.`,
 		Example: `  pogod queue children albums 1763849472123-57
   pogod queue children albums 1763849472123-57 --step resize --state failed
   pogod queue children albums 1763849472123-57 --retry`,
@@ -187,7 +187,7 @@ func childrenOfRetry(j *api.JobWithTrail) string {
 	return fmt.Sprintf("runs %s again, and keeps %d completed", view.Counted(again, "failed or cancelled child job"), kept)
 }
 
-// childrenOfDelete continues a sentence about a deleted job with the children that this cancels, if there are any.
+// childrenOfDelete continues a sentence about a deleted job with what becomes of its open children, if it has any.
 func childrenOfDelete(j *api.JobWithTrail) string {
 	var open uint64
 	for _, s := range j.Steps {
@@ -195,8 +195,11 @@ func childrenOfDelete(j *api.JobWithTrail) string {
 			open += s.Children.Open
 		}
 	}
-	if open == 0 {
+	switch {
+	case open == 0:
 		return ""
+	case j.State == queue.IsFailed.String():
+		return "; that leaves " + view.Counted(open, "open child job") + " to go on"
 	}
 	return "; that cancels " + view.Counted(open, "open child job")
 }

@@ -67,7 +67,7 @@ func forgetCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "forget QUEUE ID",
 		Short:   "Delete a failed job",
-		Long:    `forget permanently deletes one failed job, and cancels the children that it has left open.`,
+		Long:    `forget permanently deletes one failed job. Its children that wait or run go on without it.`,
 		Example: `  pogod queue forget mail 1763849472123-57`,
 	}
 
@@ -87,7 +87,7 @@ worker hears of it only at its next touch or step, and may finish the job first.
 
 A job that sleeps or waits for a signal is delayed. If you delete it, its remaining steps
 never run, and nothing undoes those that it has done. Deleting a parent cancels its
-children that have not ended, and theirs.`,
+children that have not ended, and theirs. Those of a failed parent go on without it.`,
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 

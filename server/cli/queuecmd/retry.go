@@ -27,7 +27,8 @@ retry itself takes only the newest id, so the job does not run twice if you repe
 
 A job with steps keeps their results, and goes on at the step that failed. With
 --from-start it does all its steps, sleeps and waits again, and keeps only its signals.
-A parent runs its failed and cancelled children again, or with --from-start all of them.
+A parent runs its failed and cancelled children again. With --from-start it drops its
+failed children, and pushes all of them anew.
 
 --payload-file gives the new job a corrected payload: all bytes of the file, including a
 final newline. They must be UTF-8, or UTF-16 with a byte order mark. JSON loses such a

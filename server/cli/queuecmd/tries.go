@@ -6,7 +6,7 @@ import (
 	"pogod/queue"
 )
 
-// A step with tries of its own keeps each failure as a step, and each back-off as a sleep. php/src/Steps/Tries.php makes
+// A step with tries of its own keeps each failure as a step, and each back-off as a sleep. php/src/Steps/Record.php makes
 // their names.
 var tryNames = map[string]*regexp.Regexp{
 	queue.WorkStep.String():  regexp.MustCompile(`(?s)^(.*): (try \d+) of job \d+-\d+ failed$`),

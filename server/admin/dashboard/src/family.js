@@ -20,10 +20,11 @@ const sum = (steps, state) => steps.reduce((n, step) => n + (step.children?.[sta
 /** @param {Parent} job @returns {number} how many children its retry is known to run again */
 export const retriedWith = ({ steps = [] }) => sum(steps, "failed") + sum(steps, "cancelled");
 
-/** @param {Parent} job @returns {number} how many children its deletion is known to cancel */
-export function cancelledWith({ steps, children }) {
-	return steps ? sum(steps, "open") : (children?.open ?? 0);
-}
+/** @param {Parent} job @returns {number} how many of its children are known to be open */
+const openOf = ({ steps, children }) => (steps ? sum(steps, "open") : (children?.open ?? 0));
+
+/** @param {Parent & Pick<Api.Job, "state">} job @returns {number} how many children its deletion is known to cancel */
+export const cancelledWith = (job) => (job.state === "failed" ? 0 : openOf(job));
 
 /** @param {Parent} job @returns {string} */
 export function childrenOfRetry(job) {
@@ -36,13 +37,15 @@ export function childrenOfRetry(job) {
 
 /** @param {Parent & Pick<Api.Job, "parent" | "state">} job @returns {string} */
 export function relativesOfDelete(job) {
-	const open = cancelledWith(job);
+	const open = openOf(job);
+	if (job.state === "failed") return open ? `It leaves ${childCount(open, "open")} to go on.` : "";
+
 	const isUnknown = !job.steps && !job.children && !!job.step_count;
 	const sentences = [
 		open > 0 && `It cancels ${childCount(open, "open")}, and any open descendants.`,
 		!open && retriedWith(job) > 0 && "If it has open descendants, they are cancelled.",
 		isUnknown && "If it has open children, they are cancelled.",
-		job.parent && job.state !== "failed" && "Its parent counts it as cancelled.",
+		job.parent && "Its parent counts it as cancelled.",
 	];
 	return sentences.filter(Boolean).join(" ");
 }

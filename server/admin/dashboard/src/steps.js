@@ -26,7 +26,7 @@ export function finished(steps) {
 	});
 }
 
-/** php/src/Steps/Tries.php makes these names. */
+/** php/src/Steps/Record.php makes these names. */
 const tryNames = new Map([
 	["step", /^(.*): try (\d+) of job \d+-\d+ failed$/s],
 	["sleep", /^(.*): back-off (\d+) of job \d+-\d+$/s],

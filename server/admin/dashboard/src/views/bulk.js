@@ -59,6 +59,9 @@ const remove = {
 };
 
 /** @type {Deed} */
+const forget = { ...remove, effect: "This cannot be undone. Their open children go on." };
+
+/** @type {Deed} */
 const stop = {
 	...remove,
 	verb: "Stop",
@@ -69,7 +72,7 @@ const stop = {
 
 /** @type {Map<unknown, Deed[]>} */
 const deeds = new Map([
-	["failed", [retry, remove]],
+	["failed", [retry, forget]],
 	["delayed", [run, remove]],
 	["ready", [remove]],
 	["reserved", [stop]],
