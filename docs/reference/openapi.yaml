@@ -2841,7 +2841,7 @@ paths:
       x-takes-attached: true
   /api/v1/queues/{queue}/jobs/{job}:
     delete:
-      description: That cancels its children that have not ended, and theirs.
+      description: That cancels its children that have not ended, and theirs. Those of a failed job go on.
       operationId: deleteJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -5180,6 +5180,9 @@ components:
     JobOfHandle:
       properties:
         attempts: {description: 'so far, including a running one', format: int64, type: integer}
+        children:
+          $ref: '#/components/schemas/Family'
+          description: Those for which the job waits, or else the last that it has pushed.
         ended_at: {format: date-time, type: string}
         id: {type: string}
         progress: {$ref: '#/components/schemas/Progress'}

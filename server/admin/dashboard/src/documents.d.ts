@@ -604,6 +604,7 @@ declare namespace Api {
 
 	interface JobOfHandle {
 		attempts: number;
+		children?: Family;
 		ended_at?: Time;
 		id?: string;
 		progress?: Progress;
