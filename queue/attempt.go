@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -29,10 +30,6 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	for _, r := range first {
 		if q.expired(r.Job, env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
-			continue
-		}
-		if r.isWithheld {
-			err = errors.Join(err, q.delay(env, r.Job, withheldFor))
 			continue
 		}
 		r.Session = c.Session
@@ -77,7 +74,14 @@ func (q *queueState) takeReady(env *Env, n uint64, suits suitability) (first []R
 		return nil, 0, fmt.Errorf("%w: queue %s says %d ready and has %d",
 			ErrInconsistent, q.name, q.gauges.Ready, len(first))
 	}
-	return first, usable, q.removeFirst(env.Tx, first)
+
+	err = q.removeFirst(env.Tx, first)
+	for _, r := range first {
+		if r.isWithheld {
+			err = errors.Join(err, q.withhold(env, r))
+		}
+	}
+	return slices.DeleteFunc(first, func(r Record) bool { return r.isWithheld }), usable, err
 }
 
 // lease begins an attempt.

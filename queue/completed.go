@@ -57,6 +57,9 @@ func (q *queueState) retire(env *Env, j *Job, outcome Outcome) error {
 	if err := q.insert(env.Tx, j, IsCompleted, env.next()); err != nil {
 		return err
 	}
+	if err := q.releaseSpared(env, j); err != nil {
+		return err
+	}
 	return q.makeRoom(env)
 }
 
@@ -171,12 +174,16 @@ func (q *queueState) nextToDrop(env *Env) (Record, error) {
 		return r, err
 	}
 
-	// It stays, unless its name is a flood that would push out all others.
+	// It stays, unless its name is a flood that would push out all others, or the oldest job is as fresh.
 	t, err := q.ledgerIn(env.Tx).tallyOf(r.Job)
 	if err != nil || t.jobs > q.def.MaxCompleted/2 || t.bytes > q.def.MaxCompletedBytes/2 {
 		return r, err
 	}
-	return q.firstCompleted(env.Tx, nil)
+	oldest, err := q.firstCompleted(env.Tx, nil)
+	if err != nil || q.isFreshResult(env, oldest) {
+		return r, err
+	}
+	return oldest, nil
 }
 
 // isFreshResult reports whether somebody may be about to ask for a completed job. A parent has its child's result.

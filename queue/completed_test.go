@@ -170,6 +170,18 @@ func TestFreshResultsOutlastOldJobs(t *testing.T) {
 	k.Check()
 }
 
+func TestFreshResultsOfBusyNamesDoNotPushOutThatOfARareOne(t *testing.T) {
+	t.Parallel()
+	k := newKeeper(t, queue.Definition{MaxCompleted: 20, MaxCompletedBytes: 1 << 20})
+	k.complete("Export", "handle:export")
+	for n := range 30 {
+		k.complete(fmt.Sprint("Busy ", n%3), fmt.Sprint("handle:", n))
+	}
+	if !k.has("handle:export") {
+		t.Error("the only export is gone")
+	}
+}
+
 func TestKeepingByAgeIsSwitchedOnAndOff(t *testing.T) {
 	t.Parallel()
 	k := newKeeper(t, queue.Definition{MaxCompleted: 5000})

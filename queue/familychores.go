@@ -95,10 +95,13 @@ func (cs chores) visitNextChild(f *Family) error {
 	if err == nil && f.cancelled {
 		err = cs.cancel(f, c)
 	}
+	if err == nil {
+		err = cs.stopSparing(c)
+	}
 	if err != nil || !f.dropped {
 		return err
 	}
-	return errors.Join(cs.stopSparing(c), cs.families.delete(childrenBucket, c.id.key()))
+	return cs.families.delete(childrenBucket, c.id.key())
 }
 
 // cancel deletes the job of an open or recalled child, and at a restart also of a failed one. Whether the job stays or

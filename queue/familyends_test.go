@@ -108,6 +108,46 @@ func TestLimitsSpareAChildUntilItsParentIsGone(t *testing.T) {
 	}
 }
 
+func TestLimitsTakeASparedChildOnceItsParentHasCompleted(t *testing.T) {
+	t.Parallel()
+	n := newNursery(t)
+	n.define(queue.Definition{MaxCompleted: 100, MaxFailed: 2})
+	n.fanOut(n.parent(command.Options{}), jobsIn("kids", 5)...)
+	for _, d := range n.reserveAll("kids") {
+		n.fail(&d, "boom")
+	}
+	n.pass(0)
+	n.wantFailedJobs("kids", 5)
+
+	n.ack(n.next("parents"), "")
+	n.pass(0)
+	n.wantFailedJobs("kids", 2)
+}
+
+// The family above is being dropped, which a reservation cannot tell from a time-out.
+func TestAChildThatIsWithheldByMistakeKeepsItsPlace(t *testing.T) {
+	t.Parallel()
+	n := newNursery(t)
+	n.fanOut(n.parent(command.Options{}), jobsIn("kids", 1)...)
+	middle := n.next("kids")
+	n.fail(middle, "boom")
+	parent := n.next("parents")
+	n.fail(parent, "boom")
+	n.onJob(command.RetryFailed, middle)
+	entry := jobIn("ledger", command.Options{Group: "account"})
+	n.fanOut(n.next("kids"), entry)
+	later := n.must(&entry).Job
+
+	n.onJob(command.ForgetFailed, parent)
+	if n.must(&command.Command{Op: command.Reserve, Queue: "ledger", Session: 1, Count: 2}).Count > 0 {
+		t.Error("a job has passed the child that is withheld")
+	}
+	n.pass(time.Second)
+	if n.next("ledger").Job == later {
+		t.Error("the child has lost its place")
+	}
+}
+
 func TestASparedChildKeepsItsStepsForTheRetry(t *testing.T) {
 	t.Parallel()
 	n := newNursery(t)

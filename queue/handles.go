@@ -180,7 +180,9 @@ func (h handles) sweepNext() error {
 	return h.delete(key)
 }
 
-func (h handles) hasQueueOf(key []byte) bool { return h.queues.number(uint64(queueOfHandleKey(key))) != nil }
+func (h handles) hasQueueOf(key []byte) bool {
+	return h.queues.number(uint64(queueOfHandleKey(key))) != nil
+}
 
 // firstIn returns the first entry of a handle in a queue's tags, at or after from, or nil. Tags are sorted by their
 // lengths first, so it skips the others of each length.

@@ -396,7 +396,7 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 			continue
 		}
 		if m.withholds(j) {
-			j.place, j.due = isDelayed, m.now+1000
+			j.place, j.due, j.keepsPlace = isDelayed, m.now+1000, true
 			m.fileChanged()
 			continue
 		}

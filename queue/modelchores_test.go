@@ -110,7 +110,7 @@ func (m *model) visit(c *modelChild, o observed) {
 	if c.family.cancelled && slices.Contains(m.jobs, c.job) {
 		m.cancelChild(c)
 	}
-	if c.family.dropped && m.hasFailedJob(c) && c.job.isSpared {
+	if m.hasFailedJob(c) && c.job.isSpared && !m.isNeeded(c.job) {
 		m.rationed.room -= c.job.weight()
 		m.stopSparing(c.job)
 	}

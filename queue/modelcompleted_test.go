@@ -41,6 +41,11 @@ func (m *model) retire(j *modelJob) {
 	m.turn++
 	j.place, j.turn, j.stopping = isCompleted, m.turn, false
 	j.recalled = false
+	for _, f := range j.families() {
+		if m.level > 5 && f.count("completed") < len(f.children) {
+			f.visitAll()
+		}
+	}
 	if len(m.uncounted(q)) == 1 {
 		m.countCompleted(j)
 	}
@@ -96,7 +101,8 @@ func (m *model) nextToDrop(q *modelQueue) *modelJob {
 	}
 
 	isFlood := 2*jobs > q.limits.completed || 2*bytes > q.limits.completedBytes
-	if m.level > 5 && j.result != "" && j.child == nil && m.now < j.endedAt+5*60_000 && !isFlood {
+	isFresh := func(j *modelJob) bool { return j.result != "" && j.child == nil && m.now < j.endedAt+5*60_000 }
+	if m.level > 5 && isFresh(j) && !isFlood && !isFresh(m.completed(q)[0]) {
 		return m.completed(q)[0]
 	}
 	return j

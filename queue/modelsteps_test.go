@@ -99,7 +99,9 @@ func (j *modelJob) stepsAfter(retry *command.Command) modelSteps {
 const modelTry = "s: back-off 1 of job 1-2"
 
 func (m *model) withoutTries(steps modelSteps) modelSteps {
-	isTry := func(s *modelStep) bool { return m.level > 5 && s.name == modelTry && s.kind != "signal" && s.family == nil }
+	isTry := func(s *modelStep) bool {
+		return m.level > 5 && s.name == modelTry && s.kind != "signal" && s.family == nil
+	}
 	return slices.DeleteFunc(slices.Clone(steps), isTry)
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // A retry of a parent goes on with its failed children, and needs their steps. So max_failed and retain_failed spare a
-// child until its parent is gone. The newer jobs stay as long as they would without it.
+// child until its parent has completed or is gone. Newer jobs stay as long as they would without it.
 
 // sparedJobs are the oldest failed jobs of a queue, which trim has passed over.
 type sparedJobs struct {
@@ -74,7 +74,20 @@ func (r *queueSet) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
 	return completedAt == nil, err
 }
 
-// stopSparing is for a child whose parent is gone.
+// releaseSpared has a chore look for the spared children of a job that is now kept as completed.
+func (q *queueState) releaseSpared(env *Env, j *Job) error {
+	if !env.Features.Follows(command.NeededChildrenSpared) {
+		return nil
+	}
+	return q.steps(env.Tx, j).eachFamily(func(fs families, f *Family) error {
+		if f.Completed == f.Total {
+			return nil
+		}
+		return fs.sweep(f)
+	})
+}
+
+// stopSparing applies the limits to a child, if it was spared and is no longer needed.
 func (cs chores) stopSparing(c *Child) error {
 	env, q := cs.env, cs.state.queues.byName[c.Queue]
 	if q == nil || q.spared.count == 0 || !c.endedBadly() {
@@ -82,6 +95,9 @@ func (cs chores) stopSparing(c *Child) error {
 	}
 	r, err := q.find(env.Tx, c.Job, IsFailed)
 	if r.Job == nil || !q.spared.has(r) {
+		return err
+	}
+	if isNeeded, err := q.set.isNeeded(env.Tx, r.Job); err != nil || isNeeded {
 		return err
 	}
 

@@ -16,7 +16,7 @@ import (
 type suitability func(j *Job, mayRun bool) bool
 
 // take removes the next ready jobs, until n of them may run or a limit is reached. It stops before a job that does not
-// suit.
+// suit, and delays those that are withheld.
 func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
 	rate, now := q.limits.Rate, q.set.steady(env.Now)
 	n = min(n, rate.allows(q.throttle.pace, now))
@@ -58,7 +58,11 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 			return nil, 0, err
 		}
 
-		taken = append(taken, r)
+		if !r.isWithheld {
+			taken = append(taken, r)
+		} else if err := q.withhold(env, r); err != nil { // now, so that the next of its group does not pass it
+			return nil, 0, err
+		}
 		if mayRun {
 			usable++
 			q.beginTurn(r.Job, q.set.steady(env.Now))

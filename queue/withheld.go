@@ -4,7 +4,7 @@ import "pogod/internal/command"
 
 // A cancelled child may wait long for its chore, behind those of a million others. It must not begin meanwhile. So a
 // reservation delays it, and the chore deletes it wherever it is by then. That needs no certainty: a job that is
-// withheld by mistake only begins later.
+// withheld by mistake only begins later, and keeps its place.
 
 // withheldFor is that delay, in milliseconds.
 const withheldFor = 1000
@@ -28,6 +28,12 @@ func (q *queueState) withholds(env *Env, j *Job) (bool, error) {
 		isCancelled = f.cancelled || f.hasChore && f.Closed && f.Open() > 0
 	}
 	return isCancelled, nil
+}
+
+// withhold stores such a job, which has been removed from the ready ones.
+func (q *queueState) withhold(env *Env, r Record) error {
+	r.order = r.Place()
+	return q.putBack(env, r.Job, withheldFor)
 }
 
 // mayRun reports whether a job that is being reserved has not expired, and is not withheld. It notes the latter.
