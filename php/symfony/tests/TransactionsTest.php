@@ -196,6 +196,53 @@ final class TransactionsTest extends TestCase
         $this->assertSame(array_fill_keys(array_keys($rows), $rows['nothing']), $rows);
     }
 
+    public function testAFailedTryLeavesWhatTheHandlerHasChangedBeforeIt(): void
+    {
+        $this->project = Project::installed('outbox');
+        $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+
+        $rows = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm, $manual] = [$shop->steps, $shop->entities, $shop->plain];
+            $manual->executeStatement('create table t (n int)');
+            $find = fn ($name) => $orm->find(App\Entity\Purchase::class, $name);
+            $new = fn ($name) => new App\Entity\Purchase($name);
+
+            return array_map(function (Closure $work) use ($shop, $steps, $orm, $manual, $find, $new) {
+                $orm->clear();
+                $shop->db->executeStatement('delete from Purchase');
+                $shop->db->executeStatement("insert into Purchase (name, state) values ('old', ''), ('single', '')");
+                $manual->executeStatement('delete from t');
+                $manual->commit();
+
+                $steps->fake(function () use ($shop, $steps, $orm, $manual, $find, $new, $work) {
+                    $find('single')->whole = $find('old');
+                    $find('single')->parts->add($new('fee'));
+                    $orm->persist($new('early'));
+                    $manual->insert('t', ['n' => 1]);
+                    $shop->error(fn () => $steps->tryStep('s', fn () => [$work(), throw new Exception()], tries: 1));
+                    $orm->flush();
+                    $manual->commit();
+                });
+                $rows = $shop->db->fetchAllNumeric('select name, whole_id from Purchase order by name');
+
+                return json_encode([$rows, $manual->fetchOne('select count(*) from t where n = 1')]);
+            }, [
+                'nothing' => fn () => null,
+                'add' => fn () => $find('single')->parts->add($new('x')),
+                'load and clear' => fn () => [count($find('single')->parts), $find('single')->parts->clear()],
+                'unlink' => fn () => $find('single')->whole = null,
+                'add to a new one' => fn () => $find('early')->parts->add($new('x')),
+                'link two new ones' => fn () => $orm->persist($find('early')->whole = $new('x')),
+                'write' => fn () => $manual->insert('t', ['n' => 2]),
+            ]);
+            PHP, $env);
+
+        $expected = '[[["early",null],["fee",null],["old",null],["single","old"]],1]';
+        $this->assertSame(array_fill_keys(array_keys($rows), $expected), $rows);
+    }
+
     public function testAHandlerMayFlushAndCommitAfterItsStep(): void
     {
         $this->project = Project::installed('outbox');

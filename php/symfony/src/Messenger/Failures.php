@@ -48,8 +48,9 @@ final class Failures implements EventSubscriberInterface
     /** The dashboard groups failures by their first line, so that is the handler's exception, and not its wrapper. */
     public static function reasonOf(Throwable $e): string
     {
-        while (($e instanceof HandlerFailedException || HandlerSteps::onlyForbidsRetry($e)) && $e->getPrevious()) {
-            $e = $e->getPrevious();
+        $inner = $e->getPrevious();
+        if ($inner !== null && ($e instanceof HandlerFailedException || HandlerSteps::onlyForbidsRetry($e))) {
+            return self::reasonOf($inner);
         }
 
         $headlines = [];
@@ -57,7 +58,6 @@ final class Failures implements EventSubscriberInterface
             $headlines[] = get_debug_type($one) . ": {$one->getMessage()} in {$one->getFile()}:{$one->getLine()}";
         }
 
-        // @mago-expect analysis:possible-method-access-on-null the loop has tested getPrevious()
         return implode("\nCaused by ", $headlines) . "\nStack trace:\n" . $e->getTraceAsString();
     }
 

@@ -77,27 +77,6 @@ final class EntityValues
         return false;
     }
 
-    /**
-     * Undoes the changes of an entity. Its associations are not among the values, so a changed one is loaded again.
-     *
-     * @param array<string, mixed> $before from of()
-     */
-    public function restore(object $entity, array $before): void
-    {
-        $fields = $this->columns + $this->embedded;
-        $withoutFields = array_intersect_key($this->of($entity), $fields) + $before;
-        if ($this->hasChanged($entity, $withoutFields)) {
-            $this->manager->getUnitOfWork()->isScheduledForInsert($entity) || $this->manager->refresh($entity);
-        }
-
-        $now = $this->of($entity);
-        foreach (array_intersect_key($before, $fields) as $key => $value) {
-            if ($value !== ($now[$key] ?? null)) {
-                $this->class->setFieldValue($entity, $fields[$key], $value);
-            }
-        }
-    }
-
     /** A query may fill an association after its entity was loaded, and that is no change. */
     private function differsFromDatabase(object $entity, string $key, mixed $value): bool
     {

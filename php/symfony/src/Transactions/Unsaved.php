@@ -40,17 +40,25 @@ final class Unsaved
     public function check(string $step, callable $work, Closure $refuse): mixed
     {
         foreach ($this->writes as $writes) {
-            $writes->forget();
+            $writes->beginStep();
         }
 
         $changes = [];
-        $result = $this->watch($work, $changes);
+        try {
+            foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
+                // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
+                $changes[] = new EntityChanges($manager);
+            }
+            $result = $work();
+        } finally {
+            array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
+        }
 
         $warn = static fn (string $why) => error_log(Report::plain("warning: step \"$step\" is kept, but $why."));
         $tell = $this->isStrict ? $refuse : $warn;
         $uncommitted = $this->uncommitted();
         if ($this->isStrict) {
-            $this->rollBack();
+            array_map(static fn (Connection $connection) => $connection->rollBack(), $uncommitted);
         }
         foreach (array_keys($uncommitted) as $name) {
             $tell("has not committed its writes to [$name]. Call commit() inside the step");
@@ -68,36 +76,40 @@ final class Unsaved
     /** Does one try of a step. If that throws, no later flush writes what it has changed. */
     public function undoAtThrow(callable $work): mixed
     {
-        $changes = [];
-        try {
-            return $this->watch($work, $changes);
-        } catch (Throwable $e) {
-            array_map(static fn (EntityChanges $some) => $some->undo(), $changes);
-
-            throw $e;
-        }
-    }
-
-    /** Takes back what the step of the last check() has written without a commit. */
-    public function rollBack(): void
-    {
-        foreach ($this->uncommitted() as $connection) {
-            $connection->rollBack();
-        }
-    }
-
-    /** @param list<EntityChanges> $changes gets those of each manager, also if the work throws */
-    private function watch(callable $work, array &$changes): mixed
-    {
+        $undos = [];
         try {
             foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
                 // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
-                $changes[] = new EntityChanges($manager);
+                $undos[] = new EntityUndo($manager);
             }
 
             return $work();
+        } catch (Throwable $e) {
+            array_map(self::undo(...), $undos);
+
+            throw $e;
         } finally {
-            array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
+            array_map(static fn (EntityUndo $undo) => $undo->stop(), $undos);
+        }
+    }
+
+    /** Takes back what the step of the last check() has not committed, unless earlier writes would go with it. */
+    public function rollBack(): void
+    {
+        foreach ($this->uncommitted() as $name => $connection) {
+            if (!$this->writes[$name]->havePrecededStep()) {
+                $connection->rollBack();
+            }
+        }
+    }
+
+    /** The handler must still get the exception of its try. */
+    private static function undo(EntityUndo $undo): void
+    {
+        try {
+            $undo->undo();
+        } catch (Throwable $e) {
+            error_log(Report::plain("warning: the changes of a failed try are not all undone: {$e->getMessage()}"));
         }
     }
 

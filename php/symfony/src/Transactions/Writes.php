@@ -27,6 +27,7 @@ final class Writes
     private const OUTBOX = 'INSERT INTO ' . Database::TABLE . ' ';
 
     private bool $arePending = false;
+    private bool $havePrecededStep = false;
 
     /** @var array<string, bool> for each savepoint: whether writes were pending at it */
     private array $savepoints = [];
@@ -41,9 +42,23 @@ final class Writes
         return $this->arePending;
     }
 
+    /** Whether the transaction also has writes from before the step. */
+    public function havePrecededStep(): bool
+    {
+        return $this->havePrecededStep;
+    }
+
+    public function beginStep(): void
+    {
+        $hasWritten = $this->havePrecededStep || $this->arePending;
+        $this->forget();
+        $this->havePrecededStep = $hasWritten;
+    }
+
     public function forget(): void
     {
         $this->arePending = false;
+        $this->havePrecededStep = false;
         $this->savepoints = [];
     }
 

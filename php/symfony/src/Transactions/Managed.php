@@ -1,0 +1,39 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Transactions;
+
+use Doctrine\ORM\UnitOfWork;
+use Doctrine\Persistence\Proxy;
+
+/**
+ * Lists what Doctrine's next flush would look at. It loads nothing.
+ *
+ * @internal
+ */
+final class Managed
+{
+    /** @return array<int, object> what is to be inserted or deleted, by the ids of the objects */
+    public static function scheduled(UnitOfWork $unit): array
+    {
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
+        $orphans = (fn (): array => $this->orphanRemovals ?? [])->call($unit); // Doctrine has no method for them
+
+        return $unit->getScheduledEntityInsertions() + $unit->getScheduledEntityDeletions()
+            + $unit->getScheduledCollectionDeletions() + $orphans;
+    }
+
+    /** @return iterable<object> those that are loaded or new */
+    public static function entities(UnitOfWork $unit): iterable
+    {
+        $isLoaded = static fn (object $entity): bool => method_exists($unit, 'isUninitializedObject')
+            ? !$unit->isUninitializedObject($entity)
+            : !$entity instanceof Proxy || $entity->__isInitialized();
+
+        foreach ($unit->getIdentityMap() as $entities) {
+            yield from array_filter($entities, $isLoaded);
+        }
+        yield from $unit->getScheduledEntityInsertions();
+    }
+}
