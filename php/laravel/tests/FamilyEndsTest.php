@@ -8,10 +8,12 @@ use App\Export;
 use App\Ledger;
 use App\Part;
 use App\Step;
+use App\UniqueJourney;
 use App\UniqueStep;
 use App\Workflow;
 use Closure;
 use DomainException;
+use Illuminate\Support\Carbon;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Context;
 use Illuminate\Support\Facades\Queue;
@@ -55,8 +57,8 @@ final class FamilyEndsTest extends WorkflowTestCase
     {
         dispatch(new Workflow(static function (Workflow $job): void {
             $job->note('charge');
-            $children = [11 => new Part('kept'), 12 => new Part('damaged', 'throw'), 13 => new Part('c', failsOnce: true)];
-            $job->gather(Ledger::of('failed') ? [11 => $children[11], 13 => $children[13], 14 => new Part('new')] : $children);
+            $all = [11 => new Part('kept'), 12 => new Part('damaged', 'throw'), 13 => new Part('c', failsOnce: true)];
+            $job->gather(Ledger::of('failed') ? [11 => $all[11], 13 => $all[13], 14 => new Part('new')] : $all);
             Ledger::add('finished', json_encode($job->finishedSteps()));
         }));
         $this->work();
@@ -78,7 +80,8 @@ final class FamilyEndsTest extends WorkflowTestCase
 
         // The command's output lets the test hold it up between the two.
         $isDropped = fn (): bool => $this->jobs('failed', $this->queue) === [];
-        $output = new class (fn () => $this->project->await('the child is dropped', $isDropped)) extends BufferedOutput {
+        $await = fn () => $this->project->await('the child is dropped', $isDropped);
+        $output = new class ($await) extends BufferedOutput {
             public function __construct(private readonly Closure $await)
             {
                 parent::__construct();
@@ -117,6 +120,47 @@ final class FamilyEndsTest extends WorkflowTestCase
         }
 
         $this->assertSame(['ChildrenFailed', 'TimeoutExceededException'], array_slice(Ledger::of('failed'), -2));
+    }
+
+    public function testTheFailedOfAChildThatHasTimedOutFreesNoLaterLock(): void
+    {
+        $child = new UniqueJourney(static function (UniqueJourney $job): void {
+            $job->note('charge');
+            $job->waitFor('confirmed');
+        });
+        for ($seconds = 0.5; app('queue.failer')->count(queue: $this->queue) < 2; $seconds *= 2) {
+            Artisan::call('queue:flush');
+            dispatch(Workflow::of([$child], within: $seconds));
+            $this->work();
+        }
+
+        dispatch(new UniqueJourney());
+        while (Queue::size('failures') > 0) {
+            $this->workOnce('failures');
+        }
+        dispatch(new UniqueJourney());
+
+        $this->assertContains('TimeoutExceededException', Ledger::of('failed'));
+        $this->assertSame(1, Queue::size());
+    }
+
+    public function testPruningTakesNoChildBeforeItsParent(): void
+    {
+        $failer = app('queue.failer');
+        dispatch(Workflow::of([Workflow::of([new Part('damaged', 'throw')])]));
+        while ($failer->count(queue: $this->queue) < 2) {
+            $this->workOnce();
+        }
+        $failer->prune(now()->addMinute());
+        $this->assertSame(2, $failer->count(queue: $this->queue), 'the top job waits');
+
+        $this->work();
+        $ends = array_column($this->jobs('failed', $this->queue), 'ended_at');
+        $failer->prune(max(array_map(Carbon::parse(...), $ends)));
+        $this->assertSame(3, $failer->count(queue: $this->queue), 'the top job is not that old');
+
+        $failer->prune(now()->addMinute());
+        $this->assertSame(0, $failer->count(queue: $this->queue));
     }
 
     public function testAPageSeesHowFarTheChildrenAre(): void
@@ -169,7 +213,8 @@ final class FamilyEndsTest extends WorkflowTestCase
             $this->markTestSkipped('Laravel 10 has no Context.');
         }
         dispatch(new Workflow(static function (Workflow $job): void {
-            Context::addHidden(['laravel_unique_job_key' => 'parent', 'laravel_unique_job_cache_store' => 'file', 'a' => 1]);
+            Context::addHidden(['laravel_unique_job_key' => 'parent', 'laravel_unique_job_cache_store' => 'file']);
+            Context::addHidden('a', 1);
             $job->gather([new Part('plain'), new UniqueStep('unique')]);
         }));
         $this->workOnce();

@@ -5,8 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Ledger;
+use App\Refusal;
 use App\Step;
 use App\Workflow;
+use Illuminate\Contracts\Debug\ExceptionHandler;
 use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Queue;
@@ -27,20 +29,40 @@ final class StepFailureTest extends WorkflowTestCase
     public function testOtherTriesDoNotReviveAStepThatHasFailed(): void
     {
         dispatch(new Workflow(static function (Workflow $job): void {
-            $charge = static fn () => Ledger::add('card', 'tried') ?? throw new HttpException(402, 'no funds', null, [], 7);
+            $charge = static fn () => Ledger::add('card', 'tried') ?? throw new HttpException(402, 'no', null, [], 7);
             $tries = Ledger::of('failure') ? 3 : 2;
             try {
                 $job->tryStep('card', $charge, $tries);
             } catch (StepFailed $e) {
-                $cause = $e->getPrevious();
-                Ledger::add('failure', json_encode([$e->error, $cause::class, $cause->getMessage(), $cause->getCode()]));
+                $was = $e->getPrevious();
+                Ledger::add('failure', json_encode([$e->error, $was::class, $was->getMessage(), $was->getCode()]));
             }
             $job->sleep('grace', 0);
         }));
         $this->work();
 
-        $seen = json_encode([HttpException::class . ': no funds', HttpException::class, 'no funds', 7]);
+        $seen = json_encode([HttpException::class . ': no', HttpException::class, 'no', 7]);
         $this->assertSame(['card' => ['tried', 'tried'], 'failure' => [$seen, $seen]], Ledger::all());
+    }
+
+    public function testAHandlerMayReportTheFailureInEachAttempt(): void
+    {
+        if (!method_exists(app(ExceptionHandler::class), 'dontReportWhen')) {
+            $this->markTestSkipped('This Laravel cannot be told.');
+        }
+        dispatch(new Workflow(static function (Workflow $job): void {
+            $call = static fn () => throw new Refusal(new \ArrayObject());
+            try {
+                $job->tryStep('card', $call, 1);
+            } catch (StepFailed $e) {
+                report($e->getPrevious());
+            }
+            $job->sleep('grace', 0);
+            $job->note('invoice');
+        }));
+        $this->work();
+
+        $this->assertSame([['invoice'], []], [Ledger::of('steps'), Ledger::of('failed')]);
     }
 
     /** The record is that of an attempt which has ended just after it. */
@@ -117,22 +139,26 @@ final class StepFailureTest extends WorkflowTestCase
         $this->assertSame(['throw', 'throw'], Ledger::of('plain'));
     }
 
-    public function testAFailedTryDefersNothing(): void
+    public function testAFailedTryDefersOnlyWhatRunsAlways(): void
     {
         if (!function_exists('Illuminate\Support\defer')) {
             $this->markTestSkipped('Laravel 10 has no defer().');
         }
         dispatch(new Workflow(static function (Workflow $job): void {
-            \Illuminate\Support\defer(fn () => Ledger::add('deferred', 'outside'));
+            \Illuminate\Support\defer(fn () => Ledger::add('deferred', 'outside'), 'same');
             $job->tryStep('a', static function (): void {
                 $isFirst = Workflow::isFirst();
                 \Illuminate\Support\defer(fn () => Ledger::add('deferred', $isFirst ? 'failed' : 'done'));
+                if ($isFirst) {
+                    \Illuminate\Support\defer(fn () => Ledger::add('deferred', 'in its place'), 'same');
+                    \Illuminate\Support\defer(fn () => Ledger::add('deferred', 'always'))->always();
+                }
                 throw_if($isFirst);
             });
         }));
         $this->work();
 
-        $this->assertSame(['outside', 'outside', 'done'], Ledger::of('deferred'));
+        $this->assertSame(['outside', 'always', 'outside', 'done'], Ledger::of('deferred'));
     }
 
     public function testTheFakeCallsFailedAfterABackOff(): void

@@ -24,7 +24,8 @@ final class Processors
             $members = is_object($handler) ? get_mangled_object_vars($handler) : [];
             $inner = [$members["\0*\0handler"] ?? null, ...self::listOf($members["\0*\0handlers"] ?? null)];
 
-            foreach ([...self::listOf($members["\0*\0processors"] ?? null), ...($members ? self::of($inner) : [])] as $one) {
+            $own = self::listOf($members["\0*\0processors"] ?? null);
+            foreach ([...$own, ...($members ? self::of($inner) : [])] as $one) {
                 if (is_callable($one) && !in_array($one, $all, true)) {
                     $all[] = $one;
                 }

@@ -80,6 +80,7 @@ final class Handles
         $progress = $said['progress'] ?? null;
         $children = $said['children'] ?? null;
         $true = TrueState::in($said['result'] ?? '');
+        $isShown = $true === null || $true->state === 'stopped'; // else another job has its place
 
         return new JobStatus(
             $true->state ?? $said['state'],
@@ -87,8 +88,8 @@ final class Handles
             $true ? null : Value::decode($said['result'] ?? 'null'),
             $said['state'] === 'failed' ? $said['reason'] ?? '' : $true?->error,
             $said['attempts'],
-            $true ? null : $said['queue'] ?? null,
-            $true ? null : $said['id'] ?? null,
+            $isShown ? $said['queue'] ?? null : null,
+            $isShown ? $said['id'] ?? null : null,
             $children ? new Progress($children['completed'], $children['total']) : null,
         );
     }

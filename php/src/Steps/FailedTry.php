@@ -9,6 +9,7 @@ use ReflectionNamedType;
 use ReflectionProperty;
 use RuntimeException;
 use Throwable;
+use WeakMap;
 
 /**
  * What is kept of a try that has failed. It is one text, because people read it, and so do the packages of 0.6:
@@ -26,6 +27,9 @@ final class FailedTry
     private const TEXT = '/^(' . self::NOT_LAST . ')?([^ :]*)(?: #(-?\w+))?:? ?(.*)$/sD';
 
     private const EMPTY = ['int' => 0, 'float' => 0.0, 'string' => '', 'bool' => false, 'array' => []];
+
+    /** @var WeakMap<Throwable, true>|null */
+    private static ?WeakMap $standIns = null;
 
     private function __construct(
         public readonly bool $isTriedAgain,
@@ -72,16 +76,25 @@ final class FailedTry
             }
         }
 
+        self::$standIns ??= new WeakMap();
+        self::$standIns[$e] = true;
+
         return $e;
+    }
+
+    /** Whether exception() has made it. */
+    public static function isStandIn(Throwable $e): bool
+    {
+        return isset(self::$standIns[$e]);
     }
 
     /** @return ReflectionClass<Throwable> a deployment may have removed the class */
     private static function classOf(string $name): ReflectionClass
     {
-        $class = is_subclass_of($name, Throwable::class) ? new ReflectionClass($name) : null;
-        $isUnfit = $class === null || $class->isAbstract() || ($class->isInternal() && $class->isFinal());
+        $class = new ReflectionClass(is_subclass_of($name, Throwable::class) ? $name : RuntimeException::class);
+        $isUnfit = $class->isAbstract() || ($class->isInternal() && $class->isFinal());
 
-        return $isUnfit ? new ReflectionClass(RuntimeException::class) : $class;
+        return $isUnfit ? self::classOf(RuntimeException::class) : $class;
     }
 
     /** Loggers call getters such as getStatusCode(), which would throw for a property without a value. */

@@ -20,8 +20,10 @@ final class InlineJournal implements Journal
     private array $results = [];
 
     /** @param (Closure(string): mixed)|null $onSkip gets each sleep or wait of the handler that is about to pass */
-    public function __construct(private readonly Report $report = new Report(), private readonly ?Closure $onSkip = null)
-    {
+    public function __construct(
+        private readonly Report $report = new Report(),
+        private readonly ?Closure $onSkip = null,
+    ) {
     }
 
     public function step(string $name, callable $work): string

@@ -168,6 +168,8 @@ class NodeJournal implements Journal
 
         $former = array_values(array_diff($gone, array_keys($again)));
         if ($former !== []) {
+            $keys = Value::encode(array_slice($former, 0, 10));
+            error_log("pogod: the job goes on without children that are gone and no longer listed, such as $keys");
             $this->step(Record::ofFormerChildren($fan->name, $this->jobId()), fn (): string => Value::encode($former));
         }
 

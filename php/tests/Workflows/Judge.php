@@ -182,7 +182,8 @@ final class Judge
     /** Whether two jobs of one path may do the same work. */
     private function mayRunAgain(string $path, string $one, string $other): bool
     {
-        [$first, $second] = [min(self::number($one), self::number($other)), max(self::number($one), self::number($other))];
+        $first = min(self::number($one), self::number($other));
+        $second = max(self::number($one), self::number($other));
         if ($first === $second) {
             return false;
         }

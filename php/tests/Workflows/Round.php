@@ -84,7 +84,8 @@ final class Round
         }
         $this->probeLocks();
         $this->lookout->lookAtEnds();
-        $judge = new Judge($this->plans->all, $this->lookout->notes(), $this->hasKills(), $this->framework->isLaravel());
+        $isLaravel = $this->framework->isLaravel();
+        $judge = new Judge($this->plans->all, $this->lookout->notes(), $this->hasKills(), $isLaravel);
         $this->cleanUp();
 
         return $judge;
@@ -104,7 +105,9 @@ final class Round
         $probes = [];
         foreach ($this->plans->all as ['unique' => $unique, 'overlap' => $overlap]) {
             $probes += $unique === null ? [] : ["unique:$unique" => Plans::probe("unique:$unique", unique: $unique)];
-            $probes += $overlap === null ? [] : ["overlap:$overlap" => Plans::probe("overlap:$overlap", null, $overlap)];
+            if ($overlap !== null) {
+                $probes["overlap:$overlap"] ??= Plans::probe("overlap:$overlap", null, $overlap);
+            }
         }
         $this->framework->dispatch(array_values($probes));
         $this->drain();

@@ -56,3 +56,16 @@ namespace Illuminate\Queue\Jobs {
     {
     }
 }
+
+namespace Illuminate\Support\Defer {
+    class DeferredCallback
+    {
+        public string $name;
+        public bool $always;
+    }
+
+    /** @implements \ArrayAccess<int, DeferredCallback> */
+    abstract class DeferredCallbackCollection implements \ArrayAccess, \Countable
+    {
+    }
+}

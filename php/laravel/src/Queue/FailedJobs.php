@@ -9,7 +9,9 @@ use Generator;
 use Illuminate\Queue\Failed\CountableFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
 use Illuminate\Queue\Failed\PrunableFailedJobProvider;
+use Illuminate\Support\Arr;
 use Illuminate\Support\Carbon;
+use Illuminate\Support\Str;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Throwable;
@@ -203,13 +205,40 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     private function removeAll(?DateTimeInterface $before): int
     {
         $count = 0;
+        $children = [];
         foreach ($this->jobs() as $job) {
-            if ($before === null || Carbon::parse($job['ended_at']) < $before) {
+            if ($before !== null && Carbon::parse($job['ended_at']) >= $before) {
+                continue;
+            }
+            if ($before !== null && isset($job['parent'])) {
+                $children["{$job['parent']['queue']} {$job['parent']['id']}"][] = Arr::only($job, ['queue', 'id']);
+            } else {
                 $count += (int) $this->remove($job);
             }
         }
 
-        return $count;
+        return $count + $this->removeUnneeded($children);
+    }
+
+    /**
+     * An age takes no child before its parent, whose retry needs its steps. That parent may be among the children.
+     *
+     * @param array<string, list<array<string, mixed>>> $children by the queue and the id of their parent
+     */
+    private function removeUnneeded(array $children): int
+    {
+        $needed = array_filter($children, $this->mayNeedChildren(...), ARRAY_FILTER_USE_KEY);
+        $others = array_merge(...array_values(array_diff_key($children, $needed)));
+
+        return $others === [] ? 0 : count(array_filter($others, $this->remove(...))) + $this->removeUnneeded($needed);
+    }
+
+    private function mayNeedChildren(string $parent): bool
+    {
+        $answer = Node::gateway()->jobForApp(Str::beforeLast($parent, ' '), Str::afterLast($parent, ' '));
+        $state = static fn (): string => $answer->expect("read job $parent", PogodException::class)['state'];
+
+        return !$answer->lacksJob() && rescue($state) !== 'completed';
     }
 
     private function remove(array $job): bool

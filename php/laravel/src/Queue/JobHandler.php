@@ -133,9 +133,14 @@ final class JobHandler extends CallQueuedHandler
 
     protected function ensureUniqueJobLockIsReleased(mixed $command): void
     {
+        $job = $this->job->get();
+        if ($job instanceof NoticedJob && $job->isRecalled) {
+            return;
+        }
+
         parent::ensureUniqueJobLockIsReleased($command);
         // @mago-expect analysis:possibly-null-argument the job outlives its handler's call
-        LockNote::release($this->job->get());
+        LockNote::release($job);
     }
 
     /** The next job may have the same signalKey(). */

@@ -18,6 +18,9 @@ use Pogod\Node\Wording;
  */
 final class NoticedJob extends PogodJob
 {
+    /** Its parent has timed out, and frees its unique lock, which another job may then take. */
+    public readonly bool $isRecalled;
+
     private readonly MaxAttemptsExceededException $cause;
 
     /** @param array{id: string, queue: string, payload: string, attempts: int, reason: string} $notice */
@@ -29,6 +32,7 @@ final class NoticedJob extends PogodJob
         parent::__construct($carrier->getContainer(), $carrier->getConnectionName(), $delivery);
 
         $this->cause = Reason::toException($notice['reason'], $this);
+        $this->isRecalled = Wording::isParentsTimeOut($notice['reason']);
     }
 
     /** Throws as queue:work does for a job without tries, so that no JobProcessed follows. */

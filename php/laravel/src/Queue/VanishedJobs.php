@@ -14,12 +14,12 @@ use Illuminate\Console\View\Components\Factory;
  */
 final class VanishedJobs extends Factory
 {
-    public function error(string $message): void
+    public function error(string $message, mixed ...$rest): void
     {
         if (preg_match('/^Unable to find failed job with ID (\[.*\])/', $message, $id) === 1) {
             $this->warn("There is no failed job $id[1]. If it was a child, its parent's retry has taken it along.");
         } else {
-            $this->__call('error', [$message]);
+            $this->__call('error', [$message, ...$rest]);
         }
     }
 }

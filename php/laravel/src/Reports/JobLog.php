@@ -72,7 +72,7 @@ final class JobLog
         $bus = $this->followsEncryptedJob ? app(Dispatcher::class) : null;
         if ($bus instanceof Dispatcher && !$this->isCopying) {
             $this->isCopying = true;
-            // @mago-expect analysis:non-existent-property call() binds the closure to another object
+            // @mago-expect analysis:non-existent-property,method-access-on-null call() binds it to another object
             rescue(fn () => (fn () => $this->pipeline->send(null))->call($bus));
             rescue(gc_collect_cycles(...));
             $this->isCopying = false;

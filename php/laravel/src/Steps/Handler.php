@@ -26,6 +26,7 @@ use Pogod\Steps;
 use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Kept;
 use Pogod\Steps\StepException;
+use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
 use Throwable;
 use WeakMap;
@@ -121,6 +122,10 @@ final class Handler
             if ($isAbsorbed) {
                 Aftermath::keepThrottles();
             }
+
+            throw $e;
+        } catch (StepFailed $e) {
+            Aftermath::reportNoStandIns();
 
             throw $e;
         }
