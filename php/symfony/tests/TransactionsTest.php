@@ -236,11 +236,48 @@ final class TransactionsTest extends TestCase
                 'add to a new one' => fn () => $find('early')->parts->add($new('x')),
                 'link two new ones' => fn () => $orm->persist($find('early')->whole = $new('x')),
                 'write' => fn () => $manual->insert('t', ['n' => 2]),
+                'change what a cascade persists' => fn () => $find('single')->parts->unwrap()[0]->whole = $find('old'),
+                'remove a new one' => fn () => $orm->remove($find('early')),
+                'veto' => function () use ($orm, $find) {
+                    $orm->getEventManager()->addEventListener('onFlush', new class {
+                        public function onFlush($event) {
+                            $event->getObjectManager()->getEventManager()->removeEventListener('onFlush', $this);
+                            throw new Exception();
+                        }
+                    });
+                    $find('old')->whole = $find('single');
+                    $orm->flush();
+                },
             ]);
             PHP, $env);
 
         $expected = '[[["early",null],["fee",null],["old",null],["single","old"]],1]';
         $this->assertSame(array_fill_keys(array_keys($rows), $expected), $rows);
+    }
+
+    public function testATryKeepsFewOfTheEntitiesThatItHasDetached(): void
+    {
+        $this->project = Project::installed('outbox');
+
+        $alive = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            $shop->db->executeStatement("insert into Purchase (name, state) values ('old', '')");
+            $alive = new WeakMap();
+            $export = function () use ($shop, $alive, &$count) {
+                for ($n = 0; $n < 1000; $n++) {
+                    $alive[$entity = $shop->entities->find(App\Entity\Purchase::class, 'old')] = true;
+                    $shop->entities->detach($entity);
+                }
+                gc_collect_cycles();
+                $count = count($alive);
+            };
+            $shop->steps->fake(fn () => $shop->steps->tryStep('s', $export));
+
+            return $count;
+            PHP);
+
+        $this->assertContains($alive, range(1, 200));
     }
 
     public function testAHandlerMayFlushAndCommitAfterItsStep(): void

@@ -17,6 +17,9 @@ use Doctrine\ORM\PersistentCollection;
  */
 final class EntitySnapshot
 {
+    /** The database had no row for it. */
+    public readonly bool $isNew;
+
     private readonly ClassMetadata $class;
 
     /** @var array<string, mixed> by field; an embedded object comes before its own fields */
@@ -28,7 +31,7 @@ final class EntitySnapshot
     /** @var list<array{Collection, array<mixed>, array{array<mixed>, bool, bool}|null}> with their contents */
     private array $collections = [];
 
-    public function __construct(private readonly EntityManagerInterface $manager, private readonly object $entity)
+    public function __construct(private readonly EntityManagerInterface $manager, public readonly object $entity)
     {
         $this->class = $class = $manager->getClassMetadata($entity::class);
         $links = $class->getAssociationNames();
@@ -37,6 +40,7 @@ final class EntitySnapshot
         }
 
         $original = $manager->getUnitOfWork()->getOriginalEntityData($entity);
+        $this->isNew = $original === [];
         foreach ($links as $field) {
             $value = $this->values[$field];
             if ($value === ($original[$field] ?? null)) {
@@ -49,6 +53,22 @@ final class EntitySnapshot
                 $this->collections[] = [$value, $value->toArray(), null];
             }
         }
+    }
+
+    /** @return list<object> those that a flush would persist with this one, if they are new */
+    public function cascades(): array
+    {
+        $all = [];
+        foreach ($this->class->getAssociationNames() as $field) {
+            $value = $this->values[$field];
+            $mapping = $value === null ? null : (array) $this->class->getAssociationMapping($field);
+            if (in_array('persist', $mapping['cascade'] ?? [], true)) {
+                $loaded = $value instanceof PersistentCollection ? $value->unwrap() : $value;
+                array_push($all, ...($loaded instanceof Collection ? $loaded->getValues() : [$loaded]));
+            }
+        }
+
+        return $all;
     }
 
     public function restore(): void
@@ -64,9 +84,11 @@ final class EntitySnapshot
         }
 
         foreach ($this->collections as [$collection, $elements, $state]) {
-            $collection instanceof PersistentCollection && $state !== null
-                ? self::restorePersistent($collection, $elements, ...$state)
-                : self::fill($collection, $elements);
+            if ($collection instanceof PersistentCollection && $state !== null) {
+                self::restorePersistent($collection, $elements, $state[0], $state[1], $state[2]);
+            } else {
+                self::fill($collection, $elements);
+            }
         }
     }
 

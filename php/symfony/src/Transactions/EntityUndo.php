@@ -17,13 +17,26 @@ use Doctrine\Persistence\Event\ManagerEventArgs;
  */
 final class EntityUndo
 {
-    private const EVENTS = [Events::postLoad, Events::postFlush, Events::onClear];
+    private const EVENTS = [Events::postLoad, Events::preFlush, Events::postFlush, Events::onClear];
+    private const FEW = 100;
 
     /** @var array<int, EntitySnapshot> by the ids of their objects */
     private array $snapshots;
 
+    /** At so many snapshots, those of detached entities are dropped. */
+    private int $tidyAt;
+
     /** @var array<int, object> */
     private array $scheduled;
+
+    /** @var array<int, object> */
+    private array $insertions;
+
+    /** @var array<int, object> */
+    private array $deletions;
+
+    /** @var array<int, array<string, mixed>>|null what Doctrine took for stored before a flush that is not done */
+    private ?array $beforeFlush;
 
     public function __construct(private readonly EntityManagerInterface $manager)
     {
@@ -42,6 +55,8 @@ final class EntityUndo
             return;
         }
 
+        $this->undoFlush();
+
         // Unlike remove() and detach(), these do not cascade to entities that the step has not touched.
         $unit = $this->manager->getUnitOfWork();
         $scheduled = $this->scheduled;
@@ -55,7 +70,12 @@ final class EntityUndo
         foreach ($this->snapshots as $snapshot) {
             $snapshot->restore();
         }
-        array_map($this->manager->persist(...), array_diff_key($unit->getScheduledEntityDeletions(), $scheduled));
+
+        $removed = array_diff_key($unit->getScheduledEntityDeletions(), $scheduled)
+            + array_diff_key($this->insertions, $unit->getScheduledEntityInsertions());
+        array_map($this->manager->persist(...), $removed);
+        $revived = array_diff_key($this->deletions, $unit->getScheduledEntityDeletions());
+        array_map($unit->scheduleForDelete(...), $revived);
     }
 
     /** The managers of one connection share their events. */
@@ -65,12 +85,27 @@ final class EntityUndo
         if ($this->manager->contains($entity)) {
             $this->snapshots[spl_object_id($entity)] = new EntitySnapshot($this->manager, $entity);
         }
+
+        if (count($this->snapshots) >= $this->tidyAt) { // a loop may free its memory by detach()
+            $unit = $this->manager->getUnitOfWork();
+            $isHeld = static fn (EntitySnapshot $one): bool => $one->isNew || $unit->isInIdentityMap($one->entity)
+                || $unit->isScheduledForDelete($one->entity);
+            $this->snapshots = array_filter($this->snapshots, $isHeld);
+            $this->tidyAt = 2 * count($this->snapshots) + self::FEW;
+        }
+    }
+
+    public function preFlush(ManagerEventArgs $event): void
+    {
+        if ($this->isOwn($event)) {
+            // @mago-expect analysis:non-existent-property,invalid-return-statement call() binds it to another object
+            $this->beforeFlush ??= (fn (): array => $this->originalEntityData)->call($this->manager->getUnitOfWork());
+        }
     }
 
     public function postFlush(ManagerEventArgs $event): void
     {
-        // @mago-expect analysis:non-existent-method the ORM's events have an EntityManager
-        if ($event->getObjectManager()->getUnitOfWork() === $this->manager->getUnitOfWork()) {
+        if ($this->isOwn($event)) {
             $this->remember();
         }
     }
@@ -85,9 +120,42 @@ final class EntityUndo
     {
         $unit = $this->manager->getUnitOfWork();
         $this->scheduled = Managed::scheduled($unit);
+        $this->insertions = $unit->getScheduledEntityInsertions();
+        $this->deletions = $unit->getScheduledEntityDeletions();
+        $this->beforeFlush = null;
+
         $this->snapshots = [];
-        foreach (Managed::entities($unit) as $entity) {
-            $this->snapshots[spl_object_id($entity)] = new EntitySnapshot($this->manager, $entity);
+        $isNew = fn (object $one): bool => !$this->manager->contains($one) && !$unit->isScheduledForDelete($one);
+        for ($left = [...Managed::entities($unit)]; $entity = array_pop($left);) {
+            if (!isset($this->snapshots[spl_object_id($entity)])) {
+                $this->snapshots[spl_object_id($entity)] = $snapshot = new EntitySnapshot($this->manager, $entity);
+                array_push($left, ...array_filter($snapshot->cascades(), $isNew));
+            }
         }
+        $this->tidyAt = 2 * count($this->snapshots) + self::FEW;
+    }
+
+    /** A listener may throw before a flush has written anything. Doctrine has then taken its changes for stored. */
+    private function undoFlush(): void
+    {
+        $before = $this->beforeFlush;
+        if ($before === null) {
+            return;
+        }
+
+        $unit = $this->manager->getUnitOfWork();
+        $new = $unit->getScheduledEntityInsertions();
+        // @mago-expect analysis:non-existent-property(7) call() binds the closure to another object
+        (function () use ($before, $new): void {
+            $this->originalEntityData = $before + array_diff_key($this->originalEntityData ?? [], $new);
+            $this->entityUpdates = $this->entityChangeSets = $this->extraUpdates = [];
+            $this->collectionUpdates = $this->visitedCollections = [];
+        })->call($unit);
+    }
+
+    private function isOwn(ManagerEventArgs $event): bool
+    {
+        // @mago-expect analysis:non-existent-method the ORM's events have an EntityManager
+        return $event->getObjectManager()->getUnitOfWork() === $this->manager->getUnitOfWork();
     }
 }
