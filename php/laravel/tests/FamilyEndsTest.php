@@ -144,6 +144,26 @@ final class FamilyEndsTest extends WorkflowTestCase
         $this->assertSame(1, Queue::size());
     }
 
+    public function testATimeOutFreesTheLocksOfGrandchildren(): void
+    {
+        $book = new UniqueJourney(static function (UniqueJourney $job): void {
+            $job->note('charge');
+            $job->waitFor('confirmed');
+        });
+        for ($seconds = 0.5; app('queue.failer')->count(queue: $this->queue) < 3; $seconds *= 2) {
+            Artisan::call('queue:flush');
+            dispatch(Workflow::of([Workflow::of([$book, (new UniqueStep('plain'))->delay(600)])], within: $seconds));
+            $this->work();
+            while (Queue::size('failures') > 0) {
+                $this->workOnce('failures');
+            }
+        }
+
+        dispatch(new UniqueJourney());
+        dispatch(new UniqueStep('plain'));
+        $this->assertSame(2, Queue::size());
+    }
+
     public function testPruningTakesNoChildBeforeItsParent(): void
     {
         $failer = app('queue.failer');

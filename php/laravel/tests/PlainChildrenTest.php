@@ -104,14 +104,12 @@ final class PlainChildrenTest extends RemoteCoreTestCase
                 1 => [new Child('idle', ''), new Child('idle', '')],
                 2 => [child('note("misplaced");')],
                 3 => [1 => child('return "b";'), 2 => child('note("added");')],
-                4 => [child('return "a";'), child('note("twice");')],
             }, file_exists('list.turns') ? null : 0));
             PHP;
 
         $this->assertSame([], $this->job($code, ['max_attempts' => 1]));
         $this->assertSame([], $this->retry('2 of 2 have not completed in time'));
-        $this->assertSame([], $this->retry('their list has changed'));
-        $this->assertSame([['a', 'b']], $this->retry('1 of 2 have not completed. Child "0" was cancelled'));
+        $this->assertSame([[1 => 'b']], $this->retry('their list has changed'));
     }
 
     public function testLostAnswersRepeatNothing(): void

@@ -101,6 +101,15 @@ final class Kept
         return array_map(strval(...), array_keys($this->ended[$kind] ?? []));
     }
 
+    /** @return list<string> those of that kind, ended or not */
+    public function begunNamesOf(string $kind): array
+    {
+        $this->read('the steps');
+        $all = array_filter(array_keys($this->begun), static fn (string $one): bool => str_starts_with($one, "$kind "));
+
+        return array_map(static fn (string $one): string => substr($one, strlen("$kind ")), array_values($all));
+    }
+
     /** @return list<int> the places of a step's jobs that were dropped; an older node knows that of the first few */
     public function duplicatesOf(string $name): array
     {

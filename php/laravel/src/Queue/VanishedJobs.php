@@ -14,12 +14,18 @@ use Illuminate\Console\View\Components\Factory;
  */
 final class VanishedJobs extends Factory
 {
-    public function error(string $message, mixed ...$rest): void
+    /**
+     * @param string       $method
+     * @param array<mixed> $parameters
+     */
+    public function __call(mixed $method, mixed $parameters): mixed
     {
-        if (preg_match('/^Unable to find failed job with ID (\[.*\])/', $message, $id) === 1) {
-            $this->warn("There is no failed job $id[1]. If it was a child, its parent's retry has taken it along.");
-        } else {
-            $this->__call('error', [$message, ...$rest]);
+        $error = $method === 'error' ? (string) $parameters[0] : '';
+        if (preg_match('/^Unable to find failed job with ID (\[.*\])/', $error, $id) === 1) {
+            $method = 'warn';
+            $parameters = ["There is no failed job $id[1]. If it was a child, its parent's retry has taken it along."];
         }
+
+        return parent::__call($method, $parameters);
     }
 }

@@ -22,7 +22,7 @@ use WeakReference;
  */
 final class Aftermath
 {
-    /** @var WeakReference<object>|null the exception handler that knows of stand-ins */
+    /** @var WeakReference<ExceptionHandler>|null the exception handler that knows of stand-ins */
     private static ?WeakReference $told = null;
 
     /** Returns $work, which takes back what it has given to defer() if it throws, unless that is to run always. */
@@ -45,6 +45,7 @@ final class Aftermath
     {
         $handler = app()->bound(ExceptionHandler::class) ? app(ExceptionHandler::class) : null;
         if ($handler !== null && $handler !== self::$told?->get() && method_exists($handler, 'dontReportWhen')) {
+            // @mago-expect analysis:invalid-property-assignment-value method_exists() has narrowed its type
             self::$told = WeakReference::create($handler);
             $handler->dontReportWhen(FailedTry::isStandIn(...));
         }

@@ -12,6 +12,7 @@ use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\NoticedJob;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Unique\ProvisionalLock;
 use Pogod\Laravel\Unique\UniqueLocks;
@@ -108,11 +109,13 @@ final class StepLocks
         $this->spared[$owner] = true;
     }
 
-    /** For a job that ends. Children for which it was still waiting run on, and keep their locks. */
+    /** For a job that ends. Children for which it was still waiting run on with their locks, unless it was recalled. */
     public function freeLeftovers(): void
     {
         $this->freeUnfinished();
-        array_map($this->freeChildren(...), ($this->kept)()->namesOf('children'));
+        $isRecalled = $this->job instanceof NoticedJob && $this->job->isRecalled;
+        $kept = ($this->kept)();
+        array_map($this->freeChildren(...), $isRecalled ? $kept->begunNamesOf('children') : $kept->namesOf('children'));
     }
 
     public function freeChildren(string $step): void
