@@ -83,7 +83,7 @@ func TestDeletingAFailedParentLeavesARetriedChild(t *testing.T) {
 	n.settle(command.Fail, "its children", 0)
 	n.commands.does("", "retry", "q", child)
 	n.says("", []string{"delete", "q", id}, "leaves 1 open child job to go on")
-	n.says("", []string{"jobs", "q"}, "ready")
+	n.says("", []string{"show", "q", child}, "ready")
 }
 
 func TestAFailedTryIsNoFinishedStep(t *testing.T) {
