@@ -11,6 +11,7 @@ use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\Workflows\Framework;
 use Pogod\Tests\Workflows\Round;
+use Symfony\Component\Process\Exception\ProcessFailedException;
 
 /** The application is in workflows/. */
 #[Group('jobs')]
@@ -74,8 +75,14 @@ final class WorkflowRandomTest extends TestCase implements Framework
             || array_filter($jobs, fn (object $job): bool => str_contains($copy['payload'], "\"$job->id\""));
 
         $ids = array_column(array_filter($this->jobs('ready', 'failed'), $names), 'id');
-        if ($ids !== []) {
+        if ($ids === []) {
+            return;
+        }
+
+        try {
             $this->console("messenger:failed:$command --force --quiet " . implode(' ', $ids));
+        } catch (ProcessFailedException $e) { // a job that pogod has retried removes its copy when it begins
+            $this->assertStringContainsString('was not found', $e->getProcess()->getOutput());
         }
     }
 }
