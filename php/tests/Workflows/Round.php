@@ -116,6 +116,8 @@ final class Round
     private function cleanUp(): void
     {
         $this->framework->flush(onlyOld: false);
-        (new Client())->clear('marks');
+        $client = new Client();
+        $client->clear('marks');
+        array_map($client->purgeFailed(...), Plans::QUEUES); // in Symfony, that has removed only their copies
     }
 }
