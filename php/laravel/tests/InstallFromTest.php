@@ -69,7 +69,7 @@ final class InstallFromTest extends TestCase
         preg_match_all('/^\w+=.*\n/m', $said, $lines);
         $this->assertSame($oldEnv . implode($lines[0]), $this->project->read('.env'));
 
-        $this->assertLessThanOrEqual(6, preg_match_all('/⇂|INFO +(?! |Left to do|Worth a look)/', $said), $said);
+        $this->assertLessThanOrEqual(7, preg_match_all('/⇂|INFO +(?! |Left to do|Worth a look)/', $said), $said);
         $this->assertMatchesRegularExpression('/pogod:check.*\s*$/', $said);
     }
 

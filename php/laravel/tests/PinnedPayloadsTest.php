@@ -14,11 +14,15 @@ final class PinnedPayloadsTest extends TestCase
 
     /** How the source spells a member, by a pattern for its files below php/. */
     private const SPELLINGS = [
+        '~^src/Attempts/TrueState\.php$~' => '/const MEMBER = \'(\w+)\'/',
         '~^laravel/src/~' => '/const (?:\w*MEMBER|KEY) = \'(\w+)\'/',
         '~^laravel/src/Dispatch/Bulk\.php$~' => '/\$mark\[\'(\w+)\'\]/',
         '~^laravel/src/Unique/Standby\.php$~' => '/public readonly \S+ \$(\w+)/',
         '~^symfony/src/Messenger/Payload\.php$~' => '/\$fields\[\'(\w+)\'\]/',
     ];
+
+    /** A line of the list never changes, so it names the directory in which its member began. */
+    private const LISTED_AS = ['src/Attempts' => 'laravel/src/Reports'];
 
     public function testTheListHasExactlyTheMembersOfTheSource(): void
     {
@@ -40,8 +44,9 @@ final class PinnedPayloadsTest extends TestCase
         foreach (self::SPELLINGS as $files => $pattern) {
             foreach (Finder::create()->in(dirname(__DIR__, 2))->path($files)->name('*.php') as $file) {
                 preg_match_all($pattern, $file->getContents(), $found);
+                $directory = self::LISTED_AS[$file->getRelativePath()] ?? $file->getRelativePath();
                 foreach ($found[1] as $member) {
-                    $lines[] = self::KIND . " php/{$file->getRelativePath()} $member";
+                    $lines[] = self::KIND . " php/$directory $member";
                 }
             }
         }

@@ -57,7 +57,8 @@ final class PlainChildrenFakeTest extends TestCase
 
         $again = self::outcomeOf(fn (): Fake => $fake->run($handler));
         $this->assertInstanceOf(StepFailed::class, $again);
-        $this->assertSame(['DomainException: no', null, []], [$again->error, $again->getPrevious(), $fake->results()]);
+        $this->assertSame(['DomainException: no', []], [$again->error, $fake->results()]);
+        $this->assertEquals(new DomainException('no'), $again->getPrevious());
         $this->assertSame(1.0, $fake->retry()->seconds());
     }
 

@@ -17,8 +17,8 @@ use Illuminate\Support\Arr;
 final class InheritedLock
 {
     private const CONTEXT = 'illuminate:log:context';
-    private const KEY = 'laravel_unique_job_key';
-    private const ENTRIES = [self::KEY, 'laravel_unique_job_cache_store', 'laravel_unique_job_lock_owner'];
+    private const LOCK = 'laravel_unique_job_key';
+    private const ENTRIES = [self::LOCK, 'laravel_unique_job_cache_store', 'laravel_unique_job_lock_owner'];
 
     /**
      * @param array<string, mixed> $payload
@@ -28,7 +28,7 @@ final class InheritedLock
     public static function removeFrom(array $payload, object $job): array
     {
         $hidden = $payload[self::CONTEXT]['hidden'] ?? [];
-        if (isset($hidden[self::KEY]) && !self::isOwn($hidden[self::KEY], $job)) {
+        if (isset($hidden[self::LOCK]) && !self::isOwn($hidden[self::LOCK], $job)) {
             $payload[self::CONTEXT]['hidden'] = Arr::except($hidden, self::ENTRIES);
         }
 
