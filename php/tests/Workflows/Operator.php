@@ -163,10 +163,12 @@ final class Operator
             return;
         }
 
-        $twin = Plans::probe("twin:{$this->lookout->mark()}", unique: $job->path);
+        // A child whose parent is gone may be in any queue, and a unique key counts only there.
+        $twin = ['queue' => $job->queue] + Plans::probe("twin:{$this->lookout->mark()}", unique: $job->path);
         $this->framework->dispatch([$twin]);
         if (in_array($job->id, array_column($this->lookout->jobs('ready', 'delayed'), 'id'))) {
-            $this->lookout->note(['what' => 'is a duplicate', 'path' => $twin['path'], 'id' => $job->id]);
+            $of = "$job->id ($job->path in $job->queue)";
+            $this->lookout->note(['what' => 'is a duplicate', 'path' => $twin['path'], 'id' => $of]);
         }
     }
 
