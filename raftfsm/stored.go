@@ -158,7 +158,7 @@ func (f *FSM) write() error {
 	if err := errors.Join(f.sessions.flush(tx), f.machines.flush(tx)); err != nil {
 		return err
 	}
-	if err := f.disk.Do(f.store.Commit); err != nil {
+	if err := f.disk.DoMany(f.store.Commit, tx.Progress); err != nil {
 		return wal.DiskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
 	}
 	f.cmds, f.inspected = 0, 0

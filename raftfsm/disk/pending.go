@@ -21,10 +21,12 @@ type Pending struct {
 	given, back atomic.Uint64
 	since       atomic.Int64 // by Mono: when the present operation had its turn
 	lastLong    atomic.Pointer[timed]
-	clock       clock.Clock // nil: the system's
+	progress    atomic.Pointer[func() int64] // see DoMany
+	clock       clock.Clock                  // nil: the system's
 
-	seen  uint64 // the value of back at the last check
-	looks int    // checks since then that found an operation pending
+	seen         uint64 // the value of back at the last check
+	seenProgress int64
+	looks        int // checks since either has changed
 }
 
 // Do calls f, which writes to the disk.
@@ -35,6 +37,13 @@ func (d *Pending) Do(f func() error) error {
 	d.given.Add(1)
 	defer d.end()
 	return f()
+}
+
+// DoMany is Do for an f that writes many times. However long it takes, it does not hang while progress changes.
+func (d *Pending) DoMany(f func() error, progress func() int64) error {
+	d.progress.Store(&progress)
+	defer d.progress.Store(nil)
+	return d.Do(f)
 }
 
 func (d *Pending) end() {
@@ -80,9 +89,15 @@ func (d *Pending) Idle() bool { return d.back.Load() == d.given.Load() }
 
 // Hangs makes one check, and reports whether the disk hangs. Only one goroutine calls it.
 func (d *Pending) Hangs() bool {
+	var progress int64
+	if read := d.progress.Load(); read != nil {
+		progress = (*read)()
+	}
+
 	back := d.back.Load()
-	if back != d.seen || back == d.given.Load() {
-		d.seen, d.looks = back, 0
+	if back != d.seen || progress != d.seenProgress || back == d.given.Load() {
+		d.seen, d.seenProgress = back, progress
+		d.looks = 0
 		return false
 	}
 	d.looks++

@@ -34,3 +34,23 @@ func TestWhatIsAHangingDisk(t *testing.T) {
 		t.Error("it hangs")
 	}
 }
+
+func TestManyWritesHangOnlyWithoutProgress(t *testing.T) {
+	t.Parallel()
+	var d Pending
+	var written int64
+	_ = d.DoMany(func() error {
+		for range 5 {
+			written++
+			for range 1 + HangsAfter {
+				if d.Hangs() {
+					t.Fatalf("write %d hangs too early", written)
+				}
+			}
+		}
+		if !d.Hangs() {
+			t.Error("the last write does not hang")
+		}
+		return nil
+	}, func() int64 { return written })
+}
