@@ -101,3 +101,9 @@ func (r *RemoteLeases) AcceptedWith(acked command.JobID, lease uint64) (Delivery
 	}
 	return Delivery{}, ErrNotHeld
 }
+
+// MayBegin reports whether a remote job that has not reached its worker would still be handed out at that time.
+func (r *RemoteLeases) MayBegin(lease uint64, now int64) bool {
+	j := r.byLease[lease]
+	return j != nil && !j.Stopping && j.queue.handsOut(j, now)
+}

@@ -23,8 +23,13 @@ func (q *queueState) mayStart(env *Env, j *Job) bool {
 			return false
 		}
 	}
-	isHeld := q.throttle.heldUntil != 0 || (j.group != nil && j.group.heldUntil > now)
-	return !q.paused && !isHeld && !q.expired(j, env.Now)
+	return q.handsOut(j, env.Now)
+}
+
+// handsOut reports whether a reserved job is neither paused, held nor expired.
+func (q *queueState) handsOut(j *Job, now int64) bool {
+	isHeld := q.throttle.heldUntil != 0 || (j.group != nil && j.group.heldUntil > q.set.steady(now))
+	return !q.paused && !isHeld && !q.expired(j, now)
 }
 
 // start charges a reserved job to its group's turn and to its rates.

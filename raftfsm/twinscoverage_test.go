@@ -25,6 +25,7 @@ var notReplicated = map[command.Rule]string{
 	command.OrdersKept:   "it says what a node puts into a value of the vault, which no replica looks into",
 
 	command.LargeValuesApart: "it says where the data file puts a value, which no reader and no hash sees",
+	command.RepeatsWithdraw:  "it says what a node answers, and leads only to an ordinary Release",
 }
 
 // countsItsWork are the commands that are accepted also when they find nothing to do. Their result has a Count.

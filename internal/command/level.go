@@ -163,7 +163,7 @@ var levels = []Features{
 		PeerFrames: span(8, 8) | span(34, 34),
 		Rules: bits(
 			RemovingEndsNothing, RestartDropsFailedChildren, NeededChildrenSpared, RecallsAreFailures,
-			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed),
+			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw),
 	},
 }
 
@@ -256,6 +256,8 @@ const (
 	FreshResultsStay Rule = 40
 	// HandlesIndexed: an index of all queues leads from a handle to its jobs.
 	HandlesIndexed Rule = 41
+	// RepeatsWithdraw: for a job that may no longer begin, a repeated ack makes an offer that any node takes back.
+	RepeatsWithdraw Rule = 42
 )
 
 // Features is what a feature level has.

@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"pogod/internal/command"
@@ -51,6 +53,9 @@ func (r *Remote) Offerable(queues []string) bool { return r.replica.checkQueues(
 func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error) {
 	if err := r.needLevel(ctx); err != nil {
 		return nil, err
+	}
+	if delivery, isWithdrawn := strings.CutSuffix(offer, withdrawnSuffix); isWithdrawn {
+		return nil, cmp.Or(r.giveBack(ctx, name, delivery), ErrNoOffer)
 	}
 
 	cmd := onLease(&command.Command{Op: command.Accept, Queue: name, Worker: worker, Delay: millis(timeout)}, offer)
@@ -105,6 +110,9 @@ func afterAccept(err error) error {
 func (r *Remote) Decline(ctx context.Context, name, offer string) error {
 	if err := r.needLevel(ctx); err != nil {
 		return err
+	}
+	if delivery, isWithdrawn := strings.CutSuffix(offer, withdrawnSuffix); isWithdrawn {
+		return r.giveBack(ctx, name, delivery)
 	}
 
 	cmd := onLease(&command.Command{Op: command.Release, Queue: name, Cause: command.Unstarted}, offer)

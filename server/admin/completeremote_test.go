@@ -85,6 +85,8 @@ func (remote) AcceptAgain(context.Context, string, string) (*queue.Delivery, err
 	return nil, queue.ErrNotHeld
 }
 
+func (remote) Withdrawn(context.Context, *queue.Delivery) (string, error) { return "", nil }
+
 func (remote) TakesReports() bool { return true }
 
 func (r remote) Report(context.Context, *queue.Delivery, *queuejson.Progress, string) error {

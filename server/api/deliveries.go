@@ -12,7 +12,9 @@ var (
 		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that " +
 			"has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it " +
 			"has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node " +
-			"answers. From feature level 5 on, an ack also counts after its lease has run out, while the job " +
+			"answers. If that job was deleted, paused or expired meanwhile, the repeat gets an offer instead (from " +
+			"feature level 6 on). Accept or decline that one: either gives the job back, which otherwise loses an " +
+			"attempt. From feature level 5 on, an ack also counts after its lease has run out, while the job " +
 			"still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, " +
 			"if its queue has a concurrency or a rate, or if its lease would end before the last one. So it " +
 			"does if either job is over 64 KiB or runs at most once.",

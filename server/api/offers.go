@@ -82,6 +82,8 @@ type Delivery struct {
 	queuejson.Message
 	Name    string  `json:"name,omitempty"` // the kind of job, such as its class
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
+	// The job has no attempt left after this one.
+	IsLast bool `json:"last_attempt,omitempty"`
 	// Its ack may have next.accept. An older node would refuse that.
 	AcceptsNext bool `json:"accepts_next,omitempty"`
 	// It may report, and settle with progress, result and failed_step. An older node would refuse that too.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"pogod/internal/await"
 	"pogod/server/api"
 )
 
@@ -76,4 +77,34 @@ func TestAnAckGetsAnOfferAfterALongerLease(t *testing.T) {
 	w.call(d.ID, "touch", `{"timeout":9000}`, isOK)
 
 	w.accept(w.offerIn(w.call(d.ID, "ack", acceptNext)), `"payload":"b"`)
+}
+
+func TestARepeatedAckHandsOutOnlyWhatMayStillBegin(t *testing.T) {
+	w := newRemoteWorker(t)
+	begin := func(job string) (acked string, next *api.Delivery) {
+		w.push(`{"payload":"a"}`)
+		acked = w.accept(w.poll(), `"payload":"a"`).ID
+		w.push(job)
+		return acked, w.ackForNext(acked, `"payload":"b"`)
+	}
+	withdrawn := func(acked string) string {
+		return "POST /queues/mail/offers/" + w.offerIn(w.call(acked, "ack", acceptNext))
+	}
+
+	acked, next := begin(`{"payload":"b"}`)
+	w.expect("DELETE /queues/mail/jobs/"+next.Job, "", `"count":1`)
+	w.expect(withdrawn(acked)+"/decline", "{}", isOK)
+	w.ackForNext(acked, notHeld)
+
+	acked, next = begin(`{"payload":"b","max_attempts":1}`)
+	w.expect("POST /queues/mail/pause", "{}", `"paused":true`)
+	offer := withdrawn(acked)
+	w.call(next.ID, "touch", "{}", isOK) // that repeat may be a late one, and the job may be running
+	w.expect(offer+"/accept", `{"worker":"pod"}`, notHeld)
+	w.expect("POST /queues/mail/resume", "{}", `"paused":false`)
+	w.call(w.accept(w.poll(), `"payload":"b","attempts":1`, `"last_attempt":true`).ID, "ack", "{}", isOK)
+
+	acked, _ = begin(`{"payload":"b","expires":2}`)
+	await.Until(t, "it has expired", func() bool { return w.ackForNext(acked, isOK) == nil })
+	w.expect(withdrawn(acked)+"/accept", `{"worker":"pod"}`, notHeld)
 }

@@ -30,7 +30,7 @@ func (h acks) serve(c *call.Call) (api.Acked, error) {
 
 	answer, err := h.ack(c, asked)
 	if errors.Is(err, queue.ErrNotHeld) && asked.AcceptsNext() { // it may be a repeat
-		answer, err = accepted(h.leases.AcceptAgain(c.Ctx, c.ID, string(asked.Next.Worker)))
+		answer, err = h.repeat(c, asked.Next.Worker)
 	}
 	return answer, refused(c.Subject, err)
 }
@@ -51,6 +51,21 @@ func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
 
 	offer, err := h.settleAndPoll(c, d, asked.Next, client.Ending{Op: command.Ack, Report: last})
 	return api.Acked{Offered: offered(offer)}, err
+}
+
+func (h acks) repeat(c *call.Call, worker api.WorkerName) (api.Acked, error) {
+	d, err := h.leases.AcceptAgain(c.Ctx, c.ID, string(worker))
+	if err != nil {
+		return api.Acked{}, err
+	}
+
+	offer, err := h.leases.Withdrawn(c.Ctx, d)
+	if offer == "" {
+		return accepted(d, err)
+	}
+	answer := offered(d)
+	answer.Offer.ID = offer
+	return api.Acked{Offered: answer}, nil
 }
 
 func (h acks) mayAccept(c *call.Call, d *queue.Delivery, next *api.Next) bool {

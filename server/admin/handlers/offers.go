@@ -40,6 +40,7 @@ type Leases interface {
 	ShouldAcceptNext(d *queue.Delivery, next client.Next) bool
 	AckAndAccept(ctx context.Context, d *queue.Delivery, last client.Report, next client.Next) (*queue.Delivery, error)
 	AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error)
+	Withdrawn(ctx context.Context, d *queue.Delivery) (offer string, err error)
 }
 
 // offers gives jobs to remote workers.
@@ -110,7 +111,9 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 }
 
 func delivered(d *queue.Delivery, payload string) api.Delivery {
-	return api.Delivery{Message: queuejson.OfDelivery(d, payload), Name: d.Name, Timeout: d.Timeout.Seconds()}
+	return api.Delivery{
+		Message: queuejson.OfDelivery(d, payload), Name: d.Name, Timeout: d.Timeout.Seconds(), IsLast: d.Last,
+	}
 }
 
 func (h offers) decline(c *call.Call) (queuejson.Done, error) {
