@@ -174,13 +174,31 @@ func TestRoles(t *testing.T) {
 	}
 }
 
-// A push without a token that may push is not read.
+func TestAWrongTokenIsNamedAtAnySize(t *testing.T) {
+	t.Parallel()
+	s, _, _, _ := guarded(t)
+	start(t, s)
+	const wrong = asJSON + "Authorization: Bearer wrong\r\n"
+	for _, size := range []int{1, 2 * api.ShortBody, 8 << 20} {
+		job := `{"payload":"` + strings.Repeat("x", size) + `"}`
+		for _, text := range []string{
+			request("POST", api.ListQueues.Path+"/mail/jobs", wrong, job),
+			strings.Replace(chunkedPush(job), asJSON, wrong, 1),
+		} {
+			if r, body := send(t, s, text); r.StatusCode != 401 || !strings.Contains(body, `"outcome":"nothing"`) {
+				t.Errorf("%d bytes: %d %s", size, r.StatusCode, body)
+			}
+		}
+	}
+}
+
+// A push without a token that may push is refused for that, and not for its size.
 func TestLongBodyWantsAToken(t *testing.T) {
 	t.Parallel()
 	s, _, tokens, _ := guarded(t)
 	start(t, s)
 	long := `{"payload":"` + strings.Repeat("x", 2*api.ShortBody) + `"}`
-	for role, want := range map[api.Role]int{0: 413, api.RoleRead: 413, api.RoleOperate: 200} {
+	for role, want := range map[api.Role]int{0: 401, api.RoleRead: 403, api.RoleOperate: 200} {
 		headers := asJSON
 		if role > 0 {
 			headers += "Authorization: Bearer " + tokens[role] + "\r\n"

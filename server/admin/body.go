@@ -40,6 +40,18 @@ func (c *incoming) readBody(ctx context.Context, limit int) (err error) {
 	return err
 }
 
+// isOver reports whether readBody has found the body longer than limit.
+func (c *incoming) isOver(limit int) bool {
+	return max(len(c.Body), c.HTTP.Request.Header.ContentLength()) > limit
+}
+
+// discardBody lets a sender with a token finish. A proxy that cannot send all answers 502 in place of the refusal.
+func (c *incoming) discardBody() {
+	if _, given := bearerToken(&c.HTTP.Request.Header); given {
+		_, _ = io.CopyN(io.Discard, c.HTTP.RequestBodyStream(), int64(c.Route.MaxBody)) // it is refused anyway
+	}
+}
+
 func tooLong(limit int) error {
 	return call.Fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
 }

@@ -87,7 +87,16 @@ func (s *Server) answer(c *incoming) error {
 	limit := c.bodyLimit(cmp.Or(unknown, notPassedOn, wrongHost))
 	if err := cmp.Or(c.readBody(s.ctx, limit), checkFraming(header)); err != nil {
 		c.HTTP.SetConnectionClose() // it is not known where the next request begins
-		return err
+		if !c.isOver(limit) || c.Route == nil || limit >= c.Route.MaxBody {
+			return err
+		}
+
+		// The limit is only so low because of the sender, who must not conclude that the job is too large.
+		c.discardBody()
+		if wrongHost != nil {
+			return wrongHost
+		}
+		return cmp.Or(s.admit(c, unknown, notPassedOn), err)
 	}
 
 	switch {
@@ -99,6 +108,14 @@ func (s *Server) answer(c *incoming) error {
 		return servePage(c.HTTP)
 	}
 
+	if err := s.admit(c, unknown, notPassedOn); err != nil {
+		return err
+	}
+	return s.dispatch(c)
+}
+
+// admit refuses a request whose sender may not use its path.
+func (s *Server) admit(c *incoming, unknown, notPassedOn error) error {
 	// Without a token nobody learns which paths exist.
 	if unknown != nil {
 		if err := s.guard.refuseUnknown(c, unknown); err != nil {
@@ -114,10 +131,7 @@ func (s *Server) answer(c *incoming) error {
 			"there is nothing at this path: ask for /healthz, /readyz, /status, /metrics, %s, %s or %s",
 			api.ListQueues.Path, api.ListSchedules.Path, api.ListMembers.Path)
 	}
-	if err := s.guard.authorize(c); err != nil {
-		return err
-	}
-	return s.dispatch(c)
+	return s.guard.authorize(c)
 }
 
 // dispatch runs the request's handler, or says which methods its path has.
