@@ -30,7 +30,7 @@
 // # Bounds
 //
 // Reading a request may take 10 s, writing an answer 10 s, a Status 5 s, and a reload or change 2
-// min. A connection may be idle for 60 s. Headers may have 8 KiB, a body 4 KiB, the body of a push,
+// min. A connection may be idle for 60 s by default. Headers may have 8 KiB, a body 4 KiB, the body of a push,
 // a signal or an event 24 MiB. Beyond these limits a request is refused or its connection is closed.
 // So is one with both Content-Length and Transfer-Encoding.
 // Long bodies and answers wait for the node's memory.Budget.

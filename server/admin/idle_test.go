@@ -3,6 +3,7 @@ package admin
 import (
 	"bufio"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"testing"
@@ -37,5 +38,19 @@ func TestContinueAfterIdle(t *testing.T) {
 	fmt.Fprint(c, "Content-Length: 2\r\n\r\n")
 	if r, err := http.ReadResponse(answers, nil); err != nil || r.StatusCode != http.StatusContinue {
 		t.Fatal(r, err)
+	}
+}
+
+func TestAnIdleConnectionEndsWhenTheKeySaysSo(t *testing.T) {
+	t.Parallel()
+	s := onPort(t, &fake{}, nil)
+	s.CloseIdleAfter(time.Millisecond)
+	start(t, s)
+
+	c := connect(t, s)
+	_ = c.SetDeadline(time.Now().Add(idleTimeout / 2))
+	fmt.Fprint(c, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n")
+	if answer, err := io.ReadAll(c); err != nil || len(answer) == 0 {
+		t.Fatalf("%q, %v", answer, err)
 	}
 }

@@ -98,6 +98,9 @@ func (s *Server) Share(budget *memory.Budget) {
 	}
 }
 
+// CloseIdleAfter sets how long a connection stays open between two requests. Call it before Serve.
+func (s *Server) CloseIdleAfter(d time.Duration) { s.http.IdleTimeout = d }
+
 // SignInAt makes the links that a socket gives out work at tcp, where browsers ask. Call it before Serve.
 func (s *Server) SignInAt(tcp *Server) { s.signIns.front = tcp }
 

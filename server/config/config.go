@@ -243,6 +243,7 @@ type Admin struct {
 	Tokens   []AdminToken
 	Insecure bool // Options.Insecure; it has no key
 
+	IdleTimeout   time.Duration
 	MetricsByName bool
 }
 

@@ -83,7 +83,7 @@ func TestWithoutFile(t *testing.T) {
 		},
 		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
 		Notices: defaultNotices,
-		Admin:   Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"},
+		Admin:   Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock", IdleTimeout: time.Minute},
 		Cluster: Cluster{
 			WorkerTimeout: time.Minute, CompareEvery: 24 * time.Hour, Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083",
 		},
@@ -318,7 +318,7 @@ ini = { precision = 5 }
 		},
 		Notices: defaultNotices,
 		Admin: Admin{
-			Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock",
+			Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock", IdleTimeout: time.Minute,
 			TLS: TLS{"/srv/app/tls/admin.crt", "/etc/admin.key"}, Tokens: []AdminToken{
 				{"prometheus", "read", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"},
 				{"ops", "admin", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"},

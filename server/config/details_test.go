@@ -256,6 +256,8 @@ var details = map[string]string{
 	"[[websocket.app]] id": "If the file has no app, the variables REVERB_APP_ID, REVERB_APP_KEY and " +
 		"REVERB_APP_SECRET define one.",
 
+	"[admin] idle_timeout": "A balancer that sends a request just as the node closes the connection answers 502.",
+
 	"[admin] tls": "An unusable or expired certificate does not replace a valid one while the node runs.",
 
 	"[cluster] advertise": "Set it if listen is a wildcard such as 0.0.0.0. With a secret or a credential you " +

@@ -62,6 +62,7 @@ func TestOver(t *testing.T) {
 		"[admin] listen":                        "[admin]\nlisten = \"127.0.0.1:7\"\n",
 		"[admin] socket":                        "[admin]\nsocket = \"elsewhere\"\n",
 		"[admin] group":                         "[admin]\ngroup = \"adm\"\nsocket = \"a\"\n",
+		"[admin] idle_timeout":                  "[admin]\nidle_timeout = \"11m\"\n",
 		"[admin] tls":                           "[admin]\ntls = { cert = \"c\", key = \"k\" }\n",
 		"[websocket] listen":                    "[websocket]\nlisten = \"127.0.0.1:7\"\n",
 		"[websocket] ping":                      "[websocket]\nping = \"7s\"\n",

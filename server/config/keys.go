@@ -389,6 +389,8 @@ func (a *Admin) keys() []key {
 		tlsRow(&a.TLS, Restart),
 		row("tokens", adminTokens(&a.Tokens), Live,
 			"Who may use the API at listen. With no token nobody may, except on loopback in development mode."),
+		row("idle_timeout", duration(&a.IdleTimeout, time.Minute, lasting(30*time.Second, 24*time.Hour)), Restart,
+			"How long a connection to listen stays open without a request. Keep it above a load balancer's."),
 		row("metrics_by_name", boolean(&a.MetricsByName, false), Live,
 			"Give the 200 busiest names of jobs their own series in /metrics, 16 for each."),
 		planned("dashboard"),

@@ -64,6 +64,7 @@ func (e *endpoint) serve(a adminAccess, newHandlers func() []call.Handler) error
 
 	e.tcp = admin.New(ln, newHandlers(), e.log)
 	e.tcp.Share(e.budget)
+	e.tcp.CloseIdleAfter(e.cfg.Admin.IdleTimeout)
 	e.gate.Guard(e.tcp)
 	if a.cert != nil {
 		e.tcp.Secure(a.cert.Get)
