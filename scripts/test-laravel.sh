@@ -7,6 +7,7 @@
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
 #   JOB_SECONDS=90 scripts/test-laravel.sh --filter BalancerTest   jobs so long behind HAProxy, while nodes die
 #   RESTARTS=20 scripts/test-laravel.sh --filter RestartsTest      chains and batches behind HAProxy and nginx
+#   FROZEN_SECONDS=60 scripts/test-laravel.sh --filter FrozenNodesTest   each node frozen for so long, behind both
 #   scripts/test-laravel.sh bench 5                 five rounds of jobs, beside Redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-pages 5           pages of php-fpm that dispatch over TLS, beside Redis
@@ -34,7 +35,7 @@ need "the tests" curl ca-certificates git openssl
 [ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
 [ -n "${PHP_CONFIG:-}" ] || NGINX_BIN=$(scripts/fpm.sh)/usr/sbin/nginx
 [ -n "${PHP_CONFIG:-}" ] || FPM_BIN=$(echo "${NGINX_BIN%/*}"/php-fpm*)
-[ -z "${JOB_SECONDS:-}${RESTARTS:-}" ] || need "the tests" haproxy
+[ -z "${JOB_SECONDS:-}${RESTARTS:-}${FROZEN_SECONDS:-}" ] || need "the tests" haproxy
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 PHP_TOOLS=$(scripts/framework.sh laravel) # it has PHPUnit and Composer
 DATABASES=$(scripts/databases.sh)

@@ -41,15 +41,18 @@ func (c *incoming) withOutcome(err error) error {
 	told.KnowsAttached = route.TakesAttached && saysAttached
 
 	switch {
-	case c.isUndecided():
-		told.Outcome = "unknown"
-		told.NotAccepted = false
 	case p.Status == fasthttp.StatusGatewayTimeout || p.Status == fasthttp.StatusInternalServerError:
 		told.Outcome = "unknown"
 	case p.Partial:
 		told.Outcome = "partial"
 	default:
 		told.Outcome = "nothing"
+	}
+
+	if c.isUndecided() {
+		told.RepeatDidNothing = told.Outcome == "nothing"
+		told.Outcome = "unknown"
+		told.NotAccepted = false
 	}
 	return &told
 }

@@ -30,6 +30,9 @@ type Problem struct {
 	// jobs or values were deleted.
 	Outcome string `json:"outcome,omitempty" schema:"enum: [nothing, unknown, partial]"`
 
+	// The outcome is unknown only because of the call's earlier tries.
+	RepeatDidNothing bool `json:"repeat_did_nothing,omitempty"`
+
 	Ready   *bool   `json:"ready,omitempty" schema:"const: false"` // only from /readyz
 	Reason  string  `json:"reason,omitempty"`                      // only from /readyz
 	Skipped *uint64 `json:"skipped,omitempty"`                     // only from a change below /api/v1/jobs

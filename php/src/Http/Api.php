@@ -204,13 +204,15 @@ final class Api
         $origin = $body === '' ? '' : Origin::header($this->job?->origin());
 
         // An outbox does not wait for a node: a transaction may be open, and the sweeper pushes what is left.
-        $patience = $this->isForJob() && !str_starts_with($path, 'outbox/') ? self::PATIENCE_OF_JOB : 0.0;
+        $waits = !str_starts_with($path, 'outbox/');
+        $patience = $waits && $this->isForJob() ? self::PATIENCE_OF_JOB : 0.0;
         $isTriedAgain = $patience > 0 && $repeat !== Repeat::Never;
         $timeout = $isTriedAgain ? min($this->timeout, Request::SHORT_TRY) : $this->timeout;
         $timeout += ceil($longer) + ($isTriedAgain ? strlen($body) >> 20 : 0); // a second for each MiB
-        $grace = $repeat === Repeat::Never ? 0.0 : self::GRACE_OF_PAGE;
+        $grace = $waits && $repeat !== Repeat::Never ? self::GRACE_OF_PAGE : 0.0;
+        $target = "/api/v1/$path";
 
-        return new Request($method, "/api/v1/$path", $body, $origin, $timeout, $repeat, $patience, grace: $grace);
+        return new Request($method, $target, $body, $origin, $timeout, $repeat, $patience, null, $grace, $longer);
     }
 
     /**
@@ -292,18 +294,21 @@ final class Api
     /** @param Closure(Address, int, string, string): array $read gets status, body and head, and may refuse them */
     private function exchange(Request $request, Closure $read, ?string $number = null): array
     {
-        $failover = new Failover($this->addresses(), $request, $request->patience > 0 ? $this->job : null);
+        $addresses = $this->addresses();
         $headers = "$this->headers{$this->authorization()}Accept-Encoding: identity\r\n"
             . "User-Agent: pogod-php\r\n" // with it, the node keeps an application's routine out of its log
             . "Content-Type: {$request->contentType()}\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
-        return $failover->run(function (Address $address) use ($request, $number, $headers, $read): array {
+        $send = function (Address $to, float $seconds, bool $knocks) use ($request, $number, $headers): array|OpenTry {
             // A new connection to the socket costs little.
-            $close = $address->isSocket() && $request->patience <= 0 ? "Connection: close\r\n" : '';
-            $write = static fn (): string => $request->begin($address, $number) . "$close$headers\r\n$request->body";
+            $headers = ($to->isSocket() && $request->patience <= 0 ? "Connection: close\r\n" : '') . "$headers\r\n";
+            $ask = static fn (Connection $on): bool
+                => $on->ask($request, $request->begin($to, $number) . $headers . $request->body, $seconds, $knocks);
 
-            return $read($address, ...Pool::exchange($address, $this->authority, $request, $write));
-        });
+            return Pool::exchange($to, $this->authority, $request, $ask);
+        };
+
+        return (new Failover($addresses, $request, $request->patience > 0 ? $this->job : null, $send, $read))->run();
     }
 
     /** @return non-empty-list<Address> */
@@ -351,6 +356,7 @@ final class Api
 
         // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.
         $nothing = $outcome === null ? $status >= 300 && $status < 500 : $outcome === 'nothing';
+        $nothing = $nothing || isset($answer['repeat_did_nothing']);
         $message = "$address->name answered $status" . match (true) {
             $detail !== null => " ($detail)",
             $status === 413 => " (the request is too large for a proxy; nginx's limit is client_max_body_size)",

@@ -6,6 +6,7 @@ namespace Pogod\Http;
 
 use Pogod\Node\Clock;
 use SensitiveParameter;
+use Throwable;
 
 /**
  * A connection to one address, which knows whether it is safe for a further request. Its methods may raise warnings.
@@ -14,7 +15,7 @@ use SensitiveParameter;
  */
 final class Connection
 {
-    /** A node closes an idle connection after 60 s, and many proxies after 30 s. */
+    /** A node closes an idle connection after 30 s at the earliest, and so do many proxies. */
     private const IDLE_SECONDS = 25.0;
 
     /** Half of the time for which a node that stops leaves it open after a routine change. */
@@ -24,6 +25,9 @@ final class Connection
     private mixed $stream = null;
 
     private ?Handover $handover;
+
+    /** From ask() to answer(). */
+    private ?Exchange $exchange = null;
 
     private float $answeredAt = -INF;
 
@@ -54,21 +58,49 @@ final class Connection
     }
 
     /**
-     * @return array{int, string, string} status, body and head
+     * Sends a request, and returns hasAnswer() after at most so many seconds. Then call answer() or close().
      *
-     * @throws Unsent|Lost|Interrupted
+     * @param bool $knocks the body goes only to a side that has reacted to the head
+     *
+     * @throws Unsent|Interrupted
      */
-    public function ask(Request $request, #[SensitiveParameter] string $bytes): array
+    public function ask(Request $request, #[SensitiveParameter] string $bytes, float $seconds, bool $knocks): bool
     {
         $deadline = Clock::now() + $request->timeout;
         $this->mayOutlivePage = false;
 
-        $exchange = null;
         try {
-            $exchange = $this->inherit($request, $bytes, $deadline) ?? $this->begin($request, $bytes, $deadline);
-            [$status, $body, $head] = $exchange->run();
+            $this->exchange = $this->inherit($request, $bytes, $deadline)
+                ?? ($knocks ? $this->knock($request, $bytes, $deadline) : null)
+                ?? $this->begin($request, $bytes, $deadline);
+
+            return $this->exchange->ask($seconds);
+        } catch (Throwable $e) {
+            $this->close();
+
+            throw $e;
+        }
+    }
+
+    /** See Exchange. */
+    public function hasAnswer(): bool
+    {
+        return $this->exchange?->hasAnswer() ?? true;
+    }
+
+    /**
+     * @return array{int, string, string} status, body and head
+     *
+     * @throws Unsent|Lost
+     */
+    public function answer(): array
+    {
+        $exchange = $this->exchange ?? throw new Lost('the connection was closed');
+        $this->exchange = null;
+        try {
+            [$status, $body, $head] = $exchange->answer();
         } finally {
-            if (!$exchange?->leavesOpen) {
+            if (!$exchange->leavesOpen) {
                 $this->close();
             }
         }
@@ -92,6 +124,7 @@ final class Connection
     {
         $stream = $this->stream;
         $this->stream = null;
+        $this->exchange = null;
         if (is_resource($stream)) {
             stream_socket_shutdown($stream, STREAM_SHUT_RDWR);
             fclose($stream);
@@ -106,11 +139,25 @@ final class Connection
         }
 
         $this->stream = $this->handover?->take();
-        if ($this->stream !== null && $this->isSilent()) {
-            $exchange = $this->begin($request, $bytes, $deadline);
-            if ($exchange->knock()) {
-                return $exchange;
+        try {
+            if ($this->stream !== null && $this->isSilent()) {
+                return $this->knock($request, $bytes, $deadline);
             }
+        } catch (Unsent) {
+            error_log("pogod: a kept connection to {$this->dialer->address->name} was silent, so this page connects "
+                . 'anew. If all pages say so, a proxy lacks "Expect: 100-continue": set POGOD_SIMPLE_HTTP=1.');
+        }
+        $this->close();
+
+        return null;
+    }
+
+    /** After null, the stream is closed. */
+    private function knock(Request $request, #[SensitiveParameter] string $bytes, float $deadline): ?Exchange
+    {
+        $exchange = $this->begin($request, $bytes, $deadline);
+        if ($exchange->knock()) {
+            return $exchange;
         }
         $this->close();
 

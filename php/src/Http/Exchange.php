@@ -45,8 +45,10 @@ final class Exchange
     }
 
     /**
-     * Sends only the head, and tells whether the other side reacts at once. If so, run() goes on from there. If not,
+     * Sends only the head, and tells whether the other side wants the rest. If so, ask() goes on from there. If not,
      * nothing was changed, so even a request that must not be repeated can take another stream.
+     *
+     * @throws Unsent if the other side is silent
      */
     public function knock(): bool
     {
@@ -60,29 +62,52 @@ final class Exchange
                 ? $this->write("$lines\r\nExpect: 100-continue\r\n\r\n") && self::statusOf($this->readHead()) === 100
                 : $this->request->method === 'GET' && $this->write($this->bytes) && $this->fill();
         } catch (Lost $e) {
-            if ($e->isLate) {
-                error_log("pogod: a kept connection to {$this->address->name} was silent, so this page connects anew. "
-                    . 'If all pages say so, a proxy lacks "Expect: 100-continue": set POGOD_SIMPLE_HTTP=1.');
-            }
-
-            return false;
+            return $e->isLate ? throw new Unsent("{$this->address->name} is silent", Unsent::SILENT) : false;
         } finally {
             $this->deadline = $deadline;
         }
     }
 
     /**
+     * Sends the request, and returns hasAnswer() after at most so many seconds.
+     *
+     * @throws Interrupted
+     */
+    public function ask(float $seconds): bool
+    {
+        if (!$this->send() || $this->buffer !== '') {
+            return true;
+        }
+
+        $deadline = $this->deadline;
+        $this->deadline = min($deadline, Clock::now() + $seconds);
+        $this->request->stops === null ? $this->fill() : $this->awaitAnswer($this->request->stops);
+        $this->deadline = $deadline;
+
+        return $this->hasAnswer();
+    }
+
+    /** True once the answer has begun, or the stream or the time has ended. It does not wait. */
+    public function hasAnswer(): bool
+    {
+        if ($this->buffer === '') {
+            stream_set_blocking($this->stream, false);
+            $this->buffer = (string) fread($this->stream, self::MOST_HEAD);
+            stream_set_blocking($this->stream, true);
+        }
+
+        return $this->buffer !== '' || stream_get_meta_data($this->stream)['eof'] || !$this->hasTime();
+    }
+
+    /**
      * @return array{int, string, string} status, body and head
      *
-     * @throws Unsent|Lost|Interrupted
+     * @throws Unsent|Lost
      */
-    public function run(): array
+    public function answer(): array
     {
-        if (!$this->send()) {
+        if ($this->sent < strlen($this->bytes)) {
             return $this->receiveRefusal();
-        }
-        if ($this->request->stops !== null) {
-            $this->awaitAnswer($this->request->stops);
         }
 
         // After an error of the node, a balancer should get to choose another.
@@ -97,29 +122,26 @@ final class Exchange
     /** A signal ends stream_select(), but no read. With TLS, a stream may be readable before the answer has come. */
     private function awaitAnswer(Closure $stops): void
     {
-        $canSelect = $this->select(0); // not with a descriptor above 1,023
-        stream_set_blocking($this->stream, false);
+        $canSelect = $this->select(0.0); // not with a descriptor above 1,023
 
-        while ($this->buffer === '' && !stream_get_meta_data($this->stream)['eof'] && $this->hasTime()) {
+        do {
             if ($stops()) {
                 throw new Interrupted();
             }
-            $hasWaited = $canSelect ? $this->select(1) : time_nanosleep(0, 5_000_000) === true;
+            $seconds = max(0.0, min($this->deadline - Clock::now(), 1.0));
+            $hasWaited = $canSelect ? $this->select($seconds) : time_nanosleep(0, 5_000_000) === true;
             if (!$hasWaited && $this->request->isLongPoll()) {
                 throw new Interrupted();
             }
-            $this->buffer = (string) fread($this->stream, self::MOST_HEAD);
-        }
-
-        stream_set_blocking($this->stream, true);
+        } while (!$this->hasAnswer());
     }
 
-    private function select(int $seconds): bool
+    private function select(float $seconds): bool
     {
         $streams = [$this->stream];
         $none = null;
 
-        return stream_select($streams, $none, $none, $seconds) !== false;
+        return stream_select($streams, $none, $none, 0, (int) ceil($seconds * 1e6)) !== false;
     }
 
     /** False if the last byte was not sent. */

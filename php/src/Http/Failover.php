@@ -9,7 +9,8 @@ use Pogod\Node\Clock;
 use SensitiveParameter;
 
 /**
- * Takes a request from one address to the next, for as long as that is safe.
+ * Takes a request from one address to the next, for as long as that is safe. A try that is silent stays open beside
+ * the later ones, and the first answer counts.
  *
  * @internal
  */
@@ -19,56 +20,170 @@ final class Failover
     private const FIRST_PAUSE = 0.02;
     private const LONGEST_PAUSE = 0.5;
 
+    /** Seconds between two looks at the open tries. */
+    private const LOOK_EVERY = 0.002;
+
     /** The failure that tells most: an answer says more than a dead address. */
     private Refused|Unsent|null $refusal = null;
 
     /** When a node or a proxy has first failed it. A try that has reached neither does not count. */
     private ?float $failedAt = null;
 
-    /** @param non-empty-list<Address> $addresses */
+    /** The first try that has stayed open. The call lasts for as long as that one, so more may begin meanwhile. */
+    private ?OpenTry $firstOpen = null;
+
+    /** The cluster cannot decide a repeat, so only the open tries can still succeed. */
+    private bool $areRepeatsFutile = false;
+
+    /**
+     * @param non-empty-list<Address> $addresses
+     * @param Closure(Address, float, bool): (array{int, string, string}|OpenTry) $send see Connection::ask()
+     * @param Closure(Address, int, string, string): array $read gets status, body and head, and may refuse them
+     */
     public function __construct(
         private readonly array $addresses,
         private readonly Request $request,
         private readonly ?RunningJob $job,
+        #[SensitiveParameter] private readonly Closure $send,
+        private readonly Closure $read,
     ) {
     }
 
-    /**
-     * @template T
-     *
-     * @param Closure(Address): T $try it holds the token
-     *
-     * @return T
-     *
-     * @throws Refused|Unsent|Lost|Interrupted
-     *
-     * @mago-expect analysis:missing-return-statement the loop ends only by a return or a throw
-     */
-    public function run(#[SensitiveParameter] Closure $try): mixed
+    /** @throws Refused|Unsent|Lost|Interrupted */
+    public function run(): array
+    {
+        try {
+            // @mago-expect analysis:invalid-throw each failure has set one of them
+            return $this->tryInRounds() ?? $this->awaitOpen(INF) ?? throw $this->request->doubt ?? $this->refusal;
+        } finally {
+            foreach (array_splice($this->request->open, 0) as $try) {
+                $this->request->doubt ??= new Lost("no answer has come from {$try->address->name}", isLate: true);
+                $try->close();
+            }
+        }
+    }
+
+    /** Like the next methods, it returns what $read has made of an answer, or null. */
+    private function tryInRounds(): ?array
     {
         $begun = Clock::now();
 
-        for ($pause = self::FIRST_PAUSE;; $pause = min(2 * $pause, self::LONGEST_PAUSE)) {
+        for ($pause = self::FIRST_PAUSE; !$this->areRepeatsFutile; $pause = min(2 * $pause, self::LONGEST_PAUSE)) {
             $begun += $this->awaitNode();
-            foreach (Ranking::sort($this->addresses) as $address) {
-                $start = Clock::now();
-                try {
-                    return $try($address);
-                } catch (Refused | Unsent | Lost $e) {
-                    $roundEnded = Clock::now();
-                    $this->noteFailure($e, $address, $roundEnded - $start);
-                }
+            $answer = $this->tryEach();
+            if ($answer !== null) {
+                return $answer;
             }
 
             if ($this->job !== null && $pause === self::FIRST_PAUSE) { // its first round may have met the outage
-                $begun = $roundEnded;
+                $begun = Clock::now();
             }
-            if ($roundEnded >= $this->endFrom($begun)) {
-                // @mago-expect analysis:invalid-throw each failure has set one of them
-                throw $this->request->doubt ?? $this->refusal;
+            if (Clock::now() >= $this->endFrom($begun) && !in_array($this->firstOpen, $this->request->open, true)) {
+                break;
             }
             $this->pause($pause);
         }
+
+        return null;
+    }
+
+    /** An address that is silent at a knock gets the whole request last. It may only be slow, or a simple proxy. */
+    private function tryEach(): ?array
+    {
+        $line = Ranking::sort($this->addresses);
+        $knocks = count($line) > 1 && $this->request->needsKnock() ? count($line) : 0;
+
+        for ($i = 0; $i < count($line) && !$this->areRepeatsFutile; $i++) {
+            $answer = $this->takeAnswer();
+            $start = Clock::now();
+            try {
+                $answer ??= $this->tryAt($line[$i], $i < $knocks);
+            } catch (Refused | Unsent | Lost $e) {
+                if ($e instanceof Unsent && $e->getCode() === Unsent::SILENT) {
+                    $this->demote($line[$i], INF);
+                    $line[] = $line[$i];
+                } else {
+                    $this->noteFailure($e, $line[$i], Clock::now() - $start);
+                }
+            }
+
+            $answer = $answer instanceof OpenTry ? $this->leaveOpen($answer) : $answer;
+            if ($answer !== null) {
+                return $answer;
+            }
+        }
+
+        return null;
+    }
+
+    /** Beside open tries, it does not wait for its own answer alone. */
+    private function tryAt(Address $address, bool $knocks): array|OpenTry
+    {
+        $start = Clock::now();
+        $seconds = $this->request->open === [] ? Hedging::delay($this->request, $address, 0) : 0.0;
+        $answer = ($this->send)($address, $seconds, $knocks);
+
+        return $answer instanceof OpenTry ? $answer : $this->accept($address, $answer, Clock::now() - $start);
+    }
+
+    /** Waits until the next try is due. */
+    private function leaveOpen(OpenTry $try): ?array
+    {
+        $seconds = Hedging::delay($this->request, $try->address, count($this->request->open)) - $try->age();
+        $this->request->open[] = $try;
+        $this->firstOpen ??= $try;
+
+        $answer = $this->awaitOpen($seconds, $try);
+        if ($answer === null && in_array($try, $this->request->open, true)) {
+            $this->demote($try->address, $try->age());
+        }
+
+        return $answer;
+    }
+
+    /** @param OpenTry|null $newest its failure ends the wait, as does that of all */
+    private function awaitOpen(float $seconds, ?OpenTry $newest = null): ?array
+    {
+        for ($end = Clock::now() + $seconds; Clock::now() < $end; $this->pause(self::LOOK_EVERY)) {
+            $answer = $this->takeAnswer();
+            $open = $this->request->open;
+            if ($answer !== null || ($newest === null ? $open === [] : !in_array($newest, $open, true))) {
+                return $answer;
+            }
+        }
+
+        return null;
+    }
+
+    /** Ends the open tries that are over. */
+    private function takeAnswer(): ?array
+    {
+        foreach ($this->request->open as $i => $try) {
+            if (!$try->isOver()) {
+                continue;
+            }
+
+            unset($this->request->open[$i]);
+            try {
+                return $this->accept($try->address, $try->answer(), $try->age());
+            } catch (Refused | Unsent | Lost $e) {
+                $this->noteFailure($e, $try->address, $try->age());
+                if ($e instanceof Lost && $try->age() >= $this->request->timeout && $this->request->patience <= 0) {
+                    throw $e; // the later tries must not lengthen a page's time-out
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /** @param array{int, string, string} $answer */
+    private function accept(Address $address, array $answer, float $seconds): array
+    {
+        $read = ($this->read)($address, $answer[0], $answer[1], $answer[2]);
+        Hedging::noteAnswer($this->request, $seconds);
+
+        return $read;
     }
 
     /** After that time, no round begins. */
@@ -95,18 +210,21 @@ final class Failover
     private function noteFailure(Refused|Unsent|Lost $e, Address $address, float $seconds): void
     {
         if ($this->leavesDoubt($e)) {
-            // @mago-expect analysis:invalid-throw leavesDoubt() has tested it
-            throw $this->request->doubt;
+            $this->areRepeatsFutile = true;
+            $this->refusal ??= $e instanceof Lost ? null : $e;
+
+            return;
         }
         if (!$e instanceof Lost && $e->isFinal()) {
             throw $e;
         }
-        if (count($this->addresses) > 1) {
-            Ranking::demote($address, $seconds);
-        }
+        $this->demote($address, $seconds);
 
         $isDead = $e instanceof Unsent && $e->getCode() === 0;
         $this->failedAt ??= $isDead ? null : Clock::now();
+        if ($e instanceof Refused && $e->isRepeatWithoutEffect()) {
+            return; // the first try says what has become of the call
+        }
         if ($e instanceof Lost || ($e instanceof Refused && $e->mayHaveTakenPlace())) {
             $this->request->doubt ??= $e;
             if ($this->request->repeat === Repeat::Never) {
@@ -117,10 +235,17 @@ final class Failover
         }
     }
 
+    private function demote(Address $address, float $seconds): void
+    {
+        if (count($this->addresses) > 1) {
+            Ranking::demote($address, $seconds);
+        }
+    }
+
     /** Whether a repeat has shown that nobody can tell what became of its first try. An older node answers 404. */
     private function leavesDoubt(Refused|Unsent|Lost $e): bool
     {
-        return $this->request->repeat === Repeat::Numbered && $this->request->doubt !== null && match ($e::class) {
+        return $this->request->repeat === Repeat::Numbered && $this->request->isInDoubt() && match ($e::class) {
             Refused::class => $e->isFinal() && $e->mayHaveTakenPlace(),
             Unsent::class => $e->isFinal() || (!$e->isOfProxy && $e->getCode() === 404),
             Lost::class => false,
@@ -131,7 +256,8 @@ final class Failover
     {
         $hasSlept = time_nanosleep(0, (int) ($seconds * 1e9)) === true;
         $stops = $this->request->stops;
-        if ($stops !== null && (!$hasSlept || $stops())) {
+        $isAwaited = $this->request->open !== [] && !$this->request->isLongPoll(); // no signal ends such a poll
+        if ($stops !== null && ((!$hasSlept && !$isAwaited) || $stops())) {
             throw new Interrupted();
         }
     }

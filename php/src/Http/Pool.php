@@ -5,7 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Closure;
+use Pogod\Node\Clock;
 use SensitiveParameter;
+use Throwable;
 
 /**
  * Keeps a process's connections between its requests.
@@ -24,10 +26,10 @@ final class Pool
     private static array $idle = [];
 
     /**
-     * @param string|null       $authority a file of the certificates to trust, in place of the system's
-     * @param Closure(): string $write     returns the bytes of the next try
+     * @param string|null               $authority a file of the certificates to trust, in place of the system's
+     * @param Closure(Connection): bool $ask       calls its ask() with the bytes of the next try
      *
-     * @return array{int, string, string} status, body and head
+     * @return array{int, string, string}|OpenTry status, body and head, if they have come in time
      *
      * @throws Unsent|Lost|Interrupted
      */
@@ -35,34 +37,66 @@ final class Pool
         Address $address,
         ?string $authority,
         Request $request,
-        #[SensitiveParameter] Closure $write,
-    ): array {
+        #[SensitiveParameter] Closure $ask,
+    ): array|OpenTry {
+        $start = Clock::now();
         $key = getmypid() . " $address->name $authority";
         $connection = isset(self::$idle[$key]) ? array_pop(self::$idle[$key]) : null;
+        $connection ??= self::quietly(
+            static fn (): Connection => new Connection(new Dialer($address, new Trust($authority))),
+        );
 
-        // An application's handler would make an exception of a warning, and hide what has become of the request.
-        set_error_handler(static fn (): bool => true, E_WARNING | E_NOTICE);
         try {
-            $connection ??= new Connection(new Dialer($address, new Trust($authority)));
+            $answer = self::quietly(static fn (): ?array => self::exchangeOn($connection, $request, $ask));
+        } catch (Throwable $e) {
+            self::quietly($connection->close(...));
+            self::keep($key, $connection); // only this one can hand a stream to the next page
 
-            return self::exchangeOn($connection, $request, $write);
-        } finally {
-            restore_error_handler();
-            if ($connection !== null && (isset(self::$idle[$key]) || count(self::$idle) < self::MOST_ADDRESSES)) {
-                self::$idle[$key] = [$connection];
-            }
+            throw $e;
+        }
+        if ($answer === null) {
+            return new OpenTry($address, $connection, $key, $start);
+        }
+        self::keep($key, $connection);
+
+        return $answer;
+    }
+
+    public static function keep(string $key, Connection $connection): void
+    {
+        if (isset(self::$idle[$key]) || count(self::$idle) < self::MOST_ADDRESSES) {
+            self::$idle[$key] = [$connection];
         }
     }
 
-    /** @return array{int, string, string} */
+    /**
+     * An application's handler would make an exception of a warning, and hide what has become of the request.
+     *
+     * @template T
+     *
+     * @param Closure(): T $call uses a connection
+     *
+     * @return T
+     */
+    public static function quietly(#[SensitiveParameter] Closure $call): mixed
+    {
+        set_error_handler(static fn (): bool => true, E_WARNING | E_NOTICE);
+        try {
+            return $call();
+        } finally {
+            restore_error_handler();
+        }
+    }
+
+    /** @return array{int, string, string}|null */
     private static function exchangeOn(
         Connection $connection,
         Request $request,
-        #[SensitiveParameter] Closure $write,
-    ): array {
+        #[SensitiveParameter] Closure $ask,
+    ): ?array {
         try {
             if ($connection->isFitFor($request)) {
-                return $connection->ask($request, $write());
+                return $ask($connection) ? $connection->answer() : null;
             }
         } catch (Unsent) {
             // The other side has just closed it, which says nothing about a new one.
@@ -75,6 +109,6 @@ final class Pool
 
         $connection->close();
 
-        return $connection->ask($request, $write());
+        return $ask($connection) ? $connection->answer() : null;
     }
 }

@@ -82,8 +82,10 @@ final class QueueCalls
     /** @param array<string, mixed> $arguments */
     public function outbox(string $call, array $arguments): string
     {
+        $isOfPage = in_array($call, ['check', 'look', 'push'], true); // a sweeper comes again by itself
+
         return in_array($call, self::OUTBOX_CALLS, true)
-            ? $this->postPushes("outbox/$call", $arguments, Repeat::Never)
+            ? $this->postPushes("outbox/$call", $arguments, $isOfPage ? Repeat::Always : Repeat::Never)
             : throw new ValueError('unknown call: the calls are ' . implode(', ', self::OUTBOX_CALLS));
     }
 

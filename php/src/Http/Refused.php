@@ -42,6 +42,12 @@ final class Refused extends RuntimeException
         return $this->heldBack || !in_array($this->status, [500, 503, 504], true);
     }
 
+    /** It is in doubt only because its node knows nothing of the earlier tries. */
+    public function isRepeatWithoutEffect(): bool
+    {
+        return isset($this->problem['repeat_did_nothing']);
+    }
+
     public function mayHaveTakenPlace(): bool
     {
         return ($this->problem['outcome'] ?? null) !== 'nothing';

@@ -17,10 +17,16 @@ final class Request
     /** Seconds for a try of a remote worker. Two nodes that hang still leave some of a lease's grace. */
     public const SHORT_TRY = 7.0;
 
+    /** So much can be sent to a process that reads nothing. */
+    private const BUFFERED_BYTES = 64 << 10;
+
     /** The failure of the first try that may have taken effect. */
     public Refused|Lost|null $doubt = null;
 
-    /** When that try began. */
+    /** @var array<int, OpenTry> its tries that have no answer yet, oldest first */
+    public array $open = [];
+
+    /** When the first try began that is in doubt, or open. */
     private float $sentAt = 0.0;
 
     private int $tries = 0;
@@ -32,6 +38,7 @@ final class Request
      * @param float                  $patience seconds for further rounds, if no address has served it
      * @param (Closure(): bool)|null $stops    of a poll: ends it when it says so
      * @param float                  $grace    of a page: seconds for further rounds after a failure, within $timeout
+     * @param float                  $wait     seconds of $timeout for which a healthy node may hold its answer back
      */
     public function __construct(
         public readonly string $method,
@@ -43,6 +50,7 @@ final class Request
         public readonly float $patience = 0.0,
         public readonly ?Closure $stops = null,
         public readonly float $grace = 0.0,
+        public readonly float $wait = 0.0,
     ) {
     }
 
@@ -57,10 +65,23 @@ final class Request
         return Attachments::areIn($this->body) ? Attachments::TYPE : 'application/json';
     }
 
+    /** Whether one of its tries may have taken effect unseen, or may still do so. */
+    public function isInDoubt(): bool
+    {
+        return $this->doubt !== null || $this->open !== [];
+    }
+
+    /** A silent node would hold it for its whole time-out: it must not be repeated, or it is too large to be sent. */
+    public function needsKnock(): bool
+    {
+        return strlen($this->body) > ($this->repeat === Repeat::Never ? 0 : self::BUFFERED_BYTES)
+            && !Setting::wantsSimpleHttp();
+    }
+
     /** A new call must not make a change that a try of this one may have made. */
     public function mayFallBackToJson(): bool
     {
-        return Attachments::areIn($this->body) && ($this->doubt === null || $this->repeat === Repeat::Always);
+        return Attachments::areIn($this->body) && (!$this->isInDoubt() || $this->repeat === Repeat::Always);
     }
 
     /**
@@ -72,7 +93,7 @@ final class Request
     {
         $this->tries++;
         $target = $this->target;
-        if ($this->doubt === null) {
+        if (!$this->isInDoubt()) {
             $this->sentAt = Clock::now();
         } elseif ($number !== null) {
             $target = substr_replace($target, '/repeat', strlen('/api/v1'), 0);

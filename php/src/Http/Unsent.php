@@ -16,6 +16,9 @@ final class Unsent extends RuntimeException
     /** In place of a status: the URL or the token cannot be used. */
     public const BAD_SETTING = -1;
 
+    /** Likewise: the other side has not reacted to the head of the request. */
+    public const SILENT = -2;
+
     public function __construct(string $message, int $status = 0, public readonly bool $isOfProxy = false)
     {
         parent::__construct($message, $status);
@@ -25,6 +28,11 @@ final class Unsent extends RuntimeException
     public function isFinal(): bool
     {
         return $this->getCode() === 400 || $this->getCode() === 413;
+    }
+
+    public function refusesToken(): bool
+    {
+        return $this->getCode() === 401 || $this->getCode() === 403;
     }
 
     /** A 4xx that does not ask for a later try. */

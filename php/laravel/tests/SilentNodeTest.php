@@ -1,0 +1,82 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
+
+/** The client's time-out is an hour here, so a call that waits for a silent node never ends. */
+final class SilentNodeTest extends RemoteCoreTestCase
+{
+    private const PATIENT = '$pogod = new Client(timeout: 3600);';
+
+    public function testEachKindOfCallGoesOnToTheNextAddress(): void
+    {
+        $this->serve("[queue.q]\nmax_payload_bytes = '15M'");
+
+        foreach (['push("q", "small")', 'push("q", str_repeat("x", 12 << 20))', 'pause("q", 60)'] as $call) {
+            $silent = stream_socket_server('tcp://127.0.0.1:0');
+            $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($silent, false) . ",$this->url"];
+
+            $notes = $this->evaluate(self::PATIENT . "\$pogod->$call; \$note(\$pogod->lastError());", $env);
+            $this->assertSame([null], $notes, $call);
+            $this->assertIsResource(stream_socket_accept($silent, 0));
+
+            $marks = glob("{$this->dir->dir}/pogod-away-*");
+            $this->assertNotEmpty($marks, 'It has not gone to the back.');
+            array_map(rmdir(...), $marks);
+        }
+        $this->assertSame(2, json_decode(pogo_queue_status('q'))->queues[0]->pending);
+    }
+
+    public function testConnectionThatANatHasDroppedCostsNoPush(): void
+    {
+        $this->serve();
+
+        $this->evaluate(self::PATIENT . '$pogod->push("q", "a"); touch("forget"); $pogod->push("q", "b");');
+
+        $this->assertSame(['a', 'b'], array_column($this->jobs('q'), 'payload'));
+    }
+
+    public function testLateAnswerCountsWhereNoRepeatCouldBeDecided(): void
+    {
+        $this->serve("[node]\nfeature_level = 3");
+        $slow = stream_socket_server('tcp://127.0.0.1:0');
+        $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($slow, false) . ",$this->proxy"];
+
+        $script = $this->start(self::PATIENT . '$note(json_decode($pogod->push("q", "a"))->code);', $env);
+        $this->dir->await('it is repeated', fn () => $this->seen('POST-jobs'));
+        $first = stream_socket_accept($slow);
+        $node = stream_socket_client("tcp://{$this->server->host}:8082");
+        fwrite($node, fread($first, 8192));
+        fwrite($first, fread($node, 8192));
+
+        $this->assertExits(0, $script);
+        $this->assertSame([[1], ['a']], [$this->notes(), array_column($this->jobs('q'), 'payload')]);
+    }
+
+    public function testTriesThatANodeGetsTogetherTakeEffectOnce(): void
+    {
+        $this->serve();
+        $this->evaluate('$pogod->push("q", "a");');
+
+        $this->server->whileFrozen(function (): void {
+            $this->start(self::PATIENT . '$note(json_decode($pogod->push("q", "b"))->code);');
+            $this->dir->await('it is repeated', fn () => $this->seen('POST-jobs') >= 3);
+        });
+
+        $this->assertSame([[1], ['a', 'b']], [$this->notes(1), array_column($this->jobs('q'), 'payload')]);
+    }
+
+    public function testCallEndsAtItsTimeout(): void
+    {
+        $silent = stream_socket_server('tcp://127.0.0.1:0');
+        $this->proxy = 'http://' . stream_socket_get_name($silent, false);
+
+        [$answer] = $this->evaluate('$note(json_decode((new Client(timeout: 1.2))->push("q", "a")));');
+
+        $this->assertSame(5, $answer['code']);
+        $this->assertStringEndsWith('within 1.2 s: the outcome is unknown', $answer['message']);
+    }
+}

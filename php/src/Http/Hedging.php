@@ -1,0 +1,38 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+/**
+ * Says how long a try may be silent before another begins beside it.
+ *
+ * @internal
+ */
+final class Hedging
+{
+    private const LEAST_SECONDS = 1.0;
+
+    /** That of the slowest line. A second try must not take it from the first. */
+    private const BYTES_A_SECOND = 128 << 10;
+
+    /** The seconds of this process's last answer. A cluster with slow disks must not get each call twice. */
+    private static float $lastTook = 0.0;
+
+    /** @param int $open how many earlier tries are silent. From the second on, each doubles the time. */
+    public static function delay(Request $request, Address $address, int $open): float
+    {
+        if ($request->repeat === Repeat::Never || $address->isSocket()) {
+            return INF;
+        }
+
+        $usual = min(max(self::LEAST_SECONDS, 2 * self::$lastTook), Request::SHORT_TRY);
+
+        return $request->wait + ($usual + strlen($request->body) / self::BYTES_A_SECOND) * 2 ** max(0, $open - 1);
+    }
+
+    public static function noteAnswer(Request $request, float $seconds): void
+    {
+        self::$lastTook = $seconds - $request->wait;
+    }
+}
