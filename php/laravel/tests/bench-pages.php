@@ -21,7 +21,7 @@ const USAGE = <<<'TEXT'
 
     TEXT;
 
-const NOT_FOR_PAGES = ['--ways', '--backlog', '--nodes', '--sync', '--round-trip', '--queues', '--dispatch'];
+const NOT_FOR_PAGES = ['--ways', '--backlog', '--nodes', '--sync', '--round-trip', '--queues', '--tries', '--dispatch'];
 
 const WARM_SECONDS = 0.5;
 

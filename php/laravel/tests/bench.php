@@ -116,7 +116,8 @@ function summarize(array $ways, Collection $rounds): void
         show($way, collect($own->first())->map(fn ($_, string $figure) => $own->median($figure))->all());
     }
 
-    foreach ([Way::Redis, Way::RedisAlways, Way::RedisTcp, Way::RedisDefaultTcp, Way::Script, Way::Other] as $base) {
+    $redis = [Way::Redis, Way::RedisAlways, Way::RedisTcp, Way::RedisDefaultTcp];
+    foreach ([...$redis, Way::Script, Way::Other, Way::OtherRemote] as $base) {
         if (count($ways) === 1 || !in_array($base, $ways, true)) {
             continue;
         }

@@ -83,7 +83,7 @@ final class Deployment
     {
         $parents = match (true) {
             $this->way->usesRedis() => $this->workers,
-            $this->way === Way::Remote => $this->servers, // a worker's only child is a shell that ends at once
+            $this->way->isRemote() => $this->servers, // a worker's only child is a shell that ends at once
             default => [...$this->workers, ...$this->servers],
         };
 
@@ -116,7 +116,7 @@ final class Deployment
     /** A node that has a token, as for remote workers, shows its status only to the role "read" and above. */
     private function status(Server $node): object
     {
-        $headers = $this->way === Way::Remote ? ['Authorization: Bearer ' . self::READ_TOKEN] : [];
+        $headers = $this->way->isRemote() ? ['Authorization: Bearer ' . self::READ_TOKEN] : [];
         $context = stream_context_create(['http' => ['header' => $headers]]);
 
         return json_decode(file_get_contents(Workers::urlOf($node) . '/status', context: $context));
@@ -133,7 +133,7 @@ final class Deployment
         $this->project->replace('pogod.toml', "processes = 4\noverlap", "processes = 0\noverlap");
         $this->project->write('pogod.toml', $this->way->configure($this->project->read('pogod.toml')));
 
-        if ($this->way === Way::Remote) {
+        if ($this->way->isRemote()) {
             Workers::addToken($this->project);
             $this->addReadToken();
         } elseif ($this->way->usesTcp()) {
@@ -186,7 +186,7 @@ final class Deployment
             $this->project->await('all vote', fn () => collect($first->members())->where('voter')->count() === $count);
         }
         $first->connect();
-        if ($this->way === Way::Remote) {
+        if ($this->way->isRemote()) {
             Workers::setUrl($this->project, implode(',', array_map(Workers::urlOf(...), $nodes)));
         }
     }
@@ -220,7 +220,9 @@ final class Deployment
     {
         $queues = collect()->times($this->options->queues - 1, fn (int $i): string => "empty$i")->push('default');
 
-        return $this->startPhp($worker, "artisan queue:work --quiet --sleep=.05 --queue={$queues->join(',')}");
+        $options = "--quiet --sleep=.05 --tries={$this->options->tries} --queue={$queues->join(',')}";
+
+        return $this->startPhp($worker, "artisan queue:work $options");
     }
 
     private function startDispatcher(int $worker): int

@@ -16,7 +16,8 @@ final class Options
                         or all; all but "ahead" by default
           --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
-          --other DIR   a built checkout of another commit, as one more way
+          --other DIR   a built checkout of another commit, as one more way; or name the way other-remote
+          --tries N     that option of queue:work; 1 by default
           --nodes 3     a cluster on this machine, with the workers spread over it; Redis stays alone
           --sync 5ms    delay each sync of the servers by this time; needs root and FUSE
           --round-trip 500us
@@ -46,6 +47,7 @@ final class Options
         '--sync' => null,
         '--round-trip' => null,
         '--queues' => '1',
+        '--tries' => '1',
         '--dispatch' => null,
     ];
 
@@ -58,6 +60,7 @@ final class Options
     public readonly ?string $sync;
     public readonly ?string $roundTrip;
     public readonly int $queues;
+    public readonly int $tries;
 
     /** The bytes of text in each job, if dispatches are measured. */
     public readonly ?int $dispatch;
@@ -92,6 +95,7 @@ final class Options
         $this->seconds = self::seconds($named['--seconds']);
         $this->backlog = $named['--backlog'] === null ? null : self::number('--backlog', $named['--backlog']);
         $this->queues = self::number('--queues', $named['--queues']);
+        $this->tries = self::number('--tries', $named['--tries']);
         $this->dispatch = $named['--dispatch'] === null ? null : self::number('--dispatch', $named['--dispatch']);
         $this->nodes = (int) $nodes;
         $this->roundTrip = $named['--round-trip'];
@@ -108,25 +112,27 @@ final class Options
     /** The directory with the server and the Laravel package of a way. */
     public function checkout(Way $way): string
     {
-        return $way === Way::Other ? $this->other : dirname(__DIR__, 5);
+        return $way->isOther() ? $this->other : dirname(__DIR__, 5);
     }
 
     private function chooseWays(?string $list): array
     {
         $ways = collect(Way::cases())
-            ->reject(fn (Way $way) => $way === Way::Other && $this->other === null)
+            ->reject(fn (Way $way) => $way->isOther() && $this->other === null)
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
             ->reject(fn (Way $way): bool => $way->usesScript() && ($this->queues > 1 || $this->dispatch !== null))
             ->keyBy(fn (Way $way) => $way->value);
 
         $names = match ($list) {
-            null => $ways->except(Way::WorkAhead->value)->keys()->all(),
+            null => $ways->except(Way::WorkAhead->value, Way::OtherRemote->value)->keys()->all(),
             'all' => $ways->keys()->all(),
             default => explode(',', $list),
         };
         self::check($ways->has($names), 'With these options, the ways are ' . $ways->keys()->join(',') . '.');
 
-        return $ways->only([...$names, Way::Other->value])->values()->all();
+        $other = in_array(Way::OtherRemote->value, $names, true) ? [] : [Way::Other->value];
+
+        return $ways->only([...$names, ...$other])->values()->all();
     }
 
     private static function number(string $option, string $value): int

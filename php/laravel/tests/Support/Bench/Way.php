@@ -13,6 +13,7 @@ enum Way: string
     case Script = 'script';
     case QueueWork = 'work';
     case Remote = 'remote';
+    case OtherRemote = 'other-remote';
     case RedisTcp = 'redis-tcp';
     case RedisDefaultTcp = 'redis-default-tcp';
     case RedisAlways = 'redis-always';
@@ -27,11 +28,22 @@ enum Way: string
             self::Script => 'pogod, work_ahead off',
             self::QueueWork => 'pogod, queue:work',
             self::Remote => 'pogod, remote over TCP',
+            self::OtherRemote => 'other pogod, remote',
             self::RedisTcp => 'Redis, always, over TCP',
             self::RedisDefaultTcp => 'Redis, default, over TCP',
             self::RedisAlways => 'Redis, always',
             self::Redis => 'Redis, default',
         };
+    }
+
+    public function isOther(): bool
+    {
+        return $this === self::Other || $this === self::OtherRemote;
+    }
+
+    public function isRemote(): bool
+    {
+        return $this === self::Remote || $this === self::OtherRemote;
     }
 
     public function usesRedis(): bool
@@ -48,7 +60,7 @@ enum Way: string
     /** Its workers have no pogo.so. */
     public function usesTcp(): bool
     {
-        return in_array($this, [self::Remote, self::RedisTcp, self::RedisDefaultTcp], true);
+        return in_array($this, [self::Remote, self::OtherRemote, self::RedisTcp, self::RedisDefaultTcp], true);
     }
 
     public function usesScript(): bool
