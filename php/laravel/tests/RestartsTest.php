@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use App\Errand;
 use App\Ledger;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\TestWith;
@@ -12,6 +13,7 @@ use Pogod\Laravel\Tests\Support\Cluster;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Server;
 
 /**
@@ -94,26 +96,47 @@ final class RestartsTest extends TestCase
 
     #[TestWith(['/queues/lost/'])]
     #[TestWith(['/queues/lost/|/release$'])]
-    public function testLockInTheNodeDropsNoJobAfterATransactionHasLostItsPush(string $paths): void
+    public function testLockInTheNodeEndsSoonAfterATransactionHasLostItsPush(string $paths): void
     {
-        $this->startLosingCalls($paths);
+        $nodes = $this->startLosingCalls($paths);
+
+        $said = $this->project->run($this->script('
+            foreach (["lost", "stored"] as $name) {
+                rescue(fn () => app("db")->transaction(function () use ($name) {
+                    dispatch(new App\Errand($name))->onQueue($name)->afterCommit();
+                }), report: false);
+            }') . ' && pogod lock ls --json', $nodes[0]->env);
+
+        $locks = collect(json_decode($said, true)['locks']);
+        $this->assertStringEndsWith('stored', $locks->whereNull('expires_in')->sole()['name']);
+        $this->assertLessThanOrEqual(20, $locks->whereNotNull('expires_in')->sole()['expires_in']);
+    }
+
+    #[TestWith([''])]
+    #[TestWith(['throw new Exception();'])]
+    public function testLockLastsAsLongAsItsTransactionAndNoRestartLeavesIt(string $end): void
+    {
+        [$node] = $this->startNodes(1);
+        Workers::setUrl($this->project, Workers::urlOf($node));
         $this->project->boot();
-        $dispatch = fn (string $queue, string $ago) => $this->project->run($this->script("
-            Illuminate\\Support\\Carbon::setTestNow('$ago ago');
+        $locks = fn () => collect(json_decode($node->run('pogod lock ls --json'), true)['locks']);
+        $page = $this->project->start($this->script("
             rescue(fn () => app('db')->transaction(function () {
-                dispatch(new App\\Errand('lost'))->onQueue('$queue')->afterCommit();
-            }), report: false);
-            app('db')->transaction(function () {
-                dispatch(new App\\Errand('stored'))->afterCommit();
-            });"));
+                dispatch(new App\\Errand('job'))->afterCommit();
+                (new App\\Step('open', 'wait'))->handle();
+                $end
+            }), report: false);"));
+        $this->project->await('the transaction is open', fn () => Ledger::of('open'));
 
-        $dispatch('lost', '1 minute');
-        $dispatch('default', '0 minutes');
-        $this->assertSame(2, Queue::size());
-        Queue::pop()->fire();
-        Queue::pop()->fire();
+        dispatch(new Errand('job'));
+        $this->assertSame([0, null], [Queue::size(), $locks()->sole()['expires_in'] ?? null]);
 
-        $this->assertSame(['stored', 'lost'], Ledger::of('ran'));
+        $node->kill();
+        Ledger::add('gate', 'open');
+        sleep(5); // longer than a page's own tries
+        $node->start()->connect();
+        $this->project->await('the page has ended', fn () => !$page->isRunning());
+        $this->assertCount(Queue::size(), $locks()->whereNull('expires_in'));
     }
 
     /** @return list<Server> one node, behind a balancer that loses the calls whose paths match */

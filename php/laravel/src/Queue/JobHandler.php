@@ -16,6 +16,7 @@ use Pogod\Laravel\Reports\Result;
 use Pogod\Laravel\Steps\Boundary;
 use Pogod\Laravel\Unique\Debounce;
 use Pogod\Laravel\Unique\LockNote;
+use Pogod\Laravel\Unique\UntilProcessing;
 use Pogod\Laravel\Unique\Verdict;
 use WeakReference;
 
@@ -127,6 +128,9 @@ final class JobHandler extends CallQueuedHandler
     {
         $this->hasPassedMiddleware = true;
         $this->hasThrown = false;
+        if ($job->attempts() > 1) {
+            UntilProcessing::release($job);
+        }
 
         return parent::resolveHandler($job, $command);
     }

@@ -27,6 +27,7 @@ use Pogod\Laravel\Steps\JobSteps;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use Pogod\Laravel\Unique\Standby;
+use Pogod\Laravel\Unique\UntilProcessing;
 use Pogod\Node\Code;
 use Pogod\Pushes\Succession;
 use Pogod\Remote\Alarm;
@@ -273,6 +274,9 @@ class PogodJob extends Job implements JobContract
             return;
         }
 
+        if ($this->phase === Phase::Delivered) {
+            UntilProcessing::release($this);
+        }
         $this->chooseFailure($e ?? new ManuallyFailedException());
         $ofFailed = new JobTransactions();
         try {

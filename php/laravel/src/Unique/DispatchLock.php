@@ -114,7 +114,7 @@ final class DispatchLock
     /** Adds to the job's payload what a worker needs to know of its lock. */
     public function describeIn(string $payload): string
     {
-        return $this->claim?->describeIn($payload) ?? $payload;
+        return $this->claim?->describeIn($payload, $this->job) ?? $payload;
     }
 
     /** Frees the lock if the push is dropped, also where Laravel has noted no owner, or if its outcome is unknown. */

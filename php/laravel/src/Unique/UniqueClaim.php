@@ -8,6 +8,7 @@ use Closure;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
+use Illuminate\Contracts\Queue\ShouldBeUniqueUntilProcessing;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Dispatch\Router;
@@ -16,13 +17,12 @@ use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\StepLocks;
 use Pogod\Laravel\Steps\Key;
-use Pogod\Scopes\TransactionScope;
 use Pogod\Scopes\WhenFreed;
 use Throwable;
 
 /**
- * The lock of one dispatch of a unique job. It is provisional while the push waits for a commit, a step or
- * together(). A dispatch that meets a provisional lock becomes a Standby.
+ * The lock of one dispatch of a unique job. It is provisional while the push waits for an outbox's commit, a
+ * step or together(). A dispatch that meets a provisional lock becomes a Standby.
  *
  * @internal
  */
@@ -51,6 +51,9 @@ final class UniqueClaim
     /** The lock has a short life, until its job is known to be stored. */
     private bool $awaitsPush = false;
 
+    /** Set if Laravel itself may hold the push until a commit, and the lock's node may go away meanwhile. */
+    private ?TransactionLock $ofTransaction = null;
+
     private ?Standby $standby = null;
 
     /** The class of the scope that holds the push, or null. */
@@ -76,7 +79,7 @@ final class UniqueClaim
             return (bool) $this->lock->get();
         }
 
-        $this->wait = Router::waitOf($job) ?? $this->waitWithoutOutbox();
+        $this->wait = Router::waitOf($job);
 
         // A job with a signalKey() gives its lock up when it has to wait.
         $willWait = $this->wait !== null && Key::of($job) === null;
@@ -101,9 +104,13 @@ final class UniqueClaim
         return $this->standby;
     }
 
-    public function describeIn(string $payload): string
+    public function describeIn(string $payload, object $job): string
     {
         $payload = $this->standby?->addTo($payload) ?? $payload;
+        $store = $job instanceof ShouldBeUniqueUntilProcessing ? UniqueLocks::nameOf($this->cache) : null;
+        if ($store !== null && $this->standby === null) {
+            $payload = UntilProcessing::addTo($payload, $store, $this->name, $this->owner());
+        }
 
         return $this->lock instanceof PogodLock ? LockNote::addTo($payload, $this->lock, $this->owner()) : $payload;
     }
@@ -124,7 +131,9 @@ final class UniqueClaim
 
     public function release(): void
     {
-        $this->change(fn () => retry(self::TRIES, fn () => $this->lock->release()));
+        $this->ofTransaction
+            ? $this->ofTransaction->release()
+            : $this->change(fn () => retry(self::TRIES, fn () => $this->lock->release()));
         $this->end = null;
     }
 
@@ -133,6 +142,8 @@ final class UniqueClaim
     {
         if ($this->end) { // it stays provisional, so that a standby can take the job's place
             $this->forget();
+        } elseif ($this->ofTransaction) {
+            $this->ofTransaction->shortenTo(self::SECONDS_IN_DOUBT);
         } elseif ($this->awaitsPush) {
             $this->awaitsPush = false;
         } elseif ($this->lastsLong() && $this->change($this->lock->release(...))) {
@@ -155,13 +166,13 @@ final class UniqueClaim
             throw $e;
         }
 
-        return $this->awaitsPush;
-    }
+        $isTaken = $this->awaitsPush;
+        if ($isTaken && $this->wait === null && $this->lock instanceof PogodLock && OpenTransactions::now() !== []) {
+            $this->awaitsPush = false;
+            $this->ofTransaction = TransactionLock::lengthen($this->lock, $this->seconds);
+        }
 
-    /** Laravel itself may hold the push until the commit. */
-    private function waitWithoutOutbox(): ?string
-    {
-        return $this->mayLoseNode() && OpenTransactions::now() !== [] ? TransactionScope::class : null;
+        return $isTaken;
     }
 
     /** If a page's node goes away before the push, nobody can free a lock that it has. A remote job waits for it. */
