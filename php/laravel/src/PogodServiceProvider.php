@@ -14,6 +14,7 @@ use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Queue\Console\RestartCommand as StockRestartCommand;
 use Illuminate\Queue\Console\RetryCommand as StockRetryCommand;
+use Illuminate\Queue\Console\WorkCommand;
 use Illuminate\Queue\Events\JobTimedOut;
 use Illuminate\Queue\Events\Looping;
 use Illuminate\Queue\Events\QueuePaused;
@@ -83,7 +84,7 @@ final class PogodServiceProvider extends ServiceProvider
             $this->app->extend('queue.worker', static fn (object $stock): object =>
                 Connector::drives(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());
-            $this->app['events']->listen(CommandStarting::class, [WorkCommands::class, 'replaceWorker']);
+            $this->app->afterResolving(WorkCommand::class, static fn (WorkCommand $made) => WorkCommands::watch($made));
         }
         if (Page::isCounted()) {
             Pages::listen($this->app['events']);

@@ -5,8 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Ledger;
+use App\Reindex;
 use App\Step;
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
@@ -15,7 +18,7 @@ use Pogod\Tests\RequestLog;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
-/** A remote queue:work gets its next job with an ack. All jobs here have one try. */
+/** A remote queue:work gets its next job with an ack, if that job has a try to spare. */
 final class RemoteNextJobTest extends TestCase
 {
     private RequestLog $requests;
@@ -72,6 +75,43 @@ final class RemoteNextJobTest extends TestCase
         $this->assertSame(1, Queue::size());
     }
 
+    #[TestWith(['--tries=1', null, 0])]
+    #[TestWith(['--tries=3', 1, 0])]
+    #[TestWith(['--tries=3', null, 1])]
+    public function testKillBetweenJobsCostsNoJobItsLastTry(string $option, ?int $own, int $held): void
+    {
+        $this->push(3);
+        dispatch(new Step('next', tries: $own));
+        $this->project->write('routes/web.php', $this->project->read('routes/web.php')
+            . 'app("queue")->after(fn () => App\Ledger::of("job 2") && posix_kill(getmypid(), 9));');
+
+        $worker = $this->start($option);
+        $this->project->await('it was killed', fn () => !$worker->isRunning());
+
+        $this->assertSame([1, []], [Queue::size(), Ledger::of('next')]);
+        $this->assertCount($held, preg_grep('~^remote/~', array_column($this->jobs('reserved'), 'worker')));
+    }
+
+    public function testJobThatHasLostItsFirstAttemptFreesOnlyItsOwnLock(): void
+    {
+        $loseAttempt = function (string $name, int $tries): void {
+            dispatch(new Reindex($name, tries: $tries));
+            Queue::pop()->release();
+        };
+        foreach (['failed' => 1, 'run' => 2] as $name => $tries) {
+            $loseAttempt($name, $tries);
+            $this->awaitEnd($this->start('--once'));
+        }
+        $this->assertSame(['failed' => ['MaxAttemptsExceededException'], 'run' => ['succeed']], Ledger::all());
+
+        $loseAttempt('begun', 1);
+        app(UniqueLock::class)->release(new Reindex('begun'));
+        dispatch(new Reindex('later'));
+        $this->awaitEnd($this->start('--once'));
+        dispatch(new Reindex('duplicate'));
+        $this->assertSame(1, Queue::size());
+    }
+
     public function testWorkerThatRestsAsksForNoNextJob(): void
     {
         $this->push(4);
@@ -99,14 +139,15 @@ final class RemoteNextJobTest extends TestCase
         $worker->signal(SIGTERM);
     }
 
+    /** These jobs fail if they have lost an attempt. */
     private function push(int $jobs): void
     {
-        Queue::bulk(array_map(fn () => new Step('job ' . $this->pushed++), array_fill(0, $jobs, null)));
+        Queue::bulk(array_map(fn () => new Step('job ' . $this->pushed++, 'succeed fail'), array_fill(0, $jobs, null)));
     }
 
     private function start(string $options): Process
     {
-        $command = PlainPhp::command() . " artisan queue:work --queue=high,default --tries=1 --sleep=0.1 $options";
+        $command = PlainPhp::command() . " artisan queue:work --queue=high,default --tries=2 --sleep=0.1 $options";
 
         return $this->project->start($command, ['POGOD_URL' => "http://{$this->requests->address}"]);
     }

@@ -98,6 +98,20 @@ final class RemoteWorkerTest extends TestCase
         $this->assertEqualsWithDelta(5000, $this->secondsOfLease(), 200);
     }
 
+    public function testWorkerThatAnotherCommandCallsKeepsItsTimeout(): void
+    {
+        dispatch(new Step('job', 'wait'));
+        $this->project->write('routes/web.php', $this->project->read('routes/web.php') . '
+            Illuminate\Support\Facades\Artisan::command("own", function () {
+                $this->call("queue:work", ["connection" => "pogod", "--timeout" => 5000]);
+            });');
+
+        $this->start('own', ['QUEUE_CONNECTION' => 'sync']);
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+
+        $this->assertEqualsWithDelta(5000, $this->secondsOfLease(), 200);
+    }
+
     public function testLeaseFollowsATimeoutThatOnlyThePayloadHas(): void
     {
         Queue::pushOn('aside', new Step('job', 'wait', timeout: 5000));
@@ -236,7 +250,7 @@ final class RemoteWorkerTest extends TestCase
         Queue::bulk(array_fill(0, 50, new Nothing()));
         $requests = new RequestLog($this->project, $this->server->env['POGOD_ADMIN_LISTEN']);
 
-        $command = 'queue:work --queue=failures,default --stop-when-empty --sleep=0';
+        $command = 'queue:work --queue=failures,default --stop-when-empty --sleep=0 --tries=2';
         $this->awaitEnd($this->start($command, ['POGOD_URL' => "http://$requests->address"]));
 
         $this->assertSame(0, Queue::size());
@@ -263,6 +277,20 @@ final class RemoteWorkerTest extends TestCase
 
         $this->assertSame(1, $worker->getExitCode());
         $this->assertStringContainsString($says, $this->project->read('storage/logs/processes.log'));
+    }
+
+    public function testWorkerEndsIfItsTokenStaysRefused(): void
+    {
+        $worker = $this->startIdle('--sleep=1');
+        $this->project->replace('pogod.toml', hash('sha256', Workers::TOKEN), hash('sha256', 'another'));
+        $this->server->run('pogod config reload');
+
+        $refusals = fn (): int => substr_count($this->project->read('storage/logs/laravel.log'), 'ERROR');
+        $this->project->await('it has outlived some refusals', fn () => $refusals() >= 3);
+        $this->awaitEnd($worker);
+
+        $this->assertSame(1, $worker->getExitCode());
+        $this->assertStringContainsString('POGOD_TOKEN', $this->project->read('storage/logs/processes.log'));
     }
 
     /** @param array<string, string> $env */

@@ -14,7 +14,7 @@ use Pogod\Attempts\Outcome;
  */
 final class AcceptedJob extends NextJob
 {
-    private readonly RemoteLease $lease;
+    public readonly RemoteLease $lease;
 
     /**
      * @param array<string, mixed> $message

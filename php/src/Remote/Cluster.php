@@ -14,6 +14,7 @@ use Pogod\Http\Repeat;
 use Pogod\Http\Request;
 use Pogod\Http\Unsent;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use ValueError;
 
@@ -33,6 +34,9 @@ final class Cluster
     /** Seconds for a call that must not hold its job up. */
     private const TIME_TO_TELL = 0.5;
 
+    /** Seconds for which a worker goes on with a token that is refused. Only a new process may have a new one. */
+    private const LONGEST_SHUT_OUT = 60.0;
+
     public readonly string $destination;
 
     /** Until then, a failure is more likely a wrong setting than an outage. */
@@ -41,8 +45,8 @@ final class Cluster
     /** The last call has waited in vain. The acks of a batch must not each wait as long again. */
     private bool $isAway = false;
 
-    /** The token of the last call was refused. */
-    private bool $isShutOut = false;
+    /** Since when the token of each call has been refused, or null. */
+    private ?float $shutOutSince = null;
 
     public function __construct(private readonly Api $api)
     {
@@ -59,17 +63,15 @@ final class Cluster
         $patience = $this->isAway ? 0.0 : $patience ?? self::PATIENCE;
         $request = null;
         $isRejected = false;
-        $this->isShutOut = false;
 
         try {
             $request = self::request($path, $members, $patience);
-            $answer = Answer::of($this->api->ask($request, $expected)[0]);
+            $answer = Answer::of($this->ask($request, $expected));
             $isFinal = true;
         } catch (Refused | Unsent | Lost $e) {
             $this->api->error = null;
             $answer = Answer::of($this->api->failure($e));
             $isFinal = !$e instanceof Lost && $e->isFinal();
-            $this->isShutOut = $e instanceof Unsent && in_array($e->getCode(), [401, 403], true);
             $isRejected = $e instanceof Unsent && $e->isRejection();
         }
         $this->isAway = !$isFinal && ($this->isAway || $patience >= 1);
@@ -95,9 +97,9 @@ final class Cluster
         return true;
     }
 
-    public function isShutOut(): bool
+    public function staysShutOut(): bool
     {
-        return $this->isShutOut;
+        return $this->shutOutSince !== null && Clock::now() - $this->shutOutSince >= self::LONGEST_SHUT_OUT;
     }
 
     /**
@@ -112,10 +114,10 @@ final class Cluster
     {
         $wasInDoubt = false;
         while (true) {
-            $this->isAway = $this->isAway && $this->isShutOut;
+            $this->isAway = $this->isAway && $this->shutOutSince !== null;
             $reply = $this->call($path, $members, expected: $expected);
             $wasInDoubt = $wasInDoubt || $reply->wasInDoubt;
-            if ($reply->isFinal || $this->isShutOut) {
+            if ($reply->isFinal || $this->shutOutSince !== null) {
                 return new Reply($reply->answer, $reply->isFinal, $wasInDoubt, $reply->isRejected);
             }
 
@@ -138,7 +140,7 @@ final class Cluster
         $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
 
         try {
-            [$said] = $this->api->ask(self::request('offers', $members, $patience, $stops), 'code');
+            $said = $this->ask(self::request('offers', $members, $patience, $stops), 'code');
         } catch (Refused | Unsent | Lost $e) {
             if ($e instanceof Refused && $e->getCode() === Code::UNKNOWN_QUEUE) {
                 throw new ValueError($e->getMessage());
@@ -153,13 +155,34 @@ final class Cluster
         return $said['offer'] ?? null;
     }
 
+    /**
+     * @return array<string, mixed>
+     *
+     * @throws Refused|Unsent|Lost|Interrupted|ValueError
+     */
+    private function ask(Request $request, string $expected): array
+    {
+        try {
+            [$said] = $this->api->ask($request, $expected);
+        } catch (Refused | Unsent | Lost $e) {
+            $isShutOut = $e instanceof Unsent && $e->refusesToken();
+            $this->shutOutSince = $isShutOut ? $this->shutOutSince ?? Clock::now() : null;
+
+            throw $e;
+        }
+        $this->shutOutSince = null;
+
+        return $said;
+    }
+
     /** @param array<string, mixed>|null $members */
     private static function request(string $path, ?array $members, float $patience, ?Closure $stops = null): Request
     {
         $method = $members === null ? 'GET' : 'POST';
         $body = $members ? QueueCalls::document($members) : '';
-        $timeout = Request::SHORT_TRY + ($members['wait'] ?? 0) + (strlen($body) >> 20); // a second for each MiB
+        $wait = $members['wait'] ?? 0.0;
+        $timeout = Request::SHORT_TRY + $wait + (strlen($body) >> 20); // a second for each MiB
 
-        return new Request($method, "/api/v1/$path", $body, '', $timeout, Repeat::Always, $patience, $stops);
+        return new Request($method, "/api/v1/$path", $body, '', $timeout, Repeat::Always, $patience, $stops, 0, $wait);
     }
 }

@@ -21,12 +21,15 @@ final class Loop
      * @param Closure(): bool $stops        while it says so, the worker waits for no job and gets none
      * @param float|null      $timeout      the one that it gives to Poller::take()
      * @param bool            $hasOtherWork it also runs jobs from elsewhere, for which those of pogod must not wait
+     * @param Closure|null    $hasSpareTry  says of a delivery's members whether the framework would run its job once
+     *                                      more. Null: no code of the application runs between two jobs.
      */
     public function __construct(
         array $queues,
         private readonly Closure $stops,
         private readonly ?float $timeout = null,
         private readonly bool $hasOtherWork = false,
+        private readonly ?Closure $hasSpareTry = null,
     ) {
         $this->queues = array_values(array_unique($queues));
     }
@@ -42,6 +45,16 @@ final class Loop
         $place = array_search($queue, $this->queues, true);
 
         return $place === false || $this->hasOtherWork ? [$queue] : array_slice($this->queues, $place);
+    }
+
+    /**
+     * Whether a job may wait in this worker before it begins. It loses an attempt if the worker dies or hangs then.
+     *
+     * @param array<string, mixed> $delivery
+     */
+    public function mayHold(array $delivery): bool
+    {
+        return $this->hasSpareTry === null || (empty($delivery['last_attempt']) && ($this->hasSpareTry)($delivery));
     }
 
     public function wish(bool $mayAccept): Wish

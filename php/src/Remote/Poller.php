@@ -156,15 +156,22 @@ final class Poller implements Source
         return $goesOn ? $this->loop?->wish($mayAccept && OpenAttempts::haveAllEnded()) : null;
     }
 
+    /** @param array<string, mixed> $delivery see Loop */
+    public function mayHold(array $delivery): bool
+    {
+        return $this->loop?->mayHold($delivery) ?? false;
+    }
+
     /**
-     * Keeps the job that has come with the answer to an outcome.
+     * Keeps the job that has come with the answer to an outcome. One that it may not hold goes back, for an offer.
      *
      * @param array<string, mixed> $said
      */
     public function keepFrom(array $said, Wish $wish): void
     {
         if (isset($said['delivery'])) {
-            $this->keep(new AcceptedJob($this, $said['delivery'], $wish->madeAt), $wish->queues);
+            $job = new AcceptedJob($this, $said['delivery'], $wish->madeAt);
+            $job->lease->mayComeWithAck ? $this->keep($job, $wish->queues) : $job->giveBack(null);
         } elseif (isset($said['offer'])) {
             $this->keep(new Offer($this, $said['offer']), $wish->queues);
         }

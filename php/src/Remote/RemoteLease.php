@@ -27,9 +27,6 @@ final class RemoteLease implements Lease, RunningJob
     /** Seconds for which a job waits for a lock in one request, once its time is up. Its alarm may be a little late. */
     private const SHORTEST_WAIT = 0.25;
 
-    /** Seconds for which an outcome is sent with a token that is refused. Only a new process may have a new one. */
-    private const LONGEST_SHUT_OUT = 60.0;
-
     /** The lease of a job without a time-out. */
     private const YEAR = 365 * 86400;
 
@@ -41,6 +38,9 @@ final class RemoteLease implements Lease, RunningJob
 
     public readonly Cluster $cluster;
     public readonly TiedLocks $locks;
+
+    /** Such a job may come with an ack. Its own ack then accepts the next, which is probably like it. */
+    public readonly bool $mayComeWithAck;
 
     /** Seconds for which the job waits if its worker ends in the middle of it. 0: the node decides. */
     public int $backoff = 0;
@@ -64,9 +64,6 @@ final class RemoteLease implements Lease, RunningJob
     /** When it was accepted, or awaitNode() last had an answer. */
     private float $heardAt;
 
-    /** Its ack may accept the next job. */
-    private readonly bool $acceptsNext;
-
     /** That of its outcome, until a node has answered. */
     private ?Wish $wish = null;
 
@@ -82,7 +79,9 @@ final class RemoteLease implements Lease, RunningJob
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
         $this->takesReports = !empty($message['takes_reports']);
-        $this->acceptsNext = !empty($message['accepts_next']) && !Setting::wantsSimpleHttp();
+        $this->mayComeWithAck = !empty($message['accepts_next'])
+            && !Setting::wantsSimpleHttp()
+            && $poller->mayHold($message);
     }
 
     public function origin(): string
@@ -203,13 +202,9 @@ final class RemoteLease implements Lease, RunningJob
                 . $answer->message);
         }
 
-        $shutOut = new Deadline(self::LONGEST_SHUT_OUT);
-        while ($answer->says('owed') && !$this->givesUp($outcome) && $shutOut->left() > 0) {
+        while ($answer->says('owed') && !$this->givesUp($outcome) && !$this->cluster->staysShutOut()) {
             usleep(500_000);
             $answer = $this->end($outcome, null);
-            if (!$this->cluster->isShutOut()) {
-                $shutOut->allow(self::LONGEST_SHUT_OUT);
-            }
         }
 
         return $answer;
@@ -269,7 +264,7 @@ final class RemoteLease implements Lease, RunningJob
 
         $suspends = $outcome->suspends();
         if ($patience === null && !$suspends) {
-            $this->wish ??= $this->poller->wish($outcome->isLast && $this->acceptsNext);
+            $this->wish ??= $this->poller->wish($outcome->isLast && $this->mayComeWithAck);
         }
 
         $members += $this->wish?->members() ?? [];

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Remote;
 
 use Closure;
+use Illuminate\Queue\Worker;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
 use Pogod\Laravel\Node;
@@ -102,6 +103,15 @@ final class Polls implements Source
         return app()->resolved('queue.worker') && (app('queue.worker')->shouldQuit ?? false);
     }
 
+    /** Only our own worker ends at a wrong setting. */
+    private static function quitOtherWorker(): void
+    {
+        $worker = app()->resolved('queue.worker') ? app('queue.worker') : null;
+        if ($worker instanceof Worker && !$worker instanceof RemoteWorker) {
+            $worker->shouldQuit = true;
+        }
+    }
+
     private function secondsToWait(float $default): float
     {
         return min($this->blockFor ?? $default, Outboxes::areConfigured() ? self::LONGEST_WITH_OUTBOX : INF);
@@ -125,6 +135,10 @@ final class Polls implements Source
 
             // Once a node has answered, such a refusal may also come from a proxy that has lost its nodes.
             $this->wrongSetting = $e->isPermanent && !$this->hasReachedNode ? $failure : null;
+            if ($poller->cluster->staysShutOut()) {
+                $this->wrongSetting = $failure;
+                self::quitOtherWorker();
+            }
 
             throw $failure;
         }

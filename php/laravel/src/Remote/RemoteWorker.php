@@ -12,6 +12,7 @@ use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Options;
 use Pogod\Laravel\Queue\PogodQueue;
+use Pogod\Laravel\Queue\RawPayload;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\Loop;
 use Pogod\Remote\OpenAttempts;
@@ -31,6 +32,9 @@ final class RemoteWorker extends Worker
 
     /** That of daemon(), from its first round on. */
     private ?Loop $loop = null;
+
+    /** The --tries of daemon(). */
+    private int $tries = 1;
 
     /** False if the worker ends after a round without a job. */
     private bool $waitsForJobs = false;
@@ -54,6 +58,7 @@ final class RemoteWorker extends Worker
     public function daemon(mixed $connectionName, mixed $queue, WorkerOptions $options): mixed
     {
         $this->waitsForJobs = !$options->stopWhenEmpty;
+        $this->tries = (int) $options->maxTries;
         $this->loop = null;
 
         try {
@@ -169,9 +174,24 @@ final class RemoteWorker extends Worker
                 fn (): bool => $this->shouldQuit || $this->paused,
                 $timeout,
                 hasOtherWork: isset(self::$popCallbacks[$this->name ?? '']),
+                hasSpareTry: $this->hasSpareTry(...),
             );
             Node::gateway()->poller()->enter($this->loop);
         }
+    }
+
+    /**
+     * The time of a job with retryUntil() may be over when it comes again.
+     *
+     * @param array<string, mixed> $delivery see Loop
+     */
+    private function hasSpareTry(array $delivery): bool
+    {
+        $payload = RawPayload::outline($delivery['payload']);
+        $tries = (int) ($payload['maxTries'] ?? $this->tries);
+        $attempts = $delivery['attempts'] + (int) ($payload['attempts'] ?? 0);
+
+        return empty($payload['retryUntil']) && ($tries === 0 || $attempts < $tries);
     }
 
     /** The node knows a job's own back-off, but not --backoff. After its last try, a job only comes back to fail. */

@@ -8,7 +8,6 @@ use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Foundation\Bootstrap\HandleExceptions;
 use Illuminate\Queue\Console\WorkCommand;
 use Illuminate\Queue\Events\WorkerStopping;
-use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Event;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\Connector;
@@ -57,21 +56,19 @@ final class WorkCommands
         }
     }
 
-    /** Unless pogod is the default connection, queue:work and its subclasses are made with Laravel's own worker. */
-    public static function replaceWorker(CommandStarting $event): void
+    /**
+     * Unless pogod is the default connection, queue:work and its subclasses are made with Laravel's own worker. No
+     * event tells of a command that another one calls, but the container calls each handle().
+     */
+    public static function watch(WorkCommand $made): void
     {
-        // @mago-expect analysis:possible-method-access-on-null(2) Artisan's events have an input and an output
-        $connection = $event->input->hasArgument('connection') ? $event->input->getArgument('connection') : null;
-        if (!is_string($connection) || !Connector::drives($connection) || Connector::drives(config('queue.default'))) {
-            return;
-        }
+        $method = $made::class . '@handle';
+        if (!app()->hasMethodBinding($method)) {
+            app()->bindMethod($method, static function (WorkCommand $command): mixed {
+                self::replaceWorker($command);
 
-        $command = Artisan::all()[$event->command] ?? null;
-        if ($command instanceof WorkCommand) {
-            $stock = app('queue.worker');
-            $remote = app()->instance('queue.worker', RemoteWorker::replace($stock));
-            // @mago-expect analysis:non-existent-property(2) call() binds the closure to another object
-            (fn () => $this->worker = $this->worker === $stock ? $remote : $this->worker)->call($command);
+                return app()->call($command->handle(...));
+            });
         }
     }
 
@@ -87,6 +84,19 @@ final class WorkCommands
     public static function timedOut(): void
     {
         Event::listen(WorkerStopping::class, static fn () => OpenAttempts::abandon('timed_out', 'timed out'));
+    }
+
+    private static function replaceWorker(WorkCommand $command): void
+    {
+        $connection = $command->hasArgument('connection') ? $command->argument('connection') : null;
+        if (!is_string($connection) || !Connector::drives($connection) || Connector::drives(config('queue.default'))) {
+            return;
+        }
+
+        $stock = app('queue.worker');
+        $remote = app()->instance('queue.worker', RemoteWorker::replace($stock));
+        // @mago-expect analysis:non-existent-property(2) call() binds the closure to another object
+        (fn () => $this->worker = $this->worker === $stock ? $remote : $this->worker)->call($command);
     }
 
     private static function warn(OutputInterface $output, ?string $warning): void

@@ -65,8 +65,12 @@ final class Consumer implements EventSubscriberInterface
         $poller->giveUpWhen($this->isStopping(...));
         $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
         $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
-        $hasOtherWork = in_array(null, $transports, true);
-        $poller->enter(new Loop($polling->queues, $this->isStopping(...), hasOtherWork: $hasOtherWork));
+        $poller->enter(new Loop(
+            $polling->queues,
+            $this->isStopping(...),
+            hasOtherWork: in_array(null, $transports, true),
+            hasSpareTry: $polling->hasSpareTry(...),
+        ));
         $this->deliveries->takeFrom($polling, $polling->queues, $this->timeouts->resume(...));
 
         $this->restart = new RestartWatch($this->client->node());

@@ -38,7 +38,7 @@ final class Polling implements Source
     public function __construct(
         private readonly Poller $poller,
         private readonly Deliveries $deliveries,
-        array $transports,
+        private readonly array $transports,
         float $timeLimit,
         private readonly Timeouts $timeouts,
         private readonly LoggerInterface $logger,
@@ -62,6 +62,19 @@ final class Polling implements Source
 
             return null;
         }
+    }
+
+    /** @param array<string, mixed> $delivery see Loop */
+    public function hasSpareTry(array $delivery): bool
+    {
+        $unfinished = ($delivery['unfinished']['attempts'] ?? 0) + 1;
+        foreach ($this->transports as $dsn) {
+            if ($dsn !== null && $dsn->queue === $delivery['queue'] && $unfinished >= $dsn->maxUnfinished) {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private function poll(string $queue): ?Delivery
