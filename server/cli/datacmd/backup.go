@@ -88,9 +88,9 @@ restore or a loss of data.
 Every --copy must succeed. Otherwise the file stays as not-copied-ID.backup until the
 next backup. A pipeline fails with any of its parts only if bash is installed. A failed
 line with {{file}} fails the copy, unless it has && or "|| true", or the command reads
-$?. A command that never opens the file fails if a line has failed or has read the
-standard input, so use "ssh -n". That check is off on ZFS, btrfs and network file
-systems.`,
+$?. It only warns if a later line with {{file}} succeeds. A command that never opens the
+file fails if a line has failed or has read the standard input, so use "ssh -n". That
+check is off on ZFS, btrfs and network file systems.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'

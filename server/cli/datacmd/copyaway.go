@@ -7,6 +7,7 @@ import (
 	"io"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -68,13 +69,19 @@ func (c copyCommand) run(ctx context.Context, path string, output io.Writer) err
 
 	// The exit status is only that of the last statement, and a copy of nothing succeeds too.
 	isUnused := backup.isSurelyUnused()
-	for _, f := range script.failures() {
-		mayBeMeant := strings.Contains(f.text, "&&") // as in "is-sunday && cp ..."
-		if !mayBeMeant && (isUnused || strings.Contains(f.text, view.ShellWord(path))) {
-			return fmt.Errorf("--copy has failed with exit status %d in its line %d", f.status, f.line)
+	outcomes := script.outcomes()
+	for i, o := range outcomes {
+		if o.status == 0 {
+			continue
+		}
+
+		mayBeMeant := strings.Contains(o.text, "&&") // as in "is-sunday && cp ..."
+		lacksCopy := isUnused || o.names(path) && !anySucceededWith(path, outcomes[i+1:])
+		if lacksCopy && !mayBeMeant {
+			return fmt.Errorf("--copy has failed with exit status %d in its line %d", o.status, o.line)
 		}
 		fmt.Fprintf(output, "--copy has gone on after exit status %d in its line %d: check that a copy arrives\n",
-			f.status, f.line)
+			o.status, o.line)
 	}
 	if isUnused && input.wasRead() {
 		return errors.New("--copy has read its input, which is empty, and not the backup: give it {{file}}, " +
@@ -84,6 +91,13 @@ func (c copyCommand) run(ctx context.Context, path string, output io.Writer) err
 		fmt.Fprintln(output, "pogod: --copy has not opened the backup: check that a copy arrives")
 	}
 	return nil
+}
+
+// names reports whether the statement has {{file}}, which stands for path.
+func (o outcome) names(path string) bool { return strings.Contains(o.text, view.ShellWord(path)) }
+
+func anySucceededWith(path string, outcomes []outcome) bool {
+	return slices.ContainsFunc(outcomes, func(o outcome) bool { return o.status == 0 && o.names(path) })
 }
 
 // lastPrinted passes output on, and keeps its end. A schedule's history shows only the last line of a run, which is

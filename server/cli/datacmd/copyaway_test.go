@@ -65,6 +65,25 @@ func TestACopyThatFailsBeforeTheLastStatement(t *testing.T) { // likewise
 	}
 }
 
+func TestAFailureOnlyWarnsIfALaterCopySucceeds(t *testing.T) { // likewise
+	for command, onlyWarns := range map[string]bool{
+		"rm {{file}}.gz; cp {{file}} far":                   true,
+		"cp {{file}} no/\ncp {{file}} far\necho done\n":     true,
+		"cp {{file}} no/; cp {{file}} far && exit 0; false": true,
+
+		"cp {{file}} far; cp {{file}} no/; true":           false,
+		"cat {{file}} no; cp {{file}} no/ && true; true":   false,
+		"cat {{file}} no; exit 0; cp {{file}} far":         false,
+		"cat {{file}} no; true\n# {{file}}\n# or {{file}}": false,
+	} {
+		hasCopy, output, err := copied(t, command)
+		hasWarned := hasCopy && strings.Contains(output, "gone on after exit status 1 in its line 1")
+		if (err == nil) != onlyWarns || hasWarned != onlyWarns {
+			t.Errorf("%q: copied: %t, %v\n%s", command, hasCopy, err, output)
+		}
+	}
+}
+
 func TestACopyThatDoesNotReadTheBackup(t *testing.T) { // likewise
 	w := watchFile(t.TempDir())
 	defer w.close()
@@ -77,6 +96,8 @@ func TestACopyThatDoesNotReadTheBackup(t *testing.T) { // likewise
 		"gzip >far/x":           "has read its input",
 		"dd | cat >far/x":       "has read its input",
 		"cp -R typo far; true ": "in its line 1",
+
+		"false {{file}}; echo {{file}}": "in its line 1",
 	} {
 		if _, _, err := copied(t, command); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v", command, err)

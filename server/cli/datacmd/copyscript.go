@@ -2,6 +2,7 @@ package datacmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -19,8 +20,8 @@ type copyScript struct {
 	statuses   *os.File // the shell writes the index and the exit status of each statement but the last
 }
 
-// failure is a statement that has failed, after which the shell has gone on.
-type failure struct {
+// outcome is a statement that has run, with its exit status.
+type outcome struct {
 	text         string
 	line, status int
 }
@@ -41,7 +42,7 @@ const (
 var looksBack = regexp.MustCompile(`\$\{?(\?|_\b|PIPESTATUS)`)
 
 // noCommand matches an empty line, or a comment.
-var noCommand = regexp.MustCompile(`^\s*(#.*\n)?$`)
+var noCommand = regexp.MustCompile(`^\s*(#.*\n?)?$`)
 
 func newCopyScript(ctx context.Context, text string) (*copyScript, error) {
 	statuses, err := fileInMemory()
@@ -102,19 +103,24 @@ func (s *copyScript) withNotes() string {
 	return text.String()
 }
 
-// failures returns those of the run.
-func (s *copyScript) failures() (all []failure) {
+// outcomes returns those of a run that has succeeded. The first statement without a note has ended the shell, so its
+// status is 0, and those after it have not run.
+func (s *copyScript) outcomes() (all []outcome) {
 	notes := io.NewSectionReader(s.statuses, 0, math.MaxInt64)
 	line := 1
 	for i, text := range s.statements {
 		var index, status int
-		if _, err := fmt.Fscanln(notes, &index, &status); err != nil || index != i {
+		_, err := fmt.Fscanln(notes, &index, &status)
+		isLast := errors.Is(err, io.EOF)
+		if !isLast && (err != nil || index != i) { // the script uses the descriptor itself
 			break
 		}
 
-		isEmpty := noCommand.MatchString(text) // it repeats the status before it
-		if status != 0 && !isEmpty {
-			all = append(all, failure{text: text, line: line, status: status})
+		if !noCommand.MatchString(text) { // that would repeat the status before it
+			all = append(all, outcome{text: text, line: line, status: status})
+		}
+		if isLast {
+			break
 		}
 		line += strings.Count(text, "\n")
 	}
