@@ -67,7 +67,7 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 		if n == changedAtOnce {
 			return false
 		}
-		if sl.Until.Covers(r, sl.now) {
+		if sl.admit(r) {
 			chosen[in.Name] = append(chosen[in.Name], r.ID)
 			n++
 		}

@@ -88,10 +88,10 @@ func (s *Searcher) eachCounted(
 	return sl.Progress, err
 }
 
-// runCovered is run for the jobs that were in their state when the search began.
+// runCovered is run for the jobs that were in their state when the search began, and are not left out.
 func (sl *slice) runCovered(f func(in string, j queue.Record)) error {
 	return sl.run(func(in *queue.Summary, r queue.Record) bool {
-		if sl.Until.Covers(r, sl.now) {
+		if sl.admit(r) {
 			f(in.Name, r)
 		}
 		return true

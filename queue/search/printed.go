@@ -12,7 +12,8 @@ import (
 
 // printed finds members of a payload, at any depth, by the way in which a list prints them.
 type printed struct {
-	terms []term // all must be found
+	terms  []term // all must be found
+	narrow bool   // as in Query
 }
 
 // term is one "key: value". Both are folded.
@@ -94,7 +95,7 @@ func (p *printed) in(tags []string, payload []byte, lower func([]byte) []byte) b
 	var untagged []*term
 	for i := range p.terms {
 		t := &p.terms[i]
-		if slices.ContainsFunc(tags, t.isTag) {
+		if !p.narrow && slices.ContainsFunc(tags, t.isTag) {
 			continue
 		}
 		if !bytes.Contains(payload, t.digits) {
@@ -125,7 +126,7 @@ func (t *term) within(d *datum, depth int) bool {
 
 func (t *term) inMember(m member, depth int) bool {
 	hasKey := fold(m.key) == t.key
-	return hasKey && t.describes(m.datum, depth) || t.isReference(m) || t.within(m.datum, depth+1)
+	return hasKey && t.describes(m.datum, depth) || !t.search.narrow && t.isReference(m) || t.within(m.datum, depth+1)
 }
 
 // describes reports whether the term's value is how a datum begins in print, or is its id or one of its elements.
@@ -145,7 +146,7 @@ func (t *term) describes(d *datum, depth int) bool {
 		return t.describes(id, depth+1)
 	}
 	return slices.ContainsFunc(d.members, func(m member) bool {
-		return (d.isList || d.hasHeaderTextIn(m)) && t.describes(m.datum, depth+1)
+		return (d.isList || !t.search.narrow && d.hasHeaderTextIn(m)) && t.describes(m.datum, depth+1)
 	})
 }
 

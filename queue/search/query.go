@@ -18,6 +18,10 @@ type Query struct {
 
 	Unnamed bool   // it has no name
 	Words   string // a part of its name, group, tag, payload or reason, in any case; or a "key: value"
+
+	// Narrow makes a count or a change take a "key: value" only as a text, or as the member with that very key. It
+	// leaves out references, and the headers of Symfony's mails. Search ignores it.
+	Narrow bool
 }
 
 // searchOrder begins with the states that people look for most.

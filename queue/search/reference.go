@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// The jobs of one order refer to it in many ways, and "order: 4711" finds them all. A search also selects jobs to
+// The jobs of one order refer to it in many ways, and "order: 4711" finds them all. A search can select jobs to
 // delete, so a reference must have the whole name and the whole id.
 
 // idEndings turn the name of a thing into the key of its id. A plain "id" is missing, because of "paid" and "valid".

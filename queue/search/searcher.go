@@ -41,6 +41,7 @@ func NewSearcher(b Backend, m Marker, clk clock.Clock) *Searcher {
 // Progress says how far a call has come.
 type Progress struct {
 	Scanned uint64     // jobs that this call has read
+	LeftOut uint64     // those of them that match, but not as Query.Narrow demands
 	Total   uint64     // jobs in the query's queues and states
 	Queues  int        // how many queues have some of them
 	Until   queue.Mark // when the search began
@@ -131,6 +132,7 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 
 	sl := &slice{
 		ctx: ctx, replica: s.backend, marker: s.marker, clock: s.clock, query: q, matches: q.matcher(), lasts: sliceTime,
+		narrow: q.narrowPhrase(),
 	}
 	err := s.marker.Marked(func(state *queue.State, now queue.Mark) {
 		sl.at, sl.now = Cursor{State: q.states()[0], Until: now}, now.Time

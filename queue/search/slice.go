@@ -35,6 +35,7 @@ type slice struct {
 
 	query       Query
 	matches     func(*queue.Job) bool
+	narrow      *phrase         // what a job must also have to be counted or changed; nil: nothing
 	queues      []queue.Summary // those with candidates
 	oldestFirst bool            // also among failed and completed jobs
 

@@ -96,7 +96,7 @@ func TestSearchRequests(t *testing.T) {
 		{find("?id=0-0"), 400, "id must be", ""},
 		{find("?name=a&unnamed=1"), 400, "unnamed must be", ""},
 		{find("?state=failed&cursor=ready.3-4.5-6"), 400, "cursor must be", ""},
-		{find("/count?q=a"), 200, `{"count":2,` + progress + `,"until":"5-6"}`, ""},
+		{find("/count?q=a"), 200, `{"count":2,"left_out":0,` + progress + `,"until":"5-6"}`, ""},
 		{find("/reasons?queue=a&name=b"), 200, `{"reasons":[{"key":"k","reason":"ab","count":2,`, ""},
 		{find("/reasons?queue=a&unnamed=1"), 200, `"reason":"a, unnamed"`, ""},
 		{find("/reasons?tags=a"), 400, "unknown parameter", ""},
@@ -112,7 +112,7 @@ func TestSearchRequests(t *testing.T) {
 
 		{
 			post("/retry", `{"state":"failed","name":"a","until":"1-2","cursor":null}`), 200,
-			`{"count":2,"skipped":1,` + progress, "change 0 [failed]||a||||| 0-0 false failed.0-0.1-2",
+			`{"count":2,"skipped":1,"left_out":0,` + progress, "change 0 [failed]||a||||| 0-0 false failed.0-0.1-2",
 		},
 		{post("/delete", `{"state":"ready","unnamed":true}`), 200, "", "change 1 [ready]||||||| 0-0 true <nil>"},
 		{post("/run", `{"state":"failed"}`), 400, "state must be delayed", ""},
@@ -121,6 +121,7 @@ func TestSearchRequests(t *testing.T) {
 		{post("/delete", `{"state":"ready","queue":""}`), 400, "queue must not be empty", ""},
 		{post("/delete?queue=mail", `{"state":"ready"}`), 400, "in the body", ""},
 		{post("/delete", `{"state":"ready","until":"1-2","cursor":"ready.3-4.5-6"}`), 400, "the same until", ""},
+		{post("/delete", `{"state":"ready","q":"a: 1","wide":"very"}`), 400, "wide must be", ""},
 		{post("/delete", ""), 400, "must be an object", ""},
 		{post("/delete", `{"state":"ready","tag":"a","tag":"b"}`), 400, "only once", ""},
 		{post("/delete", `{"state":"ready","before":"60","until":"1-2"}`), 400, "before must be a time beside", ""},

@@ -258,6 +258,8 @@ components:
         since: {type: string, minLength: 1, description: 'Beside until or cursor, it must be a time.'}
         before: {type: string, minLength: 1, description: 'Beside until or cursor, it must be a time.'}
         q: {type: string, minLength: 1}
+        wide: {type: [string, boolean], description: 'Take all that /api/v1/jobs finds for q. Otherwise "order: 1234"
+          means only that text or the field order, and left_out counts the rest.'}
         unnamed: {type: [string, boolean]}
         from_start: {type: [string, boolean], description: 'Only for a retry: the jobs do their steps again.'}
         until: {type: string, description: 'From an answer of /api/v1/jobs/count; by default now. Jobs that entered

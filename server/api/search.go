@@ -19,12 +19,12 @@ var (
 		Relayed: true, Problems: []int{400, 404},
 	})
 	CountAllJobs = get[CountedJobs](v1+"/jobs/count", Readers, Route{
-		ID: "countAllJobs", Tag: "queues", Summary: "Count the jobs that a search finds",
+		ID: "countAllJobs", Tag: "queues", Summary: "Count the jobs that match",
 		Description: "One request may count only a part. Send its next_cursor as cursor until it is null, and " +
 			"add up the counts. Beside cursor, since and before must be those of the first answer. Without " +
 			"other filters than queue and state, one request is enough. To change only the jobs that were " +
 			"counted, send the answer's until, since and before with the retry or deletion.",
-		Query:   withSearchFilters(inAnyState, flag("contents", "Also say what the jobs are."), pageCursor),
+		Query:   withSearchFilters(inAnyState, wideFlag, flag("contents", "Also say what the jobs are."), pageCursor),
 		Relayed: true, Problems: []int{400, 404},
 	})
 	ListAllReasons = get[JobReasons](v1+"/jobs/reasons", Readers, Route{
@@ -58,6 +58,9 @@ var (
 	})
 )
 
+// Wide is the parameter with which a count or a change takes all jobs that SearchJobs finds.
+const Wide = "wide"
+
 const changedInParts = "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null."
 
 var (
@@ -65,6 +68,8 @@ var (
 		"Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, completed.",
 	).oneOf(jobStates...)
 	searchLimit = limit("The most jobs on a page.", 50)
+	wideFlag    = flag(Wide, `Count all that /api/v1/jobs finds for q. Otherwise "order: 1234" means only that text `+
+		"or the field order, as in a change, and not order_id, a model in another field, or the tag order:1234.")
 )
 
 // withSearchFilters returns the parameters of a search in all queues.
@@ -151,7 +156,8 @@ type FoundJob struct {
 
 // CountedJobs is the answer of one request of a count.
 type CountedJobs struct {
-	Count uint64 `json:"count"` // of this request alone
+	Count   uint64 `json:"count"`    // of this request alone
+	LeftOut uint64 `json:"left_out"` // further jobs that this request would have taken with wide
 	SearchProgress
 	Until string `json:"until"` // the moment that is counted, for a change of these jobs
 	Period
@@ -233,6 +239,8 @@ type JobReason struct {
 type ChangedJobs struct {
 	Count   uint64 `json:"count"`   // of this request alone
 	Skipped uint64 `json:"skipped"` // they had left their state, wait for children, or another job has their unique key
+
+	LeftOut uint64 `json:"left_out"` // further jobs that this request would have taken with wide
 	SearchProgress
 	Until string `json:"until"` // later jobs stay
 	Period

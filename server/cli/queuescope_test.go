@@ -85,6 +85,7 @@ func TestNoSlipMeansAllQueues(t *testing.T) {
 		"purge|mail|--since|1h|--since|2h", "purge|mail|--since|-1h", "purge|mail|--since|soon",
 		"retry|--all", "retry||--all", "retry|--all-queues|--error|", "retry|mail|1-2|--since|1h",
 		"retry|mail|1-2|--all-queues", "clear|--all-queues", "failed", "reasons|",
+		"purge|mail|--wide|--yes", "retry|mail|--all|--wide",
 	} {
 		code, out, errs := run(Deps{}, strings.Split("queue|"+args+"|--admin|"+n.address, "|")...)
 		if code != ExitUsage || n.asked() != "" {
@@ -121,6 +122,32 @@ func TestAChangeTakesWhatWasCountedAndConfirmed(t *testing.T) {
 			strings.Fields("queue purge --all-queues --reason abc --since 1h --admin "+n.address)...)
 		if n.asked() != want || !strings.Contains(errs, shown) {
 			t.Errorf("%q: %q\n%s", typed, errs, n.asked())
+		}
+	}
+}
+
+func TestAnOlderNodeTakesNoMoreThanTheSearchMeans(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		level   int
+		search  string
+		deletes bool
+	}{{4, "user: 7", true}, {5, "user: 7", false}, {5, "user: 7|--wide", true}, {5, "timed out", true}} {
+		n := newScriptedNode(t, func(r *http.Request) (int, string) {
+			switch {
+			case r.URL.Query().Has("wide"):
+				return http.StatusBadRequest, `{"detail":"unknown parameter \"wide\": the parameters are q"}`
+			case r.URL.Path == "/status":
+				return http.StatusOK, fmt.Sprintf(`{"build":{"formats":{"feature_level":%d}}}`, c.level)
+			}
+			return http.StatusOK, `{"count":1,"until":"5-6","contents":{}}`
+		})
+
+		code, _, errs := run(Deps{}, strings.Split("queue|purge|mail|--admin|"+n.address+"|--search|"+c.search, "|")...)
+		_, deletion, deletes := strings.Cut(n.asked(), "POST ")
+		isRefused := code == ExitFailed && strings.Contains(errs, "add --wide")
+		if deletes != c.deletes || isRefused == deletes || strings.Contains(deletion, "wide") {
+			t.Errorf("%v: %d %q\n%s", c, code, errs, n.asked())
 		}
 	}
 }

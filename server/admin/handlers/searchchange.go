@@ -1,7 +1,6 @@
 package handlers
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"net/url"
@@ -44,7 +43,7 @@ func (h searches) change(c *call.Call, how jobChange, asked searchRequest) (api.
 	n, progress, err := h.searcher.Change(c.Ctx, action, asked.Query, asked.from)
 	c.Record("count", n.Count, "skipped", n.Skipped)
 	doc := api.ChangedJobs{
-		Count: n.Count, Skipped: n.Skipped, SearchProgress: searchProgress(progress),
+		Count: n.Count, Skipped: n.Skipped, LeftOut: progress.LeftOut, SearchProgress: searchProgress(progress),
 		Until: progress.Until.String(), Period: periodOf(&asked.Filter),
 	}
 	hasBegun := progress.Until != queue.Mark{}
@@ -67,8 +66,8 @@ func (h searches) readChange(c *call.Call, how jobChange) (asked searchRequest, 
 	if err != nil {
 		return asked, err
 	}
-	asked, err = h.filters.readSearch(given, append([]string{"until", "cursor"}, how.options...)...)
-	if err := cmp.Or(err, checkPinned(given)); err != nil {
+	asked, err = h.filters.readSelection(given, append([]string{"until", "cursor"}, how.options...)...)
+	if err != nil {
 		return asked, err
 	}
 
@@ -105,7 +104,7 @@ func bodyAsParameters(c *call.Call) (url.Values, error) {
 		switch raw := string(m.value); {
 		case m.name == "cursor" && raw == "null": // a loop may begin with the null that ends it
 			continue
-		case (m.name == "unnamed" || m.name == fromStart) && (raw == "true" || raw == "false"):
+		case (m.name == "unnamed" || m.name == fromStart || m.name == api.Wide) && (raw == "true" || raw == "false"):
 			text = raw
 		case raw == "null" || json.Unmarshal(m.value, &text) != nil:
 			return nil, call.BadRequest("%.40q is no string: %s", m.name, form)

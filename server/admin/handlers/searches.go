@@ -1,7 +1,6 @@
 package handlers
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -85,9 +84,8 @@ func (h searches) searchJobs(c *call.Call) (call.JSON[api.FoundJobs], error) {
 }
 
 func (h searches) countJobs(c *call.Call) (api.CountedJobs, error) {
-	given := c.Parameters()
-	asked, err := h.filters.readSearch(given, "cursor", "contents")
-	if err := cmp.Or(err, checkPinned(given)); err != nil {
+	asked, err := h.filters.readSelection(c.Parameters(), "cursor", "contents")
+	if err != nil {
 		return api.CountedJobs{}, err
 	}
 
@@ -101,6 +99,7 @@ func (h searches) countJobs(c *call.Call) (api.CountedJobs, error) {
 		doc.Count, progress, err = h.searcher.Count(c.Ctx, asked.Query, asked.from)
 	}
 
+	doc.LeftOut = progress.LeftOut
 	doc.SearchProgress, doc.Until = searchProgress(progress), progress.Until.String()
 	return doc, refused(searched(asked.Queue), err)
 }

@@ -1,6 +1,7 @@
 package handlers
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -25,6 +26,7 @@ type searchRequest struct {
 	limit uint64
 
 	contents  bool // a count also says what the jobs are
+	wide      bool // a count or a change takes all that a search finds
 	fromStart bool // a retry drops the steps of the jobs
 }
 
@@ -50,6 +52,13 @@ func (h filters) readSearch(given url.Values, others ...string) (asked searchReq
 	return asked, err
 }
 
+// readSelection is readSearch for a change, and for the count before it. Both are narrow unless they ask for more.
+func (h filters) readSelection(given url.Values, others ...string) (searchRequest, error) {
+	asked, err := h.readSearch(given, append([]string{api.Wide}, others...)...)
+	asked.Narrow = !asked.wide
+	return asked, cmp.Or(err, checkPinned(given))
+}
+
 // earliestID is a time in 2001, in unix milliseconds. It tells an id from words such as 2026-12.
 const earliestID = 1e12
 
@@ -66,6 +75,7 @@ func (s *searchRequest) read(given url.Values) error {
 		{"unnamed", "1 or 0, and not 1 beside a name", s.readUnnamed},
 		{"limit", fmt.Sprintf("a number from 1 to %d", maxPage), s.readLimit},
 		{"contents", "1 or 0", s.readContents},
+		{api.Wide, "true or false", s.readWide},
 		{fromStart, "true or false", s.readFromStart},
 		{"until", "the until of an answer of " + api.CountAllJobs.Path, s.readUntil},
 		{"cursor", aCursor, s.readCursor},
@@ -106,6 +116,12 @@ func (s *searchRequest) readUnnamed(text string) bool {
 func (s *searchRequest) readContents(text string) bool {
 	var err error
 	s.contents, err = typed.Bool(text)
+	return err == nil
+}
+
+func (s *searchRequest) readWide(text string) bool {
+	var err error
+	s.wide, err = typed.Bool(text)
 	return err == nil
 }
 

@@ -24,7 +24,8 @@ type jobFilter struct {
 	since                   console.OnceFlag // as the node takes it
 	before                  console.BeforeFlag
 
-	words     console.OnceFlag // only some commands have these two
+	words     console.OnceFlag // only some commands have these three
+	wide      bool
 	allQueues bool
 }
 

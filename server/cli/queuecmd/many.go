@@ -28,8 +28,9 @@ type manyJobs struct {
 	which  jobFilter
 	filter map[string]string // of each request
 
-	found search.Contents
-	until map[string]string // by state: the moment of its count
+	found   search.Contents
+	leftOut uint64            // further jobs that --wide would take
+	until   map[string]string // by state: the moment of its count
 }
 
 // bulkChange is what manyJobs does to the jobs.
@@ -54,6 +55,7 @@ type changedMany struct {
 	Queue    string           `json:"queue"` // "": all
 	Count    uint64           `json:"count"`
 	Skipped  uint64           `json:"skipped"`
+	LeftOut  uint64           `json:"left_out"`
 	DryRun   bool             `json:"dry_run,omitempty"`
 	Contents *api.JobContents `json:"contents"` // of the count
 	api.Period
@@ -85,11 +87,16 @@ func changeMany(
 			"without a terminal, deleting in all queues needs --yes: --dry-run shows what it would delete")
 	}
 
-	period, err := m.count(ctx)
+	period, err := m.countAsWideAsAsked(ctx)
 	if err != nil {
 		return err
 	}
-	doc := changedMany{Queue: m.queue, Contents: api.ContentsOf(&m.found, sharesShown), Period: period}
+	doc := changedMany{
+		Queue: m.queue, LeftOut: m.leftOut, Contents: api.ContentsOf(&m.found, sharesShown), Period: period,
+	}
+	if asks || !q.JSON {
+		m.noteLeftOut()
+	}
 	if m.dry {
 		doc.Count, doc.DryRun = m.found.Count, true
 		return q.Report(doc, "%s%s\n", m.contents(), jobs(doc.Count, which.kind(), "would be "+d.done))
@@ -123,6 +130,7 @@ func (m *manyJobs) count(ctx context.Context) (period api.Period, err error) {
 	progress := m.NewLine()
 	defer progress.End()
 
+	m.leftOut = 0
 	m.until = map[string]string{}
 	m.found = search.Contents{
 		Reasons: search.Shares{}, Messages: search.Shares{}, Names: search.Shares{}, Queues: search.Shares{},
@@ -166,6 +174,7 @@ func (m *manyJobs) add(some *api.CountedJobs) {
 		}
 	}
 
+	m.leftOut += some.LeftOut
 	m.found.Count += some.Count
 	m.found.Sleeping += some.Contents.Sleeping
 	m.found.AwaitingSignal += some.Contents.AwaitingSignal

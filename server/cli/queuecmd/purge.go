@@ -23,7 +23,9 @@ other jobs. The flags filter the jobs. On a terminal it asks for confirmation, u
 give --yes.
 
 --reason takes a group of "queue reasons", and shows what it contains. --all-queues takes
-the failed jobs of all queues. Without a terminal, that needs --yes.`,
+the failed jobs of all queues. Without a terminal, that needs --yes.
+
+` + wideHelp,
 		Example: `  pogod queue purge mail
   pogod queue purge mail --error 'order was deleted' --before 24h
   pogod queue purge --all-queues --reason 2hcd0xq7tfn5s --dry-run
@@ -32,7 +34,7 @@ the failed jobs of all queues. Without a terminal, that needs --yes.`,
 
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "only count the jobs, and delete none")
-	which.searchFlag(cmd)
+	which.searchFlags(cmd)
 
 	choosing(con, cmd, &which, func(ctx context.Context, q *ask.Question, args []string) error {
 		which.state = "failed"

@@ -43,6 +43,8 @@ queue becomes full, retry stops, and you can run it again later.
 --search, --name-contains or --all --from-start, retry on a terminal shows the jobs and
 asks first.
 
+` + wideHelp + `
+
 A job keeps its first id, the last 100 jobs that it has replaced and their last 20
 attempts, in less than 80 KiB. A retry of a failed job may take the queue beyond
 max_bytes. The payload of a schedule's own run cannot be corrected.`,
@@ -87,7 +89,7 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
 	cmd.Flags().BoolVar(&fromStart, "from-start", false, "do the steps again that the jobs have done")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	which.flags(cmd)
-	which.searchFlag(cmd)
+	which.searchFlags(cmd)
 	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
 	needAll(cmd, "name", "tag", "group", "text", "error", "before", "since", "reason", "name-contains", "search")
 

@@ -32,6 +32,9 @@ func (c *jobFilter) orAllQueues(cmd *cobra.Command) *cobra.Command {
 		if cmd.Flags().Changed("error") && c.reason == "" && c.needsSearch() {
 			return console.Usage("--error must not be empty")
 		}
+		if c.wide && c.words == "" {
+			return console.Usage("--wide needs --search")
+		}
 
 		switch {
 		case !c.allQueues:
@@ -44,9 +47,10 @@ func (c *jobFilter) orAllQueues(cmd *cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// searchFlag adds --search, for a command that can go through changeMany.
-func (c *jobFilter) searchFlag(cmd *cobra.Command) {
-	cmd.Flags().Var(&c.words, "search", "only jobs that \"queue search\" finds for this `text`")
+// searchFlags adds --search and --wide, for a command that can go through changeMany.
+func (c *jobFilter) searchFlags(cmd *cobra.Command) {
+	cmd.Flags().Var(&c.words, "search", "only jobs with this `text`, or with a field such as 'user: 7'")
+	cmd.Flags().BoolVar(&c.wide, "wide", false, "with --search: all jobs that \"queue search\" finds")
 }
 
 // needsSearch reports whether a change goes through changeMany. Other filters keep to the requests of one queue, which
@@ -72,7 +76,7 @@ func described(query url.Values) string {
 	var all []string
 	for _, name := range slices.Sorted(maps.Keys(query)) {
 		value := query.Get(name)
-		if name == "queue" || name == "state" {
+		if name == "queue" || name == "state" || name == api.Wide {
 			continue
 		}
 		if age, err := time.ParseDuration(value + "s"); name == "before" && err == nil {
@@ -82,6 +86,9 @@ func described(query url.Values) string {
 			name = flag
 		}
 		all = append(all, fmt.Sprintf("--%s '%s'", name, terminal.Line(value)))
+	}
+	if query.Get(api.Wide) == "true" {
+		all = append(all, "--wide")
 	}
 
 	if len(all) == 0 {

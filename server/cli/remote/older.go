@@ -59,6 +59,12 @@ func ExplainOlder(ctx context.Context, node *Target, version string, advice Advi
 	return console.Reworded(strings.Replace(err.Error(), refusal.Error(), text, 1), err)
 }
 
+// LacksParameter reports whether a node has refused a request because it does not know that parameter.
+func LacksParameter(err error, name string) bool {
+	refusal, answered := errors.AsType[*Refusal](err)
+	return answered && strings.HasSuffix(refusal.lack, "parameter "+strconv.Quote(name))
+}
+
 var unknownName = regexp.MustCompile(`(?:^|: )unknown ((?:parameter|member|option) "\w+")`)
 
 // lackIn says what a node does not know, going by its refusal. It returns "" if the node has understood the request.

@@ -5,9 +5,9 @@ key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??+
 return n.__e;return typeof e.type=="function"?_o(e):null}function yp(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],r=An({},t);r.__v=t.__v+1,We.vnode&&We.vnode(r),Gl(e.__P,r,t,e.__n,e.__P.namespaceURI,
 32&t.__u?[n]:null,o,n??_o(t),!!(32&t.__u),s),r.__v=t.__v,r.__.__k[r.__i]=r,uc(o,r,s),t.__e=t.__=null,r.__e!=n&&lc(r)}}function lc(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
 function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),lc(e)}function Xi(e){(!e.__d&&(e.__d=!0)&&Zn.push(e)&&!xr.__r++||Zi!=We.debounceRendering)&&((Zi=We.debounceRendering)||oc)(xr)}function xr(){
-try{for(var e,t=1;Zn.length;)Zn.length>t&&Zn.sort(sc),e=Zn.shift(),t=Zn.length,yp(e)}finally{Zn.length=xr.__r=0}}function ac(e,t,n,o,s,r,a,i,c,f,p){var h,m,_,y,v,M,N=o&&o.__k||kr,k=t.length;for(c=vp(n,
-t,N,c,k),h=0;h<k;h++)(_=n.__k[h])!=null&&(m=_.__i!=-1&&N[_.__i]||vr,_.__i=h,M=Gl(e,_,m,s,r,a,i,c,f,p),y=_.__e,_.ref&&m.ref!=_.ref&&(m.ref&&Jl(m.ref,null,_),p.push(_.ref,_.__c||y,_)),v==null&&y!=null&&
-(v=y),4&_.__u?(c=ic(_,c,e),m.__e&&(m.__e=null)):typeof _.type=="function"&&M!==void 0?c=M:y&&(c=y.nextSibling),_.__u&=-7);return n.__e=v,c}function vp(e,t,n,o,s){var r,a,i,c,f,p=n.length,h=p,m=0;for(e.
+try{for(var e,t=1;Zn.length;)Zn.length>t&&Zn.sort(sc),e=Zn.shift(),t=Zn.length,yp(e)}finally{Zn.length=xr.__r=0}}function ac(e,t,n,o,s,r,a,i,c,f,p){var h,m,b,y,v,M,N=o&&o.__k||kr,k=t.length;for(c=vp(n,
+t,N,c,k),h=0;h<k;h++)(b=n.__k[h])!=null&&(m=b.__i!=-1&&N[b.__i]||vr,b.__i=h,M=Gl(e,b,m,s,r,a,i,c,f,p),y=b.__e,b.ref&&m.ref!=b.ref&&(m.ref&&Jl(m.ref,null,b),p.push(b.ref,b.__c||y,b)),v==null&&y!=null&&
+(v=y),4&b.__u?(c=ic(b,c,e),m.__e&&(m.__e=null)):typeof b.type=="function"&&M!==void 0?c=M:y&&(c=y.nextSibling),b.__u&=-7);return n.__e=v,c}function vp(e,t,n,o,s){var r,a,i,c,f,p=n.length,h=p,m=0;for(e.
 __k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=wr(null,a,null,null,
 null):Tr(a)?a=e.__k[r]=wr(Mr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=wr(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+m,a.__=e,a.__b=e.__b+1,i=null,(f=a.__i=
 kp(a,n,c,h))!=-1&&(h--,(i=n[f])&&(i.__u|=2)),i==null||i.__v==null?(f==-1&&(s>p?m--:s<p&&m++),typeof a.type!="function"&&(a.__u|=4)):f!=c&&(f==c-1?m--:f==c+1?m++:(f>c?m--:m++,a.__u|=4))):e.__k[r]=null;
@@ -19,25 +19,25 @@ a;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="str
 jl,r)):e.removeEventListener(t,r?Hl:jl,r);else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&
 t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{e[t]=n??"";break e}catch{}typeof n=="function"||(n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(
 t,t=="popover"&&n==1?"":n))}}function tc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[_r]==null)t[_r]=zl++;else if(t[_r]<n[Ls])return;return n(We.event?We.event(t):t)}}}function Gl(e,t,n,o,s,r,a,i,c,f){
-var p,h,m,_,y,v,M,N,k,C,P,G,A,se,Z,le,Q=t.type;if(t.constructor!==void 0)return null;128&n.__u&&(c=!!(32&n.__u),r=[i=t.__e=n.__e]),(p=We.__b)&&p(t);e:if(typeof Q=="function"){h=a.length;try{if(k=t.props,
+var p,h,m,b,y,v,M,N,k,C,P,G,A,se,Z,le,Q=t.type;if(t.constructor!==void 0)return null;128&n.__u&&(c=!!(32&n.__u),r=[i=t.__e=n.__e]),(p=We.__b)&&p(t);e:if(typeof Q=="function"){h=a.length;try{if(k=t.props,
 C=Q.prototype&&Q.prototype.render,P=(p=Q.contextType)&&o[p.__c],G=p?P?P.props.value:p.__:o,n.__c?N=(m=t.__c=n.__c).__=m.__E:(C?t.__c=m=new Q(k,G):(t.__c=m=new yr(k,G),m.constructor=Q,m.render=Sp),P&&P.
-sub(m),m.state||(m.state={}),m.__n=o,_=m.__d=!0,m.__h=[],m._sb=[]),C&&m.__s==null&&(m.__s=m.state),C&&Q.getDerivedStateFromProps!=null&&(m.__s==m.state&&(m.__s=An({},m.__s)),An(m.__s,Q.getDerivedStateFromProps(
-k,m.__s))),y=m.props,v=m.state,m.__v=t,_)C&&Q.getDerivedStateFromProps==null&&m.componentWillMount!=null&&m.componentWillMount(),C&&m.componentDidMount!=null&&m.__h.push(m.componentDidMount);else{if(C&&
+sub(m),m.state||(m.state={}),m.__n=o,b=m.__d=!0,m.__h=[],m._sb=[]),C&&m.__s==null&&(m.__s=m.state),C&&Q.getDerivedStateFromProps!=null&&(m.__s==m.state&&(m.__s=An({},m.__s)),An(m.__s,Q.getDerivedStateFromProps(
+k,m.__s))),y=m.props,v=m.state,m.__v=t,b)C&&Q.getDerivedStateFromProps==null&&m.componentWillMount!=null&&m.componentWillMount(),C&&m.componentDidMount!=null&&m.__h.push(m.componentDidMount);else{if(C&&
 Q.getDerivedStateFromProps==null&&k!==y&&m.componentWillReceiveProps!=null&&m.componentWillReceiveProps(k,G),t.__v==n.__v||!m.__e&&m.shouldComponentUpdate!=null&&m.shouldComponentUpdate(k,m.__s,G)===!1){
 t.__v!=n.__v&&(m.props=k,m.state=m.__s,m.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(R){R&&(R.__=t)}),kr.push.apply(m.__h,m._sb),m._sb=[],m.__h.length&&a.push(m),i=_o(n);break e}m.componentWillUpdate!=
 null&&m.componentWillUpdate(k,m.__s,G),C&&m.componentDidUpdate!=null&&m.__h.push(function(){m.componentDidUpdate(y,v,M)})}if(m.context=G,m.props=k,m.__P=e,m.__e=!1,A=We.__r,se=0,C)m.state=m.__s,m.__d=
 !1,A&&A(t),p=m.render(m.props,m.state,m.context),kr.push.apply(m.__h,m._sb),m._sb=[];else do m.__d=!1,A&&A(t),p=m.render(m.props,m.state,m.context),m.state=m.__s;while(m.__d&&++se<25);m.state=m.__s,m.
-getChildContext!=null&&(o=An(An({},o),m.getChildContext())),C&&!_&&m.getSnapshotBeforeUpdate!=null&&(M=m.getSnapshotBeforeUpdate(y,v)),Z=p!=null&&p.type===Mr&&p.key==null?fc(p.props.children):p,i=ac(e,
+getChildContext!=null&&(o=An(An({},o),m.getChildContext())),C&&!b&&m.getSnapshotBeforeUpdate!=null&&(M=m.getSnapshotBeforeUpdate(y,v)),Z=p!=null&&p.type===Mr&&p.key==null?fc(p.props.children):p,i=ac(e,
 Tr(Z)?Z:[Z],t,n,o,s,r,a,i,c,f),m.base=t.__e,t.__u&=-161,m.__h.length&&a.push(m),N&&(m.__E=m.__=null)}catch(R){if(a.length=h,t.__v=null,c||r!=null){if(R.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
 i=i.nextSibling;r!=null&&(r[r.indexOf(i)]=null),t.__e=i}else if(r!=null)for(le=r.length;le--;)Vl(r[le])}else t.__e=n.__e;t.__k==null&&(t.__k=n.__k||[]),R.then||cc(t),We.__e(R,t,n)}}else r==null&&t.__v==
 n.__v?(t.__k=n.__k,t.__e=n.__e):i=t.__e=xp(n.__e,t,n,o,s,r,a,c,f);return(p=We.diffed)&&p(t),128&t.__u?void 0:i}function cc(e){e&&(e.__c&&(e.__c.__e=!0),e.__k&&e.__k.some(cc))}function uc(e,t,n){for(var o=0;o<
 n.length;o++)Jl(n[o],n[++o],n[++o]);We.__c&&We.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){We.__e(r,s.__v)}})}function fc(e){return typeof e!="object"||e==
-null||e.__b>0?e:Tr(e)?e.map(fc):e.constructor!==void 0?null:An({},e)}function xp(e,t,n,o,s,r,a,i,c){var f,p,h,m,_,y,v,M=n.props||vr,N=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
-th"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r!=null){for(f=0;f<r.length;f++)if((_=r[f])&&"setAttribute"in _==!!k&&(k?_.localName==k:_.nodeType==3)){e=_,r[f]=null;break}}
+null||e.__b>0?e:Tr(e)?e.map(fc):e.constructor!==void 0?null:An({},e)}function xp(e,t,n,o,s,r,a,i,c){var f,p,h,m,b,y,v,M=n.props||vr,N=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
+th"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r!=null){for(f=0;f<r.length;f++)if((b=r[f])&&"setAttribute"in b==!!k&&(k?b.localName==k:b.nodeType==3)){e=b,r[f]=null;break}}
 if(e==null){if(k==null)return document.createTextNode(N);e=document.createElementNS(s,k,N.is&&N),i&&(We.__m&&We.__m(t,r),i=!1),r=null}if(k==null)M===N||i&&e.data==N||(e.data=N);else{if(r=k=="textarea"&&
-N.defaultValue!=null?null:r&&Sr.call(e.childNodes),!i&&r!=null)for(M={},f=0;f<e.attributes.length;f++)M[(_=e.attributes[f]).name]=_.value;for(f in M)_=M[f],f=="dangerouslySetInnerHTML"?h=_:f=="childre\
-n"||f in N||f=="value"&&"defaultValue"in N||f=="checked"&&"defaultChecked"in N||br(e,f,null,_,s);for(f in N)_=N[f],f=="children"?m=_:f=="dangerouslySetInnerHTML"?p=_:f=="value"?y=_:f=="checked"?v=_:i&&
-typeof _!="function"||M[f]===_||br(e,f,_,M[f],s);if(p)i||h&&(p.__html==h.__html||p.__html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[];else if(h&&(e.innerHTML=""),ac(t.type=="template"?e.content:e,Tr(
+N.defaultValue!=null?null:r&&Sr.call(e.childNodes),!i&&r!=null)for(M={},f=0;f<e.attributes.length;f++)M[(b=e.attributes[f]).name]=b.value;for(f in M)b=M[f],f=="dangerouslySetInnerHTML"?h=b:f=="childre\
+n"||f in N||f=="value"&&"defaultValue"in N||f=="checked"&&"defaultChecked"in N||br(e,f,null,b,s);for(f in N)b=N[f],f=="children"?m=b:f=="dangerouslySetInnerHTML"?p=b:f=="value"?y=b:f=="checked"?v=b:i&&
+typeof b!="function"||M[f]===b||br(e,f,b,M[f],s);if(p)i||h&&(p.__html==h.__html||p.__html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[];else if(h&&(e.innerHTML=""),ac(t.type=="template"?e.content:e,Tr(
 m)?m:[m],t,n,o,k=="foreignObject"?"http://www.w3.org/1999/xhtml":s,r,a,r?r[0]:n.__k&&_o(n,0),i,c),r!=null)for(f=r.length;f--;)Vl(r[f]);i&&k!="textarea"||(f="value",k=="progress"&&y==null?e.removeAttribute(
 "value"):y!=null&&(y!==e[f]||k=="progress"&&!y||k=="option"&&y!=M[f])&&br(e,f,y,M[f],s),f="checked",v!=null&&v!=e[f]&&br(e,f,v,M[f],s))}return e}function Jl(e,t,n){try{if(typeof e=="function"){var o=typeof e.
 __u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){We.__e(s,n)}}function dc(e,t,n){var o,s;if(We.unmount&&We.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||Jl(o,null,t)),
@@ -50,8 +50,8 @@ this.__s!=this.state?this.__s:this.__s=An({},this.state),typeof e=="function"&&(
 this.__v&&(this.__e=!0,e&&this.__h.push(e),Xi(this))},yr.prototype.render=Mr,Zn=[],oc=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,sc=function(e,t){return e.__v.
 __b-t.__v.__b},xr.__r=0,Bl=Math.random().toString(8),_r="__d"+Bl,Ls="__a"+Bl,rc=/(PointerCapture)$|Capture$/i,zl=0,jl=tc(!1),Hl=tc(!0),_p=0;var wo,Ye,Ql,pc,Pr=0,vc=[],lt=We,hc=lt.__b,$c=lt.__r,gc=lt.diffed,bc=lt.__c,_c=lt.unmount,wc=lt.__;function qs(e,t){lt.__h&&lt.__h(Ye,e,Pr||t),Pr=0;var n=Ye.__H||(Ye.__H={__:[],__h:[]});return e>=n.__.
 length&&n.__.push({}),n.__[e]}function j(e){return Pr=1,Tp(xc,e)}function Tp(e,t,n){var o=qs(wo++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):xc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],f=o.t(c,i);c!==
-f&&(o.__N=[f,o.__[1]],o.__c.setState({}))}],o.__c=Ye,!Ye.__f)){var s=function(i,c,f){if(!o.__c.__H)return!0;var p=!1,h=o.__c.props!==i;if(o.__c.__H.__.some(function(_){if(_.__N){p=!0;var y=_.__[0];_.__=
-_.__N,_.__N=void 0,y!==_.__[0]&&(h=!0)}}),r){var m=r.call(this,i,c,f);return p?m||h:m}return!p||h};Ye.__f=!0;var r=Ye.shouldComponentUpdate,a=Ye.componentWillUpdate;Ye.componentWillUpdate=function(i,c,f){
+f&&(o.__N=[f,o.__[1]],o.__c.setState({}))}],o.__c=Ye,!Ye.__f)){var s=function(i,c,f){if(!o.__c.__H)return!0;var p=!1,h=o.__c.props!==i;if(o.__c.__H.__.some(function(b){if(b.__N){p=!0;var y=b.__[0];b.__=
+b.__N,b.__N=void 0,y!==b.__[0]&&(h=!0)}}),r){var m=r.call(this,i,c,f);return p?m||h:m}return!p||h};Ye.__f=!0;var r=Ye.shouldComponentUpdate,a=Ye.componentWillUpdate;Ye.componentWillUpdate=function(i,c,f){
 if(this.__e){var p=r;r=void 0,s(i,c,f),r=p}a&&a.call(this,i,c,f)},Ye.shouldComponentUpdate=s}return o.__N||o.__}function Ot(e,t){var n=qs(wo++,3);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__H.__h.push(n))}
 function Be(e,t){var n=qs(wo++,4);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__h.push(n))}function ye(e){return Pr=5,rt(function(){return{current:e}},[])}function rt(e,t){var n=qs(wo++,7);return Yl(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function kc(e){var t=qs(wo++,10),n=j();return t.__=e,Ye.componentDidCatch||(Ye.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Mp(){for(var e;e=vc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),t.__h.some(Kl),t.__h=[]}catch(n){t.__h=[],lt.__e(n,e.__v)}}}lt.__b=function(e){Ye=null,hc&&hc(e)},lt.__=function(e,t){
 e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),wc&&wc(e,t)},lt.__r=function(e){$c&&$c(e),wo=0;var t=(Ye=e.__c).__H;t&&(Ql===Ye?(t.__h=[],Ye.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
@@ -158,11 +158,11 @@ batches","Batches"],["schedules","Schedules",t&&t.schedules.failing_total+r,"fai
 			<span>${i?.name??"pogod"}</span>
 		</a>
 		<ul ref=${s}>
-			${c.map(([h,m,_,y])=>l`<li>
+			${c.map(([h,m,b,y])=>l`<li>
 				<a href=${S(h)} aria-current=${h===e?"page":void 0}>
 					<${Wt} name=${h||"overview"} />
 					${m}
-					${!!_&&l`<span class="wrong">${qn(_)}<span class="unseen"> ${y}</span></span>`}
+					${!!b&&l`<span class="wrong">${qn(b)}<span class="unseen"> ${y}</span></span>`}
 				</a>
 			</li>`)}
 		</ul>
@@ -396,11 +396,11 @@ i&&!a&&!i.members&&n.length<=th?l`<p class="result">
 		<p>${Vr(e)}</p>
 	</div>`}function _u({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${ch} key=${o.name} job=${e} step=${o} params=${t} />`}function ch({
 job:e,step:{name:t,children:n,ended_at:o},params:s}){let{state:r=""}=s,a=Bt(s),i=re("queues",e.queue,"jobs",e.id,"children"),c=n.open>0||e.state==="ready"||e.state==="reserved",p=W(ce(i,{name:t,state:r,
-offset:a,limit:gu}),c?ge:Xe),h=p.data?.counts??n,m=p.data?.children??[],_=[["","All"],...Object.entries(bu).map(([M,[N]])=>[M,N])],y=h[r||"total"]??0,v=!o&&h.failed>0&&l`<${dh} path=${i} name=${t} failed=${h.
+offset:a,limit:gu}),c?ge:Xe),h=p.data?.counts??n,m=p.data?.children??[],b=[["","All"],...Object.entries(bu).map(([M,[N]])=>[M,N])],y=h[r||"total"]??0,v=!o&&h.failed>0&&l`<${dh} path=${i} name=${t} failed=${h.
 failed} />`;return l`<${q} title=${l`<span>Children of <${$n} name=${t} /></span>`} aside=${v}>
 		<div class="inside family">
 			<${_a} of=${h} />
-			<${On} label="State of the children" options=${_} param="state" value=${r} />
+			<${On} label="State of the children" options=${b} param="state" value=${r} />
 			${p.data&&m.length===0&&l`<p class="muted">No child matches.</p>`}
 		</div>
 		${!p.data&&l`<${oe} of=${p} />`}
@@ -415,8 +415,8 @@ key||e.id}</bdi>`;return l`<div class="with-badge">
 		${o&&l`<p class="remark bad">${Kt(o)}</p>`}
 		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function dh({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await ve("POST",`${e}/retry`,{name:t}),r=s<n?` ${O(n-s)} had no failed j\
 ob, or a unique key that is taken.`:"";return{text:`Retried ${Po(s,"failed")}.${r}`,bad:s===0}};return l`<${et} verb="Retry ${Po(n,"failed")}" style="small primary" act=${o} />`}function oo({label:e,of:t,style:n,...o}){return nt()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>xo(r=>l`<${mh} ...${o} close=${r} />`)}>${e}</button>`:null}function mh({title:e,verb:t,act:n,
-children:o,close:s}){let[r,a]=j(!1),[i,c]=j("");async function f(p){if(p.preventDefault(),r)return;let h=p.target,m=Object.fromEntries([...new FormData(h)].map(([_,y])=>[_,String(y).trim()]));a(!0);try{
-let _=await n(m);ca(typeof _=="string"?{text:_}:_),h.isConnected&&s()}catch(_){let y=$e(at(_).message);h.isConnected?c(y):ca({text:y,bad:!0})}a(!1),ss()}return l`<form onSubmit=${f}>
+children:o,close:s}){let[r,a]=j(!1),[i,c]=j("");async function f(p){if(p.preventDefault(),r)return;let h=p.target,m=Object.fromEntries([...new FormData(h)].map(([b,y])=>[b,String(y).trim()]));a(!0);try{
+let b=await n(m);ca(typeof b=="string"?{text:b}:b),h.isConnected&&s()}catch(b){let y=$e(at(b).message);h.isConnected?c(y):ca({text:y,bad:!0})}a(!1),ss()}return l`<form onSubmit=${f}>
 		<h2 id="question">${e}</h2>
 		${o}
 		${i&&l`<div role="alert"><${Y} tone="bad">${i}<//></div>`}
@@ -467,16 +467,16 @@ us(o)?l`<${ue} tone="calm">Offered<//>`:l`<${ue} tone=${$h[e]}>${hn[e]}<//>`}fun
 function Jr({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&cs(e.worker),f=fu(e)>0,p=async(G="retry")=>{let A=await ve("POST",re("queues",s,"failed",o,G));return n?.(
 it(A)),{text:"Retried as a new job.",href:n?void 0:it(A)}},h=async()=>(await ve("POST",re("queues",s,"jobs",o,"run")),{text:"The job is ready, and runs when a process is free."}),m=async()=>(await ve(
 "DELETE",re("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Us}`:""}`}:(n?.(),{text:f?"Deleted the job. Its open children are being cancelled.":"Deleted \
-the job."}),_=t?`job ${o}`:void 0,y=t?"small":"primary",v=r==="reserved"?"Stop":"Delete",M=c?`It is not tried again. ${Us}`:"It is interrupted, and not tried again.",N=r==="reserved"?M:"This cannot be\
- undone.",k=ya(e)?l`<${yu} job=${e} style=${y} retry=${p} />`:l`<${et} verb="Retry" of=${_} style=${y} act=${p} />`,C=i?.kind==="signal",P=r==="delayed"&&i?.kind!=="children"&&!(C&&t);return l`${r==="\
+the job."}),b=t?`job ${o}`:void 0,y=t?"small":"primary",v=r==="reserved"?"Stop":"Delete",M=c?`It is not tried again. ${Us}`:"It is interrupted, and not tried again.",N=r==="reserved"?M:"This cannot be\
+ undone.",k=ya(e)?l`<${yu} job=${e} style=${y} retry=${p} />`:l`<${et} verb="Retry" of=${b} style=${y} act=${p} />`,C=i?.kind==="signal",P=r==="delayed"&&i?.kind!=="children"&&!(C&&t);return l`${r==="\
 failed"&&k}
 		${C&&l`<${wa} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${y} />`}
-		${P&&l`<${et} verb="Run now" of=${_} style=${C?"":y} act=${h}
+		${P&&l`<${et} verb="Run now" of=${b} style=${C?"":y} act=${h}
 			ask=${i?vu(i):void 0} />`}
 		${!C&&!t&&wu(e)&&l`<${wa} job=${e} label="Send a signal…" />`}
 		${c&&!t&&l`<${Hr} job=${e} worker=${c} />`}
 		${r!=="completed"&&!a&&l`
-			<${et} verb=${f?`${v} and cancel children`:v} of=${_} style=${t?"plain":""}
+			<${et} verb=${f?`${v} and cancel children`:v} of=${b} style=${t?"plain":""}
 					act=${m} ask=${[`${v} job ${o}?`,`${N} ${mu(e)}`]}>
 				${t?l`<${Wt} name="delete" />`:void 0}
 			<//>
@@ -509,8 +509,8 @@ test(t)?[n.text]:Pu(n))}function Cu({job:{payload:e,payload_bytes:t},kept:n}){le
 		${!r&&l`<${Eh} path="${s}/stack" take=${o} />`}
 	</div>`}function Ta(){return l`<p class="muted">
 		Nothing was logged. A setting brings the framework’s log here: see <code>docs/progress.md</code>.
-	</p>`}function Eh({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});Ot(()=>{if(n===0)return;let m=new AbortController;return Mn(e,m.signal).then(_=>r({request:n,stack:_}),_=>m.signal.aborted||
-r({request:n,problem:at(_).message})),()=>m.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||o(n+1)}>
+	</p>`}function Eh({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});Ot(()=>{if(n===0)return;let m=new AbortController;return Mn(e,m.signal).then(b=>r({request:n,stack:b}),b=>m.signal.aborted||
+r({request:n,problem:at(b).message})),()=>m.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||o(n+1)}>
 		${s.request===0?"Show the stack":"Look again"}
 	</button>`;return l`<${q} title="Where it is now" aside=${h}>
 		<div class="inside" aria-live="polite" aria-busy=${c}>
@@ -532,7 +532,7 @@ r({request:n,problem:at(_).message})),()=>m.abort()},[e,n]);let{stack:a,problem:
 		</ol>
 		${t&&l`<p class="muted">The outer frames are left out.</p>`}
 	</div></div>`}var Ah=8;function Lh({path:e,remote:t}){let{data:n,problem:o}=W(e,ge),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=ye(null),a=ye(!0);Be(()=>{a.current&&r.current?.scrollTo(0,r.current.
-scrollHeight)},[s]);let i=()=>{let{scrollHeight:h=0,scrollTop:m=0,clientHeight:_=0}=r.current??{};a.current=h-m-_<Ah},c=!(t&&n?.running)&&n?.unavailable,f=n?c&&`No output can be shown: ${c}`:o?.message,
+scrollHeight)},[s]);let i=()=>{let{scrollHeight:h=0,scrollTop:m=0,clientHeight:b=0}=r.current??{};a.current=h-m-b<Ah},c=!(t&&n?.running)&&n?.unavailable,f=n?c&&`No output can be shown: ${c}`:o?.message,
 p=f?l`<p class="muted">${$e(f)}</p>`:n&&l`<${Ta} />`;return l`<${q} title="Output so far"><div class="inside">
 		${s?l`<pre ref=${r} onScroll=${i} tabindex="0" role="group"
 				aria-label="Output so far">${s}</pre>`:p}
@@ -544,8 +544,8 @@ size,[c?.payload]);if(c&&Au(c)!==s&&r(Au(c)),!c||f?.status===404){let N=l`<${q}>
 				See <a href=${S("jobs",{queue:t})}>the other jobs of ${t}</a>.
 			<//>
 		<//>`;return l`<${fe} title="Job ${n}" above=${["Jobs",S("jobs")]} />
-			${f?.status===404?N:l`<${oe} of=${a} />`}`}let h=S("jobs",{queue:t,state:c.state}),m=[c.stopped?`Jobs of ${t}`:`${hn[c.state]} in ${t}`,h],_=l`<${Gr} job=${c} />`,y=p>=c.payload_bytes,v=location.hash,
-M=N=>{location.hash===v&&vo(N??h)};return l`<${fe} title=${c.name||`Job ${c.id}`} above=${m} badge=${_}>
+			${f?.status===404?N:l`<${oe} of=${a} />`}`}let h=S("jobs",{queue:t,state:c.state}),m=[c.stopped?`Jobs of ${t}`:`${hn[c.state]} in ${t}`,h],b=l`<${Gr} job=${c} />`,y=p>=c.payload_bytes,v=location.hash,
+M=N=>{location.hash===v&&vo(N??h)};return l`<${fe} title=${c.name||`Job ${c.id}`} above=${m} badge=${b}>
 			<${Jr} job=${c} onGone=${M} />
 			${c.state==="completed"&&y&&l`<${ku} job=${c} onGone=${M} />`}
 		<//>
@@ -614,10 +614,10 @@ return l`<${Ht} title="Pushed" at=${n}>
 		`]);return e.outcome==="failed"&&a.push([B(e.ended_at),l`<${Ht} title="The job failed" at=${e.ended_at} tone="bad">
 			${!r&&l`<${Eo} text=${o} />`}
 		<//>`]),a}function Du({attempt:e,after:t,open:n,nameOf:o,steps:s}){let r=e.outcome==="released"?Rc(e.output):void 0,{reason:a,output:i}=r?.reason?r:e,[c,f]=Wh.get(r?.reason?"error":e.outcome)??[e.outcome,
-"calm"],p=we(B(e.ended_at)-B(e.started_at)),h=e.outcome==="postponed"&&", and spent no attempt",m=h?au(e,s):`Attempt ${e.attempt} ${c}`,_=t&&!s.some(y=>y.started_at)?B(e.started_at)-B(t):0;return l`<${Ht} title=${m} at=${s.
+"calm"],p=we(B(e.ended_at)-B(e.started_at)),h=e.outcome==="postponed"&&", and spent no attempt",m=h?au(e,s):`Attempt ${e.attempt} ${c}`,b=t&&!s.some(y=>y.started_at)?B(e.started_at)-B(t):0;return l`<${Ht} title=${m} at=${s.
 length?e.ended_at:e.started_at} tone=${f}>
 		<p class="muted">
-			${_>=1&&`began ${Ue(_)} later, `}ran ${p} in ${Fu(e.worker,e.node,o)}${h}
+			${b>=1&&`began ${Ue(b)} later, `}ran ${p} in ${Fu(e.worker,e.node,o)}${h}
 		</p>
 		${!h&&e.outcome!=="acked"&&l`<${Gh} attempt=${e} steps=${s} />`}
 		<${Eo} text=${a} open=${n} />
@@ -697,16 +697,16 @@ dy",[Yr]],["reserved",[e$]]]);function Ku({filter:e,reason:t}){return nt()?t$.ge
 			<${o$} deed=${n} filter=${e} reason=${t} close=${s} />
 		`);return l`<button key=${n.verb} class=${n.danger?"":"primary"} onClick=${o}>
 			${n===Qu?"Run all now\u2026":`${n.verb} all\u2026`}
-		</button>`}):null}function n$(e){let t={matched:0,until:"",contents:Iu(),share:0,done:0,skipped:0},[n,o]=j({phase:"counting",filter:e,...t}),s=ye(!1);async function r(){let c=Object.keys(e).some(p=>p!==
-"queue"&&p!=="state")?1:"",f=n;try{for(let p="",h=0;p!==null&&!s.current;){let m=await Mn(ce("jobs/count",{...f.filter,contents:c,cursor:p}));[p,h]=[m.next_cursor,h+m.scanned],m.contents&&Wu(f.contents,
-m.contents);let{since:_,before:y}=m;f={...f,filter:{...f.filter,..._&&{since:_},...y&&{before:y}},matched:f.matched+m.count,until:f.until||(m.until??""),share:h/(m.total||1)},o({...f,phase:p===null?"a\
-sking":"counting"})}}catch(p){o({...f,phase:"asking",matched:0,problem:at(p)})}}async function a(c){let f={...n,phase:"acting"},p="";try{for(;p!==null&&!s.current;){o(f);let h={...f.filter,...c.options,
-until:f.until,...p&&{cursor:p}},m=await ve("POST",c.path,h);p=m.next_cursor,f={...f,done:f.done+m.count,skipped:f.skipped+(m.skipped??0)}}}catch(h){let m=at(h);f={...f,done:f.done+m.count,problem:m}}o(
-{...f,phase:"ended",stopped:p!==null}),ss()}let i=()=>void(s.current=!0);return Be(()=>(r(),i),[]),{progress:n,act:a,halt:i}}function o$({deed:e,filter:t,reason:n,close:o}){let[s,r]=j(e),{progress:a,act:i,
-halt:c}=n$(t),{phase:f,matched:p,done:h,skipped:m,stopped:_,problem:y}=a,v=H(p,"job"),M=f==="asking"&&p>0,N={...a.filter,queue:t.queue??"all queues"},k=Kr(N,Bu(a.contents)||n),C=ye(null);Be(()=>void(f===
-"acting"&&C.current?.focus()),[f]);let P={counting:"Counting\u2026",asking:p?`${s.verb} ${v}?`:y?"The jobs could not be counted":"No job matches",acting:`${s.doing} ${v}\u2026`,ended:`${s.done} ${H(h,
-"job")}`}[f],G=m?s.skips??"":"",A=h<p?`The other ${H(p-h,"job")} had changed meanwhile${G}.`:"",se={counting:`${v} so far.`,asking:p?`${s.effect} Jobs that come after this count are left alone.`:"",acting:`${H(
-h,"job")} so far. It goes on while this stays open.`,ended:_?`It ended before all ${v} were done.`:A}[f];return l`<h2 id="question" aria-live="polite">${P}</h2>
+		</button>`}):null}function n$(e){let t={matched:0,until:"",contents:Iu(),share:0,done:0,skipped:0},[n,o]=j({phase:"counting",filter:e,...t}),s=ye(!1),r=e.q?{wide:"true"}:void 0;async function a(){let f=Object.
+keys(e).some(h=>h!=="queue"&&h!=="state")?1:"",p=n;try{for(let h="",m=0;h!==null&&!s.current;){let b=await Mn(ce("jobs/count",{...p.filter,...r,contents:f,cursor:h}));[h,m]=[b.next_cursor,m+b.scanned],
+b.contents&&Wu(p.contents,b.contents);let{since:y,before:v}=b;p={...p,filter:{...p.filter,...y&&{since:y},...v&&{before:v}},matched:p.matched+b.count,until:p.until||(b.until??""),share:m/(b.total||1)},
+o({...p,phase:h===null?"asking":"counting"})}}catch(h){o({...p,phase:"asking",matched:0,problem:at(h)})}}async function i(f){let p={...n,phase:"acting"},h="";try{for(;h!==null&&!s.current;){o(p);let m={
+...p.filter,...r,...f.options,until:p.until,...h&&{cursor:h}},b=await ve("POST",f.path,m);h=b.next_cursor,p={...p,done:p.done+b.count,skipped:p.skipped+(b.skipped??0)}}}catch(m){let b=at(m);p={...p,done:p.
+done+b.count,problem:b}}o({...p,phase:"ended",stopped:h!==null}),ss()}let c=()=>void(s.current=!0);return Be(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function o$({deed:e,filter:t,reason:n,close:o}){let[
+s,r]=j(e),{progress:a,act:i,halt:c}=n$(t),{phase:f,matched:p,done:h,skipped:m,stopped:b,problem:y}=a,v=H(p,"job"),M=f==="asking"&&p>0,N={...a.filter,queue:t.queue??"all queues"},k=Kr(N,Bu(a.contents)||
+n),C=ye(null);Be(()=>void(f==="acting"&&C.current?.focus()),[f]);let P={counting:"Counting\u2026",asking:p?`${s.verb} ${v}?`:y?"The jobs could not be counted":"No job matches",acting:`${s.doing} ${v}\u2026`,
+ended:`${s.done} ${H(h,"job")}`}[f],G=m?s.skips??"":"",A=h<p?`The other ${H(p-h,"job")} had changed meanwhile${G}.`:"",se={counting:`${v} so far.`,asking:p?`${s.effect} Jobs that come after this count\
+ are left alone.`:"",acting:`${H(h,"job")} so far. It goes on while this stays open.`,ended:b?`It ended before all ${v} were done.`:A}[f];return l`<h2 id="question" aria-live="polite">${P}</h2>
 		<${Yt} rows=${k.map(({label:Z,value:le})=>[Z,l`<bdi>${le}</bdi>`])} />
 		${M&&a.contents.queues.size>0&&l`
 			<${ju} contents=${a.contents} total=${p} ofGroup=${!!t.reason} />
@@ -764,9 +764,9 @@ jf:Bf;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==
 let s=hf(e),r=hf(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Bn:Hf,i=s==1?Xt:cn,c=r==1?cn:Xt,f=i(a($t(e))),p=c(a($t(t))),h=ps(n,f),m=ps(n,p);return n==10&&(f<0&&(h=De(h,-f)),p<0&&(m=De(m,-p))),
 o||n==2?(e=h*s,t=m*r):(e=Gf(e,h),t=al(t,m)),[e,t]}function ti(e,t,n,o){let s=ll(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var ni=.1,mf={mode:3,pad:ni},rr={pad:0,soft:null,mode:0},C$={min:rr,max:rr};
 function ol(e,t,n,o){return il(n)?pf(e,t,n):(rr.pad=n,rr.soft=o?0:null,rr.mode=o?3:0,pf(e,t,C$))}function Pe(e,t){return e??t}function E$(e,t,n){for(t=Pe(t,0),n=Pe(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
-t++}return!1}function pf(e,t,n){let o=n.min,s=n.max,r=Pe(o.pad,0),a=Pe(s.pad,0),i=Pe(o.hard,-Fe),c=Pe(s.hard,Fe),f=Pe(o.soft,Fe),p=Pe(s.soft,-Fe),h=Pe(o.mode,0),m=Pe(s.mode,0),_=t-e,y=Bn(_),v=qt($t(e),
-$t(t)),M=Bn(v),N=$t(M-y);(_<1e-24||N>10)&&(_=0,(e==0||t==0)&&(_=1e-24,h==2&&f!=Fe&&(r=0),m==2&&p!=-Fe&&(a=0)));let k=_||v||1e3,C=Bn(k),P=ps(10,Xt(C)),G=k*(_==0?e==0?.1:1:r),A=De(Gf(e-G,P/10),24),se=e>=
-f&&(h==1||h==3&&A<=f||h==2&&A>=f)?f:Fe,Z=qt(i,A<se&&e>=se?se:_n(se,A)),le=k*(_==0?t==0?.1:1:a),Q=De(al(t+le,P/10),24),R=t<=p&&(m==1||m==3&&Q>=p||m==2&&Q<=p)?p:-Fe,ie=_n(c,Q>R&&t<=R?R:qt(R,Q));return Z==
+t++}return!1}function pf(e,t,n){let o=n.min,s=n.max,r=Pe(o.pad,0),a=Pe(s.pad,0),i=Pe(o.hard,-Fe),c=Pe(s.hard,Fe),f=Pe(o.soft,Fe),p=Pe(s.soft,-Fe),h=Pe(o.mode,0),m=Pe(s.mode,0),b=t-e,y=Bn(b),v=qt($t(e),
+$t(t)),M=Bn(v),N=$t(M-y);(b<1e-24||N>10)&&(b=0,(e==0||t==0)&&(b=1e-24,h==2&&f!=Fe&&(r=0),m==2&&p!=-Fe&&(a=0)));let k=b||v||1e3,C=Bn(k),P=ps(10,Xt(C)),G=k*(b==0?e==0?.1:1:r),A=De(Gf(e-G,P/10),24),se=e>=
+f&&(h==1||h==3&&A<=f||h==2&&A>=f)?f:Fe,Z=qt(i,A<se&&e>=se?se:_n(se,A)),le=k*(b==0?t==0?.1:1:a),Q=De(al(t+le,P/10),24),R=t<=p&&(m==1||m==3&&Q>=p||m==2&&Q<=p)?p:-Fe,ie=_n(c,Q>R&&t<=R?R:qt(R,Q));return Z==
 ie&&Z==0&&(ie=100),[Z,ie]}var N$=new Intl.NumberFormat(bs?T$.language:"en-US"),oi=e=>N$.format(e),en=Math,tl=en.PI,$t=en.abs,Xt=en.floor,ht=en.round,cn=en.ceil,_n=en.min,qt=en.max,ps=en.pow,hf=en.sign,
 Bn=en.log10,Hf=en.log2,R$=(e,t=1)=>en.sinh(e)*t,Da=(e,t=1)=>en.asinh(e/t),Fe=1/0;function $f(e){return(Bn((e^e>>31)-(e>>31))|0)+1}function Ua(e,t,n){return _n(qt(e,t),n)}function zf(e){return typeof e==
 "function"}function be(e){return zf(e)?e:()=>e}var A$=()=>{},Vf=e=>e,Uf=(e,t)=>t,L$=e=>null,gf=e=>!0,bf=(e,t)=>e==t,q$=/\.\d*?(?=9{6,}|0{6,})/gm,qo=e=>{if(Qf(e)||ao.has(e))return e;let t=`${e}`,n=t.match(
@@ -779,8 +779,8 @@ find(s=>s!=null);if(lo(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[
 t))}else n=e;return n}function ft(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Kf&&(il(e[s])?ft(e[s],$s(o[s])):e[s]=$s(o[s]))}return e}var W$=0,B$=1,j$=2;function H$(e,t,n){
 for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function z$(e,t){if(G$(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
 a.push(...e[i].slice(1));return J$(a[0])||(a=U$(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],f=c.length;for(let p=0;p<f;p++)n.add(c[p])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
-r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let f=1;f<i.length;f++){let p=i[f],h=Array(s).fill(void 0),m=t?t[a][f]:B$,_=[];for(let y=0;y<p.length;y++){
-let v=p[y],M=r.get(c[y]);v===null?m!=W$&&(h[M]=v,m==j$&&_.push(M)):h[M]=v}H$(h,_,s),o.push(h)}}return o}var V$=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function U$(e){let t=e[0],
+r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let f=1;f<i.length;f++){let p=i[f],h=Array(s).fill(void 0),m=t?t[a][f]:B$,b=[];for(let y=0;y<p.length;y++){
+let v=p[y],M=r.get(c[y]);v===null?m!=W$&&(h[M]=v,m==j$&&b.push(M)):h[M]=v}H$(h,b,s),o.push(h)}}return o}var V$=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function U$(e){let t=e[0],
 n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function G$(e){
 let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function J$(e,t=100){let n=e.length;if(n<=1)return!0;
 let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=qt(1,Xt((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var Yf=[
@@ -795,13 +795,13 @@ n}var ed=e=>e%1==0,sl=[1,2,2.5,5],ng=ar(10,-32,0,sl),td=ar(10,0,32,sl),og=td.fil
 `,nd="{YYYY}",wf=li+nd,od="{M}/{D}",sr=li+od,Xr=sr+"/{YY}",sd="{aa}",sg="{h}:{mm}",ds=sg+sd,yf=li+ds,vf=":{ss}",Ae=null;function rd(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?ar(10,0,3,
 sl).filter(ed):ar(10,-3,0,sl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
 f=[[a,nd,Ae,Ae,Ae,Ae,Ae,Ae,1],[s*28,"{MMM}",wf,Ae,Ae,Ae,Ae,Ae,1],[s,od,wf,Ae,Ae,Ae,Ae,Ae,1],[o,"{h}"+sd,Xr,Ae,sr,Ae,Ae,Ae,1],[n,ds,Xr,Ae,sr,Ae,Ae,Ae,1],[t,vf,Xr+" "+ds,Ae,sr+" "+ds,Ae,yf,Ae,1],[e,vf+"\
-.{fff}",Xr+" "+ds,Ae,sr+" "+ds,Ae,yf,Ae,1]];function p(h){return(m,_,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=De(G*e,3),se=Ia(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=De(se*e,3);if(P||
+.{fff}",Xr+" "+ds,Ae,sr+" "+ds,Ae,yf,Ae,1]];function p(h){return(m,b,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=De(G*e,3),se=Ia(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=De(se*e,3);if(P||
 C){let le=P?M/r:0,Q=C?M/a:0,R=A==Z?A:De(Ia(se.getFullYear()+Q,se.getMonth()+le,1)*e,3),ie=new Date(ht(R/e)),z=ie.getFullYear(),ee=ie.getMonth();for(let K=0;R<=v;K++){let _e=Ia(z+Q*K,ee+le*K,1),J=_e-h(
-De(_e*e,3));R=De((+_e+J)*e,3),R<=v&&k.push(R)}}else{let le=M>=s?s:M,Q=Xt(y)-Xt(A),R=Z+Q+al(A-Z,le);k.push(R);let ie=h(R),z=ie.getHours()+ie.getMinutes()/n+ie.getSeconds()/o,ee=M/o,K=m.axes[_]._space,_e=N/
+De(_e*e,3));R=De((+_e+J)*e,3),R<=v&&k.push(R)}}else{let le=M>=s?s:M,Q=Xt(y)-Xt(A),R=Z+Q+al(A-Z,le);k.push(R);let ie=h(R),z=ie.getHours()+ie.getMinutes()/n+ie.getSeconds()/o,ee=M/o,K=m.axes[b]._space,_e=N/
 K;for(;R=De(R+M,e==1?0:3),!(R>v);)if(ee>1){let J=Xt(De(z+ee,6))%24,xe=h(R).getHours()-J;xe>1&&(xe=-1),R-=xe*o,z=(z+ee)%24;let Le=k[k.length-1];De((R-Le)/M,3)*_e>=.7&&k.push(R)}else k.push(R)}return k}}
 return[c,f,p]}var[rg,lg,ag]=rd(1),[ig,cg,ug]=rd(.001);ar(2,-53,53,[1]);function kf(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function xf(e,t){return(n,o,s,r,a)=>{
-let i=t.find(y=>a>=y[0])||t[t.length-1],c,f,p,h,m,_;return o.map(y=>{let v=e(y),M=v.getFullYear(),N=v.getMonth(),k=v.getDate(),C=v.getHours(),P=v.getMinutes(),G=v.getSeconds(),A=M!=c&&i[2]||N!=f&&i[3]||
-k!=p&&i[4]||C!=h&&i[5]||P!=m&&i[6]||G!=_&&i[7]||i[1];return c=M,f=N,p=k,h=C,m=P,_=G,A(v)})}}function fg(e,t){let n=ri(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function Ia(e,t,n){return new Date(e,t,n)}
+let i=t.find(y=>a>=y[0])||t[t.length-1],c,f,p,h,m,b;return o.map(y=>{let v=e(y),M=v.getFullYear(),N=v.getMonth(),k=v.getDate(),C=v.getHours(),P=v.getMinutes(),G=v.getSeconds(),A=M!=c&&i[2]||N!=f&&i[3]||
+k!=p&&i[4]||C!=h&&i[5]||P!=m&&i[6]||G!=b&&i[7]||i[1];return c=M,f=N,p=k,h=C,m=P,b=G,A(v)})}}function fg(e,t){let n=ri(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function Ia(e,t,n){return new Date(e,t,n)}
 function Sf(e,t){return t(e)}var dg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Tf(e,t){return(n,o,s,r)=>r==null?Xa:t(e(o))}function mg(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?
 n.points.stroke(e,t):null}function pg(e,t){return e.series[t].fill(e,t)}var hg={show:!0,live:!0,isolate:!1,mount:A$,markers:{show:!0,width:2,stroke:mg,fill:pg,dash:"solid"},idx:null,idxs:null,values:[]};
 function $g(e,t){let n=e.cursor.points,o=an(),s=n.size(e,t);Ge(o,nr,s),Ge(o,or,s);let r=s/-2;Ge(o,"marginLeft",r),Ge(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ge(o,"borderWidth",a),o}function gg(e,t){
@@ -824,45 +824,45 @@ auto:!0,sorted:0,min:Fe,max:-Fe},dd=(e,t,n,o,s)=>s,Nf={show:!0,auto:!0,sorted:0,
 gaps:dd,alpha:1,points:{show:Rg,filter:null},values:null,min:Fe,max:-Fe,idxs:[],path:null,clip:null};function Ag(e,t,n,o,s){return n/10}var md={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
 dir:1,ori:0},Lg=ft({},md,{time:!1,ori:1}),Af={};function pd(e,t){let n=Af[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,f){for(let p=0;p<
 n.plots.length;p++)n.plots[p]!=s&&n.plots[p].pub(o,s,r,a,i,c,f)}},e!=null&&(Af[e]=n)),n}var gs=1,Qa=2;function Fo(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
-f=o==2?r[1]:r[t],p=o==2?a[s.facets[0].scale]:a[e.series[0].scale],h=o==2?a[s.facets[1].scale]:a[s.scale],m=i.left,_=i.top,y=i.width,v=i.height,M=e.valToPosH,N=e.valToPosV;return p.ori==0?n(s,c,f,p,h,M,
-N,m,_,y,v,ul,_s,dl,$d,bd):n(s,c,f,p,h,N,M,_,m,v,y,fl,ws,fi,gd,_d)}function ci(e,t){let n=0,o=0,s=Pe(e.bands,si);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
+f=o==2?r[1]:r[t],p=o==2?a[s.facets[0].scale]:a[e.series[0].scale],h=o==2?a[s.facets[1].scale]:a[s.scale],m=i.left,b=i.top,y=i.width,v=i.height,M=e.valToPosH,N=e.valToPosV;return p.ori==0?n(s,c,f,p,h,M,
+N,m,b,y,v,ul,_s,dl,$d,bd):n(s,c,f,p,h,N,M,b,m,v,y,fl,ws,fi,gd,_d)}function ci(e,t){let n=0,o=0,s=Pe(e.bands,si);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
 o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function qg(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
-max:0}function jn(e,t,n,o,s,r){return Fo(e,t,(a,i,c,f,p,h,m,_,y,v,M)=>{let N=a.pxRound,k=f.dir*(f.ori==0?1:-1),C=f.ori==0?_s:ws,P,G;k==1?(P=n,G=o):(P=o,G=n);let A=N(h(i[P],f,v,_)),se=N(m(c[P],p,M,y)),
-Z=N(h(i[G],f,v,_)),le=N(m(r==1?p.max:p.min,p,M,y)),Q=new Path2D(s);return C(Q,Z,le),C(Q,A,le),C(Q,A,se),Q})}function cl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?dl:fi,c=n;for(let h=0;h<
-e.length;h++){let m=e[h];if(m[1]>m[0]){let _=m[0]-c;_>0&&i(a,c,o,_,o+r),c=m[1]}}let f=n+s-c,p=10;f>0&&i(a,c,o-p/2,f,o+r+p)}return a}function Fg(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
-function ui(e,t,n,o,s,r,a){let i=[],c=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let h=f,m=f;if(s==1)for(;++f<=o&&t[f]===null;)m=f;else for(;--f>=n&&t[f]===null;)m=f;let _=r(e[h]),y=m==
-h?_:r(e[m]),v=h-s;_=a<=0&&v>=0&&v<c?r(e[v]):_;let N=m+s;y=a>=0&&N>=0&&N<c?r(e[N]):y,y>=_&&i.push([_,y])}return i}function Lf(e){return e==0?Vf:e==1?ht:t=>No(t,e)}function hd(e){let t=e==0?ul:fl,n=e==0?
+max:0}function jn(e,t,n,o,s,r){return Fo(e,t,(a,i,c,f,p,h,m,b,y,v,M)=>{let N=a.pxRound,k=f.dir*(f.ori==0?1:-1),C=f.ori==0?_s:ws,P,G;k==1?(P=n,G=o):(P=o,G=n);let A=N(h(i[P],f,v,b)),se=N(m(c[P],p,M,y)),
+Z=N(h(i[G],f,v,b)),le=N(m(r==1?p.max:p.min,p,M,y)),Q=new Path2D(s);return C(Q,Z,le),C(Q,A,le),C(Q,A,se),Q})}function cl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?dl:fi,c=n;for(let h=0;h<
+e.length;h++){let m=e[h];if(m[1]>m[0]){let b=m[0]-c;b>0&&i(a,c,o,b,o+r),c=m[1]}}let f=n+s-c,p=10;f>0&&i(a,c,o-p/2,f,o+r+p)}return a}function Fg(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
+function ui(e,t,n,o,s,r,a){let i=[],c=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let h=f,m=f;if(s==1)for(;++f<=o&&t[f]===null;)m=f;else for(;--f>=n&&t[f]===null;)m=f;let b=r(e[h]),y=m==
+h?b:r(e[m]),v=h-s;b=a<=0&&v>=0&&v<c?r(e[v]):b;let N=m+s;y=a>=0&&N>=0&&N<c?r(e[N]):y,y>=b&&i.push([b,y])}return i}function Lf(e){return e==0?Vf:e==1?ht:t=>No(t,e)}function hd(e){let t=e==0?ul:fl,n=e==0?
 (s,r,a,i,c,f)=>{s.arcTo(r,a,i,c,f)}:(s,r,a,i,c,f)=>{s.arcTo(a,r,c,i,f)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,f=0,p=0)=>{f==0&&p==0?o(s,r,a,i,c):(f=_n(f,
 i/2,c/2),p=_n(p,i/2,c/2),t(s,r+f,a),n(s,r+i,a,r+i,a+c,f),n(s,r+i,a+c,r,a+c,p),n(s,r,a+c,r,a,p),n(s,r,a,r+i,a,f),s.closePath())}}var ul=(e,t,n)=>{e.moveTo(t,n)},fl=(e,t,n)=>{e.moveTo(n,t)},_s=(e,t,n)=>{
 e.lineTo(t,n)},ws=(e,t,n)=>{e.lineTo(n,t)},dl=hd(0),fi=hd(1),$d=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},gd=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},bd=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},_d=(e,t,n,o,s,r,a)=>{
-e.bezierCurveTo(n,t,s,o,a,r)};function wd(e){return(t,n,o,s,r)=>Fo(t,n,(a,i,c,f,p,h,m,_,y,v,M)=>{let{pxRound:N,points:k}=a,C,P;f.ori==0?(C=ul,P=$d):(C=fl,P=gd);let G=De(k.width*Ee,3),A=(k.size-k.width)/
-2*Ee,se=De(A*2,3),Z=new Path2D,le=new Path2D,{left:Q,top:R,width:ie,height:z}=t.bbox;dl(le,Q-se,R-se,ie+se*2,z+se*2);let ee=K=>{if(c[K]!=null){let _e=N(h(i[K],f,v,_)),J=N(m(c[K],p,M,y));C(Z,_e+A,J),P(
+e.bezierCurveTo(n,t,s,o,a,r)};function wd(e){return(t,n,o,s,r)=>Fo(t,n,(a,i,c,f,p,h,m,b,y,v,M)=>{let{pxRound:N,points:k}=a,C,P;f.ori==0?(C=ul,P=$d):(C=fl,P=gd);let G=De(k.width*Ee,3),A=(k.size-k.width)/
+2*Ee,se=De(A*2,3),Z=new Path2D,le=new Path2D,{left:Q,top:R,width:ie,height:z}=t.bbox;dl(le,Q-se,R-se,ie+se*2,z+se*2);let ee=K=>{if(c[K]!=null){let _e=N(h(i[K],f,v,b)),J=N(m(c[K],p,M,y));C(Z,_e+A,J),P(
 Z,_e,J,A,0,tl*2)}};if(r)r.forEach(ee);else for(let K=o;K<=s;K++)ee(K);return{stroke:G>0?Z:null,fill:Z,clip:le,flags:gs|Qa}})}function yd(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
-e(t,n,s),e(t,n,a))}}var Dg=yd(_s),Ig=yd(ws);function vd(e){let t=Pe(e?.alignGaps,0);return(n,o,s,r)=>Fo(n,o,(a,i,c,f,p,h,m,_,y,v,M)=>{[s,r]=rl(c,s,r);let N=a.pxRound,k=z=>N(h(z,f,v,_)),C=z=>N(m(z,p,M,
+e(t,n,s),e(t,n,a))}}var Dg=yd(_s),Ig=yd(ws);function vd(e){let t=Pe(e?.alignGaps,0);return(n,o,s,r)=>Fo(n,o,(a,i,c,f,p,h,m,b,y,v,M)=>{[s,r]=rl(c,s,r);let N=a.pxRound,k=z=>N(h(z,f,v,b)),C=z=>N(m(z,p,M,
 y)),P,G;f.ori==0?(P=_s,G=Dg):(P=ws,G=Ig);let A=f.dir*(f.ori==0?1:-1),se={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:gs},Z=se.stroke,le=!1;if(r-s>=v*4){let z=V=>n.posToVal(V,f.key,
 !0),ee=null,K=null,_e,J,Ft,Je=k(i[A==1?s:r]),xe=k(i[s]),Le=k(i[r]),de=z(A==1?xe+1:Le-1);for(let V=A==1?s:r;V>=s&&V<=r;V+=A){let dt=i[V],Qe=(A==1?dt<de:dt>de)?Je:k(dt),Ne=c[V];Qe==Je?Ne!=null?(J=Ne,ee==
 null?(P(Z,Qe,C(J)),_e=ee=K=J):J<ee?ee=J:J>K&&(K=J)):Ne===null&&(le=!0):(ee!=null&&G(Z,Je,C(ee),C(K),C(_e),C(J)),Ne!=null?(J=Ne,P(Z,Qe,C(J)),ee=K=_e=J):(ee=K=null,Ne===null&&(le=!0)),Je=Qe,de=z(Je+A))}
 ee!=null&&ee!=K&&Ft!=Je&&G(Z,Je,C(ee),C(K),C(_e),C(J))}else for(let z=A==1?s:r;z>=s&&z<=r;z+=A){let ee=c[z];ee===null?le=!0:ee!=null&&P(Z,k(i[z]),C(ee))}let[R,ie]=ci(n,o);if(a.fill!=null||R!=0){let z=se.
 fill=new Path2D(Z),ee=a.fillTo(n,o,a.min,a.max,R),K=C(ee),_e=k(i[s]),J=k(i[r]);A==-1&&([J,_e]=[_e,J]),P(z,J,K),P(z,_e,K)}if(!a.spanGaps){let z=[];le&&z.push(...ui(i,c,s,r,A,k,t)),se.gaps=z=a.gaps(n,o,
-s,r,z),se.clip=cl(z,f.ori,_,y,v,M)}return ie!=0&&(se.band=ie==2?[jn(n,o,s,r,Z,-1),jn(n,o,s,r,Z,1)]:jn(n,o,s,r,Z,ie)),se})}function Wg(e){let t=Pe(e.align,1),n=Pe(e.ascDesc,!1),o=Pe(e.alignGaps,0),s=Pe(
-e.extend,!1);return(r,a,i,c)=>Fo(r,a,(f,p,h,m,_,y,v,M,N,k,C)=>{[i,c]=rl(h,i,c);let P=f.pxRound,{left:G,width:A}=r.bbox,se=xe=>P(y(xe,m,k,M)),Z=xe=>P(v(xe,_,C,N)),le=m.ori==0?_s:ws,Q={stroke:new Path2D,
+s,r,z),se.clip=cl(z,f.ori,b,y,v,M)}return ie!=0&&(se.band=ie==2?[jn(n,o,s,r,Z,-1),jn(n,o,s,r,Z,1)]:jn(n,o,s,r,Z,ie)),se})}function Wg(e){let t=Pe(e.align,1),n=Pe(e.ascDesc,!1),o=Pe(e.alignGaps,0),s=Pe(
+e.extend,!1);return(r,a,i,c)=>Fo(r,a,(f,p,h,m,b,y,v,M,N,k,C)=>{[i,c]=rl(h,i,c);let P=f.pxRound,{left:G,width:A}=r.bbox,se=xe=>P(y(xe,m,k,M)),Z=xe=>P(v(xe,b,C,N)),le=m.ori==0?_s:ws,Q={stroke:new Path2D,
 fill:null,clip:null,band:null,gaps:null,flags:gs},R=Q.stroke,ie=m.dir*(m.ori==0?1:-1),z=Z(h[ie==1?i:c]),ee=se(p[ie==1?i:c]),K=ee,_e=ee;s&&t==-1&&(_e=G,le(R,_e,z)),le(R,ee,z);for(let xe=ie==1?i:c;xe>=i&&
 xe<=c;xe+=ie){let Le=h[xe];if(Le==null)continue;let de=se(p[xe]),V=Z(Le);t==1?le(R,de,z):le(R,K,V),le(R,de,V),z=V,K=de}let J=K;s&&t==1&&(J=G+A,le(R,J,z));let[Ft,Je]=ci(r,a);if(f.fill!=null||Ft!=0){let xe=Q.
 fill=new Path2D(R),Le=f.fillTo(r,a,f.min,f.max,Ft),de=Z(Le);le(xe,J,de),le(xe,_e,de)}if(!f.spanGaps){let xe=[];xe.push(...ui(p,h,i,c,ie,se,o));let Le=f.width*Ee/2,de=n||t==1?Le:-Le,V=n||t==-1?-Le:Le;xe.
 forEach(dt=>{dt[0]+=de,dt[1]+=V}),Q.gaps=xe=f.gaps(r,a,i,c,xe),Q.clip=cl(xe,m.ori,M,N,k,C)}return Je!=0&&(Q.band=Je==2?[jn(r,a,i,c,R,-1),jn(r,a,i,c,R,1)]:jn(r,a,i,c,R,Je)),Q})}function qf(e,t,n,o,s,r,a=Fe){
 if(e.length>1){let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let p=$t(e[c]-e[i]);p<f&&(f=p,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function Bg(e){e=e||lr;let t=Pe(
-e.size,[.6,Fe,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=be(s),a=1-t[0],i=Pe(t[1],Fe),c=Pe(t[2],1),f=Pe(e.disp,lr),p=Pe(e.each,_=>{}),{fill:h,stroke:m}=f;return(_,y,v,M)=>Fo(
-_,y,(N,k,C,P,G,A,se,Z,le,Q,R)=>{let ie=N.pxRound,z=n,ee=o*Ee,K=i*Ee,_e=c*Ee,J,Ft;P.ori==0?[J,Ft]=r(_,y):[Ft,J]=r(_,y);let Je=P.dir*(P.ori==0?1:-1),xe=P.ori==0?dl:fi,Le=P.ori==0?p:(D,Ie,mt,jo,uo,yn,fo)=>{
-p(D,Ie,mt,uo,jo,fo,yn)},de=Pe(_.bands,si).find(D=>D.series[0]==y),V=de!=null?de.dir:0,dt=N.fillTo(_,y,N.min,N.max,V),Ct=ie(se(dt,G,R,le)),Qe,Ne,un,zt=Q,tt=ie(N.width*Ee),wn=!1,En=null,tn=null,Un=null,
-Io=null;h!=null&&(tt==0||m!=null)&&(wn=!0,En=h.values(_,y,v,M),tn=new Map,new Set(En).forEach(D=>{D!=null&&tn.set(D,new Path2D)}),tt>0&&(Un=m.values(_,y,v,M),Io=new Map,new Set(Un).forEach(D=>{D!=null&&
-Io.set(D,new Path2D)})));let{x0:Wo,size:Ms}=f;if(Wo!=null&&Ms!=null){z=1,k=Wo.values(_,y,v,M),Wo.unit==2&&(k=k.map(mt=>_.posToVal(Z+mt*Q,P.key,!0)));let D=Ms.values(_,y,v,M);Ms.unit==2?Ne=D[0]*Q:Ne=A(
+e.size,[.6,Fe,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=be(s),a=1-t[0],i=Pe(t[1],Fe),c=Pe(t[2],1),f=Pe(e.disp,lr),p=Pe(e.each,b=>{}),{fill:h,stroke:m}=f;return(b,y,v,M)=>Fo(
+b,y,(N,k,C,P,G,A,se,Z,le,Q,R)=>{let ie=N.pxRound,z=n,ee=o*Ee,K=i*Ee,_e=c*Ee,J,Ft;P.ori==0?[J,Ft]=r(b,y):[Ft,J]=r(b,y);let Je=P.dir*(P.ori==0?1:-1),xe=P.ori==0?dl:fi,Le=P.ori==0?p:(D,Ie,mt,jo,uo,yn,fo)=>{
+p(D,Ie,mt,uo,jo,fo,yn)},de=Pe(b.bands,si).find(D=>D.series[0]==y),V=de!=null?de.dir:0,dt=N.fillTo(b,y,N.min,N.max,V),Ct=ie(se(dt,G,R,le)),Qe,Ne,un,zt=Q,tt=ie(N.width*Ee),wn=!1,En=null,tn=null,Un=null,
+Io=null;h!=null&&(tt==0||m!=null)&&(wn=!0,En=h.values(b,y,v,M),tn=new Map,new Set(En).forEach(D=>{D!=null&&tn.set(D,new Path2D)}),tt>0&&(Un=m.values(b,y,v,M),Io=new Map,new Set(Un).forEach(D=>{D!=null&&
+Io.set(D,new Path2D)})));let{x0:Wo,size:Ms}=f;if(Wo!=null&&Ms!=null){z=1,k=Wo.values(b,y,v,M),Wo.unit==2&&(k=k.map(mt=>b.posToVal(Z+mt*Q,P.key,!0)));let D=Ms.values(b,y,v,M);Ms.unit==2?Ne=D[0]*Q:Ne=A(
 D[0],P,Q,Z)-A(0,P,Q,Z),zt=qf(k,C,A,P,Q,Z,zt),un=zt-Ne+ee}else zt=qf(k,C,A,P,Q,Z,zt),un=zt*a+ee,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ie=Vf);let ir=un>0,io=zt-un-(ir?tt:0);Ne=ie(Ua(io,_e,K)),Qe=
-(z==0?Ne/2:z==Je?0:Ne)-z*Je*((z==0?ee/2:0)+(ir?tt/2:0));let Et={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Bo=wn?null:new Path2D,Nn=null;if(de!=null)Nn=_.data[de.series[1]];else{let{
-y0:D,y1:Ie}=f;D!=null&&Ie!=null&&(C=Ie.values(_,y,v,M),Nn=D.values(_,y,v,M))}let co=J*Ne,ae=Ft*Ne;for(let D=Je==1?v:M;D>=v&&D<=M;D+=Je){let Ie=C[D];if(Ie==null)continue;if(Nn!=null){let Dt=Nn[D]??0;if(Ie-
+(z==0?Ne/2:z==Je?0:Ne)-z*Je*((z==0?ee/2:0)+(ir?tt/2:0));let Et={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Bo=wn?null:new Path2D,Nn=null;if(de!=null)Nn=b.data[de.series[1]];else{let{
+y0:D,y1:Ie}=f;D!=null&&Ie!=null&&(C=Ie.values(b,y,v,M),Nn=D.values(b,y,v,M))}let co=J*Ne,ae=Ft*Ne;for(let D=Je==1?v:M;D>=v&&D<=M;D+=Je){let Ie=C[D];if(Ie==null)continue;if(Nn!=null){let Dt=Nn[D]??0;if(Ie-
 Dt==0)continue;Ct=se(Dt,G,R,le)}let mt=P.distr!=2||f!=null?k[D]:D,jo=A(mt,P,Q,Z),uo=se(Pe(Ie,dt),G,R,le),yn=ie(jo-Qe),fo=ie(qt(uo,Ct)),Vt=ie(_n(uo,Ct)),nn=fo-Vt;if(Ie!=null){let Dt=Ie<0?ae:co,fn=Ie<0?
-co:ae;wn?(tt>0&&Un[D]!=null&&xe(Io.get(Un[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),En[D]!=null&&xe(tn.get(En[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn)):xe(Bo,yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),Le(_,y,
+co:ae;wn?(tt>0&&Un[D]!=null&&xe(Io.get(Un[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),En[D]!=null&&xe(tn.get(En[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn)):xe(Bo,yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),Le(b,y,
 D,yn-tt/2,Vt,Ne+tt,nn)}}return tt>0?Et.stroke=wn?Io:Bo:wn||(Et._fill=N.width==0?N._fill:N._stroke??N._fill,Et.width=0),Et.fill=wn?tn:Bo,Et})}function jg(e,t){let n=Pe(t?.alignGaps,0);return(o,s,r,a)=>Fo(
-o,s,(i,c,f,p,h,m,_,y,v,M,N)=>{[r,a]=rl(f,r,a);let k=i.pxRound,C=J=>k(m(J,p,M,y)),P=J=>k(_(J,h,N,v)),G,A,se;p.ori==0?(G=ul,se=_s,A=bd):(G=fl,se=ws,A=_d);let Z=p.dir*(p.ori==0?1:-1),le=C(c[Z==1?r:a]),Q=le,
+o,s,(i,c,f,p,h,m,b,y,v,M,N)=>{[r,a]=rl(f,r,a);let k=i.pxRound,C=J=>k(m(J,p,M,y)),P=J=>k(b(J,h,N,v)),G,A,se;p.ori==0?(G=ul,se=_s,A=bd):(G=fl,se=ws,A=_d);let Z=p.dir*(p.ori==0?1:-1),le=C(c[Z==1?r:a]),Q=le,
 R=[],ie=[];for(let J=Z==1?r:a;J>=r&&J<=a;J+=Z)if(f[J]!=null){let Je=c[J],xe=C(Je);R.push(Q=xe),ie.push(P(f[J]))}let z={stroke:e(R,ie,G,se,A,k),fill:null,clip:null,band:null,gaps:null,flags:gs},ee=z.stroke,
 [K,_e]=ci(o,s);if(i.fill!=null||K!=0){let J=z.fill=new Path2D(ee),Ft=i.fillTo(o,s,i.min,i.max,K),Je=P(Ft);se(J,Q,Je),se(J,le,Je)}if(!i.spanGaps){let J=[];J.push(...ui(c,f,r,a,Z,C,n)),z.gaps=J=i.gaps(o,
 s,r,a,J),z.clip=cl(J,p.ori,y,v,M,N)}return _e!=0&&(z.band=_e==2?[jn(o,s,r,a,ee,-1),jn(o,s,r,a,ee,1)]:jn(o,s,r,a,ee,_e)),z})}function Hg(e){return jg(zg,e)}function zg(e,t,n,o,s,r){let a=e.length;if(a<
@@ -873,33 +873,33 @@ xt.pxRatio=Ee}));var Vg=vd(),Ug=wd();function Df(e,t,n,o){return(o?[e[0],e[1]].c
 t,n))}function Ya(e,t,n,o){return ft({},t==0?n:o,e)}function kd(e,t,n){return t==null?hs:[t,n]}var Jg=kd;function Qg(e,t,n){return t==null?hs:ol(t,n,ni,!0)}function xd(e,t,n,o){return t==null?hs:ll(t,
 n,e.scales[o].log,!1)}var Kg=xd;function Sd(e,t,n,o){return t==null?hs:ti(t,n,e.scales[o].log,!1)}var Yg=Sd;function Zg(e,t,n,o,s){let r=qt($f(e),$f(t)),a=t-e,i=bn(s/o*a,n);do{let c=n[i],f=o*c/a;if(f>=
 s&&r+(c<5?ao.get(c):0)<=17)return[c,f]}while(++i<n.length);return[0,0]}function If(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=ht((n=+s)*Ee))+"px"),[e,t,n]}function Xg(e){e.show&&[e.font,e.labelFont].
-forEach(t=>{let n=De(t[2]*Ee,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function xt(e,t,n){let o={mode:Pe(e.mode,1)},s=o.mode;function r(u,d,$,g){let b=d.valToPct(u);return g+$*(d.dir==-1?1-b:b)}
-function a(u,d,$,g){let b=d.valToPct(u);return g+$*(d.dir==-1?b:1-b)}function i(u,d,$,g){return d.ori==0?r(u,d,$,g):a(u,d,$,g)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let f=o.root=an(l$);if(e.
+forEach(t=>{let n=De(t[2]*Ee,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function xt(e,t,n){let o={mode:Pe(e.mode,1)},s=o.mode;function r(u,d,$,g){let _=d.valToPct(u);return g+$*(d.dir==-1?1-_:_)}
+function a(u,d,$,g){let _=d.valToPct(u);return g+$*(d.dir==-1?_:1-_)}function i(u,d,$,g){return d.ori==0?r(u,d,$,g):a(u,d,$,g)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let f=o.root=an(l$);if(e.
 id!=null&&(f.id=e.id),Zt(f,e.class),e.title){let u=an(c$,f);u.textContent=e.title}let p=gn("canvas"),h=o.ctx=p.getContext("2d"),m=an(u$,f);Lo("click",m,u=>{u.target===y&&(je!=Xo||Ke!=es)&&Tt.click(o,u)},
-!0);let _=o.under=an(f$,m);m.appendChild(p);let y=o.over=an(d$,m);e=$s(e);let v=+Pe(e.pxAlign,1),M=Lf(v);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let N=e.ms||.001,k=o.series=s==1?Df(e.
+!0);let b=o.under=an(f$,m);m.appendChild(p);let y=o.over=an(d$,m);e=$s(e);let v=+Pe(e.pxAlign,1),M=Lf(v);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let N=e.ms||.001,k=o.series=s==1?Df(e.
 series||[],Of,Rf,!1):Gg(e.series||[null],Nf),C=o.axes=Df(e.axes||[],Mf,Cf,!0),P=o.scales={},G=o.bands=e.bands||[];G.forEach(u=>{u.fill=be(u.fill||null),u.dir=Pe(u.dir,-1)});let A=s==2?k[1].facets[0].scale:
 k[0].scale,se={axes:op,series:Zm},Z=(e.drawOrder||["axes","series"]).map(u=>se[u]);function le(u){let d=u.distr==3?$=>Bn($>0?$:u.clamp(o,$,u.min,u.max,u.key)):u.distr==4?$=>Da($,u.asinh):u.distr==100?
-$=>u.fwd($):$=>$;return $=>{let g=d($),{_min:b,_max:w}=u,x=w-b;return(g-b)/x}}function Q(u){let d=P[u];if(d==null){let $=(e.scales||lr)[u]||lr;if($.from!=null){Q($.from);let g=ft({},P[$.from],$,{key:u});
-g.valToPct=le(g),P[u]=g}else{d=P[u]=ft({},u==A?md:Lg,$),d.key=u;let g=d.time,b=d.range,w=lo(b);if((u!=A||s==2&&!g)&&(w&&(b[0]==null||b[1]==null)&&(b={min:b[0]==null?mf:{mode:1,hard:b[0],soft:b[0]},max:b[1]==
-null?mf:{mode:1,hard:b[1],soft:b[1]}},w=!1),!w&&il(b))){let x=b;b=(T,E,L)=>E==null?hs:ol(E,L,x)}d.range=be(b||(g?Jg:u==A?d.distr==3?Kg:d.distr==4?Yg:kd:d.distr==3?xd:d.distr==4?Sd:Qg)),d.auto=be(w?!1:
+$=>u.fwd($):$=>$;return $=>{let g=d($),{_min:_,_max:w}=u,x=w-_;return(g-_)/x}}function Q(u){let d=P[u];if(d==null){let $=(e.scales||lr)[u]||lr;if($.from!=null){Q($.from);let g=ft({},P[$.from],$,{key:u});
+g.valToPct=le(g),P[u]=g}else{d=P[u]=ft({},u==A?md:Lg,$),d.key=u;let g=d.time,_=d.range,w=lo(_);if((u!=A||s==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?mf:{mode:1,hard:_[0],soft:_[0]},max:_[1]==
+null?mf:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&il(_))){let x=_;_=(T,E,L)=>E==null?hs:ol(E,L,x)}d.range=be(_||(g?Jg:u==A?d.distr==3?Kg:d.distr==4?Yg:kd:d.distr==3?xd:d.distr==4?Sd:Qg)),d.auto=be(w?!1:
 d.auto),d.clamp=be(d.clamp||Ag),d._min=d._max=null,d.valToPct=le(d)}}}Q("x"),Q("y"),s==1&&k.forEach(u=>{Q(u.scale)}),C.forEach(u=>{Q(u.scale)});for(let u in e.scales)Q(u);let R=P[A],ie=R.distr,z,ee;R.
 ori==0?(Zt(f,a$),z=r,ee=a):(Zt(f,i$),z=a,ee=r);let K={};for(let u in P){let d=P[u];(d.min!=null||d.max!=null)&&(K[u]={min:d.min,max:d.max},d.min=d.max=null)}let _e=e.tzDate||(u=>new Date(ht(u/N))),J=e.
 fmtDate||ri,Ft=N==1?ag(_e):ug(_e),Je=xf(_e,kf(N==1?lg:cg,J)),xe=Tf(_e,Sf(dg,J)),Le=[],de=o.legend=ft({},hg,e.legend),V=o.cursor=ft({},yg,{drag:{y:s==2}},e.cursor),dt=de.show,Ct=V.show,Qe=de.markers;de.
 idxs=Le,Qe.width=be(Qe.width),Qe.dash=be(Qe.dash),Qe.stroke=be(Qe.stroke),Qe.fill=be(Qe.fill);let Ne,un,zt,tt=[],wn=[],En,tn=!1,Un={};if(de.live){let u=k[1]?k[1].values:null;tn=u!=null,En=tn?u(o,1,0):
 {_:0};for(let d in En)Un[d]=Xa}if(dt)if(Ne=gn("table",b$,f),zt=gn("tbody",null,Ne),de.mount(o,Ne),tn){un=gn("thead",null,Ne,zt);let u=gn("tr",null,un);gn("th",null,u);for(var Io in En)gn("th",Xu,u).textContent=
-Io}else Zt(Ne,w$),de.live&&Zt(Ne,_$);let Wo={show:!0},Ms={show:!1};function ir(u,d){if(d==0&&(tn||!de.live||s==2))return hs;let $=[],g=gn("tr",y$,zt,zt.childNodes[d]);Zt(g,u.class),u.show||Zt(g,Ao);let b=gn(
-"th",null,g);if(Qe.show){let T=an(v$,b);if(d>0){let E=Qe.width(o,d);E&&(T.style.border=E+"px "+Qe.dash(o,d)+" "+Qe.stroke(o,d)),T.style.background=Qe.fill(o,d)}}let w=an(Xu,b);u.label instanceof HTMLElement?
-w.appendChild(u.label):w.textContent=u.label,d>0&&(Qe.show||(w.style.color=u.width>0?Qe.stroke(o,d):Qe.fill(o,d)),Et("click",b,T=>{if(V._lock)return;po(T);let E=k.indexOf(u);if((T.ctrlKey||T.metaKey)!=
-de.isolate){let L=k.some((F,I)=>I>0&&I!=E&&F.show);k.forEach((F,I)=>{I>0&&kn(I,L?I==E?Wo:Ms:Wo,!0,ut.setSeries)})}else kn(E,{show:!u.show},!0,ut.setSeries)},!1),zo&&Et(of,b,T=>{V._lock||(po(T),kn(k.indexOf(
-u),ns,!0,ut.setSeries))},!1));for(var x in En){let T=gn("td",k$,g);T.textContent="--",$.push(T)}return[g,$]}let io=new Map;function Et(u,d,$,g=!0){let b=io.get(d)||{},w=V.bind[u](o,d,$,g);w&&(Lo(u,d,b[u]=
-w),io.set(d,b))}function Bo(u,d,$){let g=io.get(d)||{};for(let b in g)(u==null||b==u)&&(Va(b,d,g[b]),delete g[b]);u==null&&io.delete(d)}let Nn=0,co=0,ae=0,D=0,Ie=0,mt=0,jo=Ie,uo=mt,yn=ae,fo=D,Vt=0,nn=0,
+Io}else Zt(Ne,w$),de.live&&Zt(Ne,_$);let Wo={show:!0},Ms={show:!1};function ir(u,d){if(d==0&&(tn||!de.live||s==2))return hs;let $=[],g=gn("tr",y$,zt,zt.childNodes[d]);Zt(g,u.class),u.show||Zt(g,Ao);let _=gn(
+"th",null,g);if(Qe.show){let T=an(v$,_);if(d>0){let E=Qe.width(o,d);E&&(T.style.border=E+"px "+Qe.dash(o,d)+" "+Qe.stroke(o,d)),T.style.background=Qe.fill(o,d)}}let w=an(Xu,_);u.label instanceof HTMLElement?
+w.appendChild(u.label):w.textContent=u.label,d>0&&(Qe.show||(w.style.color=u.width>0?Qe.stroke(o,d):Qe.fill(o,d)),Et("click",_,T=>{if(V._lock)return;po(T);let E=k.indexOf(u);if((T.ctrlKey||T.metaKey)!=
+de.isolate){let L=k.some((F,I)=>I>0&&I!=E&&F.show);k.forEach((F,I)=>{I>0&&kn(I,L?I==E?Wo:Ms:Wo,!0,ut.setSeries)})}else kn(E,{show:!u.show},!0,ut.setSeries)},!1),zo&&Et(of,_,T=>{V._lock||(po(T),kn(k.indexOf(
+u),ns,!0,ut.setSeries))},!1));for(var x in En){let T=gn("td",k$,g);T.textContent="--",$.push(T)}return[g,$]}let io=new Map;function Et(u,d,$,g=!0){let _=io.get(d)||{},w=V.bind[u](o,d,$,g);w&&(Lo(u,d,_[u]=
+w),io.set(d,_))}function Bo(u,d,$){let g=io.get(d)||{};for(let _ in g)(u==null||_==u)&&(Va(_,d,g[_]),delete g[_]);u==null&&io.delete(d)}let Nn=0,co=0,ae=0,D=0,Ie=0,mt=0,jo=Ie,uo=mt,yn=ae,fo=D,Vt=0,nn=0,
 Dt=0,fn=0;o.bbox={};let bl=!1,cr=!1,Ho=!1,mo=!1,ur=!1,on=!1;function _l(u,d,$){($||u!=o.width||d!=o.height)&&vi(u,d),Qo(!1),Ho=!0,cr=!0,Ko()}function vi(u,d){o.width=Nn=ae=u,o.height=co=D=d,Ie=mt=0,Vm(),
 Um();let $=o.bbox;Vt=$.left=No(Ie*Ee,.5),nn=$.top=No(mt*Ee,.5),Dt=$.width=No(ae*Ee,.5),fn=$.height=No(D*Ee,.5)}let jm=3;function Hm(){let u=!1,d=0;for(;!u;){d++;let $=tp(d),g=np(d);u=d==jm||$&&g,u||(vi(
-o.width,o.height),cr=!0)}}function zm({width:u,height:d}){_l(u,d)}o.setSize=zm;function Vm(){let u=!1,d=!1,$=!1,g=!1;C.forEach((b,w)=>{if(b.show&&b._show){let{side:x,_size:T}=b,E=x%2,L=b.label!=null?b.
+o.width,o.height),cr=!0)}}function zm({width:u,height:d}){_l(u,d)}o.setSize=zm;function Vm(){let u=!1,d=!1,$=!1,g=!1;C.forEach((_,w)=>{if(_.show&&_._show){let{side:x,_size:T}=_,E=x%2,L=_.label!=null?_.
 labelSize:0,F=T+L;F>0&&(E?(ae-=F,x==3?(Ie+=F,g=!0):$=!0):(D-=F,x==0?(mt+=F,u=!0):d=!0))}}),ho[0]=u,ho[1]=$,ho[2]=d,ho[3]=g,ae-=Gn[1]+Gn[3],Ie+=Gn[3],D-=Gn[2]+Gn[0],mt+=Gn[0]}function Um(){let u=Ie+ae,
-d=mt+D,$=Ie,g=mt;function b(w,x){switch(w){case 1:return u+=x,u-x;case 2:return d+=x,d-x;case 3:return $-=x,$+x;case 0:return g-=x,g+x}}C.forEach((w,x)=>{if(w.show&&w._show){let T=w.side;w._pos=b(T,w.
-_size),w.label!=null&&(w._lpos=b(T,w.labelSize))}})}if(V.dataIdx==null){let u=V.hover,d=u.skip=new Set(u.skip??[]);d.add(void 0);let $=u.prox=be(u.prox),g=u.bias??=0;V.dataIdx=(b,w,x,T)=>{if(w==0)return x;
-let E=x,L=$(b,w,x,T)??Fe,F=L>=0&&L<Fe,I=R.ori==0?ae:D,te=V.left,Ce=t[0],Se=t[w];if(d.has(Se[x])){E=null;let he=null,X=null,U;if(g==0||g==-1)for(U=x;he==null&&U-- >0;)d.has(Se[U])||(he=U);if(g==0||g==1)
+d=mt+D,$=Ie,g=mt;function _(w,x){switch(w){case 1:return u+=x,u-x;case 2:return d+=x,d-x;case 3:return $-=x,$+x;case 0:return g-=x,g+x}}C.forEach((w,x)=>{if(w.show&&w._show){let T=w.side;w._pos=_(T,w.
+_size),w.label!=null&&(w._lpos=_(T,w.labelSize))}})}if(V.dataIdx==null){let u=V.hover,d=u.skip=new Set(u.skip??[]);d.add(void 0);let $=u.prox=be(u.prox),g=u.bias??=0;V.dataIdx=(_,w,x,T)=>{if(w==0)return x;
+let E=x,L=$(_,w,x,T)??Fe,F=L>=0&&L<Fe,I=R.ori==0?ae:D,te=V.left,Ce=t[0],Se=t[w];if(d.has(Se[x])){E=null;let he=null,X=null,U;if(g==0||g==-1)for(U=x;he==null&&U-- >0;)d.has(Se[U])||(he=U);if(g==0||g==1)
 for(U=x;X==null&&U++<Se.length;)d.has(Se[U])||(X=U);if(he!=null||X!=null)if(F){let ze=he==null?-1/0:z(Ce[he],R,I,0),ot=X==null?1/0:z(Ce[X],R,I,0),vt=te-ze,qe=ot-te;vt<=qe?vt<=L&&(E=he):qe<=L&&(E=X)}else
 E=X==null?he:he==null?X:x-he<=X-x?he:X}else F&&$t(te-z(Ce[x],R,I,0))>L&&(E=null);return E}}let po=u=>{V.event=u};V.idxs=Le,V._lock=!1;let Mt=V.points;Mt.show=be(Mt.show),Mt.size=be(Mt.size),Mt.stroke=
 be(Mt.stroke),Mt.width=be(Mt.width),Mt.fill=be(Mt.fill);let vn=o.focus=ft({},e.focus||{alpha:.3},V.focus),zo=vn.prox>=0,Vo=zo&&Mt.one,sn=[],Uo=[],Go=[];function ki(u,d){let $=Mt.show(o,d);if($ instanceof
@@ -910,54 +910,54 @@ g.show=be(g.show),g.filter=be(g.filter),g.fill=be(g.fill),g.stroke=be(g.stroke),
 if(Ct){Le.splice(d,0,null);let $=null;Vo?d==0&&($=ki(u,d)):d>0&&($=ki(u,d)),sn.splice(d,0,$),Uo.splice(d,0,0),Go.splice(d,0,0)}yt("addSeries",d)}function Gm(u,d){d=d??k.length,u=s==1?Ya(u,d,Of,Rf):Ya(
 u,d,{},Nf),k.splice(d,0,u),xi(k[d],d)}o.addSeries=Gm;function Jm(u){if(k.splice(u,1),dt){de.values.splice(u,1),wn.splice(u,1);let d=tt.splice(u,1)[0];Bo(null,d.firstChild),d.remove()}Ct&&(Le.splice(u,
 1),sn.splice(u,1)[0].remove(),Uo.splice(u,1),Go.splice(u,1)),yt("delSeries",u)}o.delSeries=Jm;let ho=[!1,!1,!1,!1];function Qm(u,d){if(u._show=u.show,u.show){let $=u.side%2,g=P[u.scale];g==null&&(u.scale=
-$?k[1].scale:A,g=P[u.scale]);let b=g.time;u.size=be(u.size),u.space=be(u.space),u.rotate=be(u.rotate),lo(u.incrs)&&u.incrs.forEach(x=>{!ao.has(x)&&ao.set(x,Jf(x))}),u.incrs=be(u.incrs||(g.distr==2?og:
-b?N==1?rg:ig:Ro)),u.splits=be(u.splits||(b&&g.distr==1?Ft:g.distr==3?Ga:g.distr==4?Tg:Sg)),u.stroke=be(u.stroke),u.grid.stroke=be(u.grid.stroke),u.ticks.stroke=be(u.ticks.stroke),u.border.stroke=be(u.
-border.stroke);let w=u.values;u.values=lo(w)&&!lo(w[0])?be(w):b?lo(w)?xf(_e,kf(w,J)):_f(w)?fg(_e,w):w||Je:w||xg,u.filter=be(u.filter||(g.distr>=3&&g.log==10?Pg:g.distr==3&&g.log==2?Cg:Uf)),u.font=If(u.
-font),u.labelFont=If(u.labelFont),u._size=u.size(o,null,d,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(ho[d]=!0,u._el=an(m$,m))}}function Os(u,d,$,g){let[b,w,x,T]=$,E=d%
-2,L=0;return E==0&&(T||w)&&(L=d==0&&!b||d==2&&!x?ht(Mf.size/3):0),E==1&&(b||x)&&(L=d==1&&!w||d==3&&!T?ht(Cf.size/2):0),L}let Si=o.padding=(e.padding||[Os,Os,Os,Os]).map(u=>be(Pe(u,Os))),Gn=o._padding=
+$?k[1].scale:A,g=P[u.scale]);let _=g.time;u.size=be(u.size),u.space=be(u.space),u.rotate=be(u.rotate),lo(u.incrs)&&u.incrs.forEach(x=>{!ao.has(x)&&ao.set(x,Jf(x))}),u.incrs=be(u.incrs||(g.distr==2?og:
+_?N==1?rg:ig:Ro)),u.splits=be(u.splits||(_&&g.distr==1?Ft:g.distr==3?Ga:g.distr==4?Tg:Sg)),u.stroke=be(u.stroke),u.grid.stroke=be(u.grid.stroke),u.ticks.stroke=be(u.ticks.stroke),u.border.stroke=be(u.
+border.stroke);let w=u.values;u.values=lo(w)&&!lo(w[0])?be(w):_?lo(w)?xf(_e,kf(w,J)):_f(w)?fg(_e,w):w||Je:w||xg,u.filter=be(u.filter||(g.distr>=3&&g.log==10?Pg:g.distr==3&&g.log==2?Cg:Uf)),u.font=If(u.
+font),u.labelFont=If(u.labelFont),u._size=u.size(o,null,d,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(ho[d]=!0,u._el=an(m$,m))}}function Os(u,d,$,g){let[_,w,x,T]=$,E=d%
+2,L=0;return E==0&&(T||w)&&(L=d==0&&!_||d==2&&!x?ht(Mf.size/3):0),E==1&&(_||x)&&(L=d==1&&!w||d==3&&!T?ht(Cf.size/2):0),L}let Si=o.padding=(e.padding||[Os,Os,Os,Os]).map(u=>be(Pe(u,Os))),Gn=o._padding=
 Si.map((u,d)=>u(o,d,ho,0)),St,gt=null,bt=null,fr=s==1?k[0].idxs:null,dn=null,Ps=!1;function Ti(u,d){if(t=u??[],o.data=o._data=t,s==2){St=0;for(let $=1;$<k.length;$++)St+=t[$][0].length}else{t.length==
-0&&(o.data=o._data=t=[[]]),dn=t[0],St=dn.length;let $=t;if(ie==2){$=t.slice();let g=$[0]=Array(St);for(let b=0;b<St;b++)g[b]=b}o._data=t=$}if(Qo(!0),yt("setData"),ie==2&&(Ho=!0),d!==!1){let $=R;$.auto(
+0&&(o.data=o._data=t=[[]]),dn=t[0],St=dn.length;let $=t;if(ie==2){$=t.slice();let g=$[0]=Array(St);for(let _=0;_<St;_++)g[_]=_}o._data=t=$}if(Qo(!0),yt("setData"),ie==2&&(Ho=!0),d!==!1){let $=R;$.auto(
 o,Ps)?wl():Qn(A,$.min,$.max),mo=mo||V.left>=0,on=!0,Ko()}}o.setData=Ti;function wl(){Ps=!0;let u,d;s==1&&(St>0?(gt=fr[0]=0,bt=fr[1]=St-1,u=t[0][gt],d=t[0][bt],ie==2?(u=gt,d=bt):u==d&&(ie==3?[u,d]=ll(u,
-u,R.log,!1):ie==4?[u,d]=ti(u,u,R.log,!1):R.time?d=u+ht(86400/N):[u,d]=ol(u,d,ni,!0))):(gt=fr[0]=u=null,bt=fr[1]=d=null)),Qn(A,u,d)}let dr,Jo,yl,vl,kl,xl,Sl,Tl,Ml,It;function Mi(u,d,$,g,b,w){u??=tf,$??=
-si,g??="butt",b??=tf,w??="round",u!=dr&&(h.strokeStyle=dr=u),b!=Jo&&(h.fillStyle=Jo=b),d!=yl&&(h.lineWidth=yl=d),w!=kl&&(h.lineJoin=kl=w),g!=xl&&(h.lineCap=xl=g),$!=vl&&h.setLineDash(vl=$)}function Oi(u,d,$,g){
-d!=Jo&&(h.fillStyle=Jo=d),u!=Sl&&(h.font=Sl=u),$!=Tl&&(h.textAlign=Tl=$),g!=Ml&&(h.textBaseline=Ml=g)}function Ol(u,d,$,g,b=0){if(g.length>0&&u.auto(o,Ps)&&(d==null||d.min==null)){let w=Pe(gt,0),x=Pe(
-bt,g.length-1),T=$.min==null?P$(g,w,x,b,u.distr==3):[$.min,$.max];u.min=_n(u.min,$.min=T[0]),u.max=qt(u.max,$.max=T[1])}}let Pi={min:null,max:null};function Km(){for(let g in P){let b=P[g];K[g]==null&&
-(b.min==null||K[A]!=null&&b.auto(o,Ps))&&(K[g]=Pi)}for(let g in P){let b=P[g];K[g]==null&&b.from!=null&&K[b.from]!=null&&(K[g]=Pi)}K[A]!=null&&Qo(!0);let u={};for(let g in K){let b=K[g];if(b!=null){let w=u[g]=
-$s(P[g],D$);if(b.min!=null)ft(w,b);else if(g!=A||s==2)if(St==0&&w.from==null){let x=w.range(o,null,null,g);w.min=x[0],w.max=x[1]}else w.min=Fe,w.max=-Fe}}if(St>0){k.forEach((g,b)=>{if(s==1){let w=g.scale,
-x=K[w];if(x==null)return;let T=u[w];if(b==0){let E=T.range(o,T.min,T.max,w);T.min=E[0],T.max=E[1],gt=bn(T.min,t[0]),bt=bn(T.max,t[0]),bt-gt>1&&(t[0][gt]<T.min&&gt++,t[0][bt]>T.max&&bt--),g.min=dn[gt],
-g.max=dn[bt]}else g.show&&g.auto&&Ol(T,x,g,t[b],g.sorted);g.idxs[0]=gt,g.idxs[1]=bt}else if(b>0&&g.show&&g.auto){let[w,x]=g.facets,T=w.scale,E=x.scale,[L,F]=t[b],I=u[T],te=u[E];I!=null&&Ol(I,K[T],w,L,
-w.sorted),te!=null&&Ol(te,K[E],x,F,x.sorted),g.min=x.min,g.max=x.max}});for(let g in u){let b=u[g],w=K[g];if(b.from==null&&(w==null||w.min==null)){let x=b.range(o,b.min==Fe?null:b.min,b.max==-Fe?null:
-b.max,g);b.min=x[0],b.max=x[1]}}}for(let g in u){let b=u[g];if(b.from!=null){let w=u[b.from];if(w.min==null)b.min=b.max=null;else{let x=b.range(o,w.min,w.max,g);b.min=x[0],b.max=x[1]}}}let d={},$=!1;for(let g in u){
-let b=u[g],w=P[g];if(w.min!=b.min||w.max!=b.max){w.min=b.min,w.max=b.max;let x=w.distr;w._min=x==3?Bn(w.min):x==4?Da(w.min,w.asinh):x==100?w.fwd(w.min):w.min,w._max=x==3?Bn(w.max):x==4?Da(w.max,w.asinh):
-x==100?w.fwd(w.max):w.max,d[g]=$=!0}}if($){k.forEach((g,b)=>{s==2?b>0&&d.y&&(g._paths=null):d[g.scale]&&(g._paths=null)});for(let g in d)Ho=!0,yt("setScale",g);Ct&&V.left>=0&&(mo=on=!0)}for(let g in K)
+u,R.log,!1):ie==4?[u,d]=ti(u,u,R.log,!1):R.time?d=u+ht(86400/N):[u,d]=ol(u,d,ni,!0))):(gt=fr[0]=u=null,bt=fr[1]=d=null)),Qn(A,u,d)}let dr,Jo,yl,vl,kl,xl,Sl,Tl,Ml,It;function Mi(u,d,$,g,_,w){u??=tf,$??=
+si,g??="butt",_??=tf,w??="round",u!=dr&&(h.strokeStyle=dr=u),_!=Jo&&(h.fillStyle=Jo=_),d!=yl&&(h.lineWidth=yl=d),w!=kl&&(h.lineJoin=kl=w),g!=xl&&(h.lineCap=xl=g),$!=vl&&h.setLineDash(vl=$)}function Oi(u,d,$,g){
+d!=Jo&&(h.fillStyle=Jo=d),u!=Sl&&(h.font=Sl=u),$!=Tl&&(h.textAlign=Tl=$),g!=Ml&&(h.textBaseline=Ml=g)}function Ol(u,d,$,g,_=0){if(g.length>0&&u.auto(o,Ps)&&(d==null||d.min==null)){let w=Pe(gt,0),x=Pe(
+bt,g.length-1),T=$.min==null?P$(g,w,x,_,u.distr==3):[$.min,$.max];u.min=_n(u.min,$.min=T[0]),u.max=qt(u.max,$.max=T[1])}}let Pi={min:null,max:null};function Km(){for(let g in P){let _=P[g];K[g]==null&&
+(_.min==null||K[A]!=null&&_.auto(o,Ps))&&(K[g]=Pi)}for(let g in P){let _=P[g];K[g]==null&&_.from!=null&&K[_.from]!=null&&(K[g]=Pi)}K[A]!=null&&Qo(!0);let u={};for(let g in K){let _=K[g];if(_!=null){let w=u[g]=
+$s(P[g],D$);if(_.min!=null)ft(w,_);else if(g!=A||s==2)if(St==0&&w.from==null){let x=w.range(o,null,null,g);w.min=x[0],w.max=x[1]}else w.min=Fe,w.max=-Fe}}if(St>0){k.forEach((g,_)=>{if(s==1){let w=g.scale,
+x=K[w];if(x==null)return;let T=u[w];if(_==0){let E=T.range(o,T.min,T.max,w);T.min=E[0],T.max=E[1],gt=bn(T.min,t[0]),bt=bn(T.max,t[0]),bt-gt>1&&(t[0][gt]<T.min&&gt++,t[0][bt]>T.max&&bt--),g.min=dn[gt],
+g.max=dn[bt]}else g.show&&g.auto&&Ol(T,x,g,t[_],g.sorted);g.idxs[0]=gt,g.idxs[1]=bt}else if(_>0&&g.show&&g.auto){let[w,x]=g.facets,T=w.scale,E=x.scale,[L,F]=t[_],I=u[T],te=u[E];I!=null&&Ol(I,K[T],w,L,
+w.sorted),te!=null&&Ol(te,K[E],x,F,x.sorted),g.min=x.min,g.max=x.max}});for(let g in u){let _=u[g],w=K[g];if(_.from==null&&(w==null||w.min==null)){let x=_.range(o,_.min==Fe?null:_.min,_.max==-Fe?null:
+_.max,g);_.min=x[0],_.max=x[1]}}}for(let g in u){let _=u[g];if(_.from!=null){let w=u[_.from];if(w.min==null)_.min=_.max=null;else{let x=_.range(o,w.min,w.max,g);_.min=x[0],_.max=x[1]}}}let d={},$=!1;for(let g in u){
+let _=u[g],w=P[g];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let x=w.distr;w._min=x==3?Bn(w.min):x==4?Da(w.min,w.asinh):x==100?w.fwd(w.min):w.min,w._max=x==3?Bn(w.max):x==4?Da(w.max,w.asinh):
+x==100?w.fwd(w.max):w.max,d[g]=$=!0}}if($){k.forEach((g,_)=>{s==2?_>0&&d.y&&(g._paths=null):d[g.scale]&&(g._paths=null)});for(let g in d)Ho=!0,yt("setScale",g);Ct&&V.left>=0&&(mo=on=!0)}for(let g in K)
 K[g]=null}function Ym(u){let d=Ua(gt-1,0,St-1),$=Ua(bt+1,0,St-1);for(;u[d]==null&&d>0;)d--;for(;u[$]==null&&$<St-1;)$++;return[d,$]}function Zm(){if(St>0){let u=k.some(d=>d._focus)&&It!=vn.alpha;u&&(h.
-globalAlpha=It=vn.alpha),k.forEach((d,$)=>{if($>0&&d.show&&(Ci($,!1),Ci($,!0),d._paths==null)){let g=It;It!=d.alpha&&(h.globalAlpha=It=d.alpha);let b=s==2?[0,t[$][0].length-1]:Ym(t[$]);d._paths=d.paths(
-o,$,b[0],b[1]),It!=g&&(h.globalAlpha=It=g)}}),k.forEach((d,$)=>{if($>0&&d.show){let g=It;It!=d.alpha&&(h.globalAlpha=It=d.alpha),d._paths!=null&&Ei($,!1);{let b=d._paths!=null?d._paths.gaps:null,w=d.points.
-show(o,$,gt,bt,b),x=d.points.filter(o,$,w,b);(w||x)&&(d.points._paths=d.points.paths(o,$,gt,bt,x),Ei($,!0))}It!=g&&(h.globalAlpha=It=g),yt("drawSeries",$)}}),u&&(h.globalAlpha=It=1)}}function Ci(u,d){
-let $=d?k[u].points:k[u];$._stroke=$.stroke(o,u),$._fill=$.fill(o,u)}function Ei(u,d){let $=d?k[u].points:k[u],{stroke:g,fill:b,clip:w,flags:x,_stroke:T=$._stroke,_fill:E=$._fill,_width:L=$.width}=$._paths;
+globalAlpha=It=vn.alpha),k.forEach((d,$)=>{if($>0&&d.show&&(Ci($,!1),Ci($,!0),d._paths==null)){let g=It;It!=d.alpha&&(h.globalAlpha=It=d.alpha);let _=s==2?[0,t[$][0].length-1]:Ym(t[$]);d._paths=d.paths(
+o,$,_[0],_[1]),It!=g&&(h.globalAlpha=It=g)}}),k.forEach((d,$)=>{if($>0&&d.show){let g=It;It!=d.alpha&&(h.globalAlpha=It=d.alpha),d._paths!=null&&Ei($,!1);{let _=d._paths!=null?d._paths.gaps:null,w=d.points.
+show(o,$,gt,bt,_),x=d.points.filter(o,$,w,_);(w||x)&&(d.points._paths=d.points.paths(o,$,gt,bt,x),Ei($,!0))}It!=g&&(h.globalAlpha=It=g),yt("drawSeries",$)}}),u&&(h.globalAlpha=It=1)}}function Ci(u,d){
+let $=d?k[u].points:k[u];$._stroke=$.stroke(o,u),$._fill=$.fill(o,u)}function Ei(u,d){let $=d?k[u].points:k[u],{stroke:g,fill:_,clip:w,flags:x,_stroke:T=$._stroke,_fill:E=$._fill,_width:L=$.width}=$._paths;
 L=De(L*Ee,3);let F=null,I=L%2/2;d&&E==null&&(E=L>0?"#fff":T);let te=$.pxAlign==1&&I>0;if(te&&h.translate(I,I),!d){let Ce=Vt-L/2,Se=nn-L/2,he=Dt+L,X=fn+L;F=new Path2D,F.rect(Ce,Se,he,X)}d?Pl(T,L,$.dash,
-$.cap,E,g,b,x,w):Xm(u,T,L,$.dash,$.cap,E,g,b,x,F,w),te&&h.translate(-I,-I)}function Xm(u,d,$,g,b,w,x,T,E,L,F){let I=!1;E!=0&&G.forEach((te,Ce)=>{if(te.series[0]==u){let Se=k[te.series[1]],he=t[te.series[1]],
-X=(Se._paths||lr).band;lo(X)&&(X=te.dir==1?X[0]:X[1]);let U,ze=null;Se.show&&X&&E$(he,gt,bt)?(ze=te.fill(o,Ce)||w,U=Se._paths.clip):X=null,Pl(d,$,g,b,ze,x,T,E,L,F,U,X),I=!0}}),I||Pl(d,$,g,b,w,x,T,E,L,
-F)}let Ni=gs|Qa;function Pl(u,d,$,g,b,w,x,T,E,L,F,I){Mi(u,d,$,g,b),(E||L||I)&&(h.save(),E&&h.clip(E),L&&h.clip(L)),I?(T&Ni)==Ni?(h.clip(I),F&&h.clip(F),pr(b,x),mr(u,w,d)):T&Qa?(pr(b,x),h.clip(I),mr(u,
-w,d)):T&gs&&(h.save(),h.clip(I),F&&h.clip(F),pr(b,x),h.restore(),mr(u,w,d)):(pr(b,x),mr(u,w,d)),(E||L||I)&&h.restore()}function mr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,b)=>{h.strokeStyle=dr=b,h.
-stroke(g)}):d!=null&&u&&h.stroke(d))}function pr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Jo=g,h.fill($)}):d!=null&&u&&h.fill(d)}function ep(u,d,$,g){let b=C[u],w;if(g<=0)w=[0,0];else{let x=b.
-_space=b.space(o,u,d,$,g),T=b._incrs=b.incrs(o,u,d,$,g,x);w=Zg(d,$,T,g,x)}return b._found=w}function Cl(u,d,$,g,b,w,x,T,E,L){let F=x%2/2;v==1&&h.translate(F,F),Mi(T,x,E,L,T),h.beginPath();let I,te,Ce,
-Se,he=b+(g==0||g==3?-w:w);$==0?(te=b,Se=he):(I=b,Ce=he);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?I=Ce=u[X]:te=Se=u[X],h.moveTo(I,te),h.lineTo(Ce,Se));h.stroke(),v==1&&h.translate(-F,-F)}function tp(u){
-let d=!0;return C.forEach(($,g)=>{if(!$.show)return;let b=P[$.scale];if(b.min==null){$._show&&(d=!1,$._show=!1,Qo(!1));return}else $._show||(d=!1,$._show=!0,Qo(!1));let w=$.side,x=w%2,{min:T,max:E}=b,
-[L,F]=ep(g,T,E,x==0?ae:D);if(F==0)return;let I=b.distr==2,te=$._splits=$.splits(o,g,T,E,L,F,I),Ce=b.distr==2?te.map(U=>dn[U]):te,Se=b.distr==2?dn[te[1]]-dn[te[0]]:L,he=$._values=$.values(o,$.filter(o,
-Ce,g,F,Se),g,F,Se);$._rotate=w==2?$.rotate(o,he,g,F):0;let X=$._size;$._size=cn($.size(o,he,g,u)),X!=null&&$._size!=X&&(d=!1)}),d}function np(u){let d=!0;return Si.forEach(($,g)=>{let b=$(o,g,ho,u);b!=
-Gn[g]&&(d=!1),Gn[g]=b}),d}function op(){for(let u=0;u<C.length;u++){let d=C[u];if(!d.show||!d._show)continue;let $=d.side,g=$%2,b,w,x=d.stroke(o,u),T=$==0||$==3?-1:1,[E,L]=d._found;if(d.label!=null){let Rt=d.
-labelGap*T,Jt=ht((d._lpos+Rt)*Ee);Oi(d.labelFont[0],x,"center",$==2?"top":ef),h.save(),g==1?(b=w=0,h.translate(Jt,ht(nn+fn/2)),h.rotate(($==3?-tl:tl)/2)):(b=ht(Vt+Dt/2),w=Jt);let bo=zf(d.label)?d.label(
-o,u,E,L):d.label;h.fillText(bo,b,w),h.restore()}if(L==0)continue;let F=P[d.scale],I=g==0?Dt:fn,te=g==0?Vt:nn,Ce=d._splits,Se=F.distr==2?Ce.map(Rt=>dn[Rt]):Ce,he=F.distr==2?dn[Ce[1]]-dn[Ce[0]]:E,X=d.ticks,
-U=d.border,ze=X.show?X.size:0,ot=ht(ze*Ee),vt=ht((d.alignTo==2?d._size-ze-d.gap:d.gap)*Ee),qe=d._rotate*-tl/180,st=M(d._pos*Ee),Ut=(ot+vt)*T,Nt=st+Ut;w=g==0?Nt:0,b=g==1?Nt:0;let rn=d.font[0],mn=d.align==
+$.cap,E,g,_,x,w):Xm(u,T,L,$.dash,$.cap,E,g,_,x,F,w),te&&h.translate(-I,-I)}function Xm(u,d,$,g,_,w,x,T,E,L,F){let I=!1;E!=0&&G.forEach((te,Ce)=>{if(te.series[0]==u){let Se=k[te.series[1]],he=t[te.series[1]],
+X=(Se._paths||lr).band;lo(X)&&(X=te.dir==1?X[0]:X[1]);let U,ze=null;Se.show&&X&&E$(he,gt,bt)?(ze=te.fill(o,Ce)||w,U=Se._paths.clip):X=null,Pl(d,$,g,_,ze,x,T,E,L,F,U,X),I=!0}}),I||Pl(d,$,g,_,w,x,T,E,L,
+F)}let Ni=gs|Qa;function Pl(u,d,$,g,_,w,x,T,E,L,F,I){Mi(u,d,$,g,_),(E||L||I)&&(h.save(),E&&h.clip(E),L&&h.clip(L)),I?(T&Ni)==Ni?(h.clip(I),F&&h.clip(F),pr(_,x),mr(u,w,d)):T&Qa?(pr(_,x),h.clip(I),mr(u,
+w,d)):T&gs&&(h.save(),h.clip(I),F&&h.clip(F),pr(_,x),h.restore(),mr(u,w,d)):(pr(_,x),mr(u,w,d)),(E||L||I)&&h.restore()}function mr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,_)=>{h.strokeStyle=dr=_,h.
+stroke(g)}):d!=null&&u&&h.stroke(d))}function pr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Jo=g,h.fill($)}):d!=null&&u&&h.fill(d)}function ep(u,d,$,g){let _=C[u],w;if(g<=0)w=[0,0];else{let x=_.
+_space=_.space(o,u,d,$,g),T=_._incrs=_.incrs(o,u,d,$,g,x);w=Zg(d,$,T,g,x)}return _._found=w}function Cl(u,d,$,g,_,w,x,T,E,L){let F=x%2/2;v==1&&h.translate(F,F),Mi(T,x,E,L,T),h.beginPath();let I,te,Ce,
+Se,he=_+(g==0||g==3?-w:w);$==0?(te=_,Se=he):(I=_,Ce=he);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?I=Ce=u[X]:te=Se=u[X],h.moveTo(I,te),h.lineTo(Ce,Se));h.stroke(),v==1&&h.translate(-F,-F)}function tp(u){
+let d=!0;return C.forEach(($,g)=>{if(!$.show)return;let _=P[$.scale];if(_.min==null){$._show&&(d=!1,$._show=!1,Qo(!1));return}else $._show||(d=!1,$._show=!0,Qo(!1));let w=$.side,x=w%2,{min:T,max:E}=_,
+[L,F]=ep(g,T,E,x==0?ae:D);if(F==0)return;let I=_.distr==2,te=$._splits=$.splits(o,g,T,E,L,F,I),Ce=_.distr==2?te.map(U=>dn[U]):te,Se=_.distr==2?dn[te[1]]-dn[te[0]]:L,he=$._values=$.values(o,$.filter(o,
+Ce,g,F,Se),g,F,Se);$._rotate=w==2?$.rotate(o,he,g,F):0;let X=$._size;$._size=cn($.size(o,he,g,u)),X!=null&&$._size!=X&&(d=!1)}),d}function np(u){let d=!0;return Si.forEach(($,g)=>{let _=$(o,g,ho,u);_!=
+Gn[g]&&(d=!1),Gn[g]=_}),d}function op(){for(let u=0;u<C.length;u++){let d=C[u];if(!d.show||!d._show)continue;let $=d.side,g=$%2,_,w,x=d.stroke(o,u),T=$==0||$==3?-1:1,[E,L]=d._found;if(d.label!=null){let Rt=d.
+labelGap*T,Jt=ht((d._lpos+Rt)*Ee);Oi(d.labelFont[0],x,"center",$==2?"top":ef),h.save(),g==1?(_=w=0,h.translate(Jt,ht(nn+fn/2)),h.rotate(($==3?-tl:tl)/2)):(_=ht(Vt+Dt/2),w=Jt);let bo=zf(d.label)?d.label(
+o,u,E,L):d.label;h.fillText(bo,_,w),h.restore()}if(L==0)continue;let F=P[d.scale],I=g==0?Dt:fn,te=g==0?Vt:nn,Ce=d._splits,Se=F.distr==2?Ce.map(Rt=>dn[Rt]):Ce,he=F.distr==2?dn[Ce[1]]-dn[Ce[0]]:E,X=d.ticks,
+U=d.border,ze=X.show?X.size:0,ot=ht(ze*Ee),vt=ht((d.alignTo==2?d._size-ze-d.gap:d.gap)*Ee),qe=d._rotate*-tl/180,st=M(d._pos*Ee),Ut=(ot+vt)*T,Nt=st+Ut;w=g==0?Nt:0,_=g==1?Nt:0;let rn=d.font[0],mn=d.align==
 1?fs:d.align==2?La:qe>0?fs:qe<0?La:g==0?"center":$==3?La:fs,Sn=qe||g==1?"middle":$==2?"top":ef;Oi(rn,x,mn,Sn);let Gt=d.font[1]*d.lineGap,ln=Ce.map(Rt=>M(i(Rt,F,I,te))),pn=d._values;for(let Rt=0;Rt<pn.
-length;Rt++){let Jt=pn[Rt];if(Jt!=null){g==0?b=ln[Rt]:w=ln[Rt],Jt=""+Jt;let bo=Jt.indexOf(`
-`)==-1?[Jt]:Jt.split(/\n/gm);for(let At=0;At<bo.length;At++){let Yi=bo[At];qe?(h.save(),h.translate(b,w+At*Gt),h.rotate(qe),h.fillText(Yi,0,0),h.restore()):h.fillText(Yi,b,w+At*Gt)}}}X.show&&Cl(ln,X.filter(
+length;Rt++){let Jt=pn[Rt];if(Jt!=null){g==0?_=ln[Rt]:w=ln[Rt],Jt=""+Jt;let bo=Jt.indexOf(`
+`)==-1?[Jt]:Jt.split(/\n/gm);for(let At=0;At<bo.length;At++){let Yi=bo[At];qe?(h.save(),h.translate(_,w+At*Gt),h.rotate(qe),h.fillText(Yi,0,0),h.restore()):h.fillText(Yi,_,w+At*Gt)}}}X.show&&Cl(ln,X.filter(
 o,Se,u,L,he),g,$,st,ot,De(X.width*Ee,3),X.stroke(o,u),X.dash,X.cap);let Tn=d.grid;Tn.show&&Cl(ln,Tn.filter(o,Se,u,L,he),g,g==0?2:1,g==0?nn:Vt,g==0?fn:Dt,De(Tn.width*Ee,3),Tn.stroke(o,u),Tn.dash,Tn.cap),
 U.show&&Cl([st],[1],g==0?1:0,g==0?1:2,g==1?nn:Vt,g==1?fn:Dt,De(U.width*Ee,3),U.stroke(o,u),U.dash,U.cap)}yt("drawAxes")}function Qo(u){k.forEach((d,$)=>{$>0&&(d._paths=null,u&&(s==1?(d.min=null,d.max=
 null):d.facets.forEach(g=>{g.min=null,g.max=null})))})}let hr=!1,El=!1,Cs=[];function sp(){El=!1;for(let u=0;u<Cs.length;u++)yt(...Cs[u]);Cs.length=0}function Ko(){hr||(V$(Ri),hr=!0)}function rp(u,d=!1){
-hr=!0,El=d,u(o),Ri(),d&&Cs.length>0&&queueMicrotask(sp)}o.batch=rp;function Ri(){if(bl&&(Km(),bl=!1),Ho&&(Hm(),Ho=!1),cr){if(Ge(_,fs,Ie),Ge(_,"top",mt),Ge(_,nr,ae),Ge(_,or,D),Ge(y,fs,Ie),Ge(y,"top",mt),
-Ge(y,nr,ae),Ge(y,or,D),Ge(m,nr,Nn),Ge(m,or,co),p.width=ht(Nn*Ee),p.height=ht(co*Ee),C.forEach(({_el:u,_show:d,_size:$,_pos:g,side:b})=>{if(u!=null)if(d){let w=b===3||b===0?$:0,x=b%2==1;Ge(u,x?"left":"\
+hr=!0,El=d,u(o),Ri(),d&&Cs.length>0&&queueMicrotask(sp)}o.batch=rp;function Ri(){if(bl&&(Km(),bl=!1),Ho&&(Hm(),Ho=!1),cr){if(Ge(b,fs,Ie),Ge(b,"top",mt),Ge(b,nr,ae),Ge(b,or,D),Ge(y,fs,Ie),Ge(y,"top",mt),
+Ge(y,nr,ae),Ge(y,or,D),Ge(m,nr,Nn),Ge(m,or,co),p.width=ht(Nn*Ee),p.height=ht(co*Ee),C.forEach(({_el:u,_show:d,_size:$,_pos:g,side:_})=>{if(u!=null)if(d){let w=_===3||_===0?$:0,x=_%2==1;Ge(u,x?"left":"\
 top",g-w),Ge(u,x?"width":"height",$),Ge(u,x?"top":"left",x?mt:Ie),Ge(u,x?"height":"width",x?D:ae),za(u,Ao)}else Zt(u,Ao)}),dr=Jo=yl=kl=xl=Sl=Tl=Ml=vl=null,It=1,Rs(!0),Ie!=jo||mt!=uo||ae!=yn||D!=fo){Qo(
 !1);let u=ae/yn,d=D/fo;if(Ct&&!mo&&V.left>=0){V.left*=u,V.top*=d,Yo&&Pn(Yo,ht(V.left),0,ae,D),Zo&&Pn(Zo,0,ht(V.top),ae,D);for(let $=0;$<sn.length;$++){let g=sn[$];g!=null&&(Uo[$]*=u,Go[$]*=d,Pn(g,cn(Uo[$]),
 cn(Go[$]),ae,D))}}if(He.show&&!ur&&He.left>=0&&He.width>0){He.left*=u,He.width*=u,He.top*=d,He.height*=d;for(let $ in Fl)Ge(ts,$,He[$])}jo=Ie,uo=mt,yn=ae,fo=D}yt("setSize"),cr=!1}Nn>0&&co>0&&(h.clearRect(
@@ -965,53 +965,53 @@ cn(Go[$]),ae,D))}}if(He.show&&!ur&&He.left>=0&&He.width>0){He.left*=u,He.width*=
 hr=!1}o.redraw=(u,d)=>{Ho=d||!1,u!==!1?Qn(A,R.min,R.max):Ko()};function Nl(u,d){let $=P[u];if($.from==null){if(St==0){let g=$.range(o,d.min,d.max,u);d.min=g[0],d.max=g[1]}if(d.min>d.max){let g=d.min;d.
 min=d.max,d.max=g}if(St>1&&d.min!=null&&d.max!=null&&d.max-d.min<1e-16)return;u==A&&$.distr==2&&St>0&&(d.min=bn(d.min,t[0]),d.max=bn(d.max,t[0]),d.min==d.max&&d.max++),K[u]=d,bl=!0,Ko()}}o.setScale=Nl;
 let Rl,Al,Yo,Zo,Ai,Li,Xo,es,qi,Fi,je,Ke,Jn=!1,Tt=V.drag,_t=Tt.x,wt=Tt.y;Ct&&(V.x&&(Rl=an(h$,y)),V.y&&(Al=an($$,y)),R.ori==0?(Yo=Rl,Zo=Al):(Yo=Al,Zo=Rl),je=V.left,Ke=V.top);let He=o.select=ft({show:!0,
-over:!0,left:0,width:0,top:0,height:0},e.select),ts=He.show?an(p$,He.over?y:_):null;function $r(u,d){if(He.show){for(let $ in u)He[$]=u[$],$ in Fl&&Ge(ts,$,u[$]);d!==!1&&yt("setSelect")}}o.setSelect=$r;
+over:!0,left:0,width:0,top:0,height:0},e.select),ts=He.show?an(p$,He.over?y:b):null;function $r(u,d){if(He.show){for(let $ in u)He[$]=u[$],$ in Fl&&Ge(ts,$,u[$]);d!==!1&&yt("setSelect")}}o.setSelect=$r;
 function lp(u){if(k[u].show)dt&&za(tt[u],Ao);else if(dt&&Zt(tt[u],Ao),Ct){let $=Vo?sn[0]:sn[u];$!=null&&Pn($,-10,-10,ae,D)}}function Qn(u,d,$){Nl(u,{min:d,max:$})}function kn(u,d,$,g){d.focus!=null&&fp(
-u),d.show!=null&&k.forEach((b,w)=>{w>0&&(u==w||u==null)&&(b.show=d.show,lp(w),s==2?(Qn(b.facets[0].scale,null,null),Qn(b.facets[1].scale,null,null)):Qn(b.scale,null,null),Ko())}),$!==!1&&yt("setSeries",
+u),d.show!=null&&k.forEach((_,w)=>{w>0&&(u==w||u==null)&&(_.show=d.show,lp(w),s==2?(Qn(_.facets[0].scale,null,null),Qn(_.facets[1].scale,null,null)):Qn(_.scale,null,null),Ko())}),$!==!1&&yt("setSeries",
 u,d),g&&As("setSeries",o,u,d)}o.setSeries=kn;function ap(u,d){ft(G[u],d)}function ip(u,d){u.fill=be(u.fill||null),u.dir=Pe(u.dir,-1),d=d??G.length,G.splice(d,0,u)}function cp(u){u==null?G.length=0:G.splice(
 u,1)}o.addBand=ip,o.setBand=ap,o.delBand=cp;function up(u,d){k[u].alpha=d,Ct&&sn[u]!=null&&(sn[u].style.opacity=d),dt&&tt[u]&&(tt[u].style.opacity=d)}let Rn,Kn,$o,ns={focus:!0};function fp(u){if(u!=$o){
-let d=u==null,$=vn.alpha!=1;k.forEach((g,b)=>{if(s==1||b>0){let w=d||b==0||b==u;g._focus=d?null:w,$&&up(b,w?1:vn.alpha)}}),$o=u,$&&Ko()}}dt&&zo&&Et(sf,Ne,u=>{V._lock||(po(u),$o!=null&&kn(null,ns,!0,ut.
-setSeries))});function xn(u,d,$){let g=P[d];$&&(u=u/Ee-(g.ori==1?mt:Ie));let b=ae;g.ori==1&&(b=D,u=b-u),g.dir==-1&&(u=b-u);let w=g._min,x=g._max,T=u/b,E=w+(x-w)*T,L=g.distr;return L==3?ps(10,E):L==4?R$(
+let d=u==null,$=vn.alpha!=1;k.forEach((g,_)=>{if(s==1||_>0){let w=d||_==0||_==u;g._focus=d?null:w,$&&up(_,w?1:vn.alpha)}}),$o=u,$&&Ko()}}dt&&zo&&Et(sf,Ne,u=>{V._lock||(po(u),$o!=null&&kn(null,ns,!0,ut.
+setSeries))});function xn(u,d,$){let g=P[d];$&&(u=u/Ee-(g.ori==1?mt:Ie));let _=ae;g.ori==1&&(_=D,u=_-u),g.dir==-1&&(u=_-u);let w=g._min,x=g._max,T=u/_,E=w+(x-w)*T,L=g.distr;return L==3?ps(10,E):L==4?R$(
 E,g.asinh):L==100?g.bwd(E):E}function dp(u,d){let $=xn(u,A,d);return bn($,t[0],gt,bt)}o.valToIdx=u=>bn(u,t[0]),o.posToIdx=dp,o.posToVal=xn,o.valToPos=(u,d,$)=>P[d].ori==0?r(u,P[d],$?Dt:ae,$?Vt:0):a(u,
 P[d],$?fn:D,$?nn:0),o.setCursor=(u,d,$)=>{je=u.left,Ke=u.top,go(null,d,$)};function Di(u,d){Ge(ts,fs,He.left=u),Ge(ts,nr,He.width=d)}function Ii(u,d){Ge(ts,"top",He.top=u),Ge(ts,or,He.height=d)}let Es=R.
 ori==0?Di:Ii,Ns=R.ori==1?Di:Ii;function mp(){if(dt&&de.live)for(let u=s==2?1:0;u<k.length;u++){if(u==0&&tn)continue;let d=de.values[u],$=0;for(let g in d)wn[u][$++].firstChild.nodeValue=d[g]}}function Ll(u,d){
 if(u!=null&&(u.idxs?u.idxs.forEach(($,g)=>{Le[g]=$}):F$(u.idx)||Le.fill(u.idx),de.idx=Le[0]),dt&&de.live){for(let $=0;$<k.length;$++)($>0||s==1&&!tn)&&pp($,Le[$]);mp()}on=!1,d!==!1&&yt("setLegend")}o.
-setLegend=Ll;function pp(u,d){let $=k[u],g=u==0&&ie==2?dn:t[u],b;tn?b=$.values(o,u,d)??Un:(b=$.value(o,d==null?null:g[d],u,d),b=b==null?Un:{_:b}),de.values[u]=b}function go(u,d,$){qi=je,Fi=Ke,[je,Ke]=
-V.move(o,je,Ke),V.left=je,V.top=Ke,Ct&&(Yo&&Pn(Yo,ht(je),0,ae,D),Zo&&Pn(Zo,0,ht(Ke),ae,D));let g,b=gt>bt;Rn=Fe,Kn=null;let w=R.ori==0?ae:D,x=R.ori==1?ae:D;if(je<0||St==0||b){g=V.idx=null;for(let T=0;T<
-k.length;T++){let E=sn[T];E!=null&&Pn(E,-10,-10,ae,D)}zo&&kn(null,ns,!0,u==null&&ut.setSeries),de.live&&(Le.fill(g),on=!0)}else{let T,E,L;s==1&&(T=R.ori==0?je:Ke,E=xn(T,A),g=V.idx=bn(E,t[0],gt,bt),L=z(
-t[0][g],R,w,0));let F=-10,I=-10,te=0,Ce=0,Se=!0,he="",X="";for(let U=s==2?1:0;U<k.length;U++){let ze=k[U],ot=Le[U],vt=ot==null?null:s==1?t[U][ot]:t[U][1][ot],qe=V.dataIdx(o,U,g,E),st=qe==null?null:s==
-1?t[U][qe]:t[U][1][qe];if(on=on||st!=vt||qe!=ot,Le[U]=qe,U>0&&ze.show){let Ut=qe==null?-10:qe==g?L:z(s==1?t[0][qe]:t[U][0][qe],R,w,0),Nt=st==null?-10:ee(st,s==1?P[ze.scale]:P[ze.facets[1].scale],x,0);
-if(zo&&st!=null){let rn=R.ori==1?je:Ke,mn=$t(vn.dist(o,U,qe,Nt,rn));if(mn<Rn){let Sn=vn.bias;if(Sn!=0){let Gt=xn(rn,ze.scale),ln=st>=0?1:-1,pn=Gt>=0?1:-1;pn==ln&&(pn==1?Sn==1?st>=Gt:st<=Gt:Sn==1?st<=Gt:
-st>=Gt)&&(Rn=mn,Kn=U)}else Rn=mn,Kn=U}}if(on||Vo){let rn,mn;R.ori==0?(rn=Ut,mn=Nt):(rn=Nt,mn=Ut);let Sn,Gt,ln,pn,Tn,Rt,Jt=!0,bo=Mt.bbox;if(bo!=null){Jt=!1;let At=bo(o,U);ln=At.left,pn=At.top,Sn=At.width,
-Gt=At.height}else ln=rn,pn=mn,Sn=Gt=Mt.size(o,U);if(Rt=Mt.fill(o,U),Tn=Mt.stroke(o,U),Vo)U==Kn&&Rn<=vn.prox&&(F=ln,I=pn,te=Sn,Ce=Gt,Se=Jt,he=Rt,X=Tn);else{let At=sn[U];At!=null&&(Uo[U]=ln,Go[U]=pn,df(
-At,Sn,Gt,Jt),uf(At,Rt,Tn),Pn(At,cn(ln),cn(pn),ae,D))}}}}if(Vo){let U=vn.prox,ze=$o==null?Rn<=U:Rn>U||Kn!=$o;if(on||ze){let ot=sn[0];ot!=null&&(Uo[0]=F,Go[0]=I,df(ot,te,Ce,Se),uf(ot,he,X),Pn(ot,cn(F),cn(
-I),ae,D))}}}if(He.show&&Jn)if(u!=null){let[T,E]=ut.scales,[L,F]=ut.match,[I,te]=u.cursor.sync.scales,Ce=u.cursor.drag;if(_t=Ce._x,wt=Ce._y,_t||wt){let{left:Se,top:he,width:X,height:U}=u.select,ze=u.scales[I].
+setLegend=Ll;function pp(u,d){let $=k[u],g=u==0&&ie==2?dn:t[u],_;tn?_=$.values(o,u,d)??Un:(_=$.value(o,d==null?null:g[d],u,d),_=_==null?Un:{_}),de.values[u]=_}function go(u,d,$){qi=je,Fi=Ke,[je,Ke]=V.
+move(o,je,Ke),V.left=je,V.top=Ke,Ct&&(Yo&&Pn(Yo,ht(je),0,ae,D),Zo&&Pn(Zo,0,ht(Ke),ae,D));let g,_=gt>bt;Rn=Fe,Kn=null;let w=R.ori==0?ae:D,x=R.ori==1?ae:D;if(je<0||St==0||_){g=V.idx=null;for(let T=0;T<k.
+length;T++){let E=sn[T];E!=null&&Pn(E,-10,-10,ae,D)}zo&&kn(null,ns,!0,u==null&&ut.setSeries),de.live&&(Le.fill(g),on=!0)}else{let T,E,L;s==1&&(T=R.ori==0?je:Ke,E=xn(T,A),g=V.idx=bn(E,t[0],gt,bt),L=z(t[0][g],
+R,w,0));let F=-10,I=-10,te=0,Ce=0,Se=!0,he="",X="";for(let U=s==2?1:0;U<k.length;U++){let ze=k[U],ot=Le[U],vt=ot==null?null:s==1?t[U][ot]:t[U][1][ot],qe=V.dataIdx(o,U,g,E),st=qe==null?null:s==1?t[U][qe]:
+t[U][1][qe];if(on=on||st!=vt||qe!=ot,Le[U]=qe,U>0&&ze.show){let Ut=qe==null?-10:qe==g?L:z(s==1?t[0][qe]:t[U][0][qe],R,w,0),Nt=st==null?-10:ee(st,s==1?P[ze.scale]:P[ze.facets[1].scale],x,0);if(zo&&st!=
+null){let rn=R.ori==1?je:Ke,mn=$t(vn.dist(o,U,qe,Nt,rn));if(mn<Rn){let Sn=vn.bias;if(Sn!=0){let Gt=xn(rn,ze.scale),ln=st>=0?1:-1,pn=Gt>=0?1:-1;pn==ln&&(pn==1?Sn==1?st>=Gt:st<=Gt:Sn==1?st<=Gt:st>=Gt)&&
+(Rn=mn,Kn=U)}else Rn=mn,Kn=U}}if(on||Vo){let rn,mn;R.ori==0?(rn=Ut,mn=Nt):(rn=Nt,mn=Ut);let Sn,Gt,ln,pn,Tn,Rt,Jt=!0,bo=Mt.bbox;if(bo!=null){Jt=!1;let At=bo(o,U);ln=At.left,pn=At.top,Sn=At.width,Gt=At.
+height}else ln=rn,pn=mn,Sn=Gt=Mt.size(o,U);if(Rt=Mt.fill(o,U),Tn=Mt.stroke(o,U),Vo)U==Kn&&Rn<=vn.prox&&(F=ln,I=pn,te=Sn,Ce=Gt,Se=Jt,he=Rt,X=Tn);else{let At=sn[U];At!=null&&(Uo[U]=ln,Go[U]=pn,df(At,Sn,
+Gt,Jt),uf(At,Rt,Tn),Pn(At,cn(ln),cn(pn),ae,D))}}}}if(Vo){let U=vn.prox,ze=$o==null?Rn<=U:Rn>U||Kn!=$o;if(on||ze){let ot=sn[0];ot!=null&&(Uo[0]=F,Go[0]=I,df(ot,te,Ce,Se),uf(ot,he,X),Pn(ot,cn(F),cn(I),ae,
+D))}}}if(He.show&&Jn)if(u!=null){let[T,E]=ut.scales,[L,F]=ut.match,[I,te]=u.cursor.sync.scales,Ce=u.cursor.drag;if(_t=Ce._x,wt=Ce._y,_t||wt){let{left:Se,top:he,width:X,height:U}=u.select,ze=u.scales[I].
 ori,ot=u.posToVal,vt,qe,st,Ut,Nt,rn=T!=null&&L(T,I),mn=E!=null&&F(E,te);rn&&_t?(ze==0?(vt=Se,qe=X):(vt=he,qe=U),st=P[T],Ut=z(ot(vt,I),st,w,0),Nt=z(ot(vt+qe,I),st,w,0),Es(_n(Ut,Nt),$t(Nt-Ut))):Es(0,w),
 mn&&wt?(ze==1?(vt=Se,qe=X):(vt=he,qe=U),st=P[E],Ut=ee(ot(vt,te),st,x,0),Nt=ee(ot(vt+qe,te),st,x,0),Ns(_n(Ut,Nt),$t(Nt-Ut))):Ns(0,x)}else Dl()}else{let T=$t(qi-Ai),E=$t(Fi-Li);if(R.ori==1){let te=T;T=E,
 E=te}_t=Tt.x&&T>=Tt.dist,wt=Tt.y&&E>=Tt.dist;let L=Tt.uni;L!=null?_t&&wt&&(_t=T>=L,wt=E>=L,!_t&&!wt&&(E>T?wt=!0:_t=!0)):Tt.x&&Tt.y&&(_t||wt)&&(_t=wt=!0);let F,I;_t&&(R.ori==0?(F=Xo,I=je):(F=es,I=Ke),Es(
 _n(F,I),$t(I-F)),wt||Ns(0,x)),wt&&(R.ori==1?(F=Xo,I=je):(F=es,I=Ke),Ns(_n(F,I),$t(I-F)),_t||Es(0,w)),!_t&&!wt&&(Es(0,0),Ns(0,0))}if(Tt._x=_t,Tt._y=wt,u==null){if($){if(Ki!=null){let[T,E]=ut.scales;ut.
 values[0]=T!=null?xn(R.ori==0?je:Ke,T):null,ut.values[1]=E!=null?xn(R.ori==1?je:Ke,E):null}As(qa,o,je,Ke,ae,D,g)}if(zo){let T=$&&ut.setSeries,E=vn.prox;$o==null?Rn<=E&&kn(Kn,ns,!0,T):Rn>E?kn(null,ns,!0,
 T):Kn!=$o&&kn(Kn,ns,!0,T)}}on&&(de.idx=g,Ll()),d!==!1&&yt("setCursor")}let Yn=null;Object.defineProperty(o,"rect",{get(){return Yn==null&&Rs(!1),Yn}});function Rs(u=!1){u?Yn=null:(Yn=y.getBoundingClientRect(),
-yt("syncRect",Yn))}function Wi(u,d,$,g,b,w,x){V._lock||Jn&&u!=null&&u.movementX==0&&u.movementY==0||(ql(u,d,$,g,b,w,x,!1,u!=null),u!=null?go(null,!0,!0):go(d,!0,!1))}function ql(u,d,$,g,b,w,x,T,E){if(Yn==
+yt("syncRect",Yn))}function Wi(u,d,$,g,_,w,x){V._lock||Jn&&u!=null&&u.movementX==0&&u.movementY==0||(ql(u,d,$,g,_,w,x,!1,u!=null),u!=null?go(null,!0,!0):go(d,!0,!1))}function ql(u,d,$,g,_,w,x,T,E){if(Yn==
 null&&Rs(!1),po(u),u!=null)$=u.clientX-Yn.left,g=u.clientY-Yn.top;else{if($<0||g<0){je=-10,Ke=-10;return}let[L,F]=ut.scales,I=d.cursor.sync,[te,Ce]=I.values,[Se,he]=I.scales,[X,U]=ut.match,ze=d.axes[0].
-side%2==1,ot=R.ori==0?ae:D,vt=R.ori==1?ae:D,qe=ze?w:b,st=ze?b:w,Ut=ze?g:$,Nt=ze?$:g;if(Se!=null?$=X(L,Se)?i(te,P[L],ot,0):-10:$=ot*(Ut/qe),he!=null?g=U(F,he)?i(Ce,P[F],vt,0):-10:g=vt*(Nt/st),R.ori==1){
+side%2==1,ot=R.ori==0?ae:D,vt=R.ori==1?ae:D,qe=ze?w:_,st=ze?_:w,Ut=ze?g:$,Nt=ze?$:g;if(Se!=null?$=X(L,Se)?i(te,P[L],ot,0):-10:$=ot*(Ut/qe),he!=null?g=U(F,he)?i(Ce,P[F],vt,0):-10:g=vt*(Nt/st),R.ori==1){
 let rn=$;$=g,g=rn}}E&&(d==null||d.cursor.event.type==qa)&&(($<=1||$>=ae-1)&&($=No($,ae)),(g<=1||g>=D-1)&&(g=No(g,D))),T?(Ai=$,Li=g,[Xo,es]=V.move(o,$,g)):(je=$,Ke=g)}let Fl={width:0,height:0,left:0,top:0};
-function Dl(){$r(Fl,!1)}let Bi,ji,Hi,zi;function Vi(u,d,$,g,b,w,x){Jn=!0,_t=wt=Tt._x=Tt._y=!1,ql(u,d,$,g,b,w,x,!0,!1),u!=null&&(Et(Fa,ja,Ui,!1),As(nf,o,Xo,es,ae,D,null));let{left:T,top:E,width:L,height:F}=He;
-Bi=T,ji=E,Hi=L,zi=F}function Ui(u,d,$,g,b,w,x){Jn=Tt._x=Tt._y=!1,ql(u,d,$,g,b,w,x,!1,!0);let{left:T,top:E,width:L,height:F}=He,I=L>0||F>0,te=Bi!=T||ji!=E||Hi!=L||zi!=F;if(I&&te&&$r(He),Tt.setScale&&I&&
+function Dl(){$r(Fl,!1)}let Bi,ji,Hi,zi;function Vi(u,d,$,g,_,w,x){Jn=!0,_t=wt=Tt._x=Tt._y=!1,ql(u,d,$,g,_,w,x,!0,!1),u!=null&&(Et(Fa,ja,Ui,!1),As(nf,o,Xo,es,ae,D,null));let{left:T,top:E,width:L,height:F}=He;
+Bi=T,ji=E,Hi=L,zi=F}function Ui(u,d,$,g,_,w,x){Jn=Tt._x=Tt._y=!1,ql(u,d,$,g,_,w,x,!1,!0);let{left:T,top:E,width:L,height:F}=He,I=L>0||F>0,te=Bi!=T||ji!=E||Hi!=L||zi!=F;if(I&&te&&$r(He),Tt.setScale&&I&&
 te){let Ce=T,Se=L,he=E,X=F;if(R.ori==1&&(Ce=E,Se=F,he=T,X=L),_t&&Qn(A,xn(Ce,A),xn(Ce+Se,A)),wt)for(let U in P){let ze=P[U];U!=A&&ze.from==null&&ze.min!=Fe&&Qn(U,xn(he+X,U),xn(he,U))}Dl()}else V.lock&&
-(V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Bo(Fa,ja),As(Fa,o,je,Ke,ae,D,null))}function hp(u,d,$,g,b,w,x){if(V._lock)return;po(u);let T=Jn;if(Jn){let E=!0,L=!0,F=10,I,te;R.ori==0?(I=_t,te=wt):(I=wt,
-te=_t),I&&te&&(E=je<=F||je>=ae-F,L=Ke<=F||Ke>=D-F),I&&E&&(je=je<Xo?0:ae),te&&L&&(Ke=Ke<es?0:D),go(null,!0,!0),Jn=!1}je=-10,Ke=-10,Le.fill(null),go(null,!0,!0),T&&(Jn=T)}function Gi(u,d,$,g,b,w,x){V._lock||
+(V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Bo(Fa,ja),As(Fa,o,je,Ke,ae,D,null))}function hp(u,d,$,g,_,w,x){if(V._lock)return;po(u);let T=Jn;if(Jn){let E=!0,L=!0,F=10,I,te;R.ori==0?(I=_t,te=wt):(I=wt,
+te=_t),I&&te&&(E=je<=F||je>=ae-F,L=Ke<=F||Ke>=D-F),I&&E&&(je=je<Xo?0:ae),te&&L&&(Ke=Ke<es?0:D),go(null,!0,!0),Jn=!1}je=-10,Ke=-10,Le.fill(null),go(null,!0,!0),T&&(Jn=T)}function Gi(u,d,$,g,_,w,x){V._lock||
 (po(u),wl(),Dl(),u!=null&&As(rf,o,je,Ke,ae,D,null))}function Ji(){C.forEach(Xg),_l(o.width,o.height,!0)}Lo(nl,ms,Ji);let os={};os.mousedown=Vi,os.mousemove=Wi,os.mouseup=Ui,os.dblclick=Gi,os.setSeries=
-(u,d,$,g)=>{let b=ut.match[2];$=b(o,d,$),$!=-1&&kn($,g,!0,!1)},Ct&&(Et(nf,y,Vi),Et(qa,y,Wi),Et(of,y,u=>{po(u),Rs(!1)}),Et(sf,y,hp),Et(rf,y,Gi),Ka.add(o),o.syncRect=Rs);let gr=o.hooks=e.hooks||{};function yt(u,d,$){
+(u,d,$,g)=>{let _=ut.match[2];$=_(o,d,$),$!=-1&&kn($,g,!0,!1)},Ct&&(Et(nf,y,Vi),Et(qa,y,Wi),Et(of,y,u=>{po(u),Rs(!1)}),Et(sf,y,hp),Et(rf,y,Gi),Ka.add(o),o.syncRect=Rs);let gr=o.hooks=e.hooks||{};function yt(u,d,$){
 El?Cs.push([u,d,$]):u in gr&&gr[u].forEach(g=>{g.call(null,o,d,$)})}(e.plugins||[]).forEach(u=>{for(let d in u.hooks)gr[d]=(gr[d]||[]).concat(u.hooks[d])});let Qi=(u,d,$)=>$,ut=ft({key:null,setSeries:!1,
-filters:{pub:gf,sub:gf},scales:[A,k[1]?k[1].scale:null],match:[bf,bf,Qi],values:[null,null]},V.sync);ut.match.length==2&&ut.match.push(Qi),V.sync=ut;let Ki=ut.key,Il=pd(Ki);function As(u,d,$,g,b,w,x){
-ut.filters.pub(u,d,$,g,b,w,x)&&Il.pub(u,d,$,g,b,w,x)}Il.sub(o);function $p(u,d,$,g,b,w,x){ut.filters.sub(u,d,$,g,b,w,x)&&os[u](null,d,$,g,b,w,x)}o.pub=$p;function gp(){Il.unsub(o),Ka.delete(o),io.clear(),
+filters:{pub:gf,sub:gf},scales:[A,k[1]?k[1].scale:null],match:[bf,bf,Qi],values:[null,null]},V.sync);ut.match.length==2&&ut.match.push(Qi),V.sync=ut;let Ki=ut.key,Il=pd(Ki);function As(u,d,$,g,_,w,x){
+ut.filters.pub(u,d,$,g,_,w,x)&&Il.pub(u,d,$,g,_,w,x)}Il.sub(o);function $p(u,d,$,g,_,w,x){ut.filters.sub(u,d,$,g,_,w,x)&&os[u](null,d,$,g,_,w,x)}o.pub=$p;function gp(){Il.unsub(o),Ka.delete(o),io.clear(),
 Va(nl,ms,Ji),f.remove(),Ne?.remove(),yt("destroy")}o.destroy=gp;function Wl(){yt("init",e,t),Ti(t||e.data,!1),K[A]?Nl(A,K[A]):wl(),ur=He.show&&(He.width>0||He.height>0),mo=on=!0,_l(e.width,e.height)}return k.
 forEach(xi),C.forEach(Qm),n?n instanceof HTMLElement?(n.appendChild(f),Wl()):n(o,Wl):Wl(),o}xt.assign=ft;xt.fmtNum=oi;xt.rangeNum=ol;xt.rangeLog=ll;xt.rangeAsinh=ti;xt.orient=Fo;xt.pxRatio=Ee;xt.join=
 z$;xt.fmtDate=ri,xt.tzDate=tg;xt.sync=pd;{xt.addGap=Fg,xt.clipGaps=cl;let e=xt.paths={points:wd};e.linear=vd,e.stepped=Wg,e.bars=Bg,e.spline=Hg}var Td=150,ys=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],vs=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Cn(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
-a=ye(null),i=ye(void 0),c=ye(e),[f,p]=j(null);c.current=e,Be(()=>{let m=a.current,_=new xt({...e0(()=>c.current,p),width:m.clientWidth,height:Td},[[]],m);i.current=_;let y=new ResizeObserver(()=>_.setSize(
-{width:m.clientWidth,height:Td})),v=()=>_.redraw(!1,!0);return y.observe(m),addEventListener("theme",v),document.fonts.ready.then(v),()=>{y.disconnect(),removeEventListener("theme",v),_.destroy()}},[]),
-Be(()=>{let m=o.map(({values:_})=>r?_.map(y=>y===null?y:Math.max(y,ys[0])):_);i.current?.setData([n,...m])},[n]);let h=({values:m})=>(f===null?m.findLast(_=>_!==null):m[f])??null;return l`<section class="card plot">
+a=ye(null),i=ye(void 0),c=ye(e),[f,p]=j(null);c.current=e,Be(()=>{let m=a.current,b=new xt({...e0(()=>c.current,p),width:m.clientWidth,height:Td},[[]],m);i.current=b;let y=new ResizeObserver(()=>b.setSize(
+{width:m.clientWidth,height:Td})),v=()=>b.redraw(!1,!0);return y.observe(m),addEventListener("theme",v),document.fonts.ready.then(v),()=>{y.disconnect(),removeEventListener("theme",v),b.destroy()}},[]),
+Be(()=>{let m=o.map(({values:b})=>r?b.map(y=>y===null?y:Math.max(y,ys[0])):b);i.current?.setData([n,...m])},[n]);let h=({values:m})=>(f===null?m.findLast(b=>b!==null):m[f])??null;return l`<section class="card plot">
 		<header>
 			<h2>${t}</h2>
 			<div class="aside">${f!==null&&n[f]?Re(n[f]):Nr()}</div>
@@ -1023,7 +1023,7 @@ Be(()=>{let m=o.map(({values:_})=>r?_.map(y=>y===null?y:Math.max(y,ys[0])):_);i.
 		</div>
 		<div class="canvas" ref=${a} role="img" aria-label="${t}, over time"></div>
 	</section>`}function e0(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>vs("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
-sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let p=Math.min(ys.findLastIndex(m=>m<=(c??.01)),ys.length-2),h=ys.find((m,_)=>_>p&&m>=(f??1))??f;return[ys[Math.max(p,0)],h]}}:{
+sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let p=Math.min(ys.findLastIndex(m=>m<=(c??.01)),ys.length-2),h=ys.find((m,b)=>b>p&&m>=(f??1))??f;return[ys[Math.max(p,0)],h]}}:{
 range:(i,c,f)=>[0,Math.max((f??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,f,p,h)=>c.map(m=>h>=86400||Ds(m)==="00:00"?Nc(m):Ds(m))},{...r,size:60,space:28,grid:{stroke:()=>vs(
 "line"),width:1},values:(i,c)=>c.map(f=>f===null?"":s(f)),...o&&{splits:(i,c,f,p)=>ys.filter(h=>h>=f&&h<=p),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>vs(i.colour),dash:i.dashed?
 [4,4]:void 0,fill:i.filled?()=>`${vs(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>vs(i.colour),filter:t0}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>n0(i,e().marks)]}}}function t0(e,t){
@@ -1094,8 +1094,8 @@ l`<${hi} />`;return l`<${fe} title="Queues">
 let n=e.waits_for;return n&&l`<span class="badge accent" title="Its jobs wait for ${no(n)}">
 		${zr(n)}
 	</span>`}var qd=e=>e.paused||!!e.held_until;function $i({queues:e,unserved:t,hour:n,brief:o}){let s=new Map(n?.rows.map(p=>[p.queue,p])),r=Ra(),a=p=>{let h=r?.(p);return!h||!p.waiting_since||Lt()-B(p.
-waiting_since)<s0?null:l`<p class="remark muted">Backlog ${Aa(h)}</p>`},i=(p,h,m)=>({title:p,style:`number w6 ${m}`,cell:_=>l`<${Dn} n=${pl(_)[h]} href=${S("jobs",{queue:_.queue,state:h})}
-			label="${p.toLowerCase()} in ${_.queue}" tone=${h==="failed"?"bad":void 0} />`}),c=p=>{let h=s.get(p.queue);return h&&n?.seconds?Ze(h.done*60/n.seconds):me},f=[{title:"Queue",cell:p=>l`<div class="with-badge">
+waiting_since)<s0?null:l`<p class="remark muted">Backlog ${Aa(h)}</p>`},i=(p,h,m)=>({title:p,style:`number w6 ${m}`,cell:b=>l`<${Dn} n=${pl(b)[h]} href=${S("jobs",{queue:b.queue,state:h})}
+			label="${p.toLowerCase()} in ${b.queue}" tone=${h==="failed"?"bad":void 0} />`}),c=p=>{let h=s.get(p.queue);return h&&n?.seconds?Ze(h.done*60/n.seconds):me},f=[{title:"Queue",cell:p=>l`<div class="with-badge">
 				<a class="row" href=${S("queue",{name:p.queue})}>${p.queue}</a>
 				<${hl} queue=${p} unserved=${t} />
 			</div>${a(p)}`},i("Ready","ready",""),!o&&i("Delayed","delayed","medium"),!o&&i("Reserved","reserved","medium"),i("Failed","failed",""),{title:"Oldest wait",style:"number w7 small",cell:p=>p.waiting_since?
@@ -1127,16 +1127,16 @@ pt(p.waiting_since):l`<span class="faint">${me}</span>`},!o&&{title:"Completed/m
 		<${ro} polled=${a} filter=${{queue:n}} />`}function r0({queue:e}){let t=Ra(e.queue);if(!t)return null;let n=t(e);return l`<${Y} tone=${n?.outlook==="grows"?"warn":"calm"}>
 		The backlog ${n?Aa(n):e.pending?"has no forecast yet":"is clear"}.
 	<//>`}var $l=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Dd(e,t){let n=ce("jobs",e),[o,s]=j($l(n)),r=ye(o),a=ye(new AbortController),i=p=>s(r.current=p);async function c(p,h){
-a.current.abort();let{signal:m}=a.current=new AbortController;for(let _=p;_.searching;){try{let y=Math.min(h-_.jobs.length,4*ct),v=await Mn(ce("jobs",{...e,limit:y,cursor:_.cursor??""}),m),M=new Set(_.
-jobs.map(k=>k.id)),N=[..._.jobs,...v.jobs.filter(k=>!M.has(k.id))];_={of:n,jobs:N,scanned:_.scanned+v.scanned,total:v.total,reach:v.reach,cursor:v.next_cursor,requests:_.requests+1,searching:v.next_cursor!==
-null&&N.length<h}}catch(y){_={...r.current,searching:!1,problem:at(y)}}if(m.aborted)return;i(_)}}Be(()=>{i($l(n));let p=aa(async(h,m)=>{let{jobs:_,requests:y,searching:v,cursor:M,problem:N}=r.current,
-k=y<=1&&!v&&(M===null||_.length>=ct||!!N),C=Math.max(_.length,Is().rows??0,ct);(m||k&&!rs(t.current))&&await c($l(n),C)},ge*1.5);return()=>{p(),a.current.abort()}},[n]);let f=o.of===n?o:$l(n);return ia(
+a.current.abort();let{signal:m}=a.current=new AbortController;for(let b=p;b.searching;){try{let y=Math.min(h-b.jobs.length,4*ct),v=await Mn(ce("jobs",{...e,limit:y,cursor:b.cursor??""}),m),M=new Set(b.
+jobs.map(k=>k.id)),N=[...b.jobs,...v.jobs.filter(k=>!M.has(k.id))];b={of:n,jobs:N,scanned:b.scanned+v.scanned,total:v.total,reach:v.reach,cursor:v.next_cursor,requests:b.requests+1,searching:v.next_cursor!==
+null&&N.length<h}}catch(y){b={...r.current,searching:!1,problem:at(y)}}if(m.aborted)return;i(b)}}Be(()=>{i($l(n));let p=aa(async(h,m)=>{let{jobs:b,requests:y,searching:v,cursor:M,problem:N}=r.current,
+k=y<=1&&!v&&(M===null||b.length>=ct||!!N),C=Math.max(b.length,Is().rows??0,ct);(m||k&&!rs(t.current))&&await c($l(n),C)},ge*1.5);return()=>{p(),a.current.abort()}},[n]);let f=o.of===n?o:$l(n);return ia(
 f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Rr({rows:f.jobs.length+ct}),c(r.current,f.jobs.length+ct)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Id({
 reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${pt(a)} in ${r}`]:[]),n=e.queues.filter(({since:r})=>!r).map(({queue:r})=>r),o=e.total-e.queues.length,s=[e.total===0&&"Com\
 pleted jobs are found only while they are kept.",n.length>0&&`Completed jobs are not kept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${H(
 o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.filter(Boolean).join(" ")}</p>`}var l0={q:"Anywhere",id:"Id",name_contains:"Name",name:"Whole name",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Wd({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
 keys(e).filter(C=>C!=="queue"&&C!=="state"),{data:i}=W(n?re("queues",n):"",ge),c=n?i?.queue===n&&pl(i):t.jobs,f=o==="failed"&&!s&&Ca(e),p=Ca(e)?{...e,state:""}:{queue:n,reason:s},h=so(f||s?p:void 0),m=ye(
-null),_=Dd(e,m),y=Kt(h.data?.reasons.find(({key:C})=>C===s)?.label??""),v=Kr(e,y).filter(({key:C})=>C!=="state"),M=n&&i&&l`<${hl} queue=${i} unserved=${t.unserved} />`,N=a.length===0&&c,k=_.jobs.some(
+null),b=Dd(e,m),y=Kt(h.data?.reasons.find(({key:C})=>C===s)?.label??""),v=Kr(e,y).filter(({key:C})=>C!=="state"),M=n&&i&&l`<${hl} queue=${i} unserved=${t.unserved} />`,N=a.length===0&&c,k=b.jobs.some(
 C=>C.waits_for==="group_hold");return l`<${fe} title="Jobs" above=${n&&[n,S("queue",{name:n})]} badge=${M}>
 			${n&&r&&t.limits&&l`<${Na} queue=${n} group=${r} held=${k} />`}
 			<${Ku} filter=${e} reason=${y} />
@@ -1164,8 +1164,8 @@ C=>C.waits_for==="group_hold");return l`<${fe} title="Jobs" above=${n&&[n,S("que
 		${f&&(h.data?.reasons.length??0)>1&&l`
 			<${ro} polled=${h} filter=${e} most=${4} />
 		`}
-		<div ref=${m}><${c0} results=${_} state=${o} narrowed=${a.length>0} /></div>
-		<${Id} reach=${_.reach} />`}function a0({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);Ot(()=>n(e),[e]);let r=W(o?ce("queues",{match:t.trim(),order:"load",limit:20}):"",Xe);function a(i){i.preventDefault();
+		<div ref=${m}><${c0} results=${b} state=${o} narrowed=${a.length>0} /></div>
+		<${Id} reach=${b.reach} />`}function a0({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);Ot(()=>n(e),[e]);let r=W(o?ce("queues",{match:t.trim(),order:"load",limit:20}):"",Xe);function a(i){i.preventDefault();
 let{field:c,words:f}=i.target;Xn(ke({queue:t.trim(),...f.value.trim()&&{[c.value]:f.value.trim()}})),f.value=""}return l`<form class="search" role="search" onSubmit=${a}>
 		<input type="search" name="words" aria-label="Search jobs"
 			placeholder="Id, name, tag, error, or order: 1234" />
@@ -1181,12 +1181,12 @@ let{field:c,words:f}=i.target;Xn(ke({queue:t.trim(),...f.value.trim()&&{[c.value
 cursor:r,scanned:a,total:i,requests:c,problem:f}=e,p=jr(o.some(y=>y.state==="reserved"&&y.progress)),h=[{title:"Job",cell:y=>l`<${u0} job=${y} withState=${!t} latest=${p(y)} />`},{title:"Queue",style:"\
 w9 medium",cell:y=>l`<a class="quiet" href=${ke({queue:y.queue})}>${y.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:y=>l`<span title=${Wr(y)}>${ru(y)}</span>`},{title:i0.get(t)??"W\
 hen",style:"number w7 muted",cell:y=>Ir(y)?"no time-out":l`<${pe} at=${y.ended_at??y.reserved_at??y.due_at??y.pushed_at} />`},nt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:y=>l`<${Jr} job=${y} inRow />`}],
-m=c>0&&r!==null,_=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))}`:`${O(o.length)} of ${O(i)}`;return l`<${q}>
+m=c>0&&r!==null,b=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))}`:`${O(o.length)} of ${O(i)}`;return l`<${q}>
 		${f&&(at(f).status===404?l`<${ne} title="No queue has this name">
 				Look in <a href=${ke({queue:""})}>all queues</a>, or see <a href=${S("queues")}>their names</a>.
 			<//>`:l`<${Y} tone="bad">${$e(f.message)}<//>`)}
 		${n&&m&&l`<div class="searching" role="status">
-			<span>${s?"Searching\u2026 ":""}${_}</span>
+			<span>${s?"Searching\u2026 ":""}${b}</span>
 			<progress aria-label="Searched" value=${Math.min(a/(i||1),1)}></progress>
 			<button class="small" onClick=${s?e.stop:e.more}>
 				${s?"Stop":"Search on"}
@@ -1195,7 +1195,7 @@ m=c>0&&r!==null,_=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))
 		${o.length>0&&l`
 			<${Oe} label="Jobs" columns=${h} rows=${o} id=${y=>y.id} />
 			<footer>
-				<span>${m?_:H(o.length,"job")}</span>
+				<span>${m?b:H(o.length,"job")}</span>
 				${m&&l`
 					<button aria-disabled=${s} onClick=${()=>s||e.more()}>Show more</button>
 				`}
@@ -1290,7 +1290,7 @@ ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and wa
 me,Jd=({done:e,failed:t})=>t?`${Ze(Math.round(t*1e3/(e+t))/10)}%`:me;function Qd(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${we(n.
 before)} to ${we(n.after)}`:""}function Kd({params:e,overview:t}){let n=Hn(e),o=Ud(n),s=v0.find(v=>v===e.order)??"done",r=Bt(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},f=new Map(a.map(v=>[v,Qd(
 o.data,v)])),p=a.filter(v=>ls(v.name||v.queue,e.match)).sort((v,M)=>(M[s]??-1)-(v[s]??-1)),h=!e.order&&!!o.data?.slower;h&&p.sort((v,M)=>+!f.get(v)-+!f.get(M)),i&&!e.match&&p.push(i);let m=(v,M,N)=>({
-title:v,order:M,style:`number w7 ${N}`,cell:k=>we(k[M])}),_=[{title:"Name",cell:v=>v===i?l`<span class="muted">All others</span>`:l`<a class="row"
+title:v,order:M,style:`number w7 ${N}`,cell:k=>we(k[M])}),b=[{title:"Name",cell:v=>v===i?l`<span class="muted">All others</span>`:l`<a class="row"
 						href=${S("name",{name:v.name,queue:v.name?"":v.queue,range:e.range})}>
 					${v.name?l`<${Pt} name=${v.name} />`:l`<span class="muted">Unnamed in </span>${v.queue}`}
 				</a>
@@ -1309,7 +1309,7 @@ dium"),m("Run p95","run_p95","small")],y=e.match?"No job has had such a name":`N
 				Laravel's jobs are named after their class.
 			<//>`}
 			${p.length>0&&l`
-				<${Oe} label="Names" columns=${_} order=${h?void 0:s}
+				<${Oe} label="Names" columns=${b} order=${h?void 0:s}
 					rows=${p.slice(r,r+ct)}
 					id=${v=>`${v.queue} ${v.name}`} />
 				<${jt} from=${r} total=${p.length} />
@@ -1494,9 +1494,9 @@ his task?","That ends its notice. The task goes on running, and is listed again 
 		<${Xs} text=${e.output} open=${t} />
 	</li>`}function I0(e){return e.hanging_since?["hangs",`A run began ${Fn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Fn(e.stayed_out_at??
 "")}.`]}function*$m(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=I0(o);yield{tone:"warn",href:mm(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${H(
-n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:S("schedules"),text:o}}}var W0=4;function bm({overview:e}){let t=W("doctor",Xe),n=W("notices",Xe),[o,s]=j(!1),r=H0(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:_})=>_!=="calm"),i=Math.min(Math.max(a.length,2),W0),
-c=a[0]?.tone??"good",f=a.length?`${H(a.length,"thing needs","things need")} attention`:"All is well",p=H(e.nodes.total,"node"),h=H(e.queues.total,"queue"),m=(o?r:r.slice(0,i)).map(({tone:_,text:y,advice:v,
-href:M})=>l`<li class=${_}>
+n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:S("schedules"),text:o}}}var W0=4;function bm({overview:e}){let t=W("doctor",Xe),n=W("notices",Xe),[o,s]=j(!1),r=H0(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:b})=>b!=="calm"),i=Math.min(Math.max(a.length,2),W0),
+c=a[0]?.tone??"good",f=a.length?`${H(a.length,"thing needs","things need")} attention`:"All is well",p=H(e.nodes.total,"node"),h=H(e.queues.total,"queue"),m=(o?r:r.slice(0,i)).map(({tone:b,text:y,advice:v,
+href:M})=>l`<li class=${b}>
 		<p>${M?l`<a href=${M}>${y}</a>`:l`<b>${y}</b>`} <span class="muted">${v}</span></p>
 	</li>`);return l`<section class="card health" aria-label="Health">
 		<header>
@@ -1597,11 +1597,11 @@ match} /><//>
 			`}
 		<//>
 		<${_i} params=${e} />`}function Pm({params:e}){let{name:t=""}=e,n=W("schedules",Te),o=W(re("schedules",t,"history"),ge*2),s=W(`${re("schedules",t,"next")}?limit=5`,Te),r=W("schedules/upcoming",Xe*4),
-a=as(),i=n.data?.schedules.find(_=>_.name===t),c=i&&l`<${xm} schedule=${i} />`,f=l`<${fe} title=${t} above=${["Schedules",S("schedules")]} badge=${c}>
+a=as(),i=n.data?.schedules.find(b=>b.name===t),c=i&&l`<${xm} schedule=${i} />`,f=l`<${fe} title=${t} above=${["Schedules",S("schedules")]} badge=${c}>
 		${i&&l`<${Sm} schedule=${i} />`}
 	<//>`;if(!i)return l`${f}<${oe} of=${n.data?o:n} />`;let p=o.data?.runs,h=[["Rule",l`<code>${vm(i)}</code>`],["Queue",l`<a href=${S("jobs",{queue:i.queue})}>${i.queue}</a>`],["Fired",O(i.fired)],["Fa\
 iled",i.failed>0&&O(i.failed)],["Failing since",i.failing_since&&Re(B(i.failing_since))],["Skipped",i.skipped>0&&`${O(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${O(i.missed)}\
-, the last ${Fn(i.last_missed_at)}: ${i.missed_reason}`]],m=s.data?.next.map(_=>[Re(B(_)),l`<${pe} at=${_} />`])??[];return l`${f}
+, the last ${Fn(i.last_missed_at)}: ${i.missed_reason}`]],m=s.data?.next.map(b=>[Re(B(b)),l`<${pe} at=${b} />`])??[];return l`${f}
 		${(i.refused||i.uncomputable)&&l`<${Y} tone="bad">${$e(i.refused||i.uncomputable)}<//>`}
 		${i.paused&&l`<${Y} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
 		<${wm} schedule=${i} />
@@ -1613,8 +1613,8 @@ iled",i.failed>0&&O(i.failed)],["Failing since",i.failing_since&&Re(B(i.failing_
 					Its runs will show here, each with its output.
 				<//>`}
 				${!!p?.length&&l`<ol class="timeline">
-					${p.map((_,y)=>l`
-						<${J0} key=${_.job} run=${_} queue=${i.queue} nameOf=${a} open=${y===0} />
+					${p.map((b,y)=>l`
+						<${J0} key=${b.job} run=${b} queue=${i.queue} nameOf=${a} open=${y===0} />
 					`)}
 				</ol>`}
 			<//>
@@ -1752,7 +1752,7 @@ rkers",[Im,"workers"]],["channels",[Gc,"channels"]],["cluster",[Jc,"cluster"]]])
 let a=at(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Te)}o.current=!1}}return Be(()=>{s(),yo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
 data?!Er()||e.view==="sign-in"?l`<${Cm} address=${e} onDone=${s} />`:l`<${mb} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${oe} of=${t} /></main>`}function mb({address:e,
 onSignOut:t}){let{view:n,params:o}=e,s=W("overview",ge),{data:r,problem:a}=s;Be(()=>r&&Ec(r.at),[r]),Lc(),hb();let[i,c,...f]=fb.get(n)??[$b,"none"],p=JSON.stringify([n,f.map(y=>o[y])]),h=Ac(e,p),m=r&&
-!a&&!r.nodes.leader&&n!==""&&n!=="cluster",_=r?l`<${pb} key=${p}>
+!a&&!r.nodes.leader&&n!==""&&n!=="cluster",b=r?l`<${pb} key=${p}>
 			<${Em} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
 		<//>`:l`<${oe} of=${s} />`;return l`<button class="skip" onClick=${()=>h.current?.focus()}>Skip to the content</button>
 		<${jc} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
@@ -1765,7 +1765,7 @@ onSignOut:t}){let{view:n,params:o}=e,s=W("overview",ge),{data:r,problem:a}=s;Be(
 					<b>The cluster has no leader.</b> Nothing can change, and what you see may be old.
 				<//>`}
 			</div>
-			${_}
+			${b}
 		</main>
 		<${Wc} />`}function pb({children:e}){let[t]=kc(n=>reportError(n));return t?l`<${Y} tone="bad">
 		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.

@@ -118,6 +118,9 @@ function useBulk(filter) {
 	const [progress, setProgress] = useState(/** @type {Progress} */ ({ phase: "counting", filter, ...nothing }));
 	const halted = useRef(false);
 
+	// Without this, a count and a change take fewer jobs than the list has found.
+	const asListed = filter.q ? { wide: "true" } : undefined;
+
 	/** @returns {Promise<void>} */
 	async function countAll() {
 		// Without further filters the node knows the count at once, even of millions.
@@ -127,7 +130,7 @@ function useBulk(filter) {
 		try {
 			for (let cursor = /** @type {string | null} */ (""), scanned = 0; cursor !== null && !halted.current;) {
 				/** @type {Api.CountedJobs} */
-				const step = await get(withQuery("jobs/count", { ...p.filter, contents, cursor }));
+				const step = await get(withQuery("jobs/count", { ...p.filter, ...asListed, contents, cursor }));
 				[cursor, scanned] = [step.next_cursor, scanned + step.scanned];
 				if (step.contents) addContents(p.contents, step.contents);
 
@@ -157,7 +160,7 @@ function useBulk(filter) {
 			while (cursor !== null && !halted.current) {
 				setProgress(p);
 				/** @type {Params} */
-				const body = { ...p.filter, ...deed.options, until: p.until, ...(cursor && { cursor }) };
+				const body = { ...p.filter, ...asListed, ...deed.options, until: p.until, ...(cursor && { cursor }) };
 				/** @type {Api.ChangedJobs} */
 				const step = await send("POST", deed.path, body);
 				cursor = step.next_cursor;

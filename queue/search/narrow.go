@@ -1,0 +1,31 @@
+package search
+
+import "pogod/queue"
+
+// "user: 7" also finds the job of user 12 whose approver is user 7. That helps somebody who looks for a job, but a
+// deletion cannot be undone. So a narrow query leaves such jobs out, and counts them.
+
+// NamesField reports whether words have the form "key: value". For other words, Query.Narrow changes nothing.
+func NamesField(words string) bool { return newPrinted(words) != nil }
+
+// narrowPhrase returns nil if the query takes all that a search finds.
+func (q *Query) narrowPhrase() *phrase {
+	if !q.Narrow || !NamesField(q.Words) {
+		return nil
+	}
+	p := newPhrase(q.Words)
+	p.printed.narrow = true
+	return p
+}
+
+// admit reports whether a count or a change takes a job that the search has found. It adds to LeftOut.
+func (sl *slice) admit(r queue.Record) bool {
+	if !sl.Until.Covers(r, sl.now) {
+		return false
+	}
+	if sl.narrow != nil && !sl.narrow.inJob(r.Job) {
+		sl.LeftOut++
+		return false
+	}
+	return true
+}
