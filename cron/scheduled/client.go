@@ -47,6 +47,8 @@ type Report struct {
 	HasList  bool
 	List     []Change // all tasks that the application has, as Listed
 	Events   []Change // Ran and Skipped, in their order
+
+	aliases map[string][]string // by key
 }
 
 // idLength is the length of a task's id.
@@ -84,7 +86,10 @@ func (c Client) Report(ctx context.Context, r Report) (leftOut int, err error) {
 	}
 
 	var changes []Change
+	aliases := r.aliasIDs(schedule)
 	err = c.Reader.ViewScheduled(func(s *State, _ *storage.Tx) error {
+		s.resolveAliases(list, aliases)
+		s.resolveAliases(events, aliases)
 		if r.HasList {
 			changes, leftOut = s.differences(schedule, list)
 		}

@@ -6894,6 +6894,10 @@ components:
     ReportedRun:
       additionalProperties: false
       properties:
+        aliases:
+          description: of its task
+          items: {type: string}
+          type: array
         background: {description: it may outlive the schedule's run, type: boolean}
         ended_at: {format: int64, type: integer}
         error: {type: string}
@@ -6910,6 +6914,10 @@ components:
     ReportedSkip:
       additionalProperties: false
       properties:
+        aliases:
+          description: of its task
+          items: {type: string}
+          type: array
         at: {format: int64, type: integer}
         key: {type: string}
         next: {description: 'when the task is due after this; 0: never', format: int64, type: integer}
@@ -6919,6 +6927,10 @@ components:
     ReportedTask:
       additionalProperties: false
       properties:
+        aliases:
+          description: Up to 8 keys that the task may have had, and that no other task has now. If its key is unknown, it continues the task of the first known alias, and keeps that id. Its runs and skips must have the same aliases.
+          items: {type: string}
+          type: array
         detail: {type: string}
         key: {description: 'it tells the tasks of a schedule apart, and stays the same', type: string}
         name: {type: string}

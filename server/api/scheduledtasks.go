@@ -112,6 +112,10 @@ type ReportedTask struct {
 	Detail string `json:"detail,omitempty"`
 	Rule   string `json:"rule,omitempty"`
 	Next   int64  `json:"next,omitempty"` // when it is due; 0: never
+
+	// Up to 8 keys that the task may have had, and that no other task has now. If its key is unknown, it continues the
+	// task of the first known alias, and keeps that id. Its runs and skips must have the same aliases.
+	Aliases []string `json:"aliases,omitempty"`
 }
 
 // ReportedRun is the beginning or the end of a run.
@@ -125,6 +129,8 @@ type ReportedRun struct {
 	Outcome    string `json:"outcome" schema:"enum: [running, ok, failed, cut_off, unknown]"`
 	Error      string `json:"error,omitempty"`
 	Output     string `json:"output,omitempty"`
+
+	Aliases []string `json:"aliases,omitempty"` // of its task
 }
 
 // ReportedSkip says that a task was due, and that the application has chosen not to run it.
@@ -133,6 +139,8 @@ type ReportedSkip struct {
 	Next   int64  `json:"next,omitempty"` // when the task is due after this; 0: never
 	At     int64  `json:"at"`
 	Reason string `json:"reason,omitempty"`
+
+	Aliases []string `json:"aliases,omitempty"` // of its task
 }
 
 // TaskReported is the answer of ReportScheduledTasks.

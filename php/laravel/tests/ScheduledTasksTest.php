@@ -10,6 +10,8 @@ use Illuminate\Support\Carbon;
 use Pogod\Laravel\Schedule\Description;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Scheduled\Keys;
+use Pogod\Tests\ReleasedNode;
 use Pogod\Tests\Server;
 
 /** The node learns of each task and each run, and the tasks notice nothing of it. */
@@ -35,6 +37,39 @@ final class ScheduledTasksTest extends TestCase
         $this->assertLastRun('loud', 'ok', '', substr(implode("\n", range(399000, 400000)) . "\ncut\n", -4096));
         $this->assertCount(2, $this->tasks());
         $this->assertSame(2, $this->tasks()[0]['runs']);
+    }
+
+    public function testATaskAtTheEndOfTheMonthStaysTheSame(): void
+    {
+        $this->prepare(<<<'PHP'
+            Illuminate\Support\Carbon::setTestNow(@file_get_contents(base_path('clock')) ?: null);
+            $schedule->call(fn () => now()->month !== 3)->name('billing')->lastDayOfMonth('23:59');
+            $schedule->call(fn () => null)->name('fixed')->monthlyOn(31);
+            if (now()->month === 4) {
+                $schedule->call(fn () => null)->name('fixed')->monthlyOn(30);
+            }
+            PHP);
+        $this->server->start();
+        $billingAt = function (string $time): array {
+            $this->project->write('clock', "2090-$time");
+            $this->runSchedule();
+
+            return $this->task('billing');
+        };
+
+        $march = $billingAt('03-31 23:59');
+        $this->assertSame([1, 1], [$march['runs'], $march['failed']]);
+        if (ReleasedNode::isBefore('0.7')) {
+            return; // it takes the reports, but no aliases
+        }
+
+        $april = $billingAt('04-30 23:59');
+        $this->assertSame([$march['id'], 2, 1], [$april['id'], $april['runs'], $april['failed']]);
+        $this->assertCount(2, $this->tasks('fixed'));
+
+        Carbon::setTestNow('2090-04-01');
+        $fixed = Description::of(app(Schedule::class)->exec('true')->monthlyOn(30), new Keys());
+        $this->assertSame(hash('xxh64', serialize(['true', '0 0 30 * * (UTC)'])) . '-1', $fixed->key);
     }
 
     public function testEachKindOfTaskHasItsResultAndOutput(): void

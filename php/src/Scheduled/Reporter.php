@@ -36,13 +36,13 @@ final class Reporter
     /** How many unconfirmed runs are kept. The oldest are dropped. */
     private const MOST_RUNS = 200;
 
-    /** @var list<Task>|null */
+    /** @var list<array<string, mixed>>|null */
     private ?array $list = null;
 
     /** @var array<string, TaskRun> by id */
     private array $runs = [];
 
-    /** @var array<string, array<string, int|string>> the last of each task */
+    /** @var array<string, array<string, mixed>> the last of each task */
     private array $skips = [];
 
     /** @var array<string, float> by key: when the node was last told that the task begins */
@@ -54,6 +54,7 @@ final class Reporter
     /** The run in this process that has begun, and not ended. */
     private ?TaskRun $running = null;
 
+    private Aliases $aliases;
     private int $lastStart = 0;
     private float $listedAt = -INF;
     private float $sentAt = -INF;
@@ -65,6 +66,7 @@ final class Reporter
         private int $slot = 0,
         private readonly ?Gateway $node = null,
     ) {
+        $this->aliases = new Aliases();
     }
 
     /** For a process that a [[schedule]] has started. */
@@ -85,7 +87,9 @@ final class Reporter
     /** @param list<Task> $tasks all that the application has; the node takes runs and skips only of these */
     public function list(array $tasks): void
     {
-        $this->list = $tasks;
+        $this->aliases = new Aliases($tasks);
+        $entryOf = fn (Task $task): array => $task->jsonSerialize() + $this->aliases->fieldFor($task->key);
+        $this->list = array_map($entryOf, $tasks);
         $this->listedAt = Clock::now();
         $this->send();
     }
@@ -134,7 +138,8 @@ final class Reporter
 
     public function skip(string $key, ?DateTimeInterface $next, string $reason): void
     {
-        $this->skips[$key] = ['key' => $key, 'next' => Task::due($next), 'at' => TaskRun::now(), 'reason' => $reason];
+        $this->skips[$key] = ['key' => $key, 'next' => Task::due($next), 'at' => TaskRun::now(), 'reason' => $reason]
+            + $this->aliases->fieldFor($key);
         $this->sendIfDue();
     }
 
@@ -159,7 +164,7 @@ final class Reporter
     {
         $this->lastStart = max(TaskRun::now(), $this->lastStart + 1); // the node tells runs apart by it
 
-        return new TaskRun($more + [
+        return new TaskRun($more + $this->aliases->fieldFor($key) + [
             'key' => $key,
             'next' => Task::due($next),
             'slot' => $this->slot,
@@ -178,7 +183,8 @@ final class Reporter
 
     private function send(?float $wait = null): void
     {
-        $report = array_filter(['runs' => array_values($this->runs), 'skips' => array_values($this->skips)]);
+        $runs = array_map(static fn (TaskRun $run): array => $run->jsonSerialize(), array_values($this->runs));
+        $report = array_filter(['runs' => $runs, 'skips' => array_values($this->skips)]);
         if ($this->list !== null && Clock::now() - $this->listedAt < self::LIST_LASTS) {
             $report['tasks'] = $this->list;
         }
@@ -190,6 +196,10 @@ final class Reporter
         $isAway = $this->lastReport === TaskReport::Unconfirmed && Clock::now() - $this->sentAt < self::GATHER;
         $wait ??= $isAway ? self::WAIT_IN_OUTAGE : self::WAIT;
         $this->lastReport = TaskReport::send($this->schedule, $report, $wait, $this->node);
+        if ($this->lastReport === TaskReport::Unwanted && ($plain = Aliases::removeFrom($report)) !== $report) {
+            // A node before 0.7 refuses a report with aliases.
+            $this->lastReport = TaskReport::send($this->schedule, $plain, $wait, $this->node);
+        }
         $this->sentAt = Clock::now();
 
         if ($this->lastReport !== TaskReport::Unconfirmed) {

@@ -21,8 +21,9 @@ final class Task implements JsonSerializable
     private const LAST_SECOND = 253_402_300_799;
 
     /**
-     * @param string $detail such as its command
-     * @param string $rule   when it is due, in the framework's words
+     * @param string       $detail  such as its command
+     * @param string       $rule    when it is due, in the framework's words
+     * @param list<string> $aliases the keys that it may have had before
      */
     public function __construct(
         public readonly string $key,
@@ -30,6 +31,7 @@ final class Task implements JsonSerializable
         private readonly string $detail,
         private readonly string $rule,
         private readonly ?DateTimeInterface $next,
+        public readonly array $aliases = [],
     ) {
     }
 

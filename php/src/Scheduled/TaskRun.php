@@ -18,7 +18,7 @@ final class TaskRun implements JsonSerializable
     public const ERROR_BYTES = 2048;
     public const OUTPUT_BYTES = 4096;
 
-    /** @param array<string, bool|int|string> $fields as from jsonSerialize() */
+    /** @param array<string, bool|int|string|list<string>> $fields as from jsonSerialize() */
     public function __construct(private readonly array $fields)
     {
     }
@@ -37,6 +37,7 @@ final class TaskRun implements JsonSerializable
 
     public function id(): string
     {
+        // @mago-expect analysis:array-to-string-conversion(2) only the aliases are a list
         return "{$this->fields['key']} {$this->fields['started_at']}";
     }
 
@@ -62,7 +63,7 @@ final class TaskRun implements JsonSerializable
         return $this->endedAs('unknown', '', $note);
     }
 
-    /** @return array<string, bool|int|string> */
+    /** @return array<string, bool|int|string|list<string>> */
     public function jsonSerialize(): array
     {
         return $this->fields;

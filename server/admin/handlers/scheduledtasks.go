@@ -98,7 +98,10 @@ func readTaskReport(c *call.Call) (scheduled.Report, error) {
 
 	r := scheduled.Report{Schedule: c.Name, HasList: body.Tasks != nil}
 	if r.HasList {
-		r.List = lists.Map(*body.Tasks, listedChange)
+		for _, task := range *body.Tasks {
+			r.List = append(r.List, listedChange(task))
+			r.SetAliases(task.Key, task.Aliases)
+		}
 	}
 	for _, run := range body.Runs {
 		outcome, ok := scheduled.ParseOutcome(run.Outcome)
@@ -106,8 +109,12 @@ func readTaskReport(c *call.Call) (scheduled.Report, error) {
 			return r, call.BadRequest("an outcome is running, ok, failed, cut_off or unknown, not %.40q", run.Outcome)
 		}
 		r.Events = append(r.Events, ranChange(run, outcome))
+		r.SetAliases(run.Key, run.Aliases)
 	}
-	r.Events = append(r.Events, lists.Map(body.Skips, skippedChange)...)
+	for _, skip := range body.Skips {
+		r.Events = append(r.Events, skippedChange(skip))
+		r.SetAliases(skip.Key, skip.Aliases)
+	}
 	return r, nil
 }
 

@@ -34,13 +34,17 @@ final class Description
     {
         $detail = $task instanceof CallbackEvent ? self::callback($task) : self::command($task);
         $name = (string) $task->description ?: $detail;
-        $rule = self::rule($task);
+        $expression = (string) $task->getExpression();
+        $rule = self::rule($task, $expression);
 
         // A task stays the same when its argument is today's date, and a closure when lines are added above it.
-        $lasting = Dates::remove(preg_replace(self::LINE_OF_CLOSURE, '', $detail));
-        $key = $keys->next((string) $task->description ?: $lasting, $rule);
+        $lasting = (string) $task->description ?: Dates::remove(preg_replace(self::LINE_OF_CLOSURE, '', $detail));
+        $key = $keys->next($lasting, $rule);
 
-        return new Task($key, $name, $name === $detail ? '' : $detail, $rule, self::dueFrom($task, 0));
+        $aliasFor = static fn (string $other): string => Keys::alias($key, $lasting, self::rule($task, $other));
+        $aliases = array_map($aliasFor, MonthEnd::otherForms($expression));
+
+        return new Task($key, $name, $name === $detail ? '' : $detail, $rule, self::dueFrom($task, 0), $aliases);
     }
 
     /** Returns the first minute after this one in which the task is due. */
@@ -79,9 +83,9 @@ final class Description
         return $isLaravels ? '' : "Closure in $file:{$closure->getStartLine()}";
     }
 
-    private static function rule(Event $task): string
+    private static function rule(Event $task, string $expression): string
     {
-        $rule = "{$task->getExpression()} (" . self::zone($task)->getName() . ')';
+        $rule = "$expression (" . self::zone($task)->getName() . ')';
 
         return $task->isRepeatable() ? "every {$task->repeatSeconds}s in $rule" : $rule;
     }

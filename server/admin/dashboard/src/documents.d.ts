@@ -1597,6 +1597,7 @@ declare namespace Api {
 	}
 
 	interface ReportedRun {
+		aliases?: Array<string>;
 		background?: boolean;
 		ended_at?: number;
 		error?: string;
@@ -1609,6 +1610,7 @@ declare namespace Api {
 	}
 
 	interface ReportedSkip {
+		aliases?: Array<string>;
 		at: number;
 		key: string;
 		next?: number;
@@ -1616,6 +1618,7 @@ declare namespace Api {
 	}
 
 	interface ReportedTask {
+		aliases?: Array<string>;
 		detail?: string;
 		key: string;
 		name: string;

@@ -1,0 +1,44 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Scheduled;
+
+/**
+ * The other keys under which the node may know the tasks of one list.
+ *
+ * @internal
+ */
+final class Aliases
+{
+    /** @var array<string, list<string>> by key */
+    private array $all = [];
+
+    /** @param list<Task> $tasks */
+    public function __construct(array $tasks = [])
+    {
+        $taken = array_column($tasks, 'key');
+        foreach ($tasks as $task) {
+            if ($task->aliases !== []) {
+                $this->all[$task->key] = array_values(array_diff($task->aliases, $taken));
+            }
+        }
+    }
+
+    /** @return array{aliases?: list<string>} for a task, a run or a skip in a report */
+    public function fieldFor(string $key): array
+    {
+        return isset($this->all[$key]) ? ['aliases' => $this->all[$key]] : [];
+    }
+
+    /**
+     * @param array<string, list<array<string, mixed>>> $report
+     * @return array<string, list<array<string, mixed>>>
+     */
+    public static function removeFrom(array $report): array
+    {
+        $without = static fn (array $entry): array => array_diff_key($entry, ['aliases' => true]);
+
+        return array_map(static fn (array $entries): array => array_map($without, $entries), $report);
+    }
+}
