@@ -101,6 +101,7 @@ nav:
       - Steps, signals and children: docs/details/steps.md
       - Steps in Laravel and Symfony: docs/details/framework-steps.md
       - Limits in Laravel and Symfony: docs/details/frameworks.md
+      - Settings of the PHP packages: docs/details/php-settings.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md

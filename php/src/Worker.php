@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Attempts\Outcome;
+use Pogod\Http\Setting;
 use Pogod\Node\Code;
 use Pogod\Node\Gateway;
 use Pogod\Remote\PlainWorker;
@@ -50,6 +51,9 @@ final class Worker
         }
 
         if (Gateway::isRemote()) {
+            if (($mistake = Setting::mistake()) !== null) {
+                error_log("pogod: $mistake");
+            }
             (new PlainWorker((new Client())->node()->poller(), $queues, self::attempt(...)))->run($handler);
 
             return;

@@ -13,7 +13,9 @@ use Pogod\Node\Code;
 use Pogod\Node\Gateway;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
+use Pogod\Scheduled\RemoteScheduler;
 use Pogod\Scopes\Scopes;
+use Pogod\Settings\Parse;
 
 /**
  * The application's node. Every refusal that it checks becomes a PogodException.
@@ -34,13 +36,15 @@ final class Node
     /** @return array<string, string|null> what the environment says, for the configuration: config:cache hides .env */
     public static function settings(): array
     {
+        $scheduler = env('POGOD_SCHEDULER');
+
         return [
             'url' => env('POGOD_URL'),
             'token' => env('POGOD_TOKEN'),
             'token_file' => env('POGOD_TOKEN_FILE'),
             'authority' => env('POGOD_ADMIN_CA'),
             'simple_http' => env('POGOD_SIMPLE_HTTP'),
-            'scheduler' => env('POGOD_SCHEDULER'),
+            'scheduler' => Parse::bool($scheduler) === false ? RemoteScheduler::OFF : $scheduler,
         ];
     }
 
@@ -146,6 +150,7 @@ final class Node
     private static function newClient(): Client
     {
         $config = config('services.pogod');
+        $timeout = $config['timeout'] ?? 30;
 
         return new Client(
             $config['url'] ?? null,
@@ -153,7 +158,7 @@ final class Node
             self::path($config['token_file'] ?? null),
             self::path($config['authority'] ?? null),
             base_path(),
-            (float) ($config['timeout'] ?? 30),
+            Parse::seconds($timeout) ?? (float) $timeout,
         );
     }
 

@@ -29,6 +29,7 @@ use Pogod\Http\Setting;
 use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Check\CheckSetupCommand;
+use Pogod\Laravel\Check\SettingMistakes;
 use Pogod\Laravel\Dashboard\Monitors;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Dispatch\DroppedJob;
@@ -59,6 +60,7 @@ use Pogod\Laravel\Unique\UniqueLocks;
 use Pogod\Node\Gateway;
 use Pogod\Node\Page;
 use Pogod\Pushes\Dropped;
+use Pogod\Settings\Parse;
 
 /**
  * Adds the queue connection, the broadcaster and the cache stores, which change nothing until the application chooses
@@ -139,6 +141,7 @@ final class PogodServiceProvider extends ServiceProvider
             return;
         }
 
+        SettingMistakes::log();
         ListenStandIn::offer($event);
         if (Gateway::isRemote()) {
             WorkCommands::starting($event);
@@ -149,10 +152,11 @@ final class PogodServiceProvider extends ServiceProvider
 
     private function registerQueue(): void
     {
+        $afterCommit = env(Settings::AFTER_COMMIT_VARIABLE) ?: false;
         $this->setDefaults('queue.connections.pogod', [
             'driver' => 'pogod',
             'queue' => env(Settings::QUEUE_VARIABLE) ?: 'default',
-            'after_commit' => (bool) env(Settings::AFTER_COMMIT_VARIABLE, false),
+            'after_commit' => Parse::bool($afterCommit) ?? $afterCommit, // a mistake stays, for pogod:check to name it
             'lease_without_timeout' => env(Settings::LEASE_VARIABLE),
             'worker' => Settings::given(),
             'outbox' => env(Outboxes::VARIABLE),
@@ -162,6 +166,7 @@ final class PogodServiceProvider extends ServiceProvider
             'steps_encrypt' => env(EncryptedResults::VARIABLE, false),
             'job_log' => env(JobLog::VARIABLE),
             'replaces' => env(Replaced::VARIABLE),
+            'transaction_mode' => env(SqliteTransactions::VARIABLE), // only for pogod:check
         ]);
         Replaced::apply();
         $this->app->instance(Outboxes::class, new Outboxes());

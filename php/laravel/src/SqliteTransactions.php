@@ -20,12 +20,13 @@ use PDOException;
 final class SqliteTransactions
 {
     public const VARIABLE = 'DB_TRANSACTION_MODE';
+    public const SETTING = 'queue.connections.pogod.transaction_mode';
     public const MODE = 'IMMEDIATE';
 
     public static function register(Dispatcher $events): void
     {
         // The mode goes into the configuration, where config:cache keeps it.
-        if (strtoupper((string) env(self::VARIABLE)) === self::MODE) {
+        if (strtoupper(trim((string) env(self::VARIABLE))) === self::MODE) {
             foreach (self::deferred() as $name) {
                 config(["database.connections.$name.transaction_mode" => self::MODE]);
             }

@@ -57,6 +57,7 @@ final class Check
                 Topic::Backlog => $this->application->backlog(),
                 Topic::Workers => $this->queues()->findings(),
                 Topic::Probe => $this->probe(),
+                Topic::Settings => $this->settings(),
                 Topic::Files => array_filter([$this->comparison?->files()]),
                 Topic::Scheduler => $this->scheduler(),
             };
@@ -95,6 +96,17 @@ final class Check
         }
 
         return $findings;
+    }
+
+    /** @return list<Finding> only notes, because the application may run well with such a value */
+    private function settings(): array
+    {
+        $lines = $this->application->viewpoint()->mistakes;
+        foreach (array_diff($this->comparison?->mistakesOfWorker() ?? [], $lines) as $mistake) {
+            $lines[] = "In a worker, $mistake";
+        }
+
+        return array_map(Finding::note(...), $lines);
     }
 
     private function sendProbe(string $queue): Comparison

@@ -47,6 +47,12 @@ final class Comparison
         return $findings;
     }
 
+    /** @return list<string> the settings that the worker does not understand; one with an older package names none */
+    public function mistakesOfWorker(): array
+    {
+        return $this->job['mistakes'] ?? [];
+    }
+
     public function files(): Finding
     {
         ['user' => $us, 'storage' => $storage] = $this->caller;

@@ -17,6 +17,7 @@ enum Topic: string
     case Backlog = 'backlog';
     case Workers = 'workers';
     case Probe = 'probe';
+    case Settings = 'settings';
     case Files = 'files';
     case Scheduler = 'scheduler';
 }

@@ -13,7 +13,8 @@ use Pogod\Node\Gateway;
  *
  * @phpstan-type Sight array{
  *     host: string, user: string, directory: string, php: string, extensions: list<string>,
- *     settings: array<string, string>, storage: string, found?: bool, read?: bool, wrote?: bool
+ *     settings: array<string, string>, storage: string, mistakes?: list<string>,
+ *     found?: bool, read?: bool, wrote?: bool
  * }
  */
 final class Viewpoint
@@ -21,12 +22,16 @@ final class Viewpoint
     /** These belong to a kind of process, and not to an application. */
     private const OWN_EXTENSIONS = ['pogo', 'pcntl', 'readline', 'xdebug', 'Zend OPcache'];
 
-    /** @param array<string, string> $settings on which all processes must agree; they are printed, so no secret */
+    /**
+     * @param array<string, string> $settings on which all processes must agree; they are printed, so no secret
+     * @param list<string>          $mistakes a line for each setting that is not understood
+     */
     public function __construct(
         public readonly Gateway $node,
         public readonly string $directory,
         public readonly PrivateFiles $files,
         private readonly array $settings,
+        public readonly array $mistakes,
     ) {
     }
 
@@ -46,6 +51,7 @@ final class Viewpoint
             'php' => PHP_MAJOR_VERSION . '.' . PHP_MINOR_VERSION,
             'extensions' => array_values(array_diff(get_loaded_extensions(), self::OWN_EXTENSIONS)),
             'settings' => $this->settings,
+            'mistakes' => $this->mistakes,
             'storage' => $this->files->directory,
         ];
     }

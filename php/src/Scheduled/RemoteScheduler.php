@@ -6,6 +6,7 @@ namespace Pogod\Scheduled;
 
 use Pogod\Node\Gateway;
 use Pogod\Node\TaskReport;
+use Pogod\Settings\Parse;
 
 /**
  * A scheduler that pogod has not started, such as schedule:run under cron. No node sees the end of its process.
@@ -14,8 +15,8 @@ use Pogod\Node\TaskReport;
  */
 final class RemoteScheduler
 {
-    /** In place of a name, this turns the reports off. */
-    private const OFF = 'off';
+    /** In place of a name, this turns the reports off, as do false, no and 0. */
+    public const OFF = 'off';
 
     private const MOST_BYTES = 100;
     private const FATAL = E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR | E_USER_ERROR;
@@ -23,7 +24,7 @@ final class RemoteScheduler
     /** Beside a node's socket, a [[schedule]] runs the scheduler, and any other run is somebody's trial. */
     public static function isReported(string $name, Gateway $node): bool
     {
-        return $name !== self::OFF && $node->usesUrl();
+        return Parse::bool($name) !== false && $node->usesUrl();
     }
 
     /** The schedule under which the node lists its tasks. */

@@ -7,11 +7,13 @@ namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 use Pogod\Client;
 use Pogod\Symfony\Check\CheckCommand;
 use Pogod\Symfony\Check\ProbeListener;
+use Pogod\Symfony\Check\SettingMistakes;
 use Pogod\Symfony\Check\SymfonyApplication;
 use Pogod\Symfony\Check\Transports;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Outbox\Stores;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
+use Symfony\Component\Messenger\Event\WorkerStartedEvent;
 
 return static function (ContainerConfigurator $container): void {
     $services = $container->services();
@@ -27,6 +29,10 @@ return static function (ContainerConfigurator $container): void {
     ]);
 
     $services->set(CheckCommand::class)->args([service(SymfonyApplication::class)])->tag('console.command');
+
+    $services->set(SettingMistakes::class)
+        ->args([service('service_container'), service('logger'), param('kernel.cache_dir')])
+        ->tag('kernel.event_listener', ['event' => WorkerStartedEvent::class, 'method' => 'onWorkerStarted']);
 
     $services->set(ProbeListener::class)
         ->args([service_closure(SymfonyApplication::class), service(Deliveries::class)])

@@ -6,8 +6,8 @@ namespace Pogod\Symfony;
 
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
+use Pogod\Settings\Kind;
 use Pogod\Symfony\Lock\StoresPass;
-use Pogod\Symfony\Logs\JobLog;
 use Pogod\Symfony\Logs\LogsPass;
 use Pogod\Symfony\Messenger\TransportsPass;
 use Pogod\Symfony\Outbox\AfterBus\AfterBusPass;
@@ -73,7 +73,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         $log = $definition->rootNode()->children()->scalarNode('job_log')->defaultFalse();
         $log->info("The level from which a job's page shows what its handlers have logged.")->example('info');
         $log->validate()
-            ->ifNotInArray([false, null, '', ...JobLog::LEVELS])
+            ->ifTrue(static fn (mixed $level): bool => !Kind::LogLevel->takes($level))
             ->thenInvalid('%s is no log level, such as "info".');
     }
 

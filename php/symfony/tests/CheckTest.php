@@ -29,6 +29,18 @@ final class CheckTest extends TestCase
         $this->assertStringContainsString('The digest of APP_SECRET is', $this->check('', ['APP_SECRET' => 'other']));
     }
 
+    public function testASettingThatIsNotUnderstoodIsNamed(): void
+    {
+        $this->project = Project::installed('reports');
+        $this->serve(0);
+        $env = ['JOB_LOG' => 'loud', 'POGOD_SIMPLE_HTTP' => 'please'] + $this->server->env;
+        $named = '%Apogod.job_log is not understood%APOGOD_SIMPLE_HTTP is not understood%A';
+
+        $this->assertStringMatchesFormat($named, $this->check('--skip=probe', $env));
+        $consume = 'console messenger:consume async -v --memory-limit=1 --sleep=0.01 2>&1';
+        $this->assertStringMatchesFormat($named, $this->project->run($consume, $env));
+    }
+
     public function testItProbesAgainIfAWorkerHasNotRestartedYet(): void
     {
         $this->serve(0);

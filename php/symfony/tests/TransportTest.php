@@ -219,13 +219,15 @@ final class TransportTest extends TestCase
                 fn () => new Dsn("pogod://a?retries=3", []),
                 fn () => new Dsn("pogod://a", ["queueName" => "b"]),
                 fn () => new Dsn("pogod://localhost:8082/mail", []),
-                fn () => new Dsn("pogod://a", ["redeliver_timeout" => "1h"]),
+                fn () => new Dsn("pogod://a", ["redeliver_timeout" => "1 month"]),
                 fn () => new Dsn("pogod://a?max_unfinished=0", []),
-                fn () => new Dsn("pogod://a?block_for=5s", []),
+                fn () => new Dsn("pogod://a?block_for=soon", []),
                 fn () => $bus->dispatch(new App\Task("t"), [new Pogod\Symfony\Stamp\PriorityStamp(10)]),
                 fn () => $bus->dispatch(new App\Task("t", data: str_repeat("x", 2 << 20))),
                 fn () => (new Dsn("pogod://default?auto_setup=0", ["queue_name" => "high"]))->queue,
                 fn () => (new Dsn("pogod://", ["use_notify" => true]))->queue,
+                fn () => (int) (new Dsn("pogod://a?redeliver_timeout=1h+30m", []))->timeout,
+                fn () => (new Dsn("pogod://a", ["block_for" => "500ms"]))->blockFor,
             ]);');
 
         $wanted = [
@@ -233,7 +235,7 @@ final class TransportTest extends TestCase
             'priority must', 'is over',
         ];
         array_map($this->assertStringContainsString(...), $wanted, array_slice($said, 0, 8));
-        $this->assertSame(['high', 'default'], array_slice($said, 8));
+        $this->assertSame(['high', 'default', 5400, 0.5], array_slice($said, 8));
         $this->assertSame([], $this->jobs('ready'));
     }
 }

@@ -42,10 +42,10 @@ final class ProbeJob implements ShouldQueue
             'The cache store' => (string) config('cache.default'),
             'The default connection' => (string) $default,
             'The default queue' => QueueConfig::queueOf((string) $default),
-            'after_commit' => config("queue.connections.$default.after_commit") ? 'on' : 'off',
+            'after_commit' => QueueConfig::hasAfterCommit((string) $default) ? 'on' : 'off',
             'The list of connections to pogod' => implode(',', QueueConfig::pogodConnections()),
             Outboxes::VARIABLE => implode(',', Outboxes::namesIn(config(Outboxes::SETTING))),
-        ]);
+        ], SettingMistakes::all());
     }
 
     public function payload(): string

@@ -9,6 +9,7 @@ use Illuminate\Support\Arr;
 use Pogod\Check\Finding;
 use Pogod\Laravel\Outbox\LaravelDatabase;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Queue\QueueConfig;
 use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\Queue\Settings;
 
@@ -65,7 +66,7 @@ final class Transactions
     private function lossOfTransaction(string $former): ?Finding
     {
         $database = FormerConnections::databaseOf($former);
-        if ($database === null || self::waitsForCommit($former) || in_array($database, $this->outboxes, true)) {
+        if ($database === null || QueueConfig::hasAfterCommit($former) || in_array($database, $this->outboxes, true)) {
             return null;
         }
 
@@ -87,7 +88,7 @@ final class Transactions
     private static function lossOfAfterCommit(string $former): ?Finding
     {
         $heir = self::impatientHeir($former);
-        if (!self::waitsForCommit($former) || $heir === null) {
+        if (!QueueConfig::hasAfterCommit($former) || $heir === null) {
             return null;
         }
 
@@ -107,11 +108,6 @@ final class Transactions
             $heirs[] = 'pogod';
         }
 
-        return Arr::first($heirs, static fn (string $name): bool => !self::waitsForCommit($name));
-    }
-
-    private static function waitsForCommit(string $connection): bool
-    {
-        return (bool) config("queue.connections.$connection.after_commit");
+        return Arr::first($heirs, static fn (string $name): bool => !QueueConfig::hasAfterCommit($name));
     }
 }

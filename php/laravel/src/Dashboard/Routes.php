@@ -8,6 +8,7 @@ use Illuminate\Http\Request;
 use Illuminate\Routing\Route;
 use Illuminate\Routing\Router;
 use Illuminate\Support\Str;
+use Pogod\Settings\Parse;
 
 /**
  * Puts the node's dashboard into the application, as services.pogod.dashboard says.
@@ -21,7 +22,7 @@ final class Routes
     public static function register(Router $router): void
     {
         $config = config('services.pogod.dashboard');
-        if (!$config['enabled']) {
+        if (!Parse::isOn($config['enabled'])) {
             return;
         }
 

@@ -11,6 +11,7 @@ use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\QueueConfig;
 use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\SqliteTransactions;
+use Pogod\Settings\Parse;
 use Symfony\Component\Console\Input\InputInterface;
 
 /**
@@ -134,7 +135,7 @@ final class Stages
             $this->plan->todo[] = 'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.';
         }
         $config = config('services.pogod.dashboard');
-        if ($config['enabled'] && !$this->has('queue-only')) {
+        if (Parse::isOn($config['enabled']) && !$this->has('queue-only')) {
             $this->plan->notes[] = "The dashboard is at {$config['domain']}/" . Routes::path() . '. '
                 . 'Outside the environment local it needs the gate viewPogod or operatePogod: see docs/dashboard.md.';
         }

@@ -14,6 +14,7 @@ use InvalidArgumentException;
 use LogicException;
 use Pogod\Laravel\Databases;
 use Pogod\Outbox\Sweeper;
+use Pogod\Settings\Parse;
 
 /**
  * The database connections that the setting names. One instance serves all requests of a process, also with Octane.
@@ -33,7 +34,7 @@ final class Outboxes
 
     public static function areConfigured(): bool
     {
-        return (bool) self::setting();
+        return !self::isOff(self::setting());
     }
 
     /** Whether a dispatch that looks like a part of a transaction, and is not, throws. */
@@ -59,7 +60,11 @@ final class Outboxes
     /** @return list<string> the connections of a list, or of a text with commas */
     public static function namesIn(mixed $setting): array
     {
-        $names = is_array($setting) ? $setting : explode(',', $setting === true ? 'true' : (string) ($setting ?: ''));
+        if (self::isOff($setting)) {
+            return [];
+        }
+
+        $names = is_array($setting) ? $setting : explode(',', $setting === true ? 'true' : (string) $setting);
 
         return array_values(array_unique(array_filter(array_map(trim(...), $names), filled(...))));
     }
@@ -117,6 +122,12 @@ final class Outboxes
             report(new LogicException("A request has left a transaction open on [$name]: rolled back."));
         }
         $this->rollBack();
+    }
+
+    /** A connection may have the name "no". */
+    private static function isOff(mixed $setting): bool
+    {
+        return !$setting || (Parse::bool($setting) === false && !Config::has('database.connections.' . trim($setting)));
     }
 
     /** Each dispatch asks, and a key with dots takes three times as long. */

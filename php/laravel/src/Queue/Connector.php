@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Connectors\ConnectorInterface;
+use Pogod\Settings\Parse;
 
 /** Makes the connections of config/queue.php whose driver is "pogod". */
 final class Connector implements ConnectorInterface
@@ -16,10 +17,12 @@ final class Connector implements ConnectorInterface
 
     public function connect(array $config): PogodQueue
     {
+        $blockFor = $config['block_for'] ?? null;
+
         return new PogodQueue(
             $config['queue'] ?? 'default',
-            (bool) ($config['after_commit'] ?? false),
-            is_numeric($config['block_for'] ?? null) ? (float) $config['block_for'] : null,
+            Parse::isOn($config['after_commit'] ?? false),
+            is_numeric($blockFor) ? (float) $blockFor : Parse::seconds($blockFor),
         );
     }
 }

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Arr;
 use Pogod\Pushes\NodeSender;
+use Pogod\Settings\Parse;
 
 /**
  * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
@@ -144,8 +145,9 @@ final class Options
     public static function leaseWithoutTimeout(?string $connection): ?int
     {
         $config = $connection === null ? [] : config("queue.connections.$connection");
+        $lease = $config['lease_without_timeout'] ?? 0;
 
-        return self::seconds($config['lease_without_timeout'] ?? 0) ?: null;
+        return self::seconds(Parse::seconds($lease) ?? $lease) ?: null;
     }
 
     /** A time within what the node takes. */

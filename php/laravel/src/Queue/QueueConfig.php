@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Pogod\Settings\Parse;
+
 /**
  * Reads config/queue.php, without opening a connection.
  *
@@ -17,6 +19,14 @@ final class QueueConfig
         $names = array_map(strval(...), array_keys(config('queue.connections')));
 
         return array_values(array_filter($names, Connector::drives(...)));
+    }
+
+    /** For Laravel's own drivers, even "off" turns after_commit on. */
+    public static function hasAfterCommit(string $connection): bool
+    {
+        $setting = config("queue.connections.$connection.after_commit");
+
+        return Connector::drives($connection) ? Parse::isOn($setting) : (bool) $setting;
     }
 
     /** The queue of a connection's jobs that name none. */

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Str;
+use Pogod\Settings\Parse;
 
 /**
  * Gives pogod the connections that POGOD_REPLACES names. Code and stored jobs that name one of them then reach pogod.
@@ -136,7 +137,7 @@ final class Replaced
             ...$former,
             'driver' => 'pogod',
             'queue' => ($former['queue'] ?? null) ?: 'default',
-            'after_commit' => !empty($former['after_commit']) || !empty($ours['after_commit']),
+            'after_commit' => !empty($former['after_commit']) || Parse::isOn($ours['after_commit'] ?? false),
             'block_for' => $ours['block_for'] ?? null,
             'lease_without_timeout' => $ours['lease_without_timeout'] ?? null,
         ];

@@ -4,6 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Queue\WorkerOptions;
+use Pogod\Settings\Parse;
+
 /**
  * The variables that stand for the options of queue:work, and for those of the connection.
  *
@@ -26,6 +29,23 @@ final class Settings
             'sleep' => env('QUEUE_SLEEP'),
             'tries' => env('QUEUE_TRIES'),
         ];
+    }
+
+    /** A value that is not understood is cast, as queue:work does with its options. */
+    public static function workerOptions(): WorkerOptions
+    {
+        $backoff = self::get('backoff') ?? 0;
+        $memory = self::get('memory') ?? 128;
+        $sleep = self::get('sleep') ?? 3;
+
+        return new WorkerOptions(
+            backoff: is_int($backoff) ? $backoff : Parse::backoff($backoff) ?? $backoff,
+            memory: Parse::megabytes($memory) ?? (int) $memory,
+            sleep: min(max(Parse::seconds($sleep) ?? (float) $sleep, 0.01), 3600),
+            maxTries: (int) (self::get('tries') ?? 1),
+            force: Parse::isOn(self::get('force')),
+            maxJobs: (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0),
+        );
     }
 
     /** The worker's own env goes first. */

@@ -88,14 +88,7 @@ final class Worker extends LaravelWorker
             throw new RuntimeException("pogod's worker needs the driver pogod for the connection [$this->connection].");
         }
         $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);
-        $this->options = new WorkerOptions(
-            backoff: Settings::get('backoff') ?? 0,
-            memory: (int) (Settings::get('memory') ?? 128),
-            sleep: min(max((float) (Settings::get('sleep') ?? 3), 0.01), 3600),
-            maxTries: (int) (Settings::get('tries') ?? 1),
-            force: (bool) Settings::get('force'),
-            maxJobs: (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0),
-        );
+        $this->options = Settings::workerOptions();
         $this->setName($this->options->name)->setCache($app['cache.store']);
 
         $this->slate = new CleanSlate($app, null);

@@ -20,6 +20,7 @@ use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\RawPayload;
 use Pogod\Laravel\Queue\Worker;
 use Pogod\Logs\Processors;
+use Pogod\Settings\Parse;
 use Throwable;
 
 /**
@@ -35,7 +36,7 @@ final class JobLog
     public const VARIABLE = 'POGOD_JOB_LOG';
     public const SETTING = 'queue.connections.pogod.job_log';
 
-    private const LEVELS = ['debug', 'info', 'notice', 'warning', 'error', 'critical', 'alert', 'emergency'];
+    private const LEVELS = Parse::LOG_LEVELS;
 
     private bool $isCopying = false;
     private bool $followsEncryptedJob = false;
@@ -47,19 +48,11 @@ final class JobLog
 
     public static function listen(): void
     {
-        $setting = config(self::SETTING);
-        $switch = filter_var($setting, FILTER_VALIDATE_BOOL, FILTER_NULL_ON_FAILURE);
-        if ($switch === false) {
-            return;
-        }
-
-        $level = $switch ? 'info' : strtolower((string) $setting);
+        $level = Parse::logLevel(config(self::SETTING));
         if (in_array($level, self::LEVELS, true)) {
             $log = new self($level);
             app('events')->listen(MessageLogged::class, $log->hear(...));
             app('events')->listen(JobProcessing::class, $log->beginJob(...));
-        } else {
-            error_log('pogod: ' . self::VARIABLE . " is ignored: \"$level\" is no log level, such as info");
         }
     }
 

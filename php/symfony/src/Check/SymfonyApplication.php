@@ -68,7 +68,7 @@ final class SymfonyApplication implements Application
             'The digest of APP_SECRET' => Viewpoint::digest((string) Setting::of(null, 'APP_SECRET')),
             'The list of transports to pogod' => urldecode(http_build_query($this->transports->queues(), '', ',')),
             'pogod.outbox' => implode(',', $this->covered()),
-        ]);
+        ], SettingMistakes::in($this->kernel->getContainer()));
     }
 
     public function restartCommand(): string

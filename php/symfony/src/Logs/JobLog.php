@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Logs;
 
+use Pogod\Settings\Parse;
 use Pogod\Symfony\Reports\HandlerReport;
 use Throwable;
 
@@ -14,7 +15,7 @@ use Throwable;
  */
 final class JobLog
 {
-    public const LEVELS = ['debug', 'info', 'notice', 'warning', 'error', 'critical', 'alert', 'emergency'];
+    public const LEVELS = Parse::LOG_LEVELS;
 
     /** @var list<string> */
     private readonly array $levels;
@@ -22,7 +23,7 @@ final class JobLog
     /** @param mixed $lowest the setting. An environment variable that names no level turns the log off. */
     public function __construct(mixed $lowest)
     {
-        $place = array_search($lowest, self::LEVELS, true);
+        $place = array_search(Parse::logLevel($lowest), self::LEVELS, true);
         $this->levels = $place === false ? [] : array_slice(self::LEVELS, $place);
     }
 

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Settings\Parse;
 use Symfony\Component\Messenger\Exception\InvalidArgumentException;
 
 /**
@@ -43,6 +44,8 @@ final class Dsn
 
     private const KNOWN = ['queue_name', 'stream', 'redeliver_timeout', 'max_unfinished', 'block_for'];
 
+    private const OR_DURATION = ', or a duration such as 20s or 1h30m';
+
     public readonly string $queue;
 
     /** Seconds for one attempt. Null: the queue's visibility_timeout. */
@@ -77,9 +80,9 @@ final class Dsn
         $this->queue = $queue === '' ? 'default' : (string) $queue;
 
         $timeout = $options['redeliver_timeout'] ?? null;
-        $isTime = is_numeric($timeout) && $timeout > 0;
-        self::expect($timeout === null || $isTime, $dsn, 'redeliver_timeout must be a number of seconds above 0');
-        $this->timeout = $isTime ? (float) $timeout : null;
+        $this->timeout = Parse::seconds($timeout);
+        $isTime = $timeout === null || ($this->timeout ?? 0) > 0;
+        self::expect($isTime, $dsn, 'redeliver_timeout must be a number of seconds above 0' . self::OR_DURATION);
 
         $most = filter_var($options['max_unfinished'] ?? 3, FILTER_VALIDATE_INT);
         $fits = $most >= 1 && $most <= self::MOST_UNFINISHED;
@@ -88,9 +91,9 @@ final class Dsn
         $this->maxUnfinished = $most;
 
         $wait = $options['block_for'] ?? null;
-        $isWait = is_numeric($wait) && $wait >= 0;
-        self::expect($wait === null || $isWait, $dsn, 'block_for must be a number of seconds, such as 5');
-        $this->blockFor = $isWait ? (float) $wait : null;
+        $this->blockFor = Parse::seconds($wait);
+        $isWait = $wait === null || $this->blockFor !== null;
+        self::expect($isWait, $dsn, 'block_for must be a number of seconds, such as 5' . self::OR_DURATION);
     }
 
     /** Returns pogod's DSN in one such as trace(pogod://default), whose factory passes it on. Others stay the same. */

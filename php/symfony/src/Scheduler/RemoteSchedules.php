@@ -38,7 +38,9 @@ final class RemoteSchedules
     /** The first part of their names. */
     public static function application(): string
     {
-        return Setting::of(null, 'POGOD_SCHEDULER') ?? 'symfony';
+        $name = trim(Setting::variable('POGOD_SCHEDULER'));
+
+        return $name === '' ? 'symfony' : $name;
     }
 
     public function onStarted(WorkerStartedEvent $event): void

@@ -2,7 +2,7 @@ pogod:
     job_log: '%env(JOB_LOG)%'
 
 parameters:
-    env(JOB_LOG): info
+    env(JOB_LOG): INFO
 
 framework:
     property_access: true

@@ -1,0 +1,90 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Check;
+
+use Illuminate\Support\Facades\Log;
+use Pogod\Http\Setting;
+use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Queue\QueueConfig;
+use Pogod\Laravel\Queue\Replaced;
+use Pogod\Laravel\Queue\Settings;
+use Pogod\Laravel\Reports\JobLog;
+use Pogod\Laravel\SqliteTransactions;
+use Pogod\Laravel\Steps\EncryptedResults;
+use Pogod\Laravel\Steps\Handler;
+use Pogod\Settings\Kind;
+use Pogod\Settings\MistakeLog;
+use Pogod\Settings\Parse;
+
+/**
+ * Finds the settings that the package does not understand. It reads the configuration, because config:cache hides .env.
+ *
+ * @internal
+ */
+final class SettingMistakes
+{
+    /** The keys of a connection, with the variables that set them for the connection "pogod". */
+    private const OF_CONNECTION = [
+        'after_commit' => [Kind::OnOff, Settings::AFTER_COMMIT_VARIABLE],
+        'block_for' => [Kind::Duration, null],
+        'job_log' => [Kind::LogLevel, JobLog::VARIABLE],
+        'lease_without_timeout' => [Kind::Duration, Settings::LEASE_VARIABLE],
+        'outbox_fallback' => [Kind::OnOff, Outboxes::FALLBACK_VARIABLE],
+        'outbox_strict' => [Kind::OnOff, Outboxes::STRICT_VARIABLE],
+        'steps_encrypt' => [Kind::OnOff, EncryptedResults::VARIABLE],
+        'steps_strict' => [Kind::OnOff, Handler::STRICT_VARIABLE],
+    ];
+
+    /** @return list<string> */
+    public static function all(): array
+    {
+        return array_values(array_filter([
+            ...self::ofConnections(),
+            Kind::Backoff->mistake('QUEUE_BACKOFF', Settings::get('backoff')),
+            Kind::OnOff->mistake('QUEUE_FORCE', Settings::get('force')),
+            Kind::Megabytes->mistake('QUEUE_MEMORY', Settings::get('memory')),
+            Kind::OnOff->mistake('QUEUE_RESTORE_CONFIG', Settings::get('restore_config')),
+            Kind::Duration->mistake('QUEUE_SLEEP', Settings::get('sleep')),
+            Kind::Count->mistake('QUEUE_TRIES', Settings::get('tries')),
+            Kind::Duration->mistake('services.pogod.timeout', config('services.pogod.timeout')),
+            Kind::OnOff->mistake('services.pogod.dashboard.enabled', config('services.pogod.dashboard.enabled')),
+            Kind::TransactionMode->mistake(SqliteTransactions::VARIABLE, config(SqliteTransactions::SETTING)),
+            Setting::mistake(),
+        ]));
+    }
+
+    /** For the start of a worker. */
+    public static function log(): void
+    {
+        $mistakes = self::all();
+        if (array_diff(Replaced::names(), QueueConfig::pogodConnections()) !== []) {
+            $mistakes[] = Replaced::VARIABLE . ' has a name that pogod cannot replace. pogod:check says which.';
+        }
+
+        MistakeLog::write($mistakes, storage_path('framework/cache'), static fn (string $line) => Log::warning($line));
+    }
+
+    /** @return list<string|null> */
+    private static function ofConnections(): array
+    {
+        $mistakes = [];
+        foreach (array_unique(['pogod', ...QueueConfig::pogodConnections()]) as $connection) {
+            foreach (self::OF_CONNECTION as $key => [$kind, $variable]) {
+                $path = "queue.connections.$connection.$key";
+                $value = config($path);
+
+                // Each of these is off by default. A replaced connection has copies of pogod's values.
+                $isOff = $value === '' || Parse::bool($value) === false;
+                $isCopy = $connection !== 'pogod' && $value === config("queue.connections.pogod.$key");
+                if (!$isOff && !$isCopy) {
+                    $name = $connection === 'pogod' && $variable !== null ? "$variable ($path)" : $path;
+                    $mistakes[] = $kind->mistake($name, $value);
+                }
+            }
+        }
+
+        return $mistakes;
+    }
+}

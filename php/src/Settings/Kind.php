@@ -1,0 +1,44 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Settings;
+
+/**
+ * What a setting takes. Each value completes "Write ...".
+ *
+ * @internal
+ */
+enum Kind: string
+{
+    case Backoff = 'seconds or durations with commas, such as "10,1m"';
+    case Count = 'a whole number, such as 3';
+    case Duration = 'seconds, or a duration such as "90s" or "1h 30m"';
+    case LogLevel = 'a log level such as "info", or false';
+    case Megabytes = 'megabytes, or a size such as "512M" or "1G"';
+    case OnOff = 'true or false';
+    case TransactionMode = 'IMMEDIATE or DEFERRED';
+
+    /**
+     * Returns a line for people, unless the setting is unset or understood. The line lacks the value, because a slip in
+     * .env can put a secret there.
+     */
+    public function mistake(string $name, mixed $value): ?string
+    {
+        return $value === null || $this->takes($value) ? null : "$name is not understood. Write $this->value.";
+    }
+
+    /** A blank number is a mistake, because it counts as 0 and not as the default. */
+    public function takes(mixed $value): bool
+    {
+        return match ($this) {
+            self::Backoff => Parse::isBlank($value) || Parse::backoff($value) !== null,
+            self::Count => Parse::count($value) !== null,
+            self::Duration => Parse::seconds($value) !== null,
+            self::LogLevel => Parse::isBlank($value) || Parse::logLevel($value) !== null,
+            self::Megabytes => Parse::megabytes($value) !== null,
+            self::OnOff => $value === '' || Parse::bool($value) !== null,
+            self::TransactionMode => !$value || Parse::oneOf($value, ['deferred', 'immediate', 'exclusive']) !== null,
+        };
+    }
+}

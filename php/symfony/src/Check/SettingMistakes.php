@@ -1,0 +1,45 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Check;
+
+use Pogod\Http\Setting;
+use Pogod\Settings\Kind;
+use Pogod\Settings\MistakeLog;
+use Pogod\Symfony\Logs\LogsPass;
+use Psr\Log\LoggerInterface;
+use Symfony\Component\DependencyInjection\ContainerInterface;
+use Symfony\Component\DependencyInjection\Exception\EnvNotFoundException;
+
+/**
+ * Finds the settings from the environment that are not understood. The container and Dsn refuse mistakes in the others.
+ *
+ * @internal
+ */
+final class SettingMistakes
+{
+    public function __construct(
+        private readonly ContainerInterface $container,
+        private readonly LoggerInterface $logger,
+        private readonly string $cacheDirectory,
+    ) {
+    }
+
+    /** @return list<string> */
+    public static function in(ContainerInterface $container): array
+    {
+        try {
+            $level = $container->getParameter(LogsPass::SETTING);
+        } catch (EnvNotFoundException) { // with a logger of the application's own, nothing else needs the variable
+            $level = null;
+        }
+
+        return array_values(array_filter([Kind::LogLevel->mistake(LogsPass::SETTING, $level), Setting::mistake()]));
+    }
+
+    public function onWorkerStarted(): void
+    {
+        MistakeLog::write(self::in($this->container), $this->cacheDirectory, $this->logger->warning(...));
+    }
+}
