@@ -884,6 +884,10 @@ paths:
           in: query
           name: before
           schema: {minLength: 1, type: string}
+        - description: 'Count all that /api/v1/jobs finds for q. Otherwise "order: 1234" means only that text or the field order, as in a change, and not order_id, a model in another field, or the tag order:1234.'
+          in: query
+          name: wide
+          schema: {type: boolean}
         - description: Also say what the jobs are.
           in: query
           name: contents
@@ -905,7 +909,7 @@ paths:
         "404": {$ref: '#/components/responses/NotFound'}
         "503": {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
-      summary: Count the jobs that a search finds
+      summary: Count the jobs that match
       tags: [queues]
       x-roles: [read, operate, admin]
   /api/v1/jobs/delete:
@@ -4384,6 +4388,7 @@ components:
       properties:
         before: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
         count: {description: of this request alone, format: int64, type: integer}
+        left_out: {description: further jobs that this request would have taken with wide, format: int64, type: integer}
         next_cursor:
           description: 'where the search goes on; null: it is over'
           type: [string, "null"]
@@ -4395,7 +4400,7 @@ components:
           type: integer
         total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
         until: {description: later jobs stay, type: string}
-      required: [count, skipped, scanned, total, next_cursor, until]
+      required: [count, skipped, left_out, scanned, total, next_cursor, until]
       type: object
     Channel:
       properties:
@@ -4547,6 +4552,7 @@ components:
         before: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
         contents: {$ref: '#/components/schemas/JobContents', description: if they were asked for}
         count: {description: of this request alone, format: int64, type: integer}
+        left_out: {description: further jobs that this request would have taken with wide, format: int64, type: integer}
         next_cursor:
           description: 'where the search goes on; null: it is over'
           type: [string, "null"]
@@ -4554,7 +4560,7 @@ components:
         since: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
         total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
         until: {description: 'the moment that is counted, for a change of these jobs', type: string}
-      required: [count, scanned, total, next_cursor, until]
+      required: [count, left_out, scanned, total, next_cursor, until]
       type: object
     Daemon:
       properties:
@@ -5153,6 +5159,9 @@ components:
         until:
           description: From an answer of /api/v1/jobs/count; by default now. Jobs that entered their state later stay. With it, a request whose answer was lost may be sent again.
           type: string
+        wide:
+          description: 'Take all that /api/v1/jobs finds for q. Otherwise "order: 1234" means only that text or the field order, and left_out counts the rest.'
+          type: [string, boolean]
       required: [state]
       type: object
     JobContents:

@@ -119,6 +119,7 @@ declare namespace Api {
 	interface ChangedJobs {
 		before?: Time;
 		count: number;
+		left_out: number;
 		next_cursor: string | null;
 		scanned: number;
 		since?: Time;
@@ -213,6 +214,7 @@ declare namespace Api {
 		before?: Time;
 		contents?: JobContents;
 		count: number;
+		left_out: number;
 		next_cursor: string | null;
 		scanned: number;
 		since?: Time;
@@ -590,6 +592,7 @@ declare namespace Api {
 		text?: string;
 		unnamed?: string | boolean;
 		until?: string;
+		wide?: string | boolean;
 	}
 
 	interface JobContents {
