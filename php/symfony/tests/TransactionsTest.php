@@ -255,6 +255,30 @@ final class TransactionsTest extends TestCase
         $this->assertSame(array_fill_keys(array_keys($rows), $expected), $rows);
     }
 
+    public function testAFailedTrySavesNoOrphan(): void
+    {
+        $this->project = Project::installed('outbox');
+
+        $names = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm] = [$shop->steps, $shop->entities];
+            $shop->db->executeStatement("insert into Purchase (name, state, whole_id)
+                values ('old', '', null), ('part', '', 'old')");
+
+            $steps->fake(function () use ($shop, $steps, $orm) {
+                $parts = $orm->find(App\Entity\Purchase::class, 'old')->parts;
+                $part = $parts->remove(0);
+                $shop->error(fn () => $steps->tryStep('s', fn () => [$parts->add($part), throw new Exception()], 1));
+                $orm->flush();
+            });
+
+            return $shop->db->fetchFirstColumn('select name from Purchase');
+            PHP);
+
+        $this->assertSame(['old'], $names);
+    }
+
     public function testATryKeepsFewOfTheEntitiesThatItHasDetached(): void
     {
         $this->project = Project::installed('outbox');

@@ -27,13 +27,16 @@ final class EntityUndo
     private int $tidyAt;
 
     /** @var array<int, object> */
-    private array $scheduled;
-
-    /** @var array<int, object> */
     private array $insertions;
 
     /** @var array<int, object> */
     private array $deletions;
+
+    /** @var array<int, object> */
+    private array $orphans;
+
+    /** @var array<int, object> */
+    private array $clearedCollections;
 
     /** @var array<int, array<string, mixed>>|null what Doctrine took for stored before a flush that is not done */
     private ?array $beforeFlush;
@@ -59,19 +62,19 @@ final class EntityUndo
 
         // Unlike remove() and detach(), these do not cascade to entities that the step has not touched.
         $unit = $this->manager->getUnitOfWork();
-        $scheduled = $this->scheduled;
-        array_map($unit->scheduleForDelete(...), array_diff_key($unit->getScheduledEntityInsertions(), $scheduled));
-        // @mago-expect analysis:non-existent-property(4) call() binds the closure to another object
-        (function () use ($scheduled): void {
-            $this->orphanRemovals = array_intersect_key($this->orphanRemovals ?? [], $scheduled);
-            $this->collectionDeletions = array_intersect_key($this->collectionDeletions ?? [], $scheduled);
-        })->call($unit);
+        $added = array_diff_key($unit->getScheduledEntityInsertions(), $this->insertions);
+        array_map($unit->scheduleForDelete(...), $added);
+        // @mago-expect analysis:non-existent-property(2) call() binds the closure to another object
+        (function (array $orphans, array $collections): void {
+            $this->orphanRemovals = $orphans;
+            $this->collectionDeletions = $collections;
+        })->call($unit, $this->orphans, $this->clearedCollections);
 
         foreach ($this->snapshots as $snapshot) {
             $snapshot->restore();
         }
 
-        $removed = array_diff_key($unit->getScheduledEntityDeletions(), $scheduled)
+        $removed = array_diff_key($unit->getScheduledEntityDeletions(), $this->deletions)
             + array_diff_key($this->insertions, $unit->getScheduledEntityInsertions());
         array_map($this->manager->persist(...), $removed);
         $revived = array_diff_key($this->deletions, $unit->getScheduledEntityDeletions());
@@ -107,6 +110,7 @@ final class EntityUndo
     {
         if ($this->isOwn($event)) {
             $this->remember();
+            $this->orphans = $this->clearedCollections = []; // Doctrine forgets them only after this event
         }
     }
 
@@ -119,9 +123,10 @@ final class EntityUndo
     private function remember(): void
     {
         $unit = $this->manager->getUnitOfWork();
-        $this->scheduled = Managed::scheduled($unit);
         $this->insertions = $unit->getScheduledEntityInsertions();
         $this->deletions = $unit->getScheduledEntityDeletions();
+        $this->orphans = Managed::orphans($unit);
+        $this->clearedCollections = $unit->getScheduledCollectionDeletions();
         $this->beforeFlush = null;
 
         $this->snapshots = [];

@@ -17,11 +17,15 @@ final class Managed
     /** @return array<int, object> what is to be inserted or deleted, by the ids of the objects */
     public static function scheduled(UnitOfWork $unit): array
     {
-        // @mago-expect analysis:non-existent-property call() binds the closure to another object
-        $orphans = (fn (): array => $this->orphanRemovals ?? [])->call($unit); // Doctrine has no method for them
-
         return $unit->getScheduledEntityInsertions() + $unit->getScheduledEntityDeletions()
-            + $unit->getScheduledCollectionDeletions() + $orphans;
+            + $unit->getScheduledCollectionDeletions() + self::orphans($unit);
+    }
+
+    /** @return array<int, object> what orphanRemoval is to delete; Doctrine has no method for them */
+    public static function orphans(UnitOfWork $unit): array
+    {
+        // @mago-expect analysis:non-existent-property call() binds the closure to another object
+        return (fn (): array => $this->orphanRemovals ?? [])->call($unit);
     }
 
     /** @return iterable<object> those that are loaded or new */
