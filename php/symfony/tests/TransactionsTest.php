@@ -255,6 +255,36 @@ final class TransactionsTest extends TestCase
         $this->assertSame(array_fill_keys(array_keys($rows), $expected), $rows);
     }
 
+    public function testAFailedTryKeepsAFlushAfterWhichAListenerHasThrown(): void
+    {
+        $this->project = Project::installed('outbox');
+
+        $rows = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm] = [$shop->steps, $shop->entities];
+            $shop->db->executeStatement("insert into Purchase (name, state) values ('old', 'new')");
+            $orm->getEventManager()->addEventListener('postFlush', new class {
+                public function postFlush($event) {
+                    $event->getObjectManager()->getEventManager()->removeEventListener('postFlush', $this);
+                    $event->getObjectManager()->persist(new App\Entity\Purchase('unflushed'));
+                    throw new Exception();
+                }
+            });
+
+            $steps->fake(function () use ($shop, $steps, $orm) {
+                $old = $orm->find(App\Entity\Purchase::class, 'old');
+                $shop->error(fn () => $steps->tryStep('s', fn () => [$old->state = 'paid', $orm->flush()], tries: 1));
+                $old->state = 'new';
+                $orm->flush();
+            });
+
+            return $shop->db->fetchAllNumeric('select name, state from Purchase');
+            PHP);
+
+        $this->assertSame([['old', 'new']], $rows);
+    }
+
     public function testAFailedTrySavesNoOrphan(): void
     {
         $this->project = Project::installed('outbox');

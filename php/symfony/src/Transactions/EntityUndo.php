@@ -17,7 +17,10 @@ use Doctrine\Persistence\Event\ManagerEventArgs;
  */
 final class EntityUndo
 {
-    private const EVENTS = [Events::postLoad, Events::preFlush, Events::postFlush, Events::onClear];
+    private const EVENTS = [
+        Events::postLoad, Events::preFlush, Events::postFlush, Events::onClear,
+        Events::postPersist, Events::postUpdate, Events::postRemove,
+    ];
     private const FEW = 100;
 
     /** @var array<int, EntitySnapshot> by the ids of their objects */
@@ -41,6 +44,9 @@ final class EntityUndo
     /** @var array<int, array<string, mixed>>|null what Doctrine took for stored before a flush that is not done */
     private ?array $beforeFlush;
 
+    /** That flush has written rows. */
+    private bool $hasWritten;
+
     public function __construct(private readonly EntityManagerInterface $manager)
     {
         $this->remember();
@@ -58,7 +64,11 @@ final class EntityUndo
             return;
         }
 
-        $this->undoFlush();
+        if ($this->hasWritten) {
+            $this->keepFlush();
+        } else {
+            $this->undoFlush();
+        }
 
         // Unlike remove() and detach(), these do not cascade to entities that the step has not touched.
         $unit = $this->manager->getUnitOfWork();
@@ -106,6 +116,21 @@ final class EntityUndo
         }
     }
 
+    public function postPersist(LifecycleEventArgs $event): void
+    {
+        $this->postUpdate($event);
+    }
+
+    public function postUpdate(LifecycleEventArgs $event): void
+    {
+        $this->hasWritten = $this->hasWritten || $this->isOwn($event);
+    }
+
+    public function postRemove(LifecycleEventArgs $event): void
+    {
+        $this->postUpdate($event);
+    }
+
     public function postFlush(ManagerEventArgs $event): void
     {
         if ($this->isOwn($event)) {
@@ -128,6 +153,7 @@ final class EntityUndo
         $this->orphans = Managed::orphans($unit);
         $this->clearedCollections = $unit->getScheduledCollectionDeletions();
         $this->beforeFlush = null;
+        $this->hasWritten = false;
 
         $this->snapshots = [];
         $isNew = fn (object $one): bool => !$this->manager->contains($one) && !$unit->isScheduledForDelete($one);
@@ -138,6 +164,12 @@ final class EntityUndo
             }
         }
         $this->tidyAt = 2 * count($this->snapshots) + self::FEW;
+    }
+
+    /** An earlier listener of postFlush has thrown, so what was remembered is older than the database. */
+    private function keepFlush(): void
+    {
+        $this->snapshots = $this->insertions = $this->deletions = $this->orphans = $this->clearedCollections = [];
     }
 
     /** A listener may throw before a flush has written anything. Doctrine has then taken its changes for stored. */
@@ -158,7 +190,7 @@ final class EntityUndo
         })->call($unit);
     }
 
-    private function isOwn(ManagerEventArgs $event): bool
+    private function isOwn(LifecycleEventArgs|ManagerEventArgs $event): bool
     {
         // @mago-expect analysis:non-existent-method the ORM's events have an EntityManager
         return $event->getObjectManager()->getUnitOfWork() === $this->manager->getUnitOfWork();
