@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Steps;
 
 use Closure;
-use Illuminate\Bus\UniqueLock;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\NoLock;
 use Illuminate\Support\Facades\Cache;
@@ -97,8 +96,7 @@ final class StepLocks
     /** @param string|null $owner null if it is not known */
     public function note(object $job, ?string $owner): void
     {
-        // @mago-expect analysis:non-existent-method call() binds the closure to another object
-        $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
+        $name = bin2hex(UniqueLocks::keyOf($job));
         $store = UniqueLocks::nameOf(method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null);
         $this->add(compact('name', 'owner', 'store'));
     }

@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Unique;
 
-use Illuminate\Bus\UniqueLock;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Support\Arr;
 
@@ -37,9 +36,6 @@ final class InheritedLock
 
     private static function isOwn(mixed $serializedKey, object $job): bool
     {
-        // @mago-expect analysis:non-existent-method call() binds the closure to another object
-        $keyOf = fn (): string => $this->getKey($job);
-
-        return $job instanceof ShouldBeUnique && $serializedKey === serialize($keyOf->call(app(UniqueLock::class)));
+        return $job instanceof ShouldBeUnique && $serializedKey === serialize(UniqueLocks::keyOf($job));
     }
 }

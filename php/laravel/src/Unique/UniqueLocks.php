@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Unique;
 
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Cache\DatabaseLock;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\NoLock;
@@ -85,6 +86,13 @@ final class UniqueLocks
         unset(self::$claims[$job]);
 
         return $claim;
+    }
+
+    /** The name of a job's lock. Not every Laravel has a public method for it. */
+    public static function keyOf(object $job): string
+    {
+        // @mago-expect analysis:non-existent-method call() binds the closure to another object
+        return (fn (): string => $this->getKey($job))->call(app(UniqueLock::class));
     }
 
     /** Null for a cache that is no store of config/cache.php. */
