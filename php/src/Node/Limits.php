@@ -21,6 +21,8 @@ final class Limits
     public const MOST_TAGS_OF_JOB = 16;
     public const MOST_TAGS = 4000;
 
+    public const MOST_TAG_BYTES = 128;
+
     /** Of a key, or the name of a lock. */
     public const MOST_NAME_BYTES = 1024;
 

@@ -29,8 +29,6 @@ final class Tags
     /** How many pogod takes for one job. */
     public const MOST = Limits::MOST_TAGS_OF_JOB;
 
-    private const MOST_BYTES = 128;
-
     /** @return array<mixed> Options makes them fit for the node */
     public static function of(object $job): array
     {
@@ -63,7 +61,7 @@ final class Tags
     /** What pogod takes of a tag. */
     public static function cut(string $tag): string
     {
-        return mb_strcut($tag, 0, self::MOST_BYTES);
+        return mb_strcut($tag, 0, Limits::MOST_TAG_BYTES);
     }
 
     /** @return array<mixed> */

@@ -23,7 +23,6 @@ use Throwable;
 final class Tags
 {
     private const MOST = Limits::MOST_TAGS_OF_JOB;
-    private const MOST_BYTES = 128;
 
     /**
      * Too many of the application's own are refused with the push. Those of a mail only fill the room that is left.
@@ -69,7 +68,7 @@ final class Tags
         foreach (array_slice($recipients, 0, self::MOST) as $recipient) {
             $address = $recipient->getAddress();
             $tag = 'to:' . mb_strtolower($address, 'UTF-8');
-            if (strlen($tag) <= self::MOST_BYTES && self::shows($readable, $address)) {
+            if (strlen($tag) <= Limits::MOST_TAG_BYTES && self::shows($readable, $address)) {
                 $tags[] = $tag;
             }
         }
