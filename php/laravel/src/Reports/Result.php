@@ -36,7 +36,8 @@ final class Result
     {
         $json = Report::encode($value);
 
-        // A value may come from a visitor, and must not pass for one of the other forms.
+        // A value may come from a visitor, and must not pass for one of the other forms. Report's escape is not
+        // enough for a page with the package of 0.6, which looks for a state in the decoded value.
         $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . TrueState::MEMBER . ')":/', $json) === 1;
         $isSecret = $handler instanceof ShouldBeEncrypted
             || ($job instanceof PogodJob && RawPayload::isEncrypted($job->payload()));
