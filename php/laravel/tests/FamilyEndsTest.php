@@ -108,16 +108,8 @@ final class FamilyEndsTest extends WorkflowTestCase
             $job->note('charge');
             $job->waitFor('confirmed');
         });
-
-        // On a busy machine, the time-out may come before the child's step.
-        for ($seconds = 0.5; app('queue.failer')->count(queue: $this->queue) < 2; $seconds *= 2) {
-            Artisan::call('queue:flush');
-            dispatch(Workflow::of([$child], within: $seconds));
-            $this->work();
-        }
-        while (Queue::size('failures') > 0) {
-            $this->workOnce('failures');
-        }
+        $this->timeOut($child, failedJobs: 2);
+        $this->workOffNotices();
 
         $this->assertSame(['ChildrenFailed', 'TimeoutExceededException'], array_slice(Ledger::of('failed'), -2));
     }
@@ -128,16 +120,10 @@ final class FamilyEndsTest extends WorkflowTestCase
             $job->note('charge');
             $job->waitFor('confirmed');
         });
-        for ($seconds = 0.5; app('queue.failer')->count(queue: $this->queue) < 2; $seconds *= 2) {
-            Artisan::call('queue:flush');
-            dispatch(Workflow::of([$child], within: $seconds));
-            $this->work();
-        }
+        $this->timeOut($child, failedJobs: 2);
 
         dispatch(new UniqueJourney());
-        while (Queue::size('failures') > 0) {
-            $this->workOnce('failures');
-        }
+        $this->workOffNotices();
         dispatch(new UniqueJourney());
 
         $this->assertContains('TimeoutExceededException', Ledger::of('failed'));
@@ -150,14 +136,8 @@ final class FamilyEndsTest extends WorkflowTestCase
             $job->note('charge');
             $job->waitFor('confirmed');
         });
-        for ($seconds = 0.5; app('queue.failer')->count(queue: $this->queue) < 3; $seconds *= 2) {
-            Artisan::call('queue:flush');
-            dispatch(Workflow::of([Workflow::of([$book, (new UniqueStep('plain'))->delay(600)])], within: $seconds));
-            $this->work();
-            while (Queue::size('failures') > 0) {
-                $this->workOnce('failures');
-            }
-        }
+        $this->timeOut(Workflow::of([$book, (new UniqueStep('plain'))->delay(600)]), failedJobs: 3);
+        $this->workOffNotices();
 
         dispatch(new UniqueJourney());
         dispatch(new UniqueStep('plain'));
@@ -243,5 +223,23 @@ final class FamilyEndsTest extends WorkflowTestCase
         [$plain, $unique] = array_map($hiddenOf, $this->jobs('ready', $this->queue));
         $this->assertSame(['a'], array_keys($plain));
         $this->assertStringContainsString('UniqueStep', $unique['laravel_unique_job_key']);
+    }
+
+    /** Lets the child's parent time out. On a busy machine, that may come before the child's step, and is repeated. */
+    private function timeOut(object $child, int $failedJobs): void
+    {
+        for ($seconds = 0.5; app('queue.failer')->count(queue: $this->queue) < $failedJobs; $seconds *= 2) {
+            $this->workOffNotices();
+            Artisan::call('queue:flush');
+            dispatch(Workflow::of([$child], within: $seconds));
+            $this->work();
+        }
+    }
+
+    private function workOffNotices(): void
+    {
+        while (Queue::size('failures') > 0) {
+            $this->workOnce('failures');
+        }
     }
 }
