@@ -144,6 +144,18 @@ final class FamilyEndsTest extends WorkflowTestCase
         $this->assertSame(2, Queue::size());
     }
 
+    public function testALateNoticeFreesNoLockOfARetriedFamily(): void
+    {
+        $this->timeOut(Workflow::of([(new UniqueStep('plain'))->delay(600)]), failedJobs: 2);
+        [, $middle] = app('queue.failer')->ids($this->queue);
+        Artisan::call("queue:retry $middle");
+        $this->workOnce();
+        $this->workOffNotices();
+
+        dispatch(new UniqueStep('plain'));
+        $this->assertSame([], $this->jobs('ready', $this->queue));
+    }
+
     public function testPruningTakesNoChildBeforeItsParent(): void
     {
         $failer = app('queue.failer');

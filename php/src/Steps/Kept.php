@@ -24,6 +24,7 @@ final class Kept
     private array $begun = [];
 
     private int $most = 0;
+    private ?string $job = null;
 
     /** @param (Closure(): Answer)|null $list null once it was asked */
     public function __construct(private ?Closure $list)
@@ -110,6 +111,14 @@ final class Kept
         return array_map(static fn (string $one): string => substr($one, strlen("$kind ")), array_values($all));
     }
 
+    /** Asked for a failed job that was retried since, the node lists the steps of the new job. */
+    public function isOfRetry(string $failedJob): bool
+    {
+        $this->read('the steps');
+
+        return $this->job !== null && $this->job !== $failedJob;
+    }
+
     /** @return list<int> the places of a step's jobs that were dropped; an older node knows that of the first few */
     public function duplicatesOf(string $name): array
     {
@@ -151,5 +160,6 @@ final class Kept
             }
         }
         $this->most = $listed['max_steps'];
+        $this->job = $listed['id'] ?? null;
     }
 }

@@ -111,8 +111,10 @@ final class StepLocks
     public function freeLeftovers(): void
     {
         $this->freeUnfinished();
-        $isRecalled = $this->job instanceof NoticedJob && $this->job->isRecalled;
+
         $kept = ($this->kept)();
+        $isRecalled = $this->job instanceof NoticedJob && $this->job->isRecalled
+            && !$kept->isOfRetry($this->job->getJobId());
         array_map($this->freeChildren(...), $isRecalled ? $kept->begunNamesOf('children') : $kept->namesOf('children'));
     }
 
