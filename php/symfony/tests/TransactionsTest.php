@@ -285,6 +285,35 @@ final class TransactionsTest extends TestCase
         $this->assertSame([['old', 'new']], $rows);
     }
 
+    public function testAFailedTryRollsBackNoEarlierChangeThatItHasFlushed(): void
+    {
+        $this->project = Project::installed('outbox');
+        $env = ['DATABASE_DEFAULT' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+        $rows = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm] = [$shop->steps, $shop->entities];
+            $shop->db->commit();
+            $steps->fake(function () use ($shop, $steps, $orm) {
+                $orm->persist(new App\Entity\Purchase('early'));
+                $shop->error(fn () => $steps->tryStep('s', fn () => [$orm->flush(), throw new Exception()], 1));
+                $orm->persist($late = new App\Entity\Purchase('draft'));
+                $orm->flush();
+                $shop->db->commit();
+
+                $late->name = 'late';
+                $shop->error(fn () => $steps->tryStep('t', fn () => [$orm->flush(), throw new Exception()], 1));
+                $shop->db->commit();
+
+                $own = fn () => [$late->name = 'of the try', $orm->flush(), throw new Exception()];
+                $shop->error(fn () => $steps->tryStep('u', $own, 1));
+                $shop->db->commit();
+            });
+            return $shop->db->fetchFirstColumn('select name from Purchase order by 1');
+            PHP, $env);
+        $this->assertSame(['early', 'late'], $rows);
+    }
+
     public function testAFailedTrySavesNoOrphan(): void
     {
         $this->project = Project::installed('outbox');

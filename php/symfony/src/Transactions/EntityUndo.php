@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
+use Doctrine\DBAL\Connection;
 use Doctrine\ORM\EntityManagerInterface;
 use Doctrine\ORM\Events;
 use Doctrine\Persistence\Event\LifecycleEventArgs;
@@ -47,8 +48,14 @@ final class EntityUndo
     /** That flush has written rows. */
     private bool $hasWritten;
 
+    /** There were changes before the try, which only a commit would save. */
+    private readonly bool $hadChanges;
+
+    private bool $hasFlushed = false;
+
     public function __construct(private readonly EntityManagerInterface $manager)
     {
+        $this->hadChanges = !$manager->getConnection()->isAutoCommit() && Managed::mayHaveChanges($manager);
         $this->remember();
         $manager->getEventManager()->addEventListener(self::EVENTS, $this);
     }
@@ -116,6 +123,14 @@ final class EntityUndo
         }
     }
 
+    /** Whether the try has flushed changes from before it to that connection, so that a rollback would lose them. */
+    public function hasFlushedEarlierChangesTo(Connection $connection): bool
+    {
+        $hasFlushed = $this->hasFlushed || $this->hasWritten;
+
+        return $this->hadChanges && $hasFlushed && $this->manager->getConnection() === $connection;
+    }
+
     public function postPersist(LifecycleEventArgs $event): void
     {
         $this->postUpdate($event);
@@ -134,6 +149,7 @@ final class EntityUndo
     public function postFlush(ManagerEventArgs $event): void
     {
         if ($this->isOwn($event)) {
+            $this->hasFlushed = true;
             $this->remember();
             $this->orphans = $this->clearedCollections = []; // Doctrine forgets them only after this event
         }

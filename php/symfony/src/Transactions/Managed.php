@@ -4,6 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
+use BackedEnum;
+use Doctrine\ORM\EntityManagerInterface;
+use Doctrine\ORM\PersistentCollection;
 use Doctrine\ORM\UnitOfWork;
 use Doctrine\Persistence\Proxy;
 
@@ -28,6 +31,25 @@ final class Managed
         return (fn (): array => $this->orphanRemovals ?? [])->call($unit);
     }
 
+    /** Whether a flush may write something. A listener that changes an entity as it is loaded counts too. */
+    public static function mayHaveChanges(EntityManagerInterface $manager): bool
+    {
+        $unit = $manager->getUnitOfWork();
+        foreach (self::entities($unit) as $entity) {
+            $class = $manager->getClassMetadata($entity::class);
+            foreach ($unit->getOriginalEntityData($entity) as $name => $stored) {
+                $isMapped = $class->hasField($name) || $class->hasAssociation($name); // it also has join columns
+                $value = $isMapped ? $class->getFieldValue($entity, $name) : $stored;
+                $isOther = self::plain($value) !== self::plain($stored);
+                if ($isOther || ($value instanceof PersistentCollection && $value->isDirty())) {
+                    return true;
+                }
+            }
+        }
+
+        return self::scheduled($unit) !== [];
+    }
+
     /** @return iterable<object> those that are loaded or new */
     public static function entities(UnitOfWork $unit): iterable
     {
@@ -39,5 +61,10 @@ final class Managed
             yield from array_filter($entities, $isLoaded);
         }
         yield from $unit->getScheduledEntityInsertions();
+    }
+
+    private static function plain(mixed $value): mixed
+    {
+        return $value instanceof BackedEnum ? $value->value : $value;
     }
 }

@@ -85,6 +85,7 @@ final class Unsaved
 
             return $work();
         } catch (Throwable $e) {
+            array_map($this->spareEarlierChanges(...), $undos);
             array_map(self::undo(...), $undos);
 
             throw $e;
@@ -99,6 +100,15 @@ final class Unsaved
         foreach ($this->uncommitted() as $name => $connection) {
             if (!$this->writes[$name]->havePrecededStep()) {
                 $connection->rollBack();
+            }
+        }
+    }
+
+    private function spareEarlierChanges(EntityUndo $undo): void
+    {
+        foreach ($this->connections as $name => $connection) {
+            if ($undo->hasFlushedEarlierChangesTo($connection)) {
+                $this->writes[$name]->precedeStep();
             }
         }
     }

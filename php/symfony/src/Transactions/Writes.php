@@ -48,6 +48,12 @@ final class Writes
         return $this->havePrecededStep;
     }
 
+    /** For changes from before the step, which it has flushed. */
+    public function precedeStep(): void
+    {
+        $this->havePrecededStep = $this->havePrecededStep || $this->arePending;
+    }
+
     public function beginStep(): void
     {
         $hasWritten = $this->havePrecededStep || $this->arePending;
