@@ -1,9 +1,12 @@
 package queue
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"time"
+
+	"pogod/internal/command"
 )
 
 // deadLetter reports a failed job to the queue that failed_to names.
@@ -36,6 +39,26 @@ func (s *State) pushDeadLetters(env *Env) error {
 		}
 	}
 	return nil
+}
+
+// laravelChild is in the payload of each child that the package for Laravel pushes.
+var laravelChild = []byte(`"pogodChild":true`)
+
+// deadLetterQueue returns the queue that is told of a job's failure, or "".
+//
+// Laravel fails its jobs itself, so remote workers have no failed_to. But no worker sees the end of a child that its
+// parent's time-out fails. Theirs take a dead letter in any queue, which other workers would mistake for a job.
+func deadLetterQueue(env *Env, q *queueState, j *Job, asChild ChildState) string {
+	isRecalled := asChild != ChildFailed
+	switch to := q.def.FailedTo; {
+	case j.isDeadLetter, isRecalled && !env.Features.Follows(command.RecallsAreFailures):
+		return ""
+	case to != "" && to != q.name:
+		return to
+	case isRecalled && bytes.Contains(j.Payload, laravelChild):
+		return q.name
+	}
+	return ""
 }
 
 // deadLetterOf returns the payload of the dead letter of a failed job. It is part of the state, so it is

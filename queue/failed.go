@@ -39,8 +39,7 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 		}
 		env.Ended(j, Failed, startedAt)
 	}
-	isReported := asChild == ChildFailed || env.Features.Follows(command.RecallsAreFailures)
-	if to := q.def.FailedTo; to != "" && to != q.name && !j.isDeadLetter && isReported {
+	if to := deadLetterQueue(env, q, j, asChild); to != "" {
 		s.deadLetters = append(s.deadLetters, deadLetter{to, deadLetterOf(q.name, j)})
 	}
 	return nil

@@ -88,6 +88,9 @@ func (m *model) fail(j *modelJob, reason string) {
 	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice && (!j.recalled || m.level > 5) {
 		j.failedTo = to
 		m.notices = append(m.notices, j)
+	} else if j.recalled && m.level > 5 && j.payload == childOfLaravel {
+		j.failedTo = j.queue.name
+		m.notices = append(m.notices, j)
 	}
 	j.stopping, j.recalled = false, false
 }

@@ -127,8 +127,10 @@ func (p *pair) fanOut(t *rapid.T, j *modelJob) {
 	p.apply(wait)
 }
 
+const childOfLaravel = `"pogodChild":true`
+
 func someRelative(name string, intN func(int) int) *command.Command {
-	c := &command.Command{Op: command.Push, Queue: name, Payload: []byte("x")}
+	c := &command.Command{Op: command.Push, Queue: name, Payload: []byte(oneOf(intN, "x", childOfLaravel))}
 	if intN(4) == 3 {
 		c.Delay = oneOf[uint64](intN, 0, 50)
 		withOptions(c, intN)

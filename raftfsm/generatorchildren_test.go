@@ -52,7 +52,9 @@ func pushChildren(pushes ...command.Command) command.Command {
 const childrenTimeout = 10 * time.Second
 
 func (s stage) fanOut(parent command.JobID, children int, o command.Options) {
-	s.inAttempt(parent, pushChildren(slices.Repeat(only(pushWith(o)), children)...))
+	child := pushWith(o)
+	child.Payload = []byte(`{"pogodChild":true}`)
+	s.inAttempt(parent, pushChildren(slices.Repeat(only(child), children)...))
 	s.inAttempt(parent, suspension(command.AwaitChildren, childrenTimeout))
 }
 
@@ -127,7 +129,7 @@ func stageFailedFamilyEnded(end command.Command) func(*generator) {
 
 // stageHalfDoneChildTimedOut has two children with a step: one sleeps, and one fails by itself after the time-out.
 func stageHalfDoneChildTimedOut(g *generator) {
-	s := newStage(g, queue.Definition{FailedTo: "a"})
+	s := newStage(g, queue.Definition{FailedTo: oneOf(g, "a", "")})
 	s.fanOut(s.start(pushWith(command.Options{})), 2, command.Options{})
 	s.inAttempt(s.next(), suspension(command.Sleep, time.Hour))
 	running := s.next()

@@ -144,6 +144,19 @@ final class FamilyEndsTest extends WorkflowTestCase
         $this->assertSame(2, Queue::size());
     }
 
+    public function testATimeOutNeedsNoQueueForFailures(): void
+    {
+        config(['queue.connections.pogod.queue' => $this->queue = 'unreported']);
+        $this->timeOut(Workflow::of([new UniqueJourney(static function (UniqueJourney $job): void {
+            $job->note('charge');
+            $job->waitFor('confirmed');
+        })]), failedJobs: 3);
+
+        dispatch(new UniqueJourney());
+        $this->assertContains('TimeoutExceededException', Ledger::of('failed'));
+        $this->assertSame(1, Queue::size());
+    }
+
     public function testALateNoticeFreesNoLockOfARetriedFamily(): void
     {
         $this->timeOut(Workflow::of([(new UniqueStep('plain'))->delay(600)]), failedJobs: 2);

@@ -27,7 +27,7 @@ use Pogod\Steps\StepException;
  */
 final class JobDispatcher implements Dispatcher
 {
-    /** Marks the payload of a child, for queue:retry, which may have only a row of Laravel's table. */
+    /** Marks the payload of a child, for the node, and for queue:retry, which may have only a row of Laravel's table. */
     public const MEMBER = 'pogodChild';
 
     /** @param bool $isOnPogod whether pogod runs the parent; if not, its children go to no connection */
