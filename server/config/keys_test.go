@@ -54,7 +54,7 @@ func TestEnvironment(t *testing.T) {
 		"acme_directory": "https://127.0.0.1:7", "acme_root": "env/r",
 		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead", "rate": "7/s", "group_rate": "7/m",
 		"webhook_url": "http://127.0.0.1:7", "dashboard_url": "http://127.0.0.1:7", "secret": someSecret,
-		"credential": someCredential, "memory_bytes": "67108864", "idle_timeout": "11m0s",
+		"credential": someCredential, "memory_bytes": "67108864", "idle_timeout": "45s",
 	}
 	n := 0
 	for _, k := range Keys() {

@@ -112,9 +112,9 @@ final class RestartsTest extends TestCase
         $this->assertLessThanOrEqual(20, $locks->whereNotNull('expires_in')->sole()['expires_in']);
     }
 
-    #[TestWith([''])]
-    #[TestWith(['throw new Exception();'])]
-    public function testLockLastsAsLongAsItsTransactionAndNoRestartLeavesIt(string $end): void
+    #[TestWith(['', false])]
+    #[TestWith(['throw new Exception();', true])]
+    public function testLockLastsAsLongAsItsTransactionAndNoRestartLeavesIt(string $end, bool $isCutOff): void
     {
         [$node] = $this->startNodes(1);
         Workers::setUrl($this->project, Workers::urlOf($node));
@@ -133,10 +133,17 @@ final class RestartsTest extends TestCase
 
         $node->kill();
         Ledger::add('gate', 'open');
-        sleep(5); // longer than a page's own tries
+        [$note] = $this->project->await('it waits', fn () => glob(storage_path('framework/cache/pogod-lock-*')));
+        if ($isCutOff) {
+            $page->stop(0);
+            touch($note, time() - 20);
+        }
         $node->start()->connect();
         $this->project->await('the page has ended', fn () => !$page->isRunning());
-        $this->assertCount(Queue::size(), $locks()->whereNull('expires_in'));
+        $this->assertCount((int) $isCutOff, $locks());
+
+        dispatch(new Errand('job'));
+        $this->assertSame([1, false], [Queue::size(), file_exists($note)]);
     }
 
     /** @return list<Server> one node, behind a balancer that loses the calls whose paths match */

@@ -69,6 +69,50 @@ final class SilentNodeTest extends RemoteCoreTestCase
         $this->assertSame([[1], ['a', 'b']], [$this->notes(1), array_column($this->jobs('q'), 'payload')]);
     }
 
+    public function testLateRefusalLeavesTheCallToAnotherNode(): void
+    {
+        $this->serve("[node]\nfeature_level = 3");
+        $slow = stream_socket_server('tcp://127.0.0.1:0');
+        $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($slow, false) . ",$this->proxy"];
+
+        $this->start(self::PATIENT . '$note(json_decode($pogod->push("q", "a"))->code);', $env);
+        $this->dir->await('it is repeated', fn () => $this->seen('POST-jobs'));
+        $this->evaluate('$pogod->push("other", "");'); // so the repeat has its answer
+        $first = stream_socket_accept($slow);
+        fwrite($first, "HTTP/1.1 503 No\r\nContent-Length: 21\r\n\r\n" . '{"outcome":"nothing"}');
+
+        $this->assertSame([[1], ['a']], [$this->notes(1), array_column($this->jobs('q'), 'payload')]);
+    }
+
+    public function testOfferOfASilentTryMakesNoQueueSeemEmpty(): void
+    {
+        $this->serve();
+        pogo_queue_push('q', 'job');
+        $slow = stream_socket_server('tcp://127.0.0.1:0');
+        $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($slow, false) . ",$this->url"];
+
+        $this->start('$note($poller->take("q")?->payload);', $env);
+        $first = stream_socket_accept($slow);
+        fwrite($node = stream_socket_client("tcp://{$this->server->host}:8082"), fread($first, 8192));
+        fgets($node);
+
+        $this->assertSame(['job'], $this->notes(1));
+    }
+
+    public function testRepeatIsNoDuplicateOfItselfAndKeepsNoRefusalThatALateTryCouldUndo(): void
+    {
+        $this->serve("[queue.q]\nmax_messages = 1");
+
+        [$keyed, $row] = $this->evaluate('$pogod->status(); touch("drop-POST-jobs");
+            $note(json_decode($pogod->push("q", "a", ["idempotency_key" => "k"])));
+            $pogod->node()->outbox("look", ["outbox" => "o"], 60); touch("hold-POST-push");
+            $rows = ["outbox" => "o", "round" => 0, "keys" => ["k1"], "pushes" => [["queue" => "q", "payload" => "b"]]];
+            $note($pogod->node()->outbox("push", $rows, 60)->mayHaveTakenPlace());');
+
+        $this->assertSame([true, false, true], [$keyed['ok'], $keyed['duplicate'] ?? false, $row]);
+        $this->assertSame(2, $this->seen('POST-push'));
+    }
+
     public function testCallEndsAtItsTimeout(): void
     {
         $silent = stream_socket_server('tcp://127.0.0.1:0');

@@ -24,8 +24,14 @@ final class Api
     /** Those for any other call. A longer wait would use up the processes of php-fpm during an outage. */
     private const GRACE_OF_PAGE = 1.0;
 
+    /** Seconds that a healthy node may need for a request of the dashboard. */
+    private const TIME_TO_SEARCH = 2.0;
+
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
+
+    /** A try of the last request may have taken effect unseen, or may still do so. */
+    public bool $wasInDoubt = false;
 
     private readonly SensitiveParameterValue $token;
 
@@ -177,11 +183,11 @@ final class Api
         return $answer;
     }
 
-    /** Is request() for a question. The answer says "gone" after a 404. */
-    public function read(string $path, string $expected): Answer
+    /** Is request() for a question, which the node may hold for $wait seconds. The answer says "gone" after a 404. */
+    public function read(string $path, string $expected, float $wait = 0.0): Answer
     {
         try {
-            return new Answer(Code::ACCEPTED, fields: $this->request('GET', $path, $expected));
+            return new Answer(Code::ACCEPTED, fields: $this->ask($this->prepare('GET', $path, '', $wait), $expected)[0]);
         } catch (Refused | Unsent | Lost $e) {
             $status = $e instanceof Refused ? $e->status : $e->getCode();
 
@@ -235,7 +241,7 @@ final class Api
 
         $this->error = null;
         try {
-            return $request->repeat === Repeat::Numbered
+            return $request->repeat === Repeat::Numbered || $request->repeat === Repeat::Keyed
                 ? Numbering::next(fn (string $number): array => $this->exchange($request, $read, $number))
                 : $this->exchange($request, $read);
         } catch (Refused | Unsent | Lost $e) {
@@ -246,6 +252,8 @@ final class Api
             };
 
             throw $e;
+        } finally {
+            $this->wasInDoubt = $request->doubt !== null;
         }
     }
 
@@ -280,7 +288,8 @@ final class Api
     public function relay(string $method, string $target, string $body, string $headers, int $atLeast): array
     {
         $repeat = $method === 'GET' ? Repeat::Always : Repeat::Never;
-        $request = new Request($method, $target, $body, $headers, max($this->timeout, $atLeast), $repeat);
+        $timeout = max($this->timeout, $atLeast);
+        $request = new Request($method, $target, $body, $headers, $timeout, $repeat, wait: self::TIME_TO_SEARCH);
 
         return $this->exchange($request, static fn (Address $address, int|string ...$answer): array => $answer);
     }

@@ -166,7 +166,9 @@ final class Connection
 
     private function begin(Request $request, #[SensitiveParameter] string $bytes, float $deadline): Exchange
     {
-        $this->stream ??= ($this->handover ?? $this->dialer)->dial($deadline);
+        // The answer of an open try is not seen meanwhile.
+        $until = $request->open === [] ? $deadline : min($deadline, Clock::now() + Dialer::SHORT_TRY);
+        $this->stream ??= ($this->handover ?? $this->dialer)->dial($until);
 
         return new Exchange($this->stream, $this->dialer->address, $request, $bytes, $deadline);
     }

@@ -13,6 +13,9 @@ use Pogod\Node\Clock;
  */
 final class Dialer
 {
+    /** Seconds for the first two tries. A balancer may have chosen a frozen node, whose handshake never ends. */
+    public const SHORT_TRY = 2.0;
+
     /** The first of PHP's warnings in the last try. For TLS only that has the cause. */
     private ?string $warning = null;
 
@@ -29,11 +32,35 @@ final class Dialer
      */
     public function dial(float $deadline, ?string $name = null): mixed
     {
+        $deadline = min($deadline, Clock::now() + $this->address->secondsToConnect);
+        for ($tries = 0; $tries < 2 && $deadline - Clock::now() > 2 * self::SHORT_TRY; $tries++) {
+            $start = Clock::now();
+            try {
+                return $this->dialOnce($start + self::SHORT_TRY, $name);
+            } catch (Unsent $e) {
+                if (Clock::now() - $start < self::SHORT_TRY / 2) {
+                    throw $e;
+                }
+            }
+        }
+
+        return $this->dialOnce($deadline, $name);
+    }
+
+    /** @return resource|false the persistent stream of that name, or else a new one that is not connected */
+    public function find(string $name): mixed
+    {
+        return stream_socket_client("{$this->address->remote}/$name", flags: STREAM_CLIENT_PERSISTENT);
+    }
+
+    /** @return resource */
+    private function dialOnce(float $deadline, ?string $name): mixed
+    {
         $remote = $this->address->remote . ($name === null ? '' : "/$name");
         $flags = STREAM_CLIENT_CONNECT | ($name === null ? 0 : STREAM_CLIENT_PERSISTENT);
 
         foreach ($this->address->isSecure() ? $this->trust->options() : [[]] as $trusted) {
-            $seconds = max(0.001, min($deadline - Clock::now(), $this->address->secondsToConnect));
+            $seconds = max(0.001, $deadline - Clock::now());
             $this->warning = null;
             set_error_handler($this->noteWarning(...), E_WARNING | E_NOTICE);
             try {
@@ -55,12 +82,6 @@ final class Dialer
         }
 
         throw new Unsent("no node is reachable at {$this->address->name}: " . $this->explain($error));
-    }
-
-    /** @return resource|false the persistent stream of that name, or else a new one that is not connected */
-    public function find(string $name): mixed
-    {
-        return stream_socket_client("{$this->address->remote}/$name", flags: STREAM_CLIENT_PERSISTENT);
     }
 
     /**

@@ -68,12 +68,13 @@ final class Failover
     {
         $begun = Clock::now();
 
-        for ($pause = self::FIRST_PAUSE; !$this->areRepeatsFutile; $pause = min(2 * $pause, self::LONGEST_PAUSE)) {
+        for ($pause = self::FIRST_PAUSE;; $pause = min(2 * $pause, self::LONGEST_PAUSE)) {
             $begun += $this->awaitNode();
-            $answer = $this->tryEach();
-            if ($answer !== null) {
+            $answer = $this->tryEach() ?? ($this->areRepeatsFutile ? $this->awaitOpen(INF) : null);
+            if ($answer !== null || ($this->areRepeatsFutile && $this->request->isInDoubt())) {
                 return $answer;
             }
+            $this->areRepeatsFutile = false; // the next try is no repeat
 
             if ($this->job !== null && $pause === self::FIRST_PAUSE) { // its first round may have met the outage
                 $begun = Clock::now();

@@ -16,7 +16,7 @@ final class Hedging
     /** That of the slowest line. A second try must not take it from the first. */
     private const BYTES_A_SECOND = 128 << 10;
 
-    /** The seconds of this process's last answer. A cluster with slow disks must not get each call twice. */
+    /** The seconds of this process's last change. A cluster with slow disks must not get each call twice. */
     private static float $lastTook = 0.0;
 
     /** @param int $open how many earlier tries are silent. From the second on, each doubles the time. */
@@ -33,6 +33,8 @@ final class Hedging
 
     public static function noteAnswer(Request $request, float $seconds): void
     {
-        self::$lastTook = $seconds - $request->wait;
+        if ($request->method !== 'GET' && $request->stops === null && $request->wait <= 0) {
+            self::$lastTook = $seconds;
+        }
     }
 }

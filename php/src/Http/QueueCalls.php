@@ -244,7 +244,7 @@ final class QueueCalls
     private function sendPush(string $path, string $expected, array $payloads, Closure $json, array $options): array
     {
         self::$pushedAt = Clock::now();
-        $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Numbered : Repeat::Always;
+        $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Numbered : Repeat::Keyed;
 
         return $this->api->push($path, $expected, $payloads, $json, $repeat);
     }
@@ -267,7 +267,15 @@ final class QueueCalls
             return self::document($pushes === [] ? $arguments : ['pushes' => $pushes] + $arguments);
         };
 
-        return $this->answer(fn (): array => $this->api->push($path, 'code', $payloads, $json, $repeat));
+        return $this->answer(function () use ($path, $payloads, $json, $repeat): array {
+            $said = $this->api->push($path, 'code', $payloads, $json, $repeat);
+
+            // A refused row leaves no receipt, so a late try could still push it.
+            $mayComeLate = $path === 'outbox/push' && $this->api->wasInDoubt
+                && array_diff(array_column($said['results'] ?? [], 'code'), [Code::ACCEPTED]) !== [];
+
+            return $mayComeLate ? throw new Lost('only a repeat was answered: the outcome is unknown') : $said;
+        });
     }
 
     /** @return list<string> none if the pushes are malformed or too large: as plain JSON they get their error */

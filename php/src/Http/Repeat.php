@@ -18,4 +18,7 @@ enum Repeat
 
     /** It has a number, by which the cluster knows it. */
     case Numbered;
+
+    /** Its idempotency key makes it harmless twice, on any node. Its number gives all tries the same answer. */
+    case Keyed;
 }

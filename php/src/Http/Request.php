@@ -81,7 +81,7 @@ final class Request
     /** A new call must not make a change that a try of this one may have made. */
     public function mayFallBackToJson(): bool
     {
-        return Attachments::areIn($this->body) && (!$this->isInDoubt() || $this->repeat === Repeat::Always);
+        return Attachments::areIn($this->body) && (!$this->isInDoubt() || $this->repeat !== Repeat::Numbered);
     }
 
     /**
@@ -95,13 +95,14 @@ final class Request
         $target = $this->target;
         if (!$this->isInDoubt()) {
             $this->sentAt = Clock::now();
-        } elseif ($number !== null) {
+        } elseif ($number !== null && $this->repeat === Repeat::Numbered) {
             $target = substr_replace($target, '/repeat', strlen('/api/v1'), 0);
             $number .= ' ' . (int) ceil((Clock::now() - $this->sentAt) * 1000);
         }
 
         return "$this->method $address->prefix$target HTTP/1.1\r\nHost: $address->host\r\n$this->headers"
             . ($number === null ? '' : "Pogod-Call: $number\r\n")
+            . ($this->wait > 0 ? '' : "Pogod-Wait: 0\r\n") // for a balancer, see examples/remote/nginx.conf
             . ($this->acceptsAttachments() ? 'Accept: ' . Attachments::TYPE . ", */*\r\n" : '');
     }
 

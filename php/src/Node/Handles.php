@@ -63,10 +63,10 @@ final class Handles
 
     private function ask(string $handle, float $wait): Answer
     {
-        $api = $this->node->http($wait + self::TIME_TO_ANSWER);
+        $api = $this->node->http(self::TIME_TO_ANSWER);
         $path = sprintf('handles/%s?wait=%.3F', Api::segment($handle), $wait);
 
-        return $api->forJob(OpenAttempts::runningAt($api))->read($path, 'state');
+        return $api->forJob(OpenAttempts::runningAt($api))->read($path, 'state', $wait);
     }
 
     private static function isFinal(Answer $answer): bool

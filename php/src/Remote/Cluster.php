@@ -37,7 +37,13 @@ final class Cluster
     /** Seconds for which a worker goes on with a token that is refused. Only a new process may have a new one. */
     private const LONGEST_SHUT_OUT = 60.0;
 
+    /** Seconds within which an offer that nobody has seen goes back, also from a frozen node. */
+    private const OFFER_RETURNS = 7.0;
+
     public readonly string $destination;
+
+    /** When a call has last ended although one of its tries was silent. */
+    private float $silentAt = -INF;
 
     /** Until then, a failure is more likely a wrong setting than an outage. */
     private bool $hasAnswered = false;
@@ -95,6 +101,12 @@ final class Cluster
         }
 
         return true;
+    }
+
+    /** For so many seconds more, a queue may only seem empty: a silent try may have got the offer of its job. */
+    public function secondsOfDoubt(): float
+    {
+        return max(0.0, $this->silentAt + self::OFFER_RETURNS - Clock::now());
     }
 
     public function staysShutOut(): bool
@@ -169,6 +181,10 @@ final class Cluster
             $this->shutOutSince = $isShutOut ? $this->shutOutSince ?? Clock::now() : null;
 
             throw $e;
+        } finally {
+            if ($request->doubt instanceof Lost && $request->doubt->isLate) {
+                $this->silentAt = Clock::now();
+            }
         }
         $this->shutOutSince = null;
 

@@ -224,6 +224,10 @@ final class Poller implements Source
         $queues = array_slice($queues, 0, self::MOST_QUEUES);
         try {
             $offer = $this->stops() ? null : $this->cluster->poll($queues, $wait, $this->stops(...));
+            $doubt = $offer === null && $this->next === null && $wait <= 0 ? $this->cluster->secondsOfDoubt() : 0.0;
+            if ($doubt > 0 && !$this->stops()) { // a worker may end if its queues are empty
+                $offer = $this->cluster->poll($queues, $doubt, $this->stops(...));
+            }
         } catch (Interrupted) {
             $offer = null; // the worker is to see to its signal first
         } catch (PollFailed | ValueError $e) {

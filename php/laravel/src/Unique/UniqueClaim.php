@@ -35,7 +35,7 @@ final class UniqueClaim
     private const TRIES = 2;
 
     /** How long the lock lasts if nobody knows whether its job was stored. */
-    private const SECONDS_IN_DOUBT = 20;
+    public const SECONDS_IN_DOUBT = 20;
 
     /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
     private static array $provisional = [];
@@ -242,7 +242,7 @@ final class UniqueClaim
     private function meetHolder(): ?bool
     {
         $holder = ProvisionalLock::holderOf($this->lock);
-        if ($holder === null) {
+        if ($holder === null || ($this->lock instanceof PogodLock && TransactionLock::recover($this->lock, $holder))) {
             return null;
         }
 
