@@ -1954,7 +1954,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, if its queue has a concurrency or a rate, or if its lease would end before the last one. So it does if either job is over 64 KiB or runs at most once.
+      description: 'A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. If that job was deleted, paused or expired meanwhile, the repeat gets an offer instead (from feature level 6 on). Accept or decline that one: either gives the job back, which otherwise loses an attempt. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, if its queue has a concurrency or a rate, or if its lease would end before the last one. So it does if either job is over 64 KiB or runs at most once.'
       operationId: ackDelivery
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -4604,6 +4604,7 @@ components:
         group: {type: string}
         id: {description: of the delivery; all calls about this attempt name it, type: string}
         job: {description: 'its id, which is the same in each attempt', type: string}
+        last_attempt: {description: The job has no attempt left after this one., type: boolean}
         name: {description: 'the kind of job, such as its class', type: string}
         payload: {type: string}
         queue: {type: string}
@@ -6326,6 +6327,9 @@ components:
           type: string
         ready: {const: false, description: only from /readyz, type: boolean}
         reason: {description: only from /readyz, type: string}
+        repeat_did_nothing:
+          description: The outcome is unknown only because of the call's earlier tries.
+          type: boolean
         skipped: {description: only from a change below /api/v1/jobs, format: int64, type: integer}
         status: {format: int64, type: integer}
         title: {type: string}

@@ -187,7 +187,9 @@ final class Api
     public function read(string $path, string $expected, float $wait = 0.0): Answer
     {
         try {
-            return new Answer(Code::ACCEPTED, fields: $this->ask($this->prepare('GET', $path, '', $wait), $expected)[0]);
+            [$said] = $this->ask($this->prepare('GET', $path, '', $wait), $expected);
+
+            return new Answer(Code::ACCEPTED, fields: $said);
         } catch (Refused | Unsent | Lost $e) {
             $status = $e instanceof Refused ? $e->status : $e->getCode();
 

@@ -42,7 +42,9 @@ final class MistakeLog
             return false;
         }
 
-        is_dir(dirname($file)) || @mkdir(dirname($file));
+        if (!is_dir(dirname($file))) {
+            @mkdir(dirname($file));
+        }
         @unlink($file); // it may belong to another user
         @touch($file);
 

@@ -41,6 +41,7 @@ final class Settings
         return new WorkerOptions(
             backoff: is_int($backoff) ? $backoff : Parse::backoff($backoff) ?? $backoff,
             memory: Parse::megabytes($memory) ?? (int) $memory,
+            // @mago-expect analysis:possibly-invalid-argument Laravel also sleeps for a part of a second
             sleep: min(max(Parse::seconds($sleep) ?? (float) $sleep, 0.01), 3600),
             maxTries: (int) (self::get('tries') ?? 1),
             force: Parse::isOn(self::get('force')),

@@ -97,7 +97,9 @@ final class TransactionLock
     private function leaveNote(): string
     {
         $note = self::noteOf((string) $this->lock->owner());
-        is_dir(dirname($note)) || @mkdir(dirname($note));
+        if (!is_dir(dirname($note))) {
+            @mkdir(dirname($note));
+        }
         @touch($note);
         Log::warning('pogod does not answer, so a unique lock may stay without its job, and drop later dispatches. '
             . 'If it does, free it with `pogod lock release`.', ['lock' => $this->lock->key()]);

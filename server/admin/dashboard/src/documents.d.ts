@@ -248,6 +248,7 @@ declare namespace Api {
 		group?: string;
 		id: string;
 		job: string;
+		last_attempt?: boolean;
 		name?: string;
 		payload: string;
 		queue: string;
@@ -1290,6 +1291,7 @@ declare namespace Api {
 		outcome?: "nothing" | "unknown" | "partial";
 		ready?: boolean;
 		reason?: string;
+		repeat_did_nothing?: boolean;
 		skipped?: number;
 		status: number;
 		title: string;
