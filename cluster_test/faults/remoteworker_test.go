@@ -66,8 +66,9 @@ func (w *remoteWorker) work() {
 
 		offer := *w.offer
 		w.offer = nil
+		goesBackAlone := !strings.HasSuffix(offer.ID, "-withdrawn") // that of a repeated ack stands for a lease
 		switch {
-		case w.isTurnOf(signKilledOffered, 31):
+		case goesBackAlone && w.isTurnOf(signKilledOffered, 31):
 			w.die(signKilledOffered)
 		case w.isTurnOf(signDeclined, 13):
 			w.decline(offer)
