@@ -308,6 +308,8 @@ final class TransactionsTest extends TestCase
                 $own = fn () => [$late->name = 'of the try', $orm->flush(), throw new Exception()];
                 $shop->error(fn () => $steps->tryStep('u', $own, 1));
                 $shop->db->commit();
+
+                $steps->tryStep('clear', $orm->clear(...), 1);
             });
             return $shop->db->fetchFirstColumn('select name from Purchase order by 1');
             PHP, $env);

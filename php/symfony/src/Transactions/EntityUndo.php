@@ -4,8 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
-use Doctrine\DBAL\Connection;
+use Closure;
 use Doctrine\ORM\EntityManagerInterface;
+use Doctrine\ORM\Event\OnClearEventArgs;
 use Doctrine\ORM\Events;
 use Doctrine\Persistence\Event\LifecycleEventArgs;
 use Doctrine\Persistence\Event\ManagerEventArgs;
@@ -48,14 +49,9 @@ final class EntityUndo
     /** That flush has written rows. */
     private bool $hasWritten;
 
-    /** There were changes before the try, which only a commit would save. */
-    private readonly bool $hadChanges;
-
-    private bool $hasFlushed = false;
-
-    public function __construct(private readonly EntityManagerInterface $manager)
+    /** @param (Closure(): void)|null $onFlush is called when the try first writes entities */
+    public function __construct(private readonly EntityManagerInterface $manager, private ?Closure $onFlush = null)
     {
-        $this->hadChanges = !$manager->getConnection()->isAutoCommit() && Managed::mayHaveChanges($manager);
         $this->remember();
         $manager->getEventManager()->addEventListener(self::EVENTS, $this);
     }
@@ -123,14 +119,6 @@ final class EntityUndo
         }
     }
 
-    /** Whether the try has flushed changes from before it to that connection, so that a rollback would lose them. */
-    public function hasFlushedEarlierChangesTo(Connection $connection): bool
-    {
-        $hasFlushed = $this->hasFlushed || $this->hasWritten;
-
-        return $this->hadChanges && $hasFlushed && $this->manager->getConnection() === $connection;
-    }
-
     public function postPersist(LifecycleEventArgs $event): void
     {
         $this->postUpdate($event);
@@ -138,7 +126,10 @@ final class EntityUndo
 
     public function postUpdate(LifecycleEventArgs $event): void
     {
-        $this->hasWritten = $this->hasWritten || $this->isOwn($event);
+        if ($this->isOwn($event)) {
+            $this->hasWritten = true;
+            $this->tellOfFlush();
+        }
     }
 
     public function postRemove(LifecycleEventArgs $event): void
@@ -149,16 +140,25 @@ final class EntityUndo
     public function postFlush(ManagerEventArgs $event): void
     {
         if ($this->isOwn($event)) {
-            $this->hasFlushed = true;
+            $this->tellOfFlush();
             $this->remember();
             $this->orphans = $this->clearedCollections = []; // Doctrine forgets them only after this event
         }
     }
 
     /** The snapshots hold their entities, and clear() must still free the memory. */
-    public function onClear(ManagerEventArgs $event): void
+    public function onClear(OnClearEventArgs $event): void
     {
-        $this->postFlush($event);
+        if ($this->isOwn($event)) {
+            $this->onFlush = null; // no earlier change is left
+            $this->remember();
+        }
+    }
+
+    private function tellOfFlush(): void
+    {
+        $this->onFlush?->__invoke();
+        $this->onFlush = null;
     }
 
     private function remember(): void
@@ -206,7 +206,7 @@ final class EntityUndo
         })->call($unit);
     }
 
-    private function isOwn(LifecycleEventArgs|ManagerEventArgs $event): bool
+    private function isOwn(LifecycleEventArgs|ManagerEventArgs|OnClearEventArgs $event): bool
     {
         // @mago-expect analysis:non-existent-method the ORM's events have an EntityManager
         return $event->getObjectManager()->getUnitOfWork() === $this->manager->getUnitOfWork();

@@ -40,7 +40,7 @@ final class Managed
             foreach ($unit->getOriginalEntityData($entity) as $name => $stored) {
                 $isMapped = $class->hasField($name) || $class->hasAssociation($name); // it also has join columns
                 $value = $isMapped ? $class->getFieldValue($entity, $name) : $stored;
-                $isOther = self::plain($value) !== self::plain($stored);
+                $isOther = !self::isSame(self::plain($value), self::plain($stored));
                 if ($isOther || ($value instanceof PersistentCollection && $value->isDirty())) {
                     return true;
                 }
@@ -63,8 +63,18 @@ final class Managed
         yield from $unit->getScheduledEntityInsertions();
     }
 
+    /** A decimal comes as a text, also for a property that makes a number of it. */
+    private static function isSame(mixed $value, mixed $stored): bool
+    {
+        return $value === $stored || ((is_int($value) || is_float($value)) && is_numeric($stored) && $value == $stored);
+    }
+
     private static function plain(mixed $value): mixed
     {
-        return $value instanceof BackedEnum ? $value->value : $value;
+        return match (true) {
+            is_array($value) => array_map(self::plain(...), $value),
+            $value instanceof BackedEnum => $value->value,
+            default => $value,
+        };
     }
 }

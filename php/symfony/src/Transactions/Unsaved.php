@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Transactions;
 
 use Closure;
 use Doctrine\DBAL\Connection;
+use Doctrine\ORM\EntityManagerInterface;
 use Doctrine\Persistence\ManagerRegistry;
 use Pogod\Outbox\Report;
 use Throwable;
@@ -80,12 +81,11 @@ final class Unsaved
         try {
             foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
                 // @mago-expect analysis:less-specific-argument the service "doctrine" has only entity managers
-                $undos[] = new EntityUndo($manager);
+                $undos[] = $this->watch($manager);
             }
 
             return $work();
         } catch (Throwable $e) {
-            array_map($this->spareEarlierChanges(...), $undos);
             array_map(self::undo(...), $undos);
 
             throw $e;
@@ -100,17 +100,24 @@ final class Unsaved
         foreach ($this->uncommitted() as $name => $connection) {
             if (!$this->writes[$name]->havePrecededStep()) {
                 $connection->rollBack();
+            } else {
+                error_log(Report::plain("warning: a failed try keeps its writes to [$name], because a rollback would "
+                    . 'lose earlier changes. Flush and commit those before the step.'));
             }
         }
     }
 
-    private function spareEarlierChanges(EntityUndo $undo): void
+    /** If the try flushes changes from before it, a rollback would lose them. */
+    private function watch(EntityManagerInterface $manager): EntityUndo
     {
         foreach ($this->connections as $name => $connection) {
-            if ($undo->hasFlushedEarlierChangesTo($connection)) {
-                $this->writes[$name]->precedeStep();
+            $needsCommit = $connection === $manager->getConnection() && !$connection->isAutoCommit();
+            if ($needsCommit && Managed::mayHaveChanges($manager)) {
+                return new EntityUndo($manager, $this->writes[$name]->precedeStep(...));
             }
         }
+
+        return new EntityUndo($manager);
     }
 
     /** The handler must still get the exception of its try. */
