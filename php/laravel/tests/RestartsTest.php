@@ -110,6 +110,7 @@ final class RestartsTest extends TestCase
         $locks = collect(json_decode($said, true)['locks']);
         $this->assertStringEndsWith('stored', $locks->whereNull('expires_in')->sole()['name']);
         $this->assertLessThanOrEqual(20, $locks->whereNotNull('expires_in')->sole()['expires_in']);
+        $this->assertSame([], glob("{$this->project->dir}/storage/framework/cache/pogod-lock-*"));
     }
 
     #[TestWith(['', false])]
@@ -133,17 +134,16 @@ final class RestartsTest extends TestCase
 
         $node->kill();
         Ledger::add('gate', 'open');
-        [$note] = $this->project->await('it waits', fn () => glob(storage_path('framework/cache/pogod-lock-*')));
+        $this->project->await('a wait', fn () => strpos($this->project->read('storage/logs/laravel.log'), 'may stay'));
         if ($isCutOff) {
             $page->stop(0);
-            touch($note, time() - 20);
         }
         $node->start()->connect();
         $this->project->await('the page has ended', fn () => !$page->isRunning());
         $this->assertCount((int) $isCutOff, $locks());
 
         dispatch(new Errand('job'));
-        $this->assertSame([1, false], [Queue::size(), file_exists($note)]);
+        $this->assertSame([1, []], [Queue::size(), glob(storage_path('framework/cache/pogod-lock-*'))]);
     }
 
     /** @return list<Server> one node, behind a balancer that loses the calls whose paths match */

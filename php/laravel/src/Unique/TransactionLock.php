@@ -16,7 +16,7 @@ use Pogod\Node\Clock;
 /**
  * A lock in pogod whose push waits for a transaction without an outbox. If the job does not come, only this process
  * can tell that from a long transaction. So even a page sits out a restart of the node, to end the lock. In case
- * it is cut off, it leaves a note for the next dispatch on its machine.
+ * it is cut off, it leaves a PendingPush for the next dispatch on its machine.
  *
  * @internal
  */
@@ -29,9 +29,14 @@ final class TransactionLock
 
     private readonly float $takenAt;
 
+    /** Null once it is settled, or given up. */
+    private ?PendingPush $push;
+
     private function __construct(private readonly PogodLock $lock)
     {
         $this->takenAt = Clock::now();
+        $this->push = new PendingPush((string) $lock->owner());
+        $this->push->begin();
     }
 
     /** Gives its whole life to a lock that was taken briefly. So no page waits that has begun during an outage. */
@@ -43,72 +48,66 @@ final class TransactionLock
         return $own;
     }
 
+    /** Frees a lock whose process has ended or given up before its push. False: nothing says so. */
+    public static function recover(PogodLock $lock, string $holder): bool
+    {
+        $push = new PendingPush($holder);
+        if (!$push->isAbandoned()) {
+            return false;
+        }
+
+        Node::store()->release($lock->key(), Names::owner($holder));
+        $push->end();
+
+        return true;
+    }
+
     public function release(): void
     {
         $this->insist($this->lock->release(...));
+        $this->settle();
     }
 
     public function shortenTo(int $seconds): void
     {
         $this->insist(fn (): mixed => $this->lock->refresh($seconds));
+        $this->settle();
     }
 
-    /** Frees a lock whose process has found no node for that, and has left a note. False: there is no such note. */
-    public static function recover(PogodLock $lock, string $holder): bool
+    /** The lock has its job, or ends by itself. */
+    public function settle(): void
     {
-        $note = self::noteOf($holder);
-        clearstatcache();
-        if (!is_file($note) || time() - (int) @filemtime($note) < UniqueClaim::SECONDS_IN_DOUBT) {
-            return false;
-        }
-
-        Node::store()->release($lock->key(), Names::owner($holder));
-        @unlink($note);
-
-        return true;
+        $this->push?->end();
+        $this->push = null;
     }
 
     private function insist(Closure $call): void
     {
         $end = $this->takenAt > self::$gaveUpAt ? Clock::now() + self::PATIENCE : 0.0;
-        $note = null;
-        while (true) {
+        for ($isFirst = true;; $isFirst = false) {
             try {
                 $call();
 
-                break;
+                return;
             } catch (PogodException $e) {
-                $note ??= $this->leaveNote(); // php-fpm may end this page at any time
+                if ($isFirst) { // php-fpm may end this page at any time
+                    rescue($this->warn(...), report: false);
+                }
                 if (Clock::now() >= $end || !Answer::behind($e)->isWorthRepeating()) {
                     self::$gaveUpAt = Clock::now();
+                    $this->push?->abandon();
+                    $this->push = null;
 
                     throw $e;
                 }
             }
             usleep(250_000);
         }
-
-        if ($note !== null) {
-            @unlink($note);
-        }
     }
 
-    /** Returns its path. */
-    private function leaveNote(): string
+    private function warn(): void
     {
-        $note = self::noteOf((string) $this->lock->owner());
-        if (!is_dir(dirname($note))) {
-            @mkdir(dirname($note));
-        }
-        @touch($note);
         Log::warning('pogod does not answer, so a unique lock may stay without its job, and drop later dispatches. '
             . 'If it does, free it with `pogod lock release`.', ['lock' => $this->lock->key()]);
-
-        return $note;
-    }
-
-    private static function noteOf(string $owner): string
-    {
-        return storage_path('framework/cache/pogod-lock-' . hash('xxh128', $owner));
     }
 }

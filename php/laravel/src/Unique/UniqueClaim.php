@@ -35,7 +35,7 @@ final class UniqueClaim
     private const TRIES = 2;
 
     /** How long the lock lasts if nobody knows whether its job was stored. */
-    public const SECONDS_IN_DOUBT = 20;
+    private const SECONDS_IN_DOUBT = 20;
 
     /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
     private static array $provisional = [];
@@ -119,6 +119,7 @@ final class UniqueClaim
     public function confirm(): void
     {
         StepLocks::ofRunningStep()?->spare($this->owner());
+        $this->ofTransaction?->settle();
         if ($this->awaitsPush) {
             // @mago-expect analysis:non-existent-method only a PogodLock awaits a push
             rescue(fn () => $this->lock->refresh($this->seconds));
