@@ -13,7 +13,7 @@ use Pogod\Node\Clock;
  */
 final class Dialer
 {
-    /** Seconds for the first two tries. A balancer may have chosen a frozen node, whose handshake never ends. */
+    /** Seconds for the first try. A balancer may have chosen a frozen node, whose handshake never ends. */
     public const SHORT_TRY = 2.0;
 
     /** The first of PHP's warnings in the last try. For TLS only that has the cause. */
@@ -33,7 +33,7 @@ final class Dialer
     public function dial(float $deadline, ?string $name = null): mixed
     {
         $deadline = min($deadline, Clock::now() + $this->address->secondsToConnect);
-        for ($tries = 0; $tries < 2 && $deadline - Clock::now() > 2 * self::SHORT_TRY; $tries++) {
+        if ($deadline - Clock::now() > self::SHORT_TRY + Request::SHORT_TRY) { // a slow line still gets its time
             $start = Clock::now();
             try {
                 return $this->dialOnce($start + self::SHORT_TRY, $name);

@@ -16,8 +16,8 @@ final class Hedging
     /** That of the slowest line. A second try must not take it from the first. */
     private const BYTES_A_SECOND = 128 << 10;
 
-    /** The seconds of this process's last change. A cluster with slow disks must not get each call twice. */
-    private static float $lastTook = 0.0;
+    /** @var array<string, float> the seconds of the last change of each kind: slow disks must not get each twice */
+    private static array $lastTook = [];
 
     /** @param int $open how many earlier tries are silent. From the second on, each doubles the time. */
     public static function delay(Request $request, Address $address, int $open): float
@@ -26,15 +26,16 @@ final class Hedging
             return INF;
         }
 
-        $usual = min(max(self::LEAST_SECONDS, 2 * self::$lastTook), Request::SHORT_TRY);
+        $lastTook = self::$lastTook[basename($request->target)] ?? 0.0;
+        $usual = min(max(self::LEAST_SECONDS, 2 * $lastTook), Request::SHORT_TRY);
 
         return $request->wait + ($usual + strlen($request->body) / self::BYTES_A_SECOND) * 2 ** max(0, $open - 1);
     }
 
     public static function noteAnswer(Request $request, float $seconds): void
     {
-        if ($request->method !== 'GET' && $request->stops === null && $request->wait <= 0) {
-            self::$lastTook = $seconds;
+        if ($request->method === 'POST' && $request->repeat !== Repeat::Never && $request->wait <= 0) {
+            self::$lastTook[basename($request->target)] = $seconds; // such a path ends in its verb
         }
     }
 }

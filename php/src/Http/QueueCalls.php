@@ -274,7 +274,7 @@ final class QueueCalls
             $mayComeLate = $path === 'outbox/push' && $this->api->wasInDoubt
                 && array_diff(array_column($said['results'] ?? [], 'code'), [Code::ACCEPTED]) !== [];
 
-            return $mayComeLate ? throw new Lost('only a repeat was answered: the outcome is unknown') : $said;
+            return $mayComeLate ? throw new Lost('a try has no answer: the outcome is unknown') : $said;
         });
     }
 
