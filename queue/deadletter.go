@@ -41,8 +41,8 @@ func (s *State) pushDeadLetters(env *Env) error {
 	return nil
 }
 
-// laravelChild is in the payload of each child that the package for Laravel pushes.
-var laravelChild = []byte(`"pogodChild":true`)
+// laravelChild is in the payload of a child whose package for Laravel knows such dead letters.
+var laravelChild = []byte(`"pogodChild":"notify"`)
 
 // deadLetterQueue returns the queue that is told of a job's failure, or "".
 //

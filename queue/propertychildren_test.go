@@ -127,7 +127,7 @@ func (p *pair) fanOut(t *rapid.T, j *modelJob) {
 	p.apply(wait)
 }
 
-const childOfLaravel = `"pogodChild":true`
+const childOfLaravel = `"pogodChild":"notify"`
 
 func someRelative(name string, intN func(int) int) *command.Command {
 	c := &command.Command{Op: command.Push, Queue: name, Payload: []byte(oneOf(intN, "x", childOfLaravel))}

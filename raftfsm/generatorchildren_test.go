@@ -53,7 +53,7 @@ const childrenTimeout = 10 * time.Second
 
 func (s stage) fanOut(parent command.JobID, children int, o command.Options) {
 	child := pushWith(o)
-	child.Payload = []byte(`{"pogodChild":true}`)
+	child.Payload = []byte(`{"pogodChild":"notify"}`)
 	s.inAttempt(parent, pushChildren(slices.Repeat(only(child), children)...))
 	s.inAttempt(parent, suspension(command.AwaitChildren, childrenTimeout))
 }

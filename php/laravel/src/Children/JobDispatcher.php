@@ -27,8 +27,11 @@ use Pogod\Steps\StepException;
  */
 final class JobDispatcher implements Dispatcher
 {
-    /** Marks the payload of a child, for the node, and for queue:retry, which may have only a row of Laravel's table. */
+    /** Marks the payload of a child, for queue:retry, which may have only a row of Laravel's table. */
     public const MEMBER = 'pogodChild';
+
+    /** Its value, with which the node tells of the parent's time-out also without failed_to. */
+    public const NOTIFY = 'notify';
 
     /** @param bool $isOnPogod whether pogod runs the parent; if not, its children go to no connection */
     public function __construct(private readonly bool $isOnPogod)

@@ -216,7 +216,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return $payload + array_filter([
             'tags' => Tags::of($job),
             Key::MEMBER => Key::of($job),
-            JobDispatcher::MEMBER => JobDispatcher::isPushing(),
+            JobDispatcher::MEMBER => JobDispatcher::isPushing() ? JobDispatcher::NOTIFY : null,
         ]);
     }
 

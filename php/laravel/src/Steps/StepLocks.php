@@ -110,11 +110,14 @@ final class StepLocks
     /** For a job that ends. Children for which it was still waiting run on with their locks, unless it was recalled. */
     public function freeLeftovers(): void
     {
-        $this->freeUnfinished();
-
         $kept = ($this->kept)();
-        $isRecalled = $this->job instanceof NoticedJob && $this->job->isRecalled
-            && !$kept->isOfRetry($this->job->getJobId());
+        $isNoticed = $this->job instanceof NoticedJob;
+        if ($isNoticed && rescue(fn () => $kept->isOfRetry($this->job->getJobId()), false, report: false)) {
+            return; // the notes are the retry's by now
+        }
+
+        $this->freeUnfinished();
+        $isRecalled = $this->job instanceof NoticedJob && $this->job->isRecalled;
         array_map($this->freeChildren(...), $isRecalled ? $kept->begunNamesOf('children') : $kept->namesOf('children'));
     }
 
