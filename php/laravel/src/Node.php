@@ -103,10 +103,12 @@ final class Node
 
     public static function refusalOfOutcome(Delivery $delivery, Answer $answer): PogodException
     {
+        $last = $answer->says('owed') ? " The last answer: $answer->message" : '';
+
         return new PogodException(
             "pogod did not take the outcome of job $delivery->job of [$delivery->queue], code $answer->code: "
             . 'its time was up, its node was lost, or the cluster did not answer in time. '
-            . 'The outcome may still take effect, or the job may be delivered again.',
+            . "The outcome may still take effect, or the job may be delivered again.$last",
             $answer->code,
         );
     }

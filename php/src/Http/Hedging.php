@@ -13,8 +13,8 @@ final class Hedging
 {
     private const LEAST_SECONDS = 1.0;
 
-    /** That of the slowest line. A second try must not take it from the first. */
-    private const BYTES_A_SECOND = 128 << 10;
+    /** For each MiB after the first. That is the slowest line, and each open try has its own copy in memory. */
+    private const SECONDS_A_MIB = 8;
 
     /** @var array<string, float> the seconds of the last change of each kind: slow disks must not get each twice */
     private static array $lastTook = [];
@@ -28,8 +28,10 @@ final class Hedging
 
         $lastTook = self::$lastTook[basename($request->target)] ?? 0.0;
         $usual = min(max(self::LEAST_SECONDS, 2 * $lastTook), Request::SHORT_TRY);
+        $size = strlen($request->body) / (1 << 20);
+        $toCarry = min($size, 1) + max($size - 1, 0) * self::SECONDS_A_MIB;
 
-        return $request->wait + ($usual + strlen($request->body) / self::BYTES_A_SECOND) * 2 ** max(0, $open - 1);
+        return $request->wait + ($usual + $toCarry) * 2 ** max(0, $open - 1);
     }
 
     public static function noteAnswer(Request $request, float $seconds): void

@@ -178,6 +178,9 @@ final class Cluster
             [$said] = $this->api->ask($request, $expected);
         } catch (Refused | Unsent | Lost $e) {
             $isShutOut = $e instanceof Unsent && $e->refusesToken();
+            if ($isShutOut && $this->hasAnswered && $this->shutOutSince === null) { // its job may just time out
+                error_log("pogod: the token of this worker is refused: {$e->getMessage()}");
+            }
             $this->shutOutSince = $isShutOut ? $this->shutOutSince ?? Clock::now() : null;
 
             throw $e;

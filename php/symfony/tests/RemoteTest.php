@@ -36,6 +36,17 @@ final class RemoteTest extends TestCase
         $this->assertLessThan(45 + $added, $this->requests->count('/api/v1/'));
     }
 
+    public function testMessageOnItsLastAttemptComesWithNoAck(): void
+    {
+        $this->project->replace('config/packages/remote.yaml', 'low?', 'low?max_unfinished=1&');
+        $this->console('cache:clear');
+        $this->recordRequests();
+        $this->send('low', ...array_fill(0, 4, 'Task("a")'));
+        $this->console('messenger:consume low --limit=4');
+
+        $this->assertSame([4, 0], [count($this->jobs('completed', 'low')), $this->requests->count('"accept"')]);
+    }
+
     public function testOnePollWaitsForAllTransportsButNotWithABatch(): void
     {
         $this->recordRequests();

@@ -146,8 +146,9 @@ final class Options
     {
         $config = $connection === null ? [] : config("queue.connections.$connection");
         $lease = $config['lease_without_timeout'] ?? 0;
+        $seconds = is_numeric($lease) ? null : Parse::seconds($lease);
 
-        return self::seconds(Parse::seconds($lease) ?? $lease) ?: null;
+        return self::seconds($seconds === null ? $lease : ceil($seconds)) ?: null;
     }
 
     /** A time within what the node takes. */
