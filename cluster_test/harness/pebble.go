@@ -16,6 +16,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"pogod/internal/certificate/certtest"
 )
@@ -42,7 +43,8 @@ func StartPebble(t *testing.T, lan *LAN, seconds int, balancer http.HandlerFunc)
 	}
 	nodes := len(lan.Hosts) - 1
 	p := &Pebble{t: t, lan: lan, host: lan.Hosts[nodes], dir: t.TempDir(), roots: x509.NewCertPool()}
-	p.own = &tls.Config{RootCAs: certtest.Issue(t, 1, p.file("cert"), p.file("key"))}
+	afterAnyRun := time.Now().AddDate(0, 1, 0)
+	p.own = &tls.Config{RootCAs: certtest.IssueUntil(t, afterAnyRun, 1, p.file("cert"), p.file("key"))}
 	WriteFile(t, p.file("config"), fmt.Appendf(nil, `{"pebble": {"listenAddress": %q, "httpPort": 80,
 		"managementListenAddress": "127.0.0.1:15000", "certificate": "cert", "privateKey": "key",
 		"certificateValidityPeriod": %[2]d, "profiles": {"default": {"validityPeriod": %[2]d}}}}`,
