@@ -144,7 +144,10 @@ func stageHalfDoneChildTimedOut(g *generator) {
 func stageResultsBesideOldJobs(g *generator) {
 	s := newStage(g, queue.Definition{MaxCompleted: 4, MaxCompletedBytes: 1 << 20})
 	for _, name := range []string{"a", "b", "c", "export", "export"} {
-		o := command.Options{Name: name, Tags: []string{queue.HandlePrefix + name}}
+		o := command.Options{Name: name}
+		if name == "export" {
+			o.Tags = []string{queue.HandlePrefix + name}
+		}
 		s.inAttempt(s.start(pushWith(o)), command.Command{Op: command.Ack})
 	}
 }
