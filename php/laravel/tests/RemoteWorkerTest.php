@@ -286,7 +286,7 @@ final class RemoteWorkerTest extends TestCase
         $this->server->run('pogod config reload');
 
         $refusals = fn (): int => substr_count($this->project->read('storage/logs/laravel.log'), 'ERROR');
-        $this->project->await('it has outlived some refusals', fn () => $refusals() >= 3);
+        $this->project->await('it has outlived some refusals', fn () => $refusals() >= 2);
         $this->awaitEnd($worker);
 
         $this->assertSame(1, $worker->getExitCode());

@@ -35,7 +35,7 @@ final class Cluster
     private const TIME_TO_TELL = 0.5;
 
     /** Seconds for which a worker goes on with a token that is refused. Only a new process may have a new one. */
-    private const LONGEST_SHUT_OUT = 60.0;
+    private const LONGEST_SHUT_OUT = 30.0;
 
     /** Seconds within which an offer that nobody has seen goes back, also from a frozen node. */
     private const OFFER_RETURNS = 7.0;
