@@ -290,7 +290,8 @@ final class RemoteWorkerTest extends TestCase
         $this->awaitEnd($worker);
 
         $this->assertSame(1, $worker->getExitCode());
-        $this->assertStringContainsString('POGOD_TOKEN', $this->project->read('storage/logs/processes.log'));
+        $this->assertStringContainsString('POGOD_TOKEN', $this->project->read('storage/logs/laravel.log'));
+        $this->assertStringContainsString('is refused', $this->project->read('storage/logs/processes.log'));
     }
 
     /** @param array<string, string> $env */
