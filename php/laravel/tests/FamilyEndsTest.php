@@ -95,10 +95,12 @@ final class FamilyEndsTest extends WorkflowTestCase
                 }
             }
         };
-        Artisan::call("queue:retry $parent $child --from-start", outputBuffer: $output);
+        Artisan::call("queue:retry $parent $child 1-2 --from-start", outputBuffer: $output);
         $this->work();
 
-        $this->assertMatchesRegularExpression("/^(?!.*ERROR).*WARN .*$child.*has taken it along/s", $output->fetch());
+        [$ofFamily, $ofMistyped] = explode('ERROR', $output->fetch());
+        $this->assertMatchesRegularExpression("/WARN .*$child.*has taken it along/s", $ofFamily);
+        $this->assertStringContainsString('Unable to find failed job with ID [1-2]', $ofMistyped);
         $this->assertSame(['succeed', 'RuntimeException', 'succeed'], Ledger::of('a'));
     }
 
@@ -167,6 +169,21 @@ final class FamilyEndsTest extends WorkflowTestCase
 
         dispatch(new UniqueStep('plain'));
         $this->assertSame([], $this->jobs('ready', $this->queue));
+    }
+
+    #[TestWith(['queue:flush'])]
+    #[TestWith(['queue:retry TOP --from-start'])]
+    public function testANoticeFreesTheLocksOfAFamilyThatIsGone(string $command): void
+    {
+        $this->timeOut(Workflow::of([(new UniqueStep('plain'))->delay(600)]), failedJobs: 2);
+        [$top] = app('queue.failer')->ids($this->queue);
+        Artisan::call(str_replace('TOP', $top, $command));
+        $this->project->await('the child is gone', fn (): bool => $this->jobs('failed', $this->queue) === []);
+        $this->workOffNotices();
+
+        $before = Queue::size();
+        dispatch(new UniqueStep('plain'));
+        $this->assertSame($before + 1, Queue::size());
     }
 
     public function testPruningTakesNoChildBeforeItsParent(): void

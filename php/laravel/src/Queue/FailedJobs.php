@@ -79,6 +79,16 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     }
 
     /**
+     * Whether pogod has that job. Unlike find(), it does not change what forget() removes.
+     *
+     * @internal
+     */
+    public function has(string $id): bool
+    {
+        return $this->search($id) !== null;
+    }
+
+    /**
      * Has the node retry the job that find() has just returned. False: nothing was done, and a copy is to be pushed.
      *
      * @internal

@@ -65,9 +65,9 @@ final class RetryCommand extends LaravelCommand
         $isChild = isset(json_decode($record->payload, true)[JobDispatcher::MEMBER]);
 
         if ($failed?->has($record->payload)) {
+            $this->expectVanishedJobs();
             // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument the option takes no value
             $failed->retry($this->option('from-start'));
-            $this->components = new VanishedJobs($this->output);
         } elseif ($isChild && !$failed) {
             $this->components->warn(
                 "The child job $id was retried already, or was removed, so its row is dropped. "
@@ -88,6 +88,17 @@ final class RetryCommand extends LaravelCommand
                 "pogod does not have job $id among the failed jobs of [$record->queue], so its steps are unknown. "
                     . 'To do all of them again, add --from-start.',
             );
+        }
+    }
+
+    /** Call it before the first retry that may take children along. Rows of Laravel's table do not vanish. */
+    private function expectVanishedJobs(): void
+    {
+        $failer = $this->laravel->make('queue.failer');
+        if ($failer instanceof FailedJobs && !$this->components instanceof VanishedJobs) {
+            $typed = array_map(strval(...), (array) $this->argument('id'));
+            $mistyped = array_filter($typed, static fn (string $id): bool => $id !== 'all' && !$failer->has($id));
+            $this->components = new VanishedJobs($this->output, array_values($mistyped));
         }
     }
 

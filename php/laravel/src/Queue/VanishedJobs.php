@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Console\OutputStyle;
 use Illuminate\Console\View\Components\Factory;
 
 /**
@@ -14,6 +15,12 @@ use Illuminate\Console\View\Components\Factory;
  */
 final class VanishedJobs extends Factory
 {
+    /** @param list<string> $mistyped the ids that named no failed job before that retry either */
+    public function __construct(OutputStyle $output, private readonly array $mistyped)
+    {
+        parent::__construct($output);
+    }
+
     /**
      * @param string       $method
      * @param array<mixed> $parameters
@@ -21,9 +28,10 @@ final class VanishedJobs extends Factory
     public function __call(mixed $method, mixed $parameters): mixed
     {
         $error = $method === 'error' ? (string) $parameters[0] : '';
-        if (preg_match('/^Unable to find failed job with ID (\[.*\])/', $error, $id) === 1) {
+        $id = preg_match('/^Unable to find failed job with ID \[(.*)\]/', $error, $found) === 1 ? $found[1] : null;
+        if ($id !== null && !in_array($id, $this->mistyped, true)) {
             $method = 'warn';
-            $parameters = ["There is no failed job $id[1]. If it was a child, its parent's retry has taken it along."];
+            $parameters = ["There is no failed job [$id]. If it was a child, its parent's retry has taken it along."];
         }
 
         return parent::__call($method, $parameters);

@@ -27,7 +27,8 @@ use Pogod\Steps\Kept;
  * In doubt a lock is freed: that may let a second job in, but loses none.
  *
  * A child that is cancelled cannot free its lock. So once children are pushed, their notes move to a list of their own
- * all(), and stay there until that has ended.
+ * all(), and stay there until that has ended. One more note names that all(), because the job may be removed with its
+ * steps before a worker hears of its end.
  *
  * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: string}
  *
@@ -118,6 +119,9 @@ final class StepLocks
 
         $this->freeUnfinished();
         $isRecalled = $this->job instanceof NoticedJob && $this->job->isRecalled;
+        if ($isRecalled) {
+            array_map($this->freeChildren(...), array_column($this->notesOfOpenStep()->all(), 'step'));
+        }
         array_map($this->freeChildren(...), $isRecalled ? $kept->begunNamesOf('children') : $kept->namesOf('children'));
     }
 
@@ -127,24 +131,45 @@ final class StepLocks
         foreach ($notes->all() as $note) {
             array_map(self::free(...), $note['locks']);
         }
-        $notes->clear();
+        $this->drop($notes);
     }
 
     /** For children that have all completed, and so have freed their locks. */
     public function forgetChildren(string $step): void
     {
-        $notes = $this->notesOfChildren($step);
-        if ($notes->all() !== []) {
-            $notes->clear();
-        }
+        $this->drop($this->notesOfChildren($step));
     }
 
     private function noteChildren(string $step): void
     {
+        $taken = $this->unfinished();
+        if ($taken === []) {
+            return;
+        }
+
+        $this->notesOfOpenStep()->add(['step' => $step]);
         $notes = $this->notesOfChildren($step);
-        foreach (array_chunk($this->unfinished(), self::LOCKS_IN_NOTE) as $locks) {
+        foreach (array_chunk($taken, self::LOCKS_IN_NOTE) as $locks) {
             $notes->add(['locks' => $locks]);
         }
+    }
+
+    private function drop(Notes $ofChildren): void
+    {
+        if ($ofChildren->all() === []) {
+            return;
+        }
+        $ofChildren->clear();
+
+        $open = $this->notesOfOpenStep();
+        if ($open->all() !== []) {
+            $open->clear();
+        }
+    }
+
+    private function notesOfOpenStep(): Notes
+    {
+        return new Notes('open-children', $this->job);
     }
 
     private function notesOfChildren(string $step): Notes
