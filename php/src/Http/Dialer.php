@@ -32,19 +32,20 @@ final class Dialer
      */
     public function dial(float $deadline, ?string $name = null): mixed
     {
-        $deadline = min($deadline, Clock::now() + $this->address->secondsToConnect);
-        if ($deadline - Clock::now() > self::SHORT_TRY + Request::SHORT_TRY) { // a slow line still gets its time
-            $start = Clock::now();
+        $start = Clock::now();
+        $seconds = min($deadline - $start, $this->address->secondsToConnect);
+        if ($seconds > self::SHORT_TRY + Request::SHORT_TRY) { // a slow line still gets its time
             try {
-                return $this->dialOnce($start + self::SHORT_TRY, $name);
+                return $this->dialOnce($deadline, self::SHORT_TRY, $name);
             } catch (Unsent $e) {
                 if (Clock::now() - $start < self::SHORT_TRY / 2) {
                     throw $e;
                 }
             }
+            $seconds -= self::SHORT_TRY;
         }
 
-        return $this->dialOnce($deadline, $name);
+        return $this->dialOnce($deadline, $seconds, $name);
     }
 
     /** @return resource|false the persistent stream of that name, or else a new one that is not connected */
@@ -53,14 +54,18 @@ final class Dialer
         return stream_socket_client("{$this->address->remote}/$name", flags: STREAM_CLIENT_PERSISTENT);
     }
 
-    /** @return resource */
-    private function dialOnce(float $deadline, ?string $name): mixed
+    /**
+     * @param float $each the seconds for each set of trusted certificates
+     *
+     * @return resource
+     */
+    private function dialOnce(float $deadline, float $each, ?string $name): mixed
     {
         $remote = $this->address->remote . ($name === null ? '' : "/$name");
         $flags = STREAM_CLIENT_CONNECT | ($name === null ? 0 : STREAM_CLIENT_PERSISTENT);
 
         foreach ($this->address->isSecure() ? $this->trust->options() : [[]] as $trusted) {
-            $seconds = max(0.001, $deadline - Clock::now());
+            $seconds = max(0.001, min($deadline - Clock::now(), $each));
             $this->warning = null;
             set_error_handler($this->noteWarning(...), E_WARNING | E_NOTICE);
             try {

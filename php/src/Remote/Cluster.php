@@ -34,7 +34,7 @@ final class Cluster
     /** Seconds for a call that must not hold its job up. */
     private const TIME_TO_TELL = 0.5;
 
-    /** Seconds for which a worker goes on with a token that is refused. Only a new process may have a new one. */
+    /** Seconds for which an idle worker goes on with a token that is refused. Only a new process may have a new one. */
     private const LONGEST_SHUT_OUT = 30.0;
 
     /** Seconds within which an offer that nobody has seen goes back, also from a frozen node. */
@@ -109,9 +109,9 @@ final class Cluster
         return max(0.0, $this->silentAt + self::OFFER_RETURNS - Clock::now());
     }
 
-    public function staysShutOut(): bool
+    public function staysShutOut(float $seconds = self::LONGEST_SHUT_OUT): bool
     {
-        return $this->shutOutSince !== null && Clock::now() - $this->shutOutSince >= self::LONGEST_SHUT_OUT;
+        return $this->shutOutSince !== null && Clock::now() - $this->shutOutSince >= $seconds;
     }
 
     /**

@@ -31,9 +31,14 @@ final class PollFailed extends RuntimeException
             return new self($e->getMessage(), $e->getCode(), $e->heldBack);
         }
 
+        if ($e instanceof Unsent && $e->refusesToken()) {
+            $advice = '. POGOD_TOKEN must be a token of the node with the role app.';
+
+            return new self($e->getMessage() . $advice, isPermanent: true);
+        }
+
         $advice = match ($e->getCode()) {
             Unsent::BAD_SETTING => '',
-            401, 403 => '. POGOD_TOKEN must be a token of the node with the role app.',
             301, 302, 307, 308, 400 => $hasWorked ? null : ". POGOD_URL must lead to the node's [admin] listen.",
             404, 405 => $hasWorked ? null : '. The node is too old for remote workers, and needs an upgrade, '
                 . 'or POGOD_URL does not lead to its [admin] listen.',

@@ -33,6 +33,9 @@ final class RemoteLease implements Lease, RunningJob
     /** Seconds for which a node that has answered counts as reachable. */
     private const HEARD_FOR = 1.0;
 
+    /** Seconds for which an outcome is sent on with a refused token. It has more to lose than an idle worker. */
+    private const LONGEST_SHUT_OUT = 60.0;
+
     public readonly string $queue;
     public readonly string $id;
 
@@ -202,7 +205,7 @@ final class RemoteLease implements Lease, RunningJob
                 . $answer->message);
         }
 
-        while ($answer->says('owed') && !$this->givesUp($outcome) && !$this->cluster->staysShutOut()) {
+        while ($answer->says('owed') && !$this->givesUp($outcome)) {
             usleep(500_000);
             $answer = $this->end($outcome, null);
         }
@@ -213,6 +216,9 @@ final class RemoteLease implements Lease, RunningJob
     /** A worker that is told to stop still waits if a job that it has not begun would lose an attempt. */
     private function givesUp(Outcome $outcome): bool
     {
+        if ($this->cluster->staysShutOut(self::LONGEST_SHUT_OUT)) {
+            return true;
+        }
         $holdsNextJob = $outcome->givesBack() || ($this->mayHaveEnded && $this->wish?->accepts);
 
         return $holdsNextJob ? Alarm::isInSignalHandler() : $this->poller->givesUp();
