@@ -131,13 +131,16 @@ func (m *Membership) successor(node string, servers []raft.Server) (best fitness
 	return fitness{}, declined("node %s is down or lags behind the log, so it cannot lead now", node)
 }
 
-// Successor returns the voter that should lead next, or "" if none is known to be up to date.
-func (m *Membership) Successor() string {
+// HandOver hands leadership to the voter that should lead next. It does nothing if none is known to be up to date.
+func (m *Membership) HandOver() (hasSuccessor bool, err error) {
 	if !wake.Closed(m.serving) {
-		return ""
+		return false, nil
 	}
 	next, _ := m.successor("", m.roster.list().servers)
-	return next.id
+	if next.id == "" {
+		return false, nil
+	}
+	return true, m.handTo(next.id)
 }
 
 // fitness says how well a voter would lead. What matters most comes first.

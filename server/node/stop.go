@@ -217,13 +217,11 @@ func (n *node) handOver() {
 		return
 	}
 
-	var transfer raft.Future
-	if next := n.cluster.Membership.Successor(); next != "" {
-		transfer = n.group.Raft.LeadershipTransferToServer(raft.ServerID(next), raft.ServerAddress(next))
-	} else { // raft knows nothing of disks, but it knows the logs better
-		transfer = n.group.Raft.LeadershipTransfer()
+	hasSuccessor, err := n.cluster.Membership.HandOver()
+	if !hasSuccessor { // raft knows nothing of disks, but it knows the logs better
+		err = n.group.Raft.LeadershipTransfer().Error()
 	}
-	if err := transfer.Error(); err != nil {
+	if err != nil {
 		n.log.Info("leadership was not handed over", "reason", err)
 	}
 }
