@@ -316,6 +316,45 @@ final class TransactionsTest extends TestCase
         $this->assertSame(['early', 'late'], $rows);
     }
 
+    public function testAFailedTryKeepsEarlierChangesWhoseFirstUpdatesNoRow(): void
+    {
+        $this->project = Project::installed('outbox');
+        $this->project->write('src/Entity/Post.php', <<<'PHP'
+            <?php
+            namespace App\Entity;
+            use Doctrine\ORM\Mapping as ORM;
+            #[ORM\Entity] class Post {
+                #[ORM\ManyToMany(targetEntity: Purchase::class)]
+                #[ORM\JoinTable(name: 'links'), ORM\JoinColumn(name: 'post', referencedColumnName: 'name')]
+                #[ORM\InverseJoinColumn(name: 'purchase', referencedColumnName: 'name')]
+                public $tags;
+                public function __construct(#[ORM\Id, ORM\Column(length: 255)] public string $name) {
+                    $this->tags = new \Doctrine\Common\Collections\ArrayCollection();
+                }
+            }
+            PHP);
+        $env = ['DATABASE_DEFAULT' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+        $rows = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm] = [$shop->steps, $shop->entities];
+            $shop->db->executeStatement("insert into Purchase (name, state) values ('tag', 'new')");
+            $shop->db->executeStatement("insert into Post (name) values ('post')");
+            $shop->db->commit();
+            $steps->fake(function () use ($shop, $steps, $orm) {
+                $post = $orm->find(App\Entity\Post::class, 'post');
+                $tag = $orm->find(App\Entity\Purchase::class, 'tag');
+                $post->tags->add($tag); // two changes before the try
+                $tag->state = 'paid';
+                $shop->error(fn () => $steps->tryStep('s', fn () => [$orm->flush(), throw new Exception()], 1));
+                $orm->flush();
+                $shop->db->commit();
+            });
+            return array_map($shop->db->fetchOne(...), ['select count(*) from links', 'select state from Purchase']);
+            PHP, $env);
+        $this->assertSame([1, 'paid'], $rows);
+    }
+
     public function testAFailedTrySavesNoOrphan(): void
     {
         $this->project = Project::installed('outbox');

@@ -128,7 +128,7 @@ final class EntityUndo
     {
         if ($this->isOwn($event)) {
             $this->hasWritten = true;
-            $this->tellOfFlush();
+            $this->onFlush?->__invoke(); // for each entity, because the first may have changed no row
         }
     }
 
@@ -140,7 +140,8 @@ final class EntityUndo
     public function postFlush(ManagerEventArgs $event): void
     {
         if ($this->isOwn($event)) {
-            $this->tellOfFlush();
+            $this->onFlush?->__invoke();
+            $this->onFlush = null;
             $this->remember();
             $this->orphans = $this->clearedCollections = []; // Doctrine forgets them only after this event
         }
@@ -153,12 +154,6 @@ final class EntityUndo
             $this->onFlush = null; // no earlier change is left
             $this->remember();
         }
-    }
-
-    private function tellOfFlush(): void
-    {
-        $this->onFlush?->__invoke();
-        $this->onFlush = null;
     }
 
     private function remember(): void
