@@ -4,7 +4,14 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use Pogod\Http\Address;
+use Pogod\Http\Dialer;
+use Pogod\Http\Hedging;
+use Pogod\Http\Repeat;
+use Pogod\Http\Request;
+use Pogod\Http\Trust;
 use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
+use Pogod\Node\Clock;
 
 /** The client's time-out is an hour here, so a call that waits for a silent node never ends. */
 final class SilentNodeTest extends RemoteCoreTestCase
@@ -97,6 +104,44 @@ final class SilentNodeTest extends RemoteCoreTestCase
         fgets($node);
 
         $this->assertSame(['job'], $this->notes(1));
+    }
+
+    public function testOnlyASilentCallForAnOfferLeavesDoubt(): void
+    {
+        $this->serve();
+        $silent = stream_socket_server('tcp://127.0.0.1:0');
+        $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($silent, false) . ",$this->url"];
+
+        $notes = $this->evaluate('$poller->cluster->call("queues/q/deliveries/1-1:1/touch", ["timeout" => 1]);
+            $note($poller->cluster->secondsOfDoubt() > 0);', $env);
+
+        $this->assertIsResource(stream_socket_accept($silent, 0));
+        $this->assertSame([false], $notes);
+    }
+
+    public function testHandshakeIsBegunAnewUnlessTheLineIsSlow(): void
+    {
+        $silent = stream_socket_server('tcp://127.0.0.1:0');
+        $dialer = new Dialer(Address::ofUrl('https://' . stream_socket_get_name($silent, false)), new Trust(null));
+
+        foreach ([2, 1] as $handshakes) {
+            rescue(fn () => $dialer->dial(Clock::now() + 4.2), report: false);
+            for ($begun = 0; @stream_socket_accept($silent, 0);) {
+                $begun++;
+            }
+            $this->assertSame($handshakes, $begun);
+        }
+    }
+
+    public function testOnlyAPagesFirstRepeatMayCrowdASlowLine(): void
+    {
+        $delay = fn (float $patience, int $open): float => Hedging::delay(
+            new Request('POST', '/slow-line', str_repeat('x', 1 << 19), '', 7, Repeat::Always, $patience),
+            Address::ofUrl('http://127.0.0.1'),
+            $open,
+        );
+
+        $this->assertSame([1.5, 5.0, 5.0], [$delay(0, 0), $delay(0, 1), $delay(60, 0)]);
     }
 
     public function testRepeatIsNoDuplicateOfItselfAndKeepsNoRefusalThatALateTryCouldUndo(): void

@@ -13,8 +13,13 @@ use Pogod\Node\Clock;
  */
 final class Dialer
 {
-    /** Seconds for the first try. A balancer may have chosen a frozen node, whose handshake never ends. */
+    /** Seconds for each of the first tries. A balancer may have chosen a frozen node, whose handshake never ends. */
     public const SHORT_TRY = 2.0;
+
+    private const SHORT_TRIES = 2;
+
+    /** @var array<string, bool> by address: its last handshake took longer, so the next gets all the time */
+    private static array $wasSlow = [];
 
     /** The first of PHP's warnings in the last try. For TLS only that has the cause. */
     private ?string $warning = null;
@@ -32,9 +37,10 @@ final class Dialer
      */
     public function dial(float $deadline, ?string $name = null): mixed
     {
-        $start = Clock::now();
-        $seconds = min($deadline - $start, $this->address->secondsToConnect);
-        if ($seconds > self::SHORT_TRY + Request::SHORT_TRY) { // a slow line still gets its time
+        $seconds = min($deadline - Clock::now(), $this->address->secondsToConnect);
+        $shortTries = (self::$wasSlow[$this->address->name] ?? false) ? 0 : self::SHORT_TRIES;
+        for (; $shortTries > 0 && $seconds > 2 * self::SHORT_TRY; $shortTries--) {
+            $start = Clock::now();
             try {
                 return $this->dialOnce($deadline, self::SHORT_TRY, $name);
             } catch (Unsent $e) {
@@ -45,7 +51,12 @@ final class Dialer
             $seconds -= self::SHORT_TRY;
         }
 
-        return $this->dialOnce($deadline, $seconds, $name);
+        $start = Clock::now();
+        try {
+            return $this->dialOnce($deadline, $seconds, $name);
+        } finally {
+            self::$wasSlow[$this->address->name] = Clock::now() - $start > self::SHORT_TRY;
+        }
     }
 
     /** @return resource|false the persistent stream of that name, or else a new one that is not connected */

@@ -13,7 +13,7 @@ final class Hedging
 {
     private const LEAST_SECONDS = 1.0;
 
-    /** For each MiB after the first. That is the slowest line, and each open try has its own copy in memory. */
+    /** That of the slowest line. A further try would take it from the others, and has its own copy in memory. */
     private const SECONDS_A_MIB = 8;
 
     /** @var array<string, float> the seconds of the last change of each kind: slow disks must not get each twice */
@@ -29,7 +29,8 @@ final class Hedging
         $lastTook = self::$lastTook[basename($request->target)] ?? 0.0;
         $usual = min(max(self::LEAST_SECONDS, 2 * $lastTook), Request::SHORT_TRY);
         $size = strlen($request->body) / (1 << 20);
-        $toCarry = min($size, 1) + max($size - 1, 0) * self::SECONDS_A_MIB;
+        $inHaste = $request->patience <= 0 && $open === 0 ? min($size, 1) : 0; // a visitor waits for a page
+        $toCarry = $inHaste + ($size - $inHaste) * self::SECONDS_A_MIB;
 
         return $request->wait + ($usual + $toCarry) * 2 ** max(0, $open - 1);
     }

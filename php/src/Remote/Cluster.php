@@ -42,7 +42,7 @@ final class Cluster
 
     public readonly string $destination;
 
-    /** When a call has last ended although one of its tries was silent. */
+    /** When a call for an offer has last ended although one of its tries was silent. */
     private float $silentAt = -INF;
 
     /** Until then, a failure is more likely a wrong setting than an outage. */
@@ -72,7 +72,7 @@ final class Cluster
 
         try {
             $request = self::request($path, $members, $patience);
-            $answer = Answer::of($this->ask($request, $expected));
+            $answer = Answer::of($this->ask($request, $expected, isForOffer: isset($members['next'])));
             $isFinal = true;
         } catch (Refused | Unsent | Lost $e) {
             $this->api->error = null;
@@ -116,7 +116,7 @@ final class Cluster
 
     /**
      * Is call() without an end, for a job that cannot go on without the answer. Its lease outlasts any outage, and to
-     * give up would spend its attempt. Only a token that has been refused for a minute ends it.
+     * give up would spend its attempt. Only a refused token ends it, after the patience of one call.
      *
      * @param array<string, mixed>|null $members
      *
@@ -152,7 +152,7 @@ final class Cluster
         $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
 
         try {
-            $said = $this->ask(self::request('offers', $members, $patience, $stops), 'code');
+            $said = $this->ask(self::request('offers', $members, $patience, $stops), 'code', isForOffer: true);
         } catch (Refused | Unsent | Lost $e) {
             if ($e instanceof Refused && $e->getCode() === Code::UNKNOWN_QUEUE) {
                 throw new ValueError($e->getMessage());
@@ -172,20 +172,21 @@ final class Cluster
      *
      * @throws Refused|Unsent|Lost|Interrupted|ValueError
      */
-    private function ask(Request $request, string $expected): array
+    private function ask(Request $request, string $expected, bool $isForOffer): array
     {
         try {
             [$said] = $this->api->ask($request, $expected);
         } catch (Refused | Unsent | Lost $e) {
             $isShutOut = $e instanceof Unsent && $e->refusesToken();
-            if ($isShutOut && $this->hasAnswered && $this->shutOutSince === null) { // its job may just time out
+            $isNews = $isShutOut && $this->hasAnswered && $this->shutOutSince === null;
+            if ($isNews && $e instanceof Unsent && !$e->isOfProxy) { // its job may just time out
                 error_log("pogod: the token of this worker is refused: {$e->getMessage()}");
             }
             $this->shutOutSince = $isShutOut ? $this->shutOutSince ?? Clock::now() : null;
 
             throw $e;
         } finally {
-            if ($request->doubt instanceof Lost && $request->doubt->isLate) {
+            if ($isForOffer && $request->doubt instanceof Lost && $request->doubt->isLate) {
                 $this->silentAt = Clock::now();
             }
         }
