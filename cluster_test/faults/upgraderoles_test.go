@@ -32,6 +32,10 @@ type apiAnswer struct {
 	doc    map[string]any
 }
 
+func (a apiAnswer) refusesSender() bool {
+	return a.status == http.StatusUnauthorized || a.status == http.StatusForbidden
+}
+
 func (c apiCaller) ask(n *harness.Node, method, path, body string) apiAnswer {
 	n.T.Helper()
 	if c.signsIn {
@@ -169,7 +173,11 @@ func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {
 				{"PUT", "", ""},
 			} {
 				want := c.ask(release, sent.method, path+sent.query, sent.body)
-				if got := c.ask(current, sent.method, path+sent.query, sent.body); !got.keeps(want, route) {
+				got := c.ask(current, sent.method, path+sent.query, sent.body)
+				if want.status == http.StatusRequestEntityTooLarge && got.refusesSender() {
+					want = c.ask(release, sent.method, path+sent.query, "{}") // a release says so only for a short body
+				}
+				if !got.keeps(want, route) {
 					t.Errorf("%s, %s, %q:\n got %v\nwant %v", c.name, path, sent, got, want)
 				}
 			}

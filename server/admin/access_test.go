@@ -192,6 +192,19 @@ func TestAWrongTokenIsNamedAtAnySize(t *testing.T) {
 	}
 }
 
+func TestARefusalWaitsForNoBodyThatNoTokenCouldSend(t *testing.T) {
+	t.Parallel()
+	s, _, _, _ := guarded(t)
+	s.http.ReadTimeout = time.Hour
+	start(t, s)
+
+	head := request("POST", api.ListQueues.Path+"/mail/jobs", asJSON+"Authorization: Bearer wrong\r\n", "{ ")
+	endless := strings.Replace(head, "Content-Length: 2\r", "Content-Length: 1073741824\r", 1)
+	if r, body := send(t, s, endless); r.StatusCode != 401 || endless == head {
+		t.Errorf("%d %s", r.StatusCode, body)
+	}
+}
+
 // A push without a token that may push is refused for that, and not for its size.
 func TestLongBodyWantsAToken(t *testing.T) {
 	t.Parallel()

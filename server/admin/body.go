@@ -45,9 +45,10 @@ func (c *incoming) isOver(limit int) bool {
 	return max(len(c.Body), c.HTTP.Request.Header.ContentLength()) > limit
 }
 
-// discardBody lets a sender with a token finish. A proxy that cannot send all answers 502 in place of the refusal.
+// discardBody lets a sender with a token finish, unless no token could send that much. A proxy that cannot send all
+// answers 502 in place of the refusal.
 func (c *incoming) discardBody() {
-	if _, given := bearerToken(&c.HTTP.Request.Header); given {
+	if _, given := bearerToken(&c.HTTP.Request.Header); given && !c.isOver(c.Route.MaxBody) {
 		_, _ = io.CopyN(io.Discard, c.HTTP.RequestBodyStream(), int64(c.Route.MaxBody)) // it is refused anyway
 	}
 }
