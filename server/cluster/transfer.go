@@ -136,9 +136,12 @@ func (m *Membership) HandOver() (hasSuccessor bool, err error) {
 	if !wake.Closed(m.serving) {
 		return false, nil
 	}
-	next, _ := m.successor("", m.roster.list().servers)
-	if next.id == "" {
+	next, err := m.successor("", m.roster.list().servers)
+	switch {
+	case errors.Is(err, ErrDeclined):
 		return false, nil
+	case err != nil: // it has missed its last transfer, and raft must not choose it either
+		return true, err
 	}
 	return true, m.handTo(next.id)
 }
