@@ -85,8 +85,8 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 	return answer
 }
 
-// newerMembers removes, from an error that lists the members of a body, those that were added since 0.4.
-var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "")
+// newerMembers removes, from an error that lists members or parameters, those that were added since 0.4.
+var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "", ", wide", "")
 
 // forReports does the same for the routes that have got members for reports, and a longer body for those.
 var forReports = map[*api.Route][]string{
