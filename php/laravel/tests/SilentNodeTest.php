@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use Pogod\Http\Address;
+use Pogod\Http\Api;
 use Pogod\Http\Dialer;
 use Pogod\Http\Hedging;
 use Pogod\Http\Repeat;
@@ -12,6 +13,7 @@ use Pogod\Http\Request;
 use Pogod\Http\Trust;
 use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
 use Pogod\Node\Clock;
+use Pogod\Remote\Cluster;
 
 /** The client's time-out is an hour here, so a call that waits for a silent node never ends. */
 final class SilentNodeTest extends RemoteCoreTestCase
@@ -126,11 +128,17 @@ final class SilentNodeTest extends RemoteCoreTestCase
 
         foreach ([2, 1] as $handshakes) {
             rescue(fn () => $dialer->dial(Clock::now() + 4.2), report: false);
-            for ($begun = 0; @stream_socket_accept($silent, 0);) {
-                $begun++;
-            }
-            $this->assertSame($handshakes, $begun);
+            $this->assertSame($handshakes, self::connectionsTo($silent));
         }
+    }
+
+    public function testFirstPollGivesASlowHandshakeAWholeTry(): void
+    {
+        $silent = stream_socket_server('tcp://127.0.0.1:0');
+        $cluster = new Cluster(Api::ofSettings('https://' . stream_socket_get_name($silent, false), 'token'));
+
+        rescue(fn () => $cluster->poll(['q'], 0.0, fn () => false), report: false);
+        $this->assertSame(4, self::connectionsTo($silent), 'two short tries, their rest, and a whole one');
     }
 
     public function testOnlyAPagesFirstRepeatMayCrowdASlowLine(): void
@@ -167,5 +175,14 @@ final class SilentNodeTest extends RemoteCoreTestCase
 
         $this->assertSame(5, $answer['code']);
         $this->assertStringEndsWith('within 1.2 s: the outcome is unknown', $answer['message']);
+    }
+
+    private static function connectionsTo(mixed $listener): int
+    {
+        for ($count = 0; @stream_socket_accept($listener, 0);) {
+            $count++;
+        }
+
+        return $count;
     }
 }

@@ -37,9 +37,9 @@ final class Dialer
      */
     public function dial(float $deadline, ?string $name = null): mixed
     {
-        $seconds = min($deadline - Clock::now(), $this->address->secondsToConnect);
+        $seconds = $this->address->secondsToConnect;
         $shortTries = (self::$wasSlow[$this->address->name] ?? false) ? 0 : self::SHORT_TRIES;
-        for (; $shortTries > 0 && $seconds > 2 * self::SHORT_TRY; $shortTries--) {
+        for (; $shortTries > 0 && min($seconds, $deadline - Clock::now()) > 2 * self::SHORT_TRY; $shortTries--) {
             $start = Clock::now();
             try {
                 return $this->dialOnce($deadline, self::SHORT_TRY, $name);
@@ -48,7 +48,6 @@ final class Dialer
                     throw $e;
                 }
             }
-            $seconds -= self::SHORT_TRY;
         }
 
         $start = Clock::now();

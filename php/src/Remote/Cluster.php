@@ -6,6 +6,7 @@ namespace Pogod\Remote;
 
 use Closure;
 use Pogod\Http\Api;
+use Pogod\Http\Dialer;
 use Pogod\Http\Interrupted;
 use Pogod\Http\Lost;
 use Pogod\Http\QueueCalls;
@@ -146,10 +147,11 @@ final class Cluster
      *
      * @throws PollFailed|Interrupted|ValueError
      */
-    public function poll(array $queues, float $wait, Closure $stops): ?array
+    public function poll(array $queues, float $wait, Closure $stops, bool $isRepeat = false): ?array
     {
         $members = ['worker' => WorkerName::get(), 'queues' => $queues, 'wait' => $wait];
         $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
+        $start = Clock::now();
 
         try {
             $said = $this->ask(self::request('offers', $members, $patience, $stops), 'code', isForOffer: true);
@@ -158,8 +160,12 @@ final class Cluster
                 throw new ValueError($e->getMessage());
             }
 
-            // An outage counts from the end of the wait.
-            return $wait > 0 ? $this->poll($queues, 0.0, $stops) : throw PollFailed::of($e, $this->hasAnswered);
+            // An outage counts from the end of the wait. A slow handshake gets all the time only at its second try.
+            $wasSlow = $patience <= 0 && $e instanceof Unsent && Clock::now() - $start > Dialer::SHORT_TRY;
+
+            return $wait > 0 || ($wasSlow && !$isRepeat)
+                ? $this->poll($queues, 0.0, $stops, isRepeat: true)
+                : throw PollFailed::of($e, $this->hasAnswered);
         }
         $this->hasAnswered = true;
         $this->isAway = false;

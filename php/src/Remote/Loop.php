@@ -28,8 +28,9 @@ final class Loop
         array $queues,
         private readonly Closure $stops,
         private readonly ?float $timeout = null,
-        public readonly bool $hasOtherWork = false,
+        private readonly bool $hasOtherWork = false,
         private readonly ?Closure $hasSpareTry = null,
+        private readonly bool $endsWhenEmpty = false,
     ) {
         $this->queues = array_values(array_unique($queues));
     }
@@ -37,6 +38,12 @@ final class Loop
     public function stops(): bool
     {
         return ($this->stops)();
+    }
+
+    /** Whether it waits for an offer that a silent try may have got. Other work goes first, unless it would end. */
+    public function awaitsLostOffer(): bool
+    {
+        return $this->endsWhenEmpty || !$this->hasOtherWork;
     }
 
     /** @return list<string> that queue, and those that the worker is sure to ask for next */

@@ -32,7 +32,8 @@ final class PollFailed extends RuntimeException
         }
 
         if ($e instanceof Unsent && $e->refusesToken()) {
-            $advice = '. POGOD_TOKEN must be a token of the node with the role app.';
+            $advice = '. POGOD_TOKEN must be a token of the node with the role app.'
+                . ($e->isOfProxy ? ' This refusal may also be that of a proxy or a firewall.' : '');
 
             return new self($e->getMessage() . $advice, isPermanent: true);
         }

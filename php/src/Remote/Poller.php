@@ -225,7 +225,7 @@ final class Poller implements Source
         try {
             $offer = $this->stops() ? null : $this->cluster->poll($queues, $wait, $this->stops(...));
             $doubt = $offer === null && $this->next === null && $wait <= 0 ? $this->cluster->secondsOfDoubt() : 0.0;
-            if ($doubt > 0 && !$this->stops() && !$this->loop?->hasOtherWork) { // a worker may end if its queues are empty
+            if ($doubt > 0 && !$this->stops() && ($this->loop?->awaitsLostOffer() ?? true)) {
                 $offer = $this->cluster->poll($queues, $doubt, $this->stops(...));
             }
         } catch (Interrupted) {

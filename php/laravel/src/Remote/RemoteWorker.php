@@ -175,6 +175,7 @@ final class RemoteWorker extends Worker
                 $timeout,
                 hasOtherWork: isset(self::$popCallbacks[$this->name ?? '']),
                 hasSpareTry: $this->hasSpareTry(...),
+                endsWhenEmpty: !$this->waitsForJobs,
             );
             Node::gateway()->poller()->enter($this->loop);
         }
