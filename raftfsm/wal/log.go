@@ -13,6 +13,7 @@
 //   - A cut may close a segment under a read. The read is then repeated.
 //   - An empty log accepts any index. See Log.follows.
 //   - It keeps a buffer of the largest append for every segment. See buffers.go.
+//   - It reads 64 KiB for each entry, and makes a system call for each frame. See frames.go and readahead.go.
 //   - Its Close leaves the meta database locked. The log closes that itself.
 //
 // Do not go back to v0.4.0, which cannot reopen a truncated log.
@@ -33,7 +34,6 @@ import (
 	"github.com/hashicorp/raft"
 	raftwal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
-	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
 	"pogod/internal/clock"
@@ -126,7 +126,7 @@ func OpenOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*Log, e
 	s.life, s.fail = context.WithCancelCause(context.Background())
 	files := logFiles{on, func(err error) { s.fail(DiskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
 	var err error
-	filer := segment.NewFiler(dir, files)
+	filer := newFrameFiler(dir, files)
 	s.WAL, err = openWAL(func() (*raftwal.WAL, error) {
 		if err := finishRotation(dir, s.meta, filer, limit); err != nil {
 			return nil, err
@@ -185,10 +185,18 @@ func (s *Log) StoreLogs(logs []*raft.Log) error {
 	s.cut = false
 	s.outline.add(logs...)
 	s.entries.Add(int64(len(logs)))
-	if s.bytes.Add(int64(size)) > s.limit {
+	s.bytes.Add(int64(size))
+	s.signalIfFull()
+	return nil
+}
+
+// leastEntry is the size at which a smaller entry counts against the limit: a start takes its time for each of them.
+const leastEntry = 256
+
+func (s *Log) signalIfFull() {
+	if max(s.bytes.Load(), s.entries.Load()*leastEntry) > s.limit {
 		wake.Signal(s.full)
 	}
-	return nil
 }
 
 // sizeOf returns the size of entries, and an error when one must not be written.
@@ -351,9 +359,7 @@ func (s *Log) Check(after uint64) error {
 		}
 	}
 
-	if s.bytes.Load() > s.limit {
-		wake.Signal(s.full)
-	}
+	s.signalIfFull()
 	return nil
 }
 
@@ -391,13 +397,19 @@ func (s *Log) Trailing(bytes int64) uint64 {
 		return 128
 	}
 	mean := max(s.bytes.Load()/n, 1)
-	return uint64(min(max(bytes/mean, 16), bytes/256))
+	return uint64(min(max(bytes/mean, 16), bytes/leastEntry))
 }
 
 // SnapshotTaken starts the count for the next snapshot.
 func (s *Log) SnapshotTaken() {
 	s.bytes.Store(0)
 	s.entries.Store(0)
+
+	// An append during the snapshot has asked for another, which would find no entries to size the trailing log by.
+	select {
+	case <-s.full:
+	default:
+	}
 }
 
 // Indexes returns the first and the last entry, or zeros for an empty log.

@@ -14,7 +14,7 @@ import (
 func storeUpTo(t *testing.T, s *Log, first, last uint64) {
 	t.Helper()
 	for i := first; i <= last; i++ {
-		if err := s.StoreLog(&raft.Log{Index: i, Term: 1, Type: raft.LogNoop, Data: make([]byte, 5000)}); err != nil {
+		if err := s.StoreLog(&raft.Log{Index: i, Term: 1, Type: raft.LogNoop, Data: make([]byte, aheadBytes)}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -78,12 +78,11 @@ func readAll(filer types.SegmentFiler, info types.SegmentInfo) error {
 // withoutIndex removes the index of a segment whose last append was interrupted. That append was never acknowledged, so
 // the segment continues after the previous append.
 func withoutIndex(path string, index uint64) error {
-	const header = 8 // of a frame; a header of zeros marks the end of the frames
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {
 		return err
 	}
-	_, err = f.WriteAt(make([]byte, header), int64(index)-header)
+	_, err = f.WriteAt(make([]byte, frameHeader), int64(index)-frameHeader) // zeros mark the end of the frames
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return fmt.Errorf("undo an incomplete append: %w", err)
 	}
