@@ -15,6 +15,7 @@ import (
 // first, while From is 0. Then it returns the counter in Next, and deletes ready jobs up to that value. That includes
 // delayed jobs that came due meanwhile, but no later push. So clearing always ends, however much is pushed.
 func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error) {
+	env.Tx.ReadsMany()
 	a := env.allow(command.MaxRecords)
 	answer := func(more bool, next uint64) command.Result {
 		return command.Result{Code: command.Accepted, Count: uint64(a.moved), More: more, Next: next}

@@ -51,6 +51,7 @@ func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 }
 
 func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
+	env.Tx.ReadsMany()
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))

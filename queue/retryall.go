@@ -17,6 +17,7 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 		return all, nil
 	}
 
+	env.Tx.ReadsMany()
 	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: c.MinAge()}
 	a := env.allow(command.MaxRecords)
 	var found []Record

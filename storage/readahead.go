@@ -6,6 +6,7 @@ import (
 	"slices"
 	"unsafe"
 
+	bolt "go.etcd.io/bbolt"
 	"golang.org/x/sys/unix"
 )
 
@@ -40,5 +41,34 @@ func readAhead(b []byte) {
 	toPage := int(-uintptr(unsafe.Pointer(&b[0])) % uintptr(os.Getpagesize()))
 	for piece := range slices.Chunk(b[min(toPage, len(b)):], pieceBytes) {
 		_ = unix.Madvise(piece, unix.MADV_WILLNEED) // without it, the read is only slower
+	}
+}
+
+// ReadsMany says that the cursors of this transaction, from now on, read much of their buckets. A value's neighbours in
+// the file are then read with it: those that one commit has written are mostly neighbours in their bucket too.
+func (t *Tx) ReadsMany() {
+	if t.readAround == nil {
+		t.readAround = surroundings{}
+	}
+}
+
+// surroundings has the pieces of the memory map that were asked for, by their addresses.
+type surroundings map[uintptr]struct{}
+
+// read starts to read the pieces in which a value lies. sealed is what its leaf has.
+func (s surroundings) read(b *bolt.Bucket, key, sealed []byte) {
+	if sealed == nil {
+		sealed = b.Bucket(key).Get(apartKey(key))
+	}
+	if len(sealed) == 0 || len(sealed) > pieceBytes { // sumMapped reads a larger one ahead
+		return
+	}
+
+	begin := uintptr(unsafe.Pointer(&sealed[0]))
+	for piece := begin - begin%pieceBytes; piece < begin+uintptr(len(sealed)); piece += pieceBytes {
+		if _, isAsked := s[piece]; !isAsked {
+			s[piece] = struct{}{}
+			_, _, _ = unix.Syscall(unix.SYS_MADVISE, piece, pieceBytes, unix.MADV_WILLNEED) // it is only advice
+		}
 	}
 }

@@ -2,6 +2,7 @@ package storage
 
 import (
 	"bytes"
+	"encoding/binary"
 	"hash/crc32"
 	"math/rand/v2"
 	"path/filepath"
@@ -38,21 +39,57 @@ func TestALargeValueIsNotReadPageByPage(t *testing.T) {
 	must(t, s.Commit())
 	must(t, uncache(path))
 
+	waits := waitsForTheDisk(t, func() {
+		got, err := bucketApart(t, s).Get(key)
+		if err != nil || !bytes.Equal(got, value) {
+			t.Fatal("the value has changed:", err)
+		}
+	})
+	if waits > pages/2 {
+		t.Errorf("%d pages took %d waits for the disk", pages, waits)
+	}
+}
+
+func TestManyValuesAreNotReadPageByPage(t *testing.T) {
+	t.Parallel()
+	const pages = 2000
+	for _, size := range []int{900, 5 * PageSize} {
+		path, count := filepath.Join(t.TempDir(), "db"), pages*PageSize/size
+		s, err := Open(path)
+		must(t, err)
+		defer s.Close()
+		b := bucketApart(t, s)
+		for i := range count {
+			must(t, b.Put(binary.BigEndian.AppendUint32(nil, uint32(i)), make([]byte, size)))
+		}
+		must(t, s.Commit())
+		must(t, uncache(path))
+
+		b, found := bucketApart(t, s), 0
+		waits := waitsForTheDisk(t, func() {
+			b.tx.ReadsMany()
+			c := b.Cursor()
+			for k, v, err := c.First(); k != nil && err == nil && len(v) == size; k, v, err = c.Next() {
+				found++
+			}
+		})
+		if found != count || waits > pages/8 {
+			t.Errorf("%d of %d values of %d bytes took %d waits for the disk", found, count, size, waits)
+		}
+	}
+}
+
+func waitsForTheDisk(t *testing.T, read func()) int64 {
+	t.Helper()
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	var before, after unix.Rusage
 	must(t, unix.Getrusage(unix.RUSAGE_THREAD, &before))
-	got, err := bucketApart(t, s).Get(key)
-	must(t, err)
+	read()
 	must(t, unix.Getrusage(unix.RUSAGE_THREAD, &after))
 
-	if !bytes.Equal(got, value) {
-		t.Fatal("the value has changed")
-	}
 	if after.Inblock == before.Inblock {
 		t.Skip("the temporary directory is on no disk")
 	}
-	if waits := after.Majflt - before.Majflt; waits > pages/2 {
-		t.Errorf("%d pages took %d waits for the disk", pages, waits)
-	}
+	return after.Majflt - before.Majflt
 }

@@ -196,7 +196,8 @@ type Tx struct {
 	written int // bytes of values
 	opened  int // buckets
 
-	largeApart bool // see StoreLargeApart
+	largeApart bool         // see StoreLargeApart
+	readAround surroundings // see ReadsMany
 }
 
 // PageSize is the least that a commit writes for each changed place in the file.
@@ -397,12 +398,15 @@ func (b *Bucket) Cursor() *Cursor {
 	if b == nil {
 		return &Cursor{}
 	}
-	return &Cursor{c: b.b.Cursor()}
+	return &Cursor{c: b.b.Cursor(), around: b.tx.readAround}
 }
 
 // Cursor moves over a bucket. Its methods return a nil key at the end; key and
 // value are valid until the transaction ends.
-type Cursor struct{ c *bolt.Cursor }
+type Cursor struct {
+	c      *bolt.Cursor
+	around surroundings
+}
 
 // First moves to the smallest key.
 func (c *Cursor) First() (key, value []byte, err error) { return c.move((*bolt.Cursor).First) }
@@ -451,6 +455,9 @@ func seal(key, value []byte) []byte {
 func (c *Cursor) opened(key, sealed []byte) (k, value []byte, err error) {
 	if key == nil {
 		return nil, nil, nil
+	}
+	if c.around != nil {
+		c.around.read(c.c.Bucket(), key, sealed)
 	}
 	value, err = valueOf(c.c.Bucket(), key, sealed)
 	return key, value, err
