@@ -2,7 +2,7 @@ package raftfsm
 
 import "time"
 
-// When the open transaction is committed. storage/DESIGN.md has the reasons. All of these methods need mu.
+// When the open transaction is committed. storage/DESIGN.md has the reasons. These methods need mu.
 
 // The open transaction is committed when it reaches one of these limits.
 const (
@@ -18,6 +18,16 @@ const heldBytes = 2 * commitBytes
 const (
 	shortestDelay = 100 * time.Millisecond
 	freeListRate  = 128 << 10 // bytes per second
+)
+
+// It waits longer if it has changed many pages for little work, as in an index: later changes then share those pages.
+// It has the time in which scatteredRate would write them. A commit of mostScattered is long enough for its callers.
+const (
+	usualPages       = 32 << 10 // bytes that any change may take
+	pagesPerByte     = 8        // the bytes of pages that each byte of an entry pays for
+	scatteredRate    = 128 << 10
+	mostScattered    = 4 << 20
+	longestScattered = 5 * time.Second
 )
 
 // A member of a cluster also waits for the time of so many syncs, because it starts no job while its state is old. A
@@ -50,8 +60,11 @@ func (f *FSM) isFull() bool {
 // commitDelay is how long the first change may wait. Changed pages pay for as much of the free list, so a command
 // that deletes many jobs does not pile pages up in memory.
 func (f *FSM) commitDelay() time.Duration {
-	unpaid := f.store.FreeListBytes() - f.store.ChangedBytes()
-	delay := max(shortestDelay, time.Duration(unpaid)*(time.Second/freeListRate))
+	changed := f.store.ChangedBytes()
+	delay := max(shortestDelay, time.Duration(f.store.FreeListBytes()-changed)*(time.Second/freeListRate))
+	if unpaid := changed - usualPages - pagesPerByte*f.entryBytes; unpaid > 0 && changed < mostScattered {
+		delay += min(time.Duration(unpaid)*(time.Second/scatteredRate), longestScattered)
+	}
 	if f.syncTime != nil {
 		delay = max(delay, min(syncsBetweenCommits*f.syncTime(), longestForSyncs))
 	}
@@ -61,8 +74,21 @@ func (f *FSM) commitDelay() time.Duration {
 // startCommitTimer starts the timer at the first change.
 func (f *FSM) startCommitTimer() {
 	if f.commitTimer == nil && f.hasChanges() {
-		f.commitTimer = f.clock.AfterFunc(f.commitDelay(), f.flush)
+		f.commitTimer = f.clock.AfterFunc(f.commitDelay(), f.commitIfDue)
 		f.changedAt = f.clock.Mono()
+	}
+}
+
+// commitIfDue is the timer's function, and takes mu. Later changes may have lengthened the delay.
+func (f *FSM) commitIfDue() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	switch {
+	case f.commitTimer == nil || f.err != nil:
+	case f.isNearlyDue():
+		f.commitOrStop()
+	default:
+		f.commitTimer.Reset(f.changedAt + f.commitDelay() - f.clock.Mono())
 	}
 }
 

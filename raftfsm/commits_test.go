@@ -1,6 +1,7 @@
 package raftfsm_test
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/testseed"
 	"pogod/queue"
 )
 
@@ -46,4 +48,41 @@ func TestACommitThatIsNearlyDueFollowsAnEntryAtOnce(t *testing.T) {
 	expect(true, "after a portion")
 	a.batch(session, 6, 5, make([]string, 1000)...)
 	expect(false, "after more commands, but small ones")
+}
+
+func TestACommitWaitsLongerForScatteredPages(t *testing.T) {
+	t.Parallel()
+	a := newApplier(t, filepath.Join(t.TempDir(), "state"))
+	defer func() { _ = a.fsm.Close() }()
+	definitions, hash := (&queue.Definitions{AutoCreate: true}).Encode()
+	a.leader(command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
+
+	random := testseed.Rand(1)
+	push := func(jobs int) {
+		for range jobs {
+			options := command.Options{Tags: []string{fmt.Sprintf("%0100d", random.Uint64())}}
+			a.leader(command.Command{Op: command.Push, Queue: "q", Payload: []byte("job"), Options: options.Encode()})
+		}
+	}
+	// The jobs come until the commit does, or for a minute.
+	waitWith := func(jobsAStep int) (waited time.Duration) {
+		const step = 50 * time.Millisecond
+		a.clock.Advance(time.Minute)
+		_, before := a.fsm.Indexes()
+		push(1)
+		for committed := before; committed == before && waited < time.Minute; _, committed = a.fsm.Indexes() {
+			push(jobsAStep)
+			a.clock.Advance(step)
+			waited += step
+		}
+		return waited
+	}
+
+	push(10_000)
+	if waited := waitWith(0); waited > 200*time.Millisecond {
+		t.Errorf("one job has waited for %s", waited)
+	}
+	if waited := waitWith(4); waited < 4*time.Second || waited > 5100*time.Millisecond {
+		t.Errorf("scattered tags have waited for %s", waited)
+	}
 }
