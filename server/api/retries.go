@@ -16,8 +16,8 @@ var (
 	})
 	PurgeFailed = del[Removed](v1+"/queues/{queue}/failed", Operators|App, Route{
 		ID: "purgeFailed", Tag: "queues", Summary: "Delete all failed jobs, or those that match",
-		Query:    withJobFilters(),
-		Problems: []int{400, 404, 504},
+		Query:   withJobFilters(),
+		Timeout: BulkTimeout, Problems: []int{400, 404, 504},
 	})
 	ListReasons = get[FailedReasons](v1+"/queues/{queue}/failed/reasons", Readers, Route{
 		ID: "listReasons", Tag: "queues", Summary: "Count failed jobs by their reasons",
@@ -27,7 +27,7 @@ var (
 	RetryAllFailed = post[Retry, Removed](v1+"/queues/{queue}/failed/retry", Operators, Route{
 		ID: "retryAllFailed", Tag: "queues", Summary: "Retry all failed jobs, or those that match",
 		Example:      `{"error":"timed out","before":3600}`,
-		OptionalBody: true, Problems: []int{400, 404, 504, 507},
+		OptionalBody: true, Timeout: BulkTimeout, Problems: []int{400, 404, 504, 507},
 	})
 	ForgetFailed = del[Removed](v1+"/queues/{queue}/failed/{job}", Operators|App, Route{
 		ID: "forgetFailed", Tag: "queues", Summary: "Delete one failed job",

@@ -27,7 +27,7 @@ final class QueueCalls
     /** Of all payloads of a push, as for the native functions. In base64 they still fit a request. */
     private const MOST_BYTES = 17 << 20;
 
-    /** The node takes up to two minutes to empty a queue. */
+    /** If it takes longer to empty a queue, the node goes on, and the outcome is unknown. */
     private const SECONDS_TO_EMPTY = 130;
 
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
