@@ -67,12 +67,17 @@ func (m Machine) boundOf(group cgroup.Group) (b bound, isLimited bool) {
 			b.limit = min(b.limit, n)
 		}
 	}
+
+	// In a container of version 1, only this line shows the limits of the groups above.
+	stat := m.text(path.Join(group.Dir, "memory.stat"))
+	if above := valueOf(stat, "hierarchical_memory_limit"); above > 0 {
+		b.limit = min(b.limit, above)
+	}
 	usage, isKnown := m.number(path.Join(group.Dir, files.usage))
 	if b.limit == math.MaxInt64 || !isKnown {
 		return b, false
 	}
 
-	stat := m.text(path.Join(group.Dir, "memory.stat"))
 	cache := valueOf(stat, files.total+"active_file") + valueOf(stat, files.total+"inactive_file")
 	b.used = max(usage-cache, 0)
 	return b, true

@@ -110,6 +110,11 @@ func TestLimitIsTheLeastOfAll(t *testing.T) {
 		{map[string]string{"sys/fs/cgroup/a/b/memory.max": "max\n", "sys/fs/cgroup/a/b/memory.current": "1\n"}, 1000 << 10},
 		{map[string]string{"sys/fs/cgroup/a/memory.max": "9000\n", "sys/fs/cgroup/a/memory.current": "1\n"}, 9000},
 		{map[string]string{"sys/fs/cgroup/a/b/memory.high": "8000\n"}, 8000},
+		{map[string]string{
+			"proc/self/cgroup": "4:memory:/\n", "sys/fs/cgroup/memory/memory.limit_in_bytes": "9223372036854771712\n",
+			"sys/fs/cgroup/memory/memory.usage_in_bytes": "1\n",
+			"sys/fs/cgroup/memory/memory.stat":           "rss 1\nhierarchical_memory_limit 7000\n",
+		}, 7000},
 	} {
 		for name, text := range c.files {
 			root[name] = &fstest.MapFile{Data: []byte(text)}
