@@ -76,6 +76,9 @@ type Family struct {
 // Open is how many children wait or run.
 func (f *Family) Open() uint64 { return f.Total - f.Completed - f.Failed - f.Cancelled }
 
+// Bytes is the size of its children, with their outcomes.
+func (f *Family) Bytes() int { return int(f.bytes) }
+
 // isOfEarlierJob reports whether a job that a retry has made has yet to take the family over.
 func (f *Family) isOfEarlierJob(j *Job) bool { return f.Parent != j.ID && !f.succeeded }
 

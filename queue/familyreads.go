@@ -59,6 +59,19 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command) (Offspring, erro
 	return o, nil
 }
 
+// OffspringBytes returns the size of the children that OffspringOf would read. It fails as that does.
+func (s *State) OffspringBytes(tx *storage.Tx, c *command.Command) (int, error) {
+	steps, err := s.stepsOfLease(tx, c)
+	if err != nil {
+		return 0, err
+	}
+	f, err := steps.familyNamed(c.Step)
+	if err != nil || f == nil || f.stageFor(steps.job) == StageOpen {
+		return 0, err
+	}
+	return f.Bytes(), nil
+}
+
 func (f *Family) stageFor(parent *Job) Stage {
 	switch {
 	case f.isOfEarlierJob(parent):
@@ -87,21 +100,30 @@ func (ss steps) checkPushed(name string) error {
 	return nil
 }
 
-// Children returns a family and its children as they are now. It is that of the job with an id, or of the newest job
-// that has replaced it. It fails as Job does, and with ErrNoChildren.
-func (s *State) Children(tx *storage.Tx, queue string, id command.JobID, step string) (*Family, []Child, error) {
+// Family returns that of a step of the job with an id, or of the newest job that has replaced it. It fails as Job does,
+// and with ErrNoChildren.
+func (s *State) Family(tx *storage.Tx, queue string, id command.JobID, step string) (*Family, error) {
 	q := s.queues.byName[queue]
 	if q == nil {
-		return nil, nil, s.Table().Unknown(queue)
+		return nil, s.Table().Unknown(queue)
 	}
 	r, err := s.receiver(tx, q, &command.Command{Job: id})
 	if r.Job == nil {
-		return nil, nil, cmp.Or(err, ErrNoJob)
+		return nil, cmp.Or(err, ErrNoJob)
 	}
 
 	f, err := q.steps(tx, r.Job).familyNamed(step)
 	if err != nil || f == nil {
-		return nil, nil, cmp.Or(err, ErrNoChildren)
+		return nil, cmp.Or(err, ErrNoChildren)
+	}
+	return f, nil
+}
+
+// Children is Family with its children as they are now.
+func (s *State) Children(tx *storage.Tx, queue string, id command.JobID, step string) (*Family, []Child, error) {
+	f, err := s.Family(tx, queue, id, step)
+	if err != nil {
+		return nil, nil, err
 	}
 	children, err := s.queues.families(tx).children(f)
 	return f, children, err

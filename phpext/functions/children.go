@@ -5,7 +5,9 @@ import (
 	"errors"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuejson"
@@ -24,9 +26,23 @@ func (call stepCall) offspring(f *link.Fields) error {
 		return err
 	}
 
+	return call.answerOffspring(func(ctx context.Context) (queue.Offspring, error) {
+		return call.server.Parents.Offspring(ctx, name, delivery, step)
+	})
+}
+
+// answerOffspring holds the memory of the outcomes until they are sent.
+func (call stepCall) answerOffspring(read func(context.Context) (queue.Offspring, error)) error {
 	s := call.server
-	o, err := s.Parents.Offspring(s.ctx, name, delivery, step)
-	return call.answer(queuejson.OfOffspring(o), err)
+	claim := s.Budget.For(memory.Answer)
+	defer claim.Free()
+
+	o, err := read(memory.WithAnswer(s.ctx, &claim))
+	if err != nil {
+		return call.answer(nil, err)
+	}
+	holding := link.Holding{Conn: call.conn, Claim: &claim}
+	return s.answerOr(holding, int32(command.Accepted), queuejson.OfOffspring(o), refusal{})
 }
 
 func (call stepCall) pushChildren(f *link.Fields) error {
@@ -52,7 +68,7 @@ func (call stepCall) pushChildren(f *link.Fields) error {
 		return err
 	}
 
-	s := call.server
-	o, err := s.Parents.PushChildren(s.ctx, name, delivery, fan)
-	return call.answer(queuejson.OfOffspring(o), err)
+	return call.answerOffspring(func(ctx context.Context) (queue.Offspring, error) {
+		return call.server.Parents.PushChildren(ctx, name, delivery, fan)
+	})
 }

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"pogod/internal/command"
+	"pogod/internal/memory"
 	"pogod/internal/tagged"
 	"pogod/queue"
 	"pogod/storage"
@@ -83,6 +84,17 @@ func (p *Parents) Children(ctx context.Context, name, job, step string) (f *queu
 
 	id, _ := command.ParseJobID(job) // an invalid id matches no job
 	err = replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+		f, err = state.Family(tx, name, id, step)
+		return err
+	})
+	if err == nil {
+		err = memory.TakeForAnswer(ctx, f.Bytes())
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+
+	err = replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
 		f, all, err = state.Children(tx, name, id, step)
 		return err
 	})
@@ -96,12 +108,22 @@ func (p *Parents) check(ctx context.Context, cmd *command.Command) error {
 	return named(cmd, p.stepper.replica.need(ctx, (*command.Features).HasChildren, ErrNoParents))
 }
 
+// read looks at the size of the outcomes first, because many parents may wake at once.
 func (p *Parents) read(ctx context.Context, cmd *command.Command) (o queue.Offspring, err error) {
-	err = p.stepper.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
-		o, err = state.OffspringOf(tx, cmd)
-		return err
-	})
-	return o, named(cmd, err)
+	for size, allowed := 0, memory.Small; ; allowed = size {
+		err = p.stepper.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+			if size, err = state.OffspringBytes(tx, cmd); err == nil && size <= allowed {
+				o, err = state.OffspringOf(tx, cmd)
+			}
+			return err
+		})
+		if err != nil || size <= allowed {
+			return o, named(cmd, err)
+		}
+		if err := memory.TakeForAnswer(ctx, size); err != nil {
+			return o, err
+		}
+	}
 }
 
 func (p *Parents) push(ctx context.Context, cmd *command.Command, fan *FanOut) (err error) {

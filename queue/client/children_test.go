@@ -3,11 +3,13 @@ package client_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuetest"
@@ -98,4 +100,40 @@ func TestRefusedChildrenChangeNothing(t *testing.T) {
 	h.wantReady(0)
 	_, _, err := h.c.Parents.Children(t.Context(), "q", h.d.Job.String(), "all")
 	queuetest.Want(t, "their list", err, queue.ErrNoChildren)
+}
+
+func TestManyOutcomesWaitForTheBudget(t *testing.T) {
+	t.Parallel()
+	h := newHandler(t, queue.Definition{})
+	keys := make([]string, 200)
+	for i := range keys {
+		keys[i] = fmt.Sprintf("%0200d", i)
+	}
+	h.n.OK(failureOf(h.fanOut(keys...)))
+	h.n.OK(h.join())
+	for range 2 { // the parent times out, and its children are cancelled
+		h.n.Tick(h.n.Now + time.Minute.Milliseconds())
+	}
+	parent := h.n.Reserve("q", h.session, 1)[0]
+
+	budget := memory.NewBudget(0x10000, func() time.Duration { return 0 }) // a lane has room for one of them
+	for _, read := range []func(context.Context) (int, error){
+		func(ctx context.Context) (int, error) {
+			o, err := h.c.Parents.Offspring(ctx, "q", parent.ID(), "all")
+			return len(o.Outcomes), err
+		},
+		func(ctx context.Context) (int, error) {
+			_, all, err := h.c.Parents.Children(ctx, "q", parent.Job.String(), "all")
+			return len(all), err
+		},
+	} {
+		first, second := budget.For(memory.Answer), budget.For(memory.Answer)
+		if n, err := read(memory.WithAnswer(t.Context(), &first)); n != len(keys) || err != nil {
+			t.Error(n, err)
+		}
+		if n, err := read(memory.WithAnswer(t.Context(), &second)); n != 0 || !errors.Is(err, memory.ErrBusy) {
+			t.Error("beside another:", n, err)
+		}
+		first.Free()
+	}
 }
