@@ -18,6 +18,10 @@ import (
 // acceptPause is how long TakeFrom waits when the process has no descriptor left.
 const acceptPause = 100 * time.Millisecond
 
+// relayBytes is the send buffer of a unix socket that stands for a client's. The kernel doubles it. By default it would
+// keep a copy of 200 KB for each client, where the hub's backlogs share one, and shed it.
+const relayBytes = 8 << 10
+
 // TakeFrom serves the connections that another process hands over at ln (package handover), until Close closes ln. It
 // returns at once. Call it only once, before Close.
 //
@@ -49,6 +53,9 @@ func (h *Hub) takeOver(from *net.UnixConn) {
 	_ = from.SetReadDeadline(time.Now().Add(handshakeLimit)) // it is open
 	c, client, err := handover.Take(from)
 	if err == nil {
+		if c == net.Conn(from) {
+			_ = from.SetWriteBuffer(relayBytes) // it is open
+		}
 		err = h.ServeConn(c, client.Read, client.Address)
 	}
 	if err != nil {
@@ -100,6 +107,8 @@ func (h *Hub) bridge(outer net.Conn) (fd int, err error) {
 	if err != nil {
 		return 0, errors.Join(err, unix.Close(pair[0]))
 	}
+	_ = unix.SetsockoptInt(pair[0], unix.SOL_SOCKET, unix.SO_SNDBUF, relayBytes) // it is open
+
 	h.mu.Lock()
 	h.bridges[outer] = struct{}{}
 	h.mu.Unlock()

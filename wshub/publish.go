@@ -229,12 +229,16 @@ func (h *Hub) Reserve(targets []Target) error {
 		}
 	}
 
-	if h.queued.Add(total) > h.cfg.MaxPendingBytes {
+	limit, queued := h.cfg.MaxPendingBytes, h.queued.Add(total)
+	if queued == total {
+		limit = max(limit, h.cfg.MaxLoneBytes)
+	}
+	if queued > limit {
 		h.queued.Add(-total)
 		return ErrHubFull
 	}
 	for i, s := range h.shards {
-		if need[i] > 0 && s.queued.Add(need[i]) > h.cfg.MaxPendingBytes/2 {
+		if need[i] > 0 && s.queued.Add(need[i]) > limit/2 {
 			for j, s := range h.shards[:i+1] {
 				s.queued.Add(-need[j])
 			}

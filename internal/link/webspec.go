@@ -46,6 +46,8 @@ type WebSpec struct {
 	AccelRedirect map[string]string `json:"accel_redirect,omitempty"`
 	// MaxVisitorBytes is how much of Temp one address may take; 0: a quarter of what all may take.
 	MaxVisitorBytes int64 `json:"max_visitor_bytes,omitempty"`
+	// BufferBytes bounds the memory for slow clients, and again that for compression; 0: the front's own limits.
+	BufferBytes int64 `json:"buffer_bytes,omitempty"`
 	// FinishSeconds is how long a script is wanted after it has answered a HEAD request; 0: a minute.
 	FinishSeconds float64 `json:"finish_seconds,omitempty"`
 	// Tallies asks for Tally frames. A node that does not know them would close the connection.

@@ -466,7 +466,7 @@ function pogo_dispatch(string $class, array $args = [], string $pool = 'default'
  * - no process was free within the pool's `max_wait`, as when a task dispatches into its own full pool;
  * - the pool has 65,536 tasks or 256 MiB waiting;
  * - the script has over 256 MiB of results that it has not awaited;
- * - either takes over half of the memory that the node may use;
+ * - all tasks and results of the node have used up their share of its memory;
  * - the node is shutting down. Tasks that were already dispatched have `shutdown_timeout` to finish.
  *
  * @param float $timeout seconds; 0 returns the result if it is ready, and otherwise cancels the task

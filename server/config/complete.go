@@ -16,6 +16,8 @@ func (d *decoder) complete() error {
 	c.Node.DataDir, c.PHP.App = resolve(d.base, c.Node.DataDir), resolve(d.base, c.PHP.App)
 	c.completeScripts()
 	c.declareQueues()
+	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]
+	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]
 	if err := d.checkRetention(); err != nil {
 		return err
 	}

@@ -213,7 +213,8 @@ var details = map[string]string{
 	"[websocket] listen": "pogod ws uses it, and GET /up there answers 200. On this port, a change of [web] " +
 		"trusted_proxies needs a restart.",
 	"[websocket] tls": "A socket then needs three file descriptors instead of one.",
-	"[websocket] max_pending_bytes": "At the limit, the clients that are furthest behind are closed first. For " +
+	"[websocket] max_pending_bytes": "If it is not set, a node with little memory takes less. " +
+		"At the limit, the clients that are furthest behind are closed first. For " +
 		"each 4 KiB of it, a node lets one channel_vacated or member_removed wait, and remembers one cache_miss " +
 		"(half of them for public channels). Beyond that, a public channel's channel_vacated does not wait, and " +
 		"every miss is reported.",

@@ -46,7 +46,7 @@ func (n *Node) keys() []key {
 			"While the leader has less free space in data_dir, pushes get the code failed (5). 0 turns this off."),
 		row("memory_bytes", integer(&n.MemoryBytes, 0, between(32<<20, 1<<40)).
 			optional("the limit of its cgroup, or the machine's memory"), Restart,
-			"How much memory the node and its PHP may use. Large calls wait for their share of it."),
+			"How much memory the node and its PHP may use. Large calls, events and tasks get shares of it."),
 		row("feature_level", integer(&n.FeatureLevel, 0, upToMillion), Restart,
 			"Keeps the cluster's feature level from rising above this, so that an upgrade can be undone. 0: no limit."),
 		planned("id"),

@@ -20,12 +20,14 @@ type Websocket struct {
 	Ping              time.Duration
 	MaxEventBytes     int
 	MaxHTTPEventBytes int
-	MaxPendingBytes   int64
+	MaxPendingBytes   int64 // see MemoryShares
+	PendingChosen     bool  // max_pending_bytes is set, to any value
 	MaxConnections    int
 
 	MaxVisitorConnections   int
 	MaxVisitorSubscriptions int
 	MaxVisitorBytes         int64
+	VisitorBytesChosen      bool // max_visitor_bytes is set, to any value
 
 	History          time.Duration
 	MaxHistoryEvents int

@@ -54,7 +54,8 @@ webhook_events = ["Cache_Miss"]
 	usual := []string{"channel_occupied", "channel_vacated", "member_added", "member_removed"}
 	want := Websocket{
 		Listen: "0.0.0.0:1", TLS: TLS{"/srv/app/c", "/k"}, Ping: 2 * time.Minute, MaxEventBytes: 8 << 20,
-		MaxPendingBytes: 1, MaxConnections: 7,
+		MaxPendingBytes: 1, PendingChosen: true, VisitorBytesChosen: true,
+		MaxConnections:    7,
 		MaxHTTPEventBytes: 8, MaxVisitorConnections: 9, MaxVisitorSubscriptions: 10, MaxVisitorBytes: 11,
 		History: 12 * time.Second, MaxHistoryEvents: 13, MaxHistoryBytes: 14,
 		Apps: []WebsocketApp{{

@@ -88,7 +88,7 @@ func (n *node) plan(php [2]string) *processes.Plan {
 	plan := &processes.Plan{
 		Alone: n.cluster == nil, IsWorker: n.isWorker,
 		HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
-		PogodFunction: n.build.Programs.PogodFunction(),
+		PogodFunction: n.build.Programs.PogodFunction(), BufferBytes: n.shares().Buffers,
 
 		Web: n.web.files[0], Pages: n.web.files[1], Hub: hubOnWeb(n.cfg, &n.build),
 		Reloads: n.current.Reloads, Schedule: n.cron.ByID, Paused: n.group.FSM.Paused, Touch: n.queue.Touch,
@@ -142,7 +142,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 	})
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
 		Pools: plan.TaskPools(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
-		Memory: n.budget.Stats().Limit, Clock: clock.System(), Log: n.log,
+		Memory: func() int64 { return n.shares().Tasks }, Clock: clock.System(), Log: n.log,
 	})
 }
 

@@ -66,6 +66,7 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 	n.history = history.Open(n.dir, clock.System(), n.log)
+	n.history.History.Keep(n.shares().Buffers)
 	if err := n.startGroup(ctx); err != nil {
 		return err
 	}
@@ -85,6 +86,15 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.daemons.Start()
 	n.startBackground(n.life)
 	return nil
+}
+
+// shares divides the node's memory as it is configured and used now.
+func (n *node) shares() config.MemoryShares {
+	sockets := 0
+	if n.sockets.hub != nil {
+		sockets = n.sockets.hub.Status().Connections
+	}
+	return n.current.Config().MemoryShares(n.budget.Stats().Limit, n.build.hasPHP(), sockets)
 }
 
 // startBackground starts what a node does by itself while it serves. All of it is ended by life.

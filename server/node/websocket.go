@@ -39,6 +39,7 @@ func (n *node) startHub() error {
 	if err != nil {
 		return err
 	}
+	fitHub(&cfg, &n.cfg.Websocket, n.shares().Pending)
 	if n.cluster != nil {
 		n.sockets.mesh = mesh.New(mesh.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Roster.Others, Dial: n.cluster.Hubs.DialHub,
@@ -80,7 +81,7 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 	w := all.Websocket
 	cfg := wshub.Config{
 		Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxHTTPEventBytes: w.MaxHTTPEventBytes,
-		MaxPendingBytes: w.MaxPendingBytes, MaxConnections: w.MaxConnections,
+		MaxConnections:        w.MaxConnections,
 		MaxVisitorConnections: w.MaxVisitorConnections, MaxVisitorSubscriptions: w.MaxVisitorSubscriptions,
 		MaxVisitorBytes: w.MaxVisitorBytes, TrustedProxies: all.Web.Proxies(),
 		History: w.History, MaxHistoryEvents: w.MaxHistoryEvents, MaxHistoryBytes: w.MaxHistoryBytes,
@@ -107,6 +108,15 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 		cfg.TLS = &tls.Config{GetCertificate: cert.Get}
 	}
 	return cfg, nil
+}
+
+// fitHub gives a hub its share of the memory. If that is less than the default, one publish alone may take all of it.
+func fitHub(cfg *wshub.Config, w *config.Websocket, pending int64) {
+	cfg.MaxPendingBytes = pending
+	cfg.MaxLoneBytes = min(w.MaxPendingBytes, config.HubPerPending*pending)
+	if pending < w.MaxPendingBytes && !w.VisitorBytesChosen {
+		cfg.MaxVisitorBytes = min(cfg.MaxVisitorBytes, pending/2)
+	}
 }
 
 func hubCertificate(files config.TLS, log *slog.Logger) (*certificate.Certificate, error) {

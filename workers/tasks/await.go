@@ -133,6 +133,7 @@ func (d *Dispatch) abandonLocked(caller *taskCaller, why string) {
 		}
 	}
 	clear(caller.tasks)
+	d.kept -= caller.kept
 	caller.done, caller.kept, caller.awaited = nil, 0, nil
 }
 

@@ -44,8 +44,8 @@ type Processes interface {
 type DispatchConfig struct {
 	Pools     []TaskPool
 	Processes Processes
-	// Memory is how many bytes the whole node may use; 0: not known.
-	Memory int64
+	// Memory returns how many bytes the messages and results of all tasks may take; nil: there is no such limit.
+	Memory func() int64
 	// KillGrace is how long after its interrupt a task may be stuck before its PHP process
 	// is killed.
 	KillGrace time.Duration
@@ -59,6 +59,9 @@ const (
 	maxKeptSize = 256 << 20 // bytes of their messages, and of the results that one connection has not awaited
 )
 
+// modestSize is what a pool or a connection may keep even if others have used up the memory of all tasks.
+const modestSize = 256 << 10
+
 // resultHeader is what link.AppendResult adds to a result, in bytes.
 const resultHeader = 28
 
@@ -70,7 +73,7 @@ const resultHeader = 28
 // the lock, and unlock sends them.
 type Dispatch struct {
 	cfg     DispatchConfig
-	maxKept int          // maxKeptSize, or less in little memory
+	maxKept int          // maxKeptSize; tests lower it
 	grace   atomic.Int64 // KillGrace, which Configure replaces
 
 	mu      sync.Mutex // guards the fields below; held briefly, never during a write
@@ -81,6 +84,7 @@ type Dispatch struct {
 	retired map[int]struct{} // process ids whose runners must leave, including those that connect later
 	running map[uint64]*task // by number
 	queued  int              // in all pools
+	kept    int              // bytes in the queues of all pools, and of the results of all callers
 	number  uint64           // of the last task, without link.TaskBit
 	leaving bool             // only tasks that run may still dispatch
 	closed  bool             // no task starts
@@ -156,9 +160,6 @@ func NewDispatch(cfg DispatchConfig) *Dispatch {
 		cfg: cfg, maxKept: maxKeptSize, pools: map[string]*taskPool{}, callers: map[*link.Conn]*taskCaller{},
 		runners: map[*link.Conn]*taskRunner{}, retired: map[int]struct{}{}, running: map[uint64]*task{},
 	}
-	if cfg.Memory > 0 {
-		d.maxKept = int(min(cfg.Memory/2, maxKeptSize))
-	}
 	d.Configure(cfg.Pools, cfg.KillGrace)
 	return d
 }
@@ -225,8 +226,15 @@ func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size in
 		return fmt.Sprintf("pool %q is full: %d tasks wait for a process", name, p.queue.Len())
 	case p.size+size > d.maxKept:
 		return fmt.Sprintf("pool %q is full: the tasks that wait for a process take %d MiB", name, p.size>>20)
+	case d.lacksMemoryLocked(p.size, size):
+		return fmt.Sprintf("pool %q is full: the tasks of this node take all of their %d MiB", name, d.cfg.Memory()>>20)
 	}
 	return ""
+}
+
+// lacksMemoryLocked reports whether a pool or a caller that keeps so many bytes must not keep more. mu is held.
+func (d *Dispatch) lacksMemoryLocked(has, more int) bool {
+	return has+more > modestSize && d.cfg.Memory != nil && int64(d.kept+more) > d.cfg.Memory()
 }
 
 // enqueueLocked puts a task behind those that wait. mu is held.
@@ -234,6 +242,7 @@ func (d *Dispatch) enqueueLocked(t *task) {
 	p := t.pool
 	t.queued = p.queue.PushBack(t)
 	p.size += len(t.body)
+	d.kept += len(t.body)
 	d.queued++
 
 	if p.armed {
@@ -253,6 +262,7 @@ func (d *Dispatch) unqueueLocked(t *task) {
 	p.queue.Remove(t.queued)
 	t.queued = nil
 	p.size -= len(t.body)
+	d.kept -= len(t.body)
 	d.queued--
 }
 
@@ -281,12 +291,19 @@ func (d *Dispatch) freeLocked(t *task) {
 // mu is held.
 func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) {
 	caller := t.caller
-	if caller.kept+len(result) > d.maxKept && caller.awaited != t {
+	switch {
+	case caller.awaited == t:
+	case caller.kept+len(result) > d.maxKept:
 		const why = "the results that this script has not awaited take over %d MiB: await them sooner"
 		outcome, result = link.Broke, fmt.Appendf(nil, why, d.maxKept>>20)
+	case d.lacksMemoryLocked(caller.kept, len(result)):
+		const why = "the tasks and results that this node's scripts have not awaited take over %d MiB: await them sooner"
+		outcome, result = link.Broke, fmt.Appendf(nil, why, d.cfg.Memory()>>20)
 	}
+	t.body = nil                                        // it may never have run
 	t.outcome, t.result = outcome, slices.Clone(result) // result points into a reused buffer
 	caller.kept += len(t.result)
+	d.kept += len(t.result)
 	caller.done = append(caller.done, t)
 	if caller.awaited == t {
 		caller.awaited = nil
@@ -303,6 +320,7 @@ func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) {
 		t.delivered = true
 		delete(caller.tasks, t.handle)
 		caller.kept -= len(t.result)
+		d.kept -= len(t.result)
 		size += resultHeader + len(t.result)
 		r.of = append(r.of, t)
 	}
@@ -399,6 +417,7 @@ func (d *Dispatch) post(r reply) {
 	write := func() {
 		for _, t := range r.of {
 			r.body = link.AppendResult(r.body, t.handle, t.outcome, t.result)
+			t.result = nil // its caller's list may keep the task behind an older one
 		}
 		_ = r.conn.Answer(r.code, r.body)
 	}

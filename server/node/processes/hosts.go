@@ -91,6 +91,7 @@ func (p *Plan) frontSpec(cfg *config.Config) *link.WebSpec {
 	s := cfg.Web.Spec()
 	s.Pages = PagesSocket(cfg)
 	s.Hub = p.Hub
+	s.BufferBytes = p.BufferBytes
 	s.Tallies = true
 	s.AccessLog = accessLog(cfg.Web)
 	s.Development = cfg.Node.Mode == config.ModeDevelopment

@@ -27,6 +27,8 @@ type Plan struct {
 	Web, Pages *os.File      // the listeners of the front, and of the PHP hosts of pages
 	Hub        *link.HubSpec // how the front reaches the hub; nil: it does not
 
+	BufferBytes int64 // see link.WebSpec
+
 	PostWebhook func(ctx context.Context, payload []byte) error // nil: the hub has no webhooks
 	PostNotice  func(ctx context.Context, payload []byte) error
 

@@ -32,3 +32,30 @@ func TestMemoryIsComparedWithTheSettings(t *testing.T) {
 		}
 	}
 }
+
+func TestMemoryCountsTheHubAndItsSockets(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		sockets      int
+		tls, written bool
+		warns        bool
+		says         string
+	}{
+		{2000, false, false, false, "needs at least 115 MiB (jobs of up to 0 MiB, 48 MiB of events, 2000 sockets)"},
+		{4000, true, false, true, "4000 sockets"},
+		{0, false, true, true, "300 MiB of events"},
+	} {
+		cfg := &config.Config{}
+		cfg.Websocket = config.Websocket{Apps: []config.WebsocketApp{{}}, MaxPendingBytes: 100 << 20, PendingChosen: c.written}
+		if c.tls {
+			cfg.Websocket.TLS.Cert = "cert.pem"
+		}
+		st := &api.Status{Hub: &api.Hub{Connections: c.sockets}}
+		st.Node.Memory.Limit = 256 << 20
+
+		got := ofMemory(cfg, st, true)
+		if (got.Level == Warning) != c.warns || !strings.Contains(got.Text, c.says) {
+			t.Errorf("%+v: %+v", c, got)
+		}
+	}
+}

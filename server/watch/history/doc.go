@@ -26,7 +26,8 @@
 // # Limits
 //
 // 200 queues and 200 names have a place (places.go). The rest is counted as "other", so totals are exact. With every
-// step, place and bucket full, memory and file each stay below 64 MiB. A step stores nothing for an idle queue or name.
+// step, place and bucket full, memory and file each stay below 64 MiB, or below what Keep allows (fold.go). A step
+// stores nothing for an idle queue or name.
 //
 // A quantile lies in the same bucket as the true value, and between the least and the greatest time of its step. A
 // bucket ends at most at 1.5 times its beginning, so that is the worst error. Times that spread over several buckets

@@ -107,10 +107,26 @@ func (s sums) of(id uint64) *figures {
 	return f
 }
 
+// with returns a copy of the step that has these figures.
+func (s *step) with(all sums) *step {
+	var cells, item []byte
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		item = all[id].pack(appendNumbers(item[:0], id))
+		cells = tagged.Item(cells, item)
+	}
+
+	packed := *s
+	packed.cells = bytes.Clone(cells) // without the room that append has left
+	_ = packed.index()                // it is a list
+	return &packed
+}
+
 // ring holds the steps of a range. A step's number decides its place, where it replaces whatever is there.
 type ring struct {
 	in    Range
 	steps []*step // nil: a hole
+
+	mostBytes int // of a step; 0: it is bounded only by the places
 
 	// The step that is being filled is kept unpacked, and is packed when somebody reads it.
 	open     step
@@ -175,16 +191,11 @@ func (r *ring) pack() {
 		return
 	}
 
-	var cells, item []byte
-	for _, id := range slices.Sorted(maps.Keys(r.sums)) {
-		item = r.sums[id].pack(appendNumbers(item[:0], id))
-		cells = tagged.Item(cells, item)
+	s := r.open.with(r.sums)
+	if r.mostBytes > 0 && s.size() > r.mostBytes {
+		s = r.open.with(r.sums.folded(r.mostBytes))
 	}
-
-	s := r.open
-	s.cells = bytes.Clone(cells) // without the room that append has left
-	_ = s.index()                // it is a list
-	*r.place(s.number), r.unpacked = &s, false
+	*r.place(s.number), r.unpacked = s, false
 }
 
 func (r *ring) close() {

@@ -55,6 +55,15 @@ func newStore(dir string) *store {
 	return s
 }
 
+// keepWithin lowers the memory for slow clients to so many bytes, and that of encoders too. 0 lowers nothing.
+func (s *store) keepWithin(bytes int64) {
+	const encoderBytes, leastEncoders = 1 << 20, 2 * shares
+	if bytes > 0 {
+		s.memory.most = min(s.memory.most, bytes)
+		s.encoders.most = min(s.encoders.most, max(bytes/encoderBytes, leastEncoders))
+	}
+}
+
 // writableOr returns dir if this process can make files in it, and otherwise the other one.
 func writableOr(dir, other string) string {
 	if unix.Access(dir, unix.W_OK|unix.X_OK) != nil {
