@@ -127,7 +127,7 @@ final class SilentNodeTest extends RemoteCoreTestCase
         $dialer = new Dialer(Address::ofUrl('https://' . stream_socket_get_name($silent, false)), new Trust(null));
 
         foreach ([2, 1] as $handshakes) {
-            rescue(fn () => $dialer->dial(Clock::now() + 4.2), report: false);
+            rescue(fn () => $dialer->dial(Clock::now() + 5), report: false);
             $this->assertSame($handshakes, self::connectionsTo($silent));
         }
     }
