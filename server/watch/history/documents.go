@@ -109,7 +109,7 @@ func (h *History) plot(q Query) *Plot {
 		if of != nil {
 			packed = s.find(of.id)
 		}
-		unplaced := of == nil || s.number*length*1000 <= of.since
+		unplaced := of == nil || s.number*length*1000 <= of.since || s.isFolded()
 		if packed == nil && unplaced && v.hasOthers(s, k) { // its jobs may be among them
 			continue
 		}

@@ -40,21 +40,27 @@ func (r *ring) keep(bytes int) {
 
 func (s *step) size() int { return len(s.cells) + len(s.starts)*startBytes }
 
-// startBytes is what a step takes for each series beside its figures.
-const startBytes = 8
+// What a step takes beside the figures of its series, in bytes.
+const (
+	startBytes  = 4    // for each series
+	idBytes     = 6    // likewise, with the length of its figures
+	othersBytes = 1200 // for the two that are "other", with all buckets full
+)
 
-// folded returns the sums with the idlest series counted as "other", so that the rest packs into so many bytes.
+// folded returns the sums with the idlest series counted as "other", so that they pack into so many bytes. Those with
+// failures or a backlog go last, because people look for them.
 func (s sums) folded(bytes int) sums {
-	events := func(id uint64) uint64 { f := s[id]; return f.pushed + f.done + f.failed + f.released + f.waiting }
-	busiestFirst := slices.SortedFunc(maps.Keys(s), func(a, b uint64) int {
-		return cmp.Or(cmp.Compare(events(b), events(a)), cmp.Compare(a, b))
+	trouble := func(id uint64) uint64 { return min(s[id].failed+s[id].waiting, 1) }
+	ranked := slices.SortedFunc(maps.Keys(s), func(a, b uint64) int {
+		return cmp.Or(cmp.Compare(trouble(b), trouble(a)), cmp.Compare(s[b].events(), s[a].events()), cmp.Compare(a, b))
 	})
 
-	kept := sums{}
+	kept := sums{foldedID: {}}
+	bytes -= othersBytes
 	var packed []byte
-	for _, id := range busiestFirst {
+	for _, id := range ranked {
 		packed = s[id].pack(packed[:0])
-		bytes -= len(packed) + startBytes
+		bytes -= len(packed) + idBytes + startBytes
 		if bytes < 0 && id >= firstID {
 			kept.of(uint64(kindOf(id))).merge(s[id])
 		} else {
@@ -63,3 +69,6 @@ func (s sums) folded(bytes int) sums {
 	}
 	return kept
 }
+
+// isFolded reports whether a series that the step lacks may be among its others.
+func (s *step) isFolded() bool { return s.find(foldedID) != nil }

@@ -7,7 +7,7 @@ import (
 
 func TestAStepThatIsTooLargeKeepsItsBusiestSeriesAndAllEvents(t *testing.T) {
 	t.Parallel()
-	const names, stepBytes = 100, 500
+	const names, stepBytes = 200, 2000
 	for _, wasLoaded := range []bool{false, true} {
 		n := newNode()
 		for i := range names {
@@ -28,9 +28,13 @@ func TestAStepThatIsTooLargeKeepsItsBusiestSeriesAndAllEvents(t *testing.T) {
 				ofNames.mergePacked(packed)
 			}
 		}
-		has := func(name string) bool { return s.find(n.roster.bySubject[ofName][Subject{Name: name}].id) != nil }
-		if len(s.cells) > stepBytes || ofNames.pushed != names*(names+1)/2 || !has("Job99") || has("Job0") {
-			t.Errorf("%d bytes have %d pushes in %d series", len(s.cells), ofNames.pushed, len(s.starts))
+		if s.size() > stepBytes || ofNames.pushed != names*(names+1)/2 {
+			t.Errorf("%d bytes have %d pushes in %d series", s.size(), ofNames.pushed, len(s.starts))
+		}
+
+		pushed := func(name string) *uint64 { all := n.plot(Query{Name: name}).Pushed; return all[len(all)-1] }
+		if busiest, idlest := pushed("Job199"), pushed("Job0"); busiest == nil || *busiest != names || idlest != nil {
+			t.Error("the idlest must be a gap, and no zero:", busiest, idlest)
 		}
 	}
 }

@@ -25,8 +25,9 @@ const (
 
 // The id of a kind's "other" is the kind itself. Ids from firstID on are given out once.
 const (
-	totalID = 2
-	firstID = 4
+	totalID  = 2
+	foldedID = 3 // it has no figures, and marks a step; see fold.go
+	firstID  = 4
 )
 
 func kindOf(id uint64) kind { return kind(id) % kinds }
