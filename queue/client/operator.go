@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
@@ -96,7 +97,7 @@ func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error)
 	}
 
 	delayed, ready := search.Selection{State: queue.IsDelayed}, search.Selection{State: queue.IsReady}
-	rest, err := o.DeleteThose(ctx, name, delayed, ready)
+	rest, err := o.deleteFound(ctx, ctx, name, delayed, ready) // it has begun, so its search must not give up
 	return n + rest, err
 }
 
@@ -114,7 +115,10 @@ func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n
 
 // retryListed is RetryAll for a filter that its command cannot carry. This node searches, and the log gets the ids.
 func (o *Operator) retryListed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
-	ids, err := o.lister.IDs(ctx, name, search.Selection{State: queue.IsFailed, Filter: f, Now: clock.System().Now()})
+	searching, cancel := context.WithTimeout(ctx, longestSearch)
+	defer cancel()
+	failed := search.Selection{State: queue.IsFailed, Filter: f, Now: clock.System().Now()}
+	ids, err := o.lister.IDs(searching, name, failed)
 	if err != nil {
 		return 0, err
 	}
@@ -165,6 +169,15 @@ func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, e
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
 // then stays. Errors as with Pause.
 func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
+	searching, cancel := context.WithTimeout(ctx, longestSearch)
+	defer cancel()
+	return o.deleteFound(ctx, searching, name, which...)
+}
+
+// longestSearch bounds the search of a change, which gathers ids in memory, and keeps free pages from being used again.
+const longestSearch = 2 * time.Minute
+
+func (o *Operator) deleteFound(ctx, searching context.Context, name string, which ...search.Selection) (uint64, error) {
 	if slices.ContainsFunc(which, func(w search.Selection) bool { return w.State == queue.IsReady }) {
 		o.ReturnAhead(ctx, name)
 	}
@@ -173,7 +186,7 @@ func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search
 	var states uint64
 	for _, w := range which {
 		states |= queue.StateBits(w.State)
-		more, err := o.lister.IDs(ctx, name, w)
+		more, err := o.lister.IDs(searching, name, w)
 		if err != nil {
 			return 0, err
 		}

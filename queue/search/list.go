@@ -82,14 +82,8 @@ func (l *Lister) Count(ctx context.Context, name string, which Selection) (n uin
 	return n, err
 }
 
-// longestSearch bounds the memory of IDs, and for how long it keeps the data file's pages from being used again.
-const longestSearch = 2 * time.Minute
-
 // IDs returns the ids of the selected jobs, in the order of List. Errors as with List.
 func (l *Lister) IDs(ctx context.Context, name string, which Selection) (ids []command.JobID, err error) {
-	ctx, cancel := context.WithTimeout(ctx, longestSearch)
-	defer cancel()
-
 	err = l.each(ctx, name, which, queue.Position{}, func(r queue.Record) bool {
 		ids = append(ids, r.ID)
 		return true
