@@ -62,8 +62,6 @@ type Config struct {
 	// sockets that are furthest behind. The last events of cache channels get an extra quarter. 0:
 	// DefaultMaxPendingBytes.
 	MaxPendingBytes int64
-	// MaxLoneBytes takes the place of MaxPendingBytes for a publish that finds nothing queued, if it is more.
-	MaxLoneBytes int64
 	// MaxConnections is how many sockets the hub accepts. 0: the process's limit of descriptors, minus a reserve.
 	MaxConnections int
 	// MaxVisitorConnections, MaxVisitorSubscriptions and MaxVisitorBytes limit a visitor: all sockets of one IPv4

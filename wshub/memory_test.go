@@ -4,31 +4,10 @@ import (
 	"errors"
 	"io"
 	"net"
-	"strings"
 	"testing"
 
 	"golang.org/x/sys/unix"
 )
-
-func TestAPublishThatFindsNothingQueuedMayTakeMore(t *testing.T) {
-	t.Parallel()
-	h, addr := newHub(t, Config{MaxPendingBytes: 400, MaxLoneBytes: 4000})
-	c := connect(t, addr)
-	c.Join("a")
-	data := func(bytes int) string { return `"` + strings.Repeat("x", bytes) + `"` }
-
-	h.queued.Add(1)
-	behindAnother := publish(h, "a", data(1000))
-	h.queued.Add(-1)
-	if tooLarge := publish(h, "a", data(4000)); !errors.Is(behindAnother, ErrHubFull) || !errors.Is(tooLarge, ErrHubFull) {
-		t.Error(behindAnother, tooLarge)
-	}
-
-	must(t, publish(h, "a", data(1000)))
-	if got := c.Next(); got.Channel != "a" {
-		t.Error(got)
-	}
-}
 
 func TestTheKernelKeepsLittleForARelayedSocket(t *testing.T) {
 	t.Parallel()

@@ -229,16 +229,12 @@ func (h *Hub) Reserve(targets []Target) error {
 		}
 	}
 
-	limit, queued := h.cfg.MaxPendingBytes, h.queued.Add(total)
-	if queued == total {
-		limit = max(limit, h.cfg.MaxLoneBytes)
-	}
-	if queued > limit {
+	if h.queued.Add(total) > h.cfg.MaxPendingBytes {
 		h.queued.Add(-total)
 		return ErrHubFull
 	}
 	for i, s := range h.shards {
-		if need[i] > 0 && s.queued.Add(need[i]) > limit/2 {
+		if need[i] > 0 && s.queued.Add(need[i]) > h.cfg.MaxPendingBytes/2 {
 			for j, s := range h.shards[:i+1] {
 				s.queued.Add(-need[j])
 			}

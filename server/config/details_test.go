@@ -221,7 +221,8 @@ var details = map[string]string{
 	"[websocket] max_visitor_subscriptions": "An address may send pusher:subscribe four times as often at once, " +
 		"and then a tenth as often each second. It never gets less than one socket does: 4,096 times at once, " +
 		"then about 100 a second.",
-	"[websocket] max_visitor_bytes": "Lists of members and recovered events count. While an address is over it, a " +
+	"[websocket] max_visitor_bytes": "If it is not set, a node with little memory takes less. " +
+		"Lists of members and recovered events count. While an address is over it, a " +
 		"socket that does not read a large answer at once is cut off without a code. So raise it if clients " +
 		"reconnect again and again.",
 	"[websocket] history": "A channel that has had no subscriber for so long keeps nothing. Only a limited number " +

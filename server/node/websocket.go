@@ -110,10 +110,9 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 	return cfg, nil
 }
 
-// fitHub gives a hub its share of the memory. If that is less than the default, one publish alone may take all of it.
+// fitHub gives a hub its share of the memory. One visitor must not be able to take all of that.
 func fitHub(cfg *wshub.Config, w *config.Websocket, pending int64) {
 	cfg.MaxPendingBytes = pending
-	cfg.MaxLoneBytes = min(w.MaxPendingBytes, config.HubPerPending*pending)
 	if pending < w.MaxPendingBytes && !w.VisitorBytesChosen {
 		cfg.MaxVisitorBytes = min(cfg.MaxVisitorBytes, pending/2)
 	}
