@@ -23,8 +23,8 @@ const (
 // It waits longer if it has changed many pages for little work, as in an index: later changes then share those pages.
 // It has the time in which scatteredRate would write them. A commit of mostScattered is long enough for its callers.
 const (
-	usualPages       = 32 << 10 // bytes that any change may take
-	pagesPerByte     = 8        // the bytes of pages that each byte of an entry pays for
+	usualPages       = 8 << 10 // bytes that any change may take
+	pagesPerByte     = 8       // the bytes of pages that each byte of an entry pays for
 	scatteredRate    = 128 << 10
 	mostScattered    = 4 << 20
 	longestScattered = 5 * time.Second
@@ -62,7 +62,9 @@ func (f *FSM) isFull() bool {
 func (f *FSM) commitDelay() time.Duration {
 	changed := f.store.ChangedBytes()
 	delay := max(shortestDelay, time.Duration(f.store.FreeListBytes()-changed)*(time.Second/freeListRate))
-	if unpaid := changed - usualPages - pagesPerByte*f.entryBytes; unpaid > 0 && changed < mostScattered {
+
+	scattered := min(changed, f.store.ScatteredBytes()) // the pages that a deletion empties are not written
+	if unpaid := scattered - usualPages - pagesPerByte*f.entryBytes; unpaid > 0 && changed < mostScattered {
 		delay += min(time.Duration(unpaid)*(time.Second/scatteredRate), longestScattered)
 	}
 	if f.syncTime != nil {

@@ -136,6 +136,14 @@ func (s *Store) ChangedBytes() int {
 	return int(stats.GetNodeCount()) * PageSize
 }
 
+// ScatteredBytes is the part of Written that Tx.Scattered has recorded.
+func (s *Store) ScatteredBytes() int {
+	if s.tx == nil {
+		return 0
+	}
+	return s.tx.scattered
+}
+
 // FreeListBytes is the size of the list of free pages, which every commit writes whole.
 func (s *Store) FreeListBytes() int {
 	const idSize = 8
@@ -192,9 +200,10 @@ func (s *Store) Stats() (Stats, error) {
 
 // Tx is the open write transaction, or a view.
 type Tx struct {
-	tx      *bolt.Tx
-	written int // bytes of values
-	opened  int // buckets
+	tx        *bolt.Tx
+	written   int // bytes of values
+	scattered int // of those
+	opened    int // buckets
 
 	largeApart bool         // see StoreLargeApart
 	readAround surroundings // see ReadsMany
@@ -205,7 +214,10 @@ const PageSize = 4 << 10
 
 // Scattered records changes that are each likely to be on a different page, as in an index. Written
 // counts a page for each.
-func (t *Tx) Scattered(changes int) { t.written += changes * PageSize }
+func (t *Tx) Scattered(changes int) {
+	t.written += changes * PageSize
+	t.scattered += changes * PageSize
+}
 
 // Opened is how often the write transaction has opened a bucket. Its commit visits each of them,
 // also those that were only read.
