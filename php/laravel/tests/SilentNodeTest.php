@@ -121,6 +121,16 @@ final class SilentNodeTest extends RemoteCoreTestCase
         $this->assertSame([false], $notes);
     }
 
+    public function testTokenCountsAsRefusedFromTheStartOfItsCall(): void
+    {
+        $this->serve();
+
+        $notes = $this->evaluate('$poller->cluster->call("queues/q/offers/1-1:1/accept", ["worker" => "w"], 0.5);
+            $note($poller->cluster->staysShutOut(0.5));', ['POGOD_TOKEN' => 'revoked']);
+
+        $this->assertSame([true], $notes);
+    }
+
     public function testHandshakeIsBegunAnewUnlessTheLineIsSlow(): void
     {
         $silent = stream_socket_server('tcp://127.0.0.1:0');

@@ -180,6 +180,7 @@ final class Cluster
      */
     private function ask(Request $request, string $expected, bool $isForOffer): array
     {
+        $start = Clock::now();
         try {
             [$said] = $this->api->ask($request, $expected);
         } catch (Refused | Unsent | Lost $e) {
@@ -188,7 +189,7 @@ final class Cluster
             if ($isNews && $e instanceof Unsent && !$e->isOfProxy) { // its job may just time out
                 error_log("pogod: the token of this worker is refused: {$e->getMessage()}");
             }
-            $this->shutOutSince = $isShutOut ? $this->shutOutSince ?? Clock::now() : null;
+            $this->shutOutSince = $isShutOut ? $this->shutOutSince ?? $start : null;
 
             throw $e;
         } finally {

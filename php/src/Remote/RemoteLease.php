@@ -34,7 +34,7 @@ final class RemoteLease implements Lease, RunningJob
     private const HEARD_FOR = 1.0;
 
     /** Seconds for which an outcome is sent on with a refused token. It has more to lose than an idle worker. */
-    private const LONGEST_SHUT_OUT = 60.0;
+    private const LONGEST_SHUT_OUT = 120.0;
 
     public readonly string $queue;
     public readonly string $id;
