@@ -272,12 +272,9 @@ func TestTheEndOfTheLogIsRewrittenAfterASyncThatFailed(t *testing.T) {
 	lost := harness.DiskFault{Files: "data/log/", Sync: syscall.EIO, Lose: true}
 	for name, survive := range map[string]func(n *harness.Node, d *harness.FaultyDisk){
 		"by itself": func(n *harness.Node, d *harness.FaultyDisk) {
-			outlives(n, d, lost, n.Caller(link.RoleTool, "test"), func() {})
+			outlives(n, d, lost, nil, func() {})
 		},
 		"killed": func(n *harness.Node, d *harness.FaultyDisk) {
-			d.Strike(lost)
-			n.Caller(link.RoleTool, "test").Push(harness.QueuePHP, "into the fault")
-			hasFailed(n)
 			n.Kill()
 			d.Heal()
 			n.Up()
@@ -285,18 +282,7 @@ func TestTheEndOfTheLogIsRewrittenAfterASyncThatFailed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			n := harness.NewNode(t, harness.Build(t, "seeded"), "")
-			n.Env = []string{shortLog}
-			d := onFaultyDisk(n)
-			n.Up()
-			n.Caller(link.RoleTool, "test").MustPush(harness.QueuePHP, "first")
-			segments, err := filepath.Glob(filepath.Join(n.Dir, "log", "*.wal"))
-			if err != nil || len(segments) != 1 {
-				t.Fatal(segments, err)
-			}
-			if _, err := os.ReadFile(segments[0]); err != nil { // its pages are in the cache
-				t.Fatal(err)
-			}
+			n, d := withAPushIn(t, lost)
 			survive(n, d)
 			n.Caller(link.RoleTool, "test").MustPush(harness.QueuePHP, "second")
 			doc, err := n.Document(t.Context(), "")
@@ -314,6 +300,46 @@ func TestTheEndOfTheLogIsRewrittenAfterASyncThatFailed(t *testing.T) {
 			n.Stop()
 		})
 	}
+}
+
+// withAPushIn returns a node whose second push has met the fault. If one of the leader's own entries meets it first,
+// that push is never written, and it takes another node.
+func withAPushIn(t *testing.T, fault harness.DiskFault) (*harness.Node, *harness.FaultyDisk) {
+	t.Helper()
+	const payload = "into the fault"
+	for range 10 {
+		n := harness.NewNode(t, harness.Build(t, "seeded"), "")
+		n.Env = []string{shortLog}
+		d := onFaultyDisk(n)
+		n.Up()
+		k := n.Caller(link.RoleTool, "test")
+		k.MustPush(harness.QueuePHP, "first")
+
+		segments, err := filepath.Glob(filepath.Join(n.Dir, "log", "*.wal"))
+		if err != nil || len(segments) != 1 {
+			t.Fatal(segments, err)
+		}
+		cached := func() string {
+			all, err := os.ReadFile(segments[0])
+			if err != nil {
+				t.Fatal(err)
+			}
+			return string(all)
+		}
+		cached() // its pages are now in the cache
+
+		d.Strike(fault)
+		k.Push(harness.QueuePHP, payload)
+		hasFailed(n)
+		if strings.Contains(cached(), payload) {
+			return n, d
+		}
+		t.Log("another entry has met the fault first")
+		n.Kill()
+		d.Heal()
+	}
+	t.Fatal("no push has met the fault")
+	return nil, nil
 }
 
 // TestAFullDiskStopsTheNodeUntilThereIsRoom fills the disk of the leader, and of a follower, to
