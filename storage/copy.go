@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"io"
 	"os"
+	"sync"
 
 	bolt "go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
@@ -22,18 +23,23 @@ var ErrDamaged = errors.New("storage: the copy does not match its CRC32C")
 //
 // It writes a data file that Open accepts, followed by the CRC32C of all its bytes (4 bytes,
 // big-endian).
-type Copy struct{ tx *bolt.Tx }
+type Copy struct {
+	tx      *bolt.Tx
+	release func() // of Store.opening
+}
 
 // copySum is the size of the checksum that follows the file in a copy.
 const copySum = 4
 
 // Copy begins a copy of what was committed last. Close ends it.
 func (s *Store) Copy() (*Copy, error) {
+	s.opening.RLock()
 	tx, err := s.db.Begin(false)
 	if err != nil {
+		s.opening.RUnlock()
 		return nil, fmt.Errorf("begin a copy: %w", asClosed(err))
 	}
-	return &Copy{tx}, nil
+	return &Copy{tx, sync.OnceFunc(s.opening.RUnlock)}, nil
 }
 
 // View calls f with what the copy holds.
@@ -55,6 +61,7 @@ func (c *Copy) WriteTo(w io.Writer) (int64, error) {
 
 // Close ends the copy. It is idempotent.
 func (c *Copy) Close() error {
+	defer c.release()
 	if err := c.tx.Rollback(); err != nil && !errors.Is(err, bolterrors.ErrTxClosed) {
 		return err
 	}

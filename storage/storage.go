@@ -19,6 +19,7 @@ import (
 	"hash/crc32"
 	"os"
 	"slices"
+	"sync"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
@@ -44,9 +45,16 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // Store is an open data file.
 type Store struct {
-	db   *bolt.DB
-	file *os.File // db's file; its path may name another file by now
-	tx   *Tx      // the open transaction; nil before the first write after a commit
+	// opening guards db and file for all but the writer, which alone replaces them. A view holds it until its end. The
+	// writer never waits for it, so a reader may take it twice.
+	opening sync.RWMutex
+	db      *bolt.DB
+	file    *os.File // db's file; its path may name another file by now
+
+	path     string
+	pageSize int64
+	list     listChoice
+	tx       *Tx // the open transaction; nil before the first write after a commit
 }
 
 // Open opens the file at path, or makes it with mode 0600.
@@ -55,32 +63,20 @@ type Store struct {
 // pointer to an older version of a page, and old jobs would come back. A start after a crash would also read every
 // page in use, which took 20 s instead of 0.4 for 256 MiB of values.
 func Open(path string) (*Store, error) {
-	s := &Store{}
-	err := Guard(func() (err error) {
-		s.db, err = bolt.Open(path, 0o600, &bolt.Options{
-			Timeout:         time.Second,
-			InitialMmapSize: mmapSize,
-			FreelistType:    bolt.FreelistMapType,
-			OpenFile: func(name string, flag int, mode os.FileMode) (f *os.File, err error) {
-				s.file, err = os.OpenFile(name, flag, mode)
-				return s.file, err
-			},
-		})
-		return err
-	})
-
-	if errors.Is(err, bolterrors.ErrTimeout) {
-		return nil, fmt.Errorf("%w: %s", ErrLocked, path)
-	}
-	if errors.Is(err, bolterrors.ErrInvalid) || errors.Is(err, bolterrors.ErrChecksum) ||
-		errors.Is(err, bolterrors.ErrVersionMismatch) {
-		err = fmt.Errorf("%w: %w", ErrCorrupt, err)
-	}
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return nil, fmt.Errorf("open %s: %w", path, err)
+		return nil, err
+	}
+	s := &Store{path: path, list: listChoice{kind: bolt.FreelistArrayType, long: longList}}
+	if err := s.open(file); err != nil {
+		return nil, err
 	}
 
-	if err := Guard(func() error { return checkFormat(s.db) }); err != nil {
+	err = Guard(func() error {
+		s.pageSize = int64(s.db.Info().PageSize)
+		return checkFormat(s.db)
+	})
+	if err != nil {
 		if !errors.Is(err, ErrCorrupt) { // after ErrCorrupt, bbolt may hold its locks
 			err = errors.Join(err, s.db.Close())
 		}
@@ -89,9 +85,39 @@ func Open(path string) (*Store, error) {
 	return s, nil
 }
 
+// open gives the file to bbolt, which closes it.
+func (s *Store) open(file *os.File) error {
+	var db *bolt.DB
+	err := Guard(func() (err error) {
+		db, err = bolt.Open(file.Name(), 0, &bolt.Options{
+			Timeout:         time.Second,
+			InitialMmapSize: mmapSize,
+			FreelistType:    s.list.kind,
+			OpenFile:        func(string, int, os.FileMode) (*os.File, error) { return file, nil },
+		})
+		return err
+	})
+
+	if errors.Is(err, bolterrors.ErrTimeout) {
+		return fmt.Errorf("%w: %s", ErrLocked, file.Name())
+	}
+	if errors.Is(err, bolterrors.ErrInvalid) || errors.Is(err, bolterrors.ErrChecksum) ||
+		errors.Is(err, bolterrors.ErrVersionMismatch) {
+		err = fmt.Errorf("%w: %w", ErrCorrupt, err)
+	}
+	if err != nil {
+		return fmt.Errorf("open %s: %w", file.Name(), err)
+	}
+	s.db, s.file = db, file
+	return nil
+}
+
 // Tx returns the open write transaction, and begins one if there is none.
 func (s *Store) Tx() (*Tx, error) {
 	if s.tx == nil {
+		if err := s.chooseFreeList(); err != nil {
+			return nil, fmt.Errorf("begin: %w", err)
+		}
 		tx, err := s.db.Begin(true)
 		if err != nil {
 			return nil, fmt.Errorf("begin: %w", err)
@@ -144,13 +170,6 @@ func (s *Store) ScatteredBytes() int {
 	return s.tx.scattered
 }
 
-// FreeListBytes is the size of the list of free pages, which every commit writes whole.
-func (s *Store) FreeListBytes() int {
-	const idSize = 8
-	stats := s.db.Stats()
-	return (stats.FreePageN + stats.PendingPageN) * idSize
-}
-
 // Rollback drops the open transaction.
 func (s *Store) Rollback() error {
 	if s.tx == nil {
@@ -164,6 +183,8 @@ func (s *Store) Rollback() error {
 // View calls f with what was committed last. Keep it short: pages that it can see
 // are not reused meanwhile. Byte slices from tx are valid until f returns.
 func (s *Store) View(f func(tx *Tx) error) error {
+	s.opening.RLock()
+	defer s.opening.RUnlock()
 	return asClosed(s.db.View(func(tx *bolt.Tx) error { return f(&Tx{tx: tx}) }))
 }
 
@@ -176,7 +197,7 @@ func asClosed(err error) error {
 }
 
 // Path returns the name under which the file was opened.
-func (s *Store) Path() string { return s.db.Path() }
+func (s *Store) Path() string { return s.path }
 
 // Close drops the open transaction, waits for views and closes the file. It does
 // not commit.
@@ -190,12 +211,13 @@ type Stats struct {
 
 // Stats returns the size of the file, as of the last commit.
 func (s *Store) Stats() (Stats, error) {
+	s.opening.RLock()
+	defer s.opening.RUnlock()
 	st, err := s.file.Stat()
 	if err != nil {
 		return Stats{}, err
 	}
-	b := s.db.Stats()
-	return Stats{FileBytes: st.Size(), FreeBytes: int64(b.FreePageN+b.PendingPageN) * int64(s.db.Info().PageSize)}, nil
+	return Stats{FileBytes: st.Size(), FreeBytes: int64(s.freePages()) * s.pageSize}, nil
 }
 
 // Tx is the open write transaction, or a view.

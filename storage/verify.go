@@ -85,6 +85,8 @@ func verifyAt(f io.ReaderAt, values bool, p Progress) error {
 // intact and form one tree. The writer continues meanwhile. It fails with ErrCorrupt, or with the
 // error of p.
 func (s *Store) Verify(p Progress) error {
+	s.opening.RLock()
+	defer s.opening.RUnlock()
 	tx, m, err := s.committed()
 	if err != nil {
 		return err
@@ -104,7 +106,7 @@ func (s *Store) committed() (*bolt.Tx, *meta, error) {
 			return nil, nil, asClosed(err)
 		}
 
-		m, err := readMeta(s.file, int64(tx.ID()%2)*int64(s.db.Info().PageSize))
+		m, err := readMeta(s.file, int64(tx.ID()%2)*s.pageSize)
 		if err == nil && m.tx == uint64(tx.ID()) {
 			return tx, m, nil
 		}
