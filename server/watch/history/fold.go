@@ -29,13 +29,19 @@ func (r *ring) keep(bytes int) {
 			continue
 		}
 
-		all := sums{}
-		for _, start := range s.starts {
-			id, packed := s.cellAt(start)
-			all.of(id).mergePacked(packed)
-		}
+		all := s.unpack(func(id uint64) uint64 { return id })
 		r.steps[i] = s.with(all.folded(bytes))
 	}
+}
+
+// unpack returns the figures of a step's series. heir says under which id each counts.
+func (s *step) unpack(heir func(id uint64) uint64) sums {
+	all := sums{}
+	for _, start := range s.starts {
+		id, packed := s.cellAt(start)
+		all.of(heir(id)).mergePacked(packed)
+	}
+	return all
 }
 
 func (s *step) size() int { return len(s.cells) + len(s.starts)*startBytes }

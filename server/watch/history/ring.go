@@ -155,10 +155,7 @@ func (r *ring) moveTo(second int64, who *roster) {
 
 		if old := r.at(number); old != nil {
 			r.open.seconds, r.open.sampled = old.seconds, old.sampled
-			for _, start := range old.starts {
-				id, packed := old.cellAt(start)
-				r.sums.of(who.heir(id)).mergePacked(packed)
-			}
+			r.sums = old.unpack(who.heir)
 		}
 	}
 	r.unpacked = true
