@@ -4,9 +4,15 @@ import (
 	"errors"
 	"io"
 	"net"
+	"net/netip"
+	"path/filepath"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/handover"
+	"pogod/wshub/internal/pusher"
 )
 
 func TestTheKernelKeepsLittleForARelayedSocket(t *testing.T) {
@@ -29,5 +35,30 @@ func TestTheKernelKeepsLittleForARelayedSocket(t *testing.T) {
 	must(t, unix.Close(fd))
 	if got, err := io.ReadAll(client); len(got) != kept {
 		t.Error(len(got), err)
+	}
+}
+
+func TestTheKernelKeepsLittleForASocketThatTheFrontRelays(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{})
+	address := &net.UnixAddr{Net: "unix", Name: filepath.Join(t.TempDir(), "s")}
+	ln, err := net.ListenUnix("unix", address)
+	must(t, err)
+	h.TakeFrom(ln)
+
+	front, err := net.DialUnix("unix", nil, address)
+	must(t, err)
+	defer front.Close()
+	const upgrade = "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
+		"Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
+	must(t, handover.Announce(front, handover.Client{Address: netip.MustParseAddr("192.0.2.1"), Read: []byte(upgrade)}))
+	must(t, front.SetReadDeadline(time.Now().Add(pusher.Patience)))
+	_, err = front.Read(make([]byte, 4096))
+	must(t, err)
+	eventually(t, "it is a socket", func() bool { return len(h.allConns()) == 1 })
+
+	size, err := unix.GetsockoptInt(h.allConns()[0].fd, unix.SOL_SOCKET, unix.SO_SNDBUF)
+	if size != 2*relayBytes {
+		t.Error(size, err)
 	}
 }

@@ -32,3 +32,19 @@ func TestStoreUnderReadOnlyRoot(t *testing.T) {
 		s.drop(f)
 	}
 }
+
+func TestStoreKeepsWithinItsShare(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ share, memory, encoders int64 }{
+		{0, maxMemory, maxEncoders},
+		{1 << 40, maxMemory, maxEncoders},
+		{100 << 20, 100 << 20, 100},
+		{1 << 20, 1 << 20, 2 * shares},
+	} {
+		s := newStore(t.TempDir())
+		s.keepWithin(c.share)
+		if s.memory.most != c.memory || s.encoders.most != c.encoders {
+			t.Errorf("%+v: %d bytes, %d encoders", c, s.memory.most, s.encoders.most)
+		}
+	}
+}
