@@ -30,6 +30,7 @@ const (
 	DefaultMaxEventBytes     = 256 << 10
 	DefaultMaxHTTPEventBytes = 10 << 10
 	DefaultMaxPendingBytes   = 64 << 20
+	DefaultMaxOutgoingBytes  = 32 << 20
 	// DefaultMaxVisitorConnections lets everybody in an office have several pages open.
 	DefaultMaxVisitorConnections   = 1000
 	DefaultMaxVisitorSubscriptions = 20_000
@@ -62,6 +63,9 @@ type Config struct {
 	// sockets that are furthest behind. The last events of cache channels get an extra quarter. 0:
 	// DefaultMaxPendingBytes.
 	MaxPendingBytes int64
+	// MaxOutgoingBytes is how many bytes of frames may be on their way from publishers to other nodes. 0:
+	// DefaultMaxOutgoingBytes.
+	MaxOutgoingBytes int64
 	// MaxConnections is how many sockets the hub accepts. 0: the process's limit of descriptors, minus a reserve.
 	MaxConnections int
 	// MaxVisitorConnections, MaxVisitorSubscriptions and MaxVisitorBytes limit a visitor: all sockets of one IPv4
@@ -197,6 +201,7 @@ func (c *Config) setDefaults() {
 	c.MaxEventBytes = cmp.Or(c.MaxEventBytes, DefaultMaxEventBytes)
 	c.MaxHTTPEventBytes = cmp.Or(c.MaxHTTPEventBytes, DefaultMaxHTTPEventBytes)
 	c.MaxPendingBytes = cmp.Or(c.MaxPendingBytes, DefaultMaxPendingBytes)
+	c.MaxOutgoingBytes = cmp.Or(c.MaxOutgoingBytes, DefaultMaxOutgoingBytes)
 	c.MaxVisitorConnections = cmp.Or(c.MaxVisitorConnections, DefaultMaxVisitorConnections)
 	c.MaxVisitorSubscriptions = cmp.Or(c.MaxVisitorSubscriptions, DefaultMaxVisitorSubscriptions)
 	c.MaxVisitorBytes = cmp.Or(c.MaxVisitorBytes, DefaultMaxVisitorBytes)

@@ -43,9 +43,6 @@ func (h *Hub) Has(app []byte) bool { return h.apps[string(app)] != nil }
 // maxShards is how many bits channel.on has.
 const maxShards = 64
 
-// MaxOutgoing is how many bytes of frames may be on their way from publishers to other nodes.
-const MaxOutgoing = 32 << 20
-
 // Origin says who published an event.
 type Origin uint8
 
@@ -175,7 +172,7 @@ func (s *Posts) Address(route func(channel []byte) Route) error {
 		if kind := kindOf(p.channel); kind != nameless {
 			s.addTarget(p, kind, route(p.channel))
 		}
-		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+MaxOutgoing {
+		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+h.cfg.MaxOutgoingBytes {
 			return ErrHubFull
 		}
 	}

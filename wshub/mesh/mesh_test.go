@@ -416,12 +416,13 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
-		l := newLAN(t, wshub.Config{})
+		const outgoing = 1 << 20
+		l := newLAN(t, wshub.Config{MaxOutgoingBytes: outgoing})
 		m, name := l.mesh[0], l.at(1, "a")
 		frame := frameOf(name, strings.Repeat("x", 100_000))
 		one := wshub.Target{Name: []byte(name), Event: wshub.Event{Frame: frame}}
 		one.Home = m.view.Load().peers[0]
-		broadcast := slices.Repeat([]wshub.Target{one}, overdraft/2/len(frame))
+		broadcast := slices.Repeat([]wshub.Target{one}, outgoing/len(frame))
 
 		must(t, m.reserve(broadcast))
 		if err := m.reserve(broadcast); !errors.Is(err, wshub.ErrHubFull) {
@@ -431,6 +432,21 @@ func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
 		m.change(func() { m.send(m.apps["shop"], &one) })
 		must(t, m.reserve([]wshub.Target{one})) // in the place of what was sent
 	})
+}
+
+func TestPeerThatDoesNotReadIsClosedAtItsOverdraft(t *testing.T) {
+	t.Parallel()
+	m := New(Cluster{Features: allFeatures})
+	newHub(t, wshub.Config{MaxPendingBytes: 8 << 20, MaxOutgoingBytes: 1 << 20}, m)
+	conn, _ := net.Pipe()
+	p := newPeer(m, "other", conn)
+
+	for mib := 1; mib <= 4; mib++ {
+		p.send(&packet{verb: sayPublish, body: make([]byte, 1<<20)})
+		if p.closed != (mib == 4) {
+			t.Errorf("at %d MiB, closed: %v", mib, p.closed)
+		}
+	}
 }
 
 // Whatever a peer says, the hub goes on.

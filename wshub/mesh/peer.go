@@ -20,8 +20,6 @@ const (
 	// writePart is how many bytes are written under one deadline. It is also about how many bytes of snapshots the
 	// writer makes for one write.
 	writePart = 64 << 10
-	// overdraft is how many bytes may wait for a peer beyond its limit, for packets that cannot be dropped.
-	overdraft = 2 * wshub.MaxOutgoing
 )
 
 // peer is one connection to the hub of another node. A node that reconnects becomes a new peer.
@@ -76,6 +74,9 @@ func (p *peer) gone() bool { return p.mesh.wasSilent() || p.lostAt.Load() != 0 }
 // limit is how many bytes may wait before events are dropped and publishing is refused.
 func (p *peer) limit() int { return int(p.mesh.cfg.MaxPendingBytes / 8) }
 
+// overdraft is how many bytes may wait beyond the limit, for packets that cannot be dropped.
+func (p *peer) overdraft() int { return int(2 * p.mesh.cfg.MaxOutgoingBytes) }
+
 func (p *peer) full() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -95,7 +96,7 @@ func (p *peer) offer(k *packet) bool {
 // blocks.
 func (p *peer) send(k *packet) {
 	p.mu.Lock()
-	hopeless := len(p.out) > p.limit()+overdraft
+	hopeless := len(p.out) > p.limit()+p.overdraft()
 	if !hopeless && !p.closed {
 		p.out = k.appendTo(p.out, p.mesh.Features())
 	}

@@ -62,7 +62,7 @@ func (m *Mesh) reserve(targets []wshub.Target) error {
 
 	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
 	err := wshub.ErrHubFull
-	if m.outgoing.Add(remote) <= overdraft/2 {
+	if m.outgoing.Add(remote) <= m.cfg.MaxOutgoingBytes {
 		err = m.reserveQueued(targets)
 	}
 	if err != nil {
