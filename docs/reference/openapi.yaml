@@ -5023,6 +5023,10 @@ components:
         gaps: {description: 'times that a channel was sent pusher:missed', format: int64, type: integer}
         history_bytes: {description: of events kept for clients that were away, format: int64, type: integer}
         listen: {description: 'host:port', type: string}
+        max_pending_bytes:
+          description: The [websocket] max_pending_bytes in force. In little memory it is less than the default.
+          format: int64
+          type: integer
         messages: {description: 'events published here, one for each channel', format: int64, type: integer}
         peers: {description: hubs of other nodes that are connected, format: int64, type: integer}
         pending_bytes: {description: that wait to be written to sockets, format: int64, type: integer}

@@ -235,6 +235,9 @@ type Hub struct {
 	SlowClosed  uint64 `json:"slow_closed"`   // sockets closed because their client did not read
 	Pending     int64  `json:"pending_bytes"` // that wait to be written to sockets
 
+	// The [websocket] max_pending_bytes in force. In little memory it is less than the default.
+	MaxPending int64 `json:"max_pending_bytes,omitempty"`
+
 	Peers        int    `json:"peers"`         // hubs of other nodes that are connected
 	History      int64  `json:"history_bytes"` // of events kept for clients that were away
 	Gaps         uint64 `json:"gaps"`          // times that a channel was sent pusher:missed

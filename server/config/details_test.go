@@ -213,7 +213,9 @@ var details = map[string]string{
 	"[websocket] listen": "pogod ws uses it, and GET /up there answers 200. On this port, a change of [web] " +
 		"trusted_proxies needs a restart.",
 	"[websocket] tls": "A socket then needs three file descriptors instead of one.",
-	"[websocket] max_pending_bytes": "If it is not set, a node with little memory takes less. " +
+	"[websocket] max_pending_bytes": "If it is not set, a node with little memory takes less than the default: " +
+		"a twelfth of its spare memory, and at least 4 MiB. pogod doctor and /status show the value in force, and " +
+		"pogod config show does not. " +
 		"At the limit, the clients that are furthest behind are closed first. For " +
 		"each 4 KiB of it, a node lets one channel_vacated or member_removed wait, and remembers one cache_miss " +
 		"(half of them for public channels). Beyond that, a public channel's channel_vacated does not wait, and " +

@@ -69,39 +69,65 @@ const (
 	leastBuffers = 4 << 20
 )
 
-// HubPerPending is how many times max_pending_bytes the hub takes with its history, its cache and its peers.
-const HubPerPending = 3
+// The hub's share. internal/memory/DESIGN.md adds up its caps.
+const (
+	hubPerPending   = 4  // times max_pending_bytes, on a single node
+	sparePerPending = 12 // so a hub takes a third of the spare memory, and in a cluster about half
+
+	mostOutgoing = 32 << 20 // bytes
+)
+
+// MemoryUse is what the shares depend on beside the configuration.
+type MemoryUse struct {
+	Limit     int64 // bytes
+	HasPHP    bool
+	InCluster bool
+	Pending   int64 // the max_pending_bytes of its hub, which no reload changes; 0: it has no hub
+	Sockets   int
+	Added     int64 // bytes that the PHP processes beyond the steady ones take
+}
 
 // MemoryShares has the bytes that a node gives to what grows with its load.
 type MemoryShares struct {
-	Pending int64 // max_pending_bytes; 0 without a hub
-	Tasks   int64 // their messages and results
-	Buffers int64 // each: the front's slow clients, its encoders, and the history
+	Hub      int64 // all that its caps allow, without its sockets
+	Outgoing int64 // of these, broadcasts on their way to other nodes
+	Reserved int64 // of these, what further PHP processes must leave to a hub that is in use
+	Tasks    int64 // their messages and results
+	Buffers  int64 // each: the front's slow clients, its encoders, and the history
 
 	// Needed is for the node, its jobs, its PHP and its hub, with the least for tasks.
 	Needed int64
 }
 
-// MemoryShares divides the memory of a node with that limit. Of the shares, only Tasks depends on its sockets.
-func (c *Config) MemoryShares(limit int64, hasPHP bool, sockets int) MemoryShares {
+// MemoryShares divides the memory of a node.
+func (c *Config) MemoryShares(use MemoryUse) MemoryShares {
+	base := c.baseBytes(use.HasPHP)
+	spare := max(use.Limit-base, 0)
+
+	s := MemoryShares{Buffers: max(spare/16, leastBuffers), Hub: hubPerPending * use.Pending}
+	s.Outgoing = min(max(use.Pending/2, use.Limit/32), mostOutgoing)
+	if use.InCluster && use.Pending > 0 {
+		s.Hub += use.Pending + 2*s.Outgoing
+	}
+	s.Reserved = min(s.Hub, spare/2) // a max_pending_bytes that is far too large must not end all scaling
+
+	hub := s.Hub + int64(use.Sockets)*c.bytesOfSocket()
+	s.Tasks = max(spare/4*3-hub-use.Added, leastTasks)
+
+	s.Needed = base + hub
+	if use.HasPHP && len(c.Pools) > 0 {
+		s.Needed += leastTasks
+	}
+	return s
+}
+
+// baseBytes is what the node, its jobs and its steady PHP processes need. The rest of the limit is spare.
+func (c *Config) baseBytes(hasPHP bool) int64 {
 	base := nodeBytes + c.Queue.MemoryForJobs()
 	if processes := int64(c.SteadyProcesses()); hasPHP && processes > 0 {
 		base += phpBytes + processes*processBytes
 	}
-	spare := max(limit-base, 0)
-
-	s := MemoryShares{Buffers: max(spare/16, leastBuffers)}
-	if len(c.Websocket.Apps) > 0 {
-		s.Pending = c.Websocket.pendingWithin(spare / 4)
-	}
-	hub := HubPerPending*s.Pending + int64(sockets)*c.bytesOfSocket()
-	s.Tasks = max(spare/4*3-hub, leastTasks)
-
-	s.Needed = base + hub
-	if hasPHP && len(c.Pools) > 0 {
-		s.Needed += leastTasks
-	}
-	return s
+	return base
 }
 
 func (c *Config) bytesOfSocket() int64 {
@@ -112,13 +138,19 @@ func (c *Config) bytesOfSocket() int64 {
 	return socketBytes
 }
 
-// pendingWithin returns max_pending_bytes as it is written, or else as far as the hub's share allows its default.
-func (w *Websocket) pendingWithin(share int64) int64 {
+// PendingWithin returns max_pending_bytes as it is written, or else as much of its default as a node with that limit
+// can give. It returns 0 without a hub.
+func (c *Config) PendingWithin(limit int64, hasPHP bool) int64 {
+	w := &c.Websocket
+	if len(w.Apps) == 0 {
+		return 0
+	}
 	if w.PendingChosen {
 		return w.MaxPendingBytes
 	}
 
 	shards := max(runtime.GOMAXPROCS(0), 2) // an event counts once in each, and each may take half
 	least := max(leastPending, 2*int64(shards*max(w.MaxEventBytes, w.MaxHTTPEventBytes)))
-	return min(w.MaxPendingBytes, max(share/HubPerPending, least))
+	spare := limit - c.baseBytes(hasPHP)
+	return min(w.MaxPendingBytes, max(spare/sparePerPending, least))
 }

@@ -20,7 +20,7 @@ type Websocket struct {
 	Ping              time.Duration
 	MaxEventBytes     int
 	MaxHTTPEventBytes int
-	MaxPendingBytes   int64 // see MemoryShares
+	MaxPendingBytes   int64 // see PendingWithin
 	PendingChosen     bool  // max_pending_bytes is set, to any value
 	MaxConnections    int
 

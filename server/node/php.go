@@ -88,7 +88,7 @@ func (n *node) plan(php [2]string) *processes.Plan {
 	plan := &processes.Plan{
 		Alone: n.cluster == nil, IsWorker: n.isWorker,
 		HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
-		PogodFunction: n.build.Programs.PogodFunction(), BufferBytes: n.shares().Buffers,
+		PogodFunction: n.build.Programs.PogodFunction(), BufferBytes: n.shares(0).Buffers,
 
 		Web: n.web.files[0], Pages: n.web.files[1], Hub: hubOnWeb(n.cfg, &n.build),
 		Reloads: n.current.Reloads, Schedule: n.cron.ByID, Paused: n.group.FSM.Paused, Touch: n.queue.Touch,
@@ -112,7 +112,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: sets, Clock: clock.System(), Log: n.log,
 		Named:         func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
-		ForJobs:       func() int64 { return n.current.Config().Queue.MemoryForJobs() },
+		Reserved:      n.reservedBytes,
 		Printed:       n.queue.Printed,
 		Tally:         n.history.History.Pages.Add,
 		RestartSignal: func() string { return n.kv.Peek(reload.RestartKey) },
@@ -140,9 +140,10 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
 		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})
+	n.taskShare.Store(n.shares(0).Tasks)
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
 		Pools: plan.TaskPools(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
-		Memory: func() int64 { return n.shares().Tasks }, Clock: clock.System(), Log: n.log,
+		Memory: n.taskShare.Load, Clock: clock.System(), Log: n.log,
 	})
 }
 

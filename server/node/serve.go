@@ -79,6 +79,7 @@ type node struct {
 	remote    *workers.Remote
 	progress  *progress.Record // nil in a cluster
 	tasks     *tasks.Dispatch
+	taskShare atomic.Int64 // bytes; see followTaskShare
 	daemons   *daemons.Daemons
 	owners    // see connect
 	link      *link.Server

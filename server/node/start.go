@@ -66,7 +66,7 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 	n.history = history.Open(n.dir, clock.System(), n.log)
-	n.history.History.Keep(n.shares().Buffers)
+	n.history.History.Keep(n.shares(0).Buffers)
 	if err := n.startGroup(ctx); err != nil {
 		return err
 	}
@@ -88,20 +88,12 @@ func (n *node) start(ctx context.Context) (err error) {
 	return nil
 }
 
-// shares divides the node's memory as it is configured and used now.
-func (n *node) shares() config.MemoryShares {
-	sockets := 0
-	if n.sockets.hub != nil {
-		sockets = n.sockets.hub.Status().Connections
-	}
-	return n.current.Config().MemoryShares(n.budget.Stats().Limit, n.build.hasPHP(), sockets)
-}
-
 // startBackground starts what a node does by itself while it serves. All of it is ended by life.
 func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.proposals.Run(life, n.reloadLock.Try) })
 	n.background.Go(func() { n.watchProblems(life) })
 	n.background.Go(func() { memory.PaceCollector(life) })
+	n.background.Go(func() { n.followTaskShare(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.status.Subjects.Unserved.Run(life) })
 	n.background.Go(func() { n.benchQueues.Sweep(life) })

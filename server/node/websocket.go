@@ -28,6 +28,8 @@ type sockets struct {
 	hub  *wshub.Hub
 	mesh *mesh.Mesh // nil on a single node
 	addr net.Addr   // where the hub listens
+
+	maxPending int64 // the max_pending_bytes in force
 }
 
 // startHub starts the WebSocket hub, if there is an application.
@@ -39,7 +41,8 @@ func (n *node) startHub() error {
 	if err != nil {
 		return err
 	}
-	fitHub(&cfg, &n.cfg.Websocket, n.shares().Pending)
+	n.sockets.maxPending = n.cfg.PendingWithin(n.budget.Stats().Limit, n.build.hasPHP())
+	fitHub(&cfg, &n.cfg.Websocket, n.sockets.maxPending, n.shares(0).Outgoing)
 	if n.cluster != nil {
 		n.sockets.mesh = mesh.New(mesh.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Roster.Others, Dial: n.cluster.Hubs.DialHub,
@@ -111,8 +114,8 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 }
 
 // fitHub gives a hub its share of the memory. One visitor must not be able to take all of that.
-func fitHub(cfg *wshub.Config, w *config.Websocket, pending int64) {
-	cfg.MaxPendingBytes = pending
+func fitHub(cfg *wshub.Config, w *config.Websocket, pending, outgoing int64) {
+	cfg.MaxPendingBytes, cfg.MaxOutgoingBytes = pending, outgoing
 	if pending < w.MaxPendingBytes && !w.VisitorBytesChosen {
 		cfg.MaxVisitorBytes = min(cfg.MaxVisitorBytes, pending/2)
 	}
@@ -142,10 +145,18 @@ func appIDs(cfg *config.Config) (ids []string) {
 	return ids
 }
 
+// status returns the hub's figures, all 0 without a hub.
+func (s *sockets) status() wshub.Status {
+	if s.hub == nil {
+		return wshub.Status{}
+	}
+	return s.hub.Status()
+}
+
 // shown returns what the status reads of the hub.
 func (s *sockets) shown() (h status.Hub) {
 	if s.hub != nil {
-		h.Listen, h.Status = s.addr.String(), s.hub.Status
+		h.Listen, h.Status, h.MaxPending = s.addr.String(), s.hub.Status, s.maxPending
 	}
 	if s.mesh != nil {
 		h.Differences = s.mesh.Differences

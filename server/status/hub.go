@@ -12,6 +12,7 @@ import (
 // Hub shows the node's WebSocket hub. The zero Hub is that of a node without one.
 type Hub struct {
 	Listen      string
+	MaxPending  int64 // bytes
 	Status      func() wshub.Status
 	Differences func() []string // how the apps of other nodes differ; nil on a single node
 }
@@ -24,7 +25,7 @@ func (h Hub) doc() *api.Hub {
 	s := h.Status()
 	return &api.Hub{
 		Listen: h.Listen, Connections: s.Connections, Channels: s.Channels, Messages: s.Messages,
-		SlowClosed: s.Slow, Pending: s.Pending,
+		SlowClosed: s.Slow, Pending: s.Pending, MaxPending: h.MaxPending,
 		Peers: s.Peers, History: s.History, Gaps: s.Gaps, Drops: s.Drops, WebhooksLost: s.WebhooksLost,
 	}
 }

@@ -15,6 +15,8 @@ import (
 type Machine interface {
 	// Room returns how many more processes like those with these ids fit into memory. Calls may be concurrent.
 	Room(like []int) int
+	// Takes returns how many bytes the process with this id takes, or is expected to. Calls may be concurrent.
+	Takes(pid int) int64
 	// Crowded reports whether the processes with these ids wait for a processor. It compares readings, so the first
 	// call after a pause says no. now is by Clock.Mono. Calls are not concurrent.
 	Crowded(pids []int, now time.Duration) bool
@@ -22,8 +24,8 @@ type Machine interface {
 
 // kernel is the Machine that Linux describes in /proc and /sys. What cannot be read limits nothing.
 type kernel struct {
-	root    fs.FS
-	forJobs func() int64 // see Config.ForJobs
+	root     fs.FS
+	reserved func() int64 // see Config.Reserved
 
 	threads      map[string]threadTimes // the last reading, by the file of the thread
 	readAt       time.Duration
@@ -42,15 +44,22 @@ const (
 func (k *kernel) Room(like []int) int {
 	each := int64(leastHost)
 	for _, pid := range like {
-		if pages := k.numbers(path.Join("proc", strconv.Itoa(pid), "statm")); len(pages) > 2 {
-			each = max(each, (pages[1]-pages[2])*int64(os.Getpagesize())) // resident, less files and the opcache
-		}
+		each = max(each, k.Takes(pid))
 	}
 	spare := memory.Machine{Root: k.root}.Spare(keptFree)
-	if k.forJobs != nil {
-		spare -= k.forJobs()
+	if k.reserved != nil {
+		spare -= k.reserved()
 	}
 	return int(max(spare, 0) / each)
+}
+
+// Takes implements Machine.
+func (k *kernel) Takes(pid int) int64 {
+	pages := k.numbers(path.Join("proc", strconv.Itoa(pid), "statm"))
+	if len(pages) < 3 {
+		return leastHost
+	}
+	return max((pages[1]-pages[2])*int64(os.Getpagesize()), leastHost) // resident, less files and the opcache
 }
 
 // threadTimes is how long a thread has run, and how long it could have run but had no processor.

@@ -43,7 +43,7 @@ func TestRoom(t *testing.T) {
 		if got := (&kernel{root: c.files}).Room([]int{6, 7}); got != c.want {
 			t.Errorf("%s: room for %d, want %d", name, got, c.want)
 		}
-		leaving := &kernel{root: c.files, forJobs: func() int64 { return 100 * mib }}
+		leaving := &kernel{root: c.files, reserved: func() int64 { return 100 * mib }}
 		if got := leaving.Room([]int{7}); got != max(c.want-1, 0) {
 			t.Errorf("%s: room for %d beside large jobs", name, got)
 		}

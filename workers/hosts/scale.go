@@ -284,6 +284,28 @@ func (g *generation) size(name string) (n int) {
 	return n
 }
 
+// AddedBytes returns the memory of the hosts that the sets have beyond their Size.
+func (h *Hosts) AddedBytes() (sum int64) {
+	for _, pid := range h.addedPIDs() {
+		sum += h.cfg.Machine.Takes(pid)
+	}
+	return sum
+}
+
+func (h *Hosts) addedPIDs() (pids []int) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	seen := map[*Set]int{}
+	for _, x := range h.runningLocked() {
+		set := x.place.set
+		seen[set]++
+		if set.scales() && seen[set] > set.Size {
+			pids = append(pids, x.pid)
+		}
+	}
+	return pids
+}
+
 // pagePIDs returns the process ids of the hosts that answer pages.
 func (h *Hosts) pagePIDs() (pids []int) {
 	h.mu.Lock()

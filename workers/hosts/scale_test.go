@@ -20,6 +20,7 @@ type scaleBench struct {
 }
 
 func (b *scaleBench) Room([]int) int                    { return int(b.room.Load()) }
+func (b *scaleBench) Takes(int) int64                   { return leastHost }
 func (b *scaleBench) Crowded([]int, time.Duration) bool { return b.crowded }
 
 func (b *scaleBench) scaled(c *Config) {
@@ -63,6 +64,23 @@ func TestSetGrowsAsTheMachineAllows(t *testing.T) {
 	b.load.Working = b.allReady(2)
 	b.room.Store(100)
 	b.looks(3, 4, "")
+}
+
+func TestOnlyHostsBeyondTheSizeCountAsAdded(t *testing.T) {
+	t.Parallel()
+	b := newScaleBench(t, "")
+	if got := b.hosts.AddedBytes(); got != 0 {
+		t.Errorf("at first: %d", got)
+	}
+
+	b.room.Store(0)
+	b.looks(3, 1, HeldByMemory)
+	b.room.Store(1)
+	b.looks(1, 2, "")
+	b.allReady(2)
+	if got := b.hosts.AddedBytes(); got != leastHost {
+		t.Errorf("with one more: %d", got)
+	}
 }
 
 func TestSetOfAScheduleIsLookedAtRarelyAndGrowsBesideBusyPages(t *testing.T) {

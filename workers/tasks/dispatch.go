@@ -44,7 +44,8 @@ type Processes interface {
 type DispatchConfig struct {
 	Pools     []TaskPool
 	Processes Processes
-	// Memory returns how many bytes the messages and results of all tasks may take; nil: there is no such limit.
+	// Memory returns how many bytes the messages and results of all tasks may take; nil: there is no such limit. It
+	// is called under the lock of all tasks, so it must be cheap.
 	Memory func() int64
 	// KillGrace is how long after its interrupt a task may be stuck before its PHP process
 	// is killed.

@@ -8,17 +8,24 @@ import (
 	"pogod/server/config"
 )
 
-// keyBytes is what a node needs for each lock or value. docs/memory.md has the whole sum.
-const keyBytes = 200
+// What a node needs, in bytes. docs/memory.md has the whole sum.
+const (
+	keyBytes     = 200      // for each lock or value
+	fileMiBBytes = 24 << 10 // for each MiB of its data file: bbolt's maps of the pages that are free or used again
+)
 
 // ofMemory compares a node's memory with what its settings need. st is empty if the node does not run.
 func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) Finding {
 	limit := cmp.Or(st.Node.Memory.Limit, cfg.Node.MemoryLimit())
-	sockets := 0
-	if st.Hub != nil {
-		sockets = st.Hub.Connections
+	use := config.MemoryUse{
+		Limit: limit, HasPHP: hasPHP, InCluster: len(st.Raft.Members) > 1,
+		Pending: cfg.PendingWithin(limit, hasPHP),
 	}
-	shares := cfg.MemoryShares(limit, hasPHP, sockets)
+	if st.Hub != nil {
+		use.Sockets, use.Pending = st.Hub.Connections, cmp.Or(st.Hub.MaxPending, use.Pending)
+	}
+
+	shares := cfg.MemoryShares(use)
 	need := shares.Needed
 	reasons := fmt.Sprintf("jobs of up to %.3g MiB", float64(cfg.Queue.LargestPayload())/(1<<20))
 	advice := "give it more memory, or lower max_payload_bytes or the numbers of processes"
@@ -29,20 +36,24 @@ func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) Finding {
 	if hasPHP && len(cfg.Pools) > 0 {
 		reasons += ", tasks"
 	}
-	if shares.Pending > 0 {
-		reasons += fmt.Sprintf(", %d MiB of events", config.HubPerPending*shares.Pending>>20)
+	if use.Pending > 0 {
+		reasons += fmt.Sprintf(", %d MiB of events with max_pending_bytes = %d", shares.Hub>>20, use.Pending)
 	}
-	if shares.Pending > 0 && cfg.Websocket.PendingChosen {
+	if use.Pending > 0 && cfg.Websocket.PendingChosen {
 		advice += ", or max_pending_bytes"
 	}
 
-	if sockets > 0 {
-		reasons += fmt.Sprintf(", %d sockets", sockets)
+	if use.Sockets > 0 {
+		reasons += fmt.Sprintf(", %d sockets", use.Sockets)
 	}
 	if st.KV != nil && st.KV.Locks.Keys+st.KV.Values.Keys > 0 {
 		keys := int64(st.KV.Locks.Keys + st.KV.Values.Keys)
 		need += keys * keyBytes
 		reasons += fmt.Sprintf(", %d locks and values", keys)
+	}
+	if pages := (st.Storage.FileBytes >> 20) * fileMiBBytes; pages >= 1<<20 {
+		need += pages
+		reasons += fmt.Sprintf(", a data file of %d MiB", st.Storage.FileBytes>>20)
 	}
 
 	text := fmt.Sprintf("the node may use %d MiB, and needs at least %d MiB (%s)", limit>>20, need>>20, reasons)

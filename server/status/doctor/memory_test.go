@@ -41,9 +41,10 @@ func TestMemoryCountsTheHubAndItsSockets(t *testing.T) {
 		warns        bool
 		says         string
 	}{
-		{2000, false, false, false, "needs at least 115 MiB (jobs of up to 0 MiB, 48 MiB of events, 2000 sockets)"},
+		{2000, false, false, false, "needs at least 131 MiB (jobs of up to 0 MiB, " +
+			"64 MiB of events with max_pending_bytes = 16777216, 2000 sockets)"},
 		{4000, true, false, true, "4000 sockets"},
-		{0, false, true, true, "300 MiB of events"},
+		{0, false, true, true, "400 MiB of events"},
 	} {
 		cfg := &config.Config{}
 		cfg.Websocket = config.Websocket{Apps: []config.WebsocketApp{{}}, MaxPendingBytes: 100 << 20, PendingChosen: c.written}
@@ -57,5 +58,19 @@ func TestMemoryCountsTheHubAndItsSockets(t *testing.T) {
 		if (got.Level == Warning) != c.warns || !strings.Contains(got.Text, c.says) {
 			t.Errorf("%+v: %+v", c, got)
 		}
+	}
+}
+
+func TestMemoryCountsTheRunningHubItsPeersAndTheDataFile(t *testing.T) {
+	t.Parallel()
+	cfg := &config.Config{Websocket: config.Websocket{Apps: []config.WebsocketApp{{}}, MaxPendingBytes: 64 << 20}}
+	st := &api.Status{Hub: &api.Hub{MaxPending: 8 << 20}, Storage: api.Storage{FileBytes: 10 << 30}}
+	st.Node.Memory.Limit = 256 << 20
+	st.Raft.Members = make([]api.Member, 3)
+
+	const want = "360 MiB (jobs of up to 0 MiB, 56 MiB of events with max_pending_bytes = 8388608, " +
+		"a data file of 10240 MiB)"
+	if got := ofMemory(cfg, st, true); got.Level != Warning || !strings.Contains(got.Text, want) {
+		t.Errorf("%+v", got)
 	}
 }

@@ -513,6 +513,7 @@ declare namespace Api {
 		gaps: number;
 		history_bytes: number;
 		listen: string;
+		max_pending_bytes?: number;
 		messages: number;
 		peers: number;
 		pending_bytes: number;

@@ -1,0 +1,47 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"pogod/internal/wake"
+	"pogod/server/config"
+	"pogod/wshub"
+)
+
+// The hub, the tasks and the PHP processes that a node adds all take its spare memory. This file keeps them from
+// counting on the same bytes: the processes leave room for the hub, and the tasks get what both leave.
+
+// shareEvery is how often the tasks' share is computed.
+const shareEvery = 500 * time.Millisecond
+
+// shares divides the node's memory as it is configured and used now. added is config.MemoryUse.Added.
+func (n *node) shares(added int64) config.MemoryShares {
+	return n.current.Config().MemoryShares(config.MemoryUse{
+		Limit: n.budget.Stats().Limit, HasPHP: n.build.hasPHP(), InCluster: n.cluster != nil,
+		Pending: n.sockets.maxPending, Sockets: n.sockets.status().Connections, Added: added,
+	})
+}
+
+// followTaskShare keeps taskShare up to date until life ends. The tasks only load it, because they hold their lock.
+func (n *node) followTaskShare(life context.Context) {
+	for wake.OnBeat(life, shareEvery) {
+		if len(n.current.Config().Pools) > 0 {
+			n.taskShare.Store(n.shares(n.hosts.AddedBytes()).Tasks)
+		}
+	}
+}
+
+// reservedBytes returns how much of the free memory further PHP processes must leave.
+func (n *node) reservedBytes() int64 {
+	return n.current.Config().Queue.MemoryForJobs() + owedToHub(n.shares(0).Reserved, n.sockets.status())
+}
+
+// owedToHub returns the part of a hub's share that it may still take. A hub that nobody uses holds back no process.
+func owedToHub(share int64, hub wshub.Status) int64 {
+	held := hub.Pending + hub.History + int64(hub.Unpushed)
+	if hub.Connections == 0 && held == 0 {
+		return 0
+	}
+	return max(share-held, 0)
+}
