@@ -38,6 +38,7 @@ func (*laggard) LastIndex() uint64                                   { return 1 
 func (*laggard) Queues() *queue.Table                                { return queue.NewState().Table() }
 func (*laggard) Consult(func(*queue.State, *storage.Tx) error) error { return nil }
 func (*laggard) Inspect(func(*queue.State, *storage.Tx) error) error { return nil }
+func (*laggard) Marked(func(*queue.State, queue.Mark)) error         { return nil }
 func (*laggard) View(func(*storage.Tx) error) error                  { return nil }
 
 func TestANodeThatLagsDropsNoGroup(t *testing.T) {

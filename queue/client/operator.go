@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
@@ -86,7 +85,7 @@ func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error)
 	}
 
 	// Delayed jobs may be pushed as fast as they are deleted, and their order does not
-	// separate old from new. Then switch to a list of ids, which is finite.
+	// separate old from new. Then switch to a search, which can.
 	outrun := false
 	n, err = o.repeatWhile(ctx, command.Command{Op: command.Clear, Queue: name}, func(next, deleted uint64) bool {
 		outrun = next == 0 && deleted > before[0].Gauges.Delayed
@@ -97,7 +96,7 @@ func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error)
 	}
 
 	delayed, ready := search.Selection{State: queue.IsDelayed}, search.Selection{State: queue.IsReady}
-	rest, err := o.deleteFound(ctx, ctx, name, delayed, ready) // it has begun, so its search must not give up
+	rest, err := o.DeleteThose(ctx, name, delayed, ready)
 	return n + rest, err
 }
 
@@ -115,16 +114,12 @@ func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n
 
 // retryListed is RetryAll for a filter that its command cannot carry. This node searches, and the log gets the ids.
 func (o *Operator) retryListed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
-	searching, cancel := context.WithTimeout(ctx, longestSearch)
-	defer cancel()
-	failed := search.Selection{State: queue.IsFailed, Filter: f, Now: clock.System().Now()}
-	ids, err := o.lister.IDs(searching, name, failed)
-	if err != nil {
-		return 0, err
-	}
-
-	slices.Reverse(ids)
-	n, _, err = o.RetryThese(ctx, name, ids)
+	failed := []search.Selection{{State: queue.IsFailed, Filter: f, Now: clock.System().Now()}}
+	err = o.lister.EachPage(ctx, name, failed, func(ids []command.JobID) error {
+		retried, _, err := o.RetryThese(ctx, name, ids)
+		n += retried
+		return err
+	})
 	return n, err
 }
 
@@ -167,30 +162,21 @@ func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, e
 
 // DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
-// then stays. Errors as with Pause.
+// then stays, and so do those that are pushed meanwhile. Errors as with Pause.
 func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
-	searching, cancel := context.WithTimeout(ctx, longestSearch)
-	defer cancel()
-	return o.deleteFound(ctx, searching, name, which...)
-}
-
-// longestSearch bounds the search of a change, which gathers ids in memory, and keeps free pages from being used again.
-const longestSearch = 2 * time.Minute
-
-func (o *Operator) deleteFound(ctx, searching context.Context, name string, which ...search.Selection) (uint64, error) {
 	if slices.ContainsFunc(which, func(w search.Selection) bool { return w.State == queue.IsReady }) {
 		o.ReturnAhead(ctx, name)
 	}
 
-	var ids []command.JobID
 	var states uint64
 	for _, w := range which {
 		states |= queue.StateBits(w.State)
-		more, err := o.lister.IDs(searching, name, w)
-		if err != nil {
-			return 0, err
-		}
-		ids = append(ids, more...)
 	}
-	return o.DeleteThese(ctx, name, states, ids)
+
+	err = o.lister.EachPage(ctx, name, which, func(ids []command.JobID) error {
+		deleted, err := o.DeleteThese(ctx, name, states, ids)
+		n += deleted
+		return err
+	})
+	return n, err
 }

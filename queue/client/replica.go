@@ -42,6 +42,8 @@ type Reader interface {
 	Consult(f func(s *queue.State, tx *storage.Tx) error) error
 	// View calls f with a read transaction that includes everything applied so far.
 	View(f func(tx *storage.Tx) error) error
+	// Marked is Inspect for the state and the present moment of its history.
+	Marked(f func(s *queue.State, now queue.Mark)) error
 }
 
 // Replica is this node's way to the state machine: it proposes to the log, and reads its own copy.

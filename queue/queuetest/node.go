@@ -109,6 +109,12 @@ func (n *Node) Inspect(f func(s *queue.State, tx *storage.Tx) error) error {
 	return f(n.State, n.Tx())
 }
 
+// Marked implements client.Reader.
+func (n *Node) Marked(f func(s *queue.State, now queue.Mark)) error {
+	f(n.State, queue.Mark{Counter: n.Counter, Time: n.Now})
+	return nil
+}
+
 // View implements client.Reader.
 func (n *Node) View(f func(tx *storage.Tx) error) error {
 	if n.Store.Dirty() {

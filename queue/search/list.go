@@ -76,21 +76,6 @@ func (l *Lister) Failed(ctx context.Context, name string, limit int) ([]*queue.J
 	return jobs, err
 }
 
-// Count returns how many jobs are selected. Errors as with List.
-func (l *Lister) Count(ctx context.Context, name string, which Selection) (n uint64, err error) {
-	err = l.each(ctx, name, which, queue.Position{}, func(queue.Record) bool { n++; return true })
-	return n, err
-}
-
-// IDs returns the ids of the selected jobs, in the order of List. Errors as with List.
-func (l *Lister) IDs(ctx context.Context, name string, which Selection) (ids []command.JobID, err error) {
-	err = l.each(ctx, name, which, queue.Position{}, func(r queue.Record) bool {
-		ids = append(ids, r.ID)
-		return true
-	})
-	return ids, err
-}
-
 // Job returns one job, in whichever state, without a large payload. It fails with ErrNoJob, or as List does.
 func (l *Lister) Job(ctx context.Context, name, id string) (j *queue.Job, err error) {
 	if err := l.replica.AwaitOwnWrites(ctx); err != nil {
@@ -110,6 +95,15 @@ func (l *Lister) Job(ctx context.Context, name, id string) (j *queue.Job, err er
 func (l *Lister) each(
 	ctx context.Context, name string, which Selection, after queue.Position, f func(queue.Record) bool,
 ) error {
+	now := which.Now.UnixMilli()
+	w := queue.Walker{State: which.State, Tag: which.Tag, Backwards: which.State.Ended()}
+	return l.walk(ctx, name, w, after, func(r queue.Record) bool { return !which.Matches(r.Job, now) || f(r) })
+}
+
+// walk is each for all jobs that a Walker passes. Among reserved jobs, it ignores the Walker's tag.
+func (l *Lister) walk(
+	ctx context.Context, name string, w queue.Walker, after queue.Position, f func(queue.Record) bool,
+) error {
 	if err := l.replica.AwaitOwnWrites(ctx); err != nil {
 		return err
 	}
@@ -119,17 +113,16 @@ func (l *Lister) each(
 	}
 
 	var late error
-	now := which.Now.UnixMilli()
 	visit := func(r queue.Record) bool {
 		late = ctx.Err()
-		return late == nil && (!which.Matches(r.Job, now) || f(r))
+		return late == nil && f(r)
 	}
 
 	var err error
-	if which.State == queue.IsReserved {
+	if w.State == queue.IsReserved {
 		err = l.eachReserved(ctx, number, after, visit)
 	} else {
-		err = l.replica.View(func(tx *storage.Tx) error { return eachRecord(tx, number, which, after, visit) })
+		err = l.replica.View(func(tx *storage.Tx) error { return eachRecord(tx, number, w, after, visit) })
 	}
 	return cmp.Or(err, late)
 }
@@ -144,8 +137,7 @@ func (l *Lister) eachReserved(ctx context.Context, number uint32, after queue.Po
 }
 
 // eachRecord walks the jobs of a state in a read transaction.
-func eachRecord(tx *storage.Tx, number uint32, which Selection, after queue.Position, f func(queue.Record) bool) error {
-	w := queue.Walker{State: which.State, Tag: which.Tag, Backwards: which.State.Ended()}
+func eachRecord(tx *storage.Tx, number uint32, w queue.Walker, after queue.Position, f func(queue.Record) bool) error {
 	err := w.Open(tx, number, after)
 	for ; err == nil && w.Key() != nil; err = w.Next() {
 		if r, err := w.Record(); err != nil || !f(r) {

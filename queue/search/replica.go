@@ -12,6 +12,7 @@ import (
 
 // Replica shows this node's copy of the state. *client.Client implements it.
 type Replica interface {
+	Marker
 	// AwaitOwnWrites waits until this node has applied every write that it has confirmed to a caller.
 	AwaitOwnWrites(ctx context.Context) error
 	// Queues lists the queues without waiting for anything.

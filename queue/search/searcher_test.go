@@ -45,11 +45,6 @@ func (n *searchNode) Propose(ctx context.Context, c *command.Command) (command.R
 	return n.Node.Propose(ctx, c)
 }
 
-func (n *searchNode) Marked(f func(*queue.State, queue.Mark)) error {
-	f(n.State, queue.Mark{Counter: n.Counter, Time: n.Now})
-	return nil
-}
-
 func (n *searchNode) View(f func(tx *storage.Tx) error) error {
 	n.views++
 	return n.Node.View(f)

@@ -2,6 +2,7 @@ package notices
 
 import (
 	"context"
+	"errors"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -154,6 +155,7 @@ func (w *world) WaitApplied(context.Context, uint64) error             { return 
 func (w *world) Queues() *queue.Table                                  { return w.state.Table() }
 func (w *world) Consult(f func(*queue.State, *storage.Tx) error) error { return w.Inspect(f) }
 func (w *world) Inspect(f func(*queue.State, *storage.Tx) error) error { return f(w.state, w.tx) }
+func (w *world) Marked(func(*queue.State, queue.Mark)) error           { return errors.ErrUnsupported }
 func (w *world) View(f func(*storage.Tx) error) error                  { return f(w.tx) }
 
 func (w *world) check(node int) error { return w.nodes[node].Check(w.t.Context(), &w.rules, w.now) }

@@ -1,0 +1,143 @@
+package search_test
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/queue"
+	"pogod/queue/queuetest"
+	"pogod/queue/search"
+)
+
+// overAPage is more jobs than one page reads.
+const overAPage = 11_000
+
+var waiting = []search.Selection{{State: queue.IsDelayed}, {State: queue.IsReady}}
+
+// pushNamed pushes jobs with the name "n", by the thousand.
+func pushNamed(n *queuetest.Node, jobs int, delay uint64) {
+	o := command.Options{Name: "n"}
+	for ; jobs > 0; jobs -= 1000 {
+		cmd := &command.Command{Op: command.PushMany, Queue: "q", Delay: delay, Options: o.Encode()}
+		for range min(jobs, 1000) {
+			cmd.Items = tagged.Item(cmd.Items, "payload")
+		}
+		n.Apply(cmd)
+	}
+}
+
+func failReady(n *queuetest.Node, session uint64) {
+	for n.Stats("q").Gauges.Ready > 0 {
+		for _, d := range n.Reserve("q", session, 1000) {
+			n.Apply(queuetest.Settle(command.Fail, &d))
+		}
+	}
+}
+
+func TestAPageEndsByWhatItHasRead(t *testing.T) {
+	t.Parallel()
+	c, n, _ := queuetest.NewClient(t, queue.Definition{})
+	pages := func(f queue.Filter) (sizes []int) {
+		which := []search.Selection{{State: queue.IsReady, Filter: f}}
+		n.OK(c.EachPage(t.Context(), "q", which, func(ids []command.JobID) error {
+			sizes = append(sizes, len(ids))
+			return nil
+		}))
+		return sizes
+	}
+
+	pushNamed(n, overAPage, 0)
+	n.Push("q", "last")
+	if got := pages(queue.Filter{}); !slices.Equal(got, []int{10_000, 1001}) {
+		t.Error("all:", got)
+	}
+	if got := pages(queue.Filter{Text: "last"}); !slices.Equal(got, []int{0, 1}) {
+		t.Error("the last:", got)
+	}
+	if got, err := c.Count(t.Context(), "q", waiting[1]); got != overAPage+1 || err != nil {
+		t.Error(got, err)
+	}
+
+	for range 14 {
+		n.Push("q", strings.Repeat("L", 5<<20))
+	}
+	if got := pages(queue.Filter{Text: "L"}); !slices.Equal(got, []int{0, 13, 1}) {
+		t.Error("large ones:", got)
+	}
+}
+
+func TestADeletionLeavesLaterJobs(t *testing.T) {
+	t.Parallel()
+	c, n, _ := queuetest.NewClient(t, queue.Definition{})
+	pushNamed(n, overAPage, 50)
+	pushNamed(n, overAPage, 0)
+
+	var later uint64
+	n.During = func() {
+		if later == 0 { // they come due, also those beyond the first page
+			for range overAPage / command.MaxRecords {
+				n.Tick(n.Now + 50)
+			}
+		}
+		pushNamed(n, 300, 60_000)
+		pushNamed(n, 300, 0)
+		if later += 300; later > 100*300 {
+			t.Fatal("it does not end")
+		}
+	}
+
+	got, err := c.DeleteThose(t.Context(), "q", waiting...)
+	if g := n.Stats("q").Gauges; got != 2*overAPage || err != nil || g.Ready != later || g.Delayed != later {
+		t.Errorf("%d were deleted, %d pushed later: %+v, %v", got, later, g, err)
+	}
+	n.Check()
+}
+
+func TestAJobThatFailsAgainIsNotRetriedAgain(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{MaxFailed: 2 * overAPage})
+	pushNamed(n, overAPage, 0)
+	failReady(n, session)
+	n.During = func() {
+		if failReady(n, session); len(n.Proposed) > 100 {
+			t.Fatal("it does not end")
+		}
+	}
+
+	got, err := c.RetryAll(t.Context(), "q", queue.Filter{Name: "n"})
+	if st := n.Stats("q"); got != overAPage || err != nil || st.Counters.Retried != overAPage {
+		t.Errorf("%d were retried: %+v, %v", got, st, err)
+	}
+	n.Check()
+}
+
+func TestAJobThatFailsMeanwhileIsNotDeleted(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{MaxFailed: 2 * overAPage})
+	pushNamed(n, overAPage, 0)
+	failReady(n, session)
+	pushNamed(n, 3, 0)
+	n.During = func() { failReady(n, session) }
+
+	got, err := c.DeleteThose(t.Context(), "q", search.Selection{State: queue.IsFailed})
+	if g := n.Stats("q").Gauges; got != overAPage || err != nil || g.Failed != 3 {
+		t.Errorf("%d were deleted: %+v, %v", got, g, err)
+	}
+}
+
+func TestADeletionThatIsEndedSaysHowFarItGot(t *testing.T) {
+	t.Parallel()
+	c, n, _ := queuetest.NewClient(t, queue.Definition{})
+	pushNamed(n, overAPage, 0)
+	ctx, cancel := context.WithCancel(t.Context())
+	n.During = cancel // the fake goes on proposing, so only the next page notices
+
+	if got, err := c.DeleteThose(ctx, "q", waiting...); got != 10_000 || !errors.Is(err, context.Canceled) {
+		t.Error(got, err)
+	}
+}
