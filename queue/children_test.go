@@ -2,6 +2,7 @@ package queue_test
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -121,7 +122,7 @@ func (n nursery) pass(d time.Duration) {
 }
 
 func (n nursery) offspring(parent *queue.Delivery) queue.Offspring {
-	o, err := n.State.OffspringOf(n.Tx(), n.children(parent))
+	o, err := n.State.OffspringOf(n.Tx(), n.children(parent), math.MaxInt)
 	n.OK(err)
 	return o
 }

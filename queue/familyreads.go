@@ -25,10 +25,12 @@ type Offspring struct {
 	Gone     []string // at StageRetried: the keys of the only children that would be pushed
 	Outcomes []Child  // at StageEnded
 	TimedOut bool     // likewise
+	Bytes    int      // of the children that must be read for Gone or Outcomes
 }
 
-// OffspringOf reads the children of the step that a command names. It fails as KeptStep does.
-func (s *State) OffspringOf(tx *storage.Tx, c *command.Command) (Offspring, error) {
+// OffspringOf reads the children of the step that a command names, unless their Bytes exceed maxBytes. It fails as
+// KeptStep does.
+func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (Offspring, error) {
 	steps, err := s.stepsOfLease(tx, c)
 	if err != nil {
 		return Offspring{}, err
@@ -42,6 +44,11 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command) (Offspring, erro
 	if o.Stage == StageOpen {
 		return o, nil
 	}
+	o.Bytes = f.Bytes()
+	if o.Bytes > maxBytes {
+		return o, nil
+	}
+
 	children, err := steps.families().children(f)
 	if err != nil {
 		return o, err
@@ -57,19 +64,6 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command) (Offspring, erro
 	}
 	o.Outcomes, o.TimedOut = children, f.TimedOut
 	return o, nil
-}
-
-// OffspringBytes returns the size of the children that OffspringOf would read. It fails as that does.
-func (s *State) OffspringBytes(tx *storage.Tx, c *command.Command) (int, error) {
-	steps, err := s.stepsOfLease(tx, c)
-	if err != nil {
-		return 0, err
-	}
-	f, err := steps.familyNamed(c.Step)
-	if err != nil || f == nil || f.stageFor(steps.job) == StageOpen {
-		return 0, err
-	}
-	return f.Bytes(), nil
 }
 
 func (f *Family) stageFor(parent *Job) Stage {
@@ -100,30 +94,27 @@ func (ss steps) checkPushed(name string) error {
 	return nil
 }
 
-// Family returns that of a step of the job with an id, or of the newest job that has replaced it. It fails as Job does,
-// and with ErrNoChildren.
-func (s *State) Family(tx *storage.Tx, queue string, id command.JobID, step string) (*Family, error) {
+// Children returns the family of a step of the job with an id, or of the newest job that has replaced it. It also
+// returns the children as they are now, unless the family's Bytes exceed maxBytes. It fails as Job does, and with
+// ErrNoChildren.
+func (s *State) Children(
+	tx *storage.Tx, queue string, id command.JobID, step string, maxBytes int,
+) (*Family, []Child, error) {
 	q := s.queues.byName[queue]
 	if q == nil {
-		return nil, s.Table().Unknown(queue)
+		return nil, nil, s.Table().Unknown(queue)
 	}
 	r, err := s.receiver(tx, q, &command.Command{Job: id})
 	if r.Job == nil {
-		return nil, cmp.Or(err, ErrNoJob)
+		return nil, nil, cmp.Or(err, ErrNoJob)
 	}
 
 	f, err := q.steps(tx, r.Job).familyNamed(step)
 	if err != nil || f == nil {
-		return nil, cmp.Or(err, ErrNoChildren)
+		return nil, nil, cmp.Or(err, ErrNoChildren)
 	}
-	return f, nil
-}
-
-// Children is Family with its children as they are now.
-func (s *State) Children(tx *storage.Tx, queue string, id command.JobID, step string) (*Family, []Child, error) {
-	f, err := s.Family(tx, queue, id, step)
-	if err != nil {
-		return nil, nil, err
+	if f.Bytes() > maxBytes {
+		return f, nil, nil
 	}
 	children, err := s.queues.families(tx).children(f)
 	return f, children, err

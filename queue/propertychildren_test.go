@@ -3,6 +3,7 @@ package queue_test
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -235,7 +236,7 @@ func outcomeOf(c queue.Child) modelOutcome {
 }
 
 func (p *pair) compareFamily(parent *modelJob, w *modelFamily) {
-	f, children, err := p.m.State.Children(p.m.Tx(), parent.queue.name, parent.id, w.step)
+	f, children, err := p.m.State.Children(p.m.Tx(), parent.queue.name, parent.id, w.step, math.MaxInt)
 	p.m.OK(err)
 	got := fmt.Sprint(f.Parent, f.Total, f.Completed, f.Failed, f.Cancelled, f.Closed, f.TimedOut)
 	want := fmt.Sprint(
@@ -263,7 +264,7 @@ func (p *pair) compareOffspring(j *modelJob, step *modelStep) {
 	}
 	c := j.command(command.PushChildren)
 	c.Step = step.name
-	got, err := p.m.State.OffspringOf(p.m.Tx(), c)
+	got, err := p.m.State.OffspringOf(p.m.Tx(), c, math.MaxInt)
 	p.m.OK(err)
 
 	same := string(got.Stage) == j.stage(step)

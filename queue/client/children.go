@@ -83,20 +83,15 @@ func (p *Parents) Children(ctx context.Context, name, job, step string) (f *queu
 	}
 
 	id, _ := command.ParseJobID(job) // an invalid id matches no job
-	err = replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
-		f, err = state.Family(tx, name, id, step)
-		return err
-	})
-	if err == nil {
-		err = memory.TakeForAnswer(ctx, f.Bytes())
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-
-	err = replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
-		f, all, err = state.Children(tx, name, id, step)
-		return err
+	err = readWithinBudget(ctx, func(maxBytes int) (int, error) {
+		err := replica.Inspect(func(state *queue.State, tx *storage.Tx) (err error) {
+			f, all, err = state.Children(tx, name, id, step, maxBytes)
+			return err
+		})
+		if err != nil {
+			return 0, err
+		}
+		return f.Bytes(), nil
 	})
 	return f, all, err
 }
@@ -108,21 +103,30 @@ func (p *Parents) check(ctx context.Context, cmd *command.Command) error {
 	return named(cmd, p.stepper.replica.need(ctx, (*command.Features).HasChildren, ErrNoParents))
 }
 
-// read looks at the size of the outcomes first, because many parents may wake at once.
 func (p *Parents) read(ctx context.Context, cmd *command.Command) (o queue.Offspring, err error) {
-	for size, allowed := 0, memory.Small; ; allowed = size {
-		err = p.stepper.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
-			if size, err = state.OffspringBytes(tx, cmd); err == nil && size <= allowed {
-				o, err = state.OffspringOf(tx, cmd)
-			}
+	err = readWithinBudget(ctx, func(maxBytes int) (int, error) {
+		err := p.stepper.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) (err error) {
+			o, err = state.OffspringOf(tx, cmd, maxBytes)
 			return err
 		})
-		if err != nil || size <= allowed {
-			return o, named(cmd, err)
+		return o.Bytes, named(cmd, err)
+	})
+	return o, err
+}
+
+// readWithinBudget calls read until the size that it reports is within the limit that it was given. Between two calls
+// it waits for that much memory, because many parents may wake at once.
+func readWithinBudget(ctx context.Context, read func(maxBytes int) (size int, err error)) error {
+	maxBytes := memory.Small
+	for {
+		size, err := read(maxBytes)
+		if err != nil || size <= maxBytes {
+			return err
 		}
 		if err := memory.TakeForAnswer(ctx, size); err != nil {
-			return o, err
+			return err
 		}
+		maxBytes = size
 	}
 }
 
