@@ -45,7 +45,7 @@ var (
 		Description: "A child stays failed if it has no failed job, or another job has its unique key. Once the " +
 			"wait has ended, the answer is 409: retry the parent then.",
 		Example: `{"name":"resize"}`,
-		Relayed: true, Problems: []int{400, 404, 409, 504, 507},
+		Relayed: true, Timeout: BulkTimeout, Problems: []int{400, 404, 409, 504, 507},
 	})
 )
 

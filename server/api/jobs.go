@@ -23,7 +23,7 @@ var (
 	CountJobs = get[Removed](v1+"/queues/{queue}/jobs/count", Readers, Route{
 		ID: "countJobs", Tag: "queues", Summary: "Count what a deletion would delete",
 		Query:   withJobFilters(byState),
-		Relayed: true, Timeout: ChangeTimeout, Problems: []int{400, 404},
+		Relayed: true, Timeout: BulkTimeout, Problems: []int{400, 404},
 	})
 	GetJob = get[JobWithTrail](v1+"/queues/{queue}/jobs/{job}", Readers, Route{
 		ID: "getJob", Tag: "queues", Summary: "Get one job in any state, with its trail",

@@ -91,7 +91,7 @@ type File struct{}
 const (
 	ReadTimeout   = 5 * time.Second
 	ChangeTimeout = 2 * time.Minute // a change may need many commands, and each has its own push_timeout
-	BulkTimeout   = 24 * time.Hour  // for all jobs of a queue, which must not be left half done
+	BulkTimeout   = 24 * time.Hour  // for work on many jobs, which must not be left half done
 
 	ShortBody = 4 << 10
 	LongBody  = 24 << 20 // room for the largest call on the link, in base64
