@@ -17,6 +17,7 @@ use Pogod\Http\Unsent;
 use Pogod\Node\Answer;
 use Pogod\Node\Clock;
 use Pogod\Node\Code;
+use Throwable;
 use ValueError;
 
 /**
@@ -36,7 +37,7 @@ final class Cluster
     private const TIME_TO_TELL = 0.5;
 
     /** Seconds for which an idle worker goes on with a token that is refused. Only a new process may have a new one. */
-    private const LONGEST_SHUT_OUT = 30.0;
+    private const IDLE_WITH_REFUSED_TOKEN = 30.0;
 
     /** Seconds within which an offer that nobody has seen goes back, also from a frozen node. */
     private const OFFER_RETURNS = 7.0;
@@ -110,7 +111,7 @@ final class Cluster
         return max(0.0, $this->silentAt + self::OFFER_RETURNS - Clock::now());
     }
 
-    public function staysShutOut(float $seconds = self::LONGEST_SHUT_OUT): bool
+    public function staysShutOut(float $seconds = self::IDLE_WITH_REFUSED_TOKEN): bool
     {
         return $this->shutOutSince !== null && Clock::now() - $this->shutOutSince >= $seconds;
     }
@@ -147,25 +148,39 @@ final class Cluster
      *
      * @throws PollFailed|Interrupted|ValueError
      */
-    public function poll(array $queues, float $wait, Closure $stops, bool $isRepeat = false): ?array
+    public function poll(array $queues, float $wait, Closure $stops): ?array
+    {
+        $start = Clock::now();
+        $outcome = $this->pollOnce($queues, $wait, $stops);
+
+        // An outage counts from the end of the wait. A slow handshake gets all the time only at its second try.
+        $wasSlow = !$this->hasAnswered && $outcome instanceof Unsent && Clock::now() - $start > Dialer::SHORT_TRY;
+        if ($outcome instanceof Throwable && ($wait > 0 || $wasSlow)) {
+            $outcome = $this->pollOnce($queues, 0.0, $stops);
+        }
+
+        return $outcome instanceof Throwable ? throw PollFailed::of($outcome, $this->hasAnswered) : $outcome;
+    }
+
+    /**
+     * @param list<string>    $queues
+     * @param Closure(): bool $stops
+     *
+     * @return array{queue: string, id: string}|Refused|Unsent|Lost|null the offer, or why no node has answered
+     *
+     * @throws Interrupted|ValueError
+     */
+    private function pollOnce(array $queues, float $wait, Closure $stops): array|Refused|Unsent|Lost|null
     {
         $members = ['worker' => WorkerName::get(), 'queues' => $queues, 'wait' => $wait];
         $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
-        $start = Clock::now();
 
         try {
             $said = $this->ask(self::request('offers', $members, $patience, $stops), 'code', isForOffer: true);
         } catch (Refused | Unsent | Lost $e) {
-            if ($e instanceof Refused && $e->getCode() === Code::UNKNOWN_QUEUE) {
-                throw new ValueError($e->getMessage());
-            }
+            $isUnknown = $e instanceof Refused && $e->getCode() === Code::UNKNOWN_QUEUE;
 
-            // An outage counts from the end of the wait. A slow handshake gets all the time only at its second try.
-            $wasSlow = $patience <= 0 && $e instanceof Unsent && Clock::now() - $start > Dialer::SHORT_TRY;
-
-            return $wait > 0 || ($wasSlow && !$isRepeat)
-                ? $this->poll($queues, 0.0, $stops, isRepeat: true)
-                : throw PollFailed::of($e, $this->hasAnswered);
+            return $isUnknown ? throw new ValueError($e->getMessage()) : $e;
         }
         $this->hasAnswered = true;
         $this->isAway = false;

@@ -34,7 +34,7 @@ final class RemoteLease implements Lease, RunningJob
     private const HEARD_FOR = 1.0;
 
     /** Seconds for which an outcome is sent on with a refused token. It has more to lose than an idle worker. */
-    private const LONGEST_SHUT_OUT = 120.0;
+    private const SETTLE_WITH_REFUSED_TOKEN = 120.0;
 
     public readonly string $queue;
     public readonly string $id;
@@ -216,7 +216,7 @@ final class RemoteLease implements Lease, RunningJob
     /** A worker that is told to stop still waits if a job that it has not begun would lose an attempt. */
     private function givesUp(Outcome $outcome): bool
     {
-        if ($this->cluster->staysShutOut(self::LONGEST_SHUT_OUT)) {
+        if ($this->cluster->staysShutOut(self::SETTLE_WITH_REFUSED_TOKEN)) {
             return true;
         }
         $holdsNextJob = $outcome->givesBack() || ($this->mayHaveEnded && $this->wish?->accepts);
