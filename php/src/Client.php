@@ -228,7 +228,12 @@ final class Client
         return $this->node->forgetFailed($queue, $failedId)->json();
     }
 
-    /** Stands for `pogo_queue_purge_failed`. */
+    /**
+     * Stands for `pogo_queue_purge_failed`.
+     *
+     * Over HTTP it waits for 130 seconds, or for `$timeout` if that is longer, because a node at work is as silent as a
+     * frozen one. Then the outcome is unknown, and the node goes on. `status()` shows how many jobs are left.
+     */
     public function purgeFailed(string $queue): string
     {
         return $this->node->purgeFailed($queue)->json();
@@ -240,7 +245,12 @@ final class Client
         return $this->node->delete($queue, $jobId);
     }
 
-    /** Stands for `pogo_queue_clear`. */
+    /**
+     * Stands for `pogo_queue_clear`.
+     *
+     * Over HTTP it waits for 130 seconds, or for `$timeout` if that is longer, because a node at work is as silent as a
+     * frozen one. Then the outcome is unknown, and the node goes on. `status()` shows how many jobs are left.
+     */
     public function clear(string $queue): string
     {
         return $this->node->clear($queue)->json();

@@ -234,6 +234,8 @@ function pogo_queue_forget_failed(string $queue, string $failedId): string {}
 /**
  * Removes all failed jobs of a queue.
  *
+ * It waits until the node has finished or has ended, without a time limit.
+ *
  * @return string JSON: `{"ok":true,"count":0,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
 function pogo_queue_purge_failed(string $queue): string {}
@@ -401,6 +403,8 @@ function pogo_queue_delete(string $queue, string $jobId): int {}
 
 /**
  * Deletes all jobs that wait, ready or delayed.
+ *
+ * It waits until the node has finished or has ended, without a time limit.
  *
  * @return string JSON: `{"ok":true,"count":3,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
