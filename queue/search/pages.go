@@ -56,7 +56,7 @@ func (l *Lister) mark(ctx context.Context) (m queue.Mark, err error) {
 	return m, err
 }
 
-// pager reads the jobs of one Selection. It only passes over later jobs, which is faster than to store them, so it ends.
+// pager reads the jobs of one Selection. It ends, because passing over later jobs is faster than pushing them.
 type pager struct {
 	lister  *Lister
 	name    string
