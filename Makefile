@@ -19,6 +19,9 @@ SEED        ?= 1
 FOR         ?= 600
 KILLS       ?= 20
 ROLLS       ?= 20
+MINUTES     ?= 90
+NODES       ?= 3
+RATE        ?= 200
 SUITE       ?= bookworm
 TEST        ?=
 SCREENSHOTS ?=
@@ -279,6 +282,16 @@ test-cluster: build setup-tests ## a cluster under faults (SEED=1 FOR=600 KILLS=
 		$(GO_PHP) test ./cluster_test/faults -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
 	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \
 		$(GO) test ./cluster_test/faults -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
+
+# The curves are drawn in _artifacts, also while it runs.
+.PHONY: soak
+soak: build ## all features for hours in 256 MiB a node (MINUTES=90, NODES=3 or 1, RATE=200 jobs a second; needs root)
+	POGOD_SOAK_MINUTES=$(MINUTES) POGOD_SOAK_NODES=$(NODES) POGOD_SOAK_RATE=$(RATE) POGOD_TAGS=soak \
+		$(GO_PHP) test ./cluster_test/soak -run '^TestSoak$$' -count=1 -vet=off -timeout 0 -v -artifacts
+
+.PHONY: test-soak
+test-soak: build ## a short soak of one node passes, and fails with a deliberate leak (needs root)
+	$(TAGGED) soak -v
 
 ##@ Maintain
 

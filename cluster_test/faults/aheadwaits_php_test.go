@@ -29,7 +29,7 @@ func TestWaitsOfWorkAhead(t *testing.T) {
 			record := filepath.Join(t.TempDir(), "runs")
 			c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, size.nodes)}
 			for host := range size.nodes {
-				c.Add(phpBin(t), host, func(n *harness.Node) {
+				c.Add(harness.PHPBuild(t), host, func(n *harness.Node) {
 					runMeasured(n, harness.Limits{}, size.processes, record)
 					n.PHP += "work_ahead = true\n"
 				})

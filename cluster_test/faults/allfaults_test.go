@@ -2,7 +2,6 @@ package faults_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -91,7 +90,7 @@ func makeFrail(n *harness.Node, env ...string) *harness.FaultyDisk {
 // schedules and queues that streams, outages and reloads need.
 func newBesieged(t *testing.T) *siege {
 	t.Helper()
-	bin := seededWithPHP(t)
+	bin := harness.SeededWithPHP(t)
 	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, twinHost+2), Workers: 1} // the last host is pebble's
 	s := &siege{c: c, pages: newPageLoad(c)}
 
@@ -132,17 +131,6 @@ func newBesieged(t *testing.T) *siege {
 	c.Whole()
 	hubsMeet(c)
 	return s
-}
-
-// seededWithPHP returns the node with the patches, beside the PHP host of POGOD_BIN.
-func seededWithPHP(t *testing.T) string {
-	t.Helper()
-	host, dir := filepath.Join(filepath.Dir(phpBin(t)), "pogod-host"), t.TempDir()
-	bin := filepath.Join(dir, "pogod")
-	if err := errors.Join(os.Link(harness.Build(t, "seeded"), bin), os.Symlink(host, bin+"-host")); err != nil {
-		t.Fatal(err)
-	}
-	return bin
 }
 
 // slowReadsEnv names the file that says how slow the log of a node is to be read that was built

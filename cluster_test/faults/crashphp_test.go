@@ -37,7 +37,7 @@ func runPHP(n *harness.Node) (record string) {
 
 // TestCrashPHP is TestCrash with a PHP worker. Its host dies with its node.
 func TestCrashPHP(t *testing.T) {
-	n := harness.NewNode(t, phpBin(t), "")
+	n := harness.NewNode(t, harness.PHPBuild(t), "")
 	record := runPHP(n)
 	tr := harness.Trial{Rounds: harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 3), Seed: harness.NewSeed(t), PHP: 5}
 	handled := 0

@@ -24,7 +24,7 @@ func TestE2EOverlap(t *testing.T) {
 	for overlap := range histories {
 		all += harness.Schedule(overlap, common+"overlap = '"+overlap+"'")
 	}
-	c := harness.NewCluster(t, phpBin(t), func(n *harness.Node) {
+	c := harness.NewCluster(t, harness.PHPBuild(t), func(n *harness.Node) {
 		n.PHP = fmt.Sprintf("[php]\napp = %q\n", harness.ScheduledApp(t)) +
 			"[web]\nlisten = '127.0.0.1:0'\nroot = '.'\nprocesses = 1\n" + all
 	})

@@ -24,7 +24,7 @@ func TestLargeFamilyUnderKills(t *testing.T) {
 	const rounds = 3
 	app := t.TempDir()
 	installWorker(t, app, "fan-out.php")
-	c := harness.NewCluster(t, phpBin(t), func(n *harness.Node) { declareFanOut(n, app) })
+	c := harness.NewCluster(t, harness.PHPBuild(t), func(n *harness.Node) { declareFanOut(n, app) })
 	hasAtLeast(c.Nodes[0], childrenLevel)
 	c.Nodes[0].Done("push", "archives", "all")
 	awaitFigures(c.Nodes[0], "albums", func(is harness.QueueStatus) bool { return is.Enqueued >= albums })

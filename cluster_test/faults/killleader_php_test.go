@@ -18,7 +18,7 @@ import (
 // POGOD_CRASH_ROUNDS says how often, 5 times without.
 func TestClusterKillLeader(t *testing.T) {
 	var records []string
-	c := harness.NewCluster(t, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
+	c := harness.NewCluster(t, harness.PHPBuild(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
 	l := c.StartLoad(harness.LoadSpec{
 		Seed: harness.NewSeed(t), Producers: harness.Producers, Consumers: 60, PHP: 70, Plain: true,
 		Outstanding: harness.Outstanding, Rate: pushRate,

@@ -81,7 +81,7 @@ func workBacklog(
 	t *testing.T, limits harness.Limits, perSecond, millis int, lasts time.Duration,
 ) (runs []phpRun, from time.Duration, log logged) {
 	record := filepath.Join(t.TempDir(), "runs")
-	c := harness.NewCluster(t, phpBin(t), func(n *harness.Node) { runMeasured(n, limits, 8, record) })
+	c := harness.NewCluster(t, harness.PHPBuild(t), func(n *harness.Node) { runMeasured(n, limits, 8, record) })
 	n := c.Nodes[0]
 	reaches(n, currentLevel)
 	n.Done("pause", measured)

@@ -2,20 +2,9 @@
 package faults_test
 
 import (
-	"os"
 	"testing"
 
 	"pogod/cluster_test/harness"
 )
 
 func TestMain(m *testing.M) { harness.Main(m) }
-
-// phpBin is the node that POGOD_BIN names.
-func phpBin(t *testing.T) string {
-	t.Helper()
-	bin := os.Getenv("POGOD_BIN")
-	if bin == "" {
-		t.Skip("needs POGOD_BIN, a pogod with PHP: scripts/env.sh --php sets it")
-	}
-	return bin
-}

@@ -26,7 +26,7 @@ func TestTenantBehindBacklog(t *testing.T) {
 	}
 	jobs, groups := harness.EnvInt(t, "POGOD_TENANT_JOBS", 0), harness.EnvInt(t, "POGOD_BLOCKED_GROUPS", 100_000)
 	record, processes := filepath.Join(t.TempDir(), "runs"), 1
-	c := harness.NewCluster(t, phpBin(t), func(n *harness.Node) {
+	c := harness.NewCluster(t, harness.PHPBuild(t), func(n *harness.Node) {
 		runMeasured(n, harness.Limits{}, processes, record)
 		processes = 0
 	})

@@ -20,7 +20,7 @@ func TestRollingUpgradePHP(t *testing.T) {
 func testRollingUpgradePHP(t *testing.T, from oldRelease) {
 	var records []string
 	release := filepath.Join(harness.ReleasedWithPHP(t, from.commit), "pogod")
-	u := newUpgrade(t, from, release, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
+	u := newUpgrade(t, from, release, harness.PHPBuild(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
 	u.startLoads(harness.LoadSpec{Consumers: 60, PHP: 50, Plain: true})
 	u.roll()
 

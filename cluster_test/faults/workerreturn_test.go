@@ -117,7 +117,7 @@ func TestNewWorkerNodeRevivesNoSchedule(t *testing.T) {
 // TestWorkerNodeStopsWhileItRejoins sends SIGTERM while a removed worker node waits for a slow page.
 func TestWorkerNodeStopsWhileItRejoins(t *testing.T) {
 	t.Parallel()
-	bin, app := phpBin(t), t.TempDir()
+	bin, app := harness.PHPBuild(t), t.TempDir()
 	c, _, w := withWorkerNode(t, "1m")
 	c.LAN.Must(os.Mkdir(app+"/public", 0o700))
 	harness.WriteFile(t, app+"/public/index.php", []byte(`<?php sleep(4);`))

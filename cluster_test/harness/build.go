@@ -2,6 +2,7 @@ package harness
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -61,6 +62,27 @@ func Build(t *testing.T, variant string) string {
 	}
 	builds.path[variant] = path
 	return path
+}
+
+// PHPBuild returns the path of the node that make build has made. The test is skipped without one.
+func PHPBuild(t *testing.T) string {
+	t.Helper()
+	bin := os.Getenv("POGOD_BIN")
+	if bin == "" {
+		t.Skip("needs POGOD_BIN, a pogod with PHP: scripts/env.sh --php sets it")
+	}
+	return bin
+}
+
+// SeededWithPHP returns the node with the patches, beside the PHP host of PHPBuild.
+func SeededWithPHP(t *testing.T) string {
+	t.Helper()
+	host, dir := filepath.Join(filepath.Dir(PHPBuild(t)), "pogod-host"), t.TempDir()
+	bin := filepath.Join(dir, "pogod")
+	if err := errors.Join(os.Link(Build(t, "seeded"), bin), os.Symlink(host, bin+"-host")); err != nil {
+		t.Fatal(err)
+	}
+	return bin
 }
 
 // copyBuild brings the kept node up to date, and copies it to path, where no other "go test" replaces it.
