@@ -133,8 +133,9 @@ func (n *node) read(ctx context.Context) (is reading, err error) {
 		return value
 	}
 
+	// wchar includes sockets. But write_bytes counts a whole folio of the page cache, up to 2 MiB, for a small write.
 	is = reading{
-		pid: status.Node.PID, memory: float64(n.Cgroup.Used()), written: figure(io, "write_bytes:"),
+		pid: status.Node.PID, memory: float64(n.Cgroup.Used()), written: figure(io, "wchar:"),
 		objects: figure(metrics, "go_memstats_heap_objects"), goroutines: figure(metrics, "go_goroutines"),
 		descriptors: figure(metrics, "process_open_fds"),
 	}

@@ -39,7 +39,7 @@ func (r *run) administer(ctx context.Context) {
 	}
 }
 
-// maintain returns at the end of the run. A restart or a reload of PHP would hide a leak, so the first node has
+// maintain returns at the end of the run. A restart would hide a leak, and a reload one in PHP. So the first node has
 // neither, and the second no restart. A node that is alone has both only in the first quarter.
 func (r *run) maintain(ctx context.Context) {
 	due := func(round int) time.Time { return r.began.Add(r.lasts * time.Duration(2*round+1) / (2 * rounds)) }
@@ -51,21 +51,11 @@ func (r *run) maintain(ctx context.Context) {
 		n := r.nodes[round%len(r.nodes)]
 		r.command(ctx, "backups", n, "backup", filepath.Join(n.Home, "backup"))
 		_ = os.Remove(filepath.Join(n.Home, "backup")) // the next backup says if it is in the way
-		r.addQueue(ctx, fmt.Sprint("added", round))
 
 		if len(r.nodes) > 1 || round < rounds/4 {
-			r.command(ctx, "reloads of PHP", r.nodes[len(r.nodes)/2], "php", "reload")
+			r.command(ctx, "reloads", r.nodes[len(r.nodes)/2], "config", "reload")
 			r.restart(r.nodes[len(r.nodes)-1])
 		}
-	}
-}
-
-func (r *run) addQueue(ctx context.Context, name string) {
-	section := "\n[queue." + name + "]\n"
-	for _, n := range r.nodes {
-		n.PHP += section // for its next start
-		harness.WriteFile(r.t, n.Config(), append(harness.ReadFile(r.t, n.Config()), section...))
-		r.command(ctx, "reloads", n, "config", "reload")
 	}
 }
 
