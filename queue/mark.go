@@ -21,11 +21,9 @@ func ParseMark(text string) (m Mark, ok bool) {
 	return Mark{id.Seq, id.Millis}, ok
 }
 
-// leeway is more than the milliseconds that one call of a search can take.
-const leeway = 5 * 60_000
-
-// Covers reports whether a job has been in its state since the mark, or longer. now is when that call began.
-func (m Mark) Covers(r Record, now int64) bool {
+// Covers reports whether a job has been in its state since the mark, or longer. readBy is a cluster time that is not
+// before the state from which the job was read.
+func (m Mark) Covers(r Record, readBy int64) bool {
 	switch {
 	case r.State == IsReserved:
 		return r.Lease <= m.Counter
@@ -40,6 +38,6 @@ func (m Mark) Covers(r Record, now int64) bool {
 	if n := len(r.History); n > 0 {
 		ended = r.History[n-1].EndedAt
 	}
-	setBack := ended > now+leeway // cluster time was, after that attempt
+	setBack := ended > readBy // cluster time was, after that attempt
 	return r.ID.Seq <= m.Counter && (ended <= m.Time || setBack)
 }

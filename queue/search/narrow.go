@@ -18,9 +18,12 @@ func (q *Query) narrowPhrase() *phrase {
 	return p
 }
 
+// leeway is more than the milliseconds that one call of a search can take.
+const leeway = 5 * 60_000
+
 // admit reports whether a count or a change takes a job that the search has found. It adds to LeftOut.
 func (sl *slice) admit(r queue.Record) bool {
-	if !sl.Until.Covers(r, sl.now) {
+	if !sl.Until.Covers(r, sl.now+leeway) {
 		return false
 	}
 	if sl.narrow != nil && !sl.narrow.inJob(r.Job) {

@@ -82,11 +82,15 @@ func (p *pager) run(ctx context.Context, f func([]command.JobID) error) error {
 // next reads one page. It may be empty although more follow.
 func (p *pager) next(ctx context.Context) (ids []command.JobID, more bool, err error) {
 	var jobs, bytes int
-	selectedAt, now := p.which.Now.UnixMilli(), p.lister.replica.ClusterTime()
+	var readBy int64
+	selectedAt := p.which.Now.UnixMilli()
 
 	w := queue.Walker{State: p.which.State, Tag: p.which.Tag}
 	err = p.lister.walk(ctx, p.name, w, p.after, func(r queue.Record) bool {
-		if r.ID.Seq <= p.lastJob && p.until.Covers(r, now) && p.which.Matches(r.Job, selectedAt) {
+		if jobs == 0 {
+			readBy = p.lister.replica.ClusterTime() // the transaction has begun, so it has nothing later
+		}
+		if r.ID.Seq <= p.lastJob && p.until.Covers(r, readBy) && p.which.Matches(r.Job, selectedAt) {
 			ids = append(ids, r.ID)
 		}
 		p.after = r.Position()
