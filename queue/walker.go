@@ -16,6 +16,7 @@ type Walker struct {
 	State     JobState
 	Tag       string
 	Backwards bool
+	ReadsMany bool // see storage.Tx.ReadsMany
 
 	key    []byte // of the job that it is at; nil at the end
 	value  []byte
@@ -37,6 +38,9 @@ func (w *Walker) Open(tx *storage.Tx, queue uint32, after Position) (err error) 
 		}
 	}
 
+	if w.ReadsMany {
+		tx.ReadsMany()
+	}
 	w.cursor = walked.Cursor()
 	if w.Backwards {
 		after = cmp.Or(after, Position{Place: math.MaxUint64})

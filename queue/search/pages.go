@@ -85,7 +85,7 @@ func (p *pager) next(ctx context.Context) (ids []command.JobID, more bool, err e
 	var readBy int64
 	selectedAt := p.which.Now.UnixMilli()
 
-	w := queue.Walker{State: p.which.State, Tag: p.which.Tag}
+	w := queue.Walker{State: p.which.State, Tag: p.which.Tag, ReadsMany: true}
 	err = p.lister.walk(ctx, p.name, w, p.after, func(r queue.Record) bool {
 		if jobs == 0 {
 			readBy = p.lister.replica.ClusterTime() // the transaction has begun, so it has nothing later

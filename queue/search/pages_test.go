@@ -3,9 +3,13 @@ package search_test
 import (
 	"context"
 	"errors"
+	"os"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
+
+	"golang.org/x/sys/unix"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -160,5 +164,32 @@ func TestADeletionTakesJobsThatRanBeforeTimeWasSetBack(t *testing.T) {
 		if got, err := c.DeleteThose(t.Context(), "q", waiting...); got != 3 || err != nil {
 			t.Errorf("%d ms back: %d were deleted, %v", back, got, err)
 		}
+	}
+}
+
+func TestADeletionDoesNotWaitForTheDiskAtEachPage(t *testing.T) {
+	t.Parallel()
+	const jobs = 4000
+	c, n, _ := queuetest.NewClient(t, queue.Definition{})
+	for range jobs {
+		n.Push("q", strings.Repeat("x", 1000))
+	}
+	n.Restart()
+	file, err := os.Open(n.Path)
+	n.OK(err)
+	n.OK(errors.Join(unix.Fadvise(int(file.Fd()), 0, 0, unix.FADV_DONTNEED), file.Close()))
+
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	var before, after unix.Rusage
+	n.OK(unix.Getrusage(unix.RUSAGE_THREAD, &before))
+	got, err := c.DeleteThose(t.Context(), "q", waiting...)
+	n.OK(unix.Getrusage(unix.RUSAGE_THREAD, &after))
+
+	if after.Inblock == before.Inblock {
+		t.Skip("the temporary directory is on no disk")
+	}
+	if waits := after.Majflt - before.Majflt; got != jobs || err != nil || waits > jobs/10 {
+		t.Errorf("%d jobs took %d waits for the disk: %v", got, waits, err)
 	}
 }
