@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"os"
@@ -20,7 +21,7 @@ const longList = 256 << 20
 type listChoice struct {
 	kind   bolt.FreelistType
 	long   int64 // free bytes above which the map is chosen
-	leeway int64 // with the map: the size that the file may reach
+	leeway int64 // the size that the file may reach with the map; 0 with the array
 }
 
 // after returns the choice for a file that has come to this size.
@@ -29,22 +30,61 @@ func (c listChoice) after(st Stats) listChoice {
 	case c.kind == bolt.FreelistArrayType && st.FreeBytes > c.long:
 		c.kind, c.leeway = bolt.FreelistMapType, st.FileBytes+st.FileBytes/8
 	case c.kind == bolt.FreelistMapType && st.FreeBytes < c.long/2:
-		c.kind = bolt.FreelistArrayType
+		c.kind, c.leeway = bolt.FreelistArrayType, 0
 	case c.kind == bolt.FreelistMapType && st.FileBytes > c.leeway: // so many free pages are too few for the map
-		c.kind, c.long = bolt.FreelistArrayType, max(c.long, 2*st.FreeBytes)
+		c = listChoice{kind: bolt.FreelistArrayType, long: max(c.long, 2*st.FreeBytes)}
 	}
 	return c
 }
 
-// chooseFreeList opens the file anew if the other kind of list suits it better. It waits for no view: a later commit
-// tries again.
-func (s *Store) chooseFreeList() error {
+// listKey has the choice in the format's bucket, which is no part of the state. If a start forgot it, the map would
+// be given another eighth each time.
+var listKey = []byte("free list")
+
+// storedChoice returns the choice that the file has, or that for a new one.
+func storedChoice(tx *bolt.Tx) listChoice {
+	c := listChoice{kind: bolt.FreelistArrayType, long: longList}
+	if stored := tx.Bucket(formatBucket).Get(listKey); len(stored) == 16 {
+		c.long, c.leeway = int64(binary.BigEndian.Uint64(stored)), int64(binary.BigEndian.Uint64(stored[8:]))
+	}
+	if c.leeway > 0 {
+		c.kind = bolt.FreelistMapType
+	}
+	return c
+}
+
+func (c listChoice) store(tx *bolt.Tx) error {
+	stored := binary.BigEndian.AppendUint64(nil, uint64(c.long))
+	return tx.Bucket(formatBucket).Put(listKey, binary.BigEndian.AppendUint64(stored, uint64(c.leeway)))
+}
+
+// begin begins a write transaction with the list that suits the file. It waits for no view: a later one tries again.
+func (s *Store) begin() (*bolt.Tx, error) {
 	st, err := s.Stats()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	next := s.list.after(st)
-	if next == s.list || !s.opening.TryLock() {
+	if next.kind != s.db.FreelistType {
+		if err := s.reopen(next.kind); err != nil {
+			return nil, err
+		}
+	}
+
+	tx, err := s.db.Begin(true)
+	if err != nil || next == s.list || next.kind != s.db.FreelistType {
+		return tx, err
+	}
+	if err := next.store(tx); err != nil {
+		return nil, errors.Join(err, tx.Rollback())
+	}
+	s.list = next
+	return tx, nil
+}
+
+// reopen does nothing while the file is in use.
+func (s *Store) reopen(kind bolt.FreelistType) error {
+	if !s.opening.TryLock() {
 		return nil
 	}
 	defer s.opening.Unlock()
@@ -57,8 +97,7 @@ func (s *Store) chooseFreeList() error {
 	if err := s.db.Close(); err != nil {
 		return errors.Join(fmt.Errorf("close %s: %w", file.Name(), err), file.Close())
 	}
-	s.list = next
-	return s.open(file)
+	return s.open(file, kind)
 }
 
 // FreeListBytes is the size of the list of free pages, which every commit writes whole.

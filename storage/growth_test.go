@@ -89,6 +89,34 @@ func TestTheFileStopsGrowingUnderASteadyLoad(t *testing.T) {
 	}
 }
 
+func TestRestartsDoNotLetTheFileGrow(t *testing.T) {
+	t.Parallel()
+	path := filepath.Join(t.TempDir(), "f")
+	l := steadyLoad{s: open1(t, path), random: testseed.Rand(0)}
+	var early int64
+	for commit := range 600 {
+		l.s.db.AllocSize = 128 << 10
+		if l.s.list.long == longList {
+			l.s.list.long = 2 << 20
+		}
+		l.commit(t)
+
+		if commit%30 == 0 {
+			if err := l.s.Close(); err != nil {
+				t.Fatal(err)
+			}
+			l.s = open1(t, path)
+		}
+		if commit == 300 {
+			early = usedBytes(t, l.s)
+		}
+	}
+
+	if used := usedBytes(t, l.s); used > early*11/10 || used > 3*steadyBytes {
+		t.Errorf("it grew from %d to %d MiB", early>>20, used>>20)
+	}
+}
+
 func TestTheListOfFreePagesSuitsTheFile(t *testing.T) {
 	t.Parallel()
 	const array, hash = bolt.FreelistArrayType, bolt.FreelistMapType
@@ -181,7 +209,7 @@ func TestTheChangeOfTheListKeepsTheFileAndItsLock(t *testing.T) {
 func TestReadersSeeNoChangeOfTheList(t *testing.T) {
 	t.Parallel()
 	s := withLongList(t, filepath.Join(t.TempDir(), "f"))
-	for range 100 {
+	for i := range 100 {
 		var reader sync.WaitGroup
 		reader.Go(func() {
 			got, err := get(t, s, "kept")
@@ -190,7 +218,7 @@ func TestReadersSeeNoChangeOfTheList(t *testing.T) {
 				t.Errorf("%q, %v", got, err)
 			}
 		})
-		s.list = listChoice{kind: bolt.FreelistArrayType}
+		s.list = listChoice{kind: bolt.FreelistArrayType, long: int64(i%2) * longList}
 		commitValue(t, s, "1")
 		reader.Wait()
 	}

@@ -67,14 +67,17 @@ func Open(path string) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{path: path, list: listChoice{kind: bolt.FreelistArrayType, long: longList}}
-	if err := s.open(file); err != nil {
+	s := &Store{path: path}
+	if err := s.open(file, bolt.FreelistArrayType); err != nil {
 		return nil, err
 	}
 
 	err = Guard(func() error {
 		s.pageSize = int64(s.db.Info().PageSize)
-		return checkFormat(s.db)
+		if err := checkFormat(s.db); err != nil {
+			return err
+		}
+		return s.db.View(func(tx *bolt.Tx) error { s.list = storedChoice(tx); return nil })
 	})
 	if err != nil {
 		if !errors.Is(err, ErrCorrupt) { // after ErrCorrupt, bbolt may hold its locks
@@ -86,13 +89,13 @@ func Open(path string) (*Store, error) {
 }
 
 // open gives the file to bbolt, which closes it.
-func (s *Store) open(file *os.File) error {
+func (s *Store) open(file *os.File, list bolt.FreelistType) error {
 	var db *bolt.DB
 	err := Guard(func() (err error) {
 		db, err = bolt.Open(file.Name(), 0, &bolt.Options{
 			Timeout:         time.Second,
 			InitialMmapSize: mmapSize,
-			FreelistType:    s.list.kind,
+			FreelistType:    list,
 			OpenFile:        func(string, int, os.FileMode) (*os.File, error) { return file, nil },
 		})
 		return err
@@ -115,10 +118,7 @@ func (s *Store) open(file *os.File) error {
 // Tx returns the open write transaction, and begins one if there is none.
 func (s *Store) Tx() (*Tx, error) {
 	if s.tx == nil {
-		if err := s.chooseFreeList(); err != nil {
-			return nil, fmt.Errorf("begin: %w", err)
-		}
-		tx, err := s.db.Begin(true)
+		tx, err := s.begin()
 		if err != nil {
 			return nil, fmt.Errorf("begin: %w", err)
 		}
