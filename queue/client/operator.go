@@ -173,6 +173,11 @@ func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search
 		states |= queue.StateBits(w.State)
 	}
 
+	// A ready job may run before its turn, and then back off. So the delayed jobs are read once more.
+	if len(which) > 1 && which[0].State == queue.IsDelayed {
+		which = append(slices.Clip(which), which[0])
+	}
+
 	err = o.lister.EachPage(ctx, name, which, func(ids []command.JobID) error {
 		deleted, err := o.DeleteThese(ctx, name, states, ids)
 		n += deleted

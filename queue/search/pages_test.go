@@ -102,6 +102,25 @@ func TestADeletionLeavesLaterJobs(t *testing.T) {
 	n.Check()
 }
 
+func TestADeletionTakesJobsThatBackOffMeanwhile(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{})
+	pushNamed(n, 10, 60_000)
+	pushNamed(n, 10, 0)
+	n.During = func() {
+		n.During = nil
+		for _, d := range n.Reserve("q", session, 5) {
+			release := queuetest.Settle(command.Release, &d)
+			release.Delay = 60_000
+			n.Apply(release)
+		}
+	}
+
+	if got, err := c.DeleteThose(t.Context(), "q", waiting...); got != 20 || err != nil {
+		t.Error(got, err)
+	}
+}
+
 func TestAJobThatFailsAgainIsNotRetriedAgain(t *testing.T) {
 	t.Parallel()
 	c, n, session := queuetest.NewClient(t, queue.Definition{MaxFailed: 2 * overAPage})
