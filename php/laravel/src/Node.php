@@ -128,9 +128,9 @@ final class Node
     }
 
     /** @return Generator<string, array> the jobs of a state, each under the cursor of its page */
-    public static function jobs(string $queue, string $state, string $cursor = '', int $size = self::PAGE): Generator
+    public static function jobs(string $queue, string $state, string $cursor = '', ?int $first = null): Generator
     {
-        foreach (self::gateway()->pages($queue, $state, $size, $cursor) as $at => $page) {
+        foreach (self::gateway()->pages($queue, $state, self::PAGE, $cursor, $first) as $at => $page) {
             foreach ($page->expect("list the $state jobs of [$queue]", PogodException::class)['jobs'] as $job) {
                 yield $at => $job;
             }

@@ -63,23 +63,49 @@ final class FailedIndexTest extends TestCase
         $this->failJobs($uuids);
         $this->failJobs(array_map(fn (int $i): string => "other-$i", range(1, 1000)));
 
-        // The proxy pauses at the request with that number, which therefore must not come.
-        $php = PlainPhp::command();
-        $this->project->write('proxy.order', 'swallow');
-        $this->project->start("$php " . escapeshellarg(__DIR__ . '/client/pausing-proxy.php')
-            . ' .pogod/pogod.sock state=failed 80');
-        $port = $this->project->await('the proxy listens', fn () => $this->project->read('proxy.port'));
-        $this->project->run("env POGOD_URL=http://127.0.0.1:$port $php artisan queue:retry " . implode(' ', $uuids));
+        $this->retryThroughProxy($uuids, refusedPage: 80);
 
         $retried = array_map(fn (array $job) => json_decode($job['payload'])->uuid, $this->jobs('ready'));
-        $this->assertSame([$uuids, ''], [$retried, $this->project->read('proxy.paused')]);
+        $this->assertSame($uuids, $retried);
         $this->assertCount(1000, $this->jobs('failed'));
     }
 
-    /** @param list<string> $uuids */
-    private function failJobs(array $uuids): void
+    public function testRetryOfAllReadsEachJobOnlyAFewTimes(): void
     {
-        $payload = fn (string $uuid): string => json_encode(['uuid' => $uuid, 'job' => 'Handler@handle', 'data' => []]);
+        [$jobs, $bytes] = [120, 10_000];
+        $this->failJobs(array_map(fn (int $i): string => "job-$i", range(1, $jobs)), [str_repeat('x', $bytes)]);
+
+        $this->retryThroughProxy(['all'], refusedPage: 3 * $jobs);
+
+        $this->assertSame([$jobs, []], [count($this->jobs('ready')), $this->jobs('failed')]);
+        $sent = array_sum(array_map(intval(...), explode("\n", $this->project->read('proxy.sizes'))));
+        $this->assertLessThan(6 * $jobs * $bytes, $sent);
+    }
+
+    /**
+     * @param list<string> $ids
+     * @param int          $refusedPage the number of a request for failed jobs, which must not come
+     */
+    private function retryThroughProxy(array $ids, int $refusedPage): void
+    {
+        $php = PlainPhp::command();
+        $this->project->write('proxy.order', 'swallow');
+        $this->project->start("$php " . escapeshellarg(__DIR__ . '/client/pausing-proxy.php')
+            . " .pogod/pogod.sock state=failed $refusedPage");
+        $port = $this->project->await('the proxy listens', fn () => $this->project->read('proxy.port'));
+        $this->project->run("env POGOD_URL=http://127.0.0.1:$port $php artisan queue:retry " . implode(' ', $ids));
+
+        $this->assertSame('', $this->project->read('proxy.paused'));
+    }
+
+    /**
+     * @param list<string> $uuids
+     * @param list<string> $data
+     */
+    private function failJobs(array $uuids, array $data = []): void
+    {
+        $job = ['job' => 'Handler@handle', 'data' => $data];
+        $payload = fn (string $uuid): string => json_encode(['uuid' => $uuid] + $job);
         pogo_queue_push_many('default', array_map($payload, $uuids));
 
         for ($left = count($uuids); $left > 0; $left -= count($jobs)) {

@@ -307,12 +307,17 @@ final class Gateway
         throw (new Answer(Code::UNAVAILABLE, $why))->toException('tell of its queues', $exception);
     }
 
-    /** @return Generator<string, Answer> the pages of a list, each under its cursor, up to the first refusal */
-    public function pages(string $queue, string $state, int $size, string $cursor = ''): Generator
+    /**
+     * @param int|null $first a smaller size for the first page, which then doubles up to $size
+     * @return Generator<string, Answer> the pages of a list, each under its cursor, up to the first refusal
+     */
+    public function pages(string $queue, string $state, int $size, string $cursor = '', ?int $first = null): Generator
     {
+        $limit = $first ?? $size;
         do {
-            $page = $this->list($queue, $state, $size, $cursor);
+            $page = $this->list($queue, $state, $limit, $cursor);
             yield $cursor => $page;
+            $limit = min(2 * $limit, $size);
             $cursor = $page->fields['cursor'] ?? '';
         } while ($cursor !== '');
     }

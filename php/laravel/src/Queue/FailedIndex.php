@@ -13,12 +13,14 @@ use Pogod\Laravel\Node;
  * It keeps only places, and reads each answer from the node. Jobs join the list only at its head, and never come back
  * under the same id. So what it has seen is one unbroken part of the list, which it extends at both ends.
  *
+ * The API's route for one job is no way out: it refuses an application's token.
+ *
  * @internal
  */
 final class FailedIndex
 {
-    /** The size of a page at the head of the list, where there is mostly nothing new. */
-    private const FIRST_PAGE = 5;
+    /** Mostly one job is enough: the head has nothing new, and queue:retry has removed those before the wanted one. */
+    private const FIRST_PAGE = 1;
 
     /** @var array<string, string> by id, the cursor of the job's page */
     private array $cursors = [];
@@ -64,7 +66,7 @@ final class FailedIndex
     private function readNewer(): void
     {
         $newer = [];
-        foreach (Node::jobs($this->queue, 'failed', size: self::FIRST_PAGE) as $cursor => $job) {
+        foreach (Node::jobs($this->queue, 'failed', first: self::FIRST_PAGE) as $cursor => $job) {
             if (isset($this->cursors[$job['id']])) {
                 break;
             }
@@ -85,7 +87,7 @@ final class FailedIndex
     private function readAgain(string $id): ?array
     {
         $left = $this->cursors[$id] === '' ? PHP_INT_MAX : Node::PAGE;
-        foreach (Node::jobs($this->queue, 'failed', $this->cursors[$id]) as $cursor => $job) {
+        foreach (Node::jobs($this->queue, 'failed', $this->cursors[$id], self::FIRST_PAGE) as $cursor => $job) {
             if (isset($this->cursors[$job['id']]) && $cursor !== '') {
                 $this->cursors[$job['id']] = $cursor;
             }

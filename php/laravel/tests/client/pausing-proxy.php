@@ -8,7 +8,8 @@
 //     lose     passes the request on, but not its answer
 //     swallow  passes nothing on
 //
-// If the order ends in " and end", the proxy then answers no further request.
+// If the order ends in " and end", the proxy then answers no further request. The file "proxy.sizes" gets a line with
+// the bytes of each answer.
 
 declare(strict_types=1);
 
@@ -38,6 +39,7 @@ while (is_resource($server) && $client = stream_socket_accept($server, -1)) {
         $head = preg_replace('/Host: \S+/', "Host: localhost\r\nConnection: close", $head, 1);
         fwrite($node, "$head\r\n\r\n$body");
         $answer = stream_get_contents($node);
+        file_put_contents('proxy.sizes', strlen($answer) . "\n", FILE_APPEND);
         fwrite($client, str_starts_with($order, 'pass') ? $answer : '');
     }
     fclose($client);
