@@ -68,6 +68,8 @@ type Config struct {
 	MaxOutgoingBytes int64
 	// MaxConnections is how many sockets the hub accepts. 0: the process's limit of descriptors, minus a reserve.
 	MaxConnections int
+	// HasRoom reports whether the memory suffices for so many more sockets and subscriptions. nil: it always does.
+	HasRoom func(sockets, subscriptions int) bool
 	// MaxVisitorConnections, MaxVisitorSubscriptions and MaxVisitorBytes limit a visitor: all sockets of one IPv4
 	// address or IPv6 /64. They limit the number of sockets, their subscriptions, and the bytes that are kept only
 	// for them. 0: the defaults. Loopback addresses have no such limits.
@@ -104,20 +106,22 @@ type Hub struct {
 	shards []*shard
 	next   atomic.Uint64 // the shard of the next socket
 
-	time         atomic.Int64 // "the hub's time": Config.Clock.Boot at the last tick, in nanoseconds
-	queued       atomic.Int64 // bytes in the batches of all shards
-	backlogBytes atomic.Int64 // bytes in backlogs, and other bytes that are kept for a single socket
-	shedding     sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
-	visitors     visitors
-	complained   atomic.Int64 // the hub's time when the log last said that a visitor has too many sockets
-	cache        cache
-	counts       counts
-	channels     atomic.Int64 // that have subscribers
-	connections  atomic.Int64
-	messages     atomic.Uint64
-	slow         atomic.Uint64
-	closed       atomic.Bool
-	leaving      atomic.Bool
+	time          atomic.Int64 // "the hub's time": Config.Clock.Boot at the last tick, in nanoseconds
+	queued        atomic.Int64 // bytes in the batches of all shards
+	backlogBytes  atomic.Int64 // bytes in backlogs, and other bytes that are kept for a single socket
+	shedding      sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
+	visitors      visitors
+	complained    atomic.Int64 // the hub's time when the log last said that a visitor has too many sockets
+	saidFull      atomic.Int64 // likewise, that the memory is used up
+	subscriptions atomic.Int64
+	cache         cache
+	counts        counts
+	channels      atomic.Int64 // that have subscribers
+	connections   atomic.Int64
+	messages      atomic.Uint64
+	slow          atomic.Uint64
+	closed        atomic.Bool
+	leaving       atomic.Bool
 
 	broker       Broker
 	hooks        *webhooks
@@ -145,6 +149,8 @@ type Status struct {
 	Messages    uint64 // events accepted, counted once for each channel
 	Slow        uint64 // sockets closed because their client did not read
 	Pending     int64  // bytes that wait to be written
+
+	Subscriptions int
 
 	Peers        int    // hubs of other nodes that are connected
 	History      int64  // bytes of events that are kept for recovery
@@ -269,7 +275,7 @@ func (h *Hub) Status() Status {
 	return Status{
 		Connections: int(h.connections.Load()), Channels: int(h.channels.Load()), Messages: h.messages.Load(),
 		Slow: h.slow.Load(), Pending: h.queued.Load() + h.backlogBytes.Load() + broker.Pending,
-		Peers: broker.Peers, History: h.historyBytes.Load(),
+		Peers: broker.Peers, History: h.historyBytes.Load(), Subscriptions: int(h.subscriptions.Load()),
 		Gaps: h.gaps.Load(), Drops: broker.Drops, WebhooksLost: h.hooks.lost, Unpushed: h.hooks.size,
 	}
 }

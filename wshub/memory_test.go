@@ -6,6 +6,8 @@ import (
 	"net"
 	"net/netip"
 	"path/filepath"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -61,4 +63,29 @@ func TestTheKernelKeepsLittleForASocketThatTheFrontRelays(t *testing.T) {
 	if size != 2*relayBytes {
 		t.Error(size, err)
 	}
+}
+
+func TestWithoutMemoryOnlyNewSocketsAndSubscriptionsAreRefused(t *testing.T) {
+	t.Parallel()
+	var isFull atomic.Bool
+	h, addr := newHub(t, Config{HasRoom: func(int, int) bool { return !isFull.Load() }})
+	c := connect(t, addr)
+	c.Join("a", "b")
+
+	isFull.Store(true)
+	if code := dial(t, addr, "/app/key?protocol=7", nil).Closed(); code != closeOverfull {
+		t.Error(code)
+	}
+	if e := c.Ask(pusher.Subscribe("c", "")); !strings.Contains(e.Data, "no memory") {
+		t.Errorf("%+v", e)
+	}
+	c.Join("a")
+	if st := h.Status(); st.Connections != 1 || st.Subscriptions != 2 || st.Channels != 2 {
+		t.Errorf("%+v", st)
+	}
+
+	isFull.Store(false)
+	c.Join("c")
+	must(t, c.Close())
+	eventually(t, "no subscription is left", func() bool { return h.Status().Subscriptions == 0 })
 }

@@ -10,6 +10,7 @@ import (
 	"net/netip"
 	"os"
 	"strconv"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -134,6 +135,9 @@ func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *LiveApp) (code int, reason st
 
 // admit counts one more socket, unless there is no space for it.
 func (h *Hub) admit(a *LiveApp, from netip.Addr) (v *visitor, code int, reason string) {
+	if !h.hasRoom(1, 0) {
+		return nil, closeOverfull, "the server has no memory for more sockets"
+	}
 	if h.connections.Add(1) > int64(h.cfg.MaxConnections) {
 		h.connections.Add(-1)
 		return nil, closeOverfull, "the server has no room for more sockets"
@@ -152,13 +156,30 @@ func (h *Hub) admit(a *LiveApp, from netip.Addr) (v *visitor, code int, reason s
 
 // complain logs, at most once a minute, that an address has too many sockets. The address may be a proxy.
 func (h *Hub) complain(from netip.Addr) {
-	now, last := h.time.Load(), h.complained.Load()
-	if last != 0 && now-last < int64(time.Minute) || !h.complained.CompareAndSwap(last, now) {
+	if !h.maySay(&h.complained) {
 		return
 	}
 	h.cfg.Log.Warn("websocket: an address has reached its limit of sockets, and new ones are refused: "+
 		"if it is a proxy, name it in [web] trusted_proxies",
 		"address", from, "max_visitor_connections", h.cfg.MaxVisitorConnections)
+}
+
+// hasRoom is Config.HasRoom, and logs a refusal at most once a minute.
+func (h *Hub) hasRoom(sockets, subscriptions int) bool {
+	if h.cfg.HasRoom == nil || h.cfg.HasRoom(sockets, subscriptions) {
+		return true
+	}
+	if h.maySay(&h.saidFull) {
+		h.cfg.Log.Warn("websocket: the node's memory is used up, so new sockets and subscriptions are refused: "+
+			`"pogod doctor" says how much it needs`, "sockets", h.connections.Load(), "subscriptions", h.subscriptions.Load())
+	}
+	return false
+}
+
+// maySay reports whether a minute has passed since saidAt, and then sets it to the hub's time.
+func (h *Hub) maySay(saidAt *atomic.Int64) bool {
+	now, last := h.time.Load(), saidAt.Load()
+	return (last == 0 || now-last >= int64(time.Minute)) && saidAt.CompareAndSwap(last, now)
 }
 
 func (h *Hub) dismiss(a *LiveApp) {

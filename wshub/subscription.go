@@ -50,6 +50,8 @@ func (c *conn) subscribeTo(name string, m *Member, from *recoverData) (refused s
 		return "too much is kept for the sockets of this address"
 	case m != nil && ch.members[m.id] == nil && len(ch.members) >= c.app.MaxMembers:
 		return "the channel has as many members as it may have"
+	case !h.hasRoom(0, 1):
+		return "the server has no memory for more subscriptions"
 	case len(c.channels) >= maxChannels || !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions):
 		return "too many channels on this socket, or on those of its address"
 	}
@@ -66,6 +68,7 @@ func (c *conn) subscribeTo(name string, m *Member, from *recoverData) (refused s
 	sub := &subscription{conn: c, channel: ch, recovers: r != nil}
 	c.channels = append(c.channels, sub)
 	ch.addSubscribers(1)
+	h.subscriptions.Add(1)
 	if m != nil {
 		sub.member = ch.addSockets(m.id, m.info, 1)
 		sub.charged = int32(sub.member.size())
@@ -166,6 +169,7 @@ func (s *subscription) end() {
 		ch.addSockets(s.member.id, nil, -1)
 	}
 	ch.addSubscribers(-1)
+	ch.app.hub.subscriptions.Add(-1)
 	s.conn.visitor.subscribes(-1, 0)
 	ch.Review()
 }

@@ -25,6 +25,7 @@ type Budget struct {
 	limit    int64
 	lanes    [uses]pair
 	patience func() time.Duration
+	headroom *Headroom
 	refused  atomic.Uint64
 }
 
@@ -62,6 +63,12 @@ func NewBudget(limit int64, patience func() time.Duration) *Budget {
 		b.lanes[use].medium.open(limit / lanesInLimit)
 		b.lanes[use].large.open(limit / lanesInLimit)
 	}
+	return b
+}
+
+// Within makes large changes wait for h too. Call it before the first Claim.
+func (b *Budget) Within(h *Headroom) *Budget {
+	b.headroom = h
 	return b
 }
 
@@ -114,7 +121,26 @@ func (c *Claim) Take(ctx context.Context, size int) error {
 
 	ctx, cancel := context.WithTimeout(ctx, c.budget.patience())
 	defer cancel()
-	return c.take(ctx, size)
+	for {
+		if err := c.take(ctx, size); err != nil || c.hasHeadroom(size) {
+			return err
+		}
+
+		c.Free() // a smaller one may fit meanwhile
+		c.budget.headroom.collect()
+		select {
+		case <-time.After(readEvery):
+		case <-ctx.Done():
+			c.budget.refused.Add(1)
+			return ErrBusy
+		}
+	}
+}
+
+// hasHeadroom holds back only new work, and only such as its lane does not bound.
+func (c *Claim) hasHeadroom(size int) bool {
+	h := c.budget.headroom
+	return h == nil || c.use != Change || int64(size) <= max(c.lane.size, Medium) || h.admits(size)
 }
 
 // Await is Take for a call that cannot be refused.

@@ -32,13 +32,26 @@ func (m Machine) Spare(keptFree int64) int64 {
 	return spare
 }
 
+// UntilKilled returns how many more bytes may be used before Linux must kill a process. In doubt it says too many.
+func (m Machine) UntilKilled() int64 {
+	left := int64(math.MaxInt64 / 2)
+	for _, b := range m.bounds() {
+		left = min(left, b.hard-max(b.used-b.kernelCache, 0))
+	}
+	return left + valueOf(m.text("proc/meminfo"), "SwapFree:")<<10
+}
+
 // bound is one limit, in bytes. The cache of files does not count as used, because it grows until it meets the limit.
-type bound struct{ limit, used int64 }
+type bound struct {
+	limit, used int64
+	hard        int64 // the limit at which Linux kills, and does not only slow down
+	kernelCache int64 // of used, what may be names of files and the like, which Linux can drop
+}
 
 func (m Machine) bounds() (all []bound) {
 	info := m.text("proc/meminfo")
 	if total := valueOf(info, "MemTotal:") << 10; total > 0 {
-		all = append(all, bound{total, total - valueOf(info, "MemAvailable:")<<10})
+		all = append(all, bound{limit: total, hard: total, used: total - valueOf(info, "MemAvailable:")<<10})
 	}
 
 	for _, group := range cgroup.Limiting(m.Root, "memory") {
@@ -51,28 +64,29 @@ func (m Machine) bounds() (all []bound) {
 
 // groupFiles names what each version of cgroups says about memory.
 var groupFiles = map[int]struct {
-	usage  string
-	limits []string
-	total  string // the prefix of the lines in memory.stat that include the groups below
+	usage, hard, soft string
+	total             string // the prefix of the lines in memory.stat that include the groups below
 }{
-	1: {"memory.usage_in_bytes", []string{"memory.limit_in_bytes"}, "total_"},
-	2: {"memory.current", []string{"memory.max", "memory.high"}, ""},
+	1: {"memory.usage_in_bytes", "memory.limit_in_bytes", "", "total_"},
+	2: {"memory.current", "memory.max", "memory.high", ""},
 }
 
 func (m Machine) boundOf(group cgroup.Group) (b bound, isLimited bool) {
 	files := groupFiles[group.Version]
-	b.limit = math.MaxInt64
-	for _, name := range files.limits {
+	limitIn := func(name string) int64 {
 		if n, isNumber := m.number(path.Join(group.Dir, name)); isNumber { // otherwise "max"
-			b.limit = min(b.limit, n)
+			return n
 		}
+		return math.MaxInt64
 	}
+	b.hard = limitIn(files.hard)
 
 	// In a container of version 1, only this line shows the limits of the groups above.
 	stat := m.text(path.Join(group.Dir, "memory.stat"))
 	if above := valueOf(stat, "hierarchical_memory_limit"); above > 0 {
-		b.limit = min(b.limit, above)
+		b.hard = min(b.hard, above)
 	}
+	b.limit = min(b.hard, limitIn(files.soft))
 	usage, isKnown := m.number(path.Join(group.Dir, files.usage))
 	if b.limit == math.MaxInt64 || !isKnown {
 		return b, false
@@ -80,6 +94,9 @@ func (m Machine) boundOf(group cgroup.Group) (b bound, isLimited bool) {
 
 	cache := valueOf(stat, files.total+"active_file") + valueOf(stat, files.total+"inactive_file")
 	b.used = max(usage-cache, 0)
+
+	kernel, _ := m.number(path.Join(group.Dir, "memory.kmem.usage_in_bytes")) // version 1 tells no parts of it
+	b.kernelCache = kernel + valueOf(stat, "slab_reclaimable")
 	return b, true
 }
 

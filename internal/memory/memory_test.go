@@ -3,6 +3,7 @@ package memory
 import (
 	"errors"
 	"io"
+	"sync/atomic"
 	"testing"
 	"testing/fstest"
 	"testing/synctest"
@@ -123,4 +124,79 @@ func TestLimitIsTheLeastOfAll(t *testing.T) {
 			t.Errorf("with %v: %d", c.files, got)
 		}
 	}
+}
+
+func TestNothingThatLinuxCanFreeBringsAKillNearer(t *testing.T) {
+	const group = "sys/fs/cgroup/a/"
+	root := fstest.MapFS{}
+	for _, c := range []struct {
+		file, text string
+		want       int64
+	}{
+		{"proc/meminfo", "MemTotal: 1000 kB\nMemAvailable: 100 kB\n", 100 << 10},
+		{"proc/self/cgroup", "0::/a\n", 100 << 10},
+		{group + "memory.current", "8000\n", 100 << 10},
+		{group + "memory.high", "8000\n", 100 << 10},
+		{group + "memory.max", "9000\n", 1000},
+		{group + "memory.stat", "inactive_file 2000\nslab_reclaimable 500\n", 3500},
+		{"proc/meminfo", "MemTotal: 1000 kB\nMemAvailable: 100 kB\nSwapFree: 1 kB\n", 4524},
+	} {
+		root[c.file] = &fstest.MapFile{Data: []byte(c.text)}
+		if got := (Machine{root}).UntilKilled(); got != c.want {
+			t.Errorf("with %+v: %d", c, got)
+		}
+	}
+}
+
+func TestALargeChangeWaitsForMemoryThatIsReallyFree(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var free atomic.Int64
+		free.Store(60 << 20)
+		h := NewHeadroom(free.Load)
+		b, began := smallBudget().Within(h), time.Now()
+		done := make(chan error)
+		push := func() {
+			c := b.For(Change)
+			defer c.Free()
+			done <- c.Take(t.Context(), largest)
+		}
+
+		go push()
+		synctest.Wait()
+		mustTake(t, b.For(Change), 5<<20).Free()
+		mustTake(t, b.For(Answer), largest).Free()
+		mustTake(t, b.For(Settle), largest).Free()
+		if waited := time.Since(began); waited > 0 {
+			t.Error("the others have waited for", waited)
+		}
+		if err := <-done; !errors.Is(err, ErrBusy) || time.Since(began) != patience {
+			t.Error(err, time.Since(began))
+		}
+
+		go push()
+		h.Owe(10 << 20)
+		free.Store(100 << 20)
+		time.Sleep(time.Second)
+		select {
+		case <-done:
+			t.Fatal("it has taken what is owed to the hub")
+		default:
+			h.Owe(0)
+		}
+		if err := <-done; err != nil || b.Stats() != (Stats{Limit: 256 << 20, Refused: 1}) {
+			t.Errorf("%v, %+v", err, b.Stats())
+		}
+	})
+}
+
+func TestOneReadingOfTheHeadroomIsHandedOutOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := NewHeadroom(func() int64 { return lastBytes + 1000 })
+		for range 2 {
+			if !h.Take(600) || h.Take(600) || !h.Take(400) {
+				t.Error(h.left)
+			}
+			time.Sleep(readEvery)
+		}
+	})
 }

@@ -60,8 +60,9 @@ const (
 	phpBytes     = 64 << 20 // the program, its opcache and the front
 	processBytes = 8 << 20
 
-	socketBytes    = 2 << 10
-	tlsSocketBytes = 48 << 10 // with the kernel's buffer of its relay
+	socketBytes       = 2 << 10
+	tlsSocketBytes    = 48 << 10 // with the kernel's buffer of its relay
+	subscriptionBytes = 512      // with a channel of its own
 
 	// A node that has no memory to spare still gives so much to each.
 	leastPending = 4 << 20
@@ -83,8 +84,9 @@ type MemoryUse struct {
 	HasPHP    bool
 	InCluster bool
 	Pending   int64 // the max_pending_bytes of its hub, which no reload changes; 0: it has no hub
-	Sockets   int
 	Added     int64 // bytes that the PHP processes beyond the steady ones take
+
+	Sockets, Subscriptions int
 }
 
 // MemoryShares has the bytes that a node gives to what grows with its load.
@@ -111,7 +113,7 @@ func (c *Config) MemoryShares(use MemoryUse) MemoryShares {
 	}
 	s.Reserved = min(s.Hub, spare/2) // a max_pending_bytes that is far too large must not end all scaling
 
-	hub := s.Hub + int64(use.Sockets)*c.bytesOfSocket()
+	hub := s.Hub + c.BytesOfSockets(use.Sockets, use.Subscriptions)
 	s.Tasks = max(spare/4*3-hub-use.Added, leastTasks)
 
 	s.Needed = base + hub
@@ -130,12 +132,14 @@ func (c *Config) baseBytes(hasPHP bool) int64 {
 	return base
 }
 
-func (c *Config) bytesOfSocket() int64 {
+// BytesOfSockets returns what so many WebSockets take, with so many subscriptions in all.
+func (c *Config) BytesOfSockets(sockets, subscriptions int) int64 {
+	each := int64(socketBytes)
 	pagesHaveTLS := c.Web.Enabled && (c.Web.TLS != TLS{} || len(c.Web.HTTPS.Domains) > 0)
 	if c.Websocket.TLS != (TLS{}) || c.Websocket.OnWeb && pagesHaveTLS {
-		return tlsSocketBytes
+		each = tlsSocketBytes
 	}
-	return socketBytes
+	return int64(sockets)*each + int64(subscriptions)*subscriptionBytes
 }
 
 // PendingWithin returns max_pending_bytes as it is written, or else as much of its default as a node with that limit

@@ -12,20 +12,26 @@ import (
 // The hub, the tasks and the PHP processes that a node adds all take its spare memory. This file keeps them from
 // counting on the same bytes: the processes leave room for the hub, and the tasks get what both leave.
 
-// shareEvery is how often the tasks' share is computed.
+// shareEvery is how often the shares are computed.
 const shareEvery = 500 * time.Millisecond
 
 // shares divides the node's memory as it is configured and used now. added is config.MemoryUse.Added.
 func (n *node) shares(added int64) config.MemoryShares {
+	hub := n.sockets.status()
 	return n.current.Config().MemoryShares(config.MemoryUse{
 		Limit: n.budget.Stats().Limit, HasPHP: n.build.hasPHP(), InCluster: n.cluster != nil,
-		Pending: n.sockets.maxPending, Sockets: n.sockets.status().Connections, Added: added,
+		Pending: n.sockets.maxPending, Sockets: hub.Connections, Subscriptions: hub.Subscriptions, Added: added,
 	})
 }
 
-// followTaskShare keeps taskShare up to date until life ends. The tasks only load it, because they hold their lock.
-func (n *node) followTaskShare(life context.Context) {
+// followShares keeps taskShare and the headroom up to date until life ends. The tasks only load their share, because
+// they hold their lock.
+func (n *node) followShares(life context.Context) {
 	for wake.OnBeat(life, shareEvery) {
+		if hub := n.sockets.status(); n.sockets.hub != nil {
+			buffers := n.cfg.BytesOfSockets(hub.Connections, 0) / 2 // which are empty until a burst
+			n.headroom.Owe(owedToHub(n.shares(0).Hub, hub) + buffers)
+		}
 		if len(n.current.Config().Pools) > 0 {
 			n.taskShare.Store(n.shares(n.hosts.AddedBytes()).Tasks)
 		}

@@ -48,6 +48,7 @@ type node struct {
 	reread     func() (*config.Config, error) // reads the configuration again
 	current    *reload.Current
 	budget     *memory.Budget
+	headroom   *memory.Headroom
 	log        *slog.Logger
 	logging    *logging
 	supervisor supervisor
@@ -79,7 +80,7 @@ type node struct {
 	remote    *workers.Remote
 	progress  *progress.Record // nil in a cluster
 	tasks     *tasks.Dispatch
-	taskShare atomic.Int64 // bytes; see followTaskShare
+	taskShare atomic.Int64 // bytes; see followShares
 	daemons   *daemons.Daemons
 	owners    // see connect
 	link      *link.Server
@@ -110,10 +111,12 @@ func newNode(
 	build Build, cfg *config.Config, reread func() (*config.Config, error), log *slog.Logger, settings *logging,
 ) *node {
 	current := reload.NewCurrent(cfg)
-	budget := memory.NewBudget(cfg.Node.MemoryLimit(), func() time.Duration { return current.Config().Node.PushTimeout })
+	headroom := memory.NewHeadroom(memory.Machine{Root: os.DirFS("/")}.UntilKilled)
+	patience := func() time.Duration { return current.Config().Node.PushTimeout }
+	budget := memory.NewBudget(cfg.Node.MemoryLimit(), patience).Within(headroom)
 	return &node{
-		build: build, cfg: cfg, reread: reread, current: current, budget: budget, started: time.Now(),
-		log: log, logging: settings, supervisor: supervisor{&systemd.Notifier{}, log},
+		build: build, cfg: cfg, reread: reread, current: current, budget: budget, headroom: headroom,
+		started: time.Now(), log: log, logging: settings, supervisor: supervisor{&systemd.Notifier{}, log},
 		admin: &endpoint{cfg: cfg, budget: budget, log: log}, departure: newDeparture(log),
 		outside: make(chan error, 1), hangups: make(chan os.Signal, 1),
 	}

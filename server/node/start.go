@@ -93,7 +93,7 @@ func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.proposals.Run(life, n.reloadLock.Try) })
 	n.background.Go(func() { n.watchProblems(life) })
 	n.background.Go(func() { memory.PaceCollector(life) })
-	n.background.Go(func() { n.followTaskShare(life) })
+	n.background.Go(func() { n.followShares(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.status.Subjects.Unserved.Run(life) })
 	n.background.Go(func() { n.benchQueues.Sweep(life) })

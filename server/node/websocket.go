@@ -43,6 +43,9 @@ func (n *node) startHub() error {
 	}
 	n.sockets.maxPending = n.cfg.PendingWithin(n.budget.Stats().Limit, n.build.hasPHP())
 	fitHub(&cfg, &n.cfg.Websocket, n.sockets.maxPending, n.shares(0).Outgoing)
+	cfg.HasRoom = func(sockets, subscriptions int) bool {
+		return n.headroom.Take(n.cfg.BytesOfSockets(sockets, subscriptions))
+	}
 	if n.cluster != nil {
 		n.sockets.mesh = mesh.New(mesh.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Roster.Others, Dial: n.cluster.Hubs.DialHub,

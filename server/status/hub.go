@@ -25,7 +25,7 @@ func (h Hub) doc() *api.Hub {
 	s := h.Status()
 	return &api.Hub{
 		Listen: h.Listen, Connections: s.Connections, Channels: s.Channels, Messages: s.Messages,
-		SlowClosed: s.Slow, Pending: s.Pending, MaxPending: h.MaxPending,
+		SlowClosed: s.Slow, Pending: s.Pending, MaxPending: h.MaxPending, Subscriptions: s.Subscriptions,
 		Peers: s.Peers, History: s.History, Gaps: s.Gaps, Drops: s.Drops, WebhooksLost: s.WebhooksLost,
 	}
 }

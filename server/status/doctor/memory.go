@@ -11,6 +11,7 @@ import (
 // What a node needs, in bytes. docs/memory.md has the whole sum.
 const (
 	keyBytes     = 200      // for each lock or value
+	queueBytes   = 8 << 10  // for each queue, with its part of a status and of a start
 	fileMiBBytes = 24 << 10 // for each MiB of its data file: bbolt's maps of the pages that are free or used again
 )
 
@@ -22,7 +23,8 @@ func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) Finding {
 		Pending: cfg.PendingWithin(limit, hasPHP),
 	}
 	if st.Hub != nil {
-		use.Sockets, use.Pending = st.Hub.Connections, cmp.Or(st.Hub.MaxPending, use.Pending)
+		use.Sockets, use.Subscriptions = st.Hub.Connections, st.Hub.Subscriptions
+		use.Pending = cmp.Or(st.Hub.MaxPending, use.Pending)
 	}
 
 	shares := cfg.MemoryShares(use)
@@ -45,6 +47,13 @@ func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) Finding {
 
 	if use.Sockets > 0 {
 		reasons += fmt.Sprintf(", %d sockets", use.Sockets)
+	}
+	if use.Subscriptions > 0 {
+		reasons += fmt.Sprintf(", %d subscriptions", use.Subscriptions)
+	}
+	if queues := int64(len(st.Queues)); queues*queueBytes >= 1<<20 {
+		need += queues * queueBytes
+		reasons += fmt.Sprintf(", %d queues", queues)
 	}
 	if st.KV != nil && st.KV.Locks.Keys+st.KV.Values.Keys > 0 {
 		keys := int64(st.KV.Locks.Keys + st.KV.Values.Keys)

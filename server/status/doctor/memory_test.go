@@ -74,3 +74,14 @@ func TestMemoryCountsTheRunningHubItsPeersAndTheDataFile(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestMemoryCountsQueuesAndSubscriptions(t *testing.T) {
+	t.Parallel()
+	st := &api.Status{Hub: &api.Hub{Subscriptions: 204_800}, Queues: make([]api.Queue, 12_800)}
+	st.Node.Memory.Limit = 256 << 20
+
+	const want = "264 MiB (jobs of up to 0 MiB, 204800 subscriptions, 12800 queues)"
+	if got := ofMemory(&config.Config{}, st, true); got.Level != Warning || !strings.Contains(got.Text, want) {
+		t.Errorf("%+v", got)
+	}
+}

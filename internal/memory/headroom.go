@@ -1,0 +1,68 @@
+package memory
+
+import (
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// lastBytes stay free for the programs' own pages, and for the work that was accepted.
+	lastBytes = 24 << 20
+	// mostOwed keeps a large hub from holding back changes on a machine that other programs fill.
+	mostOwed = 64 << 20
+	// readEvery is how long a reading of the free memory counts.
+	readEvery = 100 * time.Millisecond
+	// collectAtMostEvery keeps a node that stays short from doing nothing else.
+	collectAtMostEvery = time.Second
+)
+
+// Headroom is the memory that is really free. It refuses new load for which Linux would kill the node, as when that
+// has less than the manual's sum.
+type Headroom struct {
+	free       func() int64
+	owed       atomic.Int64
+	collecting atomic.Bool
+
+	mu     sync.Mutex // guards the rest
+	left   int64      // bytes of the last reading that nobody has taken
+	readAt time.Time
+}
+
+// NewHeadroom returns the headroom of a node that has free() bytes left.
+func NewHeadroom(free func() int64) *Headroom { return &Headroom{free: free} }
+
+// Owe sets the bytes that a burst of events may still take at once. Large changes leave them free.
+func (h *Headroom) Owe(bytes int64) { h.owed.Store(min(bytes, mostOwed)) }
+
+// Take reports whether so many bytes are free. Nothing gives them back: the next reading shows what is still in use.
+func (h *Headroom) Take(bytes int64) bool { return h.take(bytes, 0) }
+
+// admits is Take for a change of that size.
+func (h *Headroom) admits(size int) bool {
+	const copies = 5 // on its way from the body to the data file
+	return h.take(copies*int64(size), h.owed.Load())
+}
+
+func (h *Headroom) take(bytes, leave int64) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	if time.Since(h.readAt) >= readEvery {
+		h.left, h.readAt = h.free()-lastBytes, time.Now()
+	}
+	if bytes+leave > h.left {
+		return false
+	}
+	h.left -= bytes
+	return true
+}
+
+// collect gives Go's garbage back to Linux, which counts it as used.
+func (h *Headroom) collect() {
+	if h.collecting.CompareAndSwap(false, true) {
+		debug.FreeOSMemory()
+		time.AfterFunc(collectAtMostEvery, func() { h.collecting.Store(false) })
+	}
+}
