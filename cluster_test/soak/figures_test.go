@@ -37,7 +37,7 @@ type figures struct {
 func newFigures() *figures {
 	return &figures{
 		memory:      soak.Curve{Name: "memory", Unit: "MiB", Limit: 0.05},
-		heap:        soak.Curve{Name: "objects on the heap", Unit: "k", Limit: 0.15},
+		heap:        soak.Curve{Name: "Go's live heap", Unit: "MiB", Limit: 0.15, Slack: 2},
 		data:        soak.Curve{Name: "data file", Unit: "MiB", Limit: 0.05, Ratchet: true},
 		goroutines:  soak.Curve{Name: "goroutines", Limit: 0.1},
 		descriptors: soak.Curve{Name: "descriptors", Limit: 0.1},
@@ -72,9 +72,9 @@ func (f *figures) noteStart(node string, at, took time.Duration) {
 
 // reading is what a node has at one moment.
 type reading struct {
-	pid                              int
-	memory, data, files, written     float64
-	objects, goroutines, descriptors float64
+	pid                           int
+	memory, data, files, written  float64
+	heap, goroutines, descriptors float64
 }
 
 // measure takes the samples, and keeps the drawing up to date for whoever watches.
@@ -100,7 +100,7 @@ func (r *run) measure(ctx context.Context) {
 			add(&f.memory, n.name, is.memory/mib)
 			add(&f.data, n.name, is.data/mib)
 			add(&f.files, n.name, is.files)
-			add(&f.heap, n.name, is.objects/1000)
+			add(&f.heap, n.name, is.heap/mib)
 			add(&f.goroutines, n.name, is.goroutines)
 			add(&f.descriptors, n.name, is.descriptors)
 			if was := last[n]; was.pid == is.pid && is.written >= was.written && len(f.pushes) > 0 {
@@ -136,7 +136,7 @@ func (n *node) read(ctx context.Context) (is reading, err error) {
 	// wchar includes sockets. But write_bytes counts a whole folio of the page cache, up to 2 MiB, for a small write.
 	is = reading{
 		pid: status.Node.PID, memory: float64(n.Cgroup.Used()), written: figure(io, "wchar:"),
-		objects: figure(metrics, "go_memstats_heap_objects"), goroutines: figure(metrics, "go_goroutines"),
+		heap: figure(metrics, "go_gc_heap_live_bytes"), goroutines: figure(metrics, "go_goroutines"),
 		descriptors: figure(metrics, "process_open_fds"),
 	}
 	_ = filepath.WalkDir(n.Dir, func(string, fs.DirEntry, error) error { is.files++; return nil }) // it returns no error
