@@ -5031,6 +5031,7 @@ components:
         peers: {description: hubs of other nodes that are connected, format: int64, type: integer}
         pending_bytes: {description: that wait to be written to sockets, format: int64, type: integer}
         slow_closed: {description: sockets closed because their client did not read, format: int64, type: integer}
+        subscriptions: {description: of all sockets together, format: int64, type: integer}
         webhooks_lost: {description: events dropped because the queue did not accept them, format: int64, type: integer}
       required: [listen, connections, channels, messages, slow_closed, pending_bytes, peers, history_bytes, gaps, drops, webhooks_lost]
       type: object

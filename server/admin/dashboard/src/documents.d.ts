@@ -518,6 +518,7 @@ declare namespace Api {
 		peers: number;
 		pending_bytes: number;
 		slow_closed: number;
+		subscriptions?: number;
 		webhooks_lost: number;
 	}
 
