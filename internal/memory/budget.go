@@ -114,20 +114,32 @@ type Claim struct {
 
 // Take waits until the call may have size bytes in memory, or fails with ErrBusy. A Claim that is held changes only
 // if it grows beyond Medium.
-func (c *Claim) Take(ctx context.Context, size int) error {
-	if !c.lacks(size) {
+func (c *Claim) Take(ctx context.Context, size int) error { return c.TakeUpTo(ctx, size, size) }
+
+// TakeUpTo is Take for a body of which only known bytes are certain. Call it again as they grow.
+func (c *Claim) TakeUpTo(ctx context.Context, known, most int) error {
+	if !c.lacks(most) && !c.needsHeadroom(known) {
 		return nil
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, c.budget.patience())
 	defer cancel()
 	for {
-		if err := c.take(ctx, size); err != nil || c.hasHeadroom(size) {
-			return err
+		grown := c.budget.For(c.use) // c still covers what the caller has read
+		if c.lacks(most) {
+			if err := grown.take(ctx, most); err != nil {
+				return err
+			}
+		}
+		if !c.needsHeadroom(known) || c.budget.headroom.admits(known) {
+			if grown.IsHeld() {
+				c.Free()
+				*c = grown
+			}
+			return nil
 		}
 
-		c.Free() // a smaller one may fit meanwhile
-		c.budget.headroom.collect()
+		grown.Free() // a smaller one may fit meanwhile
 		select {
 		case <-time.After(readEvery):
 		case <-ctx.Done():
@@ -137,10 +149,10 @@ func (c *Claim) Take(ctx context.Context, size int) error {
 	}
 }
 
-// hasHeadroom holds back only new work, and only such as its lane does not bound.
-func (c *Claim) hasHeadroom(size int) bool {
-	h := c.budget.headroom
-	return h == nil || c.use != Change || int64(size) <= max(c.lane.size, Medium) || h.admits(size)
+// needsHeadroom is true only for new work, and only for such as its lane does not bound.
+func (c *Claim) needsHeadroom(size int) bool {
+	return size > Medium && c.use == Change && c.budget != nil && c.budget.headroom != nil &&
+		int64(size) > c.laneFor(size).size
 }
 
 // Await is Take for a call that cannot be refused.

@@ -53,6 +53,7 @@ func (h *Headroom) take(bytes, leave int64) bool {
 		h.left, h.readAt = h.free()-lastBytes, time.Now()
 	}
 	if bytes+leave > h.left {
+		h.collect()
 		return false
 	}
 	h.left -= bytes
@@ -62,7 +63,9 @@ func (h *Headroom) take(bytes, leave int64) bool {
 // collect gives Go's garbage back to Linux, which counts it as used.
 func (h *Headroom) collect() {
 	if h.collecting.CompareAndSwap(false, true) {
-		debug.FreeOSMemory()
-		time.AfterFunc(collectAtMostEvery, func() { h.collecting.Store(false) })
+		go func() { // ends with the collection
+			debug.FreeOSMemory()
+			time.AfterFunc(collectAtMostEvery, func() { h.collecting.Store(false) })
+		}()
 	}
 }

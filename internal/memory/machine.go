@@ -34,24 +34,32 @@ func (m Machine) Spare(keptFree int64) int64 {
 
 // UntilKilled returns how many more bytes may be used before Linux must kill a process. In doubt it says too many.
 func (m Machine) UntilKilled() int64 {
-	left := int64(math.MaxInt64 / 2)
+	left, swap := int64(math.MaxInt64), valueOf(m.text("proc/meminfo"), "SwapFree:")<<10
 	for _, b := range m.bounds() {
-		left = min(left, b.hard-max(b.used-b.kernelCache, 0))
+		left = min(left, min(b.hard, unlimited)-max(b.used-b.kernelCache, 0)+min(swap, b.swap))
 	}
-	return left + valueOf(m.text("proc/meminfo"), "SwapFree:")<<10
+	return left
 }
+
+// unlimited is more than any machine has, and can still be added to.
+const unlimited = math.MaxInt64 / 2
 
 // bound is one limit, in bytes. The cache of files does not count as used, because it grows until it meets the limit.
 type bound struct {
 	limit, used int64
 	hard        int64 // the limit at which Linux kills, and does not only slow down
 	kernelCache int64 // of used, what may be names of files and the like, which Linux can drop
+	swap        int64 // how much more of it may be used, if the machine has that
 }
 
 func (m Machine) bounds() (all []bound) {
 	info := m.text("proc/meminfo")
 	if total := valueOf(info, "MemTotal:") << 10; total > 0 {
-		all = append(all, bound{limit: total, hard: total, used: total - valueOf(info, "MemAvailable:")<<10})
+		b := bound{limit: total, hard: total, swap: unlimited}
+		if strings.Contains(info, "MemAvailable:") {
+			b.used = total - valueOf(info, "MemAvailable:")<<10
+		}
+		all = append(all, b)
 	}
 
 	for _, group := range cgroup.Limiting(m.Root, "memory") {
@@ -97,6 +105,13 @@ func (m Machine) boundOf(group cgroup.Group) (b bound, isLimited bool) {
 
 	kernel, _ := m.number(path.Join(group.Dir, "memory.kmem.usage_in_bytes")) // version 1 tells no parts of it
 	b.kernelCache = kernel + valueOf(stat, "slab_reclaimable")
+
+	swapped, _ := m.number(path.Join(group.Dir, "memory.swap.current"))
+	b.swap = limitIn("memory.swap.max") - swapped
+	if both := valueOf(stat, "hierarchical_memsw_limit"); both > 0 { // version 1 limits the sum
+		b.swap = both - b.hard - valueOf(stat, "total_swap")
+	}
+	b.swap = max(b.swap, 0)
 	return b, true
 }
 

@@ -3,6 +3,7 @@ package memory
 import (
 	"errors"
 	"io"
+	"runtime"
 	"sync/atomic"
 	"testing"
 	"testing/fstest"
@@ -140,6 +141,9 @@ func TestNothingThatLinuxCanFreeBringsAKillNearer(t *testing.T) {
 		{group + "memory.max", "9000\n", 1000},
 		{group + "memory.stat", "inactive_file 2000\nslab_reclaimable 500\n", 3500},
 		{"proc/meminfo", "MemTotal: 1000 kB\nMemAvailable: 100 kB\nSwapFree: 1 kB\n", 4524},
+		{group + "memory.swap.max", "700\n", 4200},
+		{group + "memory.swap.current", "800\n", 3500},
+		{"proc/meminfo", "MemTotal: 1000 kB\n", 3500},
 	} {
 		root[c.file] = &fstest.MapFile{Data: []byte(c.text)}
 		if got := (Machine{root}).UntilKilled(); got != c.want {
@@ -197,6 +201,53 @@ func TestOneReadingOfTheHeadroomIsHandedOutOnce(t *testing.T) {
 				t.Error(h.left)
 			}
 			time.Sleep(readEvery)
+		}
+	})
+}
+
+func TestVersionOneLimitsMemoryAndSwapTogether(t *testing.T) {
+	root := fstest.MapFS{}
+	for name, text := range map[string]string{
+		"proc/meminfo":     "MemTotal: 1000 kB\nMemAvailable: 100 kB\nSwapFree: 100 kB\n",
+		"proc/self/cgroup": "4:memory:/\n",
+
+		"sys/fs/cgroup/memory/memory.limit_in_bytes": "9000\n",
+		"sys/fs/cgroup/memory/memory.usage_in_bytes": "8000\n",
+		"sys/fs/cgroup/memory/memory.stat":           "hierarchical_memsw_limit 9500\ntotal_swap 200\n",
+	} {
+		root[name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	if got := (Machine{root}).UntilKilled(); got != 1300 {
+		t.Error(got)
+	}
+}
+
+func TestABodyThatGrowsAsksOnlyForWhatItHasAndStaysInALane(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := smallBudget().Within(NewHeadroom(func() int64 { return 60 << 20 }))
+		c := mustTake(t, b.For(Change), Medium)
+		if err := c.Take(t.Context(), largest); !errors.Is(err, ErrBusy) || b.Stats().Used != Medium {
+			t.Errorf("%v, %+v", err, b.Stats())
+		}
+		for i, want := range []error{nil, nil, ErrBusy} {
+			err := c.TakeUpTo(t.Context(), (i+1)*3<<20, largest)
+			if !errors.Is(err, want) || b.Stats().Used != 4<<20 {
+				t.Errorf("%d: %v, %+v", i, err, b.Stats())
+			}
+		}
+	})
+}
+
+func TestARefusalHasTheGarbageCollected(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		h := NewHeadroom(func() int64 { return 0 })
+		h.Take(1)
+		h.Take(1)
+		synctest.Wait()
+		if runtime.ReadMemStats(&after); after.NumForcedGC != before.NumForcedGC+1 {
+			t.Error(before.NumForcedGC, after.NumForcedGC)
 		}
 	})
 }

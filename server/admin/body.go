@@ -26,7 +26,7 @@ func (c *incoming) readBody(ctx context.Context, limit int) (err error) {
 	case length < 0:
 		err = c.readChunked(ctx, io.LimitReader(stream, int64(limit)+1), limit)
 	default:
-		err = c.receive(ctx, stream, length, func(r io.Reader) error {
+		err = c.receive(ctx, stream, length, length, func(r io.Reader) error {
 			c.Body = make([]byte, length)
 			_, err := io.ReadFull(r, c.Body)
 			return err
@@ -59,25 +59,30 @@ func tooLong(limit int) error {
 
 // readChunked reads a body whose length is not known. Its claim grows in steps.
 func (c *incoming) readChunked(ctx context.Context, stream io.Reader, limit int) error {
-	for _, size := range []int{memory.Small, memory.Medium, limit + 1} {
-		err := c.receive(ctx, stream, size, func(r io.Reader) (err error) {
-			c.Body, err = io.ReadAll(io.LimitReader(io.MultiReader(bytes.NewReader(c.Body), r), int64(size)))
+	var body bytes.Buffer
+	for step := memory.Small; ; step = max(2*step, memory.Medium) {
+		most := step
+		if step > memory.Medium {
+			most = limit + 1 // two that held a part of a lane could wait for each other
+		}
+
+		err := c.receive(ctx, stream, body.Len(), most, func(r io.Reader) error {
+			_, err := body.ReadFrom(io.LimitReader(r, int64(step-body.Len())))
 			return err
 		})
-		if err != nil || len(c.Body) < size {
+		if c.Body = body.Bytes(); err != nil || len(c.Body) < step {
 			return err
 		}
 	}
-	return nil
 }
 
-// receive calls read, once the node has memory for size bytes.
-func (c *incoming) receive(ctx context.Context, stream io.Reader, size int, read func(io.Reader) error) error {
+// receive calls read, once the node has memory for a body of at least known bytes, and at most size.
+func (c *incoming) receive(ctx context.Context, stream io.Reader, known, size int, read func(io.Reader) error) error {
 	if size <= memory.Small {
 		return unreadable(read(stream))
 	}
 
-	busy := c.forBody.Take(ctx, size)
+	busy := c.forBody.TakeUpTo(ctx, known, size)
 	_ = c.HTTP.Conn().SetReadDeadline(time.Now().Add(readTimeout + timeToCarry(size))) // an error shows in the read
 	if busy != nil {
 		_, _ = io.Copy(io.Discard, stream) // most clients read no answer until they have sent all

@@ -151,3 +151,17 @@ func TestTruncatedBody(t *testing.T) {
 		t.Error(r.StatusCode, body, s.inUse())
 	}
 }
+
+func TestAChunkedBodyNeedsNoMoreFreeMemoryThanOneWithALength(t *testing.T) {
+	t.Parallel()
+	s := onPort(t, &queued{fake: &fake{status: some}}, nil)
+	free := memory.NewHeadroom(func() int64 { return 60 << 20 })
+	s.Share(memory.NewBudget(64<<20, func() time.Duration { return time.Second }).Within(free))
+	start(t, s)
+
+	for size, want := range map[int]int{3 << 20: 200, 9 << 20: 503} {
+		if r, body := send(t, s, chunkedPush(`{"payload":"a"}`+strings.Repeat(" ", size))); r.StatusCode != want {
+			t.Error(size, r.StatusCode, body)
+		}
+	}
+}
