@@ -6,7 +6,6 @@ import (
 	"net"
 	"net/netip"
 	"path/filepath"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -76,16 +75,14 @@ func TestWithoutMemoryOnlyNewSocketsAndSubscriptionsAreRefused(t *testing.T) {
 	if code := dial(t, addr, "/app/key?protocol=7", nil).Closed(); code != closeOverfull {
 		t.Error(code)
 	}
-	if e := c.Ask(pusher.Subscribe("c", "")); !strings.Contains(e.Data, "no memory") {
-		t.Errorf("%+v", e)
-	}
 	c.Join("a")
 	if st := h.Status(); st.Connections != 1 || st.Subscriptions != 2 || st.Channels != 2 {
 		t.Errorf("%+v", st)
 	}
 
-	isFull.Store(false)
-	c.Join("c")
-	must(t, c.Close())
+	c.Send(pusher.Subscribe("c", ""))
+	if code := c.Closed(); code != closeOverfull {
+		t.Error(code)
+	}
 	eventually(t, "no subscription is left", func() bool { return h.Status().Subscriptions == 0 })
 }

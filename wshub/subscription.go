@@ -51,7 +51,8 @@ func (c *conn) subscribeTo(name string, m *Member, from *recoverData) (refused s
 	case m != nil && ch.members[m.id] == nil && len(ch.members) >= c.app.MaxMembers:
 		return "the channel has as many members as it may have"
 	case !h.hasRoom(0, 1):
-		return "the server has no memory for more subscriptions"
+		c.close(closeOverfull, "the server has no memory for more subscriptions") // no client repeats a refused one
+		return ""
 	case len(c.channels) >= maxChannels || !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions):
 		return "too many channels on this socket, or on those of its address"
 	}

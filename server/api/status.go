@@ -235,7 +235,7 @@ type Hub struct {
 	SlowClosed  uint64 `json:"slow_closed"`   // sockets closed because their client did not read
 	Pending     int64  `json:"pending_bytes"` // that wait to be written to sockets
 
-	Subscriptions int `json:"subscriptions" schema:"optional"` // of all sockets together
+	Subscriptions int `json:"subscriptions,omitempty"` // of all sockets together
 
 	// The [websocket] max_pending_bytes in force. In little memory it is less than the default.
 	MaxPending int64 `json:"max_pending_bytes,omitempty"`
