@@ -21,9 +21,8 @@ func ParseMark(text string) (m Mark, ok bool) {
 	return Mark{id.Seq, id.Millis}, ok
 }
 
-// Covers reports whether a job has been in its state since the mark, or longer. readBy is a cluster time that is not
-// before the state from which the job was read.
-func (m Mark) Covers(r Record, readBy int64) bool {
+// CoversPlace reports whether a job and its place among those of its state are no later than the mark.
+func (m Mark) CoversPlace(r Record) bool {
 	switch {
 	case r.State == IsReserved:
 		return r.Lease <= m.Counter
@@ -32,6 +31,15 @@ func (m Mark) Covers(r Record, readBy int64) bool {
 	case r.State == IsReady && r.Place() > m.Counter:
 		return false
 	}
+	return r.ID.Seq <= m.Counter
+}
+
+// Covers reports whether a job has been in its state since the mark, or longer. readBy is a cluster time that is not
+// before the state from which the job was read.
+func (m Mark) Covers(r Record, readBy int64) bool {
+	if covers := m.CoversPlace(r); !covers || r.State == IsReserved || r.State.Ended() {
+		return covers
+	}
 
 	// The place of a delayed job is a time to come, and an interrupted job returns to its old place.
 	var ended int64
@@ -39,5 +47,5 @@ func (m Mark) Covers(r Record, readBy int64) bool {
 		ended = r.History[n-1].EndedAt
 	}
 	setBack := ended > readBy // cluster time was, after that attempt
-	return r.ID.Seq <= m.Counter && (ended <= m.Time || setBack)
+	return ended <= m.Time || setBack
 }

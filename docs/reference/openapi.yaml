@@ -2676,6 +2676,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
   /api/v1/queues/{queue}/jobs:
     delete:
+      description: With a filter, a job that runs during the deletion may stay.
       operationId: deleteJobs
       parameters:
         - description: By default a page has ready jobs, and a deletion or count takes ready and delayed ones.

@@ -162,7 +162,7 @@ func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, e
 
 // DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
-// then stays, and so do those that are pushed meanwhile. Errors as with Pause.
+// then stays, and so do those that are pushed meanwhile. One that runs meanwhile may stay. Errors as with Pause.
 func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
 	if slices.ContainsFunc(which, func(w search.Selection) bool { return w.State == queue.IsReady }) {
 		o.ReturnAhead(ctx, name)

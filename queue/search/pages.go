@@ -27,7 +27,8 @@ func (l *Lister) Count(ctx context.Context, name string, which Selection) (n uin
 
 // EachPage calls f with the ids of the selected jobs, a page at a time, and failed jobs the oldest first. No
 // transaction is open during f, so it may change them. EachPage leaves out the jobs that are pushed after its start,
-// and those that enter a state while it reads that state. It fails with the first error of f, or as List does.
+// and those that get a new place in a state while it reads that state. A job that runs and backs off meanwhile may be
+// found again, or not at all. EachPage fails with the first error of f, or as List does.
 func (l *Lister) EachPage(ctx context.Context, name string, which []Selection, f func([]command.JobID) error) error {
 	began, err := l.mark(ctx)
 	if err != nil {
@@ -62,7 +63,7 @@ type pager struct {
 	name    string
 	which   Selection
 	lastJob uint64     // the highest Seq of a job that it takes
-	until   queue.Mark // it takes the jobs that were in their state by then
+	until   queue.Mark // it takes the jobs that had their places by then
 
 	after queue.Position // of the last job that it has read
 }
@@ -82,15 +83,11 @@ func (p *pager) run(ctx context.Context, f func([]command.JobID) error) error {
 // next reads one page. It may be empty although more follow.
 func (p *pager) next(ctx context.Context) (ids []command.JobID, more bool, err error) {
 	var jobs, bytes int
-	var readBy int64
 	selectedAt := p.which.Now.UnixMilli()
 
 	w := queue.Walker{State: p.which.State, Tag: p.which.Tag, ReadsMany: true}
 	err = p.lister.walk(ctx, p.name, w, p.after, func(r queue.Record) bool {
-		if jobs == 0 {
-			readBy = p.lister.replica.ClusterTime() // the transaction has begun, so it has nothing later
-		}
-		if r.ID.Seq <= p.lastJob && p.until.Covers(r, readBy) && p.which.Matches(r.Job, selectedAt) {
+		if r.ID.Seq <= p.lastJob && p.until.CoversPlace(r) && p.which.Matches(r.Job, selectedAt) {
 			ids = append(ids, r.ID)
 		}
 		p.after = r.Position()

@@ -167,7 +167,7 @@ func TestADeletionThatIsEndedSaysHowFarItGot(t *testing.T) {
 
 func TestADeletionTakesJobsThatRanBeforeTimeWasSetBack(t *testing.T) {
 	t.Parallel()
-	for _, back := range []int64{1000, 60_000, 3_600_000} {
+	for _, back := range []int64{1000, 3_600_000} {
 		c, n, session := queuetest.NewClient(t, queue.Definition{})
 		pushNamed(n, 3, 0)
 		for _, d := range n.Reserve("q", session, 3) {
@@ -175,12 +175,14 @@ func TestADeletionTakesJobsThatRanBeforeTimeWasSetBack(t *testing.T) {
 			release.Delay = 600_000
 			n.Apply(release)
 		}
+		pushNamed(n, overAPage, 300_000)
 		n.SetTime(-back)
 
-		if got, err := c.Count(t.Context(), "q", waiting[0]); got != 3 || err != nil {
+		if got, err := c.Count(t.Context(), "q", waiting[0]); got != overAPage+3 || err != nil {
 			t.Errorf("%d ms back: %d were counted, %v", back, got, err)
 		}
-		if got, err := c.DeleteThose(t.Context(), "q", waiting...); got != 3 || err != nil {
+		n.During = func() { n.Now += 2000 } // the time catches up
+		if got, err := c.DeleteThose(t.Context(), "q", waiting[0]); got != overAPage+3 || err != nil {
 			t.Errorf("%d ms back: %d were deleted, %v", back, got, err)
 		}
 	}

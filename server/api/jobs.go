@@ -17,8 +17,9 @@ var (
 	})
 	DeleteJobs = del[Removed](v1+"/queues/{queue}/jobs", Operators|App, Route{
 		ID: "deleteJobs", Tag: "queues", Summary: "Delete all waiting jobs, or those that match",
-		Query:   withJobFilters(byState),
-		Timeout: BulkTimeout, Problems: []int{400, 404, 504},
+		Description: "With a filter, a job that runs during the deletion may stay.",
+		Query:       withJobFilters(byState),
+		Timeout:     BulkTimeout, Problems: []int{400, 404, 504},
 	})
 	CountJobs = get[Removed](v1+"/queues/{queue}/jobs/count", Readers, Route{
 		ID: "countJobs", Tag: "queues", Summary: "Count what a deletion would delete",
