@@ -35,6 +35,9 @@ func Compact(from, to string) error {
 			return err
 		}
 		err = bolt.Compact(dst, src.db, compactBatch)
+		if err == nil { // the choice was made for the pages that are now gone
+			err = dst.Update(func(tx *bolt.Tx) error { return tx.Bucket(formatBucket).Delete(listKey) })
+		}
 		err2 := dst.View(func(tx *bolt.Tx) error { size = tx.Size(); return nil })
 		return errors.Join(err, err2, dst.Close())
 	})

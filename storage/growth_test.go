@@ -117,6 +117,18 @@ func TestRestartsDoNotLetTheFileGrow(t *testing.T) {
 	}
 }
 
+func TestACompactedFileChoosesItsListAnew(t *testing.T) {
+	t.Parallel()
+	from, to := filepath.Join(t.TempDir(), "f"), filepath.Join(t.TempDir(), "to")
+	s := open1(t, from)
+	if err := errors.Join(s.db.Update(listChoice{long: 8 * longList}.store), s.Close(), Compact(from, to)); err != nil {
+		t.Fatal(err)
+	}
+	if got := open1(t, to).list; got.long != longList {
+		t.Errorf("%+v", got)
+	}
+}
+
 func TestTheListOfFreePagesSuitsTheFile(t *testing.T) {
 	t.Parallel()
 	const array, hash = bolt.FreelistArrayType, bolt.FreelistMapType
