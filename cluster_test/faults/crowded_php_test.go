@@ -60,17 +60,19 @@ func TestAllLoadsAtOnceFitOneSmallNode(t *testing.T) {
 	for range 2 {
 		all.Go(func() { c.awaitTasks(ctx) })
 	}
-	all.Go(func() { // ended with ctx
-		defer leave()
-		harness.Pause(ctx, time.Duration(harness.EnvInt(t, "POGOD_MEMORY_SECONDS", 30))*time.Second)
+	end := time.Now().Add(time.Duration(harness.EnvInt(t, "POGOD_MEMORY_SECONDS", 30)) * time.Second)
+	underLargeLoad(t, []*harness.Node{n}, func() {
+		for each := range int64(20) {
+			harness.Eventually(t, "events arrive", func() bool { return c.events.Load() > (each+1)*crowdSockets })
+		}
+		harness.Eventually(t, "a task has a result", func() bool { return c.results.Load() > 0 })
+		harness.Pause(ctx, time.Until(end))
+		leave()
+		all.Wait()
 	})
-	underLargeLoad(t, []*harness.Node{n}, all.Wait)
 
 	t.Logf("%d subscriptions, %d events received, %d results of tasks",
 		c.subscribed.Load(), c.events.Load(), c.results.Load())
-	if c.events.Load() < 20*crowdSockets || c.results.Load() == 0 {
-		t.Error("the crowd was not served")
-	}
 }
 
 func newCrowd(n *harness.Node) *crowd {
