@@ -226,12 +226,16 @@ func membersOf(r *raft.Raft) []raft.Server {
 // snapshotLoop takes a snapshot when the log has grown by enough bytes, so that the log stays
 // bounded whatever the size of its entries.
 func (g *Group) snapshotLoop() {
-	for {
+	for endAtStart := g.Raft.LastIndex(); ; {
 		select {
 		case <-g.quit:
 			return
 		case <-g.log.Full():
 		}
+		if !g.awaitReplay(endAtStart) {
+			return
+		}
+
 		err := g.Snapshot()
 		if err == nil || errors.Is(err, raft.ErrRaftShutdown) {
 			continue
@@ -245,8 +249,21 @@ func (g *Group) snapshotLoop() {
 	}
 }
 
-// snapshotPause is the pause before a snapshot that was not taken is tried again.
-const snapshotPause = time.Second
+// awaitReplay waits until raft has handed the log to the state machine, up to an entry. An earlier snapshot would end
+// where raft is by then, and leave the rest of the log to every later start. It returns false if the group is closed.
+func (g *Group) awaitReplay(end uint64) bool {
+	for g.Raft.AppliedIndex() < min(end, g.Raft.LastIndex()) { // a leader may have cut the end off
+		if !clock.Sleep(g.cfg.Clock, replayLook, g.quit) {
+			return false
+		}
+	}
+	return true
+}
+
+const (
+	snapshotPause = time.Second // before a snapshot that was not taken is tried again
+	replayLook    = 50 * time.Millisecond
+)
 
 // Snapshot makes the data file the new beginning of the log. It fails with
 // raft.ErrNothingNewToSnapshot when there is nothing to do, and while a member needs the
