@@ -29,6 +29,8 @@ type Curve struct {
 	Limit, Slack float64
 	// Ratchet marks a figure that never falls, so that a single step counts too.
 	Ratchet bool
+	// Sparse marks a figure with too few points in the second half, so that those of the first count too.
+	Sparse bool
 	// Unjudged marks a figure that only helps to read the others.
 	Unjudged bool
 }
@@ -53,7 +55,7 @@ func (t Trend) String() string { return fmt.Sprintf("%+.1f%%", 100*t.Rise/t.Leve
 // Trend is false if the second half has too few points. The rise follows from the median of the slopes between all
 // pairs of points (Theil and Sen), which a collection or a restart does not move.
 func (c *Curve) Trend(l Line, lasted time.Duration) (Trend, bool) {
-	late := slices.DeleteFunc(slices.Clone(l.Points), func(p Point) bool { return p.At < lasted/2 })
+	late := slices.DeleteFunc(slices.Clone(l.Points), func(p Point) bool { return p.At < lasted/2 && !c.Sparse })
 	if len(late) < 2 {
 		return Trend{}, false
 	}

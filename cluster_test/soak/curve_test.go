@@ -42,6 +42,21 @@ func TestACurveMustFlatten(t *testing.T) {
 	}
 }
 
+func TestPointsThatCrowdAtTheEndAreComparedWithEarlyOnes(t *testing.T) {
+	for last, isFlat := range map[float64]bool{100: true, 200: false} {
+		c := Curve{Limit: 0.1, Sparse: true}
+		for i := range time.Duration(3) {
+			c.Add("n0", Point{i * time.Minute, 100})
+		}
+		for i := range time.Duration(3) {
+			c.Add("n0", Point{lasted + i*time.Second, last + float64(i)})
+		}
+		if faults := c.Faults(lasted); (len(faults) == 0) != isFlat {
+			t.Errorf("%v: %q", last, faults)
+		}
+	}
+}
+
 func TestACurveMustBeMeasured(t *testing.T) {
 	var c Curve
 	for _, want := range []string{"never", "hardly"} {

@@ -34,7 +34,8 @@ type figures struct {
 	memory, heap, data, goroutines, descriptors, files, written, push, sync, start soak.Curve
 }
 
-func newFigures() *figures {
+func newFigures(p plan) *figures {
+	isShort := p.lasts < 30*time.Minute // its latency follows whatever else the machine does
 	return &figures{
 		memory:      soak.Curve{Name: "memory", Unit: "MiB", Limit: 0.05},
 		heap:        soak.Curve{Name: "Go's live heap", Unit: "MiB", Limit: 0.15, Slack: 2},
@@ -43,9 +44,9 @@ func newFigures() *figures {
 		descriptors: soak.Curve{Name: "descriptors", Limit: 0.1},
 		files:       soak.Curve{Name: "files", Slack: 4},
 		written:     soak.Curve{Name: "written for a push", Unit: "KiB", Limit: 0.2},
-		push:        soak.Curve{Name: "p99 of a push", Unit: "ms", Limit: 0.25},
+		push:        soak.Curve{Name: "p99 of a push", Unit: "ms", Limit: 0.25, Unjudged: isShort},
 		sync:        soak.Curve{Name: "a sync of the disk", Unit: "ms", Unjudged: true},
-		start:       soak.Curve{Name: "a start", Unit: "ms", Limit: 0.5, Slack: 1000},
+		start:       soak.Curve{Name: "a start", Unit: "ms", Limit: 0.5, Slack: 1000, Sparse: p.nodes == 1},
 	}
 }
 

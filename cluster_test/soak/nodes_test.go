@@ -38,7 +38,7 @@ type node struct {
 // newRun starts the nodes.
 func newRun(t *testing.T, bin string, p plan) *run {
 	harness.NewSeed(t)
-	r := &run{plan: p, t: t, cluster: &harness.Cluster{T: t}, figures: newFigures()}
+	r := &run{plan: p, t: t, cluster: &harness.Cluster{T: t}, figures: newFigures(p)}
 	r.calls.kinds = map[string]*outcomes{}
 	hooks := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, hook *http.Request) {
 		_, err := io.Copy(io.Discard, hook.Body)
