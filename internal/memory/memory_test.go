@@ -182,8 +182,8 @@ func TestALargeChangeWaitsForMemoryThatIsReallyFree(t *testing.T) {
 		free.Store(100 << 20)
 		time.Sleep(time.Second)
 		select {
-		case <-done:
-			t.Fatal("it has taken what is owed to the hub")
+		case err := <-done:
+			t.Fatal("it has taken what is owed to the hub:", err)
 		default:
 			h.Owe(0)
 		}
