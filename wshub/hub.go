@@ -84,7 +84,8 @@ type Config struct {
 	// Broker joins this hub to the hubs of other nodes. nil: a single node.
 	Broker Broker
 	// PushWebhook stores a job durably. The node that runs the job must pass its payload to PostWebhook. After an
-	// error, the hub calls PushWebhook again with the same key. It is required if an App has a WebhookURL.
+	// error, the hub calls PushWebhook again with the same key, and it makes one call at a time. It is required if
+	// an App has a WebhookURL.
 	PushWebhook func(ctx context.Context, key string, payload []byte) error
 	// TrustedProxies are the proxies whose X-Forwarded-For header the hub believes.
 	TrustedProxies []netip.Prefix

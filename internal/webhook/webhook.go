@@ -21,10 +21,9 @@ const (
 )
 
 // Options are those of a job that posts a webhook. It is retried for three days, and then kept as a failed job.
-func Options(idempotencyKey string) command.Options {
+func Options() command.Options {
 	return command.Options{
-		IdempotencyKey: idempotencyKey, MaxAttempts: command.Some(0), Expires: 72 * time.Hour,
-		Timeout: 3 * answerWithin,
+		MaxAttempts: command.Some(0), Expires: 72 * time.Hour, Timeout: 3 * answerWithin,
 		Backoff: []time.Duration{time.Second, 2 * time.Second, 10 * time.Second, time.Minute, 5 * time.Minute},
 	}
 }

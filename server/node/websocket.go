@@ -99,11 +99,10 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 	}
 
 	if w.HasWebhooks() {
-		cfg.PushWebhook = func(ctx context.Context, key string, payload []byte) error {
-			options := client.PushOptions{Options: webhook.Options(key)}
-			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, options)
+		cfg.PushWebhook = newWebhookPusher(func(ctx context.Context, payload []byte) error {
+			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, client.PushOptions{Options: webhook.Options()})
 			return err
-		}
+		}).push
 	}
 
 	if w.TLS != (config.TLS{}) {

@@ -117,7 +117,8 @@ func (q *noticeQueue) push(ctx context.Context, queues Queues, e entry) (added b
 		return false, errBacklog
 	}
 
-	options := webhook.Options(fmt.Sprint("after ", q.counters.Enqueued))
+	options := webhook.Options()
+	options.IdempotencyKey = fmt.Sprint("after ", q.counters.Enqueued)
 	options.Backoff = []time.Duration{time.Second, 2 * time.Second, 10 * time.Second, time.Minute} // people wait for it
 	pushed, err := queues.PushWith(ctx, config.NoticeQueue, encode(e), client.PushOptions{Options: options})
 	return err == nil && !pushed.Duplicate, err
