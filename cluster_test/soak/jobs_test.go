@@ -16,6 +16,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/testseed"
+	"pogod/raftfsm/answers"
 	"pogod/server/api"
 )
 
@@ -86,8 +87,8 @@ func (r *run) pushOne(ctx context.Context, n *node, random *rand.Rand) {
 	number := r.jobs.next()
 	queue, push := drawJob(random, number)
 	header := []string{api.OriginHeader, fmt.Sprint("/orders/", number)}
-	if number%20 == 0 {
-		header = append(header, api.CallHeader, fmt.Sprintf("%032x 1", number))
+	if number%2 == 0 {
+		header = append(header, api.CallHeader, fmt.Sprintf("%032x %d", r.clientOf(number), number+1))
 	}
 
 	began := time.Now()
@@ -96,6 +97,15 @@ func (r *run) pushOne(ctx context.Context, n *node, random *rand.Rand) {
 		r.jobs.accept(number)
 		r.figures.notePush(time.Since(began))
 	}
+}
+
+// clientOf returns the client of a numbered push. No setting lowers the cap of their answers. So each push has a new
+// client only if that reaches the cap in the first half of the run.
+func (p plan) clientOf(number int) int {
+	if numbered := p.rate / 2 * int(p.lasts.Seconds()); numbered/2 > answers.Capacity().Clients {
+		return number
+	}
+	return number % 5000
 }
 
 // browse asks for pages, each of which pushes a job, over ever new connections.
