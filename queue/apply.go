@@ -42,14 +42,10 @@ func (s *State) afterCommand(env *Env) (err error) {
 	if len(s.deadLetters) > 0 {
 		err = errors.Join(err, s.pushDeadLetters(env))
 	}
-	for _, q := range s.failedChanged {
-		err = errors.Join(err, q.loadFailedAt(env.Tx))
-	}
-	s.failedChanged = s.failedChanged[:0]
 	if err != nil {
 		return err
 	}
-	return s.queues.fileGroups(env)
+	return s.queues.finishChanges(env)
 }
 
 func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
@@ -76,6 +72,9 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	q := s.queues.byName[c.Queue]
 	if q == nil && c.Op.NamesQueue() {
 		return failure(command.UnknownQueue)
+	}
+	if q != nil {
+		q.changed()
 	}
 
 	switch c.Op {
@@ -122,7 +121,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Count:
 		return q.count(c), nil
 	case command.Pause, command.Resume:
-		return s.pause(env, q, c)
+		return q.pause(env, c)
 	case command.SetLimits:
 		return q.setOverride(env, c), nil
 	case command.RemoveQueue:
@@ -137,6 +136,7 @@ func failure(code command.Code) (command.Result, error) { return command.Result{
 func (s *State) open(name string, now int64) *queueState {
 	q := s.queues.byName[name]
 	if q != nil && q.declared {
+		q.changed()
 		return q
 	}
 	def, accepts := s.definitionForPush(name)
@@ -151,10 +151,15 @@ func (s *State) open(name string, now int64) *queueState {
 	q.auto = true
 	q.declared = true
 	q.idleCheckAt, q.idle = now+idleCheckEvery.Milliseconds(), false
-	s.failedChanged = append(s.failedChanged, q)
-	q.relimit(now)
-	s.publish(q)
+	q.redefined(now)
 	return q
+}
+
+// redefined puts a new definition in force.
+func (q *queueState) redefined(now int64) {
+	q.changed()
+	q.failedAtIsStale = true
+	q.relimit(now)
 }
 
 // definitionForPush returns the definition that a queue has, or that a push would give it.
@@ -166,11 +171,12 @@ func (s *State) definitionForPush(name string) (def *Definition, accepts bool) {
 }
 
 func (s *State) addQueue(name string) *queueState {
-	q := &queueState{id: s.queues.last + 1, name: name, dirty: true}
+	q := &queueState{id: s.queues.last + 1, name: name}
 	q.nextDue = math.MaxInt64
 	q.nextExpiry = math.MaxInt64
 	q.nextKeyEnd = math.MaxInt64
 	s.queues.add(q)
+	q.changed()
 	s.settingsDirty = true // the settings hold the number of queues
 	return q
 }
@@ -211,10 +217,7 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 		default:
 			q.declared = false
 		}
-		q.dirty = true
-		s.failedChanged = append(s.failedChanged, q)
-		q.relimit(env.Now)
-		s.publish(q)
+		q.redefined(env.Now)
 	}
 
 	s.publishSettings()
@@ -226,6 +229,5 @@ func (q *queueState) count(c *command.Command) command.Result {
 	q.counters.DroppedPayloadTooLarge += c.TooLarge
 	q.counters.DroppedShutdown += c.Shutdown
 	q.counters.BackendErrors += c.Backend
-	q.dirty = true
 	return command.Result{Code: command.Accepted}
 }

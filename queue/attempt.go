@@ -100,7 +100,6 @@ func (s *State) lease(env *Env, q *queueState, r Record) {
 	s.firstDeadline = min(s.firstDeadline, j.Deadline)
 	j.queue.gauges.Reserved++
 	j.queue.counters.ReservedTotal++
-	j.queue.show()
 }
 
 // running returns a reserved job of a queue, nil when there is none with that id.
@@ -250,8 +249,7 @@ func (s *State) unreserve(j *Job) {
 	j.turnBefore = 0
 	j.queue.gauges.Reserved--
 	j.queue.endTurn(j)
-	j.queue.dirty = true
-	j.queue.show()
+	j.queue.changed()
 	if len(s.reserved) == 0 {
 		s.firstDeadline = math.MaxInt64 // so that an idle queue needs no Tick for jobs that were acked long ago
 	}

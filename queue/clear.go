@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"math"
-	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -28,7 +27,6 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 			return answer(more, 0), err
 		}
 		q.nextDue = math.MaxInt64
-		q.updateDue()
 		bound = *env.Counter
 	}
 
@@ -133,9 +131,6 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 func (s *State) delete(env *Env, q *queueState, r Record) error {
 	if r.State == IsReserved {
 		return s.askToStop(env, r.Job)
-	}
-	if !slices.Contains(s.failedChanged, q) {
-		s.failedChanged = append(s.failedChanged, q)
 	}
 	env.Tx.Scattered(1)
 	return q.discard(env, r)

@@ -68,7 +68,6 @@ func (q *queueState) makeRoom(env *Env) error {
 	if env.Budget <= 0 {
 		next, err := q.nextToDrop(env)
 		if err != nil || !env.affordsErasing(next.Job) {
-			q.updateDue()
 			return err
 		}
 	}
@@ -76,7 +75,6 @@ func (q *queueState) makeRoom(env *Env) error {
 	if !q.def.keepsByAge() {
 		return q.trimOldest(env.allow(1))
 	}
-	defer q.updateDue()
 	return q.trimByName(env.allow(trimmedByAck))
 }
 
@@ -137,7 +135,6 @@ func (q *queueState) trimAged(a *allowance) error {
 		return nil
 	}
 
-	q.dirty = true
 	aged, err := q.takeFirst(a, IsCompleted, func(r Record) bool {
 		q.ledger.oldestAt = r.EndedAt + q.set.lags.since(r.Place())
 		return q.agesAt(q.ledger.oldestAt) <= a.env.Now
@@ -221,7 +218,6 @@ func (q *queueState) firstCompleted(tx *storage.Tx, from []byte) (first Record, 
 func (q *queueState) eraseDropped(env *Env, j *Job) error {
 	if env.Features.Follows(command.DropsNoted) {
 		q.droppedUntil = max(q.droppedUntil, j.EndedAt)
-		q.dirty = true
 	}
 	return q.erase(env.Tx, j)
 }

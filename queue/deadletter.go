@@ -31,7 +31,6 @@ func (s *State) pushDeadLetters(env *Env) error {
 		case q == nil:
 		case q.full(1, len(letter.payload)):
 			q.counters.DroppedFull++
-			q.dirty = true
 		default:
 			if err := q.enter(env, &Job{Payload: letter.payload, isDeadLetter: true}, 0); err != nil {
 				return err

@@ -30,7 +30,6 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 	if q.unspared() == 1 {
 		q.failedAt = env.Now
 	}
-	q.updateDue()
 
 	if j.Schedule != "" {
 		startedAt := int64(0)
@@ -53,7 +52,6 @@ func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	env.Tx.ReadsMany()
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
-	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
 	for _, r := range gone {
 		err = errors.Join(err, q.leaveChildren(env, r.Job))

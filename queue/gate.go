@@ -26,8 +26,7 @@ func (q *queueState) gated() bool {
 
 func (q *queueState) gate() *Gate {
 	all := &q.groups
-	// Within a command, the sums may lag behind the gauge.
-	behind := min(all.ready-min(all.offered, all.ready), q.gauges.Ready)
+	behind := all.ready - all.offered
 	g := &Gate{
 		supply: q.gauges.Ready - behind, wakeAt: all.wakeAt, reserved: q.gauges.Reserved,
 		closed:      q.paused || q.throttle.heldUntil != 0 || (q.serial && q.gauges.Reserved > 0),

@@ -58,7 +58,6 @@ func (q *queueState) file(env *Env, g *group) error {
 	all.offered += offered - g.offered
 	g.offered = offered
 	g.touched = false
-	q.dirty = true
 	if g.reserved == 0 {
 		delete(all.open, g.name)
 	}
@@ -66,7 +65,6 @@ func (q *queueState) file(env *Env, g *group) error {
 	if err := q.moveTo(env.Tx, g, line); err != nil {
 		return err
 	}
-	defer q.show()
 	if g.empty() && line == "" {
 		return q.dropGroup(env, g)
 	}
@@ -115,7 +113,6 @@ func (q *queueState) moveTo(tx *storage.Tx, g *group, line string) (err error) {
 	}
 	if in(leftOver) && err == nil {
 		q.groups.dropAt, err = q.firstDrop(tx)
-		q.updateDue()
 	}
 	return err
 }
@@ -148,7 +145,6 @@ func (q *queueState) dropGroup(env *Env, g *group) error {
 		if q.gauges.Reserved > 0 && env.Features.Follows(command.OffersStartNothing) {
 			q.groups.turns = turns // an offer may bring back its turn, which must stay below all later ones
 		}
-		q.updateDue()
 	}
 
 	tx := env.Tx
@@ -184,7 +180,6 @@ func (q *queueState) sweep(a *allowance) error {
 		k, err := q.first(a.env.Tx, groupRecords, nil, seqKey(all.unswept))
 		if err != nil || k == nil {
 			all.unswept = 0
-			q.throttleChanged()
 			return err
 		}
 

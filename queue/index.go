@@ -49,7 +49,7 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 		return q.put(tx, failedKeys, j.failedKey(key), claim{job: j.ID}.encode())
 	}
 	if key := j.expiryKey(); key != nil {
-		q.wake(&q.nextExpiry, j.ExpiresAt())
+		q.nextExpiry = min(q.nextExpiry, j.ExpiresAt())
 		return q.put(tx, expiryIndex, key, seqKey(uint64(j.ID.Millis)))
 	}
 	return nil

@@ -61,11 +61,11 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 	return errors.Join(err, q.eraseAll(env.Tx, gone))
 }
 
-// loadFailedAt reads when the oldest unspared job failed. Call it after failed jobs were removed or retain_failed
-// changed.
+// loadFailedAt reads when the oldest unspared job failed, if that may have changed.
 func (q *queueState) loadFailedAt(tx *storage.Tx) error {
-	defer q.updateDue()
-	if q.def.RetainFailed == 0 || q.unspared() == 0 {
+	isStale := q.failedAtIsStale
+	q.failedAtIsStale = false
+	if !isStale || q.def.RetainFailed == 0 || q.unspared() == 0 {
 		return nil
 	}
 	return q.scanUnspared(tx, func(oldest Record) bool {
@@ -93,7 +93,6 @@ func (q *queueState) checkIdle(env *Env) (needless bool) {
 	q.idle = empty
 	q.seen = q.counters.Enqueued
 	q.idleCheckAt = env.Now + idleCheckEvery.Milliseconds()
-	q.dirty = true
 	return false
 }
 
@@ -140,7 +139,6 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 		if err := s.queues.families(env.Tx).dropOfQueue(uint64(q.id)); err != nil {
 			return err
 		}
-		s.Table().queues.Delete(q.name)
 	}
 	s.queues.remove(queues)
 	s.settingsDirty = true

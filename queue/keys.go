@@ -114,7 +114,7 @@ func (q *queueState) rememberPush(env *Env, key string, answer command.Result) e
 func (q *queueState) keepKey(env *Env, key string, until int64) error {
 	// At the next whole second, so that the keys of a busy queue share their Ticks.
 	end := until/1000*1000 + 1000
-	q.wake(&q.nextKeyEnd, end)
+	q.nextKeyEnd = min(q.nextKeyEnd, end)
 	return q.put(env.Tx, idempotencyEnds, append(seqKey(uint64(end)), key...), nil)
 }
 
@@ -150,6 +150,5 @@ func (q *queueState) forgetPush(env *Env, key string) error {
 	}
 
 	q.gauges.IdempotencyKeys--
-	q.dirty = true
 	return q.delete(env.Tx, idempotencyKeys, []byte(key))
 }

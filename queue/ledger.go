@@ -122,7 +122,6 @@ func (l ledger) add(r Record) error {
 	l.upTo = r.Place()
 	l.jobs++
 	l.bytes += r.completedBytes()
-	l.queue.dirty = true
 
 	name := r.nameKey()
 	stored, err := l.queue.get(l.tx, nameTallies, name)

@@ -22,7 +22,6 @@ func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, 
 // retryMany retries the listed jobs that are failed. A job whose unique key is taken stays. If the queue is full, it
 // stops and returns Full with the count so far.
 func (s *State) retryMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	s.failedChanged = append(s.failedChanged, q)
 	return q.eachListed(env, c, IsFailed, func(r Record) (command.Result, error) {
 		return q.replace(env, r, retryOf(r, c))
 	})

@@ -15,7 +15,6 @@ func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
 	switch {
 	case c.Holds == command.HoldsQueue:
 		q.throttle.heldUntil = max(q.throttle.heldUntil, until)
-		q.throttleChanged()
 	case c.Holds == command.HoldsGroup && j.group != nil:
 		j.group.heldUntil = max(j.group.heldUntil, until)
 	default:

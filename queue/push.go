@@ -37,7 +37,6 @@ func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	q.dirty = true
 	if len(c.Options) == 0 {
 		return q.admit(env, c, &Job{}, payloads)
 	}
@@ -209,6 +208,6 @@ func (q *queueState) delayNew(env *Env, j *Job, millis uint64) error {
 func dueAfter(env *Env, millis uint64) int64 { return env.Now + int64(min(millis, math.MaxInt64/2)) }
 
 func (q *queueState) delayUntil(env *Env, j *Job, due int64) error {
-	q.wake(&q.nextDue, due)
+	q.nextDue = min(q.nextDue, due)
 	return q.insert(env.Tx, j, IsDelayed, uint64(due))
 }

@@ -17,6 +17,9 @@ type queueSet struct {
 	stale  bool
 	lags   lags // they move what is due
 
+	changed []*queueState // by the current command
+	table   *Table        // during Load, readers keep the old one until this one is complete
+
 	familySet familySet
 	handleSet handleSet
 
@@ -26,7 +29,7 @@ type queueSet struct {
 }
 
 func newQueueSet(moved *int64) queueSet {
-	return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64, moved: moved}
+	return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64, moved: moved, table: newTable()}
 }
 
 // add adds a queue. Its number must be higher than all others. Numbers are never reused, so a
@@ -37,7 +40,6 @@ func (r *queueSet) add(q *queueState) {
 	r.byName[q.name] = q
 	r.all = append(r.all, q)
 	r.due = append(r.due, math.MaxInt64)
-	q.updateDue()
 }
 
 // number returns the queue with that number, nil when there is none.
@@ -64,17 +66,8 @@ func (q *queueState) due() int64 {
 	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue())
 }
 
-// wake makes sure that a Tick comes by the time at. It lowers one of the queue's bounds.
-func (q *queueState) wake(bound *int64, at int64) {
-	if at < *bound {
-		*bound = at
-		q.updateDue()
-	}
-}
-
 // updateDue recomputes when a queue is due.
-func (q *queueState) updateDue() {
-	r := q.set
+func (r *queueSet) updateDue(q *queueState) {
 	old, due := r.due[q.slot], q.due()
 	r.due[q.slot] = due
 	if due <= r.first {
@@ -99,8 +92,10 @@ func (r *queueSet) next() int64 {
 func (r *queueSet) remove(queues []*queueState) {
 	for _, q := range queues {
 		delete(r.byName, q.name)
+		r.table.queues.Delete(q.name)
 		r.all[q.slot] = nil
 	}
+	r.changed = slices.DeleteFunc(r.changed, func(q *queueState) bool { return r.all[q.slot] == nil })
 	r.all = slices.DeleteFunc(r.all, func(q *queueState) bool { return q == nil })
 	r.due = r.due[:len(r.all)]
 	for slot, q := range r.all {

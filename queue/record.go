@@ -127,8 +127,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 		}
 	}
 	*q.gauges.of(state)++
-	q.dirty = true
-	q.show()
+	q.changed()
 
 	if r := (Record{j, key}); r.placeKept() {
 		if err := q.put(tx, bucketsOf[state].places, seqKey(j.ID.Seq), seqKey(place)); err != nil {
@@ -148,12 +147,14 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 	if r.State == IsReady {
 		q.newest.remove(r.rank(), r.Place())
 	}
+	if r.State == IsFailed {
+		q.failedAtIsStale = true
+	}
 	if q.spared.has(r) {
 		q.spared.remove()
 	}
 	*q.gauges.of(r.State)--
-	q.dirty = true
-	q.show()
+	q.changed()
 
 	if r.placeKept() {
 		if err := q.delete(tx, bucketsOf[r.State].places, seqKey(r.ID.Seq)); err != nil {

@@ -15,7 +15,6 @@ func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (comman
 	if err != nil || old.Job == nil {
 		return command.Result{Code: command.Failure}, err
 	}
-	s.failedChanged = append(s.failedChanged, q)
 	return q.replace(env, old, retryOf(old, c))
 }
 
@@ -44,7 +43,6 @@ func (s *State) correct(env *Env, q *queueState, c *command.Command) (command.Re
 		return failure(command.TooLarge)
 	}
 
-	s.failedChanged = append(s.failedChanged, q)
 	how := retryOf(old, c)
 	how.payload = c.Payload
 	how.earlier.Corrected = true

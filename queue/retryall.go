@@ -40,7 +40,6 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 		return all, err
 	}
 
-	s.failedChanged = append(s.failedChanged, q)
 	for _, r := range found {
 		one, err := q.replace(env, r, retryOf(r, c))
 		if err != nil || one.Code == command.Full {

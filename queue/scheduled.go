@@ -35,12 +35,11 @@ func (s *State) PushScheduled(env *Env, job Scheduled) (r command.Result, err er
 	if HoldsRuns(job.Queue) {
 		q = s.openRuns(job.Queue)
 		q.serial = job.Serial
-		q.show()
+		q.changed()
 	}
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	q.dirty = true
 
 	like := Job{Schedule: job.Schedule}
 	if len(job.Options) > 0 {
@@ -66,7 +65,6 @@ func (s *State) openRuns(name string) *queueState {
 	if q == nil {
 		q = s.addQueue(name)
 		q.def = runQueue
-		s.publish(q)
 	}
 	return q
 }
@@ -119,5 +117,5 @@ func (s *State) DropRuns(env *Env, queue string) error {
 			s.unreserve(j)
 		}
 	}
-	return errors.Join(s.queues.fileGroups(env), s.forget(env, q))
+	return errors.Join(s.queues.finishChanges(env), s.forget(env, q))
 }

@@ -55,7 +55,6 @@ func (q *queueState) removeUnneeded(env *Env, first []Record) (gone []Record, er
 
 	err = q.removeAll(env.Tx, gone)
 	q.spared = spared
-	q.dirty = true
 	return gone, err
 }
 
@@ -109,6 +108,7 @@ func (cs chores) stopSparing(c *Child) error {
 
 	// The limits were raised, or newer jobs have gone. So trim looks at all jobs again.
 	q.spared = sparedJobs{}
-	q.dirty = true
-	return q.loadFailedAt(env.Tx)
+	q.failedAtIsStale = true
+	q.changed()
+	return q.loadFailedAt(env.Tx) // now, because this Tick may trim
 }

@@ -43,8 +43,6 @@ func (q *queueState) start(env *Env, j *Job) {
 
 	for m := range j.meters {
 		m.start(q.set.steady(env.Now))
-		q.dirty = true
-		q.show()
 	}
 	if j.hasGroupRate() {
 		j.group.touch()

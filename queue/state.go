@@ -58,17 +58,15 @@ type State struct {
 	moved      int64  // by how much MoveLeases has moved leases since the state began, milliseconds
 	restoredAt uint64 // the counter at the last restore
 
-	settingsDirty     bool          // the five fields above have changed
-	failedChanged     []*queueState // those that need loadFailedAt at the end of the command
-	deadLetters       []deadLetter  // for the jobs that the current command has failed
-	deadLettersStored bool          // the data file has a record of dead letters
-	unwritten         int           // bytes of the reserved jobs that the next Flush writes
+	settingsDirty     bool         // the five fields above have changed
+	deadLetters       []deadLetter // for the jobs that the current command has failed
+	deadLettersStored bool         // the data file has a record of dead letters
+	unwritten         int          // bytes of the reserved jobs that the next Flush writes
 
 	firstDeadline int64 // a lower bound: no lease expires earlier
 	orphans       bool  // a session ended and some of its jobs are still reserved
 
-	table   atomic.Pointer[Table]
-	filling *Table // the same as table, except during Load: readers keep the old one until the new one is complete
+	table atomic.Pointer[Table]
 }
 
 // Gauges count the jobs of a queue by state.
@@ -103,7 +101,9 @@ type queueState struct {
 	serial   bool // at most one job is reserved at a time
 	gauges   Gauges
 	counters Counters
-	dirty    bool
+
+	isChanged  bool // by the current command
+	isUnstored bool // since the last Flush
 
 	limits   Limits // in force: those of def, with the override
 	throttle throttle
@@ -113,10 +113,8 @@ type queueState struct {
 	ledger       ledgerHead
 	droppedUntil int64 // when the newest job completed that was dropped; see the rule DropsNoted
 
-	readyNow atomic.Uint64        // how many may be reserved, for Table
-	gateNow  atomic.Pointer[Gate] // likewise; nil while nothing limits the queue
-	newest   newestReady          // likewise
-	inTurns  atomic.Bool          // likewise: it has groups
+	published published
+	newest    newestReady
 
 	set  *queueSet // the set that it is in
 	slot int       // its place there
@@ -125,6 +123,8 @@ type queueState struct {
 	nextExpiry int64 // no waiting job expires before
 	nextKeyEnd int64 // no idempotency key expires before
 	failedAt   int64 // when the oldest unspared job failed; valid if RetainFailed is set
+
+	failedAtIsStale bool // until the end of the command
 
 	// Only for a queue that a push created, see checkIdle.
 	idleCheckAt int64  // when it is checked next
@@ -165,7 +165,7 @@ var ErrInconsistent = errors.New("queue: inconsistent state")
 func NewState() *State {
 	s := &State{}
 	s.reset()
-	s.table.Store(s.filling)
+	s.table.Store(s.queues.table)
 	return s
 }
 
@@ -178,14 +178,12 @@ func (s *State) reset() {
 	s.unwritten = 0
 	s.moved = 0
 	s.restoredAt = 0
-	s.failedChanged = nil
 	s.defaults = Definition{}
 	s.autoCreate = false
 	s.defHash = ""
 	s.settingsDirty = false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
 	s.deadLetters, s.deadLettersStored = nil, false
-	s.filling = newTable()
 }
 
 // Load reads what Flush wrote. live reports whether a session is live.
@@ -215,7 +213,7 @@ func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 		return err
 	}
 	s.publishSettings()
-	s.table.Store(s.filling)
+	s.table.Store(s.queues.table)
 	return nil
 }
 
@@ -230,12 +228,8 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 	}
 
 	s.queues.add(q)
-	if err := q.loadFailedAt(tx); err != nil {
-		return err
-	}
-	q.show()
-	s.publish(q)
-	return nil
+	q.failedAtIsStale = true
+	return s.queues.refresh(tx, q)
 }
 
 func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) error {
@@ -291,13 +285,13 @@ func (s *State) Flush(tx *storage.Tx) error {
 
 	for _, q := range s.queues.all {
 		q.dropBuckets()
-		if !q.dirty {
+		if !q.isChanged && !q.isUnstored {
 			continue
 		}
 		if err := tx.Put(queuesBucket, binary.BigEndian.AppendUint32(nil, q.id), q.encode()); err != nil {
 			return err
 		}
-		q.dirty = false
+		q.isUnstored = false
 	}
 	return s.flushReserved(tx)
 }

@@ -73,7 +73,6 @@ func (ss steps) put(old, step *Step) error {
 	j.Kept = before.with(old, step)
 	if !j.State.Ended() {
 		ss.queue.gauges.Bytes = ss.queue.gauges.Bytes - before.Bytes + j.Kept.Bytes
-		ss.queue.dirty = true
 	}
 
 	ss.tx.Scattered(1 + before.beside()/storage.PageSize)

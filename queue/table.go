@@ -31,10 +31,17 @@ type tableEntry struct {
 	keepsCompleted bool
 	maxPayload     uint64
 	maxBytes       uint64
-	ready          *atomic.Uint64        // the queue's own
-	gate           *atomic.Pointer[Gate] // likewise
-	newest         *newestReady          // likewise
-	inTurns        *atomic.Bool          // likewise
+	*published
+	newest *newestReady
+}
+
+// published is what changes with each job. It is the queue's own.
+type published struct {
+	ready   atomic.Uint64        // how many may be reserved
+	gate    atomic.Pointer[Gate] // nil while nothing limits the queue
+	inTurns atomic.Bool          // it has groups
+
+	entry *tableEntry // that the Table has; only for the state machine
 }
 
 func newTable() *Table {
@@ -141,19 +148,27 @@ func (t *Table) Waiting() (names []string) {
 // with a new one.
 func (s *State) Table() *Table { return s.table.Load() }
 
-// show tells the Table how many may be reserved.
-func (q *queueState) show() {
-	q.inTurns.Store(q.groups.count > 0)
+// publish brings the queue's entry in a Table up to date.
+func (q *queueState) publish(t *Table) {
+	p := &q.published
+	var gate *Gate
+	supply := q.gauges.Ready
 	if q.gated() {
-		gate := q.gate()
-		q.readyNow.Store(q.mayReserve(gate.supplyAt(math.MaxInt64)))
-		q.gateNow.Store(gate)
-		return
+		gate = q.gate()
+		supply = gate.supplyAt(math.MaxInt64)
+	}
+	p.inTurns.Store(q.groups.count > 0)
+	p.ready.Store(q.mayReserve(supply))
+	if p.gate.Load() != gate {
+		p.gate.Store(gate)
 	}
 
-	q.readyNow.Store(q.mayReserve(q.gauges.Ready))
-	if q.gateNow.Load() != nil {
-		q.gateNow.Store(nil)
+	entry := tableEntry{
+		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes, p, &q.newest,
+	}
+	if p.entry == nil || *p.entry != entry {
+		p.entry = new(entry)
+		t.queues.Store(q.name, p.entry)
 	}
 }
 
@@ -170,16 +185,7 @@ func (q *queueState) mayReserve(n uint64) uint64 {
 	return min(n, room(q.limits.Concurrency, q.gauges.Reserved))
 }
 
-// publish puts a queue into the table, after it was made, defined, paused or resumed.
-func (s *State) publish(q *queueState) {
-	entry := &tableEntry{
-		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes,
-		&q.readyNow, &q.gateNow, &q.newest, &q.inTurns,
-	}
-	s.filling.queues.Store(q.name, entry)
-}
-
 func (s *State) publishSettings() {
-	s.filling.defined.Add(1)
-	s.filling.settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes, s.defaults.MaxBytes})
+	s.queues.table.defined.Add(1)
+	s.queues.table.settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes, s.defaults.MaxBytes})
 }

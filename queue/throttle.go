@@ -63,7 +63,7 @@ func (r *queueSet) after(env *Env, c *command.Command) int64 {
 
 // pause pauses or resumes a queue, or one of its groups. Reserve takes nothing from a paused queue, and Table reports
 // no ready jobs, so nobody asks. Pushes, due jobs and running attempts continue as usual.
-func (s *State) pause(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+func (q *queueState) pause(env *Env, c *command.Command) (command.Result, error) {
 	if c.Key != "" {
 		return q.pauseGroup(env, c)
 	}
@@ -72,8 +72,6 @@ func (s *State) pause(env *Env, q *queueState, c *command.Command) (command.Resu
 	if c.Op == command.Resume {
 		q.throttle.heldUntil = 0
 	}
-	q.throttleChanged()
-	s.publish(q)
 	return command.Result{Code: command.Accepted}, nil
 }
 
@@ -97,7 +95,6 @@ func (q *queueState) setOverride(env *Env, c *command.Command) command.Result {
 	}
 	q.throttle.override, q.throttle.overrideUntil = o, q.set.after(env, c)
 	q.relimit(env.Now)
-	q.throttleChanged()
 	return command.Result{Code: command.Accepted}
 }
 
@@ -114,13 +111,6 @@ func (q *queueState) relimit(now int64) {
 		q.groups.unswept = 1
 		q.set.relimited = append(q.set.relimited, q)
 	}
-	q.throttleChanged()
-}
-
-func (q *queueState) throttleChanged() {
-	q.dirty = true
-	q.show()
-	q.updateDue()
 }
 
 // throttleDue returns when a Tick must end a pause, a hold or an override, or tidy the groups.
@@ -139,12 +129,11 @@ func (q *queueState) throttleDue() int64 {
 }
 
 // expireThrottle ends the pause, the hold and the override if their time has come.
-func (s *State) expireThrottle(q *queueState, now int64) {
-	t, before := &q.throttle, q.throttle
+func (q *queueState) expireThrottle(now int64) {
+	t := &q.throttle
 	over := func(at int64) bool { return at != 0 && at <= q.set.steady(now) }
 	if over(t.pausedUntil) {
 		q.paused, t.pausedUntil = false, 0
-		s.publish(q)
 	}
 	if over(t.heldUntil) {
 		t.heldUntil = 0
@@ -152,9 +141,5 @@ func (s *State) expireThrottle(q *queueState, now int64) {
 	if over(t.overrideUntil) {
 		t.override, t.overrideUntil = override{}, 0
 		q.relimit(now)
-	}
-
-	if *t != before {
-		q.throttleChanged()
 	}
 }

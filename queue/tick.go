@@ -33,8 +33,9 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 	var needless []*queueState
 	trimmed := uint64(0)
 	err := a.share(s.queues.dueBy(env.Now), func(q *queueState, a *allowance) (done bool, err error) {
+		q.changed()
 		before := q.counters.Trimmed
-		s.expireThrottle(q, env.Now)
+		q.expireThrottle(env.Now)
 		err = errors.Join(
 			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a),
 			q.tidyGroups(a))
@@ -47,7 +48,6 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 				needless = append(needless, q)
 			}
 		}
-		q.updateDue()
 		return done, err
 	})
 	if err != nil {
@@ -65,7 +65,7 @@ func (s *State) EndSession(env *Env) error {
 		return err
 	}
 	if !env.Features.Follows(command.DeadLettersAtOnce) {
-		return s.queues.fileGroups(env) // the dead letters wait for the next command: see FlushDeadLetters
+		return s.queues.finishChanges(env) // the dead letters wait for the next command: see FlushDeadLetters
 	}
 	return s.afterCommand(env)
 }
@@ -230,7 +230,7 @@ func (s *State) MoveLeases(millis int64) {
 	}
 
 	for _, q := range s.queues.all { // steady time stays, so its deadlines are at another cluster time now
-		q.show()
-		q.updateDue()
+		s.queues.updateDue(q)
+		q.publish(s.queues.table)
 	}
 }

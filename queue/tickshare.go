@@ -12,6 +12,9 @@ import (
 // dueBy returns the queues that may have something due, in the order of their numbers. Due times are lower bounds, so
 // replicas may differ in the queues that have nothing to do. No share may depend on those, or on their number.
 func (r *queueSet) dueBy(now int64) (due []*queueState) {
+	for _, q := range r.changed { // by this Tick
+		r.updateDue(q)
+	}
 	for slot, at := range r.due {
 		if at <= now {
 			due = append(due, r.all[slot])

@@ -165,7 +165,6 @@ func (ts trails) drop(j *Job) error {
 	}
 
 	ts.queue.gauges.Trails--
-	ts.queue.dirty = true
 	return errors.Join(ts.unindex(t.Earlier), ts.queue.delete(ts.tx, trailRecords, seqKey(t.First.Seq)))
 }
 

@@ -18,6 +18,7 @@ type suitability func(j *Job, mayRun bool) bool
 // take removes the next ready jobs, until n of them may run or a limit is reached. It stops before a job that does not
 // suit, and delays those that are withheld.
 func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
+	q.changed()
 	rate, now := q.limits.Rate, q.set.steady(env.Now)
 	n = min(n, rate.allows(q.throttle.pace, now))
 	switch {

@@ -44,7 +44,7 @@ func (q *queueState) waitsFor(now int64) Wait {
 	}
 
 	var ofGroups Wait
-	switch gate := q.gateNow.Load(); {
+	switch gate := q.published.gate.Load(); {
 	case gate == nil || gate.supplyAt(q.set.steady(now)) > 0:
 	case q.groups.wakeAt == 0:
 		ofGroups = ForGroupConcurrency
