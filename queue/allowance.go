@@ -2,6 +2,7 @@ package queue
 
 import (
 	"pogod/internal/command"
+	"pogod/queue/internal/quota"
 	"pogod/storage"
 )
 
@@ -10,21 +11,19 @@ import (
 // that come due at once cost no more memory and time per entry than small ones.
 const EntryBudget = 8 << 20
 
-// allowance is what one command may still move.
+// allowance is the Quota of a command, with its Env.
 type allowance struct {
-	env   *Env
-	jobs  int // records
-	moved int
+	env *Env
+	quota.Quota
 }
 
-func (e *Env) allow(jobs int) *allowance { return &allowance{env: e, jobs: jobs} }
+func (e *Env) allow(jobs int) *allowance {
+	return &allowance{e, quota.Quota{Records: jobs, Budget: &e.Budget}}
+}
 
-// spent reports whether the command may move nothing more.
-func (a *allowance) spent() bool { return a.moved >= a.jobs || (a.moved > 0 && a.env.Budget <= 0) }
-
-// take counts a job that the command moves. Check spent first.
+// take counts a job that the command moves. Check Spent first.
 func (a *allowance) take(j *Job) {
-	a.moved++
+	a.Moved++
 	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + j.attached()
 	if j.IsChild() { // its family may be on a page of its own
 		a.env.Budget -= storage.PageSize

@@ -175,6 +175,7 @@ func (s *State) addQueue(name string) *queueState {
 	q.nextDue = math.MaxInt64
 	q.nextExpiry = math.MaxInt64
 	q.nextKeyEnd = math.MaxInt64
+	s.wire(q)
 	s.queues.add(q)
 	q.changed()
 	s.settingsDirty = true // the settings hold the number of queues

@@ -48,9 +48,9 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 // takeReady removes ready jobs from the front until n of them may run, or the entry's budget is spent.
 func (q *queueState) takeReady(env *Env, n uint64, suits suitability) (first []Record, usable uint64, err error) {
 	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
-	first = make([]Record, 0, min(n, uint64(a.jobs)))
+	first = make([]Record, 0, min(n, uint64(a.Records)))
 	allSuit := true
-	wantsMore := func() bool { return allSuit && usable < q.mayReserve(n) && !a.spent() }
+	wantsMore := func() bool { return allSuit && usable < q.mayReserve(n) && !a.Spent() }
 
 	errScan := q.scan(env.Tx, IsReady, nil, func(r Record) bool {
 		var mayRun bool

@@ -1,13 +1,8 @@
 package queue
 
-import (
-	"bytes"
-	"encoding/binary"
+import "pogod/queue/internal/buckets"
 
-	"pogod/storage"
-)
-
-// bucket is one of the buckets that each queue has, under jobs/<the queue's number>/. Sizes in
+// These are the buckets that each queue has, under jobs/<the queue's number>/. Sizes in
 // bytes are in brackets.
 //
 //	bucket                     key                                   value
@@ -56,125 +51,29 @@ import (
 // and gives the job's place; for a new job it equals seq. A job's options are one field of its
 // record, and later options are further fields within that one. The key of a ready job with a group
 // has the bit grouped set in its order.
-type bucket uint8
-
-const (
-	readyJobs bucket = iota
-	delayedJobs
-	failedJobs
-	completedJobs
-	waitingPlaces
-	failedPlaces
-	completedPlaces
-	tagIndex
-	expiryIndex
-	uniqueKeys
-	idempotencyKeys
-	idempotencyEnds
-	groupNames
-	groupRecords
-	groupJobs
-	groupLines
-	trailRecords
-	earlierIDs
-	stepRecords
-	failedKeys
-	lastHolders
-	nameJobs
-	nameTallies
-	nameRanks
+var (
+	readyJobs       = buckets.DeclareGrowingAtEnd("ready")
+	delayedJobs     = buckets.Declare("delayed")
+	failedJobs      = buckets.Declare("failed")
+	completedJobs   = buckets.DeclareGrowingAtEnd("completed")
+	waitingPlaces   = buckets.Declare("places")
+	failedPlaces    = buckets.Declare("failed-ids")
+	completedPlaces = buckets.DeclareGrowingAtEnd("completed-ids")
+	tagIndex        = buckets.Declare("tags")
+	expiryIndex     = buckets.Declare("expiry")
+	uniqueKeys      = buckets.Declare("unique")
+	idempotencyKeys = buckets.Declare("idempotency")
+	idempotencyEnds = buckets.Declare("idempotency-ends")
+	groupNames      = buckets.Declare("group-names")
+	groupRecords    = buckets.Declare("groups")
+	groupJobs       = buckets.Declare("group-jobs")
+	groupLines      = buckets.Declare("group-lines")
+	trailRecords    = buckets.Declare("trails")
+	earlierIDs      = buckets.Declare("earlier-ids")
+	stepRecords     = buckets.Declare("steps")
+	failedKeys      = buckets.Declare("failed-keys")
+	lastHolders     = buckets.Declare("last-holders")
+	nameJobs        = buckets.Declare("name-jobs")
+	nameTallies     = buckets.Declare("name-tallies")
+	nameRanks       = buckets.Declare("name-ranks")
 )
-
-var bucketNames = [...]string{
-	readyJobs: "ready", delayedJobs: "delayed", failedJobs: "failed", completedJobs: "completed",
-	waitingPlaces: "places", failedPlaces: "failed-ids", completedPlaces: "completed-ids",
-	tagIndex: "tags", expiryIndex: "expiry",
-	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
-	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
-	trailRecords: "trails", earlierIDs: "earlier-ids", stepRecords: "steps", failedKeys: "failed-keys",
-	lastHolders: "last-holders", nameJobs: "name-jobs", nameTallies: "name-tallies", nameRanks: "name-ranks",
-}
-
-// open returns the bucket of the queue with that number.
-func (b bucket) open(tx *storage.Tx, queue uint32) (*storage.Bucket, error) {
-	return tx.Bucket(jobsBucket, binary.BigEndian.AppendUint32(nil, queue), []byte(bucketNames[b]))
-}
-
-// bucket returns one of the queue's buckets, and remembers it for the rest of the transaction.
-func (q *queueState) bucket(tx *storage.Tx, which bucket) (_ *storage.Bucket, err error) {
-	if q.tx != tx {
-		q.dropBuckets()
-		q.tx = tx
-	}
-	if q.buckets[which] == nil {
-		q.buckets[which], err = which.open(tx, q.id)
-		if which == readyJobs || which == completedJobs || which == completedPlaces {
-			q.buckets[which].GrowsAtEnd()
-		}
-	}
-	return q.buckets[which], err
-}
-
-// dropBuckets forgets the buckets of a transaction. They refer to what was put into them, also to jobs that are gone,
-// so an idle queue would keep its last payloads in memory.
-func (q *queueState) dropBuckets() {
-	if q.tx != nil {
-		q.tx = nil
-		clear(q.buckets[:])
-	}
-}
-
-func (q *queueState) get(tx *storage.Tx, from bucket, key []byte) ([]byte, error) {
-	b, err := q.bucket(tx, from)
-	if err != nil {
-		return nil, err
-	}
-	return b.Get(key)
-}
-
-func (q *queueState) put(tx *storage.Tx, into bucket, key, value []byte) error {
-	b, err := q.bucket(tx, into)
-	if err != nil {
-		return err
-	}
-	return b.Put(key, value)
-}
-
-func (q *queueState) delete(tx *storage.Tx, from bucket, key []byte) error {
-	b, err := q.bucket(tx, from)
-	if err != nil {
-		return err
-	}
-	return b.Delete(key)
-}
-
-// walk calls f for each entry of a bucket, starting at the key from, until f returns false. f must
-// not change the bucket, so collect the keys first.
-func (q *queueState) walk(tx *storage.Tx, in bucket, from []byte, f func(k, v []byte) (more bool, err error)) error {
-	b, err := q.bucket(tx, in)
-	if err != nil {
-		return err
-	}
-
-	c := b.Cursor()
-	k, v, err := c.Seek(from)
-	for ; k != nil && err == nil; k, v, err = c.Next() {
-		if more, err := f(k, v); err != nil || !more {
-			return err
-		}
-	}
-	return err
-}
-
-// first returns the first key at or after from that has a prefix, or nil.
-func (q *queueState) first(tx *storage.Tx, in bucket, prefix, from []byte) ([]byte, error) {
-	b, err := q.bucket(tx, in)
-	if err != nil {
-		return nil, err
-	}
-	k, _, err := b.Cursor().Seek(from)
-	if !bytes.HasPrefix(k, prefix) {
-		return nil, err
-	}
-	return k, err
-}

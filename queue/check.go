@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -44,17 +45,17 @@ type census struct {
 }
 
 type indexEntry struct {
-	in  bucket
+	in  buckets.Name
 	key string
 }
 
-func (c *census) expect(in bucket, key, value []byte) {
+func (c *census) expect(in buckets.Name, key, value []byte) {
 	c.entries[indexEntry{in, string(key)}] = string(value)
 }
 
 func (c *census) countRecords() error {
 	for _, state := range recordStates {
-		err := c.queue.walk(c.tx, bucketsOf[state].jobs, nil, func(k, v []byte) (bool, error) {
+		err := c.queue.buckets.Walk(c.tx, bucketsOf[state].jobs, nil, func(k, v []byte) (bool, error) {
 			r, err := readRecord(state, k, v)
 			if err != nil {
 				return false, err
@@ -66,8 +67,8 @@ func (c *census) countRecords() error {
 		}
 	}
 
-	return c.queue.walk(c.tx, idempotencyEnds, nil, func(k, _ []byte) (bool, error) {
-		v, err := c.queue.get(c.tx, idempotencyKeys, k[8:])
+	return c.queue.buckets.Walk(c.tx, idempotencyEnds, nil, func(k, _ []byte) (bool, error) {
+		v, err := c.queue.buckets.Get(c.tx, idempotencyKeys, k[8:])
 		c.gauges.IdempotencyKeys++
 		c.expect(idempotencyKeys, k[8:], v)
 		return true, err
@@ -81,7 +82,7 @@ func (c *census) count(r Record) error {
 	}
 	if r.State != IsReserved {
 		if r.placeKept() {
-			c.expect(bucketsOf[r.State].places, seqKey(r.ID.Seq), seqKey(r.Place()))
+			c.expect(bucketsOf[r.State].places, buckets.Number(r.ID.Seq), buckets.Number(r.Place()))
 		}
 		for _, tag := range r.Options().Tags {
 			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
@@ -110,7 +111,7 @@ func (c *census) count(r Record) error {
 	}
 	c.gauges.Bytes += r.bytes()
 	if key := r.expiryKey(); key != nil {
-		c.expect(expiryIndex, key, seqKey(uint64(r.ID.Millis)))
+		c.expect(expiryIndex, key, buckets.Number(uint64(r.ID.Millis)))
 	}
 	holder, err := c.queue.readClaim(c.tx, uniqueKeys, r.Options().UniqueKey)
 	if holder.job == r.ID {
@@ -162,7 +163,7 @@ func (c *census) expectLedger() error {
 func (c *census) countListed(r Record) error {
 	entry, want := r.failedKey(r.key), claim{job: r.ID}.encode()
 	first, errFirst := c.queue.failedHolders(c.tx).firstListed(r.Options().UniqueKey)
-	stored, errStored := c.queue.get(c.tx, failedKeys, entry)
+	stored, errStored := c.queue.buckets.Get(c.tx, failedKeys, entry)
 	if string(first) == string(entry) && len(stored) == 0 {
 		want = nil
 	}
@@ -195,10 +196,10 @@ func (c *census) countTrail(j *Job) error {
 	}
 
 	c.gauges.Trails++
-	c.expect(trailRecords, seqKey(t.First.Seq), t.encode())
+	c.expect(trailRecords, buckets.Number(t.First.Seq), t.encode())
 	for _, e := range t.Earlier {
 		if e.ID != t.First {
-			c.expect(earlierIDs, seqKey(e.ID.Seq), seqKey(t.First.Seq))
+			c.expect(earlierIDs, buckets.Number(e.ID.Seq), buckets.Number(t.First.Seq))
 		}
 	}
 	return nil
@@ -237,15 +238,15 @@ func (c *census) compare() error {
 		return fmt.Errorf("%w: it spares %d jobs and says %+v", ErrInconsistent, c.spared, says)
 	}
 
-	for _, in := range []bucket{
+	for _, in := range []buckets.Name{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
 		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys, lastHolders,
 		nameJobs, nameTallies, nameRanks,
 	} {
-		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
+		err := c.queue.buckets.Walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}
 			if want, ok := c.entries[entry]; !ok || want != string(v) {
-				return false, fmt.Errorf("%w: %s has %x = %x for no job", ErrInconsistent, bucketNames[in], k, v)
+				return false, fmt.Errorf("%w: %s has %x = %x for no job", ErrInconsistent, in, k, v)
 			}
 			delete(c.entries, entry)
 			return true, nil

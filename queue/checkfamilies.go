@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -115,7 +116,7 @@ func (fc *familyCensus) compareOwner(f *Family) error {
 		return nil
 	}
 	if fc.queues.number(f.id.queue) == nil { // those of a removed queue go one by one
-		first, err := fc.families.first(familiesBucket, seqKey(f.id.queue))
+		first, err := fc.families.first(familiesBucket, buckets.Number(f.id.queue))
 		if err != nil || first.dropped {
 			return err
 		}

@@ -14,7 +14,7 @@ func (c *census) countInGroup(r Record) error {
 	if counted == nil {
 		stored, ok, err := c.queue.findGroup(c.tx, r.Group())
 		if !ok {
-			return cmp.Or(err, c.queue.lacks("the group of job "+r.ID.String()))
+			return cmp.Or(err, c.queue.buckets.Lacks("the group of job "+r.ID.String()))
 		}
 		counted = &group{number: stored.number}
 		c.groups[r.Group()] = counted
@@ -36,7 +36,7 @@ func (c *census) countInGroup(r Record) error {
 func (c *census) expectGroups() error {
 	q := c.queue
 	var count, ready, offered uint64
-	err := q.walk(c.tx, groupRecords, nil, func(k, v []byte) (bool, error) {
+	err := q.buckets.Walk(c.tx, groupRecords, nil, func(k, v []byte) (bool, error) {
 		g, err := decodeGroup(k, v)
 		if err != nil {
 			return false, err

@@ -17,7 +17,7 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 	env.Tx.ReadsMany()
 	a := env.allow(command.MaxRecords)
 	answer := func(more bool, next uint64) command.Result {
-		return command.Result{Code: command.Accepted, Count: uint64(a.moved), More: more, Next: next}
+		return command.Result{Code: command.Accepted, Count: uint64(a.Moved), More: more, Next: next}
 	}
 
 	bound := c.From
@@ -47,7 +47,7 @@ func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, boun
 		if !bytes.HasPrefix(r.key, prefix) || r.Place() > bound {
 			return false
 		}
-		more = a.spent()
+		more = a.Spent()
 		if !more {
 			a.take(r.Job)
 			found = append(found, r)
@@ -102,7 +102,7 @@ func StateBits(states ...JobState) (bits uint64) {
 func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	err := tagged.Each(c.Items, func(text []byte) error {
-		if a.spent() {
+		if a.Spent() {
 			return nil
 		}
 		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job

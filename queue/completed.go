@@ -116,7 +116,7 @@ func (q *queueState) trimCompleted(a *allowance) error {
 // trimOldest drops the oldest jobs while there are more than max_completed.
 func (q *queueState) trimOldest(a *allowance) error {
 	var oldest []Record
-	more := func() bool { return q.gauges.Completed-uint64(len(oldest)) > q.def.MaxCompleted && !a.spent() }
+	more := func() bool { return q.gauges.Completed-uint64(len(oldest)) > q.def.MaxCompleted && !a.Spent() }
 	if !more() {
 		return nil
 	}
@@ -136,7 +136,7 @@ func (q *queueState) trimAged(a *allowance) error {
 	}
 
 	aged, err := q.takeFirst(a, IsCompleted, func(r Record) bool {
-		q.ledger.oldestAt = r.EndedAt + q.set.lags.since(r.Place())
+		q.ledger.oldestAt = r.EndedAt + q.timeline.Shift(r.Place())
 		return q.agesAt(q.ledger.oldestAt) <= a.env.Now
 	})
 	return errors.Join(err, q.eraseAllDropped(a.env, aged...))
@@ -148,7 +148,7 @@ func (q *queueState) trimByName(a *allowance) error {
 		return err
 	}
 
-	for q.keepsTooMuch() && !a.spent() {
+	for q.keepsTooMuch() && !a.Spent() {
 		r, err := q.nextToDrop(a.env)
 		if err != nil {
 			return err
@@ -186,7 +186,7 @@ func (q *queueState) nextToDrop(env *Env) (Record, error) {
 // isFreshResult reports whether somebody may be about to ask for a completed job. A parent has its child's result.
 func (q *queueState) isFreshResult(env *Env, r Record) bool {
 	mayBeAskedFor := slices.ContainsFunc(r.Options().Tags, isHandle) || (len(r.Result) > 0 && !r.IsChild())
-	isFresh := r.EndedAt+q.set.lags.since(r.Place())+freshFor.Milliseconds() > env.Now
+	isFresh := r.EndedAt+q.timeline.Shift(r.Place())+freshFor.Milliseconds() > env.Now
 	return mayBeAskedFor && isFresh && env.Features.Follows(command.FreshResultsStay)
 }
 
@@ -209,7 +209,7 @@ func (q *queueState) firstCompleted(tx *storage.Tx, from []byte) (first Record, 
 		return false
 	})
 	if err == nil && first.Job == nil {
-		err = q.lacks("a completed job")
+		err = q.buckets.Lacks("a completed job")
 	}
 	return first, err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -33,7 +34,7 @@ func (s *State) FlushDeadLetters(tx *storage.Tx, entry uint64) error {
 	if len(s.deadLetters) == 0 && !s.deadLettersStored {
 		return nil
 	}
-	settings, err := tx.Bucket(settingsBucket)
+	settings, err := tx.Bucket(buckets.Settings)
 	if err != nil {
 		return err
 	}
@@ -51,7 +52,7 @@ func (s *State) FlushDeadLetters(tx *storage.Tx, entry uint64) error {
 
 // LoadDeadLetters reads what FlushDeadLetters wrote, from a data file that ends at that entry. Call it after Load.
 func (s *State) LoadDeadLetters(tx *storage.Tx, entry uint64) error {
-	settings, err := tx.Bucket(settingsBucket)
+	settings, err := tx.Bucket(buckets.Settings)
 	if err != nil {
 		return err
 	}

@@ -42,7 +42,7 @@ func (h failedHolders) find(key string) (claim, error) {
 // firstListed returns the entry in failedKeys of the job that has failed last with a key, or nil.
 func (h failedHolders) firstListed(key string) ([]byte, error) {
 	prefix := tagged.Item(nil, key)
-	return h.queue.first(h.tx, failedKeys, prefix, prefix)
+	return h.queue.buckets.First(h.tx, failedKeys, prefix, prefix)
 }
 
 // closeList makes a key lead to none of the jobs in failedKeys. Only the first entry is read, so it empties that one.
@@ -54,7 +54,7 @@ func (h failedHolders) closeList(key string, f *command.Features) error {
 	if listed == nil {
 		return err
 	}
-	return h.queue.put(h.tx, failedKeys, bytes.Clone(listed), nil)
+	return h.queue.buckets.Put(h.tx, failedKeys, bytes.Clone(listed), nil)
 }
 
 // discarded is for a job that was deleted from failedKeys. If it was the first, the next has had the key before it.
@@ -80,7 +80,7 @@ func (h failedHolders) add(j *Job, f *command.Features) error {
 		return err
 	}
 	j.failedWithKey = true
-	return h.queue.put(h.tx, lastHolders, []byte(key), claim{job: j.ID}.encode())
+	return h.queue.buckets.Put(h.tx, lastHolders, []byte(key), claim{job: j.ID}.encode())
 }
 
 // remove is for a job that is no longer among the failed ones.
@@ -90,7 +90,7 @@ func (h failedHolders) remove(j *Job) error {
 	if err != nil || last.job != j.ID {
 		return err
 	}
-	return h.queue.delete(h.tx, lastHolders, []byte(key))
+	return h.queue.buckets.Delete(h.tx, lastHolders, []byte(key))
 }
 
 // supersede is for a new job, which takes its unique key.
@@ -99,7 +99,7 @@ func (h failedHolders) supersede(j *Job, f *command.Features) error {
 	if key == "" || !h.mayBeSuperseded(f) {
 		return nil
 	}
-	return h.queue.delete(h.tx, lastHolders, []byte(key))
+	return h.queue.buckets.Delete(h.tx, lastHolders, []byte(key))
 }
 
 // mayBeSuperseded reports whether the queue has failed jobs, and the rule holds that takes their keys away.

@@ -6,6 +6,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/cut"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 )
 
 // A step may push children, for which its job then waits. They are ordinary jobs, and their family keeps their outcomes.
@@ -32,7 +33,7 @@ const (
 type familyID struct{ queue, number uint64 }
 
 func (id familyID) exists() bool { return id.number != 0 }
-func (id familyID) key() []byte  { return pairKey(id.queue, id.number) }
+func (id familyID) key() []byte  { return buckets.Pair(id.queue, id.number) }
 
 func familyAt(key []byte) familyID {
 	return familyID{binary.BigEndian.Uint64(key), binary.BigEndian.Uint64(key[8:])}

@@ -55,14 +55,14 @@ func (cs chores) wake(f *Family) error {
 
 // do takes up to half of a Tick's allowance, so that the queues are not kept waiting.
 func (cs chores) do(a *allowance) error {
-	mostMoved, leastBudget := a.moved+a.jobs/2, cs.env.Budget/2
-	for cs.families.set.chores > 0 && !a.spent() && a.moved < mostMoved {
+	mostMoved, leastBudget := a.Moved+a.Records/2, cs.env.Budget/2
+	for cs.families.set.chores > 0 && !a.Spent() && a.Moved < mostMoved {
 		f, err := cs.families.first(choresBucket, nil)
 		if err != nil || f == nil {
 			return errors.Join(err, ErrInconsistent)
 		}
 
-		a.moved++
+		a.Moved++
 		if f.swept < f.Total {
 			err = cs.visitNextChild(f)
 		} else {

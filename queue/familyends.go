@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 )
 
 // What the end of a child or of a parent does to a family. It changes no other job: familychores.go does that later.
@@ -117,7 +118,7 @@ func (fs families) dropOfQueue(queue uint64) error {
 	if fs.set.count == 0 {
 		return nil
 	}
-	f, err := fs.first(familiesBucket, seqKey(queue))
+	f, err := fs.first(familiesBucket, buckets.Number(queue))
 	if err != nil || f == nil {
 		return err
 	}
@@ -138,7 +139,7 @@ func (ss steps) eachFamily(change func(families, *Family) error) error {
 	}
 
 	prefix := ss.key(StepKey{Kind: ChildrenStep})
-	return ss.queue.walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
+	return ss.queue.buckets.Walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
 		if !bytes.HasPrefix(k, prefix) {
 			return false, nil
 		}

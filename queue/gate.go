@@ -1,6 +1,10 @@
 package queue
 
-import "math"
+import (
+	"math"
+
+	"pogod/queue/internal/rate"
+)
 
 // Gate tells the leader how many jobs the limits of a queue let go, and when the next. So it proposes no Reserve in
 // vain, and waiting needs no Tick. A Gate never changes. Only Reserve itself decides.
@@ -13,8 +17,8 @@ type Gate struct {
 
 	concurrency uint64
 	rate        Rate
-	pace        pace
-	moved       int64 // see queueSet.steady
+	meter       rate.Meter
+	moved       int64 // see Timeline.Moved
 }
 
 // gated reports whether anything but a pause may keep a ready job waiting.
@@ -30,7 +34,7 @@ func (q *queueState) gate() *Gate {
 	g := &Gate{
 		supply: q.gauges.Ready - behind, wakeAt: all.wakeAt, reserved: q.gauges.Reserved,
 		closed:      q.paused || q.throttle.heldUntil != 0 || (q.serial && q.gauges.Reserved > 0),
-		concurrency: q.limits.Concurrency, rate: q.limits.Rate, pace: q.throttle.pace, moved: *q.set.moved,
+		concurrency: q.limits.Concurrency, rate: q.limits.Rate, meter: q.throttle.meter, moved: q.timeline.Moved(),
 	}
 	if q.limits.GroupConcurrency > 0 {
 		g.behind = behind
@@ -54,7 +58,7 @@ func (g *Gate) Ready(now int64, ending uint64) uint64 {
 	now -= g.moved
 	ending = min(ending, g.reserved)
 	return min(
-		g.supplyAt(now)+min(ending, g.behind), room(g.concurrency, g.reserved-ending), g.rate.allows(g.pace, now))
+		g.supplyAt(now)+min(ending, g.behind), room(g.concurrency, g.reserved-ending), g.meter.Allows(g.rate, now))
 }
 
 // Next returns the first cluster time at which Ready is above 0, or math.MaxInt64 if that needs a command.
@@ -62,7 +66,7 @@ func (g *Gate) Next() int64 {
 	if g.closed || room(g.concurrency, g.reserved) == 0 || (g.supply == 0 && g.wakeAt == 0) {
 		return math.MaxInt64
 	}
-	next, _ := g.rate.times(g.pace)
+	next, _ := g.meter.Times(g.rate)
 	if g.supply == 0 {
 		next = max(next, g.wakeAt)
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/rate"
 	"pogod/storage"
 )
 
@@ -17,11 +19,10 @@ type group struct {
 	name      string
 	ready     uint64
 	reserved  uint64
-	parked    uint64 // delayed jobs that keep their places
-	turn      uint64 // the lowest goes first
-	pace      pace   // of Limits.GroupRate
-	started   pace   // likewise, see meter
-	heldUntil int64  // steady time
+	parked    uint64     // delayed jobs that keep their places
+	turn      uint64     // the lowest goes first
+	meter     rate.Meter // of Limits.GroupRate
+	heldUntil int64      // steady time
 
 	// As of when it was last filed.
 	offered uint64 // how many of its jobs may be reserved, at least
@@ -49,9 +50,10 @@ type groupSet struct {
 
 // fields has the tags of a stored group. Append-only.
 func (g *group) fields() tagged.Fields {
+	pace, started := g.meter.Stored()
 	return tagged.Fields{
-		1: &g.name, 2: &g.ready, 3: &g.reserved, 4: &g.parked, 5: &g.turn, 6: (*int64)(&g.pace), 7: &g.heldUntil,
-		8: &g.offered, 9: &g.line, 10: (*int64)(&g.started),
+		1: &g.name, 2: &g.ready, 3: &g.reserved, 4: &g.parked, 5: &g.turn, 6: pace, 7: &g.heldUntil,
+		8: &g.offered, 9: &g.line, 10: started,
 	}
 }
 
@@ -99,7 +101,7 @@ func (g *group) waitsFor(l *Limits, now int64) Wait {
 		return ForGroupHold
 	case g.room(l) == 0:
 		return ForGroupConcurrency
-	case l.GroupRate.allows(g.pace, now) == 0:
+	case g.meter.Allows(l.GroupRate, now) == 0:
 		return ForGroupRate
 	}
 	return ""
@@ -108,7 +110,7 @@ func (g *group) waitsFor(l *Limits, now int64) Wait {
 // groupAt returns the group with the number at the end of a key.
 func (q *queueState) groupAt(tx *storage.Tx, key []byte) (*group, error) {
 	key = key[len(key)-8:]
-	v, err := q.get(tx, groupRecords, key)
+	v, err := q.buckets.Get(tx, groupRecords, key)
 	if v == nil {
 		return nil, cmp.Or(err, fmt.Errorf("%w: queue %s lacks its group %x", ErrInconsistent, q.name, key))
 	}
@@ -125,7 +127,7 @@ func (q *queueState) findGroup(tx *storage.Tx, name string) (g *group, ok bool, 
 	if g := q.groups.open[name]; g != nil || q.groups.count == 0 {
 		return g, g != nil, nil
 	}
-	number, err := q.get(tx, groupNames, []byte(name))
+	number, err := q.buckets.Get(tx, groupNames, []byte(name))
 	if number == nil {
 		return nil, false, err
 	}
@@ -143,7 +145,7 @@ func (q *queueState) openGroup(tx *storage.Tx, name string) (*group, error) {
 		g = &group{name: name, number: q.groups.nextTurn(), queue: q}
 		q.groups.count++
 		tx.Scattered(1)
-		err = q.put(tx, groupNames, []byte(name), seqKey(g.number))
+		err = q.buckets.Put(tx, groupNames, []byte(name), buckets.Number(g.number))
 	}
 	q.groups.keep(g)
 	return g, err
@@ -200,7 +202,7 @@ func (q *queueState) joinGroup(tx *storage.Tx, j *Job, key []byte) error {
 	}
 	g.ready++
 	q.groups.ready++
-	return q.put(tx, groupJobs, g.jobKey(key), nil)
+	return q.buckets.Put(tx, groupJobs, g.jobKey(key), nil)
 }
 
 // leaveGroup undoes joinGroup.
@@ -218,5 +220,5 @@ func (q *queueState) leaveGroup(tx *storage.Tx, j *Job, key []byte) (err error) 
 	}
 	j.group.ready--
 	q.groups.ready--
-	return q.delete(tx, groupJobs, j.group.jobKey(key))
+	return q.buckets.Delete(tx, groupJobs, j.group.jobKey(key))
 }

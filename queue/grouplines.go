@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -46,8 +47,8 @@ func (r *queueSet) fileGroups(env *Env) (err error) {
 
 // file stores a group in the line that the limits give it now, or deletes it if nothing is left of it.
 func (q *queueState) file(env *Env, g *group) error {
-	all, now := &q.groups, q.set.steady(env.Now)
-	g.meter().adopt(now)
+	all, now := &q.groups, q.timeline.Steady(env.Now)
+	g.meter.Adopt(q.limits.GroupRate, now)
 	if g.heldUntil <= now {
 		g.heldUntil = 0
 	}
@@ -68,13 +69,13 @@ func (q *queueState) file(env *Env, g *group) error {
 	if g.empty() && line == "" {
 		return q.dropGroup(env, g)
 	}
-	return q.put(env.Tx, groupRecords, seqKey(g.number), g.encode())
+	return q.buckets.Put(env.Tx, groupRecords, buckets.Number(g.number), g.encode())
 }
 
 // lineFor returns where a group must stand at a steady time, and how many of its jobs may be reserved.
 func (q *queueState) lineFor(tx *storage.Tx, g *group, now int64) (line string, offered uint64, err error) {
 	l := &q.limits
-	next, recovered := l.GroupRate.times(g.pace)
+	next, recovered := g.meter.Times(l.GroupRate)
 	switch {
 	case g.empty() && max(g.heldUntil, recovered) > now:
 		at := max(g.heldUntil, recovered)/1000*1000 + 1000 // so that many groups share a Tick
@@ -90,7 +91,7 @@ func (q *queueState) lineFor(tx *storage.Tx, g *group, now int64) (line string, 
 	if err != nil {
 		return "", 0, err
 	}
-	return g.lineKey([]byte{inTurn, key[0]}, g.turn), min(g.ready, g.room(l), l.GroupRate.allows(g.pace, now)), nil
+	return g.lineKey([]byte{inTurn, key[0]}, g.turn), min(g.ready, g.room(l), g.meter.Allows(l.GroupRate, now)), nil
 }
 
 // moveTo gives a group another key in the lines, or none.
@@ -101,10 +102,10 @@ func (q *queueState) moveTo(tx *storage.Tx, g *group, line string) (err error) {
 		return nil
 	}
 	if was != "" {
-		err = q.delete(tx, groupLines, []byte(was))
+		err = q.buckets.Delete(tx, groupLines, []byte(was))
 	}
 	if line != "" {
-		err = errors.Join(err, q.put(tx, groupLines, []byte(line), nil))
+		err = errors.Join(err, q.buckets.Put(tx, groupLines, []byte(line), nil))
 	}
 
 	in := func(which byte) bool { return (was != "" && was[0] == which) || (line != "" && line[0] == which) }
@@ -118,7 +119,7 @@ func (q *queueState) moveTo(tx *storage.Tx, g *group, line string) (err error) {
 }
 
 func (q *queueState) firstIn(tx *storage.Tx, line byte) ([]byte, error) {
-	return q.first(tx, groupLines, []byte{line}, []byte{line})
+	return q.buckets.First(tx, groupLines, []byte{line}, []byte{line})
 }
 
 func (q *queueState) firstAsleep(tx *storage.Tx) (wakeAt, heldUntil int64, err error) {
@@ -149,15 +150,15 @@ func (q *queueState) dropGroup(env *Env, g *group) error {
 
 	tx := env.Tx
 	tx.Scattered(1)
-	return errors.Join(q.delete(tx, groupNames, []byte(g.name)), q.delete(tx, groupRecords, seqKey(g.number)))
+	return errors.Join(q.buckets.Delete(tx, groupNames, []byte(g.name)), q.buckets.Delete(tx, groupRecords, buckets.Number(g.number)))
 }
 
 // fileDue files the groups of a line whose time has come. first points to that line's first time.
 func (q *queueState) fileDue(a *allowance, line byte, first *int64) error {
-	for ; *first != 0 && *first <= q.set.steady(a.env.Now) && !a.spent(); a.moved++ {
+	for ; *first != 0 && *first <= q.timeline.Steady(a.env.Now) && !a.Spent(); a.Moved++ {
 		k, err := q.firstIn(a.env.Tx, line)
 		if err != nil || k == nil {
-			return errors.Join(err, q.lacks("a group whose time has come"))
+			return errors.Join(err, q.buckets.Lacks("a group whose time has come"))
 		}
 		if err := q.fileAt(a.env, k); err != nil {
 			return err
@@ -176,8 +177,8 @@ func (q *queueState) fileAt(env *Env, key []byte) error {
 
 // sweep files groups by new limits, as many as the command may.
 func (q *queueState) sweep(a *allowance) error {
-	for all := &q.groups; all.unswept != 0 && !a.spent(); a.moved++ {
-		k, err := q.first(a.env.Tx, groupRecords, nil, seqKey(all.unswept))
+	for all := &q.groups; all.unswept != 0 && !a.Spent(); a.Moved++ {
+		k, err := q.buckets.First(a.env.Tx, groupRecords, nil, buckets.Number(all.unswept))
 		if err != nil || k == nil {
 			all.unswept = 0
 			return err

@@ -259,3 +259,17 @@ func TestAnEmptyGroupLeavesNoKey(t *testing.T) {
 		t.Errorf("the file has %d keys, and %d if there never was a group", got, want)
 	}
 }
+
+func TestALongPeriodAddsNoBurst(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]int{"3600/h": 1, "60/m": 1, "100/m burst 20": 20} {
+		rate, _ := queue.ParseRate(text)
+		m := queuetest.MachineOf(t, queue.Definition{Limits: queue.Limits{Rate: rate}})
+		for range 30 {
+			m.Push("q", "x")
+		}
+		if got := len(m.Reserve("q", m.OpenSession(), 30)); got != want {
+			t.Errorf("%s lets %d go at once, want %d", text, got, want)
+		}
+	}
+}

@@ -188,7 +188,7 @@ func (h handles) hasQueueOf(key []byte) bool {
 // lengths first, so it skips the others of each length.
 func (h handles) firstIn(q *queueState, from []byte) ([]byte, error) {
 	for {
-		entry, err := q.first(h.tx, tagIndex, nil, from)
+		entry, err := q.buckets.First(h.tx, tagIndex, nil, from)
 		switch {
 		case entry == nil || entry[0] > longestHandleTag:
 			return nil, err
@@ -228,7 +228,7 @@ func keyAfter(key []byte) []byte { return append(slices.Clip(key), 0) }
 func (h handles) check() error {
 	missing := map[string]bool{} // true: Ticks are past it
 	for _, q := range h.queues.all {
-		err := q.walk(h.tx, tagIndex, nil, func(entry, _ []byte) (bool, error) {
+		err := q.buckets.Walk(h.tx, tagIndex, nil, func(entry, _ []byte) (bool, error) {
 			if h.isKept && isEntryOfHandle(entry) {
 				at := append(binary.BigEndian.AppendUint32(nil, q.id), entry...)
 				missing[string(handleKey(q, entry))] = h.unlisted == "" || string(at) < h.unlisted

@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -20,7 +21,7 @@ func (j *Job) expiryKey() []byte {
 	if !j.State.waits() || j.ExpiresAt() == 0 {
 		return nil
 	}
-	return pairKey(uint64(j.ExpiresAt()), j.ID.Seq)
+	return buckets.Pair(uint64(j.ExpiresAt()), j.ID.Seq)
 }
 
 // failedKey is a failed job's key in the index of their unique keys, given its own. The last that has failed is first.
@@ -40,17 +41,17 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	}
 	for _, tag := range j.options.Tags {
 		entry := append(tagPrefix(tag, j.State), key...)
-		if err := errors.Join(q.put(tx, tagIndex, entry, nil), q.set.handles(tx).add(q, entry)); err != nil {
+		if err := errors.Join(q.buckets.Put(tx, tagIndex, entry, nil), q.set.handles(tx).add(q, entry)); err != nil {
 			return err
 		}
 	}
 
 	if j.keyListed {
-		return q.put(tx, failedKeys, j.failedKey(key), claim{job: j.ID}.encode())
+		return q.buckets.Put(tx, failedKeys, j.failedKey(key), claim{job: j.ID}.encode())
 	}
 	if key := j.expiryKey(); key != nil {
 		q.nextExpiry = min(q.nextExpiry, j.ExpiresAt())
-		return q.put(tx, expiryIndex, key, seqKey(uint64(j.ID.Millis)))
+		return q.buckets.Put(tx, expiryIndex, key, buckets.Number(uint64(j.ID.Millis)))
 	}
 	return nil
 }
@@ -63,7 +64,7 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 	}
 	for _, tag := range j.options.Tags {
 		entry := append(tagPrefix(tag, j.State), key...)
-		if err := errors.Join(q.delete(tx, tagIndex, entry), q.set.handles(tx).remove(q, entry)); err != nil {
+		if err := errors.Join(q.buckets.Delete(tx, tagIndex, entry), q.set.handles(tx).remove(q, entry)); err != nil {
 			return err
 		}
 	}
@@ -72,10 +73,10 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 		return q.failedHolders(tx).remove(j)
 	}
 	if j.keyListed {
-		return q.delete(tx, failedKeys, j.failedKey(key))
+		return q.buckets.Delete(tx, failedKeys, j.failedKey(key))
 	}
 	if key := j.expiryKey(); key != nil {
-		return q.delete(tx, expiryIndex, key)
+		return q.buckets.Delete(tx, expiryIndex, key)
 	}
 	return nil
 }
@@ -96,28 +97,14 @@ func (j *Job) indexed() int {
 	return n
 }
 
-// walkDue calls f for each due entry of a bucket whose keys begin with a time, while the command
-// may move more. It returns the time of the first remaining entry.
-func (q *queueState) walkDue(a *allowance, in bucket, f func(k, v []byte) error) (next int64, err error) {
-	next = math.MaxInt64
-	err = q.walk(a.env.Tx, in, nil, func(k, v []byte) (bool, error) {
-		if at := int64(binary.BigEndian.Uint64(k)); at > a.env.Now || a.spent() {
-			next = at
-			return false, nil
-		}
-		return true, f(k, v)
-	})
-	return next, err
-}
-
 // loadTimes reads the earliest time in each bucket whose keys begin with a time.
 func (q *queueState) loadTimes(tx *storage.Tx) error {
-	first := func(in bucket, at *int64) error {
+	first := func(in buckets.Name, at *int64) error {
 		*at = math.MaxInt64
 		if q.gauges.Ready+q.gauges.Delayed+q.gauges.IdempotencyKeys == 0 {
 			return nil
 		}
-		return q.walk(tx, in, nil, func(k, _ []byte) (bool, error) {
+		return q.buckets.Walk(tx, in, nil, func(k, _ []byte) (bool, error) {
 			*at = int64(binary.BigEndian.Uint64(k))
 			return false, nil
 		})

@@ -3,7 +3,6 @@ package queue
 import (
 	"bytes"
 	"cmp"
-	"encoding/binary"
 	"slices"
 	"time"
 
@@ -193,14 +192,6 @@ func (j *Job) backoff() uint64 {
 func (j *Job) timeout() time.Duration {
 	return time.Duration(j.Deadline-j.spared-j.ReservedAt)*time.Millisecond - j.grace()
 }
-
-// Keys of the buckets. Numbers are big-endian so that they sort.
-
-func pairKey(a, seq uint64) []byte {
-	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(make([]byte, 0, 16), a), seq)
-}
-
-func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(make([]byte, 0, 8), seq) }
 
 // Detached returns a copy that outlives the transaction and the state's lock.
 func (j *Job) Detached() *Job {

@@ -1,12 +1,12 @@
 package queue
 
 import (
-	"encoding/binary"
 	"errors"
 	"math"
 	"time"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -45,7 +45,7 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 	var beyond []Record
 	err := q.scanUnspared(env.Tx, func(r Record) bool {
 		q.failedAt = r.EndedAt
-		if !q.def.trims(r.Job, q.unspared()-uint64(len(beyond))-1, env.Now) || a.spent() {
+		if !q.def.trims(r.Job, q.unspared()-uint64(len(beyond))-1, env.Now) || a.Spent() {
 			return false
 		}
 		a.take(r.Job)
@@ -102,8 +102,8 @@ func (q *queueState) remembers(env *Env) bool {
 	if q.gauges.IdempotencyKeys > 0 || (q.def.keepsByAge() && q.def.RetainCompleted > 0 && q.gauges.Completed > 0) {
 		return true
 	}
-	_, recovered := q.limits.Rate.times(q.throttle.pace)
-	return env.Features.Follows(command.RateKeepsQueue) && q.set.clusterTime(recovered) > env.Now
+	_, recovered := q.throttle.meter.Times(q.limits.Rate)
+	return env.Features.Follows(command.RateKeepsQueue) && q.timeline.ClusterTime(recovered) > env.Now
 }
 
 // removeQueue removes an empty queue. It answers Failure for a declared queue, which would come
@@ -123,17 +123,11 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 	if len(queues) == 0 {
 		return nil
 	}
-	records, err := env.Tx.Bucket(queuesBucket)
-	if err != nil {
-		return err
-	}
-
 	for _, q := range queues {
 		if err := s.queues.handles(env.Tx).dropQueue(q); err != nil {
 			return err
 		}
-		number := binary.BigEndian.AppendUint32(nil, q.id)
-		if err := errors.Join(records.Delete(number), env.Tx.Drop(jobsBucket, number)); err != nil {
+		if err := errors.Join(queuesBucket.Delete(env.Tx, buckets.QueueKey(q.id)), q.buckets.Drop(env.Tx)); err != nil {
 			return err
 		}
 		if err := s.queues.families(env.Tx).dropOfQueue(uint64(q.id)); err != nil {

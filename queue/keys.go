@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -28,11 +29,11 @@ func (c claim) encode() []byte {
 	return tagged.Uint(b, 4, uint64(c.until))
 }
 
-func (q *queueState) readClaim(tx *storage.Tx, in bucket, key string) (c claim, err error) {
+func (q *queueState) readClaim(tx *storage.Tx, in buckets.Name, key string) (c claim, err error) {
 	if key == "" {
 		return c, nil
 	}
-	v, err := q.get(tx, in, []byte(key))
+	v, err := q.buckets.Get(tx, in, []byte(key))
 	if err != nil {
 		return c, err
 	}
@@ -68,7 +69,7 @@ func (q *queueState) lastWithKey(tx *storage.Tx, key string) (claim, error) {
 // the claim too old, and overwrites it.
 func (q *queueState) uniqueClaim(env *Env, key string) (claim, error) {
 	c, err := q.readClaim(env.Tx, uniqueKeys, key)
-	if c.until != 0 && c.until+q.set.lags.since(c.job.Seq) <= env.Now {
+	if c.until != 0 && c.until+q.timeline.Shift(c.job.Seq) <= env.Now {
 		return claim{}, err
 	}
 	return c, err
@@ -84,7 +85,7 @@ func (q *queueState) claimUnique(tx *storage.Tx, j *Job) error {
 	if o.UniqueFor > 0 {
 		c.until = j.ID.Millis + o.UniqueFor.Milliseconds()
 	}
-	return q.put(tx, uniqueKeys, []byte(o.UniqueKey), c.encode())
+	return q.buckets.Put(tx, uniqueKeys, []byte(o.UniqueKey), c.encode())
 }
 
 // freeUnique frees a job's unique key, unless another job has taken it after unique_for.
@@ -97,7 +98,7 @@ func (q *queueState) freeUnique(env *Env, j *Job) error {
 	if err != nil || c.job != j.ID {
 		return err
 	}
-	return errors.Join(q.delete(tx, uniqueKeys, []byte(key)), q.failedHolders(tx).closeList(key, env.Features))
+	return errors.Join(q.buckets.Delete(tx, uniqueKeys, []byte(key)), q.failedHolders(tx).closeList(key, env.Features))
 }
 
 // rememberPush keeps the answer to a push under its idempotency key.
@@ -106,7 +107,7 @@ func (q *queueState) rememberPush(env *Env, key string, answer command.Result) e
 
 	env.Tx.Scattered(1)
 	return errors.Join(
-		q.put(env.Tx, idempotencyKeys, []byte(key), claim{job: answer.Job, count: answer.Count}.encode()),
+		q.buckets.Put(env.Tx, idempotencyKeys, []byte(key), claim{job: answer.Job, count: answer.Count}.encode()),
 		q.keepKey(env, key, env.Now+keepIdempotencyKey.Milliseconds()))
 }
 
@@ -115,7 +116,7 @@ func (q *queueState) keepKey(env *Env, key string, until int64) error {
 	// At the next whole second, so that the keys of a busy queue share their Ticks.
 	end := until/1000*1000 + 1000
 	q.nextKeyEnd = min(q.nextKeyEnd, end)
-	return q.put(env.Tx, idempotencyEnds, append(seqKey(uint64(end)), key...), nil)
+	return q.buckets.Put(env.Tx, idempotencyEnds, append(buckets.Number(uint64(end)), key...), nil)
 }
 
 // forgetPushes deletes the idempotency keys that have expired.
@@ -124,31 +125,31 @@ func (q *queueState) forgetPushes(env *Env, a *allowance) (err error) {
 		return nil
 	}
 	var ended [][]byte
-	q.nextKeyEnd, err = q.walkDue(a, idempotencyEnds, func(k, _ []byte) error {
-		a.moved++
+	q.nextKeyEnd, err = q.buckets.WalkDue(env.Tx, idempotencyEnds, env.Now, &a.Quota, func(k, _ []byte) error {
+		a.Moved++
 		ended = append(ended, k)
 		return nil
 	})
 
 	env.Tx.Scattered(len(ended))
 	for _, k := range ended {
-		err = errors.Join(err, q.forgetPush(env, string(k[8:])), q.delete(env.Tx, idempotencyEnds, k))
+		err = errors.Join(err, q.forgetPush(env, string(k[8:])), q.buckets.Delete(env.Tx, idempotencyEnds, k))
 	}
 	return err
 }
 
 // forgetPush deletes an idempotency key whose stored end has come, unless a leap has moved that end.
 func (q *queueState) forgetPush(env *Env, key string) error {
-	if lags := &q.set.lags; len(lags.leaps) > 0 {
+	if q.timeline.HasLeapt() {
 		c, err := q.readClaim(env.Tx, idempotencyKeys, key)
 		if err != nil {
 			return err
 		}
-		if until := c.job.Millis + keepIdempotencyKey.Milliseconds() + lags.since(c.job.Seq); until > env.Now {
+		if until := c.job.Millis + keepIdempotencyKey.Milliseconds() + q.timeline.Shift(c.job.Seq); until > env.Now {
 			return q.keepKey(env, key, until)
 		}
 	}
 
 	q.gauges.IdempotencyKeys--
-	return q.delete(env.Tx, idempotencyKeys, []byte(key))
+	return q.buckets.Delete(env.Tx, idempotencyKeys, []byte(key))
 }

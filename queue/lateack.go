@@ -61,7 +61,7 @@ func (s *State) withdraw(env *Env, q *queueState, id command.JobID) (*Job, error
 
 	r, err := q.find(env.Tx, id, IsReady, IsDelayed)
 	if r.Job == nil {
-		return nil, cmp.Or(err, q.lacks("the waiting job "+id.String()))
+		return nil, cmp.Or(err, q.buckets.Lacks("the waiting job "+id.String()))
 	}
 	env.Tx.Scattered(1)
 	return r.Job, q.remove(env.Tx, r)

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -65,7 +66,7 @@ type tally struct {
 	oldest []byte // that job's key
 }
 
-func (t tally) encode() []byte { return append(pairKey(t.jobs, t.bytes), t.oldest...) }
+func (t tally) encode() []byte { return append(buckets.Pair(t.jobs, t.bytes), t.oldest...) }
 
 func decodeTally(b []byte) tally {
 	if b == nil {
@@ -88,8 +89,8 @@ func (t tally) ranks() [][]byte {
 		return nil
 	}
 	return [][]byte{
-		slices.Concat([]byte{byte(byJobs)}, seqKey(^t.jobs), t.oldest),
-		slices.Concat([]byte{byte(byBytes)}, seqKey(^t.bytes), t.oldest),
+		slices.Concat([]byte{byte(byJobs)}, buckets.Number(^t.jobs), t.oldest),
+		slices.Concat([]byte{byte(byBytes)}, buckets.Number(^t.bytes), t.oldest),
 	}
 }
 
@@ -100,8 +101,8 @@ func (q *queueState) ledgerLags() bool {
 
 // catchUp adds the jobs that the ledger lacks, until it has all or a is spent.
 func (l ledger) catchUp(a *allowance) error {
-	for l.queue.ledgerLags() && !a.spent() {
-		r, err := l.queue.firstCompleted(l.tx, seqKey(l.upTo+1))
+	for l.queue.ledgerLags() && !a.Spent() {
+		r, err := l.queue.firstCompleted(l.tx, buckets.Number(l.upTo+1))
 		if err != nil {
 			return err
 		}
@@ -124,7 +125,7 @@ func (l ledger) add(r Record) error {
 	l.bytes += r.completedBytes()
 
 	name := r.nameKey()
-	stored, err := l.queue.get(l.tx, nameTallies, name)
+	stored, err := l.queue.buckets.Get(l.tx, nameTallies, name)
 	if err != nil {
 		return err
 	}
@@ -134,7 +135,7 @@ func (l ledger) add(r Record) error {
 	if t.jobs == 1 {
 		t.oldest = r.key
 	}
-	return errors.Join(l.queue.put(l.tx, nameJobs, slices.Concat(name, r.key), nil), l.replaceTally(name, stored, t))
+	return errors.Join(l.queue.buckets.Put(l.tx, nameJobs, slices.Concat(name, r.key), nil), l.replaceTally(name, stored, t))
 }
 
 // remove removes any of the ledger's jobs.
@@ -143,12 +144,12 @@ func (l ledger) remove(r Record) error {
 	l.bytes -= r.completedBytes()
 
 	name := r.nameKey()
-	stored, err := l.queue.get(l.tx, nameTallies, name)
+	stored, err := l.queue.buckets.Get(l.tx, nameTallies, name)
 	if stored == nil {
-		return cmp.Or(err, l.queue.lacks("the name of the completed job "+r.ID.String()))
+		return cmp.Or(err, l.queue.buckets.Lacks("the name of the completed job "+r.ID.String()))
 	}
 	entry := slices.Concat(name, r.key)
-	if err := l.queue.delete(l.tx, nameJobs, entry); err != nil {
+	if err := l.queue.buckets.Delete(l.tx, nameJobs, entry); err != nil {
 		return err
 	}
 
@@ -156,9 +157,9 @@ func (l ledger) remove(r Record) error {
 	t.jobs--
 	t.bytes -= r.completedBytes()
 	if t.jobs > 0 && bytes.Equal(t.oldest, r.key) {
-		next, err := l.queue.first(l.tx, nameJobs, name, entry)
+		next, err := l.queue.buckets.First(l.tx, nameJobs, name, entry)
 		if next == nil {
-			return cmp.Or(err, l.queue.lacks("a completed job with the name "+r.Name()))
+			return cmp.Or(err, l.queue.buckets.Lacks("a completed job with the name "+r.Name()))
 		}
 		t.oldest = next[len(name):]
 	}
@@ -167,32 +168,32 @@ func (l ledger) remove(r Record) error {
 
 // tallyOf returns that of a job's name.
 func (l ledger) tallyOf(j *Job) (tally, error) {
-	stored, err := l.queue.get(l.tx, nameTallies, j.nameKey())
+	stored, err := l.queue.buckets.Get(l.tx, nameTallies, j.nameKey())
 	return decodeTally(stored), err
 }
 
 // replaceTally stores the tally of a name, given the one that is stored, or nil.
 func (l ledger) replaceTally(name, stored []byte, t tally) (err error) {
 	for _, rank := range decodeTally(stored).ranks() {
-		err = errors.Join(err, l.queue.delete(l.tx, nameRanks, rank))
+		err = errors.Join(err, l.queue.buckets.Delete(l.tx, nameRanks, rank))
 	}
 	for _, rank := range t.ranks() {
-		err = errors.Join(err, l.queue.put(l.tx, nameRanks, rank, nil))
+		err = errors.Join(err, l.queue.buckets.Put(l.tx, nameRanks, rank, nil))
 	}
 
 	if t.jobs == 0 {
-		return errors.Join(err, l.queue.delete(l.tx, nameTallies, name))
+		return errors.Join(err, l.queue.buckets.Delete(l.tx, nameTallies, name))
 	}
-	return errors.Join(err, l.queue.put(l.tx, nameTallies, name, t.encode()))
+	return errors.Join(err, l.queue.buckets.Put(l.tx, nameTallies, name, t.encode()))
 }
 
 // oldestOfLargestName returns the oldest job of the name that has the most, and how much that is.
 // The ledger must have a job.
 func (l ledger) oldestOfLargestName(by measure) (r Record, most uint64, err error) {
 	prefix := []byte{byte(by)}
-	first, err := l.queue.first(l.tx, nameRanks, prefix, prefix)
+	first, err := l.queue.buckets.First(l.tx, nameRanks, prefix, prefix)
 	if first == nil {
-		return r, 0, cmp.Or(err, l.queue.lacks("the names of its completed jobs"))
+		return r, 0, cmp.Or(err, l.queue.buckets.Lacks("the names of its completed jobs"))
 	}
 	r, err = l.queue.firstCompleted(l.tx, first[1+8:])
 	return r, ^binary.BigEndian.Uint64(first[1:]), err

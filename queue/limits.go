@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"pogod/internal/tagged"
+	"pogod/queue/internal/rate"
 )
 
 // Limits say how many jobs of a queue may be reserved, in the whole cluster. Zero values mean unlimited.
@@ -14,6 +15,12 @@ type Limits struct {
 	Rate             Rate
 	GroupRate        Rate
 }
+
+// Rate limits how many jobs are reserved in a time. The zero Rate is no limit.
+type Rate = rate.Rate
+
+// ParseRate reads a rate as typed.Rate does, and checks its bounds. Its errors begin with a verb.
+func ParseRate(text string) (Rate, error) { return rate.Parse(text) }
 
 // MaxConcurrency is the largest limit of concurrency.
 const MaxConcurrency = 1_000_000
@@ -73,7 +80,7 @@ func (o *override) decode(p []byte) error {
 	if err := o.fields().Decode(p); err != nil {
 		return err
 	}
-	if max(o.Concurrency, o.GroupConcurrency) > MaxConcurrency || !o.Rate.bounded() || !o.GroupRate.bounded() {
+	if max(o.Concurrency, o.GroupConcurrency) > MaxConcurrency || !o.Rate.IsBounded() || !o.GroupRate.IsBounded() {
 		return ErrLimits
 	}
 	return nil

@@ -34,7 +34,7 @@ func (q *queueState) eachListed(
 ) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	err := tagged.Each(c.Items, func(text []byte) error {
-		if a.spent() || all.Code == command.Full {
+		if a.Spent() || all.Code == command.Full {
 			return nil
 		}
 		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job

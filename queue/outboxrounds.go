@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 )
 
 // All outboxes share one round, so on a busy cluster it has mostly ended before a push arrives. That matters only for
@@ -45,7 +46,7 @@ func (r *roundRecord) fields() tagged.Fields { return tagged.Fields{1: &r.beganA
 // roundSize is the bytes of a round's number, at the start of a roundKey.
 const roundSize = 8
 
-func roundKey(round uint64, key string) []byte { return append(seqKey(round), key...) }
+func roundKey(round uint64, key string) []byte { return append(buckets.Number(round), key...) }
 
 // oldestKnown returns the earliest round for which it is known what has been forgotten since.
 func (rs rounds) oldestKnown() uint64 { return rs.shared.round - rs.shared.rememberedRounds }
@@ -86,7 +87,7 @@ func (rs rounds) remember(now int64, gone []Receipt) (err error) {
 	for _, r := range gone {
 		err = errors.Join(err,
 			tx.Put(roundsBucket, roundKey(round, r.Key), record.fields().Append(nil)),
-			tx.Put(forgottenKeysBucket, []byte(r.Key), seqKey(round)))
+			tx.Put(forgottenKeysBucket, []byte(r.Key), buckets.Number(round)))
 	}
 
 	rs.shared.rememberedRounds++
@@ -117,7 +118,7 @@ func (rs rounds) keysOfOldestIfDue(now int64) (keys []string, err error) {
 		return nil, err
 	}
 
-	prefix, c := seqKey(rs.oldestKnown()+1), b.Cursor()
+	prefix, c := buckets.Number(rs.oldestKnown()+1), b.Cursor()
 	k, v, err := c.Seek(prefix)
 	for ; err == nil && bytes.HasPrefix(k, prefix); k, v, err = c.Next() {
 		var record roundRecord

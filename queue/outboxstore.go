@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -142,7 +143,7 @@ func (bs Outboxes) deleteReceipts(outbox string, all []Receipt) (err error) {
 func pagesOfKeys(keys int) int { return 1 + keys/10 }
 
 func (bs Outboxes) settings() (s outboxSettings, err error) {
-	v, err := bs.get(settingsBucket, outboxSettingsKey)
+	v, err := bs.get(buckets.Settings, outboxSettingsKey)
 	if err == nil {
 		err = s.fields().Decode(v)
 	}
@@ -151,9 +152,9 @@ func (bs Outboxes) settings() (s outboxSettings, err error) {
 
 func (bs Outboxes) putSettings(s outboxSettings) error {
 	if s == (outboxSettings{}) {
-		return bs.drop(settingsBucket, outboxSettingsKey)
+		return bs.drop(buckets.Settings, outboxSettingsKey)
 	}
-	return bs.Tx.Put(settingsBucket, outboxSettingsKey, s.fields().Append(nil))
+	return bs.Tx.Put(buckets.Settings, outboxSettingsKey, s.fields().Append(nil))
 }
 
 func (bs Outboxes) put(box *Outbox) error {

@@ -11,6 +11,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/pinned"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -41,7 +42,7 @@ func TestPinnedRecords(t *testing.T) {
 	pinned.Record(t, "queue", (*queueState).encode, decodeQueueState)
 	pinned.Record(t, "trail", (*Trail).encode, decodeTrail)
 	pinned.Record(t, "step", (*Step).encode, func(b []byte) (*Step, error) { return decodeStep(StepKey{}, b) })
-	pinned.Record(t, "group", (*group).encode, func(b []byte) (*group, error) { return decodeGroup(seqKey(1), b) })
+	pinned.Record(t, "group", (*group).encode, func(b []byte) (*group, error) { return decodeGroup(buckets.Number(1), b) })
 
 	pinned.Record(t, "queue-settings", (*State).encodeSettings, func(b []byte) (*State, error) {
 		s := &State{}
@@ -102,7 +103,7 @@ func TestPinnedClaim(t *testing.T) {
 
 	q := &queueState{id: 1}
 	pinned.Record(t, "claim", (*claim).encode, func(b []byte) (*claim, error) {
-		if err := q.put(tx, uniqueKeys, []byte("key"), b); err != nil {
+		if err := q.buckets.Put(tx, uniqueKeys, []byte("key"), b); err != nil {
 			return nil, err
 		}
 		c, err := q.readClaim(tx, uniqueKeys, "key")
@@ -113,40 +114,40 @@ func TestPinnedClaim(t *testing.T) {
 // Where a job is found: the buckets of a queue, and the layout of their keys.
 func TestPinnedPlaces(t *testing.T) {
 	t.Parallel()
-	var buckets []string
-	for name, b := range map[string]bucket{
+	var named []string
+	for name, b := range map[string]buckets.Name{
 		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
 		"ends of idempotency keys": idempotencyEnds, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
 		"steps": stepRecords, "unique keys of failed jobs": failedKeys, "failed jobs that had a key last": lastHolders,
 	} {
-		buckets = append(buckets, fmt.Sprintf("%q has %s", bucketNames[b], name))
+		named = append(named, fmt.Sprintf("%q has %s", b, name))
 	}
-	for _, name := range bucketNames {
-		buckets = append(buckets, fmt.Sprintf("%q", name))
+	for _, name := range buckets.Declared() {
+		named = append(named, fmt.Sprintf("%q", name))
 	}
 
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
-	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", seqKey(2))}
+	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", buckets.Number(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
 	keys = append(keys, fmt.Sprintf("receipt in its line [%x]", lineKey("x", Receipt{Place: 2})))
 	keys = append(keys, fmt.Sprintf("key of a row in its round [%x]", roundKey(2, "x")))
 	keys = append(keys, fmt.Sprintf("child in its family [%x]", childID{familyID{1, 2}, 3}.key()))
 	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
-	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
-	named := &Job{options: &command.Options{Name: "x"}}
-	keys = append(keys, fmt.Sprintf("name of completed job [%x]", named.nameKey()))
-	keys = append(keys, fmt.Sprintf("tally of a name [%x]", tally{3, 4, pairKey(1, 2)}.encode()))
-	keys = append(keys, fmt.Sprintf("ranks of a name %x", tally{3, 4, pairKey(1, 2)}.ranks()))
+	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(buckets.Pair(1, 2))))
+	ofName := &Job{options: &command.Options{Name: "x"}}
+	keys = append(keys, fmt.Sprintf("name of completed job [%x]", ofName.nameKey()))
+	keys = append(keys, fmt.Sprintf("tally of a name [%x]", tally{3, 4, buckets.Pair(1, 2)}.encode()))
+	keys = append(keys, fmt.Sprintf("ranks of a name %x", tally{3, 4, buckets.Pair(1, 2)}.ranks()))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
-		buckets = append(buckets, fmt.Sprintf("%q has %s jobs", bucketNames[in.jobs], state),
-			fmt.Sprintf("%q has places of %s jobs", bucketNames[in.places], state))
+		named = append(named, fmt.Sprintf("%q has %s jobs", in.jobs, state),
+			fmt.Sprintf("%q has places of %s jobs", in.places, state))
 		keys = append(keys, fmt.Sprintf("%s job [%x]", state, recordKey(state, j.rank(), 1, 2)),
 			fmt.Sprintf("tag of %s job [%x]", state, tagPrefix("x", state)))
 	}
 
-	pinned.Formats.Check(t, "queue-bucket", buckets)
+	pinned.Formats.Check(t, "queue-bucket", named)
 	pinned.Formats.Check(t, "queue-key", keys)
 }
 

@@ -11,7 +11,7 @@ import (
 func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
 	s.undoAttempt(env, j)
 
-	q, until := j.queue, j.queue.set.after(env, c)
+	q, until := j.queue, j.queue.after(env, c)
 	switch {
 	case c.Holds == command.HoldsQueue:
 		q.throttle.heldUntil = max(q.throttle.heldUntil, until)

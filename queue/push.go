@@ -189,7 +189,7 @@ func (q *queueState) leave(env *Env, j *Job, asChild ChildState) error {
 }
 
 func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
-	if q.set.lags.from > 0 {
+	if q.timeline.Lags() {
 		j.delayedAt = env.next()
 	}
 	return q.delayUntil(env, j, dueAfter(env, millis))
@@ -198,7 +198,7 @@ func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
 // delayNew is delay for a job that has just got its id. A further step of the counter would leave a gap among the ids
 // of its push.
 func (q *queueState) delayNew(env *Env, j *Job, millis uint64) error {
-	if q.set.lags.from == 0 || !env.Features.Follows(command.IDsConsecutive) {
+	if !q.timeline.Lags() || !env.Features.Follows(command.IDsConsecutive) {
 		return q.delay(env, j, millis)
 	}
 	j.delayedAt = j.ID.Seq

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -153,7 +154,7 @@ func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Ch
 
 		var place []byte
 		if q := s.queues.byName[c.Queue]; q != nil && q.gauges.Failed > 0 {
-			if place, err = q.get(tx, failedPlaces, seqKey(c.Job.Seq)); err != nil {
+			if place, err = q.buckets.Get(tx, failedPlaces, buckets.Number(c.Job.Seq)); err != nil {
 				return nil, err
 			}
 		}

@@ -15,7 +15,6 @@ type queueSet struct {
 	last   uint32  // the highest number assigned; numbers are never reused
 	first  int64   // no queue is due before; a lower bound while stale
 	stale  bool
-	lags   lags // they move what is due
 
 	changed []*queueState // by the current command
 	table   *Table        // during Load, readers keep the old one until this one is complete
@@ -23,13 +22,12 @@ type queueSet struct {
 	familySet familySet
 	handleSet handleSet
 
-	moved     *int64        // State.moved
 	touched   []*group      // those that the current command has changed
 	relimited []*queueState // those whose limits of groups it has changed
 }
 
-func newQueueSet(moved *int64) queueSet {
-	return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64, moved: moved, table: newTable()}
+func newQueueSet() queueSet {
+	return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64, table: newTable()}
 }
 
 // add adds a queue. Its number must be higher than all others. Numbers are never reused, so a

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -20,7 +21,7 @@ type Record struct {
 }
 
 // bucketsOf says by state where jobs are, and where their places are kept.
-var bucketsOf = [jobStates]struct{ jobs, places bucket }{
+var bucketsOf = [jobStates]struct{ jobs, places buckets.Name }{
 	IsReady:     {readyJobs, waitingPlaces},
 	IsDelayed:   {delayedJobs, waitingPlaces},
 	IsFailed:    {failedJobs, failedPlaces},
@@ -130,7 +131,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	q.changed()
 
 	if r := (Record{j, key}); r.placeKept() {
-		if err := q.put(tx, bucketsOf[state].places, seqKey(j.ID.Seq), seqKey(place)); err != nil {
+		if err := q.buckets.Put(tx, bucketsOf[state].places, buckets.Number(j.ID.Seq), buckets.Number(place)); err != nil {
 			return err
 		}
 	}
@@ -139,7 +140,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 			return err
 		}
 	}
-	return q.put(tx, bucketsOf[state].jobs, key, j.encode())
+	return q.buckets.Put(tx, bucketsOf[state].jobs, key, j.encode())
 }
 
 // remove undoes insert.
@@ -157,7 +158,7 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 	q.changed()
 
 	if r.placeKept() {
-		if err := q.delete(tx, bucketsOf[r.State].places, seqKey(r.ID.Seq)); err != nil {
+		if err := q.buckets.Delete(tx, bucketsOf[r.State].places, buckets.Number(r.ID.Seq)); err != nil {
 			return err
 		}
 	}
@@ -171,13 +172,13 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 			return err
 		}
 	}
-	return q.delete(tx, bucketsOf[r.State].jobs, r.key)
+	return q.buckets.Delete(tx, bucketsOf[r.State].jobs, r.key)
 }
 
 // update stores a job again, after a change that no key and no index depends on.
 func (q *queueState) update(tx *storage.Tx, r Record) error {
 	tx.Scattered(1)
-	return q.put(tx, bucketsOf[r.State].jobs, bytes.Clone(r.key), r.encode())
+	return q.buckets.Put(tx, bucketsOf[r.State].jobs, bytes.Clone(r.key), r.encode())
 }
 
 // erase deletes what is stored beside a job that is gone for good.
@@ -225,7 +226,7 @@ func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(Re
 	if head := q.heads[state]; string(from) < string(head) {
 		from = head
 	}
-	return q.walk(tx, bucketsOf[state].jobs, from, func(k, v []byte) (bool, error) {
+	return q.buckets.Walk(tx, bucketsOf[state].jobs, from, func(k, v []byte) (bool, error) {
 		r, err := readRecord(state, k, v)
 		return err == nil && f(r), err
 	})
@@ -235,7 +236,7 @@ func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(Re
 // when the command may move no more. wanted also sees the first job that stays.
 func (q *queueState) takeFirst(a *allowance, state JobState, wanted func(Record) bool) (taken []Record, err error) {
 	err = q.scan(a.env.Tx, state, nil, func(r Record) bool {
-		if !wanted(r) || a.spent() {
+		if !wanted(r) || a.Spent() {
 			return false
 		}
 		a.take(r.Job)
@@ -257,7 +258,7 @@ func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) 
 		}
 
 		for _, key := range keys {
-			v, err := q.get(tx, bucketsOf[state].jobs, key)
+			v, err := q.buckets.Get(tx, bucketsOf[state].jobs, key)
 			if err != nil {
 				return Record{}, err
 			}
@@ -278,7 +279,7 @@ func (q *queueState) keysOf(tx *storage.Tx, state JobState, seq uint64) (keys []
 	if *q.gauges.of(state) == 0 {
 		return nil, nil
 	}
-	kept, err := q.get(tx, bucketsOf[state].places, seqKey(seq))
+	kept, err := q.buckets.Get(tx, bucketsOf[state].places, buckets.Number(seq))
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 )
 
 // retryAll turns the failed jobs that match the command's filter into new jobs, oldest first. It reads as many as one
@@ -21,11 +22,11 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: c.MinAge()}
 	a := env.allow(command.MaxRecords)
 	var found []Record
-	err := q.scan(env.Tx, IsFailed, pairKey(c.From+1, 0), func(r Record) bool {
+	err := q.scan(env.Tx, IsFailed, buckets.Pair(c.From+1, 0), func(r Record) bool {
 		if r.Place() > all.To {
 			return false
 		}
-		all.More = a.spent()
+		all.More = a.Spent()
 		if all.More {
 			return false
 		}

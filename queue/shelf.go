@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -53,11 +54,7 @@ func (j *Job) readPayload(tx *storage.Tx) ([]byte, error) {
 		return j.Payload, nil
 	}
 
-	b, err := tx.Bucket(reservedBucket)
-	if err != nil {
-		return nil, err
-	}
-	record, err := b.Get(seqKey(j.ID.Seq))
+	record, err := reservedBucket.Get(tx, buckets.Number(j.ID.Seq))
 	if record == nil {
 		return nil, cmp.Or(err, errNotShelved)
 	}

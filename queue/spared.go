@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -31,7 +32,7 @@ func (q *queueState) unspared() uint64 { return q.gauges.Failed - q.spared.count
 
 // scanUnspared is scan for those.
 func (q *queueState) scanUnspared(tx *storage.Tx, f func(Record) (more bool)) error {
-	return q.scan(tx, IsFailed, seqKey(q.spared.upTo+1), f)
+	return q.scan(tx, IsFailed, buckets.Number(q.spared.upTo+1), f)
 }
 
 // removeUnneeded takes the first unspared jobs. It spares those that a parent needs, and returns the others.
@@ -69,7 +70,7 @@ func (r *queueSet) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
 		return false, nil
 	}
 
-	completedAt, err := q.get(tx, completedPlaces, seqKey(f.Parent.Seq))
+	completedAt, err := q.buckets.Get(tx, completedPlaces, buckets.Number(f.Parent.Seq))
 	return completedAt == nil, err
 }
 

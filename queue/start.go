@@ -1,6 +1,9 @@
 package queue
 
-import "pogod/internal/command"
+import (
+	"pogod/internal/command"
+	"pogod/queue/internal/rate"
+)
 
 // A job for a node's own process starts with its reservation. An offer starts with its Accept, which may come seconds
 // later, or never.
@@ -17,9 +20,9 @@ func (q *queueState) mayStart(env *Env, j *Job) bool {
 		return true
 	}
 
-	now := q.set.steady(env.Now)
-	for m := range j.meters {
-		if !m.allowsStart(now) {
+	now := q.timeline.Steady(env.Now)
+	for m, limit := range j.meters {
+		if !m.AllowsStart(limit, now) {
 			return false
 		}
 	}
@@ -28,7 +31,7 @@ func (q *queueState) mayStart(env *Env, j *Job) bool {
 
 // handsOut reports whether a reserved job is neither paused, held nor expired.
 func (q *queueState) handsOut(j *Job, now int64) bool {
-	isHeld := q.throttle.heldUntil != 0 || (j.group != nil && j.group.heldUntil > q.set.steady(now))
+	isHeld := q.throttle.heldUntil != 0 || (j.group != nil && j.group.heldUntil > q.timeline.Steady(now))
 	return !q.paused && !isHeld && !q.expired(j, now)
 }
 
@@ -41,8 +44,8 @@ func (q *queueState) start(env *Env, j *Job) {
 		return
 	}
 
-	for m := range j.meters {
-		m.start(q.set.steady(env.Now))
+	for m, limit := range j.meters {
+		m.Start(limit, q.timeline.Steady(env.Now))
 	}
 	if j.hasGroupRate() {
 		j.group.touch()
@@ -51,11 +54,11 @@ func (q *queueState) start(env *Env, j *Job) {
 
 // refundRates lets another job go in place of a reserved one that has never begun.
 func (q *queueState) refundRates(env *Env, j *Job) {
-	for m := range j.meters {
+	for m, limit := range j.meters {
 		if env.startsAtAccept(j) {
-			m.refundOffer()
+			m.RefundOffer(limit)
 		} else {
-			m.refundStart(q.set.steady(j.ReservedAt))
+			m.RefundStart(limit, q.timeline.Steady(j.ReservedAt))
 		}
 	}
 }
@@ -77,3 +80,16 @@ func (s *State) giveBack(env *Env, j *Job) error {
 	}
 	return err
 }
+
+// meters yields those that limit a reserved job.
+func (j *Job) meters(yield func(*rate.Meter, Rate) bool) {
+	limits := &j.queue.limits
+	if limits.Rate.Count > 0 && !yield(&j.queue.throttle.meter, limits.Rate) {
+		return
+	}
+	if j.hasGroupRate() {
+		yield(&j.group.meter, limits.GroupRate)
+	}
+}
+
+func (j *Job) hasGroupRate() bool { return j.group != nil && j.queue.limits.GroupRate.Count > 0 }

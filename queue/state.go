@@ -11,6 +11,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/timeline"
 	"pogod/storage"
 )
 
@@ -47,6 +49,7 @@ func (e *Env) next() uint64 {
 // are in memory, and Flush writes them into the transaction before each commit.
 type State struct {
 	queues     queueSet
+	timeline   timeline.Timeline
 	reserved   map[uint64]*Job
 	leaseLists map[uint64]*leaseList // by session: the same jobs, but for the remote ones
 	remote     RemoteLeases
@@ -55,10 +58,9 @@ type State struct {
 	defaults   Definition
 	autoCreate bool
 	defHash    string
-	moved      int64  // by how much MoveLeases has moved leases since the state began, milliseconds
 	restoredAt uint64 // the counter at the last restore
 
-	settingsDirty     bool         // the five fields above have changed
+	settingsDirty     bool         // the four fields above have changed
 	deadLetters       []deadLetter // for the jobs that the current command has failed
 	deadLettersStored bool         // the data file has a record of dead letters
 	unwritten         int          // bytes of the reserved jobs that the next Flush writes
@@ -136,8 +138,8 @@ type queueState struct {
 
 	lastFailed uint64 // no failed job has a later place; 0: none has failed since the state was loaded
 
-	tx      *storage.Tx // of the buckets below
-	buckets [len(bucketNames)]*storage.Bucket
+	buckets  buckets.Set
+	timeline *timeline.Timeline
 }
 
 // jobs counts the queue's jobs, except completed ones.
@@ -147,10 +149,8 @@ func (q *queueState) jobs() uint64 {
 }
 
 var (
-	queuesBucket   = []byte("queues")
-	jobsBucket     = []byte("jobs")
-	reservedBucket = []byte("reserved")
-	settingsBucket = []byte("queue-settings")
+	queuesBucket   = buckets.Shared("queues")
+	reservedBucket = buckets.Shared("reserved")
 	settingsKey    = []byte("settings")
 )
 
@@ -159,7 +159,7 @@ const DefaultPriority = 4
 
 // ErrInconsistent is returned when the stored state contradicts itself. The node
 // must stop.
-var ErrInconsistent = errors.New("queue: inconsistent state")
+var ErrInconsistent = buckets.ErrInconsistent
 
 // NewState returns an empty state.
 func NewState() *State {
@@ -170,13 +170,13 @@ func NewState() *State {
 }
 
 func (s *State) reset() {
-	s.queues = newQueueSet(&s.moved)
+	s.queues = newQueueSet()
 	s.reserved = map[uint64]*Job{}
 	s.dropped = nil
 	s.leaseLists = map[uint64]*leaseList{}
 	s.remote = RemoteLeases{byLease: map[uint64]*Job{}}
 	s.unwritten = 0
-	s.moved = 0
+	s.timeline = timeline.Timeline{}
 	s.restoredAt = 0
 	s.defaults = Definition{}
 	s.autoCreate = false
@@ -189,11 +189,7 @@ func (s *State) reset() {
 // Load reads what Flush wrote. live reports whether a session is live.
 func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 	s.reset()
-	settings, err := tx.Bucket(settingsBucket)
-	if err != nil {
-		return err
-	}
-	p, err := settings.Get(settingsKey)
+	p, err := buckets.Settings.Get(tx, settingsKey)
 	if err != nil {
 		return err
 	}
@@ -223,6 +219,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 		return err
 	}
 	q.id, q.limits = binary.BigEndian.Uint32(key), q.throttle.override.over(q.def.Limits)
+	s.wire(q)
 	if err := q.loadTimes(tx); err != nil {
 		return err
 	}
@@ -230,6 +227,12 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 	s.queues.add(q)
 	q.failedAtIsStale = true
 	return s.queues.refresh(tx, q)
+}
+
+// wire gives the parts of a queue what they share.
+func (s *State) wire(q *queueState) {
+	q.buckets = buckets.Of(q.id, q.name)
+	q.timeline = &s.timeline
 }
 
 func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) error {
@@ -248,8 +251,8 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		j.stored = true
 		j.keepSmallPayload()
 		j.shelve()
-		j.ReservedAt += s.moved
-		j.Deadline += s.moved
+		j.ReservedAt += s.timeline.Moved()
+		j.Deadline += s.timeline.Moved()
 		s.reserved[j.ID.Seq] = j
 		s.firstDeadline = min(s.firstDeadline, j.Deadline)
 		if j.Group() != "" {
@@ -274,8 +277,8 @@ func (s *State) Unwritten() int { return s.unwritten }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
-	if s.settingsDirty || s.queues.familySet.dirty || s.queues.handleSet.dirty {
-		if err := tx.Put(settingsBucket, settingsKey, s.encodeSettings()); err != nil {
+	if s.timeline.TakeUnstored() || s.settingsDirty || s.queues.familySet.dirty || s.queues.handleSet.dirty {
+		if err := tx.Put(buckets.Settings, settingsKey, s.encodeSettings()); err != nil {
 			return err
 		}
 		s.settingsDirty = false
@@ -284,11 +287,11 @@ func (s *State) Flush(tx *storage.Tx) error {
 	}
 
 	for _, q := range s.queues.all {
-		q.dropBuckets()
+		q.buckets.Close()
 		if !q.isChanged && !q.isUnstored {
 			continue
 		}
-		if err := tx.Put(queuesBucket, binary.BigEndian.AppendUint32(nil, q.id), q.encode()); err != nil {
+		if err := tx.Put(queuesBucket, buckets.QueueKey(q.id), q.encode()); err != nil {
 			return err
 		}
 		q.isUnstored = false
@@ -318,7 +321,7 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 	}
 
 	for _, seq := range s.dropped {
-		if err := b.Delete(seqKey(seq)); err != nil {
+		if err := b.Delete(buckets.Number(seq)); err != nil {
 			return err
 		}
 	}
@@ -328,9 +331,9 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 		j.stored = true
 		stored := *j
 		j.shelve()
-		stored.ReservedAt -= s.moved
-		stored.Deadline -= s.moved
-		if err := b.Put(seqKey(j.ID.Seq), stored.encode()); err != nil {
+		stored.ReservedAt -= s.timeline.Moved()
+		stored.Deadline -= s.timeline.Moved()
+		if err := b.Put(buckets.Number(j.ID.Seq), stored.encode()); err != nil {
 			return err
 		}
 	}
@@ -341,9 +344,10 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 // settingsFields has the tags of the settings, given the encoded defaults and leaps, and the number of queues.
 // Append-only.
 func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.Fields {
+	moved, lagFrom, lagTerm := s.timeline.Stored()
 	return tagged.Fields{
-		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues,
-		8: &s.queues.lags.from, 9: &s.queues.lags.term, 10: leaps, 11: &s.restoredAt,
+		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: moved, 6: &s.queues.last, 7: queues,
+		8: lagFrom, 9: lagTerm, 10: leaps, 11: &s.restoredAt,
 		12: &s.queues.familySet.count, 13: &s.queues.familySet.chores,
 		14: &s.queues.handleSet.isKept, 15: &s.queues.handleSet.unlisted, 16: &s.queues.handleSet.unswept,
 	}
@@ -351,7 +355,7 @@ func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.F
 
 func (s *State) encodeSettings() []byte {
 	defaults := s.defaults.encode()
-	leaps := s.queues.lags.encodeLeaps()
+	leaps := s.timeline.EncodeLeaps()
 	queues := uint64(len(s.queues.all))
 	return s.settingsFields(&defaults, &leaps, &queues).Append(nil)
 }
@@ -363,7 +367,7 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 		return 0, err
 	}
 	s.defaults, err = decodeDefinition(defaults)
-	return queues, errors.Join(err, s.queues.lags.decodeLeaps(leaps))
+	return queues, errors.Join(err, s.timeline.DecodeLeaps(leaps))
 }
 
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.

@@ -134,7 +134,7 @@ func (q *queueState) describe(st *Stats) {
 	st.Configured = q.def.Limits
 	st.Groups = q.groups.count
 
-	b, at := &q.throttle, q.set.clusterTime
+	b, at := &q.throttle, q.timeline.ClusterTime
 	st.PausedUntil = at(b.pausedUntil)
 	st.HeldUntil = at(b.heldUntil)
 	st.OverrideUntil = at(b.overrideUntil)

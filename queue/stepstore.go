@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -23,7 +24,7 @@ type steps struct {
 
 func (q *queueState) steps(tx *storage.Tx, j *Job) steps { return steps{q, tx, j} }
 
-func (ss steps) prefix() []byte { return seqKey(ss.job.FirstID().Seq) }
+func (ss steps) prefix() []byte { return buckets.Number(ss.job.FirstID().Seq) }
 
 func (ss steps) key(k StepKey) []byte { return append(append(ss.prefix(), byte(k.Kind)), k.Name...) }
 
@@ -32,7 +33,7 @@ func (ss steps) find(k StepKey) (*Step, error) {
 	if ss.job.Kept.Count == 0 {
 		return nil, nil
 	}
-	v, err := ss.queue.get(ss.tx, stepRecords, ss.key(k))
+	v, err := ss.queue.buckets.Get(ss.tx, stepRecords, ss.key(k))
 	if v == nil {
 		return nil, err
 	}
@@ -46,7 +47,7 @@ func (ss steps) all() (all []Step, err error) {
 	}
 
 	prefix := ss.prefix()
-	err = ss.queue.walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
+	err = ss.queue.buckets.Walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
 		k, ours := bytes.CutPrefix(k, prefix)
 		if !ours {
 			return false, nil
@@ -76,7 +77,7 @@ func (ss steps) put(old, step *Step) error {
 	}
 
 	ss.tx.Scattered(1 + before.beside()/storage.PageSize)
-	return ss.queue.put(ss.tx, stepRecords, ss.key(step.StepKey), step.encode())
+	return ss.queue.buckets.Put(ss.tx, stepRecords, ss.key(step.StepKey), step.encode())
 }
 
 // endAwaited ends the sleep or the wait of a delayed job, if it has one. A wait has timed out then.
@@ -113,7 +114,7 @@ func (ss steps) dropAll() error {
 	}
 
 	prefix, keys := ss.prefix(), make([][]byte, 0, count)
-	err := ss.queue.walk(ss.tx, stepRecords, prefix, func(k, _ []byte) (bool, error) {
+	err := ss.queue.buckets.Walk(ss.tx, stepRecords, prefix, func(k, _ []byte) (bool, error) {
 		if !bytes.HasPrefix(k, prefix) {
 			return false, nil
 		}
@@ -127,7 +128,7 @@ func (ss steps) dropAll() error {
 	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
 	ss.job.Kept = StepTotals{}
 	for _, key := range slices.Backward(keys) { // backwards, because bbolt moves everything after a deleted key
-		if err := ss.queue.delete(ss.tx, stepRecords, key); err != nil {
+		if err := ss.queue.buckets.Delete(ss.tx, stepRecords, key); err != nil {
 			return err
 		}
 	}
@@ -157,7 +158,7 @@ func (ss steps) dropEach(isUnwanted func(*Step) bool) error {
 	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
 	for i := range all {
 		ss.job.Kept = ss.job.Kept.without(&all[i])
-		if err := ss.queue.delete(ss.tx, stepRecords, ss.key(all[i].StepKey)); err != nil {
+		if err := ss.queue.buckets.Delete(ss.tx, stepRecords, ss.key(all[i].StepKey)); err != nil {
 			return err
 		}
 	}

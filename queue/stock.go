@@ -103,7 +103,7 @@ func (q *queueState) extendWait(tx *storage.Tx, id command.JobID, until int64) e
 
 // eachWithSteps calls f for the unfinished jobs of a queue that have kept anything.
 func eachWithSteps(s *State, tx *storage.Tx, q *queueState, f func(*Job)) error {
-	if anyStep, err := q.first(tx, stepRecords, nil, nil); anyStep == nil {
+	if anyStep, err := q.buckets.First(tx, stepRecords, nil, nil); anyStep == nil {
 		return err
 	}
 

@@ -2,10 +2,10 @@ package queue
 
 import (
 	"cmp"
-	"encoding/binary"
 	"iter"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -43,11 +43,7 @@ func (s *State) Summaries() iter.Seq[Summary] {
 
 // StoredSummary reads a queue as a read transaction has it. It returns nil if that has no such queue.
 func StoredSummary(tx *storage.Tx, number uint32) (*Summary, error) {
-	b, err := tx.Bucket(queuesBucket)
-	if err != nil {
-		return nil, err
-	}
-	v, err := b.Get(binary.BigEndian.AppendUint32(nil, number))
+	v, err := queuesBucket.Get(tx, buckets.QueueKey(number))
 	if v == nil {
 		return nil, err
 	}
@@ -62,7 +58,7 @@ func StoredSummary(tx *storage.Tx, number uint32) (*Summary, error) {
 
 // Find looks for a job that is not reserved. The record has no Job if the queue has none with that id.
 func (m *Summary) Find(tx *storage.Tx, id command.JobID) (Record, error) {
-	q := queueState{id: m.Number, gauges: m.Gauges} // the state's own may be used only under its lock
+	q := queueState{buckets: buckets.Of(m.Number, m.Name), gauges: m.Gauges} // the state's own may be used only under its lock
 	return q.find(tx, id, recordStates...)
 }
 
@@ -136,13 +132,13 @@ func (s *State) Groups(queue string) (*GroupReader, error) {
 	if q.groups.count == 0 {
 		return nil, nil
 	}
-	return &GroupReader{queue: queueState{id: q.id, limits: q.limits}, moved: s.moved}, nil
+	return &GroupReader{queue: queueState{buckets: buckets.Of(q.id, q.name), limits: q.limits}, moved: s.timeline.Moved()}, nil
 }
 
 // Each calls f for the groups that have jobs or a hold at a cluster time, until f fails.
 func (r *GroupReader) Each(tx *storage.Tx, now int64, f func(GroupStats) error) error {
 	steady := now - r.moved
-	return r.queue.walk(tx, groupRecords, nil, func(k, v []byte) (bool, error) {
+	return r.queue.buckets.Walk(tx, groupRecords, nil, func(k, v []byte) (bool, error) {
 		g, err := decodeGroup(k, v)
 		if err != nil || (g.empty() && g.heldUntil <= steady) {
 			return true, err

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -69,7 +70,7 @@ func (q *queueState) tagged(tx *storage.Tx, state JobState, tag string) (Sightin
 		return Sighting{}, nil
 	}
 	prefix := tagPrefix(tag, state)
-	entry, err := q.first(tx, tagIndex, prefix, prefix)
+	entry, err := q.buckets.First(tx, tagIndex, prefix, prefix)
 	if entry != nil && state.Ended() {
 		entry, err = q.lastEnded(tx, prefix, entry)
 	}
@@ -78,9 +79,9 @@ func (q *queueState) tagged(tx *storage.Tx, state JobState, tag string) (Sightin
 	}
 
 	key := entry[len(prefix):]
-	value, err := q.get(tx, bucketsOf[state].jobs, key)
+	value, err := q.buckets.Get(tx, bucketsOf[state].jobs, key)
 	if value == nil {
-		return Sighting{}, cmp.Or(err, q.lacks("a job with the tag "+tag))
+		return Sighting{}, cmp.Or(err, q.buckets.Lacks("a job with the tag "+tag))
 	}
 	r, err := readRecord(state, key, value)
 	if err != nil {
@@ -99,7 +100,7 @@ func (q *queueState) tagged(tx *storage.Tx, state JobState, tag string) (Sightin
 func (q *queueState) lastEnded(tx *storage.Tx, prefix, entry []byte) ([]byte, error) {
 	low, high := binary.BigEndian.Uint64(entry[len(prefix):]), uint64(math.MaxUint64)
 	for try := low + 1; low+1 < high; try = low + (high-low)/2 { // mostly there is only one
-		later, err := q.first(tx, tagIndex, prefix, slices.Concat(prefix, seqKey(try)))
+		later, err := q.buckets.First(tx, tagIndex, prefix, slices.Concat(prefix, buckets.Number(try)))
 		switch {
 		case err != nil:
 			return nil, err

@@ -5,6 +5,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/rate"
 )
 
 // throttle is what slows a queue down for a time. Its times are steady, and 0 means none.
@@ -13,16 +14,13 @@ type throttle struct {
 	heldUntil     int64 // by a handler; apart from the pause, so that it cannot end an operator's
 	overrideUntil int64
 	override      override
-	pace          pace // of Limits.Rate
-	started       pace // likewise, see meter
+	meter         rate.Meter // of Limits.Rate
 }
 
 // fields has the tags of the throttle, given the encoded override. Append-only.
 func (t *throttle) fields(override *[]byte) tagged.Fields {
-	return tagged.Fields{
-		1: &t.pausedUntil, 2: &t.heldUntil, 3: &t.overrideUntil, 4: override, 5: (*int64)(&t.pace),
-		6: (*int64)(&t.started),
-	}
+	reserved, started := t.meter.Stored()
+	return tagged.Fields{1: &t.pausedUntil, 2: &t.heldUntil, 3: &t.overrideUntil, 4: override, 5: reserved, 6: started}
 }
 
 func (t *throttle) encode() []byte {
@@ -41,24 +39,12 @@ func (t *throttle) decode(p []byte) error {
 	return t.override.fields().Decode(override)
 }
 
-// steady converts cluster time to steady time, which does not jump when cluster time is set. Rates, holds and pauses
-// run on it, because they say how long, as leases do.
-func (r *queueSet) steady(now int64) int64 { return now - *r.moved }
-
-// clusterTime undoes steady. 0 stays 0.
-func (r *queueSet) clusterTime(steady int64) int64 {
-	if steady == 0 {
-		return 0
-	}
-	return steady + *r.moved
-}
-
 // after returns the steady time at which a command's effect ends, or 0 if it names none.
-func (r *queueSet) after(env *Env, c *command.Command) int64 {
+func (q *queueState) after(env *Env, c *command.Command) int64 {
 	if c.Delay == 0 {
 		return 0
 	}
-	return r.steady(env.Now) + c.Lasts()
+	return q.timeline.Steady(env.Now) + c.Lasts()
 }
 
 // pause pauses or resumes a queue, or one of its groups. Reserve takes nothing from a paused queue, and Table reports
@@ -68,7 +54,7 @@ func (q *queueState) pause(env *Env, c *command.Command) (command.Result, error)
 		return q.pauseGroup(env, c)
 	}
 
-	q.paused, q.throttle.pausedUntil = c.Op == command.Pause, q.set.after(env, c)
+	q.paused, q.throttle.pausedUntil = c.Op == command.Pause, q.after(env, c)
 	if c.Op == command.Resume {
 		q.throttle.heldUntil = 0
 	}
@@ -82,7 +68,7 @@ func (q *queueState) pauseGroup(env *Env, c *command.Command) (command.Result, e
 	}
 	g, err := q.touchGroup(env.Tx, c.Key)
 	if err == nil {
-		g.heldUntil = q.set.after(env, c)
+		g.heldUntil = q.after(env, c)
 	}
 	return command.Result{Code: command.Accepted}, err
 }
@@ -93,7 +79,7 @@ func (q *queueState) setOverride(env *Env, c *command.Command) command.Result {
 	if c.Delay > 0 && o.decode(c.Payload) != nil {
 		return command.Result{Code: command.Failure}
 	}
-	q.throttle.override, q.throttle.overrideUntil = o, q.set.after(env, c)
+	q.throttle.override, q.throttle.overrideUntil = o, q.after(env, c)
 	q.relimit(env.Now)
 	return command.Result{Code: command.Accepted}
 }
@@ -106,7 +92,7 @@ func (q *queueState) relimit(now int64) {
 	}
 
 	q.limits = is
-	q.meter().adopt(q.set.steady(now))
+	q.throttle.meter.Adopt(is.Rate, q.timeline.Steady(now))
 	if q.groups.count > 0 && (was.GroupConcurrency != is.GroupConcurrency || was.GroupRate != is.GroupRate) {
 		q.groups.unswept = 1
 		q.set.relimited = append(q.set.relimited, q)
@@ -122,7 +108,7 @@ func (q *queueState) throttleDue() int64 {
 	t := &q.throttle
 	for _, at := range [...]int64{t.pausedUntil, t.heldUntil, t.overrideUntil, q.groups.dropAt} {
 		if at != 0 {
-			first = min(first, q.set.clusterTime(at))
+			first = min(first, q.timeline.ClusterTime(at))
 		}
 	}
 	return first
@@ -131,7 +117,7 @@ func (q *queueState) throttleDue() int64 {
 // expireThrottle ends the pause, the hold and the override if their time has come.
 func (q *queueState) expireThrottle(now int64) {
 	t := &q.throttle
-	over := func(at int64) bool { return at != 0 && at <= q.set.steady(now) }
+	over := func(at int64) bool { return at != 0 && at <= q.timeline.Steady(now) }
 	if over(t.pausedUntil) {
 		q.paused, t.pausedUntil = false, 0
 	}

@@ -41,9 +41,9 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 			q.tidyGroups(a))
 		trimmed += q.counters.Trimmed - before
 
-		done = !a.spent()
+		done = !a.Spent()
 		if done && q.idleCheckDue() <= env.Now {
-			a.moved++ // it is rewritten, or removed
+			a.Moved++ // it is rewritten, or removed
 			if q.checkIdle(env) {
 				needless = append(needless, q)
 			}
@@ -54,7 +54,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 		return command.Result{}, err
 	}
 
-	r := command.Result{Code: command.Accepted, Count: uint64(a.moved), Next: trimmed, To: uint64(len(needless))}
+	r := command.Result{Code: command.Accepted, Count: uint64(a.Moved), Next: trimmed, To: uint64(len(needless))}
 	return r, s.forget(env, needless...)
 }
 
@@ -101,7 +101,7 @@ func (s *State) freeOrphans(env *Env, a *allowance, reason string) error {
 	slices.SortFunc(orphans, bySeq)
 	s.orphans = false
 	for _, j := range orphans {
-		if a.spent() {
+		if a.Spent() {
 			s.orphans = true
 			break
 		}
@@ -127,7 +127,7 @@ func (s *State) freeLate(env *Env, a *allowance, tick *command.Command) error {
 
 	slices.SortFunc(late, func(a, b *Job) int { return cmp.Or(cmp.Compare(a.Deadline, b.Deadline), bySeq(a, b)) })
 	for _, j := range late {
-		if a.spent() {
+		if a.Spent() {
 			s.firstDeadline = j.Deadline
 			break
 		}
@@ -173,7 +173,7 @@ func (q *queueState) promote(env *Env, a *allowance) (err error) {
 		return nil
 	}
 	var due []Record
-	q.nextDue, err = q.walkDue(a, delayedJobs, func(k, v []byte) error {
+	q.nextDue, err = q.buckets.WalkDue(env.Tx, delayedJobs, env.Now, &a.Quota, func(k, v []byte) error {
 		r, err := readRecord(IsDelayed, k, v)
 		if err == nil {
 			a.take(r.Job)
@@ -195,7 +195,7 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 	}
 
 	var expired []Record
-	q.nextExpiry, err = q.walkDue(a, expiryIndex, func(k, v []byte) error {
+	q.nextExpiry, err = q.buckets.WalkDue(env.Tx, expiryIndex, env.Now, &a.Quota, func(k, v []byte) error {
 		id := command.JobID{Millis: int64(binary.BigEndian.Uint64(v)), Seq: binary.BigEndian.Uint64(k[8:])}
 		r, err := q.find(env.Tx, id, IsReady, IsDelayed)
 		if r.Job == nil {
@@ -220,8 +220,7 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 // attempt may run, whatever the clocks say. Stored times do not include these shifts, so that jobs,
 // which may be large, need not be rewritten.
 func (s *State) MoveLeases(millis int64) {
-	s.moved += millis
-	s.settingsDirty = true
+	s.timeline.Move(millis)
 	s.firstDeadline = math.MaxInt64
 	for _, j := range s.reserved {
 		j.ReservedAt += millis

@@ -26,7 +26,7 @@ func (r *queueSet) dueBy(now int64) (due []*queueState) {
 // share lets the queues take turns until all are done or a is spent, so that a backlog delays no other queue. A turn
 // may move one job in the first round, and twice as many in each next one. Without FairTicks a turn may move all.
 func (a *allowance) share(queues []*queueState, turn func(*queueState, *allowance) (done bool, err error)) error {
-	most := a.jobs
+	most := a.Records
 	if a.env.Features.Follows(command.FairTicks) {
 		most = 1
 		slices.SortFunc(queues, func(p, q *queueState) int { return cmp.Compare(p.lot(a.env.Now), q.lot(a.env.Now)) })
@@ -36,15 +36,15 @@ func (a *allowance) share(queues []*queueState, turn func(*queueState, *allowanc
 	for ; len(queues) > 0; most *= 2 {
 		again := queues[:0]
 		for _, q := range queues {
-			if a.spent() {
+			if a.Spent() {
 				return nil
 			}
-			part.moved, part.jobs = a.moved, min(a.moved+most, a.jobs)
+			part.Moved, part.Records = a.Moved, min(a.Moved+most, a.Records)
 			done, err := turn(q, part)
 			if err != nil {
 				return err
 			}
-			a.moved = part.moved
+			a.Moved = part.Moved
 			if !done {
 				again = append(again, q)
 			}

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/cut"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -100,7 +101,7 @@ func (ts trails) of(j *Job) (*Trail, error) {
 		return &Trail{First: j.FirstID(), Newest: j.ID}, nil
 	}
 
-	v, err := ts.queue.get(ts.tx, trailRecords, seqKey(j.First.Seq))
+	v, err := ts.queue.buckets.Get(ts.tx, trailRecords, buckets.Number(j.First.Seq))
 	if v == nil {
 		return nil, cmp.Or(err, fmt.Errorf("%w: job %s has lost its trail", ErrInconsistent, j.ID))
 	}
@@ -113,14 +114,14 @@ func (ts trails) newest(id command.JobID) (command.JobID, error) {
 		return id, nil
 	}
 
-	key, err := ts.queue.get(ts.tx, earlierIDs, seqKey(id.Seq))
+	key, err := ts.queue.buckets.Get(ts.tx, earlierIDs, buckets.Number(id.Seq))
 	if err != nil {
 		return id, err
 	}
 	if key == nil { // it may be the first job of a trail
-		key = seqKey(id.Seq)
+		key = buckets.Number(id.Seq)
 	}
-	v, err := ts.queue.get(ts.tx, trailRecords, key)
+	v, err := ts.queue.buckets.Get(ts.tx, trailRecords, key)
 	if v == nil {
 		return id, err
 	}
@@ -146,12 +147,12 @@ func (ts trails) extend(old *Job, e EarlierJob) (*Trail, error) {
 		return t, err
 	}
 	ts.tx.Scattered(1)
-	return t, ts.queue.put(ts.tx, earlierIDs, seqKey(e.ID.Seq), seqKey(t.First.Seq))
+	return t, ts.queue.buckets.Put(ts.tx, earlierIDs, buckets.Number(e.ID.Seq), buckets.Number(t.First.Seq))
 }
 
 func (ts trails) store(t *Trail) error {
 	ts.tx.Scattered(1)
-	return ts.queue.put(ts.tx, trailRecords, seqKey(t.First.Seq), t.encode())
+	return ts.queue.buckets.Put(ts.tx, trailRecords, buckets.Number(t.First.Seq), t.encode())
 }
 
 // drop deletes the trail of a job that is gone for good.
@@ -165,13 +166,13 @@ func (ts trails) drop(j *Job) error {
 	}
 
 	ts.queue.gauges.Trails--
-	return errors.Join(ts.unindex(t.Earlier), ts.queue.delete(ts.tx, trailRecords, seqKey(t.First.Seq)))
+	return errors.Join(ts.unindex(t.Earlier), ts.queue.buckets.Delete(ts.tx, trailRecords, buckets.Number(t.First.Seq)))
 }
 
 func (ts trails) unindex(jobs []EarlierJob) error {
 	ts.tx.Scattered(len(jobs))
 	for _, e := range jobs {
-		if err := ts.queue.delete(ts.tx, earlierIDs, seqKey(e.ID.Seq)); err != nil {
+		if err := ts.queue.buckets.Delete(ts.tx, earlierIDs, buckets.Number(e.ID.Seq)); err != nil {
 			return err
 		}
 	}
@@ -226,7 +227,7 @@ func (s *State) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (
 
 // Newest returns the id of the queue's job that has replaced the one with an id, or else that id itself.
 func (m *Summary) Newest(tx *storage.Tx, id command.JobID) (command.JobID, error) {
-	q := queueState{id: m.Number, gauges: m.Gauges} // the state's own may be used only under its lock
+	q := queueState{buckets: buckets.Of(m.Number, m.Name), gauges: m.Gauges} // the state's own may be used only under its lock
 	return q.trails(tx).newest(id)
 }
 

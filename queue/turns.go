@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"encoding/binary"
 	"errors"
-	"fmt"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -19,8 +19,8 @@ type suitability func(j *Job, mayRun bool) bool
 // suit, and delays those that are withheld.
 func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
 	q.changed()
-	rate, now := q.limits.Rate, q.set.steady(env.Now)
-	n = min(n, rate.allows(q.throttle.pace, now))
+	limit, now := q.limits.Rate, q.timeline.Steady(env.Now)
+	n = min(n, q.throttle.meter.Allows(limit, now))
 	switch {
 	case n == 0:
 	case q.groups.count > 0:
@@ -29,8 +29,8 @@ func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record
 		taken, usable, err = q.takeReady(env, n, suits)
 	}
 
-	for i := uint64(0); i < usable && rate.Count > 0; i++ {
-		q.throttle.pace = rate.spend(q.throttle.pace, now)
+	for i := uint64(0); i < usable && limit.Count > 0; i++ {
+		q.throttle.meter.Reserve(limit, now)
 	}
 	return taken, usable, err
 }
@@ -45,7 +45,7 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 		return nil, 0, err
 	}
 
-	for a := env.allow(command.MaxRecords); usable < n && !a.spent(); {
+	for a := env.allow(command.MaxRecords); usable < n && !a.Spent(); {
 		r, err := q.nextInTurn(a)
 		if err != nil || r.Job == nil {
 			return taken, usable, err
@@ -66,7 +66,7 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 		}
 		if mayRun {
 			usable++
-			q.beginTurn(r.Job, q.set.steady(env.Now))
+			q.beginTurn(r.Job, q.timeline.Steady(env.Now))
 		}
 		if err := q.set.fileGroups(env); err != nil { // the next job is chosen by the new lines
 			return nil, 0, err
@@ -79,7 +79,7 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	tx := a.env.Tx
 	g, err := q.firstInTurn(a)
-	if err != nil || a.spent() {
+	if err != nil || a.Spent() {
 		return Record{}, err
 	}
 
@@ -99,9 +99,9 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	if err != nil {
 		return Record{}, err
 	}
-	v, err := q.get(tx, readyJobs, key)
+	v, err := q.buckets.Get(tx, readyJobs, key)
 	if v == nil {
-		return Record{}, cmp.Or(err, q.lacks("the next job of a group"))
+		return Record{}, cmp.Or(err, q.buckets.Lacks("the next job of a group"))
 	}
 	q.groups.keep(g)
 	g.touch() // or it would stay in memory if its job is not taken
@@ -111,7 +111,7 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 // firstInTurn returns the group that is first in line, or one with the number 0. A group that was filed by former
 // limits must first pass the present ones.
 func (q *queueState) firstInTurn(a *allowance) (*group, error) {
-	for ; !a.spent(); a.moved++ {
+	for ; !a.Spent(); a.Moved++ {
 		k, err := q.firstIn(a.env.Tx, inTurn)
 		if k == nil {
 			return &group{}, err
@@ -149,11 +149,11 @@ func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first Record, err er
 // nextOf returns the key of a group's next ready job: the first of its best priority, or in an ordered group the
 // earliest of all priorities.
 func (q *queueState) nextOf(tx *storage.Tx, g *group) (next []byte, err error) {
-	prefix := seqKey(g.number)
+	prefix := buckets.Number(g.number)
 	for from := prefix; ; {
-		k, err := q.first(tx, groupJobs, prefix, from)
+		k, err := q.buckets.First(tx, groupJobs, prefix, from)
 		if err != nil || (k == nil && next == nil) {
-			return nil, errors.Join(err, q.lacks("the jobs of a group"))
+			return nil, errors.Join(err, q.buckets.Lacks("the jobs of a group"))
 		}
 		if k != nil && (next == nil || binary.BigEndian.Uint64(k[9:]) < binary.BigEndian.Uint64(next[1:])) {
 			next = k[8:]
@@ -171,7 +171,7 @@ func (q *queueState) beginTurn(j *Job, now int64) {
 	q.sendToBack(j.group)
 	if g := j.group; g != nil {
 		g.reserved++
-		g.pace = q.limits.GroupRate.spend(g.pace, now)
+		g.meter.Reserve(q.limits.GroupRate, now)
 	}
 }
 
@@ -199,8 +199,4 @@ func (q *queueState) sendToBack(g *group) {
 	} else if q.groups.count > 0 {
 		q.groups.looseTurn = q.groups.nextTurn()
 	}
-}
-
-func (q *queueState) lacks(what string) error {
-	return fmt.Errorf("%w: queue %s lacks %s", ErrInconsistent, q.name, what)
 }

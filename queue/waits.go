@@ -31,7 +31,7 @@ func (q *queueState) firstWait(ofGroup Wait, now int64) Wait {
 		return ofGroup
 	case room(q.limits.Concurrency, q.gauges.Reserved) == 0:
 		return ForConcurrency
-	case q.limits.Rate.allows(q.throttle.pace, q.set.steady(now)) == 0:
+	case q.throttle.meter.Allows(q.limits.Rate, q.timeline.Steady(now)) == 0:
 		return ForRate
 	}
 	return ""
@@ -45,10 +45,10 @@ func (q *queueState) waitsFor(now int64) Wait {
 
 	var ofGroups Wait
 	switch gate := q.published.gate.Load(); {
-	case gate == nil || gate.supplyAt(q.set.steady(now)) > 0:
+	case gate == nil || gate.supplyAt(q.timeline.Steady(now)) > 0:
 	case q.groups.wakeAt == 0:
 		ofGroups = ForGroupConcurrency
-	case q.groups.wakeHold > q.set.steady(now):
+	case q.groups.wakeHold > q.timeline.Steady(now):
 		ofGroups = ForGroupHold
 	default:
 		ofGroups = ForGroupRate
@@ -68,7 +68,7 @@ func (q *queueState) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error
 	if !ok { // the job has gone since it was read
 		return "", err
 	}
-	return q.firstWait(g.waitsFor(&q.limits, q.set.steady(now)), now), nil
+	return q.firstWait(g.waitsFor(&q.limits, q.timeline.Steady(now)), now), nil
 }
 
 // AddWaits sets WaitsFor in statistics that were just read.

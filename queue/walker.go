@@ -27,13 +27,13 @@ type Walker struct {
 
 // Open moves to the first job that follows a position.
 func (w *Walker) Open(tx *storage.Tx, queue uint32, after Position) (err error) {
-	if w.jobs, err = bucketsOf[w.State].jobs.open(tx, queue); err != nil {
+	if w.jobs, err = bucketsOf[w.State].jobs.Open(tx, queue); err != nil {
 		return err
 	}
 	walked := w.jobs
 	if w.Tag != "" {
 		w.prefix = tagPrefix(w.Tag, w.State)
-		if walked, err = tagIndex.open(tx, queue); err != nil {
+		if walked, err = tagIndex.Open(tx, queue); err != nil {
 			return err
 		}
 	}

@@ -1,4 +1,6 @@
-package queue
+// Package rate limits how many jobs go in a time, by the generic cell rate algorithm (GCRA). It owns no bucket: a queue
+// and each of its groups store their own [Meter].
+package rate
 
 import (
 	"fmt"
@@ -27,8 +29,8 @@ var rateUnits = []struct {
 	name   string
 }{{24 * time.Hour, "d"}, {time.Hour, "h"}, {time.Minute, "m"}, {time.Second, "s"}}
 
-// ParseRate reads a rate as typed.Rate does, and checks its bounds. Its errors begin with a verb.
-func ParseRate(text string) (Rate, error) {
+// Parse reads a rate as typed.Rate does, and checks its bounds. Its errors begin with a verb.
+func Parse(text string) (Rate, error) {
 	written, err := typed.Rate(text)
 	if err != nil {
 		return Rate{}, err
@@ -38,7 +40,7 @@ func ParseRate(text string) (Rate, error) {
 	if r.Burst == 1 {
 		r.Burst = 0
 	}
-	if !r.bounded() {
+	if !r.IsBounded() {
 		return Rate{}, r.outOfBounds(text)
 	}
 	return r, nil
@@ -60,12 +62,13 @@ func (r Rate) outOfBounds(text string) error {
 	return fmt.Errorf("must be at most %d jobs a second, not %s", maxRateASecond, given)
 }
 
-func (r Rate) bounded() bool {
+// IsBounded reports whether Parse could return the rate, or it is no limit.
+func (r Rate) IsBounded() bool {
 	return r == Rate{} || (r.Count > 0 && r.Per >= time.Second && r.Per <= maxRatePer && r.Per%time.Second == 0 &&
 		r.Count <= maxRateASecond*uint64(r.Per/time.Second) && r.Burst <= r.Count)
 }
 
-// String returns what ParseRate reads, or "" for no limit.
+// String returns what Parse reads, or "" for no limit.
 func (r Rate) String() string {
 	if r.Count == 0 {
 		return ""

@@ -1,17 +1,14 @@
-package queue_test
+package rate
 
 import (
 	"strings"
 	"testing"
 	"time"
-
-	"pogod/queue"
-	"pogod/queue/queuetest"
 )
 
 func TestARateIsReadAndWritten(t *testing.T) {
 	t.Parallel()
-	for text, want := range map[string]queue.Rate{
+	for text, want := range map[string]Rate{
 		"10/s":           {Count: 10, Per: time.Second},
 		"100/m":          {Count: 100, Per: time.Minute},
 		"1000/h":         {Count: 1000, Per: time.Hour},
@@ -19,17 +16,17 @@ func TestARateIsReadAndWritten(t *testing.T) {
 		"5/10s":          {Count: 5, Per: 10 * time.Second},
 		"100/m burst 20": {Count: 100, Per: time.Minute, Burst: 20},
 	} {
-		if got, err := queue.ParseRate(text); got != want || err != nil {
+		if got, err := Parse(text); got != want || err != nil {
 			t.Errorf("%q is %#v, %v", text, got, err)
 		}
 		if got := want.String(); got != text {
 			t.Errorf("%q is written as %q", text, got)
 		}
 	}
-	if got, err := queue.ParseRate("10"); got.String() != "10/s" || err != nil {
+	if got, err := Parse("10"); got.String() != "10/s" || err != nil {
 		t.Errorf("a number alone is %#v, %v", got, err)
 	}
-	if got := (queue.Rate{}).String(); got != "" {
+	if got := (Rate{}).String(); got != "" {
 		t.Errorf("no rate is written as %q", got)
 	}
 }
@@ -43,11 +40,11 @@ func TestARateIsWrittenInWholeNumbers(t *testing.T) {
 		"1/500ms": "2/s", "1/1.5s": "2/3s", "0.5/1.5s": "1/3s", "0.2/250ms": "4/5s", "1_000/h": "1000/h",
 		"100/M": "100/m", " 010/s ": "10/s", "5/1 day, burst 2": "5/d burst 2", "5 burst 1": "5/s", "None": "",
 	} {
-		got, err := queue.ParseRate(text)
+		got, err := Parse(text)
 		if got.String() != want || err != nil {
 			t.Errorf("%q is %q, %v; want %q", text, got, err, want)
 		}
-		if again, err := queue.ParseRate(want); again != got || err != nil {
+		if again, err := Parse(want); again != got || err != nil {
 			t.Errorf("%q is %#v, but %q is %#v, %v", text, got, want, again, err)
 		}
 	}
@@ -63,7 +60,7 @@ func TestARefusedRateNamesItsMistake(t *testing.T) {
 		"10/s, burst=20": `not "10/s, burst=20": end it with the word burst, a space and a whole number`,
 		"10/s burst":     `not "10/s burst": end it with the word burst, a space and a whole number`,
 	} {
-		if _, err := queue.ParseRate(text); err == nil || !strings.HasSuffix(err.Error(), want) {
+		if _, err := Parse(text); err == nil || !strings.HasSuffix(err.Error(), want) {
 			t.Errorf("%q: %v", text, err)
 		}
 	}
@@ -78,22 +75,8 @@ func TestWhatIsNoRateIsRefused(t *testing.T) {
 		"0.0/s", "1,5/s", "1,000/h", "10/5", "10/month", "1/5w", "0.01/d", "0.3333333/s", "11/ms", "0.5/s burst 2",
 		"999999999999.999999999999/ns", "0.000000000001/999w", "1e3/s", "10/1:30",
 	} {
-		if got, err := queue.ParseRate(text); err == nil {
+		if got, err := Parse(text); err == nil {
 			t.Errorf("%q is read as %#v", text, got)
-		}
-	}
-}
-
-func TestALongPeriodAddsNoBurst(t *testing.T) {
-	t.Parallel()
-	for text, want := range map[string]int{"3600/h": 1, "60/m": 1, "100/m burst 20": 20} {
-		rate, _ := queue.ParseRate(text)
-		m := queuetest.MachineOf(t, queue.Definition{Limits: queue.Limits{Rate: rate}})
-		for range 30 {
-			m.Push("q", "x")
-		}
-		if got := len(m.Reserve("q", m.OpenSession(), 30)); got != want {
-			t.Errorf("%s lets %d go at once, want %d", text, got, want)
 		}
 	}
 }
