@@ -24,7 +24,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		s.queues.handles(env.Tx).begin()
 	}
 	if c.Outbox != "" {
-		return applyToOutbox(s, env, c)
+		return s.applyToOutbox(env, c)
 	}
 
 	r, err := s.apply(env, c)

@@ -27,7 +27,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return errors.Join(families.compare(), s.queues.handles(tx).check(), Outboxes{tx}.check())
+	return errors.Join(families.compare(), s.queues.handles(tx).check(), Outboxes{Tx: tx}.Check())
 }
 
 // census is the gauges and indexes that a queue should have, computed from its jobs.

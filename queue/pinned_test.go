@@ -10,7 +10,6 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/pinned"
-	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
@@ -63,30 +62,10 @@ func TestPinnedRecords(t *testing.T) {
 	})
 }
 
-// pinFields pins a record that is a list of tagged fields.
-func pinFields[T any](t *testing.T, name string, fields func(*T) tagged.Fields) {
-	t.Helper()
-	encode := func(record *T) []byte { return fields(record).Append(nil) }
-	pinned.Record(t, name, encode, func(b []byte) (*T, error) {
-		record := new(T)
-		return record, fields(record).Decode(b)
-	})
-}
-
-func TestPinnedOutboxes(t *testing.T) {
-	t.Parallel()
-	pinFields(t, "outbox", (*Outbox).fields)
-	pinFields(t, "outbox-settings", (*outboxSettings).fields)
-	pinFields(t, "outbox-report", (*OutboxReport).fields)
-	pinFields(t, "receipt", (*Receipt).fields)
-	pinFields(t, "receipt-answer", answerFields)
-	pinFields(t, "outbox-round", (*roundRecord).fields)
-}
-
 func TestPinnedFamilies(t *testing.T) {
 	t.Parallel()
-	pinFields(t, "family", (*Family).fields)
-	pinFields(t, "child", (*Child).fields)
+	pinned.Fields(t, "family", (*Family).fields)
+	pinned.Fields(t, "child", (*Child).fields)
 }
 
 func TestPinnedClaim(t *testing.T) {
@@ -129,8 +108,6 @@ func TestPinnedPlaces(t *testing.T) {
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", buckets.Number(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
-	keys = append(keys, fmt.Sprintf("receipt in its line [%x]", lineKey("x", Receipt{Place: 2})))
-	keys = append(keys, fmt.Sprintf("key of a row in its round [%x]", roundKey(2, "x")))
 	keys = append(keys, fmt.Sprintf("child in its family [%x]", childID{familyID{1, 2}, 3}.key()))
 	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}

@@ -12,6 +12,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/entry"
 	"pogod/queue/internal/timeline"
 	"pogod/storage"
 )
@@ -43,6 +44,9 @@ func (e *Env) next() uint64 {
 	*e.Counter++
 	return *e.Counter
 }
+
+// ofPart returns what the packages in internal may use.
+func (e *Env) ofPart() entry.Env { return entry.Env{Tx: e.Tx, Now: e.Now, Features: e.Features} }
 
 // State is the state machine. It is not safe for concurrent use: raftfsm calls it under its lock.
 // Ready, delayed and failed jobs are in the transaction. Reserved jobs and the queues' statistics

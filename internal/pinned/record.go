@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"pogod/internal/tagged"
 )
 
 // Record pins the encoding of a struct by meaning. It sets one field at a time, also unexported and nested ones, and
@@ -31,6 +33,16 @@ func Record[T any](t testing.TB, name string, encode func(*T) []byte, decode fun
 		}
 	})
 	Formats.Check(t, "field "+name, lines)
+}
+
+// Fields is Record for a list of tagged fields.
+func Fields[T any](t testing.TB, name string, fields func(*T) tagged.Fields) {
+	t.Helper()
+	encode := func(record *T) []byte { return fields(record).Append(nil) }
+	Record(t, name, encode, func(b []byte) (*T, error) {
+		record := new(T)
+		return record, fields(record).Decode(b)
+	})
 }
 
 // eachField calls visit for each plain field below v, while only that field is set. Pointers, and types that it is

@@ -1,4 +1,4 @@
-package queue
+package receipts
 
 import (
 	"time"
@@ -15,7 +15,7 @@ type Outbox struct {
 	Sweeper   string // who has reported last
 	SweptAt   int64
 
-	report string // OutboxReport.Encode
+	report string // Report.Encode
 }
 
 // fields has the tags of the stored record. Append-only.
@@ -32,32 +32,32 @@ func (o *Outbox) IsLeased(now int64) bool {
 func (o *Outbox) SweptAgo(now int64) time.Duration { return apart(o.SweptAt, now) }
 
 // Report returns what the last sweeper has said, as far as this version can read it.
-func (o *Outbox) Report() (r OutboxReport) {
+func (o *Outbox) Report() (r Report) {
 	_ = r.fields().Decode([]byte(o.report)) // nothing in the state depends on a report
 	return r
 }
 
-// OutboxReport is what a sweeper has found in its table.
-type OutboxReport struct {
+// Report is what a sweeper has found in its table.
+type Report struct {
 	Waiting uint64        // rows
 	Refused uint64        // those of them whose last push was refused
 	Oldest  time.Duration // the age of the oldest row
 	Refusal string        // why one of them was refused, in up to MaxRefusal bytes
 }
 
-// MaxRefusal limits OutboxReport.Refusal, in bytes.
+// MaxRefusal limits Report.Refusal, in bytes.
 const MaxRefusal = 1000
 
 // maxReport limits an encoded report.
 const maxReport = 2 * MaxRefusal
 
 // fields has the tags of an encoded report. Append-only.
-func (r *OutboxReport) fields() tagged.Fields {
+func (r *Report) fields() tagged.Fields {
 	return tagged.Fields{1: &r.Waiting, 2: &r.Refused, 3: &r.Oldest, 4: &r.Refusal}
 }
 
 // Encode returns the payload of a SweepOutbox.
-func (r *OutboxReport) Encode() []byte { return r.fields().Append(nil) }
+func (r *Report) Encode() []byte { return r.fields().Append(nil) }
 
 // Receipt says that the row with a key was pushed.
 type Receipt struct {

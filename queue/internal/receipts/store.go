@@ -1,4 +1,4 @@
-package queue
+package receipts
 
 import (
 	"bytes"
@@ -14,13 +14,13 @@ import (
 	"pogod/storage"
 )
 
-// Outboxes are the outboxes and their receipts in a transaction. Nothing of them is in memory.
+// Outboxes reads the outboxes and their receipts in a transaction. Nothing of them is in memory.
 type Outboxes struct{ Tx *storage.Tx }
 
 var (
-	outboxesBucket     = []byte("outboxes")
-	receiptsBucket     = []byte("receipts")
-	receiptLinesBucket = []byte("receipt-lines")
+	outboxesBucket     = buckets.Shared("outboxes")
+	receiptsBucket     = buckets.Shared("receipts")
+	receiptLinesBucket = buckets.Shared("receipt-lines")
 	outboxSettingsKey  = []byte("outboxes")
 )
 
@@ -47,7 +47,7 @@ func (bs Outboxes) Round() (uint64, error) {
 // Find returns an outbox. One that does not exist has only its name.
 func (bs Outboxes) Find(name string) (box Outbox, exists bool, err error) {
 	box.Name = name
-	v, err := bs.get(outboxesBucket, []byte(name))
+	v, err := outboxesBucket.Get(bs.Tx, []byte(name))
 	if v == nil {
 		return box, false, err
 	}
@@ -115,7 +115,7 @@ func lineKey(outbox string, r Receipt) []byte {
 
 // receipt returns the answer to the push of a row.
 func (bs Outboxes) receipt(key string) (answer command.Result, found bool, err error) {
-	v, err := bs.get(receiptsBucket, []byte(key))
+	v, err := receiptsBucket.Get(bs.Tx, []byte(key))
 	if v == nil {
 		return answer, false, err
 	}
@@ -133,7 +133,7 @@ func (bs Outboxes) addReceipt(outbox string, r Receipt, answer command.Result) e
 func (bs Outboxes) deleteReceipts(outbox string, all []Receipt) (err error) {
 	bs.Tx.Scattered(pagesOfKeys(len(all)))
 	for _, r := range all {
-		err = errors.Join(err, bs.drop(receiptsBucket, []byte(r.Key)), bs.drop(receiptLinesBucket, lineKey(outbox, r)))
+		err = errors.Join(err, receiptsBucket.Delete(bs.Tx, []byte(r.Key)), receiptLinesBucket.Delete(bs.Tx, lineKey(outbox, r)))
 	}
 	return err
 }
@@ -143,7 +143,7 @@ func (bs Outboxes) deleteReceipts(outbox string, all []Receipt) (err error) {
 func pagesOfKeys(keys int) int { return 1 + keys/10 }
 
 func (bs Outboxes) settings() (s outboxSettings, err error) {
-	v, err := bs.get(buckets.Settings, outboxSettingsKey)
+	v, err := buckets.Settings.Get(bs.Tx, outboxSettingsKey)
 	if err == nil {
 		err = s.fields().Decode(v)
 	}
@@ -152,7 +152,7 @@ func (bs Outboxes) settings() (s outboxSettings, err error) {
 
 func (bs Outboxes) putSettings(s outboxSettings) error {
 	if s == (outboxSettings{}) {
-		return bs.drop(buckets.Settings, outboxSettingsKey)
+		return buckets.Settings.Delete(bs.Tx, outboxSettingsKey)
 	}
 	return bs.Tx.Put(buckets.Settings, outboxSettingsKey, s.fields().Append(nil))
 }
@@ -161,48 +161,26 @@ func (bs Outboxes) put(box *Outbox) error {
 	return bs.Tx.Put(outboxesBucket, []byte(box.Name), box.fields().Append(nil))
 }
 
-func (bs Outboxes) delete(name string) error { return bs.drop(outboxesBucket, []byte(name)) }
+func (bs Outboxes) delete(name string) error { return outboxesBucket.Delete(bs.Tx, []byte(name)) }
 
-func (bs Outboxes) get(bucket, key []byte) ([]byte, error) {
-	b, err := bs.Tx.Bucket(bucket)
-	if err != nil {
-		return nil, err
-	}
-	return b.Get(key)
-}
-
-func (bs Outboxes) drop(bucket, key []byte) error {
-	b, err := bs.Tx.Bucket(bucket)
-	if err != nil {
-		return err
-	}
-	return b.Delete(key)
-}
-
-// check compares the counts of outboxes, receipts and rounds with what is stored. It reads everything.
-func (bs Outboxes) check() error {
-	var counted, stored, lined uint64
+// Check compares the counts of outboxes, receipts and rounds with what is stored. It reads everything.
+func (bs Outboxes) Check() error {
+	var counted uint64
 	all, errAll := bs.All()
 	for i := range all {
 		counted += all[i].Receipts
 	}
 
 	shared, errShared := bs.settings()
-	errStored := bs.Tx.Each(receiptsBucket, func(_, _ []byte) error {
-		stored++
-		return nil
-	})
-	errLined := bs.Tx.Each(receiptLinesBucket, func(_, _ []byte) error {
-		lined++
-		return nil
-	})
+	stored, errStored := receiptsBucket.Count(bs.Tx)
+	lined, errLined := receiptLinesBucket.Count(bs.Tx)
 	if err := errors.Join(errAll, errShared, errStored, errLined); err != nil {
 		return err
 	}
 
 	if shared.outboxes != uint64(len(all)) || stored != counted || lined != counted {
 		return fmt.Errorf("%w: %d of %d outboxes count %d receipts, %d are stored, and %d are in lines",
-			ErrInconsistent, len(all), shared.outboxes, counted, stored, lined)
+			buckets.ErrInconsistent, len(all), shared.outboxes, counted, stored, lined)
 	}
 	return rounds{bs, &shared}.check()
 }

@@ -1,4 +1,4 @@
-package queue
+package receipts
 
 import (
 	"bytes"
@@ -23,8 +23,8 @@ const (
 )
 
 var (
-	roundsBucket        = []byte("rounds")
-	forgottenKeysBucket = []byte("forgotten-keys")
+	roundsBucket        = buckets.Shared("rounds")
+	forgottenKeysBucket = buckets.Shared("forgotten-keys")
 )
 
 // rounds are the remembered rounds in a transaction. Whoever changes them must store shared afterwards.
@@ -70,7 +70,7 @@ func (rs rounds) forgottenAfter(key string, round uint64) (bool, error) {
 
 // lastWith returns the last remembered round that has a key, or 0.
 func (rs rounds) lastWith(key string) (uint64, error) {
-	v, err := rs.store.get(forgottenKeysBucket, []byte(key))
+	v, err := forgottenKeysBucket.Get(rs.store.Tx, []byte(key))
 	if len(v) != roundSize {
 		return 0, err
 	}
@@ -141,9 +141,9 @@ func (rs rounds) dropOldest(keys []string) error {
 	for _, key := range keys {
 		last, err := rs.lastWith(key)
 		if err == nil && last == round {
-			err = rs.store.drop(forgottenKeysBucket, []byte(key))
+			err = forgottenKeysBucket.Delete(rs.store.Tx, []byte(key))
 		}
-		if err := errors.Join(err, rs.store.drop(roundsBucket, roundKey(round, key))); err != nil {
+		if err := errors.Join(err, roundsBucket.Delete(rs.store.Tx, roundKey(round, key))); err != nil {
 			return err
 		}
 	}
@@ -162,13 +162,13 @@ func (rs rounds) check() error {
 
 	err = rs.store.Tx.Each(forgottenKeysBucket, func(key, round []byte) error {
 		if want[string(key)] != string(round) {
-			return fmt.Errorf("%w: the forgotten key %q names the wrong round %x", ErrInconsistent, key, round)
+			return fmt.Errorf("%w: the forgotten key %q names the wrong round %x", buckets.ErrInconsistent, key, round)
 		}
 		delete(want, string(key))
 		return nil
 	})
 	if err == nil && len(want) > 0 {
-		return fmt.Errorf("%w: %d keys of remembered rounds cannot be found", ErrInconsistent, len(want))
+		return fmt.Errorf("%w: %d keys of remembered rounds cannot be found", buckets.ErrInconsistent, len(want))
 	}
 	return err
 }
@@ -181,7 +181,7 @@ func (rs rounds) checkedIndex() (map[string]string, error) {
 	err := rs.store.Tx.Each(roundsBucket, func(k, _ []byte) error {
 		round := binary.BigEndian.Uint64(k)
 		if round <= rs.oldestKnown() || round > rs.shared.round {
-			return fmt.Errorf("%w: round %d of the outboxes is stored, but not remembered", ErrInconsistent, round)
+			return fmt.Errorf("%w: round %d of the outboxes is stored, but not remembered", buckets.ErrInconsistent, round)
 		}
 		index[string(k[roundSize:])] = string(k[:roundSize])
 		stored[round] = true
@@ -191,7 +191,7 @@ func (rs rounds) checkedIndex() (map[string]string, error) {
 
 	if err == nil && (uint64(len(stored)) != rs.shared.rememberedRounds || keys != rs.shared.rememberedKeys) {
 		err = fmt.Errorf("%w: %d of %d remembered rounds are stored, with %d of %d keys",
-			ErrInconsistent, len(stored), rs.shared.rememberedRounds, keys, rs.shared.rememberedKeys)
+			buckets.ErrInconsistent, len(stored), rs.shared.rememberedRounds, keys, rs.shared.rememberedKeys)
 	}
 	return index, err
 }
