@@ -73,7 +73,4 @@ var (
 	stepRecords     = buckets.Declare("steps")
 	failedKeys      = buckets.Declare("failed-keys")
 	lastHolders     = buckets.Declare("last-holders")
-	nameJobs        = buckets.Declare("name-jobs")
-	nameTallies     = buckets.Declare("name-tallies")
-	nameRanks       = buckets.Declare("name-ranks")
 )

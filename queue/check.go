@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/names"
 	"pogod/storage"
 )
 
@@ -14,7 +15,6 @@ func (s *State) Check(tx *storage.Tx) error {
 	families := newFamilyCensus(&s.queues, tx)
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
-		c.tallies = map[string]tally{}
 		c.families = families
 		for _, j := range s.reserved {
 			if j.queue == q {
@@ -23,7 +23,7 @@ func (s *State) Check(tx *storage.Tx) error {
 				}
 			}
 		}
-		if err := errors.Join(c.countRecords(), c.expectGroups(), c.expectLedger(), c.compare()); err != nil {
+		if err := errors.Join(c.countRecords(), c.expectGroups(), q.names.Check(tx, &c.names), c.compare()); err != nil {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
@@ -37,8 +37,7 @@ type census struct {
 	gauges  Gauges
 	entries map[indexEntry]string // with their values
 	groups  map[string]*group     // by name; only their counts are set
-	ledger  ledgerHead            // only its sums are set
-	tallies map[string]tally      // by the key of the name
+	names   names.Census
 	spared  uint64
 
 	families *familyCensus // of all queues
@@ -88,8 +87,8 @@ func (c *census) count(r Record) error {
 			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
 		}
 	}
-	if c.queue.ledger.has(r) {
-		c.countInLedger(r)
+	if c.queue.isTallied(r) {
+		c.names.Count(r.asNamed())
 	}
 	if c.queue.spared.has(r) {
 		if err := c.countSpared(r.Job); err != nil {
@@ -128,35 +127,6 @@ func (c *census) countSpared(j *Job) error {
 		return fmt.Errorf("%w: job %s is spared, and is no child", ErrInconsistent, j.ID)
 	}
 	return err
-}
-
-// countInLedger must get the oldest job first.
-func (c *census) countInLedger(r Record) {
-	c.ledger.jobs++
-	c.ledger.bytes += r.completedBytes()
-	c.expect(nameJobs, append(r.nameKey(), r.key...), nil)
-
-	name := string(r.nameKey())
-	t, known := c.tallies[name]
-	if !known {
-		t.oldest = r.key
-	}
-	t.jobs++
-	t.bytes += r.completedBytes()
-	c.tallies[name] = t
-}
-
-func (c *census) expectLedger() error {
-	for name, t := range c.tallies {
-		c.expect(nameTallies, []byte(name), t.encode())
-		for _, rank := range t.ranks() {
-			c.expect(nameRanks, rank, nil)
-		}
-	}
-	if says := c.queue.ledger; says.jobs != c.ledger.jobs || says.bytes != c.ledger.bytes {
-		return fmt.Errorf("%w: its ledger holds %+v and says %+v", ErrInconsistent, c.ledger, says)
-	}
-	return nil
 }
 
 // countListed expects a failed job's entry in failedKeys. That of the last job with a key may have been emptied.
@@ -241,7 +211,6 @@ func (c *census) compare() error {
 	for _, in := range []buckets.Name{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
 		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys, lastHolders,
-		nameJobs, nameTallies, nameRanks,
 	} {
 		err := c.queue.buckets.Walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

@@ -8,6 +8,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/cut"
+	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/names"
 	"pogod/storage"
 )
 
@@ -80,21 +82,21 @@ func (q *queueState) makeRoom(env *Env) error {
 
 // completedDue returns when trimCompleted has something to do. 0 means now.
 func (q *queueState) completedDue() int64 {
-	if q.keepsTooMuch() || q.ledgerLags() {
+	if q.keepsTooMuch() || q.talliesLag() {
 		return 0
 	}
-	return q.agesAt(q.ledger.oldestAt)
+	return q.agesAt(q.names.OldestAt)
 }
 
 func (q *queueState) keepsTooMuch() bool {
-	return q.gauges.Completed > q.def.MaxCompleted || (q.def.keepsByAge() && q.ledger.bytes > q.def.MaxCompletedBytes)
+	return q.gauges.Completed > q.def.MaxCompleted || (q.def.keepsByAge() && q.names.Bytes() > q.def.MaxCompletedBytes)
 }
 
 // agesAt returns when a job that completed at a time is too old. That is rounded up, so that one Tick serves the jobs
 // of a minute in all queues.
 func (q *queueState) agesAt(endedAt int64) int64 {
 	retain := q.def.RetainCompleted
-	if retain == 0 || !q.def.keepsByAge() || q.ledger.jobs == 0 {
+	if retain == 0 || !q.def.keepsByAge() || q.names.Jobs() == 0 {
 		return math.MaxInt64
 	}
 
@@ -131,20 +133,20 @@ func (q *queueState) trimOldest(a *allowance) error {
 
 // trimAged drops the jobs that are older than retain_completed. Like trim, it stops at the first job that stays.
 func (q *queueState) trimAged(a *allowance) error {
-	if q.agesAt(q.ledger.oldestAt) > a.env.Now {
+	if q.agesAt(q.names.OldestAt) > a.env.Now {
 		return nil
 	}
 
 	aged, err := q.takeFirst(a, IsCompleted, func(r Record) bool {
-		q.ledger.oldestAt = r.EndedAt + q.timeline.Shift(r.Place())
-		return q.agesAt(q.ledger.oldestAt) <= a.env.Now
+		q.names.OldestAt = r.EndedAt + q.timeline.Shift(r.Place())
+		return q.agesAt(q.names.OldestAt) <= a.env.Now
 	})
 	return errors.Join(err, q.eraseAllDropped(a.env, aged...))
 }
 
 // trimByName drops jobs while a cap is exceeded. The ledger must have all jobs first, or it could choose a rare name.
 func (q *queueState) trimByName(a *allowance) error {
-	if err := q.ledgerIn(a.env.Tx).catchUp(a); err != nil {
+	if err := q.catchUp(a); err != nil {
 		return err
 	}
 
@@ -163,7 +165,7 @@ func (q *queueState) trimByName(a *allowance) error {
 
 // nextToDrop returns the job that goes first at a cap. The queue must have a completed job.
 func (q *queueState) nextToDrop(env *Env) (Record, error) {
-	if !q.def.keepsByAge() || q.ledgerLags() {
+	if !q.def.keepsByAge() || q.talliesLag() {
 		return q.firstCompleted(env.Tx, nil)
 	}
 	r, err := q.oldestOfLargestName(env.Tx)
@@ -172,8 +174,8 @@ func (q *queueState) nextToDrop(env *Env) (Record, error) {
 	}
 
 	// It stays, unless its name is a flood that would push out all others, or the oldest job is as fresh.
-	t, err := q.ledgerIn(env.Tx).tallyOf(r.Job)
-	if err != nil || t.jobs > q.def.MaxCompleted/2 || t.bytes > q.def.MaxCompletedBytes/2 {
+	t, err := q.names.Of(env.Tx, r.Name())
+	if err != nil || t.Jobs > q.def.MaxCompleted/2 || t.Bytes > q.def.MaxCompletedBytes/2 {
 		return r, err
 	}
 	oldest, err := q.firstCompleted(env.Tx, nil)
@@ -191,14 +193,23 @@ func (q *queueState) isFreshResult(env *Env, r Record) bool {
 }
 
 func (q *queueState) oldestOfLargestName(tx *storage.Tx) (Record, error) {
+	oldestBy := func(by names.Measure) (Record, uint64, error) {
+		most, key, err := q.names.Largest(tx, by)
+		if err != nil {
+			return Record{}, 0, err
+		}
+		r, err := q.firstCompleted(tx, key)
+		return r, most, err
+	}
+
 	// A few large jobs must not push out all small ones. But one large result must stay until its page has read it.
-	if q.ledger.bytes > q.def.MaxCompletedBytes {
-		r, bytes, err := q.ledgerIn(tx).oldestOfLargestName(byBytes)
+	if q.names.Bytes() > q.def.MaxCompletedBytes {
+		r, bytes, err := oldestBy(names.ByBytes)
 		if err != nil || bytes > max(q.def.MaxCompletedBytes/shareOfName, r.completedBytes()) {
 			return r, err
 		}
 	}
-	r, _, err := q.ledgerIn(tx).oldestOfLargestName(byJobs)
+	r, _, err := oldestBy(names.ByJobs)
 	return r, err
 }
 
@@ -253,4 +264,48 @@ func (q *queueState) completedSince(tx *storage.Tx) (int64, error) {
 		return 0, err
 	}
 	return oldest.EndedAt, nil
+}
+
+// completedBytes is what a completed job counts against max_completed_bytes. Stored sums depend on this formula.
+func (j *Job) completedBytes() uint64 {
+	const perJob, perEntry = 256, 64 // for numbers, keys and checksums
+
+	o := j.Options()
+	texts := j.Size() + len(j.PushedBy) + len(o.UniqueKey) + len(o.IdempotencyKey) + len(o.Group)
+	indexed := len(o.Name)
+	for _, tag := range o.Tags {
+		indexed += len(tag)
+	}
+	entries := uint64(len(o.Tags)+len(j.History)) + j.Kept.Count
+	return perJob + perEntry*entries + uint64(texts+2*indexed) + j.Kept.Bytes + j.Kept.FamilyBytes + j.trailWeight
+}
+
+// asNamed returns what package names knows of a completed job.
+func (r Record) asNamed() names.Job {
+	return names.Job{Name: r.Name(), Key: r.key, Place: r.Place(), Bytes: r.completedBytes(), EndedAt: r.EndedAt}
+}
+
+func (q *queueState) isTallied(r Record) bool {
+	return r.State == IsCompleted && r.Place() <= q.names.UpTo()
+}
+
+// talliesLag reports whether the tallies are needed, and lack jobs.
+func (q *queueState) talliesLag() bool {
+	return q.def.keepsByAge() && q.names.Jobs() < q.gauges.Completed
+}
+
+// catchUp adds the jobs that the tallies lack, until they have all or a is spent.
+func (q *queueState) catchUp(a *allowance) error {
+	for q.talliesLag() && !a.Spent() {
+		r, err := q.firstCompleted(a.env.Tx, buckets.Number(q.names.UpTo()+1))
+		if err != nil {
+			return err
+		}
+		a.takeWithName(r.Job)
+		if err := q.names.Add(a.env.Tx, r.asNamed()); err != nil {
+			return err
+		}
+		r.Recycle()
+	}
+	return nil
 }

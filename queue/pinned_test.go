@@ -112,10 +112,6 @@ func TestPinnedPlaces(t *testing.T) {
 	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(buckets.Pair(1, 2))))
-	ofName := &Job{options: &command.Options{Name: "x"}}
-	keys = append(keys, fmt.Sprintf("name of completed job [%x]", ofName.nameKey()))
-	keys = append(keys, fmt.Sprintf("tally of a name [%x]", tally{3, 4, buckets.Pair(1, 2)}.encode()))
-	keys = append(keys, fmt.Sprintf("ranks of a name %x", tally{3, 4, buckets.Pair(1, 2)}.ranks()))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		named = append(named, fmt.Sprintf("%q has %s jobs", in.jobs, state),

@@ -122,8 +122,8 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	if state == IsFailed {
 		q.lastFailed = place
 	}
-	if state == IsCompleted && q.def.keepsByAge() && !q.ledgerLags() {
-		if err := q.ledgerIn(tx).add(Record{j, key}); err != nil {
+	if state == IsCompleted && q.def.keepsByAge() && !q.talliesLag() {
+		if err := q.names.Add(tx, Record{j, key}.asNamed()); err != nil {
 			return err
 		}
 	}
@@ -162,8 +162,8 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 			return err
 		}
 	}
-	if q.ledger.has(r) {
-		if err := q.ledgerIn(tx).remove(r); err != nil {
+	if q.isTallied(r) {
+		if err := q.names.Remove(tx, r.asNamed()); err != nil {
 			return err
 		}
 	}

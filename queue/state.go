@@ -13,6 +13,7 @@ import (
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/entry"
+	"pogod/queue/internal/names"
 	"pogod/queue/internal/timeline"
 	"pogod/storage"
 )
@@ -116,7 +117,7 @@ type queueState struct {
 	groups   groupSet
 
 	spared       sparedJobs
-	ledger       ledgerHead
+	names        names.Tallies
 	droppedUntil int64 // when the newest job completed that was dropped; see the rule DropsNoted
 
 	published published
@@ -237,6 +238,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 func (s *State) wire(q *queueState) {
 	q.buckets = buckets.Of(q.id, q.name)
 	q.timeline = &s.timeline
+	q.names.Attach(&q.buckets)
 }
 
 func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) error {
@@ -375,12 +377,12 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 }
 
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
-func (q *queueState) fields(def, throttle, groups, ledger *[]byte) tagged.Fields {
+func (q *queueState) fields(def, throttle, groups, tallies *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
 		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: throttle, 11: groups,
-		12: ledger, 13: &q.droppedUntil, 14: &q.spared.upTo, 15: &q.spared.count,
+		12: tallies, 13: &q.droppedUntil, 14: &q.spared.upTo, 15: &q.spared.count,
 
 		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
 		21: &c.Enqueued, 22: &c.ReservedTotal, 23: &c.Acked, 24: &c.Released, 25: &c.FailedTotal,
@@ -395,19 +397,19 @@ func (q *queueState) encode() []byte {
 	def := q.def.encode()
 	throttle := q.throttle.encode()
 	groups := q.groups.fields().Append(nil)
-	ledger := q.ledger.fields().Append(nil)
-	return q.fields(&def, &throttle, &groups, &ledger).Append(make([]byte, 0, 160))
+	tallies := q.names.Fields().Append(nil)
+	return q.fields(&def, &throttle, &groups, &tallies).Append(make([]byte, 0, 160))
 }
 
 func decodeQueueState(p []byte) (q *queueState, err error) {
 	q = &queueState{}
-	var def, throttle, groups, ledger []byte
-	if err := q.fields(&def, &throttle, &groups, &ledger).Decode(p); err != nil {
+	var def, throttle, groups, tallies []byte
+	if err := q.fields(&def, &throttle, &groups, &tallies).Decode(p); err != nil {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
 	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups),
-		q.ledger.fields().Decode(ledger))
+		q.names.Fields().Decode(tallies))
 }
 
 // DefinitionsHash returns the hash that the last Define carried.
