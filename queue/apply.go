@@ -174,7 +174,6 @@ func (s *State) addQueue(name string) *queueState {
 	q := &queueState{id: s.queues.last + 1, name: name}
 	q.nextDue = math.MaxInt64
 	q.nextExpiry = math.MaxInt64
-	q.nextKeyEnd = math.MaxInt64
 	s.wire(q)
 	s.queues.add(q)
 	q.changed()

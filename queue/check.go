@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/storage"
 )
@@ -15,7 +16,7 @@ func (s *State) Check(tx *storage.Tx) error {
 	families := newFamilyCensus(&s.queues, tx)
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
-		c.families = families
+		c.families, c.keys = families, q.keys.NewCensus(tx)
 		for _, j := range s.reserved {
 			if j.queue == q {
 				if err := c.count(Record{Job: j}); err != nil {
@@ -23,7 +24,7 @@ func (s *State) Check(tx *storage.Tx) error {
 				}
 			}
 		}
-		if err := errors.Join(c.countRecords(), c.expectGroups(), q.names.Check(tx, &c.names), c.compare()); err != nil {
+		if err := errors.Join(c.countRecords(), c.expectGroups(), q.names.Check(tx, &c.names), c.keys.Compare(), c.compare()); err != nil {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
@@ -38,6 +39,7 @@ type census struct {
 	entries map[indexEntry]string // with their values
 	groups  map[string]*group     // by name; only their counts are set
 	names   names.Census
+	keys    *keys.Census
 	spared  uint64
 
 	families *familyCensus // of all queues
@@ -65,13 +67,7 @@ func (c *census) countRecords() error {
 			return err
 		}
 	}
-
-	return c.queue.buckets.Walk(c.tx, idempotencyEnds, nil, func(k, _ []byte) (bool, error) {
-		v, err := c.queue.buckets.Get(c.tx, idempotencyKeys, k[8:])
-		c.gauges.IdempotencyKeys++
-		c.expect(idempotencyKeys, k[8:], v)
-		return true, err
-	})
+	return nil
 }
 
 func (c *census) count(r Record) error {
@@ -95,11 +91,8 @@ func (c *census) count(r Record) error {
 			return err
 		}
 	}
-	if r.keyListed {
-		return c.countListed(r)
-	}
-	if r.failedWithKey {
-		return c.countFailedHolder(r.Job)
+	if r.State == IsFailed {
+		return c.keys.CountFailed(r.asFailed())
 	}
 	if r.State.Ended() {
 		return nil
@@ -112,11 +105,7 @@ func (c *census) count(r Record) error {
 	if key := r.expiryKey(); key != nil {
 		c.expect(expiryIndex, key, buckets.Number(uint64(r.ID.Millis)))
 	}
-	holder, err := c.queue.readClaim(c.tx, uniqueKeys, r.Options().UniqueKey)
-	if holder.job == r.ID {
-		c.expect(uniqueKeys, []byte(r.Options().UniqueKey), holder.encode())
-	}
-	return err
+	return c.keys.Count(r.ID, r.Options())
 }
 
 // countSpared expects a family, whose end will let the job go.
@@ -127,29 +116,6 @@ func (c *census) countSpared(j *Job) error {
 		return fmt.Errorf("%w: job %s is spared, and is no child", ErrInconsistent, j.ID)
 	}
 	return err
-}
-
-// countListed expects a failed job's entry in failedKeys. That of the last job with a key may have been emptied.
-func (c *census) countListed(r Record) error {
-	entry, want := r.failedKey(r.key), claim{job: r.ID}.encode()
-	first, errFirst := c.queue.failedHolders(c.tx).firstListed(r.Options().UniqueKey)
-	stored, errStored := c.queue.buckets.Get(c.tx, failedKeys, entry)
-	if string(first) == string(entry) && len(stored) == 0 {
-		want = nil
-	}
-	c.expect(failedKeys, entry, want)
-	return errors.Join(errFirst, errStored)
-}
-
-// countFailedHolder allows a key to lead to a failed job, unless another job has that key.
-func (c *census) countFailedHolder(j *Job) error {
-	key := j.Options().UniqueKey
-	holder, errHolder := c.queue.readClaim(c.tx, uniqueKeys, key)
-	last, errLast := c.queue.readClaim(c.tx, lastHolders, key)
-	if last.job == j.ID && j.State == IsFailed && !holder.exists() {
-		c.expect(lastHolders, []byte(key), last.encode())
-	}
-	return errors.Join(errHolder, errLast)
 }
 
 // countTrail expects the trail of a job, if it has one, and the ids that lead to it.
@@ -201,6 +167,7 @@ func (c *census) countSteps(j *Job) error {
 }
 
 func (c *census) compare() error {
+	c.gauges.IdempotencyKeys = c.queue.gauges.IdempotencyKeys // package keys checks it
 	if c.gauges != c.queue.gauges {
 		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, c.queue.gauges)
 	}
@@ -209,8 +176,8 @@ func (c *census) compare() error {
 	}
 
 	for _, in := range []buckets.Name{
-		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
-		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys, lastHolders,
+		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex,
+		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords,
 	} {
 		err := c.queue.buckets.Walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

@@ -21,7 +21,7 @@ func (fan *fanOut) check() (command.Result, error) {
 		key, group := inQueue{b.push.Queue, b.options.UniqueKey}, inQueue{b.push.Queue, b.options.Group}
 		_, holder, err := r.claims(b.push.Queue, b.options)
 
-		answer := command.Result{Code: command.Unmet, Duplicate: holder.exists() || keys[key]}
+		answer := command.Result{Code: command.Unmet, Duplicate: holder.Exists() || keys[key]}
 		if err == nil && !answer.Duplicate && !blocked[group] {
 			answer, err = r.push(&b.push)
 		}

@@ -74,8 +74,8 @@ func (q *queueState) discard(env *Env, r Record) error {
 	}
 
 	err := errors.Join(q.leaveChildren(env, r.Job), q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
-	if err == nil && r.keyListed {
-		return q.failedHolders(env.Tx).discarded(r, env.Features)
+	if err == nil && r.State == IsFailed {
+		return q.keys.Discarded(env.ofPart(), r.asFailed())
 	}
 	return err
 }
@@ -145,7 +145,7 @@ func (s *State) askToStop(env *Env, j *Job) error {
 	if !env.Features.Follows(command.DeletingFreesKey) {
 		return nil
 	}
-	return errors.Join(j.queue.freeUnique(env, j), j.queue.steps(env.Tx, j).cancelChildren())
+	return errors.Join(j.queue.keys.Free(env.ofPart(), j.ID, j.Options()), j.queue.steps(env.Tx, j).cancelChildren())
 }
 
 // lookUp is find in all states.

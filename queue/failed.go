@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/keys"
 )
 
 // fail stores a job as failed. The caller has already removed it from its previous state.
@@ -18,9 +19,11 @@ func (s *State) failRecalled(env *Env, q *queueState, j *Job) error {
 
 func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild ChildState) error {
 	j.Reason, j.EndedAt = reason, env.Now
-	if err := q.failedHolders(env.Tx).add(j, env.Features); err != nil {
+	trace, err := q.keys.Fail(env.ofPart(), j.ID, j.Options())
+	if err != nil {
 		return err
 	}
+	j.keyTrace = trace
 	if err := errors.Join(q.leave(env, j, asChild), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
 		return err
 	}
@@ -58,4 +61,9 @@ func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	}
 	err = errors.Join(err, q.eraseAll(env.Tx, gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
+}
+
+// asFailed returns what package keys knows of a failed job.
+func (r Record) asFailed() keys.Failed {
+	return keys.Failed{ID: r.ID, Options: r.Options(), Key: r.key, Trace: r.keyTrace}
 }

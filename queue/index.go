@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/keys"
 	"pogod/storage"
 )
 
@@ -24,15 +25,6 @@ func (j *Job) expiryKey() []byte {
 	return buckets.Pair(uint64(j.ExpiresAt()), j.ID.Seq)
 }
 
-// failedKey is a failed job's key in the index of their unique keys, given its own. The last that has failed is first.
-func (j *Job) failedKey(own []byte) []byte {
-	key := tagged.Item(nil, j.Options().UniqueKey)
-	for _, b := range own {
-		key = append(key, ^b)
-	}
-	return key
-}
-
 // index adds a job with options to the indexes. key is the job's key in its state.
 func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
@@ -46,8 +38,8 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 		}
 	}
 
-	if j.keyListed {
-		return q.buckets.Put(tx, failedKeys, j.failedKey(key), claim{job: j.ID}.encode())
+	if j.State == IsFailed {
+		return q.keys.AddFailed(tx, Record{j, key}.asFailed())
 	}
 	if key := j.expiryKey(); key != nil {
 		q.nextExpiry = min(q.nextExpiry, j.ExpiresAt())
@@ -69,11 +61,8 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 		}
 	}
 
-	if j.failedWithKey {
-		return q.failedHolders(tx).remove(j)
-	}
-	if j.keyListed {
-		return q.buckets.Delete(tx, failedKeys, j.failedKey(key))
+	if j.State == IsFailed {
+		return q.keys.RemoveFailed(tx, Record{j, key}.asFailed())
 	}
 	if key := j.expiryKey(); key != nil {
 		return q.buckets.Delete(tx, expiryIndex, key)
@@ -84,11 +73,8 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 // indexed is how many index entries a job's options need.
 func (j *Job) indexed() int {
 	o := j.Options()
-	n := len(o.Tags)
+	n := len(o.Tags) + keys.Entries(o)
 	if o.Expires > 0 {
-		n++
-	}
-	if o.UniqueKey != "" {
 		n++
 	}
 	if o.Group != "" {
@@ -101,7 +87,7 @@ func (j *Job) indexed() int {
 func (q *queueState) loadTimes(tx *storage.Tx) error {
 	first := func(in buckets.Name, at *int64) error {
 		*at = math.MaxInt64
-		if q.gauges.Ready+q.gauges.Delayed+q.gauges.IdempotencyKeys == 0 {
+		if q.gauges.Ready+q.gauges.Delayed == 0 {
 			return nil
 		}
 		return q.buckets.Walk(tx, in, nil, func(k, _ []byte) (bool, error) {
@@ -111,7 +97,7 @@ func (q *queueState) loadTimes(tx *storage.Tx) error {
 	}
 
 	err := errors.Join(
-		first(delayedJobs, &q.nextDue), first(expiryIndex, &q.nextExpiry), first(idempotencyEnds, &q.nextKeyEnd))
+		first(delayedJobs, &q.nextDue), first(expiryIndex, &q.nextExpiry), q.keys.Load(tx))
 	if err == nil && q.gauges.Delayed > 0 && q.nextDue == math.MaxInt64 {
 		return fmt.Errorf("%w: queue %s says %d delayed and has none", ErrInconsistent, q.name, q.gauges.Delayed)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/keys"
 )
 
 // JobState is where a job is. Numbers are append-only.
@@ -86,8 +87,7 @@ type Job struct {
 	stored        bool             // it is stored as reserved in the transaction
 	recalled      bool             // it stops because its parent's wait has timed out, and then fails
 	isWithheld    bool             // only within the command that has taken it from the ready jobs
-	keyListed     bool             // it has failed, and is in the bucket failedKeys
-	failedWithKey bool             // it has failed, and is in the bucket lastHolders until a later job takes its key
+	keyTrace      keys.Trace       // of a failed job
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState

@@ -126,8 +126,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobStepBytes, j.Kept.Bytes)
 	b = tagged.Uint(b, jobAwaitsKind, uint64(j.Awaits.Kind))
 	b = tagged.Bytes(b, jobAwaitsName, j.Awaits.Name)
-	b = tagged.Bool(b, jobKeyListed, j.keyListed)
-	b = tagged.Bool(b, jobFailedWithKey, j.failedWithKey)
+	b = tagged.Bool(b, jobKeyListed, j.keyTrace.IsListed)
+	b = tagged.Bool(b, jobFailedWithKey, j.keyTrace.IsLastHolder)
 	b = tagged.Uint(b, jobAcceptedOffer, j.acceptedOffer)
 	b = tagged.Uint(b, jobSpared, uint64(j.spared))
 
@@ -238,9 +238,9 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 		case jobAwaitsName:
 			j.Awaits.Name = string(r.Bytes())
 		case jobKeyListed:
-			j.keyListed = r.Uint() == 1
+			j.keyTrace.IsListed = r.Uint() == 1
 		case jobFailedWithKey:
-			j.failedWithKey = r.Uint() == 1
+			j.keyTrace.IsLastHolder = r.Uint() == 1
 		case jobAcceptedOffer:
 			j.acceptedOffer = r.Uint()
 		case jobSpared:

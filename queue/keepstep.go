@@ -96,9 +96,9 @@ func (s *State) pushOfStep(env *Env, parent *Job, push *command.Command) (comman
 	if err != nil {
 		return command.Result{}, err
 	}
-	earlier, err := q.readClaim(env.Tx, idempotencyKeys, o.IdempotencyKey)
-	if err == nil && o.UniqueKey == key && !earlier.exists() {
-		err = q.freeUnique(env, parent)
+	earlier, err := q.keys.EarlierPush(env.Tx, o.IdempotencyKey)
+	if err == nil && o.UniqueKey == key && !earlier.Exists() {
+		err = q.keys.Free(env.ofPart(), parent.ID, parent.Options())
 	}
 	if err != nil {
 		return command.Result{}, err

@@ -3,7 +3,6 @@ package queue
 import (
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -11,7 +10,6 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/pinned"
 	"pogod/queue/internal/buckets"
-	"pogod/storage"
 )
 
 // wholeJob is a job with what it points to.
@@ -68,36 +66,13 @@ func TestPinnedFamilies(t *testing.T) {
 	pinned.Fields(t, "child", (*Child).fields)
 }
 
-func TestPinnedClaim(t *testing.T) {
-	t.Parallel()
-	store, err := storage.Open(filepath.Join(t.TempDir(), "state.db"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer store.Close()
-	tx, err := store.Tx()
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	q := &queueState{id: 1}
-	pinned.Record(t, "claim", (*claim).encode, func(b []byte) (*claim, error) {
-		if err := q.buckets.Put(tx, uniqueKeys, []byte("key"), b); err != nil {
-			return nil, err
-		}
-		c, err := q.readClaim(tx, uniqueKeys, "key")
-		return &c, err
-	})
-}
-
 // Where a job is found: the buckets of a queue, and the layout of their keys.
 func TestPinnedPlaces(t *testing.T) {
 	t.Parallel()
 	var named []string
 	for name, b := range map[string]buckets.Name{
-		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
-		"ends of idempotency keys": idempotencyEnds, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
-		"steps": stepRecords, "unique keys of failed jobs": failedKeys, "failed jobs that had a key last": lastHolders,
+		"tags": tagIndex, "expiry": expiryIndex, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
+		"steps": stepRecords,
 	} {
 		named = append(named, fmt.Sprintf("%q has %s", b, name))
 	}
@@ -110,8 +85,6 @@ func TestPinnedPlaces(t *testing.T) {
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
 	keys = append(keys, fmt.Sprintf("child in its family [%x]", childID{familyID{1, 2}, 3}.key()))
 	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
-	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
-	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(buckets.Pair(1, 2))))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		named = append(named, fmt.Sprintf("%q has %s jobs", in.jobs, state),

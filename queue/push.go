@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/keys"
 )
 
 func (s *State) pushMany(env *Env, c *command.Command) (command.Result, error) {
@@ -64,7 +65,7 @@ func (q *queueState) admitOnce(
 ) (command.Result, error) {
 	key := o.IdempotencyKey
 	o.IdempotencyKey = "" // it belongs to the push; the jobs do not keep it
-	if first, err := q.readClaim(env.Tx, idempotencyKeys, key); err != nil || first.exists() {
+	if first, err := q.keys.EarlierPush(env.Tx, key); err != nil || first.Exists() {
 		return q.duplicate(first), err
 	}
 	if q.fullOfKeys() {
@@ -76,13 +77,13 @@ func (q *queueState) admitOnce(
 	if err != nil || r.Code != command.Accepted {
 		return r, err
 	}
-	return r, q.rememberPush(env, key, r)
+	return r, q.keys.RememberPush(env.ofPart(), key, r)
 }
 
 // duplicate answers a push with the jobs that have its key.
-func (q *queueState) duplicate(of claim) command.Result {
+func (q *queueState) duplicate(of keys.Claim) command.Result {
 	q.counters.Duplicates++
-	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.job, Count: of.count}
+	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.Job, Count: of.Count}
 }
 
 // admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
@@ -98,8 +99,8 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 		return failure(command.Failure)
 	}
 	if o := base.options; o != nil {
-		holder, err := q.uniqueClaim(env, o.UniqueKey)
-		if err != nil || (holder.exists() && holder.job != predecessor) {
+		holder, err := q.keys.Holder(env.ofPart(), o)
+		if err != nil || (holder.Exists() && holder.Job != predecessor) {
 			return q.duplicate(holder), err
 		}
 	}
@@ -165,10 +166,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	q.counters.Enqueued++
 	env.reportPushed(q, j)
 	q.gauges.Bytes += j.bytes()
-	if err := q.claimUnique(env.Tx, j); err != nil {
-		return err
-	}
-	if err := q.failedHolders(env.Tx).supersede(j, env.Features); err != nil {
+	if err := q.keys.Take(env.ofPart(), j.ID, j.Options()); err != nil {
 		return err
 	}
 
@@ -182,7 +180,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 // replacement go.
 func (q *queueState) leave(env *Env, j *Job, asChild ChildState) error {
 	q.gauges.Bytes -= j.bytes()
-	if err := errors.Join(q.freeUnique(env, j), q.set.families(env.Tx).endChild(j, asChild)); err != nil {
+	if err := errors.Join(q.keys.Free(env.ofPart(), j.ID, j.Options()), q.set.families(env.Tx).endChild(j, asChild)); err != nil {
 		return err
 	}
 	return q.promoteReplacement(env, j)

@@ -61,7 +61,7 @@ func (r *queueSet) from(id uint64) *queueState {
 
 // due returns when a Tick has something to do for the queue.
 func (q *queueState) due() int64 {
-	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue())
+	return min(q.nextDue, q.nextExpiry, q.keys.Due(), q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue())
 }
 
 // updateDue recomputes when a queue is due.

@@ -1,6 +1,9 @@
 package queue
 
-import "pogod/internal/command"
+import (
+	"pogod/internal/command"
+	"pogod/queue/internal/keys"
+)
 
 // rehearsal finds out whether the queues would accept several pushes, one after the other, and changes nothing. A
 // transaction cannot take back a part of its changes.
@@ -47,7 +50,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 	}
 
 	earlier, holder, err := r.claims(c.Queue, o)
-	if err != nil || earlier.exists() {
+	if err != nil || earlier.Exists() {
 		return command.Result{Code: command.Accepted}, err
 	}
 	if o.IdempotencyKey != "" {
@@ -56,7 +59,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		}
 		q.gauges.IdempotencyKeys++
 	}
-	if holder.exists() && holder.job != r.parent && !o.IsSuccessor() {
+	if holder.Exists() && holder.Job != r.parent && !o.IsSuccessor() {
 		return command.Result{Code: command.Accepted}, nil
 	}
 
@@ -94,16 +97,16 @@ func (r *rehearsal) open(name string) (*queueState, command.Result) {
 }
 
 // claims returns the jobs that have the idempotency key and the unique key of a push.
-func (r *rehearsal) claims(name string, o *command.Options) (earlier, holder claim, err error) {
+func (r *rehearsal) claims(name string, o *command.Options) (earlier, holder keys.Claim, err error) {
 	q := r.state.queues.byName[name]
 	if q == nil {
-		return claim{}, claim{}, nil
+		return keys.Claim{}, keys.Claim{}, nil
 	}
 
-	earlier, err = q.readClaim(r.env.Tx, idempotencyKeys, o.IdempotencyKey)
+	earlier, err = q.keys.EarlierPush(r.env.Tx, o.IdempotencyKey)
 	if err != nil {
-		return claim{}, claim{}, err
+		return keys.Claim{}, keys.Claim{}, err
 	}
-	holder, err = q.uniqueClaim(r.env, o.UniqueKey)
+	holder, err = q.keys.Holder(r.env.ofPart(), o)
 	return earlier, holder, err
 }

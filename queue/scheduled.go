@@ -89,13 +89,13 @@ func (s *State) MakeWay(env *Env, queue string, id command.JobID, options []byte
 			return err
 		}
 		q := s.queues.byName[queue]
-		holder, err := q.uniqueClaim(env, o.UniqueKey)
-		if err != nil || (holder.exists() && holder.job != id) {
+		holder, err := q.keys.Holder(env.ofPart(), o)
+		if err != nil || (holder.Exists() && holder.Job != id) {
 			return err
 		}
 
 		if j := s.running(q, id); j != nil {
-			if err := q.freeUnique(env, j); err != nil {
+			if err := q.keys.Free(env.ofPart(), j.ID, j.Options()); err != nil {
 				return err
 			}
 		}

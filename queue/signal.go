@@ -72,11 +72,11 @@ func (s *State) storeSignalled(env *Env, q *queueState, r Record, signal StepKey
 // that one.
 func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
 	if c.Key != "" {
-		holder, err := q.lastWithKey(tx, c.Key)
-		if err != nil || !holder.exists() {
+		holder, err := q.keys.LastHolder(tx, c.Key)
+		if err != nil || !holder.Exists() {
 			return Record{}, err
 		}
-		return s.lookUp(tx, q, holder.job)
+		return s.lookUp(tx, q, holder.Job)
 	}
 
 	id, err := q.trails(tx).newest(c.Job)

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/entry"
+	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/queue/internal/timeline"
 	"pogod/storage"
@@ -115,6 +116,7 @@ type queueState struct {
 	limits   Limits // in force: those of def, with the override
 	throttle throttle
 	groups   groupSet
+	keys     keys.Set
 
 	spared       sparedJobs
 	names        names.Tallies
@@ -128,7 +130,6 @@ type queueState struct {
 
 	nextDue    int64 // no delayed job is due before
 	nextExpiry int64 // no waiting job expires before
-	nextKeyEnd int64 // no idempotency key expires before
 	failedAt   int64 // when the oldest unspared job failed; valid if RetainFailed is set
 
 	failedAtIsStale bool // until the end of the command
@@ -238,6 +239,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 func (s *State) wire(q *queueState) {
 	q.buckets = buckets.Of(q.id, q.name)
 	q.timeline = &s.timeline
+	q.keys = keys.New(&q.buckets, q.timeline, &q.gauges.IdempotencyKeys, &q.gauges.Failed)
 	q.names.Attach(&q.buckets)
 }
 

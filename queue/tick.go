@@ -37,7 +37,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 		before := q.counters.Trimmed
 		q.expireThrottle(env.Now)
 		err = errors.Join(
-			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a),
+			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.keys.Expire(env.ofPart(), &a.Quota),
 			q.tidyGroups(a))
 		trimmed += q.counters.Trimmed - before
 

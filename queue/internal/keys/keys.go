@@ -1,0 +1,110 @@
+// Package keys knows which job has a unique key, and which push has had an idempotency key. Its methods take a job's
+// options, and find their keys there.
+//
+// It owns these buckets of a queue, and the gauge IdempotencyKeys. Sizes in bytes are in brackets.
+//
+//	bucket            key                                  value
+//	unique            the key                              job id, end of unique_for
+//	failed-keys       length, the key, inverted job's key  job id, or nothing
+//	last-holders      the key                              id of a failed job
+//	idempotency       the key                              first job id, count
+//	idempotency-ends  end (8), the key                     nothing
+package keys
+
+import (
+	"errors"
+	"math"
+
+	"pogod/internal/command"
+	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/entry"
+	"pogod/queue/internal/timeline"
+	"pogod/storage"
+)
+
+var (
+	uniqueKeys      = buckets.Declare("unique")
+	failedKeys      = buckets.Declare("failed-keys")
+	lastHolders     = buckets.Declare("last-holders")
+	idempotencyKeys = buckets.Declare("idempotency")
+	idempotencyEnds = buckets.Declare("idempotency-ends")
+)
+
+// Set is the keys of one queue.
+type Set struct {
+	buckets    *buckets.Set
+	timeline   *timeline.Timeline
+	remembered *uint64 // how many idempotency keys there are
+	failedJobs *uint64 // only read
+
+	nextEnd int64 // no idempotency key expires before
+}
+
+// New returns the Set of a queue, given two of its gauges. Call Load if the queue is stored.
+func New(b *buckets.Set, t *timeline.Timeline, idempotencyKeys, failedJobs *uint64) Set {
+	return Set{buckets: b, timeline: t, remembered: idempotencyKeys, failedJobs: failedJobs, nextEnd: math.MaxInt64}
+}
+
+// Entries returns how many entries a job has here while it waits or runs.
+func Entries(o *command.Options) int {
+	if o.UniqueKey == "" {
+		return 0
+	}
+	return 1
+}
+
+// Holder returns the job that keeps a job with these options out now. unique_for needs no Tick: the next push finds the
+// claim too old, and overwrites it.
+func (s *Set) Holder(env entry.Env, o *command.Options) (Claim, error) {
+	c, err := s.read(env.Tx, uniqueKeys, o.UniqueKey)
+	if c.until != 0 && c.until+s.timeline.Shift(c.Job.Seq) <= env.Now {
+		return Claim{}, err
+	}
+	return c, err
+}
+
+// Take gives a new job its keys.
+func (s *Set) Take(env entry.Env, job command.JobID, o *command.Options) error {
+	if o.UniqueKey == "" {
+		return nil
+	}
+
+	c := Claim{Job: job}
+	if o.UniqueFor > 0 {
+		c.until = job.Millis + o.UniqueFor.Milliseconds()
+	}
+	return errors.Join(s.buckets.Put(env.Tx, uniqueKeys, []byte(o.UniqueKey), c.encode()), s.supersede(env, o.UniqueKey))
+}
+
+// Free frees a job's keys, unless another job has taken them since.
+func (s *Set) Free(env entry.Env, job command.JobID, o *command.Options) error {
+	key := o.UniqueKey
+	if key == "" {
+		return nil
+	}
+	c, err := s.read(env.Tx, uniqueKeys, key)
+	if err != nil || c.Job != job {
+		return err
+	}
+	return errors.Join(s.buckets.Delete(env.Tx, uniqueKeys, []byte(key)), s.closeList(env, key))
+}
+
+// LastHolder returns the job that has last taken a unique key, also after unique_for, and also if it has failed.
+func (s *Set) LastHolder(tx *storage.Tx, key string) (Claim, error) {
+	holder, err := s.read(tx, uniqueKeys, key)
+	if err != nil || holder.Exists() {
+		return holder, err
+	}
+	return s.failedHolder(tx, key)
+}
+
+func (s *Set) read(tx *storage.Tx, in buckets.Name, key string) (Claim, error) {
+	if key == "" {
+		return Claim{}, nil
+	}
+	v, err := s.buckets.Get(tx, in, []byte(key))
+	if err != nil {
+		return Claim{}, err
+	}
+	return decodeClaim(v)
+}
