@@ -248,7 +248,7 @@ func (s *State) unreserve(j *Job) {
 	j.Reported = Reported{}
 	j.turnBefore = 0
 	j.queue.gauges.Reserved--
-	j.queue.endTurn(j)
+	j.queue.groups.EndTurn(j.group)
 	j.queue.changed()
 	if len(s.reserved) == 0 {
 		s.firstDeadline = math.MaxInt64 // so that an idle queue needs no Tick for jobs that were acked long ago

@@ -1,6 +1,11 @@
 package queue
 
-import "pogod/storage"
+import (
+	"errors"
+
+	"pogod/internal/command"
+	"pogod/storage"
+)
 
 // changed is the one mark of a queue. At the end of the command, finishChanges does all that follows from any change.
 //
@@ -15,7 +20,7 @@ func (q *queueState) changed() {
 
 // finishChanges ends a command. It stores the changed groups, and lets the next Flush store the changed queues.
 func (r *queueSet) finishChanges(env *Env) error {
-	if err := r.fileGroups(env); err != nil {
+	if err := r.storeGroups(env); err != nil {
 		return err
 	}
 
@@ -34,5 +39,25 @@ func (r *queueSet) refresh(tx *storage.Tx, q *queueState) error {
 	err := q.loadFailedAt(tx)
 	r.updateDue(q)
 	q.publish(r.table)
+	return err
+}
+
+// storeGroups stores the groups that a command has changed. If it has changed their limits, it also sweeps the first of
+// the others, and Ticks do the rest.
+func (r *queueSet) storeGroups(env *Env) (err error) {
+	for _, q := range r.changed {
+		if q.groups.HasChanged() {
+			err = errors.Join(err, q.groups.StoreChanged(env.ofPart()))
+		}
+	}
+	if len(r.relimited) == 0 {
+		return err
+	}
+
+	a := env.allow(command.MaxRecords)
+	for _, q := range r.relimited {
+		err = errors.Join(err, q.groups.Sweep(env.ofPart(), &a.Quota))
+	}
+	r.relimited = nil
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/storage"
@@ -15,7 +16,7 @@ import (
 func (s *State) Check(tx *storage.Tx) error {
 	families := newFamilyCensus(&s.queues, tx)
 	for _, q := range s.queues.all {
-		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
+		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: q.groups.NewCensus(tx)}
 		c.families, c.keys = families, q.keys.NewCensus(tx)
 		for _, j := range s.reserved {
 			if j.queue == q {
@@ -24,7 +25,7 @@ func (s *State) Check(tx *storage.Tx) error {
 				}
 			}
 		}
-		if err := errors.Join(c.countRecords(), c.expectGroups(), q.names.Check(tx, &c.names), c.keys.Compare(), c.compare()); err != nil {
+		if err := errors.Join(c.countRecords(), c.groups.Compare(), q.names.Check(tx, &c.names), c.keys.Compare(), c.compare()); err != nil {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
@@ -37,7 +38,7 @@ type census struct {
 	tx      *storage.Tx
 	gauges  Gauges
 	entries map[indexEntry]string // with their values
-	groups  map[string]*group     // by name; only their counts are set
+	groups  *groups.Census
 	names   names.Census
 	keys    *keys.Census
 	spared  uint64
@@ -106,6 +107,17 @@ func (c *census) count(r Record) error {
 		c.expect(expiryIndex, key, buckets.Number(uint64(r.ID.Millis)))
 	}
 	return c.keys.Count(r.ID, r.Options())
+}
+
+// countInGroup is for a job that waits or runs.
+func (c *census) countInGroup(r Record) error {
+	if m, ok := r.asMember(); ok {
+		return c.groups.Count(m)
+	}
+	if r.State == IsReserved && r.Group() != "" {
+		return c.groups.CountReserved(r.Group())
+	}
+	return nil
 }
 
 // countSpared expects a family, whose end will let the job go.
@@ -177,7 +189,7 @@ func (c *census) compare() error {
 
 	for _, in := range []buckets.Name{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex,
-		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords,
+		trailRecords, earlierIDs, stepRecords,
 	} {
 		err := c.queue.buckets.Walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

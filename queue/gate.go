@@ -24,15 +24,13 @@ type Gate struct {
 // gated reports whether anything but a pause may keep a ready job waiting.
 func (q *queueState) gated() bool {
 	l := &q.limits
-	return l.Concurrency|l.GroupConcurrency|l.Rate.Count|l.GroupRate.Count|q.groups.unswept != 0 ||
-		q.throttle.heldUntil|q.groups.wakeAt != 0
+	return l.Concurrency|l.Rate.Count != 0 || q.throttle.heldUntil != 0 || q.groups.MayHoldBack()
 }
 
 func (q *queueState) gate() *Gate {
-	all := &q.groups
-	behind := all.ready - all.offered
+	behind, wakeAt := q.groups.HeldBack()
 	g := &Gate{
-		supply: q.gauges.Ready - behind, wakeAt: all.wakeAt, reserved: q.gauges.Reserved,
+		supply: q.gauges.Ready - behind, wakeAt: wakeAt, reserved: q.gauges.Reserved,
 		closed:      q.paused || q.throttle.heldUntil != 0 || (q.serial && q.gauges.Reserved > 0),
 		concurrency: q.limits.Concurrency, rate: q.limits.Rate, meter: q.throttle.meter, moved: q.timeline.Moved(),
 	}
@@ -58,12 +56,12 @@ func (g *Gate) Ready(now int64, ending uint64) uint64 {
 	now -= g.moved
 	ending = min(ending, g.reserved)
 	return min(
-		g.supplyAt(now)+min(ending, g.behind), room(g.concurrency, g.reserved-ending), g.meter.Allows(g.rate, now))
+		g.supplyAt(now)+min(ending, g.behind), rate.Room(g.concurrency, g.reserved-ending), g.meter.Allows(g.rate, now))
 }
 
 // Next returns the first cluster time at which Ready is above 0, or math.MaxInt64 if that needs a command.
 func (g *Gate) Next() int64 {
-	if g.closed || room(g.concurrency, g.reserved) == 0 || (g.supply == 0 && g.wakeAt == 0) {
+	if g.closed || rate.Room(g.concurrency, g.reserved) == 0 || (g.supply == 0 && g.wakeAt == 0) {
 		return math.MaxInt64
 	}
 	next, _ := g.meter.Times(g.rate)

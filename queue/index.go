@@ -28,8 +28,10 @@ func (j *Job) expiryKey() []byte {
 // index adds a job with options to the indexes. key is the job's key in its state.
 func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
-	if err := q.joinGroup(tx, j, key); err != nil {
-		return err
+	if m, ok := (Record{j, key}).asMember(); ok {
+		if err := q.groups.Join(tx, m, j.group != nil); err != nil {
+			return err
+		}
 	}
 	for _, tag := range j.options.Tags {
 		entry := append(tagPrefix(tag, j.State), key...)
@@ -51,8 +53,11 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 // unindex undoes index.
 func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
-	if err := q.leaveGroup(tx, j, key); err != nil {
-		return err
+	if m, ok := (Record{j, key}).asMember(); ok {
+		var err error
+		if j.group, err = q.groups.Leave(tx, m); err != nil {
+			return err
+		}
 	}
 	for _, tag := range j.options.Tags {
 		entry := append(tagPrefix(tag, j.State), key...)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 )
 
@@ -94,7 +95,7 @@ type Job struct {
 	shelved       int           // bytes of a payload that only the data file has; see shelf.go
 	leaseList     *leaseList    // only for a reserved job
 	before, after *Job          // its neighbours in leaseList
-	group         *group        // that counts it, or has until now in this command; not for a job that was only read
+	group         *groups.Group // that counts it, or has until now in this command; not for a job that was only read
 	order         uint64        // its place in line before it was reserved
 	keptPlace     uint64        // the place to which it returns after its delay; 0: it joins the end
 	delayedAt     uint64        // the counter when its delay began, if cluster time lagged then

@@ -2,9 +2,9 @@ package queue
 
 import (
 	"errors"
-	"math"
 
 	"pogod/internal/tagged"
+	"pogod/queue/internal/groups"
 	"pogod/queue/internal/rate"
 )
 
@@ -25,15 +25,11 @@ func ParseRate(text string) (Rate, error) { return rate.Parse(text) }
 // MaxConcurrency is the largest limit of concurrency.
 const MaxConcurrency = 1_000_000
 
-func (l *Limits) ordered() bool { return l.GroupConcurrency == 1 }
-
-// room is how many more jobs a limit of concurrency allows.
-func room(limit, reserved uint64) uint64 {
-	if limit == 0 {
-		return math.MaxUint64
-	}
-	return limit - min(reserved, limit)
+func (l *Limits) ofGroups() groups.Limits {
+	return groups.Limits{Concurrency: l.GroupConcurrency, Rate: l.GroupRate}
 }
+
+func (l *Limits) ordered() bool { return l.GroupConcurrency == 1 }
 
 // Override replaces some limits of a queue. Those that are nil stay as configured.
 type Override struct {

@@ -39,7 +39,6 @@ func TestPinnedRecords(t *testing.T) {
 	pinned.Record(t, "queue", (*queueState).encode, decodeQueueState)
 	pinned.Record(t, "trail", (*Trail).encode, decodeTrail)
 	pinned.Record(t, "step", (*Step).encode, func(b []byte) (*Step, error) { return decodeStep(StepKey{}, b) })
-	pinned.Record(t, "group", (*group).encode, func(b []byte) (*group, error) { return decodeGroup(buckets.Number(1), b) })
 
 	pinned.Record(t, "queue-settings", (*State).encodeSettings, func(b []byte) (*State, error) {
 		s := &State{}

@@ -16,7 +16,7 @@ func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
 	case c.Holds == command.HoldsQueue:
 		q.throttle.heldUntil = max(q.throttle.heldUntil, until)
 	case c.Holds == command.HoldsGroup && j.group != nil:
-		j.group.heldUntil = max(j.group.heldUntil, until)
+		q.groups.ExtendHold(j.group, until)
 	default:
 		return q.putBack(env, j, uint64(c.Lasts()))
 	}

@@ -22,7 +22,6 @@ type queueSet struct {
 	familySet familySet
 	handleSet handleSet
 
-	touched   []*group      // those that the current command has changed
 	relimited []*queueState // those whose limits of groups it has changed
 }
 
@@ -61,7 +60,7 @@ func (r *queueSet) from(id uint64) *queueState {
 
 // due returns when a Tick has something to do for the queue.
 func (q *queueState) due() int64 {
-	return min(q.nextDue, q.nextExpiry, q.keys.Due(), q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue())
+	return min(q.nextDue, q.nextExpiry, q.keys.Due(), q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue(), q.groups.Due())
 }
 
 // updateDue recomputes when a queue is due.

@@ -48,7 +48,7 @@ func (q *queueState) frontOfEachLane(tx *storage.Tx, f func(r Record, ahead int)
 
 // laneAfter returns the key at which the next lane begins.
 func (q *queueState) laneAfter(r Record) []byte {
-	if r.Group() == "" && q.groups.ready > 0 {
+	if r.Group() == "" && q.groups.Ready() > 0 {
 		return []byte{r.key[0], grouped >> 56}
 	}
 	return []byte{r.key[0] + 1}

@@ -1,9 +1,6 @@
 package queue
 
-import (
-	"pogod/internal/command"
-	"pogod/queue/internal/rate"
-)
+import "pogod/internal/command"
 
 // A job for a node's own process starts with its reservation. An offer starts with its Accept, which may come seconds
 // later, or never.
@@ -20,18 +17,13 @@ func (q *queueState) mayStart(env *Env, j *Job) bool {
 		return true
 	}
 
-	now := q.timeline.Steady(env.Now)
-	for m, limit := range j.meters {
-		if !m.AllowsStart(limit, now) {
-			return false
-		}
-	}
-	return q.handsOut(j, env.Now)
+	allowed := q.throttle.meter.AllowsStart(q.limits.Rate, q.timeline.Steady(env.Now))
+	return allowed && q.groups.AllowsStart(j.group, env.Now) && q.handsOut(j, env.Now)
 }
 
 // handsOut reports whether a reserved job is neither paused, held nor expired.
 func (q *queueState) handsOut(j *Job, now int64) bool {
-	isHeld := q.throttle.heldUntil != 0 || (j.group != nil && j.group.heldUntil > q.timeline.Steady(now))
+	isHeld := q.throttle.heldUntil != 0 || q.groups.IsHeld(j.group, now)
 	return !q.paused && !isHeld && !q.expired(j, now)
 }
 
@@ -44,23 +36,14 @@ func (q *queueState) start(env *Env, j *Job) {
 		return
 	}
 
-	for m, limit := range j.meters {
-		m.Start(limit, q.timeline.Steady(env.Now))
-	}
-	if j.hasGroupRate() {
-		j.group.touch()
-	}
+	q.throttle.meter.Start(q.limits.Rate, q.timeline.Steady(env.Now))
+	q.groups.Start(j.group, env.Now)
 }
 
 // refundRates lets another job go in place of a reserved one that has never begun.
 func (q *queueState) refundRates(env *Env, j *Job) {
-	for m, limit := range j.meters {
-		if env.startsAtAccept(j) {
-			m.RefundOffer(limit)
-		} else {
-			m.RefundStart(limit, q.timeline.Steady(j.ReservedAt))
-		}
-	}
+	q.throttle.meter.Refund(q.limits.Rate, env.startsAtAccept(j), q.timeline.Steady(j.ReservedAt))
+	q.groups.Refund(j.group, env.startsAtAccept(j), j.ReservedAt)
 }
 
 // givesBack reports whether a remote worker says with this command that it has not begun its job.
@@ -71,25 +54,12 @@ func (e *Env) givesBack(j *Job, c *command.Command) bool {
 
 // giveBack returns a job that no remote worker has begun to its place, and its group too.
 func (s *State) giveBack(env *Env, j *Job) error {
-	turn := j.queue.turnOf(j.group)
-	restored := min(*turn, j.turnBefore) // an earlier offer may have gone back first
+	q, g := j.queue, j.group
+	turn := q.groups.TurnToRestore(g, j.turnBefore)
 
 	err := s.release(env, j, command.Unstarted, 0, "")
 	if env.Features.Follows(command.OffersStartNothing) {
-		*turn = restored
+		q.groups.RestoreTurn(g, turn)
 	}
 	return err
 }
-
-// meters yields those that limit a reserved job.
-func (j *Job) meters(yield func(*rate.Meter, Rate) bool) {
-	limits := &j.queue.limits
-	if limits.Rate.Count > 0 && !yield(&j.queue.throttle.meter, limits.Rate) {
-		return
-	}
-	if j.hasGroupRate() {
-		yield(&j.group.meter, limits.GroupRate)
-	}
-}
-
-func (j *Job) hasGroupRate() bool { return j.group != nil && j.queue.limits.GroupRate.Count > 0 }

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/entry"
+	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/queue/internal/timeline"
@@ -115,7 +116,7 @@ type queueState struct {
 
 	limits   Limits // in force: those of def, with the override
 	throttle throttle
-	groups   groupSet
+	groups   groups.Set
 	keys     keys.Set
 
 	spared       sparedJobs
@@ -240,6 +241,7 @@ func (s *State) wire(q *queueState) {
 	q.buckets = buckets.Of(q.id, q.name)
 	q.timeline = &s.timeline
 	q.keys = keys.New(&q.buckets, q.timeline, &q.gauges.IdempotencyKeys, &q.gauges.Failed)
+	q.groups.Attach(&q.buckets, q.timeline, &q.gauges.Reserved, q.limits.ofGroups())
 	q.names.Attach(&q.buckets)
 }
 
@@ -264,7 +266,7 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		s.reserved[j.ID.Seq] = j
 		s.firstDeadline = min(s.firstDeadline, j.Deadline)
 		if j.Group() != "" {
-			j.group, err = q.openGroup(tx, j.Group())
+			j.group, err = q.groups.Open(tx, j.Group())
 		}
 		return err
 	})
@@ -379,11 +381,11 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 }
 
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
-func (q *queueState) fields(def, throttle, groups, tallies *[]byte) tagged.Fields {
+func (q *queueState) fields(def, throttle, sums, tallies *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
-		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: throttle, 11: groups,
+		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: throttle, 11: sums,
 		12: tallies, 13: &q.droppedUntil, 14: &q.spared.upTo, 15: &q.spared.count,
 
 		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
@@ -398,19 +400,19 @@ func (q *queueState) fields(def, throttle, groups, tallies *[]byte) tagged.Field
 func (q *queueState) encode() []byte {
 	def := q.def.encode()
 	throttle := q.throttle.encode()
-	groups := q.groups.fields().Append(nil)
+	sums := q.groups.Fields().Append(nil)
 	tallies := q.names.Fields().Append(nil)
-	return q.fields(&def, &throttle, &groups, &tallies).Append(make([]byte, 0, 160))
+	return q.fields(&def, &throttle, &sums, &tallies).Append(make([]byte, 0, 160))
 }
 
 func decodeQueueState(p []byte) (q *queueState, err error) {
 	q = &queueState{}
-	var def, throttle, groups, tallies []byte
-	if err := q.fields(&def, &throttle, &groups, &tallies).Decode(p); err != nil {
+	var def, throttle, sums, tallies []byte
+	if err := q.fields(&def, &throttle, &sums, &tallies).Decode(p); err != nil {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
-	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups),
+	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.Fields().Decode(sums),
 		q.names.Fields().Decode(tallies))
 }
 

@@ -132,7 +132,7 @@ func (q *queueState) describe(st *Stats) {
 	st.KeepsCompleted = q.def.MaxCompleted > 0
 	st.Limits = q.limits
 	st.Configured = q.def.Limits
-	st.Groups = q.groups.count
+	st.Groups = q.groups.Count()
 
 	b, at := &q.throttle, q.timeline.ClusterTime
 	st.PausedUntil = at(b.pausedUntil)

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/groups"
 	"pogod/storage"
 )
 
@@ -118,10 +119,7 @@ type GroupStats struct {
 }
 
 // GroupReader reads the groups of one queue in a read transaction.
-type GroupReader struct {
-	queue queueState // a copy, because the state's own may be used only under its lock
-	moved int64
-}
+type GroupReader struct{ lister groups.Lister }
 
 // Groups returns a reader of a queue's groups, or nil if it has none. It fails with ErrUnknownQueue.
 func (s *State) Groups(queue string) (*GroupReader, error) {
@@ -129,26 +127,15 @@ func (s *State) Groups(queue string) (*GroupReader, error) {
 	if q == nil {
 		return nil, s.Table().Unknown(queue)
 	}
-	if q.groups.count == 0 {
+	if q.groups.Count() == 0 {
 		return nil, nil
 	}
-	return &GroupReader{queue: queueState{buckets: buckets.Of(q.id, q.name), limits: q.limits}, moved: s.timeline.Moved()}, nil
+	return &GroupReader{q.groups.Lister()}, nil
 }
 
 // Each calls f for the groups that have jobs or a hold at a cluster time, until f fails.
 func (r *GroupReader) Each(tx *storage.Tx, now int64, f func(GroupStats) error) error {
-	steady := now - r.moved
-	return r.queue.buckets.Walk(tx, groupRecords, nil, func(k, v []byte) (bool, error) {
-		g, err := decodeGroup(k, v)
-		if err != nil || (g.empty() && g.heldUntil <= steady) {
-			return true, err
-		}
-
-		st := GroupStats{Name: g.name, Ready: g.ready, Reserved: g.reserved}
-		st.WaitsFor = g.waitsFor(&r.queue.limits, steady)
-		if g.heldUntil > steady {
-			st.HeldUntil = g.heldUntil + r.moved
-		}
-		return true, f(st)
+	return r.lister.Each(tx, now, func(g groups.Stats) error {
+		return f(GroupStats{g.Name, g.Ready, g.Reserved, g.HeldUntil, groupWaits[g.Obstacle]})
 	})
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+
+	"pogod/queue/internal/rate"
 )
 
 // Table lists the queues, so that calls can be checked without the state machine's lock. Only apply
@@ -157,7 +159,7 @@ func (q *queueState) publish(t *Table) {
 		gate = q.gate()
 		supply = gate.supplyAt(math.MaxInt64)
 	}
-	p.inTurns.Store(q.groups.count > 0)
+	p.inTurns.Store(q.groups.Count() > 0)
 	p.ready.Store(q.mayReserve(supply))
 	if p.gate.Load() != gate {
 		p.gate.Store(gate)
@@ -182,7 +184,7 @@ func (q *queueState) mayReserve(n uint64) uint64 {
 	case q.throttle.heldUntil != 0:
 		return 0
 	}
-	return min(n, room(q.limits.Concurrency, q.gauges.Reserved))
+	return min(n, rate.Room(q.limits.Concurrency, q.gauges.Reserved))
 }
 
 func (s *State) publishSettings() {

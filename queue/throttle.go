@@ -66,11 +66,7 @@ func (q *queueState) pauseGroup(env *Env, c *command.Command) (command.Result, e
 	if len(c.Key) > command.MaxGroup || (c.Op == command.Pause && c.Delay == 0) {
 		return failure(command.Failure)
 	}
-	g, err := q.touchGroup(env.Tx, c.Key)
-	if err == nil {
-		g.heldUntil = q.after(env, c)
-	}
-	return command.Result{Code: command.Accepted}, err
+	return command.Result{Code: command.Accepted}, q.groups.SetHold(env.Tx, c.Key, q.after(env, c))
 }
 
 // setOverride replaces the override of the limits, or ends it.
@@ -93,20 +89,16 @@ func (q *queueState) relimit(now int64) {
 
 	q.limits = is
 	q.throttle.meter.Adopt(is.Rate, q.timeline.Steady(now))
-	if q.groups.count > 0 && (was.GroupConcurrency != is.GroupConcurrency || was.GroupRate != is.GroupRate) {
-		q.groups.unswept = 1
+	if q.groups.SetLimits(is.ofGroups()) {
 		q.set.relimited = append(q.set.relimited, q)
 	}
 }
 
-// throttleDue returns when a Tick must end a pause, a hold or an override, or tidy the groups.
+// throttleDue returns when a Tick must end a pause, a hold or an override.
 func (q *queueState) throttleDue() int64 {
-	if q.groups.unswept != 0 {
-		return 0
-	}
 	first := int64(math.MaxInt64)
 	t := &q.throttle
-	for _, at := range [...]int64{t.pausedUntil, t.heldUntil, t.overrideUntil, q.groups.dropAt} {
+	for _, at := range [...]int64{t.pausedUntil, t.heldUntil, t.overrideUntil} {
 		if at != 0 {
 			first = min(first, q.timeline.ClusterTime(at))
 		}

@@ -38,7 +38,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 		q.expireThrottle(env.Now)
 		err = errors.Join(
 			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.keys.Expire(env.ofPart(), &a.Quota),
-			q.tidyGroups(a))
+			q.groups.Tidy(env.ofPart(), &a.Quota))
 		trimmed += q.counters.Trimmed - before
 
 		done = !a.Spent()

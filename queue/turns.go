@@ -2,11 +2,9 @@ package queue
 
 import (
 	"cmp"
-	"encoding/binary"
-	"errors"
 
 	"pogod/internal/command"
-	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/groups"
 	"pogod/storage"
 )
 
@@ -23,7 +21,7 @@ func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record
 	n = min(n, q.throttle.meter.Allows(limit, now))
 	switch {
 	case n == 0:
-	case q.groups.count > 0:
+	case q.groups.Count() > 0:
 		taken, usable, err = q.takeInTurns(env, q.mayReserve(n), suits)
 	default:
 		taken, usable, err = q.takeReady(env, n, suits)
@@ -37,11 +35,8 @@ func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record
 
 func anyJob(*Job, bool) bool { return true }
 
-// wokenAtOnce is how many sleeping groups one Reserve puts back in line, the longest due first.
-const wokenAtOnce = 256
-
 func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
-	if err := q.fileDue(env.allow(wokenAtOnce), asleep, &q.groups.wakeAt); err != nil {
+	if err := q.groups.Wake(env.ofPart(), &env.Budget); err != nil {
 		return nil, 0, err
 	}
 
@@ -66,9 +61,9 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 		}
 		if mayRun {
 			usable++
-			q.beginTurn(r.Job, q.timeline.Steady(env.Now))
+			r.turnBefore = q.groups.BeginTurn(r.group, env.Now)
 		}
-		if err := q.set.fileGroups(env); err != nil { // the next job is chosen by the new lines
+		if err := q.groups.StoreChanged(env.ofPart()); err != nil { // the next job is chosen by the new lines
 			return nil, 0, err
 		}
 	}
@@ -78,24 +73,18 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 // nextInTurn finds the job that goes next. The record has no Job if none may.
 func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	tx := a.env.Tx
-	g, err := q.firstInTurn(a)
+	g, err := q.groups.First(a.env.ofPart(), &a.Quota)
 	if err != nil || a.Spent() {
 		return Record{}, err
 	}
-
-	last := byte(ranks - 1)
-	if g.number != 0 {
-		last = g.line[1]
+	if g == nil {
+		return q.firstLoose(tx, ranks-1)
 	}
-	loose, err := q.firstLoose(tx, last)
-	switch {
-	case err != nil || g.number == 0:
+	if loose, err := q.firstLoose(tx, g.Rank()); err != nil || loose.Job != nil && q.groups.Yields(g, loose.rank()) {
 		return loose, err
-	case loose.Job != nil && (loose.rank() < last || q.groups.looseTurn < g.turn):
-		return loose, nil
 	}
 
-	key, err := q.nextOf(tx, g)
+	key, err := q.groups.Choose(tx, g)
 	if err != nil {
 		return Record{}, err
 	}
@@ -103,33 +92,12 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	if v == nil {
 		return Record{}, cmp.Or(err, q.buckets.Lacks("the next job of a group"))
 	}
-	q.groups.keep(g)
-	g.touch() // or it would stay in memory if its job is not taken
 	return readRecord(IsReady, key, v)
-}
-
-// firstInTurn returns the group that is first in line, or one with the number 0. A group that was filed by former
-// limits must first pass the present ones.
-func (q *queueState) firstInTurn(a *allowance) (*group, error) {
-	for ; !a.Spent(); a.Moved++ {
-		k, err := q.firstIn(a.env.Tx, inTurn)
-		if k == nil {
-			return &group{}, err
-		}
-		g, err := q.groupAt(a.env.Tx, k)
-		if err != nil || q.groups.unswept == 0 {
-			return g, err
-		}
-		if err := q.file(a.env, g); err != nil || g.line == string(k) {
-			return g, err
-		}
-	}
-	return &group{}, nil
 }
 
 // firstLoose finds the first ready job without a group, up to a rank.
 func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first Record, err error) {
-	if q.gauges.Ready == q.groups.ready {
+	if q.gauges.Ready == q.groups.Ready() {
 		return first, nil
 	}
 	for rank := byte(0); rank <= last && first.Job == nil && err == nil; {
@@ -146,57 +114,11 @@ func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first Record, err er
 	return first, err
 }
 
-// nextOf returns the key of a group's next ready job: the first of its best priority, or in an ordered group the
-// earliest of all priorities.
-func (q *queueState) nextOf(tx *storage.Tx, g *group) (next []byte, err error) {
-	prefix := buckets.Number(g.number)
-	for from := prefix; ; {
-		k, err := q.buckets.First(tx, groupJobs, prefix, from)
-		if err != nil || (k == nil && next == nil) {
-			return nil, errors.Join(err, q.buckets.Lacks("the jobs of a group"))
-		}
-		if k != nil && (next == nil || binary.BigEndian.Uint64(k[9:]) < binary.BigEndian.Uint64(next[1:])) {
-			next = k[8:]
-		}
-		if k == nil || !q.limits.ordered() || g.ready == 1 {
-			return next, nil
-		}
-		from = g.jobKey([]byte{k[8] + 1})
+// asMember returns what package groups knows of a job that is not reserved. ok is false if no group counts it.
+func (r Record) asMember() (m groups.Member, ok bool) {
+	m.Group = r.Group()
+	if r.State == IsReady {
+		m.ReadyKey = r.key
 	}
-}
-
-// beginTurn sends the group of a job that is being reserved to the back of the line.
-func (q *queueState) beginTurn(j *Job, now int64) {
-	j.turnBefore = *q.turnOf(j.group)
-	q.sendToBack(j.group)
-	if g := j.group; g != nil {
-		g.reserved++
-		g.meter.Reserve(q.limits.GroupRate, now)
-	}
-}
-
-// endTurn does so again when the attempt ends. So the process that it frees goes to a group that has come meanwhile.
-func (q *queueState) endTurn(j *Job) {
-	q.sendToBack(j.group)
-	if g := j.group; g != nil {
-		g.reserved--
-		g.touch()
-	}
-}
-
-// turnOf points to the turn of a group, or with nil to that of the jobs without one.
-func (q *queueState) turnOf(g *group) *uint64 {
-	if g == nil {
-		return &q.groups.looseTurn
-	}
-	return &g.turn
-}
-
-// sendToBack gives g the last turn. nil stands for the jobs without a group, which share one turn.
-func (q *queueState) sendToBack(g *group) {
-	if g != nil {
-		g.turn = q.groups.nextTurn()
-	} else if q.groups.count > 0 {
-		q.groups.looseTurn = q.groups.nextTurn()
-	}
+	return m, m.Group != "" && (r.State == IsReady || (r.State == IsDelayed && r.keptPlace != 0))
 }

@@ -1,6 +1,8 @@
 package queue
 
 import (
+	"pogod/queue/internal/groups"
+	"pogod/queue/internal/rate"
 	"pogod/storage"
 )
 
@@ -20,6 +22,8 @@ const (
 	ForGroupRate        Wait = "group_rate"
 )
 
+var groupWaits = [...]Wait{groups.Hold: ForGroupHold, groups.Concurrency: ForGroupConcurrency, groups.Rate: ForGroupRate}
+
 // firstWait returns the reason that will last longest, given that of the group.
 func (q *queueState) firstWait(ofGroup Wait, now int64) Wait {
 	switch {
@@ -29,7 +33,7 @@ func (q *queueState) firstWait(ofGroup Wait, now int64) Wait {
 		return ForHold
 	case ofGroup != "":
 		return ofGroup
-	case room(q.limits.Concurrency, q.gauges.Reserved) == 0:
+	case rate.Room(q.limits.Concurrency, q.gauges.Reserved) == 0:
 		return ForConcurrency
 	case q.throttle.meter.Allows(q.limits.Rate, q.timeline.Steady(now)) == 0:
 		return ForRate
@@ -44,14 +48,8 @@ func (q *queueState) waitsFor(now int64) Wait {
 	}
 
 	var ofGroups Wait
-	switch gate := q.published.gate.Load(); {
-	case gate == nil || gate.supplyAt(q.timeline.Steady(now)) > 0:
-	case q.groups.wakeAt == 0:
-		ofGroups = ForGroupConcurrency
-	case q.groups.wakeHold > q.timeline.Steady(now):
-		ofGroups = ForGroupHold
-	default:
-		ofGroups = ForGroupRate
+	if gate := q.published.gate.Load(); gate != nil && gate.supplyAt(q.timeline.Steady(now)) == 0 {
+		ofGroups = groupWaits[q.groups.Obstacle(now)]
 	}
 	return q.firstWait(ofGroups, now)
 }
@@ -64,11 +62,11 @@ func (q *queueState) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error
 		return q.firstWait("", now), nil
 	}
 
-	g, ok, err := q.findGroup(tx, j.Group())
+	obstacle, ok, err := q.groups.ObstacleOf(tx, j.Group(), now)
 	if !ok { // the job has gone since it was read
 		return "", err
 	}
-	return q.firstWait(g.waitsFor(&q.limits, q.timeline.Steady(now)), now), nil
+	return q.firstWait(groupWaits[obstacle], now), nil
 }
 
 // AddWaits sets WaitsFor in statistics that were just read.

@@ -44,6 +44,9 @@ type Set struct {
 // Of returns the Set of a queue.
 func Of(queue uint32, name string) Set { return Set{queue: queue, name: name} }
 
+// Copy returns a Set of the same queue, for another goroutine.
+func (s *Set) Copy() Set { return Of(s.queue, s.name) }
+
 // Queue returns the number of the queue.
 func (s *Set) Queue() uint32 { return s.queue }
 

@@ -37,22 +37,18 @@ func (m *Meter) Start(r Rate, now int64) {
 	}
 }
 
-// RefundStart is for a job that a node has got at a time, and has given back.
-func (m *Meter) RefundStart(r Rate, went int64) {
-	if r.Count > 0 {
+// Refund lets another job go in place of one that was reserved at a time, and has never begun.
+func (m *Meter) Refund(r Rate, isOffer bool, went int64) {
+	switch {
+	case r.Count == 0 || isOffer && m.reserved == 0: // the rate may be newer than the offer
+		return
+	case isOffer: // whichever jobs have gone since, started keeps the distance to them
+		interval, _ := r.steps()
+		m.reserved -= pace(interval)
+	default:
 		m.reserved = r.refund(m.reserved, went)
 		m.started = r.refund(m.started, went)
-		m.align()
 	}
-}
-
-// RefundOffer need not ask which jobs have gone since the offer, because started keeps the distance to them.
-func (m *Meter) RefundOffer(r Rate) {
-	if r.Count == 0 || m.reserved == 0 { // the rate may be newer than the offer
-		return
-	}
-	interval, _ := r.steps()
-	m.reserved -= pace(interval)
 	m.align()
 }
 

@@ -167,3 +167,11 @@ func (r Rate) times(p pace) (next, recovered int64) {
 	interval, tolerance := r.steps()
 	return (int64(p) + interval - tolerance + 999) / 1000, (int64(p) + interval + 999) / 1000
 }
+
+// Room returns how many more jobs a limit of concurrency allows.
+func Room(limit, reserved uint64) uint64 {
+	if limit == 0 {
+		return math.MaxUint64
+	}
+	return limit - min(reserved, limit)
+}
