@@ -36,7 +36,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 
 // afterCommand does the work that a command has deferred to its end.
 func (s *State) afterCommand(env *Env) (err error) {
-	if len(s.queues.familySet.complete) > 0 {
+	if s.families.HasComplete() {
 		err = s.chores(env).wakeParents()
 	}
 	if len(s.deadLetters) > 0 {

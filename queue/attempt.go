@@ -146,7 +146,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		s.replacePayload(j, c.Payload)
 	}
 
-	refused, err := s.queues.families(env.Tx).refuseResult(j)
+	refused, err := j.refuseResult(s.families.In(env.Tx))
 	switch {
 	case err != nil:
 	case refused && j.Stopping:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
@@ -14,10 +15,10 @@ import (
 // Check compares gauges and indexes with the jobs that the transaction holds, for tests and after
 // faults. It reads everything.
 func (s *State) Check(tx *storage.Tx) error {
-	families := newFamilyCensus(&s.queues, tx)
+	relatives := s.families.In(tx).NewCensus(func(queue uint64) bool { return s.queues.number(queue) != nil })
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: q.groups.NewCensus(tx)}
-		c.families, c.keys = families, q.keys.NewCensus(tx)
+		c.families, c.keys = relatives, q.keys.NewCensus(tx)
 		for _, j := range s.reserved {
 			if j.queue == q {
 				if err := c.count(Record{Job: j}); err != nil {
@@ -29,7 +30,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return errors.Join(families.compare(), s.queues.handles(tx).check(), Outboxes{Tx: tx}.Check())
+	return errors.Join(relatives.Compare(), s.queues.handles(tx).check(), Outboxes{Tx: tx}.Check())
 }
 
 // census is the gauges and indexes that a queue should have, computed from its jobs.
@@ -43,7 +44,7 @@ type census struct {
 	keys    *keys.Census
 	spared  uint64
 
-	families *familyCensus // of all queues
+	families *families.Census // of all queues
 }
 
 type indexEntry struct {
@@ -73,7 +74,7 @@ func (c *census) countRecords() error {
 
 func (c *census) count(r Record) error {
 	*c.gauges.of(r.State)++
-	if err := errors.Join(c.countTrail(r.Job), c.countSteps(r.Job), c.families.countChild(c.queue, r.Job)); err != nil {
+	if err := errors.Join(c.countTrail(r.Job), c.countSteps(r.Job), c.countChild(r.Job)); err != nil {
 		return err
 	}
 	if r.State != IsReserved {
@@ -109,6 +110,26 @@ func (c *census) count(r Record) error {
 	return c.keys.Count(r.ID, r.Options())
 }
 
+func (c *census) countChild(j *Job) error {
+	if j.recalled && (!j.Stopping || j.Kept.Count == 0) {
+		return fmt.Errorf("%w: job %s is recalled, but does not stop or has no step", ErrInconsistent, j.ID)
+	}
+	if !j.IsChild() || j.State.Ended() {
+		return nil
+	}
+	return c.families.CountChild(j.asRelative(), c.queue.name, j.Stopping, j.recalled)
+}
+
+func (c *census) countFamily(ss steps, step *Step) error {
+	if step.Kind != ChildrenStep {
+		return nil
+	}
+	return c.families.CountStep(families.Step{
+		Job: ss.job.ID, Name: step.Name, Family: ss.familyID(step), Bytes: step.familyBytes,
+		HasEnded: step.Ended(), IsAwaited: ss.job.Awaits == step.StepKey,
+	})
+}
+
 // countInGroup is for a job that waits or runs.
 func (c *census) countInGroup(r Record) error {
 	if m, ok := r.asMember(); ok {
@@ -123,7 +144,7 @@ func (c *census) countInGroup(r Record) error {
 // countSpared expects a family, whose end will let the job go.
 func (c *census) countSpared(j *Job) error {
 	c.spared++
-	f, _, err := c.families.families.childOf(j)
+	f, _, err := c.queue.families.In(c.tx).ChildOf(j.asRelative())
 	if err == nil && f == nil {
 		return fmt.Errorf("%w: job %s is spared, and is no child", ErrInconsistent, j.ID)
 	}
@@ -167,7 +188,7 @@ func (c *census) countSteps(j *Job) error {
 		totals = totals.with(nil, &step)
 		awaitsWell = awaitsWell || (step.StepKey == j.Awaits && !step.Ended() && j.State == IsDelayed)
 		c.expect(stepRecords, steps.key(step.StepKey), step.encode())
-		if err := c.families.countStep(steps, &step); err != nil {
+		if err := c.countFamily(steps, &step); err != nil {
 			return err
 		}
 	}

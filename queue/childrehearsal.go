@@ -15,13 +15,13 @@ func (fan *fanOut) check() (command.Result, error) {
 	}
 
 	r := rehearsal{state: fan.state, env: fan.env, copies: map[string]*queueState{}}
-	keys := map[inQueue]bool{}
+	taken := map[inQueue]bool{}
 	for i := range fan.births {
 		b := &fan.births[i]
 		key, group := inQueue{b.push.Queue, b.options.UniqueKey}, inQueue{b.push.Queue, b.options.Group}
 		_, holder, err := r.claims(b.push.Queue, b.options)
 
-		answer := command.Result{Code: command.Unmet, Duplicate: holder.Exists() || keys[key]}
+		answer := command.Result{Code: command.Unmet, Duplicate: holder.Exists() || taken[key]}
 		if err == nil && !answer.Duplicate && !blocked[group] {
 			answer, err = r.push(&b.push)
 		}
@@ -29,7 +29,7 @@ func (fan *fanOut) check() (command.Result, error) {
 			answer.Next = uint64(b.index + 1)
 			return answer, err
 		}
-		keys[key] = key.name != ""
+		taken[key] = key.name != ""
 	}
 	return command.Result{Code: command.Accepted}, nil
 }
@@ -45,13 +45,13 @@ func (fan *fanOut) ancestry() (blocked map[inQueue]bool, generation int, err err
 
 	block(fan.parent.queue, fan.parent.orderedGroup())
 	generation = 1
-	for id := fan.parent.child.family; id.exists(); generation++ {
-		f, err := fan.steps.families().find(id)
-		if err != nil || f == nil || f.dropped {
+	for id := fan.parent.child.Family; id.Exists(); generation++ {
+		f, err := fan.steps.families().Find(id)
+		if err != nil || f == nil || f.IsDropped() {
 			return blocked, generation, err
 		}
-		block(fan.state.queues.number(id.queue), f.group)
-		id = f.above
+		block(fan.state.queues.number(id.Queue), f.Group())
+		id = f.Above()
 	}
 	return blocked, generation, nil
 }

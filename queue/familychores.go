@@ -5,6 +5,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/families"
 )
 
 // chores change the jobs of a family: they wake its parent, and cancel or retry its children. They also delete its
@@ -12,23 +13,21 @@ import (
 type chores struct {
 	state    *State
 	env      *Env
-	families families
+	families families.Store
 }
 
-func (s *State) chores(env *Env) chores { return chores{s, env, s.queues.families(env.Tx)} }
+func (s *State) chores(env *Env) chores { return chores{s, env, s.families.In(env.Tx)} }
 
 // wakeParents is for the end of a command. It leaves to a Tick the parents that the entry cannot afford.
 func (cs chores) wakeParents() error {
-	complete := cs.families.set.complete
-	cs.families.set.complete = nil
-	for _, id := range complete {
-		f, err := cs.families.find(id)
+	for _, id := range cs.state.families.TakeComplete() {
+		f, err := cs.families.Find(id)
 		switch {
 		case err != nil || f == nil:
 		case cs.env.Budget > 0:
 			err = cs.wake(f)
 		default:
-			err = cs.families.putWithChore(f)
+			err = cs.families.AddChore(f)
 		}
 		if err != nil {
 			return err
@@ -39,7 +38,7 @@ func (cs chores) wakeParents() error {
 
 // wake makes the parent ready, if it waits for this family and no child is open.
 func (cs chores) wake(f *Family) error {
-	q := cs.state.queues.number(f.id.queue)
+	q := cs.state.queues.number(f.ID().Queue)
 	if q == nil || f.Closed || f.Open() > 0 {
 		return nil
 	}
@@ -56,72 +55,69 @@ func (cs chores) wake(f *Family) error {
 // do takes up to half of a Tick's allowance, so that the queues are not kept waiting.
 func (cs chores) do(a *allowance) error {
 	mostMoved, leastBudget := a.Moved+a.Records/2, cs.env.Budget/2
-	for cs.families.set.chores > 0 && !a.Spent() && a.Moved < mostMoved {
-		f, err := cs.families.first(choresBucket, nil)
-		if err != nil || f == nil {
-			return errors.Join(err, ErrInconsistent)
-		}
-
+	for cs.state.families.HasChores() && !a.Spent() && a.Moved < mostMoved {
 		a.Moved++
-		if f.swept < f.Total {
-			err = cs.visitNextChild(f)
-		} else {
-			err = cs.finish(f)
-		}
-		if err != nil || cs.env.Budget <= leastBudget {
+		if err := cs.doNext(); err != nil || cs.env.Budget <= leastBudget {
 			return err
 		}
 	}
 	return nil
 }
 
-func (cs chores) visitNextChild(f *Family) error {
-	c, err := cs.families.getChild(f, f.swept)
+// doNext visits one child, or ends a chore.
+func (cs chores) doNext() error {
+	f, err := cs.families.NextChore()
 	if err != nil {
 		return err
 	}
-	cs.env.Budget -= int(c.size())
-	f.swept++
-	if err := cs.families.put(f); err != nil { // first, because the child's end changes the stored family
-		return err
-	}
-
+	c, err := cs.families.NextChild(f)
 	switch {
-	case c.awaitsRetry:
+	case err != nil:
+		return err
+	case c == nil:
+		return cs.finish(f)
+	}
+	return cs.visit(f, c)
+}
+
+func (cs chores) visit(f *Family, c *Child) (err error) {
+	cs.env.Budget -= int(c.Size())
+	switch {
+	case c.AwaitsRetry():
 		err = cs.retry(f, c)
-	case f.recalls(c) && !f.cancelled:
+	case f.Recalls(c) && !f.IsCancelled():
 		err = cs.recall(f, c)
 	}
-	if err == nil && f.cancelled {
+	if err == nil && f.IsCancelled() {
 		err = cs.cancel(f, c)
 	}
 	if err == nil {
 		err = cs.stopSparing(c)
 	}
-	if err != nil || !f.dropped {
+	if err != nil {
 		return err
 	}
-	return cs.families.delete(childrenBucket, c.id.key())
+	return cs.families.Visited(f, c)
 }
 
 // cancel deletes the job of an open or recalled child, and at a restart also of a failed one. Whether the job stays or
 // not, the same happens to its own children.
 func (cs chores) cancel(f *Family, c *Child) error {
 	q := cs.state.queues.byName[c.Queue]
-	if q == nil || c.State == ChildCompleted && !f.restarted {
+	if q == nil || c.State == ChildCompleted && !f.IsRestarted() {
 		return nil
 	}
 	r, err := cs.state.lookUp(cs.env.Tx, q, c.Job)
-	if r.Job == nil || r.State == IsCompleted && !f.restarted {
+	if r.Job == nil || r.State == IsCompleted && !f.IsRestarted() {
 		return err
 	}
 
 	cs.env.allow(1).take(r.Job)
-	passOn := families.cancel
-	if f.restarted {
-		passOn = families.restart
+	passOn := families.Store.Cancel
+	if f.IsRestarted() {
+		passOn = families.Store.Restart
 	}
-	stays := r.State == IsCompleted || c.State == ChildFailed && !f.restarted
+	stays := r.State == IsCompleted || c.State == ChildFailed && !f.IsRestarted()
 	if err := q.steps(cs.env.Tx, r.Job).eachFamily(passOn); err != nil || stays {
 		return err
 	}
@@ -141,7 +137,7 @@ func (cs chores) recall(f *Family, c *Child) error {
 	}
 
 	env.allow(1).take(r.Job)
-	if err := q.steps(env.Tx, r.Job).eachFamily(families.recall); err != nil {
+	if err := q.steps(env.Tx, r.Job).eachFamily(families.Store.Recall); err != nil {
 		return err
 	}
 	if r.State == IsReserved {
@@ -163,28 +159,17 @@ func (cs chores) retry(f *Family, c *Child) error {
 		}
 	}
 
-	f.change(c, ChildFailed, "", reasonNotRetried)
-	return cs.families.putChanged(f, c)
+	return cs.families.NotRetried(f, c, reasonNotRetried)
 }
 
 func (cs chores) finish(f *Family) error {
-	fs := cs.families
-	f.hasChore = false
-	f.cancelled = false // a child that is retried from now on may run
-	f.restarted = false
-	fs.set.chores--
-	fs.set.dirty = true
-	fs.tx.Scattered(1)
-	if err := fs.delete(choresBucket, f.id.key()); err != nil {
+	switch err := cs.families.FinishChore(f); {
+	case err != nil:
 		return err
+	case !f.IsDropped():
+		return cs.wake(f)
+	case cs.state.queues.number(f.ID().Queue) == nil:
+		return cs.families.DropOfQueue(f.ID().Queue)
 	}
-	if !f.dropped {
-		return errors.Join(fs.put(f), cs.wake(f))
-	}
-
-	fs.set.count--
-	if err := fs.delete(familiesBucket, f.id.key()); err != nil || cs.state.queues.number(f.id.queue) != nil {
-		return err
-	}
-	return fs.dropOfQueue(f.id.queue)
+	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/families"
 	"pogod/storage"
 )
 
@@ -40,7 +41,7 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 		return Offspring{Stage: StageNew}, err
 	}
 
-	o := Offspring{Stage: f.stageFor(steps.job), Total: f.Total}
+	o := Offspring{Stage: stageOf(f, steps.job), Total: f.Total}
 	if o.Stage == StageOpen {
 		return o, nil
 	}
@@ -49,7 +50,7 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 		return o, nil
 	}
 
-	children, err := steps.families().children(f)
+	children, err := steps.families().Children(f)
 	if err != nil {
 		return o, err
 	}
@@ -66,32 +67,14 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 	return o, nil
 }
 
-func (f *Family) stageFor(parent *Job) Stage {
+func stageOf(f *Family, parent *Job) Stage {
 	switch {
-	case f.isOfEarlierJob(parent):
+	case f.IsOfEarlierJob(parent.ID):
 		return StageRetried
 	case f.Closed:
 		return StageEnded
 	}
 	return StageOpen
-}
-
-// familyNamed returns the family of the ChildrenStep with a name, or nil.
-func (ss steps) familyNamed(name string) (*Family, error) {
-	step, err := ss.find(StepKey{ChildrenStep, name})
-	if step == nil {
-		return nil, err
-	}
-	return ss.familyOf(step)
-}
-
-// checkPushed fails with ErrNoChildren unless the job may wait for the children of a step.
-func (ss steps) checkPushed(name string) error {
-	f, err := ss.familyNamed(name)
-	if err != nil || f == nil || f.isOfEarlierJob(ss.job) {
-		return cmp.Or(err, ErrNoChildren)
-	}
-	return nil
 }
 
 // Children returns the family of a step of the job with an id, or of the newest job that has replaced it. It also
@@ -116,7 +99,7 @@ func (s *State) Children(
 	if f.Bytes() > maxBytes {
 		return f, nil, nil
 	}
-	children, err := s.queues.families(tx).children(f)
+	children, err := s.families.In(tx).Children(f)
 	return f, children, err
 }
 
@@ -127,8 +110,8 @@ func (s *State) LatestFamily(tx *storage.Tx, queue string, j *Job) (latest *Fami
 		return steps.familyNamed(j.Awaits.Name)
 	}
 
-	err = steps.eachFamily(func(_ families, f *Family) error {
-		if latest == nil || f.id.number > latest.id.number {
+	err = steps.eachFamily(func(_ families.Store, f *Family) error {
+		if latest == nil || f.ID().Number > latest.ID().Number {
 			latest = f
 		}
 		return nil
@@ -163,13 +146,13 @@ func (ss steps) addRelatives() (err error) {
 
 func (ss steps) addParent() error {
 	id := ss.job.child
-	q := ss.queue.set.number(id.family.queue)
-	f, err := ss.families().find(id.family)
-	if err != nil || q == nil || f == nil || f.dropped {
+	q := ss.queue.set.number(id.Family.Queue)
+	f, err := ss.families().Find(id.Family)
+	if err != nil || q == nil || f == nil || f.IsDropped() {
 		return err
 	}
 
-	c, err := ss.families().getChild(f, id.place)
+	c, err := ss.families().Child(f, id.Place)
 	if err == nil {
 		ss.job.Parent = &Parent{q.name, f.Parent, f.Step, c.Key}
 	}

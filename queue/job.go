@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 )
@@ -107,7 +108,7 @@ type Job struct {
 	turnBefore    uint64        // of an offer or a remote lease: the turn that its group had before
 	lapsedLease   uint64        // the remote lease of its last attempt, if that has run out; 0: it takes no late ack
 	replacement   command.JobID // of a job that stops: the delayed job that waits for its end; zero: none
-	child         childID
+	child         families.ChildID
 }
 
 var noOptions command.Options

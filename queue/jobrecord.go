@@ -143,9 +143,9 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobReportWrittenAt, uint64(j.Reported.writtenAt))
 
 	b = tagged.Uint(b, jobFamilyBytes, j.Kept.FamilyBytes)
-	b = tagged.Uint(b, jobFamilyQueue, j.child.family.queue)
-	b = tagged.Uint(b, jobFamilyNumber, j.child.family.number)
-	b = tagged.Uint(b, jobChildPlace, j.child.place)
+	b = tagged.Uint(b, jobFamilyQueue, j.child.Family.Queue)
+	b = tagged.Uint(b, jobFamilyNumber, j.child.Family.Number)
+	b = tagged.Uint(b, jobChildPlace, j.child.Place)
 	return tagged.Bool(b, jobRecalled, j.recalled)
 }
 
@@ -269,11 +269,11 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 		case jobFamilyBytes:
 			j.Kept.FamilyBytes = r.Uint()
 		case jobFamilyQueue:
-			j.child.family.queue = r.Uint()
+			j.child.Family.Queue = r.Uint()
 		case jobFamilyNumber:
-			j.child.family.number = r.Uint()
+			j.child.Family.Number = r.Uint()
 		case jobChildPlace:
-			j.child.place = r.Uint()
+			j.child.Place = r.Uint()
 		case jobRecalled:
 			j.recalled = r.Uint() == 1
 		default:

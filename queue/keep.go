@@ -130,7 +130,7 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 		if err := errors.Join(queuesBucket.Delete(env.Tx, buckets.QueueKey(q.id)), q.buckets.Drop(env.Tx)); err != nil {
 			return err
 		}
-		if err := s.queues.families(env.Tx).dropOfQueue(uint64(q.id)); err != nil {
+		if err := s.families.In(env.Tx).DropOfQueue(uint64(q.id)); err != nil {
 			return err
 		}
 	}

@@ -36,7 +36,7 @@ func (s *State) ackLate(env *Env, q *queueState, c *command.Command) (command.Re
 	}
 
 	attempt := j.amendToAcked(env.Now, c)
-	refused, err := s.queues.families(env.Tx).refuseResult(j)
+	refused, err := j.refuseResult(s.families.In(env.Tx))
 	if err != nil {
 		return command.Result{}, err
 	}

@@ -36,12 +36,3 @@ func (s *State) Moves(tx *storage.Tx, c *command.Command) (size int, ok bool, er
 	}
 	return r.Size() + r.attached(), true, nil
 }
-
-// costOfTakingOver is for a retried parent. It rewrites the children of a step, and may look up the job of each.
-func (ss steps) costOfTakingOver(name string) (int, error) {
-	f, err := ss.familyNamed(name)
-	if f == nil {
-		return 0, err
-	}
-	return int(f.bytes + f.Total*storage.PageSize), err
-}

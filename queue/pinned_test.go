@@ -59,12 +59,6 @@ func TestPinnedRecords(t *testing.T) {
 	})
 }
 
-func TestPinnedFamilies(t *testing.T) {
-	t.Parallel()
-	pinned.Fields(t, "family", (*Family).fields)
-	pinned.Fields(t, "child", (*Child).fields)
-}
-
 // Where a job is found: the buckets of a queue, and the layout of their keys.
 func TestPinnedPlaces(t *testing.T) {
 	t.Parallel()
@@ -82,7 +76,6 @@ func TestPinnedPlaces(t *testing.T) {
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", buckets.Number(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
-	keys = append(keys, fmt.Sprintf("child in its family [%x]", childID{familyID{1, 2}, 3}.key()))
 	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
 	for _, state := range recordStates {
 		in := bucketsOf[state]

@@ -180,7 +180,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 // replacement go.
 func (q *queueState) leave(env *Env, j *Job, asChild ChildState) error {
 	q.gauges.Bytes -= j.bytes()
-	if err := errors.Join(q.keys.Free(env.ofPart(), j.ID, j.Options()), q.set.families(env.Tx).endChild(j, asChild)); err != nil {
+	if err := errors.Join(q.keys.Free(env.ofPart(), j.ID, j.Options()), q.families.In(env.Tx).EndChild(j.asRelative(), asChild, j.Result, j.Reason)); err != nil {
 		return err
 	}
 	return q.promoteReplacement(env, j)

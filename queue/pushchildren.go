@@ -7,6 +7,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/families"
 	"pogod/storage"
 )
 
@@ -86,36 +87,30 @@ func SuitsChild(o *command.Options) bool { return o.IdempotencyKey == "" && !o.I
 
 // found makes a new family.
 func (fan *fanOut) found(name string) (command.Result, error) {
-	total := uint64(len(fan.births))
-	f := &Family{Step: name, Total: total, swept: total, bytes: recordBytes}
-	fan.family = f
 	if r, err := fan.check(); err != nil || r.Code != command.Accepted {
 		return r, err
 	}
 
-	f.id = familyID{uint64(fan.parent.queue.id), fan.env.next()}
-	fan.children = make([]Child, total)
-	for place := range total {
-		c := &fan.children[place]
-		*c = Child{Key: fan.births[place].key, id: childID{f.id, place}}
-		f.count(c, 1)
-		fan.births[place].child = c
+	childKeys := make([]string, len(fan.births))
+	for i := range fan.births {
+		childKeys[i] = fan.births[i].key
 	}
-
-	set := fan.steps.families().set
-	set.count++
-	set.dirty = true
+	id := families.ID{Queue: uint64(fan.parent.queue.id), Number: fan.env.next()}
+	fan.family, fan.children = fan.steps.families().Found(id, name, childKeys)
+	for i := range fan.births {
+		fan.births[i].child = &fan.children[i]
+	}
 	return command.Result{Code: command.Accepted}, fan.begin(nil)
 }
 
 // takeOver opens the family of an earlier job again.
 func (fan *fanOut) takeOver(old *Step) (command.Result, error) {
 	f, err := fan.steps.familyOf(old)
-	if err != nil || !f.isOfEarlierJob(fan.parent) {
+	if err != nil || !f.IsOfEarlierJob(fan.parent.ID) {
 		return command.Result{Code: command.Accepted, Duplicate: true}, err
 	}
 	fan.family = f
-	if fan.children, err = fan.steps.families().children(f); err != nil {
+	if fan.children, err = fan.steps.families().Children(f); err != nil {
 		return command.Result{}, err
 	}
 
@@ -128,18 +123,7 @@ func (fan *fanOut) takeOver(old *Step) (command.Result, error) {
 		return r, err
 	}
 
-	f.Closed = false
-	f.TimedOut = false
-	f.cancelled = false
-	for i := range fan.children {
-		c := &fan.children[i]
-		c.fixed = ChildOpen
-		if c.endedBadly() && gone[c.Key] == nil {
-			f.change(c, ChildOpen, "", "")
-			c.awaitsRetry = true
-			f.swept = 0
-		}
-	}
+	fan.steps.families().Reopen(f, fan.children, gone)
 	return command.Result{Code: command.Accepted}, fan.begin(old)
 }
 
@@ -148,7 +132,7 @@ func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Ch
 	gone = map[string]*Child{}
 	for i := range children {
 		c := &children[i]
-		if !c.endedBadly() {
+		if !c.EndedBadly() {
 			continue
 		}
 
@@ -179,12 +163,6 @@ func (fan *fanOut) keepBirthsOf(children map[string]*Child) {
 // begin pushes the children that have passed check, and stores them with their family and its step.
 func (fan *fanOut) begin(old *Step) error {
 	j, f := fan.parent, fan.family
-	fs := fan.steps.families()
-	f.Parent = j.ID
-	f.above = j.child.family
-	if old == nil || f.group != "" { // otherwise an earlier child may be in that group
-		f.group = j.orderedGroup()
-	}
 	pushedBy := j.asOrigin().Encode()
 	for i := range fan.births {
 		if err := fan.push(&fan.births[i], pushedBy); err != nil {
@@ -192,23 +170,16 @@ func (fan *fanOut) begin(old *Step) error {
 		}
 	}
 
-	err := fs.put(f)
-	if f.swept < f.Total {
-		err = fs.putWithChore(f)
-	}
-	for i := range fan.children {
-		err = errors.Join(err, fs.putChild(&fan.children[i]))
-	}
+	err := fan.steps.families().Begin(f, fan.children, j.asRelative(), j.orderedGroup())
 
 	step := &Step{StepKey: StepKey{ChildrenStep, f.Step}, Attempt: j.Attempts, StartedAt: fan.env.Now, Lasts: Forever}
 	step.order = fan.env.next()
-	step.family = f.id.number
-	step.familyBytes = f.bytes
+	step.family = f.ID().Number
+	step.familyBytes = uint64(f.Bytes())
 	if f.Open() == 0 {
 		step.EndedAt = fan.env.Now
-		err = errors.Join(err, fs.close(f))
 	} else {
-		step.familyBytes += f.roomForResults()
+		step.familyBytes += f.RoomForResults()
 	}
 	fan.state.rewrite(j)
 	return errors.Join(err, fan.steps.put(old, step))
@@ -216,7 +187,7 @@ func (fan *fanOut) begin(old *Step) error {
 
 func (fan *fanOut) push(b *birth, pushedBy string) error {
 	c, f := b.child, fan.family
-	base := &Job{child: c.id}
+	base := &Job{child: c.ID()}
 	if len(b.push.Options) > 0 {
 		base.options = b.options
 	}
@@ -228,8 +199,6 @@ func (fan *fanOut) push(b *birth, pushedBy string) error {
 		return errors.Join(err, fmt.Errorf("%w: queue %s refuses a child that it has agreed to", ErrInconsistent, q.name))
 	}
 
-	f.count(c, -1)
-	*c = Child{Key: c.Key, Queue: q.name, Job: r.Job, id: c.id}
-	f.count(c, 1)
+	fan.steps.families().Born(f, c, q.name, r.Job)
 	return nil
 }

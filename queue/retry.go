@@ -144,8 +144,8 @@ func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, e
 
 // enterAs is enter for a job that replaces old, also as a child.
 func (q *queueState) enterAs(env *Env, j, old *Job) error {
-	families := q.set.families(env.Tx)
-	f, c, err := families.childOf(old)
+	fs := q.families.In(env.Tx)
+	f, c, err := fs.ChildOf(old.asRelative())
 	if err != nil || f == nil {
 		return errors.Join(err, q.enter(env, j, 0))
 	}
@@ -154,5 +154,5 @@ func (q *queueState) enterAs(env *Env, j, old *Job) error {
 	if err := q.enter(env, j, 0); err != nil {
 		return err
 	}
-	return families.replaceChild(f, c, j.ID)
+	return fs.ReplaceChild(f, c, j.ID)
 }

@@ -5,6 +5,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/families"
 	"pogod/storage"
 )
 
@@ -39,7 +40,7 @@ func (q *queueState) scanUnspared(tx *storage.Tx, f func(Record) (more bool)) er
 func (q *queueState) removeUnneeded(env *Env, first []Record) (gone []Record, err error) {
 	spared := q.spared
 	for _, r := range first {
-		isNeeded, err := q.set.isNeeded(env.Tx, r.Job)
+		isNeeded, err := q.set.isNeeded(env.Tx, q.families.In(env.Tx), r.Job)
 		switch {
 		case err != nil:
 			return nil, err
@@ -60,12 +61,12 @@ func (q *queueState) removeUnneeded(env *Env, first []Record) (gone []Record, er
 }
 
 // isNeeded reports whether a failed job has a parent that waits for it, or may be retried with it.
-func (r *queueSet) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
-	f, _, err := r.families(tx).childOf(j)
-	if err != nil || f == nil || f.dropped {
+func (r *queueSet) isNeeded(tx *storage.Tx, fs families.Store, j *Job) (bool, error) {
+	f, _, err := fs.ChildOf(j.asRelative())
+	if err != nil || f == nil || f.IsDropped() {
 		return false, err
 	}
-	q := r.number(f.id.queue)
+	q := r.number(f.ID().Queue)
 	if q == nil {
 		return false, nil
 	}
@@ -79,25 +80,25 @@ func (q *queueState) releaseSpared(env *Env, j *Job) error {
 	if !env.Features.Follows(command.NeededChildrenSpared) {
 		return nil
 	}
-	return q.steps(env.Tx, j).eachFamily(func(fs families, f *Family) error {
+	return q.steps(env.Tx, j).eachFamily(func(fs families.Store, f *Family) error {
 		if f.Completed == f.Total {
 			return nil
 		}
-		return fs.sweep(f)
+		return fs.Sweep(f)
 	})
 }
 
 // stopSparing applies the limits to a child, if it was spared and is no longer needed.
 func (cs chores) stopSparing(c *Child) error {
 	env, q := cs.env, cs.state.queues.byName[c.Queue]
-	if q == nil || q.spared.count == 0 || !c.endedBadly() {
+	if q == nil || q.spared.count == 0 || !c.EndedBadly() {
 		return nil
 	}
 	r, err := q.find(env.Tx, c.Job, IsFailed)
 	if r.Job == nil || !q.spared.has(r) {
 		return err
 	}
-	if isNeeded, err := q.set.isNeeded(env.Tx, r.Job); err != nil || isNeeded {
+	if isNeeded, err := q.set.isNeeded(env.Tx, q.families.In(env.Tx), r.Job); err != nil || isNeeded {
 		return err
 	}
 

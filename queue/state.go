@@ -13,6 +13,7 @@ import (
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/entry"
+	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
@@ -57,6 +58,7 @@ func (e *Env) ofPart() entry.Env { return entry.Env{Tx: e.Tx, Now: e.Now, Featur
 type State struct {
 	queues     queueSet
 	timeline   timeline.Timeline
+	families   families.Set
 	reserved   map[uint64]*Job
 	leaseLists map[uint64]*leaseList // by session: the same jobs, but for the remote ones
 	remote     RemoteLeases
@@ -147,6 +149,7 @@ type queueState struct {
 
 	buckets  buckets.Set
 	timeline *timeline.Timeline
+	families *families.Set
 }
 
 // jobs counts the queue's jobs, except completed ones.
@@ -184,6 +187,7 @@ func (s *State) reset() {
 	s.remote = RemoteLeases{byLease: map[uint64]*Job{}}
 	s.unwritten = 0
 	s.timeline = timeline.Timeline{}
+	s.families = families.Set{}
 	s.restoredAt = 0
 	s.defaults = Definition{}
 	s.autoCreate = false
@@ -239,7 +243,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 // wire gives the parts of a queue what they share.
 func (s *State) wire(q *queueState) {
 	q.buckets = buckets.Of(q.id, q.name)
-	q.timeline = &s.timeline
+	q.timeline, q.families = &s.timeline, &s.families
 	q.keys = keys.New(&q.buckets, q.timeline, &q.gauges.IdempotencyKeys, &q.gauges.Failed)
 	q.groups.Attach(&q.buckets, q.timeline, &q.gauges.Reserved, q.limits.ofGroups())
 	q.names.Attach(&q.buckets)
@@ -287,13 +291,13 @@ func (s *State) Unwritten() int { return s.unwritten }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
-	if s.timeline.TakeUnstored() || s.settingsDirty || s.queues.familySet.dirty || s.queues.handleSet.dirty {
-		if err := tx.Put(buckets.Settings, settingsKey, s.encodeSettings()); err != nil {
+	isUnstored := []bool{s.settingsDirty, s.timeline.TakeUnstored(), s.families.TakeUnstored(), s.queues.handleSet.dirty}
+	s.settingsDirty = false
+	s.queues.handleSet.dirty = false
+	if slices.Contains(isUnstored, true) {
+		if err := buckets.Settings.Put(tx, settingsKey, s.encodeSettings()); err != nil {
 			return err
 		}
-		s.settingsDirty = false
-		s.queues.familySet.dirty = false
-		s.queues.handleSet.dirty = false
 	}
 
 	for _, q := range s.queues.all {
@@ -355,10 +359,11 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 // Append-only.
 func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.Fields {
 	moved, lagFrom, lagTerm := s.timeline.Stored()
+	familyCount, choreCount := s.families.Stored()
 	return tagged.Fields{
 		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: moved, 6: &s.queues.last, 7: queues,
 		8: lagFrom, 9: lagTerm, 10: leaps, 11: &s.restoredAt,
-		12: &s.queues.familySet.count, 13: &s.queues.familySet.chores,
+		12: familyCount, 13: choreCount,
 		14: &s.queues.handleSet.isKept, 15: &s.queues.handleSet.unlisted, 16: &s.queues.handleSet.unswept,
 	}
 }
@@ -422,7 +427,7 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans || len(s.deadLetters) > 0 || s.queues.familySet.chores > 0 || s.queues.handleSet.wantsTick() {
+	if s.orphans || len(s.deadLetters) > 0 || s.families.HasChores() || s.queues.handleSet.wantsTick() {
 		return 0
 	}
 	return min(s.firstDeadline, s.queues.next())

@@ -7,6 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/queue/internal/families"
 	"pogod/storage"
 )
 
@@ -174,7 +175,7 @@ func (t StepTotals) weight() int {
 	if t.Count == 0 {
 		return 0
 	}
-	families := min(t.Count, t.FamilyBytes/recordBytes) // at most; each may be on a page of its own
+	families := min(t.Count, t.FamilyBytes/families.RecordBytes) // at most; each may be on a page of its own
 	return storage.PageSize + int(t.Bytes+t.Count*record+families*storage.PageSize)
 }
 

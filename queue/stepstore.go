@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/families"
 	"pogod/storage"
 )
 
@@ -109,7 +110,7 @@ func (ss steps) dropAll() error {
 	if count == 0 {
 		return nil
 	}
-	if err := ss.eachFamily(families.drop); err != nil {
+	if err := ss.eachFamily(families.Store.Drop); err != nil {
 		return err
 	}
 
@@ -137,11 +138,11 @@ func (ss steps) dropAll() error {
 
 // dropAllButSignals is dropAll for a job that starts again. Nobody would send its signals a second time.
 func (ss steps) dropAllButSignals(features *command.Features) error {
-	end := families.cancel
+	end := families.Store.Cancel
 	if features.Follows(command.RestartDropsFailedChildren) {
-		end = families.restart
+		end = families.Store.Restart
 	}
-	if err := errors.Join(ss.eachFamily(end), ss.eachFamily(families.drop)); err != nil {
+	if err := errors.Join(ss.eachFamily(end), ss.eachFamily(families.Store.Drop)); err != nil {
 		return err
 	}
 	return ss.dropEach(func(s *Step) bool { return !s.isSignal() })

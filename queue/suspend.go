@@ -47,7 +47,7 @@ func (ss steps) awaitChildren(env *Env, c *command.Command) error {
 		return err
 	}
 	f, err := ss.familyNamed(c.Step)
-	if err != nil || f == nil || f.stageFor(j) != StageOpen {
+	if err != nil || f == nil || stageOf(f, j) != StageOpen {
 		return errors.Join(err, q.putBack(env, j, 0))
 	}
 
@@ -63,7 +63,7 @@ func (ss steps) awaitChildren(env *Env, c *command.Command) error {
 	switch {
 	case f.Open() == 0:
 		return errors.Join(ss.endAwaited(env.Now), q.putBack(env, j, 0))
-	case f.group == "": // its group may have become ordered, with a child behind it
+	case f.Group() == "": // its group may have become ordered, with a child behind it
 		return q.delay(env, j, uint64(delay))
 	}
 	return q.requeue(env, j, uint64(delay))

@@ -9,25 +9,12 @@ import "pogod/internal/command"
 // withheldFor is that delay, in milliseconds.
 const withheldFor = 1000
 
-// withholds reports whether a chore may be on its way to cancel a job. Above the job's own family, it errs towards yes.
+// withholds reports whether a chore may be on its way to cancel a job.
 func (q *queueState) withholds(env *Env, j *Job) (bool, error) {
-	if q.set.familySet.chores == 0 || !env.Features.Follows(command.CancelledChildrenWithheld) {
+	if !q.families.HasChores() || !env.Features.Follows(command.CancelledChildrenWithheld) {
 		return false, nil
 	}
-	families := q.set.families(env.Tx)
-	f, c, err := families.childOf(j)
-	if err != nil || f == nil {
-		return false, err
-	}
-
-	isCancelled := f.cancelled || f.recalls(c)
-	for !isCancelled && !f.dropped && f.above.exists() {
-		if f, err = families.find(f.above); err != nil || f == nil {
-			return false, err
-		}
-		isCancelled = f.cancelled || f.hasChore && f.Closed && f.Open() > 0
-	}
-	return isCancelled, nil
+	return q.families.In(env.Tx).MayCancel(j.asRelative())
 }
 
 // withhold stores such a job, which has been removed from the ready ones.
