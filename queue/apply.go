@@ -20,8 +20,8 @@ const (
 // result, never an error.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	s.remote.ended = s.remote.ended[:0]
-	if !s.queues.handleSet.isKept && env.Features.Follows(command.HandlesIndexed) {
-		s.queues.handles(env.Tx).begin()
+	if !s.handles.IsKept() && env.Features.Follows(command.HandlesIndexed) {
+		s.handles.Begin(&s.queues)
 	}
 	if c.Outbox != "" {
 		return s.applyToOutbox(env, c)

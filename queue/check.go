@@ -7,6 +7,7 @@ import (
 	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
+	"pogod/queue/internal/handles"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/storage"
@@ -16,9 +17,10 @@ import (
 // faults. It reads everything.
 func (s *State) Check(tx *storage.Tx) error {
 	relatives := s.families.In(tx).NewCensus(func(queue uint64) bool { return s.queues.number(queue) != nil })
+	tags := s.handles.NewCensus()
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: q.groups.NewCensus(tx)}
-		c.families, c.keys = relatives, q.keys.NewCensus(tx)
+		c.families, c.handles, c.keys = relatives, tags, q.keys.NewCensus(tx)
 		for _, j := range s.reserved {
 			if j.queue == q {
 				if err := c.count(Record{Job: j}); err != nil {
@@ -30,7 +32,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return errors.Join(relatives.Compare(), s.queues.handles(tx).check(), Outboxes{Tx: tx}.Check())
+	return errors.Join(relatives.Compare(), tags.Compare(tx, &s.queues), Outboxes{Tx: tx}.Check())
 }
 
 // census is the gauges and indexes that a queue should have, computed from its jobs.
@@ -45,6 +47,7 @@ type census struct {
 	spared  uint64
 
 	families *families.Census // of all queues
+	handles  *handles.Census  // likewise
 }
 
 type indexEntry struct {
@@ -82,7 +85,9 @@ func (c *census) count(r Record) error {
 			c.expect(bucketsOf[r.State].places, buckets.Number(r.ID.Seq), buckets.Number(r.Place()))
 		}
 		for _, tag := range r.Options().Tags {
-			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
+			tagEntry := append(tagPrefix(tag, r.State), r.key...)
+			c.expect(tagIndex, tagEntry, nil)
+			c.handles.Count(c.queue.id, tagEntry)
 		}
 	}
 	if c.queue.isTallied(r) {

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/cut"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/handles"
 	"pogod/queue/internal/names"
 	"pogod/storage"
 )
@@ -187,7 +188,7 @@ func (q *queueState) nextToDrop(env *Env) (Record, error) {
 
 // isFreshResult reports whether somebody may be about to ask for a completed job. A parent has its child's result.
 func (q *queueState) isFreshResult(env *Env, r Record) bool {
-	mayBeAskedFor := slices.ContainsFunc(r.Options().Tags, isHandle) || (len(r.Result) > 0 && !r.IsChild())
+	mayBeAskedFor := slices.ContainsFunc(r.Options().Tags, handles.Is) || (len(r.Result) > 0 && !r.IsChild())
 	isFresh := r.EndedAt+q.timeline.Shift(r.Place())+freshFor.Milliseconds() > env.Now
 	return mayBeAskedFor && isFresh && env.Features.Follows(command.FreshResultsStay)
 }

@@ -35,7 +35,7 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	}
 	for _, tag := range j.options.Tags {
 		entry := append(tagPrefix(tag, j.State), key...)
-		if err := errors.Join(q.buckets.Put(tx, tagIndex, entry, nil), q.set.handles(tx).add(q, entry)); err != nil {
+		if err := errors.Join(q.buckets.Put(tx, tagIndex, entry, nil), q.handles.Add(tx, q.id, entry)); err != nil {
 			return err
 		}
 	}
@@ -61,7 +61,7 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 	}
 	for _, tag := range j.options.Tags {
 		entry := append(tagPrefix(tag, j.State), key...)
-		if err := errors.Join(q.buckets.Delete(tx, tagIndex, entry), q.set.handles(tx).remove(q, entry)); err != nil {
+		if err := errors.Join(q.buckets.Delete(tx, tagIndex, entry), q.handles.Remove(tx, q.id, entry)); err != nil {
 			return err
 		}
 	}

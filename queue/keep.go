@@ -124,7 +124,7 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 		return nil
 	}
 	for _, q := range queues {
-		if err := s.queues.handles(env.Tx).dropQueue(q); err != nil {
+		if err := s.handles.DropQueue(env.Tx, &s.queues, q.id); err != nil {
 			return err
 		}
 		if err := errors.Join(queuesBucket.Delete(env.Tx, buckets.QueueKey(q.id)), q.buckets.Drop(env.Tx)); err != nil {

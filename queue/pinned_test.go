@@ -76,7 +76,6 @@ func TestPinnedPlaces(t *testing.T) {
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", buckets.Number(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
-	keys = append(keys, fmt.Sprintf("handle [%x]", handleKey(&queueState{id: 1}, tagPrefix("handle:x", IsFailed))))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		named = append(named, fmt.Sprintf("%q has %s jobs", in.jobs, state),

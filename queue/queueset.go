@@ -19,8 +19,6 @@ type queueSet struct {
 	changed []*queueState // by the current command
 	table   *Table        // during Load, readers keep the old one until this one is complete
 
-	handleSet handleSet
-
 	relimited []*queueState // those whose limits of groups it has changed
 }
 

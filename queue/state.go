@@ -15,6 +15,7 @@ import (
 	"pogod/queue/internal/entry"
 	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
+	"pogod/queue/internal/handles"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/queue/internal/timeline"
@@ -59,6 +60,7 @@ type State struct {
 	queues     queueSet
 	timeline   timeline.Timeline
 	families   families.Set
+	handles    handles.Index
 	reserved   map[uint64]*Job
 	leaseLists map[uint64]*leaseList // by session: the same jobs, but for the remote ones
 	remote     RemoteLeases
@@ -150,6 +152,7 @@ type queueState struct {
 	buckets  buckets.Set
 	timeline *timeline.Timeline
 	families *families.Set
+	handles  *handles.Index
 }
 
 // jobs counts the queue's jobs, except completed ones.
@@ -188,6 +191,7 @@ func (s *State) reset() {
 	s.unwritten = 0
 	s.timeline = timeline.Timeline{}
 	s.families = families.Set{}
+	s.handles = handles.Index{}
 	s.restoredAt = 0
 	s.defaults = Definition{}
 	s.autoCreate = false
@@ -243,7 +247,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 // wire gives the parts of a queue what they share.
 func (s *State) wire(q *queueState) {
 	q.buckets = buckets.Of(q.id, q.name)
-	q.timeline, q.families = &s.timeline, &s.families
+	q.timeline, q.families, q.handles = &s.timeline, &s.families, &s.handles
 	q.keys = keys.New(&q.buckets, q.timeline, &q.gauges.IdempotencyKeys, &q.gauges.Failed)
 	q.groups.Attach(&q.buckets, q.timeline, &q.gauges.Reserved, q.limits.ofGroups())
 	q.names.Attach(&q.buckets)
@@ -291,9 +295,8 @@ func (s *State) Unwritten() int { return s.unwritten }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
-	isUnstored := []bool{s.settingsDirty, s.timeline.TakeUnstored(), s.families.TakeUnstored(), s.queues.handleSet.dirty}
+	isUnstored := []bool{s.settingsDirty, s.timeline.TakeUnstored(), s.families.TakeUnstored(), s.handles.TakeUnstored()}
 	s.settingsDirty = false
-	s.queues.handleSet.dirty = false
 	if slices.Contains(isUnstored, true) {
 		if err := buckets.Settings.Put(tx, settingsKey, s.encodeSettings()); err != nil {
 			return err
@@ -360,11 +363,12 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.Fields {
 	moved, lagFrom, lagTerm := s.timeline.Stored()
 	familyCount, choreCount := s.families.Stored()
+	isKept, unlisted, unswept := s.handles.Stored()
 	return tagged.Fields{
 		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: moved, 6: &s.queues.last, 7: queues,
 		8: lagFrom, 9: lagTerm, 10: leaps, 11: &s.restoredAt,
 		12: familyCount, 13: choreCount,
-		14: &s.queues.handleSet.isKept, 15: &s.queues.handleSet.unlisted, 16: &s.queues.handleSet.unswept,
+		14: isKept, 15: unlisted, 16: unswept,
 	}
 }
 
@@ -427,7 +431,7 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans || len(s.deadLetters) > 0 || s.families.HasChores() || s.queues.handleSet.wantsTick() {
+	if s.orphans || len(s.deadLetters) > 0 || s.families.HasChores() || s.handles.WantsTick() {
 		return 0
 	}
 	return min(s.firstDeadline, s.queues.next())

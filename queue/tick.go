@@ -26,7 +26,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	if err := errors.Join(s.chores(env).do(a), s.queues.handles(env.Tx).catchUp()); err != nil {
+	if err := errors.Join(s.chores(env).do(a), s.handles.CatchUp(env.Tx, &s.queues)); err != nil {
 		return command.Result{}, err
 	}
 
