@@ -47,8 +47,8 @@ func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, 
 	}
 
 	taken, _, err := q.take(env, 1, func(j *Job, mayRun bool) bool {
-		lastsEnough := env.Now+q.remoteLease(j, c.RunFor()) >= promised
-		return mayRun && lastsEnough && !j.needsOffer() && s.remote.hasRoomFor(j)
+		lastsEnough := env.Now+q.def.remoteLease(j, c.RunFor()) >= promised
+		return mayRun && lastsEnough && !j.needsOffer() && s.Remote().hasRoomFor(j)
 	})
 	if err != nil || len(taken) == 0 {
 		return nil, err
@@ -56,7 +56,7 @@ func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, 
 
 	j := taken[0].Job
 	s.lease(env, q, taken[0])
-	s.beginRemote(env, j, c)
+	s.beginRemote(env, q, j, c)
 	env.reportStarted(j)
 	return j, nil
 }
@@ -81,29 +81,19 @@ func (s *State) firstWithJobs(list string) *queueState {
 //
 // Under a limit, other workers wait although jobs are ready. An ack would always come before them.
 func (s *State) ShouldAcceptNext(lease uint64, queues []string, timeout time.Duration) bool {
-	done := s.remote.byLease[lease]
+	done := s.Remote().job(lease)
 	q := s.firstWithJobs(JoinNames(queues))
 	if done == nil || q == nil || q.gated() {
 		return false
 	}
-	return !done.needsOffer() && done.ReservedAt+q.remoteLease(done, timeout) >= done.Deadline
+	return !done.needsOffer() && done.ReservedAt+q.def.remoteLease(done, timeout) >= done.Deadline
 }
 
 // JoinNames returns the Key of an Ack that asks for a job from these queues.
 func JoinNames(queues []string) string { return strings.Join(queues, "/") }
 
-// AcceptedWith returns the delivery that the Ack of this job and lease has accepted, or fails with ErrNotHeld.
-func (r *RemoteLeases) AcceptedWith(acked command.JobID, lease uint64) (Delivery, error) {
-	for _, j := range r.byLease {
-		if j.acceptedOffer == lease && j.ID != acked {
-			return j.delivery(), nil
-		}
-	}
-	return Delivery{}, ErrNotHeld
-}
-
 // MayBegin reports whether a remote job that has not reached its worker would still be handed out at that time.
-func (r *RemoteLeases) MayBegin(lease uint64, now int64) bool {
-	j := r.byLease[lease]
-	return j != nil && !j.Stopping && j.queue.handsOut(j, now)
+func (s *State) MayBegin(lease uint64, now int64) bool {
+	j := s.Remote().job(lease)
+	return j != nil && !j.Stopping && s.queues.of(j).handsOut(j, now)
 }

@@ -19,7 +19,7 @@ const (
 // Apply applies one command. An error means that the node must stop. A caller's mistake is always a
 // result, never an error.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
-	s.remote.ended = s.remote.ended[:0]
+	s.leases.beginCommand()
 	if !s.handles.IsKept() && env.Features.Follows(command.HandlesIndexed) {
 		s.handles.Begin(&s.queues)
 	}
@@ -171,7 +171,7 @@ func (s *State) definitionForPush(name string) (def *Definition, accepts bool) {
 }
 
 func (s *State) addQueue(name string) *queueState {
-	q := &queueState{id: s.queues.last + 1, name: name}
+	q := &queueState{queueHeader: queueHeader{id: s.queues.last + 1, name: name}}
 	q.nextDue = math.MaxInt64
 	q.nextExpiry = math.MaxInt64
 	s.wire(q)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
@@ -26,7 +25,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	}
 	result.Count = usable
 
-	leases, node := s.leasesOf(c.Session), env.Node(c.Session)
+	node := env.Node(c.Session)
 	for _, r := range first {
 		if q.expired(r.Job, env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
@@ -36,7 +35,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		r.Node = node
 		r.Worker = c.Worker
 		s.lease(env, q, r)
-		leases.add(r.Job)
+		s.leases.assign(r.Job)
 		if !env.startsAtAccept(r.Job) {
 			q.start(env, r.Job)
 		}
@@ -87,24 +86,22 @@ func (q *queueState) takeReady(env *Env, n uint64, suits suitability) (first []R
 // lease begins an attempt.
 func (s *State) lease(env *Env, q *queueState, r Record) {
 	j := r.Job
-	j.queue = q
+	j.queue = &q.queueHeader
 	j.order = r.Place()
 	j.State, j.Lease = IsReserved, env.next()
 	j.keepSmallPayload()
 	j.ReservedAt, j.Deadline = env.Now, j.deadline(env.Now, 0)
 	j.Attempts++
 
-	s.reserved[j.ID.Seq] = j
-	s.unwritten += j.PayloadSize()
+	s.leases.add(j)
 	env.Leased += j.PayloadSize()
-	s.firstDeadline = min(s.firstDeadline, j.Deadline)
-	j.queue.gauges.Reserved++
-	j.queue.counters.ReservedTotal++
+	q.gauges.Reserved++
+	q.counters.ReservedTotal++
 }
 
 // running returns a reserved job of a queue, nil when there is none with that id.
 func (s *State) running(q *queueState, id command.JobID) *Job {
-	if j := s.reserved[id.Seq]; j != nil && j.queue == q && j.ID == id {
+	if j := s.leases.find(id); j != nil && q.has(j) {
 		return j
 	}
 	return nil
@@ -130,7 +127,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		return failure(command.Failure)
 	}
 	if env.isOffer(j) {
-		return s.settleOffer(env, j, c)
+		return s.settleOffer(env, q, j, c)
 	}
 	if c.Op == command.Touch {
 		return s.touch(env, j, c.RunFor())
@@ -142,36 +139,37 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	if c.Cause != command.Unstarted { // an unstarted attempt printed nothing: keep the earlier output
 		j.takeLastReport(c)
 	}
-	if len(c.Payload) > 0 {
-		s.replacePayload(j, c.Payload)
+	if len(c.Payload) > 0 { // the job was accepted, so a full queue does not refuse this
+		q.gauges.Bytes += uint64(len(c.Payload) - len(j.Payload))
+		s.leases.replacePayload(j, c.Payload)
 	}
 
 	refused, err := j.refuseResult(s.families.In(env.Tx))
 	switch {
 	case err != nil:
 	case refused && j.Stopping:
-		err = s.stopped(env, j)
+		err = s.stopped(env, q, j)
 	case refused:
-		s.endFailedAttempt(env, j, reasonResultTooLarge)
+		s.endFailedAttempt(env, q, j, reasonResultTooLarge)
 		err = s.fail(env, q, j, reasonResultTooLarge)
 	case c.Op == command.Ack: // even if the job was asked to stop: its work is done
 		q.counters.Acked++
-		err = s.complete(env, j, Acked)
+		err = s.complete(env, q, j, Acked)
 	case env.givesBack(j, c):
-		err = s.giveBack(env, j)
+		err = s.giveBack(env, q, j)
 	case c.Op == command.Release:
-		err = s.release(env, j, c.Cause, c.Delay, c.Reason)
+		err = s.release(env, q, j, c.Cause, c.Delay, c.Reason)
 	case j.Stopping && !env.failsDespiteRecall(j, c):
-		err = s.stopped(env, j)
+		err = s.stopped(env, q, j)
 	case c.Op == command.Postpone:
-		err = s.postponeAttempt(env, j, c)
+		err = s.postponeAttempt(env, q, j, c)
 	case c.Op == command.Sleep || c.Op == command.WaitFor:
-		err = s.suspend(env, j, c)
+		err = s.suspend(env, q, j, c)
 	case c.Op == command.AwaitChildren:
-		s.undoAttempt(env, j)
+		s.undoAttempt(env, q, j)
 		err = q.steps(env.Tx, j).awaitChildren(env, c)
 	default:
-		s.endFailedAttempt(env, j, c.Reason)
+		s.endFailedAttempt(env, q, j, c.Reason)
 		err = s.fail(env, q, j, c.Reason)
 	}
 	return command.Result{Code: command.Accepted}, err
@@ -184,22 +182,10 @@ func (e *Env) failsDespiteRecall(j *Job, c *command.Command) bool {
 }
 
 // endFailedAttempt ends the last attempt of a reserved job. The caller stores the job as failed.
-func (s *State) endFailedAttempt(env *Env, j *Job, reason string) {
+func (s *State) endFailedAttempt(env *Env, q *queueState, j *Job, reason string) {
 	env.reportEnded(j, Failed)
 	j.endAttempt(env.Now, Failed, reason)
-	s.unreserve(j)
-}
-
-// replacePayload is for a reserved job that is being settled. The job was accepted, so a full queue does not refuse it.
-func (s *State) replacePayload(j *Job, payload []byte) {
-	if !j.stored {
-		s.unwritten += len(payload) - len(j.Payload)
-	}
-	if j.IsRemote() {
-		s.remote.bytes += len(payload) - len(j.Payload)
-	}
-	j.queue.gauges.Bytes = j.queue.gauges.Bytes - uint64(len(j.Payload)) + uint64(len(payload))
-	j.Payload = payload
+	s.unreserve(q, j)
 }
 
 // touch gives an attempt more time, never less. It fails for a deleted job, which tells a handler
@@ -210,83 +196,50 @@ func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, erro
 	}
 	if later := j.deadline(env.Now, run); later > j.Deadline {
 		j.Deadline, j.spared = later, 0
-		s.rewrite(j)
+		s.leases.rewrite(j)
 	}
 	return command.Result{Code: command.Accepted}, nil
 }
 
-// rewrite makes the next Flush store a reserved job that has changed.
-func (s *State) rewrite(j *Job) {
-	if j.stored {
-		s.dropped = append(s.dropped, j.ID.Seq)
-		s.unwritten += j.PayloadSize()
-		j.stored = false
-	}
-}
-
 // unreserve takes the job out of the reserved ones.
-func (s *State) unreserve(j *Job) {
-	delete(s.reserved, j.ID.Seq)
-	j.leaseList.drop(j)
-	if j.IsRemote() {
-		s.remote.end(j)
-	}
-	if j.stored {
-		s.dropped = append(s.dropped, j.ID.Seq)
-		j.stored = false
-	} else {
-		s.unwritten -= j.PayloadSize()
-	}
-	j.Lease = 0
-	j.Session = 0
-	j.Node = ""
-	j.Worker = ""
-	j.ReservedAt = 0
-	j.Deadline = 0
-	j.Stopping = false
-	j.recalled = false
-	j.Reported = Reported{}
-	j.turnBefore = 0
-	j.queue.gauges.Reserved--
-	j.queue.groups.EndTurn(j.group)
-	j.queue.changed()
-	if len(s.reserved) == 0 {
-		s.firstDeadline = math.MaxInt64 // so that an idle queue needs no Tick for jobs that were acked long ago
-	}
+func (s *State) unreserve(q *queueState, j *Job) {
+	s.leases.remove(j)
+	q.gauges.Reserved--
+	q.groups.EndTurn(j.group)
+	q.changed()
 }
 
 // release takes a reserved job back: it waits again, or fails when this attempt was its last.
-func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
+func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, delay uint64, reason string) error {
 	if err := j.unshelve(env.Tx); err != nil {
 		return err
 	}
 
-	q := j.queue
 	if cause == command.Unstarted && env.Features.Follows(command.RatesRefunded) {
 		q.refundRates(env, j)
 	}
 
 	switch {
 	case j.recalled && cause == command.Unstarted:
-		s.unreserve(j)
+		s.unreserve(q, j)
 		j.Attempts--
 		return s.failRecalled(env, q, j)
 	case j.Stopping && cause == command.Unstarted:
-		return s.deleteUnstarted(env, j)
+		return s.deleteUnstarted(env, q, j)
 	case j.Stopping:
-		return s.stopped(env, j)
+		return s.stopped(env, q, j)
 	}
 
 	j.Reason = cmp.Or(reason, j.Reason)
 	if cause == command.Unstarted {
-		s.unreserve(j)
+		s.unreserve(q, j)
 		j.Attempts--
 		return q.insert(env.Tx, j, IsReady, j.order) // back to its old place
 	}
 
 	env.reportEnded(j, outcomeOf[cause])
 	j.endAttempt(env.Now, outcomeOf[cause], reason)
-	s.unreserve(j)
+	s.unreserve(q, j)
 	q.counters.Released++
 	if cause == command.Interrupted {
 		j.Interruptions++
@@ -340,43 +293,42 @@ func (j *Job) charge(cause command.Cause, reason string) string {
 
 // deleteUnstarted deletes a job that is given back like one that waits. If the entry cannot afford that, the job ends
 // as if its attempt had begun.
-func (s *State) deleteUnstarted(env *Env, j *Job) error {
+func (s *State) deleteUnstarted(env *Env, q *queueState, j *Job) error {
 	if env.Features.Follows(command.ErasingBudgeted) {
 		if !env.affordsErasing(j) {
-			return s.stopped(env, j)
+			return s.stopped(env, q, j)
 		}
 		env.Budget -= env.costOfErasing(j)
 	}
 
-	q := j.queue
-	s.unreserve(j)
+	s.unreserve(q, j)
 	q.counters.Deleted++
 	return errors.Join(q.leave(env, j, ChildCancelled), q.erase(env.Tx, j))
 }
 
 // stopped ends a job that was deleted or recalled while it ran.
-func (s *State) stopped(env *Env, j *Job) error {
+func (s *State) stopped(env *Env, q *queueState, j *Job) error {
 	if j.recalled {
-		s.endFailedAttempt(env, j, reasonParentTimedOut)
-		return s.failRecalled(env, j.queue, j)
+		s.endFailedAttempt(env, q, j, reasonParentTimedOut)
+		return s.failRecalled(env, q, j)
 	}
-	j.queue.counters.Deleted++
-	return s.complete(env, j, Stopped)
+	q.counters.Deleted++
+	return s.complete(env, q, j, Stopped)
 }
 
 // complete ends the last attempt of a reserved job. j must not be used afterwards.
-func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
-	env.reportCompleted(j.queue, j, outcome, j.ReservedAt)
-	if j.queue.keepsCompleted(env, j) {
+func (s *State) complete(env *Env, q *queueState, j *Job, outcome Outcome) error {
+	env.reportCompleted(q, j, outcome, j.ReservedAt)
+	if q.keepsCompleted(env, j) {
 		j.endAttempt(env.Now, outcome, "")
 	}
-	s.unreserve(j)
-	return j.queue.retire(env, j, outcome)
+	s.unreserve(q, j)
+	return q.retire(env, j, outcome)
 }
 
 // reportCompleted tells the observer and the job's schedule of the end of its last attempt.
 func (e *Env) reportCompleted(q *queueState, j *Job, outcome Outcome, startedAt int64) {
-	e.reportAttempt(q, j, outcome, startedAt)
+	e.reportAttempt(&q.queueHeader, j, outcome, startedAt)
 	if j.Schedule != "" {
 		e.Ended(j, outcome, startedAt)
 	}

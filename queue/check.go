@@ -21,8 +21,8 @@ func (s *State) Check(tx *storage.Tx) error {
 	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: q.groups.NewCensus(tx)}
 		c.families, c.handles, c.keys = relatives, tags, q.keys.NewCensus(tx)
-		for _, j := range s.reserved {
-			if j.queue == q {
+		for j := range s.leases.all() {
+			if q.has(j) {
 				if err := c.count(Record{Job: j}); err != nil {
 					return err
 				}

@@ -14,7 +14,7 @@ func (fan *fanOut) check() (command.Result, error) {
 		return command.Result{Code: command.Unmet}, err
 	}
 
-	r := rehearsal{state: fan.state, env: fan.env, copies: map[string]*queueState{}}
+	r := rehearsal{state: fan.state, env: fan.env, copies: map[string]*queueCopy{}}
 	taken := map[inQueue]bool{}
 	for i := range fan.births {
 		b := &fan.births[i]
@@ -43,7 +43,7 @@ func (fan *fanOut) ancestry() (blocked map[inQueue]bool, generation int, err err
 		}
 	}
 
-	block(fan.parent.queue, fan.parent.orderedGroup())
+	block(fan.queue, fan.orderedGroup())
 	generation = 1
 	for id := fan.parent.child.Family; id.Exists(); generation++ {
 		f, err := fan.steps.families().Find(id)
@@ -56,10 +56,10 @@ func (fan *fanOut) ancestry() (blocked map[inQueue]bool, generation int, err err
 	return blocked, generation, nil
 }
 
-// orderedGroup returns the group that would wait with a reserved job, or "".
-func (j *Job) orderedGroup() string {
-	if !j.queue.limits.ordered() {
+// orderedGroup returns the group that would wait with the parent, or "".
+func (fan *fanOut) orderedGroup() string {
+	if !fan.queue.limits.ordered() {
 		return ""
 	}
-	return j.Group()
+	return fan.parent.Group()
 }

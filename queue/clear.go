@@ -130,7 +130,7 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 // delete is deleteIn for a job that was found.
 func (s *State) delete(env *Env, q *queueState, r Record) error {
 	if r.State == IsReserved {
-		return s.askToStop(env, r.Job)
+		return s.askToStop(env, q, r.Job)
 	}
 	env.Tx.Scattered(1)
 	return q.discard(env, r)
@@ -138,14 +138,14 @@ func (s *State) delete(env *Env, q *queueState, r Record) error {
 
 // askToStop marks a reserved job as deleted. Its worker may go on for long, and a push with its unique key must not be
 // dropped meanwhile for a job that will not finish.
-func (s *State) askToStop(env *Env, j *Job) error {
+func (s *State) askToStop(env *Env, q *queueState, j *Job) error {
 	j.Stopping = true
 	j.recalled = false
-	s.rewrite(j)
+	s.leases.rewrite(j)
 	if !env.Features.Follows(command.DeletingFreesKey) {
 		return nil
 	}
-	return errors.Join(j.queue.keys.Free(env.ofPart(), j.ID, j.Options()), j.queue.steps(env.Tx, j).cancelChildren())
+	return errors.Join(q.keys.Free(env.ofPart(), j.ID, j.Options()), q.steps(env.Tx, j).cancelChildren())
 }
 
 // lookUp is find in all states.

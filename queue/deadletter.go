@@ -29,7 +29,7 @@ func (s *State) pushDeadLetters(env *Env) error {
 	for _, letter := range letters {
 		switch q := s.open(letter.queue, env.Now); {
 		case q == nil:
-		case q.full(1, len(letter.payload)):
+		case q.def.full(&q.gauges, 1, len(letter.payload)):
 			q.counters.DroppedFull++
 		default:
 			if err := q.enter(env, &Job{Payload: letter.payload, isDeadLetter: true}, 0); err != nil {

@@ -143,7 +143,7 @@ func (cs chores) recall(f *Family, c *Child) error {
 	if r.State == IsReserved {
 		r.Stopping = true
 		r.recalled = true
-		s.rewrite(r.Job)
+		s.leases.rewrite(r.Job)
 		return nil
 	}
 	env.Tx.Scattered(1)

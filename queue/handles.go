@@ -17,7 +17,7 @@ func (s *State) QueuesWithHandle(tx *storage.Tx, tag string) (found []string, is
 		return nil, false, nil
 	}
 
-	for _, j := range s.reserved { // they have no index
+	for j := range s.leases.all() { // they have no index
 		if slices.Contains(j.Options().Tags, tag) {
 			found = append(found, j.queue.name)
 		}

@@ -74,7 +74,35 @@ type Job struct {
 	Parent   *Parent
 	Children *Family // for which it waits
 
-	// Only for a reserved job.
+	Reservation
+
+	State JobState
+
+	stored        bool             // it is stored as reserved in the transaction
+	isWithheld    bool             // only within the command that has taken it from the ready jobs
+	keyTrace      keys.Trace       // of a failed job
+	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
+	options       *command.Options // nil: none. Never changed: jobs share them
+	queue         *queueHeader     // of a job that is reserved, or was in this command
+	shelved       int              // bytes of a payload that only the data file has; see leasesshelf.go
+	leaseList     *leaseList       // only for a reserved job
+	before, after *Job             // its neighbours in leaseList
+	group         *groups.Group    // that counts it, or has until now in this command; not for a job that was only read
+	order         uint64           // its place in line before it was reserved
+	keptPlace     uint64           // the place to which it returns after its delay; 0: it joins the end
+	delayedAt     uint64           // the counter when its delay began, if cluster time lagged then
+	delayEndedAt  int64            // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
+	expiryShift   int64            // milliseconds by which leaps have moved its stored expiry
+	acceptedOffer uint64           // the lease that its Accept or Ack has named; 0: no remote worker runs it
+	spared        int64            // milliseconds that outages have added to its remote lease
+	trailWeight   uint64           // see Trail.weight; 0: it has no trail
+	lapsedLease   uint64           // the remote lease of its last attempt, if that has run out; 0: it takes no late ack
+	replacement   command.JobID    // of a job that stops: the delayed job that waits for its end; zero: none
+	child         families.ChildID
+}
+
+// Reservation is what only a reserved job has.
+type Reservation struct {
 	Lease      uint64 // new at every reservation
 	Session    uint64 // the session that holds it; 0: a remote worker does
 	Node       string // the id of that node
@@ -84,31 +112,8 @@ type Job struct {
 	Stopping   bool   // it was deleted or recalled: this attempt is its last
 	Reported   Reported
 
-	State JobState
-
-	stored        bool             // it is stored as reserved in the transaction
-	recalled      bool             // it stops because its parent's wait has timed out, and then fails
-	isWithheld    bool             // only within the command that has taken it from the ready jobs
-	keyTrace      keys.Trace       // of a failed job
-	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
-	options       *command.Options // nil: none. Never changed: jobs share them
-	queue         *queueState
-	shelved       int           // bytes of a payload that only the data file has; see shelf.go
-	leaseList     *leaseList    // only for a reserved job
-	before, after *Job          // its neighbours in leaseList
-	group         *groups.Group // that counts it, or has until now in this command; not for a job that was only read
-	order         uint64        // its place in line before it was reserved
-	keptPlace     uint64        // the place to which it returns after its delay; 0: it joins the end
-	delayedAt     uint64        // the counter when its delay began, if cluster time lagged then
-	delayEndedAt  int64         // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
-	expiryShift   int64         // milliseconds by which leaps have moved its stored expiry
-	acceptedOffer uint64        // the lease that its Accept or Ack has named; 0: no remote worker runs it
-	spared        int64         // milliseconds that outages have added to its remote lease
-	trailWeight   uint64        // see Trail.weight; 0: it has no trail
-	turnBefore    uint64        // of an offer or a remote lease: the turn that its group had before
-	lapsedLease   uint64        // the remote lease of its last attempt, if that has run out; 0: it takes no late ack
-	replacement   command.JobID // of a job that stops: the delayed job that waits for its end; zero: none
-	child         families.ChildID
+	recalled   bool   // it stops because its parent's wait has timed out, and then fails
+	turnBefore uint64 // of an offer or a remote lease: the turn that its group had before
 }
 
 var noOptions command.Options

@@ -37,8 +37,8 @@ func (s *State) keepStep(env *Env, q *queueState, c *command.Command) (command.R
 
 	// The pushes come first, because the step's own bytes may fill their queue.
 	step.order = env.next()
-	err = s.pushFor(env, j, step, pushes)
-	s.rewrite(j)
+	err = s.pushFor(env, q, j, step, pushes)
+	s.leases.rewrite(j)
 	return command.Result{Code: command.Accepted}, errors.Join(err, steps.put(nil, step))
 }
 
@@ -54,13 +54,13 @@ func (s *Step) listPushes(pushes []command.Command) {
 }
 
 // pushFor applies the pushes of a step, which have passed their rehearsal, and gives the step their ids.
-func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Command) error {
+func (s *State) pushFor(env *Env, q *queueState, parent *Job, step *Step, pushes []command.Command) error {
 	pushedBy, unnamed := parent.asOrigin().Encode(), step.Pushed
 	place := 0
 	for i := range pushes {
 		push := &pushes[i]
 		push.Origin = pushedBy
-		r, err := s.pushOfStep(env, parent, push)
+		r, err := s.pushOfStep(env, q, parent, push)
 		if err != nil {
 			return err
 		}
@@ -86,8 +86,8 @@ func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Comm
 
 // pushOfStep applies one push of a step. A job that has its parent's unique key goes on for the parent, and takes the
 // key over. Otherwise it would be dropped as a duplicate of a job that is about to end.
-func (s *State) pushOfStep(env *Env, parent *Job, push *command.Command) (command.Result, error) {
-	q, key := parent.queue, parent.Options().UniqueKey
+func (s *State) pushOfStep(env *Env, q *queueState, parent *Job, push *command.Command) (command.Result, error) {
+	key := parent.Options().UniqueKey
 	if key == "" || push.Queue != q.name {
 		return s.apply(env, push)
 	}

@@ -54,7 +54,7 @@ func (s *State) ackLate(env *Env, q *queueState, c *command.Command) (command.Re
 // withdraw removes a job that waits or is offered.
 func (s *State) withdraw(env *Env, q *queueState, id command.JobID) (*Job, error) {
 	if offer := s.running(q, id); offer != nil {
-		if err := s.giveBack(env, offer); err != nil {
+		if err := s.giveBack(env, q, offer); err != nil {
 			return nil, err
 		}
 	}

@@ -22,18 +22,18 @@ type Observed struct {
 	IsDeadLetter bool
 }
 
-func observed(q *queueState, j *Job) Observed {
+func observed(q *queueHeader, j *Job) Observed {
 	return Observed{Queue: q.name, Name: j.Name(), IsDeadLetter: j.isDeadLetter}
 }
 
 // UnknownTime is for an attempt that a node has acked only at its next start. Its time would include the outage.
 const UnknownTime = -1
 
-func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !HoldsRuns(q.name) }
+func (e *Env) observes(q *queueHeader) bool { return e.Observer != nil && !HoldsRuns(q.name) }
 
 func (e *Env) reportPushed(q *queueState, j *Job) {
-	if e.observes(q) {
-		e.Observer.Pushed(observed(q, j))
+	if e.observes(&q.queueHeader) {
+		e.Observer.Pushed(observed(&q.queueHeader, j))
 	}
 }
 
@@ -53,7 +53,7 @@ func (e *Env) reportStarted(j *Job) {
 // reportEnded is for a job that is still reserved.
 func (e *Env) reportEnded(j *Job, how Outcome) { e.reportAttempt(j.queue, j, how, j.ReservedAt) }
 
-func (e *Env) reportAttempt(q *queueState, j *Job, how Outcome, startedAt int64) {
+func (e *Env) reportAttempt(q *queueHeader, j *Job, how Outcome, startedAt int64) {
 	if !e.observes(q) {
 		return
 	}
@@ -66,8 +66,8 @@ func (e *Env) reportAttempt(q *queueState, j *Job, how Outcome, startedAt int64)
 }
 
 func (e *Env) reportFailed(q *queueState, j *Job) {
-	if e.observes(q) {
-		e.Observer.Failed(observed(q, j))
+	if e.observes(&q.queueHeader) {
+		e.Observer.Failed(observed(&q.queueHeader, j))
 	}
 }
 

@@ -21,7 +21,7 @@ type wholeJob struct {
 
 func (w *wholeJob) encode() []byte {
 	j := w.job
-	j.options, j.queue, j.stored = &w.options, &queueState{id: w.queue}, true
+	j.options, j.queue, j.stored = &w.options, &queueHeader{id: w.queue}, true
 	return j.encode()
 }
 

@@ -8,10 +8,10 @@ import (
 
 // postponeAttempt takes a reserved job back as if its attempt had not begun. If its group or queue is held back, the
 // job is ready at once, so that it goes first when the hold ends, however that comes about.
-func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
-	s.undoAttempt(env, j)
+func (s *State) postponeAttempt(env *Env, q *queueState, j *Job, c *command.Command) error {
+	s.undoAttempt(env, q, j)
 
-	q, until := j.queue, j.queue.after(env, c)
+	until := q.after(env, c)
 	switch {
 	case c.Holds == command.HoldsQueue:
 		q.throttle.heldUntil = max(q.throttle.heldUntil, until)
@@ -24,16 +24,16 @@ func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
 }
 
 // undoAttempt ends the attempt of a reserved job without counting it. The caller stores the job.
-func (s *State) undoAttempt(env *Env, j *Job) {
+func (s *State) undoAttempt(env *Env, q *queueState, j *Job) {
 	// A job may be postponed without end, and must not lose its real attempts from its short history.
 	if n := len(j.History); n > 0 && j.History[n-1].Outcome == Postponed {
 		j.History = slices.Clip(j.History[:n-1]) // readers may share the array
 	}
 	env.reportEnded(j, Postponed)
 	j.endAttempt(env.Now, Postponed, "")
-	s.unreserve(j)
+	s.unreserve(q, j)
 	j.Attempts--
-	j.queue.counters.Postponed++
+	q.counters.Postponed++
 }
 
 // putBack returns a job that was reserved to its place, at once or after a delay.

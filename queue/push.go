@@ -68,7 +68,7 @@ func (q *queueState) admitOnce(
 	if first, err := q.keys.EarlierPush(env.Tx, key); err != nil || first.Exists() {
 		return q.duplicate(first), err
 	}
-	if q.fullOfKeys() {
+	if q.def.fullOfKeys(&q.gauges) {
 		q.counters.DroppedFull++
 		return command.Result{Code: command.Full, Count: q.def.MaxIdempotencyKeys}, nil
 	}
@@ -105,7 +105,7 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 		}
 	}
 
-	switch q.takes(payloads) {
+	switch q.def.takes(&q.gauges, payloads) {
 	case command.TooLarge: // the node knew another limit
 		q.counters.DroppedPayloadTooLarge++
 		return failure(command.TooLarge)
@@ -129,35 +129,6 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 		}
 	}
 	return r, nil
-}
-
-// takes answers Accepted if the queue's limits allow new jobs with these payloads, and otherwise TooLarge or Full.
-func (q *queueState) takes(payloads [][]byte) command.Code {
-	size := 0
-	for _, p := range payloads {
-		if most := q.def.MaxPayloadBytes; most > 0 && uint64(len(p)) > most {
-			return command.TooLarge
-		}
-		size += len(p)
-	}
-
-	if q.full(len(payloads), size) {
-		return command.Full
-	}
-	return command.Accepted
-}
-
-// fullOfKeys reports whether the queue may keep no further idempotency key.
-func (q *queueState) fullOfKeys() bool {
-	most := q.def.MaxIdempotencyKeys
-	return most > 0 && q.gauges.IdempotencyKeys >= most
-}
-
-// full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.
-func (q *queueState) full(jobs, size int) bool {
-	g := &q.gauges
-	return (q.def.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > q.def.MaxMessages) ||
-		(q.def.MaxBytes > 0 && g.Bytes+uint64(size) > q.def.MaxBytes)
 }
 
 // enter gives a new job its id, by one step of the counter, and stores it.

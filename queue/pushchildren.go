@@ -15,6 +15,7 @@ import (
 type fanOut struct {
 	state  *State
 	env    *Env
+	queue  *queueState // of the parent
 	parent *Job
 	steps  steps
 
@@ -45,7 +46,7 @@ func (s *State) pushChildren(env *Env, q *queueState, c *command.Command) (comma
 		return failure(command.Failure)
 	}
 
-	fan := fanOut{state: s, env: env, parent: j, steps: q.steps(env.Tx, j), births: births}
+	fan := fanOut{state: s, env: env, queue: q, parent: j, steps: q.steps(env.Tx, j), births: births}
 	old, err := fan.steps.find(key)
 	switch {
 	case err != nil:
@@ -170,7 +171,7 @@ func (fan *fanOut) begin(old *Step) error {
 		}
 	}
 
-	err := fan.steps.families().Begin(f, fan.children, j.asRelative(), j.orderedGroup())
+	err := fan.steps.families().Begin(f, fan.children, j.asRelative(), fan.orderedGroup())
 
 	step := &Step{StepKey: StepKey{ChildrenStep, f.Step}, Attempt: j.Attempts, StartedAt: fan.env.Now, Lasts: Forever}
 	step.order = fan.env.next()
@@ -181,7 +182,7 @@ func (fan *fanOut) begin(old *Step) error {
 	} else {
 		step.familyBytes += f.RoomForResults()
 	}
-	fan.state.rewrite(j)
+	fan.state.leases.rewrite(j)
 	return errors.Join(err, fan.steps.put(old, step))
 }
 

@@ -98,3 +98,9 @@ func (r *queueSet) remove(queues []*queueState) {
 	}
 	r.stale = true
 }
+
+// of returns the queue of a reserved job.
+func (r *queueSet) of(j *Job) *queueState { return r.number(uint64(j.queue.id)) }
+
+// has reports whether a reserved job is of this queue, which may be nil.
+func (q *queueState) has(j *Job) bool { return q != nil && j.queue == &q.queueHeader }

@@ -12,14 +12,20 @@ import (
 type rehearsal struct {
 	state   *State
 	env     *Env
-	parent  command.JobID          // of the pushes; its unique key is no obstacle to them
-	copies  map[string]*queueState // by name: only the definitions, and the gauges after the pushes so far
-	created int                    // queues that those pushes would create
+	parent  command.JobID         // of the pushes; its unique key is no obstacle to them
+	copies  map[string]*queueCopy // by name
+	created int                   // queues that those pushes would create
+}
+
+// queueCopy has the gauges of a queue after the pushes so far.
+type queueCopy struct {
+	def    *Definition
+	gauges Gauges
 }
 
 // rehearse answers Accepted, or else for the first push that would be refused, as Result.RefusedPush reads it.
 func rehearse(s *State, env *Env, parent command.JobID, pushes []command.Command) (command.Result, error) {
-	r := rehearsal{state: s, env: env, parent: parent, copies: map[string]*queueState{}}
+	r := rehearsal{state: s, env: env, parent: parent, copies: map[string]*queueCopy{}}
 	for i := range pushes {
 		answer, err := r.push(&pushes[i])
 		if err != nil || answer.Code != command.Accepted {
@@ -54,7 +60,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		return command.Result{Code: command.Accepted}, err
 	}
 	if o.IdempotencyKey != "" {
-		if q.fullOfKeys() {
+		if q.def.fullOfKeys(&q.gauges) {
 			return command.Result{Code: command.Full, Count: q.def.MaxIdempotencyKeys}, nil
 		}
 		q.gauges.IdempotencyKeys++
@@ -63,7 +69,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		return command.Result{Code: command.Accepted}, nil
 	}
 
-	code := q.takes(payloads)
+	code := q.def.takes(&q.gauges, payloads)
 	q.gauges.Ready += uint64(len(payloads))
 	for _, p := range payloads {
 		q.gauges.Bytes += uint64(len(p))
@@ -72,7 +78,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 }
 
 // open returns the copy of the queue that a push goes to, or nil and the answer to that push.
-func (r *rehearsal) open(name string) (*queueState, command.Result) {
+func (r *rehearsal) open(name string) (*queueCopy, command.Result) {
 	if q := r.copies[name]; q != nil {
 		return q, command.Result{}
 	}
@@ -83,7 +89,7 @@ func (r *rehearsal) open(name string) (*queueState, command.Result) {
 		return nil, command.Result{Code: command.UnknownQueue}
 	}
 
-	q := &queueState{def: *def}
+	q := &queueCopy{def: def}
 	if known := s.queues.byName[name]; known != nil {
 		q.gauges = known.gauges
 	} else {

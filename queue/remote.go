@@ -2,7 +2,6 @@ package queue
 
 import (
 	"cmp"
-	"errors"
 	"strings"
 	"time"
 
@@ -55,55 +54,8 @@ func (e *Env) isOffer(j *Job) bool {
 	return IsOffer(j.Worker) && e.Features.Follows(command.OffersUncharged)
 }
 
-// RemoteLeases has the jobs that remote workers run.
-type RemoteLeases struct {
-	list    leaseList
-	byLease map[uint64]*Job
-	bytes   int      // of their payloads
-	ended   []uint64 // by the last command
-}
-
 // Remote returns the remote leases.
-func (s *State) Remote() *RemoteLeases { return &s.remote }
-
-// Len returns how many there are.
-func (r *RemoteLeases) Len() int { return len(r.byLease) }
-
-// Has reports whether a lease is held by a remote worker.
-func (r *RemoteLeases) Has(lease uint64) bool { return r.byLease[lease] != nil }
-
-// Find returns the delivery with that job and lease, or fails with ErrNotHeld.
-func (r *RemoteLeases) Find(id command.JobID, lease uint64) (Delivery, error) {
-	j := r.byLease[lease]
-	if j == nil || j.ID != id {
-		return Delivery{}, ErrNotHeld
-	}
-	return j.delivery(), nil
-}
-
-// All returns the deliveries, oldest lease first.
-func (r *RemoteLeases) All() []Delivery { return r.list.appendTo(make([]Delivery, 0, r.Len())) }
-
-// Ended returns the leases that the last command has ended. The next command overwrites them.
-func (r *RemoteLeases) Ended() []uint64 { return r.ended }
-
-func (r *RemoteLeases) hasRoomFor(j *Job) bool {
-	return r.Len() < MaxRemoteJobs && r.bytes+j.PayloadSize() <= MaxRemoteBytes
-}
-
-func (r *RemoteLeases) add(j *Job) {
-	r.list.add(j)
-	r.byLease[j.Lease] = j
-	r.bytes += j.PayloadSize()
-}
-
-// end is for a job that has left its leaseList.
-func (r *RemoteLeases) end(j *Job) {
-	delete(r.byLease, j.Lease)
-	r.bytes -= j.PayloadSize()
-	r.ended = append(r.ended, j.Lease)
-	j.acceptedOffer, j.spared = 0, 0
-}
+func (s *State) Remote() *RemoteLeases { return s.leases.ofRemoteWorkers() }
 
 // accept gives an offered job to a remote worker. It answers Full at the limits of remote leases. An offer that cannot
 // be accepted goes back at once.
@@ -123,34 +75,32 @@ func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Res
 	case err != nil:
 		return command.Result{}, err
 	case j.Stopping || isWithheld || !q.mayStart(env, j):
-		return command.Result{Code: command.Failure}, s.giveBack(env, j)
-	case !s.remote.hasRoomFor(j):
-		return command.Result{Code: command.Full}, s.giveBack(env, j)
+		return command.Result{Code: command.Failure}, s.giveBack(env, q, j)
+	case !s.Remote().hasRoomFor(j):
+		return command.Result{Code: command.Full}, s.giveBack(env, q, j)
 	}
 
-	j.leaseList.drop(j)
 	j.Lease = env.next()
 	j.Session, j.Node = 0, ""
-	s.beginRemote(env, j, c)
-	s.rewrite(j)
+	s.beginRemote(env, q, j, c)
+	s.leases.rewrite(j)
 	return command.Result{Code: command.Accepted, Next: j.Lease}, nil
 }
 
 // beginRemote starts a job that has a new lease, for the worker of the command that accepts it.
-func (s *State) beginRemote(env *Env, j *Job, c *command.Command) {
+func (s *State) beginRemote(env *Env, q *queueState, j *Job, c *command.Command) {
 	j.acceptedOffer = c.Lease
 	j.Worker = remotePrefix + c.Worker
-	s.remote.add(j)
+	s.leases.assign(j)
 
-	j.queue.start(env, j)
+	q.start(env, j)
 	j.ReservedAt = env.Now
-	j.Deadline = env.Now + j.queue.remoteLease(j, c.RunFor())
-	s.firstDeadline = min(s.firstDeadline, j.Deadline)
+	s.leases.setDeadline(j, env.Now+q.def.remoteLease(j, c.RunFor()))
 }
 
 // remoteLease returns the milliseconds of the lease that a job gets from a worker with that default time-out.
-func (q *queueState) remoteLease(j *Job, timeout time.Duration) int64 {
-	return (cmp.Or(j.Options().Timeout, timeout, q.def.VisibilityTimeout) + remoteGrace).Milliseconds()
+func (d *Definition) remoteLease(j *Job, timeout time.Duration) int64 {
+	return (cmp.Or(j.Options().Timeout, timeout, d.VisibilityTimeout) + remoteGrace).Milliseconds()
 }
 
 // acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.
@@ -159,35 +109,31 @@ func (s *State) acceptAgain(env *Env, j *Job) command.Result {
 	j.ReservedAt = env.Now
 	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
 	j.spared = j.Deadline - j.deadline(env.Now, run)
-	s.rewrite(j)
+	s.leases.rewrite(j)
 	return command.Result{Code: command.Accepted, Duplicate: true, Next: j.Lease}
 }
 
 // settleOffer applies a command that names the lease of an offer. Nobody has run the job, so it can only go back.
-func (s *State) settleOffer(env *Env, j *Job, c *command.Command) (command.Result, error) {
+func (s *State) settleOffer(env *Env, q *queueState, j *Job, c *command.Command) (command.Result, error) {
 	if c.Op != command.Release {
 		return failure(command.Failure)
 	}
-	return command.Result{Code: command.Accepted}, s.giveBack(env, j)
+	return command.Result{Code: command.Accepted}, s.giveBack(env, q, j)
 }
 
 // spare lets a remote lease that has ended last so many milliseconds more.
 func (s *State) spare(env *Env, j *Job, millis int64) {
 	j.spared += env.Now + millis - j.Deadline
-	j.Deadline = env.Now + millis
-	s.firstDeadline = min(s.firstDeadline, j.Deadline)
-	s.rewrite(j)
+	s.leases.setDeadline(j, env.Now+millis)
+	s.leases.rewrite(j)
 }
 
 // freeRemote ends all remote leases of a state that is restored. None of them takes a late ack.
-func (s *State) freeRemote(env *Env) (err error) {
+func (s *State) freeRemote(env *Env) error {
 	if env.Features.Follows(command.LateAcksCount) {
 		s.restoredAt = *env.Counter
 		s.settingsDirty = true
 	}
 
-	for j := s.remote.list.first; j != nil; j = s.remote.list.first {
-		err = errors.Join(err, s.takeBack(env, j, command.Interrupted, ReasonInDoubt))
-	}
-	return err
+	return s.leases.freeRemote(func(j *Job) error { return s.takeBack(env, j, command.Interrupted, ReasonInDoubt) })
 }

@@ -29,15 +29,15 @@ func (s *State) DelayReplacement(env *Env, queue string, id command.JobID) error
 		return err
 	}
 	old.replacement = id
-	s.rewrite(old)
+	s.leases.rewrite(old)
 
 	never := env.Now + Forever.Milliseconds()
 	return errors.Join(q.remove(env.Tx, r), q.delayUntil(env, r.Job, never), s.afterCommand(env))
 }
 
 func (s *State) oldestStopping(q *queueState, schedule string) (oldest *Job) {
-	for _, j := range s.reserved { // the map's random order does not affect the result
-		if j.Stopping && j.queue == q && j.Schedule == schedule && (oldest == nil || j.ID.Seq < oldest.ID.Seq) {
+	for j := range s.leases.all() { // the map's random order does not affect the result
+		if j.Stopping && q.has(j) && j.Schedule == schedule && (oldest == nil || j.ID.Seq < oldest.ID.Seq) {
 			oldest = j
 		}
 	}

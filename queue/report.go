@@ -28,7 +28,7 @@ func (s *State) report(env *Env, q *queueState, c *command.Command) command.Resu
 	if c.Time >= j.Reported.madeAt || wasSetBack {
 		j.Progress = cmp.Or(c.Progress, j.Progress)
 		j.Reported = Reported{Output: cmp.Or(c.Output, j.Reported.Output), madeAt: min(c.Time, env.Now), writtenAt: env.Now}
-		s.rewrite(j)
+		s.leases.rewrite(j)
 	}
 	return command.Result{Code: command.Accepted}
 }
@@ -48,7 +48,7 @@ func (j *Job) reportedSize() int { return len(j.Progress) + len(j.Result) + len(
 // ReportTimes returns when the last report on a lease was made, and when it was written. Both are 0 if there was none.
 // It fails with ErrNotHeld.
 func (s *State) ReportTimes(id command.JobID, lease uint64) (madeAt, writtenAt int64, err error) {
-	j, err := s.leased(id, lease)
+	j, err := s.leases.held(id, lease)
 	if err != nil {
 		return 0, 0, err
 	}

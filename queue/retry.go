@@ -67,7 +67,7 @@ func retryOf(old Record, c *command.Command) retry {
 // the jobs behind it in a retry of many. So it needs only a queue that is not full yet, and room for what a correction
 // adds. The same holds for a completed job that would not fit into the empty queue.
 func (q *queueState) fullFor(env *Env, old *Job, how retry) (bool, error) {
-	if !q.full(1, len(how.payload)+int(old.Kept.Bytes)) {
+	if !q.def.full(&q.gauges, 1, len(how.payload)+int(old.Kept.Bytes)) {
 		return false, nil
 	}
 
@@ -77,7 +77,7 @@ func (q *queueState) fullFor(env *Env, old *Job, how retry) (bool, error) {
 		added := len(how.payload) - len(old.Payload) - int(old.Omitted)
 		size = max(added, min(size, 1))
 	}
-	return q.full(1, size), err
+	return q.def.full(&q.gauges, 1, size), err
 }
 
 // bytes is what the new job counts against max_bytes, given the steps of the old one.

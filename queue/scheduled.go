@@ -112,9 +112,9 @@ func (s *State) DropRuns(env *Env, queue string) error {
 	if q == nil || !HoldsRuns(queue) {
 		return nil
 	}
-	for _, j := range s.reserved { // the map's random order does not affect the state
-		if j.queue == q {
-			s.unreserve(j)
+	for j := range s.leases.all() { // the map's random order does not affect the state
+		if q.has(j) {
+			s.unreserve(q, j)
 		}
 	}
 	return errors.Join(s.queues.finishChanges(env), s.forget(env, q))

@@ -57,7 +57,7 @@ func (s *State) storeSignalled(env *Env, q *queueState, r Record, signal StepKey
 	answer := command.Result{Code: command.Accepted, Job: r.ID}
 	switch {
 	case r.State == IsReserved:
-		s.rewrite(r.Job)
+		s.leases.rewrite(r.Job)
 		return answer, nil
 	case r.Awaits != signal:
 		return answer, q.update(env.Tx, r)

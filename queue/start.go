@@ -53,11 +53,11 @@ func (e *Env) givesBack(j *Job, c *command.Command) bool {
 }
 
 // giveBack returns a job that no remote worker has begun to its place, and its group too.
-func (s *State) giveBack(env *Env, j *Job) error {
-	q, g := j.queue, j.group
+func (s *State) giveBack(env *Env, q *queueState, j *Job) error {
+	g := j.group
 	turn := q.groups.TurnToRestore(g, j.turnBefore)
 
-	err := s.release(env, j, command.Unstarted, 0, "")
+	err := s.release(env, q, j, command.Unstarted, 0, "")
 	if env.Features.Follows(command.OffersStartNothing) {
 		q.groups.RestoreTurn(g, turn)
 	}

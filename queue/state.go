@@ -4,8 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"maps"
-	"math"
 	"slices"
 	"sync/atomic"
 
@@ -57,14 +55,11 @@ func (e *Env) ofPart() entry.Env { return entry.Env{Tx: e.Tx, Now: e.Now, Featur
 // Ready, delayed and failed jobs are in the transaction. Reserved jobs and the queues' statistics
 // are in memory, and Flush writes them into the transaction before each commit.
 type State struct {
-	queues     queueSet
-	timeline   timeline.Timeline
-	families   families.Set
-	handles    handles.Index
-	reserved   map[uint64]*Job
-	leaseLists map[uint64]*leaseList // by session: the same jobs, but for the remote ones
-	remote     RemoteLeases
-	dropped    []uint64 // jobs that are stored as reserved and no longer are
+	queues   queueSet
+	timeline timeline.Timeline
+	families families.Set
+	handles  handles.Index
+	leases   leases
 
 	defaults   Definition
 	autoCreate bool
@@ -74,10 +69,6 @@ type State struct {
 	settingsDirty     bool         // the four fields above have changed
 	deadLetters       []deadLetter // for the jobs that the current command has failed
 	deadLettersStored bool         // the data file has a record of dead letters
-	unwritten         int          // bytes of the reserved jobs that the next Flush writes
-
-	firstDeadline int64 // a lower bound: no lease expires earlier
-	orphans       bool  // a session ended and some of its jobs are still reserved
 
 	table atomic.Pointer[Table]
 }
@@ -104,10 +95,15 @@ type Counters struct {
 	Postponed  uint64 // deliveries that were put back with no attempt spent
 }
 
+// queueHeader is all that a reserved job sees of its queue.
+type queueHeader struct {
+	id   uint32
+	name string
+	def  Definition
+}
+
 type queueState struct {
-	id       uint32
-	name     string
-	def      Definition
+	queueHeader
 	declared bool // accepts pushes
 	auto     bool // was made by a push
 	paused   bool // nothing is reserved from it
@@ -162,9 +158,8 @@ func (q *queueState) jobs() uint64 {
 }
 
 var (
-	queuesBucket   = buckets.Shared("queues")
-	reservedBucket = buckets.Shared("reserved")
-	settingsKey    = []byte("settings")
+	queuesBucket = buckets.Shared("queues")
+	settingsKey  = []byte("settings")
 )
 
 // DefaultPriority of a job, from 0 to 9, larger first.
@@ -184,11 +179,7 @@ func NewState() *State {
 
 func (s *State) reset() {
 	s.queues = newQueueSet()
-	s.reserved = map[uint64]*Job{}
-	s.dropped = nil
-	s.leaseLists = map[uint64]*leaseList{}
-	s.remote = RemoteLeases{byLease: map[uint64]*Job{}}
-	s.unwritten = 0
+	s.leases = newLeases(&s.timeline)
 	s.timeline = timeline.Timeline{}
 	s.families = families.Set{}
 	s.handles = handles.Index{}
@@ -197,7 +188,6 @@ func (s *State) reset() {
 	s.autoCreate = false
 	s.defHash = ""
 	s.settingsDirty = false
-	s.firstDeadline, s.orphans = math.MaxInt64, false
 	s.deadLetters, s.deadLettersStored = nil, false
 }
 
@@ -254,44 +244,22 @@ func (s *State) wire(q *queueState) {
 }
 
 func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) error {
-	err := tx.Each(reservedBucket, func(_, v []byte) error {
-		j, id, err := decodeJob(v)
-		if err != nil {
-			return err
-		}
-		q := s.queues.number(id)
+	return s.leases.load(tx, live, func(j *Job, queue uint64) (err error) {
+		q := s.queues.number(queue)
 		if q == nil {
-			return fmt.Errorf("%w: a reserved job of queue %d", ErrInconsistent, id)
+			return fmt.Errorf("%w: a reserved job of queue %d", ErrInconsistent, queue)
 		}
 
-		j.queue = q
-		j.State = IsReserved
-		j.stored = true
-		j.keepSmallPayload()
-		j.shelve()
-		j.ReservedAt += s.timeline.Moved()
-		j.Deadline += s.timeline.Moved()
-		s.reserved[j.ID.Seq] = j
-		s.firstDeadline = min(s.firstDeadline, j.Deadline)
+		j.queue = &q.queueHeader
 		if j.Group() != "" {
 			j.group, err = q.groups.Open(tx, j.Group())
 		}
 		return err
 	})
-
-	for _, j := range slices.SortedFunc(maps.Values(s.reserved), byLease) {
-		if j.IsRemote() {
-			s.remote.add(j)
-			continue
-		}
-		s.leasesOf(j.Session).add(j)
-		s.orphans = s.orphans || !live(j.Session)
-	}
-	return err
 }
 
 // Unwritten is how many bytes of jobs the next Flush will write.
-func (s *State) Unwritten() int { return s.unwritten }
+func (s *State) Unwritten() int { return s.leases.unwrittenBytes() }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
@@ -313,49 +281,7 @@ func (s *State) Flush(tx *storage.Tx) error {
 		}
 		q.isUnstored = false
 	}
-	return s.flushReserved(tx)
-}
-
-// flushReserved brings the stored reserved jobs up to date. Most jobs are reserved
-// and acked between two commits and never get here.
-func (s *State) flushReserved(tx *storage.Tx) error {
-	b, err := tx.Bucket(reservedBucket)
-	if err != nil {
-		return err
-	}
-
-	var fresh []*Job
-	for _, j := range s.reserved {
-		if !j.stored {
-			fresh = append(fresh, j)
-		}
-	}
-	slices.SortFunc(fresh, bySeq)
-	for _, j := range fresh { // before their old records are deleted
-		if err := j.unshelve(tx); err != nil {
-			return err
-		}
-	}
-
-	for _, seq := range s.dropped {
-		if err := b.Delete(buckets.Number(seq)); err != nil {
-			return err
-		}
-	}
-	s.dropped = s.dropped[:0]
-
-	for _, j := range fresh {
-		j.stored = true
-		stored := *j
-		j.shelve()
-		stored.ReservedAt -= s.timeline.Moved()
-		stored.Deadline -= s.timeline.Moved()
-		if err := b.Put(buckets.Number(j.ID.Seq), stored.encode()); err != nil {
-			return err
-		}
-	}
-	s.unwritten = 0
-	return nil
+	return s.leases.flush(tx)
 }
 
 // settingsFields has the tags of the settings, given the encoded defaults and leaps, and the number of queues.
@@ -431,10 +357,10 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans || len(s.deadLetters) > 0 || s.families.HasChores() || s.handles.WantsTick() {
+	if len(s.deadLetters) > 0 || s.families.HasChores() || s.handles.WantsTick() {
 		return 0
 	}
-	return min(s.firstDeadline, s.queues.next())
+	return min(s.leases.due(), s.queues.next())
 }
 
 // Definitions returns the current definitions of the queues, as the last Define carried them.

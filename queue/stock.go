@@ -107,7 +107,7 @@ func eachWithSteps(s *State, tx *storage.Tx, q *queueState, f func(*Job)) error 
 		return err
 	}
 
-	running := s.ReservedJobs(func(j *Job) bool { return j.queue == q && j.Kept.Count > 0 })
+	running := s.ReservedJobs(func(j *Job) bool { return q.has(j) && j.Kept.Count > 0 })
 	slices.SortFunc(running, func(a, b *Job) int { return cmp.Compare(a.ID.Seq, b.ID.Seq) })
 	for _, j := range running {
 		f(j)

@@ -66,7 +66,7 @@ func (m *Summary) Find(tx *storage.Tx, id command.JobID) (Record, error) {
 // ReservedJobs returns copies of the reserved jobs that are wanted, in no order. wanted gets the state's own
 // job, and must not keep it. Large payloads are shelved.
 func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
-	for _, j := range s.reserved {
+	for j := range s.leases.all() {
 		if wanted(j) {
 			jobs = append(jobs, j.copyReserved())
 		}
@@ -76,7 +76,7 @@ func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
 
 // ReservedJob returns a copy of a reserved job, or nil. A large payload is shelved.
 func (s *State) ReservedJob(id command.JobID) *Job {
-	if j := s.reserved[id.Seq]; j != nil && j.ID == id {
+	if j := s.leases.find(id); j != nil {
 		return j.copyReserved()
 	}
 	return nil
@@ -138,4 +138,28 @@ func (r *GroupReader) Each(tx *storage.Tx, now int64, f func(GroupStats) error) 
 	return r.lister.Each(tx, now, func(g groups.Stats) error {
 		return f(GroupStats{g.Name, g.Ready, g.Reserved, g.HeldUntil, groupWaits[g.Obstacle]})
 	})
+}
+
+// WithPayload returns a whole copy of a reserved job. It fails with ErrNotHeld if that has lost its lease since.
+func (s *State) WithPayload(tx *storage.Tx, shelved *Job) (*Job, error) {
+	j, err := s.leases.held(shelved.ID, shelved.Lease)
+	if err != nil {
+		return nil, err
+	}
+	return j.copyWhole(tx)
+}
+
+// PayloadOf returns a copy of a delivery's payload. It fails with ErrNotHeld.
+func (s *State) PayloadOf(tx *storage.Tx, d *Delivery) (string, error) {
+	j, err := s.leases.held(d.Job, d.Lease)
+	if err != nil {
+		return "", err
+	}
+	payload, err := j.readPayload(tx)
+	return string(payload), err
+}
+
+// Reserved appends the deliveries of a session to buf, oldest lease first.
+func (s *State) Reserved(buf []Delivery, session uint64) []Delivery {
+	return s.leases.ofSession(buf, session)
 }

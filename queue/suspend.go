@@ -15,8 +15,7 @@ import (
 //
 // The node has asked Awaitable first. If that answer has changed since, because a signal has come, the job is ready at
 // once. Its next delivery then gets the new answer.
-func (s *State) suspend(env *Env, j *Job, c *command.Command) error {
-	q := j.queue
+func (s *State) suspend(env *Env, q *queueState, j *Job, c *command.Command) error {
 	steps := q.steps(env.Tx, j)
 	old, err := steps.find(StepKeyOf(c))
 	if err != nil {
@@ -26,7 +25,7 @@ func (s *State) suspend(env *Env, j *Job, c *command.Command) error {
 	delay := max(c.Lasts(), 1)
 	step := &Step{StepKey: StepKeyOf(c), Attempt: j.Attempts, StartedAt: env.Now}
 	step.Lasts = time.Duration(delay) * time.Millisecond
-	s.undoAttempt(env, j)
+	s.undoAttempt(env, q, j)
 	if (old != nil && old.Ended()) || !step.valid() || !steps.haveRoomFor(old, step) {
 		return q.putBack(env, j, 0)
 	}

@@ -56,7 +56,7 @@ func (s *State) Tagged(tx *storage.Tx, queues []string, tag string) (best Sighti
 		return best, nil
 	}
 
-	for _, j := range s.reserved { // they have no index
+	for j := range s.leases.all() { // they have no index
 		if slices.Contains(j.Options().Tags, tag) {
 			best = best.Or(Sighting{Queue: j.queue.name, ID: j.ID, State: IsReserved, order: j.ID.Seq})
 		}

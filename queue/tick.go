@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -16,15 +15,11 @@ import (
 // kept. In the result, Next is how many failed jobs were deleted, and To how many queues.
 func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
-	if s.orphans {
-		if err := s.freeOrphans(env, a, reasonNodeLost); err != nil {
-			return command.Result{}, err
-		}
+	if err := s.freeOrphans(a, reasonNodeLost); err != nil {
+		return command.Result{}, err
 	}
-	if s.firstDeadline <= env.Now {
-		if err := s.freeLate(env, a, c); err != nil {
-			return command.Result{}, err
-		}
+	if err := s.leases.freeLate(a, func(j *Job) error { return s.endLate(env, j, c) }); err != nil {
+		return command.Result{}, err
 	}
 	if err := errors.Join(s.chores(env).do(a), s.handles.CatchUp(env.Tx, &s.queues)); err != nil {
 		return command.Result{}, err
@@ -61,7 +56,8 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 // EndSession frees the jobs of a session that ended, as many as one command may move; the
 // next Ticks free the rest.
 func (s *State) EndSession(env *Env) error {
-	if err := s.freeOrphans(env, env.allow(command.MaxRecords), reasonNodeLost); err != nil {
+	s.leases.sessionEnded()
+	if err := s.freeOrphans(env.allow(command.MaxRecords), reasonNodeLost); err != nil {
 		return err
 	}
 	if !env.Features.Follows(command.DeadLettersAtOnce) {
@@ -74,7 +70,8 @@ func (s *State) EndSession(env *Env) error {
 // it only on a state that nothing else changes meanwhile, such as a backup. It does not say which of them ran.
 func (s *State) EndSessions(env *Env) error {
 	env.Budget = math.MaxInt
-	if err := s.freeOrphans(env, env.allow(math.MaxInt), ReasonInDoubt); err != nil {
+	s.leases.sessionEnded()
+	if err := s.freeOrphans(env.allow(math.MaxInt), ReasonInDoubt); err != nil {
 		return err
 	}
 	if err := s.freeRemote(env); err != nil {
@@ -83,60 +80,9 @@ func (s *State) EndSessions(env *Env) error {
 	return s.afterCommand(env) // at every level, because no replica has to do the same
 }
 
-// freeOrphans releases jobs whose session is not live, in the order of their numbers.
-func (s *State) freeOrphans(env *Env, a *allowance, reason string) error {
-	var orphans []*Job
-	for session, leases := range s.leaseLists {
-		if env.Live(session) {
-			continue
-		}
-		for j := leases.first; j != nil; j = j.after {
-			orphans = append(orphans, j)
-		}
-		if leases.first == nil {
-			delete(s.leaseLists, session)
-		}
-	}
-
-	slices.SortFunc(orphans, bySeq)
-	s.orphans = false
-	for _, j := range orphans {
-		if a.Spent() {
-			s.orphans = true
-			break
-		}
-		a.take(j)
-		if err := s.takeBack(env, j, command.Interrupted, reason); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// freeLate releases the jobs whose lease has expired, earliest first.
-func (s *State) freeLate(env *Env, a *allowance, tick *command.Command) error {
-	var late []*Job
-	s.firstDeadline = math.MaxInt64
-	for _, j := range s.reserved {
-		if j.Deadline <= env.Now {
-			late = append(late, j)
-		} else {
-			s.firstDeadline = min(s.firstDeadline, j.Deadline)
-		}
-	}
-
-	slices.SortFunc(late, func(a, b *Job) int { return cmp.Or(cmp.Compare(a.Deadline, b.Deadline), bySeq(a, b)) })
-	for _, j := range late {
-		if a.Spent() {
-			s.firstDeadline = j.Deadline
-			break
-		}
-		a.take(j)
-		if err := s.endLate(env, j, tick); err != nil {
-			return err
-		}
-	}
-	return nil
+// freeOrphans releases jobs whose session is not live.
+func (s *State) freeOrphans(a *allowance, reason string) error {
+	return s.leases.freeOrphans(a, func(j *Job) error { return s.takeBack(a.env, j, command.Interrupted, reason) })
 }
 
 // endLate deals with one lease that has expired. After an outage, the Tick says who is not to blame. A remote worker
@@ -157,11 +103,12 @@ func (s *State) endLate(env *Env, j *Job, tick *command.Command) error {
 
 // takeBack ends a lease whose holder has not settled it.
 func (s *State) takeBack(env *Env, j *Job, cause command.Cause, reason string) error {
+	q := s.queues.of(j)
 	if env.isOffer(j) {
-		return s.giveBack(env, j)
+		return s.giveBack(env, q, j)
 	}
 	j.Output = j.Reported.Output // only the holder had the rest
-	return s.release(env, j, cause, 0, reason)
+	return s.release(env, q, j, cause, 0, reason)
 }
 
 // TimeoutReason is the reason of an attempt that ran past its time-out.
@@ -217,16 +164,10 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 }
 
 // MoveLeases shifts all leases when cluster time was set forward or back. A lease says how long an
-// attempt may run, whatever the clocks say. Stored times do not include these shifts, so that jobs,
-// which may be large, need not be rewritten.
+// attempt may run, whatever the clocks say.
 func (s *State) MoveLeases(millis int64) {
 	s.timeline.Move(millis)
-	s.firstDeadline = math.MaxInt64
-	for _, j := range s.reserved {
-		j.ReservedAt += millis
-		j.Deadline += millis
-		s.firstDeadline = min(s.firstDeadline, j.Deadline)
-	}
+	s.leases.move(millis)
 
 	for _, q := range s.queues.all { // steady time stays, so its deadlines are at another cluster time now
 		s.queues.updateDue(q)

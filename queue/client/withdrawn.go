@@ -26,7 +26,7 @@ func (r *Remote) Withdrawn(ctx context.Context, d *queue.Delivery) (offer string
 	}
 
 	err = r.replica.Consult(func(state *queue.State, _ *storage.Tx) error {
-		if !state.Remote().MayBegin(d.Lease, r.replica.Now()) {
+		if !state.MayBegin(d.Lease, r.replica.Now()) {
 			offer = d.ID() + withdrawnSuffix
 		}
 		return nil

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 
-	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
@@ -65,24 +64,6 @@ func (j *Job) readPayload(tx *storage.Tx) ([]byte, error) {
 	return stored.Payload, nil
 }
 
-// leased returns the reserved job with that lease. It fails with ErrNotHeld.
-func (s *State) leased(id command.JobID, lease uint64) (*Job, error) {
-	j := s.reserved[id.Seq]
-	if j == nil || j.ID != id || j.Lease != lease {
-		return nil, ErrNotHeld
-	}
-	return j, nil
-}
-
-// WithPayload returns a whole copy of a reserved job. It fails with ErrNotHeld if that has lost its lease since.
-func (s *State) WithPayload(tx *storage.Tx, shelved *Job) (*Job, error) {
-	j, err := s.leased(shelved.ID, shelved.Lease)
-	if err != nil {
-		return nil, err
-	}
-	return j.copyWhole(tx)
-}
-
 // copyWhole is Detached with the payload, wherever that is.
 func (j *Job) copyWhole(tx *storage.Tx) (*Job, error) {
 	own := *j
@@ -95,14 +76,4 @@ func (j *Job) copyReserved() *Job {
 	own := *j
 	own.shelve()
 	return &own
-}
-
-// PayloadOf returns a copy of a delivery's payload. It fails with ErrNotHeld.
-func (s *State) PayloadOf(tx *storage.Tx, d *Delivery) (string, error) {
-	j, err := s.leased(d.Job, d.Lease)
-	if err != nil {
-		return "", err
-	}
-	payload, err := j.readPayload(tx)
-	return string(payload), err
 }

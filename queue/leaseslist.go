@@ -6,15 +6,6 @@ type leaseList struct {
 	first, last *Job
 }
 
-func (s *State) leasesOf(session uint64) *leaseList {
-	l := s.leaseLists[session]
-	if l == nil {
-		l = &leaseList{}
-		s.leaseLists[session] = l
-	}
-	return l
-}
-
 // add appends a reserved job, whose lease is newer than all others.
 func (l *leaseList) add(j *Job) {
 	j.leaseList, j.before = l, l.last
@@ -41,15 +32,6 @@ func (l *leaseList) drop(j *Job) {
 	j.leaseList = nil
 	j.before = nil
 	j.after = nil
-}
-
-// Reserved appends the deliveries of a session to buf, oldest lease first.
-func (s *State) Reserved(buf []Delivery, session uint64) []Delivery {
-	l := s.leaseLists[session]
-	if l == nil {
-		return buf
-	}
-	return l.appendTo(buf)
 }
 
 func (l *leaseList) appendTo(buf []Delivery) []Delivery {
