@@ -42,7 +42,7 @@ func (s *State) ack(env *Env, q *queueState, c *command.Command) (command.Result
 // job could lose an attempt without having begun.
 func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, error) {
 	q := s.firstWithJobs(c.Key)
-	if q == nil || q.mayReserve(1) == 0 || !env.affordsReserving() {
+	if q == nil || q.limiter.mayReserve(1) == 0 || !env.affordsReserving() {
 		return nil, nil
 	}
 
@@ -69,7 +69,7 @@ func (j *Job) needsOffer() bool { return j.Options().AtMostOnce || j.PayloadSize
 func (s *State) firstWithJobs(list string) *queueState {
 	for name := range strings.SplitSeq(list, "/") {
 		q := s.queues.byName[name]
-		if q != nil && q.gauges.Ready > 0 && !q.paused && q.throttle.heldUntil == 0 {
+		if q != nil && q.gauges.Ready > 0 && !q.limiter.isStopped() {
 			return q
 		}
 	}
@@ -83,7 +83,7 @@ func (s *State) firstWithJobs(list string) *queueState {
 func (s *State) ShouldAcceptNext(lease uint64, queues []string, timeout time.Duration) bool {
 	done := s.Remote().job(lease)
 	q := s.firstWithJobs(JoinNames(queues))
-	if done == nil || q == nil || q.gated() {
+	if done == nil || q == nil || q.limiter.gated() {
 		return false
 	}
 	return !done.needsOffer() && done.ReservedAt+q.def.remoteLease(done, timeout) >= done.Deadline

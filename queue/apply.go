@@ -3,7 +3,6 @@ package queue
 import (
 	"errors"
 	"fmt"
-	"math"
 
 	"pogod/internal/command"
 )
@@ -121,9 +120,9 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Count:
 		return q.count(c), nil
 	case command.Pause, command.Resume:
-		return q.pause(env, c)
+		return q.limiter.pause(env, c)
 	case command.SetLimits:
-		return q.setOverride(env, c), nil
+		return q.limiter.setOverride(env, c), nil
 	case command.RemoveQueue:
 		return s.removeQueue(env, q)
 	}
@@ -158,8 +157,8 @@ func (s *State) open(name string, now int64) *queueState {
 // redefined puts a new definition in force.
 func (q *queueState) redefined(now int64) {
 	q.changed()
-	q.failedAtIsStale = true
-	q.relimit(now)
+	q.retention.redefined()
+	q.limiter.relimit(now)
 }
 
 // definitionForPush returns the definition that a queue has, or that a push would give it.
@@ -172,10 +171,7 @@ func (s *State) definitionForPush(name string) (def *Definition, accepts bool) {
 
 func (s *State) addQueue(name string) *queueState {
 	q := &queueState{queueHeader: queueHeader{id: s.queues.last + 1, name: name}}
-	q.nextDue = math.MaxInt64
-	q.nextExpiry = math.MaxInt64
-	s.wire(q)
-	s.queues.add(q)
+	s.attach(q)
 	q.changed()
 	s.settingsDirty = true // the settings hold the number of queues
 	return q

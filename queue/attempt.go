@@ -15,7 +15,7 @@ import (
 func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	result := command.Result{Code: command.Accepted}
 	q := s.queues.byName[c.Queue]
-	if q == nil || q.mayReserve(c.Count) == 0 || !env.Live(c.Session) || !env.affordsReserving() {
+	if q == nil || q.limiter.mayReserve(c.Count) == 0 || !env.Live(c.Session) || !env.affordsReserving() {
 		return result, nil
 	}
 
@@ -37,7 +37,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		s.lease(env, q, r)
 		s.leases.assign(r.Job)
 		if !env.startsAtAccept(r.Job) {
-			q.start(env, r.Job)
+			q.limiter.start(env, r.Job)
 		}
 		env.reportStarted(r.Job)
 	}
@@ -49,9 +49,9 @@ func (q *queueState) takeReady(env *Env, n uint64, suits suitability) (first []R
 	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
 	first = make([]Record, 0, min(n, uint64(a.Records)))
 	allSuit := true
-	wantsMore := func() bool { return allSuit && usable < q.mayReserve(n) && !a.Spent() }
+	wantsMore := func() bool { return allSuit && usable < q.limiter.mayReserve(n) && !a.Spent() }
 
-	errScan := q.scan(env.Tx, IsReady, nil, func(r Record) bool {
+	errScan := q.records.scan(env.Tx, IsReady, nil, func(r Record) bool {
 		var mayRun bool
 		mayRun, err = q.mayRun(env, r.Job)
 		allSuit = err == nil && suits(r.Job, mayRun)
@@ -97,14 +97,6 @@ func (s *State) lease(env *Env, q *queueState, r Record) {
 	env.Leased += j.PayloadSize()
 	q.gauges.Reserved++
 	q.counters.ReservedTotal++
-}
-
-// running returns a reserved job of a queue, nil when there is none with that id.
-func (s *State) running(q *queueState, id command.JobID) *Job {
-	if j := s.leases.find(id); j != nil && q.has(j) {
-		return j
-	}
-	return nil
 }
 
 // held returns the job whose lease a command names. It is nil if the job has another lease by now, or if the lease's
@@ -166,8 +158,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	case c.Op == command.Sleep || c.Op == command.WaitFor:
 		err = s.suspend(env, q, j, c)
 	case c.Op == command.AwaitChildren:
-		s.undoAttempt(env, q, j)
-		err = q.steps(env.Tx, j).awaitChildren(env, c)
+		err = s.awaitChildren(env, q, j, c)
 	default:
 		s.endFailedAttempt(env, q, j, c.Reason)
 		err = s.fail(env, q, j, c.Reason)
@@ -216,7 +207,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 	}
 
 	if cause == command.Unstarted && env.Features.Follows(command.RatesRefunded) {
-		q.refundRates(env, j)
+		q.limiter.refundRates(env, j)
 	}
 
 	switch {
@@ -261,7 +252,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 // requeue lets a job that was reserved wait again, at once or after a delay. Only in an ordered group does it keep its
 // place.
 func (q *queueState) requeue(env *Env, j *Job, delay uint64) error {
-	if j.Group() != "" && q.limits.ordered() {
+	if j.Group() != "" && q.limiter.inForce().ordered() {
 		return q.putBack(env, j, delay)
 	}
 	if delay > 0 {
@@ -319,7 +310,7 @@ func (s *State) stopped(env *Env, q *queueState, j *Job) error {
 // complete ends the last attempt of a reserved job. j must not be used afterwards.
 func (s *State) complete(env *Env, q *queueState, j *Job, outcome Outcome) error {
 	env.reportCompleted(q, j, outcome, j.ReservedAt)
-	if q.keepsCompleted(env, j) {
+	if q.retention.keepsCompleted(env, j) {
 		j.endAttempt(env.Now, outcome, "")
 	}
 	s.unreserve(q, j)

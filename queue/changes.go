@@ -36,7 +36,7 @@ func (r *queueSet) finishChanges(env *Env) error {
 
 // refresh computes when a queue is due, and publishes it in the Table.
 func (r *queueSet) refresh(tx *storage.Tx, q *queueState) error {
-	err := q.loadFailedAt(tx)
+	err := q.retention.refresh(tx)
 	r.updateDue(q)
 	q.publish(r.table)
 	return err
@@ -55,8 +55,8 @@ func (r *queueSet) storeGroups(env *Env) (err error) {
 	}
 
 	a := env.allow(command.MaxRecords)
-	for _, q := range r.relimited {
-		err = errors.Join(err, q.groups.Sweep(env.ofPart(), &a.Quota))
+	for _, all := range r.relimited {
+		err = errors.Join(err, all.Sweep(env.ofPart(), &a.Quota))
 	}
 	r.relimited = nil
 	return err

@@ -58,7 +58,7 @@ func (fan *fanOut) ancestry() (blocked map[inQueue]bool, generation int, err err
 
 // orderedGroup returns the group that would wait with the parent, or "".
 func (fan *fanOut) orderedGroup() string {
-	if !fan.queue.limits.ordered() {
+	if !fan.queue.limiter.inForce().ordered() {
 		return ""
 	}
 	return fan.parent.Group()

@@ -7,7 +7,6 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
-	"pogod/storage"
 )
 
 // clear deletes as many waiting jobs as one command may move, and says whether more are left. It deletes delayed jobs
@@ -26,7 +25,6 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 		if err != nil || more {
 			return answer(more, 0), err
 		}
-		q.nextDue = math.MaxInt64
 		bound = *env.Counter
 	}
 
@@ -43,7 +41,7 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 // whether it left some of them.
 func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, bound uint64) (more bool, err error) {
 	var found []Record
-	err = q.scan(a.env.Tx, state, prefix, func(r Record) bool {
+	err = q.records.scan(a.env.Tx, state, prefix, func(r Record) bool {
 		if !bytes.HasPrefix(r.key, prefix) || r.Place() > bound {
 			return false
 		}
@@ -146,12 +144,4 @@ func (s *State) askToStop(env *Env, q *queueState, j *Job) error {
 		return nil
 	}
 	return errors.Join(q.keys.Free(env.ofPart(), j.ID, j.Options()), q.steps(env.Tx, j).cancelChildren())
-}
-
-// lookUp is find in all states.
-func (s *State) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record, error) {
-	if j := s.running(q, id); j != nil {
-		return Record{Job: j}, nil
-	}
-	return q.find(tx, id, recordStates...)
 }

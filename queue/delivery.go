@@ -71,15 +71,6 @@ func (j *Job) delivery() Delivery {
 // PayloadSize is the length of the payload, also of a shelved one.
 func (d *Delivery) PayloadSize() int { return len(d.Payload) + d.Shelved }
 
-// Delivery returns the delivery of a job. ok is false if the queue has no such job that is reserved.
-func (s *State) Delivery(queue string, id command.JobID) (d Delivery, ok bool) {
-	j := s.running(s.queues.byName[queue], id)
-	if j == nil {
-		return d, false
-	}
-	return j.delivery(), true
-}
-
 // LeaseEnd returns the cluster time from which a Tick frees the job, unless a touch gives it more.
 func (d *Delivery) LeaseEnd() int64 {
 	return d.ReservedAt + (d.Timeout + graceAfterTimeout + d.Extra).Milliseconds()

@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"pogod/internal/command"
-	"pogod/queue/internal/keys"
 )
 
 // fail stores a job as failed. The caller has already removed it from its previous state.
@@ -30,9 +29,6 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 
 	q.counters.FailedTotal++
 	env.reportFailed(q, j)
-	if q.unspared() == 1 {
-		q.failedAt = env.Now
-	}
 
 	if j.Schedule != "" {
 		startedAt := int64(0)
@@ -54,7 +50,8 @@ func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 
 func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	env.Tx.ReadsMany()
-	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
+	gone, err := q.records.firstWhile(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
+	err = errors.Join(err, q.removeFirst(env.Tx, gone))
 	q.counters.Purged += uint64(len(gone))
 	for _, r := range gone {
 		err = errors.Join(err, q.leaveChildren(env, r.Job))
@@ -63,7 +60,23 @@ func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
 }
 
-// asFailed returns what package keys knows of a failed job.
-func (r Record) asFailed() keys.Failed {
-	return keys.Failed{ID: r.ID, Options: r.Options(), Key: r.key, Trace: r.keyTrace}
+// trimFailed deletes the failed jobs that the queue no longer keeps.
+func (s *State) trimFailed(q *queueState, a *allowance) error {
+	env := a.env
+	gone, err := q.retention.failedToDrop(a, func(j *Job) (bool, error) {
+		if !env.Features.Follows(command.NeededChildrenSpared) {
+			return false, nil
+		}
+		return s.isNeeded(env.Tx, j)
+	})
+	if err != nil {
+		return err
+	}
+
+	q.counters.Trimmed += uint64(len(gone))
+	err = errors.Join(q.removeAll(env.Tx, gone), q.eraseAll(env.Tx, gone))
+	if n := len(gone); n > 0 && !q.retention.sparesAny() {
+		q.records.emptyUpTo(gone[n-1])
+	}
+	return err
 }

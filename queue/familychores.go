@@ -42,7 +42,7 @@ func (cs chores) wake(f *Family) error {
 	if q == nil || f.Closed || f.Open() > 0 {
 		return nil
 	}
-	r, err := q.find(cs.env.Tx, f.Parent, IsDelayed)
+	r, err := q.records.find(cs.env.Tx, f.Parent, IsDelayed)
 	if r.Job == nil || r.Awaits != (StepKey{ChildrenStep, f.Step}) {
 		return err
 	}
@@ -172,4 +172,27 @@ func (cs chores) finish(f *Family) error {
 		return cs.families.DropOfQueue(f.ID().Queue)
 	}
 	return nil
+}
+
+// stopSparing applies the limits of failed jobs to a child, if it was spared and is no longer needed.
+func (cs chores) stopSparing(c *Child) error {
+	env, q := cs.env, cs.state.queues.byName[c.Queue]
+	if q == nil || !q.retention.sparesAny() || !c.EndedBadly() {
+		return nil
+	}
+	r, err := q.records.find(env.Tx, c.Job, IsFailed)
+	if r.Job == nil || !q.retention.isSpared(r) {
+		return err
+	}
+	if isNeeded, err := cs.state.isNeeded(env.Tx, r.Job); err != nil || isNeeded {
+		return err
+	}
+
+	env.allow(1).take(r.Job)
+	q.changed()
+	if goes, err := q.retention.unspare(env, r); err != nil || !goes {
+		return err
+	}
+	q.counters.Trimmed++
+	return errors.Join(q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
 }

@@ -41,7 +41,7 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 		return Offspring{Stage: StageNew}, err
 	}
 
-	o := Offspring{Stage: stageOf(f, steps.job), Total: f.Total}
+	o := Offspring{Stage: steps.stageOf(f), Total: f.Total}
 	if o.Stage == StageOpen {
 		return o, nil
 	}
@@ -65,16 +65,6 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 	}
 	o.Outcomes, o.TimedOut = children, f.TimedOut
 	return o, nil
-}
-
-func stageOf(f *Family, parent *Job) Stage {
-	switch {
-	case f.IsOfEarlierJob(parent.ID):
-		return StageRetried
-	case f.Closed:
-		return StageEnded
-	}
-	return StageOpen
 }
 
 // Children returns the family of a step of the job with an id, or of the newest job that has replaced it. It also
@@ -128,8 +118,8 @@ type Parent struct {
 }
 
 // addRelatives sets Parent and Children in a copy of a job, and the families of its Steps.
-func (ss steps) addRelatives() (err error) {
-	j := ss.job
+func (s *State) addRelatives(tx *storage.Tx, q *queueState, j *Job) (err error) {
+	ss := q.steps(tx, j)
 	for i := range j.Steps {
 		if step := &j.Steps[i]; step.Kind == ChildrenStep && err == nil {
 			step.Family, err = ss.familyOf(step)
@@ -141,20 +131,34 @@ func (ss steps) addRelatives() (err error) {
 	if err != nil || !j.IsChild() {
 		return err
 	}
-	return ss.addParent()
+	return s.addParent(tx, j)
 }
 
-func (ss steps) addParent() error {
-	id := ss.job.child
-	q := ss.queue.set.number(id.Family.Queue)
-	f, err := ss.families().Find(id.Family)
+func (s *State) addParent(tx *storage.Tx, j *Job) error {
+	fs, q := s.families.In(tx), s.queues.number(j.child.Family.Queue)
+	f, err := fs.Find(j.child.Family)
 	if err != nil || q == nil || f == nil || f.IsDropped() {
 		return err
 	}
 
-	c, err := ss.families().Child(f, id.Place)
+	c, err := fs.Child(f, j.child.Place)
 	if err == nil {
-		ss.job.Parent = &Parent{q.name, f.Parent, f.Step, c.Key}
+		j.Parent = &Parent{q.name, f.Parent, f.Step, c.Key}
 	}
 	return err
+}
+
+// isNeeded reports whether a failed job has a parent that waits for it, or may be retried with it.
+func (s *State) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
+	f, _, err := s.families.In(tx).ChildOf(j.asRelative())
+	if err != nil || f == nil || f.IsDropped() {
+		return false, err
+	}
+	q := s.queues.number(f.ID().Queue)
+	if q == nil {
+		return false, nil
+	}
+
+	hasCompleted, err := q.records.hasEnded(tx, IsCompleted, f.Parent)
+	return !hasCompleted, err
 }

@@ -43,5 +43,5 @@ func (r *queueSet) NumberFrom(least uint64) (number uint32, ok bool) {
 
 // FirstTag implements handles.Queues.
 func (r *queueSet) FirstTag(tx *storage.Tx, queue uint32, from []byte) ([]byte, error) {
-	return r.number(uint64(queue)).buckets.First(tx, tagIndex, nil, from)
+	return r.number(uint64(queue)).records.firstTag(tx, from)
 }

@@ -31,7 +31,7 @@ func (q *queueState) endDelay(env *Env, j *Job) error {
 	if q.timeline.LagsSince(began) {
 		j.delayedAt = env.next() // it moves with later leaps only
 	}
-	return q.delayUntil(env, j, due)
+	return q.insert(env.Tx, j, IsDelayed, uint64(due))
 }
 
 // expired reports whether no attempt of a job may begin any more.

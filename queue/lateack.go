@@ -21,7 +21,7 @@ func (s *State) TakesLateAck(tx *storage.Tx, c *command.Command) (bool, error) {
 		return j.lapsedLease == c.Lease && IsOffer(j.Worker) && !j.Stopping, nil
 	}
 
-	r, err := q.find(tx, c.Job, IsReady, IsDelayed)
+	r, err := q.records.find(tx, c.Job, IsReady, IsDelayed)
 	return r.Job != nil && r.lapsedLease == c.Lease, err
 }
 
@@ -59,7 +59,7 @@ func (s *State) withdraw(env *Env, q *queueState, id command.JobID) (*Job, error
 		}
 	}
 
-	r, err := q.find(env.Tx, id, IsReady, IsDelayed)
+	r, err := q.records.find(env.Tx, id, IsReady, IsDelayed)
 	if r.Job == nil {
 		return nil, cmp.Or(err, q.buckets.Lacks("the waiting job "+id.String()))
 	}

@@ -38,7 +38,7 @@ func (q *queueState) eachListed(
 			return nil
 		}
 		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job
-		r, err := q.find(env.Tx, id, state)
+		r, err := q.records.find(env.Tx, id, state)
 		if err != nil || r.Job == nil {
 			all.Next++
 			return err

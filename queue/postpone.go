@@ -10,17 +10,10 @@ import (
 // job is ready at once, so that it goes first when the hold ends, however that comes about.
 func (s *State) postponeAttempt(env *Env, q *queueState, j *Job, c *command.Command) error {
 	s.undoAttempt(env, q, j)
-
-	until := q.after(env, c)
-	switch {
-	case c.Holds == command.HoldsQueue:
-		q.throttle.heldUntil = max(q.throttle.heldUntil, until)
-	case c.Holds == command.HoldsGroup && j.group != nil:
-		q.groups.ExtendHold(j.group, until)
-	default:
-		return q.putBack(env, j, uint64(c.Lasts()))
+	if q.limiter.hold(env, j, c) {
+		return q.putBack(env, j, 0)
 	}
-	return q.putBack(env, j, 0)
+	return q.putBack(env, j, uint64(c.Lasts()))
 }
 
 // undoAttempt ends the attempt of a reserved job without counting it. The caller stores the job.

@@ -161,7 +161,7 @@ func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
 	if q.timeline.Lags() {
 		j.delayedAt = env.next()
 	}
-	return q.delayUntil(env, j, dueAfter(env, millis))
+	return q.insert(env.Tx, j, IsDelayed, uint64(dueAfter(env, millis)))
 }
 
 // delayNew is delay for a job that has just got its id. A further step of the counter would leave a gap among the ids
@@ -171,12 +171,7 @@ func (q *queueState) delayNew(env *Env, j *Job, millis uint64) error {
 		return q.delay(env, j, millis)
 	}
 	j.delayedAt = j.ID.Seq
-	return q.delayUntil(env, j, dueAfter(env, millis))
+	return q.insert(env.Tx, j, IsDelayed, uint64(dueAfter(env, millis)))
 }
 
 func dueAfter(env *Env, millis uint64) int64 { return env.Now + int64(min(millis, math.MaxInt64/2)) }
-
-func (q *queueState) delayUntil(env *Env, j *Job, due int64) error {
-	q.nextDue = min(q.nextDue, due)
-	return q.insert(env.Tx, j, IsDelayed, uint64(due))
-}

@@ -6,7 +6,6 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
-	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/families"
 	"pogod/storage"
 )
@@ -137,13 +136,13 @@ func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Ch
 			continue
 		}
 
-		var place []byte
-		if q := s.queues.byName[c.Queue]; q != nil && q.gauges.Failed > 0 {
-			if place, err = q.buckets.Get(tx, failedPlaces, buckets.Number(c.Job.Seq)); err != nil {
+		hasFailed := false
+		if q := s.queues.byName[c.Queue]; q != nil {
+			if hasFailed, err = q.records.hasEnded(tx, IsFailed, c.Job); err != nil {
 				return nil, err
 			}
 		}
-		if place == nil {
+		if !hasFailed {
 			gone[c.Key] = c
 		}
 	}

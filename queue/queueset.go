@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"pogod/queue/internal/groups"
 )
 
 // queueSet holds all queues in the order of their numbers, and when each next needs a Tick. There
@@ -19,7 +21,7 @@ type queueSet struct {
 	changed []*queueState // by the current command
 	table   *Table        // during Load, readers keep the old one until this one is complete
 
-	relimited []*queueState // those whose limits of groups it has changed
+	relimited []*groups.Set // whose limits it has changed
 }
 
 func newQueueSet() queueSet {
@@ -53,11 +55,6 @@ func (r *queueSet) from(id uint64) *queueState {
 		return nil
 	}
 	return r.all[i]
-}
-
-// due returns when a Tick has something to do for the queue.
-func (q *queueState) due() int64 {
-	return min(q.nextDue, q.nextExpiry, q.keys.Due(), q.trimDue(), q.completedDue(), q.idleCheckDue(), q.throttleDue(), q.groups.Due())
 }
 
 // updateDue recomputes when a queue is due.

@@ -1,11 +1,9 @@
 package queue
 
 import (
-	"bytes"
 	"errors"
 
 	"pogod/internal/command"
-	"pogod/storage"
 )
 
 // A delay is not a wait. A job waits for a process from the moment at which it has become ready.
@@ -18,40 +16,6 @@ func (j *Job) ReadySince() int64 {
 		since = max(since, j.History[n-1].EndedAt)
 	}
 	return since
-}
-
-// longestFront is how many jobs of a lane are read to find its longest wait.
-const longestFront = 100
-
-// frontOfEachLane calls f for the first ready job of each lane. A job that has returned to its place has waited for
-// less time than those behind it, so then the next job belongs to the front too.
-func (q *queueState) frontOfEachLane(tx *storage.Tx, f func(r Record, ahead int)) (err error) {
-	for from := []byte{0}; from != nil && err == nil; {
-		var next []byte
-		ahead := 0
-		err = q.scan(tx, IsReady, from, func(r Record) bool {
-			if ahead == 0 {
-				next = q.laneAfter(r)
-			}
-			if bytes.Compare(r.key, next) >= 0 {
-				return false
-			}
-
-			f(r, ahead)
-			ahead++
-			return r.mayHaveReturned() && ahead < longestFront
-		})
-		from = next
-	}
-	return err
-}
-
-// laneAfter returns the key at which the next lane begins.
-func (q *queueState) laneAfter(r Record) []byte {
-	if r.Group() == "" && q.groups.Ready() > 0 {
-		return []byte{r.key[0], grouped >> 56}
-	}
-	return []byte{r.key[0] + 1}
 }
 
 // mayHaveReturned reports whether a ready job may have kept its place through its last attempt. In an ordered group,

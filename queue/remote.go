@@ -93,7 +93,7 @@ func (s *State) beginRemote(env *Env, q *queueState, j *Job, c *command.Command)
 	j.Worker = remotePrefix + c.Worker
 	s.leases.assign(j)
 
-	q.start(env, j)
+	q.limiter.start(env, j)
 	j.ReservedAt = env.Now
 	s.leases.setDeadline(j, env.Now+q.def.remoteLease(j, c.RunFor()))
 }

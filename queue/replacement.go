@@ -13,10 +13,10 @@ import (
 // that waits for the same job is deleted. The queue must exist.
 func (s *State) DelayReplacement(env *Env, queue string, id command.JobID) error {
 	q := s.queues.byName[queue]
-	if q.serial || q.gauges.Reserved == 0 || !env.Features.Follows(command.ReplacementsWait) {
+	if q.limiter.isSerial() || q.gauges.Reserved == 0 || !env.Features.Follows(command.ReplacementsWait) {
 		return nil
 	}
-	r, err := q.find(env.Tx, id, IsReady)
+	r, err := q.records.find(env.Tx, id, IsReady)
 	if r.Job == nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func (s *State) DelayReplacement(env *Env, queue string, id command.JobID) error
 	s.leases.rewrite(old)
 
 	never := env.Now + Forever.Milliseconds()
-	return errors.Join(q.remove(env.Tx, r), q.delayUntil(env, r.Job, never), s.afterCommand(env))
+	return errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsDelayed, uint64(never)), s.afterCommand(env))
 }
 
 func (s *State) oldestStopping(q *queueState, schedule string) (oldest *Job) {
@@ -66,7 +66,7 @@ func (q *queueState) replacementOf(env *Env, old *Job) (Record, error) {
 	if old.replacement.Seq == 0 {
 		return Record{}, nil
 	}
-	r, err := q.find(env.Tx, old.replacement, IsDelayed)
+	r, err := q.records.find(env.Tx, old.replacement, IsDelayed)
 	if r.Job != nil && len(r.History) > 0 { // an operator has promoted it, and this is another delay
 		return Record{}, err
 	}

@@ -11,7 +11,7 @@ import (
 
 // retryFailed turns a failed job into a new job.
 func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	old, err := q.find(env.Tx, c.Job, IsFailed)
+	old, err := q.records.find(env.Tx, c.Job, IsFailed)
 	if err != nil || old.Job == nil {
 		return command.Result{Code: command.Failure}, err
 	}
@@ -20,7 +20,7 @@ func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (comman
 
 // rerun turns a completed job into a new job. It answers Unmet if the payload was not kept whole.
 func (q *queueState) rerun(env *Env, c *command.Command) (command.Result, error) {
-	old, err := q.find(env.Tx, c.Job, IsCompleted)
+	old, err := q.records.find(env.Tx, c.Job, IsCompleted)
 	if err != nil || old.Job == nil {
 		return command.Result{Code: command.Failure}, err
 	}
@@ -33,7 +33,7 @@ func (q *queueState) rerun(env *Env, c *command.Command) (command.Result, error)
 // correct turns a failed or completed job into a new job with the command's payload. It answers Unmet in a queue of
 // runs, into which nothing but the schedule may write.
 func (s *State) correct(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	old, err := q.find(env.Tx, c.Job, IsFailed, IsCompleted)
+	old, err := q.records.find(env.Tx, c.Job, IsFailed, IsCompleted)
 	switch most := q.def.MaxPayloadBytes; {
 	case err != nil || old.Job == nil:
 		return command.Result{Code: command.Failure}, err
@@ -71,7 +71,7 @@ func (q *queueState) fullFor(env *Env, old *Job, how retry) (bool, error) {
 		return false, nil
 	}
 
-	size, err := how.bytes(q.steps(env.Tx, old))
+	size, err := how.bytes(old, q.steps(env.Tx, old))
 	mayOverfill := old.State == IsFailed || uint64(size) > q.def.MaxBytes
 	if mayOverfill && env.Features.Follows(command.RetriesOverfill) {
 		added := len(how.payload) - len(old.Payload) - int(old.Omitted)
@@ -80,14 +80,14 @@ func (q *queueState) fullFor(env *Env, old *Job, how retry) (bool, error) {
 	return q.def.full(&q.gauges, 1, size), err
 }
 
-// bytes is what the new job counts against max_bytes, given the steps of the old one.
-func (r retry) bytes(old steps) (int, error) {
+// bytes is what the new job counts against max_bytes, given the old one.
+func (r retry) bytes(old *Job, its steps) (int, error) {
 	size := len(r.payload)
 	if !r.fromStart {
-		return size + int(old.job.Kept.Bytes), nil
+		return size + int(old.Kept.Bytes), nil
 	}
 
-	all, err := old.all()
+	all, err := its.all()
 	for i := range all {
 		if all[i].isSignal() {
 			size += int(all[i].size())

@@ -22,7 +22,7 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: c.MinAge()}
 	a := env.allow(command.MaxRecords)
 	var found []Record
-	err := q.scan(env.Tx, IsFailed, buckets.Pair(c.From+1, 0), func(r Record) bool {
+	err := q.records.scan(env.Tx, IsFailed, buckets.Pair(c.From+1, 0), func(r Record) bool {
 		if r.Place() > all.To {
 			return false
 		}

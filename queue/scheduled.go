@@ -34,7 +34,7 @@ func (s *State) PushScheduled(env *Env, job Scheduled) (r command.Result, err er
 	q := s.open(job.Queue, env.Now)
 	if HoldsRuns(job.Queue) {
 		q = s.openRuns(job.Queue)
-		q.serial = job.Serial
+		q.limiter.setSerial(job.Serial)
 		q.changed()
 	}
 	if q == nil {
@@ -75,7 +75,7 @@ func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs 
 	if q == nil {
 		return false, false, nil
 	}
-	r, err := q.find(env.Tx, id, IsReady, IsDelayed)
+	r, err := q.records.find(env.Tx, id, IsReady, IsDelayed)
 	return r.Job != nil, s.running(q, id) != nil, err
 }
 

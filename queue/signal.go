@@ -1,9 +1,6 @@
 package queue
 
-import (
-	"pogod/internal/command"
-	"pogod/storage"
-)
+import "pogod/internal/command"
 
 // signal keeps a signal with its job, and wakes the job if it waits for that one. Job in the result is that job, and
 // Count is 1 if it was woken.
@@ -60,28 +57,10 @@ func (s *State) storeSignalled(env *Env, q *queueState, r Record, signal StepKey
 		s.leases.rewrite(r.Job)
 		return answer, nil
 	case r.Awaits != signal:
-		return answer, q.update(env.Tx, r)
+		return answer, q.records.update(env.Tx, r)
 	}
 
 	answer.Count = 1
 	env.Tx.Scattered(1)
 	return answer, q.endDelayNow(env, r)
-}
-
-// receiver finds the job of a Signal: by its unique key, or else the job with its id, or the newest that has replaced
-// that one.
-func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
-	if c.Key != "" {
-		holder, err := q.keys.LastHolder(tx, c.Key)
-		if err != nil || !holder.Exists() {
-			return Record{}, err
-		}
-		return s.lookUp(tx, q, holder.Job)
-	}
-
-	id, err := q.trails(tx).newest(c.Job)
-	if err != nil {
-		return Record{}, err
-	}
-	return s.lookUp(tx, q, id)
 }

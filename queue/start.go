@@ -13,37 +13,12 @@ func (e *Env) startsAtAccept(j *Job) bool {
 // mayStart checks again what may have changed since a job was offered. The offer has kept its place under the limits
 // of concurrency.
 func (q *queueState) mayStart(env *Env, j *Job) bool {
-	if !env.startsAtAccept(j) {
-		return true
-	}
-
-	allowed := q.throttle.meter.AllowsStart(q.limits.Rate, q.timeline.Steady(env.Now))
-	return allowed && q.groups.AllowsStart(j.group, env.Now) && q.handsOut(j, env.Now)
+	return !env.startsAtAccept(j) || q.limiter.ratesAllowStart(j, env.Now) && q.handsOut(j, env.Now)
 }
 
 // handsOut reports whether a reserved job is neither paused, held nor expired.
 func (q *queueState) handsOut(j *Job, now int64) bool {
-	isHeld := q.throttle.heldUntil != 0 || q.groups.IsHeld(j.group, now)
-	return !q.paused && !isHeld && !q.expired(j, now)
-}
-
-// start charges a reserved job to its group's turn and to its rates.
-func (q *queueState) start(env *Env, j *Job) {
-	if !j.IsRemote() { // a remote worker may still give it back
-		j.turnBefore = 0
-	}
-	if !env.Features.Follows(command.OffersStartNothing) {
-		return
-	}
-
-	q.throttle.meter.Start(q.limits.Rate, q.timeline.Steady(env.Now))
-	q.groups.Start(j.group, env.Now)
-}
-
-// refundRates lets another job go in place of a reserved one that has never begun.
-func (q *queueState) refundRates(env *Env, j *Job) {
-	q.throttle.meter.Refund(q.limits.Rate, env.startsAtAccept(j), q.timeline.Steady(j.ReservedAt))
-	q.groups.Refund(j.group, env.startsAtAccept(j), j.ReservedAt)
+	return !q.limiter.holdsBack(j, now) && !q.expired(j, now)
 }
 
 // givesBack reports whether a remote worker says with this command that it has not begun its job.

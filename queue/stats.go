@@ -93,7 +93,7 @@ func (s *State) Refresh(tx *storage.Tx, c *CachedStats, name string, now int64) 
 		*c = CachedStats{st, q}
 	}
 	q.describe(&c.Stats)
-	c.WaitsFor = q.waitsFor(now)
+	c.WaitsFor = q.limiter.waitsFor(now)
 	return true, nil
 }
 
@@ -102,7 +102,7 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 	q.describe(&st)
 
 	// Check the first job of each priority, so that a starved low priority shows up.
-	err := q.frontOfEachLane(tx, func(r Record, ahead int) {
+	err := q.records.frontOfEachLane(tx, q.groups.Ready() > 0, func(r Record, ahead int) {
 		if ahead == 0 {
 			st.OldestPending = earliest(st.OldestPending, r.ID.Millis)
 		}
@@ -112,7 +112,7 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 		return st, err
 	}
 
-	st.CompletedSince, err = q.completedSince(tx)
+	st.CompletedSince, err = q.retention.completedSince(tx, &q.counters)
 	return st, err
 }
 
@@ -127,15 +127,17 @@ func earliest(known time.Time, millis int64) time.Time {
 // describe sets the statistics that can change while no job moves, but for WaitsFor.
 func (q *queueState) describe(st *Stats) {
 	st.Declared = q.declared
-	st.Paused = q.paused
 	st.MaxPayloadBytes = q.def.MaxPayloadBytes
 	st.KeepsCompleted = q.def.MaxCompleted > 0
-	st.Limits = q.limits
-	st.Configured = q.def.Limits
 	st.Groups = q.groups.Count()
+	q.limiter.describe(st)
+}
 
-	b, at := &q.throttle, q.timeline.ClusterTime
-	st.PausedUntil = at(b.pausedUntil)
-	st.HeldUntil = at(b.heldUntil)
-	st.OverrideUntil = at(b.overrideUntil)
+// AddWaits sets WaitsFor in statistics that were just read.
+func (s *State) AddWaits(all []Stats, now int64) {
+	for i := range all {
+		if q := s.queues.byName[all[i].Name]; q != nil {
+			all[i].WaitsFor = q.limiter.waitsFor(now)
+		}
+	}
 }

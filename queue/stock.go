@@ -30,7 +30,7 @@ func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock
 			continue
 		}
 
-		stock := Stock{Name: q.name, Gauges: q.gauges, Paused: q.paused && q.throttle.pausedUntil == 0}
+		stock := Stock{Name: q.name, Gauges: q.gauges, Paused: q.limiter.isPausedForGood()}
 		err := eachWithSteps(s, tx, q, func(j *Job) {
 			stock.WithSteps++
 			if j.Awaits.Kind == SignalStep {
@@ -83,7 +83,7 @@ func ExtendWaits(s *State, tx *storage.Tx, until int64) error {
 }
 
 func (q *queueState) extendWait(tx *storage.Tx, id command.JobID, until int64) error {
-	r, err := q.find(tx, id, IsDelayed)
+	r, err := q.records.find(tx, id, IsDelayed)
 	if r.Job == nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (q *queueState) extendWait(tx *storage.Tx, id command.JobID, until int64) e
 
 // eachWithSteps calls f for the unfinished jobs of a queue that have kept anything.
 func eachWithSteps(s *State, tx *storage.Tx, q *queueState, f func(*Job)) error {
-	if anyStep, err := q.buckets.First(tx, stepRecords, nil, nil); anyStep == nil {
+	if hasAny, err := hasAnySteps(tx, &q.buckets); !hasAny {
 		return err
 	}
 
@@ -119,5 +119,5 @@ func eachWithSteps(s *State, tx *storage.Tx, q *queueState, f func(*Job)) error 
 		}
 		return true
 	}
-	return cmp.Or(q.scan(tx, IsReady, nil, visit), q.scan(tx, IsDelayed, nil, visit))
+	return cmp.Or(q.records.scan(tx, IsReady, nil, visit), q.records.scan(tx, IsDelayed, nil, visit))
 }

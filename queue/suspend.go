@@ -39,14 +39,15 @@ func (s *State) suspend(env *Env, q *queueState, j *Job, c *command.Command) err
 }
 
 // awaitChildren is suspend for an AwaitChildren. The last child may have ended by now, and then the job is ready at once.
-func (ss steps) awaitChildren(env *Env, c *command.Command) error {
-	q, j := ss.queue, ss.job
+func (s *State) awaitChildren(env *Env, q *queueState, j *Job, c *command.Command) error {
+	s.undoAttempt(env, q, j)
+	ss := q.steps(env.Tx, j)
 	old, err := ss.find(StepKeyOf(c))
 	if err != nil {
 		return err
 	}
 	f, err := ss.familyNamed(c.Step)
-	if err != nil || f == nil || stageOf(f, j) != StageOpen {
+	if err != nil || f == nil || ss.stageOf(f) != StageOpen {
 		return errors.Join(err, q.putBack(env, j, 0))
 	}
 

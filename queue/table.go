@@ -2,12 +2,9 @@ package queue
 
 import (
 	"iter"
-	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
-
-	"pogod/queue/internal/rate"
 )
 
 // Table lists the queues, so that calls can be checked without the state machine's lock. Only apply
@@ -34,7 +31,6 @@ type tableEntry struct {
 	maxPayload     uint64
 	maxBytes       uint64
 	*published
-	newest *newestReady
 }
 
 // published is what changes with each job. It is the queue's own.
@@ -42,6 +38,7 @@ type published struct {
 	ready   atomic.Uint64        // how many may be reserved
 	gate    atomic.Pointer[Gate] // nil while nothing limits the queue
 	inTurns atomic.Bool          // it has groups
+	newest  newestReady
 
 	entry *tableEntry // that the Table has; only for the state machine
 }
@@ -153,38 +150,20 @@ func (s *State) Table() *Table { return s.table.Load() }
 // publish brings the queue's entry in a Table up to date.
 func (q *queueState) publish(t *Table) {
 	p := &q.published
-	var gate *Gate
-	supply := q.gauges.Ready
-	if q.gated() {
-		gate = q.gate()
-		supply = gate.supplyAt(math.MaxInt64)
-	}
+	ready, gate := q.limiter.published()
 	p.inTurns.Store(q.groups.Count() > 0)
-	p.ready.Store(q.mayReserve(supply))
+	p.ready.Store(ready)
 	if p.gate.Load() != gate {
 		p.gate.Store(gate)
 	}
 
 	entry := tableEntry{
-		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes, p, &q.newest,
+		q.id, q.declared, q.limiter.isPaused(), q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes, p,
 	}
 	if p.entry == nil || *p.entry != entry {
 		p.entry = new(entry)
 		t.queues.Store(q.name, p.entry)
 	}
-}
-
-// mayReserve returns how many of n jobs may be reserved now, if the rate and their groups allow it.
-func (q *queueState) mayReserve(n uint64) uint64 {
-	switch {
-	case q.paused || (q.serial && q.gauges.Reserved > 0):
-		return 0
-	case q.serial:
-		return min(n, 1)
-	case q.throttle.heldUntil != 0:
-		return 0
-	}
-	return min(n, rate.Room(q.limits.Concurrency, q.gauges.Reserved))
 }
 
 func (s *State) publishSettings() {

@@ -1,10 +1,7 @@
 package queue
 
 import (
-	"cmp"
-	"encoding/binary"
 	"errors"
-	"fmt"
 	"math"
 	"time"
 
@@ -30,9 +27,10 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 	err := a.share(s.queues.dueBy(env.Now), func(q *queueState, a *allowance) (done bool, err error) {
 		q.changed()
 		before := q.counters.Trimmed
-		q.expireThrottle(env.Now)
+		q.limiter.expire(env.Now)
 		err = errors.Join(
-			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.keys.Expire(env.ofPart(), &a.Quota),
+			s.expire(env, q, a), q.promote(env, a), s.trimFailed(q, a), q.trimOldest(a), q.trimByName(a),
+			q.keys.Expire(env.ofPart(), &a.Quota),
 			q.groups.Tidy(env.ofPart(), &a.Quota))
 		trimmed += q.counters.Trimmed - before
 
@@ -115,20 +113,8 @@ func (s *State) takeBack(env *Env, j *Job, cause command.Cause, reason string) e
 func TimeoutReason(limit time.Duration) string { return "timed out after " + limit.String() }
 
 // promote moves due jobs from delayed to ready.
-func (q *queueState) promote(env *Env, a *allowance) (err error) {
-	if q.nextDue > env.Now {
-		return nil
-	}
-	var due []Record
-	q.nextDue, err = q.buckets.WalkDue(env.Tx, delayedJobs, env.Now, &a.Quota, func(k, v []byte) error {
-		r, err := readRecord(IsDelayed, k, v)
-		if err == nil {
-			a.take(r.Job)
-			due = append(due, r)
-		}
-		return err
-	})
-
+func (q *queueState) promote(env *Env, a *allowance) error {
+	due, err := q.records.dueDelays(a)
 	for _, r := range due {
 		err = errors.Join(err, q.remove(env.Tx, r), q.endDelay(env, r.Job))
 	}
@@ -136,23 +122,8 @@ func (q *queueState) promote(env *Env, a *allowance) (err error) {
 }
 
 // expire fails the waiting jobs of a queue that have expired.
-func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
-	if q.nextExpiry > env.Now {
-		return nil
-	}
-
-	var expired []Record
-	q.nextExpiry, err = q.buckets.WalkDue(env.Tx, expiryIndex, env.Now, &a.Quota, func(k, v []byte) error {
-		id := command.JobID{Millis: int64(binary.BigEndian.Uint64(v)), Seq: binary.BigEndian.Uint64(k[8:])}
-		r, err := q.find(env.Tx, id, IsReady, IsDelayed)
-		if r.Job == nil {
-			return cmp.Or(err, fmt.Errorf("%w: job %s is due to expire but is not waiting", ErrInconsistent, id))
-		}
-		a.take(r.Job)
-		expired = append(expired, r)
-		return nil
-	})
-
+func (s *State) expire(env *Env, q *queueState, a *allowance) error {
+	expired, err := q.records.dueExpiries(a)
 	for _, r := range expired {
 		if q.expired(r.Job, env.Now) {
 			err = errors.Join(err, q.remove(env.Tx, r), s.failExpired(env, q, r.Job))

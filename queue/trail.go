@@ -1,15 +1,12 @@
 package queue
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/cut"
 	"pogod/internal/tagged"
-	"pogod/queue/internal/buckets"
 	"pogod/storage"
 )
 
@@ -84,151 +81,6 @@ func (t *Trail) weight() (bytes uint64) {
 		bytes += uint64(storage.PageSize + (&Job{Reason: e.Reason, History: e.History}).Size())
 	}
 	return bytes
-}
-
-// trails are those of one queue, in a transaction. A trail is stored under the number of its first job, which never
-// changes. So a retry adds one id to the index, however long the trail is.
-type trails struct {
-	queue *queueState
-	tx    *storage.Tx
-}
-
-func (q *queueState) trails(tx *storage.Tx) trails { return trails{q, tx} }
-
-// of returns the trail of a job. It is empty for a job that has none.
-func (ts trails) of(j *Job) (*Trail, error) {
-	if j.trailWeight == 0 {
-		return &Trail{First: j.FirstID(), Newest: j.ID}, nil
-	}
-
-	v, err := ts.queue.buckets.Get(ts.tx, trailRecords, buckets.Number(j.First.Seq))
-	if v == nil {
-		return nil, cmp.Or(err, fmt.Errorf("%w: job %s has lost its trail", ErrInconsistent, j.ID))
-	}
-	return decodeTrail(v)
-}
-
-// newest returns the id of the job that has replaced the one with an id, or else that id itself.
-func (ts trails) newest(id command.JobID) (command.JobID, error) {
-	if ts.queue.gauges.Trails == 0 {
-		return id, nil
-	}
-
-	key, err := ts.queue.buckets.Get(ts.tx, earlierIDs, buckets.Number(id.Seq))
-	if err != nil {
-		return id, err
-	}
-	if key == nil { // it may be the first job of a trail
-		key = buckets.Number(id.Seq)
-	}
-	v, err := ts.queue.buckets.Get(ts.tx, trailRecords, key)
-	if v == nil {
-		return id, err
-	}
-
-	t, err := decodeTrail(v)
-	if err != nil || !t.has(id) {
-		return id, err
-	}
-	return t.Newest, nil
-}
-
-// extend adds a job that is being replaced to its trail, and to the index. The caller stores the trail.
-func (ts trails) extend(old *Job, e EarlierJob) (*Trail, error) {
-	t, err := ts.of(old)
-	if err != nil {
-		return nil, err
-	}
-	if old.trailWeight == 0 {
-		ts.queue.gauges.Trails++
-	}
-
-	if err := ts.unindex(t.add(e)); err != nil || e.ID == t.First {
-		return t, err
-	}
-	ts.tx.Scattered(1)
-	return t, ts.queue.buckets.Put(ts.tx, earlierIDs, buckets.Number(e.ID.Seq), buckets.Number(t.First.Seq))
-}
-
-func (ts trails) store(t *Trail) error {
-	ts.tx.Scattered(1)
-	return ts.queue.buckets.Put(ts.tx, trailRecords, buckets.Number(t.First.Seq), t.encode())
-}
-
-// drop deletes the trail of a job that is gone for good.
-func (ts trails) drop(j *Job) error {
-	if j.trailWeight == 0 {
-		return nil
-	}
-	t, err := ts.of(j)
-	if err != nil {
-		return err
-	}
-
-	ts.queue.gauges.Trails--
-	return errors.Join(ts.unindex(t.Earlier), ts.queue.buckets.Delete(ts.tx, trailRecords, buckets.Number(t.First.Seq)))
-}
-
-func (ts trails) unindex(jobs []EarlierJob) error {
-	ts.tx.Scattered(len(jobs))
-	for _, e := range jobs {
-		if err := ts.queue.buckets.Delete(ts.tx, earlierIDs, buckets.Number(e.ID.Seq)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// Follow returns a copy of the job with an id, or of the newest job that has replaced it, with its steps and its trail.
-// It fails as Job does.
-func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, *Trail, error) {
-	q := s.queues.byName[queue]
-	if q == nil {
-		return nil, nil, s.Table().Unknown(queue)
-	}
-
-	newest, err := q.trails(tx).newest(id)
-	if err != nil {
-		return nil, nil, err
-	}
-	found, err := s.borrow(tx, queue, newest, now)
-	if err != nil {
-		return nil, nil, err
-	}
-	j, err := found.copyWhole(tx)
-	if err != nil {
-		return nil, nil, err
-	}
-	j.Steps, err = q.steps(tx, j).all()
-	if err != nil {
-		return nil, nil, err
-	}
-	t, err := q.trails(tx).of(j)
-	return j, t, errors.Join(err, q.steps(tx, j).addRelatives())
-}
-
-// SizeOfFollowed returns about how many bytes Follow would copy, and 0 if there is no such job.
-func (s *State) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (int, error) {
-	q := s.queues.byName[queue]
-	if q == nil {
-		return 0, nil
-	}
-
-	newest, err := q.trails(tx).newest(id)
-	if err != nil {
-		return 0, err
-	}
-	r, err := s.lookUp(tx, q, newest)
-	if r.Job == nil {
-		return 0, err
-	}
-	return r.Size() + int(r.Kept.Bytes), nil
-}
-
-// Newest returns the id of the queue's job that has replaced the one with an id, or else that id itself.
-func (m *Summary) Newest(tx *storage.Tx, id command.JobID) (command.JobID, error) {
-	q := queueState{buckets: buckets.Of(m.Number, m.Name), gauges: m.Gauges} // the state's own may be used only under its lock
-	return q.trails(tx).newest(id)
 }
 
 // fields has the tags of a stored trail, given its encoded jobs. Append-only.

@@ -1,12 +1,6 @@
 package queue
 
-import (
-	"cmp"
-
-	"pogod/internal/command"
-	"pogod/queue/internal/groups"
-	"pogod/storage"
-)
+import "pogod/internal/command"
 
 // Which job is next, when a queue has groups or a rate.
 
@@ -17,19 +11,16 @@ type suitability func(j *Job, mayRun bool) bool
 // suit, and delays those that are withheld.
 func (q *queueState) take(env *Env, n uint64, suits suitability) (taken []Record, usable uint64, err error) {
 	q.changed()
-	limit, now := q.limits.Rate, q.timeline.Steady(env.Now)
-	n = min(n, q.throttle.meter.Allows(limit, now))
+	n = min(n, q.limiter.rateAllows(env.Now))
 	switch {
 	case n == 0:
 	case q.groups.Count() > 0:
-		taken, usable, err = q.takeInTurns(env, q.mayReserve(n), suits)
+		taken, usable, err = q.takeInTurns(env, q.limiter.mayReserve(n), suits)
 	default:
 		taken, usable, err = q.takeReady(env, n, suits)
 	}
 
-	for i := uint64(0); i < usable && limit.Count > 0; i++ {
-		q.throttle.meter.Reserve(limit, now)
-	}
+	q.limiter.chargeReserved(usable, env.Now)
 	return taken, usable, err
 }
 
@@ -77,10 +68,16 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	if err != nil || a.Spent() {
 		return Record{}, err
 	}
-	if g == nil {
-		return q.firstLoose(tx, ranks-1)
+	worst := byte(ranks - 1)
+	if g != nil {
+		worst = g.Rank()
 	}
-	if loose, err := q.firstLoose(tx, g.Rank()); err != nil || loose.Job != nil && q.groups.Yields(g, loose.rank()) {
+
+	var loose Record
+	if q.gauges.Ready > q.groups.Ready() {
+		loose, err = q.records.firstLoose(tx, worst)
+	}
+	if err != nil || g == nil || loose.Job != nil && q.groups.Yields(g, loose.rank()) {
 		return loose, err
 	}
 
@@ -88,37 +85,5 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	if err != nil {
 		return Record{}, err
 	}
-	v, err := q.buckets.Get(tx, readyJobs, key)
-	if v == nil {
-		return Record{}, cmp.Or(err, q.buckets.Lacks("the next job of a group"))
-	}
-	return readRecord(IsReady, key, v)
-}
-
-// firstLoose finds the first ready job without a group, up to a rank.
-func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first Record, err error) {
-	if q.gauges.Ready == q.groups.Ready() {
-		return first, nil
-	}
-	for rank := byte(0); rank <= last && first.Job == nil && err == nil; {
-		from := []byte{rank}
-		rank = ranks
-		err = q.scan(tx, IsReady, from, func(r Record) bool {
-			rank = r.key[0] + 1
-			if r.Group() == "" && r.key[0] <= last {
-				first = r
-			}
-			return false
-		})
-	}
-	return first, err
-}
-
-// asMember returns what package groups knows of a job that is not reserved. ok is false if no group counts it.
-func (r Record) asMember() (m groups.Member, ok bool) {
-	m.Group = r.Group()
-	if r.State == IsReady {
-		m.ReadyKey = r.key
-	}
-	return m, m.Group != "" && (r.State == IsReady || (r.State == IsDelayed && r.keptPlace != 0))
+	return q.records.at(tx, IsReady, key)
 }

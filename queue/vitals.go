@@ -26,23 +26,23 @@ type Head struct {
 func (s *State) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now int64) ([]Vitals, error) {
 	for _, name := range names {
 		q := s.queues.byName[name]
-		if q == nil || HoldsRuns(name) || (!q.paused && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
+		if q == nil || HoldsRuns(name) || (!q.limiter.isPaused() && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
 			continue
 		}
 		heads, err := q.firstOfEachPriority(tx)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, Vitals{name, q.paused, q.gauges.Ready, q.counters.FailedTotal, q.waitsFor(now), heads})
+		all = append(all, Vitals{name, q.limiter.isPaused(), q.gauges.Ready, q.counters.FailedTotal, q.limiter.waitsFor(now), heads})
 	}
 	return all, nil
 }
 
 func (q *queueState) firstOfEachPriority(tx *storage.Tx) (heads []Head, err error) {
-	if q.paused {
+	if q.limiter.isPaused() {
 		return nil, nil
 	}
-	err = q.frontOfEachLane(tx, func(r Record, _ int) {
+	err = q.records.frontOfEachLane(tx, q.groups.Ready() > 0, func(r Record, _ int) {
 		head := Head{NotBefore: r.ReadySince()}
 		if r.placeKept() {
 			head.Place = r.Place()

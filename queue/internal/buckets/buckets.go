@@ -50,6 +50,9 @@ func (s *Set) Copy() Set { return Of(s.queue, s.name) }
 // Queue returns the number of the queue.
 func (s *Set) Queue() uint32 { return s.queue }
 
+// QueueName returns the name of the queue.
+func (s *Set) QueueName() string { return s.name }
+
 // Lacks returns the error for something that the queue's buckets must have.
 func (s *Set) Lacks(what string) error {
 	return fmt.Errorf("%w: queue %s lacks %s", ErrInconsistent, s.name, what)

@@ -7,72 +7,13 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
-	"pogod/storage"
 )
 
-// A Tick removes failed jobs beyond what their queue keeps, and idle queues that a push made. What is due depends only
-// on the state and the entry's time.
+// A Tick removes idle queues that a push made, and an operator removes others.
 
 // idleCheckEvery is how often a queue that a push made is checked. It is removed when it was empty at two checks in a
 // row and got no job in between.
 const idleCheckEvery = 24 * time.Hour
-
-// trimDue returns when the next failed jobs must be deleted. 0 means now.
-func (q *queueState) trimDue() int64 {
-	switch {
-	case q.def.MaxFailed > 0 && q.unspared() > q.def.MaxFailed:
-		return 0
-	case q.def.RetainFailed > 0 && q.unspared() > 0:
-		return q.failedAt + q.def.RetainFailed.Milliseconds()
-	}
-	return math.MaxInt64
-}
-
-// trims reports whether a failed job is beyond max_failed or retain_failed, given how many have failed after it.
-func (d *Definition) trims(j *Job, newer uint64, now int64) bool {
-	isTooOld := d.RetainFailed > 0 && j.EndedAt+d.RetainFailed.Milliseconds() <= now
-	return isTooOld || (d.MaxFailed > 0 && newer >= d.MaxFailed)
-}
-
-// trim deletes or spares failed jobs, oldest first, that exceed max_failed or are older than retain_failed.
-// It stops at the first job that stays. After time was set back, later jobs may have earlier times,
-// and only the order of failing is the same for all.
-func (q *queueState) trim(env *Env, a *allowance) error {
-	if q.trimDue() > env.Now {
-		return nil
-	}
-
-	var beyond []Record
-	err := q.scanUnspared(env.Tx, func(r Record) bool {
-		q.failedAt = r.EndedAt
-		if !q.def.trims(r.Job, q.unspared()-uint64(len(beyond))-1, env.Now) || a.Spent() {
-			return false
-		}
-		a.take(r.Job)
-		beyond = append(beyond, r)
-		return true
-	})
-	if err != nil {
-		return err
-	}
-
-	gone, err := q.removeUnneeded(env, beyond)
-	q.counters.Trimmed += uint64(len(gone))
-	return errors.Join(err, q.eraseAll(env.Tx, gone))
-}
-
-// loadFailedAt reads when the oldest unspared job failed, if that may have changed.
-func (q *queueState) loadFailedAt(tx *storage.Tx) error {
-	isStale := q.failedAtIsStale
-	q.failedAtIsStale = false
-	if !isStale || q.def.RetainFailed == 0 || q.unspared() == 0 {
-		return nil
-	}
-	return q.scanUnspared(tx, func(oldest Record) bool {
-		q.failedAt = oldest.EndedAt
-		return false
-	})
-}
 
 // idleCheckDue returns when checkIdle is due next.
 func (q *queueState) idleCheckDue() int64 {
@@ -86,7 +27,7 @@ func (q *queueState) idleCheckDue() int64 {
 // It compares a counter with that of the last check, so pushes and acks write nothing extra. The
 // time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
-	empty := q.jobs() == 0 && !q.paused && q.throttleDue() == math.MaxInt64 && q.groups.Count() == 0
+	empty := q.jobs() == 0 && !q.limiter.isPaused() && q.limiter.due() == math.MaxInt64 && q.groups.Count() == 0
 	if empty && q.idle && q.seen == q.counters.Enqueued && !q.remembers(env) {
 		return true
 	}
@@ -102,8 +43,7 @@ func (q *queueState) remembers(env *Env) bool {
 	if q.gauges.IdempotencyKeys > 0 || (q.def.keepsByAge() && q.def.RetainCompleted > 0 && q.gauges.Completed > 0) {
 		return true
 	}
-	_, recovered := q.throttle.meter.Times(q.limits.Rate)
-	return env.Features.Follows(command.RateKeepsQueue) && q.timeline.ClusterTime(recovered) > env.Now
+	return env.Features.Follows(command.RateKeepsQueue) && q.limiter.recoveredAt() > env.Now
 }
 
 // removeQueue removes an empty queue. It answers Failure for a declared queue, which would come

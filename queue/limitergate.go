@@ -22,19 +22,18 @@ type Gate struct {
 }
 
 // gated reports whether anything but a pause may keep a ready job waiting.
-func (q *queueState) gated() bool {
-	l := &q.limits
-	return l.Concurrency|l.Rate.Count != 0 || q.throttle.heldUntil != 0 || q.groups.MayHoldBack()
+func (l *limiter) gated() bool {
+	return l.limits.Concurrency|l.limits.Rate.Count != 0 || l.heldUntil != 0 || l.groups.MayHoldBack()
 }
 
-func (q *queueState) gate() *Gate {
-	behind, wakeAt := q.groups.HeldBack()
-	g := &Gate{
-		supply: q.gauges.Ready - behind, wakeAt: wakeAt, reserved: q.gauges.Reserved,
-		closed:      q.paused || q.throttle.heldUntil != 0 || (q.serial && q.gauges.Reserved > 0),
-		concurrency: q.limits.Concurrency, rate: q.limits.Rate, meter: q.throttle.meter, moved: q.timeline.Moved(),
+func (l *limiter) gate() Gate {
+	behind, wakeAt := l.groups.HeldBack()
+	g := Gate{
+		supply: l.gauges.Ready - behind, wakeAt: wakeAt, reserved: l.gauges.Reserved,
+		closed:      l.isStopped() || (l.serial && l.gauges.Reserved > 0),
+		concurrency: l.limits.Concurrency, rate: l.limits.Rate, meter: l.meter, moved: l.timeline.Moved(),
 	}
-	if q.limits.GroupConcurrency > 0 {
+	if l.limits.GroupConcurrency > 0 {
 		g.behind = behind
 	}
 	return g
@@ -76,3 +75,12 @@ func (g *Gate) HasJobs() bool { return !g.closed && (g.supply+g.behind > 0 || g.
 
 // Closed reports whether the queue is paused or held.
 func (g *Gate) Closed() bool { return g.closed }
+
+// published returns what the Table says of the queue: how many jobs may be reserved, and the Gate or nil.
+func (l *limiter) published() (ready uint64, gate *Gate) {
+	if !l.gated() {
+		return l.mayReserve(l.gauges.Ready), nil
+	}
+	gate = new(l.gate())
+	return l.mayReserve(gate.supplyAt(math.MaxInt64)), gate
+}

@@ -16,14 +16,18 @@ import (
 // steps are those of one job, in a transaction. Each is a record of its own, so the last costs no more than the first.
 // They are stored under the number of the first job of a chain of retries, so a retry moves none of them.
 //
-// The methods that change steps keep Job.Kept correct. Their caller stores the job.
+// The methods that change steps keep Job.Kept correct. Their caller stores the job. It owns this bucket:
+//
+//	steps  seq of the first job (8), kind (1), name  Step
 type steps struct {
-	queue *queueState
-	tx    *storage.Tx
-	job   *Job
+	buckets    *buckets.Set
+	queueBytes *uint64 // the gauge
+	familySet  *families.Set
+	tx         *storage.Tx
+	job        *Job
 }
 
-func (q *queueState) steps(tx *storage.Tx, j *Job) steps { return steps{q, tx, j} }
+var stepRecords = buckets.Declare("steps")
 
 func (ss steps) prefix() []byte { return buckets.Number(ss.job.FirstID().Seq) }
 
@@ -34,7 +38,7 @@ func (ss steps) find(k StepKey) (*Step, error) {
 	if ss.job.Kept.Count == 0 {
 		return nil, nil
 	}
-	v, err := ss.queue.buckets.Get(ss.tx, stepRecords, ss.key(k))
+	v, err := ss.buckets.Get(ss.tx, stepRecords, ss.key(k))
 	if v == nil {
 		return nil, err
 	}
@@ -48,7 +52,7 @@ func (ss steps) all() (all []Step, err error) {
 	}
 
 	prefix := ss.prefix()
-	err = ss.queue.buckets.Walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
+	err = ss.buckets.Walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
 		k, ours := bytes.CutPrefix(k, prefix)
 		if !ours {
 			return false, nil
@@ -74,11 +78,11 @@ func (ss steps) put(old, step *Step) error {
 	before := j.Kept
 	j.Kept = before.with(old, step)
 	if !j.State.Ended() {
-		ss.queue.gauges.Bytes = ss.queue.gauges.Bytes - before.Bytes + j.Kept.Bytes
+		*ss.queueBytes += j.Kept.Bytes - before.Bytes
 	}
 
 	ss.tx.Scattered(1 + before.beside()/storage.PageSize)
-	return ss.queue.buckets.Put(ss.tx, stepRecords, ss.key(step.StepKey), step.encode())
+	return ss.buckets.Put(ss.tx, stepRecords, ss.key(step.StepKey), step.encode())
 }
 
 // endAwaited ends the sleep or the wait of a delayed job, if it has one. A wait has timed out then.
@@ -115,7 +119,7 @@ func (ss steps) dropAll() error {
 	}
 
 	prefix, keys := ss.prefix(), make([][]byte, 0, count)
-	err := ss.queue.buckets.Walk(ss.tx, stepRecords, prefix, func(k, _ []byte) (bool, error) {
+	err := ss.buckets.Walk(ss.tx, stepRecords, prefix, func(k, _ []byte) (bool, error) {
 		if !bytes.HasPrefix(k, prefix) {
 			return false, nil
 		}
@@ -129,7 +133,7 @@ func (ss steps) dropAll() error {
 	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
 	ss.job.Kept = StepTotals{}
 	for _, key := range slices.Backward(keys) { // backwards, because bbolt moves everything after a deleted key
-		if err := ss.queue.buckets.Delete(ss.tx, stepRecords, key); err != nil {
+		if err := ss.buckets.Delete(ss.tx, stepRecords, key); err != nil {
 			return err
 		}
 	}
@@ -159,9 +163,46 @@ func (ss steps) dropEach(isUnwanted func(*Step) bool) error {
 	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
 	for i := range all {
 		ss.job.Kept = ss.job.Kept.without(&all[i])
-		if err := ss.queue.buckets.Delete(ss.tx, stepRecords, ss.key(all[i].StepKey)); err != nil {
+		if err := ss.buckets.Delete(ss.tx, stepRecords, ss.key(all[i].StepKey)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// hasAnySteps reports whether a job of the queue with these buckets has a step.
+func hasAnySteps(tx *storage.Tx, b *buckets.Set) (bool, error) {
+	first, err := b.First(tx, stepRecords, nil, nil)
+	return first != nil, err
+}
+
+// expect adds the steps to those that the queue should have, and counts their families. It fails unless they fit the job,
+// which may await only a step that has not ended.
+func (ss steps) expect(expected *buckets.Expected, relatives *families.Census) error {
+	all, err := ss.all()
+	if err != nil {
+		return err
+	}
+
+	j := ss.job
+	var totals StepTotals
+	awaitsWell := j.Awaits == StepKey{}
+	for _, step := range all {
+		totals = totals.with(nil, &step)
+		awaitsWell = awaitsWell || (step.StepKey == j.Awaits && !step.Ended() && j.State == IsDelayed)
+		expected.Add(stepRecords, ss.key(step.StepKey), step.encode())
+		if err := ss.countFamily(relatives, &step); err != nil {
+			return err
+		}
+	}
+	if totals != j.Kept || !awaitsWell {
+		return fmt.Errorf("%w: job %s has the steps %+v, says %+v, and awaits %+v",
+			ErrInconsistent, j.ID, totals, j.Kept, j.Awaits)
+	}
+	return nil
+}
+
+// compareSteps fails unless a queue has only the expected steps.
+func compareSteps(tx *storage.Tx, b *buckets.Set, expected *buckets.Expected) error {
+	return expected.Compare(tx, b, stepRecords)
 }

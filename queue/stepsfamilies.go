@@ -4,13 +4,14 @@ import (
 	"bytes"
 	"cmp"
 
+	"pogod/internal/command"
 	"pogod/queue/internal/families"
 	"pogod/storage"
 )
 
 // The families of a job's steps.
 
-func (ss steps) families() families.Store { return ss.queue.families.In(ss.tx) }
+func (ss steps) families() families.Store { return ss.familySet.In(ss.tx) }
 
 // familyOf returns the family of a ChildrenStep.
 func (ss steps) familyOf(step *Step) (*Family, error) {
@@ -24,7 +25,7 @@ func (ss steps) eachFamily(change func(families.Store, *Family) error) error {
 	}
 
 	prefix := ss.key(StepKey{Kind: ChildrenStep})
-	return ss.queue.buckets.Walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
+	return ss.buckets.Walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
 		if !bytes.HasPrefix(k, prefix) {
 			return false, nil
 		}
@@ -54,7 +55,7 @@ func (ss steps) closeFamily(step *Step) error {
 }
 
 func (ss steps) familyID(step *Step) families.ID {
-	return families.ID{Queue: uint64(ss.queue.id), Number: step.family}
+	return families.ID{Queue: uint64(ss.buckets.Queue()), Number: step.family}
 }
 
 // familyNamed returns the family of the ChildrenStep with a name, or nil.
@@ -82,4 +83,38 @@ func (ss steps) costOfTakingOver(name string) (int, error) {
 		return 0, err
 	}
 	return f.Bytes() + int(f.Total)*storage.PageSize, err
+}
+
+// releaseSpared has a chore look for the spared children of a job that is now kept as completed.
+func (ss steps) releaseSpared(env *Env) error {
+	if !env.Features.Follows(command.NeededChildrenSpared) {
+		return nil
+	}
+	return ss.eachFamily(func(fs families.Store, f *Family) error {
+		if f.Completed == f.Total {
+			return nil
+		}
+		return fs.Sweep(f)
+	})
+}
+
+func (ss steps) countFamily(c *families.Census, step *Step) error {
+	if step.Kind != ChildrenStep {
+		return nil
+	}
+	return c.CountStep(families.Step{
+		Job: ss.job.ID, Name: step.Name, Family: ss.familyID(step), Bytes: step.familyBytes,
+		HasEnded: step.Ended(), IsAwaited: ss.job.Awaits == step.StepKey,
+	})
+}
+
+// stageOf says what the job has to do about one of its families.
+func (ss steps) stageOf(f *Family) Stage {
+	switch {
+	case f.IsOfEarlierJob(ss.job.ID):
+		return StageRetried
+	case f.Closed:
+		return StageEnded
+	}
+	return StageOpen
 }

@@ -1,0 +1,38 @@
+package queue
+
+import (
+	"pogod/internal/command"
+	"pogod/queue/internal/entry"
+	"pogod/storage"
+)
+
+// Env is everything that a command may use from outside the state.
+type Env struct {
+	Tx      *storage.Tx
+	Now     int64   // cluster time, unix milliseconds; goes back only when it is set, see State.MoveLeases
+	Counter *uint64 // the state's counter: one step per id, lease or place in line
+	Live    func(session uint64) bool
+	Node    func(session uint64) string // the node of a live session
+	Budget  int                         // bytes of jobs that this entry may still move, from EntryBudget
+	Leased  int                         // bytes of the payloads that this entry has reserved
+
+	// Features are those of the cluster's level at this command. They say which rules apply.
+	Features *command.Features
+
+	// Ended is called when a schedule's job ends as Acked, Failed or Stopped. startedAt is the
+	// start of the attempt that ended it, or 0 if no attempt did.
+	Ended func(j *Job, how Outcome, startedAt int64)
+
+	Observer Observer // nil: none
+	ByLeader bool     // the command is in no batch; only Observer may depend on that
+}
+
+// next advances the counter. A place in a queue or in the list of failed jobs also needs a new
+// value. With the last value it would tie with the job that already has it.
+func (e *Env) next() uint64 {
+	*e.Counter++
+	return *e.Counter
+}
+
+// ofPart returns what the packages in internal may use.
+func (e *Env) ofPart() entry.Env { return entry.Env{Tx: e.Tx, Now: e.Now, Features: e.Features} }
