@@ -66,9 +66,9 @@ func (s *State) acceptNext(env *Env, c *command.Command, promised int64) (*Job, 
 func (j *Job) needsOffer() bool { return j.Options().AtMostOnce || j.PayloadSize() > LargePayload }
 
 // firstWithJobs returns the first queue of a list that has ready jobs, and is neither paused nor held, or nil.
-func (s *State) firstWithJobs(list string) *queueState {
+func (rd *Reader) firstWithJobs(list string) *queueState {
 	for name := range strings.SplitSeq(list, "/") {
-		q := s.queues.byName[name]
+		q := rd.queues.byName[name]
 		if q != nil && q.gauges.Ready > 0 && !q.limiter.isStopped() {
 			return q
 		}
@@ -80,9 +80,9 @@ func (s *State) firstWithJobs(list string) *queueState {
 // the next job is like the last.
 //
 // Under a limit, other workers wait although jobs are ready. An ack would always come before them.
-func (s *State) ShouldAcceptNext(lease uint64, queues []string, timeout time.Duration) bool {
-	done := s.Remote().job(lease)
-	q := s.firstWithJobs(JoinNames(queues))
+func (rd *Reader) ShouldAcceptNext(lease uint64, queues []string, timeout time.Duration) bool {
+	done := rd.Remote().job(lease)
+	q := rd.firstWithJobs(JoinNames(queues))
 	if done == nil || q == nil || q.limiter.gated() {
 		return false
 	}
@@ -93,7 +93,7 @@ func (s *State) ShouldAcceptNext(lease uint64, queues []string, timeout time.Dur
 func JoinNames(queues []string) string { return strings.Join(queues, "/") }
 
 // MayBegin reports whether a remote job that has not reached its worker would still be handed out at that time.
-func (s *State) MayBegin(lease uint64, now int64) bool {
-	j := s.Remote().job(lease)
-	return j != nil && !j.Stopping && s.queues.of(j).handsOut(j, now)
+func (rd *Reader) MayBegin(lease uint64, now int64) bool {
+	j := rd.Remote().job(lease)
+	return j != nil && !j.Stopping && rd.queues.of(j).handsOut(j, now)
 }

@@ -48,7 +48,7 @@ func (s *State) afterCommand(env *Env) (err error) {
 }
 
 func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
-	if (c.Op == command.Push || c.Op == command.PushMany) && s.pushExceeds(env, c.Queue) {
+	if (c.Op == command.Push || c.Op == command.PushMany) && s.pushExceeds(env.Features, c.Queue) {
 		return tooManyQueues, nil
 	}
 
@@ -161,14 +161,6 @@ func (q *queueState) redefined(now int64) {
 	q.limiter.relimit(now)
 }
 
-// definitionForPush returns the definition that a queue has, or that a push would give it.
-func (s *State) definitionForPush(name string) (def *Definition, accepts bool) {
-	if q := s.queues.byName[name]; q != nil && q.declared {
-		return &q.def, true
-	}
-	return &s.defaults, s.autoCreate && ValidName(name)
-}
-
 func (s *State) addQueue(name string) *queueState {
 	q := &queueState{queueHeader: queueHeader{id: s.queues.last + 1, name: name}}
 	s.attach(q)
@@ -184,7 +176,7 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	if s.exceeds(env, s.missing(&d)) {
+	if s.exceeds(env.Features, s.missing(&d)) {
 		return tooManyQueues, nil
 	}
 

@@ -13,12 +13,12 @@ import (
 
 // Check compares gauges and indexes with the jobs that the transaction holds, for tests and after
 // faults. It reads everything.
-func (s *State) Check(tx *storage.Tx) error {
-	relatives := s.families.In(tx).NewCensus(func(queue uint64) bool { return s.queues.number(queue) != nil })
-	tags := s.handles.NewCensus()
-	for _, q := range s.queues.all {
+func (rd *Reader) Check(tx *storage.Tx) error {
+	relatives := rd.families.In(tx).NewCensus(func(queue uint64) bool { return rd.queues.number(queue) != nil })
+	tags := rd.handles.NewCensus()
+	for _, q := range rd.queues.all {
 		c := &census{queue: q, tx: tx, families: relatives, groups: q.groups.NewCensus(tx), keys: q.keys.NewCensus(tx)}
-		for j := range s.leases.all() {
+		for j := range rd.leases.all() {
 			if q.has(j) {
 				if err := c.count(Record{Job: j}); err != nil {
 					return err
@@ -29,7 +29,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return errors.Join(relatives.Compare(), tags.Compare(tx, &s.queues), Outboxes{Tx: tx}.Check())
+	return errors.Join(relatives.Compare(), tags.Compare(tx, &rd.queues), Outboxes{Tx: tx}.Check())
 }
 
 // census shows each job of a queue to each part, which computes anew what it should have.

@@ -31,8 +31,8 @@ type Offspring struct {
 
 // OffspringOf reads the children of the step that a command names, unless their Bytes exceed maxBytes. It fails as
 // KeptStep does.
-func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (Offspring, error) {
-	steps, err := s.stepsOfLease(tx, c)
+func (rd *Reader) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (Offspring, error) {
+	steps, err := rd.stepsOfLease(tx, c)
 	if err != nil {
 		return Offspring{}, err
 	}
@@ -56,7 +56,7 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 	}
 
 	if o.Stage == StageRetried {
-		gone, err := s.goneAmong(tx, children)
+		gone, err := rd.goneAmong(tx, children)
 		o.Gone = sortedKeys(gone)
 		return o, err
 	}
@@ -70,14 +70,14 @@ func (s *State) OffspringOf(tx *storage.Tx, c *command.Command, maxBytes int) (O
 // Children returns the family of a step of the job with an id, or of the newest job that has replaced it. It also
 // returns the children as they are now, unless the family's Bytes exceed maxBytes. It fails as Job does, and with
 // ErrNoChildren.
-func (s *State) Children(
+func (rd *Reader) Children(
 	tx *storage.Tx, queue string, id command.JobID, step string, maxBytes int,
 ) (*Family, []Child, error) {
-	q := s.queues.byName[queue]
+	q := rd.queues.byName[queue]
 	if q == nil {
-		return nil, nil, s.Table().Unknown(queue)
+		return nil, nil, rd.Table().Unknown(queue)
 	}
-	r, err := s.receiver(tx, q, &command.Command{Job: id})
+	r, err := rd.receiver(tx, q, &command.Command{Job: id})
 	if r.Job == nil {
 		return nil, nil, cmp.Or(err, ErrNoJob)
 	}
@@ -89,13 +89,13 @@ func (s *State) Children(
 	if f.Bytes() > maxBytes {
 		return f, nil, nil
 	}
-	children, err := s.families.In(tx).Children(f)
+	children, err := rd.families.In(tx).Children(f)
 	return f, children, err
 }
 
 // LatestFamily returns the children for which a job of a queue waits, or else the last that it has pushed, or nil.
-func (s *State) LatestFamily(tx *storage.Tx, queue string, j *Job) (latest *Family, err error) {
-	steps := s.queues.byName[queue].steps(tx, j)
+func (rd *Reader) LatestFamily(tx *storage.Tx, queue string, j *Job) (latest *Family, err error) {
+	steps := rd.queues.byName[queue].steps(tx, j)
 	if j.Awaits.Kind == ChildrenStep {
 		return steps.familyNamed(j.Awaits.Name)
 	}
@@ -118,7 +118,7 @@ type Parent struct {
 }
 
 // addRelatives sets Parent and Children in a copy of a job, and the families of its Steps.
-func (s *State) addRelatives(tx *storage.Tx, q *queueState, j *Job) (err error) {
+func (rd *Reader) addRelatives(tx *storage.Tx, q *queueState, j *Job) (err error) {
 	ss := q.steps(tx, j)
 	for i := range j.Steps {
 		if step := &j.Steps[i]; step.Kind == ChildrenStep && err == nil {
@@ -131,11 +131,11 @@ func (s *State) addRelatives(tx *storage.Tx, q *queueState, j *Job) (err error) 
 	if err != nil || !j.IsChild() {
 		return err
 	}
-	return s.addParent(tx, j)
+	return rd.addParent(tx, j)
 }
 
-func (s *State) addParent(tx *storage.Tx, j *Job) error {
-	fs, q := s.families.In(tx), s.queues.number(j.child.Family.Queue)
+func (rd *Reader) addParent(tx *storage.Tx, j *Job) error {
+	fs, q := rd.families.In(tx), rd.queues.number(j.child.Family.Queue)
 	f, err := fs.Find(j.child.Family)
 	if err != nil || q == nil || f == nil || f.IsDropped() {
 		return err
@@ -149,12 +149,12 @@ func (s *State) addParent(tx *storage.Tx, j *Job) error {
 }
 
 // isNeeded reports whether a failed job has a parent that waits for it, or may be retried with it.
-func (s *State) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
-	f, _, err := s.families.In(tx).ChildOf(j.asRelative())
+func (rd *Reader) isNeeded(tx *storage.Tx, j *Job) (bool, error) {
+	f, _, err := rd.families.In(tx).ChildOf(j.asRelative())
 	if err != nil || f == nil || f.IsDropped() {
 		return false, err
 	}
-	q := s.queues.number(f.ID().Queue)
+	q := rd.queues.number(f.ID().Queue)
 	if q == nil {
 		return false, nil
 	}

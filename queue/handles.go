@@ -12,20 +12,20 @@ const HandlePrefix = handles.Prefix
 
 // QueuesWithHandle returns the queues that have a job with the tag of a handle. isKnown is false until the index has
 // all jobs.
-func (s *State) QueuesWithHandle(tx *storage.Tx, tag string) (found []string, isKnown bool, err error) {
-	if !s.handles.IsComplete() {
+func (rd *Reader) QueuesWithHandle(tx *storage.Tx, tag string) (found []string, isKnown bool, err error) {
+	if !rd.handles.IsComplete() {
 		return nil, false, nil
 	}
 
-	for j := range s.leases.all() { // they have no index
+	for j := range rd.leases.all() { // they have no index
 		if slices.Contains(j.Options().Tags, tag) {
 			found = append(found, j.queue.name)
 		}
 	}
 
-	numbers, err := s.handles.QueuesWith(tx, tag)
+	numbers, err := rd.handles.QueuesWith(tx, tag)
 	for _, number := range numbers {
-		if q := s.queues.number(uint64(number)); q != nil {
+		if q := rd.queues.number(uint64(number)); q != nil {
 			found = append(found, q.name)
 		}
 	}

@@ -3,8 +3,8 @@ package queue
 // What a node needs to change the schedules of a restored data file, before any entry is applied to it.
 
 // HasRuns reports whether a queue is one of runs, and has a job that waits, runs or has failed.
-func (s *State) HasRuns(queue string) bool {
-	q := s.queues.byName[queue]
+func (rd *Reader) HasRuns(queue string) bool {
+	q := rd.queues.byName[queue]
 	return q != nil && HoldsRuns(queue) && q.jobs() > 0
 }
 

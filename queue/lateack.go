@@ -12,12 +12,12 @@ import (
 // helps nobody, so the ack counts while the job only waits or is offered.
 
 // TakesLateAck reports whether an Ack would count although its lease has run out.
-func (s *State) TakesLateAck(tx *storage.Tx, c *command.Command) (bool, error) {
-	q := s.queues.byName[c.Queue]
-	if q == nil || c.Lease <= s.restoredAt {
+func (rd *Reader) TakesLateAck(tx *storage.Tx, c *command.Command) (bool, error) {
+	q := rd.queues.byName[c.Queue]
+	if q == nil || c.Lease <= rd.restoredAt {
 		return false, nil
 	}
-	if j := s.running(q, c.Job); j != nil {
+	if j := rd.running(q, c.Job); j != nil {
 		return j.lapsedLease == c.Lease && IsOffer(j.Worker) && !j.Stopping, nil
 	}
 

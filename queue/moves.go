@@ -10,17 +10,17 @@ import (
 
 // Moves returns the most bytes that a command for one job would rewrite or delete now, in the measure of EntryBudget.
 // ok is false if the command would reach no job.
-func (s *State) Moves(tx *storage.Tx, c *command.Command) (size int, ok bool, err error) {
-	q := s.queues.byName[c.Queue]
+func (rd *Reader) Moves(tx *storage.Tx, c *command.Command) (size int, ok bool, err error) {
+	q := rd.queues.byName[c.Queue]
 	if q == nil {
 		return 0, false, nil
 	}
 
 	var r Record
 	if c.Op == command.Signal {
-		r, err = s.receiver(tx, q, c)
+		r, err = rd.receiver(tx, q, c)
 	} else {
-		r, err = s.lookUp(tx, q, c.Job)
+		r, err = rd.lookUp(tx, q, c.Job)
 	}
 	if r.Job == nil {
 		return 0, false, err

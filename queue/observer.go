@@ -78,8 +78,8 @@ type Backlog struct {
 }
 
 // Backlogs appends the queues that have ready jobs to buf, without those of runs and of "pogod bench".
-func (s *State) Backlogs(buf []Backlog) []Backlog {
-	for _, q := range s.queues.all {
+func (rd *Reader) Backlogs(buf []Backlog) []Backlog {
+	for _, q := range rd.queues.all {
 		if q.gauges.Ready > 0 && !HoldsRuns(q.name) && !IsBench(q.name) {
 			buf = append(buf, Backlog{q.name, q.gauges.Ready})
 		}

@@ -128,7 +128,7 @@ func (fan *fanOut) takeOver(old *Step) (command.Result, error) {
 }
 
 // goneAmong returns, by their keys, the children that have ended badly and have no failed job to retry.
-func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Child, err error) {
+func (rd *Reader) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Child, err error) {
 	gone = map[string]*Child{}
 	for i := range children {
 		c := &children[i]
@@ -137,7 +137,7 @@ func (s *State) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*Ch
 		}
 
 		hasFailed := false
-		if q := s.queues.byName[c.Queue]; q != nil {
+		if q := rd.queues.byName[c.Queue]; q != nil {
 			if hasFailed, err = q.records.hasEnded(tx, IsFailed, c.Job); err != nil {
 				return nil, err
 			}

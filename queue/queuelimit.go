@@ -27,19 +27,19 @@ func Refusal(r command.Result) error {
 }
 
 // exceeds reports whether creating more queues would pass the limit.
-func (s *State) exceeds(env *Env, more int) bool {
-	return more > 0 && len(s.queues.all)+more > MaxQueues && env.Features.Follows(command.QueuesBounded)
+func (rd *Reader) exceeds(f *command.Features, more int) bool {
+	return more > 0 && len(rd.queues.all)+more > MaxQueues && f.Follows(command.QueuesBounded)
 }
 
 // pushExceeds reports whether a push would create a queue beyond the limit.
-func (s *State) pushExceeds(env *Env, name string) bool {
-	return s.exceeds(env, 1) && s.autoCreate && s.queues.byName[name] == nil && ValidName(name)
+func (rd *Reader) pushExceeds(f *command.Features, name string) bool {
+	return rd.exceeds(f, 1) && rd.autoCreate && rd.queues.byName[name] == nil && ValidName(name)
 }
 
 // missing counts the queues of d that do not exist.
-func (s *State) missing(d *Definitions) (n int) {
+func (rd *Reader) missing(d *Definitions) (n int) {
 	for name := range d.Queues {
-		if s.queues.byName[name] == nil {
+		if rd.queues.byName[name] == nil {
 			n++
 		}
 	}

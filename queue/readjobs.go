@@ -11,16 +11,16 @@ import (
 // What a node reads of single jobs.
 
 // running returns a reserved job of a queue, nil when there is none with that id.
-func (s *State) running(q *queueState, id command.JobID) *Job {
-	if j := s.leases.find(id); j != nil && q.has(j) {
+func (rd *Reader) running(q *queueState, id command.JobID) *Job {
+	if j := rd.leases.find(id); j != nil && q.has(j) {
 		return j
 	}
 	return nil
 }
 
 // lookUp is find in all states.
-func (s *State) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record, error) {
-	if j := s.running(q, id); j != nil {
+func (rd *Reader) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record, error) {
+	if j := rd.running(q, id); j != nil {
 		return Record{Job: j}, nil
 	}
 	return q.records.find(tx, id, recordStates...)
@@ -28,26 +28,26 @@ func (s *State) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record,
 
 // receiver finds the job of a Signal: by its unique key, or else the job with its id, or the newest that has replaced
 // that one.
-func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
+func (rd *Reader) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
 	if c.Key != "" {
 		holder, err := q.keys.LastHolder(tx, c.Key)
 		if err != nil || !holder.Exists() {
 			return Record{}, err
 		}
-		return s.lookUp(tx, q, holder.Job)
+		return rd.lookUp(tx, q, holder.Job)
 	}
 
 	id, err := q.trails(tx).newest(c.Job)
 	if err != nil {
 		return Record{}, err
 	}
-	return s.lookUp(tx, q, id)
+	return rd.lookUp(tx, q, id)
 }
 
 // Job returns a copy of one job, in whichever state. A large payload is shelved: Follow returns that too. It fails with
 // ErrUnknownQueue or ErrNoJob.
-func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
-	j, err := s.borrow(tx, queue, id, now)
+func (rd *Reader) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
+	j, err := rd.borrow(tx, queue, id, now)
 	if err != nil {
 		return nil, err
 	}
@@ -56,12 +56,12 @@ func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (
 }
 
 // borrow is Job, but the payload stays where it is.
-func (s *State) borrow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
-	q := s.queues.byName[queue]
+func (rd *Reader) borrow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
+	q := rd.queues.byName[queue]
 	if q == nil {
-		return nil, s.Table().Unknown(queue)
+		return nil, rd.Table().Unknown(queue)
 	}
-	r, err := s.lookUp(tx, q, id)
+	r, err := rd.lookUp(tx, q, id)
 	if r.Job == nil {
 		return nil, cmp.Or(err, ErrNoJob)
 	}
@@ -73,8 +73,8 @@ func (s *State) borrow(tx *storage.Tx, queue string, id command.JobID, now int64
 
 // ReservedJobs returns copies of the reserved jobs that are wanted, in no order. wanted gets the state's own
 // job, and must not keep it. Large payloads are shelved.
-func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
-	for j := range s.leases.all() {
+func (rd *Reader) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
+	for j := range rd.leases.all() {
 		if wanted(j) {
 			jobs = append(jobs, j.copyReserved())
 		}
@@ -83,21 +83,21 @@ func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
 }
 
 // ReservedJob returns a copy of a reserved job, or nil. A large payload is shelved.
-func (s *State) ReservedJob(id command.JobID) *Job {
-	if j := s.leases.find(id); j != nil {
+func (rd *Reader) ReservedJob(id command.JobID) *Job {
+	if j := rd.leases.find(id); j != nil {
 		return j.copyReserved()
 	}
 	return nil
 }
 
 // Reserved appends the deliveries of a session to buf, oldest lease first.
-func (s *State) Reserved(buf []Delivery, session uint64) []Delivery {
-	return s.leases.ofSession(buf, session)
+func (rd *Reader) Reserved(buf []Delivery, session uint64) []Delivery {
+	return rd.leases.ofSession(buf, session)
 }
 
 // WithPayload returns a whole copy of a reserved job. It fails with ErrNotHeld if that has lost its lease since.
-func (s *State) WithPayload(tx *storage.Tx, shelved *Job) (*Job, error) {
-	j, err := s.leases.held(shelved.ID, shelved.Lease)
+func (rd *Reader) WithPayload(tx *storage.Tx, shelved *Job) (*Job, error) {
+	j, err := rd.leases.held(shelved.ID, shelved.Lease)
 	if err != nil {
 		return nil, err
 	}
@@ -105,8 +105,8 @@ func (s *State) WithPayload(tx *storage.Tx, shelved *Job) (*Job, error) {
 }
 
 // PayloadOf returns a copy of a delivery's payload. It fails with ErrNotHeld.
-func (s *State) PayloadOf(tx *storage.Tx, d *Delivery) (string, error) {
-	j, err := s.leases.held(d.Job, d.Lease)
+func (rd *Reader) PayloadOf(tx *storage.Tx, d *Delivery) (string, error) {
+	j, err := rd.leases.held(d.Job, d.Lease)
 	if err != nil {
 		return "", err
 	}
@@ -115,8 +115,8 @@ func (s *State) PayloadOf(tx *storage.Tx, d *Delivery) (string, error) {
 }
 
 // Delivery returns the delivery of a job. ok is false if the queue has no such job that is reserved.
-func (s *State) Delivery(queue string, id command.JobID) (d Delivery, ok bool) {
-	j := s.running(s.queues.byName[queue], id)
+func (rd *Reader) Delivery(queue string, id command.JobID) (d Delivery, ok bool) {
+	j := rd.running(rd.queues.byName[queue], id)
 	if j == nil {
 		return d, false
 	}
@@ -125,17 +125,17 @@ func (s *State) Delivery(queue string, id command.JobID) (d Delivery, ok bool) {
 
 // Follow returns a copy of the job with an id, or of the newest job that has replaced it, with its steps and its trail.
 // It fails as Job does.
-func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, *Trail, error) {
-	q := s.queues.byName[queue]
+func (rd *Reader) Follow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, *Trail, error) {
+	q := rd.queues.byName[queue]
 	if q == nil {
-		return nil, nil, s.Table().Unknown(queue)
+		return nil, nil, rd.Table().Unknown(queue)
 	}
 
 	newest, err := q.trails(tx).newest(id)
 	if err != nil {
 		return nil, nil, err
 	}
-	found, err := s.borrow(tx, queue, newest, now)
+	found, err := rd.borrow(tx, queue, newest, now)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -148,12 +148,12 @@ func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64
 		return nil, nil, err
 	}
 	t, err := q.trails(tx).of(j)
-	return j, t, errors.Join(err, s.addRelatives(tx, q, j))
+	return j, t, errors.Join(err, rd.addRelatives(tx, q, j))
 }
 
 // SizeOfFollowed returns about how many bytes Follow would copy, and 0 if there is no such job.
-func (s *State) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (int, error) {
-	q := s.queues.byName[queue]
+func (rd *Reader) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (int, error) {
+	q := rd.queues.byName[queue]
 	if q == nil {
 		return 0, nil
 	}
@@ -162,7 +162,7 @@ func (s *State) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (
 	if err != nil {
 		return 0, err
 	}
-	r, err := s.lookUp(tx, q, newest)
+	r, err := rd.lookUp(tx, q, newest)
 	if r.Job == nil {
 		return 0, err
 	}
@@ -170,8 +170,8 @@ func (s *State) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (
 }
 
 // Explain sets WaitsFor, Parent and Children in jobs that were read from a queue.
-func (s *State) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) (err error) {
-	q := s.queues.byName[queue]
+func (rd *Reader) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) (err error) {
+	q := rd.queues.byName[queue]
 	if q == nil {
 		return nil
 	}
@@ -179,7 +179,7 @@ func (s *State) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) (e
 		if j.WaitsFor, err = q.limiter.jobWaitsFor(tx, j, now); err != nil {
 			return err
 		}
-		if err := s.addRelatives(tx, q, j); err != nil {
+		if err := rd.addRelatives(tx, q, j); err != nil {
 			return err
 		}
 	}

@@ -9,8 +9,8 @@ import (
 
 // Awaitable says what would come of a sleep or a wait. It returns the step if that has ended, so that the handler
 // may go on, and nil if the job would wait. It fails with ErrUnknownQueue, ErrNotHeld, ErrStepLimit or ErrNoChildren.
-func (s *State) Awaitable(tx *storage.Tx, c *command.Command) (*Step, error) {
-	steps, err := s.stepsOfLease(tx, c)
+func (rd *Reader) Awaitable(tx *storage.Tx, c *command.Command) (*Step, error) {
+	steps, err := rd.stepsOfLease(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -31,8 +31,8 @@ func (s *State) Awaitable(tx *storage.Tx, c *command.Command) (*Step, error) {
 }
 
 // KeptStep returns the step that a KeepStep names, or nil. It fails with ErrUnknownQueue or ErrNotHeld.
-func (s *State) KeptStep(tx *storage.Tx, c *command.Command) (*Step, error) {
-	steps, err := s.stepsOfLease(tx, c)
+func (rd *Reader) KeptStep(tx *storage.Tx, c *command.Command) (*Step, error) {
+	steps, err := rd.stepsOfLease(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -40,20 +40,20 @@ func (s *State) KeptStep(tx *storage.Tx, c *command.Command) (*Step, error) {
 }
 
 // StepsOf returns all steps of the job whose lease a command names. It fails as KeptStep does.
-func (s *State) StepsOf(tx *storage.Tx, c *command.Command) ([]Step, error) {
-	steps, err := s.stepsOfLease(tx, c)
+func (rd *Reader) StepsOf(tx *storage.Tx, c *command.Command) ([]Step, error) {
+	steps, err := rd.stepsOfLease(tx, c)
 	if err != nil {
 		return nil, err
 	}
 	return steps.all()
 }
 
-func (s *State) stepsOfLease(tx *storage.Tx, c *command.Command) (steps, error) {
-	q := s.queues.byName[c.Queue]
+func (rd *Reader) stepsOfLease(tx *storage.Tx, c *command.Command) (steps, error) {
+	q := rd.queues.byName[c.Queue]
 	if q == nil {
-		return steps{}, s.Table().Unknown(c.Queue)
+		return steps{}, rd.Table().Unknown(c.Queue)
 	}
-	j := s.running(q, c.Job)
+	j := rd.running(q, c.Job)
 	if j == nil || j.Lease != c.Lease {
 		return steps{}, ErrNotHeld
 	}

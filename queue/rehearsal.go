@@ -95,7 +95,7 @@ func (r *rehearsal) open(name string) (*queueCopy, command.Result) {
 	} else {
 		r.created++
 	}
-	if s.exceeds(r.env, r.created) {
+	if s.exceeds(r.env.Features, r.created) {
 		return nil, tooManyQueues
 	}
 	r.copies[name] = q

@@ -54,9 +54,6 @@ func (e *Env) isOffer(j *Job) bool {
 	return IsOffer(j.Worker) && e.Features.Follows(command.OffersUncharged)
 }
 
-// Remote returns the remote leases.
-func (s *State) Remote() *RemoteLeases { return s.leases.ofRemoteWorkers() }
-
 // accept gives an offered job to a remote worker. It answers Full at the limits of remote leases. An offer that cannot
 // be accepted goes back at once.
 //

@@ -35,8 +35,8 @@ func (s *State) DelayReplacement(env *Env, queue string, id command.JobID) error
 	return errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsDelayed, uint64(never)), s.afterCommand(env))
 }
 
-func (s *State) oldestStopping(q *queueState, schedule string) (oldest *Job) {
-	for j := range s.leases.all() { // the map's random order does not affect the result
+func (rd *Reader) oldestStopping(q *queueState, schedule string) (oldest *Job) {
+	for j := range rd.leases.all() { // the map's random order does not affect the result
 		if j.Stopping && q.has(j) && j.Schedule == schedule && (oldest == nil || j.ID.Seq < oldest.ID.Seq) {
 			oldest = j
 		}

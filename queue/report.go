@@ -47,8 +47,8 @@ func (j *Job) reportedSize() int { return len(j.Progress) + len(j.Result) + len(
 
 // ReportTimes returns when the last report on a lease was made, and when it was written. Both are 0 if there was none.
 // It fails with ErrNotHeld.
-func (s *State) ReportTimes(id command.JobID, lease uint64) (madeAt, writtenAt int64, err error) {
-	j, err := s.leases.held(id, lease)
+func (rd *Reader) ReportTimes(id command.JobID, lease uint64) (madeAt, writtenAt int64, err error) {
+	j, err := rd.leases.held(id, lease)
 	if err != nil {
 		return 0, 0, err
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/storage"
 )
 
 // What schedules do with queues, within the entry that is applied.
@@ -70,13 +71,13 @@ func (s *State) openRuns(name string) *queueState {
 }
 
 // Progress says whether a job waits or runs. A job that has ended or does not exist does neither.
-func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs bool, err error) {
-	q := s.queues.byName[queue]
+func (rd *Reader) Progress(tx *storage.Tx, queue string, id command.JobID) (waits, runs bool, err error) {
+	q := rd.queues.byName[queue]
 	if q == nil {
 		return false, false, nil
 	}
-	r, err := q.records.find(env.Tx, id, IsReady, IsDelayed)
-	return r.Job != nil, s.running(q, id) != nil, err
+	r, err := q.records.find(tx, id, IsReady, IsDelayed)
+	return r.Job != nil, rd.running(q, id) != nil, err
 }
 
 // MakeWay deletes the job of a schedule, or asks it to stop, for a new job with these encoded options. A job that is

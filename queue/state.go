@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync/atomic"
 
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
@@ -18,23 +17,14 @@ import (
 // State is the state machine. It is not safe for concurrent use: raftfsm calls it under its lock.
 // Ready, delayed and failed jobs are in the transaction. Reserved jobs and the queues' statistics
 // are in memory, and Flush writes them into the transaction before each commit.
+//
+// Its own methods are the commands, whose job it is to cross parts.
 type State struct {
-	queues   queueSet
-	timeline timeline.Timeline
-	families families.Set
-	handles  handles.Index
-	leases   leases
+	Reader
 
-	defaults   Definition
-	autoCreate bool
-	defHash    string
-	restoredAt uint64 // the counter at the last restore
-
-	settingsDirty     bool         // the four fields above have changed
+	settingsDirty     bool         // Reader.settings have changed, or the number of queues
 	deadLetters       []deadLetter // for the jobs that the current command has failed
 	deadLettersStored bool         // the data file has a record of dead letters
-
-	table atomic.Pointer[Table]
 }
 
 var (
@@ -57,17 +47,14 @@ func NewState() *State {
 	return s
 }
 
+// reset leaves the Table, which readers use meanwhile.
 func (s *State) reset() {
 	s.queues = newQueueSet()
 	s.leases = newLeases(&s.timeline)
 	s.timeline = timeline.Timeline{}
 	s.families = families.Set{}
 	s.handles = handles.Index{}
-	s.restoredAt = 0
-	s.defaults = Definition{}
-	s.autoCreate = false
-	s.defHash = ""
-	s.settingsDirty = false
+	s.settings, s.settingsDirty = settings{}, false
 	s.deadLetters, s.deadLettersStored = nil, false
 }
 
@@ -183,9 +170,6 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 	return queues, errors.Join(err, s.timeline.DecodeLeaps(leaps))
 }
 
-// DefinitionsHash returns the hash that the last Define carried.
-func (s *State) DefinitionsHash() string { return s.defHash }
-
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
@@ -193,15 +177,4 @@ func (s *State) NextDue() int64 {
 		return 0
 	}
 	return min(s.leases.due(), s.queues.next())
-}
-
-// Definitions returns the current definitions of the queues, as the last Define carried them.
-func (s *State) Definitions() Definitions {
-	d := Definitions{Default: s.defaults, AutoCreate: s.autoCreate, Queues: map[string]Definition{}}
-	for _, q := range s.queues.all {
-		if q.declared && !q.auto {
-			d.Queues[q.name] = q.def
-		}
-	}
-	return d
 }

@@ -30,18 +30,18 @@ type Stats struct {
 
 // Stats returns the statistics of one queue, or zeros for an unknown queue. tx is the transaction
 // that the state was last applied to, or a read transaction.
-func (s *State) Stats(tx *storage.Tx, name string) (Stats, error) {
-	if q := s.queues.byName[name]; q != nil {
+func (rd *Reader) Stats(tx *storage.Tx, name string) (Stats, error) {
+	if q := rd.queues.byName[name]; q != nil {
 		return q.stats(tx)
 	}
 	return Stats{Name: name}, nil
 }
 
 // StatsOf lists those of these queues that are declared or hold a job, without the queues of runs.
-func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
+func (rd *Reader) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 	all := make([]Stats, 0, len(names))
 	for _, name := range names {
-		q := s.listed(name)
+		q := rd.listed(name)
 		if q == nil {
 			continue
 		}
@@ -55,8 +55,8 @@ func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 }
 
 // listed returns a queue if the list of all queues has it, and otherwise nil.
-func (s *State) listed(name string) *queueState {
-	q := s.queues.byName[name]
+func (rd *Reader) listed(name string) *queueState {
+	q := rd.queues.byName[name]
 	if q == nil || (!q.declared && q.jobs() == 0) || HoldsRuns(name) {
 		return nil
 	}
@@ -64,8 +64,8 @@ func (s *State) listed(name string) *queueState {
 }
 
 // Counters returns the counters of a queue, or zeros for an unknown queue.
-func (s *State) Counters(name string) Counters {
-	if q := s.queues.byName[name]; q != nil {
+func (rd *Reader) Counters(name string) Counters {
+	if q := rd.queues.byName[name]; q != nil {
 		return q.counters
 	}
 	return Counters{}
@@ -79,8 +79,8 @@ type CachedStats struct {
 
 // Refresh brings c up to date, and reports whether StatsOf would list the queue. It reads the data file only if a job
 // has moved: whenever one enters or leaves a state, a gauge or a counter changes.
-func (s *State) Refresh(tx *storage.Tx, c *CachedStats, name string, now int64) (listed bool, err error) {
-	q := s.listed(name)
+func (rd *Reader) Refresh(tx *storage.Tx, c *CachedStats, name string, now int64) (listed bool, err error) {
+	q := rd.listed(name)
 	if q == nil {
 		return false, nil
 	}
@@ -134,9 +134,9 @@ func (q *queueState) describe(st *Stats) {
 }
 
 // AddWaits sets WaitsFor in statistics that were just read.
-func (s *State) AddWaits(all []Stats, now int64) {
+func (rd *Reader) AddWaits(all []Stats, now int64) {
 	for i := range all {
-		if q := s.queues.byName[all[i].Name]; q != nil {
+		if q := rd.queues.byName[all[i].Name]; q != nil {
 			all[i].WaitsFor = q.limiter.waitsFor(now)
 		}
 	}

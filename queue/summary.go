@@ -31,9 +31,9 @@ func (q *queueState) summary() Summary {
 }
 
 // Summaries lists all queues in the order of their numbers.
-func (s *State) Summaries() iter.Seq[Summary] {
+func (rd *Reader) Summaries() iter.Seq[Summary] {
 	return func(yield func(Summary) bool) {
-		for _, q := range s.queues.all {
+		for _, q := range rd.queues.all {
 			if !yield(q.summary()) {
 				return
 			}
@@ -80,10 +80,10 @@ type GroupStats struct {
 type GroupReader struct{ lister groups.Lister }
 
 // Groups returns a reader of a queue's groups, or nil if it has none. It fails with ErrUnknownQueue.
-func (s *State) Groups(queue string) (*GroupReader, error) {
-	q := s.queues.byName[queue]
+func (rd *Reader) Groups(queue string) (*GroupReader, error) {
+	q := rd.queues.byName[queue]
 	if q == nil {
-		return nil, s.Table().Unknown(queue)
+		return nil, rd.Table().Unknown(queue)
 	}
 	if q.groups.Count() == 0 {
 		return nil, nil

@@ -143,10 +143,6 @@ func (t *Table) Waiting() (names []string) {
 	return names
 }
 
-// Table returns the list of the queues, which follows their changes. It is safe for concurrent use. Load replaces it
-// with a new one.
-func (s *State) Table() *Table { return s.table.Load() }
-
 // publish brings the queue's entry in a Table up to date.
 func (q *queueState) publish(t *Table) {
 	p := &q.published

@@ -31,10 +31,10 @@ func (a Sighting) Or(b Sighting) Sighting {
 }
 
 // Tagged looks for a job with a tag in these queues. Sighting.Or chooses among several.
-func (s *State) Tagged(tx *storage.Tx, queues []string, tag string) (best Sighting, err error) {
+func (rd *Reader) Tagged(tx *storage.Tx, queues []string, tag string) (best Sighting, err error) {
 	hasReserved := false
 	for _, name := range queues {
-		q := s.queues.byName[name]
+		q := rd.queues.byName[name]
 		if q == nil {
 			continue
 		}
@@ -52,7 +52,7 @@ func (s *State) Tagged(tx *storage.Tx, queues []string, tag string) (best Sighti
 		return best, nil
 	}
 
-	for j := range s.leases.all() { // they have no index
+	for j := range rd.leases.all() { // they have no index
 		if slices.Contains(j.Options().Tags, tag) {
 			best = best.Or(Sighting{Queue: j.queue.name, ID: j.ID, State: IsReserved, order: j.ID.Seq})
 		}

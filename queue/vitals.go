@@ -23,9 +23,9 @@ type Head struct {
 
 // AppendVitals appends those of these queues that are paused, have ready jobs, or ever had a failure. It leaves out the
 // queues of runs.
-func (s *State) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now int64) ([]Vitals, error) {
+func (rd *Reader) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now int64) ([]Vitals, error) {
 	for _, name := range names {
-		q := s.queues.byName[name]
+		q := rd.queues.byName[name]
 		if q == nil || HoldsRuns(name) || (!q.limiter.isPaused() && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
 			continue
 		}

@@ -197,7 +197,7 @@ func TestTheStateStopsGrowingInSteadyChurn(t *testing.T) {
 	settled, settledHeap := c.sizes(), heapuse.Live()
 	c.passDays(int(days))
 	final, finalHeap := c.sizes(), heapuse.Live()
-	c.must(c.fsm.Inspect((*queue.State).Check))
+	c.must(c.fsm.Inspect((*queue.Reader).Check))
 
 	// What is never deleted would have grown threefold.
 	for what, size := range final {

@@ -71,7 +71,7 @@ type inspections struct {
 	n int
 }
 
-func (i *inspections) Inspect(f func(*queue.State, *storage.Tx) error) error {
+func (i *inspections) Inspect(f func(*queue.Reader, *storage.Tx) error) error {
 	i.n++
 	return i.FSM.Inspect(f)
 }

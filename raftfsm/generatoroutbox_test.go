@@ -25,7 +25,7 @@ func (g *generator) nameOr(usual ...string) string {
 func (g *generator) outbox() string { return g.nameOr("o", "o", "oo") }
 
 func (g *generator) presentRound() (round uint64) {
-	err := g.fsm.Inspect(func(_ *queue.State, tx *storage.Tx) (err error) {
+	err := g.fsm.Inspect(func(_ *queue.Reader, tx *storage.Tx) (err error) {
 		round, err = queue.Outboxes{Tx: tx}.Round()
 		return err
 	})

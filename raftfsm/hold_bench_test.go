@@ -213,7 +213,7 @@ func (h *holds) queues() {
 // looks measures what a status does.
 type looks struct{ *holds }
 
-func (l looks) Inspect(f func(s *queue.State, tx *storage.Tx) error) (err error) {
+func (l looks) Inspect(f func(s *queue.Reader, tx *storage.Tx) error) (err error) {
 	l.of("status", func() { err = l.FSM.Inspect(f) })
 	return err
 }

@@ -63,7 +63,7 @@ func TestEmptyBatchesAreCommittedOnlyByTheThousand(t *testing.T) {
 	commits := a.commitsIn(4200, time.Second, func(number uint64) {
 		a.batch(session, number, number-1)
 		_ = a.fsm.View(func(*storage.Tx) error { return nil })
-		_ = a.fsm.Inspect(func(_ *queue.State, tx *storage.Tx) error {
+		_ = a.fsm.Inspect(func(_ *queue.Reader, tx *storage.Tx) error {
 			_, err := tx.Bucket([]byte("missing"))
 			return err
 		})

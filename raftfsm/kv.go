@@ -57,7 +57,7 @@ func (f *FSM) keepsLocks(tie uint64) bool { return f.sessions.live(tie) || f.que
 
 // ViewKV implements kv.Reader.
 func (f *FSM) ViewKV(g func(v kv.View) error) error {
-	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error {
+	return f.Inspect(func(_ *queue.Reader, tx *storage.Tx) error {
 		if f.err != nil { // after a failed commit, the file lacks entries that count as applied
 			return fmt.Errorf("%w: %w", command.ErrNotAccepted, f.err)
 		}

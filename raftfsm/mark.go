@@ -4,12 +4,12 @@ import "pogod/queue"
 
 // Marked calls g with the queues' state and its place in the cluster's history. g must be quick: nothing is applied
 // while it runs.
-func (f *FSM) Marked(g func(s *queue.State, now queue.Mark)) error {
+func (f *FSM) Marked(g func(s *queue.Reader, now queue.Mark)) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if err := f.unreadable(); err != nil {
 		return err
 	}
-	g(f.queue, queue.Mark{Counter: f.counter, Time: f.now})
+	g(&f.queue.Reader, queue.Mark{Counter: f.counter, Time: f.now})
 	return nil
 }

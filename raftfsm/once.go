@@ -21,7 +21,7 @@ func openAnswers(f *FSM) hooks {
 			exists, err := t.Load(tx)
 			switch {
 			case exists:
-			case hasHadJobs(f.queue) || !f.kv.IsEmpty():
+			case hasHadJobs(&f.queue.Reader) || !f.kv.IsEmpty():
 				t.Lack(f.now)
 			case len(f.sessions.byNode) > 1: // a member's first call may be on its way
 				t.Begin(f.now)
@@ -37,7 +37,7 @@ func openAnswers(f *FSM) hooks {
 	}
 }
 
-func hasHadJobs(s *queue.State) bool {
+func hasHadJobs(s *queue.Reader) bool {
 	for q := range s.Summaries() {
 		if s.Counters(q.Name) != (queue.Counters{}) {
 			return true

@@ -332,7 +332,7 @@ func TestSnapshotByReference(t *testing.T) {
 	if g := n.stats(t).Gauges; g.Ready != 401 {
 		t.Errorf("%+v", g)
 	}
-	if err := n.group.FSM.Inspect(func(s *queue.State, tx *storage.Tx) error { return s.Check(tx) }); err != nil {
+	if err := n.group.FSM.Inspect(func(s *queue.Reader, tx *storage.Tx) error { return s.Check(tx) }); err != nil {
 		t.Error(err)
 	}
 }

@@ -52,7 +52,7 @@ func (f *FSM) IsOvertaken(d *queue.Delivery) bool { return f.Queues().IsOvertake
 
 // Inspect calls g with the state and the open transaction. g must be quick: nothing is applied
 // while it runs.
-func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
+func (f *FSM) Inspect(g func(s *queue.Reader, tx *storage.Tx) error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if err := f.unreadable(); err != nil {
@@ -69,9 +69,9 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 			// Count the opened buckets. Otherwise the commit after a status of many queues would take long.
 			before := tx.Opened()
 			defer func() { f.inspected += tx.Opened() - before }()
-			return g(f.queue, tx)
+			return g(&f.queue.Reader, tx)
 		}
-		return f.store.View(func(tx *storage.Tx) error { return g(f.queue, tx) })
+		return f.store.View(func(tx *storage.Tx) error { return g(&f.queue.Reader, tx) })
 	})
 	if errors.Is(err, storage.ErrCorrupt) {
 		f.stopOnError(err)
@@ -81,8 +81,8 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 
 // Consult is Inspect for a read that decides something. It fails with command.ErrHalted after a failed commit, because
 // the data file then lacks entries that count as applied.
-func (f *FSM) Consult(g func(s *queue.State, tx *storage.Tx) error) error {
-	return f.Inspect(func(s *queue.State, tx *storage.Tx) error {
+func (f *FSM) Consult(g func(s *queue.Reader, tx *storage.Tx) error) error {
+	return f.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 		if f.err != nil {
 			return fmt.Errorf("%w: %w", command.ErrHalted, f.err)
 		}

@@ -99,5 +99,5 @@ func (w scheduledWorld) SlotIsOver(id string, slot int64) bool {
 
 // ViewScheduled implements scheduled.Reader.
 func (f *FSM) ViewScheduled(g func(s *scheduled.State, tx *storage.Tx) error) error {
-	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error { return g(f.cron.Tasks, tx) })
+	return f.Inspect(func(_ *queue.Reader, tx *storage.Tx) error { return g(f.cron.Tasks, tx) })
 }

@@ -59,7 +59,7 @@ func (s scheduleQueues) Push(id string, d *cron.Definition, payload []byte) (com
 }
 
 func (s scheduleQueues) Progress(name string, job command.JobID) (waits, runs bool, err error) {
-	return s.f.queue.Progress(&s.f.env, name, job)
+	return s.f.queue.Progress(s.f.env.Tx, name, job)
 }
 
 func (s scheduleQueues) MakeWay(d *cron.Definition, job command.JobID) error {

@@ -72,7 +72,7 @@ func (w *twins) compareFiles(other *replica) *difference {
 		}
 	}
 
-	if err := other.fsm.Inspect((*queue.State).Check); err != nil {
+	if err := other.fsm.Inspect((*queue.Reader).Check); err != nil {
 		return &difference{fmt.Sprintf("the %s replica contradicts itself", other.name), err.Error()}
 	}
 	return nil
@@ -166,7 +166,7 @@ func (r *replica) deliveries() (all []queue.Delivery) {
 
 func (r *replica) sightsOfQueue(name string) []sight {
 	var stats queue.Stats
-	r.must(r.fsm.Inspect(func(s *queue.State, tx *storage.Tx) (err error) {
+	r.must(r.fsm.Inspect(func(s *queue.Reader, tx *storage.Tx) (err error) {
 		stats, err = s.Stats(tx, name)
 		return err
 	}))

@@ -81,7 +81,7 @@ func (w *witness) take(s *step) *difference {
 func (r *replica) view() *view {
 	v := &view{level: r.fsm.Level(), jobs: map[command.JobID]*seenJob{}, forgotten: map[string]bool{}}
 	v.definitions, _ = r.fsm.Definitions()
-	r.must(r.fsm.Inspect(func(s *queue.State, tx *storage.Tx) error {
+	r.must(r.fsm.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 		for q := range s.Summaries() {
 			if slices.Contains(comparedQueues, q.Name) {
 				r.must(v.readJobs(s, tx, &q))
@@ -92,7 +92,7 @@ func (r *replica) view() *view {
 	return v
 }
 
-func (v *view) readJobs(s *queue.State, tx *storage.Tx, q *queue.Summary) error {
+func (v *view) readJobs(s *queue.Reader, tx *storage.Tx, q *queue.Summary) error {
 	jobs := s.ReservedJobs(func(j *queue.Job) bool { return j.QueueNumber() == q.Number })
 	for _, state := range []queue.JobState{queue.IsReady, queue.IsDelayed, queue.IsFailed, queue.IsCompleted} {
 		stored, err := jobsIn(tx, q.Number, state)

@@ -67,7 +67,7 @@ func (r *replica) printQueues(to io.Writer) {
 			fmt.Fprintln(to, gate.Ready(now, 0), gate.Ready(now, 1), gate.Next(), gate.HasJobs(), gate.Closed())
 		}
 
-		r.must(r.fsm.Inspect(func(s *queue.State, tx *storage.Tx) error {
+		r.must(r.fsm.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 			var stats queue.CachedStats
 			_, err := s.Refresh(tx, &stats, name, now)
 			stats.OldestPending, stats.WaitingSince = stats.OldestPending.UTC(), stats.WaitingSince.UTC()

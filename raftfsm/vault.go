@@ -19,5 +19,5 @@ func openVault(f *FSM) hooks {
 
 // ViewVault implements vault.Reader.
 func (f *FSM) ViewVault(g func(tx *storage.Tx) error) error {
-	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error { return g(tx) })
+	return f.Inspect(func(_ *queue.Reader, tx *storage.Tx) error { return g(tx) })
 }

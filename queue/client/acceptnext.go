@@ -22,7 +22,7 @@ func (r *Remote) AcksAcceptNext() bool { return r.replica.Features().AcksAcceptN
 
 // ShouldAcceptNext reports whether AckAndAccept serves the worker of a delivery better than an offer.
 func (r *Remote) ShouldAcceptNext(d *queue.Delivery, next Next) (should bool) {
-	err := r.replica.Consult(func(state *queue.State, _ *storage.Tx) error {
+	err := r.replica.Consult(func(state *queue.Reader, _ *storage.Tx) error {
 		should = state.ShouldAcceptNext(d.Lease, next.Queues, next.Timeout)
 		return nil
 	})
@@ -60,7 +60,7 @@ func (r *Remote) AcceptAgain(ctx context.Context, acked, worker string) (*queue.
 	}
 
 	var d queue.Delivery
-	err := r.replica.Consult(func(state *queue.State, _ *storage.Tx) (err error) {
+	err := r.replica.Consult(func(state *queue.Reader, _ *storage.Tx) (err error) {
 		d, err = state.Remote().AcceptedWith(job, lease)
 		return err
 	})

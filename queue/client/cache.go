@@ -21,7 +21,7 @@ func (s *Statistics) Poll(cache *StatsCache, each func(*queue.Stats)) error {
 	var st queue.Stats
 	some := make([]*queue.CachedStats, 0, readAtOnce)
 	for names := range slices.Chunk(cache.names, readAtOnce) {
-		err := s.replica.Inspect(func(state *queue.State, tx *storage.Tx) (err error) {
+		err := s.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) (err error) {
 			some, err = cache.refresh(some[:0], state, tx, names, s.replica.Now())
 			return err
 		})
@@ -68,7 +68,7 @@ func (c *StatsCache) knowsExactly(t *queue.Table) bool {
 
 // refresh brings these queues up to date, and appends those that are listed.
 func (c *StatsCache) refresh(
-	some []*queue.CachedStats, state *queue.State, tx *storage.Tx, names []string, now int64,
+	some []*queue.CachedStats, state *queue.Reader, tx *storage.Tx, names []string, now int64,
 ) ([]*queue.CachedStats, error) {
 	for _, name := range names {
 		cached := c.known[name]

@@ -84,7 +84,7 @@ func (p *Parents) Children(ctx context.Context, name, job, step string) (f *queu
 
 	id, _ := command.ParseJobID(job) // an invalid id matches no job
 	err = readWithinBudget(ctx, func(maxBytes int) (int, error) {
-		err := replica.Inspect(func(state *queue.State, tx *storage.Tx) (err error) {
+		err := replica.Inspect(func(state *queue.Reader, tx *storage.Tx) (err error) {
 			f, all, err = state.Children(tx, name, id, step, maxBytes)
 			return err
 		})
@@ -105,7 +105,7 @@ func (p *Parents) check(ctx context.Context, cmd *command.Command) error {
 
 func (p *Parents) read(ctx context.Context, cmd *command.Command) (o queue.Offspring, err error) {
 	err = readWithinBudget(ctx, func(maxBytes int) (int, error) {
-		err := p.stepper.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) (err error) {
+		err := p.stepper.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) (err error) {
 			o, err = state.OffspringOf(tx, cmd, maxBytes)
 			return err
 		})

@@ -68,7 +68,7 @@ func (h *Handles) Peek(ctx context.Context, handle string) (j *queue.Job, name s
 			return nil, "", err
 		}
 
-		err = h.replica.Consult(func(state *queue.State, tx *storage.Tx) (err error) {
+		err = h.replica.Consult(func(state *queue.Reader, tx *storage.Tx) (err error) {
 			j, err = state.Job(tx, seen.Queue, seen.ID, h.replica.Now())
 			if err == nil {
 				j.Children, err = state.LatestFamily(tx, seen.Queue, j)
@@ -89,7 +89,7 @@ func (h *Handles) look(tag string) (best queue.Sighting, err error) {
 	}
 
 	for names := range slices.Chunk(all, queuesAtOnce) {
-		err := h.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
+		err := h.replica.Consult(func(state *queue.Reader, tx *storage.Tx) error {
 			seen, err := state.Tagged(tx, names, tag)
 			best = best.Or(seen)
 			return err
@@ -104,7 +104,7 @@ func (h *Handles) look(tag string) (best queue.Sighting, err error) {
 // queuesWith returns the queues that may have a job with a tag. A job stays in its queue, also through a retry.
 func (h *Handles) queuesWith(tag string) (names []string, err error) {
 	isKnown := false
-	err = h.replica.Consult(func(state *queue.State, tx *storage.Tx) (err error) {
+	err = h.replica.Consult(func(state *queue.Reader, tx *storage.Tx) (err error) {
 		names, isKnown, err = state.QueuesWithHandle(tx, tag)
 		return err
 	})

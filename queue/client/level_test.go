@@ -34,12 +34,12 @@ func (l *laggard) WaitApplied(context.Context, uint64) error {
 	return nil
 }
 
-func (*laggard) LastIndex() uint64                                   { return 1 }
-func (*laggard) Queues() *queue.Table                                { return queue.NewState().Table() }
-func (*laggard) Consult(func(*queue.State, *storage.Tx) error) error { return nil }
-func (*laggard) Inspect(func(*queue.State, *storage.Tx) error) error { return nil }
-func (*laggard) Marked(func(*queue.State, queue.Mark)) error         { return nil }
-func (*laggard) View(func(*storage.Tx) error) error                  { return nil }
+func (*laggard) LastIndex() uint64                                    { return 1 }
+func (*laggard) Queues() *queue.Table                                 { return queue.NewState().Table() }
+func (*laggard) Consult(func(*queue.Reader, *storage.Tx) error) error { return nil }
+func (*laggard) Inspect(func(*queue.Reader, *storage.Tx) error) error { return nil }
+func (*laggard) Marked(func(*queue.Reader, queue.Mark)) error         { return nil }
+func (*laggard) View(func(*storage.Tx) error) error                   { return nil }
 
 func TestANodeThatLagsDropsNoGroup(t *testing.T) {
 	t.Parallel()

@@ -201,7 +201,7 @@ func (o *Outboxes) All(ctx context.Context) (all []queue.Outbox, err error) {
 
 	for from := ""; ; from = all[len(all)-1].Name + "\x00" {
 		var page []queue.Outbox
-		err = o.replica.Inspect(func(_ *queue.State, tx *storage.Tx) error {
+		err = o.replica.Inspect(func(_ *queue.Reader, tx *storage.Tx) error {
 			page, err = queue.Outboxes{Tx: tx}.Page(from, outboxesPerLock)
 			return err
 		})
@@ -222,7 +222,7 @@ func (o *Outboxes) read(ctx context.Context, name string, f func(queue.Outboxes)
 	if err := o.replica.AwaitOwnWrites(ctx); err != nil {
 		return err
 	}
-	return o.replica.Inspect(func(_ *queue.State, tx *storage.Tx) error { return f(queue.Outboxes{Tx: tx}) })
+	return o.replica.Inspect(func(_ *queue.Reader, tx *storage.Tx) error { return f(queue.Outboxes{Tx: tx}) })
 }
 
 func (o *Outboxes) propose(ctx context.Context, cmd *command.Command) (command.Result, error) {

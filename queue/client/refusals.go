@@ -100,7 +100,7 @@ func (s *Statistics) Report(ctx context.Context) error {
 
 func (s *Statistics) report(ctx context.Context, name string) error {
 	var n refusals
-	err := s.replica.Inspect(func(state *queue.State, _ *storage.Tx) error {
+	err := s.replica.Inspect(func(state *queue.Reader, _ *storage.Tx) error {
 		replicated := state.Counters(name)
 		n = s.refused.begin(name, &replicated)
 		return nil

@@ -116,7 +116,7 @@ func (r *Remote) Decline(ctx context.Context, name, offer string) error {
 	}
 
 	cmd := onLease(&command.Command{Op: command.Release, Queue: name, Cause: command.Unstarted}, offer)
-	err := r.replica.readHeld(ctx, func(state *queue.State, _ *storage.Tx) error {
+	err := r.replica.readHeld(ctx, func(state *queue.Reader, _ *storage.Tx) error {
 		d, runs := state.Delivery(name, cmd.Job)
 		if !runs || d.Lease != cmd.Lease || !queue.IsOffer(d.Worker) {
 			return ErrNoOffer
@@ -145,7 +145,7 @@ func (r *Remote) Held(ctx context.Context, delivery string) (*queue.Delivery, er
 
 func (r *Remote) find(ctx context.Context, id command.JobID, lease uint64) (*queue.Delivery, error) {
 	var d queue.Delivery
-	read := func(state *queue.State, _ *storage.Tx) (err error) {
+	read := func(state *queue.Reader, _ *storage.Tx) (err error) {
 		d, err = state.Remote().Find(id, lease)
 		return err
 	}
@@ -214,7 +214,7 @@ func (r *Remote) AckLate(ctx context.Context, name, delivery string, last Report
 		return err
 	}
 
-	err := r.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
+	err := r.replica.Consult(func(state *queue.Reader, tx *storage.Tx) error {
 		counts, err := state.TakesLateAck(tx, cmd)
 		if err == nil && !counts { // the command could ack the job of a node's own process
 			return queue.ErrNotHeld
@@ -271,7 +271,7 @@ func (r *Remote) running(ctx context.Context, name, job string) (d queue.Deliver
 	}
 
 	id, _ := command.ParseJobID(job) // no job has the zero id
-	err = r.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
+	err = r.replica.Consult(func(state *queue.Reader, tx *storage.Tx) error {
 		d, _ = state.Delivery(name, id)
 		_, err := state.Job(tx, name, id, r.replica.Now())
 		return err

@@ -37,13 +37,13 @@ type Reader interface {
 	Queues() *queue.Table
 	// Inspect calls f with the state and the transaction it was applied to, under the state
 	// machine's lock. f must be quick, and must keep no references.
-	Inspect(f func(s *queue.State, tx *storage.Tx) error) error
+	Inspect(f func(s *queue.Reader, tx *storage.Tx) error) error
 	// Consult is Inspect for a read that decides something. It fails after a commit has failed.
-	Consult(f func(s *queue.State, tx *storage.Tx) error) error
+	Consult(f func(s *queue.Reader, tx *storage.Tx) error) error
 	// View calls f with a read transaction that includes everything applied so far.
 	View(f func(tx *storage.Tx) error) error
 	// Marked is Inspect for the state and the present moment of its history.
-	Marked(f func(s *queue.State, now queue.Mark)) error
+	Marked(f func(s *queue.Reader, now queue.Mark)) error
 }
 
 // Replica is this node's way to the state machine: it proposes to the log, and reads its own copy.
@@ -71,7 +71,7 @@ func (r *Replica) operate(ctx context.Context, cmd *command.Command) (command.Re
 
 // weigh sets what a command for one job moves, if this node's copy has that job.
 func (r *Replica) weigh(cmd *command.Command) error {
-	return r.Inspect(func(state *queue.State, tx *storage.Tx) error {
+	return r.Inspect(func(state *queue.Reader, tx *storage.Tx) error {
 		size, known, err := state.Moves(tx, cmd)
 		if known {
 			cmd.Moves = size
@@ -90,7 +90,7 @@ func (r *Replica) PayloadOf(ctx context.Context, d *queue.Delivery) (payload str
 		return "", err
 	}
 
-	err = r.Consult(func(state *queue.State, tx *storage.Tx) error {
+	err = r.Consult(func(state *queue.Reader, tx *storage.Tx) error {
 		payload, err = state.PayloadOf(tx, d)
 		return err
 	})
@@ -131,7 +131,7 @@ func (r *Replica) CatchUp(ctx context.Context) error {
 
 // readHeld reads about a lease. If this node does not know the lease, another node may have got it. So it catches up,
 // and reads again.
-func (r *Replica) readHeld(ctx context.Context, read func(*queue.State, *storage.Tx) error) error {
+func (r *Replica) readHeld(ctx context.Context, read func(*queue.Reader, *storage.Tx) error) error {
 	if err := r.requireOwnWrites(ctx); err != nil {
 		return err
 	}

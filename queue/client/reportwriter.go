@@ -106,7 +106,7 @@ func (w *ReportWriter) write(all []*command.Command) (done []*command.Command) {
 // sort goes by the state, because other nodes may write reports of the same job.
 func (w *ReportWriter) sort(all []*command.Command) (due, outdated []*command.Command, err error) {
 	now, size := w.replica.Now(), 0
-	err = w.replica.Consult(func(state *queue.State, _ *storage.Tx) error {
+	err = w.replica.Consult(func(state *queue.Reader, _ *storage.Tx) error {
 		for _, cmd := range all {
 			madeAt, writtenAt, notHeld := state.ReportTimes(cmd.Job, cmd.Lease)
 			pause := betweenTwo * int64(1+cmd.Moves>>20) // each report rewrites its job

@@ -25,7 +25,7 @@ func (r *Retrier) Follow(ctx context.Context, name, id string) (j *queue.Job, t 
 	wanted, _ := command.ParseJobID(id) // an invalid id matches no job
 
 	var size int
-	err = r.replica.Inspect(func(s *queue.State, tx *storage.Tx) error {
+	err = r.replica.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 		size, err = s.SizeOfFollowed(tx, name, wanted)
 		return err
 	})
@@ -33,7 +33,7 @@ func (r *Retrier) Follow(ctx context.Context, name, id string) (j *queue.Job, t 
 		return nil, nil, err
 	}
 
-	err = r.replica.Inspect(func(s *queue.State, tx *storage.Tx) error {
+	err = r.replica.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 		j, t, err = s.Follow(tx, name, wanted, r.replica.ClusterTime())
 		return err
 	})

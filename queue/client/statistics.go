@@ -28,7 +28,7 @@ func (s *Statistics) Seen(name string) (all []queue.Stats, err error) {
 	if name == "" {
 		return s.seeAll()
 	}
-	err = s.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) error {
 		st, err := state.Stats(tx, name)
 		s.refused.complete(&st)
 		all = []queue.Stats{st}
@@ -46,7 +46,7 @@ const readAtOnce = 100
 // are not all from the same moment.
 func (s *Statistics) seeAll() (all []queue.Stats, err error) {
 	for names := range slices.Chunk(s.replica.Queues().Names(), readAtOnce) {
-		err := s.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+		err := s.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) error {
 			some, err := state.StatsOf(tx, names)
 			for i := range some {
 				s.refused.complete(&some[i])
@@ -65,7 +65,7 @@ func (s *Statistics) seeAll() (all []queue.Stats, err error) {
 // Vitals lists the queues that are paused, have ready jobs, or ever had a failure, without the queues of runs.
 func (s *Statistics) Vitals() (all []queue.Vitals, err error) {
 	for names := range slices.Chunk(s.replica.Queues().Names(), readAtOnce) {
-		err = s.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+		err = s.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) error {
 			all, err = state.AppendVitals(all, tx, names, s.replica.Now())
 			return err
 		})

@@ -42,7 +42,7 @@ func (s *Stepper) Steps(ctx context.Context, name, delivery string) (steps []que
 	}
 
 	cmd := onLease(&command.Command{Queue: name}, delivery)
-	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) error {
 		steps, err = state.StepsOf(tx, cmd)
 		return err
 	})
@@ -97,7 +97,7 @@ func (s *Stepper) keepStep(ctx context.Context, cmd *command.Command, pushes []S
 		return nil, s.errorOf(cmd, r, queue.ErrNotHeld)
 	}
 
-	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) error {
 		kept, err = state.KeptStep(tx, cmd)
 		return err
 	})
@@ -146,7 +146,7 @@ func (s *Stepper) awaitable(ctx context.Context, cmd *command.Command) (ended *q
 		return nil, err
 	}
 
-	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) error {
 		ended, err = state.Awaitable(tx, cmd)
 
 		// A remote worker may have asked another node before the signal came, and that command may still end the

@@ -25,7 +25,7 @@ func (r *Remote) Withdrawn(ctx context.Context, d *queue.Delivery) (offer string
 		return "", afterAccept(err)
 	}
 
-	err = r.replica.Consult(func(state *queue.State, _ *storage.Tx) error {
+	err = r.replica.Consult(func(state *queue.Reader, _ *storage.Tx) error {
 		if !state.MayBegin(d.Lease, r.replica.Now()) {
 			offer = d.ID() + withdrawnSuffix
 		}

@@ -28,7 +28,7 @@ type Node struct {
 func (n *Node) LastIndex() uint64 { return uint64(len(n.Proposed)) }
 
 // Consult implements client.Reader.
-func (n *Node) Consult(f func(s *queue.State, tx *storage.Tx) error) error { return n.Inspect(f) }
+func (n *Node) Consult(f func(s *queue.Reader, tx *storage.Tx) error) error { return n.Inspect(f) }
 
 // WaitApplied implements client.Reader.
 func (n *Node) WaitApplied(_ context.Context, index uint64) error {
@@ -105,13 +105,13 @@ func (n *Node) Post(c *command.Command, _ command.Urgency, then func(command.Res
 func (n *Node) Queues() *queue.Table { return n.State.Table() }
 
 // Inspect implements client.Reader.
-func (n *Node) Inspect(f func(s *queue.State, tx *storage.Tx) error) error {
-	return f(n.State, n.Tx())
+func (n *Node) Inspect(f func(s *queue.Reader, tx *storage.Tx) error) error {
+	return f(&n.State.Reader, n.Tx())
 }
 
 // Marked implements client.Reader.
-func (n *Node) Marked(f func(s *queue.State, now queue.Mark)) error {
-	f(n.State, queue.Mark{Counter: n.Counter, Time: n.Now})
+func (n *Node) Marked(f func(s *queue.Reader, now queue.Mark)) error {
+	f(&n.State.Reader, queue.Mark{Counter: n.Counter, Time: n.Now})
 	return nil
 }
 

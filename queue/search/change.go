@@ -84,7 +84,7 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 // returnAhead makes the jobs of q's queues ready again that were reserved for calls which have not come.
 func (s *Searcher) returnAhead(ctx context.Context, q Query) error {
 	var names []string
-	err := s.marker.Marked(func(state *queue.State, _ queue.Mark) {
+	err := s.marker.Marked(func(state *queue.Reader, _ queue.Mark) {
 		for in := range state.Summaries() {
 			if q.looksIn(in.Name) && in.Gauges.In(queue.IsReserved) > 0 {
 				names = append(names, in.Name)

@@ -22,7 +22,7 @@ func (l *Lister) Groups(ctx context.Context, name string, limit int) ([]queuejso
 	}
 
 	var groups *queue.GroupReader
-	err := l.replica.Inspect(func(s *queue.State, _ *storage.Tx) (err error) {
+	err := l.replica.Inspect(func(s *queue.Reader, _ *storage.Tx) (err error) {
 		groups, err = s.Groups(name)
 		return err
 	})

@@ -83,7 +83,7 @@ func (l *Lister) Job(ctx context.Context, name, id string) (j *queue.Job, err er
 	}
 	wanted, _ := command.ParseJobID(id) // an invalid id matches no job
 
-	err = l.replica.Inspect(func(s *queue.State, tx *storage.Tx) error {
+	err = l.replica.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 		j, err = s.Job(tx, name, wanted, l.replica.ClusterTime())
 		return err
 	})
@@ -129,7 +129,7 @@ func (l *Lister) walk(
 
 func (l *Lister) eachReserved(ctx context.Context, number uint32, after queue.Position, f func(queue.Record) bool) error {
 	var jobs []*queue.Job
-	err := l.replica.Inspect(func(s *queue.State, _ *storage.Tx) error {
+	err := l.replica.Inspect(func(s *queue.Reader, _ *storage.Tx) error {
 		jobs = s.ReservedJobs(func(j *queue.Job) bool { return j.QueueNumber() == number && j.Lease > after.Place })
 		return nil
 	})

@@ -53,7 +53,7 @@ func (l *Lister) mark(ctx context.Context) (m queue.Mark, err error) {
 	if err := l.replica.AwaitOwnWrites(ctx); err != nil {
 		return m, err
 	}
-	err = l.replica.Marked(func(_ *queue.State, now queue.Mark) { m = now })
+	err = l.replica.Marked(func(_ *queue.Reader, now queue.Mark) { m = now })
 	return m, err
 }
 

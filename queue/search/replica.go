@@ -18,7 +18,7 @@ type Replica interface {
 	// Queues lists the queues without waiting for anything.
 	Queues() *queue.Table
 	// Inspect calls f under the state machine's lock.
-	Inspect(f func(s *queue.State, tx *storage.Tx) error) error
+	Inspect(f func(s *queue.Reader, tx *storage.Tx) error) error
 	// View calls f with a read transaction that includes everything applied so far.
 	View(f func(tx *storage.Tx) error) error
 	// ClusterTime estimates cluster time, in unix milliseconds.
@@ -31,7 +31,7 @@ func explain(r Replica, name string, jobs []*queue.Job) error {
 	if !slices.ContainsFunc(jobs, hasRelatives) && !mayBeHeldBack(r, name, jobs) {
 		return nil
 	}
-	return r.Inspect(func(s *queue.State, tx *storage.Tx) error { return s.Explain(tx, name, jobs, r.ClusterTime()) })
+	return r.Inspect(func(s *queue.Reader, tx *storage.Tx) error { return s.Explain(tx, name, jobs, r.ClusterTime()) })
 }
 
 func hasRelatives(j *queue.Job) bool { return j.IsChild() || j.Awaits.Kind == queue.ChildrenStep }
@@ -53,7 +53,7 @@ func whole(ctx context.Context, r Replica, j *queue.Job) (all *queue.Job, err er
 		return nil, err
 	}
 
-	err = r.Inspect(func(s *queue.State, tx *storage.Tx) error {
+	err = r.Inspect(func(s *queue.Reader, tx *storage.Tx) error {
 		all, err = s.WithPayload(tx, j)
 		if errors.Is(err, queue.ErrNotHeld) {
 			return nil

@@ -14,7 +14,7 @@ import (
 // Marker shows this node's state together with its Mark.
 type Marker interface {
 	// Marked calls f under the state machine's lock. f must be quick, and must keep no references.
-	Marked(f func(s *queue.State, now queue.Mark)) error
+	Marked(f func(s *queue.Reader, now queue.Mark)) error
 }
 
 // Searcher finds, counts and changes the jobs of all queues. Each call does one slice of the work, and says where the
@@ -134,7 +134,7 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 		ctx: ctx, replica: s.backend, marker: s.marker, clock: s.clock, query: q, matches: q.matcher(), lasts: sliceTime,
 		narrow: q.narrowPhrase(),
 	}
-	err := s.marker.Marked(func(state *queue.State, now queue.Mark) {
+	err := s.marker.Marked(func(state *queue.Reader, now queue.Mark) {
 		sl.at, sl.now = Cursor{State: q.states()[0], Until: now}, now.Time
 		sl.chooseQueues(state)
 	})

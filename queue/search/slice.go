@@ -47,7 +47,7 @@ type slice struct {
 }
 
 // chooseQueues lists the queues that have candidates. It runs under the state's lock.
-func (sl *slice) chooseQueues(s *queue.State) {
+func (sl *slice) chooseQueues(s *queue.Reader) {
 	for q := range s.Summaries() {
 		if !sl.query.looksIn(q.Name) {
 			continue
@@ -148,7 +148,7 @@ func (sl *slice) walkStored(visit visitor) error {
 
 func (sl *slice) walkReserved(visit visitor) error {
 	var jobs []*queue.Job
-	err := sl.marker.Marked(func(s *queue.State, _ queue.Mark) {
+	err := sl.marker.Marked(func(s *queue.Reader, _ queue.Mark) {
 		jobs = s.ReservedJobs(func(j *queue.Job) bool { return j.Lease > sl.at.After.Place && sl.queueOf(j) != nil })
 	})
 	step := func(r queue.Record) bool { return sl.step(sl.queueOf(r.Job), r, visit) }
@@ -186,7 +186,7 @@ func (sl *slice) lookUp(visit visitor) error {
 
 func (sl *slice) findReserved(id command.JobID, found func(*queue.Summary, queue.Record)) error {
 	var job *queue.Job
-	err := sl.marker.Marked(func(s *queue.State, _ queue.Mark) { job = s.ReservedJob(id) })
+	err := sl.marker.Marked(func(s *queue.Reader, _ queue.Mark) { job = s.ReservedJob(id) })
 	if job == nil || sl.queueOf(job) == nil {
 		return err
 	}

@@ -75,7 +75,7 @@ func (t *tally) reasons(of *Query) (Reasons, error) {
 // recount does one slice of the count, if something has changed and the tally's share allows it.
 func (t *tally) recount() error {
 	var now failures
-	err := t.marker.Marked(func(state *queue.State, _ queue.Mark) {
+	err := t.marker.Marked(func(state *queue.Reader, _ queue.Mark) {
 		for q := range state.Summaries() {
 			now.add(&q)
 		}
@@ -115,7 +115,7 @@ func (t *tally) countSlice() (took time.Duration, err error) {
 	t.complete = false
 
 	var stale []*queueTally
-	if err := t.marker.Marked(func(state *queue.State, _ queue.Mark) { stale = t.staleQueues(state) }); err != nil {
+	if err := t.marker.Marked(func(state *queue.Reader, _ queue.Mark) { stale = t.staleQueues(state) }); err != nil {
 		return 0, err
 	}
 	if len(stale) == 0 {
@@ -144,7 +144,7 @@ func (t *tally) countSlice() (took time.Duration, err error) {
 
 // staleQueues returns the queues whose failed jobs have changed, and forgets those that have none. It runs under the
 // state's lock.
-func (t *tally) staleQueues(s *queue.State) (stale []*queueTally) {
+func (t *tally) staleQueues(s *queue.Reader) (stale []*queueTally) {
 	before := t.queues
 	t.queues = make(map[uint32]*queueTally, len(before))
 	t.jobs = 0

@@ -84,7 +84,7 @@ func (s supervisor) pingWhileAlive(life context.Context, group *raftfsm.Group) {
 	for {
 		// Any answer will do: a follower is alive too. Inspect takes the state's lock.
 		_ = group.Raft.VerifyLeader().Error()
-		_ = group.FSM.Inspect(func(*queue.State, *storage.Tx) error { return nil })
+		_ = group.FSM.Inspect(func(*queue.Reader, *storage.Tx) error { return nil })
 		if life.Err() != nil {
 			return
 		}

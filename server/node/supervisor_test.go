@@ -49,7 +49,7 @@ func TestHangingStateMachineIsNotAlive(t *testing.T) { // not parallel: it chang
 	t.Cleanup(release) // before the node is closed
 	done := make(chan error, 1)
 	go func() { // ended by release
-		done <- n.group.FSM.Inspect(func(*queue.State, *storage.Tx) error {
+		done <- n.group.FSM.Inspect(func(*queue.Reader, *storage.Tx) error {
 			close(held)
 			<-let
 			return nil
