@@ -15,7 +15,7 @@ func (s *State) ack(env *Env, q *queueState, c *command.Command) (command.Result
 	if c.Key == "" {
 		return s.settle(env, q, c)
 	}
-	done := s.held(env, q, c)
+	done := s.held(env.Live, q, c)
 	if done == nil || !done.IsRemote() || done.Worker != remotePrefix+c.Worker {
 		return s.settle(env, q, c)
 	}

@@ -118,7 +118,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.deleteMany(env, q, c)
 
 	case command.Count:
-		return q.count(c), nil
+		return q.counters.addRefused(c), nil
 	case command.Pause, command.Resume:
 		return q.limiter.pause(env, c)
 	case command.SetLimits:
@@ -210,12 +210,4 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 
 	s.publishSettings()
 	return command.Result{Code: command.Accepted}, nil
-}
-
-// count adds the calls that a node has refused before they reached the log.
-func (q *queueState) count(c *command.Command) command.Result {
-	q.counters.DroppedPayloadTooLarge += c.TooLarge
-	q.counters.DroppedShutdown += c.Shutdown
-	q.counters.BackendErrors += c.Backend
-	return command.Result{Code: command.Accepted}
 }

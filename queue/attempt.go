@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"pogod/internal/command"
 )
@@ -27,7 +26,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 
 	node := env.Node(c.Session)
 	for _, r := range first {
-		if q.expired(r.Job, env.Now) {
+		if r.hasExpired(q.timeline, env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
 		}
@@ -99,19 +98,9 @@ func (s *State) lease(env *Env, q *queueState, r Record) {
 	q.counters.ReservedTotal++
 }
 
-// held returns the job whose lease a command names. It is nil if the job has another lease by now, or if the lease's
-// session has ended.
-func (s *State) held(env *Env, q *queueState, c *command.Command) *Job {
-	j := s.running(q, c.Job)
-	if j == nil || j.Lease != c.Lease || !j.IsRemote() && !env.Live(j.Session) {
-		return nil
-	}
-	return j
-}
-
 // settle applies a command that names a lease. Only an ack can change anything if that is not held.
 func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	j := s.held(env, q, c)
+	j := s.held(env.Live, q, c)
 	if j == nil && c.Op == command.Ack {
 		return s.ackLate(env, q, c)
 	}
@@ -122,7 +111,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		return s.settleOffer(env, q, j, c)
 	}
 	if c.Op == command.Touch {
-		return s.touch(env, j, c.RunFor())
+		return s.leases.touch(env, j, c.RunFor())
 	}
 
 	if err := j.unshelve(env.Tx); err != nil {
@@ -177,19 +166,6 @@ func (s *State) endFailedAttempt(env *Env, q *queueState, j *Job, reason string)
 	env.reportEnded(j, Failed)
 	j.endAttempt(env.Now, Failed, reason)
 	s.unreserve(q, j)
-}
-
-// touch gives an attempt more time, never less. It fails for a deleted job, which tells a handler
-// that cannot be interrupted to stop.
-func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, error) {
-	if j.Stopping {
-		return failure(command.Failure)
-	}
-	if later := j.deadline(env.Now, run); later > j.Deadline {
-		j.Deadline, j.spared = later, 0
-		s.leases.rewrite(j)
-	}
-	return command.Result{Code: command.Accepted}, nil
 }
 
 // unreserve takes the job out of the reserved ones.

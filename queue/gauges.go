@@ -1,5 +1,7 @@
 package queue
 
+import "pogod/internal/command"
+
 // Gauges count the jobs of a queue by state.
 type Gauges struct {
 	Ready, Delayed, Reserved, Failed, Completed uint64
@@ -25,6 +27,9 @@ func (g *Gauges) of(state JobState) *uint64 {
 	return &g.Completed
 }
 
+// jobs counts them all, except completed ones.
+func (g *Gauges) jobs() uint64 { return g.Ready + g.Delayed + g.Reserved + g.Failed }
+
 // Counters of a queue since it was made; they survive restarts.
 type Counters struct {
 	Enqueued, ReservedTotal, Acked, Released, FailedTotal               uint64
@@ -37,4 +42,12 @@ type Counters struct {
 	Expired    uint64 // of FailedTotal, those that expired
 	Duplicates uint64 // pushes that a key answered with an earlier job
 	Postponed  uint64 // deliveries that were put back with no attempt spent
+}
+
+// addRefused adds the calls that a node has refused before they reached the log.
+func (n *Counters) addRefused(c *command.Command) command.Result {
+	n.DroppedPayloadTooLarge += c.TooLarge
+	n.DroppedShutdown += c.Shutdown
+	n.BackendErrors += c.Backend
+	return command.Result{Code: command.Accepted}
 }

@@ -5,7 +5,7 @@ package queue
 // HasRuns reports whether a queue is one of runs, and has a job that waits, runs or has failed.
 func (rd *Reader) HasRuns(queue string) bool {
 	q := rd.queues.byName[queue]
-	return q != nil && HoldsRuns(queue) && q.jobs() > 0
+	return q != nil && HoldsRuns(queue) && q.gauges.jobs() > 0
 }
 
 // SetDefinitionsHash replaces the hash of the last Define, which covers the schedules too.

@@ -13,7 +13,7 @@ import (
 // Like a touch, it fails for a job that was deleted, which must push nothing more. It answers TooLarge for the limits
 // of steps, and as Result.RefusedPush reads it if a queue does not take its jobs.
 func (s *State) keepStep(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	j, key := s.held(env, q, c), StepKeyOf(c)
+	j, key := s.held(env.Live, q, c), StepKeyOf(c)
 	if j == nil || j.Stopping || env.isOffer(j) || !key.valid() {
 		return failure(command.Failure)
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/timeline"
 )
 
 // What happens to delays and expiries when cluster time leaps. Package timeline says why.
@@ -34,10 +35,10 @@ func (q *queueState) endDelay(env *Env, j *Job) error {
 	return q.insert(env.Tx, j, IsDelayed, uint64(due))
 }
 
-// expired reports whether no attempt of a job may begin any more.
-func (q *queueState) expired(j *Job, now int64) bool {
+// hasExpired reports whether no attempt of a job may begin any more.
+func (j *Job) hasExpired(t *timeline.Timeline, now int64) bool {
 	at := j.ExpiresAt()
-	return at != 0 && at-j.expiryShift+q.timeline.Shift(j.ID.Seq) <= now
+	return at != 0 && at-j.expiryShift+t.Shift(j.ID.Seq) <= now
 }
 
 // shiftExpiry stores a waiting job again, with the expiry that the leaps give it.

@@ -39,7 +39,7 @@ type birth struct {
 // It answers as keepStep does, and with Unmet beyond MaxGenerations. A push is also refused with Unmet: with Duplicate
 // if its unique key is taken, and otherwise because it would stand behind a job that waits for it.
 func (s *State) pushChildren(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	j, key := s.held(env, q, c), StepKeyOf(c)
+	j, key := s.held(env.Live, q, c), StepKeyOf(c)
 	births, ok := birthsOf(c)
 	if j == nil || j.Stopping || env.isOffer(j) || !key.valid() || !ok {
 		return failure(command.Failure)

@@ -77,12 +77,6 @@ func (q *queueState) due() int64 {
 	return min(q.records.due(), q.keys.Due(), q.retention.due(), q.limiter.due(), q.groups.Due(), q.idleCheckDue())
 }
 
-// jobs counts the queue's jobs, except completed ones.
-func (q *queueState) jobs() uint64 {
-	g := &q.gauges
-	return g.Ready + g.Delayed + g.Reserved + g.Failed
-}
-
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
 func (q *queueState) fields(def, throttle, sums, tallies *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters

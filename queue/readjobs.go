@@ -18,6 +18,16 @@ func (rd *Reader) running(q *queueState, id command.JobID) *Job {
 	return nil
 }
 
+// held returns the job whose lease a command names. It is nil if the job has another lease by now, or if the lease's
+// session has ended.
+func (rd *Reader) held(live func(session uint64) bool, q *queueState, c *command.Command) *Job {
+	j := rd.running(q, c.Job)
+	if j == nil || j.Lease != c.Lease || !j.IsRemote() && !live(j.Session) {
+		return nil
+	}
+	return j
+}
+
 // lookUp is find in all states.
 func (rd *Reader) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record, error) {
 	if j := rd.running(q, id); j != nil {

@@ -61,10 +61,10 @@ func (e *Env) isOffer(j *Job) bool {
 func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	worker := remotePrefix + c.Worker
 	if j := s.running(q, c.Job); j != nil && j.IsRemote() && j.acceptedOffer == c.Lease && j.Worker == worker {
-		return s.acceptAgain(env, j), nil
+		return s.leases.acceptAgain(env, j), nil
 	}
 
-	j := s.held(env, q, c)
+	j := s.held(env.Live, q, c)
 	if j == nil || !env.isOffer(j) {
 		return failure(command.Failure)
 	}
@@ -100,29 +100,12 @@ func (d *Definition) remoteLease(j *Job, timeout time.Duration) int64 {
 	return (cmp.Or(j.Options().Timeout, timeout, d.VisibilityTimeout) + remoteGrace).Milliseconds()
 }
 
-// acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.
-func (s *State) acceptAgain(env *Env, j *Job) command.Result {
-	run := j.timeout()
-	j.ReservedAt = env.Now
-	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
-	j.spared = j.Deadline - j.deadline(env.Now, run)
-	s.leases.rewrite(j)
-	return command.Result{Code: command.Accepted, Duplicate: true, Next: j.Lease}
-}
-
 // settleOffer applies a command that names the lease of an offer. Nobody has run the job, so it can only go back.
 func (s *State) settleOffer(env *Env, q *queueState, j *Job, c *command.Command) (command.Result, error) {
 	if c.Op != command.Release {
 		return failure(command.Failure)
 	}
 	return command.Result{Code: command.Accepted}, s.giveBack(env, q, j)
-}
-
-// spare lets a remote lease that has ended last so many milliseconds more.
-func (s *State) spare(env *Env, j *Job, millis int64) {
-	j.spared += env.Now + millis - j.Deadline
-	s.leases.setDeadline(j, env.Now+millis)
-	s.leases.rewrite(j)
 }
 
 // freeRemote ends all remote leases of a state that is restored. None of them takes a late ack.

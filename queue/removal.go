@@ -27,7 +27,7 @@ func (q *queueState) idleCheckDue() int64 {
 // It compares a counter with that of the last check, so pushes and acks write nothing extra. The
 // time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
-	empty := q.jobs() == 0 && !q.limiter.isPaused() && q.limiter.due() == math.MaxInt64 && q.groups.Count() == 0
+	empty := q.gauges.jobs() == 0 && !q.limiter.isPaused() && q.limiter.due() == math.MaxInt64 && q.groups.Count() == 0
 	if empty && q.idle && q.seen == q.counters.Enqueued && !q.remembers(env) {
 		return true
 	}
@@ -52,8 +52,8 @@ func (s *State) removeQueue(env *Env, q *queueState) (command.Result, error) {
 	switch {
 	case q.declared && !q.auto:
 		return failure(command.Failure)
-	case q.jobs() > 0:
-		return command.Result{Code: command.Failure, Count: q.jobs()}, nil
+	case q.gauges.jobs() > 0:
+		return command.Result{Code: command.Failure, Count: q.gauges.jobs()}, nil
 	}
 	return command.Result{Code: command.Accepted}, s.forget(env, q)
 }

@@ -19,7 +19,7 @@ type Reported struct {
 
 // report applies a Report. A worker may send its reports to several nodes, so an older one may come last.
 func (s *State) report(env *Env, q *queueState, c *command.Command) command.Result {
-	j := s.held(env, q, c)
+	j := s.held(env.Live, q, c)
 	if j == nil || env.isOffer(j) {
 		return command.Result{Code: command.Failure}
 	}

@@ -114,7 +114,7 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 }
 
 // Unwritten is how many bytes of jobs the next Flush will write.
-func (s *State) Unwritten() int { return s.leases.unwrittenBytes() }
+func (rd *Reader) Unwritten() int { return rd.leases.unwrittenBytes() }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {

@@ -57,7 +57,7 @@ func (rd *Reader) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 // listed returns a queue if the list of all queues has it, and otherwise nil.
 func (rd *Reader) listed(name string) *queueState {
 	q := rd.queues.byName[name]
-	if q == nil || (!q.declared && q.jobs() == 0) || HoldsRuns(name) {
+	if q == nil || (!q.declared && q.gauges.jobs() == 0) || HoldsRuns(name) {
 		return nil
 	}
 	return q

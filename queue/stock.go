@@ -26,7 +26,7 @@ type Stock struct {
 // unfinished jobs of a queue that has steps, so it is for a data file that no node uses. now is in unix milliseconds.
 func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock, err error) {
 	for _, q := range s.queues.all {
-		if !q.declared && q.jobs() == 0 {
+		if !q.declared && q.gauges.jobs() == 0 {
 			continue
 		}
 

@@ -89,7 +89,7 @@ func (s *State) freeOrphans(a *allowance, reason string) error {
 func (s *State) endLate(env *Env, j *Job, tick *command.Command) error {
 	switch {
 	case j.IsRemote() && tick.Lasts() > 0:
-		s.spare(env, j, tick.Lasts())
+		s.leases.spare(env, j, tick.Lasts())
 		return nil
 	case !j.IsRemote() && tick.Time > 0 && j.ReservedAt <= tick.Time:
 		return s.takeBack(env, j, command.Interrupted, reasonNodeLost)
@@ -125,7 +125,7 @@ func (q *queueState) promote(env *Env, a *allowance) error {
 func (s *State) expire(env *Env, q *queueState, a *allowance) error {
 	expired, err := q.records.dueExpiries(a)
 	for _, r := range expired {
-		if q.expired(r.Job, env.Now) {
+		if r.hasExpired(q.timeline, env.Now) {
 			err = errors.Join(err, q.remove(env.Tx, r), s.failExpired(env, q, r.Job))
 		} else {
 			err = errors.Join(err, q.shiftExpiry(env, r))

@@ -25,7 +25,7 @@ func (q *queueState) withhold(env *Env, r Record) error {
 
 // mayRun reports whether a job that is being reserved has not expired, and is not withheld. It notes the latter.
 func (q *queueState) mayRun(env *Env, j *Job) (_ bool, err error) {
-	if q.expired(j, env.Now) {
+	if j.hasExpired(q.timeline, env.Now) {
 		return false, nil
 	}
 	j.isWithheld, err = q.withholds(env, j)

@@ -56,7 +56,7 @@ func (n *stepNode) Searcher() handlers.Searcher { return n.searcher }
 func (n *stepNode) Parents() handlers.Parents   { return n.parents }
 
 func (n *stepNode) Marked(f func(*queue.Reader, queue.Mark)) error {
-	f(n.machine.State, queue.Mark{Counter: n.machine.Counter, Time: n.machine.Now})
+	f(&n.machine.State.Reader, queue.Mark{Counter: n.machine.Counter, Time: n.machine.Now})
 	return nil
 }
 

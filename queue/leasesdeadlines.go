@@ -1,0 +1,39 @@
+package queue
+
+import (
+	"time"
+
+	"pogod/internal/command"
+)
+
+// What gives a lease more time.
+
+// touch gives an attempt more time, never less. It fails for a deleted job, which tells a handler
+// that cannot be interrupted to stop.
+func (l *leases) touch(env *Env, j *Job, run time.Duration) (command.Result, error) {
+	if j.Stopping {
+		return failure(command.Failure)
+	}
+	if later := j.deadline(env.Now, run); later > j.Deadline {
+		j.Deadline, j.spared = later, 0
+		l.rewrite(j)
+	}
+	return command.Result{Code: command.Accepted}, nil
+}
+
+// acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.
+func (l *leases) acceptAgain(env *Env, j *Job) command.Result {
+	run := j.timeout()
+	j.ReservedAt = env.Now
+	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
+	j.spared = j.Deadline - j.deadline(env.Now, run)
+	l.rewrite(j)
+	return command.Result{Code: command.Accepted, Duplicate: true, Next: j.Lease}
+}
+
+// spare lets a remote lease that has ended last so many milliseconds more.
+func (l *leases) spare(env *Env, j *Job, millis int64) {
+	j.spared += env.Now + millis - j.Deadline
+	l.setDeadline(j, env.Now+millis)
+	l.rewrite(j)
+}
