@@ -38,14 +38,28 @@ linters:
           files: ["${config-path}/queue/**"]
           deny: *upward
           allow: [pogod/queue, pogod/storage, pogod/internal]
-        # What every replica applies. Its subfolders are not replicated.
+        # What every replica applies. Its subfolders are not replicated, except internal.
         deterministic:
           list-mode: strict
           files: ["${config-path}/queue/*.go", "!$test"]
           allow:
             [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, errors$, fmt$, iter$, maps$, math$, regexp$,
              slices$, strconv$, strings$, sync$, sync/atomic$, time$, unicode, pogod/internal/command$,
-             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/queue/reason$, pogod/storage$]
+             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/queue/reason$, pogod/storage$,
+             pogod/queue/internal]
+        # The parts of that state machine know none of each other, and only it knows them.
+        queue-parts:
+          list-mode: strict
+          files: ["${config-path}/queue/internal/**", "!$test", "!**/bucketstest/**"]
+          allow:
+            [bytes$, cmp$, encoding/binary$, errors$, fmt$, math$, slices$, strings$, time$, pogod/internal/command$,
+             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/storage$,
+             pogod/queue/internal/buckets$, pogod/queue/internal/entry$, pogod/queue/internal/quota$,
+             pogod/queue/internal/rate$, pogod/queue/internal/timeline$]
+        queue-callers:
+          list-mode: lax
+          files: ["${config-path}/queue/*/**", "!${config-path}/queue/internal/**"]
+          deny: [{ pkg: pogod/queue/internal, desc: "read the state through queue.Reader" }]
         cron:
           list-mode: lax
           files: ["${config-path}/cron/**"]

@@ -22,7 +22,9 @@ const (
 	ForGroupRate        Wait = "group_rate"
 )
 
-var groupWaits = [...]Wait{groups.Hold: ForGroupHold, groups.Concurrency: ForGroupConcurrency, groups.Rate: ForGroupRate}
+func waitFor(o groups.Obstacle) Wait {
+	return [...]Wait{groups.Hold: ForGroupHold, groups.Concurrency: ForGroupConcurrency, groups.Rate: ForGroupRate}[o]
+}
 
 // firstWait returns the reason that will last longest, given that of the group.
 func (l *limiter) firstWait(ofGroup Wait, now int64) Wait {
@@ -49,7 +51,7 @@ func (l *limiter) waitsFor(now int64) Wait {
 
 	var ofGroups Wait
 	if gate := l.gate(); gate.supplyAt(l.timeline.Steady(now)) == 0 {
-		ofGroups = groupWaits[l.groups.Obstacle(now)]
+		ofGroups = waitFor(l.groups.Obstacle(now))
 	}
 	return l.firstWait(ofGroups, now)
 }
@@ -66,5 +68,5 @@ func (l *limiter) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error) {
 	if !ok { // the job has gone since it was read
 		return "", err
 	}
-	return l.firstWait(groupWaits[obstacle], now), nil
+	return l.firstWait(waitFor(obstacle), now), nil
 }

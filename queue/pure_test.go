@@ -12,13 +12,14 @@ import (
 // The linter keeps clocks, locks and randomness out of this folder. It has no rule for goroutines and channels.
 func TestTheStateMachineHasNoGoroutine(t *testing.T) {
 	t.Parallel()
-	names, err := filepath.Glob("*.go")
-	if err != nil || len(names) == 0 {
-		t.Fatal(names, err)
+	names, _ := filepath.Glob("*.go") // only a bad pattern fails
+	parts, _ := filepath.Glob("internal/*/*.go")
+	if len(names) == 0 || len(parts) == 0 {
+		t.Fatal(names, parts)
 	}
 
 	files := token.NewFileSet()
-	for _, name := range names {
+	for _, name := range append(names, parts...) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}

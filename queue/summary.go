@@ -94,6 +94,6 @@ func (rd *Reader) Groups(queue string) (*GroupReader, error) {
 // Each calls f for the groups that have jobs or a hold at a cluster time, until f fails.
 func (r *GroupReader) Each(tx *storage.Tx, now int64, f func(GroupStats) error) error {
 	return r.lister.Each(tx, now, func(g groups.Stats) error {
-		return f(GroupStats{g.Name, g.Ready, g.Reserved, g.HeldUntil, groupWaits[g.Obstacle]})
+		return f(GroupStats{g.Name, g.Ready, g.Reserved, g.HeldUntil, waitFor(g.Obstacle)})
 	})
 }

@@ -26,7 +26,7 @@ func TestInquiryOfANodeThatGivesNoAnswer(t *testing.T) {
 	}}
 
 	for node, want := range map[string]string{"declines": ": it is older", "frozen": "too slow", "garbled": "JSON"} {
-		_, err := in.JobStack(t.Context(), &queue.Job{Node: node, Lease: 1})
+		_, err := in.JobStack(t.Context(), &queue.Job{Reservation: queue.Reservation{Node: node, Lease: 1}})
 		if err == nil || !strings.Contains(err.Error(), node) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", node, err)
 		}
