@@ -22,7 +22,7 @@
 //	                         ready ◄── retry ── failed ── forget, purge ──► gone
 //
 // A job that waits fails when it expires. The newest completed jobs are kept, and can be retried too. A retry makes a
-// new job, and the ids of the jobs before it lead there (trail.go).
+// new job, and the ids of the jobs before it lead there (trails.go).
 //
 // A job may keep the results of its steps (step.go). While it sleeps, or waits for a signal, it is delayed.
 // So it is while it waits for its children (family.go).
@@ -32,5 +32,5 @@
 // An operator may delete delayed and ready jobs (Clear, Delete), and pause a queue. Nothing is
 // reserved from a paused queue.
 //
-// apply.go lists the commands, buckets.go the layout of the data, and DESIGN.md the reasons.
+// apply.go lists the commands. DESIGN.md draws the parts, each of which lists the data that it owns.
 package queue

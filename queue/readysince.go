@@ -9,7 +9,7 @@ import (
 // A delay is not a wait. A job waits for a process from the moment at which it has become ready.
 
 // ReadySince returns when a ready job began to wait, in unix milliseconds: at its push, or at the end of its last
-// attempt or delay.
+// attempt or delay. The status, the metrics, the history and the notices all go by it.
 func (j *Job) ReadySince() int64 {
 	since := max(j.ID.Millis, j.delayEndedAt)
 	if n := len(j.History); n > 0 {
