@@ -150,13 +150,15 @@ func (w *world) Propose(_ context.Context, c *command.Command) (command.Result, 
 	return r, nil
 }
 
-func (w *world) LastIndex() uint64                                     { return 0 }
-func (w *world) WaitApplied(context.Context, uint64) error             { return nil }
-func (w *world) Queues() *queue.Table                                  { return w.state.Table() }
+func (w *world) LastIndex() uint64                                      { return 0 }
+func (w *world) WaitApplied(context.Context, uint64) error              { return nil }
+func (w *world) Queues() *queue.Table                                   { return w.state.Table() }
 func (w *world) Consult(f func(*queue.Reader, *storage.Tx) error) error { return w.Inspect(f) }
-func (w *world) Inspect(f func(*queue.Reader, *storage.Tx) error) error { return f(&w.state.Reader, w.tx) }
-func (w *world) Marked(func(*queue.Reader, queue.Mark)) error           { return errors.ErrUnsupported }
-func (w *world) View(f func(*storage.Tx) error) error                  { return f(w.tx) }
+func (w *world) Inspect(f func(*queue.Reader, *storage.Tx) error) error {
+	return f(&w.state.Reader, w.tx)
+}
+func (w *world) Marked(func(*queue.Reader, queue.Mark)) error { return errors.ErrUnsupported }
+func (w *world) View(f func(*storage.Tx) error) error         { return f(w.tx) }
 
 func (w *world) check(node int) error { return w.nodes[node].Check(w.t.Context(), &w.rules, w.now) }
 

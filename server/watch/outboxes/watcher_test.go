@@ -90,13 +90,15 @@ func (w *world) ProposeAll(
 	return []command.Result{r}, err
 }
 
-func (w *world) LastIndex() uint64                                     { return 0 }
-func (w *world) WaitApplied(context.Context, uint64) error             { return w.lags }
-func (w *world) Queues() *queue.Table                                  { return w.state.Table() }
+func (w *world) LastIndex() uint64                                      { return 0 }
+func (w *world) WaitApplied(context.Context, uint64) error              { return w.lags }
+func (w *world) Queues() *queue.Table                                   { return w.state.Table() }
 func (w *world) Consult(f func(*queue.Reader, *storage.Tx) error) error { return w.Inspect(f) }
-func (w *world) Inspect(f func(*queue.Reader, *storage.Tx) error) error { return f(&w.state.Reader, w.tx) }
-func (w *world) Marked(func(*queue.Reader, queue.Mark)) error           { return errors.ErrUnsupported }
-func (w *world) View(f func(*storage.Tx) error) error                  { return f(w.tx) }
+func (w *world) Inspect(f func(*queue.Reader, *storage.Tx) error) error {
+	return f(&w.state.Reader, w.tx)
+}
+func (w *world) Marked(func(*queue.Reader, queue.Mark)) error { return errors.ErrUnsupported }
+func (w *world) View(f func(*storage.Tx) error) error         { return f(w.tx) }
 
 func (w *world) sweep(name string, found queue.OutboxReport) {
 	_, err := w.store.Sweep(w.t.Context(), name, "web1:7", found)
