@@ -57,7 +57,7 @@ func (c *census) count(r Record) error {
 
 	switch r.State {
 	case IsFailed:
-		return errors.Join(err, c.keys.CountFailed(r.asFailed()))
+		return errors.Join(err, c.keys.CountFailed(r.asFailed(r.key)))
 	case IsCompleted:
 		return err
 	}
@@ -88,7 +88,7 @@ func (c *census) countSpared(j *Job) error {
 
 // countInGroup is for a job that waits or runs.
 func (c *census) countInGroup(r Record) error {
-	if m, ok := r.asMember(); ok {
+	if m, ok := r.asMember(r.key); ok {
 		return c.groups.Count(m)
 	}
 	if r.State == IsReserved && r.Group() != "" {

@@ -73,7 +73,7 @@ func (q *queueState) discard(env *Env, r Record) error {
 
 	err := errors.Join(q.leaveChildren(env, r.Job), q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
 	if err == nil && r.State == IsFailed {
-		return q.keys.Discarded(env.ofPart(), r.asFailed())
+		return q.keys.Discarded(env.ofPart(), r.asFailed(r.key))
 	}
 	return err
 }

@@ -15,9 +15,9 @@ import (
 // insert stores a job in a state.
 func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64) error {
 	q.changed()
-	r, err := q.records.add(tx, j, state, place)
+	key, err := q.records.add(tx, j, state, place)
 	if err == nil && state.Ended() {
-		err = q.retention.added(tx, r)
+		err = q.retention.added(tx, Record{j, key})
 	}
 	if err != nil || j.options == nil {
 		return err
@@ -25,9 +25,9 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 
 	tx.Scattered(j.indexed())
 	if state == IsFailed {
-		return q.keys.AddFailed(tx, r.asFailed())
+		return q.keys.AddFailed(tx, j.asFailed(key))
 	}
-	if m, ok := r.asMember(); ok {
+	if m, ok := j.asMember(key); ok {
 		return q.groups.Join(tx, m, j.group != nil)
 	}
 	return nil
@@ -46,9 +46,9 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 
 	tx.Scattered(r.indexed())
 	if r.State == IsFailed {
-		return q.keys.RemoveFailed(tx, r.asFailed())
+		return q.keys.RemoveFailed(tx, r.asFailed(r.key))
 	}
-	if m, ok := r.asMember(); ok {
+	if m, ok := r.asMember(r.key); ok {
 		r.group, err = q.groups.Leave(tx, m)
 	}
 	return err
@@ -91,15 +91,15 @@ func (q *queueState) eraseAll(tx *storage.Tx, gone []Record) error {
 }
 
 // asMember returns what package groups knows of a job that is not reserved. ok is false if no group counts it.
-func (r Record) asMember() (m groups.Member, ok bool) {
-	m.Group = r.Group()
-	if r.State == IsReady {
-		m.ReadyKey = r.key
+func (j *Job) asMember(key []byte) (m groups.Member, ok bool) {
+	m.Group = j.Group()
+	if j.State == IsReady {
+		m.ReadyKey = key
 	}
-	return m, m.Group != "" && (r.State == IsReady || (r.State == IsDelayed && r.keptPlace != 0))
+	return m, m.Group != "" && (j.State == IsReady || (j.State == IsDelayed && j.keptPlace != 0))
 }
 
 // asFailed returns what package keys knows of a failed job.
-func (r Record) asFailed() keys.Failed {
-	return keys.Failed{ID: r.ID, Options: r.Options(), Key: r.key, Trace: r.keyTrace}
+func (j *Job) asFailed(key []byte) keys.Failed {
+	return keys.Failed{ID: j.ID, Options: j.Options(), Key: key, Trace: j.keyTrace}
 }

@@ -44,9 +44,9 @@ func (b *bench) job(payload string, o command.Options) *Job {
 
 func (b *bench) add(j *Job, state JobState, place uint64) Record {
 	b.Helper()
-	r, err := b.records.add(b.env.Tx, j, state, place)
+	key, err := b.records.add(b.env.Tx, j, state, place)
 	b.ok(err)
-	return r
+	return Record{j, key}
 }
 
 // expectJobs returns a check that jobs have these payloads, which spaces divide.

@@ -64,19 +64,19 @@ func newRecords(b *buckets.Set, g *Gauges, h *handles.Index, newest *newestReady
 	return records{buckets: b, gauges: g, handles: h, newest: newest, nextDue: math.MaxInt64, nextExpiry: math.MaxInt64}
 }
 
-// add stores a job in a state.
-func (rs *records) add(tx *storage.Tx, j *Job, state JobState, place uint64) (Record, error) {
+// add stores a job in a state, and returns its key. In a Record, the job would follow the key to the heap.
+func (rs *records) add(tx *storage.Tx, j *Job, state JobState, place uint64) (key []byte, err error) {
 	j.State = state
 	if state != IsDelayed {
 		j.keptPlace = 0
 		j.Awaits = StepKey{}
 	}
 
-	r := Record{j, recordKey(state, j.rank(), place, j.ID.Seq)}
+	key = recordKey(state, j.rank(), place, j.ID.Seq)
 	switch state {
 	case IsReady:
 		if j.Group() != "" {
-			r.key[1] |= grouped >> 56
+			key[1] |= grouped >> 56
 		}
 		rs.newest.add(j.rank(), place)
 	case IsDelayed:
@@ -84,22 +84,22 @@ func (rs *records) add(tx *storage.Tx, j *Job, state JobState, place uint64) (Re
 	case IsFailed:
 		rs.lastFailed = place
 	}
-	if head := &rs.heads[state]; string(r.key) < string(*head) {
-		*head = r.key
+	if head := &rs.heads[state]; string(key) < string(*head) {
+		*head = key
 	}
 	*rs.gauges.of(state)++
 
-	if r.placeKept() {
+	if (Record{j, key}).placeKept() {
 		if err := rs.buckets.Put(tx, bucketsOf[state].places, buckets.Number(j.ID.Seq), buckets.Number(place)); err != nil {
-			return r, err
+			return nil, err
 		}
 	}
 	if j.options != nil {
-		if err := rs.index(tx, r); err != nil {
-			return r, err
+		if err := rs.index(tx, j, key); err != nil {
+			return nil, err
 		}
 	}
-	return r, rs.buckets.Put(tx, bucketsOf[state].jobs, r.key, j.encode())
+	return key, rs.buckets.Put(tx, bucketsOf[state].jobs, key, j.encode())
 }
 
 // delete undoes add.

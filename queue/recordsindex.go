@@ -27,19 +27,19 @@ func (j *Job) expiryKey() []byte {
 	return buckets.Pair(uint64(j.ExpiresAt()), j.ID.Seq)
 }
 
-// index adds a job with options to the indexes.
-func (rs *records) index(tx *storage.Tx, r Record) error {
-	for _, tag := range r.options.Tags {
-		key := append(tagPrefix(tag, r.State), r.key...)
+// index adds a job with options to the indexes, given its own key.
+func (rs *records) index(tx *storage.Tx, j *Job, own []byte) error {
+	for _, tag := range j.options.Tags {
+		key := append(tagPrefix(tag, j.State), own...)
 		err := errors.Join(rs.buckets.Put(tx, tagIndex, key, nil), rs.handles.Add(tx, rs.buckets.Queue(), key))
 		if err != nil {
 			return err
 		}
 	}
 
-	if key := r.expiryKey(); key != nil {
-		rs.nextExpiry = min(rs.nextExpiry, r.ExpiresAt())
-		return rs.buckets.Put(tx, expiryIndex, key, buckets.Number(uint64(r.ID.Millis)))
+	if key := j.expiryKey(); key != nil {
+		rs.nextExpiry = min(rs.nextExpiry, j.ExpiresAt())
+		return rs.buckets.Put(tx, expiryIndex, key, buckets.Number(uint64(j.ID.Millis)))
 	}
 	return nil
 }
