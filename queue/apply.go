@@ -30,7 +30,11 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	if err != nil {
 		return r, err
 	}
-	return r, s.afterCommand(env)
+	err = s.afterCommand(env)
+	if c.Op == command.Define && r.Code == command.Accepted {
+		s.publishSettings() // after its queues, or the Table would refuse a new one for a moment
+	}
+	return r, err
 }
 
 // afterCommand does the work that a command has deferred to its end.
@@ -207,7 +211,5 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 		}
 		q.redefined(env.Now)
 	}
-
-	s.publishSettings()
 	return command.Result{Code: command.Accepted}, nil
 }

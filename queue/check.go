@@ -55,10 +55,12 @@ func (c *census) count(r Record) error {
 		err = errors.Join(err, q.trails(c.tx).expect(&c.trails, r.Job))
 	}
 
-	switch r.State {
-	case IsFailed:
+	switch {
+	case r.State == IsFailed:
 		return errors.Join(err, c.keys.CountFailed(r.asFailed(r.key)))
-	case IsCompleted:
+	case r.keyTrace != keys.Trace{}:
+		return fmt.Errorf("%w: job %s has not failed, but its key says so", ErrInconsistent, r.ID)
+	case r.State == IsCompleted:
 		return err
 	}
 	c.gauges.Bytes += r.bytes()

@@ -355,3 +355,19 @@ func TestARestoreFindsAndExtendsTheWaitForChildren(t *testing.T) {
 	n.ack(n.next("kids"), "1")
 	n.wantOutcomes(n.next("parents"), "completed 1")
 }
+
+func TestAChildThatDeclaresItsParentsQueueAnewDoesNotStandBehindIt(t *testing.T) {
+	t.Parallel()
+	n := newNursery(t)
+	plain := queue.Definition{VisibilityTimeout: time.Hour}
+	ordered := queue.Definition{VisibilityTimeout: time.Hour, Limits: queue.Limits{GroupConcurrency: 1}}
+	n.Define(&queue.Definitions{AutoCreate: true, Default: ordered, Queues: map[string]queue.Definition{"parents": plain}})
+	parent := n.parent(command.Options{Group: "g"})
+	n.Define(&queue.Definitions{AutoCreate: true, Default: ordered})
+
+	n.must(n.children(parent, jobIn("parents", command.Options{Group: "g"})))
+	n.await(parent)
+	if n.Check(); len(n.Reserve("parents", n.session, 1)) != 1 {
+		t.Error("the child waits for its parent")
+	}
+}

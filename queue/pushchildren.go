@@ -163,6 +163,7 @@ func (fan *fanOut) keepBirthsOf(children map[string]*Child) {
 // begin pushes the children that have passed check, and stores them with their family and its step.
 func (fan *fanOut) begin(old *Step) error {
 	j, f := fan.parent, fan.family
+	group := fan.orderedGroup() // now, because a push may declare the queue anew, with other limits
 	pushedBy := j.asOrigin().Encode()
 	for i := range fan.births {
 		if err := fan.push(&fan.births[i], pushedBy); err != nil {
@@ -170,7 +171,7 @@ func (fan *fanOut) begin(old *Step) error {
 		}
 	}
 
-	err := fan.steps.families().Begin(f, fan.children, j.asRelative(), fan.orderedGroup())
+	err := fan.steps.families().Begin(f, fan.children, j.asRelative(), group)
 
 	step := &Step{StepKey: StepKey{ChildrenStep, f.Step}, Attempt: j.Attempts, StartedAt: fan.env.Now, Lasts: Forever}
 	step.order = fan.env.next()

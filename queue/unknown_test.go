@@ -3,6 +3,8 @@ package queue_test
 import (
 	"errors"
 	"fmt"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"pogod/queue"
@@ -49,5 +51,32 @@ func TestAdviceForAnUnknownQueue(t *testing.T) {
 		if !errors.Is(err, queue.ErrUnknownQueue) || err.Error() != "the queue is not declared: "+c.want {
 			t.Errorf("%s, with auto_create %v: %v", c.name, c.autoCreate, err)
 		}
+	}
+}
+
+// Each queue accepts pushes before and after the Define.
+func TestTheTableRefusesNoQueueDuringADefine(t *testing.T) {
+	t.Parallel()
+	d := &queue.Definitions{Queues: map[string]queue.Definition{"z": {}}}
+	for i := range 2000 {
+		d.Queues[fmt.Sprint("q", i)] = queue.Definition{}
+	}
+
+	for range 10 {
+		m := queuetest.MachineOf(t, queue.Definition{})
+		m.Define(&queue.Definitions{AutoCreate: true})
+		var isDefined atomic.Bool
+		var reader sync.WaitGroup
+		reader.Go(func() { // ended by isDefined
+			for !isDefined.Load() {
+				if _, ok := m.State.Table().Declared("z"); !ok {
+					t.Error("a push would have been refused")
+					return
+				}
+			}
+		})
+		m.Define(d)
+		isDefined.Store(true)
+		reader.Wait()
 	}
 }
