@@ -165,14 +165,14 @@ func (e *Env) failsDespiteRecall(j *Job, c *command.Command) bool {
 func (s *State) endFailedAttempt(env *Env, q *queueState, j *Job, reason string) {
 	env.reportEnded(j, Failed)
 	j.endAttempt(env.Now, Failed, reason)
-	s.unreserve(q, j)
+	s.unreserve(env, q, j)
 }
 
 // unreserve takes the job out of the reserved ones.
-func (s *State) unreserve(q *queueState, j *Job) {
+func (s *State) unreserve(env *Env, q *queueState, j *Job) {
 	s.leases.remove(j)
 	q.gauges.Reserved--
-	q.groups.EndTurn(j.group)
+	q.groups.EndTurn(env.ofPart(), j.group)
 	q.changed()
 }
 
@@ -188,7 +188,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 
 	switch {
 	case j.recalled && cause == command.Unstarted:
-		s.unreserve(q, j)
+		s.unreserve(env, q, j)
 		j.Attempts--
 		return s.failRecalled(env, q, j)
 	case j.Stopping && cause == command.Unstarted:
@@ -199,14 +199,14 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 
 	j.Reason = cmp.Or(reason, j.Reason)
 	if cause == command.Unstarted {
-		s.unreserve(q, j)
+		s.unreserve(env, q, j)
 		j.Attempts--
 		return q.insert(env.Tx, j, IsReady, j.order) // back to its old place
 	}
 
 	env.reportEnded(j, outcomeOf[cause])
 	j.endAttempt(env.Now, outcomeOf[cause], reason)
-	s.unreserve(q, j)
+	s.unreserve(env, q, j)
 	q.counters.Released++
 	if cause == command.Interrupted {
 		j.Interruptions++
@@ -268,7 +268,7 @@ func (s *State) deleteUnstarted(env *Env, q *queueState, j *Job) error {
 		env.Budget -= env.costOfErasing(j)
 	}
 
-	s.unreserve(q, j)
+	s.unreserve(env, q, j)
 	q.counters.Deleted++
 	return errors.Join(q.leave(env, j, ChildCancelled), q.erase(env.Tx, j))
 }
@@ -289,7 +289,7 @@ func (s *State) complete(env *Env, q *queueState, j *Job, outcome Outcome) error
 	if q.retention.keepsCompleted(env, j) {
 		j.endAttempt(env.Now, outcome, "")
 	}
-	s.unreserve(q, j)
+	s.unreserve(env, q, j)
 	return q.retire(env, j, outcome)
 }
 

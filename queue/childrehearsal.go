@@ -1,10 +1,13 @@
 package queue
 
-import "pogod/internal/command"
+import (
+	"pogod/internal/command"
+	"pogod/queue/internal/keys"
+)
 
 // A child that could never end is refused, and with it all its siblings.
 
-// inQueue is a group or a unique key, with the name of its queue.
+// inQueue is a group, with the name of its queue.
 type inQueue struct{ queue, name string }
 
 // check answers Accepted if all children can be pushed. It changes nothing.
@@ -15,13 +18,13 @@ func (fan *fanOut) check() (command.Result, error) {
 	}
 
 	r := rehearsal{state: fan.state, env: fan.env, copies: map[string]*queueCopy{}}
-	taken := map[inQueue]bool{}
+	siblings := keys.Batch{}
 	for i := range fan.births {
 		b := &fan.births[i]
-		key, group := inQueue{b.push.Queue, b.options.UniqueKey}, inQueue{b.push.Queue, b.options.Group}
+		group := inQueue{b.push.Queue, b.options.Group}
 		_, holder, err := r.claims(b.push.Queue, b.options)
 
-		answer := command.Result{Code: command.Unmet, Duplicate: holder.Exists() || taken[key]}
+		answer := command.Result{Code: command.Unmet, Duplicate: holder.Exists() || siblings.Add(b.push.Queue, b.options)}
 		if err == nil && !answer.Duplicate && !blocked[group] {
 			answer, err = r.push(&b.push)
 		}
@@ -29,7 +32,6 @@ func (fan *fanOut) check() (command.Result, error) {
 			answer.Next = uint64(b.index + 1)
 			return answer, err
 		}
-		taken[key] = key.name != ""
 	}
 	return command.Result{Code: command.Accepted}, nil
 }

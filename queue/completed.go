@@ -67,7 +67,7 @@ func (q *queueState) trimOldest(a *allowance) error {
 	if err != nil || len(oldest) == 0 {
 		return err
 	}
-	return errors.Join(q.removeFirst(a.env.Tx, oldest), q.eraseDropped(a.env, oldest...))
+	return errors.Join(q.removeAll(a.env.Tx, oldest), q.eraseDropped(a.env, oldest...))
 }
 
 // trimByName drops jobs while a cap is exceeded. The tallies must have all jobs first, or a rare name could be chosen.

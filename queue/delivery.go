@@ -18,7 +18,7 @@ type Delivery struct {
 	Lease      uint64
 	Worker     string
 	Payload    []byte        // must not be changed; nil if it is shelved
-	Shelved    int           // bytes of a large payload, which State.PayloadOf reads; 0: Payload has it
+	Shelved    int           // bytes of a large payload, which Reader.PayloadOf reads; 0: Payload has it
 	Attempts   uint64        // including this one
 	ReservedAt int64         // unix milliseconds of cluster time
 	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved

@@ -60,7 +60,7 @@ type Job struct {
 	Output        string // the end of that attempt's output, if its node reported it
 	EndedAt       int64  // unix milliseconds; failed and completed jobs only
 	DueAt         int64  // unix milliseconds; delayed jobs only
-	WaitsFor      Wait   // ready jobs only; not stored, but set by State.Job and State.Explain
+	WaitsFor      Wait   // ready jobs only; not stored, but set by Reader.Job and Reader.Explain
 	Stopped       bool   // a completed job that was deleted while it ran; not stored, but read from its History
 
 	Progress string // JSON: the last that any of its attempts has reported; "": none has
@@ -68,9 +68,9 @@ type Job struct {
 
 	Kept   StepTotals // of its steps, which are stored beside it
 	Awaits StepKey    // the sleep, the signal or the children for which it is delayed; zero: none
-	Steps  []Step     // in their order; not stored with the job, but set by State.Follow
+	Steps  []Step     // in their order; not stored with the job, but set by Reader.Follow
 
-	// Not stored with the job, but set by State.Follow and State.Explain.
+	// Not stored with the job, but set by Reader.Follow and Reader.Explain.
 	Parent   *Parent
 	Children *Family // for which it waits
 

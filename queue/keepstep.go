@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"pogod/internal/command"
+	"pogod/queue/internal/keys"
 )
 
 // keepStep keeps the result of a step, and pushes its jobs. It does all of that or nothing. A step that is kept already
@@ -87,8 +88,7 @@ func (s *State) pushFor(env *Env, q *queueState, parent *Job, step *Step, pushes
 // pushOfStep applies one push of a step. A job that has its parent's unique key goes on for the parent, and takes the
 // key over. Otherwise it would be dropped as a duplicate of a job that is about to end.
 func (s *State) pushOfStep(env *Env, q *queueState, parent *Job, push *command.Command) (command.Result, error) {
-	key := parent.Options().UniqueKey
-	if key == "" || push.Queue != q.name {
+	if !keys.AreExclusive(parent.Options()) || push.Queue != q.name {
 		return s.apply(env, push)
 	}
 
@@ -97,8 +97,8 @@ func (s *State) pushOfStep(env *Env, q *queueState, parent *Job, push *command.C
 		return command.Result{}, err
 	}
 	earlier, err := q.keys.EarlierPush(env.Tx, o.IdempotencyKey)
-	if err == nil && o.UniqueKey == key && !earlier.Exists() {
-		err = q.keys.Free(env.ofPart(), parent.ID, parent.Options())
+	if err == nil && !earlier.Exists() {
+		err = q.keys.HandOver(env.ofPart(), parent.ID, parent.Options(), o)
 	}
 	if err != nil {
 		return command.Result{}, err

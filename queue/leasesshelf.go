@@ -22,7 +22,7 @@ var errNotShelved = errors.New("the data file lacks the payload of a reserved jo
 // PayloadSize is the length of the job's payload, also of a shelved one.
 func (j *Job) PayloadSize() int { return len(j.Payload) + j.shelved }
 
-// IsShelved reports whether a copy of a reserved job lacks its payload. State.WithPayload adds it.
+// IsShelved reports whether a copy of a reserved job lacks its payload. Reader.WithPayload adds it.
 func (j *Job) IsShelved() bool { return j.shelved > 0 }
 
 // keepSmallPayload lets a small payload outlive the transaction.

@@ -24,7 +24,7 @@ func (s *State) undoAttempt(env *Env, q *queueState, j *Job) {
 	}
 	env.reportEnded(j, Postponed)
 	j.endAttempt(env.Now, Postponed, "")
-	s.unreserve(q, j)
+	s.unreserve(env, q, j)
 	j.Attempts--
 	q.counters.Postponed++
 }

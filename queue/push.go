@@ -56,7 +56,7 @@ func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.
 
 // sharesUniqueKey reports whether a push would give several jobs a unique key, which only one may hold.
 func sharesUniqueKey(c *command.Command, o *command.Options) bool {
-	return o.UniqueKey != "" && c.Op == command.PushMany
+	return keys.AreExclusive(o) && c.Op == command.PushMany
 }
 
 // admitOnce is admit for a push with an idempotency key.
@@ -99,8 +99,8 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 		return failure(command.Failure)
 	}
 	if o := base.options; o != nil {
-		holder, err := q.keys.Holder(env.ofPart(), o)
-		if err != nil || (holder.Exists() && holder.Job != predecessor) {
+		holder, err := q.keys.Holder(env.ofPart(), o, predecessor)
+		if err != nil || holder.Exists() {
 			return q.duplicate(holder), err
 		}
 	}

@@ -21,7 +21,7 @@ type queueSet struct {
 	changed []*queueState // by the current command
 	table   *Table        // during Load, readers keep the old one until this one is complete
 
-	relimited []*groups.Set // whose limits it has changed
+	relimited []*groups.Set // whose limits the current command has changed
 }
 
 func newQueueSet() queueSet {

@@ -28,7 +28,7 @@ func (rd *Reader) held(live func(session uint64) bool, q *queueState, c *command
 	return j
 }
 
-// lookUp is find in all states.
+// lookUp is records.find in all states, and among the reserved jobs.
 func (rd *Reader) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record, error) {
 	if j := rd.running(q, id); j != nil {
 		return Record{Job: j}, nil

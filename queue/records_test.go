@@ -32,6 +32,12 @@ func TestRecordsAreFoundByIDAndInTheirOrder(t *testing.T) {
 	}
 	b.expectJobs("urgent")(rs.firstWhile(b.env.allow(10), IsReady, all))
 
+	rs.emptyUpTo(Record{Job: urgent, key: []byte{ranks}})
+	if err := check(); !errors.Is(err, ErrInconsistent) {
+		t.Error("a job before the head:", err)
+	}
+	rs.emptyUpTo(Record{Job: urgent})
+
 	b.ok(b.buckets.Put(tx, tagIndex, []byte("stray"), nil))
 	if err := check(); !errors.Is(err, ErrInconsistent) || b.gauges != (Gauges{Ready: 1}) {
 		t.Errorf("%+v, %v", b.gauges, err)

@@ -1,6 +1,9 @@
 package queue
 
 import (
+	"bytes"
+	"fmt"
+
 	"pogod/queue/internal/buckets"
 	"pogod/queue/internal/handles"
 	"pogod/storage"
@@ -15,6 +18,9 @@ func (rs *records) check(tx *storage.Tx, tags *handles.Census, visit func(Record
 			r, err := readRecord(state, k, v)
 			if err != nil {
 				return false, err
+			}
+			if bytes.Compare(k, rs.heads[state]) < 0 {
+				return false, fmt.Errorf("%w: job %s is before the first %s one", ErrInconsistent, r.ID, state)
 			}
 			rs.expectIndexes(&expected, tags, r)
 			return true, visit(r)

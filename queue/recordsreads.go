@@ -106,10 +106,21 @@ func (rs *records) first(tx *storage.Tx, state JobState, from []byte) (first Rec
 	return first, err
 }
 
+// scanFirst is scan from the first job, for a command. It moves the head up to that job, so the caller may remove any.
+func (rs *records) scanFirst(a *allowance, state JobState, f func(Record) (more bool)) error {
+	isFirst := true
+	return rs.scan(a.env.Tx, state, nil, func(r Record) bool {
+		if isFirst {
+			rs.heads[state], isFirst = bytes.Clone(r.key), false
+		}
+		return f(r)
+	})
+}
+
 // firstWhile returns the first jobs of a state, and counts them against a. It stops at a job that is not wanted, or when
 // a is spent. wanted also sees the first job that is left.
 func (rs *records) firstWhile(a *allowance, state JobState, wanted func(Record) bool) (first []Record, err error) {
-	err = rs.scan(a.env.Tx, state, nil, func(r Record) bool {
+	err = rs.scanFirst(a, state, func(r Record) bool {
 		if !wanted(r) || a.Spent() {
 			return false
 		}

@@ -65,7 +65,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		}
 		q.gauges.IdempotencyKeys++
 	}
-	if holder.Exists() && holder.Job != r.parent && !o.IsSuccessor() {
+	if holder.Exists() && !o.IsSuccessor() {
 		return command.Result{Code: command.Accepted}, nil
 	}
 
@@ -113,6 +113,6 @@ func (r *rehearsal) claims(name string, o *command.Options) (earlier, holder key
 	if err != nil {
 		return keys.Claim{}, keys.Claim{}, err
 	}
-	holder, err = q.keys.Holder(r.env.ofPart(), o)
+	holder, err = q.keys.Holder(r.env.ofPart(), o, r.parent)
 	return earlier, holder, err
 }

@@ -5,6 +5,7 @@ import (
 
 	"pogod/internal/tagged"
 	"pogod/queue/internal/buckets"
+	"pogod/queue/internal/keys"
 	"pogod/queue/internal/names"
 	"pogod/queue/internal/timeline"
 	"pogod/storage"
@@ -15,7 +16,7 @@ import (
 type retention struct {
 	def      *Definition
 	gauges   *Gauges
-	records  *records // only read
+	records  *records // it changes no job
 	timeline *timeline.Timeline
 
 	names        names.Tallies
@@ -100,7 +101,7 @@ func (j *Job) completedBytes() uint64 {
 	const perJob, perEntry = 256, 64 // for numbers, keys and checksums
 
 	o := j.Options()
-	texts := j.Size() + len(j.PushedBy) + len(o.UniqueKey) + len(o.IdempotencyKey) + len(o.Group)
+	texts := j.Size() + len(j.PushedBy) + keys.Bytes(o) + len(o.Group)
 	indexed := len(o.Name)
 	for _, tag := range o.Tags {
 		indexed += len(tag)

@@ -11,8 +11,8 @@ import (
 	"pogod/storage"
 )
 
-// Which completed jobs a queue keeps. Without max_completed_bytes, they are the newest max_completed. With it, they go
-// by age, and at either cap nextToDrop chooses one.
+// Which completed jobs a queue keeps. Without max_completed_bytes, beyondCount chooses those that go. With it, they
+// go by age, and at either cap nextToDrop chooses one.
 
 const (
 	// shareOfName divides the cap of bytes. Up to that much, a name loses no job for its size.
@@ -61,7 +61,8 @@ func (rt *retention) agesAt(endedAt int64) int64 {
 	return (endedAt + retain.Milliseconds() + step - 1) / step * step
 }
 
-// nextToDrop returns the job that goes first at a cap. The queue must have a completed job.
+// nextToDrop returns the job that goes first at a cap. Without max_completed_bytes, it must be the first of beyondCount.
+// The queue must have a completed job.
 func (rt *retention) nextToDrop(env *Env) (Record, error) {
 	if !rt.def.keepsByAge() || rt.talliesLag() {
 		return rt.records.first(env.Tx, IsCompleted, nil)
@@ -126,7 +127,7 @@ func (rt *retention) beyondCount(a *allowance) (oldest []Record, err error) {
 		return nil, nil
 	}
 
-	err = rt.records.scan(a.env.Tx, IsCompleted, nil, func(r Record) bool {
+	err = rt.records.scanFirst(a, IsCompleted, func(r Record) bool {
 		a.take(r.Job)
 		oldest = append(oldest, r)
 		return more()

@@ -110,7 +110,7 @@ func (r retry) dropSteps(ss steps, features *command.Features) error {
 // replace turns a job that has ended into a new job with the same options and steps, and notes it as earlier in their
 // trail. The old job stays if the queue is full, or if another job has its unique key by now.
 func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, error) {
-	if holder, err := q.keys.Holder(env.ofPart(), old.Options()); err != nil || holder.Exists() {
+	if holder, err := q.keys.Holder(env.ofPart(), old.Options(), old.ID); err != nil || holder.Exists() {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.Job}, err
 	}
 	if full, err := q.fullFor(env, old.Job, how); err != nil || full {

@@ -90,8 +90,8 @@ func (s *State) MakeWay(env *Env, queue string, id command.JobID, options []byte
 			return err
 		}
 		q := s.queues.byName[queue]
-		holder, err := q.keys.Holder(env.ofPart(), o)
-		if err != nil || (holder.Exists() && holder.Job != id) {
+		holder, err := q.keys.Holder(env.ofPart(), o, id)
+		if err != nil || holder.Exists() {
 			return err
 		}
 
@@ -115,7 +115,7 @@ func (s *State) DropRuns(env *Env, queue string) error {
 	}
 	for j := range s.leases.all() { // the map's random order does not affect the state
 		if q.has(j) {
-			s.unreserve(q, j)
+			s.unreserve(env, q, j)
 		}
 	}
 	return errors.Join(s.queues.finishChanges(env), s.forget(env, q))

@@ -80,7 +80,7 @@ type Step struct {
 	PushedCount uint64
 
 	// Only of a ChildrenStep.
-	Family      *Family // not stored with the step, but set by State.Follow
+	Family      *Family // not stored with the step, but set by Reader.Follow
 	family      uint64  // its number
 	familyBytes uint64  // what it kept when the step ended; until then, with all results that it may get
 

@@ -16,7 +16,7 @@ import (
 // steps are those of one job, in a transaction. Each is a record of its own, so the last costs no more than the first.
 // They are stored under the number of the first job of a chain of retries, so a retry moves none of them.
 //
-// The methods that change steps keep Job.Kept correct. Their caller stores the job. It owns this bucket:
+// The methods that change steps keep Job.Kept correct. Their caller stores the job. The type owns this bucket:
 //
 //	steps  seq of the first job (8), kind (1), name  Step
 type steps struct {

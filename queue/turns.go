@@ -52,7 +52,7 @@ func (q *queueState) takeInTurns(env *Env, n uint64, suits suitability) (taken [
 		}
 		if mayRun {
 			usable++
-			r.turnBefore = q.groups.BeginTurn(r.group, env.Now)
+			r.turnBefore = q.groups.BeginTurn(env.ofPart(), r.group)
 		}
 		if err := q.groups.StoreChanged(env.ofPart()); err != nil { // the next job is chosen by the new lines
 			return nil, 0, err
@@ -77,7 +77,7 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	if q.gauges.Ready > q.groups.Ready() {
 		loose, err = q.records.firstLoose(tx, worst)
 	}
-	if err != nil || g == nil || loose.Job != nil && q.groups.Yields(g, loose.rank()) {
+	if err != nil || g == nil || loose.Job != nil && q.groups.Yields(a.env.ofPart(), g, loose.rank()) {
 		return loose, err
 	}
 

@@ -75,7 +75,7 @@ func (p *Parents) AwaitChildren(
 	return p.stepper.suspend(ctx, delivery, cmd)
 }
 
-// Children is State.Children. It waits for this node's own writes.
+// Children is Reader.Children. It waits for this node's own writes.
 func (p *Parents) Children(ctx context.Context, name, job, step string) (f *queue.Family, all []queue.Child, err error) {
 	replica := p.stepper.replica
 	if err := replica.AwaitOwnWrites(ctx); err != nil {

@@ -137,7 +137,7 @@ func (s *Stepper) suspend(ctx context.Context, delivery string, cmd *command.Com
 	return nil, named(cmd, s.attempts.settle(ctx, delivery, cmd))
 }
 
-// awaitable is State.Awaitable. A call that repeats an earlier one must get the answer of that one.
+// awaitable is Reader.Awaitable. A call that repeats an earlier one must get the answer of that one.
 func (s *Stepper) awaitable(ctx context.Context, cmd *command.Command) (ended *queue.Step, err error) {
 	if s.attempts.hasVerdict(cmd.Lease) {
 		return nil, nil

@@ -8,7 +8,7 @@ import (
 	"pogod/queue/internal/rate"
 )
 
-// Group is one of them. Only its Set changes it.
+// Group is what a queue knows of the jobs with one option Group. Only its Set changes it.
 type Group struct {
 	name      string
 	ready     uint64

@@ -79,7 +79,7 @@ func (f *fixture) reserve() string {
 	m := f.waiting[string(key)]
 	delete(f.waiting, string(key))
 	g, err = f.Leave(f.env.Tx, m)
-	f.BeginTurn(g, f.env.Now)
+	f.BeginTurn(f.env, g)
 	f.running = append(f.running, g)
 	f.reserved++
 	f.finish(err)
@@ -88,7 +88,7 @@ func (f *fixture) reserve() string {
 
 func (f *fixture) endAll() {
 	for _, g := range f.running {
-		f.EndTurn(g)
+		f.EndTurn(f.env, g)
 	}
 	f.running, f.reserved = nil, 0
 	f.finish()
@@ -116,8 +116,8 @@ func TestAJobThatHasNotBegunGivesItsTurnBack(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, Limits{}, "aab")
 	g, err := f.Open(f.env.Tx, "a")
-	turn := f.TurnToRestore(g, f.BeginTurn(g, f.env.Now))
-	f.EndTurn(g)
+	turn := f.TurnToRestore(g, f.BeginTurn(f.env, g))
+	f.EndTurn(f.env, g)
 	f.RestoreTurn(g, turn)
 	f.finish(err)
 	f.expectTurns("aba")

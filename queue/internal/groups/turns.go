@@ -12,12 +12,12 @@ import (
 
 // How groups take turns. Among the groups whose next jobs have the best priority, the one with the lowest turn goes. A
 // group gets the last turn when it comes, when one of its jobs is reserved, and when that attempt ends. The jobs without
-// a group share one turn.
+// a group share one turn. Another order needs a rule in the table of levels, so these methods have the Env.
 
 // wokenAtOnce is how many sleeping groups one reservation puts back in line, the longest due first.
 const wokenAtOnce = 256
 
-// Wake comes before a reservation. It takes the entry's budget.
+// Wake puts the groups whose hold or rate has ended back in line. Call it before a reservation, with the entry's budget.
 func (s *Set) Wake(env entry.Env, budget *int) error {
 	return s.storeDue(env, &quota.Quota{Records: wokenAtOnce, Budget: budget}, asleep, &s.wakeAt)
 }
@@ -45,7 +45,7 @@ func (s *Set) First(env entry.Env, q *quota.Quota) (*Group, error) {
 func (g *Group) Rank() byte { return g.line[1] }
 
 // Yields reports whether a job without a group goes before a group from First. Its rank must be no worse.
-func (s *Set) Yields(g *Group, looseRank byte) bool {
+func (s *Set) Yields(_ entry.Env, g *Group, looseRank byte) bool {
 	return looseRank < g.Rank() || s.looseTurn < g.turn
 }
 
@@ -76,18 +76,18 @@ func (s *Set) nextOf(tx *storage.Tx, g *Group) (next []byte, err error) {
 }
 
 // BeginTurn is for a job that has left its group in order to be reserved. It returns the turn that the group had.
-func (s *Set) BeginTurn(g *Group, now int64) (before uint64) {
+func (s *Set) BeginTurn(env entry.Env, g *Group) (before uint64) {
 	before = *s.turnOf(g)
 	s.sendToBack(g)
 	if g != nil {
 		g.reserved++
-		g.meter.Reserve(s.limits.Rate, s.timeline.Steady(now))
+		g.meter.Reserve(s.limits.Rate, s.timeline.Steady(env.Now))
 	}
 	return before
 }
 
 // EndTurn is for the end of that attempt. So the process that it frees goes to a group that has come meanwhile.
-func (s *Set) EndTurn(g *Group) {
+func (s *Set) EndTurn(_ entry.Env, g *Group) {
 	s.sendToBack(g)
 	if g != nil {
 		g.reserved--

@@ -1,5 +1,5 @@
 // Package keys knows which job has a unique key, and which push has had an idempotency key. Its methods take a job's
-// options, and find their keys there.
+// options, and find their keys there. So a further key that only one job may hold needs only keys.go and check.go.
 //
 // It owns these buckets of a queue, and the gauge IdempotencyKeys. Sizes in bytes are in brackets.
 //
@@ -53,11 +53,27 @@ func Entries(o *command.Options) int {
 	return 1
 }
 
-// Holder returns the job that keeps a job with these options out now. unique_for needs no Tick: the next push finds the
-// claim too old, and overwrites it.
-func (s *Set) Holder(env entry.Env, o *command.Options) (Claim, error) {
+// Bytes returns the length of a job's keys. Stored sums depend on it.
+func Bytes(o *command.Options) int { return len(o.UniqueKey) + len(o.IdempotencyKey) }
+
+// AreExclusive reports whether only one job at a time may have these options.
+func AreExclusive(o *command.Options) bool { return Entries(o) > 0 }
+
+// Batch has the keys of jobs that are pushed together.
+type Batch map[[2]string]bool
+
+// Add adds a job of a queue, and reports whether an earlier one keeps it out.
+func (b Batch) Add(queue string, o *command.Options) (isKeptOut bool) {
+	key := [...]string{queue, o.UniqueKey}
+	isKeptOut, b[key] = b[key], o.UniqueKey != ""
+	return isKeptOut
+}
+
+// Holder returns a job, other than except, that keeps a job with these options out now. unique_for needs no Tick: the next
+// push finds the claim too old, and overwrites it.
+func (s *Set) Holder(env entry.Env, o *command.Options, except command.JobID) (Claim, error) {
 	c, err := s.read(env.Tx, uniqueKeys, o.UniqueKey)
-	if c.until != 0 && c.until+s.timeline.Shift(c.Job.Seq) <= env.Now {
+	if c.Job == except || c.until != 0 && c.until+s.timeline.Shift(c.Job.Seq) <= env.Now {
 		return Claim{}, err
 	}
 	return c, err
@@ -87,6 +103,14 @@ func (s *Set) Free(env entry.Env, job command.JobID, o *command.Options) error {
 		return err
 	}
 	return errors.Join(s.buckets.Delete(env.Tx, uniqueKeys, []byte(key)), s.closeList(env, key))
+}
+
+// HandOver frees those keys of a job that the options of its heir have too.
+func (s *Set) HandOver(env entry.Env, job command.JobID, own, heirs *command.Options) error {
+	if own.UniqueKey != heirs.UniqueKey {
+		return nil
+	}
+	return s.Free(env, job, &command.Options{UniqueKey: own.UniqueKey})
 }
 
 // LastHolder returns the job that has last taken a unique key, also after unique_for, and also if it has failed.

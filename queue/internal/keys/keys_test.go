@@ -42,14 +42,17 @@ func TestAJobFreesOnlyTheKeyThatItStillHas(t *testing.T) {
 	t.Parallel()
 	f, o := newFixture(t), &command.Options{UniqueKey: "k", UniqueFor: time.Second}
 	bucketstest.OK(t, f.Take(f.env, first, o))
-	f.expect(first)(f.Holder(f.env, o))
+	f.expect(first)(f.Holder(f.env, o, none))
+
+	f.expect(none)(f.Holder(f.env, o, first))
+	bucketstest.OK(t, f.HandOver(f.env, first, o, &command.Options{UniqueKey: "another"}))
 
 	f.env.Now = 2000
-	f.expect(none)(f.Holder(f.env, o))
+	f.expect(none)(f.Holder(f.env, o, none))
 	f.expect(first)(f.LastHolder(f.env.Tx, "k"))
 
 	bucketstest.OK(t, f.Take(f.env, second, o), f.Free(f.env, first, o))
-	f.expect(second)(f.Holder(f.env, o))
+	f.expect(second)(f.Holder(f.env, o, none))
 	if err := f.NewCensus(f.env.Tx).Compare(); !errors.Is(err, buckets.ErrInconsistent) {
 		t.Error("a key without a job:", err)
 	}
@@ -67,7 +70,7 @@ func TestAKeyLeadsToAFailedJobUntilTheNextTakesIt(t *testing.T) {
 		failed := Failed{first, o, buckets.Pair(1, 1), trace}
 		bucketstest.OK(t, err, f.Free(f.env, first, o), f.AddFailed(f.env.Tx, failed))
 		f.failed++
-		f.expect(none)(f.Holder(f.env, o))
+		f.expect(none)(f.Holder(f.env, o, none))
 		f.expect(first)(f.LastHolder(f.env.Tx, "k"))
 
 		f.env.Features = command.At(4)
@@ -99,5 +102,13 @@ func TestIdempotencyKeysExpireInPortionsAndMoveWithALeap(t *testing.T) {
 	f.expect(second)(f.EarlierPush(f.env.Tx, "lagged"))
 	if later := f.Due() - f.env.Now; later < 60_000 {
 		t.Errorf("the last key is due in %d ms", later)
+	}
+}
+
+func TestOnlyTheSameKeyInTheSameQueueKeepsAJobOfABatchOut(t *testing.T) {
+	t.Parallel()
+	b, keyed, plain := Batch{}, &command.Options{UniqueKey: "k"}, &command.Options{}
+	if b.Add("a", plain) || b.Add("a", plain) || b.Add("a", keyed) || b.Add("b", keyed) || !b.Add("a", keyed) {
+		t.Error(b)
 	}
 }
