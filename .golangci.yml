@@ -47,7 +47,7 @@ linters:
              slices$, strconv$, strings$, sync$, sync/atomic$, time$, unicode, pogod/internal/command$,
              pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/queue/reason$, pogod/storage$,
              pogod/queue/internal]
-        # The parts of that state machine know none of each other, and only it knows them.
+        # Its parts share buckets, quotas, rates and the timeline. They know no other part, and only it knows them.
         queue-parts:
           list-mode: strict
           files: ["${config-path}/queue/internal/**", "!$test", "!**/bucketstest/**"]

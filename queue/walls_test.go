@@ -7,6 +7,7 @@ import (
 	"go/types"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -51,6 +52,27 @@ func readSource(t *testing.T) source {
 	return s
 }
 
+// functions returns the declarations of all functions and methods.
+func (s source) functions() map[types.Object]*ast.FuncDecl {
+	all := map[types.Object]*ast.FuncDecl{}
+	for _, file := range s.files {
+		for _, decl := range file.Decls {
+			if f, ok := decl.(*ast.FuncDecl); ok {
+				all[s.Defs[f.Name]] = f
+			}
+		}
+	}
+	return all
+}
+
+// receiverOf returns the name of a method's type, or "".
+func receiverOf(f *ast.FuncDecl) string {
+	if f.Recv == nil {
+		return ""
+	}
+	return strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*")
+}
+
 // partAt returns the name of the part whose file has a position, or "".
 func (s source) partAt(at token.Pos) string {
 	for _, part := range parts {
@@ -66,12 +88,14 @@ func TestNoPartPointsBack(t *testing.T) {
 	seen := map[reflect.Type]bool{}
 	var follow func(reflect.Type, string)
 	follow = func(typ reflect.Type, path string) {
-		if seen[typ] {
+		if isForeign := typ.PkgPath() != "" && !strings.HasPrefix(typ.PkgPath(), "pogod/queue"); seen[typ] || isForeign {
 			return
 		}
 		seen[typ] = true
 
 		switch kind := typ.Kind(); {
+		case kind == reflect.Func, kind == reflect.Interface: // either could hide anything
+			t.Errorf("%s is no concrete value", path)
 		case typ.PkgPath() == "pogod/queue" && slices.Contains(crossing, typ.Name()):
 			t.Errorf("%s reaches %s", path, typ)
 		case kind == reflect.Struct:
@@ -106,13 +130,26 @@ func TestOnlyAPartUsesItsFieldsAndBuckets(t *testing.T) {
 	}
 }
 
+func TestTheMethodsOfAPartAreInItsFiles(t *testing.T) {
+	t.Parallel()
+	s := readSource(t)
+	for _, f := range s.functions() {
+		for _, part := range parts {
+			if receiverOf(f) == part.Name() && s.partAt(f.Pos()) != part.Name() {
+				t.Errorf("%s: %s belongs in %s*.go", s.set.Position(f.Pos()), f.Name, part.Name())
+			}
+		}
+	}
+}
+
 // A command that stored a job past the doors would leave its group, its keys or the retention behind.
 func TestOnlyTheDoorsAddAndDeleteRecords(t *testing.T) {
 	t.Parallel()
 	s, calls := readSource(t), 0
+	behindDoors := regexp.MustCompile(`^\(\*queue\.records\)\.(add|delete|index|unindex)$`)
 	for use, object := range s.Uses {
 		f, ok := object.(*types.Func)
-		if !ok || f.FullName() != "(*queue.records).add" && f.FullName() != "(*queue.records).delete" {
+		if !ok || !behindDoors.MatchString(f.FullName()) || s.partAt(use.Pos()) == "records" {
 			continue
 		}
 		if calls++; s.set.Position(use.Pos()).Filename != "doors.go" {
@@ -124,35 +161,76 @@ func TestOnlyTheDoorsAddAndDeleteRecords(t *testing.T) {
 	}
 }
 
+// readsOfPackages are the methods that a Reader may call on a field that holds a part from internal.
+var readsOfPackages = map[string]string{
+	"buckets":  "Get Walk First Lacks Queue QueueName",
+	"families": "In CountChild", "familySet": "In",
+	"groups":   "Count Ready Lister HeldBack MayHoldBack IsHeld Obstacle ObstacleOf NewCensus CountReserved Compare",
+	"handles":  "IsComplete QueuesWith NewCensus",
+	"keys":     "LastHolder NewCensus Count CountFailed Compare",
+	"names":    "UpTo Check Count",
+	"timeline": "Moved Steady ClusterTime Shift",
+}
+
 func TestAReaderChangesNothing(t *testing.T) {
 	t.Parallel()
 	s := readSource(t)
-	declared := map[types.Object]*ast.FuncDecl{}
+	functions := s.functions()
 	var reached []*ast.FuncDecl
-	for _, file := range s.files {
-		for _, decl := range file.Decls {
-			if f, ok := decl.(*ast.FuncDecl); ok {
-				declared[s.Defs[f.Name]] = f
-				if f.Recv != nil && types.ExprString(f.Recv.List[0].Type) == "*Reader" {
-					reached = append(reached, f)
-				}
-			}
+	way := map[*ast.FuncDecl]string{}
+	for _, f := range functions {
+		if receiverOf(f) == "Reader" {
+			reached, way[f] = append(reached, f), "Reader."+f.Name.Name
 		}
 	}
 	if len(reached) == 0 {
 		t.Fatal("no method of Reader was found")
 	}
 
-	changes := []string{"Env", "allowance", "changed", "rewrite", "Put", "Delete"} // or only a command has them
 	for i := 0; i < len(reached); i++ {
 		for node := range ast.Preorder(reached[i]) {
-			name, _ := node.(*ast.Ident)
-			if name != nil && slices.Contains(changes, name.Name) {
-				t.Errorf("%s: a Reader reaches %s", s.set.Position(name.Pos()), name)
+			if s.changes(node) {
+				t.Errorf("%s: %s may change the state", s.set.Position(node.Pos()), way[reached[i]])
 			}
-			if callee := declared[s.Uses[name]]; name != nil && callee != nil && !slices.Contains(reached, callee) {
-				reached = append(reached, callee)
+			name, _ := node.(*ast.Ident)
+			if callee := functions[s.Uses[name]]; name != nil && callee != nil && way[callee] == "" {
+				reached, way[callee] = append(reached, callee), way[reached[i]]+" > "+name.Name
 			}
 		}
 	}
+}
+
+// changes reports whether a node of the syntax may change the state, or is what only a command has.
+func (s source) changes(node ast.Node) bool {
+	switch n := node.(type) {
+	case *ast.Ident:
+		return slices.Contains([]string{"Env", "allowance", "Put", "Delete"}, n.Name)
+	case *ast.AssignStmt:
+		return slices.ContainsFunc(n.Lhs, s.isInState)
+	case *ast.IncDecStmt:
+		return s.isInState(n.X)
+	case *ast.CallExpr:
+		if name := types.ExprString(n.Fun); name == "delete" || name == "clear" {
+			return s.isInState(n.Args[0])
+		}
+		if method, ok := n.Fun.(*ast.SelectorExpr); ok {
+			field, ok := method.X.(*ast.SelectorExpr)
+			return ok && readsOfPackages[field.Sel.Name] != "" &&
+				!slices.Contains(strings.Fields(readsOfPackages[field.Sel.Name]), method.Sel.Name)
+		}
+	}
+	return false
+}
+
+// isInState reports whether an expression is a field, at any depth, of a variable that holds a part or crosses parts.
+func (s source) isInState(e ast.Expr) bool {
+	root, _, isField := strings.Cut(strings.TrimLeft(types.ExprString(e), "*"), ".")
+	for node := range ast.Preorder(e) {
+		if name, ok := node.(*ast.Ident); ok && isField && name.Name == root && s.Uses[name] != nil {
+			typ := strings.TrimPrefix(strings.TrimPrefix(s.Uses[name].Type().String(), "*"), "queue.")
+			isPart := slices.ContainsFunc(parts, func(p reflect.Type) bool { return p.Name() == typ })
+			return isPart || slices.Contains(crossing, typ)
+		}
+	}
+	return false
 }
