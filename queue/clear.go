@@ -25,6 +25,7 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 		if err != nil || more {
 			return answer(more, 0), err
 		}
+		q.records.delaysCleared()
 		bound = *env.Counter
 	}
 

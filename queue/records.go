@@ -107,8 +107,6 @@ func (rs *records) delete(tx *storage.Tx, r Record) error {
 	*rs.gauges.of(r.State)--
 	if r.State == IsReady {
 		rs.newest.remove(r.rank(), r.Place())
-	} else if rs.gauges.Delayed == 0 {
-		rs.nextDue = math.MaxInt64
 	}
 
 	if r.placeKept() {

@@ -128,6 +128,9 @@ func (rs *records) load(tx *storage.Tx) (err error) {
 // due returns a time before which no delay ends, and no job expires.
 func (rs *records) due() int64 { return min(rs.nextDue, rs.nextExpiry) }
 
+// delaysCleared spares the Tick that the first of the delayed jobs would have needed. None may be left.
+func (rs *records) delaysCleared() { rs.nextDue = math.MaxInt64 }
+
 // dueDelays returns the delayed jobs whose time has come, until a is spent. The caller must remove them.
 func (rs *records) dueDelays(a *allowance) (due []Record, err error) {
 	if rs.nextDue > a.env.Now {
