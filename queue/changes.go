@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"pogod/internal/command"
-	"pogod/storage"
 )
 
 // changed is the one mark of a queue. At the end of the command, finishChanges does all that follows from any change.
@@ -18,40 +17,37 @@ func (q *queueState) changed() {
 	}
 }
 
-// finishChanges ends a command. It stores the changed groups, and lets the next Flush store the changed queues.
+// finishChanges ends a command. It stores the changed groups, publishes the changed queues, and lets the next Flush
+// store them.
 func (r *queueSet) finishChanges(env *Env) error {
-	if err := r.storeGroups(env); err != nil {
-		return err
+	if len(r.relimited) > 0 {
+		if err := r.sweepGroups(env); err != nil {
+			return err
+		}
 	}
 
 	for _, q := range r.changed {
 		q.isChanged, q.isUnstored = false, true
-		if err := r.refresh(env.Tx, q); err != nil {
+		if q.groups.HasChanged() {
+			if err := q.groups.StoreChanged(env.ofPart()); err != nil {
+				return err
+			}
+		}
+		if err := q.retention.refresh(env.Tx); err != nil {
 			return err
 		}
+		q.publish(r.table)
+		r.outdate(q)
 	}
 	r.changed = r.changed[:0]
 	return nil
 }
 
-// refresh computes when a queue is due, and publishes it in the Table.
-func (r *queueSet) refresh(tx *storage.Tx, q *queueState) error {
-	err := q.retention.refresh(tx)
-	r.updateDue(q)
-	q.publish(r.table)
-	return err
-}
-
-// storeGroups stores the groups that a command has changed. If it has changed their limits, it also sweeps the first of
-// the others, and Ticks do the rest.
-func (r *queueSet) storeGroups(env *Env) (err error) {
+// sweepGroups moves the first groups to the lines of their new limits, and Ticks do the rest. The groups that have
+// changed are stored first.
+func (r *queueSet) sweepGroups(env *Env) (err error) {
 	for _, q := range r.changed {
-		if q.groups.HasChanged() {
-			err = errors.Join(err, q.groups.StoreChanged(env.ofPart()))
-		}
-	}
-	if len(r.relimited) == 0 {
-		return err
+		err = errors.Join(err, q.groups.StoreChanged(env.ofPart()))
 	}
 
 	a := env.allow(command.MaxRecords)

@@ -24,7 +24,8 @@ func (fan *fanOut) check() (command.Result, error) {
 		group := inQueue{b.push.Queue, b.options.Group}
 		_, holder, err := r.claims(b.push.Queue, b.options)
 
-		answer := command.Result{Code: command.Unmet, Duplicate: holder.Exists() || siblings.Add(b.push.Queue, b.options)}
+		isKeptOut := holder.Exists() || siblings.Add(b.push.Queue, b.options)
+		answer := command.Result{Code: command.Unmet, Duplicate: isKeptOut}
 		if err == nil && !answer.Duplicate && !blocked[group] {
 			answer, err = r.push(&b.push)
 		}

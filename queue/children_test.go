@@ -361,7 +361,8 @@ func TestAChildThatDeclaresItsParentsQueueAnewDoesNotStandBehindIt(t *testing.T)
 	n := newNursery(t)
 	plain := queue.Definition{VisibilityTimeout: time.Hour}
 	ordered := queue.Definition{VisibilityTimeout: time.Hour, Limits: queue.Limits{GroupConcurrency: 1}}
-	n.Define(&queue.Definitions{AutoCreate: true, Default: ordered, Queues: map[string]queue.Definition{"parents": plain}})
+	declared := map[string]queue.Definition{"parents": plain}
+	n.Define(&queue.Definitions{AutoCreate: true, Default: ordered, Queues: declared})
 	parent := n.parent(command.Options{Group: "g"})
 	n.Define(&queue.Definitions{AutoCreate: true, Default: ordered})
 

@@ -45,6 +45,9 @@ func (j *Job) asRelative() families.Job { return families.Job{ID: j.ID, Child: j
 
 // refuseResult takes away the result of an acked job if its family has no room for that. The job must then fail.
 func (j *Job) refuseResult(fs families.Store) (bool, error) {
+	if !j.IsChild() {
+		return false, nil
+	}
 	refused, err := fs.RefusesResult(j.asRelative(), len(j.Result))
 	if refused {
 		j.Result = nil

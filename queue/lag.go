@@ -37,8 +37,11 @@ func (q *queueState) endDelay(env *Env, j *Job) error {
 
 // hasExpired reports whether no attempt of a job may begin any more.
 func (j *Job) hasExpired(t *timeline.Timeline, now int64) bool {
-	at := j.ExpiresAt()
-	return at != 0 && at-j.expiryShift+t.Shift(j.ID.Seq) <= now
+	return j.options != nil && j.options.Expires > 0 && j.expiresWithLeaps(t) <= now
+}
+
+func (j *Job) expiresWithLeaps(t *timeline.Timeline) int64 {
+	return j.ExpiresAt() - j.expiryShift + t.Shift(j.ID.Seq)
 }
 
 // shiftExpiry stores a waiting job again, with the expiry that the leaps give it.

@@ -13,7 +13,8 @@ import (
 func (b *bench) lease(l *leases, payload string, session uint64, lasts int64) *Job {
 	j := b.job(payload, command.Options{})
 	j.queue = &queueHeader{id: 1, name: "q"}
-	j.Reservation = Reservation{Lease: b.env.next(), Session: session, ReservedAt: b.env.Now, Deadline: b.env.Now + lasts}
+	j.Reservation = Reservation{Lease: b.env.next(), Session: session, ReservedAt: b.env.Now}
+	j.Deadline = b.env.Now + lasts
 	if session == 0 {
 		j.acceptedOffer = 1
 	}

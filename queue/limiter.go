@@ -57,7 +57,9 @@ func (t *throttle) decode(p []byte) error {
 }
 
 // attach gives a new or decoded limiter what it shares with its queue.
-func (l *limiter) attach(configured *Limits, g *Gauges, all *groups.Set, t *timeline.Timeline, relimited *[]*groups.Set) {
+func (l *limiter) attach(
+	configured *Limits, g *Gauges, all *groups.Set, t *timeline.Timeline, relimited *[]*groups.Set,
+) {
 	l.configured, l.gauges, l.groups, l.timeline, l.relimited = configured, g, all, t, relimited
 	l.limits = l.override.over(*configured)
 }

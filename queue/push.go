@@ -1,7 +1,6 @@
 package queue
 
 import (
-	"errors"
 	"math"
 
 	"pogod/internal/command"
@@ -151,8 +150,13 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 // replacement go.
 func (q *queueState) leave(env *Env, j *Job, asChild ChildState) error {
 	q.gauges.Bytes -= j.bytes()
-	if err := errors.Join(q.keys.Free(env.ofPart(), j.ID, j.Options()), q.families.In(env.Tx).EndChild(j.asRelative(), asChild, j.Result, j.Reason)); err != nil {
+	if err := q.keys.Free(env.ofPart(), j.ID, j.Options()); err != nil {
 		return err
+	}
+	if j.IsChild() {
+		if err := q.families.In(env.Tx).EndChild(j.asRelative(), asChild, j.Result, j.Reason); err != nil {
+			return err
+		}
 	}
 	return q.promoteReplacement(env, j)
 }

@@ -18,6 +18,8 @@ type queueSet struct {
 	first  int64   // no queue is due before; a lower bound while stale
 	stale  bool
 
+	outdated []*queueState // whose due times updateDue must compute
+
 	changed []*queueState // by the current command
 	table   *Table        // during Load, readers keep the old one until this one is complete
 
@@ -36,6 +38,7 @@ func (r *queueSet) add(q *queueState) {
 	r.byName[q.name] = q
 	r.all = append(r.all, q)
 	r.due = append(r.due, math.MaxInt64)
+	r.outdate(q)
 }
 
 // number returns the queue with that number, nil when there is none.
@@ -57,19 +60,32 @@ func (r *queueSet) from(id uint64) *queueState {
 	return r.all[i]
 }
 
-// updateDue recomputes when a queue is due.
-func (r *queueSet) updateDue(q *queueState) {
-	old, due := r.due[q.slot], q.due()
-	r.due[q.slot] = due
-	if due <= r.first {
-		r.first = due
-	} else if old == r.first {
-		r.stale = true
+// outdate has a queue's due time computed anew, once somebody asks. That is once for an entry, not for each command.
+func (r *queueSet) outdate(q *queueState) {
+	if !q.isDueOutdated {
+		q.isDueOutdated = true
+		r.outdated = append(r.outdated, q)
 	}
+}
+
+// updateDue computes the due times that are outdated.
+func (r *queueSet) updateDue() {
+	for _, q := range r.outdated {
+		q.isDueOutdated = false
+		old, due := r.due[q.slot], q.due()
+		r.due[q.slot] = due
+		if due <= r.first {
+			r.first = due
+		} else if old == r.first {
+			r.stale = true
+		}
+	}
+	r.outdated = r.outdated[:0]
 }
 
 // next returns when the first queue is due.
 func (r *queueSet) next() int64 {
+	r.updateDue()
 	if r.stale {
 		r.first, r.stale = math.MaxInt64, false
 		for _, due := range r.due {
@@ -86,7 +102,8 @@ func (r *queueSet) remove(queues []*queueState) {
 		r.table.queues.Delete(q.name)
 		r.all[q.slot] = nil
 	}
-	r.changed = slices.DeleteFunc(r.changed, func(q *queueState) bool { return r.all[q.slot] == nil })
+	isRemoved := func(q *queueState) bool { return r.all[q.slot] == nil }
+	r.changed, r.outdated = slices.DeleteFunc(r.changed, isRemoved), slices.DeleteFunc(r.outdated, isRemoved)
 	r.all = slices.DeleteFunc(r.all, func(q *queueState) bool { return q == nil })
 	r.due = r.due[:len(r.all)]
 	for slot, q := range r.all {

@@ -47,9 +47,10 @@ type queueState struct {
 	families *families.Set
 	set      *queueSet
 
-	slot       int  // its place in set
-	isChanged  bool // by the current command
-	isUnstored bool // since the last Flush
+	slot          int  // its place in set
+	isChanged     bool // by the current command
+	isUnstored    bool // since the last Flush
+	isDueOutdated bool // it is in set.outdated
 }
 
 // attach gives each part of a new or decoded queue all that it may reach, and adds the queue to the others.

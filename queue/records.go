@@ -9,8 +9,8 @@ import (
 	"pogod/storage"
 )
 
-// records has the jobs of one queue that are not reserved, each in the bucket of its state. It keeps the gauges of those
-// states, and the indexes by id, tag and expiry. Only queueState.insert and remove call add and delete.
+// records has the jobs of one queue that are not reserved, each in the bucket of its state. It keeps the gauges of
+// those states, and the indexes by id, tag and expiry. Only queueState.insert and remove call add and delete.
 //
 // It owns these buckets. Sizes in bytes are in brackets.
 //
@@ -90,7 +90,8 @@ func (rs *records) add(tx *storage.Tx, j *Job, state JobState, place uint64) (ke
 	*rs.gauges.of(state)++
 
 	if (Record{j, key}).placeKept() {
-		if err := rs.buckets.Put(tx, bucketsOf[state].places, buckets.Number(j.ID.Seq), buckets.Number(place)); err != nil {
+		err := rs.buckets.Put(tx, bucketsOf[state].places, buckets.Number(j.ID.Seq), buckets.Number(place))
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -13,7 +13,8 @@ func TestRecordsAreFoundByIDAndInTheirOrder(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, Definition{})
 	rs, tx := &b.records, b.env.Tx
-	plain, grouped := b.job("plain", command.Options{}), b.job("grouped", command.Options{Group: "g", Tags: []string{"t"}})
+	plain := b.job("plain", command.Options{})
+	grouped := b.job("grouped", command.Options{Group: "g", Tags: []string{"t"}})
 	urgent := b.job("urgent", command.Options{Priority: command.Some(9)})
 	b.add(grouped, IsReady, grouped.ID.Seq)
 	b.add(plain, IsReady, b.env.next())

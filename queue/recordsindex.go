@@ -91,8 +91,8 @@ func (rs *records) tagged(tx *storage.Tx, state JobState, tag string) (Sighting,
 	return seen, nil
 }
 
-// lastEnded returns the last entry of the tags with a prefix, given the first. It bisects their places, because a cursor
-// of the write transaction cannot go backwards.
+// lastEnded returns the last entry of the tags with a prefix, given the first. It bisects their places, because a
+// cursor of the write transaction cannot go backwards.
 func (rs *records) lastEnded(tx *storage.Tx, prefix, tagKey []byte) ([]byte, error) {
 	low, high := binary.BigEndian.Uint64(tagKey[len(prefix):]), uint64(math.MaxUint64)
 	for try := low + 1; low+1 < high; try = low + (high-low)/2 { // mostly there is only one

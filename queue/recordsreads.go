@@ -117,8 +117,8 @@ func (rs *records) scanFirst(a *allowance, state JobState, f func(Record) (more 
 	})
 }
 
-// firstWhile returns the first jobs of a state, and counts them against a. It stops at a job that is not wanted, or when
-// a is spent. wanted also sees the first job that is left.
+// firstWhile returns the first jobs of a state, and counts them against a. It stops at a job that is not wanted, or
+// when a is spent. wanted also sees the first job that is left.
 func (rs *records) firstWhile(a *allowance, state JobState, wanted func(Record) bool) (first []Record, err error) {
 	err = rs.scanFirst(a, state, func(r Record) bool {
 		if !wanted(r) || a.Spent() {

@@ -43,7 +43,8 @@ func (rt *retention) completedDue() int64 {
 }
 
 func (rt *retention) keepsTooMuch() bool {
-	return rt.gauges.Completed > rt.def.MaxCompleted || (rt.def.keepsByAge() && rt.names.Bytes() > rt.def.MaxCompletedBytes)
+	return rt.gauges.Completed > rt.def.MaxCompleted ||
+		(rt.def.keepsByAge() && rt.names.Bytes() > rt.def.MaxCompletedBytes)
 }
 
 // agesAt returns when a job that completed at a time is too old. That is rounded up, so that one Tick serves the jobs
@@ -61,8 +62,8 @@ func (rt *retention) agesAt(endedAt int64) int64 {
 	return (endedAt + retain.Milliseconds() + step - 1) / step * step
 }
 
-// nextToDrop returns the job that goes first at a cap. Without max_completed_bytes, it must be the first of beyondCount.
-// The queue must have a completed job.
+// nextToDrop returns the job that goes first at a cap. Without max_completed_bytes, it must be the first of
+// beyondCount. The queue must have a completed job.
 func (rt *retention) nextToDrop(env *Env) (Record, error) {
 	if !rt.def.keepsByAge() || rt.talliesLag() {
 		return rt.records.first(env.Tx, IsCompleted, nil)

@@ -7,8 +7,8 @@ import (
 	"pogod/storage"
 )
 
-// Which failed jobs a queue keeps: the newest max_failed, for retain_failed. What is due depends only on the state and the
-// entry's time.
+// Which failed jobs a queue keeps: the newest max_failed, for retain_failed. What is due depends only on the state and
+// the entry's time.
 //
 // A retry of a parent goes on with its failed children, and needs their steps. So both limits spare a child until its
 // parent has completed or is gone. Newer jobs stay as long as they would without it.
@@ -58,11 +58,11 @@ func (d *Definition) trims(j *Job, newer uint64, now int64) bool {
 	return isTooOld || (d.MaxFailed > 0 && newer >= d.MaxFailed)
 }
 
-// failedToDrop returns the failed jobs that must go, oldest first, until a is spent. It spares those that are needed. The
-// caller must remove the others.
+// failedToDrop returns the failed jobs that must go, oldest first, until a is spent. It spares those that are needed.
+// The caller must remove the others.
 //
-// It stops at the first job that stays. After time was set back, later jobs may have earlier times, and only the order of
-// failing is the same for all.
+// It stops at the first job that stays. After time was set back, later jobs may have earlier times, and only the order
+// of failing is the same for all.
 func (rt *retention) failedToDrop(a *allowance, isNeeded func(*Job) (bool, error)) (gone []Record, err error) {
 	if rt.failedDue() > a.env.Now {
 		return nil, nil

@@ -95,7 +95,8 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 	if err := errors.Join(q.records.load(tx), q.keys.Load(tx)); err != nil {
 		return err
 	}
-	return s.queues.refresh(tx, q)
+	q.publish(s.queues.table)
+	return q.retention.refresh(tx)
 }
 
 func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) error {
@@ -118,7 +119,9 @@ func (rd *Reader) Unwritten() int { return rd.leases.unwrittenBytes() }
 
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
-	isUnstored := []bool{s.settingsDirty, s.timeline.TakeUnstored(), s.families.TakeUnstored(), s.handles.TakeUnstored()}
+	isUnstored := []bool{
+		s.settingsDirty, s.timeline.TakeUnstored(), s.families.TakeUnstored(), s.handles.TakeUnstored(),
+	}
 	s.settingsDirty = false
 	if slices.Contains(isUnstored, true) {
 		if err := buckets.Settings.Put(tx, settingsKey, s.encodeSettings()); err != nil {

@@ -176,8 +176,8 @@ func hasAnySteps(tx *storage.Tx, b *buckets.Set) (bool, error) {
 	return first != nil, err
 }
 
-// expect adds the steps to those that the queue should have, and counts their families. It fails unless they fit the job,
-// which may await only a step that has not ended.
+// expect adds the steps to those that the queue should have, and counts their families. It fails unless they fit the
+// job, which may await only a step that has not ended.
 func (ss steps) expect(expected *buckets.Expected, relatives *families.Census) error {
 	all, err := ss.all()
 	if err != nil {

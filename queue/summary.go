@@ -25,7 +25,8 @@ type Summary struct {
 
 func (q *queueState) summary() Summary {
 	return Summary{
-		Number: q.id, Name: q.name, Gauges: q.gauges, MaxAttempts: q.def.MaxAttempts, LastFailed: q.records.lastFailedPlace(),
+		Number: q.id, Name: q.name, Gauges: q.gauges, MaxAttempts: q.def.MaxAttempts,
+		LastFailed:  q.records.lastFailedPlace(),
 		FailedTotal: q.counters.FailedTotal, FailedRemoved: q.counters.Purged + q.counters.Retried,
 	}
 }

@@ -147,7 +147,9 @@ func (t *Table) Waiting() (names []string) {
 func (q *queueState) publish(t *Table) {
 	p := &q.published
 	ready, gate := q.limiter.published()
-	p.inTurns.Store(q.groups.Count() > 0)
+	if inTurns := q.groups.Count() > 0; p.inTurns.Load() != inTurns {
+		p.inTurns.Store(inTurns)
+	}
 	p.ready.Store(ready)
 	if p.gate.Load() != gate {
 		p.gate.Store(gate)

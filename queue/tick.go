@@ -141,7 +141,7 @@ func (s *State) MoveLeases(millis int64) {
 	s.leases.move(millis)
 
 	for _, q := range s.queues.all { // steady time stays, so its deadlines are at another cluster time now
-		s.queues.updateDue(q)
+		s.queues.outdate(q)
 		q.publish(s.queues.table)
 	}
 }

@@ -13,8 +13,10 @@ import (
 // replicas may differ in the queues that have nothing to do. No share may depend on those, or on their number.
 func (r *queueSet) dueBy(now int64) (due []*queueState) {
 	for _, q := range r.changed { // by this Tick
-		r.updateDue(q)
+		r.outdate(q)
 	}
+	r.updateDue()
+
 	for slot, at := range r.due {
 		if at <= now {
 			due = append(due, r.all[slot])

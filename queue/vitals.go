@@ -26,14 +26,21 @@ type Head struct {
 func (rd *Reader) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now int64) ([]Vitals, error) {
 	for _, name := range names {
 		q := rd.queues.byName[name]
-		if q == nil || HoldsRuns(name) || (!q.limiter.isPaused() && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
+		if q == nil || HoldsRuns(name) {
 			continue
 		}
+		v := Vitals{Name: name, Ready: q.gauges.Ready, FailedTotal: q.counters.FailedTotal}
+		v.Paused = q.limiter.isPaused()
+		if !v.Paused && v.Ready == 0 && v.FailedTotal == 0 {
+			continue
+		}
+
 		heads, err := q.firstOfEachPriority(tx)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, Vitals{name, q.limiter.isPaused(), q.gauges.Ready, q.counters.FailedTotal, q.limiter.waitsFor(now), heads})
+		v.WaitsFor, v.Heads = q.limiter.waitsFor(now), heads
+		all = append(all, v)
 	}
 	return all, nil
 }

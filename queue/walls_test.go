@@ -13,8 +13,8 @@ import (
 	"testing"
 )
 
-// The compiler and the linter guard the parts in internal. These tests guard those that are types of this package. Such a
-// part is the files whose names begin with its own.
+// The compiler and the linter guard the parts in internal. These tests guard those that are types of this package. Such
+// a part is the files whose names begin with its own.
 var parts = []reflect.Type{
 	reflect.TypeFor[records](), reflect.TypeFor[leases](), reflect.TypeFor[limiter](), reflect.TypeFor[retention](),
 	reflect.TypeFor[steps](), reflect.TypeFor[trails](),
@@ -46,7 +46,8 @@ func readSource(t *testing.T) source {
 		s.files = append(s.files, file)
 	}
 
-	if checked, _ := (&types.Config{Error: func(error) {}}).Check("queue", s.set, s.files, s.Info); checked.Name() == "" {
+	lenient := types.Config{Error: func(error) {}}
+	if checked, _ := lenient.Check("queue", s.set, s.files, s.Info); checked.Name() == "" {
 		t.Fatal("no source was found")
 	}
 	return s
@@ -88,7 +89,8 @@ func TestNoPartPointsBack(t *testing.T) {
 	seen := map[reflect.Type]bool{}
 	var follow func(reflect.Type, string)
 	follow = func(typ reflect.Type, path string) {
-		if isForeign := typ.PkgPath() != "" && !strings.HasPrefix(typ.PkgPath(), "pogod/queue"); seen[typ] || isForeign {
+		isForeign := typ.PkgPath() != "" && !strings.HasPrefix(typ.PkgPath(), "pogod/queue")
+		if seen[typ] || isForeign {
 			return
 		}
 		seen[typ] = true

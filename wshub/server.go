@@ -171,7 +171,8 @@ func (h *Hub) hasRoom(sockets, subscriptions int) bool {
 	}
 	if h.maySay(&h.saidFull) {
 		h.cfg.Log.Warn("websocket: the node's memory is used up, so new sockets and subscriptions are refused: "+
-			`"pogod doctor" says how much it needs`, "sockets", h.connections.Load(), "subscriptions", h.subscriptions.Load())
+			`"pogod doctor" says how much it needs`,
+			"sockets", h.connections.Load(), "subscriptions", h.subscriptions.Load())
 	}
 	return false
 }

@@ -18,8 +18,8 @@ import (
 // longestIdleLog is how many entries an idle cluster of 0.6 writes before it takes a snapshot.
 const longestIdleLog = 2_500_000
 
-// TestCostOfAnIdleLog measures the starts of a member after nine idle days under 0.6. The first takes longer than a real
-// one, whose data file would have the entries already.
+// TestCostOfAnIdleLog measures the starts of a member after nine idle days under 0.6. The first takes longer than a
+// real one, whose data file would have the entries already.
 func TestCostOfAnIdleLog(t *testing.T) {
 	if harness.EnvInt(t, "POGOD_MEASURE", 0) == 0 {
 		t.Skip("a measurement: set POGOD_MEASURE=1")

@@ -94,7 +94,8 @@ func (fc *Census) Compare() error {
 	}
 
 	if says := fc.families.set; says.count != count || says.chores != chores || len(says.complete) > 0 {
-		return fmt.Errorf("%w: it holds %d families with %d chores, and says %+v", buckets.ErrInconsistent, count, chores, *says)
+		return fmt.Errorf("%w: it holds %d families with %d chores, and says %+v",
+			buckets.ErrInconsistent, count, chores, *says)
 	}
 	return errors.Join(fc.compareSize(childrenBucket, children), fc.compareSize(choresBucket, chores))
 }
@@ -160,7 +161,8 @@ func (fc *Census) compareChildren(f *Family) error {
 func (fc *Census) compareSize(bucket buckets.Shared, want uint64) error {
 	records, err := bucket.Count(fc.families.tx)
 	if err == nil && records != want {
-		return fmt.Errorf("%w: %s has %d records, of which families know %d", buckets.ErrInconsistent, bucket, records, want)
+		return fmt.Errorf("%w: %s has %d records, of which families know %d",
+			buckets.ErrInconsistent, bucket, records, want)
 	}
 	return err
 }

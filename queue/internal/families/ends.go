@@ -103,7 +103,8 @@ func (fs Store) Cancel(f *Family) error {
 	return fs.Sweep(f)
 }
 
-// Restart is Cancel for a job that will push its children anew. A failed one that stayed could be retried, and run twice.
+// Restart is Cancel for a job that will push its children anew. A failed one that stayed could be retried, and run
+// twice.
 func (fs Store) Restart(f *Family) error {
 	f.Closed = true
 	f.cancelled = true

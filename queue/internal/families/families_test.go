@@ -99,7 +99,8 @@ func TestATimeOutFixesTheOutcomesAndRecallsOpenChildren(t *testing.T) {
 func TestARetriedParentHasOnlyItsFailedChildrenRetried(t *testing.T) {
 	t.Parallel()
 	fx := newFixture(t)
-	bucketstest.OK(t, fx.EndChild(fx.jobs[0], ChildCompleted, nil, ""), fx.EndChild(fx.jobs[1], ChildFailed, nil, "boom"))
+	bucketstest.OK(t, fx.EndChild(fx.jobs[0], ChildCompleted, nil, ""))
+	bucketstest.OK(t, fx.EndChild(fx.jobs[1], ChildFailed, nil, "boom"))
 	bucketstest.OK(t, fx.EndWait(fx.family()))
 
 	retried := Job{ID: command.JobID{Millis: 2, Seq: 20}}

@@ -11,5 +11,6 @@ func TestPinnedFamilies(t *testing.T) {
 	t.Parallel()
 	pinned.Fields(t, "family", (*Family).fields)
 	pinned.Fields(t, "child", (*Child).fields)
-	pinned.Formats.Check(t, "families-key", []string{fmt.Sprintf("child in its family [%x]", ChildID{ID{1, 2}, 3}.key())})
+	key := ChildID{ID{1, 2}, 3}.key()
+	pinned.Formats.Check(t, "families-key", []string{fmt.Sprintf("child in its family [%x]", key)})
 }

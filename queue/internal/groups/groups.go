@@ -1,8 +1,8 @@
 // Package groups decides which group of a queue goes next, and holds each group to its limits. A group is the jobs that
 // have the same option Group. turns.go has the rules of turns, and lines.go the order in which groups wait.
 //
-// Groups are in the data file, so that there may be as many as jobs. They are stored by a number that rises, not by name:
-// groups take turns in about the order in which they came, and so a commit writes few pages.
+// Groups are in the data file, so that there may be as many as jobs. They are stored by a number that rises, not by
+// name: groups take turns in about the order in which they came, and so a commit writes few pages.
 //
 // It owns these buckets of a queue, and a field of the queue's record. Sizes in bytes are in brackets.
 //

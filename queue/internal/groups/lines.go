@@ -12,8 +12,8 @@ import (
 	"pogod/storage"
 )
 
-// A group stands in at most one line, so a reservation reads one key however many groups are blocked. One that waits for
-// its own jobs to end is in none. linesBucket has:
+// A group stands in at most one line, so a reservation reads one key however many groups are blocked. One that waits
+// for its own jobs to end is in none. linesBucket has:
 //
 //	inTurn (1), rank of its next job (1), turn (8), number (8)  it may have a job now
 //	asleep (1), steady time (8), heldUntil (8), number (8)      it may then

@@ -9,5 +9,7 @@ import (
 
 func TestPinnedGroup(t *testing.T) {
 	t.Parallel()
-	pinned.Record(t, "group", (*Group).encode, func(b []byte) (*Group, error) { return decodeGroup(buckets.Number(1), b) })
+	pinned.Record(t, "group", (*Group).encode, func(b []byte) (*Group, error) {
+		return decodeGroup(buckets.Number(1), b)
+	})
 }

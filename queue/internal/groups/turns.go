@@ -11,13 +11,14 @@ import (
 )
 
 // How groups take turns. Among the groups whose next jobs have the best priority, the one with the lowest turn goes. A
-// group gets the last turn when it comes, when one of its jobs is reserved, and when that attempt ends. The jobs without
-// a group share one turn. Another order needs a rule in the table of levels, so these methods have the Env.
+// group gets the last turn when it comes, when one of its jobs is reserved, and when that attempt ends. The jobs
+// without a group share one turn. Another order needs a rule in the table of levels, so these methods have the Env.
 
 // wokenAtOnce is how many sleeping groups one reservation puts back in line, the longest due first.
 const wokenAtOnce = 256
 
-// Wake puts the groups whose hold or rate has ended back in line. Call it before a reservation, with the entry's budget.
+// Wake puts the groups whose hold or rate has ended back in line. Call it before a reservation, with the entry's
+// budget.
 func (s *Set) Wake(env entry.Env, budget *int) error {
 	return s.storeDue(env, &quota.Quota{Records: wokenAtOnce, Budget: budget}, asleep, &s.wakeAt)
 }

@@ -1,6 +1,6 @@
-// Package handles finds the queues that have a job with a handle. A handle is a tag, and a page that asks for it names no
-// queue. So one index of all queues has a copy of each entry that their indexes of tags have for a handle. Such an entry
-// begins with the tag, as tagged.Item writes it.
+// Package handles finds the queues that have a job with a handle. A handle is a tag, and a page that asks for it names
+// no queue. So one index of all queues has a copy of each entry that their indexes of tags have for a handle. Such an
+// entry begins with the tag, as tagged.Item writes it.
 //
 // It owns the shared bucket "handles", and three fields of the settings. A key is an entry with the number of its queue
 // (4 bytes) after the tag. There are no values.

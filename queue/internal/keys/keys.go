@@ -69,8 +69,8 @@ func (b Batch) Add(queue string, o *command.Options) (isKeptOut bool) {
 	return isKeptOut
 }
 
-// Holder returns a job, other than except, that keeps a job with these options out now. unique_for needs no Tick: the next
-// push finds the claim too old, and overwrites it.
+// Holder returns a job, other than except, that keeps a job with these options out now. unique_for needs no Tick: the
+// next push finds the claim too old, and overwrites it.
 func (s *Set) Holder(env entry.Env, o *command.Options, except command.JobID) (Claim, error) {
 	c, err := s.read(env.Tx, uniqueKeys, o.UniqueKey)
 	if c.Job == except || c.until != 0 && c.until+s.timeline.Shift(c.Job.Seq) <= env.Now {
@@ -89,7 +89,8 @@ func (s *Set) Take(env entry.Env, job command.JobID, o *command.Options) error {
 	if o.UniqueFor > 0 {
 		c.until = job.Millis + o.UniqueFor.Milliseconds()
 	}
-	return errors.Join(s.buckets.Put(env.Tx, uniqueKeys, []byte(o.UniqueKey), c.encode()), s.supersede(env, o.UniqueKey))
+	return errors.Join(s.buckets.Put(env.Tx, uniqueKeys, []byte(o.UniqueKey), c.encode()),
+		s.supersede(env, o.UniqueKey))
 }
 
 // Free frees a job's keys, unless another job has taken them since.

@@ -1,8 +1,8 @@
 // Package names counts a queue's completed jobs by name, so that a flood of one name pushes out only its own jobs. The
 // names are in buckets, because each job may have another.
 //
-// It counts the jobs up to a place. So a change of the settings rewrites nothing: when max_completed_bytes is set, Ticks
-// add the later jobs, and when it is removed, the tallies empty as their jobs go.
+// It counts the jobs up to a place. So a change of the settings rewrites nothing: when max_completed_bytes is set,
+// Ticks add the later jobs, and when it is removed, the tallies empty as their jobs go.
 //
 // It owns these buckets of a queue, and a field of the queue's record:
 //
@@ -47,8 +47,8 @@ type Tallies struct {
 	jobs  uint64
 	bytes uint64
 
-	// OldestAt is when the oldest job completed, which may be gone by now. It is stored, so that all replicas look at the
-	// same Tick. Add only lowers it.
+	// OldestAt is when the oldest job completed, which may be gone by now. It is stored, so that all replicas look at
+	// the same Tick. Add only lowers it.
 	OldestAt int64
 }
 
@@ -87,7 +87,8 @@ func (all *Tallies) Add(tx *storage.Tx, j Job) error {
 		return err
 	}
 	t := decodeTally(stored).with(j)
-	return errors.Join(all.buckets.Put(tx, jobsBucket, slices.Concat(name, j.Key), nil), all.replace(tx, name, stored, t))
+	return errors.Join(all.buckets.Put(tx, jobsBucket, slices.Concat(name, j.Key), nil),
+		all.replace(tx, name, stored, t))
 }
 
 // Remove undoes Add, for any job.

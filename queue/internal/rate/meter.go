@@ -4,8 +4,8 @@ package rate
 // milliseconds. The zero value has counted none.
 //
 // Offers that were made at the right distance may all be accepted at once. So a meter has two paces: Reserve obeys the
-// one that includes offers, and Accept obeys the one of the jobs that have started. reserved is never behind started, so
-// a job that Reserve starts obeys both.
+// one that includes offers, and Accept obeys the one of the jobs that have started. reserved is never behind started,
+// so a job that Reserve starts obeys both.
 type Meter struct {
 	reserved pace
 	started  pace // stays 0 below the rule OffersStartNothing

@@ -1,6 +1,6 @@
-// Package receipts makes each row of an outbox one job. An outbox is a table in an application's database, whose rows are
-// pushes. Several processes may push the same row, so the first push leaves a receipt, and later ones get its answer.
-// queue/DESIGN.md says when a receipt may go.
+// Package receipts makes each row of an outbox one job. An outbox is a table in an application's database, whose rows
+// are pushes. Several processes may push the same row, so the first push leaves a receipt, and later ones get its
+// answer. queue/DESIGN.md says when a receipt may go.
 //
 // It owns these shared buckets, and the key "outboxes" in the settings. Sizes in bytes are in brackets.
 //
@@ -71,8 +71,8 @@ func Apply(
 
 func failure(code command.Code) (command.Result, error) { return command.Result{Code: code}, nil }
 
-// pushOnce answers Unmet if the pusher must read its rows again, and Full as Result.OutboxLimit reads it. A push that is
-// refused leaves no receipt.
+// pushOnce answers Unmet if the pusher must read its rows again, and Full as Result.OutboxLimit reads it. A push that
+// is refused leaves no receipt.
 func (oc *call) pushOnce(counter *uint64, push func() (command.Result, error)) (command.Result, error) {
 	if oc.Key == "" {
 		return failure(command.Failure)

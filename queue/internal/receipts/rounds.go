@@ -181,7 +181,8 @@ func (rs rounds) checkedIndex() (map[string]string, error) {
 	err := rs.store.Tx.Each(roundsBucket, func(k, _ []byte) error {
 		round := binary.BigEndian.Uint64(k)
 		if round <= rs.oldestKnown() || round > rs.shared.round {
-			return fmt.Errorf("%w: round %d of the outboxes is stored, but not remembered", buckets.ErrInconsistent, round)
+			return fmt.Errorf("%w: round %d of the outboxes is stored, but not remembered",
+				buckets.ErrInconsistent, round)
 		}
 		index[string(k[roundSize:])] = string(k[:roundSize])
 		stored[round] = true

@@ -21,7 +21,8 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	return &fixture{T: t, Env: entry.Env{Tx: bucketstest.Tx(t), Now: 1_000_000, Features: command.At(command.MaxLevel())}}
+	env := entry.Env{Tx: bucketstest.Tx(t), Now: 1_000_000, Features: command.At(command.MaxLevel())}
+	return &fixture{T: t, Env: env}
 }
 
 func (m *fixture) ok(errs ...error) {

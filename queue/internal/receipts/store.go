@@ -133,7 +133,8 @@ func (bs Outboxes) addReceipt(outbox string, r Receipt, answer command.Result) e
 func (bs Outboxes) deleteReceipts(outbox string, all []Receipt) (err error) {
 	bs.Tx.Scattered(pagesOfKeys(len(all)))
 	for _, r := range all {
-		err = errors.Join(err, receiptsBucket.Delete(bs.Tx, []byte(r.Key)), receiptLinesBucket.Delete(bs.Tx, lineKey(outbox, r)))
+		err = errors.Join(err, receiptsBucket.Delete(bs.Tx, []byte(r.Key)),
+			receiptLinesBucket.Delete(bs.Tx, lineKey(outbox, r)))
 	}
 	return err
 }

@@ -3,10 +3,11 @@
 //
 // Steady time does not jump when cluster time is set. Rates, holds and pauses run on it, because they say how long.
 //
-// Cluster time may also lag while the clocks of a majority do not agree, and it leaps when they do. A delay or an expiry
-// that began during the lag must move with that leap, or it would end early. One that began before the lag must not.
-// There may be millions of them, so a leap rewrites nothing. The timeline has the values of the state's counter between
-// which the lag lasted. When the stored time of a job in such a range comes, the job is stored again with a later time.
+// Cluster time may also lag while the clocks of a majority do not agree, and it leaps when they do. A delay or an
+// expiry that began during the lag must move with that leap, or it would end early. One that began before the lag must
+// not. There may be millions of them, so a leap rewrites nothing. The timeline has the values of the state's counter
+// between which the lag lasted. When the stored time of a job in such a range comes, the job is stored again with a
+// later time.
 package timeline
 
 import (
