@@ -122,7 +122,11 @@ func (c *Claim) TakeUpTo(ctx context.Context, known, most int) error {
 		return nil
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, c.budget.patience())
+	patience := c.budget.patience()
+	if !c.lacks(most) { // it holds its lane, so it waits only for a collection
+		patience = min(patience, 5*readEvery)
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	for {
 		grown := c.budget.For(c.use) // c still covers what the caller has read

@@ -230,8 +230,9 @@ func TestABodyThatGrowsAsksOnlyForWhatItHasAndStaysInALane(t *testing.T) {
 			t.Errorf("%v, %+v", err, b.Stats())
 		}
 		for i, want := range []error{nil, nil, ErrBusy} {
+			began := time.Now()
 			err := c.TakeUpTo(t.Context(), (i+1)*3<<20, largest)
-			if !errors.Is(err, want) || b.Stats().Used != 4<<20 {
+			if !errors.Is(err, want) || b.Stats().Used != 4<<20 || time.Since(began) >= time.Second {
 				t.Errorf("%d: %v, %+v", i, err, b.Stats())
 			}
 		}

@@ -70,8 +70,14 @@ func (c *incoming) readChunked(ctx context.Context, stream io.Reader, limit int)
 			_, err := body.ReadFrom(io.LimitReader(r, int64(step-body.Len())))
 			return err
 		})
-		if c.Body = body.Bytes(); err != nil || len(c.Body) < step {
+		switch c.Body = body.Bytes(); {
+		case err != nil:
 			return err
+		case len(c.Body) == step: // there may be more
+		case c.forBody.TakeUpTo(ctx, len(c.Body), most) != nil:
+			return call.Busy()
+		default:
+			return nil
 		}
 	}
 }

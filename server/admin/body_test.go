@@ -159,7 +159,7 @@ func TestAChunkedBodyNeedsNoMoreFreeMemoryThanOneWithALength(t *testing.T) {
 	s.Share(memory.NewBudget(64<<20, func() time.Duration { return time.Second }).Within(free))
 	start(t, s)
 
-	for size, want := range map[int]int{3 << 20: 200, 9 << 20: 503} {
+	for size, want := range map[int]int{3 << 20: 200, 15 << 19: 503, 9 << 20: 503} {
 		if r, body := send(t, s, chunkedPush(`{"payload":"a"}`+strings.Repeat(" ", size))); r.StatusCode != want {
 			t.Error(size, r.StatusCode, body)
 		}
