@@ -14,7 +14,7 @@ func TestAWebhookKeepsItsNumberOnlyWhileItsPushIsInDoubt(t *testing.T) {
 	t.Parallel()
 	var got numbered.Call
 	var answer error
-	p := newWebhookPusher(func(ctx context.Context, _ []byte) error {
+	p := newWebhookPusher(func(ctx context.Context, _ string, _ []byte) error {
 		call := numbered.From(ctx)
 		call.IsDecided = answer == nil || errors.Is(answer, queue.ErrFull)
 		got = *call

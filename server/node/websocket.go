@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/clock"
+	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/internal/webhook"
 	"pogod/queue/client"
@@ -37,7 +38,7 @@ func (n *node) startHub() error {
 	if len(n.cfg.Websocket.Apps) == 0 {
 		return nil
 	}
-	cfg, err := hubConfig(n.cfg, n.queue, n.log)
+	cfg, err := hubConfig(n.cfg, n.queue, n.group.FSM.Features, n.log)
 	if err != nil {
 		return err
 	}
@@ -83,7 +84,9 @@ func (n *node) startHub() error {
 	return nil
 }
 
-func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub.Config, error) {
+func hubConfig(
+	all *config.Config, jobs *client.Client, features func() *command.Features, log *slog.Logger,
+) (wshub.Config, error) {
 	w := all.Websocket
 	cfg := wshub.Config{
 		Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxHTTPEventBytes: w.MaxHTTPEventBytes,
@@ -99,8 +102,12 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 	}
 
 	if w.HasWebhooks() {
-		cfg.PushWebhook = newWebhookPusher(func(ctx context.Context, payload []byte) error {
-			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, client.PushOptions{Options: webhook.Options()})
+		cfg.PushWebhook = newWebhookPusher(func(ctx context.Context, key string, payload []byte) error {
+			options := client.PushOptions{Options: webhook.Options()}
+			if !features().KeepsAnswers() { // a number would not tell a repeat
+				options.IdempotencyKey = key
+			}
+			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, options)
 			return err
 		}).push
 	}
