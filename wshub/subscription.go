@@ -50,7 +50,7 @@ func (c *conn) subscribeTo(name string, m *Member, from *recoverData) (refused s
 		return "too much is kept for the sockets of this address"
 	case m != nil && ch.members[m.id] == nil && len(ch.members) >= c.app.MaxMembers:
 		return "the channel has as many members as it may have"
-	case !h.hasRoom(0, 1):
+	case len(c.channels) < maxChannels && !h.hasRoom(0, 1):
 		c.close(closeOverfull, "the server has no memory for more subscriptions") // no client repeats a refused one
 		return ""
 	case len(c.channels) >= maxChannels || !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions):
