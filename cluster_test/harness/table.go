@@ -77,7 +77,7 @@ func (r *Report) rows() (rows [][2]string) {
 	return rows
 }
 
-// Markdown is the table, for cluster_test/DESIGN.md.
+// Markdown is the table, for docs/tested.md.
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString("| what | count |\n|---|---|\n")

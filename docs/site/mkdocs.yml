@@ -97,6 +97,7 @@ nav:
           - PHP processes: docs/php.md
   - Reference:
       - Promises: docs/reliability.md
+      - What was tested: docs/tested.md
       - Codes: docs/codes.md
       - Steps, signals and children: docs/details/steps.md
       - Steps in Laravel and Symfony: docs/details/framework-steps.md
