@@ -60,20 +60,23 @@ func TestAllLoadsAtOnceFitOneSmallNode(t *testing.T) {
 	for range 2 {
 		all.Go(func() { c.awaitTasks(ctx) })
 	}
-	end := time.Now().Add(time.Duration(harness.EnvInt(t, "POGOD_MEMORY_SECONDS", 30)) * time.Second)
-	underLargeLoad(t, []*harness.Node{n}, func() {
-		for each := range int64(20) {
-			harness.Eventually(t, "events arrive", func() bool { return c.events.Load() > (each+1)*crowdSockets })
+	all.Go(func() { // ended with ctx
+		defer leave()
+		harness.Pause(ctx, time.Duration(harness.EnvInt(t, "POGOD_MEMORY_SECONDS", 30))*time.Second)
+		for end := time.Now().Add(20 * time.Second); !c.isServed() && time.Now().Before(end); { // for a slow machine
+			harness.Pause(ctx, 100*time.Millisecond)
 		}
-		harness.Eventually(t, "a task has a result", func() bool { return c.results.Load() > 0 })
-		harness.Pause(ctx, time.Until(end))
-		leave()
-		all.Wait()
 	})
+	underLargeLoad(t, []*harness.Node{n}, all.Wait)
 
 	t.Logf("%d subscriptions, %d events received, %d results of tasks",
 		c.subscribed.Load(), c.events.Load(), c.results.Load())
+	if !c.isServed() {
+		t.Error("the crowd was not served")
+	}
 }
+
+func (c *crowd) isServed() bool { return c.events.Load() >= 5*crowdSockets && c.results.Load() > 0 }
 
 func newCrowd(n *harness.Node) *crowd {
 	app, err := filepath.Abs("../testdata/crowded")

@@ -2,6 +2,7 @@ package memory
 
 import (
 	"context"
+	"math"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -17,27 +18,39 @@ import (
 
 // LimitHeap sets Go's soft limit for a node that may use limit bytes, unless the operator has set GOMEMLIMIT. It
 // sets it again after each collection, until life ends.
-func LimitHeap(life context.Context, limit int64) {
+func LimitHeap(life context.Context, limit int64, m Machine) {
 	if os.Getenv("GOMEMLIMIT") != "" || life.Err() != nil {
 		return
 	}
 
-	if soft := softLimit(limit, needed()); soft != lastSoftLimit.Swap(soft) {
+	live, most := needed(), int64(math.MaxInt64)
+	if live > limit/8 { // the garbage of a smaller heap is not worth a reading
+		most = held() + min(m.Spare(0), unlimited) - lastBytes
+	}
+	if soft := softLimit(limit, live, most); soft != lastSoftLimit.Swap(soft) {
 		debug.SetMemoryLimit(soft) // this stops all goroutines for a moment
 	}
 
 	garbage := new(*int)
-	runtime.AddCleanup(garbage, func(limit int64) { LimitHeap(life, limit) }, limit)
+	runtime.AddCleanup(garbage, func(limit int64) { LimitHeap(life, limit, m) }, limit)
 }
 
 var lastSoftLimit atomic.Int64
 
-// softLimit leaves little room for garbage, because PHP shares the limit. It follows what is needed: below that, Go
-// would collect without a pause. It has coarse steps, so that it seldom changes.
-func softLimit(limit, needed int64) int64 {
+// softLimit leaves little room for garbage, because PHP shares the limit, and less if Go may hold only most bytes. It
+// follows what is needed: below that, Go would collect without a pause. It has coarse steps, so that it seldom changes.
+func softLimit(limit, needed, most int64) int64 {
 	step := limit / 64
 	room := max(limit/16, needed/4, leastRoom)
+	room = min(room, max(most-needed, room/3))
 	return (needed + room) / step * step
+}
+
+// held returns the bytes that Go has from Linux.
+func held() int64 {
+	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(samples)
+	return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
 }
 
 // leastRoom keeps collections rare under a load of small jobs.

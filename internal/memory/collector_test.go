@@ -16,8 +16,16 @@ func TestOnlyASmallBusyHeapGetsMoreRoom(t *testing.T) {
 
 func TestSoftLimitStaysAboveWhatIsNeeded(t *testing.T) {
 	for _, mib := range [][3]int64{{256, 8, 32}, {512, 80, 112}, {512, 400, 496}, {16384, 10, 1024}} {
-		if got := softLimit(mib[0]<<20, mib[1]<<20) >> 20; got != mib[2] {
+		if got := softLimit(mib[0]<<20, mib[1]<<20, 1<<40) >> 20; got != mib[2] {
 			t.Error(mib, got)
+		}
+	}
+}
+
+func TestGarbageGetsLessRoomWhenMemoryIsShort(t *testing.T) {
+	for most, want := range map[int64]int64{200: 148, 140: 140, 100: 128} {
+		if got := softLimit(256<<20, 120<<20, most<<20) >> 20; got != want {
+			t.Error(most, got)
 		}
 	}
 }
