@@ -124,10 +124,13 @@ var spelled = []struct {
 		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |(?:equals_literal\(name|readPush\(body), "(\w+)"`,
 	},
 
-	{pinned.Formats, "stored-name", `^(storage|queue|cron|kv|vault|raftfsm)/`, `(\w+) +(=) \[\]byte\(("[\w-]+")\)`},
+	{pinned.Formats, "stored-name", `^(storage|queue|cron|kv|vault|raftfsm)/`, storedName},
 	{pinned.Formats, "file", `^(internal/datadir|server/config)/`, `filepath\.Join\((?:path|c\.Node\.DataDir), ("[\w.]+")\)`},
 	{pinned.Formats, "c-constant", `^phpext/ext/(link\.h|dispatch\.c)$`, `\b([A-Z_]{4,}) (=) (-?\d+)[, ]`},
 }
+
+// storedName matches the variable of a bucket or a key.
+const storedName = `(\w+) +(=) (?:\[\]byte|(?:buckets\.)?Shared)\(("[\w-]+")\)`
 
 func TestPinnedSpellings(t *testing.T) {
 	t.Parallel()

@@ -107,8 +107,13 @@ func TestIdempotencyKeysExpireInPortionsAndMoveWithALeap(t *testing.T) {
 
 func TestOnlyTheSameKeyInTheSameQueueKeepsAJobOfABatchOut(t *testing.T) {
 	t.Parallel()
-	b, keyed, plain := Batch{}, &command.Options{UniqueKey: "k"}, &command.Options{}
-	if b.Add("a", plain) || b.Add("a", plain) || b.Add("a", keyed) || b.Add("b", keyed) || !b.Add("a", keyed) {
-		t.Error(b)
+	b := Batch{}
+	for i, job := range []struct {
+		queue, key string
+		isKeptOut  bool
+	}{{"a", "", false}, {"a", "", false}, {"a", "k", false}, {"b", "k", false}, {"a", "k", true}} {
+		if b.Add(job.queue, &command.Options{UniqueKey: job.key}) != job.isKeptOut {
+			t.Errorf("job %d: %v", i, b)
+		}
 	}
 }
