@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/await"
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -28,6 +29,11 @@ func limited(t *testing.T, o queue.Override, jobs int) (
 	if _, err := n.queue.PushMany(t.Context(), "q", make([][]byte, jobs), options); err != nil {
 		t.Fatal(err)
 	}
+
+	await.Until(t, "the new level's index of handles has had its Tick", func() bool {
+		due, now := n.group.FSM.NextTick()
+		return due > now
+	})
 
 	session := n.proposer.Session()
 	applied, before := n.group.FSM.Watch(), n.group.FSM.Applied()
