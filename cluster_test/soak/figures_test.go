@@ -35,11 +35,15 @@ type figures struct {
 }
 
 func newFigures(p plan) *figures {
-	isShort := p.lasts < 30*time.Minute // its latency follows whatever else the machine does
+	// A short run's latency follows whatever else the machine does, and its data file has not yet settled.
+	isShort, fileLimit := p.lasts < 30*time.Minute, 0.05
+	if isShort {
+		fileLimit = 0.2
+	}
 	return &figures{
 		memory:      soak.Curve{Name: "memory", Unit: "MiB", Limit: 0.05},
 		heap:        soak.Curve{Name: "Go's live heap", Unit: "MiB", Limit: 0.15, Slack: 2},
-		data:        soak.Curve{Name: "data file", Unit: "MiB", Limit: 0.05, Ratchet: true},
+		data:        soak.Curve{Name: "data file", Unit: "MiB", Limit: fileLimit, Ratchet: true},
 		goroutines:  soak.Curve{Name: "goroutines", Limit: 0.1},
 		descriptors: soak.Curve{Name: "descriptors", Limit: 0.1},
 		files:       soak.Curve{Name: "files", Slack: 4},
