@@ -53,14 +53,14 @@ func (g *Group) Halt() {
 	go func() { _ = over.Error() }()
 }
 
-// CloseUnlessFailed is Close for a process that exits or is replaced next. It does not wait once the log has failed,
-// because raft may then never end.
-func (g *Group) CloseUnlessFailed() error {
-	closed := make(chan error, 1)
-	go func() { closed <- g.Close() }() // ended by raft, or with the process
+// UnlessFailed runs something that waits for raft, in a process that exits or is replaced next. Once the log has
+// failed, it returns that failure and waits no longer: raft's loop may have ended, and then answers no call.
+func (g *Group) UnlessFailed(wait func() error) error {
+	ended := make(chan error, 1)
+	go func() { ended <- wait() }() // ended by raft, or with the process
 
 	select {
-	case err := <-closed:
+	case err := <-ended:
 		return err
 	case <-g.log.Failed():
 		return g.log.Err()

@@ -43,7 +43,10 @@ func (n *node) resign() {
 		}
 
 		ctx, cancel := context.WithTimeout(context.Background(), resignWithin)
-		_, err := n.cluster.Membership.Transfer(ctx, voter)
+		err := n.group.UnlessFailed(func() error {
+			_, err := n.cluster.Membership.Transfer(ctx, voter)
+			return err
+		})
 		cancel()
 		if err != nil {
 			n.log.Info("leadership was not handed over", "node", voter, "reason", err)

@@ -184,14 +184,14 @@ func (n *node) endSession(ctx context.Context) {
 // closeGroup closes the admin endpoint, raft and what lies below it.
 func (n *node) closeGroup(ctx context.Context) {
 	if n.leader != nil {
-		n.leader.Close()
+		n.warnIf(n.group.UnlessFailed(func() error { n.leader.Close(); return nil }), "entries were left unanswered")
 	}
 	answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
 	defer cancel()
 	n.warnIf(n.admin.close(answered), "the admin endpoint did not close")
 
 	if n.group != nil {
-		if err := n.group.CloseUnlessFailed(); err != nil {
+		if err := n.group.UnlessFailed(n.group.Close); err != nil {
 			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
 		}
 		n.history.Save()
@@ -217,10 +217,12 @@ func (n *node) handOver() {
 		return
 	}
 
-	hasSuccessor, err := n.cluster.Membership.HandOver()
-	if !hasSuccessor { // raft knows nothing of disks, but it knows the logs better
-		err = n.group.Raft.LeadershipTransfer().Error()
-	}
+	err := n.group.UnlessFailed(func() error {
+		if hasSuccessor, err := n.cluster.Membership.HandOver(); hasSuccessor {
+			return err
+		}
+		return n.group.Raft.LeadershipTransfer().Error() // raft knows nothing of disks, but it knows the logs better
+	})
 	if err != nil {
 		n.log.Info("leadership was not handed over", "reason", err)
 	}
