@@ -40,20 +40,28 @@ func (m Machine) Spare(keptFree int64) int64 {
 func (m Machine) UntilKilled() int64 {
 	left := int64(math.MaxInt64)
 	for _, b := range m.bounds() {
-		left = min(left, min(b.hard, unlimited)-max(b.used-b.kernelCache, 0)+b.swap)
+		left = min(left, b.untilKilled())
 	}
 	return left
 }
 
-// KernelBytesInDoubt returns the kernel's memory that UntilKilled counts as free without knowing that. Version 1 of
-// cgroups does not tell caches from the buffers of sockets. The groups above also count that of other programs.
-func (m Machine) KernelBytesInDoubt() (own int64) {
-	for _, b := range m.bounds() {
-		if b.kernelInDoubt > 0 && (own == 0 || b.kernelInDoubt < own) {
-			own = b.kernelInDoubt
+// KernelBytesInDoubt returns by how much UntilKilled is too high, if the sockets hold up to most bytes in the kernel.
+// Version 1 of cgroups does not tell their buffers from caches. That matters only near a group's limit, because the
+// machine's own reading does.
+func (m Machine) KernelBytesInDoubt(most int64) int64 {
+	all := m.bounds()
+	for _, b := range all {
+		if b.kernelInDoubt > 0 {
+			most = min(most, b.kernelInDoubt) // the groups above also count that of other programs
 		}
 	}
-	return own
+
+	seeming, certain := int64(math.MaxInt64), int64(math.MaxInt64)
+	for _, b := range all {
+		seeming = min(seeming, b.untilKilled())
+		certain = min(certain, b.untilKilled()-min(most, b.kernelInDoubt))
+	}
+	return seeming - certain
 }
 
 // unlimited is more than any machine has, and can still be added to.
@@ -66,6 +74,10 @@ type bound struct {
 	kernelCache   int64 // of used, what may be names of files and the like, which Linux can drop
 	kernelInDoubt int64 // of kernelCache
 	swap          int64 // how much more of it is free and may be used
+}
+
+func (b bound) untilKilled() int64 {
+	return min(b.hard, unlimited) - max(b.used-b.kernelCache, 0) + b.swap
 }
 
 func (m Machine) bounds() (all []bound) {

@@ -258,16 +258,38 @@ func TestVersionOneLimitsMemoryAndSwapTogether(t *testing.T) {
 	}
 
 	root["sys/fs/cgroup/memory/memory.kmem.usage_in_bytes"] = &fstest.MapFile{Data: []byte("400\n")}
-	if m := (Machine{root}); m.UntilKilled() != 1700 || m.KernelBytesInDoubt() != 400 {
-		t.Error("with memory of the kernel:", m.UntilKilled(), m.KernelBytesInDoubt())
+	if m := (Machine{root}); m.UntilKilled() != 1700 || m.KernelBytesInDoubt(500) != 400 {
+		t.Error("with memory of the kernel:", m.UntilKilled(), m.KernelBytesInDoubt(500))
 	}
 
 	root["proc/self/cgroup"] = &fstest.MapFile{Data: []byte("4:memory:/own\n")}
 	for name, text := range map[string]string{"limit": "9000", "usage": "100", "kmem.usage": "30"} {
 		root["sys/fs/cgroup/memory/own/memory."+name+"_in_bytes"] = &fstest.MapFile{Data: []byte(text)}
 	}
-	if got := (Machine{root}).KernelBytesInDoubt(); got != 30 {
+	if got := (Machine{root}).KernelBytesInDoubt(500); got != 30 {
 		t.Error("within another group:", got)
+	}
+}
+
+func TestTheKernelsBytesAreInDoubtOnlyNearAGroupsLimit(t *testing.T) {
+	const group = "sys/fs/cgroup/memory/own/memory."
+	root := fstest.MapFS{
+		"proc/meminfo":                {Data: []byte("MemTotal: 1000 kB\nMemAvailable: 1 kB\n")},
+		"proc/self/cgroup":            {Data: []byte("4:memory:/own\n")},
+		group + "usage_in_bytes":      {Data: []byte("8000\n")},
+		group + "kmem.usage_in_bytes": {Data: []byte("400\n")},
+	}
+	for limit, want := range map[string]int64{
+		"9223372036854771712": 1024, // none
+		"9000":                1024,
+		"8700":                800,
+		"8100":                200,
+	} {
+		root[group+"limit_in_bytes"] = &fstest.MapFile{Data: []byte(limit)}
+		m := Machine{root}
+		if got := m.UntilKilled() - m.KernelBytesInDoubt(300); got != want {
+			t.Errorf("within %s: %d bytes are free", limit, got)
+		}
 	}
 }
 

@@ -43,7 +43,7 @@ func (n *node) debtToSockets() memory.Debt {
 
 	debt := memory.Debt{Sockets: hub.Connections, Burst: owedToHub(n.sharesWith(hub, 0).Hub, hub) + half}
 	if half > 0 {
-		debt.InKernel = min(half, memory.ThisMachine().KernelBytesInDoubt())
+		debt.InKernel = memory.ThisMachine().KernelBytesInDoubt(half)
 	}
 	return debt
 }
