@@ -114,6 +114,9 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		return s.leases.touch(env, j, c.RunFor())
 	}
 
+	if c.Cause == command.Interrupted && (c.Reason == ReasonFreed || c.Reason == ReasonSupervisorSilent) {
+		s.Remote().noteTaken(j)
+	}
 	if err := j.unshelve(env.Tx); err != nil {
 		return command.Result{}, err
 	}

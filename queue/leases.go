@@ -69,7 +69,9 @@ func (l *leases) ofSession(buf []Delivery, session uint64) []Delivery {
 func (l *leases) ofRemoteWorkers() *RemoteLeases { return &l.remote }
 
 // beginCommand forgets which remote leases the last command has ended.
-func (l *leases) beginCommand() { l.remote.ended = l.remote.ended[:0] }
+func (l *leases) beginCommand() {
+	l.remote.ended, l.remote.takenFrom = l.remote.ended[:0], l.remote.takenFrom[:0]
+}
 
 // add adds a job that has just got its lease. assign must follow.
 func (l *leases) add(j *Job) {

@@ -8,6 +8,8 @@ type RemoteLeases struct {
 	byLease map[uint64]*Job
 	bytes   int      // of their payloads
 	ended   []uint64 // by the last command
+
+	takenFrom []string // the workers from which that has taken a job
 }
 
 // Len returns how many there are.
@@ -30,6 +32,25 @@ func (r *RemoteLeases) All() []Delivery { return r.list.appendTo(make([]Delivery
 
 // Ended returns the leases that the last command has ended. The next command overwrites them.
 func (r *RemoteLeases) Ended() []uint64 { return r.ended }
+
+// TakenFrom returns the workers that have lost a job by the last command, and may still run it. The next command
+// overwrites them.
+func (r *RemoteLeases) TakenFrom() []string { return r.takenFrom }
+
+// Output returns what the attempt with a lease has reported as its output.
+func (r *RemoteLeases) Output(lease uint64) string {
+	if j := r.byLease[lease]; j != nil {
+		return j.Reported.Output
+	}
+	return ""
+}
+
+// noteTaken is for a job whose lease is about to end without its holder.
+func (r *RemoteLeases) noteTaken(j *Job) {
+	if name, isRemote := RemoteName(j.Worker); isRemote {
+		r.takenFrom = append(r.takenFrom, name)
+	}
+}
 
 // job returns the one with a lease, or nil.
 func (r *RemoteLeases) job(lease uint64) *Job { return r.byLease[lease] }

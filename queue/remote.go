@@ -20,8 +20,11 @@ const (
 // remoteGrace is graceAfterTimeout for a remote lease. Within it, a worker can give up on one node and ask another.
 const remoteGrace = 15 * time.Second
 
-// ReasonFreed is the reason of a remote attempt that an operator has ended.
-const ReasonFreed = "an operator has freed it from its remote worker"
+// The reasons of a remote attempt that was ended without its worker.
+const (
+	ReasonFreed            = "an operator has freed it from its remote worker"
+	ReasonSupervisorSilent = "the supervisor of its remote worker was silent for too long"
+)
 
 // These begin a job's Worker. No [[worker]] has a '/' in its name.
 const (

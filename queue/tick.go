@@ -105,6 +105,7 @@ func (s *State) takeBack(env *Env, j *Job, cause command.Cause, reason string) e
 	if env.isOffer(j) {
 		return s.giveBack(env, q, j)
 	}
+	s.Remote().noteTaken(j)
 	j.Output = j.Reported.Output // only the holder had the rest
 	return s.release(env, q, j, cause, 0, reason)
 }

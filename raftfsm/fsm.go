@@ -79,6 +79,7 @@ type FSM struct {
 
 	batchSession uint64         // whose batch is being applied; 0: nobody's
 	handedOut    bool           // since the last announce, a job was reserved or accepted, or an awaited lock freed
+	takenFrom    []string       // see DrainTakenFrom
 	closing      sync.WaitGroup // closes the files that Restore replaced, and computes digests
 	comparing    comparing
 

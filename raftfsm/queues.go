@@ -33,6 +33,9 @@ func openQueues(f *FSM) hooks {
 		for _, lease := range s.Remote().Ended() {
 			err = errors.Join(err, f.kv.EndLease(env.Tx, lease))
 		}
+		if len(f.takenFrom) < queue.MaxRemoteJobs {
+			f.takenFrom = append(f.takenFrom, s.Remote().TakenFrom()...)
+		}
 		return r, err
 	}
 

@@ -145,6 +145,15 @@ func (f *FSM) Remote() []queue.Delivery {
 	return f.queue.Remote().All()
 }
 
+// DrainTakenFrom returns the remote workers that have lost a job since the last call, and may still run it. It knows
+// only the entries that this process has applied.
+func (f *FSM) DrainTakenFrom() (workers []string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	workers, f.takenFrom = f.takenFrom, nil
+	return workers
+}
+
 // HasRemote reports whether a remote worker holds a delivery, without waiting for the lock.
 func (f *FSM) HasRemote() bool { return f.hasRemote.Load() }
 

@@ -87,8 +87,14 @@ func (ps *pollers) list() []Poller {
 
 // Admit records a worker that asks for a job without a poll, and reports whether it may get one from this node.
 func (r *Remote) Admit(asked Poll) bool {
-	now := r.runners.cfg.Clock.Now()
-	poller := r.pollers.begin(asked.Worker, asked.Queues, now)
-	r.pollers.end(poller, now)
-	return r.makesOffers() && !asked.IsGone()
+	r.pollers.end(r.note(asked), r.runners.cfg.Clock.Now())
+	return r.makesOffers() && !asked.IsGone() && !r.IsStopping(asked.Worker)
+}
+
+// note records the beginning of a poll.
+func (r *Remote) note(asked Poll) *Poller {
+	if r.cfg.OnPoll != nil {
+		r.cfg.OnPoll(asked.Worker)
+	}
+	return r.pollers.begin(asked.Worker, asked.Queues, r.runners.cfg.Clock.Now())
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/wake"
 	"pogod/queue"
 )
@@ -39,6 +40,10 @@ type RemoteConfig struct {
 	Held           func() []queue.Delivery // by all remote workers
 	Leading        func() bool
 	AwaitOwnWrites func(context.Context) error
+
+	// These two are optional.
+	OnPoll     func(worker string)
+	IsStopping func(worker string) bool // its supervisor wants it to get no further job
 }
 
 // Remote serves the polls of remote workers. Once a worker has accepted its offer, no node has a part in the attempt.
@@ -56,6 +61,12 @@ func NewRemote(rs *Runners, cfg RemoteConfig) *Remote {
 
 // Poll returns an offer, or nil if no job may run once wait is over. Its errors are those above, and errTooManyPolls.
 func (r *Remote) Poll(ctx context.Context, asked Poll, wait time.Duration) (*queue.Delivery, error) {
+	if r.IsStopping(asked.Worker) {
+		r.Admit(asked)
+		clock.Sleep(r.runners.cfg.Clock, min(wait, checkPollEvery), ctx.Done()) // a worker may hear no signal in a call
+		return nil, nil
+	}
+
 	p, err := r.begin(asked)
 	if err != nil {
 		return nil, err
@@ -73,6 +84,9 @@ func (r *Remote) Poll(ctx context.Context, asked Poll, wait time.Duration) (*que
 // PollWith calls settle, and lets the entry of that call reserve the worker's next offer. The error is that of settle.
 // Without an offer, nothing is known about the queues.
 func (r *Remote) PollWith(ctx context.Context, asked Poll, settle func() error) (*queue.Delivery, error) {
+	if r.IsStopping(asked.Worker) {
+		return nil, settle()
+	}
 	p, err := r.begin(asked)
 	if err != nil {
 		return nil, settle()
@@ -93,6 +107,11 @@ func (r *Remote) PollWith(ctx context.Context, asked Poll, settle func() error) 
 	p.endWait()
 	offer, _ := p.await(ctx, noWaitLimit)
 	return offer, nil
+}
+
+// IsStopping reports whether a worker must get no further job.
+func (r *Remote) IsStopping(worker string) bool {
+	return r.cfg.IsStopping != nil && r.cfg.IsStopping(worker)
 }
 
 // Pollers returns the remote workers that have lately polled this node, by name.
@@ -140,7 +159,7 @@ func (r *Remote) begin(asked Poll) (*openPoll, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &openPoll{r, asked, entry, r.pollers.begin(asked.Worker, asked.Queues, rs.cfg.Clock.Now())}, nil
+	return &openPoll{r, asked, entry, r.note(asked)}, nil
 }
 
 // await returns the answer of the poll, if that comes within limit.
@@ -157,6 +176,11 @@ func (p *openPoll) await(ctx context.Context, limit time.Duration) (*queue.Deliv
 		case <-ctx.Done():
 		case <-look:
 			timer.Reset(checkPollEvery)
+		}
+
+		if p.IsStopping(p.asked.Worker) {
+			p.cancel()
+			return nil, nil
 		}
 
 		done := wake.Closed(p.entry.done)

@@ -187,6 +187,37 @@ paths:
       summary: Publish an event to all its channels, or to none
       tags: [events]
       x-roles: [app, operate, admin]
+  /api/v1/beats:
+    post:
+      description: '`pogod work` sends this about once a second. A beat is kept only in the nodes'' memory. It needs feature level 6.'
+      operationId: sendBeat
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              commands: []
+              number: 1
+              supervisor: pod-1/work-9f3a1c2b-60s
+            schema: {$ref: '#/components/schemas/Beat'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BeatAnswer'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "507": {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say that a supervisor lives, and learn what its processes do
+      tags: [workers]
+      x-roles: [app, operate, admin]
   /api/v1/certificates:
     get:
       description: It has the domains of this node, and others for which the cluster has ordered. It shows no key.
@@ -4004,6 +4035,42 @@ paths:
       summary: Get what the command pogod:check compares with an application
       tags: [node]
       x-roles: [app, read, operate, admin]
+  /api/v1/supervisors:
+    get:
+      description: It has each supervisor that was heard within two minutes, or whose processes hold a job. It needs no leader.
+      operationId: listSupervisors
+      parameters:
+        - description: Only those with a command for this queue.
+          in: query
+          name: queue
+          schema: {type: string}
+        - description: Only those whose names contain this, in any case. At most 256 bytes.
+          in: query
+          name: match
+          schema: {type: string}
+        - description: The most supervisors on a page.
+          in: query
+          name: limit
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
+        - description: How many supervisors to skip.
+          in: query
+          name: offset
+          schema: {default: 0, format: int64, minimum: 0, type: integer}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SupervisorList'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: List the supervisors, with their processes
+      tags: [workers]
+      x-roles: [read, operate, admin]
   /healthz:
     get:
       operationId: health
@@ -4356,6 +4423,67 @@ components:
           description: more will follow, so [notices] backup_age applies from now on
           type: boolean
       required: [node, file, bytes, age_ms]
+      type: object
+    Beat:
+      additionalProperties: false
+      properties:
+        commands:
+          items: {$ref: '#/components/schemas/BeatCommand'}
+          type: array
+        consistent:
+          description: The answer must show all that any node has accepted. That costs an entry of the log.
+          type: boolean
+        number: {description: rises with each beat, format: int64, type: integer}
+        stopped: {description: this is its last beat, type: boolean}
+        supervisor: {type: string}
+      required: [supervisor, number, commands]
+      type: object
+    BeatAnswer:
+      properties:
+        backlogs:
+          additionalProperties: {format: int64, type: integer}
+          description: 'by the name of a command: the jobs that could begin now'
+          type: object
+        jobs:
+          description: that its processes hold, also those that have exited
+          items: {$ref: '#/components/schemas/SupervisedJob'}
+          type: array
+        lost:
+          description: the numbers of processes from which a job was taken
+          items: {format: int64, type: integer}
+          type: array
+      required: [backlogs, jobs, lost]
+      type: object
+    BeatCommand:
+      additionalProperties: false
+      properties:
+        crashes: {description: since the supervisor started, format: int64, type: integer}
+        failing: {description: its processes keep crashing, type: boolean}
+        held:
+          description: Why it does not grow although jobs wait.
+          enum: [memory, failures]
+          type: string
+        last_exit: {description: 'of the last crash, such as "SIGSEGV" or "exit code 1"', type: string}
+        max_processes: {format: int64, type: integer}
+        name: {type: string}
+        processes: {description: the least that it runs, format: int64, type: integer}
+        queues:
+          description: Those of its settings. In a list, also those that its processes were seen to take.
+          items: {type: string}
+          type: array
+        running:
+          items: {$ref: '#/components/schemas/BeatProcess'}
+          type: array
+      required: [name, queues, processes, max_processes, failing, crashes, running]
+      type: object
+    BeatProcess:
+      additionalProperties: false
+      properties:
+        number: {description: no other process of this supervisor has had it, format: int64, type: integer}
+        pid: {format: int64, type: integer}
+        started_at: {description: by the clock of its machine, format: date-time, type: string}
+        stopping: {description: it gets no further job, type: boolean}
+      required: [number, pid, started_at]
       type: object
     BenchQueue:
       properties:
@@ -5695,7 +5823,7 @@ components:
     Notice:
       properties:
         kind:
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow]
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow, worker_failing]
           type: string
         since: {format: date-time, type: string}
         subject:
@@ -6773,8 +6901,8 @@ components:
       properties:
         cause:
           default: error
-          description: Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt counts against neither, and its job is ready at once. An unstarted job returns as if nobody had taken it.
-          enum: [error, timed_out, crashed, abandoned, unstarted]
+          description: Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt counts against neither, and its job is ready at once. So it is with an interrupted one, which also does not count as unfinished. An unstarted job returns as if nobody had taken it.
+          enum: [error, timed_out, crashed, abandoned, unstarted, interrupted]
           type: string
         delay:
           description: Seconds until the next attempt. Without them, the job's back-off decides.
@@ -6784,6 +6912,9 @@ components:
         failed_step:
           description: The step that has thrown.
           type: [string, "null"]
+        last_output:
+          description: What the worker's process has printed last. It is put behind the output that the attempt has reported.
+          type: string
         next:
           oneOf:
             - {$ref: '#/components/schemas/Next'}
@@ -7505,6 +7636,78 @@ components:
         since: {format: date-time, type: string}
         total: {description: '0: not known yet', format: int64, type: integer}
       required: [node, sending, bytes, total, since]
+      type: object
+    SupervisedCommand:
+      properties:
+        crashes: {description: since the supervisor started, format: int64, type: integer}
+        failing: {description: its processes keep crashing, type: boolean}
+        held:
+          description: Why it does not grow although jobs wait.
+          enum: [memory, failures]
+          type: string
+        last_exit: {description: 'of the last crash, such as "SIGSEGV" or "exit code 1"', type: string}
+        max_processes: {format: int64, type: integer}
+        name: {type: string}
+        processes: {description: the least that it runs, format: int64, type: integer}
+        queues:
+          description: Those of its settings. In a list, also those that its processes were seen to take.
+          items: {type: string}
+          type: array
+        running:
+          description: the oldest first
+          items: {$ref: '#/components/schemas/SupervisedProcess'}
+          type: array
+      required: [name, queues, processes, max_processes, failing, crashes, running]
+      type: object
+    SupervisedJob:
+      properties:
+        delivery: {type: string}
+        end:
+          description: Why the process must be ended.
+          enum: [overdue, cancelled]
+          type: string
+        process: {format: int64, type: integer}
+        queue: {type: string}
+        timeout: {description: seconds, type: number}
+      required: [process, queue, delivery, timeout]
+      type: object
+    SupervisedProcess:
+      properties:
+        job:
+          description: the one that it has held longest
+          oneOf:
+            - {$ref: '#/components/schemas/RunningJob'}
+            - {type: "null"}
+        job_count: {format: int64, type: integer}
+        name:
+          description: its POGOD_WORKER_NAME; the names of its remote workers begin with it
+          type: string
+        number: {description: no other process of this supervisor has had it, format: int64, type: integer}
+        pid: {format: int64, type: integer}
+        started_at: {description: by the clock of its machine, format: date-time, type: string}
+        stopping: {description: it gets no further job, type: boolean}
+      required: [number, pid, started_at, name, job, job_count]
+      type: object
+    Supervisor:
+      properties:
+        commands:
+          description: Empty if the nodes know it only from its jobs, as after their restart.
+          items: {$ref: '#/components/schemas/SupervisedCommand'}
+          type: array
+        free_jobs_after: {description: 'Seconds of silence after which its jobs are freed; 0: never.', type: number}
+        heard_at: {description: it or one of its workers; up to 5 seconds too early, format: date-time, type: string}
+        name: {type: string}
+        silent: {description: for 15 seconds or more, type: boolean}
+      required: [name, heard_at, silent, free_jobs_after, commands]
+      type: object
+    SupervisorList:
+      properties:
+        supervisors:
+          description: sorted by name
+          items: {$ref: '#/components/schemas/Supervisor'}
+          type: array
+        total: {description: on all pages, format: int64, type: integer}
+      required: [total, supervisors]
       type: object
     Suspension:
       properties:

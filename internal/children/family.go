@@ -52,6 +52,9 @@ func OwnerOf(dir string) (Owner, error) {
 	return Owner(1<<ownerBits | hash.Sum32()%(1<<ownerBits)), nil
 }
 
+// RandomOwner returns an Owner that no later start has.
+func RandomOwner() Owner { return 1<<ownerBits | rand.N[Owner](1<<ownerBits) }
+
 // Kill kills all families of the owner, also those of its earlier starts. See Family.Kill.
 func (o Owner) Kill(ctx context.Context) (left []int) {
 	return killAll(ctx, func(p process) bool { return Owner(p.rssLimit/kibibyte>>guardBits) == o && p.isOurs() })
@@ -81,8 +84,7 @@ func StartDaemon(cmd *exec.Cmd, owner Owner, printed func(text string)) (*Family
 // StartRun is like StartDaemon, but a process leaves the family by setsid. The owner is random, so that neither a later
 // run nor the node's next start finds what this run leaves behind.
 func StartRun(cmd *exec.Cmd, printed func(text string)) (*Family, error) {
-	nobody := 1<<ownerBits | rand.N[Owner](1<<ownerBits)
-	return startFamily(cmd, nobody, readProcess(os.Getpid()).session, printed)
+	return startFamily(cmd, RandomOwner(), readProcess(os.Getpid()).session, printed)
 }
 
 func startFamily(cmd *exec.Cmd, owner Owner, session string, printed func(string)) (_ *Family, err error) {

@@ -163,7 +163,8 @@ var levels = []Features{
 		PeerFrames: span(8, 8) | span(34, 34),
 		Rules: bits(
 			RemovingEndsNothing, RestartDropsFailedChildren, NeededChildrenSpared, RecallsAreFailures,
-			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw),
+			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw,
+			SupervisorsHeard),
 	},
 }
 
@@ -258,6 +259,8 @@ const (
 	HandlesIndexed Rule = 41
 	// RepeatsWithdraw: for a job that may no longer begin, a repeated ack makes an offer that any node takes back.
 	RepeatsWithdraw Rule = 42
+	// SupervisorsHeard: nodes tell each other of the beats of supervisors, and the leader frees the jobs of a silent one.
+	SupervisorsHeard Rule = 43
 )
 
 // Features is what a feature level has.

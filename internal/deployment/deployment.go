@@ -56,3 +56,15 @@ func IsLink(path string) bool {
 	info, err := os.Lstat(path)
 	return err == nil && info.Mode()&fs.ModeSymlink != 0
 }
+
+// BehindLink returns a path that leads through the link "current", if path is in the release that this link leads to.
+// Otherwise it returns path. A process is told its working directory without links, and would stay in one release.
+func BehindLink(path string) string {
+	r, ok := ReleaseAt(path)
+	if !ok || target(r.Top, "current") != r.Dir {
+		return path
+	}
+
+	within, _ := filepath.Rel(r.Dir, path) // both are absolute
+	return filepath.Join(r.Top, "current", within)
+}

@@ -19,6 +19,8 @@ import (
 type Remote struct {
 	// OnSettled is called after each Settle that has ended an attempt. It is optional; set it before the first call.
 	OnSettled func(d *queue.Delivery, ran time.Duration)
+	// OnCall is called with the name of a worker that has accepted a job, or has named its delivery. Likewise.
+	OnCall func(worker string)
 
 	replica *Replica
 	reports *ReportWriter
@@ -151,10 +153,15 @@ func (r *Remote) find(ctx context.Context, id command.JobID, lease uint64) (*que
 	}
 
 	// A lease that this copy has needs no wait for other writes. If it has ended, the log says so.
-	if r.replica.Consult(read) == nil {
-		return &d, nil
+	err := r.replica.Consult(read)
+	if err != nil {
+		err = r.replica.readHeld(ctx, read)
 	}
-	return &d, r.replica.readHeld(ctx, read)
+
+	if worker, _ := queue.RemoteName(d.Worker); err == nil && r.OnCall != nil {
+		r.OnCall(worker)
+	}
+	return &d, err
 }
 
 // Ending is how a remote worker ends an attempt.
@@ -166,6 +173,8 @@ type Ending struct {
 	Holds   command.Holds // for Postpone
 	Reason  string        // for Release and Fail
 	Payload []byte        // likewise; empty: it stays
+
+	LastOutput string // of the worker's process; it follows the output that the attempt has reported
 }
 
 // Settle ends the attempt of a delivery from Held. Errors: ErrNotHeld, ErrPayloadTooLarge.
@@ -173,6 +182,11 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 	limit, _ := r.replica.Queues().Declared(d.Queue)
 	if err := checkPayload(e.Payload, limit); err != nil {
 		return err
+	}
+
+	if e.LastOutput != "" {
+		reported := strings.TrimSuffix(cmp.Or(e.Report.Output, r.reportedOutput(d)), "\n")
+		e.Report.Output = strings.TrimPrefix(reported+"\n"+e.LastOutput, "\n")
 	}
 
 	_, err := r.settle(ctx, d, e.command(d), e.Report)
@@ -262,6 +276,12 @@ func (r *Remote) Free(ctx context.Context, name, job, only string) (worker strin
 	ended := fmt.Errorf("%w: its attempt has just ended", queue.ErrNotRemote)
 	_, err = r.propose(ctx, d.Release(command.Interrupted, queue.ReasonFreed), ended)
 	return worker, err
+}
+
+// FreeSilent ends the attempt of a delivery whose supervisor is silent, as an interruption. Errors: ErrNotHeld.
+func (r *Remote) FreeSilent(ctx context.Context, d *queue.Delivery) error {
+	_, err := r.propose(ctx, d.Release(command.Interrupted, queue.ReasonSupervisorSilent), queue.ErrNotHeld)
+	return err
 }
 
 // running returns the delivery that a job has now. It is zero if the job is not reserved.

@@ -10,6 +10,7 @@ import (
 	"pogod/internal/cut"
 	"pogod/queue"
 	"pogod/queue/queuejson"
+	"pogod/storage"
 )
 
 // ErrNoReports is the command.ErrHeldBack of progress and results.
@@ -104,6 +105,19 @@ func (r *Remote) Report(ctx context.Context, d *queue.Delivery, progress *queuej
 	}
 	r.reports.add(d, progress.Encode(), strings.Clone(cut.LastValid(output, MaxOutput)))
 	return nil
+}
+
+// reportedOutput returns the output of the attempt's last report that this node knows.
+func (r *Remote) reportedOutput(d *queue.Delivery) string {
+	unwritten := &command.Command{Lease: d.Lease}
+	r.reports.complete(unwritten)
+
+	var stored string
+	_ = r.replica.Consult(func(state *queue.Reader, _ *storage.Tx) error { // without it there is less to show
+		stored = state.Remote().Output(d.Lease)
+		return nil
+	})
+	return cmp.Or(unwritten.Output, stored)
 }
 
 // addReport gives a command that settles the last report of its attempt. Errors: OptionError, ErrNoReports.

@@ -9,6 +9,7 @@ import (
 	"pogod/queue/client"
 	"pogod/queue/queuejson"
 	"pogod/server/admin/handlers"
+	"pogod/server/api"
 	"pogod/workers"
 )
 
@@ -73,6 +74,7 @@ func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
 	return string(d.Payload), nil
 }
 
+func (remote) IsStopping(string) bool                             { return false }
 func (remote) Admit(workers.Poll) bool                            { return true }
 func (remote) AcksAcceptNext() bool                               { return true }
 func (remote) ShouldAcceptNext(*queue.Delivery, client.Next) bool { return true }
@@ -132,4 +134,12 @@ func (r remote) Children(context.Context, string, string, string) (*queue.Family
 
 func (c *complete) RetryThese(context.Context, string, []command.JobID) (n, skipped uint64, err error) {
 	return 1, 0, c.did("retry these")
+}
+
+func (c *complete) Supervisors() handlers.Supervisors { return remote{c} }
+
+func (r remote) List() []api.Supervisor { return nil }
+
+func (r remote) Beat(context.Context, *api.Beat) (api.BeatAnswer, error) {
+	return api.BeatAnswer{Backlogs: map[string]uint64{}, Jobs: []api.SupervisedJob{}, Lost: []uint64{}}, r.c.did("beat")
 }

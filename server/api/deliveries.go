@@ -151,8 +151,11 @@ type Release struct {
 	// Seconds until the next attempt. Without them, the job's back-off decides.
 	Delay *Span `json:"delay,omitempty"`
 	// Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt
-	// counts against neither, and its job is ready at once. An unstarted job returns as if nobody had taken it.
-	Cause string `json:"cause,omitempty" schema:"enum: [error, timed_out, crashed, abandoned, unstarted], default: error"`
+	// counts against neither, and its job is ready at once. So it is with an interrupted one, which also does not
+	// count as unfinished. An unstarted job returns as if nobody had taken it.
+	Cause string `json:"cause,omitempty" schema:"enum: [error, timed_out, crashed, abandoned, unstarted, interrupted], default: error"`
+	// What the worker's process has printed last. It is put behind the output that the attempt has reported.
+	LastOutput string `json:"last_output,omitempty"`
 	Fail
 }
 

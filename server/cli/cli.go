@@ -138,7 +138,7 @@ in PREFIX/share/doc/pogod. PREFIX is /usr/local unless you have chosen another.`
 		datacmd.BackupCommand(con), datacmd.RestoreCommand(con), datacmd.CompactCommand(con),
 		datacmd.MigrateCommand(con), p.serve(), p.php(), p.doctor(), p.version(), p.webHost(), queuecmd.Command(con),
 		statuscmd.Command(con), statuscmd.HistoryCommand(con), statuscmd.NamesCommand(con),
-		statuscmd.PagesCommand(con), instanceCommand(con),
+		statuscmd.PagesCommand(con), instanceCommand(con), workCommand(con),
 	)
 	readAsTyped(root)
 	return root

@@ -27,6 +27,10 @@ func TestPinned(t *testing.T) {
 		}
 	}
 
+	for _, k := range SupervisorKeys() {
+		keys = append(keys, SupervisorFile+" "+k.Table+" "+k.Name)
+	}
+
 	pinned.Offered.Check(t, "key", keys)
 	pinned.Offered.Check(t, "key-variable", variables)
 }

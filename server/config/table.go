@@ -20,8 +20,10 @@ type Key struct {
 }
 
 // Keys returns every key that is built, in the order of the documentation.
-func Keys() (all []Key) {
-	for _, t := range schema() {
+func Keys() []Key { return describe(schema()) }
+
+func describe(tables []table) (all []Key) {
+	for _, t := range tables {
 		for _, k := range t.built() {
 			value := TOML(k.shown())
 			if value == `""` || value == "[]" || value == "{}" {

@@ -7,6 +7,7 @@ import (
 
 	"pogod/cron/scheduled"
 	"pogod/internal/clock"
+	"pogod/internal/command"
 	"pogod/queue/outbox"
 	"pogod/queue/search"
 	"pogod/raftfsm"
@@ -22,6 +23,7 @@ import (
 	"pogod/server/status/survey"
 	"pogod/server/watch/notices"
 	"pogod/server/watch/outboxes"
+	"pogod/server/watch/supervisors"
 	"pogod/server/web/https"
 	"pogod/vault"
 	"pogod/workers"
@@ -38,6 +40,7 @@ type owners struct {
 	outboxes    *outboxes.Watcher
 	benchQueues *bench.QueueKeeper
 	inquiries   survey.Inquiries
+	supervisors *supervisors.Registry // of remote workers
 	forAdmin    *handlers.Node
 }
 
@@ -81,7 +84,8 @@ func (n *node) connectAdmin() {
 		RemoteJobs:   state.Remote,
 		SlowDisks:    n.slowDisks,
 
-		TroubledTasks: tasks.Troubled, FailingDaemons: (&survey.Daemons{Inquiries: n.inquiries}).Failing,
+		FailingWorkers: n.supervisors.Failing,
+		TroubledTasks:  tasks.Troubled, FailingDaemons: (&survey.Daemons{Inquiries: n.inquiries}).Failing,
 	})
 	n.benchQueues = &bench.QueueKeeper{
 		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
@@ -95,6 +99,7 @@ func (n *node) connectAdmin() {
 		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
 		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
 		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles, Parents: n.queue.Parents,
+		Supervisors: n.supervisors,
 
 		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue}, ScheduledTasks: tasks,
 		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},
@@ -130,6 +135,18 @@ func (n *node) connectAdmin() {
 			},
 		}
 	}
+}
+
+// newSupervisors comes before the parts that it calls, because they call it too.
+func (n *node) newSupervisors() *supervisors.Registry {
+	state := n.group.FSM
+	return supervisors.New(supervisors.Config{
+		State: state, Enabled: func() bool { return state.Features().Follows(command.SupervisorsHeard) },
+		InTouch: n.inTouch, Leading: n.leader.Leading, Term: n.group.Raft.CurrentTerm, CatchUp: n.catchUp,
+		Pollers: func() []workers.Poller { return n.remote.Pollers() },
+		Tell:    func(ctx context.Context, news []byte) { n.inquiries.TellOfSupervisors(ctx, news) },
+		Free:    n.queue.Remote.FreeSilent, Clock: clock.System(), Log: n.log,
+	})
 }
 
 // identity is what the status says of this node, also before the data directory is open.

@@ -24,7 +24,7 @@ func (n *node) takers() takers.Local {
 func (n *node) newInquiries() survey.Inquiries {
 	in := survey.Inquiries{
 		Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge, Pollers: n.remote.Pollers,
-		Daemons: n.daemons.Status, Leaving: n.leaving.Load,
+		Daemons: n.daemons.Status, HearOfSupervisors: n.supervisors.Hear, Leaving: n.leaving.Load,
 	}
 	if n.cluster != nil {
 		in.Inquire = n.questions.Inquire

@@ -47,8 +47,11 @@ func (n *node) startPHP() (err error) {
 	n.queue.Remote.OnSettled = times.AddRemote
 	n.makeWorkers(plan, times)
 	n.queue.Recall = n.runners.ReturnAhead
+	n.supervisors = n.newSupervisors()
+	n.queue.Remote.OnCall = n.supervisors.Heard
 	n.remote = workers.NewRemote(n.runners, workers.RemoteConfig{
 		InTouch: n.inTouch, Held: n.group.FSM.Remote, Leading: n.leader.Leading, AwaitOwnWrites: n.queue.AwaitOwnWrites,
+		OnPoll: n.supervisors.Heard, IsStopping: n.supervisors.IsStopping,
 	})
 	demand := workers.NewDemand(n.runners)
 	demand.Remote = n.remote.Refresh

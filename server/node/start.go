@@ -99,6 +99,7 @@ func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.followShares(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.status.Subjects.Unserved.Run(life) })
+	n.background.Go(func() { n.supervisors.Run(life) })
 	n.background.Go(func() { n.benchQueues.Sweep(life) })
 
 	hangups := n.supervisor.hangups(n.hangups)

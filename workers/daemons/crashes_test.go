@@ -7,12 +7,15 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"pogod/workers/crashes"
 )
 
 func TestThePauseFollowsTheCrashesInARow(t *testing.T) {
 	t.Parallel()
 	const ms = time.Millisecond
-	var n crashes
+	d := newDaemon("a", 0, slog.New(slog.DiscardHandler))
+	var pause time.Duration
 	for i, step := range []struct {
 		exit  exit
 		times int
@@ -26,10 +29,10 @@ func TestThePauseFollowsTheCrashesInARow(t *testing.T) {
 		{exit{well: true, lived: time.Second}, 1, 0},
 	} {
 		for range step.times {
-			n = n.after(step.exit)
+			pause = d.ended(step.exit)
 		}
-		if n.pause() != step.pause {
-			t.Errorf("step %d: %s, want %s", i, n.pause(), step.pause)
+		if pause != step.pause {
+			t.Errorf("step %d: %s, want %s", i, pause, step.pause)
 		}
 	}
 }
@@ -37,7 +40,7 @@ func TestThePauseFollowsTheCrashesInARow(t *testing.T) {
 func TestADaemonFailsUntilItHasRunForAWhile(t *testing.T) {
 	t.Parallel()
 	d := newDaemon("a", 0, slog.New(slog.DiscardHandler))
-	for range manyCrashes {
+	for range crashes.Many {
 		if d.status().Failing {
 			t.Error("it is failing too early")
 		}

@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/children"
 	"pogod/internal/wake"
+	"pogod/workers/crashes"
 	"pogod/workers/hosts"
 )
 
@@ -17,6 +18,21 @@ const (
 	killedWithin = 2 * time.Second // a process that outlives SIGKILL for longer is reported
 	readWithin   = time.Second     // for the rest of the output, whose pipe may have been passed to a stranger
 )
+
+const (
+	shortLife   = time.Second // an exit before this is a crash, even with exit code 0
+	steadyAfter = time.Minute // a process that runs for this long ends a row of crashes
+)
+
+// exit is the end of a process that the node has not asked for, or a failed start.
+type exit struct {
+	how     string // "SIGSEGV", "exit code 3"
+	well    bool   // with exit code 0
+	lived   time.Duration
+	printed string // the end of its output
+}
+
+func (e exit) isCrash() bool { return !e.well || e.lived < shortLife }
 
 // State is what a daemon does now.
 type State string
@@ -55,14 +71,14 @@ type daemon struct {
 	spec    *Spec              // nil: it is no longer wanted
 	outdate context.CancelFunc // ends the context that next has returned
 	shown   Status
-	crashes crashes
+	crashes crashes.Row
 }
 
 func newDaemon(name string, owner children.Owner, log *slog.Logger) *daemon {
 	log = log.With("daemon", name)
 	return &daemon{
 		name: name, owner: owner, log: log, output: &output{log: log, now: time.Now},
-		outdate: func() {}, shown: Status{Name: name, State: Waiting},
+		outdate: func() {}, shown: Status{Name: name, State: Waiting}, crashes: crashes.Row{SteadyAfter: steadyAfter},
 	}
 }
 
@@ -78,7 +94,7 @@ func (d *daemon) want(spec *Spec) {
 func (d *daemon) next() (spec *Spec, wanted context.Context) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.crashes = 0 // the reload may have brought the fix
+	d.crashes.End() // the reload may have brought the fix
 	wanted, d.outdate = context.WithCancel(context.Background())
 	return d.spec, wanted
 }
@@ -100,7 +116,7 @@ func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Dura
 	lived := time.Since(began)
 	d.stop(grace, family, pid, spec)
 	family.Release(readWithin)
-	printed := d.output.takeLast()
+	printed := d.output.tail.Take()
 	d.show(func(s *Status) { s.State, s.PID, s.StartedAt, s.Failing = Waiting, 0, time.Time{}, false })
 
 	if !byItself {
@@ -161,8 +177,12 @@ func killUntilGone(ctx context.Context, kill func(context.Context) (left []int),
 // ended records an exit that the node has not asked for, and returns the pause before the next start.
 func (d *daemon) ended(e exit) (pause time.Duration) {
 	d.mu.Lock()
-	d.crashes = d.crashes.after(e)
-	pause = d.crashes.pause()
+	if e.isCrash() {
+		d.crashes.Add(e.lived)
+	} else {
+		d.crashes.End()
+	}
+	pause = d.crashes.Pause()
 	d.shown.Restarts++
 	d.shown.LastExit = e.how
 	d.shown.LastExitAt = time.Now()
@@ -189,7 +209,10 @@ func (d *daemon) status() Status {
 	s := d.shown
 	s.DroppedLines = d.output.dropped.Load()
 
-	steady := !s.StartedAt.IsZero() && time.Since(s.StartedAt) >= steadyAfter
-	s.Failing = s.Failing || d.crashes >= manyCrashes && !steady
+	var lived time.Duration
+	if !s.StartedAt.IsZero() {
+		lived = time.Since(s.StartedAt)
+	}
+	s.Failing = s.Failing || d.crashes.IsFailing(lived)
 	return s
 }

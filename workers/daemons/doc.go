@@ -3,7 +3,5 @@
 //
 //	daemons.go  the daemons of a node: their start, a reload, and their stop
 //	daemon.go   one of them, through all its processes
-//	process.go  one process with its descendants; package children finds those
-//	crashes.go  the pause before a restart, and when a daemon counts as failing
 //	output.go   what a daemon prints
 package daemons

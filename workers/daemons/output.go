@@ -3,21 +3,16 @@ package daemons
 import (
 	"context"
 	"log/slog"
-	"strings"
 	"sync/atomic"
 	"time"
 
-	"pogod/internal/cut"
-	"pogod/internal/lists"
+	"pogod/internal/children"
 	"pogod/internal/terminal"
 	"pogod/workers/hosts"
 )
 
+// Of each period, only the first mostLines are logged.
 const (
-	longestLine = 4 << 10 // in bytes; the rest of a line is left out
-	keptOutput  = 2000    // the last bytes, for the status
-
-	// Of each period, only the first mostLines are logged.
 	mostLines = 1000
 	period    = 10 * time.Second
 )
@@ -31,34 +26,14 @@ type output struct {
 	began time.Time // of the period
 	lines int       // in the period, with the dropped ones
 
-	last   []byte // the last lines of the present process
-	inLine bool   // the last text has ended within a line
+	tail children.Tail // of the present process
 }
 
 // print takes a text from a children.Output.
 func (o *output) print(text string) {
-	for line := range strings.Lines(text) {
-		isRest := o.inLine
-		o.inLine = !strings.HasSuffix(line, "\n")
-		line = strings.TrimRight(line, " \t\r\n")
-		if isRest || line == "" {
-			continue
-		}
-
-		if len(line) > longestLine {
-			line = cut.First(line, longestLine) + "…"
-		}
+	for _, line := range o.tail.Add(text) {
 		o.logLine(line)
-		o.last = append(append(o.last, line...), '\n')
-		o.last = o.last[max(len(o.last)-2*keptOutput, 0):] // takeLast cuts it between two characters
 	}
-}
-
-// takeLast returns the last lines of a process whose output has ended.
-func (o *output) takeLast() string {
-	lines := strings.Split(strings.TrimSuffix(string(o.last), "\n"), "\n")
-	o.last, o.inLine = nil, false
-	return cut.Last(strings.Join(lists.Map(lines, terminal.Line), "\n"), keptOutput)
 }
 
 func (o *output) logLine(line string) {

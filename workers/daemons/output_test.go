@@ -25,7 +25,7 @@ func copied(t *testing.T, o *output, text string) (logged []string, kept string)
 		t.Fatal(err)
 	}
 	out.End(time.Minute)
-	kept = o.takeLast()
+	kept = o.tail.Take()
 
 	for line := range strings.Lines(log.String()) {
 		var record struct{ Level, Msg string }
@@ -39,19 +39,19 @@ func copied(t *testing.T, o *output, text string) (logged []string, kept string)
 
 func TestOutputIsLoggedByLineAndAsText(t *testing.T) {
 	t.Parallel()
-	full := strings.Repeat("x", longestLine)
+	full := strings.Repeat("x", children.LongestLine)
 	logged, kept := copied(t, &output{now: time.Now},
 		full+"\n"+strings.Repeat("€", 100_000)+"\none\r\n\n  \nPHP Warning:  two\n\x1b[2J\xff\u202e\tthree")
 
 	want := []string{
-		"INFO " + full, "INFO " + strings.Repeat("€", longestLine/3) + "…",
+		"INFO " + full, "INFO " + strings.Repeat("€", children.LongestLine/3) + "…",
 		"INFO one", "WARN PHP Warning:  two", "INFO \ufffd[2J\ufffd\ufffd three",
 	}
 	if !slices.Equal(logged, want) {
 		t.Errorf("%q", logged)
 	}
 	end := "€…\none\nPHP Warning:  two\n\ufffd[2J\ufffd\ufffd three"
-	if !strings.HasSuffix(kept, end) || len(kept) > keptOutput || !utf8.ValidString(kept) {
+	if !strings.HasSuffix(kept, end) || len(kept) > children.TailBytes || !utf8.ValidString(kept) {
 		t.Errorf("%q", kept)
 	}
 }

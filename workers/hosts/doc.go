@@ -8,7 +8,7 @@
 //	host.go        one process, from its start to its exit
 //	generation.go  hosts that were started together, and when one is started again
 //	standby.go     a reload: a new generation stands by, and takes over
-//	scale.go       sets that follow their load; rule.go decides, and machine.go knows memory and processors
+//	scale.go       sets that follow their load, by the rule of package scaling
 //	revision.go    whether the application wants a reload
 //	parent.go      the process that hosts are forked from
 //	starter.go     the thread that starts processes

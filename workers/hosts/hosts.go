@@ -11,6 +11,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/link"
 	"pogod/internal/wake"
+	"pogod/workers/scaling"
 )
 
 // Set is a group of identical PHP hosts: those of a worker, of a pool, or of the pages. The HTTP
@@ -52,7 +53,7 @@ type Config struct {
 	RestartSignal func() string
 	// Load returns the load of a worker or a pool whose set has a Max.
 	Load    func(of *link.WorkerSpec) link.Load
-	Machine Machine // nil: this one
+	Machine scaling.Machine // nil: this one
 	// Reserved returns how many bytes further hosts must leave for the node's jobs and events; nil: none.
 	Reserved func() int64
 	Clock    clock.Clock
@@ -102,7 +103,7 @@ type record struct {
 // New returns the hosts, not yet started.
 func New(cfg Config) *Hosts {
 	if cfg.Machine == nil {
-		cfg.Machine = &kernel{root: os.DirFS("/"), reserved: cfg.Reserved}
+		cfg.Machine = scaling.ThisMachine(cfg.Reserved)
 	}
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},

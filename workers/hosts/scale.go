@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/workers/scaling"
 )
 
 // A set with a Max follows its load. The node looks at it at short intervals, and adds or closes places as its rule
@@ -17,7 +18,7 @@ import (
 // signal, and its page no deadline: what it has begun, it finishes.
 
 // lookEvery is the time between two looks. While no set has a Max there are none.
-const lookEvery = 50 * time.Millisecond
+const lookEvery = scaling.LookEvery
 
 // lookAtRunsEvery takes its place while only schedules have a Max. Their runs are rare, and an idle node should rest.
 const lookAtRunsEvery = time.Second
@@ -30,7 +31,7 @@ const (
 
 // scale is the state of a set that follows its load, in one generation. Hosts.mu guards it.
 type scale struct {
-	rule       *rule
+	rule       *scaling.Rule
 	held       Hold
 	heldUntil  time.Duration // by Clock.Mono
 	quietUntil time.Duration
@@ -38,7 +39,7 @@ type scale struct {
 
 // census is the places of a set, sorted by what happens there.
 type census struct {
-	look
+	scaling.Look
 	ready   []int    // process ids
 	spare   []*place // may be closed: the empty ones first, then those with an idle host, the newest first
 	failing bool     // a host has exited before it was ready, and none has been ready there since
@@ -113,17 +114,17 @@ func (h *Hosts) resize(s *Set) {
 		return
 	}
 	c := h.censusLocked(s, load)
-	change := s.scale.rule.decide(c.look, h.cfg.Clock.Mono())
+	change := s.scale.rule.Decide(c.Look, h.cfg.Clock.Mono())
 	retire := h.shrinkLocked(c.spare[:min(max(-change, 0), len(c.spare))])
 	h.mu.Unlock()
 	h.dismiss(link.Retire, retire)
 
 	// Ask one look before a worker may grow: the answer needs two readings.
-	yields := s.yieldsToPages() && c.backlog > c.free && c.size() < s.Max
+	yields := s.yieldsToPages() && c.Backlog > c.Free && c.Size() < s.Max
 	crowded := yields && h.cfg.Machine.Crowded(h.pagePIDs(), h.cfg.Clock.Mono())
 
 	switch {
-	case c.failing && c.backlog > c.free:
+	case c.failing && c.Backlog > c.Free:
 		h.hold(s, HeldByFailures)
 	case change <= 0 || c.failing:
 	case crowded:
@@ -165,37 +166,37 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 		return found
 	}
 
-	c := census{look: look{backlog: load.Backlog}}
+	c := census{Look: scaling.Look{Backlog: load.Backlog}}
 	var idle []*place
 	for _, p := range slices.Backward(h.places) {
 		switch x := p.host; {
 		case p.set != s:
 		case p.closed:
 			if x != nil && x.surplus {
-				c.leaving++
+				c.Leaving++
 			}
 		case x == nil || !x.begun:
-			c.starting++
+			c.Starting++
 			c.failing = c.failing || p.failed
 			if x == nil && p.replaces == nil {
 				c.spare = append(c.spare, p)
 			}
 		case has(load.Working, x):
-			c.working++
+			c.Working++
 			c.ready = append(c.ready, x.pid)
 		default:
-			c.free++
+			c.Free++
 			c.ready = append(c.ready, x.pid)
 			if has(load.Idle, x) {
 				idle = append(idle, p)
 			} else {
-				c.between++
+				c.Between++
 			}
 		}
 	}
 
 	// No ready host gives way to one that is starting, because that may never become ready.
-	if len(c.spare) == c.starting {
+	if len(c.spare) == c.Starting {
 		c.spare = append(c.spare, idle...)
 	}
 	return c
@@ -244,7 +245,7 @@ func (h *Hosts) grow(s *Set, n int, ready []int) {
 		h.current.places, h.places = append(h.current.places, p), append(h.places, p)
 	}
 	size := h.current.size(s.Spec.Name)
-	s.scale.rule.need(size, h.cfg.Clock.Mono())
+	s.scale.rule.Need(size, h.cfg.Clock.Mono())
 	s.scale.held = ""
 	h.cfg.Log.Debug("PHP hosts are added", "host", s.Spec.Name, "by", min(n, room), "to", size)
 	h.announceLocked()
@@ -349,7 +350,7 @@ func (h *Hosts) firstSizes(sets []Set) map[string]int {
 func (s *Set) beginWith(size int, now time.Duration) int {
 	size = cmp.Or(size, s.Size)
 	if s.scales() {
-		s.scale = &scale{rule: newRule(s.Size, s.Max, size, s.IdleFor, now)}
+		s.scale = &scale{rule: scaling.NewRule(s.Size, s.Max, size, s.IdleFor, now)}
 	}
 	return size
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/link"
+	"pogod/workers/scaling"
 )
 
 // scaleBench is a set of 1 to 4 hosts, whose load and machine the test sets.
@@ -20,7 +21,7 @@ type scaleBench struct {
 }
 
 func (b *scaleBench) Room([]int) int                    { return int(b.room.Load()) }
-func (b *scaleBench) Takes(int) int64                   { return leastHost }
+func (b *scaleBench) Takes(int) int64                   { return scaling.LeastProcess }
 func (b *scaleBench) Crowded([]int, time.Duration) bool { return b.crowded }
 
 func (b *scaleBench) scaled(c *Config) {
@@ -78,7 +79,7 @@ func TestOnlyHostsBeyondTheSizeCountAsAdded(t *testing.T) {
 	b.room.Store(1)
 	b.looks(1, 2, "")
 	b.allReady(2)
-	if got := b.hosts.AddedBytes(); got != leastHost {
+	if got := b.hosts.AddedBytes(); got != scaling.LeastProcess {
 		t.Errorf("with one more: %d", got)
 	}
 }

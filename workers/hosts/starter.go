@@ -4,7 +4,6 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
-	"slices"
 	"syscall"
 	"time"
 
@@ -21,9 +20,6 @@ type starter struct {
 	locate func(program string) string // see Config.Locate
 }
 
-// reapEvery is how often the starter looks for zombies.
-const reapEvery = 10 * time.Second
-
 func newStarter() *starter {
 	s := &starter{orders: make(chan func())}
 	// The node inherits hosts whose parent has exited, and processes that jobs leave behind.
@@ -34,7 +30,7 @@ func newStarter() *starter {
 
 func (s *starter) run() {
 	runtime.LockOSThread()
-	tick := time.Tick(reapEvery)
+	tick := time.Tick(children.ReapEvery)
 	var dead []int
 	for {
 		select {
@@ -44,7 +40,7 @@ func (s *starter) run() {
 			}
 			order()
 		case <-tick:
-			dead = reap(dead)
+			dead = children.Reap(dead)
 		}
 	}
 }
@@ -65,22 +61,4 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	s.orders <- func() { started <- slack.Usual(cmd.Start) }
 	err := <-started
 	return cmd.Process, err
-}
-
-// reap reaps the zombies that were already dead at the last check, because nobody else waits for
-// them. It returns the new zombies.
-func reap(before []int) (dead []int) {
-	var info unix.Siginfo
-	if unix.Waitid(unix.P_ALL, 0, &info, unix.WEXITED|unix.WNOHANG|unix.WNOWAIT, nil) != nil || info.Signo == 0 {
-		return nil // the usual case
-	}
-
-	for _, pid := range children.Zombies() {
-		if slices.Contains(before, pid) {
-			_, _ = unix.Wait4(pid, nil, unix.WNOHANG, nil) // it is dead: this does not wait
-		} else {
-			dead = append(dead, pid) // its owner may be about to wait for it
-		}
-	}
-	return dead
 }

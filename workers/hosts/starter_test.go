@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"pogod/internal/children"
 )
 
 // What jobs leave behind becomes the node's children, and no zombies when they end, however many
@@ -32,12 +34,12 @@ func TestOrphansAreBuried(t *testing.T) {
 	var dead []int
 	// They die after their parent.
 	for late := time.Now().Add(patience); !within(pids, dead) && time.Now().Before(late); {
-		dead = reap(nil)
+		dead = children.Reap(nil)
 	}
 	if !within(pids, dead) {
 		t.Fatalf("%v are dead, want %v: somebody might still wait for them", dead, pids)
 	}
-	reap(dead)
+	children.Reap(dead)
 	for _, pid := range pids {
 		if _, err := os.Stat("/proc/" + strconv.Itoa(pid)); err == nil {
 			t.Error(pid, "is a zombie still")

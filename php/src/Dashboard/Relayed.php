@@ -54,6 +54,7 @@ final class Relayed
             'schedules/NAME/missed',
             'schedules/NAME/next',
             'session',
+            'supervisors',
         ],
         'POST' => [
             'jobs/delete',

@@ -49,15 +49,16 @@ func findDelivery(c *call.Call, leases Leases) (*queue.Delivery, error) {
 
 var causes = map[string]command.Cause{
 	"": command.Broke, "error": command.Broke, "timed_out": command.TimedOut, "crashed": command.Crashed,
-	"abandoned": command.Interrupted, "unstarted": command.Unstarted,
+	"abandoned": command.Interrupted, "interrupted": command.Interrupted, "unstarted": command.Unstarted,
 }
 
-var errCause = errors.New("cause must be error, timed_out, crashed, abandoned or unstarted, and cannot come with a delay")
+var errCause = errors.New(
+	"cause must be error, timed_out, crashed, abandoned, interrupted or unstarted, and cannot come with a delay")
 
 func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error) {
 	cause, known := causes[asked.Cause]
 	e := badEnding(command.Release, asked.Fail)
-	e.Cause = cause
+	e.Cause, e.LastOutput = cause, asked.LastOutput
 	switch {
 	case !known || asked.Cause != "" && asked.Delay != nil:
 		return api.Offered{}, call.BadArgument(errCause)
@@ -65,7 +66,7 @@ func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error
 		return api.Offered{}, call.BadArgument(errors.New("a job that is unstarted keeps its payload"))
 	case asked.Delay != nil:
 		e.Cause, e.Delay = command.Asked, duration(*asked.Delay)
-	case cause == command.Interrupted: // only with this reason does the attempt count as unfinished
+	case asked.Cause == "abandoned": // only with this reason does the attempt count as unfinished
 		e.Reason = queue.ReasonAbandoned
 	}
 	return h.settle(c, asked.Settle, e)

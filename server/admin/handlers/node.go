@@ -40,6 +40,7 @@ type Node struct {
 	Steps   Steps
 	Parents Parents
 
+	Supervisors    Supervisors
 	ScheduledTasks ScheduledTasks
 
 	Cron      Cron
@@ -117,6 +118,7 @@ func (n *Node) Handlers() []call.Handler {
 
 		overviews{n.Source, n.Notes, n.Views, n.Members, n.Pages, n.Outboxes, n.JobHistory, n.Shared}.handlers(),
 		remoteWorkers{n.Views, n.Shared}.handlers(),
+		supervisors{n.Supervisors}.handlers(),
 		timelines{n.JobHistory}.handlers(),
 		pageViews{n.Pages, n.JobHistory, filters, n.Shared}.handlers(),
 	)

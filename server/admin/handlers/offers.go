@@ -1,7 +1,9 @@
 package handlers
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -18,6 +20,7 @@ type Polls interface {
 	Poll(ctx context.Context, asked workers.Poll, wait time.Duration) (*queue.Delivery, error)
 	PollWith(ctx context.Context, asked workers.Poll, settle func() error) (*queue.Delivery, error)
 	Admit(asked workers.Poll) bool
+	IsStopping(worker string) bool
 }
 
 // Leases is what the handlers need of client.Remote.
@@ -97,6 +100,13 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 	asked, err := call.Object[api.Accept](c)
 	if err != nil {
 		return api.Delivery{}, err
+	}
+
+	// An offer that is no longer open may be one that this worker has accepted, so a repeat goes on.
+	if h.polls.IsStopping(string(asked.Worker)) {
+		if err := h.leases.Decline(c.Ctx, c.Name, c.ID); !errors.Is(err, client.ErrNoOffer) {
+			return api.Delivery{}, refused(c.Subject, cmp.Or(err, client.ErrNoOffer))
+		}
 	}
 
 	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, string(asked.Worker), duration(asked.Timeout))

@@ -22,10 +22,7 @@ func (h remoteWorkers) handlers() []call.Handler {
 }
 
 func (h remoteWorkers) list(c *call.Call) (call.JSON[api.RemoteWorkerList], error) {
-	p := workerPage{limit: 100}
-	err := cmp.Or(checkParameters(c.Parameters(), []string{"queue", "match", "limit", "offset"}),
-		c.ReadText("queue", &p.queue), readMatch(c, &p.match), readOffset(c, &p.offset),
-		call.ReadOnce(c, "limit", fmt.Sprintf("a number from 1 to %d", maxPage), &p.limit, upTo(maxPage)))
+	p, err := readWorkerPage(c)
 	if err != nil {
 		return nil, err
 	}
@@ -40,10 +37,18 @@ func (h remoteWorkers) list(c *call.Call) (call.JSON[api.RemoteWorkerList], erro
 	})
 }
 
-// workerPage says which remote workers a caller wants.
+// workerPage says which remote workers or supervisors a caller wants.
 type workerPage struct {
 	queue, match  string
 	offset, limit uint64
+}
+
+func readWorkerPage(c *call.Call) (workerPage, error) {
+	p := workerPage{limit: 100}
+	err := cmp.Or(checkParameters(c.Parameters(), []string{"queue", "match", "limit", "offset"}),
+		c.ReadText("queue", &p.queue), readMatch(c, &p.match), readOffset(c, &p.offset),
+		call.ReadOnce(c, "limit", fmt.Sprintf("a number from 1 to %d", maxPage), &p.limit, upTo(maxPage)))
+	return p, err
 }
 
 func (p workerPage) of(all *api.RemoteWorkerList) api.RemoteWorkerList {

@@ -84,6 +84,12 @@ func readMessenger(app, environment string) *messenger {
 	return m
 }
 
+// Dotenv returns the variables of an application's .env and .env.local.
+func Dotenv(app string) map[string]string {
+	all, _ := dotenv(app)
+	return all
+}
+
 // dotenv returns what .env, .env.local and further files set, and the file that decides about dsnVariable.
 func dotenv(app string, further ...string) (all map[string]string, dsnFile string) {
 	all, dsnFile = map[string]string{}, ".env"

@@ -33,6 +33,8 @@ type inquiry struct {
 	Takers  [][]byte `json:"takers,omitempty"`  // of locks
 	Polls   bool     `json:"polls,omitempty"`   // of remote workers
 	Daemons bool     `json:"daemons,omitempty"` // those that are failing
+
+	Supervisors json.RawMessage `json:"supervisors,omitempty"` // news of them, which needs no answer
 }
 
 type finding struct {
@@ -60,6 +62,8 @@ type Inquiries struct {
 	Pollers func() []workers.Poller
 	// Daemons lists those of this node.
 	Daemons func() []daemons.Status
+	// HearOfSupervisors takes what another member has passed to TellOfSupervisors.
+	HearOfSupervisors func(news []byte) error
 	// Leaving reports whether this node is stopping.
 	Leaving func() bool
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
@@ -76,6 +80,13 @@ func (in Inquiries) JobOutput(ctx context.Context, j *queue.Job) (string, error)
 func (in Inquiries) JobStack(ctx context.Context, j *queue.Job) (link.Stack, error) {
 	found, err := in.ask(ctx, j.Node, inquiry{Stack: j.Lease}, stackWithin)
 	return found.Stack, err
+}
+
+// TellOfSupervisors passes JSON to the members that are up, this one included, and waits only a moment for them.
+func (in Inquiries) TellOfSupervisors(ctx context.Context, news []byte) {
+	if in.Inquire != nil {
+		in.askAll(ctx, inquiry{Supervisors: news})
+	}
 }
 
 // AnswerInquiry answers another member.
@@ -95,6 +106,8 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 		found.Output, err = in.Attempts.Output(q.Output)
 	case q.Stack != 0:
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
+	case q.Supervisors != nil:
+		err = in.HearOfSupervisors(q.Supervisors)
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
 	case q.Daemons && in.Leaving():

@@ -1,7 +1,7 @@
 // Package notices tells a webhook when an incident begins, and when it is over: a long wait, a run of failed jobs or
 // pages, a schedule or a scheduled task that fails or is missed, a node whose state differs, a certificate that
-// cannot be had, an overdue backup, a daemon that keeps failing, a silent remote job, an outbox with trouble, or a
-// slow disk.
+// cannot be had, an overdue backup, a daemon or a supervised worker that keeps failing, a silent remote job, an outbox
+// with trouble, or a slow disk.
 //
 // # Once for the cluster
 //

@@ -24,6 +24,7 @@ const (
 	PageFailures      Kind = "page_failures"
 	OutboxTrouble     Kind = "outbox_trouble"
 	DaemonFailing     Kind = "daemon_failing"
+	WorkerFailing     Kind = "worker_failing"
 	RemoteJobSilent   Kind = "remote_job_silent"
 	DiskSlow          Kind = "disk_slow"
 
@@ -163,6 +164,7 @@ var titles = map[Kind]struct{ one, more string }{
 	CertificateFailed: {"the trouble with the certificate of ", "troubles with more certificates"},
 	OutboxTrouble:     {"the trouble with outbox ", "troubles with more outboxes"},
 	DaemonFailing:     {"the failures of daemon ", "failures of more daemons"},
+	WorkerFailing:     {"the crashes of worker ", "crashes of more workers"},
 	RemoteJobSilent:   {"the silence of the remote job ", "more silent remote jobs"},
 	DiskSlow:          {"the slow disk of node ", "slow disks on more nodes"},
 

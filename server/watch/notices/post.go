@@ -83,7 +83,7 @@ func (t topic) link(dashboard string) string {
 		view = "cluster"
 	case t.Kind == PageFailures:
 		view = "pages"
-	case t.Kind == DaemonFailing, t.Kind == RemoteJobSilent:
+	case t.Kind == DaemonFailing, t.Kind == WorkerFailing, t.Kind == RemoteJobSilent:
 		view = "workers"
 	case t.Kind == ScheduledTaskTrouble:
 		view = "scheduled-task?id=" + taskID(t.Subject)

@@ -31,6 +31,7 @@ type sight struct {
 	pages        traffic.RecentPages
 	outboxes     []outboxes.Outbox
 	daemons      map[string][]string // as Config.FailingDaemons has them
+	workers      map[string][]string // as Config.FailingWorkers has them
 	slowDisks    map[string]time.Duration
 }
 
@@ -151,6 +152,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.daemons)) {
 		add(failingDaemon(name, s.daemons[name], s.now))
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.workers)) {
+		add(failingWorker(name, s.workers[name], s.now))
 	}
 	for _, node := range slices.Sorted(maps.Keys(s.slowDisks)) {
 		add(slowDisk(node, s.slowDisks[node], s.now))

@@ -33,6 +33,7 @@ type Config struct {
 	RemoteJobs     func() []queue.Delivery
 	TroubledTasks  func() ([]scheduled.Status, error)
 	FailingDaemons func(ctx context.Context) map[string][]string // by a daemon's name: the nodes where it fails
+	FailingWorkers func() map[string][]string                    // by a command's name: the supervisors where it fails
 	SlowDisks      func() map[string]time.Duration               // by a node's name: the time of a sync
 }
 
@@ -88,6 +89,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 	s.outboxes = w.cfg.Outboxes().Outboxes
 	s.remoteJobs = w.cfg.RemoteJobs()
 	s.daemons = w.cfg.FailingDaemons(ctx)
+	s.workers = w.cfg.FailingWorkers()
 	if rules.SlowDisks {
 		s.slowDisks = w.cfg.SlowDisks()
 	}

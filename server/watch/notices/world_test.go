@@ -115,6 +115,7 @@ func (w *world) restart() {
 
 		RemoteJobs:     func() []queue.Delivery { return w.remote },
 		TroubledTasks:  func() ([]scheduled.Status, error) { return w.tasks, nil },
+		FailingWorkers: func() map[string][]string { return nil },
 		FailingDaemons: func(context.Context) map[string][]string { return w.daemons },
 		SlowDisks:      func() map[string]time.Duration { return w.slowDisks },
 	}

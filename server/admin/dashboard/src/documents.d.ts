@@ -96,6 +96,39 @@ declare namespace Api {
 		regular?: boolean;
 	}
 
+	interface Beat {
+		commands: Array<BeatCommand>;
+		consistent?: boolean;
+		number: number;
+		stopped?: boolean;
+		supervisor: string;
+	}
+
+	interface BeatAnswer {
+		backlogs: Record<string, number>;
+		jobs: Array<SupervisedJob>;
+		lost: Array<number>;
+	}
+
+	interface BeatCommand {
+		crashes: number;
+		failing: boolean;
+		held?: "memory" | "failures";
+		last_exit?: string;
+		max_processes: number;
+		name: string;
+		processes: number;
+		queues: Array<string>;
+		running: Array<BeatProcess>;
+	}
+
+	interface BeatProcess {
+		number: number;
+		pid: number;
+		started_at: Time;
+		stopping?: boolean;
+	}
+
 	interface BenchQueue {
 		queue: string;
 		socket: string;
@@ -947,7 +980,7 @@ declare namespace Api {
 	}
 
 	interface Notice {
-		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow";
+		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow" | "worker_failing";
 		since: Time;
 		subject: string;
 		text: string;
@@ -1524,9 +1557,10 @@ declare namespace Api {
 	}
 
 	interface Release {
-		cause?: "error" | "timed_out" | "crashed" | "abandoned" | "unstarted";
+		cause?: "error" | "timed_out" | "crashed" | "abandoned" | "unstarted" | "interrupted";
 		delay?: number | null;
 		failed_step?: string | null;
+		last_output?: string;
 		next?: Next | null;
 		output?: string;
 		payload?: string;
@@ -1945,6 +1979,49 @@ declare namespace Api {
 		node: string;
 		sending: boolean;
 		since: Time;
+		total: number;
+	}
+
+	interface SupervisedCommand {
+		crashes: number;
+		failing: boolean;
+		held?: "memory" | "failures";
+		last_exit?: string;
+		max_processes: number;
+		name: string;
+		processes: number;
+		queues: Array<string>;
+		running: Array<SupervisedProcess>;
+	}
+
+	interface SupervisedJob {
+		delivery: string;
+		end?: "overdue" | "cancelled";
+		process: number;
+		queue: string;
+		timeout: number;
+	}
+
+	interface SupervisedProcess {
+		job: RunningJob | null;
+		job_count: number;
+		name: string;
+		number: number;
+		pid: number;
+		started_at: Time;
+		stopping?: boolean;
+	}
+
+	interface Supervisor {
+		commands: Array<SupervisedCommand>;
+		free_jobs_after: number;
+		heard_at: Time;
+		name: string;
+		silent: boolean;
+	}
+
+	interface SupervisorList {
+		supervisors: Array<Supervisor>;
 		total: number;
 	}
 

@@ -1,4 +1,4 @@
-package hosts
+package scaling
 
 import (
 	"io/fs"
@@ -11,7 +11,7 @@ import (
 	"pogod/internal/memory"
 )
 
-// Machine says whether there are resources for more hosts.
+// Machine says whether there are resources for more processes.
 type Machine interface {
 	// Room returns how many more processes like those with these ids fit into memory. Calls may be concurrent.
 	Room(like []int) int
@@ -22,19 +22,27 @@ type Machine interface {
 	Crowded(pids []int, now time.Duration) bool
 }
 
+// ThisMachine returns the Machine that Linux describes. reserved returns how many bytes further processes must leave
+// alone; nil: none.
+func ThisMachine(reserved func() int64) Machine {
+	return &kernel{root: os.DirFS("/"), reserved: reserved}
+}
+
 // kernel is the Machine that Linux describes in /proc and /sys. What cannot be read limits nothing.
 type kernel struct {
 	root     fs.FS
-	reserved func() int64 // see Config.Reserved
+	reserved func() int64
 
 	threads      map[string]threadTimes // the last reading, by the file of the thread
 	readAt       time.Duration
 	crowdedUntil time.Duration
 }
 
+// LeastProcess is how many bytes a process is expected to take at least.
+const LeastProcess = 16 << 20
+
 const (
-	keptFree  = 10       // percent of the machine's memory, and of each limit, that new hosts leave alone
-	leastHost = 16 << 20 // bytes that a host is expected to take at least
+	keptFree = 10 // percent of the machine's memory, and of each limit, that new processes leave alone
 
 	// Pages that have waited for a processor count as waiting for so long: their requests come and go.
 	crowdedFor = time.Second
@@ -42,7 +50,7 @@ const (
 
 // Room implements Machine.
 func (k *kernel) Room(like []int) int {
-	each := int64(leastHost)
+	each := int64(LeastProcess)
 	for _, pid := range like {
 		each = max(each, k.Takes(pid))
 	}
@@ -57,9 +65,9 @@ func (k *kernel) Room(like []int) int {
 func (k *kernel) Takes(pid int) int64 {
 	pages := k.numbers(path.Join("proc", strconv.Itoa(pid), "statm"))
 	if len(pages) < 3 {
-		return leastHost
+		return LeastProcess
 	}
-	return max((pages[1]-pages[2])*int64(os.Getpagesize()), leastHost) // resident, less files and the opcache
+	return max((pages[1]-pages[2])*int64(os.Getpagesize()), LeastProcess) // resident, less files and the opcache
 }
 
 // threadTimes is how long a thread has run, and how long it could have run but had no processor.
@@ -68,7 +76,7 @@ type threadTimes struct{ ran, waited time.Duration }
 // Crowded implements Machine. The load of the machine would not do: workers alone may use all of it.
 func (k *kernel) Crowded(pids []int, now time.Duration) bool {
 	span := now - k.readAt
-	if now < k.crowdedUntil-2*lookEvery || span < lookEvery/2 { // the next verdict is ready before this one ends
+	if now < k.crowdedUntil-2*LookEvery || span < LookEvery/2 { // the next verdict is ready before this one ends
 		return now < k.crowdedUntil
 	}
 

@@ -1,0 +1,182 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"log/slog"
+	"os"
+	"os/exec"
+	"os/signal"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/scaffold"
+	"pogod/server/config"
+	"pogod/server/work"
+)
+
+// workFlags are the flags of "pogod work".
+type workFlags struct {
+	file  string
+	check bool
+
+	processes, maxProcesses                 int
+	queues                                  []string
+	freeJobsAfter, stopTimeout, idleTimeout time.Duration
+}
+
+func workCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "work [-- COMMAND...]",
+		Short: "Run remote workers, and scale, restart and end them",
+		Long: `work is a supervisor for remote workers in any language. It runs the command after "--",
+or those of ` + config.SupervisorFile + `. It stores nothing, and needs only POGOD_URL and a POGOD_TOKEN
+with the role app. It reads them from the environment, or else from .env and .env.local.
+
+It adds processes while jobs wait, and restarts those that exit. It kills a process whose
+job is cancelled, or is 10 seconds past its time-out. The job of a process that has died
+is given back at once. For all that, a worker must call itself by the POGOD_WORKER_NAME
+that it is given, as pogod's PHP packages do. What a process has started ends with it.
+
+On SIGTERM, SIGINT, SIGQUIT or SIGHUP, the processes get no further job. Each gets SIGTERM
+when its job is done, or 10 seconds before --stop-timeout. A second signal kills them.
+
+The processes print to standard output, and the supervisor's log is on standard error.
+--check exits with 1 unless a supervisor runs here, answers, and has no command that keeps
+crashing. An outage of the nodes does not fail it.
+
+The file has these keys. Flags override those of [supervisor].
+` + describeSupervisorKeys(),
+		Example: `  pogod work -- php artisan queue:work
+  pogod work --max-processes 10 --free-jobs-after 1m -- php bin/console messenger:consume async
+  pogod work --config /srv/shop/current/` + config.SupervisorFile + `
+  pogod work --check`,
+	}
+
+	var f workFlags
+	defaults, flags := config.NewSupervisor("/", nil), cmd.Flags()
+	flags.StringVar(&f.file, "config", "", "the `file` with the commands (default "+config.SupervisorFile+")")
+	flags.BoolVar(&f.check, "check", false, "only ask the running supervisor whether it is well")
+	flags.IntVar(&f.processes, "processes", 1, "how many `processes` run the command")
+	flags.IntVar(&f.maxProcesses, "max-processes", 0, "add processes up to this `number` while jobs wait")
+	flags.StringSliceVar(&f.queues, "queues", nil, "the `queues` whose jobs add processes (default: all that it takes)")
+	flags.DurationVar(&f.freeJobsAfter, "free-jobs-after", 0, "free the jobs if no node hears of this machine for this `time`")
+	flags.DurationVar(&f.stopTimeout, "stop-timeout", defaults.StopTimeout, "the `time` that jobs have after SIGTERM")
+	flags.DurationVar(&f.idleTimeout, "idle-timeout", defaults.IdleTimeout, "retire a process that is unneeded for this `time`")
+	_ = cmd.MarkFlagFilename("config", "toml") // fails only for a flag that does not exist
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) > 0 && cmd.ArgsLenAtDash() != 0 {
+			return console.Usage(`put "--" before the command, as in: pogod work -- php artisan queue:work`)
+		}
+		return nil
+	}
+	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
+		return fmt.Errorf(`%w; the worker's own command goes behind "--"`, flagError(cmd, err))
+	})
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if f.check {
+			return work.Check(con.Stdout)
+		}
+		s, err := f.supervisor(cmd, args)
+		if err != nil {
+			return err
+		}
+		return supervise(con, s)
+	}
+	return cmd
+}
+
+func describeSupervisorKeys() string {
+	var text strings.Builder
+	table := ""
+	for _, k := range config.SupervisorKeys() {
+		if k.Table != table {
+			table = k.Table
+			text.WriteString("\n  " + table + "\n")
+		}
+
+		line := fmt.Sprintf("    %-16s", k.Name)
+		for word := range strings.FieldsSeq(k.Meaning + " Default: " + k.Default + ".") {
+			if len(line)+len(word) >= 90 {
+				text.WriteString(line + "\n")
+				line = strings.Repeat(" ", 20)
+			}
+			line += " " + word
+		}
+		text.WriteString(line + "\n")
+	}
+	return strings.TrimSuffix(text.String(), "\n")
+}
+
+// supervisor returns the configuration that the file, the flags and the command give.
+func (f *workFlags) supervisor(cmd *cobra.Command, args []string) (s *config.Supervisor, err error) {
+	dir, err := os.Getwd()
+	if err != nil {
+		return nil, fmt.Errorf("the working directory is not known: %w", err)
+	}
+	changed := cmd.Flags().Changed
+
+	switch {
+	case len(args) > 0 && changed("config"):
+		return nil, console.Usage("give either a command or --config")
+	case len(args) > 0:
+		if _, err := exec.LookPath(args[0]); err != nil {
+			return nil, console.Usage("the command cannot be run: %v", err)
+		}
+		s = config.NewSupervisor(dir, args)
+		c := &s.Commands[0]
+		c.Processes, c.MaxProcesses, c.Queues = f.processes, f.maxProcesses, f.queues
+	case changed("processes") || changed("max-processes") || changed("queues"):
+		return nil, console.Usage(`--processes, --max-processes and --queues need a command behind "--"; ` +
+			"in a file, each [[worker]] has its own")
+	case f.file == "" && !local.Exists(config.SupervisorFile):
+		return nil, console.Usage(`there is no %s here: give a command, as in "pogod work -- php artisan queue:work"`,
+			config.SupervisorFile)
+	default:
+		if s, err = config.LoadSupervisor(dir, cmp.Or(f.file, config.SupervisorFile)); err != nil {
+			return nil, err
+		}
+	}
+
+	override := func(flag string, setting *time.Duration, value time.Duration) {
+		if changed(flag) {
+			*setting = value
+		}
+	}
+	override("free-jobs-after", &s.FreeJobsAfter, f.freeJobsAfter)
+	override("stop-timeout", &s.StopTimeout, f.stopTimeout)
+	override("idle-timeout", &s.IdleTimeout, f.idleTimeout)
+	if err := s.Check(); err != nil {
+		return nil, console.Usage("%v", err)
+	}
+	return s, nil
+}
+
+func supervise(con *console.Console, s *config.Supervisor) error {
+	// The workers must reach the same nodes, so the .env of the first one counts.
+	app := s.DirOf(&s.Commands[0])
+
+	// Containers inherit SIGQUIT as their stop signal from php-fpm. With nohup, SIGHUP stays ignored.
+	signals := make(chan os.Signal, 2)
+	signal.Notify(signals, syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
+	if !signal.Ignored(syscall.SIGHUP) {
+		signal.Notify(signals, syscall.SIGHUP)
+	}
+	defer signal.Stop(signals)
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a reader of the output that is gone must end no job
+
+	return work.Run(work.Config{
+		Supervisor: s, Signals: signals, Output: con.Stdout, Log: slog.New(slog.NewTextHandler(con.Stderr, nil)),
+		Access: func() (work.Access, error) {
+			access, err := remote.OfApplication(app, scaffold.Dotenv(app))
+			return work.Access(access), err
+		},
+	})
+}

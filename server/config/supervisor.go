@@ -1,0 +1,229 @@
+package config
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"pogod/internal/deployment"
+	"pogod/internal/typed"
+)
+
+// SupervisorFile is the usual name of the file of "pogod work".
+const SupervisorFile = "pogod-work.toml"
+
+// The limits of a supervisor.
+const (
+	MaxCommands = 100
+	maxQueuesOf = 64 // a command; no remote worker takes more
+
+	// A silent supervisor's jobs stay for at least this, which leaves it the time to find another node.
+	leastFreeAfter, mostFreeAfter = 20 * time.Second, 24 * time.Hour
+)
+
+const supervisorTable = "[supervisor]"
+
+// Supervisor is the configuration of "pogod work".
+type Supervisor struct {
+	FreeJobsAfter time.Duration // 0: never
+	StopTimeout   time.Duration
+	IdleTimeout   time.Duration
+	Commands      []Command
+
+	Dir string // where the application is; absolute, and symbolic links in it are not followed
+}
+
+// Command is one [[worker]] of a Supervisor.
+type Command struct {
+	Name         string
+	Line         string   // for /bin/sh
+	Args         []string // in place of Line; no file has them
+	Directory    string   // may be relative to Supervisor.Dir
+	Env          map[string]string
+	Queues       []string // none: those that its processes are seen to take
+	Processes    int
+	MaxProcesses int // 0: as Processes
+}
+
+func (s *Supervisor) keys() []key {
+	return []key{
+		row("free_jobs_after", duration(&s.FreeJobsAfter, 0, lasting(0, mostFreeAfter)), Restart,
+			"If no node hears of this machine for so long, its jobs go to other workers. A job may then run twice at "+
+				"once. At least 20s; with 0s, they wait for the end of their leases."),
+		row("stop_timeout", duration(&s.StopTimeout, time.Hour, lasting(0, 24*time.Hour)), Restart,
+			"How long jobs may go on after SIGTERM. Their processes are killed then."),
+		row("idle_timeout", duration(&s.IdleTimeout, 30*time.Second, lasting(100*time.Millisecond, 24*time.Hour)), Restart,
+			"With max_processes: how long a process must be unneeded before it is retired."),
+	}
+}
+
+func (c *Command) keys() []key {
+	return []key{
+		row("name", text(&c.Name, defaultName, aUniqueName), Restart, "Its name in the dashboard, notices and the log."),
+		row("command", text(&c.Line, "", must("a line for /bin/sh", checkCommand)), Restart,
+			"The command of one worker. It must stay in the foreground."),
+		row("directory", text(&c.Directory, ".", aPath).within("a directory, relative to the file"), Restart,
+			"Where the command starts. Links in it are followed anew at each start."),
+		row("env", environment(&c.Env), Restart, "Variables added to the environment of the command."),
+		row("queues", texts(&c.Queues, nil, `["high", "default"]`, checkWatchedQueues).within("at most 64, each once").
+			byDefault("those that its processes are seen to take"), Restart,
+			"With max_processes: the queues whose jobs add processes. The command must take these queues itself."),
+		row("processes", integer(&c.Processes, 1, between(1, MaxProcesses)), Restart, "How many processes run the command."),
+		row("max_processes", integer(&c.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Restart,
+			"Processes are added up to this number while jobs wait, and retired when they are idle."),
+	}
+}
+
+func checkWatchedQueues(names []string) error {
+	if len(names) > maxQueuesOf {
+		return fmt.Errorf("must name at most %d queues", maxQueuesOf)
+	}
+	return eachOnce("queue", names, typed.CheckName)
+}
+
+// supervisorSchema returns one table of each kind, with its defaults.
+func supervisorSchema() []table {
+	return []table{listEntry(supervisorTable, 0, new(Supervisor).keys()), listEntry(workerTable, 1, new(Command).keys())}
+}
+
+// SupervisorKeys is Keys for the file of "pogod work".
+func SupervisorKeys() []Key { return describe(supervisorSchema()) }
+
+// NewSupervisor returns the defaults, with one command for these arguments. dir must be absolute.
+func NewSupervisor(dir string, args []string) *Supervisor {
+	s := &Supervisor{Dir: dir, Commands: make([]Command, 1)}
+	setDefaults(slices.Concat(s.keys(), s.Commands[0].keys()))
+	s.Commands[0].Args = args
+	return s
+}
+
+// LoadSupervisor reads a file, whose path may be relative to dir. Call Check after any change of the result.
+func LoadSupervisor(dir, file string) (*Supervisor, error) {
+	path := resolve(dir, file)
+	data, err := read(path)
+	if err != nil {
+		return nil, fmt.Errorf("the configuration cannot be read: %w", err)
+	}
+
+	s := &Supervisor{Dir: filepath.Dir(path)}
+	setDefaults(s.keys())
+	d := &decoder{
+		options: Options{Env: os.LookupEnv}, doc: &document{name: file, dir: s.Dir, data: data}, cfg: &Config{},
+		sources: map[place]source{}, names: map[[2]string]bool{},
+	}
+	if err := d.supervisor(s); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (d *decoder) supervisor(s *Supervisor) error {
+	root, err := parse(d.doc)
+	if err != nil {
+		return err
+	}
+	if err := d.expand(root); err != nil {
+		return err
+	}
+
+	for _, e := range root.entries {
+		switch {
+		case e.key == "supervisor" && e.val.kind == kindTable:
+			err = d.supervisorTable(table{header: supervisorTable, keys: s.keys()}, e.val)
+			if wrong := checkFreeAfter(s.FreeJobsAfter); err == nil && wrong != nil {
+				err = fault(e.val.spanOf("free_jobs_after"), "%s free_jobs_after %v", supervisorTable, wrong)
+			}
+		case e.key == "worker" && e.val.isTables():
+			err = e.val.each(func(v *value) error { return d.command(s, v) })
+		default:
+			err = fault(e.at, `%q does not belong here: the file of "pogod work" has only %s and %s, and is not the `+
+				"node's pogod.toml", e.key, supervisorTable, workerTable)
+		}
+		if err != nil {
+			return err
+		}
+	}
+
+	if len(s.Commands) == 0 {
+		return fault(span{doc: d.doc}, `there is no %s: add one, with command = "php artisan queue:work"`, workerTable)
+	}
+	return nil
+}
+
+// supervisorTable is table, but does not refer an unknown key to a section of the node's file.
+func (d *decoder) supervisorTable(t table, v *value) error {
+	var known []string
+	for _, k := range t.keys {
+		known = append(known, k.name)
+	}
+	for _, e := range v.entries {
+		if !slices.Contains(known, e.key) {
+			return fault(e.at, "unknown key %q in %s: %s", e.key, t.header, hint(e.key, known, "the keys are"))
+		}
+	}
+	return d.table(t, v)
+}
+
+func (d *decoder) command(s *Supervisor, v *value) error {
+	if len(s.Commands) == MaxCommands {
+		return fault(v.at, "there may be at most %d %s tables", MaxCommands, workerTable)
+	}
+	c := appendNew(&s.Commands)
+	if err := d.supervisorTable(listEntry(workerTable, len(s.Commands), c.keys()), v); err != nil {
+		return err
+	}
+
+	switch {
+	case c.Line == "":
+		return fault(v.at, `%s must have a command, such as command = "php artisan queue:work"`, workerTable)
+	case c.Most() < c.Processes:
+		return fault(v.spanOf("max_processes"), "%s max_processes must be at least processes (%d)", workerTable, c.Processes)
+	}
+	return d.unique(v.spanOf("name"), workerTable+" name", c.Name, "a name")
+}
+
+// DirOf returns where a command starts. In a release, the path leads through its link.
+func (s *Supervisor) DirOf(c *Command) string {
+	return deployment.BehindLink(resolve(s.Dir, c.Directory))
+}
+
+// Most returns how many processes the command may have.
+func (c *Command) Most() int { return cmp.Or(c.MaxProcesses, c.Processes) }
+
+func checkFreeAfter(after time.Duration) error {
+	if after != 0 && (after < leastFreeAfter || after > mostFreeAfter) {
+		return errors.New("must be from 20s to 24h, or 0s for never")
+	}
+	return nil
+}
+
+// Check refuses what the flags may have set wrongly, and what concerns all commands together. It names the flags.
+func (s *Supervisor) Check() error {
+	if err := checkFreeAfter(s.FreeJobsAfter); err != nil {
+		return fmt.Errorf("--free-jobs-after %w", err)
+	}
+	if s.StopTimeout < 0 || s.IdleTimeout <= 0 {
+		return errors.New("--stop-timeout must not be negative, and --idle-timeout must be above 0s")
+	}
+
+	total, queues := 0, 0
+	for i := range s.Commands {
+		c := &s.Commands[i]
+		if c.Processes < 1 || c.Most() < c.Processes {
+			return errors.New("--processes must be at least 1, and --max-processes at least that")
+		}
+		if err := checkWatchedQueues(c.Queues); err != nil {
+			return fmt.Errorf("--queues %w", err)
+		}
+		total, queues = total+min(c.Most(), MaxProcesses+1), queues+len(c.Queues)
+	}
+
+	if total > MaxProcesses || queues > MaxProcesses {
+		return fmt.Errorf("one supervisor may have %d processes in all, and name as many queues", MaxProcesses)
+	}
+	return nil
+}

@@ -1,0 +1,83 @@
+package supervisors
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"pogod/internal/lists"
+	"pogod/server/api"
+)
+
+// silentFrom is well above tellEvery, by which another node's news may be late.
+const silentFrom = 15 * time.Second
+
+// List returns the supervisors that have not stopped, sorted by name.
+func (r *Registry) List() (all []api.Supervisor) {
+	jobs := r.jobs.recent()
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	now, wall := r.cfg.Clock.Mono(), r.cfg.Clock.Now()
+	for _, name := range slices.Sorted(maps.Keys(r.byName)) {
+		s := r.byName[name]
+		silence := now - s.heardAt
+		if len(jobs[name]) == 0 && (s.beat == nil || s.beat.Stopped || silence >= keptFor) {
+			continue
+		}
+
+		all = append(all, api.Supervisor{
+			Name: name, HeardAt: wall.Add(-silence).UTC().Truncate(time.Millisecond), Silent: silence >= silentFrom,
+			FreeJobsAfter: s.freeAfter.Seconds(), Commands: s.commands(jobs[name]),
+		})
+	}
+	return all
+}
+
+func (s *supervisor) commands(jobs []heldJob) []api.SupervisedCommand {
+	if s.beat == nil {
+		return []api.SupervisedCommand{}
+	}
+
+	byProcess := map[uint64][]heldJob{}
+	for _, j := range jobs {
+		s.see(j.process, j.Queue)
+		byProcess[j.process] = append(byProcess[j.process], j)
+	}
+	describe := func(p api.BeatProcess) api.SupervisedProcess {
+		held := byProcess[p.Number]
+		shown := api.SupervisedProcess{BeatProcess: p, Name: api.ProcessName(s.name, p.Number), JobCount: len(held)}
+		if len(held) > 0 {
+			j := held[0]
+			since := time.UnixMilli(j.ReservedAt).UTC()
+			shown.Job = &api.RunningJob{Queue: j.Queue, ID: j.Job.String(), Name: j.Name, Attempt: j.Attempts, Since: since}
+		}
+		return shown
+	}
+
+	return lists.OrEmpty(lists.Map(s.beat.Commands, func(c api.BeatCommand) api.SupervisedCommand {
+		c.Queues = lists.OrEmpty(s.queuesOf(&c))
+		return api.SupervisedCommand{CommandStatus: c.CommandStatus, Running: lists.OrEmpty(lists.Map(c.Running, describe))}
+	}))
+}
+
+// Failing returns, by the name of a command, the supervisors under which it keeps crashing. The last beat of a silent
+// one counts until it is no longer listed.
+func (r *Registry) Failing() map[string][]string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	failing := map[string][]string{}
+	for _, name := range slices.Sorted(maps.Keys(r.byName)) {
+		s := r.byName[name]
+		if s.beat == nil || s.beat.Stopped || r.cfg.Clock.Mono()-s.heardAt >= keptFor {
+			continue
+		}
+		for _, c := range s.beat.Commands {
+			if c.Failing {
+				failing[c.Name] = append(failing[c.Name], name)
+			}
+		}
+	}
+	return failing
+}

@@ -1,0 +1,77 @@
+package supervisors
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"pogod/server/api"
+)
+
+// tellEvery is how often a node tells the others that it still hears a supervisor.
+const tellEvery = 5 * time.Second
+
+// newsBytes is about the size of one message. The answers to pushes wait behind it on the connection.
+const newsBytes = 128 << 10
+
+// news is what one node has heard of a supervisor. Nodes send it as JSON, so it only ever gains fields.
+type news struct {
+	Supervisor string    `json:"supervisor"`
+	AgoMS      int64     `json:"ago_ms,omitempty"` // an age, because the nodes' clocks differ
+	Beat       *api.Beat `json:"beat,omitempty"`
+
+	bytes int
+}
+
+func (s *supervisor) takeNews(now time.Duration) news {
+	s.isUntold, s.toldAt = false, now
+	return news{Supervisor: s.name, AgoMS: (now - s.heardAt).Milliseconds(), Beat: s.beat, bytes: s.bytes + len(s.name)}
+}
+
+// dueNews returns what the others were not told for a while. mu is held.
+func (r *Registry) dueNews(now time.Duration) (due []news) {
+	for _, s := range r.byName {
+		if s.isUntold && (s.toldAt == 0 || now-s.toldAt >= tellEvery) {
+			due = append(due, s.takeNews(now))
+		}
+	}
+	return due
+}
+
+func (r *Registry) tell(ctx context.Context, all []news) {
+	for len(all) > 0 {
+		n, bytes := 0, 0
+		for ; n < len(all) && bytes < newsBytes; n++ {
+			bytes += all[n].bytes
+		}
+
+		text, _ := json.Marshal(all[:n]) // plain values: it cannot fail
+		r.cfg.Tell(ctx, text)
+		all = all[n:]
+	}
+}
+
+// Hear takes what Config.Tell of another member has sent.
+func (r *Registry) Hear(text []byte) error {
+	var all []news
+	if err := json.Unmarshal(text, &all); err != nil {
+		return fmt.Errorf("the news of supervisors cannot be read: %w", err)
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	now := r.cfg.Clock.Mono()
+	for _, n := range all {
+		s := r.admit(n.Supervisor)
+		if s == nil {
+			continue
+		}
+
+		s.heardAt = max(s.heardAt, now-time.Duration(n.AgoMS)*time.Millisecond)
+		if n.Beat != nil {
+			r.keep(s, n.Beat)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,190 @@
+package supervisors
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"pogod/internal/clock"
+	"pogod/queue"
+	"pogod/server/api"
+	"pogod/workers"
+)
+
+// The limits of a Registry.
+const (
+	mostSupervisors = 10_000
+	mostBeatBytes   = 4 << 20 // of the last beats of all, as JSON
+	mostSeenQueues  = 256     // of one supervisor
+)
+
+// Config is what a Registry needs of its node.
+type Config struct {
+	State   State
+	Enabled func() bool // the feature level has supervisors
+	InTouch func() bool // the node is current, and does not shut down
+	Leading func() bool
+	Term    func() uint64
+	CatchUp func(context.Context) error
+	Pollers func() []workers.Poller
+	// Tell passes news to Hear of the other members that are up. It waits only a moment for them.
+	Tell  func(ctx context.Context, news []byte)
+	Free  func(context.Context, *queue.Delivery) error
+	Clock clock.Clock
+	Log   *slog.Logger
+}
+
+// State is what a Registry needs of raftfsm.FSM.
+type State interface {
+	Remote() []queue.Delivery
+	DrainTakenFrom() (workers []string)
+	Ready(queue string) uint64
+	Paused(queue string) bool
+	Now() int64
+}
+
+// Registry has the supervisors of the whole cluster. It is safe for concurrent use. All its times are by Clock.Mono.
+type Registry struct {
+	cfg  Config
+	jobs heldJobs
+
+	mu     sync.Mutex // guards the rest, and the supervisors
+	byName map[string]*supervisor
+	bytes  int // of their beats
+	calm   calm
+}
+
+// supervisor is what is known of one.
+type supervisor struct {
+	name      string
+	freeAfter time.Duration
+	heardAt   time.Duration
+	beat      *api.Beat // nil: only its workers or their jobs are known; nobody changes it
+	bytes     int       // of beat
+
+	processes map[uint64]*process // those of beat, and those that have lost a job since
+	seen      map[string][]string // by the name of a command without queues: those that its processes take
+
+	isUntold bool // this node has heard it since toldAt
+	toldAt   time.Duration
+}
+
+type process struct {
+	command  *api.BeatCommand // nil: no beat has named it yet
+	stopping bool
+	hasLost  bool
+}
+
+// New returns an empty Registry. Call Run.
+func New(cfg Config) *Registry {
+	r := &Registry{cfg: cfg, jobs: heldJobs{state: cfg.State, clock: cfg.Clock}, byName: map[string]*supervisor{}}
+	r.calm.since = cfg.Clock.Mono()
+	return r
+}
+
+// Heard notes a call of a remote worker, which counts as a beat of its supervisor.
+func (r *Registry) Heard(worker string) {
+	name, _, ok := api.SupervisorOf(worker)
+	if !ok {
+		return
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s := r.admit(name); s != nil {
+		s.heardAt, s.isUntold = r.cfg.Clock.Mono(), true
+	}
+}
+
+// IsStopping reports whether the supervisor of a remote worker wants it to get no further job.
+func (r *Registry) IsStopping(worker string) bool {
+	name, number, ok := api.SupervisorOf(worker)
+	if !ok {
+		return false
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := r.byName[name]
+	return s != nil && s.processes[number] != nil && s.processes[number].stopping
+}
+
+// admit returns the supervisor with a valid name, or nil if there is no room for another. mu is held.
+func (r *Registry) admit(name string) *supervisor {
+	if r.byName[name] == nil && len(r.byName) >= mostSupervisors {
+		return nil
+	}
+	return r.find(name)
+}
+
+// find is admit for a supervisor that has a job. The limit of remote jobs bounds those, so they always get room.
+// A new one counts as just heard. mu is held.
+func (r *Registry) find(name string) *supervisor {
+	s := r.byName[name]
+	if s == nil {
+		s = &supervisor{name: name, heardAt: r.cfg.Clock.Mono(), processes: map[uint64]*process{}}
+		s.freeAfter, _ = api.ParseSupervisorName(name)
+		r.byName[name] = s
+	}
+	return s
+}
+
+// keep makes a beat the last of its supervisor, unless a later one is known. mu is held.
+func (r *Registry) keep(s *supervisor, beat *api.Beat) (changed, fits bool) {
+	switch {
+	case s.beat != nil && beat.Number <= s.beat.Number:
+		return false, true
+	case s.beat != nil && beat.Stopped == s.beat.Stopped && reflect.DeepEqual(beat.Commands, s.beat.Commands):
+		s.beat = &api.Beat{Supervisor: s.name, Number: beat.Number, Commands: s.beat.Commands, Stopped: beat.Stopped}
+		return false, true
+	}
+
+	text, _ := json.Marshal(beat) // plain values: it cannot fail
+	if len(text) > s.bytes && r.bytes+len(text)-s.bytes > mostBeatBytes {
+		return false, false
+	}
+	r.bytes += len(text) - s.bytes
+	s.beat, s.bytes = beat, len(text)
+	s.listProcesses()
+	return true, true
+}
+
+// listProcesses makes the processes those of the beat.
+func (s *supervisor) listProcesses() {
+	before, seen := s.processes, s.seen
+	s.processes, s.seen = map[uint64]*process{}, map[string][]string{}
+
+	for i := range s.beat.Commands {
+		command := &s.beat.Commands[i]
+		if queues := seen[command.Name]; queues != nil {
+			s.seen[command.Name] = queues
+		}
+		for _, p := range command.Running {
+			hasLost := before[p.Number] != nil && before[p.Number].hasLost
+			s.processes[p.Number] = &process{command: command, stopping: p.Stopping, hasLost: hasLost}
+		}
+	}
+}
+
+// see notes that a process takes jobs of these queues.
+func (s *supervisor) see(number uint64, queues ...string) {
+	p := s.processes[number]
+	if p == nil || p.command == nil || len(p.command.Queues) > 0 {
+		return
+	}
+
+	name := p.command.Name
+	for _, q := range queues {
+		if len(s.seen[name]) < mostSeenQueues/len(s.beat.Commands) && !slices.Contains(s.seen[name], q) {
+			s.seen[name] = append(s.seen[name], q)
+		}
+	}
+}
+
+func (s *supervisor) queuesOf(command *api.BeatCommand) []string {
+	return slices.Concat(command.Queues, s.seen[command.Name])
+}

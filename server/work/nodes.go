@@ -1,0 +1,155 @@
+package work
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"sync"
+	"time"
+
+	"pogod/internal/terminal"
+	"pogod/server/api"
+)
+
+const (
+	answerWithin = 3 * time.Second
+	maxAnswer    = 16 << 20 // bytes
+)
+
+// Access is how the nodes are reached.
+type Access struct {
+	URLs  []*url.URL // at least one
+	Token string
+	TLS   *tls.Config // nil: the system's authorities
+}
+
+// nodes calls one node for as long as that answers, and then the next. It is safe for concurrent use.
+type nodes struct {
+	read func() (Access, error)
+
+	mu     sync.Mutex // guards the rest
+	access Access
+	client *http.Client
+	next   int // in access.URLs
+}
+
+func newNodes(read func() (Access, error)) (*nodes, error) {
+	n := &nodes{read: read}
+	return n, n.readAgain()
+}
+
+// readAgain keeps the former access if there is an error. The workers read theirs at each start, so a supervisor that
+// kept an old token or address would fall silent while they work.
+func (n *nodes) readAgain() error {
+	access, err := n.read()
+	if err != nil {
+		return err
+	}
+
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.client != nil {
+		n.client.CloseIdleConnections()
+	}
+	n.access = access
+	n.client = &http.Client{ // like PHP's client, it uses no proxy of the environment
+		Transport:     &http.Transport{TLSClientConfig: access.TLS, IdleConnTimeout: 5 * time.Second},
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
+	return nil
+}
+
+func (n *nodes) count() int {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return len(n.access.URLs)
+}
+
+// refusal is a problem that a node has answered with.
+type refusal struct {
+	node   string
+	status int
+	detail string
+}
+
+func (r *refusal) Error() string {
+	return fmt.Sprintf("the node at %s answers %d: %s", r.node, r.status, terminal.Line(r.detail))
+}
+
+func isRefusal(err error, statuses ...int) bool {
+	r, is := errors.AsType[*refusal](err)
+	return is && slices.Contains(statuses, r.status)
+}
+
+func isOfToken(err error) bool { return isRefusal(err, http.StatusUnauthorized, http.StatusForbidden) }
+
+// isTooOld is for the error of a beat. A node of 0.6 lacks the route, and a later one may lack the feature level.
+func isTooOld(err error) bool { return isRefusal(err, http.StatusNotFound, http.StatusConflict) }
+
+func (n *nodes) beat(beat *api.Beat) (answer api.BeatAnswer, err error) {
+	err = n.post(api.SendBeat.Path, beat, &answer)
+	if err == nil && answer.Backlogs == nil {
+		err = errors.New("the answer is not that of pogod")
+	}
+	return answer, err
+}
+
+// release fails also if the job is no longer held.
+func (n *nodes) release(job api.SupervisedJob, how api.Release) error {
+	return n.post(api.ReleaseDelivery.At(job.Queue, job.Delivery), how, &api.Offered{})
+}
+
+func (n *nodes) post(path string, body, answer any) error {
+	n.mu.Lock()
+	client, token, nth := n.client, n.access.Token, n.next
+	node := n.access.URLs[nth%len(n.access.URLs)]
+	n.mu.Unlock()
+
+	err := post(client, node, path, token, body, answer)
+	if err != nil && !isRefusal(err, http.StatusConflict) {
+		n.mu.Lock()
+		n.next = max(n.next, nth+1) // calls that fail together move on by one
+		n.mu.Unlock()
+	}
+	return err
+}
+
+func post(client *http.Client, node *url.URL, path, token string, body, answer any) error {
+	ctx, cancel := context.WithTimeout(context.Background(), answerWithin)
+	defer cancel()
+
+	text, _ := json.Marshal(body) // plain values: it cannot fail
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, node.JoinPath(path).String(), bytes.NewReader(text))
+	if err != nil {
+		return err
+	}
+	request.Header.Set("Content-Type", "application/json")
+	if token != "" {
+		request.Header.Set("Authorization", "Bearer "+token)
+	}
+
+	response, err := client.Do(request)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }() // it was read to its end, or failed
+	if text, err = io.ReadAll(io.LimitReader(response.Body, maxAnswer)); err != nil {
+		return err
+	}
+
+	var problem struct{ Detail string }
+	switch {
+	case response.StatusCode == http.StatusOK && json.Unmarshal(text, answer) == nil:
+		return nil
+	case json.Unmarshal(text, &problem) == nil && problem.Detail != "":
+		return &refusal{node.Redacted(), response.StatusCode, problem.Detail}
+	}
+	return fmt.Errorf("the server at %s answers %s, and not as pogod does", node.Redacted(), terminal.Line(response.Status))
+}

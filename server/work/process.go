@@ -1,0 +1,137 @@
+package work
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"math"
+	"os/exec"
+	"syscall"
+	"time"
+
+	"pogod/internal/children"
+	"pogod/internal/wake"
+	"pogod/server/api"
+	"pogod/workers/hosts"
+)
+
+// readWithin is for the rest of the output, whose pipe may have been passed to a stranger.
+const readWithin = time.Second
+
+// process is one start of a command. Its fields belong to the supervisor's loop, unless they say otherwise.
+type process struct {
+	number    uint64
+	command   *command
+	cmd       *exec.Cmd
+	startedAt time.Time
+	signalled chan struct{}      // closed before it gets SIGTERM
+	kill      context.CancelFunc // ends it with all its descendants
+
+	jobs      []api.SupervisedJob // as of the last answer
+	hasWorked bool
+	stop      *stop // nil: it goes on
+
+	exit exit // written once, before the loop hears of its end
+}
+
+// stop is the way of a process to its end. The nodes first learn that it must get no further job. It gets a signal
+// only once they say that it has none, because not every worker finishes its job after one.
+type stop struct {
+	knownAt  time.Time // when a node first answered a beat that said so; zero: none has
+	signalAt time.Time // it gets the signal then, with or without a job; zero: never
+	killAt   time.Time // zero: never
+	hasLost  bool      // it may still run a job that was taken from it
+
+	isKilled  bool
+	killedFor api.SupervisedJob // zero: not for a job
+}
+
+// exit is how a process has ended.
+type exit struct {
+	how     string // "SIGSEGV", "exit code 3"
+	code    int    // -1 after a signal
+	at      time.Time
+	peak    int64  // bytes of memory
+	printed string // the end of its output
+}
+
+func (e exit) describe() string {
+	return fmt.Sprintf("its process ended by %s, with a peak of %d MiB of memory", e.how, e.peak>>20)
+}
+
+// startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
+func startProcess(cmd *exec.Cmd, out io.Writer, ended chan<- *process) (*process, error) {
+	var tail children.Tail
+	family, err := children.StartDaemon(cmd, children.RandomOwner(), func(text string) {
+		tail.Add(text)
+		_, _ = io.WriteString(out, text) // a job must not fail because nobody reads it
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	alive, kill := context.WithCancel(context.Background())
+	p := &process{cmd: cmd, startedAt: time.Now(), signalled: make(chan struct{}), kill: kill}
+	go func() { // ended with the process
+		defer kill()
+		if wake.Wait(alive, family.Exited) && wake.Closed(p.signalled) {
+			family.Stop(alive, syscall.SIGTERM, math.MaxInt64) // a shell has not passed the signal on
+		}
+		family.Kill(context.Background())
+		<-family.Exited
+		family.Release(readWithin)
+
+		p.exit = exitOf(cmd, tail.Take())
+		ended <- p
+	}()
+	return p, nil
+}
+
+func exitOf(cmd *exec.Cmd, printed string) exit {
+	e := exit{how: hosts.ExitReason(cmd.ProcessState, ""), code: cmd.ProcessState.ExitCode(), at: time.Now()}
+	if cmd.ProcessState != nil {
+		e.peak = cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss << 10
+	}
+	e.printed = printed
+	return e
+}
+
+func (p *process) pid() int { return p.cmd.Process.Pid }
+
+// beginStop does nothing for a process that is stopping.
+func (p *process) beginStop() {
+	if p.stop == nil {
+		p.stop = &stop{}
+	}
+}
+
+// signal sends SIGTERM once, and has the process killed if it is still there at killAt. What a job has started gets
+// the signal only when the process has exited.
+func (p *process) signal(killAt time.Time) {
+	p.stop.killAt = earlier(p.stop.killAt, killAt)
+	if !wake.Closed(p.signalled) {
+		close(p.signalled)
+		_ = p.cmd.Process.Signal(syscall.SIGTERM) // it may have exited
+	}
+}
+
+// killFor kills a process that is stopping.
+func (p *process) killFor(job api.SupervisedJob) {
+	if !p.stop.isKilled {
+		p.stop.isKilled, p.stop.killedFor = true, job
+		p.kill()
+	}
+}
+
+// wasEnded reports whether the supervisor has sent it a signal.
+func (p *process) wasEnded() bool {
+	return wake.Closed(p.signalled) || p.stop != nil && p.stop.isKilled
+}
+
+// earlier takes the zero time for never.
+func earlier(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}

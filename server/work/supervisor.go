@@ -1,0 +1,255 @@
+package work
+
+import (
+	"fmt"
+	"io"
+	"log/slog"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"pogod/internal/children"
+	"pogod/internal/cut"
+	"pogod/server/api"
+	"pogod/server/config"
+	"pogod/workers/scaling"
+)
+
+// WorkerNameEnv gives each process its name. In the supervisor's own environment, it replaces the host's name.
+const WorkerNameEnv = "POGOD_WORKER_NAME"
+
+const (
+	// signalBefore is the time that a process has to end its job by itself, before the stop_timeout kills it.
+	signalBefore = 10 * time.Second
+	// lastWithin is how long the supervisor tries at its end to give jobs back, or waits for processes that it has killed.
+	lastWithin = 10 * time.Second
+)
+
+// Config is what Run needs.
+type Config struct {
+	*config.Supervisor
+	// Access reads how the nodes are reached. It is called again while no node answers.
+	Access  func() (Access, error)
+	Signals <-chan os.Signal // the first begins the drain, and the second kills all processes
+	Output  io.Writer        // gets what the processes print, in whole lines
+	Log     *slog.Logger
+}
+
+// supervisor belongs to the goroutine of Run. Other goroutines send to its channels.
+type supervisor struct {
+	cfg       Config
+	name      string
+	startedAt time.Time
+	machine   scaling.Machine
+	output    io.Writer
+	commands  []*command
+	started   uint64 // processes
+	ended     chan *process
+
+	beats    beats
+	releases releases
+
+	drains bool
+	exitAt time.Time // it ends then, whatever is left; zero: not known yet
+}
+
+// Run runs the commands until a signal comes, and their processes have ended. It fails only at its start.
+func Run(cfg Config) error {
+	nodes, err := newNodes(cfg.Access)
+	if err != nil {
+		return err
+	}
+	s := &supervisor{
+		cfg: cfg, name: api.SupervisorName(hostName(), rand.Uint32(), cfg.FreeJobsAfter), startedAt: time.Now(),
+		machine: scaling.ThisMachine(nil), output: &serialWriter{to: cfg.Output},
+		ended: make(chan *process, api.MaxSupervisedProcesses), beats: newBeats(nodes), releases: newReleases(nodes),
+	}
+	for _, c := range cfg.Commands {
+		s.commands = append(s.commands, newCommand(c, cfg.Supervisor, cfg.Log))
+	}
+
+	// A wrong token must not start workers that would all crash.
+	s.sendBeat()
+	first := <-s.beats.answered
+	if isOfToken(first.err) {
+		return fmt.Errorf("%w; POGOD_TOKEN must be a token with the role app", first.err)
+	}
+	cfg.Log.Info("the supervisor has started", "name", s.name)
+	s.hear(first)
+
+	checks, stopChecks := listenForChecks(cfg.Log)
+	defer stopChecks()
+	s.loop(checks)
+	cfg.Log.Info("the supervisor has stopped")
+	return nil
+}
+
+// hostName returns the beginning of the supervisor's name. A colon or a slash would end it.
+func hostName() string {
+	name := os.Getenv(WorkerNameEnv)
+	if name == "" {
+		name, _ = os.Hostname() // without it, the random part still tells supervisors apart
+	}
+
+	return cut.First(strings.Map(func(r rune) rune {
+		if r <= ' ' || r > '~' || r == '/' || r == ':' {
+			return '-'
+		}
+		return r
+	}, name), api.MaxSupervisorHost)
+}
+
+func (s *supervisor) loop(checks <-chan chan<- health) {
+	var zombies []int // process 1 inherits all orphans
+	reap := time.Tick(children.ReapEvery)
+	timer := time.NewTimer(0)
+	defer timer.Stop()
+
+	for !s.isDone() {
+		timer.Reset(time.Until(s.doWhatIsDue()))
+		select {
+		case <-timer.C:
+		case signal := <-s.cfg.Signals:
+			s.drain(signal)
+		case p := <-s.ended:
+			s.bury(p)
+		case answer := <-s.beats.answered:
+			s.hear(answer)
+		case done := <-s.releases.done:
+			s.releases.finish(done, s.cfg.Log)
+		case answer := <-checks:
+			answer <- s.health()
+		case <-reap:
+			zombies = children.Reap(zombies)
+		}
+	}
+}
+
+// doWhatIsDue returns when something is due next.
+func (s *supervisor) doWhatIsDue() time.Time {
+	next := earlier(time.Now().Add(beatEvery), s.exitAt)
+	for _, c := range s.commands {
+		for _, at := range c.places {
+			if at.process == nil && !time.Now().Before(at.startAt) {
+				s.start(c, at)
+			}
+			if at.process == nil {
+				next = earlier(next, at.startAt)
+			}
+		}
+	}
+
+	for _, p := range s.processes() {
+		if p.stop != nil && !p.stop.isKilled {
+			next = earlier(next, s.hurry(p))
+		}
+	}
+
+	if !s.beats.isUnderWay && !time.Now().Before(s.beats.nextAt) {
+		s.sendBeat()
+	}
+	if !s.beats.isUnderWay {
+		next = earlier(next, s.beats.nextAt)
+	}
+	return next
+}
+
+func (s *supervisor) start(c *command, at *place) {
+	s.started++
+	p, err := startProcess(c.cmd(api.ProcessName(s.name, s.started)), s.output, s.ended)
+	if err != nil {
+		c.crashed(at, cut.First("it could not be started: "+err.Error(), 200), 0)
+		c.log.Error("a process could not be started", "error", err, "pause", at.crashes.Pause())
+		return
+	}
+
+	p.number, p.command, at.process = s.started, c, p
+	s.beats.soon()
+}
+
+// hurry signals or kills a process that is stopping, if its time is over. It returns when that will be.
+func (s *supervisor) hurry(p *process) time.Time {
+	now := time.Now()
+	isDue := !p.stop.signalAt.IsZero() && !now.Before(p.stop.signalAt)
+	if isDue || s.beats.isTooOld || s.beats.isCutOff() && len(p.jobs) == 0 {
+		p.signal(now.Add(s.cfg.StopTimeout))
+		p.stop.signalAt = time.Time{}
+	}
+
+	if !p.stop.killAt.IsZero() && !now.Before(p.stop.killAt) {
+		p.command.log.Warn("a process has not stopped in time, and is killed", "pid", p.pid())
+		p.killFor(api.SupervisedJob{})
+		return time.Time{}
+	}
+	return earlier(p.stop.signalAt, p.stop.killAt)
+}
+
+// bury deals with a process that has ended.
+func (s *supervisor) bury(p *process) {
+	p.command.ended(p)
+	s.releases.remember(p)
+	s.beats.afterExit()
+	if s.drains && len(s.processes()) == 0 {
+		s.exitAt = time.Now().Add(lastWithin)
+	}
+}
+
+// drain closes all places. A second signal kills their processes.
+func (s *supervisor) drain(signal os.Signal) {
+	within := s.cfg.StopTimeout
+	if s.drains {
+		within = 0
+	}
+	s.cfg.Log.Info("stopping: waiting for running jobs", "signal", signal, "within", within)
+
+	s.drains = true
+	for _, c := range s.commands {
+		for _, at := range slices.Clone(c.places) {
+			c.retire(at)
+		}
+	}
+
+	end := time.Now().Add(within)
+	for _, p := range s.processes() {
+		p.stop.signalAt = end.Add(-min(signalBefore, within/2))
+		p.stop.killAt = earlier(p.stop.killAt, end)
+	}
+	s.exitAt = earlier(s.exitAt, end.Add(lastWithin))
+	if len(s.processes()) == 0 {
+		s.exitAt = earlier(s.exitAt, time.Now().Add(lastWithin))
+	}
+	s.beats.nextAt = time.Time{}
+}
+
+// isOver reports whether no process is left, and none will be started.
+func (s *supervisor) isOver() bool { return s.drains && len(s.processes()) == 0 }
+
+func (s *supervisor) isDone() bool {
+	if !s.exitAt.IsZero() && !time.Now().Before(s.exitAt) {
+		s.cfg.Log.Warn("not all jobs may have been given back; they wait for free_jobs_after, or for their leases")
+		return true
+	}
+	return s.beats.hasSaidGoodbye
+}
+
+func (s *supervisor) processes() (all []*process) {
+	for _, c := range s.commands {
+		all = append(all, c.processes()...)
+	}
+	return all
+}
+
+// serialWriter keeps the lines of several processes apart.
+type serialWriter struct {
+	mu sync.Mutex
+	to io.Writer
+}
+
+func (w *serialWriter) Write(text []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.to.Write(text)
+}
