@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"runtime/debug"
 	"strings"
 	"syscall"
 	"time"
@@ -171,6 +172,8 @@ func supervise(con *console.Console, s *config.Supervisor) error {
 	}
 	defer signal.Stop(signals)
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a reader of the output that is gone must end no job
+
+	debug.SetGCPercent(25) // its heap is tiny, and Go would let garbage grow to 4 MiB
 
 	return work.Run(work.Config{
 		Supervisor: s, Signals: signals, Output: con.Stdout, Log: slog.New(slog.NewTextHandler(con.Stderr, nil)),

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"os"
 	"os/exec"
 	"syscall"
 	"time"
@@ -52,11 +53,16 @@ type exit struct {
 	code    int    // -1 after a signal
 	at      time.Time
 	peak    int64  // bytes of memory
+	isBound bool   // the peak may have been lower
 	printed string // the end of its output
 }
 
 func (e exit) describe() string {
-	return fmt.Sprintf("its process ended by %s, with a peak of %d MiB of memory", e.how, e.peak>>20)
+	peak := fmt.Sprint(e.peak>>20, " MiB")
+	if e.isBound {
+		peak = "at most " + peak
+	}
+	return fmt.Sprintf("its process ended by %s, with a peak of %s of memory", e.how, peak)
 }
 
 // startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
@@ -81,18 +87,23 @@ func startProcess(cmd *exec.Cmd, out io.Writer, ended chan<- *process) (*process
 		<-family.Exited
 		family.Release(readWithin)
 
-		p.exit = exitOf(cmd, tail.Take())
+		p.exit = exitOf(cmd.ProcessState, tail.Take())
 		ended <- p
 	}()
 	return p, nil
 }
 
-func exitOf(cmd *exec.Cmd, printed string) exit {
-	e := exit{how: hosts.ExitReason(cmd.ProcessState, ""), code: cmd.ProcessState.ExitCode(), at: time.Now()}
-	if cmd.ProcessState != nil {
-		e.peak = cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss << 10
+func exitOf(state *os.ProcessState, printed string) exit {
+	e := exit{how: hosts.ExitReason(state, ""), code: state.ExitCode(), at: time.Now(), printed: printed}
+	if state == nil {
+		return e
 	}
-	e.printed = printed
+
+	// Linux lets the peak of a new process begin at that of its parent.
+	var own syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &own) // it cannot fail
+	peak := state.SysUsage().(*syscall.Rusage).Maxrss
+	e.peak, e.isBound = peak<<10, peak <= own.Maxrss
 	return e
 }
 

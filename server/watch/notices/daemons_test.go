@@ -17,3 +17,16 @@ func TestAFailingDaemonIsOneIncidentOnAllNodes(t *testing.T) {
 	w.daemons = nil
 	w.hears(3*minute, "over daemon_failing ssr")
 }
+
+func TestAFailingWorkerIsOneIncidentUnderAllSupervisors(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.workers = map[string][]string{"mail": {"a", "b"}}
+	begun := w.hears(minute, "open worker_failing mail")[0]
+	if begun.Text != "Worker “mail” keeps crashing under supervisor “a” and 1 other. Its log says why." {
+		t.Error(begun.Text)
+	}
+
+	w.workers = nil
+	w.hears(3*minute, "over worker_failing mail")
+}

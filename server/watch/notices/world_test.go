@@ -37,6 +37,7 @@ type world struct {
 	tasks     []scheduled.Status
 	remote    []queue.Delivery
 	daemons   map[string][]string
+	workers   map[string][]string
 	slowDisks map[string]time.Duration
 	differing []Difference
 	oldBackup *OldBackup
@@ -115,7 +116,7 @@ func (w *world) restart() {
 
 		RemoteJobs:     func() []queue.Delivery { return w.remote },
 		TroubledTasks:  func() ([]scheduled.Status, error) { return w.tasks, nil },
-		FailingWorkers: func() map[string][]string { return nil },
+		FailingWorkers: func() map[string][]string { return w.workers },
 		FailingDaemons: func(context.Context) map[string][]string { return w.daemons },
 		SlowDisks:      func() map[string]time.Duration { return w.slowDisks },
 	}
