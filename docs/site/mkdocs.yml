@@ -103,6 +103,7 @@ nav:
       - Steps in Laravel and Symfony: docs/details/framework-steps.md
       - Limits in Laravel and Symfony: docs/details/frameworks.md
       - Settings of the PHP packages: docs/details/php-settings.md
+      - Remote workers and their supervisor: docs/details/remote-workers.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md
