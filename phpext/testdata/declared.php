@@ -107,14 +107,23 @@ foreach (glob("$argv[1]/{,*/}composer.json", GLOB_BRACE) as $manifest) {
         echo "provider $provider\n";
     }
 
+    $sources = [];
     foreach ($package['autoload']['psr-4'] as $folder) {
         $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator(dirname($manifest) . "/$folder"));
         foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
-            $source = file_get_contents($path);
-            $mark = preg_match('~^(?: \*|/\*\*) @internal\b~m', $source) ? 'internal ' : '';
-            foreach (declared($source) as $name) {
-                echo str_starts_with($name, 'internal ') ? '' : $mark, "$name\n";
-            }
+            $sources[$path] = file_get_contents($path);
+        }
+    }
+
+    // That a class has an internal interface or trait is internal too.
+    $internal = preg_grep('~^(?: \*|/\*\*) @internal\b~m', $sources);
+    $mixins = array_keys(preg_grep('/^(interface|trait) /m', $internal));
+    $hidden = array_map(fn (string $path) => ' is ' . basename($path, '.php'), $mixins);
+
+    foreach ($sources as $path => $source) {
+        foreach (declared($source) as $name) {
+            $isInternal = isset($internal[$path]) || in_array(strstr($name, ' is '), $hidden, true);
+            echo $isInternal && !str_starts_with($name, 'internal ') ? 'internal ' : '', "$name\n";
         }
     }
 }
