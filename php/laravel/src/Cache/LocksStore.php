@@ -17,8 +17,12 @@ use Pogod\Laravel\Framework\CacheKeys;
  */
 class LocksStore implements HasPogodLocks, Store
 {
-    /** Debounce marks a provisional token under this. Workers with the package of 0.6 look in the other store. */
-    private const MARK_OF_TOKEN = 'pogod:provisional:';
+    /**
+     * Debounce marks a provisional token under this. Workers with the package of 0.6 look in the other store.
+     *
+     * @internal
+     */
+    public const MARK_OF_TOKEN = 'pogod:provisional:';
 
     /** What the keys of those values begin with. */
     private const SHARED = [

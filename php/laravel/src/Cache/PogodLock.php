@@ -21,9 +21,6 @@ use Pogod\Laravel\PogodException;
 /** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
 final class PogodLock extends Lock
 {
-    /** The locks of WithoutOverlapping end with their job. Others, such as a unique job's, must outlive a process. */
-    private const TIED = CacheKeys::OVERLAP_LOCK;
-
     /** The longest wait of one call, in seconds. */
     private const MOST_WAIT = 86_400.0;
 
@@ -155,7 +152,8 @@ final class PogodLock extends Lock
     private function take(float $wait): bool
     {
         $owner = Names::owner($this->owner);
-        $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, self::TIED)];
+        // The locks of WithoutOverlapping end with their job. Others, such as a unique job's, must outlive a process.
+        $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, CacheKeys::OVERLAP_LOCK)];
         StepWatch::ofRunningStep()?->noteOwn($this->name, $this->key, $owner);
 
         try {

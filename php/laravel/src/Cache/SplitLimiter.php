@@ -23,9 +23,6 @@ use WeakMap;
  */
 final class SplitLimiter extends RateLimiter
 {
-    /** Others may use these keys too: a callback of ThrottlesExceptions, or a command that ends its pause. */
-    private const EXCEPTIONS = CacheKeys::THROTTLED_EXCEPTIONS;
-
     /** @var WeakMap<object, array{?string}> for the first limit of a job that is being checked, the key that refused */
     private readonly WeakMap $verdicts;
 
@@ -88,13 +85,14 @@ final class SplitLimiter extends RateLimiter
         self::isOfJob($key) ? $this->jobs->clear((string) $key) : parent::clear($key);
     }
 
+    /** Others may use the keys of ThrottlesExceptions too: its callback, or a command that ends its pause. */
     private static function isOfJob(mixed $key): bool
     {
         $caller = LimiterCaller::object();
 
         return $caller instanceof RateLimited
             || $caller instanceof ThrottlesExceptions
-            || str_starts_with((string) $key, self::EXCEPTIONS);
+            || str_starts_with((string) $key, CacheKeys::THROTTLED_EXCEPTIONS);
     }
 
     /** @return array{string, int, float} as Counters::take() wants it. Laravel 10 counts in minutes. */

@@ -42,12 +42,13 @@ final class FailedJob
             return;
         }
 
-        $failed = self::find(new FailedIndex($queue), $queue, $job['uuid'])?->listed;
-        if (($failed['step_count'] ?? 0) > 0) {
+        $failed = self::find(new FailedIndex($queue), $queue, $job['uuid']);
+        if ($failed !== null && $failed->hasSteps()) {
+            $id = $failed->listed['id'];
+
             throw new RuntimeException(
-                // @mago-expect analysis:possibly-null-array-access(2) it has steps, so it was found
-                "A copy of the failed job {$failed['id']} would do its finished steps again. To keep them, run "
-                    . "`pogod queue retry $queue {$failed['id']}`. Or run `queue:retry --from-start`.",
+                "A copy of the failed job $id would do its finished steps again. To keep them, run "
+                    . "`pogod queue retry $queue $id`. Or run `queue:retry --from-start`.",
             );
         }
     }

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Unique;
 use Closure;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Contracts\Cache\Repository;
+use Pogod\Laravel\Cache\LocksStore;
 
 /**
  * A debounced job puts a token into the cache at its dispatch, and workers drop the jobs that have another token.
@@ -18,8 +19,6 @@ use Illuminate\Contracts\Cache\Repository;
  */
 final class Debounce
 {
-    private const MARK = 'pogod:provisional:';
-
     private readonly Repository $cache;
 
     public function __construct(private readonly object $job)
@@ -31,7 +30,7 @@ final class Debounce
     public function mark(): Closure
     {
         $cache = $this->cache;
-        $key = self::MARK . $this->job->debounceOwner;
+        $key = LocksStore::MARK_OF_TOKEN . $this->job->debounceOwner;
         $delay = (int) (new DebounceLock($cache))->getDebounceDelay($this->job);
         $cache->put($key, now()->getTimestamp(), max(10 * $delay, 86400));
 
@@ -42,7 +41,7 @@ final class Debounce
     public function verdict(): Verdict
     {
         $token = $this->token();
-        $since = $token === null ? null : $this->cache->get(self::MARK . $token);
+        $since = $token === null ? null : $this->cache->get(LocksStore::MARK_OF_TOKEN . $token);
         $isAbandoned = $since !== null && Verdict::isAbandoned($since);
 
         return match (true) {
