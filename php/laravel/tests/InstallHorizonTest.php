@@ -135,29 +135,6 @@ final class InstallHorizonTest extends TestCase
             TOML, $this->project->read('pogod.toml'));
     }
 
-    public function testRemoteGetsACommandForEachPool(): void
-    {
-        $this->supervise([
-            ['queue' => ['mail', "<info>it's", 'a b'], 'balance' => 'auto', 'processes' => 7, 'tries' => 3],
-            ['queue' => '{a},b', 'timeout' => 0, 'backoff' => [5, 60], 'force' => true],
-            ['queue' => 'c', 'memory' => 512, 'sleep' => 0.5, 'rest' => 1],
-            ['queue' => 'd', 'maxJobs' => 9, 'max_time' => 600, 'nice' => 5],
-            ['queue' => 'off', 'processes' => 0],
-        ]);
-        $commands = preg_replace('/^/m', 'php artisan queue:work pogod ', <<<'SH'
-            --queue=mail --tries=3 --timeout=60  # processes: 3
-            --queue='<info>it'\''s' --tries=3 --timeout=60  # processes: 2
-            --queue='{a},b' --tries=0 --timeout=0 --backoff=5,60 --force  # processes: 1
-            --queue=c --tries=0 --timeout=60 --memory=512 --sleep=0.5 --rest=1  # processes: 1
-            --queue=d --tries=0 --timeout=60 --max-jobs=9 --max-time=600  # processes: 1
-            SH);
-
-        $this->assertStringEndsWith($commands, trim($this->install('--remote')));
-        $this->assertStringEndsWith($commands, trim($this->install('--remote --horizon')));
-        $this->assertStringNotContainsString('--queue=mail', $this->install('--remote --no-horizon'));
-        $this->assertSame('', $this->project->read('pogod.toml'));
-    }
-
     public function testKeepsTheMeaningOfHorizonsSettingsOrSaysSo(): void
     {
         $this->project->write('config/queue.php', <<<'PHP'

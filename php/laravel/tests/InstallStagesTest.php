@@ -133,10 +133,11 @@ final class InstallStagesTest extends TestCase
 
         $said = $this->install('--remote --outbox');
 
-        $this->assertMatchesRegularExpression('/POGOD_URL.*artisan migrate.*artisan queue:work/s', $said);
+        $this->assertMatchesRegularExpression('/POGOD_URL.*artisan migrate.*`pogod work`/s', $said);
         $this->assertMatchesRegularExpression('/QUEUE_CONNECTION=pogod.*POGOD_OUTBOX=/s', $this->project->read('.env'));
         $this->assertStringContainsString("POGOD_LEASE_WITHOUT_TIMEOUT=90\n", $this->project->read('.env'));
-        $this->assertSame([], preg_grep('/toml|worker/', scandir($this->project->dir)));
+        $this->assertSame(['pogod-work.toml'], [...preg_grep('/toml|worker/', scandir($this->project->dir))]);
+        $this->assertStringNotContainsString('pogod', $this->project->read('.gitignore'));
     }
 
     public function testListenStartsANodeUnlessOneRuns(): void

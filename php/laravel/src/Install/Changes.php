@@ -24,6 +24,9 @@ final class Changes
     public function __construct(private readonly Plan $plan, private readonly Replacing $replacing)
     {
         $this->addToml();
+        if ($plan->workToml !== null) {
+            $this->addNew(WorkFile::NAME, $plan->workToml);
+        }
         foreach ($plan->scripts as $name) {
             if ($replacing !== Replacing::Nothing || !File::exists(base_path($name))) {
                 $this->addNew($name, Plan::stub($name));
@@ -90,10 +93,11 @@ final class Changes
     private function addIgnored(): void
     {
         $ignored = new Lines(base_path('.gitignore'));
-        if ($this->replacing !== Replacing::Nothing) {
+        $hasNewNode = $this->replacing !== Replacing::Nothing && !$this->plan->isRemote;
+        if ($hasNewNode) {
             $ignored->add('/.pogod');
         }
-        if ($this->replacing !== Replacing::Nothing || $this->plan->secrets !== []) {
+        if ($hasNewNode || $this->plan->secrets !== []) {
             $ignored->add('/storage/*.key');
         }
 

@@ -65,17 +65,24 @@ final class Horizon
         $running = collect($pools)->filter(fn (Pool $pool): bool => $pool->processes > 0 && $pool->queues !== []);
         $plan->notes[] = "The workers are those of Horizon's environment $environment. See docs/from-horizon.md.";
         self::mentionDifferences($plan, $running);
+        $comment = $environment === self::ENVIRONMENT ? null : self::COMMENT . Str::squish($environment) . "\n";
         if ($plan->isRemote) {
+            if ($comment !== null) {
+                WorkFile::append($plan, $comment);
+            }
             $connection = Str::before($plan->env[Replaced::VARIABLE] ?? Replaced::names()[0] ?? 'pogod', ',');
-            $plan->commands = $running->map(fn (Pool $pool): string => $pool->command($connection))->values()->all();
+            WorkFile::addPools($plan, self::byName($running->all()), $connection);
 
             return;
         }
 
-        if ($environment !== self::ENVIRONMENT) {
-            $plan->toml .= "\n" . self::COMMENT . Str::squish($environment) . "\n";
+        if ($comment !== null) {
+            $plan->toml .= "\n$comment";
         }
-        self::addWorkers($plan, $pools);
+        foreach (self::byName($pools) as $name => $pool) {
+            $plan->addWorker((string) $name, $pool->queues, $pool->keys());
+            $plan->toml .= $pool->commentOnLost(['maxTime', 'rest', 'nice']);
+        }
         foreach ($running->groupBy('queues') as $queue => $takers) {
             self::addQueue($plan, (string) $queue, $takers->all());
         }
@@ -95,23 +102,23 @@ final class Horizon
         }
     }
 
-    /** @param list<Pool> $pools */
-    private static function addWorkers(Plan $plan, array $pools): void
+    /**
+     * @param array<Pool> $pools
+     * @return array<array-key, Pool> by the names of their workers, which are valid and unique
+     */
+    private static function byName(array $pools): array
     {
-        $taken = [];
+        $named = [];
         foreach ($pools as $pool) {
             $stem = mb_strcut(preg_replace('~[\s/\p{C}]|^$~u', '-', $pool->name), 0, 120); // a name has 128 bytes
             $name = $stem;
-            for ($number = 2; isset($taken[$name]); $number++) {
+            for ($number = 2; isset($named[$name]); $number++) {
                 $name = "$stem-$number";
             }
-            $taken[$name] = true;
-
-            $plan->addWorker($name, $pool->queues, $pool->keys());
-            if ($left = array_filter(['maxTime', 'rest', 'nice'], $pool->supervisor->changes(...))) {
-                $plan->toml .= '# Not taken over from Horizon: ' . implode(', ', $left) . ".\n";
-            }
+            $named[$name] = $pool;
         }
+
+        return $named;
     }
 
     /** @param list<Pool> $takers the queue gets the longest of their time-outs */

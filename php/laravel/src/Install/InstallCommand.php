@@ -12,7 +12,7 @@ final class InstallCommand extends Command
     protected $signature = 'pogod:install
         {--queue-only : Take over only the queue; the other options can add the rest later}
         {--from= : The connections that the servers use now, with commas: pogod replaces them}
-        {--remote : Use a node without PHP: take over only the queue, and keep queue:work}
+        {--remote : Use a node without PHP: take over only the queue, and write pogod-work.toml for queue:work}
         {--horizon : Make the workers from config/horizon.php; the default if there is one}
         {--no-horizon : Do not read config/horizon.php}
         {--horizon-env=production : The environment of that file to take}
@@ -61,7 +61,6 @@ final class InstallCommand extends Command
             $this->tellVariables($plan);
             $this->components->info(self::lastStep($plan, $replacing)
                 . ' Then `php artisan pogod:check` on the server names what is left to do.');
-            $this->output->writeln($plan->commands, $this->output::OUTPUT_RAW);
         }
 
         return $works ? self::SUCCESS : self::FAILURE;
@@ -70,8 +69,8 @@ final class InstallCommand extends Command
     private static function lastStep(Plan $plan, Replacing $replacing): string
     {
         return match (true) {
-            $plan->commands !== [] => "Run the commands below in Horizon's place. docs/laravel-remote.md is the guide.",
-            $plan->isRemote => 'Start your workers with `php artisan queue:work`. docs/laravel-remote.md is the guide.',
+            $plan->isRemote => 'Start your workers with `pogod work`, or run the commands of ' . WorkFile::NAME
+                . ' yourself. docs/laravel-remote.md is the guide.',
             $replacing !== Replacing::Nothing => 'Start the node with `pogod serve`, or as a service.',
             $plan->needsRestart => 'Restart each node.',
             default => 'Run `pogod config reload` on each node.',

@@ -18,9 +18,13 @@ final class Installation
     /** The text of pogod.toml, or null if there is none. */
     public readonly ?string $toml;
 
+    /** The same for pogod-work.toml. */
+    public readonly ?string $workToml;
+
     public function __construct()
     {
-        $this->toml = File::exists(base_path('pogod.toml')) ? File::get(base_path('pogod.toml')) : null;
+        $this->toml = self::read('pogod.toml');
+        $this->workToml = self::read(WorkFile::NAME);
     }
 
     /** Either sign may be missing: .env is not in version control, and queue:work needs no script. */
@@ -45,6 +49,11 @@ final class Installation
 
     private static function hasScript(string $name): bool
     {
-        return File::exists(base_path($name)) && str_contains(File::get(base_path($name)), 'Pogod\\Laravel');
+        return str_contains((string) self::read($name), 'Pogod\\Laravel');
+    }
+
+    private static function read(string $name): ?string
+    {
+        return File::exists(base_path($name)) ? File::get(base_path($name)) : null;
     }
 }

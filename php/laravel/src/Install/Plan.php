@@ -17,6 +17,9 @@ final class Plan
     /** The lines that were added to it, for a person who must write them by hand. */
     public string $added = '';
 
+    /** The text of pogod-work.toml, or null if the run writes none. */
+    public ?string $workToml = null;
+
     /** The longest time-out of a queue, in seconds. At first it is that of the stub. */
     public int $longestJob = 90;
 
@@ -46,9 +49,6 @@ final class Plan
 
     /** @var array<string, string> migrations, by their path */
     public array $migrations = [];
-
-    /** @var list<string> the commands of remote workers */
-    public array $commands = [];
 
     /** @var list<string> the reasons for changes that nobody asked for */
     public array $notes = [];
@@ -134,10 +134,15 @@ final class Plan
         $this->addTable('[[websocket.app]]', ['id' => $id, 'key' => $key, 'secret_file' => $file] + $keys);
     }
 
-    /** Keys whose value is null are left out. */
     public function addTable(string $header, array $keys): void
     {
-        $this->append("$header\n" . implode("\n", self::pairs($keys)) . "\n");
+        $this->append(self::table($header, $keys));
+    }
+
+    /** Keys whose value is null are left out. */
+    public static function table(string $header, array $keys): string
+    {
+        return "$header\n" . implode("\n", self::pairs($keys)) . "\n";
     }
 
     public function append(string $table): void

@@ -10,7 +10,7 @@ use Pogod\Answers\Limits;
 use Pogod\Laravel\Horizon\Supervisor;
 
 /**
- * Those processes of a supervisor that take the same queues. It becomes a [[worker]], or a queue:work command.
+ * Those processes of a supervisor that take the same queues. It becomes a [[worker]] of a node or of `pogod work`.
  *
  * @internal
  */
@@ -41,23 +41,19 @@ final class Pool
         foreach ($sets as $i => $queues) {
             $name = $count > 1 ? "$supervisor->name-$queues[0]" : $supervisor->name;
             $share = intdiv($total, $count) + ($i < $total % $count ? 1 : 0); // the first get the remainder
-            $valid = preg_grep(Limits::QUEUE_NAME, array_unique($queues));
-            $pools[] = new self($supervisor, $name, array_values(array_diff($valid, ['failures'])), $share);
+            $valid = array_filter(array_unique($queues), self::mayBeQueue(...));
+            $pools[] = new self($supervisor, $name, array_values($valid), $share);
         }
 
         return $pools;
     }
 
-    /** @return array<string, mixed> the keys of its [[worker]]. Horizon scales unless balance is "simple". */
+    /** @return array<string, mixed> the keys of its [[worker]] on a node */
     public function keys(): array
     {
         $supervisor = $this->supervisor;
-        $most = min($this->processes, self::MOST_PROCESSES);
-        $least = $supervisor->text('balance') === 'simple' ? $most : max(1, $supervisor->number('minProcesses'));
 
-        return [
-            'processes' => min($least, $most),
-            'max_processes' => $most > $least ? $most : null,
+        return $this->range(min($this->processes, self::MOST_PROCESSES)) + [
             'max_jobs' => min($supervisor->number('maxJobs'), self::MOST_JOBS) ?: null,
             'env' => [
                 'QUEUE_TRIES' => (string) $supervisor->number('maxTries'),
@@ -69,7 +65,24 @@ final class Pool
         ];
     }
 
-    /** A line for a shell. Its comment says how many processes are to run it. */
+    /** @return array{processes: int, max_processes: ?int} Horizon scales unless balance is "simple" */
+    public function range(int $most): array
+    {
+        $supervisor = $this->supervisor;
+        $least = $supervisor->text('balance') === 'simple' ? $most : max(1, $supervisor->number('minProcesses'));
+
+        return ['processes' => min($least, $most), 'max_processes' => $most > $least ? $most : null];
+    }
+
+    /** @param list<string> $settings those that its [[worker]] cannot have; the comment names the ones in use */
+    public function commentOnLost(array $settings): string
+    {
+        $lost = array_filter($settings, $this->supervisor->changes(...));
+
+        return $lost === [] ? '' : '# Not taken over from Horizon: ' . implode(', ', $lost) . ".\n";
+    }
+
+    /** A line for a shell. */
     public function command(string $connection): string
     {
         $supervisor = $this->supervisor;
@@ -81,7 +94,13 @@ final class Pool
             $line .= ' --' . Str::kebab($setting) . '=' . self::quote($supervisor->text($setting) ?: '0');
         }
 
-        return $line . ($supervisor->text('force') ? ' --force' : '') . "  # processes: $this->processes";
+        return $line . ($supervisor->text('force') ? ' --force' : '');
+    }
+
+    /** A node also refuses bytes that are not UTF-8, and the spaces and control characters beyond ASCII. */
+    private static function mayBeQueue(string $name): bool
+    {
+        return $name !== 'failures' && preg_match(Limits::QUEUE_NAME, $name) && preg_match('/^[^\s\p{Cc}]+$/u', $name);
     }
 
     private static function quote(string $word): string

@@ -11,7 +11,7 @@ namespace Pogod\Laravel\Install;
  */
 enum Replacing
 {
-    /** It adds to pogod.toml, and leaves the scripts as they are. */
+    /** It adds to pogod.toml, and leaves the scripts and pogod-work.toml as they are. */
     case Nothing;
 
     /** It writes new files, and refuses if another one is in the way. */

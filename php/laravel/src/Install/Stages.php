@@ -34,10 +34,11 @@ final class Stages
 
     public function replacing(): Replacing
     {
+        $hasWorkers = $this->has('remote') ? $this->before->workToml !== null : $this->before->hasWorkers();
+
         return match (true) {
-            $this->has('remote') => Replacing::Nothing,
             $this->has('force') => Replacing::All,
-            $this->onlyAdds() || ($this->before->hasWorkers() && !$this->has('horizon')) => Replacing::Nothing,
+            $this->onlyAdds() || ($hasWorkers && !$this->has('horizon')) => Replacing::Nothing,
             default => Replacing::Refused,
         };
     }
@@ -45,7 +46,7 @@ final class Stages
     /** @throws InvalidArgumentException */
     public function plan(): Plan
     {
-        if ($this->replacing() === Replacing::Nothing) {
+        if ($this->has('remote') || $this->replacing() === Replacing::Nothing) {
             $this->plan->toml = (string) $this->before->toml;
         }
         match (true) {
@@ -60,7 +61,7 @@ final class Stages
     /** Whether the options name later stages of an installation that exists. */
     private function onlyAdds(): bool
     {
-        if ($this->has('force', 'horizon', 'queue-only', 'from') || !$this->before->exists()) {
+        if ($this->has('remote', 'force', 'horizon', 'queue-only', 'from') || !$this->before->exists()) {
             return false;
         }
 
@@ -100,6 +101,9 @@ final class Stages
         $this->plan->isRemote = true;
         if (!config('services.pogod.url')) {
             $this->plan->urgent[] = 'Set POGOD_URL and POGOD_TOKEN. `pogod init --remote` sets a node up for them.';
+        }
+        if ($this->replacing() === Replacing::Nothing) {
+            $this->plan->notes[] = WorkFile::NAME . ' stays as it is. --force would write it anew.';
         }
 
         $this->planQueue();
@@ -149,18 +153,21 @@ final class Stages
 
     private function planQueue(): void
     {
+        $former = $this->plan->isRemote ? $this->before->workToml : $this->before->toml;
         $environment = $this->input->hasParameterOption('--horizon-env', true)
             ? (string) $this->input->getOption('horizon-env')
-            : Horizon::environmentIn((string) $this->before->toml);
+            : Horizon::environmentIn((string) $former);
         $replaced = $this->planConnections($this->has('no-horizon') ? null : $environment);
-        if ($this->replacing() === Replacing::Nothing && !$this->plan->isRemote) {
+        if ($this->replacing() === Replacing::Nothing) {
             return;
         }
 
         if ($this->has('horizon')) {
             Horizon::takeOver($this->plan, $environment);
-        } elseif (($this->has('no-horizon') || !Horizon::offer($this->plan, $environment)) && !$this->plan->isRemote) {
-            QueueConnection::addWorker($this->plan, $replaced);
+        } elseif ($this->has('no-horizon') || !Horizon::offer($this->plan, $environment)) {
+            $this->plan->isRemote
+                ? WorkFile::addDefault($this->plan)
+                : QueueConnection::addWorker($this->plan, $replaced);
         }
         if ($replaced !== []) {
             FromOption::complete($this->plan, $replaced);
