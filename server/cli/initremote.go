@@ -43,6 +43,9 @@ func prepareRemote(con *console.Console, given string, o initOptions) error {
 var remoteSteps = []string{
 	"pogod serve",
 	"# then, in an application that has the package pogod/pogod:",
-	"#   Laravel, with QUEUE_CONNECTION=pogod:                  php artisan queue:work",
-	"#   Symfony, with MESSENGER_TRANSPORT_DSN=pogod://default: php bin/console messenger:consume async",
+	"#   Laravel, with QUEUE_CONNECTION=pogod:",
+	"#     pogod work -- php artisan queue:work",
+	"#   Symfony, with MESSENGER_TRANSPORT_DSN=pogod://default:",
+	"#     pogod work -- php bin/console messenger:consume async",
+	`# "pogod work" scales and restarts the workers. They also run without it.`,
 }

@@ -20,7 +20,8 @@ func TestInitForRemoteWorkers(t *testing.T) { // not parallel: it changes the en
 		t.Error("the dry run:", out, errs)
 	}
 
-	if _, out, errs := run(Deps{}, "init", "--remote"); !strings.Contains(out, "POGOD_TOKEN=") {
+	_, out, errs = run(Deps{}, "init", "--remote")
+	if !strings.Contains(out, "POGOD_TOKEN=") || !strings.Contains(out, "pogod work -- php artisan queue:work") {
 		t.Fatal(out, errs)
 	}
 	c, err := config.Check(config.Options{File: "pogod.toml"})
