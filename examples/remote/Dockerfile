@@ -19,12 +19,18 @@ USER 1000:1000
 ENTRYPOINT ["pogod"]
 CMD ["serve"]
 
-# The official PHP. Without pcntl, a worker could neither end a job at its time-out, nor stop between two jobs.
+# The official PHP, with "pogod work" as process 1. With pcntl, a worker ends a job at its time-out by itself. Without,
+# the supervisor kills it 10 seconds later.
 FROM docker.io/library/php:8.4-cli AS worker
 RUN docker-php-ext-install pcntl
+COPY --from=build /src/bin/node/pogod /usr/local/bin/
 # Put your application here. Its command may be "php artisan queue:work", or "php bin/console messenger:consume async".
 WORKDIR /app
 COPY php/src php/src
 COPY examples/remote/worker.php examples/remote/
 USER 1000:1000
-CMD ["php", "examples/remote/worker.php"]
+HEALTHCHECK --timeout=10s CMD ["pogod", "work", "--check"]
+# --stop-timeout must be above the longest job, and 10 seconds or more below the container's grace period.
+# --free-jobs-after gives a silent container's jobs to others. If it was only cut off, a job can then run twice at once.
+CMD ["pogod", "work", "--max-processes", "4", "--stop-timeout", "135s", "--free-jobs-after", "1m", \
+     "--", "php", "examples/remote/worker.php"]

@@ -1,11 +1,11 @@
-# A node without PHP, and remote workers on the official PHP image. See docs/remote-workers.md.
+# A node without PHP, and remote workers under "pogod work" on the official PHP image. See docs/remote-workers.md.
 #
 #   ./make-token.sh      once
-#   docker compose up --detach --scale worker=4
+#   docker compose up --detach
 #   docker compose exec node pogod queue push default Ada
 #   docker compose logs worker
 #
-# Checked with "docker compose config". The node and the worker were run as plain processes, but not in Docker.
+# Checked with "docker compose config". The node and the workers were run as plain processes, but not in Docker.
 name: pogod-remote
 
 services:
@@ -21,15 +21,14 @@ services:
       - data:/var/lib/pogod
     restart: unless-stopped
 
+  # The image has the supervisor's command, which runs from 1 to 4 workers, and its health check.
   worker:
     build: {context: ../.., dockerfile: examples/remote/Dockerfile, target: worker}
     environment:
       POGOD_URL: http://node:8082
       POGOD_TOKEN: ${TOKEN:?run ./make-token.sh}
-    init: true # as process 1, a worker could miss a time-out
     depends_on: [node] # so the node stops last, and takes the acks of the last jobs
-    # The longest job, and a minute in which the worker repeats its ack.
-    stop_grace_period: 150s
+    stop_grace_period: 150s # 10 seconds or more above the image's --stop-timeout
     restart: unless-stopped
 
 volumes:

@@ -1,4 +1,4 @@
-# A node without PHP, and from 0 to 20 remote workers on the official PHP image. It needs KEDA.
+# A node without PHP, and from 0 to 20 pods of remote workers on the official PHP image. It needs KEDA.
 #
 # Build and push the two images of the Dockerfile, and name them below. Then:
 #
@@ -10,7 +10,7 @@
 #   kubectl -n jobs get pods --watch
 #
 # Checked: a Kubernetes API server with KEDA's resource definitions accepts these files, under the "restricted" Pod
-# Security level. The node, the worker and KEDA's request were run as plain processes. No pod and no KEDA was run.
+# Security level. The node, the workers and KEDA's request were run as plain processes. No pod and no KEDA was run.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: jobs # also in the url of scaling.yaml

@@ -1,4 +1,4 @@
-# Each pod runs one job at a time, and stores nothing. KEDA sets the number of replicas.
+# In each pod, the image's "pogod work" runs from 1 to 4 workers, and stores nothing. KEDA sets the number of pods.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -11,10 +11,9 @@ spec:
       labels: {app: worker}
     spec:
       enableServiceLinks: false
-      shareProcessNamespace: true # as process 1, a worker could miss a time-out
       automountServiceAccountToken: false
-      # Kubernetes may choose a busy pod when it scales down. So allow for the longest job, and for a minute in which
-      # the worker repeats its ack.
+      # Kubernetes may choose a busy pod when it scales down. So stay 10 seconds or more above the image's
+      # --stop-timeout, within which the running jobs may finish.
       terminationGracePeriodSeconds: 150
       securityContext:
         runAsNonRoot: true
@@ -27,8 +26,13 @@ spec:
             - name: POGOD_TOKEN
               valueFrom:
                 secretKeyRef: {name: pogod, key: TOKEN}
+          # It fails if the supervisor is stuck, or its workers keep crashing. An outage of the node does not fail it.
+          livenessProbe:
+            exec: {command: [pogod, work, --check]}
+            periodSeconds: 30
+            timeoutSeconds: 10
           resources:
-            requests: {cpu: 100m, memory: 128Mi}
+            requests: {cpu: 100m, memory: 256Mi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
