@@ -33,7 +33,7 @@ type beats struct {
 	nextAt     time.Time
 	hurryUntil time.Time
 
-	answeredAt time.Time // of the last beat that a node has taken
+	answeredAt time.Time // of the last beat that a node has taken, or else of the start
 	calmFrom   time.Time
 	failures   int  // in a row
 	isTooOld   bool // the nodes know no supervisors
@@ -50,7 +50,9 @@ type answer struct {
 	sentAt time.Time
 }
 
-func newBeats(n *nodes) beats { return beats{nodes: n, answered: make(chan answer, 1)} }
+func newBeats(n *nodes) beats {
+	return beats{nodes: n, answered: make(chan answer, 1), answeredAt: time.Now()}
+}
 
 func (b *beats) soon() {
 	if soon := time.Now().Add(hurryEvery); soon.Before(b.nextAt) {
