@@ -23,9 +23,9 @@ func freeCommand(con *console.Console) *cobra.Command {
 can take the job. It also frees the locks that are tied to the attempt. "pogod queue
 workers" lists the remote workers and their jobs.
 
-The worker is not stopped. If it still lives, the job may run twice. The attempt does
-not count against max_attempts. But Laravel counts the try, so it fails a job that has
-no try left.
+If the worker still lives, the job may run twice. It is not stopped, unless it runs under
+"pogod work", which ends its process when it hears of this. The attempt does not count
+against max_attempts. But Laravel counts the try, so it fails a job that has no try left.
 
 On a terminal it asks for confirmation, unless you give --yes. It fails if no remote
 worker holds the job, or if the job has passed to another one meanwhile.`,

@@ -83,7 +83,8 @@ func deleteCommand(con *console.Console) *cobra.Command {
 		Short: "Delete a job, or stop a running one",
 		Long: `delete permanently deletes one ready, delayed or failed job. A running job is asked to
 stop: PHP is interrupted as at a time-out, and the job is not tried again. A remote
-worker hears of it only at its next touch or step, and may finish the job first.
+worker hears of it only at its next touch or step, and may finish the job first. Under
+"pogod work", its process is killed within seconds.
 
 A job that sleeps or waits for a signal is delayed. If you delete it, its remaining steps
 never run, and nothing undoes those that it has done. Deleting a parent cancels its
@@ -103,6 +104,8 @@ children that have not ended, and theirs. Those of a failed parent go on without
 // effectOfDelete says what has become of a job, given how it was before.
 func effectOfDelete(j *api.ListedJob, r *api.Removed) string {
 	switch {
+	case r.Stopping && isSupervised(j.Worker):
+		return "asked to stop: its supervisor kills its process, unless the job ends first"
 	case r.Stopping && j.LeaseEndsAt != nil:
 		return "asked to stop: its remote worker hears of it only at its next touch or step, and may finish it first"
 	case r.Stopping:

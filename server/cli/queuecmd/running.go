@@ -56,7 +56,7 @@ func outputCommand(con *console.Console) *cobra.Command {
 		Long: `output prints the last 8 KiB that the running attempt of a job has printed or logged. Of a
 remote worker it has only what was logged. In a cluster you can ask any node. It fails if the
 job does not run, or if pogod does not get its output. "pogod queue show" has the output of
-attempts that have ended.`,
+attempts that have ended, also the last that a dead process of "pogod work" has printed.`,
 		Example: `  pogod queue output mail 1763849472123-57`,
 	}
 

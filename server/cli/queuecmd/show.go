@@ -55,9 +55,9 @@ its outcome is one of these:
 - unsettled: it ended without an ack, a release or a fail.
 - error: it threw, exited or ran out of memory.
 - timed_out: it ran past its time-out.
-- crashed: it ended its PHP process.
-- interrupted: it lost its node or its script on the command line, or an operator freed
-  the job. It is not counted.
+- crashed: it ended its process.
+- interrupted: it lost its node or its script on the command line, its supervisor stopped
+  it or fell silent, or an operator freed the job. It is not counted.
 - postponed: its handler put it back, or began a sleep or a wait. That spends no
   attempt, so it has no number. Only the last of several is listed.
 - stopped: the job was deleted while it ran.`,

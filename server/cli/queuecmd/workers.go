@@ -21,14 +21,22 @@ import (
 func workersCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "workers [QUEUE]",
-		Short: "List the remote workers, with their jobs",
+		Short: "List the remote workers and their supervisors, with their jobs",
 		Long: `workers lists the workers that take jobs over HTTP, or those of one queue. It has each
 worker of the cluster that holds a job, or has polled any node within 30 seconds.
 "pogod status" shows a node's own workers.
 
-A worker does not poll while it runs a job, so pogod cannot tell whether it still lives.
-If it has vanished, its job waits until the lease ends, or until "pogod queue free".
-Until then, pogod does not warn that its queues have no worker.
+After them come the supervisors, which "pogod work" runs, with all their commands and
+processes. With QUEUE, it has those with a command for that queue. A supervisor is
+called silent after 15 seconds, and is listed for two minutes, or while it holds a job.
+--match, --limit and --offset apply to each of the two lists. With --json, the second is
+in the members supervisors and supervisors_total.
+
+A worker does not poll while it runs a job, so without a supervisor pogod cannot tell
+whether it still lives. If it has vanished, its job waits until the lease ends, or until
+"pogod queue free". Until then, pogod does not warn that its queues have no worker. A
+supervisor gives back the job of a dead process at once. If its machine has vanished,
+the jobs wait in the same way, unless it was given free_jobs_after.
 
 Processes with the same name count as one worker, with their ten oldest jobs. Idle
 workers may be missing if a node has over about 3,000 (256 KiB), or does not answer
@@ -37,27 +45,20 @@ job's queue. "pogod status" shows the first 20 workers. Histograms count them al
 remote/all.`,
 		Example: `  pogod queue workers
   pogod queue workers mail --match pod-7
-  pogod queue workers --json | jq .total`,
+  pogod queue workers --json | jq .total
+  pogod queue workers --json | jq -r '.supervisors[] | select(.silent) | .name'`,
 	}
 
-	match := cmd.Flags().String("match", "", "only workers whose names contain this `text`")
-	limit := cmd.Flags().Int("limit", 100, "the most `workers` to list, 1 to 1000")
-	offset := cmd.Flags().Int("offset", 0, "how many `workers` to skip")
+	match := cmd.Flags().String("match", "", "only workers and supervisors whose names contain this `text`")
+	limit := cmd.Flags().Int("limit", 100, "the most `workers` to list, and supervisors; 1 to 1000")
+	offset := cmd.Flags().Int("offset", 0, "how many `workers` to skip, and supervisors")
 
 	ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
 		query := url.Values{"queue": args, "limit": {strconv.Itoa(*limit)}, "offset": {strconv.Itoa(*offset)}}
 		if *match != "" {
 			query.Set("match", *match)
 		}
-
-		c := remote.To(api.ListRemoteWorkers).With(query.Encode()).Expecting("workers")
-		return ask.Show(ctx, q, c, func(doc *api.RemoteWorkerList) error {
-			PrintRemoteWorkers(q.Stdout, doc, q.Now(), q.Colours())
-			if next := *offset + len(doc.Workers); next < doc.Total {
-				q.Colours().Line(q.Stdout, view.Dim, "--offset %d lists the next ones", next)
-			}
-			return nil
-		})
+		return showWorkers(ctx, q, query.Encode(), *offset)
 	})
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -67,6 +68,46 @@ remote/all.`,
 		return ask.Takes(cmd.Use, queueArg)(cmd, args)
 	}
 	return cmd
+}
+
+// showWorkers prints a page of remote workers, and the same page of supervisors.
+func showWorkers(ctx context.Context, q *ask.Question, query string, offset int) error {
+	workers, workersJSON, err := fetchBoth(ctx, q, remote.To(api.ListRemoteWorkers).With(query).Expecting("workers"))
+	if err != nil {
+		return err
+	}
+	supervisors, supervisorsJSON, err := fetchSupervisors(ctx, q, query)
+	if err != nil {
+		return err
+	}
+
+	if q.JSON {
+		both, err := withSupervisors(workersJSON, supervisorsJSON)
+		if err != nil {
+			return remote.Unreadable(q.Node, err)
+		}
+		return q.Printf("%s\n", both)
+	}
+
+	PrintRemoteWorkers(q.Stdout, &workers, q.Now(), q.Colours())
+	printSupervisors(q.Stdout, &supervisors, q.Now(), q.Colours())
+	next := offset + max(len(workers.Workers), len(supervisors.Supervisors))
+	if next < max(workers.Total, supervisors.Total) {
+		q.Colours().Line(q.Stdout, view.Dim, "--offset %d lists the next ones", next)
+	}
+	return nil
+}
+
+// fetchBoth returns an answer decoded, and as it has come. A newer node's may have members that A lacks.
+func fetchBoth[B, A any](ctx context.Context, q *ask.Question, c remote.Call[B, A]) (doc A, body []byte, err error) {
+	err = q.While(func() (err error) {
+		body, err = remote.FetchJSON(ctx, q.Node, c.Request)
+		return err
+	}, c.Progress)
+	if err == nil {
+		err = c.Decode(q.Node, body, &doc)
+	}
+	return doc, body, err
 }
 
 // PrintRemoteWorkers prints a page of remote workers for people, and the numbers of all pages.
