@@ -16,6 +16,7 @@ import { questions } from "./questions.js";
 import { retry } from "./retry.js";
 import { scheduled } from "./scheduled.js";
 import { steps } from "./steps.js";
+import { fleet, supervised } from "./supervisors.js";
 import { trail } from "./trail.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
@@ -32,6 +33,8 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   pictures    --screenshots DIRECTORY
   figures     VIEW
   free        VIEW... --worker NAME --job ID
+  supervised  VIEW... --job ID
+  fleet       VIEW... --worker NAME
   locks       --lock NAME
   limits      --queue NAME --group NAME
   scheduled   --task NAME --reason TEXT
@@ -55,6 +58,8 @@ const checks = {
 	pictures,
 	figures,
 	free,
+	supervised,
+	fleet,
 	locks,
 	limits,
 	scheduled,

@@ -1,168 +1,168 @@
-var Sr,We,nc,bp,Zn,Zi,oc,sc,Bl,_r,Ls,rc,zl,jl,Hl,_p,vr={},kr=[],wp=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,Tr=Array.isArray;function An(e,t){for(var n in t)e[n]=t[n];return e}
-function Vl(e){e&&e.parentNode&&e.parentNode.removeChild(e)}function Ul(e,t,n){var o,s,r,a={};for(r in t)r=="key"?o=t[r]:r=="ref"?s=t[r]:a[r]=t[r];if(arguments.length>2&&(a.children=arguments.length>3?
-Sr.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(r in e.defaultProps)a[r]===void 0&&(a[r]=e.defaultProps[r]);return wr(e,a,o,s,null)}function wr(e,t,n,o,s){var r={type:e,props:t,
-key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++nc,__i:-1,__u:0};return s==null&&We.vnode!=null&&We.vnode(r),r}function Mr(e){return e.children}function yr(e,t){this.props=e,this.context=t}function _o(e,t){if(t==null)return e.__?_o(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
-return n.__e;return typeof e.type=="function"?_o(e):null}function yp(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],r=An({},t);r.__v=t.__v+1,We.vnode&&We.vnode(r),Gl(e.__P,r,t,e.__n,e.__P.namespaceURI,
-32&t.__u?[n]:null,o,n??_o(t),!!(32&t.__u),s),r.__v=t.__v,r.__.__k[r.__i]=r,uc(o,r,s),t.__e=t.__=null,r.__e!=n&&lc(r)}}function lc(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
-function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),lc(e)}function Xi(e){(!e.__d&&(e.__d=!0)&&Zn.push(e)&&!xr.__r++||Zi!=We.debounceRendering)&&((Zi=We.debounceRendering)||oc)(xr)}function xr(){
-try{for(var e,t=1;Zn.length;)Zn.length>t&&Zn.sort(sc),e=Zn.shift(),t=Zn.length,yp(e)}finally{Zn.length=xr.__r=0}}function ac(e,t,n,o,s,r,a,i,c,f,p){var h,m,b,y,v,M,N=o&&o.__k||kr,k=t.length;for(c=vp(n,
-t,N,c,k),h=0;h<k;h++)(b=n.__k[h])!=null&&(m=b.__i!=-1&&N[b.__i]||vr,b.__i=h,M=Gl(e,b,m,s,r,a,i,c,f,p),y=b.__e,b.ref&&m.ref!=b.ref&&(m.ref&&Jl(m.ref,null,b),p.push(b.ref,b.__c||y,b)),v==null&&y!=null&&
-(v=y),4&b.__u?(c=ic(b,c,e),m.__e&&(m.__e=null)):typeof b.type=="function"&&M!==void 0?c=M:y&&(c=y.nextSibling),b.__u&=-7);return n.__e=v,c}function vp(e,t,n,o,s){var r,a,i,c,f,p=n.length,h=p,m=0;for(e.
-__k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=wr(null,a,null,null,
-null):Tr(a)?a=e.__k[r]=wr(Mr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=wr(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+m,a.__=e,a.__b=e.__b+1,i=null,(f=a.__i=
-kp(a,n,c,h))!=-1&&(h--,(i=n[f])&&(i.__u|=2)),i==null||i.__v==null?(f==-1&&(s>p?m--:s<p&&m++),typeof a.type!="function"&&(a.__u|=4)):f!=c&&(f==c-1?m--:f==c+1?m++:(f>c?m--:m++,a.__u|=4))):e.__k[r]=null;
-if(h)for(r=0;r<p;r++)(i=n[r])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=_o(i)),dc(i,i));return o}function ic(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
-ic(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=_o(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function kp(e,t,n,o){var s,r,a,i=e.key,c=e.type,f=t[n],p=f!=null&&(2&f.__u)==0;if(f===null&&i==null||p&&i==f.key&&c==f.type)return n;if(o>(p?1:0)){for(s=n-1,r=n+1;s>=0||r<t.length;)if((f=t[a=s>=0?s--:
-r++])!=null&&(2&f.__u)==0&&i==f.key&&c==f.type)return a}return-1}function ec(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||wp.test(t)?n:n+"px"}function br(e,t,n,o,s){var r,
-a;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||ec(e.style,t,"");if(n)for(t in n)o&&n[t]==o[t]||ec(e.style,t,n[t])}else if(t[0]==
-"o"&&t[1]=="n")r=t!=(t=t.replace(rc,"$1")),a=t.toLowerCase(),t=a in e||t=="onFocusOut"||t=="onFocusIn"?a.slice(2):t.slice(2),e.l||(e.l={}),e.l[t+r]=n,n?o?n[Ls]=o[Ls]:(n[Ls]=zl,e.addEventListener(t,r?Hl:
-jl,r)):e.removeEventListener(t,r?Hl:jl,r);else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&
+var xr,He,uc,Lp,Xn,lc,fc,dc,zl,br,Ls,mc,Gl,Vl,Ul,qp,yr={},vr=[],Fp=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,Sr=Array.isArray;function Ln(e,t){for(var n in t)e[n]=t[n];return e}
+function Jl(e){e&&e.parentNode&&e.parentNode.removeChild(e)}function Ql(e,t,n){var o,s,r,a={};for(r in t)r=="key"?o=t[r]:r=="ref"?s=t[r]:a[r]=t[r];if(arguments.length>2&&(a.children=arguments.length>3?
+xr.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(r in e.defaultProps)a[r]===void 0&&(a[r]=e.defaultProps[r]);return _r(e,a,o,s,null)}function _r(e,t,n,o,s){var r={type:e,props:t,
+key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++uc,__i:-1,__u:0};return s==null&&He.vnode!=null&&He.vnode(r),r}function Tr(e){return e.children}function wr(e,t){this.props=e,this.context=t}function _o(e,t){if(t==null)return e.__?_o(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
+return n.__e;return typeof e.type=="function"?_o(e):null}function Dp(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],r=Ln({},t);r.__v=t.__v+1,He.vnode&&He.vnode(r),Kl(e.__P,r,t,e.__n,e.__P.namespaceURI,
+32&t.__u?[n]:null,o,n??_o(t),!!(32&t.__u),s),r.__v=t.__v,r.__.__k[r.__i]=r,bc(o,r,s),t.__e=t.__=null,r.__e!=n&&pc(r)}}function pc(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
+function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),pc(e)}function ac(e){(!e.__d&&(e.__d=!0)&&Xn.push(e)&&!kr.__r++||lc!=He.debounceRendering)&&((lc=He.debounceRendering)||fc)(kr)}function kr(){
+try{for(var e,t=1;Xn.length;)Xn.length>t&&Xn.sort(dc),e=Xn.shift(),t=Xn.length,Dp(e)}finally{Xn.length=kr.__r=0}}function hc(e,t,n,o,s,r,a,i,c,f,m){var h,p,b,y,v,M,N=o&&o.__k||vr,k=t.length;for(c=Ip(n,
+t,N,c,k),h=0;h<k;h++)(b=n.__k[h])!=null&&(p=b.__i!=-1&&N[b.__i]||yr,b.__i=h,M=Kl(e,b,p,s,r,a,i,c,f,m),y=b.__e,b.ref&&p.ref!=b.ref&&(p.ref&&Yl(p.ref,null,b),m.push(b.ref,b.__c||y,b)),v==null&&y!=null&&
+(v=y),4&b.__u?(c=$c(b,c,e),p.__e&&(p.__e=null)):typeof b.type=="function"&&M!==void 0?c=M:y&&(c=y.nextSibling),b.__u&=-7);return n.__e=v,c}function Ip(e,t,n,o,s){var r,a,i,c,f,m=n.length,h=m,p=0;for(e.
+__k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=_r(null,a,null,null,
+null):Sr(a)?a=e.__k[r]=_r(Tr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=_r(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+p,a.__=e,a.__b=e.__b+1,i=null,(f=a.__i=
+Wp(a,n,c,h))!=-1&&(h--,(i=n[f])&&(i.__u|=2)),i==null||i.__v==null?(f==-1&&(s>m?p--:s<m&&p++),typeof a.type!="function"&&(a.__u|=4)):f!=c&&(f==c-1?p--:f==c+1?p++:(f>c?p--:p++,a.__u|=4))):e.__k[r]=null;
+if(h)for(r=0;r<m;r++)(i=n[r])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=_o(i)),wc(i,i));return o}function $c(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
+$c(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=_o(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function Wp(e,t,n,o){var s,r,a,i=e.key,c=e.type,f=t[n],m=f!=null&&(2&f.__u)==0;if(f===null&&i==null||m&&i==f.key&&c==f.type)return n;if(o>(m?1:0)){for(s=n-1,r=n+1;s>=0||r<t.length;)if((f=t[a=s>=0?s--:
+r++])!=null&&(2&f.__u)==0&&i==f.key&&c==f.type)return a}return-1}function ic(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||Fp.test(t)?n:n+"px"}function gr(e,t,n,o,s){var r,
+a;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||ic(e.style,t,"");if(n)for(t in n)o&&n[t]==o[t]||ic(e.style,t,n[t])}else if(t[0]==
+"o"&&t[1]=="n")r=t!=(t=t.replace(mc,"$1")),a=t.toLowerCase(),t=a in e||t=="onFocusOut"||t=="onFocusIn"?a.slice(2):t.slice(2),e.l||(e.l={}),e.l[t+r]=n,n?o?n[Ls]=o[Ls]:(n[Ls]=Gl,e.addEventListener(t,r?Ul:
+Vl,r)):e.removeEventListener(t,r?Ul:Vl,r);else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&
 t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{e[t]=n??"";break e}catch{}typeof n=="function"||(n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(
-t,t=="popover"&&n==1?"":n))}}function tc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[_r]==null)t[_r]=zl++;else if(t[_r]<n[Ls])return;return n(We.event?We.event(t):t)}}}function Gl(e,t,n,o,s,r,a,i,c,f){
-var p,h,m,b,y,v,M,N,k,C,P,G,A,se,Z,le,Q=t.type;if(t.constructor!==void 0)return null;128&n.__u&&(c=!!(32&n.__u),r=[i=t.__e=n.__e]),(p=We.__b)&&p(t);e:if(typeof Q=="function"){h=a.length;try{if(k=t.props,
-C=Q.prototype&&Q.prototype.render,P=(p=Q.contextType)&&o[p.__c],G=p?P?P.props.value:p.__:o,n.__c?N=(m=t.__c=n.__c).__=m.__E:(C?t.__c=m=new Q(k,G):(t.__c=m=new yr(k,G),m.constructor=Q,m.render=Sp),P&&P.
-sub(m),m.state||(m.state={}),m.__n=o,b=m.__d=!0,m.__h=[],m._sb=[]),C&&m.__s==null&&(m.__s=m.state),C&&Q.getDerivedStateFromProps!=null&&(m.__s==m.state&&(m.__s=An({},m.__s)),An(m.__s,Q.getDerivedStateFromProps(
-k,m.__s))),y=m.props,v=m.state,m.__v=t,b)C&&Q.getDerivedStateFromProps==null&&m.componentWillMount!=null&&m.componentWillMount(),C&&m.componentDidMount!=null&&m.__h.push(m.componentDidMount);else{if(C&&
-Q.getDerivedStateFromProps==null&&k!==y&&m.componentWillReceiveProps!=null&&m.componentWillReceiveProps(k,G),t.__v==n.__v||!m.__e&&m.shouldComponentUpdate!=null&&m.shouldComponentUpdate(k,m.__s,G)===!1){
-t.__v!=n.__v&&(m.props=k,m.state=m.__s,m.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(R){R&&(R.__=t)}),kr.push.apply(m.__h,m._sb),m._sb=[],m.__h.length&&a.push(m),i=_o(n);break e}m.componentWillUpdate!=
-null&&m.componentWillUpdate(k,m.__s,G),C&&m.componentDidUpdate!=null&&m.__h.push(function(){m.componentDidUpdate(y,v,M)})}if(m.context=G,m.props=k,m.__P=e,m.__e=!1,A=We.__r,se=0,C)m.state=m.__s,m.__d=
-!1,A&&A(t),p=m.render(m.props,m.state,m.context),kr.push.apply(m.__h,m._sb),m._sb=[];else do m.__d=!1,A&&A(t),p=m.render(m.props,m.state,m.context),m.state=m.__s;while(m.__d&&++se<25);m.state=m.__s,m.
-getChildContext!=null&&(o=An(An({},o),m.getChildContext())),C&&!b&&m.getSnapshotBeforeUpdate!=null&&(M=m.getSnapshotBeforeUpdate(y,v)),Z=p!=null&&p.type===Mr&&p.key==null?fc(p.props.children):p,i=ac(e,
-Tr(Z)?Z:[Z],t,n,o,s,r,a,i,c,f),m.base=t.__e,t.__u&=-161,m.__h.length&&a.push(m),N&&(m.__E=m.__=null)}catch(R){if(a.length=h,t.__v=null,c||r!=null){if(R.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
-i=i.nextSibling;r!=null&&(r[r.indexOf(i)]=null),t.__e=i}else if(r!=null)for(le=r.length;le--;)Vl(r[le])}else t.__e=n.__e;t.__k==null&&(t.__k=n.__k||[]),R.then||cc(t),We.__e(R,t,n)}}else r==null&&t.__v==
-n.__v?(t.__k=n.__k,t.__e=n.__e):i=t.__e=xp(n.__e,t,n,o,s,r,a,c,f);return(p=We.diffed)&&p(t),128&t.__u?void 0:i}function cc(e){e&&(e.__c&&(e.__c.__e=!0),e.__k&&e.__k.some(cc))}function uc(e,t,n){for(var o=0;o<
-n.length;o++)Jl(n[o],n[++o],n[++o]);We.__c&&We.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){We.__e(r,s.__v)}})}function fc(e){return typeof e!="object"||e==
-null||e.__b>0?e:Tr(e)?e.map(fc):e.constructor!==void 0?null:An({},e)}function xp(e,t,n,o,s,r,a,i,c){var f,p,h,m,b,y,v,M=n.props||vr,N=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
+t,t=="popover"&&n==1?"":n))}}function cc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[br]==null)t[br]=Gl++;else if(t[br]<n[Ls])return;return n(He.event?He.event(t):t)}}}function Kl(e,t,n,o,s,r,a,i,c,f){
+var m,h,p,b,y,v,M,N,k,C,P,G,A,se,Z,ae,K=t.type;if(t.constructor!==void 0)return null;128&n.__u&&(c=!!(32&n.__u),r=[i=t.__e=n.__e]),(m=He.__b)&&m(t);e:if(typeof K=="function"){h=a.length;try{if(k=t.props,
+C=K.prototype&&K.prototype.render,P=(m=K.contextType)&&o[m.__c],G=m?P?P.props.value:m.__:o,n.__c?N=(p=t.__c=n.__c).__=p.__E:(C?t.__c=p=new K(k,G):(t.__c=p=new wr(k,G),p.constructor=K,p.render=Hp),P&&P.
+sub(p),p.state||(p.state={}),p.__n=o,b=p.__d=!0,p.__h=[],p._sb=[]),C&&p.__s==null&&(p.__s=p.state),C&&K.getDerivedStateFromProps!=null&&(p.__s==p.state&&(p.__s=Ln({},p.__s)),Ln(p.__s,K.getDerivedStateFromProps(
+k,p.__s))),y=p.props,v=p.state,p.__v=t,b)C&&K.getDerivedStateFromProps==null&&p.componentWillMount!=null&&p.componentWillMount(),C&&p.componentDidMount!=null&&p.__h.push(p.componentDidMount);else{if(C&&
+K.getDerivedStateFromProps==null&&k!==y&&p.componentWillReceiveProps!=null&&p.componentWillReceiveProps(k,G),t.__v==n.__v||!p.__e&&p.shouldComponentUpdate!=null&&p.shouldComponentUpdate(k,p.__s,G)===!1){
+t.__v!=n.__v&&(p.props=k,p.state=p.__s,p.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(R){R&&(R.__=t)}),vr.push.apply(p.__h,p._sb),p._sb=[],p.__h.length&&a.push(p),i=_o(n);break e}p.componentWillUpdate!=
+null&&p.componentWillUpdate(k,p.__s,G),C&&p.componentDidUpdate!=null&&p.__h.push(function(){p.componentDidUpdate(y,v,M)})}if(p.context=G,p.props=k,p.__P=e,p.__e=!1,A=He.__r,se=0,C)p.state=p.__s,p.__d=
+!1,A&&A(t),m=p.render(p.props,p.state,p.context),vr.push.apply(p.__h,p._sb),p._sb=[];else do p.__d=!1,A&&A(t),m=p.render(p.props,p.state,p.context),p.state=p.__s;while(p.__d&&++se<25);p.state=p.__s,p.
+getChildContext!=null&&(o=Ln(Ln({},o),p.getChildContext())),C&&!b&&p.getSnapshotBeforeUpdate!=null&&(M=p.getSnapshotBeforeUpdate(y,v)),Z=m!=null&&m.type===Tr&&m.key==null?_c(m.props.children):m,i=hc(e,
+Sr(Z)?Z:[Z],t,n,o,s,r,a,i,c,f),p.base=t.__e,t.__u&=-161,p.__h.length&&a.push(p),N&&(p.__E=p.__=null)}catch(R){if(a.length=h,t.__v=null,c||r!=null){if(R.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
+i=i.nextSibling;r!=null&&(r[r.indexOf(i)]=null),t.__e=i}else if(r!=null)for(ae=r.length;ae--;)Jl(r[ae])}else t.__e=n.__e;t.__k==null&&(t.__k=n.__k||[]),R.then||gc(t),He.__e(R,t,n)}}else r==null&&t.__v==
+n.__v?(t.__k=n.__k,t.__e=n.__e):i=t.__e=Bp(n.__e,t,n,o,s,r,a,c,f);return(m=He.diffed)&&m(t),128&t.__u?void 0:i}function gc(e){e&&(e.__c&&(e.__c.__e=!0),e.__k&&e.__k.some(gc))}function bc(e,t,n){for(var o=0;o<
+n.length;o++)Yl(n[o],n[++o],n[++o]);He.__c&&He.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){He.__e(r,s.__v)}})}function _c(e){return typeof e!="object"||e==
+null||e.__b>0?e:Sr(e)?e.map(_c):e.constructor!==void 0?null:Ln({},e)}function Bp(e,t,n,o,s,r,a,i,c){var f,m,h,p,b,y,v,M=n.props||yr,N=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
 th"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r!=null){for(f=0;f<r.length;f++)if((b=r[f])&&"setAttribute"in b==!!k&&(k?b.localName==k:b.nodeType==3)){e=b,r[f]=null;break}}
-if(e==null){if(k==null)return document.createTextNode(N);e=document.createElementNS(s,k,N.is&&N),i&&(We.__m&&We.__m(t,r),i=!1),r=null}if(k==null)M===N||i&&e.data==N||(e.data=N);else{if(r=k=="textarea"&&
-N.defaultValue!=null?null:r&&Sr.call(e.childNodes),!i&&r!=null)for(M={},f=0;f<e.attributes.length;f++)M[(b=e.attributes[f]).name]=b.value;for(f in M)b=M[f],f=="dangerouslySetInnerHTML"?h=b:f=="childre\
-n"||f in N||f=="value"&&"defaultValue"in N||f=="checked"&&"defaultChecked"in N||br(e,f,null,b,s);for(f in N)b=N[f],f=="children"?m=b:f=="dangerouslySetInnerHTML"?p=b:f=="value"?y=b:f=="checked"?v=b:i&&
-typeof b!="function"||M[f]===b||br(e,f,b,M[f],s);if(p)i||h&&(p.__html==h.__html||p.__html==e.innerHTML)||(e.innerHTML=p.__html),t.__k=[];else if(h&&(e.innerHTML=""),ac(t.type=="template"?e.content:e,Tr(
-m)?m:[m],t,n,o,k=="foreignObject"?"http://www.w3.org/1999/xhtml":s,r,a,r?r[0]:n.__k&&_o(n,0),i,c),r!=null)for(f=r.length;f--;)Vl(r[f]);i&&k!="textarea"||(f="value",k=="progress"&&y==null?e.removeAttribute(
-"value"):y!=null&&(y!==e[f]||k=="progress"&&!y||k=="option"&&y!=M[f])&&br(e,f,y,M[f],s),f="checked",v!=null&&v!=e[f]&&br(e,f,v,M[f],s))}return e}function Jl(e,t,n){try{if(typeof e=="function"){var o=typeof e.
-__u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){We.__e(s,n)}}function dc(e,t,n){var o,s;if(We.unmount&&We.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||Jl(o,null,t)),
-(o=e.__c)!=null){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(r){We.__e(r,t)}o.base=o.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&dc(o[s],t,n||typeof e.type!="function");n||
-Vl(e.__e),e.__c=e.__=e.__e=void 0}function Sp(e,t,n){return this.constructor(e,n)}function mc(e,t,n){var o,s,r,a;t==document&&(t=document.documentElement),We.__&&We.__(e,t),s=(o=typeof n=="function")?
-null:n&&n.__k||t.__k,r=[],a=[],Gl(t,e=(!o&&n||t).__k=Ul(Mr,null,[e]),s||vr,vr,t.namespaceURI,!o&&n?[n]:s?null:t.firstChild?Sr.call(t.childNodes):null,r,!o&&n?n:s?s.__e:t.firstChild,o,a),uc(r,e,a),e.props.
-children=null}Sr=kr.slice,We={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&!s.__)try{if((r=s.constructor)&&r.getDerivedStateFromError!=null&&(s.setState(r.getDerivedStateFromError(e)),a=s.__d),s.componentDidCatch!=
-null&&(s.componentDidCatch(e,o||{}),a=s.__d),a)return s.__E=s}catch(i){e=i}throw e}},nc=0,bp=function(e){return e!=null&&e.constructor===void 0},yr.prototype.setState=function(e,t){var n;n=this.__s!=null&&
-this.__s!=this.state?this.__s:this.__s=An({},this.state),typeof e=="function"&&(e=e(An({},n),this.props)),e&&An(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),Xi(this))},yr.prototype.forceUpdate=function(e){
-this.__v&&(this.__e=!0,e&&this.__h.push(e),Xi(this))},yr.prototype.render=Mr,Zn=[],oc=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,sc=function(e,t){return e.__v.
-__b-t.__v.__b},xr.__r=0,Bl=Math.random().toString(8),_r="__d"+Bl,Ls="__a"+Bl,rc=/(PointerCapture)$|Capture$/i,zl=0,jl=tc(!1),Hl=tc(!0),_p=0;var wo,Ye,Ql,pc,Pr=0,vc=[],lt=We,hc=lt.__b,$c=lt.__r,gc=lt.diffed,bc=lt.__c,_c=lt.unmount,wc=lt.__;function qs(e,t){lt.__h&&lt.__h(Ye,e,Pr||t),Pr=0;var n=Ye.__H||(Ye.__H={__:[],__h:[]});return e>=n.__.
-length&&n.__.push({}),n.__[e]}function j(e){return Pr=1,Tp(xc,e)}function Tp(e,t,n){var o=qs(wo++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):xc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],f=o.t(c,i);c!==
-f&&(o.__N=[f,o.__[1]],o.__c.setState({}))}],o.__c=Ye,!Ye.__f)){var s=function(i,c,f){if(!o.__c.__H)return!0;var p=!1,h=o.__c.props!==i;if(o.__c.__H.__.some(function(b){if(b.__N){p=!0;var y=b.__[0];b.__=
-b.__N,b.__N=void 0,y!==b.__[0]&&(h=!0)}}),r){var m=r.call(this,i,c,f);return p?m||h:m}return!p||h};Ye.__f=!0;var r=Ye.shouldComponentUpdate,a=Ye.componentWillUpdate;Ye.componentWillUpdate=function(i,c,f){
-if(this.__e){var p=r;r=void 0,s(i,c,f),r=p}a&&a.call(this,i,c,f)},Ye.shouldComponentUpdate=s}return o.__N||o.__}function Ot(e,t){var n=qs(wo++,3);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__H.__h.push(n))}
-function Be(e,t){var n=qs(wo++,4);!lt.__s&&Yl(n.__H,t)&&(n.__=e,n.u=t,Ye.__h.push(n))}function ye(e){return Pr=5,rt(function(){return{current:e}},[])}function rt(e,t){var n=qs(wo++,7);return Yl(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function kc(e){var t=qs(wo++,10),n=j();return t.__=e,Ye.componentDidCatch||(Ye.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Mp(){for(var e;e=vc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),t.__h.some(Kl),t.__h=[]}catch(n){t.__h=[],lt.__e(n,e.__v)}}}lt.__b=function(e){Ye=null,hc&&hc(e)},lt.__=function(e,t){
-e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),wc&&wc(e,t)},lt.__r=function(e){$c&&$c(e),wo=0;var t=(Ye=e.__c).__H;t&&(Ql===Ye?(t.__h=[],Ye.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
-(t.__h.some(Or),t.__h.some(Kl),t.__h=[],wo=0)),Ql=Ye},lt.diffed=function(e){gc&&gc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(vc.push(t)!==1&&pc===lt.requestAnimationFrame||((pc=lt.requestAnimationFrame)||
-Op)(Mp)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),Ql=Ye=null},lt.__c=function(e,t){t.some(function(n){try{n.__h.some(Or),n.__h=n.__h.filter(function(o){return!o.__||Kl(o)})}catch(o){t.
-some(function(s){s.__h&&(s.__h=[])}),t=[],lt.__e(o,n.__v)}}),bc&&bc(e,t)},lt.unmount=function(e){_c&&_c(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{Or(o)}catch(s){t=s}}),n.__H=void 0,t&&
-lt.__e(t,n.__v))};var yc=typeof requestAnimationFrame=="function";function Op(e){var t,n=function(){clearTimeout(o),yc&&cancelAnimationFrame(t),setTimeout(e)},o=setTimeout(n,35);yc&&(t=requestAnimationFrame(
-n))}function Or(e){var t=Ye,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),Ye=t}function Kl(e){var t=Ye;e.__c=e.__(),Ye=t}function Yl(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
-e[o]})}function xc(e,t){return typeof t=="function"?t(e):t}var Tc=new URL("../../api/v1/",import.meta.url),Zl=`pogod ${Tc.pathname}`,Pp=1e4,yo=new EventTarget,Ve={name:"",role:"",session:!1,tokens:!1},Ln=class extends Error{constructor(t,n,o=0){super(n),this.
-status=t,this.count=o}};function at(e){return e instanceof Ln?e:new Ln(0,String(e))}function Er(){return Ve.role==="read"||nt()}function nt(){return Ve.role==="operate"||Ve.role==="admin"}function ce(e,t){
-let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,r])=>`${s}=${encodeURIComponent(String(r))}`).join("&");return o?`${e}?${o}`:e}function re(...e){return e.map(encodeURIComponent).join(
-"/")}function Mn(e,t){let n=AbortSignal.timeout(Pp);return Xl("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function ve(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await Xl(
-e,t,o)}catch(s){if(at(s).status!==419)throw s;return await na(),Xl(e,t,o)}}function ss(){yo.dispatchEvent(new Event("change"))}async function Xl(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new Ln(400,
-'A browser cannot ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=ea();s&&o.set("Authorization",`Bearer ${s}`),e==="GET"?Cp(o):(o.set("Content-Type","application/jso\
-n"),Ve.csrf_token&&o.set("X-CSRF-TOKEN",Ve.csrf_token));let r;try{r=await fetch(new URL(t,Tc),{...n,method:e,headers:o})}catch{let c=e==="GET"?"":" The change may have been made: look before you try a\
-gain.";throw new Ln(0,`The node does not answer.${c}`)}let a=await r.json().catch(()=>{});if(r.ok&&(a!==void 0||r.status===204))return a;[401,403].includes(r.status)&&t!=="session"&&yo.dispatchEvent(new Event(
-"refused"));let i=a?.detail??a?.message??`The answer (${r.status}) is not one of pogod's.`;throw new Ln(r.status,i,a?.count)}function Cp(e){let t=`${Sc(16)}-${Sc(8)}`;e.set("traceparent",`00-${t}-00`),
-e.set("sentry-trace",`${t}-0`)}function Sc(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Cr="";function ea(){try{return localStorage.getItem(
-Zl)??Cr}catch{return Cr}}function ta(e){Cr="";try{e?localStorage.setItem(Zl,e):localStorage.removeItem(Zl)}catch{Cr=e}}async function na(){let e=ea();try{Ve=await Mn("session")}catch(t){if(at(t).status!==
-401||!e)throw t;ea()===e&&ta(""),Ve=await Mn("session")}return Ve}async function Mc(e){let t=await ve("POST","session",e);ta(t.secret)}async function Oc(){try{await ve("DELETE","session")}finally{ta("")}}function S(e,t={}){return ce(`#/${e}`,t)}function it({queue:e,id:t}){return S("job",{queue:e,id:t})}function oa(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
-fromEntries(new URLSearchParams(t))}}function ke(e){let{view:t,params:n}=oa();return S(t,{...n,...e})}function Xn(e){location.hash=e}function vo(e){location.replace(e)}function Pc(){let[e,t]=j(oa);return Ot(
-()=>{let n=()=>t(oa());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Fs(e){let t;return()=>t??=e()}var Ep=Fs(()=>new Intl.NumberFormat("en")),Np=Fs(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),Cc=Fs(()=>new Intl.DateTimeFormat(
-"en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),Rp=Fs(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),Ap=Fs(()=>new Intl.
-DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),me="\u2013",O=e=>Ep().format(e),qn=e=>Np().format(e);function Ze(e){return e===null?me:e>0&&e<.01?"<0.01":e>=100?O(Math.round(e)):String(Number(
-e.toFixed(e>=10?1:2)))}function H(e,t,n=`${t}s`){return`${O(e)} ${e===1?t:n}`}function Qt(e){let t=Math.min(Math.floor(Math.log2(Math.max(e,1))/10),4);return`${Ze(e/1024**t)} ${["B","KiB","MiB","GiB",
-"TiB"][t]}`}function ko(e){return e>0&&e<.01?"<1%":`${Math.floor(e*100+1e-9)}%`}function we(e){return e===null?me:e<.001?"<1 ms":e<.9995?`${Ze(Math.round(e*1e4)/10)} ms`:e<59.95?`${Ze(Math.round(e*10)/
-10)} s`:Ue(Math.round(e))}function Ue(e){let t=Math.max(Math.floor(e),0),n=(o,s,r,a)=>{let i=Math.floor(t%o/r);return`${Math.floor(t/o)} ${s}${i&&t<10*o?` ${i} ${a}`:""}`};return t<60?`${t} s`:t<3600?
-n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var sa=0;function Ec(e){let t=Date.parse(e)-Date.now();Math.abs(t-sa)>3e3&&(sa=t)}var Lt=()=>(Date.now()+sa)/1e3,B=e=>Date.parse(e)/
-1e3,pt=e=>Ue(Lt()-B(e));function Fn(e){let t=Lt()-B(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Ue(t).split(" ",2).join(" ")} ago`:`in ${Ue(t>-60?-t:Math.floor(-t/60)*60)}`}var Nr=()=>Cc().formatToParts().
-find(({type:e})=>e==="timeZoneName")?.value??"",Re=e=>Cc().format(e*1e3),Ds=e=>Rp().format(e*1e3),Nc=e=>Ap().format(e*1e3);function $e(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
+if(e==null){if(k==null)return document.createTextNode(N);e=document.createElementNS(s,k,N.is&&N),i&&(He.__m&&He.__m(t,r),i=!1),r=null}if(k==null)M===N||i&&e.data==N||(e.data=N);else{if(r=k=="textarea"&&
+N.defaultValue!=null?null:r&&xr.call(e.childNodes),!i&&r!=null)for(M={},f=0;f<e.attributes.length;f++)M[(b=e.attributes[f]).name]=b.value;for(f in M)b=M[f],f=="dangerouslySetInnerHTML"?h=b:f=="childre\
+n"||f in N||f=="value"&&"defaultValue"in N||f=="checked"&&"defaultChecked"in N||gr(e,f,null,b,s);for(f in N)b=N[f],f=="children"?p=b:f=="dangerouslySetInnerHTML"?m=b:f=="value"?y=b:f=="checked"?v=b:i&&
+typeof b!="function"||M[f]===b||gr(e,f,b,M[f],s);if(m)i||h&&(m.__html==h.__html||m.__html==e.innerHTML)||(e.innerHTML=m.__html),t.__k=[];else if(h&&(e.innerHTML=""),hc(t.type=="template"?e.content:e,Sr(
+p)?p:[p],t,n,o,k=="foreignObject"?"http://www.w3.org/1999/xhtml":s,r,a,r?r[0]:n.__k&&_o(n,0),i,c),r!=null)for(f=r.length;f--;)Jl(r[f]);i&&k!="textarea"||(f="value",k=="progress"&&y==null?e.removeAttribute(
+"value"):y!=null&&(y!==e[f]||k=="progress"&&!y||k=="option"&&y!=M[f])&&gr(e,f,y,M[f],s),f="checked",v!=null&&v!=e[f]&&gr(e,f,v,M[f],s))}return e}function Yl(e,t,n){try{if(typeof e=="function"){var o=typeof e.
+__u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){He.__e(s,n)}}function wc(e,t,n){var o,s;if(He.unmount&&He.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||Yl(o,null,t)),
+(o=e.__c)!=null){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(r){He.__e(r,t)}o.base=o.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&wc(o[s],t,n||typeof e.type!="function");n||
+Jl(e.__e),e.__c=e.__=e.__e=void 0}function Hp(e,t,n){return this.constructor(e,n)}function yc(e,t,n){var o,s,r,a;t==document&&(t=document.documentElement),He.__&&He.__(e,t),s=(o=typeof n=="function")?
+null:n&&n.__k||t.__k,r=[],a=[],Kl(t,e=(!o&&n||t).__k=Ql(Tr,null,[e]),s||yr,yr,t.namespaceURI,!o&&n?[n]:s?null:t.firstChild?xr.call(t.childNodes):null,r,!o&&n?n:s?s.__e:t.firstChild,o,a),bc(r,e,a),e.props.
+children=null}xr=vr.slice,He={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&!s.__)try{if((r=s.constructor)&&r.getDerivedStateFromError!=null&&(s.setState(r.getDerivedStateFromError(e)),a=s.__d),s.componentDidCatch!=
+null&&(s.componentDidCatch(e,o||{}),a=s.__d),a)return s.__E=s}catch(i){e=i}throw e}},uc=0,Lp=function(e){return e!=null&&e.constructor===void 0},wr.prototype.setState=function(e,t){var n;n=this.__s!=null&&
+this.__s!=this.state?this.__s:this.__s=Ln({},this.state),typeof e=="function"&&(e=e(Ln({},n),this.props)),e&&Ln(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),ac(this))},wr.prototype.forceUpdate=function(e){
+this.__v&&(this.__e=!0,e&&this.__h.push(e),ac(this))},wr.prototype.render=Tr,Xn=[],fc=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,dc=function(e,t){return e.__v.
+__b-t.__v.__b},kr.__r=0,zl=Math.random().toString(8),br="__d"+zl,Ls="__a"+zl,mc=/(PointerCapture)$|Capture$/i,Gl=0,Vl=cc(!1),Ul=cc(!0),qp=0;var wo,Ze,Zl,vc,Mr=0,Cc=[],it=He,kc=it.__b,xc=it.__r,Sc=it.diffed,Tc=it.__c,Oc=it.unmount,Mc=it.__;function qs(e,t){it.__h&&it.__h(Ze,e,Mr||t),Mr=0;var n=Ze.__H||(Ze.__H={__:[],__h:[]});return e>=n.__.
+length&&n.__.push({}),n.__[e]}function j(e){return Mr=1,jp(Nc,e)}function jp(e,t,n){var o=qs(wo++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Nc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],f=o.t(c,i);c!==
+f&&(o.__N=[f,o.__[1]],o.__c.setState({}))}],o.__c=Ze,!Ze.__f)){var s=function(i,c,f){if(!o.__c.__H)return!0;var m=!1,h=o.__c.props!==i;if(o.__c.__H.__.some(function(b){if(b.__N){m=!0;var y=b.__[0];b.__=
+b.__N,b.__N=void 0,y!==b.__[0]&&(h=!0)}}),r){var p=r.call(this,i,c,f);return m?p||h:p}return!m||h};Ze.__f=!0;var r=Ze.shouldComponentUpdate,a=Ze.componentWillUpdate;Ze.componentWillUpdate=function(i,c,f){
+if(this.__e){var m=r;r=void 0,s(i,c,f),r=m}a&&a.call(this,i,c,f)},Ze.shouldComponentUpdate=s}return o.__N||o.__}function Ct(e,t){var n=qs(wo++,3);!it.__s&&ea(n.__H,t)&&(n.__=e,n.u=t,Ze.__H.__h.push(n))}
+function Fe(e,t){var n=qs(wo++,4);!it.__s&&ea(n.__H,t)&&(n.__=e,n.u=t,Ze.__h.push(n))}function ge(e){return Mr=5,at(function(){return{current:e}},[])}function at(e,t){var n=qs(wo++,7);return ea(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function Ec(e){var t=qs(wo++,10),n=j();return t.__=e,Ze.componentDidCatch||(Ze.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function zp(){for(var e;e=Cc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Or),t.__h.some(Xl),t.__h=[]}catch(n){t.__h=[],it.__e(n,e.__v)}}}it.__b=function(e){Ze=null,kc&&kc(e)},it.__=function(e,t){
+e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),Mc&&Mc(e,t)},it.__r=function(e){xc&&xc(e),wo=0;var t=(Ze=e.__c).__H;t&&(Zl===Ze?(t.__h=[],Ze.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
+(t.__h.some(Or),t.__h.some(Xl),t.__h=[],wo=0)),Zl=Ze},it.diffed=function(e){Sc&&Sc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(Cc.push(t)!==1&&vc===it.requestAnimationFrame||((vc=it.requestAnimationFrame)||
+Vp)(zp)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),Zl=Ze=null},it.__c=function(e,t){t.some(function(n){try{n.__h.some(Or),n.__h=n.__h.filter(function(o){return!o.__||Xl(o)})}catch(o){t.
+some(function(s){s.__h&&(s.__h=[])}),t=[],it.__e(o,n.__v)}}),Tc&&Tc(e,t)},it.unmount=function(e){Oc&&Oc(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{Or(o)}catch(s){t=s}}),n.__H=void 0,t&&
+it.__e(t,n.__v))};var Pc=typeof requestAnimationFrame=="function";function Vp(e){var t,n=function(){clearTimeout(o),Pc&&cancelAnimationFrame(t),setTimeout(e)},o=setTimeout(n,35);Pc&&(t=requestAnimationFrame(
+n))}function Or(e){var t=Ze,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),Ze=t}function Xl(e){var t=Ze;e.__c=e.__(),Ze=t}function ea(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
+e[o]})}function Nc(e,t){return typeof t=="function"?t(e):t}var Ac=new URL("../../api/v1/",import.meta.url),ta=`pogod ${Ac.pathname}`,Up=1e4,yo=new EventTarget,Ge={name:"",role:"",session:!1,tokens:!1},qn=class extends Error{constructor(t,n,o=0){super(n),this.
+status=t,this.count=o}};function ct(e){return e instanceof qn?e:new qn(0,String(e))}function Cr(){return Ge.role==="read"||nt()}function nt(){return Ge.role==="operate"||Ge.role==="admin"}function re(e,t){
+let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,r])=>`${s}=${encodeURIComponent(String(r))}`).join("&");return o?`${e}?${o}`:e}function le(...e){return e.map(encodeURIComponent).join(
+"/")}function On(e,t){let n=AbortSignal.timeout(Up);return na("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function ve(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await na(
+e,t,o)}catch(s){if(ct(s).status!==419)throw s;return await ra(),na(e,t,o)}}function rs(){yo.dispatchEvent(new Event("change"))}async function na(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new qn(400,
+'A browser cannot ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=oa();s&&o.set("Authorization",`Bearer ${s}`),e==="GET"?Gp(o):(o.set("Content-Type","application/jso\
+n"),Ge.csrf_token&&o.set("X-CSRF-TOKEN",Ge.csrf_token));let r;try{r=await fetch(new URL(t,Ac),{...n,method:e,headers:o})}catch{let c=e==="GET"?"":" The change may have been made: look before you try a\
+gain.";throw new qn(0,`The node does not answer.${c}`)}let a=await r.json().catch(()=>{});if(r.ok&&(a!==void 0||r.status===204))return a;[401,403].includes(r.status)&&t!=="session"&&yo.dispatchEvent(new Event(
+"refused"));let i=a?.detail??a?.message??`The answer (${r.status}) is not one of pogod's.`;throw new qn(r.status,i,a?.count)}function Gp(e){let t=`${Rc(16)}-${Rc(8)}`;e.set("traceparent",`00-${t}-00`),
+e.set("sentry-trace",`${t}-0`)}function Rc(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Pr="";function oa(){try{return localStorage.getItem(
+ta)??Pr}catch{return Pr}}function sa(e){Pr="";try{e?localStorage.setItem(ta,e):localStorage.removeItem(ta)}catch{Pr=e}}async function ra(){let e=oa();try{Ge=await On("session")}catch(t){if(ct(t).status!==
+401||!e)throw t;oa()===e&&sa(""),Ge=await On("session")}return Ge}async function Lc(e){let t=await ve("POST","session",e);sa(t.secret)}async function qc(){try{await ve("DELETE","session")}finally{sa("")}}function S(e,t={}){return re(`#/${e}`,t)}function ot({queue:e,id:t}){return S("job",{queue:e,id:t})}function la(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
+fromEntries(new URLSearchParams(t))}}function ke(e){let{view:t,params:n}=la();return S(t,{...n,...e})}function eo(e){location.hash=e}function vo(e){location.replace(e)}function Fc(){let[e,t]=j(la);return Ct(
+()=>{let n=()=>t(la());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Fs(e){let t;return()=>t??=e()}var Jp=Fs(()=>new Intl.NumberFormat("en")),Qp=Fs(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),Dc=Fs(()=>new Intl.DateTimeFormat(
+"en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),Kp=Fs(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),Yp=Fs(()=>new Intl.
+DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),me="\u2013",T=e=>Jp().format(e),Fn=e=>Qp().format(e);function Xe(e){return e===null?me:e>0&&e<.01?"<0.01":e>=100?T(Math.round(e)):String(Number(
+e.toFixed(e>=10?1:2)))}function B(e,t,n=`${t}s`){return`${T(e)} ${e===1?t:n}`}function Qt(e){let t=Math.min(Math.floor(Math.log2(Math.max(e,1))/10),4);return`${Xe(e/1024**t)} ${["B","KiB","MiB","GiB",
+"TiB"][t]}`}function ko(e){return e>0&&e<.01?"<1%":`${Math.floor(e*100+1e-9)}%`}function ye(e){return e===null?me:e<.001?"<1 ms":e<.9995?`${Xe(Math.round(e*1e4)/10)} ms`:e<59.95?`${Xe(Math.round(e*10)/
+10)} s`:De(Math.round(e))}function De(e){let t=Math.max(Math.floor(e),0),n=(o,s,r,a)=>{let i=Math.floor(t%o/r);return`${Math.floor(t/o)} ${s}${i&&t<10*o?` ${i} ${a}`:""}`};return t<60?`${t} s`:t<3600?
+n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var aa=0;function Ic(e){let t=Date.parse(e)-Date.now();Math.abs(t-aa)>3e3&&(aa=t)}var Mt=()=>(Date.now()+aa)/1e3,H=e=>Date.parse(e)/
+1e3,st=e=>De(Mt()-H(e));function Dn(e){let t=Mt()-H(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${De(t).split(" ",2).join(" ")} ago`:`in ${De(t>-60?-t:Math.floor(-t/60)*60)}`}var Er=()=>Dc().formatToParts().
+find(({type:e})=>e==="timeZoneName")?.value??"",Re=e=>Dc().format(e*1e3),Ds=e=>Kp().format(e*1e3),Wc=e=>Yp().format(e*1e3);function be(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
 1):e;return/[.!?]$/.test(t)||!t?t:`${t}.`}function Kt(e){return e.split(`
-`,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}function Rc(e){let t=e.search(/^[\w\\]+(?:: .*)? in \S+:\d+\nStack trace:\n#0 /m);return t<0?{output:e,reason:""}:
-{output:e.slice(0,t),reason:e.slice(t)}}var hn={ready:"Ready",delayed:"Delayed",reserved:"Reserved",failed:"Failed",completed:"Completed"};var Lp=1e4,qp=350,ra=!1,la=0,Is=()=>history.state??{};function Rr(e){history.replaceState({...Is(),...e},"")}function Ac(e,t){let n=ye(null),o=ye(t);return Be(()=>(o.current!==t&&(n.current?.contains(
-document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Is().top===void 0?void 0:Fp(Is())),[e]),n}function Fp({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
-a),s=setTimeout(r,Lp);function r(){ra=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:f})=>f===
-t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}ra=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function Dp({
-target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Rr({top:scrollY,link:t.closest("main")?t.hash:void 0})}function Ip(){clearTimeout(la),ra||(la=setTimeout(()=>Rr({top:scrollY,link:void 0}),
-qp))}history.scrollRestoration="manual";addEventListener("click",Dp);addEventListener("scroll",Ip,{passive:!0});addEventListener("popstate",()=>clearTimeout(la));var ge=2e3,Te=5e3,Xe=15e3;function aa(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
+`,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}function Bc(e){let t=e.search(/^[\w\\]+(?:: .*)? in \S+:\d+\nStack trace:\n#0 /m);return t<0?{output:e,reason:""}:
+{output:e.slice(0,t),reason:e.slice(t)}}var hn={ready:"Ready",delayed:"Delayed",reserved:"Reserved",failed:"Failed",completed:"Completed"};var Zp=1e4,Xp=350,ia=!1,ca=0,Is=()=>history.state??{};function Nr(e){history.replaceState({...Is(),...e},"")}function Hc(e,t){let n=ge(null),o=ge(t);return Fe(()=>(o.current!==t&&(n.current?.contains(
+document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Is().top===void 0?void 0:eh(Is())),[e]),n}function eh({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
+a),s=setTimeout(r,Zp);function r(){ia=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:f})=>f===
+t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}ia=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function th({
+target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Nr({top:scrollY,link:t.closest("main")?t.hash:void 0})}function nh(){clearTimeout(ca),ia||(ca=setTimeout(()=>Nr({top:scrollY,link:void 0}),
+Xp))}history.scrollRestoration="manual";addEventListener("click",th);addEventListener("scroll",nh,{passive:!0});addEventListener("popstate",()=>clearTimeout(ca));var pe=2e3,Oe=5e3,je=15e3;function ua(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
 (o=setTimeout(s,t,!1))}let r=()=>s(!0),a=()=>document.hidden||s(!1);return yo.addEventListener("change",r),document.addEventListener("visibilitychange",a),s(!0),()=>{clearTimeout(o),n.abort(),yo.removeEventListener(
-"change",r),document.removeEventListener("visibilitychange",a)}}var Wp=0;function ia(e){Be(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((Wp+=n)>0));return t(Number(e)),
-()=>t(-Number(e))},[e])}function W(e,t){let[n,o]=j({});return ia(e!==""&&n.path!==e),Be(()=>{if(e)return aa(async s=>{try{let r=await Mn(e,s);s.aborted||o({path:e,data:r})}catch(r){if(s.aborted)return;
-let a=at(r);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:a}))}},t)},[e,t]),e?n:{}}function Lc(){let[,e]=j(0);Be(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
-t)},[])}function rs(e){return e?matchMedia("(hover: hover)").matches&&e.matches(":hover")||!!e.querySelector(":focus-visible"):!1}var Fc=function(e,t,n,o){var s;t[0]=0;for(var r=1;r<t.length;r++){var a=t[r++],i=t[r]?(t[0]|=a?1:2,n[t[r++]]):t[++r];a===3?o[0]=i:a===4?o[1]=Object.assign(o[1]||{},i):a===5?(o[1]=o[1]||{})[t[++r]]=i:a===
-6?o[1][t[++r]]+=i+"":a?(s=e.apply(i,Fc(e,i,n,["",null])),o.push(s),i[0]?t[0]|=2:(t[r-2]=0,t[r]=s)):o.push(i)}return o},qc=new Map;function Dc(e){var t=qc.get(this);return t||(t=new Map,qc.set(this,t)),
-(t=Fc(this,t.get(e)||(t.set(e,t=(function(n){for(var o,s,r=1,a="",i="",c=[0],f=function(m){r===1&&(m||(a=a.replace(/^\s*\n\s*|\s*\n\s*$/g,"")))?c.push(0,m,a):r===3&&(m||a)?(c.push(3,m,a),r=2):r===2&&a===
-"..."&&m?c.push(4,m,0):r===2&&a&&!m?c.push(5,0,!0,a):r>=5&&((a||!m&&r===5)&&(c.push(r,0,a,s),r=6),m&&(c.push(r,m,0,s),r=6)),a=""},p=0;p<n.length;p++){p&&(r===1&&f(),f(p));for(var h=0;h<n[p].length;h++)
-o=n[p][h],r===1?o==="<"?(f(),c=[c],r=3):a+=o:r===4?a==="--"&&o===">"?(r=1,a=""):a=o+a[0]:i?o===i?i="":a+=o:o==='"'||o==="'"?i=o:o===">"?(f(),r=1):r&&(o==="="?(r=5,s=a,a=""):o==="/"&&(r<5||n[p][h+1]===
+"change",r),document.removeEventListener("visibilitychange",a)}}var oh=0;function fa(e){Fe(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((oh+=n)>0));return t(Number(e)),
+()=>t(-Number(e))},[e])}function I(e,t){let[n,o]=j({});return fa(e!==""&&n.path!==e),Fe(()=>{if(e)return ua(async s=>{try{let r=await On(e,s);s.aborted||o({path:e,data:r})}catch(r){if(s.aborted)return;
+let a=ct(r);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:a}))}},t)},[e,t]),e?n:{}}function jc(){let[,e]=j(0);Fe(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
+t)},[])}function ls(e){return e?matchMedia("(hover: hover)").matches&&e.matches(":hover")||!!e.querySelector(":focus-visible"):!1}var Vc=function(e,t,n,o){var s;t[0]=0;for(var r=1;r<t.length;r++){var a=t[r++],i=t[r]?(t[0]|=a?1:2,n[t[r++]]):t[++r];a===3?o[0]=i:a===4?o[1]=Object.assign(o[1]||{},i):a===5?(o[1]=o[1]||{})[t[++r]]=i:a===
+6?o[1][t[++r]]+=i+"":a?(s=e.apply(i,Vc(e,i,n,["",null])),o.push(s),i[0]?t[0]|=2:(t[r-2]=0,t[r]=s)):o.push(i)}return o},zc=new Map;function Uc(e){var t=zc.get(this);return t||(t=new Map,zc.set(this,t)),
+(t=Vc(this,t.get(e)||(t.set(e,t=(function(n){for(var o,s,r=1,a="",i="",c=[0],f=function(p){r===1&&(p||(a=a.replace(/^\s*\n\s*|\s*\n\s*$/g,"")))?c.push(0,p,a):r===3&&(p||a)?(c.push(3,p,a),r=2):r===2&&a===
+"..."&&p?c.push(4,p,0):r===2&&a&&!p?c.push(5,0,!0,a):r>=5&&((a||!p&&r===5)&&(c.push(r,0,a,s),r=6),p&&(c.push(r,p,0,s),r=6)),a=""},m=0;m<n.length;m++){m&&(r===1&&f(),f(m));for(var h=0;h<n[m].length;h++)
+o=n[m][h],r===1?o==="<"?(f(),c=[c],r=3):a+=o:r===4?a==="--"&&o===">"?(r=1,a=""):a=o+a[0]:i?o===i?i="":a+=o:o==='"'||o==="'"?i=o:o===">"?(f(),r=1):r&&(o==="="?(r=5,s=a,a=""):o==="/"&&(r<5||n[m][h+1]===
 ">")?(f(),r===3&&(c=c[0]),r=c,(c=c[0]).push(2,0,r),r=0):o===" "||o==="	"||o===`
-`||o==="\r"?(f(),r=2):a+=o),r===3&&a==="!--"&&(r=4,c=c[0])}return f(),c})(e)),t),arguments,[])).length>1?t:t[0]}var l=Dc.bind(Ul);var Bp={overview:"M1.5 8.5h3l2-5.5 3 10 2-4.5h3",pages:"M2 3h12v10H2zM2 6h12M4.25 4.5h.01",queues:"M2.5 4h11M2.5 8h8M2.5 12h5",jobs:"M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",names:"M2.5 2.5h5l6 6-5 5-6-6zM5.\
+`||o==="\r"?(f(),r=2):a+=o),r===3&&a==="!--"&&(r=4,c=c[0])}return f(),c})(e)),t),arguments,[])).length>1?t:t[0]}var l=Uc.bind(Ql);var sh={overview:"M1.5 8.5h3l2-5.5 3 10 2-4.5h3",pages:"M2 3h12v10H2zM2 6h12M4.25 4.5h.01",queues:"M2.5 4h11M2.5 8h8M2.5 12h5",jobs:"M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",names:"M2.5 2.5h5l6 6-5 5-6-6zM5.\
 5 5.5h.01",batches:"M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",schedules:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 5v3l2 1.5",locks:"M3.5 7h9v6.5h-9zM5.5 7V5a2.5 2.5 0 015 0v2M8 9.75v1",workers:"M4 4h8v8H4zM\
 6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5",channels:"M8 8h.01M5.5 5.5a3.5 3.5 0 000 5M10.5 5.5a3.5 3.5 0 010 5M3.4 3.4a6.5 6.5 0 000 9.2M12.6 3.4a6.5 6.5 0 01\
 0 9.2",cluster:"M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11zM5 4.75h.01M5 11.25h.01",good:"M8 2a6 6 0 100 12A6 6 0 008 2zM5.5 8.2l1.8 1.8 3.2-3.8",warn:"M8 2.2l6.3 11H1.7zM8 6.5v3M8 11.4h.01",bad:"M8 2a6 6 \
 0 100 12A6 6 0 008 2zM8 5v3.5M8 10.8h.01",calm:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5.2h.01",close:"M4.5 4.5l7 7M11.5 4.5l-7 7",delete:"M3 4.5h10M6.5 4.5v-2h3v2M4.5 4.5l.5 9h6l.5-9",theme:"M8 2a\
-6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function Wt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${Bp[e]} /></svg>`}var Ar=()=>{},Ic=()=>{};function xo(e){Ic({content:e})}function ca(e){Ar(e)}function Wc(){let[e,t]=j(void 0),[n,o]=j(void 0),s=ye(null);[Ar,Ic]=[t,o],Ot(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
-return()=>clearTimeout(i)},[e]);let r=()=>s.current?.close();return Be(()=>(n&&s.current?.showModal(),addEventListener("hashchange",r),()=>removeEventListener("hashchange",r)),[n]),l`<dialog ref=${s} aria-labelledby="question" onClose=${()=>s.
+6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function Ht({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${sh[e]} /></svg>`}var Rr=()=>{},Gc=()=>{};function xo(e){Gc({content:e})}function da(e){Rr(e)}function Jc(){let[e,t]=j(void 0),[n,o]=j(void 0),s=ge(null);[Rr,Gc]=[t,o],Ct(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
+return()=>clearTimeout(i)},[e]);let r=()=>s.current?.close();return Fe(()=>(n&&s.current?.showModal(),addEventListener("hashchange",r),()=>removeEventListener("hashchange",r)),[n]),l`<dialog ref=${s} aria-labelledby="question" onClose=${()=>s.
 current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<div class="messages" role="status">
 			${e&&l`<div class="message ${e.bad?"bad":""}">
-				<${Wt} name=${e.bad?"bad":"good"} />
+				<${Ht} name=${e.bad?"bad":"good"} />
 				<span>${e.text} ${e.href&&l`<a href=${e.href}>Show the job</a>`}</span>
 				<button class="plain" aria-label="Dismiss" onClick=${()=>t(void 0)}>
-					<${Wt} name="close" />
+					<${Ht} name="close" />
 				</button>
 			</div>`}
-		</div>`}function et({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=j(!1);if(!nt())return null;async function c(){if(!a){i(!0);try{Ar(await n())}catch(p){Ar({text:$e(at(p).message),bad:!0})}i(
-!1),ss()}}let f=p=>l`<h2 id="question">${o?.[0]}</h2>
+		</div>`}function et({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=j(!1);if(!nt())return null;async function c(){if(!a){i(!0);try{Rr(await n())}catch(m){Rr({text:be(ct(m).message),bad:!0})}i(
+!1),rs()}}let f=m=>l`<h2 id="question">${o?.[0]}</h2>
 		<p>${o?.[1]}</p>
 		<div class="actions">
-			<button onClick=${p}>${o?.[2]??"Keep it"}</button>
-			<button class=${s==="primary"?s:"danger"} onClick=${()=>(p(),c())}>${e}</button>
+			<button onClick=${m}>${o?.[2]??"Keep it"}</button>
+			<button class=${s==="primary"?s:"danger"} onClick=${()=>(m(),c())}>${e}</button>
 		</div>`;return l`<button class=${s} aria-label=${t&&`${e} ${t}`} title=${r?e:void 0}
 			aria-disabled=${a} onClick=${o?()=>xo(f):c}>
 		${r??e}
-	</button>`}function Ws({kind:e,name:t,paused:n,style:o}){return l`<${et} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await ve("POST",re(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
- ${t}. What runs now will finish.`})} style=${o} />`}function fe({title:e,above:t,badge:n,children:o}){return Ot(()=>{document.title=`${e} \xB7 ${Ve.application?.name??"pogod"}`},[e]),l`<header class="heading">
+	</button>`}function Ws({kind:e,name:t,paused:n,style:o}){return l`<${et} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await ve("POST",le(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
+ ${t}. What runs now will finish.`})} style=${o} />`}function fe({title:e,above:t,badge:n,children:o}){return Ct(()=>{document.title=`${e} \xB7 ${Ge.application?.name??"pogod"}`},[e]),l`<header class="heading">
 		<div class="title">
 			${t&&l`<a class="above" href=${t[1]}>${t[0]}</a>`}
 			<div><h1><bdi>${e}</bdi></h1>${n}</div>
 		</div>
 		<div class="actions">${o}</div>
-	</header>`}function q({title:e,aside:t,children:n}){return l`<section class="card">
+	</header>`}function L({title:e,aside:t,children:n}){return l`<section class="card">
 		${e&&l`<header><h2>${e}</h2><div class="aside">${t}</div></header>`} ${n}
 	</section>`}function Me({label:e,value:t,note:n,href:o,tone:s}){return l`<${o?"a":"div"} class="figure" href=${o}>
 		<span class="label">${e}</span>
 		<span class="value ${s??""}">${t}</span>
 		<span class="note">${n}</span>
-	<//>`}function ue({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function ne({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function Y({
-tone:e,children:t}){return l`<div class="callout ${e}"><${Wt} name=${e} /><div>${t}</div></div>`}function oe({of:e}){return e.problem?l`<${Y} tone="bad">${$e(e.problem.message)}<//>`:l`<div class="loading"></div>`}
-function pe({at:e}){return e?l`<time datetime=${e} title=${Re(B(e))}>${Fn(e)}</time>`:me}function Pt({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
-slice(0,t)}</span>${e.slice(t)}</bdi>`}function Bc({tags:e}){return e.map(t=>l`<a class="tag" href=${S("jobs",{tag:t})}>${t}</a>`)}function Dn({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
-l`<a class="count ${o??""}" href=${t} aria-label="${O(e)} ${n}">${O(e)}</a>`}function Yt({rows:e}){let t=e.filter(([,n])=>n||n===0);return l`<dl class="facts">${t.map(([n,o])=>l`<dt>${n}</dt><dd>${o}</dd>`)}</dl>`}
-function So({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function On({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
+	<//>`}function ie({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function oe({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function Q({
+tone:e,children:t}){return l`<div class="callout ${e}"><${Ht} name=${e} /><div>${t}</div></div>`}function ee({of:e}){return e.problem?l`<${Q} tone="bad">${be(e.problem.message)}<//>`:l`<div class="loading"></div>`}
+function he({at:e}){return e?l`<time datetime=${e} title=${Re(H(e))}>${Dn(e)}</time>`:me}function kt({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
+slice(0,t)}</span>${e.slice(t)}</bdi>`}function Qc({tags:e}){return e.map(t=>l`<a class="tag" href=${S("jobs",{tag:t})}>${t}</a>`)}function In({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
+l`<a class="count ${o??""}" href=${t} aria-label="${T(e)} ${n}">${T(e)}</a>`}function Yt({rows:e}){let t=e.filter(([,n])=>n||n===0);return l`<dl class="facts">${t.map(([n,o])=>l`<dt>${n}</dt><dd>${o}</dd>`)}</dl>`}
+function So({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function Mn({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
 		${t.map(([s,r])=>l`
 			<a href=${ke({[n]:s,from:""})} aria-current=${s===o}>${r}</a>
 		`)}
-	</div>`}function kt({label:e,param:t="match",page:n="from",value:o=""}){let[s,r]=j(o),a=ye(0);Ot(()=>r(c=>c.trim()===o?c:o),[o]),Ot(()=>()=>clearTimeout(a.current),[]);function i({currentTarget:{value:c}}){
-r(c),clearTimeout(a.current),a.current=setTimeout(()=>vo(ke({[t]:c.trim(),[n]:""})),150)}return l`<input type="search" aria-label=${e} placeholder=${e} value=${s} onInput=${i} />`}function ls(e,t=""){
-return e.toLowerCase().includes(t.toLowerCase())}function To(e){try{return e(localStorage)??null}catch{return null}}var fa=new URL("icon.svg",import.meta.url).href;function jc({entry:e,overview:t,away:n,onSignOut:o}){let s=ye(null);Be(()=>{let h=s.current?.querySelector("[aria-current]");s.current?.scrollTo((h?.offsetLeft??
+	</div>`}function xt({label:e,param:t="match",page:n="from",value:o=""}){let[s,r]=j(o),a=ge(0);Ct(()=>r(c=>c.trim()===o?c:o),[o]),Ct(()=>()=>clearTimeout(a.current),[]);function i({currentTarget:{value:c}}){
+r(c),clearTimeout(a.current);let f=Object.fromEntries([n].flat().map(m=>[m,""]));a.current=setTimeout(()=>vo(ke({[t]:c.trim(),...f})),150)}return l`<input type="search" aria-label=${e} placeholder=${e} value=${s} onInput=${i} />`}
+function as(e,t=""){return e.toLowerCase().includes(t.toLowerCase())}function To(e){try{return e(localStorage)??null}catch{return null}}var pa=new URL("icon.svg",import.meta.url).href;function Kc({entry:e,overview:t,away:n,onSignOut:o}){let s=ge(null);Fe(()=>{let h=s.current?.querySelector("[aria-current]");s.current?.scrollTo((h?.offsetLeft??
 0)-100,0)},[e]);let r=t?.troubled_tasks?.total??0,a=[["","Overview"],["pages","Pages",t?.pages.failing,"failed lately"],["queues","Queues"],["jobs","Jobs",t?.jobs.failed,"failed"],["names","Names"],["\
 batches","Batches"],["schedules","Schedules",t&&t.schedules.failing_total+r,"failing"],["locks","Locks"],["workers","Workers"],["channels","Channels"],["cluster","Cluster",t?.nodes.down.length,"down"]],
-{application:i}=Ve,c=a.filter(([h])=>h!=="batches"||Ve.batches),f=Ve.name==="anyone"?t?.node.mode:Ve.name,p=()=>Oc().then(o,o);return l`<nav class="navigation" aria-label="Views">
+{application:i}=Ge,c=a.filter(([h])=>h!=="batches"||Ge.batches),f=Ge.name==="anyone"?t?.node.mode:Ge.name,m=()=>qc().then(o,o);return l`<nav class="navigation" aria-label="Views">
 		<a class="brand" href=${S("")}>
-			<img src=${fa} alt="" width="24" height="24" />
+			<img src=${pa} alt="" width="24" height="24" />
 			<span>${i?.name??"pogod"}</span>
 		</a>
 		<ul ref=${s}>
-			${c.map(([h,m,b,y])=>l`<li>
+			${c.map(([h,p,b,y])=>l`<li>
 				<a href=${S(h)} aria-current=${h===e?"page":void 0}>
-					<${Wt} name=${h||"overview"} />
-					${m}
-					${!!b&&l`<span class="wrong">${qn(b)}<span class="unseen"> ${y}</span></span>`}
+					<${Ht} name=${h||"overview"} />
+					${p}
+					${!!b&&l`<span class="wrong">${Fn(b)}<span class="unseen"> ${y}</span></span>`}
 				</a>
 			</li>`)}
 		</ul>
@@ -171,63 +171,63 @@ batches","Batches"],["schedules","Schedules",t&&t.schedules.failing_total+r,"fai
 				${t&&l`<p class="live ${n?"bad":"good"}" title="pogod ${t.node.version}">
 					${t.node.name}
 				</p>`}
-				<p>${f}${Ve.role==="read"&&" \xB7 read only"}</p>
+				<p>${f}${Ge.role==="read"&&" \xB7 read only"}</p>
 				${i&&/^https?:/.test(i.url)&&l`
 					<p><a href=${i.url}>To the application</a></p>
 				`}
 			</div>
-			${Ve.session&&l`<button class="link" onClick=${p}>Sign out</button>`}
-			<${jp} />
+			${Ge.session&&l`<button class="link" onClick=${m}>Sign out</button>`}
+			<${rh} />
 		</div>
-	</nav>`}var ua="pogod theme",da=matchMedia("(prefers-color-scheme: dark)");function Hc(e){document.documentElement.dataset.theme=e??(da.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var zc=()=>Hc(
-To(e=>e.getItem(ua)));da.addEventListener("change",zc);zc();function jp(){let[,e]=j(""),t=document.documentElement.dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===da.matches;To(s=>o?
-s.removeItem(ua):s.setItem(ua,t)),Hc(t),e(t)}return l`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
-		<${Wt} name="theme" />
-	</button>`}function Oe({label:e,columns:t,rows:n,id:o,order:s}){let r=t.filter(h=>h!==!1),a=ye(null),i=ye(new Map),c=h=>i.current.get(o(h))??i.current.size,f=rs(a.current)?[...n].sort((h,m)=>c(h)-c(m)):n;i.current=
-new Map(f.map((h,m)=>[o(h),m]));let p=r.map(h=>l`
+	</nav>`}var ma="pogod theme",ha=matchMedia("(prefers-color-scheme: dark)");function Yc(e){document.documentElement.dataset.theme=e??(ha.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var Zc=()=>Yc(
+To(e=>e.getItem(ma)));ha.addEventListener("change",Zc);Zc();function rh(){let[,e]=j(""),t=document.documentElement.dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===ha.matches;To(s=>o?
+s.removeItem(ma):s.setItem(ma,t)),Yc(t),e(t)}return l`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
+		<${Ht} name="theme" />
+	</button>`}function xe({label:e,columns:t,rows:n,id:o,order:s}){let r=t.filter(h=>h!==!1),a=ge(null),i=ge(new Map),c=h=>i.current.get(o(h))??i.current.size,f=ls(a.current)?[...n].sort((h,p)=>c(h)-c(p)):n;i.current=
+new Map(f.map((h,p)=>[o(h),p]));let m=r.map(h=>l`
 		<th scope="col" class=${h.style} aria-sort=${h.order&&h.order===s?"descending":void 0}>
 			${h.order?l`<a href=${ke({order:h.order})}>${h.title}</a>`:l`<span>${h.title}</span>`}
 		</th>
 	`);return l`<table aria-label=${e}>
 		<thead>
-			<tr>${p}</tr>
+			<tr>${m}</tr>
 		</thead>
 		<tbody ref=${a}>
 			${f.map(h=>l`<tr key=${o(h)}>
-				${r.map(m=>l`<td class=${m.style}>${m.cell(h)}</td>`)}
+				${r.map(p=>l`<td class=${p.style}>${p.cell(h)}</td>`)}
 			</tr>`)}
 		</tbody>
-	</table>`}var ct=50;function Bt(e){return/^\d{1,9}$/.test(e.from??"")?Number(e.from):0}function jt({from:e,total:t,param:n="from",size:o=ct}){if(t<=o&&e===0)return null;let s=Math.min(e+o,t);return l`<footer>
-		<span>${O(Math.min(e+1,s))} to ${O(s)} of ${O(t)}</span>
+	</table>`}var ut=50;function Et(e){return/^\d{1,9}$/.test(e.from??"")?Number(e.from):0}function Nt({from:e,total:t,param:n="from",size:o=ut}){if(t<=o&&e===0)return null;let s=Math.min(e+o,t);return l`<footer>
+		<span>${T(Math.min(e+1,s))} to ${T(s)} of ${T(t)}</span>
 		<div class="actions">
 			${e>0&&l`
 				<a class="button" href=${ke({[n]:Math.max(e-o,0)||""})}>Previous</a>
 			`}
 			${s<t&&l`<a class="button" href=${ke({[n]:s})}>Next</a>`}
 		</div>
-	</footer>`}function Vc({cancelled_at:e,finished_at:t,pending:n,failed:o}){return e?["Cancelled","warn"]:o>0&&n<=o?["Failed","bad"]:t?["Finished","good"]:["Running","accent"]}function Hp({batch:{id:e,name:t,cancelled_at:n,
-finished_at:o}}){let s=async()=>(await ve("POST",re("batches",e,"cancel")),{text:"Cancelled the batch."}),r=[`Cancel the batch ${t||e}?`,"Its jobs still start, and can see that it is cancelled."];return!n&&
+	</footer>`}function Xc({cancelled_at:e,finished_at:t,pending:n,failed:o}){return e?["Cancelled","warn"]:o>0&&n<=o?["Failed","bad"]:t?["Finished","good"]:["Running","accent"]}function lh({batch:{id:e,name:t,cancelled_at:n,
+finished_at:o}}){let s=async()=>(await ve("POST",le("batches",e,"cancel")),{text:"Cancelled the batch."}),r=[`Cancel the batch ${t||e}?`,"Its jobs still start, and can see that it is cancelled."];return!n&&
 !o&&l`
 		<${et} verb="Cancel" of="the batch ${t||e}" style="small" act=${s} ask=${r} />
-	`}function Uc({params:e}){let t=W(Ve.batches?ce("batches",{match:e.match,cursor:e.from}):"",Te),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
+	`}function eu({params:e}){let t=I(Ge.batches?re("batches",{match:e.match,cursor:e.from}):"",Oe),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
 				<a class="row" href=${S("jobs",{tag:a.tag})}>${a.name||a.id}</a>
-				<${ue} tone=${Vc(a)[1]}>${Vc(a)[0]}<//>
-			</div>`},{title:"Progress",style:"w11 medium",cell:a=>l`<progress aria-label="Progress" max="100" value=${a.progress}></progress>`},{title:"Completed",style:"number w8",cell:a=>`${O(a.total-a.pending)}\
- of ${O(a.total)}`},{title:"Failed",style:"number w5",cell:a=>l`<${Dn} n=${a.failed} tone="bad" label="failed"
-				href=${S("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${pe} at=${a.created_at} />`},nt()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${Hp} batch=${a} />`}];
-if(!Ve.batches)return l`<${fe} title="Batches" />
-			<${q}>
-				<${ne} title="Batches belong to Laravel">
+				<${ie} tone=${Xc(a)[1]}>${Xc(a)[0]}<//>
+			</div>`},{title:"Progress",style:"w11 medium",cell:a=>l`<progress aria-label="Progress" max="100" value=${a.progress}></progress>`},{title:"Completed",style:"number w8",cell:a=>`${T(a.total-a.pending)}\
+ of ${T(a.total)}`},{title:"Failed",style:"number w5",cell:a=>l`<${In} n=${a.failed} tone="bad" label="failed"
+				href=${S("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${he} at=${a.created_at} />`},nt()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${lh} batch=${a} />`}];
+if(!Ge.batches)return l`<${fe} title="Batches" />
+			<${L}>
+				<${oe} title="Batches belong to Laravel">
 					They show at <code>/pogod</code> of an application that has the table <code>job_batches</code>.
 				<//>
-			<//>`;let r=e.match?"No batch has such a name":"No batches yet";return l`<${fe} title="Batches"><${kt} label="Find a batch" value=${e.match} /><//>
-		<${q}>
-			${!n&&l`<${oe} of=${t} />`}
-			${n?.length===0&&l`<${ne} title=${r}>
+			<//>`;let r=e.match?"No batch has such a name":"No batches yet";return l`<${fe} title="Batches"><${xt} label="Find a batch" value=${e.match} /><//>
+		<${L}>
+			${!n&&l`<${ee} of=${t} />`}
+			${n?.length===0&&l`<${oe} title=${r}>
 				Dispatch one with <code>Bus::batch()</code>, and watch its progress here.
 			<//>`}
 			${!!n?.length&&l`
-				<${Oe} label="Batches" columns=${s} rows=${n}
+				<${xe} label="Batches" columns=${s} rows=${n}
 					id=${a=>a.id} />
 			`}
 			${(o||e.from)&&l`<footer>
@@ -237,58 +237,58 @@ if(!Ve.batches)return l`<${fe} title="Batches" />
 					${o&&l`<a class="button" href=${ke({from:o})}>Older</a>`}
 				</div>
 			</footer>`}
-		<//>`}var zp=[{title:"Channel",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Kind",style:"w7 small muted",cell:({kind:e})=>e},{title:"Users",style:"number w6 small",cell:({users:e})=>e===null?l`<span class="faint">${me}</span>`:
-O(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>O(e)}];function Gc({params:e}){let t=W("apps",Te),n=t.data?.apps??[],o=n.find(({id:p})=>p===e.app)??n.at(0),s=W(o?ce(re("apps",o.id,
-"channels"),{match:e.match,limit:100}):"",Te),{channels:r,total:a=0,unanswered:i=[]}=s.data??{},c=e.match?"No channel has such a name":"No channel has a subscriber",f=o&&l`
-		<${q} title=${o.id} aside="${H(o.connections,"connection")} · ${H(o.channels,"channel")}">
-			${!r&&l`<${oe} of=${s} />`}
-			${r?.length===0&&l`<${ne} title=${c}>
+		<//>`}var ah=[{title:"Channel",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Kind",style:"w7 small muted",cell:({kind:e})=>e},{title:"Users",style:"number w6 small",cell:({users:e})=>e===null?l`<span class="faint">${me}</span>`:
+T(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>T(e)}];function tu({params:e}){let t=I("apps",Oe),n=t.data?.apps??[],o=n.find(({id:m})=>m===e.app)??n.at(0),s=I(o?re(le("apps",o.id,
+"channels"),{match:e.match,limit:100}):"",Oe),{channels:r,total:a=0,unanswered:i=[]}=s.data??{},c=e.match?"No channel has such a name":"No channel has a subscriber",f=o&&l`
+		<${L} title=${o.id} aside="${B(o.connections,"connection")} · ${B(o.channels,"channel")}">
+			${!r&&l`<${ee} of=${s} />`}
+			${r?.length===0&&l`<${oe} title=${c}>
 				A channel shows here while a browser is subscribed to it.
 			<//>`}
 			${!!r?.length&&l`
-				<${Oe} label="Channels" columns=${zp} rows=${r}
-					id=${p=>p.name} />
+				<${xe} label="Channels" columns=${ah} rows=${r}
+					id=${m=>m.name} />
 				${a>r.length&&l`<footer>
-					The largest ${r.length} of ${O(a)}. Find others by their name.
+					The largest ${r.length} of ${T(a)}. Find others by their name.
 				</footer>`}
 			`}
 		<//>
 	`;return l`<${fe} title="Channels">
-			${o&&l`<${kt} label="Find a channel" value=${e.match} />`}
+			${o&&l`<${xt} label="Find a channel" value=${e.match} />`}
 			${n.length>1&&l`
-				<${On} label="App" param="app" value=${o?.id} options=${n.map(({id:p})=>[p,p])} />
+				<${Mn} label="App" param="app" value=${o?.id} options=${n.map(({id:m})=>[m,m])} />
 			`}
 		<//>
-		${!t.data&&l`<${oe} of=${t} />`}
-		${t.data&&!o&&l`<${q}>
-			<${ne} title="No WebSocket app">
+		${!t.data&&l`<${ee} of=${t} />`}
+		${t.data&&!o&&l`<${L}>
+			<${oe} title="No WebSocket app">
 				Add a <code>[[websocket.app]]</code> to pogod.toml and restart the node.
 				Browsers can then connect with any Pusher client.
 			<//>
 		<//>`}
-		${i.length>0&&l`<${Y} tone="warn">
+		${i.length>0&&l`<${Q} tone="warn">
 			The sockets of ${i.join(", ")} are not counted.
 		<//>`}
-		${f}`}var Mo=e=>e.name||e.id;function as(){let{data:e}=W("nodes",Xe*4);return t=>e?.nodes.find(n=>n.id===t)?.name||t}function Jc(){let e=W("nodes",ge),t=e.data?.nodes;return l`<${fe} title="Cluster" />
+		${f}`}var Oo=e=>e.name||e.id;function is(){let{data:e}=I("nodes",je*4);return t=>e?.nodes.find(n=>n.id===t)?.name||t}function nu(){let e=I("nodes",pe),t=e.data?.nodes;return l`<${fe} title="Cluster" />
 		${t?l`
-			<${Vp} nodes=${t} />
-			<div class="nodes">${t.map(n=>l`<${Gp} key=${n.id} node=${n} />`)}</div>
-		`:l`<${oe} of=${e} />`}`}function Vp({nodes:e}){let t=e.filter(a=>a.voter),n=e.filter(a=>!a.up).map(Mo),o=t.filter(a=>a.up).length-(Math.floor(t.length/2)+1);if(e.length===1)return l`<${Y} tone="calm">
+			<${ih} nodes=${t} />
+			<div class="nodes">${t.map(n=>l`<${uh} key=${n.id} node=${n} />`)}</div>
+		`:l`<${ee} of=${e} />`}`}function ih({nodes:e}){let t=e.filter(a=>a.voter),n=e.filter(a=>!a.up).map(Oo),o=t.filter(a=>a.up).length-(Math.floor(t.length/2)+1);if(e.length===1)return l`<${Q} tone="calm">
 			<b>One node.</b> With three, any one may fail. <code>pogod cluster init</code> is the first step.
-		<//>`;let s=n.length?`${n.join(", ")} ${n.length>1?"are":"is"} down.`:`All ${e.length} nodes are up.`;if(o<0||!e.some(a=>a.leader))return l`<${Y} tone="bad">
+		<//>`;let s=n.length?`${n.join(", ")} ${n.length>1?"are":"is"} down.`:`All ${e.length} nodes are up.`;if(o<0||!e.some(a=>a.leader))return l`<${Q} tone="bad">
 			<b>${s}</b> There is no leader, and nothing can change until most voting nodes reach each other.
-		<//>`;let r=o?`${H(o,n.length?"more voting node":"voting node")} may fail.`:"It stops if a further voting node fails.";return l`<${Y} tone=${n.length?"warn":"good"}>
+		<//>`;let r=o?`${B(o,n.length?"more voting node":"voting node")} may fail.`:"It stops if a further voting node fails.";return l`<${Q} tone=${n.length?"warn":"good"}>
 		<b>${s}</b> ${n.length>0&&"The cluster goes on. "}${r}
-	<//>`}var ma=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function Up(e){return e===null?me:ma(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${we(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function Gp({
-node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${ue} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${pe} at=${e.
-last_heard_at} />`],["Lag",e.lag?H(e.lag,"entry","entries"):"none"],["Clock",n&&Up(e.clock_offset_ms)],["Round trip",n&&!e.self&&we(e.round_trip_ms/1e3)],["Free disk",r&&ma(r.low_space,Qt(r.disk_free_bytes))],
-["Data and log",r&&`${Qt(r.file_bytes)} and ${Qt(r.log_bytes)}`],["A sync takes",r&&ma(r.slow,r.sync_median_ms?we(r.sync_median_ms/1e3):me)],["WebSockets",t?.hub&&O(t.hub.connections)],["Up for",t&&pt(
-t.started_at)],["Version",t?.version],["Address",e.address],["Id",l`<code>${e.id}</code>`]];return l`<${q} title=${l`${Mo(e)} ${s}`} aside=${e.self&&"shows this page"}>
-		${t?.notes.map(i=>l`<${Y} tone="warn">${$e(i)}<//>`)}
-		${n&&e.error&&l`<${Y} tone="warn">${$e(e.error)}<//>`}
+	<//>`}var $a=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function ch(e){return e===null?me:$a(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${ye(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function uh({
+node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${ie} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${he} at=${e.
+last_heard_at} />`],["Lag",e.lag?B(e.lag,"entry","entries"):"none"],["Clock",n&&ch(e.clock_offset_ms)],["Round trip",n&&!e.self&&ye(e.round_trip_ms/1e3)],["Free disk",r&&$a(r.low_space,Qt(r.disk_free_bytes))],
+["Data and log",r&&`${Qt(r.file_bytes)} and ${Qt(r.log_bytes)}`],["A sync takes",r&&$a(r.slow,r.sync_median_ms?ye(r.sync_median_ms/1e3):me)],["WebSockets",t?.hub&&T(t.hub.connections)],["Up for",t&&st(
+t.started_at)],["Version",t?.version],["Address",e.address],["Id",l`<code>${e.id}</code>`]];return l`<${L} title=${l`${Oo(e)} ${s}`} aside=${e.self&&"shows this page"}>
+		${t?.notes.map(i=>l`<${Q} tone="warn">${be(i)}<//>`)}
+		${n&&e.error&&l`<${Q} tone="warn">${be(e.error)}<//>`}
 		<${Yt} rows=${a} />
-	<//>`}var Qc=e=>Kc(e,{lenient:!1}),ha=e=>Kc(e,{lenient:!0});function Kc(e,{lenient:t}){if(!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(e))return;let n=new pa(e,t);try{let o=n.value(0);return n.atEnd()?o:void 0}catch(o){
-if(o instanceof SyntaxError)return;throw o}}var Jp=new TextDecoder("utf-8",{ignoreBOM:!0}),pa=class{#t;#a;#e=0;#l=!1;constructor(t,n){this.#a=n,this.#t=new TextEncoder().encode(t)}atEnd(){return this.#l||
+	<//>`}var ou=e=>su(e,{lenient:!1}),ba=e=>su(e,{lenient:!0});function su(e,{lenient:t}){if(!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(e))return;let n=new ga(e,t);try{let o=n.value(0);return n.atEnd()?o:void 0}catch(o){
+if(o instanceof SyntaxError)return;throw o}}var fh=new TextDecoder("utf-8",{ignoreBOM:!0}),ga=class{#t;#a;#e=0;#l=!1;constructor(t,n){this.#a=n,this.#t=new TextEncoder().encode(t)}atEnd(){return this.#l||
 this.#e===this.#t.length}value(t){let n=this.#r(2);if(t>64)throw new SyntaxError("too deep");switch(n){case"N;":return{kind:"literal",text:"null"};case"b:":return{kind:"literal",text:String(this.#o(";")===
 "1")};case"i:":case"d:":return{kind:"literal",text:this.#o(";")};case"r:":case"R:":return{kind:"literal",text:`the same as value ${this.#o(";")}`};case"s:":return{kind:"string",text:this.#n('"','";')};case"\
 E:":return{kind:"literal",text:this.#n('"','";').replace(":","::")};case"a:":{let o=this.#i(t);return{kind:o.every(([s],r)=>s===String(r))?"list":"object",text:"",members:o}}case"O:":return{kind:"obje\
@@ -296,159 +296,161 @@ ct",text:this.#n('"','":'),members:this.#i(t)};case"C:":return{kind:"object",tex
 let n=this.#c();this.#s("{");let o=[],s="\u2026";try{for(;o.length<n;){if(s=this.#u(t+1),o.push([s,this.value(t+1)]),this.#l)return o;s="\u2026"}this.#s("}")}catch(r){if(!this.#a||!(r instanceof SyntaxError))
 throw r;this.#l=!0,o.push([s,{kind:"literal",text:"cut off"}])}return o}#u(t){let{text:n}=this.value(t);return n.startsWith("\0")?n.slice(n.lastIndexOf("\0")+1):n}#n(t,n){let o=this.#c();this.#s(t);let s=this.#r(
 o);return this.#s(n),s}#c(){let t=this.#o(":");if(!/^\d{1,9}$/.test(t))throw new SyntaxError("no length");return Number(t)}#o(t){let n=this.#r(this.#t.indexOf(t.charCodeAt(0),this.#e)-this.#e);return this.#e++,
-n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return Jp.decode(this.#t.subarray(this.#e,this.#e+=t))}};var Yc="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",Qp=new RegExp(Yc,
-"i"),Kp=new RegExp(`(?:${Yc})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),qr="\u2022\u2022\u2022\u2022\u2022\u2022",js=e=>Qp.test(e);function Fr(e){
-let t=Kp.exec(e);return t?e.slice(0,t.index+t[0].length)+qr:e}function eo(e){return Zc(e)??Qc(e)??{kind:"string",text:e}}function Dr(e){return Zc(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var Hs=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
-test(e);function Lr(e){return e.kind==="string"?eo(e.text):e}function Zc(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
-{kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function In(e,t){return e?.members?.find(([
-n])=>n===t)?.[1]}var Xc=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function eu({payload:e,attempts:t,max_attempts:n=0}){let o=Xc.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var $a=e=>Xc.test(e);function is(e){
-if(!e.members)return Fr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return tu(t,0).slice(0,200)}function tu(e,t){return e.slice(0,8).map(([o,s])=>js(o)?`${o}: ${qr}`:
-/^\d+$/.test(o)?Bs(Lr(s),t):`${o}: ${Bs(Lr(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Bs(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return Fr(e.text.slice(0,400)).slice(
-0,80);let[o,s]=[In(e,"class"),In(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Bs(s,t)}`;if(e.text)return n(e.text);let r=t<2?tu(e.members,t+1):"\u2026";return e.kind===
-"list"?`[${r}]`:`{${r}}`}var Yp=10*365*86400;function Ir({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&B(t)-B(n)>=Yp}function Vs(e){return e.filter(t=>!t.ended_at||Oo(t)?!1:t.children?t.children.completed===
-t.children.total:t.kind!=="signal"||t.timed_out)}var Zp=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function Oo({kind:e,name:t}){let n=Zp.
-get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function nu(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${O(e.length-5)} more`),new Intl.ListFormat(
-"en-GB").format(n)}var zs=e=>e.ended_at??e.started_at??"";function ou(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>B(zs(s))-B(zs(r)))){let s=B(zs(o)),r=t.findIndex(
-a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function su(e){let t=eu(e),n=t&&!$a(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Wr(e){let{spent:t,most:n,uncounted:o}=su(e);return n?o?`${t} of ${n}, an\
-d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function ru(e){let{spent:t,most:n,uncounted:o}=su(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function lu({payload:e,backoff:t,
-max_attempts:n}){let o=t??[];return $a(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function au({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
-o wait":"Postponed"}function iu({ended_at:e},t){return Vs(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&B(o.ended_at)<=B(e))}function Ht({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
+n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return fh.decode(this.#t.subarray(this.#e,this.#e+=t))}};var ru="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",dh=new RegExp(ru,
+"i"),mh=new RegExp(`(?:${ru})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),Lr="\u2022\u2022\u2022\u2022\u2022\u2022",Hs=e=>dh.test(e);function qr(e){
+let t=mh.exec(e);return t?e.slice(0,t.index+t[0].length)+Lr:e}function to(e){return lu(e)??ou(e)??{kind:"string",text:e}}function Fr(e){return lu(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var js=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
+test(e);function Ar(e){return e.kind==="string"?to(e.text):e}function lu(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
+{kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function Wn(e,t){return e?.members?.find(([
+n])=>n===t)?.[1]}var au=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function iu({payload:e,attempts:t,max_attempts:n=0}){let o=au.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var _a=e=>au.test(e);function cs(e){
+if(!e.members)return qr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return cu(t,0).slice(0,200)}function cu(e,t){return e.slice(0,8).map(([o,s])=>Hs(o)?`${o}: ${Lr}`:
+/^\d+$/.test(o)?Bs(Ar(s),t):`${o}: ${Bs(Ar(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Bs(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return qr(e.text.slice(0,400)).slice(
+0,80);let[o,s]=[Wn(e,"class"),Wn(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Bs(s,t)}`;if(e.text)return n(e.text);let r=t<2?cu(e.members,t+1):"\u2026";return e.kind===
+"list"?`[${r}]`:`{${r}}`}var ph=10*365*86400;function Dr({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&H(t)-H(n)>=ph}function Vs(e){return e.filter(t=>!t.ended_at||Mo(t)?!1:t.children?t.children.completed===
+t.children.total:t.kind!=="signal"||t.timed_out)}var hh=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function Mo({kind:e,name:t}){let n=hh.
+get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function uu(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${T(e.length-5)} more`),new Intl.ListFormat(
+"en-GB").format(n)}var zs=e=>e.ended_at??e.started_at??"";function fu(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>H(zs(s))-H(zs(r)))){let s=H(zs(o)),r=t.findIndex(
+a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function du(e){let t=iu(e),n=t&&!_a(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Ir(e){let{spent:t,most:n,uncounted:o}=du(e);return n?o?`${t} of ${n}, an\
+d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function mu(e){let{spent:t,most:n,uncounted:o}=du(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function pu({payload:e,backoff:t,
+max_attempts:n}){let o=t??[];return _a(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function hu({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
+o wait":"Postponed"}function $u({ended_at:e},t){return Vs(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&H(o.ended_at)<=H(e))}function jt({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
 		<header>
 			<h3>${e}</h3>
-			${t&&l`<span class="muted">${Re(B(t))} · <${pe} at=${t} /></span>`}
+			${t&&l`<span class="muted">${Re(H(t))} · <${he} at=${t} /></span>`}
 		</header>
 		${o}
-	</li>`}function Br({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${it(e)}>${n?l`<${Pt} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${S(
-"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function jr(e){let{data:t}=W(e?"jobs?state=reserved&limit=100":"",ge);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function to({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
+	</li>`}function Wr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${ot(e)}>${n?l`<${kt} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${S(
+"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function Br(e){let{data:t}=I(e?"jobs?state=reserved&limit=100":"",pe);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function Pn({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
 r=s&&l` · <bdi>${s}</bdi>`;if(o===void 0)return l`<div class="progress">
 			${t&&l`<progress key="open" aria-label="Progress"></progress>`}
-			<p><b>${Ze(n)}</b> done${r}</p>
+			<p><b>${Xe(n)}</b> done${r}</p>
 		</div>`;let a=n>=o?1:n/o;return l`<div class="progress ${t?"":"resting"}">
 		<progress aria-label="Progress" value=${String(a)}></progress>
-		<p><b>${ko(a)}</b> · ${Ze(n)} of ${Ze(o)}${r}</p>
-	</div>`}var cs=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],us=(e="")=>e.startsWith("offer/"),Us="A remote worker hears of it only at its next touch or step, and may finish its job first.";function Hr({job:{queue:e,
-id:t},worker:n,inRow:o}){let s=async()=>(await ve("POST",re("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=l`Do this only if <b><bdi>${n}</bdi></b> has vanished. The attempt ends, and another
-		worker can take the job. A worker that still lives is not stopped, so the job may run twice. Laravel counts
+		<p><b>${ko(a)}</b> · ${Xe(n)} of ${Xe(o)}${r}</p>
+	</div>`}var Po=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],us=(e="")=>e.startsWith("offer/"),Hr=(e="")=>/^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(e)?.[1],gu="hears of it only at its next touch or \
+step, and may finish its job first.",bu=`A remote worker without a supervisor ${gu}`;function wa(e){return Hr(e)?"Its supervisor kills its process, unless the job ends first.":`A remote worker ${gu}`}
+function jr({job:{queue:e,id:t},worker:n,inRow:o}){let s=async()=>(await ve("POST",le("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=Hr(n)?"A worker that still lives is ended only \
+when its supervisor hears of this":"A worker that still lives is not stopped",a=l`Do this only if <b><bdi>${n}</bdi></b> has vanished. The attempt ends, and another
+		worker can take the job. ${r}, so the job may run twice. Laravel counts
 		the try, so it fails a job that has no try left.`;return l`<${et} verb="Free job" of=${o?t:void 0} style=${o?"small":""} act=${s}
-		ask=${[`Free job ${t}?`,r,"Cancel"]} />`}var cu=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency l\
+		ask=${[`Free job ${t}?`,a,"Cancel"]} />`}var _u=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency l\
 imit"}],["rate",{label:"Rate",cause:"the queue's rate limit"}],["group_hold",{label:"Group held",cause:"the end of the group's hold"}],["group_concurrency",{label:"Group concurrency",cause:"the group'\
-s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),Gs=e=>cu.get(e)?.label??e,zr=e=>/concurrency|rate/.test(e)?`${Gs(e)} limit`:Gs(e),no=e=>cu.get(e)?.cause??(e||
-"a free process");function Vr({total:e,completed:t,failed:n,cancelled:o}){let s=[`${O(t)} of ${O(e)}`];return n&&s.push(`${O(n)} failed`),o&&s.push(`${O(o)} cancelled`),s.join(", ")}var Po=(e,t)=>H(e,`${t} child`,`${t}\
- children`),Js=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),Qs=({steps:e=[]})=>Js(e,"failed")+Js(e,"cancelled"),uu=({steps:e,children:t})=>e?Js(e,"open"):t?.open??0,fu=e=>e.state==="failed"?0:uu(e);
-function du(e){return e.steps?Qs(e)?`It runs ${Po(Qs(e),Js(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${Po(Js(e.steps,"completed"),"completed")}.`:"":"If it \
-has children, only the failed and the cancelled ones run again."}function mu(e){let t=uu(e);if(e.state==="failed")return t?`It leaves ${Po(t,"open")} to go on.`:"";let n=!e.steps&&!e.children&&!!e.step_count;
-return[t>0&&`It cancels ${Po(t,"open")}, and any open descendants.`,!t&&Qs(e)>0&&"If it has open descendants, they are cancelled.",n&&"If it has open children, they are cancelled.",e.parent&&"Its pare\
-nt counts it as cancelled."].filter(Boolean).join(" ")}var pu=100,Xp=600;function Co({value:e,depth:t=0}){let[n,o]=j(pu),{members:s}=e;if(!s)return l`<${hu} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
-i=()=>o(n+10*pu);return l`<ul>
+s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),Us=e=>_u.get(e)?.label??e,zr=e=>/concurrency|rate/.test(e)?`${Us(e)} limit`:Us(e),no=e=>_u.get(e)?.cause??(e||
+"a free process");function Vr({total:e,completed:t,failed:n,cancelled:o}){let s=[`${T(t)} of ${T(e)}`];return n&&s.push(`${T(n)} failed`),o&&s.push(`${T(o)} cancelled`),s.join(", ")}var Co=(e,t)=>B(e,`${t} child`,`${t}\
+ children`),Gs=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),Js=({steps:e=[]})=>Gs(e,"failed")+Gs(e,"cancelled"),wu=({steps:e,children:t})=>e?Gs(e,"open"):t?.open??0,yu=e=>e.state==="failed"?0:wu(e);
+function vu(e){return e.steps?Js(e)?`It runs ${Co(Js(e),Gs(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${Co(Gs(e.steps,"completed"),"completed")}.`:"":"If it \
+has children, only the failed and the cancelled ones run again."}function ku(e){let t=wu(e);if(e.state==="failed")return t?`It leaves ${Co(t,"open")} to go on.`:"";let n=!e.steps&&!e.children&&!!e.step_count;
+return[t>0&&`It cancels ${Co(t,"open")}, and any open descendants.`,!t&&Js(e)>0&&"If it has open descendants, they are cancelled.",n&&"If it has open children, they are cancelled.",e.parent&&"Its pare\
+nt counts it as cancelled."].filter(Boolean).join(" ")}var xu=100,$h=600;function Eo({value:e,depth:t=0}){let[n,o]=j(xu),{members:s}=e;if(!s)return l`<${Su} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
+i=()=>o(n+10*xu);return l`<ul>
 		${s.slice(0,n).map(([c,f])=>l`
-			<${eh} name=${c} value=${f} depth=${t} open=${r&&c!==a} />
+			<${gh} name=${c} value=${f} depth=${t} open=${r&&c!==a} />
 		`)}
 		${s.length>n&&l`<li>
-			<button class="link" onClick=${i}>${O(s.length-n)} more</button>
+			<button class="link" onClick=${i}>${T(s.length-n)} more</button>
 		</li>`}
 		${s.length===0&&l`<li class="muted">empty</li>`}
-	</ul>`}function eh({name:e,value:t,depth:n,open:o}){let s=rt(()=>Lr(t),[t]),[r,a]=j(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=j(!1),f=l`<bdi class="name">${e}</bdi>`;if(js(e)&&!i&&s.text!=="null")return l`<li>
-			${f} ${qr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
-		</li>`;if(!s.members)return l`<li>${f} <${hu} value=${s} revealed=${i} /></li>`;let p=H(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${f} <span class="muted">${s.
+	</ul>`}function gh({name:e,value:t,depth:n,open:o}){let s=at(()=>Ar(t),[t]),[r,a]=j(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=j(!1),f=l`<bdi class="name">${e}</bdi>`;if(Hs(e)&&!i&&s.text!=="null")return l`<li>
+			${f} ${Lr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
+		</li>`;if(!s.members)return l`<li>${f} <${Su} value=${s} revealed=${i} /></li>`;let m=B(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${f} <span class="muted">${s.
 text||"empty"}</span></li>`:l`<li>
-		<details open=${r} onToggle=${m=>a(m.currentTarget.open)}>
-			<summary>${f} <span class="muted">${s.text||p}</span></summary>
-			${r&&l`<${Co} value=${s} depth=${n+1} />`}
+		<details open=${r} onToggle=${p=>a(p.currentTarget.open)}>
+			<summary>${f} <span class="muted">${s.text||m}</span></summary>
+			${r&&l`<${Eo} value=${s} depth=${n+1} />`}
 		</details>
-	</li>`}function hu({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=j(!1),r=t.slice(0,Xp),a=o?t:n?r:Fr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
-		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var Ks=5,th=100,nh=4096;function $n({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function Ys({awaits:{kind:e,name:t}}){let n=Oo({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${$n} name=${n.
-step} />`:e==="children"?l`Waits for the children of <${$n} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${$n} name=${t} />`}function ga({job:e}){return!e.due_at||Ir(e)?"without \
-a time-out":l`until ${Re(B(e.due_at))} (<${pe} at=${e.due_at} />)`}function ba({name:e,counts:t}){return l`<p><a href=${ke({step:e,state:"",from:""})}>${Vr(t)}</a></p>`}function $u({steps:e}){let[t,n]=j(
-!1),o=a=>a.map(i=>l`<${oh} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*Ks,r=e.slice(Ks);return l`${o(e.slice(0,Ks))}
+	</li>`}function Su({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=j(!1),r=t.slice(0,$h),a=o?t:n?r:qr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
+		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var Qs=5,bh=100,_h=4096;function $n({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function Ks({awaits:{kind:e,name:t}}){let n=Mo({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${$n} name=${n.
+step} />`:e==="children"?l`Waits for the children of <${$n} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${$n} name=${t} />`}function ya({job:e}){return!e.due_at||Dr(e)?"without \
+a time-out":l`until ${Re(H(e.due_at))} (<${he} at=${e.due_at} />)`}function va({name:e,counts:t}){return l`<p><a href=${ke({step:e,state:"",from:""})}>${Vr(t)}</a></p>`}function Tu({steps:e}){let[t,n]=j(
+!1),o=a=>a.map(i=>l`<${wh} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*Qs,r=e.slice(Qs);return l`${o(e.slice(0,Qs))}
 		${s&&l`<li class="fold">
 			<button class="link" aria-expanded=${t} onClick=${()=>n(!t)}>
-				${t?"Hide":"Show"} ${H(r.length-Ks,"more step")}
+				${t?"Hide":"Show"} ${B(r.length-Qs,"more step")}
 			</button>
 		</li>`}
-		${o(s&&!t?r.slice(-Ks):r)}`}function oh({step:e}){let[t,n]=sh(e),o=Oo(e),s=l`<span class="muted">${t}</span> <${$n} name=${o?.step??e.name} />`,r=o?lh:ah;return l`<${Ht} title=${s} at=${zs(e)} tone="${n} step">
-		<p class="muted">${rh(e)}${e.sent_by&&l`, sent <${Br} origin=${e.sent_by} />`}</p>
+		${o(s&&!t?r.slice(-Qs):r)}`}function wh({step:e}){let[t,n]=yh(e),o=Mo(e),s=l`<span class="muted">${t}</span> <${$n} name=${o?.step??e.name} />`,r=o?kh:xh;return l`<${jt} title=${s} at=${zs(e)} tone="${n} step">
+		<p class="muted">${vh(e)}${e.sent_by&&l`, sent <${Wr} origin=${e.sent_by} />`}</p>
 		${e.result&&e.result!=="null"&&l`<${r} step=${e} text=${e.result} />`}
-		${e.children&&l`<${ba} name=${e.name} counts=${e.children} />`}
-		${e.pushed_count>0&&l`<${ih} step=${e} />`}
-	<//>`}function sh({kind:e,name:t,children:n,ended_at:o,timed_out:s}){let r=Oo({kind:e,name:t});return r?e==="step"?[`Failed try ${r.number} of`,"bad"]:["Back-off of","calm"]:n?.failed||n?.cancelled?[
-"Children of","bad"]:n?["Children of",n.open?"accent":"good"]:e==="step"?["Step","good"]:e==="sleep"?["Sleep",o?"calm":"warn"]:o&&!s?["Signal","accent"]:["No signal","warn"]}function rh({kind:e,started_at:t,
-ended_at:n,until:o,timed_out:s}){if(e==="step"||e==="children"&&!n)return"";if(!t)return"came before any wait for it";if(!n)return"was cut off, because the job expired";let r=we(B(n)-B(t));if(e==="chi\
-ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||B(n)<B(o)?", ended early by \u201CRun now\u201D":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait\
- of ${r}`}function lh({text:e}){return Hs(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function ah({step:{kind:e,name:t},text:n}){let[o,
-s]=j(!1),r=e==="signal"?"Value":"Result",a=n.length>nh||js(t),i=rt(()=>a&&!o?void 0:Dr(n),[n,a&&!o]),c=rt(()=>a||!i?.members?Qt(new Blob([n]).size):is(i)||"empty",[n,a]);return Hs(n)?l`<p class="result muted">${r} encrypted</p>`:
-i&&!a&&!i.members&&n.length<=th?l`<p class="result">
-			<span class="muted">${r} </span><span class="tree"><${Co} value=${i} /></span>
-		</p>`:l`<details class="result" onToggle=${p=>s(p.currentTarget.open)}>
+		${e.children&&l`<${va} name=${e.name} counts=${e.children} />`}
+		${e.pushed_count>0&&l`<${Sh} step=${e} />`}
+	<//>`}function yh({kind:e,name:t,children:n,ended_at:o,timed_out:s}){let r=Mo({kind:e,name:t});return r?e==="step"?[`Failed try ${r.number} of`,"bad"]:["Back-off of","calm"]:n?.failed||n?.cancelled?[
+"Children of","bad"]:n?["Children of",n.open?"accent":"good"]:e==="step"?["Step","good"]:e==="sleep"?["Sleep",o?"calm":"warn"]:o&&!s?["Signal","accent"]:["No signal","warn"]}function vh({kind:e,started_at:t,
+ended_at:n,until:o,timed_out:s}){if(e==="step"||e==="children"&&!n)return"";if(!t)return"came before any wait for it";if(!n)return"was cut off, because the job expired";let r=ye(H(n)-H(t));if(e==="chi\
+ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||H(n)<H(o)?", ended early by \u201CRun now\u201D":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait\
+ of ${r}`}function kh({text:e}){return js(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function xh({step:{kind:e,name:t},text:n}){let[o,
+s]=j(!1),r=e==="signal"?"Value":"Result",a=n.length>_h||Hs(t),i=at(()=>a&&!o?void 0:Fr(n),[n,a&&!o]),c=at(()=>a||!i?.members?Qt(new Blob([n]).size):cs(i)||"empty",[n,a]);return js(n)?l`<p class="result muted">${r} encrypted</p>`:
+i&&!a&&!i.members&&n.length<=bh?l`<p class="result">
+			<span class="muted">${r} </span><span class="tree"><${Eo} value=${i} /></span>
+		</p>`:l`<details class="result" onToggle=${m=>s(m.currentTarget.open)}>
 		<summary>${r} <bdi>${c}</bdi></summary>
 		${o&&l`<div class="tree" tabindex="0" role="group" aria-label="${r} of ${t}">
-			<${Co} value=${i} />
+			<${Eo} value=${i} />
 		</div>`}
-	</details>`}function ih({step:{pushed:e,pushed_count:t}}){return l`<p class="pushed muted">
+	</details>`}function Sh({step:{pushed:e,pushed_count:t}}){return l`<p class="pushed muted">
 		<span>Pushed </span>
-		${e.map(n=>l`<a class="tag" href=${it(n)}>
+		${e.map(n=>l`<a class="tag" href=${ot(n)}>
 			<bdi>${n.queue}</bdi> <span class="muted">${n.id}</span>
 			${n.duplicate&&l`<span> had the key, so no job was pushed</span>`}
 		</a>`)}
-		${t>e.length&&l`<span> and ${O(t-e.length)} more</span>`}
-	</p>`}var gu=10,bu={failed:["Failed","bad"],cancelled:["Cancelled","warn"],open:["Open","calm"],completed:["Completed","good"]};function Ur({parent:{queue:e,id:t,step:n,key:o}}){return l`Child of <a href=${S(
-"job",{queue:e,id:t,step:n})}>job ${t}</a> as <${$n} name=${o} />`}function _a({of:e}){return l`<div class="progress tally ${e.open?"":"resting"}">
+		${t>e.length&&l`<span> and ${T(t-e.length)} more</span>`}
+	</p>`}var Ou=10,Mu={failed:["Failed","bad"],cancelled:["Cancelled","warn"],open:["Open","calm"],completed:["Completed","good"]};function Ur({parent:{queue:e,id:t,step:n,key:o}}){return l`Child of <a href=${S(
+"job",{queue:e,id:t,step:n})}>job ${t}</a> as <${$n} name=${o} />`}function ka({of:e}){return l`<div class="progress tally ${e.open?"":"resting"}">
 		<progress aria-label="Completed children" value=${String(e.total?e.completed/e.total:1)}></progress>
 		<p>${Vr(e)}</p>
-	</div>`}function _u({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${ch} key=${o.name} job=${e} step=${o} params=${t} />`}function ch({
-job:e,step:{name:t,children:n,ended_at:o},params:s}){let{state:r=""}=s,a=Bt(s),i=re("queues",e.queue,"jobs",e.id,"children"),c=n.open>0||e.state==="ready"||e.state==="reserved",p=W(ce(i,{name:t,state:r,
-offset:a,limit:gu}),c?ge:Xe),h=p.data?.counts??n,m=p.data?.children??[],b=[["","All"],...Object.entries(bu).map(([M,[N]])=>[M,N])],y=h[r||"total"]??0,v=!o&&h.failed>0&&l`<${dh} path=${i} name=${t} failed=${h.
-failed} />`;return l`<${q} title=${l`<span>Children of <${$n} name=${t} /></span>`} aside=${v}>
+	</div>`}function Pu({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${Th} key=${o.name} job=${e} step=${o} params=${t} />`}function Th({
+job:e,step:{name:t,children:n,ended_at:o},params:s}){let{state:r=""}=s,a=Et(s),i=le("queues",e.queue,"jobs",e.id,"children"),c=n.open>0||e.state==="ready"||e.state==="reserved",m=I(re(i,{name:t,state:r,
+offset:a,limit:Ou}),c?pe:je),h=m.data?.counts??n,p=m.data?.children??[],b=[["","All"],...Object.entries(Mu).map(([M,[N]])=>[M,N])],y=h[r||"total"]??0,v=!o&&h.failed>0&&l`<${Ph} path=${i} name=${t} failed=${h.
+failed} />`;return l`<${L} title=${l`<span>Children of <${$n} name=${t} /></span>`} aside=${v}>
 		<div class="inside family">
-			<${_a} of=${h} />
-			<${On} label="State of the children" options=${b} param="state" value=${r} />
-			${p.data&&m.length===0&&l`<p class="muted">No child matches.</p>`}
+			<${ka} of=${h} />
+			<${Mn} label="State of the children" options=${b} param="state" value=${r} />
+			${m.data&&p.length===0&&l`<p class="muted">No child matches.</p>`}
 		</div>
-		${!p.data&&l`<${oe} of=${p} />`}
-		${m.length>0&&l`<${Oe} label="Children" columns=${uh} rows=${m}
+		${!m.data&&l`<${ee} of=${m} />`}
+		${p.length>0&&l`<${xe} label="Children" columns=${Oh} rows=${p}
 			id=${M=>M.key} />`}
-		<${jt} from=${a} total=${y} size=${gu} />
-	<//>`}var uh=[{title:"Child",cell:e=>l`<${fh} child=${e} />`},{title:"Queue",style:"w9 medium muted",cell:e=>e.queue}];function fh({child:e}){let{state:t,job_state:n,reason:o}=e,[s,r]=bu[t],a=l`<bdi>${e.
+		<${Nt} from=${a} total=${y} size=${Ou} />
+	<//>`}var Oh=[{title:"Child",cell:e=>l`<${Mh} child=${e} />`},{title:"Queue",style:"w9 medium muted",cell:e=>e.queue}];function Mh({child:e}){let{state:t,job_state:n,reason:o}=e,[s,r]=Mu[t],a=l`<bdi>${e.
 key||e.id}</bdi>`;return l`<div class="with-badge">
-			${n?l`<a class="row" href=${it(e)}>${a}</a>`:l`<span class="gone">${a}</span>`}
-			<${ue} tone=${r}>${t==="open"&&n?hn[n]:s}<//>
+			${n?l`<a class="row" href=${ot(e)}>${a}</a>`:l`<span class="gone">${a}</span>`}
+			<${ie} tone=${r}>${t==="open"&&n?hn[n]:s}<//>
 		</div>
 		${o&&l`<p class="remark bad">${Kt(o)}</p>`}
-		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function dh({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await ve("POST",`${e}/retry`,{name:t}),r=s<n?` ${O(n-s)} had no failed j\
-ob, or a unique key that is taken.`:"";return{text:`Retried ${Po(s,"failed")}.${r}`,bad:s===0}};return l`<${et} verb="Retry ${Po(n,"failed")}" style="small primary" act=${o} />`}function oo({label:e,of:t,style:n,...o}){return nt()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>xo(r=>l`<${mh} ...${o} close=${r} />`)}>${e}</button>`:null}function mh({title:e,verb:t,act:n,
-children:o,close:s}){let[r,a]=j(!1),[i,c]=j("");async function f(p){if(p.preventDefault(),r)return;let h=p.target,m=Object.fromEntries([...new FormData(h)].map(([b,y])=>[b,String(y).trim()]));a(!0);try{
-let b=await n(m);ca(typeof b=="string"?{text:b}:b),h.isConnected&&s()}catch(b){let y=$e(at(b).message);h.isConnected?c(y):ca({text:y,bad:!0})}a(!1),ss()}return l`<form onSubmit=${f}>
+		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function Ph({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await ve("POST",`${e}/retry`,{name:t}),r=s<n?` ${T(n-s)} had no failed j\
+ob, or a unique key that is taken.`:"";return{text:`Retried ${Co(s,"failed")}.${r}`,bad:s===0}};return l`<${et} verb="Retry ${Co(n,"failed")}" style="small primary" act=${o} />`}function oo({label:e,of:t,style:n,...o}){return nt()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>xo(r=>l`<${Ch} ...${o} close=${r} />`)}>${e}</button>`:null}function Ch({title:e,verb:t,act:n,
+children:o,close:s}){let[r,a]=j(!1),[i,c]=j("");async function f(m){if(m.preventDefault(),r)return;let h=m.target,p=Object.fromEntries([...new FormData(h)].map(([b,y])=>[b,String(y).trim()]));a(!0);try{
+let b=await n(p);da(typeof b=="string"?{text:b}:b),h.isConnected&&s()}catch(b){let y=be(ct(b).message);h.isConnected?c(y):da({text:y,bad:!0})}a(!1),rs()}return l`<form onSubmit=${f}>
 		<h2 id="question">${e}</h2>
 		${o}
-		${i&&l`<div role="alert"><${Y} tone="bad">${i}<//></div>`}
+		${i&&l`<div role="alert"><${Q} tone="bad">${i}<//></div>`}
 		<div class="actions">
 			<button type="button" onClick=${s}>Cancel</button>
 			<button class="primary" aria-disabled=${r}>${t}</button>
 		</div>
-	</form>`}function Wn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var ph=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function Zs(){let[e,t]=j("900");return l`<${Wn} label="How long">
+	</form>`}function Bn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var Eh=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function Ys(){let[e,t]=j("900");return l`<${Bn} label="How long">
 		<select name="for" value=${e} onChange=${o=>t(o.currentTarget.value)}>
-			${ph.map(o=>l`<option value=${o}>${Ue(o)}</option>`)}
+			${Eh.map(o=>l`<option value=${o}>${De(o)}</option>`)}
 		</select>
-	<//>`}function wu({state:e,stopping:t,awaits:n,step_count:o}){return o!==void 0&&e!=="completed"&&!t&&n?.kind!=="children"}function wa({job:{id:e,queue:t,awaits:n},label:o,style:s}){let r=n?.kind==="signal"?
-n.name:"";async function a({name:i,value:c}){let f=i===r.replace(/[\r\n]/g,"").trim()?r:i,p=await ve("POST",re("queues",t,"signals"),hh(e,f,c));return p.duplicate?`The job has the signal \u201C${f}\u201D a\
-lready, and keeps its first value.`:p.woken?`The signal \u201C${f}\u201D has woken the job.`:`The job does not wait for \u201C${f}\u201D now. It keeps the signal until it does.`}return l`<${oo} label=${o} of="to job ${e}" style=${s} title="Signal job ${e}"
+	<//>`}function Cu({state:e,stopping:t,awaits:n,step_count:o}){return o!==void 0&&e!=="completed"&&!t&&n?.kind!=="children"}function xa({job:{id:e,queue:t,awaits:n},label:o,style:s}){let r=n?.kind==="signal"?
+n.name:"";async function a({name:i,value:c}){let f=i===r.replace(/[\r\n]/g,"").trim()?r:i,m=await ve("POST",le("queues",t,"signals"),Nh(e,f,c));return m.duplicate?`The job has the signal \u201C${f}\u201D a\
+lready, and keeps its first value.`:m.woken?`The signal \u201C${f}\u201D has woken the job.`:`The job does not wait for \u201C${f}\u201D now. It keeps the signal until it does.`}return l`<${oo} label=${o} of="to job ${e}" style=${s} title="Signal job ${e}"
 			verb="Send" act=${a}>
-		<${Wn} label="Name">
+		<${Bn} label="Name">
 			<input name="name" required defaultValue=${r} autocomplete="off" autocapitalize="off" />
 		<//>
-		<${Wn} label="Value as JSON (optional)">
+		<${Bn} label="Value as JSON (optional)">
 			<textarea name="value" rows="3" placeholder="true" spellcheck=${!1} autocapitalize="off"></textarea>
 		<//>
 		<p class="muted">The first signal of a name counts. It cannot be taken back.</p>
-	<//>`}function hh(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new Ln(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
-stringify(t)},"value":${o}}`}function ya({steps:e,step_count:t=0}){return e?Vs(e).length>0||e.some(n=>n.children):t>0}function yu({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=nu(Vs(s??[])),a=r?l`<bdi>${r}</bdi>`:
-"all that it has finished",i=Qs(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(f=>f.children)?"All children and other jobs":"Jobs";return l`<${oo} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
+	<//>`}function Nh(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new qn(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
+stringify(t)},"value":${o}}`}function Sa({steps:e,step_count:t=0}){return e?Vs(e).length>0||e.some(n=>n.children):t>0}function Eu({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=uu(Vs(s??[])),a=r?l`<bdi>${r}</bdi>`:
+"all that it has finished",i=Js(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(f=>f.children)?"All children and other jobs":"Jobs";return l`<${oo} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
 			act=${f=>t(f.route)}>
 		<div class="options" role="radiogroup" aria-label="Where it begins">
 			<label class="option">
 				<input type="radio" name="route" value="retry" defaultChecked />
 				<b>From the failed step</b>
 				<span class="muted">
-					It skips ${a}. The step that failed runs again, and then the rest. ${du(e)}
+					It skips ${a}. The step that failed runs again, and then the rest. ${vu(e)}
 				</span>
 			</label>
 			<label class="option">
@@ -459,267 +461,270 @@ stringify(t)},"value":${o}}`}function ya({steps:e,step_count:t=0}){return e?Vs(e
 				</span>
 			</label>
 		</div>
-	<//>`}function vu({kind:e,name:t}){let n=Oo({kind:e,name:t});return n?["End the back-off now?",`The step \u201C${n.step}\u201D gets its next try.`,"Cancel"]:e==="sleep"?["End the sleep now?",`The sle\
-ep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time the wait out now?",`The wait for \u201C${t}\u201D times out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var $h={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function Gr({job:{state:e,stopping:t,stopped:n,worker:o}}){return t||n?l`<${ue} tone="warn">${n?"Stopped":"Stopping"}<//>`:
-us(o)?l`<${ue} tone="calm">Offered<//>`:l`<${ue} tone=${$h[e]}>${hn[e]}<//>`}function ku({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(it(await ve("POST",re("queues",o,"jobs",n,"rerun")))),
+	<//>`}function Nu({kind:e,name:t}){let n=Mo({kind:e,name:t});return n?["End the back-off now?",`The step \u201C${n.step}\u201D gets its next try.`,"Cancel"]:e==="sleep"?["End the sleep now?",`The sle\
+ep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time the wait out now?",`The wait for \u201C${t}\u201D times out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var Rh={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function Gr({job:{state:e,stopping:t,stopped:n,worker:o}}){return t||n?l`<${ie} tone="warn">${n?"Stopped":"Stopping"}<//>`:
+us(o)?l`<${ie} tone="calm">Offered<//>`:l`<${ie} tone=${Rh[e]}>${hn[e]}<//>`}function Ru({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(ot(await ve("POST",le("queues",o,"jobs",n,"rerun")))),
 {text:"It runs again, as a new job."}),a=s?"It starts from the beginning, and repeats what it did before it was stopped.":"It is completed, and will do all its work a second time. It also counts again\
- for a batch or a chain.",i=ya(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${et} verb="Run again" act=${r} ask=${[`Run job ${n} again?`,a+i,"Cancel"]} />`}
-function Jr({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&cs(e.worker),f=fu(e)>0,p=async(G="retry")=>{let A=await ve("POST",re("queues",s,"failed",o,G));return n?.(
-it(A)),{text:"Retried as a new job.",href:n?void 0:it(A)}},h=async()=>(await ve("POST",re("queues",s,"jobs",o,"run")),{text:"The job is ready, and runs when a process is free."}),m=async()=>(await ve(
-"DELETE",re("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Us}`:""}`}:(n?.(),{text:f?"Deleted the job. Its open children are being cancelled.":"Deleted \
-the job."}),b=t?`job ${o}`:void 0,y=t?"small":"primary",v=r==="reserved"?"Stop":"Delete",M=c?`It is not tried again. ${Us}`:"It is interrupted, and not tried again.",N=r==="reserved"?M:"This cannot be\
- undone.",k=ya(e)?l`<${yu} job=${e} style=${y} retry=${p} />`:l`<${et} verb="Retry" of=${b} style=${y} act=${p} />`,C=i?.kind==="signal",P=r==="delayed"&&i?.kind!=="children"&&!(C&&t);return l`${r==="\
-failed"&&k}
-		${C&&l`<${wa} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${y} />`}
+ for a batch or a chain.",i=Sa(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${et} verb="Run again" act=${r} ask=${[`Run job ${n} again?`,a+i,"Cancel"]} />`}
+function Jr({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&Po(e.worker),f=yu(e)>0,m=async(G="retry")=>{let A=await ve("POST",le("queues",s,"failed",o,G));return n?.(
+ot(A)),{text:"Retried as a new job.",href:n?void 0:ot(A)}},h=async()=>(await ve("POST",le("queues",s,"jobs",o,"run")),{text:"The job is ready, and runs when a process is free."}),p=async()=>(await ve(
+"DELETE",le("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${wa(c)}`:""}`}:(n?.(),{text:f?"Deleted the job. Its open children are being cancelled.":"Delet\
+ed the job."}),b=t?`job ${o}`:void 0,y=t?"small":"primary",v=r==="reserved"?"Stop":"Delete",M=c?`It is not tried again. ${wa(c)}`:"It is interrupted, and not tried again.",N=r==="reserved"?M:"This can\
+not be undone.",k=Sa(e)?l`<${Eu} job=${e} style=${y} retry=${m} />`:l`<${et} verb="Retry" of=${b} style=${y} act=${m} />`,C=i?.kind==="signal",P=r==="delayed"&&i?.kind!=="children"&&!(C&&t);return l`${r===
+"failed"&&k}
+		${C&&l`<${xa} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${y} />`}
 		${P&&l`<${et} verb="Run now" of=${b} style=${C?"":y} act=${h}
-			ask=${i?vu(i):void 0} />`}
-		${!C&&!t&&wu(e)&&l`<${wa} job=${e} label="Send a signal…" />`}
-		${c&&!t&&l`<${Hr} job=${e} worker=${c} />`}
+			ask=${i?Nu(i):void 0} />`}
+		${!C&&!t&&Cu(e)&&l`<${xa} job=${e} label="Send a signal…" />`}
+		${c&&!t&&l`<${jr} job=${e} worker=${c} />`}
 		${r!=="completed"&&!a&&l`
 			<${et} verb=${f?`${v} and cancel children`:v} of=${b} style=${t?"plain":""}
-					act=${m} ask=${[`${v} job ${o}?`,`${N} ${mu(e)}`]}>
-				${t?l`<${Wt} name="delete" />`:void 0}
+					act=${p} ask=${[`${v} job ${o}?`,`${N} ${ku(e)}`]}>
+				${t?l`<${Ht} name="delete" />`:void 0}
 			<//>
-		`}`}var gh=262144,xu=String.raw`"((?:[^"\\]+|\\u\w{4}|\\[^u])*)`,bh=new RegExp(String.raw`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":${xu}`),_h=new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${xu}`),
-wh=new RegExp("^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|\
-maxExceptions|pogodHandle)$"),yh=/^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/,vh=/^\{"message":\{.*"(textCharset|htmlTemplate)":/,kh=new Map([["Symfony\\Component\\Mime\\Email",["text","","h\
-tml","","attachments"]],["Symfony\\Bridge\\Twig\\Mime\\TemplatedEmail",["htmlTemplate","textTemplate","context"]]]);function xa(e){let t=e.slice(0,gh),n=bh.exec(t)?.[1];if(n)return Th(va(n));let[,o,s=""]=_h.
-exec(t)??[];if(s.startsWith("TzozNjpc"))return{kind:"literal",text:"binary",heading:[]};if(o==="body")return Sh(va(s));let r=In(ha(va(s)),"message");return r?.text!=="Symfony\\Component\\Mailer\\Messenge\
-r\\SendEmailMessage"?r:Ch(In(r,"message")??r)}function Su(e,t=[]){let n=xa(e);return n?.heading?is(Sa(xh(n.heading,t))):n?is(n):e.startsWith('{"messenger":1,')?"":is(eo(e))}var Tu=e=>e.filter(([t,n])=>/^(to|cc|bcc|subject)$/.
-test(t)||Mu(n));function xh(e,t){let n=t.filter(o=>o.startsWith("to:")).map(o=>o.slice(3));return n.length===0||e.some(([o])=>o==="to")?e:[["to",{kind:"string",text:n.join(", ")}],...e]}var Sh=e=>vh.test(
-e)?{...eo(e),heading:[]}:eo(e),va=e=>In(eo(`["${e}"]`),"0")?.text??"",Sa=e=>({kind:"object",text:"",members:e}),ka=(e=[])=>e.filter(([,{kind:t,text:n,members:o}])=>t==="literal"?n!=="null":n!==""||o?.
-length!==0);function Th(e){if(e.startsWith("eyJpdiI6"))return{kind:"literal",text:"encrypted"};let t=ha(e);if(!t?.members)return;let n=Ph(t),o=Sa(n.map(([s,r])=>[s,Mh(r)]));return yh.test(t.text)?{...o,
-heading:Tu(n)}:o}var Mu=({kind:e,text:t})=>e==="object"&&t.endsWith("\\ModelIdentifier"),Mh=e=>Mu(e)?{kind:"literal",text:Bs(e)}:e,Oh=([e,{text:t}])=>wh.test(e)||e==="job"&&t==="null";function Ph(e){let{
-text:t,members:n=[]}=e,o=s=>ka(In(e,s)?.members);switch(t){case"Illuminate\\Mail\\SendQueuedMailable":return o("mailable");case"Illuminate\\Broadcasting\\BroadcastEvent":return o("event");case"Illumin\
+		`}`}var Ah=262144,Au=String.raw`"((?:[^"\\]+|\\u\w{4}|\\[^u])*)`,Lh=new RegExp(String.raw`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":${Au}`),qh=new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${Au}`),
+Fh=new RegExp("^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|\
+maxExceptions|pogodHandle)$"),Dh=/^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/,Ih=/^\{"message":\{.*"(textCharset|htmlTemplate)":/,Wh=new Map([["Symfony\\Component\\Mime\\Email",["text","","h\
+tml","","attachments"]],["Symfony\\Bridge\\Twig\\Mime\\TemplatedEmail",["htmlTemplate","textTemplate","context"]]]);function Ma(e){let t=e.slice(0,Ah),n=Lh.exec(t)?.[1];if(n)return jh(Ta(n));let[,o,s=""]=qh.
+exec(t)??[];if(s.startsWith("TzozNjpc"))return{kind:"literal",text:"binary",heading:[]};if(o==="body")return Hh(Ta(s));let r=Wn(ba(Ta(s)),"message");return r?.text!=="Symfony\\Component\\Mailer\\Messenge\
+r\\SendEmailMessage"?r:Gh(Wn(r,"message")??r)}function Lu(e,t=[]){let n=Ma(e);return n?.heading?cs(Pa(Bh(n.heading,t))):n?cs(n):e.startsWith('{"messenger":1,')?"":cs(to(e))}var qu=e=>e.filter(([t,n])=>/^(to|cc|bcc|subject)$/.
+test(t)||Fu(n));function Bh(e,t){let n=t.filter(o=>o.startsWith("to:")).map(o=>o.slice(3));return n.length===0||e.some(([o])=>o==="to")?e:[["to",{kind:"string",text:n.join(", ")}],...e]}var Hh=e=>Ih.test(
+e)?{...to(e),heading:[]}:to(e),Ta=e=>Wn(to(`["${e}"]`),"0")?.text??"",Pa=e=>({kind:"object",text:"",members:e}),Oa=(e=[])=>e.filter(([,{kind:t,text:n,members:o}])=>t==="literal"?n!=="null":n!==""||o?.
+length!==0);function jh(e){if(e.startsWith("eyJpdiI6"))return{kind:"literal",text:"encrypted"};let t=ba(e);if(!t?.members)return;let n=Uh(t),o=Pa(n.map(([s,r])=>[s,zh(r)]));return Dh.test(t.text)?{...o,
+heading:qu(n)}:o}var Fu=({kind:e,text:t})=>e==="object"&&t.endsWith("\\ModelIdentifier"),zh=e=>Fu(e)?{kind:"literal",text:Bs(e)}:e,Vh=([e,{text:t}])=>Fh.test(e)||e==="job"&&t==="null";function Uh(e){let{
+text:t,members:n=[]}=e,o=s=>Oa(Wn(e,s)?.members);switch(t){case"Illuminate\\Mail\\SendQueuedMailable":return o("mailable");case"Illuminate\\Broadcasting\\BroadcastEvent":return o("event");case"Illumin\
 ate\\Notifications\\SendQueuedNotifications":return[...o("notification"),...n.filter(([s])=>/^(notifiables|channels)$/.test(s))];case"Illuminate\\Events\\CallQueuedListener":{let s=o("data");return s.
-length===1&&s[0][1].members?ka(s[0][1].members):s}}return n.filter(s=>!Oh(s))}function Ch(e){let n=(In(Ou(e),"headers")?.members??[]).map(([a,i])=>[a,{kind:"string",text:Pu(i).join(", ")}]),o=kh.get(e.
-text),s=o?ka(e.members).map(([a,i])=>[o[Number(a)],i]):[["message",e]],r=Tu(n).filter(([,{text:a}])=>a);return{...Sa([...n,...s.filter(([a])=>a)]),heading:r}}function Ou(e){let t=In(e,"0");if(t?.text===
-"Symfony\\Component\\Mime\\Header\\Headers")return t;let n=e.members?.findLast(([,{kind:o}])=>o==="list");return n&&Ou(n[1])}function Pu({members:e=[]}){return e.flatMap(([t,n])=>n.kind==="string"&&/^(value|address|date|\d+)$/.
-test(t)?[n.text]:Pu(n))}function Cu({job:{payload:e,payload_bytes:t},kept:n}){let[o,s]=j(!1),[r,a]=j(!1),i=rt(()=>xa(e),[e]),c=rt(()=>i&&!r?i:eo(e),[e,r]),f=l`${n<t?`the first ${Qt(n)} of ${Qt(t)}`:Qt(t)}
+length===1&&s[0][1].members?Oa(s[0][1].members):s}}return n.filter(s=>!Vh(s))}function Gh(e){let n=(Wn(Du(e),"headers")?.members??[]).map(([a,i])=>[a,{kind:"string",text:Iu(i).join(", ")}]),o=Wh.get(e.
+text),s=o?Oa(e.members).map(([a,i])=>[o[Number(a)],i]):[["message",e]],r=qu(n).filter(([,{text:a}])=>a);return{...Pa([...n,...s.filter(([a])=>a)]),heading:r}}function Du(e){let t=Wn(e,"0");if(t?.text===
+"Symfony\\Component\\Mime\\Header\\Headers")return t;let n=e.members?.findLast(([,{kind:o}])=>o==="list");return n&&Du(n[1])}function Iu({members:e=[]}){return e.flatMap(([t,n])=>n.kind==="string"&&/^(value|address|date|\d+)$/.
+test(t)?[n.text]:Iu(n))}function Wu({job:{payload:e,payload_bytes:t},kept:n}){let[o,s]=j(!1),[r,a]=j(!1),i=at(()=>Ma(e),[e]),c=at(()=>i&&!r?i:to(e),[e,r]),f=l`${n<t?`the first ${Qt(n)} of ${Qt(t)}`:Qt(t)}
 		${i&&!o&&l`
 			<button class="link" onClick=${()=>a(!r)}>${r?"Own data":"Whole"}</button>
 		`}
-		<button class="link" onClick=${()=>s(!o)}>${o?"Show as a tree":"Show as text"}</button>`;return l`<${q} title="Payload" aside=${f}>
-		${n<t&&l`<${Y} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
-		${o?l`<${So} label="Payload">${e}<//>`:l`<div class="tree"><${Co} key=${r} value=${c} /></div>`}
-	<//>`}function Eu({text:e}){let t=rt(()=>Dr(e),[e]);return l`<${q} title="Result">
-		${Hs(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${Co} value=${t} /></div>`}
-	<//>`}function Nu({job:{queue:e,id:t,worker:n},take:o}){if(us(n))return null;let s=re("queues",e,"jobs",t),r=!!cs(n);return l`<div class="running">
-		<${Lh} path="${s}/output" remote=${r} />
-		${!r&&l`<${Eh} path="${s}/stack" take=${o} />`}
-	</div>`}function Ta(){return l`<p class="muted">
+		<button class="link" onClick=${()=>s(!o)}>${o?"Show as a tree":"Show as text"}</button>`;return l`<${L} title="Payload" aside=${f}>
+		${n<t&&l`<${Q} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
+		${o?l`<${So} label="Payload">${e}<//>`:l`<div class="tree"><${Eo} key=${r} value=${c} /></div>`}
+	<//>`}function Bu({text:e}){let t=at(()=>Fr(e),[e]);return l`<${L} title="Result">
+		${js(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${Eo} value=${t} /></div>`}
+	<//>`}function Hu({job:{queue:e,id:t,worker:n},take:o}){if(us(n))return null;let s=le("queues",e,"jobs",t),r=!!Po(n);return l`<div class="running">
+		<${Zh} path="${s}/output" remote=${r} />
+		${!r&&l`<${Jh} path="${s}/stack" take=${o} />`}
+	</div>`}function Ca(){return l`<p class="muted">
 		Nothing was logged. A setting brings the framework’s log here: see <code>docs/progress.md</code>.
-	</p>`}function Eh({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});Ot(()=>{if(n===0)return;let m=new AbortController;return Mn(e,m.signal).then(b=>r({request:n,stack:b}),b=>m.signal.aborted||
-r({request:n,problem:at(b).message})),()=>m.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||o(n+1)}>
+	</p>`}function Jh({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});Ct(()=>{if(n===0)return;let p=new AbortController;return On(e,p.signal).then(b=>r({request:n,stack:b}),b=>p.signal.aborted||
+r({request:n,problem:ct(b).message})),()=>p.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||o(n+1)}>
 		${s.request===0?"Show the stack":"Look again"}
-	</button>`;return l`<${q} title="Where it is now" aside=${h}>
+	</button>`;return l`<${L} title="Where it is now" aside=${h}>
 		<div class="inside" aria-live="polite" aria-busy=${c}>
 			${s.request===0&&l`<p class="muted">
 				${c?"Asking its process\u2026":"Its PHP stack shows the line. The job is not disturbed."}
 			</p>`}
-			${f&&l`<${Y} tone="warn">There is no stack: ${f}.<//>`}
-			${a&&!f&&l`<${Nh} stack=${a} />`}
+			${f&&l`<${Q} tone="warn">There is no stack: ${f}.<//>`}
+			${a&&!f&&l`<${Qh} stack=${a} />`}
 		</div>
-		${a&&!f&&l`<${Rh} stack=${a} />`}
-	<//>`}var Ru=({file:e})=>e!==""&&!e.includes("/vendor/");function Nh({stack:{frames:e,at:t,approximate:n}}){let o=e.find(Ru)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
+		${a&&!f&&l`<${Kh} stack=${a} />`}
+	<//>`}var ju=({file:e})=>e!==""&&!e.includes("/vendor/");function Qh({stack:{frames:e,at:t,approximate:n}}){let o=e.find(ju)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
 		<b><bdi>${o.file.split("/").at(-1)}</bdi>, line ${o.line}</b>`;return l`<p class="place">In <code>${e[0].function}</code>${s}</p>
-		<p class="muted">Seen <${pe} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function Rh({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
+		<p class="muted">Seen <${he} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function Kh({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
 		<ol>
-			${e.map(n=>l`<li class=${Ru(n)?"own":""}>
+			${e.map(n=>l`<li class=${ju(n)?"own":""}>
 				<bdi>${n.function}</bdi>
 				${n.file&&l`<bdi class="muted">${n.file}:${n.line}</bdi>`}
 			</li>`)}
 		</ol>
 		${t&&l`<p class="muted">The outer frames are left out.</p>`}
-	</div></div>`}var Ah=8;function Lh({path:e,remote:t}){let{data:n,problem:o}=W(e,ge),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=ye(null),a=ye(!0);Be(()=>{a.current&&r.current?.scrollTo(0,r.current.
-scrollHeight)},[s]);let i=()=>{let{scrollHeight:h=0,scrollTop:m=0,clientHeight:b=0}=r.current??{};a.current=h-m-b<Ah},c=!(t&&n?.running)&&n?.unavailable,f=n?c&&`No output can be shown: ${c}`:o?.message,
-p=f?l`<p class="muted">${$e(f)}</p>`:n&&l`<${Ta} />`;return l`<${q} title="Output so far"><div class="inside">
+	</div></div>`}var Yh=8;function Zh({path:e,remote:t}){let{data:n,problem:o}=I(e,pe),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=ge(null),a=ge(!0);Fe(()=>{a.current&&r.current?.scrollTo(0,r.current.
+scrollHeight)},[s]);let i=()=>{let{scrollHeight:h=0,scrollTop:p=0,clientHeight:b=0}=r.current??{};a.current=h-p-b<Yh},c=!(t&&n?.running)&&n?.unavailable,f=n?c&&`No output can be shown: ${c}`:o?.message,
+m=f?l`<p class="muted">${be(f)}</p>`:n&&l`<${Ca} />`;return l`<${L} title="Output so far"><div class="inside">
 		${s?l`<pre ref=${r} onScroll=${i} tabindex="0" role="group"
-				aria-label="Output so far">${s}</pre>`:p}
-	</div><//>`}var qh=65536,Fh=262144,Dh=256;function Au({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>qh?t==="reserved"&&n?Te:Xe*4:s.reduce((a,i)=>a+Dh+(i.result?.length??0),0)<=Fh?
-ge:t==="ready"||t==="reserved"?Te:Xe}function Lu({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=j(ge),a=W(re("queues",t,"jobs",n),s),i=as(),{data:c,problem:f}=a,p=rt(()=>new Blob([c?.payload??""]).
-size,[c?.payload]);if(c&&Au(c)!==s&&r(Au(c)),!c||f?.status===404){let N=l`<${q}>
-			<${ne} title="This job is no longer here">
+				aria-label="Output so far">${s}</pre>`:m}
+	</div><//>`}var Xh=65536,e$=262144,t$=256;function zu({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>Xh?t==="reserved"&&n?Oe:je*4:s.reduce((a,i)=>a+t$+(i.result?.length??0),0)<=e$?
+pe:t==="ready"||t==="reserved"?Oe:je}function Vu({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=j(pe),a=I(le("queues",t,"jobs",n),s),i=is(),{data:c,problem:f}=a,m=at(()=>new Blob([c?.payload??""]).
+size,[c?.payload]);if(c&&zu(c)!==s&&r(zu(c)),!c||f?.status===404){let N=l`<${L}>
+			<${oe} title="This job is no longer here">
 				It was deleted, or completed and not kept.
 				See <a href=${S("jobs",{queue:t})}>the other jobs of ${t}</a>.
 			<//>
 		<//>`;return l`<${fe} title="Job ${n}" above=${["Jobs",S("jobs")]} />
-			${f?.status===404?N:l`<${oe} of=${a} />`}`}let h=S("jobs",{queue:t,state:c.state}),m=[c.stopped?`Jobs of ${t}`:`${hn[c.state]} in ${t}`,h],b=l`<${Gr} job=${c} />`,y=p>=c.payload_bytes,v=location.hash,
-M=N=>{location.hash===v&&vo(N??h)};return l`<${fe} title=${c.name||`Job ${c.id}`} above=${m} badge=${b}>
+			${f?.status===404?N:l`<${ee} of=${a} />`}`}let h=S("jobs",{queue:t,state:c.state}),p=[c.stopped?`Jobs of ${t}`:`${hn[c.state]} in ${t}`,h],b=l`<${Gr} job=${c} />`,y=m>=c.payload_bytes,v=location.hash,
+M=N=>{location.hash===v&&vo(N??h)};return l`<${fe} title=${c.name||`Job ${c.id}`} above=${p} badge=${b}>
 			<${Jr} job=${c} onGone=${M} />
-			${c.state==="completed"&&y&&l`<${ku} job=${c} onGone=${M} />`}
+			${c.state==="completed"&&y&&l`<${Ru} job=${c} onGone=${M} />`}
 		<//>
-		${c.id!==n&&l`<${Y} tone="calm">
+		${c.id!==n&&l`<${Q} tone="calm">
 			Job <code>${n}</code> was retried. This is its newest job, <code>${c.id}</code>.
 		<//>`}
-		${c.dead_letter&&l`<${Y} tone="calm">
+		${c.dead_letter&&l`<${Q} tone="calm">
 			pogod has pushed this job to report a failed job. Its payload says which one.
 		<//>`}
-		${c.parent&&l`<${Y} tone="calm">
+		${c.parent&&l`<${Q} tone="calm">
 			<${Ur} parent=${c.parent} />, in its step <${$n} name=${c.parent.step} />.
 		<//>`}
-		${c.awaits&&l`<${Y} tone="calm"><${Ys} awaits=${c.awaits} /> <${ga} job=${c} />.<//>`}
-		${c.progress&&l`<${q} title=${c.state==="reserved"?"Progress":"Last progress"}>
-			<div class="inside"><${to} of=${c.progress} running=${c.state==="reserved"} /></div>
+		${c.awaits&&l`<${Q} tone="calm"><${Ks} awaits=${c.awaits} /> <${ya} job=${c} />.<//>`}
+		${c.progress&&l`<${L} title=${c.state==="reserved"?"Progress":"Last progress"}>
+			<div class="inside"><${Pn} of=${c.progress} running=${c.state==="reserved"} /></div>
 		<//>`}
-		${c.result&&l`<${Eu} text=${c.result} />`}
+		${c.result&&l`<${Bu} text=${c.result} />`}
 		${c.state==="reserved"&&l`
-			<${Nu} key="${c.id} ${c.reserved_at}" job=${c} take=${!!o} />
+			<${Hu} key="${c.id} ${c.reserved_at}" job=${c} take=${!!o} />
 		`}
-		<${_u} job=${c} params=${e} />
+		<${Pu} job=${c} params=${e} />
 		<div class="job">
-			<${q} title="Time line"><${jh} job=${c} nameOf=${i} /><//>
+			<${L} title="Time line"><${r$} job=${c} nameOf=${i} /><//>
 			<div class="stack">
-				<${Cu} job=${c} kept=${p} />
-				<${q} title="Details"><${Ih} job=${c} /><//>
+				<${Wu} job=${c} kept=${m} />
+				<${L} title="Details"><${n$} job=${c} /><//>
 			</div>
-		</div>`}function Ih({job:e}){return l`<${Yt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],["Payload",e.payload_corrected&&"corrected by \
-an admin"],["Name",e.name&&l`<a href=${S("name",{name:e.name})}><${Pt} name=${e.name} /></a>`],["Queue",l`<a href=${S("queue",{name:e.queue})}>${e.queue}</a>`],["Group",e.group&&l`
+		</div>`}function n$({job:e}){let t=e.state==="reserved"&&Hr(Po(e.worker));return l`<${Yt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],[
+"Payload",e.payload_corrected&&"corrected by an admin"],["Name",e.name&&l`<a href=${S("name",{name:e.name})}><${kt} name=${e.name} /></a>`],["Queue",l`<a href=${S("queue",{name:e.queue})}>${e.queue}</a>`],
+["Group",e.group&&l`
 			<a href=${S("jobs",{queue:e.queue,group:e.group})}><bdi>${e.group}</bdi></a>
-		`],["Tags",e.tags.length>0&&l`<div class="tags"><${Bc} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Wr(e)],["At most once",e.at_most_once&&
-"yes"],["Time-out",e.timeout&&we(e.timeout)],["Back-off",lu(e).map(we).join(", ")],["Expires",e.expires_at&&l`<${pe} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var Wh=new Map([["acked",
+		`],["Supervisor",t&&l`
+			<a href=${S("workers",{match:t})}><bdi>${t}</bdi></a>
+		`],["Tags",e.tags.length>0&&l`<div class="tags"><${Qc} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Ir(e)],["At most once",e.at_most_once&&
+"yes"],["Time-out",e.timeout&&ye(e.timeout)],["Back-off",pu(e).map(ye).join(", ")],["Expires",e.expires_at&&l`<${he} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var o$=new Map([["acked",
 ["was acked","good"]],["failed",["failed","bad"]],["error",["threw an error","bad"]],["timed_out",["timed out","bad"]],["crashed",["crashed its process","bad"]],["released",["was released","warn"]],["\
-unsettled",["ended without an ack","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),[qu,Bh]=[-1/0,1/0];function jh({job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,
-r={nameOf:t,steps:o},a=(p,h)=>[p.id===e.original_id?qu:B(p.pushed_at),l`<${Vh} key=${p.id} job=${e} of=${p} before=${h} />`],i=[...Ma(e.trail_omitted,"earlier job"),...n.flatMap((p,h)=>[a(p,n[h-1]),...Uh(
-p,r)]),a(e,n.at(-1)),...Hh(e,r)],c=o.filter(({kind:p,name:h})=>p!==s?.kind||h!==s.name),f=ou(c,i.map(([p])=>p));return l`<ol class="timeline">
-		${f.flatMap((p,h)=>[p[0]&&l`<${$u} key="${p[0].kind} ${p[0].name}" steps=${p} />`,i[h]?.[1]])}
-	</ol>`}function Ma(e,t){return e>0?[[qu,l`<${Ht} title="${H(e,t)}, not kept" />`]]:[]}function Hh(e,t){let{history:n,state:o,ended_at:s}=e,r=n.at(-1),a=(n[0]?.attempt??1)-1,i=!!r?.reason&&e.reason.startsWith(
-r.reason.slice(0,200)),c=Ma(a,"earlier attempt");for(let[f,p]of n.entries()){let h=n[f-1]?.ended_at??(a?void 0:e.pushed_at),m=p===r?{...p,reason:i?e.reason:p.reason,output:e.output||p.output}:p;c.push(
-[B(p.ended_at),l`
-			<${Du} key="${e.id} ${f}" ...${t} open=${p===r} after=${h} attempt=${m} />
-		`])}return o==="failed"&&s&&c.push([B(s),l`<${Ht} title="The job failed" at=${s} tone="bad">
-			${!i&&l`<${Eo} text=${e.reason} open />`}
-		<//>`]),[...c,[Bh,l`<${zh} job=${e} nameOf=${t.nameOf} />`]]}function zh({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${Ys} awaits=${o} /></span>`;
-return l`<${Ht} title=${r} at=${s} tone="accent">
-			<p class="muted"><${ga} job=${e} /></p>
-			${e.children&&l`<${ba} name=${o.name} counts=${e.children} />`}
-		<//>`}return n==="ready"?l`<${Ht} title="Waits for ${no(e.waits_for)}" tone="accent" />`:n==="delayed"?l`<${Ht} title="Due" at=${e.due_at} tone="accent" />`:us(e.worker)?l`<${Ht} title="Offered to a remote worker" tone="accent" />`:
+unsettled",["ended without an ack","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),[Uu,s$]=[-1/0,1/0];function r$({job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,
+r={nameOf:t,steps:o},a=(m,h)=>[m.id===e.original_id?Uu:H(m.pushed_at),l`<${i$} key=${m.id} job=${e} of=${m} before=${h} />`],i=[...Ea(e.trail_omitted,"earlier job"),...n.flatMap((m,h)=>[a(m,n[h-1]),...c$(
+m,r)]),a(e,n.at(-1)),...l$(e,r)],c=o.filter(({kind:m,name:h})=>m!==s?.kind||h!==s.name),f=fu(c,i.map(([m])=>m));return l`<ol class="timeline">
+		${f.flatMap((m,h)=>[m[0]&&l`<${Tu} key="${m[0].kind} ${m[0].name}" steps=${m} />`,i[h]?.[1]])}
+	</ol>`}function Ea(e,t){return e>0?[[Uu,l`<${jt} title="${B(e,t)}, not kept" />`]]:[]}function l$(e,t){let{history:n,state:o,ended_at:s}=e,r=n.at(-1),a=(n[0]?.attempt??1)-1,i=!!r?.reason&&e.reason.startsWith(
+r.reason.slice(0,200)),c=Ea(a,"earlier attempt");for(let[f,m]of n.entries()){let h=n[f-1]?.ended_at??(a?void 0:e.pushed_at),p=m===r?{...m,reason:i?e.reason:m.reason,output:e.output||m.output}:m;c.push(
+[H(m.ended_at),l`
+			<${Ju} key="${e.id} ${f}" ...${t} open=${m===r} after=${h} attempt=${p} />
+		`])}return o==="failed"&&s&&c.push([H(s),l`<${jt} title="The job failed" at=${s} tone="bad">
+			${!i&&l`<${No} text=${e.reason} open />`}
+		<//>`]),[...c,[s$,l`<${a$} job=${e} nameOf=${t.nameOf} />`]]}function a$({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${Ks} awaits=${o} /></span>`;
+return l`<${jt} title=${r} at=${s} tone="accent">
+			<p class="muted"><${ya} job=${e} /></p>
+			${e.children&&l`<${va} name=${o.name} counts=${e.children} />`}
+		<//>`}return n==="ready"?l`<${jt} title="Waits for ${no(e.waits_for)}" tone="accent" />`:n==="delayed"?l`<${jt} title="Due" at=${e.due_at} tone="accent" />`:us(e.worker)?l`<${jt} title="Offered to a remote worker" tone="accent" />`:
 n==="reserved"&&l`
-		<${Ht} title="Attempt ${e.attempts} is running" at=${e.reserved_at} tone="accent">
+		<${jt} title="Attempt ${e.attempts} is running" at=${e.reserved_at} tone="accent">
 			<p class="muted">
-				for ${pt(e.reserved_at??e.pushed_at)}, in ${Fu(e.worker,e.reserved_by,t)}
+				for ${st(e.reserved_at??e.pushed_at)}, in ${Gu(e.worker,e.reserved_by,t)}
 			</p>
 			${e.lease_ends_at&&l`<p class="muted">
-				It times out <${pe} at=${e.lease_ends_at} />. A remote worker’s stack is unavailable.
+				It times out <${he} at=${e.lease_ends_at} />. A remote worker’s stack is unavailable.
 			</p>`}
 		<//>
-	`}function Fu(e,t,n){let o=cs(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function Vh({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
-return l`<${Ht} title="Pushed" at=${n}>
-			<p class="muted">${t!==e.id&&s}<${Br} origin=${e.origin} /></p>
-		<//>`;let r=!o||o.outcome==="failed"?"Retried":"Run again";return l`<${Ht} title=${o?.corrected?`${r} with a corrected payload`:r} at=${n} tone="accent">
+	`}function Gu(e,t,n){let o=Po(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function i$({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
+return l`<${jt} title="Pushed" at=${n}>
+			<p class="muted">${t!==e.id&&s}<${Wr} origin=${e.origin} /></p>
+		<//>`;let r=!o||o.outcome==="failed"?"Retried":"Run again";return l`<${jt} title=${o?.corrected?`${r} with a corrected payload`:r} at=${n} tone="accent">
 		<p class="muted">${s}</p>
-	<//>`}function Uh(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Ma(s,"attempt");for(let[i,c]of n.entries())a.push([B(c.ended_at),l`
-			<${Du} key="${e.id} ${i}" ...${t} open=${!1} attempt=${c}
+	<//>`}function c$(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Ea(s,"attempt");for(let[i,c]of n.entries())a.push([H(c.ended_at),l`
+			<${Ju} key="${e.id} ${i}" ...${t} open=${!1} attempt=${c}
 				after=${n[i-1]?.ended_at??(s?void 0:e.pushed_at)} />
-		`]);return e.outcome==="failed"&&a.push([B(e.ended_at),l`<${Ht} title="The job failed" at=${e.ended_at} tone="bad">
-			${!r&&l`<${Eo} text=${o} />`}
-		<//>`]),a}function Du({attempt:e,after:t,open:n,nameOf:o,steps:s}){let r=e.outcome==="released"?Rc(e.output):void 0,{reason:a,output:i}=r?.reason?r:e,[c,f]=Wh.get(r?.reason?"error":e.outcome)??[e.outcome,
-"calm"],p=we(B(e.ended_at)-B(e.started_at)),h=e.outcome==="postponed"&&", and spent no attempt",m=h?au(e,s):`Attempt ${e.attempt} ${c}`,b=t&&!s.some(y=>y.started_at)?B(e.started_at)-B(t):0;return l`<${Ht} title=${m} at=${s.
+		`]);return e.outcome==="failed"&&a.push([H(e.ended_at),l`<${jt} title="The job failed" at=${e.ended_at} tone="bad">
+			${!r&&l`<${No} text=${o} />`}
+		<//>`]),a}function Ju({attempt:e,after:t,open:n,nameOf:o,steps:s}){let r=e.outcome==="released"?Bc(e.output):void 0,{reason:a,output:i}=r?.reason?r:e,[c,f]=o$.get(r?.reason?"error":e.outcome)??[e.outcome,
+"calm"],m=ye(H(e.ended_at)-H(e.started_at)),h=e.outcome==="postponed"&&", and spent no attempt",p=h?hu(e,s):`Attempt ${e.attempt} ${c}`,b=t&&!s.some(y=>y.started_at)?H(e.started_at)-H(t):0;return l`<${jt} title=${p} at=${s.
 length?e.ended_at:e.started_at} tone=${f}>
 		<p class="muted">
-			${b>=1&&`began ${Ue(b)} later, `}ran ${p} in ${Fu(e.worker,e.node,o)}${h}
+			${b>=1&&`began ${De(b)} later, `}ran ${m} in ${Gu(e.worker,e.node,o)}${h}
 		</p>
-		${!h&&e.outcome!=="acked"&&l`<${Gh} attempt=${e} steps=${s} />`}
-		<${Eo} text=${a} open=${n} />
-		<${Xs} text=${i} open=${n} />
-		${n&&!h&&!e.output&&l`<${Ta} />`}
-	<//>`}function Gh({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${$n} name=${e.failed_step} /> has thrown.</p>`;let n=iu(e,t);return n&&l`<p class="muted">The last finished step was <${$n} name=${n.
-name} />.</p>`}function Eo({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").split(`
+		${!h&&e.outcome!=="acked"&&l`<${u$} attempt=${e} steps=${s} />`}
+		<${No} text=${a} open=${n} />
+		<${Zs} text=${i} open=${n} />
+		${n&&!h&&!e.output&&l`<${Ca} />`}
+	<//>`}function u$({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${$n} name=${e.failed_step} /> has thrown.</p>`;let n=$u(e,t);return n&&l`<p class="muted">The last finished step was <${$n} name=${n.
+name} />.</p>`}function No({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").split(`
 `),s=o.join(`
 `).replace(/^Stack trace:\n/,"").trimEnd();return l`${n&&l`<p class="why">${n}</p>`}
 		${s&&l`<details open=${t}>
 			<summary>Stack trace</summary>
 			<${So} label="Stack trace">${s}<//>
-		</details>`}`}function Xs({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
+		</details>`}`}function Zs({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
 		<summary>Output</summary>
 		<${So} label="Output">${n}<//>
-	</details>`}function so(e){let[t,n]=j(!1),o=W(e?ce("jobs/reasons",e):"",t?300:Te);return Ot(()=>n(o.data?.complete===!1&&!o.problem),[o.data,o.problem]),o}function ro({polled:e,filter:t,most:n=6}){let[o,s]=j(!1),
-{reasons:r=[],complete:a=!0,other:i=0}=e.data??{},c=[{title:"Reason",cell:({key:p,label:h})=>l`<a class="row two-lines whole" title=${Kt(h)}
-					href=${S("jobs",{state:"failed",...t,reason:p})}>
+	</details>`}function so(e){let[t,n]=j(!1),o=I(e?re("jobs/reasons",e):"",t?300:Oe);return Ct(()=>n(o.data?.complete===!1&&!o.problem),[o.data,o.problem]),o}function ro({polled:e,filter:t,most:n=6}){let[o,s]=j(!1),
+{reasons:r=[],complete:a=!0,other:i=0}=e.data??{},c=[{title:"Reason",cell:({key:m,label:h})=>l`<a class="row two-lines whole" title=${Kt(h)}
+					href=${S("jobs",{state:"failed",...t,reason:m})}>
 				${Kt(h)||"No reason was given"}
-			</a>`},{title:"Latest",style:"number w8 medium muted",cell:p=>l`<${pe} at=${p.newest_at} />`},{title:"Jobs",style:"number w6",cell:p=>l`<b class="bad">${O(p.count)}</b>`}],f=r.length>n&&l`<button class="link" onClick=${()=>s(
+			</a>`},{title:"Latest",style:"number w8 medium muted",cell:m=>l`<${he} at=${m.newest_at} />`},{title:"Jobs",style:"number w6",cell:m=>l`<b class="bad">${T(m.count)}</b>`}],f=r.length>n&&l`<button class="link" onClick=${()=>s(
 !o)}>
-		${o?"Show fewer":`Show all ${H(r.length,"reason")}`}
-	</button>`;return l`<${q} title="Failures by reason" aside=${a?f:"Still counting\u2026"}>
-		${!e.data&&l`<${oe} of=${e} />`}
-		${e.data&&r.length===0&&a&&l`<${ne} title="No failed jobs">
+		${o?"Show fewer":`Show all ${B(r.length,"reason")}`}
+	</button>`;return l`<${L} title="Failures by reason" aside=${a?f:"Still counting\u2026"}>
+		${!e.data&&l`<${ee} of=${e} />`}
+		${e.data&&r.length===0&&a&&l`<${oe} title="No failed jobs">
 			A job that has used up its attempts is kept here, until you retry or delete it.
 		<//>`}
 		${r.length>0&&l`
-			<${Oe} label="Failures by reason" columns=${c} rows=${o?r:r.slice(0,n)}
-				id=${p=>p.key} />
+			<${xe} label="Failures by reason" columns=${c} rows=${o?r:r.slice(0,n)}
+				id=${m=>m.key} />
 		`}
-		${i>0&&l`<footer>And ${H(i,"job")} with rarer reasons.</footer>`}
-	<//>`}var Jh=["reasons","messages","names","queues"],Qh=1e3,Kh=5,Iu=()=>({reasons:new Map,messages:new Map,names:new Map,queues:new Map});function Wu(e,t){for(let n of Jh){let o=e[n];for(let{text:s,count:r}of t[n])
-(o.has(s)||o.size<Qh)&&o.set(s,(o.get(s)??0)+r)}}function Bu({messages:e,reasons:t}){let[n=""]=(e.size===1?e:t).keys();return Kt(n)}function ju({contents:e,total:t,ofGroup:n}){let o=a=>Kt(a)||"No reas\
+		${i>0&&l`<footer>And ${B(i,"job")} with rarer reasons.</footer>`}
+	<//>`}var f$=["reasons","messages","names","queues"],d$=1e3,m$=5,Qu=()=>({reasons:new Map,messages:new Map,names:new Map,queues:new Map});function Ku(e,t){for(let n of f$){let o=e[n];for(let{text:s,count:r}of t[n])
+(o.has(s)||o.size<d$)&&o.set(s,(o.get(s)??0)+r)}}function Yu({messages:e,reasons:t}){let[n=""]=(e.size===1?e:t).keys();return Kt(n)}function Zu({contents:e,total:t,ofGroup:n}){let o=a=>Kt(a)||"No reas\
 on was given",[s,r]=n?["Messages",e.messages]:["Reasons",e.reasons];return l`<div class="contents" tabindex="0" role="group" aria-label="What these jobs are">
-		<${Oa} title="Queues" shares=${e.queues} total=${t} show=${String} />
-		<${Oa} title="Names" shares=${e.names} total=${t}
+		<${Na} title="Queues" shares=${e.queues} total=${t} show=${String} />
+		<${Na} title="Names" shares=${e.names} total=${t}
 			show=${a=>a||"No name"} />
-		<${Oa} title=${s} shares=${r} total=${t} show=${o} />
-	</div>`}function Oa({title:e,shares:t,total:n,show:o}){if(t.size===0)return null;let s=[...t].sort((a,i)=>i[1]-a[1]).slice(0,Kh),r=s.reduce((a,[,i])=>a-i,n);return l`<h3>${e}</h3>
+		<${Na} title=${s} shares=${r} total=${t} show=${o} />
+	</div>`}function Na({title:e,shares:t,total:n,show:o}){if(t.size===0)return null;let s=[...t].sort((a,i)=>i[1]-a[1]).slice(0,m$),r=s.reduce((a,[,i])=>a-i,n);return l`<h3>${e}</h3>
 		<ul>
-			${s.map(([a,i])=>l`<li><b>${O(i)}</b> <bdi>${o(a)}</bdi></li>`)}
-			${r>0&&l`<li class="muted"><b>${O(r)}</b> <span>more</span></li>`}
-		</ul>`}function Qr(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var Hu=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(B(e));function zu(e){return e.trim().
-toLowerCase()==="reload"?"this reload":e.trim().toLowerCase()==="previous-reload"?"the reload before this one":Hu(e)?Re(B(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?e:`${e} \
-UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var Yh=[["","Any time"],["reload","Since this reload"],["1h","1 hour"],["24h","24 hours"]];function Vu({filter:e,reloadedAt:t}){let{since:n="",before:o,
-state:s}=e,r=`This node last reloaded or started on ${Re(B(t))}`,a=()=>xo(i=>l`<${Zh} filter=${e} close=${i} />`);return l`<div class="period">
+			${s.map(([a,i])=>l`<li><b>${T(i)}</b> <bdi>${o(a)}</bdi></li>`)}
+			${r>0&&l`<li class="muted"><b>${T(r)}</b> <span>more</span></li>`}
+		</ul>`}function Qr(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var Xu=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(H(e));function ef(e){return e.trim().
+toLowerCase()==="reload"?"this reload":e.trim().toLowerCase()==="previous-reload"?"the reload before this one":Xu(e)?Re(H(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?e:`${e} \
+UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var p$=[["","Any time"],["reload","Since this reload"],["1h","1 hour"],["24h","24 hours"]];function tf({filter:e,reloadedAt:t}){let{since:n="",before:o,
+state:s}=e,r=`This node last reloaded or started on ${Re(H(t))}`,a=()=>xo(i=>l`<${h$} filter=${e} close=${i} />`);return l`<div class="period">
 		<div class="choice" role="group" aria-label="${Qr(s)} when">
-			${Yh.map(([i,c])=>l`<a href=${ke({since:i,before:""})}
+			${p$.map(([i,c])=>l`<a href=${ke({since:i,before:""})}
 				title=${i==="reload"?r:void 0} aria-current=${i===n&&!o}>${c}</a>`)}
 		</div>
 		<button class="link" onClick=${a}>Other times…</button>
 		${n==="reload"&&l`<a href=${ke({since:"previous-reload"})}>Since the reload before</a>`}
-	</div>`}function Pa(e=""){if(!Hu(e))return"";let t=new Date(e);return new Date(t.getTime()-t.getTimezoneOffset()*6e4).toISOString().slice(0,16)}function Zh({filter:e,close:t}){function n(s){s.preventDefault();
-let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOString():"";t(),Xn(ke({since:a("since"),before:a("before")}))}let o=Pa(new Date().toISOString());return l`<form onSubmit=${n}>
+	</div>`}function Ra(e=""){if(!Xu(e))return"";let t=new Date(e);return new Date(t.getTime()-t.getTimezoneOffset()*6e4).toISOString().slice(0,16)}function h$({filter:e,close:t}){function n(s){s.preventDefault();
+let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOString():"";t(),eo(ke({since:a("since"),before:a("before")}))}let o=Ra(new Date().toISOString());return l`<form onSubmit=${n}>
 		<h2 id="question">${Qr(e.state)} when?</h2>
-		<${Wn} label="Since">
-			<input type="datetime-local" name="since" max=${o} defaultValue=${Pa(e.since)} />
+		<${Bn} label="Since">
+			<input type="datetime-local" name="since" max=${o} defaultValue=${Ra(e.since)} />
 		<//>
-		<${Wn} label="Before">
-			<input type="datetime-local" name="before" max=${o} defaultValue=${Pa(e.before)} />
+		<${Bn} label="Before">
+			<input type="datetime-local" name="before" max=${o} defaultValue=${Ra(e.before)} />
 		<//>
 		<p>Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}. An empty field sets no limit.</p>
 		<div class="actions">
 			<button type="button" onClick=${t}>Cancel</button>
 			<button class="primary">Show jobs</button>
 		</div>
-	</form>`}var Uu={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Name",name_contains:"Name contains",unnamed:"Name",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",since:"\
-since",before:"before"},Gu={...Object.fromEntries(Object.keys(Uu).map(e=>[e,null])),state:Object.keys(hn),unnamed:["1","true"]};function Kr(e,t){return Object.entries(Uu).filter(([n])=>e[n]).map(([n,o])=>{
-let s=e[n];if(n==="since"||n==="before")return{key:n,label:`${Qr(e.state)} ${o}`,value:zu(s)};let r=hn[s];return{key:n,label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function Ca(e){
-let t=["state","queue","name","name_contains","unnamed","reason","since","before"];return Object.keys(e).every(n=>t.includes(n))}var er={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
-unique key that is taken"},Ju={...er,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},Qu={path:"jobs/run",verb:"\
+	</form>`}var nf={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Name",name_contains:"Name contains",unnamed:"Name",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",since:"\
+since",before:"before"},of={...Object.fromEntries(Object.keys(nf).map(e=>[e,null])),state:Object.keys(hn),unnamed:["1","true"]};function Kr(e,t){return Object.entries(nf).filter(([n])=>e[n]).map(([n,o])=>{
+let s=e[n];if(n==="since"||n==="before")return{key:n,label:`${Qr(e.state)} ${o}`,value:ef(s)};let r=hn[s];return{key:n,label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function Aa(e){
+let t=["state","queue","name","name_contains","unnamed","reason","since","before"];return Object.keys(e).every(n=>t.includes(n))}var Xs={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
+unique key that is taken"},sf={...Xs,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},rf={path:"jobs/run",verb:"\
 Run",doing:"Making ready",done:"Made ready",effect:"Their delay or sleep ends now, and a wait for a signal times out. A wait for children goes on.",skips:", or waited for children"},Yr={path:"jobs/del\
-ete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their open children are cancelled.",danger:!0},Xh={...Yr,effect:"This cannot be undone. Their open children go on."},e$={
-...Yr,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their open children are cancelled. ${Us}`},t$=new Map([["failed",[er,Xh]],["delayed",[Qu,Yr]],["rea\
-dy",[Yr]],["reserved",[e$]]]);function Ku({filter:e,reason:t}){return nt()?t$.get(e.state)?.map(n=>{let o=()=>xo(s=>l`
-			<${o$} deed=${n} filter=${e} reason=${t} close=${s} />
+ete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their open children are cancelled.",danger:!0},$$={...Yr,effect:"This cannot be undone. Their open children go on."},g$={
+...Yr,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their open children are cancelled. ${bu}`},b$=new Map([["failed",[Xs,$$]],["delayed",[rf,Yr]],["rea\
+dy",[Yr]],["reserved",[g$]]]);function lf({filter:e,reason:t}){return nt()?b$.get(e.state)?.map(n=>{let o=()=>xo(s=>l`
+			<${w$} deed=${n} filter=${e} reason=${t} close=${s} />
 		`);return l`<button key=${n.verb} class=${n.danger?"":"primary"} onClick=${o}>
-			${n===Qu?"Run all now\u2026":`${n.verb} all\u2026`}
-		</button>`}):null}function n$(e){let t={matched:0,until:"",contents:Iu(),share:0,done:0,skipped:0},[n,o]=j({phase:"counting",filter:e,...t}),s=ye(!1),r=e.q?{wide:"true"}:void 0;async function a(){let f=Object.
-keys(e).some(h=>h!=="queue"&&h!=="state")?1:"",p=n;try{for(let h="",m=0;h!==null&&!s.current;){let b=await Mn(ce("jobs/count",{...p.filter,...r,contents:f,cursor:h}));[h,m]=[b.next_cursor,m+b.scanned],
-b.contents&&Wu(p.contents,b.contents);let{since:y,before:v}=b;p={...p,filter:{...p.filter,...y&&{since:y},...v&&{before:v}},matched:p.matched+b.count,until:p.until||(b.until??""),share:m/(b.total||1)},
-o({...p,phase:h===null?"asking":"counting"})}}catch(h){o({...p,phase:"asking",matched:0,problem:at(h)})}}async function i(f){let p={...n,phase:"acting"},h="";try{for(;h!==null&&!s.current;){o(p);let m={
-...p.filter,...r,...f.options,until:p.until,...h&&{cursor:h}},b=await ve("POST",f.path,m);h=b.next_cursor,p={...p,done:p.done+b.count,skipped:p.skipped+(b.skipped??0)}}}catch(m){let b=at(m);p={...p,done:p.
-done+b.count,problem:b}}o({...p,phase:"ended",stopped:h!==null}),ss()}let c=()=>void(s.current=!0);return Be(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function o$({deed:e,filter:t,reason:n,close:o}){let[
-s,r]=j(e),{progress:a,act:i,halt:c}=n$(t),{phase:f,matched:p,done:h,skipped:m,stopped:b,problem:y}=a,v=H(p,"job"),M=f==="asking"&&p>0,N={...a.filter,queue:t.queue??"all queues"},k=Kr(N,Bu(a.contents)||
-n),C=ye(null);Be(()=>void(f==="acting"&&C.current?.focus()),[f]);let P={counting:"Counting\u2026",asking:p?`${s.verb} ${v}?`:y?"The jobs could not be counted":"No job matches",acting:`${s.doing} ${v}\u2026`,
-ended:`${s.done} ${H(h,"job")}`}[f],G=m?s.skips??"":"",A=h<p?`The other ${H(p-h,"job")} had changed meanwhile${G}.`:"",se={counting:`${v} so far.`,asking:p?`${s.effect} Jobs that come after this count\
- are left alone.`:"",acting:`${H(h,"job")} so far. It goes on while this stays open.`,ended:b?`It ended before all ${v} were done.`:A}[f];return l`<h2 id="question" aria-live="polite">${P}</h2>
-		<${Yt} rows=${k.map(({label:Z,value:le})=>[Z,l`<bdi>${le}</bdi>`])} />
+			${n===rf?"Run all now\u2026":`${n.verb} all\u2026`}
+		</button>`}):null}function _$(e){let t={matched:0,until:"",contents:Qu(),share:0,done:0,skipped:0},[n,o]=j({phase:"counting",filter:e,...t}),s=ge(!1),r=e.q?{wide:"true"}:void 0;async function a(){let f=Object.
+keys(e).some(h=>h!=="queue"&&h!=="state")?1:"",m=n;try{for(let h="",p=0;h!==null&&!s.current;){let b=await On(re("jobs/count",{...m.filter,...r,contents:f,cursor:h}));[h,p]=[b.next_cursor,p+b.scanned],
+b.contents&&Ku(m.contents,b.contents);let{since:y,before:v}=b;m={...m,filter:{...m.filter,...y&&{since:y},...v&&{before:v}},matched:m.matched+b.count,until:m.until||(b.until??""),share:p/(b.total||1)},
+o({...m,phase:h===null?"asking":"counting"})}}catch(h){o({...m,phase:"asking",matched:0,problem:ct(h)})}}async function i(f){let m={...n,phase:"acting"},h="";try{for(;h!==null&&!s.current;){o(m);let p={
+...m.filter,...r,...f.options,until:m.until,...h&&{cursor:h}},b=await ve("POST",f.path,p);h=b.next_cursor,m={...m,done:m.done+b.count,skipped:m.skipped+(b.skipped??0)}}}catch(p){let b=ct(p);m={...m,done:m.
+done+b.count,problem:b}}o({...m,phase:"ended",stopped:h!==null}),rs()}let c=()=>void(s.current=!0);return Fe(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function w$({deed:e,filter:t,reason:n,close:o}){let[
+s,r]=j(e),{progress:a,act:i,halt:c}=_$(t),{phase:f,matched:m,done:h,skipped:p,stopped:b,problem:y}=a,v=B(m,"job"),M=f==="asking"&&m>0,N={...a.filter,queue:t.queue??"all queues"},k=Kr(N,Yu(a.contents)||
+n),C=ge(null);Fe(()=>void(f==="acting"&&C.current?.focus()),[f]);let P={counting:"Counting\u2026",asking:m?`${s.verb} ${v}?`:y?"The jobs could not be counted":"No job matches",acting:`${s.doing} ${v}\u2026`,
+ended:`${s.done} ${B(h,"job")}`}[f],G=p?s.skips??"":"",A=h<m?`The other ${B(m-h,"job")} had changed meanwhile${G}.`:"",se={counting:`${v} so far.`,asking:m?`${s.effect} Jobs that come after this count\
+ are left alone.`:"",acting:`${B(h,"job")} so far. It goes on while this stays open.`,ended:b?`It ended before all ${v} were done.`:A}[f];return l`<h2 id="question" aria-live="polite">${P}</h2>
+		<${Yt} rows=${k.map(({label:Z,value:ae})=>[Z,l`<bdi>${ae}</bdi>`])} />
 		${M&&a.contents.queues.size>0&&l`
-			<${ju} contents=${a.contents} total=${p} ofGroup=${!!t.reason} />
+			<${Zu} contents=${a.contents} total=${m} ofGroup=${!!t.reason} />
 		`}
 		<p>${se}</p>
-		${M&&e===er&&l`<label class="option">
-			<input type="checkbox" checked=${s===Ju}
-				onChange=${()=>r(s===er?Ju:er)} />
+		${M&&e===Xs&&l`<label class="option">
+			<input type="checkbox" checked=${s===sf}
+				onChange=${()=>r(s===Xs?sf:Xs)} />
 			<span>Retry jobs with steps from the start</span>
 		</label>`}
 		${f==="counting"&&l`<progress aria-label="Counted" value=${a.share}></progress>`}
-		${f==="acting"&&l`<progress aria-label=${s.done} value=${(h+m)/p}></progress>`}
-		${y&&l`<${Y} tone="bad">${$e(y.message)}<//>`}
+		${f==="acting"&&l`<progress aria-label=${s.done} value=${(h+p)/m}></progress>`}
+		${y&&l`<${Q} tone="bad">${be(y.message)}<//>`}
 		<div class="actions">
 			<button ref=${C} onClick=${f==="acting"?c:o}>
 				${f==="acting"?"Stop here":M||f==="counting"?"Cancel":"Close"}
@@ -727,340 +732,340 @@ ended:`${s.done} ${H(h,"job")}`}[f],G=m?s.skips??"":"",A=h<p?`The other ${H(p-h,
 			${M&&l`<button class=${s.danger?"danger":"primary"} onClick=${()=>i(s)}>
 				${s.verb} ${v}
 			</button>`}
-		</div>`}var Yu=6,Ea=100;function Zu({queue:{queue:e,groups:t,limits:n}}){let[o,s]=j(!1),r=ce(re("queues",e,"groups"),{limit:o?Ea:Yu}),a=W(t>0?r:"",Te),{groups:i=[],total:c=0}=a.data??{},f=ye(!1);if(f.current||=
-t>0||!!n.group_concurrency||!!n.group_rate,!f.current)return null;let p=c>Yu&&l`<span>${H(c,"group")}</span>
+		</div>`}var af=6,La=100;function cf({queue:{queue:e,groups:t,limits:n}}){let[o,s]=j(!1),r=re(le("queues",e,"groups"),{limit:o?La:af}),a=I(t>0?r:"",Oe),{groups:i=[],total:c=0}=a.data??{},f=ge(!1);if(f.current||=
+t>0||!!n.group_concurrency||!!n.group_rate,!f.current)return null;let m=c>af&&l`<span>${B(c,"group")}</span>
 		<button class="link" onClick=${()=>s(!o)}>
-			${o?"Show fewer":c>Ea?`Show ${O(Ea)}`:"Show all"}
-		</button>`;return l`<${q} title="Largest groups" aside=${p}>
-		${t>0&&!a.data?l`<${oe} of=${a} />`:i.length===0&&l`<${ne} title="No groups now">A group shows while it has jobs to run.<//>`}
-		${i.length>0&&l`<${s$} queue=${e} groups=${i} />`}
-	<//>`}function s$({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
+			${o?"Show fewer":c>La?`Show ${T(La)}`:"Show all"}
+		</button>`;return l`<${L} title="Largest groups" aside=${m}>
+		${t>0&&!a.data?l`<${ee} of=${a} />`:i.length===0&&l`<${oe} title="No groups now">A group shows while it has jobs to run.<//>`}
+		${i.length>0&&l`<${y$} queue=${e} groups=${i} />`}
+	<//>`}function y$({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
 					<a class="row" href=${S("jobs",{queue:e,group:o})} title=${o}><bdi>${o}</bdi></a>
 				</div>
 				<p class=${s?"warn":"muted"}>
-					${s?`Held for ${Ue(B(s)-Lt())}`:zr(r)}
-				</p>`},{title:"Ready",style:"number w6",cell:({group:o,pending:s})=>l`<${Dn} n=${s} label="ready in ${o}"
-				href=${S("jobs",{queue:e,group:o,state:"ready"})} />`},{title:"Reserved",style:"number w6 small",cell:({group:o,reserved:s})=>l`<${Dn} n=${s} label="reserved in ${o}"
-				href=${S("jobs",{queue:e,group:o,state:"reserved"})} />`},nt()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${Na} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${Oe} label="Largest groups" columns=${n} rows=${t}
-		id=${o=>o.group} />`}function Na({queue:e,group:t,held:n,style:o}){let s=async()=>(await ve("POST",re("queues",e,"resume"),{group:t}),{text:`Resumed the group ${t}.`});return n?l`<${et} verb="Resume" of="the group ${t}" act=${s} style=${o} />`:
-l`<${oo} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async a=>(await ve("POST",re("queues",e,"pause"),{group:t,for:Number(a.for)}),`The group ${t} is held for ${Ue(Number(a.for))}\
+					${s?`Held for ${De(H(s)-Mt())}`:zr(r)}
+				</p>`},{title:"Ready",style:"number w6",cell:({group:o,pending:s})=>l`<${In} n=${s} label="ready in ${o}"
+				href=${S("jobs",{queue:e,group:o,state:"ready"})} />`},{title:"Reserved",style:"number w6 small",cell:({group:o,reserved:s})=>l`<${In} n=${s} label="reserved in ${o}"
+				href=${S("jobs",{queue:e,group:o,state:"reserved"})} />`},nt()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${qa} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${xe} label="Largest groups" columns=${n} rows=${t}
+		id=${o=>o.group} />`}function qa({queue:e,group:t,held:n,style:o}){let s=async()=>(await ve("POST",le("queues",e,"resume"),{group:t}),{text:`Resumed the group ${t}.`});return n?l`<${et} verb="Resume" of="the group ${t}" act=${s} style=${o} />`:
+l`<${oo} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async a=>(await ve("POST",le("queues",e,"pause"),{group:t,for:Number(a.for)}),`The group ${t} is held for ${De(Number(a.for))}\
 .`)}
 			title=${l`Hold the group <bdi>${t}</bdi>`}>
 		<p>What runs now will finish. Its other jobs wait, and spend no attempt. The rest of ${e} goes on.</p>
-		<${Zs} />
-	<//>`}function Ra(e){let[t,n]=j(!1),{data:o,problem:s}=W(t?"":ce("forecasts",{queue:e}),Te);if(s?.status===404&&n(!0),!t)return r=>r.pending>0&&!s?o?.forecasts.find(a=>a.queue===r.queue):void 0}function r$(e){
-let t=e<60?5:e<3600?60:600;return Ue(Math.max(Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function Aa({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${r$(t??0)}`;case"\
-grows":return`grows by ${Ze(n)} a minute`;case"steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var l$="uplot",a$="u-hz",i$="u-vt",c$="u-title",u$="u-wrap",f$="u-under",d$="u-over",m$="u-axis",Ao="u-off",p$="u-select",h$="u-cursor-x",$$="u-cursor-y",g$="u-cursor-pt",b$="u-legend",_$="u-live",w$="\
-u-inline",y$="u-series",v$="u-marker",Xu="u-label",k$="u-value",nr="width",or="height";var ef="bottom",fs="left",La="right",Za="#000",tf=Za+"0",qa="mousemove",nf="mousedown",Fa="mouseup",of="mouseenter",sf="mouseleave",rf="dblclick",x$="resize",S$="scroll",lf="change",nl="dppxchange",Xa="\
---",bs=typeof window<"u",ja=bs?document:null,ms=bs?window:null,T$=bs?navigator:null,Ee,Zr;function Ha(){let e=devicePixelRatio;Ee!=e&&(Ee=e,Zr&&Va(lf,Zr,Ha),Zr=matchMedia(`(min-resolution: ${Ee-.001}d\
-ppx) and (max-resolution: ${Ee+.001}dppx)`),Lo(lf,Zr,Ha),ms.dispatchEvent(new CustomEvent(nl)))}function Zt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function za(e,t){let n=e.classList;
-n.contains(t)&&n.remove(t)}function Ge(e,t,n){e.style[t]=n+"px"}function gn(e,t,n,o){let s=ja.createElement(e);return t!=null&&Zt(s,t),n?.insertBefore(s,o),s}function an(e,t){return gn("div",e,t)}var af=new WeakMap;
-function Pn(e,t,n,o,s){let r="translate("+t+"px,"+n+"px)",a=af.get(e);r!=a&&(e.style.transform=r,af.set(e,r),t<0||n<0||t>o||n>s?Zt(e,Ao):za(e,Ao))}var cf=new WeakMap;function uf(e,t,n){let o=t+n,s=cf.
-get(e);o!=s&&(cf.set(e,o),e.style.background=t,e.style.borderColor=n)}var ff=new WeakMap;function df(e,t,n,o){let s=t+""+n,r=ff.get(e);s!=r&&(ff.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
-marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var ei={passive:!0},M$={...ei,capture:!0};function Lo(e,t,n,o){t.addEventListener(e,n,o?M$:ei)}function Va(e,t,n,o){t.removeEventListener(e,n,
-ei)}bs&&Ha();function bn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=2147483647;for(;o-n>1;)s=r?n+o>>1:Xt((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Wf(e){return(n,o,s)=>{let r=-1,a=-1;
-for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Bf=e=>e!=null,jf=e=>e!=null&&e>0,rl=Wf(Bf),O$=Wf(jf);function P$(e,t,n,o=0,s=!1){let r=s?O$:rl,a=s?
-jf:Bf;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let f=t;f<=n;f++){let p=e[f];a(p)&&(p<i?i=p:p>c&&(c=p))}return[i??Fe,c??-Fe]}function ll(e,t,n,o){
-let s=hf(e),r=hf(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Bn:Hf,i=s==1?Xt:cn,c=r==1?cn:Xt,f=i(a($t(e))),p=c(a($t(t))),h=ps(n,f),m=ps(n,p);return n==10&&(f<0&&(h=De(h,-f)),p<0&&(m=De(m,-p))),
-o||n==2?(e=h*s,t=m*r):(e=Gf(e,h),t=al(t,m)),[e,t]}function ti(e,t,n,o){let s=ll(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var ni=.1,mf={mode:3,pad:ni},rr={pad:0,soft:null,mode:0},C$={min:rr,max:rr};
-function ol(e,t,n,o){return il(n)?pf(e,t,n):(rr.pad=n,rr.soft=o?0:null,rr.mode=o?3:0,pf(e,t,C$))}function Pe(e,t){return e??t}function E$(e,t,n){for(t=Pe(t,0),n=Pe(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
-t++}return!1}function pf(e,t,n){let o=n.min,s=n.max,r=Pe(o.pad,0),a=Pe(s.pad,0),i=Pe(o.hard,-Fe),c=Pe(s.hard,Fe),f=Pe(o.soft,Fe),p=Pe(s.soft,-Fe),h=Pe(o.mode,0),m=Pe(s.mode,0),b=t-e,y=Bn(b),v=qt($t(e),
-$t(t)),M=Bn(v),N=$t(M-y);(b<1e-24||N>10)&&(b=0,(e==0||t==0)&&(b=1e-24,h==2&&f!=Fe&&(r=0),m==2&&p!=-Fe&&(a=0)));let k=b||v||1e3,C=Bn(k),P=ps(10,Xt(C)),G=k*(b==0?e==0?.1:1:r),A=De(Gf(e-G,P/10),24),se=e>=
-f&&(h==1||h==3&&A<=f||h==2&&A>=f)?f:Fe,Z=qt(i,A<se&&e>=se?se:_n(se,A)),le=k*(b==0?t==0?.1:1:a),Q=De(al(t+le,P/10),24),R=t<=p&&(m==1||m==3&&Q>=p||m==2&&Q<=p)?p:-Fe,ie=_n(c,Q>R&&t<=R?R:qt(R,Q));return Z==
-ie&&Z==0&&(ie=100),[Z,ie]}var N$=new Intl.NumberFormat(bs?T$.language:"en-US"),oi=e=>N$.format(e),en=Math,tl=en.PI,$t=en.abs,Xt=en.floor,ht=en.round,cn=en.ceil,_n=en.min,qt=en.max,ps=en.pow,hf=en.sign,
-Bn=en.log10,Hf=en.log2,R$=(e,t=1)=>en.sinh(e)*t,Da=(e,t=1)=>en.asinh(e/t),Fe=1/0;function $f(e){return(Bn((e^e>>31)-(e>>31))|0)+1}function Ua(e,t,n){return _n(qt(e,t),n)}function zf(e){return typeof e==
-"function"}function be(e){return zf(e)?e:()=>e}var A$=()=>{},Vf=e=>e,Uf=(e,t)=>t,L$=e=>null,gf=e=>!0,bf=(e,t)=>e==t,q$=/\.\d*?(?=9{6,}|0{6,})/gm,qo=e=>{if(Qf(e)||ao.has(e))return e;let t=`${e}`,n=t.match(
-q$);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${qo(s)}e${r}`}return De(e,o)};function No(e,t){return qo(De(qo(e/t))*t)}function al(e,t){return qo(cn(
-qo(e/t))*t)}function Gf(e,t){return qo(Xt(qo(e/t))*t)}function De(e,t=0){if(Qf(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ht(o)/n}var ao=new Map;function Jf(e){return((""+e).split(".")[1]||
-"").length}function ar(e,t,n,o){let s=[],r=o.map(Jf);for(let a=t;a<n;a++){let i=$t(a),c=De(ps(e,a),i);for(let f=0;f<o.length;f++){let p=e==10?+`${o[f]}e${a}`:o[f]*c,h=(a>=0?0:i)+(a>=r[f]?0:r[f]),m=e==
-10?p:De(p,h);s.push(m),ao.set(m,h)}}return s}var lr={},si=[],hs=[null,null],lo=Array.isArray,Qf=Number.isInteger,F$=e=>e===void 0;function _f(e){return typeof e=="string"}function il(e){let t=!1;if(e!=
-null){let n=e.constructor;t=n==null||n==Object}return t}function D$(e){return e!=null&&typeof e=="object"}var I$=Object.getPrototypeOf(Uint8Array),Kf="__proto__";function $s(e,t=il){let n;if(lo(e)){let o=e.
-find(s=>s!=null);if(lo(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=$s(e[s],t)}else n=e.slice()}else if(e instanceof I$)n=e.slice();else if(t(e)){n={};for(let o in e)o!=Kf&&(n[o]=$s(e[o],
-t))}else n=e;return n}function ft(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Kf&&(il(e[s])?ft(e[s],$s(o[s])):e[s]=$s(o[s]))}return e}var W$=0,B$=1,j$=2;function H$(e,t,n){
-for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function z$(e,t){if(G$(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
-a.push(...e[i].slice(1));return J$(a[0])||(a=U$(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],f=c.length;for(let p=0;p<f;p++)n.add(c[p])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
-r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let f=1;f<i.length;f++){let p=i[f],h=Array(s).fill(void 0),m=t?t[a][f]:B$,b=[];for(let y=0;y<p.length;y++){
-let v=p[y],M=r.get(c[y]);v===null?m!=W$&&(h[M]=v,m==j$&&b.push(M)):h[M]=v}H$(h,b,s),o.push(h)}}return o}var V$=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function U$(e){let t=e[0],
-n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function G$(e){
-let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function J$(e,t=100){let n=e.length;if(n<=1)return!0;
-let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=qt(1,Xt((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var Yf=[
-"January","February","March","April","May","June","July","August","September","October","November","December"],Zf=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function Xf(e){
-return e.slice(0,3)}var Q$=Zf.map(Xf),K$=Yf.map(Xf),Y$={MMMM:Yf,MMM:K$,WWWW:Zf,WWW:Q$};function tr(e){return(e<10?"0":"")+e}function Z$(e){return(e<10?"00":e<100?"0":"")+e}var X$={YYYY:e=>e.getFullYear(),
-YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>tr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>tr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
-getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>tr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
-getHours()>=12?"p":"a",mm:e=>tr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>tr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>Z$(e.getMilliseconds())};function ri(e,t){t=t||Y$;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
-s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?X$[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var eg=new Intl.DateTimeFormat().resolvedOptions().
-timeZone;function tg(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==eg?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
-n}var ed=e=>e%1==0,sl=[1,2,2.5,5],ng=ar(10,-32,0,sl),td=ar(10,0,32,sl),og=td.filter(ed),Ro=ng.concat(td),li=`
-`,nd="{YYYY}",wf=li+nd,od="{M}/{D}",sr=li+od,Xr=sr+"/{YY}",sd="{aa}",sg="{h}:{mm}",ds=sg+sd,yf=li+ds,vf=":{ss}",Ae=null;function rd(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?ar(10,0,3,
-sl).filter(ed):ar(10,-3,0,sl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
-f=[[a,nd,Ae,Ae,Ae,Ae,Ae,Ae,1],[s*28,"{MMM}",wf,Ae,Ae,Ae,Ae,Ae,1],[s,od,wf,Ae,Ae,Ae,Ae,Ae,1],[o,"{h}"+sd,Xr,Ae,sr,Ae,Ae,Ae,1],[n,ds,Xr,Ae,sr,Ae,Ae,Ae,1],[t,vf,Xr+" "+ds,Ae,sr+" "+ds,Ae,yf,Ae,1],[e,vf+"\
-.{fff}",Xr+" "+ds,Ae,sr+" "+ds,Ae,yf,Ae,1]];function p(h){return(m,b,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=De(G*e,3),se=Ia(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=De(se*e,3);if(P||
-C){let le=P?M/r:0,Q=C?M/a:0,R=A==Z?A:De(Ia(se.getFullYear()+Q,se.getMonth()+le,1)*e,3),ie=new Date(ht(R/e)),z=ie.getFullYear(),ee=ie.getMonth();for(let K=0;R<=v;K++){let _e=Ia(z+Q*K,ee+le*K,1),J=_e-h(
-De(_e*e,3));R=De((+_e+J)*e,3),R<=v&&k.push(R)}}else{let le=M>=s?s:M,Q=Xt(y)-Xt(A),R=Z+Q+al(A-Z,le);k.push(R);let ie=h(R),z=ie.getHours()+ie.getMinutes()/n+ie.getSeconds()/o,ee=M/o,K=m.axes[b]._space,_e=N/
-K;for(;R=De(R+M,e==1?0:3),!(R>v);)if(ee>1){let J=Xt(De(z+ee,6))%24,xe=h(R).getHours()-J;xe>1&&(xe=-1),R-=xe*o,z=(z+ee)%24;let Le=k[k.length-1];De((R-Le)/M,3)*_e>=.7&&k.push(R)}else k.push(R)}return k}}
-return[c,f,p]}var[rg,lg,ag]=rd(1),[ig,cg,ug]=rd(.001);ar(2,-53,53,[1]);function kf(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function xf(e,t){return(n,o,s,r,a)=>{
-let i=t.find(y=>a>=y[0])||t[t.length-1],c,f,p,h,m,b;return o.map(y=>{let v=e(y),M=v.getFullYear(),N=v.getMonth(),k=v.getDate(),C=v.getHours(),P=v.getMinutes(),G=v.getSeconds(),A=M!=c&&i[2]||N!=f&&i[3]||
-k!=p&&i[4]||C!=h&&i[5]||P!=m&&i[6]||G!=b&&i[7]||i[1];return c=M,f=N,p=k,h=C,m=P,b=G,A(v)})}}function fg(e,t){let n=ri(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function Ia(e,t,n){return new Date(e,t,n)}
-function Sf(e,t){return t(e)}var dg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Tf(e,t){return(n,o,s,r)=>r==null?Xa:t(e(o))}function mg(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?
-n.points.stroke(e,t):null}function pg(e,t){return e.series[t].fill(e,t)}var hg={show:!0,live:!0,isolate:!1,mount:A$,markers:{show:!0,width:2,stroke:mg,fill:pg,dash:"solid"},idx:null,idxs:null,values:[]};
-function $g(e,t){let n=e.cursor.points,o=an(),s=n.size(e,t);Ge(o,nr,s),Ge(o,or,s);let r=s/-2;Ge(o,"marginLeft",r),Ge(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ge(o,"borderWidth",a),o}function gg(e,t){
-let n=e.series[t].points;return n._fill||n._stroke}function bg(e,t){let n=e.series[t].points;return n._stroke||n._fill}function _g(e,t){return e.series[t].points.size}var Wa=[0,0];function wg(e,t,n){return Wa[0]=
-t,Wa[1]=n,Wa}function el(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function Ba(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var yg={show:!0,x:!0,y:!0,lock:!1,move:wg,points:{one:!1,
-show:$g,size:_g,width:0,stroke:bg,fill:gg},bind:{mousedown:el,mouseup:el,click:el,dblclick:el,mousemove:Ba,mouseleave:Ba,mouseenter:Ba},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
-t.stopImmediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},ld={show:!0,
-stroke:"rgba(0,0,0,0.07)",width:2},ai=ft({},ld,{filter:Uf}),ad=ft({},ai,{size:10}),id=ft({},ld,{show:!1}),ii='12px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", s\
-ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',cd="bold "+ii,ud=1.5,Mf={show:!0,scale:"x",stroke:Za,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:cd,
-side:2,grid:ai,ticks:ad,border:id,font:ii,lineGap:ud,rotate:0},vg="Value",kg="Time",Of={show:!0,scale:"x",auto:!1,sorted:1,min:Fe,max:-Fe,idxs:[]};function xg(e,t,n,o,s){return t.map(r=>r==null?"":oi(
-r))}function Sg(e,t,n,o,s,r,a){let i=[],c=ao.get(s)||0;n=a?n:De(al(n,s),c);for(let f=n;f<=o;f=De(f+s,c))i.push(Object.is(f,-0)?0:f);return i}function Ga(e,t,n,o,s,r,a){let i=[],c=e.scales[e.axes[t].scale].
-log,f=c==10?Bn:Hf,p=Xt(f(n));s=ps(c,p),c==10&&(s=Ro[bn(s,Ro)]);let h=n,m=s*c;c==10&&(m=Ro[bn(m,Ro)]);do i.push(h),h=h+s,c==10&&!ao.has(h)&&(h=De(h,ao.get(s))),h>=m&&(s=h,m=s*c,c==10&&(m=Ro[bn(m,Ro)]));while(h<=
-o);return i}function Tg(e,t,n,o,s,r,a){let c=e.scales[e.axes[t].scale].asinh,f=o>c?Ga(e,t,qt(c,n),o,s):[c],p=o>=0&&n<=0?[0]:[];return(n<-c?Ga(e,t,qt(c,-o),-n,s):[c]).reverse().map(m=>-m).concat(p,f)}var fd=/./,
-Mg=/[12357]/,Og=/[125]/,Pf=/1/,Ja=(e,t,n,o)=>e.map((s,r)=>t==4&&s==0||r%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function Pg(e,t,n,o,s){let r=e.axes[n],a=r.scale,i=e.scales[a],c=e.valToPos,f=r.
-_space,p=c(10,a),h=c(9,a)-p>=f?fd:c(7,a)-p>=f?Mg:c(5,a)-p>=f?Og:Pf;if(h==Pf){let m=$t(c(1,a)-p);if(m<f)return Ja(t.slice().reverse(),i.distr,h,cn(f/m)).reverse()}return Ja(t,i.distr,h,1)}function Cg(e,t,n,o,s){
-let r=e.axes[n],a=r.scale,i=r._space,c=e.valToPos,f=$t(c(1,a)-c(2,a));return f<i?Ja(t.slice().reverse(),3,fd,cn(i/f)).reverse():t}function Eg(e,t,n,o){return o==null?Xa:t==null?"":oi(t)}var Cf={show:!0,
-scale:"y",stroke:Za,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:cd,side:3,grid:ai,ticks:ad,border:id,font:ii,lineGap:ud,rotate:0};function Ng(e,t){let n=3+(e||1)*2;return De(n*t,
-3)}function Rg(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],r=e.valToPos(s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),i=$t(a-r),c=e.series[t],f=i/(c.points.space*Ee);return o[1]-o[0]<=f}var Ef={scale:null,
-auto:!0,sorted:0,min:Fe,max:-Fe},dd=(e,t,n,o,s)=>s,Nf={show:!0,auto:!0,sorted:0,gaps:dd,alpha:1,facets:[ft({},Ef,{scale:"x"}),ft({},Ef,{scale:"y"})]},Rf={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
-gaps:dd,alpha:1,points:{show:Rg,filter:null},values:null,min:Fe,max:-Fe,idxs:[],path:null,clip:null};function Ag(e,t,n,o,s){return n/10}var md={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
-dir:1,ori:0},Lg=ft({},md,{time:!1,ori:1}),Af={};function pd(e,t){let n=Af[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,f){for(let p=0;p<
-n.plots.length;p++)n.plots[p]!=s&&n.plots[p].pub(o,s,r,a,i,c,f)}},e!=null&&(Af[e]=n)),n}var gs=1,Qa=2;function Fo(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
-f=o==2?r[1]:r[t],p=o==2?a[s.facets[0].scale]:a[e.series[0].scale],h=o==2?a[s.facets[1].scale]:a[s.scale],m=i.left,b=i.top,y=i.width,v=i.height,M=e.valToPosH,N=e.valToPosV;return p.ori==0?n(s,c,f,p,h,M,
-N,m,b,y,v,ul,_s,dl,$d,bd):n(s,c,f,p,h,N,M,b,m,v,y,fl,ws,fi,gd,_d)}function ci(e,t){let n=0,o=0,s=Pe(e.bands,si);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
-o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function qg(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
-max:0}function jn(e,t,n,o,s,r){return Fo(e,t,(a,i,c,f,p,h,m,b,y,v,M)=>{let N=a.pxRound,k=f.dir*(f.ori==0?1:-1),C=f.ori==0?_s:ws,P,G;k==1?(P=n,G=o):(P=o,G=n);let A=N(h(i[P],f,v,b)),se=N(m(c[P],p,M,y)),
-Z=N(h(i[G],f,v,b)),le=N(m(r==1?p.max:p.min,p,M,y)),Q=new Path2D(s);return C(Q,Z,le),C(Q,A,le),C(Q,A,se),Q})}function cl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?dl:fi,c=n;for(let h=0;h<
-e.length;h++){let m=e[h];if(m[1]>m[0]){let b=m[0]-c;b>0&&i(a,c,o,b,o+r),c=m[1]}}let f=n+s-c,p=10;f>0&&i(a,c,o-p/2,f,o+r+p)}return a}function Fg(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
-function ui(e,t,n,o,s,r,a){let i=[],c=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let h=f,m=f;if(s==1)for(;++f<=o&&t[f]===null;)m=f;else for(;--f>=n&&t[f]===null;)m=f;let b=r(e[h]),y=m==
-h?b:r(e[m]),v=h-s;b=a<=0&&v>=0&&v<c?r(e[v]):b;let N=m+s;y=a>=0&&N>=0&&N<c?r(e[N]):y,y>=b&&i.push([b,y])}return i}function Lf(e){return e==0?Vf:e==1?ht:t=>No(t,e)}function hd(e){let t=e==0?ul:fl,n=e==0?
-(s,r,a,i,c,f)=>{s.arcTo(r,a,i,c,f)}:(s,r,a,i,c,f)=>{s.arcTo(a,r,c,i,f)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,f=0,p=0)=>{f==0&&p==0?o(s,r,a,i,c):(f=_n(f,
-i/2,c/2),p=_n(p,i/2,c/2),t(s,r+f,a),n(s,r+i,a,r+i,a+c,f),n(s,r+i,a+c,r,a+c,p),n(s,r,a+c,r,a,p),n(s,r,a,r+i,a,f),s.closePath())}}var ul=(e,t,n)=>{e.moveTo(t,n)},fl=(e,t,n)=>{e.moveTo(n,t)},_s=(e,t,n)=>{
-e.lineTo(t,n)},ws=(e,t,n)=>{e.lineTo(n,t)},dl=hd(0),fi=hd(1),$d=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},gd=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},bd=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},_d=(e,t,n,o,s,r,a)=>{
-e.bezierCurveTo(n,t,s,o,a,r)};function wd(e){return(t,n,o,s,r)=>Fo(t,n,(a,i,c,f,p,h,m,b,y,v,M)=>{let{pxRound:N,points:k}=a,C,P;f.ori==0?(C=ul,P=$d):(C=fl,P=gd);let G=De(k.width*Ee,3),A=(k.size-k.width)/
-2*Ee,se=De(A*2,3),Z=new Path2D,le=new Path2D,{left:Q,top:R,width:ie,height:z}=t.bbox;dl(le,Q-se,R-se,ie+se*2,z+se*2);let ee=K=>{if(c[K]!=null){let _e=N(h(i[K],f,v,b)),J=N(m(c[K],p,M,y));C(Z,_e+A,J),P(
-Z,_e,J,A,0,tl*2)}};if(r)r.forEach(ee);else for(let K=o;K<=s;K++)ee(K);return{stroke:G>0?Z:null,fill:Z,clip:le,flags:gs|Qa}})}function yd(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
-e(t,n,s),e(t,n,a))}}var Dg=yd(_s),Ig=yd(ws);function vd(e){let t=Pe(e?.alignGaps,0);return(n,o,s,r)=>Fo(n,o,(a,i,c,f,p,h,m,b,y,v,M)=>{[s,r]=rl(c,s,r);let N=a.pxRound,k=z=>N(h(z,f,v,b)),C=z=>N(m(z,p,M,
-y)),P,G;f.ori==0?(P=_s,G=Dg):(P=ws,G=Ig);let A=f.dir*(f.ori==0?1:-1),se={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:gs},Z=se.stroke,le=!1;if(r-s>=v*4){let z=V=>n.posToVal(V,f.key,
-!0),ee=null,K=null,_e,J,Ft,Je=k(i[A==1?s:r]),xe=k(i[s]),Le=k(i[r]),de=z(A==1?xe+1:Le-1);for(let V=A==1?s:r;V>=s&&V<=r;V+=A){let dt=i[V],Qe=(A==1?dt<de:dt>de)?Je:k(dt),Ne=c[V];Qe==Je?Ne!=null?(J=Ne,ee==
-null?(P(Z,Qe,C(J)),_e=ee=K=J):J<ee?ee=J:J>K&&(K=J)):Ne===null&&(le=!0):(ee!=null&&G(Z,Je,C(ee),C(K),C(_e),C(J)),Ne!=null?(J=Ne,P(Z,Qe,C(J)),ee=K=_e=J):(ee=K=null,Ne===null&&(le=!0)),Je=Qe,de=z(Je+A))}
-ee!=null&&ee!=K&&Ft!=Je&&G(Z,Je,C(ee),C(K),C(_e),C(J))}else for(let z=A==1?s:r;z>=s&&z<=r;z+=A){let ee=c[z];ee===null?le=!0:ee!=null&&P(Z,k(i[z]),C(ee))}let[R,ie]=ci(n,o);if(a.fill!=null||R!=0){let z=se.
-fill=new Path2D(Z),ee=a.fillTo(n,o,a.min,a.max,R),K=C(ee),_e=k(i[s]),J=k(i[r]);A==-1&&([J,_e]=[_e,J]),P(z,J,K),P(z,_e,K)}if(!a.spanGaps){let z=[];le&&z.push(...ui(i,c,s,r,A,k,t)),se.gaps=z=a.gaps(n,o,
-s,r,z),se.clip=cl(z,f.ori,b,y,v,M)}return ie!=0&&(se.band=ie==2?[jn(n,o,s,r,Z,-1),jn(n,o,s,r,Z,1)]:jn(n,o,s,r,Z,ie)),se})}function Wg(e){let t=Pe(e.align,1),n=Pe(e.ascDesc,!1),o=Pe(e.alignGaps,0),s=Pe(
-e.extend,!1);return(r,a,i,c)=>Fo(r,a,(f,p,h,m,b,y,v,M,N,k,C)=>{[i,c]=rl(h,i,c);let P=f.pxRound,{left:G,width:A}=r.bbox,se=xe=>P(y(xe,m,k,M)),Z=xe=>P(v(xe,b,C,N)),le=m.ori==0?_s:ws,Q={stroke:new Path2D,
-fill:null,clip:null,band:null,gaps:null,flags:gs},R=Q.stroke,ie=m.dir*(m.ori==0?1:-1),z=Z(h[ie==1?i:c]),ee=se(p[ie==1?i:c]),K=ee,_e=ee;s&&t==-1&&(_e=G,le(R,_e,z)),le(R,ee,z);for(let xe=ie==1?i:c;xe>=i&&
-xe<=c;xe+=ie){let Le=h[xe];if(Le==null)continue;let de=se(p[xe]),V=Z(Le);t==1?le(R,de,z):le(R,K,V),le(R,de,V),z=V,K=de}let J=K;s&&t==1&&(J=G+A,le(R,J,z));let[Ft,Je]=ci(r,a);if(f.fill!=null||Ft!=0){let xe=Q.
-fill=new Path2D(R),Le=f.fillTo(r,a,f.min,f.max,Ft),de=Z(Le);le(xe,J,de),le(xe,_e,de)}if(!f.spanGaps){let xe=[];xe.push(...ui(p,h,i,c,ie,se,o));let Le=f.width*Ee/2,de=n||t==1?Le:-Le,V=n||t==-1?-Le:Le;xe.
-forEach(dt=>{dt[0]+=de,dt[1]+=V}),Q.gaps=xe=f.gaps(r,a,i,c,xe),Q.clip=cl(xe,m.ori,M,N,k,C)}return Je!=0&&(Q.band=Je==2?[jn(r,a,i,c,R,-1),jn(r,a,i,c,R,1)]:jn(r,a,i,c,R,Je)),Q})}function qf(e,t,n,o,s,r,a=Fe){
-if(e.length>1){let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let p=$t(e[c]-e[i]);p<f&&(f=p,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function Bg(e){e=e||lr;let t=Pe(
-e.size,[.6,Fe,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=be(s),a=1-t[0],i=Pe(t[1],Fe),c=Pe(t[2],1),f=Pe(e.disp,lr),p=Pe(e.each,b=>{}),{fill:h,stroke:m}=f;return(b,y,v,M)=>Fo(
-b,y,(N,k,C,P,G,A,se,Z,le,Q,R)=>{let ie=N.pxRound,z=n,ee=o*Ee,K=i*Ee,_e=c*Ee,J,Ft;P.ori==0?[J,Ft]=r(b,y):[Ft,J]=r(b,y);let Je=P.dir*(P.ori==0?1:-1),xe=P.ori==0?dl:fi,Le=P.ori==0?p:(D,Ie,mt,jo,uo,yn,fo)=>{
-p(D,Ie,mt,uo,jo,fo,yn)},de=Pe(b.bands,si).find(D=>D.series[0]==y),V=de!=null?de.dir:0,dt=N.fillTo(b,y,N.min,N.max,V),Ct=ie(se(dt,G,R,le)),Qe,Ne,un,zt=Q,tt=ie(N.width*Ee),wn=!1,En=null,tn=null,Un=null,
-Io=null;h!=null&&(tt==0||m!=null)&&(wn=!0,En=h.values(b,y,v,M),tn=new Map,new Set(En).forEach(D=>{D!=null&&tn.set(D,new Path2D)}),tt>0&&(Un=m.values(b,y,v,M),Io=new Map,new Set(Un).forEach(D=>{D!=null&&
-Io.set(D,new Path2D)})));let{x0:Wo,size:Ms}=f;if(Wo!=null&&Ms!=null){z=1,k=Wo.values(b,y,v,M),Wo.unit==2&&(k=k.map(mt=>b.posToVal(Z+mt*Q,P.key,!0)));let D=Ms.values(b,y,v,M);Ms.unit==2?Ne=D[0]*Q:Ne=A(
-D[0],P,Q,Z)-A(0,P,Q,Z),zt=qf(k,C,A,P,Q,Z,zt),un=zt-Ne+ee}else zt=qf(k,C,A,P,Q,Z,zt),un=zt*a+ee,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ie=Vf);let ir=un>0,io=zt-un-(ir?tt:0);Ne=ie(Ua(io,_e,K)),Qe=
-(z==0?Ne/2:z==Je?0:Ne)-z*Je*((z==0?ee/2:0)+(ir?tt/2:0));let Et={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Bo=wn?null:new Path2D,Nn=null;if(de!=null)Nn=b.data[de.series[1]];else{let{
-y0:D,y1:Ie}=f;D!=null&&Ie!=null&&(C=Ie.values(b,y,v,M),Nn=D.values(b,y,v,M))}let co=J*Ne,ae=Ft*Ne;for(let D=Je==1?v:M;D>=v&&D<=M;D+=Je){let Ie=C[D];if(Ie==null)continue;if(Nn!=null){let Dt=Nn[D]??0;if(Ie-
-Dt==0)continue;Ct=se(Dt,G,R,le)}let mt=P.distr!=2||f!=null?k[D]:D,jo=A(mt,P,Q,Z),uo=se(Pe(Ie,dt),G,R,le),yn=ie(jo-Qe),fo=ie(qt(uo,Ct)),Vt=ie(_n(uo,Ct)),nn=fo-Vt;if(Ie!=null){let Dt=Ie<0?ae:co,fn=Ie<0?
-co:ae;wn?(tt>0&&Un[D]!=null&&xe(Io.get(Un[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),En[D]!=null&&xe(tn.get(En[D]),yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn)):xe(Bo,yn,Vt+Xt(tt/2),Ne,qt(0,nn-tt),Dt,fn),Le(b,y,
-D,yn-tt/2,Vt,Ne+tt,nn)}}return tt>0?Et.stroke=wn?Io:Bo:wn||(Et._fill=N.width==0?N._fill:N._stroke??N._fill,Et.width=0),Et.fill=wn?tn:Bo,Et})}function jg(e,t){let n=Pe(t?.alignGaps,0);return(o,s,r,a)=>Fo(
-o,s,(i,c,f,p,h,m,b,y,v,M,N)=>{[r,a]=rl(f,r,a);let k=i.pxRound,C=J=>k(m(J,p,M,y)),P=J=>k(b(J,h,N,v)),G,A,se;p.ori==0?(G=ul,se=_s,A=bd):(G=fl,se=ws,A=_d);let Z=p.dir*(p.ori==0?1:-1),le=C(c[Z==1?r:a]),Q=le,
-R=[],ie=[];for(let J=Z==1?r:a;J>=r&&J<=a;J+=Z)if(f[J]!=null){let Je=c[J],xe=C(Je);R.push(Q=xe),ie.push(P(f[J]))}let z={stroke:e(R,ie,G,se,A,k),fill:null,clip:null,band:null,gaps:null,flags:gs},ee=z.stroke,
-[K,_e]=ci(o,s);if(i.fill!=null||K!=0){let J=z.fill=new Path2D(ee),Ft=i.fillTo(o,s,i.min,i.max,K),Je=P(Ft);se(J,Q,Je),se(J,le,Je)}if(!i.spanGaps){let J=[];J.push(...ui(c,f,r,a,Z,C,n)),z.gaps=J=i.gaps(o,
-s,r,a,J),z.clip=cl(J,p.ori,y,v,M,N)}return _e!=0&&(z.band=_e==2?[jn(o,s,r,a,ee,-1),jn(o,s,r,a,ee,1)]:jn(o,s,r,a,ee,_e)),z})}function Hg(e){return jg(zg,e)}function zg(e,t,n,o,s,r){let a=e.length;if(a<
-2)return null;let i=new Path2D;if(n(i,e[0],t[0]),a==2)o(i,e[1],t[1]);else{let c=Array(a),f=Array(a-1),p=Array(a-1),h=Array(a-1);for(let m=0;m<a-1;m++)p[m]=t[m+1]-t[m],h[m]=e[m+1]-e[m],f[m]=p[m]/h[m];c[0]=
-f[0];for(let m=1;m<a-1;m++)f[m]===0||f[m-1]===0||f[m-1]>0!=f[m]>0?c[m]=0:(c[m]=3*(h[m-1]+h[m])/((2*h[m]+h[m-1])/f[m-1]+(h[m]+2*h[m-1])/f[m]),isFinite(c[m])||(c[m]=0));c[a-1]=f[a-2];for(let m=0;m<a-1;m++)
-s(i,e[m]+h[m]/3,t[m]+c[m]*h[m]/3,e[m+1]-h[m]/3,t[m+1]-c[m+1]*h[m]/3,e[m+1],t[m+1])}return i}var Ka=new Set;function Ff(){for(let e of Ka)e.syncRect(!0)}bs&&(Lo(x$,ms,Ff),Lo(S$,ms,Ff,!0),Lo(nl,ms,()=>{
-xt.pxRatio=Ee}));var Vg=vd(),Ug=wd();function Df(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((r,a)=>Ya(r,a,t,n))}function Gg(e,t){return e.map((n,o)=>o==0?{}:ft({},
-t,n))}function Ya(e,t,n,o){return ft({},t==0?n:o,e)}function kd(e,t,n){return t==null?hs:[t,n]}var Jg=kd;function Qg(e,t,n){return t==null?hs:ol(t,n,ni,!0)}function xd(e,t,n,o){return t==null?hs:ll(t,
-n,e.scales[o].log,!1)}var Kg=xd;function Sd(e,t,n,o){return t==null?hs:ti(t,n,e.scales[o].log,!1)}var Yg=Sd;function Zg(e,t,n,o,s){let r=qt($f(e),$f(t)),a=t-e,i=bn(s/o*a,n);do{let c=n[i],f=o*c/a;if(f>=
-s&&r+(c<5?ao.get(c):0)<=17)return[c,f]}while(++i<n.length);return[0,0]}function If(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=ht((n=+s)*Ee))+"px"),[e,t,n]}function Xg(e){e.show&&[e.font,e.labelFont].
-forEach(t=>{let n=De(t[2]*Ee,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function xt(e,t,n){let o={mode:Pe(e.mode,1)},s=o.mode;function r(u,d,$,g){let _=d.valToPct(u);return g+$*(d.dir==-1?1-_:_)}
-function a(u,d,$,g){let _=d.valToPct(u);return g+$*(d.dir==-1?_:1-_)}function i(u,d,$,g){return d.ori==0?r(u,d,$,g):a(u,d,$,g)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let f=o.root=an(l$);if(e.
-id!=null&&(f.id=e.id),Zt(f,e.class),e.title){let u=an(c$,f);u.textContent=e.title}let p=gn("canvas"),h=o.ctx=p.getContext("2d"),m=an(u$,f);Lo("click",m,u=>{u.target===y&&(je!=Xo||Ke!=es)&&Tt.click(o,u)},
-!0);let b=o.under=an(f$,m);m.appendChild(p);let y=o.over=an(d$,m);e=$s(e);let v=+Pe(e.pxAlign,1),M=Lf(v);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let N=e.ms||.001,k=o.series=s==1?Df(e.
-series||[],Of,Rf,!1):Gg(e.series||[null],Nf),C=o.axes=Df(e.axes||[],Mf,Cf,!0),P=o.scales={},G=o.bands=e.bands||[];G.forEach(u=>{u.fill=be(u.fill||null),u.dir=Pe(u.dir,-1)});let A=s==2?k[1].facets[0].scale:
-k[0].scale,se={axes:op,series:Zm},Z=(e.drawOrder||["axes","series"]).map(u=>se[u]);function le(u){let d=u.distr==3?$=>Bn($>0?$:u.clamp(o,$,u.min,u.max,u.key)):u.distr==4?$=>Da($,u.asinh):u.distr==100?
-$=>u.fwd($):$=>$;return $=>{let g=d($),{_min:_,_max:w}=u,x=w-_;return(g-_)/x}}function Q(u){let d=P[u];if(d==null){let $=(e.scales||lr)[u]||lr;if($.from!=null){Q($.from);let g=ft({},P[$.from],$,{key:u});
-g.valToPct=le(g),P[u]=g}else{d=P[u]=ft({},u==A?md:Lg,$),d.key=u;let g=d.time,_=d.range,w=lo(_);if((u!=A||s==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?mf:{mode:1,hard:_[0],soft:_[0]},max:_[1]==
-null?mf:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&il(_))){let x=_;_=(T,E,L)=>E==null?hs:ol(E,L,x)}d.range=be(_||(g?Jg:u==A?d.distr==3?Kg:d.distr==4?Yg:kd:d.distr==3?xd:d.distr==4?Sd:Qg)),d.auto=be(w?!1:
-d.auto),d.clamp=be(d.clamp||Ag),d._min=d._max=null,d.valToPct=le(d)}}}Q("x"),Q("y"),s==1&&k.forEach(u=>{Q(u.scale)}),C.forEach(u=>{Q(u.scale)});for(let u in e.scales)Q(u);let R=P[A],ie=R.distr,z,ee;R.
-ori==0?(Zt(f,a$),z=r,ee=a):(Zt(f,i$),z=a,ee=r);let K={};for(let u in P){let d=P[u];(d.min!=null||d.max!=null)&&(K[u]={min:d.min,max:d.max},d.min=d.max=null)}let _e=e.tzDate||(u=>new Date(ht(u/N))),J=e.
-fmtDate||ri,Ft=N==1?ag(_e):ug(_e),Je=xf(_e,kf(N==1?lg:cg,J)),xe=Tf(_e,Sf(dg,J)),Le=[],de=o.legend=ft({},hg,e.legend),V=o.cursor=ft({},yg,{drag:{y:s==2}},e.cursor),dt=de.show,Ct=V.show,Qe=de.markers;de.
-idxs=Le,Qe.width=be(Qe.width),Qe.dash=be(Qe.dash),Qe.stroke=be(Qe.stroke),Qe.fill=be(Qe.fill);let Ne,un,zt,tt=[],wn=[],En,tn=!1,Un={};if(de.live){let u=k[1]?k[1].values:null;tn=u!=null,En=tn?u(o,1,0):
-{_:0};for(let d in En)Un[d]=Xa}if(dt)if(Ne=gn("table",b$,f),zt=gn("tbody",null,Ne),de.mount(o,Ne),tn){un=gn("thead",null,Ne,zt);let u=gn("tr",null,un);gn("th",null,u);for(var Io in En)gn("th",Xu,u).textContent=
-Io}else Zt(Ne,w$),de.live&&Zt(Ne,_$);let Wo={show:!0},Ms={show:!1};function ir(u,d){if(d==0&&(tn||!de.live||s==2))return hs;let $=[],g=gn("tr",y$,zt,zt.childNodes[d]);Zt(g,u.class),u.show||Zt(g,Ao);let _=gn(
-"th",null,g);if(Qe.show){let T=an(v$,_);if(d>0){let E=Qe.width(o,d);E&&(T.style.border=E+"px "+Qe.dash(o,d)+" "+Qe.stroke(o,d)),T.style.background=Qe.fill(o,d)}}let w=an(Xu,_);u.label instanceof HTMLElement?
-w.appendChild(u.label):w.textContent=u.label,d>0&&(Qe.show||(w.style.color=u.width>0?Qe.stroke(o,d):Qe.fill(o,d)),Et("click",_,T=>{if(V._lock)return;po(T);let E=k.indexOf(u);if((T.ctrlKey||T.metaKey)!=
-de.isolate){let L=k.some((F,I)=>I>0&&I!=E&&F.show);k.forEach((F,I)=>{I>0&&kn(I,L?I==E?Wo:Ms:Wo,!0,ut.setSeries)})}else kn(E,{show:!u.show},!0,ut.setSeries)},!1),zo&&Et(of,_,T=>{V._lock||(po(T),kn(k.indexOf(
-u),ns,!0,ut.setSeries))},!1));for(var x in En){let T=gn("td",k$,g);T.textContent="--",$.push(T)}return[g,$]}let io=new Map;function Et(u,d,$,g=!0){let _=io.get(d)||{},w=V.bind[u](o,d,$,g);w&&(Lo(u,d,_[u]=
-w),io.set(d,_))}function Bo(u,d,$){let g=io.get(d)||{};for(let _ in g)(u==null||_==u)&&(Va(_,d,g[_]),delete g[_]);u==null&&io.delete(d)}let Nn=0,co=0,ae=0,D=0,Ie=0,mt=0,jo=Ie,uo=mt,yn=ae,fo=D,Vt=0,nn=0,
-Dt=0,fn=0;o.bbox={};let bl=!1,cr=!1,Ho=!1,mo=!1,ur=!1,on=!1;function _l(u,d,$){($||u!=o.width||d!=o.height)&&vi(u,d),Qo(!1),Ho=!0,cr=!0,Ko()}function vi(u,d){o.width=Nn=ae=u,o.height=co=D=d,Ie=mt=0,Vm(),
-Um();let $=o.bbox;Vt=$.left=No(Ie*Ee,.5),nn=$.top=No(mt*Ee,.5),Dt=$.width=No(ae*Ee,.5),fn=$.height=No(D*Ee,.5)}let jm=3;function Hm(){let u=!1,d=0;for(;!u;){d++;let $=tp(d),g=np(d);u=d==jm||$&&g,u||(vi(
-o.width,o.height),cr=!0)}}function zm({width:u,height:d}){_l(u,d)}o.setSize=zm;function Vm(){let u=!1,d=!1,$=!1,g=!1;C.forEach((_,w)=>{if(_.show&&_._show){let{side:x,_size:T}=_,E=x%2,L=_.label!=null?_.
-labelSize:0,F=T+L;F>0&&(E?(ae-=F,x==3?(Ie+=F,g=!0):$=!0):(D-=F,x==0?(mt+=F,u=!0):d=!0))}}),ho[0]=u,ho[1]=$,ho[2]=d,ho[3]=g,ae-=Gn[1]+Gn[3],Ie+=Gn[3],D-=Gn[2]+Gn[0],mt+=Gn[0]}function Um(){let u=Ie+ae,
-d=mt+D,$=Ie,g=mt;function _(w,x){switch(w){case 1:return u+=x,u-x;case 2:return d+=x,d-x;case 3:return $-=x,$+x;case 0:return g-=x,g+x}}C.forEach((w,x)=>{if(w.show&&w._show){let T=w.side;w._pos=_(T,w.
-_size),w.label!=null&&(w._lpos=_(T,w.labelSize))}})}if(V.dataIdx==null){let u=V.hover,d=u.skip=new Set(u.skip??[]);d.add(void 0);let $=u.prox=be(u.prox),g=u.bias??=0;V.dataIdx=(_,w,x,T)=>{if(w==0)return x;
-let E=x,L=$(_,w,x,T)??Fe,F=L>=0&&L<Fe,I=R.ori==0?ae:D,te=V.left,Ce=t[0],Se=t[w];if(d.has(Se[x])){E=null;let he=null,X=null,U;if(g==0||g==-1)for(U=x;he==null&&U-- >0;)d.has(Se[U])||(he=U);if(g==0||g==1)
-for(U=x;X==null&&U++<Se.length;)d.has(Se[U])||(X=U);if(he!=null||X!=null)if(F){let ze=he==null?-1/0:z(Ce[he],R,I,0),ot=X==null?1/0:z(Ce[X],R,I,0),vt=te-ze,qe=ot-te;vt<=qe?vt<=L&&(E=he):qe<=L&&(E=X)}else
-E=X==null?he:he==null?X:x-he<=X-x?he:X}else F&&$t(te-z(Ce[x],R,I,0))>L&&(E=null);return E}}let po=u=>{V.event=u};V.idxs=Le,V._lock=!1;let Mt=V.points;Mt.show=be(Mt.show),Mt.size=be(Mt.size),Mt.stroke=
-be(Mt.stroke),Mt.width=be(Mt.width),Mt.fill=be(Mt.fill);let vn=o.focus=ft({},e.focus||{alpha:.3},V.focus),zo=vn.prox>=0,Vo=zo&&Mt.one,sn=[],Uo=[],Go=[];function ki(u,d){let $=Mt.show(o,d);if($ instanceof
-HTMLElement)return Zt($,g$),Zt($,u.class),Pn($,-10,-10,ae,D),y.insertBefore($,sn[d]),$}function xi(u,d){if(s==1||d>0){let $=s==1&&P[u.scale].time,g=u.value;u.value=$?_f(g)?Tf(_e,Sf(g,J)):g||xe:g||Eg,u.
-label=u.label||($?kg:vg)}if(Vo||d>0){u.width=u.width==null?1:u.width,u.paths=u.paths||Vg||L$,u.fillTo=be(u.fillTo||qg),u.pxAlign=+Pe(u.pxAlign,v),u.pxRound=Lf(u.pxAlign),u.stroke=be(u.stroke||null),u.
-fill=be(u.fill||null),u._stroke=u._fill=u._paths=u._focus=null;let $=Ng(qt(1,u.width),1),g=u.points=ft({},{size:$,width:qt(1,$*.2),stroke:u.stroke,space:$*2,paths:Ug,_stroke:null,_fill:null},u.points);
-g.show=be(g.show),g.filter=be(g.filter),g.fill=be(g.fill),g.stroke=be(g.stroke),g.paths=be(g.paths),g.pxAlign=u.pxAlign}if(dt){let $=ir(u,d);tt.splice(d,0,$[0]),wn.splice(d,0,$[1]),de.values.push(null)}
-if(Ct){Le.splice(d,0,null);let $=null;Vo?d==0&&($=ki(u,d)):d>0&&($=ki(u,d)),sn.splice(d,0,$),Uo.splice(d,0,0),Go.splice(d,0,0)}yt("addSeries",d)}function Gm(u,d){d=d??k.length,u=s==1?Ya(u,d,Of,Rf):Ya(
-u,d,{},Nf),k.splice(d,0,u),xi(k[d],d)}o.addSeries=Gm;function Jm(u){if(k.splice(u,1),dt){de.values.splice(u,1),wn.splice(u,1);let d=tt.splice(u,1)[0];Bo(null,d.firstChild),d.remove()}Ct&&(Le.splice(u,
-1),sn.splice(u,1)[0].remove(),Uo.splice(u,1),Go.splice(u,1)),yt("delSeries",u)}o.delSeries=Jm;let ho=[!1,!1,!1,!1];function Qm(u,d){if(u._show=u.show,u.show){let $=u.side%2,g=P[u.scale];g==null&&(u.scale=
-$?k[1].scale:A,g=P[u.scale]);let _=g.time;u.size=be(u.size),u.space=be(u.space),u.rotate=be(u.rotate),lo(u.incrs)&&u.incrs.forEach(x=>{!ao.has(x)&&ao.set(x,Jf(x))}),u.incrs=be(u.incrs||(g.distr==2?og:
-_?N==1?rg:ig:Ro)),u.splits=be(u.splits||(_&&g.distr==1?Ft:g.distr==3?Ga:g.distr==4?Tg:Sg)),u.stroke=be(u.stroke),u.grid.stroke=be(u.grid.stroke),u.ticks.stroke=be(u.ticks.stroke),u.border.stroke=be(u.
-border.stroke);let w=u.values;u.values=lo(w)&&!lo(w[0])?be(w):_?lo(w)?xf(_e,kf(w,J)):_f(w)?fg(_e,w):w||Je:w||xg,u.filter=be(u.filter||(g.distr>=3&&g.log==10?Pg:g.distr==3&&g.log==2?Cg:Uf)),u.font=If(u.
-font),u.labelFont=If(u.labelFont),u._size=u.size(o,null,d,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(ho[d]=!0,u._el=an(m$,m))}}function Os(u,d,$,g){let[_,w,x,T]=$,E=d%
-2,L=0;return E==0&&(T||w)&&(L=d==0&&!_||d==2&&!x?ht(Mf.size/3):0),E==1&&(_||x)&&(L=d==1&&!w||d==3&&!T?ht(Cf.size/2):0),L}let Si=o.padding=(e.padding||[Os,Os,Os,Os]).map(u=>be(Pe(u,Os))),Gn=o._padding=
-Si.map((u,d)=>u(o,d,ho,0)),St,gt=null,bt=null,fr=s==1?k[0].idxs:null,dn=null,Ps=!1;function Ti(u,d){if(t=u??[],o.data=o._data=t,s==2){St=0;for(let $=1;$<k.length;$++)St+=t[$][0].length}else{t.length==
-0&&(o.data=o._data=t=[[]]),dn=t[0],St=dn.length;let $=t;if(ie==2){$=t.slice();let g=$[0]=Array(St);for(let _=0;_<St;_++)g[_]=_}o._data=t=$}if(Qo(!0),yt("setData"),ie==2&&(Ho=!0),d!==!1){let $=R;$.auto(
-o,Ps)?wl():Qn(A,$.min,$.max),mo=mo||V.left>=0,on=!0,Ko()}}o.setData=Ti;function wl(){Ps=!0;let u,d;s==1&&(St>0?(gt=fr[0]=0,bt=fr[1]=St-1,u=t[0][gt],d=t[0][bt],ie==2?(u=gt,d=bt):u==d&&(ie==3?[u,d]=ll(u,
-u,R.log,!1):ie==4?[u,d]=ti(u,u,R.log,!1):R.time?d=u+ht(86400/N):[u,d]=ol(u,d,ni,!0))):(gt=fr[0]=u=null,bt=fr[1]=d=null)),Qn(A,u,d)}let dr,Jo,yl,vl,kl,xl,Sl,Tl,Ml,It;function Mi(u,d,$,g,_,w){u??=tf,$??=
-si,g??="butt",_??=tf,w??="round",u!=dr&&(h.strokeStyle=dr=u),_!=Jo&&(h.fillStyle=Jo=_),d!=yl&&(h.lineWidth=yl=d),w!=kl&&(h.lineJoin=kl=w),g!=xl&&(h.lineCap=xl=g),$!=vl&&h.setLineDash(vl=$)}function Oi(u,d,$,g){
-d!=Jo&&(h.fillStyle=Jo=d),u!=Sl&&(h.font=Sl=u),$!=Tl&&(h.textAlign=Tl=$),g!=Ml&&(h.textBaseline=Ml=g)}function Ol(u,d,$,g,_=0){if(g.length>0&&u.auto(o,Ps)&&(d==null||d.min==null)){let w=Pe(gt,0),x=Pe(
-bt,g.length-1),T=$.min==null?P$(g,w,x,_,u.distr==3):[$.min,$.max];u.min=_n(u.min,$.min=T[0]),u.max=qt(u.max,$.max=T[1])}}let Pi={min:null,max:null};function Km(){for(let g in P){let _=P[g];K[g]==null&&
-(_.min==null||K[A]!=null&&_.auto(o,Ps))&&(K[g]=Pi)}for(let g in P){let _=P[g];K[g]==null&&_.from!=null&&K[_.from]!=null&&(K[g]=Pi)}K[A]!=null&&Qo(!0);let u={};for(let g in K){let _=K[g];if(_!=null){let w=u[g]=
-$s(P[g],D$);if(_.min!=null)ft(w,_);else if(g!=A||s==2)if(St==0&&w.from==null){let x=w.range(o,null,null,g);w.min=x[0],w.max=x[1]}else w.min=Fe,w.max=-Fe}}if(St>0){k.forEach((g,_)=>{if(s==1){let w=g.scale,
-x=K[w];if(x==null)return;let T=u[w];if(_==0){let E=T.range(o,T.min,T.max,w);T.min=E[0],T.max=E[1],gt=bn(T.min,t[0]),bt=bn(T.max,t[0]),bt-gt>1&&(t[0][gt]<T.min&&gt++,t[0][bt]>T.max&&bt--),g.min=dn[gt],
-g.max=dn[bt]}else g.show&&g.auto&&Ol(T,x,g,t[_],g.sorted);g.idxs[0]=gt,g.idxs[1]=bt}else if(_>0&&g.show&&g.auto){let[w,x]=g.facets,T=w.scale,E=x.scale,[L,F]=t[_],I=u[T],te=u[E];I!=null&&Ol(I,K[T],w,L,
-w.sorted),te!=null&&Ol(te,K[E],x,F,x.sorted),g.min=x.min,g.max=x.max}});for(let g in u){let _=u[g],w=K[g];if(_.from==null&&(w==null||w.min==null)){let x=_.range(o,_.min==Fe?null:_.min,_.max==-Fe?null:
+		<${Ys} />
+	<//>`}function Fa(e){let[t,n]=j(!1),{data:o,problem:s}=I(t?"":re("forecasts",{queue:e}),Oe);if(s?.status===404&&n(!0),!t)return r=>r.pending>0&&!s?o?.forecasts.find(a=>a.queue===r.queue):void 0}function v$(e){
+let t=e<60?5:e<3600?60:600;return De(Math.max(Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function Da({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${v$(t??0)}`;case"\
+grows":return`grows by ${Xe(n)} a minute`;case"steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var k$="uplot",x$="u-hz",S$="u-vt",T$="u-title",O$="u-wrap",M$="u-under",P$="u-over",C$="u-axis",Lo="u-off",E$="u-select",N$="u-cursor-x",R$="u-cursor-y",A$="u-cursor-pt",L$="u-legend",q$="u-live",F$="\
+u-inline",D$="u-series",I$="u-marker",uf="u-label",W$="u-value",tr="width",nr="height";var ff="bottom",fs="left",Ia="right",ni="#000",df=ni+"0",Wa="mousemove",mf="mousedown",Ba="mouseup",pf="mouseenter",hf="mouseleave",$f="dblclick",B$="resize",H$="scroll",gf="change",nl="dppxchange",oi="\
+--",bs=typeof window<"u",Ua=bs?document:null,ms=bs?window:null,j$=bs?navigator:null,Ee,Zr;function Ga(){let e=devicePixelRatio;Ee!=e&&(Ee=e,Zr&&Qa(gf,Zr,Ga),Zr=matchMedia(`(min-resolution: ${Ee-.001}d\
+ppx) and (max-resolution: ${Ee+.001}dppx)`),qo(gf,Zr,Ga),ms.dispatchEvent(new CustomEvent(nl)))}function Zt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function Ja(e,t){let n=e.classList;
+n.contains(t)&&n.remove(t)}function Je(e,t,n){e.style[t]=n+"px"}function gn(e,t,n,o){let s=Ua.createElement(e);return t!=null&&Zt(s,t),n?.insertBefore(s,o),s}function an(e,t){return gn("div",e,t)}var bf=new WeakMap;
+function Cn(e,t,n,o,s){let r="translate("+t+"px,"+n+"px)",a=bf.get(e);r!=a&&(e.style.transform=r,bf.set(e,r),t<0||n<0||t>o||n>s?Zt(e,Lo):Ja(e,Lo))}var _f=new WeakMap;function wf(e,t,n){let o=t+n,s=_f.
+get(e);o!=s&&(_f.set(e,o),e.style.background=t,e.style.borderColor=n)}var yf=new WeakMap;function vf(e,t,n,o){let s=t+""+n,r=yf.get(e);s!=r&&(yf.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
+marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var si={passive:!0},z$={...si,capture:!0};function qo(e,t,n,o){t.addEventListener(e,n,o?z$:si)}function Qa(e,t,n,o){t.removeEventListener(e,n,
+si)}bs&&Ga();function bn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=2147483647;for(;o-n>1;)s=r?n+o>>1:Xt((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Kf(e){return(n,o,s)=>{let r=-1,a=-1;
+for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Yf=e=>e!=null,Zf=e=>e!=null&&e>0,rl=Kf(Yf),V$=Kf(Zf);function U$(e,t,n,o=0,s=!1){let r=s?V$:rl,a=s?
+Zf:Yf;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let f=t;f<=n;f++){let m=e[f];a(m)&&(m<i?i=m:m>c&&(c=m))}return[i??Ie,c??-Ie]}function ll(e,t,n,o){
+let s=Sf(e),r=Sf(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Hn:Xf,i=s==1?Xt:cn,c=r==1?cn:Xt,f=i(a($t(e))),m=c(a($t(t))),h=ps(n,f),p=ps(n,m);return n==10&&(f<0&&(h=We(h,-f)),m<0&&(p=We(p,-m))),
+o||n==2?(e=h*s,t=p*r):(e=od(e,h),t=al(t,p)),[e,t]}function ri(e,t,n,o){let s=ll(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var li=.1,kf={mode:3,pad:li},sr={pad:0,soft:null,mode:0},G$={min:sr,max:sr};
+function ol(e,t,n,o){return il(n)?xf(e,t,n):(sr.pad=n,sr.soft=o?0:null,sr.mode=o?3:0,xf(e,t,G$))}function Pe(e,t){return e??t}function J$(e,t,n){for(t=Pe(t,0),n=Pe(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
+t++}return!1}function xf(e,t,n){let o=n.min,s=n.max,r=Pe(o.pad,0),a=Pe(s.pad,0),i=Pe(o.hard,-Ie),c=Pe(s.hard,Ie),f=Pe(o.soft,Ie),m=Pe(s.soft,-Ie),h=Pe(o.mode,0),p=Pe(s.mode,0),b=t-e,y=Hn(b),v=Dt($t(e),
+$t(t)),M=Hn(v),N=$t(M-y);(b<1e-24||N>10)&&(b=0,(e==0||t==0)&&(b=1e-24,h==2&&f!=Ie&&(r=0),p==2&&m!=-Ie&&(a=0)));let k=b||v||1e3,C=Hn(k),P=ps(10,Xt(C)),G=k*(b==0?e==0?.1:1:r),A=We(od(e-G,P/10),24),se=e>=
+f&&(h==1||h==3&&A<=f||h==2&&A>=f)?f:Ie,Z=Dt(i,A<se&&e>=se?se:_n(se,A)),ae=k*(b==0?t==0?.1:1:a),K=We(al(t+ae,P/10),24),R=t<=m&&(p==1||p==3&&K>=m||p==2&&K<=m)?m:-Ie,ue=_n(c,K>R&&t<=R?R:Dt(R,K));return Z==
+ue&&Z==0&&(ue=100),[Z,ue]}var Q$=new Intl.NumberFormat(bs?j$.language:"en-US"),ai=e=>Q$.format(e),en=Math,tl=en.PI,$t=en.abs,Xt=en.floor,ht=en.round,cn=en.ceil,_n=en.min,Dt=en.max,ps=en.pow,Sf=en.sign,
+Hn=en.log10,Xf=en.log2,K$=(e,t=1)=>en.sinh(e)*t,Ha=(e,t=1)=>en.asinh(e/t),Ie=1/0;function Tf(e){return(Hn((e^e>>31)-(e>>31))|0)+1}function Ka(e,t,n){return _n(Dt(e,t),n)}function ed(e){return typeof e==
+"function"}function _e(e){return ed(e)?e:()=>e}var Y$=()=>{},td=e=>e,nd=(e,t)=>t,Z$=e=>null,Of=e=>!0,Mf=(e,t)=>e==t,X$=/\.\d*?(?=9{6,}|0{6,})/gm,Fo=e=>{if(rd(e)||ao.has(e))return e;let t=`${e}`,n=t.match(
+X$);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${Fo(s)}e${r}`}return We(e,o)};function Ro(e,t){return Fo(We(Fo(e/t))*t)}function al(e,t){return Fo(cn(
+Fo(e/t))*t)}function od(e,t){return Fo(Xt(Fo(e/t))*t)}function We(e,t=0){if(rd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ht(o)/n}var ao=new Map;function sd(e){return((""+e).split(".")[1]||
+"").length}function lr(e,t,n,o){let s=[],r=o.map(sd);for(let a=t;a<n;a++){let i=$t(a),c=We(ps(e,a),i);for(let f=0;f<o.length;f++){let m=e==10?+`${o[f]}e${a}`:o[f]*c,h=(a>=0?0:i)+(a>=r[f]?0:r[f]),p=e==
+10?m:We(m,h);s.push(p),ao.set(p,h)}}return s}var rr={},ii=[],hs=[null,null],lo=Array.isArray,rd=Number.isInteger,eg=e=>e===void 0;function Pf(e){return typeof e=="string"}function il(e){let t=!1;if(e!=
+null){let n=e.constructor;t=n==null||n==Object}return t}function tg(e){return e!=null&&typeof e=="object"}var ng=Object.getPrototypeOf(Uint8Array),ld="__proto__";function $s(e,t=il){let n;if(lo(e)){let o=e.
+find(s=>s!=null);if(lo(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=$s(e[s],t)}else n=e.slice()}else if(e instanceof ng)n=e.slice();else if(t(e)){n={};for(let o in e)o!=ld&&(n[o]=$s(e[o],
+t))}else n=e;return n}function dt(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=ld&&(il(e[s])?dt(e[s],$s(o[s])):e[s]=$s(o[s]))}return e}var og=0,sg=1,rg=2;function lg(e,t,n){
+for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function ag(e,t){if(ug(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
+a.push(...e[i].slice(1));return fg(a[0])||(a=cg(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],f=c.length;for(let m=0;m<f;m++)n.add(c[m])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
+r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let f=1;f<i.length;f++){let m=i[f],h=Array(s).fill(void 0),p=t?t[a][f]:sg,b=[];for(let y=0;y<m.length;y++){
+let v=m[y],M=r.get(c[y]);v===null?p!=og&&(h[M]=v,p==rg&&b.push(M)):h[M]=v}lg(h,b,s),o.push(h)}}return o}var ig=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function cg(e){let t=e[0],
+n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function ug(e){
+let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function fg(e,t=100){let n=e.length;if(n<=1)return!0;
+let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=Dt(1,Xt((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var ad=[
+"January","February","March","April","May","June","July","August","September","October","November","December"],id=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function cd(e){
+return e.slice(0,3)}var dg=id.map(cd),mg=ad.map(cd),pg={MMMM:ad,MMM:mg,WWWW:id,WWW:dg};function er(e){return(e<10?"0":"")+e}function hg(e){return(e<10?"00":e<100?"0":"")+e}var $g={YYYY:e=>e.getFullYear(),
+YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>er(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>er(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
+getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>er(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
+getHours()>=12?"p":"a",mm:e=>er(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>er(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>hg(e.getMilliseconds())};function ci(e,t){t=t||pg;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
+s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?$g[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var gg=new Intl.DateTimeFormat().resolvedOptions().
+timeZone;function bg(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==gg?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
+n}var ud=e=>e%1==0,sl=[1,2,2.5,5],_g=lr(10,-32,0,sl),fd=lr(10,0,32,sl),wg=fd.filter(ud),Ao=_g.concat(fd),ui=`
+`,dd="{YYYY}",Cf=ui+dd,md="{M}/{D}",or=ui+md,Xr=or+"/{YY}",pd="{aa}",yg="{h}:{mm}",ds=yg+pd,Ef=ui+ds,Nf=":{ss}",Ae=null;function hd(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?lr(10,0,3,
+sl).filter(ud):lr(10,-3,0,sl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
+f=[[a,dd,Ae,Ae,Ae,Ae,Ae,Ae,1],[s*28,"{MMM}",Cf,Ae,Ae,Ae,Ae,Ae,1],[s,md,Cf,Ae,Ae,Ae,Ae,Ae,1],[o,"{h}"+pd,Xr,Ae,or,Ae,Ae,Ae,1],[n,ds,Xr,Ae,or,Ae,Ae,Ae,1],[t,Nf,Xr+" "+ds,Ae,or+" "+ds,Ae,Ef,Ae,1],[e,Nf+"\
+.{fff}",Xr+" "+ds,Ae,or+" "+ds,Ae,Ef,Ae,1]];function m(h){return(p,b,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=We(G*e,3),se=ja(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=We(se*e,3);if(P||
+C){let ae=P?M/r:0,K=C?M/a:0,R=A==Z?A:We(ja(se.getFullYear()+K,se.getMonth()+ae,1)*e,3),ue=new Date(ht(R/e)),z=ue.getFullYear(),te=ue.getMonth();for(let Y=0;R<=v;Y++){let we=ja(z+K*Y,te+ae*Y,1),J=we-h(
+We(we*e,3));R=We((+we+J)*e,3),R<=v&&k.push(R)}}else{let ae=M>=s?s:M,K=Xt(y)-Xt(A),R=Z+K+al(A-Z,ae);k.push(R);let ue=h(R),z=ue.getHours()+ue.getMinutes()/n+ue.getSeconds()/o,te=M/o,Y=p.axes[b]._space,we=N/
+Y;for(;R=We(R+M,e==1?0:3),!(R>v);)if(te>1){let J=Xt(We(z+te,6))%24,Se=h(R).getHours()-J;Se>1&&(Se=-1),R-=Se*o,z=(z+te)%24;let Le=k[k.length-1];We((R-Le)/M,3)*we>=.7&&k.push(R)}else k.push(R)}return k}}
+return[c,f,m]}var[vg,kg,xg]=hd(1),[Sg,Tg,Og]=hd(.001);lr(2,-53,53,[1]);function Rf(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function Af(e,t){return(n,o,s,r,a)=>{
+let i=t.find(y=>a>=y[0])||t[t.length-1],c,f,m,h,p,b;return o.map(y=>{let v=e(y),M=v.getFullYear(),N=v.getMonth(),k=v.getDate(),C=v.getHours(),P=v.getMinutes(),G=v.getSeconds(),A=M!=c&&i[2]||N!=f&&i[3]||
+k!=m&&i[4]||C!=h&&i[5]||P!=p&&i[6]||G!=b&&i[7]||i[1];return c=M,f=N,m=k,h=C,p=P,b=G,A(v)})}}function Mg(e,t){let n=ci(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function ja(e,t,n){return new Date(e,t,n)}
+function Lf(e,t){return t(e)}var Pg="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function qf(e,t){return(n,o,s,r)=>r==null?oi:t(e(o))}function Cg(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?
+n.points.stroke(e,t):null}function Eg(e,t){return e.series[t].fill(e,t)}var Ng={show:!0,live:!0,isolate:!1,mount:Y$,markers:{show:!0,width:2,stroke:Cg,fill:Eg,dash:"solid"},idx:null,idxs:null,values:[]};
+function Rg(e,t){let n=e.cursor.points,o=an(),s=n.size(e,t);Je(o,tr,s),Je(o,nr,s);let r=s/-2;Je(o,"marginLeft",r),Je(o,"marginTop",r);let a=n.width(e,t,s);return a&&Je(o,"borderWidth",a),o}function Ag(e,t){
+let n=e.series[t].points;return n._fill||n._stroke}function Lg(e,t){let n=e.series[t].points;return n._stroke||n._fill}function qg(e,t){return e.series[t].points.size}var za=[0,0];function Fg(e,t,n){return za[0]=
+t,za[1]=n,za}function el(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function Va(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var Dg={show:!0,x:!0,y:!0,lock:!1,move:Fg,points:{one:!1,
+show:Rg,size:qg,width:0,stroke:Lg,fill:Ag},bind:{mousedown:el,mouseup:el,click:el,dblclick:el,mousemove:Va,mouseleave:Va,mouseenter:Va},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
+t.stopImmediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},$d={show:!0,
+stroke:"rgba(0,0,0,0.07)",width:2},fi=dt({},$d,{filter:nd}),gd=dt({},fi,{size:10}),bd=dt({},$d,{show:!1}),di='12px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", s\
+ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',_d="bold "+di,wd=1.5,Ff={show:!0,scale:"x",stroke:ni,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:_d,
+side:2,grid:fi,ticks:gd,border:bd,font:di,lineGap:wd,rotate:0},Ig="Value",Wg="Time",Df={show:!0,scale:"x",auto:!1,sorted:1,min:Ie,max:-Ie,idxs:[]};function Bg(e,t,n,o,s){return t.map(r=>r==null?"":ai(
+r))}function Hg(e,t,n,o,s,r,a){let i=[],c=ao.get(s)||0;n=a?n:We(al(n,s),c);for(let f=n;f<=o;f=We(f+s,c))i.push(Object.is(f,-0)?0:f);return i}function Ya(e,t,n,o,s,r,a){let i=[],c=e.scales[e.axes[t].scale].
+log,f=c==10?Hn:Xf,m=Xt(f(n));s=ps(c,m),c==10&&(s=Ao[bn(s,Ao)]);let h=n,p=s*c;c==10&&(p=Ao[bn(p,Ao)]);do i.push(h),h=h+s,c==10&&!ao.has(h)&&(h=We(h,ao.get(s))),h>=p&&(s=h,p=s*c,c==10&&(p=Ao[bn(p,Ao)]));while(h<=
+o);return i}function jg(e,t,n,o,s,r,a){let c=e.scales[e.axes[t].scale].asinh,f=o>c?Ya(e,t,Dt(c,n),o,s):[c],m=o>=0&&n<=0?[0]:[];return(n<-c?Ya(e,t,Dt(c,-o),-n,s):[c]).reverse().map(p=>-p).concat(m,f)}var yd=/./,
+zg=/[12357]/,Vg=/[125]/,If=/1/,Za=(e,t,n,o)=>e.map((s,r)=>t==4&&s==0||r%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function Ug(e,t,n,o,s){let r=e.axes[n],a=r.scale,i=e.scales[a],c=e.valToPos,f=r.
+_space,m=c(10,a),h=c(9,a)-m>=f?yd:c(7,a)-m>=f?zg:c(5,a)-m>=f?Vg:If;if(h==If){let p=$t(c(1,a)-m);if(p<f)return Za(t.slice().reverse(),i.distr,h,cn(f/p)).reverse()}return Za(t,i.distr,h,1)}function Gg(e,t,n,o,s){
+let r=e.axes[n],a=r.scale,i=r._space,c=e.valToPos,f=$t(c(1,a)-c(2,a));return f<i?Za(t.slice().reverse(),3,yd,cn(i/f)).reverse():t}function Jg(e,t,n,o){return o==null?oi:t==null?"":ai(t)}var Wf={show:!0,
+scale:"y",stroke:ni,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:_d,side:3,grid:fi,ticks:gd,border:bd,font:di,lineGap:wd,rotate:0};function Qg(e,t){let n=3+(e||1)*2;return We(n*t,
+3)}function Kg(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],r=e.valToPos(s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),i=$t(a-r),c=e.series[t],f=i/(c.points.space*Ee);return o[1]-o[0]<=f}var Bf={scale:null,
+auto:!0,sorted:0,min:Ie,max:-Ie},vd=(e,t,n,o,s)=>s,Hf={show:!0,auto:!0,sorted:0,gaps:vd,alpha:1,facets:[dt({},Bf,{scale:"x"}),dt({},Bf,{scale:"y"})]},jf={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
+gaps:vd,alpha:1,points:{show:Kg,filter:null},values:null,min:Ie,max:-Ie,idxs:[],path:null,clip:null};function Yg(e,t,n,o,s){return n/10}var kd={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
+dir:1,ori:0},Zg=dt({},kd,{time:!1,ori:1}),zf={};function xd(e,t){let n=zf[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,f){for(let m=0;m<
+n.plots.length;m++)n.plots[m]!=s&&n.plots[m].pub(o,s,r,a,i,c,f)}},e!=null&&(zf[e]=n)),n}var gs=1,Xa=2;function Do(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
+f=o==2?r[1]:r[t],m=o==2?a[s.facets[0].scale]:a[e.series[0].scale],h=o==2?a[s.facets[1].scale]:a[s.scale],p=i.left,b=i.top,y=i.width,v=i.height,M=e.valToPosH,N=e.valToPosV;return m.ori==0?n(s,c,f,m,h,M,
+N,p,b,y,v,ul,_s,dl,Td,Md):n(s,c,f,m,h,N,M,b,p,v,y,fl,ws,hi,Od,Pd)}function mi(e,t){let n=0,o=0,s=Pe(e.bands,ii);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
+o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Xg(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
+max:0}function jn(e,t,n,o,s,r){return Do(e,t,(a,i,c,f,m,h,p,b,y,v,M)=>{let N=a.pxRound,k=f.dir*(f.ori==0?1:-1),C=f.ori==0?_s:ws,P,G;k==1?(P=n,G=o):(P=o,G=n);let A=N(h(i[P],f,v,b)),se=N(p(c[P],m,M,y)),
+Z=N(h(i[G],f,v,b)),ae=N(p(r==1?m.max:m.min,m,M,y)),K=new Path2D(s);return C(K,Z,ae),C(K,A,ae),C(K,A,se),K})}function cl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?dl:hi,c=n;for(let h=0;h<
+e.length;h++){let p=e[h];if(p[1]>p[0]){let b=p[0]-c;b>0&&i(a,c,o,b,o+r),c=p[1]}}let f=n+s-c,m=10;f>0&&i(a,c,o-m/2,f,o+r+m)}return a}function eb(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
+function pi(e,t,n,o,s,r,a){let i=[],c=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let h=f,p=f;if(s==1)for(;++f<=o&&t[f]===null;)p=f;else for(;--f>=n&&t[f]===null;)p=f;let b=r(e[h]),y=p==
+h?b:r(e[p]),v=h-s;b=a<=0&&v>=0&&v<c?r(e[v]):b;let N=p+s;y=a>=0&&N>=0&&N<c?r(e[N]):y,y>=b&&i.push([b,y])}return i}function Vf(e){return e==0?td:e==1?ht:t=>Ro(t,e)}function Sd(e){let t=e==0?ul:fl,n=e==0?
+(s,r,a,i,c,f)=>{s.arcTo(r,a,i,c,f)}:(s,r,a,i,c,f)=>{s.arcTo(a,r,c,i,f)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,f=0,m=0)=>{f==0&&m==0?o(s,r,a,i,c):(f=_n(f,
+i/2,c/2),m=_n(m,i/2,c/2),t(s,r+f,a),n(s,r+i,a,r+i,a+c,f),n(s,r+i,a+c,r,a+c,m),n(s,r,a+c,r,a,m),n(s,r,a,r+i,a,f),s.closePath())}}var ul=(e,t,n)=>{e.moveTo(t,n)},fl=(e,t,n)=>{e.moveTo(n,t)},_s=(e,t,n)=>{
+e.lineTo(t,n)},ws=(e,t,n)=>{e.lineTo(n,t)},dl=Sd(0),hi=Sd(1),Td=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},Od=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},Md=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},Pd=(e,t,n,o,s,r,a)=>{
+e.bezierCurveTo(n,t,s,o,a,r)};function Cd(e){return(t,n,o,s,r)=>Do(t,n,(a,i,c,f,m,h,p,b,y,v,M)=>{let{pxRound:N,points:k}=a,C,P;f.ori==0?(C=ul,P=Td):(C=fl,P=Od);let G=We(k.width*Ee,3),A=(k.size-k.width)/
+2*Ee,se=We(A*2,3),Z=new Path2D,ae=new Path2D,{left:K,top:R,width:ue,height:z}=t.bbox;dl(ae,K-se,R-se,ue+se*2,z+se*2);let te=Y=>{if(c[Y]!=null){let we=N(h(i[Y],f,v,b)),J=N(p(c[Y],m,M,y));C(Z,we+A,J),P(
+Z,we,J,A,0,tl*2)}};if(r)r.forEach(te);else for(let Y=o;Y<=s;Y++)te(Y);return{stroke:G>0?Z:null,fill:Z,clip:ae,flags:gs|Xa}})}function Ed(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
+e(t,n,s),e(t,n,a))}}var tb=Ed(_s),nb=Ed(ws);function Nd(e){let t=Pe(e?.alignGaps,0);return(n,o,s,r)=>Do(n,o,(a,i,c,f,m,h,p,b,y,v,M)=>{[s,r]=rl(c,s,r);let N=a.pxRound,k=z=>N(h(z,f,v,b)),C=z=>N(p(z,m,M,
+y)),P,G;f.ori==0?(P=_s,G=tb):(P=ws,G=nb);let A=f.dir*(f.ori==0?1:-1),se={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:gs},Z=se.stroke,ae=!1;if(r-s>=v*4){let z=V=>n.posToVal(V,f.key,
+!0),te=null,Y=null,we,J,It,Qe=k(i[A==1?s:r]),Se=k(i[s]),Le=k(i[r]),de=z(A==1?Se+1:Le-1);for(let V=A==1?s:r;V>=s&&V<=r;V+=A){let mt=i[V],Ke=(A==1?mt<de:mt>de)?Qe:k(mt),Ne=c[V];Ke==Qe?Ne!=null?(J=Ne,te==
+null?(P(Z,Ke,C(J)),we=te=Y=J):J<te?te=J:J>Y&&(Y=J)):Ne===null&&(ae=!0):(te!=null&&G(Z,Qe,C(te),C(Y),C(we),C(J)),Ne!=null?(J=Ne,P(Z,Ke,C(J)),te=Y=we=J):(te=Y=null,Ne===null&&(ae=!0)),Qe=Ke,de=z(Qe+A))}
+te!=null&&te!=Y&&It!=Qe&&G(Z,Qe,C(te),C(Y),C(we),C(J))}else for(let z=A==1?s:r;z>=s&&z<=r;z+=A){let te=c[z];te===null?ae=!0:te!=null&&P(Z,k(i[z]),C(te))}let[R,ue]=mi(n,o);if(a.fill!=null||R!=0){let z=se.
+fill=new Path2D(Z),te=a.fillTo(n,o,a.min,a.max,R),Y=C(te),we=k(i[s]),J=k(i[r]);A==-1&&([J,we]=[we,J]),P(z,J,Y),P(z,we,Y)}if(!a.spanGaps){let z=[];ae&&z.push(...pi(i,c,s,r,A,k,t)),se.gaps=z=a.gaps(n,o,
+s,r,z),se.clip=cl(z,f.ori,b,y,v,M)}return ue!=0&&(se.band=ue==2?[jn(n,o,s,r,Z,-1),jn(n,o,s,r,Z,1)]:jn(n,o,s,r,Z,ue)),se})}function ob(e){let t=Pe(e.align,1),n=Pe(e.ascDesc,!1),o=Pe(e.alignGaps,0),s=Pe(
+e.extend,!1);return(r,a,i,c)=>Do(r,a,(f,m,h,p,b,y,v,M,N,k,C)=>{[i,c]=rl(h,i,c);let P=f.pxRound,{left:G,width:A}=r.bbox,se=Se=>P(y(Se,p,k,M)),Z=Se=>P(v(Se,b,C,N)),ae=p.ori==0?_s:ws,K={stroke:new Path2D,
+fill:null,clip:null,band:null,gaps:null,flags:gs},R=K.stroke,ue=p.dir*(p.ori==0?1:-1),z=Z(h[ue==1?i:c]),te=se(m[ue==1?i:c]),Y=te,we=te;s&&t==-1&&(we=G,ae(R,we,z)),ae(R,te,z);for(let Se=ue==1?i:c;Se>=i&&
+Se<=c;Se+=ue){let Le=h[Se];if(Le==null)continue;let de=se(m[Se]),V=Z(Le);t==1?ae(R,de,z):ae(R,Y,V),ae(R,de,V),z=V,Y=de}let J=Y;s&&t==1&&(J=G+A,ae(R,J,z));let[It,Qe]=mi(r,a);if(f.fill!=null||It!=0){let Se=K.
+fill=new Path2D(R),Le=f.fillTo(r,a,f.min,f.max,It),de=Z(Le);ae(Se,J,de),ae(Se,we,de)}if(!f.spanGaps){let Se=[];Se.push(...pi(m,h,i,c,ue,se,o));let Le=f.width*Ee/2,de=n||t==1?Le:-Le,V=n||t==-1?-Le:Le;Se.
+forEach(mt=>{mt[0]+=de,mt[1]+=V}),K.gaps=Se=f.gaps(r,a,i,c,Se),K.clip=cl(Se,p.ori,M,N,k,C)}return Qe!=0&&(K.band=Qe==2?[jn(r,a,i,c,R,-1),jn(r,a,i,c,R,1)]:jn(r,a,i,c,R,Qe)),K})}function Uf(e,t,n,o,s,r,a=Ie){
+if(e.length>1){let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let m=$t(e[c]-e[i]);m<f&&(f=m,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function sb(e){e=e||rr;let t=Pe(
+e.size,[.6,Ie,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=_e(s),a=1-t[0],i=Pe(t[1],Ie),c=Pe(t[2],1),f=Pe(e.disp,rr),m=Pe(e.each,b=>{}),{fill:h,stroke:p}=f;return(b,y,v,M)=>Do(
+b,y,(N,k,C,P,G,A,se,Z,ae,K,R)=>{let ue=N.pxRound,z=n,te=o*Ee,Y=i*Ee,we=c*Ee,J,It;P.ori==0?[J,It]=r(b,y):[It,J]=r(b,y);let Qe=P.dir*(P.ori==0?1:-1),Se=P.ori==0?dl:hi,Le=P.ori==0?m:(D,Be,pt,jo,uo,yn,fo)=>{
+m(D,Be,pt,uo,jo,fo,yn)},de=Pe(b.bands,ii).find(D=>D.series[0]==y),V=de!=null?de.dir:0,mt=N.fillTo(b,y,N.min,N.max,V),Rt=ue(se(mt,G,R,ae)),Ke,Ne,un,zt=K,tt=ue(N.width*Ee),wn=!1,Nn=null,tn=null,Gn=null,
+Wo=null;h!=null&&(tt==0||p!=null)&&(wn=!0,Nn=h.values(b,y,v,M),tn=new Map,new Set(Nn).forEach(D=>{D!=null&&tn.set(D,new Path2D)}),tt>0&&(Gn=p.values(b,y,v,M),Wo=new Map,new Set(Gn).forEach(D=>{D!=null&&
+Wo.set(D,new Path2D)})));let{x0:Bo,size:Os}=f;if(Bo!=null&&Os!=null){z=1,k=Bo.values(b,y,v,M),Bo.unit==2&&(k=k.map(pt=>b.posToVal(Z+pt*K,P.key,!0)));let D=Os.values(b,y,v,M);Os.unit==2?Ne=D[0]*K:Ne=A(
+D[0],P,K,Z)-A(0,P,K,Z),zt=Uf(k,C,A,P,K,Z,zt),un=zt-Ne+te}else zt=Uf(k,C,A,P,K,Z,zt),un=zt*a+te,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ue=td);let ar=un>0,io=zt-un-(ar?tt:0);Ne=ue(Ka(io,we,Y)),Ke=
+(z==0?Ne/2:z==Qe?0:Ne)-z*Qe*((z==0?te/2:0)+(ar?tt/2:0));let At={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Ho=wn?null:new Path2D,Rn=null;if(de!=null)Rn=b.data[de.series[1]];else{let{
+y0:D,y1:Be}=f;D!=null&&Be!=null&&(C=Be.values(b,y,v,M),Rn=D.values(b,y,v,M))}let co=J*Ne,ce=It*Ne;for(let D=Qe==1?v:M;D>=v&&D<=M;D+=Qe){let Be=C[D];if(Be==null)continue;if(Rn!=null){let Wt=Rn[D]??0;if(Be-
+Wt==0)continue;Rt=se(Wt,G,R,ae)}let pt=P.distr!=2||f!=null?k[D]:D,jo=A(pt,P,K,Z),uo=se(Pe(Be,mt),G,R,ae),yn=ue(jo-Ke),fo=ue(Dt(uo,Rt)),Vt=ue(_n(uo,Rt)),nn=fo-Vt;if(Be!=null){let Wt=Be<0?ce:co,fn=Be<0?
+co:ce;wn?(tt>0&&Gn[D]!=null&&Se(Wo.get(Gn[D]),yn,Vt+Xt(tt/2),Ne,Dt(0,nn-tt),Wt,fn),Nn[D]!=null&&Se(tn.get(Nn[D]),yn,Vt+Xt(tt/2),Ne,Dt(0,nn-tt),Wt,fn)):Se(Ho,yn,Vt+Xt(tt/2),Ne,Dt(0,nn-tt),Wt,fn),Le(b,y,
+D,yn-tt/2,Vt,Ne+tt,nn)}}return tt>0?At.stroke=wn?Wo:Ho:wn||(At._fill=N.width==0?N._fill:N._stroke??N._fill,At.width=0),At.fill=wn?tn:Ho,At})}function rb(e,t){let n=Pe(t?.alignGaps,0);return(o,s,r,a)=>Do(
+o,s,(i,c,f,m,h,p,b,y,v,M,N)=>{[r,a]=rl(f,r,a);let k=i.pxRound,C=J=>k(p(J,m,M,y)),P=J=>k(b(J,h,N,v)),G,A,se;m.ori==0?(G=ul,se=_s,A=Md):(G=fl,se=ws,A=Pd);let Z=m.dir*(m.ori==0?1:-1),ae=C(c[Z==1?r:a]),K=ae,
+R=[],ue=[];for(let J=Z==1?r:a;J>=r&&J<=a;J+=Z)if(f[J]!=null){let Qe=c[J],Se=C(Qe);R.push(K=Se),ue.push(P(f[J]))}let z={stroke:e(R,ue,G,se,A,k),fill:null,clip:null,band:null,gaps:null,flags:gs},te=z.stroke,
+[Y,we]=mi(o,s);if(i.fill!=null||Y!=0){let J=z.fill=new Path2D(te),It=i.fillTo(o,s,i.min,i.max,Y),Qe=P(It);se(J,K,Qe),se(J,ae,Qe)}if(!i.spanGaps){let J=[];J.push(...pi(c,f,r,a,Z,C,n)),z.gaps=J=i.gaps(o,
+s,r,a,J),z.clip=cl(J,m.ori,y,v,M,N)}return we!=0&&(z.band=we==2?[jn(o,s,r,a,te,-1),jn(o,s,r,a,te,1)]:jn(o,s,r,a,te,we)),z})}function lb(e){return rb(ab,e)}function ab(e,t,n,o,s,r){let a=e.length;if(a<
+2)return null;let i=new Path2D;if(n(i,e[0],t[0]),a==2)o(i,e[1],t[1]);else{let c=Array(a),f=Array(a-1),m=Array(a-1),h=Array(a-1);for(let p=0;p<a-1;p++)m[p]=t[p+1]-t[p],h[p]=e[p+1]-e[p],f[p]=m[p]/h[p];c[0]=
+f[0];for(let p=1;p<a-1;p++)f[p]===0||f[p-1]===0||f[p-1]>0!=f[p]>0?c[p]=0:(c[p]=3*(h[p-1]+h[p])/((2*h[p]+h[p-1])/f[p-1]+(h[p]+2*h[p-1])/f[p]),isFinite(c[p])||(c[p]=0));c[a-1]=f[a-2];for(let p=0;p<a-1;p++)
+s(i,e[p]+h[p]/3,t[p]+c[p]*h[p]/3,e[p+1]-h[p]/3,t[p+1]-c[p+1]*h[p]/3,e[p+1],t[p+1])}return i}var ei=new Set;function Gf(){for(let e of ei)e.syncRect(!0)}bs&&(qo(B$,ms,Gf),qo(H$,ms,Gf,!0),qo(nl,ms,()=>{
+St.pxRatio=Ee}));var ib=Nd(),cb=Cd();function Jf(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((r,a)=>ti(r,a,t,n))}function ub(e,t){return e.map((n,o)=>o==0?{}:dt({},
+t,n))}function ti(e,t,n,o){return dt({},t==0?n:o,e)}function Rd(e,t,n){return t==null?hs:[t,n]}var fb=Rd;function db(e,t,n){return t==null?hs:ol(t,n,li,!0)}function Ad(e,t,n,o){return t==null?hs:ll(t,
+n,e.scales[o].log,!1)}var mb=Ad;function Ld(e,t,n,o){return t==null?hs:ri(t,n,e.scales[o].log,!1)}var pb=Ld;function hb(e,t,n,o,s){let r=Dt(Tf(e),Tf(t)),a=t-e,i=bn(s/o*a,n);do{let c=n[i],f=o*c/a;if(f>=
+s&&r+(c<5?ao.get(c):0)<=17)return[c,f]}while(++i<n.length);return[0,0]}function Qf(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=ht((n=+s)*Ee))+"px"),[e,t,n]}function $b(e){e.show&&[e.font,e.labelFont].
+forEach(t=>{let n=We(t[2]*Ee,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function St(e,t,n){let o={mode:Pe(e.mode,1)},s=o.mode;function r(u,d,$,g){let _=d.valToPct(u);return g+$*(d.dir==-1?1-_:_)}
+function a(u,d,$,g){let _=d.valToPct(u);return g+$*(d.dir==-1?_:1-_)}function i(u,d,$,g){return d.ori==0?r(u,d,$,g):a(u,d,$,g)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let f=o.root=an(k$);if(e.
+id!=null&&(f.id=e.id),Zt(f,e.class),e.title){let u=an(T$,f);u.textContent=e.title}let m=gn("canvas"),h=o.ctx=m.getContext("2d"),p=an(O$,f);qo("click",p,u=>{u.target===y&&(ze!=es||Ye!=ts)&&Ot.click(o,u)},
+!0);let b=o.under=an(M$,p);p.appendChild(m);let y=o.over=an(P$,p);e=$s(e);let v=+Pe(e.pxAlign,1),M=Vf(v);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let N=e.ms||.001,k=o.series=s==1?Jf(e.
+series||[],Df,jf,!1):ub(e.series||[null],Hf),C=o.axes=Jf(e.axes||[],Ff,Wf,!0),P=o.scales={},G=o.bands=e.bands||[];G.forEach(u=>{u.fill=_e(u.fill||null),u.dir=Pe(u.dir,-1)});let A=s==2?k[1].facets[0].scale:
+k[0].scale,se={axes:wp,series:hp},Z=(e.drawOrder||["axes","series"]).map(u=>se[u]);function ae(u){let d=u.distr==3?$=>Hn($>0?$:u.clamp(o,$,u.min,u.max,u.key)):u.distr==4?$=>Ha($,u.asinh):u.distr==100?
+$=>u.fwd($):$=>$;return $=>{let g=d($),{_min:_,_max:w}=u,x=w-_;return(g-_)/x}}function K(u){let d=P[u];if(d==null){let $=(e.scales||rr)[u]||rr;if($.from!=null){K($.from);let g=dt({},P[$.from],$,{key:u});
+g.valToPct=ae(g),P[u]=g}else{d=P[u]=dt({},u==A?kd:Zg,$),d.key=u;let g=d.time,_=d.range,w=lo(_);if((u!=A||s==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?kf:{mode:1,hard:_[0],soft:_[0]},max:_[1]==
+null?kf:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&il(_))){let x=_;_=(O,E,q)=>E==null?hs:ol(E,q,x)}d.range=_e(_||(g?fb:u==A?d.distr==3?mb:d.distr==4?pb:Rd:d.distr==3?Ad:d.distr==4?Ld:db)),d.auto=_e(w?!1:
+d.auto),d.clamp=_e(d.clamp||Yg),d._min=d._max=null,d.valToPct=ae(d)}}}K("x"),K("y"),s==1&&k.forEach(u=>{K(u.scale)}),C.forEach(u=>{K(u.scale)});for(let u in e.scales)K(u);let R=P[A],ue=R.distr,z,te;R.
+ori==0?(Zt(f,x$),z=r,te=a):(Zt(f,S$),z=a,te=r);let Y={};for(let u in P){let d=P[u];(d.min!=null||d.max!=null)&&(Y[u]={min:d.min,max:d.max},d.min=d.max=null)}let we=e.tzDate||(u=>new Date(ht(u/N))),J=e.
+fmtDate||ci,It=N==1?xg(we):Og(we),Qe=Af(we,Rf(N==1?kg:Tg,J)),Se=qf(we,Lf(Pg,J)),Le=[],de=o.legend=dt({},Ng,e.legend),V=o.cursor=dt({},Dg,{drag:{y:s==2}},e.cursor),mt=de.show,Rt=V.show,Ke=de.markers;de.
+idxs=Le,Ke.width=_e(Ke.width),Ke.dash=_e(Ke.dash),Ke.stroke=_e(Ke.stroke),Ke.fill=_e(Ke.fill);let Ne,un,zt,tt=[],wn=[],Nn,tn=!1,Gn={};if(de.live){let u=k[1]?k[1].values:null;tn=u!=null,Nn=tn?u(o,1,0):
+{_:0};for(let d in Nn)Gn[d]=oi}if(mt)if(Ne=gn("table",L$,f),zt=gn("tbody",null,Ne),de.mount(o,Ne),tn){un=gn("thead",null,Ne,zt);let u=gn("tr",null,un);gn("th",null,u);for(var Wo in Nn)gn("th",uf,u).textContent=
+Wo}else Zt(Ne,F$),de.live&&Zt(Ne,q$);let Bo={show:!0},Os={show:!1};function ar(u,d){if(d==0&&(tn||!de.live||s==2))return hs;let $=[],g=gn("tr",D$,zt,zt.childNodes[d]);Zt(g,u.class),u.show||Zt(g,Lo);let _=gn(
+"th",null,g);if(Ke.show){let O=an(I$,_);if(d>0){let E=Ke.width(o,d);E&&(O.style.border=E+"px "+Ke.dash(o,d)+" "+Ke.stroke(o,d)),O.style.background=Ke.fill(o,d)}}let w=an(uf,_);u.label instanceof HTMLElement?
+w.appendChild(u.label):w.textContent=u.label,d>0&&(Ke.show||(w.style.color=u.width>0?Ke.stroke(o,d):Ke.fill(o,d)),At("click",_,O=>{if(V._lock)return;po(O);let E=k.indexOf(u);if((O.ctrlKey||O.metaKey)!=
+de.isolate){let q=k.some((F,W)=>W>0&&W!=E&&F.show);k.forEach((F,W)=>{W>0&&kn(W,q?W==E?Bo:Os:Bo,!0,ft.setSeries)})}else kn(E,{show:!u.show},!0,ft.setSeries)},!1),Vo&&At(pf,_,O=>{V._lock||(po(O),kn(k.indexOf(
+u),os,!0,ft.setSeries))},!1));for(var x in Nn){let O=gn("td",W$,g);O.textContent="--",$.push(O)}return[g,$]}let io=new Map;function At(u,d,$,g=!0){let _=io.get(d)||{},w=V.bind[u](o,d,$,g);w&&(qo(u,d,_[u]=
+w),io.set(d,_))}function Ho(u,d,$){let g=io.get(d)||{};for(let _ in g)(u==null||_==u)&&(Qa(_,d,g[_]),delete g[_]);u==null&&io.delete(d)}let Rn=0,co=0,ce=0,D=0,Be=0,pt=0,jo=Be,uo=pt,yn=ce,fo=D,Vt=0,nn=0,
+Wt=0,fn=0;o.bbox={};let yl=!1,ir=!1,zo=!1,mo=!1,cr=!1,on=!1;function vl(u,d,$){($||u!=o.width||d!=o.height)&&Ci(u,d),Ko(!1),zo=!0,ir=!0,Yo()}function Ci(u,d){o.width=Rn=ce=u,o.height=co=D=d,Be=pt=0,ip(),
+cp();let $=o.bbox;Vt=$.left=Ro(Be*Ee,.5),nn=$.top=Ro(pt*Ee,.5),Wt=$.width=Ro(ce*Ee,.5),fn=$.height=Ro(D*Ee,.5)}let rp=3;function lp(){let u=!1,d=0;for(;!u;){d++;let $=bp(d),g=_p(d);u=d==rp||$&&g,u||(Ci(
+o.width,o.height),ir=!0)}}function ap({width:u,height:d}){vl(u,d)}o.setSize=ap;function ip(){let u=!1,d=!1,$=!1,g=!1;C.forEach((_,w)=>{if(_.show&&_._show){let{side:x,_size:O}=_,E=x%2,q=_.label!=null?_.
+labelSize:0,F=O+q;F>0&&(E?(ce-=F,x==3?(Be+=F,g=!0):$=!0):(D-=F,x==0?(pt+=F,u=!0):d=!0))}}),ho[0]=u,ho[1]=$,ho[2]=d,ho[3]=g,ce-=Jn[1]+Jn[3],Be+=Jn[3],D-=Jn[2]+Jn[0],pt+=Jn[0]}function cp(){let u=Be+ce,
+d=pt+D,$=Be,g=pt;function _(w,x){switch(w){case 1:return u+=x,u-x;case 2:return d+=x,d-x;case 3:return $-=x,$+x;case 0:return g-=x,g+x}}C.forEach((w,x)=>{if(w.show&&w._show){let O=w.side;w._pos=_(O,w.
+_size),w.label!=null&&(w._lpos=_(O,w.labelSize))}})}if(V.dataIdx==null){let u=V.hover,d=u.skip=new Set(u.skip??[]);d.add(void 0);let $=u.prox=_e(u.prox),g=u.bias??=0;V.dataIdx=(_,w,x,O)=>{if(w==0)return x;
+let E=x,q=$(_,w,x,O)??Ie,F=q>=0&&q<Ie,W=R.ori==0?ce:D,ne=V.left,Ce=t[0],Te=t[w];if(d.has(Te[x])){E=null;let $e=null,X=null,U;if(g==0||g==-1)for(U=x;$e==null&&U-- >0;)d.has(Te[U])||($e=U);if(g==0||g==1)
+for(U=x;X==null&&U++<Te.length;)d.has(Te[U])||(X=U);if($e!=null||X!=null)if(F){let Ue=$e==null?-1/0:z(Ce[$e],R,W,0),rt=X==null?1/0:z(Ce[X],R,W,0),vt=ne-Ue,qe=rt-ne;vt<=qe?vt<=q&&(E=$e):qe<=q&&(E=X)}else
+E=X==null?$e:$e==null?X:x-$e<=X-x?$e:X}else F&&$t(ne-z(Ce[x],R,W,0))>q&&(E=null);return E}}let po=u=>{V.event=u};V.idxs=Le,V._lock=!1;let Pt=V.points;Pt.show=_e(Pt.show),Pt.size=_e(Pt.size),Pt.stroke=
+_e(Pt.stroke),Pt.width=_e(Pt.width),Pt.fill=_e(Pt.fill);let vn=o.focus=dt({},e.focus||{alpha:.3},V.focus),Vo=vn.prox>=0,Uo=Vo&&Pt.one,sn=[],Go=[],Jo=[];function Ei(u,d){let $=Pt.show(o,d);if($ instanceof
+HTMLElement)return Zt($,A$),Zt($,u.class),Cn($,-10,-10,ce,D),y.insertBefore($,sn[d]),$}function Ni(u,d){if(s==1||d>0){let $=s==1&&P[u.scale].time,g=u.value;u.value=$?Pf(g)?qf(we,Lf(g,J)):g||Se:g||Jg,u.
+label=u.label||($?Wg:Ig)}if(Uo||d>0){u.width=u.width==null?1:u.width,u.paths=u.paths||ib||Z$,u.fillTo=_e(u.fillTo||Xg),u.pxAlign=+Pe(u.pxAlign,v),u.pxRound=Vf(u.pxAlign),u.stroke=_e(u.stroke||null),u.
+fill=_e(u.fill||null),u._stroke=u._fill=u._paths=u._focus=null;let $=Qg(Dt(1,u.width),1),g=u.points=dt({},{size:$,width:Dt(1,$*.2),stroke:u.stroke,space:$*2,paths:cb,_stroke:null,_fill:null},u.points);
+g.show=_e(g.show),g.filter=_e(g.filter),g.fill=_e(g.fill),g.stroke=_e(g.stroke),g.paths=_e(g.paths),g.pxAlign=u.pxAlign}if(mt){let $=ar(u,d);tt.splice(d,0,$[0]),wn.splice(d,0,$[1]),de.values.push(null)}
+if(Rt){Le.splice(d,0,null);let $=null;Uo?d==0&&($=Ei(u,d)):d>0&&($=Ei(u,d)),sn.splice(d,0,$),Go.splice(d,0,0),Jo.splice(d,0,0)}yt("addSeries",d)}function up(u,d){d=d??k.length,u=s==1?ti(u,d,Df,jf):ti(
+u,d,{},Hf),k.splice(d,0,u),Ni(k[d],d)}o.addSeries=up;function fp(u){if(k.splice(u,1),mt){de.values.splice(u,1),wn.splice(u,1);let d=tt.splice(u,1)[0];Ho(null,d.firstChild),d.remove()}Rt&&(Le.splice(u,
+1),sn.splice(u,1)[0].remove(),Go.splice(u,1),Jo.splice(u,1)),yt("delSeries",u)}o.delSeries=fp;let ho=[!1,!1,!1,!1];function dp(u,d){if(u._show=u.show,u.show){let $=u.side%2,g=P[u.scale];g==null&&(u.scale=
+$?k[1].scale:A,g=P[u.scale]);let _=g.time;u.size=_e(u.size),u.space=_e(u.space),u.rotate=_e(u.rotate),lo(u.incrs)&&u.incrs.forEach(x=>{!ao.has(x)&&ao.set(x,sd(x))}),u.incrs=_e(u.incrs||(g.distr==2?wg:
+_?N==1?vg:Sg:Ao)),u.splits=_e(u.splits||(_&&g.distr==1?It:g.distr==3?Ya:g.distr==4?jg:Hg)),u.stroke=_e(u.stroke),u.grid.stroke=_e(u.grid.stroke),u.ticks.stroke=_e(u.ticks.stroke),u.border.stroke=_e(u.
+border.stroke);let w=u.values;u.values=lo(w)&&!lo(w[0])?_e(w):_?lo(w)?Af(we,Rf(w,J)):Pf(w)?Mg(we,w):w||Qe:w||Bg,u.filter=_e(u.filter||(g.distr>=3&&g.log==10?Ug:g.distr==3&&g.log==2?Gg:nd)),u.font=Qf(u.
+font),u.labelFont=Qf(u.labelFont),u._size=u.size(o,null,d,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(ho[d]=!0,u._el=an(C$,p))}}function Ms(u,d,$,g){let[_,w,x,O]=$,E=d%
+2,q=0;return E==0&&(O||w)&&(q=d==0&&!_||d==2&&!x?ht(Ff.size/3):0),E==1&&(_||x)&&(q=d==1&&!w||d==3&&!O?ht(Wf.size/2):0),q}let Ri=o.padding=(e.padding||[Ms,Ms,Ms,Ms]).map(u=>_e(Pe(u,Ms))),Jn=o._padding=
+Ri.map((u,d)=>u(o,d,ho,0)),Tt,gt=null,bt=null,ur=s==1?k[0].idxs:null,dn=null,Ps=!1;function Ai(u,d){if(t=u??[],o.data=o._data=t,s==2){Tt=0;for(let $=1;$<k.length;$++)Tt+=t[$][0].length}else{t.length==
+0&&(o.data=o._data=t=[[]]),dn=t[0],Tt=dn.length;let $=t;if(ue==2){$=t.slice();let g=$[0]=Array(Tt);for(let _=0;_<Tt;_++)g[_]=_}o._data=t=$}if(Ko(!0),yt("setData"),ue==2&&(zo=!0),d!==!1){let $=R;$.auto(
+o,Ps)?kl():Kn(A,$.min,$.max),mo=mo||V.left>=0,on=!0,Yo()}}o.setData=Ai;function kl(){Ps=!0;let u,d;s==1&&(Tt>0?(gt=ur[0]=0,bt=ur[1]=Tt-1,u=t[0][gt],d=t[0][bt],ue==2?(u=gt,d=bt):u==d&&(ue==3?[u,d]=ll(u,
+u,R.log,!1):ue==4?[u,d]=ri(u,u,R.log,!1):R.time?d=u+ht(86400/N):[u,d]=ol(u,d,li,!0))):(gt=ur[0]=u=null,bt=ur[1]=d=null)),Kn(A,u,d)}let fr,Qo,xl,Sl,Tl,Ol,Ml,Pl,Cl,Bt;function Li(u,d,$,g,_,w){u??=df,$??=
+ii,g??="butt",_??=df,w??="round",u!=fr&&(h.strokeStyle=fr=u),_!=Qo&&(h.fillStyle=Qo=_),d!=xl&&(h.lineWidth=xl=d),w!=Tl&&(h.lineJoin=Tl=w),g!=Ol&&(h.lineCap=Ol=g),$!=Sl&&h.setLineDash(Sl=$)}function qi(u,d,$,g){
+d!=Qo&&(h.fillStyle=Qo=d),u!=Ml&&(h.font=Ml=u),$!=Pl&&(h.textAlign=Pl=$),g!=Cl&&(h.textBaseline=Cl=g)}function El(u,d,$,g,_=0){if(g.length>0&&u.auto(o,Ps)&&(d==null||d.min==null)){let w=Pe(gt,0),x=Pe(
+bt,g.length-1),O=$.min==null?U$(g,w,x,_,u.distr==3):[$.min,$.max];u.min=_n(u.min,$.min=O[0]),u.max=Dt(u.max,$.max=O[1])}}let Fi={min:null,max:null};function mp(){for(let g in P){let _=P[g];Y[g]==null&&
+(_.min==null||Y[A]!=null&&_.auto(o,Ps))&&(Y[g]=Fi)}for(let g in P){let _=P[g];Y[g]==null&&_.from!=null&&Y[_.from]!=null&&(Y[g]=Fi)}Y[A]!=null&&Ko(!0);let u={};for(let g in Y){let _=Y[g];if(_!=null){let w=u[g]=
+$s(P[g],tg);if(_.min!=null)dt(w,_);else if(g!=A||s==2)if(Tt==0&&w.from==null){let x=w.range(o,null,null,g);w.min=x[0],w.max=x[1]}else w.min=Ie,w.max=-Ie}}if(Tt>0){k.forEach((g,_)=>{if(s==1){let w=g.scale,
+x=Y[w];if(x==null)return;let O=u[w];if(_==0){let E=O.range(o,O.min,O.max,w);O.min=E[0],O.max=E[1],gt=bn(O.min,t[0]),bt=bn(O.max,t[0]),bt-gt>1&&(t[0][gt]<O.min&&gt++,t[0][bt]>O.max&&bt--),g.min=dn[gt],
+g.max=dn[bt]}else g.show&&g.auto&&El(O,x,g,t[_],g.sorted);g.idxs[0]=gt,g.idxs[1]=bt}else if(_>0&&g.show&&g.auto){let[w,x]=g.facets,O=w.scale,E=x.scale,[q,F]=t[_],W=u[O],ne=u[E];W!=null&&El(W,Y[O],w,q,
+w.sorted),ne!=null&&El(ne,Y[E],x,F,x.sorted),g.min=x.min,g.max=x.max}});for(let g in u){let _=u[g],w=Y[g];if(_.from==null&&(w==null||w.min==null)){let x=_.range(o,_.min==Ie?null:_.min,_.max==-Ie?null:
 _.max,g);_.min=x[0],_.max=x[1]}}}for(let g in u){let _=u[g];if(_.from!=null){let w=u[_.from];if(w.min==null)_.min=_.max=null;else{let x=_.range(o,w.min,w.max,g);_.min=x[0],_.max=x[1]}}}let d={},$=!1;for(let g in u){
-let _=u[g],w=P[g];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let x=w.distr;w._min=x==3?Bn(w.min):x==4?Da(w.min,w.asinh):x==100?w.fwd(w.min):w.min,w._max=x==3?Bn(w.max):x==4?Da(w.max,w.asinh):
-x==100?w.fwd(w.max):w.max,d[g]=$=!0}}if($){k.forEach((g,_)=>{s==2?_>0&&d.y&&(g._paths=null):d[g.scale]&&(g._paths=null)});for(let g in d)Ho=!0,yt("setScale",g);Ct&&V.left>=0&&(mo=on=!0)}for(let g in K)
-K[g]=null}function Ym(u){let d=Ua(gt-1,0,St-1),$=Ua(bt+1,0,St-1);for(;u[d]==null&&d>0;)d--;for(;u[$]==null&&$<St-1;)$++;return[d,$]}function Zm(){if(St>0){let u=k.some(d=>d._focus)&&It!=vn.alpha;u&&(h.
-globalAlpha=It=vn.alpha),k.forEach((d,$)=>{if($>0&&d.show&&(Ci($,!1),Ci($,!0),d._paths==null)){let g=It;It!=d.alpha&&(h.globalAlpha=It=d.alpha);let _=s==2?[0,t[$][0].length-1]:Ym(t[$]);d._paths=d.paths(
-o,$,_[0],_[1]),It!=g&&(h.globalAlpha=It=g)}}),k.forEach((d,$)=>{if($>0&&d.show){let g=It;It!=d.alpha&&(h.globalAlpha=It=d.alpha),d._paths!=null&&Ei($,!1);{let _=d._paths!=null?d._paths.gaps:null,w=d.points.
-show(o,$,gt,bt,_),x=d.points.filter(o,$,w,_);(w||x)&&(d.points._paths=d.points.paths(o,$,gt,bt,x),Ei($,!0))}It!=g&&(h.globalAlpha=It=g),yt("drawSeries",$)}}),u&&(h.globalAlpha=It=1)}}function Ci(u,d){
-let $=d?k[u].points:k[u];$._stroke=$.stroke(o,u),$._fill=$.fill(o,u)}function Ei(u,d){let $=d?k[u].points:k[u],{stroke:g,fill:_,clip:w,flags:x,_stroke:T=$._stroke,_fill:E=$._fill,_width:L=$.width}=$._paths;
-L=De(L*Ee,3);let F=null,I=L%2/2;d&&E==null&&(E=L>0?"#fff":T);let te=$.pxAlign==1&&I>0;if(te&&h.translate(I,I),!d){let Ce=Vt-L/2,Se=nn-L/2,he=Dt+L,X=fn+L;F=new Path2D,F.rect(Ce,Se,he,X)}d?Pl(T,L,$.dash,
-$.cap,E,g,_,x,w):Xm(u,T,L,$.dash,$.cap,E,g,_,x,F,w),te&&h.translate(-I,-I)}function Xm(u,d,$,g,_,w,x,T,E,L,F){let I=!1;E!=0&&G.forEach((te,Ce)=>{if(te.series[0]==u){let Se=k[te.series[1]],he=t[te.series[1]],
-X=(Se._paths||lr).band;lo(X)&&(X=te.dir==1?X[0]:X[1]);let U,ze=null;Se.show&&X&&E$(he,gt,bt)?(ze=te.fill(o,Ce)||w,U=Se._paths.clip):X=null,Pl(d,$,g,_,ze,x,T,E,L,F,U,X),I=!0}}),I||Pl(d,$,g,_,w,x,T,E,L,
-F)}let Ni=gs|Qa;function Pl(u,d,$,g,_,w,x,T,E,L,F,I){Mi(u,d,$,g,_),(E||L||I)&&(h.save(),E&&h.clip(E),L&&h.clip(L)),I?(T&Ni)==Ni?(h.clip(I),F&&h.clip(F),pr(_,x),mr(u,w,d)):T&Qa?(pr(_,x),h.clip(I),mr(u,
-w,d)):T&gs&&(h.save(),h.clip(I),F&&h.clip(F),pr(_,x),h.restore(),mr(u,w,d)):(pr(_,x),mr(u,w,d)),(E||L||I)&&h.restore()}function mr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,_)=>{h.strokeStyle=dr=_,h.
-stroke(g)}):d!=null&&u&&h.stroke(d))}function pr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Jo=g,h.fill($)}):d!=null&&u&&h.fill(d)}function ep(u,d,$,g){let _=C[u],w;if(g<=0)w=[0,0];else{let x=_.
-_space=_.space(o,u,d,$,g),T=_._incrs=_.incrs(o,u,d,$,g,x);w=Zg(d,$,T,g,x)}return _._found=w}function Cl(u,d,$,g,_,w,x,T,E,L){let F=x%2/2;v==1&&h.translate(F,F),Mi(T,x,E,L,T),h.beginPath();let I,te,Ce,
-Se,he=_+(g==0||g==3?-w:w);$==0?(te=_,Se=he):(I=_,Ce=he);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?I=Ce=u[X]:te=Se=u[X],h.moveTo(I,te),h.lineTo(Ce,Se));h.stroke(),v==1&&h.translate(-F,-F)}function tp(u){
-let d=!0;return C.forEach(($,g)=>{if(!$.show)return;let _=P[$.scale];if(_.min==null){$._show&&(d=!1,$._show=!1,Qo(!1));return}else $._show||(d=!1,$._show=!0,Qo(!1));let w=$.side,x=w%2,{min:T,max:E}=_,
-[L,F]=ep(g,T,E,x==0?ae:D);if(F==0)return;let I=_.distr==2,te=$._splits=$.splits(o,g,T,E,L,F,I),Ce=_.distr==2?te.map(U=>dn[U]):te,Se=_.distr==2?dn[te[1]]-dn[te[0]]:L,he=$._values=$.values(o,$.filter(o,
-Ce,g,F,Se),g,F,Se);$._rotate=w==2?$.rotate(o,he,g,F):0;let X=$._size;$._size=cn($.size(o,he,g,u)),X!=null&&$._size!=X&&(d=!1)}),d}function np(u){let d=!0;return Si.forEach(($,g)=>{let _=$(o,g,ho,u);_!=
-Gn[g]&&(d=!1),Gn[g]=_}),d}function op(){for(let u=0;u<C.length;u++){let d=C[u];if(!d.show||!d._show)continue;let $=d.side,g=$%2,_,w,x=d.stroke(o,u),T=$==0||$==3?-1:1,[E,L]=d._found;if(d.label!=null){let Rt=d.
-labelGap*T,Jt=ht((d._lpos+Rt)*Ee);Oi(d.labelFont[0],x,"center",$==2?"top":ef),h.save(),g==1?(_=w=0,h.translate(Jt,ht(nn+fn/2)),h.rotate(($==3?-tl:tl)/2)):(_=ht(Vt+Dt/2),w=Jt);let bo=zf(d.label)?d.label(
-o,u,E,L):d.label;h.fillText(bo,_,w),h.restore()}if(L==0)continue;let F=P[d.scale],I=g==0?Dt:fn,te=g==0?Vt:nn,Ce=d._splits,Se=F.distr==2?Ce.map(Rt=>dn[Rt]):Ce,he=F.distr==2?dn[Ce[1]]-dn[Ce[0]]:E,X=d.ticks,
-U=d.border,ze=X.show?X.size:0,ot=ht(ze*Ee),vt=ht((d.alignTo==2?d._size-ze-d.gap:d.gap)*Ee),qe=d._rotate*-tl/180,st=M(d._pos*Ee),Ut=(ot+vt)*T,Nt=st+Ut;w=g==0?Nt:0,_=g==1?Nt:0;let rn=d.font[0],mn=d.align==
-1?fs:d.align==2?La:qe>0?fs:qe<0?La:g==0?"center":$==3?La:fs,Sn=qe||g==1?"middle":$==2?"top":ef;Oi(rn,x,mn,Sn);let Gt=d.font[1]*d.lineGap,ln=Ce.map(Rt=>M(i(Rt,F,I,te))),pn=d._values;for(let Rt=0;Rt<pn.
-length;Rt++){let Jt=pn[Rt];if(Jt!=null){g==0?_=ln[Rt]:w=ln[Rt],Jt=""+Jt;let bo=Jt.indexOf(`
-`)==-1?[Jt]:Jt.split(/\n/gm);for(let At=0;At<bo.length;At++){let Yi=bo[At];qe?(h.save(),h.translate(_,w+At*Gt),h.rotate(qe),h.fillText(Yi,0,0),h.restore()):h.fillText(Yi,_,w+At*Gt)}}}X.show&&Cl(ln,X.filter(
-o,Se,u,L,he),g,$,st,ot,De(X.width*Ee,3),X.stroke(o,u),X.dash,X.cap);let Tn=d.grid;Tn.show&&Cl(ln,Tn.filter(o,Se,u,L,he),g,g==0?2:1,g==0?nn:Vt,g==0?fn:Dt,De(Tn.width*Ee,3),Tn.stroke(o,u),Tn.dash,Tn.cap),
-U.show&&Cl([st],[1],g==0?1:0,g==0?1:2,g==1?nn:Vt,g==1?fn:Dt,De(U.width*Ee,3),U.stroke(o,u),U.dash,U.cap)}yt("drawAxes")}function Qo(u){k.forEach((d,$)=>{$>0&&(d._paths=null,u&&(s==1?(d.min=null,d.max=
-null):d.facets.forEach(g=>{g.min=null,g.max=null})))})}let hr=!1,El=!1,Cs=[];function sp(){El=!1;for(let u=0;u<Cs.length;u++)yt(...Cs[u]);Cs.length=0}function Ko(){hr||(V$(Ri),hr=!0)}function rp(u,d=!1){
-hr=!0,El=d,u(o),Ri(),d&&Cs.length>0&&queueMicrotask(sp)}o.batch=rp;function Ri(){if(bl&&(Km(),bl=!1),Ho&&(Hm(),Ho=!1),cr){if(Ge(b,fs,Ie),Ge(b,"top",mt),Ge(b,nr,ae),Ge(b,or,D),Ge(y,fs,Ie),Ge(y,"top",mt),
-Ge(y,nr,ae),Ge(y,or,D),Ge(m,nr,Nn),Ge(m,or,co),p.width=ht(Nn*Ee),p.height=ht(co*Ee),C.forEach(({_el:u,_show:d,_size:$,_pos:g,side:_})=>{if(u!=null)if(d){let w=_===3||_===0?$:0,x=_%2==1;Ge(u,x?"left":"\
-top",g-w),Ge(u,x?"width":"height",$),Ge(u,x?"top":"left",x?mt:Ie),Ge(u,x?"height":"width",x?D:ae),za(u,Ao)}else Zt(u,Ao)}),dr=Jo=yl=kl=xl=Sl=Tl=Ml=vl=null,It=1,Rs(!0),Ie!=jo||mt!=uo||ae!=yn||D!=fo){Qo(
-!1);let u=ae/yn,d=D/fo;if(Ct&&!mo&&V.left>=0){V.left*=u,V.top*=d,Yo&&Pn(Yo,ht(V.left),0,ae,D),Zo&&Pn(Zo,0,ht(V.top),ae,D);for(let $=0;$<sn.length;$++){let g=sn[$];g!=null&&(Uo[$]*=u,Go[$]*=d,Pn(g,cn(Uo[$]),
-cn(Go[$]),ae,D))}}if(He.show&&!ur&&He.left>=0&&He.width>0){He.left*=u,He.width*=u,He.top*=d,He.height*=d;for(let $ in Fl)Ge(ts,$,He[$])}jo=Ie,uo=mt,yn=ae,fo=D}yt("setSize"),cr=!1}Nn>0&&co>0&&(h.clearRect(
-0,0,p.width,p.height),yt("drawClear"),Z.forEach(u=>u()),yt("draw")),He.show&&ur&&($r(He),ur=!1),Ct&&mo&&(go(null,!0,!1),mo=!1),de.show&&de.live&&on&&(Ll(),on=!1),c||(c=!0,o.status=1,yt("ready")),Ps=!1,
-hr=!1}o.redraw=(u,d)=>{Ho=d||!1,u!==!1?Qn(A,R.min,R.max):Ko()};function Nl(u,d){let $=P[u];if($.from==null){if(St==0){let g=$.range(o,d.min,d.max,u);d.min=g[0],d.max=g[1]}if(d.min>d.max){let g=d.min;d.
-min=d.max,d.max=g}if(St>1&&d.min!=null&&d.max!=null&&d.max-d.min<1e-16)return;u==A&&$.distr==2&&St>0&&(d.min=bn(d.min,t[0]),d.max=bn(d.max,t[0]),d.min==d.max&&d.max++),K[u]=d,bl=!0,Ko()}}o.setScale=Nl;
-let Rl,Al,Yo,Zo,Ai,Li,Xo,es,qi,Fi,je,Ke,Jn=!1,Tt=V.drag,_t=Tt.x,wt=Tt.y;Ct&&(V.x&&(Rl=an(h$,y)),V.y&&(Al=an($$,y)),R.ori==0?(Yo=Rl,Zo=Al):(Yo=Al,Zo=Rl),je=V.left,Ke=V.top);let He=o.select=ft({show:!0,
-over:!0,left:0,width:0,top:0,height:0},e.select),ts=He.show?an(p$,He.over?y:b):null;function $r(u,d){if(He.show){for(let $ in u)He[$]=u[$],$ in Fl&&Ge(ts,$,u[$]);d!==!1&&yt("setSelect")}}o.setSelect=$r;
-function lp(u){if(k[u].show)dt&&za(tt[u],Ao);else if(dt&&Zt(tt[u],Ao),Ct){let $=Vo?sn[0]:sn[u];$!=null&&Pn($,-10,-10,ae,D)}}function Qn(u,d,$){Nl(u,{min:d,max:$})}function kn(u,d,$,g){d.focus!=null&&fp(
-u),d.show!=null&&k.forEach((_,w)=>{w>0&&(u==w||u==null)&&(_.show=d.show,lp(w),s==2?(Qn(_.facets[0].scale,null,null),Qn(_.facets[1].scale,null,null)):Qn(_.scale,null,null),Ko())}),$!==!1&&yt("setSeries",
-u,d),g&&As("setSeries",o,u,d)}o.setSeries=kn;function ap(u,d){ft(G[u],d)}function ip(u,d){u.fill=be(u.fill||null),u.dir=Pe(u.dir,-1),d=d??G.length,G.splice(d,0,u)}function cp(u){u==null?G.length=0:G.splice(
-u,1)}o.addBand=ip,o.setBand=ap,o.delBand=cp;function up(u,d){k[u].alpha=d,Ct&&sn[u]!=null&&(sn[u].style.opacity=d),dt&&tt[u]&&(tt[u].style.opacity=d)}let Rn,Kn,$o,ns={focus:!0};function fp(u){if(u!=$o){
-let d=u==null,$=vn.alpha!=1;k.forEach((g,_)=>{if(s==1||_>0){let w=d||_==0||_==u;g._focus=d?null:w,$&&up(_,w?1:vn.alpha)}}),$o=u,$&&Ko()}}dt&&zo&&Et(sf,Ne,u=>{V._lock||(po(u),$o!=null&&kn(null,ns,!0,ut.
-setSeries))});function xn(u,d,$){let g=P[d];$&&(u=u/Ee-(g.ori==1?mt:Ie));let _=ae;g.ori==1&&(_=D,u=_-u),g.dir==-1&&(u=_-u);let w=g._min,x=g._max,T=u/_,E=w+(x-w)*T,L=g.distr;return L==3?ps(10,E):L==4?R$(
-E,g.asinh):L==100?g.bwd(E):E}function dp(u,d){let $=xn(u,A,d);return bn($,t[0],gt,bt)}o.valToIdx=u=>bn(u,t[0]),o.posToIdx=dp,o.posToVal=xn,o.valToPos=(u,d,$)=>P[d].ori==0?r(u,P[d],$?Dt:ae,$?Vt:0):a(u,
-P[d],$?fn:D,$?nn:0),o.setCursor=(u,d,$)=>{je=u.left,Ke=u.top,go(null,d,$)};function Di(u,d){Ge(ts,fs,He.left=u),Ge(ts,nr,He.width=d)}function Ii(u,d){Ge(ts,"top",He.top=u),Ge(ts,or,He.height=d)}let Es=R.
-ori==0?Di:Ii,Ns=R.ori==1?Di:Ii;function mp(){if(dt&&de.live)for(let u=s==2?1:0;u<k.length;u++){if(u==0&&tn)continue;let d=de.values[u],$=0;for(let g in d)wn[u][$++].firstChild.nodeValue=d[g]}}function Ll(u,d){
-if(u!=null&&(u.idxs?u.idxs.forEach(($,g)=>{Le[g]=$}):F$(u.idx)||Le.fill(u.idx),de.idx=Le[0]),dt&&de.live){for(let $=0;$<k.length;$++)($>0||s==1&&!tn)&&pp($,Le[$]);mp()}on=!1,d!==!1&&yt("setLegend")}o.
-setLegend=Ll;function pp(u,d){let $=k[u],g=u==0&&ie==2?dn:t[u],_;tn?_=$.values(o,u,d)??Un:(_=$.value(o,d==null?null:g[d],u,d),_=_==null?Un:{_}),de.values[u]=_}function go(u,d,$){qi=je,Fi=Ke,[je,Ke]=V.
-move(o,je,Ke),V.left=je,V.top=Ke,Ct&&(Yo&&Pn(Yo,ht(je),0,ae,D),Zo&&Pn(Zo,0,ht(Ke),ae,D));let g,_=gt>bt;Rn=Fe,Kn=null;let w=R.ori==0?ae:D,x=R.ori==1?ae:D;if(je<0||St==0||_){g=V.idx=null;for(let T=0;T<k.
-length;T++){let E=sn[T];E!=null&&Pn(E,-10,-10,ae,D)}zo&&kn(null,ns,!0,u==null&&ut.setSeries),de.live&&(Le.fill(g),on=!0)}else{let T,E,L;s==1&&(T=R.ori==0?je:Ke,E=xn(T,A),g=V.idx=bn(E,t[0],gt,bt),L=z(t[0][g],
-R,w,0));let F=-10,I=-10,te=0,Ce=0,Se=!0,he="",X="";for(let U=s==2?1:0;U<k.length;U++){let ze=k[U],ot=Le[U],vt=ot==null?null:s==1?t[U][ot]:t[U][1][ot],qe=V.dataIdx(o,U,g,E),st=qe==null?null:s==1?t[U][qe]:
-t[U][1][qe];if(on=on||st!=vt||qe!=ot,Le[U]=qe,U>0&&ze.show){let Ut=qe==null?-10:qe==g?L:z(s==1?t[0][qe]:t[U][0][qe],R,w,0),Nt=st==null?-10:ee(st,s==1?P[ze.scale]:P[ze.facets[1].scale],x,0);if(zo&&st!=
-null){let rn=R.ori==1?je:Ke,mn=$t(vn.dist(o,U,qe,Nt,rn));if(mn<Rn){let Sn=vn.bias;if(Sn!=0){let Gt=xn(rn,ze.scale),ln=st>=0?1:-1,pn=Gt>=0?1:-1;pn==ln&&(pn==1?Sn==1?st>=Gt:st<=Gt:Sn==1?st<=Gt:st>=Gt)&&
-(Rn=mn,Kn=U)}else Rn=mn,Kn=U}}if(on||Vo){let rn,mn;R.ori==0?(rn=Ut,mn=Nt):(rn=Nt,mn=Ut);let Sn,Gt,ln,pn,Tn,Rt,Jt=!0,bo=Mt.bbox;if(bo!=null){Jt=!1;let At=bo(o,U);ln=At.left,pn=At.top,Sn=At.width,Gt=At.
-height}else ln=rn,pn=mn,Sn=Gt=Mt.size(o,U);if(Rt=Mt.fill(o,U),Tn=Mt.stroke(o,U),Vo)U==Kn&&Rn<=vn.prox&&(F=ln,I=pn,te=Sn,Ce=Gt,Se=Jt,he=Rt,X=Tn);else{let At=sn[U];At!=null&&(Uo[U]=ln,Go[U]=pn,df(At,Sn,
-Gt,Jt),uf(At,Rt,Tn),Pn(At,cn(ln),cn(pn),ae,D))}}}}if(Vo){let U=vn.prox,ze=$o==null?Rn<=U:Rn>U||Kn!=$o;if(on||ze){let ot=sn[0];ot!=null&&(Uo[0]=F,Go[0]=I,df(ot,te,Ce,Se),uf(ot,he,X),Pn(ot,cn(F),cn(I),ae,
-D))}}}if(He.show&&Jn)if(u!=null){let[T,E]=ut.scales,[L,F]=ut.match,[I,te]=u.cursor.sync.scales,Ce=u.cursor.drag;if(_t=Ce._x,wt=Ce._y,_t||wt){let{left:Se,top:he,width:X,height:U}=u.select,ze=u.scales[I].
-ori,ot=u.posToVal,vt,qe,st,Ut,Nt,rn=T!=null&&L(T,I),mn=E!=null&&F(E,te);rn&&_t?(ze==0?(vt=Se,qe=X):(vt=he,qe=U),st=P[T],Ut=z(ot(vt,I),st,w,0),Nt=z(ot(vt+qe,I),st,w,0),Es(_n(Ut,Nt),$t(Nt-Ut))):Es(0,w),
-mn&&wt?(ze==1?(vt=Se,qe=X):(vt=he,qe=U),st=P[E],Ut=ee(ot(vt,te),st,x,0),Nt=ee(ot(vt+qe,te),st,x,0),Ns(_n(Ut,Nt),$t(Nt-Ut))):Ns(0,x)}else Dl()}else{let T=$t(qi-Ai),E=$t(Fi-Li);if(R.ori==1){let te=T;T=E,
-E=te}_t=Tt.x&&T>=Tt.dist,wt=Tt.y&&E>=Tt.dist;let L=Tt.uni;L!=null?_t&&wt&&(_t=T>=L,wt=E>=L,!_t&&!wt&&(E>T?wt=!0:_t=!0)):Tt.x&&Tt.y&&(_t||wt)&&(_t=wt=!0);let F,I;_t&&(R.ori==0?(F=Xo,I=je):(F=es,I=Ke),Es(
-_n(F,I),$t(I-F)),wt||Ns(0,x)),wt&&(R.ori==1?(F=Xo,I=je):(F=es,I=Ke),Ns(_n(F,I),$t(I-F)),_t||Es(0,w)),!_t&&!wt&&(Es(0,0),Ns(0,0))}if(Tt._x=_t,Tt._y=wt,u==null){if($){if(Ki!=null){let[T,E]=ut.scales;ut.
-values[0]=T!=null?xn(R.ori==0?je:Ke,T):null,ut.values[1]=E!=null?xn(R.ori==1?je:Ke,E):null}As(qa,o,je,Ke,ae,D,g)}if(zo){let T=$&&ut.setSeries,E=vn.prox;$o==null?Rn<=E&&kn(Kn,ns,!0,T):Rn>E?kn(null,ns,!0,
-T):Kn!=$o&&kn(Kn,ns,!0,T)}}on&&(de.idx=g,Ll()),d!==!1&&yt("setCursor")}let Yn=null;Object.defineProperty(o,"rect",{get(){return Yn==null&&Rs(!1),Yn}});function Rs(u=!1){u?Yn=null:(Yn=y.getBoundingClientRect(),
-yt("syncRect",Yn))}function Wi(u,d,$,g,_,w,x){V._lock||Jn&&u!=null&&u.movementX==0&&u.movementY==0||(ql(u,d,$,g,_,w,x,!1,u!=null),u!=null?go(null,!0,!0):go(d,!0,!1))}function ql(u,d,$,g,_,w,x,T,E){if(Yn==
-null&&Rs(!1),po(u),u!=null)$=u.clientX-Yn.left,g=u.clientY-Yn.top;else{if($<0||g<0){je=-10,Ke=-10;return}let[L,F]=ut.scales,I=d.cursor.sync,[te,Ce]=I.values,[Se,he]=I.scales,[X,U]=ut.match,ze=d.axes[0].
-side%2==1,ot=R.ori==0?ae:D,vt=R.ori==1?ae:D,qe=ze?w:_,st=ze?_:w,Ut=ze?g:$,Nt=ze?$:g;if(Se!=null?$=X(L,Se)?i(te,P[L],ot,0):-10:$=ot*(Ut/qe),he!=null?g=U(F,he)?i(Ce,P[F],vt,0):-10:g=vt*(Nt/st),R.ori==1){
-let rn=$;$=g,g=rn}}E&&(d==null||d.cursor.event.type==qa)&&(($<=1||$>=ae-1)&&($=No($,ae)),(g<=1||g>=D-1)&&(g=No(g,D))),T?(Ai=$,Li=g,[Xo,es]=V.move(o,$,g)):(je=$,Ke=g)}let Fl={width:0,height:0,left:0,top:0};
-function Dl(){$r(Fl,!1)}let Bi,ji,Hi,zi;function Vi(u,d,$,g,_,w,x){Jn=!0,_t=wt=Tt._x=Tt._y=!1,ql(u,d,$,g,_,w,x,!0,!1),u!=null&&(Et(Fa,ja,Ui,!1),As(nf,o,Xo,es,ae,D,null));let{left:T,top:E,width:L,height:F}=He;
-Bi=T,ji=E,Hi=L,zi=F}function Ui(u,d,$,g,_,w,x){Jn=Tt._x=Tt._y=!1,ql(u,d,$,g,_,w,x,!1,!0);let{left:T,top:E,width:L,height:F}=He,I=L>0||F>0,te=Bi!=T||ji!=E||Hi!=L||zi!=F;if(I&&te&&$r(He),Tt.setScale&&I&&
-te){let Ce=T,Se=L,he=E,X=F;if(R.ori==1&&(Ce=E,Se=F,he=T,X=L),_t&&Qn(A,xn(Ce,A),xn(Ce+Se,A)),wt)for(let U in P){let ze=P[U];U!=A&&ze.from==null&&ze.min!=Fe&&Qn(U,xn(he+X,U),xn(he,U))}Dl()}else V.lock&&
-(V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Bo(Fa,ja),As(Fa,o,je,Ke,ae,D,null))}function hp(u,d,$,g,_,w,x){if(V._lock)return;po(u);let T=Jn;if(Jn){let E=!0,L=!0,F=10,I,te;R.ori==0?(I=_t,te=wt):(I=wt,
-te=_t),I&&te&&(E=je<=F||je>=ae-F,L=Ke<=F||Ke>=D-F),I&&E&&(je=je<Xo?0:ae),te&&L&&(Ke=Ke<es?0:D),go(null,!0,!0),Jn=!1}je=-10,Ke=-10,Le.fill(null),go(null,!0,!0),T&&(Jn=T)}function Gi(u,d,$,g,_,w,x){V._lock||
-(po(u),wl(),Dl(),u!=null&&As(rf,o,je,Ke,ae,D,null))}function Ji(){C.forEach(Xg),_l(o.width,o.height,!0)}Lo(nl,ms,Ji);let os={};os.mousedown=Vi,os.mousemove=Wi,os.mouseup=Ui,os.dblclick=Gi,os.setSeries=
-(u,d,$,g)=>{let _=ut.match[2];$=_(o,d,$),$!=-1&&kn($,g,!0,!1)},Ct&&(Et(nf,y,Vi),Et(qa,y,Wi),Et(of,y,u=>{po(u),Rs(!1)}),Et(sf,y,hp),Et(rf,y,Gi),Ka.add(o),o.syncRect=Rs);let gr=o.hooks=e.hooks||{};function yt(u,d,$){
-El?Cs.push([u,d,$]):u in gr&&gr[u].forEach(g=>{g.call(null,o,d,$)})}(e.plugins||[]).forEach(u=>{for(let d in u.hooks)gr[d]=(gr[d]||[]).concat(u.hooks[d])});let Qi=(u,d,$)=>$,ut=ft({key:null,setSeries:!1,
-filters:{pub:gf,sub:gf},scales:[A,k[1]?k[1].scale:null],match:[bf,bf,Qi],values:[null,null]},V.sync);ut.match.length==2&&ut.match.push(Qi),V.sync=ut;let Ki=ut.key,Il=pd(Ki);function As(u,d,$,g,_,w,x){
-ut.filters.pub(u,d,$,g,_,w,x)&&Il.pub(u,d,$,g,_,w,x)}Il.sub(o);function $p(u,d,$,g,_,w,x){ut.filters.sub(u,d,$,g,_,w,x)&&os[u](null,d,$,g,_,w,x)}o.pub=$p;function gp(){Il.unsub(o),Ka.delete(o),io.clear(),
-Va(nl,ms,Ji),f.remove(),Ne?.remove(),yt("destroy")}o.destroy=gp;function Wl(){yt("init",e,t),Ti(t||e.data,!1),K[A]?Nl(A,K[A]):wl(),ur=He.show&&(He.width>0||He.height>0),mo=on=!0,_l(e.width,e.height)}return k.
-forEach(xi),C.forEach(Qm),n?n instanceof HTMLElement?(n.appendChild(f),Wl()):n(o,Wl):Wl(),o}xt.assign=ft;xt.fmtNum=oi;xt.rangeNum=ol;xt.rangeLog=ll;xt.rangeAsinh=ti;xt.orient=Fo;xt.pxRatio=Ee;xt.join=
-z$;xt.fmtDate=ri,xt.tzDate=tg;xt.sync=pd;{xt.addGap=Fg,xt.clipGaps=cl;let e=xt.paths={points:wd};e.linear=vd,e.stepped=Wg,e.bars=Bg,e.spline=Hg}var Td=150,ys=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],vs=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Cn(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
-a=ye(null),i=ye(void 0),c=ye(e),[f,p]=j(null);c.current=e,Be(()=>{let m=a.current,b=new xt({...e0(()=>c.current,p),width:m.clientWidth,height:Td},[[]],m);i.current=b;let y=new ResizeObserver(()=>b.setSize(
-{width:m.clientWidth,height:Td})),v=()=>b.redraw(!1,!0);return y.observe(m),addEventListener("theme",v),document.fonts.ready.then(v),()=>{y.disconnect(),removeEventListener("theme",v),b.destroy()}},[]),
-Be(()=>{let m=o.map(({values:b})=>r?b.map(y=>y===null?y:Math.max(y,ys[0])):b);i.current?.setData([n,...m])},[n]);let h=({values:m})=>(f===null?m.findLast(b=>b!==null):m[f])??null;return l`<section class="card plot">
+let _=u[g],w=P[g];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let x=w.distr;w._min=x==3?Hn(w.min):x==4?Ha(w.min,w.asinh):x==100?w.fwd(w.min):w.min,w._max=x==3?Hn(w.max):x==4?Ha(w.max,w.asinh):
+x==100?w.fwd(w.max):w.max,d[g]=$=!0}}if($){k.forEach((g,_)=>{s==2?_>0&&d.y&&(g._paths=null):d[g.scale]&&(g._paths=null)});for(let g in d)zo=!0,yt("setScale",g);Rt&&V.left>=0&&(mo=on=!0)}for(let g in Y)
+Y[g]=null}function pp(u){let d=Ka(gt-1,0,Tt-1),$=Ka(bt+1,0,Tt-1);for(;u[d]==null&&d>0;)d--;for(;u[$]==null&&$<Tt-1;)$++;return[d,$]}function hp(){if(Tt>0){let u=k.some(d=>d._focus)&&Bt!=vn.alpha;u&&(h.
+globalAlpha=Bt=vn.alpha),k.forEach((d,$)=>{if($>0&&d.show&&(Di($,!1),Di($,!0),d._paths==null)){let g=Bt;Bt!=d.alpha&&(h.globalAlpha=Bt=d.alpha);let _=s==2?[0,t[$][0].length-1]:pp(t[$]);d._paths=d.paths(
+o,$,_[0],_[1]),Bt!=g&&(h.globalAlpha=Bt=g)}}),k.forEach((d,$)=>{if($>0&&d.show){let g=Bt;Bt!=d.alpha&&(h.globalAlpha=Bt=d.alpha),d._paths!=null&&Ii($,!1);{let _=d._paths!=null?d._paths.gaps:null,w=d.points.
+show(o,$,gt,bt,_),x=d.points.filter(o,$,w,_);(w||x)&&(d.points._paths=d.points.paths(o,$,gt,bt,x),Ii($,!0))}Bt!=g&&(h.globalAlpha=Bt=g),yt("drawSeries",$)}}),u&&(h.globalAlpha=Bt=1)}}function Di(u,d){
+let $=d?k[u].points:k[u];$._stroke=$.stroke(o,u),$._fill=$.fill(o,u)}function Ii(u,d){let $=d?k[u].points:k[u],{stroke:g,fill:_,clip:w,flags:x,_stroke:O=$._stroke,_fill:E=$._fill,_width:q=$.width}=$._paths;
+q=We(q*Ee,3);let F=null,W=q%2/2;d&&E==null&&(E=q>0?"#fff":O);let ne=$.pxAlign==1&&W>0;if(ne&&h.translate(W,W),!d){let Ce=Vt-q/2,Te=nn-q/2,$e=Wt+q,X=fn+q;F=new Path2D,F.rect(Ce,Te,$e,X)}d?Nl(O,q,$.dash,
+$.cap,E,g,_,x,w):$p(u,O,q,$.dash,$.cap,E,g,_,x,F,w),ne&&h.translate(-W,-W)}function $p(u,d,$,g,_,w,x,O,E,q,F){let W=!1;E!=0&&G.forEach((ne,Ce)=>{if(ne.series[0]==u){let Te=k[ne.series[1]],$e=t[ne.series[1]],
+X=(Te._paths||rr).band;lo(X)&&(X=ne.dir==1?X[0]:X[1]);let U,Ue=null;Te.show&&X&&J$($e,gt,bt)?(Ue=ne.fill(o,Ce)||w,U=Te._paths.clip):X=null,Nl(d,$,g,_,Ue,x,O,E,q,F,U,X),W=!0}}),W||Nl(d,$,g,_,w,x,O,E,q,
+F)}let Wi=gs|Xa;function Nl(u,d,$,g,_,w,x,O,E,q,F,W){Li(u,d,$,g,_),(E||q||W)&&(h.save(),E&&h.clip(E),q&&h.clip(q)),W?(O&Wi)==Wi?(h.clip(W),F&&h.clip(F),mr(_,x),dr(u,w,d)):O&Xa?(mr(_,x),h.clip(W),dr(u,
+w,d)):O&gs&&(h.save(),h.clip(W),F&&h.clip(F),mr(_,x),h.restore(),dr(u,w,d)):(mr(_,x),dr(u,w,d)),(E||q||W)&&h.restore()}function dr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,_)=>{h.strokeStyle=fr=_,h.
+stroke(g)}):d!=null&&u&&h.stroke(d))}function mr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Qo=g,h.fill($)}):d!=null&&u&&h.fill(d)}function gp(u,d,$,g){let _=C[u],w;if(g<=0)w=[0,0];else{let x=_.
+_space=_.space(o,u,d,$,g),O=_._incrs=_.incrs(o,u,d,$,g,x);w=hb(d,$,O,g,x)}return _._found=w}function Rl(u,d,$,g,_,w,x,O,E,q){let F=x%2/2;v==1&&h.translate(F,F),Li(O,x,E,q,O),h.beginPath();let W,ne,Ce,
+Te,$e=_+(g==0||g==3?-w:w);$==0?(ne=_,Te=$e):(W=_,Ce=$e);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?W=Ce=u[X]:ne=Te=u[X],h.moveTo(W,ne),h.lineTo(Ce,Te));h.stroke(),v==1&&h.translate(-F,-F)}function bp(u){
+let d=!0;return C.forEach(($,g)=>{if(!$.show)return;let _=P[$.scale];if(_.min==null){$._show&&(d=!1,$._show=!1,Ko(!1));return}else $._show||(d=!1,$._show=!0,Ko(!1));let w=$.side,x=w%2,{min:O,max:E}=_,
+[q,F]=gp(g,O,E,x==0?ce:D);if(F==0)return;let W=_.distr==2,ne=$._splits=$.splits(o,g,O,E,q,F,W),Ce=_.distr==2?ne.map(U=>dn[U]):ne,Te=_.distr==2?dn[ne[1]]-dn[ne[0]]:q,$e=$._values=$.values(o,$.filter(o,
+Ce,g,F,Te),g,F,Te);$._rotate=w==2?$.rotate(o,$e,g,F):0;let X=$._size;$._size=cn($.size(o,$e,g,u)),X!=null&&$._size!=X&&(d=!1)}),d}function _p(u){let d=!0;return Ri.forEach(($,g)=>{let _=$(o,g,ho,u);_!=
+Jn[g]&&(d=!1),Jn[g]=_}),d}function wp(){for(let u=0;u<C.length;u++){let d=C[u];if(!d.show||!d._show)continue;let $=d.side,g=$%2,_,w,x=d.stroke(o,u),O=$==0||$==3?-1:1,[E,q]=d._found;if(d.label!=null){let qt=d.
+labelGap*O,Jt=ht((d._lpos+qt)*Ee);qi(d.labelFont[0],x,"center",$==2?"top":ff),h.save(),g==1?(_=w=0,h.translate(Jt,ht(nn+fn/2)),h.rotate(($==3?-tl:tl)/2)):(_=ht(Vt+Wt/2),w=Jt);let bo=ed(d.label)?d.label(
+o,u,E,q):d.label;h.fillText(bo,_,w),h.restore()}if(q==0)continue;let F=P[d.scale],W=g==0?Wt:fn,ne=g==0?Vt:nn,Ce=d._splits,Te=F.distr==2?Ce.map(qt=>dn[qt]):Ce,$e=F.distr==2?dn[Ce[1]]-dn[Ce[0]]:E,X=d.ticks,
+U=d.border,Ue=X.show?X.size:0,rt=ht(Ue*Ee),vt=ht((d.alignTo==2?d._size-Ue-d.gap:d.gap)*Ee),qe=d._rotate*-tl/180,lt=M(d._pos*Ee),Ut=(rt+vt)*O,Lt=lt+Ut;w=g==0?Lt:0,_=g==1?Lt:0;let rn=d.font[0],mn=d.align==
+1?fs:d.align==2?Ia:qe>0?fs:qe<0?Ia:g==0?"center":$==3?Ia:fs,Sn=qe||g==1?"middle":$==2?"top":ff;qi(rn,x,mn,Sn);let Gt=d.font[1]*d.lineGap,ln=Ce.map(qt=>M(i(qt,F,W,ne))),pn=d._values;for(let qt=0;qt<pn.
+length;qt++){let Jt=pn[qt];if(Jt!=null){g==0?_=ln[qt]:w=ln[qt],Jt=""+Jt;let bo=Jt.indexOf(`
+`)==-1?[Jt]:Jt.split(/\n/gm);for(let Ft=0;Ft<bo.length;Ft++){let rc=bo[Ft];qe?(h.save(),h.translate(_,w+Ft*Gt),h.rotate(qe),h.fillText(rc,0,0),h.restore()):h.fillText(rc,_,w+Ft*Gt)}}}X.show&&Rl(ln,X.filter(
+o,Te,u,q,$e),g,$,lt,rt,We(X.width*Ee,3),X.stroke(o,u),X.dash,X.cap);let Tn=d.grid;Tn.show&&Rl(ln,Tn.filter(o,Te,u,q,$e),g,g==0?2:1,g==0?nn:Vt,g==0?fn:Wt,We(Tn.width*Ee,3),Tn.stroke(o,u),Tn.dash,Tn.cap),
+U.show&&Rl([lt],[1],g==0?1:0,g==0?1:2,g==1?nn:Vt,g==1?fn:Wt,We(U.width*Ee,3),U.stroke(o,u),U.dash,U.cap)}yt("drawAxes")}function Ko(u){k.forEach((d,$)=>{$>0&&(d._paths=null,u&&(s==1?(d.min=null,d.max=
+null):d.facets.forEach(g=>{g.min=null,g.max=null})))})}let pr=!1,Al=!1,Cs=[];function yp(){Al=!1;for(let u=0;u<Cs.length;u++)yt(...Cs[u]);Cs.length=0}function Yo(){pr||(ig(Bi),pr=!0)}function vp(u,d=!1){
+pr=!0,Al=d,u(o),Bi(),d&&Cs.length>0&&queueMicrotask(yp)}o.batch=vp;function Bi(){if(yl&&(mp(),yl=!1),zo&&(lp(),zo=!1),ir){if(Je(b,fs,Be),Je(b,"top",pt),Je(b,tr,ce),Je(b,nr,D),Je(y,fs,Be),Je(y,"top",pt),
+Je(y,tr,ce),Je(y,nr,D),Je(p,tr,Rn),Je(p,nr,co),m.width=ht(Rn*Ee),m.height=ht(co*Ee),C.forEach(({_el:u,_show:d,_size:$,_pos:g,side:_})=>{if(u!=null)if(d){let w=_===3||_===0?$:0,x=_%2==1;Je(u,x?"left":"\
+top",g-w),Je(u,x?"width":"height",$),Je(u,x?"top":"left",x?pt:Be),Je(u,x?"height":"width",x?D:ce),Ja(u,Lo)}else Zt(u,Lo)}),fr=Qo=xl=Tl=Ol=Ml=Pl=Cl=Sl=null,Bt=1,Rs(!0),Be!=jo||pt!=uo||ce!=yn||D!=fo){Ko(
+!1);let u=ce/yn,d=D/fo;if(Rt&&!mo&&V.left>=0){V.left*=u,V.top*=d,Zo&&Cn(Zo,ht(V.left),0,ce,D),Xo&&Cn(Xo,0,ht(V.top),ce,D);for(let $=0;$<sn.length;$++){let g=sn[$];g!=null&&(Go[$]*=u,Jo[$]*=d,Cn(g,cn(Go[$]),
+cn(Jo[$]),ce,D))}}if(Ve.show&&!cr&&Ve.left>=0&&Ve.width>0){Ve.left*=u,Ve.width*=u,Ve.top*=d,Ve.height*=d;for(let $ in Wl)Je(ns,$,Ve[$])}jo=Be,uo=pt,yn=ce,fo=D}yt("setSize"),ir=!1}Rn>0&&co>0&&(h.clearRect(
+0,0,m.width,m.height),yt("drawClear"),Z.forEach(u=>u()),yt("draw")),Ve.show&&cr&&(hr(Ve),cr=!1),Rt&&mo&&(go(null,!0,!1),mo=!1),de.show&&de.live&&on&&(Dl(),on=!1),c||(c=!0,o.status=1,yt("ready")),Ps=!1,
+pr=!1}o.redraw=(u,d)=>{zo=d||!1,u!==!1?Kn(A,R.min,R.max):Yo()};function Ll(u,d){let $=P[u];if($.from==null){if(Tt==0){let g=$.range(o,d.min,d.max,u);d.min=g[0],d.max=g[1]}if(d.min>d.max){let g=d.min;d.
+min=d.max,d.max=g}if(Tt>1&&d.min!=null&&d.max!=null&&d.max-d.min<1e-16)return;u==A&&$.distr==2&&Tt>0&&(d.min=bn(d.min,t[0]),d.max=bn(d.max,t[0]),d.min==d.max&&d.max++),Y[u]=d,yl=!0,Yo()}}o.setScale=Ll;
+let ql,Fl,Zo,Xo,Hi,ji,es,ts,zi,Vi,ze,Ye,Qn=!1,Ot=V.drag,_t=Ot.x,wt=Ot.y;Rt&&(V.x&&(ql=an(N$,y)),V.y&&(Fl=an(R$,y)),R.ori==0?(Zo=ql,Xo=Fl):(Zo=Fl,Xo=ql),ze=V.left,Ye=V.top);let Ve=o.select=dt({show:!0,
+over:!0,left:0,width:0,top:0,height:0},e.select),ns=Ve.show?an(E$,Ve.over?y:b):null;function hr(u,d){if(Ve.show){for(let $ in u)Ve[$]=u[$],$ in Wl&&Je(ns,$,u[$]);d!==!1&&yt("setSelect")}}o.setSelect=hr;
+function kp(u){if(k[u].show)mt&&Ja(tt[u],Lo);else if(mt&&Zt(tt[u],Lo),Rt){let $=Uo?sn[0]:sn[u];$!=null&&Cn($,-10,-10,ce,D)}}function Kn(u,d,$){Ll(u,{min:d,max:$})}function kn(u,d,$,g){d.focus!=null&&Mp(
+u),d.show!=null&&k.forEach((_,w)=>{w>0&&(u==w||u==null)&&(_.show=d.show,kp(w),s==2?(Kn(_.facets[0].scale,null,null),Kn(_.facets[1].scale,null,null)):Kn(_.scale,null,null),Yo())}),$!==!1&&yt("setSeries",
+u,d),g&&As("setSeries",o,u,d)}o.setSeries=kn;function xp(u,d){dt(G[u],d)}function Sp(u,d){u.fill=_e(u.fill||null),u.dir=Pe(u.dir,-1),d=d??G.length,G.splice(d,0,u)}function Tp(u){u==null?G.length=0:G.splice(
+u,1)}o.addBand=Sp,o.setBand=xp,o.delBand=Tp;function Op(u,d){k[u].alpha=d,Rt&&sn[u]!=null&&(sn[u].style.opacity=d),mt&&tt[u]&&(tt[u].style.opacity=d)}let An,Yn,$o,os={focus:!0};function Mp(u){if(u!=$o){
+let d=u==null,$=vn.alpha!=1;k.forEach((g,_)=>{if(s==1||_>0){let w=d||_==0||_==u;g._focus=d?null:w,$&&Op(_,w?1:vn.alpha)}}),$o=u,$&&Yo()}}mt&&Vo&&At(hf,Ne,u=>{V._lock||(po(u),$o!=null&&kn(null,os,!0,ft.
+setSeries))});function xn(u,d,$){let g=P[d];$&&(u=u/Ee-(g.ori==1?pt:Be));let _=ce;g.ori==1&&(_=D,u=_-u),g.dir==-1&&(u=_-u);let w=g._min,x=g._max,O=u/_,E=w+(x-w)*O,q=g.distr;return q==3?ps(10,E):q==4?K$(
+E,g.asinh):q==100?g.bwd(E):E}function Pp(u,d){let $=xn(u,A,d);return bn($,t[0],gt,bt)}o.valToIdx=u=>bn(u,t[0]),o.posToIdx=Pp,o.posToVal=xn,o.valToPos=(u,d,$)=>P[d].ori==0?r(u,P[d],$?Wt:ce,$?Vt:0):a(u,
+P[d],$?fn:D,$?nn:0),o.setCursor=(u,d,$)=>{ze=u.left,Ye=u.top,go(null,d,$)};function Ui(u,d){Je(ns,fs,Ve.left=u),Je(ns,tr,Ve.width=d)}function Gi(u,d){Je(ns,"top",Ve.top=u),Je(ns,nr,Ve.height=d)}let Es=R.
+ori==0?Ui:Gi,Ns=R.ori==1?Ui:Gi;function Cp(){if(mt&&de.live)for(let u=s==2?1:0;u<k.length;u++){if(u==0&&tn)continue;let d=de.values[u],$=0;for(let g in d)wn[u][$++].firstChild.nodeValue=d[g]}}function Dl(u,d){
+if(u!=null&&(u.idxs?u.idxs.forEach(($,g)=>{Le[g]=$}):eg(u.idx)||Le.fill(u.idx),de.idx=Le[0]),mt&&de.live){for(let $=0;$<k.length;$++)($>0||s==1&&!tn)&&Ep($,Le[$]);Cp()}on=!1,d!==!1&&yt("setLegend")}o.
+setLegend=Dl;function Ep(u,d){let $=k[u],g=u==0&&ue==2?dn:t[u],_;tn?_=$.values(o,u,d)??Gn:(_=$.value(o,d==null?null:g[d],u,d),_=_==null?Gn:{_}),de.values[u]=_}function go(u,d,$){zi=ze,Vi=Ye,[ze,Ye]=V.
+move(o,ze,Ye),V.left=ze,V.top=Ye,Rt&&(Zo&&Cn(Zo,ht(ze),0,ce,D),Xo&&Cn(Xo,0,ht(Ye),ce,D));let g,_=gt>bt;An=Ie,Yn=null;let w=R.ori==0?ce:D,x=R.ori==1?ce:D;if(ze<0||Tt==0||_){g=V.idx=null;for(let O=0;O<k.
+length;O++){let E=sn[O];E!=null&&Cn(E,-10,-10,ce,D)}Vo&&kn(null,os,!0,u==null&&ft.setSeries),de.live&&(Le.fill(g),on=!0)}else{let O,E,q;s==1&&(O=R.ori==0?ze:Ye,E=xn(O,A),g=V.idx=bn(E,t[0],gt,bt),q=z(t[0][g],
+R,w,0));let F=-10,W=-10,ne=0,Ce=0,Te=!0,$e="",X="";for(let U=s==2?1:0;U<k.length;U++){let Ue=k[U],rt=Le[U],vt=rt==null?null:s==1?t[U][rt]:t[U][1][rt],qe=V.dataIdx(o,U,g,E),lt=qe==null?null:s==1?t[U][qe]:
+t[U][1][qe];if(on=on||lt!=vt||qe!=rt,Le[U]=qe,U>0&&Ue.show){let Ut=qe==null?-10:qe==g?q:z(s==1?t[0][qe]:t[U][0][qe],R,w,0),Lt=lt==null?-10:te(lt,s==1?P[Ue.scale]:P[Ue.facets[1].scale],x,0);if(Vo&&lt!=
+null){let rn=R.ori==1?ze:Ye,mn=$t(vn.dist(o,U,qe,Lt,rn));if(mn<An){let Sn=vn.bias;if(Sn!=0){let Gt=xn(rn,Ue.scale),ln=lt>=0?1:-1,pn=Gt>=0?1:-1;pn==ln&&(pn==1?Sn==1?lt>=Gt:lt<=Gt:Sn==1?lt<=Gt:lt>=Gt)&&
+(An=mn,Yn=U)}else An=mn,Yn=U}}if(on||Uo){let rn,mn;R.ori==0?(rn=Ut,mn=Lt):(rn=Lt,mn=Ut);let Sn,Gt,ln,pn,Tn,qt,Jt=!0,bo=Pt.bbox;if(bo!=null){Jt=!1;let Ft=bo(o,U);ln=Ft.left,pn=Ft.top,Sn=Ft.width,Gt=Ft.
+height}else ln=rn,pn=mn,Sn=Gt=Pt.size(o,U);if(qt=Pt.fill(o,U),Tn=Pt.stroke(o,U),Uo)U==Yn&&An<=vn.prox&&(F=ln,W=pn,ne=Sn,Ce=Gt,Te=Jt,$e=qt,X=Tn);else{let Ft=sn[U];Ft!=null&&(Go[U]=ln,Jo[U]=pn,vf(Ft,Sn,
+Gt,Jt),wf(Ft,qt,Tn),Cn(Ft,cn(ln),cn(pn),ce,D))}}}}if(Uo){let U=vn.prox,Ue=$o==null?An<=U:An>U||Yn!=$o;if(on||Ue){let rt=sn[0];rt!=null&&(Go[0]=F,Jo[0]=W,vf(rt,ne,Ce,Te),wf(rt,$e,X),Cn(rt,cn(F),cn(W),ce,
+D))}}}if(Ve.show&&Qn)if(u!=null){let[O,E]=ft.scales,[q,F]=ft.match,[W,ne]=u.cursor.sync.scales,Ce=u.cursor.drag;if(_t=Ce._x,wt=Ce._y,_t||wt){let{left:Te,top:$e,width:X,height:U}=u.select,Ue=u.scales[W].
+ori,rt=u.posToVal,vt,qe,lt,Ut,Lt,rn=O!=null&&q(O,W),mn=E!=null&&F(E,ne);rn&&_t?(Ue==0?(vt=Te,qe=X):(vt=$e,qe=U),lt=P[O],Ut=z(rt(vt,W),lt,w,0),Lt=z(rt(vt+qe,W),lt,w,0),Es(_n(Ut,Lt),$t(Lt-Ut))):Es(0,w),
+mn&&wt?(Ue==1?(vt=Te,qe=X):(vt=$e,qe=U),lt=P[E],Ut=te(rt(vt,ne),lt,x,0),Lt=te(rt(vt+qe,ne),lt,x,0),Ns(_n(Ut,Lt),$t(Lt-Ut))):Ns(0,x)}else Bl()}else{let O=$t(zi-Hi),E=$t(Vi-ji);if(R.ori==1){let ne=O;O=E,
+E=ne}_t=Ot.x&&O>=Ot.dist,wt=Ot.y&&E>=Ot.dist;let q=Ot.uni;q!=null?_t&&wt&&(_t=O>=q,wt=E>=q,!_t&&!wt&&(E>O?wt=!0:_t=!0)):Ot.x&&Ot.y&&(_t||wt)&&(_t=wt=!0);let F,W;_t&&(R.ori==0?(F=es,W=ze):(F=ts,W=Ye),Es(
+_n(F,W),$t(W-F)),wt||Ns(0,x)),wt&&(R.ori==1?(F=es,W=ze):(F=ts,W=Ye),Ns(_n(F,W),$t(W-F)),_t||Es(0,w)),!_t&&!wt&&(Es(0,0),Ns(0,0))}if(Ot._x=_t,Ot._y=wt,u==null){if($){if(sc!=null){let[O,E]=ft.scales;ft.
+values[0]=O!=null?xn(R.ori==0?ze:Ye,O):null,ft.values[1]=E!=null?xn(R.ori==1?ze:Ye,E):null}As(Wa,o,ze,Ye,ce,D,g)}if(Vo){let O=$&&ft.setSeries,E=vn.prox;$o==null?An<=E&&kn(Yn,os,!0,O):An>E?kn(null,os,!0,
+O):Yn!=$o&&kn(Yn,os,!0,O)}}on&&(de.idx=g,Dl()),d!==!1&&yt("setCursor")}let Zn=null;Object.defineProperty(o,"rect",{get(){return Zn==null&&Rs(!1),Zn}});function Rs(u=!1){u?Zn=null:(Zn=y.getBoundingClientRect(),
+yt("syncRect",Zn))}function Ji(u,d,$,g,_,w,x){V._lock||Qn&&u!=null&&u.movementX==0&&u.movementY==0||(Il(u,d,$,g,_,w,x,!1,u!=null),u!=null?go(null,!0,!0):go(d,!0,!1))}function Il(u,d,$,g,_,w,x,O,E){if(Zn==
+null&&Rs(!1),po(u),u!=null)$=u.clientX-Zn.left,g=u.clientY-Zn.top;else{if($<0||g<0){ze=-10,Ye=-10;return}let[q,F]=ft.scales,W=d.cursor.sync,[ne,Ce]=W.values,[Te,$e]=W.scales,[X,U]=ft.match,Ue=d.axes[0].
+side%2==1,rt=R.ori==0?ce:D,vt=R.ori==1?ce:D,qe=Ue?w:_,lt=Ue?_:w,Ut=Ue?g:$,Lt=Ue?$:g;if(Te!=null?$=X(q,Te)?i(ne,P[q],rt,0):-10:$=rt*(Ut/qe),$e!=null?g=U(F,$e)?i(Ce,P[F],vt,0):-10:g=vt*(Lt/lt),R.ori==1){
+let rn=$;$=g,g=rn}}E&&(d==null||d.cursor.event.type==Wa)&&(($<=1||$>=ce-1)&&($=Ro($,ce)),(g<=1||g>=D-1)&&(g=Ro(g,D))),O?(Hi=$,ji=g,[es,ts]=V.move(o,$,g)):(ze=$,Ye=g)}let Wl={width:0,height:0,left:0,top:0};
+function Bl(){hr(Wl,!1)}let Qi,Ki,Yi,Zi;function Xi(u,d,$,g,_,w,x){Qn=!0,_t=wt=Ot._x=Ot._y=!1,Il(u,d,$,g,_,w,x,!0,!1),u!=null&&(At(Ba,Ua,ec,!1),As(mf,o,es,ts,ce,D,null));let{left:O,top:E,width:q,height:F}=Ve;
+Qi=O,Ki=E,Yi=q,Zi=F}function ec(u,d,$,g,_,w,x){Qn=Ot._x=Ot._y=!1,Il(u,d,$,g,_,w,x,!1,!0);let{left:O,top:E,width:q,height:F}=Ve,W=q>0||F>0,ne=Qi!=O||Ki!=E||Yi!=q||Zi!=F;if(W&&ne&&hr(Ve),Ot.setScale&&W&&
+ne){let Ce=O,Te=q,$e=E,X=F;if(R.ori==1&&(Ce=E,Te=F,$e=O,X=q),_t&&Kn(A,xn(Ce,A),xn(Ce+Te,A)),wt)for(let U in P){let Ue=P[U];U!=A&&Ue.from==null&&Ue.min!=Ie&&Kn(U,xn($e+X,U),xn($e,U))}Bl()}else V.lock&&
+(V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Ho(Ba,Ua),As(Ba,o,ze,Ye,ce,D,null))}function Np(u,d,$,g,_,w,x){if(V._lock)return;po(u);let O=Qn;if(Qn){let E=!0,q=!0,F=10,W,ne;R.ori==0?(W=_t,ne=wt):(W=wt,
+ne=_t),W&&ne&&(E=ze<=F||ze>=ce-F,q=Ye<=F||Ye>=D-F),W&&E&&(ze=ze<es?0:ce),ne&&q&&(Ye=Ye<ts?0:D),go(null,!0,!0),Qn=!1}ze=-10,Ye=-10,Le.fill(null),go(null,!0,!0),O&&(Qn=O)}function tc(u,d,$,g,_,w,x){V._lock||
+(po(u),kl(),Bl(),u!=null&&As($f,o,ze,Ye,ce,D,null))}function nc(){C.forEach($b),vl(o.width,o.height,!0)}qo(nl,ms,nc);let ss={};ss.mousedown=Xi,ss.mousemove=Ji,ss.mouseup=ec,ss.dblclick=tc,ss.setSeries=
+(u,d,$,g)=>{let _=ft.match[2];$=_(o,d,$),$!=-1&&kn($,g,!0,!1)},Rt&&(At(mf,y,Xi),At(Wa,y,Ji),At(pf,y,u=>{po(u),Rs(!1)}),At(hf,y,Np),At($f,y,tc),ei.add(o),o.syncRect=Rs);let $r=o.hooks=e.hooks||{};function yt(u,d,$){
+Al?Cs.push([u,d,$]):u in $r&&$r[u].forEach(g=>{g.call(null,o,d,$)})}(e.plugins||[]).forEach(u=>{for(let d in u.hooks)$r[d]=($r[d]||[]).concat(u.hooks[d])});let oc=(u,d,$)=>$,ft=dt({key:null,setSeries:!1,
+filters:{pub:Of,sub:Of},scales:[A,k[1]?k[1].scale:null],match:[Mf,Mf,oc],values:[null,null]},V.sync);ft.match.length==2&&ft.match.push(oc),V.sync=ft;let sc=ft.key,Hl=xd(sc);function As(u,d,$,g,_,w,x){
+ft.filters.pub(u,d,$,g,_,w,x)&&Hl.pub(u,d,$,g,_,w,x)}Hl.sub(o);function Rp(u,d,$,g,_,w,x){ft.filters.sub(u,d,$,g,_,w,x)&&ss[u](null,d,$,g,_,w,x)}o.pub=Rp;function Ap(){Hl.unsub(o),ei.delete(o),io.clear(),
+Qa(nl,ms,nc),f.remove(),Ne?.remove(),yt("destroy")}o.destroy=Ap;function jl(){yt("init",e,t),Ai(t||e.data,!1),Y[A]?Ll(A,Y[A]):kl(),cr=Ve.show&&(Ve.width>0||Ve.height>0),mo=on=!0,vl(e.width,e.height)}return k.
+forEach(Ni),C.forEach(dp),n?n instanceof HTMLElement?(n.appendChild(f),jl()):n(o,jl):jl(),o}St.assign=dt;St.fmtNum=ai;St.rangeNum=ol;St.rangeLog=ll;St.rangeAsinh=ri;St.orient=Do;St.pxRatio=Ee;St.join=
+ag;St.fmtDate=ci,St.tzDate=bg;St.sync=xd;{St.addGap=eb,St.clipGaps=cl;let e=St.paths={points:Cd};e.linear=Nd,e.stepped=ob,e.bars=sb,e.spline=lb}var qd=150,ys=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],vs=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function En(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
+a=ge(null),i=ge(void 0),c=ge(e),[f,m]=j(null);c.current=e,Fe(()=>{let p=a.current,b=new St({...gb(()=>c.current,m),width:p.clientWidth,height:qd},[[]],p);i.current=b;let y=new ResizeObserver(()=>b.setSize(
+{width:p.clientWidth,height:qd})),v=()=>b.redraw(!1,!0);return y.observe(p),addEventListener("theme",v),document.fonts.ready.then(v),()=>{y.disconnect(),removeEventListener("theme",v),b.destroy()}},[]),
+Fe(()=>{let p=o.map(({values:b})=>r?b.map(y=>y===null?y:Math.max(y,ys[0])):b);i.current?.setData([n,...p])},[n]);let h=({values:p})=>(f===null?p.findLast(b=>b!==null):p[f])??null;return l`<section class="card plot">
 		<header>
 			<h2>${t}</h2>
-			<div class="aside">${f!==null&&n[f]?Re(n[f]):Nr()}</div>
+			<div class="aside">${f!==null&&n[f]?Re(n[f]):Er()}</div>
 		</header>
 		<div class="legend">
-			${o.map(m=>l`
-				<span class="key ${m.colour}">${m.label} <b>${s(h(m))}</b></span>
+			${o.map(p=>l`
+				<span class="key ${p.colour}">${p.label} <b>${s(h(p))}</b></span>
 			`)}
 		</div>
 		<div class="canvas" ref=${a} role="img" aria-label="${t}, over time"></div>
-	</section>`}function e0(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>vs("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
-sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let p=Math.min(ys.findLastIndex(m=>m<=(c??.01)),ys.length-2),h=ys.find((m,b)=>b>p&&m>=(f??1))??f;return[ys[Math.max(p,0)],h]}}:{
-range:(i,c,f)=>[0,Math.max((f??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,f,p,h)=>c.map(m=>h>=86400||Ds(m)==="00:00"?Nc(m):Ds(m))},{...r,size:60,space:28,grid:{stroke:()=>vs(
-"line"),width:1},values:(i,c)=>c.map(f=>f===null?"":s(f)),...o&&{splits:(i,c,f,p)=>ys.filter(h=>h>=f&&h<=p),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>vs(i.colour),dash:i.dashed?
-[4,4]:void 0,fill:i.filled?()=>`${vs(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>vs(i.colour),filter:t0}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>n0(i,e().marks)]}}}function t0(e,t){
-let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function n0(e,t){let{ctx:n,bbox:o}=e,s=xt.pxRatio;n.save(),n.strokeStyle=n.fillStyle=vs("muted"),
+	</section>`}function gb(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>vs("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
+sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let m=Math.min(ys.findLastIndex(p=>p<=(c??.01)),ys.length-2),h=ys.find((p,b)=>b>m&&p>=(f??1))??f;return[ys[Math.max(m,0)],h]}}:{
+range:(i,c,f)=>[0,Math.max((f??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,f,m,h)=>c.map(p=>h>=86400||Ds(p)==="00:00"?Wc(p):Ds(p))},{...r,size:60,space:28,grid:{stroke:()=>vs(
+"line"),width:1},values:(i,c)=>c.map(f=>f===null?"":s(f)),...o&&{splits:(i,c,f,m)=>ys.filter(h=>h>=f&&h<=m),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>vs(i.colour),dash:i.dashed?
+[4,4]:void 0,fill:i.filled?()=>`${vs(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>vs(i.colour),filter:bb}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>_b(i,e().marks)]}}}function bb(e,t){
+let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function _b(e,t){let{ctx:n,bbox:o}=e,s=St.pxRatio;n.save(),n.strokeStyle=n.fillStyle=vs("muted"),
 n.lineWidth=s,n.font=`${10*s}px Inter, sans-serif`,n.textAlign="center",n.textBaseline="bottom",n.setLineDash([2*s,3*s]);let r=-1/0;for(let{at:a,kind:i}of t){let c=Math.min(Math.round(e.valToPos(a,"x",
-!0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let f=Math.max(c,o.left+14*s);f-r>40*s&&n.fillText(i,r=f,o.top)}n.restore()}var Md=[["hour","Hour"],["day","Day"],["week","Week"]];function Hn(e){return Md.some(([t])=>t===e.range)?e.range:"hour"}function zn({range:e}){return l`<${On} label="Time range" options=${Md} param="range" value=${e} />`}
-function ks(e,t){return W(ce("history",{range:e,...t}),e==="hour"?Te*2:Xe)}function ml(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
-(o,s)=>o+s)*60/(n.length*e.step):null}var o0=30;function di(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-o0),0)}function mi({from:e,step:t},n){let o=Lt()-(e+(n.length-1)*t),s=n.length-+(o<
-30),r=di(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((f,p)=>f===null?f:f*60/(p===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,f)=>e+(r+f)*t),cut:a,perMinute:i}}function Od(e){let{times:t,cut:n,
-perMinute:o}=mi(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
-run_p50),run_p95:n(e.run_p95)}}function xs({history:e,backlog:t=!0}){let{data:n}=e,o=rt(()=>n&&Od(n),[n]);if(!n||!o)return l`<div class="plots absent"><${oe} of=${e} /></div>`;if(!n.tracked)return l`<${q}>
-			<${ne} title="No history">
+!0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let f=Math.max(c,o.left+14*s);f-r>40*s&&n.fillText(i,r=f,o.top)}n.restore()}var Fd=[["hour","Hour"],["day","Day"],["week","Week"]];function zn(e){return Fd.some(([t])=>t===e.range)?e.range:"hour"}function Vn({range:e}){return l`<${Mn} label="Time range" options=${Fd} param="range" value=${e} />`}
+function ks(e,t){return I(re("history",{range:e,...t}),e==="hour"?Oe*2:je)}function ml(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
+(o,s)=>o+s)*60/(n.length*e.step):null}var wb=30;function $i(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-wb),0)}function gi({from:e,step:t},n){let o=Mt()-(e+(n.length-1)*t),s=n.length-+(o<
+30),r=$i(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((f,m)=>f===null?f:f*60/(m===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,f)=>e+(r+f)*t),cut:a,perMinute:i}}function Dd(e){let{times:t,cut:n,
+perMinute:o}=gi(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
+run_p50),run_p95:n(e.run_p95)}}function xs({history:e,backlog:t=!0}){let{data:n}=e,o=at(()=>n&&Dd(n),[n]);if(!n||!o)return l`<div class="plots absent"><${ee} of=${e} /></div>`;if(!n.tracked)return l`<${L}>
+			<${oe} title="No history">
 				Nothing has happened here lately, or it is not among the 200 busiest, which have a history of their own.
 			<//>
-		<//>`;let s={times:o.times,marks:n.marks,format:Ze,tick:qn},r=[{label:"Pushed",colour:"faint",values:o.pushed},{label:"Completed",colour:"accent",values:o.done,filled:!0},{label:"Failed",colour:"bad",
+		<//>`;let s={times:o.times,marks:n.marks,format:Xe,tick:Fn},r=[{label:"Pushed",colour:"faint",values:o.pushed},{label:"Completed",colour:"accent",values:o.done,filled:!0},{label:"Failed",colour:"bad",
 values:o.failed},...o.postponed.some(Boolean)?[{label:"Postponed",colour:"warn",values:o.postponed}]:[]],a=[{label:"Ready",colour:"accent",values:o.waiting,filled:!0}];return l`<div class="plots">
-		<${Cn} key=${r.length} ...${s} title="Jobs a minute" lines=${r} />
-		${t&&l`<${Cn} ...${s} title="Ready jobs" lines=${a} />`}
-	</div>`}function Ss({history:{data:e}}){let t=rt(()=>e&&Od(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:we,tick:we,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
+		<${En} key=${r.length} ...${s} title="Jobs a minute" lines=${r} />
+		${t&&l`<${En} ...${s} title="Ready jobs" lines=${a} />`}
+	</div>`}function Ss({history:{data:e}}){let t=at(()=>e&&Dd(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:ye,tick:ye,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
 {label:"p50",colour:"accent",values:s}];return l`<div class="plots">
-		<${Cn} ...${n} title="Wait time" lines=${o(t.wait_p50,t.wait_p95)} />
-		<${Cn} ...${n} title="Run time" lines=${o(t.run_p50,t.run_p95)} />
-	</div>`}var pi=["concurrency","rate","group_concurrency","group_rate"],Pd=e=>e.endsWith("rate");function Cd(e,t){let n=e[t];return n?typeof n=="string"?n:`${O(n)} at a time${t==="group_concurrency"&&n===1?", \
-in order":""}`:"no limit"}function Ed({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=pi.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[Gs(i),l`<div class="limit">
-		<b>${Cd(t,i)}</b>
-		${t[i]!==n[i]&&l`<span class="muted">in place of ${Cd(n,i)}</span>`}
-		${e.waits_for===i&&l`<${ue} tone="accent">Reached<//>`}
-	</div>`]);return l`<${q} title="Limits" aside="for the whole cluster">
+		<${En} ...${n} title="Wait time" lines=${o(t.wait_p50,t.wait_p95)} />
+		<${En} ...${n} title="Run time" lines=${o(t.run_p50,t.run_p95)} />
+	</div>`}var bi=["concurrency","rate","group_concurrency","group_rate"],Id=e=>e.endsWith("rate");function Wd(e,t){let n=e[t];return n?typeof n=="string"?n:`${T(n)} at a time${t==="group_concurrency"&&n===1?", \
+in order":""}`:"no limit"}function Bd({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=bi.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[Us(i),l`<div class="limit">
+		<b>${Wd(t,i)}</b>
+		${t[i]!==n[i]&&l`<span class="muted">in place of ${Wd(n,i)}</span>`}
+		${e.waits_for===i&&l`<${ie} tone="accent">Reached<//>`}
+	</div>`]);return l`<${L} title="Limits" aside="for the whole cluster">
 		<${Yt} rows=${r} />
 		${o&&l`<footer>
-			<span>The override ends <${pe} at=${o} /></span>
-			<${et} verb="End override" act=${async()=>(await ve("DELETE",re("queues",e.queue,"limits")),{text:`The configured limits of ${e.queue} apply again.`})} style="small" />
+			<span>The override ends <${he} at=${o} /></span>
+			<${et} verb="End override" act=${async()=>(await ve("DELETE",le("queues",e.queue,"limits")),{text:`The configured limits of ${e.queue} apply again.`})} style="small" />
 		</footer>`}
-	<//>`}function Nd({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=pi.filter(c=>r[c]!=="").map(c=>[c,Pd(c)?r[c].replace(/^0$/,""):Number(r[c])]),i=Number(r.for);return await ve("\
-POST",re("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of ${e} are changed for ${Ue(i)}.`},s=pi.map(r=>l`<${Wn} label=${Gs(r)}>
+	<//>`}function Hd({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=bi.filter(c=>r[c]!=="").map(c=>[c,Id(c)?r[c].replace(/^0$/,""):Number(r[c])]),i=Number(r.for);return await ve("\
+POST",le("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of ${e} are changed for ${De(i)}.`},s=bi.map(r=>l`<${Bn} label=${Us(r)}>
 		<input name=${r} autocomplete="off" placeholder=${n[r]||"no limit"}
-			...${Pd(r)?{}:{type:"number",min:0}}
+			...${Id(r)?{}:{type:"number",min:0}}
 			defaultValue=${t[r]===n[r]?"":String(t[r]||0)} />
 	<//>`);return l`<${oo} label="Limit…" of=${e} title="Override the limits of ${e}" verb="Override"
 			act=${o}>
@@ -1069,123 +1074,123 @@ POST",re("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of $
 			Write a rate as <code>10/s</code>, <code>5/10s</code> or <code>100/m burst 20</code>.
 		</p>
 		<div class="fields">${s}</div>
-		<${Zs} />
-	<//>`}function Rd({queue:e}){return l`<${oo} label="Pause for…" of=${e} title="Pause ${e} for a time" verb="Pause" act=${async n=>(await ve("POST",re("queues",e,"pause"),{for:Number(n.for)}),`Pause\
-d ${e} for ${Ue(Number(n.for))}.`)}>
+		<${Ys} />
+	<//>`}function jd({queue:e}){return l`<${oo} label="Pause for…" of=${e} title="Pause ${e} for a time" verb="Pause" act=${async n=>(await ve("POST",le("queues",e,"pause"),{for:Number(n.for)}),`Pause\
+d ${e} for ${De(Number(n.for))}.`)}>
 		<p>What runs now will finish. The queue resumes by itself.</p>
-		<${Zs} />
-	<//>`}function Ad({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${pe} at=${o} /></span>`}var s0=10;function pl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Ld({params:e,overview:t}){let n=e.order==="name"?"name":
-"load",o=Bt(e),s=W(ce("queues",{match:e.match,order:n,limit:ct,offset:o||""}),ge),r=W("history/queues?range=hour",Xe),{data:a}=s,i=[["load","Fullest"],["name","A to Z"]],c=e.match?l`<${ne} title="No queue has such a name">Try a shorter part of it.<//>`:
-l`<${hi} />`;return l`<${fe} title="Queues">
-			<${kt} label="Find a queue" value=${e.match} />
-			<${On} label="Order" param="order" value=${n} options=${i} />
+		<${Ys} />
+	<//>`}function zd({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${he} at=${o} /></span>`}var yb=10;function pl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Vd({params:e,overview:t}){let n=e.order==="name"?"name":
+"load",o=Et(e),s=I(re("queues",{match:e.match,order:n,limit:ut,offset:o||""}),pe),r=I("history/queues?range=hour",je),{data:a}=s,i=[["load","Fullest"],["name","A to Z"]],c=e.match?l`<${oe} title="No queue has such a name">Try a shorter part of it.<//>`:
+l`<${_i} />`;return l`<${fe} title="Queues">
+			<${xt} label="Find a queue" value=${e.match} />
+			<${Mn} label="Order" param="order" value=${n} options=${i} />
 		<//>
-		<${q}>
-			${!a&&l`<${oe} of=${s} />`}
+		<${L}>
+			${!a&&l`<${ee} of=${s} />`}
 			${a?.total===0&&c}
 			${!!a?.total&&l`
-				<${$i} queues=${a.queues} unserved=${t.unserved} hour=${r.data} />
-				<${jt} from=${o} total=${a.total} />
+				<${wi} queues=${a.queues} unserved=${t.unserved} hour=${r.data} />
+				<${Nt} from=${o} total=${a.total} />
 			`}
-		<//>`}function hi(){return l`<${ne} title="No queues yet">
+		<//>`}function _i(){return l`<${oe} title="No queues yet">
 		Add a <code>[[worker]]</code> with its queues to pogod.toml, or a <code>[queue.NAME]</code> for remote workers.
 		Then push a job.
-	<//>`}function hl({queue:e,unserved:t}){if(e.paused)return l`<${ue} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ue} tone="bad">No worker<//>`;if(e.held_until)return l`<${ue} tone="warn">Held<//>`;
+	<//>`}function hl({queue:e,unserved:t}){if(e.paused)return l`<${ie} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ie} tone="bad">No worker<//>`;if(e.held_until)return l`<${ie} tone="warn">Held<//>`;
 let n=e.waits_for;return n&&l`<span class="badge accent" title="Its jobs wait for ${no(n)}">
 		${zr(n)}
-	</span>`}var qd=e=>e.paused||!!e.held_until;function $i({queues:e,unserved:t,hour:n,brief:o}){let s=new Map(n?.rows.map(p=>[p.queue,p])),r=Ra(),a=p=>{let h=r?.(p);return!h||!p.waiting_since||Lt()-B(p.
-waiting_since)<s0?null:l`<p class="remark muted">Backlog ${Aa(h)}</p>`},i=(p,h,m)=>({title:p,style:`number w6 ${m}`,cell:b=>l`<${Dn} n=${pl(b)[h]} href=${S("jobs",{queue:b.queue,state:h})}
-			label="${p.toLowerCase()} in ${b.queue}" tone=${h==="failed"?"bad":void 0} />`}),c=p=>{let h=s.get(p.queue);return h&&n?.seconds?Ze(h.done*60/n.seconds):me},f=[{title:"Queue",cell:p=>l`<div class="with-badge">
-				<a class="row" href=${S("queue",{name:p.queue})}>${p.queue}</a>
-				<${hl} queue=${p} unserved=${t} />
-			</div>${a(p)}`},i("Ready","ready",""),!o&&i("Delayed","delayed","medium"),!o&&i("Reserved","reserved","medium"),i("Failed","failed",""),{title:"Oldest wait",style:"number w7 small",cell:p=>p.waiting_since?
-pt(p.waiting_since):l`<span class="faint">${me}</span>`},!o&&{title:"Completed/min",style:"number w8 large",cell:c},!o&&{title:"Run p95",style:"number w7 large",cell:p=>we(s.get(p.queue)?.run_p95??null)},
-!o&&nt()&&{title:"Actions",style:"buttons w7 medium",cell:p=>l`<${Ws} kind="queues" name=${p.queue} paused=${qd(p)} style="small" />`}];return l`<${Oe} label="Queues" columns=${f} rows=${e}
-		id=${p=>p.queue} />`}function Fd({params:e,overview:t}){let{name:n=""}=e,o=W(re("queues",n),ge),s=Hn(e),r=ks(s,{queue:n}),a=so({queue:n}),{data:i}=o,c=i&&l`
-		<${hl} queue=${i} unserved=${t.unserved} /><${Ad} queue=${i} />
+	</span>`}var Ud=e=>e.paused||!!e.held_until;function wi({queues:e,unserved:t,hour:n,brief:o}){let s=new Map(n?.rows.map(m=>[m.queue,m])),r=Fa(),a=m=>{let h=r?.(m);return!h||!m.waiting_since||Mt()-H(m.
+waiting_since)<yb?null:l`<p class="remark muted">Backlog ${Da(h)}</p>`},i=(m,h,p)=>({title:m,style:`number w6 ${p}`,cell:b=>l`<${In} n=${pl(b)[h]} href=${S("jobs",{queue:b.queue,state:h})}
+			label="${m.toLowerCase()} in ${b.queue}" tone=${h==="failed"?"bad":void 0} />`}),c=m=>{let h=s.get(m.queue);return h&&n?.seconds?Xe(h.done*60/n.seconds):me},f=[{title:"Queue",cell:m=>l`<div class="with-badge">
+				<a class="row" href=${S("queue",{name:m.queue})}>${m.queue}</a>
+				<${hl} queue=${m} unserved=${t} />
+			</div>${a(m)}`},i("Ready","ready",""),!o&&i("Delayed","delayed","medium"),!o&&i("Reserved","reserved","medium"),i("Failed","failed",""),{title:"Oldest wait",style:"number w7 small",cell:m=>m.waiting_since?
+st(m.waiting_since):l`<span class="faint">${me}</span>`},!o&&{title:"Completed/min",style:"number w8 large",cell:c},!o&&{title:"Run p95",style:"number w7 large",cell:m=>ye(s.get(m.queue)?.run_p95??null)},
+!o&&nt()&&{title:"Actions",style:"buttons w7 medium",cell:m=>l`<${Ws} kind="queues" name=${m.queue} paused=${Ud(m)} style="small" />`}];return l`<${xe} label="Queues" columns=${f} rows=${e}
+		id=${m=>m.queue} />`}function Gd({params:e,overview:t}){let{name:n=""}=e,o=I(le("queues",n),pe),s=zn(e),r=ks(s,{queue:n}),a=so({queue:n}),{data:i}=o,c=i&&l`
+		<${hl} queue=${i} unserved=${t.unserved} /><${zd} queue=${i} />
 	`,f=l`<${fe} title=${n} above=${["Queues",S("queues")]} badge=${c}>
 		${i&&l`
-			<${Ws} kind="queues" name=${n} paused=${qd(i)} />
-			${t.limits&&l`<${Rd} queue=${n} /><${Nd} queue=${i} />`}
-			<${zn} range=${s} />
+			<${Ws} kind="queues" name=${n} paused=${Ud(i)} />
+			${t.limits&&l`<${jd} queue=${n} /><${Hd} queue=${i} />`}
+			<${Vn} range=${s} />
 		`}
-	<//>`;if(!i)return l`${f}<${oe} of=${o} />`;let p=m=>({value:O(pl(i)[m]),href:S("jobs",{queue:n,state:m})}),h=i.waits_for?/pause|hold/.test(i.waits_for)?"a resume":"a limit":"a process";return l`${f}
+	<//>`;if(!i)return l`${f}<${ee} of=${o} />`;let m=p=>({value:T(pl(i)[p]),href:S("jobs",{queue:n,state:p})}),h=i.waits_for?/pause|hold/.test(i.waits_for)?"a resume":"a limit":"a process";return l`${f}
 		<div class="figures">
-			<${Me} label="Ready" ...${p("ready")} note="wait for ${h}" />
-			<${Me} label="Oldest wait" value=${i.waiting_since?pt(i.waiting_since):me}
+			<${Me} label="Ready" ...${m("ready")} note="wait for ${h}" />
+			<${Me} label="Oldest wait" value=${i.waiting_since?st(i.waiting_since):me}
 				note="of those" />
-			<${Me} label="Delayed" ...${p("delayed")} note="are not due yet" />
-			<${Me} label="Reserved" ...${p("reserved")} note="by workers" />
-			<${Me} label="Failed" ...${p("failed")} note="wait for you"
+			<${Me} label="Delayed" ...${m("delayed")} note="are not due yet" />
+			<${Me} label="Reserved" ...${m("reserved")} note="by workers" />
+			<${Me} label="Failed" ...${m("failed")} note="wait for you"
 				tone=${i.failed?"bad":void 0} />
-			<${Me} label="Completed" ...${p("completed")} note="are kept" />
+			<${Me} label="Completed" ...${m("completed")} note="are kept" />
 		</div>
-		${o.problem?.status!==404&&l`<${r0} queue=${i} />`}
-		<div class="restraints"><${Ed} queue=${i} /><${Zu} queue=${i} /></div>
+		${o.problem?.status!==404&&l`<${vb} queue=${i} />`}
+		<div class="restraints"><${Bd} queue=${i} /><${cf} queue=${i} /></div>
 		<${xs} history=${r} />
 		<${Ss} history=${r} />
-		<${ro} polled=${a} filter=${{queue:n}} />`}function r0({queue:e}){let t=Ra(e.queue);if(!t)return null;let n=t(e);return l`<${Y} tone=${n?.outlook==="grows"?"warn":"calm"}>
-		The backlog ${n?Aa(n):e.pending?"has no forecast yet":"is clear"}.
-	<//>`}var $l=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Dd(e,t){let n=ce("jobs",e),[o,s]=j($l(n)),r=ye(o),a=ye(new AbortController),i=p=>s(r.current=p);async function c(p,h){
-a.current.abort();let{signal:m}=a.current=new AbortController;for(let b=p;b.searching;){try{let y=Math.min(h-b.jobs.length,4*ct),v=await Mn(ce("jobs",{...e,limit:y,cursor:b.cursor??""}),m),M=new Set(b.
+		<${ro} polled=${a} filter=${{queue:n}} />`}function vb({queue:e}){let t=Fa(e.queue);if(!t)return null;let n=t(e);return l`<${Q} tone=${n?.outlook==="grows"?"warn":"calm"}>
+		The backlog ${n?Da(n):e.pending?"has no forecast yet":"is clear"}.
+	<//>`}var $l=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Jd(e,t){let n=re("jobs",e),[o,s]=j($l(n)),r=ge(o),a=ge(new AbortController),i=m=>s(r.current=m);async function c(m,h){
+a.current.abort();let{signal:p}=a.current=new AbortController;for(let b=m;b.searching;){try{let y=Math.min(h-b.jobs.length,4*ut),v=await On(re("jobs",{...e,limit:y,cursor:b.cursor??""}),p),M=new Set(b.
 jobs.map(k=>k.id)),N=[...b.jobs,...v.jobs.filter(k=>!M.has(k.id))];b={of:n,jobs:N,scanned:b.scanned+v.scanned,total:v.total,reach:v.reach,cursor:v.next_cursor,requests:b.requests+1,searching:v.next_cursor!==
-null&&N.length<h}}catch(y){b={...r.current,searching:!1,problem:at(y)}}if(m.aborted)return;i(b)}}Be(()=>{i($l(n));let p=aa(async(h,m)=>{let{jobs:b,requests:y,searching:v,cursor:M,problem:N}=r.current,
-k=y<=1&&!v&&(M===null||b.length>=ct||!!N),C=Math.max(b.length,Is().rows??0,ct);(m||k&&!rs(t.current))&&await c($l(n),C)},ge*1.5);return()=>{p(),a.current.abort()}},[n]);let f=o.of===n?o:$l(n);return ia(
-f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Rr({rows:f.jobs.length+ct}),c(r.current,f.jobs.length+ct)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Id({
-reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${pt(a)} in ${r}`]:[]),n=e.queues.filter(({since:r})=>!r).map(({queue:r})=>r),o=e.total-e.queues.length,s=[e.total===0&&"Com\
-pleted jobs are found only while they are kept.",n.length>0&&`Completed jobs are not kept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${H(
-o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.filter(Boolean).join(" ")}</p>`}var l0={q:"Anywhere",id:"Id",name_contains:"Name",name:"Whole name",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Wd({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
-keys(e).filter(C=>C!=="queue"&&C!=="state"),{data:i}=W(n?re("queues",n):"",ge),c=n?i?.queue===n&&pl(i):t.jobs,f=o==="failed"&&!s&&Ca(e),p=Ca(e)?{...e,state:""}:{queue:n,reason:s},h=so(f||s?p:void 0),m=ye(
-null),b=Dd(e,m),y=Kt(h.data?.reasons.find(({key:C})=>C===s)?.label??""),v=Kr(e,y).filter(({key:C})=>C!=="state"),M=n&&i&&l`<${hl} queue=${i} unserved=${t.unserved} />`,N=a.length===0&&c,k=b.jobs.some(
+null&&N.length<h}}catch(y){b={...r.current,searching:!1,problem:ct(y)}}if(p.aborted)return;i(b)}}Fe(()=>{i($l(n));let m=ua(async(h,p)=>{let{jobs:b,requests:y,searching:v,cursor:M,problem:N}=r.current,
+k=y<=1&&!v&&(M===null||b.length>=ut||!!N),C=Math.max(b.length,Is().rows??0,ut);(p||k&&!ls(t.current))&&await c($l(n),C)},pe*1.5);return()=>{m(),a.current.abort()}},[n]);let f=o.of===n?o:$l(n);return fa(
+f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Nr({rows:f.jobs.length+ut}),c(r.current,f.jobs.length+ut)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Qd({
+reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${st(a)} in ${r}`]:[]),n=e.queues.filter(({since:r})=>!r).map(({queue:r})=>r),o=e.total-e.queues.length,s=[e.total===0&&"Com\
+pleted jobs are found only while they are kept.",n.length>0&&`Completed jobs are not kept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${B(
+o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.filter(Boolean).join(" ")}</p>`}var kb={q:"Anywhere",id:"Id",name_contains:"Name",name:"Whole name",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Kd({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
+keys(e).filter(C=>C!=="queue"&&C!=="state"),{data:i}=I(n?le("queues",n):"",pe),c=n?i?.queue===n&&pl(i):t.jobs,f=o==="failed"&&!s&&Aa(e),m=Aa(e)?{...e,state:""}:{queue:n,reason:s},h=so(f||s?m:void 0),p=ge(
+null),b=Jd(e,p),y=Kt(h.data?.reasons.find(({key:C})=>C===s)?.label??""),v=Kr(e,y).filter(({key:C})=>C!=="state"),M=n&&i&&l`<${hl} queue=${i} unserved=${t.unserved} />`,N=a.length===0&&c,k=b.jobs.some(
 C=>C.waits_for==="group_hold");return l`<${fe} title="Jobs" above=${n&&[n,S("queue",{name:n})]} badge=${M}>
-			${n&&r&&t.limits&&l`<${Na} queue=${n} group=${r} held=${k} />`}
-			<${Ku} filter=${e} reason=${y} />
+			${n&&r&&t.limits&&l`<${qa} queue=${n} group=${r} held=${k} />`}
+			<${lf} filter=${e} reason=${y} />
 		<//>
-		<${a0} queue=${n} />
-		<${Vu} filter=${e} reloadedAt=${t.reloaded_at} />
+		<${xb} queue=${n} />
+		<${tf} filter=${e} reloadedAt=${t.reloaded_at} />
 		${v.length>0&&l`<div class="chips">
 			${v.map(({key:C,label:P,value:G})=>l`<a class="chip" href=${ke({[C]:""})} title=${G}>
 				<span class="unseen">Remove the filter </span>
 				<span class="muted">${P}</span>
 				<bdi>${G}</bdi>
-				<${Wt} name="close" />
+				<${Ht} name="close" />
 			</a>`)}
 		</div>`}
 		<nav class="tabs" aria-label="States">
 			<a href=${ke({state:"",reason:""})} aria-current=${!o}>
-				All <span>${N&&O(Object.values(N).reduce((C,P)=>C+P))}</span>
+				All <span>${N&&T(Object.values(N).reduce((C,P)=>C+P))}</span>
 			</a>
 			${Object.entries(hn).map(([C,P])=>l`
 				<a aria-current=${C===o} href=${ke({state:C,reason:C==="failed"?s:""})}>
-					${P} <span>${N&&O(N[C])}</span>
+					${P} <span>${N&&T(N[C])}</span>
 				</a>
 			`)}
 		</nav>
 		${f&&(h.data?.reasons.length??0)>1&&l`
 			<${ro} polled=${h} filter=${e} most=${4} />
 		`}
-		<div ref=${m}><${c0} results=${b} state=${o} narrowed=${a.length>0} /></div>
-		<${Id} reach=${b.reach} />`}function a0({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);Ot(()=>n(e),[e]);let r=W(o?ce("queues",{match:t.trim(),order:"load",limit:20}):"",Xe);function a(i){i.preventDefault();
-let{field:c,words:f}=i.target;Xn(ke({queue:t.trim(),...f.value.trim()&&{[c.value]:f.value.trim()}})),f.value=""}return l`<form class="search" role="search" onSubmit=${a}>
+		<div ref=${p}><${Tb} results=${b} state=${o} narrowed=${a.length>0} /></div>
+		<${Qd} reach=${b.reach} />`}function xb({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);Ct(()=>n(e),[e]);let r=I(o?re("queues",{match:t.trim(),order:"load",limit:20}):"",je);function a(i){i.preventDefault();
+let{field:c,words:f}=i.target;eo(ke({queue:t.trim(),...f.value.trim()&&{[c.value]:f.value.trim()}})),f.value=""}return l`<form class="search" role="search" onSubmit=${a}>
 		<input type="search" name="words" aria-label="Search jobs"
 			placeholder="Id, name, tag, error, or order: 1234" />
 		<select name="field" aria-label="Where to search">
-			${Object.entries(l0).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
+			${Object.entries(kb).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
 		</select>
 		<input list="queues" aria-label="Queue" placeholder="All queues" autocomplete="off" value=${t}
 			onInput=${i=>n(i.currentTarget.value)}
 			onFocus=${()=>s(!0)} onBlur=${()=>s(!1)} />
 		<datalist id="queues">${r.data?.queues.map(i=>l`<option value=${i.queue}></option>`)}</datalist>
 		<button>Search</button>
-	</form>`}var i0=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function c0({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
-cursor:r,scanned:a,total:i,requests:c,problem:f}=e,p=jr(o.some(y=>y.state==="reserved"&&y.progress)),h=[{title:"Job",cell:y=>l`<${u0} job=${y} withState=${!t} latest=${p(y)} />`},{title:"Queue",style:"\
-w9 medium",cell:y=>l`<a class="quiet" href=${ke({queue:y.queue})}>${y.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:y=>l`<span title=${Wr(y)}>${ru(y)}</span>`},{title:i0.get(t)??"W\
-hen",style:"number w7 muted",cell:y=>Ir(y)?"no time-out":l`<${pe} at=${y.ended_at??y.reserved_at??y.due_at??y.pushed_at} />`},nt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:y=>l`<${Jr} job=${y} inRow />`}],
-m=c>0&&r!==null,b=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))}`:`${O(o.length)} of ${O(i)}`;return l`<${q}>
-		${f&&(at(f).status===404?l`<${ne} title="No queue has this name">
+	</form>`}var Sb=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function Tb({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
+cursor:r,scanned:a,total:i,requests:c,problem:f}=e,m=Br(o.some(y=>y.state==="reserved"&&y.progress)),h=[{title:"Job",cell:y=>l`<${Ob} job=${y} withState=${!t} latest=${m(y)} />`},{title:"Queue",style:"\
+w9 medium",cell:y=>l`<a class="quiet" href=${ke({queue:y.queue})}>${y.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:y=>l`<span title=${Ir(y)}>${mu(y)}</span>`},{title:Sb.get(t)??"W\
+hen",style:"number w7 muted",cell:y=>Dr(y)?"no time-out":l`<${he} at=${y.ended_at??y.reserved_at??y.due_at??y.pushed_at} />`},nt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:y=>l`<${Jr} job=${y} inRow />`}],
+p=c>0&&r!==null,b=n?`${B(o.length,"job")} found in ${T(a)} of ${T(Math.max(i,a))}`:`${T(o.length)} of ${T(i)}`;return l`<${L}>
+		${f&&(ct(f).status===404?l`<${oe} title="No queue has this name">
 				Look in <a href=${ke({queue:""})}>all queues</a>, or see <a href=${S("queues")}>their names</a>.
-			<//>`:l`<${Y} tone="bad">${$e(f.message)}<//>`)}
-		${n&&m&&l`<div class="searching" role="status">
+			<//>`:l`<${Q} tone="bad">${be(f.message)}<//>`)}
+		${n&&p&&l`<div class="searching" role="status">
 			<span>${s?"Searching\u2026 ":""}${b}</span>
 			<progress aria-label="Searched" value=${Math.min(a/(i||1),1)}></progress>
 			<button class="small" onClick=${s?e.stop:e.more}>
@@ -1193,29 +1198,29 @@ m=c>0&&r!==null,b=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))
 			</button>
 		</div>`}
 		${o.length>0&&l`
-			<${Oe} label="Jobs" columns=${h} rows=${o} id=${y=>y.id} />
+			<${xe} label="Jobs" columns=${h} rows=${o} id=${y=>y.id} />
 			<footer>
-				<span>${m?b:H(o.length,"job")}</span>
-				${m&&l`
+				<span>${p?b:B(o.length,"job")}</span>
+				${p&&l`
 					<button aria-disabled=${s} onClick=${()=>s||e.more()}>Show more</button>
 				`}
 			</footer>
 		`}
 		${c===0&&!f&&l`<div class="loading"></div>`}
-		${o.length===0&&r===null&&l`<${d0} state=${t} narrowed=${n} />`}
-	<//>`}function u0({job:e,withState:t,latest:n}){let o=rt(()=>Su(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${no(e.waits_for)}`,r=rt(()=>({progress:e.progress}),
+		${o.length===0&&r===null&&l`<${Pb} state=${t} narrowed=${n} />`}
+	<//>`}function Ob({job:e,withState:t,latest:n}){let o=at(()=>Lu(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${no(e.waits_for)}`,r=at(()=>({progress:e.progress}),
 [e]);return r.progress=n??r.progress,l`<div class="with-badge">
-			<a class="row" href=${it(e)}>${e.name?l`<${Pt} name=${e.name} />`:e.id}</a>
+			<a class="row" href=${ot(e)}>${e.name?l`<${kt} name=${e.name} />`:e.id}</a>
 			${(t||e.stopping||e.stopped)&&l`<${Gr} job=${e} />`}
-			${e.original_id!==e.id&&l`<${ue}>Retried<//>`}
+			${e.original_id!==e.id&&l`<${ie}>Retried<//>`}
 		</div>
 		${e.dead_letter&&l`<p class="muted">Report of a failed job</p>`}
 		${o&&l`<p class="arguments">${o}</p>`}
 		${e.progress&&e.state!=="completed"&&l`
-			<${to} of=${r.progress} running=${e.state==="reserved"} />
+			<${Pn} of=${r.progress} running=${e.state==="reserved"} />
 		`}
-		${e.awaits&&l`<p class="muted"><${Ys} awaits=${e.awaits} /></p>`}
-		${e.children&&l`<${_a} of=${e.children} />`}
+		${e.awaits&&l`<p class="muted"><${Ks} awaits=${e.awaits} /></p>`}
+		${e.children&&l`<${ka} of=${e.children} />`}
 		${e.parent&&l`<p class="muted"><${Ur} parent=${e.parent} /></p>`}
 		${(e.group||s)&&l`<p class="grouped muted">
 			${e.group&&l`<a class="tag" href=${ke({queue:e.queue,group:e.group})} title=${e.group}>
@@ -1225,38 +1230,38 @@ m=c>0&&r!==null,b=n?`${H(o.length,"job")} found in ${O(a)} of ${O(Math.max(i,a))
 		</p>`}
 		${e.reason&&e.state!=="completed"&&l`
 			<p class="reason ${e.state==="failed"?"bad":"muted"}">${Kt(e.reason)}</p>
-		`}`}var f0=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
+		`}`}var Mb=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
 n."]],["reserved",["No job is reserved","A job shows here while a worker runs it."]],["failed",["No failed jobs","A job that has used up its attempts is kept here, until you retry or delete it."]],["c\
-ompleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function d0({state:e,narrowed:t}){if(t)return l`<${ne} title="No job matches">
+ompleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function Pb({state:e,narrowed:t}){if(t)return l`<${oe} title="No job matches">
 			${e?l`Remove a filter, or <a href=${ke({state:"",reason:""})}>look in all states</a>.`:"Remove a filter."}
-		<//>`;let[n,o]=f0.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${ne} title=${n}>${o}<//>`}function Hd({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${fe} title="Locks"><${kt} label="Name begins with" param="prefix" value=${e} /><//>
-		<${m0} />
-		<${p0} prefix=${e} from=${t} />`:l`<${fe} title="Locks" />
-			<${q}>
-				<${ne} title="The cluster's feature level is too low for locks">
+		<//>`;let[n,o]=Mb.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${oe} title=${n}>${o}<//>`}function Xd({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${fe} title="Locks"><${xt} label="Name begins with" param="prefix" value=${e} /><//>
+		<${Cb} />
+		<${Eb} prefix=${e} from=${t} />`:l`<${fe} title="Locks" />
+			<${L}>
+				<${oe} title="The cluster's feature level is too low for locks">
 					Locks and values need level 2. It rises once all <a href=${S("cluster")}>nodes</a> run this
 					version of pogod, and none has <code>feature_level</code> in its pogod.toml.
 				<//>
-			<//>`}var Bd=.9;function m0(){let{data:e}=W("kv",ge);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries({locks:t,values:n}).map(
-([c,f])=>({name:c,share:Math.max(f.keys/o.keys,f.bytes/o.bytes),note:`${Qt(f.bytes)} of ${Qt(o.bytes)}`})),i=`of at most ${qn(o.keys)}`;return l`${a.map(({name:c,share:f})=>f>=Bd&&l`<${Y} tone="warn">
+			<//>`}var Yd=.9;function Cb(){let{data:e}=I("kv",pe);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries({locks:t,values:n}).map(
+([c,f])=>({name:c,share:Math.max(f.keys/o.keys,f.bytes/o.bytes),note:`${Qt(f.bytes)} of ${Qt(o.bytes)}`})),i=`of at most ${Fn(o.keys)}`;return l`${a.map(({name:c,share:f})=>f>=Yd&&l`<${Q} tone="warn">
 			<b>The space for ${c} is ${ko(f)} full.</b> When it is full, new ones are refused.
 		<//>`)}
 		<div class="figures">
-			<${Me} label="Locks held" value=${O(t.keys)} note=${i} />
-			<${Me} label="Waiting for a lock" value=${O(s)} note="calls on this node" />
-			<${Me} label="Locks taken" value=${O(r.acquired)}
-				note="so far; ${qn(r.forced)} freed by force" />
-			<${Me} label="Values" value=${O(n.keys)} note=${i} />
-			${a.map(({name:c,share:f,note:p})=>l`<${Me} label="Space used by ${c}"
-				value=${ko(f)} note=${p} tone=${f>=Bd?"warn":void 0} />`)}
-		</div>`}function p0({prefix:e,from:t}){let n=W(ce("locks",{prefix:e,cursor:t,limit:ct}),ge),o=as();if(!n.data)return l`<${q}><${oe} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
-style:"lock",cell:({name:c})=>l`<${g0} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:f,node:p,owner:h,holder:m})=>l`<${b0} origin=${f} />
-				<p class="muted" title="Owner ${h}">on <bdi>${o(p)}</bdi>, owner <bdi>${h}</bdi></p>
-				<${_0} state=${m} name=${c} />`},gi("Held for","w7",({since:c})=>l`
-			<time datetime=${c} title="Since ${Re(B(c))}">${pt(c)}</time>
-		`),gi("Expires","w9",c=>l`<${w0} lock=${c} at=${a} />`),gi("Fence","w8 muted",({fence:c})=>l`<span title="Fencing number ${c}">${c}</span>`),nt()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${y0} lock=${c} />`}];
-return l`<div class="locks"><${q}>
-		${s.length===0?l`<${h0} prefix=${e} paged=${!!(t||r)} />`:l`<${Oe} label="Locks" columns=${i} rows=${s}
+			<${Me} label="Locks held" value=${T(t.keys)} note=${i} />
+			<${Me} label="Waiting for a lock" value=${T(s)} note="calls on this node" />
+			<${Me} label="Locks taken" value=${T(r.acquired)}
+				note="so far; ${Fn(r.forced)} freed by force" />
+			<${Me} label="Values" value=${T(n.keys)} note=${i} />
+			${a.map(({name:c,share:f,note:m})=>l`<${Me} label="Space used by ${c}"
+				value=${ko(f)} note=${m} tone=${f>=Yd?"warn":void 0} />`)}
+		</div>`}function Eb({prefix:e,from:t}){let n=I(re("locks",{prefix:e,cursor:t,limit:ut}),pe),o=is();if(!n.data)return l`<${L}><${ee} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
+style:"lock",cell:({name:c})=>l`<${Ab} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:f,node:m,owner:h,holder:p})=>l`<${Lb} origin=${f} />
+				<p class="muted" title="Owner ${h}">on <bdi>${o(m)}</bdi>, owner <bdi>${h}</bdi></p>
+				<${qb} state=${p} name=${c} />`},yi("Held for","w7",({since:c})=>l`
+			<time datetime=${c} title="Since ${Re(H(c))}">${st(c)}</time>
+		`),yi("Expires","w9",c=>l`<${Fb} lock=${c} at=${a} />`),yi("Fence","w8 muted",({fence:c})=>l`<span title="Fencing number ${c}">${c}</span>`),nt()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${Db} lock=${c} />`}];
+return l`<div class="locks"><${L}>
+		${s.length===0?l`<${Nb} prefix=${e} paged=${!!(t||r)} />`:l`<${xe} label="Locks" columns=${i} rows=${s}
 				id=${c=>c.name} />`}
 		${(t||r)&&l`<footer>
 			<span>In the order of their names</span>
@@ -1265,512 +1270,573 @@ return l`<div class="locks"><${q}>
 				${r&&l`<a class="button" href=${ke({from:r})}>Next</a>`}
 			</div>
 		</footer>`}
-	<//></div>`}function gi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function h0({prefix:e,paged:t}){return t?l`<${ne} title="No lock on this page">They were released, or have expired.<//>`:
-e?l`<${ne} title="No lock name begins with that">
+	<//></div>`}function yi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function Nb({prefix:e,paged:t}){return t?l`<${oe} title="No lock on this page">They were released, or have expired.<//>`:
+e?l`<${oe} title="No lock name begins with that">
 			Upper and lower case differ, and Laravel's names begin with the prefix of its cache.
 			See <a href=${ke({prefix:""})}>all locks</a>.
-		<//>`:l`<${ne} title="No lock is held">
+		<//>`:l`<${oe} title="No lock is held">
 		Take one with <code>pogo_lock_acquire()</code>, or with <code>Cache::lock()</code> on one of pogod's cache
 		stores. It shows here until it is released or expires.
-	<//>`}var zd="laravel_unique_job:",$0=[[zd,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function g0({name:e}){let[t,n]=$0.find(([s])=>e.
+	<//>`}var em="laravel_unique_job:",Rb=[[em,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function Ab({name:e}){let[t,n]=Rb.find(([s])=>e.
 includes(s))??[];if(!t)return l`<bdi>${gl(e)}</bdi>`;let o=e.slice(0,e.indexOf(t)+t.length);return l`<bdi><span class="muted">${gl(o)}</span>${gl(e.slice(o.length))}</bdi>
-		<a class="tag" href=${ke({prefix:o,from:""})}>${n}</a>`}function gl(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function b0({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
-let{kind:t,name:n,id:o}=e,s=t==="job"?it(e):t==="schedule"&&S("schedule",{name:n}),r=l`<${Pt} name=${n||o} />`;return l`<div title=${n}>
+		<a class="tag" href=${ke({prefix:o,from:""})}>${n}</a>`}function gl(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function Lb({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
+let{kind:t,name:n,id:o}=e,s=t==="job"?ot(e):t==="schedule"&&S("schedule",{name:n}),r=l`<${kt} name=${n||o} />`;return l`<div title=${n}>
 		<span class="muted">${t==="api"?"API":t[0].toUpperCase()+t.slice(1)} </span>
 		${s?l`<a href=${s}>${r}</a>`:r}
-	</div>`}var jd={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
- unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function _0({state:e="\
-unknown",name:t}){let{text:n,tone:o,hint:s}=jd[e]??jd.unknown,r=e==="ended"&&t.includes(zd);return l`<p class="holder-state" title=${s}><${ue} tone=${r?"calm":o}>${n}<//></p>`}function w0({lock:{expires_in:e,
-tied:t},at:n}){let o=B(n)+(e??0),s=o-Lt()<1?"now":`in ${Ue(o-Lt())}`;return l`${e!==null&&l`<span title=${Re(o)}>${s}</span>`}
+	</div>`}var Zd={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
+ unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function qb({state:e="\
+unknown",name:t}){let{text:n,tone:o,hint:s}=Zd[e]??Zd.unknown,r=e==="ended"&&t.includes(em);return l`<p class="holder-state" title=${s}><${ie} tone=${r?"calm":o}>${n}<//></p>`}function Fb({lock:{expires_in:e,
+tied:t},at:n}){let o=H(n)+(e??0),s=o-Mt()<1?"now":`in ${De(o-Mt())}`;return l`${e!==null&&l`<span title=${Re(o)}>${s}</span>`}
 		${e===null&&(t?"with its job":"never")}
-		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function y0({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ve("POST","locks/force-release",{name:e,fence:n});return a.
+		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function Db({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ve("POST","locks/force-release",{name:e,fence:n});return a.
 ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and was not released. Look at its new holder.",bad:!0}:{text:"The lock was free already."}},r=l`<b><bdi>${gl(e)}</bdi></b> is held by <bdi>${t}</bdi>.
 		${" "}${o==="ended"?"What took it has ended.":"The holder is not stopped, and is not told."}
-		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${et} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var v0=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],Vd=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},Ud=e=>W(ce("history/names",{range:e}),Te*2),Gd=(e,t)=>t?Ze(e.done*60/t):
-me,Jd=({done:e,failed:t})=>t?`${Ze(Math.round(t*1e3/(e+t))/10)}%`:me;function Qd(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${we(n.
-before)} to ${we(n.after)}`:""}function Kd({params:e,overview:t}){let n=Hn(e),o=Ud(n),s=v0.find(v=>v===e.order)??"done",r=Bt(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},f=new Map(a.map(v=>[v,Qd(
-o.data,v)])),p=a.filter(v=>ls(v.name||v.queue,e.match)).sort((v,M)=>(M[s]??-1)-(v[s]??-1)),h=!e.order&&!!o.data?.slower;h&&p.sort((v,M)=>+!f.get(v)-+!f.get(M)),i&&!e.match&&p.push(i);let m=(v,M,N)=>({
-title:v,order:M,style:`number w7 ${N}`,cell:k=>we(k[M])}),b=[{title:"Name",cell:v=>v===i?l`<span class="muted">All others</span>`:l`<a class="row"
+		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${et} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var Ib=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],tm=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},nm=e=>I(re("history/names",{range:e}),Oe*2),om=(e,t)=>t?Xe(e.done*60/t):
+me,sm=({done:e,failed:t})=>t?`${Xe(Math.round(t*1e3/(e+t))/10)}%`:me;function rm(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${ye(n.
+before)} to ${ye(n.after)}`:""}function lm({params:e,overview:t}){let n=zn(e),o=nm(n),s=Ib.find(v=>v===e.order)??"done",r=Et(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},f=new Map(a.map(v=>[v,rm(
+o.data,v)])),m=a.filter(v=>as(v.name||v.queue,e.match)).sort((v,M)=>(M[s]??-1)-(v[s]??-1)),h=!e.order&&!!o.data?.slower;h&&m.sort((v,M)=>+!f.get(v)-+!f.get(M)),i&&!e.match&&m.push(i);let p=(v,M,N)=>({
+title:v,order:M,style:`number w7 ${N}`,cell:k=>ye(k[M])}),b=[{title:"Name",cell:v=>v===i?l`<span class="muted">All others</span>`:l`<a class="row"
 						href=${S("name",{name:v.name,queue:v.name?"":v.queue,range:e.range})}>
-					${v.name?l`<${Pt} name=${v.name} />`:l`<span class="muted">Unnamed in </span>${v.queue}`}
+					${v.name?l`<${kt} name=${v.name} />`:l`<span class="muted">Unnamed in </span>${v.queue}`}
 				</a>
-				${f.get(v)&&l`<p class="remark warn">${f.get(v)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:v=>O(v.done)},{title:"A minute",style:"number w6 large",cell:v=>Gd(v,c)},{title:"Fai\
-led",order:"failed",style:"number w6",cell:v=>v===i?O(v.failed):l`<${Dn} n=${v.failed} tone="bad" label="failed"
-					href=${S("jobs",{state:"failed",...Vd(v)})} />`},{title:"Share",style:"number w5 large muted",cell:Jd},m("Wait p50","wait_p50","large"),m("Wait p95","wait_p95","medium"),m("Run p50","run_p50","me\
-dium"),m("Run p95","run_p95","small")],y=e.match?"No job has had such a name":`No jobs in the last ${n}`;return l`<${fe} title="Names">
-			<${kt} label="Find a name" value=${e.match} />
-			<${zn} range=${n} />
+				${f.get(v)&&l`<p class="remark warn">${f.get(v)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:v=>T(v.done)},{title:"A minute",style:"number w6 large",cell:v=>om(v,c)},{title:"Fai\
+led",order:"failed",style:"number w6",cell:v=>v===i?T(v.failed):l`<${In} n=${v.failed} tone="bad" label="failed"
+					href=${S("jobs",{state:"failed",...tm(v)})} />`},{title:"Share",style:"number w5 large muted",cell:sm},p("Wait p50","wait_p50","large"),p("Wait p95","wait_p95","medium"),p("Run p50","run_p50","me\
+dium"),p("Run p95","run_p95","small")],y=e.match?"No job has had such a name":`No jobs in the last ${n}`;return l`<${fe} title="Names">
+			<${xt} label="Find a name" value=${e.match} />
+			<${Vn} range=${n} />
 		<//>
-		${!t.names&&l`<${Y} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
-		<${q}>
-			${!o.data&&l`<${oe} of=${o} />`}
-			${o.data&&p.length===0&&l`<${ne} title=${y}>
+		${!t.names&&l`<${Q} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
+		<${L}>
+			${!o.data&&l`<${ee} of=${o} />`}
+			${o.data&&m.length===0&&l`<${oe} title=${y}>
 				Push jobs with the option <code>name</code>, and each kind gets a row here.
 				Laravel's jobs are named after their class.
 			<//>`}
-			${p.length>0&&l`
-				<${Oe} label="Names" columns=${b} order=${h?void 0:s}
-					rows=${p.slice(r,r+ct)}
+			${m.length>0&&l`
+				<${xe} label="Names" columns=${b} order=${h?void 0:s}
+					rows=${m.slice(r,r+ut)}
 					id=${v=>`${v.queue} ${v.name}`} />
-				<${jt} from=${r} total=${p.length} />
+				<${Nt} from=${r} total=${m.length} />
 			`}
-		<//>`}function Yd({params:e}){let{name:t="",queue:n=""}=e,o=Vd(e),s=Hn(e),r=ks(s,o),a=so(o),{data:i}=Ud(s),c=i?.rows.find(h=>h.name===t&&(t||h.queue===n)),f=c&&Qd(i,c),p=["Names",S("names",{range:e.
-range})];return l`<${fe} title=${t||`Unnamed in ${n}`} above=${p}>
+		<//>`}function am({params:e}){let{name:t="",queue:n=""}=e,o=tm(e),s=zn(e),r=ks(s,o),a=so(o),{data:i}=nm(s),c=i?.rows.find(h=>h.name===t&&(t||h.queue===n)),f=c&&rm(i,c),m=["Names",S("names",{range:e.
+range})];return l`<${fe} title=${t||`Unnamed in ${n}`} above=${m}>
 			<a class="button" href=${S("jobs",o)}>Show its jobs</a>
-			<${zn} range=${s} />
+			<${Vn} range=${s} />
 		<//>
-		${f&&l`<${Y} tone="warn">${f}, in the median.<//>`}
+		${f&&l`<${Q} tone="warn">${f}, in the median.<//>`}
 		<div class="figures">
-			<${Me} label="Completed" value=${c?O(c.done):me}
-				note="${c&&i?Gd(c,i.seconds):0} a minute"
+			<${Me} label="Completed" value=${c?T(c.done):me}
+				note="${c&&i?om(c,i.seconds):0} a minute"
 				href=${S("jobs",{state:"completed",...o})} />
-			<${Me} label="Failed" value=${c?O(c.failed):me}
-				note=${c?.failed?`${Jd(c)} of those that ended`:`in the last ${s}`}
+			<${Me} label="Failed" value=${c?T(c.failed):me}
+				note=${c?.failed?`${sm(c)} of those that ended`:`in the last ${s}`}
 				tone=${c?.failed?"bad":void 0} href=${S("jobs",{state:"failed",...o})} />
-			<${Me} label="Wait p50" value=${we(c?.wait_p50??null)} note="half start sooner" />
-			<${Me} label="Wait p95" value=${we(c?.wait_p95??null)} note="1 in 20 waits longer" />
-			<${Me} label="Run p50" value=${we(c?.run_p50??null)} note="half are quicker" />
-			<${Me} label="Run p95" value=${we(c?.run_p95??null)} note="1 in 20 runs longer" />
+			<${Me} label="Wait p50" value=${ye(c?.wait_p50??null)} note="half start sooner" />
+			<${Me} label="Wait p95" value=${ye(c?.wait_p95??null)} note="1 in 20 waits longer" />
+			<${Me} label="Run p50" value=${ye(c?.run_p50??null)} note="half are quicker" />
+			<${Me} label="Run p95" value=${ye(c?.run_p95??null)} note="1 in 20 runs longer" />
 		</div>
 		<${xs} history=${r} backlog=${!1} />
 		<${Ss} history=${r} />
-		<${ro} polled=${a} filter=${o} />`}function Zd(e){return(e?`last backup ${Ue(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function*Xd(e){e?.overdue&&(yield{tone:"warn",href:S("schedules"),text:`The last good backup is ${Ue(
-e.age_seconds)} old.`,advice:"See whether its schedule fails, is paused or was removed."})}var k0={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function em({list:e}){if(!e?.total)return null;let{outboxes:t,total:n}=e;return l`<${q} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
-		<ul class="outboxes">${t.map(o=>l`<${x0} key=${o.name} outbox=${o} />`)}</ul>
+		<${ro} polled=${a} filter=${o} />`}function im(e){return(e?`last backup ${De(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function*cm(e){e?.overdue&&(yield{tone:"warn",href:S("schedules"),text:`The last good backup is ${De(
+e.age_seconds)} old.`,advice:"See whether its schedule fails, is paused or was removed."})}var Wb={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function um({list:e}){if(!e?.total)return null;let{outboxes:t,total:n}=e;return l`<${L} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
+		<ul class="outboxes">${t.map(o=>l`<${Bb} key=${o.name} outbox=${o} />`)}</ul>
 		${n>t.length&&l`<footer>
-			<span>${O(t.length)} of ${O(n)}. <code>pogod outbox ls</code> lists all.</span>
+			<span>${T(t.length)} of ${T(n)}. <code>pogod outbox ls</code> lists all.</span>
 		</footer>`}
-	<//>`}function x0({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:f}=e,p=[[i?"Were waiting":"Waiting",a===null?me:O(n)],["Refused",a===null?me:
-O(o)],["Oldest row",r===null?me:Ue(r)],["Receipts",O(c)]];return l`<li>
+	<//>`}function Bb({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:f}=e,m=[[i?"Were waiting":"Waiting",a===null?me:T(n)],["Refused",a===null?me:
+T(o)],["Oldest row",r===null?me:De(r)],["Receipts",T(c)]];return l`<li>
 		<div>
 			<div class="name">
 				<bdi>${t}</bdi>
-				${f&&l`<${ue} tone="warn">${k0[f]??f}<//>`}
+				${f&&l`<${ie} tone="warn">${Wb[f]??f}<//>`}
 			</div>
-			<p class="muted"><${S0} outbox=${e} /></p>
+			<p class="muted"><${Hb} outbox=${e} /></p>
 		</div>
-		<dl>${p.map(([h,m])=>l`<div><dt>${h}</dt><dd>${m}</dd></div>`)}</dl>
+		<dl>${m.map(([h,p])=>l`<div><dt>${h}</dt><dd>${p}</dd></div>`)}</dl>
 		${s&&l`<p class="refusal"><span class="muted">Refused:</span> <bdi>${s}</bdi></p>`}
-	</li>`}function S0({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Ue(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Ue(e)} ago by <bdi>${n}</bdi>`}
-function*tm(e){for(let{name:t,problem:n,advice:o}of e?.outboxes??[])n&&(yield{tone:"warn",text:`Outbox ${t}: ${n}.`,advice:$e(o)})}var T0=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],M0=["failed","requests","p50","p95"],nm=5;function om({params:e}){let{since:t="1h",route:n=""}=e,o=W(ce("pages",{since:t,
-route:n}),["reload","1h"].includes(t)?ge:Xe),{data:s}=o,r=n?["Pages",S("pages",{since:e.since})]:void 0,a=l`<${fe} title=${n||"Pages"} above=${r}>
-		${!n&&l`<${kt} label="Find a route" value=${e.match} />`}
-		<${On} label="Time range" options=${T0} param="since" value=${t} />
+	</li>`}function Hb({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${De(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${De(e)} ago by <bdi>${n}</bdi>`}
+function*fm(e){for(let{name:t,problem:n,advice:o}of e?.outboxes??[])n&&(yield{tone:"warn",text:`Outbox ${t}: ${n}.`,advice:be(o)})}var jb=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],zb=["failed","requests","p50","p95"],dm=5;function mm({params:e}){let{since:t="1h",route:n=""}=e,o=I(re("pages",{since:t,
+route:n}),["reload","1h"].includes(t)?pe:je),{data:s}=o,r=n?["Pages",S("pages",{since:e.since})]:void 0,a=l`<${fe} title=${n||"Pages"} above=${r}>
+		${!n&&l`<${xt} label="Find a route" value=${e.match} />`}
+		<${Mn} label="Time range" options=${jb} param="since" value=${t} />
 	<//>`;return s?l`${a}
-		${s.missing.map(({node:i,reason:c})=>l`<${Y} tone="warn">
-			<b>The pages of node ${i} are missing.</b> ${$e(c)}
+		${s.missing.map(({node:i,reason:c})=>l`<${Q} tone="warn">
+			<b>The pages of node ${i} are missing.</b> ${be(c)}
 		<//>`)}
-		<${im} sums=${s.total} label="Requests" note="since ${Re(B(s.since))}" />
-		<${O0} pages=${s} params=${e} />
-		${s.errors.length>0&&l`<${P0} errors=${s.errors.filter(i=>lm(i,e))} />`}
-		<${E0} range=${C0(s.since)} route=${n} />
-		${s.nodes.length+s.missing.length>1&&l`<${N0} nodes=${s.nodes} />`}`:l`${a}<${oe} of=${o} />`}function sm({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
-`${H(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${im} sums=${e} label="Pages" note=${t} href=${S("pages")} />`}function*rm({seconds:e,requests:t,
-failed:n,failing:o,failed_since_reload:s,worst:r,missing:a}){let i=S("pages",{since:"reload"}),c=`in the last ${e/60} minutes`;if(o>0){let f=o<n?O(o):"All";yield{tone:n>=t/20?"bad":"warn",href:i,text:`${O(
-n)} of ${H(t,"page")} failed ${c}.`,advice:`${f} of them since the last reload${r?`, most often ${bi(r)}`:""}.`}}else if(s>0){let f=`${H(s,"page has","pages have")} failed since the last reload.`;yield{
-tone:"calm",href:i,text:f,advice:`None has ${c}.`}}else if(n>0){let f=`${H(n,"page")} failed ${c}.`;yield{tone:"calm",href:S("pages"),text:f,advice:"None has since the last reload."}}if(a.length>0){let f=`\
-The pages of ${H(a.length,"node")} are not counted here.`;yield{tone:"calm",href:S("pages"),text:f,advice:$e(a[0].reason)}}}var bi=({method:e,route:t})=>`${e} ${t}`,lm=(e,t)=>ls(bi(e),t.match),am=({failed:e,
-requests:t})=>e?ko(e/t):me;function im({sums:e,label:t,note:n,href:o}){return l`<div class="figures four">
-		<${Me} label=${t} value=${O(e.requests)} note=${n} href=${o} />
-		<${Me} label="Failed pages" value=${O(e.failed)} tone=${e.failed?"bad":void 0}
-			note=${e.failed?`${am(e)} of them`:"no 5xx"} href=${o} />
-		<${Me} label="Page time p50" value=${we(e.p50)} note="half are quicker" href=${o} />
-		<${Me} label="Page time p95" value=${we(e.p95)} note="1 in 20 takes longer" href=${o} />
-	</div>`}var cm=[{title:"Requests",order:"requests",style:"number w6 small",cell:e=>O(e.requests)},{title:"Failed",order:"failed",style:"number w6",cell:({failed:e})=>e?l`<b class="bad">${O(e)}</b>`:l`<span class="faint">0</span>`},
-{title:"Share",style:"number w5 medium muted",cell:am},{title:"p50",order:"p50",style:"number w6 medium",cell:e=>we(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>we(e.p95)}];function um({
+		<${bm} sums=${s.total} label="Requests" note="since ${Re(H(s.since))}" />
+		<${Vb} pages=${s} params=${e} />
+		${s.errors.length>0&&l`<${Ub} errors=${s.errors.filter(i=>$m(i,e))} />`}
+		<${Jb} range=${Gb(s.since)} route=${n} />
+		${s.nodes.length+s.missing.length>1&&l`<${Qb} nodes=${s.nodes} />`}`:l`${a}<${ee} of=${o} />`}function pm({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
+`${B(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${bm} sums=${e} label="Pages" note=${t} href=${S("pages")} />`}function*hm({seconds:e,requests:t,
+failed:n,failing:o,failed_since_reload:s,worst:r,missing:a}){let i=S("pages",{since:"reload"}),c=`in the last ${e/60} minutes`;if(o>0){let f=o<n?T(o):"All";yield{tone:n>=t/20?"bad":"warn",href:i,text:`${T(
+n)} of ${B(t,"page")} failed ${c}.`,advice:`${f} of them since the last reload${r?`, most often ${vi(r)}`:""}.`}}else if(s>0){let f=`${B(s,"page has","pages have")} failed since the last reload.`;yield{
+tone:"calm",href:i,text:f,advice:`None has ${c}.`}}else if(n>0){let f=`${B(n,"page")} failed ${c}.`;yield{tone:"calm",href:S("pages"),text:f,advice:"None has since the last reload."}}if(a.length>0){let f=`\
+The pages of ${B(a.length,"node")} are not counted here.`;yield{tone:"calm",href:S("pages"),text:f,advice:be(a[0].reason)}}}var vi=({method:e,route:t})=>`${e} ${t}`,$m=(e,t)=>as(vi(e),t.match),gm=({failed:e,
+requests:t})=>e?ko(e/t):me;function bm({sums:e,label:t,note:n,href:o}){return l`<div class="figures four">
+		<${Me} label=${t} value=${T(e.requests)} note=${n} href=${o} />
+		<${Me} label="Failed pages" value=${T(e.failed)} tone=${e.failed?"bad":void 0}
+			note=${e.failed?`${gm(e)} of them`:"no 5xx"} href=${o} />
+		<${Me} label="Page time p50" value=${ye(e.p50)} note="half are quicker" href=${o} />
+		<${Me} label="Page time p95" value=${ye(e.p95)} note="1 in 20 takes longer" href=${o} />
+	</div>`}var _m=[{title:"Requests",order:"requests",style:"number w6 small",cell:e=>T(e.requests)},{title:"Failed",order:"failed",style:"number w6",cell:({failed:e})=>e?l`<b class="bad">${T(e)}</b>`:l`<span class="faint">0</span>`},
+{title:"Share",style:"number w5 medium muted",cell:gm},{title:"p50",order:"p50",style:"number w6 medium",cell:e=>ye(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>ye(e.p95)}];function wm({
 route:e}){return l`<a class="row route" href=${ke({route:e.route,match:"",from:""})}>
 		<span class="muted">${e.method}</span> <bdi>${e.route}</bdi>
-	</a>`}function O0({pages:{routes:e,other:t},params:n}){let o=M0.find(i=>i===n.order)??"failed",s=Bt(n),r=e.filter(i=>lm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
-guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${um} route=${i} />`:l`<span class="muted">All others</span>`},...cm];return l`<${q}>
-		${r.length===0&&l`<${ne} title=${n.match?"No such route":"No pages in this time"}>
+	</a>`}function Vb({pages:{routes:e,other:t},params:n}){let o=zb.find(i=>i===n.order)??"failed",s=Et(n),r=e.filter(i=>$m(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
+guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${wm} route=${i} />`:l`<span class="muted">All others</span>`},..._m];return l`<${L}>
+		${r.length===0&&l`<${oe} title=${n.match?"No such route":"No pages in this time"}>
 			Each request that PHP answers is counted here. Static files and WebSockets are not.
 		<//>`}
 		${r.length>0&&l`
-			<${Oe} label="Routes" columns=${a} order=${o} rows=${r.slice(s,s+ct)}
-				id=${i=>`${i.guessed} ${bi(i)}`} />
-			<${jt} from=${s} total=${r.length} />
+			<${xe} label="Routes" columns=${a} order=${o} rows=${r.slice(s,s+ut)}
+				id=${i=>`${i.guessed} ${vi(i)}`} />
+			<${Nt} from=${s} total=${r.length} />
 		`}
 		${r.some(i=>i.guessed)&&l`<footer>
 			<p>Some routes are guessed from paths. A page names its own with <code>pogo_page_route()</code>.</p>
 		</footer>`}
-	<//>`}function P0({errors:e}){let[t,n]=j(!1),o=ye(null),s=ye(e);if(rs(o.current)||(s.current=e),e.length===0)return null;let r=e.length>nm&&l`<button class="link" onClick=${()=>n(!t)}>
-		${t?"Show fewer":`Show all ${O(e.length)}`}
-	</button>`;return l`<${q} title="Latest errors" aside=${r}>
+	<//>`}function Ub({errors:e}){let[t,n]=j(!1),o=ge(null),s=ge(e);if(ls(o.current)||(s.current=e),e.length===0)return null;let r=e.length>dm&&l`<button class="link" onClick=${()=>n(!t)}>
+		${t?"Show fewer":`Show all ${T(e.length)}`}
+	</button>`;return l`<${L} title="Latest errors" aside=${r}>
 		<ul class="page-errors" ref=${o}>
-			${(t?s.current:s.current.slice(0,nm)).map(a=>l`<li>
+			${(t?s.current:s.current.slice(0,dm)).map(a=>l`<li>
 				<div>
-					<${ue} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
-					<${um} route=${a} />
-					<span class="muted"><${pe} at=${a.at} /> on <bdi>${a.node}</bdi></span>
+					<${ie} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
+					<${wm} route=${a} />
+					<span class="muted"><${he} at=${a.at} /> on <bdi>${a.node}</bdi></span>
 				</div>
 				<p class=${a.message?"":"muted"}>${a.message||"The page gave no reason."}</p>
 			</li>`)}
 		</ul>
-	<//>`}function C0(e){let t=(Lt()-B(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function E0({range:e,route:t}){let n=W(ce("history/pages",{range:e,route:t}),e==="hour"?Te*2:Xe),{data:o}=n,s=rt(()=>o&&
-mi(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${oe} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
+	<//>`}function Gb(e){let t=(Mt()-H(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function Jb({range:e,route:t}){let n=I(re("history/pages",{range:e,route:t}),e==="hour"?Oe*2:je),{data:o}=n,s=at(()=>o&&
+gi(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${ee} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
 {label:"Failed",colour:"bad",values:s.perMinute(o.failed)}],i=[{label:"p95",colour:"faint",values:s.cut(o.p95)},{label:"p50",colour:"accent",values:s.cut(o.p50)}];return l`<div class="plots">
-		<${Cn} ...${r} title="Pages a minute" lines=${a} format=${Ze} tick=${qn} />
-		<${Cn} ...${r} title="Page time" lines=${i} format=${we} tick=${we} log />
-	</div>`}function N0({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${pe} at=${n.since} />`},...cm.map(n=>({...n,order:void 0}))];
-return l`<${q} title="By node">
-		<${Oe} label="Pages by node" columns=${t} rows=${e}
+		<${En} ...${r} title="Pages a minute" lines=${a} format=${Xe} tick=${Fn} />
+		<${En} ...${r} title="Page time" lines=${i} format=${ye} tick=${ye} log />
+	</div>`}function Qb({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${he} at=${n.since} />`},..._m.map(n=>({...n,order:void 0}))];
+return l`<${L} title="By node">
+		<${xe} label="Pages by node" columns=${t} rows=${e}
 			id=${n=>n.node} />
-	<//>`}var Do=e=>e.remote_workers?.total??0;function fm({params:e,progressOf:t}){let n=Bt(e),o=ce("remote-workers",{match:e.match,limit:ct,offset:n||""}),s=W(o,ge),{data:r}=s;return l`<${q} title="Remote workers" aside=${r&&
-`${O(r.running)} of ${O(r.total)} busy`}>
-		${!r&&l`<${oe} of=${s} />`}
-		${r?.incomplete&&l`<${Y} tone="warn">
+	<//>`}var Io=e=>e.remote_workers?.total??0;function ym({params:e,progressOf:t}){let n=Et(e),o=re("remote-workers",{match:e.match,limit:ut,offset:n||""}),s=I(o,pe),{data:r}=s;return l`<${L} title="Remote workers" aside=${r&&
+`${T(r.running)} of ${T(r.total)} busy`}>
+		${!r&&l`<${ee} of=${s} />`}
+		${r?.incomplete&&l`<${Q} tone="warn">
 			Workers without a job may be missing: a node has not reported all of them.
 		<//>`}
-		${r?.total===0&&l`<${ne} title="No remote worker${e.match?" has such a name":""}">
+		${r?.total===0&&l`<${oe} title="No remote worker${e.match?" has such a name":""}">
 			One is listed while it holds a job, and for 30 seconds after its last poll.
 		<//>`}
 		${!!r?.total&&l`
-			<${R0} workers=${r.workers} progressOf=${t} />
-			<${jt} from=${n} total=${r.total} />
+			<${Kb} workers=${r.workers} progressOf=${t} />
+			<${Nt} from=${n} total=${r.total} />
 		`}
-	<//>`}function R0({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a}})=>l`<bdi>${r}</bdi>
-				<p class="muted" title=${a.join(", ")}>${a.join(", ")}</p>`},{title:"Job",cell:r=>l`<${A0} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&pt(r.since)},{title:"\
-Times out",style:"number w8 medium",cell:({job:r})=>r&&l`<${pe} at=${r.lease_ends_at} />`},nt()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${Hr} job=${a} worker=${r.name} inRow />`}],
-o=r=>r.jobs.length?r.jobs.map(a=>({worker:r,job:a})):[{worker:r}],s=({worker:r,job:a})=>`${a?r.jobs.indexOf(a):0} ${r.name}`;return l`<${Oe} label="Remote workers" columns=${n} rows=${e.flatMap(o)} id=${s} />`}
-function A0({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">polled <${pe} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${it(t)}>${t.
-name?l`<${Pt} name=${t.name} />`:t.id}</a>
+	<//>`}function Kb({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a}})=>l`<bdi>${r}</bdi>
+				<p class="muted" title=${a.join(", ")}>${a.join(", ")}</p>`},{title:"Job",cell:r=>l`<${Yb} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&st(r.since)},{title:"\
+Times out",style:"number w8 medium",cell:({job:r})=>r&&l`<${he} at=${r.lease_ends_at} />`},nt()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${jr} job=${a} worker=${r.name} inRow />`}],
+o=r=>r.jobs.length?r.jobs.map(a=>({worker:r,job:a})):[{worker:r}],s=({worker:r,job:a})=>`${a?r.jobs.indexOf(a):0} ${r.name}`;return l`<${xe} label="Remote workers" columns=${n} rows=${e.flatMap(o)} id=${s} />`}
+function Yb({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">polled <${he} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${ot(t)}>${t.
+name?l`<${kt} name=${t.name} />`:t.id}</a>
 		<p class="muted">
 			of ${t.queue}${t.attempt>1&&`, attempt ${t.attempt}`}
-			${o>0&&`, and ${H(o,"more job")}`}
+			${o>0&&`, and ${B(o,"more job")}`}
 		</p>
-		<${to} of=${n(t)} running />`}var dm={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},mm=({id:e})=>S("scheduled-task",{id:e});function pm({task:e}){
-return e.paused?l`<${ue} tone="warn">Paused<//>`:e.hanging_since?l`<${ue} tone="bad">Hanging<//>`:e.failing_since?l`<${ue} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ue} tone="bad">Overdue<//>`}function L0({
-task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&B(t)>B(e.started_at)))return l`Skipped<p class="muted"><${pe} at=${t} /></p>`;if(!e)return l`<span class="faint">${me}</span>`;let[n,o]=dm[e.outcome];
-return l`<span class=${o}>${n}</span><p class="muted"><${pe} at=${e.started_at} /></p>`}var q0=[{title:"Task",cell:e=>l`<div class="with-badge">
-				<a class="row" href=${mm(e)}><${Pt} name=${e.name} /></a>
-				<${pm} task=${e} />
+		<${Pn} of=${n(t)} running />`}var vm={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},km=({id:e})=>S("scheduled-task",{id:e});function xm({task:e}){
+return e.paused?l`<${ie} tone="warn">Paused<//>`:e.hanging_since?l`<${ie} tone="bad">Hanging<//>`:e.failing_since?l`<${ie} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ie} tone="bad">Overdue<//>`}function Zb({
+task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&H(t)>H(e.started_at)))return l`Skipped<p class="muted"><${he} at=${t} /></p>`;if(!e)return l`<span class="faint">${me}</span>`;let[n,o]=vm[e.outcome];
+return l`<span class=${o}>${n}</span><p class="muted"><${he} at=${e.started_at} /></p>`}var Xb=[{title:"Task",cell:e=>l`<div class="with-badge">
+				<a class="row" href=${km(e)}><${kt} name=${e.name} /></a>
+				<${xm} task=${e} />
 			</div>
 			<p class="arguments"><bdi>${e.rule}</bdi></p>
-			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${L0} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
-ended_at?we(e.duration_ms/1e3):me},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&B(e)<=Lt()?"due":l`<${pe} at=${e} />`}];function _i({schedule:e,params:t}){let n=Bt({from:t["tasks-from"]??""}),
-o={schedule:e,match:t.task,limit:ct,offset:n||""},s=W(ce("scheduled-tasks",o),Te),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${kt} label="Find a task" param="task" page="tasks-from" value=${t.
-task} />`;return l`<${q} title="Scheduled tasks" aside=${a}>
-		${!r&&l`<${oe} of=${s} />`}
-		${r?.total===0&&l`<${ne} title="No scheduled task has such a name" />`}
+			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${Zb} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
+ended_at?ye(e.duration_ms/1e3):me},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&H(e)<=Mt()?"due":l`<${he} at=${e} />`}];function ki({schedule:e,params:t}){let n=Et({from:t["tasks-from"]??""}),
+o={schedule:e,match:t.task,limit:ut,offset:n||""},s=I(re("scheduled-tasks",o),Oe),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${xt} label="Find a task" param="task" page="tasks-from" value=${t.
+task} />`;return l`<${L} title="Scheduled tasks" aside=${a}>
+		${!r&&l`<${ee} of=${s} />`}
+		${r?.total===0&&l`<${oe} title="No scheduled task has such a name" />`}
 		${!!r?.total&&l`
-			<${Oe} label="Scheduled tasks" columns=${q0} rows=${r.tasks}
+			<${xe} label="Scheduled tasks" columns=${Xb} rows=${r.tasks}
 				id=${i=>i.id} />
-			<${jt} from=${n} total=${r.total} param="tasks-from" />
+			<${Nt} from=${n} total=${r.total} param="tasks-from" />
 		`}
 		${r?.full&&l`<footer>
 			<span class="warn">pogod lists no more tasks than these. Further ones run, but are not watched.</span>
 		</footer>`}
-	<//>`}function hm({params:{id:e=""}}){let t=W(re("scheduled-tasks",e),ge*2);if(!t.data||t.problem?.status===404)return l`<${fe} title="Scheduled task" above=${["Schedules",S("schedules")]} />
-			<${oe} of=${t} />`;let{task:n,runs:o}=t.data,s=S("schedule",{name:n.schedule}),r=n.schedule.startsWith("remote/"),a=[["What",n.detail&&l`<code><bdi>${n.detail}</bdi></code>`],["Rule",l`<code><bdi>${n.
-rule}</bdi></code>`],["Next",n.next_at&&`${Re(B(n.next_at))}, ${Fn(n.next_at)}`],["Schedule",r?n.schedule:l`<a href=${s}>${n.schedule}</a>`],["Runs",O(n.runs)],["Failed",n.failed>0&&O(n.failed)],["Han\
-ging since",n.hanging_since&&Re(B(n.hanging_since))],["Failing since",n.failing_since&&Re(B(n.failing_since))],["Last skipped",n.skipped_at&&`${Fn(n.skipped_at)}: ${n.skip_reason}`]],i=o.find(c=>c.error)??
+	<//>`}function Sm({params:{id:e=""}}){let t=I(le("scheduled-tasks",e),pe*2);if(!t.data||t.problem?.status===404)return l`<${fe} title="Scheduled task" above=${["Schedules",S("schedules")]} />
+			<${ee} of=${t} />`;let{task:n,runs:o}=t.data,s=S("schedule",{name:n.schedule}),r=n.schedule.startsWith("remote/"),a=[["What",n.detail&&l`<code><bdi>${n.detail}</bdi></code>`],["Rule",l`<code><bdi>${n.
+rule}</bdi></code>`],["Next",n.next_at&&`${Re(H(n.next_at))}, ${Dn(n.next_at)}`],["Schedule",r?n.schedule:l`<a href=${s}>${n.schedule}</a>`],["Runs",T(n.runs)],["Failed",n.failed>0&&T(n.failed)],["Han\
+ging since",n.hanging_since&&Re(H(n.hanging_since))],["Failing since",n.failing_since&&Re(H(n.failing_since))],["Last skipped",n.skipped_at&&`${Dn(n.skipped_at)}: ${n.skip_reason}`]],i=o.find(c=>c.error)??
 o.find(c=>c.ended_at);return l`<${fe} title=${n.name} above=${["Schedules",S("schedules")]}
-			badge=${l`<${pm} task=${n} />`}>
-			<${F0} task=${n} />
+			badge=${l`<${xm} task=${n} />`}>
+			<${e0} task=${n} />
 		<//>
-		${n.stayed_out_at&&l`<${Y} tone="bad">
-			<b>It is overdue: it was due at ${Re(B(n.stayed_out_at))}, and has not run.</b>${" "}
+		${n.stayed_out_at&&l`<${Q} tone="bad">
+			<b>It is overdue: it was due at ${Re(H(n.stayed_out_at))}, and has not run.</b>${" "}
 			${r?"Check that its scheduler runs, and reaches pogod.":l`<a href=${s}>The runs of its schedule</a> may show why.`}
 		<//>`}
 		<div class="job">
-			<${q} title="Runs">
-				${o.length===0&&l`<${ne} title="It has not run yet">
+			<${L} title="Runs">
+				${o.length===0&&l`<${oe} title="It has not run yet">
 					Its runs will show here, each with its output.
 				<//>`}
 				${o.length>0&&l`<ol class="timeline">
-					${o.map(c=>l`<${D0} key=${c.started_at} run=${c} open=${c===i} />`)}
+					${o.map(c=>l`<${t0} key=${c.started_at} run=${c} open=${c===i} />`)}
 				</ol>`}
 			<//>
 			<div class="stack">
-				<${q} title="Details"><${Yt} rows=${a} /><//>
+				<${L} title="Details"><${Yt} rows=${a} /><//>
 			</div>
-		</div>`}function F0({task:e}){return l`<${et} verb="Forget" act=${async()=>(await ve("DELETE",re("scheduled-tasks",e.id)),Xn(S("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
-his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function D0({run:e,open:t}){let[n,o]=dm[e.outcome];return l`<li class="event-${o}">
+		</div>`}function e0({task:e}){return l`<${et} verb="Forget" act=${async()=>(await ve("DELETE",le("scheduled-tasks",e.id)),eo(S("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
+his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function t0({run:e,open:t}){let[n,o]=vm[e.outcome];return l`<li class="event-${o}">
 		<header>
-			<h3>${n} <span class="muted">${e.ended_at&&`after ${we(e.duration_ms/1e3)}`}</span></h3>
-			<span class="muted">${Re(B(e.started_at))}</span>
+			<h3>${n} <span class="muted">${e.ended_at&&`after ${ye(e.duration_ms/1e3)}`}</span></h3>
+			<span class="muted">${Re(H(e.started_at))}</span>
 		</header>
-		<${Eo} text=${e.error} open=${t} />
-		<${Xs} text=${e.output} open=${t} />
-	</li>`}function I0(e){return e.hanging_since?["hangs",`A run began ${Fn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Fn(e.stayed_out_at??
-"")}.`]}function*$m(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=I0(o);yield{tone:"warn",href:mm(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${H(
-n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:S("schedules"),text:o}}}var W0=4;function bm({overview:e}){let t=W("doctor",Xe),n=W("notices",Xe),[o,s]=j(!1),r=H0(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:b})=>b!=="calm"),i=Math.min(Math.max(a.length,2),W0),
-c=a[0]?.tone??"good",f=a.length?`${H(a.length,"thing needs","things need")} attention`:"All is well",p=H(e.nodes.total,"node"),h=H(e.queues.total,"queue"),m=(o?r:r.slice(0,i)).map(({tone:b,text:y,advice:v,
+		<${No} text=${e.error} open=${t} />
+		<${Zs} text=${e.output} open=${t} />
+	</li>`}function n0(e){return e.hanging_since?["hangs",`A run began ${Dn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Dn(e.stayed_out_at??
+"")}.`]}function*Tm(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=n0(o);yield{tone:"warn",href:km(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${B(
+n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:S("schedules"),text:o}}}var o0=4;function Mm({overview:e}){let t=I("doctor",je),n=I("notices",je),[o,s]=j(!1),r=l0(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:b})=>b!=="calm"),i=Math.min(Math.max(a.length,2),o0),
+c=a[0]?.tone??"good",f=a.length?`${B(a.length,"thing needs","things need")} attention`:"All is well",m=B(e.nodes.total,"node"),h=B(e.queues.total,"queue"),p=(o?r:r.slice(0,i)).map(({tone:b,text:y,advice:v,
 href:M})=>l`<li class=${b}>
 		<p>${M?l`<a href=${M}>${y}</a>`:l`<b>${y}</b>`} <span class="muted">${v}</span></p>
 	</li>`);return l`<section class="card health" aria-label="Health">
 		<header>
-			<h2 class=${c}><${Wt} name=${c} />${f}</h2>
-			<div class="aside">${p} · ${h} · ${B0(e)} · ${Zd(e.backup)}</div>
+			<h2 class=${c}><${Ht} name=${c} />${f}</h2>
+			<div class="aside">${m} · ${h} · ${s0(e)} · ${im(e.backup)}</div>
 		</header>
-		${r.length>0&&l`<ul>${m}</ul>`}
+		${r.length>0&&l`<ul>${p}</ul>`}
 		${r.length>i&&l`<footer>
 			<button class="link" onClick=${()=>s(!o)}>
-				${o?"Show fewer":j0(a.length-i,r.length-Math.max(a.length,i))}
+				${o?"Show fewer":r0(a.length-i,r.length-Math.max(a.length,i))}
 			</button>
 		</footer>`}
-	</section>`}function B0(e){let t=H(e.processes.total,"worker process","worker processes");if(Do(e)===0)return t;let n=H(Do(e),"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function j0(e,t){
-return`Show ${[e>0&&`${e} more`,t>0&&H(t,"hint")].filter(Boolean).join(", and ")}`}function H0(e,t,n){let o=[...z0(e),...Xd(e.backup),...tm(e.outboxes),...$m(e.troubled_tasks),...V0(e,t),...U0(e.notes,
-n)],s=["bad","warn","calm"];return[...rm(e.pages),...o].sort((r,a)=>s.indexOf(r.tone)-s.indexOf(a.tone))}function*z0({nodes:e,ready:t,reason:n,names:o}){let s=S("cluster");e.leader?t||(yield{tone:"bad",
-href:s,text:"This node is not ready.",advice:$e(n)}):yield{tone:"bad",href:s,text:"The cluster has no leader.",advice:"Nothing can change until most of its voting nodes are up."};let r=e.leader?"The o\
+	</section>`}function s0(e){let t=B(e.processes.total,"worker process","worker processes");if(Io(e)===0)return t;let n=B(Io(e),"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function r0(e,t){
+return`Show ${[e>0&&`${e} more`,t>0&&B(t,"hint")].filter(Boolean).join(", and ")}`}function l0(e,t,n){let o=[...a0(e),...cm(e.backup),...fm(e.outboxes),...Tm(e.troubled_tasks),...i0(e,t),...c0(e.notes,
+n)],s=["bad","warn","calm"];return[...hm(e.pages),...o].sort((r,a)=>s.indexOf(r.tone)-s.indexOf(a.tone))}function*a0({nodes:e,ready:t,reason:n,names:o}){let s=S("cluster");e.leader?t||(yield{tone:"bad",
+href:s,text:"This node is not ready.",advice:be(n)}):yield{tone:"bad",href:s,text:"The cluster has no leader.",advice:"Nothing can change until most of its voting nodes are up."};let r=e.leader?"The o\
 thers go on without it. Start it again, or replace it.":"Start it again.";for(let a of e.down)yield{tone:"bad",href:s,text:`Node ${a} is down.`,advice:r};for(let a of o?e.silent:[])yield{tone:"warn",href:s,
-text:`Node ${a} does not answer.`,advice:"It may hang, or be overloaded."}}function*V0({unserved:e,schedules:t,queues:n,jobs:o},s){for(let r of e)yield{tone:"warn",href:S("queue",{name:r}),text:`No wo\
+text:`Node ${a} does not answer.`,advice:"It may hang, or be overloaded."}}function*i0({unserved:e,schedules:t,queues:n,jobs:o},s){for(let r of e)yield{tone:"warn",href:S("queue",{name:r}),text:`No wo\
 rker takes the jobs of ${r}.`,advice:"Add the queue to a [[worker]] and reload the configuration, or start a remote worker for it."};for(let r of t.failing)yield{tone:"warn",href:S("schedule",{name:r}),
 text:`The schedule ${r} is failing.`,advice:"Its runs show why."};for(let r of t.paused_names)yield{tone:"warn",href:S("schedule",{name:r}),text:`The schedule ${r} is paused.`,advice:"It starts no run\
- until you resume it."};for(let{kind:r,subject:a,text:i}of s){let c={tone:"warn",text:$e(i)};if(r==="wait"&&!e.includes(a)){let f=n.limited.find(({queue:p})=>p===a);yield{...c,href:S(a?"queue":"queues",
+ until you resume it."};for(let{kind:r,subject:a,text:i}of s){let c={tone:"warn",text:be(i)};if(r==="wait"&&!e.includes(a)){let f=n.limited.find(({queue:m})=>m===a);yield{...c,href:S(a?"queue":"queues",
 {name:a}),advice:f?`Its jobs wait for ${no(f.waits_for)}, so more processes would not help.`:"Give it more processes or remote workers, or look for slow jobs."}}else if(r==="failures")yield{...c,href:S(
 "jobs",{state:"failed",queue:a}),advice:o.failed?"Mend the cause, then retry them.":"None of them is left."};else if(r==="remote_job_silent")yield{...c,href:S("workers"),advice:"Otherwise a job stays \
-reserved until its lease ends."};else if(r==="schedule_missed"){let f=S(a?"schedule":"schedules",{name:a}),h=(a?t.missed.includes(a):t.missed.length>0)?"Back-fill it, if that work is still needed.":"I\
-t goes on with its next run.";yield{...c,href:f,advice:h}}}if(o.failed>0){let r=`${H(o.failed,"job has","jobs have")} failed.`;yield{tone:"warn",href:S("jobs",{state:"failed"}),text:r,advice:"Look at \
-the reasons, then retry or delete."}}if(n.paused_total===1){let[r]=n.paused;yield{tone:"calm",href:S("queue",{name:r}),text:`The queue ${r} is paused.`,advice:"Its jobs wait until you resume it."}}else if(n.
-paused_total>1){let r=n.paused.join(", ")+(n.paused_total>n.paused.length?", \u2026":".");yield{tone:"calm",href:S("queues"),text:`${H(n.paused_total,"queue")} are paused:`,advice:r}}}var gm=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;
-function*U0(e,t){let n=t.filter(o=>o.advice!=="do what the line says");for(let{check:o,level:s,text:r,advice:a}of n)if(!(s==="ok"||/^queues?\b/.test(o)||o==="failed pages"||gm.test(r)))if(o==="node"){
-let i=r.startsWith("daemon ")?S("workers"):void 0;yield{tone:s==="problem"?"bad":"warn",href:i,text:$e(r),advice:$e(a)}}else{let i=`${o[0].toUpperCase()}${o.slice(1)}:`;yield{tone:s==="problem"?"bad":
-"calm",text:i,advice:`${r}. ${$e(a)}`}}for(let o of e.filter(s=>!gm.test(s))){let[,s=o,r=""]=/^(.{12,}?)[:.] (.*)$/s.exec(o)??[];n.some(a=>a.text.startsWith(s)&&a.text!==o)||(yield{tone:"warn",text:$e(
-s),advice:$e(r)})}}function _m({params:e,overview:t}){let n=Hn(e),o=ks(n),s=W(n==="hour"?"":"history?range=hour",ge*5),r=o.data?.step===10?o.data:s.data,a=W("queues?order=load&limit=6",ge*2),i=so({}),{jobs:c,oldest:f}=t;
-return l`<${fe} title="Overview"><${zn} range=${n} /><//>
-		<${bm} overview=${t} />
+reserved until its lease ends."};else if(r==="worker_failing")yield{...c,tone:"bad",href:S("workers"),advice:"It is started again after each crash."};else if(r==="schedule_missed"){let f=S(a?"schedule":
+"schedules",{name:a}),h=(a?t.missed.includes(a):t.missed.length>0)?"Back-fill it, if that work is still needed.":"It goes on with its next run.";yield{...c,href:f,advice:h}}}if(o.failed>0){let r=`${B(
+o.failed,"job has","jobs have")} failed.`;yield{tone:"warn",href:S("jobs",{state:"failed"}),text:r,advice:"Look at the reasons, then retry or delete."}}if(n.paused_total===1){let[r]=n.paused;yield{tone:"\
+calm",href:S("queue",{name:r}),text:`The queue ${r} is paused.`,advice:"Its jobs wait until you resume it."}}else if(n.paused_total>1){let r=n.paused.join(", ")+(n.paused_total>n.paused.length?", \u2026":
+".");yield{tone:"calm",href:S("queues"),text:`${B(n.paused_total,"queue")} are paused:`,advice:r}}}var Om=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;function*c0(e,t){
+let n=t.filter(o=>o.advice!=="do what the line says");for(let{check:o,level:s,text:r,advice:a}of n)if(!(s==="ok"||/^queues?\b/.test(o)||o==="failed pages"||Om.test(r)))if(o==="node"){let i=r.startsWith(
+"daemon ")?S("workers"):void 0;yield{tone:s==="problem"?"bad":"warn",href:i,text:be(r),advice:be(a)}}else{let i=`${o[0].toUpperCase()}${o.slice(1)}:`;yield{tone:s==="problem"?"bad":"calm",text:i,advice:`${r}\
+. ${be(a)}`}}for(let o of e.filter(s=>!Om.test(s))){let[,s=o,r=""]=/^(.{12,}?)[:.] (.*)$/s.exec(o)??[];n.some(a=>a.text.startsWith(s)&&a.text!==o)||(yield{tone:"warn",text:be(s),advice:be(r)})}}function Pm({params:e,overview:t}){let n=zn(e),o=ks(n),s=I(n==="hour"?"":"history?range=hour",pe*5),r=o.data?.step===10?o.data:s.data,a=I("queues?order=load&limit=6",pe*2),i=so({}),{jobs:c,oldest:f}=t;
+return l`<${fe} title="Overview"><${Vn} range=${n} /><//>
+		<${Mm} overview=${t} />
 		<div class="figures">
-			<${Me} label="Pushed" value=${Ze(ml(r,"pushed"))}
+			<${Me} label="Pushed" value=${Xe(ml(r,"pushed"))}
 				note="jobs a minute" href=${S("names")} />
-			<${Me} label="Completed" value=${Ze(ml(r,"done"))}
+			<${Me} label="Completed" value=${Xe(ml(r,"done"))}
 				note="jobs a minute" href=${S("jobs",{state:"completed"})} />
-			<${Me} label="Ready" value=${O(c.ready)}
-				note="and ${O(c.delayed)} delayed" href=${S("jobs",{state:"ready"})} />
-			<${Me} label="Oldest wait" value=${f?pt(f.since):me}
+			<${Me} label="Ready" value=${T(c.ready)}
+				note="and ${T(c.delayed)} delayed" href=${S("jobs",{state:"ready"})} />
+			<${Me} label="Oldest wait" value=${f?st(f.since):me}
 				note=${f?`in ${f.queue}`:c.ready?"all are paused or parked":"no job waits"}
 				href=${f?S("queue",{name:f.queue}):S("queues")} />
-			<${Me} label="Reserved" value=${O(c.reserved)}
-				note="on ${G0(t)}" href=${S("workers")} />
-			<${Me} label="Failed" value=${O(c.failed)} tone=${c.failed?"bad":void 0}
-				note="${Ze(ml(r,"failed"))} more a minute" href=${S("jobs",{state:"failed"})} />
+			<${Me} label="Reserved" value=${T(c.reserved)}
+				note="on ${u0(t)}" href=${S("workers")} />
+			<${Me} label="Failed" value=${T(c.failed)} tone=${c.failed?"bad":void 0}
+				note="${Xe(ml(r,"failed"))} more a minute" href=${S("jobs",{state:"failed"})} />
 		</div>
-		<${sm} pages=${t.pages} />
-		<${em} list=${t.outboxes} />
+		<${pm} pages=${t.pages} />
+		<${um} list=${t.outboxes} />
 		<${xs} history=${o} />
 		<div class="halves">
 			<${ro} polled=${i} />
-			<${q} title="Fullest queues" aside=${l`<a href=${S("queues")}>All queues</a>`}>
-				${!a.data&&l`<${oe} of=${a} />`}
-				${a.data?.total===0&&l`<${hi} />`}
+			<${L} title="Fullest queues" aside=${l`<a href=${S("queues")}>All queues</a>`}>
+				${!a.data&&l`<${ee} of=${a} />`}
+				${a.data?.total===0&&l`<${_i} />`}
 				${!!a.data?.total&&l`
-					<${$i} queues=${a.data.queues} unserved=${t.unserved} brief />
+					<${wi} queues=${a.data.queues} unserved=${t.unserved} brief />
 				`}
 			<//>
 		</div>
-		<${Ss} history=${o} />`}function G0(e){let t=H(e.processes.total,"process","processes"),n=Do(e);return n===0?t:e.processes.total>0?`${t}, ${O(n)} remote`:H(n,"remote worker")}function wm({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=W(t?re("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=H(o.slots.length,
-"run"),i=s===r?`of ${Re(B(s))}`:`from ${Re(B(s))} to ${Re(B(r))}`,c=async()=>{let{ids:h}=await ve("POST",ce(re("schedules",e,"backfill-missed"),{from:s,to:r}));return{text:`Pushed ${H(h.length,"job")}\
- of ${e}.`}},f=[`Back-fill ${a} of ${e}?`,`Each run ${i} is pushed now, the oldest first.`,"Cancel"],p=l`<${et} verb="Back-fill ${a}" act=${c} ask=${f} style="primary" />`;return l`<${q} title="Missed runs" aside=${nt()&&
-p}>
+		<${Ss} history=${o} />`}function u0(e){let t=B(e.processes.total,"process","processes"),n=Io(e);return n===0?t:e.processes.total>0?`${t}, ${T(n)} remote`:B(n,"remote worker")}function Cm({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=I(t?le("schedules",e,"missed"):"",Oe),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=B(o.slots.length,
+"run"),i=s===r?`of ${Re(H(s))}`:`from ${Re(H(s))} to ${Re(H(r))}`,c=async()=>{let{ids:h}=await ve("POST",re(le("schedules",e,"backfill-missed"),{from:s,to:r}));return{text:`Pushed ${B(h.length,"job")}\
+ of ${e}.`}},f=[`Back-fill ${a} of ${e}?`,`Each run ${i} is pushed now, the oldest first.`,"Cancel"],m=l`<${et} verb="Back-fill ${a}" act=${c} ask=${f} style="primary" />`;return l`<${L} title="Missed runs" aside=${nt()&&
+m}>
 		<p class="inside">
 			${o.more?"The first ":""}${a} ${i} did not take place: ${n}.${" "}
 			<span class="muted">Back-fill only if that work is still needed.</span>
 		</p>
-	<//>`}var ym=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
-function vm({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var km=e=>!!(e.failing_since||e.refused||e.uncomputable),wi=e=>km(
-e)||e.troubled_tasks>0;function xm({schedule:e}){return e.paused?l`<${ue} tone="warn">Paused<//>`:km(e)?l`<${ue} tone="bad">Failing<//>`:wi(e)&&l`<${ue} tone="bad">${H(e.troubled_tasks,"task")} in trouble<//>`}
-function Sm({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${et} verb="Run now" of=${e} act=${async()=>{let{id:r}=await ve("POST",re("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
-href:it({queue:t,id:r})}}} style=${o??"primary"} />
-		<${Ws} kind="schedules" name=${e} paused=${n} style=${o} />`}function Tm({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${H(n.count,
+	<//>`}var Em=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
+function Nm({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var Rm=e=>!!(e.failing_since||e.refused||e.uncomputable),xi=e=>Rm(
+e)||e.troubled_tasks>0;function Am({schedule:e}){return e.paused?l`<${ie} tone="warn">Paused<//>`:Rm(e)?l`<${ie} tone="bad">Failing<//>`:xi(e)&&l`<${ie} tone="bad">${B(e.troubled_tasks,"task")} in trouble<//>`}
+function Lm({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${et} verb="Run now" of=${e} act=${async()=>{let{id:r}=await ve("POST",le("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
+href:ot({queue:t,id:r})}}} style=${o??"primary"} />
+		<${Ws} kind="schedules" name=${e} paused=${n} style=${o} />`}function qm({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${B(n.count,
 "run")} in the next 24 hours`,s=[...n.quarters].map((r,a)=>r==="1"?`M${a} 0h1v1h-1z`:"").join("");return l`<svg class="day" viewBox="0 0 96 1" preserveAspectRatio="none" role="img" aria-label=${o}>
 		<title>${o}</title>
 		<path d=${s} />
-	</svg>`}function Mm({upcoming:e}){let t=e?[32,64].map(n=>`${Ds(e.from+n*e.step)} ${Nr()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Om({params:e}){
-let t=W("schedules",Te),n=W("schedules/upcoming",Xe*4),o=Bt(e),s=(t.data?.schedules??[]).filter(c=>ls(c.name,e.match)).sort((c,f)=>Number(wi(f)||f.paused)-Number(wi(c)||c.paused)),a=[{title:"Schedule",
+	</svg>`}function Fm({upcoming:e}){let t=e?[32,64].map(n=>`${Ds(e.from+n*e.step)} ${Er()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Dm({params:e}){
+let t=I("schedules",Oe),n=I("schedules/upcoming",je*4),o=Et(e),s=(t.data?.schedules??[]).filter(c=>as(c.name,e.match)).sort((c,f)=>Number(xi(f)||f.paused)-Number(xi(c)||c.paused)),a=[{title:"Schedule",
 cell:c=>l`<div class="with-badge">
 					<a class="row" href=${S("schedule",{name:c.name})}>${c.name}</a>
-					<${xm} schedule=${c} />
+					<${Am} schedule=${c} />
 				</div>
-				<p class="arguments">${vm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[f,p]=ym.get(c?.outcome??"")??[me,"faint"];return l`<span class=${p}>${f}</span>
-			${c&&l`<p class="muted"><${pe} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${pe} at=${c.next_at} />`},{title:l`<${Mm} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${Tm} upcoming=${n.
-data} name=${c.name} />`},nt()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Sm} schedule=${c} style="small" />`}],i=e.match?"No schedule has such a name":"No schedules yet";return l`<${fe} title="Schedules"><${kt} label="Find a schedule" value=${e.
+				<p class="arguments">${Nm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[f,m]=Em.get(c?.outcome??"")??[me,"faint"];return l`<span class=${m}>${f}</span>
+			${c&&l`<p class="muted"><${he} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${he} at=${c.next_at} />`},{title:l`<${Fm} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${qm} upcoming=${n.
+data} name=${c.name} />`},nt()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Lm} schedule=${c} style="small" />`}],i=e.match?"No schedule has such a name":"No schedules yet";return l`<${fe} title="Schedules"><${xt} label="Find a schedule" value=${e.
 match} /><//>
-		<${q}>
-			${!t.data&&l`<${oe} of=${t} />`}
-			${t.data&&s.length===0&&l`<${ne} title=${i}>
+		<${L}>
+			${!t.data&&l`<${ee} of=${t} />`}
+			${t.data&&s.length===0&&l`<${oe} title=${i}>
 				Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
 			<//>`}
 			${s.length>0&&l`
-				<${Oe} label="Schedules" columns=${a} rows=${s.slice(o,o+ct)}
+				<${xe} label="Schedules" columns=${a} rows=${s.slice(o,o+ut)}
 					id=${c=>c.name} />
-				<${jt} from=${o} total=${s.length} />
+				<${Nt} from=${o} total=${s.length} />
 			`}
 		<//>
-		<${_i} params=${e} />`}function Pm({params:e}){let{name:t=""}=e,n=W("schedules",Te),o=W(re("schedules",t,"history"),ge*2),s=W(`${re("schedules",t,"next")}?limit=5`,Te),r=W("schedules/upcoming",Xe*4),
-a=as(),i=n.data?.schedules.find(b=>b.name===t),c=i&&l`<${xm} schedule=${i} />`,f=l`<${fe} title=${t} above=${["Schedules",S("schedules")]} badge=${c}>
-		${i&&l`<${Sm} schedule=${i} />`}
-	<//>`;if(!i)return l`${f}<${oe} of=${n.data?o:n} />`;let p=o.data?.runs,h=[["Rule",l`<code>${vm(i)}</code>`],["Queue",l`<a href=${S("jobs",{queue:i.queue})}>${i.queue}</a>`],["Fired",O(i.fired)],["Fa\
-iled",i.failed>0&&O(i.failed)],["Failing since",i.failing_since&&Re(B(i.failing_since))],["Skipped",i.skipped>0&&`${O(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${O(i.missed)}\
-, the last ${Fn(i.last_missed_at)}: ${i.missed_reason}`]],m=s.data?.next.map(b=>[Re(B(b)),l`<${pe} at=${b} />`])??[];return l`${f}
-		${(i.refused||i.uncomputable)&&l`<${Y} tone="bad">${$e(i.refused||i.uncomputable)}<//>`}
-		${i.paused&&l`<${Y} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
-		<${wm} schedule=${i} />
-		${i.tasks>0&&l`<${_i} schedule=${t} params=${e} />`}
+		<${ki} params=${e} />`}function Im({params:e}){let{name:t=""}=e,n=I("schedules",Oe),o=I(le("schedules",t,"history"),pe*2),s=I(`${le("schedules",t,"next")}?limit=5`,Oe),r=I("schedules/upcoming",je*4),
+a=is(),i=n.data?.schedules.find(b=>b.name===t),c=i&&l`<${Am} schedule=${i} />`,f=l`<${fe} title=${t} above=${["Schedules",S("schedules")]} badge=${c}>
+		${i&&l`<${Lm} schedule=${i} />`}
+	<//>`;if(!i)return l`${f}<${ee} of=${n.data?o:n} />`;let m=o.data?.runs,h=[["Rule",l`<code>${Nm(i)}</code>`],["Queue",l`<a href=${S("jobs",{queue:i.queue})}>${i.queue}</a>`],["Fired",T(i.fired)],["Fa\
+iled",i.failed>0&&T(i.failed)],["Failing since",i.failing_since&&Re(H(i.failing_since))],["Skipped",i.skipped>0&&`${T(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${T(i.missed)}\
+, the last ${Dn(i.last_missed_at)}: ${i.missed_reason}`]],p=s.data?.next.map(b=>[Re(H(b)),l`<${he} at=${b} />`])??[];return l`${f}
+		${(i.refused||i.uncomputable)&&l`<${Q} tone="bad">${be(i.refused||i.uncomputable)}<//>`}
+		${i.paused&&l`<${Q} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
+		<${Cm} schedule=${i} />
+		${i.tasks>0&&l`<${ki} schedule=${t} params=${e} />`}
 		<div class="job">
-			<${q} title="Runs">
-				${!p&&l`<${oe} of=${o} />`}
-				${p?.length===0&&l`<${ne} title="It has not run yet">
+			<${L} title="Runs">
+				${!m&&l`<${ee} of=${o} />`}
+				${m?.length===0&&l`<${oe} title="It has not run yet">
 					Its runs will show here, each with its output.
 				<//>`}
-				${!!p?.length&&l`<ol class="timeline">
-					${p.map((b,y)=>l`
-						<${J0} key=${b.job} run=${b} queue=${i.queue} nameOf=${a} open=${y===0} />
+				${!!m?.length&&l`<ol class="timeline">
+					${m.map((b,y)=>l`
+						<${f0} key=${b.job} run=${b} queue=${i.queue} nameOf=${a} open=${y===0} />
 					`)}
 				</ol>`}
 			<//>
 			<div class="stack">
-				<${q} title="Details"><${Yt} rows=${h} /><//>
-				<${q} title="The next 24 hours">
+				<${L} title="Details"><${Yt} rows=${h} /><//>
+				<${L} title="The next 24 hours">
 					<div class="inside">
-						<${Tm} upcoming=${r.data} name=${t} />
-						<${Mm} upcoming=${r.data} />
+						<${qm} upcoming=${r.data} name=${t} />
+						<${Fm} upcoming=${r.data} />
 					</div>
-					<${Yt} rows=${m} />
-					${s.data?.next.length===0&&l`<${ne} title="No further run">
+					<${Yt} rows=${p} />
+					${s.data?.next.length===0&&l`<${oe} title="No further run">
 						${i.paused&&"Resume the schedule, and it runs again."}
 					<//>`}
 				<//>
 			</div>
-		</div>`}function J0({run:e,queue:t,open:n,nameOf:o}){let[s,r]=ym.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${we(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
+		</div>`}function f0({run:e,queue:t,open:n,nameOf:o}){let[s,r]=Em.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${ye(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
 attempts>1&&`at attempt ${e.attempts}`];return l`<li class="event-${r}">
 		<header>
 			<h3>
-				<a class="row" href=${it({queue:t,id:e.job})}>${s}</a>${" "}
+				<a class="row" href=${ot({queue:t,id:e.job})}>${s}</a>${" "}
 				<span class="muted">${i.filter(Boolean).join(" ")}</span>
 			</h3>
-			${a&&l`<span class="muted">${Re(B(a))}</span>`}
+			${a&&l`<span class="muted">${Re(H(a))}</span>`}
 		</header>
-		${e.outcome!=="ok"&&l`<${Eo} text=${e.reason||e.cut_off} open=${n} />`}
-		<${Xs} text=${e.output} open=${n} />
-	</li>`}var yi=`pogod wanted ${location.pathname}`,Q0=10*6e4;function K0(e){To(t=>t.setItem(yi,`${Date.now()} ${e}`))}function Y0(){let[,e,t=""]=/^(\d+) (.*)$/.exec(To(n=>n.getItem(yi))??"")??[];return To(n=>n.
-removeItem(yi)),Date.now()-Number(e)<Q0?t:""}function Cm({address:{view:e,params:t},onDone:n}){let[o,s]=j({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await Mc(i),await n();let c=Y0();
-e==="sign-in"&&vo(t.view?`#/${t.view}`:c||S(""))}catch(c){s({busy:!1,refusal:$e(at(c).message)})}}Be(()=>{e!=="sign-in"&&K0(S(e,t))},[e,t]),Be(()=>{e!=="sign-in"||!t.code||(vo(S("sign-in",{view:t.view})),
+		${e.outcome!=="ok"&&l`<${No} text=${e.reason||e.cut_off} open=${n} />`}
+		<${Zs} text=${e.output} open=${n} />
+	</li>`}var Si=`pogod wanted ${location.pathname}`,d0=10*6e4;function m0(e){To(t=>t.setItem(Si,`${Date.now()} ${e}`))}function p0(){let[,e,t=""]=/^(\d+) (.*)$/.exec(To(n=>n.getItem(Si))??"")??[];return To(n=>n.
+removeItem(Si)),Date.now()-Number(e)<d0?t:""}function Wm({address:{view:e,params:t},onDone:n}){let[o,s]=j({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await Lc(i),await n();let c=p0();
+e==="sign-in"&&vo(t.view?`#/${t.view}`:c||S(""))}catch(c){s({busy:!1,refusal:be(ct(c).message)})}}Fe(()=>{e!=="sign-in"&&m0(S(e,t))},[e,t]),Fe(()=>{e!=="sign-in"||!t.code||(vo(S("sign-in",{view:t.view})),
 r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData(i.target).get("token");o.busy||r({token:String(c).trim()})}return l`<main class="alone" aria-busy=${o.busy}>
-		<img src=${fa} alt="" width="36" height="36" />
+		<img src=${pa} alt="" width="36" height="36" />
 		<${fe} title="Sign in to pogod" />
-		<div role="alert">${o.refusal&&l`<${Y} tone="bad">${o.refusal}<//>`}</div>
-		${Ve.tokens&&l`<form onSubmit=${a}>
+		<div role="alert">${o.refusal&&l`<${Q} tone="bad">${o.refusal}<//>`}</div>
+		${Ge.tokens&&l`<form onSubmit=${a}>
 			<label for="token">Token</label>
 			<input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…"
 				required autofocus />
 			<button class="primary" aria-disabled=${o.busy}>Sign in</button>
 		</form>`}
 		<p class="muted">
-			${Ve.tokens?"Or run ":"Run "}<code>pogod dashboard</code> on the node's machine.
+			${Ge.tokens?"Or run ":"Run "}<code>pogod dashboard</code> on the node's machine.
 			It prints a link that works once.
 		</p>
-		${!Ve.tokens&&l`<p class="muted">
+		${!Ge.tokens&&l`<p class="muted">
 			For a lasting way in, make a token with <code>pogod admin token</code>.
 		</p>`}
-		${Er()&&!o.busy&&l`<p><a href=${S("")}>Go on as ${Ve.name}</a></p>`}
-	</main>`}var Vn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function Z0({view:e,params:t}){return new Map([["pages",Vn("since","route","match","order","from")],["jobs",Gu],["queues",Vn("match","order","from")],
-["names",Vn("match","order","from","range")],["name",Vn(t.name?"name":"queue","range")],["batches",Vn("match","from")],["schedules",Vn("match","from","task","tasks-from")],["workers",Vn("match","from",
-"range")],["locks",Vn("prefix","from")],["channels",Vn("app","match")]]).get(e)}function X0(e){let t=Z0(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);for(let[o,s]of Object.
-entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s==="")return{name:o,why:"\
-is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Em({address:e,children:t}){let n=X0(e);return n?l`<${fe} title="Not understood" />
-		<${q}><${ne} title="This address has a filter that is not understood">
+		${Cr()&&!o.busy&&l`<p><a href=${S("")}>Go on as ${Ge.name}</a></p>`}
+	</main>`}var Un=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function h0({view:e,params:t}){return new Map([["pages",Un("since","route","match","order","from")],["jobs",of],["queues",Un("match","order","from")],
+["names",Un("match","order","from","range")],["name",Un(t.name?"name":"queue","range")],["batches",Un("match","from")],["schedules",Un("match","from","task","tasks-from")],["workers",Un("match","from",
+"supervisors-from","range")],["locks",Un("prefix","from")],["channels",Un("app","match")]]).get(e)}function $0(e){let t=h0(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);
+for(let[o,s]of Object.entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s===
+"")return{name:o,why:"is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Bm({address:e,children:t}){let n=$0(e);return n?l`<${fe} title="Not understood" />
+		<${L}><${oe} title="This address has a filter that is not understood">
 			<code><bdi>${n.name}</bdi></code> ${n.why}. Mend the address,${" "}
 			<a href=${ke({[n.name]:""})}>leave this filter out</a>, or${" "}
 			<a href=${S("")}>begin at the overview</a>.
-		<//><//>`:t}var eb=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?Am(e):me},{title:"State",style:"w7",cell:nb},{title:"Process",style:"\
-number w6 small muted",cell:({pid:e})=>e||me},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?pt(e):me},{title:"Restarts",style:"number w6",cell:({restarts:e})=>O(e)}];function Nm({daemons:e=[]}){
-return e.length>0&&l`<${q}>
-		<${Oe} label="Daemons" columns=${eb} rows=${e}
+		<//><//>`:t}var Ti=12;function bl({queues:e}){return l`${e.slice(0,Ti).map(t=>l`<a class="tag" href=${S("queue",{name:t})}>${t}</a>`)}
+		${e.length>Ti&&l`<span class="muted">and ${B(e.length-Ti,"more queue")}</span>`}`}var g0=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?zm(e):me},{title:"State",style:"w7",cell:_0},{title:"Process",style:"\
+number w6 small muted",cell:({pid:e})=>e||me},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?st(e):me},{title:"Restarts",style:"number w6",cell:({restarts:e})=>T(e)}];function Hm({daemons:e=[]}){
+return e.length>0&&l`<${L}>
+		<${xe} label="Daemons" columns=${g0} rows=${e}
 			id=${t=>t.name} />
-	<//>`}function Rm({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${Mo(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
-			<${tb} key="${t.id} ${s.name}" daemon=${s} where=${n} />
-		`)})}function tb({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${q}>
-		<${Y} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${Am(e)}<//>
+	<//>`}function jm({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${Oo(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
+			<${b0} key="${t.id} ${s.name}" daemon=${s} where=${n} />
+		`)})}function b0({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${L}>
+		<${Q} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${zm(e)}<//>
 		${o&&l`<${So} label="Last output of ${n}${t}">${o}<//>`}
-	<//>`}function nb({state:e,failing:t}){return t?l`<${ue} tone="bad">Failing<//>`:e==="running"?l`<${ue} tone="good">Running<//>`:l`<${ue} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Am({
-last_exit:e,last_exit_at:t}){return l`<${pe} at=${t} />: ${e}`}var Ts=e=>e.max_processes>e.processes;function Lm(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
-...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(Ts):[]}function qm({scaling:e,range:t}){let n=W(ce("history/processes",{range:t}),t==="hour"?Te*2:Xe),{data:o}=n;return o?l`<div class="plots">
-		${e.map(s=>l`<${ob} key=${s.host} of=${s} history=${o} />`)}
-	</div>`:l`<div class="plots absent"><${oe} of=${n} /></div>`}function ob({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=rt(()=>{let i=s.hosts.find(({name:h})=>h===e);if(!i)return;
-let c=di(i.processes,i.processes.length),f=i.processes.map((h,m)=>s.from+m*s.step).slice(c),p=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
-busy.slice(c)},{label:"Least",colour:"faint",values:f.map(()=>n),dashed:!0},{label:"Most",colour:"faint",values:f.map(()=>o),dashed:!0}];return{times:f,lines:p}},[s,n,o]),a=i=>Number.isInteger(i)?String(
-i):"";return r&&l`<${Cn} ...${r} title=${t} marks=${s.marks} format=${Ze} tick=${a} />`}function Im({params:e,overview:t}){let n=W("nodes",ge),o=n.data?.nodes,s=Lm(o?.find(f=>f.self)?.report),r=jr(t.jobs.reserved>0),a=Hn(e),i=Do(t)>0||!!e.match,c=i?o?.filter(f=>!sb(f)):o;return l`<${fe} title="Workers">
-			${i&&l`<${kt} label="Find a remote worker" value=${e.match} />`}
-			${s.length>0&&l`<${zn} range=${a} />`}
+	<//>`}function _0({state:e,failing:t}){return t?l`<${ie} tone="bad">Failing<//>`:e==="running"?l`<${ie} tone="good">Running<//>`:l`<${ie} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function zm({
+last_exit:e,last_exit_at:t}){return l`<${he} at=${t} />: ${e}`}var Ts=e=>e.max_processes>e.processes;function Vm(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
+...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(Ts):[]}function Um({scaling:e,range:t}){let n=I(re("history/processes",{range:t}),t==="hour"?Oe*2:je),{data:o}=n;return o?l`<div class="plots">
+		${e.map(s=>l`<${w0} key=${s.host} of=${s} history=${o} />`)}
+	</div>`:l`<div class="plots absent"><${ee} of=${n} /></div>`}function w0({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=at(()=>{let i=s.hosts.find(({name:h})=>h===e);if(!i)return;
+let c=$i(i.processes,i.processes.length),f=i.processes.map((h,p)=>s.from+p*s.step).slice(c),m=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
+busy.slice(c)},{label:"Least",colour:"faint",values:f.map(()=>n),dashed:!0},{label:"Most",colour:"faint",values:f.map(()=>o),dashed:!0}];return{times:f,lines:m}},[s,n,o]),a=i=>Number.isInteger(i)?String(
+i):"";return r&&l`<${En} ...${r} title=${t} marks=${s.marks} format=${Xe} tick=${a} />`}function Gm({heard_at:e,free_jobs_after:t}){if(!t)return"Its jobs wait until their leases end, unless you free them.";let n=H(e)+t-Mt();return n>0?`Its jobs are freed in ${De(Math.ceil(n))} at the ear\
+liest.`:`Its jobs are freed after ${De(t)} of silence.`}function Jm({running:e,processes:t,max_processes:n}){let o=B(e.length,"process","processes");return n>t?`${o}, of ${t} to ${n}`:e.length===t?o:`${o}\
+, of ${t}`}function Oi({crashes:e,last_exit:t}){return`${B(e,"crash","crashes")}, ${e===1?"by":"the last by"} ${t}.`}var y0=new Map([["memory","memory is short"],["failures","its processes keep crashi\
+ng"]]),Qm=e=>`Jobs wait, but no process is added: ${y0.get(e)??e}.`;function Km({stopping:e,job:t},{silent:n}){return n?"Unknown":e?"Stopping":t?"Running":"Idle"}function _l({silent:e,commands:t}){return e?
+"Silent":t.some(({failing:n})=>n)?"Failing":t.some(({held:n})=>n==="memory")?"Short of memory":void 0}var wl="supervisors-from",Pi=20,v0=1e3,Mi=5,[k0,x0]=[3,50];function Ym(e){let t=Et({from:e[wl]}),[n,o]=j(!1),s=re("supervisors",{match:e.match,limit:Pi,offset:t||""}),r=I(n?"":s,pe),a=ge(!1);return a.
+current||=!!r.data?.total,r.problem?.status===404&&!a.current&&o(!0),{polled:r,from:t,seen:a.current}}function Zm({polled:e,from:t,seen:n,params:o,progressOf:s}){let{data:r,problem:a}=e;if(!r)return n&&
+a&&l`<${L} title="Supervisors"><${ee} of=${e} /><//>`;if(r.total===0)return null;let i=r.total<=k0&&r.supervisors.flatMap(Xm).length<=x0;return l`<${L} title="Supervisors" aside=${T(r.total)}>
+		${r.total>Pi&&l`<${S0} match=${o.match} />`}
+		${r.supervisors.map(c=>l`
+			<${T0} key=${c.name} of=${c} open=${i}
+				isAlone=${r.total===1} progressOf=${s} />
+		`)}
+		<${Nt} from=${t} total=${r.total} param=${wl} size=${Pi} />
+	<//>`}var Xm=({commands:e})=>e.flatMap(({running:t})=>t);function S0({match:e}){let{data:t}=I(re("supervisors",{match:e,limit:v0}),je),n=t?.supervisors.filter(_l)??[];return n.length>0&&l`<${Q} tone="warn">
+		<b>${B(n.length,"supervisor needs","supervisors need")} attention.</b>
+		${n.slice(0,Mi).map(o=>l`<p>
+			${_l(o)}:${" "}
+			<a href=${S("workers",{match:o.name})}><bdi>${o.name}</bdi></a>
+		</p>`)}
+		${n.length>Mi&&l`<p>And ${T(n.length-Mi)} more.</p>`}
+	<//>`}function T0({of:e,open:t,isAlone:n,progressOf:o}){let[s,r]=j(t);Fe(()=>{n&&r(!0)},[n]);let{name:a,silent:i,commands:c}=e,f=Xm(e),m=_l(e);return l`<details class="supervisor" open=${s} onToggle=${({
+currentTarget:p})=>r(p.open)}>
+		<summary>
+			<span class="aside">${f.filter(({job:p})=>p).length} of ${f.length} busy</span>
+			<b><bdi>${a}</bdi></b>${" "}
+			${m&&l`<${ie} tone=${m==="Short of memory"?"warn":"bad"}>${m}<//>`}
+		</summary>
+		${s&&l`
+			${i&&l`<${Q} tone="bad">
+				<b>No node has heard of it for ${st(e.heard_at)}.</b> ${Gm(e)}
+			<//>`}
+			${c.length===0&&l`<p class="inside muted">
+				It is known only from its jobs, which are among those of the remote workers.
+			</p>`}
+			${c.map(p=>l`
+				<${O0} key=${p.name} command=${p} supervisor=${e} progressOf=${o} />
+			`)}
+		`}
+	</details>`}function O0(e){let{name:t,queues:n,held:o,failing:s,crashes:r,running:a}=e.command;return l`<div class="command">
+		<header>
+			<h3><bdi>${t}</bdi></h3>
+			<div class="tags"><${bl} queues=${n} /></div>
+			<span class="aside">${Jm(e.command)}</span>
+		</header>
+		${s&&l`<${Q} tone="bad">
+			<b>It keeps crashing.</b> ${Oi(e.command)} The supervisor’s log says why.
+		<//>`}
+		${o&&l`<${Q} tone="warn">${Qm(o)}<//>`}
+		${!s&&r>0&&l`<p class="inside muted">${Oi(e.command)}</p>`}
+		${a.length>0&&l`<${M0} ...${e} />`}
+	</div>`}function M0({command:e,supervisor:t,progressOf:n}){let o=[{title:"Process",style:"w7 muted",cell:({name:s,pid:r,started_at:a})=>l`<span title=${s}>${r}</span><p>up ${st(a)}</p>`},{title:"Stat\
+e",style:"w6",cell:s=>Km(s,t)},{title:"Job",cell:s=>l`<${P0} process=${s} progressOf=${n} />`},{title:"Running",style:"number w7 small",cell:({job:s})=>s&&st(s.since)}];return l`<${xe} label="Processes of ${e.
+name} under ${t.name}" columns=${o}
+		rows=${e.running} id=${s=>s.name} />`}function P0({process:{job:e,job_count:t},progressOf:n}){return e&&l`<a href=${ot(e)}>${e.name?l`<${kt} name=${e.name} />`:e.id}</a>
+		<p class="muted">
+			of ${e.queue}${e.attempt>1&&`, attempt ${e.attempt}`}
+			${t>1&&`, and ${B(t-1,"more job")}`}
+		</p>
+		<${Pn} of=${n(e)} running />`}function np({params:e,overview:t}){let n=I("nodes",pe),o=n.data?.nodes,s=Vm(o?.find(m=>m.self)?.report),r=Br(t.jobs.reserved>0),a=zn(e),i=Ym(e),c=Io(t)>0||i.seen||!!e.match,f=c?o?.filter(m=>!C0(m)):o;
+return l`<${fe} title="Workers">
+			${c&&l`
+				<${xt} label="Find a remote worker" page=${["from",wl]} value=${e.match} />
+			`}
+			${s.length>0&&l`<${Vn} range=${a} />`}
 		<//>
-		${o&&l`<${Rm} nodes=${o} />`}
-		${i&&l`<${fm} params=${e} progressOf=${r} />`}
-		${!o&&l`<${oe} of=${n} />`}
-		${c?.map(f=>l`
-			${t.nodes.total>1&&l`<h2 class="part">${Mo(f)}</h2>`}
-			${f.self&&s.length>0&&l`<${qm} scaling=${s} range=${a} />`}
-			<${rb} key=${f.id} node=${f} withRemote=${i} progressOf=${r} />
-		`)}`}var sb=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function rb({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${Y} tone=${e.up?"warn":"b\
+		${o&&l`<${jm} nodes=${o} />`}
+		<${Zm} ...${i} params=${e} progressOf=${r} />
+		${c&&l`<${ym} params=${e} progressOf=${r} />`}
+		${!o&&l`<${ee} of=${n} />`}
+		${f?.map(m=>l`
+			${t.nodes.total>1&&l`<h2 class="part">${Oo(m)}</h2>`}
+			${m.self&&s.length>0&&l`<${Um} scaling=${s} range=${a} />`}
+			<${E0} key=${m.id} node=${m} withRemote=${c} progressOf=${r} />
+		`)}`}var C0=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function E0({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${Q} tone=${e.up?"warn":"b\
 ad"}>
-			${e.up?$e(e.error):`Node ${Mo(e)} is down.`}
-		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(Fm),a=s.filter(c=>!Fm(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
-		${r.length===0&&!t&&l`<${q}>
-			<${ne} title="No workers here">
+			${e.up?be(e.error):`Node ${Oo(e)} is down.`}
+		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(ep),a=s.filter(c=>!ep(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
+		${r.length===0&&!t&&l`<${L}>
+			<${oe} title="No workers here">
 				${o.web.mode?l`Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
 						and run <code>pogod config reload</code>. Or start a remote worker.`:l`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
 		<//>`}
-		<${Dm} workers=${r} progressOf=${n} />
-		<${ub} report=${o} />
-		<${Dm} workers=${a} progressOf=${n} />
-		<${Nm} daemons=${o.daemons} />
-		${i.length>0&&l`<${q} title="Runs of schedules, and other processes">
-			<${Wm} label="Other processes" list=${i} progressOf=${n} />
+		<${tp} workers=${r} progressOf=${n} />
+		<${q0} report=${o} />
+		<${tp} workers=${a} progressOf=${n} />
+		<${Hm} daemons=${o.daemons} />
+		${i.length>0&&l`<${L} title="Runs of schedules, and other processes">
+			<${op} label="Other processes" list=${i} progressOf=${n} />
 		<//>`}
-	`}var Fm=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function Dm({workers:e,progressOf:t}){return l`<div class="workers">
-		${e.map(n=>l`<${ab} key=${n.name} worker=${n} progressOf=${t} />`)}
-	</div>`}var lb=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function Wm({label:e,list:t,progressOf:n}){return l`<${Oe} label=${e} columns=${[{title:"\
+	`}var ep=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function tp({workers:e,progressOf:t}){return l`<div class="workers">
+		${e.map(n=>l`<${R0} key=${n.name} worker=${n} progressOf=${t} />`)}
+	</div>`}var N0=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function op({label:e,list:t,progressOf:n}){return l`<${xe} label=${e} columns=${[{title:"\
 Process",style:"w6 muted",cell:({pid:r})=>r||me},{title:"Job",style:"work",cell:({job:r,state:a})=>r?l`<div class="with-badge">
-					<a class="row" href=${it(r)}>
-						${r.name?l`<${Pt} name=${r.name} />`:`${r.id} of ${r.queue}`}
+					<a class="row" href=${ot(r)}>
+						${r.name?l`<${kt} name=${r.name} />`:`${r.id} of ${r.queue}`}
 					</a>
-					${r.attempt>1&&l`<${ue} tone="warn">Attempt ${r.attempt}<//>`}
+					${r.attempt>1&&l`<${ie} tone="warn">Attempt ${r.attempt}<//>`}
 				</div>
-				<${to} of=${n(r)} running />`:l`<span class="muted">${lb.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&pt(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
+				<${Pn} of=${n(r)} running />`:l`<span class="muted">${N0.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&st(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
 l`<a aria-label="Stack of job ${r.id}"
-				href=${S("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function ab({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
-name,o=l`${n} ${e.stalled&&l`<${ue} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=Ts(e)?` \xB7 ${Bm(e)} processes`:"";return l`<${q} title=${o} aside="${e.running} of ${s} busy${r}">
-		<div class="tags inside"><${ib} worker=${e} /></div>
-		<${Wm} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
+				href=${S("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function R0({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
+name,o=l`${n} ${e.stalled&&l`<${ie} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=Ts(e)?` \xB7 ${sp(e)} processes`:"";return l`<${L} title=${o} aside="${e.running} of ${s} busy${r}">
+		<div class="tags inside"><${A0} worker=${e} /></div>
+		<${op} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
 		${e.last_error&&l`
 			<footer class=${e.stalled?"stalled":"last-error"} title=${e.last_error}>
-				<p>Last error <${pe} at=${e.last_error_at} />: ${Kt(e.last_error)}</p>
+				<p>Last error <${he} at=${e.last_error_at} />: ${Kt(e.last_error)}</p>
 			</footer>
 		`}
-	<//>`}function ib({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${S("schedule",{name:e})}>Its runs</a>`:
-l`${n.slice(0,12).map(o=>l`<a class="tag" href=${S("queue",{name:o})}>${o}</a>`)}
-		${n.length>12&&l`<span class="muted">and ${H(n.length-12,"more queue")}</span>`}`}var Bm=e=>Ts(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,cb=e=>Ts(e)?e.current_processes:e.processes;
-function ub({report:{web:e,pools:t}}){let n={...e,name:`Pages, in ${e.mode} mode`,running:e.busy,queued:e.waiting,done:e.requests,failed:e.failures??null},o=[...e.mode?[n]:[],...t.map(r=>({...r,name:`\
-Pool ${r.name}`}))],s=[{title:"Pages and pools",cell:r=>r.name},{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${cb(r)}`},o.some(Ts)&&{title:"Processes",style:"number w7 small",cell:Bm},{title:"\
-Waiting",style:"number w6",cell:r=>O(r.queued)},{title:"Served",style:"number w8 small",cell:r=>O(r.done)},{title:"Failed",style:"number w6 small",cell:({failed:r})=>r===null?me:O(r)}];return o.length>
-0&&l`<${q}>
-		<${Oe} label="Pages and pools" columns=${s} rows=${o}
+	<//>`}function A0({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${S("schedule",{name:e})}>Its runs</a>`:
+l`<${bl} queues=${n} />`}var sp=e=>Ts(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,L0=e=>Ts(e)?e.current_processes:e.processes;function q0({report:{web:e,pools:t}}){let n={...e,name:`Pag\
+es, in ${e.mode} mode`,running:e.busy,queued:e.waiting,done:e.requests,failed:e.failures??null},o=[...e.mode?[n]:[],...t.map(r=>({...r,name:`Pool ${r.name}`}))],s=[{title:"Pages and pools",cell:r=>r.name},
+{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${L0(r)}`},o.some(Ts)&&{title:"Processes",style:"number w7 small",cell:sp},{title:"Waiting",style:"number w6",cell:r=>T(r.queued)},{title:"Serv\
+ed",style:"number w8 small",cell:r=>T(r.done)},{title:"Failed",style:"number w6 small",cell:({failed:r})=>r===null?me:T(r)}];return o.length>0&&l`<${L}>
+		<${xe} label="Pages and pools" columns=${s} rows=${o}
 			id=${r=>r.name} />
-	<//>`}var fb=new Map([["",[_m,""]],["pages",[om,"pages","route"]],["queues",[Ld,"queues"]],["queue",[Fd,"queues","name"]],["jobs",[Wd,"jobs"]],["job",[Lu,"jobs","queue","id","step"]],["names",[Kd,"names"]],
-["name",[Yd,"names","name","queue"]],["batches",[Uc,"batches"]],["schedules",[Om,"schedules"]],["schedule",[Pm,"schedules","name"]],["scheduled-task",[hm,"schedules","id"]],["locks",[Hd,"locks"]],["wo\
-rkers",[Im,"workers"]],["channels",[Gc,"channels"]],["cluster",[Jc,"cluster"]]]);function db(){let e=Pc(),[t,n]=j({}),o=ye(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await na()})}catch(r){
-let a=at(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Te)}o.current=!1}}return Be(()=>{s(),yo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
-data?!Er()||e.view==="sign-in"?l`<${Cm} address=${e} onDone=${s} />`:l`<${mb} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${oe} of=${t} /></main>`}function mb({address:e,
-onSignOut:t}){let{view:n,params:o}=e,s=W("overview",ge),{data:r,problem:a}=s;Be(()=>r&&Ec(r.at),[r]),Lc(),hb();let[i,c,...f]=fb.get(n)??[$b,"none"],p=JSON.stringify([n,f.map(y=>o[y])]),h=Ac(e,p),m=r&&
-!a&&!r.nodes.leader&&n!==""&&n!=="cluster",b=r?l`<${pb} key=${p}>
-			<${Em} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
-		<//>`:l`<${oe} of=${s} />`;return l`<button class="skip" onClick=${()=>h.current?.focus()}>Skip to the content</button>
-		<${jc} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
+	<//>`}var F0=new Map([["",[Pm,""]],["pages",[mm,"pages","route"]],["queues",[Vd,"queues"]],["queue",[Gd,"queues","name"]],["jobs",[Kd,"jobs"]],["job",[Vu,"jobs","queue","id","step"]],["names",[lm,"names"]],
+["name",[am,"names","name","queue"]],["batches",[eu,"batches"]],["schedules",[Dm,"schedules"]],["schedule",[Im,"schedules","name"]],["scheduled-task",[Sm,"schedules","id"]],["locks",[Xd,"locks"]],["wo\
+rkers",[np,"workers"]],["channels",[tu,"channels"]],["cluster",[nu,"cluster"]]]);function D0(){let e=Fc(),[t,n]=j({}),o=ge(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await ra()})}catch(r){
+let a=ct(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Oe)}o.current=!1}}return Fe(()=>{s(),yo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
+data?!Cr()||e.view==="sign-in"?l`<${Wm} address=${e} onDone=${s} />`:l`<${I0} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${ee} of=${t} /></main>`}function I0({address:e,
+onSignOut:t}){let{view:n,params:o}=e,s=I("overview",pe),{data:r,problem:a}=s;Fe(()=>r&&Ic(r.at),[r]),jc(),B0();let[i,c,...f]=F0.get(n)??[H0,"none"],m=JSON.stringify([n,f.map(y=>o[y])]),h=Hc(e,m),p=r&&
+!a&&!r.nodes.leader&&n!==""&&n!=="cluster",b=r?l`<${W0} key=${m}>
+			<${Bm} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
+		<//>`:l`<${ee} of=${s} />`;return l`<button class="skip" onClick=${()=>h.current?.focus()}>Skip to the content</button>
+		<${Kc} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
 		<main ref=${h} tabindex="-1">
 			<div role="alert">
-				${r&&a&&l`<${Y} tone="bad">
-					<b>${$e(a.message)}</b> What you see may be old. This page keeps trying.
+				${r&&a&&l`<${Q} tone="bad">
+					<b>${be(a.message)}</b> What you see may be old. This page keeps trying.
 				<//>`}
-				${m&&l`<${Y} tone="bad">
+				${p&&l`<${Q} tone="bad">
 					<b>The cluster has no leader.</b> Nothing can change, and what you see may be old.
 				<//>`}
 			</div>
 			${b}
 		</main>
-		<${Wc} />`}function pb({children:e}){let[t]=kc(n=>reportError(n));return t?l`<${Y} tone="bad">
+		<${Jc} />`}function W0({children:e}){let[t]=Ec(n=>reportError(n));return t?l`<${Q} tone="bad">
 		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.
 		Otherwise this is a bug: ${String(t)}
-	<//>`:e}function hb(){Ot(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
-if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),Xn(S("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
-down",t)},[])}function $b(){return l`<${fe} title="Not found" />
-		<${q}><${ne} title="No view has this address">Begin at <a href=${S("")}>the overview</a>.<//><//>`}document.body.replaceChildren();mc(l`<${db} />`,document.body);
+	<//>`:e}function B0(){Ct(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
+if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),eo(S("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
+down",t)},[])}function H0(){return l`<${fe} title="Not found" />
+		<${L}><${oe} title="No view has this address">Begin at <a href=${S("")}>the overview</a>.<//><//>`}document.body.replaceChildren();yc(l`<${D0} />`,document.body);

@@ -129,7 +129,8 @@ export function Choice({ label, options, param, value }) {
 
 /**
  * Narrows a list while one types, by a parameter of the address.
- * @param {{label: string, param?: string, page?: string, value?: string}} props page holds the list's first row
+ * @param {{label: string, param?: string, page?: string | string[], value?: string}} props
+ * page holds the first row of each list that it narrows
  * @returns {Drawn}
  */
 export function Match({ label, param = "match", page = "from", value = "" }) {
@@ -142,7 +143,8 @@ export function Match({ label, param = "match", page = "from", value = "" }) {
 	function onInput({ currentTarget: { value: text } }) {
 		setTyped(text);
 		clearTimeout(timer.current);
-		timer.current = setTimeout(() => replace(here({ [param]: text.trim(), [page]: "" })), 150);
+		const firstPages = Object.fromEntries([page].flat().map((name) => [name, ""]));
+		timer.current = setTimeout(() => replace(here({ [param]: text.trim(), ...firstPages })), 150);
 	}
 
 	return html`<input type="search" aria-label=${label} placeholder=${label} value=${typed} onInput=${onInput} />`;

@@ -9,8 +9,23 @@ export const remoteName = (worker = "") => /^remote\/(.+)$/s.exec(worker)?.[1];
 /** @param {string} [worker] of a job @returns {boolean} whether a remote worker has yet to accept the job */
 export const isOffer = (worker = "") => worker.startsWith("offer/");
 
-/** Follows the question whether to stop jobs. */
-export const stopsLate = "A remote worker hears of it only at its next touch or step, and may finish its job first.";
+/**
+ * The form of the names is that of server/api/supervisorname.go.
+ * @param {string} [name] of a remote worker
+ * @returns {string | undefined} the name of its supervisor, if it has one
+ */
+export const supervisorOf = (name = "") => /^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(name)?.[1];
+
+const hearsLate = "hears of it only at its next touch or step, and may finish its job first.";
+
+/** Follows the question whether to stop jobs of any workers. */
+export const stopsLate = `A remote worker without a supervisor ${hearsLate}`;
+
+/** @param {string} name of a remote worker @returns {string} follows the question whether to stop its job */
+export function howItStops(name) {
+	if (supervisorOf(name)) return "Its supervisor kills its process, unless the job ends first.";
+	return `A remote worker ${hearsLate}`;
+}
 
 /**
  * @param {{job: {queue: string, id: string}, worker: string, inRow?: boolean}} props worker is the remote one's name
@@ -23,8 +38,11 @@ export function FreeButton({ job: { queue, id }, worker, inRow }) {
 		return { text: "Freed the job." };
 	};
 
+	const ifAlive = supervisorOf(worker)
+		? "A worker that still lives is ended only when its supervisor hears of this"
+		: "A worker that still lives is not stopped";
 	const effect = html`Do this only if <b><bdi>${worker}</bdi></b> has vanished. The attempt ends, and another
-		worker can take the job. A worker that still lives is not stopped, so the job may run twice. Laravel counts
+		worker can take the job. ${ifAlive}, so the job may run twice. Laravel counts
 		the try, so it fails a job that has no try left.`;
 	return html`<${Action} verb="Free job" of=${inRow ? id : undefined} style=${inRow ? "small" : ""} act=${act}
 		ask=${[`Free job ${id}?`, effect, "Cancel"]} />`;

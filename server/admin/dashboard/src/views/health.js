@@ -166,6 +166,8 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			};
 		} else if (kind === "remote_job_silent") {
 			yield { ...said, href: to("workers"), advice: "Otherwise a job stays reserved until its lease ends." };
+		} else if (kind === "worker_failing") {
+			yield { ...said, tone: "bad", href: to("workers"), advice: "It is started again after each crash." };
 		} else if (kind === "schedule_missed") {
 			const href = to(subject ? "schedule" : "schedules", { name: subject });
 			const canFill = subject ? schedules.missed.includes(subject) : schedules.missed.length > 0;

@@ -10,7 +10,7 @@ import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
 import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, Text, When } from "../parts/layout.js";
 import { Progress } from "../parts/progress.js";
-import { isOffer, remoteName } from "../parts/remote.js";
+import { isOffer, remoteName, supervisorOf } from "../parts/remote.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
 import { ChildOf, Family } from "./family.js";
@@ -99,6 +99,7 @@ export function Job({ params }) {
 
 /** @param {{job: Api.Job}} props @returns {Drawn} */
 function Details({ job }) {
+	const supervisor = job.state === "reserved" && supervisorOf(remoteName(job.worker));
 	return html`<${Facts} rows=${[
 		["Id", html`<code>${job.id}</code>`],
 		["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
@@ -107,6 +108,9 @@ function Details({ job }) {
 		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
 		["Group", job.group && html`
 			<a href=${to("jobs", { queue: job.queue, group: job.group })}><bdi>${job.group}</bdi></a>
+		`],
+		["Supervisor", supervisor && html`
+			<a href=${to("workers", { match: supervisor })}><bdi>${supervisor}</bdi></a>
 		`],
 		["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
 		["Priority", job.priority],

@@ -7,7 +7,7 @@ import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { Badge } from "../parts/layout.js";
-import { FreeButton, isOffer, remoteName, stopsLate } from "../parts/remote.js";
+import { FreeButton, howItStops, isOffer, remoteName } from "../parts/remote.js";
 import { beforeRunning, hasProgress, RetryButton, SignalButton, takesSignals } from "./stepactions.js";
 
 /** @type {Record<Api.State, import("../parts/layout.js").Tone>} */
@@ -66,7 +66,7 @@ export function JobActions({ job, inRow, onGone }) {
 	const remove = async () => {
 		/** @type {{stopping?: boolean}} */
 		const answer = await send("DELETE", pathOf("queues", queue, state === "failed" ? "failed" : "jobs", id));
-		if (answer.stopping) return { text: `The job was asked to stop.${remote ? ` ${stopsLate}` : ""}` };
+		if (answer.stopping) return { text: `The job was asked to stop.${remote ? ` ${howItStops(remote)}` : ""}` };
 
 		onGone?.();
 		return { text: cancels ? "Deleted the job. Its open children are being cancelled." : "Deleted the job." };
@@ -75,7 +75,7 @@ export function JobActions({ job, inRow, onGone }) {
 	const of = inRow ? `job ${id}` : undefined;
 	const style = inRow ? "small" : "primary";
 	const verb = state === "reserved" ? "Stop" : "Delete";
-	const ofStop = remote ? `It is not tried again. ${stopsLate}` : "It is interrupted, and not tried again.";
+	const ofStop = remote ? `It is not tried again. ${howItStops(remote)}` : "It is interrupted, and not tried again.";
 	const effect = state === "reserved" ? ofStop : "This cannot be undone.";
 
 	const retryButton = hasProgress(job)

@@ -24,7 +24,7 @@ function knownIn({ view, params }) {
 		["name", anyText(params.name ? "name" : "queue", "range")],
 		["batches", anyText("match", "from")],
 		["schedules", anyText("match", "from", "task", "tasks-from")],
-		["workers", anyText("match", "from", "range")],
+		["workers", anyText("match", "from", "supervisors-from", "range")],
 		["locks", anyText("prefix", "from")],
 		["channels", anyText("app", "match")],
 	]).get(view);

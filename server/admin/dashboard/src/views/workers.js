@@ -1,16 +1,18 @@
-// What each process of each node does now, and each remote worker.
+// What each process of each node does now, and each remote worker and supervisor.
 import { to, toJob } from "../address.js";
-import { age, count, headline, none, plural, sentence } from "../format.js";
+import { age, count, headline, none, sentence } from "../format.js";
 import { often, usePoll } from "../poll.js";
 import { RangeChoice, rangeOf } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
 import { Progress, useProgress } from "../parts/progress.js";
+import { QueueTags } from "../parts/queuetags.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
 import { Daemons, FailingDaemons } from "./daemons.js";
 import { countRemote, RemoteWorkers } from "./remoteworkers.js";
 import { ProcessPlots, scales, scalingOf } from "./scaling.js";
+import { pageParam, Supervisors, useSupervisors } from "./supervisors.js";
 
 /** @typedef {import("../parts/progress.js").ProgressOf} ProgressOf */
 
@@ -22,14 +24,18 @@ export function Workers({ params, overview }) {
 	const scaling = scalingOf(nodes?.find((node) => node.self)?.report);
 	const progressOf = useProgress(overview.jobs.reserved > 0);
 	const range = rangeOf(params);
-	const withRemote = countRemote(overview) > 0 || !!params.match;
+	const supervisors = useSupervisors(params);
+	const withRemote = countRemote(overview) > 0 || supervisors.seen || !!params.match;
 	const shown = withRemote ? nodes?.filter((node) => !runsNothing(node)) : nodes;
 
 	return html`<${Heading} title="Workers">
-			${withRemote && html`<${Match} label="Find a remote worker" value=${params.match} />`}
+			${withRemote && html`
+				<${Match} label="Find a remote worker" page=${["from", pageParam]} value=${params.match} />
+			`}
 			${scaling.length > 0 && html`<${RangeChoice} range=${range} />`}
 		<//>
 		${nodes && html`<${FailingDaemons} nodes=${nodes} />`}
+		<${Supervisors} ...${supervisors} params=${params} progressOf=${progressOf} />
 		${withRemote && html`<${RemoteWorkers} params=${params} progressOf=${progressOf} />`}
 		${!nodes && html`<${Missing} of=${polled} />`}
 		${shown?.map((node) => html`
@@ -148,9 +154,7 @@ function Worker({ worker, progressOf }) {
 function Serves({ worker: { schedule, sweeper, queues } }) {
 	if (sweeper) return html`<span class="muted">It sweeps the outbox, and takes no job.</span>`;
 	if (schedule) return html`<a class="tag" href=${to("schedule", { name: schedule })}>Its runs</a>`;
-
-	return html`${queues.slice(0, 12).map((name) => html`<a class="tag" href=${to("queue", { name })}>${name}</a>`)}
-		${queues.length > 12 && html`<span class="muted">and ${plural(queues.length - 12, "more queue")}</span>`}`;
+	return html`<${QueueTags} queues=${queues} />`;
 }
 
 /** @param {Api.Sized} sized @returns {string} */
