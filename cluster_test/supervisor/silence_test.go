@@ -5,11 +5,13 @@ import (
 	"os"
 	"regexp"
 	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/lists"
 	"pogod/server/api"
 )
 
@@ -56,7 +58,8 @@ func TestTheJobsOfAMachineThatIsCutOffRunElsewhere(t *testing.T) {
 func outlive(t *testing.T, fault func(c *harness.Cluster)) {
 	c := threeNodes(t)
 	n := c.Nodes[0]
-	s := newSupervisor(t, urlsOf(c.Nodes...), "--processes", "2", "--free-jobs-after", "20s", "--").start()
+	urls := strings.Join(lists.Map(c.Nodes, func(n *harness.Node) string { return lineTo(n).url }), ",")
+	s := newSupervisor(t, urls, "--processes", "2", "--free-jobs-after", "20s", "--").start()
 	long := push(n, "sleep 1h")
 	s.pidAfter("begin", 1)
 	push(n, "sleep 4s", "--timeout", "5s")

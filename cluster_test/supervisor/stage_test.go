@@ -198,7 +198,7 @@ func awaitGone(t *testing.T, pids ...int) {
 	}
 }
 
-// line leads to a node, unless it is cut.
+// line leads to a node, unless it is cut. Unlike the node's port, it stays through a restart.
 type line struct {
 	url   string
 	isCut atomic.Bool
@@ -207,7 +207,8 @@ type line struct {
 func lineTo(n *harness.Node) *line {
 	l := &line{}
 	proxy := &httputil.ReverseProxy{
-		Rewrite:      func(r *httputil.ProxyRequest) { r.SetURL(&url.URL{Scheme: "http", Host: n.Admin}) },
+		Rewrite:      func(r *httputil.ProxyRequest) { r.SetURL(&url.URL{Scheme: "http", Host: "localhost"}) },
+		Transport:    n.HTTP.Transport,
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) },
 	}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

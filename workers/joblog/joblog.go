@@ -26,9 +26,13 @@ func Release(log *slog.Logger, d *queue.Delivery, cause command.Cause, reason st
 	switch {
 	case cause == command.Unstarted || reason == ReasonDeleted:
 	case cause == command.Crashed:
-		message := "a job crashed PHP and is tried again"
+		crashed := "a job crashed PHP"
+		if _, isRemote := queue.RemoteName(d.Worker); isRemote {
+			crashed = "a job crashed its worker"
+		}
+		message := crashed + " and is tried again"
 		if d.MaxCrashes > 0 && d.Crashes+1 >= d.MaxCrashes {
-			message = "a job crashed PHP and has failed: it reached max_crashes"
+			message = crashed + " and has failed: it reached max_crashes"
 		}
 		For(log, d).Error(message, "crashes", d.Crashes+1, "max_crashes", d.MaxCrashes, "reason", reason)
 	case d.Last && cause != command.Interrupted:

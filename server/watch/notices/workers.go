@@ -14,7 +14,7 @@ func failingWorker(name string, supervisors []string, now time.Time) finding {
 			if others := uint64(len(supervisors) - 1); others > 0 {
 				where += " and " + counted(others, "other")
 			}
-			return fmt.Sprintf("Worker %s keeps crashing under %s. Its log says why.", quoted(name), where)
+			return fmt.Sprintf("Worker %s keeps crashing under %s. The supervisor's output says why.", quoted(name), where)
 		},
 	}
 }
