@@ -86,12 +86,15 @@ func makeFrail(n *harness.Node, env ...string) *harness.FaultyDisk {
 	return onFaultyDisk(n)
 }
 
+// firstMachine is the host of the first supervisor in a siege's network. The last host is pebble's.
+const firstMachine = twinHost + 1
+
 // newBesieged lets three frail voters and a worker node form a cluster. They serve pages and sockets, and have the
 // schedules and queues that streams, outages and reloads need.
 func newBesieged(t *testing.T) *siege {
 	t.Helper()
 	bin := harness.SeededWithPHP(t)
-	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, twinHost+2), Workers: 1} // the last host is pebble's
+	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, firstMachine+supervisedMachines+1), Workers: 1}
 	s := &siege{c: c, pages: newPageLoad(c)}
 
 	for i := range voters + c.Workers {
@@ -106,6 +109,7 @@ func newBesieged(t *testing.T) *siege {
 		declareLimitQueues(n)
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
+		declareSupervisedQueues(n)
 		declareOverdueQueue(n)
 		declareNumberedQueue(n)
 		declareResultQueue(n)

@@ -38,8 +38,8 @@ const longRun = 5 * time.Minute
 //
 // With POGOD_FAULTS=all, nodes are slow, disks fail and are full, data is wiped and flipped, clocks are set, calls are
 // lost, files are reloaded, members get twins, and states differ, too.
-// There is a worker node then, and all nodes serve sockets,
-// and pages over HTTPS. That needs the build with PHP. POGOD_FAULTS can also name kinds of faults.
+// There is a worker node then, supervisors meet faults of their own, and all nodes serve sockets, and pages over HTTPS.
+// That needs the build with PHP. POGOD_FAULTS can also name kinds of faults.
 // POGOD_CLUSTER_SECONDS says how long the run takes.
 //
 // A long run fails unless each of its kinds has struck, and so does a run with named kinds. Those that the plan has not
@@ -63,6 +63,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 		s.pages.start()
 		s.hub = startHubLoad(s.c, seed, lightHub)
 		s.hub.calm.Store(false)
+		s.supervised = startSupervisedLoad(s.c, seed, firstMachine)
 	} else {
 		s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 			declareOptionQueues(n)
@@ -146,6 +147,10 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 		harness.Errorf(c.T, "%v", err)
 	}
 
+	if s.supervised != nil {
+		s.supervised.calmDown()
+	}
+
 	lasted := time.Since(begin)
 	if !s.isOfMinutes { // what has stalled a short plan has stalled its loads too, and must not raise their floors
 		lasted = min(lasted, runOfMinutes-time.Second)
@@ -193,6 +198,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.rows != nil {
 		found = append(found, s.rows.finish()...)
+	}
+	if s.supervised != nil {
+		found = append(found, s.supervised.finish()...)
 	}
 	if s.reloads != nil {
 		c.Nodes[0].Run("cron", "pause", harness.RunsOften)

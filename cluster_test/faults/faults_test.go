@@ -147,7 +147,8 @@ type siege struct {
 	struck   int       // the node that the last fault has struck
 	since    time.Time // when
 
-	comparisons *compareLoad // nil: no state is made to differ
+	comparisons *compareLoad    // nil: no state is made to differ
+	supervised  *supervisedLoad // nil: there are no supervisors
 
 	cutAfter time.Duration // then only the last fault of the plan still comes; 0: all do
 	tally    tally
@@ -355,6 +356,9 @@ func (s *siege) announce(kind, where string) error {
 	if s.pages != nil {
 		s.pages.struck(s.number, kind, where)
 	}
+	if s.supervised != nil {
+		s.supervised.nodesStruck(s.number, kind)
+	}
 	return s.l.Tell(fmt.Sprint("fault ", s.number, " ", kind, " ", where))
 }
 
@@ -369,6 +373,9 @@ func (s *siege) heal(numbers ...int) (err error) {
 	for _, number := range numbers {
 		if s.pages != nil {
 			s.pages.healed(number)
+		}
+		if s.supervised != nil {
+			s.supervised.nodesHealed(number)
 		}
 		err = errors.Join(err, s.l.Tell(fmt.Sprint("heal ", number)))
 	}

@@ -14,6 +14,8 @@ const (
 	startsLevel = 5 // an offer is no start, and a deleted job frees its key at once
 
 	childrenLevel = 5 // it also adds children, progress and results
+
+	supervisorsLevel = 6
 )
 
 // oldRelease is a release that can be replaced one node at a time.

@@ -65,6 +65,8 @@ type remoteRequest struct {
 	call string // its api.CallHeader, if it has one
 
 	origin string // its api.OriginHeader, if it has one
+
+	deletes bool // it is a DELETE, and has no body
 }
 
 // remoteAnswer is the answer to any remoteRequest.
@@ -205,6 +207,8 @@ func (k *remoteCaller) send(ctx context.Context, r remoteRequest) (*http.Respons
 	method, body := http.MethodGet, ""
 	if r.body != nil {
 		method, body = http.MethodPost, asJSON(r.body)
+	} else if r.deletes {
+		method = http.MethodDelete
 	}
 	request, err := http.NewRequestWithContext(ctx, method, "http://localhost/api/v1"+r.path, strings.NewReader(body))
 	if err != nil {

@@ -12,10 +12,11 @@ import (
 	"pogod/internal/testseed"
 )
 
-// balancer sends each call of a remoteConsumer to any node.
+// balancer sends each call of a remote worker to any node.
 type balancer struct {
 	ctx   context.Context
 	nodes []http.RoundTripper
+	token string // "": they need none
 }
 
 // workerAnswer is the answer to such a call.
@@ -75,6 +76,9 @@ func (b *balancer) try(path string, body map[string]any, within time.Duration) (
 	url := "http://localhost/api/v1" + path
 	request, _ := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(text)) // it is well-formed
 	request.Header.Set("Content-Type", "application/json")
+	if b.token != "" {
+		request.Header.Set("Authorization", "Bearer "+b.token)
+	}
 
 	response, err := b.nodes[testseed.N(len(b.nodes))].RoundTrip(request)
 	if err != nil {

@@ -72,4 +72,10 @@
 // a call that ends it, or until its time is over. No fault of a node excuses anything. A worker repeats each accept
 // until it knows the outcome, so it sees every attempt, and the number of each must follow from the one before. The
 // exception is an accept that was repeated for longer than the shortest lease lasts.
+//
+// # Supervisors
+//
+// [CheckSupervised] judges the processes of "pogod work", which are the test binary too. Each holds a file's lock while
+// it runs a job, so the next attempt knows for certain whether it runs beside another. A relay in front of each node
+// notes which supervisors it hears. A fault excuses a freed job only as far as that record shows a silence.
 package harness

@@ -69,6 +69,10 @@ const (
 	LockLost      Kind = "tied lock lost"                // while its lease held, or after it was untied
 	LockStranded  Kind = "tied lock stranded"            // held after the end of its lease
 
+	EndedHealthy Kind = "healthy job ended"  // by its supervisor, though it was in time and had its lease
+	NotEnded     Kind = "job not ended"      // it was overdue or cancelled, and all was well
+	NotBack      Kind = "job not given back" // its process was dead, and all was well
+
 	ResultLost Kind = "result lost" // or wrong, or its job is not kept
 
 	WentOnEarly    Kind = "parent went on early" // before a child had ended
@@ -98,7 +102,7 @@ var kinds = []Kind{
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
 	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
-	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded, ResultLost,
+	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded, EndedHealthy, NotEnded, NotBack, ResultLost,
 	WentOnEarly, OutcomeWrong, OutcomeChanged, idle, heldUp,
 }
 

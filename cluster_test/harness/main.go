@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// Main is the TestMain of a package of tests. It runs them, or the load when this process was started as one.
+// Main is the TestMain of a package of tests. It runs them, or the load or worker as which this process was started.
 func Main(m *testing.M) {
 	if spec := os.Getenv(loadEnv); spec != "" {
 		if err := runLoad(spec); err != nil {
@@ -17,6 +17,10 @@ func Main(m *testing.M) {
 			os.Exit(1)
 		}
 		return
+	}
+	if dir := os.Getenv(SupervisedEnv); dir != "" {
+		fmt.Fprintln(os.Stderr, "the supervised worker:", runSupervised(dir))
+		os.Exit(1)
 	}
 	if err := awaitTurn(); err != nil {
 		fmt.Fprintln(os.Stderr, "wait for the other packages of tests:", err)

@@ -253,6 +253,12 @@ const (
 	QueueOverdue     = "overdue"      // its jobs are acked after their leases have run out
 )
 
+// The queues of the workers that supervisors run.
+const (
+	QueueSupervised = "supervised" // its leases outlast all faults
+	QueueHanging    = "hanging"    // its jobs have a time-out of a second
+)
+
 // The queues of parents and their children, by who runs them in familyLoad.
 const (
 	QueueFamilies       = "families" // also that of keptFamily

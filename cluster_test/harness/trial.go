@@ -346,7 +346,7 @@ func (r *Report) compare(queues map[string]QueueStatus) {
 			QueueUnique, QueueRanked, QueueTrail, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
 			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren, QueueRows,
 			QueueRemote, QueueStepsRemote, QueueKeptLease, QueueOverdue, QueueNumbered, QueueResults,
-			QueueFamilies, QueueFamiliesRemote, QueueFamiliesPHP,
+			QueueFamilies, QueueFamiliesRemote, QueueFamiliesPHP, QueueSupervised, QueueHanging,
 		}, name) {
 			continue
 		}
