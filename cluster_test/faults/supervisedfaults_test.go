@@ -23,7 +23,7 @@ const (
 var machineFaults = []string{
 	harness.FaultMachineCut, harness.FaultProcessKill, harness.FaultSupervisorDrain, harness.FaultProcessKill,
 	harness.FaultMachinePause, harness.FaultProcessKill, harness.FaultSupervisorKill, harness.FaultProcessKill,
-	harness.FaultSupervisorPause,
+	harness.FaultSupervisorPause, harness.FaultProcessKill, harness.FaultNodeCut,
 }
 
 // machine is a host of the LAN with one supervisor at a time. One goroutine at a time uses it.
@@ -50,12 +50,12 @@ func newMachine(l *supervisedLoad, host int, random *rand.Rand) *machine {
 func (m *machine) start() bool {
 	l, c := m.load, m.load.c
 	self, _ := os.Executable() // without it, the supervisor refuses to start
-	var urls []string
-	for i := range c.Nodes {
-		urls = append(urls, "http://"+c.LAN.Addrs[(m.host+m.starts+i)%len(c.Nodes)]+relayPort)
-	}
 	m.starts++
 	host := fmt.Sprintf("machine-%d.%d", m.host, m.starts)
+	var urls []string
+	for i := range c.Nodes {
+		urls = append(urls, "http://"+c.LAN.Addrs[(m.firstNode()+i)%len(c.Nodes)]+relayPort)
+	}
 
 	cmd := exec.Command(c.Nodes[0].Bin, "work", "--processes=2", fmt.Sprint("--max-processes=", mostProcesses),
 		fmt.Sprint("--free-jobs-after=", harness.FreeJobsAfter), fmt.Sprint("--stop-timeout=", harness.StopTimeout),
@@ -85,6 +85,9 @@ func (m *machine) start() bool {
 	}
 	return true
 }
+
+// firstNode is the one that the supervisor calls until a call fails.
+func (m *machine) firstNode() int { return (m.host + m.starts) % len(m.load.c.Nodes) }
 
 // lives waits for so long, and fails the test if the supervisor ends meanwhile.
 func (m *machine) lives(wait time.Duration) bool {
@@ -135,6 +138,13 @@ func (m *machine) strike(kind string) bool {
 		return m.start()
 	case harness.FaultSupervisorDrain:
 		m.drain()
+		return m.start()
+	case harness.FaultNodeCut:
+		m.announce(kind, m.name)
+		way := harness.Way{From: m.host, To: m.firstNode()}
+		l.c.LAN.Cut(way)
+		m.drain()
+		l.c.LAN.Heal(way)
 		return m.start()
 	}
 

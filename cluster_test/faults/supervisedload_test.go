@@ -285,7 +285,8 @@ func (l *supervisedLoad) produce(r *rand.Rand) {
 		}
 
 		payload := fmt.Sprintf("%s %d %d", plan, lasts, number)
-		if a := k.ask(posting(jsonObject{"payload": payload, "idempotency_key": payload}, "queues", queue, "jobs")); a.accepted() {
+		push := posting(jsonObject{"payload": payload, "idempotency_key": payload}, "queues", queue, "jobs")
+		if a := k.ask(push); a.accepted() {
 			l.note(harness.SupervisedEvent{What: harness.SupervisedPushed, Job: a.ID})
 		} else if a.isFinal() {
 			harness.Errorf(l.c.T, "the push of a supervised job was answered %s", a)

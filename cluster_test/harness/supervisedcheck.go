@@ -24,6 +24,7 @@ const (
 	FaultSupervisorDrain = "supervisor drained"
 	FaultMachinePause    = "machine frozen"
 	FaultMachineCut      = "machine cut off"
+	FaultNodeCut         = "drained without one node" // that which it has called first
 	FaultProcessKill     = "process killed"
 
 	FaultElection = "election" // a fault of the nodes that also comes by itself
@@ -142,7 +143,8 @@ func CheckSupervised(events []SupervisedEvent) (found []Violation, signs map[str
 	h := readSupervised(events)
 	for _, id := range slices.Sorted(maps.Keys(h.jobs)) {
 		job := h.jobs[id]
-		if job.cancellingAt == never && !slices.ContainsFunc(job.runs, func(r *supervisedRun) bool { return r.ackingAt < never }) {
+		wasDone := slices.ContainsFunc(job.runs, func(r *supervisedRun) bool { return r.ackingAt < never })
+		if !wasDone && job.cancellingAt == never {
 			h.found = append(h.found, Violation{LostJob, "job " + id + " was neither acked nor cancelled"})
 		}
 
@@ -318,7 +320,9 @@ func (h *supervisedHistory) checkReturn(job *supervisedJob, run, next *supervise
 }
 
 func (h *supervisedHistory) hasStruck(fault, who string, by time.Duration) bool {
-	return slices.ContainsFunc(h.faults, func(f *supervisedFault) bool { return f.Fault == fault && f.Who == who && f.At <= by })
+	return slices.ContainsFunc(h.faults, func(f *supervisedFault) bool {
+		return f.Fault == fault && f.Who == who && f.At <= by
+	})
 }
 
 // isWell reports whether nothing has hindered the nodes or the supervisor in a time that the record covers.
