@@ -65,7 +65,10 @@ func (b *beats) afterExit() {
 	b.nextAt, b.hurryUntil = time.Time{}, time.Now().Add(beatEvery)
 }
 
-func (b *beats) isCutOff() bool { return b.failures > 0 && time.Since(b.answeredAt) >= cutOffFrom }
+// isCutOff is false until each node has failed, because the workers take jobs from any that answers.
+func (b *beats) isCutOff() bool {
+	return b.failures >= b.nodes.count() && time.Since(b.answeredAt) >= cutOffFrom
+}
 
 func (s *supervisor) sendBeat() {
 	b := &s.beats
