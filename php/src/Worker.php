@@ -37,6 +37,7 @@ final class Worker
      * SIGINT or SIGQUIT, once its job has ended, and sits out any outage. Nobody would start it again, so an exception
      * is logged and releases the job, and the script goes on. At the job's time-out an Error is thrown within the
      * handler. If that has not ended 5 seconds later, the script exits with 1. Signals and time-outs need pcntl.
+     * Without it, "pogod work" lets the job finish at a stop, and kills the script 10 seconds after a time-out.
      *
      * @param callable(Job): mixed     $handler what it returns is not used
      * @param list<string>|string|null $queues  of a remote worker, the most urgent first, such as "high,low". Without

@@ -42,16 +42,17 @@ final class Alarm
         return self::$isAvailable ??= array_filter(self::NEEDS, function_exists(...)) === self::NEEDS;
     }
 
-    /** What to log at the start of a worker without pcntl. It is returned once. */
+    /** What to log at the start of a worker that has neither pcntl nor a supervisor. It is returned once. */
     public static function warning(): ?string
     {
-        if (self::isAvailable() || self::$hasWarned) {
+        if (self::isAvailable() || self::$hasWarned || WorkerName::isOfSupervisor()) {
             return null;
         }
         self::$hasWarned = true;
 
         return 'This PHP lacks the extension pcntl. So a job is not stopped at its time-out, and may then run twice at '
-            . 'once, and SIGTERM does not stop the worker gracefully. In Docker: docker-php-ext-install pcntl';
+            . 'once, and SIGTERM does not stop the worker gracefully. Run it under "pogod work", or add the extension. '
+            . 'In Docker: docker-php-ext-install pcntl';
     }
 
     /** Takes SIGALRM until cancel(). 0 seconds are no limit. */

@@ -16,6 +16,9 @@ final class WorkerName
 {
     private const MOST_BYTES = 100;
 
+    /** The end of the POGOD_WORKER_NAME that "pogod work" gives a process, as in "pod-1/work-9f3a1c2b-60s/7". */
+    private const OF_SUPERVISOR = '~/work-[0-9a-f]{8}(-\d+s)?/\d+$~D';
+
     /** @var array<int, string> by process id, so that a forked child has its own */
     private static array $names = [];
 
@@ -25,6 +28,11 @@ final class WorkerName
         $pid = (int) getmypid();
 
         return self::$names[$pid] ??= self::beginning() . ":$pid:" . bin2hex(random_bytes(3));
+    }
+
+    public static function isOfSupervisor(): bool
+    {
+        return preg_match(self::OF_SUPERVISOR, Setting::variable('POGOD_WORKER_NAME')) === 1;
     }
 
     private static function beginning(): string

@@ -138,7 +138,7 @@ final class Options
         return array_slice($waits, 0, self::MOST_WAITS);
     }
 
-    /** Laravel's 0 is no limit. But only the end of its lease frees the job of a remote worker that was killed. */
+    /** Laravel's 0 is no limit. But without a supervisor, a killed remote worker's job waits until its lease ends. */
     public static function timeout(mixed $seconds, ?string $connection): int
     {
         return self::seconds($seconds) ?: self::leaseWithoutTimeout($connection) ?? self::YEAR;
