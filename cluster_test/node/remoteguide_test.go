@@ -26,11 +26,7 @@ import (
 // The workers of docs/other-languages.md run as they are printed, against the node of "pogod init --remote".
 func TestWorkersOfOtherLanguages(t *testing.T) {
 	t.Parallel()
-	dir := t.TempDir()
-	page := harness.ReadFile(t, "../../docs/other-languages.md")
-	for _, block := range regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```").FindAllSubmatch(page, -1) {
-		harness.WriteFile(t, filepath.Join(dir, string(block[1])), block[2])
-	}
+	dir := writeGuideFiles(t)
 	if out, err := exec.Command("go", "build", "-C", dir, "worker.go").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -45,6 +41,54 @@ func TestWorkersOfOtherLanguages(t *testing.T) {
 	}
 }
 
+// The guide's Python worker handles no signal and sets no alarm. So only the supervisor ends and frees its jobs.
+func TestWorkerOfAnotherLanguageUnderASupervisor(t *testing.T) {
+	t.Parallel()
+	dir := writeGuideFiles(t)
+	script := filepath.Join(dir, "worker.py")
+	const handle = "def handle(payload):\n"
+	harness.WriteFile(t, script, []byte(strings.Replace(string(harness.ReadFile(t, script)), handle, handle+
+		"    if job['attempts'] == 1 and 'Killed' in payload: os.kill(os.getpid(), 9)\n"+
+		"    if job['attempts'] == 1 and 'Hung' in payload: time.sleep(3600)\n", 1)))
+
+	n, token := initRemoteNode(t)
+	serveAsConfigured(n)
+	stop := startRemoteWorker(t, boundedCommand(t, dir, n.Bin+" work -- python3 worker.py",
+		"POGOD_URL=http://"+n.Admin, "POGOD_TOKEN="+token))
+
+	acked := 0
+	run := func(name string) time.Duration {
+		n.Done("push", "default", `{"name": "`+name+`"}`, "--timeout", "15s", "--max-attempts", "2", "--backoff", "0s")
+		pushedAt := time.Now()
+		acked++
+		harness.Eventually(t, name+" is greeted", func() bool { return n.Figures("default").Acked == acked })
+		return time.Since(pushedAt)
+	}
+
+	run("Ada") // the worker has booted
+	if took := run("Killed"); took > 3*time.Second {
+		t.Errorf("the job of the killed process was done after %v", took)
+	}
+	// A node calls no job overdue in its first 25 seconds, so a shorter time-out would not end sooner.
+	if took := run("Hung"); took < 15*time.Second || took > 35*time.Second {
+		t.Errorf("the job that hung was done after %v", took)
+	}
+
+	if out := stop(); !strings.Contains(out, "Hello, Ada\nHello, Killed\n") {
+		t.Errorf("the workers have printed: %s", out)
+	}
+}
+
+// writeGuideFiles returns a directory with the named code blocks of docs/other-languages.md.
+func writeGuideFiles(t *testing.T) string {
+	dir := t.TempDir()
+	page := harness.ReadFile(t, "../../docs/other-languages.md")
+	for _, block := range regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```").FindAllSubmatch(page, -1) {
+		harness.WriteFile(t, filepath.Join(dir, string(block[1])), block[2])
+	}
+	return dir
+}
+
 func checkGuideWorker(t *testing.T, dir, worker string) {
 	n, token := initRemoteNode(t)
 	serveAsConfigured(n)
@@ -52,7 +96,7 @@ func checkGuideWorker(t *testing.T, dir, worker string) {
 	front := httptest.NewServer(proxy)
 	t.Cleanup(front.Close)
 	command := func(token, line string) *exec.Cmd {
-		return boundedCommand(t, dir, line, "POGOD_URL="+front.URL, "POGOD_TOKEN="+token)
+		return boundedCommand(t, dir, line, "POGOD_URL="+front.URL, "POGOD_TOKEN="+token, "POGOD_WORKER_NAME=given")
 	}
 
 	refused := command("wrong", worker)
@@ -67,6 +111,9 @@ func checkGuideWorker(t *testing.T, dir, worker string) {
 	stop := startRemoteWorker(t, command(token, worker))
 
 	harness.Eventually(t, "the worker tries to ack", proxy.refusedAck.Load)
+	if workers := n.Done("workers"); !regexp.MustCompile(`\bgiven:\d+\b`).MatchString(workers) {
+		t.Errorf("the worker has not taken its name: %s", workers)
+	}
 	if proxy.waitedTooLong.Load() {
 		t.Error("the worker waits longer for an answer than a short lease lasts")
 	}
