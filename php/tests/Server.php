@@ -73,6 +73,14 @@ final class Server
         return json_decode($this->run('pogod cluster members --json'), true)['members'];
     }
 
+    /** Waits until a supervisor has told the node that one of its processes must get no further job. */
+    public function awaitStoppingProcess(): void
+    {
+        $ask = "curl -sS --unix-socket $this->data/pogod-admin.sock http://localhost/api/v1/supervisors";
+
+        $this->project->await('a process is stopping', fn () => str_contains($this->run($ask), '"stopping":true'));
+    }
+
     /** Calls $work while the node's process is stopped. It may answer for a moment longer. */
     public function whileFrozen(callable $work): void
     {

@@ -26,7 +26,7 @@ final class RemoteTest extends TestCase
     public function testMessageCostsOneRequest(): void
     {
         $this->recordRequests();
-        $this->send('low', ...array_fill(0, 30, 'Task("a")'));
+        $this->sendTo('low', ...array_fill(0, 30, 'Task("a")'));
         $this->console('messenger:consume async low --limit=30');
 
         $this->assertCount(30, $this->jobs('completed', 'low'));
@@ -41,7 +41,7 @@ final class RemoteTest extends TestCase
         $this->project->replace('config/packages/remote.yaml', 'low?', 'low?max_unfinished=1&');
         $this->console('cache:clear');
         $this->recordRequests();
-        $this->send('low', ...array_fill(0, 4, 'Task("a")'));
+        $this->sendTo('low', ...array_fill(0, 4, 'Task("a")'));
         $this->console('messenger:consume low --limit=4');
 
         $this->assertSame([4, 0], [count($this->jobs('completed', 'low')), $this->requests->count('"accept"')]);
@@ -57,7 +57,7 @@ final class RemoteTest extends TestCase
 
         foreach ([['low', 'Task("0")'], ['async', 'Row("1")'], ['low', 'Task("2")']] as $i => [$transport, $message]) {
             $this->project->await('a poll waits', fn () => $this->requests->count('"wait":20') > $i);
-            $this->send($transport, $message);
+            $this->sendTo($transport, $message);
             $this->project->await('it is done', fn () => $this->project->ledger("done $i"));
         }
         $this->project->await('a poll waits', fn () => $this->requests->count('/ack .*/ack .*/ack .*"wait":20'));
@@ -83,7 +83,7 @@ final class RemoteTest extends TestCase
     public function testPollHoldsNoOfferBehindAnotherTransport(): void
     {
         $this->recordRequests();
-        $this->send('low', 'Task("a")');
+        $this->sendTo('low', 'Task("a")');
         $this->console('messenger:consume async memory low --limit=1');
 
         $this->assertGreaterThan(0, $this->requests->count('"queues":\["low"\],"wait"'));
@@ -92,7 +92,7 @@ final class RemoteTest extends TestCase
 
     public function testWorkerAndItsMessageOutliveTheNode(): void
     {
-        $this->send('low', 'Task("a", ["hang"])', 'Task("b", ["hang"])');
+        $this->sendTo('low', 'Task("a", ["hang"])', 'Task("b", ["hang"])');
         $busy = $this->consume('low --limit=1');
         $this->project->await('a runs', fn () => $this->project->ledger('begin a'));
 
@@ -109,7 +109,7 @@ final class RemoteTest extends TestCase
     #[Group('each-symfony')]
     public function testWorkerFinishesItsMessageAfterSigquit(): void
     {
-        $this->send('low', 'Task("a", ["hang"])', 'Task("b")');
+        $this->sendTo('low', 'Task("a", ["hang"])', 'Task("b")');
         $worker = $this->consume('low --limit=2');
         $this->project->await('a runs', fn () => $this->project->ledger('begin a'));
 
@@ -125,7 +125,7 @@ final class RemoteTest extends TestCase
         $elsewhere = $this->project->copy();
         $elsewhere->run('console messenger:stop-workers');
         $worker = $this->consume('async --sleep=0.1');
-        $this->send('async', 'Task("a")', 'Task("b")');
+        $this->sendTo('async', 'Task("a")', 'Task("b")');
         $this->awaitJobs(2, 'completed');
 
         $elsewhere->run('console messenger:stop-workers');
@@ -135,7 +135,7 @@ final class RemoteTest extends TestCase
 
     public function testOnlyAHandlerTimesOut(): void
     {
-        $this->send('brief', 'Task("a")', 'Row("b")');
+        $this->sendTo('brief', 'Task("a")', 'Row("b")');
         $this->console('messenger:consume brief --time-limit=3');
 
         $this->assertSame(['done a', 'done b'], $this->project->ledger('done'));
@@ -147,7 +147,7 @@ final class RemoteTest extends TestCase
             $this->markTestSkipped('Symfony 6.4 has no keepalive.');
         }
         $this->recordRequests();
-        $this->send('hasty', 'Task("a", ["hang"])');
+        $this->sendTo('hasty', 'Task("a", ["hang"])');
         $this->consume('hasty --keepalive=1 -vv');
         $this->project->await('it has asked for more time', fn () => $this->requests->count('/touch ') > 1);
 
@@ -161,7 +161,7 @@ final class RemoteTest extends TestCase
 
     public function testWorkerWithoutAnyMemoryGivesItsMessageBack(): void
     {
-        $this->send('low', 'Task("a", ["fill"])');
+        $this->sendTo('low', 'Task("a", ["fill"])');
         $said = $this->server->run('! console messenger:consume low 2>&1');
 
         $reason = $this->jobs('ready', 'low')[0]['history'][0]['reason'] ?? '';
@@ -170,7 +170,7 @@ final class RemoteTest extends TestCase
 
     public function testWithoutPcntlItWarnsOnceAndWorks(): void
     {
-        $this->send('low', 'Task("a")', 'Task("b")');
+        $this->sendTo('low', 'Task("a")', 'Task("b")');
         $said = $this->project->run('console messenger:consume low --limit=2 2>&1', RemoteWorkers::withoutPcntl());
 
         $this->assertSame(1, preg_match_all('/WARNING.*pcntl/', $said), $said);
@@ -179,7 +179,7 @@ final class RemoteTest extends TestCase
 
     public function testSettingsComeFromDotenvAndAWrongTokenEndsTheWorker(): void
     {
-        $this->send('low', 'Task("a")');
+        $this->sendTo('low', 'Task("a")');
         $this->project->write('.env.local', strtr($this->project->read('var/remote.env'), ' ', "\n"));
         $this->project->write('var/remote.env', '');
 
@@ -192,7 +192,7 @@ final class RemoteTest extends TestCase
 
     public function testSettingsComeFromTheVault(): void
     {
-        $this->send('low', 'Task("a")');
+        $this->sendTo('low', 'Task("a")');
         foreach (explode(' ', $this->project->read('var/remote.env')) as $setting) {
             [$name, $value] = explode('=', $setting);
             $this->project->run("printf %s $value | console secrets:set $name -");
@@ -201,13 +201,6 @@ final class RemoteTest extends TestCase
 
         $this->console('messenger:consume low --limit=1 --time-limit=30');
         $this->assertCount(1, $this->jobs('completed', 'low'));
-    }
-
-    private function send(string $transport, string ...$messages): void
-    {
-        $this->project->evaluate('foreach ([new App\\' . implode(', new App\\', $messages) . "] as \$message) {
-            \$bus->dispatch(\$message, [new Symfony\Component\Messenger\Stamp\TransportNamesStamp('$transport')]);
-        }");
     }
 
     private function consume(string $arguments): Process

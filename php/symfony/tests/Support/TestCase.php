@@ -50,6 +50,13 @@ abstract class TestCase extends \PHPUnit\Framework\TestCase
         return $nodes;
     }
 
+    protected function sendTo(string $transport, string ...$messages): void
+    {
+        $this->project->evaluate('foreach ([new App\\' . implode(', new App\\', $messages) . "] as \$message) {
+            \$bus->dispatch(\$message, [new Symfony\Component\Messenger\Stamp\TransportNamesStamp('$transport')]);
+        }");
+    }
+
     protected function console(string $command): string
     {
         return $this->server->run("console $command 2>&1");

@@ -28,6 +28,8 @@ final class Ledger
         match ($mended() ? 'ok' : $step) {
             'throw' => throw new \RuntimeException("$name went wrong"),
             'crash' => self::crash(),
+            'kill' => posix_kill(getmypid(), 9),
+            'query' => self::awaitLockOfDatabase(),
             'exit' => exit(0),
             'swell' => ini_set('memory_limit', '64M') . str_repeat('x', 1 << 30),
             'fill' => self::fillMemory(),
@@ -40,6 +42,12 @@ final class Ledger
     public static function crash(): void
     {
         extension_loaded('pogo') ? posix_kill(getmypid(), 9) : eval('function strlen() {}');
+    }
+
+    /** PHP runs no signal handler until the query returns. */
+    private static function awaitLockOfDatabase(): void
+    {
+        (new \PDO('sqlite:var/busy.sqlite', options: [\PDO::ATTR_TIMEOUT => 3600]))->exec('begin immediate');
     }
 
     /** Leaves no room for the code that runs after the error. */
