@@ -97,6 +97,15 @@ final class SupervisorTest extends TestCase
         $this->assertKillFails(new UniqueStep('job', 'crash'));
     }
 
+    /** The node of "pogod init --remote" has no failed_to, so only another delivery lets Laravel fail the job. */
+    public function testKillOnTheLastTryFailsTheJobWithoutADeadLetter(): void
+    {
+        $this->serveRemote();
+        $this->supervise('-- ' . PlainPhp::command() . ' artisan queue:work');
+
+        $this->assertKillFails(new UniqueStep('job', 'crash', tries: 1));
+    }
+
     public function testCancelledJobEnds(): void
     {
         $this->serveRemote();
