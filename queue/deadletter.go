@@ -40,13 +40,18 @@ func (s *State) pushDeadLetters(env *Env) error {
 	return nil
 }
 
-// laravelChild is in the payload of a child whose package for Laravel knows such dead letters.
-var laravelChild = []byte(`"pogodChild":"notify"`)
+var (
+	// laravelChild is in the payload of a child whose package for Laravel knows such dead letters.
+	laravelChild = []byte(`"pogodChild":"notify"`)
+	// laravelJob has the members by which a payload is known to be Laravel's.
+	laravelJob = [][]byte{[]byte(`"displayName":`), []byte(`"maxTries":`)}
+)
 
 // deadLetterQueue returns the queue that is told of a job's failure, or "".
 //
 // Laravel fails its jobs itself, so remote workers have no failed_to. But no worker sees the end of a child that its
-// parent's time-out fails. Theirs take a dead letter in any queue, which other workers would mistake for a job.
+// parent's time-out fails, nor the last crash that a supervisor reports. Laravel's workers take a dead letter in any
+// queue, which other workers would mistake for a job.
 func deadLetterQueue(env *Env, q *queueState, j *Job, asChild ChildState) string {
 	isRecalled := asChild != ChildFailed
 	switch to := q.def.FailedTo; {
@@ -54,10 +59,24 @@ func deadLetterQueue(env *Env, q *queueState, j *Job, asChild ChildState) string
 		return ""
 	case to != "" && to != q.name:
 		return to
-	case isRecalled && bytes.Contains(j.Payload, laravelChild):
+	case isRecalled && bytes.Contains(j.Payload, laravelChild),
+		env.Features.Follows(command.RemoteCrashesTold) && j.crashedRemotelyAt(env.Now) && isLaravels(j.Payload):
 		return q.name
 	}
 	return ""
+}
+
+func (j *Job) crashedRemotelyAt(now int64) bool {
+	if len(j.History) == 0 {
+		return false
+	}
+	last := j.History[len(j.History)-1]
+	_, isRemote := RemoteName(last.Worker)
+	return isRemote && last.Outcome == Crashed && last.EndedAt == now
+}
+
+func isLaravels(payload []byte) bool {
+	return !slices.ContainsFunc(laravelJob, func(member []byte) bool { return !bytes.Contains(payload, member) })
 }
 
 // deadLetterOf returns the payload of the dead letter of a failed job. It is part of the state, so it is

@@ -42,10 +42,12 @@ func (p *pair) remoteActions() map[string]func(*rapid.T) {
 	}
 }
 
+const jobOfLaravel = `"displayName":"maxTries":`
+
 // offer makes offers, of which most are accepted at once.
 func (p *pair) offer(t *rapid.T) {
 	name, before := p.name(t), len(p.handed)
-	p.apply(&command.Command{Op: command.Push, Queue: name, Payload: []byte("x")})
+	p.apply(&command.Command{Op: command.Push, Queue: name, Payload: []byte(oneOf(drawer(t), "x", jobOfLaravel))})
 	p.apply(&command.Command{
 		Op: command.Reserve, Queue: name, Session: p.all[len(p.all)-1], Worker: "offer/" + name, Count: 2,
 	})

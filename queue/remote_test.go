@@ -36,3 +36,30 @@ func TestAnOfferBeyondTheLimitOfRemoteJobsGoesBack(t *testing.T) {
 		t.Errorf("with room again: code %d, %+v", code, d)
 	}
 }
+
+func TestOnlyLaravelHearsOfALastCrashInItsOwnQueue(t *testing.T) {
+	t.Parallel()
+	for payload, letters := range map[string]uint64{jobOfLaravel: 1, `{"displayName":"x"}`: 0} {
+		m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Minute, MaxCrashes: 1})
+		session := m.OpenSession()
+		crash := func() {
+			m.Apply(&command.Command{Op: command.Reserve, Queue: "q", Session: session, Worker: "offer/q", Count: 1})
+			m.Apply(queuetest.Settle(command.Accept, &m.State.Reserved(nil, session)[0]))
+			release := queuetest.Settle(command.Release, &m.State.Remote().All()[0])
+			release.Cause = command.Crashed
+			m.Apply(release)
+		}
+
+		m.Push("q", payload)
+		crash()
+		if g := m.Stats("q").Gauges; g.Failed != 1 || g.Ready != letters {
+			t.Fatalf("%s: %+v", payload, g)
+		}
+		if letters > 0 {
+			crash()
+			if g := m.Stats("q").Gauges; g.Ready != 0 {
+				t.Errorf("a dead letter has got one: %+v", g)
+			}
+		}
+	}
+}

@@ -164,7 +164,7 @@ var levels = []Features{
 		Rules: bits(
 			RemovingEndsNothing, RestartDropsFailedChildren, NeededChildrenSpared, RecallsAreFailures,
 			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw,
-			SupervisorsHeard),
+			SupervisorsHeard, RemoteCrashesTold),
 	},
 }
 
@@ -261,6 +261,8 @@ const (
 	RepeatsWithdraw Rule = 42
 	// SupervisorsHeard: nodes tell each other of the beats of supervisors, and the leader frees the jobs of a silent one.
 	SupervisorsHeard Rule = 43
+	// RemoteCrashesTold: a job of Laravel that fails by a remote worker's crash gets a dead letter also without failed_to.
+	RemoteCrashesTold Rule = 44
 )
 
 // Features is what a feature level has.
