@@ -2,8 +2,8 @@ package queue_test
 
 import (
 	"cmp"
-	"strings"
 	"slices"
+	"strings"
 
 	"pogod/internal/command"
 )
