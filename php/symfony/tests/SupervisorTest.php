@@ -27,7 +27,7 @@ final class SupervisorTest extends TestCase
     {
         $this->project->replace('config/packages/remote.yaml', 'low?', 'low?redeliver_timeout=15&');
         $this->project->replace('config/packages/remote.yaml', 'redeliver_timeout=2', 'redeliver_timeout=15');
-        $this->console('cache:clear');
+        $this->project->run('rm -r var/cache');
         $holder = new PDO("sqlite:{$this->project->dir}/var/busy.sqlite");
         $holder->exec('begin immediate');
 
