@@ -1,11 +1,14 @@
 package supervisor_test
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+
+	"golang.org/x/sys/unix"
 
 	"pogod/cluster_test/harness"
 )
@@ -32,6 +35,39 @@ func TestTheJobOfADeadProcessComesBackAsACrash(t *testing.T) {
 	}
 	if !strings.HasPrefix(a.Output, "a line of the job's log\nchild ") || !strings.HasSuffix(a.Output, " hang") {
 		t.Errorf("%q", a.Output)
+	}
+}
+
+// A container's log driver may stop reading.
+func TestAJobComesBackAlthoughNobodyReadsTheOutput(t *testing.T) {
+	t.Parallel()
+	for _, blocked := range []string{"output", "output and log"} {
+		t.Run(blocked, func(t *testing.T) {
+			t.Parallel()
+			unread, full, _ := os.Pipe()
+			defer unread.Close()
+			defer full.Close()
+			must(full.Write(make([]byte, must(unix.FcntlInt(full.Fd(), unix.F_GETPIPE_SZ, 0)))))
+
+			n := oneNode(t, harness.Build(t, ""))
+			s := newSupervisor(t, urlsOf(n), "--stop-timeout", "1s", "--")
+			s.Stdout = full
+			if blocked != "output" {
+				s.Stderr = full
+			}
+			s.start()
+			id := push(n, "hang")
+			harness.Eventually(t, "the job runs", func() bool { return jobOf(n, id).State == "reserved" })
+			harness.Pause(t.Context(), time.Second) // until it has printed
+
+			if err := syscall.Kill(listed(n)[0].PID, syscall.SIGKILL); err != nil {
+				t.Fatal(err)
+			}
+			if a := firstAttempt(n, id); a.Outcome != "crashed" {
+				t.Errorf("%+v", a)
+			}
+			s.stop(syscall.SIGTERM)
+		})
 	}
 }
 

@@ -1,9 +1,11 @@
 package supervisor_test
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -119,7 +121,7 @@ func (s *supervisor) start() *supervisor {
 	out, log := must(os.Create(filepath.Join(s.files, "out"))), must(os.Create(filepath.Join(s.files, "log")))
 	defer out.Close()
 	defer log.Close()
-	s.Stdout, s.Stderr = out, log
+	s.Stdout, s.Stderr = cmp.Or[io.Writer](s.Stdout, out), cmp.Or[io.Writer](s.Stderr, log)
 	if err := s.Start(); err != nil {
 		s.t.Fatal(err)
 	}

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"log/slog"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -176,7 +175,7 @@ func supervise(con *console.Console, s *config.Supervisor) error {
 	debug.SetGCPercent(25) // its heap is tiny, and Go would let garbage grow to 4 MiB
 
 	return work.Run(work.Config{
-		Supervisor: s, Signals: signals, Output: con.Stdout, Log: slog.New(slog.NewTextHandler(con.Stderr, nil)),
+		Supervisor: s, Signals: signals, Output: con.Stdout, Log: con.Stderr,
 		Access: func() (work.Access, error) {
 			access, err := remote.OfApplication(app, scaffold.Dotenv(app))
 			return work.Access(access), err

@@ -124,7 +124,7 @@ func (s *supervisor) hear(a answer) {
 		b.calmFrom = now.Add(calmFor)
 	}
 	if b.isTold {
-		s.cfg.Log.Info("a node answers the supervisor")
+		s.log.Info("a node answers the supervisor")
 	}
 	b.answeredAt, b.failures, b.isTooOld, b.isTold = now, 0, false, false
 
@@ -228,10 +228,10 @@ func (s *supervisor) hearNothing(a answer) {
 	case b.isTold:
 	case b.isTooOld:
 		b.isTold = true
-		s.cfg.Log.Warn("the node knows no supervisors, so processes are only run and restarted: none is added, "+
+		s.log.Warn("the node knows no supervisors, so processes are only run and restarted: none is added, "+
 			"no job that hangs is ended, and the job of a dead process waits for its lease", "error", a.err)
 	case b.isCutOff():
 		b.isTold = true
-		s.cfg.Log.Warn("no node answers the supervisor; the processes go on", "error", a.err)
+		s.log.Warn("no node answers the supervisor; the processes go on", "error", a.err)
 	}
 }

@@ -3,7 +3,6 @@ package work
 import (
 	"context"
 	"fmt"
-	"io"
 	"math"
 	"os"
 	"os/exec"
@@ -66,11 +65,11 @@ func (e exit) describe() string {
 }
 
 // startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
-func startProcess(cmd *exec.Cmd, out io.Writer, ended chan<- *process) (*process, error) {
+func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, error) {
 	var tail children.Tail
 	family, err := children.StartDaemon(cmd, children.RandomOwner(), func(text string) {
 		tail.Add(text)
-		_, _ = io.WriteString(out, text) // a job must not fail because nobody reads it
+		out.print(text)
 	})
 	if err != nil {
 		return nil, err

@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"pogod/internal/children"
@@ -35,7 +34,7 @@ type Config struct {
 	Access  func() (Access, error)
 	Signals <-chan os.Signal // the first begins the drain, and the second kills all processes
 	Output  io.Writer        // gets what the processes print, in whole lines
-	Log     *slog.Logger
+	Log     io.Writer
 }
 
 // supervisor belongs to the goroutine of Run. Other goroutines send to its channels.
@@ -44,7 +43,8 @@ type supervisor struct {
 	name      string
 	startedAt time.Time
 	machine   scaling.Machine
-	output    io.Writer
+	output    *outlet
+	log       *slog.Logger
 	commands  []*command
 	started   uint64 // processes
 	ended     chan *process
@@ -62,13 +62,17 @@ func Run(cfg Config) error {
 	if err != nil {
 		return err
 	}
+	output, log := newOutlet(cfg.Output), newOutlet(cfg.Log)
+	defer output.flush()
+	defer log.flush()
+
 	s := &supervisor{
 		cfg: cfg, name: api.SupervisorName(hostName(), rand.Uint32(), cfg.FreeJobsAfter), startedAt: time.Now(),
-		machine: scaling.ThisMachine(nil), output: &serialWriter{to: cfg.Output},
+		machine: scaling.ThisMachine(nil), output: output, log: slog.New(slog.NewTextHandler(log, nil)),
 		ended: make(chan *process, api.MaxSupervisedProcesses), beats: newBeats(nodes), releases: newReleases(nodes),
 	}
 	for _, c := range cfg.Commands {
-		s.commands = append(s.commands, newCommand(c, cfg.Supervisor, cfg.Log))
+		s.commands = append(s.commands, newCommand(c, cfg.Supervisor, s.log))
 	}
 
 	// A wrong token must not start workers that would all crash.
@@ -77,13 +81,13 @@ func Run(cfg Config) error {
 	if isOfToken(first.err) {
 		return fmt.Errorf("%w; POGOD_TOKEN must be a token with the role app", first.err)
 	}
-	cfg.Log.Info("the supervisor has started", "name", s.name)
+	s.log.Info("the supervisor has started", "name", s.name)
 	s.hear(first)
 
-	checks, stopChecks := listenForChecks(cfg.Log)
+	checks, stopChecks := listenForChecks(s.log)
 	defer stopChecks()
 	s.loop(checks)
-	cfg.Log.Info("the supervisor has stopped")
+	s.log.Info("the supervisor has stopped")
 	return nil
 }
 
@@ -119,7 +123,7 @@ func (s *supervisor) loop(checks <-chan chan<- health) {
 		case answer := <-s.beats.answered:
 			s.hear(answer)
 		case done := <-s.releases.done:
-			s.releases.finish(done, s.cfg.Log)
+			s.releases.finish(done, s.log)
 		case answer := <-checks:
 			answer <- s.health()
 		case <-reap:
@@ -203,7 +207,7 @@ func (s *supervisor) drain(signal os.Signal) {
 	if s.drains {
 		within = 0
 	}
-	s.cfg.Log.Info("stopping: waiting for running jobs", "signal", signal, "within", within)
+	s.log.Info("stopping: waiting for running jobs", "signal", signal, "within", within)
 
 	s.drains = true
 	for _, c := range s.commands {
@@ -229,7 +233,7 @@ func (s *supervisor) isOver() bool { return s.drains && len(s.processes()) == 0 
 
 func (s *supervisor) isDone() bool {
 	if !s.exitAt.IsZero() && !time.Now().Before(s.exitAt) {
-		s.cfg.Log.Warn("not all jobs may have been given back; they wait for free_jobs_after, or for their leases")
+		s.log.Warn("not all jobs may have been given back; they wait for free_jobs_after, or for their leases")
 		return true
 	}
 	return s.beats.hasSaidGoodbye
@@ -240,16 +244,4 @@ func (s *supervisor) processes() (all []*process) {
 		all = append(all, c.processes()...)
 	}
 	return all
-}
-
-// serialWriter keeps the lines of several processes apart.
-type serialWriter struct {
-	mu sync.Mutex
-	to io.Writer
-}
-
-func (w *serialWriter) Write(text []byte) (int, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.to.Write(text)
 }
