@@ -1,0 +1,103 @@
+package work
+
+import (
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"pogod/server/api"
+	"pogod/server/config"
+)
+
+// fakeNode answers each beat with a document, or refuses it with a status.
+func fakeNode(t *testing.T, answer func(*api.Beat) (api.BeatAnswer, int)) *url.URL {
+	var mu sync.Mutex
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		mu.Lock()
+		defer mu.Unlock()
+		var beat api.Beat
+		json.NewDecoder(r.Body).Decode(&beat)
+
+		a, status := answer(&beat)
+		w.WriteHeader(status)
+		if status != http.StatusOK {
+			io.WriteString(w, `{"detail":"no"}`)
+			return
+		}
+		json.NewEncoder(w).Encode(a)
+	}))
+	t.Cleanup(server.Close)
+
+	u, _ := url.Parse(server.URL)
+	return u
+}
+
+// supervise runs up to two processes that die at SIGTERM, until the end of the test.
+func supervise(t *testing.T, node func() *url.URL) {
+	cfg := config.NewSupervisor(t.TempDir(), []string{"sleep", "600"})
+	cfg.Commands[0].MaxProcesses, cfg.IdleTimeout, cfg.StopTimeout = 2, 100*time.Millisecond, 0
+
+	signals, ended := make(chan os.Signal, 1), make(chan error)
+	access := func() (Access, error) { return Access{URLs: []*url.URL{node()}}, nil }
+	go func() { // ended by the signal
+		ended <- Run(Config{Supervisor: cfg, Access: access, Signals: signals, Output: io.Discard, Log: io.Discard})
+	}()
+	t.Cleanup(func() {
+		signals <- syscall.SIGTERM
+		if err := <-ended; err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func await[T any](t *testing.T, c <-chan T, what string) (value T) {
+	t.Helper()
+	select {
+	case value = <-c:
+	case <-time.After(20 * time.Second):
+		t.Fatal("not in time:", what)
+	}
+	return value
+}
+
+// It may have taken a job between the last answer and the outage.
+func TestARetiredProcessGetsNoSignalInAnOutage(t *testing.T) {
+	t.Parallel()
+	retired := make(chan int, 1)
+	var isOver atomic.Bool
+	hasGrown, isOut := false, false
+	node := fakeNode(t, func(beat *api.Beat) (api.BeatAnswer, int) {
+		a, command := api.BeatAnswer{Backlogs: map[string]uint64{}}, beat.Commands[0]
+		hasGrown = hasGrown || len(command.Running) == 2
+		for _, p := range command.Running {
+			if p.Stopping && !isOut {
+				isOut = true
+				retired <- p.PID
+			}
+		}
+
+		switch {
+		case isOut && !isOver.Load():
+			return a, http.StatusServiceUnavailable
+		case !hasGrown && len(command.Running) == 1:
+			a.Backlogs[command.Name], a.Jobs = 5, []api.SupervisedJob{{Process: 1}}
+		}
+		return a, http.StatusOK
+	})
+	supervise(t, func() *url.URL { return node })
+	defer isOver.Store(true)
+
+	pid := await(t, retired, "a process is retired")
+	time.Sleep(cutOffFrom + 2*beatEvery)
+	if syscall.Kill(pid, 0) != nil {
+		t.Error("the process was ended")
+	}
+}
