@@ -79,7 +79,7 @@ func (s *supervisor) sendBeat() {
 		Consistent: s.isOver() || slices.ContainsFunc(s.processes(), s.needsProof), Stopped: s.isOver(),
 	}
 
-	hasFailed := b.failures > 0 && !b.isTooOld
+	hasFailed := b.failures > 0
 	go func() { // ended by the time-out of the call
 		if hasFailed {
 			_ = b.nodes.readAgain() // the former access stays

@@ -101,3 +101,22 @@ func TestARetiredProcessGetsNoSignalInAnOutage(t *testing.T) {
 		t.Error("the process was ended")
 	}
 }
+
+// New workers follow the address in .env. The new cluster would free their jobs if it heard no beat.
+func TestTheAddressIsReadAgainWhileANodeIsTooOld(t *testing.T) {
+	t.Parallel()
+	var address atomic.Pointer[url.URL]
+	heard := make(chan struct{})
+	hear := sync.OnceFunc(func() { close(heard) })
+	current := fakeNode(t, func(*api.Beat) (api.BeatAnswer, int) {
+		hear()
+		return api.BeatAnswer{Backlogs: map[string]uint64{}}, http.StatusOK
+	})
+	address.Store(fakeNode(t, func(*api.Beat) (api.BeatAnswer, int) {
+		address.Store(current)
+		return api.BeatAnswer{}, http.StatusNotFound
+	}))
+
+	supervise(t, address.Load)
+	await(t, heard, "the new address gets a beat")
+}
