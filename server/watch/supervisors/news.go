@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"time"
 
 	"pogod/server/api"
@@ -21,12 +22,22 @@ type news struct {
 	AgoMS      int64     `json:"ago_ms,omitempty"` // an age, because the nodes' clocks differ
 	Beat       *api.Beat `json:"beat,omitempty"`
 
+	Seen map[string][]string `json:"seen,omitempty"` // as in supervisor
+
 	bytes int
 }
 
 func (s *supervisor) takeNews(now time.Duration) news {
 	s.isUntold, s.toldAt = false, now
-	return news{Supervisor: s.name, AgoMS: (now - s.heardAt).Milliseconds(), Beat: s.beat, bytes: s.bytes + len(s.name)}
+	n := news{Supervisor: s.name, AgoMS: (now - s.heardAt).Milliseconds(), Beat: s.beat, Seen: maps.Clone(s.seen)}
+
+	n.bytes = s.bytes + len(s.name)
+	for _, queues := range s.seen {
+		for _, q := range queues {
+			n.bytes += len(q)
+		}
+	}
+	return n
 }
 
 // dueNews returns what the others were not told for a while. mu is held.
@@ -71,6 +82,11 @@ func (r *Registry) Hear(text []byte) error {
 		s.heardAt = max(s.heardAt, now-time.Duration(n.AgoMS)*time.Millisecond)
 		if n.Beat != nil {
 			r.keep(s, n.Beat)
+		}
+		if s.beat != nil {
+			for _, command := range s.beat.Commands {
+				s.addSeen(&command, n.Seen[command.Name])
+			}
 		}
 	}
 	return nil

@@ -69,7 +69,7 @@ type supervisor struct {
 	processes map[uint64]*process // those of beat, and those that have lost a job since
 	seen      map[string][]string // by the name of a command without queues: those that its processes take
 
-	isUntold bool // this node has heard it since toldAt
+	isUntold bool // this node has heard it, or has seen a new queue, since toldAt
 	toldAt   time.Duration
 }
 
@@ -172,17 +172,24 @@ func (s *supervisor) listProcesses() {
 
 // see notes that a process takes jobs of these queues.
 func (s *supervisor) see(number uint64, queues ...string) {
-	p := s.processes[number]
-	if p == nil || p.command == nil || len(p.command.Queues) > 0 {
-		return
+	if p := s.processes[number]; p != nil && p.command != nil && s.addSeen(p.command, queues) {
+		s.isUntold = true // the beats may go to another node
+	}
+}
+
+// addSeen is see for a command of the beat. It reports whether a queue is new.
+func (s *supervisor) addSeen(command *api.BeatCommand, queues []string) (isNew bool) {
+	if len(command.Queues) > 0 {
+		return false
 	}
 
-	name := p.command.Name
+	name := command.Name
 	for _, q := range queues {
 		if len(s.seen[name]) < mostSeenQueues/len(s.beat.Commands) && !slices.Contains(s.seen[name], q) {
-			s.seen[name] = append(s.seen[name], q)
+			s.seen[name], isNew = append(s.seen[name], q), true
 		}
 	}
+	return isNew
 }
 
 func (s *supervisor) queuesOf(command *api.BeatCommand) []string {

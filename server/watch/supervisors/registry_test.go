@@ -192,6 +192,25 @@ func TestABacklogIsThatOfTheNamedQueuesOrElseOfThoseTaken(t *testing.T) {
 	}
 }
 
+// A balancer may send a worker to one node, and its supervisor to another.
+func TestABacklogHasTheQueuesThatWereAskedForAtAnotherNode(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	running := api.BeatProcess{Number: 1}
+	w.beat(nil, running)
+
+	w.leader.cfg.Pollers = func() []workers.Poller {
+		return []workers.Poller{{Name: pod + "/1:7", Queues: []string{"mail", "low"}}}
+	}
+	w.leader.Heard(pod + "/1:7")
+	w.give(pod+"/1:7", time.Hour)
+	w.pass(7)
+
+	if got := w.beat(nil, running).Backlogs["a"]; got != w.Ready("mail")+w.Ready("low") {
+		t.Error(got)
+	}
+}
+
 func TestASupervisorLearnsOfALostJobAfterALongSilence(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
