@@ -8,8 +8,8 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
-	"unicode"
 
 	"pogod/internal/certificate"
 )
@@ -20,6 +20,9 @@ type Application struct {
 	Token string
 	TLS   *tls.Config // nil: the system's defaults
 }
+
+// betweenURLs is as in PHP's client. A path may have commas and semicolons too.
+var betweenURLs = regexp.MustCompile(`(?i)[\s,;]+(https?://)`)
 
 // OfApplication reads the variables that PHP's client reads. Those of the environment come before those of files,
 // whose paths may be relative to dir.
@@ -32,7 +35,8 @@ func OfApplication(dir string, ofFiles map[string]string) (app Application, err 
 		return filepath.Join(dir, value(name))
 	}
 
-	for _, address := range strings.FieldsFunc(value(urlEnv), func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
+	list := strings.Trim(value(urlEnv), " \t\r\n,;")
+	for address := range strings.FieldsSeq(betweenURLs.ReplaceAllString(list, " $1")) {
 		u, err := AdminURL(address)
 		if err != nil {
 			return app, fmt.Errorf("%s must have URLs such as %s, with commas between them", urlEnv, exampleAdmin)
