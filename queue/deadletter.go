@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"pogod/internal/command"
@@ -60,19 +61,22 @@ func deadLetterQueue(env *Env, q *queueState, j *Job, asChild ChildState) string
 	case to != "" && to != q.name:
 		return to
 	case isRecalled && bytes.Contains(j.Payload, laravelChild),
-		env.Features.Follows(command.RemoteCrashesTold) && j.crashedRemotelyAt(env.Now) && isLaravels(j.Payload):
+		env.Features.Follows(command.RemoteCrashesTold) && j.crashedUnderSupervisorAt(env.Now) && isLaravels(j.Payload):
 		return q.name
 	}
 	return ""
 }
 
-func (j *Job) crashedRemotelyAt(now int64) bool {
+// ofSupervisor is in the name that a supervisor gives to a process.
+const ofSupervisor = "/work-"
+
+func (j *Job) crashedUnderSupervisorAt(now int64) bool {
 	if len(j.History) == 0 {
 		return false
 	}
 	last := j.History[len(j.History)-1]
-	_, isRemote := RemoteName(last.Worker)
-	return isRemote && last.Outcome == Crashed && last.EndedAt == now
+	name, isRemote := RemoteName(last.Worker)
+	return isRemote && strings.Contains(name, ofSupervisor) && last.Outcome == Crashed && last.EndedAt == now
 }
 
 func isLaravels(payload []byte) bool {

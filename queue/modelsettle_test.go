@@ -3,7 +3,6 @@ package queue_test
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"pogod/internal/command"
 )
@@ -89,19 +88,19 @@ func (m *model) fail(j *modelJob, reason string) {
 	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice && (!j.recalled || m.level > 5) {
 		j.failedTo = to
 		m.notices = append(m.notices, j)
-	} else if m.level > 5 && (j.recalled && j.payload == childOfLaravel || j.payload == jobOfLaravel && m.crashedRemotely(j)) {
+	} else if m.level > 5 && (j.recalled && j.payload == childOfLaravel || m.crashedInLaravel(j)) {
 		j.failedTo = j.queue.name
 		m.notices = append(m.notices, j)
 	}
 	j.stopping, j.recalled = false, false
 }
 
-func (m *model) crashedRemotely(j *modelJob) bool {
-	if len(j.history) == 0 || j.notice {
+func (m *model) crashedInLaravel(j *modelJob) bool {
+	if j.payload != jobOfLaravel || len(j.history) == 0 || j.notice {
 		return false
 	}
 	last := j.history[len(j.history)-1]
-	return last.outcome == "crashed" && last.ended == m.now && strings.HasPrefix(last.worker, "remote/")
+	return last.outcome == "crashed" && last.ended == m.now && last.worker == "remote/"+supervised
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {

@@ -42,7 +42,10 @@ func (p *pair) remoteActions() map[string]func(*rapid.T) {
 	}
 }
 
-const jobOfLaravel = `"displayName":"maxTries":`
+const (
+	jobOfLaravel = `"displayName":"maxTries":`
+	supervised   = "pod/work-1/1"
+)
 
 // offer makes offers, of which most are accepted at once.
 func (p *pair) offer(t *rapid.T) {
@@ -70,7 +73,7 @@ func (p *pair) acceptAny(t *rapid.T) {
 
 func (p *pair) accept(t *rapid.T, c command.Command) {
 	c.Op = command.Accept
-	c.Worker = oneOf(drawer(t), "pod", "pod", "pod", "other")
+	c.Worker = oneOf(drawer(t), supervised, supervised, supervised, "other")
 	c.Delay = oneOf[uint64](drawer(t), 0, 0, 40, 200_000)
 	p.apply(&c)
 }
@@ -85,7 +88,7 @@ func (p *pair) ackAndAccept(t *rapid.T) {
 
 	for _, j := range p.model.in(nil, isReserved) {
 		ack := command.Command{
-			Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: "pod",
+			Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: supervised,
 			Key:   queue.JoinNames([]string{"none", p.name(t), p.name(t)}),
 			Delay: oneOf[uint64](drawer(t), 200_000, 200_000, 0, 40),
 		}

@@ -44,7 +44,9 @@ func TestOnlyLaravelHearsOfALastCrashInItsOwnQueue(t *testing.T) {
 		session := m.OpenSession()
 		crash := func() {
 			m.Apply(&command.Command{Op: command.Reserve, Queue: "q", Session: session, Worker: "offer/q", Count: 1})
-			m.Apply(queuetest.Settle(command.Accept, &m.State.Reserved(nil, session)[0]))
+			accept := queuetest.Settle(command.Accept, &m.State.Reserved(nil, session)[0])
+			accept.Worker = supervised
+			m.Apply(accept)
 			release := queuetest.Settle(command.Release, &m.State.Remote().All()[0])
 			release.Cause = command.Crashed
 			m.Apply(release)

@@ -261,7 +261,7 @@ const (
 	RepeatsWithdraw Rule = 42
 	// SupervisorsHeard: nodes tell each other of the beats of supervisors, and the leader frees the jobs of a silent one.
 	SupervisorsHeard Rule = 43
-	// RemoteCrashesTold: a job of Laravel that fails by a remote worker's crash gets a dead letter also without failed_to.
+	// RemoteCrashesTold: a job of Laravel that fails by a crash under a supervisor gets a dead letter without failed_to.
 	RemoteCrashesTold Rule = 44
 )
 

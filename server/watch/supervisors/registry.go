@@ -63,12 +63,14 @@ type supervisor struct {
 	name      string
 	freeAfter time.Duration
 	heardAt   time.Duration
-	beat      *api.Beat // nil: only its workers or their jobs are known; nobody changes it
-	bytes     int       // of beat
+	silentAt  time.Duration // when its jobs were first to be freed, since its last beat; 0: they were not
+	beat      *api.Beat     // nil: only its workers or their jobs are known; nobody changes it
+	bytes     int           // of beat
 
 	processes map[uint64]*process // those of beat, and those that have lost a job since
 	seen      map[string][]string // by the name of a command without queues: those that its processes take
 
+	isSpared bool // its workers were heard after silentAt
 	isUntold bool // this node has heard it, or has seen a new queue, since toldAt
 	toldAt   time.Duration
 }
@@ -135,10 +137,12 @@ func (r *Registry) find(name string) *supervisor {
 
 // keep makes a beat the last of its supervisor, unless a later one is known. mu is held.
 func (r *Registry) keep(s *supervisor, beat *api.Beat) (changed, fits bool) {
-	switch {
-	case s.beat != nil && beat.Number <= s.beat.Number:
+	if s.beat != nil && beat.Number <= s.beat.Number {
 		return false, true
-	case s.beat != nil && beat.Stopped == s.beat.Stopped && reflect.DeepEqual(beat.Commands, s.beat.Commands):
+	}
+
+	s.silentAt, s.isSpared = 0, false
+	if s.beat != nil && beat.Stopped == s.beat.Stopped && reflect.DeepEqual(beat.Commands, s.beat.Commands) {
 		s.beat = &api.Beat{Supervisor: s.name, Number: beat.Number, Commands: s.beat.Commands, Stopped: beat.Stopped}
 		return false, true
 	}

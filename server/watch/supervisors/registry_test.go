@@ -133,6 +133,27 @@ func TestOnlySilenceBesideAWorkingLeaderFreesJobs(t *testing.T) {
 	}
 }
 
+func TestJobsAreFreedOnceWhileOnlyWorkersAreHeard(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	takeAndWork := func() {
+		w.give(pod+"/1", time.Hour)
+		w.follower.Heard(pod + "/1")
+		w.pass(70)
+	}
+
+	takeAndWork()
+	w.wantHeld(0, "after the first silence")
+	takeAndWork()
+	w.term++
+	w.pass(600)
+	w.wantHeld(1, "after its worker has come back")
+
+	w.beat(nil)
+	w.pass(70)
+	w.wantHeld(0, "after a beat, and a new silence")
+}
+
 func TestAJobIsOverdueOnlyWhenNoOutageExcusesIt(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -1,6 +1,7 @@
 package supervisors
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -78,13 +79,22 @@ func (r *Registry) noteLosses(takenFrom []string) {
 	}
 }
 
-// jobsOfSilent returns the jobs that are to be freed. mu is held.
+// jobsOfSilent returns the jobs that are to be freed. It spares a supervisor whose workers have come back without it:
+// each of their long jobs would be freed again and again. mu is held.
 func (r *Registry) jobsOfSilent(jobs bySupervisor, now time.Duration) (silent []heldJob) {
 	for name, held := range jobs {
 		s := r.find(name)
-		if s.freeAfter > 0 && now-max(s.heardAt, r.calm.since) >= s.freeAfter {
-			silent = append(silent, held...)
+		if s.freeAfter == 0 || now-max(s.heardAt, r.calm.since) < s.freeAfter || s.isSpared {
+			continue
 		}
+
+		s.silentAt = cmp.Or(s.silentAt, now)
+		if s.isSpared = s.heardAt >= s.silentAt; s.isSpared {
+			r.cfg.Log.Warn("the workers of a supervisor are heard, but its beats are not, so its jobs are no longer "+
+				"freed: give it their POGOD_URL, and let a proxy pass POST /api/v1/beats", "supervisor", name)
+			continue
+		}
+		silent = append(silent, held...)
 	}
 	return silent[:min(len(silent), mostFreed)]
 }

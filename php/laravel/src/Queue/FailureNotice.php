@@ -13,7 +13,8 @@ use RuntimeException;
  * Tells of a job that the node has failed by itself, as after its last crash, and whose failed() is still to be called.
  *
  * The node pushes a notice to the queue that failed_to names, in the commit that fails the job. Without that key,
- * only two get one, in their own queue: a child that its parent's time-out fails, and a job that crashes a remote worker.
+ * only two get one, in their own queue: a child that its parent's time-out fails, and a job that crashes under a
+ * supervisor.
  *
  * @internal
  */
