@@ -117,7 +117,8 @@ function summarize(array $ways, Collection $rounds): void
     }
 
     $redis = [Way::Redis, Way::RedisAlways, Way::RedisTcp, Way::RedisDefaultTcp];
-    foreach ([...$redis, Way::Script, Way::Other, Way::OtherRemote] as $base) {
+    $unsupervised = in_array(Way::Supervised, $ways, true) ? [Way::Remote] : [];
+    foreach ([...$redis, ...$unsupervised, Way::Script, Way::Other, Way::OtherRemote] as $base) {
         if (count($ways) === 1 || !in_array($base, $ways, true)) {
             continue;
         }

@@ -29,7 +29,7 @@ final class Deployment
     /** @var list<Server> */
     private array $nodes = [];
 
-    /** @var list<int> process ids of queue:work, or of the dispatchers */
+    /** @var list<int> process ids of queue:work and its supervisor, or of the dispatchers */
     private array $workers = [];
 
     /** @param string $disk the directory for the servers' data */
@@ -68,6 +68,8 @@ final class Deployment
             $this->workers = array_map($this->startDispatcher(...), $numbers);
             $haveBooted = fn (): bool => count(glob(storage_path('dispatcher-*'))) === count($numbers);
             $this->project->await('all dispatchers have booted', $haveBooted);
+        } elseif ($this->way === Way::Supervised) {
+            $this->workers = $this->startSupervisor();
         } elseif (!$this->way->usesScript()) {
             $this->workers = array_map($this->startQueueWork(...), $numbers);
             $this->project->await('all workers have booted', (new Processes($this->workers))->areInLaravelsLoop(...));
@@ -216,13 +218,31 @@ final class Deployment
         }
     }
 
+    /** @return list<int> the process ids of the supervisor and its workers, once those have booted */
+    private function startSupervisor(): array
+    {
+        $count = $this->options->workers;
+        $command = "$this->pogod work --processes $count -- {$this->phpCommand($this->queueWork())}";
+        $supervisor = $this->project->start($command)->getPid();
+
+        return $this->project->await('all workers have booted', function () use ($supervisor, $count): ?array {
+            $workers = Processes::phpChildren($supervisor);
+            $haveBooted = count($workers) === $count && (new Processes($workers))->areInLaravelsLoop();
+
+            return $haveBooted ? [$supervisor, ...$workers] : null;
+        });
+    }
+
     private function startQueueWork(int $worker): int
+    {
+        return $this->startPhp($worker, $this->queueWork());
+    }
+
+    private function queueWork(): string
     {
         $queues = collect()->times($this->options->queues - 1, fn (int $i): string => "empty$i")->push('default');
 
-        $options = "--quiet --sleep=.05 --tries={$this->options->tries} --queue={$queues->join(',')}";
-
-        return $this->startPhp($worker, "artisan queue:work $options");
+        return "artisan queue:work --quiet --sleep=.05 --tries={$this->options->tries} --queue={$queues->join(',')}";
     }
 
     private function startDispatcher(int $worker): int
@@ -232,13 +252,19 @@ final class Deployment
         return $this->startPhp($worker, "$script {$this->options->dispatch}");
     }
 
-    /** The name of the connection follows the arguments. */
     private function startPhp(int $worker, string $arguments): int
     {
         $node = $worker % $this->options->nodes;
-        $php = $this->way->usesTcp() ? PlainPhp::command() : "$this->pogod php";
-        $command = "$php -d opcache.enable_cli=1 $arguments " . config('queue.default');
+        $env = ['POGOD_SOCKET' => "$this->data/$node/pogod.sock"];
 
-        return $this->project->start($command, ['POGOD_SOCKET' => "$this->data/$node/pogod.sock"])->getPid();
+        return $this->project->start($this->phpCommand($arguments), $env)->getPid();
+    }
+
+    /** The name of the connection follows the arguments. */
+    private function phpCommand(string $arguments): string
+    {
+        $php = $this->way->usesTcp() ? PlainPhp::command() : "$this->pogod php";
+
+        return "$php -d opcache.enable_cli=1 $arguments " . config('queue.default');
     }
 }

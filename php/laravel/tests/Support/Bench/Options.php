@@ -12,8 +12,8 @@ final class Options
     public const USAGE = <<<'TEXT'
         Usage: scripts/test-laravel.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-default-tcp,redis-always,redis,
-                        or all; all but "ahead" by default
+          --ways LIST   some of installed,ahead,script,work,remote,supervised,redis-tcp,redis-default-tcp,
+                        redis-always,redis, or all; all but "ahead" and "supervised" by default
           --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way; or name the way other-remote
@@ -121,10 +121,12 @@ final class Options
             ->reject(fn (Way $way) => $way->isOther() && $this->other === null)
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
             ->reject(fn (Way $way): bool => $way->usesScript() && ($this->queues > 1 || $this->dispatch !== null))
+            ->reject(fn (Way $way): bool => $way === Way::Supervised && $this->dispatch !== null)
             ->keyBy(fn (Way $way) => $way->value);
 
+        $onRequest = array_column([Way::WorkAhead, Way::Supervised, Way::OtherRemote], 'value');
         $names = match ($list) {
-            null => $ways->except(Way::WorkAhead->value, Way::OtherRemote->value)->keys()->all(),
+            null => $ways->except($onRequest)->keys()->all(),
             'all' => $ways->keys()->all(),
             default => explode(',', $list),
         };

@@ -17,11 +17,17 @@ final class Processes
     /** @return list<int> the children of the processes, their children, and so on */
     public static function below(array $pids): array
     {
-        $lists = collect($pids)->flatMap(fn (int $pid) => glob("/proc/$pid/task/*/children"));
-        $text = $lists->map(fn (string $file) => @file_get_contents($file))->join(' ');
-        $children = array_filter(array_map(intval(...), explode(' ', $text)));
+        $children = self::children($pids);
 
         return $children === [] ? [] : [...$children, ...self::below($children)];
+    }
+
+    /** @return list<int> the children of the process that run the same PHP as this one */
+    public static function phpChildren(int $parent): array
+    {
+        $isPhp = fn (int $pid): bool => @readlink("/proc/$pid/exe") === readlink('/proc/self/exe');
+
+        return array_values(array_filter(self::children([$parent]), $isPhp));
     }
 
     /** Processor time so far, the kernel's included. */
@@ -52,6 +58,15 @@ final class Processes
 
             return $pss[1] / 1024;
         });
+    }
+
+    /** @return list<int> */
+    private static function children(array $pids): array
+    {
+        $lists = collect($pids)->flatMap(fn (int $pid) => glob("/proc/$pid/task/*/children"));
+        $text = $lists->map(fn (string $file) => @file_get_contents($file))->join(' ');
+
+        return array_values(array_filter(array_map(intval(...), explode(' ', $text))));
     }
 
     private static function read(int $pid, string $file): string

@@ -13,6 +13,7 @@ enum Way: string
     case Script = 'script';
     case QueueWork = 'work';
     case Remote = 'remote';
+    case Supervised = 'supervised';
     case OtherRemote = 'other-remote';
     case RedisTcp = 'redis-tcp';
     case RedisDefaultTcp = 'redis-default-tcp';
@@ -28,6 +29,7 @@ enum Way: string
             self::Script => 'pogod, work_ahead off',
             self::QueueWork => 'pogod, queue:work',
             self::Remote => 'pogod, remote over TCP',
+            self::Supervised => 'pogod, under pogod work',
             self::OtherRemote => 'other pogod, remote',
             self::RedisTcp => 'Redis, always, over TCP',
             self::RedisDefaultTcp => 'Redis, default, over TCP',
@@ -43,7 +45,7 @@ enum Way: string
 
     public function isRemote(): bool
     {
-        return $this === self::Remote || $this === self::OtherRemote;
+        return in_array($this, [self::Remote, self::Supervised, self::OtherRemote], true);
     }
 
     public function usesRedis(): bool
@@ -60,7 +62,7 @@ enum Way: string
     /** Its workers have no pogo.so. */
     public function usesTcp(): bool
     {
-        return in_array($this, [self::Remote, self::OtherRemote, self::RedisTcp, self::RedisDefaultTcp], true);
+        return $this->isRemote() || $this === self::RedisTcp || $this === self::RedisDefaultTcp;
     }
 
     public function usesScript(): bool
