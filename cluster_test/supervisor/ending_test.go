@@ -149,7 +149,12 @@ func TestAJobThatOutlastsTheStopIsInterrupted(t *testing.T) {
 
 		if secondSignal {
 			s.signal(syscall.SIGINT)
+			s.signal(syscall.SIGQUIT)
 			s.awaitLog("stopping")
+			harness.Pause(t.Context(), 2*time.Second)
+			if !runs(child) {
+				t.Error("a signal that came at once has counted as a second one")
+			}
 		}
 		s.stop(syscall.SIGTERM)
 

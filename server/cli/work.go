@@ -45,7 +45,8 @@ is given back at once. For all that, a worker must call itself by the POGOD_WORK
 that it is given, as pogod's PHP packages do. What a process has started ends with it.
 
 On SIGTERM, SIGINT, SIGQUIT or SIGHUP, the processes get no further job. Each gets SIGTERM
-when its job is done, or 10 seconds before --stop-timeout. A second signal kills them.
+when its job is done, or 10 seconds before --stop-timeout. Another signal, a second or
+more after the first, kills them.
 
 The processes print to standard output, and the supervisor's log is on standard error.
 --check exits with 1 unless a supervisor runs here, answers, and has no command that keeps
@@ -178,6 +179,9 @@ func supervise(con *console.Console, s *config.Supervisor) error {
 		Supervisor: s, Signals: signals, Output: con.Stdout, Log: con.Stderr,
 		Access: func() (work.Access, error) {
 			access, err := remote.OfApplication(app, scaffold.Dotenv(app))
+			if _, missing := os.Stat(app); err != nil && missing != nil {
+				err = fmt.Errorf("the first command's directory, with its .env, cannot be read: %w", missing)
+			}
 			return work.Access(access), err
 		},
 	})

@@ -139,6 +139,8 @@ func (d *decoder) supervisor(s *Supervisor) error {
 			}
 		case e.key == "worker" && e.val.isTables():
 			err = e.val.each(func(v *value) error { return d.command(s, v) })
+		case e.key == "worker":
+			err = fault(e.at, `"worker" is a list of tables: write %s`, workerTable)
 		default:
 			err = fault(e.at, `%q does not belong here: the file of "pogod work" has only %s and %s, and is not the `+
 				"node's pogod.toml", e.key, supervisorTable, workerTable)

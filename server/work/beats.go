@@ -144,19 +144,20 @@ func (s *supervisor) hear(a answer) {
 
 // assign gives each process its jobs, and returns those whose process has ended.
 func (s *supervisor) assign(jobs []api.SupervisedJob) (orphans []api.SupervisedJob) {
-	byNumber := map[uint64]*process{}
-	for _, p := range s.processes() {
-		byNumber[p.number], p.jobs = p, nil
+	byProcess := map[uint64][]api.SupervisedJob{}
+	for _, job := range jobs {
+		byProcess[job.Process] = append(byProcess[job.Process], job)
 	}
 
-	for _, job := range jobs {
-		if p := byNumber[job.Process]; p != nil {
-			p.jobs, p.hasWorked = append(p.jobs, job), true
-		} else {
-			orphans = append(orphans, job)
+	for _, p := range s.processes() {
+		own := byProcess[p.number]
+		if len(own) > 0 && (len(p.jobs) == 0 || p.jobs[0].Delivery != own[0].Delivery) {
+			p.jobsSince, p.hasWorked = time.Now(), true
 		}
+		p.jobs = own
+		delete(byProcess, p.number)
 	}
-	return orphans
+	return slices.DeleteFunc(slices.Clone(jobs), func(job api.SupervisedJob) bool { return byProcess[job.Process] == nil })
 }
 
 // judge stops a process in two steps. First the nodes learn that it must get no further job. A later, consistent answer

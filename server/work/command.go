@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// steadyAfter is shorter than a daemon's, because jobs end their workers too. Laravel's does so at a time-out.
+	// steadyAfter is shorter than a daemon's, because jobs end their workers too.
 	steadyAfter = 10 * time.Second
 	// startsEvery is the least time between two starts in one place, unless its process has crashed.
 	startsEvery = time.Second
@@ -116,7 +116,7 @@ func (c *command) ended(p *process) {
 	switch log := c.log.With("pid", p.pid()); {
 	case p.wasEnded():
 		at.crashes.End()
-	case p.exit.code == 0 || p.exit.code == exitOfMemory && lived >= startsEvery:
+	case p.exit.code == 0 || p.exit.code == exitOfMemory && lived >= startsEvery || p.hasTimedOut():
 		at.crashes.End()
 		at.startAt = p.startedAt.Add(startsEvery)
 		log.Info("a process has exited", "by", p.exit.how)

@@ -1,8 +1,13 @@
 package work
 
 import (
+	"log/slog"
+	"os"
+	"os/exec"
 	"testing"
+	"time"
 
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -17,6 +22,22 @@ func TestTheShellGivesWayOnlyToASingleProgram(t *testing.T) {
 		c := &command{Command: config.Command{Line: line}}
 		if got := c.cmd("name").Args[2]; (got == "exec "+line) != givesWay || !givesWay && got != line {
 			t.Errorf("%q runs as %q", line, got)
+		}
+	}
+}
+
+func TestAnExitAtAJobsTimeOutIsNoCrash(t *testing.T) {
+	t.Parallel()
+	for ran, crashes := range map[time.Duration]uint64{time.Second: 1, 4500 * time.Millisecond: 0} {
+		cfg := config.NewSupervisor(t.TempDir(), []string{"true"})
+		c := newCommand(cfg.Commands[0], cfg, slog.New(slog.DiscardHandler))
+		p := &process{number: 1, cmd: &exec.Cmd{Process: &os.Process{}}, startedAt: time.Now().Add(-time.Second)}
+		c.places[0].process = p
+
+		(&supervisor{commands: []*command{c}}).assign([]api.SupervisedJob{{Process: 1, Timeout: 5}})
+		p.exit = exit{how: "SIGKILL", code: -1, at: time.Now().Add(ran)}
+		if c.ended(p); c.crashes != crashes {
+			t.Errorf("after %v: %d crashes", ran, c.crashes)
 		}
 	}
 }

@@ -15,8 +15,14 @@ import (
 	"pogod/workers/hosts"
 )
 
-// readWithin is for the rest of the output, whose pipe may have been passed to a stranger.
-const readWithin = time.Second
+const (
+	// readWithin is for the rest of the output, whose pipe may have been passed to a stranger.
+	readWithin = time.Second
+
+	// After a text below shortText bytes, further lines gather in the pipe. To wake for each would cost 6% of empty jobs.
+	shortText = 4 << 10
+	gatherFor = 20 * time.Millisecond
+)
 
 // process is one start of a command. Its fields belong to the supervisor's loop, unless they say otherwise.
 type process struct {
@@ -28,6 +34,7 @@ type process struct {
 	kill      context.CancelFunc // ends it with all its descendants
 
 	jobs      []api.SupervisedJob // as of the last answer
+	jobsSince time.Time           // when an answer first had the oldest of them
 	hasWorked bool
 	stop      *stop // nil: it goes on
 
@@ -70,6 +77,9 @@ func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, 
 	family, err := children.StartDaemon(cmd, children.RandomOwner(), func(text string) {
 		tail.Add(text)
 		out.print(text)
+		if len(text) < shortText {
+			time.Sleep(gatherFor)
+		}
 	})
 	if err != nil {
 		return nil, err
@@ -107,6 +117,16 @@ func exitOf(state *os.ProcessState, printed string) exit {
 }
 
 func (p *process) pid() int { return p.cmd.Process.Pid }
+
+// hasTimedOut reports whether a process has exited at its job's time-out, as Laravel's worker does. An answer may have
+// had the job only a beat after its start.
+func (p *process) hasTimedOut() bool {
+	if len(p.jobs) == 0 {
+		return false
+	}
+	ran := p.exit.at.Sub(p.jobsSince) + beatEvery + hurryEvery
+	return p.exit.at.Sub(p.startedAt).Seconds() >= p.jobs[0].Timeout && ran.Seconds() >= p.jobs[0].Timeout
+}
 
 // beginStop does nothing for a process that is stopping.
 func (p *process) beginStop() {

@@ -23,6 +23,8 @@ const WorkerNameEnv = "POGOD_WORKER_NAME"
 const (
 	// signalBefore is the time that a process has to end its job by itself, before the stop_timeout kills it.
 	signalBefore = 10 * time.Second
+	// echoWithin is how soon a signal may repeat the first. "timeout" sends one to the process, and one to its group.
+	echoWithin = time.Second
 	// lastWithin is how long the supervisor tries at its end to give jobs back, or waits for processes that it has killed.
 	lastWithin = 10 * time.Second
 )
@@ -52,8 +54,9 @@ type supervisor struct {
 	beats    beats
 	releases releases
 
-	drains bool
-	exitAt time.Time // it ends then, whatever is left; zero: not known yet
+	drains    bool
+	drainedAt time.Time
+	exitAt    time.Time // it ends then, whatever is left; zero: not known yet
 }
 
 // Run runs the commands until a signal comes, and their processes have ended. It fails only at its start.
@@ -204,7 +207,12 @@ func (s *supervisor) bury(p *process) {
 // drain closes all places. A second signal kills their processes.
 func (s *supervisor) drain(signal os.Signal) {
 	within := s.cfg.StopTimeout
-	if s.drains {
+	switch {
+	case !s.drains:
+		s.drainedAt = time.Now()
+	case time.Since(s.drainedAt) < echoWithin:
+		return
+	default:
 		within = 0
 	}
 	s.log.Info("stopping: waiting for running jobs", "signal", signal, "within", within)

@@ -27,7 +27,7 @@ var betweenURLs = regexp.MustCompile(`(?i)[\s,;]+(https?://)`)
 // OfApplication reads the variables that PHP's client reads. Those of the environment come before those of files,
 // whose paths may be relative to dir.
 func OfApplication(dir string, ofFiles map[string]string) (app Application, err error) {
-	value := func(name string) string { return strings.TrimSpace(cmp.Or(os.Getenv(name), ofFiles[name])) }
+	value := func(name string) string { return strings.TrimSpace(lookUp(name, ofFiles, mostReferences)) }
 	path := func(name string) string {
 		if filepath.IsAbs(value(name)) {
 			return value(name)
@@ -63,4 +63,20 @@ func OfApplication(dir string, ofFiles map[string]string) (app Application, err 
 		return app, fmt.Errorf("%s: %w", caEnv, err)
 	}
 	return app, nil
+}
+
+// reference is a variable within a value of .env, which both frameworks replace.
+var reference = regexp.MustCompile(`\$\{(\w+)(?::[-=]([^}]*))?\}`)
+
+// mostReferences ends a circle of them.
+const mostReferences = 5
+
+func lookUp(name string, ofFiles map[string]string, references int) string {
+	if value := os.Getenv(name); value != "" || references == 0 {
+		return value
+	}
+	return reference.ReplaceAllStringFunc(ofFiles[name], func(text string) string {
+		found := reference.FindStringSubmatch(text)
+		return cmp.Or(lookUp(found[1], ofFiles, references-1), found[2])
+	})
 }
