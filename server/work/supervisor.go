@@ -207,17 +207,15 @@ func (s *supervisor) bury(p *process) {
 // drain closes all places. A second signal kills their processes.
 func (s *supervisor) drain(signal os.Signal) {
 	within := s.cfg.StopTimeout
-	switch {
-	case !s.drains:
-		s.drainedAt = time.Now()
-	case time.Since(s.drainedAt) < echoWithin:
-		return
-	default:
+	if s.drains {
+		if time.Since(s.drainedAt) < echoWithin {
+			return
+		}
 		within = 0
 	}
 	s.log.Info("stopping: waiting for running jobs", "signal", signal, "within", within)
 
-	s.drains = true
+	s.drains, s.drainedAt = true, time.Now() // after the log, which may have waited for its reader
 	for _, c := range s.commands {
 		for _, at := range slices.Clone(c.places) {
 			c.retire(at)
