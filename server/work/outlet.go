@@ -15,18 +15,18 @@ const stalledFrom = 2 * time.Second
 // it drops them, or that reader would hold up the beats and the end of a process. It is safe for concurrent use.
 type outlet struct {
 	texts   chan string
-	dropped atomic.Int64 // lines, since a text was last taken
+	dropped atomic.Int64 // lines, since a text was last written
 }
 
 func newOutlet(to io.Writer) *outlet {
 	o := &outlet{texts: make(chan string)}
 	go func() { // ended with the program, because a process that cannot be killed may print after Run
 		for text := range o.texts {
-			if lines := o.dropped.Swap(0); lines > 0 {
-				text = fmt.Sprintf("pogod work: lines were dropped, because nobody has read them: %d\n", lines) + text
-			}
 			if text != "" {
 				_, _ = io.WriteString(to, text) // a job must not fail because nobody reads it
+			}
+			if lines := o.dropped.Swap(0); lines > 0 {
+				_, _ = fmt.Fprintf(to, "pogod work: lines were dropped, because nobody has read them: %d\n", lines)
 			}
 		}
 	}()

@@ -33,3 +33,20 @@ func TestAStalledReaderIsWaitedForOnceAndToldWhatItHasMissed(t *testing.T) {
 		}
 	})
 }
+
+// No further text may come, and the program does not wait for one that flush has begun.
+func TestAReaderThatIsBackIsToldAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		reader, writer := io.Pipe()
+		o := newOutlet(writer)
+		defer close(o.texts)
+		o.print("first\n")
+		o.print("last\n")
+
+		time.AfterFunc(time.Second, func() { writer.Close() })
+		want := "first\npogod work: lines were dropped, because nobody has read them: 1\n"
+		if got, _ := io.ReadAll(reader); string(got) != want {
+			t.Errorf("%q", got)
+		}
+	})
+}
