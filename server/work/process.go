@@ -16,8 +16,9 @@ import (
 )
 
 const (
-	// readWithin is for the rest of the output, whose pipe may have been passed to a stranger.
-	readWithin = time.Second
+	// readWithin is for the rest of the output, whose pipe may have been passed to a stranger. It includes the wait
+	// for a stalled reader.
+	readWithin = stalledFrom + time.Second
 
 	// After a text below shortText bytes, further lines gather in the pipe. To wake for each would cost 6% of empty jobs.
 	shortText = 4 << 10
