@@ -23,6 +23,9 @@ const (
 	// After a text below shortText bytes, further lines gather in the pipe. To wake for each would cost 6% of empty jobs.
 	shortText = 4 << 10
 	gatherFor = 20 * time.Millisecond
+	// After a text from longText bytes, none gather for floodFor, because the process would wait at a full pipe.
+	longText = 32 << 10
+	floodFor = time.Second
 )
 
 // process is one start of a command. Its fields belong to the supervisor's loop, unless they say otherwise.
@@ -72,15 +75,27 @@ func (e exit) describe() string {
 	return fmt.Sprintf("its process ended by %s, with a peak of %s of memory", e.how, peak)
 }
 
+// pace is how a process's output is read.
+type pace struct{ floodedAt time.Time }
+
+func (p *pace) pauseAfter(bytes int) time.Duration {
+	if bytes >= longText {
+		p.floodedAt = time.Now()
+	}
+	if bytes >= shortText || time.Since(p.floodedAt) < floodFor {
+		return 0
+	}
+	return gatherFor
+}
+
 // startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
 func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, error) {
 	var tail children.Tail
+	var pace pace
 	family, err := children.StartDaemon(cmd, children.RandomOwner(), func(text string) {
 		tail.Add(text)
 		out.print(text)
-		if len(text) < shortText {
-			time.Sleep(gatherFor)
-		}
+		time.Sleep(pace.pauseAfter(len(text)))
 	})
 	if err != nil {
 		return nil, err

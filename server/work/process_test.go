@@ -5,6 +5,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 // runToEnd returns a process that has run a line of the shell.
@@ -28,4 +30,18 @@ func TestTheLastOutputOutlastsAStalledReader(t *testing.T) {
 	if !strings.HasSuffix(p.exit.printed, "fatal") {
 		t.Errorf("%q", p.exit.printed)
 	}
+}
+
+// The read after a full pipe is short again. A pause after each would let a process print only 3 MB a second.
+func TestNoLinesGatherAfterAPauseHasFilledThePipe(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var p pace
+		if a, b, c := p.pauseAfter(80), p.pauseAfter(64<<10), p.pauseAfter(80); a != gatherFor || b != 0 || c != 0 {
+			t.Errorf("the pauses are %v, %v and %v", a, b, c)
+		}
+		time.Sleep(floodFor)
+		if p.pauseAfter(80) != gatherFor {
+			t.Error("lines never gather again")
+		}
+	})
 }
