@@ -45,7 +45,7 @@ var (
 	// laravelChild is in the payload of a child whose package for Laravel knows such dead letters.
 	laravelChild = []byte(`"pogodChild":"notify"`)
 	// laravelJob has the members by which a payload is known to be Laravel's.
-	laravelJob = [][]byte{[]byte(`"displayName":`), []byte(`"maxTries":`)}
+	laravelJob = [][]byte{[]byte(`"displayName":`), []byte(`"maxTries":`), []byte(`"maxExceptions":`)}
 )
 
 // deadLetterQueue returns the queue that is told of a job's failure, or "".

@@ -43,7 +43,7 @@ func (p *pair) remoteActions() map[string]func(*rapid.T) {
 }
 
 const (
-	jobOfLaravel = `"displayName":"maxTries":`
+	jobOfLaravel = `"displayName":"maxTries":"maxExceptions":`
 	supervised   = "pod/work-1/1"
 )
 

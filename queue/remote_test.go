@@ -39,7 +39,8 @@ func TestAnOfferBeyondTheLimitOfRemoteJobsGoesBack(t *testing.T) {
 
 func TestOnlyLaravelHearsOfALastCrashInItsOwnQueue(t *testing.T) {
 	t.Parallel()
-	for payload, letters := range map[string]uint64{jobOfLaravel: 1, `{"displayName":"x"}`: 0} {
+	const own = `{"user":{"displayName":"Ada"},"maxTries":3}`
+	for payload, letters := range map[string]uint64{jobOfLaravel: 1, own: 0} {
 		m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Minute, MaxCrashes: 1})
 		session := m.OpenSession()
 		crash := func() {
