@@ -21,6 +21,7 @@ func TestASupervisorReadsEachListOfNodesThatPHPReads(t *testing.T) {
 		`http://a/p;http://b/p`:        "[http://a/p http://b/p]",
 		`http://a/p,q;r`:               "[http://a/p,q;r]",
 		`"http://${A}:${NO_PORT:-1}"`:  "[http://b:1]",
+		"\"http://a:1,\nhttp://b:2\"":  "[http://a:1 http://b:2]",
 	} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, ".env"), []byte("POGOD_URL="+value+"\r\nA=\"b\"\n"), 0o600); err != nil {

@@ -66,7 +66,7 @@ type section struct {
 }
 
 var (
-	assignment     = regexp.MustCompile(`(?m)^[ \t]*(?:export +)?(\w+)=(?:["']([^\r\n"']*)|([^\s"']*))`)
+	assignment     = regexp.MustCompile(`(?m)^[ \t]*(?:export +)?(\w+)=(?:"([^"]*)|'([^']*)|([^\s"']*))`)
 	placeholder    = regexp.MustCompile(`%(env\((?:[\w.]*:)*(\w+)\)|[\w.-]+)%`)
 	aboutMessenger = regexp.MustCompile(`(?is)messenger.*transport`)
 )
@@ -95,7 +95,7 @@ func dotenv(app string, further ...string) (all map[string]string, dsnFile strin
 	all, dsnFile = map[string]string{}, ".env"
 	for _, file := range append([]string{".env", ".env.local"}, further...) {
 		for _, line := range assignment.FindAllStringSubmatch(textOf(app, file), -1) {
-			all[line[1]] = line[2] + line[3] // in quotes, or not
+			all[line[1]] = line[2] + line[3] + line[4] // in quotes, or not
 			if line[1] == dsnVariable {
 				dsnFile = file
 			}
