@@ -26,7 +26,7 @@ func newOutlet(to io.Writer) *outlet {
 				_, _ = io.WriteString(to, text) // a job must not fail because nobody reads it
 			}
 			if lines := o.dropped.Swap(0); lines > 0 {
-				_, _ = fmt.Fprintf(to, "pogod work: lines were dropped, because nobody has read them: %d\n", lines)
+				_, _ = fmt.Fprintf(to, "pogod work: lines were dropped, because they were not read in time: %d\n", lines)
 			}
 		}
 	}()

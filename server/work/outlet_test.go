@@ -27,7 +27,7 @@ func TestAStalledReaderIsWaitedForOnceAndToldWhatItHasMissed(t *testing.T) {
 		close(o.texts)
 		writer.Close()
 
-		want := "first\npogod work: lines were dropped, because nobody has read them: 3\nlast\n"
+		want := "first\npogod work: lines were dropped, because they were not read in time: 3\nlast\n"
 		if got := string(<-read); got != want {
 			t.Errorf("%q", got)
 		}
@@ -44,7 +44,7 @@ func TestAReaderThatIsBackIsToldAtOnce(t *testing.T) {
 		o.print("last\n")
 
 		time.AfterFunc(time.Second, func() { writer.Close() })
-		want := "first\npogod work: lines were dropped, because nobody has read them: 1\n"
+		want := "first\npogod work: lines were dropped, because they were not read in time: 1\n"
 		if got, _ := io.ReadAll(reader); string(got) != want {
 			t.Errorf("%q", got)
 		}
