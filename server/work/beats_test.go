@@ -24,15 +24,15 @@ func fakeNode(t *testing.T, answer func(*api.Beat) (api.BeatAnswer, int)) *url.U
 		mu.Lock()
 		defer mu.Unlock()
 		var beat api.Beat
-		json.NewDecoder(r.Body).Decode(&beat)
+		_ = json.NewDecoder(r.Body).Decode(&beat)
 
 		a, status := answer(&beat)
 		w.WriteHeader(status)
 		if status != http.StatusOK {
-			io.WriteString(w, `{"detail":"no"}`)
+			_, _ = io.WriteString(w, `{"detail":"no"}`)
 			return
 		}
-		json.NewEncoder(w).Encode(a)
+		_ = json.NewEncoder(w).Encode(a)
 	}))
 	t.Cleanup(server.Close)
 
