@@ -104,6 +104,7 @@ nav:
       - Limits in Laravel and Symfony: docs/details/frameworks.md
       - Settings of the PHP packages: docs/details/php-settings.md
       - Remote workers and their supervisor: docs/details/remote-workers.md
+      - Changes after release 0.2: docs/details/from-0.2.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md
