@@ -231,7 +231,8 @@ type Worker struct {
 // Pool is one [[pool]]: a PHP script that serves pogo_dispatch.
 type Pool struct {
 	Host
-	MaxWait time.Duration
+	MaxWait     time.Duration
+	FinishTasks bool
 }
 
 // Admin is the section [admin].

@@ -204,7 +204,10 @@ func (w *Worker) keys() []key {
 func (p *Pool) keys() []key {
 	return append(p.sharedKeys(defaultPoolScript, "The name of the pool in pogo_dispatch."),
 		row("max_wait", duration(&p.MaxWait, 30*time.Second, lasting(time.Millisecond, time.Hour)), Live,
-			"How long a task may wait for a process."))
+			"How long a task may wait for a process."),
+		row("finish_tasks", boolean(&p.FinishTasks, false), Live,
+			"A task that has begun runs to its end, also after its caller has timed out or ended. It keeps its process "+
+				"for so long, and only shutdown_timeout interrupts it."))
 }
 
 func (s *Schedule) keys() []key {

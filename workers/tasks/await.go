@@ -76,24 +76,36 @@ func (d *Dispatch) awaitedTooLong(caller *taskCaller) {
 // timeOutLocked cancels what the caller waits for and tells it so. mu is held.
 func (d *Dispatch) timeOutLocked(caller *taskCaller) {
 	t := caller.awaited
-	where := "its task runs"
+	fate := "its task runs, and is cancelled"
 	if t.queued != nil {
-		where = fmt.Sprintf("its task waits for a process of pool %q", t.pool.Name)
+		fate = fmt.Sprintf("its task waits for a process of pool %q, and is cancelled", t.pool.Name)
+	} else if t.pool.FinishTasks {
+		fate = "its task runs on"
 	}
 	t.pool.figures.TimedOut++
 	d.cancelLocked(t, "its caller timed out")
-	why := fmt.Appendf(nil, "no result within the time-out of %s: %s, and is cancelled", caller.timeout, where)
+	why := fmt.Appendf(nil, "no result within the time-out of %s: %s", caller.timeout, fate)
 	d.concludeLocked(t, link.Broke, why)
 }
 
-// cancelLocked takes a task from its queue, or interrupts one that runs. It does not answer the caller.
-// mu is held.
+// cancelLocked takes a task from its queue, or interrupts one that runs, unless its pool finishes those. It does not
+// answer the caller. mu is held.
 func (d *Dispatch) cancelLocked(t *task, why string) {
 	switch {
 	case t.queued != nil:
 		d.unqueueLocked(t)
 	case t.runner != nil && d.running[t.number] == t:
 		t.canceled = why
+		if !t.pool.FinishTasks {
+			d.stopLocked(t, why)
+		}
+	}
+}
+
+// stopLocked interrupts a task that runs, once. mu is held.
+func (d *Dispatch) stopLocked(t *task, why string) {
+	if !t.isStopped {
+		t.canceled, t.isStopped = why, true
 		d.stops = append(d.stops, t)
 	}
 }

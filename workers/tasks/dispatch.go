@@ -22,6 +22,8 @@ type TaskPool struct {
 	Size    int           // processes, as configured; 0: they run outside pogod
 	Max     int           // the most processes, if their number follows the load
 	MaxWait time.Duration // the longest that a task waits for a runner
+	// FinishTasks lets a task run on when nobody waits for it any more.
+	FinishTasks bool
 }
 
 // Processes controls the PHP hosts. *hosts.Hosts implements it.
@@ -142,6 +144,7 @@ type task struct {
 	runner    *taskRunner   // the runner that runs it
 	queued    *list.Element // its place in the pool's queue; nil: it has none
 	canceled  string        // why nobody waits for its result any more; "" while somebody does
+	isStopped bool          // it was interrupted for that
 	delivered bool          // its caller has the result
 	outcome   link.Outcome  // NoOutcome until it has ended
 	result    []byte

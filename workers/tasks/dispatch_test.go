@@ -81,6 +81,28 @@ func TestAwaitTimesOut(t *testing.T) {
 	}
 }
 
+func TestOnlyAShutdownStopsATaskOfAPoolThatFinishesThem(t *testing.T) {
+	t.Parallel()
+	b := newDispatchBench(t, TaskPool{Name: "default", Size: 1, MaxWait: time.Hour, FinishTasks: true})
+	script, runner := b.peer(), b.peer()
+	script.dispatch(1, "default", "first")
+	script.dispatch(2, "default", "second")
+	r := b.reply(runner.next("default", 0, 0, ""))
+
+	b.result(script.await(1, 0), taskResult{1, link.Broke, "no result within the time-out of 0s: its task runs on"})
+	r = b.reply(runner.next("default", r.number, link.Returned, "late"))
+	b.result(script.await(2, 0), taskResult{2, link.Broke, "no result within the time-out of 0s: its task runs on"})
+	if stops := b.interrupts(); len(stops) != 0 || b.d.Status()[0].Running != 1 {
+		t.Errorf("%+v", stops)
+	}
+
+	b.d.CancelAll()
+	b.d.CancelAll()
+	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
+		t.Errorf("%+v", stops)
+	}
+}
+
 // A timer that was set for one call is used by the next, whose time-out is later.
 func TestAwaitAgain(t *testing.T) {
 	t.Parallel()

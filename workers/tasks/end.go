@@ -47,7 +47,7 @@ func (d *Dispatch) TaskEnded(
 	surplus := d.cfg.Processes.Surplus(c.Peer.PID)
 	d.mu.Lock()
 	t := d.running[number]
-	if t != nil && t.canceled != "" {
+	if t != nil && t.isStopped {
 		text = t.canceled // PHP's own text only describes the effect of the interrupt
 	}
 	p := d.pools[pool]
@@ -93,7 +93,7 @@ func (d *Dispatch) Closed(c *link.Conn) {
 	var t *task
 	if runner != nil {
 		runner.pool.free = slices.DeleteFunc(runner.pool.free, func(x *taskRunner) bool { return x == runner })
-		if t = runner.running; t != nil && t.canceled != "" {
+		if t = runner.running; t != nil && t.isStopped {
 			d.freeLocked(t)
 			t = nil
 		}

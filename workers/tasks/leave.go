@@ -132,10 +132,10 @@ func (d *Dispatch) CancelAll() {
 	}
 	for _, t := range d.running {
 		if t.canceled == "" {
-			d.cancelLocked(t, why)
 			t.pool.figures.Failed++
 			d.concludeLocked(t, link.Broke, []byte(why+" while the task ran"))
 		}
+		d.stopLocked(t, why)
 	}
 }
 
