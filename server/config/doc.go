@@ -26,7 +26,7 @@
 // # Variables in the file
 //
 // ${NAME} in any string of the file, also in a list or a table, is replaced by that environment
-// variable. A variable that is not set is an error. $${ is a literal ${.
+// variable. A variable that is not set is an error, unless it is written ${NAME:-default}. $${ is a literal ${.
 //
 // # One row for each key
 //

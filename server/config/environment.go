@@ -76,7 +76,7 @@ func (d *decoder) decodeText(k key, from, text string) error {
 	return k.decode(&decoder{options: d.options, base: d.options.Dir}, from, v)
 }
 
-// expand replaces ${NAME} in every string of a value by the environment's variable,
+// expand replaces ${NAME} and ${NAME:-default} in every string of a value by the environment's variable,
 // and $${ by ${.
 func (d *decoder) expand(v *value) error {
 	for _, e := range v.entries {
@@ -98,13 +98,16 @@ func (d *decoder) expand(v *value) error {
 			continue
 		}
 
-		name, behind, closed := strings.Cut(after, "}")
-		if !closed || !isVariable(name) {
+		inside, behind, closed := strings.Cut(after, "}")
+		name, otherwise, hasDefault := strings.Cut(inside, ":-")
+		if !closed || !isVariable(name) || strings.Contains(otherwise, "${") {
 			return fault(d.within(v.at, "${"), "an environment variable is written ${NAME}, with letters, "+
 				"digits and _: write $${ for a literal ${")
 		}
 		text, ok := d.options.Env(name)
-		if !ok {
+		if hasDefault {
+			text = cmp.Or(text, otherwise)
+		} else if !ok {
 			text = "${" + name + "}"
 			v.unset = fault(d.within(v.at, text),
 				"the environment has no variable %s: set it, or write $${ for a literal ${", name)

@@ -137,6 +137,19 @@ env = { DSN = "mysql://${HOST}:${SECRET}@x", N = "${_N1}" }
 	}
 }
 
+func TestDefaultsOfVariables(t *testing.T) {
+	t.Parallel()
+	c := parsed(t, `
+[[worker]]
+processes = "${NONE:-7}"
+env = { A = "${SET:-x}", B = "${EMPTY:-a:-b}", C = "<${NONE:-}>", D = "$${NONE:-x}" }
+`, vars{"SET": "set", "EMPTY": ""})
+	want := map[string]string{"A": "set", "B": "a:-b", "C": "<>", "D": "${NONE:-x}"}
+	if w := c.Workers[0]; w.Processes != 7 || !maps.Equal(w.Env, want) {
+		t.Errorf("%+v", w)
+	}
+}
+
 // A command that needs no secrets does not ask for their variables.
 func TestUnset(t *testing.T) {
 	t.Parallel()
