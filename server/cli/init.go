@@ -24,6 +24,7 @@ type initOptions struct {
 	remote          bool
 	skipUnconverted bool
 	noOutbox        bool
+	caddyfile       string
 	outbox          *string // the connection of Doctrine; nil: no outbox is asked for
 }
 
@@ -58,6 +59,11 @@ lookaheads and lookbehinds, and the rule may then refuse more than Apache does. 
 looks for .htaccess among at most 100,000 files and folders, and 5,000 in one folder. A
 starting node prints at most ten warnings about them, and "pogod doctor" shows more.
 
+If a Caddyfile has the options of Pogo's modules, init converts them into pogod.toml,
+with the site's root and worker, and lists the lines that it leaves out. It looks in DIR,
+and in its folders frankenphp and docker. {$NAME} becomes ${NAME}. If a directive keeps
+visitors out, such as basic_auth, init names it and writes nothing.
+
 With --remote, the node runs no PHP, and remote workers take its jobs over HTTP. init
 writes a pogod.toml with a new token for them, and shows that token once. It refuses a
 directory that has a pogod.toml.
@@ -87,7 +93,7 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 			if !o.remote {
 				return prepare(con, dir, o)
 			}
-			if o.outbox != nil || o.noOutbox || o.skipUnconverted {
+			if o.outbox != nil || o.noOutbox || o.skipUnconverted || o.caddyfile != "" {
 				return console.Usage("--remote prepares no application, so it takes no other flag than --dry-run")
 			}
 			return prepareRemote(con, dir, o)
@@ -97,7 +103,8 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "say what would be written, and change nothing")
 	cmd.Flags().BoolVar(&o.remote, "remote", false, "prepare a node without PHP, for remote workers")
 	cmd.Flags().BoolVar(&o.skipUnconverted, "skip-unconverted", false,
-		"go on without the denials of .htaccess files that cannot become rules")
+		"go on without the denials of .htaccess files or a Caddyfile that cannot become rules")
+	cmd.Flags().StringVar(&o.caddyfile, "caddyfile", "", "convert the options of Pogo in this `file`")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
 	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
 	cmd.Flags().BoolVar(&o.noOutbox, "no-outbox", false, "add no outbox in place of Doctrine's transport")
@@ -115,7 +122,7 @@ func prepare(con *console.Console, given string, o initOptions) error {
 		return err
 	}
 	ports := freePorts(c)
-	plan, err := scaffold.Look(dir, scaffold.Listen{Web: ports.web, Admin: ports.admin}, os.Getenv("APP_ENV"))
+	plan, err := look(dir, o, scaffold.Listen{Web: ports.web, Admin: ports.admin, Websocket: ports.websocket})
 	if err != nil {
 		return err
 	}
@@ -134,6 +141,20 @@ func prepare(con *console.Console, given string, o initOptions) error {
 		return err
 	}
 	return con.Printf("%s", serverAdvice(plan))
+}
+
+func look(dir string, o initOptions, listen scaffold.Listen) (plan *scaffold.Plan, err error) {
+	caddyfile := o.caddyfile
+	if caddyfile != "" {
+		if caddyfile, err = filepath.Abs(caddyfile); err != nil {
+			return nil, err
+		}
+	}
+
+	if plan, err = scaffold.LookForPogo(dir, caddyfile, listen); plan != nil || err != nil {
+		return plan, err
+	}
+	return scaffold.Look(dir, listen, os.Getenv("APP_ENV"))
 }
 
 // carryOut writes a plan, unless this is a dry run, and prints the next steps. given is the directory as it was typed.
@@ -174,6 +195,9 @@ func carryOut(con *console.Console, plan *scaffold.Plan, given string, o initOpt
 		if o.skipUnconverted {
 			next[0] += " --skip-unconverted"
 		}
+		if o.caddyfile != "" {
+			next[0] += " --caddyfile " + view.ShellWord(o.caddyfile)
+		}
 	}
 	if given != "." && (!o.dryRun || len(plan.Changes) == 0) {
 		next = append([]string{"cd " + view.ShellWord(dir)}, next...)
@@ -195,14 +219,21 @@ func planOutbox(plan *scaffold.Plan, o initOptions) error {
 	return nil
 }
 
-// admitUnconverted fails if the plan leaves open what an .htaccess denies, unless the user has chosen that.
+// admitUnconverted fails if the plan leaves open what the former server denies, unless the user has chosen that.
 func admitUnconverted(plan *scaffold.Plan, o initOptions) error {
 	if len(plan.Unconverted) == 0 {
 		return nil
 	}
 
 	list := "\n  " + strings.Join(plan.Unconverted, "\n  ")
-	if !o.skipUnconverted {
+	switch {
+	case !o.skipUnconverted && plan.Kind == scaffold.Pogo:
+		return fmt.Errorf("nothing was written, because pogod would answer requests that Caddy refuses:%s\n"+
+			"Run init with --skip-unconverted, and then write a [[web.rule]] for each", list)
+	case plan.Kind == scaffold.Pogo:
+		plan.Notes = append(plan.Notes, "Before you serve the site, write a [[web.rule]] for each of these:"+list)
+		return nil
+	case !o.skipUnconverted:
 		return fmt.Errorf("nothing was written, because pogod would answer requests that Apache refuses:%s\n"+
 			"Change those lines, or run init with --skip-unconverted. It writes each wider rule, and leaves the "+
 			"lines with no rule to you", list)
@@ -257,6 +288,9 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 	serve := "pogod serve"
 	if plan.Kind == scaffold.Laravel || plan.Has(config.DefaultFile) {
 		serve = free.variables() + serve
+	}
+	if plan.Kind == scaffold.Pogo { // its address is that of the Caddyfile
+		return append(steps, serve)
 	}
 	_, port, _ := net.SplitHostPort(c.Web.Listen)
 	if c.Web.Enabled && port != "0" && c.Web.TLS == (config.TLS{}) && !c.Web.HTTPS.On() {

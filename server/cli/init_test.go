@@ -131,3 +131,35 @@ func TestInitWritesNothingThatANodeWouldRefuse(t *testing.T) { // not parallel: 
 		}
 	}
 }
+
+func TestInitOfAnApplicationOfPogo(t *testing.T) { // not parallel: it changes the environment
+	for _, table := range []string{"WEB", "ADMIN", "WEBSOCKET"} {
+		t.Setenv("POGOD_"+table+"_LISTEN", "127.0.0.1:0")
+	}
+	t.Chdir(t.TempDir())
+	says := func(caddyfile, want string, writes bool, args ...string) {
+		t.Helper()
+		_ = os.Remove("pogod.toml")
+		if err := os.WriteFile("Caddyfile", []byte(caddyfile), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, out, errs := run(Deps{}, args...)
+		if !strings.Contains(out+errs, want) || local.Exists("pogod.toml") != writes {
+			t.Errorf("%q with %q: %s%s\nwant %q", args, caddyfile, out, errs, want)
+		}
+	}
+
+	const guarded = "{\n pogo_queue\n}\n:80 {\n basic_auth\n php_server\n \x1b[2J\n}"
+	says(guarded, "Caddy refuses:\n  Caddyfile:5: basic_auth", false, "init")
+	says(guarded, "Caddyfile:7: \uFFFD[2J: it is left out", true, "init", "--skip-unconverted")
+	says(guarded, "--skip-unconverted --caddyfile Caddyfile\n", false,
+		"init", "--dry-run", "--skip-unconverted", "--caddyfile", "Caddyfile")
+	says(guarded, `"pogod init" converts`, false, "config", "check", "--config", "Caddyfile")
+	says("{\n pogo_queue", "Caddyfile:1: this block has no }", false, "init")
+	says(":80 {\n php_server\n}", "has no option of Pogo", false, "init", "--caddyfile", "Caddyfile")
+	says(":80 {\n php_server", "is a PHP application", true, "init")
+
+	if _, _, errs := run(Deps{}, "init", "--caddyfile", "Caddyfile"); !strings.Contains(errs, "rename it first") {
+		t.Error(errs)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -127,6 +128,11 @@ func parse(doc *document) (*value, error) {
 
 // syntaxError points at the place of an error of toml.Unmarshal.
 func syntaxError(doc *document, err error) error {
+	if isCaddyfile(doc) {
+		return fault(span{doc: doc}, `this is a Caddyfile, and pogod reads TOML: "pogod init" converts the options of `+
+			"Pogo into pogod.toml, and takes --caddyfile if the file lies elsewhere or has another name")
+	}
+
 	de, ok := errors.AsType[*toml.DecodeError](err)
 	if !ok {
 		return fault(span{doc: doc}, "%v", err)
@@ -147,6 +153,13 @@ func syntaxError(doc *document, err error) error {
 		why += ": put text in quotes"
 	}
 	return fault(span{doc, from, from + 1}, "this is not TOML: %s", why)
+}
+
+// firstOpensBlock matches a text whose first line, after comments, opens a block as in a Caddyfile.
+var firstOpensBlock = regexp.MustCompile(`\A(\s*#.*\n)*\s*([^=\n\[]*\s)?\{[ \t]*(#.*)?\n\s*[^"\s]`)
+
+func isCaddyfile(doc *document) bool {
+	return strings.Contains(strings.ToLower(filepath.Base(doc.name)), "caddyfile") || firstOpensBlock.Match(doc.data)
 }
 
 // mistypes are values that people write without quotes, and what to tell them.

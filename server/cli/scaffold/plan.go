@@ -25,6 +25,7 @@ const (
 	Plain   Kind = "a PHP application"
 	Laravel Kind = "a Laravel application"
 	Symfony Kind = "a Symfony application"
+	Pogo    Kind = "an application of Pogo"
 
 	WordPress Kind = "a WordPress site"
 	MediaWiki Kind = "a MediaWiki"
@@ -34,7 +35,7 @@ const (
 )
 
 // UsesComposer reports whether such an application cannot run before Composer has installed its packages.
-func (k Kind) UsesComposer() bool { return k == Laravel || k == Symfony }
+func (k Kind) UsesComposer() bool { return k == Laravel || k == Symfony || k == Pogo }
 
 const (
 	workerScript = "queue-worker.php"
@@ -53,7 +54,7 @@ var (
 )
 
 // Listen holds the addresses for a new configuration. "" leaves the default.
-type Listen struct{ Web, Admin string }
+type Listen struct{ Web, Admin, Websocket string }
 
 // Change is one addition to the directory.
 type Change struct {
@@ -70,7 +71,8 @@ type Plan struct {
 	Changes []Change // the configuration is last, so that an interrupted run can be repeated
 	Notes   []string // what the user must know about them
 
-	// Unconverted names each denial of an .htaccess that the configuration would leave open, with its file and line.
+	// Unconverted names each denial of an .htaccess or a Caddyfile that the configuration would leave open, with its
+	// file and line.
 	Unconverted []string
 
 	UsesBundle bool     // the worker needs pogod's bundle for Symfony
@@ -223,10 +225,14 @@ func (p *Plan) ignoreData() error {
 	return nil
 }
 
+const (
+	firstLine    = `# "pogod config docs" lists every key.` + "\n"
+	portWasTaken = "the default port was in use"
+)
+
 // configuration returns the first tables of pogod.toml.
 func (p *Plan) configuration(s site, listen Listen) string {
-	text := `# "pogod config docs" lists every key.
-
+	text := firstLine + `
 [node]
 mode = "development" # shows errors, and reloads changed code; use "production" on a server
 
@@ -239,7 +245,7 @@ root = ` + config.TOML(s.root) + "\n"
 		text += "scripts = " + config.TOML(s.scripts) + " # no other PHP file under root runs, such as an upload\n"
 	}
 
-	const taken = " # the default port was in use\n"
+	const taken = " # " + portWasTaken + "\n"
 	if listen.Web != "" {
 		text += "listen = " + config.TOML(listen.Web) + taken
 	}

@@ -1,0 +1,17 @@
+<?php
+
+declare(strict_types=1);
+
+while (frankenphp_handle_request(static function (string $message): array {
+    $name = json_decode($message)->class;
+    if ($name === 'slow') {
+        while (!file_exists(__DIR__ . '/page-has-given-up')) {
+            usleep(10_000);
+        }
+        usleep(200_000);
+        pogo_websocket_publish('shop', 'news', 'done', '"the slow task"');
+    }
+
+    return ['ok' => true, 'result' => $name];
+})) {
+}

@@ -1,0 +1,5 @@
+<?php
+
+declare(strict_types=1);
+
+pogo_websocket_publish('shop', 'news', 'done', json_encode(implode('|', $argv)));
