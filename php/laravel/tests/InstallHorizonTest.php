@@ -194,6 +194,65 @@ final class InstallHorizonTest extends TestCase
         $this->assertStringContainsString('7 workers', $this->project->run('pogod config check'));
     }
 
+    public function testConvertsWaits(): void
+    {
+        $supervisors = [
+            ['queue' => 'high,low'],
+            ['queue' => 'mail,feed,7,a.b,never,shared', 'balance' => 'auto'],
+            ['queue' => 'shared,slow', 'balance' => 'simple', 'connection' => 'other'],
+            ['queue' => 'plain,null,text,minus', 'balance' => 'simple'],
+        ];
+        $this->configure([
+            'environments' => ['production' => array_map(fn ($one) => $one + ['connection' => 'redis'], $supervisors)],
+            'waits' => [
+                'redis:high,low' => 90, 'redis:high' => 5, // Horizon reads only the first
+                'redis:mail,feed' => 120, 'redis:mail' => '300', 'redis:7' => 0.5, 'redis:a.b' => 10,
+                'redis:never' => 0, 'redis:shared' => 0, 'other:shared' => 30, 'other:slow' => 1e30,
+                'redis:null' => null, 'redis:text' => 'soon', 'redis:minus' => -1,
+                'redis:elsewhere$1' => 0, 'redis:no name' => 5,
+            ],
+        ]);
+
+        $this->assertStringContainsString('A wait in slow counts as long after a day', $this->install());
+        $this->assertStringContainsString(
+            "\nwait = \"60s\"\n" . 'queue_waits = { "high" = "90s", "low" = "90s", "mail" = "300s", "feed" = "120s", '
+                . '"7" = "1s", "a.b" = "10s", "never" = "0s", "shared" = "30s", "slow" = "86400s", '
+                . '"elsewhere$1" = "0s" }' . "\nslow_disks",
+            $this->project->read('pogod.toml'),
+        );
+        $this->project->run('pogod config check');
+    }
+
+    public function testTrimOnlyRaisesTheAgeOfCompletedJobs(): void
+    {
+        foreach ([[60, 7], [0, 7], [null, 7], [10081, 8], ['43200', 30], [PHP_INT_MAX, 365]] as [$minutes, $days]) {
+            $trim = ['completed' => $minutes, 'recent' => 99999, 'failed' => 60, 'monitored' => 99999];
+            $this->configure(['environments' => ['production' => [[]]], 'trim' => $trim]);
+
+            $this->assertSame($days > 7, str_contains($this->install('--force'), 'only within max_completed'));
+            $toml = $this->project->read('pogod.toml');
+            $this->assertStringContainsString("\nretain_completed = \"{$days}d\" ", $toml);
+            $this->assertStringContainsString("\nwait = \"60s\"\nslow_disks", $toml);
+            $this->assertStringNotContainsString('retain_failed', $toml);
+        }
+        $this->project->run('pogod config check');
+    }
+
+    public function testSaysWhatToWriteForARemoteNode(): void
+    {
+        $this->configure([
+            'environments' => ['production' => [['connection' => 'redis']]],
+            'waits' => ['redis:default' => 90],
+            'trim' => ['completed' => 43200, 'failed' => 60],
+        ]);
+
+        $said = $this->install('--remote');
+
+        $this->assertStringMatchesFormat('%A[notices]%Swait = "60s" and queue_waits = { "default" = "90s" }%A', $said);
+        $this->assertStringMatchesFormat('%A[queue]%Sretain_completed = "30d"%A', $said);
+        $this->assertSame('', $this->project->read('pogod.toml'));
+    }
+
     /** @param array<array-key, array<string, mixed>> $supervisors */
     private function supervise(array $supervisors): void
     {

@@ -65,6 +65,9 @@ final class Horizon
         $running = collect($pools)->filter(fn (Pool $pool): bool => $pool->processes > 0 && $pool->queues !== []);
         $plan->notes[] = "The workers are those of Horizon's environment $environment. See docs/from-horizon.md.";
         self::mentionDifferences($plan, $running);
+        HorizonWaits::takeOver($plan, $running->all());
+        HorizonTrim::takeOver($plan);
+
         $comment = $environment === self::ENVIRONMENT ? null : self::COMMENT . Str::squish($environment) . "\n";
         if ($plan->isRemote) {
             if ($comment !== null) {

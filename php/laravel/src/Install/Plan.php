@@ -100,9 +100,16 @@ final class Plan
     /** Adds lines at the top of [web], which may be missing. */
     public function addToWeb(string $lines): void
     {
-        $toml = preg_replace('/^(?:\xEF\xBB\xBF)?\h*\[\h*web\h*].*/m', "$0\n$lines", $this->toml, 1, $count);
-        $this->toml = $count > 0 ? $toml : "$toml\n[web]\n$lines\n";
-        $this->added .= "\n[web]\n$lines\n";
+        $this->addTo('web', $lines);
+    }
+
+    /** Adds lines at the top of a table, which may be missing. */
+    public function addTo(string $table, string $lines): void
+    {
+        $header = '/^(?:\xEF\xBB\xBF)?\h*\[\h*' . $table . '\h*].*/m';
+        $toml = preg_replace_callback($header, fn (array $found) => "$found[0]\n$lines", $this->toml, 1, $count);
+        $this->toml = $count > 0 ? $toml : "$toml\n[$table]\n$lines\n";
+        $this->added .= "\n[$table]\n$lines\n";
     }
 
     /** A visibility_timeout must be in seconds. */
@@ -151,12 +158,13 @@ final class Plan
         $this->added .= "\n$table";
     }
 
-    private static function pairs(array $keys): array
+    /** @return array<string> a line for each key whose value is not null */
+    public static function pairs(array $keys): array
     {
         return collect($keys)->whereNotNull()->map(fn ($value, $key) => "$key = " . self::encode($value))->all();
     }
 
-    private static function encode(mixed $value): string
+    public static function encode(mixed $value): string
     {
         return match (true) {
             !is_array($value) => json_encode($value, JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE),

@@ -20,12 +20,16 @@ final class Pool
     private const MOST_PROCESSES = 1024;
     private const MOST_JOBS = 1_000_000;
 
-    /** @param list<string> $queues the most urgent first */
+    /**
+     * @param list<string> $queues        the most urgent first
+     * @param string       $nameInHorizon its connection and its queues, as "redis:high,default"
+     */
     public function __construct(
         public readonly Supervisor $supervisor,
         public readonly string $name,
         public readonly array $queues,
         public readonly int $processes,
+        public readonly string $nameInHorizon,
     ) {
     }
 
@@ -42,7 +46,8 @@ final class Pool
             $name = $count > 1 ? "$supervisor->name-$queues[0]" : $supervisor->name;
             $share = intdiv($total, $count) + ($i < $total % $count ? 1 : 0); // the first get the remainder
             $valid = array_filter(array_unique($queues), self::mayBeQueue(...));
-            $pools[] = new self($supervisor, $name, array_values($valid), $share);
+            $nameInHorizon = $supervisor->text('connection') . ':' . implode(',', $queues);
+            $pools[] = new self($supervisor, $name, array_values($valid), $share, $nameInHorizon);
         }
 
         return $pools;
@@ -98,7 +103,7 @@ final class Pool
     }
 
     /** A node also refuses bytes that are not UTF-8, and the spaces and control characters beyond ASCII. */
-    private static function mayBeQueue(string $name): bool
+    public static function mayBeQueue(string $name): bool
     {
         return $name !== 'failures' && preg_match(Limits::QUEUE_NAME, $name) && preg_match('/^[^\s\p{Cc}]+$/u', $name);
     }
