@@ -27,6 +27,9 @@ interface Application
     /** @return list<Finding> the jobs that wait in the former queue */
     public function backlog(): array;
 
+    /** @return list<Finding> notes on the jobs that have failed in the former queue, with the way to retry them */
+    public function formerFailures(): array;
+
     /** @return list<string> pogod's queues that need one of this application's workers, the main one first */
     public function queues(): array;
 

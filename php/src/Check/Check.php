@@ -54,7 +54,7 @@ final class Check
                 Topic::Node => [$this->setup->compareWith($this->application->environment()->directory)],
                 Topic::Connections => $this->application->connections(),
                 Topic::Transactions => $this->application->transactions(),
-                Topic::Backlog => $this->application->backlog(),
+                Topic::Backlog => [...$this->application->backlog(), ...$this->application->formerFailures()],
                 Topic::Workers => $this->queues()->findings(),
                 Topic::Probe => $this->probe(),
                 Topic::Settings => $this->settings(),

@@ -70,8 +70,9 @@ abstract class MoveCommand extends Command
         $queues = preg_split('/\s*,\s*/', trim(implode(',', $input->getOption('queue'))), flags: PREG_SPLIT_NO_EMPTY);
         $mover = new Mover($plan, $queues, $input->getOption('force'));
         $isDryRun = $input->getOption('dry-run');
+        $application = $plan->goesIn ? $this->application($input->getArgument('from')) : null;
         try {
-            $plan->goesIn ? $this->check($input->getArgument('from')) : $this->mentionPauses($plan, $queues);
+            $plan->goesIn ? $this->check($application) : $this->mentionPauses($plan, $queues);
             $isDryRun ? $mover->rehearse() : $mover->alone(fn () => $this->move($mover, $input->getOption('watch')));
         } catch (Exception $e) {
             $this->remark($e->getMessage());
@@ -90,28 +91,44 @@ abstract class MoveCommand extends Command
         if ($mover->countMoved() > 0) {
             $this->remark($plan->advice());
         }
+        $this->mentionFailures($application);
 
         $wasCutShort = $this->isStopping && (!$input->getOption('watch') || $summary->countOf('left') > 0);
 
         return $summary->isClean() && !$wasCutShort ? self::SUCCESS : self::FAILURE;
     }
 
-    /** The findings stop no move, and change no exit code. */
-    private function check(string $from): void
+    private function application(string $from): ?Application
     {
         try {
-            $application = $this->checked($from);
+            return $this->checked($from);
         } catch (Exception $e) { // such as for a variable that only another transport needs
             $this->remark("The application cannot be checked: {$e->getMessage()}");
 
-            return;
+            return null;
         }
+    }
 
+    /** The findings stop no move, and change no exit code. */
+    private function check(?Application $application): void
+    {
         $findings = $application ? (new Check($application, self::SECONDS_FOR_PROBE))->without(Topic::Backlog) : [];
         foreach ($findings as $topic => $finding) {
             if (!$finding->isOk()) {
                 $finding->print($this->remarks, $topic);
             }
+        }
+    }
+
+    /** It follows the report, which would else read as if nothing were left behind. */
+    private function mentionFailures(?Application $application): void
+    {
+        try {
+            foreach ($application?->formerFailures() ?? [] as $finding) {
+                $finding->print($this->remarks, Topic::Backlog);
+            }
+        } catch (Exception $e) {
+            $this->remark("The failed jobs of the former queue cannot be counted: {$e->getMessage()}");
         }
     }
 

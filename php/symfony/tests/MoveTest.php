@@ -72,6 +72,41 @@ final class MoveTest extends TestCase
         $this->assertStringContainsString('and the other doctrine://', $this->move('sync async || :'));
     }
 
+    public function testTheFailedMessagesOfTheFormerTransportAreNamed(): void
+    {
+        $this->serveBeside('sqlite', workers: 1);
+        $check = 'pogod php bin/console pogod:check --from=old --skip=transactions,workers,probe';
+        $this->leaveFailed('moved');
+
+        $advice = '%Anote  backlog%wFailed messages stay in "old_failed": 1.%Apogod:move old_failed failed`%A'
+            . 'messenger:failed:retry --transport=failed`%A';
+        $this->assertStringMatchesFormat("%Aold has no jobs.$advice", $this->move('old async'));
+        $this->assertStringMatchesFormat($advice, $this->project->run($check, $this->env));
+        $this->assertStringNotContainsString('Failed messages', $this->move('old_failed failed'));
+        $this->console('messenger:failed:retry --transport=failed --force');
+        $this->assertSame(['moved'], $this->project->ledger('moved'));
+
+        // The failure transport is still Doctrine's.
+        $this->leaveFailed('kept');
+        $this->reconfigure('messenger.yaml', 'failure_transport: failed', 'failure_transport: old_failed');
+        $this->assertStringContainsString('retry --transport=old_failed` retries them', $this->move('old async'));
+        $this->project->run('pogod php bin/console messenger:failed:retry --transport=old_failed --force', $this->env);
+        $this->assertSame(['kept'], $this->project->ledger('kept'));
+
+        // There is none.
+        $this->leaveFailed('consumed');
+        $this->reconfigure('messenger.yaml', 'failure_transport: old_failed', '');
+        $this->assertStringContainsString('messenger:consume old_failed` retries all', $this->move('old async'));
+        $this->project->run('pogod php bin/console messenger:consume old_failed --limit=1', $this->env);
+        $this->assertSame(['consumed'], $this->project->ledger('consumed'));
+
+        // No transport reads the rows.
+        $this->leaveFailed('lost');
+        $this->reconfigure('move.yaml', 'queue_name=failed', 'queue_name=unused');
+        $advice = '%Ano transport reads them: 1.%A"failed_old", with the DSN of "old" and queue_name=failed.%A';
+        $this->assertStringMatchesFormat($advice, $this->project->run($check, $this->env));
+    }
+
     public function testTheMessageOfAFailedChildStays(): void
     {
         $this->serveBeside('sqlite', workers: 1);
@@ -167,6 +202,18 @@ final class MoveTest extends TestCase
         $this->serve($workers);
         $this->env = ['DATABASE_PLAIN' => json_encode(Databases::create($kind))] + $this->server->env;
         $this->project->run('pogod php bin/console messenger:setup-transports old', $this->env);
+    }
+
+    private function leaveFailed(string $name): void
+    {
+        $stamp = 'new Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp("async")';
+        $this->evaluate("\$send('old_failed', new App\Traveller('$name'), $stamp);");
+    }
+
+    private function reconfigure(string $file, string $before, string $after): void
+    {
+        $this->project->replace("config/packages/$file", $before, $after);
+        $this->project->run('rm -r var/cache && pogod php bin/console cache:warmup');
     }
 
     private function evaluate(string $code): mixed

@@ -81,6 +81,12 @@ final class FormerConnections
         };
     }
 
+    /** Whether pogod:move knows the driver. */
+    public static function isMovable(string $connection): bool
+    {
+        return in_array(config("queue.connections.$connection.driver"), ['redis', 'database'], true);
+    }
+
     /** The database in whose transactions a connection has written its jobs. */
     public static function databaseOf(string $connection): ?string
     {

@@ -85,10 +85,9 @@ final class LaravelApplication implements Application
         $findings = [];
         foreach ($this->former->distinct() as $connection) {
             $name = Replaced::present($connection);
-            $isMovable = in_array(config("queue.connections.$connection.driver"), ['redis', 'database'], true);
             $findings[] = (new Backlog($name, "php artisan queue:work $connection"))->finding(
                 fn (): array => $this->former->waiting($connection),
-                $isMovable ? "php artisan pogod:move $name pogod" : null,
+                FormerConnections::isMovable($connection) ? "php artisan pogod:move $name pogod" : null,
             );
         }
         foreach (array_diff($this->former->withJobs(), $this->former->all()) as $name) {
@@ -97,6 +96,11 @@ final class LaravelApplication implements Application
         }
 
         return array_values(array_filter($findings));
+    }
+
+    public function formerFailures(): array
+    {
+        return (new FormerFailedJobs($this->former->all()))->findings();
     }
 
     public function queues(): array

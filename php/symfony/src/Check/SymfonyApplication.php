@@ -159,6 +159,11 @@ final class SymfonyApplication implements Application
         return array_values(array_filter($findings));
     }
 
+    public function formerFailures(): array
+    {
+        return (new FormerFailures($this->transports, $this->former()))->findings();
+    }
+
     public function queues(): array
     {
         return array_values(array_unique($this->queuesForWork()));
@@ -211,7 +216,7 @@ final class SymfonyApplication implements Application
     /** The transport of pogod that takes the place of a former one. */
     private function heirOf(string $former): string
     {
-        $name = preg_replace('/' . Transports::OLD . '$/', '', $former);
+        $name = Transports::withoutOld($former);
 
         return isset($this->transports->queues()[$name]) ? $name : 'A_TRANSPORT_OF_POGOD';
     }

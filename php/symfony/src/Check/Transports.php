@@ -35,6 +35,12 @@ final class Transports
     ) {
     }
 
+    /** The name that a former transport had before the move. */
+    public static function withoutOld(string $name): string
+    {
+        return str_ends_with($name, self::OLD) ? substr($name, 0, -strlen(self::OLD)) : $name;
+    }
+
     /** @return list<string> */
     public function names(): array
     {
