@@ -130,6 +130,26 @@ final class CheckTest extends MoveTestCase
         $this->assertStringMatchesFormat('%Ahas not applied %AA job has run%Aruns as the schedule%A', $said);
     }
 
+    public function testAdviceFitsTheCommandAndTheSettings(): void
+    {
+        $this->serveBeside('sqlite', workers: 1);
+        $toml = $this->project->read('pogod.toml');
+        $this->project->write('pogod.toml', preg_replace('/^\[\[schedule]].*?(?=^\[|\z)/ms', '', $toml));
+        $this->server->run('pogod config reload');
+        $this->assertStringContainsString('give pogod:check --skip=scheduler', $this->move('old pogod')[1]);
+
+        $this->configure('queue', 'default', 'sync');
+        $this->configure('queue', 'connections.old-old', ['driver' => 'sync']);
+        $this->configure('database', 'connections.sqlite.database', '/missing');
+        $env = ['POGOD_REPLACES' => 'old', 'POGOD_OUTBOX' => 'sqlite', 'QUEUE_CONNECTION' => 'pogod'];
+        $found = ['POGOD_REPLACES has no effect', 'config/queue.php needs', 'cannot be used', 'add --skip'];
+        $said = $this->assertSays(1, $found, self::ONLY_SETTINGS, $env);
+        $this->assertDoesNotMatchRegularExpression('/in \.env: (POGOD_REPLACES|POGOD_OUTBOX|QUEUE_CONN)/', $said);
+
+        $this->server->process->stop(60);
+        $this->assertStringNotContainsString('--skip', $this->assertSays(1, 'WRONG node', '--skip=node'));
+    }
+
     public function testItNamesOverdueTasksAlthoughTheirSchedulerRuns(): void
     {
         $this->serve(1);
@@ -156,6 +176,8 @@ final class CheckTest extends MoveTestCase
         $artisan = PlainPhp::command() . ' artisan';
         $check = fn (): string => $this->server->run("$artisan pogod:check || :");
         $this->assertStringMatchesFormat('%ANo worker takes the jobs of "default"%Aruns nowhere%A', $check());
+        $this->project->run('rm pogod.toml');
+        $this->assertStringNotContainsString('pogod:install --scheduler', $check());
 
         $this->project->write('tasks.php', '<?php $schedule->call(fn () => null)->yearly();');
         $this->server->run("$artisan schedule:run");
@@ -163,12 +185,14 @@ final class CheckTest extends MoveTestCase
         $this->project->await('the check passes', fn () => !str_contains($check(), 'WRONG'));
     }
 
-    private function assertSays(int $status, array|string $texts, string $arguments, array $env = []): void
+    private function assertSays(int $status, array|string $texts, string $arguments, array $env = []): string
     {
         $said = $this->project->run("pogod php artisan pogod:check $arguments; echo \$?", $env + $this->server->env);
         foreach ((array) $texts as $text) {
             $this->assertStringContainsString($text, $said);
         }
         $this->assertStringEndsWith("\n$status\n", $said);
+
+        return $said;
     }
 }

@@ -42,6 +42,9 @@ final class InstallTest extends TestCase
 
         $this->assertMatchesRegularExpression('~\[web\] scripts.* legacy\.php~s', $this->install());
         $this->assertStringContainsString('scripts = ["index.php"]', $this->project->read('pogod.toml'));
+
+        $this->project->replace('pogod.toml', '["index.php"]', '["index.php", "leg*.php"]');
+        $this->assertStringNotContainsString('[web] scripts', $this->install('--pages'));
     }
 
     public function testTellsHowToOpenTheDashboard(): void

@@ -113,7 +113,7 @@ final class MoveDoubtTest extends MoveTestCase
         $moving->signal(SIGINT);
 
         $this->assertSame(1, $moving->wait());
-        $this->assertStringContainsString("{$old->size()} still wait in old.", $this->log());
+        $this->assertStringContainsString("{$old->size()} still wait in old. Repeat the move.", $this->log());
     }
 
     public function testOnlyTheSameMoveEndsItsPauseAndRestoresThatOfAnOperator(): void

@@ -45,6 +45,11 @@ final class Check
         }
     }
 
+    public function hasReachedNode(): bool
+    {
+        return $this->setup !== null;
+    }
+
     /** @return list<Finding> */
     private function look(Topic $topic): array
     {

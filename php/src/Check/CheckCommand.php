@@ -55,8 +55,10 @@ abstract class CheckCommand extends Command
             $output->writeln([
                 '',
                 'The check has failed. Begin with the first finding. After a change, renew a cached configuration.',
-                'If a finding is as you want it, add --skip with its topic.',
             ]);
+        }
+        if ($status === self::FAILURE && $check->hasReachedNode()) { // without a node, it fails whatever is skipped
+            $output->writeln('If a finding is as you want it, add --skip with its topic.');
         }
 
         return $status;

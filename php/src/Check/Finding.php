@@ -8,7 +8,7 @@ use Pogod\Outbox\Report;
 use Symfony\Component\Console\Output\OutputInterface;
 
 /**
- * One result of pogod:check.
+ * One result of pogod:check. pogod:move prints them too, so a finding that names an option also names its command.
  *
  * @internal
  */

@@ -86,7 +86,7 @@ final class NodeSetup
             return Finding::problem("The node runs another version of $deployed.", 'Run `pogod config reload`.');
         }
         if ($paths === []) {
-            return Finding::problem("The node runs without $deployed.", 'Start it with that file as its --config.');
+            return Finding::problem("The node runs without $deployed.", 'Give that file to `pogod serve --config`.');
         }
 
         return Finding::problem(

@@ -65,7 +65,7 @@ final class Scheduler
 
         return Finding::problem(
             "$this->title runs nowhere that this user can see.",
-            "If another user's crontab, a timer or another server runs it, add --skip=scheduler.",
+            "If another user's crontab, a timer or another server runs it, give pogod:check --skip=scheduler.",
             ...$this->remedy,
         );
     }

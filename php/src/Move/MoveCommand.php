@@ -86,7 +86,7 @@ abstract class MoveCommand extends Command
         }
 
         $source = $input->getArgument('from') . ($queues ? ' (' . implode(', ', $queues) . ')' : '');
-        $summary = new MoveReport($mover->tallies, $source, $isDryRun);
+        $summary = new MoveReport($mover->tallies, $source, $isDryRun, $input->getOption('watch'));
         $summary->print($output);
         if ($mover->countMoved() > 0) {
             $this->remark($plan->advice());

@@ -20,8 +20,12 @@ final class MoveReport
     private readonly array $tallies;
 
     /** @param array<string, Tally> $tallies by queue */
-    public function __construct(array $tallies, private readonly string $from, private readonly bool $isDryRun)
-    {
+    public function __construct(
+        array $tallies,
+        private readonly string $from,
+        private readonly bool $isDryRun,
+        private readonly bool $hasWatched,
+    ) {
         ksort($tallies, SORT_STRING);
         $this->tallies = array_filter($tallies, static fn (Tally $tally): bool => $tally != new Tally());
     }
@@ -77,11 +81,12 @@ final class MoveReport
             }
         }
 
+        $repeat = $this->hasWatched ? 'Repeat the move.' : 'Repeat the move, or add --watch.';
         if ($left = $this->countOf('left')) {
-            $lines[] = "$left still wait in $this->from. Repeat the move, or add --watch.";
+            $lines[] = "$left still wait in $this->from. $repeat";
         }
         if ($running = $this->countOf('running')) {
-            $lines[] = "$running still run in $this->from, and may wait there again. Repeat the move, or add --watch.";
+            $lines[] = "$running still run in $this->from, and may wait there again. $repeat";
         }
 
         return match (true) {

@@ -77,6 +77,17 @@ final class CheckTest extends TestCase
         $this->assertStringMatchesFormat("{$found}QUEUE%A", $dryRun);
     }
 
+    public function testItDoesNotAskForAVariableThatIsSet(): void
+    {
+        $this->serve(0);
+        $this->project->write('config/packages/messenger.yaml', 'framework: {messenger: {transports: {a: "sync://"}}}');
+        $this->project->run('rm -r var/cache');
+        $with = fn (string $dsn): string => $this->check('--skip=probe', ['MESSENGER_TRANSPORT_DSN' => $dsn]);
+
+        $this->assertStringContainsString('Write in .env.local: MESSENGER_TRANSPORT_DSN', $with('sync://'));
+        $this->assertStringContainsString('Add to the transports in config/packages', $with('pogod://default'));
+    }
+
     private function check(string $arguments, array $env = []): string
     {
         return $this->project->run("console pogod:check $arguments 2>&1 || :", $env + $this->server->env);

@@ -65,11 +65,15 @@ final class LaravelApplication implements Application
         if ($feeding !== []) {
             $findings[] = Finding::problem(
                 'Jobs for ' . Finding::quoted($feeding) . ' still go to the former queue.',
-                'Write in .env: ' . Replaced::VARIABLE . '=' . implode(',', [...$replaced, ...$feeding]),
+                array_diff($feeding, Replaced::names()) === []
+                    ? Replaced::VARIABLE . ' has no effect on them: see above.'
+                    : 'Write in .env: ' . Replaced::VARIABLE . '=' . implode(',', [...$replaced, ...$feeding]),
             );
         }
         if (!QueueConfig::isPogod($default) && !in_array($default, $feeding, true)) {
-            $findings[] = Finding::problem("Jobs go to \"$default\".", 'Write in .env: QUEUE_CONNECTION=pogod');
+            $findings[] = Finding::problem("Jobs go to \"$default\".", env('QUEUE_CONNECTION') === 'pogod'
+                ? "QUEUE_CONNECTION has no effect. config/queue.php needs: 'default' => env('QUEUE_CONNECTION')"
+                : 'Write in .env: QUEUE_CONNECTION=pogod');
         }
 
         return $findings ?: [Finding::ok('Jobs for ' . Finding::quoted($this->usedConnections()) . ' go to pogod.')];
@@ -134,12 +138,17 @@ final class LaravelApplication implements Application
     {
         $runsHere = static fn (Event $task): bool => $task->runsInEnvironment(app()->environment());
 
+        // The installer adds a scheduler only to a pogod.toml, and an application with a remote node has none.
+        $otherwise = is_file(base_path('pogod.toml'))
+            ? 'Otherwise deploy what `php artisan pogod:install --scheduler` writes, or add this to your crontab:'
+            : 'Otherwise add this to your crontab:';
+
         return array_filter(app(Schedule::class)->events(), $runsHere) === [] ? [] : [new Scheduler(
             'The scheduler',
             '/\bartisan\b.* schedule:(run|work)\b/',
             RemoteScheduler::scheduleOf(RemoteRun::name()),
             [
-                'Otherwise deploy what `php artisan pogod:install --scheduler` writes, or add this to your crontab:',
+                $otherwise,
                 '* * * * * php ' . escapeshellarg(Machine::lasting(base_path()) . '/artisan') . ' schedule:run',
             ],
         )];

@@ -42,22 +42,24 @@ final class Transactions
         ]);
 
         return array_values($findings) ?: [$former === []
-            ? Finding::note('No former connection is known. To compare with one, name it with --from.')
+            ? Finding::note('No former connection is known. To compare with one, give pogod:check --from=NAME.')
             : Finding::ok('A rollback takes back the jobs that it took back before.')];
     }
 
     private static function faultOfOutbox(string $name): ?Finding
     {
-        $rename = 'If this server has another database, write in .env: '
-            . OutboxSettings::VARIABLE . '=' . config('database.default');
+        $default = config('database.default');
+        $rename = $name === $default
+            ? []
+            : ['If this server has another database, write in .env: ' . OutboxSettings::VARIABLE . "=$default"];
         try {
             $database = new LaravelDatabase($name);
             $isWhole = !$database->isChosen() || $database->hasTable();
         } catch (Exception $e) {
-            return Finding::problem("The outbox of \"$name\" cannot be used: {$e->getMessage()}", $rename);
+            return Finding::problem("The outbox of \"$name\" cannot be used: {$e->getMessage()}", ...$rename);
         }
 
-        $remedy = ['Run `php artisan migrate`.', ...($name === config('database.default') ? [] : [$rename])];
+        $remedy = ['Run `php artisan migrate`.', ...$rename];
 
         return $isWhole ? null : Finding::problem("The outbox of \"$name\" has no table.", ...$remedy);
     }

@@ -32,11 +32,21 @@ final class PagesSetup
                 . 'there and set [web] trusted_proxies, or set [web] domains and stop nginx. See docs/web.md.';
         }
 
-        $others = array_diff(array_map(basename(...), File::glob(public_path('*.php')) ?: []), ['index.php']);
+        $others = self::scriptsThatDoNotRun($plan->toml);
         if ($others !== []) {
-            $plan->todo[] = 'Of public/, only index.php runs. Add to [web] scripts what visitors need of: '
+            $plan->todo[] = 'Of public/, only what [web] scripts names runs. Add what visitors need of: '
                 . implode(', ', $others) . '.';
         }
+    }
+
+    /** @return array<string> those at the top of public/; without the key scripts, all run */
+    private static function scriptsThatDoNotRun(string $toml): array
+    {
+        $allowed = (array) (Toml::of($toml)->get('[web]', 'scripts')[0] ?? '/');
+        $patterns = array_map(static fn (string $entry): string => ltrim($entry, '/') ?: '*', $allowed);
+        $scripts = array_map(basename(...), File::glob(public_path('*.php')) ?: []);
+
+        return array_filter($scripts, static fn (string $name): bool => !Str::is(['index.php', ...$patterns], $name));
     }
 
     private static function switchedOn(string $toml): string

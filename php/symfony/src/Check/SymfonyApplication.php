@@ -16,6 +16,7 @@ use Pogod\Check\Scheduler;
 use Pogod\Client;
 use Pogod\Http\Setting;
 use Pogod\Scheduled\RemoteScheduler;
+use Pogod\Symfony\Messenger\Dsn;
 use Pogod\Symfony\Outbox\Stores;
 use Pogod\Symfony\Scheduler\RemoteSchedules;
 use Pogod\Symfony\Stamp\PriorityStamp;
@@ -91,8 +92,10 @@ final class SymfonyApplication implements Application
         $ours = array_keys($this->transports->queues());
         $findings = [];
         if ($ours === []) {
-            $line = 'MESSENGER_TRANSPORT_DSN=pogod://default';
-            $findings[] = Finding::problem('No transport leads to pogod.', "Write in .env.local: $line");
+            $isSet = str_starts_with(Setting::variable('MESSENGER_TRANSPORT_DSN'), Dsn::SCHEME);
+            $findings[] = Finding::problem('No transport leads to pogod.', $isSet
+                ? "Add to the transports in config/packages/messenger.yaml: async: '%env(MESSENGER_TRANSPORT_DSN)%'"
+                : 'Write in .env.local: MESSENGER_TRANSPORT_DSN=pogod://default');
         }
 
         foreach ($this->former() as $name) {
@@ -140,7 +143,7 @@ final class SymfonyApplication implements Application
         }
 
         return $findings ?: [$this->former() === []
-            ? Finding::note('No former transport is known. To compare with one, name it with --from.')
+            ? Finding::note('No former transport is known. To compare with one, give pogod:check --from=NAME.')
             : Finding::ok('A rollback takes back the messages that it took back before.')];
     }
 
