@@ -20,7 +20,8 @@ import (
 
 // The commands that show what a running job does now.
 
-const nothingLogged = "none; a framework's log needs a setting: see docs/progress.md"
+// nothingLogged gives no advice, because the node does not know whether the application sends its log.
+const nothingLogged = "none has reached pogod"
 
 func stackCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{

@@ -31,7 +31,7 @@ export async function progress(visit, options) {
 	visit.place = "a remote job without a total";
 	await page.goBack();
 	await page.getByRole("link", { name: "ImportRemote" }).click();
-	await visit.shows("A setting brings the framework’s log");
+	await visit.shows("Nothing was logged to pogod");
 	await page.locator("progress:indeterminate").waitFor();
 	await screenshot(page, options, "progress-remote-silent");
 	await report({ progress: { done: 0, total: 4 }, output: "Opened <x-markup>\n" });

@@ -19,11 +19,9 @@ export function Running({ job: { queue, id, worker }, take }) {
 	</div>`;
 }
 
-/** @returns {Drawn} */
+/** It gives no advice, because the node does not know whether the application sends its log. @returns {Drawn} */
 export function NoOutput() {
-	return html`<p class="muted">
-		Nothing was logged. A setting brings the framework’s log here: see <code>docs/progress.md</code>.
-	</p>`;
+	return html`<p class="muted">Nothing was logged to pogod.</p>`;
 }
 
 /** @param {{path: string, take: boolean}} props @returns {Drawn} */

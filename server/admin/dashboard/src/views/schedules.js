@@ -123,13 +123,15 @@ export function Schedules({ params }) {
 		},
 	];
 
-	const noSchedules = params.match ? "No schedule has such a name" : "No schedules yet";
+	const empty = params.match
+		? html`<${Empty} title="No schedule has such a name">Try a shorter part of it.<//>`
+		: html`<${Empty} title="No schedules yet">
+			Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
+		<//>`;
 	return html`<${Heading} title="Schedules"><${Match} label="Find a schedule" value=${params.match} /><//>
 		<${Card}>
 			${!polled.data && html`<${Missing} of=${polled} />`}
-			${polled.data && found.length === 0 && html`<${Empty} title=${noSchedules}>
-				Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
-			<//>`}
+			${polled.data && found.length === 0 && empty}
 			${found.length > 0 && html`
 				<${Table} label="Schedules" columns=${columns} rows=${found.slice(from, from + pageSize)}
 					id=${(/** @type {Api.Schedule} */ s) => s.name} />
