@@ -138,7 +138,7 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<span class="label">${e}</span>
 		<span class="value ${s??""}">${t}</span>
 		<span class="note">${n}</span>
-	<//>`}function ie({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function oe({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function Q({
+	<//>`}function ie({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function te({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function Q({
 tone:e,children:t}){return l`<div class="callout ${e}"><${Ht} name=${e} /><div>${t}</div></div>`}function ee({of:e}){return e.problem?l`<${Q} tone="bad">${be(e.problem.message)}<//>`:l`<div class="loading"></div>`}
 function he({at:e}){return e?l`<time datetime=${e} title=${Re(H(e))}>${Dn(e)}</time>`:me}function kt({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
 slice(0,t)}</span>${e.slice(t)}</bdi>`}function Qc({tags:e}){return e.map(t=>l`<a class="tag" href=${S("jobs",{tag:t})}>${t}</a>`)}function In({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
@@ -217,13 +217,13 @@ finished_at:o}}){let s=async()=>(await ve("POST",le("batches",e,"cancel")),{text
 				href=${S("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${he} at=${a.created_at} />`},nt()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${lh} batch=${a} />`}];
 if(!Ge.batches)return l`<${fe} title="Batches" />
 			<${L}>
-				<${oe} title="Batches belong to Laravel">
+				<${te} title="Batches belong to Laravel">
 					They show at <code>/pogod</code> of an application that has the table <code>job_batches</code>.
 				<//>
 			<//>`;let r=e.match?"No batch has such a name":"No batches yet";return l`<${fe} title="Batches"><${xt} label="Find a batch" value=${e.match} /><//>
 		<${L}>
 			${!n&&l`<${ee} of=${t} />`}
-			${n?.length===0&&l`<${oe} title=${r}>
+			${n?.length===0&&l`<${te} title=${r}>
 				Dispatch one with <code>Bus::batch()</code>, and watch its progress here.
 			<//>`}
 			${!!n?.length&&l`
@@ -242,7 +242,7 @@ T(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>T(e)}];func
 "channels"),{match:e.match,limit:100}):"",Oe),{channels:r,total:a=0,unanswered:i=[]}=s.data??{},c=e.match?"No channel has such a name":"No channel has a subscriber",f=o&&l`
 		<${L} title=${o.id} aside="${B(o.connections,"connection")} · ${B(o.channels,"channel")}">
 			${!r&&l`<${ee} of=${s} />`}
-			${r?.length===0&&l`<${oe} title=${c}>
+			${r?.length===0&&l`<${te} title=${c}>
 				A channel shows here while a browser is subscribed to it.
 			<//>`}
 			${!!r?.length&&l`
@@ -261,7 +261,7 @@ T(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>T(e)}];func
 		<//>
 		${!t.data&&l`<${ee} of=${t} />`}
 		${t.data&&!o&&l`<${L}>
-			<${oe} title="No WebSocket app">
+			<${te} title="No WebSocket app">
 				Add a <code>[[websocket.app]]</code> to pogod.toml and restart the node.
 				Browsers can then connect with any Pusher client.
 			<//>
@@ -509,10 +509,9 @@ test(t)?[n.text]:Iu(n))}function Wu({job:{payload:e,payload_bytes:t},kept:n}){le
 	<//>`}function Hu({job:{queue:e,id:t,worker:n},take:o}){if(us(n))return null;let s=le("queues",e,"jobs",t),r=!!Po(n);return l`<div class="running">
 		<${Zh} path="${s}/output" remote=${r} />
 		${!r&&l`<${Jh} path="${s}/stack" take=${o} />`}
-	</div>`}function Ca(){return l`<p class="muted">
-		Nothing was logged. A setting brings the framework’s log here: see <code>docs/progress.md</code>.
-	</p>`}function Jh({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});Ct(()=>{if(n===0)return;let p=new AbortController;return On(e,p.signal).then(b=>r({request:n,stack:b}),b=>p.signal.aborted||
-r({request:n,problem:ct(b).message})),()=>p.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||o(n+1)}>
+	</div>`}function Ca(){return l`<p class="muted">Nothing was logged to pogod.</p>`}function Jh({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});Ct(()=>{if(n===0)return;let p=new AbortController;
+return On(e,p.signal).then(b=>r({request:n,stack:b}),b=>p.signal.aborted||r({request:n,problem:ct(b).message})),()=>p.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||
+o(n+1)}>
 		${s.request===0?"Show the stack":"Look again"}
 	</button>`;return l`<${L} title="Where it is now" aside=${h}>
 		<div class="inside" aria-live="polite" aria-busy=${c}>
@@ -541,7 +540,7 @@ m=f?l`<p class="muted">${be(f)}</p>`:n&&l`<${Ca} />`;return l`<${L} title="Outpu
 	</div><//>`}var Xh=65536,e$=262144,t$=256;function zu({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>Xh?t==="reserved"&&n?Oe:je*4:s.reduce((a,i)=>a+t$+(i.result?.length??0),0)<=e$?
 pe:t==="ready"||t==="reserved"?Oe:je}function Vu({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=j(pe),a=I(le("queues",t,"jobs",n),s),i=is(),{data:c,problem:f}=a,m=at(()=>new Blob([c?.payload??""]).
 size,[c?.payload]);if(c&&zu(c)!==s&&r(zu(c)),!c||f?.status===404){let N=l`<${L}>
-			<${oe} title="This job is no longer here">
+			<${te} title="This job is no longer here">
 				It was deleted, or completed and not kept.
 				See <a href=${S("jobs",{queue:t})}>the other jobs of ${t}</a>.
 			<//>
@@ -647,7 +646,7 @@ name} />.</p>`}function No({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"
 		${o?"Show fewer":`Show all ${B(r.length,"reason")}`}
 	</button>`;return l`<${L} title="Failures by reason" aside=${a?f:"Still counting\u2026"}>
 		${!e.data&&l`<${ee} of=${e} />`}
-		${e.data&&r.length===0&&a&&l`<${oe} title="No failed jobs">
+		${e.data&&r.length===0&&a&&l`<${te} title="No failed jobs">
 			A job that has used up its attempts is kept here, until you retry or delete it.
 		<//>`}
 		${r.length>0&&l`
@@ -737,7 +736,7 @@ t>0||!!n.group_concurrency||!!n.group_rate,!f.current)return null;let m=c>af&&l`
 		<button class="link" onClick=${()=>s(!o)}>
 			${o?"Show fewer":c>La?`Show ${T(La)}`:"Show all"}
 		</button>`;return l`<${L} title="Largest groups" aside=${m}>
-		${t>0&&!a.data?l`<${ee} of=${a} />`:i.length===0&&l`<${oe} title="No groups now">A group shows while it has jobs to run.<//>`}
+		${t>0&&!a.data?l`<${ee} of=${a} />`:i.length===0&&l`<${te} title="No groups now">A group shows while it has jobs to run.<//>`}
 		${i.length>0&&l`<${y$} queue=${e} groups=${i} />`}
 	<//>`}function y$({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
 					<a class="row" href=${S("jobs",{queue:e,group:o})} title=${o}><bdi>${o}</bdi></a>
@@ -801,9 +800,9 @@ n}var ud=e=>e%1==0,sl=[1,2,2.5,5],_g=lr(10,-32,0,sl),fd=lr(10,0,32,sl),wg=fd.fil
 sl).filter(ud):lr(10,-3,0,sl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
 f=[[a,dd,Ae,Ae,Ae,Ae,Ae,Ae,1],[s*28,"{MMM}",Cf,Ae,Ae,Ae,Ae,Ae,1],[s,md,Cf,Ae,Ae,Ae,Ae,Ae,1],[o,"{h}"+pd,Xr,Ae,or,Ae,Ae,Ae,1],[n,ds,Xr,Ae,or,Ae,Ae,Ae,1],[t,Nf,Xr+" "+ds,Ae,or+" "+ds,Ae,Ef,Ae,1],[e,Nf+"\
 .{fff}",Xr+" "+ds,Ae,or+" "+ds,Ae,Ef,Ae,1]];function m(h){return(p,b,y,v,M,N)=>{let k=[],C=M>=a,P=M>=r&&M<a,G=h(y),A=We(G*e,3),se=ja(G.getFullYear(),C?0:G.getMonth(),P||C?1:G.getDate()),Z=We(se*e,3);if(P||
-C){let ae=P?M/r:0,K=C?M/a:0,R=A==Z?A:We(ja(se.getFullYear()+K,se.getMonth()+ae,1)*e,3),ue=new Date(ht(R/e)),z=ue.getFullYear(),te=ue.getMonth();for(let Y=0;R<=v;Y++){let we=ja(z+K*Y,te+ae*Y,1),J=we-h(
-We(we*e,3));R=We((+we+J)*e,3),R<=v&&k.push(R)}}else{let ae=M>=s?s:M,K=Xt(y)-Xt(A),R=Z+K+al(A-Z,ae);k.push(R);let ue=h(R),z=ue.getHours()+ue.getMinutes()/n+ue.getSeconds()/o,te=M/o,Y=p.axes[b]._space,we=N/
-Y;for(;R=We(R+M,e==1?0:3),!(R>v);)if(te>1){let J=Xt(We(z+te,6))%24,Se=h(R).getHours()-J;Se>1&&(Se=-1),R-=Se*o,z=(z+te)%24;let Le=k[k.length-1];We((R-Le)/M,3)*we>=.7&&k.push(R)}else k.push(R)}return k}}
+C){let ae=P?M/r:0,K=C?M/a:0,R=A==Z?A:We(ja(se.getFullYear()+K,se.getMonth()+ae,1)*e,3),ue=new Date(ht(R/e)),z=ue.getFullYear(),ne=ue.getMonth();for(let Y=0;R<=v;Y++){let we=ja(z+K*Y,ne+ae*Y,1),J=we-h(
+We(we*e,3));R=We((+we+J)*e,3),R<=v&&k.push(R)}}else{let ae=M>=s?s:M,K=Xt(y)-Xt(A),R=Z+K+al(A-Z,ae);k.push(R);let ue=h(R),z=ue.getHours()+ue.getMinutes()/n+ue.getSeconds()/o,ne=M/o,Y=p.axes[b]._space,we=N/
+Y;for(;R=We(R+M,e==1?0:3),!(R>v);)if(ne>1){let J=Xt(We(z+ne,6))%24,Se=h(R).getHours()-J;Se>1&&(Se=-1),R-=Se*o,z=(z+ne)%24;let Le=k[k.length-1];We((R-Le)/M,3)*we>=.7&&k.push(R)}else k.push(R)}return k}}
 return[c,f,m]}var[vg,kg,xg]=hd(1),[Sg,Tg,Og]=hd(.001);lr(2,-53,53,[1]);function Rf(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function Af(e,t){return(n,o,s,r,a)=>{
 let i=t.find(y=>a>=y[0])||t[t.length-1],c,f,m,h,p,b;return o.map(y=>{let v=e(y),M=v.getFullYear(),N=v.getMonth(),k=v.getDate(),C=v.getHours(),P=v.getMinutes(),G=v.getSeconds(),A=M!=c&&i[2]||N!=f&&i[3]||
 k!=m&&i[4]||C!=h&&i[5]||P!=p&&i[6]||G!=b&&i[7]||i[1];return c=M,f=N,m=k,h=C,p=P,b=G,A(v)})}}function Mg(e,t){let n=ci(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function ja(e,t,n){return new Date(e,t,n)}
@@ -841,36 +840,36 @@ h?b:r(e[p]),v=h-s;b=a<=0&&v>=0&&v<c?r(e[v]):b;let N=p+s;y=a>=0&&N>=0&&N<c?r(e[N]
 i/2,c/2),m=_n(m,i/2,c/2),t(s,r+f,a),n(s,r+i,a,r+i,a+c,f),n(s,r+i,a+c,r,a+c,m),n(s,r,a+c,r,a,m),n(s,r,a,r+i,a,f),s.closePath())}}var ul=(e,t,n)=>{e.moveTo(t,n)},fl=(e,t,n)=>{e.moveTo(n,t)},_s=(e,t,n)=>{
 e.lineTo(t,n)},ws=(e,t,n)=>{e.lineTo(n,t)},dl=Sd(0),hi=Sd(1),Td=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},Od=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},Md=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},Pd=(e,t,n,o,s,r,a)=>{
 e.bezierCurveTo(n,t,s,o,a,r)};function Cd(e){return(t,n,o,s,r)=>Do(t,n,(a,i,c,f,m,h,p,b,y,v,M)=>{let{pxRound:N,points:k}=a,C,P;f.ori==0?(C=ul,P=Td):(C=fl,P=Od);let G=We(k.width*Ee,3),A=(k.size-k.width)/
-2*Ee,se=We(A*2,3),Z=new Path2D,ae=new Path2D,{left:K,top:R,width:ue,height:z}=t.bbox;dl(ae,K-se,R-se,ue+se*2,z+se*2);let te=Y=>{if(c[Y]!=null){let we=N(h(i[Y],f,v,b)),J=N(p(c[Y],m,M,y));C(Z,we+A,J),P(
-Z,we,J,A,0,tl*2)}};if(r)r.forEach(te);else for(let Y=o;Y<=s;Y++)te(Y);return{stroke:G>0?Z:null,fill:Z,clip:ae,flags:gs|Xa}})}function Ed(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
+2*Ee,se=We(A*2,3),Z=new Path2D,ae=new Path2D,{left:K,top:R,width:ue,height:z}=t.bbox;dl(ae,K-se,R-se,ue+se*2,z+se*2);let ne=Y=>{if(c[Y]!=null){let we=N(h(i[Y],f,v,b)),J=N(p(c[Y],m,M,y));C(Z,we+A,J),P(
+Z,we,J,A,0,tl*2)}};if(r)r.forEach(ne);else for(let Y=o;Y<=s;Y++)ne(Y);return{stroke:G>0?Z:null,fill:Z,clip:ae,flags:gs|Xa}})}function Ed(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
 e(t,n,s),e(t,n,a))}}var tb=Ed(_s),nb=Ed(ws);function Nd(e){let t=Pe(e?.alignGaps,0);return(n,o,s,r)=>Do(n,o,(a,i,c,f,m,h,p,b,y,v,M)=>{[s,r]=rl(c,s,r);let N=a.pxRound,k=z=>N(h(z,f,v,b)),C=z=>N(p(z,m,M,
 y)),P,G;f.ori==0?(P=_s,G=tb):(P=ws,G=nb);let A=f.dir*(f.ori==0?1:-1),se={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:gs},Z=se.stroke,ae=!1;if(r-s>=v*4){let z=V=>n.posToVal(V,f.key,
-!0),te=null,Y=null,we,J,It,Qe=k(i[A==1?s:r]),Se=k(i[s]),Le=k(i[r]),de=z(A==1?Se+1:Le-1);for(let V=A==1?s:r;V>=s&&V<=r;V+=A){let mt=i[V],Ke=(A==1?mt<de:mt>de)?Qe:k(mt),Ne=c[V];Ke==Qe?Ne!=null?(J=Ne,te==
-null?(P(Z,Ke,C(J)),we=te=Y=J):J<te?te=J:J>Y&&(Y=J)):Ne===null&&(ae=!0):(te!=null&&G(Z,Qe,C(te),C(Y),C(we),C(J)),Ne!=null?(J=Ne,P(Z,Ke,C(J)),te=Y=we=J):(te=Y=null,Ne===null&&(ae=!0)),Qe=Ke,de=z(Qe+A))}
-te!=null&&te!=Y&&It!=Qe&&G(Z,Qe,C(te),C(Y),C(we),C(J))}else for(let z=A==1?s:r;z>=s&&z<=r;z+=A){let te=c[z];te===null?ae=!0:te!=null&&P(Z,k(i[z]),C(te))}let[R,ue]=mi(n,o);if(a.fill!=null||R!=0){let z=se.
-fill=new Path2D(Z),te=a.fillTo(n,o,a.min,a.max,R),Y=C(te),we=k(i[s]),J=k(i[r]);A==-1&&([J,we]=[we,J]),P(z,J,Y),P(z,we,Y)}if(!a.spanGaps){let z=[];ae&&z.push(...pi(i,c,s,r,A,k,t)),se.gaps=z=a.gaps(n,o,
+!0),ne=null,Y=null,we,J,It,Qe=k(i[A==1?s:r]),Se=k(i[s]),Le=k(i[r]),de=z(A==1?Se+1:Le-1);for(let V=A==1?s:r;V>=s&&V<=r;V+=A){let mt=i[V],Ke=(A==1?mt<de:mt>de)?Qe:k(mt),Ne=c[V];Ke==Qe?Ne!=null?(J=Ne,ne==
+null?(P(Z,Ke,C(J)),we=ne=Y=J):J<ne?ne=J:J>Y&&(Y=J)):Ne===null&&(ae=!0):(ne!=null&&G(Z,Qe,C(ne),C(Y),C(we),C(J)),Ne!=null?(J=Ne,P(Z,Ke,C(J)),ne=Y=we=J):(ne=Y=null,Ne===null&&(ae=!0)),Qe=Ke,de=z(Qe+A))}
+ne!=null&&ne!=Y&&It!=Qe&&G(Z,Qe,C(ne),C(Y),C(we),C(J))}else for(let z=A==1?s:r;z>=s&&z<=r;z+=A){let ne=c[z];ne===null?ae=!0:ne!=null&&P(Z,k(i[z]),C(ne))}let[R,ue]=mi(n,o);if(a.fill!=null||R!=0){let z=se.
+fill=new Path2D(Z),ne=a.fillTo(n,o,a.min,a.max,R),Y=C(ne),we=k(i[s]),J=k(i[r]);A==-1&&([J,we]=[we,J]),P(z,J,Y),P(z,we,Y)}if(!a.spanGaps){let z=[];ae&&z.push(...pi(i,c,s,r,A,k,t)),se.gaps=z=a.gaps(n,o,
 s,r,z),se.clip=cl(z,f.ori,b,y,v,M)}return ue!=0&&(se.band=ue==2?[jn(n,o,s,r,Z,-1),jn(n,o,s,r,Z,1)]:jn(n,o,s,r,Z,ue)),se})}function ob(e){let t=Pe(e.align,1),n=Pe(e.ascDesc,!1),o=Pe(e.alignGaps,0),s=Pe(
 e.extend,!1);return(r,a,i,c)=>Do(r,a,(f,m,h,p,b,y,v,M,N,k,C)=>{[i,c]=rl(h,i,c);let P=f.pxRound,{left:G,width:A}=r.bbox,se=Se=>P(y(Se,p,k,M)),Z=Se=>P(v(Se,b,C,N)),ae=p.ori==0?_s:ws,K={stroke:new Path2D,
-fill:null,clip:null,band:null,gaps:null,flags:gs},R=K.stroke,ue=p.dir*(p.ori==0?1:-1),z=Z(h[ue==1?i:c]),te=se(m[ue==1?i:c]),Y=te,we=te;s&&t==-1&&(we=G,ae(R,we,z)),ae(R,te,z);for(let Se=ue==1?i:c;Se>=i&&
+fill:null,clip:null,band:null,gaps:null,flags:gs},R=K.stroke,ue=p.dir*(p.ori==0?1:-1),z=Z(h[ue==1?i:c]),ne=se(m[ue==1?i:c]),Y=ne,we=ne;s&&t==-1&&(we=G,ae(R,we,z)),ae(R,ne,z);for(let Se=ue==1?i:c;Se>=i&&
 Se<=c;Se+=ue){let Le=h[Se];if(Le==null)continue;let de=se(m[Se]),V=Z(Le);t==1?ae(R,de,z):ae(R,Y,V),ae(R,de,V),z=V,Y=de}let J=Y;s&&t==1&&(J=G+A,ae(R,J,z));let[It,Qe]=mi(r,a);if(f.fill!=null||It!=0){let Se=K.
 fill=new Path2D(R),Le=f.fillTo(r,a,f.min,f.max,It),de=Z(Le);ae(Se,J,de),ae(Se,we,de)}if(!f.spanGaps){let Se=[];Se.push(...pi(m,h,i,c,ue,se,o));let Le=f.width*Ee/2,de=n||t==1?Le:-Le,V=n||t==-1?-Le:Le;Se.
 forEach(mt=>{mt[0]+=de,mt[1]+=V}),K.gaps=Se=f.gaps(r,a,i,c,Se),K.clip=cl(Se,p.ori,M,N,k,C)}return Qe!=0&&(K.band=Qe==2?[jn(r,a,i,c,R,-1),jn(r,a,i,c,R,1)]:jn(r,a,i,c,R,Qe)),K})}function Uf(e,t,n,o,s,r,a=Ie){
 if(e.length>1){let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let m=$t(e[c]-e[i]);m<f&&(f=m,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function sb(e){e=e||rr;let t=Pe(
 e.size,[.6,Ie,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=_e(s),a=1-t[0],i=Pe(t[1],Ie),c=Pe(t[2],1),f=Pe(e.disp,rr),m=Pe(e.each,b=>{}),{fill:h,stroke:p}=f;return(b,y,v,M)=>Do(
-b,y,(N,k,C,P,G,A,se,Z,ae,K,R)=>{let ue=N.pxRound,z=n,te=o*Ee,Y=i*Ee,we=c*Ee,J,It;P.ori==0?[J,It]=r(b,y):[It,J]=r(b,y);let Qe=P.dir*(P.ori==0?1:-1),Se=P.ori==0?dl:hi,Le=P.ori==0?m:(D,Be,pt,jo,uo,yn,fo)=>{
+b,y,(N,k,C,P,G,A,se,Z,ae,K,R)=>{let ue=N.pxRound,z=n,ne=o*Ee,Y=i*Ee,we=c*Ee,J,It;P.ori==0?[J,It]=r(b,y):[It,J]=r(b,y);let Qe=P.dir*(P.ori==0?1:-1),Se=P.ori==0?dl:hi,Le=P.ori==0?m:(D,Be,pt,jo,uo,yn,fo)=>{
 m(D,Be,pt,uo,jo,fo,yn)},de=Pe(b.bands,ii).find(D=>D.series[0]==y),V=de!=null?de.dir:0,mt=N.fillTo(b,y,N.min,N.max,V),Rt=ue(se(mt,G,R,ae)),Ke,Ne,un,zt=K,tt=ue(N.width*Ee),wn=!1,Nn=null,tn=null,Gn=null,
 Wo=null;h!=null&&(tt==0||p!=null)&&(wn=!0,Nn=h.values(b,y,v,M),tn=new Map,new Set(Nn).forEach(D=>{D!=null&&tn.set(D,new Path2D)}),tt>0&&(Gn=p.values(b,y,v,M),Wo=new Map,new Set(Gn).forEach(D=>{D!=null&&
 Wo.set(D,new Path2D)})));let{x0:Bo,size:Os}=f;if(Bo!=null&&Os!=null){z=1,k=Bo.values(b,y,v,M),Bo.unit==2&&(k=k.map(pt=>b.posToVal(Z+pt*K,P.key,!0)));let D=Os.values(b,y,v,M);Os.unit==2?Ne=D[0]*K:Ne=A(
-D[0],P,K,Z)-A(0,P,K,Z),zt=Uf(k,C,A,P,K,Z,zt),un=zt-Ne+te}else zt=Uf(k,C,A,P,K,Z,zt),un=zt*a+te,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ue=td);let ar=un>0,io=zt-un-(ar?tt:0);Ne=ue(Ka(io,we,Y)),Ke=
-(z==0?Ne/2:z==Qe?0:Ne)-z*Qe*((z==0?te/2:0)+(ar?tt/2:0));let At={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Ho=wn?null:new Path2D,Rn=null;if(de!=null)Rn=b.data[de.series[1]];else{let{
+D[0],P,K,Z)-A(0,P,K,Z),zt=Uf(k,C,A,P,K,Z,zt),un=zt-Ne+ne}else zt=Uf(k,C,A,P,K,Z,zt),un=zt*a+ne,Ne=zt-un;un<1&&(un=0),tt>=Ne/2&&(tt=0),un<5&&(ue=td);let ar=un>0,io=zt-un-(ar?tt:0);Ne=ue(Ka(io,we,Y)),Ke=
+(z==0?Ne/2:z==Qe?0:Ne)-z*Qe*((z==0?ne/2:0)+(ar?tt/2:0));let At={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Ho=wn?null:new Path2D,Rn=null;if(de!=null)Rn=b.data[de.series[1]];else{let{
 y0:D,y1:Be}=f;D!=null&&Be!=null&&(C=Be.values(b,y,v,M),Rn=D.values(b,y,v,M))}let co=J*Ne,ce=It*Ne;for(let D=Qe==1?v:M;D>=v&&D<=M;D+=Qe){let Be=C[D];if(Be==null)continue;if(Rn!=null){let Wt=Rn[D]??0;if(Be-
 Wt==0)continue;Rt=se(Wt,G,R,ae)}let pt=P.distr!=2||f!=null?k[D]:D,jo=A(pt,P,K,Z),uo=se(Pe(Be,mt),G,R,ae),yn=ue(jo-Ke),fo=ue(Dt(uo,Rt)),Vt=ue(_n(uo,Rt)),nn=fo-Vt;if(Be!=null){let Wt=Be<0?ce:co,fn=Be<0?
 co:ce;wn?(tt>0&&Gn[D]!=null&&Se(Wo.get(Gn[D]),yn,Vt+Xt(tt/2),Ne,Dt(0,nn-tt),Wt,fn),Nn[D]!=null&&Se(tn.get(Nn[D]),yn,Vt+Xt(tt/2),Ne,Dt(0,nn-tt),Wt,fn)):Se(Ho,yn,Vt+Xt(tt/2),Ne,Dt(0,nn-tt),Wt,fn),Le(b,y,
 D,yn-tt/2,Vt,Ne+tt,nn)}}return tt>0?At.stroke=wn?Wo:Ho:wn||(At._fill=N.width==0?N._fill:N._stroke??N._fill,At.width=0),At.fill=wn?tn:Ho,At})}function rb(e,t){let n=Pe(t?.alignGaps,0);return(o,s,r,a)=>Do(
 o,s,(i,c,f,m,h,p,b,y,v,M,N)=>{[r,a]=rl(f,r,a);let k=i.pxRound,C=J=>k(p(J,m,M,y)),P=J=>k(b(J,h,N,v)),G,A,se;m.ori==0?(G=ul,se=_s,A=Md):(G=fl,se=ws,A=Pd);let Z=m.dir*(m.ori==0?1:-1),ae=C(c[Z==1?r:a]),K=ae,
-R=[],ue=[];for(let J=Z==1?r:a;J>=r&&J<=a;J+=Z)if(f[J]!=null){let Qe=c[J],Se=C(Qe);R.push(K=Se),ue.push(P(f[J]))}let z={stroke:e(R,ue,G,se,A,k),fill:null,clip:null,band:null,gaps:null,flags:gs},te=z.stroke,
-[Y,we]=mi(o,s);if(i.fill!=null||Y!=0){let J=z.fill=new Path2D(te),It=i.fillTo(o,s,i.min,i.max,Y),Qe=P(It);se(J,K,Qe),se(J,ae,Qe)}if(!i.spanGaps){let J=[];J.push(...pi(c,f,r,a,Z,C,n)),z.gaps=J=i.gaps(o,
-s,r,a,J),z.clip=cl(J,m.ori,y,v,M,N)}return we!=0&&(z.band=we==2?[jn(o,s,r,a,te,-1),jn(o,s,r,a,te,1)]:jn(o,s,r,a,te,we)),z})}function lb(e){return rb(ab,e)}function ab(e,t,n,o,s,r){let a=e.length;if(a<
+R=[],ue=[];for(let J=Z==1?r:a;J>=r&&J<=a;J+=Z)if(f[J]!=null){let Qe=c[J],Se=C(Qe);R.push(K=Se),ue.push(P(f[J]))}let z={stroke:e(R,ue,G,se,A,k),fill:null,clip:null,band:null,gaps:null,flags:gs},ne=z.stroke,
+[Y,we]=mi(o,s);if(i.fill!=null||Y!=0){let J=z.fill=new Path2D(ne),It=i.fillTo(o,s,i.min,i.max,Y),Qe=P(It);se(J,K,Qe),se(J,ae,Qe)}if(!i.spanGaps){let J=[];J.push(...pi(c,f,r,a,Z,C,n)),z.gaps=J=i.gaps(o,
+s,r,a,J),z.clip=cl(J,m.ori,y,v,M,N)}return we!=0&&(z.band=we==2?[jn(o,s,r,a,ne,-1),jn(o,s,r,a,ne,1)]:jn(o,s,r,a,ne,we)),z})}function lb(e){return rb(ab,e)}function ab(e,t,n,o,s,r){let a=e.length;if(a<
 2)return null;let i=new Path2D;if(n(i,e[0],t[0]),a==2)o(i,e[1],t[1]);else{let c=Array(a),f=Array(a-1),m=Array(a-1),h=Array(a-1);for(let p=0;p<a-1;p++)m[p]=t[p+1]-t[p],h[p]=e[p+1]-e[p],f[p]=m[p]/h[p];c[0]=
 f[0];for(let p=1;p<a-1;p++)f[p]===0||f[p-1]===0||f[p-1]>0!=f[p]>0?c[p]=0:(c[p]=3*(h[p-1]+h[p])/((2*h[p]+h[p-1])/f[p-1]+(h[p]+2*h[p-1])/f[p]),isFinite(c[p])||(c[p]=0));c[a-1]=f[a-2];for(let p=0;p<a-1;p++)
 s(i,e[p]+h[p]/3,t[p]+c[p]*h[p]/3,e[p+1]-h[p]/3,t[p+1]-c[p+1]*h[p]/3,e[p+1],t[p+1])}return i}var ei=new Set;function Gf(){for(let e of ei)e.syncRect(!0)}bs&&(qo(B$,ms,Gf),qo(H$,ms,Gf,!0),qo(nl,ms,()=>{
@@ -887,8 +886,8 @@ k[0].scale,se={axes:wp,series:hp},Z=(e.drawOrder||["axes","series"]).map(u=>se[u
 $=>u.fwd($):$=>$;return $=>{let g=d($),{_min:_,_max:w}=u,x=w-_;return(g-_)/x}}function K(u){let d=P[u];if(d==null){let $=(e.scales||rr)[u]||rr;if($.from!=null){K($.from);let g=dt({},P[$.from],$,{key:u});
 g.valToPct=ae(g),P[u]=g}else{d=P[u]=dt({},u==A?kd:Zg,$),d.key=u;let g=d.time,_=d.range,w=lo(_);if((u!=A||s==2&&!g)&&(w&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?kf:{mode:1,hard:_[0],soft:_[0]},max:_[1]==
 null?kf:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&il(_))){let x=_;_=(O,E,q)=>E==null?hs:ol(E,q,x)}d.range=_e(_||(g?fb:u==A?d.distr==3?mb:d.distr==4?pb:Rd:d.distr==3?Ad:d.distr==4?Ld:db)),d.auto=_e(w?!1:
-d.auto),d.clamp=_e(d.clamp||Yg),d._min=d._max=null,d.valToPct=ae(d)}}}K("x"),K("y"),s==1&&k.forEach(u=>{K(u.scale)}),C.forEach(u=>{K(u.scale)});for(let u in e.scales)K(u);let R=P[A],ue=R.distr,z,te;R.
-ori==0?(Zt(f,x$),z=r,te=a):(Zt(f,S$),z=a,te=r);let Y={};for(let u in P){let d=P[u];(d.min!=null||d.max!=null)&&(Y[u]={min:d.min,max:d.max},d.min=d.max=null)}let we=e.tzDate||(u=>new Date(ht(u/N))),J=e.
+d.auto),d.clamp=_e(d.clamp||Yg),d._min=d._max=null,d.valToPct=ae(d)}}}K("x"),K("y"),s==1&&k.forEach(u=>{K(u.scale)}),C.forEach(u=>{K(u.scale)});for(let u in e.scales)K(u);let R=P[A],ue=R.distr,z,ne;R.
+ori==0?(Zt(f,x$),z=r,ne=a):(Zt(f,S$),z=a,ne=r);let Y={};for(let u in P){let d=P[u];(d.min!=null||d.max!=null)&&(Y[u]={min:d.min,max:d.max},d.min=d.max=null)}let we=e.tzDate||(u=>new Date(ht(u/N))),J=e.
 fmtDate||ci,It=N==1?xg(we):Og(we),Qe=Af(we,Rf(N==1?kg:Tg,J)),Se=qf(we,Lf(Pg,J)),Le=[],de=o.legend=dt({},Ng,e.legend),V=o.cursor=dt({},Dg,{drag:{y:s==2}},e.cursor),mt=de.show,Rt=V.show,Ke=de.markers;de.
 idxs=Le,Ke.width=_e(Ke.width),Ke.dash=_e(Ke.dash),Ke.stroke=_e(Ke.stroke),Ke.fill=_e(Ke.fill);let Ne,un,zt,tt=[],wn=[],Nn,tn=!1,Gn={};if(de.live){let u=k[1]?k[1].values:null;tn=u!=null,Nn=tn?u(o,1,0):
 {_:0};for(let d in Nn)Gn[d]=oi}if(mt)if(Ne=gn("table",L$,f),zt=gn("tbody",null,Ne),de.mount(o,Ne),tn){un=gn("thead",null,Ne,zt);let u=gn("tr",null,un);gn("th",null,u);for(var Wo in Nn)gn("th",uf,u).textContent=
@@ -904,9 +903,9 @@ o.width,o.height),ir=!0)}}function ap({width:u,height:d}){vl(u,d)}o.setSize=ap;f
 labelSize:0,F=O+q;F>0&&(E?(ce-=F,x==3?(Be+=F,g=!0):$=!0):(D-=F,x==0?(pt+=F,u=!0):d=!0))}}),ho[0]=u,ho[1]=$,ho[2]=d,ho[3]=g,ce-=Jn[1]+Jn[3],Be+=Jn[3],D-=Jn[2]+Jn[0],pt+=Jn[0]}function cp(){let u=Be+ce,
 d=pt+D,$=Be,g=pt;function _(w,x){switch(w){case 1:return u+=x,u-x;case 2:return d+=x,d-x;case 3:return $-=x,$+x;case 0:return g-=x,g+x}}C.forEach((w,x)=>{if(w.show&&w._show){let O=w.side;w._pos=_(O,w.
 _size),w.label!=null&&(w._lpos=_(O,w.labelSize))}})}if(V.dataIdx==null){let u=V.hover,d=u.skip=new Set(u.skip??[]);d.add(void 0);let $=u.prox=_e(u.prox),g=u.bias??=0;V.dataIdx=(_,w,x,O)=>{if(w==0)return x;
-let E=x,q=$(_,w,x,O)??Ie,F=q>=0&&q<Ie,W=R.ori==0?ce:D,ne=V.left,Ce=t[0],Te=t[w];if(d.has(Te[x])){E=null;let $e=null,X=null,U;if(g==0||g==-1)for(U=x;$e==null&&U-- >0;)d.has(Te[U])||($e=U);if(g==0||g==1)
-for(U=x;X==null&&U++<Te.length;)d.has(Te[U])||(X=U);if($e!=null||X!=null)if(F){let Ue=$e==null?-1/0:z(Ce[$e],R,W,0),rt=X==null?1/0:z(Ce[X],R,W,0),vt=ne-Ue,qe=rt-ne;vt<=qe?vt<=q&&(E=$e):qe<=q&&(E=X)}else
-E=X==null?$e:$e==null?X:x-$e<=X-x?$e:X}else F&&$t(ne-z(Ce[x],R,W,0))>q&&(E=null);return E}}let po=u=>{V.event=u};V.idxs=Le,V._lock=!1;let Pt=V.points;Pt.show=_e(Pt.show),Pt.size=_e(Pt.size),Pt.stroke=
+let E=x,q=$(_,w,x,O)??Ie,F=q>=0&&q<Ie,W=R.ori==0?ce:D,oe=V.left,Ce=t[0],Te=t[w];if(d.has(Te[x])){E=null;let $e=null,X=null,U;if(g==0||g==-1)for(U=x;$e==null&&U-- >0;)d.has(Te[U])||($e=U);if(g==0||g==1)
+for(U=x;X==null&&U++<Te.length;)d.has(Te[U])||(X=U);if($e!=null||X!=null)if(F){let Ue=$e==null?-1/0:z(Ce[$e],R,W,0),rt=X==null?1/0:z(Ce[X],R,W,0),vt=oe-Ue,qe=rt-oe;vt<=qe?vt<=q&&(E=$e):qe<=q&&(E=X)}else
+E=X==null?$e:$e==null?X:x-$e<=X-x?$e:X}else F&&$t(oe-z(Ce[x],R,W,0))>q&&(E=null);return E}}let po=u=>{V.event=u};V.idxs=Le,V._lock=!1;let Pt=V.points;Pt.show=_e(Pt.show),Pt.size=_e(Pt.size),Pt.stroke=
 _e(Pt.stroke),Pt.width=_e(Pt.width),Pt.fill=_e(Pt.fill);let vn=o.focus=dt({},e.focus||{alpha:.3},V.focus),Vo=vn.prox>=0,Uo=Vo&&Pt.one,sn=[],Go=[],Jo=[];function Ei(u,d){let $=Pt.show(o,d);if($ instanceof
 HTMLElement)return Zt($,A$),Zt($,u.class),Cn($,-10,-10,ce,D),y.insertBefore($,sn[d]),$}function Ni(u,d){if(s==1||d>0){let $=s==1&&P[u.scale].time,g=u.value;u.value=$?Pf(g)?qf(we,Lf(g,J)):g||Se:g||Jg,u.
 label=u.label||($?Wg:Ig)}if(Uo||d>0){u.width=u.width==null?1:u.width,u.paths=u.paths||ib||Z$,u.fillTo=_e(u.fillTo||Xg),u.pxAlign=+Pe(u.pxAlign,v),u.pxRound=Vf(u.pxAlign),u.stroke=_e(u.stroke||null),u.
@@ -930,8 +929,8 @@ bt,g.length-1),O=$.min==null?U$(g,w,x,_,u.distr==3):[$.min,$.max];u.min=_n(u.min
 (_.min==null||Y[A]!=null&&_.auto(o,Ps))&&(Y[g]=Fi)}for(let g in P){let _=P[g];Y[g]==null&&_.from!=null&&Y[_.from]!=null&&(Y[g]=Fi)}Y[A]!=null&&Ko(!0);let u={};for(let g in Y){let _=Y[g];if(_!=null){let w=u[g]=
 $s(P[g],tg);if(_.min!=null)dt(w,_);else if(g!=A||s==2)if(Tt==0&&w.from==null){let x=w.range(o,null,null,g);w.min=x[0],w.max=x[1]}else w.min=Ie,w.max=-Ie}}if(Tt>0){k.forEach((g,_)=>{if(s==1){let w=g.scale,
 x=Y[w];if(x==null)return;let O=u[w];if(_==0){let E=O.range(o,O.min,O.max,w);O.min=E[0],O.max=E[1],gt=bn(O.min,t[0]),bt=bn(O.max,t[0]),bt-gt>1&&(t[0][gt]<O.min&&gt++,t[0][bt]>O.max&&bt--),g.min=dn[gt],
-g.max=dn[bt]}else g.show&&g.auto&&El(O,x,g,t[_],g.sorted);g.idxs[0]=gt,g.idxs[1]=bt}else if(_>0&&g.show&&g.auto){let[w,x]=g.facets,O=w.scale,E=x.scale,[q,F]=t[_],W=u[O],ne=u[E];W!=null&&El(W,Y[O],w,q,
-w.sorted),ne!=null&&El(ne,Y[E],x,F,x.sorted),g.min=x.min,g.max=x.max}});for(let g in u){let _=u[g],w=Y[g];if(_.from==null&&(w==null||w.min==null)){let x=_.range(o,_.min==Ie?null:_.min,_.max==-Ie?null:
+g.max=dn[bt]}else g.show&&g.auto&&El(O,x,g,t[_],g.sorted);g.idxs[0]=gt,g.idxs[1]=bt}else if(_>0&&g.show&&g.auto){let[w,x]=g.facets,O=w.scale,E=x.scale,[q,F]=t[_],W=u[O],oe=u[E];W!=null&&El(W,Y[O],w,q,
+w.sorted),oe!=null&&El(oe,Y[E],x,F,x.sorted),g.min=x.min,g.max=x.max}});for(let g in u){let _=u[g],w=Y[g];if(_.from==null&&(w==null||w.min==null)){let x=_.range(o,_.min==Ie?null:_.min,_.max==-Ie?null:
 _.max,g);_.min=x[0],_.max=x[1]}}}for(let g in u){let _=u[g];if(_.from!=null){let w=u[_.from];if(w.min==null)_.min=_.max=null;else{let x=_.range(o,w.min,w.max,g);_.min=x[0],_.max=x[1]}}}let d={},$=!1;for(let g in u){
 let _=u[g],w=P[g];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let x=w.distr;w._min=x==3?Hn(w.min):x==4?Ha(w.min,w.asinh):x==100?w.fwd(w.min):w.min,w._max=x==3?Hn(w.max):x==4?Ha(w.max,w.asinh):
 x==100?w.fwd(w.max):w.max,d[g]=$=!0}}if($){k.forEach((g,_)=>{s==2?_>0&&d.y&&(g._paths=null):d[g.scale]&&(g._paths=null)});for(let g in d)zo=!0,yt("setScale",g);Rt&&V.left>=0&&(mo=on=!0)}for(let g in Y)
@@ -940,22 +939,22 @@ globalAlpha=Bt=vn.alpha),k.forEach((d,$)=>{if($>0&&d.show&&(Di($,!1),Di($,!0),d.
 o,$,_[0],_[1]),Bt!=g&&(h.globalAlpha=Bt=g)}}),k.forEach((d,$)=>{if($>0&&d.show){let g=Bt;Bt!=d.alpha&&(h.globalAlpha=Bt=d.alpha),d._paths!=null&&Ii($,!1);{let _=d._paths!=null?d._paths.gaps:null,w=d.points.
 show(o,$,gt,bt,_),x=d.points.filter(o,$,w,_);(w||x)&&(d.points._paths=d.points.paths(o,$,gt,bt,x),Ii($,!0))}Bt!=g&&(h.globalAlpha=Bt=g),yt("drawSeries",$)}}),u&&(h.globalAlpha=Bt=1)}}function Di(u,d){
 let $=d?k[u].points:k[u];$._stroke=$.stroke(o,u),$._fill=$.fill(o,u)}function Ii(u,d){let $=d?k[u].points:k[u],{stroke:g,fill:_,clip:w,flags:x,_stroke:O=$._stroke,_fill:E=$._fill,_width:q=$.width}=$._paths;
-q=We(q*Ee,3);let F=null,W=q%2/2;d&&E==null&&(E=q>0?"#fff":O);let ne=$.pxAlign==1&&W>0;if(ne&&h.translate(W,W),!d){let Ce=Vt-q/2,Te=nn-q/2,$e=Wt+q,X=fn+q;F=new Path2D,F.rect(Ce,Te,$e,X)}d?Nl(O,q,$.dash,
-$.cap,E,g,_,x,w):$p(u,O,q,$.dash,$.cap,E,g,_,x,F,w),ne&&h.translate(-W,-W)}function $p(u,d,$,g,_,w,x,O,E,q,F){let W=!1;E!=0&&G.forEach((ne,Ce)=>{if(ne.series[0]==u){let Te=k[ne.series[1]],$e=t[ne.series[1]],
-X=(Te._paths||rr).band;lo(X)&&(X=ne.dir==1?X[0]:X[1]);let U,Ue=null;Te.show&&X&&J$($e,gt,bt)?(Ue=ne.fill(o,Ce)||w,U=Te._paths.clip):X=null,Nl(d,$,g,_,Ue,x,O,E,q,F,U,X),W=!0}}),W||Nl(d,$,g,_,w,x,O,E,q,
+q=We(q*Ee,3);let F=null,W=q%2/2;d&&E==null&&(E=q>0?"#fff":O);let oe=$.pxAlign==1&&W>0;if(oe&&h.translate(W,W),!d){let Ce=Vt-q/2,Te=nn-q/2,$e=Wt+q,X=fn+q;F=new Path2D,F.rect(Ce,Te,$e,X)}d?Nl(O,q,$.dash,
+$.cap,E,g,_,x,w):$p(u,O,q,$.dash,$.cap,E,g,_,x,F,w),oe&&h.translate(-W,-W)}function $p(u,d,$,g,_,w,x,O,E,q,F){let W=!1;E!=0&&G.forEach((oe,Ce)=>{if(oe.series[0]==u){let Te=k[oe.series[1]],$e=t[oe.series[1]],
+X=(Te._paths||rr).band;lo(X)&&(X=oe.dir==1?X[0]:X[1]);let U,Ue=null;Te.show&&X&&J$($e,gt,bt)?(Ue=oe.fill(o,Ce)||w,U=Te._paths.clip):X=null,Nl(d,$,g,_,Ue,x,O,E,q,F,U,X),W=!0}}),W||Nl(d,$,g,_,w,x,O,E,q,
 F)}let Wi=gs|Xa;function Nl(u,d,$,g,_,w,x,O,E,q,F,W){Li(u,d,$,g,_),(E||q||W)&&(h.save(),E&&h.clip(E),q&&h.clip(q)),W?(O&Wi)==Wi?(h.clip(W),F&&h.clip(F),mr(_,x),dr(u,w,d)):O&Xa?(mr(_,x),h.clip(W),dr(u,
 w,d)):O&gs&&(h.save(),h.clip(W),F&&h.clip(F),mr(_,x),h.restore(),dr(u,w,d)):(mr(_,x),dr(u,w,d)),(E||q||W)&&h.restore()}function dr(u,d,$){$>0&&(d instanceof Map?d.forEach((g,_)=>{h.strokeStyle=fr=_,h.
 stroke(g)}):d!=null&&u&&h.stroke(d))}function mr(u,d){d instanceof Map?d.forEach(($,g)=>{h.fillStyle=Qo=g,h.fill($)}):d!=null&&u&&h.fill(d)}function gp(u,d,$,g){let _=C[u],w;if(g<=0)w=[0,0];else{let x=_.
-_space=_.space(o,u,d,$,g),O=_._incrs=_.incrs(o,u,d,$,g,x);w=hb(d,$,O,g,x)}return _._found=w}function Rl(u,d,$,g,_,w,x,O,E,q){let F=x%2/2;v==1&&h.translate(F,F),Li(O,x,E,q,O),h.beginPath();let W,ne,Ce,
-Te,$e=_+(g==0||g==3?-w:w);$==0?(ne=_,Te=$e):(W=_,Ce=$e);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?W=Ce=u[X]:ne=Te=u[X],h.moveTo(W,ne),h.lineTo(Ce,Te));h.stroke(),v==1&&h.translate(-F,-F)}function bp(u){
+_space=_.space(o,u,d,$,g),O=_._incrs=_.incrs(o,u,d,$,g,x);w=hb(d,$,O,g,x)}return _._found=w}function Rl(u,d,$,g,_,w,x,O,E,q){let F=x%2/2;v==1&&h.translate(F,F),Li(O,x,E,q,O),h.beginPath();let W,oe,Ce,
+Te,$e=_+(g==0||g==3?-w:w);$==0?(oe=_,Te=$e):(W=_,Ce=$e);for(let X=0;X<u.length;X++)d[X]!=null&&($==0?W=Ce=u[X]:oe=Te=u[X],h.moveTo(W,oe),h.lineTo(Ce,Te));h.stroke(),v==1&&h.translate(-F,-F)}function bp(u){
 let d=!0;return C.forEach(($,g)=>{if(!$.show)return;let _=P[$.scale];if(_.min==null){$._show&&(d=!1,$._show=!1,Ko(!1));return}else $._show||(d=!1,$._show=!0,Ko(!1));let w=$.side,x=w%2,{min:O,max:E}=_,
-[q,F]=gp(g,O,E,x==0?ce:D);if(F==0)return;let W=_.distr==2,ne=$._splits=$.splits(o,g,O,E,q,F,W),Ce=_.distr==2?ne.map(U=>dn[U]):ne,Te=_.distr==2?dn[ne[1]]-dn[ne[0]]:q,$e=$._values=$.values(o,$.filter(o,
+[q,F]=gp(g,O,E,x==0?ce:D);if(F==0)return;let W=_.distr==2,oe=$._splits=$.splits(o,g,O,E,q,F,W),Ce=_.distr==2?oe.map(U=>dn[U]):oe,Te=_.distr==2?dn[oe[1]]-dn[oe[0]]:q,$e=$._values=$.values(o,$.filter(o,
 Ce,g,F,Te),g,F,Te);$._rotate=w==2?$.rotate(o,$e,g,F):0;let X=$._size;$._size=cn($.size(o,$e,g,u)),X!=null&&$._size!=X&&(d=!1)}),d}function _p(u){let d=!0;return Ri.forEach(($,g)=>{let _=$(o,g,ho,u);_!=
 Jn[g]&&(d=!1),Jn[g]=_}),d}function wp(){for(let u=0;u<C.length;u++){let d=C[u];if(!d.show||!d._show)continue;let $=d.side,g=$%2,_,w,x=d.stroke(o,u),O=$==0||$==3?-1:1,[E,q]=d._found;if(d.label!=null){let qt=d.
 labelGap*O,Jt=ht((d._lpos+qt)*Ee);qi(d.labelFont[0],x,"center",$==2?"top":ff),h.save(),g==1?(_=w=0,h.translate(Jt,ht(nn+fn/2)),h.rotate(($==3?-tl:tl)/2)):(_=ht(Vt+Wt/2),w=Jt);let bo=ed(d.label)?d.label(
-o,u,E,q):d.label;h.fillText(bo,_,w),h.restore()}if(q==0)continue;let F=P[d.scale],W=g==0?Wt:fn,ne=g==0?Vt:nn,Ce=d._splits,Te=F.distr==2?Ce.map(qt=>dn[qt]):Ce,$e=F.distr==2?dn[Ce[1]]-dn[Ce[0]]:E,X=d.ticks,
+o,u,E,q):d.label;h.fillText(bo,_,w),h.restore()}if(q==0)continue;let F=P[d.scale],W=g==0?Wt:fn,oe=g==0?Vt:nn,Ce=d._splits,Te=F.distr==2?Ce.map(qt=>dn[qt]):Ce,$e=F.distr==2?dn[Ce[1]]-dn[Ce[0]]:E,X=d.ticks,
 U=d.border,Ue=X.show?X.size:0,rt=ht(Ue*Ee),vt=ht((d.alignTo==2?d._size-Ue-d.gap:d.gap)*Ee),qe=d._rotate*-tl/180,lt=M(d._pos*Ee),Ut=(rt+vt)*O,Lt=lt+Ut;w=g==0?Lt:0,_=g==1?Lt:0;let rn=d.font[0],mn=d.align==
-1?fs:d.align==2?Ia:qe>0?fs:qe<0?Ia:g==0?"center":$==3?Ia:fs,Sn=qe||g==1?"middle":$==2?"top":ff;qi(rn,x,mn,Sn);let Gt=d.font[1]*d.lineGap,ln=Ce.map(qt=>M(i(qt,F,W,ne))),pn=d._values;for(let qt=0;qt<pn.
+1?fs:d.align==2?Ia:qe>0?fs:qe<0?Ia:g==0?"center":$==3?Ia:fs,Sn=qe||g==1?"middle":$==2?"top":ff;qi(rn,x,mn,Sn);let Gt=d.font[1]*d.lineGap,ln=Ce.map(qt=>M(i(qt,F,W,oe))),pn=d._values;for(let qt=0;qt<pn.
 length;qt++){let Jt=pn[qt];if(Jt!=null){g==0?_=ln[qt]:w=ln[qt],Jt=""+Jt;let bo=Jt.indexOf(`
 `)==-1?[Jt]:Jt.split(/\n/gm);for(let Ft=0;Ft<bo.length;Ft++){let rc=bo[Ft];qe?(h.save(),h.translate(_,w+Ft*Gt),h.rotate(qe),h.fillText(rc,0,0),h.restore()):h.fillText(rc,_,w+Ft*Gt)}}}X.show&&Rl(ln,X.filter(
 o,Te,u,q,$e),g,$,lt,rt,We(X.width*Ee,3),X.stroke(o,u),X.dash,X.cap);let Tn=d.grid;Tn.show&&Rl(ln,Tn.filter(o,Te,u,q,$e),g,g==0?2:1,g==0?nn:Vt,g==0?fn:Wt,We(Tn.width*Ee,3),Tn.stroke(o,u),Tn.dash,Tn.cap),
@@ -984,28 +983,28 @@ if(u!=null&&(u.idxs?u.idxs.forEach(($,g)=>{Le[g]=$}):eg(u.idx)||Le.fill(u.idx),d
 setLegend=Dl;function Ep(u,d){let $=k[u],g=u==0&&ue==2?dn:t[u],_;tn?_=$.values(o,u,d)??Gn:(_=$.value(o,d==null?null:g[d],u,d),_=_==null?Gn:{_}),de.values[u]=_}function go(u,d,$){zi=ze,Vi=Ye,[ze,Ye]=V.
 move(o,ze,Ye),V.left=ze,V.top=Ye,Rt&&(Zo&&Cn(Zo,ht(ze),0,ce,D),Xo&&Cn(Xo,0,ht(Ye),ce,D));let g,_=gt>bt;An=Ie,Yn=null;let w=R.ori==0?ce:D,x=R.ori==1?ce:D;if(ze<0||Tt==0||_){g=V.idx=null;for(let O=0;O<k.
 length;O++){let E=sn[O];E!=null&&Cn(E,-10,-10,ce,D)}Vo&&kn(null,os,!0,u==null&&ft.setSeries),de.live&&(Le.fill(g),on=!0)}else{let O,E,q;s==1&&(O=R.ori==0?ze:Ye,E=xn(O,A),g=V.idx=bn(E,t[0],gt,bt),q=z(t[0][g],
-R,w,0));let F=-10,W=-10,ne=0,Ce=0,Te=!0,$e="",X="";for(let U=s==2?1:0;U<k.length;U++){let Ue=k[U],rt=Le[U],vt=rt==null?null:s==1?t[U][rt]:t[U][1][rt],qe=V.dataIdx(o,U,g,E),lt=qe==null?null:s==1?t[U][qe]:
-t[U][1][qe];if(on=on||lt!=vt||qe!=rt,Le[U]=qe,U>0&&Ue.show){let Ut=qe==null?-10:qe==g?q:z(s==1?t[0][qe]:t[U][0][qe],R,w,0),Lt=lt==null?-10:te(lt,s==1?P[Ue.scale]:P[Ue.facets[1].scale],x,0);if(Vo&&lt!=
+R,w,0));let F=-10,W=-10,oe=0,Ce=0,Te=!0,$e="",X="";for(let U=s==2?1:0;U<k.length;U++){let Ue=k[U],rt=Le[U],vt=rt==null?null:s==1?t[U][rt]:t[U][1][rt],qe=V.dataIdx(o,U,g,E),lt=qe==null?null:s==1?t[U][qe]:
+t[U][1][qe];if(on=on||lt!=vt||qe!=rt,Le[U]=qe,U>0&&Ue.show){let Ut=qe==null?-10:qe==g?q:z(s==1?t[0][qe]:t[U][0][qe],R,w,0),Lt=lt==null?-10:ne(lt,s==1?P[Ue.scale]:P[Ue.facets[1].scale],x,0);if(Vo&&lt!=
 null){let rn=R.ori==1?ze:Ye,mn=$t(vn.dist(o,U,qe,Lt,rn));if(mn<An){let Sn=vn.bias;if(Sn!=0){let Gt=xn(rn,Ue.scale),ln=lt>=0?1:-1,pn=Gt>=0?1:-1;pn==ln&&(pn==1?Sn==1?lt>=Gt:lt<=Gt:Sn==1?lt<=Gt:lt>=Gt)&&
 (An=mn,Yn=U)}else An=mn,Yn=U}}if(on||Uo){let rn,mn;R.ori==0?(rn=Ut,mn=Lt):(rn=Lt,mn=Ut);let Sn,Gt,ln,pn,Tn,qt,Jt=!0,bo=Pt.bbox;if(bo!=null){Jt=!1;let Ft=bo(o,U);ln=Ft.left,pn=Ft.top,Sn=Ft.width,Gt=Ft.
-height}else ln=rn,pn=mn,Sn=Gt=Pt.size(o,U);if(qt=Pt.fill(o,U),Tn=Pt.stroke(o,U),Uo)U==Yn&&An<=vn.prox&&(F=ln,W=pn,ne=Sn,Ce=Gt,Te=Jt,$e=qt,X=Tn);else{let Ft=sn[U];Ft!=null&&(Go[U]=ln,Jo[U]=pn,vf(Ft,Sn,
-Gt,Jt),wf(Ft,qt,Tn),Cn(Ft,cn(ln),cn(pn),ce,D))}}}}if(Uo){let U=vn.prox,Ue=$o==null?An<=U:An>U||Yn!=$o;if(on||Ue){let rt=sn[0];rt!=null&&(Go[0]=F,Jo[0]=W,vf(rt,ne,Ce,Te),wf(rt,$e,X),Cn(rt,cn(F),cn(W),ce,
-D))}}}if(Ve.show&&Qn)if(u!=null){let[O,E]=ft.scales,[q,F]=ft.match,[W,ne]=u.cursor.sync.scales,Ce=u.cursor.drag;if(_t=Ce._x,wt=Ce._y,_t||wt){let{left:Te,top:$e,width:X,height:U}=u.select,Ue=u.scales[W].
-ori,rt=u.posToVal,vt,qe,lt,Ut,Lt,rn=O!=null&&q(O,W),mn=E!=null&&F(E,ne);rn&&_t?(Ue==0?(vt=Te,qe=X):(vt=$e,qe=U),lt=P[O],Ut=z(rt(vt,W),lt,w,0),Lt=z(rt(vt+qe,W),lt,w,0),Es(_n(Ut,Lt),$t(Lt-Ut))):Es(0,w),
-mn&&wt?(Ue==1?(vt=Te,qe=X):(vt=$e,qe=U),lt=P[E],Ut=te(rt(vt,ne),lt,x,0),Lt=te(rt(vt+qe,ne),lt,x,0),Ns(_n(Ut,Lt),$t(Lt-Ut))):Ns(0,x)}else Bl()}else{let O=$t(zi-Hi),E=$t(Vi-ji);if(R.ori==1){let ne=O;O=E,
-E=ne}_t=Ot.x&&O>=Ot.dist,wt=Ot.y&&E>=Ot.dist;let q=Ot.uni;q!=null?_t&&wt&&(_t=O>=q,wt=E>=q,!_t&&!wt&&(E>O?wt=!0:_t=!0)):Ot.x&&Ot.y&&(_t||wt)&&(_t=wt=!0);let F,W;_t&&(R.ori==0?(F=es,W=ze):(F=ts,W=Ye),Es(
+height}else ln=rn,pn=mn,Sn=Gt=Pt.size(o,U);if(qt=Pt.fill(o,U),Tn=Pt.stroke(o,U),Uo)U==Yn&&An<=vn.prox&&(F=ln,W=pn,oe=Sn,Ce=Gt,Te=Jt,$e=qt,X=Tn);else{let Ft=sn[U];Ft!=null&&(Go[U]=ln,Jo[U]=pn,vf(Ft,Sn,
+Gt,Jt),wf(Ft,qt,Tn),Cn(Ft,cn(ln),cn(pn),ce,D))}}}}if(Uo){let U=vn.prox,Ue=$o==null?An<=U:An>U||Yn!=$o;if(on||Ue){let rt=sn[0];rt!=null&&(Go[0]=F,Jo[0]=W,vf(rt,oe,Ce,Te),wf(rt,$e,X),Cn(rt,cn(F),cn(W),ce,
+D))}}}if(Ve.show&&Qn)if(u!=null){let[O,E]=ft.scales,[q,F]=ft.match,[W,oe]=u.cursor.sync.scales,Ce=u.cursor.drag;if(_t=Ce._x,wt=Ce._y,_t||wt){let{left:Te,top:$e,width:X,height:U}=u.select,Ue=u.scales[W].
+ori,rt=u.posToVal,vt,qe,lt,Ut,Lt,rn=O!=null&&q(O,W),mn=E!=null&&F(E,oe);rn&&_t?(Ue==0?(vt=Te,qe=X):(vt=$e,qe=U),lt=P[O],Ut=z(rt(vt,W),lt,w,0),Lt=z(rt(vt+qe,W),lt,w,0),Es(_n(Ut,Lt),$t(Lt-Ut))):Es(0,w),
+mn&&wt?(Ue==1?(vt=Te,qe=X):(vt=$e,qe=U),lt=P[E],Ut=ne(rt(vt,oe),lt,x,0),Lt=ne(rt(vt+qe,oe),lt,x,0),Ns(_n(Ut,Lt),$t(Lt-Ut))):Ns(0,x)}else Bl()}else{let O=$t(zi-Hi),E=$t(Vi-ji);if(R.ori==1){let oe=O;O=E,
+E=oe}_t=Ot.x&&O>=Ot.dist,wt=Ot.y&&E>=Ot.dist;let q=Ot.uni;q!=null?_t&&wt&&(_t=O>=q,wt=E>=q,!_t&&!wt&&(E>O?wt=!0:_t=!0)):Ot.x&&Ot.y&&(_t||wt)&&(_t=wt=!0);let F,W;_t&&(R.ori==0?(F=es,W=ze):(F=ts,W=Ye),Es(
 _n(F,W),$t(W-F)),wt||Ns(0,x)),wt&&(R.ori==1?(F=es,W=ze):(F=ts,W=Ye),Ns(_n(F,W),$t(W-F)),_t||Es(0,w)),!_t&&!wt&&(Es(0,0),Ns(0,0))}if(Ot._x=_t,Ot._y=wt,u==null){if($){if(sc!=null){let[O,E]=ft.scales;ft.
 values[0]=O!=null?xn(R.ori==0?ze:Ye,O):null,ft.values[1]=E!=null?xn(R.ori==1?ze:Ye,E):null}As(Wa,o,ze,Ye,ce,D,g)}if(Vo){let O=$&&ft.setSeries,E=vn.prox;$o==null?An<=E&&kn(Yn,os,!0,O):An>E?kn(null,os,!0,
 O):Yn!=$o&&kn(Yn,os,!0,O)}}on&&(de.idx=g,Dl()),d!==!1&&yt("setCursor")}let Zn=null;Object.defineProperty(o,"rect",{get(){return Zn==null&&Rs(!1),Zn}});function Rs(u=!1){u?Zn=null:(Zn=y.getBoundingClientRect(),
 yt("syncRect",Zn))}function Ji(u,d,$,g,_,w,x){V._lock||Qn&&u!=null&&u.movementX==0&&u.movementY==0||(Il(u,d,$,g,_,w,x,!1,u!=null),u!=null?go(null,!0,!0):go(d,!0,!1))}function Il(u,d,$,g,_,w,x,O,E){if(Zn==
-null&&Rs(!1),po(u),u!=null)$=u.clientX-Zn.left,g=u.clientY-Zn.top;else{if($<0||g<0){ze=-10,Ye=-10;return}let[q,F]=ft.scales,W=d.cursor.sync,[ne,Ce]=W.values,[Te,$e]=W.scales,[X,U]=ft.match,Ue=d.axes[0].
-side%2==1,rt=R.ori==0?ce:D,vt=R.ori==1?ce:D,qe=Ue?w:_,lt=Ue?_:w,Ut=Ue?g:$,Lt=Ue?$:g;if(Te!=null?$=X(q,Te)?i(ne,P[q],rt,0):-10:$=rt*(Ut/qe),$e!=null?g=U(F,$e)?i(Ce,P[F],vt,0):-10:g=vt*(Lt/lt),R.ori==1){
+null&&Rs(!1),po(u),u!=null)$=u.clientX-Zn.left,g=u.clientY-Zn.top;else{if($<0||g<0){ze=-10,Ye=-10;return}let[q,F]=ft.scales,W=d.cursor.sync,[oe,Ce]=W.values,[Te,$e]=W.scales,[X,U]=ft.match,Ue=d.axes[0].
+side%2==1,rt=R.ori==0?ce:D,vt=R.ori==1?ce:D,qe=Ue?w:_,lt=Ue?_:w,Ut=Ue?g:$,Lt=Ue?$:g;if(Te!=null?$=X(q,Te)?i(oe,P[q],rt,0):-10:$=rt*(Ut/qe),$e!=null?g=U(F,$e)?i(Ce,P[F],vt,0):-10:g=vt*(Lt/lt),R.ori==1){
 let rn=$;$=g,g=rn}}E&&(d==null||d.cursor.event.type==Wa)&&(($<=1||$>=ce-1)&&($=Ro($,ce)),(g<=1||g>=D-1)&&(g=Ro(g,D))),O?(Hi=$,ji=g,[es,ts]=V.move(o,$,g)):(ze=$,Ye=g)}let Wl={width:0,height:0,left:0,top:0};
 function Bl(){hr(Wl,!1)}let Qi,Ki,Yi,Zi;function Xi(u,d,$,g,_,w,x){Qn=!0,_t=wt=Ot._x=Ot._y=!1,Il(u,d,$,g,_,w,x,!0,!1),u!=null&&(At(Ba,Ua,ec,!1),As(mf,o,es,ts,ce,D,null));let{left:O,top:E,width:q,height:F}=Ve;
-Qi=O,Ki=E,Yi=q,Zi=F}function ec(u,d,$,g,_,w,x){Qn=Ot._x=Ot._y=!1,Il(u,d,$,g,_,w,x,!1,!0);let{left:O,top:E,width:q,height:F}=Ve,W=q>0||F>0,ne=Qi!=O||Ki!=E||Yi!=q||Zi!=F;if(W&&ne&&hr(Ve),Ot.setScale&&W&&
-ne){let Ce=O,Te=q,$e=E,X=F;if(R.ori==1&&(Ce=E,Te=F,$e=O,X=q),_t&&Kn(A,xn(Ce,A),xn(Ce+Te,A)),wt)for(let U in P){let Ue=P[U];U!=A&&Ue.from==null&&Ue.min!=Ie&&Kn(U,xn($e+X,U),xn($e,U))}Bl()}else V.lock&&
-(V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Ho(Ba,Ua),As(Ba,o,ze,Ye,ce,D,null))}function Np(u,d,$,g,_,w,x){if(V._lock)return;po(u);let O=Qn;if(Qn){let E=!0,q=!0,F=10,W,ne;R.ori==0?(W=_t,ne=wt):(W=wt,
-ne=_t),W&&ne&&(E=ze<=F||ze>=ce-F,q=Ye<=F||Ye>=D-F),W&&E&&(ze=ze<es?0:ce),ne&&q&&(Ye=Ye<ts?0:D),go(null,!0,!0),Qn=!1}ze=-10,Ye=-10,Le.fill(null),go(null,!0,!0),O&&(Qn=O)}function tc(u,d,$,g,_,w,x){V._lock||
+Qi=O,Ki=E,Yi=q,Zi=F}function ec(u,d,$,g,_,w,x){Qn=Ot._x=Ot._y=!1,Il(u,d,$,g,_,w,x,!1,!0);let{left:O,top:E,width:q,height:F}=Ve,W=q>0||F>0,oe=Qi!=O||Ki!=E||Yi!=q||Zi!=F;if(W&&oe&&hr(Ve),Ot.setScale&&W&&
+oe){let Ce=O,Te=q,$e=E,X=F;if(R.ori==1&&(Ce=E,Te=F,$e=O,X=q),_t&&Kn(A,xn(Ce,A),xn(Ce+Te,A)),wt)for(let U in P){let Ue=P[U];U!=A&&Ue.from==null&&Ue.min!=Ie&&Kn(U,xn($e+X,U),xn($e,U))}Bl()}else V.lock&&
+(V._lock=!V._lock,go(d,!0,u!=null));u!=null&&(Ho(Ba,Ua),As(Ba,o,ze,Ye,ce,D,null))}function Np(u,d,$,g,_,w,x){if(V._lock)return;po(u);let O=Qn;if(Qn){let E=!0,q=!0,F=10,W,oe;R.ori==0?(W=_t,oe=wt):(W=wt,
+oe=_t),W&&oe&&(E=ze<=F||ze>=ce-F,q=Ye<=F||Ye>=D-F),W&&E&&(ze=ze<es?0:ce),oe&&q&&(Ye=Ye<ts?0:D),go(null,!0,!0),Qn=!1}ze=-10,Ye=-10,Le.fill(null),go(null,!0,!0),O&&(Qn=O)}function tc(u,d,$,g,_,w,x){V._lock||
 (po(u),kl(),Bl(),u!=null&&As($f,o,ze,Ye,ce,D,null))}function nc(){C.forEach($b),vl(o.width,o.height,!0)}qo(nl,ms,nc);let ss={};ss.mousedown=Xi,ss.mousemove=Ji,ss.mouseup=ec,ss.dblclick=tc,ss.setSeries=
 (u,d,$,g)=>{let _=ft.match[2];$=_(o,d,$),$!=-1&&kn($,g,!0,!1)},Rt&&(At(mf,y,Xi),At(Wa,y,Ji),At(pf,y,u=>{po(u),Rs(!1)}),At(hf,y,Np),At($f,y,tc),ei.add(o),o.syncRect=Rs);let $r=o.hooks=e.hooks||{};function yt(u,d,$){
 Al?Cs.push([u,d,$]):u in $r&&$r[u].forEach(g=>{g.call(null,o,d,$)})}(e.plugins||[]).forEach(u=>{for(let d in u.hooks)$r[d]=($r[d]||[]).concat(u.hooks[d])});let oc=(u,d,$)=>$,ft=dt({key:null,setSeries:!1,
@@ -1040,7 +1039,7 @@ function ks(e,t){return I(re("history",{range:e,...t}),e==="hour"?Oe*2:je)}funct
 30),r=$i(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((f,m)=>f===null?f:f*60/(m===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,f)=>e+(r+f)*t),cut:a,perMinute:i}}function Dd(e){let{times:t,cut:n,
 perMinute:o}=gi(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
 run_p50),run_p95:n(e.run_p95)}}function xs({history:e,backlog:t=!0}){let{data:n}=e,o=at(()=>n&&Dd(n),[n]);if(!n||!o)return l`<div class="plots absent"><${ee} of=${e} /></div>`;if(!n.tracked)return l`<${L}>
-			<${oe} title="No history">
+			<${te} title="No history">
 				Nothing has happened here lately, or it is not among the 200 busiest, which have a history of their own.
 			<//>
 		<//>`;let s={times:o.times,marks:n.marks,format:Xe,tick:Fn},r=[{label:"Pushed",colour:"faint",values:o.pushed},{label:"Completed",colour:"accent",values:o.done,filled:!0},{label:"Failed",colour:"bad",
@@ -1080,7 +1079,7 @@ d ${e} for ${De(Number(n.for))}.`)}>
 		<p>What runs now will finish. The queue resumes by itself.</p>
 		<${Ys} />
 	<//>`}function zd({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${he} at=${o} /></span>`}var yb=10;function pl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Vd({params:e,overview:t}){let n=e.order==="name"?"name":
-"load",o=Et(e),s=I(re("queues",{match:e.match,order:n,limit:ut,offset:o||""}),pe),r=I("history/queues?range=hour",je),{data:a}=s,i=[["load","Fullest"],["name","A to Z"]],c=e.match?l`<${oe} title="No queue has such a name">Try a shorter part of it.<//>`:
+"load",o=Et(e),s=I(re("queues",{match:e.match,order:n,limit:ut,offset:o||""}),pe),r=I("history/queues?range=hour",je),{data:a}=s,i=[["load","Fullest"],["name","A to Z"]],c=e.match?l`<${te} title="No queue has such a name">Try a shorter part of it.<//>`:
 l`<${_i} />`;return l`<${fe} title="Queues">
 			<${xt} label="Find a queue" value=${e.match} />
 			<${Mn} label="Order" param="order" value=${n} options=${i} />
@@ -1092,7 +1091,7 @@ l`<${_i} />`;return l`<${fe} title="Queues">
 				<${wi} queues=${a.queues} unserved=${t.unserved} hour=${r.data} />
 				<${Nt} from=${o} total=${a.total} />
 			`}
-		<//>`}function _i(){return l`<${oe} title="No queues yet">
+		<//>`}function _i(){return l`<${te} title="No queues yet">
 		Add a <code>[[worker]]</code> with its queues to pogod.toml, or a <code>[queue.NAME]</code> for remote workers.
 		Then push a job.
 	<//>`}function hl({queue:e,unserved:t}){if(e.paused)return l`<${ie} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ie} tone="bad">No worker<//>`;if(e.held_until)return l`<${ie} tone="warn">Held<//>`;
@@ -1187,7 +1186,7 @@ cursor:r,scanned:a,total:i,requests:c,problem:f}=e,m=Br(o.some(y=>y.state==="res
 w9 medium",cell:y=>l`<a class="quiet" href=${ke({queue:y.queue})}>${y.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:y=>l`<span title=${Ir(y)}>${mu(y)}</span>`},{title:Sb.get(t)??"W\
 hen",style:"number w7 muted",cell:y=>Dr(y)?"no time-out":l`<${he} at=${y.ended_at??y.reserved_at??y.due_at??y.pushed_at} />`},nt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:y=>l`<${Jr} job=${y} inRow />`}],
 p=c>0&&r!==null,b=n?`${B(o.length,"job")} found in ${T(a)} of ${T(Math.max(i,a))}`:`${T(o.length)} of ${T(i)}`;return l`<${L}>
-		${f&&(ct(f).status===404?l`<${oe} title="No queue has this name">
+		${f&&(ct(f).status===404?l`<${te} title="No queue has this name">
 				Look in <a href=${ke({queue:""})}>all queues</a>, or see <a href=${S("queues")}>their names</a>.
 			<//>`:l`<${Q} tone="bad">${be(f.message)}<//>`)}
 		${n&&p&&l`<div class="searching" role="status">
@@ -1232,13 +1231,13 @@ p=c>0&&r!==null,b=n?`${B(o.length,"job")} found in ${T(a)} of ${T(Math.max(i,a))
 			<p class="reason ${e.state==="failed"?"bad":"muted"}">${Kt(e.reason)}</p>
 		`}`}var Mb=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
 n."]],["reserved",["No job is reserved","A job shows here while a worker runs it."]],["failed",["No failed jobs","A job that has used up its attempts is kept here, until you retry or delete it."]],["c\
-ompleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function Pb({state:e,narrowed:t}){if(t)return l`<${oe} title="No job matches">
+ompleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function Pb({state:e,narrowed:t}){if(t)return l`<${te} title="No job matches">
 			${e?l`Remove a filter, or <a href=${ke({state:"",reason:""})}>look in all states</a>.`:"Remove a filter."}
-		<//>`;let[n,o]=Mb.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${oe} title=${n}>${o}<//>`}function Xd({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${fe} title="Locks"><${xt} label="Name begins with" param="prefix" value=${e} /><//>
+		<//>`;let[n,o]=Mb.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${te} title=${n}>${o}<//>`}function Xd({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${fe} title="Locks"><${xt} label="Name begins with" param="prefix" value=${e} /><//>
 		<${Cb} />
 		<${Eb} prefix=${e} from=${t} />`:l`<${fe} title="Locks" />
 			<${L}>
-				<${oe} title="The cluster's feature level is too low for locks">
+				<${te} title="The cluster's feature level is too low for locks">
 					Locks and values need level 2. It rises once all <a href=${S("cluster")}>nodes</a> run this
 					version of pogod, and none has <code>feature_level</code> in its pogod.toml.
 				<//>
@@ -1270,11 +1269,11 @@ return l`<div class="locks"><${L}>
 				${r&&l`<a class="button" href=${ke({from:r})}>Next</a>`}
 			</div>
 		</footer>`}
-	<//></div>`}function yi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function Nb({prefix:e,paged:t}){return t?l`<${oe} title="No lock on this page">They were released, or have expired.<//>`:
-e?l`<${oe} title="No lock name begins with that">
+	<//></div>`}function yi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function Nb({prefix:e,paged:t}){return t?l`<${te} title="No lock on this page">They were released, or have expired.<//>`:
+e?l`<${te} title="No lock name begins with that">
 			Upper and lower case differ, and Laravel's names begin with the prefix of its cache.
 			See <a href=${ke({prefix:""})}>all locks</a>.
-		<//>`:l`<${oe} title="No lock is held">
+		<//>`:l`<${te} title="No lock is held">
 		Take one with <code>pogo_lock_acquire()</code>, or with <code>Cache::lock()</code> on one of pogod's cache
 		stores. It shows here until it is released or expires.
 	<//>`}var em="laravel_unique_job:",Rb=[[em,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function Ab({name:e}){let[t,n]=Rb.find(([s])=>e.
@@ -1309,7 +1308,7 @@ dium"),p("Run p95","run_p95","small")],y=e.match?"No job has had such a name":`N
 		${!t.names&&l`<${Q} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
 		<${L}>
 			${!o.data&&l`<${ee} of=${o} />`}
-			${o.data&&m.length===0&&l`<${oe} title=${y}>
+			${o.data&&m.length===0&&l`<${te} title=${y}>
 				Push jobs with the option <code>name</code>, and each kind gets a row here.
 				Laravel's jobs are named after their class.
 			<//>`}
@@ -1387,7 +1386,7 @@ route:e}){return l`<a class="row route" href=${ke({route:e.route,match:"",from:"
 		<span class="muted">${e.method}</span> <bdi>${e.route}</bdi>
 	</a>`}function Vb({pages:{routes:e,other:t},params:n}){let o=zb.find(i=>i===n.order)??"failed",s=Et(n),r=e.filter(i=>$m(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
 guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${wm} route=${i} />`:l`<span class="muted">All others</span>`},..._m];return l`<${L}>
-		${r.length===0&&l`<${oe} title=${n.match?"No such route":"No pages in this time"}>
+		${r.length===0&&l`<${te} title=${n.match?"No such route":"No pages in this time"}>
 			Each request that PHP answers is counted here. Static files and WebSockets are not.
 		<//>`}
 		${r.length>0&&l`
@@ -1426,7 +1425,7 @@ return l`<${L} title="By node">
 		${r?.incomplete&&l`<${Q} tone="warn">
 			Workers without a job may be missing: a node has not reported all of them.
 		<//>`}
-		${r?.total===0&&l`<${oe} title="No remote worker${e.match?" has such a name":""}">
+		${r?.total===0&&l`<${te} title="No remote worker${e.match?" has such a name":""}">
 			One is listed while it holds a job, and for 30 seconds after its last poll.
 		<//>`}
 		${!!r?.total&&l`
@@ -1456,7 +1455,7 @@ ended_at?ye(e.duration_ms/1e3):me},{title:"Next",style:"number w8",cell:({next_a
 o={schedule:e,match:t.task,limit:ut,offset:n||""},s=I(re("scheduled-tasks",o),Oe),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${xt} label="Find a task" param="task" page="tasks-from" value=${t.
 task} />`;return l`<${L} title="Scheduled tasks" aside=${a}>
 		${!r&&l`<${ee} of=${s} />`}
-		${r?.total===0&&l`<${oe} title="No scheduled task has such a name" />`}
+		${r?.total===0&&l`<${te} title="No scheduled task has such a name" />`}
 		${!!r?.total&&l`
 			<${xe} label="Scheduled tasks" columns=${Xb} rows=${r.tasks}
 				id=${i=>i.id} />
@@ -1479,7 +1478,7 @@ o.find(c=>c.ended_at);return l`<${fe} title=${n.name} above=${["Schedules",S("sc
 		<//>`}
 		<div class="job">
 			<${L} title="Runs">
-				${o.length===0&&l`<${oe} title="It has not run yet">
+				${o.length===0&&l`<${te} title="It has not run yet">
 					Its runs will show here, each with its output.
 				<//>`}
 				${o.length>0&&l`<ol class="timeline">
@@ -1588,13 +1587,13 @@ cell:c=>l`<div class="with-badge">
 				</div>
 				<p class="arguments">${Nm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[f,m]=Em.get(c?.outcome??"")??[me,"faint"];return l`<span class=${m}>${f}</span>
 			${c&&l`<p class="muted"><${he} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${he} at=${c.next_at} />`},{title:l`<${Fm} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${qm} upcoming=${n.
-data} name=${c.name} />`},nt()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Lm} schedule=${c} style="small" />`}],i=e.match?"No schedule has such a name":"No schedules yet";return l`<${fe} title="Schedules"><${xt} label="Find a schedule" value=${e.
-match} /><//>
+data} name=${c.name} />`},nt()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Lm} schedule=${c} style="small" />`}],i=e.match?l`<${te} title="No schedule has such a name">Try a shorter part of it.<//>`:
+l`<${te} title="No schedules yet">
+			Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
+		<//>`;return l`<${fe} title="Schedules"><${xt} label="Find a schedule" value=${e.match} /><//>
 		<${L}>
 			${!t.data&&l`<${ee} of=${t} />`}
-			${t.data&&s.length===0&&l`<${oe} title=${i}>
-				Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
-			<//>`}
+			${t.data&&s.length===0&&i}
 			${s.length>0&&l`
 				<${xe} label="Schedules" columns=${a} rows=${s.slice(o,o+ut)}
 					id=${c=>c.name} />
@@ -1614,7 +1613,7 @@ iled",i.failed>0&&T(i.failed)],["Failing since",i.failing_since&&Re(H(i.failing_
 		<div class="job">
 			<${L} title="Runs">
 				${!m&&l`<${ee} of=${o} />`}
-				${m?.length===0&&l`<${oe} title="It has not run yet">
+				${m?.length===0&&l`<${te} title="It has not run yet">
 					Its runs will show here, each with its output.
 				<//>`}
 				${!!m?.length&&l`<ol class="timeline">
@@ -1631,7 +1630,7 @@ iled",i.failed>0&&T(i.failed)],["Failing since",i.failing_since&&Re(H(i.failing_
 						<${Fm} upcoming=${r.data} />
 					</div>
 					<${Yt} rows=${p} />
-					${s.data?.next.length===0&&l`<${oe} title="No further run">
+					${s.data?.next.length===0&&l`<${te} title="No further run">
 						${i.paused&&"Resume the schedule, and it runs again."}
 					<//>`}
 				<//>
@@ -1673,7 +1672,7 @@ r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData
 "supervisors-from","range")],["locks",Un("prefix","from")],["channels",Un("app","match")]]).get(e)}function $0(e){let t=h0(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);
 for(let[o,s]of Object.entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s===
 "")return{name:o,why:"is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Bm({address:e,children:t}){let n=$0(e);return n?l`<${fe} title="Not understood" />
-		<${L}><${oe} title="This address has a filter that is not understood">
+		<${L}><${te} title="This address has a filter that is not understood">
 			<code><bdi>${n.name}</bdi></code> ${n.why}. Mend the address,${" "}
 			<a href=${ke({[n.name]:""})}>leave this filter out</a>, or${" "}
 			<a href=${S("")}>begin at the overview</a>.
@@ -1773,7 +1772,7 @@ ad"}>
 			${e.up?be(e.error):`Node ${Oo(e)} is down.`}
 		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(ep),a=s.filter(c=>!ep(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
 		${r.length===0&&!t&&l`<${L}>
-			<${oe} title="No workers here">
+			<${te} title="No workers here">
 				${o.web.mode?l`Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
 						and run <code>pogod config reload</code>. Or start a remote worker.`:l`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
@@ -1839,4 +1838,4 @@ onSignOut:t}){let{view:n,params:o}=e,s=I("overview",pe),{data:r,problem:a}=s;Fe(
 	<//>`:e}function B0(){Ct(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
 if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),eo(S("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
 down",t)},[])}function H0(){return l`<${fe} title="Not found" />
-		<${L}><${oe} title="No view has this address">Begin at <a href=${S("")}>the overview</a>.<//><//>`}document.body.replaceChildren();yc(l`<${D0} />`,document.body);
+		<${L}><${te} title="No view has this address">Begin at <a href=${S("")}>the overview</a>.<//><//>`}document.body.replaceChildren();yc(l`<${D0} />`,document.body);
