@@ -63,7 +63,7 @@ type Config struct {
 	// sockets that are furthest behind. The last events of cache channels get an extra quarter. 0:
 	// DefaultMaxPendingBytes.
 	MaxPendingBytes int64
-	// MaxOutgoingBytes is how many bytes of frames may be on their way from publishers to other nodes. 0:
+	// MaxOutgoingBytes is how many bytes publishers may give to the connection of another node at once. 0:
 	// DefaultMaxOutgoingBytes.
 	MaxOutgoingBytes int64
 	// MaxConnections is how many sockets the hub accepts. 0: the process's limit of descriptors, minus a reserve.

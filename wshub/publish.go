@@ -58,6 +58,9 @@ type Event struct {
 	Frame  []byte
 	Except uint64 // a socket that does not get it; 0: none
 	Origin Origin
+
+	// Payload is set if the event has other channels too: see Posts.Share. A target on another node then has no Frame.
+	Payload *Payload
 }
 
 // post is an event for one channel.
@@ -66,6 +69,9 @@ type post struct {
 	except               uint64 // a socket that does not get it; 0: nobody is left out
 	user                 string // who sent it, on a presence channel; "": the application
 	origin               Origin
+
+	sameEvent bool     // only the channel differs from the post before
+	payload   *Payload // see Posts.Share
 }
 
 // Route is where the broker sends the events of a channel. The zero value is this node.
@@ -97,11 +103,14 @@ type Posts struct {
 	frames []byte
 }
 
+// maxPooledPosts keeps the lists of a very wide broadcast out of the pool.
+const maxPooledPosts = 1 << 15
+
 var scratches = sync.Pool{New: func() any { return new(Posts) }}
 
 // release drops all references to the publisher's bytes, and returns s to the pool unless it is large.
 func (s *Posts) release() {
-	if cap(s.frames) > maxBatch {
+	if cap(s.frames) > maxBatch || cap(s.posts) > maxPooledPosts {
 		return
 	}
 	clear(s.posts)
@@ -137,8 +146,8 @@ func (h *Hub) Publish(m Message) error {
 	except, _ := parseSocketID(m.Except)
 	s := scratches.Get().(*Posts)
 	defer s.release()
-	for _, c := range m.Channels {
-		s.posts = append(s.posts, post{channel: c, event: m.Event, data: m.Data, except: except})
+	for i, c := range m.Channels {
+		s.posts = append(s.posts, post{channel: c, event: m.Event, data: m.Data, except: except, sameEvent: i > 0})
 	}
 	return h.publish(a, s)
 }
@@ -181,7 +190,7 @@ func (s *Posts) Address(route func(channel []byte) Route) error {
 
 // addTarget makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
 func (s *Posts) addTarget(p *post, kind kind, r Route) {
-	t := Target{Event: Event{Except: p.except, Origin: p.origin}, Route: r, Name: p.channel}
+	t := Target{Event: Event{Except: p.except, Origin: p.origin, Payload: p.payload}, Route: r, Name: p.channel}
 	if t.Home == nil {
 		if t.Entered = kind&cached != 0 || r.Always; t.Entered {
 			t.Channel = s.App.enter(string(p.channel))
@@ -192,7 +201,12 @@ func (s *Posts) addTarget(p *post, kind kind, r Route) {
 	}
 
 	from := len(s.frames)
-	s.frames = appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
+	switch {
+	case p.payload == nil:
+		s.frames = appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
+	case t.Home == nil:
+		s.frames = p.payload.AppendFrame(s.frames, string(p.channel))
+	}
 	t.Frame = s.frames[from:] // the bytes stay when s.frames moves
 	s.Targets = append(s.Targets, t)
 }

@@ -80,7 +80,7 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 
 	for i, c := range e.Channels {
 		if !slices.Contains(e.Channels[:i], c) {
-			to = append(to, post{channel: []byte(c), event: []byte(e.Name), data: data, except: except})
+			to = append(to, post{channel: []byte(c), event: []byte(e.Name), data: data, except: except, sameEvent: i > 0})
 		}
 	}
 	return to, nil

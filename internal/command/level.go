@@ -161,6 +161,7 @@ var levels = []Features{
 	},
 	{
 		PeerFrames: span(8, 8) | span(34, 34),
+		HubPackets: span(23, 23),
 		Rules: bits(
 			RemovingEndsNothing, RestartDropsFailedChildren, NeededChildrenSpared, RecallsAreFailures,
 			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw,

@@ -40,6 +40,15 @@ func publish(h *wshub.Hub, channel, data string) error {
 	})
 }
 
+// broadcast publishes one event "e" to several channels.
+func broadcast(h *wshub.Hub, channels []string, data string) error {
+	m := wshub.Message{App: []byte("shop"), Event: []byte("e"), Data: []byte(data)}
+	for _, name := range channels {
+		m.Channels = append(m.Channels, []byte(name))
+	}
+	return h.Publish(m)
+}
+
 func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {

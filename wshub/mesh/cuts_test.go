@@ -39,7 +39,7 @@ func withCutSeeds(t *testing.T, test func(*testing.T, *rand.Rand)) {
 func publishThroughCuts(t *testing.T, r *rand.Rand) {
 	l := newHooked(t)
 	go l.discardWebhooks()
-	got := &arrivals{events: map[string]int{}, missedAt: map[string]time.Time{}}
+	got := &arrivals{events: map[string]int{}, data: map[string]string{}, missedAt: map[string]time.Time{}}
 	for node := range l.hub {
 		c := l.client(node)
 		for i := node; i < cutChannels; i += len(l.hub) {
@@ -49,6 +49,7 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 		go got.record(c) // ends with the socket
 	}
 
+	var gathered []string // channels for one event; a lone channel has no shared payload
 	var sentAt [cutChannels]time.Time
 	var routes [cutChannels]string
 	for i := range cutChannels {
@@ -60,9 +61,15 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 			l.pass(time.Second)
 		}
 
-		node := r.Intn(3)
-		sentAt[i], routes[i] = time.Now(), l.route(node, name)
-		must(t, publish(l.hub[node], name, "1"))
+		if gathered = append(gathered, name); r.Intn(2) == 0 || i == cutChannels-1 {
+			node, first := r.Intn(3), i+1-len(gathered)
+			for j, name := range gathered {
+				sentAt[first+j], routes[first+j] = time.Now(), l.route(node, name)
+				got.expect(name, fmt.Sprint(i))
+			}
+			must(t, broadcast(l.hub[node], gathered, fmt.Sprint(i)))
+			gathered = nil
+		}
 		time.Sleep(25 * time.Millisecond) // for the rounds
 	}
 
@@ -86,7 +93,14 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 type arrivals struct {
 	mu       sync.Mutex
 	events   map[string]int
+	data     map[string]string    // of the event that was published
 	missedAt map[string]time.Time // of the last pusher:missed
+}
+
+func (a *arrivals) expect(channel, data string) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.data[channel] = data
 }
 
 func (a *arrivals) record(c *pusher.Client) {
@@ -100,6 +114,9 @@ func (a *arrivals) record(c *pusher.Client) {
 		switch e.Event {
 		case "e":
 			a.events[e.Channel]++
+			if e.Data != a.data[e.Channel] {
+				c.T.Errorf("%s got the data %s in place of %s", e.Channel, e.Data, a.data[e.Channel])
+			}
 		case "pusher:missed":
 			a.missedAt[e.Channel] = time.Now()
 		}

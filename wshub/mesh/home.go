@@ -72,7 +72,8 @@ func (c *channel) number(e publication) {
 	c.Deliver(e.Event, to)
 	if len(c.followers) > 0 {
 		c.toFollowers(&packet{
-			verb: sayEvent, Position: to, before: before, origin: e.Origin, except: e.Except, body: e.Frame,
+			verb: sayEvent, Position: to, before: before, origin: e.Origin, except: e.Except,
+			body: e.Frame, payload: e.Payload,
 		})
 	}
 }
@@ -88,7 +89,7 @@ func (c *channel) hold(e publication) {
 	if e.turns != nil {
 		e.turnsAtHold = e.turns.Load()
 	}
-	e.Frame = bytes.Clone(e.Frame)
+	e.Frame, e.Payload = bytes.Clone(e.Frame), nil // the budget counts only the frame
 	c.held = append(c.held, e)
 	m.held.Add(int64(len(e.Frame) + wshub.ChannelCost))
 }
@@ -259,9 +260,6 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
 	case k.verb == sayPublish:
-		if m := c.app.mesh; p.disposable { // it may be gone when a partition heals, so this node tells the doubt
-			m.published.note(c.hash, m.pingedIn.Load())
-		}
 		c.accept(publication{
 			Event: k.event(), rerouted: k.rerouted, from: p, turns: &p.turns,
 		})

@@ -37,10 +37,13 @@ type lan struct {
 	led   atomic.Bool    // the nodes know a leader
 	level atomic.Uint64  // the cluster's feature level; 0: the highest
 
+	knownLevel [3]atomic.Uint64 // of a node that has not learnt the cluster's yet; 0: it has
+
 	disposable [3]atomic.Bool // as its certificate would say
 	removed    [3]atomic.Bool // from the cluster
 
-	stalls [3][3]stall // by writer and reader
+	stalls  [3][3]stall        // by writer and reader
+	written [3][3]atomic.Int64 // bytes, likewise
 
 	mu    sync.Mutex // guards the rest
 	hub   [3]*wshub.Hub
@@ -54,6 +57,7 @@ type wire struct {
 	net.Conn
 	jam, closed *atomic.Bool
 	stall       *stall
+	written     *atomic.Int64
 	to          int // the node at the other end
 }
 
@@ -82,6 +86,7 @@ func (w *wire) Write(b []byte) (n int, err error) {
 		var written int
 		written, err = w.Conn.Write(part)
 		n += written
+		w.written.Add(int64(written))
 	}
 	return n, err
 }
@@ -134,7 +139,9 @@ func (l *lan) start(i int) *Mesh {
 		Node: fmt.Sprint(i), Others: l.others(i, &l.removed), Lasting: l.others(i, &l.disposable),
 		Disposable: l.disposable[i].Load(), ToDisposable: l.toDisposable,
 		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
-		Features: func() *command.Features { return command.At(cmp.Or(l.level.Load(), command.MaxLevel())) },
+		Features: func() *command.Features {
+			return command.At(cmp.Or(l.knownLevel[i].Load(), l.level.Load(), command.MaxLevel()))
+		},
 	})
 	m.maxPause = time.Hour // a slow machine ends no connection
 
@@ -167,8 +174,8 @@ func (l *lan) dial(from int, node string) (net.Conn, error) {
 	}
 
 	near, far := net.Pipe()
-	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool), &l.stalls[from][to], to}
-	back := &wire{far, &l.jam[to], l.conns[pair].closed, &l.stalls[to][from], from}
+	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool), &l.stalls[from][to], &l.written[from][to], to}
+	back := &wire{far, &l.jam[to], l.conns[pair].closed, &l.stalls[to][from], &l.written[to][from], from}
 	go l.mesh[to].ServePeer(fmt.Sprint(from), back) // ended by either hub
 	return l.conns[pair], nil
 }

@@ -56,7 +56,7 @@ type Mesh struct {
 	ledger *ledger
 
 	held     atomic.Int64  // bytes of events that wait for their home to be known
-	outgoing atomic.Int64  // bytes of events that are reserved for peers, and not given to them yet
+	outgoing atomic.Int64  // bytes that publishers are about to give to peers: see reserve
 	drops    atomic.Uint64 // see wshub.Status
 
 	process   uint64               // see hello.Process
@@ -363,11 +363,12 @@ func (m *Mesh) receive(p *peer, k *packet) error {
 		return io.EOF // the peer was detached, and a newer connection may have replaced it
 	}
 	m.hub.Serials().Advance(max(k.reached, k.Serial))
-	if m.ignores(p, k.verb) {
-		return nil
+	if err := p.resolve(k); err != nil || m.ignores(p, k.verb) {
+		return err
 	}
 
 	switch k.verb {
+	case sayPayload: // resolve has noted it
 	case sayPing:
 		if m.view.Load().settled { // only then has every event from the peer found its home
 			p.send(&packet{verb: sayPong, round: k.round})
@@ -402,6 +403,16 @@ func (a *app) receive(p *peer, k *packet) {
 	if k.verb == sayReported {
 		a.mesh.ledger.learn(fact{a, k.channel, k.user}, k.present, k.stamp)
 		return
+	}
+	if m := a.mesh; k.verb == sayPublish && p.disposable {
+		// The publisher may be gone when a partition heals, so this node tells the doubt.
+		m.published.note(hashOf(a.seed, k.channel), m.pingedIn.Load())
+	}
+	if k.payload != nil {
+		if a.skips(k) {
+			return
+		}
+		p.expand(k)
 	}
 	a.mesh.hub.AwaitShards()
 

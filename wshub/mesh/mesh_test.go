@@ -395,6 +395,7 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{MaxPendingBytes: 1 << 20})
+		l.level.Store(levelWithoutPayloads)
 		long := pusher.Quote(strings.Repeat("x", 100_000))
 		m := wshub.Message{App: []byte("shop"), Event: []byte("e"), Data: []byte(long)}
 		for i := range 800 {
@@ -422,15 +423,18 @@ func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
 		frame := frameOf(name, strings.Repeat("x", 100_000))
 		one := wshub.Target{Name: []byte(name), Event: wshub.Event{Frame: frame}}
 		one.Home = m.view.Load().peers[0]
-		broadcast := slices.Repeat([]wshub.Target{one}, outgoing/len(frame))
+		wide := slices.Repeat([]wshub.Target{one}, outgoing/len(frame))
 
-		must(t, m.reserve(broadcast))
-		if err := m.reserve(broadcast); !errors.Is(err, wshub.ErrHubFull) {
+		load := m.apps["shop"].heaviestLoad(wide)
+		must(t, m.reserve(wide, load))
+		if err := m.reserve(wide, load); !errors.Is(err, wshub.ErrHubFull) {
 			t.Errorf("the second: %v", err)
 		}
 
-		m.change(func() { m.send(m.apps["shop"], &one) })
-		must(t, m.reserve([]wshub.Target{one})) // in the place of what was sent
+		m.outgoing.Add(-load)
+		for range 2 * len(wide) { // each gives its place back
+			must(t, publish(l.hub[0], name, pusher.Quote(strings.Repeat("x", 100_000))))
+		}
 	})
 }
 
@@ -460,6 +464,8 @@ func FuzzPeer(f *testing.F) {
 		}).appendTo(all, allFeatures())
 	}
 	f.Add(all)
+	shared := (&packet{verb: sayPayload, body: frameOf("", "1")}).appendTo(nil, allFeatures())
+	f.Add((&packet{verb: sayPublish}).appendTo(shared, allFeatures()))
 	m := New(Cluster{Features: allFeatures})
 	newHub(f, wshub.Config{}, m)
 	conn, _ := net.Pipe()
@@ -470,7 +476,10 @@ func FuzzPeer(f *testing.F) {
 		c := m.apps["shop"].lock("presence-cache-a")
 		defer c.Release()
 		var k packet
-		for r := bufio.NewReader(bytes.NewReader(b)); readPacket(r, &k) == nil; {
+		for r := bufio.NewReader(bytes.NewReader(b)); readPacket(r, &k) == nil && p.resolve(&k) == nil; {
+			if k.payload != nil {
+				p.expand(&k)
+			}
 			c.source = p
 			c.fromFollower(p, &k)
 			c.fromHome(&k)

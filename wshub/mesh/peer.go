@@ -20,6 +20,8 @@ const (
 	// writePart is how many bytes are written under one deadline. It is also about how many bytes of snapshots the
 	// writer makes for one write.
 	writePart = 64 << 10
+	// maxKeptBuffer is the largest buffer that a connection keeps after a burst, in bytes.
+	maxKeptBuffer = 16 * writePart
 )
 
 // peer is one connection to the hub of another node. A node that reconnects becomes a new peer.
@@ -45,6 +47,10 @@ type peer struct {
 
 	disposable bool // see Cluster.ToDisposable
 
+	// Only the reader uses this group.
+	gotPayload *wshub.Payload // of the last sayPayload
+	frame      []byte         // see expand
+
 	// mesh.mu guards this group.
 	status   status // the last one that it sent
 	saidBye  bool
@@ -59,6 +65,8 @@ type peer struct {
 	owed    list.List                  // of *channel: those that have something to say when the writer has time
 	places  map[*channel]*list.Element // in owed, which has each channel once
 	closed  bool
+
+	sentPayload *wshub.Payload // of the last sayPayload
 }
 
 func newPeer(m *Mesh, node string, conn net.Conn) *peer {
@@ -96,15 +104,27 @@ func (p *peer) offer(k *packet) bool {
 // blocks.
 func (p *peer) send(k *packet) {
 	p.mu.Lock()
-	hopeless := len(p.out) > p.limit()+p.overdraft()
+	hopeless := p.hopeless()
 	if !hopeless && !p.closed {
-		p.out = k.appendTo(p.out, p.mesh.Features())
+		p.put(k)
 	}
 	p.mu.Unlock()
 
 	p.changed.Broadcast()
 	if hopeless {
 		p.close()
+	}
+}
+
+// hopeless reports whether even the overdraft is used up. The caller holds mu.
+func (p *peer) hopeless() bool { return len(p.out) > p.limit()+p.overdraft() }
+
+// put adds a packet to those that wait. The caller holds mu.
+func (p *peer) put(k *packet) {
+	if f := p.mesh.Features(); k.payload == nil {
+		p.out = k.appendTo(p.out, f)
+	} else {
+		p.putShared(*k, f)
 	}
 }
 
@@ -157,7 +177,7 @@ func (p *peer) oweNothing(c *channel) {
 
 func (p *peer) close() {
 	p.mu.Lock()
-	p.closed, p.out, p.places = true, nil, nil
+	p.closed, p.out, p.places, p.sentPayload = true, nil, nil, nil
 	p.owed.Init()
 	p.mu.Unlock()
 
@@ -169,7 +189,7 @@ func (p *peer) close() {
 func (p *peer) write() {
 	var b []byte
 	for {
-		if cap(b) > 16*writePart {
+		if cap(b) > maxKeptBuffer {
 			b = nil // do not keep the large buffer of a burst
 		}
 		var more bool

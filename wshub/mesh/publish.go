@@ -9,20 +9,26 @@ import (
 // Publish gives the events to the homes of all their channels, or, with an error, to none.
 func (m *Mesh) Publish(s *wshub.Posts) error {
 	a := m.apps[s.App.ID]
+	if sharesPayloads(m.Features()) {
+		s.Share()
+	}
+
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-
 	if err := s.Address(a.route); err != nil {
 		return err
 	}
 	if m.Disposable && slices.ContainsFunc(s.Targets, func(t wshub.Target) bool { return t.Home == nil }) {
 		return errNoHome
 	}
-	if err := m.reserve(s.Targets); err != nil {
+
+	load := a.heaviestLoad(s.Targets)
+	if err := m.reserve(s.Targets, load); err != nil {
 		return err
 	}
-	for i := range s.Targets {
-		m.send(a, &s.Targets[i])
+	m.send(a, s.Targets)
+	if load > 0 {
+		m.outgoing.Add(-load)
 	}
 	return nil
 }
@@ -48,25 +54,55 @@ func homeOf(t *wshub.Target) *peer {
 	return home
 }
 
-// reserve counts all frames, as outgoing or as queued, or none.
-func (m *Mesh) reserve(targets []wshub.Target) error {
-	var remote int64
+// packetBytes is about how many bytes a sayPublish has beside its names and its body.
+const packetBytes = 32
+
+// load is what one Publish sends to one home.
+type load struct {
+	home    *peer
+	bytes   int64
+	payload *wshub.Payload // the last one that bytes includes
+}
+
+// heaviestLoad returns the most bytes that the targets put on one connection.
+func (a *app) heaviestLoad(targets []wshub.Target) (most int64) {
+	loads := make([]load, 0, 8)
 	for i := range targets {
-		if t := &targets[i]; t.Home != nil {
-			remote += int64(len(t.Frame))
+		t := &targets[i]
+		home := homeOf(t)
+		if home == nil {
+			continue
 		}
+		at := slices.IndexFunc(loads, func(l load) bool { return l.home == home })
+		if at < 0 {
+			at, loads = len(loads), append(loads, load{home: home})
+		}
+
+		l := &loads[at]
+		l.bytes += int64(packetBytes + len(a.ID) + len(t.Name) + len(t.Frame))
+		if t.Payload != nil && t.Payload != l.payload {
+			l.payload = t.Payload
+			l.bytes += int64(len(t.Payload.Bytes()))
+		}
+		most = max(most, l.bytes)
 	}
-	if remote == 0 {
+	return most
+}
+
+// reserve counts the heaviest load of the targets as outgoing, and their frames for this node as queued. After an
+// error it counts nothing. The caller subtracts the load when it has sent the targets.
+func (m *Mesh) reserve(targets []wshub.Target, load int64) error {
+	if load == 0 {
 		return m.reserveQueued(targets)
 	}
 
 	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
 	err := wshub.ErrHubFull
-	if m.outgoing.Add(remote) <= m.cfg.MaxOutgoingBytes {
+	if m.outgoing.Add(load) <= m.cfg.MaxOutgoingBytes {
 		err = m.reserveQueued(targets)
 	}
 	if err != nil {
-		m.outgoing.Add(-remote)
+		m.outgoing.Add(-load)
 	}
 	return err
 }
@@ -82,17 +118,63 @@ func (m *Mesh) reserveQueued(targets []wshub.Target) error {
 	return m.hub.Reserve(targets)
 }
 
-func (m *Mesh) send(a *app, t *wshub.Target) {
-	rerouted := m.rerouted(a, t)
-	if home := homeOf(t); home != nil {
-		home.sent.note(t.Hash, m.round)
-		home.send(&packet{
-			verb: sayPublish, app: a.ID, channel: string(t.Name),
-			origin: t.Origin, except: t.Except, rerouted: rerouted, body: t.Frame,
+// send gives the targets to their homes, in the order of their events.
+func (m *Mesh) send(a *app, targets []wshub.Target) {
+	for len(targets) > 0 {
+		n := 1
+		switch t := &targets[0]; {
+		case t.Payload != nil:
+			for n < len(targets) && targets[n].Payload == t.Payload {
+				n++
+			}
+			m.sendShared(a, targets[:n])
+		case t.Home != nil:
+			k := m.packetFor(a, t)
+			homeOf(t).send(&k)
+		default:
+			m.arrive(a, t)
+		}
+		targets = targets[n:]
+	}
+}
+
+// sendShared is send for the targets of one payload.
+func (m *Mesh) sendShared(a *app, targets []wshub.Target) {
+	served := make([]*peer, 0, 8)
+	for i := range targets {
+		home := homeOf(&targets[i])
+		if home == nil || slices.Contains(served, home) {
+			continue
+		}
+		served = append(served, home)
+
+		home.sendAll(func(yield func(packet) bool) {
+			for j := i; j < len(targets); j++ {
+				if t := &targets[j]; homeOf(t) == home && !yield(m.packetFor(a, t)) {
+					return
+				}
+			}
 		})
-		m.outgoing.Add(-int64(len(t.Frame)))
-		return
 	}
 
+	for i := range targets {
+		if t := &targets[i]; t.Home == nil {
+			m.arrive(a, t)
+		}
+	}
+}
+
+// packetFor returns the sayPublish of a target on another node, and notes that its channel was published to.
+func (m *Mesh) packetFor(a *app, t *wshub.Target) packet {
+	homeOf(t).sent.note(t.Hash, m.round)
+	return packet{
+		verb: sayPublish, app: a.ID, channel: string(t.Name), origin: t.Origin, except: t.Except,
+		rerouted: m.rerouted(a, t), body: t.Frame, payload: t.Payload,
+	}
+}
+
+// arrive gives an event to its channel on this node.
+func (m *Mesh) arrive(a *app, t *wshub.Target) {
+	rerouted := m.rerouted(a, t)
 	t.Arrive(func() { partOf(t.Channel).accept(publication{Event: t.Event, rerouted: rerouted, turns: &m.turns}) })
 }

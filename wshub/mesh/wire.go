@@ -45,6 +45,9 @@ const (
 
 	// To the home of a channel, from feature level 2 on.
 	sayMiss // a subscriber has found the cache empty
+
+	// About the two nodes, from feature level 6 on.
+	sayPayload // body: what each later sayPublish or sayEvent without a body stands for; see payload.go
 )
 
 // packet has the fields of all verbs. The bytes of a received packet are valid until the next read.
@@ -69,10 +72,12 @@ type packet struct {
 	body        []byte
 	events      []packet // serial, except, age, body: the last events of the history
 	members     []packet // user, body
+
+	payload *wshub.Payload // no field on the wire: see payload.go
 }
 
 func (p *packet) event() wshub.Event {
-	return wshub.Event{Frame: p.body, Except: p.except, Origin: p.origin}
+	return wshub.Event{Frame: p.body, Except: p.except, Origin: p.origin, Payload: p.payload}
 }
 
 var errPacket = errors.New("malformed packet")
@@ -182,7 +187,7 @@ func (p *packet) valid() bool {
 
 	switch p.verb {
 	case sayPublish, sayEvent:
-		return wshub.WholeFrame(p.body)
+		return len(p.body) == 0 || wshub.WholeFrame(p.body)
 	case saySnapshot, sayHandOver:
 		return p.Epoch != 0 && (p.body == nil || wshub.WholeFrame(p.body))
 	case sayDoubt:

@@ -1,0 +1,58 @@
+package wshub
+
+import "bytes"
+
+// Payload is the part of an event that all of its channels share: its name and its data. It lets a broker send an
+// event to another node once, however many channels it has. It owns its bytes, and never changes.
+type Payload struct {
+	frame []byte // of the event without a channel
+	head  []byte // the frame's text before the place of the channel
+	tail  []byte // and after it
+}
+
+// NewPayload is the reverse of Bytes. It copies b, and returns nil if b is no payload.
+func NewPayload(b []byte) *Payload {
+	if !WholeFrame(b) {
+		return nil
+	}
+	return splitPayload(bytes.Clone(b))
+}
+
+func splitPayload(frame []byte) *Payload {
+	text := payload(frame)
+	at := bytes.Index(text, []byte(`,"data":`)) // it cannot be in the name, whose quotes are escaped
+	if at < 0 {
+		return nil
+	}
+	return &Payload{frame: frame, head: text[:at], tail: text[at:]}
+}
+
+// Bytes returns the payload for another node. The caller must not change it.
+func (p *Payload) Bytes() []byte { return p.frame }
+
+// AppendFrame appends the event's frame for one channel.
+func (p *Payload) AppendFrame(b []byte, channel string) []byte {
+	field := appendString(append(make([]byte, 0, 64), `,"channel":`...), channel)
+	b = appendHeader(b, opText, len(p.head)+len(field)+len(p.tail))
+	return append(append(append(b, p.head...), field...), p.tail...)
+}
+
+// Share gives a Payload to each event that has several channels. Address then makes no frames of such an event for
+// other nodes.
+func (s *Posts) Share() {
+	for i := 1; i < len(s.posts); i++ {
+		p, before := &s.posts[i], &s.posts[i-1]
+		if !p.sameEvent {
+			continue
+		}
+		if before.payload == nil {
+			before.payload = splitPayload(appendEvent(make([]byte, 0, len(p.data)+64), p.event, nil, p.data))
+		}
+		p.payload = before.payload
+	}
+}
+
+// Wants reports whether this node has a use for an event of the channel: it has the channel, or would cache the event.
+func (a *LiveApp) Wants(channel string) bool {
+	return kindOf(channel)&cached != 0 || a.find([]byte(channel)) != nil
+}
