@@ -23,10 +23,10 @@ import (
 
 const (
 	apiPrefix = "/apps/"
-	// maxPosts is how many channels an event may be for, and maxEvents how many events a batch
-	// may have.
-	maxPosts  = 100
-	maxEvents = 10
+	// maxPosts is how many channels all events of a request may have together.
+	maxPosts = 100_000
+	// maxRaisedBody is how far Config.MaxBatchEvents and Config.MaxEventChannels raise the limit of a body, in bytes.
+	maxRaisedBody = 16 << 20
 	// signedFor is how far the time of a signature may be from ours.
 	signedFor = 600 * time.Second
 	// maxUnsigned is how much of a body is read before the signature is checked, in bytes.
@@ -99,7 +99,7 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (answer, error) {
 		return nil, refused(fasthttp.StatusForbidden, "the application is disabled")
 	}
 
-	body, err := h.body(ctx)
+	body, err := a.body(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +177,7 @@ func (a *App) SignRequest(method, path string, query url.Values, body []byte, no
 	query.Set("auth_signature", a.requestMAC(method, path, &args, byKey))
 }
 
-// checkSignature checks a request's key, signature and time. Hub.body checks the body's hash.
+// checkSignature checks a request's key, signature and time. LiveApp.body checks the body's hash.
 func (a *LiveApp) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Time) error {
 	query := ctx.QueryArgs()
 	if string(query.Peek("auth_key")) != a.Key {
@@ -201,10 +201,18 @@ func (a *LiveApp) checkSignature(ctx *fasthttp.RequestCtx, path string, now time
 	return nil
 }
 
+// maxBody is the largest body of a request, in bytes.
+func (h *Hub) maxBody() int {
+	sizeOf := func(events, channels int) int { // JSON needs at most six bytes to escape one
+		return events*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + channels*MaxChannel + 4096
+	}
+	raised := min(sizeOf(h.cfg.MaxBatchEvents, h.cfg.MaxEventChannels), maxRaisedBody)
+	return max(sizeOf(DefaultMaxBatchEvents, DefaultMaxEventChannels), raised)
+}
+
 // body reads the body and checks its signed hash.
-func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
-	// JSON needs at most six bytes to escape one.
-	limit := maxEvents*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + maxPosts*MaxChannel + 4096
+func (a *LiveApp) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
+	limit := a.hub.maxBody()
 	stream := cmp.Or[io.Reader](ctx.RequestBodyStream(), http.NoBody) // every body is a stream: see newServer
 	b, err := io.ReadAll(io.LimitReader(stream, int64(limit)+1))
 	if err != nil {
@@ -213,6 +221,7 @@ func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
 	if len(b) > limit {
 		// A close with unread bytes resets the connection, and the client may then miss the answer.
 		_, _ = io.CopyN(io.Discard, stream, maxDiscarded)
+		a.Reached(limitRequest, "")
 		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the body has more than %d bytes", limit)
 	}
 
@@ -270,9 +279,6 @@ func (a *LiveApp) getChannel(r apiRequest) (answer, error) {
 	if kindOf(name) == nameless {
 		return nil, invalid("%q is no name of a channel", clip(name))
 	}
-	if kindOf(name)&presence == 0 && asks(attributes, "user_count") {
-		return nil, invalid("only presence channels have a user_count")
-	}
 
 	all := a.ask(questionFor(attributes, name))
 	return all.answer(all.info(name, "occupied,"+attributes)), nil
@@ -280,10 +286,6 @@ func (a *LiveApp) getChannel(r apiRequest) (answer, error) {
 
 func (a *LiveApp) getChannels(r apiRequest) (answer, error) {
 	prefix, attributes := string(r.query.Peek("filter_by_prefix")), string(r.query.Peek("info"))
-	if !strings.HasPrefix(prefix, "presence-") && asks(attributes, "user_count") {
-		return nil, invalid("only presence channels have a user_count: add filter_by_prefix=presence-")
-	}
-
 	q := questionFor(attributes)
 	q.Prefix = &prefix
 	all := a.ask(q)

@@ -119,13 +119,13 @@ func TestAPI(t *testing.T) {
 	api.expect(200, `{"channels":{"presence-x":{},"x":{},"y":{}}}`, "GET", "/apps/shop/channels", "")
 	api.expect(200, `{"channels":{"presence-x":{"user_count":1}}}`,
 		"GET", "/apps/shop/channels", "", "filter_by_prefix=presence-", "info=user_count")
-	api.expect(400, "filter_by_prefix", "GET", "/apps/shop/channels", "", "info=user_count")
+	api.expect(200, `"presence-x":{"user_count":1}`, "GET", "/apps/shop/channels", "", "info=user_count")
 	api.expect(200, `{"occupied":true,"subscription_count":2}`, "GET", "/apps/shop/channels/x",
 		"", "info=subscription_count")
 	api.expect(200, `{"occupied":false}`, "GET", "/apps/shop/channels/nobody", "")
 	api.expect(200, `{"cache":{"data":"4","ttl":1800},"occupied":false}`,
 		"GET", "/apps/shop/channels/cache-y", "", "info=cache")
-	api.expect(400, "presence", "GET", "/apps/shop/channels/x", "", "info=user_count")
+	api.expect(200, `{"occupied":true}`, "GET", "/apps/shop/channels/x", "", "info=user_count")
 	api.expect(200, `{"users":[{"id":"ada"}]}`, "GET", "/apps/shop/channels/presence-x/users", "")
 	api.expect(200, `{"users":[]}`, "GET", "/apps/shop/channels/presence-y/users", "")
 	api.expect(400, "presence", "GET", "/apps/shop/channels/x/users", "")

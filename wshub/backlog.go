@@ -239,6 +239,7 @@ func (c *conn) shed() {
 	defer c.mu.Unlock()
 	switch c.state {
 	case open:
+		c.reached(limitPendingSockets)
 		c.closeSlow()
 	case closing:
 		c.end()

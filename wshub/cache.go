@@ -63,6 +63,9 @@ func (c *cache) set(ch *Channel, frame []byte, at int64) {
 	c.by[l.cacheKey] = c.order.PushBack(l)
 	c.size += l.size()
 	for c.size > c.limit {
+		if oldest := c.order.Front().Value.(*lastEvent); c.ttl(oldest) > 0 {
+			oldest.app.Reached(limitCache, oldest.channel)
+		}
 		c.remove(c.order.Front())
 	}
 }

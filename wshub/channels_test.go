@@ -256,7 +256,7 @@ func TestUsers(t *testing.T) {
 		c.Close()
 	}
 	ada.Expect("who leaves", ada.Next(), watched("offline", "bob"))
-	for _, data := range []string{`{"id":"eve"}`, `{"id":7}`, `{}`, ``} {
+	for _, data := range []string{`{"id":"eve"}`, `{"id":true}`, `{}`, ``} {
 		c := ada
 		if data != `{"id":"eve"}` { // who is not the one that has signed in
 			c = connect(t, addr)

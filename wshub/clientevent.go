@@ -16,16 +16,20 @@ func (c *conn) clientEvent(r request) {
 
 	switch {
 	case c.app.MaxClientEvents < 0:
+		c.app.Reached(limitClientEvents, r.Channel)
 		c.sendError(0, "the application takes no client events")
 	case sub == nil:
 		c.sendError(0, "client events are for channels that the socket has subscribed to")
 	case sub.channel.kind&private == 0 || sub.channel.kind&encrypted != 0:
 		c.sendError(0, "client events are for private and presence channels without encryption")
 	case longer([]byte(r.Event), MaxEvent):
+		c.app.Reached(limitNames, r.Event)
 		c.sendError(0, "the name of an event has at most 200 characters")
 	case len(data) > h.cfg.MaxHTTPEventBytes:
+		c.app.Reached(limitHTTPEventBytes, r.Channel)
 		c.sendError(0, "the data of the event are too large")
 	case !c.mayTalk():
+		c.app.Reached(limitClientEvents, r.Channel)
 		c.sendError(errTooOften, "too many client events in a second")
 	default:
 		if err := h.pass(sub, r, data); err != nil {

@@ -91,12 +91,14 @@ func (c *conn) write(frames []byte) {
 	noRoom := c.visitor.over(h.cfg.MaxVisitorBytes)
 	limit := max(h.cfg.MaxVisitorBytes, maxBacklog) // for a socket whose visitor has none
 	if c.backlogSize() > 0 && (noRoom || int64(c.backlog.own) > limit) {
+		c.reached(limitVisitorBytes)
 		c.closeSlow()
 		return
 	}
 
 	rest := c.put(frames)
 	if len(rest) > 0 && noRoom { // a close could only follow the rest, which may be megabytes
+		c.reached(limitVisitorBytes)
 		h.slow.Add(1)
 		c.end()
 		return
@@ -200,6 +202,7 @@ func (c *conn) checkTimeouts(now int64, ping, pong time.Duration) {
 	case c.state != open:
 	case c.backlog != nil: // it has enough to read, and the ping may be in the backlog
 		if stalled > stallLimit {
+			c.reached(limitBacklog)
 			c.closeSlow()
 		}
 	case c.pingedAt > seen:

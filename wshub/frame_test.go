@@ -72,7 +72,7 @@ func FuzzParseFrame(f *testing.F) {
 	f.Add(masked(0x81, strings.Repeat("x", 300)))
 	f.Add([]byte{0x81, 0xff, 0, 0, 0, 0, 0, 1, 0, 1})
 	f.Fuzz(func(t *testing.T, b []byte) {
-		got, size, err := parseFrame(bytes.Clone(b), maxMessage)
+		got, size, err := parseFrame(bytes.Clone(b), defaultMaxMessage)
 		if err != nil || size == 0 {
 			return
 		}
@@ -80,7 +80,7 @@ func FuzzParseFrame(f *testing.F) {
 			t.Fatalf("%d bytes of %d", size, len(b))
 		}
 		for i := range size {
-			if _, n, err := parseFrame(bytes.Clone(b[:i]), maxMessage); n != 0 || err != nil {
+			if _, n, err := parseFrame(bytes.Clone(b[:i]), defaultMaxMessage); n != 0 || err != nil {
 				t.Fatalf("%d of %d bytes are a frame: %v", i, size, err)
 			}
 		}

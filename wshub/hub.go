@@ -29,6 +29,8 @@ const (
 	DefaultPing              = 30 * time.Second
 	DefaultMaxEventBytes     = 256 << 10
 	DefaultMaxHTTPEventBytes = 10 << 10
+	DefaultMaxBatchEvents    = 10
+	DefaultMaxEventChannels  = 100
 	DefaultMaxPendingBytes   = 64 << 20
 	DefaultMaxOutgoingBytes  = 32 << 20
 	// DefaultMaxVisitorConnections lets everybody in an office have several pages open.
@@ -58,6 +60,10 @@ type Config struct {
 	MaxEventBytes int
 	// MaxHTTPEventBytes limits the data of an event from the HTTP API or from a client. 0: DefaultMaxHTTPEventBytes.
 	MaxHTTPEventBytes int
+	// MaxBatchEvents is how many events a batch of the HTTP API may have, and MaxEventChannels how many channels an
+	// event of that API. 0: the defaults.
+	MaxBatchEvents   int
+	MaxEventChannels int
 	// MaxPendingBytes is how many bytes may wait to be written. An event that waits for fan-out counts once for each
 	// of its shards, and one shard may use half of the limit. When new events need the space, the hub closes the
 	// sockets that are furthest behind. The last events of cache channels get an extra quarter. 0:
@@ -112,8 +118,7 @@ type Hub struct {
 	backlogBytes  atomic.Int64 // bytes in backlogs, and other bytes that are kept for a single socket
 	shedding      sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
 	visitors      visitors
-	complained    atomic.Int64 // the hub's time when the log last said that a visitor has too many sockets
-	saidFull      atomic.Int64 // likewise, that the memory is used up
+	tallies       [limitCount]tally
 	subscriptions atomic.Int64
 	cache         cache
 	counts        counts
@@ -207,6 +212,8 @@ func (c *Config) setDefaults() {
 	c.Ping = cmp.Or(c.Ping, DefaultPing)
 	c.MaxEventBytes = cmp.Or(c.MaxEventBytes, DefaultMaxEventBytes)
 	c.MaxHTTPEventBytes = cmp.Or(c.MaxHTTPEventBytes, DefaultMaxHTTPEventBytes)
+	c.MaxBatchEvents = cmp.Or(c.MaxBatchEvents, DefaultMaxBatchEvents)
+	c.MaxEventChannels = cmp.Or(c.MaxEventChannels, DefaultMaxEventChannels)
 	c.MaxPendingBytes = cmp.Or(c.MaxPendingBytes, DefaultMaxPendingBytes)
 	c.MaxOutgoingBytes = cmp.Or(c.MaxOutgoingBytes, DefaultMaxOutgoingBytes)
 	c.MaxVisitorConnections = cmp.Or(c.MaxVisitorConnections, DefaultMaxVisitorConnections)
@@ -305,6 +312,7 @@ func (h *Hub) tick() {
 		}
 	}
 	h.counts.tell()
+	h.logLimits(now)
 	h.cache.forgetMisses(now)
 	if !paused { // during a pause, other nodes may have reported these ends
 		h.broker.EndDue(time.Duration(now))
@@ -397,6 +405,7 @@ func (h *Hub) Close() {
 	}
 	h.broker.Close()
 	h.hooks.stop()
+	h.logLimits(h.time.Load())
 
 	h.mu.Lock()
 	if h.handed != nil {

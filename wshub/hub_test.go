@@ -160,13 +160,10 @@ func TestRefusals(t *testing.T) {
 	refused("/app/shop?protocol=7", nil, 4001) // an id is no key
 	refused("/app/off?protocol=7", nil, 4003)
 	refused("/?protocol=7", nil, 4005)
-	refused("/app/key/more?protocol=7", nil, 4005)
+	refused("/app/nobody/key?protocol=7", nil, 4001)
 	refused("/app/key?protocol=x", nil, 4006)
 	for _, q := range []string{"?protocol=4", "?protocol=8"} {
 		refused("/app/key"+q, nil, 4007)
-	}
-	for _, q := range []string{"", "?protocol="} {
-		refused("/app/key"+q, nil, 4008)
 	}
 	for _, o := range []string{
 		"https://example.net", "https://example.org.evil.net", "https://evilexample.com", "null",
@@ -207,6 +204,7 @@ func TestRequests(t *testing.T) {
 		{"GET", "/up", 200},
 		{"HEAD", "/up", 200},
 		{"POST", "/up", 405},
+		{"GET", "/pogo/health", 200},
 		{"GET", "/", 404},
 		{"GET", "/app/", 404},
 		{"GET", "/app/key/more", 404},

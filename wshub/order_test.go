@@ -255,4 +255,7 @@ func TestVisitors(t *testing.T) {
 	if text := log.String(); strings.Count(text, "trusted_proxies") != 1 || !strings.Contains(text, "2001:db8::3") {
 		t.Errorf("the log says %q", text)
 	}
+	if got := strings.Join(reachedNames(h), " "); got != "visitor_connections visitor_subscriptions visitor_bytes" {
+		t.Errorf("these limits were reached: %s", got)
+	}
 }

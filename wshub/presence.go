@@ -16,6 +16,12 @@ const (
 	maxUser = 128
 )
 
+// What newMember returns at a limit.
+var (
+	errLargeMember = errors.New("channel_data may have 8192 bytes")
+	errLongUser    = errors.New("a user_id has 1 to 128 bytes")
+)
+
 // Member is a user on a presence channel. It is present while any of the last three fields says so.
 type Member struct {
 	id      string
@@ -56,7 +62,7 @@ func newMember(data string) (*Member, error) {
 		Info json.RawMessage `json:"user_info"`
 	}
 	if len(data) > maxMember {
-		return nil, errors.New("channel_data may have 8192 bytes")
+		return nil, errLargeMember
 	}
 	if json.Unmarshal([]byte(data), &d) != nil {
 		return nil, errors.New("channel_data must be a JSON object with a user_id")
@@ -75,8 +81,11 @@ func userID(value json.RawMessage) (string, error) {
 		return "", errors.New("there must be a user_id, a string or a number")
 	}
 	id := string(unquote(value))
-	if id == "" || len(id) > maxUser {
+	switch {
+	case id == "":
 		return "", errors.New("a user_id has 1 to 128 bytes")
+	case len(id) > maxUser:
+		return "", errLongUser
 	}
 	return id, nil
 }

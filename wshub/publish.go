@@ -3,6 +3,7 @@ package wshub
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"math/bits"
 	"sync"
 	"unicode/utf8"
@@ -26,6 +27,14 @@ var (
 	ErrHubFull = errors.New("hub queue full")
 	// ErrShardFull is returned when one shard has no space for the event.
 	ErrShardFull = errors.New("shard queue full")
+)
+
+// The kinds of ErrHubFull that only a cluster has. Nothing was published, and the publisher may try again.
+var (
+	// ErrOutgoingFull is returned at Config.MaxOutgoingBytes.
+	ErrOutgoingFull = fmt.Errorf("%w", ErrHubFull)
+	// ErrNoHome is returned by a node that is never a home, and does not reach that of a channel.
+	ErrNoHome = fmt.Errorf("%w: this worker node does not reach the home of the channel", ErrHubFull)
 )
 
 // Message is one event for the subscribers of channels. Publish keeps none of its bytes.
@@ -130,13 +139,16 @@ func (h *Hub) Publish(m Message) error {
 
 	for _, c := range m.Channels {
 		if longer(c, MaxChannel) {
+			a.Reached(limitNames, string(c))
 			return ErrChannelTooLong
 		}
 	}
 	if longer(m.Event, MaxEvent) {
+		a.Reached(limitNames, string(m.Event))
 		return ErrEventTooLong
 	}
 	if len(m.Data) > h.cfg.MaxEventBytes {
+		a.Reached(limitEventBytes, string(m.Event))
 		return ErrTooLarge
 	}
 	if !json.Valid(m.Data) || !utf8.Valid(m.Data) {
@@ -162,8 +174,14 @@ func (h *Hub) publish(a *LiveApp, s *Posts) error {
 		}
 	}
 
-	if err == nil {
+	switch {
+	case err == nil:
 		h.messages.Add(uint64(len(s.posts)))
+	case errors.Is(err, ErrNoHome): // no limit
+	case errors.Is(err, ErrOutgoingFull):
+		a.Reached(limitOutgoing, string(s.posts[0].event))
+	case errors.Is(err, ErrHubFull), errors.Is(err, ErrShardFull):
+		a.Reached(LimitPendingEvents, string(s.posts[0].event))
 	}
 	return err
 }

@@ -10,11 +10,20 @@ import (
 )
 
 const (
-	// maxMessage is the largest message of a client, in bytes.
-	maxMessage = 64 << 10
+	// defaultMaxMessage and largestMaxMessage are the bounds of Hub.maxMessage. Each read copies the part of a message
+	// that has come so far, so that must stay small.
+	defaultMaxMessage = 64 << 10
+	largestMaxMessage = 256<<10 + messageOverhead
+	// messageOverhead is how many bytes a message may have beside the data of its event.
+	messageOverhead = 1 << 10
 	// maxChannels is how many channels one socket may subscribe to.
 	maxChannels = 1024
 )
+
+// maxMessage is the largest message of a client, in bytes.
+func (h *Hub) maxMessage() int {
+	return min(max(h.cfg.MaxHTTPEventBytes+messageOverhead, defaultMaxMessage), largestMaxMessage)
+}
 
 // receive reads once from a readable socket into buf, which is the shard's. If more is left, epoll
 // reports the socket again.
@@ -35,7 +44,7 @@ func (c *conn) receive(buf []byte) {
 // consume handles the frames of b, which it may change, and keeps what is left.
 func (c *conn) consume(b []byte) {
 	for len(b) > 0 && !c.gone {
-		f, size, err := parseFrame(b, maxMessage)
+		f, size, err := parseFrame(b, c.shard.hub.maxMessage())
 		if err != nil {
 			c.fail(err)
 			b = nil
@@ -65,6 +74,7 @@ func (c *conn) keep(b []byte) {
 	c.charge(n - c.charged)
 	c.charged = n
 	if h := c.shard.hub; more && (h.freeBytes() < 0 || c.visitor.over(h.cfg.MaxVisitorBytes)) {
+		c.reachedBudget()
 		c.close(closeOverfull, "no room for messages in pieces")
 		c.text = nil // a client can take seconds to close
 		c.keep(nil)
@@ -76,6 +86,7 @@ func (c *conn) fail(err error) {
 	switch {
 	case errors.Is(err, errOversized):
 		code = closeOversized
+		c.reached(limitMessageBytes)
 	case errors.Is(err, errNotUTF8):
 		code = closeNotUTF8
 	}
@@ -120,7 +131,7 @@ func (c *conn) frame(f frame) {
 			return
 		}
 
-		if len(c.text)+len(f.payload) > maxMessage {
+		if len(c.text)+len(f.payload) > c.shard.hub.maxMessage() {
 			c.fail(errOversized)
 			return
 		}
@@ -198,6 +209,7 @@ func (c *conn) refuse(channel, kind string, status int, message string) {
 
 func (c *conn) subscribe(d requestData) {
 	if !c.maySubscribe() {
+		c.reached(limitSubscriptionRate)
 		c.refuse(d.Channel, "LimitReached", 429,
 			"too many subscriptions in a short time, on this socket or on those of its address: try again later")
 		return
@@ -205,6 +217,7 @@ func (c *conn) subscribe(d requestData) {
 
 	k := kindOf(d.Channel)
 	if k == nameless {
+		c.app.noteLongName(d.Channel, MaxChannel)
 		c.refuse(d.Channel, "ChannelError", 400,
 			"a channel's name has 1 to 256 of the characters A-Z a-z 0-9 _ - = @ , . ;")
 		return
@@ -229,6 +242,9 @@ func (c *conn) subscribe(d requestData) {
 	if k&presence != 0 {
 		var err error
 		if m, err = c.member(d.ChannelData); err != nil {
+			if errors.Is(err, errLargeMember) || errors.Is(err, errLongUser) {
+				c.app.Reached(limitUserBytes, d.Channel)
+			}
 			c.refuse(d.Channel, "ChannelError", 400, err.Error())
 			return
 		}

@@ -66,6 +66,10 @@ func (c *Channel) resume(r *recovery) (serial uint64, recovered bool) {
 	}
 
 	c.trimHistory()
+	if r.Epoch == c.Epoch && r.Serial < c.history.floor {
+		c.app.Reached(LimitHistory, c.name)
+	}
+
 	switch next := c.NextSerial(); {
 	case r.Epoch == c.Epoch && r.Serial >= c.history.floor && r.Serial < next+maxLead:
 		return r.Serial, true

@@ -2,6 +2,7 @@ package wshub
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/tls"
 	"errors"
 	"io"
@@ -10,7 +11,6 @@ import (
 	"net/netip"
 	"os"
 	"strconv"
-	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -52,13 +52,16 @@ func (h *Hub) newServer() *fasthttp.Server {
 }
 
 func (h *Hub) handle(ctx *fasthttp.RequestCtx) {
-	key, isApp := bytes.CutPrefix(ctx.Path(), []byte("/app/"))
+	rest, isApp := bytes.CutPrefix(ctx.Path(), []byte("/app/"))
+	key, _, below := bytes.Cut(rest, []byte("/"))
 	switch {
 	case string(ctx.Path()) == "/up":
-		h.up(ctx)
+		h.up(ctx, "text/plain; charset=utf-8", "OK\n")
+	case string(ctx.Path()) == "/pogo/health":
+		h.up(ctx, "application/json", `{"status":"ok"}`)
 	case hasPrefix(ctx.Path(), apiPrefix):
 		h.api(ctx)
-	case isApp && len(key) > 0 && bytes.IndexByte(key, '/') < 0:
+	case isApp && len(key) > 0 && (!below || websocket.FastHTTPIsWebSocketUpgrade(ctx)):
 		a := h.keys[string(key)]
 		code, reason := h.refusal(ctx, a)
 		h.open(ctx, a, code, reason)
@@ -71,7 +74,7 @@ func (h *Hub) handle(ctx *fasthttp.RequestCtx) {
 }
 
 // up is for load balancers.
-func (h *Hub) up(ctx *fasthttp.RequestCtx) {
+func (h *Hub) up(ctx *fasthttp.RequestCtx, contentType, body string) {
 	switch {
 	case !ctx.IsGet() && !ctx.IsHead():
 		ctx.Error("", fasthttp.StatusMethodNotAllowed)
@@ -79,14 +82,15 @@ func (h *Hub) up(ctx *fasthttp.RequestCtx) {
 	case h.leaving.Load():
 		ctx.Error("leaving\n", fasthttp.StatusServiceUnavailable)
 	default:
-		ctx.SuccessString("text/plain; charset=utf-8", "OK\n")
+		ctx.SuccessString(contentType, body)
 	}
 }
 
 // open upgrades a request to a socket. If code is not 0, it refuses the client with that code. The refusal goes over
 // the socket, because a browser hides the answer to a failed handshake from the page.
 func (h *Hub) open(ctx *fasthttp.RequestCtx, a *LiveApp, code int, reason string) {
-	from, legacy := h.client(ctx), ctx.QueryArgs().GetUintOrZero("protocol") < 6
+	protocol, _ := protocolOf(ctx) // refusal has checked it
+	from, legacy := h.client(ctx), protocol < 6
 	err := upgrader.Upgrade(ctx, func(ws *websocket.Conn) {
 		if code == 0 {
 			code, reason = h.take(&conn{app: a, legacy: legacy}, ws, from)
@@ -110,17 +114,19 @@ func (h *Hub) client(ctx *fasthttp.RequestCtx) netip.Addr {
 	return forwarded.Proxies(h.cfg.TrustedProxies).Client(said, peer)
 }
 
+// protocolOf returns the version of the protocol that a client asks for, or 7 if it names none.
+func protocolOf(ctx *fasthttp.RequestCtx) (int, error) {
+	return strconv.Atoi(cmp.Or(string(ctx.QueryArgs().Peek("protocol")), "7"))
+}
+
 // refusal says why the request gets no socket; code 0: it gets one, if there is space.
 func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *LiveApp) (code int, reason string) {
-	version := string(ctx.QueryArgs().Peek("protocol"))
-	protocol, err := strconv.Atoi(version)
+	protocol, err := protocolOf(ctx)
 	switch {
 	case a == nil:
 		return closeNoApp, "no application has this key"
 	case a.Disabled:
 		return closeDisabled, "the application is disabled"
-	case version == "":
-		return closeNoProtocol, "the request must say which protocol: 5, 6 or 7"
 	case err != nil:
 		return closeVersion, "the protocol must be a number: 5, 6 or 7"
 	case protocol < 5 || protocol > 7: // what differs is in the clients
@@ -136,51 +142,30 @@ func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *LiveApp) (code int, reason st
 // admit counts one more socket, unless there is no space for it.
 func (h *Hub) admit(a *LiveApp, from netip.Addr) (v *visitor, code int, reason string) {
 	if !h.hasRoom(1, 0) {
+		a.Reached(limitMemory, "")
 		return nil, closeOverfull, "the server has no memory for more sockets"
 	}
 	if h.connections.Add(1) > int64(h.cfg.MaxConnections) {
 		h.connections.Add(-1)
+		a.Reached(limitConnections, "")
 		return nil, closeOverfull, "the server has no room for more sockets"
 	}
 	if a.connections.Add(1) > int64(a.MaxConnections) && a.MaxConnections > 0 {
 		h.dismiss(a)
+		a.Reached(limitAppConnections, "")
 		return nil, closeOverQuota, "the application has as many sockets as it may have"
 	}
 	if v = h.visitors.enter(from); v == nil {
 		h.dismiss(a)
-		h.complain(from)
+		a.Reached(limitVisitorConnections, from.String())
 		return nil, closeOverfull, "too many sockets from this address"
 	}
 	return v, 0, ""
 }
 
-// complain logs, at most once a minute, that an address has too many sockets. The address may be a proxy.
-func (h *Hub) complain(from netip.Addr) {
-	if !h.maySay(&h.complained) {
-		return
-	}
-	h.cfg.Log.Warn("websocket: an address has reached its limit of sockets, and new ones are refused: "+
-		"if it is a proxy, name it in [web] trusted_proxies",
-		"address", from, "max_visitor_connections", h.cfg.MaxVisitorConnections)
-}
-
-// hasRoom is Config.HasRoom, and logs a refusal at most once a minute.
+// hasRoom is Config.HasRoom.
 func (h *Hub) hasRoom(sockets, subscriptions int) bool {
-	if h.cfg.HasRoom == nil || h.cfg.HasRoom(sockets, subscriptions) {
-		return true
-	}
-	if h.maySay(&h.saidFull) {
-		h.cfg.Log.Warn("websocket: the node's memory is used up, so new sockets and subscriptions are refused: "+
-			`"pogod doctor" says how much it needs`,
-			"sockets", h.connections.Load(), "subscriptions", h.subscriptions.Load())
-	}
-	return false
-}
-
-// maySay reports whether a minute has passed since saidAt, and then sets it to the hub's time.
-func (h *Hub) maySay(saidAt *atomic.Int64) bool {
-	now, last := h.time.Load(), saidAt.Load()
-	return (last == 0 || now-last >= int64(time.Minute)) && saidAt.CompareAndSwap(last, now)
+	return h.cfg.HasRoom == nil || h.cfg.HasRoom(sockets, subscriptions)
 }
 
 func (h *Hub) dismiss(a *LiveApp) {
@@ -193,7 +178,7 @@ func refuse(ws *websocket.Conn, code int, reason string) {
 	defer func() { _ = ws.Close() }() // the client was told
 	_ = ws.SetWriteDeadline(time.Now().Add(refusalLimit))
 	_ = ws.SetReadDeadline(time.Now().Add(refusalLimit))
-	ws.SetReadLimit(maxMessage)
+	ws.SetReadLimit(defaultMaxMessage)
 
 	if ws.WriteMessage(websocket.TextMessage, payload(errorFrame(code, reason))) != nil {
 		return

@@ -132,7 +132,7 @@ func (c *conn) epoll(op int) error {
 // read serves the sockets until poll is closed.
 func (s *shard) read() {
 	events := make([]unix.EpollEvent, 128)
-	buf := make([]byte, 2*maxMessage) // a frame that is too large is known by its header
+	buf := make([]byte, 2*s.hub.maxMessage()) // a frame that is too large is known by its header
 	n, pollEvery := 0, s.hub.cfg.PollEvery
 	wait := func(fd uintptr) bool {
 		n, _ = unix.EpollWait(int(fd), events, 0) // -1 if interrupted: the loop below asks again
@@ -360,6 +360,7 @@ func (b *batch) send(sub *subscription, from, to int) {
 	}
 
 	if c.backlog != nil && c.backlog.size-c.backlog.own+to-from > maxBacklog {
+		c.reached(limitBacklog)
 		c.closeSlow()
 		return
 	}

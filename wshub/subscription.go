@@ -44,16 +44,24 @@ func (c *conn) subscribeTo(name string, m *Member, from *recoverData) (refused s
 
 	switch {
 	case !ch.kept && ch.part.Clogged():
+		c.reached(limitPendingSockets)
 		c.close(closeOverfull, "too many subscriptions wait for another node")
 		return ""
 	case m != nil && c.visitor.over(h.cfg.MaxVisitorBytes):
+		c.reached(limitVisitorBytes)
 		return "too much is kept for the sockets of this address"
 	case m != nil && ch.members[m.id] == nil && len(ch.members) >= c.app.MaxMembers:
+		c.app.Reached(limitMembers, name)
 		return "the channel has as many members as it may have"
-	case len(c.channels) < maxChannels && !h.hasRoom(0, 1):
+	case len(c.channels) >= maxChannels:
+		c.reached(limitSocketChannels)
+		return "too many channels on this socket, or on those of its address"
+	case !h.hasRoom(0, 1):
+		c.reached(limitMemory)
 		c.close(closeOverfull, "the server has no memory for more subscriptions") // no client repeats a refused one
 		return ""
-	case len(c.channels) >= maxChannels || !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions):
+	case !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions):
+		c.reached(limitVisitorSubscriptions)
 		return "too many channels on this socket, or on those of its address"
 	}
 
@@ -104,6 +112,7 @@ func (c *Channel) admit(sub *subscription, r *recovery) bool {
 	case ahead:
 		socket.close(closeOverfull, "the clock of this node is behind that of your last one: come back later")
 	case r.validPass && (h.freeBytes() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
+		socket.reachedBudget()
 		socket.close(closeOverfull, "no room for missed events: come back later")
 	default:
 		socket.write(c.replay(r, from, recovered))

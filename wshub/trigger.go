@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/valyala/fasthttp"
@@ -47,30 +46,21 @@ func eventIn(query *fasthttp.Args) (e apiEvent) {
 var anySocketID = regexp.MustCompile(`^\d+\.\d+$`)
 
 // posts checks an event and appends one post for each of its channels. It leaves all of them in Channels.
-func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
+func (e *apiEvent) posts(a *LiveApp, to []post) ([]post, error) {
 	if e.Channel != "" {
 		e.Channels = append(e.Channels, e.Channel)
 	}
-
-	if e.Name == "" || longer([]byte(e.Name), MaxEvent) {
-		return nil, invalid("an event has a name of 1 to %d characters", MaxEvent)
-	}
-	if len(e.Channels) == 0 || len(e.Channels) > maxPosts {
-		return nil, invalid("an event has 1 to %d channels", maxPosts)
-	}
-	for _, c := range e.Channels {
-		if kindOf(c) == nameless {
-			return nil, invalid("%q is no name of a channel", clip(c))
-		}
+	if err := e.checkNames(a); err != nil {
+		return nil, err
 	}
 
 	if len(e.Data) == 0 {
 		return nil, invalid("an event has data")
 	}
 	data := unquote(e.Data)
-	if len(data) > h.cfg.MaxHTTPEventBytes {
-		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes",
-			h.cfg.MaxHTTPEventBytes)
+	if limit := a.hub.cfg.MaxHTTPEventBytes; len(data) > limit {
+		a.Reached(limitHTTPEventBytes, e.channel())
+		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes", limit)
 	}
 
 	except, ok := parseSocketID([]byte(e.SocketID))
@@ -78,12 +68,42 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 		return nil, invalid("%q is no socket_id", clip(e.SocketID))
 	}
 
+	if len(to)+len(e.Channels) > maxPosts {
+		a.Reached(limitRequest, "")
+		return nil, invalid("the events of a request have at most %d channels together", maxPosts)
+	}
+	name, seen := []byte(e.Name), map[string]bool{}
 	for i, c := range e.Channels {
-		if !slices.Contains(e.Channels[:i], c) {
-			to = append(to, post{channel: []byte(c), event: []byte(e.Name), data: data, except: except, sameEvent: i > 0})
+		if !seen[c] {
+			seen[c] = true
+			to = append(to, post{channel: []byte(c), event: name, data: data, except: except, sameEvent: i > 0})
 		}
 	}
 	return to, nil
+}
+
+// checkNames checks the name of an event, and its channels.
+func (e *apiEvent) checkNames(a *LiveApp) error {
+	if e.Name == "" || longer([]byte(e.Name), MaxEvent) {
+		a.noteLongName(e.Name, MaxEvent)
+		return invalid("an event has a name of 1 to %d characters", MaxEvent)
+	}
+
+	limit := a.hub.cfg.MaxEventChannels
+	if len(e.Channels) > limit {
+		a.Reached(limitEventChannels, e.Name)
+	}
+	if len(e.Channels) == 0 || len(e.Channels) > limit {
+		return invalid("an event has 1 to %d channels", limit)
+	}
+
+	for _, c := range e.Channels {
+		if kindOf(c) == nameless {
+			a.noteLongName(c, MaxChannel)
+			return invalid("%q is no name of a channel", clip(c))
+		}
+	}
+	return nil
 }
 
 // channel is the channel that the info of a checked event in a batch is about.
@@ -95,7 +115,7 @@ func (a *LiveApp) publish(events []apiEvent) error {
 	defer s.release()
 	for i := range events {
 		var err error
-		if s.posts, err = events[i].posts(a.hub, s.posts); err != nil {
+		if s.posts, err = events[i].posts(a, s.posts); err != nil {
 			return err
 		}
 	}
@@ -134,8 +154,13 @@ func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
 	if err := json.Unmarshal(r.body, &b); err != nil {
 		return nil, invalid("the body is no batch: %v", err)
 	}
-	if len(b.Batch) == 0 || len(b.Batch) > maxEvents {
-		return nil, invalid("a batch has 1 to %d events", maxEvents)
+
+	limit := a.hub.cfg.MaxBatchEvents
+	if len(b.Batch) > limit {
+		a.Reached(limitBatchEvents, "")
+	}
+	if len(b.Batch) == 0 || len(b.Batch) > limit {
+		return nil, invalid("a batch has 1 to %d events", limit)
 	}
 	if err := a.publish(b.Batch); err != nil {
 		return nil, err

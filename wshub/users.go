@@ -22,6 +22,16 @@ type user struct {
 	info json.RawMessage
 }
 
+// signedID is the id with which a user signs in.
+type signedID string
+
+// UnmarshalJSON also takes a number.
+func (s *signedID) UnmarshalJSON(value []byte) error {
+	id, err := userID(value)
+	*s = signedID(id)
+	return err
+}
+
 // watchedID is an entry of a watchlist. It is empty if no user can have it as an id.
 type watchedID string
 
@@ -39,17 +49,22 @@ func (c *conn) signIn(d requestData) error {
 	}
 
 	var data struct {
-		ID      string          `json:"id"`
+		ID      signedID        `json:"id"`
 		Info    json.RawMessage `json:"user_info"`
 		Watched []watchedID     `json:"watchlist"`
 	}
-	if json.Unmarshal([]byte(d.UserData), &data) != nil || data.ID == "" || len(data.ID) > maxUser {
-		return errors.New("user_data must be a JSON object: its id is a string of 1 to 128 bytes, its watchlist a list")
+	err := json.Unmarshal([]byte(d.UserData), &data)
+	id := string(data.ID)
+	if errors.Is(err, errLongUser) || len(data.Info) > maxUserInfo {
+		c.reached(limitUserBytes)
+	}
+	if err != nil || id == "" {
+		return errors.New("user_data must be a JSON object: its id has 1 to 128 bytes, and its watchlist is a list")
 	}
 	if len(data.Info) > maxUserInfo {
 		return errors.New("user_info may have 21 KiB")
 	}
-	if c.user != nil && c.user.id != data.ID {
+	if c.user != nil && c.user.id != id {
 		return errors.New("another user has signed in on this socket")
 	}
 
@@ -59,7 +74,7 @@ func (c *conn) signIn(d requestData) error {
 		return nil
 	}
 
-	u := &user{id: data.ID, info: data.Info}
+	u := &user{id: id, info: data.Info}
 	c.charge(len(u.info))
 	c.mu.Lock()
 	c.user = u
@@ -95,6 +110,7 @@ func (c *conn) watch(list []watchedID) {
 		}
 	}
 	if len(list) > maxWatched {
+		c.reached(limitWatchlist)
 		c.sendError(errWatchlist, "only the first 100 users of the watchlist are accepted: "+strings.Join(ids, ", "))
 	}
 

@@ -62,7 +62,7 @@ type webhooks struct {
 	wake chan struct{} // holds one signal: there is something to push
 	stop context.CancelFunc
 
-	mu       sync.Mutex            // guards the rest; no other lock is taken under it
+	mu       sync.Mutex            // guards the rest; only a tally's lock is taken under it
 	unpushed []*webhook            // oldest first
 	open     map[*LiveApp]*webhook // the unpushed webhooks that still accept events
 	size     int                   // of all that are not in the queue; beyond a quarter of the budget events are lost
@@ -99,6 +99,7 @@ func (w *webhooks) enqueue(a *LiveApp, e hookEvent, earlier Report) Stamp {
 	}
 	if int64(w.size) > w.hub.cfg.MaxPendingBytes/4 {
 		w.lost++
+		a.Reached(limitWebhooks, e.Channel)
 		return stampAt(at, 0)
 	}
 

@@ -5151,6 +5151,10 @@ components:
           type: integer
         gaps: {description: 'times that a channel was sent pusher:missed', format: int64, type: integer}
         history_bytes: {description: of events kept for clients that were away, format: int64, type: integer}
+        limits:
+          description: those that have refused or dropped something
+          items: {$ref: '#/components/schemas/HubLimit'}
+          type: array
         listen: {description: 'host:port', type: string}
         max_pending_bytes:
           description: The [websocket] max_pending_bytes in force. In little memory it is less than the default.
@@ -5163,6 +5167,21 @@ components:
         subscriptions: {description: of all sockets together, format: int64, type: integer}
         webhooks_lost: {description: events dropped because the queue did not accept them, format: int64, type: integer}
       required: [listen, connections, channels, messages, slow_closed, pending_bytes, peers, history_bytes, gaps, drops, webhooks_lost]
+      type: object
+    HubLimit:
+      properties:
+        app: {description: 'the id of the app, the last time', type: string}
+        count: {description: how often, format: int64, type: integer}
+        effect: {description: 'what was refused or dropped, for people', type: string}
+        key:
+          description: 'to raise, such as "[[websocket.app]] max_members"; "": there is none'
+          type: string
+        last_at: {description: of the last time, format: date-time, type: string}
+        name: {description: such as "members", type: string}
+        subject:
+          description: the channel, event or address, the last time; may be cut short, or ""
+          type: string
+      required: [name, effect, key, count, last_at, app, subject]
       type: object
     Identity:
       properties:

@@ -245,6 +245,19 @@ type Hub struct {
 	Gaps         uint64 `json:"gaps"`          // times that a channel was sent pusher:missed
 	Drops        uint64 `json:"drops"`         // times that another node could not accept a channel's events at once
 	WebhooksLost uint64 `json:"webhooks_lost"` // events dropped because the queue did not accept them
+
+	Limits []HubLimit `json:"limits,omitempty"` // those that have refused or dropped something
+}
+
+// HubLimit is a limit that this node's hub has reached since the node started.
+type HubLimit struct {
+	Name    string    `json:"name"`    // such as "members"
+	Effect  string    `json:"effect"`  // what was refused or dropped, for people
+	Key     string    `json:"key"`     // to raise, such as "[[websocket.app]] max_members"; "": there is none
+	Count   uint64    `json:"count"`   // how often
+	LastAt  time.Time `json:"last_at"` // of the last time
+	App     string    `json:"app"`     // the id of the app, the last time
+	Subject string    `json:"subject"` // the channel, event or address, the last time; may be cut short, or ""
 }
 
 // Web describes the pages of this node. It is at most a second old. Counters are since the node started.

@@ -235,7 +235,10 @@ var details = map[string]string{
 		"its last socket closes. The HTTP process keeps a quarter of its descriptors for pages, and answers 503 " +
 		"to sockets beyond that.",
 	"[websocket] max_http_event_bytes": "A body that is over 16 MiB too large may end in a reset connection " +
-		"instead of the answer 413.",
+		"instead of the answer 413. A client's whole message may have 1 KiB more than this, but at least 64 KiB " +
+		"and at most 257 KiB.",
+	"[websocket] max_batch_events": "However high it is, a request has at most 100,000 channels in all. Its body " +
+		"has at most 16 MiB, or 60 times max_http_event_bytes if that is more.",
 	"[websocket] max_connections": "Each node counts only its own sockets, as for the other limits.",
 
 	"[[websocket.app]] secret": "secret_file = \"PATH\" reads it from a file instead. That file may have 64 KiB, " +

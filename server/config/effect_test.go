@@ -79,6 +79,8 @@ func TestOver(t *testing.T) {
 		"[cluster] credential":                  inCluster + "credential = '" + someCredential + "'\n",
 		"[websocket] tls":                       "[websocket]\ntls = { cert = \"c\", key = \"k\" }\n",
 		"[websocket] max_http_event_bytes":      "[websocket]\nmax_http_event_bytes = 777\n",
+		"[websocket] max_batch_events":          "[websocket]\nmax_batch_events = 777\n",
+		"[websocket] max_event_channels":        "[websocket]\nmax_event_channels = 777\n",
 		"[websocket] max_visitor_connections":   "[websocket]\nmax_visitor_connections = 777\n",
 		"[websocket] max_visitor_subscriptions": "[websocket]\nmax_visitor_subscriptions = 777\n",
 		"[websocket] on_web":                    "[websocket]\non_web = false\n",

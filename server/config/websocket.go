@@ -20,6 +20,8 @@ type Websocket struct {
 	Ping              time.Duration
 	MaxEventBytes     int
 	MaxHTTPEventBytes int
+	MaxBatchEvents    int
+	MaxEventChannels  int
 	MaxPendingBytes   int64 // see PendingWithin
 	PendingChosen     bool  // max_pending_bytes is set, to any value
 	MaxConnections    int

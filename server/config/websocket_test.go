@@ -13,6 +13,7 @@ func TestWebsocket(t *testing.T) {
 	if c := parsed(t, "[websocket]\n", nil); !reflect.DeepEqual(c.Websocket, Websocket{
 		Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
 		MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
+		MaxBatchEvents: 10, MaxEventChannels: 100,
 		MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
 		History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 	}) {
@@ -28,6 +29,8 @@ max_event_bytes = 8_388_608
 max_pending_bytes = 1
 max_connections = 7
 max_http_event_bytes = 8
+max_batch_events = 21
+max_event_channels = 22
 max_visitor_connections = 9
 max_visitor_subscriptions = 10
 max_visitor_bytes = 11
@@ -57,6 +60,7 @@ webhook_events = ["Cache_Miss"]
 		MaxPendingBytes: 1, PendingChosen: true, VisitorBytesChosen: true,
 		MaxConnections:    7,
 		MaxHTTPEventBytes: 8, MaxVisitorConnections: 9, MaxVisitorSubscriptions: 10, MaxVisitorBytes: 11,
+		MaxBatchEvents: 21, MaxEventChannels: 22,
 		History: 12 * time.Second, MaxHistoryEvents: 13, MaxHistoryBytes: 14,
 		Apps: []WebsocketApp{{
 			ID: "1", Key: "k1", Secret: "s1", MaxMembers: 1000, MaxClientEvents: 10, WebhookEvents: usual,

@@ -92,6 +92,7 @@ func hubConfig(
 	w := all.Websocket
 	cfg := wshub.Config{
 		Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxHTTPEventBytes: w.MaxHTTPEventBytes,
+		MaxBatchEvents: w.MaxBatchEvents, MaxEventChannels: w.MaxEventChannels,
 		MaxConnections:        w.MaxConnections,
 		MaxVisitorConnections: w.MaxVisitorConnections, MaxVisitorSubscriptions: w.MaxVisitorSubscriptions,
 		MaxVisitorBytes: w.MaxVisitorBytes, TrustedProxies: all.Web.Proxies(),
@@ -172,6 +173,7 @@ func (s *sockets) status() wshub.Status {
 func (s *sockets) shown() (h status.Hub) {
 	if s.hub != nil {
 		h.Listen, h.Status, h.MaxPending = s.addr.String(), s.hub.Status, s.maxPending
+		h.Limits = s.hub.LimitsReached
 	}
 	if s.mesh != nil {
 		h.Differences = s.mesh.Differences

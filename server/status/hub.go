@@ -14,6 +14,7 @@ type Hub struct {
 	Listen      string
 	MaxPending  int64 // bytes
 	Status      func() wshub.Status
+	Limits      func() []wshub.LimitReached
 	Differences func() []string // how the apps of other nodes differ; nil on a single node
 }
 
@@ -23,11 +24,15 @@ func (h Hub) doc() *api.Hub {
 		return nil
 	}
 	s := h.Status()
-	return &api.Hub{
+	doc := &api.Hub{
 		Listen: h.Listen, Connections: s.Connections, Channels: s.Channels, Messages: s.Messages,
 		SlowClosed: s.Slow, Pending: s.Pending, MaxPending: h.MaxPending, Subscriptions: s.Subscriptions,
 		Peers: s.Peers, History: s.History, Gaps: s.Gaps, Drops: s.Drops, WebhooksLost: s.WebhooksLost,
 	}
+	for _, l := range h.Limits() {
+		doc.Limits = append(doc.Limits, api.HubLimit(l))
+	}
+	return doc
 }
 
 // note describes how the apps of other nodes differ from this node's. It returns "" if they are the same.

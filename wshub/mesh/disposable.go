@@ -1,11 +1,8 @@
 package mesh
 
 import (
-	"fmt"
 	"slices"
 	"time"
-
-	"pogod/wshub"
 )
 
 // A disposable node may come and go at any time, so nothing depends on it. It publishes, follows and answers
@@ -20,9 +17,6 @@ const (
 	// stepRounds is how long a move waits for a disposable node.
 	stepRounds = 4
 )
-
-// errNoHome is a full hub to publishers: nothing was published, and they may try again.
-var errNoHome = fmt.Errorf("%w: this worker node does not reach the home of the channel", wshub.ErrHubFull)
 
 func (m *Mesh) reachesHomes() bool {
 	v := m.view.Load()

@@ -94,7 +94,8 @@ func TestDisposableNodeRefusesWhatItCannotDeliver(t *testing.T) {
 				c, own := l.client(0, b), l.client(2, b)
 				l.cut(2, from...)
 				l.staysSettled()
-				if err := publish(l.hub[2], b, "0"); !errors.Is(err, errNoHome) || l.inspect(2, b, (*channel).Home) {
+				err := publish(l.hub[2], b, "0")
+				if !errors.Is(err, wshub.ErrNoHome) || l.inspect(2, b, (*channel).Home) {
 					l.t.Fatal("it acts as the home:", err)
 				}
 				if len(from) == 1 {

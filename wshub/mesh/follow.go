@@ -111,6 +111,9 @@ func (c *channel) fromHome(k *packet) {
 
 // restore updates the copy from a snapshot. Subscribers get the events that they lack, or pusher:missed.
 func (c *channel) restore(k *packet) {
+	if k.Epoch == c.Epoch && k.before > c.Serial {
+		c.app.Reached(wshub.LimitHistory, c.Name())
+	}
 	if k.Epoch != c.Epoch || k.before > c.Serial {
 		c.TellGap(k.Epoch)
 		c.RaiseFloor(k.before)

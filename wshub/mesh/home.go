@@ -82,6 +82,7 @@ func (c *channel) number(e publication) {
 func (c *channel) hold(e publication) {
 	m := c.app.mesh
 	if m.heldFull() {
+		c.app.Reached(wshub.LimitPendingEvents, c.Name())
 		c.dropped = true
 		return
 	}

@@ -19,7 +19,7 @@ func (m *Mesh) Publish(s *wshub.Posts) error {
 		return err
 	}
 	if m.Disposable && slices.ContainsFunc(s.Targets, func(t wshub.Target) bool { return t.Home == nil }) {
-		return errNoHome
+		return wshub.ErrNoHome
 	}
 
 	load := a.heaviestLoad(s.Targets)
@@ -97,7 +97,7 @@ func (m *Mesh) reserve(targets []wshub.Target, load int64) error {
 	}
 
 	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
-	err := wshub.ErrHubFull
+	err := wshub.ErrOutgoingFull
 	if m.outgoing.Add(load) <= m.cfg.MaxOutgoingBytes {
 		err = m.reserveQueued(targets)
 	}

@@ -66,11 +66,12 @@ func (h *hub) before(application http.Handler) http.Handler {
 	})
 }
 
-// opensSocket recognizes a request for a WebSocket at /app/{key}. No script could answer that, so a wrong key
-// is for the hub too, which tells the client.
+// opensSocket recognizes a request for a WebSocket at or below /app/{key}. No script could answer that, so a wrong
+// key is for the hub too, which tells the client.
 func opensSocket(r *http.Request) bool {
 	key, ok := strings.CutPrefix(r.URL.Path, "/app/")
-	return ok && key != "" && !strings.Contains(key, "/") && r.Method == http.MethodGet && r.Proto == "HTTP/1.1" &&
+	key, _, _ = strings.Cut(key, "/")
+	return ok && key != "" && r.Method == http.MethodGet && r.Proto == "HTTP/1.1" &&
 		strings.EqualFold(r.Header.Get("Upgrade"), "websocket") &&
 		strings.Contains(strings.ToLower(strings.Join(r.Header["Connection"], ",")), "upgrade")
 }

@@ -129,6 +129,7 @@ func TestHubSockets(t *testing.T) { // alone, for it counts descriptors and goro
 			for range rounds {
 				open("key", "4100", visitor).Close()
 				open("wrong", "4001", nil).Close()
+				open("wrong/more", "4001", nil).Close()
 				open("key", "4009", http.Header{"Origin": {"https://example.com"}}).Close()
 				open("key", "established", http.Header{"Cookie": {strings.Repeat("x", 20_000)}}).Close()
 			}

@@ -545,6 +545,7 @@ declare namespace Api {
 		drops: number;
 		gaps: number;
 		history_bytes: number;
+		limits?: Array<HubLimit>;
 		listen: string;
 		max_pending_bytes?: number;
 		messages: number;
@@ -553,6 +554,16 @@ declare namespace Api {
 		slow_closed: number;
 		subscriptions?: number;
 		webhooks_lost: number;
+	}
+
+	interface HubLimit {
+		app: string;
+		count: number;
+		effect: string;
+		key: string;
+		last_at: Time;
+		name: string;
+		subject: string;
 	}
 
 	interface Identity {

@@ -4,6 +4,7 @@ import { calmly, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Card, Choice, Empty, Heading, Match, Missing, Note } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
+import { HubLimits } from "./hublimits.js";
 
 /** @typedef {Api.ChannelList["channels"][0]} Channel */
 
@@ -66,5 +67,6 @@ export function Channels({ params }) {
 		${unanswered.length > 0 && html`<${Note} tone="warn">
 			The sockets of ${unanswered.join(", ")} are not counted.
 		<//>`}
+		${app && html`<${HubLimits} />`}
 		${card}`;
 }
