@@ -104,7 +104,10 @@ nav:
       - Limits in Laravel and Symfony: docs/details/frameworks.md
       - Settings of the PHP packages: docs/details/php-settings.md
       - Remote workers and their supervisor: docs/details/remote-workers.md
+      - What comes along from the former queue: docs/details/former-queue.md
+      - Differences from Pogo: docs/details/pogo.md
       - Changes after release 0.2: docs/details/from-0.2.md
+      - Differences from Reverb: docs/details/reverb.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md

@@ -207,7 +207,7 @@ func (p *Pool) keys() []key {
 			"How long a task may wait for a process."),
 		row("finish_tasks", boolean(&p.FinishTasks, false), Live,
 			"A task that has begun runs to its end, also after its caller has timed out or ended. It keeps its process "+
-				"for so long, and only shutdown_timeout interrupts it."))
+				"for so long, also through a reload, and only shutdown_timeout interrupts it."))
 }
 
 func (s *Schedule) keys() []key {

@@ -90,7 +90,10 @@ func TestOnlyAShutdownStopsATaskOfAPoolThatFinishesThem(t *testing.T) {
 	r := b.reply(runner.next("default", 0, 0, ""))
 
 	b.result(script.await(1, 0), taskResult{1, link.Broke, "no result within the time-out of 0s: its task runs on"})
-	r = b.reply(runner.next("default", r.number, link.Returned, "late"))
+	r = b.reply(runner.next("default", r.number, link.Refused, "declined"))
+	if s := b.d.Status()[0]; s.Failed != 1 || s.LastError != "a task has failed after its caller timed out: declined" {
+		t.Errorf("%+v", s)
+	}
 	b.result(script.await(2, 0), taskResult{2, link.Broke, "no result within the time-out of 0s: its task runs on"})
 	if stops := b.interrupts(); len(stops) != 0 || b.d.Status()[0].Running != 1 {
 		t.Errorf("%+v", stops)

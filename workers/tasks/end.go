@@ -5,9 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/cut"
 	"pogod/internal/link"
 	"pogod/workers/hosts"
 )
+
+const mostErrorBytes = 1 << 10
 
 // endLocked ends a task, if it runs. mu is held.
 func (d *Dispatch) endLocked(number uint64, outcome link.Outcome, result []byte) {
@@ -17,6 +20,11 @@ func (d *Dispatch) endLocked(number uint64, outcome link.Outcome, result []byte)
 	}
 	d.freeLocked(t)
 	if t.canceled != "" {
+		if !t.isStopped && outcome != link.Returned { // its caller is gone, so only the status can tell
+			t.pool.figures.Failed++
+			t.pool.figures.LastError = cut.First("a task has failed after "+t.canceled+": "+string(result), mostErrorBytes)
+			t.pool.figures.LastErrorAt = d.cfg.Clock.Now()
+		}
 		return
 	}
 

@@ -115,6 +115,8 @@ final class InstallTest extends TestCase
             key = "k"
             secret_file = "storage/pogod-7.key"
             allowed_origins = ["a.test"]
+            max_members = 10000
+            max_client_events = 10000
 
             TOML, $this->project->read('pogod.toml'));
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));

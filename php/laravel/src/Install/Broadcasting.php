@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Install;
 
+use Illuminate\Support\Arr;
 use Illuminate\Support\Facades\File;
 use Illuminate\Support\Str;
 
@@ -47,22 +48,66 @@ final class Broadcasting
         $secret = $app['secret'] ?: $plan->env['REVERB_APP_SECRET'] = self::secretOf((string) $id);
 
         $plan->addWebSocketApp((string) $id, $key, $secret);
-        self::choose($plan);
+        self::choose($plan, self::encrypting([$current]));
     }
 
     public static function takeOverReverb(Plan $plan): void
     {
         Reverb::takeOver($plan);
-        self::choose($plan);
+        self::choose($plan, self::encrypting([config('broadcasting.default'), 'reverb']));
     }
 
-    private static function choose(Plan $plan): void
+    /**
+     * A key counts even without a value, which only the server's .env may have.
+     *
+     * @param list<?string> $connections
+     * @return ?string the first of them that has a key for encrypted channels
+     */
+    private static function encrypting(array $connections): ?string
     {
-        $current = config('broadcasting.default');
-        if ($current === 'pogod') {
-            return;
+        return Arr::first($connections, function (?string $name): bool {
+            $options = (array) config("broadcasting.connections.$name.options");
+
+            return Arr::hasAny($options, ['encryption_master_key_base64', 'encryption_master_key']);
+        });
+    }
+
+    /** The broadcaster "pogod" does not encrypt. So a connection that does stays, and publishes to pogod over HTTP. */
+    private static function choose(Plan $plan, ?string $encrypting): void
+    {
+        $isChosen = config('broadcasting.default') === 'pogod';
+        if ($encrypting !== null) {
+            self::keep($plan, $encrypting);
+        } elseif (!$isChosen) {
+            self::choosePogod($plan);
         }
 
+        if (!$isChosen) {
+            $plan->todo[] = PagesSetup::areServed($plan->toml)
+                ? "Give Echo the host and port of pogod's pages, and build the assets again."
+                : 'Let nginx pass the WebSockets at /app/ to [websocket] listen, by default 127.0.0.1:8081. '
+                    . 'If Echo needs another address or key for that, build the assets again.';
+        }
+    }
+
+    private static function keep(Plan $plan, string $connection): void
+    {
+        if (config('broadcasting.default') === 'pogod') {
+            $plan->urgent[] = "The connection $connection has a key for encrypted channels, and the broadcaster pogod "
+                . "does not encrypt. If you use such channels, broadcast with $connection again.";
+        } else {
+            $plan->notes[] = "The broadcaster is not changed, because the connection $connection has a key for "
+                . 'encrypted channels, and the broadcaster pogod does not encrypt.';
+        }
+
+        $plan->todo[] = "Give the connection $connection in config/broadcasting.php the id, key and secret of the "
+            . "[[websocket.app]], and the host, port and scheme of pogod's pages or of [websocket] listen. "
+            . 'It needs the package pusher/pusher-php-server, so require that in composer.json.';
+    }
+
+    private static function choosePogod(Plan $plan): void
+    {
+        $current = config('broadcasting.default');
         $variable = (new ConfigFile('broadcasting'))->variableOfDefault(self::VARIABLES);
         if ($variable === null) {
             $plan->todo[] = "To broadcast with pogod, write 'default' => 'pogod' in config/broadcasting.php.";
@@ -70,11 +115,6 @@ final class Broadcasting
             $plan->choose($variable, 'pogod', 'broadcasting.default');
             $plan->testEnv[$variable] = $current === 'log' ? 'log' : 'null';
         }
-
-        $plan->todo[] = PagesSetup::areServed($plan->toml)
-            ? "Give Echo the host and port of pogod's pages, and build the assets again."
-            : 'Let nginx pass the WebSockets at /app/ to [websocket] listen, by default 127.0.0.1:8081. '
-                . 'If Echo needs another address or key for that, build the assets again.';
     }
 
     private static function secretOf(string $id): string

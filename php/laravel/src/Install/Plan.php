@@ -119,8 +119,8 @@ final class Plan
         $this->longestJob = max($this->longestJob, (int) ($keys['visibility_timeout'] ?? 0));
     }
 
-    /** An app that pogod.toml has already stays as it is. One whose id is a variable may be this one. */
-    public function addWebSocketApp(string $id, string $key, string $secret, array $keys = []): void
+    /** False: pogod.toml has the app already, and it stays as it is. One whose id is a variable may be this one. */
+    public function addWebSocketApp(string $id, string $key, string $secret, array $keys = []): bool
     {
         $file = self::secretFileOf($id);
         foreach (Toml::of($this->toml)->get('[[websocket.app]]', 'id') as $present) {
@@ -130,7 +130,7 @@ final class Plan
                     $this->todo[] = "Add a [[websocket.app]] for $id, unless that with the id $present is it.";
                 }
 
-                return;
+                return false;
             }
         }
 
@@ -139,6 +139,8 @@ final class Plan
         $this->todo[] = "Deploy $file as you deploy .env: it holds the secret of the WebSockets.";
 
         $this->addTable('[[websocket.app]]', ['id' => $id, 'key' => $key, 'secret_file' => $file] + $keys);
+
+        return true;
     }
 
     public function addTable(string $header, array $keys): void
