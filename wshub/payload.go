@@ -37,18 +37,25 @@ func (p *Payload) AppendFrame(b []byte, channel string) []byte {
 	return append(append(append(b, p.head...), field...), p.tail...)
 }
 
-// Share gives a Payload to each event that has several channels. Address then makes no frames of such an event for
-// other nodes.
+// leastShared is how many bytes an event must have on all of its channels together for a Payload to save time.
+const leastShared = 4 << 10
+
+// Share gives a Payload to each event that has several channels, unless it is small. Address then makes no frames of
+// such an event for other nodes.
 func (s *Posts) Share() {
-	for i := 1; i < len(s.posts); i++ {
-		p, before := &s.posts[i], &s.posts[i-1]
-		if !p.sameEvent {
-			continue
+	for rest := s.posts; len(rest) > 1; {
+		first, n := &rest[0], 1
+		for n < len(rest) && rest[n].sameEvent {
+			n++
 		}
-		if before.payload == nil {
-			before.payload = splitPayload(appendEvent(make([]byte, 0, len(p.data)+64), p.event, nil, p.data))
+
+		if size := len(first.event) + len(first.data); n > 1 && n*size >= leastShared {
+			shared := splitPayload(appendEvent(make([]byte, 0, size+64), first.event, nil, first.data))
+			for i := range n {
+				rest[i].payload = shared
+			}
 		}
-		p.payload = before.payload
+		rest = rest[n:]
 	}
 }
 

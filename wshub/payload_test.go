@@ -2,6 +2,7 @@ package wshub
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -12,11 +13,11 @@ func FuzzPayload(f *testing.F) {
 	f.Add(`","data":`, "#server-to-user-\"é\xff", `,"data":`)
 	f.Add("a,", strings.Repeat("c", 256), strings.Repeat("\n", 70_000))
 	f.Fuzz(func(t *testing.T, event, channel, data string) {
-		if channel == "" {
+		if channel == "" || event == "" {
 			t.Skip()
 		}
 		one := post{event: []byte(event), data: []byte(data), sameEvent: true}
-		s := Posts{posts: []post{one, one}}
+		s := Posts{posts: slices.Repeat([]post{one}, leastShared)}
 		s.Share()
 
 		got := NewPayload(s.posts[1].payload.Bytes()).AppendFrame(nil, channel)

@@ -68,7 +68,8 @@ type Event struct {
 	Except uint64 // a socket that does not get it; 0: none
 	Origin Origin
 
-	// Payload is set if the event has other channels too: see Posts.Share. A target on another node then has no Frame.
+	// Payload may be set if the event has other channels too: see Posts.Share. A target on another node then has no
+	// Frame.
 	Payload *Payload
 }
 

@@ -62,12 +62,12 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 		}
 
 		if gathered = append(gathered, name); r.Intn(2) == 0 || i == cutChannels-1 {
-			node, first := r.Intn(3), i+1-len(gathered)
+			node, first, data := r.Intn(3), i+1-len(gathered), padded(fmt.Sprint(i))
 			for j, name := range gathered {
 				sentAt[first+j], routes[first+j] = time.Now(), l.route(node, name)
-				got.expect(name, fmt.Sprint(i))
+				got.expect(name, data)
 			}
-			must(t, broadcast(l.hub[node], gathered, fmt.Sprint(i)))
+			must(t, broadcast(l.hub[node], gathered, data))
 			gathered = nil
 		}
 		time.Sleep(25 * time.Millisecond) // for the rounds
@@ -115,7 +115,7 @@ func (a *arrivals) record(c *pusher.Client) {
 		case "e":
 			a.events[e.Channel]++
 			if e.Data != a.data[e.Channel] {
-				c.T.Errorf("%s got the data %s in place of %s", e.Channel, e.Data, a.data[e.Channel])
+				c.T.Errorf("%s got the data %.9s in place of %.9s", e.Channel, e.Data, a.data[e.Channel])
 			}
 		case "pusher:missed":
 			a.missedAt[e.Channel] = time.Now()

@@ -17,6 +17,9 @@ import (
 // levelWithoutPayloads is the last feature level that lacks sayPayload.
 const levelWithoutPayloads = 5
 
+// padded makes JSON large enough to get a payload.
+func padded(data string) string { return data + strings.Repeat(" ", 2<<10) }
+
 func channelNames(prefix string, n int) (names []string) {
 	for i := range n {
 		names = append(names, fmt.Sprint(prefix, i))
@@ -115,7 +118,7 @@ func TestPayloadsWaitForTheirLevel(t *testing.T) {
 func TestBroadcastsKeepTheirOrderThroughRestarts(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
-		l := newLAN(t, wshub.Config{MaxHistoryEvents: 100_000})
+		l := newLAN(t, wshub.Config{MaxHistoryEvents: 100_000, MaxHistoryBytes: 16 << 20})
 		names := []string{l.at(0, "a"), l.at(1, "a"), l.at(2, "a")}
 		clients := []*pusher.Client{l.client(0, names[0]), l.client(0, names[1]), l.client(0, names[2])}
 
@@ -124,8 +127,8 @@ func TestBroadcastsKeepTheirOrderThroughRestarts(t *testing.T) {
 		stop := make(chan struct{})
 		for node, h := range l.hub[:2] {
 			publishers.Go(func() { // ended by stop
-				for n := &sent[node]; clock.Sleep(clock.System(), time.Millisecond, stop); *n++ {
-					data := fmt.Sprintf("[%d,%d]", node, *n)
+				for n := &sent[node]; clock.Sleep(clock.System(), 4*time.Millisecond, stop); *n++ {
+					data := padded(fmt.Sprintf("[%d,%d]", node, *n))
 					alone := *n % 4 // 3: none
 					err := broadcast(h, append(names[:alone:alone], names[min(alone+1, 3):]...), data)
 					if alone < 3 {
@@ -147,8 +150,8 @@ func TestBroadcastsKeepTheirOrderThroughRestarts(t *testing.T) {
 			for next != sent {
 				e := c.Next()
 				node := strings.Count(e.Data, "[1,")
-				if want := fmt.Sprintf("[%d,%d]", node, next[node]); e.Data != want {
-					t.Fatalf("%+v, want %s", e, want)
+				if want := padded(fmt.Sprintf("[%d,%d]", node, next[node])); e.Data != want {
+					t.Fatalf("%.20v, want %.20s", e, want)
 				}
 				next[node]++
 			}
@@ -164,11 +167,11 @@ func TestBatchOfBroadcastsKeepsItsOrder(t *testing.T) {
 		first, second := l.client(2, a), l.client(2, b)
 
 		l.api(0).expect(200, "{}", "POST", "/apps/shop/batch_events", fmt.Sprintf(`{"batch":[
-			{"name":"e","data":"1","channels":[%[1]q,%[2]q]}, {"name":"e","data":"2","channel":%[1]q},
-			{"name":"e","data":"3","channels":[%[1]q,%[2]q],"socket_id":%[3]q},
-			{"name":"e","data":"4","channels":[%[2]q,%[1]q,%[2]q]}]}`, a, b, second.ID))
-		first.Gets(a, "1", "2", "3", "4")
-		second.Gets(b, "1", "4")
+			{"name":"e","data":"1%[4]s","channels":[%[1]q,%[2]q]}, {"name":"e","data":"2","channel":%[1]q},
+			{"name":"e","data":"3%[4]s","channels":[%[1]q,%[2]q],"socket_id":%[3]q},
+			{"name":"e","data":"4%[4]s","channels":[%[2]q,%[1]q,%[2]q]}]}`, a, b, second.ID, padded("")))
+		first.Gets(a, padded("1"), "2", padded("3"), padded("4"))
+		second.Gets(b, padded("1"), padded("4"))
 	})
 }
 
