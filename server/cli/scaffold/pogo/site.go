@@ -13,11 +13,11 @@ import (
 
 // site is what is known of the one site that a node serves.
 type site struct {
-	head     directive // its addresses
-	php      directive // its php_server or php
-	root     directive // with the path as its only argument
-	index    directive
-	workers  []worker
+	head    directive // its addresses
+	php     directive // its php_server or php
+	root    directive // with the path as its only argument
+	index   directive
+	workers []worker
 }
 
 // worker is a worker script of FrankenPHP.

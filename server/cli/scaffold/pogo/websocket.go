@@ -27,7 +27,7 @@ var ofWebsocket = map[string]string{
 
 	"handshake_rate": perAddress, "handshake_burst": perAddress,
 	"num_shards":         "the hub chooses their number",
-	"pong_wait":          "the hub has its own time for the answer to a ping",
+	"pong_wait":          "the hub closes a silent socket 30 seconds after [websocket] ping",
 	"enable_compression": "the hub compresses nothing",
 	"webhook_secret":     "webhooks are signed with the app's secret",
 }
@@ -44,11 +44,11 @@ func (c *converter) websocket(d directive) {
 	if !hub.Has("ping") {
 		hub.Set("ping", `"54s"`, asInPogo)
 		hub.Set("max_http_event_bytes", "262144", asInPogo)
-		for _, key := range [][2]string{
-			{"max_visitor_connections", "10_000_000"}, {"max_visitor_subscriptions", "10_000_000"},
-		} {
-			hub.Set(key[0], key[1], noLimit)
-		}
+		hub.Set("max_batch_events", "10_000", noLimit)
+		hub.Set("max_event_channels", "100_000", noLimit)
+		hub.Set("max_visitor_connections", "10_000_000", noLimit)
+		hub.Set("max_visitor_subscriptions", "10_000_000", noLimit)
+		hub.Set("max_visitor_bytes", "1_099_511_627_776", noLimit)
 	}
 
 	c.within(d.Block, ofWebsocket, func(o options) {
