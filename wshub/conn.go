@@ -88,17 +88,18 @@ func (c *conn) write(frames []byte) {
 		return
 	}
 	h := c.shard.hub
-	noRoom := c.visitor.over(h.cfg.MaxVisitorBytes)
+	overdrawn := h.freeBytes() < -h.cfg.MaxPendingBytes // shed comes only with the next event or tick
+	noRoom := overdrawn || c.visitor.over(h.cfg.MaxVisitorBytes)
 	limit := max(h.cfg.MaxVisitorBytes, maxBacklog) // for a socket whose visitor has none
 	if c.backlogSize() > 0 && (noRoom || int64(c.backlog.own) > limit) {
-		c.reached(limitVisitorBytes)
+		c.reachedForAnswer(overdrawn)
 		c.closeSlow()
 		return
 	}
 
 	rest := c.put(frames)
 	if len(rest) > 0 && noRoom { // a close could only follow the rest, which may be megabytes
-		c.reached(limitVisitorBytes)
+		c.reachedForAnswer(overdrawn)
 		h.slow.Add(1)
 		c.end()
 		return

@@ -191,6 +191,15 @@ func (c *conn) reachedBudget() {
 	}
 }
 
+// reachedForAnswer is reached for a socket whose answer finds no room, in the hub or else at its visitor.
+func (c *conn) reachedForAnswer(overdrawn bool) {
+	if overdrawn {
+		c.reached(limitPendingSockets)
+	} else {
+		c.reached(limitVisitorBytes)
+	}
+}
+
 // noteLongName counts a name that was refused, if the reason is its length.
 func (a *LiveApp) noteLongName(name string, limit int) {
 	if len(name) > limit {
