@@ -27,12 +27,17 @@ const (
 	maxPosts = 100_000
 	// maxRaisedBody is how far Config.MaxBatchEvents and Config.MaxEventChannels raise the limit of a body, in bytes.
 	maxRaisedBody = 16 << 20
+	// largeBody is the size in bytes beyond which the hub handles one request at a time. A request takes several times
+	// the size of its body, which no budget counts.
+	largeBody = 1 << 20
 	// signedFor is how far the time of a signature may be from ours.
 	signedFor = 600 * time.Second
 	// maxUnsigned is how much of a body is read before the signature is checked, in bytes.
 	maxUnsigned = 4 << 10
 	// maxDiscarded is how much of a signed body is read beyond its limit, in bytes.
 	maxDiscarded = 16 << 20
+	// chunked is fasthttp's length of a body whose size is not known in advance.
+	chunked = -1
 )
 
 // refusal is an answer other than 200.
@@ -99,6 +104,10 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (answer, error) {
 		return nil, refused(fasthttp.StatusForbidden, "the application is disabled")
 	}
 
+	if n := ctx.Request.Header.ContentLength(); h.maxBody() > largeBody && (n > largeBody || n == chunked) {
+		h.largeRequest.Lock() // the holder's deadline for reading bounds the wait
+		defer h.largeRequest.Unlock()
+	}
 	body, err := a.body(ctx)
 	if err != nil {
 		return nil, err

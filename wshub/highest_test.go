@@ -1,7 +1,11 @@
 package wshub
 
 import (
+	"fmt"
+	"net"
+	"runtime"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -29,4 +33,42 @@ func TestAnswersAreBoundedBetweenTicks(t *testing.T) {
 	if s := h.Status(); s.Pending > 3*budget {
 		t.Errorf("%d bytes wait", s.Pending)
 	}
+}
+
+// It measures the heap, so it is not parallel.
+func TestLargeRequestsAreNotHeldAtOnce(t *testing.T) {
+	const requests, size = 8, 8 << 20
+	_, api := newCaller(t, Config{MaxBatchEvents: 10_000})
+	const path = "/apps/shop/batch_events"
+	body := batchOf(1, 1) + strings.Repeat(" ", size)
+	request := fmt.Appendf(nil, "POST %s?%s HTTP/1.1\r\nHost: hub\r\nContent-Length: %d\r\n\r\n%s",
+		path, api.query("POST", path, body), len(body), body)
+	heap := func() int64 {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int64(m.HeapAlloc)
+	}
+
+	before := heap()
+	var conns []net.Conn
+	var writers sync.WaitGroup
+	for range requests {
+		conn, err := net.Dial("tcp", api.addr)
+		must(t, err)
+		conns = append(conns, conn)
+		must(t, conn.SetWriteDeadline(time.Now().Add(time.Second)))
+		writers.Go(func() { _, _ = conn.Write(request[:len(request)-1]) }) // one that must wait times out
+	}
+	writers.Wait()
+	if held := heap() - before; held > requests*size/2 {
+		t.Errorf("%d requests hold %d MiB", requests, held>>20)
+	}
+	runtime.KeepAlive(request)
+
+	api.expect(200, "{}", "POST", path, batchOf(1, 1)) // a small one does not wait
+	for _, conn := range conns {
+		must(t, conn.Close())
+	}
+	api.expect(200, "{}", "POST", path, body)
 }

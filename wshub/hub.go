@@ -117,6 +117,7 @@ type Hub struct {
 	queued        atomic.Int64 // bytes in the batches of all shards
 	backlogBytes  atomic.Int64 // bytes in backlogs, and other bytes that are kept for a single socket
 	shedding      sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
+	largeRequest  sync.Mutex   // held during a request to the HTTP API that may have over largeBody; it comes first
 	visitors      visitors
 	tallies       [limitCount]tally
 	subscriptions atomic.Int64
