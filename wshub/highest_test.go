@@ -72,3 +72,17 @@ func TestLargeRequestsAreNotHeldAtOnce(t *testing.T) {
 	}
 	api.expect(200, "{}", "POST", path, body)
 }
+
+// It counts allocations, so it is not parallel.
+func TestLongBatchIsRefusedBeforeItIsDecoded(t *testing.T) {
+	_, api := newCaller(t, Config{MaxBatchEvents: 10_000})
+	body := `{"batch":[` + strings.Repeat("{},", 500_000) + `{}]}`
+
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	api.expect(400, "1 to 10000 events", "POST", "/apps/shop/batch_events", body)
+	runtime.ReadMemStats(&after)
+	if used := after.TotalAlloc - before.TotalAlloc; used > 20*uint64(len(body)) {
+		t.Errorf("a body of %d bytes took %d MiB", len(body), used>>20)
+	}
+}

@@ -149,9 +149,10 @@ func (a *LiveApp) postEvent(r apiRequest) (answer, error) {
 	return all.answer(answer{"channels": channels}), nil
 }
 
-func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
-	var b struct{ Batch []apiEvent }
-	if err := json.Unmarshal(r.body, &b); err != nil {
+// decodeBatch returns the events of a batch, if it has neither none nor too many.
+func decodeBatch[Event any](a *LiveApp, body []byte) ([]Event, error) {
+	var b struct{ Batch []Event }
+	if err := json.Unmarshal(body, &b); err != nil {
 		return nil, invalid("the body is no batch: %v", err)
 	}
 
@@ -162,12 +163,25 @@ func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
 	if len(b.Batch) == 0 || len(b.Batch) > limit {
 		return nil, invalid("a batch has 1 to %d events", limit)
 	}
-	if err := a.publish(b.Batch); err != nil {
+	return b.Batch, nil
+}
+
+func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
+	if len(r.body) > largeBody { // count first: an apiEvent can take 40 times the bytes of its text
+		if _, err := decodeBatch[struct{}](a, r.body); err != nil {
+			return nil, err
+		}
+	}
+	batch, err := decodeBatch[apiEvent](a, r.body)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.publish(batch); err != nil {
 		return nil, err
 	}
 
 	var names, attributes []string
-	for _, e := range b.Batch {
+	for _, e := range batch {
 		if e.Info != "" {
 			names, attributes = append(names, e.channel()), append(attributes, e.Info)
 		}
@@ -177,8 +191,8 @@ func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
 	}
 
 	all := a.ask(questionFor(strings.Join(attributes, ","), names...))
-	infos := make([]answer, len(b.Batch))
-	for i, e := range b.Batch {
+	infos := make([]answer, len(batch))
+	for i, e := range batch {
 		if infos[i] = (answer{}); e.Info != "" {
 			infos[i] = all.info(e.channel(), e.Info)
 		}
