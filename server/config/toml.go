@@ -159,7 +159,8 @@ func syntaxError(doc *document, err error) error {
 var firstOpensBlock = regexp.MustCompile(`\A(\s*#.*\n)*\s*([^=\n\[]*\s)?\{[ \t]*(#.*)?\n\s*[^"\s]`)
 
 func isCaddyfile(doc *document) bool {
-	return strings.Contains(strings.ToLower(filepath.Base(doc.name)), "caddyfile") || firstOpensBlock.Match(doc.data)
+	name := strings.ToLower(filepath.Base(doc.name))
+	return strings.Contains(name, "caddyfile") && filepath.Ext(name) != ".toml" || firstOpensBlock.Match(doc.data)
 }
 
 // mistypes are values that people write without quotes, and what to tell them.

@@ -100,3 +100,16 @@ func FuzzLoad(f *testing.F) {
 		wantValid(t, c)
 	})
 }
+
+func TestNameOfACaddyfileHidesNoMistakeInTOML(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{
+		"Caddyfile.prod":      "this is a Caddyfile",
+		"from-caddyfile.toml": "from-caddyfile.toml:2:",
+	} {
+		_, err := parse(&document{name: name, data: []byte("[node]\nname = a\n")})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
