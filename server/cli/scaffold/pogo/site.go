@@ -24,7 +24,7 @@ type site struct {
 type worker struct {
 	from, file, count directive
 	env               []directive
-	isOfSite          bool // its path is relative to the root
+	isInRoot          bool // its path is relative to the root, and not to the working directory
 	hasMatch          bool
 }
 
@@ -110,6 +110,7 @@ func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
 	}
 
 	c.site.php, c.site.root = d, root
+	hasOwnRoot := len(named(d.Block, "root")) > 0
 	if isForSomePaths && d.Name() == "php_server" {
 		c.differs(d, "a node serves its root at every path, and not only at those that match")
 	}
@@ -122,7 +123,7 @@ func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
 		case name == "env":
 			c.pair("[web]", "env", d, d.Args())
 		case name == "worker":
-			c.worker(d, true)
+			c.worker(d, hasOwnRoot)
 		case name == "file_server":
 			c.Open = appendOnce(c.Open, line(d, "a node sends the files of its root"))
 		case name == "resolve_root_symlink", name == "try_files" && isUsualOrder(d.Args()): // a node does the same
@@ -169,8 +170,8 @@ func (c *converter) pair(header, key string, d directive, words []word) {
 	c.set(c.Table(header), key+"."+config.TOML(words[0].Text), c.text(words[1]), d)
 }
 
-func (c *converter) worker(d directive, isOfSite bool) {
-	w := worker{from: d, isOfSite: isOfSite}
+func (c *converter) worker(d directive, isInRoot bool) {
+	w := worker{from: d, isInRoot: isInRoot}
 	if args := d.Args(); len(args) > 0 {
 		w.file = withArgs(d, args[0])
 		if len(args) > 1 {
@@ -283,7 +284,7 @@ func (c *converter) pageWorker(t *Table, w worker, root word, index string) {
 		return
 	}
 
-	if w.isOfSite && !path.IsAbs(byDefault(file)) && !strings.HasPrefix(file.Text, "{$") {
+	if w.isInRoot && !path.IsAbs(byDefault(file)) && !strings.HasPrefix(file.Text, "{$") {
 		file.Text = root.Text + "/" + strings.TrimPrefix(file.Text, "./")
 	}
 	if c.set(t, "worker", c.text(file), w.from) {

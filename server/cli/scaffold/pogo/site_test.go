@@ -1,0 +1,26 @@
+package pogo_test
+
+import (
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/txtar"
+)
+
+// gives checks that the conversion of some sites has each text, and none of those that begin with "!".
+func gives(t *testing.T, sites string, texts ...string) {
+	t.Helper()
+	files := txtar.Parse([]byte("-- Caddyfile --\n" + sites + "\n{\n pogo_scheduler\n}\n")).Files
+	got := convert(t, files, strings.Clone)
+	for _, text := range texts {
+		if text, isUnwanted := strings.CutPrefix(text, "!"); strings.Contains(got, text) == isUnwanted {
+			t.Errorf("%s\ngives\n%s\nwhich is wrong about %q", sites, got, text)
+		}
+	}
+}
+
+func TestSiteWorkerIsRelativeOnlyToTheRootOfItsOwnBlock(t *testing.T) {
+	t.Parallel()
+	gives(t, ":80 {\n root web\n php_server {\n worker ./web/index.php\n }\n}", `worker = "./web/index.php"`)
+	gives(t, ":80 {\n php_server {\n worker index.php\n root web\n }\n}", `worker = "web/index.php"`)
+}
