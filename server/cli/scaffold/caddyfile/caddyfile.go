@@ -27,6 +27,9 @@ func (d Directive) Name() string {
 	return d.Words[0].Text
 }
 
+// File returns its place without the line.
+func (d Directive) File() string { return d.Place[:max(0, strings.LastIndexByte(d.Place, ':'))] }
+
 // Args returns the words after the first.
 func (d Directive) Args() []Word { return d.Words[min(1, len(d.Words)):] }
 

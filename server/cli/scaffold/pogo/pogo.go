@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"pogod/server/cli/scaffold/caddyfile"
+	"pogod/server/config"
 )
 
 type directive = caddyfile.Directive
@@ -67,6 +68,7 @@ func IsUsed(file []directive) (found bool) {
 type converter struct {
 	Conversion
 	dir   string
+	files []string // pogod.toml, the Caddyfile and what it imports
 	site  site
 	stops []directive // each gives a module's time to shut down
 	apps  map[string]bool
@@ -74,7 +76,8 @@ type converter struct {
 
 // Convert converts what caddyfile.Read returns, for the application in dir.
 func Convert(file []directive, dir string) *Conversion {
-	c := &converter{dir: dir, apps: map[string]bool{}}
+	c := &converter{dir: dir, files: []string{config.DefaultFile}, apps: map[string]bool{}}
+	caddyfile.Walk(file, func(d directive) { c.files = appendOnce(c.files, d.File()) })
 	for _, header := range []string{"[node]", "[php]", "[web]"} {
 		c.add(header)
 	}

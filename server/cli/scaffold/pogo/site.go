@@ -3,6 +3,7 @@ package pogo
 import (
 	"net"
 	"path"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -263,12 +264,39 @@ func (c *converter) root(t *Table) word {
 
 	if !root.HasVariable() && path.Clean(root.Text) == "." {
 		t.Set("root", `"."`, "")
+	}
+	c.hideConfiguration(byDefault(root))
+	return root
+}
+
+// hideConfiguration denies those of its files that are under the root, because Caddy hides its own.
+func (c *converter) hideConfiguration(root string) {
+	folder, isInside := c.local(root)
+	if !isInside { // on the server, it may be the application's folder
+		folder = "."
+	}
+
+	var paths []string
+	for _, file := range c.files {
+		if below, err := filepath.Rel(folder, file); err == nil && filepath.IsLocal(below) {
+			paths = append(paths, "/"+below)
+		}
+	}
+	if paths != nil {
 		rule := c.add("[[web.rule]]")
 		rule.Set("name", `"the configuration"`, "")
-		rule.Set("path", config.TOML([]string{"/" + config.DefaultFile, "/Caddyfile"}), "")
+		rule.Set("path", config.TOML(paths), "")
 		rule.Set("deny", "true", "")
 	}
-	return root
+}
+
+// local returns a path as it is from the application's folder.
+func (c *converter) local(name string) (_ string, isInside bool) {
+	if !filepath.IsAbs(name) {
+		name = filepath.Join(c.dir, name)
+	}
+	name, err := filepath.Rel(c.dir, name)
+	return name, err == nil && filepath.IsLocal(name)
 }
 
 // pageWorker takes the worker that answers the site's pages: that of its index script, or one that matches paths.

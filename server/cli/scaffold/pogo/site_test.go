@@ -24,3 +24,12 @@ func TestSiteWorkerIsRelativeOnlyToTheRootOfItsOwnBlock(t *testing.T) {
 	gives(t, ":80 {\n root web\n php_server {\n worker ./web/index.php\n }\n}", `worker = "./web/index.php"`)
 	gives(t, ":80 {\n php_server {\n worker index.php\n root web\n }\n}", `worker = "web/index.php"`)
 }
+
+func TestSiteHidesItsConfiguration(t *testing.T) {
+	t.Parallel()
+	for _, root := range []string{"./", "/app", "{$ROOT}", "{$ROOT:.}", "{env.ROOT}"} {
+		gives(t, ":80 {\n root "+root+"\n php_server\n}", `path = ["/pogod.toml", "/Caddyfile"]`)
+	}
+	gives(t, ":80 {\n root {$ROOT:public/}\n php_server\n}", "!web.rule")
+	gives(t, "import web/site\n-- web/site --\n:80 {\n root web\n php_server\n}", `path = ["/site"]`)
+}
