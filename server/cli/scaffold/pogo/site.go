@@ -35,9 +35,10 @@ func withArgs(d directive, args ...word) directive {
 }
 
 func (c *converter) convertSite(d directive) {
-	runsPHP := false
-	caddyfile.Walk(d.Block, func(d directive) { runsPHP = runsPHP || isPHP(d) })
-	if runsPHP && c.site.head.Words == nil {
+	if has(d, isApplication) { // a node answers for every host
+		c.guards(d.Block)
+	}
+	if has(d, isPHP) && c.site.head.Words == nil {
 		c.site.head = d
 		c.route(d.Block, directive{}, directive{})
 		return
@@ -49,6 +50,29 @@ func (c *converter) convertSite(d directive) {
 			c.websocket(d)
 		}
 	})
+}
+
+// has reports whether a directive, or one within it, is of a kind.
+func has(d directive, isOfKind func(directive) bool) (found bool) {
+	caddyfile.Walk([]directive{d}, func(d directive) { found = found || isOfKind(d) })
+	return found
+}
+
+func isApplication(d directive) bool { return isPHP(d) || d.Name() == "pogo_websocket" }
+
+func isRoute(d directive) bool {
+	return d.Name() == "route" || d.Name() == "handle" || d.Name() == "handle_path"
+}
+
+// guards names the directives of a site that keep visitors out.
+func (c *converter) guards(block []directive) {
+	for _, d := range block {
+		if isGuard(d) {
+			c.Open = appendOnce(c.Open, line(d, "it has no rule"))
+		} else if isRoute(d) {
+			c.guards(d.Block)
+		}
+	}
 }
 
 func isPHP(d directive) bool { return d.Name() == "php_server" || d.Name() == "php" }
@@ -66,7 +90,7 @@ func (c *converter) route(block []directive, root, matched directive) {
 	for _, d := range block {
 		hasMatcher := len(d.Args()) > 0 && d.Args()[0].Text != "*"
 		switch name := d.Name(); {
-		case name == "route" || name == "handle" || name == "handle_path":
+		case isRoute(d):
 			if hasMatcher {
 				c.route(d.Block, root, d)
 			} else {
@@ -76,8 +100,7 @@ func (c *converter) route(block []directive, root, matched directive) {
 			c.phpServer(d, root, hasMatcher || matched.Words != nil)
 		case name == "pogo_websocket":
 			c.websocket(d)
-		case isGuard(d):
-			c.Open = appendOnce(c.Open, line(d, "it has no rule"))
+		case isGuard(d): // guards has named it
 		case name == "root", name == "encode", strings.HasPrefix(name, "@"): // a node compresses by default
 		case name == "file_server" && !hasMatcher && len(named(d.Block, "hide")) == len(d.Block):
 		default:

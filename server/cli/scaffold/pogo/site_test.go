@@ -33,3 +33,10 @@ func TestSiteHidesItsConfiguration(t *testing.T) {
 	gives(t, ":80 {\n root {$ROOT:public/}\n php_server\n}", "!web.rule")
 	gives(t, "import web/site\n-- web/site --\n:80 {\n root web\n php_server\n}", `path = ["/site"]`)
 }
+
+func TestSiteThatIsLeftOutStillHasItsGuardsNamed(t *testing.T) {
+	t.Parallel()
+	const first = "shop.example {\n php_server\n}\n"
+	gives(t, first+"admin.example {\n route {\n basic_auth\n }\n php_server\n}", "open: Caddyfile:6: basic_auth")
+	gives(t, first+"mail.example {\n basic_auth\n reverse_proxy mail:80\n}", "!open:")
+}
