@@ -36,7 +36,7 @@ func withArgs(d directive, args ...word) directive {
 
 func (c *converter) convertSite(d directive) {
 	if has(d, isApplication) { // a node answers for every host
-		c.guards(d.Block)
+		c.guards(d, d.Block)
 	}
 	if has(d, isPHP) && c.site.head.Words == nil {
 		c.site.head = d
@@ -64,15 +64,34 @@ func isRoute(d directive) bool {
 	return d.Name() == "route" || d.Name() == "handle" || d.Name() == "handle_path"
 }
 
-// guards names the directives of a site that keep visitors out.
-func (c *converter) guards(block []directive) {
+// guards names those directives in a block of a site that keep visitors out.
+func (c *converter) guards(site directive, block []directive) {
 	for _, d := range block {
-		if isGuard(d) {
+		switch {
+		case isGuard(d):
 			c.Open = appendOnce(c.Open, line(d, "it has no rule"))
-		} else if isRoute(d) {
-			c.guards(d.Block)
+		case has(d, isApplication) && isForSomeVisitors(site, d):
+			c.Open = appendOnce(c.Open, line(d, "a node answers visitors from any address"))
+		case d.Name() == "php" && !has(site, sendsFiles):
+			c.Open = appendOnce(c.Open, line(d, "a node sends the files of its root"))
+		}
+		if isRoute(d) {
+			c.guards(site, d.Block)
 		}
 	}
+}
+
+func sendsFiles(d directive) bool { return d.Name() == "file_server" || d.Name() == "php_server" }
+
+// isForSomeVisitors reports whether a directive has a matcher that looks at the visitor's address.
+func isForSomeVisitors(site, d directive) bool {
+	namesAddress := func(d directive) bool {
+		return slices.ContainsFunc(d.Words, func(w word) bool {
+			return strings.Contains(w.Text, "remote_ip") || strings.Contains(w.Text, "client_ip")
+		})
+	}
+	isItsMatcher := func(m directive) bool { return m.Name() == d.Args()[0].Text && has(m, namesAddress) }
+	return len(d.Args()) > 0 && strings.HasPrefix(d.Args()[0].Text, "@") && has(site, isItsMatcher)
 }
 
 func isPHP(d directive) bool { return d.Name() == "php_server" || d.Name() == "php" }
@@ -114,6 +133,8 @@ func isGuard(d directive) bool {
 	switch d.Name() {
 	case "basic_auth", "basicauth", "forward_auth", "abort", "error":
 		return true
+	case "handle", "handle_path": // an empty one keeps its paths from the other handles
+		return len(d.Block) == 0 && len(d.Args()) > 0
 	case "respond":
 		isRefusal := func(w word) bool { return len(w.Text) == 3 && w.Text >= "400" && w.Text <= "499" }
 		return slices.ContainsFunc(d.Args(), isRefusal)

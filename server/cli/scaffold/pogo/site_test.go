@@ -40,3 +40,12 @@ func TestSiteThatIsLeftOutStillHasItsGuardsNamed(t *testing.T) {
 	gives(t, first+"admin.example {\n route {\n basic_auth\n }\n php_server\n}", "open: Caddyfile:6: basic_auth")
 	gives(t, first+"mail.example {\n basic_auth\n reverse_proxy mail:80\n}", "!open:")
 }
+
+func TestSiteThatKeepsVisitorsOutWithoutRefusingThem(t *testing.T) {
+	t.Parallel()
+	gives(t, ":80 {\n handle /private/* {\n }\n handle {\n php_server\n }\n}", "open: Caddyfile:2: handle")
+	gives(t, ":80 {\n php\n}", "open: Caddyfile:2: php: a node sends")
+	gives(t, ":80 {\n @lan remote_ip private_ranges\n php_server @lan\n}", "open: Caddyfile:3: php_server")
+	gives(t, ":80 {\n @lan {\n client_ip ::1\n }\n route @lan {\n pogo_websocket\n }\n}", "open: Caddyfile:5: route")
+	gives(t, ":80 {\n @lan remote_ip ::1\n header @lan A b\n php_server\n}", "!open:")
+}
