@@ -110,6 +110,7 @@ func (c *converter) route(block []directive, root, matched directive) {
 		hasMatcher := len(d.Args()) > 0 && d.Args()[0].Text != "*"
 		switch name := d.Name(); {
 		case isRoute(d):
+			c.staticRoute(d, hasMatcher)
 			if hasMatcher {
 				c.route(d.Block, root, d)
 			} else {
@@ -125,6 +126,17 @@ func (c *converter) route(block []directive, root, matched directive) {
 		default:
 			c.unknown(d)
 		}
+	}
+}
+
+// staticRoute names a route without PHP that has its own root, or only sends the files of some paths.
+func (c *converter) staticRoute(d directive, hasMatcher bool) {
+	switch {
+	case has(d, isPHP):
+	case len(named(d.Block, "root")) > 0:
+		c.differs(d, "a node has one root for all paths")
+	case hasMatcher && len(named(d.Block, "file_server")) > 0:
+		c.differs(d, "PHP now runs at these paths too, unless you set [web] scripts")
 	}
 }
 

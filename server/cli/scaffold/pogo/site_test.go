@@ -49,3 +49,10 @@ func TestSiteThatKeepsVisitorsOutWithoutRefusingThem(t *testing.T) {
 	gives(t, ":80 {\n @lan {\n client_ip ::1\n }\n route @lan {\n pogo_websocket\n }\n}", "open: Caddyfile:5: route")
 	gives(t, ":80 {\n @lan remote_ip ::1\n header @lan A b\n php_server\n}", "!open:")
 }
+
+func TestSiteWithARouteForFiles(t *testing.T) {
+	t.Parallel()
+	gives(t, ":80 {\n handle_path /files/* {\n root storage\n file_server\n }\n php_server\n}",
+		"Caddyfile:2: handle_path: a node has one root")
+	gives(t, ":80 {\n handle /uploads/* {\n file_server\n }\n php_server\n}", "Caddyfile:2: handle: PHP now runs")
+}
