@@ -118,6 +118,9 @@ func (c *converter) globalOptions(all []directive) {
 			c.scheduler(d)
 		case "servers":
 			c.servers(d)
+		case "default_bind":
+			c.site.hasDefaultBind = true
+			c.unknown(d)
 		case "order": // only Caddy needs it
 		default:
 			c.unknown(d)

@@ -19,6 +19,8 @@ type site struct {
 	root    directive // with the path as its only argument
 	index   directive
 	workers []worker
+
+	hasDefaultBind bool
 }
 
 // worker is a worker script of FrankenPHP.
@@ -393,7 +395,7 @@ func (c *converter) listen(t *Table, head directive) {
 	case head.Words[0].HasVariable():
 		c.differs(head, "this address is not known: see [web] listen, and domains for HTTPS")
 		return
-	case err != nil || !isPlain && port != "80" && (host != "" || port == "443"):
+	case err != nil || !isPlain && port != "80" && (host != "" || port == "443" || len(named(head.Block, "tls")) > 0):
 		c.differs(head, "the node has no HTTPS until you set [web] domains or tls")
 		return
 	case host == "localhost":
@@ -403,7 +405,7 @@ func (c *converter) listen(t *Table, head directive) {
 		host = ""
 	}
 
-	if binds := named(head.Block, "bind"); len(binds) > 0 {
+	if c.site.hasDefaultBind || len(named(head.Block, "bind")) > 0 {
 		return // it is named, and the default is loopback
 	}
 	c.set(t, "listen", config.TOML(net.JoinHostPort(host, port)), head)

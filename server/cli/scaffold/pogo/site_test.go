@@ -56,3 +56,9 @@ func TestSiteWithARouteForFiles(t *testing.T) {
 		"Caddyfile:2: handle_path: a node has one root")
 	gives(t, ":80 {\n handle /uploads/* {\n file_server\n }\n php_server\n}", "Caddyfile:2: handle: PHP now runs")
 }
+
+func TestSiteIsNotOpenedWiderThanCaddyHadIt(t *testing.T) {
+	t.Parallel()
+	gives(t, ":8443 {\n tls cert.pem key.pem\n php_server\n}", "!listen =", "no HTTPS")
+	gives(t, "{\n default_bind 127.0.0.1\n}\n:8080 {\n php_server\n}", "!listen =", "default_bind")
+}
