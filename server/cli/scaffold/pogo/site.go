@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"pogod/internal/lists"
 	"pogod/server/cli/scaffold/caddyfile"
 	"pogod/server/config"
 )
@@ -180,7 +181,7 @@ func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
 		case name == "index":
 			c.site.index = d
 		case name == "env":
-			c.pair("[web]", "env", d, d.Args())
+			c.pair("[web]", "env", d, lists.Map(d.Args(), func(w word) word { return c.withoutPlaceholders(d, w) }))
 		case name == "worker":
 			c.worker(d, hasOwnRoot)
 		case name == "file_server":
@@ -314,7 +315,7 @@ func (c *converter) finishSite() {
 func (c *converter) root(t *Table) word {
 	root := word{Text: "."}
 	if d := c.site.root; d.Words != nil {
-		root.Text = strings.TrimRight(envOfRequest.ReplaceAllString(d.Args()[0].Text, "{$$$1}"), "/")
+		root.Text = strings.TrimRight(c.withoutPlaceholders(d, d.Args()[0]).Text, "/")
 		if !c.set(t, "root", c.text(root), d) {
 			return word{Text: "public"}
 		}

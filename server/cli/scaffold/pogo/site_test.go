@@ -62,3 +62,10 @@ func TestSiteIsNotOpenedWiderThanCaddyHadIt(t *testing.T) {
 	gives(t, ":8443 {\n tls cert.pem key.pem\n php_server\n}", "!listen =", "no HTTPS")
 	gives(t, "{\n default_bind 127.0.0.1\n}\n:8080 {\n php_server\n}", "!listen =", "default_bind")
 }
+
+func TestSiteWithPlaceholders(t *testing.T) {
+	t.Parallel()
+	gives(t, ":80 {\n root sites/{host}\n php_server {\n env DB {env.DSN}\n env H {http.request.host}\n }\n}",
+		`env."DB" = "${DSN}"`, "!Caddyfile:4",
+		"Caddyfile:2: root: a node does not", "Caddyfile:5: env: a node does not")
+}

@@ -19,6 +19,7 @@ var (
 	isZero       = regexp.MustCompile(`^(0+|-\d+)[a-z]*$`)
 	isShellSafe  = regexp.MustCompile(`^[\w./:,+@%=-]*$`)
 	envOfRequest = regexp.MustCompile(`\{env\.(\w+)\}`)
+	placeholder  = regexp.MustCompile(`\{[a-z][\w./-]*\}`)
 )
 
 func same(text string) string { return text }
@@ -33,6 +34,15 @@ func withDefault(v caddyfile.Variable) caddyfile.Variable {
 // byDefault returns a word as it is without any variable set.
 func byDefault(w word) string {
 	return w.Rewrite(same, func(v caddyfile.Variable) string { return withDefault(v).Default })
+}
+
+// withoutPlaceholders turns {env.NAME} into a variable. It names a directive with another placeholder, such as {host}.
+func (c *converter) withoutPlaceholders(d directive, w word) word {
+	w.Text = envOfRequest.ReplaceAllString(w.Text, "{$$$1}")
+	if placeholder.MatchString(w.Text) {
+		c.differs(d, "a node does not replace its placeholder")
+	}
+	return w
 }
 
 // inside returns a text as it stands between the quotes of TOML.
