@@ -170,6 +170,7 @@ func (c *converter) command(command, dir directive) string {
 
 	line := strings.Join(lists.Map(args, c.shell), " ")
 	if w, ok := c.argument(dir); ok && w.Text != "." {
+		c.nameIfOutside(dir, w.Text)
 		w.IsQuoted = true
 		line = "cd " + c.shell(w) + " && " + line
 	}

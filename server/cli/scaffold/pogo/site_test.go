@@ -69,3 +69,9 @@ func TestSiteWithPlaceholders(t *testing.T) {
 		`env."DB" = "${DSN}"`, "!Caddyfile:4",
 		"Caddyfile:2: root: a node does not", "Caddyfile:5: env: a node does not")
 }
+
+func TestSiteWithThePathsOfAContainer(t *testing.T) {
+	t.Parallel()
+	gives(t, "{\n pogo {\n worker /app/tasks.php\n }\n}\n:80 {\n root /app/public\n php_server\n}",
+		`root = "/app/public"`, "Caddyfile:3: worker: its path is outside", "Caddyfile:7: root: its path is outside")
+}

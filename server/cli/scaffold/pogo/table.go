@@ -2,7 +2,9 @@ package pogo
 
 import (
 	"errors"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"pogod/server/config"
 )
@@ -57,7 +59,17 @@ func (c *converter) set(t *Table, name, value string, from directive) bool {
 	}
 
 	*t = tried
+	if name == "root" || name == "script" || name == "worker" {
+		c.nameIfOutside(from, strings.Trim(value, `"`))
+	}
 	return true
+}
+
+// nameIfOutside names a directive with a path such as /app/public, which may only be right in a container.
+func (c *converter) nameIfOutside(d directive, name string) {
+	if _, isInside := c.local(name); filepath.IsAbs(name) && !isInside {
+		c.differs(d, "its path is outside this folder. Make it relative, unless the application will be there")
+	}
 }
 
 // setText sets a key to the argument of a directive, if there is one.
