@@ -35,6 +35,7 @@ func TestRead(t *testing.T) {
 		"s {\n a \"b \\\"c\\\" \\d\" `e\"` \"\"\n}": `s|[a|b "c" \d|e"|]`,
 		"s {\n a \"{\" {$B:c d}/e \"x\ny\" z\n}":    "s|[a|{|{$B:c d}/e|x\ny|z]",
 		"s {\n a <<T\n  }\n  T 200\n b\n}":          "s|[a|}|200; b]",
+		"s {\n a {$B:\"c d\"} e{$F:\"g\"}\n}":       `s|[a|{$B:c d}|e{$F:"g"}]`,
 		"s {\n a\u00a0b\v\n}":                       "s|[a|b]",
 
 		"(x) {\n a {args[1]} {args.0}/b {args[2]}\n}\ns {\n import x 1 2\n}":         "s|[a|2|1/b|{args[2]}]",

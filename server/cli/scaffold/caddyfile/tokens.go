@@ -28,6 +28,9 @@ var (
 	bareWord   = regexp.MustCompile(`^(?:\{\$[^}\n]*\}|[^\s\v\x85\p{Z}])+`)
 	quotedWord = regexp.MustCompile(`^(?s)"((?:\{\$[^}\n]*\}|\\.|[^"\\])*)"|^` + "`([^`]*)`")
 	heredoc    = regexp.MustCompile(`^<<([\w-]+)\n`)
+
+	// For the same reason, the quotes of {$NAME:"a b"} are no part of its default.
+	quotedDefault = regexp.MustCompile(`^(\{\$[^:}]+:)"([^"}]*)"\}$`)
 )
 
 func tokensOf(file, text string) (all []token, err error) {
@@ -86,5 +89,8 @@ func (l *lexer) word() (_ Word, isWhole bool) {
 	}
 
 	text := l.take(len(bareWord.FindString(l.rest)))
+	if found := quotedDefault.FindStringSubmatch(text); found != nil {
+		return Word{Text: found[1] + found[2] + "}", IsQuoted: true}, true
+	}
 	return Word{Text: text}, text[0] != '"' && text[0] != '`'
 }
