@@ -306,9 +306,23 @@ func (c *converter) finishSite() {
 		c.differs(s.php, "only the index script runs, until you add others to [web] scripts")
 	}
 
+	// Of the workers of several applications, that in this site's root comes first.
+	script, _ := c.local(path.Join(byDefault(root), index))
+	if i := slices.IndexFunc(s.workers, func(w worker) bool { return c.runs(w, script) }); i > 0 {
+		s.workers[0], s.workers[i] = s.workers[i], s.workers[0]
+	}
 	for _, w := range s.workers {
 		c.pageWorker(t, w, root, index)
 	}
+}
+
+// runs reports whether a worker's file is that script of the application.
+func (c *converter) runs(w worker, script string) bool {
+	if len(w.file.Args()) == 0 || w.isInRoot {
+		return false
+	}
+	file, _ := c.local(byDefault(w.file.Args()[0]))
+	return file == script
 }
 
 // root sets the document root, and returns it. Without one, Caddy serves its working directory.

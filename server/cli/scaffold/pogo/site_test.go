@@ -75,3 +75,9 @@ func TestSiteWithThePathsOfAContainer(t *testing.T) {
 	gives(t, "{\n pogo {\n worker /app/tasks.php\n }\n}\n:80 {\n root /app/public\n php_server\n}",
 		`root = "/app/public"`, "Caddyfile:3: worker: its path is outside", "Caddyfile:7: root: its path is outside")
 }
+
+func TestSiteGetsItsOwnWorker(t *testing.T) {
+	t.Parallel()
+	gives(t, "{\n frankenphp {\n worker admin/index.php\n worker ./app/index.php\n }\n}\n"+
+		":80 {\n root app\n php_server\n}", `worker = "./app/index.php"`, "Caddyfile:3: worker: a node has one")
+}
