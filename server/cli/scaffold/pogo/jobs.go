@@ -13,7 +13,10 @@ import (
 	"pogod/server/config"
 )
 
-const asInPogo = "as in Pogo"
+const (
+	asInPogo = "as in Pogo"
+	noImport = "pogod keeps the jobs in [node] data_dir, and imports none. Let Pogo empty its queues first"
+)
 
 var ofQueue = map[string]string{"reserve_timeout": "workers do not poll"}
 
@@ -25,6 +28,8 @@ func (c *converter) queue(d directive) {
 		isFirstVersion := hasName || hasSize && !hasBackend
 		if isFirstVersion {
 			c.differs(d, "these are the options of its version 1. Its worker must now ack each job, or the job runs again")
+		} else if !hasBackend { // Redis is its default
+			c.differs(d, noImport)
 		}
 
 		c.queueLimits(o)
@@ -59,7 +64,7 @@ func (c *converter) backend(t *Table, d, size directive) {
 	}
 
 	if len(d.Args()) == 0 || byDefault(d.Args()[0]) != "memory" {
-		c.differs(d, "pogod keeps the jobs in [node] data_dir, and imports none. Let Pogo empty its queues first")
+		c.differs(d, noImport)
 		if size.Words != nil {
 			c.differs(size, "it has no effect with Redis")
 		}

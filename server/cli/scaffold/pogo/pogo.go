@@ -5,6 +5,7 @@
 //	table.go      a table of pogod.toml, which takes only what a node would
 //	values.go     words and their variables as values of TOML
 //	site.go       the site and frankenphp
+//	guards.go     what Caddy keeps from visitors
 //	jobs.go       pogo_queue, pogo_scheduler and pogo
 //	websocket.go  pogo_websocket
 package pogo

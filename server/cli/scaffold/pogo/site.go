@@ -67,36 +67,6 @@ func isRoute(d directive) bool {
 	return d.Name() == "route" || d.Name() == "handle" || d.Name() == "handle_path"
 }
 
-// guards names those directives in a block of a site that keep visitors out.
-func (c *converter) guards(site directive, block []directive) {
-	for _, d := range block {
-		switch {
-		case isGuard(d):
-			c.Open = appendOnce(c.Open, line(d, "it has no rule"))
-		case has(d, isApplication) && isForSomeVisitors(site, d):
-			c.Open = appendOnce(c.Open, line(d, "a node answers visitors from any address"))
-		case d.Name() == "php" && !has(site, sendsFiles):
-			c.Open = appendOnce(c.Open, line(d, "a node sends the files of its root"))
-		}
-		if isRoute(d) {
-			c.guards(site, d.Block)
-		}
-	}
-}
-
-func sendsFiles(d directive) bool { return d.Name() == "file_server" || d.Name() == "php_server" }
-
-// isForSomeVisitors reports whether a directive has a matcher that looks at the visitor's address.
-func isForSomeVisitors(site, d directive) bool {
-	namesAddress := func(d directive) bool {
-		return slices.ContainsFunc(d.Words, func(w word) bool {
-			return strings.Contains(w.Text, "remote_ip") || strings.Contains(w.Text, "client_ip")
-		})
-	}
-	isItsMatcher := func(m directive) bool { return m.Name() == d.Args()[0].Text && has(m, namesAddress) }
-	return len(d.Args()) > 0 && strings.HasPrefix(d.Args()[0].Text, "@") && has(site, isItsMatcher)
-}
-
 func isPHP(d directive) bool { return d.Name() == "php_server" || d.Name() == "php" }
 
 // route converts the directives of a site. root is that of the blocks around them, and matched one that has a matcher.
@@ -141,26 +111,6 @@ func (c *converter) staticRoute(d directive, hasMatcher bool) {
 	case hasMatcher && len(named(d.Block, "file_server")) > 0:
 		c.differs(d, "PHP now runs at these paths too, unless you set [web] scripts")
 	}
-}
-
-// isGuard reports whether a directive keeps visitors from something.
-func isGuard(d directive) bool {
-	switch d.Name() {
-	case "basic_auth", "basicauth", "forward_auth", "abort", "error":
-		return true
-	case "handle", "handle_path": // an empty one keeps its paths from the other handles
-		return len(d.Block) == 0 && len(d.Args()) > 0
-	case "respond":
-		isRefusal := func(w word) bool { return len(w.Text) == 3 && w.Text >= "400" && w.Text <= "499" }
-		return slices.ContainsFunc(d.Args(), isRefusal)
-	case "hide":
-		return slices.ContainsFunc(d.Args(), func(w word) bool { return w.Text != "*.php" }) // a node sends no script
-	case "tls":
-		return len(named(d.Block, "client_auth")) > 0
-	case "file_server":
-		return slices.ContainsFunc(d.Block, isGuard)
-	}
-	return false
 }
 
 func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
@@ -340,27 +290,6 @@ func (c *converter) root(t *Table) word {
 	}
 	c.hideConfiguration(byDefault(root))
 	return root
-}
-
-// hideConfiguration denies those of its files that are under the root, because Caddy hides its own.
-func (c *converter) hideConfiguration(root string) {
-	folder, isInside := c.local(root)
-	if !isInside { // on the server, it may be the application's folder
-		folder = "."
-	}
-
-	var paths []string
-	for _, file := range c.files {
-		if below, err := filepath.Rel(folder, file); err == nil && filepath.IsLocal(below) {
-			paths = append(paths, "/"+below)
-		}
-	}
-	if paths != nil {
-		rule := c.add("[[web.rule]]")
-		rule.Set("name", `"the configuration"`, "")
-		rule.Set("path", config.TOML(paths), "")
-		rule.Set("deny", "true", "")
-	}
 }
 
 // local returns a path as it is from the application's folder.

@@ -55,8 +55,12 @@ func (c *converter) websocket(d directive) {
 		t := &Table{header: "[[websocket.app]]"}
 		for _, name := range []string{"id", "key", "secret"} {
 			w := word{Text: "{$REVERB_APP_" + strings.ToUpper(name) + "}"}
-			if given := o.take("app_" + name).Args(); len(given) > 0 && given[0].Text != "" {
-				w = given[0]
+			given := o.take("app_" + name)
+			if len(given.Args()) > 0 && given.Args()[0].Text != "" {
+				w = given.Args()[0]
+			}
+			if name == "secret" && byDefault(w) != "" {
+				c.differs(given, "pogod.toml has it too now, so keep that file as private as the Caddyfile")
 			}
 			t.Set(name, c.text(w), "")
 		}
