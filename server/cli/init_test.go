@@ -155,6 +155,8 @@ func TestInitOfAnApplicationOfPogo(t *testing.T) { // not parallel: it changes t
 	says(guarded, "--skip-unconverted --caddyfile Caddyfile\n", false,
 		"init", "--dry-run", "--skip-unconverted", "--caddyfile", "Caddyfile")
 	says(guarded, `"pogod init" converts`, false, "config", "check", "--config", "Caddyfile")
+	says("{\n pogo_queue\n}", "Let Pogo empty its queues first", true, "init")
+	says(":80\npogo_websocket {\n app_secret hush\n}", "app_secret: pogod.toml has it too", true, "init")
 	says("{\n pogo_queue", "Caddyfile:1: this block has no }", false, "init")
 	says(":80 {\n php_server\n}", "has no option of Pogo", false, "init", "--caddyfile", "Caddyfile")
 	says(":80 {\n php_server", "is a PHP application", true, "init")
