@@ -19,6 +19,11 @@ func (c *converter) guards(site directive, block []directive) {
 		case d.Name() == "php" && !has(site, sendsFiles):
 			c.Open = appendOnce(c.Open, line(d, "a node sends the files of its root"))
 		}
+		if isPHP(d) {
+			for _, off := range named(d.Block, "file_server") {
+				c.Open = appendOnce(c.Open, line(off, "a node sends the files of its root"))
+			}
+		}
 		if isRoute(d) {
 			c.guards(site, d.Block)
 		}

@@ -134,8 +134,7 @@ func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
 			c.pair("[web]", "env", d, lists.Map(d.Args(), func(w word) word { return c.withoutPlaceholders(d, w) }))
 		case name == "worker":
 			c.worker(d, hasOwnRoot)
-		case name == "file_server":
-			c.Open = appendOnce(c.Open, line(d, "a node sends the files of its root"))
+		case name == "file_server": // guards has named it
 		case name == "resolve_root_symlink", name == "try_files" && isUsualOrder(d.Args()): // a node does the same
 		default:
 			c.unknown(d)

@@ -81,3 +81,10 @@ func TestSiteGetsItsOwnWorker(t *testing.T) {
 	gives(t, "{\n frankenphp {\n worker admin/index.php\n worker ./app/index.php\n }\n}\n"+
 		":80 {\n root app\n php_server\n}", `worker = "./app/index.php"`, "Caddyfile:3: worker: a node has one")
 }
+
+func TestSiteWithALaterPHPServerThatSendsNoFiles(t *testing.T) {
+	t.Parallel()
+	const off = " php_server {\n file_server off\n }\n}"
+	gives(t, "shop.example {\n php_server\n}\napi.example {\n"+off, "open: Caddyfile:6: file_server")
+	gives(t, ":80 {\n php_server /shop/*\n"+off, "open: Caddyfile:4: file_server")
+}
