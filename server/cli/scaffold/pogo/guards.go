@@ -16,7 +16,7 @@ func (c *converter) guards(site directive, block []directive) {
 			c.Open = appendOnce(c.Open, line(d, "it has no rule"))
 		case has(d, isApplication) && isForSomeVisitors(site, d):
 			c.Open = appendOnce(c.Open, line(d, "a node answers visitors from any address"))
-		case d.Name() == "php" && !has(site, sendsFiles):
+		case d.Name() == "php" && !sendsAllFiles(site.Block):
 			c.Open = appendOnce(c.Open, line(d, "a node sends the files of its root"))
 		}
 		if isPHP(d) {
@@ -30,7 +30,15 @@ func (c *converter) guards(site directive, block []directive) {
 	}
 }
 
-func sendsFiles(d directive) bool { return d.Name() == "file_server" || d.Name() == "php_server" }
+// sendsAllFiles reports whether a block has a file server that no matcher keeps to some paths.
+func sendsAllFiles(block []directive) bool {
+	return slices.ContainsFunc(block, func(d directive) bool {
+		if args := d.Args(); len(args) > 0 && !slices.Contains([]string{"*", "/*", "browse"}, args[0].Text) {
+			return false
+		}
+		return d.Name() == "file_server" || d.Name() == "php_server" || isRoute(d) && sendsAllFiles(d.Block)
+	})
+}
 
 // isForSomeVisitors reports whether a directive has a matcher that looks at the visitor's address.
 func isForSomeVisitors(site, d directive) bool {

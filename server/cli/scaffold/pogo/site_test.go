@@ -88,3 +88,10 @@ func TestSiteWithALaterPHPServerThatSendsNoFiles(t *testing.T) {
 	gives(t, "shop.example {\n php_server\n}\napi.example {\n"+off, "open: Caddyfile:6: file_server")
 	gives(t, ":80 {\n php_server /shop/*\n"+off, "open: Caddyfile:4: file_server")
 }
+
+func TestSiteThatSendsOnlySomeFiles(t *testing.T) {
+	t.Parallel()
+	gives(t, ":80 {\n handle /assets/* {\n file_server\n }\n php\n}", "open: Caddyfile:5: php: a node sends")
+	gives(t, ":80 {\n file_server /assets/*\n php\n}", "open: Caddyfile:3: php: a node sends")
+	gives(t, ":80 {\n route {\n php *.php\n file_server\n }\n}", "!open:")
+}
