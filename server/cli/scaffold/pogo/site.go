@@ -257,7 +257,7 @@ func (c *converter) finishSite() {
 
 	// Of the workers of several applications, that in this site's root comes first.
 	script, _ := c.local(path.Join(byDefault(root), index))
-	if i := slices.IndexFunc(s.workers, func(w worker) bool { return c.runs(w, script) }); i > 0 {
+	if i := slices.IndexFunc(s.workers, func(w worker) bool { return c.runs(w, root, script) }); i > 0 {
 		s.workers[0], s.workers[i] = s.workers[i], s.workers[0]
 	}
 	for _, w := range s.workers {
@@ -265,12 +265,21 @@ func (c *converter) finishSite() {
 	}
 }
 
+// script returns the path of the file that it names, as it is from the working directory.
+func (w worker) script(root word) word {
+	file := w.file.Args()[0]
+	if w.isInRoot && !path.IsAbs(byDefault(file)) && !strings.HasPrefix(file.Text, "{$") {
+		file.Text = root.Text + "/" + strings.TrimPrefix(file.Text, "./")
+	}
+	return file
+}
+
 // runs reports whether a worker's file is that script of the application.
-func (c *converter) runs(w worker, script string) bool {
-	if len(w.file.Args()) == 0 || w.isInRoot {
+func (c *converter) runs(w worker, root word, script string) bool {
+	if len(w.file.Args()) == 0 {
 		return false
 	}
-	file, _ := c.local(byDefault(w.file.Args()[0]))
+	file, _ := c.local(byDefault(w.script(root)))
 	return file == script
 }
 
@@ -307,15 +316,12 @@ func (c *converter) pageWorker(t *Table, w worker, root word, index string) {
 		return
 	}
 
-	file := w.file.Args()[0]
+	file := w.script(root)
 	if t.Has("worker") || !w.hasMatch && path.Base(byDefault(file)) != path.Base(index) {
 		c.differs(w.from, "a node has one worker for pages, that of the index script")
 		return
 	}
 
-	if w.isInRoot && !path.IsAbs(byDefault(file)) && !strings.HasPrefix(file.Text, "{$") {
-		file.Text = root.Text + "/" + strings.TrimPrefix(file.Text, "./")
-	}
 	if c.set(t, "worker", c.text(file), w.from) {
 		c.setAmount(t, "processes", w.count)
 		for _, d := range w.env {

@@ -95,3 +95,10 @@ func TestSiteThatSendsOnlySomeFiles(t *testing.T) {
 	gives(t, ":80 {\n file_server /assets/*\n php\n}", "open: Caddyfile:3: php: a node sends")
 	gives(t, ":80 {\n route {\n php *.php\n file_server\n }\n}", "!open:")
 }
+
+func TestSiteGetsTheWorkerOfItsOwnBlock(t *testing.T) {
+	t.Parallel()
+	gives(t, "{\n frankenphp {\n worker admin/index.php\n }\n}\n"+
+		":80 {\n php_server {\n root app\n worker index.php\n }\n}",
+		`worker = "app/index.php"`, "Caddyfile:3: worker: a node has one")
+}
