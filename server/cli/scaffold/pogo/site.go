@@ -322,6 +322,10 @@ func (c *converter) pageWorker(t *Table, w worker, root word, index string) {
 		return
 	}
 
+	if script, _ := c.local(path.Join(byDefault(root), index)); !w.hasMatch && !c.runs(w, root, script) &&
+		!file.HasVariable() && !root.HasVariable() {
+		c.differs(w.from, "it now answers the pages, though its path is not that of the site's index script")
+	}
 	if c.set(t, "worker", c.text(file), w.from) {
 		c.setAmount(t, "processes", w.count)
 		for _, d := range w.env {

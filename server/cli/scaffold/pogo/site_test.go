@@ -102,3 +102,10 @@ func TestSiteGetsTheWorkerOfItsOwnBlock(t *testing.T) {
 		":80 {\n php_server {\n root app\n worker index.php\n }\n}",
 		`worker = "app/index.php"`, "Caddyfile:3: worker: a node has one")
 }
+
+func TestSiteWithOnlyAnotherApplicationsWorker(t *testing.T) {
+	t.Parallel()
+	const site = "\n }\n}\n:80 {\n root app\n php_server\n}"
+	gives(t, "{\n frankenphp {\n worker admin/index.php"+site, "Caddyfile:3: worker: it now answers the pages")
+	gives(t, "{\n frankenphp {\n worker ./app/index.php"+site, "!Caddyfile:3")
+}
