@@ -13,7 +13,8 @@ import (
 type Directive struct {
 	Words []Word
 	Block []Directive
-	Place string // such as "Caddyfile:12"
+	Place string   // such as "Caddyfile:12"
+	Files []string // at the top: all files that were read, also those that give no directive
 
 	hasBlock bool // it may be empty
 	dir      string
@@ -26,9 +27,6 @@ func (d Directive) Name() string {
 	}
 	return d.Words[0].Text
 }
-
-// File returns its place without the line.
-func (d Directive) File() string { return d.Place[:max(0, strings.LastIndexByte(d.Place, ':'))] }
 
 // Args returns the words after the first.
 func (d Directive) Args() []Word { return d.Words[min(1, len(d.Words)):] }

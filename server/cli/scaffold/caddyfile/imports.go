@@ -38,6 +38,9 @@ func Read(base, path string) ([]Directive, error) {
 	if i >= 0 && !all[i].hasBlock {
 		all[i].Block, all = slices.Clone(all[i+1:]), all[:i+1]
 	}
+	for i := range all {
+		all[i].Files = r.parsed
+	}
 	return all, nil
 }
 
@@ -52,6 +55,7 @@ func isAloneAsSite(all []Directive, variable Directive) bool {
 type reader struct {
 	base     string
 	snippets map[string][]Directive // by their heads: "(name)", or "&(name)" for a named route
+	parsed   []string
 	count    int
 }
 
@@ -67,6 +71,9 @@ func (r *reader) parse(path string) ([]Directive, error) {
 	p := parser{file: path, dir: filepath.Dir(path)}
 	if short, err := filepath.Rel(r.base, path); err == nil && filepath.IsLocal(short) {
 		p.file = short
+	}
+	if !slices.Contains(r.parsed, p.file) {
+		r.parsed = append(r.parsed, p.file)
 	}
 	if p.tokens, err = tokensOf(p.file, string(text)); err != nil {
 		return nil, err

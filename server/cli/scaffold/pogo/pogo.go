@@ -78,7 +78,9 @@ type converter struct {
 // Convert converts what caddyfile.Read returns, for the application in dir.
 func Convert(file []directive, dir string) *Conversion {
 	c := &converter{dir: dir, files: []string{config.DefaultFile}, apps: map[string]bool{}}
-	caddyfile.Walk(file, func(d directive) { c.files = appendOnce(c.files, d.File()) })
+	if len(file) > 0 {
+		c.files = append(c.files, file[0].Files...)
+	}
 	for _, header := range []string{"[node]", "[php]", "[web]"} {
 		c.add(header)
 	}

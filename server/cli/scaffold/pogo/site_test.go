@@ -109,3 +109,10 @@ func TestSiteWithOnlyAnotherApplicationsWorker(t *testing.T) {
 	gives(t, "{\n frankenphp {\n worker admin/index.php"+site, "Caddyfile:3: worker: it now answers the pages")
 	gives(t, "{\n frankenphp {\n worker ./app/index.php"+site, "!Caddyfile:3")
 }
+
+func TestSiteHidesFilesThatGiveNoDirective(t *testing.T) {
+	t.Parallel()
+	gives(t, "import spare\nimport site hush\n-- spare --\n(unused) {\n env A hush\n}\n"+
+		"-- site --\n:80 {\n php_server {\n env KEY {args[0]}\n }\n}",
+		`path = ["/pogod.toml", "/Caddyfile", "/spare", "/site"]`)
+}
