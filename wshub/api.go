@@ -105,8 +105,9 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (answer, error) {
 	}
 
 	if n := ctx.Request.Header.ContentLength(); h.maxBody() > largeBody && (n > largeBody || n == chunked) {
-		h.largeRequest.Lock() // the holder's deadline for reading bounds the wait
+		h.largeRequest.Lock() // a deadline for reading bounds each turn
 		defer h.largeRequest.Unlock()
+		_ = ctx.Conn().SetReadDeadline(time.Now().Add(handshakeLimit)) // the wait was not the client's fault
 	}
 	body, err := a.body(ctx)
 	if err != nil {

@@ -1,8 +1,10 @@
 package wshub
 
 import (
+	"bufio"
 	"fmt"
 	"net"
+	"net/netip"
 	"runtime"
 	"strings"
 	"sync"
@@ -84,5 +86,32 @@ func TestLongBatchIsRefusedBeforeItIsDecoded(t *testing.T) {
 	runtime.ReadMemStats(&after)
 	if used := after.TotalAlloc - before.TotalAlloc; used > 20*uint64(len(body)) {
 		t.Errorf("a body of %d bytes took %d MiB", len(body), used>>20)
+	}
+}
+
+func TestLargeRequestKeepsItsTimeWhileItWaits(t *testing.T) {
+	t.Parallel()
+	h, api := newCaller(t, Config{MaxHTTPEventBytes: 1 << 20})
+	const path = "/apps/shop/batch_events"
+	body := batchOf(1, 1) + strings.Repeat(" ", 2<<20)
+	request := fmt.Appendf(nil, "POST %s?%s HTTP/1.1\r\nHost: hub\r\nContent-Length: %d\r\n\r\n%s",
+		path, api.query("POST", path, body), len(body), body)
+
+	var running sync.WaitGroup
+	defer running.Wait()
+	client, server := net.Pipe()
+	defer func() { _ = client.Close() }()
+	running.Go(func() { _ = h.ServeConn(server, nil, netip.MustParseAddr("127.0.0.1")) })
+
+	const begin = 3 * maxUnsigned // the hub reads so much before it waits
+	h.largeRequest.Lock()
+	_, err := client.Write(request[:begin])
+	_ = server.SetReadDeadline(time.Unix(1, 0)) // as if the request before it had stalled
+	h.largeRequest.Unlock()
+	must(t, err)
+
+	running.Go(func() { _, _ = client.Write(request[begin:]) }) // a failure shows in the answer
+	if status, err := bufio.NewReader(client).ReadString('\n'); !strings.Contains(status, " 200 ") {
+		t.Errorf("%q, %v", status, err)
 	}
 }
