@@ -166,8 +166,11 @@ func decodeBatch[Event any](a *LiveApp, body []byte) ([]Event, error) {
 	return b.Batch, nil
 }
 
+// countedFrom is the size in bytes beyond which the events of a batch are counted before they are decoded.
+const countedFrom = 128 << 10
+
 func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
-	if len(r.body) > largeBody { // count first: an apiEvent can take 40 times the bytes of its text
+	if len(r.body) > countedFrom { // an apiEvent can take 40 times the bytes of its text
 		if _, err := decodeBatch[struct{}](a, r.body); err != nil {
 			return nil, err
 		}
