@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-while (frankenphp_handle_request(static function (string $message): array {
+$handle = static function (string $message): array {
     $name = json_decode($message)->class;
     if ($name === 'slow') {
         while (!file_exists(__DIR__ . '/page-has-given-up')) {
@@ -13,5 +13,7 @@ while (frankenphp_handle_request(static function (string $message): array {
     }
 
     return ['ok' => true, 'result' => $name];
-})) {
+};
+
+while (frankenphp_handle_request($handle)) {
 }

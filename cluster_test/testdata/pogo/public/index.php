@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-while (frankenphp_handle_request(static function (): void {
+$handle = static function (): void {
     pogo_queue_push('mail', 'the job');
     echo pogo_await(pogo_dispatch('quick'), 60), ', ';
 
@@ -13,5 +13,7 @@ while (frankenphp_handle_request(static function (): void {
         echo $e->getMessage();
     }
     touch(dirname(__DIR__) . '/page-has-given-up');
-})) {
+};
+
+while (frankenphp_handle_request($handle)) {
 }
