@@ -20,9 +20,8 @@ const (
 	// for a stalled reader.
 	readWithin = stalledFrom + time.Second
 
-	// After a text below shortText bytes, further lines gather in the pipe. To wake for each would cost 6% of empty jobs.
-	shortText = 4 << 10
-	gatherFor = 20 * time.Millisecond
+	// After a text, further lines gather in the pipe. To wake for each would slow short jobs down.
+	gatherFor = 50 * time.Millisecond
 	// After a text from longText bytes, none gather for floodFor, because the process would wait at a full pipe.
 	longText = 32 << 10
 	floodFor = time.Second
@@ -82,7 +81,7 @@ func (p *pace) pauseAfter(bytes int) time.Duration {
 	if bytes >= longText {
 		p.floodedAt = time.Now()
 	}
-	if bytes >= shortText || time.Since(p.floodedAt) < floodFor {
+	if time.Since(p.floodedAt) < floodFor {
 		return 0
 	}
 	return gatherFor
