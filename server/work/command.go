@@ -2,9 +2,6 @@ package work
 
 import (
 	"log/slog"
-	"os"
-	"os/exec"
-	"regexp"
 	"slices"
 	"time"
 
@@ -64,32 +61,6 @@ func (c *command) addPlaces(n int) {
 		c.places = append(c.places, &place{crashes: crashes.Row{SteadyAfter: steadyAfter}})
 	}
 }
-
-// oneProgram matches a line that only runs a program with its arguments.
-var oneProgram = regexp.MustCompile(`^[ \t]*[\w./][\w./+-]*(?:[ \t][^;&|\n]*)?$`)
-
-// cmd returns the command for a process of that name.
-func (c *command) cmd(name string) *exec.Cmd {
-	args := c.Args
-	if args == nil {
-		args = []string{"/bin/sh", "-c", c.Line}
-		if program := oneProgram.FindString(c.Line); program != "" && !isExec.MatchString(program) {
-			args[2] = "exec " + c.Line // a shell that stayed would hide how it has ended, and how large it is
-		}
-	}
-
-	cmd := exec.Command(args[0], args[1:]...)
-	cmd.Dir = c.dir
-	cmd.Env = append(os.Environ(), "PWD="+c.dir)
-	for variable, value := range c.Env {
-		cmd.Env = append(cmd.Env, variable+"="+value)
-	}
-	cmd.Env = append(cmd.Env, WorkerNameEnv+"="+name)
-	return cmd
-}
-
-// isExec matches a line that begins with a word of the shell that runs what follows.
-var isExec = regexp.MustCompile(`^\s*(exec|command|eval|\.)\s`)
 
 // processes returns those that have not ended, the oldest first.
 func (c *command) processes() []*process {
