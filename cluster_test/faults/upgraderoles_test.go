@@ -88,6 +88,9 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 // newerMembers removes, from an error that lists members or parameters, those that were added since 0.4.
 var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "", ", wide", "")
 
+// sinceSixth does the same for those that 0.6 lacks too.
+var sinceSixth = strings.NewReplacer(", last_output (optional)", "")
+
 // forReports does the same for the routes that have got members for reports, and a longer body for those.
 var forReports = map[*api.Route][]string{
 	api.AckDelivery.Route:      {", progress (optional)", "", ", result (optional)", "", "4194304", "1048576"},
@@ -102,6 +105,9 @@ var forReports = map[*api.Route][]string{
 func (a apiAnswer) keeps(earlier apiAnswer, route *api.Route) bool {
 	for name, value := range earlier.doc {
 		now, has := a.doc[name]
+		if text, is := now.(string); is && now != value {
+			now = sinceSixth.Replace(text)
+		}
 		if text, is := now.(string); is && now != value {
 			now = strings.NewReplacer(forReports[route]...).Replace(newerMembers.Replace(text))
 		}
