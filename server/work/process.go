@@ -96,7 +96,7 @@ func (c *command) cmd(name string) *exec.Cmd {
 	args := c.Args
 	if args == nil {
 		args = []string{"/bin/sh", "-c", c.Line}
-		if program := oneProgram.FindString(c.Line); program != "" && !isExec.MatchString(program) {
+		if oneProgram.MatchString(c.Line) && !isExec.MatchString(c.Line) {
 			args[2] = "exec " + c.Line // a shell that stayed would hide how it has ended, and how large it is
 		}
 	}

@@ -89,7 +89,8 @@ func (r *Registry) jobsOfSilent(jobs bySupervisor, now time.Duration) (silent []
 		}
 
 		s.silentAt = cmp.Or(s.silentAt, now)
-		if s.isSpared = s.heardAt >= s.silentAt; s.isSpared {
+		if s.heardAt >= s.silentAt {
+			s.isSpared = true
 			r.cfg.Log.Warn("the workers of a supervisor are heard, but its beats are not, so its jobs are no longer "+
 				"freed: give it their POGOD_URL, and let a proxy pass POST /api/v1/beats", "supervisor", name)
 			continue

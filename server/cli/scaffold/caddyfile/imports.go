@@ -95,7 +95,8 @@ func (r *reader) expand(all []Directive, depth int) (expanded []Directive, err e
 		if snippetHead.MatchString(d.Name()) && d.hasBlock {
 			continue
 		}
-		if r.count++; r.count > maxDirectives || depth > maxDepth {
+		r.count++
+		if r.count > maxDirectives || depth > maxDepth {
 			return nil, fmt.Errorf("%s: the imports form a circle, or give over %d lines", d.Place, maxDirectives)
 		}
 
