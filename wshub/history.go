@@ -57,6 +57,13 @@ func (c *Channel) numbered() bool { return c.Recoverable || c.app.hub.cfg.Broker
 
 // Deliver gives the channel's next event to the subscribers on this node, and moves the channel to the position to.
 func (c *Channel) Deliver(e Event, to Position) {
+	if e.Payload != nil {
+		s := scratches.Get().(*Posts)
+		defer s.release()
+		s.frames = e.Payload.AppendFrame(s.frames, c.name)
+		e.Frame = s.frames
+	}
+
 	h := c.app.hub
 	switch e.Origin {
 	case FromHub:

@@ -41,7 +41,7 @@ func (p *Payload) AppendFrame(b []byte, channel string) []byte {
 const leastShared = 4 << 10
 
 // Share gives a Payload to each event that has several channels, unless it is small. Address then makes no frames of
-// such an event for other nodes.
+// such an event. Deliver makes them.
 func (s *Posts) Share() {
 	for rest := s.posts; len(rest) > 1; {
 		first, n := &rest[0], 1
@@ -63,3 +63,6 @@ func (s *Posts) Share() {
 func (a *LiveApp) Wants(channel string) bool {
 	return kindOf(channel)&cached != 0 || a.find([]byte(channel)) != nil
 }
+
+// Wanted reports whether an event of the channel would reach a socket or the broker, or be kept. The caller holds mu.
+func (c *Channel) Wanted() bool { return c.InUse() || c.Recoverable || c.kind&cached != 0 }

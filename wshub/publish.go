@@ -68,8 +68,7 @@ type Event struct {
 	Except uint64 // a socket that does not get it; 0: none
 	Origin Origin
 
-	// Payload may be set if the event has other channels too: see Posts.Share. A target on another node then has no
-	// Frame.
+	// Payload is set in place of Frame if the event shares it with other channels: see Posts.Share.
 	Payload *Payload
 }
 
@@ -102,6 +101,14 @@ type Target struct {
 	Entered bool     // the hub holds a reference to the channel, which may be new
 
 	on uint64 // the shards that it was reserved for
+}
+
+// frameBytes returns about how long the target's frame is, or will be.
+func (t *Target) frameBytes() int {
+	if t.Payload != nil {
+		return len(t.Payload.frame) + len(t.Name)
+	}
+	return len(t.Frame)
 }
 
 // Posts are the events of one Publish. Their buffers are used again.
@@ -219,14 +226,11 @@ func (s *Posts) addTarget(p *post, kind kind, r Route) {
 		t.on = t.Channel.on.Load()
 	}
 
-	from := len(s.frames)
-	switch {
-	case p.payload == nil:
+	if p.payload == nil {
+		from := len(s.frames)
 		s.frames = appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
-	case t.Home == nil:
-		s.frames = p.payload.AppendFrame(s.frames, string(p.channel))
+		t.Frame = s.frames[from:] // the bytes stay when s.frames moves
 	}
-	t.Frame = s.frames[from:] // the bytes stay when s.frames moves
 	s.Targets = append(s.Targets, t)
 }
 
@@ -236,8 +240,8 @@ func (t *Target) Arrive(accept func()) {
 	c := t.Channel
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.app.hub.count(t.on, -len(t.Frame)) // toShards counts what the shards really get
-	if c.kept || t.Entered {             // otherwise its last subscriber has left since addTarget
+	c.app.hub.count(t.on, -t.frameBytes()) // toShards counts what the shards really get
+	if c.kept || t.Entered {               // otherwise its last subscriber has left since addTarget
 		accept()
 		c.Review()
 	}
@@ -251,8 +255,9 @@ func (h *Hub) Reserve(targets []Target) error {
 
 	var need [maxShards]int64
 	var total int64
-	for _, t := range targets {
-		n := int64(len(t.Frame))
+	for i := range targets {
+		t := &targets[i]
+		n := int64(t.frameBytes())
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
 			total += n

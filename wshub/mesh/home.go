@@ -56,6 +56,10 @@ func (c *channel) accept(e publication) {
 
 // number makes an event the channel's next one, on all nodes.
 func (c *channel) number(e publication) {
+	if e.Payload != nil && !c.Wanted() { // most channels of a wide broadcast
+		return
+	}
+
 	before, to := c.Serial, c.Position
 	if e.Origin == wshub.FromHub {
 		to.Epoch = wshub.NewEpoch()
@@ -76,39 +80,6 @@ func (c *channel) number(e publication) {
 			body: e.Frame, payload: e.Payload,
 		})
 	}
-}
-
-// hold keeps an event until it is known whether this node is the home, and the only one.
-func (c *channel) hold(e publication) {
-	m := c.app.mesh
-	if m.heldFull() {
-		c.app.Reached(wshub.LimitPendingEvents, c.Name())
-		c.dropped = true
-		return
-	}
-
-	if e.turns != nil {
-		e.turnsAtHold = e.turns.Load()
-	}
-	e.Frame, e.Payload = bytes.Clone(e.Frame), nil // the budget counts only the frame
-	c.held = append(c.held, e)
-	m.held.Add(int64(len(e.Frame) + wshub.ChannelCost))
-}
-
-func (m *Mesh) heldFull() bool { return m.held.Load() > m.cfg.MaxPendingBytes/2 }
-
-// takeHeld removes and returns the held events. If some were dropped or overtaken, it appends pusher:missed.
-func (c *channel) takeHeld() []publication {
-	held := c.held
-	for _, e := range held {
-		c.app.mesh.held.Add(-int64(len(e.Frame) + wshub.ChannelCost))
-	}
-	held = slices.DeleteFunc(held, publication.overtaken)
-	if c.dropped || len(held) < len(c.held) {
-		held = append(held, c.missed())
-	}
-	c.held, c.heldFrom, c.dropped = nil, nil, false
-	return held
 }
 
 // toFollowers sends a packet to the followers that are not behind. A follower whose connection is full falls behind.

@@ -55,7 +55,7 @@ type Mesh struct {
 	apps   map[string]*app // by ID
 	ledger *ledger
 
-	held     atomic.Int64  // bytes of events that wait for their home to be known
+	held     heldBytes     // of events that wait for their home to be known
 	outgoing atomic.Int64  // bytes that publishers are about to give to peers: see reserve
 	drops    atomic.Uint64 // see wshub.Status
 
@@ -408,11 +408,8 @@ func (a *app) receive(p *peer, k *packet) {
 		// The publisher may be gone when a partition heals, so this node tells the doubt.
 		m.published.note(hashOf(a.seed, k.channel), m.pingedIn.Load())
 	}
-	if k.payload != nil {
-		if a.skips(k) {
-			return
-		}
-		p.expand(k)
+	if k.payload != nil && a.skips(k) {
+		return
 	}
 	a.mesh.hub.AwaitShards()
 

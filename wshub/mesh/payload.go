@@ -65,16 +65,8 @@ func (p *peer) resolve(k *packet) error {
 	return nil
 }
 
-// expand gives a packet that has a payload its frame, which is valid until the next read. The reader calls it.
-func (p *peer) expand(k *packet) {
-	k.body = k.payload.AppendFrame(p.frame[:0], k.channel)
-	if cap(k.body) <= maxKeptBuffer {
-		p.frame = k.body
-	}
-}
-
 // skips reports whether a sayPublish is for a channel of this home on which nobody listens. Most channels of a wide
-// broadcast are such, and their frames are never made. Publish treats this node's own channels in the same way.
+// broadcast are such, and are not even opened. Publish treats this node's own channels in the same way.
 func (a *app) skips(k *packet) bool {
 	m := a.mesh
 	v := m.view.Load()

@@ -49,7 +49,6 @@ type peer struct {
 
 	// Only the reader uses this group.
 	gotPayload *wshub.Payload // of the last sayPayload
-	frame      []byte         // see expand
 
 	// mesh.mu guards this group.
 	status   status // the last one that it sent

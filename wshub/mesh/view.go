@@ -132,7 +132,7 @@ func (m *Mesh) update() {
 	if v.settled {
 		m.doubted.Store(false)
 	}
-	v.former = v.formerAfter(old)
+	v.former = v.formerAfter(old, m.Node)
 
 	own.Homes, own.Done = v.nodes, m.done
 	if changed || own.Eligible != m.status.Eligible || own.Done != m.status.Done {
@@ -174,13 +174,13 @@ func (m *Mesh) noteIneligible() {
 }
 
 // formerAfter returns v.former for a view v that replaces old. That is the last settled view, whose homes serve
-// during a move. It is nil when v is settled, or when the nodes have agreed on other homes.
-func (v *view) formerAfter(old *view) *view {
+// during a move. It is nil when v is settled, or when the nodes have agreed that this node hands channels over.
+func (v *view) formerAfter(old *view, node string) *view {
 	former := old.former
 	if old.settled {
 		former = old
 	}
-	if v.settled || v.agreed && former != nil && !slices.Equal(v.nodes, former.nodes) {
+	if v.settled || v.agreed && former != nil && mayLoseChannels(node, former.nodes, v.nodes) {
 		return nil
 	}
 	return former

@@ -150,10 +150,10 @@ func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
 	c.Gets(name, "missed")
 }
 
-// agreedOnTwo reports whether a node has heard from all that only two take channels.
-func (l *lan) agreedOnTwo(node int) bool {
+// agreedOn reports whether a node has heard from all that so many take channels.
+func (l *lan) agreedOn(node, homes int) bool {
 	v := l.mesh[node].view.Load()
-	return v.agreed && len(v.nodes) == 2
+	return v.agreed && len(v.nodes) == homes
 }
 
 // doubtAll has a node put all channels in doubt, as when it learns that another has died.
@@ -174,11 +174,11 @@ func TestDoubtThatOvertakesAHandOver(t *testing.T) {
 
 	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
 		l.mesh[2].Retire()
-		eventually(t, "the heir agrees", func() bool { return l.agreedOnTwo(1) })
+		eventually(t, "the heir agrees", func() bool { return l.agreedOn(1, 2) })
 		l.stalls[2][1].begin()
 		return true
 	})
-	eventually(t, "node 0 is settled", func() bool { return l.agreedOnTwo(0) && l.mesh[0].view.Load().settled })
+	eventually(t, "node 0 is settled", func() bool { return l.agreedOn(0, 2) && l.mesh[0].view.Load().settled })
 	l.doubtAll(0)
 	must(t, publish(l.hub[0], name, "1"))
 	l.await(1, name, func(c *channel) bool { return len(c.held) > 0 })
@@ -207,7 +207,7 @@ func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 
 		l.doubtAll(2)
 		m.Retire()
-		eventually(t, "all agree", func() bool { return l.agreedOnTwo(2) })
+		eventually(t, "all agree", func() bool { return l.agreedOn(2, 2) })
 		return true
 	})
 
@@ -245,7 +245,7 @@ func TestMoveOverAFullConnection(t *testing.T) {
 		l.pass(sweepEvery) // which has all channels follow the heir
 
 		// The line is slow: it stops behind each status.
-		line.while(func() bool { return l.agreedOnTwo(1) })
+		line.while(func() bool { return l.agreedOn(1, 2) })
 		eventually(t, "node 0 is done", func() bool { return m.view.Load().settled })
 		line.while(func() bool { return l.mesh[1].view.Load().settled })
 		for _, room := range rooms {
