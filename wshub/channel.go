@@ -112,14 +112,16 @@ func (c *Channel) forget() {
 	c.leave()
 }
 
-// sweep drops what has expired.
-func (c *Channel) sweep(now int64) {
+// sweep drops what has expired. It reports whether the shards got frames, such as events that the broker had held.
+func (c *Channel) sweep(now int64) (sent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
+	before := c.handed
 	c.trimHistory()
 	c.part.Sweep(now)
 	c.Review()
+	return c.handed != before
 }
 
 // toShards gives a frame to all shards that have subscribers now, so that every socket sees the same order.

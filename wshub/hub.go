@@ -309,7 +309,9 @@ func (h *Hub) tick() {
 	if time.Duration(now-h.sweptAt.Load()) >= sweepEvery {
 		h.sweptAt.Store(now)
 		for _, c := range h.AllChannels() {
-			c.sweep(now)
+			if c.sweep(now) {
+				h.AwaitShards()
+			}
 		}
 	}
 	h.counts.tell()

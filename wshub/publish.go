@@ -282,8 +282,9 @@ func (h *Hub) Reserve(targets []Target) error {
 	return nil
 }
 
-// AwaitShards pauses the reader of a peer while too much is queued. The pause is short, because fan-out waits for no
-// socket. Meanwhile the peer drops or refuses events.
+// AwaitShards pauses while too much is queued. It is for those who deliver events without Reserve: the reader of a
+// peer, and whoever releases held events. The pause is short, because fan-out waits for no socket. Meanwhile the peer
+// drops or refuses events. The caller holds no channel's lock.
 func (h *Hub) AwaitShards() {
 	h.shed()
 	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes }; !free() {

@@ -1,8 +1,11 @@
 package mesh
 
 import (
+	"fmt"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"pogod/wshub"
 	"pogod/wshub/internal/pusher"
@@ -59,6 +62,73 @@ func TestWideBroadcastWhileANodeJoins(t *testing.T) {
 	<-joined
 	getsOnEach(c, online, data)
 	l.awaitNothingHeld()
+}
+
+// Held events are small, and their frames are not. The sockets here read nothing.
+func TestHeldEventsAreDeliveredWithinTheBudget(t *testing.T) {
+	t.Parallel()
+	for name, release := range map[string]func(l *lan, names []string){
+		"by the move":    nil,
+		"by a publisher": func(l *lan, names []string) { must(l.t, broadcast(l.hub[1], names, "1")) },
+		"by the sweep":   func(l *lan, _ []string) { go l.pass(sweepEvery) }, // stopMoves holds it up too
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			l := newLAN(t, smallBudgets)
+			var names []string
+			for i := range 100 {
+				names = append(names, l.atOr(2, 1, fmt.Sprint("a", i, "-")))
+				l.client(1, names[i])
+			}
+			data := pusher.Quote(strings.Repeat("x", 100_000))
+
+			resume := func() {}
+			l.inspect(2, "slow", func(*channel) bool { // meanwhile no view is settled
+				l.mesh[2].Retire()
+				eventually(t, "both agree", func() bool { return l.agreedOn(0, 2) && l.agreedOn(1, 2) })
+				for range 10 {
+					eventually(t, "it is taken", func() bool { return broadcast(l.hub[0], names, data) == nil })
+				}
+				l.await(1, names[len(names)-1], func(c *channel) bool { return len(c.held) == 10 || c.dropped })
+				if release != nil {
+					resume = l.stopMoves(1)
+				}
+				return true
+			})
+
+			if release != nil {
+				l.awaitView(1, func(v *view) bool { return v.settled })
+				before := l.mesh[1].held.Load()
+				release(l, names)
+				wshub.Await(time.Second, func() bool { return l.mesh[1].held.Load() < before/2 })
+			}
+			peak := l.hub[1].Status().Pending
+			resume()
+
+			l.awaitNothingHeld()
+			if peak = max(peak, l.hub[1].Status().Pending); peak > 4*smallBudgets.MaxPendingBytes {
+				t.Errorf("%d MiB wait for the sockets", peak>>20)
+			}
+		})
+	}
+}
+
+// stopMoves waits until a node is done with its view. The node then applies no further view until resume is called.
+func (l *lan) stopMoves(node int) (resume func()) {
+	m := l.mesh[node]
+	eventually(l.t, "it is done", func() (done bool) {
+		m.change(func() { done = m.done })
+		return done
+	})
+
+	// moveChannels waits for this lock when it tells a doubt.
+	c := m.apps["shop"].lock("stop")
+	set := make(channelSet, buckets/8)
+	set[c.hash%buckets/8] = 1 << (c.hash % 8)
+	m.change(func() { m.doubts = append(m.doubts, packet{body: set}) })
+	resume = sync.OnceFunc(c.Release)
+	l.t.Cleanup(resume)
+	return resume
 }
 
 func (l *lan) awaitNothingHeld() {

@@ -133,13 +133,15 @@ func (c *channel) claim() {
 	}
 }
 
-// move hands the channel over if the view has another home for it. It takes the lock itself.
-func (c *channel) move(v *view) {
+// move hands the channel over if the view has another home for it. It takes the lock itself, and reports whether held
+// events were released.
+func (c *channel) move(v *view) (released bool) {
 	c.Lock()
 	defer c.Unlock()
 	if v != c.app.mesh.view.Load() {
-		return // moveChannels comes again, and first tells the doubts that the newer view has brought
+		return false // moveChannels comes again, and first tells the doubts that the newer view has brought
 	}
+	held := len(c.held)
 
 	if home := v.homeOf(c.app, c.hash); c.home && home != nil && v.agreed {
 		home.send(c.snapshot(sayHandOver, wshub.Position{}))
@@ -166,6 +168,7 @@ func (c *channel) move(v *view) {
 	if c.owesFollow { // the writer would say it after status.Done, when the new home has dropped this node's members
 		c.sendFollow()
 	}
+	return len(c.held) < held
 }
 
 // inherit takes the channel from its former home, epoch and all, if no event can have passed it by.

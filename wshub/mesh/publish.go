@@ -176,5 +176,14 @@ func (m *Mesh) packetFor(a *app, t *wshub.Target) packet {
 // arrive gives an event to its channel on this node.
 func (m *Mesh) arrive(a *app, t *wshub.Target) {
 	rerouted := m.rerouted(a, t)
-	t.Arrive(func() { partOf(t.Channel).accept(publication{Event: t.Event, rerouted: rerouted, turns: &m.turns}) })
+	var hadHeld bool
+	t.Arrive(func() {
+		c := partOf(t.Channel)
+		hadHeld = len(c.held) > 0
+		c.accept(publication{Event: t.Event, rerouted: rerouted, turns: &m.turns})
+	})
+
+	if hadHeld { // the event may have released them, and nobody has reserved their frames
+		m.hub.AwaitShards()
+	}
 }

@@ -295,7 +295,9 @@ func (m *Mesh) moveChannels() {
 			if home := v.homeOf(c.app, c.hash); home != nil {
 				home.awaitSpace()
 			}
-			c.move(v)
+			if c.move(v) {
+				m.hub.AwaitShards()
+			}
 		}
 		m.ledger.adopt(v)
 		if v.settled && v.self && !slices.Equal(v.nodes, logged) {
