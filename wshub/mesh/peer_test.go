@@ -162,4 +162,3 @@ func TestSnapshotFillsNoConnection(t *testing.T) {
 		return true
 	})
 }
-
