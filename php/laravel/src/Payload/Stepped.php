@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Payload;
 
+use Illuminate\Contracts\Queue\Job;
 use Illuminate\Events\CallQueuedListener;
 
 /**
@@ -23,6 +24,12 @@ final class Stepped
         $class = $class === CallQueuedListener::class ? $payload['displayName'] ?? null : $class;
 
         return is_string($class) && self::is($class);
+    }
+
+    /** False also if its class cannot be loaded. Such a job must still be settled. */
+    public static function isJob(Job $job): bool
+    {
+        return rescue(static fn (): bool => self::isIn($job->payload()), false, report: false);
     }
 
     public static function is(string $class): bool

@@ -5,8 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Pogod\Answers\Answer;
+use Pogod\Attempts\Delivery;
+use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\Options;
+use Pogod\Laravel\Payload\Stepped;
 use Pogod\Pushes\Push;
 
 /**
@@ -16,8 +19,13 @@ use Pogod\Pushes\Push;
  */
 final class Copy
 {
+    public static function mayReplace(CurrentJob $job, Delivery $delivery): bool
+    {
+        return !$delivery->isChild && !Stepped::isJob($job);
+    }
+
     /** @param int $attempts how many it has used up */
-    public static function push(PogodJob $job, int $attempts, int $delay): Answer
+    public static function push(CurrentJob $job, int $attempts, int $delay): Answer
     {
         $changes = ['attempts' => $attempts] + ($job->isRetried() ? ['retryUntil' => $job->retryUntil()] : []);
         $copy = json_encode($changes + $job->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);

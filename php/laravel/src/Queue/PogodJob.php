@@ -45,7 +45,7 @@ use Pogod\Transactions\Watch;
 use Throwable;
 
 /**
- * One delivery of a job. It tells its Ending what happens, and settle() reports the outcome that this gives.
+ * One delivery of a job. It tells its Ending what happens, and Settlement sends the outcome that this gives.
  *
  * A job with steps, or a child, is acked or released only when it has returned. So it can still keep a step or set its
  * result, and never needs a Copy.
@@ -301,7 +301,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         $this->chooseFailure($e ?? new ManuallyFailedException());
         $ofFailed = new JobTransactions();
         try {
-            $this->hasSteps() ? $this->failWithSteps(fn () => parent::fail($e)) : parent::fail($e);
+            Stepped::isJob($this) ? $this->failWithSteps(fn () => parent::fail($e)) : parent::fail($e);
         } finally {
             $ofFailed->end($this);
             $this->settle($this->ending->outcome());
@@ -424,11 +424,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         }
     }
 
-    /**
-     * Reports an outcome, if there is one. A refusal is not thrown: Laravel would take it for an error of the job.
-     *
-     * Where pogod cannot postpone, a copy takes the job's place. False: none may, or the copy was refused.
-     */
+    /** Reports an outcome, if there is one. False: it is a postponement, and the job could not be put back. */
     private function settle(?Outcome $outcome): bool
     {
         if ($outcome === null || $this->attempt->hasEnded()) {
@@ -439,20 +435,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
             Result::correctState($this, 'stopped');
         }
 
-        $answer = $this->attempt->end($outcome);
-        if ($outcome->verb === 'postpone' && $answer->leavesLease()) {
-            $seconds = $outcome->wholeSeconds();
-            if (!$this->mayBeCopied() || !Copy::push($this, $this->attempts() - 1, $seconds)->isAccepted()) {
-                return false;
-            }
-            $answer = $this->attempt->end(Outcome::ack());
-        }
-
-        if ($answer->code !== Code::ACCEPTED) {
-            report(Node::refusalOfOutcome($this->delivery, $answer));
-        }
-
-        return true;
+        return Settlement::send($this, $this->delivery, $outcome);
     }
 
     /** Whether its handler has not been called, or has not returned. An application's own handler does not tell. */
@@ -480,15 +463,9 @@ class PogodJob extends Job implements CurrentJob, JobContract
         $this->succession()->during(fn () => $this->steps ? $this->steps->aside($fail) : $fail());
     }
 
-    /** False also if its class cannot be loaded. Such a job must still be settled. */
-    private function hasSteps(): bool
-    {
-        return rescue(fn () => Stepped::isIn($this->payload()), false, report: false);
-    }
-
     private function mayBeCopied(): bool
     {
-        return !$this->delivery->isChild && !$this->hasSteps();
+        return Copy::mayReplace($this, $this->delivery);
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */
