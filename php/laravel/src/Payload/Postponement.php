@@ -36,4 +36,10 @@ final class Postponement
 
         return $seconds > 0 ? min(round($seconds, 3), Limits::MOST_SECONDS) : 0;
     }
+
+    /** The same for the pause of a queue, which would have no end at 0. */
+    public static function secondsOfPause(DateTimeInterface|DateInterval|int|float $time): float
+    {
+        return max(0.001, self::secondsOf($time));
+    }
 }

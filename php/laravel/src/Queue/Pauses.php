@@ -11,6 +11,7 @@ use Illuminate\Support\Facades\Queue;
 use Pogod\Answers\Code;
 use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\Payload\Postponement;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Settings\QueueConfig;
 
@@ -54,9 +55,9 @@ final class Pauses
     /** A command that fails must not leave the queue half paused, by Laravel's mark alone. */
     private function pause(QueuePaused $event): void
     {
+        $queue = $this->queueOf($event);
         try {
-            // @mago-expect analysis:non-existent-method the connection is a PogodQueue
-            $this->unlessUnknown(fn () => Queue::connection($event->connection)->pause($event->queue));
+            Node::gateway()->pause($queue)->expect("pause [$queue]", PogodException::class, Code::UNKNOWN_QUEUE);
         } catch (PogodException $e) {
             if (!Cache::store()->has($this->key($event))) {
                 Cache::store()->forget(CacheKeys::PAUSE . "$event->connection:$event->queue");
@@ -65,7 +66,7 @@ final class Pauses
             throw $e;
         }
 
-        $paused = array_values(array_unique([...$this->noted($event), $this->queueOf($event)]));
+        $paused = array_values(array_unique([...$this->noted($event), $queue]));
         Cache::store()->forever($this->key($event), $paused);
     }
 
@@ -97,13 +98,14 @@ final class Pauses
         });
     }
 
+    /** False: no push has made the queue yet, or pogod is too old for a pause with an end. */
     private function replace(QueuePaused $event): bool
     {
-        $queue = Queue::connection($event->connection);
+        $queue = $this->queueOf($event);
         $time = is_object($event->ttl) ? $event->ttl : (int) $event->ttl; // as the cache reads it
+        $answer = Node::gateway()->pauseFor($queue, Postponement::secondsOfPause($time));
 
-        // @mago-expect analysis:non-existent-method the connection is a PogodQueue
-        return (bool) $this->unlessUnknown(fn () => $queue->pauseFor($time, $event->queue));
+        return $answer->code !== Code::UNKNOWN_QUEUE && Node::expectUnlessOlder("pause [$queue]", $answer);
     }
 
     private function queueOf(QueuePaused|QueueResumed $event): string
@@ -121,16 +123,5 @@ final class Pauses
     private function key(QueuePaused|QueueResumed $event): string
     {
         return "pogod:paused:$event->connection:$event->queue";
-    }
-
-    private function unlessUnknown(callable $call): mixed
-    {
-        try {
-            return $call();
-        } catch (PogodException $e) {
-            throw_unless($e->getCode() === PogodException::UNKNOWN_QUEUE, $e);
-
-            return null;
-        }
     }
 }

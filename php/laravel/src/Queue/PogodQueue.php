@@ -189,7 +189,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     public function pauseFor(DateTimeInterface|DateInterval|int|float $time, string|UnitEnum|null $queue = null): bool
     {
         $name = $this->getQueue($queue);
-        $seconds = max(0.001, Postponement::secondsOf($time));
+        $seconds = Postponement::secondsOfPause($time);
 
         return Node::expectUnlessOlder("pause [$name]", Node::gateway()->pauseFor($name, $seconds));
     }
