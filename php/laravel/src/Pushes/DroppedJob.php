@@ -28,8 +28,8 @@ final class DroppedJob
     /** For so many seconds, one process has the failure of a chain or a batch to itself. */
     private const SECONDS_TO_FAIL = 10;
 
-    /** Seconds for which that failure is not recorded again. A step's notes, which may repeat it, last as long. */
-    private const REMEMBER_FOR = 30 * 86400;
+    /** Seconds for which that failure is not recorded again. */
+    public const REMEMBER_FOR = 30 * 86400;
 
     /** @var array<string, mixed> */
     private readonly array $payload;

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Steps;
 
 use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\Pushes\DroppedJob;
 
 /**
  * A list in pogod's store, by which a step tells the job's next attempt what it has left half done.
@@ -14,8 +15,8 @@ use Pogod\Laravel\Node;
  */
 final class Notes
 {
-    /** Seconds for which a note waits for the next attempt. */
-    public const REMEMBER_FOR = 30 * 86400;
+    /** Seconds for which a note waits for the next attempt. A later one could record a dropped job twice. */
+    private const REMEMBER_FOR = DroppedJob::REMEMBER_FOR;
 
     /** The notes have this, and a number from 0 on, as their keys. */
     private readonly string $prefix;
