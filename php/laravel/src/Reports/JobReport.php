@@ -6,9 +6,9 @@ namespace Pogod\Laravel\Reports;
 
 use Pogod\Attempts\Report;
 use Pogod\Laravel\Current\CurrentJob;
+use Pogod\Laravel\Current\LocalSteps;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\SharedCode;
-use Pogod\Steps;
 use WeakMap;
 
 /**
@@ -20,16 +20,6 @@ final class JobReport
 {
     /** @var WeakMap<object, Report>|null of jobs that run without pogod */
     private static ?WeakMap $local = null;
-
-    /** @var WeakMap<object, Steps>|null of such jobs */
-    private static ?WeakMap $steps = null;
-
-    /** If StepsFake runs the job, its report is that of these steps. */
-    public static function follow(object $job, Steps $steps): void
-    {
-        self::$steps ??= new WeakMap();
-        self::$steps[$job] = $steps;
-    }
 
     /** The driver's job. Laravel does not give that to a queued mail or notification. */
     public static function jobOf(object $handler): ?object
@@ -52,6 +42,7 @@ final class JobReport
         SharedCode::load(); // a unit test may have no application
         self::$local ??= new WeakMap();
 
-        return (self::$steps[$job] ?? null)?->fakedReport() ?? self::$local[$job] ??= new Report();
+        // If StepsFake runs the job, its report is that of its steps.
+        return LocalSteps::of($job)?->fakedReport() ?? self::$local[$job] ??= new Report();
     }
 }

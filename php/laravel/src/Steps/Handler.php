@@ -17,11 +17,11 @@ use Illuminate\Queue\Jobs\FakeJob;
 use Illuminate\Queue\Jobs\SyncJob;
 use Pogod\Laravel\Children\JobDispatcher;
 use Pogod\Laravel\Current\CurrentJob;
+use Pogod\Laravel\Current\LocalSteps;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Payload\Postponement;
 use Pogod\Laravel\Payload\Stepped;
 use Pogod\Laravel\Reports\EncryptedResults;
-use Pogod\Laravel\Reports\JobReport;
 use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\StepsFake;
 use Pogod\Steps;
@@ -31,7 +31,6 @@ use Pogod\Steps\StepException;
 use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
 use Throwable;
-use WeakMap;
 
 /**
  * The steps as a job or a listener sees them. They are kept outside that object, which may be serialized.
@@ -42,9 +41,6 @@ final class Handler
 {
     public const STRICT_VARIABLE = 'POGOD_STEPS_STRICT';
     public const STRICT_SETTING = 'queue.connections.pogod.steps_strict';
-
-    /** @var WeakMap<object, Steps>|null of jobs that run without pogod */
-    private static ?WeakMap $local = null;
 
     private function __construct(private readonly Steps $steps, private readonly ?object $job)
     {
@@ -59,6 +55,7 @@ final class Handler
         $payload = $caller->job?->payload();
         $isQueued = in_array($handler::class, [$payload['displayName'] ?? '', $payload['data']['commandName'] ?? '']);
         $isMessage = $isQueued && ($handler instanceof Mailable || $handler instanceof Notification);
+        $local = LocalSteps::of($job ?? $handler);
 
         $steps = match (true) {
             // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument a queued handler has a job
@@ -66,8 +63,7 @@ final class Handler
             !$caller->job && Caller::isFailedOf($handler) && app()->bound(StepsFake::class) =>
                 new Steps(new ClosedJournal(Kept::ofResults(app(StepsFake::class)->of($handler)->results()))),
             $isMessage && $caller->job instanceof CurrentJob => InlineSteps::ofMessage($handler),
-            // @mago-expect analysis:possibly-null-array-access,possibly-null-argument isset() has found the entry
-            isset(self::$local[$job ?? $handler]) => self::$local[$job ?? $handler],
+            $local !== null => $local,
             $job instanceof CurrentJob => self::kept($handler, $job),
 
             // One payload is one run. Without one, nothing tells a second call of handle() from the first.
@@ -86,10 +82,9 @@ final class Handler
 
     public static function give(object $handler, Steps $steps): Steps
     {
-        self::$local ??= new WeakMap();
-        JobReport::follow($handler->job ?? $handler, $steps);
+        LocalSteps::set($handler->job ?? $handler, $steps);
 
-        return self::$local[$handler->job ?? $handler] = $steps;
+        return $steps;
     }
 
     /** @param callable(): mixed $work */
@@ -182,11 +177,11 @@ final class Handler
     /** Once the handler has ended, no step runs. */
     private static function closed(Job $job): Steps
     {
-        return new Steps(new ClosedJournal(match (true) {
-            $job instanceof CurrentJob => $job->keptSteps(),
-            isset(self::$local[$job]) => Kept::ofResults(self::$local[$job]->finished()),
-            default => Kept::ofResults([]),
-        }));
+        $kept = $job instanceof CurrentJob
+            ? $job->keptSteps()
+            : Kept::ofResults(LocalSteps::of($job)?->finished() ?? []);
+
+        return new Steps(new ClosedJournal($kept));
     }
 
     /** By Carbon's clock, which a test may have set. */
