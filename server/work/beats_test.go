@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/server/api"
 	"pogod/server/config"
 )
@@ -71,21 +72,25 @@ func await[T any](t *testing.T, c <-chan T, what string) (value T) {
 // It may have taken a job between the last answer and the outage.
 func TestARetiredProcessGetsNoSignalInAnOutage(t *testing.T) {
 	t.Parallel()
-	retired := make(chan int, 1)
+	retired, cutOff := make(chan int, 1), make(chan struct{}, 1)
 	var isOver atomic.Bool
+	var outFrom time.Time
 	hasGrown, isOut := false, false
 	node := fakeNode(t, func(beat *api.Beat) (api.BeatAnswer, int) {
 		a, command := api.BeatAnswer{Backlogs: map[string]uint64{}}, beat.Commands[0]
 		hasGrown = hasGrown || len(command.Running) == 2
 		for _, p := range command.Running {
 			if p.Stopping && !isOut {
-				isOut = true
+				isOut, outFrom = true, time.Now()
 				retired <- p.PID
 			}
 		}
 
 		switch {
 		case isOut && !isOver.Load():
+			if time.Since(outFrom) >= cutOffFrom {
+				wake.Signal(cutOff)
+			}
 			return a, http.StatusServiceUnavailable
 		case !hasGrown && len(command.Running) == 1:
 			a.Backlogs[command.Name], a.Jobs = 5, []api.SupervisedJob{{Process: 1}}
@@ -96,7 +101,9 @@ func TestARetiredProcessGetsNoSignalInAnOutage(t *testing.T) {
 	defer isOver.Store(true)
 
 	pid := await(t, retired, "a process is retired")
-	time.Sleep(cutOffFrom + 2*beatEvery)
+	for range 3 { // the first refusal cuts the supervisor off, and each further beat shows that it has acted on one
+		await(t, cutOff, "a beat comes in the outage")
+	}
 	if syscall.Kill(pid, 0) != nil {
 		t.Error("the process was ended")
 	}
