@@ -9,9 +9,6 @@ import (
 	"testing"
 )
 
-// moved matches all that is left of a page whose text is now on another. scripts/site.sh makes a redirect of it.
-var moved = regexp.MustCompile(`^This page has moved to \[.+\]\([^)]+\)\.\n$`)
-
 func read(t *testing.T, name string) string {
 	t.Helper()
 	text, err := fs.ReadFile(repository, name)
@@ -37,14 +34,8 @@ func navigation(t *testing.T) []string {
 
 func TestEachPageIsInTheNavigation(t *testing.T) {
 	pages := navigation(t)
-	for name, text := range documents(t) {
-		if !strings.HasPrefix(name, "docs/") || name == "docs/README.md" {
-			continue
-		}
-
-		if listed := slices.Contains(pages, name); moved.MatchString(text) && listed {
-			t.Errorf("%s has moved, but docs/site/mkdocs.yml lists it", name)
-		} else if !moved.MatchString(text) && !listed {
+	for name := range documents(t) {
+		if strings.HasPrefix(name, "docs/") && name != "docs/README.md" && !slices.Contains(pages, name) {
 			t.Errorf("%s is not in the navigation of docs/site/mkdocs.yml", name)
 		}
 	}
@@ -68,11 +59,36 @@ func TestTheGlossaryHasAtMostADozenWords(t *testing.T) {
 	}
 }
 
+// redirects returns where each former page leads on the website.
+func redirects(t *testing.T) map[string]string {
+	all := map[string]string{}
+	for line := range strings.Lines(read(t, "docs/site/redirects.txt")) {
+		if page, target, _ := strings.Cut(line, " "); page != "#" {
+			all[page] = strings.TrimSpace(target)
+		}
+	}
+	return all
+}
+
 // Messages of released programs, and other people's links, name these files.
 func TestReleasedPathsStay(t *testing.T) {
+	former := redirects(t)
 	for _, name := range strings.Fields(read(t, "docs/testdata/released.txt")) {
-		if _, err := fs.Stat(repository, name); err != nil {
-			t.Errorf("a release has had %s, so keep a page there that says where its text is now", name)
+		if _, err := fs.Stat(repository, name); err != nil && former[name] == "" {
+			t.Errorf("a release has had %s, so say in docs/site/redirects.txt where its text is now", name)
+		}
+	}
+}
+
+func TestRedirectsLeadSomewhere(t *testing.T) {
+	all := documents(t)
+	for page, target := range redirects(t) {
+		file, anchor, _ := strings.Cut(target, "#")
+		switch {
+		case all[page] != "":
+			t.Errorf("%s exists, and the redirect would replace it", page)
+		case all[file] == "" || anchor != "" && !slices.Contains(anchors(all[file]), anchor):
+			t.Errorf("%s leads to %s, which does not exist", page, target)
 		}
 	}
 }
@@ -90,8 +106,8 @@ func TestSourcesNamePagesThatExist(t *testing.T) {
 
 		for _, page := range firstGroups(`\b(docs/[\w./-]+\.md)\b`, text) {
 			named++
-			if all[page] == "" || moved.MatchString(all[page]) {
-				t.Errorf("%s names %s, which is gone or has moved", name, page)
+			if all[page] == "" {
+				t.Errorf("%s names %s, which does not exist", name, page)
 			}
 		}
 	}

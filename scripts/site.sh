@@ -63,13 +63,11 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 lay_out
-mapfile -t moved < <(grep -rl '^This page has moved to ' docs --include '*.md')
-(cd "$work/pages" && rm "${moved[@]}")
 /usr/bin/mkdocs build --strict --config-file "$work/mkdocs.yml"
 
 redirect README.md docs/README.md
-for page in "${moved[@]}"; do
-	redirect "$page" "$(grep -oP '\]\(\K[^)]+' "$page")"
+grep -v '^#' docs/site/redirects.txt | while read -r page target; do
+	redirect "$page" "$(realpath --canonicalize-missing --relative-to "${page%/*}" "$target")"
 done
 tune_search
 offline_search >"$work/site/search/search_index.js"

@@ -36,6 +36,7 @@ nav:
       - First job: docs/laravel.md
       - Jobs and workers: docs/laravel-queues.md
       - Steps: docs/laravel-steps.md
+      - A whole export: docs/export.md
       - Remote workers: docs/laravel-remote.md
       - Sail, Herd, WSL and Forge: docs/environments.md
       - Moving to pogod, and back: docs/moving.md
@@ -54,6 +55,7 @@ nav:
       - Other languages: docs/other-languages.md
   - Features:
       - Options of a job: docs/queue.md
+      - A job's life: docs/job-life.md
       - Steps: docs/steps.md
       - Progress and results: docs/progress.md
       - The outbox: docs/outbox.md
@@ -75,6 +77,7 @@ nav:
           - Several applications: docs/several-applications.md
           - Three nodes: docs/cluster.md
           - Scaling: docs/scaling.md
+          - Checklist for production: docs/production.md
           - Security: SECURITY.md
       - Day to day:
           - Operating a node: docs/operations.md
@@ -102,16 +105,21 @@ nav:
       - Steps, signals and children: docs/details/steps.md
       - Steps in Laravel and Symfony: docs/details/framework-steps.md
       - Limits in Laravel and Symfony: docs/details/frameworks.md
+      - The outbox: docs/details/outbox.md
       - Settings of the PHP packages: docs/details/php-settings.md
       - Remote workers and their supervisor: docs/details/remote-workers.md
       - What comes along from the former queue: docs/details/former-queue.md
       - Differences from Pogo: docs/details/pogo.md
       - Changes after release 0.2: docs/details/from-0.2.md
       - Differences from Reverb: docs/details/reverb.md
+      - Nodes and clusters: docs/details/nodes.md
+      - Queues, schedules and sockets: docs/details/features.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
       - Commands: docs/reference/commands.md
       - PHP functions and classes: docs/reference/php.md
+      - The Laravel package: docs/reference/laravel.md
+      - The Symfony bundle: docs/reference/symfony.md
       - HTTP API: docs/reference/api.md
       - Metrics: docs/reference/metrics.md
       - Benchmarks: docs/benchmarks.md
