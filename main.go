@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"embed"
 	"os"
 
 	"pogod/internal/slack"
@@ -20,6 +21,11 @@ var version = "dev"
 
 // phpBinary is set by the build. It is the php command of the PHP that pogod-host is linked with.
 var phpBinary string
+
+// manual is what "pogod help" prints pages from. A node that is one static file has no other copy.
+//
+//go:embed docs/*.md docs/details/*.md docs/reference/*.md
+var manual embed.FS
 
 func main() {
 	programs.RestoreName()
@@ -39,6 +45,7 @@ func main() {
 			slack.Widen()
 			return node.Serve(ctx, node.Build{Version: version, PHPHost: own.Host.Path, Programs: own}, c, again)
 		},
+		Manual:  manual,
 		WebHost: front.Command,
 		HasPHP:  own.Host.Path != "",
 		PHP:     func() (cli.CommandLine, error) { return cli.FindCommandLine(phpBinary) },

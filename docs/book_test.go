@@ -115,3 +115,19 @@ func TestSourcesNamePagesThatExist(t *testing.T) {
 		t.Errorf("only %d pages are named", named)
 	}
 }
+
+// Whoever reads a message has the program, but seldom a checkout.
+func TestMessagesSayHowToReadAPage(t *testing.T) {
+	message := regexp.MustCompile(`(?m)^[ \t]*[^/* \t\n].*?\bdocs/[\w./-]+\.md\b`)
+	for name, text := range files(t, regexp.MustCompile(`^(server|phpext|workers|wshub|php)/.*\.(go|php|c)$`)) {
+		if strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/tests/") || !strings.Contains(text, "docs/") {
+			continue
+		}
+
+		for _, line := range message.FindAllString(text, -1) {
+			if !strings.Contains(line, "pogod help docs/") && !strings.Contains(line, "// ") {
+				t.Errorf("%s names a page without \"pogod help\": %s", name, line)
+			}
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"io/fs"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -43,6 +44,8 @@ type Deps struct {
 	HasPHP bool
 	// PHP finds the php command line of this build. nil: there is none.
 	PHP func() (CommandLine, error)
+	// Manual has the pages of the manual, by their paths in the repository. nil: this binary has none.
+	Manual fs.FS
 	// Stdin gives payloads and confirmations. Default os.Stdin.
 	Stdin io.Reader
 	// Stdout receives the output of commands. Default os.Stdout.
@@ -117,8 +120,9 @@ An error is one line on standard error. The exit code is 0 when done, 1 when the
 refuses or does not answer a change, 2 for a wrong command line, and 3 when no node is
 reachable. Output has colours only on a terminal, and never with NO_COLOR.
 
-The manual begins at docs/README.md. That is in /usr/share/doc/pogod, or after "make install"
-in PREFIX/share/doc/pogod. PREFIX is /usr/local unless you have chosen another.`,
+"pogod help docs/README.md" prints the manual's index, and other pages are named likewise.
+The files are also in /usr/share/doc/pogod, or after "make install" in PREFIX/share/doc/pogod.
+PREFIX is /usr/local unless you have chosen another.`,
 		Example: `  pogod init             prepare this directory
   pogod serve            serve the application in this directory
   pogod status --watch   see its queues and workers at work`,
@@ -140,6 +144,8 @@ in PREFIX/share/doc/pogod. PREFIX is /usr/local unless you have chosen another.`
 		statuscmd.Command(con), statuscmd.HistoryCommand(con), statuscmd.NamesCommand(con),
 		statuscmd.PagesCommand(con), instanceCommand(con), workCommand(con),
 	)
+	p.addVersionFlag(root)
+	p.addHelp(root)
 	readAsTyped(root)
 	return root
 }

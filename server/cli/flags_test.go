@@ -68,7 +68,7 @@ func TestRefusalsNameTheCause(t *testing.T) {
 		"queue unpause q":                   `did you mean "queue resume"?`,
 		"queue pull q":                      "lists them",
 		"cron rm s":                         "lists them",
-		"restart":                           "lists them",
+		"horizon":                           "lists them",
 	} {
 		if code, _, errs := run(Deps{}, strings.Fields(line)...); code != ExitUsage || !strings.Contains(errs, want) {
 			t.Errorf("%s: %d %q", line, code, errs)

@@ -20,18 +20,32 @@ func (p *program) version() *cobra.Command {
 		Short: "Show the version and build details",
 		Example: `  pogod version
   pogod version --json`,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			v := versions{api.ReadBuild(p.Version, p.deps.HasPHP), p.phpVersion(cmd.Context())}
-			text, err := versionText(v, runtime.GOOS+"/"+runtime.GOARCH, asJSON)
-			if err == nil {
-				_, err = fmt.Fprintln(p.Stdout, text)
-			}
-			return err
-		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return p.printVersion(cmd.Context(), asJSON) },
 	}
 
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document, like build in the status")
 	return cmd
+}
+
+// addVersionFlag makes "pogod --version" the same as "pogod version".
+func (p *program) addVersionFlag(root *cobra.Command) {
+	asked := root.Flags().Bool("version", false, "show the version and build details")
+	otherwise := root.RunE
+	root.RunE = func(cmd *cobra.Command, args []string) error {
+		if *asked {
+			return p.printVersion(cmd.Context(), false)
+		}
+		return otherwise(cmd, args)
+	}
+}
+
+func (p *program) printVersion(ctx context.Context, asJSON bool) error {
+	v := versions{api.ReadBuild(p.Version, p.deps.HasPHP), p.phpVersion(ctx)}
+	text, err := versionText(v, runtime.GOOS+"/"+runtime.GOARCH, asJSON)
+	if err == nil {
+		_, err = fmt.Fprintln(p.Stdout, text)
+	}
+	return err
 }
 
 // versions is what "pogod version" prints.

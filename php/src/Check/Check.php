@@ -33,7 +33,8 @@ final class Check
         try {
             $this->setup = new NodeSetup($this->application->environment()->node);
         } catch (Throwable $e) {
-            yield Topic::Node => Finding::problem($e->getMessage(), 'docs/checking.md lists the usual reasons.');
+            $advice = '`pogod help docs/checking.md` lists the usual reasons.';
+            yield Topic::Node => Finding::problem($e->getMessage(), $advice);
 
             $skipped = [...$skipped, Topic::Node, Topic::Workers, Topic::Probe, Topic::Scheduler];
         }

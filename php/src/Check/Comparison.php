@@ -107,7 +107,7 @@ final class Comparison
         return $us === 'root' ? Finding::problem($text, ucfirst($again)) : Finding::problem(
             $text,
             "If your pages run as $us, the workers' service needs: User=$us",
-            "docs/deployments.md has the steps. Otherwise, $again",
+            "`pogod help docs/deployments.md` has the steps. Otherwise, $again",
         );
     }
 }

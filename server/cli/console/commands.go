@@ -25,6 +25,9 @@ func Group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
 			return nil
 		}
 		_, path, _ := strings.Cut(cmd.CommandPath()+" ", " ") // without the program's name
+		if hint := hints[path+args[0]]; hint != "" {
+			return Usage("there is no command %q: %s", path+args[0], hint)
+		}
 		if similar := similarCommand(cmd, args[0]); similar != "" {
 			return Usage("there is no command %q: did you mean %q?", path+args[0], path+similar)
 		}
@@ -34,15 +37,31 @@ func Group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// similarCommand returns the subcommand that an unknown word probably means, or "".
-func similarCommand(cmd *cobra.Command, word string) string {
-	var names []string
+// hints answers the commands that people know from other servers. A node does not detach itself, so whatever has
+// started it also stops it and has its log.
+var hints = map[string]string{
+	"start":   `"pogod serve" runs a node in this terminal, and "sudo systemctl start pogod" starts the service`,
+	"stop":    `press Ctrl-C where "pogod serve" runs, or stop the service with "sudo systemctl stop pogod"`,
+	"restart": `"pogod php reload" loads new code, and "sudo systemctl restart pogod" restarts the service`,
+	"reload":  `"pogod php reload" loads new code, and "pogod config reload" loads the configuration too`,
+	"logs":    `"pogod serve" logs to its standard error, and "journalctl -u pogod" shows the service's log`,
+
+	"queue list": `"pogod queue ls" lists the queues, and "pogod queue peek QUEUE" the jobs of one`,
+}
+
+// Subcommands returns the names of the commands below cmd that help lists.
+func Subcommands(cmd *cobra.Command) (names []string) {
 	for _, sub := range cmd.Commands() {
 		if sub.IsAvailableCommand() {
 			names = append(names, sub.Name())
 		}
 	}
+	return names
+}
 
+// similarCommand returns the subcommand that an unknown word probably means, or "".
+func similarCommand(cmd *cobra.Command, word string) string {
+	names := Subcommands(cmd)
 	synonym := map[string]string{"list": "ls", "unpause": "resume", "rm": "delete"}[word]
 	if slices.Contains(names, synonym) {
 		return synonym

@@ -184,7 +184,8 @@ func hasMigratedData(dir *datadir.Dir, r raftfsm.Recovery) error {
 		return err
 	}
 	return fmt.Errorf("nothing was changed: this node has no jobs, because it still waits for the data file of "+
-		"node %s. If that node is lost, put back the files of %s as docs/upgrading.md says, and then recover",
+		"node %s. If that node is lost, put back the files of %s, and then recover; "+
+		`"pogod help docs/upgrading-from-0.1.md" has the steps`,
 		chosen.Node, dir.File(migrate.Kept))
 }
 

@@ -38,7 +38,8 @@ With the id of a job, it prints that job's name, origin, state, progress, option
 result, output and last ten attempts. Of a job of Laravel or Symfony it prints the job's own
 data, and --json has the whole payload. A completed job can be shown while it is kept.
 With the id of a job that was retried, it prints the newest job, and the jobs and attempts
-before it. The output has a framework's log only if that is turned on: see docs/progress.md.
+before it. The output has a framework's log only if that is turned on: see
+"pogod help docs/progress.md".
 
 A job with steps has a time line in place of the list of attempts. It also has the steps
 with their results and the jobs that they pushed, the sleeps, and the signals with their

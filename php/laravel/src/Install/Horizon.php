@@ -63,7 +63,8 @@ final class Horizon
         }
 
         $running = collect($pools)->filter(fn (Pool $pool): bool => $pool->processes > 0 && $pool->queues !== []);
-        $plan->notes[] = "The workers are those of Horizon's environment $environment. See docs/from-horizon.md.";
+        $plan->notes[] = "The workers are those of Horizon's environment $environment. "
+            . 'See `pogod help docs/from-horizon.md`.';
         self::mentionDifferences($plan, $running);
         HorizonWaits::takeOver($plan, $running->all());
         HorizonTrim::takeOver($plan);

@@ -40,7 +40,7 @@ final class HorizonWaits
             $plan->todo[] = "For Horizon's waits, give [notices] in the node's pogod.toml a webhook_url, and "
                 . implode(' and ', $lines);
         } else {
-            $comment = "# Horizon's waits. A notice of a longer wait goes to webhook_url: see docs/notices.md.";
+            $comment = "# Horizon's waits. A longer wait is told to webhook_url: see `pogod help docs/notices.md`.";
             $plan->addTo('notices', implode("\n", [$comment, ...$lines]));
         }
     }

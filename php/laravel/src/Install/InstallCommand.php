@@ -70,7 +70,7 @@ final class InstallCommand extends Command
     {
         return match (true) {
             $plan->isRemote => 'Start your workers with `pogod work`, or run the commands of ' . WorkFile::NAME
-                . ' yourself. docs/laravel-remote.md is the guide.',
+                . ' yourself. `pogod help docs/laravel-remote.md` prints the guide.',
             $replacing !== Replacing::Nothing => 'Start the node with `pogod serve`, or as a service.',
             $plan->needsRestart => 'Restart each node.',
             default => 'Run `pogod config reload` on each node.',

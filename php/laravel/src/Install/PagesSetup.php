@@ -29,7 +29,8 @@ final class PagesSetup
             $plan->toml = self::switchedOn($plan->toml);
             $plan->needsRestart = true;
             $plan->todo[] = 'Try the pages at [web] listen, by default 127.0.0.1:8080. Then let nginx pass requests '
-                . 'there and set [web] trusted_proxies, or set [web] domains and stop nginx. See docs/web.md.';
+                . 'there and set [web] trusted_proxies, or set [web] domains and stop nginx. '
+                . 'See `pogod help docs/web.md`.';
         }
 
         $others = self::scriptsThatDoNotRun($plan->toml);

@@ -60,7 +60,8 @@ final class QueueConnection
         }
         $plan->todo[] = in_array(self::setting($former, 'driver'), ['sync', 'null', null], true)
             ? "The former connection here is $former. If your servers have another, name it with --from."
-            : "Jobs may wait in $former: keep `queue:work $former`, or use --from and pogod:move (docs/moving.md).";
+            : "Jobs may wait in $former: keep `queue:work $former`, or use --from and pogod:move "
+                . '(`pogod help docs/moving.md`).';
     }
 
     /** @param list<string> $connections besides the default one */

@@ -141,7 +141,8 @@ final class Stages
         $config = config('services.pogod.dashboard');
         if (Parse::isOn($config['enabled']) && !$this->has('queue-only')) {
             $this->plan->notes[] = "The dashboard is at {$config['domain']}/" . Routes::path() . '. '
-                . 'Outside the environment local it needs the gate viewPogod or operatePogod: see docs/dashboard.md.';
+                . 'Outside the environment local it needs the gate viewPogod or operatePogod: '
+                . 'see `pogod help docs/dashboard.md`.';
         }
     }
 

@@ -66,7 +66,7 @@ final class ConnectionPlan extends MovePlan
             $name !== $this->to => "The connection [$name] still leads to pogod. Restore it in config/queue.php.",
             QueueConfig::isPogod($default) => "New jobs still go to pogod, by the default connection [$default].",
             QueueConfig::isPogod('pogod') => 'If your code, a chain or a batch names the connection [pogod], its jobs '
-                . 'still go to the node. docs/moving.md shows how to change that.',
+                . 'still go to the node. `pogod help docs/moving.md` shows how to change that.',
             default => '',
         };
     }

@@ -196,7 +196,7 @@ final class SymfonyApplication implements Application
             '/ messenger:consume\b.* (scheduler_' . preg_quote($name, '/') . '|--all)(?![\w-])/',
             RemoteScheduler::scheduleOf(RemoteSchedules::application() . "-$name"),
             [
-                'Otherwise add the [[schedule]] of docs/symfony-scheduler.md to pogod.toml, with:',
+                'Otherwise add the [[schedule]] of `pogod help docs/symfony-scheduler.md` to pogod.toml, with:',
                 'command = "exec php bin/console pogod:schedule"',
             ],
         ), $names);
