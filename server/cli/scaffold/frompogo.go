@@ -39,8 +39,8 @@ func LookForPogo(dir, named string, listen Listen) (*Plan, error) {
 	if web := c.Table("[web]"); listen.Web != "" && !web.Has("listen") && !web.Has("enabled") {
 		web.Set("listen", config.TOML(listen.Web), portWasTaken)
 	}
-	if hub := c.Table("[websocket]"); listen.Websocket != "" && hub.Has("ping") {
-		hub.Set("listen", config.TOML(listen.Websocket), portWasTaken)
+	if listen.Websocket != "" && c.HasHub {
+		c.Table("[websocket]").Set("listen", config.TOML(listen.Websocket), portWasTaken)
 	}
 	if listen.Admin != "" {
 		c.Table("[admin]").Set("listen", config.TOML(listen.Admin), portWasTaken)

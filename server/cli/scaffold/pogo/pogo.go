@@ -27,6 +27,7 @@ type directive = caddyfile.Directive
 type Conversion struct {
 	Tables    []*Table
 	Variables []string // the environment variables that a node needs for them
+	HasHub    bool     // a site has pogo_websocket
 
 	Differences []string // the directives that have no effect now, or another
 	Open        []string // those that keep visitors out, and have no rule

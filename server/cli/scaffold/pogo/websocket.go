@@ -41,7 +41,8 @@ const (
 
 func (c *converter) websocket(d directive) {
 	hub := c.Table("[websocket]")
-	if !hub.Has("ping") {
+	if !c.HasHub {
+		c.HasHub = true
 		hub.Set("ping", `"54s"`, asInPogo)
 		hub.Set("max_http_event_bytes", "262144", asInPogo)
 		hub.Set("max_batch_events", "10_000", noLimit)
