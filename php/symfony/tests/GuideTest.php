@@ -15,7 +15,7 @@ final class GuideTest extends TestCase
     {
         $guide = new Guide($this->project = new Project(), PlainPhp::command());
         $guide->follow('symfony.md');
-        $guide->follow('cluster.md', 'How do I do it by hand?');
+        $guide->follow('details/nodes.md', 'Setting up a cluster without a secret');
 
         ['node2' => $second, 'node3' => $third] = $guide->nodes;
         $this->assertCount(3, $third->members());
