@@ -59,10 +59,10 @@ final class Client
      * With POGOD_SIMPLE_HTTP=1, each page opens its own connection, large payloads travel within the JSON, and a remote
      * worker accepts each job just before it begins. Set it also if a firewall blocks attached payloads.
      *
-     * @param string|null $url       POGOD_URL: the node's [admin] listen, or a proxy, or several with commas between
-     *                               them. Without it, the node's socket.
-     * @param string|null $token     POGOD_TOKEN: for the URL, with the role app
-     * @param string|null $tokenFile POGOD_TOKEN_FILE: has the token, and is read at each call
+     * @param string|null $url       POGOD_URL: the address of the node's `[admin] listen` or of a proxy, or several
+     *                               with commas between them. Without it, the node's socket is used.
+     * @param string|null $token     POGOD_TOKEN: the token for that address, with the role `app`
+     * @param string|null $tokenFile POGOD_TOKEN_FILE: a file that has the token, and is read at each call
      * @param string|null $authority POGOD_ADMIN_CA: a PEM file of the certificates to trust, in place of the system's
      * @param string|null $directory where the search for .pogod begins, in place of the working directory
      * @param float       $timeout   seconds for a call at each address; clear() and purgeFailed() wait at least 130,

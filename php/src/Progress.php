@@ -40,7 +40,11 @@ final class Progress implements JsonSerializable
         return $this->done >= $this->total ? 100 : (int) min(99, $this->done * 100 / $this->total);
     }
 
-    /** @return array{done: int|float, total: int|float|null, message: string, percent: int|null} */
+    /**
+     * What a page may send to a browser.
+     *
+     * @return array{done: int|float, total: int|float|null, message: string, percent: int|null}
+     */
     public function jsonSerialize(): array
     {
         // @mago-expect analysis:invalid-return-statement the properties are the other keys

@@ -59,7 +59,7 @@ final class Steps
     }
 
     /**
-     * Is step() with tries of its own. After an exception of $work the job sleeps for the back-off, and spends no
+     * Runs a step that has tries of its own. After an exception of $work the job sleeps for the back-off, and spends no
      * attempt. A crash or a time-out still spends one.
      *
      * @param callable(): mixed                $work
@@ -117,7 +117,7 @@ final class Steps
     }
 
     /**
-     * Is sleep() for a job that the signal of that name wakes. A signal that has come before counts.
+     * Waits, as in sleep(), until the job gets the signal of that name. A signal that has come before counts.
      *
      * @return mixed the signal's value, true if it has none, or null after the time-out
      *

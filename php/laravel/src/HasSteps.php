@@ -59,7 +59,7 @@ trait HasSteps
     }
 
     /**
-     * Is sleep() for a job that the signal of that name wakes. A signal that has come before counts.
+     * Waits, as in sleep(), until the job gets the signal of that name. A signal that has come before counts.
      *
      * @return mixed the signal's value, true if it has none, or null after the time-out
      */

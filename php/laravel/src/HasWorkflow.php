@@ -14,7 +14,7 @@ use Pogod\Steps\StepException;
 use Pogod\Steps\StepFailed;
 use Throwable;
 
-/** Is HasSteps with child jobs, and with steps that have their own tries. */
+/** All that HasSteps has, with child jobs, and with steps that have their own tries. */
 trait HasWorkflow
 {
     use HasSteps;
@@ -40,8 +40,8 @@ trait HasWorkflow
     }
 
     /**
-     * Is step() with tries of its own. An exception of $work is reported, and the job sleeps for the back-off. That
-     * counts towards neither $tries nor $maxExceptions of the job.
+     * Runs a step that has tries of its own. An exception of $work is reported, and the job sleeps for the back-off.
+     * That counts towards neither $tries nor $maxExceptions of the job.
      *
      * @param callable(): mixed                $work
      * @param int                              $tries   1 to 100

@@ -13,6 +13,7 @@ use Illuminate\Queue\MaxAttemptsExceededException;
  */
 final class InDoubtException extends MaxAttemptsExceededException
 {
+    /** Makes the exception for a job. pogod's worker calls it. */
     public static function forJob(mixed $job): static
     {
         $e = new self('The job may or may not have run, because its node ended without a record.');

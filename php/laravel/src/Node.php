@@ -44,6 +44,8 @@ final class Node
             'token_file' => env('POGOD_TOKEN_FILE'),
             'authority' => env('POGOD_ADMIN_CA'),
             'simple_http' => env('POGOD_SIMPLE_HTTP'),
+            // The name under which a scheduler that you run yourself reports its tasks. If it is not set, it is made of
+            // `APP_NAME` and `APP_ENV`. A switch that is off, such as `off`, stops the reports.
             'scheduler' => Parse::bool($scheduler) === false ? RemoteScheduler::OFF : $scheduler,
         ];
     }
@@ -152,6 +154,7 @@ final class Node
     private static function newClient(): Client
     {
         $config = config('services.pogod');
+        // A duration: how long a call over HTTP may take at each address.
         $timeout = $config['timeout'] ?? 30;
 
         return new Client(

@@ -15,7 +15,7 @@ use Pogod\Node\Handles;
 use Pogod\Scopes\BlockScope;
 use Pogod\Scopes\Scopes;
 
-/** What Laravel's queue has no method for. */
+/** Follows a job by its handle, and dispatches many jobs at once. Its methods are static. */
 final class Pogod
 {
     /**
@@ -36,7 +36,7 @@ final class Pogod
     }
 
     /**
-     * Is dispatch(), and returns a handle for job(). A unique job that is dropped leaves its handle `unknown`.
+     * Dispatches a job, and returns a handle for job(). A unique job that is dropped leaves its handle `unknown`.
      *
      * @param Handle|string|null $handle by default that from track(), or else a random one
      */

@@ -160,21 +160,39 @@ final class PogodServiceProvider extends ServiceProvider
 
     private function registerQueue(): void
     {
+        // A mistake in it stays as it is, for pogod:check to name it.
         $afterCommit = env(Settings::AFTER_COMMIT_VARIABLE) ?: false;
         $this->setDefaults('queue.connections.pogod', [
             'driver' => 'pogod',
+            // The queue of a job that names none.
             'queue' => env(Settings::QUEUE_VARIABLE) ?: 'default',
-            'after_commit' => Parse::bool($afterCommit) ?? $afterCommit, // a mistake stays, for pogod:check to name it
+            // A switch: a job that is dispatched within a database transaction waits for its commit.
+            'after_commit' => Parse::bool($afterCommit) ?? $afterCommit,
+            // A duration: how long a job with a time-out of 0 stays reserved for its worker. If it is not set, that is
+            // a year.
             'lease_without_timeout' => env(Settings::LEASE_VARIABLE),
             'worker' => Settings::given(),
+            // The database connections that have an outbox, with commas between them. A switch that is off means none.
             'outbox' => env(OutboxSettings::VARIABLE),
+            // A switch: a dispatch throws if it only looks like a part of a transaction, as in `DB::afterCommit()`.
+            // Otherwise it logs a warning.
             'outbox_strict' => env(OutboxSettings::STRICT_VARIABLE, false),
+            // A switch: while the outbox has no table, jobs wait in memory for the commit. Otherwise, and with
+            // `outbox_strict`, their dispatch throws.
             'outbox_fallback' => env(OutboxSettings::FALLBACK_VARIABLE, false),
+            // A switch: throw where steps would not be kept, as at a sleep in a service with a trait of its own.
+            // Otherwise that logs a warning.
             'steps_strict' => env(Handler::STRICT_VARIABLE, false),
+            // A switch: a job with `ShouldBeEncrypted` also encrypts the results of its steps.
             'steps_encrypt' => env(EncryptedResults::VARIABLE, false),
+            // A log level: the dashboard shows what a job has logged from this level on. If it is not set, no log is
+            // kept.
             'job_log' => env(JobLog::VARIABLE),
+            // The connections of `config/queue.php` that pogod takes over, with commas or spaces between them.
             'replaces' => env(Replaced::VARIABLE),
-            'transaction_mode' => env(SqliteTransactions::VARIABLE), // only for pogod:check
+            // `IMMEDIATE` lets SQLite's transactions wait for each other, and not fail with "database is locked". Set
+            // the variable: the key is only read by `pogod:check`.
+            'transaction_mode' => env(SqliteTransactions::VARIABLE),
         ]);
         Replaced::apply();
         $this->app->instance(Outboxes::class, new Outboxes());
@@ -203,8 +221,11 @@ final class PogodServiceProvider extends ServiceProvider
     {
         $this->setDefaults('broadcasting.connections.pogod', [
             'driver' => 'pogod',
+            // The id of the application at the node's WebSocket server.
             'app_id' => env('REVERB_APP_ID'),
+            // That application's key, which browsers use too.
             'key' => env('REVERB_APP_KEY'),
+            // That application's secret, which signs subscriptions to private channels.
             'secret' => env('REVERB_APP_SECRET'),
         ]);
 
@@ -220,8 +241,16 @@ final class PogodServiceProvider extends ServiceProvider
     private function registerCache(): void
     {
         $former = env('POGOD_CACHE_VALUES');
-        $this->setDefaults('cache.stores.pogod', ['driver' => CacheStores::ALL, 'limiter' => $former]);
-        $this->setDefaults('cache.stores.pogod-locks', ['driver' => CacheStores::LOCKS, 'store' => $former]);
+        $this->setDefaults('cache.stores.pogod', [
+            'driver' => CacheStores::ALL,
+            // The store in which `throttle` and `RateLimiter` count, unless `cache.limiter` names one.
+            'limiter' => $former,
+        ]);
+        $this->setDefaults('cache.stores.pogod-locks', [
+            'driver' => CacheStores::LOCKS,
+            // The store that keeps the values, such as `database`. It is required.
+            'store' => $former,
+        ]);
 
         // stancl/tenancy replaces the manager for each tenant, and has a second one for the central application.
         $this->callAfterResolving('cache', CacheStores::addDrivers(...));

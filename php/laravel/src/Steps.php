@@ -8,14 +8,16 @@ use Pogod\Laravel\Payload\Key;
 use Pogod\Laravel\Queue\Signal;
 use UnitEnum;
 
-/** Signals for which HasSteps::signal() has no job at hand, and the fake for tests. */
+/** Sends a signal where you have no job object to call signal() on, and starts the fake for tests. */
 final class Steps
 {
     /**
-     * Is HasSteps::signal() for the id that Queue::push() or `$this->job->getJobId()` has returned. That id also
-     * reaches a job that has failed, or was retried.
+     * Sends a signal to the job whose id Queue::push() or `$this->job->getJobId()` has returned. That id also reaches a
+     * job that has failed, or was retried.
      *
-     * @throws SignalRefused
+     * @return bool false if the job has a signal of that name already, which it keeps
+     *
+     * @throws SignalRefused if there is no such job, or its wait has timed out
      */
     public static function signalJob(
         string $id,
@@ -28,11 +30,13 @@ final class Steps
     }
 
     /**
-     * Is HasSteps::signal() for a class and what its signalKey() returns. It suits queued listeners.
+     * Sends a signal to the job of a class whose signalKey() returns $key. It suits queued listeners.
      *
      * @param class-string $class
      *
-     * @throws SignalRefused
+     * @return bool false if the job has a signal of that name already, which it keeps
+     *
+     * @throws SignalRefused if there is no such job, or its wait has timed out
      */
     public static function signalKey(
         string $class,

@@ -71,6 +71,8 @@ final class StepsFake
     }
 
     /**
+     * Fails the test unless that signal was sent to the job.
+     *
      * @param object|string                $job   or the id that Steps::signalJob() was given
      * @param (callable(mixed): bool)|null $check gets the signal's value
      */
@@ -83,6 +85,7 @@ final class StepsFake
         Assert::assertTrue(!$check || $check($signals[$name]), "The signal [$name] has another value.");
     }
 
+    /** Fails the test if any signal was sent. */
     public function assertNothingSignalled(): void
     {
         Assert::assertSame([], $this->signals, 'Signals were sent.');

@@ -29,7 +29,10 @@ final class Setting
         return (string) ($_ENV[$name] ?? $_SERVER[$name] ?? getenv($name));
     }
 
-    /** Turns off attached payloads, connections that outlive their pages, and acks that accept the next job. */
+    /**
+     * POGOD_SIMPLE_HTTP: a switch, for a proxy or a firewall that blocks pogod's calls. It turns off attached payloads,
+     * connections that outlive their pages, and acks that accept the next job.
+     */
     public static function wantsSimpleHttp(): bool
     {
         return filter_var(self::$simpleHttp ?? self::of(null, 'POGOD_SIMPLE_HTTP'), FILTER_VALIDATE_BOOL);

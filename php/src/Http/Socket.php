@@ -20,6 +20,9 @@ final class Socket
     private static ?string $found = null;
 
     /**
+     * POGOD_SOCKET: the path of the node's socket, if you have changed `[node] socket`. PHP's setting `pogo.socket`
+     * goes before it.
+     *
      * @param string|null $directory the application's; null: that of the script, or the working directory
      *
      * @throws Unsent if the application has an instance, and a setting names another node

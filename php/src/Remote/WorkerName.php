@@ -22,7 +22,11 @@ final class WorkerName
     /** @var array<int, string> by process id, so that a forked child has its own */
     private static array $names = [];
 
-    /** @throws PollFailed */
+    /**
+     * POGOD_WORKER_NAME: how the name of a remote worker begins, in up to 100 bytes. The default is the host's name.
+     *
+     * @throws PollFailed
+     */
     public static function get(): string
     {
         $pid = (int) getmypid();

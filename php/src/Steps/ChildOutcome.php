@@ -23,6 +23,7 @@ final class ChildOutcome
     ) {
     }
 
+    /** Whether the child is done, and has its result. */
     public function isCompleted(): bool
     {
         return $this->state === 'completed';

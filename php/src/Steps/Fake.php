@@ -78,7 +78,7 @@ final class Fake implements Journal
         return $this;
     }
 
-    /** Is a retry by hand: steps get new tries, and the children that have not completed run again. */
+    /** Retries the job as by hand: steps get new tries, and the children that have not completed run again. */
     public function retry(): self
     {
         $this->retries++;

@@ -24,7 +24,7 @@ final class Jobs
     }
 
     /**
-     * A text that cannot be a handle is `unknown`.
+     * Returns the state, the progress and the result of a message. A text that cannot be a handle is `unknown`.
      *
      * @param float $wait seconds to wait for the job's end, up to an hour
      *

@@ -54,9 +54,14 @@ final class PogodSymfonyBundle extends AbstractBundle
     /** @mago-expect analysis:non-existent-method(6) the root is an ArrayNodeDefinition */
     public function configure(DefinitionConfigurator $definition): void
     {
-        $dashboard = $definition->rootNode()->children()->arrayNode('dashboard')->canBeDisabled()->children();
-        $dashboard->scalarNode('path')->defaultValue('/pogod')->cannotBeEmpty();
-        $dashboard->scalarNode('host')->defaultNull();
+        $dashboard = $definition->rootNode()->children()->arrayNode('dashboard')->canBeDisabled();
+        $dashboard->info('Whether the application serves the dashboard.');
+
+        $path = $dashboard->children()->scalarNode('path')->defaultValue('/pogod')->cannotBeEmpty();
+        $path->info("The dashboard's path in the application.");
+
+        $host = $dashboard->children()->scalarNode('host')->defaultNull();
+        $host->info('The only host at which the dashboard is served.');
 
         $outbox = $definition->rootNode()->children()->arrayNode('outbox')->performNoDeepMerging();
         $outbox->info('The connections of Doctrine whose transactions cover a dispatch.')->example('default');
@@ -64,16 +69,16 @@ final class PogodSymfonyBundle extends AbstractBundle
         $outbox->scalarPrototype()->cannotBeEmpty();
 
         $strict = $definition->rootNode()->children()->booleanNode('outbox_strict')->defaultFalse();
-        $strict->info('Whether a dispatch throws that is written within a transaction, and is not covered by it.');
+        $strict->info('Whether a dispatch throws if it only looks like a part of a transaction.');
 
         $fallback = $definition->rootNode()->children()->booleanNode('outbox_fallback')->defaultFalse();
         $fallback->info('Whether a message waits in memory for the commit while the outbox has no table.');
 
         $steps = $definition->rootNode()->children()->booleanNode('steps_strict')->defaultFalse();
-        $steps->info('Whether a step fails that returns with changes that are not flushed or committed.');
+        $steps->info('Whether a step fails if it returns with changes that are not flushed or committed.');
 
         $log = $definition->rootNode()->children()->scalarNode('job_log')->defaultFalse();
-        $log->info("The level from which a job's page shows what its handlers have logged.")->example('info');
+        $log->info("The log level from which a job's page shows what its handlers have logged.")->example('info');
         $log->validate()
             ->ifTrue(static fn (mixed $level): bool => !Kind::LogLevel->takes($level))
             ->thenInvalid('%s is no log level, such as "info".');

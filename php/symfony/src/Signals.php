@@ -30,6 +30,8 @@ final class Signals
     }
 
     /**
+     * Sends a signal to the message with an id.
+     *
      * @param string $transport Messenger's name for it, such as "async"
      * @param string $id        from the TransportMessageIdStamp; it also reaches the job after a failure and a retry
      *
@@ -43,7 +45,7 @@ final class Signals
             ?? self::outcome($name, $this->client->signal($this->queue($transport), $id, $name, Value::encode($value)));
     }
 
-    /** Is toJob() for the message that was dispatched with a UniqueKeyStamp. */
+    /** Sends a signal to the message that was dispatched with a UniqueKeyStamp. It throws as toJob() does. */
     public function toKey(string $transport, string $key, string $name, mixed $value = true): SignalOutcome
     {
         if ($faked = $this->running->faked) {

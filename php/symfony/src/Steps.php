@@ -26,6 +26,7 @@ use Throwable;
  */
 final class Steps
 {
+    /** The container makes the service. A unit test calls `new Steps()`, without an argument. */
     public function __construct(private readonly Running $running = new Running())
     {
     }
@@ -47,9 +48,9 @@ final class Steps
     }
 
     /**
-     * Is step() with tries of its own. After an exception of $work, which is logged, the job sleeps for the back-off.
-     * That is no retry of Messenger. An unrecoverable exception gets no further try. Changes that a try has not
-     * flushed or committed are undone when it throws.
+     * Runs a step that has tries of its own. After an exception of $work, which is logged, the job sleeps for the
+     * back-off. That is no retry of Messenger. An unrecoverable exception gets no further try. Changes that a try has
+     * not flushed or committed are undone when it throws.
      *
      * @param callable(): mixed                $work
      * @param int                              $tries   1 to 100
@@ -123,7 +124,7 @@ final class Steps
     }
 
     /**
-     * Is sleep() for a job that the signal of that name wakes. A signal that has come before counts.
+     * Waits, as in sleep(), until the job gets the signal of that name. A signal that has come before counts.
      *
      * @return mixed the signal's value, true if it has none, or null after the time-out
      */
@@ -147,7 +148,7 @@ final class Steps
     }
 
     /**
-     * Is fake() for a kernel test, with the middleware and all handlers of a bus. The routing does not count.
+     * For a kernel test: as fake(), with the middleware and all handlers of a bus. The routing does not count.
      *
      * @param object $message also an Envelope, such as one that an in-memory transport has got
      */

@@ -17,10 +17,12 @@ use Throwable;
  */
 final class Sweeper implements RunnerInterface
 {
+    /** @param KernelInterface $kernel the application's, which the sweeper boots */
     public function __construct(private readonly KernelInterface $kernel)
     {
     }
 
+    /** Sweeps until pogod tells the script to end. Symfony's runtime calls it. */
     public function run(): int
     {
         CommandLine::actAs('bin/console', 'pogod:outbox');

@@ -17,14 +17,16 @@ use Throwable;
 
 /**
  * What the script of a [[worker]] returns to Symfony's runtime. It runs messenger:consume itself, for the transports of
- * the worker's queues. The variable MESSENGER_OPTIONS has further options of that command.
+ * the worker's queues.
  */
 final class Worker implements RunnerInterface
 {
+    /** @param KernelInterface $kernel the application's, which the worker boots */
     public function __construct(private readonly KernelInterface $kernel)
     {
     }
 
+    /** Handles messages until pogod tells the script to end. Symfony's runtime calls it. */
     public function run(): int
     {
         self::actAsCommand();
@@ -64,7 +66,12 @@ final class Worker implements RunnerInterface
         );
     }
 
-    /** @param list<string> $transports */
+    /**
+     * MESSENGER_OPTIONS: options of `messenger:consume`, in the `env` of a `[[worker]]`. `--sleep` is ignored, and
+     * `--keepalive`, `--all`, `--queues` and `--concurrency` are refused.
+     *
+     * @param list<string> $transports
+     */
     private function consume(array $transports): int
     {
         $maxJobs = (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0);

@@ -17,7 +17,16 @@ use Pogod\Settings\Parse;
  */
 final class Routes
 {
-    public const DEFAULTS = ['enabled' => true, 'path' => 'pogod', 'domain' => null, 'middleware' => ['web']];
+    public const DEFAULTS = [
+        // A switch: the application serves the dashboard.
+        'enabled' => true,
+        // Its path in the application.
+        'path' => 'pogod',
+        // The only domain at which it is served.
+        'domain' => null,
+        // What runs before the gates are asked. Changes need a session, which `web` starts.
+        'middleware' => ['web'],
+    ];
 
     public static function register(Router $router): void
     {

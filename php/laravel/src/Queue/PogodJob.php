@@ -107,13 +107,13 @@ class PogodJob extends Job implements CurrentJob, JobContract
         return $this->decoded ??= parent::payload();
     }
 
-    /** Null for a job without one. A node below feature level 2 knows of none, but the payload does. */
+    /** The job's group, or null. A node below feature level 2 knows of none, but the payload does. */
     public function group(): ?string
     {
         return Group::name($this->delivery->group) ?? Group::name($this->payload()[Group::KEY] ?? null);
     }
 
-    /** Every delivery counts, also one that lost its node: a job with one try never runs twice. */
+    /** The tries so far. Every delivery counts, also one that lost its node: a job with one try never runs twice. */
     public function attempts(): int
     {
         return $this->delivery->attempts + ($this->delivery->isRetried ? 0 : $this->payload()['attempts'] ?? 0);
@@ -127,7 +127,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         return $until && $this->isRetried() ? $this->deadline ??= Retry::deadline($this) : $until;
     }
 
-    /** True if the node has made this job of one that had ended. */
+    /** True if the job had ended, and the node has retried it, as for the dashboard or `pogod queue retry`. */
     public function isRetried(): bool
     {
         return $this->delivery->isRetried;

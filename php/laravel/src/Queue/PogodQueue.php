@@ -194,6 +194,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return Node::expectUnlessOlder("pause [$name]", Node::gateway()->pauseFor($name, $seconds));
     }
 
+    /** Ends the queue's pause in pogod. Only queue:resume also ends the one that queue:pause keeps in the cache. */
     public function resume($queue = null): void
     {
         Node::expect("resume [{$this->getQueue($queue)}]", Node::gateway()->resume($this->getQueue($queue)));

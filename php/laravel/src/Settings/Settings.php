@@ -22,11 +22,17 @@ final class Settings
     public static function given(): array
     {
         return [
+            // Durations with commas: the waits before the retries of a job without `$backoff`.
             'backoff' => env('QUEUE_BACKOFF'),
+            // A switch: run jobs in maintenance mode too.
             'force' => env('QUEUE_FORCE'),
+            // A size, or a share of `memory_limit` such as `60%`: a worker that uses more after a job is restarted.
             'memory' => env('QUEUE_MEMORY'),
+            // A switch: restore `config()` and the locale after each job. Never set it if a package switches tenants.
             'restore_config' => env('QUEUE_RESTORE_CONFIG'),
+            // A duration: how often an idle worker looks for `queue:restart`. A job wakes it at once.
             'sleep' => env('QUEUE_SLEEP'),
+            // A whole number: the tries of a job without `$tries`. 0 means no limit.
             'tries' => env('QUEUE_TRIES'),
         ];
     }

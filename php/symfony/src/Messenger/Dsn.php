@@ -42,7 +42,19 @@ final class Dsn
         'serialize',
     ];
 
-    private const KNOWN = ['queue_name', 'stream', 'redeliver_timeout', 'max_unfinished', 'block_for'];
+    private const KNOWN = [
+        // The queue, in place of the name in the DSN.
+        'queue_name',
+        // The same as `queue_name`, which goes before it.
+        'stream',
+        // A duration: how long one attempt may take. If it is not set, the queue's `visibility_timeout` counts.
+        'redeliver_timeout',
+        // From 1 to 7: a message fails after so many attempts in a row that crashed, exited or timed out.
+        'max_unfinished',
+        // A duration: how long the node keeps the request of an idle remote worker open, at most 20 seconds. If it is
+        // not set, the worker asks after each `--sleep`.
+        'block_for',
+    ];
 
     private const OR_DURATION = ', or a duration such as 20s or 1h30m';
 

@@ -35,7 +35,12 @@ final class RemoteSchedules
     ) {
     }
 
-    /** The first part of their names. */
+    /**
+     * The first part of their names.
+     *
+     * POGOD_SCHEDULER: the name under which a scheduler that you run yourself reports its tasks. The default is
+     * `symfony`. A switch that is off, such as `off`, stops the reports.
+     */
     public static function application(): string
     {
         $name = trim(Setting::variable('POGOD_SCHEDULER'));

@@ -37,7 +37,13 @@ final class ScheduleCommand extends Command
     protected function configure(): void
     {
         $this->addArgument('schedules', InputArgument::IS_ARRAY, 'The names of the schedules, by default all');
-        $this->addOption('every', null, InputOption::VALUE_REQUIRED, 'Seconds of a run that cannot stay', '10');
+        $this->addOption(
+            'every',
+            null,
+            InputOption::VALUE_REQUIRED,
+            'Seconds between two runs of the [[schedule]], for a node that cannot keep one running',
+            '10',
+        );
     }
 
     protected function execute(InputInterface $input, OutputInterface $output): int

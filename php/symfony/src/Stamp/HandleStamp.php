@@ -11,6 +11,7 @@ use ValueError;
 /** The service Jobs finds a message by this handle. It takes one of the message's 16 tags. */
 final class HandleStamp implements StampInterface
 {
+    /** What Jobs::job() takes. Keep it, or give it to the browser. */
     public readonly string $handle;
 
     /**
