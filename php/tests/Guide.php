@@ -7,8 +7,8 @@ namespace Pogod\Tests;
 use PHPUnit\Framework\Assert;
 
 /**
- * Follows a page of docs/ in an empty directory. A block "php NAME" or "yaml NAME" is a file, a block "sh" is run, and
- * "sh stopped" is run when the node has ended. A command with "# shows: TEXT" is repeated until it does.
+ * Follows a page of docs/ in an empty directory. A block "php NAME", "yaml NAME" or "html NAME" is a file, a block "sh"
+ * is run, and "sh stopped" is run when the node has ended. A command with "# shows: TEXT" is repeated until it does.
  */
 final class Guide
 {
@@ -35,7 +35,7 @@ final class Guide
             Assert::assertSame(1, preg_match('/^#+ ' . preg_quote($heading, '/') . '\n(.*?)^#+ /ms', $guide, $found));
             $guide = $found[1];
         }
-        preg_match_all('/^```(sh|(?:php|yaml)(?= )) ?(\S*)\n(.*?)^```/ms', $guide, $blocks, PREG_SET_ORDER);
+        preg_match_all('/^```(sh|(?:php|yaml|html)(?= )) ?(\S*)\n(.*?)^```/ms', $guide, $blocks, PREG_SET_ORDER);
         foreach ($blocks as [, $language, $name, $text]) {
             if ($name === 'stopped') {
                 Assert::assertSame(0, $this->nodes['node1']->process->stop(60));
