@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
-import { launch } from "../../../../server/admin/dashboard/browser/visit.js";
+import { launch, patience } from "../../../../server/admin/dashboard/browser/visit.js";
 
 const [site, application] = process.argv.slice(2);
 const browser = await launch();
 
 async function signIn(user) {
 	const page = await browser.newPage({ baseURL: site });
+	page.setDefaultTimeout(patience);
 	page.on("pageerror", assert.ifError);
 	await page.request.get(`/login/${user}`);
 	return page;
@@ -45,7 +46,8 @@ async function seeFailure(page) {
 	await page.getByText("The export has failed").waitFor();
 	await page.getByRole("button", { name: "Export" }).waitFor();
 
-	assert.doesNotMatch((await page.content()) + (await (await page.request.get("/exports/2/progress")).text()), /secret/);
+	const progress = await page.request.get("/exports/2/progress");
+	assert.doesNotMatch((await page.content()) + (await progress.text()), /secret/);
 }
 
 try {
