@@ -36,12 +36,15 @@ lay_out() {
 }
 
 # tune_search makes a typed question find the heading that asks it. The API's documents are left out, because a name
-# such as RunDetail would win for "run". From its version 9 on, the theme also lets words such as "my" and "not" count,
-# and lets a heading weigh as much as a page's title.
+# such as RunDetail would win for "run". The headings of the PHP references, such as Steps, would win too, so they count
+# only as text. From its version 9 on, the theme also lets words such as "my" and "not" count, and lets a heading weigh
+# as much as a page's title.
 tune_search() {
 	local index=$work/site/search/search_index.json
 	jq --compact-output '
 		del(.docs[] | select(.location | contains("/api.html#")) | select(.title | test("^\\w+$")))
+		| (.docs[] | select(.location | test("/reference/(php|laravel|symfony)[.]html#(?!the-(laravel|symfony)-|php-|pogo_)")))
+			|= . + {title: "Reference", text: "\(.title): \(.text)"}
 		| .config.pipeline = []
 		| (.docs[] | select(.location | contains("#")) | .boost) = 2' "$index" >"$work/index"
 	mv "$work/index" "$index"

@@ -88,7 +88,7 @@ func TestSiteKeepsReleasedPaths(t *testing.T) {
 	}
 }
 
-// The page that answers a question is among the first three that a search finds.
+// The page that answers a question is among the first three that a search finds, and no PHP reference is the first.
 var siteAnswers = map[string]string{
 	"my job does not run":            "troubleshooting.html",
 	"how do I go back to Redis":      "moving.html",
@@ -100,7 +100,11 @@ var siteAnswers = map[string]string{
 	"database transaction":           "outbox.html",
 	"queue:restart":                  "deployments.html",
 	"how do I respect an API limit?": "queue.html",
+	"how do I use steps":             "laravel-steps.html",
+	"progress bar":                   "export.html",
 }
+
+var phpReference = regexp.MustCompile(`^reference/(php|laravel|symfony)\.html`)
 
 func TestSiteAnswersQuestions(t *testing.T) {
 	server := httptest.NewServer(http.FileServerFS(builtSite(t)))
@@ -111,9 +115,13 @@ func TestSiteAnswersQuestions(t *testing.T) {
 			b := newBrowser(t, base+"/docs/index.html", 1400, 900)
 			awaitSearch(b)
 			for question, page := range siteAnswers {
-				if found := searchSite(b, question); !slices.Contains(found[:min(3, len(found))], page) {
+				found := searchSite(b, question)
+				if !slices.Contains(found[:min(3, len(found))], page) || phpReference.MatchString(found[0]) {
 					t.Errorf("%q finds %v, and not %s", question, found, page)
 				}
+			}
+			if found := searchSite(b, "HasWorkflow"); !slices.Contains(found, "reference/laravel.html") {
+				t.Errorf("a trait's name finds %v, and not its reference", found)
 			}
 
 			var requests []string
