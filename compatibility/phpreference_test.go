@@ -30,7 +30,7 @@ func TestReferenceOfPHP(t *testing.T) {
 		{"Functions for pages", "pogo-pages"},
 		{"Functions for locks and values", "pogo-locks"},
 	} {
-		stubs := readText(t, "php/stubs/" + section[1] + ".php")
+		stubs := readText(t, "php/stubs/"+section[1]+".php")
 		want += "## " + section[0] + "\n\n" + phpDocAsMarkdown(phpFileComment.FindStringSubmatch(stubs)[1]) +
 			parsePHP(stubs).membersAsMarkdown(t, "###")
 		declared += strings.Count(stubs, "\nfunction ")
