@@ -83,7 +83,7 @@ func BenchmarkSearch(b *testing.B) {
 
 	for name, q := range map[string]search.Query{
 		"all": {}, "ready": inState(queue.IsReady), "id": {ID: last}, "tag": {Filter: queue.Filter{Tag: "order:7"}},
-		"absent": {Words: `App\Jobs\Other`},
+		"absent": {Words: `App\Jobs\Other`}, "newest": {Newest: true, DeadLetter: search.Without},
 	} {
 		measure(b, "first_page="+name, nil, func() {
 			_, _, err := n.Search(b.Context(), q, nil, 50)

@@ -19,10 +19,27 @@ type Query struct {
 	Unnamed bool   // it has no name
 	Words   string // a part of its name, group, tag, payload or reason, in any case; or a "key: value"
 
+	DeadLetter   Trait // pogod has pushed it to report a failed job
+	AwaitsSignal Trait // it is delayed until a signal comes
+
+	// Newest makes Search go by falling queue.Record.Recency, through all states at once.
+	Newest bool
+
 	// Narrow makes a count or a change take a "key: value" only as a text, or as the member with that very key. It
 	// leaves out references, and the headers of Symfony's mails. Search ignores it.
 	Narrow bool
 }
+
+// Trait selects jobs by something that each has or lacks.
+type Trait uint8
+
+// The zero Trait selects all jobs.
+const (
+	With Trait = iota + 1
+	Without
+)
+
+func (t Trait) admits(has bool) bool { return t == 0 || (t == With) == has }
 
 // searchOrder begins with the states that people look for most.
 var searchOrder = []queue.JobState{queue.IsFailed, queue.IsReserved, queue.IsReady, queue.IsDelayed, queue.IsCompleted}
@@ -46,14 +63,17 @@ func (q *Query) looksIn(name string) bool {
 
 // takesAll reports whether every job of the query's queues and states matches.
 func (q *Query) takesAll() bool {
-	return !q.hasID() && q.Filter == queue.Filter{} && !q.Unnamed && q.Words == ""
+	return !q.hasID() && q.Filter == queue.Filter{} && !q.Unnamed && q.Words == "" &&
+		q.DeadLetter == 0 && q.AwaitsSignal == 0
 }
 
-// matcher returns the test of a job, other than by its queue, state and id. It is not safe for concurrent use.
+// matcher returns the test of a job, other than by its queue, state, id and DeadLetter. It is not safe for concurrent
+// use.
 func (q *Query) matcher() func(*queue.Job) bool {
 	words := newPhrase(q.Words)
 	return func(j *queue.Job) bool {
-		return q.Matches(j, j.EndedAt) && (!q.Unnamed || j.Name() == "") && (q.Words == "" || words.inJob(j))
+		return q.Matches(j, j.EndedAt) && (!q.Unnamed || j.Name() == "") && (q.Words == "" || words.inJob(j)) &&
+			q.AwaitsSignal.admits(j.Awaits.Kind == queue.SignalStep)
 	}
 }
 
@@ -72,10 +92,20 @@ type Cursor struct {
 	State queue.JobState
 	After queue.Position
 	Until queue.Mark // when the search began
+
+	Newest bool // After is a Recency, and State means nothing
 }
 
+// newestCursor stands in place of the state, so that no cursor is taken for one of the other order.
+const newestCursor = "newest"
+
 // String returns the form that clients are given.
-func (c Cursor) String() string { return fmt.Sprintf("%s.%s.%s", c.State, c.After, c.Until) }
+func (c Cursor) String() string {
+	if c.Newest {
+		return fmt.Sprintf("%s.%s.%s", newestCursor, c.After, c.Until)
+	}
+	return fmt.Sprintf("%s.%s.%s", c.State, c.After, c.Until)
+}
 
 // ParseCursor reads what String returned for a query; ok is false for anything else.
 func (q *Query) ParseCursor(text string) (c *Cursor, ok bool) {
@@ -87,5 +117,9 @@ func (q *Query) ParseCursor(text string) (c *Cursor, ok bool) {
 	state, isState := queue.ParseJobState(parts[0])
 	after, isPosition := queue.ParsePosition(parts[1])
 	until, isMark := queue.ParseMark(parts[2])
-	return &Cursor{state, after, until}, isState && isPosition && isMark && slices.Contains(q.states(), state)
+	fits := isState && slices.Contains(q.states(), state)
+	if q.Newest {
+		fits = parts[0] == newestCursor
+	}
+	return &Cursor{state, after, until, q.Newest}, fits && isPosition && isMark
 }

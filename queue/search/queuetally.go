@@ -27,12 +27,17 @@ type talliedJob struct {
 	kind    *kind
 }
 
-type kindKey struct{ name, reason string } // zero: beyond maxKinds
+// kindKey is zero for the jobs beyond maxKinds.
+type kindKey struct {
+	name, reason string
+	isDeadLetter bool
+}
 
 // kind is the jobs of a queue that have one name and one key. Its shape also covers jobs that are gone.
 type kind struct {
 	alike
-	name string
+	name         string
+	isDeadLetter bool
 }
 
 // within yields each kind with those of its jobs that failed at the times of a filter.

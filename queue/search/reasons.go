@@ -97,9 +97,10 @@ func (t *tally) groups(of *Query) Reasons {
 // isTallied reports whether the tally knows all that a query asks of a job.
 func (q *Query) isTallied() bool {
 	known := queue.Filter{Name: q.Name, NamePart: q.NamePart, ReasonKey: q.ReasonKey, Since: q.Since, Before: q.Before}
-	return q.Filter == known && !q.hasID() && q.Words == ""
+	return q.Filter == known && !q.hasID() && q.Words == "" && q.AwaitsSignal == 0
 }
 
 func (q *Query) selectsKind(k *kind) bool {
-	return q.MatchesName(k.name) && (!q.Unnamed || k.name == "") && (q.ReasonKey == "" || k.Key == q.ReasonKey)
+	return q.MatchesName(k.name) && (!q.Unnamed || k.name == "") && (q.ReasonKey == "" || k.Key == q.ReasonKey) &&
+		q.DeadLetter.admits(k.isDeadLetter)
 }

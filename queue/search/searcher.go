@@ -40,15 +40,17 @@ func NewSearcher(b Backend, m Marker, clk clock.Clock) *Searcher {
 
 // Progress says how far a call has come.
 type Progress struct {
-	Scanned uint64     // jobs that this call has read
-	LeftOut uint64     // those of them that match, but not as Query.Narrow demands
-	Total   uint64     // jobs in the query's queues and states
-	Queues  int        // how many queues have some of them
-	Until   queue.Mark // when the search began
-	Next    *Cursor    // nil: the search is over
+	Scanned     uint64     // jobs that this call has read
+	LeftOut     uint64     // those of them that match, but not as Query.Narrow demands
+	DeadLetters uint64     // those of them that would match, if the query were not Without them
+	Total       uint64     // jobs in the query's queues and states
+	Queues      int        // how many queues have some of them
+	Until       queue.Mark // when the search began
+	Next        *Cursor    // nil: the search is over
 }
 
-// Found is a job with what its queue adds. Its payload is cut to 4 KiB, and the rest counts as Omitted.
+// Found is a job with what its queue adds. Its payload is cut to 4 KiB, and the rest counts as Omitted. Its History
+// has only the times and the outcome of the last attempt.
 type Found struct {
 	*queue.Job
 	Queue       string
@@ -57,8 +59,8 @@ type Found struct {
 
 const foundPayload = 4 << 10
 
-// Search returns up to limit jobs, in the order of List. from is nil at the beginning. A page may be short, or empty,
-// although more follow.
+// Search returns up to limit jobs, in the order of List unless q.Newest is set. from is nil at the beginning. A page
+// may be short, or empty, although more follow.
 func (s *Searcher) Search(ctx context.Context, q Query, from *Cursor, limit int) (jobs []Found, p Progress, err error) {
 	sl, err := s.begin(ctx, q, from)
 	if err != nil {
@@ -76,11 +78,19 @@ func (s *Searcher) Search(ctx context.Context, q Query, from *Cursor, limit int)
 		kept := cut.First(j.Payload, foundPayload)
 		j.Omitted += uint64(len(j.Payload) - len(kept))
 		j.Payload = slices.Clone(kept)
-		j.History, j.Output = nil, ""
+		j.History, j.Output = lastAttempt(r.History), ""
 		jobs = append(jobs, Found{&j, in.Name, j.AttemptLimit(in.MaxAttempts)})
 		return true
 	})
 	return jobs, sl.Progress, cmp.Or(err, s.explain(jobs))
+}
+
+func lastAttempt(history []queue.Attempt) []queue.Attempt {
+	if len(history) == 0 {
+		return nil
+	}
+	last := history[len(history)-1]
+	return []queue.Attempt{{StartedAt: last.StartedAt, EndedAt: last.EndedAt, Outcome: last.Outcome}}
 }
 
 // explain sets WaitsFor in the ready ones, and the relatives of those that have any.
@@ -135,7 +145,7 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 		narrow: q.narrowPhrase(),
 	}
 	err := s.marker.Marked(func(state *queue.Reader, now queue.Mark) {
-		sl.at, sl.now = Cursor{State: q.states()[0], Until: now}, now.Time
+		sl.at, sl.now = Cursor{State: q.states()[0], Until: now, Newest: q.Newest}, now.Time
 		sl.chooseQueues(state)
 	})
 	if from != nil {

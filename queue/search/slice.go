@@ -84,6 +84,9 @@ func (sl *slice) walk(visit visitor) error {
 	if sl.query.hasID() {
 		return sl.lookUp(visit)
 	}
+	if sl.query.Newest {
+		return sl.walkNewest(visit)
+	}
 
 	states := sl.query.states()
 	began := sl.clock.Mono()
@@ -116,11 +119,7 @@ func (sl *slice) walk(visit visitor) error {
 
 // step tests one job, and reports whether the slice goes on. Each slice takes at least one step.
 func (sl *slice) step(in *queue.Summary, r queue.Record, visit visitor) bool {
-	now := sl.clock.Mono()
-	if sl.end == 0 {
-		sl.end = now + sl.lasts
-	}
-	if now >= sl.end || !sl.hasRoomFor(r.Job) || (sl.matches(r.Job) && !visit(in, r)) {
+	if sl.isOver() || !sl.hasRoomFor(r.Job) || (sl.selects(r.Job) && !visit(in, r)) {
 		sl.Next = &sl.at
 		return false
 	}
@@ -128,6 +127,26 @@ func (sl *slice) step(in *queue.Summary, r queue.Record, visit visitor) bool {
 	sl.Scanned++
 	sl.at.After = r.Position()
 	return true
+}
+
+// isOver reports whether the slice's time is up. That time begins with the first call.
+func (sl *slice) isOver() bool {
+	now := sl.clock.Mono()
+	if sl.end == 0 {
+		sl.end = now + sl.lasts
+	}
+	return now >= sl.end
+}
+
+// selects tests a job, other than by its queue, state and id. It adds to DeadLetters.
+func (sl *slice) selects(j *queue.Job) bool {
+	if sl.query.DeadLetter.admits(j.IsDeadLetter()) {
+		return sl.matches(j)
+	}
+	if j.IsDeadLetter() && sl.matches(j) {
+		sl.DeadLetters++
+	}
+	return false
 }
 
 func (sl *slice) walkStored(visit visitor) error {
@@ -169,7 +188,7 @@ func (sl *slice) queueOf(j *queue.Job) *queue.Summary {
 func (sl *slice) lookUp(visit visitor) error {
 	found := func(in *queue.Summary, r queue.Record) {
 		sl.Scanned = 1
-		if slices.Contains(sl.query.states(), r.State) && sl.hasRoomFor(r.Job) && sl.matches(r.Job) {
+		if slices.Contains(sl.query.states(), r.State) && sl.hasRoomFor(r.Job) && sl.selects(r.Job) {
 			visit(in, r)
 		}
 	}

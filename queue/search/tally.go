@@ -214,7 +214,7 @@ func (t *tally) readNew(tx *storage.Tx, q *queueTally, over func() bool) (all bo
 		}
 
 		one := alikeOf(r)
-		k := t.kindOf(q, kindKey{r.Name(), one.Key})
+		k := t.kindOf(q, kindKey{r.Name(), one.Key, r.IsDeadLetter()})
 		k.join(&one)
 		q.jobs = append(q.jobs, talliedJob{r.Place(), r.EndedAt, k})
 		t.jobs++
@@ -233,7 +233,7 @@ func (t *tally) kindOf(q *queueTally, key kindKey) *kind {
 		if q.kinds == nil {
 			q.kinds = map[kindKey]*kind{}
 		}
-		k = &kind{alike{Reason: Reason{Key: key.reason}}, key.name}
+		k = &kind{alike{Reason: Reason{Key: key.reason}}, key.name, key.isDeadLetter}
 		q.kinds[key] = k
 		t.kinds++
 	}
