@@ -191,3 +191,13 @@ func (c *Client) Stats(ctx context.Context) (s Stats, err error) {
 	s.Waiters = c.lines.count()
 	return s, err
 }
+
+// IsUsed reports whether there is a value, or a lock was ever taken. It waits for nothing.
+func (c *Client) IsUsed() (used bool, err error) {
+	err = c.cfg.Reader.ViewKV(func(v View) error {
+		s := v.stats()
+		used = s.Totals.Acquired > 0 || s.Values.Keys > 0
+		return nil
+	})
+	return used, err
+}

@@ -221,6 +221,15 @@ func (c Client) Troubled() (all []Status, err error) {
 	return all, err
 }
 
+// Any reports whether there is a task. It waits for nothing.
+func (c Client) Any() (found bool, err error) {
+	err = c.Reader.ViewScheduled(func(s *State, _ *storage.Tx) error {
+		found = len(s.byID) > 0
+		return nil
+	})
+	return found, err
+}
+
 // History returns a task with its runs. It fails with ErrUnknown.
 func (c Client) History(ctx context.Context, id string) (h History, err error) {
 	err = c.read(ctx, func(s *State, tx *storage.Tx) (err error) {

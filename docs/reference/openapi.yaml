@@ -788,6 +788,14 @@ paths:
           in: query
           name: unnamed
           schema: {type: boolean}
+        - description: Only the jobs that pogod has pushed to report a failed job, or with false only the others.
+          in: query
+          name: dead_letter
+          schema: {type: boolean}
+        - description: Only the jobs that wait for a signal, or with false only the others.
+          in: query
+          name: awaits_signal
+          schema: {type: boolean}
         - description: 'An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
           in: query
           name: q
@@ -828,6 +836,13 @@ paths:
           in: query
           name: before
           schema: {minLength: 1, type: string}
+        - description: newest mixes the states, and begins with the job that has last ended, started or become ready. A delayed job stands where it was pushed. A job that moves on during the search may be missed.
+          in: query
+          name: order
+          schema:
+            default: state
+            enum: [state, newest]
+            type: string
         - description: The most jobs on a page.
           in: query
           name: limit
@@ -874,6 +889,14 @@ paths:
         - description: Only jobs without a name.
           in: query
           name: unnamed
+          schema: {type: boolean}
+        - description: Only the jobs that pogod has pushed to report a failed job, or with false only the others.
+          in: query
+          name: dead_letter
+          schema: {type: boolean}
+        - description: Only the jobs that wait for a signal, or with false only the others.
+          in: query
+          name: awaits_signal
           schema: {type: boolean}
         - description: 'An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
           in: query
@@ -992,6 +1015,14 @@ paths:
         - description: Only jobs without a name.
           in: query
           name: unnamed
+          schema: {type: boolean}
+        - description: Only the jobs that pogod has pushed to report a failed job, or with false only the others.
+          in: query
+          name: dead_letter
+          schema: {type: boolean}
+        - description: Only the jobs that wait for a signal, or with false only the others.
+          in: query
+          name: awaits_signal
           schema: {type: boolean}
         - description: 'An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, the payload or the reason, in any case.'
           in: query
@@ -1900,12 +1931,12 @@ paths:
     get:
       operationId: listQueues
       parameters:
-        - description: configured is the order of pogo_queue_status. load puts those with the most jobs first.
+        - description: configured is the order of pogo_queue_status. load puts those with the most jobs first. wait puts those with the oldest wait first, but paused ones after the others that have a wait.
           in: query
           name: order
           schema:
             default: name
-            enum: [name, configured, load]
+            enum: [name, configured, load, wait]
             type: string
         - description: Only those whose names contain this, in any case. At most 256 bytes.
           in: query
@@ -4978,6 +5009,7 @@ components:
           type: [string, "null"]
         group: {description: '"": it has none', type: string}
         id: {type: string}
+        last_attempt: {$ref: '#/components/schemas/LastAttempt', description: absent until an attempt has ended}
         max_attempts: {description: 'its own, or else its queue''s; 0: unlimited', format: int64, type: integer}
         name: {type: string}
         original_id: {description: the first of its chain of retries, type: string}
@@ -4988,6 +5020,7 @@ components:
         progress: {$ref: '#/components/schemas/Progress', description: the last that it has reported}
         pushed_at: {format: date-time, type: string}
         queue: {type: string}
+        ready_at: {description: when a ready job began to wait, format: date-time, type: string}
         reason: {description: 'the first line, up to 512 bytes', type: string}
         reserved_at:
           format: date-time
@@ -5011,6 +5044,10 @@ components:
       type: object
     FoundJobs:
       properties:
+        dead_letters_left_out:
+          description: Further jobs that this request would have found without dead_letter=false.
+          format: int64
+          type: integer
         jobs:
           items: {$ref: '#/components/schemas/FoundJob'}
           type: array
@@ -5287,10 +5324,14 @@ components:
       additionalProperties: false
       description: The filters of /api/v1/jobs.
       properties:
+        awaits_signal:
+          type: [string, boolean]
         before: {description: 'Beside until or cursor, it must be a time.', minLength: 1, type: string}
         cursor:
           description: The next_cursor of the previous answer.
           type: [string, "null"]
+        dead_letter:
+          type: [string, boolean]
         error: {minLength: 1, type: string}
         from_start:
           description: 'Only for a retry: the jobs do their steps again.'
@@ -5476,6 +5517,13 @@ components:
         ok: {const: true, type: boolean}
         result: {description: the JSON that the job keeps, type: string}
       required: [ok, code, result]
+      type: object
+    LastAttempt:
+      properties:
+        ended_at: {format: date-time, type: string}
+        outcome: {description: as in the job's history, type: string}
+        started_at: {format: date-time, type: string}
+      required: [started_at, ended_at, outcome]
       type: object
     Left:
       properties:
@@ -6107,6 +6155,7 @@ components:
           description: the first queues with ready jobs that no worker takes
           items: {type: string}
           type: array
+        uses: {$ref: '#/components/schemas/Uses', description: absent from an older node}
       required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes, backup, troubled_tasks]
       type: object
     OverviewJobs:
@@ -7884,6 +7933,14 @@ components:
         syncs: {description: of the log, format: int64, type: integer}
         throttled: {description: periods in which the quota ran out, format: int64, type: integer}
       required: [seconds, syncs, sync_seconds, node_seconds, cores, busy_seconds, periods, throttled]
+      type: object
+    Uses:
+      properties:
+        locks: {description: 'it has a value, or a lock was ever taken', type: boolean}
+        pages: {description: a node that answers serves PHP's pages, type: boolean}
+        schedules: {description: it has a schedule or a scheduled task, type: boolean}
+        websockets: {description: a node that answers takes WebSockets, type: boolean}
+      required: [pages, websockets, schedules, locks]
       type: object
     Value:
       properties:

@@ -152,7 +152,7 @@ func TestViewsRefuse(t *testing.T) {
 	for path, want := range map[string]string{
 		api.ListQueues.Path + "?offset=-1":  "offset must be a number from 0 on",
 		api.ListQueues.Path + "?limit=1001": "limit must be a number from 1 to 1000",
-		api.ListQueues.Path + "?order=size": "order must be name, configured or load",
+		api.ListQueues.Path + "?order=size": "order must be name, configured, load or wait",
 		api.ListQueues.Path + "?match=" + strings.Repeat("x",
 			257): "match must be a part of a name, of at most 256 bytes",
 		api.ListApps.Path + "/other/channels": "app other: no [[websocket.app]] has this id",

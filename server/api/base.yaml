@@ -262,6 +262,8 @@ components:
         wide: {type: [string, boolean], description: 'Take all that /api/v1/jobs finds for q. Otherwise "order: 1234"
           means only that text or the field order, and left_out counts the rest.'}
         unnamed: {type: [string, boolean]}
+        dead_letter: {type: [string, boolean]}
+        awaits_signal: {type: [string, boolean]}
         from_start: {type: [string, boolean], description: 'Only for a retry: the jobs do their steps again.'}
         until: {type: string, description: 'From an answer of /api/v1/jobs/count; by default now. Jobs that entered
           their state later stay. With it, a request whose answer was lost may be sent again.'}

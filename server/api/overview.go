@@ -55,6 +55,16 @@ type Overview struct {
 	Backup *Backup `json:"backup"` // the last good one; null before the first
 
 	TroubledTasks TroubledTasks `json:"troubled_tasks"`
+
+	Uses *Uses `json:"uses,omitempty"` // absent from an older node
+}
+
+// Uses says what the cluster does beside jobs.
+type Uses struct {
+	Pages      bool `json:"pages"`      // a node that answers serves PHP's pages
+	WebSockets bool `json:"websockets"` // a node that answers takes WebSockets
+	Schedules  bool `json:"schedules"`  // it has a schedule or a scheduled task
+	Locks      bool `json:"locks"`      // it has a value, or a lock was ever taken
 }
 
 // OverviewNode is the node that answers.

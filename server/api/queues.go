@@ -11,8 +11,9 @@ var (
 	ListQueues = get[QueueList](v1+"/queues", Readers|App, Route{
 		ID: "listQueues", Tag: "queues", Summary: "List the queues",
 		Query: []Parameter{
-			text("order", "configured is the order of pogo_queue_status. load puts those with the most jobs first.").
-				oneOf("name", "configured", "load").orElse("name"),
+			text("order", "configured is the order of pogo_queue_status. load puts those with the most jobs first. "+
+				"wait puts those with the oldest wait first, but paused ones after the others that have a wait.").
+				oneOf("name", "configured", "load", "wait").orElse("name"),
 			byMatch,
 			number("limit", "The most queues on a page, which may be two seconds old. With 0 the list is whole and "+
 				"current.").between(0, 1000).orElse(0),

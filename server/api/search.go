@@ -15,7 +15,7 @@ var (
 		Description: "One request searches for 50 to 100 ms, so a page may be short or empty although more jobs " +
 			"match. Send its next_cursor as cursor until it is null. If the search covers more than 100 queues, its " +
 			"first page may be 10 s old. It still shows what operators have changed through this node.",
-		Query:   withSearchFilters(inAnyState, searchLimit, pageCursor),
+		Query:   withSearchFilters(inAnyState, searchOrder, searchLimit, pageCursor),
 		Relayed: true, Problems: []int{400, 404},
 	})
 	CountAllJobs = get[CountedJobs](v1+"/jobs/count", Readers, Route{
@@ -61,12 +61,21 @@ var (
 // Wide is the parameter with which a count or a change takes all jobs that SearchJobs finds.
 const Wide = "wide"
 
+// Filters that select the jobs with a trait, or those without it.
+const (
+	DeadLetter   = "dead_letter"
+	AwaitsSignal = "awaits_signal"
+)
+
 const changedInParts = "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null."
 
 var (
 	inAnyState = text("state",
 		"Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, completed.",
 	).oneOf(jobStates...)
+	searchOrder = text("order", "newest mixes the states, and begins with the job that has last ended, started or "+
+		"become ready. A delayed job stands where it was pushed. A job that moves on during the search may be missed.",
+	).oneOf("state", "newest").orElse("state")
 	searchLimit = limit("The most jobs on a page.", 50)
 	wideFlag    = flag(Wide, `Count all that /api/v1/jobs finds for q. Otherwise "order: 1234" means only that text `+
 		"or the field order, as in a change, and not order_id, a model in another field, or the tag order:1234.")
@@ -79,6 +88,8 @@ func withSearchFilters(state Parameter, own ...Parameter) []Parameter {
 		state,
 		filter("id", "The id of a job or a delivery."),
 		flag("unnamed", "Only jobs without a name."),
+		flag(DeadLetter, "Only the jobs that pogod has pushed to report a failed job, or with false only the others."),
+		flag(AwaitsSignal, "Only the jobs that wait for a signal, or with false only the others."),
 		filter("q", `An id, a field or a tag such as "order: 1234", or a part of the name, the group, a tag, `+
 			"the payload or the reason, in any case."),
 	)
@@ -102,6 +113,9 @@ type FoundJobs struct {
 	Jobs []FoundJob `json:"jobs"`
 	SearchProgress
 	Reach *SearchReach `json:"reach,omitempty"` // on a full or last page, if the search includes completed jobs
+
+	// Further jobs that this request would have found without dead_letter=false.
+	DeadLettersLeftOut uint64 `json:"dead_letters_left_out,omitempty"`
 }
 
 // SearchReach says how far back a search reaches among completed jobs.
@@ -116,7 +130,7 @@ type QueueReach struct {
 	Since *time.Time `json:"since"` // it has all after this time, and maybe older ones of rarer names; null: none
 }
 
-// FoundJob is a job in a list. Its members are those of ListedJob.
+// FoundJob is a job in a list. Most of its members are those of ListedJob.
 type FoundJob struct {
 	ID           string     `json:"id"`
 	Queue        string     `json:"queue"`
@@ -152,6 +166,16 @@ type FoundJob struct {
 	UncountedAttempts uint64 `json:"uncounted_attempts,omitempty"`
 
 	DeadLetter bool `json:"dead_letter,omitempty"` // pogod has pushed it to report a failed job
+
+	ReadyAt     *time.Time   `json:"ready_at,omitempty"`     // when a ready job began to wait
+	LastAttempt *LastAttempt `json:"last_attempt,omitempty"` // absent until an attempt has ended
+}
+
+// LastAttempt is the latest attempt of a job that has ended.
+type LastAttempt struct {
+	StartedAt time.Time `json:"started_at"`
+	EndedAt   time.Time `json:"ended_at"`
+	Outcome   string    `json:"outcome"` // as in the job's history
 }
 
 // CountedJobs is the answer of one request of a count.

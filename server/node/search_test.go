@@ -120,6 +120,35 @@ func TestADeadLetterSaysWhatItIs(t *testing.T) {
 	}
 }
 
+func TestDeadLettersAreLeftOutOnRequest(t *testing.T) {
+	t.Parallel()
+	started, _ := startNode(t, short(t), "[queue]\nauto_create = true\nfailed_to = \"failures\"\n")
+	started.admin.tcp.SetAccess(admin.Access{Open: true})
+	n := searchedNode{started, t}
+	n.push("mail", 1, "job", map[string]any{"expires": 0.001})
+	until(t, "the dead letter is found", func() bool {
+		var letters api.FoundJobs
+		n.ask("GET", "?dead_letter=true", "", &letters)
+		return len(letters.Jobs) == 1
+	})
+	own := n.push("failures", 1, "own", map[string]any{})[0]
+
+	var found api.FoundJobs
+	n.ask("GET", "?order=newest&dead_letter=false", "", &found)
+	if len(found.Jobs) != 2 || found.Jobs[0].ID != own || found.DeadLettersLeftOut != 1 {
+		t.Errorf("found %+v", found)
+	}
+
+	var counted api.CountedJobs
+	var deleted api.ChangedJobs
+	n.ask("GET", "/count?state=ready&dead_letter=false", "", &counted)
+	n.ask("POST", "/delete", `{"state":"ready","dead_letter":false}`, &deleted)
+	n.ask("GET", "?state=ready", "", &found)
+	if counted.Count != 1 || deleted.Count != 1 || len(found.Jobs) != 1 || !found.Jobs[0].DeadLetter {
+		t.Errorf("counted %d, deleted %d, and left %+v", counted.Count, deleted.Count, found.Jobs)
+	}
+}
+
 func TestFailedJobsOfOneReasonAreDeleted(t *testing.T) {
 	t.Parallel()
 	n := newSearchedNode(t)

@@ -78,12 +78,16 @@ type Situation struct {
 	Backup    *api.Backup
 
 	TroubledTasks []scheduled.Status
+	HasTasks      bool // there are scheduled tasks
+	UsesLocks     bool // there is a value, or a lock was ever taken
 }
 
 // Situation returns what the overview needs beyond queues and members. Call it after QueuesSeen.
 func (v *Views) Situation() (Situation, error) {
 	schedules, err := Schedules(v.State)
 	troubled, tasksErr := v.Tasks.Troubled()
+	hasTasks, anyErr := v.Tasks.Any()
+	usesLocks, kvErr := v.KV.IsUsed() // fails after a failed commit, which the overview must still show
 	return Situation{
 		Node: api.OverviewNode{
 			ID: v.Status.Node.ID, Name: v.Status.Subjects.Members.Name(), Mode: v.Status.Current().Node.Mode,
@@ -93,7 +97,8 @@ func (v *Views) Situation() (Situation, error) {
 		Names: v.State.Features().Follows(command.JobsDescribed), Locks: v.KV.Available() == nil,
 		Limits: v.State.Features().Commands[command.SetLimits] != 0,
 		Backup: v.Status.Subjects.Backups.Doc(), TroubledTasks: troubled,
-	}, cmp.Or(err, tasksErr)
+		HasTasks: hasTasks, UsesLocks: usesLocks || kvErr != nil,
+	}, cmp.Or(err, tasksErr, anyErr)
 }
 
 // Upcoming says in which steps from a time on each schedule has a slot to come, sorted by name.

@@ -109,8 +109,20 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 		countNodes(&doc, nodes.all)
 		countSchedules(&doc, here.Schedules)
 		countTasks(&doc, here.TroubledTasks)
+		doc.Uses = usesOf(&here, nodes.all)
 		return doc, freshFor, err
 	})
+}
+
+func usesOf(here *status.Situation, nodes []api.NodeView) *api.Uses {
+	uses := &api.Uses{Schedules: len(here.Schedules) > 0 || here.HasTasks, Locks: here.UsesLocks}
+	for _, n := range nodes {
+		if n.Report != nil {
+			uses.Pages = uses.Pages || n.Report.Web.Mode != ""
+			uses.WebSockets = uses.WebSockets || n.Report.Hub != nil
+		}
+	}
+	return uses
 }
 
 // mostNamed is how many names a list of the overview has.

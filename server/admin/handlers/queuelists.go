@@ -3,6 +3,7 @@ package handlers
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,13 +38,13 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	var name string
 	anyName := func(text string) (string, bool) { return text, true }
 	anOrder := func(text string) (string, bool) {
-		return text, text == "name" || text == "configured" || text == "load"
+		return text, text == "name" || text == "configured" || text == "load" || text == "wait"
 	}
 	aLimit := func(text string) (uint64, bool) {
 		n, ok := upTo(maxPage)(text)
 		return n, ok || text == "0"
 	}
-	err := cmp.Or(call.ReadOnce(c, "order", "name, configured or load", &p.order, anOrder),
+	err := cmp.Or(call.ReadOnce(c, "order", "name, configured, load or wait", &p.order, anOrder),
 		call.ReadOnce(c, "queue", "the name of a queue", &name, anyName),
 		call.ReadOnce(c, "limit", fmt.Sprintf("a number from 1 to %d, or 0 for all", maxPage), &p.limit, aLimit),
 		readMatch(c, &p.match), readOffset(c, &p.offset))
@@ -63,8 +64,11 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	}
 
 	ordered := pointers(all)
-	if p.order == "load" {
+	switch p.order {
+	case "load":
 		slices.SortFunc(ordered, byLoad)
+	case "wait":
+		slices.SortFunc(ordered, byWait)
 	}
 	return call.Encode(p.of(ordered, h.source.Ready() == nil), refused("the queues", err))
 }
@@ -83,8 +87,11 @@ func (h queueLists) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.Qu
 	}
 	return show(c, h.shared, view{fmt.Sprintf("%#v", p), seen.reading}, func() (api.QueueList, time.Duration, error) {
 		all := seen.byName
-		if p.order == "load" {
+		switch p.order {
+		case "load":
 			all = seen.byLoad()
+		case "wait":
+			all = seen.byWait()
 		}
 		return p.of(all, h.source.Ready() == nil), freshFor, nil
 	})
@@ -117,6 +124,24 @@ func byLoad(a, b *api.Queue) int {
 		return strings.Compare(a.Queue, b.Queue)
 	}
 	return cmp.Compare(load(b), load(a))
+}
+
+// byWait puts first the queues whose next job has waited longest. A paused queue waits on purpose, so it comes after
+// the others that have a wait.
+func byWait(a, b *api.Queue) int {
+	since := func(q *api.Queue) int64 {
+		switch {
+		case q.OldestWait() == nil:
+			return math.MaxInt64
+		case q.Paused:
+			return math.MaxInt64 - 1
+		}
+		return q.OldestWait().UnixMilli()
+	}
+	if since(a) == since(b) {
+		return byLoad(a, b)
+	}
+	return cmp.Compare(since(a), since(b))
 }
 
 func pointers(all []api.Queue) []*api.Queue {

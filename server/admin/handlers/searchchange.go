@@ -90,6 +90,9 @@ func (h searches) readChange(c *call.Call, how jobChange) (asked searchRequest, 
 	return asked, nil
 }
 
+// changeFlags are the members of a change that may also be booleans.
+var changeFlags = []string{"unnamed", fromStart, api.Wide, api.DeadLetter, api.AwaitsSignal}
+
 // bodyAsParameters returns the body of a call, an object of strings, as parameters.
 func bodyAsParameters(c *call.Call) (url.Values, error) {
 	const form = `the body must be an object of strings, such as {"state":"failed","queue":"mail"}`
@@ -104,7 +107,7 @@ func bodyAsParameters(c *call.Call) (url.Values, error) {
 		switch raw := string(m.value); {
 		case m.name == "cursor" && raw == "null": // a loop may begin with the null that ends it
 			continue
-		case (m.name == "unnamed" || m.name == fromStart || m.name == api.Wide) && (raw == "true" || raw == "false"):
+		case slices.Contains(changeFlags, m.name) && (raw == "true" || raw == "false"):
 			text = raw
 		case raw == "null" || json.Unmarshal(m.value, &text) != nil:
 			return nil, call.BadRequest("%.40q is no string: %s", m.name, form)

@@ -54,7 +54,7 @@ const mostShares = 50
 
 func (h searches) searchJobs(c *call.Call) (call.JSON[api.FoundJobs], error) {
 	given := c.Parameters()
-	asked, err := h.filters.readSearch(given, "limit", "cursor")
+	asked, err := h.filters.readSearch(given, "order", "limit", "cursor")
 	if err != nil {
 		return nil, err
 	}
@@ -63,6 +63,7 @@ func (h searches) searchJobs(c *call.Call) (call.JSON[api.FoundJobs], error) {
 		began := time.Now()
 		jobs, progress, err := h.searcher.Search(c.Ctx, asked.Query, asked.from, int(asked.limit))
 		doc := api.FoundJobs{Jobs: make([]api.FoundJob, 0, len(jobs)), SearchProgress: searchProgress(progress)}
+		doc.DeadLettersLeftOut = progress.DeadLetters
 		for _, j := range jobs {
 			doc.Jobs = append(doc.Jobs, foundJob(j))
 		}
@@ -134,7 +135,7 @@ func searchProgress(p search.Progress) api.SearchProgress {
 
 func foundJob(f search.Found) api.FoundJob {
 	j := queuejson.OfJob(f.Job, f.Queue)
-	return api.FoundJob{
+	doc := api.FoundJob{
 		ID: j.ID, Queue: j.Queue, State: j.State, Name: f.Name(), Tags: j.Tags, Priority: j.Priority,
 		Payload: j.Payload, PayloadBytes: j.PayloadBytes,
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
@@ -143,6 +144,17 @@ func foundJob(f search.Found) api.FoundJob {
 		StepCount: j.StepCount, Awaits: j.Awaits, Worker: j.Worker, UncountedAttempts: j.UncountedAttempts,
 		DeadLetter: j.DeadLetter, Progress: j.Progress, Children: j.Children, Parent: j.Parent,
 	}
+
+	if f.State == queue.IsReady {
+		doc.ReadyAt = queuejson.Moment(f.ReadySince())
+	}
+	for _, a := range f.History {
+		doc.LastAttempt = &api.LastAttempt{
+			StartedAt: time.UnixMilli(a.StartedAt).UTC(), EndedAt: time.UnixMilli(a.EndedAt).UTC(),
+			Outcome: a.Outcome.String(),
+		}
+	}
+	return doc
 }
 
 func periodOf(f *queue.Filter) api.Period {

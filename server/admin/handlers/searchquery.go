@@ -16,7 +16,8 @@ import (
 )
 
 // searchFilters are the parameters that select jobs among all queues.
-var searchFilters = slices.Concat([]string{"queue", "state", "id", "unnamed", "q"}, api.JobFilters)
+var searchFilters = slices.Concat(
+	[]string{"queue", "state", "id", "unnamed", "q", api.DeadLetter, api.AwaitsSignal}, api.JobFilters)
 
 // searchRequest is what a request for jobs of all queues asks for.
 type searchRequest struct {
@@ -64,7 +65,7 @@ const earliestID = 1e12
 
 // read reads what is not in a queue.Filter.
 func (s *searchRequest) read(given url.Values) error {
-	// In this order: q gives way to id, and a cursor must fit the state.
+	// In this order: q gives way to id, and a cursor must fit the state and the order.
 	for _, p := range []struct {
 		name, allowed string
 		read          func(text string) (ok bool)
@@ -73,6 +74,9 @@ func (s *searchRequest) read(given url.Values) error {
 		{"id", "the id of a job, such as 1763849472123-57", s.readID},
 		{"q", "more than spaces", s.readWords},
 		{"unnamed", "1 or 0, and not 1 beside a name", s.readUnnamed},
+		{api.DeadLetter, "true or false", traitReader(&s.DeadLetter)},
+		{api.AwaitsSignal, "true or false", traitReader(&s.AwaitsSignal)},
+		{"order", "state or newest", s.readOrder},
 		{"limit", fmt.Sprintf("a number from 1 to %d", maxPage), s.readLimit},
 		{"contents", "1 or 0", s.readContents},
 		{api.Wide, "true or false", s.readWide},
@@ -111,6 +115,22 @@ func (s *searchRequest) readUnnamed(text string) bool {
 	var err error
 	s.Unnamed, err = typed.Bool(text)
 	return err == nil && !(s.Unnamed && s.Name+s.NamePart != "")
+}
+
+func traitReader(into *search.Trait) func(text string) bool {
+	return func(text string) bool {
+		has, err := typed.Bool(text)
+		*into = search.Without
+		if has {
+			*into = search.With
+		}
+		return err == nil
+	}
+}
+
+func (s *searchRequest) readOrder(text string) bool {
+	s.Newest = text == "newest"
+	return s.Newest || text == "state"
 }
 
 func (s *searchRequest) readContents(text string) bool {

@@ -70,6 +70,7 @@ type seenQueues struct {
 	all     []api.Queue
 	byName  []*api.Queue
 	byLoad  func() []*api.Queue
+	byWait  func() []*api.Queue
 }
 
 // costlyQueues is the number beyond which a reading takes milliseconds, and serves twice as long.
@@ -81,6 +82,9 @@ func (s *Shared) seenQueues(ctx context.Context, views Views) (*seenQueues, erro
 		seen := &seenQueues{reading: s.readings.Add(1), all: all, byName: pointers(all)}
 		seen.byLoad = sync.OnceValue(func() []*api.Queue {
 			return slices.SortedFunc(slices.Values(seen.byName), byLoad)
+		})
+		seen.byWait = sync.OnceValue(func() []*api.Queue {
+			return slices.SortedFunc(slices.Values(seen.byName), byWait)
 		})
 		if len(all) > costlyQueues {
 			return seen, 2 * freshFor, err

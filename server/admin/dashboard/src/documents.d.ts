@@ -444,6 +444,7 @@ declare namespace Api {
 		ended_at: Time | null;
 		group: string;
 		id: string;
+		last_attempt?: LastAttempt;
 		max_attempts: number;
 		name: string;
 		original_id: string;
@@ -454,6 +455,7 @@ declare namespace Api {
 		progress?: Progress;
 		pushed_at: Time;
 		queue: string;
+		ready_at?: Time;
 		reason: string;
 		reserved_at: Time | null;
 		state: string;
@@ -467,6 +469,7 @@ declare namespace Api {
 	}
 
 	interface FoundJobs {
+		dead_letters_left_out?: number;
 		jobs: Array<FoundJob>;
 		next_cursor: string | null;
 		reach?: SearchReach;
@@ -622,8 +625,10 @@ declare namespace Api {
 	}
 
 	interface JobChange {
+		awaits_signal?: string | boolean;
 		before?: string;
 		cursor?: string | null;
+		dead_letter?: string | boolean;
 		error?: string;
 		from_start?: string | boolean;
 		group?: string;
@@ -757,6 +762,12 @@ declare namespace Api {
 		duplicate?: boolean;
 		ok: boolean;
 		result: string;
+	}
+
+	interface LastAttempt {
+		ended_at: Time;
+		outcome: string;
+		started_at: Time;
 	}
 
 	interface Left {
@@ -1156,6 +1167,7 @@ declare namespace Api {
 		schedules: OverviewSchedules;
 		troubled_tasks: TroubledTasks;
 		unserved: Array<string>;
+		uses?: Uses;
 	}
 
 	interface OverviewJobs {
@@ -2135,6 +2147,13 @@ declare namespace Api {
 		sync_seconds: number;
 		syncs: number;
 		throttled: number;
+	}
+
+	interface Uses {
+		locks: boolean;
+		pages: boolean;
+		schedules: boolean;
+		websockets: boolean;
 	}
 
 	interface Value {
