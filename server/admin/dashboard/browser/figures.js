@@ -50,11 +50,11 @@ async function byAPI({ page, url }) {
 		Completed: `${aMinute(hour.done)}, jobs a minute`,
 		Ready: `${jobs.ready}, and ${jobs.delayed} delayed`,
 		"Oldest wait": `${span(waited)}, in ${oldest.queue}`,
-		Reserved: `${jobs.reserved}, on ${processes.total} processes`,
+		Running: `${jobs.reserved}, on ${processes.total} processes`,
 		Failed: `${jobs.failed}, ${aMinute(hour.failed)} more a minute`,
 		Pages: `${pages.requests}, in the last 5 minutes`,
 		"Failed pages": `${pages.failed}, ${Math.floor((100 * pages.failed) / pages.requests)}% of them`,
-		"Page time p50": `${duration(pages.p50)}, half are quicker`,
+		"Median page time": `${duration(pages.p50)}, half are quicker`,
 		"Page time p95": `${duration(pages.p95)}, 1 in 20 takes longer`,
 		Health: `${nodes.total} node · ${queues.total} queues · ${processes.total} worker processes · no\u00a0backup\u00a0yet`,
 	};

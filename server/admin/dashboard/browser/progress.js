@@ -17,7 +17,7 @@ export async function progress(visit, options) {
 		};
 		await page.setViewportSize({ width, height: 900 });
 		await visit.open("#/");
-		await page.locator("a.figure", { hasText: "Reserved" }).click();
+		await page.locator("a.figure", { hasText: "Running" }).click();
 		await row("ImportLocal").getByText("25% · 250 of 1,000").waitFor();
 		await row("ImportRemote").getByRole("progressbar").waitFor();
 		await look("workers");

@@ -198,7 +198,7 @@ export function withException(output) {
 export const stateNames = {
 	ready: "Ready",
 	delayed: "Delayed",
-	reserved: "Reserved",
+	reserved: "Running",
 	failed: "Failed",
 	completed: "Completed",
 };

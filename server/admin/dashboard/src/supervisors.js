@@ -7,7 +7,7 @@ import { now, plural, span, unix } from "./format.js";
  * @returns {string}
  */
 export function fateOfJobs({ heard_at: heard, free_jobs_after: after }) {
-	if (!after) return "Its jobs wait until their leases end, unless you free them.";
+	if (!after) return "Its jobs wait until they time out, unless you free them.";
 
 	const left = unix(heard) + after - now();
 	if (left > 0) return `Its jobs are freed in ${span(Math.ceil(left))} at the earliest.`;

@@ -15,7 +15,7 @@ test("a silent supervisor's jobs are freed soon, by now, or never", () => {
 	const heard_at = new Date(Date.now() - 30_000).toISOString();
 	assert.match(fateOfJobs({ heard_at, free_jobs_after: 60 }), /freed in \d\d s at the earliest/);
 	assert.match(fateOfJobs({ heard_at, free_jobs_after: 20 }), /freed after 20 s of silence/);
-	assert.match(fateOfJobs({ heard_at, free_jobs_after: 0 }), /until their leases end/);
+	assert.match(fateOfJobs({ heard_at, free_jobs_after: 0 }), /until they time out/);
 });
 
 test("a command's size has its range, or the number that it falls short of", () => {

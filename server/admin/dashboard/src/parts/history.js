@@ -131,7 +131,7 @@ export function TimePlots({ history: { data } }) {
 	/** @param {Api.Series} p50 @param {Api.Series} p95 @returns {import("./plot.js").Line[]} */
 	const lines = (p50, p95) => [
 		{ label: "p95", colour: "faint", values: p95 },
-		{ label: "p50", colour: "accent", values: p50 },
+		{ label: "Median", colour: "accent", values: p50 },
 	];
 
 	return html`<div class="plots">

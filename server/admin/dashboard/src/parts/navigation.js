@@ -8,6 +8,14 @@ import { Icon } from "./icon.js";
 
 export const logo = new URL("icon.svg", import.meta.url).href; // beside the bundle
 
+/** @type {Map<string, keyof Api.Uses>} the views that only some clusters need */
+const features = new Map([
+	["pages", "pages"],
+	["schedules", "schedules"],
+	["locks", "locks"],
+	["channels", "websockets"],
+]);
+
 /**
  * @param {{entry: string, overview?: Api.Overview, away: boolean, onSignOut: () => void}} props
  * @returns {Drawn}
@@ -18,7 +26,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		// On a telephone the entries scroll sideways.
 		const current = /** @type {HTMLElement | null | undefined} */ (list.current?.querySelector("[aria-current]"));
 		list.current?.scrollTo((current?.offsetLeft ?? 0) - 100, 0);
-	}, [entry]);
+	}, [entry, !overview]);
 
 	const troubledTasks = overview?.troubled_tasks?.total ?? 0;
 
@@ -28,7 +36,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		["pages", "Pages", overview?.pages.failing, "failed lately"],
 		["queues", "Queues"],
 		["jobs", "Jobs", overview?.jobs.failed, "failed"],
-		["names", "Names"],
+		["names", "Job classes"],
 		["batches", "Batches"],
 		["schedules", "Schedules", overview && overview.schedules.failing_total + troubledTasks, "failing"],
 		["locks", "Locks"],
@@ -37,7 +45,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		["cluster", "Cluster", overview?.nodes.down.length, "down"],
 	];
 	const { application } = session;
-	const shown = entries.filter(([view]) => view !== "batches" || session.batches);
+	const shown = entries.filter(([view, , wrong]) => view === entry || wrong || isUsed(view, overview));
 	const who = session.name === "anyone" ? overview?.node.mode : session.name;
 	const leave = () => signOut().then(onSignOut, onSignOut);
 
@@ -69,6 +77,19 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 			<${ThemeButton} />
 		</div>
 	</nav>`;
+}
+
+/**
+ * Whether the cluster does what a view is about. An older node does not say, so it gets all of its entries.
+ * @param {string} view
+ * @param {Api.Overview} [overview]
+ * @returns {boolean}
+ */
+function isUsed(view, overview) {
+	if (view === "batches") return !!session.batches;
+
+	const feature = features.get(view);
+	return !feature || (!!overview && (overview.uses?.[feature] ?? true));
 }
 
 const themeKey = "pogod theme";

@@ -16,7 +16,7 @@ export const isOffer = (worker = "") => worker.startsWith("offer/");
  */
 export const supervisorOf = (name = "") => /^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(name)?.[1];
 
-const hearsLate = "hears of it only at its next touch or step, and may finish its job first.";
+const hearsLate = "hears of it only at its next step or call of touch(), and may finish its job first.";
 
 /** Follows the question whether to stop jobs of any workers. */
 export const stopsLate = `A remote worker without a supervisor ${hearsLate}`;

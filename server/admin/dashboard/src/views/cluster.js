@@ -76,12 +76,12 @@ function Node({ node }) {
 
 	const facts = [
 		["Last heard", !up && html`<${When} at=${node.last_heard_at} />`],
-		["Lag", node.lag ? plural(node.lag, "entry", "entries") : "none"],
+		["Behind by", node.lag ? plural(node.lag, "change") : "nothing"],
 		["Clock", up && offset(node.clock_offset_ms)],
 		["Round trip", up && !node.self && duration(node.round_trip_ms / 1000)],
 		["Free disk", disk && marked(disk.low_space, bytes(disk.disk_free_bytes))],
 		["Data and log", disk && `${bytes(disk.file_bytes)} and ${bytes(disk.log_bytes)}`],
-		["A sync takes", disk && marked(disk.slow, disk.sync_median_ms ? duration(disk.sync_median_ms / 1000) : none)],
+		["A write takes", disk && marked(disk.slow, disk.sync_median_ms ? duration(disk.sync_median_ms / 1000) : none)],
 		["WebSockets", report?.hub && count(report.hub.connections)],
 		["Up for", report && age(report.started_at)],
 		["Version", report?.version],

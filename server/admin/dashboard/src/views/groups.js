@@ -2,7 +2,7 @@
 import { useRef, useState } from "preact/hooks";
 import { to } from "../address.js";
 import { mayOperate, pathOf, send, withQuery } from "../api.js";
-import { count, now, plural, span, unix } from "../format.js";
+import { count, now, plural, span, stateNames, unix } from "../format.js";
 import { calmly, usePoll } from "../poll.js";
 import { Action } from "../parts/action.js";
 import { FormButton, HowLong } from "../parts/form.js";
@@ -63,9 +63,9 @@ function GroupTable({ queue, groups }) {
 				href=${to("jobs", { queue, group, state: "ready" })} />`,
 		},
 		{
-			title: "Reserved",
+			title: stateNames.reserved,
 			style: "number w6 small",
-			cell: ({ group, reserved }) => html`<${CountLink} n=${reserved} label="reserved in ${group}"
+			cell: ({ group, reserved }) => html`<${CountLink} n=${reserved} label="running in ${group}"
 				href=${to("jobs", { queue, group, state: "reserved" })} />`,
 		},
 		mayOperate() && {

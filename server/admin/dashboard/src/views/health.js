@@ -165,7 +165,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 				advice: jobs.failed ? "Mend the cause, then retry them." : "None of them is left.",
 			};
 		} else if (kind === "remote_job_silent") {
-			yield { ...said, href: to("workers"), advice: "Otherwise a job stays reserved until its lease ends." };
+			yield { ...said, href: to("workers"), advice: "Otherwise its job waits for its time-out." };
 		} else if (kind === "worker_failing") {
 			yield { ...said, tone: "bad", href: to("workers"), advice: "It is started again after each crash." };
 		} else if (kind === "schedule_missed") {

@@ -79,7 +79,7 @@ function List({ prefix, from }) {
 			<time datetime=${since} title="Since ${moment(unix(since))}">${age(since)}</time>
 		`),
 		titled("Expires", "w9", (lock) => html`<${Expiry} lock=${lock} at=${at} />`),
-		titled("Fence", "w8 muted", ({ fence }) => html`<span title="Fencing number ${fence}">${fence}</span>`),
+		titled("Fencing no.", "w8 muted", ({ fence }) => html`<span title=${fence}>${fence}</span>`),
 		mayOperate() && { title: "Actions", style: "buttons w6", cell: (lock) => html`<${Release} lock=${lock} />` },
 	];
 

@@ -69,7 +69,7 @@ export function Names({ params, overview }) {
 	/** @type {import("../parts/table.js").Column<Api.HistoryRow>[]} */
 	const columns = [
 		{
-			title: "Name",
+			title: "Job class",
 			cell: (row) => row === other
 				? html`<span class="muted">All others</span>`
 				: html`<a class="row"
@@ -91,19 +91,19 @@ export function Names({ params, overview }) {
 				: html`<${CountLink} n=${row.failed} tone="bad" label="failed"
 					href=${to("jobs", { state: "failed", ...filterOf(row) })} />`,
 		},
-		{ title: "Share", style: "number w5 large muted", cell: failing },
-		time("Wait p50", "wait_p50", "large"),
+		{ title: "Failure rate", style: "number w7 large muted", cell: failing },
+		time("Median wait", "wait_p50", "large"),
 		time("Wait p95", "wait_p95", "medium"),
-		time("Run p50", "run_p50", "medium"),
+		time("Median run", "run_p50", "medium"),
 		time("Run p95", "run_p95", "small"),
 	];
 
-	const noNames = params.match ? "No job has had such a name" : `No jobs in the last ${range}`;
-	return html`<${Heading} title="Names">
-			<${Match} label="Find a name" value=${params.match} />
+	const noNames = params.match ? "No job has had such a class" : `No jobs in the last ${range}`;
+	return html`<${Heading} title="Job classes">
+			<${Match} label="Find a class" value=${params.match} />
 			<${RangeChoice} range=${range} />
 		<//>
-		${!overview.names && html`<${Note} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
+		${!overview.names && html`<${Note} tone="calm">Classes show once all nodes run this version of pogod.<//>`}
 		<${Card}>
 			${!polled.data && html`<${Missing} of=${polled} />`}
 			${polled.data && found.length === 0 && html`<${Empty} title=${noNames}>
@@ -111,7 +111,7 @@ export function Names({ params, overview }) {
 				Laravel's jobs are named after their class.
 			<//>`}
 			${found.length > 0 && html`
-				<${Table} label="Names" columns=${columns} order=${slowerFirst ? undefined : order}
+				<${Table} label="Job classes" columns=${columns} order=${slowerFirst ? undefined : order}
 					rows=${found.slice(from, from + pageSize)}
 					id=${(/** @type {Api.HistoryRow} */ row) => `${row.queue} ${row.name}`} />
 				<${Pages} from=${from} total=${found.length} />
@@ -130,7 +130,7 @@ export function OneName({ params }) {
 	const row = data?.rows.find((r) => r.name === name && (name || r.queue === queue));
 	const slowdown = row && slowdownOf(data, row);
 
-	const above = ["Names", to("names", { range: params.range })];
+	const above = ["Job classes", to("names", { range: params.range })];
 	return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${above}>
 			<a class="button" href=${to("jobs", filter)}>Show its jobs</a>
 			<${RangeChoice} range=${range} />
@@ -143,9 +143,9 @@ export function OneName({ params }) {
 			<${Figure} label="Failed" value=${row ? count(row.failed) : none}
 				note=${row?.failed ? `${failing(row)} of those that ended` : `in the last ${range}`}
 				tone=${row?.failed ? "bad" : undefined} href=${to("jobs", { state: "failed", ...filter })} />
-			<${Figure} label="Wait p50" value=${duration(row?.wait_p50 ?? null)} note="half start sooner" />
+			<${Figure} label="Median wait" value=${duration(row?.wait_p50 ?? null)} note="half start sooner" />
 			<${Figure} label="Wait p95" value=${duration(row?.wait_p95 ?? null)} note="1 in 20 waits longer" />
-			<${Figure} label="Run p50" value=${duration(row?.run_p50 ?? null)} note="half are quicker" />
+			<${Figure} label="Median run" value=${duration(row?.run_p50 ?? null)} note="half are quicker" />
 			<${Figure} label="Run p95" value=${duration(row?.run_p95 ?? null)} note="1 in 20 runs longer" />
 		</div>
 		<${CountPlots} history=${history} backlog=${false} />

@@ -108,7 +108,7 @@ function Sums({ sums, label, note, href }) {
 		<${Figure} label=${label} value=${count(sums.requests)} note=${note} href=${href} />
 		<${Figure} label="Failed pages" value=${count(sums.failed)} tone=${sums.failed ? "bad" : undefined}
 			note=${sums.failed ? `${failedShare(sums)} of them` : "no 5xx"} href=${href} />
-		<${Figure} label="Page time p50" value=${duration(sums.p50)} note="half are quicker" href=${href} />
+		<${Figure} label="Median page time" value=${duration(sums.p50)} note="half are quicker" href=${href} />
 		<${Figure} label="Page time p95" value=${duration(sums.p95)} note="1 in 20 takes longer" href=${href} />
 	</div>`;
 }
@@ -122,8 +122,8 @@ const sumColumns = [
 		style: "number w6",
 		cell: ({ failed }) => (failed ? html`<b class="bad">${count(failed)}</b>` : html`<span class="faint">0</span>`),
 	},
-	{ title: "Share", style: "number w5 medium muted", cell: failedShare },
-	{ title: "p50", order: "p50", style: "number w6 medium", cell: (row) => duration(row.p50) },
+	{ title: "Failure rate", style: "number w7 medium muted", cell: failedShare },
+	{ title: "Median", order: "p50", style: "number w6 medium", cell: (row) => duration(row.p50) },
 	{ title: "p95", order: "p95", style: "number w6", cell: (row) => duration(row.p95) },
 ];
 
@@ -216,7 +216,7 @@ function Plots({ range, route }) {
 	];
 	const durations = [
 		{ label: "p95", colour: "faint", values: steps.cut(data.p95) },
-		{ label: "p50", colour: "accent", values: steps.cut(data.p50) },
+		{ label: "Median", colour: "accent", values: steps.cut(data.p50) },
 	];
 
 	return html`<div class="plots">

@@ -29,7 +29,7 @@ export function RemoteWorkers({ params, progressOf }) {
 			Workers without a job may be missing: a node has not reported all of them.
 		<//>`}
 		${data?.total === 0 && html`<${Empty} title="No remote worker${params.match ? " has such a name" : ""}">
-			One is listed while it holds a job, and for 30 seconds after its last poll.
+			One is listed while it holds a job, and for 30 seconds after it last asked for one.
 		<//>`}
 		${!!data?.total && html`
 			<${WorkerTable} workers=${data.workers} progressOf=${progressOf} />
@@ -71,7 +71,7 @@ function WorkerTable({ workers, progressOf }) {
 
 /** @param {Row & {progressOf: ProgressOf}} props @returns {Drawn} */
 function Work({ worker, job, progressOf }) {
-	if (!job) return html`None<p class="muted">polled <${When} at=${worker.polled_at} /></p>`;
+	if (!job) return html`None<p class="muted">asked <${When} at=${worker.polled_at} /></p>`;
 
 	const unlisted = job === worker.jobs.at(-1) ? worker.job_count - worker.jobs.length : 0;
 	return html`<a href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>

@@ -165,7 +165,7 @@ export function OneSchedule({ params }) {
 	const details = [
 		["Rule", html`<code>${rule(s)}</code>`],
 		["Queue", html`<a href=${to("jobs", { queue: s.queue })}>${s.queue}</a>`],
-		["Fired", count(s.fired)],
+		["Runs so far", count(s.fired)],
 		["Failed", s.failed > 0 && count(s.failed)],
 		["Failing since", s.failing_since && moment(unix(s.failing_since))],
 		["Skipped", s.skipped > 0 && `${count(s.skipped)}, because a run was not over`],
