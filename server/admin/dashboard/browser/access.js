@@ -72,6 +72,9 @@ export async function roles(visit, { views, readerToken }, anotherVisit) {
 		for (const name of new Set(await buttons(reader))) {
 			reader.fault(`a reader has the button ${name}`);
 		}
+		if ((await reader.page.getByRole("checkbox", { includeHidden: true }).count()) > 0) {
+			reader.fault("a reader has a checkbox");
+		}
 	}
 }
 

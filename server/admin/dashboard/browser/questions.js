@@ -7,21 +7,7 @@ export async function questions(visit, { views: [{ view: overview }], queue, scr
 	const { page } = visit;
 	const follow = (name) => page.getByRole("navigation", { name: "Views" }).getByRole("link", { name }).click();
 	const row = (hasText) => page.getByRole("row").filter({ hasText });
-
-	async function answers(name, answer) {
-		visit.place = `${name}-${page.viewportSize().width}`;
-		await answer.waitFor();
-		await visit.settled();
-		if (await answer.evaluate(isCutOff)) {
-			visit.fault("the answer is cut off");
-		}
-		await visit.checkMarkup();
-		await checkWithAxe(visit);
-		if (screenshots) {
-			const path = join(screenshots, `questions-${visit.place}.png`);
-			await page.screenshot({ path, fullPage: true, caret: "initial" });
-		}
-	}
+	const answers = (name, answer) => checkAnswer(visit, name, answer, screenshots);
 
 	async function didTheMailGoOut() {
 		await follow("Jobs");
@@ -34,7 +20,7 @@ export async function questions(visit, { views: [{ view: overview }], queue, scr
 	}
 
 	async function whichJobGotSlow() {
-		await follow("Names");
+		await follow("Job classes");
 		await answers("names", row("RenderInvoice").getByText("Slower since the reload"));
 		await row("RenderInvoice").getByRole("link").first().click();
 		await answers("name", page.locator(".callout").getByText("Slower since the reload"));
@@ -55,6 +41,23 @@ export async function questions(visit, { views: [{ view: overview }], queue, scr
 			await visit.open(overview);
 			await ask();
 		}
+	}
+}
+
+/** Waits for the element that answers a question, and checks that it and its page can be read. */
+export async function checkAnswer(visit, name, answer, screenshots) {
+	const { page } = visit;
+	visit.place = `${name}-${page.viewportSize().width}`;
+	await answer.waitFor();
+	await visit.settled();
+	if (await answer.evaluate(isCutOff)) {
+		visit.fault("the answer is cut off");
+	}
+	await visit.checkMarkup();
+	await checkWithAxe(visit);
+	if (screenshots) {
+		const path = join(screenshots, `questions-${visit.place}.png`);
+		await page.screenshot({ path, fullPage: true, caret: "initial" });
 	}
 }
 

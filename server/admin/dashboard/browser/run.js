@@ -9,6 +9,7 @@ import { demo } from "./demo.js";
 import { figures } from "./figures.js";
 import { free } from "./free.js";
 import { limits } from "./limits.js";
+import { lists } from "./lists.js";
 import { locks } from "./locks.js";
 import { pictures } from "./pictures.js";
 import { progress } from "./progress.js";
@@ -39,6 +40,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   limits      --queue NAME --group NAME
   scheduled   --task NAME --reason TEXT
   questions   VIEW --queue NAME [--screenshots DIRECTORY]
+  lists       VIEW [--screenshots DIRECTORY]
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -64,6 +66,7 @@ const checks = {
 	limits,
 	scheduled,
 	questions,
+	lists,
 	views,
 	"signed-out": signedOut,
 	link,

@@ -7,7 +7,7 @@ import { html } from "../parts/html.js";
 import { stopsLate } from "../parts/remote.js";
 import { Facts, Note } from "../parts/layout.js";
 import { addContents, Contained, noContents, sharedReason } from "./contents.js";
-import { describe } from "./jobfilter.js";
+import { describe, isCurrent } from "./jobfilter.js";
 
 /**
  * @typedef {object} Deed
@@ -18,6 +18,7 @@ import { describe } from "./jobfilter.js";
  * @property {string} effect
  * @property {string} [skips] why else it leaves a job out
  * @property {boolean} [danger]
+ * @property {Record<string, string>} [narrows] the filter, for its count too
  * @property {Params} [options] what its request has beside the filter
  */
 
@@ -44,8 +45,18 @@ const run = {
 	verb: "Run",
 	doing: "Making ready",
 	done: "Made ready",
-	effect: "Their delay or sleep ends now, and a wait for a signal times out. A wait for children goes on.",
+	effect: "Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",
 	skips: ", or waited for children",
+	narrows: { awaits_signal: "0" },
+};
+
+/** @type {Deed} */
+const timeOut = {
+	...run,
+	effect: "Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses " +
+		"the signal. A wait for children goes on.",
+	danger: true,
+	narrows: undefined,
 };
 
 /** @type {Deed} */
@@ -78,18 +89,26 @@ const deeds = new Map([
 	["reserved", [stop]],
 ]);
 
+/** @type {Map<Deed, {label: string, deed: Deed}>} what a checkbox in its dialog makes of a deed */
+const variants = new Map([
+	[retry, { label: "Retry jobs with steps from the start", deed: restart }],
+	[run, { label: "Also time out the waits for a signal", deed: timeOut }],
+]);
+
 /**
- * @param {{filter: Record<string, string>, reason: string}} props reason: the label of the filter's group
+ * @param {{filter: Record<string, string>, reason: string, overview: Api.Overview}} props
+ * reason: the label of the filter's group
  * @returns {Drawn}
  */
-export function BulkButtons({ filter, reason }) {
+export function BulkButtons({ filter, reason, overview }) {
 	if (!mayOperate()) return null;
 
 	return deeds.get(filter.state)?.map((deed) => {
+		const offered = deed === run && !isCurrent(overview) ? timeOut : deed;
 		const open = () => openDialog((close) => html`
-			<${Bulk} deed=${deed} filter=${filter} reason=${reason} close=${close} />
+			<${Bulk} deed=${offered} filter=${filter} reason=${reason} close=${close} />
 		`);
-		return html`<button key=${deed.verb} class=${deed.danger ? "" : "primary"} onClick=${open}>
+		return html`<button key=${deed.verb} class=${deed === retry ? "primary" : ""} onClick=${open}>
 			${deed === run ? "Run all now…" : `${deed.verb} all…`}
 		</button>`;
 	});
@@ -123,8 +142,9 @@ function useBulk(filter) {
 
 	/** @returns {Promise<void>} */
 	async function countAll() {
-		// Without further filters the node knows the count at once, even of millions.
-		const contents = Object.keys(filter).some((key) => key !== "queue" && key !== "state") ? 1 : "";
+		// Saying what the jobs are slows the count, and a whole queue or state needs no such check.
+		const broad = ["queue", "state", "dead_letter", "awaits_signal"];
+		const contents = Object.keys(filter).every((key) => broad.includes(key)) ? "" : 1;
 
 		let p = progress;
 		try {
@@ -190,6 +210,23 @@ function useBulk(filter) {
  */
 function Bulk({ deed: offered, filter, reason, close }) {
 	const [deed, setDeed] = useState(offered);
+	const variant = variants.get(offered);
+	const option = variant && html`<label class="option">
+		<input type="checkbox" checked=${deed !== offered}
+			onChange=${() => setDeed(deed === offered ? variant.deed : offered)} />
+		<span>${variant.label}</span>
+	</label>`;
+
+	// Another filter needs another count.
+	return html`<${Question} key=${!deed.narrows} deed=${deed} filter=${{ ...filter, ...deed.narrows }}
+		reason=${reason} option=${option} close=${close} />`;
+}
+
+/**
+ * @param {{deed: Deed, filter: Record<string, string>, reason: string, option: Drawn, close: () => void}} props
+ * @returns {Drawn}
+ */
+function Question({ deed, filter, reason, option, close }) {
 	const { progress, act, halt } = useBulk(filter);
 	const { phase, matched, done, skipped, stopped, problem } = progress;
 	const jobs = plural(matched, "job");
@@ -201,7 +238,9 @@ function Bulk({ deed: offered, filter, reason, close }) {
 
 	// The first button is always harmless, and takes the focus back when the other one goes.
 	const first = useRef(/** @type {HTMLElement | null} */ (null));
-	useLayoutEffect(() => void (phase === "acting" && first.current?.focus()), [phase]);
+	useLayoutEffect(() => {
+		if (phase === "counting" || phase === "acting") first.current?.focus();
+	}, [phase]);
 
 	const title = {
 		counting: "Counting…",
@@ -225,11 +264,7 @@ function Bulk({ deed: offered, filter, reason, close }) {
 			<${Contained} contents=${progress.contents} total=${matched} ofGroup=${!!filter.reason} />
 		`}
 		<p>${text}</p>
-		${asks && offered === retry && html`<label class="option">
-			<input type="checkbox" checked=${deed === restart}
-				onChange=${() => setDeed(deed === retry ? restart : retry)} />
-			<span>Retry jobs with steps from the start</span>
-		</label>`}
+		${(asks || (phase === "asking" && !problem && deed.narrows)) && option}
 		${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
 		${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}
 		${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}

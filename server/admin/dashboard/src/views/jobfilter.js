@@ -8,14 +8,16 @@ const labels = {
 	queue: "Queue",
 	q: "Search",
 	id: "Id",
-	name: "Name",
-	name_contains: "Name contains",
-	unnamed: "Name",
+	name: "Class",
+	name_contains: "Class contains",
+	unnamed: "Class",
 	tag: "Tag",
 	group: "Group",
 	text: "Payload contains",
 	error: "Error contains",
 	reason: "Reason",
+	dead_letter: "Failure notices",
+	awaits_signal: "Waits for a signal",
 	since: "since",
 	before: "before",
 };
@@ -25,7 +27,28 @@ export const jobFilters = {
 	...Object.fromEntries(Object.keys(labels).map((key) => [key, null])),
 	state: Object.keys(stateNames),
 	unnamed: ["1", "true"],
+	dead_letter: ["1"],
+	awaits_signal: ["0"],
 };
+
+/**
+ * The filter that lists, counts and actions send for an address. It leaves out pogod's own failure notices, unless the
+ * address asks for them or for one job.
+ * @param {Record<string, string>} params
+ * @param {Api.Overview} overview
+ * @returns {Record<string, string>}
+ */
+export function filterOf(params, overview) {
+	return isCurrent(overview) && !params.id ? { dead_letter: "0", ...params } : params;
+}
+
+/**
+ * Whether the node knows the orders "newest" and "wait", and the filters dead_letter and awaits_signal. Behind a load
+ * balancer, it may be older than the page.
+ * @param {Api.Overview} overview
+ * @returns {boolean}
+ */
+export const isCurrent = (overview) => !!overview.uses;
 
 /**
  * A filter in words.
@@ -42,6 +65,10 @@ export function describe(filter, reason) {
 				return { key, label: `${timeName(filter.state)} ${label}`, value: timeText(value) };
 			}
 
+			if (key === "dead_letter" || key === "awaits_signal") {
+				return { key, label, value: value === "0" ? "left out" : "only these" };
+			}
+
 			const state = stateNames[/** @type {Api.State} */ (value)];
 			return { key, label, value: { state, unnamed: "none", reason: reason || `group ${value}` }[key] ?? value };
 		});
@@ -53,6 +80,6 @@ export function describe(filter, reason) {
  * @returns {boolean}
  */
 export function isTallied(filter) {
-	const tallied = ["state", "queue", "name", "name_contains", "unnamed", "reason", "since", "before"];
+	const tallied = ["state", "queue", "name", "name_contains", "unnamed", "reason", "dead_letter", "since", "before"];
 	return Object.keys(filter).every((key) => tallied.includes(key));
 }

@@ -3,33 +3,35 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { go, here, to, toJob } from "../address.js";
 import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
 import { attemptsInBrief, attemptsOf } from "../attempts.js";
-import { count, headline, plural, sentence, stateNames } from "../format.js";
+import { count, duration, headline, none, now, plural, sentence, stateNames, unix } from "../format.js";
 import { summary } from "../jobdata.js";
 import { often, seldom, usePoll } from "../poll.js";
+import { stateOf } from "../states.js";
 import { waitsForever } from "../steps.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { Badge, Card, Empty, Heading, Name, Note, When } from "../parts/layout.js";
 import { Progress, useProgress } from "../parts/progress.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
-import { Table } from "../parts/table.js";
+import { pageSize, Table } from "../parts/table.js";
 import { causeOf } from "../parts/waits.js";
 import { BulkButtons } from "./bulk.js";
 import { ChildOf, Tally } from "./family.js";
 import { HoldButton } from "./groups.js";
 import { JobActions, StateBadge } from "./jobactions.js";
-import { describe, isTallied } from "./jobfilter.js";
+import { describe, filterOf, isCurrent, isTallied } from "./jobfilter.js";
 import { PeriodChoice } from "./period.js";
 import { countsOf, QueueBadge } from "./queues.js";
 import { Reach, useSearch } from "./search.js";
+import { checkboxes, selectableStates, SelectionBar, useSelection } from "./selection.js";
 import { Awaits } from "./steps.js";
 
 /** The parameters that one can type a value for. */
 const fields = {
 	q: "Anywhere",
 	id: "Id",
-	name_contains: "Name",
-	name: "Whole name",
+	name_contains: "Class",
+	name: "Whole class",
 	tag: "Tag",
 	group: "Group",
 	text: "Payload",
@@ -41,16 +43,17 @@ export function Jobs({ params: filter, overview }) {
 	// Understood has checked the address, so each parameter is a filter.
 	const { queue, state, reason, group } = filter;
 	const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
+	const sent = filterOf(filter, overview);
 
 	/** @type {import("../poll.js").Polled<Api.Queue>} */
 	const { data: ofQueue } = usePoll(queue ? pathOf("queues", queue) : "", often);
 	const counts = queue ? ofQueue?.queue === queue && countsOf(ofQueue) : overview.jobs;
 	const byReason = state === "failed" && !reason && isTallied(filter);
-	const ofGroup = isTallied(filter) ? { ...filter, state: "" } : { queue, reason };
+	const ofGroup = isTallied(filter) ? { ...sent, state: "" } : { queue, reason };
 	const reasons = useReasons(byReason || reason ? ofGroup : undefined);
 
 	const list = useRef(/** @type {Element | null} */ (null));
-	const results = useSearch(filter, list);
+	const results = useSearch({ ...sent, order: !state && isCurrent(overview) ? "newest" : "" }, list);
 
 	const reasonLabel = headline(reasons.data?.reasons.find(({ key }) => key === reason)?.label ?? "");
 	const chips = describe(filter, reasonLabel).filter(({ key }) => key !== "state");
@@ -61,7 +64,7 @@ export function Jobs({ params: filter, overview }) {
 
 	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]} badge=${badge}>
 			${queue && group && overview.limits && html`<${HoldButton} queue=${queue} group=${group} held=${held} />`}
-			<${BulkButtons} filter=${filter} reason=${reasonLabel} />
+			<${BulkButtons} filter=${sent} reason=${reasonLabel} overview=${overview} />
 		<//>
 		<${SearchForm} queue=${queue} />
 		<${PeriodChoice} filter=${filter} reloadedAt=${overview.reloaded_at} />
@@ -87,7 +90,14 @@ export function Jobs({ params: filter, overview }) {
 			<${Reasons} polled=${reasons} filter=${filter} most=${4} />
 		`}
 		<div ref=${list}><${Results} results=${results} state=${state} narrowed=${narrowed.length > 0} /></div>
+		${results.leftOutNotices && results.jobs.length > 0 && html`<p class="reach muted"><${LeftOut} /></p>`}
 		<${Reach} reach=${results.reach} />`;
+}
+
+/** @returns {Drawn} */
+function LeftOut() {
+	return html`The totals include the notices with which pogod reports failed jobs, but this list does not.${" "}
+		<a href=${here({ dead_letter: "1" })}>Show the failure notices</a>`;
 }
 
 /** @param {{queue?: string}} props @returns {Drawn} */
@@ -112,7 +122,7 @@ function SearchForm({ queue = "" }) {
 
 	return html`<form class="search" role="search" onSubmit=${onSubmit}>
 		<input type="search" name="words" aria-label="Search jobs"
-			placeholder="Id, name, tag, error, or order: 1234" />
+			placeholder="Id, class, tag, error, or order: 1234" />
 		<select name="field" aria-label="Where to search">
 			${Object.entries(fields).map(([key, label]) => html`<option value=${key}>${label}</option>`)}
 		</select>
@@ -141,9 +151,11 @@ function Results({ results, state = "", narrowed }) {
 	const { jobs, searching, cursor, scanned, total, requests, problem } = results;
 	// A list stands still under the pointer and after a long search, but its bars go on.
 	const progressOf = useProgress(jobs.some((job) => job.state === "reserved" && job.progress));
+	const selection = useSelection(results);
 
 	/** @type {(import("../parts/table.js").Column<Api.FoundJob> | false)[]} */
 	const columns = [
+		mayOperate() && (!state || selectableStates.includes(state)) && checkboxes(selection),
 		{ title: "Job", cell: (job) => html`<${About} job=${job} withState=${!state} latest=${progressOf(job)} />` },
 		{
 			title: "Queue",
@@ -155,12 +167,14 @@ function Results({ results, state = "", narrowed }) {
 			style: "number w6 large muted",
 			cell: (job) => html`<span title=${attemptsOf(job)}>${attemptsInBrief(job)}</span>`,
 		},
+		{ title: "Run time", style: "number w7 medium", cell: (job) => html`<${RunTime} job=${job} />` },
 		{
 			title: timeTitles.get(state) ?? "When",
 			style: "number w7 muted",
-			cell: (job) => waitsForever(job)
-				? "no time-out"
-				: html`<${When} at=${job.ended_at ?? job.reserved_at ?? job.due_at ?? job.pushed_at} />`,
+			cell: (job) => html`
+				${state && waitsForever(job) ? "no time-out" : html`<${When} at=${timeOf(job, state)} />`}
+				<${RunTime} job=${job} below />
+			`,
 		},
 		mayOperate() && state !== "completed" && {
 			title: "Actions",
@@ -170,6 +184,7 @@ function Results({ results, state = "", narrowed }) {
 	];
 
 	const unfinished = requests > 0 && cursor !== null;
+	const isSearch = narrowed || (results.leftOutNotices && jobs.length < pageSize);
 	const status = narrowed
 		? `${plural(jobs.length, "job")} found in ${count(scanned)} of ${count(Math.max(total, scanned))}`
 		: `${count(jobs.length)} of ${count(total)}`;
@@ -180,7 +195,7 @@ function Results({ results, state = "", narrowed }) {
 				Look in <a href=${here({ queue: "" })}>all queues</a>, or see <a href=${to("queues")}>their names</a>.
 			<//>`
 			: html`<${Note} tone="bad">${sentence(problem.message)}<//>`)}
-		${narrowed && unfinished && html`<div class="searching" role="status">
+		${isSearch && unfinished && html`<div class="searching" role="status">
 			<span>${searching ? "Searching… " : ""}${status}</span>
 			<progress aria-label="Searched" value=${Math.min(scanned / (total || 1), 1)}></progress>
 			<button class="small" onClick=${searching ? results.stop : results.more}>
@@ -189,6 +204,7 @@ function Results({ results, state = "", narrowed }) {
 		</div>`}
 		${jobs.length > 0 && html`
 			<${Table} label="Jobs" columns=${columns} rows=${jobs} id=${(/** @type {Api.FoundJob} */ job) => job.id} />
+			<${SelectionBar} selection=${selection} />
 			<footer>
 				<span>${unfinished ? status : plural(jobs.length, "job")}</span>
 				${unfinished && html`
@@ -197,9 +213,42 @@ function Results({ results, state = "", narrowed }) {
 			</footer>
 		`}
 		${requests === 0 && !problem && html`<div class="loading"></div>`}
-		${jobs.length === 0 && cursor === null && html`<${NoJobs} state=${state} narrowed=${narrowed} />`}
+		${jobs.length === 0 && cursor === null && (results.leftOutNotices
+			? html`<${Empty} title="Only failure notices"><${LeftOut} /><//>`
+			: html`<${NoJobs} state=${state} narrowed=${narrowed} />`)}
 	<//>`;
 }
+
+/**
+ * The time that the list of a state shows. In the list of all states, it is the one that gives the job its place.
+ * @param {Api.FoundJob} job
+ * @param {string} state
+ * @returns {string}
+ */
+function timeOf(job, state) {
+	return job.ended_at ?? job.reserved_at ?? (state ? job.due_at : job.ready_at) ?? job.pushed_at;
+}
+
+/**
+ * How long the last attempt has taken, or the present one until now.
+ * @param {{job: Api.FoundJob, below?: boolean}} props below: as a second line, where its column has no room
+ * @returns {Drawn}
+ */
+function RunTime({ job, below }) {
+	// The job may end while its row stands still, so its time must not go on.
+	const seenAt = useMemo(now, [job]);
+	const runs = job.state === "reserved" && job.reserved_at;
+	const last = runs ? [unix(runs), seenAt] : job.last_attempt && timesOf(job.last_attempt);
+	if (!last) return !below && html`<span class="faint">${none}</span>`;
+
+	const time = duration(last[1] - last[0]);
+	const title = runs ? "So far" : "Of its last attempt";
+	if (below) return html`<p class="ran" title=${title}>${runs ? "for" : "ran"} ${time}</p>`;
+	return html`<span title=${title}>${time}</span>`;
+}
+
+/** @param {Api.LastAttempt} attempt @returns {number[]} its start and its end, in unix seconds */
+const timesOf = (attempt) => [unix(attempt.started_at), unix(attempt.ended_at)];
 
 /** @param {{job: Api.FoundJob, withState: boolean, latest?: Api.Progress}} props @returns {Drawn} */
 function About({ job, withState, latest }) {
@@ -209,18 +258,23 @@ function About({ job, withState, latest }) {
 	// If the job ends while its row stands still, its bar must not go back.
 	const known = useMemo(() => ({ progress: job.progress }), [job]);
 	known.progress = latest ?? known.progress;
+	const delayed = job.state === "delayed";
 
-	return html`<div class="with-badge">
+	return html`<div class="with-badge wraps">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
-			${(withState || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
+			${delayed && html`<${Badge}>${stateOf(job)}<//>`}
+			${!delayed && (withState || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
 			${job.original_id !== job.id && html`<${Badge}>Retried<//>`}
 		</div>
-		${job.dead_letter && html`<p class="muted">Report of a failed job</p>`}
+		${job.dead_letter && html`<p class="muted">pogod's notice of a failed job</p>`}
 		${line && html`<p class="arguments">${line}</p>`}
 		${job.progress && job.state !== "completed" && html`
 			<${Progress} of=${known.progress} running=${job.state === "reserved"} />
 		`}
 		${job.awaits && html`<p class="muted"><${Awaits} awaits=${job.awaits} /></p>`}
+		${delayed && withState && !waitsForever(job) && html`<p class="muted">
+			${job.awaits && job.awaits.kind !== "sleep" ? "Times out" : "Due"} <${When} at=${job.due_at} />
+		</p>`}
 		${job.children && html`<${Tally} of=${job.children} />`}
 		${job.parent && html`<p class="muted"><${ChildOf} parent=${job.parent} /></p>`}
 		${(job.group || waits) && html`<p class="grouped muted">
@@ -240,7 +294,7 @@ const whenEmpty = new Map([
 		"delayed",
 		["No job is delayed", "Jobs show here while they wait for their time, an attempt, a signal or children."],
 	],
-	["reserved", ["No job is reserved", "A job shows here while a worker runs it."]],
+	["reserved", ["No job is running", "A job shows here while a worker runs it."]],
 	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],
 	["completed", ["No completed jobs", "A queue's max_completed and retain_completed say how many it keeps."]],
 ]);

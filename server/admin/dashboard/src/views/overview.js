@@ -1,11 +1,12 @@
 import { to } from "../address.js";
-import { age, amount, count, none, plural } from "../format.js";
+import { age, amount, count, none, plural, stateNames } from "../format.js";
 import { often, usePoll } from "../poll.js";
 import { CountPlots, lastMinute, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Card, Figure, Heading, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Health } from "./health.js";
+import { isCurrent } from "./jobfilter.js";
 import { Outboxes } from "./outboxes.js";
 import { RecentPages } from "./pages.js";
 import { NoQueues, QueueTable } from "./queues.js";
@@ -19,8 +20,9 @@ export function Overview({ params, overview }) {
 	const extra = usePoll(range === "hour" ? "" : "history?range=hour", often * 5);
 	const hour = history.data?.step === 10 ? history.data : extra.data;
 
+	const order = isCurrent(overview) ? "wait" : "load";
 	/** @type {import("../poll.js").Polled<Api.QueueList>} */
-	const queues = usePoll("queues?order=load&limit=6", often * 2);
+	const queues = usePoll(`queues?order=${order}&limit=6`, often * 2);
 	const reasons = useReasons({});
 	const { jobs, oldest } = overview;
 
@@ -36,24 +38,25 @@ export function Overview({ params, overview }) {
 			<${Figure} label="Oldest wait" value=${oldest ? age(oldest.since) : none}
 				note=${oldest ? `in ${oldest.queue}` : jobs.ready ? "all are paused or parked" : "no job waits"}
 				href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
-			<${Figure} label="Reserved" value=${count(jobs.reserved)}
+			<${Figure} label=${stateNames.reserved} value=${count(jobs.reserved)}
 				note="on ${takersOf(overview)}" href=${to("workers")} />
 			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
 				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
 		</div>
 		<${RecentPages} pages=${overview.pages} />
 		<${Outboxes} list=${overview.outboxes} />
-		<${CountPlots} history=${history} />
 		<div class="halves">
-			<${Reasons} polled=${reasons} />
-			<${Card} title="Fullest queues" aside=${html`<a href=${to("queues")}>All queues</a>`}>
+			<${Card} title=${order === "wait" ? "Queues, by oldest wait" : "Fullest queues"}
+					aside=${html`<a href=${to("queues", { order })}>All queues</a>`}>
 				${!queues.data && html`<${Missing} of=${queues} />`}
 				${queues.data?.total === 0 && html`<${NoQueues} />`}
 				${!!queues.data?.total && html`
-					<${QueueTable} queues=${queues.data.queues} unserved=${overview.unserved} brief />
+					<${QueueTable} queues=${queues.data.queues} unserved=${overview.unserved} brief byWait />
 				`}
 			<//>
+			<${Reasons} polled=${reasons} />
 		</div>
+		<${CountPlots} history=${history} />
 		<${TimePlots} history=${history} />`;
 }
 

@@ -1,6 +1,6 @@
 import { to } from "../address.js";
 import { mayOperate, pathOf, withQuery } from "../api.js";
-import { age, amount, count, duration, none, now, unix } from "../format.js";
+import { age, amount, count, duration, none, now, stateNames, unix } from "../format.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { PauseButton } from "../parts/action.js";
 import { outlookOf, useForecasts } from "../parts/forecast.js";
@@ -11,6 +11,7 @@ import { Reasons, useReasons } from "../parts/reasons.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 import { briefly, causeOf } from "../parts/waits.js";
 import { Groups } from "./groups.js";
+import { isCurrent } from "./jobfilter.js";
 import { Limits, OverrideButton, PauseForButton, Resumes } from "./limits.js";
 
 /** The seconds that a job must have waited until a table speaks of a backlog. */
@@ -23,7 +24,8 @@ export function countsOf({ pending, delayed, reserved, failed, completed }) {
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Queues({ params, overview }) {
-	const order = params.order === "name" ? "name" : "load";
+	const orders = [["load", "Fullest"], ...(isCurrent(overview) ? [["wait", "Oldest wait"]] : []), ["name", "A to Z"]];
+	const order = orders.some(([key]) => key === params.order) ? params.order : "load";
 	const from = firstRow(params);
 
 	/** @type {import("../poll.js").Polled<Api.QueueList>} */
@@ -35,7 +37,6 @@ export function Queues({ params, overview }) {
 	const hour = usePoll("history/queues?range=hour", seldom);
 	const { data } = polled;
 
-	const orders = [["load", "Fullest"], ["name", "A to Z"]];
 	const empty = params.match
 		? html`<${Empty} title="No queue has such a name">Try a shorter part of it.<//>`
 		: html`<${NoQueues} />`;
@@ -48,7 +49,8 @@ export function Queues({ params, overview }) {
 			${!data && html`<${Missing} of=${polled} />`}
 			${data?.total === 0 && empty}
 			${!!data?.total && html`
-				<${QueueTable} queues=${data.queues} unserved=${overview.unserved} hour=${hour.data} />
+				<${QueueTable} queues=${data.queues} unserved=${overview.unserved} hour=${hour.data}
+					byWait=${order === "wait"} />
 				<${Pages} from=${from} total=${data.total} />
 			`}
 		<//>`;
@@ -82,10 +84,11 @@ export function QueueBadge({ queue, unserved }) {
 const standsStill = (queue) => queue.paused || !!queue.held_until;
 
 /**
- * @param {{queues: Api.Queue[], unserved: string[], hour?: Api.HistoryTable, brief?: boolean}} props
+ * @param {{queues: Api.Queue[], unserved: string[], hour?: Api.HistoryTable, brief?: boolean, byWait?: boolean}} props
+ * byWait: a narrow table keeps the oldest wait, in place of the failed jobs
  * @returns {Drawn}
  */
-export function QueueTable({ queues, unserved, hour, brief }) {
+export function QueueTable({ queues, unserved, hour, brief, byWait }) {
 	const figures = new Map(hour?.rows.map((row) => [row.queue, row]));
 	const forecastOf = useForecasts();
 
@@ -126,11 +129,11 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 		},
 		jobs("Ready", "ready", ""),
 		!brief && jobs("Delayed", "delayed", "medium"),
-		!brief && jobs("Reserved", "reserved", "medium"),
-		jobs("Failed", "failed", ""),
+		!brief && jobs(stateNames.reserved, "reserved", "medium"),
+		jobs("Failed", "failed", byWait ? "small" : ""),
 		{
 			title: "Oldest wait",
-			style: "number w7 small",
+			style: `number w7 ${byWait ? "" : "small"}`,
 			cell: (q) => (q.waiting_since ? age(q.waiting_since) : html`<span class="faint">${none}</span>`),
 		},
 		!brief && { title: "Completed/min", style: "number w8 large", cell: rate },
@@ -182,7 +185,7 @@ export function OneQueue({ params, overview }) {
 			<${Figure} label="Oldest wait" value=${data.waiting_since ? age(data.waiting_since) : none}
 				note="of those" />
 			<${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
-			<${Figure} label="Reserved" ...${jobs("reserved")} note="by workers" />
+			<${Figure} label=${stateNames.reserved} ...${jobs("reserved")} note="on workers" />
 			<${Figure} label="Failed" ...${jobs("failed")} note="wait for you"
 				tone=${data.failed ? "bad" : undefined} />
 			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />

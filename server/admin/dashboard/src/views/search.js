@@ -16,6 +16,7 @@ import { pageSize } from "../parts/table.js";
  * @property {string | null} cursor null: there is no more
  * @property {number} requests that it took
  * @property {boolean} searching
+ * @property {boolean} [leftOutNotices] it has passed over failure notices
  * @property {Api.SearchReach | null} [reach]
  * @property {Error} [problem]
  */
@@ -24,8 +25,8 @@ import { pageSize } from "../parts/table.js";
 const nothing = (of) => ({ of, jobs: [], scanned: 0, total: 0, cursor: "", requests: 0, searching: true });
 
 /**
- * Results that took one request stay current, except while the list is in use. Others are searched again only after a
- * change.
+ * Results that took one request stay current, except while the list is in use or has a selection. Others are searched
+ * again only after a change.
  * @param {Params} filter
  * @param {{current: Element | null}} list
  * @returns {Results & {more: () => void, stop: () => void}}
@@ -62,6 +63,7 @@ export function useSearch(filter, list) {
 					scanned: r.scanned + step.scanned,
 					total: step.total,
 					reach: step.reach,
+					leftOutNotices: r.leftOutNotices || !!step.dead_letters_left_out,
 					cursor: step.next_cursor,
 					requests: r.requests + 1,
 					searching: step.next_cursor !== null && jobs.length < wanted,
@@ -81,7 +83,8 @@ export function useSearch(filter, list) {
 			const { jobs, requests, searching, cursor, problem } = latest.current;
 			const cheap = requests <= 1 && !searching && (cursor === null || jobs.length >= pageSize || !!problem);
 			const wanted = Math.max(jobs.length, place().rows ?? 0, pageSize);
-			if (forced || (cheap && !inUse(list.current))) await search(nothing(of), wanted);
+			const held = inUse(list.current) || !!list.current?.querySelector(":checked");
+			if (forced || (cheap && !held)) await search(nothing(of), wanted);
 		}, often * 1.5);
 
 		return () => {

@@ -1,0 +1,214 @@
+// The checkboxes of a list of jobs, and the retry or deletion of the jobs that are ticked.
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { toJob } from "../address.js";
+import { changed, problemOf, send } from "../api.js";
+import { count, plural, sentence } from "../format.js";
+import { openDialog, say } from "../parts/action.js";
+import { html } from "../parts/html.js";
+import { Name } from "../parts/layout.js";
+
+/** The states in which a job can be retried or deleted. */
+export const selectableStates = ["failed", "ready", "delayed"];
+
+/**
+ * A job that has moved on has another key, and so loses its tick.
+ * @param {Api.FoundJob} job
+ * @returns {string}
+ */
+const keyOf = ({ id, state, attempts }) => `${id} ${state} ${attempts}`;
+
+/**
+ * @typedef {object} Selection
+ * @property {Api.FoundJob[]} offered the shown jobs that have a checkbox
+ * @property {Api.FoundJob[]} chosen those of them that are ticked
+ * @property {(job: Api.FoundJob) => boolean} has
+ * @property {(jobs: Api.FoundJob[]) => void} choose ticks these, and no others
+ */
+
+/**
+ * @param {import("./search.js").Results} results
+ * @returns {Selection}
+ */
+export function useSelection({ of, jobs, searching }) {
+	const [keys, setKeys] = useState(/** @type {Set<string>} */ (new Set()));
+	const offered = jobs.filter((job) => selectableStates.includes(job.state));
+	const chosen = offered.filter((job) => keys.has(keyOf(job)));
+
+	/** @param {Api.FoundJob[]} some @returns {void} */
+	const choose = (some) => setKeys(new Set(some.map(keyOf)));
+
+	// A job that has left the list must not come back ticked.
+	useLayoutEffect(() => choose([]), [of]);
+	useLayoutEffect(() => {
+		if (!searching && chosen.length < keys.size) choose(chosen);
+	});
+
+	return { offered, chosen, has: (job) => keys.has(keyOf(job)), choose };
+}
+
+/** @param {Selection} selection @returns {import("../parts/table.js").Column<Api.FoundJob>} */
+export function checkboxes({ offered, chosen, has, choose }) {
+	const all = chosen.length > 0 && chosen.length === offered.length;
+
+	return {
+		title: html`<label>
+			<span class="unseen">Select all jobs on this page</span>
+			<input type="checkbox" checked=${all} indeterminate=${chosen.length > 0 && !all}
+				disabled=${offered.length === 0} onChange=${() => choose(all ? [] : offered)} />
+		</label>`,
+		style: "tick",
+		cell: (job) => selectableStates.includes(job.state) && html`<label>
+			<input type="checkbox" aria-label="Select job ${job.id}" checked=${has(job)}
+				onChange=${() => choose(has(job) ? chosen.filter((other) => other !== job) : [...chosen, job])} />
+		</label>`,
+	};
+}
+
+/**
+ * @typedef {object} Deed
+ * @property {string} path
+ * @property {string} verb
+ * @property {string} doing
+ * @property {string} done
+ * @property {string} skipped why the node has found a job, yet not changed it
+ * @property {string} [warning] it asks first, with this
+ */
+
+/** @type {Deed} */
+const retry = {
+	path: "jobs/retry",
+	verb: "Retry",
+	doing: "Retrying",
+	done: "Retried",
+	skipped: "Another job has its unique key, or it has changed meanwhile.",
+};
+
+/** @type {Deed} */
+const remove = {
+	path: "jobs/delete",
+	verb: "Delete",
+	doing: "Deleting",
+	done: "Deleted",
+	skipped: "It has changed meanwhile.",
+	warning: "This cannot be undone. The open children of a ready or delayed job are cancelled.",
+};
+
+/** @param {{selection: Selection}} props @returns {Drawn} */
+export function SelectionBar({ selection: { chosen, choose } }) {
+	if (chosen.length === 0) return null;
+
+	const failed = chosen.filter((job) => job.state === "failed");
+	/** @param {Deed} deed @param {Api.FoundJob[]} jobs @returns {void} */
+	const open = (deed, jobs) => openDialog((close) => html`
+		<${Change} deed=${deed} jobs=${jobs} onEnd=${() => choose([])} close=${close} />
+	`);
+
+	return html`<div class="selection" role="group" aria-label="Selected jobs">
+		<b role="status">${count(chosen.length)} selected</b>
+		<button class="link" onClick=${() => choose([])}>Clear</button>
+		<div class="actions">
+			${failed.length > 0 && html`<button class="primary" onClick=${() => open(retry, failed)}>
+				Retry ${failed.length < chosen.length ? `${count(failed.length)} failed` : plural(failed.length, "job")}
+			</button>`}
+			<button onClick=${() => open(remove, chosen)}>Delete…</button>
+		</div>
+	</div>`;
+}
+
+/** @typedef {{job: Api.FoundJob, why: string}} Miss */
+
+/** After one of these answers, the requests for the other jobs would fail too. */
+const hopeless = [0, 401, 403, 502, 503, 504];
+
+/**
+ * The request names the state that the row has shown, so the node leaves the job alone if it has moved on.
+ * @param {Deed} deed
+ * @param {Api.FoundJob} job
+ * @returns {Promise<{why: string, givesUp?: boolean}>} why is "" if it is done
+ */
+async function changeOne(deed, { queue, id, state }) {
+	try {
+		/** @type {Api.ChangedJobs} */
+		const answer = await send("POST", deed.path, { queue, id, state });
+		if (answer.count > 0) return { why: "" };
+		return { why: answer.skipped ? deed.skipped : `It is no longer among the ${state} jobs.` };
+	} catch (thrown) {
+		const { message, status } = problemOf(thrown);
+		return { why: sentence(message), givesUp: hopeless.includes(status) };
+	}
+}
+
+/**
+ * Changes the jobs one by one, the oldest first. It stays open only to say which were not changed.
+ * @param {{deed: Deed, jobs: Api.FoundJob[], onEnd: () => void, close: () => void}} props
+ * @returns {Drawn}
+ */
+function Change({ deed, jobs, onEnd, close }) {
+	const [phase, setPhase] = useState(deed.warning ? "asking" : "acting");
+	const [{ done, misses }, setOutcome] = useState({ done: 0, misses: /** @type {Miss[]} */ ([]) });
+	const dialog = useRef({ halted: false, closed: false }).current;
+	const first = useRef(/** @type {HTMLElement | null} */ (null));
+
+	/** @returns {Promise<void>} */
+	async function act() {
+		let now = { done, misses };
+		for (const job of jobs.toSorted((a, b) => Date.parse(a.pushed_at) - Date.parse(b.pushed_at))) {
+			if (dialog.halted || dialog.closed) break;
+
+			const { why, givesUp } = await changeOne(deed, job);
+			now = why ? { ...now, misses: [...now.misses, { job, why }] } : { ...now, done: now.done + 1 };
+			setOutcome(now);
+			if (givesUp) break;
+		}
+
+		onEnd();
+		changed();
+		const whole = now.done === jobs.length;
+		if (!whole && !dialog.closed) return setPhase("ended");
+
+		if (!dialog.closed) close();
+		say({ text: `${deed.done} ${shareOf(now.done, jobs.length)}.`, bad: !whole });
+	}
+
+	useLayoutEffect(() => () => void (dialog.closed = true), []);
+	useLayoutEffect(() => {
+		if (phase !== "acting") return;
+		first.current?.focus();
+		act();
+	}, [phase]);
+
+	const all = plural(jobs.length, "job");
+	const untried = jobs.length - done - misses.length;
+	const title = {
+		asking: `${deed.verb} ${all}?`,
+		acting: `${deed.doing} ${all}…`,
+		ended: `${deed.done} ${shareOf(done, jobs.length)}`,
+	}[phase];
+
+	return html`<h2 id="question" aria-live="polite">${title}</h2>
+		${phase === "asking" && html`<p>${deed.warning}</p>`}
+		${phase === "acting" && html`<progress aria-label=${deed.done} value=${1 - untried / jobs.length}></progress>`}
+		${misses.length > 0 && html`<${Misses} misses=${misses} />`}
+		${phase === "ended" && untried > 0 && html`<p>It ended before the other ${plural(untried, "job")}.</p>`}
+		<div class="actions">
+			<button ref=${first} onClick=${phase === "acting" ? () => (dialog.halted = true) : close}>
+				${{ asking: "Cancel", acting: "Stop here", ended: "Close" }[phase]}
+			</button>
+			${phase === "asking" && html`
+				<button class="danger" onClick=${() => setPhase("acting")}>${deed.verb} ${all}</button>
+			`}
+		</div>`;
+}
+
+/** @param {number} some @param {number} all @returns {string} */
+const shareOf = (some, all) => (some === all ? plural(all, "job") : `${count(some)} of ${plural(all, "job")}`);
+
+/** @param {{misses: Miss[]}} props @returns {Drawn} */
+function Misses({ misses }) {
+	return html`<ul class="misses" aria-label="Jobs that were left">
+		${misses.map(({ job, why }) => html`<li>
+			<a href=${toJob(job)}>${job.name && html`<${Name} name=${job.name} /> `}${job.id}</a>
+			<p class="muted">${why}</p>
+		</li>`)}
+	</ul>`;
+}
