@@ -12,7 +12,8 @@ import (
 // What ran just now and for how long, which queue is behind, and how do I retry these three jobs?
 func TestBrowserListsAndSelectsJobs(t *testing.T) {
 	s := newDashboardSite(t, "[queue.payments]\nfailed_to = 'failures'\n[queue.mail]\nbackoff = ['1h']\n"+
-		"[queue.archive]\n[queue.exports]\n[queue.bulk]\n"+dashboardWorker(t, "shop", "payments", "mail"), developmentMode)
+		"[queue.archive]\n[queue.exports]\n[queue.bulk]\n"+dashboardWorker(t, "shop", "payments", "mail"),
+		developmentMode)
 	s.serve(t)
 	running := func(code string) plan {
 		file := filepath.Join(t.TempDir(), "job.php")

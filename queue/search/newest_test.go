@@ -56,7 +56,8 @@ func TestNewestGoesByTheLastMoveOfAJob(t *testing.T) {
 	n.Apply(&command.Command{Op: command.Push, Queue: "sms", Payload: []byte("d"), Delay: 1000})
 
 	n.Apply(queuetest.Settle(command.Ack, &n.Machine.Reserve("mail", n.session, 1)[0]))
-	_, _, err := n.Change(t.Context(), search.RunJobs, search.Query{ID: woken, States: inState(queue.IsDelayed).States}, nil)
+	one := search.Query{ID: woken, States: []queue.JobState{queue.IsDelayed}}
+	_, _, err := n.Change(t.Context(), search.RunJobs, one, nil)
 	n.OK(err)
 
 	if got := n.found(search.Query{Newest: true}, 1); got != "badc" {
