@@ -113,6 +113,8 @@ nav:
       - Changes after release 0.2: docs/details/from-0.2.md
       - Differences from Reverb: docs/details/reverb.md
       - Nodes and clusters: docs/details/nodes.md
+      - Installing and running a server: docs/details/servers.md
+      - The web server: docs/details/web.md
       - Feature levels and upgrades: docs/details/upgrades.md
       - Queues, schedules and sockets: docs/details/features.md
       - Other limits: docs/details/limits.md
