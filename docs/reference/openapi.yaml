@@ -5561,12 +5561,14 @@ components:
       type: object
     ListedChild:
       properties:
+        ended_at: {description: when its job failed or was completed, format: date-time, type: string}
         id: {type: string}
         job_state: {description: '"": no job has this id any more', type: string}
         key: {type: string}
         queue: {type: string}
         reason: {description: 'of a failed child: its first 512 bytes', type: string}
         result: {description: 'of a completed child: JSON, in a string', type: string}
+        started_at: {description: of the first attempt that its job keeps, format: date-time, type: string}
         state:
           enum: [open, completed, failed, cancelled]
           type: string

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"time"
+
 	"pogod/queue/outbox"
 	"pogod/queue/queuejson"
 )
@@ -62,6 +64,9 @@ type ChildPage struct {
 type ListedChild struct {
 	queuejson.ChildStatus
 	JobState string `json:"job_state"` // "": no job has this id any more
+
+	StartedAt *time.Time `json:"started_at,omitempty"` // of the first attempt that its job keeps
+	EndedAt   *time.Time `json:"ended_at,omitempty"`   // when its job failed or was completed
 }
 
 // ChildrenRetry is the body of RetryChildren.

@@ -49,25 +49,33 @@ func (h families) list(c *call.Call) (api.ChildPage, error) {
 		if !asked.withResults {
 			child.Result = ""
 		}
-		state, err := h.jobState(c.Ctx, child.Queue, child.ID)
+		listed, err := h.withJob(c.Ctx, child)
 		if err != nil {
 			return api.ChildPage{}, refused(c.Subject, err)
 		}
-		page.Children = append(page.Children, api.ListedChild{ChildStatus: child, JobState: state})
+		page.Children = append(page.Children, listed)
 	}
 	return page, nil
 }
 
-// jobState returns "" for a job that is gone.
-func (h families) jobState(ctx context.Context, name, id string) (string, error) {
-	j, err := h.client.Job(ctx, name, id)
+// withJob adds the state and the times of a child's job, unless that is gone.
+func (h families) withJob(ctx context.Context, child queuejson.ChildStatus) (api.ListedChild, error) {
+	j, err := h.client.Job(ctx, child.Queue, child.ID)
 	switch {
 	case isAny(err, queue.ErrNoJob, queue.ErrUnknownQueue):
-		return "", nil
+		return api.ListedChild{ChildStatus: child}, nil
 	case err != nil:
-		return "", err
+		return api.ListedChild{}, err
 	}
-	return j.State.String(), nil
+
+	started := j.ReservedAt
+	if len(j.History) > 0 {
+		started = j.History[0].StartedAt
+	}
+	return api.ListedChild{
+		ChildStatus: child, JobState: j.State.String(),
+		StartedAt: queuejson.Moment(started), EndedAt: queuejson.Moment(j.EndedAt),
+	}, nil
 }
 
 func (h families) retry(c *call.Call, asked api.ChildrenRetry) (api.Removed, error) {

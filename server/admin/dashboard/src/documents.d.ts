@@ -796,12 +796,14 @@ declare namespace Api {
 	}
 
 	interface ListedChild {
+		ended_at?: Time;
 		id: string;
 		job_state: string;
 		key: string;
 		queue: string;
 		reason?: string;
 		result?: string;
+		started_at?: Time;
 		state: "open" | "completed" | "failed" | "cancelled";
 	}
 
