@@ -2,6 +2,7 @@
 import { unix } from "./format.js";
 import { countsOwnTries, mostAttempts } from "./payload.js";
 import { finished } from "./steps.js";
+import { partException } from "./trace.js";
 
 /** @typedef {Pick<Api.Job, "payload" | "attempts" | "max_attempts" | "uncounted_attempts">} Counted */
 
@@ -63,4 +64,65 @@ export function howPostponed({ ended_at: ended }, steps) {
 export function lastFinished({ ended_at: ended }, steps) {
 	const work = finished(steps).filter((step) => step.kind === "step" || step.kind === "children");
 	return work.findLast((step) => !!step.ended_at && unix(step.ended_at) <= unix(ended));
+}
+
+/** @type {Map<string, [string, import("./parts/layout.js").Tone]>} */
+const endings = new Map([
+	["acked", ["succeeded", "good"]],
+	["failed", ["failed", "bad"]],
+	["error", ["threw an error", "bad"]],
+	["timed_out", ["timed out", "bad"]],
+	["crashed", ["crashed its process", "bad"]],
+	["released", ["was released", "warn"]],
+	["unsettled", ["ended without completing the job", "warn"]],
+	["interrupted", ["was interrupted", "warn"]],
+	["stopped", ["was stopped", "warn"]],
+]);
+
+/** @param {Api.Attempt} attempt @returns {[string, import("./parts/layout.js").Tone]} what follows "Attempt 2" */
+export const endingOf = ({ outcome }) => endings.get(outcome) ?? [outcome, "calm"];
+
+/**
+ * A job has more of its last attempt's texts than its history has.
+ * @param {Pick<Api.Job, "history" | "reason" | "output">} job
+ * @returns {Api.Attempt[]}
+ */
+export function attemptsInFull({ history, reason, output }) {
+	const last = history.at(-1);
+	if (!last) return [];
+
+	const isSame = !!last.reason && reason.startsWith(last.reason.slice(0, 200));
+	return history.with(-1, { ...last, reason: isSame ? reason : last.reason, output: output || last.output });
+}
+
+/** @param {string} reason @returns {boolean} */
+const hasTrace = (reason) => reason.includes("\nStack trace:");
+
+/**
+ * Takes an attempt's stack trace from its output. The reason of an uncaught exception is one line, and a release by
+ * Laravel has none.
+ * @param {Api.Attempt} attempt
+ * @returns {Api.Attempt & {kept: string}} kept is the reason as it was
+ */
+export function explained(attempt) {
+	const { outcome, reason } = attempt;
+	const { output, exception } = partException(attempt.output);
+	const place = / in (?!.* in ).*:\d+$/.exec(reason)?.[0];
+
+	// The job may have logged an exception that it has caught.
+	const isCause = reason ? !!place && exception.includes(`${place}\nStack trace:`) : outcome === "released";
+	const texts = exception && isCause && !hasTrace(reason) ? { reason: exception, output } : { reason };
+	const hasThrown = outcome === "released" && hasTrace(texts.reason);
+	return { ...attempt, ...texts, outcome: hasThrown ? "error" : outcome, kept: reason };
+}
+
+/**
+ * Why a job is delayed that neither sleeps nor waits.
+ * @param {Pick<Api.Job, "history">} job
+ * @returns {string} what stands before its time
+ */
+export function delayOf({ history }) {
+	const last = history.at(-1);
+	if (!last) return "Scheduled for";
+	return last.outcome === "postponed" ? "Postponed until" : `Backs off after attempt ${last.attempt}, until`;
 }
