@@ -32,7 +32,7 @@ async function followLinks(visit, look) {
 	await visit.open("#/jobs?queue=films");
 	await page.getByRole("link", { name: /^job / }).click();
 	assert.match(await rowsOf(page).first().innerText(), /Failed[^]*Torn/);
-	assert.equal(await button(page, /Run now|signal/).count(), 0);
+	assert.equal(await button(page, /Run now|Time out|signal/).count(), 0);
 	await visit.shows("Failed try 1 of fetch");
 	await look("waiting");
 
@@ -54,7 +54,7 @@ async function retryChildrenAndCancel(visit, look) {
 	await page.getByRole("link", { name: "14 of 15", exact: true }).waitFor();
 
 	await button(page, "Delete and cancel children").click();
-	await visit.shows("It cancels 1 open child");
+	await visit.shows("It cancels 1 unfinished child");
 	await look("delete");
 	visit.expectedStatus = 404; // a poll may cross the deletion
 	await button(dialogOf(page), "Delete").click();

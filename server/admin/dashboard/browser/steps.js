@@ -103,7 +103,7 @@ async function unfoldAndTimeOut(visit, view, anotherVisit) {
 	await button(page, "Send a signal…").click();
 	const other = await anotherVisit();
 	await other.open(view);
-	await confirm(other, "Run now", "times out");
+	await confirm(other, "Time out the wait", "times out");
 	await other.shows("timed out after");
 
 	visit.expectedStatus = 409;

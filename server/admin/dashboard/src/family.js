@@ -38,13 +38,13 @@ export function childrenOfRetry(job) {
 /** @param {Parent & Pick<Api.Job, "parent" | "state">} job @returns {string} */
 export function relativesOfDelete(job) {
 	const open = openOf(job);
-	if (job.state === "failed") return open ? `It leaves ${childCount(open, "open")} to go on.` : "";
+	if (job.state === "failed") return open ? `It leaves ${childCount(open, "unfinished")} to go on.` : "";
 
 	const isUnknown = !job.steps && !job.children && !!job.step_count;
 	const sentences = [
-		open > 0 && `It cancels ${childCount(open, "open")}, and any open descendants.`,
-		!open && retriedWith(job) > 0 && "If it has open descendants, they are cancelled.",
-		isUnknown && "If it has open children, they are cancelled.",
+		open > 0 && `It cancels ${childCount(open, "unfinished")}, and any unfinished descendants.`,
+		!open && retriedWith(job) > 0 && "If it has unfinished descendants, they are cancelled.",
+		isUnknown && "If it has unfinished children, they are cancelled.",
 		job.parent && "Its parent counts it as cancelled.",
 	];
 	return sentences.filter(Boolean).join(" ");

@@ -48,8 +48,8 @@ export function Contained({ contents, total, ofGroup }) {
 
 	return html`<div class="contents" tabindex="0" role="group" aria-label="What these jobs are">
 		<${Shares} title="Queues" shares=${contents.queues} total=${total} show=${String} />
-		<${Shares} title="Names" shares=${contents.names} total=${total}
-			show=${(/** @type {string} */ name) => name || "No name"} />
+		<${Shares} title="Job classes" shares=${contents.names} total=${total}
+			show=${(/** @type {string} */ name) => name || "No class"} />
 		<${Shares} title=${title} shares=${shares} total=${total} show=${reason} />
 	</div>`;
 }

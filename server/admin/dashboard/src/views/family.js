@@ -1,23 +1,30 @@
 // The children of a job, and the way from a child to its parent.
+import { useState } from "preact/hooks";
 import { to, toJob } from "../address.js";
 import { pathOf, send, withQuery } from "../api.js";
 import { childCount, tallyOf } from "../family.js";
-import { count, headline, stateNames } from "../format.js";
+import { count, duration, headline, none, now, span, stateNames, unix } from "../format.js";
 import { often, seldom, usePoll } from "../poll.js";
+import { scaleOf } from "../scale.js";
+import { lengthOf } from "../spans.js";
 import { Action } from "../parts/action.js";
+import { Axis, Bar } from "../parts/bar.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Choice, Missing } from "../parts/layout.js";
 import { firstRow, Pages, Table } from "../parts/table.js";
-import { StepName } from "./steps.js";
+import { StepName, StepResult } from "./steps.js";
 
-/** Rows of one page. The time line stands below them. */
+/** Rows of one page. The job's history stands below them. */
 const pageSize = 10;
+
+/** In characters. A page with larger results is not fetched every few seconds. */
+const largeResults = 64 << 10;
 
 /** @type {Record<string, [string, import("../parts/layout.js").Tone]>} */
 const states = {
 	failed: ["Failed", "bad"],
 	cancelled: ["Cancelled", "warn"],
-	open: ["Open", "calm"],
+	open: ["Unfinished", "calm"],
 	completed: ["Completed", "good"],
 };
 
@@ -49,16 +56,19 @@ export function Family({ job, params }) {
  * @param {{job: Api.Job, step: Api.Step & {children: Api.Family}, params: Record<string, string>}} props
  * @returns {Drawn}
  */
-function Children({ job, step: { name, children, ended_at: ended }, params }) {
+function Children({ job, step, params }) {
+	const { name, children, ended_at: ended } = step;
 	const { state = "" } = params;
 	const from = firstRow(params);
 	const path = pathOf("queues", job.queue, "jobs", job.id, "children");
 	const mayChange = children.open > 0 || job.state === "ready" || job.state === "reserved";
-	const query = { name, state, offset: from, limit: pageSize };
+	const query = { name, state, offset: from, limit: pageSize, results: "true" };
+	const [isLarge, setLarge] = useState(false);
 	/** @type {import("../poll.js").Polled<Api.ChildPage>} */
-	const polled = usePoll(withQuery(path, query), mayChange ? often : seldom);
+	const polled = usePoll(withQuery(path, query), mayChange && !isLarge ? often : seldom);
 	const counts = polled.data?.counts ?? children; // a large job is fetched less often than this list
 	const rows = polled.data?.children ?? [];
+	if (!isLarge && rows.reduce((n, { result = "" }) => n + result.length, 0) > largeResults) setLarge(true);
 
 	const options = [["", "All"], ...Object.entries(states).map(([key, [title]]) => [key, title])];
 	const total = counts[/** @type {keyof Api.Family} */ (state || "total")] ?? 0;
@@ -71,21 +81,58 @@ function Children({ job, step: { name, children, ended_at: ended }, params }) {
 			${polled.data && rows.length === 0 && html`<p class="muted">No child matches.</p>`}
 		</div>
 		${!polled.data && html`<${Missing} of=${polled} />`}
-		${rows.length > 0 && html`<${Table} label="Children" columns=${columns} rows=${rows}
+		${rows.length > 0 && html`<${Table} label="Children" columns=${columnsOf(step, rows)} rows=${rows}
 			id=${(/** @type {Api.ListedChild} */ child) => child.key} />`}
 		<${Pages} from=${from} total=${total} size=${pageSize} />
 	<//>`;
 }
 
-/** @type {import("../parts/table.js").Column<Api.ListedChild>[]} */
-const columns = [
-	{ title: "Child", cell: (child) => html`<${Child} child=${child} />` },
-	{ title: "Queue", style: "w9 medium muted", cell: (child) => child.queue },
-];
+/**
+ * @param {Api.ListedChild} child
+ * @returns {import("../spans.js").Interval | undefined} nothing if it has not begun, or its job is gone
+ */
+function intervalOf({ started_at: started, ended_at: ended }) {
+	if (!started) return undefined;
+	return { from: unix(started), to: Math.max(unix(started), ended ? unix(ended) : now()) };
+}
+
+/**
+ * The line goes from the step's beginning to its end. The time in which no child of this page ran is shortened.
+ * @param {Api.Step} step
+ * @param {Api.ListedChild[]} rows
+ * @returns {import("../parts/table.js").Column<Api.ListedChild>[]}
+ */
+function columnsOf(step, rows) {
+	const intervals = new Map(rows.map((child) => [child, intervalOf(child)]));
+	const known = [...intervals.values()].filter((interval) => interval !== undefined);
+	const ends = [step.started_at, step.ended_at].flatMap((at) => (at ? [{ from: unix(at), to: unix(at) }] : []));
+	const scale = scaleOf(known, ends);
+
+	/** @param {Api.ListedChild} child @returns {Drawn} */
+	const bar = (child) => intervals.get(child) && html`<${Bar} scale=${scale} of=${intervals.get(child)}
+		style=${child.ended_at ? states[child.state][1] : "accent open"} />`;
+
+	/** @param {Api.ListedChild} child @returns {string} */
+	const time = (child) => {
+		const interval = intervals.get(child);
+		if (!interval) return none;
+		return child.ended_at ? duration(lengthOf(interval)) : span(lengthOf(interval));
+	};
+
+	const axis = html`<${Axis} scale=${scale}>
+		<span>When it ran</span> <span>+ ${duration(lengthOf(scale))}</span>
+	<//>`;
+	return [
+		{ title: "Child", style: "child", cell: (child) => html`<${Child} child=${child} />${bar(child)}` },
+		{ title: "Queue", style: "w9 large muted", cell: (child) => child.queue },
+		{ title: known.length > 0 ? axis : "When it ran", style: "when medium", cell: bar },
+		{ title: "Time", style: "number w7", cell: time },
+	];
+}
 
 /** @param {{child: Api.ListedChild}} props @returns {Drawn} */
 function Child({ child }) {
-	const { state, job_state: jobState, reason } = child;
+	const { state, job_state: jobState, reason, result } = child;
 	const [title, tone] = states[state];
 	const key = html`<bdi>${child.key || child.id}</bdi>`;
 
@@ -94,6 +141,9 @@ function Child({ child }) {
 			<${Badge} tone=${tone}>${state === "open" && jobState ? stateNames[jobState] : title}<//>
 		</div>
 		${reason && html`<p class="remark bad">${headline(reason)}</p>`}
+		${result && result !== "null" && html`
+			<${StepResult} step=${{ kind: "children", name: child.key }} text=${result} />
+		`}
 		${!jobState && html`<p class="muted">Its job is no longer kept.</p>`}`;
 }
 

@@ -2,21 +2,26 @@
 import { useMemo, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
 import { pathOf } from "../api.js";
-import { attemptsOf, backoffOf, howPostponed, lastFinished } from "../attempts.js";
-import { age, duration, plural, span, stateNames, unix, withException } from "../format.js";
+import {
+	attemptsInFull, attemptsOf, backoffOf, delayOf, endingOf, explained, howPostponed, lastFinished,
+} from "../attempts.js";
+import { age, duration, moment, plural, span, stateNames, unix } from "../format.js";
 import { calmly, often, seldom, usePoll } from "../poll.js";
 import { inGaps } from "../steps.js";
 import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
-import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, Text, When } from "../parts/layout.js";
+import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, When } from "../parts/layout.js";
 import { Progress } from "../parts/progress.js";
 import { isOffer, remoteName, supervisorOf } from "../parts/remote.js";
+import { Output, Reason } from "../parts/trace.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
+import { Failure } from "./failure.js";
 import { ChildOf, Family } from "./family.js";
 import { JobActions, RunAgain, StateBadge } from "./jobactions.js";
 import { Payload, Result } from "./jobvalues.js";
 import { NoOutput, Running } from "./running.js";
+import { StepBars } from "./stepbars.js";
 import { Awaits, ChildrenLink, StepName, Steps, Until } from "./steps.js";
 
 /** A larger job is not fetched every few seconds. */
@@ -80,6 +85,10 @@ export function Job({ params }) {
 			<${ChildOf} parent=${job.parent} />, in its step <${StepName} name=${job.parent.step} />.
 		<//>`}
 		${job.awaits && html`<${Note} tone="calm"><${Awaits} awaits=${job.awaits} /> <${Until} job=${job} />.<//>`}
+		${job.state === "delayed" && !job.awaits && job.due_at && html`<${Note} tone="calm">
+			${delayOf(job)} ${moment(unix(job.due_at))} (<${When} at=${job.due_at} />).
+		<//>`}
+		${job.state === "failed" && html`<${Failure} job=${job} />`}
 		${job.progress && html`<${Card} title=${job.state === "reserved" ? "Progress" : "Last progress"}>
 			<div class="inside"><${Progress} of=${job.progress} running=${job.state === "reserved"} /></div>
 		<//>`}
@@ -87,9 +96,10 @@ export function Job({ params }) {
 		${job.state === "reserved" && html`
 			<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />
 		`}
+		<${StepBars} key=${job.id} job=${job} />
 		<${Family} job=${job} params=${params} />
 		<div class="job">
-			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
+			<${Card} title="History"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
 			<div class="stack">
 				<${Payload} job=${job} kept=${kept} />
 				<${Card} title="Details"><${Details} job=${job} /><//>
@@ -104,7 +114,7 @@ function Details({ job }) {
 		["Id", html`<code>${job.id}</code>`],
 		["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
 		["Payload", job.payload_corrected && "corrected by an admin"],
-		["Name", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
+		["Job class", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
 		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
 		["Group", job.group && html`
 			<a href=${to("jobs", { queue: job.queue, group: job.group })}><bdi>${job.group}</bdi></a>
@@ -122,19 +132,6 @@ function Details({ job }) {
 		["Unique key", job.unique_key],
 	]} />`;
 }
-
-/** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */
-const outcomes = new Map([
-	["acked", ["was acked", "good"]],
-	["failed", ["failed", "bad"]],
-	["error", ["threw an error", "bad"]],
-	["timed_out", ["timed out", "bad"]],
-	["crashed", ["crashed its process", "bad"]],
-	["released", ["was released", "warn"]],
-	["unsettled", ["ended without an ack", "warn"]],
-	["interrupted", ["was interrupted", "warn"]],
-	["stopped", ["was stopped", "warn"]],
-]);
 
 /**
  * @typedef {[number, Drawn]} Entry of a time line, with the unix time up to which steps stand before it
@@ -181,26 +178,21 @@ function notKept(n, what) {
 /** @param {Api.Job} job @param {Context} context @returns {Entry[]} its attempts, and how it is now */
 function ownEntries(job, context) {
 	const { history, state, ended_at: ended } = job;
-	const last = history.at(-1);
 	const dropped = (history[0]?.attempt ?? 1) - 1;
-	// The job has more of its last attempt's texts than its history has.
-	const ownReason = !!last?.reason && job.reason.startsWith(last.reason.slice(0, 200));
+	const hasFailed = state === "failed"; // its reason then stands at the top of the page
 
 	const entries = notKept(dropped, "earlier attempt");
-	for (const [i, attempt] of history.entries()) {
+	for (const [i, attempt] of attemptsInFull(job).entries()) {
 		const after = history[i - 1]?.ended_at ?? (dropped ? undefined : job.pushed_at);
-		const fullest = attempt === last
-			? { ...attempt, reason: ownReason ? job.reason : attempt.reason, output: job.output || attempt.output }
-			: attempt;
+		const isLast = i === history.length - 1;
 		entries.push([unix(attempt.ended_at), html`
-			<${Attempt} key="${job.id} ${i}" ...${context} open=${attempt === last} after=${after} attempt=${fullest} />
+			<${Attempt} key="${job.id} ${i}" ...${context} open=${isLast} after=${after} attempt=${attempt}
+				saidAbove=${isLast && hasFailed && attempt.reason === job.reason} />
 		`]);
 	}
 
-	if (state === "failed" && ended) {
-		entries.push([unix(ended), html`<${Event} title="The job failed" at=${ended} tone="bad">
-			${!ownReason && html`<${Reason} text=${job.reason} open />`}
-		<//>`]);
+	if (hasFailed && ended) {
+		entries.push([unix(ended), html`<${Event} title="The job failed" at=${ended} tone="bad" />`]);
 	}
 	return [...entries, [present, html`<${Present} job=${job} nameOf=${context.nameOf} />`]];
 }
@@ -282,13 +274,12 @@ function earlierEntries(earlier, context) {
 
 /**
  * Among steps an attempt stands at its end, after those that it has finished.
- * @param {{attempt: Api.Attempt, after?: string, open: boolean} & Context} props
+ * @param {{attempt: Api.Attempt, after?: string, open: boolean, saidAbove?: boolean} & Context} props
  * @returns {Drawn}
  */
-function Attempt({ attempt: a, after, open, nameOf, steps }) {
-	const thrown = a.outcome === "released" ? withException(a.output) : undefined;
-	const { reason, output } = thrown?.reason ? thrown : a;
-	const [ended, tone] = outcomes.get(thrown?.reason ? "error" : a.outcome) ?? [a.outcome, "calm"];
+function Attempt({ attempt, after, open, saidAbove, nameOf, steps }) {
+	const a = useMemo(() => explained(attempt), [attempt.ended_at, attempt.reason, attempt.output]);
+	const [ended, tone] = endingOf(a);
 	const ran = duration(unix(a.ended_at) - unix(a.started_at));
 	const free = a.outcome === "postponed" && ", and spent no attempt";
 	const title = free ? howPostponed(a, steps) : `Attempt ${a.attempt} ${ended}`;
@@ -301,9 +292,9 @@ function Attempt({ attempt: a, after, open, nameOf, steps }) {
 			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${placeOf(a.worker, a.node, nameOf)}${free}
 		</p>
 		${!free && a.outcome !== "acked" && html`<${HowFar} attempt=${a} steps=${steps} />`}
-		<${Reason} text=${reason} open=${open} />
-		<${Output} text=${output} open=${open} />
-		${open && !free && !a.output && html`<${NoOutput} />`}
+		${!saidAbove && html`<${Reason} text=${a.reason} open=${open} />`}
+		<${Output} text=${a.output} open=${open} />
+		${open && !free && !attempt.output && html`<${NoOutput} />`}
 	<//>`;
 }
 
@@ -317,31 +308,4 @@ function HowFar({ attempt, steps }) {
 
 	const last = lastFinished(attempt, steps);
 	return last && html`<p class="muted">The last finished step was <${StepName} name=${last.name} />.</p>`;
-}
-
-/**
- * A reason's first line, and the stack trace that follows it.
- * @param {{text: string, open?: boolean}} props
- * @returns {Drawn}
- */
-export function Reason({ text, open }) {
-	const [first, ...rest] = text.replace(/^Laravel: /, "").split("\n");
-	const trace = rest.join("\n").replace(/^Stack trace:\n/, "").trimEnd();
-
-	return html`${first && html`<p class="why">${first}</p>`}
-		${trace && html`<details open=${open}>
-			<summary>Stack trace</summary>
-			<${Text} label="Stack trace">${trace}<//>
-		</details>`}`;
-}
-
-/** @param {{text: string, open?: boolean}} props @returns {Drawn} */
-export function Output({ text, open }) {
-	// eslint-disable-next-line no-control-regex -- the colours of a terminal
-	const plain = text.replace(/\x1b\[[\d;]*m/g, "").trimEnd();
-
-	return plain && html`<details open=${open}>
-		<summary>Output</summary>
-		<${Text} label="Output">${plain}<//>
-	</details>`;
 }

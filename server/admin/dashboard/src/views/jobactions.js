@@ -60,7 +60,7 @@ export function JobActions({ job, inRow, onGone }) {
 
 	const run = async () => {
 		await send("POST", pathOf("queues", queue, "jobs", id, "run"));
-		return { text: "The job is ready, and runs when a process is free." };
+		return { text: "The job is ready, and runs when a worker is free." };
 	};
 
 	const remove = async () => {
@@ -69,7 +69,7 @@ export function JobActions({ job, inRow, onGone }) {
 		if (answer.stopping) return { text: `The job was asked to stop.${remote ? ` ${howItStops(remote)}` : ""}` };
 
 		onGone?.();
-		return { text: cancels ? "Deleted the job. Its open children are being cancelled." : "Deleted the job." };
+		return { text: cancels ? "Deleted the job. Its unfinished children are being cancelled." : "Deleted the job." };
 	};
 
 	const of = inRow ? `job ${id}` : undefined;
@@ -88,8 +88,8 @@ export function JobActions({ job, inRow, onGone }) {
 
 	return html`${state === "failed" && retryButton}
 		${waits && html`<${SignalButton} job=${job} label=${inRow ? "Signal…" : "Send a signal…"} style=${style} />`}
-		${runs && html`<${Action} verb="Run now" of=${of} style=${waits ? "" : style} act=${run}
-			ask=${awaits ? beforeRunning(awaits) : undefined} />`}
+		${runs && html`<${Action} verb=${waits ? "Time out the wait" : "Run now"} of=${of}
+			style=${waits ? "" : style} act=${run} ask=${awaits ? beforeRunning(awaits) : undefined} />`}
 		${!waits && !inRow && takesSignals(job) && html`<${SignalButton} job=${job} label="Send a signal…" />`}
 		${remote && !inRow && html`<${FreeButton} job=${job} worker=${remote} />`}
 		${state !== "completed" && !stopping && html`

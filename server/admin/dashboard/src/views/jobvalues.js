@@ -16,7 +16,7 @@ export function Payload({ job: { payload, payload_bytes: size }, kept }) {
 
 	const aside = html`${kept < size ? `the first ${bytes(kept)} of ${bytes(size)}` : bytes(size)}
 		${data && !raw && html`
-			<button class="link" onClick=${() => setWhole(!whole)}>${whole ? "Own data" : "Whole"}</button>
+			<button class="link" onClick=${() => setWhole(!whole)}>${whole ? "Job data" : "Whole payload"}</button>
 		`}
 		<button class="link" onClick=${() => setRaw(!raw)}>${raw ? "Show as a tree" : "Show as text"}</button>`;
 

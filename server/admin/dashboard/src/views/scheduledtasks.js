@@ -7,7 +7,7 @@ import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Facts, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
-import { Output, Reason } from "./job.js";
+import { Output, Reason } from "../parts/trace.js";
 
 /** @type {Record<Api.TaskRun["outcome"], [string, import("../parts/layout.js").Tone]>} */
 const outcomes = {

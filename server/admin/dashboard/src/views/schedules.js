@@ -6,9 +6,9 @@ import { Action, PauseButton } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Facts, Heading, Match, matches, Missing, Note, When } from "../parts/layout.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
+import { Output, Reason } from "../parts/trace.js";
 import { MissedSlots } from "./backfill.js";
 import { useNodeNames } from "./cluster.js";
-import { Output, Reason } from "./job.js";
 import { ScheduledTasks } from "./scheduledtasks.js";
 
 /** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */

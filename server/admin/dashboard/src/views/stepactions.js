@@ -118,5 +118,5 @@ export function beforeRunning({ kind, name }) {
 	if (kind === "sleep") return ["End the sleep now?", `The sleep “${name}” ends, and the job goes on.`, "Cancel"];
 
 	const effect = `The wait for “${name}” times out. The job goes on without that signal, and refuses it if it comes.`;
-	return ["Time the wait out now?", effect, "Cancel"];
+	return ["Time out the wait now?", effect, "Cancel"];
 }

@@ -68,7 +68,7 @@ function Step({ step }) {
 	const [what, tone] = wordsOf(step);
 	const failed = tryOf(step);
 	const title = html`<span class="muted">${what}</span> <${StepName} name=${failed?.step ?? step.name} />`;
-	const Outcome = failed ? Thrown : Result;
+	const Outcome = failed ? Thrown : StepResult;
 
 	return html`<${Event} title=${title} at=${timeOf(step)} tone="${tone} step">
 		<p class="muted">${courseOf(step)}${step.sent_by && html`, sent <${Origin} origin=${step.sent_by} />`}</p>
@@ -102,7 +102,7 @@ function courseOf({ kind, started_at: started, ended_at: ended, until, timed_out
 	const lasted = duration(unix(ended) - unix(started));
 	if (kind === "children") return `${timedOut ? "timed out" : "ended"} after ${lasted}`;
 
-	const early = !until || unix(ended) < unix(until) ? ", ended early by “Run now”" : "";
+	const early = !until || unix(ended) < unix(until) ? ", ended early by hand" : "";
 	if (kind === "sleep") return `slept for ${lasted}${early}`;
 	return timedOut ? `timed out after ${lasted}${early}` : `came after a wait of ${lasted}`;
 }
@@ -113,8 +113,8 @@ function Thrown({ text }) {
 	return html`<p class="why">${text.startsWith('"') ? JSON.parse(text) : text}</p>`;
 }
 
-/** @param {{step: Api.Step, text: string}} props text is JSON @returns {Drawn} */
-function Result({ step: { kind, name }, text }) {
+/** @param {{step: Api.Awaited, text: string}} props text is JSON @returns {Drawn} */
+export function StepResult({ step: { kind, name }, text }) {
 	const [open, setOpen] = useState(false);
 	const label = kind === "signal" ? "Value" : "Result";
 	const discreet = text.length > longResult || isSecret(name);
