@@ -18,6 +18,7 @@ import { retry } from "./retry.js";
 import { scheduled } from "./scheduled.js";
 import { steps } from "./steps.js";
 import { fleet, supervised } from "./supervisors.js";
+import { timing } from "./timing.js";
 import { trail } from "./trail.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
@@ -29,6 +30,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   trail       --job ID
   steps       VIEW VIEW VIEW VIEW
   children    VIEW [--screenshots DIRECTORY]
+  timing      VIEW... [--screenshots DIRECTORY]
   progress    VIEW... --route PATH
   demo        --origin DASHBOARD
   pictures    --screenshots DIRECTORY
@@ -55,6 +57,7 @@ const checks = {
 	trail,
 	steps,
 	children,
+	timing,
 	progress,
 	demo,
 	pictures,
