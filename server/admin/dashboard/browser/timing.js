@@ -33,12 +33,18 @@ export async function timing(visit, { views, screenshots }) {
 		await manyChildren(visit, parent, look);
 	}
 
+	const badge = () => page.locator(".heading .badge").innerText();
+	await visit.open(long);
+	assert.equal(await badge(), "Running");
 	await visit.open(waiting);
+	assert.equal(await badge(), "Waiting");
 	assert.match(await page.locator(".heading .primary").innerText(), /^Send a signal/);
 	await page.getByRole("button", { name: "Time out the wait" }).waitFor();
 	await visit.open(scheduled);
+	assert.equal(await badge(), "Scheduled");
 	await visit.shows("Scheduled for");
 	await visit.open(backingOff);
+	assert.equal(await badge(), "Backing off");
 	await visit.shows("Backs off after attempt 1, until");
 }
 

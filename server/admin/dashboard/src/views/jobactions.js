@@ -2,7 +2,7 @@
 import { toJob } from "../address.js";
 import { pathOf, send } from "../api.js";
 import { cancelledWith, relativesOfDelete } from "../family.js";
-import { stateNames } from "../format.js";
+import { stateOf } from "../states.js";
 import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
@@ -18,10 +18,11 @@ export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", 
  * @param {{job: Api.FoundJob}} props
  * @returns {Drawn}
  */
-export function StateBadge({ job: { state, stopping, stopped, worker } }) {
+export function StateBadge({ job }) {
+	const { state, stopping, stopped, worker } = job;
 	if (stopping || stopped) return html`<${Badge} tone="warn">${stopped ? "Stopped" : "Stopping"}<//>`;
 	if (isOffer(worker)) return html`<${Badge} tone="calm">Offered<//>`;
-	return html`<${Badge} tone=${stateTones[/** @type {Api.State} */ (state)]}>${stateNames[state]}<//>`;
+	return html`<${Badge} tone=${stateTones[/** @type {Api.State} */ (state)]}>${stateOf(job)}<//>`;
 }
 
 /**
