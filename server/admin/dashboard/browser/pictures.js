@@ -19,13 +19,13 @@ export async function pictures(visit, { screenshots }) {
 		writeFileSync(join(screenshots, name), picture);
 	};
 
-	await page.setViewportSize({ width: 1100, height: 1100 });
+	await page.setViewportSize({ width: 1100, height: 2000 });
 	await openJob(visit, "queue=lookbooks&state=failed", () => true);
 	await save("dashboard-children.png", await downTo(page, page.getByRole("table", { name: "Children" })));
 
 	// A failed attempt would show a stack trace, with the path of the checkout.
 	await openJob(visit, "queue=shipping&state=delayed", (job) => job.awaits?.kind === "sleep" && job.attempts === 0);
-	await save("dashboard-steps.png", await downTo(page, page.getByText("buy-label")));
+	await save("dashboard-steps.png", await downTo(page, page.locator(".bars")));
 
 	await visit.open("#/jobs?state=failed");
 	await save("dashboard-failed.png", await downTo(page, page.getByRole("columnheader", { name: "Reason" })));

@@ -184,16 +184,6 @@ export function headline(reason) {
 		.replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/, " in ");
 }
 
-/**
- * Parts an output from the exception at its end. A release takes no reason, so Laravel's worker prints it.
- * @param {string} output
- * @returns {{output: string, reason: string}}
- */
-export function withException(output) {
-	const start = output.search(/^[\w\\]+(?:: .*)? in \S+:\d+\nStack trace:\n#0 /m);
-	return start < 0 ? { output, reason: "" } : { output: output.slice(0, start), reason: output.slice(start) };
-}
-
 /** @type {Record<Api.State, string> & Record<string, string>} */
 export const stateNames = {
 	ready: "Ready",

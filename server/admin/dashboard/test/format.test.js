@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { amount, bytes, duration, percent, sentence, span, withException } from "../src/format.js";
+import { amount, bytes, duration, percent, sentence, span } from "../src/format.js";
 
 test("figures read as people write them", () => {
 	const cases = [
@@ -65,10 +65,4 @@ test("figures read as people write them", () => {
 	for (const [format, pairs] of cases) {
 		for (const [given, want] of pairs) assert.equal(format(given), want);
 	}
-});
-
-test("an exception is parted from the output before it", () => {
-	const reason = "App\\Full: no room in the box in /app/Mail.php:8\nStack trace:\n#0 {main}\n";
-	assert.deepEqual(withException(`sending\n${reason}`), { output: "sending\n", reason });
-	assert.deepEqual(withException("Note: see a in b.php:1\n"), { output: "Note: see a in b.php:1\n", reason: "" });
 });
