@@ -184,6 +184,15 @@ export function headline(reason) {
 		.replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/, " in ");
 }
 
+/**
+ * A headline without the namespace of its exception, which alone would fill a narrow row.
+ * @param {string} reason
+ * @returns {string}
+ */
+export function shortHeadline(reason) {
+	return headline(reason).replace(/^(?:\w+\\)+(?=\w+(?:: | in |$))/, "");
+}
+
 /** @type {Record<Api.State, string> & Record<string, string>} */
 export const stateNames = {
 	ready: "Ready",

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { amount, bytes, duration, percent, sentence, span } from "../src/format.js";
+import { amount, bytes, duration, percent, sentence, shortHeadline, span } from "../src/format.js";
 
 test("figures read as people write them", () => {
 	const cases = [
@@ -65,4 +65,18 @@ test("figures read as people write them", () => {
 	for (const [format, pairs] of cases) {
 		for (const [given, want] of pairs) assert.equal(format(given), want);
 	}
+});
+
+test("a row names an exception without its namespace, and leaves the message whole", () => {
+	const cases = [
+		[
+			"Laravel: Illuminate\\Database\\Eloquent\\ModelNotFoundException: No [App\\Order] in /app/Builder.php:657\n#0",
+			"ModelNotFoundException: No [App\\Order] in Builder.php:657",
+		],
+		["App\\Exceptions\\Declined in /app/Charge.php:7", "Declined in Charge.php:7"],
+		["RuntimeException: App\\Jobs\\Slow: late", "RuntimeException: App\\Jobs\\Slow: late"],
+		["App\\Jobs\\Slow has timed out.", "App\\Jobs\\Slow has timed out."],
+		["", ""],
+	];
+	for (const [given, want] of cases) assert.equal(shortHeadline(given), want);
 });

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { to } from "../address.js";
 import { withQuery } from "../api.js";
-import { count, headline, plural } from "../format.js";
+import { count, headline, plural, shortHeadline } from "../format.js";
 import { calmly, usePoll } from "../poll.js";
 import { html } from "./html.js";
 import { Card, Empty, Missing, When } from "./layout.js";
@@ -35,7 +35,7 @@ export function Reasons({ polled, filter, most = 6 }) {
 			title: "Reason",
 			cell: ({ key, label }) => html`<a class="row two-lines whole" title=${headline(label)}
 					href=${to("jobs", { state: "failed", ...filter, reason: key })}>
-				${headline(label) || "No reason was given"}
+				${shortHeadline(label) || "No reason was given"}
 			</a>`,
 		},
 		{ title: "Latest", style: "number w8 medium muted", cell: (r) => html`<${When} at=${r.newest_at} />` },

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { to, toJob } from "../address.js";
 import { pathOf, send, withQuery } from "../api.js";
 import { childCount, tallyOf } from "../family.js";
-import { count, duration, headline, none, now, span, stateNames, unix } from "../format.js";
+import { count, duration, none, now, shortHeadline, span, stateNames, unix } from "../format.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { scaleOf } from "../scale.js";
 import { lengthOf } from "../spans.js";
@@ -140,7 +140,7 @@ function Child({ child }) {
 			${jobState ? html`<a class="row" href=${toJob(child)}>${key}</a>` : html`<span class="gone">${key}</span>`}
 			<${Badge} tone=${tone}>${state === "open" && jobState ? stateNames[jobState] : title}<//>
 		</div>
-		${reason && html`<p class="remark bad">${headline(reason)}</p>`}
+		${reason && html`<p class="remark bad">${shortHeadline(reason)}</p>`}
 		${result && result !== "null" && html`
 			<${StepResult} step=${{ kind: "children", name: child.key }} text=${result} />
 		`}

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { go, here, to, toJob } from "../address.js";
 import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
 import { attemptsInBrief, attemptsOf } from "../attempts.js";
-import { count, duration, headline, none, now, plural, sentence, stateNames, unix } from "../format.js";
+import { count, duration, headline, none, now, plural, sentence, shortHeadline, stateNames, unix } from "../format.js";
 import { summary } from "../jobdata.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { stateOf } from "../states.js";
@@ -284,7 +284,7 @@ function About({ job, withState, latest }) {
 			<span>${waits}</span>
 		</p>`}
 		${job.reason && job.state !== "completed" && html`
-			<p class="reason ${job.state === "failed" ? "bad" : "muted"}">${headline(job.reason)}</p>
+			<p class="reason ${job.state === "failed" ? "bad" : "muted"}">${shortHeadline(job.reason)}</p>
 		`}`;
 }
 
