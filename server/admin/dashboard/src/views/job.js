@@ -211,7 +211,7 @@ function Present({ job, nameOf }) {
 
 	if (state === "ready") return html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`;
 	if (state === "delayed") return html`<${Event} title="Due" at=${job.due_at} tone="accent" />`;
-	if (isOffer(job.worker)) return html`<${Event} title="Offered to a remote worker" tone="accent" />`;
+	if (isOffer(job.worker)) return html`<${Event} title="A remote worker is about to start it" tone="accent" />`;
 	return state === "reserved" && html`
 		<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
 			<p class="muted">

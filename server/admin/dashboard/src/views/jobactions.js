@@ -21,7 +21,7 @@ export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", 
 export function StateBadge({ job }) {
 	const { state, stopping, stopped, worker } = job;
 	if (stopping || stopped) return html`<${Badge} tone="warn">${stopped ? "Stopped" : "Stopping"}<//>`;
-	if (isOffer(worker)) return html`<${Badge} tone="calm">Offered<//>`;
+	if (isOffer(worker)) return html`<${Badge} tone="calm">Starting<//>`;
 	return html`<${Badge} tone=${stateTones[/** @type {Api.State} */ (state)]}>${stateOf(job)}<//>`;
 }
 
