@@ -92,6 +92,9 @@ async function whichLineThrew(visit, look) {
 
 async function whichStepTookTheTime(visit, look) {
 	const { page } = visit;
+	await visit.open("#/jobs?state=delayed");
+	await page.getByRole("row").filter({ hasText: "ShipOrder" }).locator("p:visible", { hasText: "last run" }).waitFor();
+
 	await goToJob(visit, "delayed", "ShipOrder");
 
 	const longest = page.locator(".longest");

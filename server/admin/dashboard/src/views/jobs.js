@@ -242,6 +242,13 @@ function RunTime({ job, below }) {
 	if (!last) return !below && html`<span class="faint">${none}</span>`;
 
 	const time = duration(last[1] - last[0]);
+	// A job goes past the steps that it has finished, so its last run may be the smallest part of its work.
+	if (!runs && job.step_count > 0) {
+		const hint = "Its page has the time of each step";
+		if (below) return html`<p class="ran" title=${hint}>last run<br />${time}</p>`;
+		return html`<span title=${hint}>${time}</span><p class="muted">last run</p>`;
+	}
+
 	const title = runs ? "So far" : "Of its last attempt";
 	if (below) return html`<p class="ran" title=${title}>${runs ? "for" : "ran"} ${time}</p>`;
 	return html`<span title=${title}>${time}</span>`;
