@@ -1,110 +1,111 @@
-var Rr,He,Pc,Eh,lo,Tc,Ec,Nc,sa,Or,zs,Rc,aa,ra,la,Nh,Pr={},Er=[],Rh=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,Ar=Array.isArray;function In(e,t){for(var n in t)e[n]=t[n];return e}
-function ia(e){e&&e.parentNode&&e.parentNode.removeChild(e)}function ca(e,t,n){var o,s,r,a={};for(r in t)r=="key"?o=t[r]:r=="ref"?s=t[r]:a[r]=t[r];if(arguments.length>2&&(a.children=arguments.length>3?
-Rr.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(r in e.defaultProps)a[r]===void 0&&(a[r]=e.defaultProps[r]);return Mr(e,a,o,s,null)}function Mr(e,t,n,o,s){var r={type:e,props:t,
-key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++Pc,__i:-1,__u:0};return s==null&&He.vnode!=null&&He.vnode(r),r}function Lr(e){return e.children}function Cr(e,t){this.props=e,this.context=t}function Mo(e,t){if(t==null)return e.__?Mo(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
-return n.__e;return typeof e.type=="function"?Mo(e):null}function Ah(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],r=In({},t);r.__v=t.__v+1,He.vnode&&He.vnode(r),ua(e.__P,r,t,e.__n,e.__P.namespaceURI,
-32&t.__u?[n]:null,o,n??Mo(t),!!(32&t.__u),s),r.__v=t.__v,r.__.__k[r.__i]=r,Dc(o,r,s),t.__e=t.__=null,r.__e!=n&&Ac(r)}}function Ac(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
-function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),Ac(e)}function Oc(e){(!e.__d&&(e.__d=!0)&&lo.push(e)&&!Nr.__r++||Tc!=He.debounceRendering)&&((Tc=He.debounceRendering)||Ec)(Nr)}function Nr(){
-try{for(var e,t=1;lo.length;)lo.length>t&&lo.sort(Nc),e=lo.shift(),t=lo.length,Ah(e)}finally{lo.length=Nr.__r=0}}function Lc(e,t,n,o,s,r,a,i,c,u,m){var h,d,b,w,y,x,O=o&&o.__k||Er,k=t.length;for(c=Lh(n,
-t,O,c,k),h=0;h<k;h++)(b=n.__k[h])!=null&&(d=b.__i!=-1&&O[b.__i]||Pr,b.__i=h,x=ua(e,b,d,s,r,a,i,c,u,m),w=b.__e,b.ref&&d.ref!=b.ref&&(d.ref&&fa(d.ref,null,b),m.push(b.ref,b.__c||w,b)),y==null&&w!=null&&
-(y=w),4&b.__u?(c=Fc(b,c,e),d.__e&&(d.__e=null)):typeof b.type=="function"&&x!==void 0?c=x:w&&(c=w.nextSibling),b.__u&=-7);return n.__e=y,c}function Lh(e,t,n,o,s){var r,a,i,c,u,m=n.length,h=m,d=0;for(e.
-__k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=Mr(null,a,null,null,
-null):Ar(a)?a=e.__k[r]=Mr(Lr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=Mr(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+d,a.__=e,a.__b=e.__b+1,i=null,(u=a.__i=
-Fh(a,n,c,h))!=-1&&(h--,(i=n[u])&&(i.__u|=2)),i==null||i.__v==null?(u==-1&&(s>m?d--:s<m&&d++),typeof a.type!="function"&&(a.__u|=4)):u!=c&&(u==c-1?d--:u==c+1?d++:(u>c?d--:d++,a.__u|=4))):e.__k[r]=null;
-if(h)for(r=0;r<m;r++)(i=n[r])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=Mo(i)),Wc(i,i));return o}function Fc(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
-Fc(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=Mo(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function Fh(e,t,n,o){var s,r,a,i=e.key,c=e.type,u=t[n],m=u!=null&&(2&u.__u)==0;if(u===null&&i==null||m&&i==u.key&&c==u.type)return n;if(o>(m?1:0)){for(s=n-1,r=n+1;s>=0||r<t.length;)if((u=t[a=s>=0?s--:
-r++])!=null&&(2&u.__u)==0&&i==u.key&&c==u.type)return a}return-1}function Mc(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||Rh.test(t)?n:n+"px"}function Tr(e,t,n,o,s){var r,
-a;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||Mc(e.style,t,"");if(n)for(t in n)o&&n[t]==o[t]||Mc(e.style,t,n[t])}else if(t[0]==
-"o"&&t[1]=="n")r=t!=(t=t.replace(Rc,"$1")),a=t.toLowerCase(),t=a in e||t=="onFocusOut"||t=="onFocusIn"?a.slice(2):t.slice(2),e.l||(e.l={}),e.l[t+r]=n,n?o?n[zs]=o[zs]:(n[zs]=aa,e.addEventListener(t,r?la:
-ra,r)):e.removeEventListener(t,r?la:ra,r);else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&
+var Rr,He,Ec,Nh,lo,Oc,Nc,Ac,ra,Mr,Us,Rc,ia,la,aa,Ah,Er={},Nr=[],Rh=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,Lr=Array.isArray;function In(e,t){for(var n in t)e[n]=t[n];return e}
+function ca(e){e&&e.parentNode&&e.parentNode.removeChild(e)}function ua(e,t,n){var o,s,r,a={};for(r in t)r=="key"?o=t[r]:r=="ref"?s=t[r]:a[r]=t[r];if(arguments.length>2&&(a.children=arguments.length>3?
+Rr.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(r in e.defaultProps)a[r]===void 0&&(a[r]=e.defaultProps[r]);return Cr(e,a,o,s,null)}function Cr(e,t,n,o,s){var r={type:e,props:t,
+key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++Ec,__i:-1,__u:0};return s==null&&He.vnode!=null&&He.vnode(r),r}function Fr(e){return e.children}function Pr(e,t){this.props=e,this.context=t}function Mo(e,t){if(t==null)return e.__?Mo(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
+return n.__e;return typeof e.type=="function"?Mo(e):null}function Lh(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],r=In({},t);r.__v=t.__v+1,He.vnode&&He.vnode(r),fa(e.__P,r,t,e.__n,e.__P.namespaceURI,
+32&t.__u?[n]:null,o,n??Mo(t),!!(32&t.__u),s),r.__v=t.__v,r.__.__k[r.__i]=r,Ic(o,r,s),t.__e=t.__=null,r.__e!=n&&Lc(r)}}function Lc(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
+function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),Lc(e)}function Mc(e){(!e.__d&&(e.__d=!0)&&lo.push(e)&&!Ar.__r++||Oc!=He.debounceRendering)&&((Oc=He.debounceRendering)||Nc)(Ar)}function Ar(){
+try{for(var e,t=1;lo.length;)lo.length>t&&lo.sort(Ac),e=lo.shift(),t=lo.length,Lh(e)}finally{lo.length=Ar.__r=0}}function Fc(e,t,n,o,s,r,a,i,c,u,m){var h,d,b,w,y,x,O=o&&o.__k||Nr,k=t.length;for(c=Fh(n,
+t,O,c,k),h=0;h<k;h++)(b=n.__k[h])!=null&&(d=b.__i!=-1&&O[b.__i]||Er,b.__i=h,x=fa(e,b,d,s,r,a,i,c,u,m),w=b.__e,b.ref&&d.ref!=b.ref&&(d.ref&&da(d.ref,null,b),m.push(b.ref,b.__c||w,b)),y==null&&w!=null&&
+(y=w),4&b.__u?(c=qc(b,c,e),d.__e&&(d.__e=null)):typeof b.type=="function"&&x!==void 0?c=x:w&&(c=w.nextSibling),b.__u&=-7);return n.__e=y,c}function Fh(e,t,n,o,s){var r,a,i,c,u,m=n.length,h=m,d=0;for(e.
+__k=new Array(s),r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a=="string"||typeof a=="number"||typeof a=="bigint"||a.constructor==String?a=e.__k[r]=Cr(null,a,null,null,
+null):Lr(a)?a=e.__k[r]=Cr(Fr,{children:a},null,null,null):a.constructor===void 0&&a.__b>0?a=e.__k[r]=Cr(a.type,a.props,a.key,a.ref?a.ref:null,a.__v):e.__k[r]=a,c=r+d,a.__=e,a.__b=e.__b+1,i=null,(u=a.__i=
+qh(a,n,c,h))!=-1&&(h--,(i=n[u])&&(i.__u|=2)),i==null||i.__v==null?(u==-1&&(s>m?d--:s<m&&d++),typeof a.type!="function"&&(a.__u|=4)):u!=c&&(u==c-1?d--:u==c+1?d++:(u>c?d--:d++,a.__u|=4))):e.__k[r]=null;
+if(h)for(r=0;r<m;r++)(i=n[r])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=Mo(i)),Bc(i,i));return o}function qc(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
+qc(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=Mo(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function qh(e,t,n,o){var s,r,a,i=e.key,c=e.type,u=t[n],m=u!=null&&(2&u.__u)==0;if(u===null&&i==null||m&&i==u.key&&c==u.type)return n;if(o>(m?1:0)){for(s=n-1,r=n+1;s>=0||r<t.length;)if((u=t[a=s>=0?s--:
+r++])!=null&&(2&u.__u)==0&&i==u.key&&c==u.type)return a}return-1}function Cc(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||Rh.test(t)?n:n+"px"}function Or(e,t,n,o,s){var r,
+a;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||Cc(e.style,t,"");if(n)for(t in n)o&&n[t]==o[t]||Cc(e.style,t,n[t])}else if(t[0]==
+"o"&&t[1]=="n")r=t!=(t=t.replace(Rc,"$1")),a=t.toLowerCase(),t=a in e||t=="onFocusOut"||t=="onFocusIn"?a.slice(2):t.slice(2),e.l||(e.l={}),e.l[t+r]=n,n?o?n[Us]=o[Us]:(n[Us]=ia,e.addEventListener(t,r?aa:
+la,r)):e.removeEventListener(t,r?aa:la,r);else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&
 t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{e[t]=n??"";break e}catch{}typeof n=="function"||(n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(
-t,t=="popover"&&n==1?"":n))}}function Cc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[Or]==null)t[Or]=aa++;else if(t[Or]<n[zs])return;return n(He.event?He.event(t):t)}}}function ua(e,t,n,o,s,r,a,i,c,u){
+t,t=="popover"&&n==1?"":n))}}function Pc(e){return function(t){if(this.l){var n=this.l[t.type+e];if(t[Mr]==null)t[Mr]=ia++;else if(t[Mr]<n[Us])return;return n(He.event?He.event(t):t)}}}function fa(e,t,n,o,s,r,a,i,c,u){
 var m,h,d,b,w,y,x,O,k,N,T,z,F,re,Z,pe,K=t.type;if(t.constructor!==void 0)return null;128&n.__u&&(c=!!(32&n.__u),r=[i=t.__e=n.__e]),(m=He.__b)&&m(t);e:if(typeof K=="function"){h=a.length;try{if(k=t.props,
-N=K.prototype&&K.prototype.render,T=(m=K.contextType)&&o[m.__c],z=m?T?T.props.value:m.__:o,n.__c?O=(d=t.__c=n.__c).__=d.__E:(N?t.__c=d=new K(k,z):(t.__c=d=new Cr(k,z),d.constructor=K,d.render=Dh),T&&T.
+N=K.prototype&&K.prototype.render,T=(m=K.contextType)&&o[m.__c],z=m?T?T.props.value:m.__:o,n.__c?O=(d=t.__c=n.__c).__=d.__E:(N?t.__c=d=new K(k,z):(t.__c=d=new Pr(k,z),d.constructor=K,d.render=Ih),T&&T.
 sub(d),d.state||(d.state={}),d.__n=o,b=d.__d=!0,d.__h=[],d._sb=[]),N&&d.__s==null&&(d.__s=d.state),N&&K.getDerivedStateFromProps!=null&&(d.__s==d.state&&(d.__s=In({},d.__s)),In(d.__s,K.getDerivedStateFromProps(
 k,d.__s))),w=d.props,y=d.state,d.__v=t,b)N&&K.getDerivedStateFromProps==null&&d.componentWillMount!=null&&d.componentWillMount(),N&&d.componentDidMount!=null&&d.__h.push(d.componentDidMount);else{if(N&&
 K.getDerivedStateFromProps==null&&k!==w&&d.componentWillReceiveProps!=null&&d.componentWillReceiveProps(k,z),t.__v==n.__v||!d.__e&&d.shouldComponentUpdate!=null&&d.shouldComponentUpdate(k,d.__s,z)===!1){
-t.__v!=n.__v&&(d.props=k,d.state=d.__s,d.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(A){A&&(A.__=t)}),Er.push.apply(d.__h,d._sb),d._sb=[],d.__h.length&&a.push(d),i=Mo(n);break e}d.componentWillUpdate!=
+t.__v!=n.__v&&(d.props=k,d.state=d.__s,d.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(R){R&&(R.__=t)}),Nr.push.apply(d.__h,d._sb),d._sb=[],d.__h.length&&a.push(d),i=Mo(n);break e}d.componentWillUpdate!=
 null&&d.componentWillUpdate(k,d.__s,z),N&&d.componentDidUpdate!=null&&d.__h.push(function(){d.componentDidUpdate(w,y,x)})}if(d.context=z,d.props=k,d.__P=e,d.__e=!1,F=He.__r,re=0,N)d.state=d.__s,d.__d=
-!1,F&&F(t),m=d.render(d.props,d.state,d.context),Er.push.apply(d.__h,d._sb),d._sb=[];else do d.__d=!1,F&&F(t),m=d.render(d.props,d.state,d.context),d.state=d.__s;while(d.__d&&++re<25);d.state=d.__s,d.
-getChildContext!=null&&(o=In(In({},o),d.getChildContext())),N&&!b&&d.getSnapshotBeforeUpdate!=null&&(x=d.getSnapshotBeforeUpdate(w,y)),Z=m!=null&&m.type===Lr&&m.key==null?Ic(m.props.children):m,i=Lc(e,
-Ar(Z)?Z:[Z],t,n,o,s,r,a,i,c,u),d.base=t.__e,t.__u&=-161,d.__h.length&&a.push(d),O&&(d.__E=d.__=null)}catch(A){if(a.length=h,t.__v=null,c||r!=null){if(A.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
-i=i.nextSibling;r!=null&&(r[r.indexOf(i)]=null),t.__e=i}else if(r!=null)for(pe=r.length;pe--;)ia(r[pe])}else t.__e=n.__e;t.__k==null&&(t.__k=n.__k||[]),A.then||qc(t),He.__e(A,t,n)}}else r==null&&t.__v==
-n.__v?(t.__k=n.__k,t.__e=n.__e):i=t.__e=qh(n.__e,t,n,o,s,r,a,c,u);return(m=He.diffed)&&m(t),128&t.__u?void 0:i}function qc(e){e&&(e.__c&&(e.__c.__e=!0),e.__k&&e.__k.some(qc))}function Dc(e,t,n){for(var o=0;o<
-n.length;o++)fa(n[o],n[++o],n[++o]);He.__c&&He.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){He.__e(r,s.__v)}})}function Ic(e){return typeof e!="object"||e==
-null||e.__b>0?e:Ar(e)?e.map(Ic):e.constructor!==void 0?null:In({},e)}function qh(e,t,n,o,s,r,a,i,c){var u,m,h,d,b,w,y,x=n.props||Pr,O=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
+!1,F&&F(t),m=d.render(d.props,d.state,d.context),Nr.push.apply(d.__h,d._sb),d._sb=[];else do d.__d=!1,F&&F(t),m=d.render(d.props,d.state,d.context),d.state=d.__s;while(d.__d&&++re<25);d.state=d.__s,d.
+getChildContext!=null&&(o=In(In({},o),d.getChildContext())),N&&!b&&d.getSnapshotBeforeUpdate!=null&&(x=d.getSnapshotBeforeUpdate(w,y)),Z=m!=null&&m.type===Fr&&m.key==null?Wc(m.props.children):m,i=Fc(e,
+Lr(Z)?Z:[Z],t,n,o,s,r,a,i,c,u),d.base=t.__e,t.__u&=-161,d.__h.length&&a.push(d),O&&(d.__E=d.__=null)}catch(R){if(a.length=h,t.__v=null,c||r!=null){if(R.then){for(t.__u|=c?160:128;i&&i.nodeType==8&&i.nextSibling;)
+i=i.nextSibling;r!=null&&(r[r.indexOf(i)]=null),t.__e=i}else if(r!=null)for(pe=r.length;pe--;)ca(r[pe])}else t.__e=n.__e;t.__k==null&&(t.__k=n.__k||[]),R.then||Dc(t),He.__e(R,t,n)}}else r==null&&t.__v==
+n.__v?(t.__k=n.__k,t.__e=n.__e):i=t.__e=Dh(n.__e,t,n,o,s,r,a,c,u);return(m=He.diffed)&&m(t),128&t.__u?void 0:i}function Dc(e){e&&(e.__c&&(e.__c.__e=!0),e.__k&&e.__k.some(Dc))}function Ic(e,t,n){for(var o=0;o<
+n.length;o++)da(n[o],n[++o],n[++o]);He.__c&&He.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){He.__e(r,s.__v)}})}function Wc(e){return typeof e!="object"||e==
+null||e.__b>0?e:Lr(e)?e.map(Wc):e.constructor!==void 0?null:In({},e)}function Dh(e,t,n,o,s,r,a,i,c){var u,m,h,d,b,w,y,x=n.props||Er,O=t.props,k=t.type;if(k=="svg"?s="http://www.w3.org/2000/svg":k=="ma\
 th"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r!=null){for(u=0;u<r.length;u++)if((b=r[u])&&"setAttribute"in b==!!k&&(k?b.localName==k:b.nodeType==3)){e=b,r[u]=null;break}}
 if(e==null){if(k==null)return document.createTextNode(O);e=document.createElementNS(s,k,O.is&&O),i&&(He.__m&&He.__m(t,r),i=!1),r=null}if(k==null)x===O||i&&e.data==O||(e.data=O);else{if(r=k=="textarea"&&
 O.defaultValue!=null?null:r&&Rr.call(e.childNodes),!i&&r!=null)for(x={},u=0;u<e.attributes.length;u++)x[(b=e.attributes[u]).name]=b.value;for(u in x)b=x[u],u=="dangerouslySetInnerHTML"?h=b:u=="childre\
-n"||u in O||u=="value"&&"defaultValue"in O||u=="checked"&&"defaultChecked"in O||Tr(e,u,null,b,s);for(u in O)b=O[u],u=="children"?d=b:u=="dangerouslySetInnerHTML"?m=b:u=="value"?w=b:u=="checked"?y=b:i&&
-typeof b!="function"||x[u]===b||Tr(e,u,b,x[u],s);if(m)i||h&&(m.__html==h.__html||m.__html==e.innerHTML)||(e.innerHTML=m.__html),t.__k=[];else if(h&&(e.innerHTML=""),Lc(t.type=="template"?e.content:e,Ar(
-d)?d:[d],t,n,o,k=="foreignObject"?"http://www.w3.org/1999/xhtml":s,r,a,r?r[0]:n.__k&&Mo(n,0),i,c),r!=null)for(u=r.length;u--;)ia(r[u]);i&&k!="textarea"||(u="value",k=="progress"&&w==null?e.removeAttribute(
-"value"):w!=null&&(w!==e[u]||k=="progress"&&!w||k=="option"&&w!=x[u])&&Tr(e,u,w,x[u],s),u="checked",y!=null&&y!=e[u]&&Tr(e,u,y,x[u],s))}return e}function fa(e,t,n){try{if(typeof e=="function"){var o=typeof e.
-__u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){He.__e(s,n)}}function Wc(e,t,n){var o,s;if(He.unmount&&He.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||fa(o,null,t)),
-(o=e.__c)!=null){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(r){He.__e(r,t)}o.base=o.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&Wc(o[s],t,n||typeof e.type!="function");n||
-ia(e.__e),e.__c=e.__=e.__e=void 0}function Dh(e,t,n){return this.constructor(e,n)}function Bc(e,t,n){var o,s,r,a;t==document&&(t=document.documentElement),He.__&&He.__(e,t),s=(o=typeof n=="function")?
-null:n&&n.__k||t.__k,r=[],a=[],ua(t,e=(!o&&n||t).__k=ca(Lr,null,[e]),s||Pr,Pr,t.namespaceURI,!o&&n?[n]:s?null:t.firstChild?Rr.call(t.childNodes):null,r,!o&&n?n:s?s.__e:t.firstChild,o,a),Dc(r,e,a),e.props.
-children=null}Rr=Er.slice,He={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&!s.__)try{if((r=s.constructor)&&r.getDerivedStateFromError!=null&&(s.setState(r.getDerivedStateFromError(e)),a=s.__d),s.componentDidCatch!=
-null&&(s.componentDidCatch(e,o||{}),a=s.__d),a)return s.__E=s}catch(i){e=i}throw e}},Pc=0,Eh=function(e){return e!=null&&e.constructor===void 0},Cr.prototype.setState=function(e,t){var n;n=this.__s!=null&&
-this.__s!=this.state?this.__s:this.__s=In({},this.state),typeof e=="function"&&(e=e(In({},n),this.props)),e&&In(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),Oc(this))},Cr.prototype.forceUpdate=function(e){
-this.__v&&(this.__e=!0,e&&this.__h.push(e),Oc(this))},Cr.prototype.render=Lr,lo=[],Ec=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,Nc=function(e,t){return e.__v.
-__b-t.__v.__b},Nr.__r=0,sa=Math.random().toString(8),Or="__d"+sa,zs="__a"+sa,Rc=/(PointerCapture)$|Capture$/i,aa=0,ra=Cc(!1),la=Cc(!0),Nh=0;var Co,et,da,Hc,qr=0,Kc=[],dt=He,jc=dt.__b,zc=dt.__r,Uc=dt.diffed,Vc=dt.__c,Jc=dt.unmount,Gc=dt.__;function Us(e,t){dt.__h&&dt.__h(et,e,qr||t),qr=0;var n=et.__H||(et.__H={__:[],__h:[]});return e>=n.__.
-length&&n.__.push({}),n.__[e]}function W(e){return qr=1,Ih(Zc,e)}function Ih(e,t,n){var o=Us(Co++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Zc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],u=o.t(c,i);c!==
+n"||u in O||u=="value"&&"defaultValue"in O||u=="checked"&&"defaultChecked"in O||Or(e,u,null,b,s);for(u in O)b=O[u],u=="children"?d=b:u=="dangerouslySetInnerHTML"?m=b:u=="value"?w=b:u=="checked"?y=b:i&&
+typeof b!="function"||x[u]===b||Or(e,u,b,x[u],s);if(m)i||h&&(m.__html==h.__html||m.__html==e.innerHTML)||(e.innerHTML=m.__html),t.__k=[];else if(h&&(e.innerHTML=""),Fc(t.type=="template"?e.content:e,Lr(
+d)?d:[d],t,n,o,k=="foreignObject"?"http://www.w3.org/1999/xhtml":s,r,a,r?r[0]:n.__k&&Mo(n,0),i,c),r!=null)for(u=r.length;u--;)ca(r[u]);i&&k!="textarea"||(u="value",k=="progress"&&w==null?e.removeAttribute(
+"value"):w!=null&&(w!==e[u]||k=="progress"&&!w||k=="option"&&w!=x[u])&&Or(e,u,w,x[u],s),u="checked",y!=null&&y!=e[u]&&Or(e,u,y,x[u],s))}return e}function da(e,t,n){try{if(typeof e=="function"){var o=typeof e.
+__u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){He.__e(s,n)}}function Bc(e,t,n){var o,s;if(He.unmount&&He.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||da(o,null,t)),
+(o=e.__c)!=null){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(r){He.__e(r,t)}o.base=o.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&Bc(o[s],t,n||typeof e.type!="function");n||
+ca(e.__e),e.__c=e.__=e.__e=void 0}function Ih(e,t,n){return this.constructor(e,n)}function Hc(e,t,n){var o,s,r,a;t==document&&(t=document.documentElement),He.__&&He.__(e,t),s=(o=typeof n=="function")?
+null:n&&n.__k||t.__k,r=[],a=[],fa(t,e=(!o&&n||t).__k=ua(Fr,null,[e]),s||Er,Er,t.namespaceURI,!o&&n?[n]:s?null:t.firstChild?Rr.call(t.childNodes):null,r,!o&&n?n:s?s.__e:t.firstChild,o,a),Ic(r,e,a),e.props.
+children=null}Rr=Nr.slice,He={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&!s.__)try{if((r=s.constructor)&&r.getDerivedStateFromError!=null&&(s.setState(r.getDerivedStateFromError(e)),a=s.__d),s.componentDidCatch!=
+null&&(s.componentDidCatch(e,o||{}),a=s.__d),a)return s.__E=s}catch(i){e=i}throw e}},Ec=0,Nh=function(e){return e!=null&&e.constructor===void 0},Pr.prototype.setState=function(e,t){var n;n=this.__s!=null&&
+this.__s!=this.state?this.__s:this.__s=In({},this.state),typeof e=="function"&&(e=e(In({},n),this.props)),e&&In(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),Mc(this))},Pr.prototype.forceUpdate=function(e){
+this.__v&&(this.__e=!0,e&&this.__h.push(e),Mc(this))},Pr.prototype.render=Fr,lo=[],Nc=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,Ac=function(e,t){return e.__v.
+__b-t.__v.__b},Ar.__r=0,ra=Math.random().toString(8),Mr="__d"+ra,Us="__a"+ra,Rc=/(PointerCapture)$|Capture$/i,ia=0,la=Pc(!1),aa=Pc(!0),Ah=0;var Co,et,pa,jc,Dr=0,Yc=[],dt=He,zc=dt.__b,Uc=dt.__r,Vc=dt.diffed,Jc=dt.__c,Gc=dt.unmount,Qc=dt.__;function Vs(e,t){dt.__h&&dt.__h(et,e,Dr||t),Dr=0;var n=et.__H||(et.__H={__:[],__h:[]});return e>=n.__.
+length&&n.__.push({}),n.__[e]}function W(e){return Dr=1,Wh(Xc,e)}function Wh(e,t,n){var o=Vs(Co++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Xc(void 0,t),function(i){var c=o.__N?o.__N[0]:o.__[0],u=o.t(c,i);c!==
 u&&(o.__N=[u,o.__[1]],o.__c.setState({}))}],o.__c=et,!et.__f)){var s=function(i,c,u){if(!o.__c.__H)return!0;var m=!1,h=o.__c.props!==i;if(o.__c.__H.__.some(function(b){if(b.__N){m=!0;var w=b.__[0];b.__=
 b.__N,b.__N=void 0,w!==b.__[0]&&(h=!0)}}),r){var d=r.call(this,i,c,u);return m?d||h:d}return!m||h};et.__f=!0;var r=et.shouldComponentUpdate,a=et.componentWillUpdate;et.componentWillUpdate=function(i,c,u){
-if(this.__e){var m=r;r=void 0,s(i,c,u),r=m}a&&a.call(this,i,c,u)},et.shouldComponentUpdate=s}return o.__N||o.__}function Et(e,t){var n=Us(Co++,3);!dt.__s&&ma(n.__H,t)&&(n.__=e,n.u=t,et.__H.__h.push(n))}
-function Oe(e,t){var n=Us(Co++,4);!dt.__s&&ma(n.__H,t)&&(n.__=e,n.u=t,et.__h.push(n))}function de(e){return qr=5,je(function(){return{current:e}},[])}function je(e,t){var n=Us(Co++,7);return ma(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function Yc(e){var t=Us(Co++,10),n=W();return t.__=e,et.componentDidCatch||(et.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Wh(){for(var e;e=Kc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Fr),t.__h.some(pa),t.__h=[]}catch(n){t.__h=[],dt.__e(n,e.__v)}}}dt.__b=function(e){et=null,jc&&jc(e)},dt.__=function(e,t){
-e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),Gc&&Gc(e,t)},dt.__r=function(e){zc&&zc(e),Co=0;var t=(et=e.__c).__H;t&&(da===et?(t.__h=[],et.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
-(t.__h.some(Fr),t.__h.some(pa),t.__h=[],Co=0)),da=et},dt.diffed=function(e){Uc&&Uc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(Kc.push(t)!==1&&Hc===dt.requestAnimationFrame||((Hc=dt.requestAnimationFrame)||
-Bh)(Wh)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),da=et=null},dt.__c=function(e,t){t.some(function(n){try{n.__h.some(Fr),n.__h=n.__h.filter(function(o){return!o.__||pa(o)})}catch(o){t.
-some(function(s){s.__h&&(s.__h=[])}),t=[],dt.__e(o,n.__v)}}),Vc&&Vc(e,t)},dt.unmount=function(e){Jc&&Jc(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{Fr(o)}catch(s){t=s}}),n.__H=void 0,t&&
-dt.__e(t,n.__v))};var Qc=typeof requestAnimationFrame=="function";function Bh(e){var t,n=function(){clearTimeout(o),Qc&&cancelAnimationFrame(t),setTimeout(e)},o=setTimeout(n,35);Qc&&(t=requestAnimationFrame(
-n))}function Fr(e){var t=et,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),et=t}function pa(e){var t=et;e.__c=e.__(),et=t}function ma(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
-e[o]})}function Zc(e,t){return typeof t=="function"?t(e):t}var eu=new URL("../../api/v1/",import.meta.url),ha=`pogod ${eu.pathname}`,Hh=1e4,Po=new EventTarget,Ge={name:"",role:"",session:!1,tokens:!1},Wn=class extends Error{constructor(t,n,o=0){super(n),this.
-status=t,this.count=o}};function rt(e){return e instanceof Wn?e:new Wn(0,String(e))}function Ir(){return Ge.role==="read"||tt()}function tt(){return Ge.role==="operate"||Ge.role==="admin"}function le(e,t){
+if(this.__e){var m=r;r=void 0,s(i,c,u),r=m}a&&a.call(this,i,c,u)},et.shouldComponentUpdate=s}return o.__N||o.__}function Et(e,t){var n=Vs(Co++,3);!dt.__s&&ha(n.__H,t)&&(n.__=e,n.u=t,et.__H.__h.push(n))}
+function Oe(e,t){var n=Vs(Co++,4);!dt.__s&&ha(n.__H,t)&&(n.__=e,n.u=t,et.__h.push(n))}function de(e){return Dr=5,je(function(){return{current:e}},[])}function je(e,t){var n=Vs(Co++,7);return ha(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function Zc(e){var t=Vs(Co++,10),n=W();return t.__=e,et.componentDidCatch||(et.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Bh(){for(var e;e=Yc.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(qr),t.__h.some(ma),t.__h=[]}catch(n){t.__h=[],dt.__e(n,e.__v)}}}dt.__b=function(e){et=null,zc&&zc(e)},dt.__=function(e,t){
+e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),Qc&&Qc(e,t)},dt.__r=function(e){Uc&&Uc(e),Co=0;var t=(et=e.__c).__H;t&&(pa===et?(t.__h=[],et.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
+(t.__h.some(qr),t.__h.some(ma),t.__h=[],Co=0)),pa=et},dt.diffed=function(e){Vc&&Vc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(Yc.push(t)!==1&&jc===dt.requestAnimationFrame||((jc=dt.requestAnimationFrame)||
+Hh)(Bh)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),pa=et=null},dt.__c=function(e,t){t.some(function(n){try{n.__h.some(qr),n.__h=n.__h.filter(function(o){return!o.__||ma(o)})}catch(o){t.
+some(function(s){s.__h&&(s.__h=[])}),t=[],dt.__e(o,n.__v)}}),Jc&&Jc(e,t)},dt.unmount=function(e){Gc&&Gc(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{qr(o)}catch(s){t=s}}),n.__H=void 0,t&&
+dt.__e(t,n.__v))};var Kc=typeof requestAnimationFrame=="function";function Hh(e){var t,n=function(){clearTimeout(o),Kc&&cancelAnimationFrame(t),setTimeout(e)},o=setTimeout(n,35);Kc&&(t=requestAnimationFrame(
+n))}function qr(e){var t=et,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),et=t}function ma(e){var t=et;e.__c=e.__(),et=t}function ha(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
+e[o]})}function Xc(e,t){return typeof t=="function"?t(e):t}var tu=new URL("../../api/v1/",import.meta.url),$a=`pogod ${tu.pathname}`,jh=1e4,Po=new EventTarget,Ge={name:"",role:"",session:!1,tokens:!1},Wn=class extends Error{constructor(t,n,o=0){super(n),this.
+status=t,this.count=o}};function rt(e){return e instanceof Wn?e:new Wn(0,String(e))}function Wr(){return Ge.role==="read"||tt()}function tt(){return Ge.role==="operate"||Ge.role==="admin"}function le(e,t){
 let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,r])=>`${s}=${encodeURIComponent(String(r))}`).join("&");return o?`${e}?${o}`:e}function ae(...e){return e.map(encodeURIComponent).join(
-"/")}function Pn(e,t){let n=AbortSignal.timeout(Hh);return $a("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function ye(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await $a(
-e,t,o)}catch(s){if(rt(s).status!==419)throw s;return await _a(),$a(e,t,o)}}function ao(){Po.dispatchEvent(new Event("change"))}async function $a(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new Wn(400,
-'A browser cannot ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=ga();s&&o.set("Authorization",`Bearer ${s}`),e==="GET"?jh(o):(o.set("Content-Type","application/jso\
-n"),Ge.csrf_token&&o.set("X-CSRF-TOKEN",Ge.csrf_token));let r;try{r=await fetch(new URL(t,eu),{...n,method:e,headers:o})}catch{let c=e==="GET"?"":" The change may have been made: look before you try a\
+"/")}function Cn(e,t){let n=AbortSignal.timeout(jh);return ga("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function ye(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await ga(
+e,t,o)}catch(s){if(rt(s).status!==419)throw s;return await wa(),ga(e,t,o)}}function ao(){Po.dispatchEvent(new Event("change"))}async function ga(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new Wn(400,
+'A browser cannot ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=ba();s&&o.set("Authorization",`Bearer ${s}`),e==="GET"?zh(o):(o.set("Content-Type","application/jso\
+n"),Ge.csrf_token&&o.set("X-CSRF-TOKEN",Ge.csrf_token));let r;try{r=await fetch(new URL(t,tu),{...n,method:e,headers:o})}catch{let c=e==="GET"?"":" The change may have been made: look before you try a\
 gain.";throw new Wn(0,`The node does not answer.${c}`)}let a=await r.json().catch(()=>{});if(r.ok&&(a!==void 0||r.status===204))return a;[401,403].includes(r.status)&&t!=="session"&&Po.dispatchEvent(new Event(
-"refused"));let i=a?.detail??a?.message??`The answer (${r.status}) is not one of pogod's.`;throw new Wn(r.status,i,a?.count)}function jh(e){let t=`${Xc(16)}-${Xc(8)}`;e.set("traceparent",`00-${t}-00`),
-e.set("sentry-trace",`${t}-0`)}function Xc(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Dr="";function ga(){try{return localStorage.getItem(
-ha)??Dr}catch{return Dr}}function ba(e){Dr="";try{e?localStorage.setItem(ha,e):localStorage.removeItem(ha)}catch{Dr=e}}async function _a(){let e=ga();try{Ge=await Pn("session")}catch(t){if(rt(t).status!==
-401||!e)throw t;ga()===e&&ba(""),Ge=await Pn("session")}return Ge}async function tu(e){let t=await ye("POST","session",e);ba(t.secret)}async function nu(){try{await ye("DELETE","session")}finally{ba("")}}function M(e,t={}){return le(`#/${e}`,t)}function Qe({queue:e,id:t}){return M("job",{queue:e,id:t})}function wa(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
-fromEntries(new URLSearchParams(t))}}function we(e){let{view:t,params:n}=wa();return M(t,{...n,...e})}function io(e){location.hash=e}function Eo(e){location.replace(e)}function ou(){let[e,t]=W(wa);return Et(
-()=>{let n=()=>t(wa());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Vs(e){let t;return()=>t??=e()}var zh=Vs(()=>new Intl.NumberFormat("en")),Uh=Vs(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),su=Vs(()=>new Intl.DateTimeFormat(
-"en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),Vh=Vs(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),Jh=Vs(()=>new Intl.
-DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),ce="\u2013",C=e=>zh().format(e),Bn=e=>Uh().format(e);function nt(e){return e===null?ce:e>0&&e<.01?"<0.01":e>=100?C(Math.round(e)):String(Number(
+"refused"));let i=a?.detail??a?.message??`The answer (${r.status}) is not one of pogod's.`;throw new Wn(r.status,i,a?.count)}function zh(e){let t=`${eu(16)}-${eu(8)}`;e.set("traceparent",`00-${t}-00`),
+e.set("sentry-trace",`${t}-0`)}function eu(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Ir="";function ba(){try{return localStorage.getItem(
+$a)??Ir}catch{return Ir}}function _a(e){Ir="";try{e?localStorage.setItem($a,e):localStorage.removeItem($a)}catch{Ir=e}}async function wa(){let e=ba();try{Ge=await Cn("session")}catch(t){if(rt(t).status!==
+401||!e)throw t;ba()===e&&_a(""),Ge=await Cn("session")}return Ge}async function nu(e){let t=await ye("POST","session",e);_a(t.secret)}async function ou(){try{await ye("DELETE","session")}finally{_a("")}}function M(e,t={}){return le(`#/${e}`,t)}function Qe({queue:e,id:t}){return M("job",{queue:e,id:t})}function ya(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
+fromEntries(new URLSearchParams(t))}}function we(e){let{view:t,params:n}=ya();return M(t,{...n,...e})}function io(e){location.hash=e}function Eo(e){location.replace(e)}function su(){let[e,t]=W(ya);return Et(
+()=>{let n=()=>t(ya());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Js(e){let t;return()=>t??=e()}var Uh=Js(()=>new Intl.NumberFormat("en")),Vh=Js(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),ru=Js(()=>new Intl.DateTimeFormat(
+"en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),Jh=Js(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),Gh=Js(()=>new Intl.
+DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),ce="\u2013",C=e=>Uh().format(e),Bn=e=>Vh().format(e);function nt(e){return e===null?ce:e>0&&e<.01?"<0.01":e>=100?C(Math.round(e)):String(Number(
 e.toFixed(e>=10?1:2)))}function q(e,t,n=`${t}s`){return`${C(e)} ${e===1?t:n}`}function Yt(e){let t=Math.min(Math.floor(Math.log2(Math.max(e,1))/10),4);return`${nt(e/1024**t)} ${["B","KiB","MiB","GiB",
 "TiB"][t]}`}function No(e){return e>0&&e<.01?"<1%":`${Math.floor(e*100+1e-9)}%`}function se(e){return e===null?ce:e<.001?"<1 ms":e<.9995?`${nt(Math.round(e*1e4)/10)} ms`:e<59.95?`${nt(Math.round(e*10)/
 10)} s`:Pe(Math.round(e))}function Pe(e){let t=Math.max(Math.floor(e),0),n=(o,s,r,a)=>{let i=Math.floor(t%o/r);return`${Math.floor(t/o)} ${s}${i&&t<10*o?` ${i} ${a}`:""}`};return t<60?`${t} s`:t<3600?
-n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var ya=0;function ru(e){let t=Date.parse(e)-Date.now();Math.abs(t-ya)>3e3&&(ya=t)}var lt=()=>(Date.now()+ya)/1e3,E=e=>Date.parse(e)/
-1e3,at=e=>Pe(lt()-E(e));function Hn(e){let t=lt()-E(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Pe(t).split(" ",2).join(" ")} ago`:`in ${Pe(t>-60?-t:Math.floor(-t/60)*60)}`}var Wr=()=>su().formatToParts().
-find(({type:e})=>e==="timeZoneName")?.value??"",Se=e=>su().format(e*1e3),Js=e=>Vh().format(e*1e3),lu=e=>Jh().format(e*1e3);function he(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
-1):e;return/[.!?]$/.test(t)||!t?t:`${t}.`}function Zt(e){return e.split(`
-`,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}var St={ready:"Ready",delayed:"Delayed",reserved:"Running",failed:"Failed",completed:"Completed"};var Gh=1e4,Qh=350,va=!1,ka=0,Gs=()=>history.state??{};function Br(e){history.replaceState({...Gs(),...e},"")}function au(e,t){let n=de(null),o=de(t);return Oe(()=>(o.current!==t&&(n.current?.contains(
-document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Gs().top===void 0?void 0:Kh(Gs())),[e]),n}function Kh({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
-a),s=setTimeout(r,Gh);function r(){va=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:u})=>u===
-t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}va=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function Yh({
-target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Br({top:scrollY,link:t.closest("main")?t.hash:void 0})}function Zh(){clearTimeout(ka),va||(ka=setTimeout(()=>Br({top:scrollY,link:void 0}),
-Qh))}history.scrollRestoration="manual";addEventListener("click",Yh);addEventListener("scroll",Zh,{passive:!0});addEventListener("popstate",()=>clearTimeout(ka));var be=2e3,Te=5e3,ze=15e3;function xa(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
+n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var va=0;function lu(e){let t=Date.parse(e)-Date.now();Math.abs(t-va)>3e3&&(va=t)}var lt=()=>(Date.now()+va)/1e3,E=e=>Date.parse(e)/
+1e3,at=e=>Pe(lt()-E(e));function Hn(e){let t=lt()-E(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Pe(t).split(" ",2).join(" ")} ago`:`in ${Pe(t>-60?-t:Math.floor(-t/60)*60)}`}var Br=()=>ru().formatToParts().
+find(({type:e})=>e==="timeZoneName")?.value??"",Se=e=>ru().format(e*1e3),Gs=e=>Jh().format(e*1e3),au=e=>Gh().format(e*1e3);function he(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
+1):e;return/[.!?]$/.test(t)||!t?t:`${t}.`}function Pn(e){return e.split(`
+`,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}function fs(e){return Pn(e).replace(/^(?:\w+\\)+(?=\w+(?:: | in |$))/,"")}var St={ready:"Ready",delayed:"De\
+layed",reserved:"Running",failed:"Failed",completed:"Completed"};var Qh=1e4,Kh=350,ka=!1,xa=0,Qs=()=>history.state??{};function Hr(e){history.replaceState({...Qs(),...e},"")}function iu(e,t){let n=de(null),o=de(t);return Oe(()=>(o.current!==t&&(n.current?.contains(
+document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Qs().top===void 0?void 0:Yh(Qs())),[e]),n}function Yh({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
+a),s=setTimeout(r,Qh);function r(){ka=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:u})=>u===
+t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}ka=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function Zh({
+target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Hr({top:scrollY,link:t.closest("main")?t.hash:void 0})}function Xh(){clearTimeout(xa),ka||(xa=setTimeout(()=>Hr({top:scrollY,link:void 0}),
+Kh))}history.scrollRestoration="manual";addEventListener("click",Zh);addEventListener("scroll",Xh,{passive:!0});addEventListener("popstate",()=>clearTimeout(xa));var be=2e3,Te=5e3,ze=15e3;function Sa(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
 (o=setTimeout(s,t,!1))}let r=()=>s(!0),a=()=>document.hidden||s(!1);return Po.addEventListener("change",r),document.addEventListener("visibilitychange",a),s(!0),()=>{clearTimeout(o),n.abort(),Po.removeEventListener(
-"change",r),document.removeEventListener("visibilitychange",a)}}var Xh=0;function Sa(e){Oe(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((Xh+=n)>0));return t(Number(e)),
-()=>t(-Number(e))},[e])}function B(e,t){let[n,o]=W({});return Sa(e!==""&&n.path!==e),Oe(()=>{if(e)return xa(async s=>{try{let r=await Pn(e,s);s.aborted||o({path:e,data:r})}catch(r){if(s.aborted)return;
-let a=rt(r);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:a}))}},t)},[e,t]),e?n:{}}function iu(){let[,e]=W(0);Oe(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
-t)},[])}function fs(e){return e?matchMedia("(hover: hover)").matches&&e.matches(":hover")||!!e.querySelector(":focus-visible"):!1}var uu=function(e,t,n,o){var s;t[0]=0;for(var r=1;r<t.length;r++){var a=t[r++],i=t[r]?(t[0]|=a?1:2,n[t[r++]]):t[++r];a===3?o[0]=i:a===4?o[1]=Object.assign(o[1]||{},i):a===5?(o[1]=o[1]||{})[t[++r]]=i:a===
-6?o[1][t[++r]]+=i+"":a?(s=e.apply(i,uu(e,i,n,["",null])),o.push(s),i[0]?t[0]|=2:(t[r-2]=0,t[r]=s)):o.push(i)}return o},cu=new Map;function fu(e){var t=cu.get(this);return t||(t=new Map,cu.set(this,t)),
-(t=uu(this,t.get(e)||(t.set(e,t=(function(n){for(var o,s,r=1,a="",i="",c=[0],u=function(d){r===1&&(d||(a=a.replace(/^\s*\n\s*|\s*\n\s*$/g,"")))?c.push(0,d,a):r===3&&(d||a)?(c.push(3,d,a),r=2):r===2&&a===
+"change",r),document.removeEventListener("visibilitychange",a)}}var e$=0;function Ta(e){Oe(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((e$+=n)>0));return t(Number(e)),
+()=>t(-Number(e))},[e])}function B(e,t){let[n,o]=W({});return Ta(e!==""&&n.path!==e),Oe(()=>{if(e)return Sa(async s=>{try{let r=await Cn(e,s);s.aborted||o({path:e,data:r})}catch(r){if(s.aborted)return;
+let a=rt(r);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:a}))}},t)},[e,t]),e?n:{}}function cu(){let[,e]=W(0);Oe(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
+t)},[])}function ds(e){return e?matchMedia("(hover: hover)").matches&&e.matches(":hover")||!!e.querySelector(":focus-visible"):!1}var fu=function(e,t,n,o){var s;t[0]=0;for(var r=1;r<t.length;r++){var a=t[r++],i=t[r]?(t[0]|=a?1:2,n[t[r++]]):t[++r];a===3?o[0]=i:a===4?o[1]=Object.assign(o[1]||{},i):a===5?(o[1]=o[1]||{})[t[++r]]=i:a===
+6?o[1][t[++r]]+=i+"":a?(s=e.apply(i,fu(e,i,n,["",null])),o.push(s),i[0]?t[0]|=2:(t[r-2]=0,t[r]=s)):o.push(i)}return o},uu=new Map;function du(e){var t=uu.get(this);return t||(t=new Map,uu.set(this,t)),
+(t=fu(this,t.get(e)||(t.set(e,t=(function(n){for(var o,s,r=1,a="",i="",c=[0],u=function(d){r===1&&(d||(a=a.replace(/^\s*\n\s*|\s*\n\s*$/g,"")))?c.push(0,d,a):r===3&&(d||a)?(c.push(3,d,a),r=2):r===2&&a===
 "..."&&d?c.push(4,d,0):r===2&&a&&!d?c.push(5,0,!0,a):r>=5&&((a||!d&&r===5)&&(c.push(r,0,a,s),r=6),d&&(c.push(r,d,0,s),r=6)),a=""},m=0;m<n.length;m++){m&&(r===1&&u(),u(m));for(var h=0;h<n[m].length;h++)
 o=n[m][h],r===1?o==="<"?(u(),c=[c],r=3):a+=o:r===4?a==="--"&&o===">"?(r=1,a=""):a=o+a[0]:i?o===i?i="":a+=o:o==='"'||o==="'"?i=o:o===">"?(u(),r=1):r&&(o==="="?(r=5,s=a,a=""):o==="/"&&(r<5||n[m][h+1]===
 ">")?(u(),r===3&&(c=c[0]),r=c,(c=c[0]).push(2,0,r),r=0):o===" "||o==="	"||o===`
-`||o==="\r"?(u(),r=2):a+=o),r===3&&a==="!--"&&(r=4,c=c[0])}return u(),c})(e)),t),arguments,[])).length>1?t:t[0]}var l=fu.bind(ca);var e$={overview:"M1.5 8.5h3l2-5.5 3 10 2-4.5h3",pages:"M2 3h12v10H2zM2 6h12M4.25 4.5h.01",queues:"M2.5 4h11M2.5 8h8M2.5 12h5",jobs:"M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",names:"M2.5 2.5h5l6 6-5 5-6-6zM5.\
+`||o==="\r"?(u(),r=2):a+=o),r===3&&a==="!--"&&(r=4,c=c[0])}return u(),c})(e)),t),arguments,[])).length>1?t:t[0]}var l=du.bind(ua);var t$={overview:"M1.5 8.5h3l2-5.5 3 10 2-4.5h3",pages:"M2 3h12v10H2zM2 6h12M4.25 4.5h.01",queues:"M2.5 4h11M2.5 8h8M2.5 12h5",jobs:"M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",names:"M2.5 2.5h5l6 6-5 5-6-6zM5.\
 5 5.5h.01",batches:"M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",schedules:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 5v3l2 1.5",locks:"M3.5 7h9v6.5h-9zM5.5 7V5a2.5 2.5 0 015 0v2M8 9.75v1",workers:"M4 4h8v8H4zM\
 6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5",channels:"M8 8h.01M5.5 5.5a3.5 3.5 0 000 5M10.5 5.5a3.5 3.5 0 010 5M3.4 3.4a6.5 6.5 0 000 9.2M12.6 3.4a6.5 6.5 0 01\
 0 9.2",cluster:"M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11zM5 4.75h.01M5 11.25h.01",good:"M8 2a6 6 0 100 12A6 6 0 008 2zM5.5 8.2l1.8 1.8 3.2-3.8",warn:"M8 2.2l6.3 11H1.7zM8 6.5v3M8 11.4h.01",bad:"M8 2a6 6 \
 0 100 12A6 6 0 008 2zM8 5v3.5M8 10.8h.01",calm:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5.2h.01",close:"M4.5 4.5l7 7M11.5 4.5l-7 7",delete:"M3 4.5h10M6.5 4.5v-2h3v2M4.5 4.5l.5 9h6l.5-9",theme:"M8 2a\
-6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function zt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${e$[e]} /></svg>`}var Hr=()=>{},du=()=>{};function jn(e){du({content:e})}function co(e){Hr(e)}function pu(){let[e,t]=W(void 0),[n,o]=W(void 0),s=de(null);[Hr,du]=[t,o],Et(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
+6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function zt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${t$[e]} /></svg>`}var jr=()=>{},pu=()=>{};function jn(e){pu({content:e})}function co(e){jr(e)}function mu(){let[e,t]=W(void 0),[n,o]=W(void 0),s=de(null);[jr,pu]=[t,o],Et(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
 return()=>clearTimeout(i)},[e]);let r=()=>s.current?.close();return Oe(()=>(n&&s.current?.showModal(),addEventListener("hashchange",r),()=>removeEventListener("hashchange",r)),[n]),l`<dialog ref=${s} aria-labelledby="question" onClose=${()=>s.
 current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<div class="messages" role="status">
@@ -115,7 +116,7 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 					<${zt} name="close" />
 				</button>
 			</div>`}
-		</div>`}function ot({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=W(!1);if(!tt())return null;async function c(){if(!a){i(!0);try{Hr(await n())}catch(m){Hr({text:he(rt(m).message),bad:!0})}i(
+		</div>`}function ot({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=W(!1);if(!tt())return null;async function c(){if(!a){i(!0);try{jr(await n())}catch(m){jr({text:he(rt(m).message),bad:!0})}i(
 !1),ao()}}let u=m=>l`<h2 id="question">${o?.[0]}</h2>
 		<p>${o?.[1]}</p>
 		<div class="actions">
@@ -124,7 +125,7 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		</div>`;return l`<button class=${s} aria-label=${t&&`${e} ${t}`} title=${r?e:void 0}
 			aria-disabled=${a} onClick=${o?()=>jn(u):c}>
 		${r??e}
-	</button>`}function Qs({kind:e,name:t,paused:n,style:o}){return l`<${ot} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await ye("POST",ae(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
+	</button>`}function Ks({kind:e,name:t,paused:n,style:o}){return l`<${ot} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await ye("POST",ae(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
  ${t}. What runs now will finish.`})} style=${o} />`}function $e({title:e,above:t,badge:n,children:o}){return Et(()=>{document.title=`${e} \xB7 ${Ge.application?.name??"pogod"}`},[e]),l`<header class="heading">
 		<div class="title">
 			${t&&l`<a class="above" href=${t[1]}>${t[0]}</a>`}
@@ -140,21 +141,21 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 	<//>`}function ie({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function ee({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function G({
 tone:e,children:t}){return l`<div class="callout ${e}"><${zt} name=${e} /><div>${t}</div></div>`}function te({of:e}){return e.problem?l`<${G} tone="bad">${he(e.problem.message)}<//>`:l`<div class="loading"></div>`}
 function ue({at:e}){return e?l`<time datetime=${e} title=${Se(E(e))}>${Hn(e)}</time>`:ce}function ft({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
-slice(0,t)}</span>${e.slice(t)}</bdi>`}function mu({tags:e}){return e.map(t=>l`<a class="tag" href=${M("jobs",{tag:t})}>${t}</a>`)}function zn({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
-l`<a class="count ${o??""}" href=${t} aria-label="${C(e)} ${n}">${C(e)}</a>`}function Xt({rows:e}){let t=e.filter(([,n])=>n||n===0);return l`<dl class="facts">${t.map(([n,o])=>l`<dt>${n}</dt><dd>${o}</dd>`)}</dl>`}
-function Ro({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function En({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
+slice(0,t)}</span>${e.slice(t)}</bdi>`}function hu({tags:e}){return e.map(t=>l`<a class="tag" href=${M("jobs",{tag:t})}>${t}</a>`)}function zn({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
+l`<a class="count ${o??""}" href=${t} aria-label="${C(e)} ${n}">${C(e)}</a>`}function Zt({rows:e}){let t=e.filter(([,n])=>n||n===0);return l`<dl class="facts">${t.map(([n,o])=>l`<dt>${n}</dt><dd>${o}</dd>`)}</dl>`}
+function Ao({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function En({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
 		${t.map(([s,r])=>l`
 			<a href=${we({[n]:s,from:""})} aria-current=${s===o}>${r}</a>
 		`)}
 	</div>`}function Tt({label:e,param:t="match",page:n="from",value:o=""}){let[s,r]=W(o),a=de(0);Et(()=>r(c=>c.trim()===o?c:o),[o]),Et(()=>()=>clearTimeout(a.current),[]);function i({currentTarget:{value:c}}){
 r(c),clearTimeout(a.current);let u=Object.fromEntries([n].flat().map(m=>[m,""]));a.current=setTimeout(()=>Eo(we({[t]:c.trim(),...u})),150)}return l`<input type="search" aria-label=${e} placeholder=${e} value=${s} onInput=${i} />`}
-function ds(e,t=""){return e.toLowerCase().includes(t.toLowerCase())}function Ao(e){try{return e(localStorage)??null}catch{return null}}var Oa=new URL("icon.svg",import.meta.url).href,t$=new Map([["pages","pages"],["schedules","schedules"],["locks","locks"],["channels","websockets"]]);function hu({entry:e,overview:t,away:n,onSignOut:o}){
+function ps(e,t=""){return e.toLowerCase().includes(t.toLowerCase())}function Ro(e){try{return e(localStorage)??null}catch{return null}}var Ma=new URL("icon.svg",import.meta.url).href,n$=new Map([["pages","pages"],["schedules","schedules"],["locks","locks"],["channels","websockets"]]);function $u({entry:e,overview:t,away:n,onSignOut:o}){
 let s=de(null);Oe(()=>{let h=s.current?.querySelector("[aria-current]");s.current?.scrollTo((h?.offsetLeft??0)-100,0)},[e,!t]);let r=t?.troubled_tasks?.total??0,a=[["","Overview"],["pages","Pages",t?.
 pages.failing,"failed lately"],["queues","Queues"],["jobs","Jobs",t?.jobs.failed,"failed"],["names","Job classes"],["batches","Batches"],["schedules","Schedules",t&&t.schedules.failing_total+r,"failin\
-g"],["locks","Locks"],["workers","Workers"],["channels","Channels"],["cluster","Cluster",t?.nodes.down.length,"down"]],{application:i}=Ge,c=a.filter(([h,,d])=>h===e||d||n$(h,t)),u=Ge.name==="anyone"?t?.
-node.mode:Ge.name,m=()=>nu().then(o,o);return l`<nav class="navigation" aria-label="Views">
+g"],["locks","Locks"],["workers","Workers"],["channels","Channels"],["cluster","Cluster",t?.nodes.down.length,"down"]],{application:i}=Ge,c=a.filter(([h,,d])=>h===e||d||o$(h,t)),u=Ge.name==="anyone"?t?.
+node.mode:Ge.name,m=()=>ou().then(o,o);return l`<nav class="navigation" aria-label="Views">
 		<a class="brand" href=${M("")}>
-			<img src=${Oa} alt="" width="24" height="24" />
+			<img src=${Ma} alt="" width="24" height="24" />
 			<span>${i?.name??"pogod"}</span>
 		</a>
 		<ul ref=${s}>
@@ -177,13 +178,13 @@ node.mode:Ge.name,m=()=>nu().then(o,o);return l`<nav class="navigation" aria-lab
 				`}
 			</div>
 			${Ge.session&&l`<button class="link" onClick=${m}>Sign out</button>`}
-			<${o$} />
+			<${s$} />
 		</div>
-	</nav>`}function n$(e,t){if(e==="batches")return!!Ge.batches;let n=t$.get(e);return!n||!!t&&(t.uses?.[n]??!0)}var Ta="pogod theme",Ma=matchMedia("(prefers-color-scheme: dark)");function $u(e){document.
-documentElement.dataset.theme=e??(Ma.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var gu=()=>$u(Ao(e=>e.getItem(Ta)));Ma.addEventListener("change",gu);gu();function o$(){let[,e]=W(""),t=document.
-documentElement.dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===Ma.matches;Ao(s=>o?s.removeItem(Ta):s.setItem(Ta,t)),$u(t),e(t)}return l`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
+	</nav>`}function o$(e,t){if(e==="batches")return!!Ge.batches;let n=n$.get(e);return!n||!!t&&(t.uses?.[n]??!0)}var Oa="pogod theme",Ca=matchMedia("(prefers-color-scheme: dark)");function gu(e){document.
+documentElement.dataset.theme=e??(Ca.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var bu=()=>gu(Ro(e=>e.getItem(Oa)));Ca.addEventListener("change",bu);bu();function s$(){let[,e]=W(""),t=document.
+documentElement.dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===Ca.matches;Ro(s=>o?s.removeItem(Oa):s.setItem(Oa,t)),gu(t),e(t)}return l`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
 		<${zt} name="theme" />
-	</button>`}function ve({label:e,columns:t,rows:n,id:o,order:s}){let r=t.filter(h=>h!==!1),a=de(null),i=de(new Map),c=h=>i.current.get(o(h))??i.current.size,u=fs(a.current)?[...n].sort((h,d)=>c(h)-c(d)):n;i.current=
+	</button>`}function ve({label:e,columns:t,rows:n,id:o,order:s}){let r=t.filter(h=>h!==!1),a=de(null),i=de(new Map),c=h=>i.current.get(o(h))??i.current.size,u=ds(a.current)?[...n].sort((h,d)=>c(h)-c(d)):n;i.current=
 new Map(u.map((h,d)=>[o(h),d]));let m=r.map(h=>l`
 		<th scope="col" class=${h.style} aria-sort=${h.order&&h.order===s?"descending":void 0}>
 			${h.order?l`<a href=${we({order:h.order})}>${h.title}</a>`:l`<span>${h.title}</span>`}
@@ -197,7 +198,7 @@ new Map(u.map((h,d)=>[o(h),d]));let m=r.map(h=>l`
 				${r.map(d=>l`<td class=${d.style}>${d.cell(h)}</td>`)}
 			</tr>`)}
 		</tbody>
-	</table>`}var it=50;function Nt(e){return/^\d{1,9}$/.test(e.from??"")?Number(e.from):0}function Rt({from:e,total:t,param:n="from",size:o=it}){if(t<=o&&e===0)return null;let s=Math.min(e+o,t);return l`<footer>
+	</table>`}var it=50;function Nt(e){return/^\d{1,9}$/.test(e.from??"")?Number(e.from):0}function At({from:e,total:t,param:n="from",size:o=it}){if(t<=o&&e===0)return null;let s=Math.min(e+o,t);return l`<footer>
 		<span>${C(Math.min(e+1,s))} to ${C(s)} of ${C(t)}</span>
 		<div class="actions">
 			${e>0&&l`
@@ -205,16 +206,16 @@ new Map(u.map((h,d)=>[o(h),d]));let m=r.map(h=>l`
 			`}
 			${s<t&&l`<a class="button" href=${we({[n]:s})}>Next</a>`}
 		</div>
-	</footer>`}function bu({cancelled_at:e,finished_at:t,pending:n,failed:o}){return e?["Cancelled","warn"]:o>0&&n<=o?["Failed","bad"]:t?["Finished","good"]:["Running","accent"]}function s$({batch:{id:e,name:t,cancelled_at:n,
+	</footer>`}function _u({cancelled_at:e,finished_at:t,pending:n,failed:o}){return e?["Cancelled","warn"]:o>0&&n<=o?["Failed","bad"]:t?["Finished","good"]:["Running","accent"]}function r$({batch:{id:e,name:t,cancelled_at:n,
 finished_at:o}}){let s=async()=>(await ye("POST",ae("batches",e,"cancel")),{text:"Cancelled the batch."}),r=[`Cancel the batch ${t||e}?`,"Its jobs still start, and can see that it is cancelled."];return!n&&
 !o&&l`
 		<${ot} verb="Cancel" of="the batch ${t||e}" style="small" act=${s} ask=${r} />
-	`}function _u({params:e}){let t=B(Ge.batches?le("batches",{match:e.match,cursor:e.from}):"",Te),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
+	`}function wu({params:e}){let t=B(Ge.batches?le("batches",{match:e.match,cursor:e.from}):"",Te),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
 				<a class="row" href=${M("jobs",{tag:a.tag})}>${a.name||a.id}</a>
-				<${ie} tone=${bu(a)[1]}>${bu(a)[0]}<//>
+				<${ie} tone=${_u(a)[1]}>${_u(a)[0]}<//>
 			</div>`},{title:"Progress",style:"w11 medium",cell:a=>l`<progress aria-label="Progress" max="100" value=${a.progress}></progress>`},{title:"Completed",style:"number w8",cell:a=>`${C(a.total-a.pending)}\
  of ${C(a.total)}`},{title:"Failed",style:"number w5",cell:a=>l`<${zn} n=${a.failed} tone="bad" label="failed"
-				href=${M("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${ue} at=${a.created_at} />`},tt()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${s$} batch=${a} />`}];
+				href=${M("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${ue} at=${a.created_at} />`},tt()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${r$} batch=${a} />`}];
 if(!Ge.batches)return l`<${$e} title="Batches" />
 			<${L}>
 				<${ee} title="Batches belong to Laravel">
@@ -237,31 +238,31 @@ if(!Ge.batches)return l`<${$e} title="Batches" />
 					${o&&l`<a class="button" href=${we({from:o})}>Older</a>`}
 				</div>
 			</footer>`}
-		<//>`}var Un=e=>e.name||e.id;function ps(){let{data:e}=B("nodes",ze*4);return t=>e?.nodes.find(n=>n.id===t)?.name||t}function wu(){let e=B("nodes",be),t=e.data?.nodes;return l`<${$e} title="Cluster" />
+		<//>`}var Un=e=>e.name||e.id;function ms(){let{data:e}=B("nodes",ze*4);return t=>e?.nodes.find(n=>n.id===t)?.name||t}function yu(){let e=B("nodes",be),t=e.data?.nodes;return l`<${$e} title="Cluster" />
 		${t?l`
-			<${r$} nodes=${t} />
-			<div class="nodes">${t.map(n=>l`<${a$} key=${n.id} node=${n} />`)}</div>
-		`:l`<${te} of=${e} />`}`}function r$({nodes:e}){let t=e.filter(a=>a.voter),n=e.filter(a=>!a.up).map(Un),o=t.filter(a=>a.up).length-(Math.floor(t.length/2)+1);if(e.length===1)return l`<${G} tone="calm">
+			<${l$} nodes=${t} />
+			<div class="nodes">${t.map(n=>l`<${i$} key=${n.id} node=${n} />`)}</div>
+		`:l`<${te} of=${e} />`}`}function l$({nodes:e}){let t=e.filter(a=>a.voter),n=e.filter(a=>!a.up).map(Un),o=t.filter(a=>a.up).length-(Math.floor(t.length/2)+1);if(e.length===1)return l`<${G} tone="calm">
 			<b>One node.</b> With three, any one may fail. <code>pogod cluster init</code> is the first step.
 		<//>`;let s=n.length?`${n.join(", ")} ${n.length>1?"are":"is"} down.`:`All ${e.length} nodes are up.`;if(o<0||!e.some(a=>a.leader))return l`<${G} tone="bad">
 			<b>${s}</b> There is no leader, and nothing can change until most voting nodes reach each other.
 		<//>`;let r=o?`${q(o,n.length?"more voting node":"voting node")} may fail.`:"It stops if a further voting node fails.";return l`<${G} tone=${n.length?"warn":"good"}>
 		<b>${s}</b> ${n.length>0&&"The cluster goes on. "}${r}
-	<//>`}var Ca=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function l$(e){return e===null?ce:Ca(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${se(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function a$({
+	<//>`}var Pa=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function a$(e){return e===null?ce:Pa(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${se(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function i$({
 node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${ie} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${ue} at=${e.
-last_heard_at} />`],["Behind by",e.lag?q(e.lag,"change"):"nothing"],["Clock",n&&l$(e.clock_offset_ms)],["Round trip",n&&!e.self&&se(e.round_trip_ms/1e3)],["Free disk",r&&Ca(r.low_space,Yt(r.disk_free_bytes))],
-["Data and log",r&&`${Yt(r.file_bytes)} and ${Yt(r.log_bytes)}`],["A write takes",r&&Ca(r.slow,r.sync_median_ms?se(r.sync_median_ms/1e3):ce)],["WebSockets",t?.hub&&C(t.hub.connections)],["Up for",t&&at(
+last_heard_at} />`],["Behind by",e.lag?q(e.lag,"change"):"nothing"],["Clock",n&&a$(e.clock_offset_ms)],["Round trip",n&&!e.self&&se(e.round_trip_ms/1e3)],["Free disk",r&&Pa(r.low_space,Yt(r.disk_free_bytes))],
+["Data and log",r&&`${Yt(r.file_bytes)} and ${Yt(r.log_bytes)}`],["A write takes",r&&Pa(r.slow,r.sync_median_ms?se(r.sync_median_ms/1e3):ce)],["WebSockets",t?.hub&&C(t.hub.connections)],["Up for",t&&at(
 t.started_at)],["Version",t?.version],["Address",e.address],["Id",l`<code>${e.id}</code>`]];return l`<${L} title=${l`${Un(e)} ${s}`} aside=${e.self&&"shows this page"}>
 		${t?.notes.map(i=>l`<${G} tone="warn">${he(i)}<//>`)}
 		${n&&e.error&&l`<${G} tone="warn">${he(e.error)}<//>`}
-		<${Xt} rows=${a} />
-	<//>`}function i$({effect:e,key:t,app:n,subject:o,node:s}){let r=[`node ${Un(s)}`,`app ${n}`,o].filter(Boolean).join(" \xB7 ");return l`<p class="remark">${he(e)} ${t&&l`Raise <code>${t}</code>.`}</p>
-		<p class="muted"><bdi>${r}</bdi></p>`}var c$=[{title:"What happened",cell:i$},{title:"Times",style:"number w6",cell:e=>C(e.count)},{title:"Last",style:"w7 small",cell:e=>l`<${ue} at=${e.last_at} />`}];
-function yu(){let{data:e}=B("nodes",Te),t=(e?.nodes??[]).flatMap(n=>(n.report?.hub?.limits??[]).map(o=>({...o,node:n}))).sort((n,o)=>Date.parse(o.last_at)-Date.parse(n.last_at));return t.length>0&&l`<${L} title="Limits reached" aside="since each node started">
-		<${ve} label="Limits reached" columns=${c$} rows=${t}
+		<${Zt} rows=${a} />
+	<//>`}function c$({effect:e,key:t,app:n,subject:o,node:s}){let r=[`node ${Un(s)}`,`app ${n}`,o].filter(Boolean).join(" \xB7 ");return l`<p class="remark">${he(e)} ${t&&l`Raise <code>${t}</code>.`}</p>
+		<p class="muted"><bdi>${r}</bdi></p>`}var u$=[{title:"What happened",cell:c$},{title:"Times",style:"number w6",cell:e=>C(e.count)},{title:"Last",style:"w7 small",cell:e=>l`<${ue} at=${e.last_at} />`}];
+function vu(){let{data:e}=B("nodes",Te),t=(e?.nodes??[]).flatMap(n=>(n.report?.hub?.limits??[]).map(o=>({...o,node:n}))).sort((n,o)=>Date.parse(o.last_at)-Date.parse(n.last_at));return t.length>0&&l`<${L} title="Limits reached" aside="since each node started">
+		<${ve} label="Limits reached" columns=${u$} rows=${t}
 			id=${n=>`${n.node.id} ${n.name}`} />
-	<//>`}var u$=[{title:"Channel",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Kind",style:"w7 small muted",cell:({kind:e})=>e},{title:"Users",style:"number w6 small",cell:({users:e})=>e===null?l`<span class="faint">${ce}</span>`:
-C(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>C(e)}];function vu({params:e}){let t=B("apps",Te),n=t.data?.apps??[],o=n.find(({id:m})=>m===e.app)??n.at(0),s=B(o?le(ae("apps",o.id,
+	<//>`}var f$=[{title:"Channel",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Kind",style:"w7 small muted",cell:({kind:e})=>e},{title:"Users",style:"number w6 small",cell:({users:e})=>e===null?l`<span class="faint">${ce}</span>`:
+C(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>C(e)}];function ku({params:e}){let t=B("apps",Te),n=t.data?.apps??[],o=n.find(({id:m})=>m===e.app)??n.at(0),s=B(o?le(ae("apps",o.id,
 "channels"),{match:e.match,limit:100}):"",Te),{channels:r,total:a=0,unanswered:i=[]}=s.data??{},c=e.match?"No channel has such a name":"No channel has a subscriber",u=o&&l`
 		<${L} title=${o.id} aside="${q(o.connections,"connection")} · ${q(o.channels,"channel")}">
 			${!r&&l`<${te} of=${s} />`}
@@ -269,7 +270,7 @@ C(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>C(e)}];func
 				A channel shows here while a browser is subscribed to it.
 			<//>`}
 			${!!r?.length&&l`
-				<${ve} label="Channels" columns=${u$} rows=${r}
+				<${ve} label="Channels" columns=${f$} rows=${r}
 					id=${m=>m.name} />
 				${a>r.length&&l`<footer>
 					The largest ${r.length} of ${C(a)}. Find others by their name.
@@ -292,9 +293,9 @@ C(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>C(e)}];func
 		${i.length>0&&l`<${G} tone="warn">
 			The sockets of ${i.join(", ")} are not counted.
 		<//>`}
-		${o&&l`<${yu} />`}
-		${u}`}var ku=e=>xu(e,{lenient:!1}),Ea=e=>xu(e,{lenient:!0});function xu(e,{lenient:t}){if(!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(e))return;let n=new Pa(e,t);try{let o=n.value(0);return n.atEnd()?o:void 0}catch(o){
-if(o instanceof SyntaxError)return;throw o}}var f$=new TextDecoder("utf-8",{ignoreBOM:!0}),Pa=class{#t;#a;#e=0;#l=!1;constructor(t,n){this.#a=n,this.#t=new TextEncoder().encode(t)}atEnd(){return this.#l||
+		${o&&l`<${vu} />`}
+		${u}`}var xu=e=>Su(e,{lenient:!1}),Na=e=>Su(e,{lenient:!0});function Su(e,{lenient:t}){if(!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(e))return;let n=new Ea(e,t);try{let o=n.value(0);return n.atEnd()?o:void 0}catch(o){
+if(o instanceof SyntaxError)return;throw o}}var d$=new TextDecoder("utf-8",{ignoreBOM:!0}),Ea=class{#t;#a;#e=0;#l=!1;constructor(t,n){this.#a=n,this.#t=new TextEncoder().encode(t)}atEnd(){return this.#l||
 this.#e===this.#t.length}value(t){let n=this.#r(2);if(t>64)throw new SyntaxError("too deep");switch(n){case"N;":return{kind:"literal",text:"null"};case"b:":return{kind:"literal",text:String(this.#o(";")===
 "1")};case"i:":case"d:":return{kind:"literal",text:this.#o(";")};case"r:":case"R:":return{kind:"literal",text:`the same as value ${this.#o(";")}`};case"s:":return{kind:"string",text:this.#n('"','";')};case"\
 E:":return{kind:"literal",text:this.#n('"','";').replace(":","::")};case"a:":{let o=this.#i(t);return{kind:o.every(([s],r)=>s===String(r))?"list":"object",text:"",members:o}}case"O:":return{kind:"obje\
@@ -302,118 +303,118 @@ ct",text:this.#n('"','":'),members:this.#i(t)};case"C:":return{kind:"object",tex
 let n=this.#c();this.#s("{");let o=[],s="\u2026";try{for(;o.length<n;){if(s=this.#u(t+1),o.push([s,this.value(t+1)]),this.#l)return o;s="\u2026"}this.#s("}")}catch(r){if(!this.#a||!(r instanceof SyntaxError))
 throw r;this.#l=!0,o.push([s,{kind:"literal",text:"cut off"}])}return o}#u(t){let{text:n}=this.value(t);return n.startsWith("\0")?n.slice(n.lastIndexOf("\0")+1):n}#n(t,n){let o=this.#c();this.#s(t);let s=this.#r(
 o);return this.#s(n),s}#c(){let t=this.#o(":");if(!/^\d{1,9}$/.test(t))throw new SyntaxError("no length");return Number(t)}#o(t){let n=this.#r(this.#t.indexOf(t.charCodeAt(0),this.#e)-this.#e);return this.#e++,
-n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return f$.decode(this.#t.subarray(this.#e,this.#e+=t))}};var Su="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",d$=new RegExp(Su,
-"i"),p$=new RegExp(`(?:${Su})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),zr="\u2022\u2022\u2022\u2022\u2022\u2022",Ys=e=>d$.test(e);function Ur(e){
-let t=p$.exec(e);return t?e.slice(0,t.index+t[0].length)+zr:e}function uo(e){return Tu(e)??ku(e)??{kind:"string",text:e}}function Vr(e){return Tu(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var Zs=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
-test(e);function jr(e){return e.kind==="string"?uo(e.text):e}function Tu(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
+n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return d$.decode(this.#t.subarray(this.#e,this.#e+=t))}};var Tu="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",p$=new RegExp(Tu,
+"i"),m$=new RegExp(`(?:${Tu})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),Ur="\u2022\u2022\u2022\u2022\u2022\u2022",Zs=e=>p$.test(e);function Vr(e){
+let t=m$.exec(e);return t?e.slice(0,t.index+t[0].length)+Ur:e}function uo(e){return Ou(e)??xu(e)??{kind:"string",text:e}}function Jr(e){return Ou(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var Xs=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
+test(e);function zr(e){return e.kind==="string"?uo(e.text):e}function Ou(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
 {kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function Vn(e,t){return e?.members?.find(([
-n])=>n===t)?.[1]}var Ou=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function Mu({payload:e,attempts:t,max_attempts:n=0}){let o=Ou.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var Na=e=>Ou.test(e);function ms(e){
-if(!e.members)return Ur(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return Cu(t,0).slice(0,200)}function Cu(e,t){return e.slice(0,8).map(([o,s])=>Ys(o)?`${o}: ${zr}`:
-/^\d+$/.test(o)?Ks(jr(s),t):`${o}: ${Ks(jr(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Ks(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return Ur(e.text.slice(0,400)).slice(
-0,80);let[o,s]=[Vn(e,"class"),Vn(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Ks(s,t)}`;if(e.text)return n(e.text);let r=t<2?Cu(e.members,t+1):"\u2026";return e.kind===
-"list"?`[${r}]`:`{${r}}`}var m$=10*365*86400;function Xs({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&E(t)-E(n)>=m$}function er(e){return e.filter(t=>!t.ended_at||en(t)?!1:t.children?t.children.completed===
-t.children.total:t.kind!=="signal"||t.timed_out)}var h$=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function en({kind:e,name:t}){let n=h$.
-get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function Pu(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${C(e.length-5)} more`),new Intl.ListFormat(
-"en-GB").format(n)}var _n=e=>e.ended_at??e.started_at??"";function Eu(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>E(_n(s))-E(_n(r)))){let s=E(_n(o)),r=t.findIndex(
-a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}var Nu=/(?<!\/views|\/lang)\/(?:vendor|pogod-packages|share\/php|share\/pogod)\/|^phar:/,$$="var/cache/",g$=/^(?!phar:)(.*)(?<!\/views|\/lang)\/(?:vendor|pogod-packages|var\/cache)\//,Jr=e=>/^[A-Z]:\\/.
-test(e)?e.replaceAll("\\","/"):e;function Au(e){let t=c=>c.map(({file:u})=>Jr(u)).filter(Boolean),n=e.flat().flatMap(b$),o=c=>n.some(u=>c.startsWith(u)),s=e.flatMap(c=>c.filter(({within:u},m)=>u||m===
-0)),r=t(s).filter(c=>!Nu.test(c)&&!o(c)),a=_$(t(e.flat()))??w$(r.filter(c=>c.includes("/"))),i=c=>a&&c.startsWith(`${a}/`)?c.slice(a.length+1):void 0;return{root:a,isOwn(c){let u=Jr(c),m=i(u);return m?
-!Nu.test(`/${m}`)&&!m.startsWith($$)&&!o(u):r.includes(u)},shorten:c=>(i(Jr(c))??c).replace(/^.*\/share\/php\//,"")}}function b$({file:e,within:t}){let n=/^Pogod\\(?:Laravel\\|Symfony\\)?([\w\\]+)(?:->|::)/.
-exec(t)?.[1],o=`/src/${n?.replaceAll("\\","/")}.php`,s=Jr(e);return n&&s.endsWith(o)?[`${s.slice(0,-o.length)}/src/`]:[]}function _$(e){let t=new Map;for(let n of e){let o=g$.exec(n)?.[1];o&&t.set(o,(t.
-get(o)??0)+1)}return[...t].sort((n,o)=>o[1]-n[1])[0]?.[0]}function w$(e){let t=e.map(c=>/^.*\/releases\/[^/]+(?=\/)/.exec(c)?.[0]).find(Boolean);if(t)return t;let[n=[],...o]=e.map(c=>c.split("/").slice(
+n])=>n===t)?.[1]}var Mu=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function Cu({payload:e,attempts:t,max_attempts:n=0}){let o=Mu.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var Aa=e=>Mu.test(e);function hs(e){
+if(!e.members)return Vr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return Pu(t,0).slice(0,200)}function Pu(e,t){return e.slice(0,8).map(([o,s])=>Zs(o)?`${o}: ${Ur}`:
+/^\d+$/.test(o)?Ys(zr(s),t):`${o}: ${Ys(zr(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Ys(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return Vr(e.text.slice(0,400)).slice(
+0,80);let[o,s]=[Vn(e,"class"),Vn(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Ys(s,t)}`;if(e.text)return n(e.text);let r=t<2?Pu(e.members,t+1):"\u2026";return e.kind===
+"list"?`[${r}]`:`{${r}}`}var h$=10*365*86400;function er({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&E(t)-E(n)>=h$}function tr(e){return e.filter(t=>!t.ended_at||Xt(t)?!1:t.children?t.children.completed===
+t.children.total:t.kind!=="signal"||t.timed_out)}var $$=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function Xt({kind:e,name:t}){let n=$$.
+get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function Eu(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${C(e.length-5)} more`),new Intl.ListFormat(
+"en-GB").format(n)}var bn=e=>e.ended_at??e.started_at??"";function Nu(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>E(bn(s))-E(bn(r)))){let s=E(bn(o)),r=t.findIndex(
+a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}var Au=/(?<!\/views|\/lang)\/(?:vendor|pogod-packages|share\/php|share\/pogod)\/|^phar:/,g$="var/cache/",b$=/^(?!phar:)(.*)(?<!\/views|\/lang)\/(?:vendor|pogod-packages|var\/cache)\//,Gr=e=>/^[A-Z]:\\/.
+test(e)?e.replaceAll("\\","/"):e;function Lu(e){let t=c=>c.map(({file:u})=>Gr(u)).filter(Boolean),n=e.flat().flatMap(_$),o=c=>n.some(u=>c.startsWith(u)),s=e.flatMap(c=>c.filter(({within:u},m)=>u||m===
+0)),r=t(s).filter(c=>!Au.test(c)&&!o(c)),a=w$(t(e.flat()))??y$(r.filter(c=>c.includes("/"))),i=c=>a&&c.startsWith(`${a}/`)?c.slice(a.length+1):void 0;return{root:a,isOwn(c){let u=Gr(c),m=i(u);return m?
+!Au.test(`/${m}`)&&!m.startsWith(g$)&&!o(u):r.includes(u)},shorten:c=>(i(Gr(c))??c).replace(/^.*\/share\/php\//,"")}}function _$({file:e,within:t}){let n=/^Pogod\\(?:Laravel\\|Symfony\\)?([\w\\]+)(?:->|::)/.
+exec(t)?.[1],o=`/src/${n?.replaceAll("\\","/")}.php`,s=Gr(e);return n&&s.endsWith(o)?[`${s.slice(0,-o.length)}/src/`]:[]}function w$(e){let t=new Map;for(let n of e){let o=b$.exec(n)?.[1];o&&t.set(o,(t.
+get(o)??0)+1)}return[...t].sort((n,o)=>o[1]-n[1])[0]?.[0]}function y$(e){let t=e.map(c=>/^.*\/releases\/[^/]+(?=\/)/.exec(c)?.[0]).find(Boolean);if(t)return t;let[n=[],...o]=e.map(c=>c.split("/").slice(
 0,-1)),s=n.findIndex((c,u)=>o.some(m=>m[u]!==c)),r=s<0?n:n.slice(0,s),a=r.findLastIndex((c,u)=>u>1&&Ru(c)),i=[n,...o].some(c=>Ru(c[r.length]));return(a<0||i?r:r.slice(0,a)).join("/")}var Ru=e=>e==="ap\
-p"||e==="src";var Aa=String.raw`[\w\\\u0080-\uffff]+`,y$=/@anonymous[^\n]*?:\d+\$[\da-f]+/g,Ra="laravel-serializable-closure://",v$=String.raw`(?:/|[A-Z]:\\|phar://)(?=[^\n]*(?:\.php\b|\.phtml|/artisan:|/console:))[^\n]*`,
-k$=new RegExp(String.raw`^(.*)(?: in |\n)(${v$}|${Ra}.*):(\d+)$`,"s"),x$=new RegExp(`^(${Aa}(?:@anonymous)?)(?:: (.*))?$`,"s"),S$=new RegExp(`
+p"||e==="src";var La=String.raw`[\w\\\u0080-\uffff]+`,v$=/@anonymous[^\n]*?:\d+\$[\da-f]+/g,Ra="laravel-serializable-closure://",k$=String.raw`(?:/|[A-Z]:\\|phar://)(?=[^\n]*(?:\.php\b|\.phtml|/artisan:|/console:))[^\n]*`,
+x$=new RegExp(String.raw`^(.*)(?: in |\n)(${k$}|${Ra}.*):(\d+)$`,"s"),S$=new RegExp(`^(${La}(?:@anonymous)?)(?:: (.*))?$`,"s"),T$=new RegExp(`
 
-Next (?=${Aa})`);function qu(e){let o=e.replace(/^Laravel: (?:.*?\nCaused by these, from the first on:\n)?/s,"").replace(y$,"@anonymous").trimEnd().split(S$).reverse().flatMap(T$);if(!o.some(({frames:i})=>i.
-length>0))return;let{root:s,isOwn:r,shorten:a}=Au(o.map(({frames:i})=>i));return{root:s,chain:o.map(({message:i,frames:c,...u})=>({...u,message:s?i.replaceAll(` in ${s}/`," in "):i,frames:c.map((m,h)=>({
-...m,file:a(m.file),own:r(m.file)&&(h===0||m.within!=="{main}")}))}))}}function T$(e){let[t,...n]=e.replace(/\nStack trace:(?=\n|$)/,"").split(/\n#\d+ /),o=t.replace(/(?<=:\d+)\n(?:S[a-z ]*|#\d*|\n[Next]*)(?:\.\.\.)?$/,
+Next (?=${La})`);function Du(e){let o=e.replace(/^Laravel: (?:.*?\nCaused by these, from the first on:\n)?/s,"").replace(v$,"@anonymous").trimEnd().split(T$).reverse().flatMap(O$);if(!o.some(({frames:i})=>i.
+length>0))return;let{root:s,isOwn:r,shorten:a}=Lu(o.map(({frames:i})=>i));return{root:s,chain:o.map(({message:i,frames:c,...u})=>({...u,message:s?i.replaceAll(` in ${s}/`," in "):i,frames:c.map((m,h)=>({
+...m,file:a(m.file),own:r(m.file)&&(h===0||m.within!=="{main}")}))}))}}function O$(e){let[t,...n]=e.replace(/\nStack trace:(?=\n|$)/,"").split(/\n#\d+ /),o=t.replace(/(?<=:\d+)\n(?:S[a-z ]*|#\d*|\n[Next]*)(?:\.\.\.)?$/,
 "").split(`
-Caused by `),[s,...r]=o.map(Lu);if(s.frames.length===0)return[Lu(e)];let{frames:a}=s;for(let i of n){let c=a[a.length-1];if(i.startsWith("{main}"))return c.within||="{main}",[{...s,frames:a.map(Fu)},...r];
-let u=/^(?:\[internal function\]|(.+?)\((\d+)\)): (.*)$/s.exec(i);if(!u)break;let m={file:u[1]??"",line:Number(u[2]??0),within:""},h=a.length===1&&m.file===c.file&&m.line===c.line;c.within=O$(u[3]),h?
-Object.assign(c,m):a.push(m)}return[{...s,frames:a.map(Fu),cut:n.length>0},...r]}function Lu(e){let[,t=e,n,o]=k$.exec(e)??[],[,s="",r=s?"":t]=x$.exec(t)??[];return{name:s,message:r,frames:n?[{file:n,line:Number(
-o),within:""}]:[],cut:!1}}function O$(e){let t=/^(.*?(?:->|::))?[\w\\]*\{closure/.exec(e.split(/\((?!\))/,1)[0]);return t?`${t[1]??""}{closure}`:e.includes("(")?`${e.split("(",1)[0]}()`:""}function Fu(e){
+Caused by `),[s,...r]=o.map(Fu);if(s.frames.length===0)return[Fu(e)];let{frames:a}=s;for(let i of n){let c=a[a.length-1];if(i.startsWith("{main}"))return c.within||="{main}",[{...s,frames:a.map(qu)},...r];
+let u=/^(?:\[internal function\]|(.+?)\((\d+)\)): (.*)$/s.exec(i);if(!u)break;let m={file:u[1]??"",line:Number(u[2]??0),within:""},h=a.length===1&&m.file===c.file&&m.line===c.line;c.within=M$(u[3]),h?
+Object.assign(c,m):a.push(m)}return[{...s,frames:a.map(qu),cut:n.length>0},...r]}function Fu(e){let[,t=e,n,o]=x$.exec(e)??[],[,s="",r=s?"":t]=S$.exec(t)??[];return{name:s,message:r,frames:n?[{file:n,line:Number(
+o),within:""}]:[],cut:!1}}function M$(e){let t=/^(.*?(?:->|::))?[\w\\]*\{closure/.exec(e.split(/\((?!\))/,1)[0]);return t?`${t[1]??""}{closure}`:e.includes("(")?`${e.split("(",1)[0]}()`:""}function qu(e){
 if(!e.file.startsWith(Ra))return e;let t=e.line-1,n=e.file.slice(Ra.length).split(`
-`)[t-1]??"";return{file:"queued closure",line:t,within:n.trim()}}var Du=({chain:e})=>e.flatMap(({frames:t})=>t).find(({own:t})=>t);function Iu(e){let t=[];for(let[n,o]of e.entries())n>0&&!o.own&&!e[n-
-1].own?t[t.length-1].push(o):t.push([o]);return t}var M$=new RegExp(String.raw`^(?:(?:PHP )?Fatal error: +Uncaught |Next )?`+String.raw`(?=${Aa}(?:@anonymous.*?)?(?::(?: .*)?$| in )`+String.raw`(?:(?!\nStack trace:)[^])*(?<=:\d+)\nStack trace:\n#0 )`,
-"gm");function Wu(e){let t=[...e.matchAll(M$)],n=e.indexOf(`
+`)[t-1]??"";return{file:"queued closure",line:t,within:n.trim()}}var Iu=({chain:e})=>e.flatMap(({frames:t})=>t).find(({own:t})=>t);function Wu(e){let t=[];for(let[n,o]of e.entries())n>0&&!o.own&&!e[n-
+1].own?t[t.length-1].push(o):t.push([o]);return t}var C$=new RegExp(String.raw`^(?:(?:PHP )?Fatal error: +Uncaught |Next )?`+String.raw`(?=${La}(?:@anonymous.*?)?(?::(?: .*)?$| in )`+String.raw`(?:(?!\nStack trace:)[^])*(?<=:\d+)\nStack trace:\n#0 )`,
+"gm");function Bu(e){let t=[...e.matchAll(C$)],n=e.indexOf(`
 Stack trace:
-#0 `,t[0]?.index),o=t.filter(({index:r})=>r<n),s=o.find(([r])=>r)??o.at(-1);return s?{output:e.slice(0,s.index),exception:e.slice(s.index+s[0].length)}:{output:e,exception:""}}function Hu(e){let t=Mu(e),n=t&&!Na(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Gr(e){let{spent:t,most:n,uncounted:o}=Hu(e);return n?o?`${t} of ${n}, an\
-d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function ju(e){let{spent:t,most:n,uncounted:o}=Hu(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function zu({payload:e,backoff:t,
-max_attempts:n}){let o=t??[];return Na(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function Uu({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
-o wait":"Postponed"}function Vu({ended_at:e},t){return er(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&E(o.ended_at)<=E(e))}var C$=new Map([["acked",["succeeded","good"]],
+#0 `,t[0]?.index),o=t.filter(({index:r})=>r<n),s=o.find(([r])=>r)??o.at(-1);return s?{output:e.slice(0,s.index),exception:e.slice(s.index+s[0].length)}:{output:e,exception:""}}function ju(e){let t=Cu(e),n=t&&!Aa(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Qr(e){let{spent:t,most:n,uncounted:o}=ju(e);return n?o?`${t} of ${n}, an\
+d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function zu(e){let{spent:t,most:n,uncounted:o}=ju(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function Uu({payload:e,backoff:t,
+max_attempts:n}){let o=t??[];return Aa(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function Vu({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
+o wait":"Postponed"}function Ju({ended_at:e},t){return tr(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&E(o.ended_at)<=E(e))}var P$=new Map([["acked",["succeeded","good"]],
 ["failed",["failed","bad"]],["error",["threw an error","bad"]],["timed_out",["timed out","bad"]],["crashed",["crashed its process","bad"]],["released",["was released","warn"]],["unsettled",["ended wit\
-hout completing the job","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),hs=({outcome:e})=>C$.get(e)??[e,"calm"];function Qr({history:e,reason:t,output:n}){let o=e.
-at(-1);if(!o)return[];let s=!!o.reason&&t.startsWith(o.reason.slice(0,200));return e.with(-1,{...o,reason:s?t:o.reason,output:n||o.output})}var Bu=e=>e.includes(`
-Stack trace:`);function $s(e){let{outcome:t,reason:n}=e,{output:o,exception:s}=Wu(e.output),r=/ in (?!.* in ).*:\d+$/.exec(n)?.[0],a=n?!!r&&s.includes(`${r}
-Stack trace:`):t==="released",i=s&&a&&!Bu(n)?{reason:s,output:o}:{reason:n},c=t==="released"&&Bu(i.reason);return{...e,...i,outcome:c?"error":t,kept:n}}function Ju({history:e}){let t=e.at(-1);return t?
+hout completing the job","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),$s=({outcome:e})=>P$.get(e)??[e,"calm"];function Kr({history:e,reason:t,output:n}){let o=e.
+at(-1);if(!o)return[];let s=!!o.reason&&t.startsWith(o.reason.slice(0,200));return e.with(-1,{...o,reason:s?t:o.reason,output:n||o.output})}var Hu=e=>e.includes(`
+Stack trace:`);function gs(e){let{outcome:t,reason:n}=e,{output:o,exception:s}=Bu(e.output),r=/ in (?!.* in ).*:\d+$/.exec(n)?.[0],a=n?!!r&&s.includes(`${r}
+Stack trace:`):t==="released",i=s&&a&&!Hu(n)?{reason:s,output:o}:{reason:n},c=t==="released"&&Hu(i.reason);return{...e,...i,outcome:c?"error":t,kept:n}}function Gu({history:e}){let t=e.at(-1);return t?
 t.outcome==="postponed"?"Postponed until":`Backs off after attempt ${t.attempt}, until`:"Scheduled for"}function Ut({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
 		<header>
 			<h3>${e}</h3>
 			${t&&l`<span class="muted">${Se(E(t))} · <${ue} at=${t} /></span>`}
 		</header>
 		${o}
-	</li>`}function Kr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${Qe(e)}>${n?l`<${ft} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${M(
-"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function Yr(e){let{data:t}=B(e?"jobs?state=reserved&limit=100":"",be);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function Nn({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
+	</li>`}function Yr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${Qe(e)}>${n?l`<${ft} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${M(
+"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function Zr(e){let{data:t}=B(e?"jobs?state=reserved&limit=100":"",be);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function Nn({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
 r=s&&l` · <bdi>${s}</bdi>`;if(o===void 0)return l`<div class="progress">
 			${t&&l`<progress key="open" aria-label="Progress"></progress>`}
 			<p><b>${nt(n)}</b> done${r}</p>
 		</div>`;let a=n>=o?1:n/o;return l`<div class="progress ${t?"":"resting"}">
 		<progress aria-label="Progress" value=${String(a)}></progress>
 		<p><b>${No(a)}</b> · ${nt(n)} of ${nt(o)}${r}</p>
-	</div>`}var Lo=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],gs=(e="")=>e.startsWith("offer/"),Zr=(e="")=>/^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(e)?.[1],Gu="hears of it only at its next step or c\
-all of touch(), and may finish its job first.",Qu=`A remote worker without a supervisor ${Gu}`;function La(e){return Zr(e)?"Its supervisor kills its process, unless the job ends first.":`A remote work\
-er ${Gu}`}function Xr({job:{queue:e,id:t},worker:n,inRow:o}){let s=async()=>(await ye("POST",ae("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=Zr(n)?"A worker that still lives is e\
+	</div>`}var Lo=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],bs=(e="")=>e.startsWith("offer/"),Xr=(e="")=>/^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(e)?.[1],Qu="hears of it only at its next step or c\
+all of touch(), and may finish its job first.",Ku=`A remote worker without a supervisor ${Qu}`;function Fa(e){return Xr(e)?"Its supervisor kills its process, unless the job ends first.":`A remote work\
+er ${Qu}`}function el({job:{queue:e,id:t},worker:n,inRow:o}){let s=async()=>(await ye("POST",ae("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=Xr(n)?"A worker that still lives is e\
 nded only when its supervisor hears of this":"A worker that still lives is not stopped",a=l`Do this only if <b><bdi>${n}</bdi></b> has vanished. The attempt ends, and another
 		worker can take the job. ${r}, so the job may run twice. Laravel counts
 		the try, so it fails a job that has no try left.`;return l`<${ot} verb="Free job" of=${o?t:void 0} style=${o?"small":""} act=${s}
-		ask=${[`Free job ${t}?`,a,"Cancel"]} />`}function Rn({text:e,open:t}){let n=je(()=>qu(e),[e]);if(!n)return l`<${P$} text=${e} open=${t} />`;let[o,...s]=n.chain;return l`<div class="trace">
-		<p class="why"><${Ku} of=${o} /></p>
-		<${E$} trace=${n} />
+		ask=${[`Free job ${t}?`,a,"Cancel"]} />`}function An({text:e,open:t}){let n=je(()=>Du(e),[e]);if(!n)return l`<${E$} text=${e} open=${t} />`;let[o,...s]=n.chain;return l`<div class="trace">
+		<p class="why"><${Yu} of=${o} /></p>
+		<${N$} trace=${n} />
 		${o.frames.length>1&&l`<details open=${t}>
 			<summary>Stack trace</summary>
-			<${Yu} of=${o} />
+			<${Zu} of=${o} />
 		</details>`}
 		${s.map(r=>l`<details class="cause">
-			<summary>Caused by <${Ku} of=${r} /></summary>
-			<${Yu} of=${r} />
+			<summary>Caused by <${Yu} of=${r} /></summary>
+			<${Zu} of=${r} />
 		</details>`)}
-		<${Zu} title="Original text" text=${e}>
+		<${Xu} title="Original text" text=${e}>
 			${n.root&&l`<span>The paths above are relative to <bdi>${n.root}</bdi>.</span>`}
 		<//>
-	</div>`}function P$({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").trimEnd().split(`
+	</div>`}function E$({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").trimEnd().split(`
 `);return e&&l`<div class="trace">
 		<p class="why">${n}</p>
-		${o.length>0&&l`<${Zu} title="Whole text" text=${e} open=${t} />`}
-	</div>`}function Ku({of:{name:e,message:t}}){return l`${e&&l`<b><${ft} name=${e} /></b>`}${e&&t&&": "}<bdi>${t}</bdi>`}function E$({trace:e}){let t=Du(e);if(t)return l`<p class="culprit"><span class="muted">In your code</span> <${Fa} of=${t} /></p>`;
+		${o.length>0&&l`<${Xu} title="Whole text" text=${e} open=${t} />`}
+	</div>`}function Yu({of:{name:e,message:t}}){return l`${e&&l`<b><${ft} name=${e} /></b>`}${e&&t&&": "}<bdi>${t}</bdi>`}function N$({trace:e}){let t=Iu(e);if(t)return l`<p class="culprit"><span class="muted">In your code</span> <${qa} of=${t} /></p>`;
 let n=e.chain.find(({frames:s})=>s.length>0),o=e.chain.some(({cut:s})=>s);return l`<p class="culprit foreign">
 		<span class="muted">In vendor code${o&&". The trace was cut off before your code."}</span>
-		${" "}<${Fa} of=${n?.frames[0]} />
-	</p>`}function Fa({of:{file:e,line:t,within:n}}){let o=e?`${e}:${t}`.split(/(?<=\/)/).map(s=>l`${s}<wbr />`):"PHP itself";return l`<bdi class="file">${o}</bdi>
-		${" "}<bdi class="within">${n}</bdi>`}function Yu({of:{frames:e,cut:t}}){let n=o=>l`<li class=${o.own?"frame own":"frame"}><${Fa} of=${o} /></li>`;return l`<ol class="calls">
-		${Iu(e).map(o=>o[0].own||e.length===1?n(o[0]):l`<li><details>
+		${" "}<${qa} of=${n?.frames[0]} />
+	</p>`}function qa({of:{file:e,line:t,within:n}}){let o=e?`${e}:${t}`.split(/(?<=\/)/).map(s=>l`${s}<wbr />`):"PHP itself";return l`<bdi class="file">${o}</bdi>
+		${" "}<bdi class="within">${n}</bdi>`}function Zu({of:{frames:e,cut:t}}){let n=o=>l`<li class=${o.own?"frame own":"frame"}><${qa} of=${o} /></li>`;return l`<ol class="calls">
+		${Wu(e).map(o=>o[0].own||e.length===1?n(o[0]):l`<li><details>
 			<summary>${q(o.length,"vendor frame")}</summary>
 			<ol>${o.map(n)}</ol>
 		</details></li>`)}
 		${t&&l`<li class="muted">The outer frames were not kept.</li>`}
-	</ol>`}function Zu({title:e,text:t,open:n,children:o}){let s=de(null);async function r(){try{await navigator.clipboard.writeText(t),co({text:"Copied the text."})}catch{getSelection()?.selectAllChildren(
+	</ol>`}function Xu({title:e,text:t,open:n,children:o}){let s=de(null);async function r(){try{await navigator.clipboard.writeText(t),co({text:"Copied the text."})}catch{getSelection()?.selectAllChildren(
 s.current?.querySelector("pre")),co({text:"The text is selected. Copy it with your browser."})}}return l`<details class="original" ref=${s} open=${n}>
 		<summary>${e}</summary>
-		<${Ro} label=${e}>${t}<//>
+		<${Ao} label=${e}>${t}<//>
 		<p class="muted"><button class="small" onClick=${r}>Copy the text</button> ${o}</p>
-	</details>`}function bs({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
+	</details>`}function _s({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
 		<summary>Output</summary>
-		<${Ro} label="Output">${n}<//>
-	</details>`}var Xu=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency l\
+		<${Ao} label="Output">${n}<//>
+	</details>`}var ef=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency l\
 imit"}],["rate",{label:"Rate",cause:"the queue's rate limit"}],["group_hold",{label:"Group held",cause:"the end of the group's hold"}],["group_concurrency",{label:"Group concurrency",cause:"the group'\
-s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),tr=e=>Xu.get(e)?.label??e,el=e=>/concurrency|rate/.test(e)?`${tr(e)} limit`:tr(e),fo=e=>Xu.get(e)?.cause??(e||
-"a free process");function _s({total:e,completed:t,failed:n,cancelled:o}){let s=[`${C(t)} of ${C(e)}`];return n&&s.push(`${C(n)} failed`),o&&s.push(`${C(o)} cancelled`),s.join(", ")}var Fo=(e,t)=>q(e,`${t} child`,`${t}\
- children`),nr=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),or=({steps:e=[]})=>nr(e,"failed")+nr(e,"cancelled"),ef=({steps:e,children:t})=>e?nr(e,"open"):t?.open??0,tf=e=>e.state==="failed"?0:ef(e);
-function nf(e){return e.steps?or(e)?`It runs ${Fo(or(e),nr(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${Fo(nr(e.steps,"completed"),"completed")}.`:"":"If it \
-has children, only the failed and the cancelled ones run again."}function of(e){let t=ef(e);if(e.state==="failed")return t?`It leaves ${Fo(t,"unfinished")} to go on.`:"";let n=!e.steps&&!e.children&&!!e.
-step_count;return[t>0&&`It cancels ${Fo(t,"unfinished")}, and any unfinished descendants.`,!t&&or(e)>0&&"If it has unfinished descendants, they are cancelled.",n&&"If it has unfinished children, they \
-are cancelled.",e.parent&&"Its parent counts it as cancelled."].filter(Boolean).join(" ")}var sf=100,N$=600;function qo({value:e,depth:t=0}){let[n,o]=W(sf),{members:s}=e;if(!s)return l`<${rf} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
-i=()=>o(n+10*sf);return l`<ul>
+s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),nr=e=>ef.get(e)?.label??e,tl=e=>/concurrency|rate/.test(e)?`${nr(e)} limit`:nr(e),fo=e=>ef.get(e)?.cause??(e||
+"a free process");function ws({total:e,completed:t,failed:n,cancelled:o}){let s=[`${C(t)} of ${C(e)}`];return n&&s.push(`${C(n)} failed`),o&&s.push(`${C(o)} cancelled`),s.join(", ")}var Fo=(e,t)=>q(e,`${t} child`,`${t}\
+ children`),or=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),sr=({steps:e=[]})=>or(e,"failed")+or(e,"cancelled"),tf=({steps:e,children:t})=>e?or(e,"open"):t?.open??0,nf=e=>e.state==="failed"?0:tf(e);
+function of(e){return e.steps?sr(e)?`It runs ${Fo(sr(e),or(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${Fo(or(e.steps,"completed"),"completed")}.`:"":"If it \
+has children, only the failed and the cancelled ones run again."}function sf(e){let t=tf(e);if(e.state==="failed")return t?`It leaves ${Fo(t,"unfinished")} to go on.`:"";let n=!e.steps&&!e.children&&!!e.
+step_count;return[t>0&&`It cancels ${Fo(t,"unfinished")}, and any unfinished descendants.`,!t&&sr(e)>0&&"If it has unfinished descendants, they are cancelled.",n&&"If it has unfinished children, they \
+are cancelled.",e.parent&&"Its parent counts it as cancelled."].filter(Boolean).join(" ")}var rf=100,A$=600;function qo({value:e,depth:t=0}){let[n,o]=W(rf),{members:s}=e;if(!s)return l`<${lf} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
+i=()=>o(n+10*rf);return l`<ul>
 		${s.slice(0,n).map(([c,u])=>l`
 			<${R$} name=${c} value=${u} depth=${t} open=${r&&c!==a} />
 		`)}
@@ -421,109 +422,109 @@ i=()=>o(n+10*sf);return l`<ul>
 			<button class="link" onClick=${i}>${C(s.length-n)} more</button>
 		</li>`}
 		${s.length===0&&l`<li class="muted">empty</li>`}
-	</ul>`}function R$({name:e,value:t,depth:n,open:o}){let s=je(()=>jr(t),[t]),[r,a]=W(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=W(!1),u=l`<bdi class="name">${e}</bdi>`;if(Ys(e)&&!i&&s.text!=="null")return l`<li>
-			${u} ${zr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
-		</li>`;if(!s.members)return l`<li>${u} <${rf} value=${s} revealed=${i} /></li>`;let m=q(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${u} <span class="muted">${s.
+	</ul>`}function R$({name:e,value:t,depth:n,open:o}){let s=je(()=>zr(t),[t]),[r,a]=W(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=W(!1),u=l`<bdi class="name">${e}</bdi>`;if(Zs(e)&&!i&&s.text!=="null")return l`<li>
+			${u} ${Ur} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
+		</li>`;if(!s.members)return l`<li>${u} <${lf} value=${s} revealed=${i} /></li>`;let m=q(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${u} <span class="muted">${s.
 text||"empty"}</span></li>`:l`<li>
 		<details open=${r} onToggle=${d=>a(d.currentTarget.open)}>
 			<summary>${u} <span class="muted">${s.text||m}</span></summary>
 			${r&&l`<${qo} value=${s} depth=${n+1} />`}
 		</details>
-	</li>`}function rf({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=W(!1),r=t.slice(0,N$),a=o?t:n?r:Ur(r);return l`<bdi class=${e}>${a||'""'}</bdi>
-		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var sr=5,A$=100,L$=4096;function At({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function rr({awaits:{kind:e,name:t}}){let n=en({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${At} name=${n.
-step} />`:e==="children"?l`Waits for the children of <${At} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${At} name=${t} />`}function qa({job:e}){return!e.due_at||Xs(e)?"without \
-a time-out":l`until ${Se(E(e.due_at))} (<${ue} at=${e.due_at} />)`}function Da({name:e,counts:t}){return l`<p><a href=${we({step:e,state:"",from:""})}>${_s(t)}</a></p>`}function lf({steps:e}){let[t,n]=W(
-!1),o=a=>a.map(i=>l`<${F$} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*sr,r=e.slice(sr);return l`${o(e.slice(0,sr))}
+	</li>`}function lf({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=W(!1),r=t.slice(0,A$),a=o?t:n?r:Vr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
+		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var rr=5,L$=100,F$=4096;function Rt({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function lr({awaits:{kind:e,name:t}}){let n=Xt({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${Rt} name=${n.
+step} />`:e==="children"?l`Waits for the children of <${Rt} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${Rt} name=${t} />`}function Da({job:e}){return!e.due_at||er(e)?"without \
+a time-out":l`until ${Se(E(e.due_at))} (<${ue} at=${e.due_at} />)`}function Ia({name:e,counts:t}){return l`<p><a href=${we({step:e,state:"",from:""})}>${ws(t)}</a></p>`}function af({steps:e}){let[t,n]=W(
+!1),o=a=>a.map(i=>l`<${q$} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*rr,r=e.slice(rr);return l`${o(e.slice(0,rr))}
 		${s&&l`<li class="fold">
 			<button class="link" aria-expanded=${t} onClick=${()=>n(!t)}>
-				${t?"Hide":"Show"} ${q(r.length-sr,"more step")}
+				${t?"Hide":"Show"} ${q(r.length-rr,"more step")}
 			</button>
 		</li>`}
-		${o(s&&!t?r.slice(-sr):r)}`}function F$({step:e}){let[t,n]=q$(e),o=en(e),s=l`<span class="muted">${t}</span> <${At} name=${o?.step??e.name} />`,r=o?I$:Ia;return l`<${Ut} title=${s} at=${_n(e)} tone="${n} step">
-		<p class="muted">${D$(e)}${e.sent_by&&l`, sent <${Kr} origin=${e.sent_by} />`}</p>
+		${o(s&&!t?r.slice(-rr):r)}`}function q$({step:e}){let[t,n]=D$(e),o=Xt(e),s=l`<span class="muted">${t}</span> <${Rt} name=${o?.step??e.name} />`,r=o?W$:Wa;return l`<${Ut} title=${s} at=${bn(e)} tone="${n} step">
+		<p class="muted">${I$(e)}${e.sent_by&&l`, sent <${Yr} origin=${e.sent_by} />`}</p>
 		${e.result&&e.result!=="null"&&l`<${r} step=${e} text=${e.result} />`}
-		${e.children&&l`<${Da} name=${e.name} counts=${e.children} />`}
-		${e.pushed_count>0&&l`<${W$} step=${e} />`}
-	<//>`}function q$({kind:e,name:t,children:n,ended_at:o,timed_out:s}){let r=en({kind:e,name:t});return r?e==="step"?[`Failed try ${r.number} of`,"bad"]:["Back-off of","calm"]:n?.failed||n?.cancelled?[
-"Children of","bad"]:n?["Children of",n.open?"accent":"good"]:e==="step"?["Step","good"]:e==="sleep"?["Sleep",o?"calm":"warn"]:o&&!s?["Signal","accent"]:["No signal","warn"]}function D$({kind:e,started_at:t,
+		${e.children&&l`<${Ia} name=${e.name} counts=${e.children} />`}
+		${e.pushed_count>0&&l`<${B$} step=${e} />`}
+	<//>`}function D$({kind:e,name:t,children:n,ended_at:o,timed_out:s}){let r=Xt({kind:e,name:t});return r?e==="step"?[`Failed try ${r.number} of`,"bad"]:["Back-off of","calm"]:n?.failed||n?.cancelled?[
+"Children of","bad"]:n?["Children of",n.open?"accent":"good"]:e==="step"?["Step","good"]:e==="sleep"?["Sleep",o?"calm":"warn"]:o&&!s?["Signal","accent"]:["No signal","warn"]}function I$({kind:e,started_at:t,
 ended_at:n,until:o,timed_out:s}){if(e==="step"||e==="children"&&!n)return"";if(!t)return"came before any wait for it";if(!n)return"was cut off, because the job expired";let r=se(E(n)-E(t));if(e==="chi\
-ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||E(n)<E(o)?", ended early by hand":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait of ${r}`}function I$({
-text:e}){return Zs(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function Ia({step:{kind:e,name:t},text:n}){let[o,s]=W(!1),r=e==="signal"?
-"Value":"Result",a=n.length>L$||Ys(t),i=je(()=>a&&!o?void 0:Vr(n),[n,a&&!o]),c=je(()=>a||!i?.members?Yt(new Blob([n]).size):ms(i)||"empty",[n,a]);return Zs(n)?l`<p class="result muted">${r} encrypted</p>`:
-i&&!a&&!i.members&&n.length<=A$?l`<p class="result">
+ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||E(n)<E(o)?", ended early by hand":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait of ${r}`}function W$({
+text:e}){return Xs(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function Wa({step:{kind:e,name:t},text:n}){let[o,s]=W(!1),r=e==="signal"?
+"Value":"Result",a=n.length>F$||Zs(t),i=je(()=>a&&!o?void 0:Jr(n),[n,a&&!o]),c=je(()=>a||!i?.members?Yt(new Blob([n]).size):hs(i)||"empty",[n,a]);return Xs(n)?l`<p class="result muted">${r} encrypted</p>`:
+i&&!a&&!i.members&&n.length<=L$?l`<p class="result">
 			<span class="muted">${r} </span><span class="tree"><${qo} value=${i} /></span>
 		</p>`:l`<details class="result" onToggle=${m=>s(m.currentTarget.open)}>
 		<summary>${r} <bdi>${c}</bdi></summary>
 		${o&&l`<div class="tree" tabindex="0" role="group" aria-label="${r} of ${t}">
 			<${qo} value=${i} />
 		</div>`}
-	</details>`}function W$({step:{pushed:e,pushed_count:t}}){return l`<p class="pushed muted">
+	</details>`}function B$({step:{pushed:e,pushed_count:t}}){return l`<p class="pushed muted">
 		<span>Pushed </span>
 		${e.map(n=>l`<a class="tag" href=${Qe(n)}>
 			<bdi>${n.queue}</bdi> <span class="muted">${n.id}</span>
 			${n.duplicate&&l`<span> had the key, so no job was pushed</span>`}
 		</a>`)}
 		${t>e.length&&l`<span> and ${C(t-e.length)} more</span>`}
-	</p>`}var B$=/^Laravel: Illuminate\\Queue\\MaxAttemptsExceededException:/;function af({job:e}){let t=Qr(e).map($s),n=t.at(-1),o=n?.kept===e.reason,s=B$.test(e.reason)||!o?t.at(o?-2:-1):void 0,r=o&&n.failed_step,
-a=s?.reason&&l`<p class="muted">Attempt ${s.attempt} ${hs(s)[0]}:</p>
-		<${Rn} text=${s.reason} />`,i=l`<${Rn} text=${(o?n.reason:e.reason)||"No reason was given"}
-		open=${!a} />`,c=r&&l`<span>in the step <${At} name=${r} /></span>`;return l`<${L} title="Why it failed" aside=${c}>
+	</p>`}var H$=/^Laravel: Illuminate\\Queue\\MaxAttemptsExceededException:/;function cf({job:e}){let t=Kr(e).map(gs),n=t.at(-1),o=n?.kept===e.reason,s=H$.test(e.reason)||!o?t.at(o?-2:-1):void 0,r=o&&n.failed_step,
+a=s?.reason&&l`<p class="muted">Attempt ${s.attempt} ${$s(s)[0]}:</p>
+		<${An} text=${s.reason} />`,i=l`<${An} text=${(o?n.reason:e.reason)||"No reason was given"}
+		open=${!a} />`,c=r&&l`<span>in the step <${Rt} name=${r} /></span>`;return l`<${L} title="Why it failed" aside=${c}>
 		<div class="failure">${a} ${a&&l`<p class="muted">Then the job failed:</p>`} ${i}</div>
-	<//>`}var[H$,ff]=[.25,1];function tl(e,t=[],n=[]){let o=[...new Set([...e,...t,...n].flatMap(({from:x,to:O})=>[x,O]))];o.sort((x,O)=>x-O);let s=o.slice(1).map((x,O)=>({from:o[O],to:x})),r=s.map(({from:x,to:O})=>O-
-x),[a,i]=[uf(o,e),uf(o,n)],c=Math.max(cf(r.filter((x,O)=>a[O])),.001),u=r.filter((x,O)=>!a[O]&&!i[O]),h=e.length+n.length===0||cf(u)<=c*ff?1/0:j$(u,c),d=r.map((x,O)=>a[O]?x:Math.min(x,i[O]?c:h)),b=new Map(
+	<//>`}var[j$,df]=[.25,1];function nl(e,t=[],n=[]){let o=[...new Set([...e,...t,...n].flatMap(({from:x,to:O})=>[x,O]))];o.sort((x,O)=>x-O);let s=o.slice(1).map((x,O)=>({from:o[O],to:x})),r=s.map(({from:x,to:O})=>O-
+x),[a,i]=[ff(o,e),ff(o,n)],c=Math.max(uf(r.filter((x,O)=>a[O])),.001),u=r.filter((x,O)=>!a[O]&&!i[O]),h=e.length+n.length===0||uf(u)<=c*df?1/0:z$(u,c),d=r.map((x,O)=>a[O]?x:Math.min(x,i[O]?c:h)),b=new Map(
 [[o[0],{room:0,lost:0}]]),[w,y]=[0,0];for(let[x,{to:O}]of s.entries())w+=d[x],y+=r[x]-d[x],b.set(O,{room:w,lost:y});return{from:o[0],to:o[o.length-1],shortened:s.filter((x,O)=>d[O]<r[O]),place({from:x,
-to:O}){let[k,N]=[x,O].map(z=>b.get(z)??{room:0,lost:0}),T=w||1;return{left:k.room/T,width:(N.room-k.room)/T,shortened:N.lost>k.lost}}}}var cf=e=>e.reduce((t,n)=>t+n,0);function uf(e,t){let n=new Map;for(let{
-from:s,to:r}of t)n.set(s,(n.get(s)??0)+1),n.set(r,(n.get(r)??0)-1);let o=0;return e.map(s=>(o+=n.get(s)??0)>0)}function j$(e,t){let n=t*ff;for(let[o,s]of e.toSorted((r,a)=>r-a).entries()){let r=Math.min(
-n/(e.length-o),t*H$);if(s>r)return r;n-=s}return 1/0}var Do=({kind:e})=>e!=="sleep"&&e!=="signal"&&e!=="backoff",fn=({from:e,to:t})=>Math.round((t-e)*1e3)/1e3;function df(e,t){let{steps:n=[],trail:o=[],history:s}=e,r=Math.min(...n.map(b=>E(b.started_at??
-_n(b)))),a=[...o.flatMap(b=>b.history).filter(b=>E(b.ended_at)>=r),...s];if(n.length===0&&!a.some(b=>b.failed_step))return[];let i=a.map(b=>({from:E(b.started_at),to:E(b.ended_at)})),c=e.state==="rese\
-rved"&&e.reserved_at?E(e.reserved_at):void 0;c&&i.push({from:c,to:1/0});let u=[...o,e].map(({pushed_at:b})=>E(b)),m=U$(n,i,u,e.ended_at?E(e.ended_at):t),h=(b,w)=>({from:Math.max(b,...m.filter(y=>Do(y)&&
-y.to<=w).map(y=>y.to)),to:w}),d=a.filter(z$).map(b=>({...h(E(b.started_at),E(b.ended_at)),key:`broken ${b.attempt} ${b.ended_at}`,kind:"broken",name:b.failed_step??"",failed:!0,attempt:b}));if(c){let{
-from:b}=h(c,1/0);d.push({key:"running",kind:"running",name:"",from:b,to:Math.max(b,t),open:!0})}return[...m.map(b=>({...b,open:b.open&&!e.ended_at})),...d].sort((b,w)=>b.from-w.from)}function z$({outcome:e,
-failed_step:t,reason:n}){return e==="released"?!!(t||n):e!=="acked"&&e!=="postponed"}function U$(e,t,n,o){let s=[],r;for(let a of[...e].sort((i,c)=>E(_n(i))-E(_n(c)))){let i=en(a),c=i&&a.kind==="sleep"?
-"backoff":a.kind,u=E(a.started_at??_n(a)),m=a.ended_at?E(a.ended_at):Math.max(o,u),h=c==="step"?!!i:!!(a.children?.failed||a.children?.cancelled),d={...c==="step"?V$(a,r,t,n):{from:u},key:`${a.kind} ${a.
-name}`,kind:c,name:i?.step??a.name,to:m,open:!a.ended_at,failed:h,step:a};s.push(d),(c!=="signal"||a.started_at)&&(r=d)}return s}function V$(e,t,n,o){let s=E(_n(e)),r=t&&t.to<=s?t.to:-1/0,a=n.find(({from:m,
+to:O}){let[k,N]=[x,O].map(z=>b.get(z)??{room:0,lost:0}),T=w||1;return{left:k.room/T,width:(N.room-k.room)/T,shortened:N.lost>k.lost}}}}var uf=e=>e.reduce((t,n)=>t+n,0);function ff(e,t){let n=new Map;for(let{
+from:s,to:r}of t)n.set(s,(n.get(s)??0)+1),n.set(r,(n.get(r)??0)-1);let o=0;return e.map(s=>(o+=n.get(s)??0)>0)}function z$(e,t){let n=t*df;for(let[o,s]of e.toSorted((r,a)=>r-a).entries()){let r=Math.min(
+n/(e.length-o),t*j$);if(s>r)return r;n-=s}return 1/0}var Do=({kind:e})=>e!=="sleep"&&e!=="signal"&&e!=="backoff",un=({from:e,to:t})=>Math.round((t-e)*1e3)/1e3;function pf(e,t){let{steps:n=[],trail:o=[],history:s}=e,r=Math.min(...n.map(b=>E(b.started_at??
+bn(b)))),a=[...o.flatMap(b=>b.history).filter(b=>E(b.ended_at)>=r),...s];if(n.length===0&&!a.some(b=>b.failed_step))return[];let i=a.map(b=>({from:E(b.started_at),to:E(b.ended_at)})),c=e.state==="rese\
+rved"&&e.reserved_at?E(e.reserved_at):void 0;c&&i.push({from:c,to:1/0});let u=[...o,e].map(({pushed_at:b})=>E(b)),m=V$(n,i,u,e.ended_at?E(e.ended_at):t),h=(b,w)=>({from:Math.max(b,...m.filter(y=>Do(y)&&
+y.to<=w).map(y=>y.to)),to:w}),d=a.filter(U$).map(b=>({...h(E(b.started_at),E(b.ended_at)),key:`broken ${b.attempt} ${b.ended_at}`,kind:"broken",name:b.failed_step??"",failed:!0,attempt:b}));if(c){let{
+from:b}=h(c,1/0);d.push({key:"running",kind:"running",name:"",from:b,to:Math.max(b,t),open:!0})}return[...m.map(b=>({...b,open:b.open&&!e.ended_at})),...d].sort((b,w)=>b.from-w.from)}function U$({outcome:e,
+failed_step:t,reason:n}){return e==="released"?!!(t||n):e!=="acked"&&e!=="postponed"}function V$(e,t,n,o){let s=[],r;for(let a of[...e].sort((i,c)=>E(bn(i))-E(bn(c)))){let i=Xt(a),c=i&&a.kind==="sleep"?
+"backoff":a.kind,u=E(a.started_at??bn(a)),m=a.ended_at?E(a.ended_at):Math.max(o,u),h=c==="step"?!!i:!!(a.children?.failed||a.children?.cancelled),d={...c==="step"?J$(a,r,t,n):{from:u},key:`${a.kind} ${a.
+name}`,kind:c,name:i?.step??a.name,to:m,open:!a.ended_at,failed:h,step:a};s.push(d),(c!=="signal"||a.started_at)&&(r=d)}return s}function J$(e,t,n,o){let s=E(bn(e)),r=t&&t.to<=s?t.to:-1/0,a=n.find(({from:m,
 to:h})=>m<=s&&s<=h);if(a)return{from:Math.max(a.from,r),unsure:!1};let i=[r,...o,...n.map(({to:m})=>m)].filter(m=>m<=s),c=Math.max(...i);if(c===-1/0)return{from:s,unsure:!0};let u=c===r&&t?.kind==="st\
-ep"&&t.step?.attempt===e.attempt;return{from:c,unsure:!u}}var Wa=e=>e.filter(Do).sort((t,n)=>fn(n)-fn(t)),J$=16;function pf(e){if(e.length<=J$)return e.map(s=>[s]);let t=e.filter(({failed:s})=>s).slice(
--3),n=new Set([e[0],...e.slice(-3),...Wa(e).slice(0,3),...t]),o=[];for(let[s,r]of e.entries())n.has(r)||n.has(e[s-1])?o.push([r]):o[o.length-1].push(r);return o}var mf=({left:e,width:t})=>({"--left":`${e*100}%`,"--width":`${t*100}%`});function lr({scale:e,of:t,style:n}){let o=e.place(t);return l`<span class="track" aria-hidden="true">
-		<span class="bar ${n} ${o.shortened?"shortened":""}" style=${mf(o)}></span>
-	</span>`}function nl({scale:e,children:t}){return l`<span class="axis">
+ep"&&t.step?.attempt===e.attempt;return{from:c,unsure:!u}}var Ba=e=>e.filter(Do).sort((t,n)=>un(n)-un(t)),G$=16;function mf(e){if(e.length<=G$)return e.map(s=>[s]);let t=e.filter(({failed:s})=>s).slice(
+-3),n=new Set([e[0],...e.slice(-3),...Ba(e).slice(0,3),...t]),o=[];for(let[s,r]of e.entries())n.has(r)||n.has(e[s-1])?o.push([r]):o[o.length-1].push(r);return o}var hf=({left:e,width:t})=>({"--left":`${e*100}%`,"--width":`${t*100}%`});function ar({scale:e,of:t,style:n}){let o=e.place(t);return l`<span class="track" aria-hidden="true">
+		<span class="bar ${n} ${o.shortened?"shortened":""}" style=${hf(o)}></span>
+	</span>`}function ol({scale:e,children:t}){return l`<span class="axis">
 		${t}
 		<span class="track" aria-hidden="true">
-			${e.shortened.map(n=>l`<span class="gap" style=${mf(e.place(n))}></span>`)}
+			${e.shortened.map(n=>l`<span class="gap" style=${hf(e.place(n))}></span>`)}
 		</span>
-	</span>`}var hf=10,G$=65536,Ba={failed:["Failed","bad"],cancelled:["Cancelled","warn"],open:["Unfinished","calm"],completed:["Completed","good"]};function ol({parent:{queue:e,id:t,step:n,key:o}}){return l`Child of <a href=${M(
-"job",{queue:e,id:t,step:n})}>job ${t}</a> as <${At} name=${o} />`}function Ha({of:e}){return l`<div class="progress tally ${e.open?"":"resting"}">
+	</span>`}var $f=10,Q$=65536,Ha={failed:["Failed","bad"],cancelled:["Cancelled","warn"],open:["Unfinished","calm"],completed:["Completed","good"]};function sl({parent:{queue:e,id:t,step:n,key:o}}){return l`Child of <a href=${M(
+"job",{queue:e,id:t,step:n})}>job ${t}</a> as <${Rt} name=${o} />`}function ja({of:e}){return l`<div class="progress tally ${e.open?"":"resting"}">
 		<progress aria-label="Completed children" value=${String(e.total?e.completed/e.total:1)}></progress>
-		<p>${_s(e)}</p>
-	</div>`}function $f({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${Q$} key=${o.name} job=${e} step=${o} params=${t} />`}function Q$({
+		<p>${ws(e)}</p>
+	</div>`}function gf({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${K$} key=${o.name} job=${e} step=${o} params=${t} />`}function K$({
 job:e,step:t,params:n}){let{name:o,children:s,ended_at:r}=t,{state:a=""}=n,i=Nt(n),c=ae("queues",e.queue,"jobs",e.id,"children"),u=s.open>0||e.state==="ready"||e.state==="reserved",m={name:o,state:a,offset:i,
-limit:hf,results:"true"},[h,d]=W(!1),b=B(le(c,m),u&&!h?be:ze),w=b.data?.counts??s,y=b.data?.children??[];!h&&y.reduce((N,{result:T=""})=>N+T.length,0)>G$&&d(!0);let x=[["","All"],...Object.entries(Ba).
-map(([N,[T]])=>[N,T])],O=w[a||"total"]??0,k=!r&&w.failed>0&&l`<${X$} path=${c} name=${o} failed=${w.failed} />`;return l`<${L} title=${l`<span>Children of <${At} name=${o} /></span>`} aside=${k}>
+limit:$f,results:"true"},[h,d]=W(!1),b=B(le(c,m),u&&!h?be:ze),w=b.data?.counts??s,y=b.data?.children??[];!h&&y.reduce((N,{result:T=""})=>N+T.length,0)>Q$&&d(!0);let x=[["","All"],...Object.entries(Ha).
+map(([N,[T]])=>[N,T])],O=w[a||"total"]??0,k=!r&&w.failed>0&&l`<${eg} path=${c} name=${o} failed=${w.failed} />`;return l`<${L} title=${l`<span>Children of <${Rt} name=${o} /></span>`} aside=${k}>
 		<div class="inside family">
-			<${Ha} of=${w} />
+			<${ja} of=${w} />
 			<${En} label="State of the children" options=${x} param="state" value=${a} />
 			${b.data&&y.length===0&&l`<p class="muted">No child matches.</p>`}
 		</div>
 		${!b.data&&l`<${te} of=${b} />`}
-		${y.length>0&&l`<${ve} label="Children" columns=${Y$(t,y)} rows=${y}
+		${y.length>0&&l`<${ve} label="Children" columns=${Z$(t,y)} rows=${y}
 			id=${N=>N.key} />`}
-		<${Rt} from=${i} total=${O} size=${hf} />
-	<//>`}function K$({started_at:e,ended_at:t}){if(e)return{from:E(e),to:Math.max(E(e),t?E(t):lt())}}function Y$(e,t){let n=new Map(t.map(u=>[u,K$(u)])),o=[...n.values()].filter(u=>u!==void 0),s=[e.started_at,
-e.ended_at].flatMap(u=>u?[{from:E(u),to:E(u)}]:[]),r=tl(o,s),a=u=>n.get(u)&&l`<${lr} scale=${r} of=${n.get(u)}
-		style=${u.ended_at?Ba[u.state][1]:"accent open"} />`,i=u=>{let m=n.get(u);return m?u.ended_at?se(fn(m)):Pe(fn(m)):ce},c=l`<${nl} scale=${r}>
-		<span>When it ran</span> <span>+ ${se(fn(r))}</span>
-	<//>`;return[{title:"Child",style:"child",cell:u=>l`<${Z$} child=${u} />${a(u)}`},{title:"Queue",style:"w9 large muted",cell:u=>u.queue},{title:o.length>0?c:"When it ran",style:"when medium",cell:a},
-{title:"Time",style:"number w7",cell:i}]}function Z$({child:e}){let{state:t,job_state:n,reason:o,result:s}=e,[r,a]=Ba[t],i=l`<bdi>${e.key||e.id}</bdi>`;return l`<div class="with-badge">
+		<${At} from=${i} total=${O} size=${$f} />
+	<//>`}function Y$({started_at:e,ended_at:t}){if(e)return{from:E(e),to:Math.max(E(e),t?E(t):lt())}}function Z$(e,t){let n=new Map(t.map(u=>[u,Y$(u)])),o=[...n.values()].filter(u=>u!==void 0),s=[e.started_at,
+e.ended_at].flatMap(u=>u?[{from:E(u),to:E(u)}]:[]),r=nl(o,s),a=u=>n.get(u)&&l`<${ar} scale=${r} of=${n.get(u)}
+		style=${u.ended_at?Ha[u.state][1]:"accent open"} />`,i=u=>{let m=n.get(u);return m?u.ended_at?se(un(m)):Pe(un(m)):ce},c=l`<${ol} scale=${r}>
+		<span>When it ran</span> <span>+ ${se(un(r))}</span>
+	<//>`;return[{title:"Child",style:"child",cell:u=>l`<${X$} child=${u} />${a(u)}`},{title:"Queue",style:"w9 large muted",cell:u=>u.queue},{title:o.length>0?c:"When it ran",style:"when medium",cell:a},
+{title:"Time",style:"number w7",cell:i}]}function X$({child:e}){let{state:t,job_state:n,reason:o,result:s}=e,[r,a]=Ha[t],i=l`<bdi>${e.key||e.id}</bdi>`;return l`<div class="with-badge">
 			${n?l`<a class="row" href=${Qe(e)}>${i}</a>`:l`<span class="gone">${i}</span>`}
 			<${ie} tone=${a}>${t==="open"&&n?St[n]:r}<//>
 		</div>
-		${o&&l`<p class="remark bad">${Zt(o)}</p>`}
+		${o&&l`<p class="remark bad">${fs(o)}</p>`}
 		${s&&s!=="null"&&l`
-			<${Ia} step=${{kind:"children",name:e.key}} text=${s} />
+			<${Wa} step=${{kind:"children",name:e.key}} text=${s} />
 		`}
-		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function X$({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await ye("POST",`${e}/retry`,{name:t}),r=s<n?` ${C(n-s)} had no failed j\
-ob, or a unique key that is taken.`:"";return{text:`Retried ${Fo(s,"failed")}.${r}`,bad:s===0}};return l`<${ot} verb="Retry ${Fo(n,"failed")}" style="small primary" act=${o} />`}function sl({state:e,attempts:t,awaits:n,last_attempt:o,history:s}){if(e!=="delayed")return St[e];if(n&&en(n))return"Backing off";if(n)return n.kind==="sleep"?"Sleeping":"Waiting";let r=o??s?.at(-1);return r?.
-outcome==="postponed"?"Waiting":r||t>0?"Backing off":"Scheduled"}function po({label:e,of:t,style:n,...o}){return tt()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>jn(r=>l`<${eg} ...${o} close=${r} />`)}>${e}</button>`:null}function eg({title:e,verb:t,act:n,
+		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function eg({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await ye("POST",`${e}/retry`,{name:t}),r=s<n?` ${C(n-s)} had no failed j\
+ob, or a unique key that is taken.`:"";return{text:`Retried ${Fo(s,"failed")}.${r}`,bad:s===0}};return l`<${ot} verb="Retry ${Fo(n,"failed")}" style="small primary" act=${o} />`}function rl({state:e,attempts:t,awaits:n,last_attempt:o,history:s}){if(e!=="delayed")return St[e];if(n&&Xt(n))return"Backing off";if(n)return n.kind==="sleep"?"Sleeping":"Waiting";let r=o??s?.at(-1);return r?.
+outcome==="postponed"?"Waiting":r||t>0?"Backing off":"Scheduled"}function po({label:e,of:t,style:n,...o}){return tt()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>jn(r=>l`<${tg} ...${o} close=${r} />`)}>${e}</button>`:null}function tg({title:e,verb:t,act:n,
 children:o,close:s}){let[r,a]=W(!1),[i,c]=W("");async function u(m){if(m.preventDefault(),r)return;let h=m.target,d=Object.fromEntries([...new FormData(h)].map(([b,w])=>[b,String(w).trim()]));a(!0);try{
 let b=await n(d);co(typeof b=="string"?{text:b}:b),h.isConnected&&s()}catch(b){let w=he(rt(b).message);h.isConnected?c(w):co({text:w,bad:!0})}a(!1),ao()}return l`<form onSubmit=${u}>
 		<h2 id="question">${e}</h2>
@@ -533,12 +534,12 @@ let b=await n(d);co(typeof b=="string"?{text:b}:b),h.isConnected&&s()}catch(b){l
 			<button type="button" onClick=${s}>Cancel</button>
 			<button class="primary" aria-disabled=${r}>${t}</button>
 		</div>
-	</form>`}function Jn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var tg=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function ar(){let[e,t]=W("900");return l`<${Jn} label="How long">
+	</form>`}function Jn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var ng=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function ir(){let[e,t]=W("900");return l`<${Jn} label="How long">
 		<select name="for" value=${e} onChange=${o=>t(o.currentTarget.value)}>
-			${tg.map(o=>l`<option value=${o}>${Pe(o)}</option>`)}
+			${ng.map(o=>l`<option value=${o}>${Pe(o)}</option>`)}
 		</select>
-	<//>`}function gf({state:e,stopping:t,awaits:n,step_count:o}){return o!==void 0&&e!=="completed"&&!t&&n?.kind!=="children"}function ja({job:{id:e,queue:t,awaits:n},label:o,style:s}){let r=n?.kind==="signal"?
-n.name:"";async function a({name:i,value:c}){let u=i===r.replace(/[\r\n]/g,"").trim()?r:i,m=await ye("POST",ae("queues",t,"signals"),ng(e,u,c));return m.duplicate?`The job has the signal \u201C${u}\u201D a\
+	<//>`}function bf({state:e,stopping:t,awaits:n,step_count:o}){return o!==void 0&&e!=="completed"&&!t&&n?.kind!=="children"}function za({job:{id:e,queue:t,awaits:n},label:o,style:s}){let r=n?.kind==="signal"?
+n.name:"";async function a({name:i,value:c}){let u=i===r.replace(/[\r\n]/g,"").trim()?r:i,m=await ye("POST",ae("queues",t,"signals"),og(e,u,c));return m.duplicate?`The job has the signal \u201C${u}\u201D a\
 lready, and keeps its first value.`:m.woken?`The signal \u201C${u}\u201D has woken the job.`:`The job does not wait for \u201C${u}\u201D now. It keeps the signal until it does.`}return l`<${po} label=${o} of="to job ${e}" style=${s} title="Signal job ${e}"
 			verb="Send" act=${a}>
 		<${Jn} label="Name">
@@ -548,16 +549,16 @@ lready, and keeps its first value.`:m.woken?`The signal \u201C${u}\u201D has wok
 			<textarea name="value" rows="3" placeholder="true" spellcheck=${!1} autocapitalize="off"></textarea>
 		<//>
 		<p class="muted">The first signal of a name counts. It cannot be taken back.</p>
-	<//>`}function ng(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new Wn(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
-stringify(t)},"value":${o}}`}function za({steps:e,step_count:t=0}){return e?er(e).length>0||e.some(n=>n.children):t>0}function bf({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=Pu(er(s??[])),a=r?l`<bdi>${r}</bdi>`:
-"all that it has finished",i=or(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(u=>u.children)?"All children and other jobs":"Jobs";return l`<${po} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
+	<//>`}function og(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new Wn(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
+stringify(t)},"value":${o}}`}function Ua({steps:e,step_count:t=0}){return e?tr(e).length>0||e.some(n=>n.children):t>0}function _f({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=Eu(tr(s??[])),a=r?l`<bdi>${r}</bdi>`:
+"all that it has finished",i=sr(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(u=>u.children)?"All children and other jobs":"Jobs";return l`<${po} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
 			act=${u=>t(u.route)}>
 		<div class="options" role="radiogroup" aria-label="Where it begins">
 			<label class="option">
 				<input type="radio" name="route" value="retry" defaultChecked />
 				<b>From the failed step</b>
 				<span class="muted">
-					It skips ${a}. The step that failed runs again, and then the rest. ${nf(e)}
+					It skips ${a}. The step that failed runs again, and then the rest. ${of(e)}
 				</span>
 			</label>
 			<label class="option">
@@ -568,56 +569,56 @@ stringify(t)},"value":${o}}`}function za({steps:e,step_count:t=0}){return e?er(e
 				</span>
 			</label>
 		</div>
-	<//>`}function _f({kind:e,name:t}){let n=en({kind:e,name:t});return n?["End the back-off now?",`The step \u201C${n.step}\u201D gets its next try.`,"Cancel"]:e==="sleep"?["End the sleep now?",`The sle\
-ep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time out the wait now?",`The wait for \u201C${t}\u201D times out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var og={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function rl({job:e}){let{state:t,stopping:n,stopped:o,worker:s}=e;return n||o?l`<${ie} tone="warn">${o?"Stopped":"S\
-topping"}<//>`:gs(s)?l`<${ie} tone="calm">Offered<//>`:l`<${ie} tone=${og[t]}>${sl(e)}<//>`}function wf({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(Qe(await ye("POST",ae("queues",o,"\
-jobs",n,"rerun")))),{text:"It runs again, as a new job."}),a=s?"It starts from the beginning, and repeats what it did before it was stopped.":"It is completed, and will do all its work a second time. \
-It also counts again for a batch or a chain.",i=za(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${ot} verb="Run again" act=${r} ask=${[`Run job ${n} aga\
-in?`,a+i,"Cancel"]} />`}function ll({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&Lo(e.worker),u=tf(e)>0,m=async(z="retry")=>{let F=await ye("POST",ae("qu\
-eues",s,"failed",o,z));return n?.(Qe(F)),{text:"Retried as a new job.",href:n?void 0:Qe(F)}},h=async()=>(await ye("POST",ae("queues",s,"jobs",o,"run")),{text:"The job is ready, and runs when a worker \
-is free."}),d=async()=>(await ye("DELETE",ae("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${La(c)}`:""}`}:(n?.(),{text:u?"Deleted the job. Its unfinishe\
-d children are being cancelled.":"Deleted the job."}),b=t?`job ${o}`:void 0,w=t?"small":"primary",y=r==="reserved"?"Stop":"Delete",x=c?`It is not tried again. ${La(c)}`:"It is interrupted, and not tri\
-ed again.",O=r==="reserved"?x:"This cannot be undone.",k=za(e)?l`<${bf} job=${e} style=${w} retry=${m} />`:l`<${ot} verb="Retry" of=${b} style=${w} act=${m} />`,N=i?.kind==="signal",T=r==="delayed"&&i?.
-kind!=="children"&&!(N&&t);return l`${r==="failed"&&k}
-		${N&&l`<${ja} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${w} />`}
+	<//>`}function wf({kind:e,name:t}){let n=Xt({kind:e,name:t});return n?["End the back-off now?",`The step \u201C${n.step}\u201D gets its next try.`,"Cancel"]:e==="sleep"?["End the sleep now?",`The sle\
+ep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time out the wait now?",`The wait for \u201C${t}\u201D times out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var sg={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function ll({job:e}){let{state:t,stopping:n,stopped:o,worker:s}=e;return n||o?l`<${ie} tone="warn">${o?"Stopped":"S\
+topping"}<//>`:bs(s)?l`<${ie} tone="calm">Starting<//>`:l`<${ie} tone=${sg[t]}>${rl(e)}<//>`}function yf({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(Qe(await ye("POST",ae("queues",o,
+"jobs",n,"rerun")))),{text:"It runs again, as a new job."}),a=s?"It starts from the beginning, and repeats what it did before it was stopped.":"It is completed, and will do all its work a second time.\
+ It also counts again for a batch or a chain.",i=Ua(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${ot} verb="Run again" act=${r} ask=${[`Run job ${n} ag\
+ain?`,a+i,"Cancel"]} />`}function al({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&Lo(e.worker),u=nf(e)>0,m=async(z="retry")=>{let F=await ye("POST",ae("q\
+ueues",s,"failed",o,z));return n?.(Qe(F)),{text:"Retried as a new job.",href:n?void 0:Qe(F)}},h=async()=>(await ye("POST",ae("queues",s,"jobs",o,"run")),{text:"The job is ready, and runs when a worker\
+ is free."}),d=async()=>(await ye("DELETE",ae("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Fa(c)}`:""}`}:(n?.(),{text:u?"Deleted the job. Its unfinish\
+ed children are being cancelled.":"Deleted the job."}),b=t?`job ${o}`:void 0,w=t?"small":"primary",y=r==="reserved"?"Stop":"Delete",x=c?`It is not tried again. ${Fa(c)}`:"It is interrupted, and not tr\
+ied again.",O=r==="reserved"?x:"This cannot be undone.",k=Ua(e)?l`<${_f} job=${e} style=${w} retry=${m} />`:l`<${ot} verb="Retry" of=${b} style=${w} act=${m} />`,N=i?.kind==="signal",T=r==="delayed"&&
+i?.kind!=="children"&&!(N&&t);return l`${r==="failed"&&k}
+		${N&&l`<${za} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${w} />`}
 		${T&&l`<${ot} verb=${N?"Time out the wait":"Run now"} of=${b}
-			style=${N?"":w} act=${h} ask=${i?_f(i):void 0} />`}
-		${!N&&!t&&gf(e)&&l`<${ja} job=${e} label="Send a signal…" />`}
-		${c&&!t&&l`<${Xr} job=${e} worker=${c} />`}
+			style=${N?"":w} act=${h} ask=${i?wf(i):void 0} />`}
+		${!N&&!t&&bf(e)&&l`<${za} job=${e} label="Send a signal…" />`}
+		${c&&!t&&l`<${el} job=${e} worker=${c} />`}
 		${r!=="completed"&&!a&&l`
 			<${ot} verb=${u?`${y} and cancel children`:y} of=${b} style=${t?"plain":""}
-					act=${d} ask=${[`${y} job ${o}?`,`${O} ${of(e)}`]}>
+					act=${d} ask=${[`${y} job ${o}?`,`${O} ${sf(e)}`]}>
 				${t?l`<${zt} name="delete" />`:void 0}
 			<//>
-		`}`}var sg=262144,yf=String.raw`"((?:[^"\\]+|\\u\w{4}|\\[^u])*)`,rg=new RegExp(String.raw`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":${yf}`),lg=new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${yf}`),
-ag=new RegExp("^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|\
-maxExceptions|pogodHandle)$"),ig=/^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/,cg=/^\{"message":\{.*"(textCharset|htmlTemplate)":/,ug=new Map([["Symfony\\Component\\Mime\\Email",["text","","h\
-tml","","attachments"]],["Symfony\\Bridge\\Twig\\Mime\\TemplatedEmail",["htmlTemplate","textTemplate","context"]]]);function Ja(e){let t=e.slice(0,sg),n=rg.exec(t)?.[1];if(n)return pg(Ua(n));let[,o,s=""]=lg.
-exec(t)??[];if(s.startsWith("TzozNjpc"))return{kind:"literal",text:"binary",heading:[]};if(o==="body")return dg(Ua(s));let r=Vn(Ea(Ua(s)),"message");return r?.text!=="Symfony\\Component\\Mailer\\Messenge\
-r\\SendEmailMessage"?r:gg(Vn(r,"message")??r)}function vf(e,t=[]){let n=Ja(e);return n?.heading?ms(Ga(fg(n.heading,t))):n?ms(n):e.startsWith('{"messenger":1,')?"":ms(uo(e))}var kf=e=>e.filter(([t,n])=>/^(to|cc|bcc|subject)$/.
-test(t)||xf(n));function fg(e,t){let n=t.filter(o=>o.startsWith("to:")).map(o=>o.slice(3));return n.length===0||e.some(([o])=>o==="to")?e:[["to",{kind:"string",text:n.join(", ")}],...e]}var dg=e=>cg.test(
-e)?{...uo(e),heading:[]}:uo(e),Ua=e=>Vn(uo(`["${e}"]`),"0")?.text??"",Ga=e=>({kind:"object",text:"",members:e}),Va=(e=[])=>e.filter(([,{kind:t,text:n,members:o}])=>t==="literal"?n!=="null":n!==""||o?.
-length!==0);function pg(e){if(e.startsWith("eyJpdiI6"))return{kind:"literal",text:"encrypted"};let t=Ea(e);if(!t?.members)return;let n=$g(t),o=Ga(n.map(([s,r])=>[s,mg(r)]));return ig.test(t.text)?{...o,
-heading:kf(n)}:o}var xf=({kind:e,text:t})=>e==="object"&&t.endsWith("\\ModelIdentifier"),mg=e=>xf(e)?{kind:"literal",text:Ks(e)}:e,hg=([e,{text:t}])=>ag.test(e)||e==="job"&&t==="null";function $g(e){let{
-text:t,members:n=[]}=e,o=s=>Va(Vn(e,s)?.members);switch(t){case"Illuminate\\Mail\\SendQueuedMailable":return o("mailable");case"Illuminate\\Broadcasting\\BroadcastEvent":return o("event");case"Illumin\
+		`}`}var rg=262144,vf=String.raw`"((?:[^"\\]+|\\u\w{4}|\\[^u])*)`,lg=new RegExp(String.raw`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":${vf}`),ag=new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${vf}`),
+ig=new RegExp("^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|\
+maxExceptions|pogodHandle)$"),cg=/^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/,ug=/^\{"message":\{.*"(textCharset|htmlTemplate)":/,fg=new Map([["Symfony\\Component\\Mime\\Email",["text","","h\
+tml","","attachments"]],["Symfony\\Bridge\\Twig\\Mime\\TemplatedEmail",["htmlTemplate","textTemplate","context"]]]);function Ga(e){let t=e.slice(0,rg),n=lg.exec(t)?.[1];if(n)return mg(Va(n));let[,o,s=""]=ag.
+exec(t)??[];if(s.startsWith("TzozNjpc"))return{kind:"literal",text:"binary",heading:[]};if(o==="body")return pg(Va(s));let r=Vn(Na(Va(s)),"message");return r?.text!=="Symfony\\Component\\Mailer\\Messenge\
+r\\SendEmailMessage"?r:bg(Vn(r,"message")??r)}function kf(e,t=[]){let n=Ga(e);return n?.heading?hs(Qa(dg(n.heading,t))):n?hs(n):e.startsWith('{"messenger":1,')?"":hs(uo(e))}var xf=e=>e.filter(([t,n])=>/^(to|cc|bcc|subject)$/.
+test(t)||Sf(n));function dg(e,t){let n=t.filter(o=>o.startsWith("to:")).map(o=>o.slice(3));return n.length===0||e.some(([o])=>o==="to")?e:[["to",{kind:"string",text:n.join(", ")}],...e]}var pg=e=>ug.test(
+e)?{...uo(e),heading:[]}:uo(e),Va=e=>Vn(uo(`["${e}"]`),"0")?.text??"",Qa=e=>({kind:"object",text:"",members:e}),Ja=(e=[])=>e.filter(([,{kind:t,text:n,members:o}])=>t==="literal"?n!=="null":n!==""||o?.
+length!==0);function mg(e){if(e.startsWith("eyJpdiI6"))return{kind:"literal",text:"encrypted"};let t=Na(e);if(!t?.members)return;let n=gg(t),o=Qa(n.map(([s,r])=>[s,hg(r)]));return cg.test(t.text)?{...o,
+heading:xf(n)}:o}var Sf=({kind:e,text:t})=>e==="object"&&t.endsWith("\\ModelIdentifier"),hg=e=>Sf(e)?{kind:"literal",text:Ys(e)}:e,$g=([e,{text:t}])=>ig.test(e)||e==="job"&&t==="null";function gg(e){let{
+text:t,members:n=[]}=e,o=s=>Ja(Vn(e,s)?.members);switch(t){case"Illuminate\\Mail\\SendQueuedMailable":return o("mailable");case"Illuminate\\Broadcasting\\BroadcastEvent":return o("event");case"Illumin\
 ate\\Notifications\\SendQueuedNotifications":return[...o("notification"),...n.filter(([s])=>/^(notifiables|channels)$/.test(s))];case"Illuminate\\Events\\CallQueuedListener":{let s=o("data");return s.
-length===1&&s[0][1].members?Va(s[0][1].members):s}}return n.filter(s=>!hg(s))}function gg(e){let n=(Vn(Sf(e),"headers")?.members??[]).map(([a,i])=>[a,{kind:"string",text:Tf(i).join(", ")}]),o=ug.get(e.
-text),s=o?Va(e.members).map(([a,i])=>[o[Number(a)],i]):[["message",e]],r=kf(n).filter(([,{text:a}])=>a);return{...Ga([...n,...s.filter(([a])=>a)]),heading:r}}function Sf(e){let t=Vn(e,"0");if(t?.text===
-"Symfony\\Component\\Mime\\Header\\Headers")return t;let n=e.members?.findLast(([,{kind:o}])=>o==="list");return n&&Sf(n[1])}function Tf({members:e=[]}){return e.flatMap(([t,n])=>n.kind==="string"&&/^(value|address|date|\d+)$/.
-test(t)?[n.text]:Tf(n))}function Of({job:{payload:e,payload_bytes:t},kept:n}){let[o,s]=W(!1),[r,a]=W(!1),i=je(()=>Ja(e),[e]),c=je(()=>i&&!r?i:uo(e),[e,r]),u=l`${n<t?`the first ${Yt(n)} of ${Yt(t)}`:Yt(t)}
+length===1&&s[0][1].members?Ja(s[0][1].members):s}}return n.filter(s=>!$g(s))}function bg(e){let n=(Vn(Tf(e),"headers")?.members??[]).map(([a,i])=>[a,{kind:"string",text:Of(i).join(", ")}]),o=fg.get(e.
+text),s=o?Ja(e.members).map(([a,i])=>[o[Number(a)],i]):[["message",e]],r=xf(n).filter(([,{text:a}])=>a);return{...Qa([...n,...s.filter(([a])=>a)]),heading:r}}function Tf(e){let t=Vn(e,"0");if(t?.text===
+"Symfony\\Component\\Mime\\Header\\Headers")return t;let n=e.members?.findLast(([,{kind:o}])=>o==="list");return n&&Tf(n[1])}function Of({members:e=[]}){return e.flatMap(([t,n])=>n.kind==="string"&&/^(value|address|date|\d+)$/.
+test(t)?[n.text]:Of(n))}function Mf({job:{payload:e,payload_bytes:t},kept:n}){let[o,s]=W(!1),[r,a]=W(!1),i=je(()=>Ga(e),[e]),c=je(()=>i&&!r?i:uo(e),[e,r]),u=l`${n<t?`the first ${Yt(n)} of ${Yt(t)}`:Yt(t)}
 		${i&&!o&&l`
 			<button class="link" onClick=${()=>a(!r)}>${r?"Job data":"Whole payload"}</button>
 		`}
 		<button class="link" onClick=${()=>s(!o)}>${o?"Show as a tree":"Show as text"}</button>`;return l`<${L} title="Payload" aside=${u}>
 		${n<t&&l`<${G} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
-		${o?l`<${Ro} label="Payload">${e}<//>`:l`<div class="tree"><${qo} key=${r} value=${c} /></div>`}
-	<//>`}function Mf({text:e}){let t=je(()=>Vr(e),[e]);return l`<${L} title="Result">
-		${Zs(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${qo} value=${t} /></div>`}
-	<//>`}function Cf({job:{queue:e,id:t,worker:n},take:o}){if(gs(n))return null;let s=ae("queues",e,"jobs",t),r=!!Lo(n);return l`<div class="running">
-		<${vg} path="${s}/output" remote=${r} />
-		${!r&&l`<${bg} path="${s}/stack" take=${o} />`}
-	</div>`}function Qa(){return l`<p class="muted">Nothing was logged to pogod.</p>`}function bg({path:e,take:t}){let[n,o]=W(Number(t)),[s,r]=W({request:0});Et(()=>{if(n===0)return;let d=new AbortController;
-return Pn(e,d.signal).then(b=>r({request:n,stack:b}),b=>d.signal.aborted||r({request:n,problem:rt(b).message})),()=>d.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,u=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||
+		${o?l`<${Ao} label="Payload">${e}<//>`:l`<div class="tree"><${qo} key=${r} value=${c} /></div>`}
+	<//>`}function Cf({text:e}){let t=je(()=>Jr(e),[e]);return l`<${L} title="Result">
+		${Xs(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${qo} value=${t} /></div>`}
+	<//>`}function Pf({job:{queue:e,id:t,worker:n},take:o}){if(bs(n))return null;let s=ae("queues",e,"jobs",t),r=!!Lo(n);return l`<div class="running">
+		<${kg} path="${s}/output" remote=${r} />
+		${!r&&l`<${_g} path="${s}/stack" take=${o} />`}
+	</div>`}function Ka(){return l`<p class="muted">Nothing was logged to pogod.</p>`}function _g({path:e,take:t}){let[n,o]=W(Number(t)),[s,r]=W({request:0});Et(()=>{if(n===0)return;let d=new AbortController;
+return Cn(e,d.signal).then(b=>r({request:n,stack:b}),b=>d.signal.aborted||r({request:n,problem:rt(b).message})),()=>d.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,u=i??a?.unavailable,h=l`<button class="small" aria-disabled=${c} onClick=${()=>c||
 o(n+1)}>
 		${s.request===0?"Show the stack":"Look again"}
 	</button>`;return l`<${L} title="Where it is now" aside=${h}>
@@ -626,69 +627,69 @@ o(n+1)}>
 				${c?"Asking its process\u2026":"Its PHP stack shows the line. The job is not disturbed."}
 			</p>`}
 			${u&&l`<${G} tone="warn">There is no stack: ${u}.<//>`}
-			${a&&!u&&l`<${_g} stack=${a} />`}
+			${a&&!u&&l`<${wg} stack=${a} />`}
 		</div>
-		${a&&!u&&l`<${wg} stack=${a} />`}
-	<//>`}var Pf=({file:e})=>e!==""&&!e.includes("/vendor/");function _g({stack:{frames:e,at:t,approximate:n}}){let o=e.find(Pf)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
+		${a&&!u&&l`<${yg} stack=${a} />`}
+	<//>`}var Ef=({file:e})=>e!==""&&!e.includes("/vendor/");function wg({stack:{frames:e,at:t,approximate:n}}){let o=e.find(Ef)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
 		<b><bdi>${o.file.split("/").at(-1)}</bdi>, line ${o.line}</b>`;return l`<p class="place">In <code>${e[0].function}</code>${s}</p>
-		<p class="muted">Seen <${ue} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function wg({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
+		<p class="muted">Seen <${ue} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function yg({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
 		<ol>
-			${e.map(n=>l`<li class=${Pf(n)?"own":""}>
+			${e.map(n=>l`<li class=${Ef(n)?"own":""}>
 				<bdi>${n.function}</bdi>
 				${n.file&&l`<bdi class="muted">${n.file}:${n.line}</bdi>`}
 			</li>`)}
 		</ol>
 		${t&&l`<p class="muted">The outer frames are left out.</p>`}
-	</div></div>`}var yg=8;function vg({path:e,remote:t}){let{data:n,problem:o}=B(e,be),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=de(null),a=de(!0);Oe(()=>{a.current&&r.current?.scrollTo(0,r.current.
-scrollHeight)},[s]);let i=()=>{let{scrollHeight:h=0,scrollTop:d=0,clientHeight:b=0}=r.current??{};a.current=h-d-b<yg},c=!(t&&n?.running)&&n?.unavailable,u=n?c&&`No output can be shown: ${c}`:o?.message,
-m=u?l`<p class="muted">${he(u)}</p>`:n&&l`<${Qa} />`;return l`<${L} title="Output so far"><div class="inside">
+	</div></div>`}var vg=8;function kg({path:e,remote:t}){let{data:n,problem:o}=B(e,be),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=de(null),a=de(!0);Oe(()=>{a.current&&r.current?.scrollTo(0,r.current.
+scrollHeight)},[s]);let i=()=>{let{scrollHeight:h=0,scrollTop:d=0,clientHeight:b=0}=r.current??{};a.current=h-d-b<vg},c=!(t&&n?.running)&&n?.unavailable,u=n?c&&`No output can be shown: ${c}`:o?.message,
+m=u?l`<p class="muted">${he(u)}</p>`:n&&l`<${Ka} />`;return l`<${L} title="Output so far"><div class="inside">
 		${s?l`<pre ref=${r} onScroll=${i} tabindex="0" role="group"
 				aria-label="Output so far">${s}</pre>`:m}
-	</div><//>`}function Ef({job:e}){let t=df(e,lt());if(t.length===0)return null;let[n,o]=[t.filter(Do),t.filter(i=>!Do(i))],s=n.filter(i=>i.unsure),r=tl(n.filter(i=>!i.unsure),o,s),[a]=Wa(t);return l`<${L} title="Steps"><div class="bars">
+	</div><//>`}function Nf({job:e}){let t=pf(e,lt());if(t.length===0)return null;let[n,o]=[t.filter(Do),t.filter(i=>!Do(i))],s=n.filter(i=>i.unsure),r=nl(n.filter(i=>!i.unsure),o,s),[a]=Ba(t);return l`<${L} title="Steps"><div class="bars">
 		${n.length>1&&l`<p class="longest">
 			<span class="muted">Longest: </span>
-			${a.name?l`<${At} name=${a.name} />`:l`<${Af} of=${a} />`}
+			${a.name?l`<${Rt} name=${a.name} />`:l`<${Lf} of=${a} />`}
 			<span>, </span><b>${Rf(a)}</b>
 		</p>`}
-		<${nl} scale=${r}><span>${Se(r.from)}</span> <span>+ ${se(fn(r))}</span><//>
+		<${ol} scale=${r}><span>${Se(r.from)}</span> <span>+ ${se(un(r))}</span><//>
 		<ol aria-label="Steps">
-			${pf(t).map(i=>l`
-				<${i.length>1?kg:Nf} key=${i[0].key} spans=${i} span=${i[0]} scale=${r} />
+			${mf(t).map(i=>l`
+				<${i.length>1?xg:Af} key=${i[0].key} spans=${i} span=${i[0]} scale=${r} />
 			`)}
 		</ol>
 		<p class="muted key-to-bars">
 			${r.shortened.length>0&&"Where the line is dotted, time is drawn shorter. "}
 			${s.length>0&&"A time with \u201Cup to\u201D includes the wait for a worker."}
 		</p>
-	</div><//>`}function Nf({span:e,scale:t}){let n=[xg(e),!Do(e)&&"idle",e.open&&"open"].filter(Boolean).join(" ");return l`<li class="span">
-		<span class="what"><${Af} of=${e} /></span>
-		<${lr} scale=${t} of=${e} style=${n} />
+	</div><//>`}function Af({span:e,scale:t}){let n=[Sg(e),!Do(e)&&"idle",e.open&&"open"].filter(Boolean).join(" ");return l`<li class="span">
+		<span class="what"><${Lf} of=${e} /></span>
+		<${ar} scale=${t} of=${e} style=${n} />
 		<span class="took">${Rf(e)}</span>
-	</li>`}function kg({spans:e,scale:t}){let[n,o]=W(!1),s={from:e[0].from,to:Math.max(...e.map(({to:r})=>r))};return l`<li class="span">
+	</li>`}function xg({spans:e,scale:t}){let[n,o]=W(!1),s={from:e[0].from,to:Math.max(...e.map(({to:r})=>r))};return l`<li class="span">
 			<span class="what">
 				<button class="link" aria-expanded=${n} onClick=${()=>o(!n)}>
 					${n?"Fold":"Unfold"} ${q(e.length,"step")}
 				</button>
 			</span>
-			<${lr} scale=${t} of=${s} style="calm many" />
-			<span class="took muted">${se(fn(s))} in all</span>
+			<${ar} scale=${t} of=${s} style="calm many" />
+			<span class="took muted">${se(un(s))} in all</span>
 		</li>
-		${n&&e.map(r=>l`<${Nf} key=${r.key} span=${r} scale=${t} />`)}`}function xg(e){return e.failed?"bad":e.open?"accent":e.step?.timed_out?"warn":Do(e)?"good":"calm"}function Rf(e){let{kind:t,open:n,unsure:o,
-step:s,from:r}=e;if(t==="signal"&&!s?.started_at)return"no wait";if(!n)return`${o?"up to ":""}${se(o?fn(e)||.001:fn(e))}`;let a=(t==="sleep"||t==="backoff")&&s?.until;return`${Pe(fn(e))} ${a?`of ${se(
-E(a)-r)}`:"so far"}`}function Af({of:{kind:e,name:t,step:n,attempt:o}}){let s=l`<${At} name=${t} />`,r=i=>l`${s} <span class="muted">${i}</span>`;if(e==="running")return l`<b>Running now</b>`;if(o){let[
-i]=hs($s(o));return t?r(`threw in attempt ${o.attempt}`):l`<b>Attempt ${o.attempt}</b> <span class="muted">${i}</span>`}if(n?.children){let i=we({step:t,state:"",from:""});return r(l`<a href=${i}>children: ${_s(
-n.children)}</a>`)}if(e==="signal")return r(n?.timed_out?"signal, timed out":"signal");if(e!=="step")return r(e==="sleep"?"sleep":"back-off");let a=n&&en(n);return a?r(`try ${a.number} failed`):s}var Sg=65536,Tg=262144,Og=256;function Lf({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>Sg?t==="reserved"&&n?Te:ze*4:s.reduce((a,i)=>a+Og+(i.result?.length??0),0)<=Tg?
-be:t==="ready"||t==="reserved"?Te:ze}function Ff({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=W(be),a=B(ae("queues",t,"jobs",n),s),i=ps(),{data:c,problem:u}=a,m=je(()=>new Blob([c?.payload??""]).
-size,[c?.payload]);if(c&&Lf(c)!==s&&r(Lf(c)),!c||u?.status===404){let O=l`<${L}>
+		${n&&e.map(r=>l`<${Af} key=${r.key} span=${r} scale=${t} />`)}`}function Sg(e){return e.failed?"bad":e.open?"accent":e.step?.timed_out?"warn":Do(e)?"good":"calm"}function Rf(e){let{kind:t,open:n,unsure:o,
+step:s,from:r}=e;if(t==="signal"&&!s?.started_at)return"no wait";if(!n)return`${o?"up to ":""}${se(o?un(e)||.001:un(e))}`;let a=(t==="sleep"||t==="backoff")&&s?.until;return`${Pe(un(e))} ${a?`of ${se(
+E(a)-r)}`:"so far"}`}function Lf({of:{kind:e,name:t,step:n,attempt:o}}){let s=l`<${Rt} name=${t} />`,r=i=>l`${s} <span class="muted">${i}</span>`;if(e==="running")return l`<b>Running now</b>`;if(o){let[
+i]=$s(gs(o));return t?r(`threw in attempt ${o.attempt}`):l`<b>Attempt ${o.attempt}</b> <span class="muted">${i}</span>`}if(n?.children){let i=we({step:t,state:"",from:""});return r(l`<a href=${i}>children: ${ws(
+n.children)}</a>`)}if(e==="signal")return r(n?.timed_out?"signal, timed out":"signal");if(e!=="step")return r(e==="sleep"?"sleep":"back-off");let a=n&&Xt(n);return a?r(`try ${a.number} failed`):s}var Tg=65536,Og=262144,Mg=256;function Ff({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>Tg?t==="reserved"&&n?Te:ze*4:s.reduce((a,i)=>a+Mg+(i.result?.length??0),0)<=Og?
+be:t==="ready"||t==="reserved"?Te:ze}function qf({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=W(be),a=B(ae("queues",t,"jobs",n),s),i=ms(),{data:c,problem:u}=a,m=je(()=>new Blob([c?.payload??""]).
+size,[c?.payload]);if(c&&Ff(c)!==s&&r(Ff(c)),!c||u?.status===404){let O=l`<${L}>
 			<${ee} title="This job is no longer here">
 				It was deleted, or completed and not kept.
 				See <a href=${M("jobs",{queue:t})}>the other jobs of ${t}</a>.
 			<//>
 		<//>`;return l`<${$e} title="Job ${n}" above=${["Jobs",M("jobs")]} />
-			${u?.status===404?O:l`<${te} of=${a} />`}`}let h=M("jobs",{queue:t,state:c.state}),d=[c.stopped?`Jobs of ${t}`:`${St[c.state]} in ${t}`,h],b=l`<${rl} job=${c} />`,w=m>=c.payload_bytes,y=location.hash,
+			${u?.status===404?O:l`<${te} of=${a} />`}`}let h=M("jobs",{queue:t,state:c.state}),d=[c.stopped?`Jobs of ${t}`:`${St[c.state]} in ${t}`,h],b=l`<${ll} job=${c} />`,w=m>=c.payload_bytes,y=location.hash,
 x=O=>{location.hash===y&&Eo(O??h)};return l`<${$e} title=${c.name||`Job ${c.id}`} above=${d} badge=${b}>
-			<${ll} job=${c} onGone=${x} />
-			${c.state==="completed"&&w&&l`<${wf} job=${c} onGone=${x} />`}
+			<${al} job=${c} onGone=${x} />
+			${c.state==="completed"&&w&&l`<${yf} job=${c} onGone=${x} />`}
 		<//>
 		${c.id!==n&&l`<${G} tone="calm">
 			Job <code>${n}</code> was retried. This is its newest job, <code>${c.id}</code>.
@@ -697,81 +698,81 @@ x=O=>{location.hash===y&&Eo(O??h)};return l`<${$e} title=${c.name||`Job ${c.id}`
 			pogod has pushed this job to report a failed job. Its payload says which one.
 		<//>`}
 		${c.parent&&l`<${G} tone="calm">
-			<${ol} parent=${c.parent} />, in its step <${At} name=${c.parent.step} />.
+			<${sl} parent=${c.parent} />, in its step <${Rt} name=${c.parent.step} />.
 		<//>`}
-		${c.awaits&&l`<${G} tone="calm"><${rr} awaits=${c.awaits} /> <${qa} job=${c} />.<//>`}
+		${c.awaits&&l`<${G} tone="calm"><${lr} awaits=${c.awaits} /> <${Da} job=${c} />.<//>`}
 		${c.state==="delayed"&&!c.awaits&&c.due_at&&l`<${G} tone="calm">
-			${Ju(c)} ${Se(E(c.due_at))} (<${ue} at=${c.due_at} />).
+			${Gu(c)} ${Se(E(c.due_at))} (<${ue} at=${c.due_at} />).
 		<//>`}
-		${c.state==="failed"&&l`<${af} job=${c} />`}
+		${c.state==="failed"&&l`<${cf} job=${c} />`}
 		${c.progress&&l`<${L} title=${c.state==="reserved"?"Progress":"Last progress"}>
 			<div class="inside"><${Nn} of=${c.progress} running=${c.state==="reserved"} /></div>
 		<//>`}
-		${c.result&&l`<${Mf} text=${c.result} />`}
+		${c.result&&l`<${Cf} text=${c.result} />`}
 		${c.state==="reserved"&&l`
-			<${Cf} key="${c.id} ${c.reserved_at}" job=${c} take=${!!o} />
+			<${Pf} key="${c.id} ${c.reserved_at}" job=${c} take=${!!o} />
 		`}
-		<${Ef} key=${c.id} job=${c} />
-		<${$f} job=${c} params=${e} />
+		<${Nf} key=${c.id} job=${c} />
+		<${gf} job=${c} params=${e} />
 		<div class="job">
-			<${L} title="History"><${Pg} job=${c} nameOf=${i} /><//>
+			<${L} title="History"><${Eg} job=${c} nameOf=${i} /><//>
 			<div class="stack">
-				<${Of} job=${c} kept=${m} />
-				<${L} title="Details"><${Mg} job=${c} /><//>
+				<${Mf} job=${c} kept=${m} />
+				<${L} title="Details"><${Cg} job=${c} /><//>
 			</div>
-		</div>`}function Mg({job:e}){let t=e.state==="reserved"&&Zr(Lo(e.worker));return l`<${Xt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],[
+		</div>`}function Cg({job:e}){let t=e.state==="reserved"&&Xr(Lo(e.worker));return l`<${Zt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],[
 "Payload",e.payload_corrected&&"corrected by an admin"],["Job class",e.name&&l`<a href=${M("name",{name:e.name})}><${ft} name=${e.name} /></a>`],["Queue",l`<a href=${M("queue",{name:e.queue})}>${e.queue}</a>`],
 ["Group",e.group&&l`
 			<a href=${M("jobs",{queue:e.queue,group:e.group})}><bdi>${e.group}</bdi></a>
 		`],["Supervisor",t&&l`
 			<a href=${M("workers",{match:t})}><bdi>${t}</bdi></a>
-		`],["Tags",e.tags.length>0&&l`<div class="tags"><${mu} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Gr(e)],["At most once",e.at_most_once&&
-"yes"],["Time-out",e.timeout&&se(e.timeout)],["Back-off",zu(e).map(se).join(", ")],["Expires",e.expires_at&&l`<${ue} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var[qf,Cg]=[-1/0,1/0];function Pg({
-job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,r={nameOf:t,steps:o},a=(m,h)=>[m.id===e.original_id?qf:E(m.pushed_at),l`<${Rg} key=${m.id} job=${e} of=${m} before=${h} />`],i=[...Ka(e.trail_omitted,
-"earlier job"),...n.flatMap((m,h)=>[a(m,n[h-1]),...Ag(m,r)]),a(e,n.at(-1)),...Eg(e,r)],c=o.filter(({kind:m,name:h})=>m!==s?.kind||h!==s.name),u=Eu(c,i.map(([m])=>m));return l`<ol class="timeline">
-		${u.flatMap((m,h)=>[m[0]&&l`<${lf} key="${m[0].kind} ${m[0].name}" steps=${m} />`,i[h]?.[1]])}
-	</ol>`}function Ka(e,t){return e>0?[[qf,l`<${Ut} title="${q(e,t)}, not kept" />`]]:[]}function Eg(e,t){let{history:n,state:o,ended_at:s}=e,r=(n[0]?.attempt??1)-1,a=o==="failed",i=Ka(r,"earlier attemp\
-t");for(let[c,u]of Qr(e).entries()){let m=n[c-1]?.ended_at??(r?void 0:e.pushed_at),h=c===n.length-1;i.push([E(u.ended_at),l`
-			<${If} key="${e.id} ${c}" ...${t} open=${h} after=${m} attempt=${u}
+		`],["Tags",e.tags.length>0&&l`<div class="tags"><${hu} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Qr(e)],["At most once",e.at_most_once&&
+"yes"],["Time-out",e.timeout&&se(e.timeout)],["Back-off",Uu(e).map(se).join(", ")],["Expires",e.expires_at&&l`<${ue} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var[Df,Pg]=[-1/0,1/0];function Eg({
+job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,r={nameOf:t,steps:o},a=(m,h)=>[m.id===e.original_id?Df:E(m.pushed_at),l`<${Rg} key=${m.id} job=${e} of=${m} before=${h} />`],i=[...Ya(e.trail_omitted,
+"earlier job"),...n.flatMap((m,h)=>[a(m,n[h-1]),...Lg(m,r)]),a(e,n.at(-1)),...Ng(e,r)],c=o.filter(({kind:m,name:h})=>m!==s?.kind||h!==s.name),u=Nu(c,i.map(([m])=>m));return l`<ol class="timeline">
+		${u.flatMap((m,h)=>[m[0]&&l`<${af} key="${m[0].kind} ${m[0].name}" steps=${m} />`,i[h]?.[1]])}
+	</ol>`}function Ya(e,t){return e>0?[[Df,l`<${Ut} title="${q(e,t)}, not kept" />`]]:[]}function Ng(e,t){let{history:n,state:o,ended_at:s}=e,r=(n[0]?.attempt??1)-1,a=o==="failed",i=Ya(r,"earlier attemp\
+t");for(let[c,u]of Kr(e).entries()){let m=n[c-1]?.ended_at??(r?void 0:e.pushed_at),h=c===n.length-1;i.push([E(u.ended_at),l`
+			<${Wf} key="${e.id} ${c}" ...${t} open=${h} after=${m} attempt=${u}
 				saidAbove=${h&&a&&u.reason===e.reason} />
-		`])}return a&&s&&i.push([E(s),l`<${Ut} title="The job failed" at=${s} tone="bad" />`]),[...i,[Cg,l`<${Ng} job=${e} nameOf=${t.nameOf} />`]]}function Ng({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){
-let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${rr} awaits=${o} /></span>`;return l`<${Ut} title=${r} at=${s} tone="accent">
-			<p class="muted"><${qa} job=${e} /></p>
-			${e.children&&l`<${Da} name=${o.name} counts=${e.children} />`}
-		<//>`}return n==="ready"?l`<${Ut} title="Waits for ${fo(e.waits_for)}" tone="accent" />`:n==="delayed"?l`<${Ut} title="Due" at=${e.due_at} tone="accent" />`:gs(e.worker)?l`<${Ut} title="Offered to a remote worker" tone="accent" />`:
+		`])}return a&&s&&i.push([E(s),l`<${Ut} title="The job failed" at=${s} tone="bad" />`]),[...i,[Pg,l`<${Ag} job=${e} nameOf=${t.nameOf} />`]]}function Ag({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){
+let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${lr} awaits=${o} /></span>`;return l`<${Ut} title=${r} at=${s} tone="accent">
+			<p class="muted"><${Da} job=${e} /></p>
+			${e.children&&l`<${Ia} name=${o.name} counts=${e.children} />`}
+		<//>`}return n==="ready"?l`<${Ut} title="Waits for ${fo(e.waits_for)}" tone="accent" />`:n==="delayed"?l`<${Ut} title="Due" at=${e.due_at} tone="accent" />`:bs(e.worker)?l`<${Ut} title="A remote worker is about to start it" tone="accent" />`:
 n==="reserved"&&l`
 		<${Ut} title="Attempt ${e.attempts} is running" at=${e.reserved_at} tone="accent">
 			<p class="muted">
-				for ${at(e.reserved_at??e.pushed_at)}, in ${Df(e.worker,e.reserved_by,t)}
+				for ${at(e.reserved_at??e.pushed_at)}, in ${If(e.worker,e.reserved_by,t)}
 			</p>
 			${e.lease_ends_at&&l`<p class="muted">
 				It times out <${ue} at=${e.lease_ends_at} />. A remote worker’s stack is unavailable.
 			</p>`}
 		<//>
-	`}function Df(e,t,n){let o=Lo(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function Rg({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
+	`}function If(e,t,n){let o=Lo(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function Rg({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
 return l`<${Ut} title="Pushed" at=${n}>
-			<p class="muted">${t!==e.id&&s}<${Kr} origin=${e.origin} /></p>
+			<p class="muted">${t!==e.id&&s}<${Yr} origin=${e.origin} /></p>
 		<//>`;let r=!o||o.outcome==="failed"?"Retried":"Run again";return l`<${Ut} title=${o?.corrected?`${r} with a corrected payload`:r} at=${n} tone="accent">
 		<p class="muted">${s}</p>
-	<//>`}function Ag(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Ka(s,"attempt");for(let[i,c]of n.entries())a.push([E(c.ended_at),l`
-			<${If} key="${e.id} ${i}" ...${t} open=${!1} attempt=${c}
+	<//>`}function Lg(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Ya(s,"attempt");for(let[i,c]of n.entries())a.push([E(c.ended_at),l`
+			<${Wf} key="${e.id} ${i}" ...${t} open=${!1} attempt=${c}
 				after=${n[i-1]?.ended_at??(s?void 0:e.pushed_at)} />
 		`]);return e.outcome==="failed"&&a.push([E(e.ended_at),l`<${Ut} title="The job failed" at=${e.ended_at} tone="bad">
-			${!r&&l`<${Rn} text=${o} />`}
-		<//>`]),a}function If({attempt:e,after:t,open:n,saidAbove:o,nameOf:s,steps:r}){let a=je(()=>$s(e),[e.ended_at,e.reason,e.output]),[i,c]=hs(a),u=se(E(a.ended_at)-E(a.started_at)),m=a.outcome==="postp\
-oned"&&", and spent no attempt",h=m?Uu(a,r):`Attempt ${a.attempt} ${i}`,d=t&&!r.some(b=>b.started_at)?E(a.started_at)-E(t):0;return l`<${Ut} title=${h} at=${r.length?a.ended_at:a.started_at} tone=${c}>
+			${!r&&l`<${An} text=${o} />`}
+		<//>`]),a}function Wf({attempt:e,after:t,open:n,saidAbove:o,nameOf:s,steps:r}){let a=je(()=>gs(e),[e.ended_at,e.reason,e.output]),[i,c]=$s(a),u=se(E(a.ended_at)-E(a.started_at)),m=a.outcome==="postp\
+oned"&&", and spent no attempt",h=m?Vu(a,r):`Attempt ${a.attempt} ${i}`,d=t&&!r.some(b=>b.started_at)?E(a.started_at)-E(t):0;return l`<${Ut} title=${h} at=${r.length?a.ended_at:a.started_at} tone=${c}>
 		<p class="muted">
-			${d>=1&&`began ${Pe(d)} later, `}ran ${u} in ${Df(a.worker,a.node,s)}${m}
+			${d>=1&&`began ${Pe(d)} later, `}ran ${u} in ${If(a.worker,a.node,s)}${m}
 		</p>
-		${!m&&a.outcome!=="acked"&&l`<${Lg} attempt=${a} steps=${r} />`}
-		${!o&&l`<${Rn} text=${a.reason} open=${n} />`}
-		<${bs} text=${a.output} open=${n} />
-		${n&&!m&&!e.output&&l`<${Qa} />`}
-	<//>`}function Lg({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${At} name=${e.failed_step} /> has thrown.</p>`;let n=Vu(e,t);return n&&l`<p class="muted">The last finished step was <${At} name=${n.
+		${!m&&a.outcome!=="acked"&&l`<${Fg} attempt=${a} steps=${r} />`}
+		${!o&&l`<${An} text=${a.reason} open=${n} />`}
+		<${_s} text=${a.output} open=${n} />
+		${n&&!m&&!e.output&&l`<${Ka} />`}
+	<//>`}function Fg({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${Rt} name=${e.failed_step} /> has thrown.</p>`;let n=Ju(e,t);return n&&l`<p class="muted">The last finished step was <${Rt} name=${n.
 name} />.</p>`}function mo(e){let[t,n]=W(!1),o=B(e?le("jobs/reasons",e):"",t?300:Te);return Et(()=>n(o.data?.complete===!1&&!o.problem),[o.data,o.problem]),o}function ho({polled:e,filter:t,most:n=6}){let[o,s]=W(!1),
-{reasons:r=[],complete:a=!0,other:i=0}=e.data??{},c=[{title:"Reason",cell:({key:m,label:h})=>l`<a class="row two-lines whole" title=${Zt(h)}
+{reasons:r=[],complete:a=!0,other:i=0}=e.data??{},c=[{title:"Reason",cell:({key:m,label:h})=>l`<a class="row two-lines whole" title=${Pn(h)}
 					href=${M("jobs",{state:"failed",...t,reason:m})}>
-				${Zt(h)||"No reason was given"}
+				${fs(h)||"No reason was given"}
 			</a>`},{title:"Latest",style:"number w8 medium muted",cell:m=>l`<${ue} at=${m.newest_at} />`},{title:"Jobs",style:"number w6",cell:m=>l`<b class="bad">${C(m.count)}</b>`}],u=r.length>n&&l`<button class="link" onClick=${()=>s(
 !o)}>
 		${o?"Show fewer":`Show all ${q(r.length,"reason")}`}
@@ -785,76 +786,76 @@ name} />.</p>`}function mo(e){let[t,n]=W(!1),o=B(e?le("jobs/reasons",e):"",t?300
 				id=${m=>m.key} />
 		`}
 		${i>0&&l`<footer>And ${q(i,"job")} with rarer reasons.</footer>`}
-	<//>`}var Fg=["reasons","messages","names","queues"],qg=1e3,Dg=5,Wf=()=>({reasons:new Map,messages:new Map,names:new Map,queues:new Map});function Bf(e,t){for(let n of Fg){let o=e[n];for(let{text:s,count:r}of t[n])
-(o.has(s)||o.size<qg)&&o.set(s,(o.get(s)??0)+r)}}function Hf({messages:e,reasons:t}){let[n=""]=(e.size===1?e:t).keys();return Zt(n)}function jf({contents:e,total:t,ofGroup:n}){let o=a=>Zt(a)||"No reas\
+	<//>`}var qg=["reasons","messages","names","queues"],Dg=1e3,Ig=5,Bf=()=>({reasons:new Map,messages:new Map,names:new Map,queues:new Map});function Hf(e,t){for(let n of qg){let o=e[n];for(let{text:s,count:r}of t[n])
+(o.has(s)||o.size<Dg)&&o.set(s,(o.get(s)??0)+r)}}function jf({messages:e,reasons:t}){let[n=""]=(e.size===1?e:t).keys();return Pn(n)}function zf({contents:e,total:t,ofGroup:n}){let o=a=>Pn(a)||"No reas\
 on was given",[s,r]=n?["Messages",e.messages]:["Reasons",e.reasons];return l`<div class="contents" tabindex="0" role="group" aria-label="What these jobs are">
-		<${Ya} title="Queues" shares=${e.queues} total=${t} show=${String} />
-		<${Ya} title="Job classes" shares=${e.names} total=${t}
+		<${Za} title="Queues" shares=${e.queues} total=${t} show=${String} />
+		<${Za} title="Job classes" shares=${e.names} total=${t}
 			show=${a=>a||"No class"} />
-		<${Ya} title=${s} shares=${r} total=${t} show=${o} />
-	</div>`}function Ya({title:e,shares:t,total:n,show:o}){if(t.size===0)return null;let s=[...t].sort((a,i)=>i[1]-a[1]).slice(0,Dg),r=s.reduce((a,[,i])=>a-i,n);return l`<h3>${e}</h3>
+		<${Za} title=${s} shares=${r} total=${t} show=${o} />
+	</div>`}function Za({title:e,shares:t,total:n,show:o}){if(t.size===0)return null;let s=[...t].sort((a,i)=>i[1]-a[1]).slice(0,Ig),r=s.reduce((a,[,i])=>a-i,n);return l`<h3>${e}</h3>
 		<ul>
 			${s.map(([a,i])=>l`<li><b>${C(i)}</b> <bdi>${o(a)}</bdi></li>`)}
 			${r>0&&l`<li class="muted"><b>${C(r)}</b> <span>more</span></li>`}
-		</ul>`}function al(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var zf=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(E(e));function Uf(e){return e.trim().
-toLowerCase()==="reload"?"this reload":e.trim().toLowerCase()==="previous-reload"?"the reload before this one":zf(e)?Se(E(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?e:`${e} \
-UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var Ig=[["","Any time"],["reload","Since this reload"],["1h","1 hour"],["24h","24 hours"]];function Vf({filter:e,reloadedAt:t}){let{since:n="",before:o,
-state:s}=e,r=`This node last reloaded or started on ${Se(E(t))}`,a=()=>jn(i=>l`<${Wg} filter=${e} close=${i} />`);return l`<div class="period">
-		<div class="choice" role="group" aria-label="${al(s)} when">
-			${Ig.map(([i,c])=>l`<a href=${we({since:i,before:""})}
+		</ul>`}function il(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var Uf=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(E(e));function Vf(e){return e.trim().
+toLowerCase()==="reload"?"this reload":e.trim().toLowerCase()==="previous-reload"?"the reload before this one":Uf(e)?Se(E(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?e:`${e} \
+UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var Wg=[["","Any time"],["reload","Since this reload"],["1h","1 hour"],["24h","24 hours"]];function Jf({filter:e,reloadedAt:t}){let{since:n="",before:o,
+state:s}=e,r=`This node last reloaded or started on ${Se(E(t))}`,a=()=>jn(i=>l`<${Bg} filter=${e} close=${i} />`);return l`<div class="period">
+		<div class="choice" role="group" aria-label="${il(s)} when">
+			${Wg.map(([i,c])=>l`<a href=${we({since:i,before:""})}
 				title=${i==="reload"?r:void 0} aria-current=${i===n&&!o}>${c}</a>`)}
 		</div>
 		<button class="link" onClick=${a}>Other times…</button>
 		${n==="reload"&&l`<a href=${we({since:"previous-reload"})}>Since the reload before</a>`}
-	</div>`}function Za(e=""){if(!zf(e))return"";let t=new Date(e);return new Date(t.getTime()-t.getTimezoneOffset()*6e4).toISOString().slice(0,16)}function Wg({filter:e,close:t}){function n(s){s.preventDefault();
-let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOString():"";t(),io(we({since:a("since"),before:a("before")}))}let o=Za(new Date().toISOString());return l`<form onSubmit=${n}>
-		<h2 id="question">${al(e.state)} when?</h2>
+	</div>`}function Xa(e=""){if(!Uf(e))return"";let t=new Date(e);return new Date(t.getTime()-t.getTimezoneOffset()*6e4).toISOString().slice(0,16)}function Bg({filter:e,close:t}){function n(s){s.preventDefault();
+let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOString():"";t(),io(we({since:a("since"),before:a("before")}))}let o=Xa(new Date().toISOString());return l`<form onSubmit=${n}>
+		<h2 id="question">${il(e.state)} when?</h2>
 		<${Jn} label="Since">
-			<input type="datetime-local" name="since" max=${o} defaultValue=${Za(e.since)} />
+			<input type="datetime-local" name="since" max=${o} defaultValue=${Xa(e.since)} />
 		<//>
 		<${Jn} label="Before">
-			<input type="datetime-local" name="before" max=${o} defaultValue=${Za(e.before)} />
+			<input type="datetime-local" name="before" max=${o} defaultValue=${Xa(e.before)} />
 		<//>
 		<p>Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}. An empty field sets no limit.</p>
 		<div class="actions">
 			<button type="button" onClick=${t}>Cancel</button>
 			<button class="primary">Show jobs</button>
 		</div>
-	</form>`}var Jf={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Class",name_contains:"Class contains",unnamed:"Class",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",
-dead_letter:"Failure notices",awaits_signal:"Waits for a signal",since:"since",before:"before"},Gf={...Object.fromEntries(Object.keys(Jf).map(e=>[e,null])),state:Object.keys(St),unnamed:["1","true"],dead_letter:[
-"1"],awaits_signal:["0"]};function Qf(e,t){return Gn(t)&&!e.id?{dead_letter:"0",...e}:e}var Gn=e=>!!e.uses;function il(e,t){return Object.entries(Jf).filter(([n])=>e[n]).map(([n,o])=>{let s=e[n];if(n===
-"since"||n==="before")return{key:n,label:`${al(e.state)} ${o}`,value:Uf(s)};if(n==="dead_letter"||n==="awaits_signal")return{key:n,label:o,value:s==="0"?"left out":"only these"};let r=St[s];return{key:n,
-label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function Xa(e){let t=["state","queue","name","name_contains","unnamed","reason","dead_letter","since","before"];return Object.keys(
-e).every(n=>t.includes(n))}var ul={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
-unique key that is taken"},Bg={...ul,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},ir={path:"jobs/run",verb:"\
+	</form>`}var Gf={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Class",name_contains:"Class contains",unnamed:"Class",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",
+dead_letter:"Failure notices",awaits_signal:"Waits for a signal",since:"since",before:"before"},Qf={...Object.fromEntries(Object.keys(Gf).map(e=>[e,null])),state:Object.keys(St),unnamed:["1","true"],dead_letter:[
+"1"],awaits_signal:["0"]};function Kf(e,t){return Gn(t)&&!e.id?{dead_letter:"0",...e}:e}var Gn=e=>!!e.uses;function cl(e,t){return Object.entries(Gf).filter(([n])=>e[n]).map(([n,o])=>{let s=e[n];if(n===
+"since"||n==="before")return{key:n,label:`${il(e.state)} ${o}`,value:Vf(s)};if(n==="dead_letter"||n==="awaits_signal")return{key:n,label:o,value:s==="0"?"left out":"only these"};let r=St[s];return{key:n,
+label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function ei(e){let t=["state","queue","name","name_contains","unnamed","reason","dead_letter","since","before"];return Object.keys(
+e).every(n=>t.includes(n))}var fl={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
+unique key that is taken"},Hg={...fl,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},cr={path:"jobs/run",verb:"\
 Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",skips:", or waited for children",narrows:{awaits_signal:"0"}},
-Kf={...ir,effect:"Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for children goes on.",danger:!0,narrows:void 0},cl={path:"jobs\
-/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their open children are cancelled.",danger:!0},Hg={...cl,effect:"This cannot be undone. Their open children go on."},
-jg={...cl,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their open children are cancelled. ${Qu}`},zg=new Map([["failed",[ul,Hg]],["delayed",[ir,cl]],[
-"ready",[cl]],["reserved",[jg]]]),Ug=new Map([[ul,{label:"Retry jobs with steps from the start",deed:Bg}],[ir,{label:"Also time out the waits for a signal",deed:Kf}]]);function Yf({filter:e,reason:t,overview:n}){
-return tt()?zg.get(e.state)?.map(o=>{let s=o===ir&&!Gn(n)?Kf:o,r=()=>jn(a=>l`
-			<${Jg} deed=${s} filter=${e} reason=${t} close=${a} />
-		`);return l`<button key=${o.verb} class=${o===ul?"primary":""} onClick=${r}>
-			${o===ir?"Run all now\u2026":`${o.verb} all\u2026`}
-		</button>`}):null}function Vg(e){let t={matched:0,until:"",contents:Wf(),share:0,done:0,skipped:0},[n,o]=W({phase:"counting",filter:e,...t}),s=de(!1),r=e.q?{wide:"true"}:void 0;async function a(){let u=[
-"queue","state","dead_letter","awaits_signal"],m=Object.keys(e).every(d=>u.includes(d))?"":1,h=n;try{for(let d="",b=0;d!==null&&!s.current;){let w=await Pn(le("jobs/count",{...h.filter,...r,contents:m,
-cursor:d}));[d,b]=[w.next_cursor,b+w.scanned],w.contents&&Bf(h.contents,w.contents);let{since:y,before:x}=w;h={...h,filter:{...h.filter,...y&&{since:y},...x&&{before:x}},matched:h.matched+w.count,until:h.
+Yf={...cr,effect:"Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for children goes on.",danger:!0,narrows:void 0},ul={path:"jobs\
+/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their open children are cancelled.",danger:!0},jg={...ul,effect:"This cannot be undone. Their open children go on."},
+zg={...ul,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their open children are cancelled. ${Ku}`},Ug=new Map([["failed",[fl,jg]],["delayed",[cr,ul]],[
+"ready",[ul]],["reserved",[zg]]]),Vg=new Map([[fl,{label:"Retry jobs with steps from the start",deed:Hg}],[cr,{label:"Also time out the waits for a signal",deed:Yf}]]);function Zf({filter:e,reason:t,overview:n}){
+return tt()?Ug.get(e.state)?.map(o=>{let s=o===cr&&!Gn(n)?Yf:o,r=()=>jn(a=>l`
+			<${Gg} deed=${s} filter=${e} reason=${t} close=${a} />
+		`);return l`<button key=${o.verb} class=${o===fl?"primary":""} onClick=${r}>
+			${o===cr?"Run all now\u2026":`${o.verb} all\u2026`}
+		</button>`}):null}function Jg(e){let t={matched:0,until:"",contents:Bf(),share:0,done:0,skipped:0},[n,o]=W({phase:"counting",filter:e,...t}),s=de(!1),r=e.q?{wide:"true"}:void 0;async function a(){let u=[
+"queue","state","dead_letter","awaits_signal"],m=Object.keys(e).every(d=>u.includes(d))?"":1,h=n;try{for(let d="",b=0;d!==null&&!s.current;){let w=await Cn(le("jobs/count",{...h.filter,...r,contents:m,
+cursor:d}));[d,b]=[w.next_cursor,b+w.scanned],w.contents&&Hf(h.contents,w.contents);let{since:y,before:x}=w;h={...h,filter:{...h.filter,...y&&{since:y},...x&&{before:x}},matched:h.matched+w.count,until:h.
 until||(w.until??""),share:b/(w.total||1)},o({...h,phase:d===null?"asking":"counting"})}}catch(d){o({...h,phase:"asking",matched:0,problem:rt(d)})}}async function i(u){let m={...n,phase:"acting"},h="";
 try{for(;h!==null&&!s.current;){o(m);let d={...m.filter,...r,...u.options,until:m.until,...h&&{cursor:h}},b=await ye("POST",u.path,d);h=b.next_cursor,m={...m,done:m.done+b.count,skipped:m.skipped+(b.skipped??
-0)}}}catch(d){let b=rt(d);m={...m,done:m.done+b.count,problem:b}}o({...m,phase:"ended",stopped:h!==null}),ao()}let c=()=>void(s.current=!0);return Oe(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function Jg({
-deed:e,filter:t,reason:n,close:o}){let[s,r]=W(e),a=Ug.get(e),i=a&&l`<label class="option">
+0)}}}catch(d){let b=rt(d);m={...m,done:m.done+b.count,problem:b}}o({...m,phase:"ended",stopped:h!==null}),ao()}let c=()=>void(s.current=!0);return Oe(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function Gg({
+deed:e,filter:t,reason:n,close:o}){let[s,r]=W(e),a=Vg.get(e),i=a&&l`<label class="option">
 		<input type="checkbox" checked=${s!==e}
 			onChange=${()=>r(s===e?a.deed:e)} />
 		<span>${a.label}</span>
-	</label>`;return l`<${Gg} key=${!s.narrows} deed=${s} filter=${{...t,...s.narrows}}
-		reason=${n} option=${i} close=${o} />`}function Gg({deed:e,filter:t,reason:n,option:o,close:s}){let{progress:r,act:a,halt:i}=Vg(t),{phase:c,matched:u,done:m,skipped:h,stopped:d,problem:b}=r,w=q(u,"j\
-ob"),y=c==="asking"&&u>0,x={...r.filter,queue:t.queue??"all queues"},O=il(x,Hf(r.contents)||n),k=de(null);Oe(()=>{(c==="counting"||c==="acting")&&k.current?.focus()},[c]);let N={counting:"Counting\u2026",
+	</label>`;return l`<${Qg} key=${!s.narrows} deed=${s} filter=${{...t,...s.narrows}}
+		reason=${n} option=${i} close=${o} />`}function Qg({deed:e,filter:t,reason:n,option:o,close:s}){let{progress:r,act:a,halt:i}=Jg(t),{phase:c,matched:u,done:m,skipped:h,stopped:d,problem:b}=r,w=q(u,"j\
+ob"),y=c==="asking"&&u>0,x={...r.filter,queue:t.queue??"all queues"},O=cl(x,jf(r.contents)||n),k=de(null);Oe(()=>{(c==="counting"||c==="acting")&&k.current?.focus()},[c]);let N={counting:"Counting\u2026",
 asking:u?`${e.verb} ${w}?`:b?"The jobs could not be counted":"No job matches",acting:`${e.doing} ${w}\u2026`,ended:`${e.done} ${q(m,"job")}`}[c],T=h?e.skips??"":"",z=m<u?`The other ${q(u-m,"job")} had\
  changed meanwhile${T}.`:"",F={counting:`${w} so far.`,asking:u?`${e.effect} Jobs that come after this count are left alone.`:"",acting:`${q(m,"job")} so far. It goes on while this stays open.`,ended:d?
 `It ended before all ${w} were done.`:z}[c];return l`<h2 id="question" aria-live="polite">${N}</h2>
-		<${Xt} rows=${O.map(({label:re,value:Z})=>[re,l`<bdi>${Z}</bdi>`])} />
+		<${Zt} rows=${O.map(({label:re,value:Z})=>[re,l`<bdi>${Z}</bdi>`])} />
 		${y&&r.contents.queues.size>0&&l`
-			<${jf} contents=${r.contents} total=${u} ofGroup=${!!t.reason} />
+			<${zf} contents=${r.contents} total=${u} ofGroup=${!!t.reason} />
 		`}
 		<p>${F}</p>
 		${(y||c==="asking"&&!b&&e.narrows)&&o}
@@ -868,294 +869,294 @@ asking:u?`${e.verb} ${w}?`:b?"The jobs could not be counted":"No job matches",ac
 			${y&&l`<button class=${e.danger?"danger":"primary"} onClick=${()=>a(e)}>
 				${e.verb} ${w}
 			</button>`}
-		</div>`}var Zf=6,ei=100;function Xf({queue:{queue:e,groups:t,limits:n}}){let[o,s]=W(!1),r=le(ae("queues",e,"groups"),{limit:o?ei:Zf}),a=B(t>0?r:"",Te),{groups:i=[],total:c=0}=a.data??{},u=de(!1);if(u.current||=
-t>0||!!n.group_concurrency||!!n.group_rate,!u.current)return null;let m=c>Zf&&l`<span>${q(c,"group")}</span>
+		</div>`}var Xf=6,ti=100;function ed({queue:{queue:e,groups:t,limits:n}}){let[o,s]=W(!1),r=le(ae("queues",e,"groups"),{limit:o?ti:Xf}),a=B(t>0?r:"",Te),{groups:i=[],total:c=0}=a.data??{},u=de(!1);if(u.current||=
+t>0||!!n.group_concurrency||!!n.group_rate,!u.current)return null;let m=c>Xf&&l`<span>${q(c,"group")}</span>
 		<button class="link" onClick=${()=>s(!o)}>
-			${o?"Show fewer":c>ei?`Show ${C(ei)}`:"Show all"}
+			${o?"Show fewer":c>ti?`Show ${C(ti)}`:"Show all"}
 		</button>`;return l`<${L} title="Largest groups" aside=${m}>
 		${t>0&&!a.data?l`<${te} of=${a} />`:i.length===0&&l`<${ee} title="No groups now">A group shows while it has jobs to run.<//>`}
-		${i.length>0&&l`<${Qg} queue=${e} groups=${i} />`}
-	<//>`}function Qg({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
+		${i.length>0&&l`<${Kg} queue=${e} groups=${i} />`}
+	<//>`}function Kg({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
 					<a class="row" href=${M("jobs",{queue:e,group:o})} title=${o}><bdi>${o}</bdi></a>
 				</div>
 				<p class=${s?"warn":"muted"}>
-					${s?`Held for ${Pe(E(s)-lt())}`:el(r)}
+					${s?`Held for ${Pe(E(s)-lt())}`:tl(r)}
 				</p>`},{title:"Ready",style:"number w6",cell:({group:o,pending:s})=>l`<${zn} n=${s} label="ready in ${o}"
 				href=${M("jobs",{queue:e,group:o,state:"ready"})} />`},{title:St.reserved,style:"number w6 small",cell:({group:o,reserved:s})=>l`<${zn} n=${s} label="running in ${o}"
-				href=${M("jobs",{queue:e,group:o,state:"reserved"})} />`},tt()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${ti} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${ve} label="Largest groups" columns=${n} rows=${t}
-		id=${o=>o.group} />`}function ti({queue:e,group:t,held:n,style:o}){let s=async()=>(await ye("POST",ae("queues",e,"resume"),{group:t}),{text:`Resumed the group ${t}.`});return n?l`<${ot} verb="Resume" of="the group ${t}" act=${s} style=${o} />`:
+				href=${M("jobs",{queue:e,group:o,state:"reserved"})} />`},tt()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${ni} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${ve} label="Largest groups" columns=${n} rows=${t}
+		id=${o=>o.group} />`}function ni({queue:e,group:t,held:n,style:o}){let s=async()=>(await ye("POST",ae("queues",e,"resume"),{group:t}),{text:`Resumed the group ${t}.`});return n?l`<${ot} verb="Resume" of="the group ${t}" act=${s} style=${o} />`:
 l`<${po} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async a=>(await ye("POST",ae("queues",e,"pause"),{group:t,for:Number(a.for)}),`The group ${t} is held for ${Pe(Number(a.for))}\
 .`)}
 			title=${l`Hold the group <bdi>${t}</bdi>`}>
 		<p>What runs now will finish. Its other jobs wait, and spend no attempt. The rest of ${e} goes on.</p>
-		<${ar} />
-	<//>`}function ni(e){let[t,n]=W(!1),{data:o,problem:s}=B(t?"":le("forecasts",{queue:e}),Te);if(s?.status===404&&n(!0),!t)return r=>r.pending>0&&!s?o?.forecasts.find(a=>a.queue===r.queue):void 0}function Kg(e){
-let t=e<60?5:e<3600?60:600;return Pe(Math.max(Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function oi({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${Kg(t??0)}`;case"\
-grows":return`grows by ${nt(n)} a minute`;case"steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var Yg="uplot",Zg="u-hz",Xg="u-vt",eb="u-title",tb="u-wrap",nb="u-under",ob="u-over",sb="u-axis",Bo="u-off",rb="u-select",lb="u-cursor-x",ab="u-cursor-y",ib="u-cursor-pt",cb="u-legend",ub="u-live",fb="\
-u-inline",db="u-series",pb="u-marker",ed="u-label",mb="u-value",ur="width",fr="height";var td="bottom",ws="left",si="right",yi="#000",nd=yi+"0",ri="mousemove",od="mousedown",li="mouseup",sd="mouseenter",rd="mouseleave",ld="dblclick",hb="resize",$b="scroll",ad="change",hl="dppxchange",vi="\
---",Os=typeof window<"u",fi=Os?document:null,vs=Os?window:null,gb=Os?navigator:null,Ae,fl;function di(){let e=devicePixelRatio;Ae!=e&&(Ae=e,fl&&mi(ad,fl,di),fl=matchMedia(`(min-resolution: ${Ae-.001}d\
-ppx) and (max-resolution: ${Ae+.001}dppx)`),Ho(ad,fl,di),vs.dispatchEvent(new CustomEvent(hl)))}function tn(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function pi(e,t){let n=e.classList;
-n.contains(t)&&n.remove(t)}function Ke(e,t,n){e.style[t]=n+"px"}function wn(e,t,n,o){let s=fi.createElement(e);return t!=null&&tn(s,t),n?.insertBefore(s,o),s}function dn(e,t){return wn("div",e,t)}var id=new WeakMap;
-function An(e,t,n,o,s){let r="translate("+t+"px,"+n+"px)",a=id.get(e);r!=a&&(e.style.transform=r,id.set(e,r),t<0||n<0||t>o||n>s?tn(e,Bo):pi(e,Bo))}var cd=new WeakMap;function ud(e,t,n){let o=t+n,s=cd.
-get(e);o!=s&&(cd.set(e,o),e.style.background=t,e.style.borderColor=n)}var fd=new WeakMap;function dd(e,t,n,o){let s=t+""+n,r=fd.get(e);s!=r&&(fd.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
-marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var ki={passive:!0},bb={...ki,capture:!0};function Ho(e,t,n,o){t.addEventListener(e,n,o?bb:ki)}function mi(e,t,n,o){t.removeEventListener(e,n,
-ki)}Os&&di();function yn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=2147483647;for(;o-n>1;)s=r?n+o>>1:nn((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Wd(e){return(n,o,s)=>{let r=-1,a=-1;
-for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Bd=e=>e!=null,Hd=e=>e!=null&&e>0,bl=Wd(Bd),_b=Wd(Hd);function wb(e,t,n,o=0,s=!1){let r=s?_b:bl,a=s?
-Hd:Bd;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let u=t;u<=n;u++){let m=e[u];a(m)&&(m<i?i=m:m>c&&(c=m))}return[i??Ie,c??-Ie]}function _l(e,t,n,o){
-let s=hd(e),r=hd(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Qn:jd,i=s==1?nn:pn,c=r==1?pn:nn,u=i(a(bt(e))),m=c(a(bt(t))),h=ks(n,u),d=ks(n,m);return n==10&&(u<0&&(h=We(h,-u)),m<0&&(d=We(d,-m))),
-o||n==2?(e=h*s,t=d*r):(e=Jd(e,h),t=wl(t,d)),[e,t]}function xi(e,t,n,o){let s=_l(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var Si=.1,pd={mode:3,pad:Si},pr={pad:0,soft:null,mode:0},yb={min:pr,max:pr};
-function $l(e,t,n,o){return yl(n)?md(e,t,n):(pr.pad=n,pr.soft=o?0:null,pr.mode=o?3:0,md(e,t,yb))}function Ne(e,t){return e??t}function vb(e,t,n){for(t=Ne(t,0),n=Ne(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
-t++}return!1}function md(e,t,n){let o=n.min,s=n.max,r=Ne(o.pad,0),a=Ne(s.pad,0),i=Ne(o.hard,-Ie),c=Ne(s.hard,Ie),u=Ne(o.soft,Ie),m=Ne(s.soft,-Ie),h=Ne(o.mode,0),d=Ne(s.mode,0),b=t-e,w=Qn(b),y=Wt(bt(e),
-bt(t)),x=Qn(y),O=bt(x-w);(b<1e-24||O>10)&&(b=0,(e==0||t==0)&&(b=1e-24,h==2&&u!=Ie&&(r=0),d==2&&m!=-Ie&&(a=0)));let k=b||y||1e3,N=Qn(k),T=ks(10,nn(N)),z=k*(b==0?e==0?.1:1:r),F=We(Jd(e-z,T/10),24),re=e>=
-u&&(h==1||h==3&&F<=u||h==2&&F>=u)?u:Ie,Z=Wt(i,F<re&&e>=re?re:vn(re,F)),pe=k*(b==0?t==0?.1:1:a),K=We(wl(t+pe,T/10),24),A=t<=m&&(d==1||d==3&&K>=m||d==2&&K<=m)?m:-Ie,me=vn(c,K>A&&t<=A?A:Wt(A,K));return Z==
-me&&Z==0&&(me=100),[Z,me]}var kb=new Intl.NumberFormat(Os?gb.language:"en-US"),Ti=e=>kb.format(e),on=Math,ml=on.PI,bt=on.abs,nn=on.floor,gt=on.round,pn=on.ceil,vn=on.min,Wt=on.max,ks=on.pow,hd=on.sign,
-Qn=on.log10,jd=on.log2,xb=(e,t=1)=>on.sinh(e)*t,ai=(e,t=1)=>on.asinh(e/t),Ie=1/0;function $d(e){return(Qn((e^e>>31)-(e>>31))|0)+1}function hi(e,t,n){return vn(Wt(e,t),n)}function zd(e){return typeof e==
-"function"}function ke(e){return zd(e)?e:()=>e}var Sb=()=>{},Ud=e=>e,Vd=(e,t)=>t,Tb=e=>null,gd=e=>!0,bd=(e,t)=>e==t,Ob=/\.\d*?(?=9{6,}|0{6,})/gm,jo=e=>{if(Qd(e)||go.has(e))return e;let t=`${e}`,n=t.match(
-Ob);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${jo(s)}e${r}`}return We(e,o)};function Io(e,t){return jo(We(jo(e/t))*t)}function wl(e,t){return jo(pn(
-jo(e/t))*t)}function Jd(e,t){return jo(nn(jo(e/t))*t)}function We(e,t=0){if(Qd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return gt(o)/n}var go=new Map;function Gd(e){return((""+e).split(".")[1]||
-"").length}function hr(e,t,n,o){let s=[],r=o.map(Gd);for(let a=t;a<n;a++){let i=bt(a),c=We(ks(e,a),i);for(let u=0;u<o.length;u++){let m=e==10?+`${o[u]}e${a}`:o[u]*c,h=(a>=0?0:i)+(a>=r[u]?0:r[u]),d=e==
-10?m:We(m,h);s.push(d),go.set(d,h)}}return s}var mr={},Oi=[],xs=[null,null],$o=Array.isArray,Qd=Number.isInteger,Mb=e=>e===void 0;function _d(e){return typeof e=="string"}function yl(e){let t=!1;if(e!=
-null){let n=e.constructor;t=n==null||n==Object}return t}function Cb(e){return e!=null&&typeof e=="object"}var Pb=Object.getPrototypeOf(Uint8Array),Kd="__proto__";function Ss(e,t=yl){let n;if($o(e)){let o=e.
-find(s=>s!=null);if($o(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=Ss(e[s],t)}else n=e.slice()}else if(e instanceof Pb)n=e.slice();else if(t(e)){n={};for(let o in e)o!=Kd&&(n[o]=Ss(e[o],
-t))}else n=e;return n}function mt(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Kd&&(yl(e[s])?mt(e[s],Ss(o[s])):e[s]=Ss(o[s]))}return e}var Eb=0,Nb=1,Rb=2;function Ab(e,t,n){
-for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function Lb(e,t){if(Db(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
-a.push(...e[i].slice(1));return Ib(a[0])||(a=qb(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],u=c.length;for(let m=0;m<u;m++)n.add(c[m])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
-r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let u=1;u<i.length;u++){let m=i[u],h=Array(s).fill(void 0),d=t?t[a][u]:Nb,b=[];for(let w=0;w<m.length;w++){
-let y=m[w],x=r.get(c[w]);y===null?d!=Eb&&(h[x]=y,d==Rb&&b.push(x)):h[x]=y}Ab(h,b,s),o.push(h)}}return o}var Fb=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function qb(e){let t=e[0],
-n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function Db(e){
-let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function Ib(e,t=100){let n=e.length;if(n<=1)return!0;
-let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=Wt(1,nn((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var Yd=[
-"January","February","March","April","May","June","July","August","September","October","November","December"],Zd=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function Xd(e){
-return e.slice(0,3)}var Wb=Zd.map(Xd),Bb=Yd.map(Xd),Hb={MMMM:Yd,MMM:Bb,WWWW:Zd,WWW:Wb};function cr(e){return(e<10?"0":"")+e}function jb(e){return(e<10?"00":e<100?"0":"")+e}var zb={YYYY:e=>e.getFullYear(),
-YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>cr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>cr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
-getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>cr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
-getHours()>=12?"p":"a",mm:e=>cr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>cr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>jb(e.getMilliseconds())};function Mi(e,t){t=t||Hb;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
-s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?zb[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var Ub=new Intl.DateTimeFormat().resolvedOptions().
-timeZone;function Vb(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Ub?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
-n}var ep=e=>e%1==0,gl=[1,2,2.5,5],Jb=hr(10,-32,0,gl),tp=hr(10,0,32,gl),Gb=tp.filter(ep),Wo=Jb.concat(tp),Ci=`
-`,np="{YYYY}",wd=Ci+np,op="{M}/{D}",dr=Ci+op,dl=dr+"/{YY}",sp="{aa}",Qb="{h}:{mm}",ys=Qb+sp,yd=Ci+ys,vd=":{ss}",Fe=null;function rp(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?hr(10,0,3,
-gl).filter(ep):hr(10,-3,0,gl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
-u=[[a,np,Fe,Fe,Fe,Fe,Fe,Fe,1],[s*28,"{MMM}",wd,Fe,Fe,Fe,Fe,Fe,1],[s,op,wd,Fe,Fe,Fe,Fe,Fe,1],[o,"{h}"+sp,dl,Fe,dr,Fe,Fe,Fe,1],[n,ys,dl,Fe,dr,Fe,Fe,Fe,1],[t,vd,dl+" "+ys,Fe,dr+" "+ys,Fe,yd,Fe,1],[e,vd+"\
-.{fff}",dl+" "+ys,Fe,dr+" "+ys,Fe,yd,Fe,1]];function m(h){return(d,b,w,y,x,O)=>{let k=[],N=x>=a,T=x>=r&&x<a,z=h(w),F=We(z*e,3),re=ii(z.getFullYear(),N?0:z.getMonth(),T||N?1:z.getDate()),Z=We(re*e,3);if(T||
-N){let pe=T?x/r:0,K=N?x/a:0,A=F==Z?F:We(ii(re.getFullYear()+K,re.getMonth()+pe,1)*e,3),me=new Date(gt(A/e)),U=me.getFullYear(),ne=me.getMonth();for(let Y=0;A<=y;Y++){let xe=ii(U+K*Y,ne+pe*Y,1),Q=xe-h(
-We(xe*e,3));A=We((+xe+Q)*e,3),A<=y&&k.push(A)}}else{let pe=x>=s?s:x,K=nn(w)-nn(F),A=Z+K+wl(F-Z,pe);k.push(A);let me=h(A),U=me.getHours()+me.getMinutes()/n+me.getSeconds()/o,ne=x/o,Y=d.axes[b]._space,xe=O/
-Y;for(;A=We(A+x,e==1?0:3),!(A>y);)if(ne>1){let Q=nn(We(U+ne,6))%24,Me=h(A).getHours()-Q;Me>1&&(Me=-1),A-=Me*o,U=(U+ne)%24;let qe=k[k.length-1];We((A-qe)/x,3)*xe>=.7&&k.push(A)}else k.push(A)}return k}}
-return[c,u,m]}var[Kb,Yb,Zb]=rp(1),[Xb,e0,t0]=rp(.001);hr(2,-53,53,[1]);function kd(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function xd(e,t){return(n,o,s,r,a)=>{
+		<${ir} />
+	<//>`}function oi(e){let[t,n]=W(!1),{data:o,problem:s}=B(t?"":le("forecasts",{queue:e}),Te);if(s?.status===404&&n(!0),!t)return r=>r.pending>0&&!s?o?.forecasts.find(a=>a.queue===r.queue):void 0}function Yg(e){
+let t=e<60?5:e<3600?60:600;return Pe(Math.max(Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function si({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${Yg(t??0)}`;case"\
+grows":return`grows by ${nt(n)} a minute`;case"steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var Zg="uplot",Xg="u-hz",eb="u-vt",tb="u-title",nb="u-wrap",ob="u-under",sb="u-over",rb="u-axis",Bo="u-off",lb="u-select",ab="u-cursor-x",ib="u-cursor-y",cb="u-cursor-pt",ub="u-legend",fb="u-live",db="\
+u-inline",pb="u-series",mb="u-marker",td="u-label",hb="u-value",fr="width",dr="height";var nd="bottom",ys="left",ri="right",vi="#000",od=vi+"0",li="mousemove",sd="mousedown",ai="mouseup",rd="mouseenter",ld="mouseleave",ad="dblclick",$b="resize",gb="scroll",id="change",$l="dppxchange",ki="\
+--",Ms=typeof window<"u",di=Ms?document:null,ks=Ms?window:null,bb=Ms?navigator:null,Re,dl;function pi(){let e=devicePixelRatio;Re!=e&&(Re=e,dl&&hi(id,dl,pi),dl=matchMedia(`(min-resolution: ${Re-.001}d\
+ppx) and (max-resolution: ${Re+.001}dppx)`),Ho(id,dl,pi),ks.dispatchEvent(new CustomEvent($l)))}function en(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function mi(e,t){let n=e.classList;
+n.contains(t)&&n.remove(t)}function Ke(e,t,n){e.style[t]=n+"px"}function _n(e,t,n,o){let s=di.createElement(e);return t!=null&&en(s,t),n?.insertBefore(s,o),s}function fn(e,t){return _n("div",e,t)}var cd=new WeakMap;
+function Rn(e,t,n,o,s){let r="translate("+t+"px,"+n+"px)",a=cd.get(e);r!=a&&(e.style.transform=r,cd.set(e,r),t<0||n<0||t>o||n>s?en(e,Bo):mi(e,Bo))}var ud=new WeakMap;function fd(e,t,n){let o=t+n,s=ud.
+get(e);o!=s&&(ud.set(e,o),e.style.background=t,e.style.borderColor=n)}var dd=new WeakMap;function pd(e,t,n,o){let s=t+""+n,r=dd.get(e);s!=r&&(dd.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
+marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var xi={passive:!0},_b={...xi,capture:!0};function Ho(e,t,n,o){t.addEventListener(e,n,o?_b:xi)}function hi(e,t,n,o){t.removeEventListener(e,n,
+xi)}Ms&&pi();function wn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=2147483647;for(;o-n>1;)s=r?n+o>>1:tn((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Bd(e){return(n,o,s)=>{let r=-1,a=-1;
+for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Hd=e=>e!=null,jd=e=>e!=null&&e>0,_l=Bd(Hd),wb=Bd(jd);function yb(e,t,n,o=0,s=!1){let r=s?wb:_l,a=s?
+jd:Hd;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let u=t;u<=n;u++){let m=e[u];a(m)&&(m<i?i=m:m>c&&(c=m))}return[i??Ie,c??-Ie]}function wl(e,t,n,o){
+let s=$d(e),r=$d(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Qn:zd,i=s==1?tn:dn,c=r==1?dn:tn,u=i(a(bt(e))),m=c(a(bt(t))),h=xs(n,u),d=xs(n,m);return n==10&&(u<0&&(h=We(h,-u)),m<0&&(d=We(d,-m))),
+o||n==2?(e=h*s,t=d*r):(e=Gd(e,h),t=yl(t,d)),[e,t]}function Si(e,t,n,o){let s=wl(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var Ti=.1,md={mode:3,pad:Ti},mr={pad:0,soft:null,mode:0},vb={min:mr,max:mr};
+function gl(e,t,n,o){return vl(n)?hd(e,t,n):(mr.pad=n,mr.soft=o?0:null,mr.mode=o?3:0,hd(e,t,vb))}function Ne(e,t){return e??t}function kb(e,t,n){for(t=Ne(t,0),n=Ne(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
+t++}return!1}function hd(e,t,n){let o=n.min,s=n.max,r=Ne(o.pad,0),a=Ne(s.pad,0),i=Ne(o.hard,-Ie),c=Ne(s.hard,Ie),u=Ne(o.soft,Ie),m=Ne(s.soft,-Ie),h=Ne(o.mode,0),d=Ne(s.mode,0),b=t-e,w=Qn(b),y=Wt(bt(e),
+bt(t)),x=Qn(y),O=bt(x-w);(b<1e-24||O>10)&&(b=0,(e==0||t==0)&&(b=1e-24,h==2&&u!=Ie&&(r=0),d==2&&m!=-Ie&&(a=0)));let k=b||y||1e3,N=Qn(k),T=xs(10,tn(N)),z=k*(b==0?e==0?.1:1:r),F=We(Gd(e-z,T/10),24),re=e>=
+u&&(h==1||h==3&&F<=u||h==2&&F>=u)?u:Ie,Z=Wt(i,F<re&&e>=re?re:yn(re,F)),pe=k*(b==0?t==0?.1:1:a),K=We(yl(t+pe,T/10),24),R=t<=m&&(d==1||d==3&&K>=m||d==2&&K<=m)?m:-Ie,me=yn(c,K>R&&t<=R?R:Wt(R,K));return Z==
+me&&Z==0&&(me=100),[Z,me]}var xb=new Intl.NumberFormat(Ms?bb.language:"en-US"),Oi=e=>xb.format(e),nn=Math,hl=nn.PI,bt=nn.abs,tn=nn.floor,gt=nn.round,dn=nn.ceil,yn=nn.min,Wt=nn.max,xs=nn.pow,$d=nn.sign,
+Qn=nn.log10,zd=nn.log2,Sb=(e,t=1)=>nn.sinh(e)*t,ii=(e,t=1)=>nn.asinh(e/t),Ie=1/0;function gd(e){return(Qn((e^e>>31)-(e>>31))|0)+1}function $i(e,t,n){return yn(Wt(e,t),n)}function Ud(e){return typeof e==
+"function"}function ke(e){return Ud(e)?e:()=>e}var Tb=()=>{},Vd=e=>e,Jd=(e,t)=>t,Ob=e=>null,bd=e=>!0,_d=(e,t)=>e==t,Mb=/\.\d*?(?=9{6,}|0{6,})/gm,jo=e=>{if(Kd(e)||go.has(e))return e;let t=`${e}`,n=t.match(
+Mb);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${jo(s)}e${r}`}return We(e,o)};function Io(e,t){return jo(We(jo(e/t))*t)}function yl(e,t){return jo(dn(
+jo(e/t))*t)}function Gd(e,t){return jo(tn(jo(e/t))*t)}function We(e,t=0){if(Kd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return gt(o)/n}var go=new Map;function Qd(e){return((""+e).split(".")[1]||
+"").length}function $r(e,t,n,o){let s=[],r=o.map(Qd);for(let a=t;a<n;a++){let i=bt(a),c=We(xs(e,a),i);for(let u=0;u<o.length;u++){let m=e==10?+`${o[u]}e${a}`:o[u]*c,h=(a>=0?0:i)+(a>=r[u]?0:r[u]),d=e==
+10?m:We(m,h);s.push(d),go.set(d,h)}}return s}var hr={},Mi=[],Ss=[null,null],$o=Array.isArray,Kd=Number.isInteger,Cb=e=>e===void 0;function wd(e){return typeof e=="string"}function vl(e){let t=!1;if(e!=
+null){let n=e.constructor;t=n==null||n==Object}return t}function Pb(e){return e!=null&&typeof e=="object"}var Eb=Object.getPrototypeOf(Uint8Array),Yd="__proto__";function Ts(e,t=vl){let n;if($o(e)){let o=e.
+find(s=>s!=null);if($o(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=Ts(e[s],t)}else n=e.slice()}else if(e instanceof Eb)n=e.slice();else if(t(e)){n={};for(let o in e)o!=Yd&&(n[o]=Ts(e[o],
+t))}else n=e;return n}function mt(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Yd&&(vl(e[s])?mt(e[s],Ts(o[s])):e[s]=Ts(o[s]))}return e}var Nb=0,Ab=1,Rb=2;function Lb(e,t,n){
+for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function Fb(e,t){if(Ib(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
+a.push(...e[i].slice(1));return Wb(a[0])||(a=Db(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],u=c.length;for(let m=0;m<u;m++)n.add(c[m])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
+r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let u=1;u<i.length;u++){let m=i[u],h=Array(s).fill(void 0),d=t?t[a][u]:Ab,b=[];for(let w=0;w<m.length;w++){
+let y=m[w],x=r.get(c[w]);y===null?d!=Nb&&(h[x]=y,d==Rb&&b.push(x)):h[x]=y}Lb(h,b,s),o.push(h)}}return o}var qb=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function Db(e){let t=e[0],
+n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function Ib(e){
+let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function Wb(e,t=100){let n=e.length;if(n<=1)return!0;
+let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=Wt(1,tn((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var Zd=[
+"January","February","March","April","May","June","July","August","September","October","November","December"],Xd=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function ep(e){
+return e.slice(0,3)}var Bb=Xd.map(ep),Hb=Zd.map(ep),jb={MMMM:Zd,MMM:Hb,WWWW:Xd,WWW:Bb};function ur(e){return(e<10?"0":"")+e}function zb(e){return(e<10?"00":e<100?"0":"")+e}var Ub={YYYY:e=>e.getFullYear(),
+YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>ur(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>ur(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
+getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>ur(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
+getHours()>=12?"p":"a",mm:e=>ur(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>ur(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>zb(e.getMilliseconds())};function Ci(e,t){t=t||jb;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
+s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?Ub[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var Vb=new Intl.DateTimeFormat().resolvedOptions().
+timeZone;function Jb(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Vb?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
+n}var tp=e=>e%1==0,bl=[1,2,2.5,5],Gb=$r(10,-32,0,bl),np=$r(10,0,32,bl),Qb=np.filter(tp),Wo=Gb.concat(np),Pi=`
+`,op="{YYYY}",yd=Pi+op,sp="{M}/{D}",pr=Pi+sp,pl=pr+"/{YY}",rp="{aa}",Kb="{h}:{mm}",vs=Kb+rp,vd=Pi+vs,kd=":{ss}",Fe=null;function lp(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?$r(10,0,3,
+bl).filter(tp):$r(10,-3,0,bl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
+u=[[a,op,Fe,Fe,Fe,Fe,Fe,Fe,1],[s*28,"{MMM}",yd,Fe,Fe,Fe,Fe,Fe,1],[s,sp,yd,Fe,Fe,Fe,Fe,Fe,1],[o,"{h}"+rp,pl,Fe,pr,Fe,Fe,Fe,1],[n,vs,pl,Fe,pr,Fe,Fe,Fe,1],[t,kd,pl+" "+vs,Fe,pr+" "+vs,Fe,vd,Fe,1],[e,kd+"\
+.{fff}",pl+" "+vs,Fe,pr+" "+vs,Fe,vd,Fe,1]];function m(h){return(d,b,w,y,x,O)=>{let k=[],N=x>=a,T=x>=r&&x<a,z=h(w),F=We(z*e,3),re=ci(z.getFullYear(),N?0:z.getMonth(),T||N?1:z.getDate()),Z=We(re*e,3);if(T||
+N){let pe=T?x/r:0,K=N?x/a:0,R=F==Z?F:We(ci(re.getFullYear()+K,re.getMonth()+pe,1)*e,3),me=new Date(gt(R/e)),U=me.getFullYear(),ne=me.getMonth();for(let Y=0;R<=y;Y++){let xe=ci(U+K*Y,ne+pe*Y,1),Q=xe-h(
+We(xe*e,3));R=We((+xe+Q)*e,3),R<=y&&k.push(R)}}else{let pe=x>=s?s:x,K=tn(w)-tn(F),R=Z+K+yl(F-Z,pe);k.push(R);let me=h(R),U=me.getHours()+me.getMinutes()/n+me.getSeconds()/o,ne=x/o,Y=d.axes[b]._space,xe=O/
+Y;for(;R=We(R+x,e==1?0:3),!(R>y);)if(ne>1){let Q=tn(We(U+ne,6))%24,Me=h(R).getHours()-Q;Me>1&&(Me=-1),R-=Me*o,U=(U+ne)%24;let qe=k[k.length-1];We((R-qe)/x,3)*xe>=.7&&k.push(R)}else k.push(R)}return k}}
+return[c,u,m]}var[Yb,Zb,Xb]=lp(1),[e0,t0,n0]=lp(.001);$r(2,-53,53,[1]);function xd(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function Sd(e,t){return(n,o,s,r,a)=>{
 let i=t.find(w=>a>=w[0])||t[t.length-1],c,u,m,h,d,b;return o.map(w=>{let y=e(w),x=y.getFullYear(),O=y.getMonth(),k=y.getDate(),N=y.getHours(),T=y.getMinutes(),z=y.getSeconds(),F=x!=c&&i[2]||O!=u&&i[3]||
-k!=m&&i[4]||N!=h&&i[5]||T!=d&&i[6]||z!=b&&i[7]||i[1];return c=x,u=O,m=k,h=N,d=T,b=z,F(y)})}}function n0(e,t){let n=Mi(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function ii(e,t,n){return new Date(e,t,n)}
-function Sd(e,t){return t(e)}var o0="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Td(e,t){return(n,o,s,r)=>r==null?vi:t(e(o))}function s0(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?
-n.points.stroke(e,t):null}function r0(e,t){return e.series[t].fill(e,t)}var l0={show:!0,live:!0,isolate:!1,mount:Sb,markers:{show:!0,width:2,stroke:s0,fill:r0,dash:"solid"},idx:null,idxs:null,values:[]};
-function a0(e,t){let n=e.cursor.points,o=dn(),s=n.size(e,t);Ke(o,ur,s),Ke(o,fr,s);let r=s/-2;Ke(o,"marginLeft",r),Ke(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ke(o,"borderWidth",a),o}function i0(e,t){
-let n=e.series[t].points;return n._fill||n._stroke}function c0(e,t){let n=e.series[t].points;return n._stroke||n._fill}function u0(e,t){return e.series[t].points.size}var ci=[0,0];function f0(e,t,n){return ci[0]=
-t,ci[1]=n,ci}function pl(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function ui(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var d0={show:!0,x:!0,y:!0,lock:!1,move:f0,points:{one:!1,
-show:a0,size:u0,width:0,stroke:c0,fill:i0},bind:{mousedown:pl,mouseup:pl,click:pl,dblclick:pl,mousemove:ui,mouseleave:ui,mouseenter:ui},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
-t.stopImmediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},lp={show:!0,
-stroke:"rgba(0,0,0,0.07)",width:2},Pi=mt({},lp,{filter:Vd}),ap=mt({},Pi,{size:10}),ip=mt({},lp,{show:!1}),Ei='12px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", s\
-ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',cp="bold "+Ei,up=1.5,Od={show:!0,scale:"x",stroke:yi,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:cp,
-side:2,grid:Pi,ticks:ap,border:ip,font:Ei,lineGap:up,rotate:0},p0="Value",m0="Time",Md={show:!0,scale:"x",auto:!1,sorted:1,min:Ie,max:-Ie,idxs:[]};function h0(e,t,n,o,s){return t.map(r=>r==null?"":Ti(
-r))}function $0(e,t,n,o,s,r,a){let i=[],c=go.get(s)||0;n=a?n:We(wl(n,s),c);for(let u=n;u<=o;u=We(u+s,c))i.push(Object.is(u,-0)?0:u);return i}function $i(e,t,n,o,s,r,a){let i=[],c=e.scales[e.axes[t].scale].
-log,u=c==10?Qn:jd,m=nn(u(n));s=ks(c,m),c==10&&(s=Wo[yn(s,Wo)]);let h=n,d=s*c;c==10&&(d=Wo[yn(d,Wo)]);do i.push(h),h=h+s,c==10&&!go.has(h)&&(h=We(h,go.get(s))),h>=d&&(s=h,d=s*c,c==10&&(d=Wo[yn(d,Wo)]));while(h<=
-o);return i}function g0(e,t,n,o,s,r,a){let c=e.scales[e.axes[t].scale].asinh,u=o>c?$i(e,t,Wt(c,n),o,s):[c],m=o>=0&&n<=0?[0]:[];return(n<-c?$i(e,t,Wt(c,-o),-n,s):[c]).reverse().map(d=>-d).concat(m,u)}var fp=/./,
-b0=/[12357]/,_0=/[125]/,Cd=/1/,gi=(e,t,n,o)=>e.map((s,r)=>t==4&&s==0||r%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function w0(e,t,n,o,s){let r=e.axes[n],a=r.scale,i=e.scales[a],c=e.valToPos,u=r.
-_space,m=c(10,a),h=c(9,a)-m>=u?fp:c(7,a)-m>=u?b0:c(5,a)-m>=u?_0:Cd;if(h==Cd){let d=bt(c(1,a)-m);if(d<u)return gi(t.slice().reverse(),i.distr,h,pn(u/d)).reverse()}return gi(t,i.distr,h,1)}function y0(e,t,n,o,s){
-let r=e.axes[n],a=r.scale,i=r._space,c=e.valToPos,u=bt(c(1,a)-c(2,a));return u<i?gi(t.slice().reverse(),3,fp,pn(i/u)).reverse():t}function v0(e,t,n,o){return o==null?vi:t==null?"":Ti(t)}var Pd={show:!0,
-scale:"y",stroke:yi,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:cp,side:3,grid:Pi,ticks:ap,border:ip,font:Ei,lineGap:up,rotate:0};function k0(e,t){let n=3+(e||1)*2;return We(n*t,
-3)}function x0(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],r=e.valToPos(s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),i=bt(a-r),c=e.series[t],u=i/(c.points.space*Ae);return o[1]-o[0]<=u}var Ed={scale:null,
-auto:!0,sorted:0,min:Ie,max:-Ie},dp=(e,t,n,o,s)=>s,Nd={show:!0,auto:!0,sorted:0,gaps:dp,alpha:1,facets:[mt({},Ed,{scale:"x"}),mt({},Ed,{scale:"y"})]},Rd={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
-gaps:dp,alpha:1,points:{show:x0,filter:null},values:null,min:Ie,max:-Ie,idxs:[],path:null,clip:null};function S0(e,t,n,o,s){return n/10}var pp={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
-dir:1,ori:0},T0=mt({},pp,{time:!1,ori:1}),Ad={};function mp(e,t){let n=Ad[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,u){for(let m=0;m<
-n.plots.length;m++)n.plots[m]!=s&&n.plots[m].pub(o,s,r,a,i,c,u)}},e!=null&&(Ad[e]=n)),n}var Ts=1,bi=2;function zo(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
+k!=m&&i[4]||N!=h&&i[5]||T!=d&&i[6]||z!=b&&i[7]||i[1];return c=x,u=O,m=k,h=N,d=T,b=z,F(y)})}}function o0(e,t){let n=Ci(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function ci(e,t,n){return new Date(e,t,n)}
+function Td(e,t){return t(e)}var s0="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Od(e,t){return(n,o,s,r)=>r==null?ki:t(e(o))}function r0(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?
+n.points.stroke(e,t):null}function l0(e,t){return e.series[t].fill(e,t)}var a0={show:!0,live:!0,isolate:!1,mount:Tb,markers:{show:!0,width:2,stroke:r0,fill:l0,dash:"solid"},idx:null,idxs:null,values:[]};
+function i0(e,t){let n=e.cursor.points,o=fn(),s=n.size(e,t);Ke(o,fr,s),Ke(o,dr,s);let r=s/-2;Ke(o,"marginLeft",r),Ke(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ke(o,"borderWidth",a),o}function c0(e,t){
+let n=e.series[t].points;return n._fill||n._stroke}function u0(e,t){let n=e.series[t].points;return n._stroke||n._fill}function f0(e,t){return e.series[t].points.size}var ui=[0,0];function d0(e,t,n){return ui[0]=
+t,ui[1]=n,ui}function ml(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function fi(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var p0={show:!0,x:!0,y:!0,lock:!1,move:d0,points:{one:!1,
+show:i0,size:f0,width:0,stroke:u0,fill:c0},bind:{mousedown:ml,mouseup:ml,click:ml,dblclick:ml,mousemove:fi,mouseleave:fi,mouseenter:fi},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
+t.stopImmediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},ap={show:!0,
+stroke:"rgba(0,0,0,0.07)",width:2},Ei=mt({},ap,{filter:Jd}),ip=mt({},Ei,{size:10}),cp=mt({},ap,{show:!1}),Ni='12px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", s\
+ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',up="bold "+Ni,fp=1.5,Md={show:!0,scale:"x",stroke:vi,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:up,
+side:2,grid:Ei,ticks:ip,border:cp,font:Ni,lineGap:fp,rotate:0},m0="Value",h0="Time",Cd={show:!0,scale:"x",auto:!1,sorted:1,min:Ie,max:-Ie,idxs:[]};function $0(e,t,n,o,s){return t.map(r=>r==null?"":Oi(
+r))}function g0(e,t,n,o,s,r,a){let i=[],c=go.get(s)||0;n=a?n:We(yl(n,s),c);for(let u=n;u<=o;u=We(u+s,c))i.push(Object.is(u,-0)?0:u);return i}function gi(e,t,n,o,s,r,a){let i=[],c=e.scales[e.axes[t].scale].
+log,u=c==10?Qn:zd,m=tn(u(n));s=xs(c,m),c==10&&(s=Wo[wn(s,Wo)]);let h=n,d=s*c;c==10&&(d=Wo[wn(d,Wo)]);do i.push(h),h=h+s,c==10&&!go.has(h)&&(h=We(h,go.get(s))),h>=d&&(s=h,d=s*c,c==10&&(d=Wo[wn(d,Wo)]));while(h<=
+o);return i}function b0(e,t,n,o,s,r,a){let c=e.scales[e.axes[t].scale].asinh,u=o>c?gi(e,t,Wt(c,n),o,s):[c],m=o>=0&&n<=0?[0]:[];return(n<-c?gi(e,t,Wt(c,-o),-n,s):[c]).reverse().map(d=>-d).concat(m,u)}var dp=/./,
+_0=/[12357]/,w0=/[125]/,Pd=/1/,bi=(e,t,n,o)=>e.map((s,r)=>t==4&&s==0||r%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function y0(e,t,n,o,s){let r=e.axes[n],a=r.scale,i=e.scales[a],c=e.valToPos,u=r.
+_space,m=c(10,a),h=c(9,a)-m>=u?dp:c(7,a)-m>=u?_0:c(5,a)-m>=u?w0:Pd;if(h==Pd){let d=bt(c(1,a)-m);if(d<u)return bi(t.slice().reverse(),i.distr,h,dn(u/d)).reverse()}return bi(t,i.distr,h,1)}function v0(e,t,n,o,s){
+let r=e.axes[n],a=r.scale,i=r._space,c=e.valToPos,u=bt(c(1,a)-c(2,a));return u<i?bi(t.slice().reverse(),3,dp,dn(i/u)).reverse():t}function k0(e,t,n,o){return o==null?ki:t==null?"":Oi(t)}var Ed={show:!0,
+scale:"y",stroke:vi,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:up,side:3,grid:Ei,ticks:ip,border:cp,font:Ni,lineGap:fp,rotate:0};function x0(e,t){let n=3+(e||1)*2;return We(n*t,
+3)}function S0(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],r=e.valToPos(s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),i=bt(a-r),c=e.series[t],u=i/(c.points.space*Re);return o[1]-o[0]<=u}var Nd={scale:null,
+auto:!0,sorted:0,min:Ie,max:-Ie},pp=(e,t,n,o,s)=>s,Ad={show:!0,auto:!0,sorted:0,gaps:pp,alpha:1,facets:[mt({},Nd,{scale:"x"}),mt({},Nd,{scale:"y"})]},Rd={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
+gaps:pp,alpha:1,points:{show:S0,filter:null},values:null,min:Ie,max:-Ie,idxs:[],path:null,clip:null};function T0(e,t,n,o,s){return n/10}var mp={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
+dir:1,ori:0},O0=mt({},mp,{time:!1,ori:1}),Ld={};function hp(e,t){let n=Ld[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,u){for(let m=0;m<
+n.plots.length;m++)n.plots[m]!=s&&n.plots[m].pub(o,s,r,a,i,c,u)}},e!=null&&(Ld[e]=n)),n}var Os=1,_i=2;function zo(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
 u=o==2?r[1]:r[t],m=o==2?a[s.facets[0].scale]:a[e.series[0].scale],h=o==2?a[s.facets[1].scale]:a[s.scale],d=i.left,b=i.top,w=i.width,y=i.height,x=e.valToPosH,O=e.valToPosV;return m.ori==0?n(s,c,u,m,h,x,
-O,d,b,w,y,kl,Ms,Sl,$p,bp):n(s,c,u,m,h,O,x,b,d,y,w,xl,Cs,Ai,gp,_p)}function Ni(e,t){let n=0,o=0,s=Ne(e.bands,Oi);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
-o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function O0(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
-max:0}function Kn(e,t,n,o,s,r){return zo(e,t,(a,i,c,u,m,h,d,b,w,y,x)=>{let O=a.pxRound,k=u.dir*(u.ori==0?1:-1),N=u.ori==0?Ms:Cs,T,z;k==1?(T=n,z=o):(T=o,z=n);let F=O(h(i[T],u,y,b)),re=O(d(c[T],m,x,w)),
-Z=O(h(i[z],u,y,b)),pe=O(d(r==1?m.max:m.min,m,x,w)),K=new Path2D(s);return N(K,Z,pe),N(K,F,pe),N(K,F,re),K})}function vl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?Sl:Ai,c=n;for(let h=0;h<
-e.length;h++){let d=e[h];if(d[1]>d[0]){let b=d[0]-c;b>0&&i(a,c,o,b,o+r),c=d[1]}}let u=n+s-c,m=10;u>0&&i(a,c,o-m/2,u,o+r+m)}return a}function M0(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
+O,d,b,w,y,xl,Cs,Tl,gp,_p):n(s,c,u,m,h,O,x,b,d,y,w,Sl,Ps,Li,bp,wp)}function Ai(e,t){let n=0,o=0,s=Ne(e.bands,Mi);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
+o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function M0(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
+max:0}function Kn(e,t,n,o,s,r){return zo(e,t,(a,i,c,u,m,h,d,b,w,y,x)=>{let O=a.pxRound,k=u.dir*(u.ori==0?1:-1),N=u.ori==0?Cs:Ps,T,z;k==1?(T=n,z=o):(T=o,z=n);let F=O(h(i[T],u,y,b)),re=O(d(c[T],m,x,w)),
+Z=O(h(i[z],u,y,b)),pe=O(d(r==1?m.max:m.min,m,x,w)),K=new Path2D(s);return N(K,Z,pe),N(K,F,pe),N(K,F,re),K})}function kl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?Tl:Li,c=n;for(let h=0;h<
+e.length;h++){let d=e[h];if(d[1]>d[0]){let b=d[0]-c;b>0&&i(a,c,o,b,o+r),c=d[1]}}let u=n+s-c,m=10;u>0&&i(a,c,o-m/2,u,o+r+m)}return a}function C0(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
 function Ri(e,t,n,o,s,r,a){let i=[],c=e.length;for(let u=s==1?n:o;u>=n&&u<=o;u+=s)if(t[u]===null){let h=u,d=u;if(s==1)for(;++u<=o&&t[u]===null;)d=u;else for(;--u>=n&&t[u]===null;)d=u;let b=r(e[h]),w=d==
-h?b:r(e[d]),y=h-s;b=a<=0&&y>=0&&y<c?r(e[y]):b;let O=d+s;w=a>=0&&O>=0&&O<c?r(e[O]):w,w>=b&&i.push([b,w])}return i}function Ld(e){return e==0?Ud:e==1?gt:t=>Io(t,e)}function hp(e){let t=e==0?kl:xl,n=e==0?
-(s,r,a,i,c,u)=>{s.arcTo(r,a,i,c,u)}:(s,r,a,i,c,u)=>{s.arcTo(a,r,c,i,u)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,u=0,m=0)=>{u==0&&m==0?o(s,r,a,i,c):(u=vn(u,
-i/2,c/2),m=vn(m,i/2,c/2),t(s,r+u,a),n(s,r+i,a,r+i,a+c,u),n(s,r+i,a+c,r,a+c,m),n(s,r,a+c,r,a,m),n(s,r,a,r+i,a,u),s.closePath())}}var kl=(e,t,n)=>{e.moveTo(t,n)},xl=(e,t,n)=>{e.moveTo(n,t)},Ms=(e,t,n)=>{
-e.lineTo(t,n)},Cs=(e,t,n)=>{e.lineTo(n,t)},Sl=hp(0),Ai=hp(1),$p=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},gp=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},bp=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},_p=(e,t,n,o,s,r,a)=>{
-e.bezierCurveTo(n,t,s,o,a,r)};function wp(e){return(t,n,o,s,r)=>zo(t,n,(a,i,c,u,m,h,d,b,w,y,x)=>{let{pxRound:O,points:k}=a,N,T;u.ori==0?(N=kl,T=$p):(N=xl,T=gp);let z=We(k.width*Ae,3),F=(k.size-k.width)/
-2*Ae,re=We(F*2,3),Z=new Path2D,pe=new Path2D,{left:K,top:A,width:me,height:U}=t.bbox;Sl(pe,K-re,A-re,me+re*2,U+re*2);let ne=Y=>{if(c[Y]!=null){let xe=O(h(i[Y],u,y,b)),Q=O(d(c[Y],m,x,w));N(Z,xe+F,Q),T(
-Z,xe,Q,F,0,ml*2)}};if(r)r.forEach(ne);else for(let Y=o;Y<=s;Y++)ne(Y);return{stroke:z>0?Z:null,fill:Z,clip:pe,flags:Ts|bi}})}function yp(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
-e(t,n,s),e(t,n,a))}}var C0=yp(Ms),P0=yp(Cs);function vp(e){let t=Ne(e?.alignGaps,0);return(n,o,s,r)=>zo(n,o,(a,i,c,u,m,h,d,b,w,y,x)=>{[s,r]=bl(c,s,r);let O=a.pxRound,k=U=>O(h(U,u,y,b)),N=U=>O(d(U,m,x,
-w)),T,z;u.ori==0?(T=Ms,z=C0):(T=Cs,z=P0);let F=u.dir*(u.ori==0?1:-1),re={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:Ts},Z=re.stroke,pe=!1;if(r-s>=y*4){let U=V=>n.posToVal(V,u.key,
+h?b:r(e[d]),y=h-s;b=a<=0&&y>=0&&y<c?r(e[y]):b;let O=d+s;w=a>=0&&O>=0&&O<c?r(e[O]):w,w>=b&&i.push([b,w])}return i}function Fd(e){return e==0?Vd:e==1?gt:t=>Io(t,e)}function $p(e){let t=e==0?xl:Sl,n=e==0?
+(s,r,a,i,c,u)=>{s.arcTo(r,a,i,c,u)}:(s,r,a,i,c,u)=>{s.arcTo(a,r,c,i,u)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,u=0,m=0)=>{u==0&&m==0?o(s,r,a,i,c):(u=yn(u,
+i/2,c/2),m=yn(m,i/2,c/2),t(s,r+u,a),n(s,r+i,a,r+i,a+c,u),n(s,r+i,a+c,r,a+c,m),n(s,r,a+c,r,a,m),n(s,r,a,r+i,a,u),s.closePath())}}var xl=(e,t,n)=>{e.moveTo(t,n)},Sl=(e,t,n)=>{e.moveTo(n,t)},Cs=(e,t,n)=>{
+e.lineTo(t,n)},Ps=(e,t,n)=>{e.lineTo(n,t)},Tl=$p(0),Li=$p(1),gp=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},bp=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},_p=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},wp=(e,t,n,o,s,r,a)=>{
+e.bezierCurveTo(n,t,s,o,a,r)};function yp(e){return(t,n,o,s,r)=>zo(t,n,(a,i,c,u,m,h,d,b,w,y,x)=>{let{pxRound:O,points:k}=a,N,T;u.ori==0?(N=xl,T=gp):(N=Sl,T=bp);let z=We(k.width*Re,3),F=(k.size-k.width)/
+2*Re,re=We(F*2,3),Z=new Path2D,pe=new Path2D,{left:K,top:R,width:me,height:U}=t.bbox;Tl(pe,K-re,R-re,me+re*2,U+re*2);let ne=Y=>{if(c[Y]!=null){let xe=O(h(i[Y],u,y,b)),Q=O(d(c[Y],m,x,w));N(Z,xe+F,Q),T(
+Z,xe,Q,F,0,hl*2)}};if(r)r.forEach(ne);else for(let Y=o;Y<=s;Y++)ne(Y);return{stroke:z>0?Z:null,fill:Z,clip:pe,flags:Os|_i}})}function vp(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
+e(t,n,s),e(t,n,a))}}var P0=vp(Cs),E0=vp(Ps);function kp(e){let t=Ne(e?.alignGaps,0);return(n,o,s,r)=>zo(n,o,(a,i,c,u,m,h,d,b,w,y,x)=>{[s,r]=_l(c,s,r);let O=a.pxRound,k=U=>O(h(U,u,y,b)),N=U=>O(d(U,m,x,
+w)),T,z;u.ori==0?(T=Cs,z=P0):(T=Ps,z=E0);let F=u.dir*(u.ori==0?1:-1),re={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:Os},Z=re.stroke,pe=!1;if(r-s>=y*4){let U=V=>n.posToVal(V,u.key,
 !0),ne=null,Y=null,xe,Q,Bt,Ye=k(i[F==1?s:r]),Me=k(i[s]),qe=k(i[r]),ge=U(F==1?Me+1:qe-1);for(let V=F==1?s:r;V>=s&&V<=r;V+=F){let ht=i[V],Ze=(F==1?ht<ge:ht>ge)?Ye:k(ht),Le=c[V];Ze==Ye?Le!=null?(Q=Le,ne==
 null?(T(Z,Ze,N(Q)),xe=ne=Y=Q):Q<ne?ne=Q:Q>Y&&(Y=Q)):Le===null&&(pe=!0):(ne!=null&&z(Z,Ye,N(ne),N(Y),N(xe),N(Q)),Le!=null?(Q=Le,T(Z,Ze,N(Q)),ne=Y=xe=Q):(ne=Y=null,Le===null&&(pe=!0)),Ye=Ze,ge=U(Ye+F))}
-ne!=null&&ne!=Y&&Bt!=Ye&&z(Z,Ye,N(ne),N(Y),N(xe),N(Q))}else for(let U=F==1?s:r;U>=s&&U<=r;U+=F){let ne=c[U];ne===null?pe=!0:ne!=null&&T(Z,k(i[U]),N(ne))}let[A,me]=Ni(n,o);if(a.fill!=null||A!=0){let U=re.
-fill=new Path2D(Z),ne=a.fillTo(n,o,a.min,a.max,A),Y=N(ne),xe=k(i[s]),Q=k(i[r]);F==-1&&([Q,xe]=[xe,Q]),T(U,Q,Y),T(U,xe,Y)}if(!a.spanGaps){let U=[];pe&&U.push(...Ri(i,c,s,r,F,k,t)),re.gaps=U=a.gaps(n,o,
-s,r,U),re.clip=vl(U,u.ori,b,w,y,x)}return me!=0&&(re.band=me==2?[Kn(n,o,s,r,Z,-1),Kn(n,o,s,r,Z,1)]:Kn(n,o,s,r,Z,me)),re})}function E0(e){let t=Ne(e.align,1),n=Ne(e.ascDesc,!1),o=Ne(e.alignGaps,0),s=Ne(
-e.extend,!1);return(r,a,i,c)=>zo(r,a,(u,m,h,d,b,w,y,x,O,k,N)=>{[i,c]=bl(h,i,c);let T=u.pxRound,{left:z,width:F}=r.bbox,re=Me=>T(w(Me,d,k,x)),Z=Me=>T(y(Me,b,N,O)),pe=d.ori==0?Ms:Cs,K={stroke:new Path2D,
-fill:null,clip:null,band:null,gaps:null,flags:Ts},A=K.stroke,me=d.dir*(d.ori==0?1:-1),U=Z(h[me==1?i:c]),ne=re(m[me==1?i:c]),Y=ne,xe=ne;s&&t==-1&&(xe=z,pe(A,xe,U)),pe(A,ne,U);for(let Me=me==1?i:c;Me>=i&&
-Me<=c;Me+=me){let qe=h[Me];if(qe==null)continue;let ge=re(m[Me]),V=Z(qe);t==1?pe(A,ge,U):pe(A,Y,V),pe(A,ge,V),U=V,Y=ge}let Q=Y;s&&t==1&&(Q=z+F,pe(A,Q,U));let[Bt,Ye]=Ni(r,a);if(u.fill!=null||Bt!=0){let Me=K.
-fill=new Path2D(A),qe=u.fillTo(r,a,u.min,u.max,Bt),ge=Z(qe);pe(Me,Q,ge),pe(Me,xe,ge)}if(!u.spanGaps){let Me=[];Me.push(...Ri(m,h,i,c,me,re,o));let qe=u.width*Ae/2,ge=n||t==1?qe:-qe,V=n||t==-1?-qe:qe;Me.
-forEach(ht=>{ht[0]+=ge,ht[1]+=V}),K.gaps=Me=u.gaps(r,a,i,c,Me),K.clip=vl(Me,d.ori,x,O,k,N)}return Ye!=0&&(K.band=Ye==2?[Kn(r,a,i,c,A,-1),Kn(r,a,i,c,A,1)]:Kn(r,a,i,c,A,Ye)),K})}function Fd(e,t,n,o,s,r,a=Ie){
-if(e.length>1){let i=null;for(let c=0,u=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let m=bt(e[c]-e[i]);m<u&&(u=m,a=bt(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function N0(e){e=e||mr;let t=Ne(
-e.size,[.6,Ie,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=ke(s),a=1-t[0],i=Ne(t[1],Ie),c=Ne(t[2],1),u=Ne(e.disp,mr),m=Ne(e.each,b=>{}),{fill:h,stroke:d}=u;return(b,w,y,x)=>zo(
-b,w,(O,k,N,T,z,F,re,Z,pe,K,A)=>{let me=O.pxRound,U=n,ne=o*Ae,Y=i*Ae,xe=c*Ae,Q,Bt;T.ori==0?[Q,Bt]=r(b,w):[Bt,Q]=r(b,w);let Ye=T.dir*(T.ori==0?1:-1),Me=T.ori==0?Sl:Ai,qe=T.ori==0?m:(H,Be,$t,Qo,wo,xn,yo)=>{
-m(H,Be,$t,wo,Qo,yo,xn)},ge=Ne(b.bands,Oi).find(H=>H.series[0]==w),V=ge!=null?ge.dir:0,ht=O.fillTo(b,w,O.min,O.max,V),Lt=me(re(ht,z,A,pe)),Ze,Le,mn,Vt=K,st=me(O.width*Ae),kn=!1,Fn=null,sn=null,eo=null,
-Vo=null;h!=null&&(st==0||d!=null)&&(kn=!0,Fn=h.values(b,w,y,x),sn=new Map,new Set(Fn).forEach(H=>{H!=null&&sn.set(H,new Path2D)}),st>0&&(eo=d.values(b,w,y,x),Vo=new Map,new Set(eo).forEach(H=>{H!=null&&
-Vo.set(H,new Path2D)})));let{x0:Jo,size:Fs}=u;if(Jo!=null&&Fs!=null){U=1,k=Jo.values(b,w,y,x),Jo.unit==2&&(k=k.map($t=>b.posToVal(Z+$t*K,T.key,!0)));let H=Fs.values(b,w,y,x);Fs.unit==2?Le=H[0]*K:Le=F(
-H[0],T,K,Z)-F(0,T,K,Z),Vt=Fd(k,N,F,T,K,Z,Vt),mn=Vt-Le+ne}else Vt=Fd(k,N,F,T,K,Z,Vt),mn=Vt*a+ne,Le=Vt-mn;mn<1&&(mn=0),st>=Le/2&&(st=0),mn<5&&(me=Ud);let $r=mn>0,bo=Vt-mn-($r?st:0);Le=me(hi(bo,xe,Y)),Ze=
-(U==0?Le/2:U==Ye?0:Le)-U*Ye*((U==0?ne/2:0)+($r?st/2:0));let Ft={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Go=kn?null:new Path2D,qn=null;if(ge!=null)qn=b.data[ge.series[1]];else{let{
+ne!=null&&ne!=Y&&Bt!=Ye&&z(Z,Ye,N(ne),N(Y),N(xe),N(Q))}else for(let U=F==1?s:r;U>=s&&U<=r;U+=F){let ne=c[U];ne===null?pe=!0:ne!=null&&T(Z,k(i[U]),N(ne))}let[R,me]=Ai(n,o);if(a.fill!=null||R!=0){let U=re.
+fill=new Path2D(Z),ne=a.fillTo(n,o,a.min,a.max,R),Y=N(ne),xe=k(i[s]),Q=k(i[r]);F==-1&&([Q,xe]=[xe,Q]),T(U,Q,Y),T(U,xe,Y)}if(!a.spanGaps){let U=[];pe&&U.push(...Ri(i,c,s,r,F,k,t)),re.gaps=U=a.gaps(n,o,
+s,r,U),re.clip=kl(U,u.ori,b,w,y,x)}return me!=0&&(re.band=me==2?[Kn(n,o,s,r,Z,-1),Kn(n,o,s,r,Z,1)]:Kn(n,o,s,r,Z,me)),re})}function N0(e){let t=Ne(e.align,1),n=Ne(e.ascDesc,!1),o=Ne(e.alignGaps,0),s=Ne(
+e.extend,!1);return(r,a,i,c)=>zo(r,a,(u,m,h,d,b,w,y,x,O,k,N)=>{[i,c]=_l(h,i,c);let T=u.pxRound,{left:z,width:F}=r.bbox,re=Me=>T(w(Me,d,k,x)),Z=Me=>T(y(Me,b,N,O)),pe=d.ori==0?Cs:Ps,K={stroke:new Path2D,
+fill:null,clip:null,band:null,gaps:null,flags:Os},R=K.stroke,me=d.dir*(d.ori==0?1:-1),U=Z(h[me==1?i:c]),ne=re(m[me==1?i:c]),Y=ne,xe=ne;s&&t==-1&&(xe=z,pe(R,xe,U)),pe(R,ne,U);for(let Me=me==1?i:c;Me>=i&&
+Me<=c;Me+=me){let qe=h[Me];if(qe==null)continue;let ge=re(m[Me]),V=Z(qe);t==1?pe(R,ge,U):pe(R,Y,V),pe(R,ge,V),U=V,Y=ge}let Q=Y;s&&t==1&&(Q=z+F,pe(R,Q,U));let[Bt,Ye]=Ai(r,a);if(u.fill!=null||Bt!=0){let Me=K.
+fill=new Path2D(R),qe=u.fillTo(r,a,u.min,u.max,Bt),ge=Z(qe);pe(Me,Q,ge),pe(Me,xe,ge)}if(!u.spanGaps){let Me=[];Me.push(...Ri(m,h,i,c,me,re,o));let qe=u.width*Re/2,ge=n||t==1?qe:-qe,V=n||t==-1?-qe:qe;Me.
+forEach(ht=>{ht[0]+=ge,ht[1]+=V}),K.gaps=Me=u.gaps(r,a,i,c,Me),K.clip=kl(Me,d.ori,x,O,k,N)}return Ye!=0&&(K.band=Ye==2?[Kn(r,a,i,c,R,-1),Kn(r,a,i,c,R,1)]:Kn(r,a,i,c,R,Ye)),K})}function qd(e,t,n,o,s,r,a=Ie){
+if(e.length>1){let i=null;for(let c=0,u=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let m=bt(e[c]-e[i]);m<u&&(u=m,a=bt(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function A0(e){e=e||hr;let t=Ne(
+e.size,[.6,Ie,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=ke(s),a=1-t[0],i=Ne(t[1],Ie),c=Ne(t[2],1),u=Ne(e.disp,hr),m=Ne(e.each,b=>{}),{fill:h,stroke:d}=u;return(b,w,y,x)=>zo(
+b,w,(O,k,N,T,z,F,re,Z,pe,K,R)=>{let me=O.pxRound,U=n,ne=o*Re,Y=i*Re,xe=c*Re,Q,Bt;T.ori==0?[Q,Bt]=r(b,w):[Bt,Q]=r(b,w);let Ye=T.dir*(T.ori==0?1:-1),Me=T.ori==0?Tl:Li,qe=T.ori==0?m:(H,Be,$t,Qo,wo,kn,yo)=>{
+m(H,Be,$t,wo,Qo,yo,kn)},ge=Ne(b.bands,Mi).find(H=>H.series[0]==w),V=ge!=null?ge.dir:0,ht=O.fillTo(b,w,O.min,O.max,V),Lt=me(re(ht,z,R,pe)),Ze,Le,pn,Vt=K,st=me(O.width*Re),vn=!1,Fn=null,on=null,eo=null,
+Vo=null;h!=null&&(st==0||d!=null)&&(vn=!0,Fn=h.values(b,w,y,x),on=new Map,new Set(Fn).forEach(H=>{H!=null&&on.set(H,new Path2D)}),st>0&&(eo=d.values(b,w,y,x),Vo=new Map,new Set(eo).forEach(H=>{H!=null&&
+Vo.set(H,new Path2D)})));let{x0:Jo,size:qs}=u;if(Jo!=null&&qs!=null){U=1,k=Jo.values(b,w,y,x),Jo.unit==2&&(k=k.map($t=>b.posToVal(Z+$t*K,T.key,!0)));let H=qs.values(b,w,y,x);qs.unit==2?Le=H[0]*K:Le=F(
+H[0],T,K,Z)-F(0,T,K,Z),Vt=qd(k,N,F,T,K,Z,Vt),pn=Vt-Le+ne}else Vt=qd(k,N,F,T,K,Z,Vt),pn=Vt*a+ne,Le=Vt-pn;pn<1&&(pn=0),st>=Le/2&&(st=0),pn<5&&(me=Vd);let gr=pn>0,bo=Vt-pn-(gr?st:0);Le=me($i(bo,xe,Y)),Ze=
+(U==0?Le/2:U==Ye?0:Le)-U*Ye*((U==0?ne/2:0)+(gr?st/2:0));let Ft={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Go=vn?null:new Path2D,qn=null;if(ge!=null)qn=b.data[ge.series[1]];else{let{
 y0:H,y1:Be}=u;H!=null&&Be!=null&&(N=Be.values(b,w,y,x),qn=H.values(b,w,y,x))}let _o=Q*Le,fe=Bt*Le;for(let H=Ye==1?y:x;H>=y&&H<=x;H+=Ye){let Be=N[H];if(Be==null)continue;if(qn!=null){let Ht=qn[H]??0;if(Be-
-Ht==0)continue;Lt=re(Ht,z,A,pe)}let $t=T.distr!=2||u!=null?k[H]:H,Qo=F($t,T,K,Z),wo=re(Ne(Be,ht),z,A,pe),xn=me(Qo-Ze),yo=me(Wt(wo,Lt)),Jt=me(vn(wo,Lt)),rn=yo-Jt;if(Be!=null){let Ht=Be<0?fe:_o,hn=Be<0?
-_o:fe;kn?(st>0&&eo[H]!=null&&Me(Vo.get(eo[H]),xn,Jt+nn(st/2),Le,Wt(0,rn-st),Ht,hn),Fn[H]!=null&&Me(sn.get(Fn[H]),xn,Jt+nn(st/2),Le,Wt(0,rn-st),Ht,hn)):Me(Go,xn,Jt+nn(st/2),Le,Wt(0,rn-st),Ht,hn),qe(b,w,
-H,xn-st/2,Jt,Le+st,rn)}}return st>0?Ft.stroke=kn?Vo:Go:kn||(Ft._fill=O.width==0?O._fill:O._stroke??O._fill,Ft.width=0),Ft.fill=kn?sn:Go,Ft})}function R0(e,t){let n=Ne(t?.alignGaps,0);return(o,s,r,a)=>zo(
-o,s,(i,c,u,m,h,d,b,w,y,x,O)=>{[r,a]=bl(u,r,a);let k=i.pxRound,N=Q=>k(d(Q,m,x,w)),T=Q=>k(b(Q,h,O,y)),z,F,re;m.ori==0?(z=kl,re=Ms,F=bp):(z=xl,re=Cs,F=_p);let Z=m.dir*(m.ori==0?1:-1),pe=N(c[Z==1?r:a]),K=pe,
-A=[],me=[];for(let Q=Z==1?r:a;Q>=r&&Q<=a;Q+=Z)if(u[Q]!=null){let Ye=c[Q],Me=N(Ye);A.push(K=Me),me.push(T(u[Q]))}let U={stroke:e(A,me,z,re,F,k),fill:null,clip:null,band:null,gaps:null,flags:Ts},ne=U.stroke,
-[Y,xe]=Ni(o,s);if(i.fill!=null||Y!=0){let Q=U.fill=new Path2D(ne),Bt=i.fillTo(o,s,i.min,i.max,Y),Ye=T(Bt);re(Q,K,Ye),re(Q,pe,Ye)}if(!i.spanGaps){let Q=[];Q.push(...Ri(c,u,r,a,Z,N,n)),U.gaps=Q=i.gaps(o,
-s,r,a,Q),U.clip=vl(Q,m.ori,w,y,x,O)}return xe!=0&&(U.band=xe==2?[Kn(o,s,r,a,ne,-1),Kn(o,s,r,a,ne,1)]:Kn(o,s,r,a,ne,xe)),U})}function A0(e){return R0(L0,e)}function L0(e,t,n,o,s,r){let a=e.length;if(a<
+Ht==0)continue;Lt=re(Ht,z,R,pe)}let $t=T.distr!=2||u!=null?k[H]:H,Qo=F($t,T,K,Z),wo=re(Ne(Be,ht),z,R,pe),kn=me(Qo-Ze),yo=me(Wt(wo,Lt)),Jt=me(yn(wo,Lt)),sn=yo-Jt;if(Be!=null){let Ht=Be<0?fe:_o,mn=Be<0?
+_o:fe;vn?(st>0&&eo[H]!=null&&Me(Vo.get(eo[H]),kn,Jt+tn(st/2),Le,Wt(0,sn-st),Ht,mn),Fn[H]!=null&&Me(on.get(Fn[H]),kn,Jt+tn(st/2),Le,Wt(0,sn-st),Ht,mn)):Me(Go,kn,Jt+tn(st/2),Le,Wt(0,sn-st),Ht,mn),qe(b,w,
+H,kn-st/2,Jt,Le+st,sn)}}return st>0?Ft.stroke=vn?Vo:Go:vn||(Ft._fill=O.width==0?O._fill:O._stroke??O._fill,Ft.width=0),Ft.fill=vn?on:Go,Ft})}function R0(e,t){let n=Ne(t?.alignGaps,0);return(o,s,r,a)=>zo(
+o,s,(i,c,u,m,h,d,b,w,y,x,O)=>{[r,a]=_l(u,r,a);let k=i.pxRound,N=Q=>k(d(Q,m,x,w)),T=Q=>k(b(Q,h,O,y)),z,F,re;m.ori==0?(z=xl,re=Cs,F=_p):(z=Sl,re=Ps,F=wp);let Z=m.dir*(m.ori==0?1:-1),pe=N(c[Z==1?r:a]),K=pe,
+R=[],me=[];for(let Q=Z==1?r:a;Q>=r&&Q<=a;Q+=Z)if(u[Q]!=null){let Ye=c[Q],Me=N(Ye);R.push(K=Me),me.push(T(u[Q]))}let U={stroke:e(R,me,z,re,F,k),fill:null,clip:null,band:null,gaps:null,flags:Os},ne=U.stroke,
+[Y,xe]=Ai(o,s);if(i.fill!=null||Y!=0){let Q=U.fill=new Path2D(ne),Bt=i.fillTo(o,s,i.min,i.max,Y),Ye=T(Bt);re(Q,K,Ye),re(Q,pe,Ye)}if(!i.spanGaps){let Q=[];Q.push(...Ri(c,u,r,a,Z,N,n)),U.gaps=Q=i.gaps(o,
+s,r,a,Q),U.clip=kl(Q,m.ori,w,y,x,O)}return xe!=0&&(U.band=xe==2?[Kn(o,s,r,a,ne,-1),Kn(o,s,r,a,ne,1)]:Kn(o,s,r,a,ne,xe)),U})}function L0(e){return R0(F0,e)}function F0(e,t,n,o,s,r){let a=e.length;if(a<
 2)return null;let i=new Path2D;if(n(i,e[0],t[0]),a==2)o(i,e[1],t[1]);else{let c=Array(a),u=Array(a-1),m=Array(a-1),h=Array(a-1);for(let d=0;d<a-1;d++)m[d]=t[d+1]-t[d],h[d]=e[d+1]-e[d],u[d]=m[d]/h[d];c[0]=
 u[0];for(let d=1;d<a-1;d++)u[d]===0||u[d-1]===0||u[d-1]>0!=u[d]>0?c[d]=0:(c[d]=3*(h[d-1]+h[d])/((2*h[d]+h[d-1])/u[d-1]+(h[d]+2*h[d-1])/u[d]),isFinite(c[d])||(c[d]=0));c[a-1]=u[a-2];for(let d=0;d<a-1;d++)
-s(i,e[d]+h[d]/3,t[d]+c[d]*h[d]/3,e[d+1]-h[d]/3,t[d+1]-c[d+1]*h[d]/3,e[d+1],t[d+1])}return i}var _i=new Set;function qd(){for(let e of _i)e.syncRect(!0)}Os&&(Ho(hb,vs,qd),Ho($b,vs,qd,!0),Ho(hl,vs,()=>{
-Ot.pxRatio=Ae}));var F0=vp(),q0=wp();function Dd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((r,a)=>wi(r,a,t,n))}function D0(e,t){return e.map((n,o)=>o==0?{}:mt({},
-t,n))}function wi(e,t,n,o){return mt({},t==0?n:o,e)}function kp(e,t,n){return t==null?xs:[t,n]}var I0=kp;function W0(e,t,n){return t==null?xs:$l(t,n,Si,!0)}function xp(e,t,n,o){return t==null?xs:_l(t,
-n,e.scales[o].log,!1)}var B0=xp;function Sp(e,t,n,o){return t==null?xs:xi(t,n,e.scales[o].log,!1)}var H0=Sp;function j0(e,t,n,o,s){let r=Wt($d(e),$d(t)),a=t-e,i=yn(s/o*a,n);do{let c=n[i],u=o*c/a;if(u>=
-s&&r+(c<5?go.get(c):0)<=17)return[c,u]}while(++i<n.length);return[0,0]}function Id(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=gt((n=+s)*Ae))+"px"),[e,t,n]}function z0(e){e.show&&[e.font,e.labelFont].
-forEach(t=>{let n=We(t[2]*Ae,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function Ot(e,t,n){let o={mode:Ne(e.mode,1)},s=o.mode;function r(f,p,$,g){let _=p.valToPct(f);return g+$*(p.dir==-1?1-_:_)}
-function a(f,p,$,g){let _=p.valToPct(f);return g+$*(p.dir==-1?_:1-_)}function i(f,p,$,g){return p.ori==0?r(f,p,$,g):a(f,p,$,g)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let u=o.root=dn(Yg);if(e.
-id!=null&&(u.id=e.id),tn(u,e.class),e.title){let f=dn(eb,u);f.textContent=e.title}let m=wn("canvas"),h=o.ctx=m.getContext("2d"),d=dn(tb,u);Ho("click",d,f=>{f.target===w&&(Ue!=ls||Xe!=as)&&Ct.click(o,f)},
-!0);let b=o.under=dn(nb,d);d.appendChild(m);let w=o.over=dn(ob,d);e=Ss(e);let y=+Ne(e.pxAlign,1),x=Ld(y);(e.plugins||[]).forEach(f=>{f.opts&&(e=f.opts(o,e)||e)});let O=e.ms||.001,k=o.series=s==1?Dd(e.
-series||[],Md,Rd,!1):D0(e.series||[null],Nd),N=o.axes=Dd(e.axes||[],Od,Pd,!0),T=o.scales={},z=o.bands=e.bands||[];z.forEach(f=>{f.fill=ke(f.fill||null),f.dir=Ne(f.dir,-1)});let F=s==2?k[1].facets[0].scale:
-k[0].scale,re={axes:$h,series:fh},Z=(e.drawOrder||["axes","series"]).map(f=>re[f]);function pe(f){let p=f.distr==3?$=>Qn($>0?$:f.clamp(o,$,f.min,f.max,f.key)):f.distr==4?$=>ai($,f.asinh):f.distr==100?
-$=>f.fwd($):$=>$;return $=>{let g=p($),{_min:_,_max:v}=f,S=v-_;return(g-_)/S}}function K(f){let p=T[f];if(p==null){let $=(e.scales||mr)[f]||mr;if($.from!=null){K($.from);let g=mt({},T[$.from],$,{key:f});
-g.valToPct=pe(g),T[f]=g}else{p=T[f]=mt({},f==F?pp:T0,$),p.key=f;let g=p.time,_=p.range,v=$o(_);if((f!=F||s==2&&!g)&&(v&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?pd:{mode:1,hard:_[0],soft:_[0]},max:_[1]==
-null?pd:{mode:1,hard:_[1],soft:_[1]}},v=!1),!v&&yl(_))){let S=_;_=(P,R,D)=>R==null?xs:$l(R,D,S)}p.range=ke(_||(g?I0:f==F?p.distr==3?B0:p.distr==4?H0:kp:p.distr==3?xp:p.distr==4?Sp:W0)),p.auto=ke(v?!1:
-p.auto),p.clamp=ke(p.clamp||S0),p._min=p._max=null,p.valToPct=pe(p)}}}K("x"),K("y"),s==1&&k.forEach(f=>{K(f.scale)}),N.forEach(f=>{K(f.scale)});for(let f in e.scales)K(f);let A=T[F],me=A.distr,U,ne;A.
-ori==0?(tn(u,Zg),U=r,ne=a):(tn(u,Xg),U=a,ne=r);let Y={};for(let f in T){let p=T[f];(p.min!=null||p.max!=null)&&(Y[f]={min:p.min,max:p.max},p.min=p.max=null)}let xe=e.tzDate||(f=>new Date(gt(f/O))),Q=e.
-fmtDate||Mi,Bt=O==1?Zb(xe):t0(xe),Ye=xd(xe,kd(O==1?Yb:e0,Q)),Me=Td(xe,Sd(o0,Q)),qe=[],ge=o.legend=mt({},l0,e.legend),V=o.cursor=mt({},d0,{drag:{y:s==2}},e.cursor),ht=ge.show,Lt=V.show,Ze=ge.markers;ge.
-idxs=qe,Ze.width=ke(Ze.width),Ze.dash=ke(Ze.dash),Ze.stroke=ke(Ze.stroke),Ze.fill=ke(Ze.fill);let Le,mn,Vt,st=[],kn=[],Fn,sn=!1,eo={};if(ge.live){let f=k[1]?k[1].values:null;sn=f!=null,Fn=sn?f(o,1,0):
-{_:0};for(let p in Fn)eo[p]=vi}if(ht)if(Le=wn("table",cb,u),Vt=wn("tbody",null,Le),ge.mount(o,Le),sn){mn=wn("thead",null,Le,Vt);let f=wn("tr",null,mn);wn("th",null,f);for(var Vo in Fn)wn("th",ed,f).textContent=
-Vo}else tn(Le,fb),ge.live&&tn(Le,ub);let Jo={show:!0},Fs={show:!1};function $r(f,p){if(p==0&&(sn||!ge.live||s==2))return xs;let $=[],g=wn("tr",db,Vt,Vt.childNodes[p]);tn(g,f.class),f.show||tn(g,Bo);let _=wn(
-"th",null,g);if(Ze.show){let P=dn(pb,_);if(p>0){let R=Ze.width(o,p);R&&(P.style.border=R+"px "+Ze.dash(o,p)+" "+Ze.stroke(o,p)),P.style.background=Ze.fill(o,p)}}let v=dn(ed,_);f.label instanceof HTMLElement?
-v.appendChild(f.label):v.textContent=f.label,p>0&&(Ze.show||(v.style.color=f.width>0?Ze.stroke(o,p):Ze.fill(o,p)),Ft("click",_,P=>{if(V._lock)return;ko(P);let R=k.indexOf(f);if((P.ctrlKey||P.metaKey)!=
-ge.isolate){let D=k.some((I,j)=>j>0&&j!=R&&I.show);k.forEach((I,j)=>{j>0&&Tn(j,D?j==R?Jo:Fs:Jo,!0,pt.setSeries)})}else Tn(R,{show:!f.show},!0,pt.setSeries)},!1),Yo&&Ft(sd,_,P=>{V._lock||(ko(P),Tn(k.indexOf(
-f),cs,!0,pt.setSeries))},!1));for(var S in Fn){let P=wn("td",mb,g);P.textContent="--",$.push(P)}return[g,$]}let bo=new Map;function Ft(f,p,$,g=!0){let _=bo.get(p)||{},v=V.bind[f](o,p,$,g);v&&(Ho(f,p,_[f]=
-v),bo.set(p,_))}function Go(f,p,$){let g=bo.get(p)||{};for(let _ in g)(f==null||_==f)&&(mi(_,p,g[_]),delete g[_]);f==null&&bo.delete(p)}let qn=0,_o=0,fe=0,H=0,Be=0,$t=0,Qo=Be,wo=$t,xn=fe,yo=H,Jt=0,rn=0,
-Ht=0,hn=0;o.bbox={};let Ll=!1,gr=!1,Ko=!1,vo=!1,br=!1,ln=!1;function Fl(f,p,$){($||f!=o.width||p!=o.height)&&Ki(f,p),ns(!1),Ko=!0,gr=!0,os()}function Ki(f,p){o.width=qn=fe=f,o.height=_o=H=p,Be=$t=0,sh(),
-rh();let $=o.bbox;Jt=$.left=Io(Be*Ae,.5),rn=$.top=Io($t*Ae,.5),Ht=$.width=Io(fe*Ae,.5),hn=$.height=Io(H*Ae,.5)}let th=3;function nh(){let f=!1,p=0;for(;!f;){p++;let $=mh(p),g=hh(p);f=p==th||$&&g,f||(Ki(
-o.width,o.height),gr=!0)}}function oh({width:f,height:p}){Fl(f,p)}o.setSize=oh;function sh(){let f=!1,p=!1,$=!1,g=!1;N.forEach((_,v)=>{if(_.show&&_._show){let{side:S,_size:P}=_,R=S%2,D=_.label!=null?_.
-labelSize:0,I=P+D;I>0&&(R?(fe-=I,S==3?(Be+=I,g=!0):$=!0):(H-=I,S==0?($t+=I,f=!0):p=!0))}}),xo[0]=f,xo[1]=$,xo[2]=p,xo[3]=g,fe-=to[1]+to[3],Be+=to[3],H-=to[2]+to[0],$t+=to[0]}function rh(){let f=Be+fe,
+s(i,e[d]+h[d]/3,t[d]+c[d]*h[d]/3,e[d+1]-h[d]/3,t[d+1]-c[d+1]*h[d]/3,e[d+1],t[d+1])}return i}var wi=new Set;function Dd(){for(let e of wi)e.syncRect(!0)}Ms&&(Ho($b,ks,Dd),Ho(gb,ks,Dd,!0),Ho($l,ks,()=>{
+Ot.pxRatio=Re}));var q0=kp(),D0=yp();function Id(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((r,a)=>yi(r,a,t,n))}function I0(e,t){return e.map((n,o)=>o==0?{}:mt({},
+t,n))}function yi(e,t,n,o){return mt({},t==0?n:o,e)}function xp(e,t,n){return t==null?Ss:[t,n]}var W0=xp;function B0(e,t,n){return t==null?Ss:gl(t,n,Ti,!0)}function Sp(e,t,n,o){return t==null?Ss:wl(t,
+n,e.scales[o].log,!1)}var H0=Sp;function Tp(e,t,n,o){return t==null?Ss:Si(t,n,e.scales[o].log,!1)}var j0=Tp;function z0(e,t,n,o,s){let r=Wt(gd(e),gd(t)),a=t-e,i=wn(s/o*a,n);do{let c=n[i],u=o*c/a;if(u>=
+s&&r+(c<5?go.get(c):0)<=17)return[c,u]}while(++i<n.length);return[0,0]}function Wd(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=gt((n=+s)*Re))+"px"),[e,t,n]}function U0(e){e.show&&[e.font,e.labelFont].
+forEach(t=>{let n=We(t[2]*Re,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function Ot(e,t,n){let o={mode:Ne(e.mode,1)},s=o.mode;function r(f,p,$,g){let _=p.valToPct(f);return g+$*(p.dir==-1?1-_:_)}
+function a(f,p,$,g){let _=p.valToPct(f);return g+$*(p.dir==-1?_:1-_)}function i(f,p,$,g){return p.ori==0?r(f,p,$,g):a(f,p,$,g)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let u=o.root=fn(Zg);if(e.
+id!=null&&(u.id=e.id),en(u,e.class),e.title){let f=fn(tb,u);f.textContent=e.title}let m=_n("canvas"),h=o.ctx=m.getContext("2d"),d=fn(nb,u);Ho("click",d,f=>{f.target===w&&(Ue!=ls||Xe!=as)&&Ct.click(o,f)},
+!0);let b=o.under=fn(ob,d);d.appendChild(m);let w=o.over=fn(sb,d);e=Ts(e);let y=+Ne(e.pxAlign,1),x=Fd(y);(e.plugins||[]).forEach(f=>{f.opts&&(e=f.opts(o,e)||e)});let O=e.ms||.001,k=o.series=s==1?Id(e.
+series||[],Cd,Rd,!1):I0(e.series||[null],Ad),N=o.axes=Id(e.axes||[],Md,Ed,!0),T=o.scales={},z=o.bands=e.bands||[];z.forEach(f=>{f.fill=ke(f.fill||null),f.dir=Ne(f.dir,-1)});let F=s==2?k[1].facets[0].scale:
+k[0].scale,re={axes:gh,series:dh},Z=(e.drawOrder||["axes","series"]).map(f=>re[f]);function pe(f){let p=f.distr==3?$=>Qn($>0?$:f.clamp(o,$,f.min,f.max,f.key)):f.distr==4?$=>ii($,f.asinh):f.distr==100?
+$=>f.fwd($):$=>$;return $=>{let g=p($),{_min:_,_max:v}=f,S=v-_;return(g-_)/S}}function K(f){let p=T[f];if(p==null){let $=(e.scales||hr)[f]||hr;if($.from!=null){K($.from);let g=mt({},T[$.from],$,{key:f});
+g.valToPct=pe(g),T[f]=g}else{p=T[f]=mt({},f==F?mp:O0,$),p.key=f;let g=p.time,_=p.range,v=$o(_);if((f!=F||s==2&&!g)&&(v&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?md:{mode:1,hard:_[0],soft:_[0]},max:_[1]==
+null?md:{mode:1,hard:_[1],soft:_[1]}},v=!1),!v&&vl(_))){let S=_;_=(P,A,D)=>A==null?Ss:gl(A,D,S)}p.range=ke(_||(g?W0:f==F?p.distr==3?H0:p.distr==4?j0:xp:p.distr==3?Sp:p.distr==4?Tp:B0)),p.auto=ke(v?!1:
+p.auto),p.clamp=ke(p.clamp||T0),p._min=p._max=null,p.valToPct=pe(p)}}}K("x"),K("y"),s==1&&k.forEach(f=>{K(f.scale)}),N.forEach(f=>{K(f.scale)});for(let f in e.scales)K(f);let R=T[F],me=R.distr,U,ne;R.
+ori==0?(en(u,Xg),U=r,ne=a):(en(u,eb),U=a,ne=r);let Y={};for(let f in T){let p=T[f];(p.min!=null||p.max!=null)&&(Y[f]={min:p.min,max:p.max},p.min=p.max=null)}let xe=e.tzDate||(f=>new Date(gt(f/O))),Q=e.
+fmtDate||Ci,Bt=O==1?Xb(xe):n0(xe),Ye=Sd(xe,xd(O==1?Zb:t0,Q)),Me=Od(xe,Td(s0,Q)),qe=[],ge=o.legend=mt({},a0,e.legend),V=o.cursor=mt({},p0,{drag:{y:s==2}},e.cursor),ht=ge.show,Lt=V.show,Ze=ge.markers;ge.
+idxs=qe,Ze.width=ke(Ze.width),Ze.dash=ke(Ze.dash),Ze.stroke=ke(Ze.stroke),Ze.fill=ke(Ze.fill);let Le,pn,Vt,st=[],vn=[],Fn,on=!1,eo={};if(ge.live){let f=k[1]?k[1].values:null;on=f!=null,Fn=on?f(o,1,0):
+{_:0};for(let p in Fn)eo[p]=ki}if(ht)if(Le=_n("table",ub,u),Vt=_n("tbody",null,Le),ge.mount(o,Le),on){pn=_n("thead",null,Le,Vt);let f=_n("tr",null,pn);_n("th",null,f);for(var Vo in Fn)_n("th",td,f).textContent=
+Vo}else en(Le,db),ge.live&&en(Le,fb);let Jo={show:!0},qs={show:!1};function gr(f,p){if(p==0&&(on||!ge.live||s==2))return Ss;let $=[],g=_n("tr",pb,Vt,Vt.childNodes[p]);en(g,f.class),f.show||en(g,Bo);let _=_n(
+"th",null,g);if(Ze.show){let P=fn(mb,_);if(p>0){let A=Ze.width(o,p);A&&(P.style.border=A+"px "+Ze.dash(o,p)+" "+Ze.stroke(o,p)),P.style.background=Ze.fill(o,p)}}let v=fn(td,_);f.label instanceof HTMLElement?
+v.appendChild(f.label):v.textContent=f.label,p>0&&(Ze.show||(v.style.color=f.width>0?Ze.stroke(o,p):Ze.fill(o,p)),Ft("click",_,P=>{if(V._lock)return;ko(P);let A=k.indexOf(f);if((P.ctrlKey||P.metaKey)!=
+ge.isolate){let D=k.some((I,j)=>j>0&&j!=A&&I.show);k.forEach((I,j)=>{j>0&&Sn(j,D?j==A?Jo:qs:Jo,!0,pt.setSeries)})}else Sn(A,{show:!f.show},!0,pt.setSeries)},!1),Yo&&Ft(rd,_,P=>{V._lock||(ko(P),Sn(k.indexOf(
+f),cs,!0,pt.setSeries))},!1));for(var S in Fn){let P=_n("td",hb,g);P.textContent="--",$.push(P)}return[g,$]}let bo=new Map;function Ft(f,p,$,g=!0){let _=bo.get(p)||{},v=V.bind[f](o,p,$,g);v&&(Ho(f,p,_[f]=
+v),bo.set(p,_))}function Go(f,p,$){let g=bo.get(p)||{};for(let _ in g)(f==null||_==f)&&(hi(_,p,g[_]),delete g[_]);f==null&&bo.delete(p)}let qn=0,_o=0,fe=0,H=0,Be=0,$t=0,Qo=Be,wo=$t,kn=fe,yo=H,Jt=0,sn=0,
+Ht=0,mn=0;o.bbox={};let Fl=!1,br=!1,Ko=!1,vo=!1,_r=!1,rn=!1;function ql(f,p,$){($||f!=o.width||p!=o.height)&&Yi(f,p),ns(!1),Ko=!0,br=!0,os()}function Yi(f,p){o.width=qn=fe=f,o.height=_o=H=p,Be=$t=0,rh(),
+lh();let $=o.bbox;Jt=$.left=Io(Be*Re,.5),sn=$.top=Io($t*Re,.5),Ht=$.width=Io(fe*Re,.5),mn=$.height=Io(H*Re,.5)}let nh=3;function oh(){let f=!1,p=0;for(;!f;){p++;let $=hh(p),g=$h(p);f=p==nh||$&&g,f||(Yi(
+o.width,o.height),br=!0)}}function sh({width:f,height:p}){ql(f,p)}o.setSize=sh;function rh(){let f=!1,p=!1,$=!1,g=!1;N.forEach((_,v)=>{if(_.show&&_._show){let{side:S,_size:P}=_,A=S%2,D=_.label!=null?_.
+labelSize:0,I=P+D;I>0&&(A?(fe-=I,S==3?(Be+=I,g=!0):$=!0):(H-=I,S==0?($t+=I,f=!0):p=!0))}}),xo[0]=f,xo[1]=$,xo[2]=p,xo[3]=g,fe-=to[1]+to[3],Be+=to[3],H-=to[2]+to[0],$t+=to[0]}function lh(){let f=Be+fe,
 p=$t+H,$=Be,g=$t;function _(v,S){switch(v){case 1:return f+=S,f-S;case 2:return p+=S,p-S;case 3:return $-=S,$+S;case 0:return g-=S,g+S}}N.forEach((v,S)=>{if(v.show&&v._show){let P=v.side;v._pos=_(P,v.
 _size),v.label!=null&&(v._lpos=_(P,v.labelSize))}})}if(V.dataIdx==null){let f=V.hover,p=f.skip=new Set(f.skip??[]);p.add(void 0);let $=f.prox=ke(f.prox),g=f.bias??=0;V.dataIdx=(_,v,S,P)=>{if(v==0)return S;
-let R=S,D=$(_,v,S,P)??Ie,I=D>=0&&D<Ie,j=A.ori==0?fe:H,oe=V.left,Re=t[0],Ce=t[v];if(p.has(Ce[S])){R=null;let _e=null,X=null,J;if(g==0||g==-1)for(J=S;_e==null&&J-- >0;)p.has(Ce[J])||(_e=J);if(g==0||g==1)
-for(J=S;X==null&&J++<Ce.length;)p.has(Ce[J])||(X=J);if(_e!=null||X!=null)if(I){let Je=_e==null?-1/0:U(Re[_e],A,j,0),ct=X==null?1/0:U(Re[X],A,j,0),xt=oe-Je,De=ct-oe;xt<=De?xt<=D&&(R=_e):De<=D&&(R=X)}else
-R=X==null?_e:_e==null?X:S-_e<=X-S?_e:X}else I&&bt(oe-U(Re[S],A,j,0))>D&&(R=null);return R}}let ko=f=>{V.event=f};V.idxs=qe,V._lock=!1;let Pt=V.points;Pt.show=ke(Pt.show),Pt.size=ke(Pt.size),Pt.stroke=
-ke(Pt.stroke),Pt.width=ke(Pt.width),Pt.fill=ke(Pt.fill);let Sn=o.focus=mt({},e.focus||{alpha:.3},V.focus),Yo=Sn.prox>=0,Zo=Yo&&Pt.one,an=[],Xo=[],es=[];function Yi(f,p){let $=Pt.show(o,p);if($ instanceof
-HTMLElement)return tn($,ib),tn($,f.class),An($,-10,-10,fe,H),w.insertBefore($,an[p]),$}function Zi(f,p){if(s==1||p>0){let $=s==1&&T[f.scale].time,g=f.value;f.value=$?_d(g)?Td(xe,Sd(g,Q)):g||Me:g||v0,f.
-label=f.label||($?m0:p0)}if(Zo||p>0){f.width=f.width==null?1:f.width,f.paths=f.paths||F0||Tb,f.fillTo=ke(f.fillTo||O0),f.pxAlign=+Ne(f.pxAlign,y),f.pxRound=Ld(f.pxAlign),f.stroke=ke(f.stroke||null),f.
-fill=ke(f.fill||null),f._stroke=f._fill=f._paths=f._focus=null;let $=k0(Wt(1,f.width),1),g=f.points=mt({},{size:$,width:Wt(1,$*.2),stroke:f.stroke,space:$*2,paths:q0,_stroke:null,_fill:null},f.points);
-g.show=ke(g.show),g.filter=ke(g.filter),g.fill=ke(g.fill),g.stroke=ke(g.stroke),g.paths=ke(g.paths),g.pxAlign=f.pxAlign}if(ht){let $=$r(f,p);st.splice(p,0,$[0]),kn.splice(p,0,$[1]),ge.values.push(null)}
-if(Lt){qe.splice(p,0,null);let $=null;Zo?p==0&&($=Yi(f,p)):p>0&&($=Yi(f,p)),an.splice(p,0,$),Xo.splice(p,0,0),es.splice(p,0,0)}kt("addSeries",p)}function lh(f,p){p=p??k.length,f=s==1?wi(f,p,Md,Rd):wi(
-f,p,{},Nd),k.splice(p,0,f),Zi(k[p],p)}o.addSeries=lh;function ah(f){if(k.splice(f,1),ht){ge.values.splice(f,1),kn.splice(f,1);let p=st.splice(f,1)[0];Go(null,p.firstChild),p.remove()}Lt&&(qe.splice(f,
-1),an.splice(f,1)[0].remove(),Xo.splice(f,1),es.splice(f,1)),kt("delSeries",f)}o.delSeries=ah;let xo=[!1,!1,!1,!1];function ih(f,p){if(f._show=f.show,f.show){let $=f.side%2,g=T[f.scale];g==null&&(f.scale=
-$?k[1].scale:F,g=T[f.scale]);let _=g.time;f.size=ke(f.size),f.space=ke(f.space),f.rotate=ke(f.rotate),$o(f.incrs)&&f.incrs.forEach(S=>{!go.has(S)&&go.set(S,Gd(S))}),f.incrs=ke(f.incrs||(g.distr==2?Gb:
-_?O==1?Kb:Xb:Wo)),f.splits=ke(f.splits||(_&&g.distr==1?Bt:g.distr==3?$i:g.distr==4?g0:$0)),f.stroke=ke(f.stroke),f.grid.stroke=ke(f.grid.stroke),f.ticks.stroke=ke(f.ticks.stroke),f.border.stroke=ke(f.
-border.stroke);let v=f.values;f.values=$o(v)&&!$o(v[0])?ke(v):_?$o(v)?xd(xe,kd(v,Q)):_d(v)?n0(xe,v):v||Ye:v||h0,f.filter=ke(f.filter||(g.distr>=3&&g.log==10?w0:g.distr==3&&g.log==2?y0:Vd)),f.font=Id(f.
-font),f.labelFont=Id(f.labelFont),f._size=f.size(o,null,p,0),f._space=f._rotate=f._incrs=f._found=f._splits=f._values=null,f._size>0&&(xo[p]=!0,f._el=dn(sb,d))}}function qs(f,p,$,g){let[_,v,S,P]=$,R=p%
-2,D=0;return R==0&&(P||v)&&(D=p==0&&!_||p==2&&!S?gt(Od.size/3):0),R==1&&(_||S)&&(D=p==1&&!v||p==3&&!P?gt(Pd.size/2):0),D}let Xi=o.padding=(e.padding||[qs,qs,qs,qs]).map(f=>ke(Ne(f,qs))),to=o._padding=
-Xi.map((f,p)=>f(o,p,xo,0)),Mt,_t=null,wt=null,_r=s==1?k[0].idxs:null,$n=null,Ds=!1;function ec(f,p){if(t=f??[],o.data=o._data=t,s==2){Mt=0;for(let $=1;$<k.length;$++)Mt+=t[$][0].length}else{t.length==
-0&&(o.data=o._data=t=[[]]),$n=t[0],Mt=$n.length;let $=t;if(me==2){$=t.slice();let g=$[0]=Array(Mt);for(let _=0;_<Mt;_++)g[_]=_}o._data=t=$}if(ns(!0),kt("setData"),me==2&&(Ko=!0),p!==!1){let $=A;$.auto(
-o,Ds)?ql():oo(F,$.min,$.max),vo=vo||V.left>=0,ln=!0,os()}}o.setData=ec;function ql(){Ds=!0;let f,p;s==1&&(Mt>0?(_t=_r[0]=0,wt=_r[1]=Mt-1,f=t[0][_t],p=t[0][wt],me==2?(f=_t,p=wt):f==p&&(me==3?[f,p]=_l(f,
-f,A.log,!1):me==4?[f,p]=xi(f,f,A.log,!1):A.time?p=f+gt(86400/O):[f,p]=$l(f,p,Si,!0))):(_t=_r[0]=f=null,wt=_r[1]=p=null)),oo(F,f,p)}let wr,ts,Dl,Il,Wl,Bl,Hl,jl,zl,jt;function tc(f,p,$,g,_,v){f??=nd,$??=
-Oi,g??="butt",_??=nd,v??="round",f!=wr&&(h.strokeStyle=wr=f),_!=ts&&(h.fillStyle=ts=_),p!=Dl&&(h.lineWidth=Dl=p),v!=Wl&&(h.lineJoin=Wl=v),g!=Bl&&(h.lineCap=Bl=g),$!=Il&&h.setLineDash(Il=$)}function nc(f,p,$,g){
-p!=ts&&(h.fillStyle=ts=p),f!=Hl&&(h.font=Hl=f),$!=jl&&(h.textAlign=jl=$),g!=zl&&(h.textBaseline=zl=g)}function Ul(f,p,$,g,_=0){if(g.length>0&&f.auto(o,Ds)&&(p==null||p.min==null)){let v=Ne(_t,0),S=Ne(
-wt,g.length-1),P=$.min==null?wb(g,v,S,_,f.distr==3):[$.min,$.max];f.min=vn(f.min,$.min=P[0]),f.max=Wt(f.max,$.max=P[1])}}let oc={min:null,max:null};function ch(){for(let g in T){let _=T[g];Y[g]==null&&
-(_.min==null||Y[F]!=null&&_.auto(o,Ds))&&(Y[g]=oc)}for(let g in T){let _=T[g];Y[g]==null&&_.from!=null&&Y[_.from]!=null&&(Y[g]=oc)}Y[F]!=null&&ns(!0);let f={};for(let g in Y){let _=Y[g];if(_!=null){let v=f[g]=
-Ss(T[g],Cb);if(_.min!=null)mt(v,_);else if(g!=F||s==2)if(Mt==0&&v.from==null){let S=v.range(o,null,null,g);v.min=S[0],v.max=S[1]}else v.min=Ie,v.max=-Ie}}if(Mt>0){k.forEach((g,_)=>{if(s==1){let v=g.scale,
-S=Y[v];if(S==null)return;let P=f[v];if(_==0){let R=P.range(o,P.min,P.max,v);P.min=R[0],P.max=R[1],_t=yn(P.min,t[0]),wt=yn(P.max,t[0]),wt-_t>1&&(t[0][_t]<P.min&&_t++,t[0][wt]>P.max&&wt--),g.min=$n[_t],
-g.max=$n[wt]}else g.show&&g.auto&&Ul(P,S,g,t[_],g.sorted);g.idxs[0]=_t,g.idxs[1]=wt}else if(_>0&&g.show&&g.auto){let[v,S]=g.facets,P=v.scale,R=S.scale,[D,I]=t[_],j=f[P],oe=f[R];j!=null&&Ul(j,Y[P],v,D,
-v.sorted),oe!=null&&Ul(oe,Y[R],S,I,S.sorted),g.min=S.min,g.max=S.max}});for(let g in f){let _=f[g],v=Y[g];if(_.from==null&&(v==null||v.min==null)){let S=_.range(o,_.min==Ie?null:_.min,_.max==-Ie?null:
+let A=S,D=$(_,v,S,P)??Ie,I=D>=0&&D<Ie,j=R.ori==0?fe:H,oe=V.left,Ae=t[0],Ce=t[v];if(p.has(Ce[S])){A=null;let _e=null,X=null,J;if(g==0||g==-1)for(J=S;_e==null&&J-- >0;)p.has(Ce[J])||(_e=J);if(g==0||g==1)
+for(J=S;X==null&&J++<Ce.length;)p.has(Ce[J])||(X=J);if(_e!=null||X!=null)if(I){let Je=_e==null?-1/0:U(Ae[_e],R,j,0),ct=X==null?1/0:U(Ae[X],R,j,0),xt=oe-Je,De=ct-oe;xt<=De?xt<=D&&(A=_e):De<=D&&(A=X)}else
+A=X==null?_e:_e==null?X:S-_e<=X-S?_e:X}else I&&bt(oe-U(Ae[S],R,j,0))>D&&(A=null);return A}}let ko=f=>{V.event=f};V.idxs=qe,V._lock=!1;let Pt=V.points;Pt.show=ke(Pt.show),Pt.size=ke(Pt.size),Pt.stroke=
+ke(Pt.stroke),Pt.width=ke(Pt.width),Pt.fill=ke(Pt.fill);let xn=o.focus=mt({},e.focus||{alpha:.3},V.focus),Yo=xn.prox>=0,Zo=Yo&&Pt.one,ln=[],Xo=[],es=[];function Zi(f,p){let $=Pt.show(o,p);if($ instanceof
+HTMLElement)return en($,cb),en($,f.class),Rn($,-10,-10,fe,H),w.insertBefore($,ln[p]),$}function Xi(f,p){if(s==1||p>0){let $=s==1&&T[f.scale].time,g=f.value;f.value=$?wd(g)?Od(xe,Td(g,Q)):g||Me:g||k0,f.
+label=f.label||($?h0:m0)}if(Zo||p>0){f.width=f.width==null?1:f.width,f.paths=f.paths||q0||Ob,f.fillTo=ke(f.fillTo||M0),f.pxAlign=+Ne(f.pxAlign,y),f.pxRound=Fd(f.pxAlign),f.stroke=ke(f.stroke||null),f.
+fill=ke(f.fill||null),f._stroke=f._fill=f._paths=f._focus=null;let $=x0(Wt(1,f.width),1),g=f.points=mt({},{size:$,width:Wt(1,$*.2),stroke:f.stroke,space:$*2,paths:D0,_stroke:null,_fill:null},f.points);
+g.show=ke(g.show),g.filter=ke(g.filter),g.fill=ke(g.fill),g.stroke=ke(g.stroke),g.paths=ke(g.paths),g.pxAlign=f.pxAlign}if(ht){let $=gr(f,p);st.splice(p,0,$[0]),vn.splice(p,0,$[1]),ge.values.push(null)}
+if(Lt){qe.splice(p,0,null);let $=null;Zo?p==0&&($=Zi(f,p)):p>0&&($=Zi(f,p)),ln.splice(p,0,$),Xo.splice(p,0,0),es.splice(p,0,0)}kt("addSeries",p)}function ah(f,p){p=p??k.length,f=s==1?yi(f,p,Cd,Rd):yi(
+f,p,{},Ad),k.splice(p,0,f),Xi(k[p],p)}o.addSeries=ah;function ih(f){if(k.splice(f,1),ht){ge.values.splice(f,1),vn.splice(f,1);let p=st.splice(f,1)[0];Go(null,p.firstChild),p.remove()}Lt&&(qe.splice(f,
+1),ln.splice(f,1)[0].remove(),Xo.splice(f,1),es.splice(f,1)),kt("delSeries",f)}o.delSeries=ih;let xo=[!1,!1,!1,!1];function ch(f,p){if(f._show=f.show,f.show){let $=f.side%2,g=T[f.scale];g==null&&(f.scale=
+$?k[1].scale:F,g=T[f.scale]);let _=g.time;f.size=ke(f.size),f.space=ke(f.space),f.rotate=ke(f.rotate),$o(f.incrs)&&f.incrs.forEach(S=>{!go.has(S)&&go.set(S,Qd(S))}),f.incrs=ke(f.incrs||(g.distr==2?Qb:
+_?O==1?Yb:e0:Wo)),f.splits=ke(f.splits||(_&&g.distr==1?Bt:g.distr==3?gi:g.distr==4?b0:g0)),f.stroke=ke(f.stroke),f.grid.stroke=ke(f.grid.stroke),f.ticks.stroke=ke(f.ticks.stroke),f.border.stroke=ke(f.
+border.stroke);let v=f.values;f.values=$o(v)&&!$o(v[0])?ke(v):_?$o(v)?Sd(xe,xd(v,Q)):wd(v)?o0(xe,v):v||Ye:v||$0,f.filter=ke(f.filter||(g.distr>=3&&g.log==10?y0:g.distr==3&&g.log==2?v0:Jd)),f.font=Wd(f.
+font),f.labelFont=Wd(f.labelFont),f._size=f.size(o,null,p,0),f._space=f._rotate=f._incrs=f._found=f._splits=f._values=null,f._size>0&&(xo[p]=!0,f._el=fn(rb,d))}}function Ds(f,p,$,g){let[_,v,S,P]=$,A=p%
+2,D=0;return A==0&&(P||v)&&(D=p==0&&!_||p==2&&!S?gt(Md.size/3):0),A==1&&(_||S)&&(D=p==1&&!v||p==3&&!P?gt(Ed.size/2):0),D}let ec=o.padding=(e.padding||[Ds,Ds,Ds,Ds]).map(f=>ke(Ne(f,Ds))),to=o._padding=
+ec.map((f,p)=>f(o,p,xo,0)),Mt,_t=null,wt=null,wr=s==1?k[0].idxs:null,hn=null,Is=!1;function tc(f,p){if(t=f??[],o.data=o._data=t,s==2){Mt=0;for(let $=1;$<k.length;$++)Mt+=t[$][0].length}else{t.length==
+0&&(o.data=o._data=t=[[]]),hn=t[0],Mt=hn.length;let $=t;if(me==2){$=t.slice();let g=$[0]=Array(Mt);for(let _=0;_<Mt;_++)g[_]=_}o._data=t=$}if(ns(!0),kt("setData"),me==2&&(Ko=!0),p!==!1){let $=R;$.auto(
+o,Is)?Dl():oo(F,$.min,$.max),vo=vo||V.left>=0,rn=!0,os()}}o.setData=tc;function Dl(){Is=!0;let f,p;s==1&&(Mt>0?(_t=wr[0]=0,wt=wr[1]=Mt-1,f=t[0][_t],p=t[0][wt],me==2?(f=_t,p=wt):f==p&&(me==3?[f,p]=wl(f,
+f,R.log,!1):me==4?[f,p]=Si(f,f,R.log,!1):R.time?p=f+gt(86400/O):[f,p]=gl(f,p,Ti,!0))):(_t=wr[0]=f=null,wt=wr[1]=p=null)),oo(F,f,p)}let yr,ts,Il,Wl,Bl,Hl,jl,zl,Ul,jt;function nc(f,p,$,g,_,v){f??=od,$??=
+Mi,g??="butt",_??=od,v??="round",f!=yr&&(h.strokeStyle=yr=f),_!=ts&&(h.fillStyle=ts=_),p!=Il&&(h.lineWidth=Il=p),v!=Bl&&(h.lineJoin=Bl=v),g!=Hl&&(h.lineCap=Hl=g),$!=Wl&&h.setLineDash(Wl=$)}function oc(f,p,$,g){
+p!=ts&&(h.fillStyle=ts=p),f!=jl&&(h.font=jl=f),$!=zl&&(h.textAlign=zl=$),g!=Ul&&(h.textBaseline=Ul=g)}function Vl(f,p,$,g,_=0){if(g.length>0&&f.auto(o,Is)&&(p==null||p.min==null)){let v=Ne(_t,0),S=Ne(
+wt,g.length-1),P=$.min==null?yb(g,v,S,_,f.distr==3):[$.min,$.max];f.min=yn(f.min,$.min=P[0]),f.max=Wt(f.max,$.max=P[1])}}let sc={min:null,max:null};function uh(){for(let g in T){let _=T[g];Y[g]==null&&
+(_.min==null||Y[F]!=null&&_.auto(o,Is))&&(Y[g]=sc)}for(let g in T){let _=T[g];Y[g]==null&&_.from!=null&&Y[_.from]!=null&&(Y[g]=sc)}Y[F]!=null&&ns(!0);let f={};for(let g in Y){let _=Y[g];if(_!=null){let v=f[g]=
+Ts(T[g],Pb);if(_.min!=null)mt(v,_);else if(g!=F||s==2)if(Mt==0&&v.from==null){let S=v.range(o,null,null,g);v.min=S[0],v.max=S[1]}else v.min=Ie,v.max=-Ie}}if(Mt>0){k.forEach((g,_)=>{if(s==1){let v=g.scale,
+S=Y[v];if(S==null)return;let P=f[v];if(_==0){let A=P.range(o,P.min,P.max,v);P.min=A[0],P.max=A[1],_t=wn(P.min,t[0]),wt=wn(P.max,t[0]),wt-_t>1&&(t[0][_t]<P.min&&_t++,t[0][wt]>P.max&&wt--),g.min=hn[_t],
+g.max=hn[wt]}else g.show&&g.auto&&Vl(P,S,g,t[_],g.sorted);g.idxs[0]=_t,g.idxs[1]=wt}else if(_>0&&g.show&&g.auto){let[v,S]=g.facets,P=v.scale,A=S.scale,[D,I]=t[_],j=f[P],oe=f[A];j!=null&&Vl(j,Y[P],v,D,
+v.sorted),oe!=null&&Vl(oe,Y[A],S,I,S.sorted),g.min=S.min,g.max=S.max}});for(let g in f){let _=f[g],v=Y[g];if(_.from==null&&(v==null||v.min==null)){let S=_.range(o,_.min==Ie?null:_.min,_.max==-Ie?null:
 _.max,g);_.min=S[0],_.max=S[1]}}}for(let g in f){let _=f[g];if(_.from!=null){let v=f[_.from];if(v.min==null)_.min=_.max=null;else{let S=_.range(o,v.min,v.max,g);_.min=S[0],_.max=S[1]}}}let p={},$=!1;for(let g in f){
-let _=f[g],v=T[g];if(v.min!=_.min||v.max!=_.max){v.min=_.min,v.max=_.max;let S=v.distr;v._min=S==3?Qn(v.min):S==4?ai(v.min,v.asinh):S==100?v.fwd(v.min):v.min,v._max=S==3?Qn(v.max):S==4?ai(v.max,v.asinh):
-S==100?v.fwd(v.max):v.max,p[g]=$=!0}}if($){k.forEach((g,_)=>{s==2?_>0&&p.y&&(g._paths=null):p[g.scale]&&(g._paths=null)});for(let g in p)Ko=!0,kt("setScale",g);Lt&&V.left>=0&&(vo=ln=!0)}for(let g in Y)
-Y[g]=null}function uh(f){let p=hi(_t-1,0,Mt-1),$=hi(wt+1,0,Mt-1);for(;f[p]==null&&p>0;)p--;for(;f[$]==null&&$<Mt-1;)$++;return[p,$]}function fh(){if(Mt>0){let f=k.some(p=>p._focus)&&jt!=Sn.alpha;f&&(h.
-globalAlpha=jt=Sn.alpha),k.forEach((p,$)=>{if($>0&&p.show&&(sc($,!1),sc($,!0),p._paths==null)){let g=jt;jt!=p.alpha&&(h.globalAlpha=jt=p.alpha);let _=s==2?[0,t[$][0].length-1]:uh(t[$]);p._paths=p.paths(
-o,$,_[0],_[1]),jt!=g&&(h.globalAlpha=jt=g)}}),k.forEach((p,$)=>{if($>0&&p.show){let g=jt;jt!=p.alpha&&(h.globalAlpha=jt=p.alpha),p._paths!=null&&rc($,!1);{let _=p._paths!=null?p._paths.gaps:null,v=p.points.
-show(o,$,_t,wt,_),S=p.points.filter(o,$,v,_);(v||S)&&(p.points._paths=p.points.paths(o,$,_t,wt,S),rc($,!0))}jt!=g&&(h.globalAlpha=jt=g),kt("drawSeries",$)}}),f&&(h.globalAlpha=jt=1)}}function sc(f,p){
-let $=p?k[f].points:k[f];$._stroke=$.stroke(o,f),$._fill=$.fill(o,f)}function rc(f,p){let $=p?k[f].points:k[f],{stroke:g,fill:_,clip:v,flags:S,_stroke:P=$._stroke,_fill:R=$._fill,_width:D=$.width}=$._paths;
-D=We(D*Ae,3);let I=null,j=D%2/2;p&&R==null&&(R=D>0?"#fff":P);let oe=$.pxAlign==1&&j>0;if(oe&&h.translate(j,j),!p){let Re=Jt-D/2,Ce=rn-D/2,_e=Ht+D,X=hn+D;I=new Path2D,I.rect(Re,Ce,_e,X)}p?Vl(P,D,$.dash,
-$.cap,R,g,_,S,v):dh(f,P,D,$.dash,$.cap,R,g,_,S,I,v),oe&&h.translate(-j,-j)}function dh(f,p,$,g,_,v,S,P,R,D,I){let j=!1;R!=0&&z.forEach((oe,Re)=>{if(oe.series[0]==f){let Ce=k[oe.series[1]],_e=t[oe.series[1]],
-X=(Ce._paths||mr).band;$o(X)&&(X=oe.dir==1?X[0]:X[1]);let J,Je=null;Ce.show&&X&&vb(_e,_t,wt)?(Je=oe.fill(o,Re)||v,J=Ce._paths.clip):X=null,Vl(p,$,g,_,Je,S,P,R,D,I,J,X),j=!0}}),j||Vl(p,$,g,_,v,S,P,R,D,
-I)}let lc=Ts|bi;function Vl(f,p,$,g,_,v,S,P,R,D,I,j){tc(f,p,$,g,_),(R||D||j)&&(h.save(),R&&h.clip(R),D&&h.clip(D)),j?(P&lc)==lc?(h.clip(j),I&&h.clip(I),vr(_,S),yr(f,v,p)):P&bi?(vr(_,S),h.clip(j),yr(f,
-v,p)):P&Ts&&(h.save(),h.clip(j),I&&h.clip(I),vr(_,S),h.restore(),yr(f,v,p)):(vr(_,S),yr(f,v,p)),(R||D||j)&&h.restore()}function yr(f,p,$){$>0&&(p instanceof Map?p.forEach((g,_)=>{h.strokeStyle=wr=_,h.
-stroke(g)}):p!=null&&f&&h.stroke(p))}function vr(f,p){p instanceof Map?p.forEach(($,g)=>{h.fillStyle=ts=g,h.fill($)}):p!=null&&f&&h.fill(p)}function ph(f,p,$,g){let _=N[f],v;if(g<=0)v=[0,0];else{let S=_.
-_space=_.space(o,f,p,$,g),P=_._incrs=_.incrs(o,f,p,$,g,S);v=j0(p,$,P,g,S)}return _._found=v}function Jl(f,p,$,g,_,v,S,P,R,D){let I=S%2/2;y==1&&h.translate(I,I),tc(P,S,R,D,P),h.beginPath();let j,oe,Re,
-Ce,_e=_+(g==0||g==3?-v:v);$==0?(oe=_,Ce=_e):(j=_,Re=_e);for(let X=0;X<f.length;X++)p[X]!=null&&($==0?j=Re=f[X]:oe=Ce=f[X],h.moveTo(j,oe),h.lineTo(Re,Ce));h.stroke(),y==1&&h.translate(-I,-I)}function mh(f){
-let p=!0;return N.forEach(($,g)=>{if(!$.show)return;let _=T[$.scale];if(_.min==null){$._show&&(p=!1,$._show=!1,ns(!1));return}else $._show||(p=!1,$._show=!0,ns(!1));let v=$.side,S=v%2,{min:P,max:R}=_,
-[D,I]=ph(g,P,R,S==0?fe:H);if(I==0)return;let j=_.distr==2,oe=$._splits=$.splits(o,g,P,R,D,I,j),Re=_.distr==2?oe.map(J=>$n[J]):oe,Ce=_.distr==2?$n[oe[1]]-$n[oe[0]]:D,_e=$._values=$.values(o,$.filter(o,
-Re,g,I,Ce),g,I,Ce);$._rotate=v==2?$.rotate(o,_e,g,I):0;let X=$._size;$._size=pn($.size(o,_e,g,f)),X!=null&&$._size!=X&&(p=!1)}),p}function hh(f){let p=!0;return Xi.forEach(($,g)=>{let _=$(o,g,xo,f);_!=
-to[g]&&(p=!1),to[g]=_}),p}function $h(){for(let f=0;f<N.length;f++){let p=N[f];if(!p.show||!p._show)continue;let $=p.side,g=$%2,_,v,S=p.stroke(o,f),P=$==0||$==3?-1:1,[R,D]=p._found;if(p.label!=null){let Dt=p.
-labelGap*P,Kt=gt((p._lpos+Dt)*Ae);nc(p.labelFont[0],S,"center",$==2?"top":td),h.save(),g==1?(_=v=0,h.translate(Kt,gt(rn+hn/2)),h.rotate(($==3?-ml:ml)/2)):(_=gt(Jt+Ht/2),v=Kt);let Oo=zd(p.label)?p.label(
-o,f,R,D):p.label;h.fillText(Oo,_,v),h.restore()}if(D==0)continue;let I=T[p.scale],j=g==0?Ht:hn,oe=g==0?Jt:rn,Re=p._splits,Ce=I.distr==2?Re.map(Dt=>$n[Dt]):Re,_e=I.distr==2?$n[Re[1]]-$n[Re[0]]:R,X=p.ticks,
-J=p.border,Je=X.show?X.size:0,ct=gt(Je*Ae),xt=gt((p.alignTo==2?p._size-Je-p.gap:p.gap)*Ae),De=p._rotate*-ml/180,ut=x(p._pos*Ae),Gt=(ct+xt)*P,qt=ut+Gt;v=g==0?qt:0,_=g==1?qt:0;let cn=p.font[0],gn=p.align==
-1?ws:p.align==2?si:De>0?ws:De<0?si:g==0?"center":$==3?si:ws,Mn=De||g==1?"middle":$==2?"top":td;nc(cn,S,gn,Mn);let Qt=p.font[1]*p.lineGap,un=Re.map(Dt=>x(i(Dt,I,j,oe))),bn=p._values;for(let Dt=0;Dt<bn.
-length;Dt++){let Kt=bn[Dt];if(Kt!=null){g==0?_=un[Dt]:v=un[Dt],Kt=""+Kt;let Oo=Kt.indexOf(`
-`)==-1?[Kt]:Kt.split(/\n/gm);for(let It=0;It<Oo.length;It++){let Sc=Oo[It];De?(h.save(),h.translate(_,v+It*Qt),h.rotate(De),h.fillText(Sc,0,0),h.restore()):h.fillText(Sc,_,v+It*Qt)}}}X.show&&Jl(un,X.filter(
-o,Ce,f,D,_e),g,$,ut,ct,We(X.width*Ae,3),X.stroke(o,f),X.dash,X.cap);let Cn=p.grid;Cn.show&&Jl(un,Cn.filter(o,Ce,f,D,_e),g,g==0?2:1,g==0?rn:Jt,g==0?hn:Ht,We(Cn.width*Ae,3),Cn.stroke(o,f),Cn.dash,Cn.cap),
-J.show&&Jl([ut],[1],g==0?1:0,g==0?1:2,g==1?rn:Jt,g==1?hn:Ht,We(J.width*Ae,3),J.stroke(o,f),J.dash,J.cap)}kt("drawAxes")}function ns(f){k.forEach((p,$)=>{$>0&&(p._paths=null,f&&(s==1?(p.min=null,p.max=
-null):p.facets.forEach(g=>{g.min=null,g.max=null})))})}let kr=!1,Gl=!1,Is=[];function gh(){Gl=!1;for(let f=0;f<Is.length;f++)kt(...Is[f]);Is.length=0}function os(){kr||(Fb(ac),kr=!0)}function bh(f,p=!1){
-kr=!0,Gl=p,f(o),ac(),p&&Is.length>0&&queueMicrotask(gh)}o.batch=bh;function ac(){if(Ll&&(ch(),Ll=!1),Ko&&(nh(),Ko=!1),gr){if(Ke(b,ws,Be),Ke(b,"top",$t),Ke(b,ur,fe),Ke(b,fr,H),Ke(w,ws,Be),Ke(w,"top",$t),
-Ke(w,ur,fe),Ke(w,fr,H),Ke(d,ur,qn),Ke(d,fr,_o),m.width=gt(qn*Ae),m.height=gt(_o*Ae),N.forEach(({_el:f,_show:p,_size:$,_pos:g,side:_})=>{if(f!=null)if(p){let v=_===3||_===0?$:0,S=_%2==1;Ke(f,S?"left":"\
-top",g-v),Ke(f,S?"width":"height",$),Ke(f,S?"top":"left",S?$t:Be),Ke(f,S?"height":"width",S?H:fe),pi(f,Bo)}else tn(f,Bo)}),wr=ts=Dl=Wl=Bl=Hl=jl=zl=Il=null,jt=1,Hs(!0),Be!=Qo||$t!=wo||fe!=xn||H!=yo){ns(
-!1);let f=fe/xn,p=H/yo;if(Lt&&!vo&&V.left>=0){V.left*=f,V.top*=p,ss&&An(ss,gt(V.left),0,fe,H),rs&&An(rs,0,gt(V.top),fe,H);for(let $=0;$<an.length;$++){let g=an[$];g!=null&&(Xo[$]*=f,es[$]*=p,An(g,pn(Xo[$]),
-pn(es[$]),fe,H))}}if(Ve.show&&!br&&Ve.left>=0&&Ve.width>0){Ve.left*=f,Ve.width*=f,Ve.top*=p,Ve.height*=p;for(let $ in ea)Ke(is,$,Ve[$])}Qo=Be,wo=$t,xn=fe,yo=H}kt("setSize"),gr=!1}qn>0&&_o>0&&(h.clearRect(
-0,0,m.width,m.height),kt("drawClear"),Z.forEach(f=>f()),kt("draw")),Ve.show&&br&&(xr(Ve),br=!1),Lt&&vo&&(To(null,!0,!1),vo=!1),ge.show&&ge.live&&ln&&(Zl(),ln=!1),c||(c=!0,o.status=1,kt("ready")),Ds=!1,
-kr=!1}o.redraw=(f,p)=>{Ko=p||!1,f!==!1?oo(F,A.min,A.max):os()};function Ql(f,p){let $=T[f];if($.from==null){if(Mt==0){let g=$.range(o,p.min,p.max,f);p.min=g[0],p.max=g[1]}if(p.min>p.max){let g=p.min;p.
-min=p.max,p.max=g}if(Mt>1&&p.min!=null&&p.max!=null&&p.max-p.min<1e-16)return;f==F&&$.distr==2&&Mt>0&&(p.min=yn(p.min,t[0]),p.max=yn(p.max,t[0]),p.min==p.max&&p.max++),Y[f]=p,Ll=!0,os()}}o.setScale=Ql;
-let Kl,Yl,ss,rs,ic,cc,ls,as,uc,fc,Ue,Xe,no=!1,Ct=V.drag,yt=Ct.x,vt=Ct.y;Lt&&(V.x&&(Kl=dn(lb,w)),V.y&&(Yl=dn(ab,w)),A.ori==0?(ss=Kl,rs=Yl):(ss=Yl,rs=Kl),Ue=V.left,Xe=V.top);let Ve=o.select=mt({show:!0,
-over:!0,left:0,width:0,top:0,height:0},e.select),is=Ve.show?dn(rb,Ve.over?w:b):null;function xr(f,p){if(Ve.show){for(let $ in f)Ve[$]=f[$],$ in ea&&Ke(is,$,f[$]);p!==!1&&kt("setSelect")}}o.setSelect=xr;
-function _h(f){if(k[f].show)ht&&pi(st[f],Bo);else if(ht&&tn(st[f],Bo),Lt){let $=Zo?an[0]:an[f];$!=null&&An($,-10,-10,fe,H)}}function oo(f,p,$){Ql(f,{min:p,max:$})}function Tn(f,p,$,g){p.focus!=null&&xh(
-f),p.show!=null&&k.forEach((_,v)=>{v>0&&(f==v||f==null)&&(_.show=p.show,_h(v),s==2?(oo(_.facets[0].scale,null,null),oo(_.facets[1].scale,null,null)):oo(_.scale,null,null),os())}),$!==!1&&kt("setSeries",
-f,p),g&&js("setSeries",o,f,p)}o.setSeries=Tn;function wh(f,p){mt(z[f],p)}function yh(f,p){f.fill=ke(f.fill||null),f.dir=Ne(f.dir,-1),p=p??z.length,z.splice(p,0,f)}function vh(f){f==null?z.length=0:z.splice(
-f,1)}o.addBand=yh,o.setBand=wh,o.delBand=vh;function kh(f,p){k[f].alpha=p,Lt&&an[f]!=null&&(an[f].style.opacity=p),ht&&st[f]&&(st[f].style.opacity=p)}let Dn,so,So,cs={focus:!0};function xh(f){if(f!=So){
-let p=f==null,$=Sn.alpha!=1;k.forEach((g,_)=>{if(s==1||_>0){let v=p||_==0||_==f;g._focus=p?null:v,$&&kh(_,v?1:Sn.alpha)}}),So=f,$&&os()}}ht&&Yo&&Ft(rd,Le,f=>{V._lock||(ko(f),So!=null&&Tn(null,cs,!0,pt.
-setSeries))});function On(f,p,$){let g=T[p];$&&(f=f/Ae-(g.ori==1?$t:Be));let _=fe;g.ori==1&&(_=H,f=_-f),g.dir==-1&&(f=_-f);let v=g._min,S=g._max,P=f/_,R=v+(S-v)*P,D=g.distr;return D==3?ks(10,R):D==4?xb(
-R,g.asinh):D==100?g.bwd(R):R}function Sh(f,p){let $=On(f,F,p);return yn($,t[0],_t,wt)}o.valToIdx=f=>yn(f,t[0]),o.posToIdx=Sh,o.posToVal=On,o.valToPos=(f,p,$)=>T[p].ori==0?r(f,T[p],$?Ht:fe,$?Jt:0):a(f,
-T[p],$?hn:H,$?rn:0),o.setCursor=(f,p,$)=>{Ue=f.left,Xe=f.top,To(null,p,$)};function dc(f,p){Ke(is,ws,Ve.left=f),Ke(is,ur,Ve.width=p)}function pc(f,p){Ke(is,"top",Ve.top=f),Ke(is,fr,Ve.height=p)}let Ws=A.
-ori==0?dc:pc,Bs=A.ori==1?dc:pc;function Th(){if(ht&&ge.live)for(let f=s==2?1:0;f<k.length;f++){if(f==0&&sn)continue;let p=ge.values[f],$=0;for(let g in p)kn[f][$++].firstChild.nodeValue=p[g]}}function Zl(f,p){
-if(f!=null&&(f.idxs?f.idxs.forEach(($,g)=>{qe[g]=$}):Mb(f.idx)||qe.fill(f.idx),ge.idx=qe[0]),ht&&ge.live){for(let $=0;$<k.length;$++)($>0||s==1&&!sn)&&Oh($,qe[$]);Th()}ln=!1,p!==!1&&kt("setLegend")}o.
-setLegend=Zl;function Oh(f,p){let $=k[f],g=f==0&&me==2?$n:t[f],_;sn?_=$.values(o,f,p)??eo:(_=$.value(o,p==null?null:g[p],f,p),_=_==null?eo:{_}),ge.values[f]=_}function To(f,p,$){uc=Ue,fc=Xe,[Ue,Xe]=V.
-move(o,Ue,Xe),V.left=Ue,V.top=Xe,Lt&&(ss&&An(ss,gt(Ue),0,fe,H),rs&&An(rs,0,gt(Xe),fe,H));let g,_=_t>wt;Dn=Ie,so=null;let v=A.ori==0?fe:H,S=A.ori==1?fe:H;if(Ue<0||Mt==0||_){g=V.idx=null;for(let P=0;P<k.
-length;P++){let R=an[P];R!=null&&An(R,-10,-10,fe,H)}Yo&&Tn(null,cs,!0,f==null&&pt.setSeries),ge.live&&(qe.fill(g),ln=!0)}else{let P,R,D;s==1&&(P=A.ori==0?Ue:Xe,R=On(P,F),g=V.idx=yn(R,t[0],_t,wt),D=U(t[0][g],
-A,v,0));let I=-10,j=-10,oe=0,Re=0,Ce=!0,_e="",X="";for(let J=s==2?1:0;J<k.length;J++){let Je=k[J],ct=qe[J],xt=ct==null?null:s==1?t[J][ct]:t[J][1][ct],De=V.dataIdx(o,J,g,R),ut=De==null?null:s==1?t[J][De]:
-t[J][1][De];if(ln=ln||ut!=xt||De!=ct,qe[J]=De,J>0&&Je.show){let Gt=De==null?-10:De==g?D:U(s==1?t[0][De]:t[J][0][De],A,v,0),qt=ut==null?-10:ne(ut,s==1?T[Je.scale]:T[Je.facets[1].scale],S,0);if(Yo&&ut!=
-null){let cn=A.ori==1?Ue:Xe,gn=bt(Sn.dist(o,J,De,qt,cn));if(gn<Dn){let Mn=Sn.bias;if(Mn!=0){let Qt=On(cn,Je.scale),un=ut>=0?1:-1,bn=Qt>=0?1:-1;bn==un&&(bn==1?Mn==1?ut>=Qt:ut<=Qt:Mn==1?ut<=Qt:ut>=Qt)&&
-(Dn=gn,so=J)}else Dn=gn,so=J}}if(ln||Zo){let cn,gn;A.ori==0?(cn=Gt,gn=qt):(cn=qt,gn=Gt);let Mn,Qt,un,bn,Cn,Dt,Kt=!0,Oo=Pt.bbox;if(Oo!=null){Kt=!1;let It=Oo(o,J);un=It.left,bn=It.top,Mn=It.width,Qt=It.
-height}else un=cn,bn=gn,Mn=Qt=Pt.size(o,J);if(Dt=Pt.fill(o,J),Cn=Pt.stroke(o,J),Zo)J==so&&Dn<=Sn.prox&&(I=un,j=bn,oe=Mn,Re=Qt,Ce=Kt,_e=Dt,X=Cn);else{let It=an[J];It!=null&&(Xo[J]=un,es[J]=bn,dd(It,Mn,
-Qt,Kt),ud(It,Dt,Cn),An(It,pn(un),pn(bn),fe,H))}}}}if(Zo){let J=Sn.prox,Je=So==null?Dn<=J:Dn>J||so!=So;if(ln||Je){let ct=an[0];ct!=null&&(Xo[0]=I,es[0]=j,dd(ct,oe,Re,Ce),ud(ct,_e,X),An(ct,pn(I),pn(j),fe,
-H))}}}if(Ve.show&&no)if(f!=null){let[P,R]=pt.scales,[D,I]=pt.match,[j,oe]=f.cursor.sync.scales,Re=f.cursor.drag;if(yt=Re._x,vt=Re._y,yt||vt){let{left:Ce,top:_e,width:X,height:J}=f.select,Je=f.scales[j].
-ori,ct=f.posToVal,xt,De,ut,Gt,qt,cn=P!=null&&D(P,j),gn=R!=null&&I(R,oe);cn&&yt?(Je==0?(xt=Ce,De=X):(xt=_e,De=J),ut=T[P],Gt=U(ct(xt,j),ut,v,0),qt=U(ct(xt+De,j),ut,v,0),Ws(vn(Gt,qt),bt(qt-Gt))):Ws(0,v),
-gn&&vt?(Je==1?(xt=Ce,De=X):(xt=_e,De=J),ut=T[R],Gt=ne(ct(xt,oe),ut,S,0),qt=ne(ct(xt+De,oe),ut,S,0),Bs(vn(Gt,qt),bt(qt-Gt))):Bs(0,S)}else ta()}else{let P=bt(uc-ic),R=bt(fc-cc);if(A.ori==1){let oe=P;P=R,
-R=oe}yt=Ct.x&&P>=Ct.dist,vt=Ct.y&&R>=Ct.dist;let D=Ct.uni;D!=null?yt&&vt&&(yt=P>=D,vt=R>=D,!yt&&!vt&&(R>P?vt=!0:yt=!0)):Ct.x&&Ct.y&&(yt||vt)&&(yt=vt=!0);let I,j;yt&&(A.ori==0?(I=ls,j=Ue):(I=as,j=Xe),Ws(
-vn(I,j),bt(j-I)),vt||Bs(0,S)),vt&&(A.ori==1?(I=ls,j=Ue):(I=as,j=Xe),Bs(vn(I,j),bt(j-I)),yt||Ws(0,v)),!yt&&!vt&&(Ws(0,0),Bs(0,0))}if(Ct._x=yt,Ct._y=vt,f==null){if($){if(xc!=null){let[P,R]=pt.scales;pt.
-values[0]=P!=null?On(A.ori==0?Ue:Xe,P):null,pt.values[1]=R!=null?On(A.ori==1?Ue:Xe,R):null}js(ri,o,Ue,Xe,fe,H,g)}if(Yo){let P=$&&pt.setSeries,R=Sn.prox;So==null?Dn<=R&&Tn(so,cs,!0,P):Dn>R?Tn(null,cs,!0,
-P):so!=So&&Tn(so,cs,!0,P)}}ln&&(ge.idx=g,Zl()),p!==!1&&kt("setCursor")}let ro=null;Object.defineProperty(o,"rect",{get(){return ro==null&&Hs(!1),ro}});function Hs(f=!1){f?ro=null:(ro=w.getBoundingClientRect(),
-kt("syncRect",ro))}function mc(f,p,$,g,_,v,S){V._lock||no&&f!=null&&f.movementX==0&&f.movementY==0||(Xl(f,p,$,g,_,v,S,!1,f!=null),f!=null?To(null,!0,!0):To(p,!0,!1))}function Xl(f,p,$,g,_,v,S,P,R){if(ro==
-null&&Hs(!1),ko(f),f!=null)$=f.clientX-ro.left,g=f.clientY-ro.top;else{if($<0||g<0){Ue=-10,Xe=-10;return}let[D,I]=pt.scales,j=p.cursor.sync,[oe,Re]=j.values,[Ce,_e]=j.scales,[X,J]=pt.match,Je=p.axes[0].
-side%2==1,ct=A.ori==0?fe:H,xt=A.ori==1?fe:H,De=Je?v:_,ut=Je?_:v,Gt=Je?g:$,qt=Je?$:g;if(Ce!=null?$=X(D,Ce)?i(oe,T[D],ct,0):-10:$=ct*(Gt/De),_e!=null?g=J(I,_e)?i(Re,T[I],xt,0):-10:g=xt*(qt/ut),A.ori==1){
-let cn=$;$=g,g=cn}}R&&(p==null||p.cursor.event.type==ri)&&(($<=1||$>=fe-1)&&($=Io($,fe)),(g<=1||g>=H-1)&&(g=Io(g,H))),P?(ic=$,cc=g,[ls,as]=V.move(o,$,g)):(Ue=$,Xe=g)}let ea={width:0,height:0,left:0,top:0};
-function ta(){xr(ea,!1)}let hc,$c,gc,bc;function _c(f,p,$,g,_,v,S){no=!0,yt=vt=Ct._x=Ct._y=!1,Xl(f,p,$,g,_,v,S,!0,!1),f!=null&&(Ft(li,fi,wc,!1),js(od,o,ls,as,fe,H,null));let{left:P,top:R,width:D,height:I}=Ve;
-hc=P,$c=R,gc=D,bc=I}function wc(f,p,$,g,_,v,S){no=Ct._x=Ct._y=!1,Xl(f,p,$,g,_,v,S,!1,!0);let{left:P,top:R,width:D,height:I}=Ve,j=D>0||I>0,oe=hc!=P||$c!=R||gc!=D||bc!=I;if(j&&oe&&xr(Ve),Ct.setScale&&j&&
-oe){let Re=P,Ce=D,_e=R,X=I;if(A.ori==1&&(Re=R,Ce=I,_e=P,X=D),yt&&oo(F,On(Re,F),On(Re+Ce,F)),vt)for(let J in T){let Je=T[J];J!=F&&Je.from==null&&Je.min!=Ie&&oo(J,On(_e+X,J),On(_e,J))}ta()}else V.lock&&
-(V._lock=!V._lock,To(p,!0,f!=null));f!=null&&(Go(li,fi),js(li,o,Ue,Xe,fe,H,null))}function Mh(f,p,$,g,_,v,S){if(V._lock)return;ko(f);let P=no;if(no){let R=!0,D=!0,I=10,j,oe;A.ori==0?(j=yt,oe=vt):(j=vt,
-oe=yt),j&&oe&&(R=Ue<=I||Ue>=fe-I,D=Xe<=I||Xe>=H-I),j&&R&&(Ue=Ue<ls?0:fe),oe&&D&&(Xe=Xe<as?0:H),To(null,!0,!0),no=!1}Ue=-10,Xe=-10,qe.fill(null),To(null,!0,!0),P&&(no=P)}function yc(f,p,$,g,_,v,S){V._lock||
-(ko(f),ql(),ta(),f!=null&&js(ld,o,Ue,Xe,fe,H,null))}function vc(){N.forEach(z0),Fl(o.width,o.height,!0)}Ho(hl,vs,vc);let us={};us.mousedown=_c,us.mousemove=mc,us.mouseup=wc,us.dblclick=yc,us.setSeries=
-(f,p,$,g)=>{let _=pt.match[2];$=_(o,p,$),$!=-1&&Tn($,g,!0,!1)},Lt&&(Ft(od,w,_c),Ft(ri,w,mc),Ft(sd,w,f=>{ko(f),Hs(!1)}),Ft(rd,w,Mh),Ft(ld,w,yc),_i.add(o),o.syncRect=Hs);let Sr=o.hooks=e.hooks||{};function kt(f,p,$){
-Gl?Is.push([f,p,$]):f in Sr&&Sr[f].forEach(g=>{g.call(null,o,p,$)})}(e.plugins||[]).forEach(f=>{for(let p in f.hooks)Sr[p]=(Sr[p]||[]).concat(f.hooks[p])});let kc=(f,p,$)=>$,pt=mt({key:null,setSeries:!1,
-filters:{pub:gd,sub:gd},scales:[F,k[1]?k[1].scale:null],match:[bd,bd,kc],values:[null,null]},V.sync);pt.match.length==2&&pt.match.push(kc),V.sync=pt;let xc=pt.key,na=mp(xc);function js(f,p,$,g,_,v,S){
-pt.filters.pub(f,p,$,g,_,v,S)&&na.pub(f,p,$,g,_,v,S)}na.sub(o);function Ch(f,p,$,g,_,v,S){pt.filters.sub(f,p,$,g,_,v,S)&&us[f](null,p,$,g,_,v,S)}o.pub=Ch;function Ph(){na.unsub(o),_i.delete(o),bo.clear(),
-mi(hl,vs,vc),u.remove(),Le?.remove(),kt("destroy")}o.destroy=Ph;function oa(){kt("init",e,t),ec(t||e.data,!1),Y[F]?Ql(F,Y[F]):ql(),br=Ve.show&&(Ve.width>0||Ve.height>0),vo=ln=!0,Fl(e.width,e.height)}return k.
-forEach(Zi),N.forEach(ih),n?n instanceof HTMLElement?(n.appendChild(u),oa()):n(o,oa):oa(),o}Ot.assign=mt;Ot.fmtNum=Ti;Ot.rangeNum=$l;Ot.rangeLog=_l;Ot.rangeAsinh=xi;Ot.orient=zo;Ot.pxRatio=Ae;Ot.join=
-Lb;Ot.fmtDate=Mi,Ot.tzDate=Vb;Ot.sync=mp;{Ot.addGap=M0,Ot.clipGaps=vl;let e=Ot.paths={points:wp};e.linear=vp,e.stepped=E0,e.bars=N0,e.spline=A0}var Tp=150,Ps=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],Es=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Ln(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
-a=de(null),i=de(void 0),c=de(e),[u,m]=W(null);c.current=e,Oe(()=>{let d=a.current,b=new Ot({...U0(()=>c.current,m),width:d.clientWidth,height:Tp},[[]],d);i.current=b;let w=new ResizeObserver(()=>b.setSize(
-{width:d.clientWidth,height:Tp})),y=()=>b.redraw(!1,!0);return w.observe(d),addEventListener("theme",y),document.fonts.ready.then(y),()=>{w.disconnect(),removeEventListener("theme",y),b.destroy()}},[]),
-Oe(()=>{let d=o.map(({values:b})=>r?b.map(w=>w===null?w:Math.max(w,Ps[0])):b);i.current?.setData([n,...d])},[n]);let h=({values:d})=>(u===null?d.findLast(b=>b!==null):d[u])??null;return l`<section class="card plot">
+let _=f[g],v=T[g];if(v.min!=_.min||v.max!=_.max){v.min=_.min,v.max=_.max;let S=v.distr;v._min=S==3?Qn(v.min):S==4?ii(v.min,v.asinh):S==100?v.fwd(v.min):v.min,v._max=S==3?Qn(v.max):S==4?ii(v.max,v.asinh):
+S==100?v.fwd(v.max):v.max,p[g]=$=!0}}if($){k.forEach((g,_)=>{s==2?_>0&&p.y&&(g._paths=null):p[g.scale]&&(g._paths=null)});for(let g in p)Ko=!0,kt("setScale",g);Lt&&V.left>=0&&(vo=rn=!0)}for(let g in Y)
+Y[g]=null}function fh(f){let p=$i(_t-1,0,Mt-1),$=$i(wt+1,0,Mt-1);for(;f[p]==null&&p>0;)p--;for(;f[$]==null&&$<Mt-1;)$++;return[p,$]}function dh(){if(Mt>0){let f=k.some(p=>p._focus)&&jt!=xn.alpha;f&&(h.
+globalAlpha=jt=xn.alpha),k.forEach((p,$)=>{if($>0&&p.show&&(rc($,!1),rc($,!0),p._paths==null)){let g=jt;jt!=p.alpha&&(h.globalAlpha=jt=p.alpha);let _=s==2?[0,t[$][0].length-1]:fh(t[$]);p._paths=p.paths(
+o,$,_[0],_[1]),jt!=g&&(h.globalAlpha=jt=g)}}),k.forEach((p,$)=>{if($>0&&p.show){let g=jt;jt!=p.alpha&&(h.globalAlpha=jt=p.alpha),p._paths!=null&&lc($,!1);{let _=p._paths!=null?p._paths.gaps:null,v=p.points.
+show(o,$,_t,wt,_),S=p.points.filter(o,$,v,_);(v||S)&&(p.points._paths=p.points.paths(o,$,_t,wt,S),lc($,!0))}jt!=g&&(h.globalAlpha=jt=g),kt("drawSeries",$)}}),f&&(h.globalAlpha=jt=1)}}function rc(f,p){
+let $=p?k[f].points:k[f];$._stroke=$.stroke(o,f),$._fill=$.fill(o,f)}function lc(f,p){let $=p?k[f].points:k[f],{stroke:g,fill:_,clip:v,flags:S,_stroke:P=$._stroke,_fill:A=$._fill,_width:D=$.width}=$._paths;
+D=We(D*Re,3);let I=null,j=D%2/2;p&&A==null&&(A=D>0?"#fff":P);let oe=$.pxAlign==1&&j>0;if(oe&&h.translate(j,j),!p){let Ae=Jt-D/2,Ce=sn-D/2,_e=Ht+D,X=mn+D;I=new Path2D,I.rect(Ae,Ce,_e,X)}p?Jl(P,D,$.dash,
+$.cap,A,g,_,S,v):ph(f,P,D,$.dash,$.cap,A,g,_,S,I,v),oe&&h.translate(-j,-j)}function ph(f,p,$,g,_,v,S,P,A,D,I){let j=!1;A!=0&&z.forEach((oe,Ae)=>{if(oe.series[0]==f){let Ce=k[oe.series[1]],_e=t[oe.series[1]],
+X=(Ce._paths||hr).band;$o(X)&&(X=oe.dir==1?X[0]:X[1]);let J,Je=null;Ce.show&&X&&kb(_e,_t,wt)?(Je=oe.fill(o,Ae)||v,J=Ce._paths.clip):X=null,Jl(p,$,g,_,Je,S,P,A,D,I,J,X),j=!0}}),j||Jl(p,$,g,_,v,S,P,A,D,
+I)}let ac=Os|_i;function Jl(f,p,$,g,_,v,S,P,A,D,I,j){nc(f,p,$,g,_),(A||D||j)&&(h.save(),A&&h.clip(A),D&&h.clip(D)),j?(P&ac)==ac?(h.clip(j),I&&h.clip(I),kr(_,S),vr(f,v,p)):P&_i?(kr(_,S),h.clip(j),vr(f,
+v,p)):P&Os&&(h.save(),h.clip(j),I&&h.clip(I),kr(_,S),h.restore(),vr(f,v,p)):(kr(_,S),vr(f,v,p)),(A||D||j)&&h.restore()}function vr(f,p,$){$>0&&(p instanceof Map?p.forEach((g,_)=>{h.strokeStyle=yr=_,h.
+stroke(g)}):p!=null&&f&&h.stroke(p))}function kr(f,p){p instanceof Map?p.forEach(($,g)=>{h.fillStyle=ts=g,h.fill($)}):p!=null&&f&&h.fill(p)}function mh(f,p,$,g){let _=N[f],v;if(g<=0)v=[0,0];else{let S=_.
+_space=_.space(o,f,p,$,g),P=_._incrs=_.incrs(o,f,p,$,g,S);v=z0(p,$,P,g,S)}return _._found=v}function Gl(f,p,$,g,_,v,S,P,A,D){let I=S%2/2;y==1&&h.translate(I,I),nc(P,S,A,D,P),h.beginPath();let j,oe,Ae,
+Ce,_e=_+(g==0||g==3?-v:v);$==0?(oe=_,Ce=_e):(j=_,Ae=_e);for(let X=0;X<f.length;X++)p[X]!=null&&($==0?j=Ae=f[X]:oe=Ce=f[X],h.moveTo(j,oe),h.lineTo(Ae,Ce));h.stroke(),y==1&&h.translate(-I,-I)}function hh(f){
+let p=!0;return N.forEach(($,g)=>{if(!$.show)return;let _=T[$.scale];if(_.min==null){$._show&&(p=!1,$._show=!1,ns(!1));return}else $._show||(p=!1,$._show=!0,ns(!1));let v=$.side,S=v%2,{min:P,max:A}=_,
+[D,I]=mh(g,P,A,S==0?fe:H);if(I==0)return;let j=_.distr==2,oe=$._splits=$.splits(o,g,P,A,D,I,j),Ae=_.distr==2?oe.map(J=>hn[J]):oe,Ce=_.distr==2?hn[oe[1]]-hn[oe[0]]:D,_e=$._values=$.values(o,$.filter(o,
+Ae,g,I,Ce),g,I,Ce);$._rotate=v==2?$.rotate(o,_e,g,I):0;let X=$._size;$._size=dn($.size(o,_e,g,f)),X!=null&&$._size!=X&&(p=!1)}),p}function $h(f){let p=!0;return ec.forEach(($,g)=>{let _=$(o,g,xo,f);_!=
+to[g]&&(p=!1),to[g]=_}),p}function gh(){for(let f=0;f<N.length;f++){let p=N[f];if(!p.show||!p._show)continue;let $=p.side,g=$%2,_,v,S=p.stroke(o,f),P=$==0||$==3?-1:1,[A,D]=p._found;if(p.label!=null){let Dt=p.
+labelGap*P,Kt=gt((p._lpos+Dt)*Re);oc(p.labelFont[0],S,"center",$==2?"top":nd),h.save(),g==1?(_=v=0,h.translate(Kt,gt(sn+mn/2)),h.rotate(($==3?-hl:hl)/2)):(_=gt(Jt+Ht/2),v=Kt);let Oo=Ud(p.label)?p.label(
+o,f,A,D):p.label;h.fillText(Oo,_,v),h.restore()}if(D==0)continue;let I=T[p.scale],j=g==0?Ht:mn,oe=g==0?Jt:sn,Ae=p._splits,Ce=I.distr==2?Ae.map(Dt=>hn[Dt]):Ae,_e=I.distr==2?hn[Ae[1]]-hn[Ae[0]]:A,X=p.ticks,
+J=p.border,Je=X.show?X.size:0,ct=gt(Je*Re),xt=gt((p.alignTo==2?p._size-Je-p.gap:p.gap)*Re),De=p._rotate*-hl/180,ut=x(p._pos*Re),Gt=(ct+xt)*P,qt=ut+Gt;v=g==0?qt:0,_=g==1?qt:0;let an=p.font[0],$n=p.align==
+1?ys:p.align==2?ri:De>0?ys:De<0?ri:g==0?"center":$==3?ri:ys,On=De||g==1?"middle":$==2?"top":nd;oc(an,S,$n,On);let Qt=p.font[1]*p.lineGap,cn=Ae.map(Dt=>x(i(Dt,I,j,oe))),gn=p._values;for(let Dt=0;Dt<gn.
+length;Dt++){let Kt=gn[Dt];if(Kt!=null){g==0?_=cn[Dt]:v=cn[Dt],Kt=""+Kt;let Oo=Kt.indexOf(`
+`)==-1?[Kt]:Kt.split(/\n/gm);for(let It=0;It<Oo.length;It++){let Tc=Oo[It];De?(h.save(),h.translate(_,v+It*Qt),h.rotate(De),h.fillText(Tc,0,0),h.restore()):h.fillText(Tc,_,v+It*Qt)}}}X.show&&Gl(cn,X.filter(
+o,Ce,f,D,_e),g,$,ut,ct,We(X.width*Re,3),X.stroke(o,f),X.dash,X.cap);let Mn=p.grid;Mn.show&&Gl(cn,Mn.filter(o,Ce,f,D,_e),g,g==0?2:1,g==0?sn:Jt,g==0?mn:Ht,We(Mn.width*Re,3),Mn.stroke(o,f),Mn.dash,Mn.cap),
+J.show&&Gl([ut],[1],g==0?1:0,g==0?1:2,g==1?sn:Jt,g==1?mn:Ht,We(J.width*Re,3),J.stroke(o,f),J.dash,J.cap)}kt("drawAxes")}function ns(f){k.forEach((p,$)=>{$>0&&(p._paths=null,f&&(s==1?(p.min=null,p.max=
+null):p.facets.forEach(g=>{g.min=null,g.max=null})))})}let xr=!1,Ql=!1,Ws=[];function bh(){Ql=!1;for(let f=0;f<Ws.length;f++)kt(...Ws[f]);Ws.length=0}function os(){xr||(qb(ic),xr=!0)}function _h(f,p=!1){
+xr=!0,Ql=p,f(o),ic(),p&&Ws.length>0&&queueMicrotask(bh)}o.batch=_h;function ic(){if(Fl&&(uh(),Fl=!1),Ko&&(oh(),Ko=!1),br){if(Ke(b,ys,Be),Ke(b,"top",$t),Ke(b,fr,fe),Ke(b,dr,H),Ke(w,ys,Be),Ke(w,"top",$t),
+Ke(w,fr,fe),Ke(w,dr,H),Ke(d,fr,qn),Ke(d,dr,_o),m.width=gt(qn*Re),m.height=gt(_o*Re),N.forEach(({_el:f,_show:p,_size:$,_pos:g,side:_})=>{if(f!=null)if(p){let v=_===3||_===0?$:0,S=_%2==1;Ke(f,S?"left":"\
+top",g-v),Ke(f,S?"width":"height",$),Ke(f,S?"top":"left",S?$t:Be),Ke(f,S?"height":"width",S?H:fe),mi(f,Bo)}else en(f,Bo)}),yr=ts=Il=Bl=Hl=jl=zl=Ul=Wl=null,jt=1,js(!0),Be!=Qo||$t!=wo||fe!=kn||H!=yo){ns(
+!1);let f=fe/kn,p=H/yo;if(Lt&&!vo&&V.left>=0){V.left*=f,V.top*=p,ss&&Rn(ss,gt(V.left),0,fe,H),rs&&Rn(rs,0,gt(V.top),fe,H);for(let $=0;$<ln.length;$++){let g=ln[$];g!=null&&(Xo[$]*=f,es[$]*=p,Rn(g,dn(Xo[$]),
+dn(es[$]),fe,H))}}if(Ve.show&&!_r&&Ve.left>=0&&Ve.width>0){Ve.left*=f,Ve.width*=f,Ve.top*=p,Ve.height*=p;for(let $ in ta)Ke(is,$,Ve[$])}Qo=Be,wo=$t,kn=fe,yo=H}kt("setSize"),br=!1}qn>0&&_o>0&&(h.clearRect(
+0,0,m.width,m.height),kt("drawClear"),Z.forEach(f=>f()),kt("draw")),Ve.show&&_r&&(Sr(Ve),_r=!1),Lt&&vo&&(To(null,!0,!1),vo=!1),ge.show&&ge.live&&rn&&(Xl(),rn=!1),c||(c=!0,o.status=1,kt("ready")),Is=!1,
+xr=!1}o.redraw=(f,p)=>{Ko=p||!1,f!==!1?oo(F,R.min,R.max):os()};function Kl(f,p){let $=T[f];if($.from==null){if(Mt==0){let g=$.range(o,p.min,p.max,f);p.min=g[0],p.max=g[1]}if(p.min>p.max){let g=p.min;p.
+min=p.max,p.max=g}if(Mt>1&&p.min!=null&&p.max!=null&&p.max-p.min<1e-16)return;f==F&&$.distr==2&&Mt>0&&(p.min=wn(p.min,t[0]),p.max=wn(p.max,t[0]),p.min==p.max&&p.max++),Y[f]=p,Fl=!0,os()}}o.setScale=Kl;
+let Yl,Zl,ss,rs,cc,uc,ls,as,fc,dc,Ue,Xe,no=!1,Ct=V.drag,yt=Ct.x,vt=Ct.y;Lt&&(V.x&&(Yl=fn(ab,w)),V.y&&(Zl=fn(ib,w)),R.ori==0?(ss=Yl,rs=Zl):(ss=Zl,rs=Yl),Ue=V.left,Xe=V.top);let Ve=o.select=mt({show:!0,
+over:!0,left:0,width:0,top:0,height:0},e.select),is=Ve.show?fn(lb,Ve.over?w:b):null;function Sr(f,p){if(Ve.show){for(let $ in f)Ve[$]=f[$],$ in ta&&Ke(is,$,f[$]);p!==!1&&kt("setSelect")}}o.setSelect=Sr;
+function wh(f){if(k[f].show)ht&&mi(st[f],Bo);else if(ht&&en(st[f],Bo),Lt){let $=Zo?ln[0]:ln[f];$!=null&&Rn($,-10,-10,fe,H)}}function oo(f,p,$){Kl(f,{min:p,max:$})}function Sn(f,p,$,g){p.focus!=null&&Sh(
+f),p.show!=null&&k.forEach((_,v)=>{v>0&&(f==v||f==null)&&(_.show=p.show,wh(v),s==2?(oo(_.facets[0].scale,null,null),oo(_.facets[1].scale,null,null)):oo(_.scale,null,null),os())}),$!==!1&&kt("setSeries",
+f,p),g&&zs("setSeries",o,f,p)}o.setSeries=Sn;function yh(f,p){mt(z[f],p)}function vh(f,p){f.fill=ke(f.fill||null),f.dir=Ne(f.dir,-1),p=p??z.length,z.splice(p,0,f)}function kh(f){f==null?z.length=0:z.splice(
+f,1)}o.addBand=vh,o.setBand=yh,o.delBand=kh;function xh(f,p){k[f].alpha=p,Lt&&ln[f]!=null&&(ln[f].style.opacity=p),ht&&st[f]&&(st[f].style.opacity=p)}let Dn,so,So,cs={focus:!0};function Sh(f){if(f!=So){
+let p=f==null,$=xn.alpha!=1;k.forEach((g,_)=>{if(s==1||_>0){let v=p||_==0||_==f;g._focus=p?null:v,$&&xh(_,v?1:xn.alpha)}}),So=f,$&&os()}}ht&&Yo&&Ft(ld,Le,f=>{V._lock||(ko(f),So!=null&&Sn(null,cs,!0,pt.
+setSeries))});function Tn(f,p,$){let g=T[p];$&&(f=f/Re-(g.ori==1?$t:Be));let _=fe;g.ori==1&&(_=H,f=_-f),g.dir==-1&&(f=_-f);let v=g._min,S=g._max,P=f/_,A=v+(S-v)*P,D=g.distr;return D==3?xs(10,A):D==4?Sb(
+A,g.asinh):D==100?g.bwd(A):A}function Th(f,p){let $=Tn(f,F,p);return wn($,t[0],_t,wt)}o.valToIdx=f=>wn(f,t[0]),o.posToIdx=Th,o.posToVal=Tn,o.valToPos=(f,p,$)=>T[p].ori==0?r(f,T[p],$?Ht:fe,$?Jt:0):a(f,
+T[p],$?mn:H,$?sn:0),o.setCursor=(f,p,$)=>{Ue=f.left,Xe=f.top,To(null,p,$)};function pc(f,p){Ke(is,ys,Ve.left=f),Ke(is,fr,Ve.width=p)}function mc(f,p){Ke(is,"top",Ve.top=f),Ke(is,dr,Ve.height=p)}let Bs=R.
+ori==0?pc:mc,Hs=R.ori==1?pc:mc;function Oh(){if(ht&&ge.live)for(let f=s==2?1:0;f<k.length;f++){if(f==0&&on)continue;let p=ge.values[f],$=0;for(let g in p)vn[f][$++].firstChild.nodeValue=p[g]}}function Xl(f,p){
+if(f!=null&&(f.idxs?f.idxs.forEach(($,g)=>{qe[g]=$}):Cb(f.idx)||qe.fill(f.idx),ge.idx=qe[0]),ht&&ge.live){for(let $=0;$<k.length;$++)($>0||s==1&&!on)&&Mh($,qe[$]);Oh()}rn=!1,p!==!1&&kt("setLegend")}o.
+setLegend=Xl;function Mh(f,p){let $=k[f],g=f==0&&me==2?hn:t[f],_;on?_=$.values(o,f,p)??eo:(_=$.value(o,p==null?null:g[p],f,p),_=_==null?eo:{_}),ge.values[f]=_}function To(f,p,$){fc=Ue,dc=Xe,[Ue,Xe]=V.
+move(o,Ue,Xe),V.left=Ue,V.top=Xe,Lt&&(ss&&Rn(ss,gt(Ue),0,fe,H),rs&&Rn(rs,0,gt(Xe),fe,H));let g,_=_t>wt;Dn=Ie,so=null;let v=R.ori==0?fe:H,S=R.ori==1?fe:H;if(Ue<0||Mt==0||_){g=V.idx=null;for(let P=0;P<k.
+length;P++){let A=ln[P];A!=null&&Rn(A,-10,-10,fe,H)}Yo&&Sn(null,cs,!0,f==null&&pt.setSeries),ge.live&&(qe.fill(g),rn=!0)}else{let P,A,D;s==1&&(P=R.ori==0?Ue:Xe,A=Tn(P,F),g=V.idx=wn(A,t[0],_t,wt),D=U(t[0][g],
+R,v,0));let I=-10,j=-10,oe=0,Ae=0,Ce=!0,_e="",X="";for(let J=s==2?1:0;J<k.length;J++){let Je=k[J],ct=qe[J],xt=ct==null?null:s==1?t[J][ct]:t[J][1][ct],De=V.dataIdx(o,J,g,A),ut=De==null?null:s==1?t[J][De]:
+t[J][1][De];if(rn=rn||ut!=xt||De!=ct,qe[J]=De,J>0&&Je.show){let Gt=De==null?-10:De==g?D:U(s==1?t[0][De]:t[J][0][De],R,v,0),qt=ut==null?-10:ne(ut,s==1?T[Je.scale]:T[Je.facets[1].scale],S,0);if(Yo&&ut!=
+null){let an=R.ori==1?Ue:Xe,$n=bt(xn.dist(o,J,De,qt,an));if($n<Dn){let On=xn.bias;if(On!=0){let Qt=Tn(an,Je.scale),cn=ut>=0?1:-1,gn=Qt>=0?1:-1;gn==cn&&(gn==1?On==1?ut>=Qt:ut<=Qt:On==1?ut<=Qt:ut>=Qt)&&
+(Dn=$n,so=J)}else Dn=$n,so=J}}if(rn||Zo){let an,$n;R.ori==0?(an=Gt,$n=qt):(an=qt,$n=Gt);let On,Qt,cn,gn,Mn,Dt,Kt=!0,Oo=Pt.bbox;if(Oo!=null){Kt=!1;let It=Oo(o,J);cn=It.left,gn=It.top,On=It.width,Qt=It.
+height}else cn=an,gn=$n,On=Qt=Pt.size(o,J);if(Dt=Pt.fill(o,J),Mn=Pt.stroke(o,J),Zo)J==so&&Dn<=xn.prox&&(I=cn,j=gn,oe=On,Ae=Qt,Ce=Kt,_e=Dt,X=Mn);else{let It=ln[J];It!=null&&(Xo[J]=cn,es[J]=gn,pd(It,On,
+Qt,Kt),fd(It,Dt,Mn),Rn(It,dn(cn),dn(gn),fe,H))}}}}if(Zo){let J=xn.prox,Je=So==null?Dn<=J:Dn>J||so!=So;if(rn||Je){let ct=ln[0];ct!=null&&(Xo[0]=I,es[0]=j,pd(ct,oe,Ae,Ce),fd(ct,_e,X),Rn(ct,dn(I),dn(j),fe,
+H))}}}if(Ve.show&&no)if(f!=null){let[P,A]=pt.scales,[D,I]=pt.match,[j,oe]=f.cursor.sync.scales,Ae=f.cursor.drag;if(yt=Ae._x,vt=Ae._y,yt||vt){let{left:Ce,top:_e,width:X,height:J}=f.select,Je=f.scales[j].
+ori,ct=f.posToVal,xt,De,ut,Gt,qt,an=P!=null&&D(P,j),$n=A!=null&&I(A,oe);an&&yt?(Je==0?(xt=Ce,De=X):(xt=_e,De=J),ut=T[P],Gt=U(ct(xt,j),ut,v,0),qt=U(ct(xt+De,j),ut,v,0),Bs(yn(Gt,qt),bt(qt-Gt))):Bs(0,v),
+$n&&vt?(Je==1?(xt=Ce,De=X):(xt=_e,De=J),ut=T[A],Gt=ne(ct(xt,oe),ut,S,0),qt=ne(ct(xt+De,oe),ut,S,0),Hs(yn(Gt,qt),bt(qt-Gt))):Hs(0,S)}else na()}else{let P=bt(fc-cc),A=bt(dc-uc);if(R.ori==1){let oe=P;P=A,
+A=oe}yt=Ct.x&&P>=Ct.dist,vt=Ct.y&&A>=Ct.dist;let D=Ct.uni;D!=null?yt&&vt&&(yt=P>=D,vt=A>=D,!yt&&!vt&&(A>P?vt=!0:yt=!0)):Ct.x&&Ct.y&&(yt||vt)&&(yt=vt=!0);let I,j;yt&&(R.ori==0?(I=ls,j=Ue):(I=as,j=Xe),Bs(
+yn(I,j),bt(j-I)),vt||Hs(0,S)),vt&&(R.ori==1?(I=ls,j=Ue):(I=as,j=Xe),Hs(yn(I,j),bt(j-I)),yt||Bs(0,v)),!yt&&!vt&&(Bs(0,0),Hs(0,0))}if(Ct._x=yt,Ct._y=vt,f==null){if($){if(Sc!=null){let[P,A]=pt.scales;pt.
+values[0]=P!=null?Tn(R.ori==0?Ue:Xe,P):null,pt.values[1]=A!=null?Tn(R.ori==1?Ue:Xe,A):null}zs(li,o,Ue,Xe,fe,H,g)}if(Yo){let P=$&&pt.setSeries,A=xn.prox;So==null?Dn<=A&&Sn(so,cs,!0,P):Dn>A?Sn(null,cs,!0,
+P):so!=So&&Sn(so,cs,!0,P)}}rn&&(ge.idx=g,Xl()),p!==!1&&kt("setCursor")}let ro=null;Object.defineProperty(o,"rect",{get(){return ro==null&&js(!1),ro}});function js(f=!1){f?ro=null:(ro=w.getBoundingClientRect(),
+kt("syncRect",ro))}function hc(f,p,$,g,_,v,S){V._lock||no&&f!=null&&f.movementX==0&&f.movementY==0||(ea(f,p,$,g,_,v,S,!1,f!=null),f!=null?To(null,!0,!0):To(p,!0,!1))}function ea(f,p,$,g,_,v,S,P,A){if(ro==
+null&&js(!1),ko(f),f!=null)$=f.clientX-ro.left,g=f.clientY-ro.top;else{if($<0||g<0){Ue=-10,Xe=-10;return}let[D,I]=pt.scales,j=p.cursor.sync,[oe,Ae]=j.values,[Ce,_e]=j.scales,[X,J]=pt.match,Je=p.axes[0].
+side%2==1,ct=R.ori==0?fe:H,xt=R.ori==1?fe:H,De=Je?v:_,ut=Je?_:v,Gt=Je?g:$,qt=Je?$:g;if(Ce!=null?$=X(D,Ce)?i(oe,T[D],ct,0):-10:$=ct*(Gt/De),_e!=null?g=J(I,_e)?i(Ae,T[I],xt,0):-10:g=xt*(qt/ut),R.ori==1){
+let an=$;$=g,g=an}}A&&(p==null||p.cursor.event.type==li)&&(($<=1||$>=fe-1)&&($=Io($,fe)),(g<=1||g>=H-1)&&(g=Io(g,H))),P?(cc=$,uc=g,[ls,as]=V.move(o,$,g)):(Ue=$,Xe=g)}let ta={width:0,height:0,left:0,top:0};
+function na(){Sr(ta,!1)}let $c,gc,bc,_c;function wc(f,p,$,g,_,v,S){no=!0,yt=vt=Ct._x=Ct._y=!1,ea(f,p,$,g,_,v,S,!0,!1),f!=null&&(Ft(ai,di,yc,!1),zs(sd,o,ls,as,fe,H,null));let{left:P,top:A,width:D,height:I}=Ve;
+$c=P,gc=A,bc=D,_c=I}function yc(f,p,$,g,_,v,S){no=Ct._x=Ct._y=!1,ea(f,p,$,g,_,v,S,!1,!0);let{left:P,top:A,width:D,height:I}=Ve,j=D>0||I>0,oe=$c!=P||gc!=A||bc!=D||_c!=I;if(j&&oe&&Sr(Ve),Ct.setScale&&j&&
+oe){let Ae=P,Ce=D,_e=A,X=I;if(R.ori==1&&(Ae=A,Ce=I,_e=P,X=D),yt&&oo(F,Tn(Ae,F),Tn(Ae+Ce,F)),vt)for(let J in T){let Je=T[J];J!=F&&Je.from==null&&Je.min!=Ie&&oo(J,Tn(_e+X,J),Tn(_e,J))}na()}else V.lock&&
+(V._lock=!V._lock,To(p,!0,f!=null));f!=null&&(Go(ai,di),zs(ai,o,Ue,Xe,fe,H,null))}function Ch(f,p,$,g,_,v,S){if(V._lock)return;ko(f);let P=no;if(no){let A=!0,D=!0,I=10,j,oe;R.ori==0?(j=yt,oe=vt):(j=vt,
+oe=yt),j&&oe&&(A=Ue<=I||Ue>=fe-I,D=Xe<=I||Xe>=H-I),j&&A&&(Ue=Ue<ls?0:fe),oe&&D&&(Xe=Xe<as?0:H),To(null,!0,!0),no=!1}Ue=-10,Xe=-10,qe.fill(null),To(null,!0,!0),P&&(no=P)}function vc(f,p,$,g,_,v,S){V._lock||
+(ko(f),Dl(),na(),f!=null&&zs(ad,o,Ue,Xe,fe,H,null))}function kc(){N.forEach(U0),ql(o.width,o.height,!0)}Ho($l,ks,kc);let us={};us.mousedown=wc,us.mousemove=hc,us.mouseup=yc,us.dblclick=vc,us.setSeries=
+(f,p,$,g)=>{let _=pt.match[2];$=_(o,p,$),$!=-1&&Sn($,g,!0,!1)},Lt&&(Ft(sd,w,wc),Ft(li,w,hc),Ft(rd,w,f=>{ko(f),js(!1)}),Ft(ld,w,Ch),Ft(ad,w,vc),wi.add(o),o.syncRect=js);let Tr=o.hooks=e.hooks||{};function kt(f,p,$){
+Ql?Ws.push([f,p,$]):f in Tr&&Tr[f].forEach(g=>{g.call(null,o,p,$)})}(e.plugins||[]).forEach(f=>{for(let p in f.hooks)Tr[p]=(Tr[p]||[]).concat(f.hooks[p])});let xc=(f,p,$)=>$,pt=mt({key:null,setSeries:!1,
+filters:{pub:bd,sub:bd},scales:[F,k[1]?k[1].scale:null],match:[_d,_d,xc],values:[null,null]},V.sync);pt.match.length==2&&pt.match.push(xc),V.sync=pt;let Sc=pt.key,oa=hp(Sc);function zs(f,p,$,g,_,v,S){
+pt.filters.pub(f,p,$,g,_,v,S)&&oa.pub(f,p,$,g,_,v,S)}oa.sub(o);function Ph(f,p,$,g,_,v,S){pt.filters.sub(f,p,$,g,_,v,S)&&us[f](null,p,$,g,_,v,S)}o.pub=Ph;function Eh(){oa.unsub(o),wi.delete(o),bo.clear(),
+hi($l,ks,kc),u.remove(),Le?.remove(),kt("destroy")}o.destroy=Eh;function sa(){kt("init",e,t),tc(t||e.data,!1),Y[F]?Kl(F,Y[F]):Dl(),_r=Ve.show&&(Ve.width>0||Ve.height>0),vo=rn=!0,ql(e.width,e.height)}return k.
+forEach(Xi),N.forEach(ch),n?n instanceof HTMLElement?(n.appendChild(u),sa()):n(o,sa):sa(),o}Ot.assign=mt;Ot.fmtNum=Oi;Ot.rangeNum=gl;Ot.rangeLog=wl;Ot.rangeAsinh=Si;Ot.orient=zo;Ot.pxRatio=Re;Ot.join=
+Fb;Ot.fmtDate=Ci,Ot.tzDate=Jb;Ot.sync=hp;{Ot.addGap=C0,Ot.clipGaps=kl;let e=Ot.paths={points:yp};e.linear=kp,e.stepped=N0,e.bars=A0,e.spline=L0}var Op=150,Es=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],Ns=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Ln(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
+a=de(null),i=de(void 0),c=de(e),[u,m]=W(null);c.current=e,Oe(()=>{let d=a.current,b=new Ot({...V0(()=>c.current,m),width:d.clientWidth,height:Op},[[]],d);i.current=b;let w=new ResizeObserver(()=>b.setSize(
+{width:d.clientWidth,height:Op})),y=()=>b.redraw(!1,!0);return w.observe(d),addEventListener("theme",y),document.fonts.ready.then(y),()=>{w.disconnect(),removeEventListener("theme",y),b.destroy()}},[]),
+Oe(()=>{let d=o.map(({values:b})=>r?b.map(w=>w===null?w:Math.max(w,Es[0])):b);i.current?.setData([n,...d])},[n]);let h=({values:d})=>(u===null?d.findLast(b=>b!==null):d[u])??null;return l`<section class="card plot">
 		<header>
 			<h2>${t}</h2>
-			<div class="aside">${u!==null&&n[u]?Se(n[u]):Wr()}</div>
+			<div class="aside">${u!==null&&n[u]?Se(n[u]):Br()}</div>
 		</header>
 		<div class="legend">
 			${o.map(d=>l`
@@ -1163,19 +1164,19 @@ Oe(()=>{let d=o.map(({values:b})=>r?b.map(w=>w===null?w:Math.max(w,Ps[0])):b);i.
 			`)}
 		</div>
 		<div class="canvas" ref=${a} role="img" aria-label="${t}, over time"></div>
-	</section>`}function U0(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>Es("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
-sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,u)=>{let m=Math.min(Ps.findLastIndex(d=>d<=(c??.01)),Ps.length-2),h=Ps.find((d,b)=>b>m&&d>=(u??1))??u;return[Ps[Math.max(m,0)],h]}}:{
-range:(i,c,u)=>[0,Math.max((u??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,u,m,h)=>c.map(d=>h>=86400||Js(d)==="00:00"?lu(d):Js(d))},{...r,size:60,space:28,grid:{stroke:()=>Es(
-"line"),width:1},values:(i,c)=>c.map(u=>u===null?"":s(u)),...o&&{splits:(i,c,u,m)=>Ps.filter(h=>h>=u&&h<=m),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>Es(i.colour),dash:i.dashed?
-[4,4]:void 0,fill:i.filled?()=>`${Es(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>Es(i.colour),filter:V0}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>J0(i,e().marks)]}}}function V0(e,t){
-let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function J0(e,t){let{ctx:n,bbox:o}=e,s=Ot.pxRatio;n.save(),n.strokeStyle=n.fillStyle=Es("muted"),
+	</section>`}function V0(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>Ns("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
+sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,u)=>{let m=Math.min(Es.findLastIndex(d=>d<=(c??.01)),Es.length-2),h=Es.find((d,b)=>b>m&&d>=(u??1))??u;return[Es[Math.max(m,0)],h]}}:{
+range:(i,c,u)=>[0,Math.max((u??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,u,m,h)=>c.map(d=>h>=86400||Gs(d)==="00:00"?au(d):Gs(d))},{...r,size:60,space:28,grid:{stroke:()=>Ns(
+"line"),width:1},values:(i,c)=>c.map(u=>u===null?"":s(u)),...o&&{splits:(i,c,u,m)=>Es.filter(h=>h>=u&&h<=m),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>Ns(i.colour),dash:i.dashed?
+[4,4]:void 0,fill:i.filled?()=>`${Ns(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>Ns(i.colour),filter:J0}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>G0(i,e().marks)]}}}function J0(e,t){
+let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function G0(e,t){let{ctx:n,bbox:o}=e,s=Ot.pxRatio;n.save(),n.strokeStyle=n.fillStyle=Ns("muted"),
 n.lineWidth=s,n.font=`${10*s}px Inter, sans-serif`,n.textAlign="center",n.textBaseline="bottom",n.setLineDash([2*s,3*s]);let r=-1/0;for(let{at:a,kind:i}of t){let c=Math.min(Math.round(e.valToPos(a,"x",
-!0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let u=Math.max(c,o.left+14*s);u-r>40*s&&n.fillText(i,r=u,o.top)}n.restore()}var Op=[["hour","Hour"],["day","Day"],["week","Week"]];function Yn(e){return Op.some(([t])=>t===e.range)?e.range:"hour"}function Zn({range:e}){return l`<${En} label="Time range" options=${Op} param="range" value=${e} />`}
-function Ns(e,t){return B(le("history",{range:e,...t}),e==="hour"?Te*2:ze)}function Tl(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
-(o,s)=>o+s)*60/(n.length*e.step):null}var G0=30;function Li(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-G0),0)}function Fi({from:e,step:t},n){let o=lt()-(e+(n.length-1)*t),s=n.length-+(o<
-30),r=Li(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((u,m)=>u===null?u:u*60/(m===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,u)=>e+(r+u)*t),cut:a,perMinute:i}}function Mp(e){let{times:t,cut:n,
-perMinute:o}=Fi(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
-run_p50),run_p95:n(e.run_p95)}}function Rs({history:e,backlog:t=!0}){let{data:n}=e,o=je(()=>n&&Mp(n),[n]);if(!n||!o)return l`<div class="plots absent"><${te} of=${e} /></div>`;if(!n.tracked)return l`<${L}>
+!0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let u=Math.max(c,o.left+14*s);u-r>40*s&&n.fillText(i,r=u,o.top)}n.restore()}var Mp=[["hour","Hour"],["day","Day"],["week","Week"]];function Yn(e){return Mp.some(([t])=>t===e.range)?e.range:"hour"}function Zn({range:e}){return l`<${En} label="Time range" options=${Mp} param="range" value=${e} />`}
+function As(e,t){return B(le("history",{range:e,...t}),e==="hour"?Te*2:ze)}function Ol(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
+(o,s)=>o+s)*60/(n.length*e.step):null}var Q0=30;function Fi(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-Q0),0)}function qi({from:e,step:t},n){let o=lt()-(e+(n.length-1)*t),s=n.length-+(o<
+30),r=Fi(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((u,m)=>u===null?u:u*60/(m===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,u)=>e+(r+u)*t),cut:a,perMinute:i}}function Cp(e){let{times:t,cut:n,
+perMinute:o}=qi(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
+run_p50),run_p95:n(e.run_p95)}}function Rs({history:e,backlog:t=!0}){let{data:n}=e,o=je(()=>n&&Cp(n),[n]);if(!n||!o)return l`<div class="plots absent"><${te} of=${e} /></div>`;if(!n.tracked)return l`<${L}>
 			<${ee} title="No history">
 				Nothing has happened here lately, or it is not among the 200 busiest, which have a history of their own.
 			<//>
@@ -1183,25 +1184,25 @@ run_p50),run_p95:n(e.run_p95)}}function Rs({history:e,backlog:t=!0}){let{data:n}
 values:o.failed},...o.postponed.some(Boolean)?[{label:"Postponed",colour:"warn",values:o.postponed}]:[]],a=[{label:"Ready",colour:"accent",values:o.waiting,filled:!0}];return l`<div class="plots">
 		<${Ln} key=${r.length} ...${s} title="Jobs a minute" lines=${r} />
 		${t&&l`<${Ln} ...${s} title="Ready jobs" lines=${a} />`}
-	</div>`}function As({history:{data:e}}){let t=je(()=>e&&Mp(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:se,tick:se,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
+	</div>`}function Ls({history:{data:e}}){let t=je(()=>e&&Cp(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:se,tick:se,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
 {label:"Median",colour:"accent",values:s}];return l`<div class="plots">
 		<${Ln} ...${n} title="Wait time" lines=${o(t.wait_p50,t.wait_p95)} />
 		<${Ln} ...${n} title="Run time" lines=${o(t.run_p50,t.run_p95)} />
-	</div>`}var qi=["concurrency","rate","group_concurrency","group_rate"],Cp=e=>e.endsWith("rate");function Pp(e,t){let n=e[t];return n?typeof n=="string"?n:`${C(n)} at a time${t==="group_concurrency"&&n===1?", \
-in order":""}`:"no limit"}function Ep({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=qi.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[tr(i),l`<div class="limit">
-		<b>${Pp(t,i)}</b>
-		${t[i]!==n[i]&&l`<span class="muted">in place of ${Pp(n,i)}</span>`}
+	</div>`}var Di=["concurrency","rate","group_concurrency","group_rate"],Pp=e=>e.endsWith("rate");function Ep(e,t){let n=e[t];return n?typeof n=="string"?n:`${C(n)} at a time${t==="group_concurrency"&&n===1?", \
+in order":""}`:"no limit"}function Np({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=Di.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[nr(i),l`<div class="limit">
+		<b>${Ep(t,i)}</b>
+		${t[i]!==n[i]&&l`<span class="muted">in place of ${Ep(n,i)}</span>`}
 		${e.waits_for===i&&l`<${ie} tone="accent">Reached<//>`}
 	</div>`]);return l`<${L} title="Limits" aside="for the whole cluster">
-		<${Xt} rows=${r} />
+		<${Zt} rows=${r} />
 		${o&&l`<footer>
 			<span>The override ends <${ue} at=${o} /></span>
 			<${ot} verb="End override" act=${async()=>(await ye("DELETE",ae("queues",e.queue,"limits")),{text:`The configured limits of ${e.queue} apply again.`})} style="small" />
 		</footer>`}
-	<//>`}function Np({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=qi.filter(c=>r[c]!=="").map(c=>[c,Cp(c)?r[c].replace(/^0$/,""):Number(r[c])]),i=Number(r.for);return await ye("\
-POST",ae("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of ${e} are changed for ${Pe(i)}.`},s=qi.map(r=>l`<${Jn} label=${tr(r)}>
+	<//>`}function Ap({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=Di.filter(c=>r[c]!=="").map(c=>[c,Pp(c)?r[c].replace(/^0$/,""):Number(r[c])]),i=Number(r.for);return await ye("\
+POST",ae("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of ${e} are changed for ${Pe(i)}.`},s=Di.map(r=>l`<${Jn} label=${nr(r)}>
 		<input name=${r} autocomplete="off" placeholder=${n[r]||"no limit"}
-			...${Cp(r)?{}:{type:"number",min:0}}
+			...${Pp(r)?{}:{type:"number",min:0}}
 			defaultValue=${t[r]===n[r]?"":String(t[r]||0)} />
 	<//>`);return l`<${po} label="Limit…" of=${e} title="Override the limits of ${e}" verb="Override"
 			act=${o}>
@@ -1210,14 +1211,14 @@ POST",ae("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of $
 			Write a rate as <code>10/s</code>, <code>5/10s</code> or <code>100/m burst 20</code>.
 		</p>
 		<div class="fields">${s}</div>
-		<${ar} />
+		<${ir} />
 	<//>`}function Rp({queue:e}){return l`<${po} label="Pause for…" of=${e} title="Pause ${e} for a time" verb="Pause" act=${async n=>(await ye("POST",ae("queues",e,"pause"),{for:Number(n.for)}),`Pause\
 d ${e} for ${Pe(Number(n.for))}.`)}>
 		<p>What runs now will finish. The queue resumes by itself.</p>
-		<${ar} />
-	<//>`}function Ap({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${ue} at=${o} /></span>`}var Q0=10;function Ol({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Lp({params:e,overview:t}){let n=[["load","Fullest"],...Gn(
+		<${ir} />
+	<//>`}function Lp({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${ue} at=${o} /></span>`}var K0=10;function Ml({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Fp({params:e,overview:t}){let n=[["load","Fullest"],...Gn(
 t)?[["wait","Oldest wait"]]:[],["name","A to Z"]],o=n.some(([u])=>u===e.order)?e.order:"load",s=Nt(e),r=B(le("queues",{match:e.match,order:o,limit:it,offset:s||""}),be),a=B("history/queues?range=hour",
-ze),{data:i}=r,c=e.match?l`<${ee} title="No queue has such a name">Try a shorter part of it.<//>`:l`<${Di} />`;return l`<${$e} title="Queues">
+ze),{data:i}=r,c=e.match?l`<${ee} title="No queue has such a name">Try a shorter part of it.<//>`:l`<${Ii} />`;return l`<${$e} title="Queues">
 			<${Tt} label="Find a queue" value=${e.match} />
 			<${En} label="Order" param="order" value=${o} options=${n} />
 		<//>
@@ -1225,33 +1226,33 @@ ze),{data:i}=r,c=e.match?l`<${ee} title="No queue has such a name">Try a shorter
 			${!i&&l`<${te} of=${r} />`}
 			${i?.total===0&&c}
 			${!!i?.total&&l`
-				<${Ii} queues=${i.queues} unserved=${t.unserved} hour=${a.data}
+				<${Wi} queues=${i.queues} unserved=${t.unserved} hour=${a.data}
 					byWait=${o==="wait"} />
-				<${Rt} from=${s} total=${i.total} />
+				<${At} from=${s} total=${i.total} />
 			`}
-		<//>`}function Di(){return l`<${ee} title="No queues yet">
+		<//>`}function Ii(){return l`<${ee} title="No queues yet">
 		Add a <code>[[worker]]</code> with its queues to pogod.toml, or a <code>[queue.NAME]</code> for remote workers.
 		Then push a job.
-	<//>`}function Ml({queue:e,unserved:t}){if(e.paused)return l`<${ie} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ie} tone="bad">No worker<//>`;if(e.held_until)return l`<${ie} tone="warn">Held<//>`;
+	<//>`}function Cl({queue:e,unserved:t}){if(e.paused)return l`<${ie} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ie} tone="bad">No worker<//>`;if(e.held_until)return l`<${ie} tone="warn">Held<//>`;
 let n=e.waits_for;return n&&l`<span class="badge accent" title="Its jobs wait for ${fo(n)}">
-		${el(n)}
-	</span>`}var Fp=e=>e.paused||!!e.held_until;function Ii({queues:e,unserved:t,hour:n,brief:o,byWait:s}){let r=new Map(n?.rows.map(h=>[h.queue,h])),a=ni(),i=h=>{let d=a?.(h);return!d||!h.waiting_since||
-lt()-E(h.waiting_since)<Q0?null:l`<p class="remark muted">Backlog ${oi(d)}</p>`},c=(h,d,b)=>({title:h,style:`number w6 ${b}`,cell:w=>l`<${zn} n=${Ol(w)[d]} href=${M("jobs",{queue:w.queue,state:d})}
+		${tl(n)}
+	</span>`}var qp=e=>e.paused||!!e.held_until;function Wi({queues:e,unserved:t,hour:n,brief:o,byWait:s}){let r=new Map(n?.rows.map(h=>[h.queue,h])),a=oi(),i=h=>{let d=a?.(h);return!d||!h.waiting_since||
+lt()-E(h.waiting_since)<K0?null:l`<p class="remark muted">Backlog ${si(d)}</p>`},c=(h,d,b)=>({title:h,style:`number w6 ${b}`,cell:w=>l`<${zn} n=${Ml(w)[d]} href=${M("jobs",{queue:w.queue,state:d})}
 			label="${h.toLowerCase()} in ${w.queue}" tone=${d==="failed"?"bad":void 0} />`}),u=h=>{let d=r.get(h.queue);return d&&n?.seconds?nt(d.done*60/n.seconds):ce},m=[{title:"Queue",cell:h=>l`<div class="with-badge">
 				<a class="row" href=${M("queue",{name:h.queue})}>${h.queue}</a>
-				<${Ml} queue=${h} unserved=${t} />
+				<${Cl} queue=${h} unserved=${t} />
 			</div>${i(h)}`},c("Ready","ready",""),!o&&c("Delayed","delayed","medium"),!o&&c(St.reserved,"reserved","medium"),c("Failed","failed",s?"small":""),{title:"Oldest wait",style:`number w7 ${s?"":"smal\
 l"}`,cell:h=>h.waiting_since?at(h.waiting_since):l`<span class="faint">${ce}</span>`},!o&&{title:"Completed/min",style:"number w8 large",cell:u},!o&&{title:"Run p95",style:"number w7 large",cell:h=>se(
-r.get(h.queue)?.run_p95??null)},!o&&tt()&&{title:"Actions",style:"buttons w7 medium",cell:h=>l`<${Qs} kind="queues" name=${h.queue} paused=${Fp(h)} style="small" />`}];return l`<${ve} label="Queues" columns=${m} rows=${e}
-		id=${h=>h.queue} />`}function qp({params:e,overview:t}){let{name:n=""}=e,o=B(ae("queues",n),be),s=Yn(e),r=Ns(s,{queue:n}),a=mo({queue:n}),{data:i}=o,c=i&&l`
-		<${Ml} queue=${i} unserved=${t.unserved} /><${Ap} queue=${i} />
+r.get(h.queue)?.run_p95??null)},!o&&tt()&&{title:"Actions",style:"buttons w7 medium",cell:h=>l`<${Ks} kind="queues" name=${h.queue} paused=${qp(h)} style="small" />`}];return l`<${ve} label="Queues" columns=${m} rows=${e}
+		id=${h=>h.queue} />`}function Dp({params:e,overview:t}){let{name:n=""}=e,o=B(ae("queues",n),be),s=Yn(e),r=As(s,{queue:n}),a=mo({queue:n}),{data:i}=o,c=i&&l`
+		<${Cl} queue=${i} unserved=${t.unserved} /><${Lp} queue=${i} />
 	`,u=l`<${$e} title=${n} above=${["Queues",M("queues")]} badge=${c}>
 		${i&&l`
-			<${Qs} kind="queues" name=${n} paused=${Fp(i)} />
-			${t.limits&&l`<${Rp} queue=${n} /><${Np} queue=${i} />`}
+			<${Ks} kind="queues" name=${n} paused=${qp(i)} />
+			${t.limits&&l`<${Rp} queue=${n} /><${Ap} queue=${i} />`}
 			<${Zn} range=${s} />
 		`}
-	<//>`;if(!i)return l`${u}<${te} of=${o} />`;let m=d=>({value:C(Ol(i)[d]),href:M("jobs",{queue:n,state:d})}),h=i.waits_for?/pause|hold/.test(i.waits_for)?"a resume":"a limit":"a process";return l`${u}
+	<//>`;if(!i)return l`${u}<${te} of=${o} />`;let m=d=>({value:C(Ml(i)[d]),href:M("jobs",{queue:n,state:d})}),h=i.waits_for?/pause|hold/.test(i.waits_for)?"a resume":"a limit":"a process";return l`${u}
 		<div class="figures">
 			<${Ee} label="Ready" ...${m("ready")} note="wait for ${h}" />
 			<${Ee} label="Oldest wait" value=${i.waiting_since?at(i.waiting_since):ce}
@@ -1262,52 +1263,52 @@ r.get(h.queue)?.run_p95??null)},!o&&tt()&&{title:"Actions",style:"buttons w7 med
 				tone=${i.failed?"bad":void 0} />
 			<${Ee} label="Completed" ...${m("completed")} note="are kept" />
 		</div>
-		${o.problem?.status!==404&&l`<${K0} queue=${i} />`}
-		<div class="restraints"><${Ep} queue=${i} /><${Xf} queue=${i} /></div>
+		${o.problem?.status!==404&&l`<${Y0} queue=${i} />`}
+		<div class="restraints"><${Np} queue=${i} /><${ed} queue=${i} /></div>
 		<${Rs} history=${r} />
-		<${As} history=${r} />
-		<${ho} polled=${a} filter=${{queue:n}} />`}function K0({queue:e}){let t=ni(e.queue);if(!t)return null;let n=t(e);return l`<${G} tone=${n?.outlook==="grows"?"warn":"calm"}>
-		The backlog ${n?oi(n):e.pending?"has no forecast yet":"is clear"}.
-	<//>`}var Cl=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Dp(e,t){let n=le("jobs",e),[o,s]=W(Cl(n)),r=de(o),a=de(new AbortController),i=m=>s(r.current=m);async function c(m,h){
-a.current.abort();let{signal:d}=a.current=new AbortController;for(let b=m;b.searching;){try{let w=Math.min(h-b.jobs.length,4*it),y=await Pn(le("jobs",{...e,limit:w,cursor:b.cursor??""}),d),x=new Set(b.
+		<${Ls} history=${r} />
+		<${ho} polled=${a} filter=${{queue:n}} />`}function Y0({queue:e}){let t=oi(e.queue);if(!t)return null;let n=t(e);return l`<${G} tone=${n?.outlook==="grows"?"warn":"calm"}>
+		The backlog ${n?si(n):e.pending?"has no forecast yet":"is clear"}.
+	<//>`}var Pl=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Ip(e,t){let n=le("jobs",e),[o,s]=W(Pl(n)),r=de(o),a=de(new AbortController),i=m=>s(r.current=m);async function c(m,h){
+a.current.abort();let{signal:d}=a.current=new AbortController;for(let b=m;b.searching;){try{let w=Math.min(h-b.jobs.length,4*it),y=await Cn(le("jobs",{...e,limit:w,cursor:b.cursor??""}),d),x=new Set(b.
 jobs.map(k=>k.id)),O=[...b.jobs,...y.jobs.filter(k=>!x.has(k.id))];b={of:n,jobs:O,scanned:b.scanned+y.scanned,total:y.total,reach:y.reach,leftOutNotices:b.leftOutNotices||!!y.dead_letters_left_out,cursor:y.
-next_cursor,requests:b.requests+1,searching:y.next_cursor!==null&&O.length<h}}catch(w){b={...r.current,searching:!1,problem:rt(w)}}if(d.aborted)return;i(b)}}Oe(()=>{i(Cl(n));let m=xa(async(h,d)=>{let{
-jobs:b,requests:w,searching:y,cursor:x,problem:O}=r.current,k=w<=1&&!y&&(x===null||b.length>=it||!!O),N=Math.max(b.length,Gs().rows??0,it),T=fs(t.current)||!!t.current?.querySelector(":checked");(d||k&&
-!T)&&await c(Cl(n),N)},be*1.5);return()=>{m(),a.current.abort()}},[n]);let u=o.of===n?o:Cl(n);return Sa(u.searching&&u.requests===0),{...u,more(){i({...u,searching:!0,problem:void 0}),Br({rows:u.jobs.
-length+it}),c(r.current,u.jobs.length+it)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Ip({reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${at(a)} i\
+next_cursor,requests:b.requests+1,searching:y.next_cursor!==null&&O.length<h}}catch(w){b={...r.current,searching:!1,problem:rt(w)}}if(d.aborted)return;i(b)}}Oe(()=>{i(Pl(n));let m=Sa(async(h,d)=>{let{
+jobs:b,requests:w,searching:y,cursor:x,problem:O}=r.current,k=w<=1&&!y&&(x===null||b.length>=it||!!O),N=Math.max(b.length,Qs().rows??0,it),T=ds(t.current)||!!t.current?.querySelector(":checked");(d||k&&
+!T)&&await c(Pl(n),N)},be*1.5);return()=>{m(),a.current.abort()}},[n]);let u=o.of===n?o:Pl(n);return Ta(u.searching&&u.requests===0),{...u,more(){i({...u,searching:!0,problem:void 0}),Hr({rows:u.jobs.
+length+it}),c(r.current,u.jobs.length+it)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Wp({reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${at(a)} i\
 n ${r}`]:[]),n=e.queues.filter(({since:r})=>!r).map(({queue:r})=>r),o=e.total-e.queues.length,s=[e.total===0&&"Completed jobs are found only while they are kept.",n.length>0&&`Completed jobs are not k\
 ept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${q(o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.
-filter(Boolean).join(" ")}</p>`}var Pl=["failed","ready","delayed"],Wi=({id:e,state:t,attempts:n})=>`${e} ${t} ${n}`;function Bp({of:e,jobs:t,searching:n}){let[o,s]=W(new Set),r=t.filter(c=>Pl.includes(c.state)),a=r.filter(c=>o.has(
-Wi(c))),i=c=>s(new Set(c.map(Wi)));return Oe(()=>i([]),[e]),Oe(()=>{!n&&a.length<o.size&&i(a)}),{offered:r,chosen:a,has:c=>o.has(Wi(c)),choose:i}}function Hp({offered:e,chosen:t,has:n,choose:o}){let s=t.
+filter(Boolean).join(" ")}</p>`}var El=["failed","ready","delayed"],Bi=({id:e,state:t,attempts:n})=>`${e} ${t} ${n}`;function Hp({of:e,jobs:t,searching:n}){let[o,s]=W(new Set),r=t.filter(c=>El.includes(c.state)),a=r.filter(c=>o.has(
+Bi(c))),i=c=>s(new Set(c.map(Bi)));return Oe(()=>i([]),[e]),Oe(()=>{!n&&a.length<o.size&&i(a)}),{offered:r,chosen:a,has:c=>o.has(Bi(c)),choose:i}}function jp({offered:e,chosen:t,has:n,choose:o}){let s=t.
 length>0&&t.length===e.length;return{title:l`<label>
 			<span class="unseen">Select all jobs on this page</span>
 			<input type="checkbox" checked=${s} indeterminate=${t.length>0&&!s}
 				disabled=${e.length===0} onChange=${()=>o(s?[]:e)} />
-		</label>`,style:"tick",cell:r=>Pl.includes(r.state)&&l`<label>
+		</label>`,style:"tick",cell:r=>El.includes(r.state)&&l`<label>
 			<input type="checkbox" aria-label="Select job ${r.id}" checked=${n(r)}
 				onChange=${()=>o(n(r)?t.filter(a=>a!==r):[...t,r])} />
-		</label>`}}var Y0={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",skipped:"Another job has its unique key, or it has changed meanwhile."},Z0={path:"jobs/delete",verb:"Delete",doing:"\
-Deleting",done:"Deleted",skipped:"It has changed meanwhile.",warning:"This cannot be undone. The open children of a ready or delayed job are cancelled."};function jp({selection:{chosen:e,choose:t}}){if(e.
+		</label>`}}var Z0={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",skipped:"Another job has its unique key, or it has changed meanwhile."},X0={path:"jobs/delete",verb:"Delete",doing:"\
+Deleting",done:"Deleted",skipped:"It has changed meanwhile.",warning:"This cannot be undone. The open children of a ready or delayed job are cancelled."};function zp({selection:{chosen:e,choose:t}}){if(e.
 length===0)return null;let n=e.filter(s=>s.state==="failed"),o=(s,r)=>jn(a=>l`
-		<${t_} deed=${s} jobs=${r} onEnd=${()=>t([])} close=${a} />
+		<${n_} deed=${s} jobs=${r} onEnd=${()=>t([])} close=${a} />
 	`);return l`<div class="selection" role="group" aria-label="Selected jobs">
 		<b role="status">${C(e.length)} selected</b>
 		<button class="link" onClick=${()=>t([])}>Clear</button>
 		<div class="actions">
-			${n.length>0&&l`<button class="primary" onClick=${()=>o(Y0,n)}>
+			${n.length>0&&l`<button class="primary" onClick=${()=>o(Z0,n)}>
 				Retry ${n.length<e.length?`${C(n.length)} failed`:q(n.length,"job")}
 			</button>`}
-			<button onClick=${()=>o(Z0,e)}>Delete…</button>
+			<button onClick=${()=>o(X0,e)}>Delete…</button>
 		</div>
-	</div>`}var X0=[0,401,403,502,503,504];async function e_(e,{queue:t,id:n,state:o}){try{let s=await ye("POST",e.path,{queue:t,id:n,state:o});return s.count>0?{why:""}:{why:s.skipped?e.skipped:`It is n\
-o longer among the ${o} jobs.`}}catch(s){let{message:r,status:a}=rt(s);return{why:he(r),givesUp:X0.includes(a)}}}function t_({deed:e,jobs:t,onEnd:n,close:o}){let[s,r]=W(e.warning?"asking":"acting"),[{
+	</div>`}var e_=[0,401,403,502,503,504];async function t_(e,{queue:t,id:n,state:o}){try{let s=await ye("POST",e.path,{queue:t,id:n,state:o});return s.count>0?{why:""}:{why:s.skipped?e.skipped:`It is n\
+o longer among the ${o} jobs.`}}catch(s){let{message:r,status:a}=rt(s);return{why:he(r),givesUp:e_.includes(a)}}}function n_({deed:e,jobs:t,onEnd:n,close:o}){let[s,r]=W(e.warning?"asking":"acting"),[{
 done:a,misses:i},c]=W({done:0,misses:[]}),u=de({halted:!1,closed:!1}).current,m=de(null);async function h(){let y={done:a,misses:i};for(let O of t.toSorted((k,N)=>Date.parse(k.pushed_at)-Date.parse(N.
-pushed_at))){if(u.halted||u.closed)break;let{why:k,givesUp:N}=await e_(e,O);if(y=k?{...y,misses:[...y.misses,{job:O,why:k}]}:{...y,done:y.done+1},c(y),N)break}n(),ao();let x=y.done===t.length;if(!x&&!u.
-closed)return r("ended");u.closed||o(),co({text:`${e.done} ${Wp(y.done,t.length)}.`,bad:!x})}Oe(()=>()=>void(u.closed=!0),[]),Oe(()=>{s==="acting"&&(m.current?.focus(),h())},[s]);let d=q(t.length,"job"),
-b=t.length-a-i.length,w={asking:`${e.verb} ${d}?`,acting:`${e.doing} ${d}\u2026`,ended:`${e.done} ${Wp(a,t.length)}`}[s];return l`<h2 id="question" aria-live="polite">${w}</h2>
+pushed_at))){if(u.halted||u.closed)break;let{why:k,givesUp:N}=await t_(e,O);if(y=k?{...y,misses:[...y.misses,{job:O,why:k}]}:{...y,done:y.done+1},c(y),N)break}n(),ao();let x=y.done===t.length;if(!x&&!u.
+closed)return r("ended");u.closed||o(),co({text:`${e.done} ${Bp(y.done,t.length)}.`,bad:!x})}Oe(()=>()=>void(u.closed=!0),[]),Oe(()=>{s==="acting"&&(m.current?.focus(),h())},[s]);let d=q(t.length,"job"),
+b=t.length-a-i.length,w={asking:`${e.verb} ${d}?`,acting:`${e.doing} ${d}\u2026`,ended:`${e.done} ${Bp(a,t.length)}`}[s];return l`<h2 id="question" aria-live="polite">${w}</h2>
 		${s==="asking"&&l`<p>${e.warning}</p>`}
 		${s==="acting"&&l`<progress aria-label=${e.done} value=${1-b/t.length}></progress>`}
-		${i.length>0&&l`<${n_} misses=${i} />`}
+		${i.length>0&&l`<${o_} misses=${i} />`}
 		${s==="ended"&&b>0&&l`<p>It ended before the other ${q(b,"job")}.</p>`}
 		<div class="actions">
 			<button ref=${m} onClick=${s==="acting"?()=>u.halted=!0:o}>
@@ -1316,20 +1317,20 @@ b=t.length-a-i.length,w={asking:`${e.verb} ${d}?`,acting:`${e.doing} ${d}\u2026`
 			${s==="asking"&&l`
 				<button class="danger" onClick=${()=>r("acting")}>${e.verb} ${d}</button>
 			`}
-		</div>`}var Wp=(e,t)=>e===t?q(t,"job"):`${C(e)} of ${q(t,"job")}`;function n_({misses:e}){return l`<ul class="misses" aria-label="Jobs that were left">
+		</div>`}var Bp=(e,t)=>e===t?q(t,"job"):`${C(e)} of ${q(t,"job")}`;function o_({misses:e}){return l`<ul class="misses" aria-label="Jobs that were left">
 		${e.map(({job:t,why:n})=>l`<li>
 			<a href=${Qe(t)}>${t.name&&l`<${ft} name=${t.name} /> `}${t.id}</a>
 			<p class="muted">${n}</p>
 		</li>`)}
-	</ul>`}var o_={q:"Anywhere",id:"Id",name_contains:"Class",name:"Whole class",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Up({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
-keys(e).filter(T=>T!=="queue"&&T!=="state"),i=Qf(e,t),{data:c}=B(n?ae("queues",n):"",be),u=n?c?.queue===n&&Ol(c):t.jobs,m=o==="failed"&&!s&&Xa(e),h=Xa(e)?{...i,state:""}:{queue:n,reason:s},d=mo(m||s?h:
-void 0),b=de(null),w=Dp({...i,order:!o&&Gn(t)?"newest":""},b),y=Zt(d.data?.reasons.find(({key:T})=>T===s)?.label??""),x=il(e,y).filter(({key:T})=>T!=="state"),O=n&&c&&l`<${Ml} queue=${c} unserved=${t.
+	</ul>`}var s_={q:"Anywhere",id:"Id",name_contains:"Class",name:"Whole class",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Vp({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
+keys(e).filter(T=>T!=="queue"&&T!=="state"),i=Kf(e,t),{data:c}=B(n?ae("queues",n):"",be),u=n?c?.queue===n&&Ml(c):t.jobs,m=o==="failed"&&!s&&ei(e),h=ei(e)?{...i,state:""}:{queue:n,reason:s},d=mo(m||s?h:
+void 0),b=de(null),w=Ip({...i,order:!o&&Gn(t)?"newest":""},b),y=Pn(d.data?.reasons.find(({key:T})=>T===s)?.label??""),x=cl(e,y).filter(({key:T})=>T!=="state"),O=n&&c&&l`<${Cl} queue=${c} unserved=${t.
 unserved} />`,k=a.length===0&&u,N=w.jobs.some(T=>T.waits_for==="group_hold");return l`<${$e} title="Jobs" above=${n&&[n,M("queue",{name:n})]} badge=${O}>
-			${n&&r&&t.limits&&l`<${ti} queue=${n} group=${r} held=${N} />`}
-			<${Yf} filter=${i} reason=${y} overview=${t} />
+			${n&&r&&t.limits&&l`<${ni} queue=${n} group=${r} held=${N} />`}
+			<${Zf} filter=${i} reason=${y} overview=${t} />
 		<//>
-		<${s_} queue=${n} />
-		<${Vf} filter=${e} reloadedAt=${t.reloaded_at} />
+		<${r_} queue=${n} />
+		<${Jf} filter=${e} reloadedAt=${t.reloaded_at} />
 		${x.length>0&&l`<div class="chips">
 			${x.map(({key:T,label:z,value:F})=>l`<a class="chip" href=${we({[T]:""})} title=${F}>
 				<span class="unseen">Remove the filter </span>
@@ -1351,28 +1352,28 @@ unserved} />`,k=a.length===0&&u,N=w.jobs.some(T=>T.waits_for==="group_hold");ret
 		${m&&(d.data?.reasons.length??0)>1&&l`
 			<${ho} polled=${d} filter=${e} most=${4} />
 		`}
-		<div ref=${b}><${l_} results=${w} state=${o} narrowed=${a.length>0} /></div>
-		${w.leftOutNotices&&w.jobs.length>0&&l`<p class="reach muted"><${Vp} /></p>`}
-		<${Ip} reach=${w.reach} />`}function Vp(){return l`The totals include the notices with which pogod reports failed jobs, but this list does not.${" "}
-		<a href=${we({dead_letter:"1"})}>Show the failure notices</a>`}function s_({queue:e=""}){let[t,n]=W(e),[o,s]=W(!1);Et(()=>n(e),[e]);let r=B(o?le("queues",{match:t.trim(),order:"load",limit:20}):"",ze);
+		<div ref=${b}><${a_} results=${w} state=${o} narrowed=${a.length>0} /></div>
+		${w.leftOutNotices&&w.jobs.length>0&&l`<p class="reach muted"><${Jp} /></p>`}
+		<${Wp} reach=${w.reach} />`}function Jp(){return l`The totals include the notices with which pogod reports failed jobs, but this list does not.${" "}
+		<a href=${we({dead_letter:"1"})}>Show the failure notices</a>`}function r_({queue:e=""}){let[t,n]=W(e),[o,s]=W(!1);Et(()=>n(e),[e]);let r=B(o?le("queues",{match:t.trim(),order:"load",limit:20}):"",ze);
 function a(i){i.preventDefault();let{field:c,words:u}=i.target;io(we({queue:t.trim(),...u.value.trim()&&{[c.value]:u.value.trim()}})),u.value=""}return l`<form class="search" role="search" onSubmit=${a}>
 		<input type="search" name="words" aria-label="Search jobs"
 			placeholder="Id, class, tag, error, or order: 1234" />
 		<select name="field" aria-label="Where to search">
-			${Object.entries(o_).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
+			${Object.entries(s_).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
 		</select>
 		<input list="queues" aria-label="Queue" placeholder="All queues" autocomplete="off" value=${t}
 			onInput=${i=>n(i.currentTarget.value)}
 			onFocus=${()=>s(!0)} onBlur=${()=>s(!1)} />
 		<datalist id="queues">${r.data?.queues.map(i=>l`<option value=${i.queue}></option>`)}</datalist>
 		<button>Search</button>
-	</form>`}var r_=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function l_({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
-cursor:r,scanned:a,total:i,requests:c,problem:u}=e,m=Yr(o.some(x=>x.state==="reserved"&&x.progress)),h=Bp(e),d=[tt()&&(!t||Pl.includes(t))&&Hp(h),{title:"Job",cell:x=>l`<${c_} job=${x} withState=${!t} latest=${m(
-x)} />`},{title:"Queue",style:"w9 medium",cell:x=>l`<a class="quiet" href=${we({queue:x.queue})}>${x.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:x=>l`<span title=${Gr(x)}>${ju(x)}</span>`},
-{title:"Run time",style:"number w7 medium",cell:x=>l`<${zp} job=${x} />`},{title:r_.get(t)??"When",style:"number w7 muted",cell:x=>l`
-				${t&&Xs(x)?"no time-out":l`<${ue} at=${a_(x,t)} />`}
-				<${zp} job=${x} below />
-			`},tt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:x=>l`<${ll} job=${x} inRow />`}],b=c>0&&r!==null,w=n||e.leftOutNotices&&o.length<it,y=n?`${q(o.length,"job")} found in ${C(a)}\
+	</form>`}var l_=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function a_({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
+cursor:r,scanned:a,total:i,requests:c,problem:u}=e,m=Zr(o.some(x=>x.state==="reserved"&&x.progress)),h=Hp(e),d=[tt()&&(!t||El.includes(t))&&jp(h),{title:"Job",cell:x=>l`<${u_} job=${x} withState=${!t} latest=${m(
+x)} />`},{title:"Queue",style:"w9 medium",cell:x=>l`<a class="quiet" href=${we({queue:x.queue})}>${x.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:x=>l`<span title=${Qr(x)}>${zu(x)}</span>`},
+{title:"Run time",style:"number w7 medium",cell:x=>l`<${Up} job=${x} />`},{title:l_.get(t)??"When",style:"number w7 muted",cell:x=>l`
+				${t&&er(x)?"no time-out":l`<${ue} at=${i_(x,t)} />`}
+				<${Up} job=${x} below />
+			`},tt()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:x=>l`<${al} job=${x} inRow />`}],b=c>0&&r!==null,w=n||e.leftOutNotices&&o.length<it,y=n?`${q(o.length,"job")} found in ${C(a)}\
  of ${C(Math.max(i,a))}`:`${C(o.length)} of ${C(i)}`;return l`<${L}>
 		${u&&(rt(u).status===404?l`<${ee} title="No queue has this name">
 				Look in <a href=${we({queue:""})}>all queues</a>, or see <a href=${M("queues")}>their names</a>.
@@ -1386,7 +1387,7 @@ x)} />`},{title:"Queue",style:"w9 medium",cell:x=>l`<a class="quiet" href=${we({
 		</div>`}
 		${o.length>0&&l`
 			<${ve} label="Jobs" columns=${d} rows=${o} id=${x=>x.id} />
-			<${jp} selection=${h} />
+			<${zp} selection=${h} />
 			<footer>
 				<span>${b?y:q(o.length,"job")}</span>
 				${b&&l`
@@ -1395,14 +1396,15 @@ x)} />`},{title:"Queue",style:"w9 medium",cell:x=>l`<a class="quiet" href=${we({
 			</footer>
 		`}
 		${c===0&&!u&&l`<div class="loading"></div>`}
-		${o.length===0&&r===null&&(e.leftOutNotices?l`<${ee} title="Only failure notices"><${Vp} /><//>`:l`<${f_} state=${t} narrowed=${n} />`)}
-	<//>`}function a_(e,t){return e.ended_at??e.reserved_at??(t?e.due_at:e.ready_at)??e.pushed_at}function zp({job:e,below:t}){let n=je(lt,[e]),o=e.state==="reserved"&&e.reserved_at,s=o?[E(o),n]:e.last_attempt&&
-i_(e.last_attempt);if(!s)return!t&&l`<span class="faint">${ce}</span>`;let r=se(s[1]-s[0]),a=o?"So far":"Of its last attempt";return t?l`<p class="ran" title=${a}>${o?"for":"ran"} ${r}</p>`:l`<span title=${a}>${r}</span>`}
-var i_=e=>[E(e.started_at),E(e.ended_at)];function c_({job:e,withState:t,latest:n}){let o=je(()=>vf(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${fo(e.waits_for)}`,
-r=je(()=>({progress:e.progress}),[e]);r.progress=n??r.progress;let a=e.state==="delayed";return l`<div class="with-badge wraps">
+		${o.length===0&&r===null&&(e.leftOutNotices?l`<${ee} title="Only failure notices"><${Jp} /><//>`:l`<${d_} state=${t} narrowed=${n} />`)}
+	<//>`}function i_(e,t){return e.ended_at??e.reserved_at??(t?e.due_at:e.ready_at)??e.pushed_at}function Up({job:e,below:t}){let n=je(lt,[e]),o=e.state==="reserved"&&e.reserved_at,s=o?[E(o),n]:e.last_attempt&&
+c_(e.last_attempt);if(!s)return!t&&l`<span class="faint">${ce}</span>`;let r=se(s[1]-s[0]);if(!o&&e.step_count>0){let i="Its page has the time of each step";return t?l`<p class="ran" title=${i}>last run<br />${r}</p>`:
+l`<span title=${i}>${r}</span><p class="muted">last run</p>`}let a=o?"So far":"Of its last attempt";return t?l`<p class="ran" title=${a}>${o?"for":"ran"} ${r}</p>`:l`<span title=${a}>${r}</span>`}var c_=e=>[
+E(e.started_at),E(e.ended_at)];function u_({job:e,withState:t,latest:n}){let o=je(()=>kf(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${fo(e.waits_for)}`,r=je(()=>({
+progress:e.progress}),[e]);r.progress=n??r.progress;let a=e.state==="delayed";return l`<div class="with-badge wraps">
 			<a class="row" href=${Qe(e)}>${e.name?l`<${ft} name=${e.name} />`:e.id}</a>
-			${a&&l`<${ie}>${sl(e)}<//>`}
-			${!a&&(t||e.stopping||e.stopped)&&l`<${rl} job=${e} />`}
+			${a&&l`<${ie}>${rl(e)}<//>`}
+			${!a&&(t||e.stopping||e.stopped)&&l`<${ll} job=${e} />`}
 			${e.original_id!==e.id&&l`<${ie}>Retried<//>`}
 		</div>
 		${e.dead_letter&&l`<p class="muted">pogod's notice of a failed job</p>`}
@@ -1410,12 +1412,12 @@ r=je(()=>({progress:e.progress}),[e]);r.progress=n??r.progress;let a=e.state==="
 		${e.progress&&e.state!=="completed"&&l`
 			<${Nn} of=${r.progress} running=${e.state==="reserved"} />
 		`}
-		${e.awaits&&l`<p class="muted"><${rr} awaits=${e.awaits} /></p>`}
-		${a&&t&&!Xs(e)&&l`<p class="muted">
+		${e.awaits&&l`<p class="muted"><${lr} awaits=${e.awaits} /></p>`}
+		${a&&t&&!er(e)&&l`<p class="muted">
 			${e.awaits&&e.awaits.kind!=="sleep"?"Times out":"Due"} <${ue} at=${e.due_at} />
 		</p>`}
-		${e.children&&l`<${Ha} of=${e.children} />`}
-		${e.parent&&l`<p class="muted"><${ol} parent=${e.parent} /></p>`}
+		${e.children&&l`<${ja} of=${e.children} />`}
+		${e.parent&&l`<p class="muted"><${sl} parent=${e.parent} /></p>`}
 		${(e.group||s)&&l`<p class="grouped muted">
 			${e.group&&l`<a class="tag" href=${we({queue:e.queue,group:e.group})} title=${e.group}>
 				<span class="muted">Group </span><bdi>${e.group}</bdi>
@@ -1423,21 +1425,21 @@ r=je(()=>({progress:e.progress}),[e]);r.progress=n??r.progress;let a=e.state==="
 			<span>${s}</span>
 		</p>`}
 		${e.reason&&e.state!=="completed"&&l`
-			<p class="reason ${e.state==="failed"?"bad":"muted"}">${Zt(e.reason)}</p>
-		`}`}var u_=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
+			<p class="reason ${e.state==="failed"?"bad":"muted"}">${fs(e.reason)}</p>
+		`}`}var f_=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
 n."]],["reserved",["No job is running","A job shows here while a worker runs it."]],["failed",["No failed jobs","A job that has used up its attempts is kept here, until you retry or delete it."]],["co\
-mpleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function f_({state:e,narrowed:t}){if(t)return l`<${ee} title="No job matches">
+mpleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function d_({state:e,narrowed:t}){if(t)return l`<${ee} title="No job matches">
 			${e?l`Remove a filter, or <a href=${we({state:"",reason:""})}>look in all states</a>.`:"Remove a filter."}
-		<//>`;let[n,o]=u_.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${ee} title=${n}>${o}<//>`}function Qp({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${$e} title="Locks"><${Tt} label="Name begins with" param="prefix" value=${e} /><//>
-		<${d_} />
-		<${p_} prefix=${e} from=${t} />`:l`<${$e} title="Locks" />
+		<//>`;let[n,o]=f_.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${ee} title=${n}>${o}<//>`}function Kp({params:{prefix:e,from:t},overview:n}){return n.locks?l`<${$e} title="Locks"><${Tt} label="Name begins with" param="prefix" value=${e} /><//>
+		<${p_} />
+		<${m_} prefix=${e} from=${t} />`:l`<${$e} title="Locks" />
 			<${L}>
 				<${ee} title="The cluster's feature level is too low for locks">
 					Locks and values need level 2. It rises once all <a href=${M("cluster")}>nodes</a> run this
 					version of pogod, and none has <code>feature_level</code> in its pogod.toml.
 				<//>
-			<//>`}var Jp=.9;function d_(){let{data:e}=B("kv",be);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries({locks:t,values:n}).map(
-([c,u])=>({name:c,share:Math.max(u.keys/o.keys,u.bytes/o.bytes),note:`${Yt(u.bytes)} of ${Yt(o.bytes)}`})),i=`of at most ${Bn(o.keys)}`;return l`${a.map(({name:c,share:u})=>u>=Jp&&l`<${G} tone="warn">
+			<//>`}var Gp=.9;function p_(){let{data:e}=B("kv",be);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries({locks:t,values:n}).map(
+([c,u])=>({name:c,share:Math.max(u.keys/o.keys,u.bytes/o.bytes),note:`${Yt(u.bytes)} of ${Yt(o.bytes)}`})),i=`of at most ${Bn(o.keys)}`;return l`${a.map(({name:c,share:u})=>u>=Gp&&l`<${G} tone="warn">
 			<b>The space for ${c} is ${No(u)} full.</b> When it is full, new ones are refused.
 		<//>`)}
 		<div class="figures">
@@ -1447,15 +1449,15 @@ mpleted",["No completed jobs","A queue's max_completed and retain_completed say 
 				note="so far; ${Bn(r.forced)} freed by force" />
 			<${Ee} label="Values" value=${C(n.keys)} note=${i} />
 			${a.map(({name:c,share:u,note:m})=>l`<${Ee} label="Space used by ${c}"
-				value=${No(u)} note=${m} tone=${u>=Jp?"warn":void 0} />`)}
-		</div>`}function p_({prefix:e,from:t}){let n=B(le("locks",{prefix:e,cursor:t,limit:it}),be),o=ps();if(!n.data)return l`<${L}><${te} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
-style:"lock",cell:({name:c})=>l`<${$_} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:u,node:m,owner:h,holder:d})=>l`<${g_} origin=${u} />
+				value=${No(u)} note=${m} tone=${u>=Gp?"warn":void 0} />`)}
+		</div>`}function m_({prefix:e,from:t}){let n=B(le("locks",{prefix:e,cursor:t,limit:it}),be),o=ms();if(!n.data)return l`<${L}><${te} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
+style:"lock",cell:({name:c})=>l`<${g_} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:u,node:m,owner:h,holder:d})=>l`<${b_} origin=${u} />
 				<p class="muted" title="Owner ${h}">on <bdi>${o(m)}</bdi>, owner <bdi>${h}</bdi></p>
-				<${b_} state=${d} name=${c} />`},Bi("Held for","w7",({since:c})=>l`
+				<${__} state=${d} name=${c} />`},Hi("Held for","w7",({since:c})=>l`
 			<time datetime=${c} title="Since ${Se(E(c))}">${at(c)}</time>
-		`),Bi("Expires","w9",c=>l`<${__} lock=${c} at=${a} />`),Bi("Fencing no.","w8 muted",({fence:c})=>l`<span title=${c}>${c}</span>`),tt()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${w_} lock=${c} />`}];
+		`),Hi("Expires","w9",c=>l`<${w_} lock=${c} at=${a} />`),Hi("Fencing no.","w8 muted",({fence:c})=>l`<span title=${c}>${c}</span>`),tt()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${y_} lock=${c} />`}];
 return l`<div class="locks"><${L}>
-		${s.length===0?l`<${m_} prefix=${e} paged=${!!(t||r)} />`:l`<${ve} label="Locks" columns=${i} rows=${s}
+		${s.length===0?l`<${h_} prefix=${e} paged=${!!(t||r)} />`:l`<${ve} label="Locks" columns=${i} rows=${s}
 				id=${c=>c.name} />`}
 		${(t||r)&&l`<footer>
 			<span>In the order of their names</span>
@@ -1464,38 +1466,38 @@ return l`<div class="locks"><${L}>
 				${r&&l`<a class="button" href=${we({from:r})}>Next</a>`}
 			</div>
 		</footer>`}
-	<//></div>`}function Bi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function m_({prefix:e,paged:t}){return t?l`<${ee} title="No lock on this page">They were released, or have expired.<//>`:
+	<//></div>`}function Hi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function h_({prefix:e,paged:t}){return t?l`<${ee} title="No lock on this page">They were released, or have expired.<//>`:
 e?l`<${ee} title="No lock name begins with that">
 			Upper and lower case differ, and Laravel's names begin with the prefix of its cache.
 			See <a href=${we({prefix:""})}>all locks</a>.
 		<//>`:l`<${ee} title="No lock is held">
 		Take one with <code>pogo_lock_acquire()</code>, or with <code>Cache::lock()</code> on one of pogod's cache
 		stores. It shows here until it is released or expires.
-	<//>`}var Kp="laravel_unique_job:",h_=[[Kp,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function $_({name:e}){let[t,n]=h_.find(([s])=>e.
-includes(s))??[];if(!t)return l`<bdi>${El(e)}</bdi>`;let o=e.slice(0,e.indexOf(t)+t.length);return l`<bdi><span class="muted">${El(o)}</span>${El(e.slice(o.length))}</bdi>
-		<a class="tag" href=${we({prefix:o,from:""})}>${n}</a>`}function El(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function g_({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
+	<//>`}var Yp="laravel_unique_job:",$_=[[Yp,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function g_({name:e}){let[t,n]=$_.find(([s])=>e.
+includes(s))??[];if(!t)return l`<bdi>${Nl(e)}</bdi>`;let o=e.slice(0,e.indexOf(t)+t.length);return l`<bdi><span class="muted">${Nl(o)}</span>${Nl(e.slice(o.length))}</bdi>
+		<a class="tag" href=${we({prefix:o,from:""})}>${n}</a>`}function Nl(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function b_({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
 let{kind:t,name:n,id:o}=e,s=t==="job"?Qe(e):t==="schedule"&&M("schedule",{name:n}),r=l`<${ft} name=${n||o} />`;return l`<div title=${n}>
 		<span class="muted">${t==="api"?"API":t[0].toUpperCase()+t.slice(1)} </span>
 		${s?l`<a href=${s}>${r}</a>`:r}
-	</div>`}var Gp={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
- unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function b_({state:e="\
-unknown",name:t}){let{text:n,tone:o,hint:s}=Gp[e]??Gp.unknown,r=e==="ended"&&t.includes(Kp);return l`<p class="holder-state" title=${s}><${ie} tone=${r?"calm":o}>${n}<//></p>`}function __({lock:{expires_in:e,
+	</div>`}var Qp={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
+ unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function __({state:e="\
+unknown",name:t}){let{text:n,tone:o,hint:s}=Qp[e]??Qp.unknown,r=e==="ended"&&t.includes(Yp);return l`<p class="holder-state" title=${s}><${ie} tone=${r?"calm":o}>${n}<//></p>`}function w_({lock:{expires_in:e,
 tied:t},at:n}){let o=E(n)+(e??0),s=o-lt()<1?"now":`in ${Pe(o-lt())}`;return l`${e!==null&&l`<span title=${Se(o)}>${s}</span>`}
 		${e===null&&(t?"with its job":"never")}
-		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function w_({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ye("POST","locks/force-release",{name:e,fence:n});return a.
-ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and was not released. Look at its new holder.",bad:!0}:{text:"The lock was free already."}},r=l`<b><bdi>${El(e)}</bdi></b> is held by <bdi>${t}</bdi>.
+		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function y_({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ye("POST","locks/force-release",{name:e,fence:n});return a.
+ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and was not released. Look at its new holder.",bad:!0}:{text:"The lock was free already."}},r=l`<b><bdi>${Nl(e)}</bdi></b> is held by <bdi>${t}</bdi>.
 		${" "}${o==="ended"?"What took it has ended.":"The holder is not stopped, and is not told."}
-		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${ot} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var y_=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],Yp=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},Zp=e=>B(le("history/names",{range:e}),Te*2),Xp=(e,t)=>t?nt(e.done*60/t):
-ce,em=({done:e,failed:t})=>t?`${nt(Math.round(t*1e3/(e+t))/10)}%`:ce;function tm(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${se(n.
-before)} to ${se(n.after)}`:""}function nm({params:e,overview:t}){let n=Yn(e),o=Zp(n),s=y_.find(y=>y===e.order)??"done",r=Nt(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},u=new Map(a.map(y=>[y,tm(
-o.data,y)])),m=a.filter(y=>ds(y.name||y.queue,e.match)).sort((y,x)=>(x[s]??-1)-(y[s]??-1)),h=!e.order&&!!o.data?.slower;h&&m.sort((y,x)=>+!u.get(y)-+!u.get(x)),i&&!e.match&&m.push(i);let d=(y,x,O)=>({
+		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${ot} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var v_=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],Zp=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},Xp=e=>B(le("history/names",{range:e}),Te*2),em=(e,t)=>t?nt(e.done*60/t):
+ce,tm=({done:e,failed:t})=>t?`${nt(Math.round(t*1e3/(e+t))/10)}%`:ce;function nm(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${se(n.
+before)} to ${se(n.after)}`:""}function om({params:e,overview:t}){let n=Yn(e),o=Xp(n),s=v_.find(y=>y===e.order)??"done",r=Nt(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},u=new Map(a.map(y=>[y,nm(
+o.data,y)])),m=a.filter(y=>ps(y.name||y.queue,e.match)).sort((y,x)=>(x[s]??-1)-(y[s]??-1)),h=!e.order&&!!o.data?.slower;h&&m.sort((y,x)=>+!u.get(y)-+!u.get(x)),i&&!e.match&&m.push(i);let d=(y,x,O)=>({
 title:y,order:x,style:`number w7 ${O}`,cell:k=>se(k[x])}),b=[{title:"Job class",cell:y=>y===i?l`<span class="muted">All others</span>`:l`<a class="row"
 						href=${M("name",{name:y.name,queue:y.name?"":y.queue,range:e.range})}>
 					${y.name?l`<${ft} name=${y.name} />`:l`<span class="muted">Unnamed in </span>${y.queue}`}
 				</a>
-				${u.get(y)&&l`<p class="remark warn">${u.get(y)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:y=>C(y.done)},{title:"A minute",style:"number w6 large",cell:y=>Xp(y,c)},{title:"Fai\
+				${u.get(y)&&l`<p class="remark warn">${u.get(y)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:y=>C(y.done)},{title:"A minute",style:"number w6 large",cell:y=>em(y,c)},{title:"Fai\
 led",order:"failed",style:"number w6",cell:y=>y===i?C(y.failed):l`<${zn} n=${y.failed} tone="bad" label="failed"
-					href=${M("jobs",{state:"failed",...Yp(y)})} />`},{title:"Failure rate",style:"number w7 large muted",cell:em},d("Median wait","wait_p50","large"),d("Wait p95","wait_p95","medium"),d("Median run",
+					href=${M("jobs",{state:"failed",...Zp(y)})} />`},{title:"Failure rate",style:"number w7 large muted",cell:tm},d("Median wait","wait_p50","large"),d("Wait p95","wait_p95","medium"),d("Median run",
 "run_p50","medium"),d("Run p95","run_p95","small")],w=e.match?"No job has had such a class":`No jobs in the last ${n}`;return l`<${$e} title="Job classes">
 			<${Tt} label="Find a class" value=${e.match} />
 			<${Zn} range=${n} />
@@ -1511,9 +1513,9 @@ led",order:"failed",style:"number w6",cell:y=>y===i?C(y.failed):l`<${zn} n=${y.f
 				<${ve} label="Job classes" columns=${b} order=${h?void 0:s}
 					rows=${m.slice(r,r+it)}
 					id=${y=>`${y.queue} ${y.name}`} />
-				<${Rt} from=${r} total=${m.length} />
+				<${At} from=${r} total=${m.length} />
 			`}
-		<//>`}function om({params:e}){let{name:t="",queue:n=""}=e,o=Yp(e),s=Yn(e),r=Ns(s,o),a=mo(o),{data:i}=Zp(s),c=i?.rows.find(h=>h.name===t&&(t||h.queue===n)),u=c&&tm(i,c),m=["Job classes",M("names",{range:e.
+		<//>`}function sm({params:e}){let{name:t="",queue:n=""}=e,o=Zp(e),s=Yn(e),r=As(s,o),a=mo(o),{data:i}=Xp(s),c=i?.rows.find(h=>h.name===t&&(t||h.queue===n)),u=c&&nm(i,c),m=["Job classes",M("names",{range:e.
 range})];return l`<${$e} title=${t||`Unnamed in ${n}`} above=${m}>
 			<a class="button" href=${M("jobs",o)}>Show its jobs</a>
 			<${Zn} range=${s} />
@@ -1521,10 +1523,10 @@ range})];return l`<${$e} title=${t||`Unnamed in ${n}`} above=${m}>
 		${u&&l`<${G} tone="warn">${u}, in the median.<//>`}
 		<div class="figures">
 			<${Ee} label="Completed" value=${c?C(c.done):ce}
-				note="${c&&i?Xp(c,i.seconds):0} a minute"
+				note="${c&&i?em(c,i.seconds):0} a minute"
 				href=${M("jobs",{state:"completed",...o})} />
 			<${Ee} label="Failed" value=${c?C(c.failed):ce}
-				note=${c?.failed?`${em(c)} of those that ended`:`in the last ${s}`}
+				note=${c?.failed?`${tm(c)} of those that ended`:`in the last ${s}`}
 				tone=${c?.failed?"bad":void 0} href=${M("jobs",{state:"failed",...o})} />
 			<${Ee} label="Median wait" value=${se(c?.wait_p50??null)} note="half start sooner" />
 			<${Ee} label="Wait p95" value=${se(c?.wait_p95??null)} note="1 in 20 waits longer" />
@@ -1532,89 +1534,89 @@ range})];return l`<${$e} title=${t||`Unnamed in ${n}`} above=${m}>
 			<${Ee} label="Run p95" value=${se(c?.run_p95??null)} note="1 in 20 runs longer" />
 		</div>
 		<${Rs} history=${r} backlog=${!1} />
-		<${As} history=${r} />
-		<${ho} polled=${a} filter=${o} />`}function sm(e){return(e?`last backup ${Pe(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function*rm(e){e?.overdue&&(yield{tone:"warn",href:M("schedules"),text:`The last good backup is ${Pe(
-e.age_seconds)} old.`,advice:"See whether its schedule fails, is paused or was removed."})}var v_={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function lm({list:e}){if(!e?.total)return null;let{outboxes:t,total:n}=e;return l`<${L} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
-		<ul class="outboxes">${t.map(o=>l`<${k_} key=${o.name} outbox=${o} />`)}</ul>
+		<${Ls} history=${r} />
+		<${ho} polled=${a} filter=${o} />`}function rm(e){return(e?`last backup ${Pe(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function*lm(e){e?.overdue&&(yield{tone:"warn",href:M("schedules"),text:`The last good backup is ${Pe(
+e.age_seconds)} old.`,advice:"See whether its schedule fails, is paused or was removed."})}var k_={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function am({list:e}){if(!e?.total)return null;let{outboxes:t,total:n}=e;return l`<${L} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
+		<ul class="outboxes">${t.map(o=>l`<${x_} key=${o.name} outbox=${o} />`)}</ul>
 		${n>t.length&&l`<footer>
 			<span>${C(t.length)} of ${C(n)}. <code>pogod outbox ls</code> lists all.</span>
 		</footer>`}
-	<//>`}function k_({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:u}=e,m=[[i?"Were waiting":"Waiting",a===null?ce:C(n)],["Refused",a===null?ce:
+	<//>`}function x_({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:u}=e,m=[[i?"Were waiting":"Waiting",a===null?ce:C(n)],["Refused",a===null?ce:
 C(o)],["Oldest row",r===null?ce:Pe(r)],["Receipts",C(c)]];return l`<li>
 		<div>
 			<div class="name">
 				<bdi>${t}</bdi>
-				${u&&l`<${ie} tone="warn">${v_[u]??u}<//>`}
+				${u&&l`<${ie} tone="warn">${k_[u]??u}<//>`}
 			</div>
-			<p class="muted"><${x_} outbox=${e} /></p>
+			<p class="muted"><${S_} outbox=${e} /></p>
 		</div>
 		<dl>${m.map(([h,d])=>l`<div><dt>${h}</dt><dd>${d}</dd></div>`)}</dl>
 		${s&&l`<p class="refusal"><span class="muted">Refused:</span> <bdi>${s}</bdi></p>`}
-	</li>`}function x_({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Pe(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Pe(e)} ago by <bdi>${n}</bdi>`}
-function*am(e){for(let{name:t,problem:n,advice:o}of e?.outboxes??[])n&&(yield{tone:"warn",text:`Outbox ${t}: ${n}.`,advice:he(o)})}var S_=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],T_=["failed","requests","p50","p95"],im=5;function cm({params:e}){let{since:t="1h",route:n=""}=e,o=B(le("pages",{since:t,
+	</li>`}function S_({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Pe(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Pe(e)} ago by <bdi>${n}</bdi>`}
+function*im(e){for(let{name:t,problem:n,advice:o}of e?.outboxes??[])n&&(yield{tone:"warn",text:`Outbox ${t}: ${n}.`,advice:he(o)})}var T_=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],O_=["failed","requests","p50","p95"],cm=5;function um({params:e}){let{since:t="1h",route:n=""}=e,o=B(le("pages",{since:t,
 route:n}),["reload","1h"].includes(t)?be:ze),{data:s}=o,r=n?["Pages",M("pages",{since:e.since})]:void 0,a=l`<${$e} title=${n||"Pages"} above=${r}>
 		${!n&&l`<${Tt} label="Find a route" value=${e.match} />`}
-		<${En} label="Time range" options=${S_} param="since" value=${t} />
+		<${En} label="Time range" options=${T_} param="since" value=${t} />
 	<//>`;return s?l`${a}
 		${s.missing.map(({node:i,reason:c})=>l`<${G} tone="warn">
 			<b>The pages of node ${i} are missing.</b> ${he(c)}
 		<//>`)}
-		<${mm} sums=${s.total} label="Requests" note="since ${Se(E(s.since))}" />
-		<${O_} pages=${s} params=${e} />
-		${s.errors.length>0&&l`<${M_} errors=${s.errors.filter(i=>dm(i,e))} />`}
-		<${P_} range=${C_(s.since)} route=${n} />
-		${s.nodes.length+s.missing.length>1&&l`<${E_} nodes=${s.nodes} />`}`:l`${a}<${te} of=${o} />`}function um({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
-`${q(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${mm} sums=${e} label="Pages" note=${t} href=${M("pages")} />`}function*fm({seconds:e,requests:t,
+		<${hm} sums=${s.total} label="Requests" note="since ${Se(E(s.since))}" />
+		<${M_} pages=${s} params=${e} />
+		${s.errors.length>0&&l`<${C_} errors=${s.errors.filter(i=>pm(i,e))} />`}
+		<${E_} range=${P_(s.since)} route=${n} />
+		${s.nodes.length+s.missing.length>1&&l`<${N_} nodes=${s.nodes} />`}`:l`${a}<${te} of=${o} />`}function fm({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
+`${q(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${hm} sums=${e} label="Pages" note=${t} href=${M("pages")} />`}function*dm({seconds:e,requests:t,
 failed:n,failing:o,failed_since_reload:s,worst:r,missing:a}){let i=M("pages",{since:"reload"}),c=`in the last ${e/60} minutes`;if(o>0){let u=o<n?C(o):"All";yield{tone:n>=t/20?"bad":"warn",href:i,text:`${C(
-n)} of ${q(t,"page")} failed ${c}.`,advice:`${u} of them since the last reload${r?`, most often ${Hi(r)}`:""}.`}}else if(s>0){let u=`${q(s,"page has","pages have")} failed since the last reload.`;yield{
+n)} of ${q(t,"page")} failed ${c}.`,advice:`${u} of them since the last reload${r?`, most often ${ji(r)}`:""}.`}}else if(s>0){let u=`${q(s,"page has","pages have")} failed since the last reload.`;yield{
 tone:"calm",href:i,text:u,advice:`None has ${c}.`}}else if(n>0){let u=`${q(n,"page")} failed ${c}.`;yield{tone:"calm",href:M("pages"),text:u,advice:"None has since the last reload."}}if(a.length>0){let u=`\
-The pages of ${q(a.length,"node")} are not counted here.`;yield{tone:"calm",href:M("pages"),text:u,advice:he(a[0].reason)}}}var Hi=({method:e,route:t})=>`${e} ${t}`,dm=(e,t)=>ds(Hi(e),t.match),pm=({failed:e,
-requests:t})=>e?No(e/t):ce;function mm({sums:e,label:t,note:n,href:o}){return l`<div class="figures four">
+The pages of ${q(a.length,"node")} are not counted here.`;yield{tone:"calm",href:M("pages"),text:u,advice:he(a[0].reason)}}}var ji=({method:e,route:t})=>`${e} ${t}`,pm=(e,t)=>ps(ji(e),t.match),mm=({failed:e,
+requests:t})=>e?No(e/t):ce;function hm({sums:e,label:t,note:n,href:o}){return l`<div class="figures four">
 		<${Ee} label=${t} value=${C(e.requests)} note=${n} href=${o} />
 		<${Ee} label="Failed pages" value=${C(e.failed)} tone=${e.failed?"bad":void 0}
-			note=${e.failed?`${pm(e)} of them`:"no 5xx"} href=${o} />
+			note=${e.failed?`${mm(e)} of them`:"no 5xx"} href=${o} />
 		<${Ee} label="Median page time" value=${se(e.p50)} note="half are quicker" href=${o} />
 		<${Ee} label="Page time p95" value=${se(e.p95)} note="1 in 20 takes longer" href=${o} />
-	</div>`}var hm=[{title:"Requests",order:"requests",style:"number w6 small",cell:e=>C(e.requests)},{title:"Failed",order:"failed",style:"number w6",cell:({failed:e})=>e?l`<b class="bad">${C(e)}</b>`:l`<span class="faint">0</span>`},
-{title:"Failure rate",style:"number w7 medium muted",cell:pm},{title:"Median",order:"p50",style:"number w6 medium",cell:e=>se(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>se(e.p95)}];function $m({
+	</div>`}var $m=[{title:"Requests",order:"requests",style:"number w6 small",cell:e=>C(e.requests)},{title:"Failed",order:"failed",style:"number w6",cell:({failed:e})=>e?l`<b class="bad">${C(e)}</b>`:l`<span class="faint">0</span>`},
+{title:"Failure rate",style:"number w7 medium muted",cell:mm},{title:"Median",order:"p50",style:"number w6 medium",cell:e=>se(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>se(e.p95)}];function gm({
 route:e}){return l`<a class="row route" href=${we({route:e.route,match:"",from:""})}>
 		<span class="muted">${e.method}</span> <bdi>${e.route}</bdi>
-	</a>`}function O_({pages:{routes:e,other:t},params:n}){let o=T_.find(i=>i===n.order)??"failed",s=Nt(n),r=e.filter(i=>dm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
-guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${$m} route=${i} />`:l`<span class="muted">All others</span>`},...hm];return l`<${L}>
+	</a>`}function M_({pages:{routes:e,other:t},params:n}){let o=O_.find(i=>i===n.order)??"failed",s=Nt(n),r=e.filter(i=>pm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
+guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${gm} route=${i} />`:l`<span class="muted">All others</span>`},...$m];return l`<${L}>
 		${r.length===0&&l`<${ee} title=${n.match?"No such route":"No pages in this time"}>
 			Each request that PHP answers is counted here. Static files and WebSockets are not.
 		<//>`}
 		${r.length>0&&l`
 			<${ve} label="Routes" columns=${a} order=${o} rows=${r.slice(s,s+it)}
-				id=${i=>`${i.guessed} ${Hi(i)}`} />
-			<${Rt} from=${s} total=${r.length} />
+				id=${i=>`${i.guessed} ${ji(i)}`} />
+			<${At} from=${s} total=${r.length} />
 		`}
 		${r.some(i=>i.guessed)&&l`<footer>
 			<p>Some routes are guessed from paths. A page names its own with <code>pogo_page_route()</code>.</p>
 		</footer>`}
-	<//>`}function M_({errors:e}){let[t,n]=W(!1),o=de(null),s=de(e);if(fs(o.current)||(s.current=e),e.length===0)return null;let r=e.length>im&&l`<button class="link" onClick=${()=>n(!t)}>
+	<//>`}function C_({errors:e}){let[t,n]=W(!1),o=de(null),s=de(e);if(ds(o.current)||(s.current=e),e.length===0)return null;let r=e.length>cm&&l`<button class="link" onClick=${()=>n(!t)}>
 		${t?"Show fewer":`Show all ${C(e.length)}`}
 	</button>`;return l`<${L} title="Latest errors" aside=${r}>
 		<ul class="page-errors" ref=${o}>
-			${(t?s.current:s.current.slice(0,im)).map(a=>l`<li>
+			${(t?s.current:s.current.slice(0,cm)).map(a=>l`<li>
 				<div>
 					<${ie} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
-					<${$m} route=${a} />
+					<${gm} route=${a} />
 					<span class="muted"><${ue} at=${a.at} /> on <bdi>${a.node}</bdi></span>
 				</div>
 				<p class=${a.message?"":"muted"}>${a.message||"The page gave no reason."}</p>
 			</li>`)}
 		</ul>
-	<//>`}function C_(e){let t=(lt()-E(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function P_({range:e,route:t}){let n=B(le("history/pages",{range:e,route:t}),e==="hour"?Te*2:ze),{data:o}=n,s=je(()=>o&&
-Fi(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${te} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
+	<//>`}function P_(e){let t=(lt()-E(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function E_({range:e,route:t}){let n=B(le("history/pages",{range:e,route:t}),e==="hour"?Te*2:ze),{data:o}=n,s=je(()=>o&&
+qi(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${te} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
 {label:"Failed",colour:"bad",values:s.perMinute(o.failed)}],i=[{label:"p95",colour:"faint",values:s.cut(o.p95)},{label:"Median",colour:"accent",values:s.cut(o.p50)}];return l`<div class="plots">
 		<${Ln} ...${r} title="Pages a minute" lines=${a} format=${nt} tick=${Bn} />
 		<${Ln} ...${r} title="Page time" lines=${i} format=${se} tick=${se} log />
-	</div>`}function E_({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${ue} at=${n.since} />`},...hm.map(n=>({...n,order:void 0}))];
+	</div>`}function N_({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${ue} at=${n.since} />`},...$m.map(n=>({...n,order:void 0}))];
 return l`<${L} title="By node">
 		<${ve} label="Pages by node" columns=${t} rows=${e}
 			id=${n=>n.node} />
-	<//>`}var Uo=e=>e.remote_workers?.total??0;function gm({params:e,progressOf:t}){let n=Nt(e),o=le("remote-workers",{match:e.match,limit:it,offset:n||""}),s=B(o,be),{data:r}=s;return l`<${L} title="Remote workers" aside=${r&&
+	<//>`}var Uo=e=>e.remote_workers?.total??0;function bm({params:e,progressOf:t}){let n=Nt(e),o=le("remote-workers",{match:e.match,limit:it,offset:n||""}),s=B(o,be),{data:r}=s;return l`<${L} title="Remote workers" aside=${r&&
 `${C(r.running)} of ${C(r.total)} busy`}>
 		${!r&&l`<${te} of=${s} />`}
 		${r?.incomplete&&l`<${G} tone="warn">
@@ -1624,12 +1626,12 @@ return l`<${L} title="By node">
 			One is listed while it holds a job, and for 30 seconds after it last asked for one.
 		<//>`}
 		${!!r?.total&&l`
-			<${N_} workers=${r.workers} progressOf=${t} />
-			<${Rt} from=${n} total=${r.total} />
+			<${A_} workers=${r.workers} progressOf=${t} />
+			<${At} from=${n} total=${r.total} />
 		`}
-	<//>`}function N_({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a}})=>l`<bdi>${r}</bdi>
+	<//>`}function A_({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a}})=>l`<bdi>${r}</bdi>
 				<p class="muted" title=${a.join(", ")}>${a.join(", ")}</p>`},{title:"Job",cell:r=>l`<${R_} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&at(r.since)},{title:"\
-Times out",style:"number w8 medium",cell:({job:r})=>r&&l`<${ue} at=${r.lease_ends_at} />`},tt()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${Xr} job=${a} worker=${r.name} inRow />`}],
+Times out",style:"number w8 medium",cell:({job:r})=>r&&l`<${ue} at=${r.lease_ends_at} />`},tt()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${el} job=${a} worker=${r.name} inRow />`}],
 o=r=>r.jobs.length?r.jobs.map(a=>({worker:r,job:a})):[{worker:r}],s=({worker:r,job:a})=>`${a?r.jobs.indexOf(a):0} ${r.name}`;return l`<${ve} label="Remote workers" columns=${n} rows=${e.flatMap(o)} id=${s} />`}
 function R_({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">asked <${ue} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${Qe(t)}>${t.
 name?l`<${ft} name=${t.name} />`:t.id}</a>
@@ -1637,35 +1639,35 @@ name?l`<${ft} name=${t.name} />`:t.id}</a>
 			of ${t.queue}${t.attempt>1&&`, attempt ${t.attempt}`}
 			${o>0&&`, and ${q(o,"more job")}`}
 		</p>
-		<${Nn} of=${n(t)} running />`}var bm={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},_m=({id:e})=>M("scheduled-task",{id:e});function wm({task:e}){
-return e.paused?l`<${ie} tone="warn">Paused<//>`:e.hanging_since?l`<${ie} tone="bad">Hanging<//>`:e.failing_since?l`<${ie} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ie} tone="bad">Overdue<//>`}function A_({
-task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&E(t)>E(e.started_at)))return l`Skipped<p class="muted"><${ue} at=${t} /></p>`;if(!e)return l`<span class="faint">${ce}</span>`;let[n,o]=bm[e.outcome];
-return l`<span class=${o}>${n}</span><p class="muted"><${ue} at=${e.started_at} /></p>`}var L_=[{title:"Task",cell:e=>l`<div class="with-badge">
-				<a class="row" href=${_m(e)}><${ft} name=${e.name} /></a>
-				<${wm} task=${e} />
+		<${Nn} of=${n(t)} running />`}var _m={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},wm=({id:e})=>M("scheduled-task",{id:e});function ym({task:e}){
+return e.paused?l`<${ie} tone="warn">Paused<//>`:e.hanging_since?l`<${ie} tone="bad">Hanging<//>`:e.failing_since?l`<${ie} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ie} tone="bad">Overdue<//>`}function L_({
+task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&E(t)>E(e.started_at)))return l`Skipped<p class="muted"><${ue} at=${t} /></p>`;if(!e)return l`<span class="faint">${ce}</span>`;let[n,o]=_m[e.outcome];
+return l`<span class=${o}>${n}</span><p class="muted"><${ue} at=${e.started_at} /></p>`}var F_=[{title:"Task",cell:e=>l`<div class="with-badge">
+				<a class="row" href=${wm(e)}><${ft} name=${e.name} /></a>
+				<${ym} task=${e} />
 			</div>
 			<p class="arguments"><bdi>${e.rule}</bdi></p>
-			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${A_} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
-ended_at?se(e.duration_ms/1e3):ce},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&E(e)<=lt()?"due":l`<${ue} at=${e} />`}];function ji({schedule:e,params:t}){let n=Nt({from:t["tasks-from"]??""}),
+			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${L_} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
+ended_at?se(e.duration_ms/1e3):ce},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&E(e)<=lt()?"due":l`<${ue} at=${e} />`}];function zi({schedule:e,params:t}){let n=Nt({from:t["tasks-from"]??""}),
 o={schedule:e,match:t.task,limit:it,offset:n||""},s=B(le("scheduled-tasks",o),Te),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${Tt} label="Find a task" param="task" page="tasks-from" value=${t.
 task} />`;return l`<${L} title="Scheduled tasks" aside=${a}>
 		${!r&&l`<${te} of=${s} />`}
 		${r?.total===0&&l`<${ee} title="No scheduled task has such a name" />`}
 		${!!r?.total&&l`
-			<${ve} label="Scheduled tasks" columns=${L_} rows=${r.tasks}
+			<${ve} label="Scheduled tasks" columns=${F_} rows=${r.tasks}
 				id=${i=>i.id} />
-			<${Rt} from=${n} total=${r.total} param="tasks-from" />
+			<${At} from=${n} total=${r.total} param="tasks-from" />
 		`}
 		${r?.full&&l`<footer>
 			<span class="warn">pogod lists no more tasks than these. Further ones run, but are not watched.</span>
 		</footer>`}
-	<//>`}function ym({params:{id:e=""}}){let t=B(ae("scheduled-tasks",e),be*2);if(!t.data||t.problem?.status===404)return l`<${$e} title="Scheduled task" above=${["Schedules",M("schedules")]} />
+	<//>`}function vm({params:{id:e=""}}){let t=B(ae("scheduled-tasks",e),be*2);if(!t.data||t.problem?.status===404)return l`<${$e} title="Scheduled task" above=${["Schedules",M("schedules")]} />
 			<${te} of=${t} />`;let{task:n,runs:o}=t.data,s=M("schedule",{name:n.schedule}),r=n.schedule.startsWith("remote/"),a=[["What",n.detail&&l`<code><bdi>${n.detail}</bdi></code>`],["Rule",l`<code><bdi>${n.
 rule}</bdi></code>`],["Next",n.next_at&&`${Se(E(n.next_at))}, ${Hn(n.next_at)}`],["Schedule",r?n.schedule:l`<a href=${s}>${n.schedule}</a>`],["Runs",C(n.runs)],["Failed",n.failed>0&&C(n.failed)],["Han\
 ging since",n.hanging_since&&Se(E(n.hanging_since))],["Failing since",n.failing_since&&Se(E(n.failing_since))],["Last skipped",n.skipped_at&&`${Hn(n.skipped_at)}: ${n.skip_reason}`]],i=o.find(c=>c.error)??
 o.find(c=>c.ended_at);return l`<${$e} title=${n.name} above=${["Schedules",M("schedules")]}
-			badge=${l`<${wm} task=${n} />`}>
-			<${F_} task=${n} />
+			badge=${l`<${ym} task=${n} />`}>
+			<${q_} task=${n} />
 		<//>
 		${n.stayed_out_at&&l`<${G} tone="bad">
 			<b>It is overdue: it was due at ${Se(E(n.stayed_out_at))}, and has not run.</b>${" "}
@@ -1677,43 +1679,43 @@ o.find(c=>c.ended_at);return l`<${$e} title=${n.name} above=${["Schedules",M("sc
 					Its runs will show here, each with its output.
 				<//>`}
 				${o.length>0&&l`<ol class="timeline">
-					${o.map(c=>l`<${q_} key=${c.started_at} run=${c} open=${c===i} />`)}
+					${o.map(c=>l`<${D_} key=${c.started_at} run=${c} open=${c===i} />`)}
 				</ol>`}
 			<//>
 			<div class="stack">
-				<${L} title="Details"><${Xt} rows=${a} /><//>
+				<${L} title="Details"><${Zt} rows=${a} /><//>
 			</div>
-		</div>`}function F_({task:e}){return l`<${ot} verb="Forget" act=${async()=>(await ye("DELETE",ae("scheduled-tasks",e.id)),io(M("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
-his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function q_({run:e,open:t}){let[n,o]=bm[e.outcome];return l`<li class="event-${o}">
+		</div>`}function q_({task:e}){return l`<${ot} verb="Forget" act=${async()=>(await ye("DELETE",ae("scheduled-tasks",e.id)),io(M("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
+his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function D_({run:e,open:t}){let[n,o]=_m[e.outcome];return l`<li class="event-${o}">
 		<header>
 			<h3>${n} <span class="muted">${e.ended_at&&`after ${se(e.duration_ms/1e3)}`}</span></h3>
 			<span class="muted">${Se(E(e.started_at))}</span>
 		</header>
-		<${Rn} text=${e.error} open=${t} />
-		<${bs} text=${e.output} open=${t} />
-	</li>`}function D_(e){return e.hanging_since?["hangs",`A run began ${Hn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Hn(e.stayed_out_at??
-"")}.`]}function*vm(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=D_(o);yield{tone:"warn",href:_m(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${q(
-n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:M("schedules"),text:o}}}var I_=4;function xm({overview:e}){let t=B("doctor",ze),n=B("notices",ze),[o,s]=W(!1),r=H_(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:b})=>b!=="calm"),i=Math.min(Math.max(a.length,2),I_),
+		<${An} text=${e.error} open=${t} />
+		<${_s} text=${e.output} open=${t} />
+	</li>`}function I_(e){return e.hanging_since?["hangs",`A run began ${Hn(e.hanging_since)}, and has not ended.`]:e.failing_since?["is failing",e.problem]:["is overdue",`It was due ${Hn(e.stayed_out_at??
+"")}.`]}function*km(e){let{first:t=[],total:n=0}=e??{};for(let o of t){let[s,r]=I_(o);yield{tone:"warn",href:wm(o),text:`The scheduled task \u201C${o.name}\u201D ${s}.`,advice:r}}if(n>t.length){let o=`${q(
+n-t.length,"more scheduled task has","more scheduled tasks have")} trouble.`;yield{tone:"warn",href:M("schedules"),text:o}}}var W_=4;function Sm({overview:e}){let t=B("doctor",ze),n=B("notices",ze),[o,s]=W(!1),r=j_(e,n.data?.open??[],t.data?.findings??[]),a=r.filter(({tone:b})=>b!=="calm"),i=Math.min(Math.max(a.length,2),W_),
 c=a[0]?.tone??"good",u=a.length?`${q(a.length,"thing needs","things need")} attention`:"All is well",m=q(e.nodes.total,"node"),h=q(e.queues.total,"queue"),d=(o?r:r.slice(0,i)).map(({tone:b,text:w,advice:y,
 href:x})=>l`<li class=${b}>
 		<p>${x?l`<a href=${x}>${w}</a>`:l`<b>${w}</b>`} <span class="muted">${y}</span></p>
 	</li>`);return l`<section class="card health" aria-label="Health">
 		<header>
 			<h2 class=${c}><${zt} name=${c} />${u}</h2>
-			<div class="aside">${m} · ${h} · ${W_(e)} · ${sm(e.backup)}</div>
+			<div class="aside">${m} · ${h} · ${B_(e)} · ${rm(e.backup)}</div>
 		</header>
 		${r.length>0&&l`<ul>${d}</ul>`}
 		${r.length>i&&l`<footer>
 			<button class="link" onClick=${()=>s(!o)}>
-				${o?"Show fewer":B_(a.length-i,r.length-Math.max(a.length,i))}
+				${o?"Show fewer":H_(a.length-i,r.length-Math.max(a.length,i))}
 			</button>
 		</footer>`}
-	</section>`}function W_(e){let t=q(e.processes.total,"worker process","worker processes");if(Uo(e)===0)return t;let n=q(Uo(e),"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function B_(e,t){
-return`Show ${[e>0&&`${e} more`,t>0&&q(t,"hint")].filter(Boolean).join(", and ")}`}function H_(e,t,n){let o=[...j_(e),...rm(e.backup),...am(e.outboxes),...vm(e.troubled_tasks),...z_(e,t),...U_(e.notes,
-n)],s=["bad","warn","calm"];return[...fm(e.pages),...o].sort((r,a)=>s.indexOf(r.tone)-s.indexOf(a.tone))}function*j_({nodes:e,ready:t,reason:n,names:o}){let s=M("cluster");e.leader?t||(yield{tone:"bad",
+	</section>`}function B_(e){let t=q(e.processes.total,"worker process","worker processes");if(Uo(e)===0)return t;let n=q(Uo(e),"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function H_(e,t){
+return`Show ${[e>0&&`${e} more`,t>0&&q(t,"hint")].filter(Boolean).join(", and ")}`}function j_(e,t,n){let o=[...z_(e),...lm(e.backup),...im(e.outboxes),...km(e.troubled_tasks),...U_(e,t),...V_(e.notes,
+n)],s=["bad","warn","calm"];return[...dm(e.pages),...o].sort((r,a)=>s.indexOf(r.tone)-s.indexOf(a.tone))}function*z_({nodes:e,ready:t,reason:n,names:o}){let s=M("cluster");e.leader?t||(yield{tone:"bad",
 href:s,text:"This node is not ready.",advice:he(n)}):yield{tone:"bad",href:s,text:"The cluster has no leader.",advice:"Nothing can change until most of its voting nodes are up."};let r=e.leader?"The o\
 thers go on without it. Start it again, or replace it.":"Start it again.";for(let a of e.down)yield{tone:"bad",href:s,text:`Node ${a} is down.`,advice:r};for(let a of o?e.silent:[])yield{tone:"warn",href:s,
-text:`Node ${a} does not answer.`,advice:"It may hang, or be overloaded."}}function*z_({unserved:e,schedules:t,queues:n,jobs:o},s){for(let r of e)yield{tone:"warn",href:M("queue",{name:r}),text:`No wo\
+text:`Node ${a} does not answer.`,advice:"It may hang, or be overloaded."}}function*U_({unserved:e,schedules:t,queues:n,jobs:o},s){for(let r of e)yield{tone:"warn",href:M("queue",{name:r}),text:`No wo\
 rker takes the jobs of ${r}.`,advice:"Add the queue to a [[worker]] and reload the configuration, or start a remote worker for it."};for(let r of t.failing)yield{tone:"warn",href:M("schedule",{name:r}),
 text:`The schedule ${r} is failing.`,advice:"Its runs show why."};for(let r of t.paused_names)yield{tone:"warn",href:M("schedule",{name:r}),text:`The schedule ${r} is paused.`,advice:"It starts no run\
  until you resume it."};for(let{kind:r,subject:a,text:i}of s){let c={tone:"warn",text:he(i)};if(r==="wait"&&!e.includes(a)){let u=n.limited.find(({queue:m})=>m===a);yield{...c,href:M(a?"queue":"queues",
@@ -1723,16 +1725,16 @@ s for its time-out."};else if(r==="worker_failing")yield{...c,tone:"bad",href:M(
 s",{name:a}),h=(a?t.missed.includes(a):t.missed.length>0)?"Back-fill it, if that work is still needed.":"It goes on with its next run.";yield{...c,href:u,advice:h}}}if(o.failed>0){let r=`${q(o.failed,
 "job has","jobs have")} failed.`;yield{tone:"warn",href:M("jobs",{state:"failed"}),text:r,advice:"Look at the reasons, then retry or delete."}}if(n.paused_total===1){let[r]=n.paused;yield{tone:"calm",
 href:M("queue",{name:r}),text:`The queue ${r} is paused.`,advice:"Its jobs wait until you resume it."}}else if(n.paused_total>1){let r=n.paused.join(", ")+(n.paused_total>n.paused.length?", \u2026":".");
-yield{tone:"calm",href:M("queues"),text:`${q(n.paused_total,"queue")} are paused:`,advice:r}}}var km=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;function*U_(e,t){
-let n=t.filter(o=>o.advice!=="do what the line says");for(let{check:o,level:s,text:r,advice:a}of n)if(!(s==="ok"||/^queues?\b/.test(o)||o==="failed pages"||km.test(r)))if(o==="node"){let i=r.startsWith(
+yield{tone:"calm",href:M("queues"),text:`${q(n.paused_total,"queue")} are paused:`,advice:r}}}var xm=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;function*V_(e,t){
+let n=t.filter(o=>o.advice!=="do what the line says");for(let{check:o,level:s,text:r,advice:a}of n)if(!(s==="ok"||/^queues?\b/.test(o)||o==="failed pages"||xm.test(r)))if(o==="node"){let i=r.startsWith(
 "daemon ")?M("workers"):void 0;yield{tone:s==="problem"?"bad":"warn",href:i,text:he(r),advice:he(a)}}else{let i=`${o[0].toUpperCase()}${o.slice(1)}:`;yield{tone:s==="problem"?"bad":"calm",text:i,advice:`${r}\
-. ${he(a)}`}}for(let o of e.filter(s=>!km.test(s))){let[,s=o,r=""]=/^(.{12,}?)[:.] (.*)$/s.exec(o)??[];n.some(a=>a.text.startsWith(s)&&a.text!==o)||(yield{tone:"warn",text:he(s),advice:he(r)})}}function Sm({params:e,overview:t}){let n=Yn(e),o=Ns(n),s=B(n==="hour"?"":"history?range=hour",be*5),r=o.data?.step===10?o.data:s.data,a=Gn(t)?"wait":"load",i=B(`queues?order=${a}&limit=6`,be*2),c=mo({}),
+. ${he(a)}`}}for(let o of e.filter(s=>!xm.test(s))){let[,s=o,r=""]=/^(.{12,}?)[:.] (.*)$/s.exec(o)??[];n.some(a=>a.text.startsWith(s)&&a.text!==o)||(yield{tone:"warn",text:he(s),advice:he(r)})}}function Tm({params:e,overview:t}){let n=Yn(e),o=As(n),s=B(n==="hour"?"":"history?range=hour",be*5),r=o.data?.step===10?o.data:s.data,a=Gn(t)?"wait":"load",i=B(`queues?order=${a}&limit=6`,be*2),c=mo({}),
 {jobs:u,oldest:m}=t;return l`<${$e} title="Overview"><${Zn} range=${n} /><//>
-		<${xm} overview=${t} />
+		<${Sm} overview=${t} />
 		<div class="figures">
-			<${Ee} label="Pushed" value=${nt(Tl(r,"pushed"))}
+			<${Ee} label="Pushed" value=${nt(Ol(r,"pushed"))}
 				note="jobs a minute" href=${M("names")} />
-			<${Ee} label="Completed" value=${nt(Tl(r,"done"))}
+			<${Ee} label="Completed" value=${nt(Ol(r,"done"))}
 				note="jobs a minute" href=${M("jobs",{state:"completed"})} />
 			<${Ee} label="Ready" value=${C(u.ready)}
 				note="and ${C(u.delayed)} delayed" href=${M("jobs",{state:"ready"})} />
@@ -1740,25 +1742,25 @@ let n=t.filter(o=>o.advice!=="do what the line says");for(let{check:o,level:s,te
 				note=${m?`in ${m.queue}`:u.ready?"all are paused or parked":"no job waits"}
 				href=${m?M("queue",{name:m.queue}):M("queues")} />
 			<${Ee} label=${St.reserved} value=${C(u.reserved)}
-				note="on ${V_(t)}" href=${M("workers")} />
+				note="on ${J_(t)}" href=${M("workers")} />
 			<${Ee} label="Failed" value=${C(u.failed)} tone=${u.failed?"bad":void 0}
-				note="${nt(Tl(r,"failed"))} more a minute" href=${M("jobs",{state:"failed"})} />
+				note="${nt(Ol(r,"failed"))} more a minute" href=${M("jobs",{state:"failed"})} />
 		</div>
-		<${um} pages=${t.pages} />
-		<${lm} list=${t.outboxes} />
+		<${fm} pages=${t.pages} />
+		<${am} list=${t.outboxes} />
 		<div class="halves">
 			<${L} title=${a==="wait"?"Queues, by oldest wait":"Fullest queues"}
 					aside=${l`<a href=${M("queues",{order:a})}>All queues</a>`}>
 				${!i.data&&l`<${te} of=${i} />`}
-				${i.data?.total===0&&l`<${Di} />`}
+				${i.data?.total===0&&l`<${Ii} />`}
 				${!!i.data?.total&&l`
-					<${Ii} queues=${i.data.queues} unserved=${t.unserved} brief byWait />
+					<${Wi} queues=${i.data.queues} unserved=${t.unserved} brief byWait />
 				`}
 			<//>
 			<${ho} polled=${c} />
 		</div>
 		<${Rs} history=${o} />
-		<${As} history=${o} />`}function V_(e){let t=q(e.processes.total,"process","processes"),n=Uo(e);return n===0?t:e.processes.total>0?`${t}, ${C(n)} remote`:q(n,"remote worker")}function Tm({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=B(t?ae("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=q(o.slots.length,
+		<${Ls} history=${o} />`}function J_(e){let t=q(e.processes.total,"process","processes"),n=Uo(e);return n===0?t:e.processes.total>0?`${t}, ${C(n)} remote`:q(n,"remote worker")}function Om({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=B(t?ae("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=q(o.slots.length,
 "run"),i=s===r?`of ${Se(E(s))}`:`from ${Se(E(s))} to ${Se(E(r))}`,c=async()=>{let{ids:h}=await ye("POST",le(ae("schedules",e,"backfill-missed"),{from:s,to:r}));return{text:`Pushed ${q(h.length,"job")}\
  of ${e}.`}},u=[`Back-fill ${a} of ${e}?`,`Each run ${i} is pushed now, the oldest first.`,"Cancel"],m=l`<${ot} verb="Back-fill ${a}" act=${c} ask=${u} style="primary" />`;return l`<${L} title="Missed runs" aside=${tt()&&
 m}>
@@ -1766,24 +1768,24 @@ m}>
 			${o.more?"The first ":""}${a} ${i} did not take place: ${n}.${" "}
 			<span class="muted">Back-fill only if that work is still needed.</span>
 		</p>
-	<//>`}var Om=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
-function Mm({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var Cm=e=>!!(e.failing_since||e.refused||e.uncomputable),zi=e=>Cm(
-e)||e.troubled_tasks>0;function Pm({schedule:e}){return e.paused?l`<${ie} tone="warn">Paused<//>`:Cm(e)?l`<${ie} tone="bad">Failing<//>`:zi(e)&&l`<${ie} tone="bad">${q(e.troubled_tasks,"task")} in trouble<//>`}
-function Em({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${ot} verb="Run now" of=${e} act=${async()=>{let{id:r}=await ye("POST",ae("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
+	<//>`}var Mm=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
+function Cm({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var Pm=e=>!!(e.failing_since||e.refused||e.uncomputable),Ui=e=>Pm(
+e)||e.troubled_tasks>0;function Em({schedule:e}){return e.paused?l`<${ie} tone="warn">Paused<//>`:Pm(e)?l`<${ie} tone="bad">Failing<//>`:Ui(e)&&l`<${ie} tone="bad">${q(e.troubled_tasks,"task")} in trouble<//>`}
+function Nm({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${ot} verb="Run now" of=${e} act=${async()=>{let{id:r}=await ye("POST",ae("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
 href:Qe({queue:t,id:r})}}} style=${o??"primary"} />
-		<${Qs} kind="schedules" name=${e} paused=${n} style=${o} />`}function Nm({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${q(n.count,
+		<${Ks} kind="schedules" name=${e} paused=${n} style=${o} />`}function Am({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${q(n.count,
 "run")} in the next 24 hours`,s=[...n.quarters].map((r,a)=>r==="1"?`M${a} 0h1v1h-1z`:"").join("");return l`<svg class="day" viewBox="0 0 96 1" preserveAspectRatio="none" role="img" aria-label=${o}>
 		<title>${o}</title>
 		<path d=${s} />
-	</svg>`}function Rm({upcoming:e}){let t=e?[32,64].map(n=>`${Js(e.from+n*e.step)} ${Wr()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Am({params:e}){
-let t=B("schedules",Te),n=B("schedules/upcoming",ze*4),o=Nt(e),s=(t.data?.schedules??[]).filter(c=>ds(c.name,e.match)).sort((c,u)=>Number(zi(u)||u.paused)-Number(zi(c)||c.paused)),a=[{title:"Schedule",
+	</svg>`}function Rm({upcoming:e}){let t=e?[32,64].map(n=>`${Gs(e.from+n*e.step)} ${Br()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Lm({params:e}){
+let t=B("schedules",Te),n=B("schedules/upcoming",ze*4),o=Nt(e),s=(t.data?.schedules??[]).filter(c=>ps(c.name,e.match)).sort((c,u)=>Number(Ui(u)||u.paused)-Number(Ui(c)||c.paused)),a=[{title:"Schedule",
 cell:c=>l`<div class="with-badge">
 					<a class="row" href=${M("schedule",{name:c.name})}>${c.name}</a>
-					<${Pm} schedule=${c} />
+					<${Em} schedule=${c} />
 				</div>
-				<p class="arguments">${Mm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[u,m]=Om.get(c?.outcome??"")??[ce,"faint"];return l`<span class=${m}>${u}</span>
-			${c&&l`<p class="muted"><${ue} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${ue} at=${c.next_at} />`},{title:l`<${Rm} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${Nm} upcoming=${n.
-data} name=${c.name} />`},tt()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Em} schedule=${c} style="small" />`}],i=e.match?l`<${ee} title="No schedule has such a name">Try a shorter part of it.<//>`:
+				<p class="arguments">${Cm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[u,m]=Mm.get(c?.outcome??"")??[ce,"faint"];return l`<span class=${m}>${u}</span>
+			${c&&l`<p class="muted"><${ue} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${ue} at=${c.next_at} />`},{title:l`<${Rm} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${Am} upcoming=${n.
+data} name=${c.name} />`},tt()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Nm} schedule=${c} style="small" />`}],i=e.match?l`<${ee} title="No schedule has such a name">Try a shorter part of it.<//>`:
 l`<${ee} title="No schedules yet">
 			Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
 		<//>`;return l`<${$e} title="Schedules"><${Tt} label="Find a schedule" value=${e.match} /><//>
@@ -1793,19 +1795,19 @@ l`<${ee} title="No schedules yet">
 			${s.length>0&&l`
 				<${ve} label="Schedules" columns=${a} rows=${s.slice(o,o+it)}
 					id=${c=>c.name} />
-				<${Rt} from=${o} total=${s.length} />
+				<${At} from=${o} total=${s.length} />
 			`}
 		<//>
-		<${ji} params=${e} />`}function Lm({params:e}){let{name:t=""}=e,n=B("schedules",Te),o=B(ae("schedules",t,"history"),be*2),s=B(`${ae("schedules",t,"next")}?limit=5`,Te),r=B("schedules/upcoming",ze*4),
-a=ps(),i=n.data?.schedules.find(b=>b.name===t),c=i&&l`<${Pm} schedule=${i} />`,u=l`<${$e} title=${t} above=${["Schedules",M("schedules")]} badge=${c}>
-		${i&&l`<${Em} schedule=${i} />`}
-	<//>`;if(!i)return l`${u}<${te} of=${n.data?o:n} />`;let m=o.data?.runs,h=[["Rule",l`<code>${Mm(i)}</code>`],["Queue",l`<a href=${M("jobs",{queue:i.queue})}>${i.queue}</a>`],["Runs so far",C(i.fired)],
+		<${zi} params=${e} />`}function Fm({params:e}){let{name:t=""}=e,n=B("schedules",Te),o=B(ae("schedules",t,"history"),be*2),s=B(`${ae("schedules",t,"next")}?limit=5`,Te),r=B("schedules/upcoming",ze*4),
+a=ms(),i=n.data?.schedules.find(b=>b.name===t),c=i&&l`<${Em} schedule=${i} />`,u=l`<${$e} title=${t} above=${["Schedules",M("schedules")]} badge=${c}>
+		${i&&l`<${Nm} schedule=${i} />`}
+	<//>`;if(!i)return l`${u}<${te} of=${n.data?o:n} />`;let m=o.data?.runs,h=[["Rule",l`<code>${Cm(i)}</code>`],["Queue",l`<a href=${M("jobs",{queue:i.queue})}>${i.queue}</a>`],["Runs so far",C(i.fired)],
 ["Failed",i.failed>0&&C(i.failed)],["Failing since",i.failing_since&&Se(E(i.failing_since))],["Skipped",i.skipped>0&&`${C(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${C(i.missed)}\
 , the last ${Hn(i.last_missed_at)}: ${i.missed_reason}`]],d=s.data?.next.map(b=>[Se(E(b)),l`<${ue} at=${b} />`])??[];return l`${u}
 		${(i.refused||i.uncomputable)&&l`<${G} tone="bad">${he(i.refused||i.uncomputable)}<//>`}
 		${i.paused&&l`<${G} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
-		<${Tm} schedule=${i} />
-		${i.tasks>0&&l`<${ji} schedule=${t} params=${e} />`}
+		<${Om} schedule=${i} />
+		${i.tasks>0&&l`<${zi} schedule=${t} params=${e} />`}
 		<div class="job">
 			<${L} title="Runs">
 				${!m&&l`<${te} of=${o} />`}
@@ -1814,24 +1816,24 @@ a=ps(),i=n.data?.schedules.find(b=>b.name===t),c=i&&l`<${Pm} schedule=${i} />`,u
 				<//>`}
 				${!!m?.length&&l`<ol class="timeline">
 					${m.map((b,w)=>l`
-						<${J_} key=${b.job} run=${b} queue=${i.queue} nameOf=${a} open=${w===0} />
+						<${G_} key=${b.job} run=${b} queue=${i.queue} nameOf=${a} open=${w===0} />
 					`)}
 				</ol>`}
 			<//>
 			<div class="stack">
-				<${L} title="Details"><${Xt} rows=${h} /><//>
+				<${L} title="Details"><${Zt} rows=${h} /><//>
 				<${L} title="The next 24 hours">
 					<div class="inside">
-						<${Nm} upcoming=${r.data} name=${t} />
+						<${Am} upcoming=${r.data} name=${t} />
 						<${Rm} upcoming=${r.data} />
 					</div>
-					<${Xt} rows=${d} />
+					<${Zt} rows=${d} />
 					${s.data?.next.length===0&&l`<${ee} title="No further run">
 						${i.paused&&"Resume the schedule, and it runs again."}
 					<//>`}
 				<//>
 			</div>
-		</div>`}function J_({run:e,queue:t,open:n,nameOf:o}){let[s,r]=Om.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${se(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
+		</div>`}function G_({run:e,queue:t,open:n,nameOf:o}){let[s,r]=Mm.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${se(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
 attempts>1&&`at attempt ${e.attempts}`];return l`<li class="event-${r}">
 		<header>
 			<h3>
@@ -1840,13 +1842,13 @@ attempts>1&&`at attempt ${e.attempts}`];return l`<li class="event-${r}">
 			</h3>
 			${a&&l`<span class="muted">${Se(E(a))}</span>`}
 		</header>
-		${e.outcome!=="ok"&&l`<${Rn} text=${e.reason||e.cut_off} open=${n} />`}
-		<${bs} text=${e.output} open=${n} />
-	</li>`}var Ui=`pogod wanted ${location.pathname}`,G_=10*6e4;function Q_(e){Ao(t=>t.setItem(Ui,`${Date.now()} ${e}`))}function K_(){let[,e,t=""]=/^(\d+) (.*)$/.exec(Ao(n=>n.getItem(Ui))??"")??[];return Ao(n=>n.
-removeItem(Ui)),Date.now()-Number(e)<G_?t:""}function Fm({address:{view:e,params:t},onDone:n}){let[o,s]=W({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await tu(i),await n();let c=K_();
-e==="sign-in"&&Eo(t.view?`#/${t.view}`:c||M(""))}catch(c){s({busy:!1,refusal:he(rt(c).message)})}}Oe(()=>{e!=="sign-in"&&Q_(M(e,t))},[e,t]),Oe(()=>{e!=="sign-in"||!t.code||(Eo(M("sign-in",{view:t.view})),
+		${e.outcome!=="ok"&&l`<${An} text=${e.reason||e.cut_off} open=${n} />`}
+		<${_s} text=${e.output} open=${n} />
+	</li>`}var Vi=`pogod wanted ${location.pathname}`,Q_=10*6e4;function K_(e){Ro(t=>t.setItem(Vi,`${Date.now()} ${e}`))}function Y_(){let[,e,t=""]=/^(\d+) (.*)$/.exec(Ro(n=>n.getItem(Vi))??"")??[];return Ro(n=>n.
+removeItem(Vi)),Date.now()-Number(e)<Q_?t:""}function qm({address:{view:e,params:t},onDone:n}){let[o,s]=W({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await nu(i),await n();let c=Y_();
+e==="sign-in"&&Eo(t.view?`#/${t.view}`:c||M(""))}catch(c){s({busy:!1,refusal:he(rt(c).message)})}}Oe(()=>{e!=="sign-in"&&K_(M(e,t))},[e,t]),Oe(()=>{e!=="sign-in"||!t.code||(Eo(M("sign-in",{view:t.view})),
 r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData(i.target).get("token");o.busy||r({token:String(c).trim()})}return l`<main class="alone" aria-busy=${o.busy}>
-		<img src=${Oa} alt="" width="36" height="36" />
+		<img src=${Ma} alt="" width="36" height="36" />
 		<${$e} title="Sign in to pogod" />
 		<div role="alert">${o.refusal&&l`<${G} tone="bad">${o.refusal}<//>`}</div>
 		${Ge.tokens&&l`<form onSubmit=${a}>
@@ -1862,55 +1864,55 @@ r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData
 		${!Ge.tokens&&l`<p class="muted">
 			For a lasting way in, make a token with <code>pogod admin token</code>.
 		</p>`}
-		${Ir()&&!o.busy&&l`<p><a href=${M("")}>Go on as ${Ge.name}</a></p>`}
-	</main>`}var Xn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function Y_({view:e,params:t}){return new Map([["pages",Xn("since","route","match","order","from")],["jobs",Gf],["queues",Xn("match","order","from")],
+		${Wr()&&!o.busy&&l`<p><a href=${M("")}>Go on as ${Ge.name}</a></p>`}
+	</main>`}var Xn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function Z_({view:e,params:t}){return new Map([["pages",Xn("since","route","match","order","from")],["jobs",Qf],["queues",Xn("match","order","from")],
 ["names",Xn("match","order","from","range")],["name",Xn(t.name?"name":"queue","range")],["batches",Xn("match","from")],["schedules",Xn("match","from","task","tasks-from")],["workers",Xn("match","from",
-"supervisors-from","range")],["locks",Xn("prefix","from")],["channels",Xn("app","match")]]).get(e)}function Z_(e){let t=Y_(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);
+"supervisors-from","range")],["locks",Xn("prefix","from")],["channels",Xn("app","match")]]).get(e)}function X_(e){let t=Z_(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);
 for(let[o,s]of Object.entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s===
-"")return{name:o,why:"is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function qm({address:e,children:t}){let n=Z_(e);return n?l`<${$e} title="Not understood" />
+"")return{name:o,why:"is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Dm({address:e,children:t}){let n=X_(e);return n?l`<${$e} title="Not understood" />
 		<${L}><${ee} title="This address has a filter that is not understood">
 			<code><bdi>${n.name}</bdi></code> ${n.why}. Mend the address,${" "}
 			<a href=${we({[n.name]:""})}>leave this filter out</a>, or${" "}
 			<a href=${M("")}>begin at the overview</a>.
-		<//><//>`:t}var Vi=12;function Nl({queues:e}){return l`${e.slice(0,Vi).map(t=>l`<a class="tag" href=${M("queue",{name:t})}>${t}</a>`)}
-		${e.length>Vi&&l`<span class="muted">and ${q(e.length-Vi,"more queue")}</span>`}`}var X_=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?Wm(e):ce},{title:"State",style:"w7",cell:tw},{title:"Process",style:"\
-number w6 small muted",cell:({pid:e})=>e||ce},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?at(e):ce},{title:"Restarts",style:"number w6",cell:({restarts:e})=>C(e)}];function Dm({daemons:e=[]}){
+		<//><//>`:t}var Ji=12;function Al({queues:e}){return l`${e.slice(0,Ji).map(t=>l`<a class="tag" href=${M("queue",{name:t})}>${t}</a>`)}
+		${e.length>Ji&&l`<span class="muted">and ${q(e.length-Ji,"more queue")}</span>`}`}var ew=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?Bm(e):ce},{title:"State",style:"w7",cell:nw},{title:"Process",style:"\
+number w6 small muted",cell:({pid:e})=>e||ce},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?at(e):ce},{title:"Restarts",style:"number w6",cell:({restarts:e})=>C(e)}];function Im({daemons:e=[]}){
 return e.length>0&&l`<${L}>
-		<${ve} label="Daemons" columns=${X_} rows=${e}
+		<${ve} label="Daemons" columns=${ew} rows=${e}
 			id=${t=>t.name} />
-	<//>`}function Im({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${Un(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
-			<${ew} key="${t.id} ${s.name}" daemon=${s} where=${n} />
-		`)})}function ew({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${L}>
-		<${G} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${Wm(e)}<//>
-		${o&&l`<${Ro} label="Last output of ${n}${t}">${o}<//>`}
-	<//>`}function tw({state:e,failing:t}){return t?l`<${ie} tone="bad">Failing<//>`:e==="running"?l`<${ie} tone="good">Running<//>`:l`<${ie} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Wm({
-last_exit:e,last_exit_at:t}){return l`<${ue} at=${t} />: ${e}`}var Ls=e=>e.max_processes>e.processes;function Bm(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
-...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(Ls):[]}function Hm({scaling:e,range:t}){let n=B(le("history/processes",{range:t}),t==="hour"?Te*2:ze),{data:o}=n;return o?l`<div class="plots">
-		${e.map(s=>l`<${nw} key=${s.host} of=${s} history=${o} />`)}
-	</div>`:l`<div class="plots absent"><${te} of=${n} /></div>`}function nw({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=je(()=>{let i=s.hosts.find(({name:h})=>h===e);if(!i)return;
-let c=Li(i.processes,i.processes.length),u=i.processes.map((h,d)=>s.from+d*s.step).slice(c),m=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
+	<//>`}function Wm({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${Un(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
+			<${tw} key="${t.id} ${s.name}" daemon=${s} where=${n} />
+		`)})}function tw({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${L}>
+		<${G} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${Bm(e)}<//>
+		${o&&l`<${Ao} label="Last output of ${n}${t}">${o}<//>`}
+	<//>`}function nw({state:e,failing:t}){return t?l`<${ie} tone="bad">Failing<//>`:e==="running"?l`<${ie} tone="good">Running<//>`:l`<${ie} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Bm({
+last_exit:e,last_exit_at:t}){return l`<${ue} at=${t} />: ${e}`}var Fs=e=>e.max_processes>e.processes;function Hm(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
+...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(Fs):[]}function jm({scaling:e,range:t}){let n=B(le("history/processes",{range:t}),t==="hour"?Te*2:ze),{data:o}=n;return o?l`<div class="plots">
+		${e.map(s=>l`<${ow} key=${s.host} of=${s} history=${o} />`)}
+	</div>`:l`<div class="plots absent"><${te} of=${n} /></div>`}function ow({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=je(()=>{let i=s.hosts.find(({name:h})=>h===e);if(!i)return;
+let c=Fi(i.processes,i.processes.length),u=i.processes.map((h,d)=>s.from+d*s.step).slice(c),m=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
 busy.slice(c)},{label:"Least",colour:"faint",values:u.map(()=>n),dashed:!0},{label:"Most",colour:"faint",values:u.map(()=>o),dashed:!0}];return{times:u,lines:m}},[s,n,o]),a=i=>Number.isInteger(i)?String(
-i):"";return r&&l`<${Ln} ...${r} title=${t} marks=${s.marks} format=${nt} tick=${a} />`}function jm({heard_at:e,free_jobs_after:t}){if(!t)return"Its jobs wait until they time out, unless you free them.";let n=E(e)+t-lt();return n>0?`Its jobs are freed in ${Pe(Math.ceil(n))} at the earlie\
-st.`:`Its jobs are freed after ${Pe(t)} of silence.`}function zm({running:e,processes:t,max_processes:n}){let o=q(e.length,"process","processes");return n>t?`${o}, of ${t} to ${n}`:e.length===t?o:`${o}\
-, of ${t}`}function Ji({crashes:e,last_exit:t}){return`${q(e,"crash","crashes")}, ${e===1?"by":"the last by"} ${t}.`}var ow=new Map([["memory","memory is short"],["failures","its processes keep crashi\
-ng"]]),Um=e=>`Jobs wait, but no process is added: ${ow.get(e)??e}.`;function Vm({stopping:e,job:t},{silent:n}){return n?"Unknown":e?"Stopping":t?"Running":"Idle"}function Rl({silent:e,commands:t}){return e?
-"Silent":t.some(({failing:n})=>n)?"Failing":t.some(({held:n})=>n==="memory")?"Short of memory":void 0}var Al="supervisors-from",Qi=20,sw=1e3,Gi=5,[rw,lw]=[3,50];function Jm(e){let t=Nt({from:e[Al]}),[n,o]=W(!1),s=le("supervisors",{match:e.match,limit:Qi,offset:t||""}),r=B(n?"":s,be),a=de(!1);return a.
-current||=!!r.data?.total,r.problem?.status===404&&!a.current&&o(!0),{polled:r,from:t,seen:a.current}}function Gm({polled:e,from:t,seen:n,params:o,progressOf:s}){let{data:r,problem:a}=e;if(!r)return n&&
-a&&l`<${L} title="Supervisors"><${te} of=${e} /><//>`;if(r.total===0)return null;let i=r.total<=rw&&r.supervisors.flatMap(Qm).length<=lw;return l`<${L} title="Supervisors" aside=${C(r.total)}>
-		${r.total>Qi&&l`<${aw} match=${o.match} />`}
+i):"";return r&&l`<${Ln} ...${r} title=${t} marks=${s.marks} format=${nt} tick=${a} />`}function zm({heard_at:e,free_jobs_after:t}){if(!t)return"Its jobs wait until they time out, unless you free them.";let n=E(e)+t-lt();return n>0?`Its jobs are freed in ${Pe(Math.ceil(n))} at the earlie\
+st.`:`Its jobs are freed after ${Pe(t)} of silence.`}function Um({running:e,processes:t,max_processes:n}){let o=q(e.length,"process","processes");return n>t?`${o}, of ${t} to ${n}`:e.length===t?o:`${o}\
+, of ${t}`}function Gi({crashes:e,last_exit:t}){return`${q(e,"crash","crashes")}, ${e===1?"by":"the last by"} ${t}.`}var sw=new Map([["memory","memory is short"],["failures","its processes keep crashi\
+ng"]]),Vm=e=>`Jobs wait, but no process is added: ${sw.get(e)??e}.`;function Jm({stopping:e,job:t},{silent:n}){return n?"Unknown":e?"Stopping":t?"Running":"Idle"}function Rl({silent:e,commands:t}){return e?
+"Silent":t.some(({failing:n})=>n)?"Failing":t.some(({held:n})=>n==="memory")?"Short of memory":void 0}var Ll="supervisors-from",Ki=20,rw=1e3,Qi=5,[lw,aw]=[3,50];function Gm(e){let t=Nt({from:e[Ll]}),[n,o]=W(!1),s=le("supervisors",{match:e.match,limit:Ki,offset:t||""}),r=B(n?"":s,be),a=de(!1);return a.
+current||=!!r.data?.total,r.problem?.status===404&&!a.current&&o(!0),{polled:r,from:t,seen:a.current}}function Qm({polled:e,from:t,seen:n,params:o,progressOf:s}){let{data:r,problem:a}=e;if(!r)return n&&
+a&&l`<${L} title="Supervisors"><${te} of=${e} /><//>`;if(r.total===0)return null;let i=r.total<=lw&&r.supervisors.flatMap(Km).length<=aw;return l`<${L} title="Supervisors" aside=${C(r.total)}>
+		${r.total>Ki&&l`<${iw} match=${o.match} />`}
 		${r.supervisors.map(c=>l`
-			<${iw} key=${c.name} of=${c} open=${i}
+			<${cw} key=${c.name} of=${c} open=${i}
 				isAlone=${r.total===1} progressOf=${s} />
 		`)}
-		<${Rt} from=${t} total=${r.total} param=${Al} size=${Qi} />
-	<//>`}var Qm=({commands:e})=>e.flatMap(({running:t})=>t);function aw({match:e}){let{data:t}=B(le("supervisors",{match:e,limit:sw}),ze),n=t?.supervisors.filter(Rl)??[];return n.length>0&&l`<${G} tone="warn">
+		<${At} from=${t} total=${r.total} param=${Ll} size=${Ki} />
+	<//>`}var Km=({commands:e})=>e.flatMap(({running:t})=>t);function iw({match:e}){let{data:t}=B(le("supervisors",{match:e,limit:rw}),ze),n=t?.supervisors.filter(Rl)??[];return n.length>0&&l`<${G} tone="warn">
 		<b>${q(n.length,"supervisor needs","supervisors need")} attention.</b>
-		${n.slice(0,Gi).map(o=>l`<p>
+		${n.slice(0,Qi).map(o=>l`<p>
 			${Rl(o)}:${" "}
 			<a href=${M("workers",{match:o.name})}><bdi>${o.name}</bdi></a>
 		</p>`)}
-		${n.length>Gi&&l`<p>And ${C(n.length-Gi)} more.</p>`}
-	<//>`}function iw({of:e,open:t,isAlone:n,progressOf:o}){let[s,r]=W(t);Oe(()=>{n&&r(!0)},[n]);let{name:a,silent:i,commands:c}=e,u=Qm(e),m=Rl(e);return l`<details class="supervisor" open=${s} onToggle=${({
+		${n.length>Qi&&l`<p>And ${C(n.length-Qi)} more.</p>`}
+	<//>`}function cw({of:e,open:t,isAlone:n,progressOf:o}){let[s,r]=W(t);Oe(()=>{n&&r(!0)},[n]);let{name:a,silent:i,commands:c}=e,u=Km(e),m=Rl(e);return l`<details class="supervisor" open=${s} onToggle=${({
 currentTarget:d})=>r(d.open)}>
 		<summary>
 			<span class="aside">${u.filter(({job:d})=>d).length} of ${u.length} busy</span>
@@ -1919,104 +1921,104 @@ currentTarget:d})=>r(d.open)}>
 		</summary>
 		${s&&l`
 			${i&&l`<${G} tone="bad">
-				<b>No node has heard of it for ${at(e.heard_at)}.</b> ${jm(e)}
+				<b>No node has heard of it for ${at(e.heard_at)}.</b> ${zm(e)}
 			<//>`}
 			${c.length===0&&l`<p class="inside muted">
 				It is known only from its jobs, which are among those of the remote workers.
 			</p>`}
 			${c.map(d=>l`
-				<${cw} key=${d.name} command=${d} supervisor=${e} progressOf=${o} />
+				<${uw} key=${d.name} command=${d} supervisor=${e} progressOf=${o} />
 			`)}
 		`}
-	</details>`}function cw(e){let{name:t,queues:n,held:o,failing:s,crashes:r,running:a}=e.command;return l`<div class="command">
+	</details>`}function uw(e){let{name:t,queues:n,held:o,failing:s,crashes:r,running:a}=e.command;return l`<div class="command">
 		<header>
 			<h3><bdi>${t}</bdi></h3>
-			<div class="tags"><${Nl} queues=${n} /></div>
-			<span class="aside">${zm(e.command)}</span>
+			<div class="tags"><${Al} queues=${n} /></div>
+			<span class="aside">${Um(e.command)}</span>
 		</header>
 		${s&&l`<${G} tone="bad">
-			<b>It keeps crashing.</b> ${Ji(e.command)} The supervisor’s log says why.
+			<b>It keeps crashing.</b> ${Gi(e.command)} The supervisor’s log says why.
 		<//>`}
-		${o&&l`<${G} tone="warn">${Um(o)}<//>`}
-		${!s&&r>0&&l`<p class="inside muted">${Ji(e.command)}</p>`}
-		${a.length>0&&l`<${uw} ...${e} />`}
-	</div>`}function uw({command:e,supervisor:t,progressOf:n}){let o=[{title:"Process",style:"w7 muted",cell:({name:s,pid:r,started_at:a})=>l`<span title=${s}>${r}</span><p>up ${at(a)}</p>`},{title:"Stat\
-e",style:"w6",cell:s=>Vm(s,t)},{title:"Job",cell:s=>l`<${fw} process=${s} progressOf=${n} />`},{title:"Running",style:"number w7 small",cell:({job:s})=>s&&at(s.since)}];return l`<${ve} label="Processes of ${e.
+		${o&&l`<${G} tone="warn">${Vm(o)}<//>`}
+		${!s&&r>0&&l`<p class="inside muted">${Gi(e.command)}</p>`}
+		${a.length>0&&l`<${fw} ...${e} />`}
+	</div>`}function fw({command:e,supervisor:t,progressOf:n}){let o=[{title:"Process",style:"w7 muted",cell:({name:s,pid:r,started_at:a})=>l`<span title=${s}>${r}</span><p>up ${at(a)}</p>`},{title:"Stat\
+e",style:"w6",cell:s=>Jm(s,t)},{title:"Job",cell:s=>l`<${dw} process=${s} progressOf=${n} />`},{title:"Running",style:"number w7 small",cell:({job:s})=>s&&at(s.since)}];return l`<${ve} label="Processes of ${e.
 name} under ${t.name}" columns=${o}
-		rows=${e.running} id=${s=>s.name} />`}function fw({process:{job:e,job_count:t},progressOf:n}){return e&&l`<a href=${Qe(e)}>${e.name?l`<${ft} name=${e.name} />`:e.id}</a>
+		rows=${e.running} id=${s=>s.name} />`}function dw({process:{job:e,job_count:t},progressOf:n}){return e&&l`<a href=${Qe(e)}>${e.name?l`<${ft} name=${e.name} />`:e.id}</a>
 		<p class="muted">
 			of ${e.queue}${e.attempt>1&&`, attempt ${e.attempt}`}
 			${t>1&&`, and ${q(t-1,"more job")}`}
 		</p>
-		<${Nn} of=${n(e)} running />`}function Zm({params:e,overview:t}){let n=B("nodes",be),o=n.data?.nodes,s=Bm(o?.find(m=>m.self)?.report),r=Yr(t.jobs.reserved>0),a=Yn(e),i=Jm(e),c=Uo(t)>0||i.seen||!!e.match,u=c?o?.filter(m=>!dw(m)):o;
+		<${Nn} of=${n(e)} running />`}function Xm({params:e,overview:t}){let n=B("nodes",be),o=n.data?.nodes,s=Hm(o?.find(m=>m.self)?.report),r=Zr(t.jobs.reserved>0),a=Yn(e),i=Gm(e),c=Uo(t)>0||i.seen||!!e.match,u=c?o?.filter(m=>!pw(m)):o;
 return l`<${$e} title="Workers">
 			${c&&l`
-				<${Tt} label="Find a remote worker" page=${["from",Al]} value=${e.match} />
+				<${Tt} label="Find a remote worker" page=${["from",Ll]} value=${e.match} />
 			`}
 			${s.length>0&&l`<${Zn} range=${a} />`}
 		<//>
-		${o&&l`<${Im} nodes=${o} />`}
-		<${Gm} ...${i} params=${e} progressOf=${r} />
-		${c&&l`<${gm} params=${e} progressOf=${r} />`}
+		${o&&l`<${Wm} nodes=${o} />`}
+		<${Qm} ...${i} params=${e} progressOf=${r} />
+		${c&&l`<${bm} params=${e} progressOf=${r} />`}
 		${!o&&l`<${te} of=${n} />`}
 		${u?.map(m=>l`
 			${t.nodes.total>1&&l`<h2 class="part">${Un(m)}</h2>`}
-			${m.self&&s.length>0&&l`<${Hm} scaling=${s} range=${a} />`}
-			<${pw} key=${m.id} node=${m} withRemote=${c} progressOf=${r} />
-		`)}`}var dw=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function pw({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${G} tone=${e.up?"warn":"b\
+			${m.self&&s.length>0&&l`<${jm} scaling=${s} range=${a} />`}
+			<${mw} key=${m.id} node=${m} withRemote=${c} progressOf=${r} />
+		`)}`}var pw=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function mw({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${G} tone=${e.up?"warn":"b\
 ad"}>
 			${e.up?he(e.error):`Node ${Un(e)} is down.`}
-		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(Km),a=s.filter(c=>!Km(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
+		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(Ym),a=s.filter(c=>!Ym(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
 		${r.length===0&&!t&&l`<${L}>
 			<${ee} title="No workers here">
 				${o.web.mode?l`Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
 						and run <code>pogod config reload</code>. Or start a remote worker.`:l`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
 		<//>`}
-		<${Ym} workers=${r} progressOf=${n} />
-		<${bw} report=${o} />
-		<${Ym} workers=${a} progressOf=${n} />
-		<${Dm} daemons=${o.daemons} />
+		<${Zm} workers=${r} progressOf=${n} />
+		<${_w} report=${o} />
+		<${Zm} workers=${a} progressOf=${n} />
+		<${Im} daemons=${o.daemons} />
 		${i.length>0&&l`<${L} title="Runs of schedules, and other processes">
-			<${Xm} label="Other processes" list=${i} progressOf=${n} />
+			<${eh} label="Other processes" list=${i} progressOf=${n} />
 		<//>`}
-	`}var Km=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function Ym({workers:e,progressOf:t}){return l`<div class="workers">
-		${e.map(n=>l`<${hw} key=${n.name} worker=${n} progressOf=${t} />`)}
-	</div>`}var mw=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function Xm({label:e,list:t,progressOf:n}){return l`<${ve} label=${e} columns=${[{title:"\
+	`}var Ym=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function Zm({workers:e,progressOf:t}){return l`<div class="workers">
+		${e.map(n=>l`<${$w} key=${n.name} worker=${n} progressOf=${t} />`)}
+	</div>`}var hw=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function eh({label:e,list:t,progressOf:n}){return l`<${ve} label=${e} columns=${[{title:"\
 Process",style:"w6 muted",cell:({pid:r})=>r||ce},{title:"Job",style:"work",cell:({job:r,state:a})=>r?l`<div class="with-badge">
 					<a class="row" href=${Qe(r)}>
 						${r.name?l`<${ft} name=${r.name} />`:`${r.id} of ${r.queue}`}
 					</a>
 					${r.attempt>1&&l`<${ie} tone="warn">Attempt ${r.attempt}<//>`}
 				</div>
-				<${Nn} of=${n(r)} running />`:l`<span class="muted">${mw.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&at(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
+				<${Nn} of=${n(r)} running />`:l`<span class="muted">${hw.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&at(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
 l`<a aria-label="Stack of job ${r.id}"
-				href=${M("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function hw({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
-name,o=l`${n} ${e.stalled&&l`<${ie} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=Ls(e)?` \xB7 ${eh(e)} processes`:"";return l`<${L} title=${o} aside="${e.running} of ${s} busy${r}">
-		<div class="tags inside"><${$w} worker=${e} /></div>
-		<${Xm} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
+				href=${M("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function $w({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
+name,o=l`${n} ${e.stalled&&l`<${ie} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=Fs(e)?` \xB7 ${th(e)} processes`:"";return l`<${L} title=${o} aside="${e.running} of ${s} busy${r}">
+		<div class="tags inside"><${gw} worker=${e} /></div>
+		<${eh} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
 		${e.last_error&&l`
 			<footer class=${e.stalled?"stalled":"last-error"} title=${e.last_error}>
-				<p>Last error <${ue} at=${e.last_error_at} />: ${Zt(e.last_error)}</p>
+				<p>Last error <${ue} at=${e.last_error_at} />: ${Pn(e.last_error)}</p>
 			</footer>
 		`}
-	<//>`}function $w({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${M("schedule",{name:e})}>Its runs</a>`:
-l`<${Nl} queues=${n} />`}var eh=e=>Ls(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,gw=e=>Ls(e)?e.current_processes:e.processes;function bw({report:{web:e,pools:t}}){let n={...e,name:`Pag\
+	<//>`}function gw({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${M("schedule",{name:e})}>Its runs</a>`:
+l`<${Al} queues=${n} />`}var th=e=>Fs(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,bw=e=>Fs(e)?e.current_processes:e.processes;function _w({report:{web:e,pools:t}}){let n={...e,name:`Pag\
 es, in ${e.mode} mode`,running:e.busy,queued:e.waiting,done:e.requests,failed:e.failures??null},o=[...e.mode?[n]:[],...t.map(r=>({...r,name:`Pool ${r.name}`}))],s=[{title:"Pages and pools",cell:r=>r.name},
-{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${gw(r)}`},o.some(Ls)&&{title:"Processes",style:"number w7 small",cell:eh},{title:"Waiting",style:"number w6",cell:r=>C(r.queued)},{title:"Serv\
+{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${bw(r)}`},o.some(Fs)&&{title:"Processes",style:"number w7 small",cell:th},{title:"Waiting",style:"number w6",cell:r=>C(r.queued)},{title:"Serv\
 ed",style:"number w8 small",cell:r=>C(r.done)},{title:"Failed",style:"number w6 small",cell:({failed:r})=>r===null?ce:C(r)}];return o.length>0&&l`<${L}>
 		<${ve} label="Pages and pools" columns=${s} rows=${o}
 			id=${r=>r.name} />
-	<//>`}var _w=new Map([["",[Sm,""]],["pages",[cm,"pages","route"]],["queues",[Lp,"queues"]],["queue",[qp,"queues","name"]],["jobs",[Up,"jobs"]],["job",[Ff,"jobs","queue","id","step"]],["names",[nm,"names"]],
-["name",[om,"names","name","queue"]],["batches",[_u,"batches"]],["schedules",[Am,"schedules"]],["schedule",[Lm,"schedules","name"]],["scheduled-task",[ym,"schedules","id"]],["locks",[Qp,"locks"]],["wo\
-rkers",[Zm,"workers"]],["channels",[vu,"channels"]],["cluster",[wu,"cluster"]]]);function ww(){let e=ou(),[t,n]=W({}),o=de(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await _a()})}catch(r){
+	<//>`}var ww=new Map([["",[Tm,""]],["pages",[um,"pages","route"]],["queues",[Fp,"queues"]],["queue",[Dp,"queues","name"]],["jobs",[Vp,"jobs"]],["job",[qf,"jobs","queue","id","step"]],["names",[om,"names"]],
+["name",[sm,"names","name","queue"]],["batches",[wu,"batches"]],["schedules",[Lm,"schedules"]],["schedule",[Fm,"schedules","name"]],["scheduled-task",[vm,"schedules","id"]],["locks",[Kp,"locks"]],["wo\
+rkers",[Xm,"workers"]],["channels",[ku,"channels"]],["cluster",[yu,"cluster"]]]);function yw(){let e=su(),[t,n]=W({}),o=de(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await wa()})}catch(r){
 let a=rt(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Te)}o.current=!1}}return Oe(()=>{s(),Po.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
-data?!Ir()||e.view==="sign-in"?l`<${Fm} address=${e} onDone=${s} />`:l`<${yw} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${te} of=${t} /></main>`}function yw({address:e,
-onSignOut:t}){let{view:n,params:o}=e,s=B("overview",be),{data:r,problem:a}=s;Oe(()=>r&&ru(r.at),[r]),iu(),kw();let[i,c,...u]=_w.get(n)??[xw,"none"],m=JSON.stringify([n,u.map(w=>o[w])]),h=au(e,m),d=r&&
-!a&&!r.nodes.leader&&n!==""&&n!=="cluster",b=r?l`<${vw} key=${m}>
-			<${qm} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
+data?!Wr()||e.view==="sign-in"?l`<${qm} address=${e} onDone=${s} />`:l`<${vw} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${te} of=${t} /></main>`}function vw({address:e,
+onSignOut:t}){let{view:n,params:o}=e,s=B("overview",be),{data:r,problem:a}=s;Oe(()=>r&&lu(r.at),[r]),cu(),xw();let[i,c,...u]=ww.get(n)??[Sw,"none"],m=JSON.stringify([n,u.map(w=>o[w])]),h=iu(e,m),d=r&&
+!a&&!r.nodes.leader&&n!==""&&n!=="cluster",b=r?l`<${kw} key=${m}>
+			<${Dm} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
 		<//>`:l`<${te} of=${s} />`;return l`<button class="skip" onClick=${()=>h.current?.focus()}>Skip to the content</button>
-		<${hu} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
+		<${$u} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
 		<main ref=${h} tabindex="-1">
 			<div role="alert">
 				${r&&a&&l`<${G} tone="bad">
@@ -2028,10 +2030,10 @@ onSignOut:t}){let{view:n,params:o}=e,s=B("overview",be),{data:r,problem:a}=s;Oe(
 			</div>
 			${b}
 		</main>
-		<${pu} />`}function vw({children:e}){let[t]=Yc(n=>reportError(n));return t?l`<${G} tone="bad">
+		<${mu} />`}function kw({children:e}){let[t]=Zc(n=>reportError(n));return t?l`<${G} tone="bad">
 		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.
 		Otherwise this is a bug: ${String(t)}
-	<//>`:e}function kw(){Et(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
+	<//>`:e}function xw(){Et(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
 if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),io(M("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
-down",t)},[])}function xw(){return l`<${$e} title="Not found" />
-		<${L}><${ee} title="No view has this address">Begin at <a href=${M("")}>the overview</a>.<//><//>`}document.body.replaceChildren();Bc(l`<${ww} />`,document.body);
+down",t)},[])}function Sw(){return l`<${$e} title="Not found" />
+		<${L}><${ee} title="No view has this address">Begin at <a href=${M("")}>the overview</a>.<//><//>`}document.body.replaceChildren();Hc(l`<${yw} />`,document.body);
