@@ -64,7 +64,10 @@ func durationList(text string) (_ string, err error) {
 // flagError words an error of pflag for the user.
 func flagError(cmd *cobra.Command, err error) error {
 	if words := cmd.Flags().Args(); cmd.HasSubCommands() && len(words) > 0 {
-		return cmd.ValidateArgs(words) // in "pogod logs -f", the command is wrong, and not its flag
+		// In "pogod logs -f", the command is wrong, and not its flag.
+		if unknown := cmd.ValidateArgs(words); errors.Is(unknown, console.ErrUsage) {
+			return unknown
+		}
 	}
 
 	wrong, ok := errors.AsType[*pflag.InvalidValueError](err)

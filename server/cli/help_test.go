@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"errors"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/spf13/cobra"
 
 	"pogod/server/cli/console"
 )
@@ -84,5 +87,22 @@ func TestVersionFlag(t *testing.T) {
 	_, want, _ := run(Deps{Version: "0.1.0"}, "version")
 	if code, out, errs := run(Deps{Version: "0.1.0"}, "--version"); code != ExitDone || out != want || want == "" {
 		t.Errorf("%d %s%s", code, out, errs)
+	}
+}
+
+func TestAWrongFlagAfterAWordIsAnError(t *testing.T) {
+	t.Parallel()
+	root := newProgram(Deps{}).root()
+	root.InitDefaultCompletionCmd()
+
+	for all := []*cobra.Command{root}; len(all) > 0; all = append(all[1:], all[0].Commands()...) {
+		cmd := all[0]
+		if !cmd.HasSubCommands() {
+			continue
+		}
+		err := cmd.Flags().Parse([]string{"word", "--no-such-flag"})
+		if err = flagError(cmd, err); !errors.Is(err, console.ErrUsage) {
+			t.Errorf("%s word --no-such-flag: %v", cmd.CommandPath(), err)
+		}
 	}
 }
