@@ -70,9 +70,11 @@ func (s *Searcher) readReasons(ctx context.Context, of Query) (Reasons, error) {
 
 // groups adds up the kinds that a query selects.
 func (t *tally) groups(of *Query) Reasons {
-	everything := of.Queue == "" && of.takesAll()
-	if everything && t.all != nil {
-		return *t.all
+	rest := *of
+	rest.DeadLetter = 0
+	everything := of.Queue == "" && rest.takesAll()
+	if known := t.all[of.DeadLetter]; everything && known != nil {
+		return *known
 	}
 
 	groups := grouping{}
@@ -89,7 +91,7 @@ func (t *tally) groups(of *Query) Reasons {
 
 	r := groups.reasons()
 	if everything {
-		t.all = new(r)
+		t.all[of.DeadLetter] = new(r)
 	}
 	return r
 }

@@ -35,9 +35,10 @@ type tally struct {
 
 	mu     sync.Mutex // guards the rest; held for one slice
 	queues map[uint32]*queueTally
-	jobs   int      // counted in all queues
-	kinds  int      // likewise
-	all    *Reasons // of all queues and names; nil: not grouped since the last slice
+	jobs   int // counted in all queues
+	kinds  int // likewise
+
+	all [Without + 1]*Reasons // of all queues and names, by Query.DeadLetter; nil: not grouped since the last slice
 
 	at       time.Time
 	seen     failures // when the last slice began
@@ -100,7 +101,7 @@ func (t *tally) recount() error {
 
 	t.seen = now
 	t.at = t.clock.Now()
-	t.all = nil
+	clear(t.all[:])
 	took, err := t.countSlice()
 	t.worked, t.credit = t.clock.Mono(), credit-took
 	if !t.limited {

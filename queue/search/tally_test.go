@@ -146,3 +146,29 @@ func TestReasonsBeyondTheLargestAreOther(t *testing.T) {
 		t.Error(len(r.Groups), r.Other)
 	}
 }
+
+// The dashboard asks without dead letters, so that answer must be shared as the one for all jobs is.
+func TestReasonsOfAllQueuesAreGroupedOnce(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.addFailed("x", "a", "declined")
+	n.reasons("", "")
+
+	groups := func(deadLetter search.Trait) []search.Reason {
+		r, err := n.Reasons(t.Context(), search.Query{DeadLetter: deadLetter})
+		n.OK(err)
+		return r.Groups
+	}
+	if first, again := groups(search.Without), groups(search.Without); &first[0] != &again[0] {
+		t.Error("the reasons were grouped again")
+	}
+	if got := groups(search.With); len(got) > 0 {
+		t.Errorf("dead letters have the reasons %+v", got)
+	}
+
+	n.addFailed("x", "b", "timed out")
+	n.reasons("", "")
+	if got := groups(search.Without); len(got) != 2 {
+		t.Errorf("after another failure, the reasons are %+v", got)
+	}
+}
