@@ -24,7 +24,8 @@ const closureScheme = "laravel-serializable-closure://";
 const phpFile = String.raw`(?:/|[A-Z]:\\|phar://)(?=[^\n]*(?:\.php\b|\.phtml|/artisan:|/console:))[^\n]*`;
 const location = new RegExp(String.raw`^(.*)(?: in |\n)(${phpFile}|${closureScheme}.*):(\d+)$`, "s");
 const naming = new RegExp(`^(${className}(?:@anonymous)?)(?:: (.*))?$`, "s");
-const next = new RegExp(`\n\nNext (?=${className})`);
+const separator = "\n\nNext ";
+const next = new RegExp(`${separator}(?=${className})`);
 
 /**
  * @param {string} text a reason
@@ -33,7 +34,7 @@ const next = new RegExp(`\n\nNext (?=${className})`);
 export function readTrace(text) {
 	// The reason of a child repeats its last exception at the beginning.
 	const whole = text.replace(/^Laravel: (?:.*?\nCaused by these, from the first on:\n)?/s, "");
-	const blocks = whole.replace(anonymous, "@anonymous").trimEnd().split(next);
+	const blocks = blocksOf(whole.replace(anonymous, "@anonymous").trimEnd());
 	const chain = blocks.reverse().flatMap(readBlock);
 	if (!chain.some(({ frames }) => frames.length > 0)) return undefined;
 
@@ -51,6 +52,23 @@ export function readTrace(text) {
 			})),
 		})),
 	};
+}
+
+/**
+ * Parts a chain of exceptions. A "Next" before the place of an exception is a word of its message.
+ * @param {string} text
+ * @returns {string[]} the first exception first
+ */
+function blocksOf(text) {
+	/** @type {string[][]} */
+	const blocks = [];
+	let hasPlace = true;
+	for (const part of text.split(next)) {
+		if (hasPlace) blocks.push([]);
+		blocks[blocks.length - 1].push(part);
+		hasPlace = /:\d+$|^Stack trace:|^#\d+ /m.test(part);
+	}
+	return blocks.map((parts) => parts.join(separator));
 }
 
 /**

@@ -176,3 +176,13 @@ test("a text that is made to be slow is read at once", () => {
 	}
 	assert.ok(performance.now() - began < 2000);
 });
+
+test("a message with a paragraph that begins with Next is one exception", () => {
+	const message = "The card was declined.\n\nNext steps: ask the bank";
+	const text = thrownIn("/srv/app/Pay.php").replace("no", message);
+	assert.deepEqual(
+		readTrace(text).chain.map((thrown) => [thrown.name, thrown.message]),
+		[["Error", message]],
+	);
+	assert.deepEqual(namesOf(`${text}\n\nNext Type${text}`), ["TypeError", "Error"]);
+});
