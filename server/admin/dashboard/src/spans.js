@@ -66,9 +66,9 @@ export function spansOf(job, now) {
 		unfinished.push({ key: "running", kind: "running", name: "", from, to: Math.max(from, now), open: true });
 	}
 
-	return [...spans.map((span) => ({ ...span, open: span.open && !job.ended_at })), ...unfinished].sort(
-		(a, b) => a.from - b.from,
-	);
+	return [...spans.map((span) => ({ ...span, open: span.open && !job.ended_at })), ...unfinished]
+		.map((span) => ({ ...span, to: Math.max(span.from, span.to) })) // the clock may have been set back
+		.sort((a, b) => a.from - b.from);
 }
 
 /** @param {Api.Attempt} attempt @returns {boolean} */

@@ -64,3 +64,9 @@ test("of 1,000 steps, the longest and the failed are not folded", () => {
 	assert.ok(folds.length <= 16);
 	assert.ok([40, 617].every((i) => folds.some((fold) => fold.length === 1 && fold[0] === spans[i])));
 });
+
+test("nothing ends before it begins, although the clock was set back", () => {
+	const steps = [step("a", 12), wait("children", "parts", 40, 35), wait("sleep", "nap", 60, 50)];
+	const history = [attempt("postponed", 10, 12), attempt("crashed", 80, 70)];
+	assert.deepEqual(drawn(job(steps, history)), ["a 10-12", "parts 40-40", "nap 60-60", "broken 80-80"]);
+});
