@@ -25,9 +25,11 @@ export async function lists(visit, { views: [{ view: overview }], screenshots })
 	}
 
 	await visit.page.setViewportSize({ width: 390, height: 900 });
-	for (const check of [oneHasMovedOn, deleteThePage, noticesAreSpared, waitsAreSpared, menuIsShort, nodeIsOlder]) {
+	for (const check of [answerIsLost, oneHasMovedOn, deleteThePage, noticesAreSpared, waitsAreSpared]) {
 		await check(visit, answers);
 	}
+	await menuIsShort(visit);
+	await nodeIsOlder(visit);
 }
 
 async function whatRanJustNow({ page }, answers) {
@@ -79,6 +81,21 @@ async function retryTheseThree({ page }, answers) {
 	await button(page, "Retry 3 jobs").click();
 	await page.getByRole("status").getByText("Retried 3 jobs.").waitFor();
 	await page.getByRole("group", { name: "Selected jobs" }).waitFor({ state: "detached" });
+}
+
+/** A load balancer gives up on the first request. The jobs that were not tried keep their ticks. */
+async function answerIsLost(visit) {
+	const { page } = visit;
+	await visit.open("#/jobs?state=failed");
+	await tick(page, 3);
+	visit.expectedStatus = 504;
+	await page.route("**/api/v1/jobs/retry", (route) => route.fulfill({ status: 504, body: "Late" }), { times: 1 });
+
+	await button(page, "Retry 3 jobs").click();
+	await dialogOf(page).getByText("It ended before the other 2 jobs.").waitFor();
+	await button(dialogOf(page), "Close").click();
+	await button(page, "Retry 2 jobs").waitFor();
+	await button(page, "Clear").click();
 }
 
 /** Somebody else retries one of two selected jobs. Its new job must not be touched. */

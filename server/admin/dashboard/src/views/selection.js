@@ -100,7 +100,7 @@ export function SelectionBar({ selection: { chosen, choose } }) {
 	const failed = chosen.filter((job) => job.state === "failed");
 	/** @param {Deed} deed @param {Api.FoundJob[]} jobs @returns {void} */
 	const open = (deed, jobs) => openDialog((close) => html`
-		<${Change} deed=${deed} jobs=${jobs} onEnd=${() => choose([])} close=${close} />
+		<${Change} deed=${deed} jobs=${jobs} onEnd=${choose} close=${close} />
 	`);
 
 	return html`<div class="selection" role="group" aria-label="Selected jobs">
@@ -139,8 +139,15 @@ async function changeOne(deed, { queue, id, state }) {
 }
 
 /**
+ * The jobs of a batch have one time, so the numbers in their ids decide.
+ * @param {Api.FoundJob[]} jobs
+ * @returns {Api.FoundJob[]}
+ */
+export const oldestFirst = (jobs) => jobs.toSorted((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
+
+/**
  * Changes the jobs one by one, the oldest first. It stays open only to say which were not changed.
- * @param {{deed: Deed, jobs: Api.FoundJob[], onEnd: () => void, close: () => void}} props
+ * @param {{deed: Deed, jobs: Api.FoundJob[], onEnd: (untried: Api.FoundJob[]) => void, close: () => void}} props
  * @returns {Drawn}
  */
 function Change({ deed, jobs, onEnd, close }) {
@@ -152,7 +159,8 @@ function Change({ deed, jobs, onEnd, close }) {
 	/** @returns {Promise<void>} */
 	async function act() {
 		let now = { done, misses };
-		for (const job of jobs.toSorted((a, b) => Date.parse(a.pushed_at) - Date.parse(b.pushed_at))) {
+		const ordered = oldestFirst(jobs);
+		for (const job of ordered) {
 			if (dialog.halted || dialog.closed) break;
 
 			const { why, givesUp } = await changeOne(deed, job);
@@ -161,7 +169,8 @@ function Change({ deed, jobs, onEnd, close }) {
 			if (givesUp) break;
 		}
 
-		onEnd();
+		// Once the dialog is closed, the list may be another one.
+		onEnd(dialog.closed ? [] : ordered.slice(now.done + now.misses.length));
 		changed();
 		const whole = now.done === jobs.length;
 		if (!whole && !dialog.closed) return setPhase("ended");
