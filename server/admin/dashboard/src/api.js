@@ -117,19 +117,20 @@ async function request(method, path, init) {
 		if (session.csrf_token) headers.set("X-CSRF-TOKEN", session.csrf_token);
 	}
 
+	const doubt = method === "GET" ? "" : " The change may have been made: look before you try again.";
 	let response;
 	try {
 		response = await fetch(new URL(path, root), { ...init, method, headers });
 	} catch {
-		const doubt = method === "GET" ? "" : " The change may have been made: look before you try again.";
 		throw new Problem(0, `The node does not answer.${doubt}`);
 	}
 
 	const doc = await response.json().catch(() => undefined);
 	if (response.ok && (doc !== undefined || response.status === 204)) return doc;
 	if ([401, 403].includes(response.status) && path !== "session") events.dispatchEvent(new Event("refused"));
-	const detail = doc?.detail ?? doc?.message ?? `The answer (${response.status}) is not one of pogod's.`;
-	throw new Problem(response.status, detail, doc?.count);
+	// A proxy that has given up may have passed the request on.
+	const foreign = `The answer (${response.status}) is not one of pogod's.${response.status >= 500 ? doubt : ""}`;
+	throw new Problem(response.status, doc?.detail ?? doc?.message ?? foreign, doc?.count);
 }
 
 /**

@@ -22,3 +22,10 @@ test("reads ask tracers not to sample them, and changes do not", async (t) => {
 	assert.notDeepEqual(second, first);
 	assert.deepEqual(change, [null, null]);
 });
+
+test("a proxy's own error leaves a change in doubt, but not a read", async (t) => {
+	t.mock.method(globalThis, "fetch", async () => new Response("<h1>Gateway Time-out</h1>", { status: 504 }));
+
+	await assert.rejects(send("POST", "jobs/retry"), /The change may have been made/);
+	await assert.rejects(get("status"), /is not one of pogod's\.$/);
+});

@@ -65,12 +65,12 @@ const remove = {
 	verb: "Delete",
 	doing: "Deleting",
 	done: "Deleted",
-	effect: "This cannot be undone. Their open children are cancelled.",
+	effect: "This cannot be undone. Their unfinished children are cancelled.",
 	danger: true,
 };
 
 /** @type {Deed} */
-const forget = { ...remove, effect: "This cannot be undone. Their open children go on." };
+const forget = { ...remove, effect: "This cannot be undone. Their unfinished children go on." };
 
 /** @type {Deed} */
 const stop = {
@@ -78,7 +78,7 @@ const stop = {
 	verb: "Stop",
 	doing: "Stopping",
 	done: "Stopped",
-	effect: `They are interrupted, and not tried again. Their open children are cancelled. ${stopsLate}`,
+	effect: `They are interrupted, and not tried again. Their unfinished children are cancelled. ${stopsLate}`,
 };
 
 /** @type {Map<unknown, Deed[]>} */
@@ -253,7 +253,7 @@ function Question({ deed, filter, reason, option, close }) {
 	const leftOut = done < matched ? `The other ${plural(matched - done, "job")} had changed meanwhile${orElse}.` : "";
 	const text = {
 		counting: `${jobs} so far.`,
-		asking: matched ? `${deed.effect} Jobs that come after this count are left alone.` : "",
+		asking: matched ? `${deed.effect} Jobs that arrive from now on are left alone.` : "",
 		acting: `${plural(done, "job")} so far. It goes on while this stays open.`,
 		ended: stopped ? `It ended before all ${jobs} were done.` : leftOut,
 	}[phase];

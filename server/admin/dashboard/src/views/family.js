@@ -30,7 +30,7 @@ const states = {
 
 /** @param {{parent: Api.Parent}} props @returns {Drawn} */
 export function ChildOf({ parent: { queue, id, step, key } }) {
-	return html`Child of <a href=${to("job", { queue, id, step })}>job ${id}</a> as <${StepName} name=${key} />`;
+	return html`Child of <a href=${to("job", { queue, id, step })}>job ${id}</a>, with the key <${StepName} name=${key} />`;
 }
 
 /** @param {{of: Api.Family}} props @returns {Drawn} */

@@ -24,8 +24,8 @@ const isInstant = (text) => /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(
  * @returns {string}
  */
 export function timeText(text) {
-	if (text.trim().toLowerCase() === "reload") return "this reload";
-	if (text.trim().toLowerCase() === "previous-reload") return "the reload before this one";
+	if (text.trim().toLowerCase() === "reload") return "PHP's last reload";
+	if (text.trim().toLowerCase() === "previous-reload") return "PHP's reload before the last";
 	if (isInstant(text)) return moment(unix(text));
 	if (/^\d{4}[-/]/.test(text)) return /(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(text) ? text : `${text} UTC`;
 	return /^[\d.]+$/.test(text) ? `${text} s ago` : `${text} ago`;
@@ -33,7 +33,7 @@ export function timeText(text) {
 
 const choices = [
 	["", "Any time"],
-	["reload", "Since this reload"],
+	["reload", "Since PHP reloaded"],
 	["1h", "1 hour"],
 	["24h", "24 hours"],
 ];

@@ -90,7 +90,7 @@ const remove = {
 	doing: "Deleting",
 	done: "Deleted",
 	skipped: "It has changed meanwhile.",
-	warning: "This cannot be undone. The open children of a ready or delayed job are cancelled.",
+	warning: "This cannot be undone. The unfinished children of a ready or delayed job are cancelled.",
 };
 
 /** @param {{selection: Selection}} props @returns {Drawn} */
