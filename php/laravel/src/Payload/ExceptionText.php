@@ -79,7 +79,10 @@ final class ExceptionText
             return mb_strcut($headline, 0, $bytes, 'UTF-8');
         }
 
-        $end = self::CUT . mb_strcut($headline, -intdiv($bytes, 3), null, 'UTF-8');
+        // Half a path names no file, so the whole place stays if it leaves a third to the class and the message.
+        $place = strlen($headline) - (int) strrpos($headline, ' in /');
+        $kept = max(intdiv($bytes, 3), $place <= intdiv($bytes * 2, 3) ? $place : 0);
+        $end = self::CUT . mb_strcut($headline, -$kept, null, 'UTF-8');
 
         return mb_strcut($headline, 0, $bytes - strlen($end), 'UTF-8') . $end;
     }
