@@ -27,15 +27,20 @@ const naming = new RegExp(`^(${className}(?:@anonymous)?)(?:: (.*))?$`, "s");
 const separator = "\n\nNext ";
 const next = new RegExp(`${separator}(?=${className})`);
 
+/** A text that begins with what is surely a class, and not just a word before a colon. */
+const classFirst = /^(?:\w+\\|\w*(?:Exception|Error)(?:@anonymous|:| in ))/;
+
 /**
  * @param {string} text a reason
  * @returns {Trace | undefined} nothing if it names no place in PHP
  */
 export function readTrace(text) {
 	// The reason of a child repeats its last exception at the beginning.
-	const whole = text.replace(/^Laravel: (?:.*?\nCaused by these, from the first on:\n)?/s, "");
-	const blocks = blocksOf(whole.replace(anonymous, "@anonymous").trimEnd());
-	const chain = blocks.reverse().flatMap(readBlock);
+	const whole = text.replace(anonymous, "@anonymous");
+	const [before = "", head] = /^Laravel: (?:(.*?)\nCaused by these, from the first on:\n)?/s.exec(whole) ?? [];
+	const chain = blocksOf(whole.slice(before.length).trimEnd()).reverse().flatMap(readBlock);
+	const last = head && readHeadline(head);
+	if (last && last.name !== chain[0].name) chain.unshift({ ...last, cut: true });
 	if (!chain.some(({ frames }) => frames.length > 0)) return undefined;
 
 	const { root, isOwn, shorten } = sourcesOf(chain.map(({ frames }) => frames));
@@ -55,7 +60,8 @@ export function readTrace(text) {
 }
 
 /**
- * Parts a chain of exceptions. A "Next" before the place of an exception is a word of its message.
+ * Parts a chain of exceptions. A "Next" before the place of an exception is a word of its message, unless a class
+ * follows: the place may have been cut off.
  * @param {string} text
  * @returns {string[]} the first exception first
  */
@@ -64,9 +70,9 @@ function blocksOf(text) {
 	const blocks = [];
 	let hasPlace = true;
 	for (const part of text.split(next)) {
-		if (hasPlace) blocks.push([]);
+		if (hasPlace || classFirst.test(part)) blocks.push([]);
 		blocks[blocks.length - 1].push(part);
-		hasPlace = /:\d+$|^Stack trace:|^#\d+ /m.test(part);
+		hasPlace = /\nStack trace:|:\d+\n#0 |\.php:\d+$/.test(part) || location.test(part);
 	}
 	return blocks.map((parts) => parts.join(separator));
 }
@@ -77,15 +83,20 @@ function blocksOf(text) {
  * @returns {Thrown<Place>[]}
  */
 function readBlock(block) {
-	const [above, ...calls] = block.replace(/\nStack trace:(?=\n|$)/, "").split(/\n#\d+ /);
+	const traceAt = block.search(/\nStack trace:(?=\n|$)|(?<=:\d+)\n#0 /);
+	const above = traceAt < 0 ? block : block.slice(0, traceAt);
+	const [, ...calls] = block.slice(above.length).split(/\n#\d+ /);
 	const headlines = above.replace(/(?<=:\d+)\n(?:S[a-z ]*|#\d*|\n[Next]*)(?:\.\.\.)?$/, "").split("\nCaused by ");
 	const [thrown, ...causes] = headlines.map(readHeadline);
-	if (thrown.frames.length === 0) return [readHeadline(block)];
+	// A shortened headline may have lost its place. Its calls count only if they are PHP's.
+	if (thrown.frames.length === 0 && !calls.some((call) => /\.php\(\d+\): /.test(call))) {
+		return [{ ...readHeadline(above), cut: calls.length > 0 }];
+	}
 
 	// PHP lists each call with the place from which it was made. That place is within the function of the next call.
 	const { frames } = thrown;
 	for (const call of calls) {
-		const inner = frames[frames.length - 1];
+		const inner = frames.at(-1) ?? { file: "", line: 0, within: "" };
 		if (call.startsWith("{main}")) {
 			inner.within ||= "{main}";
 			return [{ ...thrown, frames: frames.map(inClosure) }, ...causes];
@@ -106,7 +117,10 @@ function readBlock(block) {
 
 /** @param {string} headline @returns {Thrown<Place>} */
 function readHeadline(headline) {
-	const [, said = headline, file, line] = location.exec(headline) ?? [];
+	const found = location.exec(headline);
+	// Across a cut in the middle, a path of the message would join the end of the file's.
+	const isJoined = found?.[2].includes("...") && !found[2].startsWith(closureScheme);
+	const [, said = headline, file, line] = (!isJoined && found) || [];
 	const [, name = "", message = name ? "" : said] = naming.exec(said) ?? [];
 	return { name, message, frames: file ? [{ file, line: Number(line), within: "" }] : [], cut: false };
 }
@@ -166,9 +180,14 @@ const printed = new RegExp(
 export function partException(output) {
 	const starts = [...output.matchAll(printed)];
 	// A line of the job's own log can look like a headline, so the one nearest to the first trace counts.
+	// So can a line of a message, such as PostgreSQL's "DETAIL: ...", so a sure class goes first.
 	const traceAt = output.indexOf("\nStack trace:\n#0 ", starts[0]?.index);
 	const before = starts.filter(({ index }) => index < traceAt);
-	const start = before.find(([mark]) => mark) ?? before.at(-1);
+	const marked = before.find(([mark]) => mark);
+	const sure = before.findLast(
+		({ index }) => index < (marked?.index ?? traceAt) && classFirst.test(output.slice(index)),
+	);
+	const start = marked && marked[0] !== "Next " ? marked : (sure ?? marked ?? before.at(-1));
 	if (!start) return { output, exception: "" };
 
 	return { output: output.slice(0, start.index), exception: output.slice(start.index + start[0].length) };

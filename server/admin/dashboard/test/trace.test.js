@@ -97,7 +97,8 @@ test("other forms of a place are read", () => {
 		"app/C.php:2 e()",
 	);
 
-	const child = `Laravel: A: b in /c.php:1\nCaused by these, from the first on:\n${kept("laravel-query").slice(9)}`;
+	const head = "Laravel: Illuminate\\Database\\QueryException: b in /c.php:1";
+	const child = `${head}\nCaused by these, from the first on:\n${kept("laravel-query").slice(9)}`;
 	assert.deepEqual(namesOf(child), ["QueryException", "PDOException"]);
 });
 
@@ -185,4 +186,62 @@ test("a message with a paragraph that begins with Next is one exception", () => 
 		[["Error", message]],
 	);
 	assert.deepEqual(namesOf(`${text}\n\nNext Type${text}`), ["TypeError", "Error"]);
+});
+
+test("a list or a time in a message does not make its Next an exception", () => {
+	for (const message of ["steps:\n#1 cut\n\nNext time", "Closed at 12:30\n\nNext steps: wait"]) {
+		const { chain } = readTrace(thrownIn("/a/b.php").replace("no", message));
+		assert.deepEqual(
+			chain.map((thrown) => [thrown.name, thrown.message, thrown.frames.length]),
+			[["Error", message, 1]],
+		);
+	}
+});
+
+const connection = "/srv/shop/vendor/laravel/framework/src/Illuminate/Database/Connection.php";
+const queryClass = "Illuminate\\Database\\QueryException";
+const queryHeadline = `${queryClass}: no table in /srv/shop/db.sqlite (SQL: select 1) in ${connection}:857`;
+const queryCalls = `\nStack trace:\n#0 /srv/shop/app/Pay.php(5): A->b()\n#1 /srv/shop/vendor/lara...`;
+const wrapper = thrownIn("/srv/shop/app/Job.php");
+
+test("a headline may be cut at its end or in its middle, with or without its trace", () => {
+	const headlines = [];
+	for (let end = queryClass.length + 2; end < queryHeadline.length; end++) {
+		const start = queryHeadline.slice(0, end);
+		headlines.push(start);
+		for (let from = end + 1; from < queryHeadline.length; from += 7) {
+			headlines.push(`${start}...${queryHeadline.slice(from)}`);
+		}
+	}
+
+	for (const text of headlines.flatMap((headline) => [headline, headline + queryCalls])) {
+		const { chain } = readTrace(`${text}\n\nNext ${text}\n\nNext ${wrapper}`);
+		assert.deepEqual(
+			chain.map(({ name }) => name),
+			["Error", queryClass, queryClass],
+			text,
+		);
+		for (const { message, frames } of chain) {
+			assert.doesNotMatch(message, /Stack trace:|#\d/, text);
+			assert.ok(!frames.some(({ file }) => file.includes("...")), text);
+		}
+		if (text.endsWith(queryCalls)) assert.match(chain[1].frames.at(-1).file, /Pay\.php$/, text);
+	}
+});
+
+test("a child's reason has its last exception first, wherever the node cuts it", () => {
+	const head = "Laravel: Error: no in /srv/shop/app/Job.php:1\nCaused by these, from the first on:\n";
+	const text = `${head}${queryHeadline}${queryCalls}\n\nNext ${wrapper}`;
+	for (let end = head.length + 1; end <= text.length; end++) {
+		const { chain } = readTrace(text.slice(0, end));
+		assert.equal(chain[0].name, "Error", `up to ${end}`);
+		for (const { message } of chain) assert.doesNotMatch(message, /Stack trace:|#\d/, `up to ${end}`);
+	}
+});
+
+test("a line of a message is not taken for the beginning of an exception", () => {
+	for (const line of ["DETAIL:  Key (id)=(1) exists.", "\nNext steps: wait"]) {
+		const text = thrownIn("/a/b.php").replace("Error: no", `PDOException: duplicate key\n${line}`);
+		assert.deepEqual(partException(`Note: saving\n${text}`), { output: "Note: saving\n", exception: text });
+	}
 });
