@@ -129,8 +129,9 @@ async function request(method, path, init) {
 	if (response.ok && (doc !== undefined || response.status === 204)) return doc;
 	if ([401, 403].includes(response.status) && path !== "session") events.dispatchEvent(new Event("refused"));
 	// A proxy that has given up may have passed the request on.
-	const foreign = `The answer (${response.status}) is not one of pogod's.${response.status >= 500 ? doubt : ""}`;
-	throw new Problem(response.status, doc?.detail ?? doc?.message ?? foreign, doc?.count);
+	const said = doc?.message ?? `The answer (${response.status}) is not one of pogod's.`;
+	const foreign = doubt && response.status >= 500 ? `${String(said).replace(/\.$/, "")}.${doubt}` : said;
+	throw new Problem(response.status, doc?.detail ?? foreign, doc?.count);
 }
 
 /**

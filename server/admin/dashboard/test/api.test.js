@@ -29,3 +29,13 @@ test("a proxy's own error leaves a change in doubt, but not a read", async (t) =
 	await assert.rejects(send("POST", "jobs/retry"), /The change may have been made/);
 	await assert.rejects(get("status"), /is not one of pogod's\.$/);
 });
+
+test("a gateway's error in JSON leaves a change in doubt, but the node's own does not", async (t) => {
+	let doc = { message: "Endpoint request timed out" };
+	t.mock.method(globalThis, "fetch", async () => Response.json(doc, { status: 504 }));
+	await assert.rejects(send("POST", "jobs/retry"), /timed out\. The change may have been made/);
+	await assert.rejects(get("status"), /timed out$/);
+
+	doc = { detail: "no leader", message: "no leader" };
+	await assert.rejects(send("POST", "jobs/retry"), /no leader$/);
+});
