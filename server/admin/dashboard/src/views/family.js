@@ -30,7 +30,8 @@ const states = {
 
 /** @param {{parent: Api.Parent}} props @returns {Drawn} */
 export function ChildOf({ parent: { queue, id, step, key } }) {
-	return html`Child of <a href=${to("job", { queue, id, step })}>job ${id}</a>, with the key <${StepName} name=${key} />`;
+	const href = to("job", { queue, id, step });
+	return html`Child of <a href=${href}>job ${id}</a>, with the key <${StepName} name=${key} />`;
 }
 
 /** @param {{of: Api.Family}} props @returns {Drawn} */
