@@ -73,7 +73,8 @@ final class StepsTest extends TestCase
         $this->evaluate('$send(new Script(\'$once("queued");\'));');
         $this->assertSame(['step before'], $this->project->ledger('step'));
 
-        // This command boots the container that the release has compiled.
+        // cache:clear boots the container that the release has compiled. It keeps one that is from the same second.
+        $this->project->run('find var/cache -type f -exec touch -d "1 minute ago" {} +');
         $this->project->run('ln -sfn "$PACKAGE" vendor/pogod/pogod && pogod php bin/console cache:clear');
         $this->project->run('pogod php bin/console messenger:consume async --limit=2');
 
