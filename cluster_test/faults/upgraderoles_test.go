@@ -89,7 +89,9 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "", ", wide", "")
 
 // sinceSixth does the same for those that 0.6 lacks too.
-var sinceSixth = strings.NewReplacer(", last_output (optional)", "")
+var sinceSixth = strings.NewReplacer(
+	", last_output (optional)", "", ", dead_letter, awaits_signal", "", "before, order", "before",
+)
 
 // forReports does the same for the routes that have got members for reports, and a longer body for those.
 var forReports = map[*api.Route][]string{

@@ -39,7 +39,7 @@ final class RemoteTest extends TestCase
     public function testMessageOnItsLastAttemptComesWithNoAck(): void
     {
         $this->project->replace('config/packages/remote.yaml', 'low?', 'low?max_unfinished=1&');
-        $this->console('cache:clear');
+        $this->project->run('rm -r var/cache'); // cache:clear keeps a container that is from the same second
         $this->recordRequests();
         $this->sendTo('low', ...array_fill(0, 4, 'Task("a")'));
         $this->console('messenger:consume low --limit=4');
