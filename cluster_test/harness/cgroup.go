@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -26,13 +27,25 @@ func NewCgroup(t *testing.T, limit int) *Cgroup {
 	if err != nil {
 		t.Skipf("needs the right to make a cgroup: %v", err)
 	}
-	t.Cleanup(func() { Eventually(t, "the cgroup is empty", func() bool { return os.Remove(dir) == nil }) })
+	t.Cleanup(func() { removeWhenEmpty(t, dir) })
 
 	file := map[int]string{1: "memory.limit_in_bytes", 2: "memory.max"}[own[0].Version]
 	if err := os.WriteFile(filepath.Join(dir, file), []byte(strconv.Itoa(limit)), 0); err != nil {
 		t.Skipf("needs a cgroup that may limit memory: %v", err)
 	}
 	return &Cgroup{dir}
+}
+
+// removeWhenEmpty waits for the children of a killed node to end. The test's own context is over before a clean-up.
+func removeWhenEmpty(t *testing.T, dir string) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), ReadyWithin)
+	defer cancel()
+	for err := os.Remove(dir); err != nil; err = os.Remove(dir) {
+		if !Pause(ctx, LookPause) {
+			Errorf(t, "the cgroup is not empty after %s: %v", ReadyWithin, err)
+			return
+		}
+	}
 }
 
 // Enclose makes a command run in the group. A nil Cgroup leaves it where the test is.
