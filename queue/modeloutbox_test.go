@@ -74,7 +74,9 @@ func (all *modelOutboxes) push(m *model, c *command.Command, o observed) command
 	answer := m.push(c, o)
 	if answer.Code == command.Accepted {
 		all.open(c.Outbox, m.now).pushedAt = m.now
-		all.receipts = append(all.receipts, modelReceipt{c.Outbox, c.Key, m.now, o.first, o.last, answer})
+		kept := answer
+		kept.Count = 0 // a row is one job, even if a push of several has taken its idempotency key
+		all.receipts = append(all.receipts, modelReceipt{c.Outbox, c.Key, m.now, o.first, o.last, kept})
 	}
 	return answer
 }
