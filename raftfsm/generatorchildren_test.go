@@ -106,6 +106,17 @@ func stageGrandparentDeleted(g *generator) {
 	g.tickWhileDue()
 }
 
+// stageGrandparentTimedOut lets a parent's time end while its child waits for children of its own.
+func stageGrandparentTimedOut(g *generator) {
+	s := newStage(g, queue.Definition{})
+	s.fanOut(s.start(pushWith(command.Options{})), 1, command.Options{})
+	s.tickAfter(childrenTimeout / 2)
+	s.fanOut(s.next(), 1, command.Options{})
+
+	s.tickAfter(childrenTimeout / 2)
+	g.tickWhileDue()
+}
+
 // stageFailedFamilyEnded has three failed children under a cap of one. One is retried by hand before its parent's end.
 func stageFailedFamilyEnded(end command.Command) func(*generator) {
 	return func(g *generator) {

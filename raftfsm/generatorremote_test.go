@@ -116,6 +116,20 @@ func stageBusyWorker(g *generator) {
 	s.onQueue(command.Command{Op: command.Clear})
 }
 
+// stageCrashUnderSupervisor lets a job of Laravel kill its remote worker for the last time, without failed_to.
+func stageCrashUnderSupervisor(g *generator) {
+	s := newStage(g, queue.Definition{MaxCrashes: 1})
+	push := pushWith(command.Options{})
+	push.Payload = []byte(`{"uuid":"1","displayName":"App\\Job","maxTries":1,"maxExceptions":null}`)
+	s.play(push)
+
+	accept := s.offer()
+	accept.Worker = "pod/work-1"
+	lease := s.play(accept).NewLease()
+	s.onJob(accept.Job, command.Command{Op: command.Release, Lease: lease, Cause: command.Crashed})
+	s.onQueue(command.Command{Op: command.Clear})
+}
+
 // stageRemoteJobReplaced cancels a schedule's job, which still runs for two more slots.
 func stageRemoteJobReplaced(g *generator) {
 	s := newStage(g, queue.Definition{})

@@ -42,12 +42,15 @@ var stagings = []staging{
 	{4, stageRemoteJobReplaced},
 	{4, stageSignalAfterExpiredWait},
 	{5, stageBusyWorker},
+	{5, stageCrashUnderSupervisor},
+	{5, stageRetryAfterTries},
 	{2, stageUnlockByFence},
 	{2, stageValueExtended},
 	{5, stageReservingBeyondBudget},
 	{5, stageKeepingByAge},
 	{5, stageParentRetried},
 	{5, stageGrandparentDeleted},
+	{5, stageGrandparentTimedOut},
 	{5, stageWakingBeyondBudget},
 	{5, stageRunWithChildren},
 	{5, stageFailedFamilyEnded(command.Command{Op: command.ForgetFailed})},
@@ -69,6 +72,20 @@ func stageRetryIntoFullQueue(g *generator) {
 		s.inAttempt(s.start(pushWith(command.Options{})), command.Command{Op: command.Fail})
 	}
 	s.onQueue(command.Command{Op: command.RetryAll})
+}
+
+// stageRetryAfterTries retries a job that has counted a step's try. The next job finds out whether it has that step.
+func stageRetryAfterTries(g *generator) {
+	s := newStage(g, queue.Definition{})
+	job := s.start(pushWith(command.Options{}))
+	try := command.Command{Op: command.KeepStep, Step: "s: try 1 of job " + job.String() + " failed"}
+	s.inAttempt(job, try)
+	s.inAttempt(job, command.Command{Op: command.Fail})
+
+	job = s.onJob(job, command.Command{Op: command.RetryFailed}).Job
+	s.reserve()
+	s.inAttempt(job, try)
+	s.inAttempt(job, command.Command{Op: command.Ack})
 }
 
 func stageSlotOverPayloadLimit(g *generator) {

@@ -26,6 +26,7 @@ var notReplicated = map[command.Rule]string{
 
 	command.LargeValuesApart: "it says where the data file puts a value, which no reader and no hash sees",
 	command.RepeatsWithdraw:  "it says what a node answers, and leads only to an ordinary Release",
+	command.SupervisorsHeard: "beats go from node to node, and lead only to an ordinary Release",
 }
 
 // countsItsWork are the commands that are accepted also when they find nothing to do. Their result has a Count.
