@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 
@@ -16,6 +17,11 @@ const rankShift = 59
 
 // String returns the cursor that clients are given.
 func (p Position) String() string { return fmt.Sprintf("%d-%d", p.Place, p.Seq) }
+
+// Compare orders two positions.
+func (p Position) Compare(other Position) int {
+	return cmp.Or(cmp.Compare(p.Place, other.Place), cmp.Compare(p.Seq, other.Seq))
+}
 
 // ParsePosition reads what String returned; ok is false for anything else.
 func ParsePosition(cursor string) (p Position, ok bool) {

@@ -25,11 +25,6 @@ func (r Record) Recency() Position {
 	return Position{r.Place(), r.ID.Seq}
 }
 
-// Compare orders two positions.
-func (p Position) Compare(other Position) int {
-	return cmp.Or(cmp.Compare(p.Place, other.Place), cmp.Compare(p.Seq, other.Seq))
-}
-
 // Strand moves over some stored jobs of a queue by falling Recency, in a read transaction.
 type Strand interface {
 	// At returns the Recency that it has reached. It is zero at the end.

@@ -1,10 +1,7 @@
 package mesh
 
 import (
-	"bufio"
-	"bytes"
 	"fmt"
-	"net"
 	"strings"
 	"sync"
 	"testing"
@@ -367,37 +364,6 @@ func TestLatePacketOfAFormerConnection(t *testing.T) {
 		l.mesh[1].apps["shop"].receive(former, &packet{verb: sayUnfollow, channel: name})
 		must(t, publish(home, name, "1"))
 		c.Expect("it still follows", nextBut(c), pusher.EventOf("e", name, "1"))
-	})
-}
-
-// Whatever a peer says, the hub goes on.
-func FuzzPeer(f *testing.F) {
-	frame := frameOf("presence-cache-a", "1")
-	var all []byte
-	for verb := sayPublish; verb <= sayMiss; verb++ {
-		all = (&packet{
-			verb: verb, Position: wshub.Position{Epoch: 1, Serial: uint64(verb)}, user: "u", present: true, body: frame,
-			events: []packet{{body: frame}}, members: []packet{{user: "v"}},
-		}).appendTo(all, allFeatures())
-	}
-	f.Add(all)
-	shared := (&packet{verb: sayPayload, body: frameOf("", "1")}).appendTo(nil, allFeatures())
-	f.Add((&packet{verb: sayPublish}).appendTo(shared, allFeatures()))
-	m := New(Cluster{Features: allFeatures})
-	newHub(f, wshub.Config{}, m)
-	conn, _ := net.Pipe()
-	p := newPeer(m, "other", conn)
-	p.close()
-
-	f.Fuzz(func(_ *testing.T, b []byte) {
-		c := m.apps["shop"].lock("presence-cache-a")
-		defer c.Release()
-		var k packet
-		for r := bufio.NewReader(bytes.NewReader(b)); readPacket(r, &k) == nil && p.resolve(&k) == nil; {
-			c.source = p
-			c.fromFollower(p, &k)
-			c.fromHome(&k)
-		}
 	})
 }
 

@@ -1,6 +1,8 @@
 package mesh
 
 import (
+	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"net"
@@ -160,5 +162,36 @@ func TestSnapshotFillsNoConnection(t *testing.T) {
 		l.await(1, large, func(c *channel) bool { return !c.followers[0].behind })
 		must(t, publish(l.hub[1], other, "1"))
 		return true
+	})
+}
+
+// Whatever a peer says, the hub goes on.
+func FuzzPeer(f *testing.F) {
+	frame := frameOf("presence-cache-a", "1")
+	var all []byte
+	for verb := sayPublish; verb <= sayMiss; verb++ {
+		all = (&packet{
+			verb: verb, Position: wshub.Position{Epoch: 1, Serial: uint64(verb)}, user: "u", present: true, body: frame,
+			events: []packet{{body: frame}}, members: []packet{{user: "v"}},
+		}).appendTo(all, allFeatures())
+	}
+	f.Add(all)
+	shared := (&packet{verb: sayPayload, body: frameOf("", "1")}).appendTo(nil, allFeatures())
+	f.Add((&packet{verb: sayPublish}).appendTo(shared, allFeatures()))
+	m := New(Cluster{Features: allFeatures})
+	newHub(f, wshub.Config{}, m)
+	conn, _ := net.Pipe()
+	p := newPeer(m, "other", conn)
+	p.close()
+
+	f.Fuzz(func(_ *testing.T, b []byte) {
+		c := m.apps["shop"].lock("presence-cache-a")
+		defer c.Release()
+		var k packet
+		for r := bufio.NewReader(bytes.NewReader(b)); readPacket(r, &k) == nil && p.resolve(&k) == nil; {
+			c.source = p
+			c.fromFollower(p, &k)
+			c.fromHome(&k)
+		}
 	})
 }

@@ -6,7 +6,6 @@ import { attemptsInBrief, attemptsOf } from "../attempts.js";
 import { count, duration, headline, none, now, plural, sentence, shortHeadline, stateNames, unix } from "../format.js";
 import { summary } from "../jobdata.js";
 import { often, seldom, usePoll } from "../poll.js";
-import { stateOf } from "../states.js";
 import { waitsForever } from "../steps.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
@@ -269,8 +268,7 @@ function About({ job, withState, latest }) {
 
 	return html`<div class="with-badge wraps">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
-			${delayed && html`<${Badge}>${stateOf(job)}<//>`}
-			${!delayed && (withState || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
+			${(withState || delayed || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
 			${job.original_id !== job.id && html`<${Badge}>Retried<//>`}
 		</div>
 		${job.dead_letter && html`<p class="muted">pogod's notice of a failed job</p>`}
