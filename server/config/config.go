@@ -123,6 +123,7 @@ type Web struct {
 	MaxProcesses   int    // 0: not set; see Most
 	AccessLog      string // AccessOff, AccessLog or a path
 	TrustedProxies []string
+	Timeout        time.Duration // of a page, in real time; 0: none
 	FinishTimeout  time.Duration
 	Env            map[string]string
 	TLS            TLS

@@ -99,6 +99,8 @@ func (w *Web) keys() []key {
 			byDefault(`"off", in development mode "log"`), NewPHP,
 			"Write a line for each request, to the node's log or as JSON to a file."),
 		tlsRow(&w.TLS, NewPHP),
+		row("timeout", duration(&w.Timeout, 5*time.Minute, lasting(0, 24*time.Hour)), NewPHP,
+			"How long a page may run in real time. set_time_limit(0) lifts it for one page, and 0s for all."),
 		row("finish_timeout", duration(&w.FinishTimeout, 30*time.Second, lasting(time.Second, time.Hour)), NewPHP,
 			"How long a script may continue after fastcgi_finish_request(), or a worker script after its loop. "+
 				"A script that has answered HEAD is aborted after this time."),

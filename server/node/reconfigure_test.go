@@ -69,6 +69,7 @@ var samples = map[string]string{
 	"[php] watch": `false`, "[php] fork": `false`, "[php] ini": `{ precision = 7 }`,
 	"[web] worker": `"w.php"`, "[web] root": `"pub"`, "[web] index": `"i.php"`, "[web] processes": `77`,
 	"[web] access_log": `"log"`, "[web] finish_timeout": `"7s"`, "[web] env": `{ A = "7" }`,
+	"[web] timeout":  `"7s"`,
 	"[web] scripts":  `["index.php"]`,
 	"[web] compress": `false`, "[web] index_html": `false`, "[web] max_visitor_bytes": `7`,
 	"[web] accel_redirect": `{ "/a/" = "files" }`, "[web] forwarded_prefix": `true`,
