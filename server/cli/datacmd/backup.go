@@ -69,7 +69,6 @@ With --dir in place of FILE, it makes the next backup of a series, as for a sche
   name = "backup"
   cron = "17 3 * * *"
   command = "pogod backup --dir /var/backups/pogod --keep 7"
-  voters_only = true
 
 The node first catches up with its cluster. The file is named after the time and the
 node's id. It is refused unless twice [node] min_free_bytes stays free. Then the command
@@ -86,10 +85,9 @@ never deletes files that --copy creates, or those of the id that a node had befo
 restore or a loss of data.
 
 Every --copy must succeed. Otherwise the file stays as not-copied-ID.backup until the
-next backup. A pipeline fails with any of its parts only if bash is installed. A failed
-line with {{file}} fails the copy, unless it has && or "|| true", or the command reads
-$?. It only warns if a later line with {{file}} succeeds. A command that never opens the
-file fails if a line has failed or has read the standard input, so use "ssh -n". That
+next backup. A command fails at its first statement that fails, as with "sh -e". Only a
+statement that begins with a test, or has "|| true", may fail. A pipeline fails with any
+of its parts, if bash is installed. A command that never opens the file fails too. That
 check is off on ZFS, btrfs and network file systems.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup

@@ -7,7 +7,6 @@ import (
 	"io"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -49,55 +48,18 @@ func (c copyCommand) line(path string) string {
 
 // run copies the file at path. All that the command prints goes to output.
 func (c copyCommand) run(ctx context.Context, path string, output io.Writer) error {
-	script, err := newCopyScript(ctx, c.line(path))
-	if err != nil {
-		return fmt.Errorf("--copy cannot start: %w", err)
-	}
-	defer script.close()
-	input, err := newEmptyInput()
-	if err != nil {
-		return fmt.Errorf("--copy cannot start: %w", err)
-	}
-	defer input.close()
 	backup := watchFile(path)
 	defer backup.close()
 
 	printed := &lastPrinted{w: output}
-	if err := script.run(ctx, input.file, printed); err != nil {
+	if err := runCopyScript(ctx, c.line(path), printed); err != nil {
 		return fmt.Errorf("--copy has failed with %w%s", err, printed.quoted())
 	}
-
-	// The exit status is only that of the last statement, and a copy of nothing succeeds too.
-	isUnused := backup.isSurelyUnused()
-	outcomes := script.outcomes()
-	for i, o := range outcomes {
-		if o.status == 0 {
-			continue
-		}
-
-		mayBeMeant := strings.Contains(o.text, "&&") // as in "is-sunday && cp ..."
-		lacksCopy := isUnused || o.names(path) && !anySucceededWith(path, outcomes[i+1:])
-		if lacksCopy && !mayBeMeant {
-			return fmt.Errorf("--copy has failed with exit status %d in its line %d", o.status, o.line)
-		}
-		fmt.Fprintf(output, "--copy has gone on after exit status %d in its line %d: check that a copy arrives\n",
-			o.status, o.line)
-	}
-	if isUnused && input.wasRead() {
-		return errors.New("--copy has read its input, which is empty, and not the backup: give it {{file}}, " +
-			"as in 'gzip < {{file}}'")
-	}
-	if isUnused { // it may have started a copy that runs later
-		fmt.Fprintln(output, "pogod: --copy has not opened the backup: check that a copy arrives")
+	if backup.isSurelyUnused() { // a copy of nothing succeeds too
+		return errors.New("--copy has ended without opening the backup: give it {{file}}, as in 'gzip < {{file}}', " +
+			"and let it wait for the copy")
 	}
 	return nil
-}
-
-// names reports whether the statement has {{file}}, which stands for path.
-func (o outcome) names(path string) bool { return strings.Contains(o.text, view.ShellWord(path)) }
-
-func anySucceededWith(path string, outcomes []outcome) bool {
-	return slices.ContainsFunc(outcomes, func(o outcome) bool { return o.status == 0 && o.names(path) })
 }
 
 // lastPrinted passes output on, and keeps its end. A schedule's history shows only the last line of a run, which is

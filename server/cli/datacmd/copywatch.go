@@ -2,7 +2,6 @@ package datacmd
 
 import (
 	"errors"
-	"os"
 	"slices"
 
 	"golang.org/x/sys/unix"
@@ -59,36 +58,4 @@ func (w fileWatch) close() {
 	if w.events != notWatched {
 		_ = unix.Close(w.events) // only read
 	}
-}
-
-// emptyInput is like /dev/null, but its time of access shows whether somebody has tried to read it. The backup itself
-// is not the input, because a command such as mail would send it to where it does not belong.
-type emptyInput struct{ file *os.File }
-
-func newEmptyInput() (emptyInput, error) {
-	f, err := fileInMemory()
-	if err != nil {
-		return emptyInput{}, err
-	}
-	if err := unix.Futimes(int(f.Fd()), []unix.Timeval{{}, {Sec: 1}}); err != nil { // gzip refuses a time of change of 0
-		return emptyInput{}, errors.Join(err, f.Close())
-	}
-	return emptyInput{f}, nil
-}
-
-func (in emptyInput) wasRead() bool {
-	var st unix.Stat_t
-	return unix.Fstat(int(in.file.Fd()), &st) == nil && st.Atim.Sec != 0
-}
-
-func (in emptyInput) close() { _ = in.file.Close() } // it is only in memory
-
-// fileInMemory needs no writable directory, which a container may lack.
-func fileInMemory() (*os.File, error) {
-	const name = "pogod-copy"
-	fd, err := unix.MemfdCreate(name, unix.MFD_CLOEXEC)
-	if err != nil {
-		return nil, os.NewSyscallError("memfd_create", err)
-	}
-	return os.NewFile(uintptr(fd), name), nil
 }

@@ -112,7 +112,7 @@ func nodeToBackUp(ctx context.Context, q *ask.Question) (node api.Status, isCurr
 	isDisposable := func(m api.Member) bool { return m.Self && m.Credential != "" }
 	if slices.ContainsFunc(node.Raft.Members, isDisposable) {
 		return node, false, errors.New("this worker node gets a new id at each start, so nobody would delete its " +
-			"backups: ask a voter, or give the schedule voters_only = true")
+			"backups: ask a voter")
 	}
 	return node, isCurrent, nil
 }
