@@ -90,7 +90,7 @@ func TestBackupAndRestore(t *testing.T) {
 			t.Fatal(err)
 		}
 		var again saved
-		if err := json.Unmarshal([]byte(n.Run("restore", file, "--json")), &again); err != nil || again != doc {
+		if err := json.Unmarshal([]byte(n.Run("restore", file, "--paused=false", "--json")), &again); err != nil || again != doc {
 			t.Errorf("%+v, and it was saved as %+v: %v", again, doc, err)
 		}
 		t.Logf("jobs=%d restore-ms=%d", jobs, time.Since(began).Milliseconds())

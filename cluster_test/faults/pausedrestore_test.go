@@ -57,7 +57,7 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 		t.Errorf("%s: %v", out, err)
 	}
 
-	out = n.Run("restore", file, "--paused")
+	out = n.Run("restore", file)
 	effects, _, _ := strings.Cut(out, "restored entry")
 	for _, want := range []string{
 		"all that has happened since 20", "all later steps of 3 jobs", "that 2 jobs would wait for", steps.waiter, "go 1",
@@ -82,7 +82,25 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	if slices.ContainsFunc(n.Schedules(t), func(s harness.ScheduleDoc) bool { return !s.Paused }) {
 		t.Errorf("%+v", n.Schedules(t))
 	}
+	advice := func() string {
+		doc, err := n.Document(t.Context(), "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		notes := doc.Notes
+		if i := slices.IndexFunc(notes, func(note string) bool { return strings.Contains(note, "restore") }); i >= 0 {
+			_, commands, _ := strings.Cut(notes[i], "then run ")
+			return commands
+		}
+		return ""
+	}
+	if got := advice(); got != `"pogod queue resume --all" and "pogod cron resume --all"` {
+		t.Errorf("the status advises %q", got)
+	}
 	resumed := n.Run("queue", "resume", "--all")
+	if got := advice(); got != `"pogod cron resume --all"` {
+		t.Errorf("with only the schedules paused, the status advises %q", got)
+	}
 	for _, name := range []string{harness.QueueNow, harness.QueueSteps, "ticks"} {
 		if !strings.Contains(resumed, fmt.Sprintln(name, "is resumed")) {
 			t.Errorf("%s was not paused:\n%s", name, resumed)
@@ -104,6 +122,14 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	}
 	if r := n.EndOf(t, "backup", run.Job); r.Outcome != "ok" {
 		t.Error(r)
+	}
+
+	after := advice()
+	n.Done("pause", harness.QueueNow)
+	n.Stop()
+	n.Up()
+	if later := advice(); after+later != "" {
+		t.Errorf("after the pause has ended, the status advises %q, and at another pause %q", after, later)
 	}
 }
 

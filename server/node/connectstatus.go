@@ -1,7 +1,9 @@
 package node
 
 import (
+	"pogod/cron"
 	"pogod/server/api"
+	"pogod/server/node/restorepause"
 	"pogod/server/status"
 	"pogod/server/status/survey"
 	"pogod/workers"
@@ -47,6 +49,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	notes := &status.Notes{
 		Subjects: subjects, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
 		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
+		Restored: restorepause.Open(n.dir, state.Paused, n.isSchedulePaused).Note,
 	}
 
 	remote := &survey.RemoteWorkers{
@@ -59,4 +62,13 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		RemoteWorkers: remote.List, Budget: n.budget,
 	}
 	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
+}
+
+func (n *node) isSchedulePaused(name string) bool {
+	paused := true // until the state can say
+	_ = n.group.FSM.Schedules(func(s *cron.State, _ int64) {
+		id, _ := s.IDOfName(name)
+		_, paused, _ = s.Describe(id)
+	})
+	return paused
 }

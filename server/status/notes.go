@@ -19,6 +19,7 @@ type Notes struct {
 
 	Definitions  func() string   // how those in force differ from the file; "": they do not
 	Copies       func() string   // which old copies of the data are kept; "": none
+	Restored     func() string   // how to end the pause after a restore; "": there is none
 	Replaced     func() []string // the programs on the disk that are not those that run
 	Uncomputable func() []cron.Uncomputable
 }
@@ -36,7 +37,7 @@ func (n *Notes) withKept(kept []string) []string {
 		all = append(all, noteEnds(c, time.Now()))
 	}
 
-	all = append(all, n.Definitions(), n.Hub.note(), n.noteLevel(), n.Copies(), n.noteReplaced())
+	all = append(all, n.Restored(), n.Definitions(), n.Hub.note(), n.noteLevel(), n.Copies(), n.noteReplaced())
 	all = append(all, comparisonNotes(n.Comparison(), n.Members.ID, kept)...)
 	all = append(all, noteUncomputable(n.Uncomputable()), n.Misfit)
 	all = append(all, n.Members.notes()...)

@@ -83,6 +83,7 @@ func newWorld(t *testing.T) *world {
 		Subjects: subjects, AgreedLevel: command.MaxLevel(),
 		Definitions:  func() string { return w.differs },
 		Copies:       func() string { return "" },
+		Restored:     func() string { return "" },
 		Replaced:     func() []string { return nil },
 		Uncomputable: w.Uncomputable,
 	}

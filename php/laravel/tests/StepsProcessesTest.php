@@ -66,7 +66,7 @@ final class StepsProcessesTest extends StepsTestCase
         $this->server->run('pogod backup shop.backup');
         $this->server->kill();
         $this->server = new Server($this->project, 'restored');
-        $this->server->run('pogod restore shop.backup');
+        $this->server->run('pogod restore --paused=false shop.backup');
         $this->server->start()->connect();
         $this->server->run("pogod queue run default $id");
         $this->awaitEmptyQueues();

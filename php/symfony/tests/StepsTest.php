@@ -51,7 +51,7 @@ final class StepsTest extends TestCase
 
         $this->server->run('pogod backup var/backup');
         $this->server->kill();
-        $this->server->run('rm -r .pogod && pogod restore var/backup');
+        $this->server->run('rm -r .pogod && pogod restore --paused=false var/backup');
         $this->server->start()->connect();
         $this->server->run("pogod queue run default $job");
 

@@ -89,7 +89,7 @@ final class Table
         $this->project->await('no job runs', fn (): bool => $this->count('reserved') === 0);
         $this->server->run('pogod backup table.backup');
         $this->server->kill();
-        $this->server->run('mv .pogod .pogod-lost && pogod restore table.backup');
+        $this->server->run('mv .pogod .pogod-lost && pogod restore --paused=false table.backup');
         $this->server->start()->connect();
         $this->isRestored = true;
     }

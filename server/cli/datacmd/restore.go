@@ -20,6 +20,7 @@ import (
 	"pogod/server/cli/local"
 	"pogod/server/cluster/identity"
 	"pogod/server/node/migrate"
+	"pogod/server/node/restorepause"
 )
 
 // restored is the JSON of restore.
@@ -35,6 +36,7 @@ type restored struct {
 	Contents   contents `json:"contents"`
 
 	effects io.Writer // for what the restore repeats and loses
+	pauses  restorepause.Names
 }
 
 // RestoreCommand returns "pogod restore".
@@ -55,20 +57,21 @@ backup, its jobs, and those with steps or awaited signals. Jobs and steps that w
 after the backup run again. Jobs and signals that were sent after it are gone. Delayed
 jobs keep their due time. Jobs that were running are ready again, and lose no attempt.
 
-With --paused, the node starts with the backup's queues and schedules paused, so that
-you can delete jobs that must not run twice. "pogod queue resume --all" and
-"pogod cron resume --all" end that. No wait for a signal or for children times out
-within 24 hours, so that you can send the lost signals again.
+The node starts with the backup's queues and schedules paused, so that you can delete
+jobs that must not run twice. "pogod queue resume --all" and "pogod cron resume --all"
+end that, and the node's status says so until then. No wait for a signal or for children
+times out within 24 hours, so that you can send the lost signals again. With
+--paused=false, all jobs run at once.
 
 At its first start, the node removes the schedules that its configuration lacks, before
 any can fire. Their jobs are kept. The other schedules continue where they were.
-If another node adds a removed schedule again, --paused does not apply to it.
+If another node adds a removed schedule again, that schedule is not paused.
 
 restore works on the data directory, so the node must be stopped. For a new cluster,
 restore on its first node, before or after "pogod cluster init". Then join the other
 nodes with empty directories. They get everything from the first node.`,
 		Example: `  pogod restore pogod.backup --dry-run       only checks the backup and the directory
-  pogod restore pogod.backup --paused --config /etc/pogod/pogod.toml
+  pogod restore pogod.backup --config /etc/pogod/pogod.toml
   pogod restore pogod.backup --data /srv/pogod --json`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
@@ -90,7 +93,7 @@ nodes with empty directories. They get everything from the first node.`,
 	}, printRestored)
 
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "check the backup and the data directory, and change nothing")
-	cmd.Flags().BoolVar(&paused, "paused", false, "start with all queues and schedules paused")
+	cmd.Flags().BoolVar(&paused, "paused", true, "start with all queues and schedules paused")
 	return cmd
 }
 
@@ -114,6 +117,9 @@ func restoreFrom(ctx context.Context, l *local.Node, path string, doc *restored)
 	doc.Bytes = st.Size()
 
 	if err := checkRestorable(doc.DataDir); err != nil {
+		return err
+	}
+	if err := l.Config.CheckNewDataDir(); err != nil {
 		return err
 	}
 	if doc.DryRun {
@@ -229,10 +235,15 @@ func restoreInto(ctx context.Context, l *local.Node, dir *datadir.Dir, doc *rest
 	if err := dir.Accept(); err != nil { // all that it holds is new
 		return err
 	}
+	if doc.Paused {
+		if err := doc.pauses.Save(dir); err != nil {
+			return err
+		}
+	}
 	return raftfsm.FinishRestore(dir)
 }
 
-// prepare says what the restore of a data file repeats and loses, and pauses it if that was asked for. The data
+// prepare says what the restore of a data file repeats and loses, and pauses it. The data
 // directory is still empty then.
 func prepare(l *local.Node, doc *restored, path string) error {
 	in, err := raftfsm.ReadContents(path, clock.System(), mostListed)
@@ -248,7 +259,8 @@ func prepare(l *local.Node, doc *restored, path string) error {
 	if !doc.Paused {
 		return nil
 	}
-	return raftfsm.PauseInFile(path, clock.System(), toPause(&in), signalGrace)
+	doc.pauses = toPause(&in)
+	return raftfsm.PauseInFile(path, clock.System(), doc.pauses.Queues, signalGrace)
 }
 
 // printRestored says what the backup is, and what comes next.

@@ -13,6 +13,7 @@ import (
 	"pogod/raftfsm"
 	"pogod/server/cli/view"
 	"pogod/server/config"
+	"pogod/server/node/restorepause"
 )
 
 const (
@@ -111,14 +112,19 @@ func (c *contents) add(q *queue.Stock) {
 	}
 }
 
-// toPause names the queues that --paused pauses. Notices go on, so that trouble is still reported. The queue of a
-// schedule's runs is hidden, so it is paused only if a run would start.
-func toPause(in *raftfsm.Contents) (names []string) {
+// toPause names what a restore pauses. Notices go on, so that trouble is still reported. The queue of a schedule's runs
+// is hidden, so it is paused only if a run would start.
+func toPause(in *raftfsm.Contents) (names restorepause.Names) {
 	for i := range in.Queues {
 		q := &in.Queues[i]
 		hasNoRun := queue.HoldsRuns(q.Name) && !hasUnfinished(q)
-		if q.Name != config.NoticeQueue && !hasNoRun {
-			names = append(names, q.Name)
+		if q.Name != config.NoticeQueue && !hasNoRun && !q.Paused {
+			names.Queues = append(names.Queues, q.Name)
+		}
+	}
+	for i := range in.Schedules {
+		if s := &in.Schedules[i]; !s.Paused {
+			names.Schedules = append(names.Schedules, s.Name)
 		}
 	}
 	return names
@@ -177,11 +183,11 @@ func (r *restored) loses() []string {
 	}
 	if c.TimedOut > 0 && !r.Paused {
 		all = append(all, "the chance of that for "+view.Counted(c.TimedOut, "wait")+
-			" whose time-out has passed: --paused gives you a day")
+			" whose time-out has passed: a paused restore gives you a day")
 	}
 	if c.Overdue > 0 && !r.Paused {
 		all = append(all, "the open children of "+view.Counted(c.Overdue, "job")+
-			" whose time-out has passed: --paused gives you a day")
+			" whose time-out has passed: a paused restore gives you a day")
 	}
 	if len(c.Outboxes) > 0 {
 		all = append(all, "the jobs of outbox rows that were deleted since: "+named(c.Outboxes))
