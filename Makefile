@@ -53,7 +53,7 @@ help: ## list the targets
 .PHONY: run
 run: find-app $(FOR_APP) ## install what is needed, build, and serve an example application (APP=directory for another)
 	[ ! -e "$(APP_DIR)/pogod.toml" ] || config=(--config "$(APP_DIR)/pogod.toml"); \
-		exec bin/pogod serve --app "$(APP_DIR)" "$${config[@]}"
+		POGOD_MODE=$${POGOD_MODE:-development} exec bin/pogod serve --app "$(APP_DIR)" "$${config[@]}"
 
 .PHONY: find-app
 find-app:

@@ -119,6 +119,12 @@ func (d *Dir) keepPrivate(was bool) bool {
 	return was
 }
 
+// CloseAgain undoes a "chmod -R" that has opened a private directory to other users, and reports whether it did.
+func (d *Dir) CloseAgain() bool {
+	info, err := os.Stat(d.Path)
+	return err == nil && d.id.Load().Private && !private.IsClosed(info) && private.Close(d.Path) == nil
+}
+
 // read reads node.json, and detects whether it is a copy.
 func read(path string) (id identity, err error) {
 	path = filepath.Join(path, nodeFile)

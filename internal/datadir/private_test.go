@@ -31,3 +31,20 @@ func TestPrivateDirectoryStaysPrivate(t *testing.T) {
 		}
 	}
 }
+
+func TestADirectoryInUseIsClosedAgain(t *testing.T) {
+	t.Parallel()
+	path := t.TempDir() + "/data"
+	d, err := Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	wasOpen := d.CloseAgain()
+	err = os.Chmod(path, 0o775)
+	closed := d.CloseAgain()
+	info, _ := os.Stat(path)
+	if err := errors.Join(err, d.Close()); err != nil || wasOpen || !closed || info.Mode().Perm() != 0o700 {
+		t.Error(err, wasOpen, closed, info.Mode())
+	}
+}

@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 )
 
 // Release is the directory of one release.
@@ -30,11 +32,60 @@ func ReleaseAt(path string) (Release, bool) {
 	return Release{}, false
 }
 
+// version matches what differs between the names of an application's releases.
+var version = regexp.MustCompile(`\d[\da-f._-]*`)
+
+// ReleaseOf is ReleaseAt for the directory of an application. If that has a version in its name, it is also a release
+// in a folder "releases" that has no link yet, and behind a link of any name.
+func ReleaseOf(app string) (Release, bool) {
+	if r, ok := ReleaseAt(app); ok || !version.MatchString(filepath.Base(app)) {
+		return r, ok
+	}
+
+	parent := filepath.Dir(app)
+	above := filepath.Dir(parent)
+	switch {
+	case filepath.Base(parent) == "releases" && unversioned(app) == "":
+		return Release{Dir: app, Top: above}, true
+	case hasLink(parent, func(to string) bool { return to == app }):
+		return Release{Dir: app, Top: parent}, true
+	case unversioned(app) == "" && hasLink(above, func(to string) bool { return to == app }):
+		return Release{Dir: app, Top: above}, true
+	}
+	return Release{}, false
+}
+
+func unversioned(dir string) string { return version.ReplaceAllString(filepath.Base(dir), "") }
+
+// HasOwnFolder reports whether Top is surely of this application alone, as in the layout of Deployer and Capistrano.
+func (r Release) HasOwnFolder() bool {
+	folder := filepath.Dir(r.Dir)
+	return folder != r.Top && (filepath.Base(folder) == "releases" || IsLink(filepath.Join(r.Top, "current")))
+}
+
+// Others returns the directories of the application's other releases.
+func (r Release) Others() (all []string) {
+	folder := filepath.Dir(r.Dir)
+	entries, _ := os.ReadDir(folder) // what cannot be read shows no release
+	for _, e := range entries {
+		dir := filepath.Join(folder, e.Name())
+		if e.IsDir() && dir != r.Dir && (folder != r.Top || unversioned(dir) == unversioned(r.Dir)) {
+			all = append(all, dir)
+		}
+	}
+	return all
+}
+
 // hasLinkInto reports whether a link in dir leads to an entry of folder.
 func hasLinkInto(dir, folder string) bool {
+	return hasLink(dir, func(to string) bool { return filepath.Dir(to) == folder })
+}
+
+// hasLink reports whether a link in dir has a target that fits.
+func hasLink(dir string, fits func(to string) bool) bool {
 	entries, _ := os.ReadDir(dir) // what cannot be read shows no release
 	for _, e := range entries {
-		if filepath.Dir(target(dir, e.Name())) == folder {
+		if e.Type() == fs.ModeSymlink && fits(target(dir, e.Name())) {
 			return true
 		}
 	}
@@ -67,4 +118,19 @@ func BehindLink(path string) string {
 
 	within, _ := filepath.Rel(r.Dir, path) // both are absolute
 	return filepath.Join(r.Top, "current", within)
+}
+
+// Within reports whether path is dir, or lies in it. It follows no link.
+func Within(dir, path string) bool { return strings.HasPrefix(path+"/", dir+"/") }
+
+// RealPath resolves the symbolic links in as much of a path as exists.
+func RealPath(path string) string {
+	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+		return resolved
+	}
+	parent := filepath.Dir(path)
+	if parent == path {
+		return path
+	}
+	return filepath.Join(RealPath(parent), filepath.Base(path))
 }

@@ -6,7 +6,7 @@
  *   2. the instance whose application has the script, or else the working directory
  *   3. the setting pogo.socket
  *   4. the variable POGOD_SOCKET
- *   5. the nearest directory .pogod, from the working directory upwards, then from the script upwards
+ *   5. the nearest storage/.pogod or .pogod, from the working directory upwards, then from the script upwards
  *   6. the instance whose user runs PHP
  *   7. the machine's node
  *
@@ -39,16 +39,18 @@ static bool go_up(char *path) {
   return slash != NULL;
 }
 
-/* Looks for a directory .pogod in dir, and keeps the path of its socket for this request. */
-static bool project_in(const char *dir) {
+/* Looks for a data directory in dir, and keeps the path of its socket for this request. */
+static bool data_in(const char *dir, const char *name) {
   char data[MAXPATHLEN];
   struct stat st;
-  if (snprintf(data, sizeof data, "%s/.pogod", dir) >= (int)sizeof data || stat(data, &st) || !S_ISDIR(st.st_mode)) {
+  if (snprintf(data, sizeof data, "%s/%s", dir, name) >= (int)sizeof data || stat(data, &st) || !S_ISDIR(st.st_mode)) {
     return false;
   }
   snprintf(POGO_G(project_socket), sizeof POGO_G(project_socket), "%s/pogod.sock", data);
   return true;
 }
+
+static bool project_in(const char *dir) { return data_in(dir, "storage/.pogod") || data_in(dir, ".pogod"); }
 
 /* Looks in the directories above path, which it overwrites. It skips those that users share, which
  * are sticky and writable by all: any user could collect the jobs of others with a /tmp/.pogod.

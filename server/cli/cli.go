@@ -105,8 +105,7 @@ func (p *program) root() *cobra.Command {
 		Use:   "pogod",
 		Short: "A durable job queue for PHP that needs no other server",
 		Long: `pogod is a durable job queue for PHP. It can also run your workers, schedules and pages.
-Without a configuration file it runs as a single node in development mode, with its data
-in ./.pogod.
+Without a configuration file it runs as a single node, with its data in ./.pogod.
 
 A command finds its node by the same --config and --data as "pogod serve". Without them,
 and with no pogod.toml or .pogod in the working directory, it uses /etc/pogod/pogod.toml.
@@ -137,7 +136,7 @@ PREFIX is /usr/local unless you have chosen another.`,
 	con := p.Console
 	console.Group(root,
 		initCommand(con, p.deps.HasPHP), dashboardCommand(con), lockCommand(con), outboxCommand(con), webCommand(con),
-		certificateCommand(con), wsCommand(con), configCommand(con), adminCommand(con), composerPackageCommand(con),
+		certificateCommand(con), wsCommand(con), p.config(), adminCommand(con), composerPackageCommand(con),
 		benchCommand(con), noticesCommand(con), clustercmd.Command(con), croncmd.Command(con),
 		datacmd.BackupCommand(con), datacmd.RestoreCommand(con), datacmd.CompactCommand(con),
 		datacmd.MigrateCommand(con), p.serve(), p.php(), p.doctor(), p.version(), p.webHost(), queuecmd.Command(con),

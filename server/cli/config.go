@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,7 +19,8 @@ import (
 	"pogod/server/config/backupdirs"
 )
 
-func configCommand(con *console.Console) *cobra.Command {
+func (p *program) config() *cobra.Command {
+	con := p.Console
 	cmd := &cobra.Command{
 		Use:   "config",
 		Short: "Check, show or reload a configuration, or list its keys",
@@ -35,7 +37,7 @@ memory_limit below 2M other than -1.`,
   pogod config docs      every key, with its type, default and bounds`,
 	}
 
-	return console.Group(cmd, configCheckCommand(con), configShowCommand(con), configDocsCommand(con),
+	return console.Group(cmd, p.configCheck(), configShowCommand(con), configDocsCommand(con),
 		configReloadCommand(con))
 }
 
@@ -75,31 +77,50 @@ func noSuchFile(err error) error {
 	return err
 }
 
-func configCheckCommand(con *console.Console) *cobra.Command {
+// check reads a configuration, and refuses it as a start, a reload and "config check" all do. It may return a
+// configuration with its error.
+func (p *program) check(o config.Options) (*config.Config, error) {
+	o.NoPHP = !p.deps.HasPHP
+	c, err := config.Check(o)
+	if c != nil {
+		err = errors.Join(err, local.CheckInstance(c))
+	}
+	return c, err
+}
+
+// warningsOf returns what a node does not refuse in a configuration, but its operator should know.
+func warningsOf(c *config.Config) []string {
+	lines := slices.Concat(c.Inert, backupdirs.Warnings(c))
+	if err := c.DataAtRisk(); err != nil {
+		lines = append(lines, err.Error())
+	}
+	return lines
+}
+
+func (p *program) configCheck() *cobra.Command {
+	con := p.Console
 	var o config.Options
 	cmd := &cobra.Command{
 		Use:   "check [FILE]",
 		Short: "Check whether a node would start with a configuration",
 		Long: `check reads the configuration: FILE, or pogod.toml in the working directory, or only the
-defaults. It then checks that these exist on this machine: the application, the document
-root, and the scripts of workers and pools that have processes here. It also checks that
-the data directory is writable or can be created.
+defaults. It then checks that these exist on this machine: the application, a document
+root that is named, and the scripts of workers and pools that have processes here. The
+data directory must be writable or creatable. A new one must not be in a release.
 
 If all is well, it prints one line and exits with 0. Otherwise it says what is wrong,
 with file and line, and exits with 1. It opens no port, so you can run it while the node
 is running.
 
 check also refuses a [[web.rule]] that is surely misspelt, such as a regex between PHP's
-delimiters. A start and a reload only warn of such a rule.`,
+delimiters. A start and a reload refuse all that check refuses.`,
 		Example: `  pogod config check
   pogod config check /etc/pogod/pogod.toml
   POGOD_WEB_LISTEN=:80 pogod config check --app /srv/shop/current`,
 		RunE: func(_ *cobra.Command, args []string) error {
-			c, err := config.Check(named(o, args))
+			c, err := p.check(named(o, args))
 			if c != nil {
-				con.Warn(c.Inert...)
-				con.Warn(backupdirs.Warnings(c)...)
-				err = errors.Join(err, c.Web.MistakesError(), local.CheckInstance(c))
+				con.Warn(warningsOf(c)...)
 			}
 			if err != nil {
 				return noSuchFile(err)

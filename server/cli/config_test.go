@@ -65,7 +65,7 @@ func TestConfigCheck(t *testing.T) { // not parallel: it changes the working dir
 		"pages.toml":      "[web]\nworker = \"wrok.php\"\n",
 		"app.toml":        "[php]\napp = \"nowhere\"\n[[worker]]\n",
 		"unknown.toml":    "[web]\nprocess = 3\n",
-		"ahead.toml":      "[admin]\ndashboard = true\n",
+		"inert.toml":      "[queue]\nretain_completed = '1h'\n",
 		"work.php":        "<?php\n",
 		"public/":         "",
 		"bare/README":     "",
@@ -84,8 +84,8 @@ func TestConfigCheck(t *testing.T) { // not parallel: it changes the working dir
 			0,
 			"DIR/pogod.toml is good: production mode, 2 queues, 1 worker, 1 pool\n",
 		},
-		{[]string{"ahead.toml"}, 0, "pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\n" +
-			"DIR/ahead.toml is good: production mode, 1 queue, 0 workers, 0 pools\n"},
+		{[]string{"inert.toml"}, 0, "pogod: inert.toml:2: [queue] retain_completed has no effect without " +
+			"max_completed_bytes\nDIR/inert.toml is good: production mode, 1 queue, 0 workers, 0 pools\n"},
 		{[]string{"nowhere.toml"}, 1, "pogod: the configuration cannot be read: open DIR/nowhere.toml: " +
 			"no such file or directory: name a file that exists, or leave it out to read none\n"},
 		{[]string{"unknown.toml"}, 1, "pogod: unknown.toml:2:1: unknown key \"process\" in [web]: " +
@@ -135,13 +135,13 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is not
 				"write it, or name another\n  2 | script = \"work.php\"\n    |          ^^^^^^^^^^\n",
 		},
 		{
-			[]string{"ahead.toml", "--app", "gone"},
+			[]string{"inert.toml", "--app", "gone"},
 			1,
-			"pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\npogod: " +
+			"pogod: inert.toml:2: [queue] retain_completed has no effect without max_completed_bytes\npogod: " +
 				"[php] app must be a directory, but there is no DIR/gone: make it, or name another (set by --app)\n",
 		},
 	} {
-		code, out, errs := run(Deps{}, append([]string{"config", "check"}, c.args...)...)
+		code, out, errs := run(Deps{HasPHP: true}, append([]string{"config", "check"}, c.args...)...)
 		got := strings.ReplaceAll(errs+out, dir, "DIR")
 		if code != c.code || got != c.want || code == 0 && out == "" || code != 0 && out != "" {
 			t.Errorf("%q: %d\n%s\nwant %d\n%s", c.args, code, got, c.code, c.want)
@@ -154,7 +154,7 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is not
 	// Without a file.
 	laid(t, map[string]string{"public/": "", "queue-worker.php": ""})
 	code, out, errs := run(Deps{}, "config", "check")
-	if code != 0 || out != "the configuration without a file is good: development mode, 1 queue, 1 worker, 0 pools\n" {
+	if code != 0 || out != "the configuration without a file is good: production mode, 1 queue, 1 worker, 0 pools\n" {
 		t.Error(code, out, errs)
 	}
 	if os.Geteuid() == 0 {

@@ -286,6 +286,9 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 
 	// A new pogod.toml has the free ports in it.
 	serve := "pogod serve"
+	if plan.Kind == scaffold.Empty { // any other directory may be on a server
+		serve = "POGOD_MODE=development " + serve
+	}
 	if plan.Kind == scaffold.Laravel || plan.Has(config.DefaultFile) {
 		serve = free.variables() + serve
 	}

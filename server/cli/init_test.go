@@ -35,7 +35,7 @@ func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the enviro
 		t.Error("a dry run has made the directory")
 	}
 
-	says("my shop'\n  pogod serve ", "my shop")
+	says("my shop'\n  POGOD_MODE=development pogod serve ", "my shop")
 	text, err := os.ReadFile("my shop/pogod.toml")
 	if s := string(text); !strings.Contains(s, `listen = "127.0.0.1:`) || strings.Contains(s, taken.Addr().String()) {
 		t.Errorf("%s %v", s, err)

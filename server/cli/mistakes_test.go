@@ -24,10 +24,10 @@ redirect = "/news/**"
 	}{
 		"config check":          {ExitFailed, []string{guard, `write '\.sql$'`, redirect, `write "/news/$1"`}},
 		"config show":           {ExitDone, nil},
-		"web explain /dump.sql": {ExitDone, []string{guard}},
-		"web explain /blog/x":   {ExitFailed, []string{redirect}},
+		"serve":                 {ExitFailed, []string{guard, redirect}},
+		"web explain /dump.sql": {ExitFailed, []string{guard, redirect}},
 	} {
-		code, out, errs := run(Deps{}, strings.Fields(args)...)
+		code, out, errs := run(Deps{HasPHP: true}, strings.Fields(args)...)
 		if code != want.code || (out == "") != (code == ExitFailed) {
 			t.Errorf("%s: %d\n%s%s", args, code, out, errs)
 		}

@@ -44,7 +44,7 @@ PHP processes that a script starts with it are connected too.
 
 Put the flags --config and --data before "php". Without them, POGOD_SOCKET names the
 node, or else pogod.toml in the working directory. If neither does, PHP uses the nearest
-directory .pogod, and without one this machine's node, /run/pogod/pogod.sock. An
+storage/.pogod or .pogod, and without one this machine's node, /run/pogod/pogod.sock. An
 application that has an instance (see "pogod instance") reaches only that node.`,
 		Example: `  pogod php artisan migrate
   pogod php -r 'echo pogo_queue_status();'
@@ -126,8 +126,9 @@ func configuredEnv(flags config.Options) ([]string, error) {
 		return nil, err
 	}
 
-	here, _ := filepath.Abs(".pogod") // the configuration has found the working directory
-	if unnamed && c.Node.Socket == filepath.Join(here, "pogod.sock") && !local.Exists(here) {
+	data := c.Node.DataDir
+	isOfProject := filepath.Base(data) == config.DataDirName && c.Node.Socket == filepath.Join(data, "pogod.sock")
+	if unnamed && isOfProject && !local.Exists(data) { // no node has run here
 		return nil, nil
 	}
 	return nodeEnv(c), nil

@@ -10,7 +10,6 @@ import (
 
 	"pogod/server/cli/local"
 	"pogod/server/config"
-	"pogod/server/config/backupdirs"
 	"pogod/server/node/systemd"
 )
 
@@ -30,14 +29,15 @@ and exits. On SIGHUP it reads its configuration again and starts new PHP hosts, 
 "pogod config reload" does.
 
 The configuration is the file named by --config, or pogod.toml in the working directory
-if it exists. Without a file, pogod runs as a single node in development mode. It then
-runs the application's queue-worker.php, if there is one, for the queue "default".
+if it exists. Without a file, pogod runs as a single node. It then runs the
+application's queue-worker.php, if there is one, for the queue "default". While you
+develop, set POGOD_MODE=development: pages then show errors, and changed code is reloaded.
 Environment variables such as POGOD_DATA_DIR and POGOD_WEB_LISTEN override the file, and
 flags override both. "pogod config docs" lists the variables.
 
-A start fails if an address is in use, or if data_dir belongs to a running node, is not
-writable, or was written by a newer pogod. serve then says why, exits with 1, and
-changes no stored data.`,
+A start fails if "pogod config check" would, if an address is in use, or if data_dir
+belongs to a running node or was written by a newer pogod. serve then says why, exits
+with 1, and changes no stored data.`,
 		Example: `  pogod serve
   pogod serve --app ~/shop --data /tmp/shop-data
   pogod serve --config /etc/pogod/pogod.toml`,
@@ -59,18 +59,14 @@ changes no stored data.`,
 
 // runNode reads the configuration, and serves until a signal to stop comes.
 func (p *program) runNode(ctx context.Context, o config.Options) error {
-	c, err := local.Load(o)
+	c, err := p.check(o)
 	if err != nil {
-		return err
-	}
-	if err := local.CheckInstance(c); err != nil {
-		return err
+		return local.AdviseOnMissingFile(err)
 	}
 	if here := local.InstanceHere(); here != "" && local.InstanceOfFile(c.File) != here {
 		p.Warn("this application has the node " + here.Unit() + ": a second one runs its schedules twice")
 	}
-	p.Warn(c.Inert...)
-	p.Warn(backupdirs.Warnings(c)...)
+	p.Warn(warningsOf(c)...)
 
 	if p.deps.Serve == nil {
 		return errors.New("this binary has no server in it: build pogod from its main package")
@@ -78,21 +74,7 @@ func (p *program) runNode(ctx context.Context, o config.Options) error {
 	// Containers inherit SIGQUIT as their stop signal from nginx and php-fpm.
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
 	defer stop()
-	return p.deps.Serve(ctx, c, func() (*config.Config, error) { return p.readAgain(o) })
-}
-
-// readAgain reads and checks the configuration of a running node.
-func (p *program) readAgain(o config.Options) (*config.Config, error) {
-	read := config.Check
-	if !p.deps.HasPHP { // it needs no application
-		read = config.Load
-	}
-
-	c, err := read(o)
-	if err == nil {
-		err = local.CheckInstance(c)
-	}
-	return c, err
+	return p.deps.Serve(ctx, c, func() (*config.Config, error) { return p.check(o) })
 }
 
 // webHost is the command that the node starts as its HTTP server.

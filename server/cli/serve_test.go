@@ -38,7 +38,7 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 		return nil
 	}}
 	code, out, errs := run(d, "serve")
-	if code != 0 || out+errs != "" || got.File != "" || got.Node.Mode != config.ModeDevelopment {
+	if code != 0 || out+errs != "" || got.File != "" || got.Node.Mode != config.ModeProduction {
 		t.Error(code, out, errs, got)
 	}
 
@@ -51,12 +51,12 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	if code != ExitFailed || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "nowhere.toml: no such file") {
 		t.Error(code, errs)
 	}
-	const text = "[admin]\ndashboard = true\n[web]\nprocesses = 3\n"
+	const text = "[queue]\nretain_completed = '1h'\n[web]\nprocesses = 3\n"
 	if err := os.WriteFile("pogod.toml", []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	if code, out, errs := run(d, "serve"); code != 0 || out != "" || got.Web.Processes != 3 ||
-		errs != "pogod: pogod.toml:2: [admin] dashboard is not built yet and has no effect\n" {
+		errs != "pogod: pogod.toml:2: [queue] retain_completed has no effect without max_completed_bytes\n" {
 		t.Error(code, out, errs, got)
 	}
 	if err := os.WriteFile("other.toml", []byte("[web]\nprocess = 3\n"), 0o644); err != nil {

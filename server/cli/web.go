@@ -41,8 +41,7 @@ configuration as it is now, so a running node agrees after "pogod config reload"
 
 URL may be a path. Its host is then the first of [web] domains, or localhost. Without a
 scheme it is https if there are domains or [web] tls. The exit code is 0 whatever the
-answer is, unless a misspelt redirect gives it. explain then names that rule, and exits
-with 1. Of other misspelt rules it only warns.`,
+answer is, unless a rule is misspelt. explain then names it, and exits with 1.`,
 		Example: `  pogod web explain https://www.shop.example/cart
   pogod web explain /admin --from 10.1.2.3 --user ann
   pogod web explain /api/orders --method OPTIONS --json`,
@@ -56,11 +55,10 @@ with 1. Of other misspelt rules it only warns.`,
 	}
 
 	explain := func(l *local.Node, args []string) (*explanation, error) {
-		e, err := v.explain(l.Config, args[0])
-		if err == nil {
-			con.Warn(l.Config.Web.MistakeLines()...)
+		if err := l.Config.Web.MistakesError(); err != nil {
+			return nil, err
 		}
-		return e, err
+		return v.explain(l.Config, args[0])
 	}
 	local.Command(l, cmd, explain, func(l *local.Node, e *explanation) error { return con.Printf("%s", e.text()) })
 	local.AppFlag(cmd, &l.Options)
@@ -127,9 +125,6 @@ func (v visit) explain(c *config.Config, address string) (*explanation, error) {
 		e.Headers = append(e.Headers, explainedHeader{edit.Name, edit.Value})
 	}
 	for _, s := range d.Steps {
-		if err := c.Web.MistakeIn(s.Rule, "redirect"); err != nil && s.Did == rules.Redirected {
-			return nil, err
-		}
 		rule := c.Web.Rules[s.Rule-1]
 		e.Rules = append(e.Rules, explainedRule{s.Rule, rule.Name, rule.Where, string(s.Did), s.Name})
 	}

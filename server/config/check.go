@@ -77,8 +77,10 @@ func checkListen(addr string) error {
 }
 
 // IsExposed reports whether other machines may be able to reach Listen.
-func (a *Admin) IsExposed() bool {
-	host, _, _ := net.SplitHostPort(a.Listen)
+func (a *Admin) IsExposed() bool { return isExposed(a.Listen) }
+
+func isExposed(listen string) bool {
+	host, _, _ := net.SplitHostPort(listen)
 	ip, err := netip.ParseAddr(host)
 	return host != "localhost" && (err != nil || !ip.IsLoopback())
 }

@@ -60,7 +60,7 @@ func wantRulesKept(t *testing.T, full table) {
 		return e.header == full.header || full.isQueue() && e.header == "[queue]"
 	})]
 
-	for _, k := range full.built() {
+	for _, k := range full.keys {
 		value := TOML(k.shown())
 		if value == `""` || k.name == "every" && value == `"0s"` || k.name == "advertise" { // that may have port 0
 			continue

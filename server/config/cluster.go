@@ -47,7 +47,6 @@ func (c *Cluster) keys() []key {
 			"On voters: a worker node with a credential is removed when it has been down for so long."),
 		row("compare_every", duration(&c.CompareEvery, 24*time.Hour, lasting(time.Second, year)), Live,
 			"On voters: how often the nodes check that their states are the same. See `pogod cluster compare`."),
-		planned("tls"),
 	}
 }
 
@@ -85,13 +84,9 @@ func (d *decoder) checkEmptySecrets() error {
 // completeCluster checks what depends on several keys.
 func (d *decoder) completeCluster() error {
 	c, elsewhere := &d.cfg.Cluster, d.options.Unset || d.options.SecretElsewhere
-	switch {
-	case c.Secret != "" && c.Credential != "":
+	if c.Secret != "" && c.Credential != "" {
 		return d.blame(errors.New("is for worker nodes, which must not have [cluster] secret: remove one"),
 			"[cluster] credential")
-	case c.BootstrapExpect > 0 && !c.FormsItself() && !elsewhere:
-		d.cfg.Inert = append(d.cfg.Inert, "[cluster] bootstrap_expect has no effect without [cluster] secret: "+
-			"an empty node founds no cluster")
 	}
 	if c.Advertise != "" {
 		return nil
@@ -103,8 +98,7 @@ func (d *decoder) completeCluster() error {
 	}
 	err := checkOwn(c.Listen)
 	if err != nil && c.BootstrapExpect > 0 {
-		return d.blame(errors.New("needs [cluster] secret, or on a worker node a credential: "+
-			"set POGOD_CLUSTER_SECRET or POGOD_CLUSTER_CREDENTIAL"), "[cluster] bootstrap_expect")
+		return d.blame(errNeedsSecret, "[cluster] bootstrap_expect")
 	}
 	return d.blame(err, "[cluster] listen")
 }

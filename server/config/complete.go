@@ -13,7 +13,8 @@ import (
 // complete fills in the values that depend on other values, and checks those that must fit together.
 func (d *decoder) complete() error {
 	c := d.cfg
-	c.Node.DataDir, c.PHP.App = resolve(d.base, c.Node.DataDir), resolve(d.base, c.PHP.App)
+	d.completeDataDir()
+	c.PHP.App = resolve(d.base, c.PHP.App)
 	c.completeScripts()
 	c.declareQueues()
 	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]

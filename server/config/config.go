@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"pogod/internal/deployment"
 	"pogod/server/web/rules"
 )
 
@@ -22,8 +23,8 @@ const DefaultFile = "pogod.toml"
 
 // Values of Node.Mode.
 const (
-	ModeDevelopment = "development" // the default without a file
-	ModeProduction  = "production"  // the default with a file
+	ModeDevelopment = "development"
+	ModeProduction  = "production"
 )
 
 // Values of Web.AccessLog that are not paths.
@@ -64,10 +65,11 @@ type Config struct {
 	Admin     Admin
 	Cluster   Cluster
 
-	// Inert lists the sections and keys of the file that are not built yet, such as `pogod.toml:12:
-	// [queue] rate is not built yet and has no effect`. Each is listed once, in the order of the
-	// file. Before them come former keys that have no effect, and after them such environment variables.
+	// Inert lists the keys and variables that have no effect, and leave the node no less safe than they ask for.
+	// The others are refused.
 	Inert []string
+
+	project string // the directory, without links, that the data directory follows from; "": a flag or a variable names it
 }
 
 // FileDigest identifies what a file held when it was read.
@@ -139,8 +141,8 @@ type Web struct {
 	Rules []rules.Rule // [[web.rule]], in the order of the file
 	// RulesUnknown is set if Rules lacks a rule, because it has a variable that Options.Unset has let pass.
 	RulesUnknown error
-	// Mistakes are the values of Rules that are surely misspelt. Only "pogod config check" refuses them, so that no
-	// upgrade stops a site.
+	// Mistakes are the values of Rules that are surely misspelt. Check refuses them, and Load does not,
+	// so that commands still find the node.
 	Mistakes []Mistake
 }
 
@@ -287,6 +289,8 @@ type Options struct {
 	ClusterSecret bool
 	// Included does the same for the file of [node] include.
 	Included bool
+	// NoPHP says that the node runs no PHP, so that Check needs no application.
+	NoPHP bool
 	// Insecure lets [admin] listen be any address without TLS and a token.
 	Insecure bool
 	// Dir is the base of relative paths in the options and the environment. "" means the working
@@ -322,7 +326,7 @@ func load(o Options) (*decoder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the working directory is not known: %w", err)
 	}
-	o.Dir = dir
+	o.Dir = deployment.BehindLink(dir) // or a reload would stay in the release of the start
 
 	if o.File == "" {
 		return decode(o, nil)
@@ -357,11 +361,11 @@ func decodeFiles(o Options, doc, included *document) (*decoder, error) {
 	c.setDefaults()
 	d := &decoder{
 		options: o, doc: doc, base: o.Dir, cfg: c,
-		fixed: byTitle(c.tables()), sources: map[place]source{}, noted: map[string]bool{}, names: map[[2]string]bool{},
+		fixed: byTitle(c.tables()), sources: map[place]source{}, names: map[[2]string]bool{}, expanded: map[string]bool{},
 	}
 
 	if doc == nil {
-		c.Node.Mode, c.Queue.AutoCreate = ModeDevelopment, true
+		c.Queue.AutoCreate = true
 	} else {
 		c.File = resolve(o.Dir, o.File)
 		c.Files = []FileDigest{digest(c.File, doc.data)}

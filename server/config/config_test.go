@@ -42,7 +42,7 @@ func parsed(t *testing.T, text string, env vars) *Config {
 
 var defaultNotices = Notices{
 	Wait: 5 * time.Minute, Failures: 10, PageFailures: 10, FailuresWithin: 5 * time.Minute, OverAfter: 2 * time.Minute,
-	OutboxWait: time.Minute, BackupAge: 36 * time.Hour, RemoteSilence: time.Hour,
+	OutboxWait: time.Minute, BackupAge: 36 * time.Hour, RemoteSilence: time.Hour, SlowDisks: true,
 }
 
 func TestWithoutFile(t *testing.T) {
@@ -65,7 +65,7 @@ func TestWithoutFile(t *testing.T) {
 	every.Name = ""
 	want := &Config{
 		Node: Node{
-			DataDir: dir + "/.pogod", Socket: dir + "/.pogod/pogod.sock", Mode: ModeDevelopment, LogLevel: "info",
+			DataDir: dir + "/.pogod", Socket: dir + "/.pogod/pogod.sock", Mode: ModeProduction, LogLevel: "info",
 			LogFormat: "text", ShutdownTimeout: 30 * time.Second, PushTimeout: 10 * time.Second,
 			MinFreeBytes: 256 << 20,
 		},
@@ -77,7 +77,7 @@ func TestWithoutFile(t *testing.T) {
 			Enabled: true,
 			HTTPS:   HTTPS{Listen: ":443", Plain: ":80", Directory: letsEncrypt},
 			Listen:  "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
-			AccessLog: AccessLog, Timeout: 5 * time.Minute, FinishTimeout: 30 * time.Second, Env: map[string]string{},
+			AccessLog: AccessOff, Timeout: 5 * time.Minute, FinishTimeout: 30 * time.Second, Env: map[string]string{},
 			Scripts:  []string{"/"},
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
 		},
@@ -95,6 +95,7 @@ func TestWithoutFile(t *testing.T) {
 			History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 		},
 	}
+	want.project = dir
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
 	}
@@ -115,7 +116,7 @@ func TestWorkerWithoutFile(t *testing.T) {
 	}
 	want := []Worker{{
 		Host: Host{
-			Name: "default", Script: dir + "/shop/queue-worker.php", Processes: 2, Env: map[string]string{},
+			Name: "default", Script: dir + "/shop/queue-worker.php", Processes: 4, Env: map[string]string{},
 			Ini: map[string]string{},
 		},
 		Queues: []string{"default"},
@@ -134,7 +135,7 @@ func TestWorkerWithoutFile(t *testing.T) {
 	}
 	p := []Pool{{
 		Host: Host{
-			Name: "default", Script: dir + "/shop/dispatch-worker.php", Processes: 2, Env: map[string]string{},
+			Name: "default", Script: dir + "/shop/dispatch-worker.php", Processes: 4, Env: map[string]string{},
 			Ini: map[string]string{},
 		},
 		MaxWait: 30 * time.Second,
@@ -334,6 +335,7 @@ ini = { precision = 5 }
 	}
 	want.Files = c.Files // TestAReloadHasTheNewDigests checks them
 
+	want.project = "/srv/app"
 	// "größe.1" sorts behind "default" and before "imports".
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
@@ -357,9 +359,7 @@ func TestDevelopmentProcesses(t *testing.T) {
 
 func TestInert(t *testing.T) {
 	t.Parallel()
-	c := parsed(t, `[node]
-id = "a"
-[queue]
+	c := parsed(t, `[queue]
 retain_completed = "168h"
 [queue.mail]
 retain_completed = "1h"
@@ -384,22 +384,12 @@ webhook_events = []
 history = "1m"
 [cluster]
 join = ["node1:8083"]
-bootstrap_expect = 3
-tls = {}
-[admin]
-dashboard = true
 [php]
 extension_dir = "x"
 `, nil)
 	got := strings.Join(c.Inert, "\n")
-	want := strings.TrimSpace(strings.ReplaceAll(`
-pogod.toml:2: [node] id @
-pogod.toml:29: [cluster] tls @
-pogod.toml:31: [admin] dashboard @
-pogod.toml:4: [queue] retain_completed has no effect without max_completed_bytes
-pogod.toml:6: [queue.mail] retain_completed has no effect without max_completed_bytes
-[cluster] bootstrap_expect has no effect without [cluster] secret: an empty node founds no cluster
-`, "@", "is not built yet and has no effect"))
+	want := `pogod.toml:2: [queue] retain_completed has no effect without max_completed_bytes
+pogod.toml:4: [queue.mail] retain_completed has no effect without max_completed_bytes`
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}

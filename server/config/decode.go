@@ -16,10 +16,11 @@ type decoder struct {
 	base    string    // where the relative paths start that no file has
 	cfg     *Config
 
-	fixed   map[string]table   // the fixed tables of cfg, by header
-	sources map[place]source   // of each value that is not a default
-	noted   map[string]bool    // what is in Inert
-	names   map[[2]string]bool // the unique keys that are taken, such as {"[[worker]] name", "mail"}
+	fixed    map[string]table   // the fixed tables of cfg, by header
+	sources  map[place]source   // of each value that is not a default
+	names    map[[2]string]bool // the unique keys that are taken, such as {"[[worker]] name", "mail"}
+	dropped  []droppedKey
+	expanded map[string]bool // the variables that the files use
 }
 
 // document decodes the whole file, together with the included one unless that is nil.
@@ -100,10 +101,6 @@ func (d *decoder) table(t table, v *value) (err error) {
 		if k.name == "" {
 			return d.unknownKey(t, e)
 		}
-		if k.isPlanned() {
-			d.note(name, e.at)
-			continue
-		}
 
 		if err := k.decode(d, name, e.val); err != nil && !d.leftToNode(e.val) {
 			return err
@@ -170,16 +167,6 @@ func hint(key string, known []string, list string) string {
 	}
 	slices.Sort(known)
 	return list + " " + strings.Join(known, ", ")
-}
-
-// note reports, once, what is accepted but has no effect.
-func (d *decoder) note(what string, at span) {
-	if d.noted[what] {
-		return
-	}
-	d.noted[what] = true
-	line := fmt.Sprintf("%s: %s is not built yet and has no effect", at.where(), what)
-	d.cfg.Inert = append(d.cfg.Inert, printable(line))
 }
 
 // queues decodes [queue] and every [queue.NAME].

@@ -277,6 +277,9 @@ var details = map[string]string{
 	"[cluster] secret": "secret_file reads it from a file instead, as credential_file does a credential. " +
 		"Whoever has it can become a voter. A cluster that was formed by hand may get one later. If you " +
 		"change it, members stay members, but credentials of the old one admit no further node.",
+	"[node] data_dir": "Without the key, a storage/.pogod or a .pogod that exists is used. A release is the target of a " +
+		"link such as current, or a directory in releases/. A node refuses to create its data directory in its own " +
+		"release, or while an earlier .pogod has its jobs. --data and the variable skip that check.",
 	"[cluster] bootstrap_expect": "All addresses of join must answer, and with this node be exactly so many " +
 		"empty nodes with different names. Once there is a cluster, further nodes with the secret join it as " +
 		"voters. Nodes that have lost their data found no second cluster, as long as an old member with the " +

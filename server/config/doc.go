@@ -7,7 +7,7 @@
 // [queue], [websocket], [notices], [admin] and [cluster]. Lists and tables have no variable. Nor does
 // [node] socket, because POGOD_SOCKET tells PHP which node to connect to.
 //
-// Without a file every default works on a laptop: a single node in development
+// Without a file every default works on a laptop: a single node in production
 // mode, with its data in ./.pogod and everything on loopback.
 //
 // # Strict
@@ -21,7 +21,8 @@
 //
 // Package typed reads durations, sizes, numbers, booleans and words, in every form with one meaning.
 //
-// A section or key for a feature that is not built yet is accepted, and listed in Config.Inert.
+// A setting that has no effect is refused if the node would be less safe than it asks for. Otherwise it is listed in
+// Config.Inert.
 //
 // # Variables in the file
 //

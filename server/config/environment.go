@@ -34,7 +34,7 @@ func (t table) variableName(k key) string {
 func (t table) variable(k key) string {
 	scalar := !strings.HasPrefix(k.typ, "list") && !strings.HasPrefix(k.typ, "table")
 	fileOnly := !scalar || k.name == includeKey || t.comesAndGoes()
-	if fileOnly || k.isPlanned() || slices.Contains(notKeys, t.variableName(k)) {
+	if fileOnly || slices.Contains(notKeys, t.variableName(k)) {
 		return ""
 	}
 	return t.variableName(k)
@@ -104,6 +104,7 @@ func (d *decoder) expand(v *value) error {
 			return fault(d.within(v.at, "${"), "an environment variable is written ${NAME}, with letters, "+
 				"digits and _: write $${ for a literal ${")
 		}
+		d.expanded[name] = true
 		text, ok := d.options.Env(name)
 		if hasDefault {
 			text = cmp.Or(text, otherwise)

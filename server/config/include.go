@@ -126,6 +126,7 @@ func (d *decoder) dropServerKeys(server, app *value) {
 		for _, e := range dropped {
 			if e.key != "mode" && server.find(section.key, e.key) == nil {
 				d.withoutEffect("["+section.key+"] "+e.key, e.at, "only "+d.doc.name+" can set it")
+				d.dropped = append(d.dropped, droppedKey{section.key, e})
 			}
 		}
 	}

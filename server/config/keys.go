@@ -27,13 +27,13 @@ func (n *Node) keys() []key {
 			"The name of the node, shown beside its id."),
 		row(includeKey, path(&n.Include, "", aPath), Live,
 			"The application's own pogod.toml, which is read too. This file's keys win."),
-		row("data_dir", path(&n.DataDir, ".pogod", aPath), Restart, "Where the node stores everything."),
+		row("data_dir", path(&n.DataDir, "", aPath).byDefault(`".pogod"; in a release, beside the releases`), Restart,
+			"Where the node stores everything."),
 		row("socket", path(&n.Socket, "", aSocket).byDefault(`"pogod.sock" in data_dir`), Restart,
 			"The unix socket that PHP connects to."),
 		row("group", text(&n.Group, "", must("a group that the node's user is in", checkGroup)), Restart,
 			"Its members may call the PHP functions at socket, which must be in a directory that they can enter."),
-		row("mode", text(&n.Mode, ModeProduction, oneOf(ModeDevelopment, ModeProduction)).
-			byDefault(`"production", without a file "development"`), Live,
+		row("mode", text(&n.Mode, ModeProduction, oneOf(ModeDevelopment, ModeProduction)), Live,
 			"Chooses some of the other defaults, and whether changed code is reloaded."),
 		row("log_level", text(&n.LogLevel, "info", oneOf("debug", "info", "warn", "error")), Live,
 			"The lowest level that is logged."),
@@ -49,7 +49,6 @@ func (n *Node) keys() []key {
 			"How much memory the node and its PHP may use. Large calls, events and tasks get shares of it."),
 		row("feature_level", integer(&n.FeatureLevel, 0, upToMillion), Restart,
 			"Keeps the cluster's feature level from rising above this, so that an upgrade can be undone. 0: no limit."),
-		planned("id"),
 	}
 }
 
@@ -252,7 +251,8 @@ func (s *Schedule) keys() []key {
 		row("max_processes", integer(&s.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
 			`With worker and overlap = "allow": processes are added up to this number while runs wait.`),
 		row("env", environment(&s.Env), Live, "Variables added to the environment of runs."),
-		row("voters_only", boolean(&s.VotersOnly, false), Live, "Worker nodes get none of its runs."),
+		row("voters_only", boolean(&s.VotersOnly, false).byDefault(`false, for "pogod backup" true`), Live,
+			"Worker nodes get none of its runs."),
 
 		// The options of its jobs.
 		row("timeout", duration(&s.Timeout, 0, aTimeLimit).optional(`"1h"`+orQueue), Live,
@@ -379,7 +379,7 @@ func (n *Notices) keys() []key {
 			"This many failed pages in the cluster within failures_within cause a notice. 0 turns this off."),
 		row("failures_within", duration(&n.FailuresWithin, 5*time.Minute, lasting(time.Second, time.Hour)), Live,
 			"The time in which failures are counted."),
-		row("slow_disks", boolean(&n.SlowDisks, false), Live, "A node whose disk is slow causes a notice."),
+		row("slow_disks", boolean(&n.SlowDisks, true), Live, "A node whose disk is slow causes a notice."),
 		row("over_after", duration(&n.OverAfter, 2*time.Minute, lasting(100*time.Millisecond, 24*time.Hour)), Live,
 			"How long all must be well before a notice says that it is over."),
 		row("dashboard_url", text(&n.DashboardURL, "", must("an http or https URL", checkDashboardURL)), Live,
@@ -402,6 +402,5 @@ func (a *Admin) keys() []key {
 			"How long a connection to listen stays open without a request. Keep it above a load balancer's."),
 		row("metrics_by_name", boolean(&a.MetricsByName, false), Live,
 			"Give the 200 busiest names of jobs their own series in /metrics, 16 for each."),
-		planned("dashboard"),
 	}
 }

@@ -9,14 +9,8 @@ import (
 	"testing"
 )
 
-// Every key that is decoded is in the documentation, and none besides.
-func TestKeys(t *testing.T) {
+func TestEachKeyIsDescribedOnce(t *testing.T) {
 	t.Parallel()
-	built := map[string]table{}
-	for _, table := range schema() {
-		built[table.header] = table
-	}
-
 	seen := map[string]bool{}
 	for _, k := range Keys() {
 		name := k.Table + " " + k.Name
@@ -24,19 +18,9 @@ func TestKeys(t *testing.T) {
 			t.Errorf("%s is there twice", name)
 		}
 		seen[name] = true
-		if built[k.Table].key(k.Name).isPlanned() {
-			t.Errorf("%s is documented, but not built", name)
-		}
 		if k.Type == "" || k.Default == "" || k.Default == `""` || k.Meaning == "" ||
 			strings.ContainsAny(k.Meaning+k.Bounds+k.Default, "|\n") {
 			t.Errorf("%+v", k)
-		}
-	}
-	for header, table := range built {
-		for _, k := range table.built() {
-			if !seen[header+" "+k.name] {
-				t.Errorf("%s %s is built, but keys.go says nothing of it", header, k.name)
-			}
 		}
 	}
 }

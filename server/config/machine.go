@@ -13,9 +13,9 @@ import (
 	certs "pogod/internal/certificate"
 )
 
-// Check is like Load, but also checks this machine: the application, the document root and the
-// scripts that have processes must exist, and the data directory must be writable or creatable. It
-// changes nothing, and works while a node runs. The error joins one *Error for each failed check.
+// Check is like Load, but refuses all that a node does not start with. It also checks this machine: the application and
+// the scripts that have processes must exist, and the data directory must be writable or creatable. It changes nothing,
+// and works while a node runs. The error joins one *Error for each failed check.
 func Check(o Options) (*Config, error) {
 	d, err := load(o)
 	if err != nil {
@@ -26,14 +26,14 @@ func Check(o Options) (*Config, error) {
 
 func (d *decoder) machine() error {
 	c := d.cfg
-	var all []error
+	all := d.unheeded()
 	look := func(p place, err error) {
 		if err != nil {
 			all = append(all, d.blamePlace(p, err))
 		}
 	}
 
-	look(place{"[node]", 0, "data_dir"}, canWrite(c.Node.DataDir))
+	look(place{"[node]", 0, "data_dir"}, cmp.Or(c.checkNewDataDir(), canWrite(c.Node.DataDir)))
 	if dir := filepath.Dir(c.Node.Socket); dir != c.Node.DataDir {
 		look(place{"[node]", 0, "socket"}, takesFiles(dir))
 	}
@@ -41,11 +41,23 @@ func (d *decoder) machine() error {
 		look(place{"[admin]", 0, "socket"}, takesFiles(dir))
 	}
 
+	if !d.options.NoPHP {
+		d.lookAtApplication(look)
+		all = append(all, c.Web.faultsOfMistakes()...)
+	}
+	return errors.Join(all...)
+}
+
+func (d *decoder) lookAtApplication(look func(place, error)) {
+	c := d.cfg
 	app := isDirectory(c.PHP.App)
 	look(place{"[php]", 0, "app"}, app)
 	if app == nil && c.Web.Enabled { // otherwise everything in it would be reported too
 		key, err := c.pages()
-		look(place{"[web]", 0, key}, err)
+		_, isNamed := d.sources[place{"[web]", 0, key}]
+		if isNamed { // an application that has only jobs lacks the default root
+			look(place{"[web]", 0, key}, err)
+		}
 	}
 	c.lookAtUsers(look)
 	if c.PHP.ExtensionDir != "" {
@@ -76,8 +88,6 @@ func (d *decoder) machine() error {
 			script(place{scheduleTable, i + 1, "worker"}, s.Worker, s.Processes)
 		}
 	}
-
-	return errors.Join(all...)
 }
 
 // ScriptsMoved reports whether, without a file, a script with a default name has appeared or

@@ -15,11 +15,12 @@ var notKeys = []string{
 	"POGOD_QUEUES", "POGOD_WORKER_NAME", "POGOD_SCHEDULER", "POGOD_SIMPLE_HTTP",
 }
 
-// misspelt refuses an environment variable whose name is almost that of a key, because it was meant
-// to change something. It adds a note for one that names a key without a variable. It ignores all
-// others, such as those that Kubernetes sets for a service called pogod.
+// misspelt refuses an environment variable that was meant to change a key, and does not: its name is almost that of a
+// key, or that key has no variable. It adds a note for a name that may well be the application's own: that of a key
+// without its section, or in a list of tables. It ignores those that the files use, and all others, such as those that
+// Kubernetes sets for a service called pogod.
 func (d *decoder) misspelt() error {
-	if d.options.Unset {
+	if d.options.Unset || d.cfg.Node.Include != "" && len(d.cfg.Files) == 1 { // the included file may use them
 		return nil
 	}
 
@@ -31,9 +32,6 @@ func (d *decoder) misspelt() error {
 			if env, bare := t.variable(k), "POGOD_"+strings.ToUpper(k.name); env != "" {
 				good[env] = true
 				withSection[bare] = append(withSection[bare], env)
-				if t.header == "[node]" { // its variables have no section
-					withSection["POGOD_NODE_"+strings.ToUpper(k.name)] = []string{env}
-				}
 			} else {
 				fileOnly[t.variableName(k)] = t.header + " " + k.name
 			}
@@ -46,9 +44,17 @@ func (d *decoder) misspelt() error {
 		if !strings.HasPrefix(name, "POGOD_") || value == "" || good[present] || slices.Contains(notKeys, name) {
 			continue
 		}
+		if d.expanded[name] {
+			continue
+		}
 
-		if key, ok := fileOnly[present]; ok {
+		if key, ok := fileOnly[present]; ok && strings.HasPrefix(key, "[[") {
 			d.ignored(name, key+" can only be set in the file")
+		} else if ok {
+			return invalid("the environment's %s has no effect, because %s can only be set in the file: "+
+				"write it there, and unset the variable", name, key)
+		} else if short, ok := strings.CutPrefix(name, "POGOD_NODE_"); ok && good["POGOD_"+short] {
+			return invalid("the environment's %s is not a known variable: did you mean POGOD_%s?", name, short)
 		} else if all := withSection[present]; len(all) > 0 {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")

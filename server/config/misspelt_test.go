@@ -28,7 +28,7 @@ func TestMisspeltVariables(t *testing.T) {
 		"POGOD_QUEUE_MAXATTEMPTS":  "POGOD_QUEUE_MAX_ATTEMPTS",
 		"POGOD_ADMIN_LISTENS":      "POGOD_ADMIN_LISTEN",
 		"POGOD_CLUSTER_ADVERTISED": "POGOD_CLUSTER_ADVERTISE",
-		"POGOD_NODE_DATA_DIR":      "", // far enough to be another's
+		"POGOD_NODE_DATA_DIR":      "POGOD_DATA_DIR",
 	} {
 		_, err := read(vars{name: "x"}, false)
 		if (err == nil) != (want == "") ||
@@ -47,11 +47,9 @@ func TestMisspeltVariables(t *testing.T) {
 	for name, want := range map[string]string{
 		"POGOD_LISTEN": "did you mean POGOD_ADMIN_LISTEN or POGOD_CLUSTER_LISTEN or " +
 			"POGOD_WEBSOCKET_LISTEN or POGOD_WEB_LISTEN?",
-		"POGOD_MAX_ATTEMPTS":        "did you mean POGOD_QUEUE_MAX_ATTEMPTS?",
-		"POGOD_WEB_TRUSTED_PROXIES": "[web] trusted_proxies can only be set in the file",
-		"POGOD_PHP_INI":             "[php] ini can only be set in the file",
-		"POGOD_WORKER_PROCESSES":    "[[worker]] processes can only be set in the file",
-		"POGOD_POOL_MAX_WAIT":       "[[pool]] max_wait can only be set in the file",
+		"POGOD_MAX_ATTEMPTS":     "did you mean POGOD_QUEUE_MAX_ATTEMPTS?",
+		"POGOD_WORKER_PROCESSES": "[[worker]] processes can only be set in the file",
+		"POGOD_POOL_MAX_WAIT":    "[[pool]] max_wait can only be set in the file",
 	} {
 		c, err := read(vars{name: "x"}, false)
 		if err != nil || len(c.Inert) != 1 || c.Inert[0] != "the environment's "+name+" has no effect: "+want {

@@ -14,37 +14,18 @@ import (
 
 // Mistake is a value of a rule that is valid, but surely misspelt.
 type Mistake struct {
-	rule       int // its place in the list, from 1
 	key, entry string
 	fault      *Error
 }
 
-// MistakeLines returns a line for each of the Mistakes, with its place and the right spelling.
-func (w *Web) MistakeLines() (lines []string) {
-	for _, m := range w.Mistakes {
-		line, _, _ := strings.Cut(m.fault.Error(), "\n")
-		lines = append(lines, line)
-	}
-	return lines
-}
-
 // MistakesError joins one *Error for each of the Mistakes. It returns nil if there are none.
-func (w *Web) MistakesError() error {
-	var all []error
+func (w *Web) MistakesError() error { return errors.Join(w.faultsOfMistakes()...) }
+
+func (w *Web) faultsOfMistakes() (all []error) {
 	for _, m := range w.Mistakes {
 		all = append(all, m.fault)
 	}
-	return errors.Join(all...)
-}
-
-// MistakeIn returns the *Error of the first mistake in a key of a rule, or nil. Rules count from 1.
-func (w *Web) MistakeIn(rule int, key string) error {
-	for _, m := range w.Mistakes {
-		if m.rule == rule && m.key == key {
-			return m.fault
-		}
-	}
-	return nil
+	return all
 }
 
 // noteMistakes adds the mistakes of the last rule, which was decoded from v.
@@ -61,7 +42,7 @@ func (d *decoder) noteMistakes(r *rules.Rule, v *value) {
 		if v.entry(bad.Key).val.hasVariable(bad.Entry) {
 			text = withoutValues(bad, written)
 		}
-		w.Mistakes = append(w.Mistakes, Mistake{len(w.Rules), bad.Key, bad.Entry, fault(at, "%s %s", ruleTable, text)})
+		w.Mistakes = append(w.Mistakes, Mistake{bad.Key, bad.Entry, fault(at, "%s %s", ruleTable, text)})
 	}
 }
 

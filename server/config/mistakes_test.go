@@ -21,8 +21,9 @@ func TestAMisspeltRuleLoadsAndIsNamed(t *testing.T) {
 		`(if you mean that name, leave the braces out)
 f:6:10: [[web.rule]] method has "ANY", but that is no method of HTTP: leave method out for all methods ` +
 		`(if clients do send it, list it twice)`
-	if got := strings.Join(c.Web.MistakeLines(), "\n"); got != want || !errors.Is(c.Web.MistakesError(), ErrInvalid) {
-		t.Error(got)
+	excerpts := regexp.MustCompile(`\n .*`)
+	if err = c.Web.MistakesError(); excerpts.ReplaceAllString(err.Error(), "") != want || !errors.Is(err, ErrInvalid) {
+		t.Error(err)
 	}
 }
 
@@ -80,7 +81,7 @@ func TestAMistakeShowsNoValueOfAVariable(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		said := strings.Join(c.Web.MistakeLines(), "\n")
+		said, _, _ := strings.Cut(c.Web.MistakesError().Error(), "\n")
 		if !strings.Contains(said, "${TOKEN}") || strings.Contains(c.Web.MistakesError().Error(), "hush") {
 			t.Errorf("%s: %s", keys, said)
 		}

@@ -7,8 +7,7 @@ import (
 	"pogod/internal/pinned"
 )
 
-// Planned keys count too, because a file that has one is accepted. A key that takes one of a few words is listed with
-// each of them.
+// A key that takes one of a few words is listed with each of them.
 func TestPinned(t *testing.T) {
 	t.Parallel()
 	choice, word := regexp.MustCompile(`^("[\w-]+"(, | or |$))+$`), regexp.MustCompile(`"[\w-]+"`)

@@ -70,6 +70,9 @@ const (
 	CatchUpAll  = "all"
 )
 
+// savesBackups matches a command whose runs stay off worker nodes, because their disks may be thrown away.
+var savesBackups = regexp.MustCompile(`\bpogod\s([^;&|]*\s)?backup\s`).MatchString
+
 // complete fills in the defaults that depend on other keys.
 func (s *Schedule) complete() {
 	s.ID = cmp.Or(s.ID, s.Name)
@@ -183,6 +186,9 @@ func (d *decoder) schedule(v *value) error {
 		return err
 	}
 	s.complete()
+	if v.entry("voters_only") == nil {
+		s.VotersOnly = savesBackups(s.Command)
+	}
 
 	if s.Name == "" {
 		return fault(v.at, `[[schedule]] must have a name, such as name = "nightly"`)

@@ -19,12 +19,12 @@ type Key struct {
 	Effect  Effect `json:"effect"`  // when a change takes effect in a running node
 }
 
-// Keys returns every key that is built, in the order of the documentation.
+// Keys returns every key, in the order of the documentation.
 func Keys() []Key { return describe(schema()) }
 
 func describe(tables []table) (all []Key) {
 	for _, t := range tables {
-		for _, k := range t.built() {
+		for _, k := range t.keys {
 			value := TOML(k.shown())
 			if value == `""` || value == "[]" || value == "{}" {
 				value = "none"
@@ -52,11 +52,6 @@ func row(name string, f field, effect Effect, meaning string) key {
 	}
 	return key{name, f, effect, meaning}
 }
-
-// planned is a key that is accepted, but not built yet.
-func planned(name string) key { return key{name: name} }
-
-func (k key) isPlanned() bool { return k.decode == nil }
 
 // table is one TOML table of a Config. Its keys point into that Config.
 type table struct {
@@ -137,9 +132,7 @@ func (c *Config) setDefaults() {
 // setDefaults gives each key its default, and returns the keys.
 func setDefaults(keys []key) []key {
 	for _, k := range keys {
-		if !k.isPlanned() {
-			k.set(k.initial)
-		}
+		k.set(k.initial)
 	}
 	return keys
 }
@@ -147,11 +140,10 @@ func setDefaults(keys []key) []key {
 func (t table) comesAndGoes() bool { return t.effect != "" }
 func (t table) isQueue() bool      { return strings.HasPrefix(t.header, "[queue.") }
 func (t table) section() string    { return strings.Trim(t.header, "[]") }
-func (t table) built() []key       { return slices.DeleteFunc(slices.Clone(t.keys), key.isPlanned) }
 
-// sorted returns the keys that are built, sorted by name.
+// sorted returns the keys, sorted by name.
 func (t table) sorted() []key {
-	return slices.SortedFunc(slices.Values(t.built()), func(a, b key) int { return strings.Compare(a.name, b.name) })
+	return slices.SortedFunc(slices.Values(t.keys), func(a, b key) int { return strings.Compare(a.name, b.name) })
 }
 
 // key returns the key of that name, or the zero key.

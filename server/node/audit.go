@@ -12,13 +12,9 @@ import (
 // maxAuditLines is how many gaps of .htaccess files a start names in the log.
 const maxAuditLines = 10
 
-// auditPages logs the misspelt rules, and where [web] does not fit the files under its root. It may take seconds, so
-// the start does not wait.
+// auditPages logs where [web] does not fit the files under its root. It may take seconds, so the start
+// does not wait.
 func auditPages(ctx context.Context, w *config.Web, log *slog.Logger) {
-	for _, line := range w.MistakeLines() {
-		log.Warn(line)
-	}
-
 	report := audit.Pages(ctx, w)
 	named := min(len(report.Htaccess), maxAuditLines)
 	for _, warning := range slices.Concat(audit.Users(w), report.Scripts, report.Htaccess[:named]) {

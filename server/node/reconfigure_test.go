@@ -120,7 +120,7 @@ var samples = map[string]string{
 	"[notices] queue_waits": `{ q = "7s" }`, "[notices] failures": `7`, "[notices] failures_within": `"7s"`,
 	"[notices] over_after": `"7s"`, "[notices] dashboard_url": `"http://127.0.0.1:7"`, "[notices] page_failures": `7`,
 	"[notices] outbox_wait": `"7s"`, "[notices] backup_age": `"7s"`, "[notices] remote_silence": `"7s"`,
-	"[notices] slow_disks": `true`,
+	"[notices] slow_disks": `false`,
 }
 
 // Every key that counts without a restart is in what a reload gives to the running node, and

@@ -42,7 +42,7 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 	if n.dir.WasOpen {
-		n.log.Warn("the data directory was opened to others, as by chmod -R, and is closed again", "dir", n.dir.Path)
+		n.log.Warn(closedAgain, "dir", n.dir.Path)
 	}
 	if err := raftfsm.FinishRestore(n.dir); err != nil {
 		return err
@@ -183,7 +183,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		return err
 	}
 
-	n.space = watchSpace(n.life, n.dir.Path, n.cfg.Node.MinFreeBytes)
+	n.space = n.watchDataDir()
 	voters := func() []string { return votersOf(n.group.Raft) }
 	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: voters, Log: n.log})
 
@@ -258,12 +258,18 @@ func (n *node) lead(ctx context.Context) error {
 // spaceEvery is how often the free disk space is checked.
 const spaceEvery = 250 * time.Millisecond
 
-// watchSpace polls the free disk space. Nobody waits for its goroutine, which may hang with the disk.
-func watchSpace(life context.Context, path string, floor int64) *disk.Space {
-	space := disk.NewSpace(path, floor)
+const closedAgain = "the data directory was opened to others, as by chmod -R, and is closed again"
+
+// watchDataDir polls the free disk space, and keeps the directory private, because deployments open all of Laravel's
+// storage. Nobody waits for its goroutine, which may hang with the disk.
+func (n *node) watchDataDir() *disk.Space {
+	space := disk.NewSpace(n.dir.Path, n.cfg.Node.MinFreeBytes)
 	go func() { // ended by life, or with the process
-		for wake.OnBeat(life, spaceEvery) {
+		for wake.OnBeat(n.life, spaceEvery) {
 			space.Refresh()
+			if n.dir.CloseAgain() {
+				n.log.Warn(closedAgain, "dir", n.dir.Path)
+			}
 		}
 	}()
 	return space

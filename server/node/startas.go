@@ -79,6 +79,10 @@ func (f found) decideSingle(c *config.Cluster) (startAs, error) {
 	case c.Credential != "":
 		return 0, fmt.Errorf(`%s has a restored backup or the data of a single node, and is not emptied to join a `+
 			`cluster. Give this worker node another data directory. To run alone, remove [cluster] credential`, f.path)
+	case len(c.Join) > 0:
+		return 0, fmt.Errorf(`%s has a restored backup or the data of a single node, and a node with [cluster] join `+
+			`does not start alone. To begin a new cluster with these jobs, run "pogod cluster init". To run alone, `+
+			`remove [cluster] join`, f.path)
 	}
 	return asSingle, nil
 }
@@ -107,9 +111,6 @@ func (f found) decideMember(c *config.Cluster) (startAs, error) {
 // start: the data decides.
 func (f found) misfit(c *config.Cluster) string {
 	switch {
-	case f.content == identity.OfSingle && len(c.Join) > 0:
-		return "this is a single node, although it has [cluster] join: it shares no jobs with those nodes. To join " +
-			"them, let it finish its jobs, and give it an empty data directory. To stay alone, remove [cluster] join"
 	case f.content == identity.OfDisposable && c.Secret != "":
 		return fmt.Sprintf("%s is that of a worker node, and [cluster] secret is for voters. Give it its [cluster] "+
 			"credential instead. To make this machine a voter, give it an empty data directory", f.path)

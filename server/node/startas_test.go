@@ -21,7 +21,7 @@ func TestHowANodeStarts(t *testing.T) {
 	// The columns: nothing, only join, a secret, a credential. What is no way to start is a part of the refusal.
 	for f, want := range map[found][4]string{
 		{content: identity.Nothing}:      {"SINGLE", "does not start alone", "CANDIDATE", "CANDIDATE"},
-		{content: identity.OfSingle}:     {"SINGLE", "SINGLE, WARNED", "pogod cluster init", "another data directory"},
+		{content: identity.OfSingle}:     {"SINGLE", "does not start alone", "pogod cluster init", "another data directory"},
 		{content: identity.OfVoter}:      {"MEMBER", "MEMBER", "MEMBER", "MEMBER, WARNED"},
 		{content: identity.OfWorker}:     {"MEMBER", "MEMBER", "MEMBER", "MEMBER"},
 		{content: identity.OfDisposable}: {"MEMBER", "MEMBER", "MEMBER, WARNED", "MEMBER"},

@@ -15,8 +15,8 @@ import (
 	"os"
 	"strings"
 
-	"pogod/server/cli"
 	"pogod/internal/link"
+	"pogod/server/cli"
 )
 
 const hasPHP = true

@@ -4,9 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\Releases;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Tests\Support\PlainPhp;
+use Pogod\Tests\Support\ThreeReleases;
 
 /** Deployments by a link and queue:restart. */
 final class DeploymentTest extends TestCase
@@ -20,6 +22,21 @@ final class DeploymentTest extends TestCase
     {
         $this->other?->project->close();
         parent::tearDown();
+    }
+
+    public function testDelayedJobsOutliveTheirReleases(): void
+    {
+        $this->project = Project::withPackage();
+        $this->project->run('pogod php artisan pogod:install --queue-only');
+        $this->project->write('app/Sign.php', file_get_contents(__DIR__ . '/release/Sign.php'));
+        $this->project->write('push.php', '<?php require __DIR__ . "/vendor/autoload.php";
+            (require __DIR__ . "/bootstrap/app.php")->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();
+            Illuminate\Support\Facades\Queue::later(3600, new App\Sign("later"));');
+
+        $releases = new ThreeReleases($this->project, ['storage']);
+
+        $this->assertSame(['["later","3"]', '["later","3"]'], $releases->run('push.php', 'storage/ledger'));
+        $this->assertTrue($releases->has('shared/storage/.pogod/state.db'));
     }
 
     public function testBusyWorkersHoldUpNoPagesAndNeedNoExtension(): void

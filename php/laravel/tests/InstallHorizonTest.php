@@ -217,7 +217,7 @@ final class InstallHorizonTest extends TestCase
         $this->assertStringContainsString(
             "\nwait = \"60s\"\n" . 'queue_waits = { "high" = "90s", "low" = "90s", "mail" = "300s", "feed" = "120s", '
                 . '"7" = "1s", "a.b" = "10s", "never" = "0s", "shared" = "30s", "slow" = "86400s", '
-                . '"elsewhere$1" = "0s" }' . "\nslow_disks",
+                . '"elsewhere$1" = "0s" }' . "\n",
             $this->project->read('pogod.toml'),
         );
         $this->project->run('pogod config check');
@@ -232,7 +232,7 @@ final class InstallHorizonTest extends TestCase
             $this->assertSame($days > 7, str_contains($this->install('--force'), 'only within max_completed'));
             $toml = $this->project->read('pogod.toml');
             $this->assertStringContainsString("\nretain_completed = \"{$days}d\" ", $toml);
-            $this->assertStringContainsString("\nwait = \"60s\"\nslow_disks", $toml);
+            $this->assertStringContainsString("\nwait = \"60s\"\n", $toml);
             $this->assertStringNotContainsString('retain_failed', $toml);
         }
         $this->project->run('pogod config check');

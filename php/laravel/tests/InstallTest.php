@@ -85,7 +85,7 @@ final class InstallTest extends TestCase
             "REVERB_APP_SECRET='a \$1'" => null,
         ];
         $this->project->write('.env', implode("\r\n", array_keys($lines)));
-        $this->project->write('.gitignore', "/.pogod\r\n\r\n/vendor");
+        $this->project->write('.gitignore', "/storage/.pogod\r\n\r\n/vendor");
         $expected = collect($lines)->map(fn ($new, $old) => $new ?? $old)->implode("\r\n");
         $expected .= "\r\nPOGOD_STEPS_STRICT=true\r\nPOGOD_STEPS_ENCRYPT=true\r\nPOGOD_JOB_LOG=info";
 
@@ -93,7 +93,8 @@ final class InstallTest extends TestCase
             $this->install();
 
             $this->assertSame("$expected\r\nDB_TRANSACTION_MODE=IMMEDIATE\r\n", $this->project->read('.env'), $run);
-            $this->assertSame("/.pogod\r\n\r\n/vendor\r\n/storage/*.key\r\n", $this->project->read('.gitignore'), $run);
+            $ignored = $this->project->read('.gitignore');
+            $this->assertSame("/storage/.pogod\r\n\r\n/vendor\r\n/storage/*.key\r\n", $ignored, $run);
         }
         $this->assertSame('a $1', $this->project->read('storage/pogod-laravel.key'));
     }

@@ -74,14 +74,23 @@ final class InstallTomlTest extends TestCase
         $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
     }
 
-    public function testAsksForNoticesOfSlowDisksOnlyIfTheNodeCan(): void
+    public function testJobsStayWhereTheyAre(): void
     {
-        $this->install('--queue-only');
-        $this->assertStringContainsString("\nslow_disks = true", $this->project->read('pogod.toml'));
+        $dataDirectory = function (string $options): string {
+            $this->install("--queue-only $options");
 
-        $this->reinstallForNodeThatRefuses('slow_disks');
-        $this->assertStringNotContainsString("\nslow_disks", $this->project->read('pogod.toml'));
-        $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
+            return substr(trim($this->project->run("pogod config show | grep ^data_dir | cut -d '\"' -f 2")), -14);
+        };
+
+        $this->assertSame('storage/.pogod', $dataDirectory(''));
+        $this->assertSame('storage/.pogod', $dataDirectory('--force'));
+        $this->project->replace('pogod.toml', 'storage/.pogod', '/var/lib/jobs2');
+        $this->assertSame('/var/lib/jobs2', $dataDirectory('--force'));
+
+        $this->project->replace('pogod.toml', 'data_dir', '# data_dir');
+        $this->assertSame(substr("{$this->project->dir}/.pogod", -14), $dataDirectory('--force'));
+        $this->project->run('rm pogod.toml && mkdir .pogod && touch .pogod/node.json');
+        $this->assertSame(substr("{$this->project->dir}/.pogod", -14), $dataDirectory(''));
     }
 
     private function reinstallForNodeThatRefuses(string $keys): void

@@ -13,6 +13,9 @@ final class Socket
 {
     private const OF_MACHINE = '/run/pogod/pogod.sock';
 
+    /** The data directories of a project, in the order in which the node chooses one. */
+    private const DATA = ['storage/.pogod', '.pogod'];
+
     /** The mode of a directory such as /tmp: sticky, and writable by all. */
     private const SHARED = 0o1002;
 
@@ -77,20 +80,27 @@ final class Socket
     }
 
     /**
-     * The socket in the nearest .pogod. Anyone could put one into a directory such as /tmp, so only $own may be one of
-     * those.
+     * The socket in the nearest data directory. Anyone could put one into a directory such as /tmp, so only $own may be
+     * one of those.
      */
     private static function nearest(string $directory, string $own): ?string
     {
         clearstatcache();
         for ($below = ''; $directory !== $below; [$below, $directory] = [$directory, dirname($directory)]) {
-            $data = rtrim($directory, '/') . '/.pogod';
-            if (@is_dir($data) && ($directory === $own || (fileperms($directory) & self::SHARED) !== self::SHARED)) {
-                // The directory decides, not its socket: the jobs of a stopped node must not go to the machine's.
-                return "$data/pogod.sock";
+            foreach (self::DATA as $name) {
+                $data = rtrim($directory, '/') . "/$name";
+                if (@is_dir($data) && ($directory === $own || !self::isShared($directory))) {
+                    // The directory decides, not its socket: the jobs of a stopped node must not go to the machine's.
+                    return "$data/pogod.sock";
+                }
             }
         }
 
         return null;
+    }
+
+    private static function isShared(string $directory): bool
+    {
+        return (fileperms($directory) & self::SHARED) === self::SHARED;
     }
 }

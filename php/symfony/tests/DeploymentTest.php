@@ -7,10 +7,27 @@ namespace Pogod\Symfony\Tests;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\Server;
+use Pogod\Tests\Support\ThreeReleases;
 
 /** Deployments by a link and messenger:stop-workers. */
 final class DeploymentTest extends TestCase
 {
+    public function testDelayedMessagesOutliveTheirReleases(): void
+    {
+        $this->project = Project::installed();
+        $this->project->run('rm -r pogod.toml queue-worker.php var/cache && pogod init');
+        $this->project->write('push.php', '<?php require __DIR__ . "/vendor/autoload.php";
+            (new Symfony\Component\Dotenv\Dotenv())->bootEnv(__DIR__ . "/.env");
+            ($kernel = new App\Kernel("prod", false))->boot();
+            $later = new Symfony\Component\Messenger\Stamp\DelayStamp(3_600_000);
+            $kernel->getContainer()->get("messenger.default_bus")->dispatch(new App\Task("later"), [$later]);');
+
+        $releases = new ThreeReleases($this->project, []);
+
+        $this->assertCount(2, preg_grep('/^done later/', $releases->run('push.php', 'var/ledger')));
+        $this->assertTrue($releases->has('.pogod/state.db'));
+    }
+
     public function testLinkIsFollowedThoughWorkersAreBusyAndEachReleaseHasItsCache(): void
     {
         [$old, $new] = [Project::installed(), Project::installed()];

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/datadir"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
 	"pogod/server/cli/view"
@@ -47,7 +46,7 @@ revoke a stolen key, create a new cluster.`,
 }
 
 func initiate(l *local.Node, _ []string) (*Membership, error) {
-	dir, err := datadir.Open(l.Config.Node.DataDir)
+	dir, err := l.OpenOrCreate()
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/datadir"
 	"pogod/internal/terminal"
 	"pogod/internal/typed"
 	"pogod/server/cli/console"
@@ -88,7 +87,7 @@ func join(ctx context.Context, l *local.Node, address, token string) (*Membershi
 		return nil, fmt.Errorf("[cluster] advertise %w: set it, or give --advertise", err)
 	}
 
-	dir, err := datadir.Open(l.Config.Node.DataDir)
+	dir, err := l.OpenOrCreate()
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 
 	"pogod/internal/deployment"
 	"pogod/server/cli/console"
@@ -96,7 +95,7 @@ func (p *Plan) findApp(dir string) error {
 		p.App = p.Dir
 		return nil
 	}
-	if err == nil && !within(p.Dir, release) {
+	if err == nil && !deployment.Within(p.Dir, release) {
 		err = fmt.Errorf("%s leads to %s, which is outside %s: name the directory that has all releases",
 			p.App, release, p.Dir)
 	}
@@ -110,7 +109,7 @@ func (p *Plan) checkUnclaimed(others []*config.Config) error {
 	}
 
 	for _, c := range others {
-		if app, err := filepath.EvalSymlinks(c.PHP.App); err == nil && within(p.Dir, app) {
+		if app, err := filepath.EvalSymlinks(c.PHP.App); err == nil && deployment.Within(p.Dir, app) {
 			return fmt.Errorf("%s is the [php] app of %s: take it out of that file first, or name a directory "+
 				"without it", c.PHP.App, c.File)
 		}
@@ -120,9 +119,7 @@ func (p *Plan) checkUnclaimed(others []*config.Config) error {
 
 // guard is the directory .pogod of the application. PHP that does not know the instance stops at it, and so does PHP
 // in a copy of the application. Neither goes on to the machine's node.
-func (p *Plan) guard() string { return filepath.Join(p.Dir, ".pogod") }
-
-func within(dir, path string) bool { return strings.HasPrefix(path+"/", dir+"/") }
+func (p *Plan) guard() string { return filepath.Join(p.Dir, config.DataDirName) }
 
 // otherNodes reads the configurations of the machine's node and of the instances, whether they run or not.
 func otherNodes() (all []*config.Config, err error) {

@@ -34,10 +34,15 @@ func OrMachine(o config.Options) config.Options {
 		o.File = here.File()
 	case Exists(config.DefaultFile):
 		o.File = config.DefaultFile
-	case o.Data == "" && os.Getenv("POGOD_DATA_DIR") == "" && !Exists(".pogod"):
+	case o.Data == "" && os.Getenv("POGOD_DATA_DIR") == "" && !hasDataHere():
 		o.File = serviceFile()
 	}
 	return o
+}
+
+func hasDataHere() bool {
+	here, err := os.Getwd()
+	return err == nil && Exists(config.DefaultDataDir(here))
 }
 
 // serviceFile returns the configuration of this user's instance, or else MachineFile, or "" if there is none.
@@ -70,10 +75,15 @@ func OrDefault(o config.Options) config.Options {
 // Load reads a configuration, and gives advice if its file is missing.
 func Load(o config.Options) (*config.Config, error) {
 	c, err := config.Load(o)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w: name a file that exists with --config, or leave it out to run without one", err)
+	return c, AdviseOnMissingFile(err)
+}
+
+// AdviseOnMissingFile adds advice to the error for a configuration file that does not exist.
+func AdviseOnMissingFile(err error) error {
+	if errors.Is(err, fs.ErrNotExist) && !errors.Is(err, config.ErrInvalid) {
+		return fmt.Errorf("%w: name a file that exists with --config, or leave it out to run without one", err)
 	}
-	return c, err
+	return err
 }
 
 // LoadPart is Load for a command that only needs to find the node, and needs no secrets.

@@ -75,6 +75,14 @@ func (l *Node) OpenExisting(missing string) (*datadir.Dir, error) {
 	return datadir.Open(l.Config.Node.DataDir)
 }
 
+// OpenOrCreate locks the data directory of a stopped node, or of a new one.
+func (l *Node) OpenOrCreate() (*datadir.Dir, error) {
+	if err := l.Config.CheckNewDataDir(); err != nil {
+		return nil, err
+	}
+	return datadir.Open(l.Config.Node.DataDir)
+}
+
 // ServeCommand returns the command that starts the node with the same flags.
 func (l *Node) ServeCommand() string {
 	return "pogod serve" + view.AsFlag("config", l.Options.File) + view.AsFlag("data", l.Options.Data)

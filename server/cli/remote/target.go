@@ -224,7 +224,7 @@ func (t *Target) isPublic(c Request) bool {
 // unconnected is the error for a failed connection to the socket.
 func unconnected(socket string, err error) error {
 	which := "say with --config or --data which node you mean"
-	if local.Exists(local.MachineFile) && filepath.Base(filepath.Dir(socket)) == ".pogod" {
+	if local.Exists(local.MachineFile) && filepath.Base(filepath.Dir(socket)) == config.DataDirName {
 		which += " (this machine's: --config " + local.MachineFile + ")"
 	}
 

@@ -47,7 +47,7 @@ func LookForPogo(dir, named string, listen Listen) (*Plan, error) {
 	}
 
 	p.Kind = Pogo
-	p.create(config.DefaultFile, firstLine+c.String()+noticeSlowDisks+backupSchedule)
+	p.create(config.DefaultFile, firstLine+c.String()+backupSchedule)
 	p.tellOf(c)
 	return p, nil
 }

@@ -120,7 +120,7 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 		site.scripts = []string{site.index}
 	}
 	p.create(workerScript, j.script)
-	p.create(config.DefaultFile, p.configuration(site, listen)+noticeSlowDisks+backupSchedule+j.tables)
+	p.create(config.DefaultFile, p.configuration(site, listen)+backupSchedule+j.tables)
 	if j.note != "" {
 		p.Notes = append(p.Notes, j.note)
 	}
@@ -233,9 +233,6 @@ const (
 // configuration returns the first tables of pogod.toml.
 func (p *Plan) configuration(s site, listen Listen) string {
 	text := firstLine + `
-[node]
-mode = "development" # shows errors, and reloads changed code; use "production" on a server
-
 [web]
 root = ` + config.TOML(s.root) + "\n"
 	if s.index != indexScript {
@@ -265,11 +262,6 @@ root = ` + config.TOML(s.root) + "\n"
 	}
 	return text
 }
-
-const noticeSlowDisks = `
-[notices]
-slow_disks = true
-`
 
 // jobs is how an application runs its jobs.
 type jobs struct {

@@ -22,6 +22,6 @@ func LookForRemote(dir, admin, tokenHash string) (*Plan, error) {
 
 	p.Kind = Remote
 	text := fmt.Sprintf(remoteConfiguration, config.TOML(admin), config.TOML(tokenHash), keepAWeek)
-	p.create(config.DefaultFile, text+noticeSlowDisks+backupSchedule)
+	p.create(config.DefaultFile, text+backupSchedule)
 	return p, nil
 }

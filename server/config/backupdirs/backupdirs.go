@@ -61,20 +61,6 @@ func goesWithRelease(path string, c *config.Config) bool {
 	}
 
 	// A link of any name may be switched, unless the node's data is behind it too.
-	app := realPath(c.PHP.App)
-	return deployment.IsLink(c.PHP.App) && within(app, path) && !within(app, realPath(c.Node.DataDir))
-}
-
-func within(dir, path string) bool { return strings.HasPrefix(path+"/", dir+"/") }
-
-// realPath resolves the symbolic links in as much of a path as exists.
-func realPath(path string) string {
-	if resolved, err := filepath.EvalSymlinks(path); err == nil {
-		return resolved
-	}
-	parent := filepath.Dir(path)
-	if parent == path {
-		return path
-	}
-	return filepath.Join(realPath(parent), filepath.Base(path))
+	app, data := deployment.RealPath(c.PHP.App), deployment.RealPath(c.Node.DataDir)
+	return deployment.IsLink(c.PHP.App) && deployment.Within(app, path) && !deployment.Within(app, data)
 }

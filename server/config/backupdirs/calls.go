@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"pogod/internal/deployment"
 	"pogod/server/config"
 )
 
@@ -65,9 +66,9 @@ func locate(workDir, path string) string {
 	case strings.IndexAny(path, "$~`") == 0:
 		return filepath.Clean(path)
 	case filepath.IsAbs(path):
-		return realPath(filepath.Clean(path))
+		return deployment.RealPath(filepath.Clean(path))
 	}
-	return realPath(filepath.Join(realPath(workDir), path))
+	return deployment.RealPath(filepath.Join(deployment.RealPath(workDir), path))
 }
 
 // backupArguments returns the arguments of pogod if it makes a backup. It may follow a program such as nice.

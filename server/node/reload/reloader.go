@@ -187,7 +187,7 @@ func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done api.Re
 
 	done.Restart = restartFor
 	done.Applied = applied(before, next, slices.Concat(defined.Resets(), granted))
-	done.Notes = slices.Concat(read.Inert, read.Web.MistakeLines(), backupdirs.Warnings(read))
+	done.Notes = slices.Concat(read.Inert, backupdirs.Warnings(read))
 	if note := defined.Note(); note != "" {
 		done.Notes = append(done.Notes, note)
 	}

@@ -10,7 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -131,7 +130,9 @@ func (p *patient) configuration(ctx context.Context) bool {
 	}
 
 	p.inert()
-	p.mistakes()
+	if err := c.DataAtRisk(); err != nil {
+		p.problem(check, "do what the line says", "%v", err)
+	}
 	p.backupSchedules()
 
 	all := []error{err}
@@ -143,9 +144,7 @@ func (p *patient) configuration(ctx context.Context) bool {
 		p.ok(check, "%s: %s mode", cmp.Or(c.File, "no file, all defaults"), c.Node.Mode)
 	}
 	for _, e := range all {
-		if p.HasPHP || !forPHP(e) {
-			p.problem(check, "do what the line says: \"pogod config check\" shows the place", "%v", e)
-		}
+		p.problem(check, "do what the line says: \"pogod config check\" shows the place", "%v", e)
 	}
 	return true
 }
@@ -153,6 +152,7 @@ func (p *patient) configuration(ctx context.Context) bool {
 // checkForNode is config.Check, except that a node of a cluster may have the secret in its environment, where doctor
 // does not see it.
 func (p *patient) checkForNode(ctx context.Context) (*config.Config, error) {
+	p.Config.NoPHP = !p.HasPHP
 	c, err := config.Check(p.Config)
 	if c != nil && (c.Cluster.BootstrapExpect == 0 || c.Cluster.FormsItself()) {
 		return c, err // it misses no secret
@@ -186,14 +186,7 @@ func (p *patient) runsInCluster(ctx context.Context, c *config.Config) bool {
 // inert reports the keys that have no effect.
 func (p *patient) inert() {
 	for _, key := range p.cfg.Inert {
-		p.warn("configuration", "remove it, or keep it for a version that supports it", "%s", key)
-	}
-}
-
-// mistakes reports the rules that are surely misspelt. The node runs with them, so they are only warnings.
-func (p *patient) mistakes() {
-	for _, text := range p.cfg.Web.MistakeLines() {
-		p.warn("configuration", `correct the rule, and test it with "pogod web explain URL"`, "%s", text)
+		p.warn("configuration", "correct it, or remove it", "%s", key)
 	}
 }
 
@@ -203,11 +196,3 @@ func (p *patient) madeAtStart(err error) bool {
 	return ok && p.RuntimeDir != "" &&
 		strings.Contains(e.Message, "socket must be a directory, but there is no "+p.RuntimeDir+":")
 }
-
-// forPHP reports whether an error matters only to a node with PHP.
-func forPHP(err error) bool {
-	e, ok := errors.AsType[*config.Error](err)
-	return ok && phpKeys.MatchString(e.Message)
-}
-
-var phpKeys = regexp.MustCompile(`^(\[web] root|\[\[(worker|pool)]] script) `)

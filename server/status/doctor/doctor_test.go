@@ -149,7 +149,10 @@ func TestBrokenPlaces(t *testing.T) {
 			`problem: configuration: DIR/pogod.toml:6:1: unknown key "process" in [web]: did you mean "processes"?`,
 		},
 		"no app": {
-			func(p *place) { p.add("[php]\napp = \"nowhere\"\n") }, `problem: configuration: DIR/pogod.toml:6:7: ` +
+			func(p *place) {
+				p.php = true
+				p.add("[php]\napp = \"nowhere\"\n")
+			}, `problem: configuration: DIR/pogod.toml:6:7: ` +
 				`[php] app must be a directory, but there is no DIR/nowhere`,
 		},
 		"no script": {func(p *place) {
@@ -162,8 +165,8 @@ func TestBrokenPlaces(t *testing.T) {
 			`problem: configuration: DIR/pogod.toml:6:8: [web] root must be a directory, but there is no DIR/pub`,
 		},
 		"no effect": {
-			func(p *place) { p.add("dashboard = true\n") },
-			`warning: configuration: DIR/pogod.toml:5: [admin] dashboard is not built yet and has no effect`,
+			func(p *place) { p.add("[queue]\nretain_completed = '1h'\n") },
+			`warning: configuration: DIR/pogod.toml:6: [queue] retain_completed has no effect`,
 		},
 		"long socket": {func(p *place) {
 			p.file = "[node]\nsocket = \"" + strings.Repeat("s", 120) + "\"\n"

@@ -61,14 +61,15 @@ func TestAnUnknownRuleMayCloseAGap(t *testing.T) {
 	}
 }
 
-func TestAMisspeltRuleIsAWarning(t *testing.T) {
+func TestAMisspeltRuleIsAProblem(t *testing.T) {
 	t.Parallel()
 	p := newPlace(t)
+	p.php = true
 	p.add("[[web.rule]]\ndeny = true\nregex = '#^/admin#'\n")
 
 	got := p.examine()
-	named := regexp.MustCompile(`warning: configuration: \S*pogod.toml:\d+:9: .* write "\^/admin"`)
-	if !named.MatchString(got) || strings.Contains(got, "problem: configuration") {
+	named := regexp.MustCompile(`problem: configuration: \S*pogod.toml:\d+:9: .* write "\^/admin"`)
+	if !named.MatchString(got) {
 		t.Error(got)
 	}
 }

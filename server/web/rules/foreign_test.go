@@ -73,7 +73,7 @@ func (s shop) outcome(t *testing.T, keys string, r *http.Request) (outcome, said
 		return "accepted in silence", ""
 	}
 
-	said = w.MistakeLines()[0]
+	said, _, _ = strings.Cut(w.MistakesError().Error(), "\n")
 	advice := correction.FindStringSubmatch(said)
 	if advice == nil {
 		return "named", said

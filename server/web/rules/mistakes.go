@@ -2,12 +2,11 @@ package rules
 
 import (
 	"fmt"
-	"net/http"
 
 	"pogod/server/web/rules/misspelt"
 )
 
-// Mistakes returns the values of a valid rule that are surely misspelt. The rule still works as it is written.
+// Mistakes returns the values of a valid rule that are surely misspelt.
 func (r *Rule) Mistakes() (all []*Error) {
 	use := r.use()
 	look := func(key string, list []string, find func(entry string) *misspelt.Finding) {
@@ -47,16 +46,4 @@ func (r *Rule) use() misspelt.Use {
 		return misspelt.Steers
 	}
 	return misspelt.Labels
-}
-
-// asTemporary returns the status of a redirect that browsers do not keep. A misspelt redirect gets it, so that its
-// correction reaches every visitor. Leaving the rule out instead would open the paths that it answers.
-func asTemporary(status int) int {
-	switch status {
-	case http.StatusMovedPermanently:
-		return http.StatusFound
-	case http.StatusPermanentRedirect:
-		return http.StatusTemporaryRedirect
-	}
-	return status
 }

@@ -2,8 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"net/http"
-	"net/url"
 	"strings"
 	"testing"
 )
@@ -66,13 +64,7 @@ func TestMistakesBesideDenials(t *testing.T) {
 	}
 }
 
-// nowhere is a Site without files.
-type nowhere struct{}
-
-func (nowhere) Find(string, string) Target      { return Target{Missing: true} }
-func (nowhere) Links(string, []string) []string { return nil }
-
-func TestOnlyAMisspeltRedirectIsNamedAndTemporary(t *testing.T) {
+func TestOnlyAMisspeltRedirectIsNamed(t *testing.T) {
 	t.Parallel()
 	for target, want := range map[string]string{ // "": it is right
 		"/news/**":                  `write "/news/$1"`,
@@ -98,20 +90,9 @@ func TestOnlyAMisspeltRedirectIsNamedAndTemporary(t *testing.T) {
 		"https://b.example/web/*/a": "",
 		"https://b.example/*/$1":    "",
 	} {
-		for permanent, instead := range map[int]int{301: 302, 308: 307, 303: 303} {
-			r := Rule{Path: []string{"/blog/**"}, Redirect: target, Status: permanent}
-			set, err := New([]Rule{r})
-			if err != nil {
-				t.Fatal(err)
-			}
-
-			said := fmt.Sprint(r.Mistakes())
-			status := set.Decide(&Request{Method: http.MethodGet, URL: &url.URL{Path: "/blog/x"}}, nowhere{}).Status
-			right := want == "" && said == "[]" && status == permanent
-			named := want != "" && strings.Contains(said, want) && status == instead
-			if !right && !named {
-				t.Errorf("%s with %d: status %d, want %q in %s", target, permanent, status, want, said)
-			}
+		r := Rule{Path: []string{"/blog/**"}, Redirect: target}
+		if said := fmt.Sprint(r.Mistakes()); r.Check() != nil || !strings.Contains(said, want) || want == "" && said != "[]" {
+			t.Errorf("%s: want %q in %s", target, want, said)
 		}
 	}
 }

@@ -144,9 +144,6 @@ func compile(r Rule) (*compiled, error) {
 		if c.target, err = parseRedirect(r.Redirect, c.groups()); err != nil {
 			return nil, &Error{Key: "redirect", Err: err}
 		}
-		if r.misspeltTarget(r.Redirect) != nil {
-			c.Status = asTemporary(c.Status)
-		}
 	case r.Rewrite != "":
 		if c.target, err = parseRewrite(r.Rewrite, c.groups()); err != nil {
 			return nil, &Error{Key: "rewrite", Err: err}

@@ -95,7 +95,8 @@ final class Changes
         $ignored = new Lines(base_path('.gitignore'));
         $hasNewNode = $this->replacing !== Replacing::Nothing && !$this->plan->isRemote;
         if ($hasNewNode) {
-            $ignored->add('/.pogod');
+            $isShared = str_contains($this->plan->toml, DataDirectory::SHARED);
+            $ignored->add('/' . ($isShared ? DataDirectory::SHARED : '.pogod'));
         }
         if ($hasNewNode || $this->plan->secrets !== []) {
             $ignored->add('/storage/*.key');

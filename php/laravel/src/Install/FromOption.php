@@ -52,7 +52,7 @@ final class FromOption
     public static function complete(Plan $plan, array $names): void
     {
         $plan->toml = self::COMMENT . implode(',', $names) . "\n$plan->toml";
-        $plan->addTable('[node]', ['shutdown_timeout' => min($plan->longestJob, self::LONGEST_SHUTDOWN) . 's']);
+        $plan->addTo('node', 'shutdown_timeout = "' . min($plan->longestJob, self::LONGEST_SHUTDOWN) . 's"');
     }
 
     private static function driver(string $name): ?string

@@ -121,6 +121,9 @@ final class Stages
             );
         }
 
+        if ($this->replacing() !== Replacing::Nothing) {
+            DataDirectory::choose($this->plan, $this->before);
+        }
         if ($this->has('scheduler') || $this->includes($this->before->names(Schedule::SCRIPT))) {
             Schedule::takeOver($this->plan);
         }

@@ -56,9 +56,6 @@ final class Project extends Directory
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
             $project->replace('pogod.toml', '8388608', '1048576');
-            if (ReleasedNode::isBefore('0.7')) {
-                $project->replace('pogod.toml', 'slow_disks', '# slow_disks');
-            }
             if (ReleasedNode::isBefore('0.6')) { // which does not know the key
                 $project->replace('pogod.toml', 'max_completed_bytes', '# max_completed_bytes');
             }

@@ -128,8 +128,7 @@ final class Deployment
         $this->project->write('.env.local', "MESSENGER_TRANSPORT_DSN=$this->dsn\n");
         $this->project->run('rm pogod.toml queue-worker.php && pogod init');
 
-        // The file asks for this change on a server. Both sides get as many processes.
-        $this->project->replace('pogod.toml', 'mode = "development"', 'mode = "production"');
+        // Both sides get as many processes.
         $toml = Way::setWorkerKey($this->project->read('pogod.toml'), 'processes', "$this->workers");
         $this->project->write('pogod.toml', $way->configure($toml));
 

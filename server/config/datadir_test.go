@@ -1,0 +1,145 @@
+package config
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+// lay makes each of "folder/", "link>target" and "file=text" in a new directory. Later files are newer.
+func lay(t *testing.T, entries ...string) string {
+	t.Helper()
+	top, err := os.MkdirTemp("", "top") // that of the test is too long for a socket
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(top) })
+
+	for i, entry := range entries {
+		name, target, isLink := strings.Cut(entry, ">")
+		name, text, _ := strings.Cut(name, "=")
+		path := filepath.Join(top, name)
+		err := os.MkdirAll(filepath.Dir(top+"/"+name), 0o700)
+		switch {
+		case err != nil, strings.HasSuffix(name, "/"):
+		case isLink:
+			err = os.Symlink(target, path)
+		default:
+			if err = os.WriteFile(path, []byte(text), 0o600); err == nil {
+				err = os.Chtimes(path, time.Time{}, time.Unix(int64(1e9+i), 0))
+			}
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return top
+}
+
+// checkIn checks the pogod.toml of a directory in top, or no file. It returns the error as a text, with TOP for top.
+func checkIn(top, dir string, o Options, env vars) (*Config, string) {
+	o.Dir, o.Env = filepath.Join(top, dir), env.lookup
+	for name := range env {
+		o.Names = append(o.Names, name)
+	}
+	if o.File == "" && isFile(filepath.Join(o.Dir, DefaultFile)) == nil {
+		o.File = DefaultFile
+	}
+	c, err := Check(o)
+	if err != nil {
+		return c, strings.ReplaceAll(err.Error(), top, "TOP")
+	}
+	return c, ""
+}
+
+func TestWhereTheDataGoes(t *testing.T) {
+	t.Parallel()
+	const (
+		second    = "current>releases/2"
+		inStorage = "releases/2/pogod.toml=[node]\ndata_dir = 'storage/.pogod'"
+		shared    = "releases/2/storage>../../shared/storage"
+		inRelease = "in one release of several"
+	)
+	for name, c := range map[string]struct {
+		laid                  []string
+		in, data, said, warns string
+		flag                  string
+	}{
+		"a plain directory":      {laid: []string{"shop/"}, in: "shop", data: "shop/.pogod"},
+		"a link to one":          {laid: []string{"disk/shop2/", "shop>disk/shop2"}, in: "shop", data: "shop/.pogod"},
+		"a project in releases/": {laid: []string{"releases/shop/"}, in: "releases/shop", data: "releases/shop/.pogod"},
+		"behind the link":        {laid: []string{"releases/2/", second}, in: "current", data: ".pogod"},
+		"in the link's target":   {laid: []string{"releases/2/", second}, in: "releases/2", data: ".pogod"},
+		"before the switch":      {laid: []string{"releases/2/", "releases/3/", second}, in: "releases/3", data: ".pogod"},
+		"before the first link":  {laid: []string{"releases/1/"}, in: "releases/1", data: ".pogod"},
+		"a link of any name":     {laid: []string{"releases/b/", "live>releases/b"}, in: "live", data: ".pogod"},
+		"beside the link":        {laid: []string{"releases/2/", second}, data: ".pogod"},
+
+		"shared storage": {
+			laid: []string{"shared/storage/", inStorage, shared, second}, in: "current", data: "shared/storage/.pogod",
+		},
+		"shared storage without a file": {
+			laid: []string{"shared/storage/.pogod/", shared, second}, in: "current", data: "shared/storage/.pogod",
+		},
+		"a shared .pogod": {
+			laid: []string{"shared/jobs/", "releases/2/.pogod>../../shared/jobs", second}, in: "current", data: "shared/jobs",
+		},
+		"storage that is not shared": {
+			laid: []string{"releases/2/storage/", inStorage, second}, in: "current",
+			said: "let all releases share TOP/releases/2/storage",
+		},
+		"an empty .pogod":         {laid: []string{"releases/2/.pogod/", second}, in: "current", said: "remove that empty"},
+		"a part of a release":     {laid: []string{"releases/2/api/", second}, in: "current/api", said: inRelease},
+		"among other projects":    {laid: []string{"shop-2/", "current>shop-2"}, in: "current", said: inRelease},
+		"among them by any link":  {laid: []string{"shop-2/", "shop>shop-2"}, in: "shop", said: inRelease},
+		"in a folder of any name": {laid: []string{"builds/7/", "live>builds/7"}, in: "live", said: inRelease},
+		"by a flag":               {laid: []string{"releases/2/", second}, in: "current", flag: "d", data: "releases/2/d"},
+
+		"the jobs are in this release": {
+			laid: []string{"releases/2/.pogod/node.json", second}, in: "current", data: "releases/2/.pogod",
+			warns: `mv -T "TOP/releases/2/.pogod" "TOP/.pogod"`,
+		},
+		"the jobs are in another release": {
+			laid: []string{"releases/10/.pogod/node.json", "releases/1/.pogod/node.json", "releases/2/", second},
+			in:   "current", said: `mv -T "TOP/releases/1/.pogod" "TOP/.pogod"`,
+		},
+		"they have been moved": {
+			laid: []string{"releases/1/.pogod/node.json", ".pogod/node.json", "releases/2/", second},
+			in:   "current", data: ".pogod",
+		},
+		"the file names a new place": {
+			laid: []string{"shared/storage/", inStorage, shared, second, ".pogod/node.json"}, in: "current",
+			said: `mv -T "TOP/.pogod" "TOP/shared/storage/.pogod"`,
+		},
+		"a neighbour's jobs": {
+			laid: []string{"blog/.pogod/node.json", "shop-2/pogod.toml=[node]\ndata_dir = '../jobs'", "shop>shop-2"},
+			in:   "shop", data: "jobs",
+		},
+	} {
+		top := lay(t, c.laid...)
+		cfg, said := checkIn(top, c.in, Options{Data: c.flag}, nil)
+		if !strings.Contains(said, c.said) || c.said == "" && (said != "" || cfg.Node.DataDir != filepath.Join(top, c.data)) {
+			t.Errorf("%s: the data is in %s: %s", name, cfg.Node.DataDir, said)
+		}
+
+		warning := ""
+		if err := cfg.DataAtRisk(); err != nil {
+			warning = strings.ReplaceAll(err.Error(), top, "TOP")
+		}
+		if !strings.Contains(warning, c.warns) || c.warns == "" && warning != "" {
+			t.Errorf("%s: it warns: %s", name, warning)
+		}
+	}
+}
+
+// A service manager names the working directory without links.
+func TestTheApplicationStaysBehindItsLink(t *testing.T) {
+	t.Parallel()
+	top := lay(t, "releases/2/pogod.toml", "current>releases/2")
+	c, said := checkIn(top, "releases/2", Options{}, nil)
+	if said != "" || c.PHP.App != top+"/current" || c.File != top+"/current/pogod.toml" {
+		t.Error(c.PHP.App, c.File, said)
+	}
+}
