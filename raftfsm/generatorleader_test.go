@@ -50,7 +50,7 @@ func (g *generator) setTime() []command.Command {
 func (g *generator) raiseLevel() []command.Command {
 	level := g.level
 	if level == 0 {
-		level = min(g.fsm.Level()+oneOf[uint64](g, 1, 1, 1, 2), command.MaxLevel())
+		level = min(g.fsm.Level()+oneOf[uint64](g, 1, 1, 1, 2), g.highest)
 	}
 	return only(command.Command{Op: command.SetLevel, Number: level})
 }

@@ -22,6 +22,9 @@ var scenes = []func(g *generator){
 }
 
 func (g *generator) restoreBackup() {
+	if g.withoutRestores {
+		return
+	}
 	g.add(step{restores: true})
 	g.term = 1
 	g.enter(command.NoLag, 0, g.openAll())

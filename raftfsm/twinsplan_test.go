@@ -14,8 +14,11 @@ import (
 type plan struct {
 	seed    uint64
 	level   uint64 // of the cluster; 0: it rises during the run
+	highest uint64 // the level up to which it rises
 	crowd   crowd
 	entries []plannedEntry
+
+	withoutRestores bool
 }
 
 type plannedEntry struct {
@@ -53,18 +56,24 @@ const mostMoves = 6 // of one entry
 
 func newPlan(seed uint64) plan {
 	round := seed / seedsOf(1)
-	p := plan{seed: seed, level: seed % (command.MaxLevel() + 1), crowd: crowdOfRound[round%twinRounds]}
+	p := plan{seed: seed, level: seed % (command.MaxLevel() + 1), highest: command.MaxLevel()}
+	p = p.withEntries(crowdOfRound[round%twinRounds])
+	if p.crowd == noCrowd {
+		p.addStagings(round)
+	}
+	return p
+}
 
-	random := rand.New(rand.NewPCG(seed, 0))
+// withEntries returns the plan with a crowd, and random entries after it.
+func (p plan) withEntries(c crowd) plan {
+	p.crowd = c
+	random := rand.New(rand.NewPCG(p.seed, 0))
 	for range entriesWith[p.crowd] {
 		e := plannedEntry{seed: random.Uint64()}
 		for range 1 + random.IntN(mostMoves) {
 			e.moves = append(e.moves, random.Uint64())
 		}
 		p.entries = append(p.entries, e)
-	}
-	if p.crowd == noCrowd {
-		p.addStagings(round)
 	}
 	return p
 }
