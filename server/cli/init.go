@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -60,9 +61,9 @@ looks for .htaccess among at most 100,000 files and folders, and 5,000 in one fo
 starting node prints at most ten warnings about them, and "pogod doctor" shows more.
 
 If a Caddyfile has the options of Pogo's modules, init converts them into pogod.toml,
-with the site's root and worker, and lists the lines that it leaves out. It looks in DIR,
-and in its folders frankenphp and docker. {$NAME} becomes ${NAME}. If a directive keeps
-visitors out, such as basic_auth, init names it and writes nothing.
+with the site's root and worker, and lists the lines that it leaves out. {$NAME} becomes
+${NAME}. If a line of any Caddyfile may keep visitors out, such as basic_auth, init names
+it and writes nothing. It looks in DIR, and in folders such as frankenphp and docker.
 
 With --remote, the node runs no PHP, and remote workers take its jobs over HTTP. init
 writes a pogod.toml with a new token for them, and shows that token once. It refuses a
@@ -104,7 +105,7 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 	cmd.Flags().BoolVar(&o.remote, "remote", false, "prepare a node without PHP, for remote workers")
 	cmd.Flags().BoolVar(&o.skipUnconverted, "skip-unconverted", false,
 		"go on without the denials of .htaccess files or a Caddyfile that cannot become rules")
-	cmd.Flags().StringVar(&o.caddyfile, "caddyfile", "", "convert the options of Pogo in this `file`")
+	cmd.Flags().StringVar(&o.caddyfile, "caddyfile", "", "read this `file`, and no other Caddyfile")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
 	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
 	cmd.Flags().BoolVar(&o.noOutbox, "no-outbox", false, "add no outbox in place of Doctrine's transport")
@@ -144,14 +145,7 @@ func prepare(con *console.Console, given string, o initOptions) error {
 }
 
 func look(dir string, o initOptions, listen scaffold.Listen) (plan *scaffold.Plan, err error) {
-	caddyfile := o.caddyfile
-	if caddyfile != "" {
-		if caddyfile, err = filepath.Abs(caddyfile); err != nil {
-			return nil, err
-		}
-	}
-
-	if plan, err = scaffold.LookForPogo(dir, caddyfile, listen); plan != nil || err != nil {
+	if plan, err = scaffold.LookForPogo(dir, o.caddyfile, listen); plan != nil || err != nil {
 		return plan, err
 	}
 	return scaffold.Look(dir, listen, os.Getenv("APP_ENV"))
@@ -221,19 +215,33 @@ func planOutbox(plan *scaffold.Plan, o initOptions) error {
 
 // admitUnconverted fails if the plan leaves open what the former server denies, unless the user has chosen that.
 func admitUnconverted(plan *scaffold.Plan, o initOptions) error {
+	if plan.Kind == scaffold.Pogo {
+		return admitCaddyfile(plan, plan.Unconverted, o)
+	}
+	open, err := plan.KeepClosed(o.caddyfile)
+	return errors.Join(err, admitCaddyfile(plan, open, o), admitHtaccess(plan, o))
+}
+
+func admitCaddyfile(plan *scaffold.Plan, open []string, o initOptions) error {
+	list := "\n  " + strings.Join(open, "\n  ")
+	switch {
+	case len(open) == 0:
+	case o.skipUnconverted:
+		plan.Notes = append(plan.Notes, "Before you serve the site, write a [[web.rule]] or a key for each of these:"+list)
+	default:
+		return fmt.Errorf("nothing was written, because pogod may not serve and refuse what Caddy does:%s\n"+
+			"Change those lines, or run init with --skip-unconverted, and then write a [[web.rule]] or a key for each", list)
+	}
+	return nil
+}
+
+func admitHtaccess(plan *scaffold.Plan, o initOptions) error {
 	if len(plan.Unconverted) == 0 {
 		return nil
 	}
 
 	list := "\n  " + strings.Join(plan.Unconverted, "\n  ")
-	switch {
-	case !o.skipUnconverted && plan.Kind == scaffold.Pogo:
-		return fmt.Errorf("nothing was written, because pogod would answer requests that Caddy refuses:%s\n"+
-			"Run init with --skip-unconverted, and then write a [[web.rule]] for each", list)
-	case plan.Kind == scaffold.Pogo:
-		plan.Notes = append(plan.Notes, "Before you serve the site, write a [[web.rule]] for each of these:"+list)
-		return nil
-	case !o.skipUnconverted:
+	if !o.skipUnconverted {
 		return fmt.Errorf("nothing was written, because pogod would answer requests that Apache refuses:%s\n"+
 			"Change those lines, or run init with --skip-unconverted. It writes each wider rule, and leaves the "+
 			"lines with no rule to you", list)

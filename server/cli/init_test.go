@@ -150,7 +150,7 @@ func TestInitOfAnApplicationOfPogo(t *testing.T) { // not parallel: it changes t
 	}
 
 	const guarded = "{\n pogo_queue\n}\n:80 {\n basic_auth\n php_server\n \x1b[2J\n}"
-	says(guarded, "Caddy refuses:\n  Caddyfile:5: basic_auth", false, "init")
+	says(guarded, "Caddy does:\n  Caddyfile:5: basic_auth", false, "init")
 	says(guarded, "Caddyfile:7: \uFFFD[2J: it is left out", true, "init", "--skip-unconverted")
 	says(guarded, "--skip-unconverted --caddyfile Caddyfile\n", false,
 		"init", "--dry-run", "--skip-unconverted", "--caddyfile", "Caddyfile")
@@ -158,8 +158,10 @@ func TestInitOfAnApplicationOfPogo(t *testing.T) { // not parallel: it changes t
 	says("{\n pogo_queue\n}", "Let Pogo empty its queues first", true, "init")
 	says(":80\npogo_websocket {\n app_secret hush\n}", "app_secret: pogod.toml has it too", true, "init")
 	says("{\n pogo_queue", "Caddyfile:1: this block has no }", false, "init")
-	says(":80 {\n php_server\n}", "has no option of Pogo", false, "init", "--caddyfile", "Caddyfile")
-	says(":80 {\n php_server", "is a PHP application", true, "init")
+	says(":80 {\n basic_auth\n php_server\n}", "Caddy does:\n  Caddyfile:2: basic_auth", false, "init")
+	says(":80 {\n php_server\n}", "is a PHP application", true, "init", "--caddyfile", "Caddyfile")
+	says(":80 {\n php_server", "Caddyfile:1: this block has no }", false, "init")
+	says(":80 {\n php_server", "is a PHP application", true, "init", "--skip-unconverted")
 
 	if _, _, errs := run(Deps{}, "init", "--caddyfile", "Caddyfile"); !strings.Contains(errs, "rename it first") {
 		t.Error(errs)

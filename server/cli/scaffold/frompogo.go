@@ -2,22 +2,15 @@ package scaffold
 
 import (
 	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
+	"slices"
 	"strings"
 
-	"pogod/internal/lists"
-	"pogod/server/cli/scaffold/caddyfile"
 	"pogod/server/cli/scaffold/pogo"
 	"pogod/server/config"
 )
 
-// usualCaddyfiles are the places of a Caddyfile, the likeliest first.
-var usualCaddyfiles = []string{"Caddyfile", "frankenphp/Caddyfile", "docker/Caddyfile"}
-
 // LookForPogo makes the plan for an application of Pogo, from its Caddyfile. It changes nothing. If named is "", it
-// looks in the usual places, and returns nil if the directory has a pogod.toml, or no such file.
+// looks in the usual places. It returns nil if the directory has a pogod.toml, or no file has an option of Pogo.
 func LookForPogo(dir, named string, listen Listen) (*Plan, error) {
 	p, err := newPlan(dir)
 	if err != nil {
@@ -30,12 +23,13 @@ func LookForPogo(dir, named string, listen Listen) (*Plan, error) {
 		}
 		return nil, nil
 	}
-	file, err := p.caddyfile(named)
-	if file == nil {
+	files, unread, err := p.caddyfiles(named)
+	i := slices.IndexFunc(files, pogo.IsUsed)
+	if i < 0 {
 		return nil, err
 	}
 
-	c := pogo.Convert(file, dir)
+	c := pogo.Convert(files[i], dir)
 	if web := c.Table("[web]"); listen.Web != "" && !web.Has("listen") && !web.Has("enabled") {
 		web.Set("listen", config.TOML(listen.Web), portWasTaken)
 	}
@@ -48,48 +42,28 @@ func LookForPogo(dir, named string, listen Listen) (*Plan, error) {
 
 	p.Kind = Pogo
 	p.create(config.DefaultFile, firstLine+c.String()+backupSchedule)
+	p.Unconverted = p.keepClosed(slices.Delete(files, i, i+1), append(c.Open, unread...))
 	p.tellOf(c)
 	return p, nil
 }
 
-// caddyfile returns nil if there is none with Pogo's options.
-func (p *Plan) caddyfile(named string) ([]caddyfile.Directive, error) {
-	if named != "" {
-		file, err := caddyfile.Read(p.Dir, named)
-		if err == nil && !pogo.IsUsed(file) {
-			return nil, fmt.Errorf("%s has no option of Pogo: run init without --caddyfile", named)
-		}
-		return file, err
-	}
-
-	for _, path := range usualCaddyfiles {
-		file, err := caddyfile.Read(p.Dir, filepath.Join(p.Dir, path))
-		switch {
-		case err == nil && pogo.IsUsed(file):
-			return file, nil
-		case err != nil && p.isPlainFile(path) && strings.Contains(p.read(path), "pogo"): // any other is not our matter
-			return nil, fmt.Errorf("nothing was written: %w", err)
-		}
-	}
-	return nil, nil
-}
-
 func (p *Plan) tellOf(c *pogo.Conversion) {
-	lines := func(all []string) []string {
-		return lists.Map(all, func(line string) string { return printable("%s", line) })
-	}
-
-	p.Unconverted = lines(c.Open)
 	if len(c.Differences) > 0 {
-		p.note("These lines of the Caddyfile have no effect now, or another:\n  %s", strings.Join(lines(c.Differences), "\n  "))
+		p.note("These lines of the Caddyfile have no effect now, or another:\n  %s",
+			strings.Join(printableLines(c.Differences), "\n  "))
 	}
 	if len(c.Variables) > 0 {
 		p.note("The node needs these variables in its environment, and does not read .env: %s",
-			strings.Join(lines(c.Variables), ", "))
+			strings.Join(printableLines(c.Variables), ", "))
 	}
 }
 
-func (p *Plan) isPlainFile(path string) bool {
-	info, err := os.Stat(filepath.Join(p.Dir, path))
-	return err == nil && info.Mode().IsRegular()
+// printableLines also drops repeated lines, as of a file that two others import.
+func printableLines(all []string) (lines []string) {
+	for _, line := range all {
+		if line = printable("%s", line); !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }

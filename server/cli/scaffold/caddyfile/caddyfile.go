@@ -1,11 +1,11 @@
 // Package caddyfile reads a Caddyfile into a tree of directives, with its snippets and imports in their places. It
-// knows no directive but import and invoke, and reads no environment variable.
+// knows no directive but import and invoke, and reads no environment variable. A file is read as Caddy reads it, or
+// refused with its line.
 package caddyfile
 
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -73,6 +73,11 @@ func (w Word) ByDefault() string {
 	return w.Rewrite(func(text string) string { return text }, func(v Variable) string { return v.Default })
 }
 
+// IsVariable reports whether the line is only a variable without a default. That may hold any directives.
+func (d Directive) IsVariable() bool {
+	return len(d.Words) == 1 && !d.hasBlock && d.Words[0].HasVariable() && d.Words[0].ByDefault() == ""
+}
+
 // Walk calls visit for each directive and all that are within it.
 func Walk(all []Directive, visit func(Directive)) {
 	for _, d := range all {
@@ -81,7 +86,12 @@ func Walk(all []Directive, visit func(Directive)) {
 	}
 }
 
-// parser makes the directives of one file.
+// errorf returns an error that begins with the directive's place.
+func (d Directive) errorf(format string, args ...any) error {
+	return fmt.Errorf("%s: %w", d.Place, fmt.Errorf(format, args...))
+}
+
+// parser makes the directives of one file. A brace that begins a line gives a directive without words.
 type parser struct {
 	file, dir string
 	tokens    []token
@@ -95,15 +105,21 @@ func (p *parser) block(depth, openedAt int) (all []Directive, err error) {
 
 	for len(p.tokens) > 0 {
 		first := p.tokens[0]
+		d := Directive{Place: fmt.Sprint(p.file, ":", first.line), dir: p.dir}
 		switch {
+		case !first.beginsLine:
+			return nil, d.errorf("a { must end its line, and a } needs a line of its own")
 		case first.is("}") && depth == 0:
-			return nil, fmt.Errorf("%s:%d: this } closes no block", p.file, first.line)
+			return nil, d.errorf("this } closes no block")
 		case first.is("}"):
 			p.tokens = p.tokens[1:]
 			return all, nil
 		}
 
-		d := Directive{Words: p.words(depth), Place: fmt.Sprint(p.file, ":", first.line), dir: p.dir}
+		d.Words = p.words()
+		if n := len(d.Words); first.is("{}") || n > 0 && d.Words[n-1] == (Word{Text: "{}"}) {
+			return nil, d.errorf("{} is no block: remove it, or put it in quotes")
+		}
 		if len(p.tokens) > 0 && p.tokens[0].is("{") && (d.Words == nil || !p.tokens[0].beginsLine) {
 			p.tokens, d.hasBlock = p.tokens[1:], true
 			if d.Block, err = p.block(depth+1, first.line); err != nil {
@@ -119,15 +135,14 @@ func (p *parser) block(depth, openedAt int) (all []Directive, err error) {
 	return all, nil
 }
 
-// words reads a line up to a brace. The addresses of a site go on in the next line after a comma.
-func (p *parser) words(depth int) (all []Word) {
+// words reads a line up to a brace.
+func (p *parser) words() (all []Word) {
 	for len(p.tokens) > 0 {
 		t := p.tokens[0]
-		goesOn := all == nil || !t.beginsLine || depth == 0 && strings.HasSuffix(all[len(all)-1].Text, ",")
-		if !goesOn || t.is("{") || t.is("}") {
+		if all != nil && t.beginsLine || t.is("{") || t.is("}") {
 			break
 		}
 		all, p.tokens = append(all, t.Word), p.tokens[1:]
 	}
-	return slices.DeleteFunc(all, func(w Word) bool { return w == Word{Text: "{}"} })
+	return all
 }

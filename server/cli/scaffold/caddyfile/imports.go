@@ -1,12 +1,12 @@
 package caddyfile
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"pogod/internal/textfile"
@@ -22,34 +22,21 @@ const (
 // that leads nowhere stays as it is, since its file may only be on the server.
 func Read(base, path string) ([]Directive, error) {
 	r := reader{base: base, snippets: map[string][]Directive{}}
-	all, err := r.parse(path)
+	lines, err := r.parse(path)
 	if err != nil {
 		return nil, err
 	}
-	if all, err = r.expand(all, 0); err != nil {
+	if err := r.top(lines, 0); err != nil {
 		return nil, err
 	}
 
-	// The only site of a file needs no braces.
-	i := slices.IndexFunc(all, func(d Directive) bool {
-		isVariable := len(d.Words) == 1 && d.Words[0].HasVariable()
-		return d.Name() != "import" && len(d.Words) > 0 && (!isVariable || d.hasBlock || isAloneAsSite(all, d))
-	})
-	if i >= 0 && !all[i].hasBlock {
-		all[i].Block, all = slices.Clone(all[i+1:]), all[:i+1]
+	for i := range r.blocks {
+		if r.blocks[i].Block, err = r.invoked(r.blocks[i].Block, 0); err != nil {
+			return nil, err
+		}
+		r.blocks[i].Files = r.parsed
 	}
-	for i := range all {
-		all[i].Files = r.parsed
-	}
-	return all, nil
-}
-
-// isAloneAsSite tells a variable that is the address of a site without braces from one that holds further sites.
-func isAloneAsSite(all []Directive, variable Directive) bool {
-	after := all[1+slices.IndexFunc(all, func(d Directive) bool { return d.Place == variable.Place }):]
-	return slices.ContainsFunc(after, func(d Directive) bool {
-		return !d.hasBlock && d.Name() != "import" && len(d.Words) > 0 && !d.Words[0].HasVariable()
-	})
+	return r.blocks, nil
 }
 
 type reader struct {
@@ -57,6 +44,9 @@ type reader struct {
 	snippets map[string][]Directive // by their heads: "(name)", or "&(name)" for a named route
 	parsed   []string
 	count    int
+
+	blocks   []Directive // the result so far
+	isInSite bool        // the last of them is a site without braces, which takes all further lines
 }
 
 func (r *reader) parse(path string) ([]Directive, error) {
@@ -81,26 +71,24 @@ func (r *reader) parse(path string) ([]Directive, error) {
 	return p.block(0, 0)
 }
 
-var snippetHead = regexp.MustCompile(`^&?\(.+\)$`)
+// spend counts a line. depth counts the imports that have led to it.
+func (r *reader) spend(d Directive, depth int) error {
+	if r.count++; r.count > maxDirectives || depth > maxDepth {
+		return d.errorf("the imports form a circle, or give over %d lines", maxDirectives)
+	}
+	return nil
+}
 
-// expand takes the snippets out, and puts what is imported in. depth counts the imports that have led here.
+const strayBrace = "this { belongs at the end of the line before it"
+
+// expand puts what is imported into the lines of a block.
 func (r *reader) expand(all []Directive, depth int) (expanded []Directive, err error) {
 	for _, d := range all {
-		if snippetHead.MatchString(d.Name()) && d.hasBlock {
-			r.snippets[d.Name()] = d.Block
-		}
-	}
-
-	for _, d := range all {
-		if snippetHead.MatchString(d.Name()) && d.hasBlock {
-			continue
-		}
-		r.count++
-		if r.count > maxDirectives || depth > maxDepth {
-			return nil, fmt.Errorf("%s: the imports form a circle, or give over %d lines", d.Place, maxDirectives)
+		if len(d.Words) == 0 {
+			return nil, d.errorf(strayBrace)
 		}
 
-		imported, isFound, err := r.imported(d)
+		imported, isFound, err := r.imported(d, depth)
 		if isFound {
 			imported, err = r.expand(imported, depth+1)
 		} else if err == nil {
@@ -115,29 +103,64 @@ func (r *reader) expand(all []Directive, depth int) (expanded []Directive, err e
 	return expanded, nil
 }
 
-// imported returns what takes the place of an import or an invoke.
-func (r *reader) imported(d Directive) (all []Directive, isFound bool, err error) {
+// imported returns what takes the place of an import. A snippet counts only if it is defined above.
+func (r *reader) imported(d Directive, depth int) (all []Directive, isFound bool, err error) {
 	args := d.Args()
-	if len(args) > 0 && d.Name() == "invoke" {
-		d.Block, isFound = r.snippets["&("+args[len(args)-1].Text+")"]
-		d.Words = append([]Word{{Text: "route"}}, args[:len(args)-1]...)
-		return []Directive{d}, isFound, nil
-	}
-	if len(args) == 0 || d.Name() != "import" || args[0].HasVariable() {
+	switch err := r.spend(d, depth); {
+	case err != nil:
+		return nil, false, err
+	case len(args) > 0 && args[0].Text == "import" && d.Words[0].HasVariable():
+		return nil, false, d.errorf("this is an import only if the variable is empty: give each a line of its own")
+	case d.Name() != "import":
+		return nil, false, nil
+	case len(args) == 0 || args[0].Text == "":
+		return nil, false, d.errorf("this import names nothing")
+	case args[0].HasVariable():
 		return nil, false, nil
 	}
 
 	if all, isFound = r.snippets["("+args[0].Text+")"]; !isFound {
 		if all, isFound, err = r.files(d.dir, args[0].Text); err != nil {
-			return nil, false, fmt.Errorf("%s: %w", d.Place, err)
+			return nil, false, d.errorf("%w", err)
 		}
 	}
-	return filled(all, args[1:], d.Block), isFound, nil
+	if all, err = r.filled(all, d); err != nil {
+		return nil, false, err
+	}
+	return all, isFound, nil
 }
+
+// invoked turns each invoke into a route. A named route may be defined anywhere.
+func (r *reader) invoked(block []Directive, depth int) (all []Directive, err error) {
+	for _, d := range block {
+		inner := depth
+		if args := d.Args(); d.Name() == "invoke" && len(args) > 0 {
+			if route, isFound := r.snippets["&("+args[len(args)-1].Text+")"]; isFound {
+				d.Words, d.Block, inner = append([]Word{{Text: "route"}}, args[:len(args)-1]...), route, depth+1
+			}
+		}
+
+		if inner > 0 {
+			if err := r.spend(d, inner); err != nil {
+				return nil, err
+			}
+		}
+		if d.Block, err = r.invoked(d.Block, inner); err != nil {
+			return nil, err
+		}
+		all = append(all, d)
+	}
+	return all, nil
+}
+
+var wildcards = regexp.MustCompile(`[*?[\\]`)
 
 // files reads what a pattern names. One with a wildcard may match nothing, as long as its folder is here.
 func (r *reader) files(dir, pattern string) (all []Directive, isFound bool, err error) {
-	isWild := strings.ContainsAny(pattern, "*?[")
+	isWild := strings.ContainsAny(pattern, "*?")
+	if strings.Count(pattern, "*") > 1 || strings.Count(pattern, "?") > 1 || strings.Contains(pattern, "[") {
+		return nil, false, errors.New("a pattern may have one * and one ?, and no brackets")
+	}
 	if filepath.IsAbs(pattern) {
 		dir = ""
 	}
@@ -147,7 +170,7 @@ func (r *reader) files(dir, pattern string) (all []Directive, isFound bool, err 
 	}
 
 	for _, path := range paths {
-		if isWild && strings.HasPrefix(filepath.Base(path), ".") { // Caddy leaves those out too
+		if strings.HasPrefix(filepath.Base(pattern), "*") && strings.HasPrefix(filepath.Base(path), ".") {
 			continue
 		}
 		more, err := r.parse(path)
@@ -160,75 +183,3 @@ func (r *reader) files(dir, pattern string) (all []Directive, isFound bool, err 
 	_, err = os.Stat(filepath.Join(dir, filepath.Dir(pattern)))
 	return all, paths != nil || isWild && err == nil, nil
 }
-
-var (
-	wildcards = regexp.MustCompile(`[*?[\\]`)
-	oneArg    = regexp.MustCompile(`\{args(?:\[(\d+)\]|\.(\d+))\}`)
-	someArgs  = regexp.MustCompile(`^\{args\[(\d*):(\d*)\]\}$`)
-	someBlock = regexp.MustCompile(`^\{blocks\.(.+)\}$`)
-)
-
-// filled returns a copy of a snippet with the arguments and the block of its import.
-func filled(snippet []Directive, args []Word, block []Directive) (all []Directive) {
-	for _, d := range snippet {
-		switch named := someBlock.FindStringSubmatch(d.Name()); {
-		case d.Name() == "{block}":
-			all = append(all, block...)
-		case named != nil:
-			all = append(all, blockNamed(named[1], block)...)
-		case snippetHead.MatchString(d.Name()): // it waits for the arguments of its own import
-			all = append(all, d)
-		default:
-			d.Words, d.Block = filledWords(d.Words, args), filled(d.Block, args, block)
-			all = append(all, d)
-		}
-	}
-	return all
-}
-
-// blockNamed returns the block of the directive with that name, or else its arguments as a directive.
-func blockNamed(name string, all []Directive) []Directive {
-	i := slices.IndexFunc(all, func(d Directive) bool { return d.Name() == name })
-	switch {
-	case i < 0:
-		return nil
-	case len(all[i].Args()) == 0:
-		return all[i].Block
-	}
-	d := all[i]
-	d.Words = d.Args()
-	return []Directive{d}
-}
-
-func filledWords(words, args []Word) (all []Word) {
-	index := func(digits string, otherwise int) int {
-		if n, err := strconv.Atoi(digits); err == nil {
-			return min(n, len(args))
-		}
-		return otherwise
-	}
-
-	for _, w := range words {
-		if bounds := someArgs.FindStringSubmatch(w.Text); bounds != nil {
-			from := index(bounds[1], 0)
-			all = append(all, args[from:max(from, index(bounds[2], len(args)))]...)
-			continue
-		}
-
-		w.Text = oneArg.ReplaceAllStringFunc(w.Text, func(place string) string {
-			found := oneArg.FindStringSubmatch(place)
-			if i := index(found[1]+found[2], len(args)); i < len(args) && len(w.Text)+len(args[i].Text) <= maxWord {
-				return args[i].Text
-			}
-			return place
-		})
-		all = append(all, w)
-	}
-	return all[:min(len(all), maxWords)]
-}
-
-// These keep a snippet that doubles its arguments at each import from using up the memory before maxDepth.
-const (
-	maxWord  = 64 << 10 // bytes
-	maxWords = 10_000   // of a line
-)

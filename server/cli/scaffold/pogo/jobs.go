@@ -146,6 +146,7 @@ func (c *converter) scheduler(d directive) {
 
 	c.within(d.Block, ofScheduler, func(o options) {
 		if worker := o.take("worker"); len(worker.Args()) > 0 {
+			c.hasPlaceholder(worker, c.text(worker.Args()[0]))
 			t.Set("worker", c.text(worker.Args()[0]), "")
 		} else {
 			t.Set("command", config.TOML(c.command(o.take("command"), o.take("dir"))), "")
@@ -174,6 +175,9 @@ func (c *converter) command(command, dir directive) string {
 	}
 
 	line := strings.Join(lists.Map(args, c.shell), " ")
+	if ofImport.MatchString(line) {
+		c.open(command, "its import has no value for a placeholder")
+	}
 	if w, ok := c.argument(dir); ok && w.Text != "." {
 		c.nameIfOutside(dir, w.Text)
 		w.IsQuoted = true

@@ -1,13 +1,18 @@
 // Package pogo converts a Caddyfile with the options of Pogo's modules into the tables of pogod.toml. Each directive
 // is converted, or named. The tables have the keys that keep Pogo's behaviour where pogod's defaults differ.
 //
-//	pogo.go       the walk over the file, and what is named
-//	table.go      a table of pogod.toml, which takes only what a node would
-//	values.go     words and their variables as values of TOML
-//	site.go       the site and frankenphp
-//	guards.go     what Caddy keeps from visitors
-//	jobs.go       pogo_queue, pogo_scheduler and pogo
-//	websocket.go  pogo_websocket
+//	pogo.go         the walk over the file, and what is named
+//	table.go        a table of pogod.toml, which takes only what a node would
+//	values.go       words and their variables as values of TOML
+//	site.go         the site and frankenphp
+//	workers.go      the workers for pages
+//	proxies.go      trusted_proxies
+//	guards.go       what Caddy keeps from visitors
+//	matchers.go     the conditions of a directive
+//	environment.go  where a variable is set
+//	plain.go        the guards and the root of a file that is not converted
+//	jobs.go         pogo_queue, pogo_scheduler and pogo
+//	websocket.go    pogo_websocket
 package pogo
 
 import (
@@ -30,7 +35,7 @@ type Conversion struct {
 	HasHub    bool     // a site has pogo_websocket
 
 	Differences []string // the directives that have no effect now, or another
-	Open        []string // those that keep visitors out, and have no rule
+	Open        []string // those without which a site would be open, gone or wrong
 }
 
 // Table returns the first table with that header. It adds an empty one if there is none.
@@ -86,6 +91,8 @@ func Convert(file []directive, dir string) *Conversion {
 		c.add(header)
 	}
 
+	c.guards(file)
+	c.otherRoots(file)
 	for _, d := range file {
 		switch {
 		case len(d.Words) == 0:
@@ -105,7 +112,9 @@ func Convert(file []directive, dir string) *Conversion {
 		place, _, _ := strings.Cut(line, ": ")
 		return position[place]
 	}
-	slices.SortStableFunc(c.Differences, func(a, b string) int { return positionOf(a) - positionOf(b) })
+	for _, lines := range [][]string{c.Differences, c.Open} {
+		slices.SortStableFunc(lines, func(a, b string) int { return positionOf(a) - positionOf(b) })
+	}
 	return &c.Conversion
 }
 
@@ -127,6 +136,9 @@ func (c *converter) globalOptions(all []directive) {
 			c.unknown(d)
 		case "order": // only Caddy needs it
 		default:
+			if d.Name() == "import" || d.IsVariable() { // it may hold default_bind
+				c.unread(d)
+			}
 			c.unknown(d)
 		}
 	}
@@ -137,8 +149,20 @@ func (c *converter) differs(d directive, why string, args ...any) {
 	c.Differences = appendOnce(c.Differences, line(d, fmt.Sprintf(why, args...)))
 }
 
+// open names a directive that needs the user's decision. Only its first reason counts.
+func (c *converter) open(d directive, why string, args ...any) {
+	if !c.isOpen(d) {
+		c.Open = append(c.Open, line(d, fmt.Sprintf(why, args...)))
+	}
+}
+
+func (c *converter) isOpen(d directive) bool {
+	start := line(d, "")
+	return slices.ContainsFunc(c.Open, func(text string) bool { return strings.HasPrefix(text, start) })
+}
+
 func line(d directive, why string) string {
-	name := caddyfile.Word{Text: d.Name()}.Rewrite(same, func(v caddyfile.Variable) string { return "{$" + v.Name + "}" })
+	name := caddyfile.Word{Text: d.Name()}.Rewrite(same, withoutDefault)
 	return d.Place + ": " + name + ": " + why
 }
 
@@ -152,7 +176,7 @@ func appendOnce(list []string, text string) []string {
 // advice has what to say of Caddy's own directives.
 var advice = map[string]string{
 	"pogo_upload": "pogod has no upload module",
-	"import":      "its file is not here, so it was not read",
+	"import":      "its folder is not here, so it was not read",
 	"admin":       "pogod has its own endpoint, in [admin]",
 	"log":         "see [node] log_level and [web] access_log",
 	"debug":       "see [node] log_level",
@@ -167,7 +191,7 @@ var advice = map[string]string{
 // unknown names a directive that is left out, with its block.
 func (c *converter) unknown(d directive) {
 	switch why, isKnown := advice[d.Name()]; {
-	case len(d.Words) == 0:
+	case len(d.Words) == 0, c.isOpen(d):
 	case d.Words[0].HasVariable():
 		c.differs(d, "what this variable holds was not read")
 	case isKnown:

@@ -29,7 +29,7 @@ func convert(t *testing.T, files []txtar.File, save func(string) string) string 
 	}
 
 	file, err := caddyfile.Read(dir, filepath.Join(dir, "Caddyfile"))
-	if err != nil || !pogo.IsUsed(file) {
+	if err != nil {
 		t.Fatal(file, err)
 	}
 	c := pogo.Convert(file, dir)

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"pogod/internal/lists"
 	"pogod/server/cli/scaffold/caddyfile"
 	"pogod/server/config"
 )
@@ -24,29 +23,21 @@ type site struct {
 	hasDefaultBind bool
 }
 
-// worker is a worker script of FrankenPHP.
-type worker struct {
-	from, file, count directive
-	env               []directive
-	isInRoot          bool // its path is relative to the root, and not to the working directory
-	hasMatch          bool
-}
-
 func withArgs(d directive, args ...word) directive {
 	d.Words = slices.Concat(d.Words[:1], args)
 	return d
 }
 
 func (c *converter) convertSite(d directive) {
-	if has(d, isApplication) { // a node answers for every host
-		c.guards(d, d.Block)
-	}
-	if has(d, isPHP) && c.site.head.Words == nil {
+	if c.site.head.Words == nil && hasWithin(d, isPHP) {
 		c.site.head = d
-		c.route(d.Block, directive{}, directive{})
+		c.route(d.Block, directive{})
 		return
 	}
 
+	if !hasWithin(d, isPHP) && hasWithin(d, servesOther) {
+		c.open(d, "a node serves one site, so this one would be gone")
+	}
 	c.differs(d, "a node serves one site, so of this one only pogo_websocket counts")
 	caddyfile.Walk(d.Block, func(d directive) {
 		if d.Name() == "pogo_websocket" {
@@ -61,59 +52,53 @@ func has(d directive, isOfKind func(directive) bool) (found bool) {
 	return found
 }
 
+func hasWithin(d directive, isOfKind func(directive) bool) bool {
+	return slices.ContainsFunc(d.Block, func(d directive) bool { return has(d, isOfKind) })
+}
+
 func isApplication(d directive) bool { return isPHP(d) || d.Name() == "pogo_websocket" }
 
 func isRoute(d directive) bool {
 	return d.Name() == "route" || d.Name() == "handle" || d.Name() == "handle_path"
 }
 
-func isPHP(d directive) bool { return d.Name() == "php_server" || d.Name() == "php" }
+func isPHP(d directive) bool {
+	return slices.Contains([]string{"php_server", "php", "php_fastcgi"}, d.Name())
+}
 
-// route converts the directives of a site. root is that of the blocks around them, and matched one that has a matcher.
-func (c *converter) route(block []directive, root, matched directive) {
-	for _, d := range named(block, "root") {
-		if args := d.Args(); len(args) == 1 || len(args) == 2 && args[0].Text == "*" {
-			root = withArgs(d, args[len(args)-1])
-		} else {
-			c.differs(d, "a node has one root for all paths")
-		}
-	}
-
+// route converts the directives of a site. root is that of the blocks around them.
+func (c *converter) route(block []directive, root directive) {
+	root = rootOf(block, root)
 	for _, d := range block {
-		hasMatcher := len(d.Args()) > 0 && d.Args()[0].Text != "*"
 		switch name := d.Name(); {
 		case isRoute(d):
-			c.staticRoute(d, hasMatcher)
-			if hasMatcher {
-				c.route(d.Block, root, d)
-			} else {
-				c.route(d.Block, root, matched)
+			if hasMatcher(d) && !has(d, isPHP) && len(named(d.Block, "file_server")) > 0 {
+				c.differs(d, "PHP now runs at these paths too, unless you set [web] scripts")
 			}
+			c.route(d.Block, root)
 		case isPHP(d):
-			c.phpServer(d, root, hasMatcher || matched.Words != nil)
+			c.phpServer(d, root)
 		case name == "pogo_websocket":
 			c.websocket(d)
-		case isGuard(d): // guards has named it
 		case name == "root", name == "encode", strings.HasPrefix(name, "@"): // a node compresses by default
-		case name == "file_server" && !hasMatcher && len(named(d.Block, "hide")) == len(d.Block):
+		case name == "file_server" && len(d.Args()) == 0 && len(named(d.Block, "hide")) == len(d.Block):
 		default:
 			c.unknown(d)
 		}
 	}
 }
 
-// staticRoute names a route without PHP that has its own root, or only sends the files of some paths.
-func (c *converter) staticRoute(d directive, hasMatcher bool) {
-	switch {
-	case has(d, isPHP):
-	case len(named(d.Block, "root")) > 0:
-		c.differs(d, "a node has one root for all paths")
-	case hasMatcher && len(named(d.Block, "file_server")) > 0:
-		c.differs(d, "PHP now runs at these paths too, unless you set [web] scripts")
+// otherRoots names each application that the file has beside the first.
+func (c *converter) otherRoots(file []directive) {
+	all := phpOf(file)
+	for _, p := range all {
+		if folder(p.root) != folder(all[0].root) {
+			c.open(p.directive, "a node has one root, so the pages of this one would be gone")
+		}
 	}
 }
 
-func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
+func (c *converter) phpServer(d, root directive) {
 	if c.site.php.Words != nil {
 		c.differs(d, "a node has one root and one index script, so only the first counts")
 		return
@@ -121,9 +106,6 @@ func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
 
 	c.site.php, c.site.root = d, root
 	hasOwnRoot := len(named(d.Block, "root")) > 0
-	if isForSomePaths && d.Name() == "php_server" {
-		c.differs(d, "a node serves its root at every path, and not only at those that match")
-	}
 	for _, d := range d.Block {
 		switch name := d.Name(); {
 		case name == "root" && len(d.Args()) == 1:
@@ -131,10 +113,9 @@ func (c *converter) phpServer(d, root directive, isForSomePaths bool) {
 		case name == "index":
 			c.site.index = d
 		case name == "env":
-			c.pair("[web]", "env", d, lists.Map(d.Args(), func(w word) word { return c.withoutPlaceholders(d, w) }))
+			c.pair("[web]", "env", d, d.Args())
 		case name == "worker":
-			c.worker(d, hasOwnRoot)
-		case name == "file_server": // guards has named it
+			c.worker(d, worker{isOfSite: true, isInRoot: hasOwnRoot})
 		case name == "resolve_root_symlink", name == "try_files" && isUsualOrder(d.Args()): // a node does the same
 		default:
 			c.unknown(d)
@@ -154,7 +135,7 @@ func (c *converter) frankenphp(d directive) {
 	for _, d := range d.Block {
 		switch d.Name() {
 		case "worker":
-			c.worker(d, false)
+			c.worker(d, worker{})
 		case "php_ini":
 			if d.Block == nil {
 				c.pair("[php]", "ini", d, d.Args())
@@ -177,58 +158,6 @@ func (c *converter) pair(header, key string, d directive, words []word) {
 		return
 	}
 	c.set(c.Table(header), key+"."+config.TOML(words[0].Text), c.text(words[1]), d)
-}
-
-func (c *converter) worker(d directive, isInRoot bool) {
-	w := worker{from: d, isInRoot: isInRoot}
-	if args := d.Args(); len(args) > 0 {
-		w.file = withArgs(d, args[0])
-		if len(args) > 1 {
-			w.count = withArgs(d, args[1])
-		}
-	}
-
-	for _, d := range d.Block {
-		switch d.Name() {
-		case "file":
-			w.file = d
-		case "num":
-			w.count = d
-		case "env":
-			w.env = append(w.env, d)
-		case "match":
-			w.hasMatch = true
-			c.differs(d, "the worker answers every path that is no file")
-		case "name":
-		default:
-			c.unknown(d)
-		}
-	}
-	c.site.workers = append(c.site.workers, w)
-}
-
-func (c *converter) servers(d directive) {
-	for _, d := range d.Block {
-		if args := d.Args(); d.Name() == "trusted_proxies" && len(args) > 1 && args[0].Text == "static" {
-			c.set(c.Table("[web]"), "trusted_proxies", c.list(networks(args[1:])), d)
-		} else {
-			c.unknown(d)
-		}
-	}
-}
-
-// networks spells out Caddy's private_ranges.
-func networks(words []word) (all []word) {
-	for _, w := range words {
-		if w.Text != "private_ranges" {
-			all = append(all, w)
-			continue
-		}
-		for network := range strings.FieldsSeq("10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 127.0.0.0/8 fd00::/8 ::1") {
-			all = append(all, word{Text: network})
-		}
-	}
-	return all
 }
 
 // finishSite writes [web], once the global options and the site are both known.
@@ -255,40 +184,16 @@ func (c *converter) finishSite() {
 		c.differs(s.php, "only the index script runs, until you add others to [web] scripts")
 	}
 
-	// Of the workers of several applications, that in this site's root comes first.
-	script, _ := c.local(path.Join(byDefault(root), index))
-	if i := slices.IndexFunc(s.workers, func(w worker) bool { return c.runs(w, root, script) }); i > 0 {
-		s.workers[0], s.workers[i] = s.workers[i], s.workers[0]
-	}
-	for _, w := range s.workers {
-		c.pageWorker(t, w, root, index)
-	}
-}
-
-// script returns the path of the file that it names, as it is from the working directory.
-func (w worker) script(root word) word {
-	file := w.file.Args()[0]
-	if w.isInRoot && !path.IsAbs(byDefault(file)) && !strings.HasPrefix(file.Text, "{$") {
-		file.Text = root.Text + "/" + strings.TrimPrefix(file.Text, "./")
-	}
-	return file
-}
-
-// runs reports whether a worker's file is that script of the application.
-func (c *converter) runs(w worker, root word, script string) bool {
-	if len(w.file.Args()) == 0 {
-		return false
-	}
-	file, _ := c.local(byDefault(w.script(root)))
-	return file == script
+	c.pageWorkers(t, root, index)
 }
 
 // root sets the document root, and returns it. Without one, Caddy serves its working directory.
 func (c *converter) root(t *Table) word {
 	root := word{Text: "."}
 	if d := c.site.root; d.Words != nil {
-		root.Text = strings.TrimRight(c.withoutPlaceholders(d, d.Args()[0]).Text, "/")
+		root.Text = strings.TrimRight(withVariables(d.Args()[0]).Text, "/")
 		if !c.set(t, "root", c.text(root), d) {
+			c.open(d, "a node would serve public in its place")
 			return word{Text: "public"}
 		}
 	}
@@ -300,6 +205,27 @@ func (c *converter) root(t *Table) word {
 	return root
 }
 
+// hideConfiguration denies those of its files that are under the root, because Caddy hides its own.
+func (c *converter) hideConfiguration(root string) {
+	folder, isInside := c.local(root)
+	if !isInside { // on the server, it may be the application's folder
+		folder = "."
+	}
+
+	var paths []string
+	for _, file := range c.files {
+		if below, err := filepath.Rel(folder, file); err == nil && filepath.IsLocal(below) {
+			paths = append(paths, "/"+below)
+		}
+	}
+	if paths != nil {
+		rule := c.add("[[web.rule]]")
+		rule.Set("name", `"the configuration"`, "")
+		rule.Set("path", config.TOML(paths), "")
+		rule.Set("deny", "true", "")
+	}
+}
+
 // local returns a path as it is from the application's folder.
 func (c *converter) local(name string) (_ string, isInside bool) {
 	if !filepath.IsAbs(name) {
@@ -309,35 +235,9 @@ func (c *converter) local(name string) (_ string, isInside bool) {
 	return name, err == nil && filepath.IsLocal(name)
 }
 
-// pageWorker takes the worker that answers the site's pages: that of its index script, or one that matches paths.
-func (c *converter) pageWorker(t *Table, w worker, root word, index string) {
-	if len(w.file.Args()) == 0 {
-		c.differs(w.from, "it names no file")
-		return
-	}
-
-	file := w.script(root)
-	if t.Has("worker") || !w.hasMatch && path.Base(byDefault(file)) != path.Base(index) {
-		c.differs(w.from, "a node has one worker for pages, that of the index script")
-		return
-	}
-
-	if script, _ := c.local(path.Join(byDefault(root), index)); !w.hasMatch && !c.runs(w, root, script) &&
-		!file.HasVariable() && !root.HasVariable() {
-		c.differs(w.from, "it now answers the pages, though its path is not that of the site's index script")
-	}
-	if c.set(t, "worker", c.text(file), w.from) {
-		c.setAmount(t, "processes", w.count)
-		for _, d := range w.env {
-			c.pair("[web]", "env", d, d.Args())
-		}
-	}
-}
-
 // listen converts an address that has no TLS. A certificate is only ordered if somebody asks for it.
 func (c *converter) listen(t *Table, head directive) {
-	first := strings.TrimSuffix(head.Name(), ",")
-	address, isPlain := strings.CutPrefix(first, "http://")
+	address, isPlain := strings.CutPrefix(head.Name(), "http://")
 	host, port, err := net.SplitHostPort(address)
 	if err != nil && isPlain {
 		host, port = address, "80"

@@ -10,7 +10,7 @@ import (
 // gives checks that the conversion of some sites has each text, and none of those that begin with "!".
 func gives(t *testing.T, sites string, texts ...string) {
 	t.Helper()
-	files := txtar.Parse([]byte("-- Caddyfile --\n" + sites + "\n{\n pogo_scheduler\n}\n")).Files
+	files := txtar.Parse([]byte("-- Caddyfile --\n" + sites + "\n")).Files
 	got := convert(t, files, strings.Clone)
 	for _, text := range texts {
 		if text, isUnwanted := strings.CutPrefix(text, "!"); strings.Contains(got, text) == isUnwanted {
@@ -38,7 +38,11 @@ func TestSiteThatIsLeftOutStillHasItsGuardsNamed(t *testing.T) {
 	t.Parallel()
 	const first = "shop.example {\n php_server\n}\n"
 	gives(t, first+"admin.example {\n route {\n basic_auth\n }\n php_server\n}", "open: Caddyfile:6: basic_auth")
-	gives(t, first+"mail.example {\n basic_auth\n reverse_proxy mail:80\n}", "!open:")
+	gives(t, first+"mail.example {\n basic_auth\n reverse_proxy mail:80\n}",
+		"open: Caddyfile:4: mail.example: a node serves one site", "!basic_auth")
+	gives(t, first+"blog.example {\n root blog\n php_server\n}", "open: Caddyfile:6: php_server: a node has one root")
+	gives(t, first+"http://shop.example {\n php_server\n}\nwww.shop.example {\n redir https://shop.example{uri}\n}",
+		"!open:")
 }
 
 func TestSiteThatKeepsVisitorsOutWithoutRefusingThem(t *testing.T) {
@@ -53,7 +57,7 @@ func TestSiteThatKeepsVisitorsOutWithoutRefusingThem(t *testing.T) {
 func TestSiteWithARouteForFiles(t *testing.T) {
 	t.Parallel()
 	gives(t, ":80 {\n handle_path /files/* {\n root storage\n file_server\n }\n php_server\n}",
-		"Caddyfile:2: handle_path: a node has one root")
+		"open: Caddyfile:2: handle_path: a node has one root")
 	gives(t, ":80 {\n handle /uploads/* {\n file_server\n }\n php_server\n}", "Caddyfile:2: handle: PHP now runs")
 }
 
@@ -67,7 +71,7 @@ func TestSiteWithPlaceholders(t *testing.T) {
 	t.Parallel()
 	gives(t, ":80 {\n root sites/{host}\n php_server {\n env DB {env.DSN}\n env H {http.request.host}\n }\n}",
 		`env."DB" = "${DSN}"`, "!Caddyfile:4",
-		"Caddyfile:2: root: a node does not", "Caddyfile:5: env: a node does not")
+		"open: Caddyfile:2: root: a node does not", "open: Caddyfile:5: env: a node does not", "!host}")
 }
 
 func TestSiteWithThePathsOfAContainer(t *testing.T) {
@@ -106,7 +110,8 @@ func TestSiteGetsTheWorkerOfItsOwnBlock(t *testing.T) {
 func TestSiteWithOnlyAnotherApplicationsWorker(t *testing.T) {
 	t.Parallel()
 	const site = "\n }\n}\n:80 {\n root app\n php_server\n}"
-	gives(t, "{\n frankenphp {\n worker admin/index.php"+site, "Caddyfile:3: worker: it now answers the pages")
+	gives(t, "{\n frankenphp {\n worker admin/index.php"+site, "Caddyfile:3: worker: a node has one", "!worker =")
+	gives(t, "{\n frankenphp {\n worker /srv/app/index.php"+site, `worker = "/srv/app/index.php"`)
 	gives(t, "{\n frankenphp {\n worker ./app/index.php"+site, "!Caddyfile:3")
 }
 
@@ -115,4 +120,53 @@ func TestSiteHidesFilesThatGiveNoDirective(t *testing.T) {
 	gives(t, "import spare\nimport site hush\n-- spare --\n(unused) {\n env A hush\n}\n"+
 		"-- site --\n:80 {\n php_server {\n env KEY {args[0]}\n }\n}",
 		`path = ["/pogod.toml", "/Caddyfile", "/spare", "/site"]`)
+}
+
+func TestSiteWithItsBraceInTheNextLine(t *testing.T) {
+	t.Parallel()
+	gives(t, ":8080\n{\n root public\n php_server\n}", `listen = ":8080"`, `root = "public"`, "!enabled")
+}
+
+func TestCommandGoesOnAfterABackslash(t *testing.T) {
+	t.Parallel()
+	for _, end := range []string{`\`, ` \`, ` \ `} {
+		gives(t, "{\n pogo_scheduler {\n command php artisan"+end+"\n tick\n }\n}", `command = "php artisan tick"`)
+	}
+}
+
+func TestSecretIsNeverAStandIn(t *testing.T) {
+	t.Parallel()
+	hub := func(secret string) string {
+		return "(hub) {\n pogo_websocket {\n app_secret " + secret + "\n }\n}\n:80 {\n import hub\n}"
+	}
+	for _, secret := range []string{"{args[0]}", "{file./run/secrets/hub}", "a-{system.hostname}"} {
+		gives(t, hub(secret), "open: Caddyfile:3: app_secret", `secret = "${REVERB_APP_SECRET}"`)
+	}
+	for _, secret := range []string{"{env.HUB}", "{$HUB:change-me}"} {
+		gives(t, hub(secret), "!open:", `secret = "${HUB}"`, "REVERB_APP_KEY HUB\n")
+	}
+}
+
+func TestTrustedProxies(t *testing.T) {
+	t.Parallel()
+	trusting := func(networks string) string { return "{\n servers {\n trusted_proxies " + networks + "\n }\n}" }
+	gives(t, trusting("static 10.0.0.0/8 127.0.0.1/8 fd00::1/8 192.0.2.7"), "!Caddyfile:3",
+		`trusted_proxies = ["10.0.0.0/8", "127.0.0.0/8", "fd00::/8", "192.0.2.7"]`)
+	gives(t, trusting("static {$NETS:10.1.2.3/8 private_ranges}"), `["10.0.0.0/8", "172.16.0.0/12", `)
+	gives(t, trusting("static {$NET:10.0.0.0/8}"), `["${NET:-10.0.0.0/8}"]`)
+	gives(t, trusting("static 10.0.0.0/8 proxy.example"), "open: Caddyfile:3")
+	gives(t, trusting("cloudflare"), "open: Caddyfile:3")
+}
+
+func TestSeveralWorkersOfOneScript(t *testing.T) {
+	t.Parallel()
+	site := func(workers ...string) string {
+		return ":80 {\n php_server {\n root app\n worker {\n " + strings.Join(workers, "\n }\n worker {\n ") + "\n }\n }\n}"
+	}
+	const slow, rest = "file index.php\n match /slow/*\n num 2", "file index.php\n match *\n num 20"
+	gives(t, site(slow, rest), `worker = "app/index.php"`, "processes = 22", "!open:")
+	gives(t, site(slow, "file index.php"), "!processes =", "!open:")
+	gives(t, site(slow+"\n env ROLE admin", rest), "open: Caddyfile:10: worker: its env differs")
+	gives(t, site("file api.php\n match /api/*"), "open: Caddyfile:4: worker", "!worker =")
+	gives(t, "{\n frankenphp {\n worker app/index.php 3\n }\n}\n"+site(rest), "processes = 20")
 }

@@ -45,6 +45,10 @@ func (t *Table) String() string {
 
 // set sets a key for a directive. If a node would refuse the value, it names the directive instead.
 func (c *converter) set(t *Table, name, value string, from directive) bool {
+	if c.hasPlaceholder(from, value) {
+		return false
+	}
+
 	tried := Table{header: t.header, keys: slices.Clone(t.keys)}
 	tried.Set(name, value, "")
 

@@ -19,10 +19,13 @@ var (
 	isZero       = regexp.MustCompile(`^(0+|-\d+)[a-z]*$`)
 	isShellSafe  = regexp.MustCompile(`^[\w./:,+@%=-]*$`)
 	envOfRequest = regexp.MustCompile(`\{env\.(\w+)\}`)
-	placeholder  = regexp.MustCompile(`\{[a-z][\w./-]*\}`)
+	ofImport     = regexp.MustCompile(`\{(args|blocks?)[.[}]`)
+	placeholder  = regexp.MustCompile(`(^|[^$])\{[a-z][^{}\s"]*\}`)
 )
 
 func same(text string) string { return text }
+
+func withoutDefault(v caddyfile.Variable) string { return "{$" + v.Name + "}" }
 
 func withDefault(v caddyfile.Variable) caddyfile.Variable {
 	if path, ok := ofOctane[v.Name]; ok && !v.HasDefault {
@@ -33,16 +36,22 @@ func withDefault(v caddyfile.Variable) caddyfile.Variable {
 
 // byDefault returns a word as it is without any variable set.
 func byDefault(w word) string {
-	return w.Rewrite(same, func(v caddyfile.Variable) string { return withDefault(v).Default })
+	return withVariables(w).Rewrite(same, func(v caddyfile.Variable) string { return withDefault(v).Default })
 }
 
-// withoutPlaceholders turns {env.NAME} into a variable. It names a directive with another placeholder, such as {host}.
-func (c *converter) withoutPlaceholders(d directive, w word) word {
+// withVariables turns each {env.NAME} into a variable.
+func withVariables(w word) word {
 	w.Text = envOfRequest.ReplaceAllString(w.Text, "{$$$1}")
-	if placeholder.MatchString(w.Text) {
-		c.differs(d, "a node does not replace its placeholder")
-	}
 	return w
+}
+
+// hasPlaceholder names a directive whose value would keep a placeholder, such as {host}, as mere text.
+func (c *converter) hasPlaceholder(d directive, value string) bool {
+	found := placeholder.MatchString(value)
+	if found {
+		c.open(d, "a node does not replace its placeholder")
+	}
+	return found
 }
 
 // inside returns a text as it stands between the quotes of TOML.
@@ -53,7 +62,7 @@ func inside(text string) string {
 
 // text returns a string of TOML, in which a node replaces the variables.
 func (c *converter) text(w word) string {
-	return `"` + w.Rewrite(inside, func(v caddyfile.Variable) string {
+	return `"` + withVariables(w).Rewrite(inside, func(v caddyfile.Variable) string {
 		if v = withDefault(v); v.HasDefault {
 			return "${" + inside(v.Name) + ":-" + inside(v.Default) + "}"
 		}

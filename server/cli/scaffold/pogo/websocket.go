@@ -55,15 +55,7 @@ func (c *converter) websocket(d directive) {
 	c.within(d.Block, ofWebsocket, func(o options) {
 		t := &Table{header: "[[websocket.app]]"}
 		for _, name := range []string{"id", "key", "secret"} {
-			w := word{Text: "{$REVERB_APP_" + strings.ToUpper(name) + "}"}
-			given := o.take("app_" + name)
-			if len(given.Args()) > 0 && given.Args()[0].Text != "" {
-				w = given.Args()[0]
-			}
-			if name == "secret" && byDefault(w) != "" {
-				c.differs(given, "pogod.toml has it too now, so keep that file as private as the Caddyfile")
-			}
-			t.Set(name, c.text(w), "")
+			t.Set(name, c.text(c.credential(name, o.take("app_"+name))), "")
 		}
 
 		if id := t.keys[0].value; !c.apps[id] { // one app may have several routes
@@ -79,6 +71,27 @@ func (c *converter) websocket(d directive) {
 			c.origins(t, named(d.Block, "allowed_origins"))
 		}
 	})
+}
+
+// credential returns an app's id, key or secret. A secret is never a text that only stands in for the real one.
+func (c *converter) credential(name string, given directive) word {
+	if len(given.Args()) == 0 || given.Args()[0].Text == "" ||
+		c.hasPlaceholder(given, withVariables(given.Args()[0]).Text) {
+		return word{Text: "{$REVERB_APP_" + strings.ToUpper(name) + "}"}
+	}
+
+	w := withVariables(given.Args()[0])
+	if name != "secret" {
+		return w
+	}
+	if text := w.Rewrite(same, withoutDefault); text != w.Text {
+		c.differs(given, "its default is left out, so the node needs the variable")
+		w.Text = text
+	}
+	if byDefault(w) != "" {
+		c.differs(given, "pogod.toml has it too now, so keep that file as private as the Caddyfile")
+	}
+	return w
 }
 
 const noLimit = "the highest value, because Pogo has no such limit"
@@ -127,7 +140,7 @@ func (c *converter) origins(t *Table, all []directive) {
 	}
 
 	if len(hosts) > 0 && !c.set(t, "allowed_origins", c.list(hosts), all[0]) {
-		c.Open = append(c.Open, line(all[0], "pages of any origin could connect"))
+		c.open(all[0], "pages of any origin could connect")
 	}
 }
 
