@@ -14,6 +14,7 @@ import (
 	"pogod/internal/terminal"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
+	"pogod/server/cli/scaffold"
 	"pogod/server/cli/view"
 	"pogod/server/config"
 	"pogod/server/config/backupdirs"
@@ -85,7 +86,20 @@ func (p *program) check(o config.Options) (*config.Config, error) {
 	if c != nil {
 		err = errors.Join(err, local.CheckInstance(c))
 	}
+	if err == nil && c.File == "" && c.Web.Enabled && !o.NoPHP {
+		err = checkCaddyfiles(c.PHP.App)
+	}
 	return c, err
+}
+
+// checkCaddyfiles keeps a node without a file, which has no rules, from serving what a Caddyfile closes.
+func checkCaddyfiles(app string) error {
+	open, err := scaffold.ClosedByCaddy(app)
+	if len(open) == 0 {
+		return err
+	}
+	return fmt.Errorf("a node without a pogod.toml would serve what Caddy refuses:\n  %s\n"+
+		"Write a pogod.toml, with a [[web.rule]] for each", strings.Join(open, "\n  "))
 }
 
 // warningsOf returns what a node does not refuse in a configuration, but its operator should know.

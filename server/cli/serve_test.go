@@ -118,3 +118,24 @@ func TestSystemdLearnsWhyAStartFails(t *testing.T) { // not parallel: it changes
 		t.Error(code, got, err)
 	}
 }
+
+func TestANodeWithoutAFileOpensNothingThatCaddyCloses(t *testing.T) { // not parallel: it changes the working directory
+	const guarded = ":80 {\n root * public\n basic_auth\n php_server\n}"
+	d := Deps{HasPHP: true, Serve: func(context.Context, *config.Config, func() (*config.Config, error)) error {
+		return nil
+	}}
+	for _, c := range []struct {
+		files map[string]string
+		said  string
+	}{
+		{map[string]string{"Caddyfile": guarded}, "Caddyfile:3: basic_auth"},
+		{map[string]string{"Caddyfile": guarded, "pogod.toml": ""}, ""},
+		{map[string]string{"Caddyfile": strings.Replace(guarded, "basic_auth", "encode gzip", 1)}, ""},
+	} {
+		c.files["public/index.php"] = ""
+		laid(t, c.files)
+		if code, _, errs := run(d, "serve"); (code == ExitDone) != (c.said == "") || !strings.Contains(errs, c.said) {
+			t.Errorf("%v: %d %s", c.files, code, errs)
+		}
+	}
+}

@@ -31,6 +31,16 @@ func (p *Plan) KeepClosed(named string) (open []string, err error) {
 	return p.keepClosed(files, unread), nil
 }
 
+// ClosedByCaddy returns the lines of an application's Caddyfiles that keep visitors from its folder public.
+func ClosedByCaddy(dir string) ([]string, error) {
+	p := &Plan{Dir: dir}
+	files, unread, err := p.caddyfiles("")
+	if err != nil {
+		return nil, err
+	}
+	return p.keepClosed(files, unread), nil
+}
+
 // caddyfiles returns the Caddyfiles that no other imports, and a line for each that cannot be read. It fails for one
 // that is named, or would be converted.
 func (p *Plan) caddyfiles(named string) (files [][]caddyfile.Directive, unread []string, err error) {
