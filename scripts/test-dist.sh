@@ -124,11 +124,11 @@ check_node() {
 	[[ ! $headers =~ INTERP|DYNAMIC ]] || fail "the node is not static"
 }
 
-# check_versions follows a repository from its first commit to a release, and beyond. All that comes after release 0.6,
+# check_versions follows a repository from its first commit to a release, and beyond. All that comes after release 0.7,
 # also where the repository has only the tag of an older one.
 # shellcheck disable=SC2317 # eval calls the functions
 check_versions() {
-	local repo=$work/repo last=0.6.0 step next time=1800000000
+	local repo=$work/repo last=0.7.0 step next time=1800000000
 	install -D -t "$repo/scripts" scripts/version.sh
 	touch -d "@$time" "$repo/go.mod"
 	cd "$repo"

@@ -3,14 +3,14 @@
 #
 #   1.2.0                              at the tag v1.2.0
 #   1.2.0+20270105093000.g1a2b3c4      after it: the time of the commit in UTC, and the commit; ".dirty" with changes
-#   0.6.0+20270105093000.g1a2b3c4      without a tag: it continues from the last release
-#   0.6.0+20270105093000               without git: the time of the newest source file
+#   0.7.0+20270105093000.g1a2b3c4      without a tag: it continues from the last release
+#   0.7.0+20270105093000               without git: the time of the newest source file
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export GIT_OPTIONAL_LOCKS=0 # under sudo, git would leave an index that belongs to root
 
 # A copy of the repository may have no tags, so the sources name their last release. Raise this after each release.
-last_release=0.6.0
+last_release=0.7.0
 
 stamp() { date -u -d "@$1" +%Y%m%d%H%M%S; }
 

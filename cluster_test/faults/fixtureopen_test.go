@@ -182,6 +182,7 @@ func (o *opening) check() {
 	o.reusedKeyLeadsNowhere(n)
 	o.tasksGoOn(n)
 	o.familiesGoOn(n, want)
+	o.sparedChildRunsAgain(n)
 	o.heldJobsGoOn(n, want)
 	o.resultsMakeRoom(n)
 	now, later := o.queuesByTime(want)

@@ -47,6 +47,9 @@ func newStory(n *releasedNode) *story {
 		s.Config += familyQueues + resultQueues + replacingSchedule
 		s.Held, s.Answers = map[string]remoteID{}, map[string]fields{}
 	}
+	if n.level >= sparingLevel {
+		s.Config += sparingQueue
+	}
 	return s
 }
 
@@ -260,6 +263,9 @@ func (s *story) present() {
 		s.heldJobs()
 		s.reorderedSignal()
 		s.lateAcks(late)
+	}
+	if s.level >= sparingLevel {
+		s.failedFamilies()
 	}
 }
 

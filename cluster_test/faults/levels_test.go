@@ -16,6 +16,7 @@ const (
 	childrenLevel = 5 // it also adds children, progress and results
 
 	supervisorsLevel = 6
+	sparingLevel     = 6 // a failed child stays while its parent may need it
 )
 
 // oldRelease is a release that can be replaced one node at a time.
@@ -25,6 +26,7 @@ type oldRelease struct {
 }
 
 var oldReleases = []oldRelease{
+	{harness.SeventhRelease, supervisorsLevel},
 	{harness.SixthRelease, childrenLevel},
 	{harness.FifthRelease, remoteLevel},
 	{harness.FourthRelease, stepsLevel},

@@ -149,7 +149,9 @@ func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
 }
 
 // routesOfRelease says how many routes each of the newest releases has.
-var routesOfRelease = map[string]int{harness.FourthRelease: 102, harness.FifthRelease: 122, harness.SixthRelease: 132}
+var routesOfRelease = map[string]int{
+	harness.FourthRelease: 102, harness.FifthRelease: 122, harness.SixthRelease: 132, harness.SeventhRelease: 134,
+}
 
 // compareAnswers sends the same requests to both versions in the same order, so that their states stay alike.
 func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {

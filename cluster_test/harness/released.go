@@ -9,12 +9,13 @@ import (
 
 // The commits that were released.
 const (
-	FirstRelease  = "a1fcf60"
-	SecondRelease = "187a82e"
-	ThirdRelease  = "cb473ce"
-	FourthRelease = "e662735"
-	FifthRelease  = "42a18d2"
-	SixthRelease  = "52d9f02"
+	FirstRelease   = "a1fcf60"
+	SecondRelease  = "187a82e"
+	ThirdRelease   = "cb473ce"
+	FourthRelease  = "e662735"
+	FifthRelease   = "42a18d2"
+	SixthRelease   = "52d9f02"
+	SeventhRelease = "dfb7e03"
 )
 
 // noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.

@@ -38,19 +38,21 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 	today, second := filepath.Dir(pogod(t)), harness.ReleasedWithPHP(t, harness.SecondRelease)
 	third, fourth := harness.ReleasedWithPHP(t, harness.ThirdRelease), harness.ReleasedWithPHP(t, harness.FourthRelease)
 	fifth, sixth := harness.ReleasedWithPHP(t, harness.FifthRelease), harness.ReleasedWithPHP(t, harness.SixthRelease)
-	all := []string{second, third, fourth, fifth, sixth, today}
+	seventh := harness.ReleasedWithPHP(t, harness.SeventhRelease)
+	all := []string{second, third, fourth, fifth, sixth, seventh, today}
 	for name, c := range map[string]struct {
 		extension string
 		nodes     []string
 		functions int
 	}{
-		harness.FirstRelease:  {firstExtension(t), []string{today, today}, 18},
-		harness.SecondRelease: {filepath.Join(second, "pogo.so"), []string{second, today}, 26},
-		harness.ThirdRelease:  {filepath.Join(third, "pogo.so"), []string{third, today}, 26},
-		harness.FourthRelease: {filepath.Join(fourth, "pogo.so"), []string{fourth, today}, 26},
-		harness.FifthRelease:  {filepath.Join(fifth, "pogo.so"), []string{fifth, today}, 26},
-		harness.SixthRelease:  {filepath.Join(sixth, "pogo.so"), []string{sixth, today}, 26},
-		"today":               {filepath.Join(today, "pogo.so"), all, 26},
+		harness.FirstRelease:   {firstExtension(t), []string{today, today}, 18},
+		harness.SecondRelease:  {filepath.Join(second, "pogo.so"), []string{second, today}, 26},
+		harness.ThirdRelease:   {filepath.Join(third, "pogo.so"), []string{third, today}, 26},
+		harness.FourthRelease:  {filepath.Join(fourth, "pogo.so"), []string{fourth, today}, 26},
+		harness.FifthRelease:   {filepath.Join(fifth, "pogo.so"), []string{fifth, today}, 26},
+		harness.SixthRelease:   {filepath.Join(sixth, "pogo.so"), []string{sixth, today}, 26},
+		harness.SeventhRelease: {filepath.Join(seventh, "pogo.so"), []string{seventh, today}, 26},
+		"today":                {filepath.Join(today, "pogo.so"), all, 26},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -167,6 +167,7 @@ var levels = []Features{
 			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw,
 			SupervisorsHeard, RemoteCrashesTold),
 	},
+	{},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.

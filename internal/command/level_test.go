@@ -13,6 +13,7 @@ import (
 // released has a digest of the row of each released level.
 var released = map[uint64]string{
 	1: "87abf1a302bafbd1", 2: "fe54e8dcad89a8ae", 3: "a2b8e31123366fa0", 4: "982ec42c08a59283", 5: "0f6cdefb2d31ca6f",
+	6: "326968e323d8d6a8",
 }
 
 // A member of a released version knows exactly its row, so an addition belongs to the newest level.

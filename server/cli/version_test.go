@@ -12,7 +12,7 @@ func TestVersion(t *testing.T) {
 	t.Parallel()
 	code, out, errs := run(Deps{Version: "0.1.0", HasPHP: true}, "version")
 	if code != 0 || errs != "" || !strings.HasPrefix(out, "pogod 0.1.0 (go") ||
-		!strings.HasSuffix(out, ", with PHP\ndata format 2, log format 1, backup format 1, feature level 6\n") {
+		!strings.HasSuffix(out, ", with PHP\ndata format 2, log format 1, backup format 1, feature level 7\n") {
 		t.Error(code, out, errs)
 	}
 
