@@ -1,6 +1,10 @@
-// Package pinned is for tests. It compares what the code has today with two lists, to which lines are only ever added:
-// in the folder compatibility, offered.txt has the names that programs use, and formats.txt what pogod stores and what
-// its processes say to each other.
+// Package pinned is for tests. It compares what the code has today with two lists in the folder compatibility.
+//
+// offered.txt has the names that programs use. A program that follows the last release's manual keeps working, so a
+// line may go only if the notes of the coming release name it.
+//
+// formats.txt has what pogod stores, and what its processes say to each other. What any release has stored opens in
+// every later one, so no line ever goes.
 //
 // A line is a kind, a space and a name. One test owns all lines of a kind, and derives them from the code. Such tests
 // are in files named pinned_test.go, and have Pinned in their names: that is how "make pin" finds them.
@@ -31,7 +35,8 @@ const (
 )
 
 // Check fails the test unless the list has exactly these names of a kind. With UPDATE_GOLDEN=1, or the package's flag
-// -update, it adds new names, unless one is gone.
+// -update, it adds new names, and removes those from Offered that the release notes name. If any other is gone, it
+// changes nothing.
 func (l List) Check(t testing.TB, kind string, names []string) {
 	t.Helper()
 	update := os.Getenv("UPDATE_GOLDEN") != ""
@@ -39,7 +44,7 @@ func (l List) Check(t testing.TB, kind string, names []string) {
 		update = true
 	}
 
-	if err := check(filepath.Join(root(t), string(l)), kind, names, update); err != nil {
+	if err := l.check(root(t), kind, names, update); err != nil {
 		t.Errorf("%s: %v", l, err)
 	}
 }
@@ -88,7 +93,8 @@ func root(t testing.TB) string {
 	return ""
 }
 
-func check(path, kind string, names []string, update bool) error {
+func (l List) check(root, kind string, names []string, update bool) error {
+	path := filepath.Join(root, string(l))
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -106,14 +112,30 @@ func check(path, kind string, names []string, update bool) error {
 
 	listed := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' })
 	gone, fresh := compare(listed, kind, names)
-	switch {
-	case len(gone) > 0:
-		broken := report("gone or changed, which breaks an upgrade; bring it back", gone)
-		return errors.Join(broken, report("not listed", fresh))
-	case update && len(fresh) > 0:
-		return os.WriteFile(path, []byte(strings.Join(sorted(append(listed, fresh...)), "\n")+"\n"), 0o644)
+	wanted := slices.DeleteFunc(slices.Concat(listed, fresh), func(line string) bool { return slices.Contains(gone, line) })
+	if err := l.checkGone(root, gone, wanted); err != nil {
+		return errors.Join(err, report("not listed", fresh))
 	}
-	return report(`not listed yet; run "make pin"`, fresh)
+
+	if update && len(gone)+len(fresh) > 0 {
+		return os.WriteFile(path, []byte(strings.Join(sorted(wanted), "\n")+"\n"), 0o644)
+	}
+	return errors.Join(report(`still listed; run "make pin"`, gone), report(`not listed yet; run "make pin"`, fresh))
+}
+
+// checkGone fails for the lines that must not leave the list.
+func (l List) checkGone(root string, gone, staying []string) error {
+	const broken = "gone or changed, which breaks an upgrade; "
+	if l != Offered || len(gone) == 0 {
+		return report(broken+"bring it back", gone)
+	}
+
+	notes, err := readNotes(root)
+	if err != nil {
+		return err
+	}
+	unnamed := slices.DeleteFunc(slices.Clone(gone), func(line string) bool { return notes.excuse(line, staying) })
+	return report(broken+"name it in the release notes as CONTRIBUTING.md says, or bring it back", unnamed)
 }
 
 // compare returns the listed lines of a kind that are not among the names, and the lines for names that are not listed.
