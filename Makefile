@@ -296,7 +296,7 @@ test-soak: build ## a short soak of one node passes, and fails with a deliberate
 ##@ Maintain
 
 .PHONY: pin
-pin: ## add new names and stored fields to the lists in compatibility/; never removes a line
+pin: ## add new names and stored fields to the lists in compatibility/; remove what the release notes name
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run Pinned $$(find . -name pinned_test.go -printf '%h\n')
 
 .PHONY: docs
@@ -317,12 +317,13 @@ address: ## write the repository's address into the documents and packages (URL=
 	scripts/address.sh "$${URL:-}"
 
 .PHONY: fixtures
-fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
+fixtures: build ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
 	test -n "$(RELEASE)" || { echo "Name the commit: make fixtures RELEASE=COMMIT" >&2; exit 2; }
 	scripts/release.sh $(RELEASE) >/dev/null
 	scripts/release.sh --php $(RELEASE) >/dev/null
 	POGOD_FIXTURES=$(RELEASE) $(GO) test ./cluster_test/faults -run '^TestMakeFixtures$$' -count=1 -v
 	$(GO) test ./cluster_test/faults -run '^TestFixturesOpen$$' -count=1
+	scripts/package-fixtures.sh $(RELEASE)
 
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)

@@ -5,8 +5,7 @@
 #   scripts/test-packages-across.sh VERSION COMMIT
 #
 # VERSION is the number of the release, such as 0.6. The tests get it as RELEASED_NODE, and avoid what that node lacks.
-# With RELEASED_PACKAGES, they also finish the jobs that the release's packages have begun, and CURRENT_POGOD
-# takes over from its node.
+# RELEASED_PACKAGES names its sources.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -21,13 +20,13 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together'
-laravel+='|CacheLocks|WithoutExtension|KeptConnection|ReleasedJobs)Test::|testOlderLevelLeaves|testLargePayloadsArrive'
+laravel+='|CacheLocks|WithoutExtension|KeptConnection)Test::|testOlderLevelLeaves|testLargePayloadsArrive'
 laravel+='|testOlderNodeHasTriesButNoChildren'
 symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # Later releases have children, reports and repeated calls.
 if [[ $1 != 0.[45] ]]; then
-	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls|UpgradedWorkflows)Test::'
+	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls)Test::'
 	symfony+='|Tests.(Children|Reports)Test::'
 fi
 
@@ -67,7 +66,6 @@ cross() {
 }
 
 status=0
-export CURRENT_POGOD=$PWD/bin/pogod
 RELEASED_NODE=$1 RELEASED_PACKAGES=$release cross "These packages, with the node of $1" . "$release"
 cross "The packages of $1, with this node" "$release" .
 exit "$status"

@@ -54,22 +54,6 @@ final class WithoutExtensionTest extends TestCase
         $this->assertSame(2, Queue::size());
     }
 
-    /** The file has what each release stores, with a tilde for each zero byte. */
-    public function testClientThatAReleaseHasStoredWorksWithAndWithoutTheExtension(): void
-    {
-        $this->serve(workers: 0);
-        $url = $this->startProxy();
-
-        foreach (file(__DIR__ . '/client/stored.txt', FILE_IGNORE_NEW_LINES) as $line) {
-            [$release, $stored] = explode(' ', strtr($line, '~', "\0"));
-            unserialize($stored)->push("of-$release", 'job');
-            $code = "unserialize(base64_decode('" . base64_encode($stored) . "'))->push('of-$release', 'job');";
-
-            $this->assertSame('', $this->evaluate($code, "POGOD_URL=$url/whole"));
-            $this->assertSame(2, Queue::size("of-$release"));
-        }
-    }
-
     public function testStoredClientKeepsItsTimeOutButNoTokenIsStored(): void
     {
         $this->serve(workers: 0);

@@ -1,0 +1,1 @@
+pogod: {outbox: default}

@@ -1,0 +1,12 @@
+<?php
+
+declare(strict_types=1);
+
+namespace App;
+
+final class Errand
+{
+    public function __construct(public string $plan, public string $bytes = '')
+    {
+    }
+}
