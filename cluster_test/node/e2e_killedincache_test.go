@@ -25,6 +25,7 @@ if (isset($_GET['once'])) {
 }
 set_time_limit(0);
 echo getmypid(), "\n";
+ob_flush();
 flush();
 for ($i = 0;; $i++) apcu_store('k' . $i % 50, str_repeat('x', 200000));
 `

@@ -217,8 +217,7 @@ func TestE2EModes(t *testing.T) {
 			{ask("GET /exit", ""), []string{ok, "exited"}},
 			{ask("GET /exit?code=201", ""), []string{"HTTP/1.1 201 Created\r\n", "exited"}},
 			{ask("GET /exits", ""), []string{ok, "with a status"}},
-			// echo has sent the head: no buffer
-			{ask("GET /memory", ""), []string{"HTTP/1.1 200 OK\r\n", "X-Before: 1\r\n", "begun"}},
+			{ask("GET /memory", ""), []string{"HTTP/1.1 500 Internal Server Error\r\n", "X-Before: 1\r\n"}},
 			{ask("GET /sent", ""), []string{ok, "sent "}},
 			{ask("GET /busy", ""), []string{"HTTP/1.1 500 Internal Server Error\r\n"}},
 			{ask("GET /warns", ""), []string{ok, "warned"}},

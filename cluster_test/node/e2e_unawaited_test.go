@@ -33,6 +33,7 @@ if (isset($_GET['outlive'])) {
 for ($step = 0; $step < 5 || isset($_GET['endless']); $step++) {
     usleep(20000);
     echo "step $step\n";
+    ob_flush();
     if (isset($_GET['flush'])) flush();
 }
 touch(getenv('E2E_RECORD') . '/' . $_GET['mark']);

@@ -19,15 +19,12 @@ type difference struct {
 
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
-	unbuffered, realTime, userINI, indexAnswers, namedServer, ownName, moreVariables,
+	realTime, userINI, indexAnswers, namedServer, ownName, moreVariables,
 	fewerHeaders, headerOrder, pragma, oddRequests, ownWords, namedDirectories, passedOn, ownCompression,
 	oneScript, scriptStays,
 }
 
 var (
-	unbuffered = &difference{
-		what: "A header after output", fpm: "works for the first 4096 bytes", pogod: `"headers already sent"`,
-	}
 	realTime = &difference{
 		what: "Time limits", fpm: "count CPU time", pogod: "count real time",
 	}

@@ -66,10 +66,30 @@ var responseCases = []pageCase{
 	},
 	{name: "X-Sendfile", php: "header('X-Sendfile: /a');", want: "X-Sendfile: /a"},
 	{name: "header callback", php: "header_register_callback(fn () => header('X-A: 1')); echo 'a';", want: "X-A: 1"},
+	{name: "header after output", php: "echo 'a'; header('X-A: 1');", want: "X-A: 1"},
 	{
-		name: "header after output", php: "echo 'a'; @header('X-A: 1');", want: "X-A: 1", differs: unbuffered,
-		ours: "UTF-8\n\na",
+		name: "redirect after a stray newline", php: `echo "\n"; setcookie('a', '7'); header('Location: /a');`,
+		want: "Location: /a\nSet-Cookie: a=7",
 	},
+	{
+		name: "header after a full buffer", want: "a[true]",
+		php: "echo str_repeat('a', 4096); @header('X-A: 1'); show(headers_sent());",
+	},
+	{
+		name: "flush without ob_flush", want: "a[1,", // the rest depends on PHP's version
+		php: "echo 'a'; flush(); @header('X-A: 1'); show(ob_get_length(), headers_sent());",
+	},
+	{name: "ob_clean", php: "echo 'dropped'; ob_clean(); show(ob_get_level());", want: "\n\n[1]"},
+	{
+		name: "ob_flush without a buffer", php: "ob_end_clean(); show(@ob_flush(), error_get_last()['type']);",
+		want: "[false,8]",
+	},
+	{
+		name: "HEAD with a header after output", request: ask("HEAD /", ""), php: "echo 'a'; header('X-A: 1');",
+		want: "X-A: 1",
+	},
+	{name: "exception after output", php: "echo 'a'; throw new Exception('b');", want: "500 by PHP"},
+	{name: "memory limit after output", php: "echo 'a'; str_repeat('a', 1 << 30);", want: "500 by PHP"},
 	{
 		name: "header after a flush", php: "echo 'a'; @ob_flush(); flush(); @header('X-A: 1'); show(headers_sent());",
 		want: "a[true]",
@@ -203,6 +223,7 @@ var stateCases = []pageCase{
 		name: "status and headers", before: "http_response_code(418); header('Status: 410'); header('X-A: 1');",
 		php: "show(http_response_code(), headers_list());", want: "[200,[]]",
 	},
+	{name: "buffer that was ended", before: "ob_end_clean();", php: "show(ob_get_level());", want: "[1]"},
 	{name: "output buffers", before: "ob_start(fn () => 'left');", php: "echo 'own';", want: "own"},
 	{
 		name: "memory_limit", before: "ini_set('memory_limit', '99M');",

@@ -47,6 +47,12 @@ static size_t on_write(const char *piece, size_t len) {
 }
 
 static void on_flush(void *context) {
+#if PHP_VERSION_ID < 80400 /* until then php-fpm sends no head without output, so a later header() still works */
+  if (out.gathers && !SG(headers_sent)) {
+    return;
+  }
+#endif
+
   pass_on();
   go_flush(context);
 }

@@ -20,11 +20,13 @@ function page(): void
             // no break
         case 'halfway':
             echo 'half';
+            ob_flush();
             flush();
             refuse('hunter2');
             // no break
         case 'give-up':
             echo 'half';
+            ob_flush();
             flush();
             @trigger_error('given up', E_USER_ERROR);
             break;

@@ -109,6 +109,7 @@ function page(): void
             header('Cache-Control: no-transform');
             header('X-Before: 1');
             echo 'one ';
+            ob_flush();
             flush();
             @header('X-Behind: 1');
             echo headers_sent() ? 'sent ' : 'not sent ', 'two';
@@ -153,6 +154,7 @@ function page(): void
             break;
         case '/sent':
             echo 'sent ';
+            ob_flush();
             flush();
             str_repeat('x', 1 << 30);
             break;
@@ -183,6 +185,7 @@ function page(): void
             for ($late = microtime(true) + 30; microtime(true) < $late && !connection_aborted(); usleep(5000)) {
                 file_put_contents("$record/aborted" . $_GET['ignore'], '.', FILE_APPEND);
                 echo '.';
+                ob_flush();
                 flush();
             }
             file_put_contents("$record/aborted" . $_GET['ignore'], 'saw it', FILE_APPEND);
@@ -195,6 +198,7 @@ function page(): void
             echo pogo_queue_push('held', 'x');
             break;
         case '/pieces': // many short ones, a long one among them, and the end that is asked for
+            ob_end_flush(); // PHP drops its own buffer when the memory is exhausted
             for ($i = 0; $i < 5000; $i++) {
                 echo $i, $i === 2500 ? str_repeat('x', 9000) : '', ' ';
             }
@@ -224,6 +228,7 @@ function page(): void
         case '/segv':
             if (isset($_GET['begun'])) {
                 echo 'be', 'gun';
+                ob_flush();
                 flush();
             }
             posix_kill(getmypid(), 11);

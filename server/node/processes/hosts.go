@@ -127,10 +127,10 @@ func accessLog(w config.Web) string {
 }
 
 // pageIni returns pogod's defaults that apply only to pages. Errors go to the log, and in
-// development also to the page. Output is not buffered.
+// development also to the page.
 func pageIni(cfg *config.Config) map[string]string {
 	own := map[string]string{
-		"max_execution_time": "30", "output_buffering": "0", "log_errors": "1", "display_errors": "0",
+		"max_execution_time": "30", "log_errors": "1", "display_errors": "0",
 	}
 	if cfg.Node.Mode == config.ModeDevelopment {
 		own["display_errors"] = "1"

@@ -9,6 +9,7 @@ register_shutdown_function(static function () use ($note): void {
 });
 for ($late = microtime(true) + 30; microtime(true) < $late; usleep(5000)) {
     echo '.';
+    ob_flush();
     flush();
     if (connection_aborted()) {
         $note('saw it'); // only a script that ignores it comes here

@@ -9,5 +9,6 @@ for ($i = 1; $i <= 3; $i++) {
         }
     }
     echo "data: $i\n\n";
+    ob_flush();
     flush();
 }
