@@ -4,6 +4,7 @@ package phpext
 
 import (
 	"log/slog"
+	"net/http"
 	"os"
 	"sync/atomic"
 	"time"
@@ -11,18 +12,19 @@ import (
 	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/phpext/ext"
+	"pogod/phpext/relay"
 )
 
 // overdueGrace is how long a script may keep running after it was interrupted for taking too long.
 const overdueGrace = 5 * time.Second
 
-// deadline stops a script of pages that keeps its process although no client waits for it. Its methods for a worker
-// script are called one at a time.
+// deadline stops a script of pages that keeps its process for too long. Its methods for a worker script are called one
+// at a time.
 type deadline struct {
 	log          *slog.Logger
-	finishWithin time.Duration // [web] finish_timeout; 0: no limit
-	restart      *time.Timer   // runs while the worker script starts again
-	between      atomic.Bool   // the worker script works between two requests
+	finishWithin time.Duration                  // [web] finish_timeout; 0: no limit
+	restart      *time.Timer                    // runs while the worker script starts again
+	page         atomic.Pointer[relay.Exchange] // that runs; nil: none
 }
 
 // afterAnswer is a relay.Config.Overdue.
@@ -30,19 +32,37 @@ func (d *deadline) afterAnswer(ended <-chan struct{}) {
 	d.interrupt("a script kept running after its answer for longer than [web] finish_timeout, and is interrupted", ended)
 }
 
-// watchBetween ends the process if the time limit does not end the work between two requests. No client would report
-// such a script. It runs until the process exits.
-func (d *deadline) watchBetween() {
-	wasStuck := false
-	for range time.Tick(overdueGrace / 2) {
-		isStuck := d.between.Load() && ext.OverTimeLimit()
-		if isStuck && wasStuck {
-			d.log.Error("the worker script is stuck between two requests beyond max_execution_time: its process exits",
-				ext.Stack().Attr())
-			os.Exit(1)
-		}
-		wasStuck = isStuck
+// ended notes the end of a page or of the worker script, and logs if [web] timeout has caused it.
+func (d *deadline) ended() {
+	x := d.page.Swap(nil)
+	if ext.TimedOut() {
+		d.log.Warn("a script ran for longer than [web] timeout, and was interrupted", pageAttrs(x)...)
 	}
+}
+
+// watch ends the process if [web] timeout has not ended its script. It runs until the process exits.
+func (d *deadline) watch() {
+	for range time.Tick(overdueGrace / 2) {
+		x := d.page.Load()
+		if !ext.OverdueFor(overdueGrace) {
+			continue
+		}
+
+		if x != nil { // first, so that a script that ends now takes no other request
+			x.Abandon(http.StatusGatewayTimeout, "The page was stuck beyond [web] timeout. The node's log says where.")
+		}
+		d.log.Error("a script is stuck beyond [web] timeout: its process exits",
+			append(pageAttrs(x), ext.Stack().Attr())...)
+		os.Exit(1)
+	}
+}
+
+// pageAttrs names a page in the log. Without one, a worker script works between two requests.
+func pageAttrs(x *relay.Exchange) []any {
+	if x == nil {
+		return []any{"between_requests", true}
+	}
+	return requestAttrs(x.Request)
 }
 
 // leaves limits what a worker script does after frankenphp_handle_request has returned false.

@@ -50,6 +50,8 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 
 	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
 	ext.TakePages(p)
+	ext.UsePageTimeout(h.spec.PageTime)
+	go p.deadline.watch() // ended with the process
 	if p.worker != nil {
 		return h.workerPages(ctx, p)
 	}
@@ -87,10 +89,11 @@ func (h *host) newPages(ln net.Listener) (_ *pages, err error) {
 		p.worker = newWebWorker(spec.Worker)
 	}
 
-	p.server, err = relay.NewServer(shared, relay.Config{
-		Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log,
-		FinishTimeout: finishWithin, Overdue: p.deadline.afterAnswer,
-	}, h.leave)
+	cfg := relay.Config{Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log}
+	if !h.spec.PageTime.CoversFinish {
+		cfg.FinishTimeout, cfg.Overdue = finishWithin, p.deadline.afterAnswer
+	}
+	p.server, err = relay.NewServer(shared, cfg, h.leave)
 	return p, err
 }
 
@@ -111,7 +114,6 @@ func (h *host) workerPages(ctx context.Context, p *pages) error {
 		return err
 	}
 
-	go p.deadline.watchBetween() // ended with the process
 	for {
 		select {
 		case <-p.worker.changed:
@@ -157,7 +159,6 @@ func (p *pages) TakeFirst(thread int) {
 // Take implements ext.Pages. If the server has ended, a worker script gets false. In classic mode PHP then gets
 // nothing, and waits until the process exits.
 func (p *pages) Take() {
-	p.deadline.between.Store(false)
 	p.free()
 	for x := p.server.Next(); x != nil; x = p.server.Next() {
 		if p.start(x) {
@@ -209,6 +210,7 @@ func (p *pages) start(x *relay.Exchange) (started bool) {
 	p.current = x // PHP's thread may use it as soon as it has the request
 	p.setVariables(r, x.Script, x.PathInfo)
 	p.slow.begin(r)
+	p.deadline.page.Store(x)
 	err = p.inbox.put(x, &run, append(opts,
 		frankenphp.WithRequestResolvedDocumentRoot(p.root),
 		frankenphp.WithOriginalRequest(r),
@@ -217,6 +219,7 @@ func (p *pages) start(x *relay.Exchange) (started bool) {
 	if err != nil {
 		p.current = nil
 		p.slow.end()
+		p.deadline.ended()
 		p.refuse(x, err)
 	}
 	return err == nil
@@ -244,9 +247,9 @@ func (p *pages) Answered() {
 // one write says both.
 func (p *pages) Ended() {
 	p.slow.end()
+	p.deadline.ended()
 	if p.worker != nil {
 		p.current.Close(ext.Outcome())
-		p.deadline.between.Store(true)
 	} else {
 		p.free()
 	}
@@ -254,6 +257,7 @@ func (p *pages) Ended() {
 
 // WorkerEnded implements ext.Pages.
 func (p *pages) WorkerEnded() {
+	p.deadline.ended()
 	if !wake.Closed(p.leave) && !wake.Closed(p.server.Done()) {
 		p.deadline.restarts()
 		return

@@ -121,7 +121,10 @@ func (p *slowPages) current() work {
 	if page == nil {
 		return work{}
 	}
+	return work{page, time.Since(page.began), requestAttrs(page.request)}
+}
 
-	method, path := cut.First(page.request.Method, maxSlowPath), cut.First(page.request.URL.EscapedPath(), maxSlowPath)
-	return work{page, time.Since(page.began), []any{"method", method, "path", path}}
+// requestAttrs names a request in the log.
+func requestAttrs(r *http.Request) []any {
+	return []any{"method", cut.First(r.Method, maxSlowPath), "path", cut.First(r.URL.EscapedPath(), maxSlowPath)}
 }

@@ -62,6 +62,7 @@ function page() {
     xdebug_connect_to_client();
     xdebug_break();
     echo 'whole';
+    set_time_limit(1);
     fastcgi_finish_request();
     xdebug_break();
     file_put_contents(getenv('E2E_RECORD') . '/' . $_GET['mark'], '');
@@ -79,13 +80,13 @@ if (empty($_SERVER['FRANKENPHP_WORKER'])) page(); else while (frankenphp_handle_
 
 			port, held := debugger(t, 1500*time.Millisecond)
 			s := newSite(t, app, "")
-			s.rewrite(t, "[web]\n", "[web]\nprocesses = 1\nfinish_timeout = '1s'\n"+webKeys)
+			s.rewrite(t, "[web]\n", "[web]\nprocesses = 1\ntimeout = '1s'\nfinish_timeout = '1s'\n"+webKeys)
 			s.rewrite(t, "[php]\n", fmt.Sprintf("[php]\nini = { zend_extension = %q, max_execution_time = 1, "+
 				"'xdebug.mode' = 'debug', 'xdebug.client_host' = '127.0.0.1', 'xdebug.client_port' = %d }\n",
 				extension[0], port))
 			s.serve(t)
 
-			if code, _ := s.page(t, "/?plain"); code != http.StatusInternalServerError {
+			if code, _ := s.page(t, "/?plain"); code != http.StatusGatewayTimeout {
 				t.Errorf("without the debugger: %d", code)
 			}
 			for _, mark := range []string{"first", "second"} { // a worker script stays connected

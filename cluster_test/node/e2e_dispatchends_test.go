@@ -193,12 +193,13 @@ func testDispatchAttemptEnds(t *testing.T, s *site) {
 	}
 }
 
-// testDispatchPageInterrupted has PHP's own time limit end a wait.
-func testDispatchPageInterrupted(t *testing.T, s *site) {
+// testDispatchPageInterrupted has [web] timeout end a wait.
+func testDispatchPageInterrupted(t *testing.T, _ *site) {
+	s := startSiteWithTimeout(t, pool(t, "default", 1, ""))
 	s.settled(t, "default")
 	before := s.pool(t, "default")
 	began := time.Now()
-	err := s.tryEval(new(any), `set_time_limit(1); pogo_await(pogo_dispatch('Sleep', ['interrupted']), 600);`)
+	err := s.tryEval(new(any), `pogo_await(pogo_dispatch('Sleep', ['interrupted']), 600);`)
 	if err == nil || time.Since(began) > harness.ReadyWithin/2 {
 		t.Errorf("after %s: %v", time.Since(began), err)
 	}

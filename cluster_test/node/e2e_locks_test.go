@@ -48,7 +48,6 @@ func TestE2EWaitingForLocks(t *testing.T) {
 		{"woken", testWaiterWoken},
 		{"killed", testWaiterKilled},
 		{"signals", testWaiterSignals},
-		{"time limit", testWaiterTimeLimit},
 		{"time-out", testWaiterTimesOut},
 		{"node stops", testWaiterOfStoppingNode},
 	} {
@@ -104,9 +103,14 @@ func testWaiterSignals(t *testing.T, s *site, lock string) {
 	s.leftToOthers(t, lock)
 }
 
-func testWaiterTimeLimit(t *testing.T, s *site, lock string) {
+func TestE2ETimeoutEndsTheWaitForALock(t *testing.T) {
+	t.Parallel()
+	const lock = "held"
+	s := startSiteWithTimeout(t, "")
+	s.kv(t, 1, "lock_acquire", lock, "holder")
+
 	acquire := []any{"pogo_lock_acquire", lock, "waiter", 0, map[string]any{"wait": 3600}}
-	if replies, err := s.tryCalls([]any{"set_time_limit", 1}, acquire); err == nil {
+	if replies, err := s.tryCalls(acquire); err == nil {
 		t.Errorf("%+v", replies)
 	}
 	s.Logged(t, "Maximum execution time")

@@ -339,11 +339,12 @@ func testReserveWrong(t *testing.T, s *site) {
 	}
 }
 
-// testReserveTimeLimit has PHP's time limit end the wait of a page, and what came to it
+// testReserveTimeLimit has [web] timeout end the wait of a page, and what came to it
 // nowhere to go.
-func testReserveTimeLimit(t *testing.T, s *site) {
+func testReserveTimeLimit(t *testing.T, _ *site) {
+	s := startSiteWithTimeout(t, "[queue.limited]\n")
 	began := time.Now()
-	replies, err := s.tryCalls([]any{"set_time_limit", 1}, []any{"pogo_queue_reserve", []string{"limited"}, 60})
+	replies, err := s.tryCalls([]any{"pogo_queue_reserve", []string{"limited"}, 60})
 	if err == nil || time.Since(began) > 30*time.Second {
 		t.Errorf("after %s: %+v", time.Since(began), replies)
 	}

@@ -164,8 +164,7 @@ func TestE2EPageWorkerThatDoesNotLeave(t *testing.T) {
 func TestE2EPageWorkerStuckBetweenRequests(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, inApp(t, "../life"), "")
-	s.rewrite(t, "[web]\n", "[web]\nworker = 'loop.php'\nprocesses = 1\n")
-	s.rewrite(t, "[php]\n", "[php]\nini = { max_execution_time = 1 }\n")
+	s.rewrite(t, "[web]\n", "[web]\nworker = 'loop.php'\nprocesses = 1\ntimeout = '1s'\n")
 	s.Env = append(s.Env, "LIFE=slow")
 	s.serve(t)
 
@@ -174,11 +173,11 @@ func TestE2EPageWorkerStuckBetweenRequests(t *testing.T) {
 	if status != http.StatusOK || next == stuck {
 		t.Errorf("%d from process %s, and %s is stuck", status, next, stuck)
 	}
-	s.Logged(t, "stuck between two requests", "fread")
+	s.Logged(t, "stuck beyond [web] timeout", "between_requests", "fread")
 
 	s.Stop()
 	if s.life(t, "left")[next] != 1 {
-		t.Error("max_execution_time has ended the code after the loop, which has finish_timeout")
+		t.Error("[web] timeout has ended the code after the loop, which has finish_timeout")
 	}
 }
 

@@ -19,15 +19,12 @@ type difference struct {
 
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
-	realTime, userINI, indexAnswers, namedServer, ownName, moreVariables,
+	userINI, indexAnswers, namedServer, ownName, moreVariables,
 	fewerHeaders, headerOrder, pragma, oddRequests, ownWords, namedDirectories, passedOn, ownCompression,
 	oneScript, scriptStays,
 }
 
 var (
-	realTime = &difference{
-		what: "Time limits", fpm: "count CPU time", pogod: "count real time",
-	}
 	userINI = &difference{
 		what: "`.user.ini`", fpm: "is read", pogod: "is not read; use `[php] ini`",
 	}

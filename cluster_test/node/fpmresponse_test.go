@@ -122,11 +122,11 @@ var responseCases = []pageCase{
 		name: "error after the finish", php: "echo 'done'; fastcgi_finish_request(); throw new Exception('a');",
 		want: "done",
 	},
+	{name: "time limit of a page that waits", php: "set_time_limit(1); usleep(1100000); echo 'waited';", want: "waited"},
+	{name: "largest time limit", php: "set_time_limit(PHP_INT_MAX); usleep(50000); echo 'waited';", want: "waited"},
 	{
-		name: "time limit",
-		php: "set_time_limit(1); $steps = PHP_SAPI === 'fpm-fcgi' ? 12 : 200; " + // a late end is no failure
-			"while ($steps--) usleep(100000); echo 'waited';",
-		want: "waited", differs: realTime, ours: "500 by PHP",
+		name: "time limit of a page that computes", want: "500 by PHP",
+		php: "register_shutdown_function(fn () => show(connection_status())); set_time_limit(1); for (;;);",
 	},
 	{name: "own length too short", php: "header('Content-Length: 1'); echo 'ab';", want: "200 by PHP"},
 	{name: "own Transfer-Encoding", php: "header('Transfer-Encoding: chunked'); echo 'ab';", want: "\n\nab"},

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"pogod/internal/link"
 	"pogod/server/web"
@@ -41,6 +42,7 @@ func startSite(t testing.TB, n *node, worker string, hosts int) *site {
 	}
 	t.Cleanup(func() { _ = listener.Close() })
 
+	pageTime := link.PageTime{Timeout: time.Second, Yields: true} // so max_execution_time decides
 	spec := link.PagesSpec{Root: root, Index: "index.php", FinishSeconds: 30}
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
 	pages := front.NewPages(n.path+".w", t.TempDir(), log)
@@ -49,7 +51,7 @@ func startSite(t testing.TB, n *node, worker string, hosts int) *site {
 		spec.Worker = filepath.Join(filepath.Dir(root), worker)
 		handler = web.NewWorker(root, "index.php", pages)
 	}
-	n.keepHosts(link.HostSpec{Name: "pages", Pages: &spec}, hosts, listener)
+	n.keepHosts(link.HostSpec{Name: "pages", Pages: &spec, PageTime: pageTime}, hosts, listener)
 	srv := httptest.NewServer(handler)
 	t.Cleanup(func() {
 		srv.Close()

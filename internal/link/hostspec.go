@@ -13,6 +13,17 @@ type HostSpec struct {
 	Web    *WebSpec    `json:"web,omitempty"`   // nil: it is not the HTTP process, which runs no PHP
 
 	Slow time.Duration `json:"slow,omitempty"` // a page or a task that takes longer logs its stack; 0: none does
+
+	PageTime PageTime `json:"page_time,omitzero"` // only with Pages
+}
+
+// PageTime limits a page in real time. A page that calls set_time_limit gets at least the time that it asks for.
+type PageTime struct {
+	Timeout time.Duration `json:"timeout,omitempty"` // 0: none
+	// Yields says that a longer max_execution_time wins over Timeout. Its 0 is the longest.
+	Yields bool `json:"yields,omitempty"`
+	// CoversFinish says that only Timeout limits a script after fastcgi_finish_request, and FinishSeconds does not.
+	CoversFinish bool `json:"covers_finish,omitempty"`
 }
 
 // WorkerSpec is the script of a worker or a pool.

@@ -571,7 +571,7 @@ function pogo_websocket_publish_with(
  * - If jobs print faster than the node can log, it drops lines and says so.
  *
  * **In a pool** the callable gets `{"class":"...","args":{...}}`. It returns `['ok' => true, 'result' => ...]` or
- * `['ok' => false, 'error' => '...']`, as an array or as JSON.
+ * `['ok' => false, 'error' => '...']`, as an array or as JSON. There, `set_time_limit` counts real time.
  *
  * **In the worker mode of pages** the callable gets no argument. During a request, `$_SERVER` looks as if `[web] index`
  * ran, which need not exist. Before the first, it has `FRANKENPHP_WORKER` and `APP_BASE_PATH`.

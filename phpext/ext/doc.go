@@ -30,7 +30,8 @@
 //	4   collect.c     pushes that wait for their step
 //	3   link.c        the node's socket: connection, frames, waiting, calling off
 //	2   locate.c      which node a PHP talks to
-//	2   limit.c       max_execution_time
+//	2   limit.c       max_execution_time, and the timeout of a page
+//	2   status.c      the status of a page's answer
 //	2   variables.c   what a page reads of its request and its environment
 //	2   outcome.c     a page's route and error, for the figures of pages
 //	2   apcu.c        a host that is killed keeps no lock of APCu
@@ -46,7 +47,6 @@
 //	1   page.c        whether a page runs, and whether more will come
 //	1   added.c       the variables that Go adds to $_SERVER
 //	1   children.c    what the programs that a script starts inherit
-//	1   status.c      the status of a page's answer
 //	1   symfony.c     Symfony's runner terminates no request twice
 //	1   echo.c        buffers the short pieces of a page
 //	0   base.c        the module's globals, and the clock

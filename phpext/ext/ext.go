@@ -9,6 +9,7 @@ package ext
 // #include "added.h"
 // #include "children.h"
 // #include "interrupt.h"
+// #include "limit.h"
 // #include "page.h"
 // #include "parent.h"
 // #include "pogo.h"
@@ -18,6 +19,7 @@ import "C"
 import (
 	"fmt"
 	"os"
+	"time"
 	"unsafe"
 
 	"pogod/internal/link"
@@ -103,8 +105,16 @@ func StopScript() { C.pogo_script_kill() }
 // Debugged reports whether a debugger has turned off the time limit of the script.
 func Debugged() bool { return bool(C.pogo_time_limit_is_lifted()) }
 
-// OverTimeLimit reports whether the time limit of the script is over, and the call that it is in has not returned.
-func OverTimeLimit() bool { return bool(C.pogo_time_limit_is_unheeded()) }
+// UsePageTimeout sets how long a page may run in real time. Call it before PHP starts.
+func UsePageTimeout(t link.PageTime) {
+	C.pogo_use_page_timeout(C.int64_t((t.Timeout + time.Millisecond - 1).Milliseconds()), C.bool(t.Yields))
+}
+
+// TimedOut reports whether that timeout has interrupted a script since the last call.
+func TimedOut() bool { return bool(C.pogo_page_timeout_take()) }
+
+// OverdueFor reports whether the script still runs although that timeout has interrupted it at least d ago.
+func OverdueFor(d time.Duration) bool { return int64(C.pogo_page_overdue_ms()) >= d.Milliseconds() }
 
 // EndReason says why the last script ended, or returns "" if it ended normally.
 func EndReason() string { return C.GoString(C.pogo_end_reason()) }

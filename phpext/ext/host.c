@@ -183,7 +183,7 @@ void pogo_host_rinit(void) {
   pogo_opcache_rinit();
   pogo_interrupt_rinit();
   pogo_stack_rinit();
-  pogo_time_limit(pogo_time_limit_now());
+  pogo_renew_time_limit();
   if (SG(request_info).content_length != POGO_JOB_REQUEST) {
     return;
   }

@@ -2,7 +2,7 @@
 
 /* Two things stop a script early in a PHP host: an interrupt from the node, which names an attempt,
  * and the time limit. The limit is enforced here, because PHP's own timer may send its signal to any
- * of Go's threads. It is wall time, but for a worker's script processor time, as on the command line.
+ * of Go's threads. There are two limits: one in processor time, and one in real time.
  *
  * An interrupt must stop the attempt that it names, and never another one, nor the wait for the
  * next job. Three things ensure that:
@@ -27,6 +27,7 @@
 
 #include "interrupt.h"
 
+#include <ext/standard/basic_functions.h>
 #include <pthread.h>
 #include <signal.h>
 #include <sys/resource.h>
@@ -63,9 +64,13 @@ static struct {
   unsigned signals;   /* that it has not heard of yet */
   bool sleeps;        /* it is in one of the functions for that */
 
-  int64_t budget;     /* the thread's processor time at which the limit is reached; 0: it is wall time */
+  int64_t budget;     /* the thread's processor time at which the limit is reached; 0: it is real time */
   int64_t deadline;   /* of the time limit; 0: none */
-  zend_long seconds;  /* that limit */
+  int64_t page_ends;  /* of a page's timeout, which runs beside that limit; 0: none */
+  int64_t page_ms;    /* that timeout */
+  int64_t overdue;    /* when it has interrupted the script; 0: it has not */
+  bool unreported;    /* the host has not taken the news of that */
+  zend_long seconds;  /* what limit_shown was set to */
   int64_t nudge;      /* when an interrupt that was not noticed is repeated; 0: there is none */
   int64_t pause;      /* before the next one after that */
 } s = {.mu = PTHREAD_MUTEX_INITIALIZER};
@@ -98,19 +103,34 @@ static int64_t processor_ms(void) {
 /* Xdebug turns PHP's own timer off when it connects, and that shows in these seconds. mu is held. */
 static bool is_lifted(void) { return s.seconds > 0 && !__atomic_load_n(s.limit_shown, __ATOMIC_RELAXED); }
 
+/* mu is held. */
+static void show(zend_long seconds) {
+  s.seconds = seconds;
+  __atomic_store_n(s.limit_shown, seconds, __ATOMIC_RELAXED);
+}
+
+static zend_long whole_seconds(int64_t ms) { return (ms + 999) / 1000; }
+
 static void *watch(void *unused) {
   pthread_mutex_lock(&s.mu);
   for (;;) {
     int64_t now = pogo_now_ms();
     if (is_lifted()) {
-      s.deadline = 0;
+      s.deadline = s.page_ends = 0;
     }
     if (s.deadline && now >= s.deadline && s.budget) {
       int64_t left = s.budget - processor_ms();
       if (left > 0) s.deadline = now + MAX(left, 10);
     }
 
-    if (s.deadline && now >= s.deadline) {
+    if (s.page_ends && now >= s.page_ends) {
+      s.deadline = s.page_ends = 0;
+      s.overdue = now;
+      s.unreported = true;
+      show(whole_seconds(s.page_ms));
+      interrupt(now);
+      s.by_limit = true;
+    } else if (s.deadline && now >= s.deadline) {
       s.deadline = 0;
       interrupt(now);
       s.by_limit = true;
@@ -121,7 +141,7 @@ static void *watch(void *unused) {
       if (!noticed) wake();
     }
 
-    s.wakes = sooner(s.deadline, s.nudge);
+    s.wakes = sooner(sooner(s.deadline, s.page_ends), s.nudge);
     if (s.wakes) {
       struct timespec until = {.tv_sec = s.wakes / 1000, .tv_nsec = s.wakes % 1000 * 1000000};
       pthread_cond_timedwait(&s.sooner, &s.mu, &until);
@@ -181,7 +201,11 @@ static zend_string *stopped_message;
 static void on_error(int type, zend_string *file, const uint32_t line, zend_string *message) {
   if (type == E_ERROR && zend_string_starts_with_literal(message, "Maximum execution time")) {
     pthread_mutex_lock(&s.mu);
-    if (!s.by_limit) message = stopped_message;
+    if (s.by_limit) {
+      PG(connection_status) |= PHP_CONNECTION_TIMEOUT;
+    } else {
+      message = stopped_message;
+    }
     pthread_mutex_unlock(&s.mu);
   }
   previous_error(type, file, line, message);
@@ -226,21 +250,40 @@ void pogo_interrupt_rinit(void) {
 
 /* ---- the time limit ---- */
 
-static void limit(int64_t seconds, int64_t budget) {
+/* PHP takes a longer limit for none. Scripts do ask for PHP_INT_MAX. */
+#define MAX_SECONDS 999999999
+
+static int64_t limit_ms(int64_t seconds) { return seconds > 0 && seconds <= MAX_SECONDS ? seconds * 1000 : 0; }
+
+/* Each argument is in milliseconds, and 0 for none. */
+static void limit(int64_t ms, int64_t budget, int64_t page_ms) {
+  int64_t now = ms || page_ms ? pogo_now_ms() : 0;
+
   pthread_mutex_lock(&s.mu);
   s.limit_shown = &EG(timeout_seconds);
-  s.seconds = *s.limit_shown = seconds;
+  show(whole_seconds(ms ? ms : page_ms));
   s.budget = budget;
-  s.deadline = seconds > 0 ? pogo_now_ms() + seconds * 1000 : 0;
-  if (s.deadline) {
-    look_at(s.deadline);
+  s.deadline = ms ? now + ms : 0;
+  s.page_ms = page_ms;
+  s.page_ends = page_ms ? now + page_ms : 0;
+  s.overdue = 0;
+  if (ms || page_ms) {
+    look_at(sooner(s.deadline, s.page_ends));
   }
   pthread_mutex_unlock(&s.mu);
 }
 
-void pogo_time_limit(int64_t seconds) { limit(seconds, 0); }
+void pogo_time_limit(int64_t seconds) { limit(limit_ms(seconds), 0, 0); }
 
-void pogo_processor_limit(int64_t seconds) { limit(seconds, seconds > 0 ? processor_ms() + seconds * 1000 : 0); }
+void pogo_processor_limit(int64_t seconds) { pogo_page_limit(seconds, 0, false); }
+
+void pogo_page_limit(int64_t seconds, int64_t timeout_ms, bool yields) {
+  int64_t ms = limit_ms(seconds);
+  if (yields && timeout_ms) {
+    timeout_ms = ms ? MAX(ms, timeout_ms) : 0;
+  }
+  limit(ms, ms ? processor_ms() + ms : 0, timeout_ms);
+}
 
 void pogo_lift_time_limit(void) { __atomic_store_n(&EG(timeout_seconds), 0, __ATOMIC_RELAXED); }
 
@@ -251,9 +294,17 @@ bool pogo_time_limit_is_lifted(void) {
   return yes;
 }
 
-bool pogo_time_limit_is_unheeded(void) {
+int64_t pogo_page_overdue_ms(void) {
   pthread_mutex_lock(&s.mu);
-  bool yes = s.by_limit && s.timed_out && zend_atomic_bool_load_ex(s.timed_out);
+  int64_t ms = s.overdue && !is_lifted() ? pogo_now_ms() - s.overdue : -1;
+  pthread_mutex_unlock(&s.mu);
+  return ms;
+}
+
+bool pogo_page_timeout_take(void) {
+  pthread_mutex_lock(&s.mu);
+  bool yes = s.unreported;
+  s.unreported = false;
   pthread_mutex_unlock(&s.mu);
   return yes;
 }

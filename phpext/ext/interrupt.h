@@ -18,6 +18,8 @@ void pogo_attempt_end(void);               /* it has ended: no interrupt from he
 void pogo_attempt_ack(void);               /* its handler has acked it */
 void pogo_time_limit(int64_t seconds);     /* from now on; 0: none */
 void pogo_processor_limit(int64_t seconds); /* the same, but only this thread's processor time counts */
+/* That, and beside it a timeout in real time; 0: none. One that yields grows to those seconds, and goes if they are 0. */
+void pogo_page_limit(int64_t seconds, int64_t timeout_ms, bool yields);
 void pogo_lift_time_limit(void);           /* as a debugger does */
 void pogo_signals_listen(bool yes);        /* whether the script has a handler */
 unsigned pogo_signals_take(void);          /* those that have come since the last call */
@@ -30,7 +32,8 @@ void pogo_script_stopping(void);           /* only tells the handler */
 void pogo_script_wake(void);               /* if the handler has not heard that yet */
 void pogo_script_kill(void);               /* whatever runs */
 bool pogo_time_limit_is_lifted(void);      /* whether a debugger holds the script */
-bool pogo_time_limit_is_unheeded(void);    /* it is over, and the script has not noticed */
+int64_t pogo_page_overdue_ms(void);        /* since its timeout has interrupted the script; -1: it has not */
+bool pogo_page_timeout_take(void);         /* whether a timeout has interrupted a script since the last call */
 bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
 uint64_t pogo_attempt_age(int64_t *milliseconds); /* the same, and how long it has run */

@@ -1,6 +1,6 @@
 //go:build php
 
-/* max_execution_time: what a script has set, and which time it limits. */
+/* max_execution_time: what a script has set, and which time it limits. A page also has a timeout in real time. */
 #include "base.h"
 
 #include "interrupt.h"
@@ -45,17 +45,33 @@ static bool is_debugged(void) {
   return Z_TYPE(answer) == IS_TRUE;
 }
 
-void pogo_renew_time_limit(void) {
-  pogo_time_limit(time_limit);
-  if (time_limit > 0 && is_debugged()) {
+static int64_t page_timeout_ms;
+static bool page_timeout_yields;
+
+void pogo_use_page_timeout(int64_t ms, bool yields) {
+  page_timeout_ms = ms;
+  page_timeout_yields = yields;
+}
+
+static void limit_page(bool yields) {
+  pogo_page_limit(time_limit, page_timeout_ms, yields);
+  if (is_debugged()) {
     pogo_lift_time_limit();
   }
 }
 
+void pogo_renew_time_limit(void) { limit_page(page_timeout_yields); }
+
 static ZEND_INI_MH(on_time_limit) {
   time_limit = ZEND_STRTOL(ZSTR_VAL(new_value), NULL, 10);
-  if (stage & (ZEND_INI_STAGE_ACTIVATE | ZEND_INI_STAGE_RUNTIME | ZEND_INI_STAGE_HTACCESS)) {
+  if (!(stage & (ZEND_INI_STAGE_ACTIVATE | ZEND_INI_STAGE_RUNTIME))) {
+    return SUCCESS;
+  }
+
+  if (POGO_G(worker).active) {
     pogo_script_limit(time_limit);
+  } else {
+    limit_page(true); /* the page itself asks, so it gets at least that long */
   }
   return SUCCESS;
 }

@@ -5,6 +5,7 @@
 #ifdef POGO_STATIC
 #include "base.h"
 
+#include "interrupt.h"
 #include "status.h"
 
 #include <syslog.h>
@@ -101,7 +102,9 @@ static int on_send_headers(sapi_headers_struct *headers) {
   int status = SG(sapi_headers).http_response_code;
   bool hints = status >= 100 && status < 200; /* headers_send(103): the answer comes later */
   const char *text = hints ? NULL : status_text();
-  if (text) {
+  if (!hints && pogo_page_overdue_ms() >= 0) {
+    status = 504;
+  } else if (text) {
     status = parse(text);
     if (status == INVALID) return refuse(text);
   } else if (status == 200 && find(ZEND_STRL("Location:"))) {

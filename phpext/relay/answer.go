@@ -88,6 +88,7 @@ func (a *answer) Flush() { _ = a.FlushError() }
 
 // end ends the answer, and sends nothing.
 func (a *answer) end(o Outcome) {
+	a.to.answering()
 	a.WriteHeader(http.StatusOK)
 	o.Status = a.outcome.Status
 	a.outcome, a.ended = o, true

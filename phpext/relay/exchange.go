@@ -2,6 +2,7 @@ package relay
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"sync"
 	"time"
@@ -70,6 +71,24 @@ func (x *Exchange) Free(o Outcome) {
 	_ = x.Request.Body.Close() // it was only read
 }
 
+// Abandon answers in place of a script that is stuck, unless that script has sent something. Any goroutine may call
+// it. The process must exit afterwards: if the script wakes, it blocks before it sends anything.
+func (x *Exchange) Abandon(status int, why string) {
+	c := &x.client
+	c.mu.Lock() // it stays locked
+	if c.sentTo || c.answered {
+		return
+	}
+
+	head := Answer{status, http.Header{"Content-Type": {"text/plain; charset=utf-8"}}}
+	b, _ := appendAnswer(nil, Head, head) // it fits
+	b, at := begin(b, Piece)
+	b = fmt.Appendf(b, "%d %s\n", status, http.StatusText(status))
+	finish(b, at)
+	b = appendOutcome(b, End, &Outcome{Status: status, Error: why, Broken: true})
+	_, _ = x.conn.Write(b) // this fails only if the front is gone
+}
+
 // lookEvery is how often at most a script's connection is read for an Abort. A short page so needs no system call.
 const lookEvery = time.Millisecond
 
@@ -78,10 +97,11 @@ type client struct {
 	context.Context
 	gone context.CancelFunc
 
-	mu     sync.Mutex // guards the rest
-	front  *session   // nil: the script has ended
-	looked time.Time
-	sentTo bool // the script has sent something
+	mu       sync.Mutex // guards the rest
+	front    *session   // nil: the script has ended
+	looked   time.Time
+	sentTo   bool // the script has sent something
+	answered bool // it has completed its answer
 }
 
 // Done implements context.Context.
@@ -118,6 +138,13 @@ func (c *client) sending() {
 	if c.front != nil {
 		c.endIfGoneLocked()
 	}
+}
+
+// answering is called before a script completes its answer.
+func (c *client) answering() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.answered = true
 }
 
 // endIfGoneLocked ends the context if the script is to know that its client has gone. A front that leaves does not wait

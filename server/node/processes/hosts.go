@@ -72,6 +72,7 @@ func (p *Plan) pageSets(cfg *config.Config, host link.HostSpec) []hosts.Set {
 	web.Name, pages.Name = "web", "pages"
 	web.Web = p.frontSpec(cfg)
 	pages.Slow = cfg.PHP.SlowPage
+	pages.PageTime = link.PageTime{Timeout: cfg.Web.Timeout}
 	pages.Pages = &link.PagesSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
 		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
@@ -129,9 +130,7 @@ func accessLog(w config.Web) string {
 // pageIni returns pogod's defaults that apply only to pages. Errors go to the log, and in
 // development also to the page.
 func pageIni(cfg *config.Config) map[string]string {
-	own := map[string]string{
-		"max_execution_time": "30", "log_errors": "1", "display_errors": "0",
-	}
+	own := map[string]string{"log_errors": "1", "display_errors": "0"}
 	if cfg.Node.Mode == config.ModeDevelopment {
 		own["display_errors"] = "1"
 	}
