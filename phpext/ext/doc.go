@@ -48,6 +48,7 @@
 //	1   added.c       the variables that Go adds to $_SERVER
 //	1   children.c    what the programs that a script starts inherit
 //	1   symfony.c     Symfony's runner terminates no request twice
+//	1   ini.c         which settings win
 //	1   echo.c        buffers the short pieces of a page
 //	0   base.c        the module's globals, and the clock
 //

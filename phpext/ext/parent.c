@@ -23,6 +23,7 @@
 #include "base.h"
 
 #include "apcu.h"
+#include "ini.h"
 #include "parent.h"
 #include "pogo.h"
 #include "process.h"
@@ -115,7 +116,7 @@ static bool start_php(void) {
   const char *settings = getenv("POGOD_PHP_INI");
   char *entries = NULL;
   /* Read in this order; PHP's own timers stay off, see interrupt.c. */
-  if (asprintf(&entries, "%s\nmax_input_time=-1\n", settings ? settings : "") < 0) {
+  if (asprintf(&entries, "\n%s\nmax_input_time=-1\n", settings ? settings : "") < 0) {
     return false;
   }
   module->ini_entries = entries;
@@ -123,6 +124,7 @@ static bool start_php(void) {
   if (module->startup(module) != SUCCESS) {
     return false;
   }
+  pogo_ini_started(entries);
 
   *module = sapi_module; /* with what modules have set in it: the next sapi_startup copies it back */
   module->ini_entries = NULL;

@@ -141,7 +141,6 @@ func pageIni(cfg *config.Config) map[string]string {
 // configuration. Later ones win.
 func ini(cfg *config.Config, own map[string]string) map[string]string {
 	all := map[string]string{
-		"post_max_size": "64M", "upload_max_filesize": "32M",
 		"opcache.force_restart_timeout": "2147483647", // it would kill long scripts
 	}
 	maps.Copy(all, own)
