@@ -50,6 +50,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 
 	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
 	ext.TakePages(p)
+	ext.UseRoot(p.root)
 	ext.UsePageTimeout(h.spec.PageTime)
 	go p.deadline.watch() // ended with the process
 	if p.worker != nil {

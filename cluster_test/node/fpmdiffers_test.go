@@ -19,15 +19,12 @@ type difference struct {
 
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
-	userINI, indexAnswers, namedServer, ownName, moreVariables,
+	indexAnswers, namedServer, ownName, moreVariables,
 	fewerHeaders, headerOrder, pragma, oddRequests, ownWords, namedDirectories, passedOn, ownCompression,
 	oneScript, scriptStays,
 }
 
 var (
-	userINI = &difference{
-		what: "`.user.ini`", fpm: "is read", pogod: "is not read; use `[php] ini`",
-	}
 	indexAnswers = &difference{
 		what: "A path that pogod does not serve", fpm: "403, 404, 405 or a backup file", pogod: "`index` answers",
 	}

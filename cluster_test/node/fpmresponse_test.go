@@ -164,7 +164,7 @@ var responseCases = []pageCase{
 	{name: "no standard streams", php: "show(defined('STDIN'), connection_status());", want: "[false,0]"},
 	{
 		name: ".user.ini", request: ask("GET /tuned/", ""), php: "show(ini_get('precision'));", want: `["5"]`,
-		differs: userINI, ours: `["14"]`,
+		differs: oneScript, ours: `["14"]`,
 	},
 }
 

@@ -8,6 +8,7 @@ package ext
 // #include <stdlib.h>
 // #include "added.h"
 // #include "children.h"
+// #include "ini.h"
 // #include "interrupt.h"
 // #include "limit.h"
 // #include "page.h"
@@ -42,6 +43,9 @@ func SetVariables(variables map[string]string) {
 		C.pogo_add_variable(C.CString(name), C.CString(value), C.size_t(len(value)))
 	}
 }
+
+// UseRoot names the document root, where the search for .user.ini begins. Call it once, before PHP starts.
+func UseRoot(path string) { C.pogo_use_root(C.CString(path)) }
 
 // UsePageWorker says that one script answers all pages. Call it before PHP starts.
 func UsePageWorker() { C.pogo_use_page_worker() }

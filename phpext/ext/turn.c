@@ -8,6 +8,7 @@
 #ifdef POGO_STATIC
 #include "base.h"
 
+#include "ini.h"
 #include "interrupt.h"
 #include "outcome.h"
 #include "page.h"
@@ -61,13 +62,12 @@ void __real_go_frankenphp_after_script_execution(uintptr_t thread, int status);
 
 char *__wrap_go_frankenphp_before_script_execution(uintptr_t thread) {
   pogo_time_limit(0); /* as after a script: opcache.preload has run one that did not come through here */
-  if (!takes_pages || pogo_has_page_worker()) {
-    return __real_go_frankenphp_before_script_execution(thread);
-  }
+  bool is_page = takes_pages && !pogo_has_page_worker();
+  if (is_page) ask(thread);
 
-  ask(thread);
   char *script = __real_go_frankenphp_before_script_execution(thread);
-  if (script) begin();
+  if (takes_pages) pogo_ini_for(script);
+  if (is_page && script) begin();
   return script;
 }
 
