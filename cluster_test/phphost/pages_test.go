@@ -42,8 +42,8 @@ func startSite(t testing.TB, n *node, worker string, hosts int) *site {
 	}
 	t.Cleanup(func() { _ = listener.Close() })
 
-	pageTime := link.PageTime{Timeout: time.Second, Yields: true} // so max_execution_time decides
-	spec := link.PagesSpec{Root: root, Index: "index.php", FinishSeconds: 30}
+	pageTime := link.PageTime{Timeout: time.Second, Yields: true, CoversFinish: true} // max_execution_time decides
+	spec := link.PagesSpec{Root: root, Index: "index.php", FinishSeconds: 1}
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
 	pages := front.NewPages(n.path+".w", t.TempDir(), log)
 	handler := web.New(root, "index.php", pages, log)
@@ -120,6 +120,23 @@ func TestPages(t *testing.T) {
 	}
 	if code, _, body := answer(t, r); code != 200 || body != payload {
 		t.Error(code, len(body))
+	}
+}
+
+func TestLimitsThatYieldLetAPageFinish(t *testing.T) {
+	n := newNode(t)
+	pushes := make(chan string, 1)
+	n.onFrame(func(c *link.Conn, op link.Op, f *link.Fields) (bool, error) {
+		if op != link.Push {
+			return false, nil
+		}
+		pushes <- f.String()
+		return true, c.Answer(1, f.Bytes())
+	})
+
+	startSite(t, n, "", 1).get(t, "/?do=afterwards")
+	if queue := receive(t, "the push", pushes); queue != "late" {
+		t.Error(queue)
 	}
 }
 

@@ -42,7 +42,7 @@ declare(strict_types=1);
  * | `wait` | how many seconds to wait while the lock is held, at most a day; the default is 0 |
  * | `tied` | true: the lock is also freed when the handler of the caller's attempt has ended |
  *
- * A waiting call is woken when the lock is freed. A time limit or the job's time-out ends the wait. On the command
+ * A waiting call is woken when the lock is freed. A page's or a job's time-out ends the wait. On the command
  * line, asynchronous signal handlers run meanwhile, and end it if they throw or exit.
  *
  * A tied lock is freed however the handler ends, before its job can run again, and also when its node has gone. An ack

@@ -260,7 +260,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  *   That needs a single node, 16 waiting jobs, and a queue without limits or groups. The job goes back uncounted after
  *   40 ms, or if a more urgent one arrives.
  * - During the wait, `pcntl_signal` handlers run if `pcntl_async_signals(true)` is set, and then the wait continues. A
- *   handler that throws ends it, and so does a PHP time limit.
+ *   handler that throws ends it, and so does a page's or a job's time-out.
  * - If there is no node, the call retries until `$wait` is over. On the command line it also does so while the node
  *   shuts down. In a page it returns `null` then.
  * - If the node does not answer, the call returns `null` 3 seconds after `$wait`. The script keeps its deliveries.

@@ -10,6 +10,11 @@ switch ($_GET['do'] ?? '') {
         register_shutdown_function(static function (): void { echo error_get_last()['message'] ?? 'no error'; });
         echo pogo_queue('never answered');
         break;
+    case 'afterwards':
+        fastcgi_finish_request();
+        usleep(1_300_000);
+        pogo_queue_push('late', '');
+        break;
     case 'handle':
         try {
             frankenphp_handle_request(static fn () => null);
