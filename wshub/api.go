@@ -1,15 +1,12 @@
 package wshub
 
 import (
-	"cmp"
 	"crypto/hmac"
 	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -25,19 +22,10 @@ const (
 	apiPrefix = "/apps/"
 	// maxPosts is how many channels all events of a request may have together.
 	maxPosts = 100_000
-	// maxRaisedBody is how far Config.MaxBatchEvents and Config.MaxEventChannels raise the limit of a body, in bytes.
-	maxRaisedBody = 16 << 20
-	// largeBody is the size in bytes beyond which the hub handles one request at a time. A request takes several times
-	// the size of its body, which no budget counts.
-	largeBody = 1 << 20
 	// signedFor is how far the time of a signature may be from ours.
 	signedFor = 600 * time.Second
 	// maxUnsigned is how much of a body is read before the signature is checked, in bytes.
 	maxUnsigned = 4 << 10
-	// maxDiscarded is how much of a signed body is read beyond its limit, in bytes.
-	maxDiscarded = 16 << 20
-	// chunked is fasthttp's length of a body whose size is not known in advance.
-	chunked = -1
 )
 
 // refusal is an answer other than 200.
@@ -59,18 +47,30 @@ func invalid(format string, args ...any) error {
 
 func unauthorized(reason string) error { return refused(fasthttp.StatusUnauthorized, "%s", reason) }
 
+// refusalOf returns the answer to an error: to a refusal, or to why the hub has not taken an event.
+func refusalOf(err error) *refusal {
+	if r, ok := errors.AsType[*refusal](err); ok {
+		return r
+	}
+	if errors.Is(err, ErrTooWide) {
+		return refused(fasthttp.StatusRequestEntityTooLarge, "the event was not taken: %v", err)
+	}
+	return refused(fasthttp.StatusServiceUnavailable, "the event was not taken: %v: try again", err)
+}
+
 // api answers a request to /apps/.
 func (h *Hub) api(ctx *fasthttp.RequestCtx) {
-	answer, err := h.call(ctx)
+	s := h.newPosts()
+	defer s.release() // its claim covers the answer too
+	answer, err := h.call(ctx, s)
 	if err == nil {
 		body, _ := json.Marshal(answer) // of strings and numbers
 		ctx.Success("application/json", body)
 		return
 	}
 
-	r := &refusal{status: fasthttp.StatusInternalServerError}
-	_ = errors.As(err, &r) // any other error is a 500
-	ctx.Error(err.Error()+"\n", r.status)
+	r := refusalOf(err)
+	ctx.Error(r.reason+"\n", r.status)
 	if r.allow != "" {
 		ctx.Response.Header.Set("Allow", r.allow)
 	}
@@ -78,7 +78,7 @@ func (h *Hub) api(ctx *fasthttp.RequestCtx) {
 }
 
 // call routes a request, checks its signature, and runs it.
-func (h *Hub) call(ctx *fasthttp.RequestCtx) (answer, error) {
+func (h *Hub) call(ctx *fasthttp.RequestCtx, s *Posts) (answer, error) {
 	path, err := url.PathUnescape(string(ctx.URI().PathOriginal()))
 	if err != nil {
 		return nil, invalid("the path cannot be read: %v", err)
@@ -104,16 +104,14 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (answer, error) {
 		return nil, refused(fasthttp.StatusForbidden, "the application is disabled")
 	}
 
-	if n := ctx.Request.Header.ContentLength(); h.maxBody() > largeBody && (n > largeBody || n == chunked) {
-		h.largeRequest.Lock() // a deadline for reading bounds each turn
-		defer h.largeRequest.Unlock()
-		_ = ctx.Conn().SetReadDeadline(time.Now().Add(handshakeLimit)) // the wait was not the client's fault
-	}
-	body, err := a.body(ctx)
+	arriving := claim{of: h.bodies}
+	defer arriving.free()
+	body, err := a.body(ctx, &arriving)
 	if err != nil {
 		return nil, err
 	}
-	return do(apiRequest{subject, ctx.QueryArgs(), body})
+	s.App, s.claim.waited = a, arriving.waited
+	return do(apiRequest{subject, ctx.QueryArgs(), body, s})
 }
 
 // apiRequest is a request whose signature is good.
@@ -121,6 +119,7 @@ type apiRequest struct {
 	subject string // the channel or user that the path names
 	query   *fasthttp.Args
 	body    []byte
+	posts   *Posts // none yet
 }
 
 // route returns what is at a path below /apps/{id}/.
@@ -209,36 +208,6 @@ func (a *LiveApp) checkSignature(ctx *fasthttp.RequestCtx, path string, now time
 		return unauthorized("auth_timestamp is more than 600 seconds from the time of this server: set the clocks")
 	}
 	return nil
-}
-
-// maxBody is the largest body of a request, in bytes.
-func (h *Hub) maxBody() int {
-	sizeOf := func(events, channels int) int { // JSON needs at most six bytes to escape one
-		return events*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + channels*MaxChannel + 4096
-	}
-	raised := min(sizeOf(h.cfg.MaxBatchEvents, h.cfg.MaxEventChannels), maxRaisedBody)
-	return max(sizeOf(DefaultMaxBatchEvents, DefaultMaxEventChannels), raised)
-}
-
-// body reads the body and checks its signed hash.
-func (a *LiveApp) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
-	limit := a.hub.maxBody()
-	stream := cmp.Or[io.Reader](ctx.RequestBodyStream(), http.NoBody) // every body is a stream: see newServer
-	b, err := io.ReadAll(io.LimitReader(stream, int64(limit)+1))
-	if err != nil {
-		return nil, invalid("the body could not be read: %v", err)
-	}
-	if len(b) > limit {
-		// A close with unread bytes resets the connection, and the client may then miss the answer.
-		_, _ = io.CopyN(io.Discard, stream, maxDiscarded)
-		a.Reached(limitRequest, "")
-		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the body has more than %d bytes", limit)
-	}
-
-	if said := string(ctx.QueryArgs().Peek("body_md5")); (len(b) > 0 || said != "") && said != bodyHash(b) {
-		return nil, unauthorized("body_md5 is not the hash of the body")
-	}
-	return b, nil
 }
 
 func (a *LiveApp) postTerminate(r apiRequest) (answer, error) {

@@ -96,7 +96,7 @@ func newCaller(t *testing.T, cfg Config) (*Hub, *caller) {
 
 func TestAPI(t *testing.T) {
 	t.Parallel()
-	h, api := newCaller(t, Config{MaxHTTPEventBytes: 5000})
+	h, api := newCaller(t, Config{MaxHTTPEventBytes: 5000, MaxBatchEvents: 10, MaxEventChannels: 100})
 	a, b := connect(t, api.addr), connect(t, api.addr)
 	a.Join("x", "y")
 	b.Join("x")
@@ -169,7 +169,7 @@ func TestABodyThatIsTooLargeIsToldSo(t *testing.T) {
 	defer conn.Close()
 
 	const path = "/apps/shop/events"
-	body := strings.Repeat("x", 12<<20) // more than the sockets hold
+	body := strings.Repeat("x", leastMaxBody+1) // more than the sockets hold
 	_, err = fmt.Fprintf(conn, "POST %s?%s HTTP/1.1\r\nHost: h\r\nContent-Length: %d\r\n\r\n%s",
 		path, api.query("POST", path, body), len(body), body)
 	must(t, err)
@@ -214,7 +214,8 @@ func TestAPIRefusals(t *testing.T) {
 	}
 	c := connect(t, api.addr)
 	c.Join("x")
-	api.expect(503, "again", "POST", events, `{"name":"e","channel":"x","data":"`+strings.Repeat("x", 2000)+`"}`)
+	api.expect(413, "needs 2041 bytes at once, and may have 1000", "POST", events,
+		`{"name":"e","channel":"x","data":"`+strings.Repeat("x", 2000)+`"}`)
 	api.expect(200, "{}", "POST", events, body)
 	off := &caller{t, api.addr, App{Key: "off", Secret: "s"}, api.now}
 	off.expect(403, "disabled", "POST", "/apps/off/events", body)

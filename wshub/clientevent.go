@@ -54,12 +54,12 @@ func (h *Hub) pass(sub *subscription, r request, data []byte) error {
 		p.user = sub.member.id
 	}
 
-	s := scratches.Get().(*Posts)
+	// The shard's reader must not wait. It has one message at a time, so it needs no claim.
+	a, s := sub.channel.app, h.newPosts()
 	defer s.release()
-	s.posts = append(s.posts, p)
-	a := sub.channel.app
-	if err := h.publish(a, s); err != nil {
-		return err
+	s.App, s.posts = a, append(s.posts, p)
+	if err := s.offer(); err != nil {
+		return a.noteFull(err, r.Event)
 	}
 
 	if a.reports(hookClientEvent) {

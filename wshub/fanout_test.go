@@ -1,7 +1,6 @@
 package wshub
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"net"
@@ -564,20 +563,5 @@ func TestUnreadAnswersAreBounded(t *testing.T) {
 		if n := h.Status().Pending; n > DefaultMaxVisitorBytes+2<<20 {
 			t.Fatalf("%d bytes are kept for one socket", n)
 		}
-	}
-}
-
-// On several nodes a frame is made for most channels, whether somebody listens or not.
-func TestHugeBroadcastIsRefusedEarly(t *testing.T) {
-	t.Parallel()
-	h, _ := newHub(t, Config{MaxPendingBytes: 1 << 20, MaxOutgoingBytes: 1 << 20})
-	s, data := &Posts{App: h.apps["shop"]}, bytes.Repeat([]byte("x"), 100_000)
-	for i := range 2000 {
-		s.posts = append(s.posts, post{channel: fmt.Append(nil, i), event: []byte("e"), data: data})
-	}
-
-	elsewhere := func([]byte) Route { return Route{Home: "another node"} }
-	if err := s.Address(elsewhere); !errors.Is(err, ErrHubFull) || len(s.frames) > 3<<20 {
-		t.Errorf("%v, after %d bytes of frames", err, len(s.frames))
 	}
 }

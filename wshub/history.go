@@ -58,10 +58,10 @@ func (c *Channel) numbered() bool { return c.Recoverable || c.app.hub.cfg.Broker
 // Deliver gives the channel's next event to the subscribers on this node, and moves the channel to the position to.
 func (c *Channel) Deliver(e Event, to Position) {
 	if e.Payload != nil {
-		s := scratches.Get().(*Posts)
-		defer s.release()
-		s.frames = e.Payload.AppendFrame(s.frames, c.name)
-		e.Frame = s.frames
+		frame := frameBuffers.Get().(*[]byte)
+		defer frameBuffers.Put(frame)
+		*frame = e.Payload.AppendFrame((*frame)[:0], c.name)
+		e.Frame = *frame
 	}
 
 	h := c.app.hub

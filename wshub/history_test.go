@@ -66,7 +66,9 @@ func TestRecoveryKeepsSecrets(t *testing.T) {
 		c.Expect("nothing more", c.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	}
 
-	must(t, h.Publish(Message{[]byte("shop"), [][]byte{[]byte("a")}, []byte("e"), []byte("1"), []byte(at.SocketID)}))
+	must(t, h.Publish(Message{
+		App: []byte("shop"), List: []byte(`["a"]`), Event: []byte("e"), Data: []byte("1"), Except: []byte(at.SocketID),
+	}))
 	c := connect(t, addr)
 	c.Recover("a", at.Position)
 	if e := c.NextNumbered(); e.Event != "pusher_internal:skipped" || e.Serial <= at.Serial {

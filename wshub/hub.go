@@ -29,8 +29,8 @@ const (
 	DefaultPing              = 30 * time.Second
 	DefaultMaxEventBytes     = 256 << 10
 	DefaultMaxHTTPEventBytes = 10 << 10
-	DefaultMaxBatchEvents    = 10
-	DefaultMaxEventChannels  = 100
+	DefaultMaxBatchEvents    = 10_000
+	DefaultMaxEventChannels  = 100_000
 	DefaultMaxPendingBytes   = 64 << 20
 	DefaultMaxOutgoingBytes  = 32 << 20
 	// DefaultMaxVisitorConnections lets everybody in an office have several pages open.
@@ -66,8 +66,8 @@ type Config struct {
 	MaxEventChannels int
 	// MaxPendingBytes is how many bytes may wait to be written. An event that waits for fan-out counts once for each
 	// of its shards, and one shard may use half of the limit. When new events need the space, the hub closes the
-	// sockets that are furthest behind. The last events of cache channels get an extra quarter. 0:
-	// DefaultMaxPendingBytes.
+	// sockets that are furthest behind. The last events of cache channels get an extra quarter, the bodies of
+	// requests a half, and the work on them another half. 0: DefaultMaxPendingBytes.
 	MaxPendingBytes int64
 	// MaxOutgoingBytes is how many bytes publishers may give to the connection of another node at once. 0:
 	// DefaultMaxOutgoingBytes.
@@ -76,6 +76,8 @@ type Config struct {
 	MaxConnections int
 	// HasRoom reports whether the memory suffices for so many more sockets and subscriptions. nil: it always does.
 	HasRoom func(sockets, subscriptions int) bool
+	// HasMemory reports whether the memory suffices for so many more bytes of a large publish. nil: it always does.
+	HasMemory func(bytes int64) bool
 	// MaxVisitorConnections, MaxVisitorSubscriptions and MaxVisitorBytes limit a visitor: all sockets of one IPv4
 	// address or IPv6 /64. They limit the number of sockets, their subscriptions, and the bytes that are kept only
 	// for them. 0: the defaults. Loopback addresses have no such limits.
@@ -117,7 +119,8 @@ type Hub struct {
 	queued        atomic.Int64 // bytes in the batches of all shards
 	backlogBytes  atomic.Int64 // bytes in backlogs, and other bytes that are kept for a single socket
 	shedding      sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
-	largeRequest  sync.Mutex   // held during a request to the HTTP API that may have over largeBody; it comes first
+	bodies        *allowance   // for the bodies of requests
+	work          *allowance   // for what publishes make of them; it is taken after bodies
 	visitors      visitors
 	tallies       [limitCount]tally
 	subscriptions atomic.Int64
@@ -177,6 +180,7 @@ func New(cfg Config) (*Hub, error) {
 	h.cache = cache{
 		hub: h, limit: int(cfg.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}, misses: map[cacheKey]int64{},
 	}
+	h.bodies, h.work = newAllowance(&cfg), newAllowance(&cfg)
 	if err := h.addApps(); err != nil {
 		return nil, err
 	}

@@ -107,8 +107,8 @@ var limits = [limitCount]struct{ name, key, effect string }{
 
 	limitMemory: {
 		"memory", "",
-		`a socket or a subscription was refused, because the node's memory is used up; "pogod doctor" says how ` +
-			"much it needs",
+		`a socket, a subscription or a large event was refused, because the node's memory is used up; "pogod ` +
+			`doctor" says how much it needs`,
 	},
 	limitOutgoing: {
 		"outgoing", "",

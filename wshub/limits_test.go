@@ -84,20 +84,20 @@ func batchOf(events, channels int) string {
 
 func TestLimitsOfRequestsAreCounted(t *testing.T) {
 	t.Parallel()
-	highest := Config{MaxBatchEvents: 10_000, MaxEventChannels: 100_000}
+	low := Config{MaxBatchEvents: 10, MaxEventChannels: 100}
 	for _, x := range []struct {
 		cfg              Config
 		events, channels int
 		status           int
 		reached          []string
 	}{
-		{Config{}, 10, 100, 200, nil},
-		{Config{}, 11, 1, 400, []string{"batch_events"}},
-		{Config{}, 1, 101, 400, []string{"event_channels"}},
-		{Config{}, 1, 100_000, 413, []string{"request"}},
-		{highest, 10_000, 10, 200, nil},
-		{highest, 1, 100_000, 200, nil},
-		{highest, 2, 50_001, 400, []string{"request"}},
+		{low, 10, 100, 200, nil},
+		{low, 11, 1, 400, []string{"batch_events"}},
+		{low, 1, 101, 400, []string{"event_channels"}},
+		{low, 1, 200_000, 400, []string{"request"}},
+		{Config{}, 10_000, 10, 200, nil},
+		{Config{}, 1, 100_000, 200, nil},
+		{Config{}, 2, 50_001, 400, []string{"request"}},
 	} {
 		h, api := newCaller(t, x.cfg)
 		api.expect(x.status, "", "POST", "/apps/shop/batch_events", batchOf(x.events, x.channels))

@@ -1,6 +1,9 @@
 package wshub
 
-import "bytes"
+import (
+	"bytes"
+	"sync"
+)
 
 // Payload is the part of an event that all of its channels share: its name and its data. It lets a broker send an
 // event to another node once, however many channels it has. It owns its bytes, and never changes.
@@ -37,6 +40,9 @@ func (p *Payload) AppendFrame(b []byte, channel string) []byte {
 	return append(append(append(b, p.head...), field...), p.tail...)
 }
 
+// frameBuffers are for AppendFrame. Each is as large as one event at most.
+var frameBuffers = sync.Pool{New: func() any { return new([]byte) }}
+
 // leastShared is how many bytes an event must have on all of its channels together for a Payload to save time.
 const leastShared = 4 << 10
 
@@ -49,7 +55,7 @@ func (s *Posts) Share() {
 			n++
 		}
 
-		if size := len(first.event) + len(first.data); n > 1 && n*size >= leastShared {
+		if size := len(first.event) + len(first.data); n > 1 && n*size >= leastShared && first.payload == nil {
 			shared := splitPayload(appendEvent(make([]byte, 0, size+64), first.event, nil, first.data))
 			for i := range n {
 				rest[i].payload = shared

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"math/bits"
+	"slices"
 	"sync"
+	"time"
 	"unicode/utf8"
 )
 
@@ -13,6 +15,8 @@ import (
 var (
 	// ErrNoApp is returned when no application of the hub has the id.
 	ErrNoApp = errors.New("no such application")
+	// ErrNoList is returned for a Message.List that is no JSON list of strings.
+	ErrNoList = errors.New("channels are not a JSON list")
 	// ErrChannelTooLong is returned for a channel of over MaxChannel characters.
 	ErrChannelTooLong = errors.New("channel name too long")
 	// ErrEventTooLong is returned for an event of over MaxEvent characters.
@@ -29,6 +33,14 @@ var (
 	ErrShardFull = errors.New("shard queue full")
 )
 
+// ErrTooWide comes with ErrHubFull or ErrShardFull if even an idle hub would refuse the events.
+var ErrTooWide = errors.New("publish to fewer channels at once, or less data")
+
+// TooWide returns ErrTooWide with an error of that kind, for events that need more bytes than a limit allows.
+func TooWide(kind error, need, limit int64) error {
+	return fmt.Errorf("%w: it needs %d bytes at once, and may have %d: %w", kind, need, limit, ErrTooWide)
+}
+
 // The kinds of ErrHubFull that only a cluster has. Nothing was published, and the publisher may try again.
 var (
 	// ErrOutgoingFull is returned at Config.MaxOutgoingBytes.
@@ -41,13 +53,11 @@ var (
 type Message struct {
 	App      []byte   // an App's ID
 	Channels [][]byte // any name within the limit is accepted
+	List     []byte   // in place of Channels: their names as JSON
 	Event    []byte
 	Data     []byte // JSON; clients get it as a string
 	Except   []byte // the id of a socket that does not get the event; any other text is ignored
 }
-
-// Has reports whether an application has the id.
-func (h *Hub) Has(app []byte) bool { return h.apps[string(app)] != nil }
 
 // maxShards is how many bits channel.on has.
 const maxShards = 64
@@ -101,12 +111,27 @@ type Target struct {
 	Entered bool     // the hub holds a reference to the channel, which may be new
 
 	on uint64 // the shards that it was reserved for
+
+	// Of a frame that Encode must make.
+	of   *Posts
+	post *post
+	size int // about
 }
 
-// frameBytes returns about how long the target's frame is, or will be.
-func (t *Target) frameBytes() int {
-	if t.Payload != nil {
+// Encode makes the target's frame, if Address has left that for later. Such a frame is valid until the next Encode.
+func (t *Target) Encode() {
+	if t.post != nil {
+		t.Frame = t.of.draft(t.post)
+	}
+}
+
+// FrameBytes returns about how long the target's frame is, or will be.
+func (t *Target) FrameBytes() int {
+	switch {
+	case t.Payload != nil:
 		return len(t.Payload.frame) + len(t.Name)
+	case t.post != nil:
+		return t.size
 	}
 	return len(t.Frame)
 }
@@ -116,37 +141,85 @@ type Posts struct {
 	App     *LiveApp
 	Targets []Target // see Address
 
+	claim  claim
 	posts  []post
 	frames []byte
+	shared int // the bytes of the present event's frame without its channel, if Address has measured them
 }
 
 // maxPooledPosts keeps the lists of a very wide broadcast out of the pool.
-const maxPooledPosts = 1 << 15
+const maxPooledPosts = 1 << 10
 
 var scratches = sync.Pool{New: func() any { return new(Posts) }}
 
-// release drops all references to the publisher's bytes, and returns s to the pool unless it is large.
+// newPosts returns no posts yet. The caller must call release.
+func (h *Hub) newPosts() *Posts {
+	s := scratches.Get().(*Posts)
+	s.claim = claim{of: h.work}
+	return s
+}
+
+// release frees the claim, drops all references to the publisher's bytes, and returns s to the pool unless it is large.
 func (s *Posts) release() {
+	s.claim.free()
 	if cap(s.frames) > maxBatch || cap(s.posts) > maxPooledPosts {
 		return
 	}
 	clear(s.posts)
 	clear(s.Targets)
-	s.App = nil
+	s.App, s.claim.of = nil, nil
 	s.posts, s.frames, s.Targets = s.posts[:0], s.frames[:0], s.Targets[:0]
 	scratches.Put(s)
 }
 
-// Publish gives an event to the homes of all its channels, or, with an error, to none. It waits for no
-// socket and no other node.
+// Publish gives an event to the homes of all its channels, or, with an error, to none. It may wait for memory, but for
+// no socket and no other node.
 func (h *Hub) Publish(m Message) error {
 	a := h.apps[string(m.App)]
 	if a == nil {
 		return ErrNoApp
 	}
+	s := h.newPosts()
+	defer s.release()
+	s.App = a
 
-	for _, c := range m.Channels {
-		if longer(c, MaxChannel) {
+	err := s.takeToDecode(len(m.List), countItems(m.List)+len(m.Channels))
+	if err == nil {
+		err = s.add(m)
+	}
+	if err == nil {
+		err = s.publish()
+	}
+	if err != nil {
+		return a.noteFull(err, string(m.Event))
+	}
+	return nil
+}
+
+// add checks a message, and makes a post for each of its channels.
+func (s *Posts) add(m Message) error {
+	except, _ := parseSocketID(m.Except)
+	addPost := func(channel []byte) {
+		p := post{channel: channel, event: m.Event, data: m.Data, except: except, sameEvent: len(s.posts) > 0}
+		s.posts = append(s.posts, p)
+	}
+
+	for _, name := range m.Channels {
+		addPost(name)
+	}
+	if m.List != nil {
+		var list []*string // null is not a valid name
+		if err := json.Unmarshal(m.List, &list); err != nil || list == nil || slices.Contains(list, nil) {
+			return ErrNoList
+		}
+		for _, name := range list {
+			addPost([]byte(*name))
+		}
+	}
+
+	a := s.App
+	for i := range s.posts {
+		if c := s.posts[i].channel; longer(c, MaxChannel) {
 			a.Reached(limitNames, string(c))
 			return ErrChannelTooLong
 		}
@@ -155,26 +228,41 @@ func (h *Hub) Publish(m Message) error {
 		a.Reached(limitNames, string(m.Event))
 		return ErrEventTooLong
 	}
-	if len(m.Data) > h.cfg.MaxEventBytes {
+	if len(m.Data) > a.hub.cfg.MaxEventBytes {
 		a.Reached(limitEventBytes, string(m.Event))
 		return ErrTooLarge
 	}
 	if !json.Valid(m.Data) || !utf8.Valid(m.Data) {
 		return ErrNotJSON
 	}
-
-	except, _ := parseSocketID(m.Except)
-	s := scratches.Get().(*Posts)
-	defer s.release()
-	for i, c := range m.Channels {
-		s.posts = append(s.posts, post{channel: c, event: m.Event, data: m.Data, except: except, sameEvent: i > 0})
-	}
-	return h.publish(a, s)
+	return nil
 }
 
-// publish publishes all posts of s, or none.
-func (h *Hub) publish(a *LiveApp, s *Posts) error {
-	s.App = a
+// publish publishes all posts, or none. It waits for its claim, and for the shards.
+func (s *Posts) publish() error {
+	if err := s.takeToPublish(); err != nil {
+		return err
+	}
+
+	for {
+		err := s.offer()
+		short, ok := errors.AsType[*shortage](err)
+		if !ok {
+			return err
+		}
+
+		began := time.Now()
+		Await(patience-s.claim.waited, func() bool { return short.isOver() || short.hub.Closed() })
+		if s.claim.noteWait(began); s.claim.waited >= patience {
+			return err
+		}
+		s.frames, s.Targets = s.frames[:0], slices.Delete(s.Targets, 0, len(s.Targets))
+	}
+}
+
+// offer gives the posts to the broker once.
+func (s *Posts) offer() error {
+	h := s.App.hub
 	err := h.broker.Publish(s)
 	for i := range s.Targets {
 		if t := &s.Targets[i]; t.Entered {
@@ -182,33 +270,39 @@ func (h *Hub) publish(a *LiveApp, s *Posts) error {
 		}
 	}
 
-	switch {
-	case err == nil:
+	if err == nil {
 		h.messages.Add(uint64(len(s.posts)))
-	case errors.Is(err, ErrNoHome): // no limit
-	case errors.Is(err, ErrOutgoingFull):
-		a.Reached(limitOutgoing, string(s.posts[0].event))
-	case errors.Is(err, ErrHubFull), errors.Is(err, ErrShardFull):
-		a.Reached(LimitPendingEvents, string(s.posts[0].event))
 	}
 	return err
 }
 
-// Address makes the targets, with their frames. It gives up when they are more than shards and other nodes could ever
-// take.
+// noteFull counts an event that was refused for lack of memory. It returns err.
+func (a *LiveApp) noteFull(err error, event string) error {
+	switch {
+	case err == nil, errors.Is(err, ErrNoHome): // no limit
+	case errors.Is(err, errNoMemory):
+		a.Reached(limitMemory, event)
+	case errors.Is(err, ErrOutgoingFull):
+		a.Reached(limitOutgoing, event)
+	case errors.Is(err, ErrHubFull), errors.Is(err, ErrShardFull):
+		a.Reached(LimitPendingEvents, event)
+	}
+	return err
+}
+
+// Address makes the targets. It makes the frames of only the first few, because nothing has counted frames yet.
 func (s *Posts) Address(route func(channel []byte) Route) error {
-	h := s.App.hub
-	if h.closed.Load() {
+	if s.App.hub.closed.Load() {
 		return ErrClosed
 	}
 
 	for i := range s.posts {
 		p := &s.posts[i]
+		if !p.sameEvent {
+			s.shared = 0
+		}
 		if kind := kindOf(p.channel); kind != nameless {
 			s.addTarget(p, kind, route(p.channel))
-		}
-		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+h.cfg.MaxOutgoingBytes {
-			return ErrHubFull
 		}
 	}
 	return nil
@@ -226,25 +320,58 @@ func (s *Posts) addTarget(p *post, kind kind, r Route) {
 		t.on = t.Channel.on.Load()
 	}
 
-	if p.payload == nil {
-		from := len(s.frames)
-		s.frames = appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
-		t.Frame = s.frames[from:] // the bytes stay when s.frames moves
+	switch {
+	case p.payload != nil:
+	case len(s.frames) < uncounted/2:
+		t.Frame = s.draft(p)
+		s.frames = s.frames[:len(s.frames)+len(t.Frame)] // the bytes stay when s.frames moves
+	default:
+		if s.shared == 0 {
+			s.shared = len(s.draft(p)) - len(p.channel)
+		}
+		t.of, t.post, t.size = s, p, s.shared+len(p.channel)
 	}
 	s.Targets = append(s.Targets, t)
+}
+
+// draft makes the frame of a post behind the end of s.frames, where the next draft replaces it.
+func (s *Posts) draft(p *post) []byte {
+	end := len(s.frames)
+	all := appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
+	s.frames = all[:end]
+	return all[end:]
 }
 
 // Arrive calls accept under the lock of a target's channel, unless the channel is gone. It must follow Reserve, once
 // for each target on this node.
 func (t *Target) Arrive(accept func()) {
+	t.Encode()
 	c := t.Channel
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.app.hub.count(t.on, -t.frameBytes()) // toShards counts what the shards really get
+	c.app.hub.count(t.on, -t.FrameBytes()) // toShards counts what the shards really get
 	if c.kept || t.Entered {               // otherwise its last subscriber has left since addTarget
 		accept()
 		c.Review()
 	}
+}
+
+// shortage is the error of a Reserve that can succeed when the shards have written more.
+type shortage struct {
+	kind  error // ErrHubFull or ErrShardFull
+	hub   *Hub
+	need  [maxShards]int64
+	total int64
+}
+
+func (e *shortage) Error() string { return e.kind.Error() }
+func (e *shortage) Unwrap() error { return e.kind }
+
+func (e *shortage) isOver() bool {
+	h := e.hub
+	return h.queued.Load()+e.total <= h.cfg.MaxPendingBytes && !slices.ContainsFunc(h.shards, func(s *shard) bool {
+		return e.need[s.index] > 0 && s.queued.Load()+e.need[s.index] > h.cfg.MaxPendingBytes/2
+	})
 }
 
 // Reserve counts the frames as queued in every shard that they are for, unless the hub or a shard is full.
@@ -257,24 +384,32 @@ func (h *Hub) Reserve(targets []Target) error {
 	var total int64
 	for i := range targets {
 		t := &targets[i]
-		n := int64(t.frameBytes())
+		n := int64(t.FrameBytes())
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
 			total += n
 		}
 	}
 
-	if h.queued.Add(total) > h.cfg.MaxPendingBytes {
+	limit := h.cfg.MaxPendingBytes
+	if total > limit {
+		return TooWide(ErrHubFull, total, limit)
+	}
+	if most := slices.Max(need[:len(h.shards)]); most > limit/2 {
+		return TooWide(ErrShardFull, most, limit/2)
+	}
+
+	if h.queued.Add(total) > limit {
 		h.queued.Add(-total)
-		return ErrHubFull
+		return &shortage{ErrHubFull, h, need, total}
 	}
 	for i, s := range h.shards {
-		if need[i] > 0 && s.queued.Add(need[i]) > h.cfg.MaxPendingBytes/2 {
+		if need[i] > 0 && s.queued.Add(need[i]) > limit/2 {
 			for j, s := range h.shards[:i+1] {
 				s.queued.Add(-need[j])
 			}
 			h.queued.Add(-total)
-			return ErrShardFull
+			return &shortage{ErrShardFull, h, need, total}
 		}
 	}
 

@@ -19,6 +19,10 @@ import (
 // nor overflows a backlog in one write. A single event may be larger.
 const maxBatch = 128 << 10
 
+// fewChannels is how many channels of a shard may wait with buffers that are larger than their frames. The budget
+// counts only the frames.
+const fewChannels = 16
+
 // shard is a share of the sockets.
 type shard struct {
 	hub    *Hub
@@ -266,6 +270,9 @@ func (s *shard) put(ch *Channel, number uint64, frame []byte, but exception) {
 	} else {
 		b = batches.Get().(*batch)
 		b.first = number
+		if cap(b.frames) > 2*len(frame) && len(s.dirty)-s.first > fewChannels {
+			b.frames = nil
+		}
 		r.batches = append(r.batches, b)
 	}
 

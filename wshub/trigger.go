@@ -109,23 +109,39 @@ func (e *apiEvent) checkNames(a *LiveApp) error {
 // channel is the channel that the info of a checked event in a batch is about.
 func (e *apiEvent) channel() string { return cmp.Or(e.Channel, e.Channels[0]) }
 
+// admit counts what decoding the request's events will take, unless they are too many.
+func (a *LiveApp) admit(r apiRequest) error {
+	items, events := countItems(r.body), a.hub.cfg.MaxBatchEvents
+	if items > events+maxPosts {
+		a.Reached(limitRequest, "")
+		return invalid("a request has 1 to %d events, with at most %d channels together", events, maxPosts)
+	}
+	return a.noteFull(r.posts.takeToDecode(len(r.body), items+r.query.Len()), "")
+}
+
 // publish publishes all events or none.
-func (a *LiveApp) publish(events []apiEvent) error {
-	s := scratches.Get().(*Posts)
-	defer s.release()
+func (a *LiveApp) publish(s *Posts, events []apiEvent) (err error) {
+	infos := 0
 	for i := range events {
-		var err error
-		if s.posts, err = events[i].posts(a, s.posts); err != nil {
+		e := &events[i]
+		if s.posts, err = e.posts(a, s.posts); err != nil {
 			return err
 		}
+		if e.Info != "" {
+			infos += len(e.Channels)
+		}
 	}
-	if err := a.hub.publish(a, s); err != nil {
-		return refused(fasthttp.StatusServiceUnavailable, "the event was not taken: %v: try again", err)
+
+	if err := s.takeToAnswer(infos); err != nil {
+		return a.noteFull(err, events[0].Name)
 	}
-	return nil
+	return a.noteFull(s.publish(), events[0].Name)
 }
 
 func (a *LiveApp) postEvent(r apiRequest) (answer, error) {
+	if err := a.admit(r); err != nil {
+		return nil, err
+	}
 	events := []apiEvent{eventIn(r.query)}
 	e := &events[0]
 	if len(r.body) > 0 { // its parameters replace those of the query
@@ -134,7 +150,7 @@ func (a *LiveApp) postEvent(r apiRequest) (answer, error) {
 		}
 	}
 
-	if err := a.publish(events); err != nil {
+	if err := a.publish(r.posts, events); err != nil {
 		return nil, err
 	}
 	if e.Info == "" {
@@ -150,8 +166,8 @@ func (a *LiveApp) postEvent(r apiRequest) (answer, error) {
 }
 
 // decodeBatch returns the events of a batch, if it has neither none nor too many.
-func decodeBatch[Event any](a *LiveApp, body []byte) ([]Event, error) {
-	var b struct{ Batch []Event }
+func (a *LiveApp) decodeBatch(body []byte) ([]apiEvent, error) {
+	var b struct{ Batch []apiEvent }
 	if err := json.Unmarshal(body, &b); err != nil {
 		return nil, invalid("the body is no batch: %v", err)
 	}
@@ -166,20 +182,15 @@ func decodeBatch[Event any](a *LiveApp, body []byte) ([]Event, error) {
 	return b.Batch, nil
 }
 
-// countedFrom is the size in bytes beyond which the events of a batch are counted before they are decoded.
-const countedFrom = 128 << 10
-
 func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
-	if len(r.body) > countedFrom { // an apiEvent can take 40 times the bytes of its text
-		if _, err := decodeBatch[struct{}](a, r.body); err != nil {
-			return nil, err
-		}
+	if err := a.admit(r); err != nil {
+		return nil, err
 	}
-	batch, err := decodeBatch[apiEvent](a, r.body)
+	batch, err := a.decodeBatch(r.body)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.publish(batch); err != nil {
+	if err := a.publish(r.posts, batch); err != nil {
 		return nil, err
 	}
 

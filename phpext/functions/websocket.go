@@ -1,9 +1,7 @@
 package functions
 
 import (
-	"encoding/json"
 	"errors"
-	"slices"
 
 	"pogod/internal/link"
 	"pogod/wshub"
@@ -11,7 +9,6 @@ import (
 
 // Hub accepts events for sockets. *wshub.Hub implements it.
 type Hub interface {
-	Has(app []byte) bool
 	Publish(wshub.Message) error
 }
 
@@ -48,21 +45,14 @@ func (s *Server) publish(c *link.Conn, op link.Op, f *link.Fields) error {
 }
 
 func (s *Server) published(m wshub.Message, op link.Op, to []byte) int32 {
-	if s.hub == nil || !s.hub.Has(m.App) {
+	if s.hub == nil {
 		return noHub
 	}
 
 	if op == link.Publish {
 		m.Channels = [][]byte{to}
-		return PublishCode(s.hub.Publish(m))
-	}
-
-	var list []*string // null is not a valid name
-	if err := json.Unmarshal(to, &list); err != nil || list == nil || slices.Contains(list, nil) {
-		return listNotJSON
-	}
-	for _, name := range list {
-		m.Channels = append(m.Channels, []byte(*name))
+	} else {
+		m.List = to
 	}
 	return PublishCode(s.hub.Publish(m))
 }
@@ -74,6 +64,8 @@ func PublishCode(err error) int32 {
 		return published
 	case errors.Is(err, wshub.ErrNoApp):
 		return noHub
+	case errors.Is(err, wshub.ErrNoList):
+		return listNotJSON
 	case errors.Is(err, wshub.ErrChannelTooLong):
 		return channelTooLong
 	case errors.Is(err, wshub.ErrEventTooLong):

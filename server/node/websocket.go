@@ -49,6 +49,7 @@ func (n *node) startHub() error {
 	cfg.HasRoom = func(sockets, subscriptions int) bool {
 		return n.headroom.Take(n.cfg.BytesOfSockets(sockets, subscriptions))
 	}
+	cfg.HasMemory = n.headroom.Take
 	if n.cluster != nil {
 		n.sockets.mesh = mesh.New(mesh.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Roster.Others, Dial: n.cluster.Hubs.DialHub,

@@ -79,8 +79,10 @@ func (a *app) heaviestLoad(targets []wshub.Target) (most int64) {
 		}
 
 		l := &loads[at]
-		l.bytes += int64(packetBytes + len(a.ID) + len(t.Name) + len(t.Frame))
-		if t.Payload != nil && t.Payload != l.payload {
+		l.bytes += int64(packetBytes + len(a.ID) + len(t.Name))
+		if t.Payload == nil {
+			l.bytes += int64(t.FrameBytes())
+		} else if t.Payload != l.payload {
 			l.payload = t.Payload
 			l.bytes += int64(len(t.Payload.Bytes()))
 		}
@@ -94,6 +96,9 @@ func (a *app) heaviestLoad(targets []wshub.Target) (most int64) {
 func (m *Mesh) reserve(targets []wshub.Target, load int64) error {
 	if load == 0 {
 		return m.reserveQueued(targets)
+	}
+	if load > m.cfg.MaxOutgoingBytes {
+		return wshub.TooWide(wshub.ErrOutgoingFull, load, m.cfg.MaxOutgoingBytes)
 	}
 
 	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
@@ -167,6 +172,7 @@ func (m *Mesh) sendShared(a *app, targets []wshub.Target) {
 // packetFor returns the sayPublish of a target on another node, and notes that its channel was published to.
 func (m *Mesh) packetFor(a *app, t *wshub.Target) packet {
 	homeOf(t).sent.note(t.Hash, m.round)
+	t.Encode()
 	return packet{
 		verb: sayPublish, app: a.ID, channel: string(t.Name), origin: t.Origin, except: t.Except,
 		rerouted: m.rerouted(a, t), body: t.Frame, payload: t.Payload,
