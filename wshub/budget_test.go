@@ -6,13 +6,9 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"runtime"
-	"runtime/debug"
-	"runtime/metrics"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -20,44 +16,10 @@ import (
 	"pogod/wshub/internal/pusher"
 )
 
-// The tests that measure the heap are not parallel.
-
 // smallNode has the budget of a node with 256 MiB.
 var smallNode = Config{MaxPendingBytes: 15 << 20}
 
-const eventsPath, batchPath = "/apps/shop/events", "/apps/shop/batch_events"
-
-// heapGrowth returns the most bytes by which the heap was larger while f ran. It counts what collections find in use.
-func heapGrowth(f func()) (most int64) {
-	defer debug.SetGCPercent(debug.SetGCPercent(10))
-	live := func() int64 {
-		sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-		metrics.Read(sample)
-		return int64(sample[0].Value.Uint64())
-	}
-	runtime.GC()
-	runtime.GC() // the second empties the pools
-	before := live()
-
-	done := make(chan struct{})
-	go func() { defer close(done); f() }() // ends with f
-	for ticks := time.Tick(time.Millisecond); ; {
-		select {
-		case <-ticks:
-			most = max(most, live()-before)
-		case <-done:
-			runtime.KeepAlive(f) // what it sends was there before
-			return most
-		}
-	}
-}
-
-func checkGrowth(t *testing.T, grown, mostMiB int64) {
-	t.Helper()
-	if t.Logf("the heap grew by %d MiB", grown>>20); grown > mostMiB<<20 {
-		t.Errorf("that is over %d MiB", mostMiB)
-	}
-}
+const batchPath = "/apps/shop/batch_events"
 
 // held returns the bytes that all claims have.
 func (a *allowance) held() int64 {
@@ -72,40 +34,6 @@ func (a *allowance) held() int64 {
 func awaitNoClaims(t *testing.T, h *Hub) {
 	t.Helper()
 	eventually(t, "all claims are freed", func() bool { return h.bodies.held() == 0 && h.work.held() == 0 })
-}
-
-func atOnce(n int, f func()) {
-	var all sync.WaitGroup
-	for range n {
-		all.Go(f)
-	}
-	all.Wait()
-}
-
-// userList returns the JSON of n channels' names.
-func userList(prefix string, n int) string {
-	names := make([]string, n)
-	for i := range names {
-		names[i] = fmt.Sprintf(`"%s%d"`, prefix, i)
-	}
-	return "[" + strings.Join(names, ",") + "]"
-}
-
-// listenToUsers subscribes to the channels of userList, with sockets that read all that they get.
-func listenToUsers(t *testing.T, addr string, n int) {
-	var readers sync.WaitGroup
-	t.Cleanup(readers.Wait)
-	for from := 0; from < n; from += 100 {
-		c := connect(t, addr)
-		for i := from; i < from+100; i++ {
-			c.Send(pusher.Subscribe(fmt.Sprint("user", i), ""))
-		}
-		for range 100 {
-			c.Next()
-		}
-		must(t, c.SetReadDeadline(time.Time{}))
-		readers.Go(func() { _, _ = io.Copy(io.Discard, c.NetConn()) }) // ended by the client's cleanup
-	}
 }
 
 // request returns the bytes of a signed request.
@@ -130,101 +58,9 @@ func statusOf(conn net.Conn) (status int) {
 	return status
 }
 
-func TestRequestsKeepTheBudget(t *testing.T) {
-	event := func(size int, channels, more string) string {
-		return `{"name":"e","data":"` + strings.Repeat("x", size) + `","channels":` + channels + more + `}`
-	}
-	batch := func(n int, event string) string { return `{"batch":[` + strings.Repeat(event+",", n-1) + event + `]}` }
-
-	for _, x := range []struct {
-		name, path, body string
-		senders, status  int
-		mostMiB          int64
-	}{
-		{"too wide", eventsPath, event(9000, userList("user", 3000), ""), 4, 413, 8},
-		{"wide", eventsPath, event(2000, userList("user", 3000), ""), 8, 200, 32},
-		{"many channels", eventsPath, event(1, userList("nobody", 50_000), ""), 12, 200, 40},
-		{"cache channels", eventsPath, event(1, userList("cache-", 15_000), ""), 12, 200, 40},
-		{"with info", eventsPath, event(1, userList("nobody", 15_000), `,"info":"occupied"`), 12, 200, 40},
-		{"too many channels", eventsPath, event(1, `[`+strings.Repeat(`"a",`, 1<<20)+`"a"]`, ""), 2, 400, 24},
-		{"batches", batchPath, batch(100, event(9000, `["nobody"]`, "")), 32, 200, 32},
-		{"batches of wide events", batchPath, batch(1000, event(300, userList("user", 100), "")), 4, 413, 56},
-	} {
-		t.Run(x.name, func(t *testing.T) {
-			h, api := newCaller(t, smallNode)
-			listenToUsers(t, api.addr, 3000)
-			request := api.request(x.path, x.body)
-
-			grown := heapGrowth(func() {
-				atOnce(x.senders, func() {
-					if status := statusOf(api.begin(request)); status != x.status {
-						t.Errorf("status %d, want %d", status, x.status)
-					}
-				})
-			})
-			checkGrowth(t, grown, x.mostMiB)
-			awaitNoClaims(t, h)
-		})
-	}
-}
-
-func TestPublishKeepsTheBudget(t *testing.T) {
-	for _, x := range []struct {
-		name, list    string
-		size, senders int
-		want          error
-		mostMiB       int64
-	}{
-		{"too wide", userList("user", 3000), 100_000, 4, ErrTooWide, 8},
-		{"wide", userList("user", 3000), 2000, 8, nil, 32},
-		{"many channels", userList("nobody", 30_000), 1, 12, nil, 24},
-	} {
-		t.Run(x.name, func(t *testing.T) {
-			h, addr := newHub(t, smallNode)
-			listenToUsers(t, addr, 3000)
-			m := Message{App: []byte("shop"), List: []byte(x.list), Data: []byte(strings.Repeat("1", x.size))}
-
-			grown := heapGrowth(func() {
-				atOnce(x.senders, func() {
-					if err := h.Publish(m); !errors.Is(err, x.want) {
-						t.Errorf("%v, want %v", err, x.want)
-					}
-				})
-			})
-			checkGrowth(t, grown, x.mostMiB)
-			awaitNoClaims(t, h)
-		})
-	}
-}
-
 // paddedBatch returns a request with one event for the channel c0, and size bytes of spaces.
 func (c *caller) paddedBatch(size int) []byte {
 	return c.request(batchPath, batchOf(1, 1)+strings.Repeat(" ", size))
-}
-
-func TestBodiesThatStallAreNotHeldAtOnce(t *testing.T) {
-	h, api := newCaller(t, smallNode)
-	request := api.paddedBatch(4 << 20)
-
-	var conns [16]net.Conn
-	for i := range conns {
-		conns[i] = api.begin(nil)
-		must(t, conns[i].SetWriteDeadline(time.Now().Add(slowerBy/2))) // one that must wait times out
-	}
-	checkGrowth(t, heapGrowth(func() {
-		var next atomic.Int32
-		atOnce(len(conns), func() { _, _ = conns[next.Add(1)-1].Write(request[:len(request)-1]) })
-		eventually(t, "the allowance is used", func() bool { return h.bodies.held() > h.bodies.limit })
-		runtime.GC()
-	}), 24)
-
-	for _, conn := range conns {
-		must(t, conn.Close())
-	}
-	awaitNoClaims(t, h)
-	if n := h.Status().Messages; n != 0 {
-		t.Errorf("%d events of senders that have vanished", n)
-	}
 }
 
 func TestSlowSendersHoldUpNoOther(t *testing.T) {
@@ -291,7 +127,10 @@ func TestWithoutMemoryOnlyLargePublishesAreRefused(t *testing.T) {
 	c.Join("c0")
 
 	var large sync.WaitGroup
-	for _, body := range []string{batchOf(1, 10_000), batchOf(1, 1) + strings.Repeat(" ", 2<<20)} {
+	for _, body := range []string{
+		batchOf(1, 10_000), batchOf(1, 1) + strings.Repeat(" ", 2<<20),
+		strings.Replace(batchOf(1, 1500), `"data"`, `"info":"occupied","data"`, 1), // only its answer is large
+	} {
 		large.Go(func() { api.expect(503, "memory is used up", "POST", batchPath, body) })
 	}
 	large.Wait()

@@ -144,7 +144,7 @@ type Posts struct {
 	claim  claim
 	posts  []post
 	frames []byte
-	shared int // the bytes of the present event's frame without its channel, if Address has measured them
+	bare   int // for Address: the bytes of the present event's frame without its channel; 0: not measured
 }
 
 // maxPooledPosts keeps the lists of a very wide broadcast out of the pool.
@@ -173,7 +173,7 @@ func (s *Posts) release() {
 }
 
 // Publish gives an event to the homes of all its channels, or, with an error, to none. It may wait for memory, but for
-// no socket and no other node.
+// no socket. Only a large one waits for the connection to another node.
 func (h *Hub) Publish(m Message) error {
 	a := h.apps[string(m.App)]
 	if a == nil {
@@ -238,7 +238,7 @@ func (s *Posts) add(m Message) error {
 	return nil
 }
 
-// publish publishes all posts, or none. It waits for its claim, and for the shards.
+// publish publishes all posts, or none. It waits for its claim, and while there is a Shortage.
 func (s *Posts) publish() error {
 	if err := s.takeToPublish(); err != nil {
 		return err
@@ -246,13 +246,13 @@ func (s *Posts) publish() error {
 
 	for {
 		err := s.offer()
-		short, ok := errors.AsType[*shortage](err)
+		short, ok := errors.AsType[*Shortage](err)
 		if !ok {
 			return err
 		}
 
 		began := time.Now()
-		Await(patience-s.claim.waited, func() bool { return short.isOver() || short.hub.Closed() })
+		Await(patience-s.claim.waited, func() bool { return short.IsOver() || s.App.hub.Closed() })
 		if s.claim.noteWait(began); s.claim.waited >= patience {
 			return err
 		}
@@ -299,7 +299,7 @@ func (s *Posts) Address(route func(channel []byte) Route) error {
 	for i := range s.posts {
 		p := &s.posts[i]
 		if !p.sameEvent {
-			s.shared = 0
+			s.bare = 0
 		}
 		if kind := kindOf(p.channel); kind != nameless {
 			s.addTarget(p, kind, route(p.channel))
@@ -326,10 +326,10 @@ func (s *Posts) addTarget(p *post, kind kind, r Route) {
 		t.Frame = s.draft(p)
 		s.frames = s.frames[:len(s.frames)+len(t.Frame)] // the bytes stay when s.frames moves
 	default:
-		if s.shared == 0 {
-			s.shared = len(s.draft(p)) - len(p.channel)
+		if s.bare == 0 {
+			s.bare = len(s.draft(p)) - len(p.channel)
 		}
-		t.of, t.post, t.size = s, p, s.shared+len(p.channel)
+		t.of, t.post, t.size = s, p, s.bare+len(p.channel)
 	}
 	s.Targets = append(s.Targets, t)
 }
@@ -356,22 +356,22 @@ func (t *Target) Arrive(accept func()) {
 	}
 }
 
-// shortage is the error of a Reserve that can succeed when the shards have written more.
-type shortage struct {
-	kind  error // ErrHubFull or ErrShardFull
-	hub   *Hub
-	need  [maxShards]int64
-	total int64
+// Shortage is the error of a Broker.Publish that is worth a wait.
+type Shortage struct {
+	Kind   error       // ErrHubFull, one of its kinds, or ErrShardFull
+	IsOver func() bool // reports whether another try may succeed
 }
 
-func (e *shortage) Error() string { return e.kind.Error() }
-func (e *shortage) Unwrap() error { return e.kind }
+func (e *Shortage) Error() string { return e.Kind.Error() }
+func (e *Shortage) Unwrap() error { return e.Kind }
 
-func (e *shortage) isOver() bool {
-	h := e.hub
-	return h.queued.Load()+e.total <= h.cfg.MaxPendingBytes && !slices.ContainsFunc(h.shards, func(s *shard) bool {
-		return e.need[s.index] > 0 && s.queued.Load()+e.need[s.index] > h.cfg.MaxPendingBytes/2
-	})
+// shortage lasts until the shards have space for what Reserve needs in each, and in all.
+func (h *Hub) shortage(kind error, need []int64, total int64) error {
+	limit := h.cfg.MaxPendingBytes
+	isFull := func(s *shard) bool { return need[s.index] > 0 && s.queued.Load()+need[s.index] > limit/2 }
+	return &Shortage{kind, func() bool {
+		return h.queued.Load()+total <= limit && !slices.ContainsFunc(h.shards, isFull)
+	}}
 }
 
 // Reserve counts the frames as queued in every shard that they are for, unless the hub or a shard is full.
@@ -401,7 +401,7 @@ func (h *Hub) Reserve(targets []Target) error {
 
 	if h.queued.Add(total) > limit {
 		h.queued.Add(-total)
-		return &shortage{ErrHubFull, h, need, total}
+		return h.shortage(ErrHubFull, slices.Clone(need[:]), total)
 	}
 	for i, s := range h.shards {
 		if need[i] > 0 && s.queued.Add(need[i]) > limit/2 {
@@ -409,7 +409,7 @@ func (h *Hub) Reserve(targets []Target) error {
 				s.queued.Add(-need[j])
 			}
 			h.queued.Add(-total)
-			return &shortage{ErrShardFull, h, need, total}
+			return h.shortage(ErrShardFull, slices.Clone(need[:]), total)
 		}
 	}
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/wshub"
 	"pogod/wshub/internal/pusher"
@@ -33,6 +34,43 @@ func TestFullConnectionRefuses(t *testing.T) {
 	})
 }
 
+func TestLargeEventWaitsForAFullConnection(t *testing.T) {
+	t.Parallel()
+	bubble(t, func(t *testing.T) {
+		l := newLAN(t, wshub.Config{MaxPendingBytes: 2 << 20})
+		name, data := l.at(1, "nobody"), strings.Repeat("1", largeLoad)
+
+		l.jam[0].Store(true)
+		began := time.Now()
+		time.AfterFunc(time.Second, func() { l.jam[0].Store(false) })
+		for range 4 {
+			must(t, publish(l.hub[0], name, data))
+		}
+		if waited := time.Since(began); waited < time.Second {
+			t.Errorf("the connection took all within %v", waited)
+		}
+	})
+}
+
+// Most of its frames are made only when they are sent.
+func TestLongBatchArrivesWhole(t *testing.T) {
+	t.Parallel()
+	bubble(t, func(t *testing.T) {
+		l := newLAN(t, wshub.Config{})
+		here, there := l.at(0, "a"), l.at(1, "b")
+		first, second := l.client(2, here), l.client(2, there)
+
+		var events, data []string
+		for i := range 200 {
+			data = append(data, fmt.Sprint(i, strings.Repeat("x", 15*i)))
+			events = append(events, fmt.Sprintf(`{"name":"e","channels":[%q,%q],"data":%q}`, here, there, data[i]))
+		}
+		l.api(0).expect(200, "{}", "POST", "/apps/shop/batch_events", `{"batch":[`+strings.Join(events, ",")+`]}`)
+		first.Gets(here, data...)
+		second.Gets(there, data...)
+	})
+}
+
 func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
@@ -49,7 +87,8 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 		l.mu.Lock()
 		closed := l.conns[[2]int{0, 1}].closed
 		l.mu.Unlock()
-		if err := l.hub[0].Publish(m); !errors.Is(err, wshub.ErrHubFull) || closed.Load() {
+		if err := l.hub[0].Publish(m); !errors.Is(err, wshub.ErrHubFull) || !errors.Is(err, wshub.ErrTooWide) ||
+			closed.Load() {
 			t.Errorf("%v; the connection is closed: %v", err, closed.Load())
 		}
 	})

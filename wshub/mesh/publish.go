@@ -95,28 +95,39 @@ func (a *app) heaviestLoad(targets []wshub.Target) (most int64) {
 // error it counts nothing. The caller subtracts the load when it has sent the targets.
 func (m *Mesh) reserve(targets []wshub.Target, load int64) error {
 	if load == 0 {
-		return m.reserveQueued(targets)
+		return m.reserveQueued(targets, load)
 	}
-	if load > m.cfg.MaxOutgoingBytes {
-		return wshub.TooWide(wshub.ErrOutgoingFull, load, m.cfg.MaxOutgoingBytes)
+	limit := m.cfg.MaxOutgoingBytes
+	if load > limit {
+		return wshub.TooWide(wshub.ErrOutgoingFull, load, limit)
 	}
 
 	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
-	err := wshub.ErrOutgoingFull
-	if m.outgoing.Add(load) <= m.cfg.MaxOutgoingBytes {
-		err = m.reserveQueued(targets)
+	if m.outgoing.Add(load) > limit {
+		m.outgoing.Add(-load)
+		return &wshub.Shortage{Kind: wshub.ErrOutgoingFull, IsOver: func() bool { return m.outgoing.Load()+load <= limit }}
 	}
+	err := m.reserveQueued(targets, load)
 	if err != nil {
 		m.outgoing.Add(-load)
 	}
 	return err
 }
 
+// largeLoad is the load in bytes from which a publisher waits for a full connection. A few such fill even a quick
+// one. Small loads fill only one that is in trouble, and no page should wait for that.
+const largeLoad = 256 << 10
+
 // reserveQueued has the hub count the frames as queued, unless a home is full.
-func (m *Mesh) reserveQueued(targets []wshub.Target) error {
+func (m *Mesh) reserveQueued(targets []wshub.Target, load int64) error {
 	for i := range targets {
 		t := &targets[i]
-		if home := homeOf(t); home != nil && home.full() || t.Entered && m.heldFull() {
+		home := homeOf(t)
+		isFull := home != nil && home.full()
+		if isFull && load >= largeLoad {
+			return &wshub.Shortage{Kind: wshub.ErrHubFull, IsOver: func() bool { return !home.full() }}
+		}
+		if isFull || t.Entered && m.heldFull() {
 			return wshub.ErrHubFull
 		}
 	}
