@@ -107,6 +107,22 @@ func TestPublishKeepsTheBudget(t *testing.T) {
 	}
 }
 
+func TestChannelsKeepNoFramesThatWereWritten(t *testing.T) {
+	const channels = 500
+	h, addr := newHub(t, smallNode)
+	listenToUsers(t, addr, channels)
+	data := strings.Repeat("1", 150_000)
+
+	heaptest.Check(t, 32, 1, func() {
+		for i := range channels {
+			if err := publish(h, fmt.Sprint("user", i), data); err != nil {
+				t.Error(err)
+			}
+		}
+		runtime.GC()
+	})
+}
+
 func TestBodiesThatStallAreNotHeldAtOnce(t *testing.T) {
 	h, api := newCaller(t, smallNode)
 	request := api.paddedBatch(4 << 20)

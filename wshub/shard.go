@@ -325,7 +325,7 @@ func (s *shard) take(subscribers []*subscription) (*batch, []*subscription) {
 	r := s.dirty[s.first]
 	s.first++
 	b := r.batches[0]
-	r.batches = r.batches[:copy(r.batches, r.batches[1:])]
+	r.batches = slices.Delete(r.batches, 0, 1) // which clears the last place, or that would keep the frames
 	if len(r.batches) > 0 {
 		s.dirty = append(s.dirty, r) // behind the other channels
 	}

@@ -30,7 +30,7 @@ func TestEventsOfPeersKeepTheBudget(t *testing.T) {
 	}
 
 	var senders atomic.Int32
-	heaptest.Check(t, 80, 4, func() {
+	heaptest.Check(t, 72, 4, func() {
 		last := l.at(1, fmt.Sprint("cache-", senders.Add(1), "-"))
 		if err := broadcast(l.hub[0], append(names[:200:200], last), strings.Repeat("1", 200_000)); err != nil {
 			t.Error(err)
