@@ -10,7 +10,7 @@ type Broker interface {
 	// Open allocates a channel, which the hub fills in, together with the broker's part of it. It must not block.
 	Open(a *LiveApp, name string) (*Channel, Part)
 	// Publish takes all posts or, with an error, none. It calls Posts.Address and Hub.Reserve, and then Target.Arrive
-	// for each target on this node. It waits for no other node.
+	// for each target on this node. It does not wait: after a Shortage, the hub calls it again.
 	Publish(*Posts) error
 	// Ask adds up LiveApp.OwnCensus of all nodes.
 	Ask(*LiveApp, Question) Census
