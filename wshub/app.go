@@ -117,6 +117,8 @@ func kindOf[S ~string | ~[]byte](name S) (k kind) {
 		k, name = private|encrypted, name[len("private-encrypted-"):]
 	case hasPrefix(name, "private-"):
 		k, name = private, name[len("private-"):]
+	case hasPrefix(name, "private"), hasPrefix(name, "presence"): // Reverb protects these too
+		k = private
 	}
 	if hasPrefix(name, "cache-") {
 		k |= cached

@@ -341,6 +341,9 @@ func TestSubscriptions(t *testing.T) {
 	}
 	good := sign("key", "secret", c.ID+":private-a")
 	c.Expect("private", c.Ask(pusher.Subscribe("private-a", good)), pusher.Succeeded("private-a"))
+	c.Expect("without a hyphen", c.Ask(pusher.Subscribe("privateA", testApp.sign(c.ID+":privateA"))),
+		pusher.Succeeded("privateA"))
+	c.Send(`{"event":"pusher:unsubscribe","data":{"channel":"privateA"}}`)
 	c.Join("a", "news_-=@,.;1")
 	c.Expect("again", c.Ask(pusher.Subscribe("a", "")), pusher.Succeeded("a"))
 	c.Expect("data in a string", c.Ask(`{"event":"pusher:subscribe","data":"{\"channel\":\"b\"}"}`),
@@ -359,6 +362,8 @@ func TestSubscriptions(t *testing.T) {
 		{"presence-a", sign("key", "secret", c.ID+":presence-a"), "ChannelError", 400}, // nobody has signed in
 		{"private-encrypted-a", "", "AuthError", 401},
 		{"private-cache-a", "", "AuthError", 401},
+		{"privateOrders", "", "AuthError", 401},
+		{"presence.room", "", "AuthError", 401},
 		{"", "", "ChannelError", 400},
 		{"#server-to-user-1", "", "AuthError", 401},
 		{"#user-1", "", "ChannelError", 400},
