@@ -84,8 +84,8 @@ var details = map[string]string{
 		"Unlike in nginx, a 304 has no Last-Modified, and a 206 has Accept-Ranges. As in nginx, the segments " +
 		"\".\" and \"..\" and doubled slashes are resolved, and a path above the root gets 400. So do a method in " +
 		"lower case and a repeated header such as Authorization. TRACE and CONNECT get 405. If FILE.br or " +
-		"FILE.gz exists, clients that accept it get it in place of FILE, even if it is older. Files that end in " +
-		".phtml, .phar, .inc, .bak, .old, .tmp, .dist or ~ are never sent.",
+		"FILE.gz exists, clients that accept it get it in place of FILE, unless it is over two seconds older. " +
+		"Files that end in .phtml, .phar, .inc, .bak, .old, .tmp, .dist or ~ are never sent.",
 	"[web] trusted_proxies": "X-Forwarded-For sets REMOTE_ADDR and the client in the access log, and REMOTE_PORT " +
 		"is then empty. X-Forwarded-Proto sets HTTPS and REQUEST_SCHEME. X-Forwarded-Host sets HTTP_HOST and " +
 		"SERVER_NAME. X-Forwarded-Port sets SERVER_PORT, and the port in HTTP_HOST. The client is the right-most " +

@@ -48,11 +48,11 @@ func TestHeadNamesNoLengthThatGetWouldNotHave(t *testing.T) {
 
 func TestBuiltFilesAreCheckedAgainInDevelopment(t *testing.T) {
 	t.Parallel()
-	h := New(lay(t, "build/app.js"), "index.php", echoRunner{}, discard())
+	h := New(lay(t, "build/app.4f3a9c1e.js"), "index.php", echoRunner{}, discard())
 	for development, want := range map[bool]string{false: forever, true: "no-cache"} {
 		h.Development = development
 		w := httptest.NewRecorder()
-		h.ServeHTTP(w, httptest.NewRequest("GET", "/build/app.js", nil))
+		h.ServeHTTP(w, httptest.NewRequest("GET", "/build/app.4f3a9c1e.js", nil))
 		if got := w.Header().Get("Cache-Control"); got != want {
 			t.Errorf("in development mode: %t: %q", development, got)
 		}

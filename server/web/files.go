@@ -15,14 +15,12 @@ import (
 	"time"
 )
 
-// builtFiles is where build tools put files whose names change with their content.
-const builtFiles = "/build/"
-
-// forever is the Cache-Control of builtFiles.
-const forever = "public, max-age=31536000, immutable"
-
 // encodings are the siblings that hold a file compressed, the smaller one first.
 var encodings = []struct{ name, suffix string }{{"br", ".br"}, {"gzip", ".gz"}}
+
+// siblingSlack is how much older than its file a sibling may be. Tools round times, and copy files in any order. One
+// that is older still has an earlier content.
+const siblingSlack = 2 * time.Second
 
 // leftBehind are the endings of backup files of editors, patches and people. Such a file often holds source
 // code, whatever else its name says; .inc always does.
@@ -56,19 +54,25 @@ func isNumber(ext string) bool { return len(ext) > 1 && strings.Trim(ext[1:], "0
 // shown reports whether name is a regular file, or a symlink to one. name itself must not be a
 // dotfile or a source. Symlinks may lead anywhere except to a dotfile or a source. For example,
 // deployments keep Laravel's storage outside the release.
-func (h *Handler) shown(name string) bool {
+func (h *Handler) shown(name string) bool { return h.shownInfo(name) != nil }
+
+// shownInfo describes the file, or returns nil if shown is false.
+func (h *Handler) shownInfo(name string) fs.FileInfo {
 	full := h.path(name)
 	fi, err := os.Lstat(full)
 	if err == nil && fi.Mode()&fs.ModeSymlink != 0 {
 		if full, err = filepath.EvalSymlinks(full); err != nil {
-			return false
+			return nil
 		}
 		if base := filepath.Base(full); strings.HasPrefix(base, ".") || isSource(base) {
-			return false
+			return nil
 		}
 		fi, err = os.Lstat(full)
 	}
-	return err == nil && fi.Mode().IsRegular()
+	if err != nil || !fi.Mode().IsRegular() {
+		return nil
+	}
+	return fi
 }
 
 func (h *Handler) path(name string) string { return filepath.Join(h.root, filepath.FromSlash(name)) }
@@ -94,10 +98,10 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 
 	header := w.Header()
 	if strings.HasPrefix(name, builtFiles) {
-		header.Set("Cache-Control", h.cachingOfBuilt())
+		header.Set("Cache-Control", h.cachingOfBuilt(name))
 	}
 	r = withByteRanges(r)
-	encoding, suffix, negotiated := h.encoding(r, name)
+	encoding, suffix, negotiated := h.encoding(r, name, fi.ModTime())
 	if negotiated {
 		header.Add("Vary", "Accept-Encoding")
 	}
@@ -115,13 +119,6 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 		}
 	}
 	serveFile(w, r, name, f, fi, encoding)
-}
-
-func (h *Handler) cachingOfBuilt() string {
-	if h.Development {
-		return "no-cache"
-	}
-	return forever
 }
 
 // failFile answers a request for a file that could not be opened.
@@ -205,11 +202,13 @@ func contentType(name string) string {
 // encoding chooses a compressed sibling of the file for the client, or "". negotiated reports
 // whether there is a choice, which caches must know. A request with a range, If-Match or
 // If-Unmodified-Since gets the file itself.
-func (h *Handler) encoding(r *http.Request, name string) (encoding, suffix string, negotiated bool) {
+func (h *Handler) encoding(r *http.Request, name string, changed time.Time) (encoding, suffix string, negotiated bool) {
 	plain := r.Header.Get("Range") != "" || r.Header.Get("If-Match") != "" || r.Header.Get("If-Unmodified-Since") != ""
 	best := 0.0
 	for _, e := range encodings {
-		if !h.shown(name+e.suffix) || (h.Rules != nil && h.Rules.LeadsToGuarded(name, e.suffix, ruled{h})) {
+		sibling := h.shownInfo(name + e.suffix)
+		if sibling == nil || changed.Sub(sibling.ModTime()) > siblingSlack ||
+			(h.Rules != nil && h.Rules.LeadsToGuarded(name, e.suffix, ruled{h})) {
 			continue
 		}
 		negotiated = true

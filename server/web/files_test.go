@@ -215,7 +215,7 @@ func checkConditions(t *testing.T, url, root string) {
 		tags[tag] = true
 		a := ask(t, "GET", url+"/build/app.js", "Accept-Encoding", accept, "If-None-Match", tag)
 		if a.StatusCode != 304 || a.Header.Get("Vary") != vary ||
-			a.Header.Get("Etag") != tag || a.Header.Get("Cache-Control") != forever {
+			a.Header.Get("Etag") != tag || a.Header.Get("Cache-Control") != "no-cache" {
 			t.Error(accept, a.StatusCode, a.Header)
 		}
 	}
@@ -243,6 +243,25 @@ func checkConditions(t *testing.T, url, root string) {
 	}
 }
 
+func TestAnOlderSiblingIsIgnored(t *testing.T) {
+	t.Parallel()
+	url, root := files(t, map[string]string{"public/a.json": "new", "public/a.json.br": "br", "public/a.json.gz": "gz"})
+	now := time.Now()
+	for _, c := range []struct {
+		br, gz time.Duration // how much older they are
+		want   string
+	}{{time.Second, 0, "br"}, {time.Minute, -time.Hour, "gz"}, {time.Minute, time.Minute, "new"}} {
+		for suffix, age := range map[string]time.Duration{"": 0, ".br": c.br, ".gz": c.gz} {
+			if err := os.Chtimes(root+"/a.json"+suffix, now, now.Add(-age)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if a := ask(t, "GET", url+"/a.json", "Accept-Encoding", "br, gzip"); a.body != c.want {
+			t.Errorf("%+v: %s", c, a.body)
+		}
+	}
+}
+
 // A sibling of megabytes arrives whole.
 func TestLargeSibling(t *testing.T) {
 	t.Parallel()
@@ -257,10 +276,12 @@ func TestLargeSibling(t *testing.T) {
 func TestBuiltFilesAreImmutable(t *testing.T) {
 	t.Parallel()
 	url, _ := files(t, map[string]string{
-		"public/build/assets/app-4f3a.css": "a{}", "public/builder.css": "b{}", "public/sub/build/c.css": "c{}",
+		"public/build/assets/app-4f3a9c1e.css": "a{}", "public/builder.css": "b{}", "public/sub/build/c.css": "c{}",
+		"public/build/app.js": "run()",
 	})
 	for path, want := range map[string]string{
-		"/build/assets/app-4f3a.css": forever, "/sub/../build/assets/app-4f3a.css": forever,
+		"/build/assets/app-4f3a9c1e.css": forever, "/sub/../build/assets/app-4f3a9c1e.css": forever,
+		"/build/app.js":   "no-cache",
 		"/build/none.css": "", "/builder.css": "", "/sub/build/c.css": "", "/build/../builder.css": "",
 	} {
 		if a := ask(t, "GET", url+path); a.StatusCode != 200 || a.Header.Get("Cache-Control") != want {
@@ -268,11 +289,11 @@ func TestBuiltFilesAreImmutable(t *testing.T) {
 		}
 	}
 	// An answer that is none of the file is not for ever.
-	if a := ask(t, "GET", url+"/build/assets/app-4f3a.css", "Range", "bytes=99-"); a.StatusCode != 416 ||
+	if a := ask(t, "GET", url+"/build/assets/app-4f3a9c1e.css", "Range", "bytes=99-"); a.StatusCode != 416 ||
 		a.Header.Get("Cache-Control") != "" {
 		t.Error(a.StatusCode, a.Header)
 	}
-	if a := ask(t, "POST", url+"/build/assets/app-4f3a.css"); a.StatusCode != 405 ||
+	if a := ask(t, "POST", url+"/build/assets/app-4f3a9c1e.css"); a.StatusCode != 405 ||
 		a.Header.Get("Cache-Control") != "" {
 		t.Error(a.StatusCode, a.Header)
 	}

@@ -277,7 +277,7 @@ func TestHeadersOfRules(t *testing.T) {
 		{ path = ["/api/**", "/build/in/**"], auth = "users" },
 		{ path = "/office/**", allow = "192.0.2.0/24" },
 		{ headers = { Last = "1" } },
-	]`, "public/index.php", "public/build/sw.js", "public/build/a.js", "public/build/in/a.js", "public/a.css",
+	]`, "public/index.php", "public/build/sw.js", "public/build/a.4f3a9c1e.js", "public/build/in/a.4f3a9c1e.js", "public/a.css",
 		"public/docs/index.html", "public/office/a.css", "public/office/a.txt")
 
 	const cached = "\nCache-Control: "
@@ -289,7 +289,7 @@ func TestHeadersOfRules(t *testing.T) {
 		"GET /embed/a":                         "!X-Frame-Options",
 		"GET /same":                            "X-Frame-Options: SAMEORIGIN",
 		"GET /build/sw.js":                     cached + "no-cache\n",
-		"GET /build/a.js":                      cached + forever,
+		"GET /build/a.4f3a9c1e.js":                      cached + forever,
 		"GET /docs/":                           cached + "no-cache\n",
 		"GET /a.css":                           cached + "public, max-age=60",
 		"GET /a.css\nIf-None-Match: *":         "304 " + cached + "public",
@@ -301,7 +301,7 @@ func TestHeadersOfRules(t *testing.T) {
 		"GET /api/b":     "!Last",
 
 		"GET /api/a\nWant: Vary: Cookie\n" + annsLogin: "Vary: Cookie\nVary: Origin\n",
-		"GET /build/in/a.js\n" + annsLogin:             cached + "private, max-age=31536000, immutable\n",
+		"GET /build/in/a.4f3a9c1e.js\n" + annsLogin:             cached + "private, max-age=31536000, immutable\n",
 		"GET /office/a.css":                            cached + "private, max-age=60\nContent-Length",
 		"GET /office/a.txt":                            cached + "private\n",
 
