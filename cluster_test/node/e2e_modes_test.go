@@ -128,7 +128,7 @@ func form(t *testing.T) string {
 // The table is not split: each request must meet what the earlier ones left in the worker.
 func TestE2EModes(t *testing.T) {
 	t.Parallel()
-	const keys = "processes = 1\ntrusted_proxies = [\"127.0.0.1\"]"
+	const keys = "processes = 1\ntrusted_proxies = [\"127.0.0.1\"]\nforwarded_host = true"
 	classic, worker := newModeSite(t, false, keys, ""), newModeSite(t, true, keys, "")
 	for _, s := range []*site{classic, worker} {
 		s.Env = append(s.Env, "SHOP_NAME=größer")

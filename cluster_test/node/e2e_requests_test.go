@@ -107,7 +107,6 @@ func TestE2EForwardedPrefixIsOffUnlessSet(t *testing.T) {
 		for range 3 {
 			s.expectVariables(t, "/cart", http.Header{"X-Forwarded-Prefix": {"/shop"}}, map[string]string{
 				"REQUEST_URI": "/cart", "SCRIPT_NAME": "/index.php", "PHP_SELF": "/index.php", "SERVER_NAME": "127.0.0.1",
-				"HTTP_X_FORWARDED_PREFIX": "/shop",
 			})
 		}
 		harness.Eventually(t, "the log has the hint only if the key is not set", func() bool {

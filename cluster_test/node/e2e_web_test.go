@@ -81,7 +81,11 @@ func TestE2ETrustedProxies(t *testing.T) {
 		name, trusted, client string
 		want                  map[string]string
 	}{
-		{"trusted", `["127.0.0.0/8"]`, "203.0.113.9", map[string]string{
+		{"trusted without its host", `["127.0.0.0/8"]`, "203.0.113.9", map[string]string{
+			"REMOTE_ADDR": "203.0.113.9", "HTTPS": "on", "REQUEST_SCHEME": "https", "SERVER_NAME": "127.0.0.1",
+			"HTTP_X_FORWARDED_HOST": "(none)", "HTTP_X_FORWARDED_PORT": "(none)",
+		}},
+		{"trusted", `["127.0.0.0/8"]` + "\nforwarded_host = true", "203.0.113.9", map[string]string{
 			"REMOTE_ADDR": "203.0.113.9", "REMOTE_PORT": "", "HTTPS": "on", "REQUEST_SCHEME": "https",
 			"SERVER_NAME": "shop.example", "HTTP_HOST": "shop.example:8443", "SERVER_PORT": "8443",
 		}},

@@ -19,9 +19,13 @@ type WebSpec struct {
 	Temp string `json:"temp,omitempty"`
 	// AccessLog is the absolute path of the access log, or AccessToNode, or "" for no log.
 	AccessLog string `json:"access_log,omitempty"`
-	// TrustedProxies are the proxies whose X-Forwarded-* headers are used.
+	// TrustedProxies are the proxies whose X-Forwarded-For and -Proto are used.
 	TrustedProxies []netip.Prefix `json:"trusted_proxies,omitempty"`
-	// ForwardedPrefix says that X-Forwarded-Prefix is among those headers.
+	// ForwardedHost says that their X-Forwarded-Host and -Port are used too.
+	ForwardedHost bool `json:"forwarded_host,omitempty"`
+	// HostHint is like PrefixHint, for those two headers.
+	HostHint bool `json:"host_hint,omitempty"`
+	// ForwardedPrefix says that their X-Forwarded-Prefix is used too.
 	ForwardedPrefix bool `json:"forwarded_prefix,omitempty"`
 	// PrefixHint asks for a line in the log when a proxy sends that header, because nobody has chosen whether to use it.
 	PrefixHint bool `json:"prefix_hint,omitempty"`
@@ -42,7 +46,7 @@ type WebSpec struct {
 	// Development says that built files may change under the same name.
 	Development bool `json:"development,omitempty"`
 	// AccelRedirect has the absolute paths of the directories that X-Accel-Redirect may name, by prefixes that
-	// begin and end with a slash. If it is empty, the header is passed on.
+	// begin and end with a slash. If it is empty, the header is passed on to a trusted proxy.
 	AccelRedirect map[string]string `json:"accel_redirect,omitempty"`
 	// MaxVisitorBytes is how much of Temp one address may take; 0: a quarter of what all may take.
 	MaxVisitorBytes int64 `json:"max_visitor_bytes,omitempty"`

@@ -52,6 +52,7 @@ func (d *decoder) completeWeb() error {
 		w.AccessLog = cmp.Or(w.AccessLog, AccessLog)
 	}
 	w.AccessLog = cmp.Or(w.AccessLog, AccessOff)
+	_, w.HostChosen = d.sources[place{"[web]", 0, "forwarded_host"}]
 	_, w.PrefixChosen = d.sources[place{"[web]", 0, "forwarded_prefix"}]
 
 	w.Root = resolve(app, w.Root)

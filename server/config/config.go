@@ -135,6 +135,8 @@ type Web struct {
 	IndexHTML       bool
 	AccelRedirect   map[string]string // directories, by prefixes that begin and end with a slash
 	MaxVisitorBytes int64
+	ForwardedHost   bool
+	HostChosen      bool // forwarded_host is set, to either value
 	ForwardedPrefix bool
 	PrefixChosen    bool // forwarded_prefix is set, to either value
 

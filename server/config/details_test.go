@@ -87,14 +87,16 @@ var details = map[string]string{
 		"FILE.gz exists, clients that accept it get it in place of FILE, unless it is over two seconds older. " +
 		"Files that end in .phtml, .phar, .inc, .bak, .old, .tmp, .dist or ~ are never sent.",
 	"[web] trusted_proxies": "X-Forwarded-For sets REMOTE_ADDR and the client in the access log, and REMOTE_PORT " +
-		"is then empty. X-Forwarded-Proto sets HTTPS and REQUEST_SCHEME. X-Forwarded-Host sets HTTP_HOST and " +
-		"SERVER_NAME. X-Forwarded-Port sets SERVER_PORT, and the port in HTTP_HOST. The client is the right-most " +
+		"is then empty. X-Forwarded-Proto sets HTTPS and REQUEST_SCHEME. The client is the right-most " +
 		"address in X-Forwarded-For that is not a trusted proxy. In the other headers, the last element counts.",
-	"[web] forwarded_prefix": "With true, the prefix is put before REQUEST_URI, SCRIPT_NAME and PHP_SELF, and PHP " +
-		"does not get the header. The proxy must then set or remove it, or a visitor can change the path. " +
+	"[web] forwarded_host": "With true, they set HTTP_HOST, SERVER_NAME and SERVER_PORT. The proxy must then set or " +
+		"remove both, or a visitor can forge them. With false, PHP gets neither from a trusted proxy, nor Forwarded. " +
+		"If the key is not set and they differ from Host, the log says so once for each HTTP process.",
+	"[web] forwarded_prefix": "With true, the prefix is put before REQUEST_URI, SCRIPT_NAME and PHP_SELF. " +
+		"The proxy must then set or remove the header, or a visitor can change the path. " +
 		"A prefix begins with a slash, and has at most 256 bytes: letters, digits and -._~@:+ " +
-		"between single slashes, escaped or not. No part may be only dots. Any other is ignored. With false, the " +
-		"header reaches PHP as it came. If the key is not set and a trusted proxy sends the header, the log says so " +
+		"between single slashes, escaped or not. No part may be only dots. Any other is ignored. PHP never gets " +
+		"the header from a trusted proxy. If the key is not set and a trusted proxy sends the header, the log says so " +
 		"once for each HTTP process.",
 	"[web] max_visitor_bytes": "An IPv6 /64 counts as one address, which may also use a quarter of the memory and " +
 		"the open files that all clients share. A body over the limit gets 413. A request gets 429 if its address " +

@@ -106,7 +106,9 @@ func (w *Web) keys() []key {
 		row("env", environment(&w.Env), NewPHP, "Variables added to $_SERVER and getenv() of pages."),
 		row("trusted_proxies", addresses(&w.TrustedProxies, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
 			within("addresses and networks, each once"), NewPHP,
-			"The proxies whose X-Forwarded-* headers are trusted."),
+			"The proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted."),
+		row("forwarded_host", boolean(&w.ForwardedHost, false), NewPHP,
+			"Show pages the host and port that a trusted proxy names in X-Forwarded-Host and X-Forwarded-Port."),
 		row("forwarded_prefix", boolean(&w.ForwardedPrefix, false), NewPHP,
 			"Show pages the path that a trusted proxy has removed, and names in X-Forwarded-Prefix."),
 		row("compress", boolean(&w.Compress, true), NewPHP,

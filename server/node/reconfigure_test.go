@@ -73,6 +73,7 @@ var samples = map[string]string{
 	"[web] scripts":  `["index.php"]`,
 	"[web] compress": `false`, "[web] index_html": `false`, "[web] max_visitor_bytes": `7`,
 	"[web] accel_redirect": `{ "/a/" = "files" }`, "[web] forwarded_prefix": `true`,
+	"[web] forwarded_host":  `true`,
 	"[web] trusted_proxies": `["10.0.0.0/8"]`,
 	"[web] tls":             `{ cert = "c", key = "k" }`,
 	"[queue] auto_create":   `true`,

@@ -13,7 +13,7 @@ import (
 	"pogod/internal/forwarded"
 )
 
-var proxyOfPrefix = forwarded.Proxies{netip.MustParsePrefix("10.0.0.0/8")}
+var proxyOfPrefix = Trust{Proxies: forwarded.Proxies{netip.MustParsePrefix("10.0.0.0/8")}, Prefix: true}
 
 func withPrefixFrom(peer, path, prefix string) *http.Request {
 	r := httptest.NewRequest(http.MethodGet, path, nil)
@@ -25,7 +25,7 @@ func withPrefixFrom(peer, path, prefix string) *http.Request {
 func TestPrefix(t *testing.T) {
 	t.Parallel()
 	var got *http.Request
-	h := NewPrefixes(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = r }), proxyOfPrefix)
+	h := NewProxies(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = r }), proxyOfPrefix, nil)
 
 	for said, want := range map[string]string{
 		"/shop": "/shop", "/shop/": "/shop", "/a/v1.2": "/a/v1.2", "/~ada": "/~ada", "/client, /proxy": "/proxy",
@@ -56,15 +56,15 @@ func TestPrefixHint(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder
 	var got *http.Request
-	h := NewPrefixHint(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = r }), proxyOfPrefix,
-		slog.New(slog.NewTextHandler(&log, nil)))
+	h := NewProxies(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = r }),
+		Trust{Proxies: proxyOfPrefix.Proxies, PrefixHint: true}, slog.New(slog.NewTextHandler(&log, nil)))
 
 	for _, c := range []struct {
 		peer, prefix string
 		lines        int
 	}{{"11.1.2.3:5", "/shop", 0}, {"10.1.2.3:5", "", 0}, {"10.1.2.3:5", "/shop", 1}, {"10.1.2.4:5", "/blog", 1}} {
 		h.ServeHTTP(nil, withPrefixFrom(c.peer, "/cart", c.prefix))
-		if Prefix(got) != "" || got.Header.Get(prefixHeader) != c.prefix {
+		if Prefix(got) != "" || isProxied(got) == (got.Header[prefixHeader] != nil) {
 			t.Errorf("%+v: the prefix %q, with %v", c, Prefix(got), got.Header)
 		}
 		if strings.Count(log.String(), "forwarded_prefix = true") != c.lines {
@@ -84,7 +84,7 @@ func TestRedirectHasThePrefix(t *testing.T) {
 	}
 
 	w := httptest.NewRecorder()
-	h := NewPrefixes(New(root, "index.php", nil, nil), proxyOfPrefix)
+	h := NewProxies(New(root, "index.php", nil, nil), proxyOfPrefix, nil)
 	h.ServeHTTP(w, withPrefixFrom("10.1.2.3:5", "/blog?a=b", "/caf%C3%A9"))
 	if to := w.Header().Get("Location"); to != "/caf%C3%A9/blog/?a=b" {
 		t.Error(w.Code, to)
@@ -93,11 +93,11 @@ func TestRedirectHasThePrefix(t *testing.T) {
 
 func TestRulesBehindAPrefix(t *testing.T) {
 	t.Parallel()
-	h := NewPrefixes(ruledSite(t, `web.rule = [
+	h := NewProxies(ruledSite(t, `web.rule = [
 		{ path = "/old/**", redirect = "/new/$1" },
 		{ path = "/far", redirect = "https://far.example/" },
 		{ path = "/data/**", deny = true },
-	]`, "public/index.php"), proxyOfPrefix)
+	]`, "public/index.php"), proxyOfPrefix, nil)
 
 	for path, want := range map[string]string{
 		"/old/a": "Location: /caf%C3%A9/new/a\n", "/far": "Location: https://far.example/\n", "/data/a": "403 ",

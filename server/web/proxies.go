@@ -1,76 +1,139 @@
 package web
 
 import (
+	"context"
 	"crypto/tls"
+	"fmt"
+	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"pogod/internal/forwarded"
 )
 
-// NewProxies returns a handler that passes requests to next. For a request from a trusted address,
-// it sets the client's address (without a port), TLS and Host from X-Forwarded-For, -Proto, -Host
-// and -Port. Other requests are unchanged. No header is removed.
-func NewProxies(next http.Handler, trusted forwarded.Proxies) http.Handler {
-	return fromProxies(next, trusted, func(r *http.Request, peer netip.Addr) *http.Request {
-		return original(r, peer, trusted)
-	})
+// Trust says which proxies are believed, and in what beside X-Forwarded-For and -Proto. Most proxies set only those two,
+// and pass on what a visitor has written into the others.
+type Trust struct {
+	Proxies forwarded.Proxies
+	Host    bool // X-Forwarded-Host and -Port
+	Prefix  bool // X-Forwarded-Prefix
+
+	// HostHint and PrefixHint ask for one line in the log when a proxy sends such a header.
+	HostHint, PrefixHint bool
 }
 
-// NewPrefixes returns a handler that passes requests to next. For a request from a trusted address,
-// it turns X-Forwarded-Prefix into its Prefix. It must get a request before NewProxies changes that address.
-func NewPrefixes(next http.Handler, trusted forwarded.Proxies) http.Handler {
-	return fromProxies(next, trusted, func(r *http.Request, _ netip.Addr) *http.Request { return withPrefix(r) })
+const (
+	hostHeader = "X-Forwarded-Host"
+	portHeader = "X-Forwarded-Port"
+)
+
+type proxies struct {
+	Trust
+	next http.Handler
+	log  *slog.Logger
+
+	// removed are the headers that no page gets from a proxy. A framework that trusts proxies itself would believe what
+	// pogod does not, and add the prefix a second time.
+	removed                  []string
+	hostHinted, prefixHinted atomic.Bool
 }
 
-// fromProxies changes the requests of trusted addresses.
-func fromProxies(
-	next http.Handler, trusted forwarded.Proxies, change func(*http.Request, netip.Addr) *http.Request,
-) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		peer, err := netip.ParseAddrPort(r.RemoteAddr)
-		if err == nil && trusted.Trust(peer.Addr()) {
-			r = change(r, peer.Addr())
+// NewProxies returns a handler that passes requests to next. For a request from a trusted address, it sets the
+// client's address (without a port), TLS, Host and Prefix from the headers that are believed. Other requests are
+// unchanged.
+func NewProxies(next http.Handler, trust Trust, log *slog.Logger) http.Handler {
+	p := &proxies{Trust: trust, next: next, log: log, removed: []string{prefixHeader}}
+	if !trust.Host {
+		p.removed = append(p.removed, hostHeader, portHeader, "Forwarded")
+	}
+	return p
+}
+
+// ServeHTTP implements http.Handler.
+func (p *proxies) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if peer, err := netip.ParseAddrPort(r.RemoteAddr); err == nil && p.Proxies.Trust(peer.Addr()) {
+		p.hint(r, peer.Addr())
+		r = p.original(r, peer.Addr())
+	}
+	p.next.ServeHTTP(w, r)
+}
+
+// hint logs the first header of each kind that would change a request if it were believed.
+func (p *proxies) hint(r *http.Request, peer netip.Addr) {
+	say := func(said *atomic.Bool, header, key string) {
+		if !said.Swap(true) {
+			p.log.Warn(fmt.Sprintf("a trusted proxy sends %s, and pogod does not use it: add %s = true to [web] if the "+
+				"proxy itself sets it and pages need it, or else %[2]s = false", header, key), "proxy", peer.String())
 		}
-		next.ServeHTTP(w, r)
-	})
+	}
+	if p.HostHint && forwardedHost(r) != r.Host {
+		say(&p.hostHinted, hostHeader+" or -Port", "forwarded_host")
+	}
+	if p.PrefixHint && last(r, prefixHeader) != "" {
+		say(&p.prefixHinted, prefixHeader, "forwarded_prefix")
+	}
 }
+
+// proxiedKey marks the context of a request from a trusted proxy. Its value is the request's Prefix.
+type proxiedKey struct{}
+
+// isProxied reports whether a trusted proxy has sent a request.
+func isProxied(r *http.Request) bool { return r.Context().Value(proxiedKey{}) != nil }
 
 // original is r as the client sent it to the first proxy. Invalid header values are ignored.
-func original(r *http.Request, peer netip.Addr, trusted forwarded.Proxies) *http.Request {
-	of := r.WithContext(r.Context()) // a copy
-	if client := trusted.Client(r.Header.Values("X-Forwarded-For"), peer); client != peer.Unmap().WithZone("") {
+func (p *proxies) original(r *http.Request, peer netip.Addr) *http.Request {
+	prefix := ""
+	if p.Prefix {
+		prefix = parsePrefix(last(r, prefixHeader))
+	}
+	of := r.WithContext(context.WithValue(r.Context(), proxiedKey{}, prefix)) // a copy
+	if client := p.Proxies.Client(r.Header.Values("X-Forwarded-For"), peer); client != peer.Unmap().WithZone("") {
 		of.RemoteAddr = net.JoinHostPort(client.String(), "") // its port is not known
 	}
 
-	switch strings.ToLower(last(r, "X-Forwarded-Proto")) {
-	case "https":
-		if of.TLS == nil {
-			of.TLS = new(tls.ConnectionState) // its details are unknown
-		}
-	case "http":
+	if !isHTTPS(r) {
 		of.TLS = nil
+	} else if of.TLS == nil {
+		of.TLS = new(tls.ConnectionState) // its details are unknown
+	}
+	if p.Host {
+		of.Host = forwardedHost(r)
 	}
 
-	name, port := split(r.Host)
-	if n, p := split(last(r, "X-Forwarded-Host")); isHost(n) && (p == "" || isPort(p)) {
-		name, port = n, p
-		of.Host = join(n, p)
-	}
-	if said := last(r, "X-Forwarded-Port"); isPort(said) && said != port && name != "" {
-		usual := "80"
-		if of.TLS != nil {
-			usual = "443"
+	if slices.ContainsFunc(p.removed, func(name string) bool { return r.Header[name] != nil }) {
+		of.Header = maps.Clone(r.Header)
+		for _, name := range p.removed {
+			delete(of.Header, name)
 		}
-		if said == usual {
-			said = "" // as browsers write it
-		}
-		of.Host = join(name, said)
 	}
 	return of
+}
+
+// isHTTPS reports whether the visitor of a proxy has used TLS.
+func isHTTPS(r *http.Request) bool {
+	proto := strings.ToLower(last(r, "X-Forwarded-Proto"))
+	return proto == "https" || proto != "http" && r.TLS != nil
+}
+
+// forwardedHost returns the Host that X-Forwarded-Host and -Port give a request.
+func forwardedHost(r *http.Request) string {
+	name, port := split(r.Host)
+	if n, p := split(last(r, hostHeader)); isHost(n) && (p == "" || isPort(p)) {
+		name, port = n, p
+	}
+	if said := last(r, portHeader); isPort(said) && said != port && name != "" {
+		port = said
+		if https := isHTTPS(r); https && said == "443" || !https && said == "80" {
+			port = "" // as browsers write it
+		}
+	}
+	return join(name, port)
 }
 
 // last returns the last element of a list header, which the trusted proxy has added. Earlier

@@ -2,9 +2,11 @@ package web
 
 import (
 	"fmt"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"strings"
 	"testing"
 )
 
@@ -99,7 +101,7 @@ func TestProxies(t *testing.T) {
 			scheme = "https"
 		}
 		got = fmt.Sprintf("%s %s://%s", r.RemoteAddr, scheme, r.Host)
-	}), trusted)
+	}), Trust{Proxies: trusted, Host: true}, nil)
 
 	for _, tc := range proxyCases {
 		r := httptest.NewRequest(http.MethodGet, "/", nil)
@@ -113,6 +115,33 @@ func TestProxies(t *testing.T) {
 		}
 		if r.RemoteAddr != tc.from || r.Host != "node:8080" {
 			t.Errorf("the server's own request was changed: %+v", r)
+		}
+	}
+}
+
+func TestAProxyPassesNoHostOfAVisitor(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	var got *http.Request
+	h := NewProxies(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = r }),
+		Trust{Proxies: proxyOfPrefix.Proxies, HostHint: true}, slog.New(slog.NewTextHandler(&log, nil)))
+
+	for _, c := range []struct {
+		header, value string
+		hints         int
+	}{
+		{xHost, "shop.example", 0}, {xPort, "443", 0}, {"Forwarded", "host=other.example", 0},
+		{xHost, "other.example", 1}, {xPort, "81", 1},
+	} {
+		r := httptest.NewRequest(http.MethodGet, "/", nil)
+		r.RemoteAddr, r.Host = "10.1.2.3:5", "shop.example"
+		r.Header = http.Header{xFor: {"203.0.113.9"}, xProto: {"https"}, c.header: {c.value}}
+		h.ServeHTTP(nil, r)
+		if got.Host != "shop.example" || got.RemoteAddr != "203.0.113.9:" || got.TLS == nil || len(got.Header) != 2 {
+			t.Errorf("%+v: %+v", c, got)
+		}
+		if strings.Count(log.String(), "forwarded_host = true") != c.hints {
+			t.Errorf("%+v: %s", c, &log)
 		}
 	}
 }

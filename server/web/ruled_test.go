@@ -237,7 +237,7 @@ func TestGuards(t *testing.T) {
 		"GET /api/a": "200", "DELETE /api/a": "403",
 	})
 
-	behind := NewProxies(h, []netip.Prefix{netip.MustParsePrefix("10.0.0.1/32")})
+	behind := NewProxies(h, Trust{Proxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.1/32")}, Host: true}, nil)
 	for client, want := range map[string]string{"10.9.9.9": "200", "10.9.9.9, 192.0.2.9": "403"} {
 		if got := answerTo(behind, "GET /office/\nFrom: 10.0.0.1:1\nX-Forwarded-For: "+client); got[:3] != want {
 			t.Errorf("%s behind a proxy: %s", client, got)
@@ -289,7 +289,7 @@ func TestHeadersOfRules(t *testing.T) {
 		"GET /embed/a":                         "!X-Frame-Options",
 		"GET /same":                            "X-Frame-Options: SAMEORIGIN",
 		"GET /build/sw.js":                     cached + "no-cache\n",
-		"GET /build/a.4f3a9c1e.js":                      cached + forever,
+		"GET /build/a.4f3a9c1e.js":             cached + forever,
 		"GET /docs/":                           cached + "no-cache\n",
 		"GET /a.css":                           cached + "public, max-age=60",
 		"GET /a.css\nIf-None-Match: *":         "304 " + cached + "public",
@@ -301,7 +301,7 @@ func TestHeadersOfRules(t *testing.T) {
 		"GET /api/b":     "!Last",
 
 		"GET /api/a\nWant: Vary: Cookie\n" + annsLogin: "Vary: Cookie\nVary: Origin\n",
-		"GET /build/in/a.4f3a9c1e.js\n" + annsLogin:             cached + "private, max-age=31536000, immutable\n",
+		"GET /build/in/a.4f3a9c1e.js\n" + annsLogin:    cached + "private, max-age=31536000, immutable\n",
 		"GET /office/a.css":                            cached + "private, max-age=60\nContent-Length",
 		"GET /office/a.txt":                            cached + "private\n",
 
@@ -331,7 +331,7 @@ func TestNoRedirectLeadsToItsOwnURL(t *testing.T) {
 		"GET https://a.example/bare?a":         "Location: /bare\n",
 	})
 
-	behind := NewProxies(h, []netip.Prefix{netip.MustParsePrefix("10.0.0.1/32")})
+	behind := NewProxies(h, Trust{Proxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.1/32")}, Host: true}, nil)
 	for scheme, want := range map[string]string{"https": "200", "http": "301"} {
 		if got := answerTo(behind, "GET /x\nFrom: 10.0.0.1:1\nX-Forwarded-Proto: "+scheme); got[:3] != want {
 			t.Errorf("%s behind a proxy: %s", scheme, got)

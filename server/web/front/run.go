@@ -130,13 +130,11 @@ func (c *control) serve(life context.Context, ln net.Listener, cert certificate.
 
 	handler, end := c.logged(pages.store.paced(c.hub.before(c.site.handler())), c.site.spec.AccessLog)
 	defer end()
-	if trusted := c.site.spec.TrustedProxies; len(trusted) > 0 {
-		handler = web.NewProxies(handler, trusted)
-		if c.site.spec.ForwardedPrefix {
-			handler = web.NewPrefixes(handler, trusted)
-		} else if c.site.spec.PrefixHint {
-			handler = web.NewPrefixHint(handler, trusted, c.log)
-		}
+	if spec := c.site.spec; len(spec.TrustedProxies) > 0 {
+		handler = web.NewProxies(handler, web.Trust{
+			Proxies: spec.TrustedProxies, Host: spec.ForwardedHost, Prefix: spec.ForwardedPrefix,
+			HostHint: spec.HostHint, PrefixHint: spec.PrefixHint,
+		}, c.log)
 	}
 	if domains := c.site.spec.Domains; len(domains) > 0 {
 		handler = web.OnlyFor(domains, handler)
