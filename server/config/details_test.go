@@ -78,8 +78,8 @@ var details = map[string]string{
 	"[web] accel_redirect": "The longest prefix wins. The answer is 404, and the log says why, if the file is " +
 		"missing, if its path has .. or none of the prefixes, or if a symbolic link below the directory is " +
 		"absolute or leaves it. Of the page's answer only Content-Type, Content-Disposition, Cache-Control, " +
-		"Expires and Set-Cookie are kept. Without accel_redirect the header is passed on for a proxy, as " +
-		"X-Sendfile always is. X-Accel-Redirect holds the path of a URL, so encode % and ?.",
+		"Expires and Set-Cookie are kept. Without accel_redirect the header is passed on to a trusted proxy, as " +
+		"X-Sendfile always is. Other clients get 500. X-Accel-Redirect holds the path of a URL, so encode % and ?.",
 	"[web] root": "Files under root have ETag and Last-Modified, and conditional requests and ranges work. " +
 		"Unlike in nginx, a 304 has no Last-Modified, and a 206 has Accept-Ranges. As in nginx, the segments " +
 		"\".\" and \"..\" and doubled slashes are resolved, and a path above the root gets 400. So do a method in " +

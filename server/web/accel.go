@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,11 +13,15 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
 )
 
 // AccelRedirect is the header by which a script names a file to send instead of its own answer.
 const AccelRedirect = "X-Accel-Redirect"
+
+// sendfile is the like header of Apache's module. Only a proxy can follow it.
+const sendfile = "X-Sendfile"
 
 // keptHeaders are the headers of a script that are sent with its file, as by nginx.
 var keptHeaders = []string{"Content-Type", "Content-Disposition", "Cache-Control", "Expires", "Set-Cookie"}
@@ -26,17 +31,26 @@ type Accel struct {
 	dirs     map[string]string
 	prefixes []string // of dirs, the longest first
 	log      *slog.Logger
+	warned   atomic.Int64 // when a file that nobody can send was logged last
 }
 
-// NewAccel sends files from dirs, which has absolute paths by prefixes that begin and end with a slash. Without
-// dirs it returns nil.
+// NewAccel sends files from dirs, which has absolute paths by prefixes that begin and end with a slash.
 func NewAccel(dirs map[string]string, log *slog.Logger) *Accel {
-	if len(dirs) == 0 {
-		return nil
-	}
 	prefixes := slices.Sorted(maps.Keys(dirs))
 	slices.Reverse(prefixes) // a prefix sorts before all that begin with it
 	return &Accel{dirs: dirs, prefixes: prefixes, log: log}
+}
+
+// HasDirs reports whether there is a directory to send files from.
+func (a *Accel) HasDirs() bool { return len(a.dirs) > 0 }
+
+// Takes reports whether Send answers in place of a script. A file that pogod cannot send is left to a trusted proxy.
+func (a *Accel) Takes(r *http.Request, script http.Header) bool {
+	return a.canSend(script) || first(script[AccelRedirect])+first(script[sendfile]) != "" && !isProxied(r)
+}
+
+func (a *Accel) canSend(script http.Header) bool {
+	return a.HasDirs() && first(script[AccelRedirect]) != ""
 }
 
 // Offer sets the request headers from which Symfony's BinaryFileResponse learns the directories. They replace
@@ -62,9 +76,14 @@ func quoted(s string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(s) + `"`
 }
 
-// Send answers r with the file that the header of a script's answer names, or with 404 or 403. The script's
+// Send answers r with the file that the header of a script's answer names, or with an error. The script's
 // status does not count.
 func (a *Accel) Send(w http.ResponseWriter, r *http.Request, script http.Header) {
+	if !a.canSend(script) {
+		a.fail(w, r, script)
+		return
+	}
+
 	target := script.Get(AccelRedirect)
 	f, fi, err := a.open(target)
 	if err != nil {
@@ -88,6 +107,17 @@ func (a *Accel) Send(w http.ResponseWriter, r *http.Request, script http.Header)
 		r.Method = http.MethodGet      // a form may be answered with a file
 	}
 	serveFile(w, withByteRanges(r), fi.Name(), f, fi, "")
+}
+
+// fail answers for a script whose file nobody would send. Its own answer would look like an empty file.
+func (a *Accel) fail(w http.ResponseWriter, r *http.Request, script http.Header) {
+	if isDue(&a.warned) {
+		a.log.Error("a download was answered with 500, because nobody sends its file: name the file in "+AccelRedirect+
+			" and its directory in [web] accel_redirect, or list the proxy that sends it in [web] trusted_proxies",
+			"path", r.URL.Path, "file", cmp.Or(script.Get(AccelRedirect), script.Get(sendfile)))
+	}
+	w.Header()["Set-Cookie"] = script["Set-Cookie"]
+	http.Error(w, "500 the file cannot be sent; the server's log says why", http.StatusInternalServerError)
 }
 
 // open opens the regular file that the path of a URL names. Links are followed only within its directory.

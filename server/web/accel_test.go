@@ -2,10 +2,12 @@ package web
 
 import (
 	"errors"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 )
@@ -85,5 +87,18 @@ func TestAccelOffer(t *testing.T) {
 	want := quoted(filepath.Dir(root)+"/storage/") + `=/b/,"/no where/"=/a/`
 	if len(h["X-Accel-Mapping"]) != 1 || h.Get("X-Accel-Mapping") != want || h.Get("X-Sendfile-Type") != AccelRedirect {
 		t.Error(h)
+	}
+}
+
+func TestAFileThatNobodySendsIsLoggedOnce(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	a := NewAccel(nil, slog.New(slog.NewTextHandler(&log, nil)))
+	for _, script := range []http.Header{{AccelRedirect: {"/in/7.pdf"}}, {sendfile: {"/srv/7.pdf"}}} {
+		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil)
+		a.Send(w, r, script)
+		if !a.Takes(r, script) || w.Code != 500 || strings.Count(log.String(), "[web] accel_redirect") != 1 {
+			t.Error(script, w.Code, &log)
+		}
 	}
 }

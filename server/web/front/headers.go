@@ -8,7 +8,7 @@ import (
 
 // forScript returns r with the headers that a script gets. It does not change r.
 func (p *Pages) forScript(r *http.Request) *http.Request {
-	same := p.accel == nil
+	same := !p.accel.HasDirs()
 	for name := range r.Header {
 		same = same && isPassed(name)
 	}
@@ -19,7 +19,7 @@ func (p *Pages) forScript(r *http.Request) *http.Request {
 	r = r.WithContext(r.Context()) // a copy
 	r.Header = maps.Clone(r.Header)
 	maps.DeleteFunc(r.Header, func(name string, _ []string) bool { return !isPassed(name) })
-	if p.accel != nil {
+	if p.accel.HasDirs() {
 		p.accel.Offer(r.Header)
 	}
 	return r

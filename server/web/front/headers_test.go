@@ -53,3 +53,14 @@ func TestAccelRedirect(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileThatNobodySendsIsAnError(t *testing.T) {
+	t.Parallel()
+	r := startFront(t, startFleet(t, 1), nil)
+	res, err := newClient(t, false).Get(r.url + "/hints?status=200")
+	noError(t, err)
+	_ = res.Body.Close()
+	if h := res.Header; res.StatusCode != 500 || len(h["Set-Cookie"]) != 2 || h.Get("X-Accel-Redirect")+h.Get("X-Sendfile") != "" {
+		t.Error(res.Status, h)
+	}
+}

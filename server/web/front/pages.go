@@ -32,7 +32,7 @@ type Pages struct {
 
 	finish       time.Duration // how long a script is wanted after it has answered a HEAD request
 	index        string        // the script that answers every path that names no other
-	accel        *web.Accel    // nil: X-Accel-Redirect is passed on
+	accel        *web.Accel    // sends the files that scripts name
 	visitorBytes int64         // as link.WebSpec.MaxVisitorBytes
 }
 
@@ -40,7 +40,9 @@ type Pages struct {
 // address, now or later. dir holds the files for what does not fit into memory. "" means the
 // system's directory. Close stops it.
 func NewPages(address, dir string, log *slog.Logger) *Pages {
-	return &Pages{log: log, pool: newPool(address, log), store: newStore(dir), finish: time.Minute}
+	return &Pages{
+		log: log, pool: newPool(address, log), store: newStore(dir), finish: time.Minute, accel: web.NewAccel(nil, log),
+	}
 }
 
 // Close lets the PHP processes go. No request may be in progress.
@@ -220,7 +222,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (red
 			}
 			continue
 		}
-		if p.accel != nil && head.Header.Get(web.AccelRedirect) != "" {
+		if p.accel.Takes(r, head.Header) {
 			if now == whole {
 				return head.Header, goesOn
 			}

@@ -73,10 +73,12 @@ func TestRequest(t *testing.T) {
 	}
 }
 
-// What a script says in its head reaches the client, also what only other servers obey.
+// What a script says in its head reaches the client, also what only other servers obey, if that is a proxy.
 func TestAnswerHead(t *testing.T) {
 	t.Parallel()
-	r := startFront(t, startFleet(t, 1), nil)
+	r := startFront(t, startFleet(t, 1), func(w *link.WebSpec) {
+		w.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	})
 	for name, two := range versions {
 		t.Run(name, func(t *testing.T) {
 			hinted := 0
