@@ -41,6 +41,8 @@ type WebSpec struct {
 	IndexHTML bool `json:"index_html,omitempty"`
 	// Scripts are the patterns of the scripts that may run beside Index; nil: all, and empty: none.
 	Scripts []string `json:"scripts"`
+	// OwnFiles are the absolute paths of files and directories that are never sent.
+	OwnFiles []string `json:"own_files,omitempty"`
 	// Rules is the list of [[web.rule]], in the form of package server/web/rules.
 	Rules json.RawMessage `json:"rules,omitempty"`
 	// Development says that built files may change under the same name.

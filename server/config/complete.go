@@ -26,6 +26,7 @@ func (d *decoder) complete() error {
 	ofMachine := cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
 		d.checkMemoryLimit())
 	ofSite := cmp.Or(d.checkDomains(), d.checkRules())
+	c.noteOwnFiles()
 	if d.options.draft { // the node's variables may give it other paths, addresses and sizes
 		return unlessOfVariable(ofSite)
 	}

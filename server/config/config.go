@@ -140,6 +140,9 @@ type Web struct {
 	ForwardedPrefix bool
 	PrefixChosen    bool // forwarded_prefix is set, to either value
 
+	// OwnFiles are the files that the configuration names, and the data directory. None is sent to a visitor.
+	OwnFiles []string
+
 	Rules []rules.Rule // [[web.rule]], in the order of the file
 	// RulesUnknown is set if Rules lacks a rule, because it has a variable that Options.Unset has let pass.
 	RulesUnknown error

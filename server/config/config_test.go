@@ -96,6 +96,7 @@ func TestWithoutFile(t *testing.T) {
 		},
 	}
 	want.project = dir
+	want.Web.OwnFiles = c.Web.OwnFiles // TestOwnFiles checks them
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
 	}
@@ -334,6 +335,7 @@ ini = { precision = 5 }
 		},
 	}
 	want.Files = c.Files // TestAReloadHasTheNewDigests checks them
+	want.Web.OwnFiles = c.Web.OwnFiles
 
 	want.project = "/srv/app"
 	// "größe.1" sorts behind "default" and before "imports".

@@ -102,7 +102,9 @@ func (c *Config) Over(running *Config) (next *Config, restart []string) {
 			}
 		}
 	}
-	return next, append(restart, next.Web.keepPorts(&running.Web)...)
+	restart = append(restart, next.Web.keepPorts(&running.Web)...)
+	next.noteOwnFiles()
+	return next, restart
 }
 
 // unfit is the error of a configuration whose values are each valid, but do not fit together, or whose

@@ -32,9 +32,12 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 		return nil, d.refuse(key, e.val, err)
 	}
 
+	path := d.pathAt(e.at, e.val.text)
+	d.cfg.Web.OwnFiles = append(d.cfg.Web.OwnFiles, path)
+
 	v := &value{kind: kindString, at: e.val.at, text: e.val.text, unset: errNotRead}
 	if !d.options.Unset || d.signsWith(name) { // otherwise the secret is not needed
-		text, err := readSecret(d.pathAt(e.at, e.val.text))
+		text, err := readSecret(path)
 		if err != nil {
 			return nil, d.refuse(key, e.val, err)
 		}

@@ -7,7 +7,7 @@ import "pogod/internal/link"
 func (w *Web) Spec() *link.WebSpec {
 	return &link.WebSpec{
 		Root: w.Root, Index: w.Index, Worker: w.Worker, IndexHTML: w.IndexHTML, Rules: w.RulesJSON(),
-		ForwardedHost: w.ForwardedHost, HostHint: !w.HostChosen,
+		ForwardedHost: w.ForwardedHost, HostHint: !w.HostChosen, OwnFiles: w.OwnFiles,
 		Scripts: append([]string{}, w.Scripts...), // nil would allow all
 	}
 }

@@ -28,6 +28,8 @@ var keptHeaders = []string{"Content-Type", "Content-Disposition", "Cache-Control
 
 // Accel sends the files that scripts name with AccelRedirect.
 type Accel struct {
+	OwnFiles []string // as in link.WebSpec; set it before the first request
+
 	dirs     map[string]string
 	prefixes []string // of dirs, the longest first
 	log      *slog.Logger
@@ -141,5 +143,11 @@ func (a *Accel) open(target string) (*os.File, fs.FileInfo, error) {
 	defer func() { _ = dir.Close() }()
 
 	// Without O_NONBLOCK, a named pipe would wait for its writer.
-	return onlyRegular(dir.OpenFile("./"+name[len(a.prefixes[i]):], os.O_RDONLY|syscall.O_NONBLOCK, 0))
+	name = "./" + name[len(a.prefixes[i]):]
+	f, fi, err := onlyRegular(dir.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0))
+	if err == nil && findOwn(a.OwnFiles, "").has(withoutLinks(filepath.Join(dir.Name(), name)), fi) {
+		_ = f.Close() // nothing was read
+		return nil, nil, errors.New("it is one of pogod's own files")
+	}
+	return f, fi, err
 }

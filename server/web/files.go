@@ -52,7 +52,7 @@ func isSource(name string) bool {
 func isNumber(ext string) bool { return len(ext) > 1 && strings.Trim(ext[1:], "0123456789") == "" }
 
 // shown reports whether name is a regular file, or a symlink to one. name itself must not be a
-// dotfile or a source. Symlinks may lead anywhere except to a dotfile or a source. For example,
+// dotfile or a source. Symlinks may lead anywhere except to those, or to one of pogod's own files. For example,
 // deployments keep Laravel's storage outside the release.
 func (h *Handler) shown(name string) bool { return h.shownInfo(name) != nil }
 
@@ -69,7 +69,7 @@ func (h *Handler) shownInfo(name string) fs.FileInfo {
 		}
 		fi, err = os.Lstat(full)
 	}
-	if err != nil || !fi.Mode().IsRegular() {
+	if err != nil || !fi.Mode().IsRegular() || h.isOwn(name, fi) {
 		return nil
 	}
 	return fi

@@ -32,6 +32,7 @@ type Handler struct {
 	Rules   *rules.Set // nil: none
 
 	storage storage
+	own     ownCache
 	root    string
 	index   string
 	worker  bool

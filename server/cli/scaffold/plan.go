@@ -247,9 +247,6 @@ root = ` + config.TOML(s.root) + "\n"
 		text += "listen = " + config.TOML(listen.Web) + taken
 	}
 
-	if s.root == "." {
-		s.rules = append(slices.Clip(s.rules), ownFiles)
-	}
 	for _, r := range s.rules {
 		text += ruleTable(r)
 	}

@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"pogod/server/config"
 	"pogod/server/web/rules"
 )
 
@@ -19,9 +18,6 @@ type recipe struct {
 }
 
 const forbidden = 403
-
-// ownFiles is the rule for a root that is the application's own folder.
-var ownFiles = rules.Rule{Name: "the configuration", Path: []string{"/" + config.DefaultFile}, Deny: forbidden}
 
 var recipes = []recipe{
 	{

@@ -141,7 +141,11 @@ func TestKnownApplicationsGetTheRecipeOfTheGuide(t *testing.T) {
 		// In the folder itself, the configuration is under the root.
 		dir = directory(t, emptyFiles(".", c.files))
 		prepare(t, dir)
-		c.paths["/pogod.toml"] = no
 		answers(t, dir, c.paths)
+		index := "/index.php"
+		if kind == DokuWiki {
+			index = "/doku.php?id=pogod.toml"
+		}
+		answers(t, dir, map[string]string{"/pogod.toml": index})
 	}
 }

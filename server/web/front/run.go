@@ -65,6 +65,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	pages := NewPages(spec.Web.Pages, spec.Web.Temp, log)
 	pages.store.keepWithin(spec.Web.BufferBytes)
 	pages.accel, pages.visitorBytes = web.NewAccel(spec.Web.AccelRedirect, log), spec.Web.MaxVisitorBytes
+	pages.accel.OwnFiles = spec.Web.OwnFiles
 	pages.finish = cmp.Or(time.Duration(spec.Web.FinishSeconds*float64(time.Second)), pages.finish)
 	pages.index = path.Clean("/" + spec.Web.Index)
 	c := newControl(node, log, newSite(spec.Web, set, pages))
