@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +19,7 @@ import (
 	"pogod/server/cli/view"
 	"pogod/server/config"
 	"pogod/server/config/backupdirs"
+	"pogod/server/web/audit"
 )
 
 func (p *program) config() *cobra.Command {
@@ -131,7 +133,8 @@ delimiters. A start and a reload refuse all that check refuses.`,
 		Example: `  pogod config check
   pogod config check /etc/pogod/pogod.toml
   POGOD_WEB_LISTEN=:80 pogod config check --app /srv/shop/current`,
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) error {
+			con.Warn(unlistedScripts(cmd.Context(), named(o, args))...)
 			c, err := p.check(named(o, args))
 			if c != nil {
 				con.Warn(warningsOf(c)...)
@@ -148,6 +151,20 @@ delimiters. A start and a reload refuse all that check refuses.`,
 
 	configFlags(cmd, &o)
 	return cmd
+}
+
+// unlistedScripts warns of the scripts that do not run. It needs none of the node's variables and secrets, which the
+// upgrade of a package does not have.
+func unlistedScripts(ctx context.Context, o config.Options) (lines []string) {
+	o.Included = true
+	c, err := local.LoadPart(o)
+	if err != nil { // the check reports it
+		return nil
+	}
+	for _, w := range audit.Unlisted(ctx, &c.Web) {
+		lines = append(lines, w.Text+"; "+w.Advice)
+	}
+	return lines
 }
 
 // origin names what a configuration was read from.

@@ -54,6 +54,16 @@ func tree(t *testing.T, dir string) string {
 }
 
 // This test is long because it has each broken file, and all that check says of it.
+func TestConfigCheckNamesScriptsWithoutTheVariablesOfTheNode(t *testing.T) {
+	t.Parallel()
+	dir := laid(t, map[string]string{"pogod.toml": "[web.env]\nA = '${POGOD_TEST_UNSET}'", "public/admin/a.php": ""})
+	got := unlistedScripts(t.Context(), config.Options{File: "pogod.toml", Dir: dir})
+	// The package's upgrade looks for this beginning.
+	if len(got) != 1 || !strings.HasPrefix(got[0], "[web] scripts is not set") || !strings.Contains(got[0], "/admin/a.php") {
+		t.Error(got)
+	}
+}
+
 func TestConfigCheck(t *testing.T) { // not parallel: it changes the working directory
 	dir := laid(t, map[string]string{
 		"pogod.toml": "[[worker]]\nscript = \"work.php\"\n[[pool]]\nprocesses = 0\n" +

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/tls"
 	"fmt"
-	"log/slog"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -173,7 +172,7 @@ func decide(c *config.Config, r *http.Request, user string) (d *rules.Decision, 
 	if err != nil {
 		return nil, err
 	}
-	site := pages.NewFor(spec, c.Web.Root, set, nil, slog.New(slog.DiscardHandler))
+	site := pages.NewFor(spec, c.Web.Root, set, nil, nil)
 	return pages.Explain(site, c.Web.HTTPS.Domains, r, user), nil
 }
 

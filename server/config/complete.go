@@ -53,6 +53,7 @@ func (d *decoder) completeWeb() error {
 		w.AccessLog = cmp.Or(w.AccessLog, AccessLog)
 	}
 	w.AccessLog = cmp.Or(w.AccessLog, AccessOff)
+	_, w.ScriptsChosen = d.sources[place{"[web]", 0, "scripts"}]
 	_, w.HostChosen = d.sources[place{"[web]", 0, "forwarded_host"}]
 	_, w.PrefixChosen = d.sources[place{"[web]", 0, "forwarded_prefix"}]
 

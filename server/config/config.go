@@ -120,6 +120,7 @@ type Web struct {
 	Root           string
 	Index          string   // relative to Root
 	Scripts        []string // patterns, relative to Root
+	ScriptsChosen  bool     // scripts is set
 	Worker         string   // "": classic mode, which runs Index for each request
 	Processes      int
 	MaxProcesses   int    // 0: not set; see Most

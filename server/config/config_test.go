@@ -78,7 +78,7 @@ func TestWithoutFile(t *testing.T) {
 			HTTPS:   HTTPS{Listen: ":443", Plain: ":80", Directory: letsEncrypt},
 			Listen:  "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
 			AccessLog: AccessOff, Timeout: 5 * time.Minute, FinishTimeout: 30 * time.Second, Env: map[string]string{},
-			Scripts:  []string{"/"},
+			Scripts:  []string{"*.php"},
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
 		},
 		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
@@ -275,7 +275,7 @@ ini = { precision = 5 }
 			TLS:            TLS{"/srv/app/tls/web.crt", "/etc/web.key"}, FinishTimeout: 30 * time.Second,
 			Timeout:  5 * time.Minute,
 			Env:      map[string]string{},
-			Scripts:  []string{"/"},
+			Scripts:  []string{"*.php"},
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
 		},
 		Queue: Queues{

@@ -69,8 +69,9 @@ var details = map[string]string{
 		"also left out if it has a Content-Length over HTTP/1.0, or while 256 others are being compressed, or " +
 		"64 for the same address. If a page shows both a secret and text from the request, its compressed size " +
 		"can reveal the secret (BREACH). Send Cache-Control: no-transform with it.",
-	"[web] scripts": "An entry that ends with a slash covers all scripts below that folder, and * stands for any " +
-		"part of one name. A path that names another script goes to the index script, as all do in worker mode. " +
+	"[web] scripts": "An entry that ends with a slash covers all scripts below that folder, and \"/\" covers all. " +
+		"A * stands for any part of one name. A path that names another script goes to the index script, " +
+		"as all do in worker mode. " +
 		"In a Laravel or Symfony application, no script runs through a link into storage/ or var/, whatever this " +
 		"list says.",
 	"[web] index_html": "It is served only for GET and HEAD, and / belongs to the index script or the worker if " +

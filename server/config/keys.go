@@ -85,7 +85,7 @@ func (w *Web) keys() []key {
 		row("root", text(&w.Root, "public", aPath).within("a directory in app"), NewPHP, "The document root."),
 		row("index", text(&w.Index, "index.php", must("a file in root", checkIndex)), NewPHP,
 			"The script that answers every path that is not a file."),
-		row("scripts", texts(&w.Scripts, []string{AllScripts}, `["index.php", "admin/"]`, checkScripts).
+		row("scripts", texts(&w.Scripts, []string{ScriptsOfRoot}, `["index.php", "admin/"]`, checkScripts).
 			within("scripts and folders under root"), NewPHP,
 			"The scripts that run when a path names them. The index script always runs."),
 		row("worker", text(&w.Worker, "", aPath).within("a PHP file in app"), NewPHP,

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// AllScripts is the entry of [web] scripts that lets every script run, and the default.
-const AllScripts = "/"
+// ScriptsOfRoot is the entry of [web] scripts for those directly in the root, and the default. Uploads lie in folders.
+const ScriptsOfRoot = "*.php"
 
 // checkScripts refuses the entries of [web] scripts that could name no script.
 func checkScripts(list []string) error {

@@ -7,13 +7,42 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Which scripts may run. Any other is treated like a path that names nothing.
 
 // mayRun reports whether a script other than the index is meant to run.
 func (h *Handler) mayRun(name string) bool {
-	return h.lists(name) && !h.storage.holds(name)
+	if !h.lists(name) {
+		h.logUnlisted(name)
+		return false
+	}
+	return !h.storage.holds(name)
+}
+
+// maxUnlisted is how many scripts one handler names in the log. Robots ask for many.
+const maxUnlisted = 20
+
+// unlisted are the scripts that have been named.
+type unlisted struct {
+	mu    sync.Mutex // guards names
+	names []string
+}
+
+// logUnlisted names a script that was asked for, once.
+func (h *Handler) logUnlisted(name string) {
+	h.unlisted.mu.Lock()
+	isNew := len(h.unlisted.names) < maxUnlisted && !slices.Contains(h.unlisted.names, name)
+	if isNew {
+		h.unlisted.names = append(h.unlisted.names, strings.Clone(name)) // it is a part of the request's path
+	}
+	h.unlisted.mu.Unlock()
+
+	if isNew {
+		h.log.Warn("a script was asked for that [web] scripts does not list, so it did not run: "+
+			"add it there if visitors need it, and it is no upload", "script", name)
+	}
 }
 
 // lists reports whether Handler.Scripts allows a script.

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"fmt"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
@@ -116,5 +118,28 @@ func TestAPatternOfFoldersLeavesOutTheRoot(t *testing.T) {
 	t.Parallel()
 	if names("*/", "/setup.php") || !names("*/", "/admin/a/setup.php") {
 		t.Error("*/ does not cover exactly the scripts in folders")
+	}
+}
+
+func TestTheLogNamesOnlySoManyScriptsThatDidNotRun(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	var scripts []string
+	for i := range maxUnlisted + 2 {
+		scripts = append(scripts, fmt.Sprintf("/up/%d.php", i))
+	}
+	h := New(lay(t, "index.php "+strings.Join(scripts, " ")), "index.php", echoRunner{},
+		slog.New(slog.NewTextHandler(&log, nil)))
+	h.Scripts = []string{"*.php"}
+
+	for _, path := range append([]string{"/up/0.php", "/up/missing.php"}, scripts...) {
+		if _, got := served(t, h, "GET", path); got != "/index.php|" {
+			t.Errorf("%s gives %q", path, got)
+		}
+	}
+	got := log.String()
+	if strings.Count(got, "[web] scripts") != maxUnlisted || strings.Count(got, "/up/0.php") != 1 ||
+		strings.Contains(got, "missing") {
+		t.Error(got)
 	}
 }

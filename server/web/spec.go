@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"log/slog"
@@ -21,8 +22,9 @@ func RulesOf(spec *link.WebSpec) (*rules.Set, error) {
 	return rules.New(list)
 }
 
-// NewFor makes the handler that a spec describes, for one of its roots and the result of RulesOf.
+// NewFor makes the handler that a spec describes, for one of its roots and the result of RulesOf. log may be nil.
 func NewFor(spec *link.WebSpec, root string, set *rules.Set, php Runner, log *slog.Logger) *Handler {
+	log = cmp.Or(log, slog.New(slog.DiscardHandler))
 	h := New(root, spec.Index, php, log)
 	if spec.Worker != "" {
 		h = NewWorker(root, spec.Index, php)

@@ -42,6 +42,7 @@ type Handler struct {
 	warned  atomic.Int64 // when its absence was logged last, in nanoseconds of Unix time
 
 	warnedOfUsers atomic.Int64 // likewise, for an htpasswd file that cannot be used
+	unlisted      unlisted
 }
 
 // missingEvery is how often it is logged that a file which requests need is missing.

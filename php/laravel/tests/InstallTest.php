@@ -36,17 +36,6 @@ final class InstallTest extends TestCase
         $this->assertSame($files, $this->project->run('cat .env .gitignore pogod.toml'));
     }
 
-    public function testAllowsOnlyTheFrontControllerAndNamesTheOtherScripts(): void
-    {
-        $this->project->run('mkdir -p public && touch public/index.php public/legacy.php');
-
-        $this->assertMatchesRegularExpression('~\[web\] scripts.* legacy\.php~s', $this->install());
-        $this->assertStringContainsString('scripts = ["index.php"]', $this->project->read('pogod.toml'));
-
-        $this->project->replace('pogod.toml', '["index.php"]', '["index.php", "leg*.php"]');
-        $this->assertStringNotContainsString('[web] scripts', $this->install('--pages'));
-    }
-
     public function testTellsHowToOpenTheDashboard(): void
     {
         $this->assertMatchesRegularExpression('~dashboard is at /pogod\..*operatePogod~s', $this->install());

@@ -35,14 +35,13 @@ func (p *Plan) convertHtaccess(s site) []converted {
 		Root: filepath.Join(p.Dir, s.source), Index: s.index, Scripts: s.scripts, Rules: slices.Clone(s.rules),
 	}}
 	if s.scripts == nil {
-		c.web.Scripts = []string{config.AllScripts}
+		c.web.Scripts = []string{config.ScriptsOfRoot}
 	}
 	c.tree = htaccess.Walk(context.Background(), c.web.Root)
 	c.tree.WithRoutes, c.tree.WithCapitals = true, true
 	c.refresh()
 	for _, f := range c.tree.Files {
-		top, _, _ := strings.Cut(f.Dir[1:], "/")
-		if s.source == s.root || top == "" || isAsset(top) {
+		if s.serves(f.Dir) {
 			c.convert(filepath.Join(s.source, f.Name()), f)
 		}
 	}

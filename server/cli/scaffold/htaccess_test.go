@@ -69,10 +69,13 @@ func TestHtaccessFilesBehindTheLinksOfANewRoot(t *testing.T) {
 	t.Parallel()
 	dir := directory(t, map[string]string{
 		"index.php": "", "images/a.php": "", "images/.htaccess": "php_flag engine off",
+		"css/a.php": "", "js/a.php": "", "js/.htaccess": "php_flag engine off",
 		"lib/.htaccess": "Deny from all",
 	})
 	prepare(t, dir)
-	answers(t, dir, map[string]string{"/images/a.php": "Forbidden", "/lib/a": "/index.php"})
+	answers(t, dir, map[string]string{
+		"/images/a.php": "/index.php", "/css/a.php": "/css/a.php", "/js/a.php": "Forbidden", "/lib/a": "/index.php",
+	})
 }
 
 func TestAConfigurationThatExistsGetsNoRules(t *testing.T) {

@@ -116,7 +116,9 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 	}
 
 	site := p.site()
-	if p.Kind == Symfony {
+	if p.Kind != Symfony {
+		site.scripts = p.scriptsOf(site)
+	} else if site.index != indexScript { // app_dev.php lies beside it
 		site.scripts = []string{site.index}
 	}
 	p.create(workerScript, j.script)

@@ -17,7 +17,7 @@ type site struct {
 	recipe
 }
 
-// plainSite returns a site in which every script may run.
+// plainSite returns a site without a recipe.
 func plainSite(root, source, index string) site {
 	return site{root: root, source: source, recipe: recipe{index: index}}
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -32,7 +31,7 @@ func initSymfony(t *testing.T, more map[string]string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(cfg.Web.Scripts, []string{"index.php"}) {
+	if cfg.Web.ScriptsChosen {
 		t.Error("the scripts that may run:", cfg.Web.Scripts)
 	}
 

@@ -42,6 +42,7 @@ func Pages(ctx context.Context, w *config.Web) Report {
 
 	tree := htaccess.Walk(ctx, w.Root)
 	r.Partial = tree.Partial
+	r.Scripts = append(r.Scripts, unlisted(w, tree)...)
 
 	finder := NewFinder(w, tree)
 	var leaks, others []Warning
@@ -124,7 +125,7 @@ func describe(name string, f *htaccess.File, g *htaccess.Guard, gap *Gap) Warnin
 // idleScripts warns of the entries of [web] scripts that name nothing.
 func idleScripts(w *config.Web) (all []Warning) {
 	// Other checks report a missing root, and beside a worker no script runs.
-	if _, err := os.Stat(w.Root); err != nil || w.Worker != "" {
+	if _, err := os.Stat(w.Root); err != nil || w.Worker != "" || !w.ScriptsChosen {
 		return nil
 	}
 

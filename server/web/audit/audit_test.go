@@ -99,6 +99,9 @@ func TestWhichRulesCoverAFile(t *testing.T) {
 		{unclear, deny + "path = '/other/'\n" + deny + "path = '*.txt'\n" + rule + "auth = 'users'", "cannot tell"},
 		{unclear, whole, ""},
 	} {
+		if !strings.HasPrefix(c.toml, "scripts") {
+			c.toml = "scripts = ['/']\n" + c.toml
+		}
 		got := audited(t, c.toml, map[string]string{
 			"public/data/.htaccess": c.htaccess, "public/data/note.txt": "", "public/data/tool.php": "",
 		})
@@ -169,6 +172,21 @@ func TestScriptsThatNameNothing(t *testing.T) {
 		got := audited(t, "scripts = ['"+entry+"']", files)
 		if (got == "") != (want == "") || !strings.Contains(got, want) {
 			t.Errorf("%s: %s", entry, got)
+		}
+	}
+}
+
+func TestScriptsThatDoNotRunByDefaultAreNamed(t *testing.T) {
+	t.Parallel()
+	const named = `and not "/admin/a.php", "/uploads/a.php"; list those that visitors need, but no folder for uploads: ` +
+		`scripts = ["*.php", "admin/*.php"]`
+	for toml, want := range map[string]string{
+		"": named, "scripts = ['*.php']": "", "worker = 'w.php'": "", "index = 'admin/a.php'": `and not "/uploads/a.php";`,
+		"[[web.rule]]\nauth = 'users'": named, "[[web.rule]]\npath = '/uploads/'\nphp = false": `not "/admin/a.php";`,
+	} {
+		got := audited(t, toml, map[string]string{"public/a.php": "", "public/admin/a.php": "", "public/uploads/a.php": ""})
+		if (got == "") != (want == "") || !strings.Contains(got, want) {
+			t.Errorf("%s: %s", toml, got)
 		}
 	}
 }

@@ -24,8 +24,9 @@ const (
 
 // Tree is what a walk has found under a root.
 type Tree struct {
-	Files   []*File // a folder's before those below it
-	Partial bool    // a limit or the context ended the walk early
+	Files   []*File  // a folder's before those below it
+	Scripts []string // the paths of the PHP files, those near the root first
+	Partial bool     // a limit or the context ended the walk early
 
 	// WithRoutes makes Samples invent paths also for a rewrite that looks like a route. Its files may be installed later.
 	WithRoutes bool
@@ -145,7 +146,7 @@ func (f *File) exceptedNames(dir string) (paths []string) {
 	return paths
 }
 
-// sort records the guarded files among the entries of a place, and returns its folders.
+// sort records the scripts and the guarded files among the entries of a place, and returns its folders.
 func (t *Tree) sort(p *place, full string, entries []fs.DirEntry) (folders []*place) {
 	guarded := slices.ContainsFunc(p.files, func(f *File) bool { return len(f.Guards) > 0 })
 	for _, e := range entries {
@@ -155,8 +156,13 @@ func (t *Tree) sort(p *place, full string, entries []fs.DirEntry) (folders []*pl
 		case path == rules.WellKnown+"/acme-challenge": // it is served whatever the rules say
 		case isFolder(full, e):
 			folders = append(folders, &place{dir: path + "/", above: p, files: p.files})
-		case guarded:
-			t.guarded = append(t.guarded, path)
+		default:
+			if strings.HasSuffix(path, ".php") {
+				t.Scripts = append(t.Scripts, path)
+			}
+			if guarded {
+				t.guarded = append(t.guarded, path)
+			}
 		}
 	}
 	return folders

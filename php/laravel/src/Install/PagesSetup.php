@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Install;
 
-use Illuminate\Support\Facades\File;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
 
@@ -32,22 +31,6 @@ final class PagesSetup
                 . 'there and set [web] trusted_proxies, or set [web] domains and stop nginx. '
                 . 'See `pogod help docs/web.md`.';
         }
-
-        $others = self::scriptsThatDoNotRun($plan->toml);
-        if ($others !== []) {
-            $plan->todo[] = 'Of public/, only what [web] scripts names runs. Add what visitors need of: '
-                . implode(', ', $others) . '.';
-        }
-    }
-
-    /** @return array<string> those at the top of public/; without the key scripts, all run */
-    private static function scriptsThatDoNotRun(string $toml): array
-    {
-        $allowed = (array) (Toml::of($toml)->get('[web]', 'scripts')[0] ?? '/');
-        $patterns = array_map(static fn (string $entry): string => ltrim($entry, '/') ?: '*', $allowed);
-        $scripts = array_map(basename(...), File::glob(public_path('*.php')) ?: []);
-
-        return array_filter($scripts, static fn (string $name): bool => !Str::is(['index.php', ...$patterns], $name));
     }
 
     private static function switchedOn(string $toml): string
