@@ -54,8 +54,7 @@ func tree(t *testing.T, dir string) string {
 }
 
 // This test is long because it has each broken file, and all that check says of it.
-func TestConfigCheckNamesScriptsWithoutTheVariablesOfTheNode(t *testing.T) {
-	t.Parallel()
+func TestConfigCheckNamesScriptsWithoutTheVariablesOfTheNode(t *testing.T) { // not parallel: it changes the working directory
 	dir := laid(t, map[string]string{"pogod.toml": "[web.env]\nA = '${POGOD_TEST_UNSET}'", "public/admin/a.php": ""})
 	got := unlistedScripts(t.Context(), config.Options{File: "pogod.toml", Dir: dir})
 	// The package's upgrade looks for this beginning.

@@ -14,13 +14,13 @@ import (
 
 func TestAStartNamesOnlySoManyHtaccessFiles(t *testing.T) {
 	t.Parallel()
-	w := &config.Web{Root: t.TempDir(), Index: "index.php", Scripts: []string{"admin.php"}}
+	w := &config.Web{Root: t.TempDir(), Index: "index.php", Scripts: []string{"admin.php"}, ScriptsChosen: true}
 	for i := range maxAuditLines + 2 {
 		dir := filepath.Join(w.Root, fmt.Sprint(i))
 		if err := os.Mkdir(dir, 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(dir, ".htaccess"), []byte("Deny from all"), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, ".htaccess"), []byte("Require user ann"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -28,7 +28,7 @@ func TestAStartNamesOnlySoManyHtaccessFiles(t *testing.T) {
 	var log strings.Builder
 	auditPages(t.Context(), w, slog.New(slog.NewTextHandler(&log, nil)))
 	got := log.String()
-	if strings.Count(got, ".htaccess:1 denies") != maxAuditLines || !strings.Contains(got, "warnings=2") ||
+	if strings.Count(got, ".htaccess:1 keeps") != maxAuditLines || !strings.Contains(got, "warnings=2") ||
 		!strings.Contains(got, "admin.php") {
 		t.Error(got)
 	}

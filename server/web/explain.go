@@ -24,12 +24,9 @@ func Explain(h *Handler, domains []string, r *http.Request, user string) *rules.
 		return &rules.Decision{Status: status, Err: errors.New(reason)}
 	}
 
-	d := &rules.Decision{Target: h.target(r.URL.Path, r.Method)}
-	if h.Rules != nil {
-		asked := requestOf(r)
-		asked.Login = func(users *rules.Users) error { return users.Has(user) }
-		d = h.Rules.Decide(asked, ruled{h})
-	}
+	asked := requestOf(r)
+	asked.Login = func(users *rules.Users) error { return users.Has(user) }
+	d := h.decide(asked)
 
 	switch t := d.Target; {
 	case d.Status != 0:

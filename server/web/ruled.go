@@ -12,7 +12,7 @@ import (
 	"pogod/server/web/rules"
 )
 
-// ruled answers the requests of a Handler that has rules. It is their rules.Site.
+// ruled answers the requests of a Handler by its rules. It is their rules.Site.
 type ruled struct{ *Handler }
 
 func requestOf(r *http.Request) *rules.Request {
@@ -50,7 +50,7 @@ func (h ruled) serve(w http.ResponseWriter, r *http.Request) {
 		return users.Verify(user, password, asked.Client)
 	}
 
-	d := h.Rules.Decide(asked, h)
+	d := h.decide(asked)
 	if d.ChangesHeaders() {
 		w = &edited{ResponseWriter: w, decision: d}
 	}
@@ -76,7 +76,7 @@ func (h ruled) answerByRule(w http.ResponseWriter, r *http.Request, d *rules.Dec
 		w.Header().Set("Retry-After", "1")
 	case http.StatusInternalServerError:
 		if isDue(&h.warnedOfUsers) {
-			h.log.Error("requests are answered with 500: the file of a rule's auth cannot be used", "error", d.Err)
+			h.log.Error("requests are answered with 500: a file that guards them cannot be used", "error", d.Err)
 		}
 	}
 

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/server/web/htaccess"
 	"pogod/server/web/rules"
 )
 
@@ -31,17 +32,18 @@ type Handler struct {
 	Scripts []string
 	Rules   *rules.Set // nil: none
 
-	storage storage
-	own     ownCache
-	root    string
-	index   string
-	worker  bool
-	php     Runner
-	log     *slog.Logger
-	seen    atomic.Bool  // the index script was found once, and is not checked again
-	warned  atomic.Int64 // when its absence was logged last, in nanoseconds of Unix time
+	htaccess *htaccess.Site
+	storage  storage
+	own      ownCache
+	root     string
+	index    string
+	worker   bool
+	php      Runner
+	log      *slog.Logger
+	seen     atomic.Bool  // the index script was found once, and is not checked again
+	warned   atomic.Int64 // when its absence was logged last, in nanoseconds of Unix time
 
-	warnedOfUsers atomic.Int64 // likewise, for an htpasswd file that cannot be used
+	warnedOfUsers atomic.Int64 // likewise, for an htpasswd or .htaccess file that cannot be used
 	unlisted      unlisted
 }
 
@@ -51,7 +53,10 @@ const missingEvery = time.Minute
 // New makes a handler for root, an absolute path. index is the script, relative to root, that
 // answers every path that is not a file.
 func New(root, index string, php Runner, log *slog.Logger) *Handler {
-	return &Handler{root: root, storage: findStorage(root), index: path.Clean("/" + index), php: php, log: log}
+	return &Handler{
+		root: root, htaccess: htaccess.NewSite(root), storage: findStorage(root), index: path.Clean("/" + index),
+		php: php, log: log,
+	}
 }
 
 // NewWorker makes a handler for worker mode: php answers every path that is not a file, as if it
@@ -72,11 +77,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	if h.Rules != nil {
-		ruled{h}.serve(w, r)
-		return
-	}
-	h.answer(w, r, h.target(r.URL.Path, r.Method))
+	ruled{h}.serve(w, r)
 }
 
 // target returns what answers for a path.

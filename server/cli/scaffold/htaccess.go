@@ -63,8 +63,7 @@ func (c *conversion) notes() (all []string) {
 	}
 
 	if len(c.made) > 0 {
-		all = append(all, "pogod does not follow .htaccess files, so "+config.DefaultFile+
-			" has rules for what they deny. Each is named after its line.")
+		all = append(all, config.DefaultFile+" has rules for what the .htaccess files deny. Each is named after its line.")
 	}
 	if len(stricter) > 0 {
 		all = append(all, "These rules refuse more than Apache does:\n  "+strings.Join(stricter, "\n  "))

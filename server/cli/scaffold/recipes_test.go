@@ -14,6 +14,7 @@ import (
 	"pogod/server/config"
 	"pogod/server/web"
 	"pogod/server/web/audit"
+	"pogod/server/web/htaccess"
 )
 
 // users is an htpasswd file.
@@ -48,10 +49,24 @@ func checked(t *testing.T, dir string) *config.Web {
 	return &c.Web
 }
 
-// answers checks what the configuration in dir does with paths: a status, or the file or script that answers.
+// answers checks what the configuration in dir does with paths: a status, or the file or script that answers. The
+// .htaccess files must neither be needed for that, nor close more.
 func answers(t *testing.T, dir string, want map[string]string) {
 	t.Helper()
 	w := checked(t, dir)
+	answersOf(t, w, want)
+	for _, f := range htaccess.Walk(t.Context(), w.Root).Files {
+		name := filepath.Join(w.Root, f.Name())
+		if err := os.Rename(name, name+".off"); err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = os.Rename(name+".off", name) }() // it has just worked the other way
+	}
+	answersOf(t, w, want)
+}
+
+func answersOf(t *testing.T, w *config.Web, want map[string]string) {
+	t.Helper()
 	spec := &link.WebSpec{Index: w.Index, Scripts: w.Scripts, Rules: w.RulesJSON()}
 	set, err := web.RulesOf(spec)
 	if err != nil {

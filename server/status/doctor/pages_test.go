@@ -15,13 +15,13 @@ func TestPages(t *testing.T) {
 	t.Parallel()
 	p := newPlace(t)
 	p.php = true
-	if err := os.WriteFile(filepath.Join(p.dir, "public/.htaccess"), []byte("Deny from all"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(p.dir, "public/.htaccess"), []byte("Require user ann"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 
 	p.add("[web]\nlisten = \"127.0.0.1:0\"\nscripts = [\"admin.php\"]\n")
 	got := p.examine()
-	if !strings.Contains(got, "warning: pages: DIR/public/.htaccess:1 denies access") ||
+	if !strings.Contains(got, "warning: pages: DIR/public/.htaccess:1 keeps") ||
 		!strings.Contains(got, `warning: pages: [web] scripts has "admin.php"`) {
 		t.Error(got)
 	}
@@ -50,7 +50,7 @@ func TestAnUnusableFileOfUsers(t *testing.T) {
 func TestAnUnknownRuleMayCloseAGap(t *testing.T) {
 	t.Parallel()
 	w := config.Web{Enabled: true, Root: t.TempDir(), Index: "index.php", RulesUnknown: errors.New("OFFICE is not set")}
-	if err := os.WriteFile(filepath.Join(w.Root, ".htaccess"), []byte("Deny from all"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(w.Root, ".htaccess"), []byte("Require user ann"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 

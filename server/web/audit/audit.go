@@ -1,6 +1,6 @@
-// Package audit compares [web] with the files under its root. It finds each .htaccess that denies what the rules leave
-// open, and each entry of [web] scripts that names nothing. Whether something is open is asked of the web server's
-// own code.
+// Package audit compares [web] with the files under its root. It finds each denial of an .htaccess that is not
+// understood and that the rules leave open, and where [web] scripts does not fit the scripts. Whether something is open
+// is asked of the web server's own code.
 package audit
 
 import (
@@ -9,7 +9,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"pogod/server/config"
@@ -22,7 +21,7 @@ type Warning struct{ Text, Advice string }
 
 // Report is the result of an audit.
 type Report struct {
-	Htaccess []Warning // those about a file that exists come first
+	Htaccess []Warning
 	Scripts  []Warning // also of rules that refuse the index script
 
 	Denying int  // how many .htaccess files have a guard
@@ -45,81 +44,50 @@ func Pages(ctx context.Context, w *config.Web) Report {
 	r.Scripts = append(r.Scripts, unlisted(w, tree)...)
 
 	finder := NewFinder(w, tree)
-	var leaks, others []Warning
 	for _, f := range tree.Files {
 		if len(f.Guards) > 0 {
 			r.Denying++
 		}
-		proven, possible := gapsOf(ctx, finder, w.Root, f)
-		leaks = append(leaks, proven...)
-		others = append(others, possible...)
+		r.Htaccess = append(r.Htaccess, gapsOf(ctx, finder, w.Root, f)...)
 	}
-	r.Htaccess = slices.Concat(leaks, others)
 	return r
 }
 
-// gapsOf warns of the guards of a file that have a gap. It is proven if the guard is understood and the path exists.
-func gapsOf(ctx context.Context, finder *Finder, root string, f *htaccess.File) (proven, possible []Warning) {
+// gapsOf warns of the guards of a file that the web server does not apply, and that have a gap.
+func gapsOf(ctx context.Context, finder *Finder, root string, f *htaccess.File) (all []Warning) {
 	name := filepath.Join(root, f.Name())
 	for _, g := range f.Guards {
-		if ctx.Err() != nil {
-			break
-		}
-		switch gap := finder.Gap(g); {
-		case gap == nil:
-		case gap.Exists && !g.Unclear:
-			proven = append(proven, describe(name, f, g, gap))
-		default:
-			possible = append(possible, describe(name, f, g, gap))
+		if g.Unclear && ctx.Err() == nil && finder.Gap(g) != nil {
+			all = append(all, describe(name, f, g))
 		}
 	}
 
-	if more := len(proven) + len(possible) - maxPerFile; more > 0 {
-		proven = proven[:min(len(proven), maxPerFile)]
-		possible = append(possible[:maxPerFile-len(proven)], Warning{
-			fmt.Sprintf("%s has more denials that no rule replaces: %d", name, more),
+	if more := len(all) - maxPerFile; more > 0 {
+		all = append(all[:maxPerFile], Warning{
+			fmt.Sprintf("%s has more denials that pogod does not apply: %d", name, more),
 			`see to those that are named, and "pogod doctor" names the next`,
 		})
 	}
-	return proven, possible
+	return all
 }
 
-// keys has what a rule needs in place of each kind of guard.
-var keys = map[htaccess.Kind]string{
-	htaccess.Deny: "deny = true", htaccess.NoPHP: "php = false", htaccess.Password: "auth", htaccess.Addresses: "allow",
-	htaccess.Replace: "rewrite, or deny = true", htaccess.Redirect: "redirect, or deny = true",
-}
-
-func describe(name string, f *htaccess.File, g *htaccess.Guard, gap *Gap) Warning {
-	where := "regex = " + config.TOML(Regex(g.Scope))
-	if patterns := Patterns(g.Scope); patterns != nil {
-		where = "path = " + config.TOML(patterns)
-	}
-
-	switch {
-	case f.Err != nil:
+func describe(name string, f *htaccess.File, g *htaccess.Guard) Warning {
+	if f.Err != nil {
 		return Warning{
 			fmt.Sprintf("%s has no effect in pogod, and it is not known what it denies: %v", name, f.Err),
 			"write a [[web.rule]] for what it denies, and then remove the file",
 		}
-	case g.Unclear && !g.Steers():
-		return Warning{
-			fmt.Sprintf("%s:%d refuses some requests, but .htaccess has no effect in pogod, "+
-				"which cannot tell whether a rule does the same", name, g.Line),
-			"do the same with a [[web.rule]] or in the application, and then remove those lines; " +
-				"they are about " + where,
-		}
 	}
 
-	advice := fmt.Sprintf("add a [[web.rule]] with %s and %s", where, keys[g.Kind])
-	if g.Methods != nil {
-		advice += ", for method = " + config.TOML(g.Methods)
+	where := "regex = " + config.TOML(Regex(g.Scope))
+	if patterns := Patterns(g.Scope); patterns != nil {
+		where = "path = " + config.TOML(patterns)
 	}
-	if len(g.Except) > 0 {
-		advice += ", and except for what the file opens again"
+	return Warning{
+		fmt.Sprintf("%s:%d keeps some requests out in a way that pogod does not understand, so it has no effect",
+			name, g.Line),
+		"do the same with a [[web.rule]] or in the application, and then remove those lines; they are about " + where,
 	}
-	text := fmt.Sprintf("%s:%d %s, but .htaccess has no effect in pogod, and %s", name, g.Line, g.Kind, gap)
-	return Warning{text, advice}
 }
 
 // idleScripts warns of the entries of [web] scripts that name nothing.

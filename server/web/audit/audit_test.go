@@ -8,12 +8,38 @@ import (
 	"testing"
 
 	"pogod/server/config"
+	"pogod/server/web/htaccess"
 )
 
 // audited writes an application, and returns its warnings, a line each. A text that begins with "-> " makes a link.
 func audited(t *testing.T, toml string, files map[string]string) (said string) {
 	t.Helper()
-	dir := t.TempDir()
+	dir, w := application(t, toml, files)
+	report := Pages(t.Context(), w)
+	for _, w := range append(report.Htaccess, report.Scripts...) {
+		said += w.Text + "; " + w.Advice + "\n"
+	}
+	return strings.ReplaceAll(said, dir+"/", "")
+}
+
+// gaps is like audited, but returns where the rules alone would leave a guard open.
+func gaps(t *testing.T, toml string, files map[string]string) (said string) {
+	t.Helper()
+	_, w := application(t, toml, files)
+	tree := htaccess.Walk(t.Context(), w.Root)
+	for _, f := range tree.Files {
+		for _, g := range f.Guards {
+			if gap := NewFinder(w, tree).Gap(g); gap != nil {
+				said += fmt.Sprintf("%s, but %s\n", g.Kind, gap)
+			}
+		}
+	}
+	return said
+}
+
+func application(t *testing.T, toml string, files map[string]string) (dir string, w *config.Web) {
+	t.Helper()
+	dir = t.TempDir()
 	files["public/index.php"], files[config.DefaultFile] = "", "[web]\n"+toml
 	for name, text := range files {
 		path := filepath.Join(dir, name)
@@ -33,11 +59,7 @@ func audited(t *testing.T, toml string, files map[string]string) (said string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	report := Pages(t.Context(), &c.Web)
-	for _, w := range append(report.Htaccess, report.Scripts...) {
-		said += w.Text + "; " + w.Advice + "\n"
-	}
-	return strings.ReplaceAll(said, dir+"/", "")
+	return dir, &c.Web
 }
 
 func TestWhichRulesCoverAFile(t *testing.T) {
@@ -54,8 +76,7 @@ func TestWhichRulesCoverAFile(t *testing.T) {
 		runs    = `"/data/tool.php" runs`
 	)
 	for _, c := range []struct{ htaccess, toml, want string }{
-		{denied, "", `public/data/.htaccess:1 denies access, but .htaccess has no effect in pogod, and ` + served +
-			`; add a [[web.rule]] with path = ["/data/**"] and deny = true`},
+		{denied, "", served},
 		{denied, whole, ""},
 		{denied, rule + "deny = 404\nregex = '^/data/'", ""},
 		{denied, deny + "path = '*.txt'", runs},
@@ -95,14 +116,14 @@ func TestWhichRulesCoverAFile(t *testing.T) {
 		{"RewriteRule ^note / [R]", rule + "path = '/data/**'\nredirect = '/'", ""},
 		{"RewriteRule ^gone / [R]", "", ""},
 
-		{unclear, "", "cannot tell"},
-		{unclear, deny + "path = '/other/'\n" + deny + "path = '*.txt'\n" + rule + "auth = 'users'", "cannot tell"},
+		{unclear, "", served},
+		{unclear, deny + "path = '/other/'\n" + deny + "path = '*.txt'\n" + rule + "auth = 'users'", runs},
 		{unclear, whole, ""},
 	} {
 		if !strings.HasPrefix(c.toml, "scripts") {
 			c.toml = "scripts = ['/']\n" + c.toml
 		}
-		got := audited(t, c.toml, map[string]string{
+		got := gaps(t, c.toml, map[string]string{
 			"public/data/.htaccess": c.htaccess, "public/data/note.txt": "", "public/data/tool.php": "",
 		})
 		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
@@ -114,10 +135,10 @@ func TestWhichRulesCoverAFile(t *testing.T) {
 func TestARuleCoversAFolderUnderItsOtherNames(t *testing.T) {
 	t.Parallel()
 	files := map[string]string{"public/data/.htaccess": "Deny from all", "public/data/a": "", "public/old": "-> data"}
-	if got := audited(t, "", files); strings.Count(got, "\n") != 2 {
+	if got := gaps(t, "", files); strings.Count(got, "\n") != 2 {
 		t.Error(got)
 	}
-	if got := audited(t, "[[web.rule]]\npath = '/data/'\ndeny = true", files); got != "" {
+	if got := gaps(t, "[[web.rule]]\npath = '/data/'\ndeny = true", files); got != "" {
 		t.Error(got)
 	}
 }
@@ -125,7 +146,7 @@ func TestARuleCoversAFolderUnderItsOtherNames(t *testing.T) {
 func TestTokensOfACertificateAuthorityAreNoGap(t *testing.T) {
 	t.Parallel()
 	files := map[string]string{"public/.htaccess": "Deny from all", "public/.well-known/acme-challenge/abc": ""}
-	if got := audited(t, "[[web.rule]]\ndeny = true", files); got != "" {
+	if got := gaps(t, "[[web.rule]]\ndeny = true", files); got != "" {
 		t.Error(got)
 	}
 }
@@ -191,28 +212,19 @@ func TestScriptsThatDoNotRunByDefaultAreNamed(t *testing.T) {
 	}
 }
 
-func TestProvenLeaksAreNamedFirst(t *testing.T) {
+func TestOnlyDenialsThatAreNotAppliedAreNamed(t *testing.T) {
 	t.Parallel()
-	deny := func(expr string) string { return "<FilesMatch \"" + expr + "\">\nRequire all denied\n</FilesMatch>\n" }
-	text := deny(`_(?!public)`)
-	for i := range maxPerFile {
-		text += deny(fmt.Sprintf(`\.x%d$`, i))
+	text := "<Files *.sql>\nRequire all denied\n</Files>\n"
+	for i := range maxPerFile + 3 {
+		text += fmt.Sprintf("<Files *.x%d>\nRequire user ann\n</Files>\n", i)
 	}
-	got := strings.Split(audited(t, "", map[string]string{
-		"public/.htaccess": text + deny(`\.sql$`) + deny(`\.log$`), "public/dump.sql": "", "public/a.log": "",
-		"public/z/.htaccess": "Deny from all", "public/z/a": "",
+	got := strings.Split(audited(t, "[[web.rule]]\npath = '*.x0'\ndeny = true", map[string]string{
+		"public/.htaccess": text, "public/dump.sql": "",
 	}), "\n")
 
-	if len(got) != maxPerFile+3 {
-		t.Fatalf("%q", got)
-	}
-	for i, want := range map[int]string{
-		0: `"/dump.sql" is served`, 1: `"/a.log" is served`, 2: `"/z/a" is served`, 3: "cannot tell",
-		maxPerFile + 1: "no rule replaces: 3",
-	} {
-		if !strings.Contains(got[i], want) {
-			t.Errorf("line %d lacks %s: %s", i, want, got[i])
-		}
+	if len(got) != maxPerFile+2 || !strings.HasPrefix(got[0], "public/.htaccess:8 keeps some requests out") ||
+		!strings.Contains(got[0], "*.x1") || !strings.Contains(got[maxPerFile], "does not apply: 2") {
+		t.Errorf("%q", got)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"pogod/server/web/rules"
 )
 
-// Gap is a path that an .htaccess guards, and that pogod leaves open.
+// Gap is a path that an .htaccess guards, and that the rules leave open.
 type Gap struct {
 	Path   string
 	Runs   bool // it is a script

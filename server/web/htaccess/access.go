@@ -18,11 +18,14 @@ const (
 	byHandler        // whether PHP runs
 )
 
-var families = []family{byRequire, byOrder, byHandler}
+var families = [...]family{byRequire, byOrder, byHandler}
 
 // settle finds the guards of each family.
 func (s *section) settle() {
 	s.settled = map[family][]*Guard{}
+	if users := (&section{lines: s.lines}).last("authuserfile").arg(0); filepath.IsAbs(users) {
+		s.users = users
+	}
 	if required := slices.DeleteFunc(slices.Clone(s.lines), isNoRequire); len(required) > 0 {
 		s.settled[byRequire] = s.requireAny(required)
 	}

@@ -1,8 +1,8 @@
-// Package htaccess reads Apache's .htaccess files only as far as to notice what they deny. They have no effect in
-// pogod, and an application that relies on one would show its private files.
+// Package htaccess reads Apache's .htaccess files only as far as to know what they deny. An application that relies on
+// one would otherwise show its private files.
 //
-// It reads as Apache 2.4 with the usual modules would. A denial that it cannot put into a rule's terms is kept,
-// and marked as unclear.
+// It reads as Apache 2.4 with the usual modules would. A denial that it cannot put into a rule's terms is marked as
+// unclear, and is not applied.
 package htaccess
 
 import (
@@ -40,13 +40,26 @@ type Guard struct {
 	Filter bool
 
 	Target  string   // of Replace: the path that answers instead; of Redirect: the URL
-	Status  int      // of Redirect
+	Status  int      // of Redirect; of Deny if it is not 403
 	Users   string   // of Password: the absolute path of the htpasswd file
 	Realm   string   // of Password
 	Allowed []string // of Addresses: addresses and networks, such as "10.0.0.0/8"
 
 	openAbove []string // paths in its folder that the rule for a folder above may have as exceptions
+
+	source       source
+	limited      []string // Methods, also if they have GET
+	afterRewrite bool     // an earlier rewrite may take routes away from it
 }
+
+// source is the kind of directive that has made a guard.
+type source int
+
+const (
+	bySection source = iota // those of a family
+	byRewrite
+	byAlias // Redirect and RedirectMatch
+)
 
 // Has reports whether a path is guarded.
 func (g *Guard) Has(path string) bool {
@@ -63,7 +76,8 @@ type File struct {
 	Guards []*Guard
 	Others []Line // what does something else that pogod would not do by itself, such as a redirect
 
-	sections []*section
+	sections    []*section
+	ownRewrites bool // it has lines of mod_rewrite, and does not ask for those of the folders above
 }
 
 // Line names a directive.

@@ -33,6 +33,7 @@ func read(dir, text string, list lister) *File {
 		f.Guards = append(f.Guards, s.refusedURLs(dir, list)...)
 		f.Others = append(f.Others, s.others()...)
 	}
+	f.ownRewrites = top.hasOwnRewrites()
 	f.Guards = splitInvented(f.Guards)
 	f.Guards = slices.DeleteFunc(f.Guards, func(g *Guard) bool { return g.Scope.empty })
 	slices.SortStableFunc(f.Guards, func(a, b *Guard) int { return cmp.Compare(a.Line, b.Line) })

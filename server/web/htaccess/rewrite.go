@@ -1,6 +1,7 @@
 package htaccess
 
 import (
+	"net/http"
 	"path"
 	"regexp"
 	"slices"
@@ -35,6 +36,30 @@ func refuses(d *directive) bool {
 	return d.name == "rewriterule" && hasFlag(d, refusingFlag)
 }
 
+// statusOfRefusal returns 404 or 410 if a directive refuses with that, or else 0.
+func statusOfRefusal(d *directive) int {
+	said := flags(d)
+	if d.name != "rewriterule" {
+		said = []string{strings.ToLower(d.arg(0))}
+	}
+	for _, word := range said {
+		switch word[strings.IndexByte(word, '=')+1:] {
+		case "404":
+			return http.StatusNotFound
+		case "410", "g", "gone":
+			return http.StatusGone
+		}
+	}
+	return 0
+}
+
+// hasOwnRewrites reports whether a section takes the place of the RewriteRules in the folders above.
+func (s *section) hasOwnRewrites() bool {
+	isRewrite := func(d *directive) bool { return strings.HasPrefix(d.name, "rewrite") }
+	inherits := strings.HasPrefix(strings.ToLower(s.last("rewriteoptions").arg(0)), "inherit")
+	return slices.ContainsFunc(s.lines, isRewrite) && !inherits
+}
+
 // redirects reports whether a RewriteRule sends the visitor elsewhere.
 func redirects(d *directive) bool {
 	return !refuses(d) && (hasFlag(d, redirectingFlag) || strings.Contains(d.arg(1), "://"))
@@ -57,7 +82,7 @@ func withCase(d *directive, expr string) string {
 // refusedURLs returns the guards of mod_rewrite and mod_alias.
 func (s *section) refusedURLs(dir string, list lister) (all []*Guard) {
 	r := rewriting{dir: dir, list: list}
-	off := s.last("rewriteengine").says("off")
+	off, rewrote := s.last("rewriteengine").says("off"), false
 	for _, d := range s.lines {
 		var guards []Guard
 		switch {
@@ -76,7 +101,13 @@ func (s *section) refusedURLs(dir string, list lister) (all []*Guard) {
 		}
 
 		for _, g := range guards {
-			g.Line = d.line
+			g.Line, g.source = d.line, byAlias
+			if d.name == "rewriterule" {
+				g.source, g.afterRewrite = byRewrite, rewrote
+			}
+			if refuses(d) {
+				g.Status = statusOfRefusal(d)
+			}
 			if s.byName || s.byPath { // it has two patterns
 				g.Unclear = true
 				if d.name == "rewriterule" && takesAll(d.arg(0)) && !g.Filter {
@@ -85,6 +116,7 @@ func (s *section) refusedURLs(dir string, list lister) (all []*Guard) {
 			}
 			all = append(all, s.guard(g))
 		}
+		rewrote = rewrote || d.name == "rewriterule" && d.arg(1) != "-" && !refuses(d) && !redirects(d)
 	}
 	return all
 }

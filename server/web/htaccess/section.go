@@ -19,6 +19,7 @@ type section struct {
 	lines   []*directive
 
 	settled map[family][]*Guard // by each family that it speaks of; no guard: it opens
+	users   string              // its own AuthUserFile, if that is absolute
 	waived  bool                // its Satisfy any lets some requests past its Require
 }
 
@@ -94,6 +95,7 @@ func (s *section) guard(g Guard) *Guard {
 	if g.Methods == nil {
 		g.Methods = s.methods
 	}
+	g.limited = g.Methods
 	if slices.Contains(g.Methods, "GET") { // whoever limits GET means to keep people out
 		g.Methods = nil
 	}

@@ -16,13 +16,15 @@ type Decision struct {
 	Status    int    // of the answer of a rule; 0: Target answers
 	Location  string // of a redirect
 	Challenge string // the WWW-Authenticate of status 401
-	Err       error  // the reason of status 400, 429 or 500
+	Err       error  // the reason of a status that no rule has chosen
 
 	Target    Target
 	Rewritten *url.URL // nil without a rewrite
 	Edits     []Edit
 	Private   bool // not everybody would get this answer
 	Steps     []Step
+
+	PassedAuth, PassedAllow bool // a rule with that key has admitted the visitor
 }
 
 // Step is something that a rule did.
@@ -55,8 +57,8 @@ var (
 	errClimbs   = errors.New(`the rewritten path has a ".."`)
 )
 
-// isChallenge reports whether a path is where an ACME client such as certbot puts its proof.
-var isChallenge = regexp.MustCompile(`^/\.well-known/acme-challenge/[\w-]+$`).MatchString
+// IsChallenge reports whether a path is where an ACME client such as certbot puts its proof.
+var IsChallenge = regexp.MustCompile(`^/\.well-known/acme-challenge/[\w-]+$`).MatchString
 
 // Decide says what happens to a request.
 func (s *Set) Decide(r *Request, site Site) *Decision {
@@ -64,9 +66,9 @@ func (s *Set) Decide(r *Request, site Site) *Decision {
 		return &Decision{Status: http.StatusBadRequest, Err: errFragment}
 	}
 
-	n := &names{asked: clean(r.URL.Path)}
+	n := &names{asked: Clean(r.URL.Path)}
 	d := &Decision{Target: site.Find(n.asked, r.Method)}
-	if d.Target.Kind == File && isChallenge(n.asked) && len(site.Links(n.asked, s.folders)) == 0 {
+	if d.Target.Kind == File && IsChallenge(n.asked) && len(site.Links(n.asked, s.folders)) == 0 {
 		return d
 	}
 
@@ -79,7 +81,7 @@ func (s *Set) Decide(r *Request, site Site) *Decision {
 		if climbs(d.Rewritten.Path) {
 			return &Decision{Status: http.StatusBadRequest, Err: errClimbs}
 		}
-		n.led = append(n.led, clean(d.Rewritten.Path))
+		n.led = append(n.led, Clean(d.Rewritten.Path))
 		d.Target = site.Find(d.Rewritten.Path, r.Method)
 	}
 	s.complete(n, r, d.Target, site)
@@ -179,6 +181,9 @@ func (d *Decision) guard(i int, c *compiled, r *Request, n *names) {
 	default:
 		d.Private = true
 		d.note(i, d.admit(c, r), name)
+		if d.Status == 0 {
+			d.PassedAuth, d.PassedAllow = d.PassedAuth || c.users != nil, d.PassedAllow || c.allowed != nil
+		}
 	}
 }
 

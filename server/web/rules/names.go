@@ -36,7 +36,7 @@ func (n *names) addScript(written string) {
 	n.routes = readings(n.asked, n.target)
 	if written != n.asked {
 		for _, route := range append(readings(rooted(written), n.target), written) {
-			n.routes = append(n.routes, rooted(route), clean(route))
+			n.routes = append(n.routes, rooted(route), Clean(route))
 		}
 	}
 	if len(n.led) > 0 {

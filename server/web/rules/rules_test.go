@@ -89,7 +89,7 @@ func TestSpellHasEachByteOfTheCleanPath(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			spelled, want := spell(u), clean(u.Path)
+			spelled, want := spell(u), Clean(u.Path)
 			if len(spelled) != len(want) {
 				t.Fatalf("%q for %q", spelled, want)
 			}

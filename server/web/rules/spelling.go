@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// clean returns a decoded path without ".", ".." and doubled slashes. It keeps the slash that marks a folder.
-func clean(p string) string {
+// Clean returns a decoded path without ".", ".." and doubled slashes. It keeps the slash that marks a folder.
+func Clean(p string) string {
 	if strings.HasPrefix(p, "/") && !strings.Contains(p, "//") && !strings.Contains(p, "/.") {
 		return p
 	}
@@ -20,7 +20,7 @@ func clean(p string) string {
 	return name
 }
 
-// spell returns how the client wrote each byte of clean(u.Path). A redirect passes that on, because %2F and / may mean
+// spell returns how the client wrote each byte of Clean(u.Path). A redirect passes that on, because %2F and / may mean
 // different things to the application.
 func spell(u *url.URL) []string {
 	var parts [][]string // each begins with its slash
