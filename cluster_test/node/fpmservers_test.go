@@ -94,6 +94,7 @@ func startPogodPages(t *testing.T, app, mode, more string) pageServer {
 		ini = append(ini, fmt.Sprintf("%s = %q", setting[0], setting[1]))
 	}
 	keys := fmt.Sprintf("processes = 1\naccel_redirect = { \"/protected/\" = %q }\n", filepath.Join(app, "private"))
+	keys += "scripts = [\"/\"]\n" // as in nginx's file
 	if mode == workerMode {
 		keys += "worker = \"worker.php\"\n"
 	}

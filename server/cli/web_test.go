@@ -28,6 +28,8 @@ headers = { X-Wiki = "1", X-Powered-By = "" }
 path = "/admin/**"
 allow = "10.0.0.0/8"
 auth = "users"
+[web]
+scripts = ["/"]
 `,
 	})
 

@@ -145,3 +145,24 @@ func TestAProxyPassesNoHostOfAVisitor(t *testing.T) {
 		}
 	}
 }
+
+func TestAProxyThatIsNotTrustedOpensNoGuard(t *testing.T) {
+	t.Parallel()
+	h := ruledSite(t, `web.rule = [{ allow = ["10.0.0.0/8", "198.51.100.0/24"] }]`, "public/index.php")
+	for _, c := range []struct {
+		peer, hops string
+		want       int
+	}{
+		{"10.0.0.1", "", 200}, {"10.0.0.1", "10.2.3.4", 200}, {"10.0.0.1", "198.51.100.7", 200},
+		{"10.0.0.1", "203.0.113.9", 403}, {"10.0.0.1", "10.2.3.4, 203.0.113.9, 10.0.0.2", 403},
+		{"127.0.0.1", "10.2.3.4", 403}, {"203.0.113.9", "10.2.3.4", 403},
+		{"198.51.100.7", "203.0.113.9", 200}, // a CDN that alone may reach the site
+	} {
+		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/", nil)
+		r.RemoteAddr = c.peer + ":5"
+		r.Header.Set(xFor, c.hops)
+		if h.ServeHTTP(w, r); w.Code != c.want {
+			t.Errorf("%+v: %d", c, w.Code)
+		}
+	}
+}

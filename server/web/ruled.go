@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"pogod/internal/forwarded"
 	"pogod/server/web/rules"
 )
 
@@ -25,8 +26,24 @@ func requestOf(r *http.Request) *rules.Request {
 	_, port := split(r.Host)
 	return &rules.Request{
 		Host: HostName(r), Scheme: scheme, Port: port, Prefix: (&url.URL{Path: Prefix(r)}).EscapedPath(),
-		Method: r.Method, URL: r.URL, Client: client,
+		Method: r.Method, URL: r.URL, Client: client, Claimed: claimed(r, client),
 	}
+}
+
+// nearby are the networks of this machine and of private ones.
+var nearby = forwarded.Proxies{
+	netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("10.0.0.0/8"), netip.MustParsePrefix("172.16.0.0/12"),
+	netip.MustParsePrefix("192.168.0.0/16"), netip.MustParsePrefix("::1/128"), netip.MustParsePrefix("fc00::/7"),
+}
+
+// claimed returns the visitor behind a nearby proxy that is missing in the trusted ones. A rule that allows the proxy's
+// network would otherwise admit everybody.
+func claimed(r *http.Request, client netip.Addr) netip.Addr {
+	hops := r.Header["X-Forwarded-For"]
+	if hops == nil || !nearby.Trust(client) {
+		return netip.Addr{}
+	}
+	return nearby.Client(hops, client)
 }
 
 // Find implements rules.Site.

@@ -189,8 +189,11 @@ func (d *Decision) guard(i int, c *compiled, r *Request, n *names) {
 
 // admit applies allow and auth. It sets the status if the visitor may not pass.
 func (d *Decision) admit(c *compiled, r *Request) Action {
-	client := r.Client.Unmap().WithZone("")
-	listed := slices.ContainsFunc(c.allowed, func(network netip.Prefix) bool { return network.Contains(client) })
+	allows := func(a netip.Addr) bool {
+		a = a.Unmap().WithZone("")
+		return slices.ContainsFunc(c.allowed, func(network netip.Prefix) bool { return network.Contains(a) })
+	}
+	listed := allows(r.Client) && (!r.Claimed.IsValid() || allows(r.Claimed))
 	either := c.Satisfy == SatisfyAny
 	switch {
 	case c.allowed != nil && !listed && !either:

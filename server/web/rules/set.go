@@ -60,6 +60,9 @@ type Request struct {
 	Method string
 	URL    *url.URL
 	Client netip.Addr
+	// Claimed is the visitor for whom Client says that it is a proxy, though nobody trusts it; or else invalid. It must be
+	// allowed too.
+	Claimed netip.Addr
 	// Login returns nil if the request comes from one of the users. It may return the errors of Users.Verify.
 	Login func(*Users) error
 }
