@@ -64,7 +64,10 @@ var responseCases = []pageCase{
 		name: "headers for nginx", php: "header('X-Accel-Buffering: no'); header('X-Accel-Expires: 0'); echo 'a';",
 		want: "UTF-8\n\na", differs: passedOn, ours: "X-Accel-Buffering: no\nX-Accel-Expires: 0",
 	},
-	{name: "X-Sendfile", php: "header('X-Sendfile: /a');", want: "X-Sendfile: /a"},
+	{
+		name: "X-Sendfile", php: "header('X-Sendfile: /a');", want: "X-Sendfile: /a",
+		differs: namedDirectories, ours: "500 by PHP",
+	},
 	{name: "header callback", php: "header_register_callback(fn () => header('X-A: 1')); echo 'a';", want: "X-A: 1"},
 	{name: "header after output", php: "echo 'a'; header('X-A: 1');", want: "X-A: 1"},
 	{

@@ -80,6 +80,11 @@ func TestDenialsOfHtaccessFiles(t *testing.T) {
 		"a script by its name": {d: "<Files *.php>\n" + denied, want: "/d/a.php/x=403 /d/=403 /d/a.txt=200"},
 		"other methods":        {d: "<LimitExcept POST>\n" + denied, want: "POST:/d/a.php=200 /d/a.php=403 ODD:/d/a.php=403"},
 		"no PHP":               {d: "php_flag engine off", want: "/d/a.php=403 /d/a.txt=200 /d/route=200"},
+		"a front controller": {
+			top: "RewriteCond %{REQUEST_FILENAME} -f\nRewriteRule ^ - [L]\nRewriteRule ^ d/a.php [L]\n" +
+				"<IfModule !mod_rewrite.c>\nRedirectMatch 307 ^/$ /index.php/",
+			toml: "web.rule = [{ path = '/d/a.php', deny = true }]", want: "/=200 /a.css=200 /route=200",
+		},
 		"not understood":       {d: "RewriteCond %{HTTP_COOKIE} !a\nRewriteRule .* - [F]", want: "/d/a.txt=200"},
 
 		"addresses":   {d: "Require ip 192.0.2", e: "Require ip 10.1", want: "/d/a.txt=200 /d/e/a.txt=403"},

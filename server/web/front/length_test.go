@@ -16,7 +16,7 @@ import (
 // what was announced.
 func TestMoreThanContentLength(t *testing.T) {
 	t.Parallel()
-	p := &Pages{log: discard(), store: newStore(t.TempDir())}
+	p := &Pages{log: discard(), store: newStore(t.TempDir()), accel: web.NewAccel(nil, discard())}
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		x := newExchange(p.store)
 		defer x.body.close()
@@ -37,7 +37,7 @@ func TestMoreThanContentLength(t *testing.T) {
 func TestAnswerEndsAtItsLength(t *testing.T) {
 	t.Parallel()
 	page := strings.Repeat("a line of the page\n", 10_000)
-	p := &Pages{log: discard(), store: newStore(t.TempDir())}
+	p := &Pages{log: discard(), store: newStore(t.TempDir()), accel: web.NewAccel(nil, discard())}
 	srv := httptest.NewServer(web.Compress(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		x := newExchange(p.store)
 		defer x.body.close()
