@@ -18,7 +18,7 @@ void pogo_attempt_end(void);               /* it has ended: no interrupt from he
 void pogo_attempt_ack(void);               /* its handler has acked it */
 void pogo_time_limit(int64_t seconds);     /* from now on; 0: none */
 void pogo_processor_limit(int64_t seconds); /* the same, but only this thread's processor time counts */
-/* That, and beside it a timeout in real time; 0: none. One that yields grows to those seconds, and goes if they are 0. */
+/* That, and a timeout in real time; 0: none. One that yields grows to those seconds, and goes if they are 0. */
 void pogo_page_limit(int64_t seconds, int64_t timeout_ms, bool yields);
 void pogo_lift_time_limit(void);           /* as a debugger does */
 void pogo_signals_listen(bool yes);        /* whether the script has a handler */
