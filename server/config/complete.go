@@ -55,6 +55,8 @@ func (d *decoder) completeWeb() error {
 	w.AccessLog = cmp.Or(w.AccessLog, AccessOff)
 	_, w.ScriptsChosen = d.sources[place{"[web]", 0, "scripts"}]
 	_, w.HostChosen = d.sources[place{"[web]", 0, "forwarded_host"}]
+	_, w.TimeoutChosen = d.sources[place{"[web]", 0, "timeout"}]
+	_, w.FinishChosen = d.sources[place{"[web]", 0, "finish_timeout"}]
 	_, w.PrefixChosen = d.sources[place{"[web]", 0, "forwarded_prefix"}]
 
 	w.Root = resolve(app, w.Root)

@@ -127,7 +127,9 @@ type Web struct {
 	AccessLog      string // AccessOff, AccessLog or a path
 	TrustedProxies []string
 	Timeout        time.Duration // of a page, in real time; 0: none
+	TimeoutChosen  bool          // timeout is set, to any value
 	FinishTimeout  time.Duration
+	FinishChosen   bool // finish_timeout is set, to any value
 	Env            map[string]string
 	TLS            TLS
 	HTTPS          HTTPS

@@ -108,7 +108,7 @@ var details = map[string]string{
 	"[web] processes": "If no process is free, requests wait. A complete request runs even if its client has " +
 		"disconnected. Up to 2,048 such requests may wait, and 512 from one address. Further ones are dropped.",
 	"[web] worker": "An uncaught exception answers 500, and the script continues. It also continues if the " +
-		"client disconnects. Work between two requests has its own max_execution_time. If that work is stuck in " +
+		"client disconnects. Work between two requests has its own timeout. If that work is stuck in " +
 		"C code a few seconds longer, the process ends without its shutdown functions. If a listener of " +
 		"Symfony's kernel.terminate throws, the listeners run again.",
 

@@ -99,10 +99,11 @@ func (w *Web) keys() []key {
 			"Write a line for each request, to the node's log or as JSON to a file."),
 		tlsRow(&w.TLS, NewPHP),
 		row("timeout", duration(&w.Timeout, 5*time.Minute, lasting(0, 24*time.Hour)), NewPHP,
-			"How long a page may run in real time. set_time_limit(0) lifts it for one page, and 0s for all."),
+			"How long a page may run in real time. set_time_limit(0) lifts it for one page, and 0s for all. "+
+				"Without this key, a longer max_execution_time wins, and so does one of 0."),
 		row("finish_timeout", duration(&w.FinishTimeout, 30*time.Second, lasting(time.Second, time.Hour)), NewPHP,
-			"How long a script may continue after fastcgi_finish_request(), or a worker script after its loop. "+
-				"A script that has answered HEAD is aborted after this time."),
+			"How long a worker script may continue after its loop. A script that has answered HEAD is aborted after "+
+				"this time. If you set it, it also limits a script after fastcgi_finish_request()."),
 		row("env", environment(&w.Env), NewPHP, "Variables added to $_SERVER and getenv() of pages."),
 		row("trusted_proxies", addresses(&w.TrustedProxies, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
 			within("addresses and networks, each once"), NewPHP,

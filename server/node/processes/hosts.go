@@ -72,7 +72,9 @@ func (p *Plan) pageSets(cfg *config.Config, host link.HostSpec) []hosts.Set {
 	web.Name, pages.Name = "web", "pages"
 	web.Web = p.frontSpec(cfg)
 	pages.Slow = cfg.PHP.SlowPage
-	pages.PageTime = link.PageTime{Timeout: cfg.Web.Timeout}
+	pages.PageTime = link.PageTime{
+		Timeout: cfg.Web.Timeout, Yields: !cfg.Web.TimeoutChosen, CoversFinish: !cfg.Web.FinishChosen,
+	}
 	pages.Pages = &link.PagesSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
 		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
