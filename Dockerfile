@@ -31,8 +31,11 @@ COPY --from=build /out/usr/local/ /usr/local/
 COPY packaging/container/pogod-health /usr/local/bin/
 
 # Only the command line loads pogo.so: the hosts have the extension built in.
+# Debian leaves old sessions to cron, which does not run here. So PHP deletes them itself.
 # Any user may create the data directory in the volume, so a container can run as the owner of a bind mount.
 RUN ln -s /usr/local/share/pogod/pogo.ini "$(php -r 'echo PHP_CONFIG_FILE_SCAN_DIR;')/30-pogo.ini" \
+ && echo 'session.gc_probability = 1' >"$(echo /etc/php/*/embed/conf.d)/30-sessions.ini" \
+ && chmod 1777 /var/lib/php/sessions \
  && groupadd --non-unique --gid 1000 pogod \
  && useradd --non-unique --uid 1000 --gid pogod --create-home pogod \
  && install -d -o pogod -g pogod /app \

@@ -85,7 +85,7 @@ func TestDenialsOfHtaccessFiles(t *testing.T) {
 				"<IfModule !mod_rewrite.c>\nRedirectMatch 307 ^/$ /index.php/",
 			toml: "web.rule = [{ path = '/d/a.php', deny = true }]", want: "/=200 /a.css=200 /route=200",
 		},
-		"not understood":       {d: "RewriteCond %{HTTP_COOKIE} !a\nRewriteRule .* - [F]", want: "/d/a.txt=200"},
+		"not understood": {d: "RewriteCond %{HTTP_COOKIE} !a\nRewriteRule .* - [F]", want: "/d/a.txt=200"},
 
 		"addresses":   {d: "Require ip 192.0.2", e: "Require ip 10.1", want: "/d/a.txt=200 /d/e/a.txt=403"},
 		"a password":  {d: login, want: "/d/a.txt=401 @/d/a.txt=200 @/d/a.php=200"},

@@ -74,6 +74,21 @@ final class InstallTomlTest extends TestCase
         $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
     }
 
+    public function testServesNothingThatACaddyfileCloses(): void
+    {
+        $this->project->write('Caddyfile', ":80 {\n root * public\n basic_auth\n php_server\n}");
+        $this->project->write('.env', '');
+        $refusal = fn (string $options) => $this->thrownBy(fn () => $this->install($options))->getMessage();
+
+        $this->assertStringContainsString('Caddyfile:3: basic_auth', $refusal(''));
+        $this->assertSame('', $this->project->read('pogod.toml'));
+        $this->install('--queue-only');
+        $this->assertStringContainsString('Caddyfile:3: basic_auth', $refusal('--pages'));
+
+        $this->project->write('pogod.toml', $this->project->read('pogod.toml') . "[[web.rule]]\ndeny = true\n");
+        $this->assertStringContainsString('Try the pages', $this->install('--pages'));
+    }
+
     public function testJobsStayWhereTheyAre(): void
     {
         $dataDirectory = function (string $options): string {

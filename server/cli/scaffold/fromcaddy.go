@@ -156,8 +156,7 @@ func (p *Plan) served() (pogo.Served, *Change) {
 
 	root, _ := filepath.Rel(p.Dir, c.Web.Root) // both are absolute
 	scripts, _ := fs.Glob(os.DirFS(c.Web.Root), "*.php")
-	deeper, _ := fs.Glob(os.DirFS(c.Web.Root), "*/*.php")
-	hasOthers := slices.ContainsFunc(append(scripts, deeper...), func(name string) bool { return name != c.Web.Index })
-	runsOthers := !slices.Equal(c.Web.Scripts, []string{c.Web.Index})
-	return pogo.Served{Root: root, OtherScripts: hasOthers && runsOthers}, &p.Changes[i]
+	hasOthers := slices.ContainsFunc(scripts, func(name string) bool { return name != c.Web.Index })
+	runsOthers := hasOthers && !slices.Equal(c.Web.Scripts, []string{c.Web.Index}) || len(c.Web.Scripts) > 1
+	return pogo.Served{Root: root, OtherScripts: runsOthers}, &p.Changes[i]
 }

@@ -2,6 +2,7 @@ package scaffold
 
 import (
 	"errors"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -41,10 +42,25 @@ func LookForPogo(dir, named string, listen Listen) (*Plan, error) {
 	}
 
 	p.Kind = Pogo
+	p.listScripts(c)
 	p.create(config.DefaultFile, firstLine+c.String()+backupSchedule)
 	p.Unconverted = p.keepClosed(slices.Delete(files, i, i+1), append(c.Open, unread...))
 	p.tellOf(c)
 	return p, nil
+}
+
+// listScripts lets the scripts in folders go on running, as they do under Caddy.
+func (p *Plan) listScripts(c *pogo.Conversion) {
+	web := c.Table("[web]")
+	cfg, err := p.draft(c.String())
+	if err != nil || !cfg.Web.Enabled || web.Has("scripts") || c.HasFoldersWithoutPHP { // Check reports an error
+		return
+	}
+
+	root, _ := filepath.Rel(p.Dir, cfg.Web.Root) // both are absolute
+	if scripts := p.scriptsOf(plainSite(root, root, cfg.Web.Index)); scripts != nil {
+		web.Set("scripts", config.TOML(scripts), "")
+	}
 }
 
 func (p *Plan) tellOf(c *pogo.Conversion) {

@@ -10,12 +10,8 @@ import (
 	"pogod/server/web/htaccess"
 )
 
-// scriptsIn returns the value of [web] scripts for a document root, or nil if the default will do. It notes the
-// folders whose scripts will not run.
-func (p *Plan) scriptsIn(root string) []string {
-	return p.scriptsOf(plainSite(root, root, indexScript))
-}
-
+// scriptsOf returns the value of [web] scripts for a site, or nil if the default will do. It notes the folders whose
+// scripts will not run.
 func (p *Plan) scriptsOf(s site) []string {
 	tree := htaccess.Walk(context.Background(), filepath.Join(p.Dir, s.source))
 	entries, leftOut := audit.ScriptEntries(slices.DeleteFunc(tree.Scripts, func(path string) bool { return !s.serves(path) }))

@@ -34,3 +34,23 @@ func TestInitWritesNoScriptsWhereTheDefaultWillDo(t *testing.T) {
 		}
 	}
 }
+
+func TestInitListsTheFoldersOfAnApplicationOfPogo(t *testing.T) {
+	t.Parallel()
+	for route, want := range map[string]string{
+		"":                                    `scripts = ["*.php", "admin/*.php"]`,
+		"handle /admin/* {\nfile_server\n}\n": "",
+	} {
+		files := emptyFiles("public", "index.php admin/index.php uploads/a.php")
+		files["Caddyfile"] = "{\npogo_queue\n}\n:8080 {\nroot * public\n" + route + "php_server\n}"
+		p, err := LookForPogo(directory(t, files), "", Listen{})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		text := p.Changes[len(p.Changes)-1].Text
+		if !strings.Contains(text, want) || want == "" && strings.Contains(text, "scripts") {
+			t.Errorf("%q gives:\n%s", route, text)
+		}
+	}
+}

@@ -51,12 +51,22 @@ final class Toml
         return $text;
     }
 
+    /**
+     * Runs a command of pogod to its end, or returns null if it cannot be started.
+     *
+     * @param list<string> $arguments
+     */
+    public static function ask(array $arguments, string $directory, string $input = ''): ?Process
+    {
+        $command = [(new ExecutableFinder())->find('pogod', 'pogod', [dirname(PHP_BINARY)]), ...$arguments];
+
+        return rescue(fn () => tap(new Process($command, $directory, input: $input))->run(), report: false);
+    }
+
     private function __construct(string $text)
     {
         // The checkout's own data directory may be too long for a socket.
-        $program = (new ExecutableFinder())->find('pogod', 'pogod', [dirname(PHP_BINARY)]);
-        $command = [$program, 'config', 'show', '--json', '--draft', '--data=/draft'];
-        $pogod = rescue(fn () => tap(new Process($command, base_path(), input: $text))->run(), report: false);
+        $pogod = self::ask(['config', 'show', '--json', '--draft', '--data=/draft'], base_path(), $text);
         $answer = json_decode((string) $pogod?->getOutput(), true);
 
         $this->refusal = $pogod?->getExitCode() === 1 ? Str::before($pogod->getErrorOutput(), "\n") : null;

@@ -36,6 +36,8 @@ type Conversion struct {
 
 	Differences []string // the directives that have no effect now, or another
 	Open        []string // those without which a site would be open, gone or wrong
+
+	HasFoldersWithoutPHP bool // Caddy runs no script at some paths
 }
 
 // Table returns the first table with that header. It adds an empty one if there is none.

@@ -73,7 +73,8 @@ func (c *converter) route(block []directive, root directive) {
 		switch name := d.Name(); {
 		case isRoute(d):
 			if hasMatcher(d) && !has(d, isPHP) && len(named(d.Block, "file_server")) > 0 {
-				c.differs(d, "PHP now runs at these paths too, unless you set [web] scripts")
+				c.differs(d, "only the scripts directly in the root run, until you add others to [web] scripts")
+				c.HasFoldersWithoutPHP = true
 			}
 			c.route(d.Block, root)
 		case isPHP(d):

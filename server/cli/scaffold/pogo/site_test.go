@@ -58,7 +58,7 @@ func TestSiteWithARouteForFiles(t *testing.T) {
 	t.Parallel()
 	gives(t, ":80 {\n handle_path /files/* {\n root storage\n file_server\n }\n php_server\n}",
 		"open: Caddyfile:2: handle_path: a node has one root")
-	gives(t, ":80 {\n handle /uploads/* {\n file_server\n }\n php_server\n}", "Caddyfile:2: handle: PHP now runs")
+	gives(t, ":80 {\n handle /uploads/* {\n file_server\n }\n php_server\n}", "Caddyfile:2: handle: only the scripts")
 }
 
 func TestSiteIsNotOpenedWiderThanCaddyHadIt(t *testing.T) {
