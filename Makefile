@@ -324,6 +324,7 @@ fixtures: build ## save data of a released commit, which every later one must op
 	POGOD_FIXTURES=$(RELEASE) $(GO) test ./cluster_test/faults -run '^TestMakeFixtures$$' -count=1 -v
 	$(GO) test ./cluster_test/faults -run '^TestFixturesOpen$$' -count=1
 	scripts/package-fixtures.sh $(RELEASE)
+	scripts/replays.sh $(RELEASE)
 
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
