@@ -130,8 +130,11 @@ func TestAProxyPassesNoHostOfAVisitor(t *testing.T) {
 		header, value string
 		hints         int
 	}{
-		{xHost, "shop.example", 0}, {xPort, "443", 0}, {"Forwarded", "host=other.example", 0},
-		{xHost, "other.example", 1}, {xPort, "81", 1},
+		{xHost, "shop.example", 0},
+		{xPort, "443", 0},
+		{"Forwarded", "host=other.example", 0},
+		{xHost, "other.example", 1},
+		{xPort, "81", 1},
 	} {
 		r := httptest.NewRequest(http.MethodGet, "/", nil)
 		r.RemoteAddr, r.Host = "10.1.2.3:5", "shop.example"
@@ -153,9 +156,13 @@ func TestAProxyThatIsNotTrustedOpensNoGuard(t *testing.T) {
 		peer, hops string
 		want       int
 	}{
-		{"10.0.0.1", "", 200}, {"10.0.0.1", "10.2.3.4", 200}, {"10.0.0.1", "198.51.100.7", 200},
-		{"10.0.0.1", "203.0.113.9", 403}, {"10.0.0.1", "10.2.3.4, 203.0.113.9, 10.0.0.2", 403},
-		{"127.0.0.1", "10.2.3.4", 403}, {"203.0.113.9", "10.2.3.4", 403},
+		{"10.0.0.1", "", 200},
+		{"10.0.0.1", "10.2.3.4", 200},
+		{"10.0.0.1", "198.51.100.7", 200},
+		{"10.0.0.1", "203.0.113.9", 403},
+		{"10.0.0.1", "10.2.3.4, 203.0.113.9, 10.0.0.2", 403},
+		{"127.0.0.1", "10.2.3.4", 403},
+		{"203.0.113.9", "10.2.3.4", 403},
 		{"198.51.100.7", "203.0.113.9", 200}, // a CDN that alone may reach the site
 	} {
 		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/", nil)
