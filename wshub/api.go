@@ -104,13 +104,13 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx, s *Posts) (answer, error) {
 		return nil, refused(fasthttp.StatusForbidden, "the application is disabled")
 	}
 
-	arriving := claim{of: h.bodies}
-	defer arriving.free()
-	body, err := a.body(ctx, &arriving)
+	s.body = claim{of: h.bodies}
+	defer s.body.free()
+	body, err := a.body(ctx, &s.body)
 	if err != nil {
 		return nil, err
 	}
-	s.App, s.claim.waited = a, arriving.waited
+	s.App, s.claim.waited = a, s.body.waited
 	return do(apiRequest{subject, ctx.QueryArgs(), body, s})
 }
 

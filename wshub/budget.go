@@ -70,9 +70,13 @@ func (c *claim) take(n, more int) error {
 	if c.bytes += int64(n); c.bytes <= uncounted {
 		return nil
 	}
+	return c.count(int64(more))
+}
 
+// count is take for a claim that is not small.
+func (c *claim) count(more int64) error {
 	need := c.bytes - c.counted
-	if err := c.await(need, int64(more)); err != nil {
+	if err := c.await(need, more); err != nil {
 		return err
 	}
 
@@ -91,7 +95,8 @@ func (c *claim) await(need, more int64) error {
 		return nil
 	}
 
-	defer c.noteWait(time.Now())
+	began := time.Now()
+	defer func() { c.waited += time.Since(began) }()
 	looks, late := time.Tick(lookEvery), time.After(patience-c.waited)
 	for {
 		if a.freed == nil {
@@ -121,8 +126,6 @@ func (c *claim) await(need, more int64) error {
 		}
 	}
 }
-
-func (c *claim) noteWait(since time.Time) { c.waited += time.Since(since) }
 
 // grant counts need more bytes of a claim, if it may have them now. The second half of the limit is for claims that
 // fit whole, so that large bodies that have only begun leave room for the others. The caller holds mu.

@@ -141,7 +141,8 @@ type Posts struct {
 	App     *LiveApp
 	Targets []Target // see Address
 
-	claim  claim
+	body   claim // of the request that they come from, if any
+	claim  claim // of all else
 	posts  []post
 	frames []byte
 	bare   int // for Address: the bytes of the present event's frame without its channel; 0: not measured
@@ -244,20 +245,23 @@ func (s *Posts) publish() error {
 		return err
 	}
 
-	for {
-		err := s.offer()
+	if err := s.offer(); err != nil {
+		return s.offerAgain(err)
+	}
+	return nil
+}
+
+// offerAgain follows an offer that has failed with err. It repeats the offer while there is a Shortage, and patience.
+func (s *Posts) offerAgain(err error) error {
+	for end := time.Now().Add(patience - s.claim.waited); time.Now().Before(end); err = s.offer() {
 		short, ok := errors.AsType[*Shortage](err)
 		if !ok {
-			return err
+			break
 		}
-
-		began := time.Now()
-		Await(patience-s.claim.waited, func() bool { return short.IsOver() || s.App.hub.Closed() })
-		if s.claim.noteWait(began); s.claim.waited >= patience {
-			return err
-		}
+		Await(time.Until(end), func() bool { return short.IsOver() || s.App.hub.Closed() })
 		s.frames, s.Targets = s.frames[:0], slices.Delete(s.Targets, 0, len(s.Targets))
 	}
+	return err
 }
 
 // offer gives the posts to the broker once.
