@@ -19,9 +19,10 @@ final class ReleasedTest extends ReleasedTestCase
             'batched', 'batched', 'after the batch',
             'unique', 'unique', 'killed', 'killed', 'reminder', 'reminder', // again, once their locks are free
         ],
-        '0.3' => ['cached: ["ff",8,true]'],
+        '0.3' => ['cached: ["ff",8,true]', 'deleted', 'unique in pogod', 'unique in pogod'],
         '0.4' => ['pushed row', 'unpushed row'],
         '0.5' => ['unique at commit', 'unique at rollBack', 'unique at kill'],
+        '0.7' => ['skipped: "stopped"'],
     ];
 
     protected function application(?string $sources): Directory
@@ -53,11 +54,14 @@ final class ReleasedTest extends ReleasedTestCase
         $this->has('0.5') && $this->pogod('php act.php standbys || true');
         $this->pogod('php act.php queue');
 
-        return ['handle', 'saved-at', 'storage/cache', 'storage/database.sqlite'];
+        return ['handles', 'saved-at', 'storage/cache', 'storage/database.sqlite'];
     }
 
     protected function finish(): void
     {
+        $this->awaitRest();
+        $this->has('0.3') && $this->assertStringContainsString('too late', $this->pogod('queue failed late'));
+
         $this->pogod('php act.php finish');
         $this->awaitRest();
         $this->pogod('php act.php unique-again');

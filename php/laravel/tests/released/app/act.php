@@ -31,7 +31,8 @@ switch ($argv[1]) {
             array_map(fn (string $plan) => dispatch(new Album($plan)), ['gathers', 'mourns', 'card', 'van']);
             $handle = Pogod::dispatch(new SecretAlbum('reports'));
         }
-        file_put_contents('handle', (string) ($handle ?? ''));
+        $skipped = Story::has('0.7') ? Pogod::dispatch(new Album('skipped')) : null;
+        file_put_contents('handles', serialize([$handle ?? null, $skipped]));
         break;
     case 'kill':
         dispatch(new UniqueParcel('killed'));
@@ -44,6 +45,11 @@ switch ($argv[1]) {
             ->chain([new Parcel('second link')]);
         dispatch(new UniqueParcel('unique'));
         dispatch(new Reminder('reminder'));
+        if (Story::has('0.3')) {
+            dispatch(new ClusterParcel('unique in pogod'));
+            dispatch(new Parcel('deleted'))->onQueue('late');
+            Artisan::call('queue:work --once --queue=late');
+        }
         Bus::batch([new Parcel('batched'), new Parcel('batched')])->then(new Parcel('after the batch'))->dispatch();
         file_put_contents('saved-at', time());
         break;
@@ -70,11 +76,14 @@ switch ($argv[1]) {
             (new SecretPurchase('waits'))->signal('late', ['late' => true]);
             Artisan::call('pogod:outbox --sweep');
         }
-        Story::has('0.6') && Story::noteValue('result', Pogod::job(file_get_contents('handle'))->result);
+        [$handle, $skipped] = unserialize(file_get_contents('handles'));
+        $handle && Story::noteValue('result', Pogod::job($handle)->result);
+        $skipped && Story::noteValue('skipped', Pogod::job($skipped)->state);
         break;
     case 'unique-again':
         dispatch(new UniqueParcel('unique'));
         dispatch(new UniqueParcel('killed'));
         dispatch(new Reminder('reminder'));
+        Story::has('0.3') && dispatch(new ClusterParcel('unique in pogod'));
         break;
 }

@@ -21,7 +21,7 @@ return function (array $context, array $argv): void {
             $send('retried', new TransportNamesStamp('patient'));
             $send('failed');
             if (Story::has('0.4')) {
-                $send('sleeps');
+                $container->get('bus')->dispatch(new Nap('sleeps'));
                 $send('fails');
                 $send('waits', new UniqueKeyStamp('waits'));
                 $outcomes->signals->toKey('async', 'waits', 'early', ['early' => true]);

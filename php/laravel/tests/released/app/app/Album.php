@@ -17,6 +17,11 @@ class Album implements ShouldQueue
     {
     }
 
+    public function middleware(): array
+    {
+        return [fn (self $job, callable $next) => $job->plan === 'skipped' || $next($job)];
+    }
+
     public function handle(): void
     {
         $child = fn (string $plan) => $plan === 'early' ? new SecretAlbum($plan) : new self($plan);

@@ -27,6 +27,7 @@ class Parcel implements ShouldQueue
         match (Story::isUpgraded() ? null : $this->name) {
             'released' => $this->release(Story::HOUR),
             'failed' => $this->fail('not yet'),
+            'deleted' => $this->delete() ?? $this->fail('too late'),
             'killed' => posix_kill(getmypid(), 9),
             default => Story::note($this->name === 'released' ? "attempt {$this->attempts()}" : $this->name),
         };

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace App;
 
-final class Errand
+class Errand
 {
     public function __construct(public string $plan, public string $bytes = '')
     {

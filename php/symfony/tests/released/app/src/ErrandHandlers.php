@@ -20,9 +20,9 @@ final class ErrandHandlers
 
     /** It is done when the other handler goes to sleep, and must not run again. */
     #[AsMessageHandler(priority: 1)]
-    public function prepare(Errand $errand): void
+    public function prepare(Nap $nap): void
     {
-        $errand->plan === 'sleeps' && Story::note('first handler');
+        Story::note('first handler');
     }
 
     #[AsMessageHandler]
