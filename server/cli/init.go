@@ -58,7 +58,7 @@ A denial that depends on a cookie, the host or certain users cannot be converted
 Headers, and filters on queries, user agents or referers, are left out. So are complex
 lookaheads and lookbehinds, and the rule may then refuse more than Apache does. pogod
 looks for .htaccess among at most 100,000 files and folders, and 5,000 in one folder. A
-starting node prints at most ten warnings about them, and "pogod doctor" shows more.
+node applies the denials that it understands, and "pogod doctor" names the others.
 
 If a Caddyfile has the options of Pogo's modules, init converts them into pogod.toml,
 with the site's root and worker, and lists the lines that it leaves out. {$NAME} becomes
