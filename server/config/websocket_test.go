@@ -13,7 +13,7 @@ func TestWebsocket(t *testing.T) {
 	if c := parsed(t, "[websocket]\n", nil); !reflect.DeepEqual(c.Websocket, Websocket{
 		Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
 		MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
-		MaxBatchEvents: 10, MaxEventChannels: 100,
+		MaxBatchEvents: 10_000, MaxEventChannels: 100_000,
 		MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
 		History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 	}) {

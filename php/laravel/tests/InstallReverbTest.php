@@ -29,13 +29,11 @@ final class InstallReverbTest extends TestCase
 
         // The node itself says that each value is the highest.
         $toml = $this->project->read('pogod.toml');
-        $keys = 'max_(?:members|client_events|http_event_bytes|batch_events|event_channels|visitor_\w+)';
-        $this->assertSame(8, preg_match_all("/($keys) = (\d+)$/m", $toml, $lines, PREG_SET_ORDER));
+        $keys = 'max_(?:members|client_events|http_event_bytes|visitor_\w+)';
+        $this->assertSame(6, preg_match_all("/($keys) = (\d+)$/m", $toml, $lines, PREG_SET_ORDER));
         foreach ($lines as [$line, $key, $value]) {
-            if (!str_contains($toml, ": $line")) { // a comment, for an older node
-                $this->project->write('pogod.toml', str_replace($line, "$key = " . ($value + 1), $toml));
-                $this->assertStringContainsString($key, $this->project->run('! pogod config check 2>&1'));
-            }
+            $this->project->write('pogod.toml', str_replace($line, "$key = " . ($value + 1), $toml));
+            $this->assertStringContainsString($key, $this->project->run('! pogod config check 2>&1'));
         }
     }
 

@@ -70,7 +70,7 @@ final class InstallTomlTest extends TestCase
         $this->install('--queue-only');
         $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
 
-        $this->reinstallForNodeThatRefuses('max_completed_bytes|slow_disks');
+        $this->reinstallForNodeThatRefuses('max_completed_bytes');
         $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
     }
 

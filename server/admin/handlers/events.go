@@ -68,6 +68,9 @@ func (h events) publish(c *call.Call, event wshub.Message) (api.Published, error
 
 	code := int(functions.PublishCode(err))
 	status, lasts := publishStatus[code]
+	if errors.Is(err, wshub.ErrTooWide) {
+		status, lasts = fasthttp.StatusRequestEntityTooLarge, true
+	}
 	p := call.NewProblem(cmp.Or(status, fasthttp.StatusServiceUnavailable), fmt.Sprintf("%s: %v", c.Subject, err))
 	if !lasts {
 		p.RetryAfter = 1

@@ -21,8 +21,11 @@ import (
 )
 
 const (
-	// hubWithin bounds a call of the hub's HTTP API, with its body, and the handing over of a socket.
+	// hubWithin bounds the beginning of a call of the hub's HTTP API, and the handing over of a socket.
 	hubWithin = 10 * time.Second
+	// callWithin bounds the rest of a call. It outlasts the hub's own limits for the body and for its waits, or an
+	// event could be published after its caller got an error.
+	callWithin = 40 * time.Second
 	// callAhead is how many bytes of a call's body are read before the hub is dialed. It exceeds
 	// the 4 KiB that the hub waits for before it checks the signature, plus the buffer in between.
 	callAhead = 16 << 10
@@ -158,6 +161,7 @@ func (h *hub) call(w http.ResponseWriter, r *http.Request) {
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(hubWithin))
 		body := bufio.NewReaderSize(r.Body, callAhead)
 		_, _ = body.Peek(callAhead) // the hub refuses a truncated body
+		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(callWithin))
 		ask.Body, ask.ContentLength = io.NopCloser(body), r.ContentLength
 	}
 
@@ -166,8 +170,9 @@ func (h *hub) call(w http.ResponseWriter, r *http.Request) {
 		hubUnavailable(w, "the WebSocket hub cannot be reached")
 		return
 	}
+	_ = node.SetDeadline(time.Now().Add(callWithin)) // it is open
 	said := make(chan []byte, 1)
-	go func() { // ended by the hub, or by hubWithin
+	go func() { // ended by the hub, or by callWithin
 		all, _ := io.ReadAll(node) // a truncated answer is noticed below
 		_ = node.Close()
 		said <- all

@@ -14,8 +14,6 @@ final class ReverbLimits
 {
     /** The highest values of the keys of [websocket] that Reverb has no limit for. */
     private const UNLIMITED = [
-        'max_batch_events' => 10_000,
-        'max_event_channels' => 100_000,
         'max_visitor_connections' => 10_000_000,
         'max_visitor_subscriptions' => 10_000_000,
         'max_visitor_bytes' => 1 << 40,
@@ -51,7 +49,7 @@ final class ReverbLimits
         $keys = array_diff_key($keys, $written);
 
         if ($keys) {
-            self::write($plan, Toml::forThisNode(implode("\n", Plan::pairs($keys))));
+            self::write($plan, implode("\n", Plan::pairs($keys)));
         }
         if ($written) {
             $plan->checks[] = 'These keys of [websocket] stay as they are, and may refuse what Reverb accepts: '

@@ -18,7 +18,6 @@ final class Toml
 {
     /** By release, the newest first: a file that no earlier one accepts, and how the lines that need it begin. */
     private const NEW_KEYS = [
-        '0.7' => ["[notices]\nslow_disks = true\n", 'max_batch_events|max_event_channels'],
         '0.6' => ["[queue]\nmax_completed_bytes = 1\n", 'retain_completed|max_completed'],
     ];
 

@@ -45,8 +45,6 @@ func (c *converter) websocket(d directive) {
 		c.HasHub = true
 		hub.Set("ping", `"54s"`, asInPogo)
 		hub.Set("max_http_event_bytes", "262144", asInPogo)
-		hub.Set("max_batch_events", "10_000", noLimit)
-		hub.Set("max_event_channels", "100_000", noLimit)
 		hub.Set("max_visitor_connections", "10_000_000", noLimit)
 		hub.Set("max_visitor_subscriptions", "10_000_000", noLimit)
 		hub.Set("max_visitor_bytes", "1_099_511_627_776", noLimit)
