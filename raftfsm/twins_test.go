@@ -26,7 +26,7 @@ import (
 
 // Of the fixed seeds, each round has one for each level, and one in which the level rises.
 const (
-	twinRounds      = 16
+	twinRounds      = 20
 	twinRoundsShort = 4
 )
 
