@@ -53,7 +53,7 @@ func (g *Group) Halt() {
 	go func() { _ = over.Error() }()
 }
 
-// UnlessFailed runs something that waits for raft, in a process that exits or is replaced next. Once the log has
+// UnlessFailed runs something that waits for raft, in a process that exits or is replaced next. Once the group has
 // failed, it returns that failure and waits no longer: raft's loop may have ended, and then answers no call.
 func (g *Group) UnlessFailed(wait func() error) error {
 	ended := make(chan error, 1)
@@ -64,6 +64,8 @@ func (g *Group) UnlessFailed(wait func() error) error {
 		return err
 	case <-g.log.Failed():
 		return g.log.Err()
+	case <-g.FSM.Failed():
+		return g.FSM.Err()
 	}
 }
 
@@ -71,7 +73,7 @@ func (g *Group) UnlessFailed(wait func() error) error {
 // sync the kernel marks pages clean that never reached the disk. Call it on a halted group, before the process is
 // replaced. It fails as long as the disk does.
 func (g *Group) Repair() error {
-	if !g.log.Pending.Idle() || !g.FSM.disk.Idle() { // the hanging write could race with ours
+	if !g.log.Pending.Idle() || !g.FSM.disk.Idle() || !g.snaps.writes.Idle() { // the hanging write could race with ours
 		return errHangs
 	}
 	for _, writes := range g.cfg.OtherWrites {

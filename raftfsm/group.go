@@ -88,8 +88,9 @@ type Group struct {
 	snaps   *snapshotStore
 	streams *streams
 	scrub   scrub
-	quit    chan struct{}
-	loops   sync.WaitGroup // snapshotLoop, scrubLoop and watchDisk
+	quit    chan struct{}  // closed when Close begins
+	loops   sync.WaitGroup // snapshotLoop and scrubLoop
+	closed  chan struct{}  // closed when Close has written its last
 
 	campaign      *election.Campaign // nil on a single node
 	tenure        *election.Tenure   // likewise
@@ -304,7 +305,7 @@ func (g *Group) Failed() <-chan struct{} {
 		select {
 		case <-g.FSM.Failed():
 		case <-g.log.Failed():
-		case <-g.quit:
+		case <-g.closed:
 			return
 		}
 		close(c)
@@ -342,8 +343,10 @@ func (g *Group) LogStats() (LogStats, error) {
 	return st, errors.Join(err, err2)
 }
 
-// Close stops raft, commits the data file and closes everything. Call it only once.
+// Close stops raft, commits the data file and closes everything. Call it only once. It may never return if the group
+// fails meanwhile, which Failed reports.
 func (g *Group) Close() error {
+	defer close(g.closed)
 	close(g.quit)
 	g.loops.Wait()
 	return errors.Join(g.Raft.Shutdown().Error(), g.closeFiles())
@@ -355,6 +358,9 @@ func (g *Group) closeFiles() error {
 		err = g.FSM.Close()
 	}
 	if g.log != nil {
+		if errors.Is(err, ErrDisk) {
+			g.log.Fail(err) // the log must not record a clean stop, or the next start would skip resync
+		}
 		err = errors.Join(err, g.log.Close())
 	}
 	if g.Proof != nil {

@@ -15,16 +15,18 @@ import (
 // disk.
 const diskLook = time.Second
 
-// watchDisk stops the node when its disk hangs.
+// watchDisk stops the node when its disk hangs, also during Close.
 func (g *Group) watchDisk() {
 	every := cmp.Or(g.cfg.diskLook, diskLook)
-	for clock.Sleep(g.cfg.Clock, every, g.quit) {
+	for clock.Sleep(g.cfg.Clock, every, g.closed) {
 		what := ""
 		switch {
 		case g.log.Pending.Hangs():
 			what = logDir
 		case g.FSM.disk.Hangs():
 			what = stateFile
+		case g.snaps.writes.Hangs():
+			what = snapshotFile
 		}
 		for name, writes := range g.cfg.OtherWrites {
 			if writes.Hangs() {

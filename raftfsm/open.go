@@ -18,7 +18,7 @@ import (
 // becomes a group of one. If the log is intact but the data file is not, Open waits for another node's file until ctx
 // ends. It fails with ErrFileDamaged, storage.ErrCorrupt, ErrLogLost or ErrLogDamaged, and the error says what to do.
 func Open(ctx context.Context, cfg Config) (*Group, error) {
-	g := &Group{cfg: cfg, quit: make(chan struct{}), streams: newStreams(cfg.Clock, cfg.Log)}
+	g := &Group{cfg: cfg, quit: make(chan struct{}), closed: make(chan struct{}), streams: newStreams(cfg.Clock, cfg.Log)}
 	err := g.open(ctx)
 	if err == nil {
 		err = g.resync()
@@ -42,7 +42,7 @@ func Open(ctx context.Context, cfg Config) (*Group, error) {
 
 	g.loops.Go(g.snapshotLoop) // ended by Close
 	g.loops.Go(g.scrubLoop)    // ended by Close
-	g.loops.Go(g.watchDisk)    // ended by Close
+	go g.watchDisk()           // ended by Close
 	return g, nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/datadir"
+	"pogod/raftfsm/disk"
 	"pogod/raftfsm/transport"
 	"pogod/raftfsm/wal"
 	"pogod/storage"
@@ -56,6 +57,8 @@ type snapshotStore struct {
 
 	mu  sync.Mutex // guards cur; held across the marker's fsync, only by raft's snapshot and main goroutines
 	cur *marker
+
+	writes disk.Pending // of the marker
 }
 
 func openSnapshotStore(dir string, s *streams) (*snapshotStore, error) {
@@ -232,7 +235,8 @@ func (s *snapshotStore) publish(m *marker) error {
 	if err != nil {
 		return err
 	}
-	if err := datadir.WriteFile(s.path(snapshotFile), append(b, '\n')); err != nil {
+	err = s.writes.Do(func() error { return datadir.WriteFile(s.path(snapshotFile), append(b, '\n')) })
+	if err != nil {
 		return fmt.Errorf("write the snapshot's marker: %w", err)
 	}
 	s.cur = m

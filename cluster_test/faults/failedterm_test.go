@@ -27,6 +27,9 @@ func TestALeaderStopsAlthoughItCannotStoreTheNextTerm(t *testing.T) {
 	}
 
 	disks[i].Strike(harness.DiskFault{Files: "wal-meta.db", Sync: syscall.ENOSPC, Delay: 500 * time.Millisecond})
-	c.Nodes[i].Stop()
-	c.Nodes[i].Logged(t, "write term or vote")
+	terminate(c.Nodes[i])
+	if err := c.Nodes[i].Ended(); err == nil {
+		t.Error("the node has exited with 0")
+	}
+	c.Nodes[i].Logged(t, "did not stop cleanly", "write term or vote")
 }

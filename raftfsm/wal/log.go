@@ -423,7 +423,7 @@ func (s *Log) Indexes() (first, last uint64, err error) {
 func (s *Log) Close() error {
 	var err error
 	if _, last, bad := s.Indexes(); s.checked && s.Err() == nil && bad == nil {
-		err = s.put(endKey, number(last))
+		err = s.Pending.Do(func() error { return DiskFailed(s.put(endKey, number(last))) })
 	}
 	return errors.Join(err, s.WAL.Close(), s.meta.Close())
 }

@@ -26,6 +26,8 @@ type departure struct {
 	force bool          // set before asked is closed
 	done  chan struct{} // closed when the node has left, or has failed to
 	err   error         // why it failed; set before done is closed
+
+	unmarked error // why the data directory does not say that the node has left; only the stop uses it
 }
 
 func newDeparture(log *slog.Logger) *departure {
@@ -100,7 +102,8 @@ func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir, otherwise str
 		return false
 	}
 
-	d.err = identity.MarkLeft(dir)
+	d.unmarked = identity.MarkLeft(dir)
+	d.err = d.unmarked
 	if d.err != nil {
 		d.log.Error("the node has left its cluster", "error", d.err)
 		return true
@@ -116,12 +119,10 @@ const stopWithin = 3 * time.Second
 func (d *departure) leaveUnasked(c *cluster.Cluster, dir *datadir.Dir) {
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)
 	defer cancel()
-	err := c.Membership.Remove(ctx, cluster.Removal{})
-	if err == nil {
-		err = identity.MarkLeft(dir)
-	}
-	if err != nil {
+	if err := c.Membership.Remove(ctx, cluster.Removal{}); err != nil {
 		d.log.Warn("this worker node has not left its cluster, which removes it after [cluster] worker_timeout",
 			"error", err)
+		return
 	}
+	d.unmarked = identity.MarkLeft(dir)
 }

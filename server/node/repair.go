@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"errors"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -21,14 +23,18 @@ func (n *node) restartToRepair(ctx context.Context) error {
 
 	limited, cancel := context.WithTimeout(context.Background(), n.current.Config().Node.ShutdownTimeout)
 	defer cancel()
-	n.stopWork(limited)
+	var left atomic.Bool
+	err := n.watchStop(limited, func(ctx context.Context) error {
+		n.stopWork(ctx)
+		const stays = "the node is still a member, and goes on with its repair; repeat the leave when that is over"
+		left.Store(n.departure.decide() && n.departure.carryOut(n.cluster, n.dir, stays))
+		return errors.Join(n.departure.unmarked, n.closeGroup(ctx))
+	})
 
-	const stays = "the node is still a member, and goes on with its repair; repeat the leave when that is over"
-	left := n.departure.decide() && n.departure.carryOut(n.cluster, n.dir, stays)
-	n.closeGroup(limited)
-	if left {
-		return nil
+	if left.Load() || ctx.Err() != nil {
+		return err
 	}
+	n.warnIf(err, "the node restarts all the same")
 	return n.reexec(ctx)
 }
 

@@ -39,7 +39,7 @@ func (n *node) restart(ctx context.Context) error {
 	n.group.Halt()
 	if errors.Is(n.group.Err(), raftfsm.ErrDisk) && !n.diskWait.await(ctx, n.group.Repair, n.supervisor, n.log) {
 		n.abandon()
-		return nil
+		return uncleanStop(n.group.Err())
 	}
 	n.abandon()
 	return n.reexec(ctx)
@@ -69,7 +69,7 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 		repair = n.group.Repair
 	}
 	if !n.diskWait.await(ctx, repair, n.supervisor, n.log) {
-		return nil
+		return why
 	}
 	return n.reexec(ctx)
 }
@@ -90,6 +90,15 @@ func (n *node) rejoin(ctx context.Context, why error) error {
 
 // abandon stops everything but the group, so that no PHP host is orphaned and open calls get their answers.
 func (n *node) abandon() {
+	ended := make(chan struct{})
+	go func() { // ended by itself, or with the process
+		n.interruptWork()
+		close(ended)
+	}()
+	n.awaitAbandoned(ended)
+}
+
+func (n *node) interruptWork() {
 	ctx, cancel := context.WithTimeout(context.Background(), abandonWithin)
 	defer cancel()
 	n.leaving.Store(true)

@@ -29,6 +29,7 @@ import (
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
+	"pogod/server/node/deadline"
 	"pogod/server/node/programs"
 	"pogod/server/node/reload"
 	"pogod/server/node/systemd"
@@ -90,6 +91,7 @@ type node struct {
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
 	background sync.WaitGroup     // goroutines that end with life
 	leaving    atomic.Bool
+	drained    chan struct{} // closed when a stop has ended all work
 	departure  *departure
 	outside    chan error     // holds why a disposable node is no member any more
 	hangups    chan os.Signal // SIGHUP; holds one
@@ -118,18 +120,24 @@ func newNode(
 		build: build, cfg: cfg, reread: reread, current: current, budget: budget, headroom: headroom,
 		started: time.Now(), log: log, logging: settings, supervisor: supervisor{&systemd.Notifier{}, log},
 		admin: &endpoint{cfg: cfg, budget: budget, log: log}, departure: newDeparture(log),
-		outside: make(chan error, 1), hangups: make(chan os.Signal, 1),
+		outside: make(chan error, 1), hangups: make(chan os.Signal, 1), drained: make(chan struct{}),
 	}
 }
 
 // Serve runs a node until ctx ends, or until it cannot continue. reread reads its configuration
-// again, and returns both results of config.Load or config.Check.
+// again, and returns both results of config.Load or config.Check. The process must exit afterwards.
 func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (*config.Config, error)) error {
 	log, logging := newLogger(os.Stderr, cfg.Node.LogLevel, cfg.Node.LogFormat)
 	n := newNode(build, cfg, reread, log, logging)
 	n.supervisor.Notifier = systemd.New()
 	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
 	defer signal.Stop(n.hangups)
+
+	// Both end with the process. The signal may find the node in a start or a restart that hangs.
+	context.AfterFunc(ctx, func() {
+		deadline.Exit(context.Background(), n.current.Config().Node.ShutdownTimeout+endWithin, log)
+	})
+	defer func() { go deadline.Exit(context.Background(), printedWithin, log) }()
 
 	if err := n.start(ctx); err != nil {
 		return n.startFailed(ctx, err)
@@ -183,8 +191,7 @@ func (n *node) awaitEnd(ctx context.Context) error {
 	if gone != nil {
 		n.saveEnd(gone)
 	}
-	n.shutDown()
-	return gone
+	return errors.Join(gone, n.shutDown())
 }
 
 // groupFailed restarts the node if that can help, and otherwise returns why it cannot continue.
@@ -210,12 +217,17 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 		n.saveEnd(err)
 		n.disposeDamaged(err)
 	}
+	var unclean error
 	if n.group == nil || n.group.Err() == nil {
-		n.stop(context.Background())
+		limited, cancel := context.WithTimeout(context.Background(), n.cfg.Node.ShutdownTimeout)
+		defer cancel()
+		unclean = n.watchStop(limited, n.stop)
+	} else {
+		unclean = uncleanStop(n.group.Err())
 	}
 
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
-		return nil // stopped while it waited for another node, or migrated
+		return unclean // stopped while it waited for another node, or migrated
 	}
 	if errors.Is(err, errOutside) {
 		n.log.Warn(rejoining, "reason", err)

@@ -28,22 +28,25 @@ const (
 const wokenBefore = 10 * time.Second
 
 // shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
-func (n *node) shutDown() {
+func (n *node) shutDown() error {
 	within := n.current.Config().Node.ShutdownTimeout
 	limited, cancel := context.WithTimeout(context.Background(), within)
 	defer cancel()
 	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM, syscall.SIGQUIT)
 	defer stop()
 
-	n.log.Info("shutting down: waiting for running jobs and requests", "within", within)
-	n.supervisor.sent(n.supervisor.Stopping("shutting down: waiting for running jobs and requests",
-		within+refusedFor+interruptedFor+waitFurther))
-	n.stop(leave)
+	return n.watchStop(leave, func(ctx context.Context) error {
+		n.log.Info("shutting down: waiting for running jobs and requests", "within", within)
+		n.supervisor.sent(n.supervisor.Stopping("shutting down: waiting for running jobs and requests",
+			within+refusedFor+interruptedFor+waitFurther))
+		return n.stop(ctx)
+	})
 }
 
 // stop shuts the node down in order. It accepts no new work, waits for running work until ctx ends, releases
-// the remaining jobs, and closes the parts from the top down. The node may be only half started.
-func (n *node) stop(ctx context.Context) {
+// the remaining jobs, and closes the parts from the top down. The node may be only half started. It returns what
+// could not be written. Run it through watchStop.
+func (n *node) stop(ctx context.Context) error {
 	n.stopWork(ctx)
 	if n.departure.decide() {
 		n.departure.carryOut(n.cluster, n.dir,
@@ -51,7 +54,7 @@ func (n *node) stop(ctx context.Context) {
 	} else if n.proposer != nil && n.isDisposable() {
 		n.departure.leaveUnasked(n.cluster, n.dir)
 	}
-	n.closeGroup(ctx)
+	return errors.Join(n.departure.unmarked, n.closeGroup(ctx))
 }
 
 // stopWork is the first half of stop: afterwards the node runs nothing, has no session, and does not lead.
@@ -62,6 +65,7 @@ func (n *node) stopWork(ctx context.Context) {
 	}
 	n.handOver()
 	n.drainWork(ctx)
+	close(n.drained)
 	n.awaitJudged(ctx)
 	n.endSession(ctx)
 
@@ -182,19 +186,22 @@ func (n *node) endSession(ctx context.Context) {
 }
 
 // closeGroup closes the admin endpoint, raft and what lies below it.
-func (n *node) closeGroup(ctx context.Context) {
+func (n *node) closeGroup(ctx context.Context) (err error) {
 	if n.leader != nil {
-		n.warnIf(n.group.UnlessFailed(func() error { n.leader.Close(); return nil }), "entries were left unanswered")
+		n.leader.Close()
 	}
 	answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
 	defer cancel()
 	n.warnIf(n.admin.close(answered), "the admin endpoint did not close")
 
 	if n.group != nil {
-		if err := n.group.UnlessFailed(n.group.Close); err != nil {
-			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
+		if err := n.group.Err(); err != nil {
+			return err // a write may still be under way, so the directory stays locked
 		}
-		n.history.Save()
+		if err := n.group.Close(); err != nil {
+			return err
+		}
+		err = n.history.Save()
 	}
 	if n.cluster != nil {
 		n.warnIf(n.cluster.Close(), "the cluster port did not close")
@@ -203,6 +210,7 @@ func (n *node) closeGroup(ctx context.Context) {
 	if n.dir != nil {
 		_ = n.dir.Close() // the lock ends with the process at the latest
 	}
+	return err
 }
 
 func (n *node) warnIf(err error, msg string) {

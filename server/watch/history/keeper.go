@@ -3,6 +3,7 @@ package history
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"log/slog"
 	"time"
 
@@ -20,7 +21,7 @@ const (
 )
 
 // Keeper samples a running node for its History, and saves that in the data directory. The history is no reason to stop
-// a node, so its errors are only logged.
+// a node, so Run only logs its errors.
 type Keeper struct {
 	History *History
 
@@ -59,7 +60,7 @@ func (k *Keeper) Run(life context.Context, from Source) {
 	go func() { // ended by life; it is apart, so that a slow disk makes no hole
 		defer close(saved)
 		for pause := saveAtMostEvery; wake.Wait(life, time.After(pause)); {
-			bySize := time.Duration(k.Save()/savedPerMinute) * time.Minute
+			bySize := time.Duration(k.saveOrWarn()/savedPerMinute) * time.Minute
 			pause = min(max(bySize, saveAtMostEvery), saveAtLeastEvery)
 		}
 	}()
@@ -83,14 +84,27 @@ func (k *Keeper) Run(life context.Context, from Source) {
 	}
 }
 
-// Save saves the history, and returns the size of its files. Do not call it while Run runs.
-func (k *Keeper) Save() (size int) {
+// Save saves the history for the last time. Do not call it while Run runs.
+func (k *Keeper) Save() error {
+	if _, err := k.save(); err != nil {
+		return fmt.Errorf("the history of jobs was not saved; no job is affected: %w", err)
+	}
+	return nil
+}
+
+// save returns the size of the files.
+func (k *Keeper) save() (size int, err error) {
 	ofJobs, jobsErr := k.History.Save(k.dir)
 	ofPages, pagesErr := k.History.Pages.Save(k.dir)
-	err := cmp.Or(jobsErr, pagesErr)
+	return ofJobs + ofPages, cmp.Or(jobsErr, pagesErr)
+}
+
+// saveOrWarn is save for a running node. It logs only the first of several failures.
+func (k *Keeper) saveOrWarn() (size int) {
+	size, err := k.save()
 	if err != nil && !k.unsaved {
 		k.log.Warn("the history of jobs was not saved; no job is affected", "error", err)
 	}
 	k.unsaved = err != nil
-	return ofJobs + ofPages
+	return size
 }

@@ -47,14 +47,14 @@ func TestSavesThatFailInARowAreLoggedOnce(t *testing.T) {
 		if err := os.Mkdir(dir.File(historyFile), 0o700); err != nil { // no file can replace it
 			t.Fatal(err)
 		}
-		k.Save()
-		k.Save()
+		k.saveOrWarn()
+		k.saveOrWarn()
 		if got := strings.Count(log.String(), "was not saved"); got != outage {
 			t.Fatalf("%d lines after %d outages", got, outage)
 		}
 
 		_ = os.Remove(dir.File(historyFile))
-		k.Save()
+		k.saveOrWarn()
 	}
 }
 
