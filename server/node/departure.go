@@ -44,17 +44,15 @@ func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Lea
 		return d.err
 	}
 
-	// Check first, so that no work is stopped for a removal that would be declined.
-	bounded, cancel := context.WithTimeout(ctx, departWithin)
-	defer cancel()
-	if err := c.Membership.Remove(bounded, cluster.Removal{Check: true, Force: force}); err != nil {
-		return err
-	}
-	// Hand over now, so that the new leader is known when the session must be ended.
-	if own.Leading() {
-		if _, err := c.Membership.Transfer(bounded, ""); err != nil {
+	prepared := make(chan error, 1)
+	go func() { prepared <- prepareToLeave(ctx, c, own, force) }() // ended by raft, or with the process
+	select {
+	case err := <-prepared:
+		if err != nil {
 			return err
 		}
+	case <-d.done: // perhaps the disk has failed, and raft answers no more
+		return d.err
 	}
 
 	d.once.Do(func() {
@@ -68,6 +66,18 @@ func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Lea
 	case <-ctx.Done():
 		return fmt.Errorf("the node is leaving, but has not finished yet: %w", ctx.Err())
 	}
+}
+
+// prepareToLeave finds out whether the removal would be declined, so that no work is stopped in vain. A leader also
+// hands over, so that the new one is known when the session must be ended.
+func prepareToLeave(ctx context.Context, c *cluster.Cluster, own *leader.Leader, force bool) error {
+	ctx, cancel := context.WithTimeout(ctx, departWithin)
+	defer cancel()
+	err := c.Membership.Remove(ctx, cluster.Removal{Check: true, Force: force})
+	if err == nil && own.Leading() {
+		_, err = c.Membership.Transfer(ctx, "")
+	}
+	return err
 }
 
 // decide reports whether the node was asked to leave. If not, it is too late from now on.
