@@ -21,6 +21,7 @@ var allStrikeKinds = append(slices.Concat(strikeKinds, grayKinds),
 	strikeKind{harness.FaultFlip, 2, 0, 3 * time.Second},
 	strikeKind{harness.FaultDisk, 3, time.Second, 8 * time.Second},
 	strikeKind{harness.FaultFull, 2, time.Second, 8 * time.Second},
+	strikeKind{harness.FaultExit, 2, 0, 3 * time.Second},
 	strikeKind{harness.FaultClock, 3, 2 * time.Second, 12 * time.Second},
 	strikeKind{harness.FaultStop, 5, 100 * time.Millisecond, 2 * time.Second},
 	strikeKind{harness.FaultSlow, 4, time.Second, 12 * time.Second},
@@ -52,11 +53,11 @@ func strikeKindsOf(t *testing.T, names string) (kinds []strikeKind) {
 }
 
 // lonely reports whether nothing else may be wrong beside a fault: what a node has lost it
-// must get from the two others. Streams, outages, twins and differences bring their own faults.
+// must get from the two others. Streams, outages, twins, differences and exits bring their own faults.
 func lonely(kind string) bool {
 	return slices.Contains([]string{
 		harness.FaultWipe, harness.FaultFlip, harness.FaultStream, harness.FaultOutage,
-		harness.FaultClone, harness.FaultNamesake, harness.FaultDiffer,
+		harness.FaultClone, harness.FaultNamesake, harness.FaultDiffer, harness.FaultExit,
 	}, kind)
 }
 

@@ -267,7 +267,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	free := []int{}
 	for i := range s.c.Nodes {
 		needsVoter := slices.Contains([]string{
-			harness.FaultStream, harness.FaultOutage, harness.FaultNamesake, harness.FaultThrottle,
+			harness.FaultStream, harness.FaultOutage, harness.FaultNamesake, harness.FaultThrottle, harness.FaultExit,
 		}, p.kind)
 		if ((i == leader) == p.leader || leader < 0) && (i < voters || !needsVoter) {
 			free = append(free, i)
@@ -341,6 +341,7 @@ func (s *siege) steps(kind string) func(context.Context, *ongoing) error {
 	return map[string]func(context.Context, *ongoing) error{
 		harness.FaultStream: s.stream, harness.FaultOutage: s.outage, harness.FaultReload: s.reload,
 		harness.FaultClone: s.clone, harness.FaultNamesake: s.namesake, harness.FaultDiffer: s.makeDiffer,
+		harness.FaultExit: s.stopOnFailingDisk,
 	}[kind]
 }
 

@@ -3,6 +3,7 @@ package harness
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -38,6 +39,9 @@ type DiskFault struct {
 	PerMiB time.Duration // the time that writes take
 	Until  time.Time     // no fsync returns before
 	Fresh  bool          // sync fails only for files that were opened during the fault
+
+	// These calls return only when the fault is over, or when their process is killed, as on NFS.
+	WriteHangs, SyncHangs bool
 }
 
 // NewFaultyDisk mounts one without a fault. The test is skipped when that needs more rights
@@ -142,6 +146,29 @@ func (d *FaultyDisk) of(path string) DiskFault {
 	return *f
 }
 
+// hang holds the call of ctx until the present fault is over, or the caller is killed.
+func (d *FaultyDisk) hang(ctx context.Context, fault DiskFault) syscall.Errno {
+	d.Struck.Add(1)
+	caller, _ := fuse.FromContext(ctx) // each call has one
+	for *d.fault.Load() == fault {
+		if isBeingKilled(caller.Pid) {
+			return syscall.EINTR
+		}
+		time.Sleep(4 * PollPause)
+	}
+	return 0
+}
+
+// isBeingKilled reports whether a thread has SIGKILL pending, as all have when their process exits. FUSE's own
+// interrupts do not say which signal has come.
+func isBeingKilled(thread uint32) bool {
+	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", thread)) // it cannot end during its call
+	_, rest, _ := strings.Cut(string(status), "SigPnd:")
+	var pending uint64
+	_, err := fmt.Sscanf(rest, "%x", &pending)
+	return err == nil && pending&(1<<(syscall.SIGKILL-1)) != 0
+}
+
 // faultyNode is a file or directory.
 type faultyNode struct {
 	*fs.LoopbackNode
@@ -202,6 +229,10 @@ func (f *faultyFile) Write(ctx context.Context, data []byte, off int64) (uint32,
 	case fault.Write != 0:
 		f.disk.Struck.Add(1)
 		return 0, fault.Write
+	case fault.WriteHangs:
+		if errno := f.disk.hang(ctx, fault); errno != 0 {
+			return 0, errno
+		}
 	case fault.Lose:
 		return uint32(len(data)), 0
 	case fault.PerMiB > 0:
@@ -223,6 +254,11 @@ func (f *faultyFile) Allocate(ctx context.Context, off, size uint64, mode uint32
 func (f *faultyFile) Fsync(ctx context.Context, flags uint32) syscall.Errno {
 	fault := f.disk.of(f.path)
 	sleepExactly(max(fault.Delay, time.Until(fault.Until)))
+	if fault.SyncHangs {
+		if errno := f.disk.hang(ctx, fault); errno != 0 {
+			return errno
+		}
+	}
 	if fault.Sync != 0 && (f.fresh || !fault.Fresh) {
 		f.disk.Struck.Add(1)
 		return fault.Sync

@@ -50,7 +50,8 @@ func (h *History) healthy(a, b int) []span {
 func canServe(active []Event, a, b int) bool {
 	return !slices.ContainsFunc(active, func(e Event) bool {
 		switch e.fault {
-		case FaultLoss, FaultStream, FaultOutage, FaultReload, FaultClock, FaultClone, FaultNamesake, FaultDiffer:
+		case FaultLoss, FaultStream, FaultOutage, FaultReload, FaultClock, FaultClone, FaultNamesake, FaultDiffer,
+			FaultExit:
 			return false // what they stop has its own fault
 		case FaultReads, FaultDisk, FaultFull: // the third node may lead
 			return true

@@ -29,6 +29,8 @@ const (
 	FaultOutage = "outage" // it has no quorum for long, by faults that are recorded too
 	FaultReload = "reload" // its file changes
 
+	FaultExit = "exit" // SIGTERM while its disk fails or hangs, which is recorded too; over when it is ready again
+
 	FaultThrottle = "throttle" // all syncs of its disk take long, for minutes
 	FaultStall    = "stall"    // no sync returns
 	FaultHang     = "hang"     // the same, for so long that it may restart by itself
