@@ -14,8 +14,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
+
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/raftfsm/wal"
 )
 
 // stopEndsWithin is how long a stop may go on after the disk has failed, whatever shutdown_timeout is. The manual
@@ -108,6 +111,9 @@ func (c stopCell) run(t *testing.T) {
 	c.requireReported(c.node.Ended())
 	harness.Until(t, func() bool { return len(c.processes()) == 0 },
 		func() string { return fmt.Sprintf("processes are left: %q", c.processes()) })
+	if c.write.name == dataWrite.name {
+		c.requireUnclosedLog()
+	}
 	c.requireJobs()
 }
 
@@ -294,6 +300,23 @@ func (c *stopCell) requireReported(end error) {
 	}
 }
 
+// requireUnclosedLog checks that the next start will write again what may be only in the page cache.
+func (c *stopCell) requireUnclosedLog() {
+	dir := c.t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(filepath.Join(c.node.Dir, "log"))); err != nil {
+		c.t.Fatal(err)
+	}
+	log, err := wal.Open(dir, wal.DefaultBytes, hclog.NewNullLogger())
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	defer log.Close()
+
+	if end, err := log.ClosedAt(); err != nil || end != 0 {
+		c.t.Errorf("the log records a clean stop at entry %d: %v", end, err)
+	}
+}
+
 // requireJobs starts the node again, unless it has left. It must have each accepted job, and finish those that it held.
 func (c *stopCell) requireJobs() {
 	c.release("short")
@@ -301,8 +324,6 @@ func (c *stopCell) requireJobs() {
 	nodes := c.others
 	restarts := c.phase != departing || c.isMember()
 	if restarts {
-		c.disk.Unmount() // only what has reached the disk counts
-		c.disk.Mount()
 		c.node.Up()
 		nodes = append(nodes, c.node)
 	}
