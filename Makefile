@@ -190,9 +190,13 @@ test-slow-disks: setup-tests ## slow disks meet kills, restarts and transfers, a
 test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a full disk, a lagging node and a leave
 	POGOD_CELLS=all $(TAGGED) samples -run '^TestRepairs$$'
 
+.PHONY: test-stops
+test-stops: build setup-tests ## each phase of a stop meets each kind of write that fails or hangs
+	POGOD_CELLS=all $(TAGGED) samples -timeout 60m -run '^TestStops$$'
+
 # Without -v, a run that passes would not show its seed and its cells.
 .PHONY: test-samples
-test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n makes another choice)
+test-samples: build setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n makes another choice)
 	$(TAGGED) samples -v
 
 # A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, they begin at the newest

@@ -97,7 +97,7 @@ func (f *founder) lastProposed() (queue.Definitions, error) {
 func (f *founder) down() {
 	if f.isRunning {
 		f.isRunning = false
-		f.stop(context.Background())
+		_ = f.stop(context.Background())
 	}
 }
 
@@ -270,7 +270,7 @@ func TestStartThatFailsDefinesNothing(t *testing.T) {
 	start := func(adminKeys, tables string) (hash string, err error) {
 		n := unstarted(configtest.Load(t, dir, "[admin]\nlisten = '127.0.0.1:0'\n"+adminKeys+"\n"+tables))
 		err = n.start(t.Context())
-		defer n.stop(context.Background())
+		defer func() { _ = n.stop(context.Background()) }()
 		return n.group.FSM.DefinitionsHash(), err
 	}
 	before, err := start("", table("a", 1))

@@ -132,7 +132,7 @@ func TestACopyFiresOnlyTheSchedulesOfItsFile(t *testing.T) {
 			if err := f.start(f.t.Context()); err == nil {
 				f.t.Error("it has started")
 			}
-			f.stop(f.t.Context())
+			_ = f.stop(f.t.Context())
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

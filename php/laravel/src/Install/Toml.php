@@ -68,7 +68,7 @@ final class Toml
         $pogod = self::ask(['config', 'show', '--json', '--draft', '--data=/draft'], base_path(), $text);
         $answer = json_decode((string) $pogod?->getOutput(), true);
 
-        $this->refusal = $pogod?->getExitCode() === 1 ? Str::before($pogod->getErrorOutput(), "\n") : null;
+        $this->refusal = $pogod?->getExitCode() === 1 ? Str::before((string) $pogod?->getErrorOutput(), "\n") : null;
         $this->isChecked = isset($answer['settings']) || $this->refusal !== null;
         $this->settings = $answer['settings'] ?? self::guess($text);
     }
