@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use PDO;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Tests\Directory;
 use Pogod\Tests\Support\ReleasedTestCase;
@@ -32,6 +33,10 @@ final class ReleasedTest extends ReleasedTestCase
             'FROM' => self::FOLDER,
             'PHP' => dirname(__DIR__, 2),
         ]);
+        (new PDO("sqlite:$project->dir/storage/cache.sqlite"))->exec('
+            create table cache (key text primary key, value text, expiration integer);
+            create table cache_locks (key text primary key, owner text, expiration integer)');
+
         $project->write('.env', "QUEUE_CONNECTION=pogod\nPOGOD_STEPS_ENCRYPT=true\n");
         if ($this->has('0.4')) {
             $project->write('.env', $project->read('.env') . "POGOD_OUTBOX=sqlite\n");
@@ -54,7 +59,7 @@ final class ReleasedTest extends ReleasedTestCase
         $this->has('0.5') && $this->pogod('php act.php standbys || true');
         $this->pogod('php act.php queue');
 
-        return ['handles', 'saved-at', 'storage/cache', 'storage/database.sqlite'];
+        return ['handles', 'saved-at', 'storage/cache.sqlite', 'storage/database.sqlite'];
     }
 
     protected function finish(): void

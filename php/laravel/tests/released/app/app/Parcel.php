@@ -16,7 +16,7 @@ class Parcel implements ShouldQueue
     use Queueable;
 
     public int $tries = 2;
-    public ?string $messageGroup = null;
+    public $messageGroup = null; // as the trait of a newer Laravel has it
 
     public function __construct(public string $name)
     {
