@@ -95,6 +95,26 @@ static int on_deactivate(void) {
   return result;
 }
 
+/* ---- flushing without a buffer ---- */
+
+/* Under php-fpm a page usually begins with a buffer, so streams call these before flush(). Here there is
+ * none, and a framework would make an exception of PHP's notice. */
+static zif_handler php_ob_flush, php_ob_end_flush;
+
+static bool has_nothing_to_flush(zend_execute_data *call) {
+  return !ZEND_CALL_NUM_ARGS(call) && pogo_in_page() && !php_output_get_level();
+}
+
+static ZEND_NAMED_FUNCTION(ob_flush_in_host) {
+  if (has_nothing_to_flush(execute_data)) RETURN_TRUE;
+  php_ob_flush(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+}
+
+static ZEND_NAMED_FUNCTION(ob_end_flush_in_host) {
+  if (has_nothing_to_flush(execute_data)) RETURN_FALSE; /* scripts call it until it fails */
+  php_ob_end_flush(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+}
+
 /* ---- one request of a worker ---- */
 
 static bool has_returned_false;
@@ -155,6 +175,8 @@ void pogo_web_minit(void) {
   }
   previous_deactivate = sapi_module.deactivate;
   sapi_module.deactivate = on_deactivate;
+  pogo_replace("ob_flush", ob_flush_in_host, &php_ob_flush);
+  pogo_replace("ob_end_flush", ob_end_flush_in_host, &php_ob_end_flush);
   pogo_variables_minit();
   pogo_fatal_minit(on_fatal);
 }

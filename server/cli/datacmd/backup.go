@@ -85,10 +85,10 @@ never deletes files that --copy creates, or those of the id that a node had befo
 restore or a loss of data.
 
 Every --copy must succeed. Otherwise the file stays as not-copied-ID.backup until the
-next backup. A command fails at its first statement that fails, as with "sh -e". Only a
-statement that begins with a test, or has "|| true", may fail. A pipeline fails with any
-of its parts, if bash is installed. A command that never opens the file fails too. That
-check is off on ZFS, btrfs and network file systems.`,
+next backup. A copy fails at its first command that fails, unless that is a condition,
+a test before &&, or is followed by ||. A failure in the background, with &, is not
+seen. A pipeline fails with any of its parts, if bash is installed. A
+copy that never opens the file fails too, except on ZFS, btrfs and network file systems.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'

@@ -34,7 +34,10 @@ func TestCopiesThatWork(t *testing.T) { // not parallel: it changes the working 
 		"test -d weekly && cp {{file}} weekly/\n\n# {{file}}; is safe\ncp {{file}} far",
 		"cp {{file}} no/ ||\ncp {{file}} far; true",
 		"if ! cp {{file}} no/; then cp {{file}} far; fi",
-		"for to in no/ far; do cp {{file}} $to && break; done; true",
+		"for to in no/ far; do if cp {{file}} $to; then break; fi; done; true",
+		"cp {{file}} far; [ -d weekly ] && cp {{file}} weekly/",
+		"[ -d weekly ] || [ -d daily ] && exit 1; [ -d far ] && cat <<END >far/note && cp {{file}} far\nsent\nEND",
+		"{ cp {{file}} no/ && echo sent; } || cp {{file}} far",
 		"mkdir -p far; cp {{file}} far & wait",
 		`find b -type f -exec cp {} far \; ; test 'a;b' = a\;b`,
 		"sh -e <<END; true\ncd far;\ncp {{file}} .\nEND\ntrue",
@@ -56,6 +59,10 @@ func TestAnyFailedStatementFailsTheCopy(t *testing.T) { // likewise
 		"for to in no/ far; do cp {{file}} $to; done",
 		"[ -s {{file}} ] && cp {{file}} no/; true",
 		"cp {{file}} far\nfalse\n",
+		"gzip <{{file}} >x.gz; [ -s x.gz ] && cp x.gz no/ && echo sent; rm x.gz",
+		"for to in no/ far; do cp {{file}} $to && echo sent; done",
+		"(cp {{file}} no/ && echo sent; echo tidy)",
+		"if true; then cp {{file}} no/ && echo sent; true; fi",
 	} {
 		if _, _, err := copied(t, command); err == nil || !strings.Contains(err.Error(), "exit status 1") {
 			t.Errorf("%q: %v", command, err)
