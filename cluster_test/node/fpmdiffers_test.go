@@ -19,13 +19,14 @@ type difference struct {
 
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
-	indexAnswers, namedServer, ownName, moreVariables,
+	needlessFlush, indexAnswers, namedServer, ownName, moreVariables,
 	fewerHeaders, headerOrder, pragma, oddRequests, ownWords, namedDirectories, passedOn, ownCompression,
 	oneScript, scriptStays,
 }
 
 var (
-	indexAnswers = &difference{
+	needlessFlush = &difference{what: "`ob_flush()` without a buffer", fpm: "raises a notice", pogod: "does nothing"}
+	indexAnswers  = &difference{
 		what: "A path that pogod does not serve", fpm: "403, 404, 405 or a backup file", pogod: "`index` answers",
 	}
 	namedServer = &difference{

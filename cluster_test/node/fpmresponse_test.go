@@ -84,8 +84,8 @@ var responseCases = []pageCase{
 	},
 	{name: "ob_clean", php: "echo 'dropped'; ob_clean(); show(ob_get_level());", want: "\n\n[1]"},
 	{
-		name: "ob_flush without a buffer", php: "ob_end_clean(); show(@ob_flush(), error_get_last()['type']);",
-		want: "[false,8]",
+		name: "ob_flush without a buffer", php: "ob_end_clean(); show(@ob_flush(), error_get_last()['type'] ?? 0);",
+		want: "[false,8]", differs: needlessFlush, ours: "[true,0]",
 	},
 	{
 		name: "HEAD with a header after output", request: ask("HEAD /", ""), php: "echo 'a'; header('X-A: 1');",

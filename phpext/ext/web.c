@@ -97,8 +97,8 @@ static int on_deactivate(void) {
 
 /* ---- flushing without a buffer ---- */
 
-/* Under php-fpm a page usually begins with a buffer, so streams call these before flush(). Here there is
- * none, and a framework would make an exception of PHP's notice. */
+/* A page usually begins with a buffer, so streams call these before flush(). Where php.ini sets none, a framework
+ * would make an exception of PHP's notice. */
 static zif_handler php_ob_flush, php_ob_end_flush;
 
 static bool has_nothing_to_flush(zend_execute_data *call) {
