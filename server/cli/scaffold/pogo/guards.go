@@ -110,7 +110,7 @@ func (c *converter) guardsIn(site directive, block []directive) {
 func guard(site, d directive, siblings []directive) (why string) {
 	name, m := d.Name(), matcherOf(site, d)
 	switch {
-	case isRoute(d) && !has(d, isPHP) && len(named(d.Block, "root")) > 0:
+	case isRoute(d) && !has(d, isPHP) && len(named(d.Block, "root")) > 0, hasOtherRoot(site, d):
 		return oneRoot
 	case isRoute(d) && !has(d, isApplication):
 		return unless(!divertsFromPHP(d, siblings), noRule)
@@ -142,6 +142,16 @@ func guard(site, d directive, siblings []directive) (why string) {
 		return noRule
 	}
 	return "it is left out, and may keep visitors out"
+}
+
+// hasOtherRoot reports whether a route or a file server sets a root that not all PHP of its site has.
+func hasOtherRoot(site, d directive) bool {
+	if !isRoute(d) && d.Name() != "file_server" {
+		return false
+	}
+	root := rootOf(d.Block, directive{})
+	return root.Words != nil &&
+		slices.ContainsFunc(phpOf([]directive{site}), func(p php) bool { return folder(p.root) != folder(root) })
 }
 
 func unless(isHarmless bool, why string) string {

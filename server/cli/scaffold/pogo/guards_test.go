@@ -25,6 +25,8 @@ func TestWhatMayKeepVisitorsOutIsOpen(t *testing.T) {
 		"php_server {\n try_files index.php\n }":                 "3: try_files",
 		"php_server {\n split .php .inc\n }":                     "3: split",
 		"root /private/* /var/empty":                             "2: root",
+		"handle /a/* {\n root * b\n php_server\n }":              "2: handle",
+		"handle_path /a/* {\n file_server {\n root b\n }\n }":    "3: file_server",
 		"root a\n root b":                                        "2: root",
 		"tls {\n client_auth {\n mode require\n }\n }":           "2: tls",
 		"file_server {\n hide *.sql\n }":                         "2: file_server",
