@@ -425,7 +425,7 @@ func TestE2EDispatchWithoutFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.serve(t)
-	if _, body := s.page(t, "/"); body != `2App\Job` {
+	if _, body := s.page(t, "/"); body != `4App\Job` {
 		t.Error(body)
 	}
 }

@@ -100,7 +100,7 @@ func newGuideReader(t *testing.T) *guideReader {
 
 func (g *guideReader) serve(command string) {
 	t := g.t
-	g.node = exec.Command("sh", "-c", "exec "+command)
+	g.node = exec.Command("sh", "-c", "exec env "+command)
 	g.node.Dir, g.node.Env = g.dir, g.env
 	g.node.Stdout, g.node.Stderr = &g.log, &g.log
 	g.node.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

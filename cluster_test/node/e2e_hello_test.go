@@ -56,7 +56,7 @@ func TestE2EFirstWorker(t *testing.T) {
 	}
 	write("public/index.php", `<?php echo isset($_GET['status']) ? pogo_queue_status('default') : `+
 		`pogo_queue_push('default', 'a job');`)
-	s := unconfigured(t, app)
+	s := unconfigured(t, app, "POGOD_MODE=development")
 	if _, answer := s.page(t, "/"); !strings.Contains(answer, `"code":1`) {
 		t.Fatal(answer)
 	}

@@ -3,7 +3,6 @@
 package node_test
 
 import (
-	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -37,23 +36,15 @@ func TestE2ERulesChangeByAReload(t *testing.T) {
 	harness.Eventually(t, "the new rule answers", func() bool { return status() == http.StatusForbidden })
 }
 
-func TestE2EAMisspeltRuleStopsNoStartAndNoReload(t *testing.T) {
+func TestE2EAMisspeltRuleReplacesNoGuard(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, inApp(t, ""), "[[web.rule]]\nregex = '#^/closed#'\ndeny = 410\n")
-	s.rewrite(t, "[web]\n", "[web]\nprocesses = 1\n")
-	before, _, _ := strings.Cut(string(harness.ReadFile(t, s.config())), "regex = ")
-	place := fmt.Sprintf(".toml:%d:9: [[web.rule]] regex has", 1+strings.Count(before, "\n"))
-	warnings := func() int { return strings.Count(string(harness.ReadFile(t, s.LogPath())), place) }
+	s := startSite(t, "[[web.rule]]\nregex = '^/closed'\ndeny = 410\n")
 
-	s.serve(t)
-	harness.Eventually(t, "the start warns", func() bool { return warnings() == 1 })
-
-	if out, err := s.reconfigure(t, "deny = 410", "deny = 404"); err != nil || !strings.Contains(out, `"1" deny`) {
-		t.Fatalf("%v\n%s", err, out)
+	out, err := s.reconfigure(t, "'^/closed'", "'#^/closed#'")
+	if err == nil || !strings.Contains(out, "[[web.rule]] regex has") {
+		t.Errorf("the reload is not refused: %v\n%s", err, out)
 	}
-	harness.Eventually(t, "the reload warns", func() bool { return warnings() == 2 })
-
-	if out, err := s.reconfigure(t, "'#^/closed#'", "'^/closed'"); err != nil || warnings() != 2 {
-		t.Fatalf("%d warnings after the correction: %v\n%s", warnings(), err, out)
+	if status, _ := s.page(t, "/closed"); status != 410 {
+		t.Errorf("the path answers %d", status)
 	}
 }

@@ -305,6 +305,7 @@ func TestE2EStackOnAnotherNode(t *testing.T) {
 	voter := c.Add(harness.Build(t, ""), 0, func(n *harness.Node) { n.PHP = "[queue.hangs]\n" })
 	runs := c.Add(pogod(t), 1, func(n *harness.Node) {
 		n.PHP = fmt.Sprintf("[php]\napp = %q\n[web]\nprocesses = 1\n%s", hangingApp(t), hangingWorker)
+		n.NoScripts = true
 	}, "--worker")
 	c.Whole()
 

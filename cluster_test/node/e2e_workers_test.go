@@ -4,6 +4,8 @@ package node_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,7 +35,6 @@ func workerTests() []sharedTest {
 			return fmt.Sprintf("\n[[worker]]\nname = \"orderly\"\nqueues = [\"high\", \"low\"]\nscript = %q\n"+
 				"processes = 1\n", inApp(t, "workers/plan.php"))
 		}, testQueueOrder},
-		{"no such script", func(t *testing.T) string { return worker(t, "missing", "missing.php", 1) }, testMissing},
 	}
 }
 
@@ -201,11 +202,20 @@ func testDoesNotBoot(t *testing.T, s *site) {
 	}
 }
 
-func testMissing(t *testing.T, s *site) {
-	harness.Eventually(t, "the error shows", func() bool { return s.document(t).worker(t, "missing").LastError != "" })
-	if w := s.document(t).worker(t, "missing"); !strings.Contains(w.LastError, "missing.php") {
-		t.Errorf("%+v", w)
+// A start refuses a missing script. One that goes later shows in the status.
+func TestE2EAScriptThatHasGone(t *testing.T) {
+	t.Parallel()
+	script := filepath.Join(t.TempDir(), "missing.php")
+	harness.WriteFile(t, script, []byte("<?php frankenphp_handle_request(fn () => exit);"))
+	s := startSite(t, fmt.Sprintf("[[worker]]\nname = 'missing'\nscript = %q\nprocesses = 1\n", script))
+	if err := os.Remove(script); err != nil {
+		t.Fatal(err)
 	}
+
+	s.Run("queue", "push", "default", "ends the script")
+	harness.Eventually(t, "the error shows", func() bool {
+		return strings.Contains(s.document(t).worker(t, "missing").LastError, "Failed opening required")
+	})
 }
 
 // document is /status, as far as it is not about queues.

@@ -205,9 +205,8 @@ func testDataDirIsAFile(t *testing.T, bin string) {
 	before := harness.Contents(t, dir)
 	cmd := exec.Command(bin, "serve", "--data", "data")
 	cmd.Dir = dir
-	wantError(t, harness.TurnedAway(t, cmd), "make the data directory: mkdir "+dir+"/data: not a directory; "+
-		"it must be a directory that this user may write to: "+
-		"change its permissions, or choose another directory with --data or [node] data_dir")
+	wantError(t, harness.TurnedAway(t, cmd),
+		"[node] data_dir must be a directory, but "+dir+"/data is not: name another (set by --data)")
 	harness.Unchanged(t, before, harness.Contents(t, dir))
 }
 
@@ -226,17 +225,15 @@ func testDataDirNotWritable(t *testing.T, bin string) {
 
 	before := harness.Contents(t, dir, "/program")
 	for data, want := range map[string]string{
-		"data": "lock the data directory: open " + dir + "/data/lock: permission denied; it must be",
-		"new":  "make the data directory: mkdir " + dir + "/new: permission denied; it must be",
+		"data": "write to it",
+		"new":  "make it in " + dir,
 	} {
+		want = "[node] data_dir must be a directory that can be written to, but this user cannot " + want
 		for _, command := range []string{"serve", "config check"} {
 			cmd := exec.Command(dir+"/program", append(strings.Fields(command), "--data", data)...)
 			cmd.Dir = dir
 			if os.Geteuid() == 0 { // who may write anywhere
 				cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
-			}
-			if command == "config check" {
-				want = "[node] data_dir must be a directory that can be written to, but this user cannot "
 			}
 			if got := harness.TurnedAway(t, cmd); !strings.HasPrefix(got, "pogod: "+want) {
 				t.Errorf("%s --data %s says\n%swant\n%s", command, data, got, want)

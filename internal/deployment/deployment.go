@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -57,19 +58,37 @@ func ReleaseOf(app string) (Release, bool) {
 
 func unversioned(dir string) string { return version.ReplaceAllString(filepath.Base(dir), "") }
 
-// HasOwnFolder reports whether Top is surely of this application alone, as in the layout of Deployer and Capistrano.
+// HasOwnFolder reports whether Top has a folder for the releases alone, as with Deployer and Capistrano.
 func (r Release) HasOwnFolder() bool {
 	folder := filepath.Dir(r.Dir)
-	return folder != r.Top && (filepath.Base(folder) == "releases" || IsLink(filepath.Join(r.Top, "current")))
+	name, _, _ := strings.Cut(filepath.Base(r.Dir), "-")
+	if folder == r.Top || target(r.Top, name) == r.Dir { // beside shop -> releases/shop-1, there may be a blog
+		return false
+	}
+	return filepath.Base(folder) == "releases" || unversioned(r.Dir) == "" && IsLink(filepath.Join(r.Top, "current"))
+}
+
+// Neighbour returns another application in Top, or "".
+func (r Release) Neighbour() string {
+	entries, _ := os.ReadDir(r.Top) // what cannot be read shows none
+	for _, e := range entries {
+		dir := filepath.Join(r.Top, e.Name())
+		has := func(name string) bool { _, err := os.Stat(filepath.Join(dir, name)); return err == nil }
+		isOwn := slices.Contains([]string{"shared", "repo", "source", "storage"}, e.Name()) || e.Name()[0] == '.'
+		if e.IsDir() && !isOwn && slices.ContainsFunc([]string{"composer.json", "index.php", "public/index.php"}, has) {
+			return dir
+		}
+	}
+	return ""
 }
 
 // Others returns the directories of the application's other releases.
 func (r Release) Others() (all []string) {
-	folder := filepath.Dir(r.Dir)
+	folder, isOwn := filepath.Dir(r.Dir), r.HasOwnFolder()
 	entries, _ := os.ReadDir(folder) // what cannot be read shows no release
 	for _, e := range entries {
 		dir := filepath.Join(folder, e.Name())
-		if e.IsDir() && dir != r.Dir && (folder != r.Top || unversioned(dir) == unversioned(r.Dir)) {
+		if e.IsDir() && dir != r.Dir && (isOwn || unversioned(dir) == unversioned(r.Dir)) {
 			all = append(all, dir)
 		}
 	}

@@ -59,7 +59,14 @@ with 1, and changes no stored data.`,
 
 // runNode reads the configuration, and serves until a signal to stop comes.
 func (p *program) runNode(ctx context.Context, o config.Options) error {
+	o, err := o.Anchored()
+	if err != nil {
+		return err
+	}
 	c, err := p.check(o)
+	if err == nil && p.rescueData(c) {
+		c, err = p.check(o)
+	}
 	if err != nil {
 		return local.AdviseOnMissingFile(err)
 	}

@@ -139,3 +139,26 @@ func TestANodeWithoutAFileOpensNothingThatCaddyCloses(t *testing.T) { // not par
 		}
 	}
 }
+
+func TestDataLeavesItsRelease(t *testing.T) { // not parallel: it changes the working directory
+	top := laid(t, map[string]string{
+		"releases/1/.pogod/node.json": `{"id":"a"}`, "releases/1/.pogod-backups/b": "", "releases/2/": "",
+	})
+	var data string
+	d := Deps{Serve: func(_ context.Context, c *config.Config, _ func() (*config.Config, error)) error {
+		data = c.Node.DataDir
+		return nil
+	}}
+
+	for _, release := range []string{"1", "1", "2"} {
+		t.Chdir(top + "/releases/" + release)
+		if code, _, errs := run(d, "serve"); code != ExitDone || data != top+"/.pogod" {
+			t.Errorf("release %s has its data in %s: %s", release, data, errs)
+		}
+	}
+	for _, name := range []string{".pogod/node.json", ".pogod-backups/b", "releases/1/.pogod/node.json"} {
+		if _, err := os.Stat(top + "/" + name); err != nil {
+			t.Error(err)
+		}
+	}
+}

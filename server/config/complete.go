@@ -15,7 +15,7 @@ func (d *decoder) complete() error {
 	c := d.cfg
 	d.completeDataDir()
 	c.PHP.App = resolve(d.base, c.PHP.App)
-	c.completeScripts()
+	c.completeScripts(func(path string) string { return d.options.resolve(c.PHP.App, path) })
 	c.declareQueues()
 	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]
 	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]
@@ -107,8 +107,8 @@ func (d *decoder) checkMemoryLimit() error {
 	return nil
 }
 
-// completeScripts completes the workers, the pools, the schedules and the daemons.
-func (c *Config) completeScripts() {
+// completeScripts completes the workers, the pools, the schedules and the daemons. inApp makes their paths absolute.
+func (c *Config) completeScripts(inApp func(string) string) {
 	// Without a file, the scripts with the default names run if they exist.
 	found := func(script string) bool {
 		info, err := os.Stat(filepath.Join(c.PHP.App, script))
@@ -122,26 +122,26 @@ func (c *Config) completeScripts() {
 	}
 
 	for i := range c.Workers {
-		c.Workers[i].complete(c)
+		c.Workers[i].complete(c, inApp)
 	}
 	for i := range c.Pools {
-		c.Pools[i].complete(c)
+		c.Pools[i].complete(c, inApp)
 	}
 	for i := range c.Schedules {
 		switch s := &c.Schedules[i]; {
 		case s.Script != "":
-			s.Script = resolve(c.PHP.App, s.Script)
+			s.Script = inApp(s.Script)
 		case s.Worker != "":
-			s.Worker = resolve(c.PHP.App, s.Worker)
+			s.Worker = inApp(s.Worker)
 		}
 	}
 	for i := range c.Daemons {
-		c.Daemons[i].Directory = resolve(c.PHP.App, c.Daemons[i].Directory)
+		c.Daemons[i].Directory = inApp(c.Daemons[i].Directory)
 	}
 }
 
-func (h *Host) complete(c *Config) {
-	h.Script = resolve(c.PHP.App, h.Script)
+func (h *Host) complete(c *Config, inApp func(string) string) {
+	h.Script = inApp(h.Script)
 	if h.Processes == notSet {
 		h.Processes = defaultProcesses
 		if c.Node.Mode == ModeDevelopment {

@@ -2,15 +2,12 @@ package config
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"pogod/internal/deployment"
@@ -51,6 +48,8 @@ type Config struct {
 	File string
 	// Files identifies the content of each file that was read, File first.
 	Files []FileDigest
+	// WorkDir is the working directory of the start. In a release, it leads through the link.
+	WorkDir string
 
 	Node      Node
 	PHP       PHP
@@ -69,7 +68,8 @@ type Config struct {
 	// The others are refused.
 	Inert []string
 
-	project string // the directory, without links, that the data directory follows from; "": a flag or a variable names it
+	dataChosen bool   // data_dir is set
+	project    string // the directory, without links, that the data directory follows from; "": a flag or a variable names it
 }
 
 // FileDigest identifies what a file held when it was read.
@@ -305,7 +305,8 @@ type Options struct {
 	// directory.
 	Dir string
 
-	draft bool // see ExplainDraft
+	draft   bool               // see ExplainDraft
+	release deployment.Release // that Dir was in before Anchored; zero: none
 }
 
 // Load reads the configuration, applies the environment and the flags, and checks the result. A bad
@@ -330,16 +331,15 @@ func load(o Options) (*decoder, error) {
 		}
 	}
 
-	dir, err := absolute(o.Dir)
+	o, err := o.Anchored()
 	if err != nil {
-		return nil, fmt.Errorf("the working directory is not known: %w", err)
+		return nil, err
 	}
-	o.Dir = deployment.BehindLink(dir) // or a reload would stay in the release of the start
 
 	if o.File == "" {
 		return decode(o, nil)
 	}
-	data, err := read(resolve(o.Dir, o.File))
+	data, err := read(o.resolve(o.Dir, o.File))
 	if err != nil {
 		return nil, fmt.Errorf("the configuration cannot be read: %w", err)
 	}
@@ -365,7 +365,7 @@ func read(path string) ([]byte, error) {
 // decodeFiles makes a Config of a file's bytes, or of no file, and remembers where each value came from. included
 // may be nil.
 func decodeFiles(o Options, doc, included *document) (*decoder, error) {
-	c := &Config{}
+	c := &Config{WorkDir: o.Dir}
 	c.setDefaults()
 	d := &decoder{
 		options: o, doc: doc, base: o.Dir, cfg: c,
@@ -375,7 +375,7 @@ func decodeFiles(o Options, doc, included *document) (*decoder, error) {
 	if doc == nil {
 		c.Queue.AutoCreate = true
 	} else {
-		c.File = resolve(o.Dir, o.File)
+		c.File = o.resolve(o.Dir, o.File)
 		c.Files = []FileDigest{digest(c.File, doc.data)}
 		d.base = filepath.Dir(c.File)
 		doc.dir = d.base
@@ -394,22 +394,4 @@ func decodeFiles(o Options, doc, included *document) (*decoder, error) {
 		return nil, err
 	}
 	return d, nil
-}
-
-// resolve makes a path absolute without following symbolic links.
-func resolve(dir, path string) string {
-	if filepath.IsAbs(path) {
-		return filepath.Clean(path)
-	}
-	return filepath.Join(dir, path)
-}
-
-// absolute is filepath.Abs, but also works for a user who cannot read the working directory, as
-// after "sudo -u" in another user's home.
-func absolute(dir string) (string, error) {
-	if abs, err := filepath.Abs(dir); !errors.Is(err, fs.ErrPermission) {
-		return abs, err
-	}
-	here, err := syscall.Getwd()
-	return filepath.Join(here, dir), err
 }

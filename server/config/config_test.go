@@ -95,7 +95,7 @@ func TestWithoutFile(t *testing.T) {
 			History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 		},
 	}
-	want.project = dir
+	want.WorkDir, want.project = dir, dir
 	want.Web.OwnFiles = c.Web.OwnFiles // TestOwnFiles checks them
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
@@ -337,7 +337,7 @@ ini = { precision = 5 }
 	want.Files = c.Files // TestAReloadHasTheNewDigests checks them
 	want.Web.OwnFiles = c.Web.OwnFiles
 
-	want.project = "/srv/app"
+	want.WorkDir, want.project, want.dataChosen = "/srv/app", "/srv/app", true
 	// "größe.1" sorts behind "default" and before "imports".
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)

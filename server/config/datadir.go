@@ -37,6 +37,7 @@ func DefaultDataDir(dir string) string {
 func (d *decoder) completeDataDir() {
 	n := &d.cfg.Node
 	from, isSet := d.sources[place{"[node]", 0, "data_dir"}]
+	d.cfg.dataChosen = isSet
 	if !isSet {
 		n.DataDir = DefaultDataDir(d.base)
 	}
@@ -62,6 +63,9 @@ func (c *Config) CheckNewDataDir() error {
 
 func (c *Config) checkNewDataDir() error {
 	data := c.Node.DataDir
+	if safe := c.SafeDataDir(); safe != "" && hasNode(safe) { // as after a roll-back to a release with an old copy
+		return fmt.Errorf("is %s, but %s has the jobs of all releases: delete the one that you do not need", data, safe)
+	}
 	if c.project == "" || hasNode(data) {
 		return nil
 	}
@@ -70,11 +74,25 @@ func (c *Config) checkNewDataDir() error {
 		return fmt.Errorf("is %s, in one release of several, so the next would start with no jobs: %s", data,
 			wayOut(data, r))
 	}
+	if r, ok := deployment.ReleaseOf(c.project); ok && data == filepath.Join(r.Top, DataDirName) && r.Neighbour() != "" {
+		return fmt.Errorf("is %s, where PHP of %s would find this node too: set it to a directory of this application "+
+			"alone, and name its pogod.sock in POGOD_SOCKET", data, r.Neighbour())
+	}
 	if former := c.formerDataDir(); former != "" {
 		return fmt.Errorf("is %s, which has no jobs, but %s has those of an earlier start. Stop its node, and move "+
 			"them: mv -T %[2]q %[1]q. To start with no jobs, delete it", data, former)
 	}
 	return nil
+}
+
+// SafeDataDir returns where a start moves a default data directory that a node has made in a release, or "".
+func (c *Config) SafeDataDir() string {
+	r, ok := c.releaseWithData()
+	if !ok || c.dataChosen || !hasNode(c.Node.DataDir) || c.Node.DataDir != filepath.Join(r.Dir, DataDirName) ||
+		!r.HasOwnFolder() || r.Neighbour() != "" {
+		return ""
+	}
+	return filepath.Join(r.Top, DataDirName)
 }
 
 // DataAtRisk says how to save a data directory that a node has already made in a release. It returns nil for any other.
@@ -84,11 +102,11 @@ func (c *Config) DataAtRisk() error {
 		return nil
 	}
 
-	advice := "move it out of " + r.Dir + ", and set [node] data_dir"
-	if c.Node.DataDir == filepath.Join(r.Dir, DataDirName) && r.HasOwnFolder() {
-		advice = fmt.Sprintf("run: mv -T %q %q", c.Node.DataDir, filepath.Join(r.Top, DataDirName))
+	advice := "stop the node, move them out of " + r.Dir + ", and name the new place in [node] data_dir"
+	if safe := c.SafeDataDir(); safe != "" {
+		advice = "a start in this release moves them to " + safe + ", if it may write there"
 	}
-	return errors.New("the jobs in " + c.Node.DataDir + " will be deleted with that release: stop the node, and " + advice)
+	return errors.New("the jobs in " + c.Node.DataDir + " will be deleted with that release: " + advice)
 }
 
 // releaseWithData returns the project's release, if the data directory is in it.

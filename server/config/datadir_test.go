@@ -95,11 +95,30 @@ func TestWhereTheDataGoes(t *testing.T) {
 		"among other projects":    {laid: []string{"shop-2/", "current>shop-2"}, in: "current", said: inRelease},
 		"among them by any link":  {laid: []string{"shop-2/", "shop>shop-2"}, in: "shop", said: inRelease},
 		"in a folder of any name": {laid: []string{"builds/7/", "live>builds/7"}, in: "live", said: inRelease},
-		"by a flag":               {laid: []string{"releases/2/", second}, in: "current", flag: "d", data: "releases/2/d"},
+		"among sites": {
+			laid: []string{"sites/blog/.pogod/node.json", "sites/shop/", "current>sites/shop"}, in: "current", said: inRelease,
+		},
+		"above a neighbour": {
+			laid: []string{"blog/index.php", "releases/2/", second}, in: "current", said: "PHP of TOP/blog",
+		},
+		"a path that climbs": {
+			laid: []string{"releases/2/pogod.toml=[node]\ndata_dir = '../../shared/jobs'", second}, in: "releases/2",
+			data: "shared/jobs",
+		},
+		"a flag that climbs": {laid: []string{"releases/2/", second}, in: "releases/2", flag: "../../d", data: "d"},
+		"by a flag":          {laid: []string{"releases/2/", second}, in: "current", flag: "d", data: "releases/2/d"},
 
 		"the jobs are in this release": {
 			laid: []string{"releases/2/.pogod/node.json", second}, in: "current", data: "releases/2/.pogod",
-			warns: `mv -T "TOP/releases/2/.pogod" "TOP/.pogod"`,
+			warns: "moves them to TOP/.pogod",
+		},
+		"an old copy is in it": {
+			laid: []string{"releases/2/.pogod/node.json", ".pogod/node.json", second}, in: "current",
+			said: "TOP/.pogod has the jobs of all releases", warns: "will be deleted",
+		},
+		"two applications in one folder": {
+			laid: []string{"releases/blog-1/.pogod/node.json", "releases/shop-1/", "shop>releases/shop-1"}, in: "shop",
+			said: inRelease,
 		},
 		"the jobs are in another release": {
 			laid: []string{"releases/10/.pogod/node.json", "releases/1/.pogod/node.json", "releases/2/", second},

@@ -51,9 +51,9 @@ func (d *decoder) document(included *document) error {
 // pathAt makes a path absolute that is written at a place.
 func (d *decoder) pathAt(at span, path string) string {
 	if at.doc == nil {
-		return resolve(d.base, path)
+		return d.options.resolve(d.base, path)
 	}
-	return resolve(at.doc.dir, path)
+	return d.options.resolve(at.doc.dir, path)
 }
 
 // section decodes one entry at the top of the file.

@@ -42,7 +42,7 @@ final class ThreeReleases
         $this->inRelease(PlainPhp::command() . " $push");
 
         $this->deploy(2);
-        $this->inRelease('pogod php reload && rm -r ../1');
+        $this->inRelease('pogod php reload && rm -r ../1 && pogod config reload');
         $this->inRelease("cd public && pogod php ../$push"); // no pogod.toml is here, so the extension must look
 
         $this->server->kill();
