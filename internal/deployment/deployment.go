@@ -34,7 +34,7 @@ func ReleaseAt(path string) (Release, bool) {
 }
 
 // version matches what differs between the names of an application's releases.
-var version = regexp.MustCompile(`\d[\da-f._-]*`)
+var version = regexp.MustCompile(`^[\da-f]{7,}$|\d[\da-f._-]*`)
 
 // ReleaseOf is ReleaseAt for the directory of an application. If that has a version in its name, it is also a release
 // in a folder "releases" that has no link yet, and behind a link of any name.
@@ -61,12 +61,14 @@ func unversioned(dir string) string { return version.ReplaceAllString(filepath.B
 // HasOwnFolder reports whether Top has a folder for the releases alone, as with Deployer and Capistrano.
 func (r Release) HasOwnFolder() bool {
 	folder := filepath.Dir(r.Dir)
-	name, _, _ := strings.Cut(filepath.Base(r.Dir), "-")
-	if folder == r.Top || target(r.Top, name) == r.Dir { // beside shop -> releases/shop-1, there may be a blog
+	name := strings.TrimRight(unversioned(r.Dir), "-_.v")
+	if folder == r.Top || name != "" && filepath.Dir(target(r.Top, name)) == folder { // as shop -> releases/shop-1
 		return false
 	}
 	return filepath.Base(folder) == "releases" || unversioned(r.Dir) == "" && IsLink(filepath.Join(r.Top, "current"))
 }
+
+var signsOfApplication = []string{"composer.json", "index.php", "public/index.php", "current"}
 
 // Neighbour returns another application in Top, or "".
 func (r Release) Neighbour() string {
@@ -75,7 +77,7 @@ func (r Release) Neighbour() string {
 		dir := filepath.Join(r.Top, e.Name())
 		has := func(name string) bool { _, err := os.Stat(filepath.Join(dir, name)); return err == nil }
 		isOwn := slices.Contains([]string{"shared", "repo", "source", "storage"}, e.Name()) || e.Name()[0] == '.'
-		if e.IsDir() && !isOwn && slices.ContainsFunc([]string{"composer.json", "index.php", "public/index.php"}, has) {
+		if e.IsDir() && !isOwn && slices.ContainsFunc(signsOfApplication, has) {
 			return dir
 		}
 	}

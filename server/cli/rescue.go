@@ -29,6 +29,10 @@ func (p *program) rescueData(c *config.Config) (moved bool) {
 	}
 	p.Warn("the data directory is now " + to + ", because " + from + " would be deleted with its release")
 
+	for _, other := range c.DataOfOtherReleases() {
+		p.setAside(other)
+	}
+
 	err = os.Symlink(to, from)
 	if backups := "-backups"; local.Exists(from+backups) && os.Rename(from+backups, to+backups) == nil {
 		err = errors.Join(err, os.Symlink(to+backups, from+backups))
@@ -37,4 +41,17 @@ func (p *program) rescueData(c *config.Config) (moved bool) {
 		p.Warn(err.Error())
 	}
 	return true
+}
+
+// setAside renames a data directory that no node uses. After a roll-back to its release, PHP would look there.
+func (p *program) setAside(path string) {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return
+	}
+	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
+	if old := path + ".old"; os.Rename(path, old) == nil {
+		p.Warn(old + " has what a node of that release has left: start one with --data there if you need its jobs")
+	}
 }

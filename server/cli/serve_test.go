@@ -142,7 +142,8 @@ func TestANodeWithoutAFileOpensNothingThatCaddyCloses(t *testing.T) { // not par
 
 func TestDataLeavesItsRelease(t *testing.T) { // not parallel: it changes the working directory
 	top := laid(t, map[string]string{
-		"releases/1/.pogod/node.json": `{"id":"a"}`, "releases/1/.pogod-backups/b": "", "releases/2/": "",
+		"releases/1/.pogod/node.json": `{"id":"a"}`, "releases/1/.pogod-backups/b": "",
+		"releases/2/.pogod/node.json": `{"id":"b"}`,
 	})
 	var data string
 	d := Deps{Serve: func(_ context.Context, c *config.Config, _ func() (*config.Config, error)) error {
@@ -156,7 +157,7 @@ func TestDataLeavesItsRelease(t *testing.T) { // not parallel: it changes the wo
 			t.Errorf("release %s has its data in %s: %s", release, data, errs)
 		}
 	}
-	for _, name := range []string{".pogod/node.json", ".pogod-backups/b", "releases/1/.pogod/node.json"} {
+	for _, name := range []string{".pogod-backups/b", "releases/1/.pogod/node.json", "releases/2/.pogod.old"} {
 		if _, err := os.Stat(top + "/" + name); err != nil {
 			t.Error(err)
 		}

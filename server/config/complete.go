@@ -15,7 +15,7 @@ func (d *decoder) complete() error {
 	c := d.cfg
 	d.completeDataDir()
 	c.PHP.App = resolve(d.base, c.PHP.App)
-	c.completeScripts(func(path string) string { return d.options.resolve(c.PHP.App, path) })
+	c.completeScripts(func(path string) string { return d.resolve(c.PHP.App, path) })
 	c.declareQueues()
 	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]
 	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]

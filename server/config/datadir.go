@@ -136,18 +136,27 @@ func (c *Config) formerDataDir() string {
 		return ""
 	}
 
-	dirs := []string{filepath.Join(c.project, DataDirName), DefaultDataDir(c.project)}
-	if r, ok := deployment.ReleaseOf(c.project); ok {
-		inside, _ := filepath.Rel(r.Dir, c.project) // both are absolute
-		for _, other := range r.Others() {
-			dirs = append(dirs, filepath.Join(other, inside, DataDirName))
-		}
-	}
-
+	dirs := append(c.DataOfOtherReleases(), filepath.Join(c.project, DataDirName), DefaultDataDir(c.project))
 	if dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !hasNode(dir) }); len(dirs) == 0 {
 		return ""
 	}
 	return deployment.RealPath(slices.MaxFunc(dirs, func(a, b string) int { return lastStart(a).Compare(lastStart(b)) }))
+}
+
+// DataOfOtherReleases returns the default data directories that nodes have made in the project's other releases.
+func (c *Config) DataOfOtherReleases() (dirs []string) {
+	r, ok := deployment.ReleaseOf(c.project)
+	if !ok {
+		return nil
+	}
+
+	inside, _ := filepath.Rel(r.Dir, c.project) // both are absolute
+	for _, other := range r.Others() {
+		if dir := filepath.Join(other, inside, DataDirName); hasNode(dir) {
+			dirs = append(dirs, dir)
+		}
+	}
+	return dirs
 }
 
 func hasNode(dir string) bool { return !lastStart(dir).IsZero() }

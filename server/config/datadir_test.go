@@ -117,9 +117,13 @@ func TestWhereTheDataGoes(t *testing.T) {
 			said: "TOP/.pogod has the jobs of all releases", warns: "will be deleted",
 		},
 		"two applications in one folder": {
-			laid: []string{"releases/blog-1/.pogod/node.json", "releases/shop-1/", "shop>releases/shop-1"}, in: "shop",
-			said: inRelease,
+			laid: []string{"releases/my-blog_1/.pogod/node.json", "releases/my-shop_1/", "my-shop>releases/my-shop_1"},
+			in:   "my-shop", said: inRelease,
 		},
+		"above a staging site": {
+			laid: []string{"staging/current/", "releases/2/", second}, in: "current", said: "PHP of TOP/staging",
+		},
+		"named by a commit": {laid: []string{"builds/e41b7c2/", "current>builds/e41b7c2"}, in: "current", data: ".pogod"},
 		"the jobs are in another release": {
 			laid: []string{"releases/10/.pogod/node.json", "releases/1/.pogod/node.json", "releases/2/", second},
 			in:   "current", said: `mv -T "TOP/releases/1/.pogod" "TOP/.pogod"`,
@@ -160,5 +164,14 @@ func TestTheApplicationStaysBehindItsLink(t *testing.T) {
 	c, said := checkIn(top, "releases/2", Options{}, nil)
 	if said != "" || c.PHP.App != top+"/current" || c.File != top+"/current/pogod.toml" {
 		t.Error(c.PHP.App, c.File, said)
+	}
+}
+
+func TestAFileThatIsNamedInFullIgnoresTheWorkingDirectory(t *testing.T) {
+	t.Parallel()
+	top := lay(t, "releases/2/pogod.toml=[node]\ndata_dir = '../jobs'", "current>releases/2")
+	c, said := checkIn(top, "releases/2", Options{File: top + "/current/pogod.toml"}, nil)
+	if said != "" || c.Node.DataDir != top+"/jobs" {
+		t.Error(c.Node.DataDir, said)
 	}
 }

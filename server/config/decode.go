@@ -3,6 +3,7 @@ package config
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -53,7 +54,16 @@ func (d *decoder) pathAt(at span, path string) string {
 	if at.doc == nil {
 		return d.options.resolve(d.base, path)
 	}
-	return d.options.resolve(at.doc.dir, path)
+	return d.resolve(at.doc.dir, path)
+}
+
+// resolve makes a path of the file absolute. If the file was named in full, its paths do not depend on the working
+// directory.
+func (d *decoder) resolve(dir, path string) string {
+	if filepath.IsAbs(d.options.File) {
+		return resolve(dir, path)
+	}
+	return d.options.resolve(dir, path)
 }
 
 // section decodes one entry at the top of the file.

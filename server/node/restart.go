@@ -125,8 +125,9 @@ func (n *node) reexec(ctx context.Context) error {
 	default:
 	}
 
-	// The release of the start may be gone.
-	n.warnIf(os.Chdir(n.cfg.WorkDir), "the node restarts in the directory that it has")
+	if n.cfg.DataAtRisk() == nil { // the release of the start may be gone, unless it has the data
+		n.warnIf(os.Chdir(n.cfg.WorkDir), "the node restarts in the directory that it has")
+	}
 	err := os.Setenv(restartedEnv, "1")
 	if err == nil {
 		err = n.build.Programs.Restart(append(os.Environ(), n.supervisor.Environment()...))

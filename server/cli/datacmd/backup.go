@@ -86,9 +86,10 @@ restore or a loss of data.
 
 Every --copy must succeed. Otherwise the file stays as not-copied-ID.backup until the
 next backup. A copy fails at its first command that fails, unless that is a condition,
-a test before &&, or is followed by ||. A failure in the background, with &, is not
-seen. A pipeline fails with any of its parts, if bash is installed. A
-copy that never opens the file fails too, except on ZFS, btrfs and network file systems.`,
+a test at the head of a list with &&, or is followed by ||. In a function or in the
+background, a failure counts only as with "sh -e". A pipeline fails with any of its parts,
+if bash is installed. A copy that never opens the file fails too, except on ZFS, btrfs
+and network file systems.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'

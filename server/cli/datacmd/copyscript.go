@@ -33,7 +33,7 @@ func runCopyScript(ctx context.Context, text string, output io.Writer) error {
 }
 
 // withoutAndLists rewrites a script, because "set -e" goes on after "upload && tidy" whose upload has failed. That list
-// becomes "upload; tidy", and "[ -d weekly ] && upload" becomes an if.
+// becomes "upload || exit; tidy". Tests at the head of a list are its condition.
 func withoutAndLists(text string) (string, error) {
 	file, err := syntax.NewParser().Parse(strings.NewReader(text), "")
 	if err != nil {
@@ -47,23 +47,59 @@ func withoutAndLists(text string) (string, error) {
 
 func unchainAll(list []*syntax.Stmt) (all []*syntax.Stmt) {
 	for _, s := range list {
-		all = append(all, unchain(s, nil)...)
+		all = append(all, unchain(s)...)
 	}
 	return all
 }
 
-// unchain returns statements that run s, and then next if s succeeds. It leaves conditions, and the left of ||, as they
-// are: the script deals with their failures itself.
-func unchain(s *syntax.Stmt, next []*syntax.Stmt) []*syntax.Stmt {
-	if next != nil && isTest(s) {
-		return []*syntax.Stmt{{Cmd: &syntax.IfClause{Cond: []*syntax.Stmt{s}, Then: next}}}
+// unchain returns the statements that take the place of s.
+func unchain(s *syntax.Stmt) []*syntax.Stmt {
+	list := operands(s)
+	last := list[len(list)-1]
+	unchainWithin(last)
+
+	tests := slices.IndexFunc(list, func(s *syntax.Stmt) bool { return !isTest(s) })
+	tests = max(tests, 0) // a list of nothing but tests is a check
+	var all []*syntax.Stmt
+	for _, s := range list[tests:] {
+		if s != last || s.Negated && len(list) > 1 { // "set -e" sees to the last
+			s = orExit(s)
+		}
+		all = append(all, s)
+	}
+
+	for _, test := range slices.Backward(list[:tests]) {
+		all = []*syntax.Stmt{{Cmd: &syntax.IfClause{Cond: []*syntax.Stmt{test}, Then: all}}}
+	}
+	return all
+}
+
+// operands returns the parts of a list with &&, or else s.
+func operands(s *syntax.Stmt) []*syntax.Stmt {
+	if c, ok := s.Cmd.(*syntax.BinaryCmd); ok && c.Op == syntax.AndStmt && !s.Background {
+		return append(operands(c.X), c.Y)
+	}
+	return []*syntax.Stmt{s}
+}
+
+func orExit(s *syntax.Stmt) *syntax.Stmt {
+	exit := &syntax.CallExpr{Args: []*syntax.Word{{Parts: []syntax.WordPart{&syntax.Lit{Value: "exit"}}}}}
+	return &syntax.Stmt{Cmd: &syntax.BinaryCmd{Op: syntax.OrStmt, X: s, Y: &syntax.Stmt{Cmd: exit}}}
+}
+
+// unchainWithin rewrites the lists in a compound command. It leaves alone what the script may use as a condition: that
+// of an if or a loop, the left of ||, what is negated, and functions.
+func unchainWithin(s *syntax.Stmt) {
+	if s.Negated {
+		return
 	}
 
 	switch c := s.Cmd.(type) {
 	case *syntax.BinaryCmd:
-		if c.Op == syntax.AndStmt && !s.Background {
-			return unchain(c.X, unchain(c.Y, next))
+		if c.Op == syntax.Pipe || c.Op == syntax.PipeAll {
+			unchainWithin(c.X)
 		}
+		unchainWithin(c.Y)
 	case *syntax.Block:
 		c.Stmts = unchainAll(c.Stmts)
 	case *syntax.Subshell:
@@ -81,19 +117,23 @@ func unchain(s *syntax.Stmt, next []*syntax.Stmt) []*syntax.Stmt {
 			item.Stmts = unchainAll(item.Stmts)
 		}
 	}
-	return append([]*syntax.Stmt{s}, next...)
 }
 
 func isTest(s *syntax.Stmt) bool {
+	isCommand := func(s *syntax.Stmt) bool { return !isTest(s) }
 	switch c := s.Cmd.(type) {
 	case *syntax.TestClause, *syntax.ArithmCmd:
 		return true
 	case *syntax.CallExpr:
 		return s.Negated || len(c.Args) > 0 && slices.Contains([]string{"[", "test"}, c.Args[0].Lit())
 	case *syntax.BinaryCmd:
-		return c.Op == syntax.OrStmt && isTest(c.X) && isTest(c.Y)
+		return s.Negated || isTest(c.X) && isTest(c.Y)
+	case *syntax.Block:
+		return s.Negated || !slices.ContainsFunc(c.Stmts, isCommand)
+	case *syntax.Subshell:
+		return s.Negated || !slices.ContainsFunc(c.Stmts, isCommand)
 	}
-	return false
+	return s.Negated
 }
 
 // shellWithPipefail prefers bash, because the /bin/sh of Debian 12 lacks that option.
