@@ -218,7 +218,7 @@ func backUpOneJob(t *testing.T) (n, fresh *harness.Node, file string) {
 
 func restoresOneJob(fresh *harness.Node, file string) {
 	fresh.T.Helper()
-	fresh.Run("restore", file)
+	fresh.Run("restore", file, "--paused=false")
 	fresh.Up()
 	if q := fresh.Figures(harness.QueueNow); q.Pending != 1 {
 		fresh.T.Errorf("%+v", q)

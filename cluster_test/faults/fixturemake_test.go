@@ -144,7 +144,7 @@ func (s *story) restore(backup fixtureFiles) {
 	backup.write(s.T, s.Home)
 	s.Dir = filepath.Join(s.Home, "restored")
 	configureWith(s.Node, s.Config)
-	s.Run("restore", filepath.Join(s.Home, backupName))
+	s.Run("restore", "--paused=false", filepath.Join(s.Home, backupName))
 }
 
 func isState(name string) bool { return name == dataFile || name == "snapshot.json" }

@@ -106,7 +106,7 @@ func (o *opening) backup() {
 	if written, _ := os.ReadDir(n.Dir); len(written) > 0 {
 		o.T.Errorf("the dry run has written %v", written)
 	}
-	n.Run("restore", file)
+	n.Run("restore", file, "--paused=false")
 	serveWith(n, o.Config)
 	n.Serving()
 }

@@ -81,7 +81,7 @@ func TestJoinWithoutASecretAndRestoreWithOne(t *testing.T) {
 	}
 
 	n.Env = []string{foundingSecret}
-	if said := n.Run("restore", n.Home+"/backup"); !strings.Contains(said, "pogod cluster init") {
+	if said := n.Run("restore", "--paused=false", n.Home+"/backup"); !strings.Contains(said, "pogod cluster init") {
 		t.Error(said)
 	}
 	n.Run("cluster", "init")

@@ -86,7 +86,7 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	if err := restored.Configure(); err != nil {
 		t.Fatal(err)
 	}
-	restored.Run("restore", file)
+	restored.Run("restore", file, "--paused=false")
 	restored.Up()
 	hasAll(restored)
 	firesAgain(t, restored)

@@ -31,7 +31,7 @@ final class ComposerTest extends TestCase
         $dir = $this->project->dir;
         $this->project->run(PlainPhp::command() . ' artisan pogod:install');
         $node = "[node]\nsocket = 'node.sock'\ngroup = '" . self::GROUP . "'\n";
-        $this->project->replace('pogod.toml', "[queue]\n", "{$node}[queue]\n");
+        $this->project->replace('pogod.toml', "[node]\n", $node);
         $this->project->withSchedulesByHand();
         $this->project->replace('pogod.toml', 'processes = 4', 'processes = 1');
         $this->project->replace('app/ConsoleKernel.php', "'scheduled command'", "'pushed', 'throw'");

@@ -28,9 +28,9 @@ final class InstallTest extends TestCase
         $files = $this->project->run('cat .env .gitignore pogod.toml');
         $this->install();
 
-        $this->project->write('pogod.toml', '# mine');
+        $this->project->write('pogod.toml', $mine = strstr($this->project->read('pogod.toml'), "\n[[", true));
         $this->thrownBy($this->install(...));
-        $this->assertSame('# mine', $this->project->read('pogod.toml'));
+        $this->assertSame($mine, $this->project->read('pogod.toml'));
 
         $this->install('--force');
         $this->assertSame($files, $this->project->run('cat .env .gitignore pogod.toml'));

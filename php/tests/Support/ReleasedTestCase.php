@@ -82,7 +82,7 @@ abstract class ReleasedTestCase extends TestCase
         $this->open($this->application(null), 'pogod');
         $this->project->write('upgraded', '');
         $this->project->run("tar -xzmf $archive");
-        $this->pogod('restore pogod.backup');
+        $this->pogod('restore --paused=false pogod.backup');
         $this->server->start('POGOD_WEB_ENABLED=false pogod serve');
 
         $this->finish();

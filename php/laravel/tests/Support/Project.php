@@ -51,6 +51,8 @@ final class Project extends Directory
         $template ??= tap(self::withPackage()->keep(), function (self $project) {
             $project->run(Workers::php() . ' artisan pogod:install');
             $project->withSchedulesByHand();
+            // Server names the data directory, and tests add a [node] of their own.
+            $project->replace('pogod.toml', "[node]\ndata_dir", '# data_dir');
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
             $project->replace('pogod.toml', 'max_processes = 64', '# max_processes = 64');
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
