@@ -36,3 +36,6 @@ func (e *Env) next() uint64 {
 
 // ofPart returns what the packages in internal may use.
 func (e *Env) ofPart() entry.Env { return entry.Env{Tx: e.Tx, Now: e.Now, Features: e.Features} }
+
+// comingID returns the id of the job that enters next, if nothing takes a number before it.
+func (e *Env) comingID() command.JobID { return command.JobID{Millis: e.Now, Seq: *e.Counter + 1} }

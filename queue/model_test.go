@@ -444,7 +444,7 @@ func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJ
 	}
 	j := m.enter(old.queue, old.payload, o)
 	j.first, j.notice, j.origin = old.first, old.notice, old.origin
-	j.steps = m.withoutTries(old.stepsAfter(retry))
+	j.steps = m.renewed(old.stepsAfter(retry), old, j)
 	m.passOnFamilies(j, old)
 	if m.level > 2 {
 		j.replaced = append(old.replaced, old)

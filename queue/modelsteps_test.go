@@ -95,14 +95,31 @@ func (j *modelJob) stepsAfter(retry *command.Command) modelSteps {
 	return slices.DeleteFunc(slices.Clone(j.steps), isNoSignal)
 }
 
-// modelTry is the only name of the tests that belongs to one job of a trail.
-const modelTry = "s: back-off 1 of job 1-2"
+// modelTry begins the only names of the tests that belong to one job of a trail. An id follows.
+const modelTry = "s: back-off 1 of job "
 
-func (m *model) withoutTries(steps modelSteps) modelSteps {
-	isTry := func(s *modelStep) bool {
-		return m.level > 5 && s.name == modelTry && s.kind != "signal" && s.family == nil
+func (s *modelStep) isTry() bool {
+	return strings.HasPrefix(s.name, modelTry) && s.name != modelTry && s.kind != "signal" && s.family == nil
+}
+
+// renewed returns the steps that j has after it has replaced old.
+func (m *model) renewed(steps modelSteps, old, j *modelJob) (kept modelSteps) {
+	goesOn := func(s *modelStep) bool { return s.family != nil || s.ended != 0 && s.attempt > 0 && !s.isTry() }
+	for i, s := range steps {
+		isHandled := m.level > 6 && slices.ContainsFunc(steps[i+1:], goesOn)
+		switch {
+		case isHandled && s.isTry() && s.name == modelTry+old.id.String():
+			renamed := *s
+			renamed.name = modelTry + j.id.String()
+			s = &renamed
+		case m.level > 5 && s.isTry():
+			continue
+		case isHandled && s.family != nil && s.ended != 0:
+			s.family.parent = j
+		}
+		kept = append(kept, s)
 	}
-	return slices.DeleteFunc(slices.Clone(steps), isTry)
+	return kept
 }
 
 // refusesRetry reports whether a queue has no room for the job that a retry would make.

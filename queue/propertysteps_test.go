@@ -117,7 +117,7 @@ func (p *pair) defineForSteps(t *rapid.T) {
 // One name begins with another. The last two are refused.
 var someStepNames = []string{
 	"s", "s", "s", "s", "ss", "ss", "t", "t", "é\x00", strings.Repeat("n", 256), strings.Repeat("n", 257), "",
-	modelTry,
+	modelTry + "1-2", modelTry, modelTry,
 }
 
 func someResult(intN func(int) int) []byte {
@@ -156,6 +156,9 @@ func (p *pair) somePushes(t *rapid.T, n int) (encoded []byte) {
 func (p *pair) onSteps(t *rapid.T, op command.Op, d *queue.Delivery) {
 	intN := drawer(t)
 	c := &command.Command{Op: op, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Step: oneOf(intN, someStepNames...)}
+	if c.Step == modelTry {
+		c.Step += d.Job.String()
+	}
 	if op == command.KeepStep {
 		c.Payload, c.Pushes = someResult(intN), p.somePushes(t, oneOf(intN, 0, 0, 1, 3))
 	} else {

@@ -3,6 +3,7 @@ package queue_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -73,5 +74,84 @@ func TestACompletedJobWaitsForRoomOnlyIfItCanEverFit(t *testing.T) {
 		if r := m.Apply(&command.Command{Op: command.Rerun, Queue: "q", Job: id}); r.Code != want {
 			t.Errorf("%d bytes: %+v", size, r)
 		}
+	}
+}
+
+func TestARetryRenewsOnlyAFailureAfterWhichNoStepHasFinished(t *testing.T) {
+	t.Parallel()
+	tryOf := func(step string, d *queue.Delivery) string { return step + ": try 1 of job " + d.Job.String() + " failed" }
+	suspend := func(op command.Op, name func(*queue.Delivery) string) func(nursery, *queue.Delivery) *queue.Delivery {
+		return func(n nursery, d *queue.Delivery) *queue.Delivery {
+			c := queuetest.Settle(op, d)
+			c.Step = name(d)
+			n.must(c)
+			n.pass(time.Second)
+			return n.next(d.Queue)
+		}
+	}
+	keep := func(name func(*queue.Delivery) string) func(nursery, *queue.Delivery) *queue.Delivery {
+		return func(n nursery, d *queue.Delivery) *queue.Delivery {
+			n.must(stepWith(n.Machine, d, name(d)))
+			return d
+		}
+	}
+	invoice := func(*queue.Delivery) string { return "invoice" }
+
+	for name, c := range map[string]struct {
+		then  func(nursery, *queue.Delivery) *queue.Delivery
+		stays bool
+	}{
+		"a step":             {keep(invoice), true},
+		"a sleep":            {suspend(command.Sleep, invoice), true},
+		"a wait":             {suspend(command.WaitFor, invoice), true},
+		"another failed try": {keep(func(d *queue.Delivery) string { return tryOf("invoice", d) }), false},
+		"a back-off": {suspend(command.Sleep, func(d *queue.Delivery) string {
+			return "invoice: back-off 1 of job " + d.Job.String()
+		}), false},
+		"other children": {func(n nursery, d *queue.Delivery) *queue.Delivery {
+			c := n.children(d, jobsIn("invoices", 1)...)
+			c.Step = "invoice"
+			n.must(c)
+			return d
+		}, true},
+		"a signal without a wait": {func(n nursery, d *queue.Delivery) *queue.Delivery {
+			n.must(&command.Command{Op: command.Signal, Queue: d.Queue, Job: d.Job, Step: "s", Payload: []byte("1")})
+			return d
+		}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			hasTry := func(n nursery, d *queue.Delivery) bool {
+				step, err := n.State.KeptStep(n.Tx(), stepWith(n.Machine, d, tryOf("card", d)))
+				n.OK(err)
+				return step != nil
+			}
+			n := newNursery(t)
+			d := n.parent(command.Options{})
+			n.must(stepWith(n.Machine, d, tryOf("card", d)))
+			d = c.then(n, d)
+			for range 2 {
+				if d = n.failAndRetry(d); hasTry(n, d) != c.stays {
+					t.Errorf("the try has stayed: %v", !c.stays)
+				}
+				n.Check()
+			}
+			n.fail(d, "")
+			n.must(&command.Command{Op: command.RetryFailed, Queue: d.Queue, Job: d.Job, FromStart: true})
+			if hasTry(n, n.next(d.Queue)) {
+				t.Error("the try has outlasted a retry from the start")
+			}
+
+			n = newNursery(t)
+			n.fanOut(n.parent(command.Options{}), jobsIn("kids", 1)...)
+			n.fail(n.next("kids"), "declined")
+			d = n.failAndRetry(c.then(n, n.next("parents")))
+			if stage := n.offspring(d).Stage; (stage == queue.StageEnded) != c.stays {
+				t.Fatalf("the children are at the stage %s", stage)
+			}
+			if c.stays {
+				n.wantOutcomes(n.failAndRetry(d), "failed declined")
+			}
+		})
 	}
 }

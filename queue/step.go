@@ -107,7 +107,7 @@ func (s *Step) TimedOut() bool { return s.Kind == SignalStep && s.Ended() && s.R
 func (s *Step) isSignal() bool { return s.Kind == SignalStep && s.Result != "" }
 
 // ofOneJob matches the names of the failed tries, the back-offs and the like that the PHP package keeps as steps. They
-// have the id of their job, so a job that replaces it never asks for them.
+// have the id of their job, so a job that replaces it finds only those that passOn has renamed.
 var ofOneJob = regexp.MustCompile(`: (?:try \d+ of job \d+-\d+ failed|(?:back-off \d+|former children) of job \d+-\d+)$`)
 
 func (s *Step) isOfOneJob() bool {

@@ -57,6 +57,7 @@ var stagings = []staging{
 	{5, stageFailedFamilyEnded(command.Command{Op: command.RetryFailed, FromStart: true})},
 	{5, stageHalfDoneChildTimedOut},
 	{5, stageResultsBesideOldJobs},
+	{5, stageRetryAfterFallback},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
@@ -86,6 +87,21 @@ func stageRetryAfterTries(g *generator) {
 	s.reserve()
 	s.inAttempt(job, try)
 	s.inAttempt(job, command.Command{Op: command.Ack})
+}
+
+// stageRetryAfterFallback retries a job that has gone on after a failed try and a failed child.
+func stageRetryAfterFallback(g *generator) {
+	s := newStage(g, queue.Definition{})
+	job := s.start(pushWith(command.Options{}))
+	s.inAttempt(job, command.Command{Op: command.KeepStep, Step: "card: try 1 of job " + job.String() + " failed"})
+	s.fanOut(job, 1, command.Options{})
+	s.inAttempt(s.next(), command.Command{Op: command.Fail})
+	s.inAttempt(s.next(), command.Command{Op: command.KeepStep, Step: "invoice"})
+	s.inAttempt(job, command.Command{Op: command.Fail})
+
+	s.onJob(job, command.Command{Op: command.RetryFailed})
+	s.fanOut(s.next(), 1, command.Options{})
+	g.tickWhileDue()
 }
 
 func stageSlotOverPayloadLimit(g *generator) {

@@ -42,6 +42,7 @@ var replayPlans = []replayPlan{
 	{"dead-letter", 2, 3, withOnly(staging{2, stageDeadLetterOfLostNode})},
 	{"idle-rate", 2, 3, withOnly(staging{2, stageIdleQueueUnderRate})},
 	{"erasing", 3, 4, withOnly(staging{3, stageErasingBeyondBudget})},
+	{"fallback", 6, 7, withOnly(staging{6, stageRetryAfterFallback})},
 }
 
 // at returns the plan for a level. A restore is not replicated, and the releases of the first two levels do it in

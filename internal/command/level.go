@@ -167,7 +167,9 @@ var levels = []Features{
 			CancelledChildrenWithheld, OldTriesDropped, FreshResultsStay, HandlesIndexed, RepeatsWithdraw,
 			SupervisorsHeard, RemoteCrashesTold),
 	},
-	{},
+	{
+		Rules: bits(HandledFailuresStay),
+	},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
@@ -265,6 +267,8 @@ const (
 	SupervisorsHeard Rule = 43
 	// RemoteCrashesTold: a job of Laravel that fails by a crash under a supervisor gets a dead letter without failed_to.
 	RemoteCrashesTold Rule = 44
+	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step.
+	HandledFailuresStay Rule = 45
 )
 
 // Features is what a feature level has.

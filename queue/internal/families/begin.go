@@ -40,6 +40,12 @@ func (Store) Reopen(f *Family, children []Child, gone map[string]*Child) {
 	}
 }
 
+// PassOn lets the fixed outcomes of a closed family count for the job that replaces its parent.
+func (fs Store) PassOn(f *Family, parent command.JobID) error {
+	f.Parent = parent
+	return fs.put(f)
+}
+
 // ID returns what the child's job must store.
 func (c *Child) ID() ChildID { return c.id }
 

@@ -52,7 +52,7 @@ func (id ChildID) key() []byte {
 // Family is what one step knows of all its children.
 type Family struct {
 	Step   string
-	Parent command.JobID // that has last pushed or retried them
+	Parent command.JobID // that has last pushed or retried them, or has got their outcomes from a retry
 
 	// The children as they are now, also after the family was closed.
 	Total, Completed, Failed, Cancelled uint64
