@@ -2,6 +2,7 @@ package queue
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,17 +11,18 @@ import (
 	"pogod/internal/command"
 )
 
-// deadLetter reports a failed job to the queue that failed_to names.
+// deadLetter reports a failed job to a queue.
 type deadLetter struct {
-	queue   string
-	payload []byte
+	queue    string
+	payload  []byte
+	isNotice bool // the job's own worker needs it; see needsNotice
 }
 
 // pushDeadLetters pushes the dead letters of a command. It runs at the end of the command, because a push
 // may create a queue while a Tick walks over all queues.
 //
 // max_payload_bytes does not apply, because a dead letter is longer than the payload that it holds. A dead letter is
-// dropped if its queue is full or accepts no pushes. The failed job itself is kept anyway.
+// dropped if its queue has no room for it, or accepts no pushes. The failed job itself is kept anyway.
 //
 // Dead letters do not count against the entry's budget. An entry that fails many jobs writes twice as much
 // with them, and seven times as much for payloads of control characters.
@@ -30,15 +32,39 @@ func (s *State) pushDeadLetters(env *Env) error {
 	for _, letter := range letters {
 		switch q := s.open(letter.queue, env.Now); {
 		case q == nil:
-		case q.def.full(&q.gauges, 1, len(letter.payload)):
+		case !s.hasRoomFor(env, q, letter):
 			q.counters.DroppedFull++
 		default:
-			if err := q.enter(env, &Job{Payload: letter.payload, isDeadLetter: true}, 0); err != nil {
+			if err := q.enter(env, letter.asJob(), 0); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// hasRoomFor ignores the caps that a queue shares with all others: they are meant for pushers, who can react.
+func (s *State) hasRoomFor(env *Env, q *queueState, letter deadLetter) bool {
+	caps := Definition{MaxMessages: q.def.MaxMessages, MaxBytes: q.def.MaxBytes}
+	if env.Features.Follows(command.DeadLettersPassCaps) {
+		hasNoCap := letter.isNotice || q.def.Source == FromNeed
+		if hasNoCap || caps.MaxMessages == s.defaults.MaxMessages {
+			caps.MaxMessages = 0
+		}
+		if hasNoCap || caps.MaxBytes == s.defaults.MaxBytes {
+			caps.MaxBytes = 0
+		}
+	}
+	return !caps.full(&q.gauges, 1, len(letter.payload))
+}
+
+// asJob puts a notice before the backlog, because the failed job may hold a lock until then.
+func (letter deadLetter) asJob() *Job {
+	j := &Job{Payload: letter.payload, isDeadLetter: true}
+	if letter.isNotice {
+		j.options = &command.Options{Priority: command.Some(command.MaxPriority)}
+	}
+	return j
 }
 
 var (
@@ -48,23 +74,30 @@ var (
 	laravelJob = [][]byte{[]byte(`"displayName":`), []byte(`"maxTries":`), []byte(`"maxExceptions":`)}
 )
 
-// deadLetterQueue returns the queue that is told of a job's failure, or "".
-//
-// Laravel fails its jobs itself, so remote workers have no failed_to. But no worker sees the end of a child that its
-// parent's time-out fails, nor the last crash that a supervisor reports. Laravel's workers take a dead letter in any
-// queue, which other workers would mistake for a job.
-func deadLetterQueue(env *Env, q *queueState, j *Job, asChild ChildState) string {
+// reportFailure notes the dead letter of a job that has failed, if it gets one. It never gets two, so that a worker of
+// both queues hears of the failure once.
+func (s *State) reportFailure(env *Env, q *queueState, j *Job, asChild ChildState) {
 	isRecalled := asChild != ChildFailed
-	switch to := q.def.FailedTo; {
-	case j.isDeadLetter, isRecalled && !env.Features.Follows(command.RecallsAreFailures):
-		return ""
-	case to != "" && to != q.name:
-		return to
-	case isRecalled && bytes.Contains(j.Payload, laravelChild),
-		env.Features.Follows(command.RemoteCrashesTold) && j.crashedUnderSupervisorAt(env.Now) && isLaravels(j.Payload):
-		return q.name
+	if j.isDeadLetter || isRecalled && !env.Features.Follows(command.RecallsAreFailures) {
+		return
 	}
-	return ""
+
+	to, needsNotice := cmp.Or(q.def.FailedTo, q.name), j.needsNotice(env, isRecalled)
+	if to != q.name || needsNotice {
+		isNotice := needsNotice && env.Features.Follows(command.DeadLettersPassCaps)
+		s.deadLetters = append(s.deadLetters, deadLetter{to, deadLetterOf(q.name, j), isNotice})
+	}
+}
+
+// needsNotice reports whether a failed job's worker must be told of an end that it has not seen. Other workers would
+// mistake the notice for a job, so a push must ask for it. Jobs of Laravel from before that option are known by their
+// payloads.
+func (j *Job) needsNotice(env *Env, isRecalled bool) bool {
+	if j.Options().FailureNotice {
+		return isRecalled || len(j.History) == 0 || j.History[len(j.History)-1].Outcome != Failed
+	}
+	return isRecalled && bytes.Contains(j.Payload, laravelChild) ||
+		env.Features.Follows(command.RemoteCrashesTold) && j.crashedUnderSupervisorAt(env.Now) && isLaravels(j.Payload)
 }
 
 // ofSupervisor is in the name that a supervisor gives to a process.

@@ -76,7 +76,7 @@ func (s *State) LoadDeadLetters(tx *storage.Tx, entry uint64) error {
 		return cmp.Or(err, tagged.ErrMalformed)
 	}
 	for i := 0; i < len(items); i += 2 {
-		s.deadLetters = append(s.deadLetters, deadLetter{items[i], []byte(items[i+1])})
+		s.deadLetters = append(s.deadLetters, deadLetter{queue: items[i], payload: []byte(items[i+1])})
 	}
 	return nil
 }

@@ -37,9 +37,7 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 		}
 		env.Ended(j, Failed, startedAt)
 	}
-	if to := deadLetterQueue(env, q, j, asChild); to != "" {
-		s.deadLetters = append(s.deadLetters, deadLetter{to, deadLetterOf(q.name, j)})
-	}
+	s.reportFailure(env, q, j, asChild)
 	return nil
 }
 

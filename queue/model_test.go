@@ -60,6 +60,7 @@ type modelJob struct {
 	options                 command.Options
 	history                 []modelAttempt
 	failedTo                string // where its notice goes
+	needsNotice             bool
 	stopping, notice        bool
 	recalled                bool   // stopping: it will fail
 	hasKey                  bool   // its unique key

@@ -292,6 +292,17 @@ func (m *model) complete(j *modelJob, outcome string) {
 	m.retire(j)
 }
 
+func (m *model) isFullForDeadLetter(q *modelQueue, payload string) bool {
+	defer func(all modelLimits) { q.limits = all }(q.limits)
+	if m.level > 6 && q.limits.messages == m.defs.defaults.messages {
+		q.limits.messages = 0
+	}
+	if m.level > 6 && q.limits.bytes == m.defs.defaults.bytes {
+		q.limits.bytes = 0
+	}
+	return m.isFull(q, payload)
+}
+
 func (m *model) pushNotices(o observed) {
 	var pushed []*modelJob
 	for _, failed := range m.notices {
@@ -308,7 +319,11 @@ func (m *model) pushNotices(o observed) {
 
 		switch q := m.open(failed.failedTo); {
 		case q == nil:
-		case m.isFull(q, payload):
+		case failed.needsNotice:
+			j := m.enter(q, payload, observed{})
+			m.give(j, command.Options{Priority: command.Some(9)})
+			pushed = append(pushed, j)
+		case m.isFullForDeadLetter(q, payload):
 			q.counters[droppedFull]++
 		default:
 			pushed = append(pushed, m.enter(q, payload, observed{}))

@@ -85,11 +85,12 @@ func (m *model) fail(j *modelJob, reason string) {
 	} else {
 		m.endChild(j, "failed", "", reason)
 	}
-	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice && (!j.recalled || m.level > 5) {
-		j.failedTo = to
-		m.notices = append(m.notices, j)
-	} else if m.level > 5 && (j.recalled && j.payload == childOfLaravel || m.crashedInLaravel(j)) {
-		j.failedTo = j.queue.name
+	needed := m.level > 5 && !j.notice && (j.recalled && j.payload == childOfLaravel || m.crashedInLaravel(j))
+	if j.options.FailureNotice {
+		needed = j.recalled || !slices.ContainsFunc(j.history, func(a modelAttempt) bool { return a.outcome == "failed" })
+	}
+	j.failedTo, j.needsNotice = cmp.Or(j.queue.limits.failedTo, j.queue.name), needed && m.level > 6
+	if needed || j.failedTo != j.queue.name && !j.notice && (!j.recalled || m.level > 5) {
 		m.notices = append(m.notices, j)
 	}
 	j.stopping, j.recalled = false, false

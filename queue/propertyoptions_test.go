@@ -30,6 +30,7 @@ func withOptions(c *command.Command, intN func(n int) int) {
 		IdempotencyKey: oneOf(intN, "", "", "", "i", "j"),
 		Tags:           oneOf(intN, nil, []string{"t"}, []string{"tt", "t"}, []string{"tt"}),
 		Name:           oneOf(intN, "", "n"),
+		FailureNotice:  intN(3) == 2,
 	}
 	c.Options = o.Encode()
 	c.Origin = oneOf(intN, command.Origin{}, command.Origin{Kind: command.FromPage, Name: "GET /"}).Encode()

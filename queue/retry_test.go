@@ -79,7 +79,9 @@ func TestACompletedJobWaitsForRoomOnlyIfItCanEverFit(t *testing.T) {
 
 func TestARetryRenewsOnlyAFailureAfterWhichNoStepHasFinished(t *testing.T) {
 	t.Parallel()
-	tryOf := func(step string, d *queue.Delivery) string { return step + ": try 1 of job " + d.Job.String() + " failed" }
+	tryOf := func(step string, d *queue.Delivery) string {
+		return step + ": try 1 of job " + d.Job.String() + " failed"
+	}
 	suspend := func(op command.Op, name func(*queue.Delivery) string) func(nursery, *queue.Delivery) *queue.Delivery {
 		return func(n nursery, d *queue.Delivery) *queue.Delivery {
 			c := queuetest.Settle(op, d)

@@ -59,6 +59,7 @@ func (g *generator) options(op command.Op) []byte {
 
 	o := command.Options{Group: g.group(), Name: oneOf(g, "", "Mail")}
 	o.AtMostOnce = g.sometimes("at most once", 3)
+	o.FailureNotice = g.sometimes("failure notices", 3)
 	if g.sometimes("priorities", 2) {
 		o.Priority = command.Some(oneOf[uint64](g, 0, 4, 9))
 	}

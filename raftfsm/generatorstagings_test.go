@@ -58,6 +58,7 @@ var stagings = []staging{
 	{5, stageHalfDoneChildTimedOut},
 	{5, stageResultsBesideOldJobs},
 	{5, stageRetryAfterFallback},
+	{1, stageDeadLettersAtCap},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
@@ -102,6 +103,25 @@ func stageRetryAfterFallback(g *generator) {
 	s.onJob(job, command.Command{Op: command.RetryFailed})
 	s.fanOut(s.next(), 1, command.Options{})
 	g.tickWhileDue()
+}
+
+// stageDeadLettersAtCap lets jobs expire while the queue of their dead letters has reached the cap of all queues.
+func stageDeadLettersAtCap(g *generator) {
+	const failures = stageQueue + "-failed"
+	s := newStage(g, queue.Definition{FailedTo: failures})
+	d, _ := g.fsm.Definitions()
+	before := g.defineWithin(d)
+	d.Default.MaxMessages = 1
+	d.Queues[failures] = d.Default
+	s.playAll(g.defineWithin(d)...)
+
+	for _, asks := range []bool{false, false, true} {
+		s.play(pushWith(command.Options{Expires: time.Second, FailureNotice: asks}))
+		s.tickAfter(time.Second)
+		g.tickWhileDue()
+	}
+	s.play(command.Command{Op: command.Clear, Queue: failures})
+	s.playAll(before...)
 }
 
 func stageSlotOverPayloadLimit(g *generator) {

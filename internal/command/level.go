@@ -168,7 +168,8 @@ var levels = []Features{
 			SupervisorsHeard, RemoteCrashesTold),
 	},
 	{
-		Rules: bits(HandledFailuresStay),
+		Options: bits(optionFailureNotice),
+		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps),
 	},
 }
 
@@ -269,6 +270,8 @@ const (
 	RemoteCrashesTold Rule = 44
 	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step.
 	HandledFailuresStay Rule = 45
+	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice.
+	DeadLettersPassCaps Rule = 46
 )
 
 // Features is what a feature level has.
@@ -344,6 +347,9 @@ func (f *Features) HasAtMostOnce() bool { return f.Options.Has(optionAtMostOnce)
 
 // HasSuccessors reports whether a push may take its unique key from another job.
 func (f *Features) HasSuccessors() bool { return f.Options.Has(optionTakesKeyFrom) }
+
+// HasFailureNotices reports whether a push may ask for a notice of its job's failure.
+func (f *Features) HasFailureNotices() bool { return f.Options.Has(optionFailureNotice) }
 
 // ComparesStates reports whether the members can compare their states.
 func (f *Features) ComparesStates() bool {

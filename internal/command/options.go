@@ -37,6 +37,7 @@ type Options struct {
 	AtMostOnce     bool   // an attempt that has begun is the last, unless its handler postpones the job
 	Name           string // the kind of job, such as its class
 	Group          string // groups take turns, and may have limits
+	FailureNotice  bool   // if it fails other than by its worker's Fail, it gets a dead letter, also without failed_to
 
 	TakesKeyFrom JobID // if this job has the unique key, it loses that to the new one
 }
@@ -47,7 +48,8 @@ const (
 	optionName       = 12
 	optionGroup      = 13
 
-	optionTakesKeyFrom = 14
+	optionTakesKeyFrom  = 14
+	optionFailureNotice = 15
 )
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -82,7 +84,7 @@ func (o *Options) Encode() []byte {
 	if o.IsSuccessor() {
 		b = tagged.Bytes(b, optionTakesKeyFrom, o.TakesKeyFrom.String())
 	}
-	return b
+	return tagged.Bool(b, optionFailureNotice, o.FailureNotice)
 }
 
 // IsSuccessor reports whether the job may take its unique key from another.
@@ -118,6 +120,8 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.Tags, err = decodeTags(r.Bytes())
 		case optionAtMostOnce:
 			o.AtMostOnce = r.Uint() == 1
+		case optionFailureNotice:
+			o.FailureNotice = r.Uint() == 1
 		case optionName:
 			o.Name = string(r.Bytes())
 		case optionGroup:

@@ -306,6 +306,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `unique_key` | a string of up to 256 bytes | |
  * | `unique_for` | counts from the push | until the job has ended |
  * | `takes_key_from` | the id of a job. If that has the `unique_key`, the new job takes it over. | |
+ * | `failure_notice` | if pogod itself fails the job, it gets a dead letter, without `failed_to` in its own queue | false |
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
  * | `name` | the kind of job, such as its class, in up to 256 bytes | |
@@ -320,7 +321,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
  *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string,
- *     group?: ?string, takes_key_from?: ?string} $options
+ *     group?: ?string, takes_key_from?: ?string, failure_notice?: ?bool} $options
  *
  * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *

@@ -57,6 +57,23 @@ func TestANodeThatLagsDropsNoGroup(t *testing.T) {
 	}
 }
 
+func TestAPushAsksForANoticeOnlyIfTheClusterHasThem(t *testing.T) {
+	t.Parallel()
+	o := client.PushOptions{Options: command.Options{FailureNotice: true}}
+	for highest, want := range map[uint64]string{6: "", 7: string(o.Encode())} {
+		l := &laggard{level: 1}
+		c := client.New(l, l)
+		c.Features = func() *command.Features { return command.At(min(l.level, highest)) }
+
+		for i := range 2 {
+			if _, err := c.PushWith(t.Context(), "q", nil, o); err != nil || string(l.pushed[i].Options) != want {
+				t.Fatalf("level %d: %v, %+v", highest, err, l.pushed)
+			}
+			l.stuck = true // only the first push catches up
+		}
+	}
+}
+
 func TestANodeThatLagsCatchesUpForOwnTimes(t *testing.T) {
 	t.Parallel()
 	for _, own := range []command.Own{{Delay: command.Some(0)}, {Timeout: command.MaxTime}} {

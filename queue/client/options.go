@@ -73,6 +73,7 @@ var knownOptions = map[string]func(o *PushOptions) option{
 	"tags":            func(o *PushOptions) option { return tagsOption(&o.Tags) },
 	"name":            func(o *PushOptions) option { return textOption(&o.Name, command.MaxName) },
 	"group":           func(o *PushOptions) option { return textOption(&o.Group, command.MaxGroup) },
+	"failure_notice":  func(o *PushOptions) option { return switchOption(&o.FailureNotice) },
 	"each":            func(o *PushOptions) option { return eachOption(&o.Each) },
 }
 
@@ -133,6 +134,13 @@ func textOption(to *string, longest int) option {
 	return option{must, func(value any) bool {
 		*to, _ = value.(string)
 		return *to != "" && len(*to) <= longest
+	}}
+}
+
+func switchOption(to *bool) option {
+	return option{func() string { return "true or false" }, func(value any) (ok bool) {
+		*to, ok = value.(bool)
+		return ok
 	}}
 }
 

@@ -23,6 +23,7 @@ type Pusher struct {
 	replica  *Replica
 	refused  *unreported
 	draining atomic.Bool
+	caughtUp atomic.Bool // once, so that the replica's level is not one of long ago
 }
 
 // Pushed is the answer to a push.
@@ -249,10 +250,16 @@ func (p *Pusher) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 
 // prepare completes a push with its options.
 func (p *Pusher) prepare(ctx context.Context, cmd *command.Command, o *PushOptions) error {
+	if err := p.knowLevel(ctx, o); err != nil {
+		return err
+	}
+
+	options := o.Options
+	options.FailureNotice = o.FailureNotice && p.replica.Features().HasFailureNotices() // no push fails for it
 	cmd.Delay = uint64(o.Delay.Milliseconds())
-	cmd.Options = o.Encode()
+	cmd.Options = options.Encode()
 	cmd.Origin = o.Origin.Encode()
-	return p.knowLevel(ctx, o)
+	return nil
 }
 
 // pushed turns what the proposer has answered into the answer to a push.
@@ -284,7 +291,7 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 // ErrNoSuccessors is the command.ErrHeldBack of the option takes_key_from.
 var ErrNoSuccessors = fmt.Errorf("takes_key_from needs feature level 4: %w", command.ErrHeldBack)
 
-// knowLevel makes sure that a push loses its groups, or is refused for its options, only if the cluster lacks them.
+// knowLevel makes sure that a push loses options, or is refused for them, only if the cluster lacks them.
 func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) (err error) {
 	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
 	switch {
@@ -292,6 +299,10 @@ func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) (err error) {
 		err = p.replica.need(ctx, (*command.Features).HasSuccessors, ErrNoSuccessors)
 	case o.Group != "" || slices.ContainsFunc(o.Each, needsLevel):
 		err = p.replica.need(ctx, (*command.Features).HasGroups, nil) // the proposer drops or refuses what a level lacks
+	}
+	if err == nil && o.FailureNotice && !p.caughtUp.Load() { // all pushes of Laravel have it, so only the first waits
+		err = p.replica.need(ctx, (*command.Features).HasFailureNotices, nil)
+		p.caughtUp.Store(err == nil)
 	}
 
 	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {

@@ -86,6 +86,8 @@ type PushOptions struct {
 	UniqueFor Span `json:"unique_for,omitempty" schema:"minimum: 0.001"`
 	// The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
 	TakesKeyFrom string `json:"takes_key_from,omitempty"`
+	// If pogod itself fails the job, as after a crash, it gets a dead letter, without failed_to in its own queue.
+	FailureNotice bool `json:"failure_notice,omitempty"`
 	// A push that is repeated with this key pushes nothing, and gets the first answer's ids.
 	IdempotencyKey string `json:"idempotency_key,omitempty" schema:"minLength: 1, maxLength: 256"`
 

@@ -16,7 +16,7 @@ final class ChildMark
     /** Marks the payload of a child, for queue:retry, which may have only a row of Laravel's table. */
     public const MEMBER = 'pogodChild';
 
-    /** Its value, with which the node tells of the parent's time-out also without failed_to. */
+    /** Its value, with which a node below feature level 7 tells of the parent's time-out. */
     public const NOTIFY = 'notify';
 
     /** Whether a job that is dispatched now is a child. */

@@ -17,8 +17,11 @@ final class Options
 {
     public const YEAR = 365 * 24 * 3600;
 
-    /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
-    private const DEFAULTS = ['max_attempts' => 0];
+    /**
+     * Where the node is not told the tries, the worker counts them: the queue's limit must not come first. The notice
+     * lets a worker call failed() for a job that the node fails.
+     */
+    private const DEFAULTS = ['max_attempts' => 0, 'failure_notice' => true];
 
     private const LONGEST_NAME = 256;
     private const MOST_WAITS = 100;

@@ -12,9 +12,8 @@ use RuntimeException;
 /**
  * Tells of a job that the node has failed by itself, as after its last crash, and whose failed() is still to be called.
  *
- * The node pushes a notice to the queue that failed_to names, in the commit that fails the job. Without that key,
- * only two get one, in their own queue: a child that its parent's time-out fails, and a job that crashes under a
- * supervisor.
+ * Each push asks for it. The node pushes it in the commit that fails the job: to the job's own queue, or to the one
+ * that failed_to names.
  *
  * @internal
  */
@@ -25,7 +24,7 @@ final class FailureNotice
         return isset($payload['id'], $payload['queue'], $payload['reason'], $payload['failed_at']);
     }
 
-    /** The node also sends notices of the jobs that Laravel has failed. */
+    /** The queue of failed_to also hears of the jobs that Laravel has failed. */
     public static function isNews(array $notice): bool
     {
         return !Reason::isLaravels($notice['reason']);
