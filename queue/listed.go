@@ -12,7 +12,7 @@ import (
 // A parent goes on waiting, because an early time-out would cancel its children.
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
 	return q.eachListed(env, c, IsDelayed, func(r Record) (command.Result, error) {
-		if r.Awaits.Kind == ChildrenStep {
+		if r.Awaits.Kind == ChildrenStep || (r.Awaits.Kind == SignalStep && c.SparesWaits) {
 			return failure(command.Unmet)
 		}
 		return command.Result{Code: command.Accepted}, q.endDelayNow(env, r)

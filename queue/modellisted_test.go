@@ -22,6 +22,7 @@ func (m *model) moveListed(q *modelQueue, c *command.Command, o observed) comman
 		switch {
 		case i < 0 || !a.take(jobs[i]):
 		case jobs[i].awaits != nil && jobs[i].awaits.family != nil:
+		case jobs[i].awaits != nil && jobs[i].awaits.kind == "signal" && c.SparesWaits:
 		case c.Op == command.PromoteMany:
 			m.ready(jobs[i])
 			r.Count++
@@ -50,6 +51,7 @@ func (p *pair) moveListed(t *rapid.T) {
 	c := &command.Command{Queue: p.name(t)}
 	c.Op = rapid.SampledFrom([]command.Op{command.PromoteMany, command.RetryMany}).Draw(t, "verb")
 	c.FromStart = c.Op == command.RetryMany && p.fromStart(t)
+	c.SparesWaits = c.Op == command.PromoteMany && p.m.Level > 6 && rapid.Bool().Draw(t, "spares waits")
 	fitting := p.model.in(nil, placeOfListed(c.Op))
 
 	for range min(len(p.ids), 4) {

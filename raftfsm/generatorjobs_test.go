@@ -211,6 +211,7 @@ func (g *generator) changeJobs() []command.Command {
 	if c.Op == command.DeleteMany {
 		c.States = g.below(32)
 	}
+	c.SparesWaits = c.Op == command.PromoteMany && g.oneIn(2)
 	return only(c)
 }
 

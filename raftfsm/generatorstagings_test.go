@@ -59,6 +59,7 @@ var stagings = []staging{
 	{5, stageResultsBesideOldJobs},
 	{5, stageRetryAfterFallback},
 	{1, stageDeadLettersAtCap},
+	{3, stageWaitRunEarly},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
@@ -215,6 +216,15 @@ func stageKeepingByAge(g *generator) {
 		s.tickAfter(time.Second)
 	}
 	s.tickAfter(5 * time.Second)
+}
+
+func stageWaitRunEarly(g *generator) {
+	s := newStage(g, queue.Definition{})
+	job := s.start(pushWith(command.Options{}))
+	s.inAttempt(job, suspension(command.WaitFor, time.Minute))
+	for _, spares := range []bool{true, false} {
+		s.onQueue(command.Command{Op: command.PromoteMany, Items: tagged.Item(nil, job.String()), SparesWaits: spares})
+	}
 }
 
 func stageLateSignal(g *generator) {

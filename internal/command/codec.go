@@ -51,6 +51,7 @@ const (
 	tagAfter       = 39
 	tagProgress    = 40
 	tagResult      = 41
+	tagSparesWaits = 42
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -119,6 +120,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagAfter, c.After)
 	b = tagged.Bytes(b, tagProgress, c.Progress)
 	b = tagged.Bytes(b, tagResult, c.Result)
+	b = tagged.Bool(b, tagSparesWaits, c.SparesWaits)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -207,6 +209,7 @@ var greatest = func() (most [64]uint64) {
 	most[tagMillis], most[tagTime], most[tagDelay] = math.MaxInt64, math.MaxInt64, math.MaxInt64
 	most[tagCause], most[tagFlags], most[tagHolds] = uint64(lastCause), uint64(allFlags), uint64(HoldsQueue)
 	most[tagFromStart] = 1
+	most[tagSparesWaits] = 1
 	return most
 }()
 
@@ -286,6 +289,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Step = string(r.Bytes())
 	case tagPushes:
 		c.Pushes = r.Bytes()
+	case tagSparesWaits:
+		c.SparesWaits = r.Uint() == 1
 	case tagFromStart:
 		c.FromStart = r.Uint() == 1
 	case tagOutbox:

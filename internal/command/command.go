@@ -102,6 +102,7 @@ type Command struct {
 	Progress    string // JSON that a job has reported; "": it stays
 	Result      []byte // Ack: JSON. Aliases the entry
 	FromStart   bool   // a retry forgets the steps of its job
+	SparesWaits bool   // PromoteMany: a job that waits for a signal stays
 	Flags       Flags
 	Holds       Holds
 

@@ -68,7 +68,7 @@
 //	RetryMany       queue, items, from start  retries the listed jobs that are failed
 //	Rerun           queue, job             retries a completed job whose payload was kept whole
 //	Correct         queue, job, payload, from start  retries a failed or completed job with that payload
-//	PromoteMany     queue, items           makes the listed jobs ready that are delayed
+//	PromoteMany     queue, items, spares waits  makes the listed jobs ready that are delayed
 //	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number

@@ -138,6 +138,7 @@ var described = []Command{
 	{Op: Lock, Lease: 59},
 	{Op: ExtendLock, Lease: 59},
 	{Op: Ack, Worker: "pod-1:42", Key: "high/low", Delay: 60_000},
+	{Op: PromoteMany, SparesWaits: true},
 }
 
 // reported holds the commands that settle, with what they got for reports.
@@ -320,7 +321,7 @@ func clearField(c *Command, tag uint64) {
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
 		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart", tagOutbox: "Outbox", tagAfter: "After",
-		tagProgress: "Progress", tagResult: "Result",
+		tagProgress: "Progress", tagResult: "Result", tagSparesWaits: "SparesWaits",
 	}
 	switch tag {
 	case tagMillis:

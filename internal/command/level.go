@@ -168,8 +168,9 @@ var levels = []Features{
 			SupervisorsHeard, RemoteCrashesTold),
 	},
 	{
-		Options: bits(optionFailureNotice),
-		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps),
+		Commands: map[Op]Set{PromoteMany: bits(tagSparesWaits)},
+		Options:  bits(optionFailureNotice),
+		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps),
 	},
 }
 
@@ -350,6 +351,9 @@ func (f *Features) HasSuccessors() bool { return f.Options.Has(optionTakesKeyFro
 
 // HasFailureNotices reports whether a push may ask for a notice of its job's failure.
 func (f *Features) HasFailureNotices() bool { return f.Options.Has(optionFailureNotice) }
+
+// SparesWaits reports whether a PromoteMany can pass over the jobs that wait for a signal.
+func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSparesWaits) }
 
 // ComparesStates reports whether the members can compare their states.
 func (f *Features) ComparesStates() bool {

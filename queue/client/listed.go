@@ -3,21 +3,65 @@ package client
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
+	"pogod/storage"
 )
 
 // listedAtOnce is how many jobs one command lists. They may be all over the data file, and pushes wait meanwhile.
 const listedAtOnce = 250
 
 // RunNow makes delayed jobs ready, in the order of ids. It returns how many, also with an error, and skips jobs that
-// are gone or in another state. Errors: ErrUnknownQueue, command.ErrHeldBack until the feature level has it, those of
-// Proposer.
+// are gone, are in another state, or wait for a signal or for children. Errors: ErrUnknownQueue, command.ErrHeldBack
+// until the feature level has it, those of Proposer.
 func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
+	if o.replica.Features().SparesWaits() {
+		n, _, err = o.proposeListed(ctx, command.Command{Op: command.PromoteMany, Queue: name, SparesWaits: true}, ids)
+		return n, err
+	}
+
+	// The feature level lacks that field. So the node looks at the jobs itself, as late as it can.
+	for some := range slices.Chunk(ids, listedAtOnce) {
+		if some, err = o.withoutWaits(ctx, name, some); err != nil {
+			return n, err
+		}
+		moved, err := o.RunOrTimeOut(ctx, name, some)
+		n += moved
+		if err != nil {
+			return n, err
+		}
+	}
+	return n, nil
+}
+
+// RunOrTimeOut is RunNow, but a wait for a signal times out.
+func (o *Operator) RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
 	n, _, err = o.proposeListed(ctx, command.Command{Op: command.PromoteMany, Queue: name}, ids)
 	return n, err
+}
+
+// withoutWaits returns those of the jobs that are delayed, and wait for no signal.
+func (o *Operator) withoutWaits(ctx context.Context, name string, ids []command.JobID) (left []command.JobID, err error) {
+	if err := o.replica.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+
+	for _, id := range ids {
+		err := o.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) error {
+			j, err := state.Job(tx, name, id, o.replica.Now())
+			if err == nil && j.State == queue.IsDelayed && j.Awaits.Kind != queue.SignalStep {
+				left = append(left, id)
+			}
+			return err
+		})
+		if err != nil && !errors.Is(err, queue.ErrUnknownJob) {
+			return nil, err
+		}
+	}
+	return left, nil
 }
 
 // RetryThese turns failed jobs into new jobs, in the order of ids. It skips jobs that are gone, or whose unique key is

@@ -47,6 +47,31 @@ func TestRunNowTakesAnyNumberOfJobs(t *testing.T) {
 	n.Check()
 }
 
+func TestAWaitForASignalTimesOutOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	for level := uint64(6); level <= 7; level++ {
+		_, n, _ := queuetest.NewClient(t, queue.Definition{VisibilityTimeout: time.Minute})
+		n.Level = level
+		c := client.New(levelledNode{n}, n)
+		c.Features = func() *command.Features { return command.At(level) }
+
+		ids := []command.JobID{n.Push("q", "sleeps"), n.Push("q", "waits")}
+		for i, d := range n.Reserve("q", n.OpenSession(), 2) {
+			suspend := queuetest.Settle([]command.Op{command.Sleep, command.WaitFor}[i], &d)
+			suspend.Step, suspend.Delay = "s", 60_000
+			n.Apply(suspend)
+		}
+
+		moved, err := c.RunNow(t.Context(), "q", ids)
+		if g := n.Stats("q").Gauges; err != nil || moved != 1 || g.Delayed != 1 {
+			t.Errorf("level %d: %d, %v, %+v", level, moved, err, g)
+		}
+		if moved, err := c.RunOrTimeOut(t.Context(), "q", ids[1:]); err != nil || moved != 1 {
+			t.Errorf("level %d, on request: %d, %v", level, moved, err)
+		}
+	}
+}
+
 func TestRetryTheseAtEachLevel(t *testing.T) {
 	t.Parallel()
 	for level := uint64(1); level <= 2; level++ {

@@ -19,6 +19,7 @@ type Changer interface {
 	RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 	DeleteThese(ctx context.Context, name string, states uint64, ids []command.JobID) (n uint64, err error)
 	RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
+	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
 	ReturnAhead(ctx context.Context, name string)
 }
 
@@ -29,14 +30,15 @@ type Action uint8
 const (
 	RetryJobs   Action = iota // failed jobs become new jobs
 	DeleteJobs                // as with Operator.Delete, so reserved jobs are asked to stop; but also completed jobs
-	RunJobs                   // delayed jobs become ready, unless they wait for children
+	RunJobs                   // delayed jobs become ready, unless they wait for a signal or for children
 	RestartJobs               // RetryJobs, from the start
+	TimeOutJobs               // RunJobs, but their waits for signals time out
 )
 
 // Changed counts the jobs of one Change.
 type Changed struct {
 	Count   uint64
-	Skipped uint64 // they had left their state by then, they wait for children, or another job has their unique key
+	Skipped uint64 // they had left their state by then, they go on waiting, or another job has their unique key
 }
 
 // One Change takes at most changedAtOnce jobs, which fill two of the client's commands. It sends the commands of
@@ -138,6 +140,8 @@ func (s *Searcher) changeThese(
 		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(state), ids)
 	case RunJobs:
 		one.Count, err = s.backend.RunNow(ctx, name, ids)
+	case TimeOutJobs:
+		one.Count, err = s.backend.RunOrTimeOut(ctx, name, ids)
 	}
 
 	if err == nil || errors.Is(err, queue.ErrUnknownQueue) { // a queue that was removed meanwhile has none of them

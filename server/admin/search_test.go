@@ -70,6 +70,10 @@ func (q *queued) RunNow(_ context.Context, name string, ids []command.JobID) (ui
 	return 1, q.did("run %s %s", name, ids)
 }
 
+func (q *queued) RunOrTimeOut(_ context.Context, name string, ids []command.JobID) (uint64, error) {
+	return 1, q.did("time out %s %s", name, ids)
+}
+
 func TestSearchRequests(t *testing.T) {
 	t.Parallel()
 	find := func(query string) string { return get(api.SearchJobs.Path + query) }

@@ -265,6 +265,7 @@ components:
         dead_letter: {type: [string, boolean]}
         awaits_signal: {type: [string, boolean]}
         from_start: {type: [string, boolean], description: 'Only for a retry: the jobs do their steps again.'}
+        time_out_waits: {type: [string, boolean], description: 'Only for a run: waits for signals time out.'}
         until: {type: string, description: 'From an answer of /api/v1/jobs/count; by default now. Jobs that entered
           their state later stay. With it, a request whose answer was lost may be sent again.'}
         cursor: {type: [string, 'null'], description: The next_cursor of the previous answer.}

@@ -53,14 +53,20 @@ var (
 		Description: "That cancels its children that have not ended, and theirs. Those of a failed job go on.",
 		Relayed:     true, Problems: []int{404, 504},
 	})
-	RunJob = post[Empty, Pushed](v1+"/queues/{queue}/jobs/{job}/run", Operators, Route{
+	RunJob = post[EarlyRun, Pushed](v1+"/queues/{queue}/jobs/{job}/run", Operators, Route{
 		ID: "runJob", Tag: "queues", Summary: "Make a delayed job ready now",
-		Description: "That ends its sleep early, or lets its wait for a signal time out. A job that waits for its " +
-			"children gets 409.",
+		Description: "That ends its sleep early. A job that waits for its children gets 409, and without " +
+			"time_out_waits so does one that waits for a signal.",
+		Example: `{"time_out_waits":true}`, OptionalBody: true,
 		Success: "The job is ready now, or was ready before. A job in any other state gets 409.",
-		Relayed: true, Problems: []int{404, 409, 504},
+		Relayed: true, Problems: []int{400, 404, 409, 504},
 	})
 )
+
+// EarlyRun is the body of RunJob.
+type EarlyRun struct {
+	TimeOutWaits bool `json:"time_out_waits,omitempty"` // a job that waits for a signal goes on without it
+}
 
 // ListedJob is a job with all its details.
 type ListedJob = queuejson.JobStatus

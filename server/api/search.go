@@ -50,8 +50,8 @@ var (
 	})
 	RunJobs = post[JobChange, ChangedJobs](v1+"/jobs/run", Operators, Route{
 		ID: "runJobs", Tag: "queues", Summary: "Make the delayed jobs that match ready",
-		Description: "The state must be delayed. Their sleeps end early, and their waits for signals time out. " +
-			"Jobs that wait for children are skipped.",
+		Description: "The state must be delayed. Their sleeps end early. Jobs that wait for children are skipped, " +
+			"and without time_out_waits so are those that wait for a signal.",
 		Success: changedInParts,
 		Example: `{"state":"delayed","queue":"mail"}`,
 		Relayed: true, Problems: []int{400, 404, 504},
@@ -60,6 +60,9 @@ var (
 
 // Wide is the parameter with which a count or a change takes all jobs that SearchJobs finds.
 const Wide = "wide"
+
+// TimeOutWaits is the member of a body with which a run also lets waits for signals time out.
+const TimeOutWaits = "time_out_waits"
 
 // Filters that select the jobs with a trait, or those without it.
 const (

@@ -1,8 +1,11 @@
 package handlers
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
@@ -26,6 +29,7 @@ type jobClient interface {
 	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
 
 	RunNow(ctx context.Context, name string, ids []command.JobID) (uint64, error)
+	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (uint64, error)
 	Delete(ctx context.Context, name, id string) (running bool, err error)
 	DeleteThose(ctx context.Context, name string, which ...search.Selection) (uint64, error)
 	Clear(ctx context.Context, name string) (uint64, error)
@@ -50,7 +54,7 @@ func (h jobs) handlers() []call.Handler {
 		call.WithPayloads(api.GetJob, h.job, func(j *api.JobWithTrail) []*string { return []*string{&j.Payload} }),
 		call.WithPayloads(api.GetJobSteps, h.steps, func(j *api.JobSteps) []*string { return []*string{&j.Payload} }),
 		call.Answer(api.DeleteJob, h.deleteJob),
-		call.Answer(api.RunJob, h.runJob),
+		call.WithReader(api.RunJob, fromBody(readEarlyRun), h.runJob),
 	}
 }
 
@@ -137,10 +141,25 @@ func (h jobs) deleteJob(c *call.Call) (api.Removed, error) {
 	return api.Removed{Queue: c.Name, Count: 1, Stopping: running}, refusedChange(c, h.client, err)
 }
 
+func readEarlyRun(body []byte) (asked api.EarlyRun, err error) {
+	d := json.NewDecoder(bytes.NewReader(body))
+	d.DisallowUnknownFields()
+	if len(body) > 0 && (!json.Valid(body) || d.Decode(&asked) != nil) {
+		return asked, errors.New(`the body must be empty, or {"time_out_waits":true}`)
+	}
+	return asked, nil
+}
+
 // runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
-func (h jobs) runJob(c *call.Call) (api.Pushed, error) {
+func (h jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
+	run := h.client.RunNow
+	if asked.TimeOutWaits {
+		c.Record(api.TimeOutWaits, true)
+		run = h.client.RunOrTimeOut
+	}
+
 	id, _ := command.ParseJobID(c.ID) // an invalid id matches no job
-	n, err := h.client.RunNow(c.Ctx, c.Name, []command.JobID{id})
+	n, err := run(c.Ctx, c.Name, []command.JobID{id})
 	if err != nil || n > 0 {
 		return api.Pushed{Queue: c.Name, ID: c.ID}, refused(c.Subject, err)
 	}
@@ -152,6 +171,9 @@ func (h jobs) runJob(c *call.Call) (api.Pushed, error) {
 	case j.Awaits.Kind == queue.ChildrenStep:
 		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
 			"%s: it waits for its children, and cannot be run before they have ended", c.Subject)
+	case j.Awaits.Kind == queue.SignalStep:
+		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
+			"%s: it waits for a signal: send that, or ask for %s", c.Subject, api.TimeOutWaits)
 	case j.State != queue.IsReady:
 		return api.Pushed{}, call.Fail(fasthttp.StatusConflict, "%s: it is %s, and only a delayed job can be run early",
 			c.Subject, j.State)

@@ -23,7 +23,7 @@ type jobChange struct {
 var (
 	retryJobs  = jobChange{search.RetryJobs, "retried", []queue.JobState{queue.IsFailed}, []string{fromStart}}
 	deleteJobs = jobChange{search.DeleteJobs, "deleted", nil, nil}
-	runJobs    = jobChange{search.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}, nil}
+	runJobs    = jobChange{search.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}, []string{api.TimeOutWaits}}
 )
 
 // changing returns the handler of a change.
@@ -38,6 +38,10 @@ func (h searches) change(c *call.Call, how jobChange, asked searchRequest) (api.
 	if asked.fromStart {
 		c.Record(fromStart, true)
 		action = search.RestartJobs
+	}
+	if asked.timeOutWaits {
+		c.Record(api.TimeOutWaits, true)
+		action = search.TimeOutJobs
 	}
 
 	n, progress, err := h.searcher.Change(c.Ctx, action, asked.Query, asked.from)
@@ -86,12 +90,13 @@ func (h searches) readChange(c *call.Call, how jobChange) (asked searchRequest, 
 	given.Del("until")
 	given.Del("cursor")
 	given.Del(fromStart)
+	given.Del(api.TimeOutWaits)
 	c.Record("filter", given.Encode())
 	return asked, nil
 }
 
 // changeFlags are the members of a change that may also be booleans.
-var changeFlags = []string{"unnamed", fromStart, api.Wide, api.DeadLetter, api.AwaitsSignal}
+var changeFlags = []string{"unnamed", fromStart, api.TimeOutWaits, api.Wide, api.DeadLetter, api.AwaitsSignal}
 
 // bodyAsParameters returns the body of a call, an object of strings, as parameters.
 func bodyAsParameters(c *call.Call) (url.Values, error) {

@@ -26,9 +26,10 @@ type searchRequest struct {
 	until *queue.Mark    // nil: none was given
 	limit uint64
 
-	contents  bool // a count also says what the jobs are
-	wide      bool // a count or a change takes all that a search finds
-	fromStart bool // a retry drops the steps of the jobs
+	contents     bool // a count also says what the jobs are
+	wide         bool // a count or a change takes all that a search finds
+	fromStart    bool // a retry drops the steps of the jobs
+	timeOutWaits bool // a run also ends waits for signals
 }
 
 // defaultFound is how many jobs a search returns by default.
@@ -80,7 +81,8 @@ func (s *searchRequest) read(given url.Values) error {
 		{"limit", fmt.Sprintf("a number from 1 to %d", maxPage), s.readLimit},
 		{"contents", "1 or 0", s.readContents},
 		{api.Wide, "true or false", s.readWide},
-		{fromStart, "true or false", s.readFromStart},
+		{fromStart, "true or false", switchReader(&s.fromStart)},
+		{api.TimeOutWaits, "true or false", switchReader(&s.timeOutWaits)},
 		{"until", "the until of an answer of " + api.CountAllJobs.Path, s.readUntil},
 		{"cursor", aCursor, s.readCursor},
 	} {
@@ -145,10 +147,12 @@ func (s *searchRequest) readWide(text string) bool {
 	return err == nil
 }
 
-func (s *searchRequest) readFromStart(text string) bool {
-	var err error
-	s.fromStart, err = typed.Bool(text)
-	return err == nil
+func switchReader(to *bool) func(text string) bool {
+	return func(text string) bool {
+		var err error
+		*to, err = typed.Bool(text)
+		return err == nil
+	}
 }
 
 func (s *searchRequest) readLimit(text string) (ok bool) {

@@ -16,7 +16,7 @@ import (
 )
 
 func runCommand(con *console.Console) *cobra.Command {
-	var all, dry, yes bool
+	var all, dry, yes, timeOut bool
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "run QUEUE ID",
@@ -27,10 +27,11 @@ goes behind the ready jobs of its priority.
 --all does that for all jobs that are delayed now, and prints how many. The flags filter
 the jobs.
 
-A job that sleeps or waits for a signal is delayed too. run ends its sleep early, or lets
-its wait time out: the job goes on without the signal, and refuses it from then on. For
-such jobs run asks first on a terminal, unless you give --yes. To wake a job with its
-signal, use "pogod queue signal". A job that waits for its children goes on waiting.`,
+A job that sleeps or waits for a signal is delayed too. run ends its sleep early. Its wait
+times out if you give its ID, or --time-out-waits: the job goes on without the signal, and
+refuses it from then on. For such jobs run asks first on a terminal, unless you give --yes.
+To wake a job with its signal, use "pogod queue signal". A job that waits for its children
+goes on waiting.`,
 		Example: `  pogod queue run mail 1763849472123-57
   pogod queue run mail --all --error 'timed out'`,
 	}
@@ -39,7 +40,7 @@ signal, use "pogod queue signal". A job that waits for its children goes on wait
 	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
 		which.state = "delayed"
 		if all {
-			return runAll(ctx, q, args[0], which, consent{yes, dry})
+			return runAll(ctx, q, args[0], which, api.EarlyRun{TimeOutWaits: timeOut}, consent{yes, dry})
 		}
 		return runOne(ctx, q, args[0], args[1], consent{yes: yes})
 	})
@@ -47,6 +48,7 @@ signal, use "pogod queue signal". A job that waits for its children goes on wait
 	cmd.Flags().BoolVar(&all, "all", false, "run all delayed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and change none")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
+	cmd.Flags().BoolVar(&timeOut, "time-out-waits", false, "with --all: also let the waits for signals time out")
 	which.contentFlags(cmd)
 	which.timeFlags(cmd)
 	needAll(cmd, "name", "name-contains", "tag", "group", "text", "error", "since", "before")
@@ -55,6 +57,8 @@ signal, use "pogod queue signal". A job that waits for its children goes on wait
 		switch {
 		case all:
 			return ask.Takes("run QUEUE --all", queueArg)(cmd, args)
+		case timeOut:
+			return console.Usage("--time-out-waits needs --all: add it, and give no ID")
 		case which != (jobFilter{}) || dry:
 			return console.Usage("filters and --dry-run need --all: add it, and give no ID")
 		}
@@ -66,9 +70,11 @@ signal, use "pogod queue signal". A job that waits for its children goes on wait
 // runOne makes one job ready.
 func runOne(ctx context.Context, q *ask.Question, name, id string, given consent) error {
 	var effect string
+	var how api.EarlyRun // a wait that begins after this look goes on
 	switch j := jobBeforeChange(ctx, q, name, id); {
 	case awaitsChildren(j.Awaits): // the node refuses, and says why
 	case awaitsSignal(j.Awaits):
+		how.TimeOutWaits = true
 		effect = "this lets the wait for " + awaited(j.Awaits) + " time out: the job goes on without it"
 	case j.Awaits != nil:
 		effect = "this ends " + awaited(j.Awaits) + " early"
@@ -77,26 +83,30 @@ func runOne(ctx context.Context, q *ask.Question, name, id string, given consent
 	if err := warnOfRun(ctx, q, effect, given); err != nil {
 		return err
 	}
-	return ask.Change(ctx, q, onQueue(api.RunJob, name, id), terminal.Line(id)+" is ready")
+	return ask.Change(ctx, q, onQueue(api.RunJob, name, id).Sending(how), terminal.Line(id)+" is ready")
 }
 
 // runAll makes the chosen jobs of a queue ready.
-func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, given consent) error {
+func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, how api.EarlyRun, given consent) error {
 	m, err := countSuspended(ctx, q, name, which)
 	if err != nil {
 		return err
 	}
 
-	parents := m.found.AwaitingChildren
-	if parents > 0 {
-		fmt.Fprintf(q.Stderr, "this leaves %s waiting for children\n", view.Counted(parents, "job"))
+	left := m.found.AwaitingChildren
+	if left > 0 {
+		fmt.Fprintf(q.Stderr, "this leaves %s waiting for children\n", view.Counted(left, "job"))
+	}
+	if n := m.found.AwaitingSignal; n > 0 && !how.TimeOutWaits {
+		fmt.Fprintf(q.Stderr, "this leaves %s waiting for a signal\n", view.Counted(n, "job"))
+		left += n
 	}
 
 	var effects []string
 	if n := m.found.Sleeping; n > 0 {
 		effects = append(effects, "ends "+view.Counted(n, "sleep")+" early")
 	}
-	if n := m.found.AwaitingSignal; n > 0 {
+	if n := m.found.AwaitingSignal; n > 0 && how.TimeOutWaits {
 		effects = append(effects, "lets "+view.Counted(n, "wait")+" for a signal time out")
 	}
 	if len(effects) > 0 {
@@ -104,8 +114,8 @@ func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, 
 			return err
 		}
 	}
-	if given.dry && parents > 0 {
-		n := m.found.Count - parents
+	if given.dry && left > 0 {
+		n := m.found.Count - left
 		return dryRun(q, name, n, jobs(n, which.kind(), "would be made ready"))
 	}
 	if given.dry {
@@ -114,6 +124,9 @@ func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, 
 
 	if until := m.until["delayed"]; until != "" { // so a job that began to wait after the count stays
 		m.filter["until"] = until
+	}
+	if how.TimeOutWaits {
+		m.filter[api.TimeOutWaits] = "true"
 	}
 	return runChosen(ctx, q, name, which, m.filter)
 }

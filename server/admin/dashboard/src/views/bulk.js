@@ -18,7 +18,6 @@ import { describe, isCurrent } from "./jobfilter.js";
  * @property {string} effect
  * @property {string} [skips] why else it leaves a job out
  * @property {boolean} [danger]
- * @property {Record<string, string>} [narrows] the filter, for its count too
  * @property {Params} [options] what its request has beside the filter
  */
 
@@ -46,8 +45,7 @@ const run = {
 	doing: "Making ready",
 	done: "Made ready",
 	effect: "Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",
-	skips: ", or waited for children",
-	narrows: { awaits_signal: "0" },
+	skips: ", or waited for a signal or for children",
 };
 
 /** @type {Deed} */
@@ -56,7 +54,8 @@ const timeOut = {
 	effect: "Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses " +
 		"the signal. A wait for children goes on.",
 	danger: true,
-	narrows: undefined,
+	skips: ", or waited for children",
+	options: { time_out_waits: "true" },
 };
 
 /** @type {Deed} */
@@ -217,9 +216,7 @@ function Bulk({ deed: offered, filter, reason, close }) {
 		<span>${variant.label}</span>
 	</label>`;
 
-	// Another filter needs another count.
-	return html`<${Question} key=${!deed.narrows} deed=${deed} filter=${{ ...filter, ...deed.narrows }}
-		reason=${reason} option=${option} close=${close} />`;
+	return html`<${Question} deed=${deed} filter=${filter} reason=${reason} option=${option} close=${close} />`;
 }
 
 /**
@@ -264,7 +261,7 @@ function Question({ deed, filter, reason, option, close }) {
 			<${Contained} contents=${progress.contents} total=${matched} ofGroup=${!!filter.reason} />
 		`}
 		<p>${text}</p>
-		${(asks || (phase === "asking" && !problem && deed.narrows)) && option}
+		${asks && option}
 		${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
 		${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}
 		${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}

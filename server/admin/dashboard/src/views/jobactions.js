@@ -60,7 +60,8 @@ export function JobActions({ job, inRow, onGone }) {
 	};
 
 	const run = async () => {
-		await send("POST", pathOf("queues", queue, "jobs", id, "run"));
+		const body = { time_out_waits: awaits?.kind === "signal" };
+		await send("POST", pathOf("queues", queue, "jobs", id, "run"), body);
 		return { text: "The job is ready, and runs when a worker is free." };
 	};
 
