@@ -119,6 +119,13 @@ func TestSearchRequests(t *testing.T) {
 			`{"count":2,"skipped":1,"left_out":0,` + progress, "change 0 [failed]||a||||| 0-0 false failed.0-0.1-2",
 		},
 		{post("/delete", `{"state":"ready","unnamed":true}`), 200, "", "change 1 [ready]||||||| 0-0 true <nil>"},
+		{post("/run", `{"state":"delayed"}`), 200, "", "change 2 [delayed]||||||| 0-0 false <nil>"},
+		{
+			post("/run", `{"state":"delayed","time_out_waits":true}`), 200, "",
+			"change 4 [delayed]||||||| 0-0 false <nil>",
+		},
+		{post("/run", `{"state":"delayed","time_out_waits":"soon"}`), 400, "time_out_waits must be", ""},
+		{post("/delete", `{"state":"delayed","time_out_waits":true}`), 400, "time_out_waits", ""},
 		{post("/run", `{"state":"failed"}`), 400, "state must be delayed", ""},
 		{post("/delete", `{"queue":"mail"}`), 400, "state is required", ""},
 		{post("/delete", `{"state":"ready","queue":null}`), 400, "is no string", ""},

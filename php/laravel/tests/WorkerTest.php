@@ -271,6 +271,22 @@ final class WorkerTest extends TestCase
         $this->assertSame(['crash', 'crash', 'crash', 'succeed'], Ledger::of('job'));
     }
 
+    #[Group(Workers::ON_NODE)]
+    public function testFailedIsCalledOnceWithoutFailedTo(): void
+    {
+        $this->serve(workers: 2, tomlChanges: ['[web]' => "[queue.default]\nfailed_to = ''\n[web]"]);
+        $crashing = fn (string $name): Step => new Step($name, 'crash', tries: 1);
+        dispatch($crashing('alone'));
+        dispatch(new Step('first'))->chain([$crashing('chained')]);
+        Queue::bulk([$crashing('in bulk'), new Step('throws', 'throw', tries: 1), new Step('other', tries: 2)]);
+        $this->awaitEmptyQueues();
+
+        foreach (['alone', 'chained', 'in bulk'] as $name) {
+            $this->assertSame(['crash', 'MaxAttemptsExceededException'], Ledger::of($name), $name);
+        }
+        $this->assertSame(['throw', 'RuntimeException'], Ledger::of('throws'));
+    }
+
     public function testBrokenFailedMethodKeepsNoJobAlive(): void
     {
         $this->serve(workers: 2);

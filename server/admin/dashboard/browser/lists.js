@@ -149,8 +149,8 @@ async function waitsAreSpared(visit, answers) {
 	await dialog.getByLabel("Also time out").click();
 	await answers("time-out", button(dialog, "Run 4 jobs"));
 	await dialog.getByLabel("Also time out").click();
-	await answers("run", button(dialog, "Run 3 jobs"));
-	await button(dialog, "Run 3 jobs").click();
+	await answers("run", button(dialog, "Run 4 jobs"));
+	await button(dialog, "Run 4 jobs").click();
 	await dialog.getByText("Made ready 3 jobs").waitFor();
 }
 

@@ -580,11 +580,11 @@ topping"}<//>`:bs(s)?l`<${ce} tone="calm">Starting<//>`:l`<${ce} tone=${ag[t]}>$
 "jobs",n,"rerun")))),{text:"It runs again, as a new job."}),a=s?"It starts from the beginning, and repeats what it did before it was stopped.":"It is completed, and will do all its work a second time.\
  It also counts again for a batch or a chain.",i=Ua(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${ot} verb="Run again" act=${r} ask=${[`Run job ${n} ag\
 ain?`,a+i,"Cancel"]} />`}function al({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&Lo(e.worker),u=sf(e)>0,m=async(z="retry")=>{let F=await ye("POST",ae("q\
-ueues",s,"failed",o,z));return n?.(Qe(F)),{text:"Retried as a new job.",href:n?void 0:Qe(F)}},h=async()=>(await ye("POST",ae("queues",s,"jobs",o,"run")),{text:"The job is ready, and runs when a worker\
- is free."}),d=async()=>(await ye("DELETE",ae("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Fa(c)}`:""}`}:(n?.(),{text:u?"Deleted the job. Its unfinish\
-ed children are being cancelled.":"Deleted the job."}),b=t?`job ${o}`:void 0,w=t?"small":"primary",y=r==="reserved"?"Stop":"Delete",k=c?`It is not tried again. ${Fa(c)}`:"It is interrupted, and not tr\
-ied again.",O=r==="reserved"?k:"This cannot be undone.",x=Ua(e)?l`<${vf} job=${e} style=${w} retry=${m} />`:l`<${ot} verb="Retry" of=${b} style=${w} act=${m} />`,N=i?.kind==="signal",T=r==="delayed"&&
-i?.kind!=="children"&&!(N&&t);return l`${r==="failed"&&x}
+ueues",s,"failed",o,z));return n?.(Qe(F)),{text:"Retried as a new job.",href:n?void 0:Qe(F)}},h=async()=>{let z={time_out_waits:i?.kind==="signal"};return await ye("POST",ae("queues",s,"jobs",o,"run"),
+z),{text:"The job is ready, and runs when a worker is free."}},d=async()=>(await ye("DELETE",ae("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Fa(c)}`:""}`}:
+(n?.(),{text:u?"Deleted the job. Its unfinished children are being cancelled.":"Deleted the job."}),b=t?`job ${o}`:void 0,w=t?"small":"primary",y=r==="reserved"?"Stop":"Delete",k=c?`It is not tried ag\
+ain. ${Fa(c)}`:"It is interrupted, and not tried again.",O=r==="reserved"?k:"This cannot be undone.",x=Ua(e)?l`<${vf} job=${e} style=${w} retry=${m} />`:l`<${ot} verb="Retry" of=${b} style=${w} act=${m} />`,
+N=i?.kind==="signal",T=r==="delayed"&&i?.kind!=="children"&&!(N&&t);return l`${r==="failed"&&x}
 		${N&&l`<${za} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${w} />`}
 		${T&&l`<${ot} verb=${N?"Time out the wait":"Run now"} of=${b}
 			style=${N?"":w} act=${h} ask=${i?kf(i):void 0} />`}
@@ -833,12 +833,12 @@ dead_letter:"Failure notices",awaits_signal:"Waits for a signal",since:"since",b
 label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function ei(e){let t=["state","queue","name","name_contains","unnamed","reason","dead_letter","since","before"];return Object.keys(
 e).every(n=>t.includes(n))}var fl={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
 unique key that is taken"},Ug={...fl,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},cr={path:"jobs/run",verb:"\
-Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",skips:", or waited for children",narrows:{awaits_signal:"0"}},
-ed={...cr,effect:"Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for children goes on.",danger:!0,narrows:void 0},ul={path:"jobs\
-/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their unfinished children are cancelled.",danger:!0},Vg={...ul,effect:"This cannot be undone. Their unfinished chi\
-ldren go on."},Jg={...ul,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their unfinished children are cancelled. ${Zu}`},Gg=new Map([["failed",[fl,Vg]],
-["delayed",[cr,ul]],["ready",[ul]],["reserved",[Jg]]]),Qg=new Map([[fl,{label:"Retry jobs with steps from the start",deed:Ug}],[cr,{label:"Also time out the waits for a signal",deed:ed}]]);function td({
-filter:e,reason:t,overview:n}){return tt()?Gg.get(e.state)?.map(o=>{let s=o===cr&&!Gn(n)?ed:o,r=()=>jn(a=>l`
+Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",skips:", or waited for a signal or for children"},ed={...cr,effect:"\
+Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for children goes on.",danger:!0,skips:", or waited for children",options:{time_out_waits:"\
+true"}},ul={path:"jobs/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their unfinished children are cancelled.",danger:!0},Vg={...ul,effect:"This cannot be undone\
+. Their unfinished children go on."},Jg={...ul,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their unfinished children are cancelled. ${Zu}`},Gg=new Map(
+[["failed",[fl,Vg]],["delayed",[cr,ul]],["ready",[ul]],["reserved",[Jg]]]),Qg=new Map([[fl,{label:"Retry jobs with steps from the start",deed:Ug}],[cr,{label:"Also time out the waits for a signal",deed:ed}]]);
+function td({filter:e,reason:t,overview:n}){return tt()?Gg.get(e.state)?.map(o=>{let s=o===cr&&!Gn(n)?ed:o,r=()=>jn(a=>l`
 			<${Yg} deed=${s} filter=${e} reason=${t} close=${a} />
 		`);return l`<button key=${o.verb} class=${o===fl?"primary":""} onClick=${r}>
 			${o===cr?"Run all now\u2026":`${o.verb} all\u2026`}
@@ -852,18 +852,17 @@ deed:e,filter:t,reason:n,close:o}){let[s,r]=W(e),a=Qg.get(e),i=a&&l`<label class
 		<input type="checkbox" checked=${s!==e}
 			onChange=${()=>r(s===e?a.deed:e)} />
 		<span>${a.label}</span>
-	</label>`;return l`<${Zg} key=${!s.narrows} deed=${s} filter=${{...t,...s.narrows}}
-		reason=${n} option=${i} close=${o} />`}function Zg({deed:e,filter:t,reason:n,option:o,close:s}){let{progress:r,act:a,halt:i}=Kg(t),{phase:c,matched:u,done:m,skipped:h,stopped:d,problem:b}=r,w=q(u,"j\
-ob"),y=c==="asking"&&u>0,k={...r.filter,queue:t.queue??"all queues"},O=cl(k,Vf(r.contents)||n),x=de(null);Oe(()=>{(c==="counting"||c==="acting")&&x.current?.focus()},[c]);let N={counting:"Counting\u2026",
-asking:u?`${e.verb} ${w}?`:b?"The jobs could not be counted":"No job matches",acting:`${e.doing} ${w}\u2026`,ended:`${e.done} ${q(m,"job")}`}[c],T=h?e.skips??"":"",z=m<u?`The other ${q(u-m,"job")} had\
- changed meanwhile${T}.`:"",F={counting:`${w} so far.`,asking:u?`${e.effect} Jobs that arrive from now on are left alone.`:"",acting:`${q(m,"job")} so far. It goes on while this stays open.`,ended:d?`\
-It ended before all ${w} were done.`:z}[c];return l`<h2 id="question" aria-live="polite">${N}</h2>
+	</label>`;return l`<${Zg} deed=${s} filter=${t} reason=${n} option=${i} close=${o} />`}function Zg({deed:e,filter:t,reason:n,option:o,close:s}){let{progress:r,act:a,halt:i}=Kg(t),{phase:c,matched:u,done:m,
+skipped:h,stopped:d,problem:b}=r,w=q(u,"job"),y=c==="asking"&&u>0,k={...r.filter,queue:t.queue??"all queues"},O=cl(k,Vf(r.contents)||n),x=de(null);Oe(()=>{(c==="counting"||c==="acting")&&x.current?.focus()},
+[c]);let N={counting:"Counting\u2026",asking:u?`${e.verb} ${w}?`:b?"The jobs could not be counted":"No job matches",acting:`${e.doing} ${w}\u2026`,ended:`${e.done} ${q(m,"job")}`}[c],T=h?e.skips??"":"",
+z=m<u?`The other ${q(u-m,"job")} had changed meanwhile${T}.`:"",F={counting:`${w} so far.`,asking:u?`${e.effect} Jobs that arrive from now on are left alone.`:"",acting:`${q(m,"job")} so far. It goes \
+on while this stays open.`,ended:d?`It ended before all ${w} were done.`:z}[c];return l`<h2 id="question" aria-live="polite">${N}</h2>
 		<${Zt} rows=${O.map(({label:re,value:Z})=>[re,l`<bdi>${Z}</bdi>`])} />
 		${y&&r.contents.queues.size>0&&l`
 			<${Jf} contents=${r.contents} total=${u} ofGroup=${!!t.reason} />
 		`}
 		<p>${F}</p>
-		${(y||c==="asking"&&!b&&e.narrows)&&o}
+		${y&&o}
 		${c==="counting"&&l`<progress aria-label="Counted" value=${r.share}></progress>`}
 		${c==="acting"&&l`<progress aria-label=${e.done} value=${(m+h)/u}></progress>`}
 		${b&&l`<${G} tone="bad">${he(b.message)}<//>`}

@@ -325,6 +325,10 @@ declare namespace Api {
 		reason: string;
 	}
 
+	interface EarlyRun {
+		time_out_waits?: boolean;
+	}
+
 	interface Empty {
 	}
 
@@ -642,6 +646,7 @@ declare namespace Api {
 		state: "ready" | "delayed" | "reserved" | "failed" | "completed";
 		tag?: string;
 		text?: string;
+		time_out_waits?: string | boolean;
 		unnamed?: string | boolean;
 		until?: string;
 		wide?: string | boolean;
@@ -1398,6 +1403,7 @@ declare namespace Api {
 		base64?: boolean;
 		delay?: number;
 		expires?: number;
+		failure_notice?: boolean;
 		group?: string;
 		idempotency_key?: string;
 		max_attempts?: number;
@@ -1422,6 +1428,7 @@ declare namespace Api {
 		delay?: number;
 		each?: Array<OwnOptions>;
 		expires?: number;
+		failure_notice?: boolean;
 		group?: string;
 		idempotency_key?: string;
 		max_attempts?: number;
@@ -1440,6 +1447,7 @@ declare namespace Api {
 		backoff?: number | Array<number>;
 		delay?: number;
 		expires?: number;
+		failure_notice?: boolean;
 		group?: string;
 		idempotency_key?: string;
 		max_attempts?: number;
