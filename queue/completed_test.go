@@ -117,6 +117,7 @@ func TestAFewLargeResultsKeepManyInvoices(t *testing.T) {
 		ack := queuetest.Settle(command.Ack, &k.Reserve("q", k.session, 1)[0])
 		ack.Result = make([]byte, 100_000)
 		k.Apply(ack)
+		k.pass(10 * time.Minute)
 	}
 
 	k.pass(0)
@@ -155,27 +156,38 @@ func TestFreshResultsOutlastOldJobs(t *testing.T) {
 		t.Error("the five oldest jobs have not made room for the results")
 	}
 
-	k.pass(5 * time.Minute)
+	k.pass(10*time.Minute - time.Second)
 	k.complete("Export", "handle:5")
-	if k.has("handle:0") || !k.has(recipient(5)) {
-		t.Error("a result of five minutes has stayed in place of a rare job")
+	if !k.has("handle:0") || k.has(recipient(5)) {
+		t.Error("a result of under ten minutes has gone before an older job")
 	}
-
-	for n := range 40 {
-		k.complete("Export", fmt.Sprint("handle:flood", n))
-	}
-	if !k.has(recipient(10)) {
-		t.Error("a flood of results has taken over half of the cap")
+	k.pass(time.Second)
+	k.complete("Export", "handle:6")
+	if k.has("handle:0") || !k.has(recipient(6)) {
+		t.Error("a result of ten minutes has stayed in place of a rare job")
 	}
 	k.Check()
 }
 
-func TestFreshResultsOfBusyNamesDoNotPushOutThatOfARareOne(t *testing.T) {
+func TestFreshResultsGoInTheirOrder(t *testing.T) {
+	t.Parallel()
+	k := newKeeper(t, queue.Definition{MaxCompleted: 20, MaxCompletedBytes: 1 << 20})
+	for n := range 30 {
+		k.complete(fmt.Sprint("Kind ", min(n, 15)), fmt.Sprint("handle:", n))
+	}
+	for n := range 30 {
+		if kept := k.has(fmt.Sprint("handle:", n)); kept != (n >= 10) {
+			t.Errorf("result %d is kept: %v", n, kept)
+		}
+	}
+}
+
+func TestAFloodWithoutResultsKeepsAFreshResult(t *testing.T) {
 	t.Parallel()
 	k := newKeeper(t, queue.Definition{MaxCompleted: 20, MaxCompletedBytes: 1 << 20})
 	k.complete("Export", "handle:export")
 	for n := range 30 {
-		k.complete(fmt.Sprint("Busy ", n%3), fmt.Sprint("handle:", n))
+		k.complete(fmt.Sprint("Busy ", n%3))
 	}
 	if !k.has("handle:export") {
 		t.Error("the only export is gone")

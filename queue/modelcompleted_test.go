@@ -92,6 +92,10 @@ func (m *model) dropCompleted(j *modelJob) {
 
 func (m *model) nextToDrop(q *modelQueue) *modelJob {
 	j := m.nextByName(q)
+	if m.level > 6 && j.result != "" && j.child == nil && m.now < j.endedAt+10*60_000 {
+		return m.completed(q)[0]
+	}
+
 	var jobs, bytes uint64
 	for _, other := range m.completed(q) {
 		if other.options.Name == j.options.Name {

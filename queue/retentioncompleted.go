@@ -11,14 +11,16 @@ import (
 	"pogod/storage"
 )
 
-// Which completed jobs a queue keeps. Without max_completed_bytes, beyondCount chooses those that go. With it, they
-// go by age, and at either cap nextToDrop chooses one.
+// Which completed jobs a queue keeps. They go by age, and at either cap nextToDrop chooses one. A definition from
+// before feature level 7 may lack MaxCompletedBytes, and then beyondCount chooses.
 
 const (
 	// shareOfName divides the cap of bytes. Up to that much, a name loses no job for its size.
 	shareOfName = 8
 	// freshFor is how long after a job's end its page may be yet to read the result.
-	freshFor = 5 * time.Minute
+	freshFor = 10 * time.Minute
+	// formerlyFreshFor is that time before the rule FreshResultsGoLast.
+	formerlyFreshFor = 5 * time.Minute
 )
 
 func (d *Definition) keepsByAge() bool { return d.MaxCompleted > 0 && d.MaxCompletedBytes > 0 }
@@ -72,6 +74,9 @@ func (rt *retention) nextToDrop(env *Env) (Record, error) {
 	if err != nil || !rt.isFreshResult(env, r) {
 		return r, err
 	}
+	if env.Features.Follows(command.FreshResultsGoLast) {
+		return rt.records.first(env.Tx, IsCompleted, nil)
+	}
 
 	// It stays, unless its name is a flood that would push out all others, or the oldest job is as fresh.
 	t, err := rt.names.Of(env.Tx, r.Name())
@@ -88,7 +93,12 @@ func (rt *retention) nextToDrop(env *Env) (Record, error) {
 // isFreshResult reports whether somebody may be about to ask for a completed job. A parent has its child's result.
 func (rt *retention) isFreshResult(env *Env, r Record) bool {
 	mayBeAskedFor := slices.ContainsFunc(r.Options().Tags, handles.Is) || (len(r.Result) > 0 && !r.IsChild())
-	isFresh := r.EndedAt+rt.timeline.Shift(r.Place())+freshFor.Milliseconds() > env.Now
+	lasts := formerlyFreshFor
+	if env.Features.Follows(command.FreshResultsGoLast) {
+		lasts = freshFor
+	}
+
+	isFresh := r.EndedAt+rt.timeline.Shift(r.Place())+lasts.Milliseconds() > env.Now
 	return mayBeAskedFor && isFresh && env.Features.Follows(command.FreshResultsStay)
 }
 

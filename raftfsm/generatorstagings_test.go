@@ -60,6 +60,7 @@ var stagings = []staging{
 	{5, stageRetryAfterFallback},
 	{1, stageDeadLettersAtCap},
 	{3, stageWaitRunEarly},
+	{5, stageFloodOfResults},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
@@ -216,6 +217,14 @@ func stageKeepingByAge(g *generator) {
 		s.tickAfter(time.Second)
 	}
 	s.tickAfter(5 * time.Second)
+}
+
+// stageFloodOfResults fills a queue with results of one name, behind a job of another.
+func stageFloodOfResults(g *generator) {
+	s := newStage(g, queue.Definition{MaxCompleted: 2, MaxCompletedBytes: 1 << 20})
+	for _, name := range []string{"old", "export", "export", "old", "export"} {
+		s.inAttempt(s.start(pushWith(command.Options{Name: name})), command.Command{Op: command.Ack, Result: []byte("1")})
+	}
 }
 
 func stageWaitRunEarly(g *generator) {

@@ -44,6 +44,7 @@ var replayPlans = []replayPlan{
 	{"erasing", 3, 4, withOnly(staging{3, stageErasingBeyondBudget})},
 	{"fallback", 6, 7, withOnly(staging{6, stageRetryAfterFallback})},
 	{"capped-letters", 6, 7, withOnly(staging{6, stageDeadLettersAtCap})},
+	{"fresh-results", 6, 7, withOnly(staging{6, stageFloodOfResults})},
 }
 
 // at returns the plan for a level. A restore is not replicated, and the releases of the first two levels do it in

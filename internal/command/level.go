@@ -170,7 +170,7 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{PromoteMany: bits(tagSparesWaits)},
 		Options:  bits(optionFailureNotice),
-		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps),
+		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast),
 	},
 }
 
@@ -273,6 +273,8 @@ const (
 	HandledFailuresStay Rule = 45
 	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice.
 	DeadLettersPassCaps Rule = 46
+	// FreshResultsGoLast: at a cap, a result of the last ten minutes goes only if it is the queue's oldest job.
+	FreshResultsGoLast Rule = 47
 )
 
 // Features is what a feature level has.
