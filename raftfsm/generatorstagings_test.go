@@ -219,12 +219,21 @@ func stageKeepingByAge(g *generator) {
 	s.tickAfter(5 * time.Second)
 }
 
-// stageFloodOfResults fills a queue with results of one name, behind a job of another.
+// stageFloodOfResults fills a queue with results of one name, and then asks for the older job of another.
 func stageFloodOfResults(g *generator) {
+	newStage(g, queue.Definition{}) // it keeps none of the earlier jobs
+	g.tickWhileDue()
 	s := newStage(g, queue.Definition{MaxCompleted: 2, MaxCompletedBytes: 1 << 20})
-	for _, name := range []string{"old", "export", "export", "old", "export"} {
-		s.inAttempt(s.start(pushWith(command.Options{Name: name})), command.Command{Op: command.Ack, Result: []byte("1")})
+	complete := func(name string) command.JobID {
+		job := s.start(pushWith(command.Options{Name: name}))
+		s.inAttempt(job, command.Command{Op: command.Ack, Result: []byte("1")})
+		return job
 	}
+
+	old := complete("old")
+	complete("export")
+	complete("export")
+	s.onJob(old, command.Command{Op: command.Rerun})
 }
 
 func stageWaitRunEarly(g *generator) {
@@ -336,12 +345,14 @@ func stageStalledPusher(g *generator) {
 	s.pushRow("too late", readIn)
 }
 
-// stageUnlockByFence releases a lock that is named by its owner and its fence.
+// stageUnlockByFence releases a lock that is named by its owner, its ticket and its fence.
 func stageUnlockByFence(g *generator) {
 	s := newStage(g, queue.Definition{})
 	owner := []byte("me")
-	s.play(command.Command{Op: command.Lock, Key: s.key, Payload: owner})
-	s.play(command.Command{Op: command.Unlock, Key: s.key, Payload: owner, Count: g.fence, Flags: command.IfEqual})
+	s.play(command.Command{Op: command.Lock, Key: s.key, Payload: owner, Number: 1})
+	s.play(command.Command{
+		Op: command.Unlock, Key: s.key, Payload: owner, Number: 1, Count: g.fence, Flags: command.IfEqual,
+	})
 }
 
 // stageValueExtended gives a lasting value a time to live.
