@@ -34,7 +34,9 @@ func TestAJobThatAsksGetsOneNoticeOfAnEndThatItsWorkerHasNotSeen(t *testing.T) {
 			t.Parallel()
 			n := newNursery(t)
 			n.Define(&queue.Definitions{Queues: map[string]queue.Definition{ // no notice would fit
-				"q":     {MaxBytes: 1, MaxAttempts: 1, MaxCrashes: 1, VisibilityTimeout: time.Second, FailedTo: c.failedTo},
+				"q": {
+					MaxBytes: 1, MaxAttempts: 1, MaxCrashes: 1, VisibilityTimeout: time.Second, FailedTo: c.failedTo,
+				},
 				"other": {MaxBytes: 1},
 			}})
 			n.must(new(jobIn("q", command.Options{FailureNotice: c.asks, Expires: time.Hour})))

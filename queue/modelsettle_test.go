@@ -87,7 +87,8 @@ func (m *model) fail(j *modelJob, reason string) {
 	}
 	needed := m.level > 5 && !j.notice && (j.recalled && j.payload == childOfLaravel || m.crashedInLaravel(j))
 	if j.options.FailureNotice {
-		needed = j.recalled || !slices.ContainsFunc(j.history, func(a modelAttempt) bool { return a.outcome == "failed" })
+		byWorker := func(a modelAttempt) bool { return a.outcome == "failed" }
+		needed = j.recalled || !slices.ContainsFunc(j.history, byWorker)
 	}
 	j.failedTo, j.needsNotice = cmp.Or(j.queue.limits.failedTo, j.queue.name), needed && m.level > 6
 	if needed || j.failedTo != j.queue.name && !j.notice && (!j.recalled || m.level > 5) {

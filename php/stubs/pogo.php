@@ -306,7 +306,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `unique_key` | a string of up to 256 bytes | |
  * | `unique_for` | counts from the push | until the job has ended |
  * | `takes_key_from` | the id of a job. If that has the `unique_key`, the new job takes it over. | |
- * | `failure_notice` | if pogod itself fails the job, it gets a dead letter, without `failed_to` in its own queue | false |
+ * | `failure_notice` | if pogod fails the job, its own queue or `failed_to` gets a dead letter | false |
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
  * | `name` | the kind of job, such as its class, in up to 256 bytes | |

@@ -44,7 +44,9 @@ func (o *Operator) RunOrTimeOut(ctx context.Context, name string, ids []command.
 }
 
 // withoutWaits returns those of the jobs that are delayed, and wait for no signal.
-func (o *Operator) withoutWaits(ctx context.Context, name string, ids []command.JobID) (left []command.JobID, err error) {
+func (o *Operator) withoutWaits(
+	ctx context.Context, name string, ids []command.JobID,
+) (left []command.JobID, err error) {
 	if err := o.replica.CatchUp(ctx); err != nil {
 		return nil, err
 	}

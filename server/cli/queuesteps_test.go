@@ -295,8 +295,10 @@ func TestCommandsSayWhatTheyDoToSteps(t *testing.T) {
 	const counts = "2 in a sleep, 1 waiting for a signal"
 	n.says("n\n", []string{"run", "q", sleeper}, `ends sleep "nap" early`, "nothing was changed")
 	n.says("n\n", []string{"run", "q", waiter}, `wait for signal "paid" time out`, "nothing was changed")
-	n.says("n\n", []string{"run", "q", "--all"}, "ends 2 sleeps early, and lets 1 wait for a signal time out")
-	n.says("", []string{"run", "q", "--all", "--dry-run"}, "ends 2 sleeps early", "3 delayed jobs would be")
+	n.says("n\n", []string{"run", "q", "--all"}, "leaves 1 job waiting for a signal", "ends 2 sleeps early")
+	n.says("n\n", []string{"run", "q", "--all", "--time-out-waits"},
+		"ends 2 sleeps early, and lets 1 wait for a signal time out")
+	n.says("", []string{"run", "q", "--all", "--dry-run"}, "ends 2 sleeps early", "2 delayed jobs would be")
 	n.says("n\n", []string{"clear", "q"}, counts, "nothing was deleted")
 	n.says("n\n", []string{"clear", "q", "--since", "2020-01-01"}, counts, "nothing was deleted")
 	n.says("", []string{"clear", "q", "--dry-run"}, counts)
@@ -305,7 +307,8 @@ func TestCommandsSayWhatTheyDoToSteps(t *testing.T) {
 	}
 
 	n.says("", []string{"delete", "q", sleeper}, `its steps after sleep "nap" will not run`)
-	n.says("y\n", []string{"run", "q", "--all"}, "2 delayed jobs made ready")
+	n.says("y\n", []string{"run", "q", "--all"}, "1 delayed job made ready")
+	n.says("y\n", []string{"run", "q", "--all", "--time-out-waits"}, "1 delayed job made ready")
 	n.says("", []string{"signal", "q", waiter, "paid"}, "409", "too late")
 	n.says("", []string{"rerun", "q", done}, "does all its steps and sleeps again")
 }
