@@ -19,9 +19,6 @@ func (d *decoder) complete() error {
 	c.declareQueues()
 	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]
 	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]
-	if err := d.checkRetention(); err != nil {
-		return err
-	}
 
 	ofMachine := cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
 		d.checkMemoryLimit())

@@ -209,8 +209,7 @@ type Queue struct {
 	FailedTo           string
 	MaxCompleted       int64
 	MaxCompletedBytes  int64
-	RetainCompleted    time.Duration // it has no effect without MaxCompletedBytes
-	wrongRetention     error         // see retention
+	RetainCompleted    time.Duration
 	MaxIdempotencyKeys int64
 	MaxMessages        int64
 	MaxBytes           int64
@@ -218,6 +217,8 @@ type Queue struct {
 
 	Concurrency, GroupConcurrency int
 	Rate, GroupRate               string // as queue.Rate writes them
+
+	MaxCompletedChosen, MaxCompletedBytesChosen bool // otherwise the key has its default
 }
 
 // Host is what a Worker and a Pool share: a script, and the PHP processes that run it.

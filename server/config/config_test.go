@@ -58,8 +58,9 @@ func TestWithoutFile(t *testing.T) {
 	}
 	def := Queue{
 		Name: "default", MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Second, MaxAttempts: 3, MaxCrashes: 3,
-		MaxCompleted: 1000, RetainCompleted: 168 * time.Hour, MaxIdempotencyKeys: 1_000_000,
-		Backoff: []time.Duration{time.Second, 10 * time.Second},
+		MaxCompleted: 25_000, MaxCompletedBytes: 32 << 20, RetainCompleted: 168 * time.Hour,
+		MaxIdempotencyKeys: 1_000_000,
+		Backoff:            []time.Duration{time.Second, 10 * time.Second},
 	}
 	every := def
 	every.Name = ""
@@ -244,7 +245,7 @@ ini = { precision = 5 }
 		MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Minute, MaxCrashes: 5,
 		Backoff: []time.Duration{}, MaxBytes: 65536,
 	}
-	def.MaxCompleted, def.MaxIdempotencyKeys = 1000, 1_000_000
+	def.MaxCompleted, def.MaxCompletedBytes, def.MaxIdempotencyKeys = 25_000, 32<<20, 1_000_000
 	def.RetainCompleted = 168 * time.Hour
 	named := func(name string) Queue { q := def; q.Name = name; return q }
 	mail := named("mail")
@@ -389,11 +390,8 @@ join = ["node1:8083"]
 [php]
 extension_dir = "x"
 `, nil)
-	got := strings.Join(c.Inert, "\n")
-	want := `pogod.toml:2: [queue] retain_completed has no effect without max_completed_bytes
-pogod.toml:4: [queue.mail] retain_completed has no effect without max_completed_bytes`
-	if got != want {
-		t.Errorf("got\n%s\nwant\n%s", got, want)
+	if len(c.Inert) > 0 {
+		t.Errorf("these are said to have no effect: %q", c.Inert)
 	}
 }
 

@@ -367,3 +367,13 @@ func adminTokens(to *[]AdminToken) field {
 		return nil
 	}).optional("none")
 }
+
+// noting returns a field that also notes whether its key was given.
+func (f field) noting(chosen *bool) field {
+	decode := f.decode
+	f.decode = func(d *decoder, name string, v *value) error {
+		*chosen = true
+		return decode(d, name, v)
+	}
+	return f
+}

@@ -28,7 +28,7 @@ type Notices struct {
 const (
 	// NoticeQueue is where notices wait. It is declared when [notices] has a webhook.
 	NoticeQueue = "pogod-notices"
-	// KeptNotices is how many completed jobs NoticeQueue keeps at least. The newest says what is open.
+	// KeptNotices is how many completed jobs NoticeQueue keeps. The newest says what is open.
 	KeptNotices = 200
 )
 
@@ -47,13 +47,6 @@ func IsOwnQueue(name string) bool { return name == WebhookQueue || name == Notic
 func (q Queue) withOwnLimits() Queue {
 	if IsOwnQueue(q.Name) {
 		q.MaxPayloadBytes = max(q.MaxPayloadBytes, webhookBytes)
-	}
-	if q.Name == NoticeQueue && q.MaxCompletedBytes > 0 { // the newest must stay, however old it is
-		q.MaxCompletedBytes = 0
-		q.MaxCompleted = KeptNotices
-	}
-	if q.Name == NoticeQueue {
-		q.MaxCompleted = max(q.MaxCompleted, KeptNotices)
 	}
 	return q
 }

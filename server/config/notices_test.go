@@ -17,12 +17,12 @@ func TestNotices(t *testing.T) {
 		t.Error("the queue is declared without a webhook")
 	}
 
-	c := parsed(t, "[queue]\nmax_completed = 0\nmax_payload_bytes = 9\n[notices]\nwebhook_url = '"+hushURL+"'\n"+
+	c := parsed(t, "[queue]\nmax_payload_bytes = 9\n[notices]\nwebhook_url = '"+hushURL+"'\n"+
 		"queue_waits = { reports = '1 h', 'a.b' = 0 }\n", nil)
 	if n := &c.Notices; n.WaitOf("reports") != time.Hour || n.WaitOf("a.b") != 0 || n.WaitOf("mail") != 5*time.Minute {
 		t.Errorf("%+v", n)
 	}
-	if q, _ := c.Queue.Lookup(NoticeQueue); q.MaxCompleted != KeptNotices || q.MaxPayloadBytes != webhookBytes {
+	if q, _ := c.Queue.Lookup(NoticeQueue); q.MaxPayloadBytes != webhookBytes {
 		t.Errorf("the queue could lose what is open: %+v", q)
 	}
 }

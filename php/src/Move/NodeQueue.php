@@ -64,7 +64,9 @@ final class NodeQueue
      */
     public function push(array $payloads, array $each, Token $token): Answer
     {
-        $options = ['idempotency_key' => "pogod:move:$token->text", 'each' => $each];
+        $shared = array_intersect_key($each[0] ?? [], ['failure_notice' => true]); // no entry of `each` may have it
+        $each = array_map(static fn (array $own): array => array_diff_key($own, $shared), $each);
+        $options = ['idempotency_key' => "pogod:move:$token->text", 'each' => $each] + $shared;
         $tooOld = new Answer(Code::FAILED, 'not all nodes are upgraded yet', ['held_back' => true]);
         $push = fn (): Answer => (new NodeSender($this->node))->pushMany($this->name, $payloads, $options) ?? $tooOld;
 

@@ -7,14 +7,16 @@ import (
 	"pogod/server/config"
 )
 
-// Of returns all that a configuration defines, whatever the feature level.
-func Of(cfg *config.Config) queue.Definitions {
+// Of returns all that a configuration defines at the newest feature level.
+func Of(cfg *config.Config) queue.Definitions { return withRetention(cfg, retention) }
+
+func withRetention(cfg *config.Config, retained func(config.Queue) config.Queue) queue.Definitions {
 	d := queue.Definitions{
-		Default: definition(cfg.Queue.Defaults), AutoCreate: cfg.Queue.AutoCreate,
+		Default: definition(retained(cfg.Queue.Defaults)), AutoCreate: cfg.Queue.AutoCreate,
 		Queues: map[string]queue.Definition{}, Schedules: Schedules(cfg),
 	}
 	for _, q := range cfg.Queue.Declared {
-		def := definition(q)
+		def := definition(retained(q))
 		def.Source = queue.FromNeed
 		d.Queues[q.Name] = def
 	}
@@ -30,9 +32,6 @@ func definition(q config.Queue) queue.Definition {
 	limits := queue.Limits{Concurrency: uint64(q.Concurrency), GroupConcurrency: uint64(q.GroupConcurrency)}
 	limits.Rate, _ = queue.ParseRate(q.Rate) // the configuration has checked both
 	limits.GroupRate, _ = queue.ParseRate(q.GroupRate)
-	if q.MaxCompletedBytes == 0 {
-		q.RetainCompleted = 0 // it has no effect, so it must not make definitions differ
-	}
 
 	return queue.Definition{
 		MaxMessages: uint64(q.MaxMessages), MaxBytes: uint64(q.MaxBytes), MaxPayloadBytes: uint64(q.MaxPayloadBytes),

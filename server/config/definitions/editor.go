@@ -46,6 +46,9 @@ type Editor struct {
 func (e *Editor) File(cfg *config.Config) queue.Definitions {
 	f := *e.State.Features()
 	f.QueueSettings |= 1 << queue.SourceTag
+	if !f.Follows(command.FreshResultsGoLast) {
+		return raftfsm.DefinitionsWithin(withRetention(cfg, formerRetention), &f)
+	}
 	return raftfsm.DefinitionsWithin(Of(cfg), &f)
 }
 

@@ -63,11 +63,11 @@ func (s *Submitter) withFirst(now, file queue.Definitions) queue.Definitions {
 // level 1, and may have left it by then. What it took from such a file lacks the settings of later levels.
 func beforeFirst(now, file queue.Definitions) queue.Definitions {
 	before, first := merge.Known(now, file), raftfsm.DefinitionsWithin(file, command.At(1))
-	if now.Default.Same(first.Default) {
+	if isAsFirst(now.Default, first.Default) {
 		before.Default = now.Default
 	}
 	for name, q := range before.Queues {
-		if taken := now.Queues[name]; taken.Same(first.Queues[name]) {
+		if taken := now.Queues[name]; isAsFirst(taken, first.Queues[name]) {
 			taken.Source = q.Source
 			before.Queues[name] = taken
 		}
@@ -78,4 +78,12 @@ func beforeFirst(now, file queue.Definitions) queue.Definitions {
 		}
 	}
 	return before
+}
+
+// isAsFirst reports whether a queue is as level 1 has taken it from a file, perhaps with the former default.
+func isAsFirst(taken, first queue.Definition) bool {
+	if taken.MaxCompleted == formerMaxCompleted {
+		first.MaxCompleted = formerMaxCompleted
+	}
+	return taken.Same(first)
 }

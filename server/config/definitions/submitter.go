@@ -221,6 +221,15 @@ func (s *Submitter) ProposeCurrent(ctx context.Context) error {
 		s.saveProposed(file)
 		return nil
 	}
+
+	// A node that lags may be below the level of its last proposal. Its file would then seem to undo that.
+	if s.last != nil && !s.cfg.Editor.Alone && s.state.Level() < s.cfg.AgreedLevel {
+		s.setOwn(file)
+		if err := s.cfg.Editor.Edit(ctx, func(now queue.Definitions) queue.Definitions { return now }); err != nil {
+			return err
+		}
+		file = s.cfg.Editor.File(s.cfg.Current())
+	}
 	return s.proposeUnchanged(ctx, file)
 }
 
