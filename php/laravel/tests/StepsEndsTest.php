@@ -333,18 +333,6 @@ final class StepsEndsTest extends StepsTestCase
         $this->assertStringContainsString('only a job or a listener', $this->jobs('failed')[0]['reason']);
     }
 
-    public function testWithoutTheStrictSettingANotificationRunsItsStep(): void
-    {
-        $this->serve(workers: 0);
-        config(['queue.connections.pogod.steps_strict' => false]);
-        dispatch(new SendQueuedNotifications(new AnonymousNotifiable(), new SteppedNotification()));
-
-        $this->work();
-
-        $this->assertSame([0, 1], [count($this->jobs('failed')), count($this->jobs('completed'))]);
-        $this->assertMatchesRegularExpression('/WARNING: .* only a job or a listener/', $this->log());
-    }
-
     public function testStepsRunUnderRefreshDatabase(): void
     {
         $this->serve(workers: 0);

@@ -35,6 +35,7 @@ final class StepsFakeTest extends StepsTestCase
 
     public function testStepsSimplyRun(): void
     {
+        app()->instance('env', 'testing');
         $job = new FulfilOrder(7);
         $before = serialize($job);
         $job->handle();

@@ -4,14 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
-use Closure;
 use Pogod\Attempts\Report;
 use Pogod\Attempts\Value;
 use Pogod\Children\FakeFamily;
 use Pogod\Children\FanOut;
 
 /**
- * For a job that runs at once, without a queue. Steps simply run. No time passes, as none does for a delay there.
+ * For code that runs at once, without a queue. Nothing is kept, and no time can pass.
  *
  * @internal
  */
@@ -20,22 +19,29 @@ final class InlineJournal implements Journal
     /** @var array<string, string> */
     private array $results = [];
 
-    /** @param (Closure(string): mixed)|null $onSkip gets each sleep or wait of the handler that is about to pass */
+    /**
+     * @param string|null $whyNoWaits null lets sleeps and time-outs pass at once, as in a test
+     * @param string|null $whyNoSteps null lets steps and children run, because no retry would repeat them unasked
+     */
     public function __construct(
         private readonly Report $report = new Report(),
-        private readonly ?Closure $onSkip = null,
+        private readonly ?string $whyNoWaits = null,
+        private readonly ?string $whyNoSteps = null,
     ) {
     }
 
     public function step(string $name, callable $work): string
     {
+        self::refuse("step \"$name\"", $this->whyNoSteps);
+
         return $this->results[$name] = $this->report->duringStep($name, $work);
     }
 
+    /** The back-off of a step is skipped, so that its next try comes at once. */
     public function sleep(string $name, float $seconds): void
     {
         if ($seconds > 0 && !Record::is($name)) {
-            $this->onSkip?->__invoke("sleep \"$name\"");
+            self::refuse("sleep \"$name\"", $this->whyNoWaits);
         }
     }
 
@@ -43,17 +49,20 @@ final class InlineJournal implements Journal
     public function waitFor(string $name, ?float $timeout): ?string
     {
         if ($timeout === null) {
-            throw new StepException(
-                "signal \"$name\": a job that runs without a queue can get no signal. In a test, fake its steps.",
-            );
+            $inTest = 'a job that runs without a queue can get no signal. In a test, fake its steps.';
+            self::refuse("signal \"$name\"", $this->whyNoWaits ?? $inTest);
         }
-        $this->onSkip?->__invoke("signal \"$name\"");
+        if ($timeout > 0) {
+            self::refuse("signal \"$name\"", $this->whyNoWaits);
+        }
 
         return null;
     }
 
     public function all(FanOut $fan): array
     {
+        self::refuse($fan->what, $this->whyNoSteps);
+
         return (new FakeFamily($fan->children()))->results($fan, self::NO_JOB);
     }
 
@@ -70,5 +79,12 @@ final class InlineJournal implements Journal
     public function results(): array
     {
         return array_map(Value::decode(...), $this->results);
+    }
+
+    private static function refuse(string $what, ?string $why): void
+    {
+        if ($why !== null) {
+            throw new NotKept("$what cannot be kept: $why");
+        }
     }
 }

@@ -7,6 +7,6 @@ namespace Pogod\Steps;
 use RuntimeException;
 
 /** A step, a sleep or a wait was refused. The message names it, and the code is that of pogod's answer, if any. */
-final class StepException extends RuntimeException
+class StepException extends RuntimeException
 {
 }

@@ -116,7 +116,9 @@ final class StepRunner
 
     public function forbidsRetry(Throwable $e): bool
     {
-        return in_array($e, $this->verdicts, true) || ($this->unkeepable !== [] && !$e instanceof Suspended);
+        return in_array($e, $this->verdicts, true)
+            || NotKept::hasCaused($e)
+            || ($this->unkeepable !== [] && !$e instanceof Suspended);
     }
 
     public function giveUp(StepFailed|ChildrenFailed $verdict): never

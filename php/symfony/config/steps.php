@@ -38,6 +38,7 @@ return static function (ContainerConfigurator $container): void {
             service(Unsaved::class)->nullOnInvalid(),
             service(Routing::class),
             service('logger'),
+            param('kernel.environment'),
         ])
         ->tag('monolog.logger', ['channel' => 'messenger']);
     $services->set(Routing::class)->args([

@@ -22,7 +22,7 @@ use Throwable;
  * whatever its job has finished before.
  *
  * They are kept for a message from a transport on pogod, and refused for one from another transport. For a message that
- * is handled synchronously, and with `new Steps()` in a unit test, steps simply run and no time passes.
+ * is handled synchronously, steps simply run, and a sleep or a wait throws. In a test it passes at once.
  */
 final class Steps
 {

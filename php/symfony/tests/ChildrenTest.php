@@ -207,13 +207,53 @@ final class ChildrenTest extends TestCase
         ]], $this->project->await('the parent goes on', $this->got(...)));
     }
 
-    public function testASynchronousMessageInAJobWarnsOfItsSleep(): void
+    public function testASynchronousMessageInAJobHasStepsOnlyWithinAStep(): void
+    {
+        $this->serve();
+        $this->send(<<<'PHP'
+            $sync = fn (string $code) => $shop->bus->dispatch($to(new Code($code), 'sync')) && true;
+            try {
+                $sync('$steps->step("bare", fn () => $got("bare"));');
+            } catch (\Exception $e) {
+                $got($e->getPrevious()->getMessage());
+            }
+            $steps->tryStep('outer', fn () => $sync('
+                $steps->step("warn", fn () => $got("warned"));
+                $steps->sleep("grace", 60);
+                $got("deleted");'));
+            PHP);
+
+        $this->assertStringContainsString('sleep "grace" cannot be kept', $this->awaitJobs(1, 'failed')[0]['reason']);
+        $this->assertStringStartsWith('step "bare" cannot be kept', $this->got()[0]);
+        $this->assertSame(['warned'], array_slice($this->got(), 1));
+    }
+
+    #[TestWith(['prod', []])]
+    #[TestWith(['dev', ['sync']])]
+    #[TestWith(['test', ['sync', 'unrouted', 'command']])]
+    public function testOnlyTestsAndDevelopmentSkipASleep(string $environment, array $skipping): void
     {
         $this->serve(0);
-        $this->send('$shop->bus->dispatch($to(new Code(\'$steps->sleep("grace", 60);\'), "sync"));');
+        $passes = $this->project->evaluate(<<<'PHP'
+            $sleep = new App\Code('$steps->sleep("none", 0); $steps->sleep("grace", 60);');
+            $to = fn (array $names) => [new Symfony\Component\Messenger\Stamp\TransportNamesStamp($names)];
 
-        $said = $this->console('messenger:consume async --limit=1 --time-limit=60 -v');
-        $this->assertStringContainsString('sleep "grace" passes at once', $said);
+            return array_map(function (Closure $run) {
+                try {
+                    $run();
+                } catch (Exception $e) {
+                    return str_contains($e->getMessage(), '"grace" cannot be kept') ? false : throw $e;
+                }
+
+                return true;
+            }, [
+                'sync' => fn () => $bus->dispatch($sleep, $to(['sync'])),
+                'unrouted' => fn () => $bus->dispatch($sleep, $to([])),
+                'command' => fn () => $container->get(Pogod\Symfony\Steps::class)->waitFor('grace', 60),
+            ]);
+            PHP, ['APP_ENV' => $environment]);
+
+        $this->assertSame($skipping, array_keys(array_filter($passes)));
     }
 
     public function testRecipientsGiveWayToTheOwnTagsOfAStep(): void

@@ -62,7 +62,7 @@ final class Handler
             $caller->isFailing && $isQueued => self::closed($caller->job),
             !$caller->job && Caller::isFailedOf($handler) && app()->bound(StepsFake::class) =>
                 new Steps(new ClosedJournal(Kept::ofResults(app(StepsFake::class)->of($handler)->results()))),
-            $isMessage && $caller->job instanceof CurrentJob => InlineSteps::ofMessage($handler),
+            $isMessage && $caller->job instanceof CurrentJob => InlineSteps::of($handler, null),
             $local !== null => $local,
             $job instanceof CurrentJob => self::kept($handler, $job),
 

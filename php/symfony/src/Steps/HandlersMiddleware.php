@@ -43,7 +43,7 @@ final class HandlersMiddleware implements MiddlewareInterface
         $steps = $envelope->last(HandlerSteps::class);
         if ($steps === null) {
             $isQueued = $envelope->last(ConsumedByWorkerStamp::class) !== null;
-            $journal = $isQueued ? new RefusingJournal($envelope) : $this->running->inlineJournal();
+            $journal = $isQueued ? new RefusingJournal($envelope) : $this->running->inlineJournal($envelope);
 
             return $this->running->within(new Steps($journal), $handle);
         }

@@ -16,6 +16,8 @@ use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Connections;
 use Pogod\Transactions\Watch;
 use Psr\Log\LoggerInterface;
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Stamp\ReceivedStamp;
 
 /**
  * The steps of the messages whose handlers run. Nothing stays of a message after its handlers, so this needs no reset.
@@ -24,6 +26,8 @@ use Psr\Log\LoggerInterface;
  */
 final class Running
 {
+    private const OUTSIDE = 'no message is being handled. Call it in a handler, and route its message to pogod.';
+
     /** The job that a test has last run. */
     public ?FakeJob $faked = null;
 
@@ -33,13 +37,17 @@ final class Running
     /** @var list<HandlerSteps|Steps> the last is that of the innermost dispatch */
     private array $stack = [];
 
-    /** @param bool $isOnBuses false if the buses lack the middleware that tells of their messages */
+    /**
+     * @param bool   $isOnBuses   false if the buses lack the middleware that tells of their messages
+     * @param string $environment the kernel's; only a unit test has no kernel
+     */
     public function __construct(
         private readonly bool $isOnBuses = true,
         private readonly ?Connections $connections = null,
         public readonly ?Unsaved $unsaved = null,
         private readonly ?Routing $routing = null,
         public readonly ?LoggerInterface $logger = null,
+        private readonly string $environment = 'test',
     ) {
     }
 
@@ -49,7 +57,9 @@ final class Running
             throw new LogicException('Steps are kept only if their service is injected, not taken from the container.');
         }
 
-        return end($this->stack) ?: new Steps($this->failed ? new ClosedJournal($this->failed) : new InlineJournal());
+        return end($this->stack) ?: new Steps($this->failed ? new ClosedJournal($this->failed) : new InlineJournal(
+            whyNoWaits: $this->environment === 'test' ? null : self::OUTSIDE,
+        ));
     }
 
     /** Is steps() for a call of all(). */
@@ -62,14 +72,21 @@ final class Running
         return $steps;
     }
 
-    /** For a message that is handled synchronously. Within a job, its sleeps look as if they were kept. */
-    public function inlineJournal(): InlineJournal
+    /** For a message that is handled synchronously: it has no route, or one to sync://, which stamps it as received. */
+    public function inlineJournal(Envelope $envelope): InlineJournal
     {
-        $isInJob = array_filter($this->stack, static fn (object $one): bool => $one instanceof HandlerSteps) !== [];
-        $why = '{what} passes at once, because its message is handled synchronously: route that to pogod.';
-        $warn = fn (string $what) => $this->logger?->warning($why, ['what' => $what]);
+        $job = current(array_filter($this->stack, static fn (object $one): bool => $one instanceof HandlerSteps));
+        $isFaked = $job && $job->isFaked();
+        $isSyncInDev = !$job && $this->environment === 'dev' && $envelope->last(ReceivedStamp::class);
+        $why = get_debug_type($envelope->getMessage()) . ' is handled synchronously. Route it to a pogod:// transport.';
 
-        return new InlineJournal(onSkip: $isInJob ? $warn : null);
+        // A retry of the job skips a step of its own, with all that is in it.
+        $wouldRepeat = $job && !$isFaked && !$this->isInStep();
+
+        return new InlineJournal(
+            whyNoWaits: $isFaked || $isSyncInDev || $this->environment === 'test' ? null : $why,
+            whyNoSteps: $wouldRepeat ? "$why Or dispatch it within a step." : null,
+        );
     }
 
     /** Calls $handle with these steps, and returns its result. */
