@@ -256,6 +256,19 @@ final class ChildrenTest extends TestCase
         $this->assertSame($skipping, array_keys(array_filter($passes)));
     }
 
+    #[TestWith(['$steps->sleep("settle", 0);'])]
+    #[TestWith(['throw new \Exception("away");'])]
+    public function testAJobThatLosesTheChangeOfAStepGetsNoRetry(string $end): void
+    {
+        $this->serve();
+        $this->project->evaluate('$container->get("shop")->migrate();');
+        $this->send('$got("began");
+            $steps->step("charge", fn () => $shop->entities->persist(new Entity\Purchase("paid")));' . $end);
+
+        $this->assertStringContainsString('"charge" has not flushed', $this->awaitJobs(1, 'failed')[0]['reason']);
+        $this->assertSame(['began'], $this->got());
+    }
+
     public function testRecipientsGiveWayToTheOwnTagsOfAStep(): void
     {
         $this->serve();

@@ -410,7 +410,6 @@ final class TransactionsTest extends TestCase
         $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
 
         $outcome = $this->project->evaluate(<<<'PHP'
-            ini_set('error_log', 'warnings.log');
             $shop = $container->get('shop');
             $shop->migrate();
             $shop->plain->executeStatement('create table t (n)');
@@ -429,7 +428,48 @@ final class TransactionsTest extends TestCase
             PHP, $env);
 
         $this->assertEquals(['charge', 'count', 'paid', 7], $outcome);
-        $warnings = '/"charge" is kept, but has not flushed.*"count" is kept, but has not committed/s';
-        $this->assertMatchesRegularExpression($warnings, $this->project->read('warnings.log'));
+    }
+
+    public function testAMessageFailsIfAChangeOfAFinishedStepIsLost(): void
+    {
+        $this->project = Project::installed('outbox');
+        $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+
+        $outcomes = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm, $manual] = [$shop->steps, $shop->entities, $shop->plain];
+            $manual->executeStatement('create table t (n)');
+            $manual->commit();
+            $persist = fn () => $steps->step('s', fn () => $orm->persist(new App\Entity\Purchase(uniqid())));
+            $write = fn () => $steps->step('s', fn () => $manual->insert('t', ['n' => 7]));
+
+            return array_map(function (Closure $handle) use ($shop, $steps, $orm, $manual) {
+                $orm->clear();
+                $manual->rollBack();
+                $error = $shop->error(fn () => $steps->fake($handle, $GLOBALS['fake'] = new Pogod\Steps\Fake()));
+
+                return [array_keys($GLOBALS['fake']->results())[0], $error[1] ?? ''];
+            }, [
+                'end' => $persist,
+                'sleep' => fn () => [$persist(), $steps->sleep('a', 1), $orm->flush()],
+                'wait' => fn () => [$persist(), $steps->waitFor('a'), $orm->flush()],
+                'exception' => fn () => [$persist(), throw new Exception()],
+                'clear' => fn () => [$persist(), $orm->clear(), $orm->flush()],
+                'no commit' => $write,
+                'rollback' => fn () => [$write(), $manual->rollBack(), $manual->commit()],
+                'close' => fn () => [$write(), $manual->close(), $manual->fetchOne('select 1'), $manual->commit()],
+                'flush' => fn () => [$persist(), $orm->flush(), $orm->clear(), $steps->sleep('a', 1)],
+                'later step' => fn () => [$persist(), $steps->step('t', $orm->flush(...))],
+                'commit' => fn () => [$write(), $steps->step('t', fn () => 1), $manual->commit(), $manual->rollBack()],
+            ]);
+            PHP, $env);
+
+        $this->assertSame(['s'], array_unique(array_column($outcomes, 0)), 'Each step is kept.');
+        $errors = array_map(fn (array $outcome): string => $outcome[1], $outcomes);
+        $with = fn (string $pattern): array => array_keys(preg_grep($pattern, $errors));
+        $this->assertSame(['end', 'sleep', 'wait', 'exception', 'clear'], $with('/^step "s" has not flushed.*lost/'));
+        $this->assertSame(['no commit', 'rollback', 'close'], $with('/^step "s" has not committed.*lost/'));
+        $this->assertSame(['flush', 'later step', 'commit'], $with('/^$/'), json_encode($errors));
     }
 }

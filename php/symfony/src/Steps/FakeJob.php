@@ -99,7 +99,8 @@ final class FakeJob
         $this->running->faked = $this;
         $this->fake->run(function (Steps $steps) use ($handle): void {
             $this->attempts++;
-            $handle(new HandlerSteps($steps->refuseWithin($this->running->watchTransactions())));
+            $attempt = new HandlerSteps($steps->refuseWithin($this->running->watchTransactions()));
+            $attempt->run(static fn (): mixed => $handle($attempt));
         });
     }
 }

@@ -14,6 +14,7 @@ use Pogod\Steps;
 use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
+use Pogod\Symfony\Transactions\PendingChanges;
 use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
@@ -51,8 +52,24 @@ final class HandlerSteps implements NonSendableStampInterface
     /** @var array<string, true> the handlers that a suspension was thrown at, whatever they have made of it */
     private array $interrupted = [];
 
+    /** Null until a step runs in an application with Doctrine. */
+    private ?PendingChanges $pending = null;
+
     public function __construct(private readonly Steps $steps)
     {
+    }
+
+    /**
+     * Calls the handlers with their middleware, which may flush too. It fails the message if a change of a finished
+     * step is lost, and for good: a retry would skip that step, and count the message as handled.
+     */
+    public function run(callable $handle): mixed
+    {
+        try {
+            return $handle();
+        } finally {
+            $this->refuseLostChanges();
+        }
     }
 
     public function step(string $name, callable $work): mixed
@@ -201,7 +218,9 @@ final class HandlerSteps implements NonSendableStampInterface
 
         $this->isInStep = true;
         try {
-            return $this->unsaved ? $this->unsaved->check($name, $work, $refuse) : $work();
+            return $this->unsaved
+                ? $this->unsaved->check($name, $work, $refuse, $this->pending ??= new PendingChanges())
+                : $work();
         } finally {
             $this->isInStep = false;
         }
@@ -223,6 +242,20 @@ final class HandlerSteps implements NonSendableStampInterface
             $this->interrupted[$this->handler] = true;
 
             throw $e;
+        }
+    }
+
+    private function refuseLostChanges(): void
+    {
+        $lost = $this->pending?->end();
+        if (!$lost || $this->suspension()?->isLost) {
+            return;
+        }
+
+        foreach (array_intersect_key($lost, $this->steps->finished()) as $step => $why) {
+            throw new UnrecoverableMessageHandlingException(
+                "step \"$step\" $why. That is lost now, and a retry skips the step, unless it is from the start.",
+            );
         }
     }
 

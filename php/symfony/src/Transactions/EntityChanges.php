@@ -32,7 +32,7 @@ final class EntityChanges
     /** @var array<int, object> */
     private array $scheduled;
 
-    public function __construct(private readonly EntityManagerInterface $manager)
+    public function __construct(public readonly EntityManagerInterface $manager)
     {
         $this->remember();
         $manager->getEventManager()->addEventListener(self::EVENTS, $this);

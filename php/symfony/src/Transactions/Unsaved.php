@@ -15,7 +15,8 @@ use Throwable;
  * Finds the rows that a step has not saved, although it has begun no transaction. A later flush or commit may never
  * come, and a step that is kept does not run again.
  *
- * The step has had its effects by then, and a retry would repeat them. So only pogod.steps_strict refuses it.
+ * The step has had its effects by then, and a retry would repeat them. So only pogod.steps_strict refuses it. Otherwise
+ * its handler may still save them.
  *
  * @internal
  */
@@ -36,9 +37,9 @@ final class Unsaved
     /**
      * Does the work of a step, and returns its result.
      *
-     * @param Closure(string): never $refuse gets what the step has left
+     * @param Closure(string): never $refuse gets what a strict step has left
      */
-    public function check(string $step, callable $work, Closure $refuse): mixed
+    public function check(string $step, callable $work, Closure $refuse, PendingChanges $pending): mixed
     {
         foreach ($this->writes as $writes) {
             $writes->beginStep();
@@ -55,19 +56,21 @@ final class Unsaved
             array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
         }
 
-        $warn = static fn (string $why) => error_log(Report::plain("warning: step \"$step\" is kept, but $why."));
-        $tell = $this->isStrict ? $refuse : $warn;
         $uncommitted = $this->uncommitted();
         if ($this->isStrict) {
             array_map(static fn (Connection $connection) => $connection->rollBack(), $uncommitted);
         }
         foreach (array_keys($uncommitted) as $name) {
-            $tell("has not committed its writes to [$name]. Call commit() inside the step");
+            $why = "has not committed its writes to [$name]. Call commit() inside the step";
+            $this->isStrict ? $refuse($why) : $pending->awaitCommit($step, $why, $this->writes[$name]);
         }
         foreach ($changes as $some) {
             $class = $some->unflushed();
             if ($class !== null) {
-                $tell("has not flushed its change of $class. Call flush() inside the step, or refresh() to undo it");
+                $why = "has not flushed its change of $class. Call flush() inside the step, or refresh() to undo it";
+                $this->isStrict
+                    ? $refuse($why)
+                    : $pending->awaitFlush($step, $why, $some->manager, $this->writesOf($some->manager));
             }
         }
 
@@ -107,17 +110,26 @@ final class Unsaved
         }
     }
 
-    /** If the try flushes changes from before it, a rollback would lose them. */
-    private function watch(EntityManagerInterface $manager): EntityUndo
+    /** Null if a flush needs no commit. */
+    private function writesOf(EntityManagerInterface $manager): ?Writes
     {
         foreach ($this->connections as $name => $connection) {
-            $needsCommit = $connection === $manager->getConnection() && !$connection->isAutoCommit();
-            if ($needsCommit && Managed::mayHaveChanges($manager)) {
-                return new EntityUndo($manager, $this->writes[$name]->precedeStep(...));
+            if ($connection === $manager->getConnection() && !$connection->isAutoCommit()) {
+                return $this->writes[$name];
             }
         }
 
-        return new EntityUndo($manager);
+        return null;
+    }
+
+    /** If the try flushes changes from before it, a rollback would lose them. */
+    private function watch(EntityManagerInterface $manager): EntityUndo
+    {
+        $writes = $this->writesOf($manager);
+
+        return $writes !== null && Managed::mayHaveChanges($manager)
+            ? new EntityUndo($manager, $writes->precedeStep(...))
+            : new EntityUndo($manager);
     }
 
     /** The handler must still get the exception of its try. */

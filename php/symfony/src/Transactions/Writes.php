@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
+use Closure;
 use Pogod\Outbox\Database;
 
 /**
@@ -31,6 +32,9 @@ final class Writes
 
     /** @var array<string, bool> for each savepoint: whether writes were pending at it */
     private array $savepoints = [];
+
+    /** @var list<Closure(): void> */
+    private array $atCommit = [];
 
     public static function mayBeIn(string $sql): bool
     {
@@ -61,11 +65,23 @@ final class Writes
         $this->havePrecededStep = $hasWritten;
     }
 
-    public function forget(): void
+    /** @param Closure(): void $callback it is dropped if the transaction ends in another way */
+    public function atCommit(Closure $callback): void
     {
-        $this->arePending = false;
-        $this->havePrecededStep = false;
-        $this->savepoints = [];
+        $this->atCommit[] = $callback;
+    }
+
+    /** Without auto-commit, DBAL begins a transaction as soon as the last has ended. */
+    public function beginTransaction(): void
+    {
+        array_map(static fn (Closure $callback) => $callback(), array_splice($this->atCommit, 0));
+        $this->forget();
+    }
+
+    /** For a rollback, and for a new connection. */
+    public function loseTransaction(): void
+    {
+        $this->atCommit = [];
     }
 
     /** Takes a statement that has run. */
@@ -79,5 +95,12 @@ final class Writes
         } elseif (self::mayBeIn($sql) && ($changedRows > 0 || !preg_match(self::COUNTED, $sql))) {
             $this->arePending = true;
         }
+    }
+
+    private function forget(): void
+    {
+        $this->arePending = false;
+        $this->havePrecededStep = false;
+        $this->savepoints = [];
     }
 }

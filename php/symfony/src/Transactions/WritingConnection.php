@@ -12,7 +12,7 @@ use Doctrine\DBAL\Driver\Statement;
 
 /**
  * A connection of DBAL 3 or 4 that tells of its writes. It must be the outermost: other middleware of DBAL 3 wants a
- * result from beginTransaction().
+ * result from beginTransaction() or rollBack().
  *
  * @internal
  */
@@ -21,12 +21,19 @@ final class WritingConnection extends AbstractConnectionMiddleware
     public function __construct(Connection $inner, private readonly Writes $writes)
     {
         parent::__construct($inner);
+        $writes->loseTransaction();
     }
 
     public function beginTransaction(): void
     {
-        $this->writes->forget();
+        $this->writes->beginTransaction();
         parent::beginTransaction();
+    }
+
+    public function rollBack(): void
+    {
+        $this->writes->loseTransaction();
+        parent::rollBack();
     }
 
     public function exec(string $sql): int
