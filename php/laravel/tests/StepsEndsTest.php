@@ -200,12 +200,6 @@ final class StepsEndsTest extends StepsTestCase
         $this->work(2);
 
         $this->assertSame([$id], array_column([...$this->jobs('delayed'), ...$this->jobs('ready')], 'id'));
-
-        Queue::clear();
-        app()->instance('skip', fn (object $job, callable $next) => Journey::isFirst() && $next($job));
-        Queue::push($job->through(['skip', (new WithoutOverlapping('free'))->dontRelease()]));
-        $this->work(2);
-        $this->assertSame([0, 1], [Queue::size(), substr_count($this->log(), 'its last steps are not done')]);
     }
 
     public function testAChainAndABatchOutliveATransactionThatIsLeftOpen(): void

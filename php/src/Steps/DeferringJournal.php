@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Pogod\Answers\Answer;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
 use Pogod\Pushes\Succession;
@@ -40,6 +41,17 @@ class DeferringJournal extends NodeJournal
         }
 
         return $end;
+    }
+
+    /** Whether an attempt has got into the handler, and has finished a step, slept or waited. It asks the node anew. */
+    public function isResumed(): bool
+    {
+        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
+        $answer = Answer::patiently($this->attempt->lease->steps(...));
+        $hasNone = $answer->isTooNew() || $answer->says('not_held');
+        $steps = $hasNone ? [] : Kept::expect('the finished steps', $answer)['steps'];
+
+        return array_filter(array_column($steps, 'attempt')) !== [];
     }
 
     protected function work(StepScope $step, callable $work): string

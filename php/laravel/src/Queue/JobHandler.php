@@ -5,19 +5,22 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use __PHP_Incomplete_Class;
+use Illuminate\Bus\Batch;
 use Illuminate\Contracts\Queue\Job;
 use Illuminate\Queue\CallQueuedHandler;
 use Illuminate\Queue\Middleware\RateLimited;
 use Illuminate\Queue\Middleware\SkipIfBatchCancelled;
 use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
-use Illuminate\Support\Facades\Log;
+use Illuminate\Support\Facades\Bus;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Reports\Result;
 use Pogod\Laravel\Unique\Debounce;
 use Pogod\Laravel\Unique\LockNote;
 use Pogod\Laravel\Unique\UntilProcessing;
 use Pogod\Laravel\Unique\Verdict;
+use Pogod\Steps\StepException;
+use Throwable;
 use WeakReference;
 
 /**
@@ -55,21 +58,6 @@ final class JobHandler extends CallQueuedHandler
         return $own;
     }
 
-    /**
-     * @param PogodJob             $job
-     * @param array<string, mixed> $data
-     *
-     * @mago-expect analysis:incompatible-parameter-type replace() gives this handler only to a PogodJob
-     */
-    public function call(Job $job, array $data): void
-    {
-        parent::call($job, $data);
-
-        if (!$this->hasPassedMiddleware && self::endsHalfDone($job)) {
-            Log::warning("Job {$job->getJobId()} of [{$job->getQueue()}] is skipped, so its last steps are not done.");
-        }
-    }
-
     public function wasSkipped(): bool
     {
         return !$this->hasPassedMiddleware || $this->hasThrown;
@@ -91,19 +79,52 @@ final class JobHandler extends CallQueuedHandler
         // @mago-expect analysis:possible-method-access-on-null fire() has begun the watch
         $job->transactions()->end($job);
 
-        // dontRelease() is meant for a second job, and not for the second half of one.
-        if (!$this->hasPassedMiddleware && self::endsHalfDone($job) && self::wasHeldUp($command)) {
-            $job->release(self::RELEASE_FOR);
+        // A job that deletes itself in handle(), or for a certain exception, has ended on purpose.
+        $isCutShort = !$this->hasPassedMiddleware || ($this->hasThrown && !$job->isDeleted());
+        if ($isCutShort && self::endsHalfDone($job)) {
+            // dontRelease() is meant for a second job, and not for the second half of one.
+            !$this->hasPassedMiddleware && self::wasHeldUp($command)
+                ? $job->release(self::RELEASE_FOR)
+                : $job->failDespiteDelete(self::halfDone('its middleware'));
         }
         $this->hasReturned = true;
 
         return $result;
     }
 
+    /**
+     * @param PogodJob  $job
+     * @param Throwable $e
+     *
+     * @mago-expect analysis:incompatible-parameter-type replace() gives this handler only to a PogodJob
+     */
+    protected function handleModelNotFound(Job $job, mixed $e): void
+    {
+        parent::handleModelNotFound($job, $e);
+        if (!self::endsHalfDone($job)) {
+            return;
+        }
+
+        // Without its models the job cannot be restored, so Laravel throws before it tells the batch or calls failed().
+        $cause = self::halfDone('deleteWhenMissingModels', $e);
+        rescue(static fn () => $job->failDespiteDelete($cause), report: false);
+        self::batchOf($job)?->recordFailedJob((string) $job->uuid(), $cause);
+    }
+
+    /** @param PogodJob $job */
+    protected function ensureSuccessfulBatchJobIsRecordedForMissingModel(mixed $job, mixed ...$more): void
+    {
+        if (!self::endsHalfDone($job)) {
+            // @mago-expect analysis:non-existent-method only a Laravel that has it calls this
+            parent::ensureSuccessfulBatchJobIsRecordedForMissingModel($job, ...$more);
+        }
+    }
+
+    /** A newer job replaces only one that has not begun. */
     protected function commandShouldBeDebounced(mixed $command): bool
     {
         // @mago-expect analysis:non-existent-method only a Laravel that has it calls this
-        $this->verdict = parent::commandShouldBeDebounced($command)
+        $this->verdict = parent::commandShouldBeDebounced($command) && !$this->job->get()?->isResumed()
             ? (new Debounce($command))->verdict()
             : Verdict::Run;
 
@@ -163,20 +184,34 @@ final class JobHandler extends CallQueuedHandler
         return !empty($command->middleware) || (is_object($command) && method_exists($command, 'middleware'));
     }
 
+    /** A cancelled batch ends its jobs on purpose. */
     private static function endsHalfDone(PogodJob $job): bool
     {
-        return !$job->isReleased() && !$job->hasFailed() && $job->isResumed();
+        return !$job->isReleased() && !$job->hasFailed() && $job->isResumed() && !self::batchOf($job)?->cancelled();
+    }
+
+    private static function halfDone(string $skipper, ?Throwable $cause = null): StepException
+    {
+        $advice = 'To end it on purpose, return from handle().';
+
+        return new StepException("The job is half done: $skipper has skipped its last steps. $advice", 0, $cause);
+    }
+
+    private static function batchOf(PogodJob $job): ?Batch
+    {
+        $id = $job->payload()['data']['batchId'] ?? null;
+
+        return is_string($id) ? Bus::findBatch($id) : null;
     }
 
     /** Whether only dontRelease() can have stopped the job. Other middleware may have skipped it on purpose. */
     private static function wasHeldUp(object $command): bool
     {
         $own = method_exists($command, 'middleware') ? $command->middleware() : [];
-        $isCancelled = isset($command->batchId) && $command->batch()?->cancelled();
         $neverSkips = static fn (mixed $one): bool => $one instanceof RateLimited
             || $one instanceof WithoutOverlapping
             || $one instanceof ThrottlesExceptions
-            || ($one instanceof SkipIfBatchCancelled && !$isCancelled);
+            || $one instanceof SkipIfBatchCancelled;
 
         return collect($own)->concat($command->middleware ?? [])->every($neverSkips);
     }

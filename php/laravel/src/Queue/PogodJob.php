@@ -309,6 +309,17 @@ class PogodJob extends Job implements CurrentJob, JobContract
     }
 
     /**
+     * For a job with steps, whose ack waits until it has returned. Laravel calls no failed() of a deleted job.
+     *
+     * @internal
+     */
+    public function failDespiteDelete(Throwable $e): void
+    {
+        $this->deleted = false;
+        $this->fail($e);
+    }
+
+    /**
      * Puts the job back without using up a try. One that runs goes back when its middleware has returned: any sooner,
      * another worker could get it while it still holds a lock, such as that of WithoutOverlapping.
      *

@@ -6,7 +6,6 @@ namespace Pogod\Laravel\Steps;
 
 use Closure;
 use Illuminate\Support\Facades\Log;
-use Pogod\Answers\Answer;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
 use Pogod\Children\FanOut;
@@ -17,7 +16,6 @@ use Pogod\Scopes\StepScope;
 use Pogod\Steps;
 use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\DeferringJournal;
-use Pogod\Steps\Kept;
 use Pogod\Steps\Record;
 use Pogod\Steps\Suspended;
 use Pogod\Transactions\Watch;
@@ -93,17 +91,6 @@ final class JobSteps extends DeferringJournal
     public function hasEnded(string $kind, string $name): bool
     {
         return $this->ask(fn (): bool => parent::hasEnded($kind, $name));
-    }
-
-    /** Whether an earlier attempt has got into the handler, and has finished a step, slept or waited. */
-    public function isResumed(): bool
-    {
-        // @mago-expect analysis:possible-method-access-on-null a running job has a lease
-        $answer = Answer::patiently($this->attempt->lease->steps(...));
-        $hasNone = $answer->isTooNew() || $answer->says('not_held');
-        $steps = $hasNone ? [] : Kept::expect('the finished steps', $answer)['steps'];
-
-        return array_filter(array_column($steps, 'attempt')) !== [];
     }
 
     /** Fails the job for an exception that each further attempt would throw too. */

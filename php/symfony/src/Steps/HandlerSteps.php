@@ -32,6 +32,9 @@ final class HandlerSteps implements NonSendableStampInterface
 {
     public bool $isInStep = false;
 
+    /** The handlers have returned or left for a wait. Otherwise middleware has skipped them, or they have failed. */
+    public bool $haveHandlersEnded = false;
+
     /** The bus has the middleware doctrine_transaction. */
     public bool $isInTransaction = false;
 

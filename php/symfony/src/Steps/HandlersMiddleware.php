@@ -65,6 +65,8 @@ final class HandlersMiddleware implements MiddlewareInterface
             }
         }
 
+        $steps->haveHandlersEnded = true;
+
         return $steps->suspension() ? self::suspended(self::unfinished($handled, $steps)) : $handled;
     }
 

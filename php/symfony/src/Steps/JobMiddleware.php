@@ -13,6 +13,7 @@ use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Messenger\Payload;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Middleware\MiddlewareInterface;
 use Symfony\Component\Messenger\Middleware\StackInterface;
 use Symfony\Component\Messenger\Stamp\ConsumedByWorkerStamp;
@@ -52,6 +53,10 @@ final class JobMiddleware implements MiddlewareInterface
             if ($steps->usesSteps()) {
                 $this->failedJobs->noteSteps($stamp->attempt);
             }
+        }
+        if (!$steps->haveHandlersEnded && !$steps->suspension() && $journal->isResumed()) {
+            throw new UnrecoverableMessageHandlingException('The message is half done: middleware has skipped its '
+                . 'last steps. To end it on purpose, return from its handler.');
         }
 
         // If pogod refuses, the message has failed as by any exception.
