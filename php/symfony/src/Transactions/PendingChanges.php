@@ -5,8 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Transactions;
 
 use Doctrine\ORM\EntityManagerInterface;
+use Doctrine\ORM\Event\OnClearEventArgs;
+use Doctrine\ORM\Event\PostFlushEventArgs;
 use Doctrine\ORM\Events;
-use Doctrine\Persistence\Event\ManagerEventArgs;
 
 /**
  * The changes that the steps of one attempt have left to their handler. Those that it does not flush and commit are
@@ -40,7 +41,7 @@ final class PendingChanges
         $this->settleAtCommit($this->add($step, $why), $writes);
     }
 
-    public function postFlush(ManagerEventArgs $event): void
+    public function postFlush(PostFlushEventArgs $event): void
     {
         foreach ($this->take($event) as $key => [, $writes]) {
             if ($writes === null) {
@@ -52,7 +53,7 @@ final class PendingChanges
     }
 
     /** No later flush writes what was cleared. */
-    public function onClear(ManagerEventArgs $event): void
+    public function onClear(OnClearEventArgs $event): void
     {
         $this->take($event);
     }
@@ -91,9 +92,8 @@ final class PendingChanges
      *
      * @return array<string, array{EntityManagerInterface, Writes|null}> those of the event's manager
      */
-    private function take(ManagerEventArgs $event): array
+    private function take(OnClearEventArgs|PostFlushEventArgs $event): array
     {
-        // @mago-expect analysis:non-existent-method the ORM's events have an EntityManager
         $unit = $event->getObjectManager()->getUnitOfWork();
         $taken = array_filter($this->flushable, static fn (array $one): bool => $one[0]->getUnitOfWork() === $unit);
         $this->flushable = array_diff_key($this->flushable, $taken);
