@@ -50,7 +50,6 @@ use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
-use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Reports\JobLog;
 use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\Schedule\RemoteRun;
@@ -58,7 +57,6 @@ use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
-use Pogod\Laravel\Steps\Handler;
 use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Unique\UniqueLocks;
 use Pogod\Native\Page;
@@ -180,11 +178,6 @@ final class PogodServiceProvider extends ServiceProvider
             // A switch: while the outbox has no table, jobs wait in memory for the commit. Otherwise, and with
             // `outbox_strict`, their dispatch throws.
             'outbox_fallback' => env(OutboxSettings::FALLBACK_VARIABLE, false),
-            // A switch: throw where steps would not be kept, as at a sleep in a service with a trait of its own.
-            // Otherwise that logs a warning.
-            'steps_strict' => env(Handler::STRICT_VARIABLE, false),
-            // A switch: a job with `ShouldBeEncrypted` also encrypts the results of its steps.
-            'steps_encrypt' => env(EncryptedResults::VARIABLE, false),
             // A log level: the dashboard shows what a job has logged from this level on. If it is not set, no log is
             // kept.
             'job_log' => env(JobLog::VARIABLE),

@@ -6,6 +6,7 @@ namespace Pogod\Laravel;
 
 use Illuminate\Queue\InteractsWithQueue;
 use Pogod\Laravel\Reports\JobReport;
+use Pogod\Laravel\Reports\ProgressMessage;
 use Pogod\Laravel\Reports\Result;
 
 /** For jobs and queued listeners that say how far they are, or leave a result. Other drivers only check the values. */
@@ -21,13 +22,15 @@ trait Reports
     public string $pogodHandle;
 
     /**
-     * Says how far the job is. Call it as often as you like: pogod writes at most one value a second.
+     * Says how far the job is. Call it as often as you like: pogod writes at most one value a second. An encrypted
+     * job keeps the first 400 bytes of the message.
      *
      * @throws \ValueError for a number below 0, or a message of over 1,024 bytes
      */
     public function progress(int|float $done, int|float|null $total = null, string $message = ''): void
     {
-        JobReport::of(JobReport::jobOf($this) ?? $this)->setProgress($done, $total, $message);
+        $job = JobReport::jobOf($this);
+        JobReport::of($job ?? $this)->setProgress($done, $total, ProgressMessage::toKeep($job, $message));
     }
 
     /**

@@ -46,7 +46,7 @@ final class Steps
         string|UnitEnum|null $queue = null,
         ?string $connection = null,
     ): bool {
-        return (new Signal($name, $value))->sendToKey(Key::named($class, $key), $queue, $connection);
+        return (new Signal($name, $value))->sendToKey($class, Key::named($class, $key), $queue, $connection);
     }
 
     /** Until the test ends, signals stay in this process, and jobs on the sync driver stop at sleeps and waits. */

@@ -37,7 +37,7 @@ final class ReleasedTest extends ReleasedTestCase
             create table cache (key text primary key, value text, expiration integer);
             create table cache_locks (key text primary key, owner text, expiration integer)');
 
-        $project->write('.env', "QUEUE_CONNECTION=pogod\nPOGOD_STEPS_ENCRYPT=true\n");
+        $project->write('.env', "QUEUE_CONNECTION=pogod\nPOGOD_STEPS_ENCRYPT=true\n"); // for the released packages
         if ($this->has('0.4')) {
             $project->write('.env', $project->read('.env') . "POGOD_OUTBOX=sqlite\n");
         }

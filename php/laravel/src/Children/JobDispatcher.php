@@ -16,7 +16,7 @@ use Illuminate\Support\Testing\Fakes\QueueFake;
 use Pogod\Children\Dispatcher;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Payload\Destination;
-use Pogod\Laravel\Reports\Result;
+use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Scopes\StepScope;
 use Pogod\Steps\StepException;
 
@@ -70,7 +70,7 @@ final class JobDispatcher implements Dispatcher
 
     public function open(mixed $kept): mixed
     {
-        return Result::decrypt($kept);
+        return EncryptedResults::open($kept);
     }
 
     private static function isDebounced(object $job): bool

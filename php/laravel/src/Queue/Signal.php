@@ -6,12 +6,15 @@ namespace Pogod\Laravel\Queue;
 
 use BackedEnum;
 use Closure;
+use Illuminate\Contracts\Queue\ShouldBeEncrypted;
 use LogicException;
 use Pogod\Attempts\Value;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\Destination;
 use Pogod\Laravel\Payload\Key;
+use Pogod\Laravel\Payload\RawPayload;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\StepsFake;
@@ -41,24 +44,41 @@ final class Signal
         );
         $destination = Destination::of($job);
 
-        return $this->sendToKey($key, $destination->queue, $destination->connection);
+        return $this->sendToKey($job, $key, $destination->queue, $destination->connection);
     }
 
-    public function sendToKey(string $key, string|UnitEnum|null $queue, string|UnitEnum|null $connection): bool
-    {
-        return $this->send($key, $queue, $connection, Node::gateway()->signalKey(...));
+    /** @param object|class-string $job the twin of the receiver, or its class */
+    public function sendToKey(
+        object|string $job,
+        string $key,
+        string|UnitEnum|null $queue,
+        string|UnitEnum|null $connection,
+    ): bool {
+        $isEncrypted = static fn (): bool => is_a($job, ShouldBeEncrypted::class, allow_string: true)
+            || (is_object($job) && !empty($job->shouldBeEncrypted));
+
+        return $this->send($key, $queue, $connection, Node::gateway()->signalKey(...), $isEncrypted);
     }
 
     public function sendToId(string $id, string|UnitEnum|null $queue, ?string $connection): bool
     {
-        return $this->send($id, $queue, $connection, Node::gateway()->signal(...));
+        // Only its payload tells. If the node does not show that, the value is encrypted too.
+        $isEncrypted = static function (string $queue) use ($id): bool {
+            $payload = Node::gateway()->jobForApp($queue, $id)->fields['payload'] ?? null;
+
+            return $payload === null || RawPayload::isEncrypted((array) json_decode($payload, true));
+        };
+
+        return $this->send($id, $queue, $connection, Node::gateway()->signal(...), $isEncrypted);
     }
 
+    /** @param Closure(string): bool $isEncrypted gets the queue, and says whether the receiver is encrypted */
     private function send(
         string $receiver,
         string|UnitEnum|null $queue,
         string|UnitEnum|null $connection,
         Closure $call,
+        Closure $isEncrypted,
     ): bool {
         if (app()->bound(StepsFake::class)) {
             return app(StepsFake::class)->receive($receiver, $this->name, Value::decode($this->value));
@@ -66,7 +86,9 @@ final class Signal
 
         $queue = $this->connection($connection)->getQueue($queue);
         Scopes::flush();
-        $answer = $call($queue, $receiver, $this->name, $this->value);
+        $isSecret = $this->value !== 'true' && (EncryptedResults::looksSealed($this->value) || $isEncrypted($queue));
+        $value = $isSecret ? EncryptedResults::seal($this->value) : $this->value;
+        $answer = $call($queue, $receiver, $this->name, $value);
         $what = "signal [$this->name] to job [$receiver] of [$queue]";
 
         if ($answer->lacksJob()) {

@@ -7,38 +7,49 @@ namespace Pogod\Laravel\Reports;
 use Illuminate\Support\Facades\Crypt;
 use Pogod\Attempts\Value;
 use Pogod\Laravel\Current\CurrentJob;
+use Pogod\Laravel\Framework\Caller;
+use Pogod\Laravel\Payload\ChildMark;
 use Pogod\Laravel\Payload\RawPayload;
 
 /**
- * The step results of a job with ShouldBeEncrypted. Both the plain and the encrypted form are always read.
+ * The results and signals of an encrypted job. Plain ones are read too: earlier releases have stored them, and a sender
+ * of a signal may lack the key.
  *
  * @internal
  */
 final class EncryptedResults
 {
-    public const VARIABLE = 'POGOD_STEPS_ENCRYPT';
-    public const SETTING = 'queue.connections.pogod.steps_encrypt';
-
     public const MEMBER = 'pogodEncrypted';
 
-    /** The JSON that pogod is to keep for that of a result. */
-    public static function seal(CurrentJob $job, string $result): string
+    /** The JSON that pogod is to keep for that of a value. */
+    public static function seal(string $json): string
     {
-        $encrypts = self::isEncrypted($job) && filter_var(config(self::SETTING), FILTER_VALIDATE_BOOL);
-
-        return $encrypts ? Value::encode([self::MEMBER => Crypt::encrypt($result, serialize: false)]) : $result;
+        return Value::encode([self::MEMBER => Crypt::encrypt($json, serialize: false)]);
     }
 
-    /** The result for a decoded value that pogod has kept. */
-    public static function open(?object $job, mixed $kept): mixed
+    /** The value for a decoded one that pogod has kept, encrypted or not. */
+    public static function open(mixed $kept): mixed
     {
-        $isSealed = is_array($kept) && array_keys($kept) === [self::MEMBER] && self::isEncrypted($job);
+        $isSealed = is_array($kept) && array_keys($kept) === [self::MEMBER] && is_string($kept[self::MEMBER]);
 
         return $isSealed ? Value::decode(Crypt::decrypt($kept[self::MEMBER], unserialize: false)) : $kept;
     }
 
-    private static function isEncrypted(?object $job): bool
+    /** A value may come from a visitor. If it begins like an encrypted one, it must be sealed too. */
+    public static function looksSealed(string $json): bool
+    {
+        return str_starts_with($json, '{"' . self::MEMBER . '":');
+    }
+
+    /** @param object|null $job the driver's */
+    public static function areNeededBy(?object $job): bool
     {
         return $job instanceof CurrentJob && RawPayload::isEncrypted($job->payload());
+    }
+
+    /** Whether a job that is dispatched now is a child of an encrypted job, with which its result is stored. */
+    public static function areNeededByChild(): bool
+    {
+        return ChildMark::isPushing() && self::areNeededBy(Caller::outermost(CurrentJob::class));
     }
 }

@@ -5,13 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Reports;
 
 use Illuminate\Contracts\Queue\ShouldBeEncrypted;
-use Illuminate\Support\Facades\Crypt;
 use Pogod\Attempts\Report;
 use Pogod\Attempts\TrueState;
-use Pogod\Attempts\Value;
 use Pogod\JobStatus;
 use Pogod\Laravel\Current\CurrentJob;
-use Pogod\Laravel\Payload\RawPayload;
 use Pogod\Laravel\Payload\Tracking;
 use ValueError;
 
@@ -39,8 +36,7 @@ final class Result
         // A value may come from a visitor, and must not pass for one of the other forms. Report's escape is not
         // enough for a page with the package of 0.6, which looks for a state in the decoded value.
         $isAmbiguous = preg_match('/^\{"(' . self::ENCRYPTED . '|' . TrueState::MEMBER . ')":/', $json) === 1;
-        $isSecret = $handler instanceof ShouldBeEncrypted
-            || ($job instanceof CurrentJob && RawPayload::isEncrypted($job->payload()));
+        $isSecret = $handler instanceof ShouldBeEncrypted || EncryptedResults::areNeededBy($job);
         if (!$isSecret && !$isAmbiguous) {
             return $json;
         }
@@ -50,17 +46,7 @@ final class Result
                 . ' bytes as JSON, and may have 512 KiB: store it, and give its path');
         }
 
-        return $job instanceof CurrentJob
-            ? Report::encode([self::ENCRYPTED => Crypt::encrypt($json, serialize: false)])
-            : $json;
-    }
-
-    /** The result for a decoded value that pogod has kept, encrypted or not. */
-    public static function decrypt(mixed $kept): mixed
-    {
-        $isEncrypted = is_array($kept) && array_keys($kept) === [self::ENCRYPTED];
-
-        return $isEncrypted ? Value::decode(Crypt::decrypt($kept[self::ENCRYPTED], unserialize: false)) : $kept;
+        return $job instanceof CurrentJob ? EncryptedResults::seal($json) : $json;
     }
 
     /**
@@ -78,6 +64,9 @@ final class Result
     /** The status for the application, of that which pogod has given. */
     public static function open(JobStatus $status): JobStatus
     {
-        return $status->withResult(self::decrypt($status->result));
+        return new JobStatus(...[
+            'progress' => ProgressMessage::open($status->progress),
+            'result' => EncryptedResults::open($status->result),
+        ] + get_object_vars($status));
     }
 }

@@ -39,9 +39,6 @@ use Throwable;
  */
 final class Handler
 {
-    public const STRICT_VARIABLE = 'POGOD_STEPS_STRICT';
-    public const STRICT_SETTING = 'queue.connections.pogod.steps_strict';
-
     private function __construct(private readonly Steps $steps, private readonly ?object $job)
     {
     }
@@ -90,7 +87,7 @@ final class Handler
     /** @param callable(): mixed $work */
     public function step(string $name, callable $work): mixed
     {
-        return EncryptedResults::open($this->job, $this->steps->step($name, self::dispatching($work)));
+        return $this->open($this->steps->step($name, self::dispatching($work)));
     }
 
     /** @param int|float|list<int|float> $backoff */
@@ -109,7 +106,7 @@ final class Handler
         try {
             $work = Aftermath::withoutDeferred(self::dispatching($work));
 
-            return EncryptedResults::open($this->job, $this->steps->tryStep($name, $work, $tries, $backoff, $absorbs));
+            return $this->open($this->steps->tryStep($name, $work, $tries, $backoff, $absorbs));
         } catch (Suspended $e) {
             if ($isAbsorbed) {
                 Aftermath::keepThrottles();
@@ -146,13 +143,21 @@ final class Handler
 
     public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout): mixed
     {
-        return $this->steps->waitFor($name, $timeout === null ? null : self::seconds($timeout));
+        $value = $this->steps->waitFor($name, $timeout === null ? null : self::seconds($timeout));
+
+        // A sender that is in doubt encrypts, so any job may get that form.
+        return $this->job instanceof CurrentJob ? EncryptedResults::open($value) : $value;
     }
 
     /** @return array<string, mixed> */
     public function finished(): array
     {
-        return array_map(fn (mixed $kept) => EncryptedResults::open($this->job, $kept), $this->steps->finished());
+        return array_map($this->open(...), $this->steps->finished());
+    }
+
+    private function open(mixed $result): mixed
+    {
+        return EncryptedResults::areNeededBy($this->job) ? EncryptedResults::open($result) : $result;
     }
 
     /** What dispatch() and broadcast() return does its work in its destructor, which must run within the step. */

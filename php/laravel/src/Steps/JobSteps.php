@@ -159,7 +159,9 @@ final class JobSteps extends DeferringJournal
         }
         rescue(fn () => $this->awaited->noteKeyed($step)); // an error must not make the step's work run again
 
-        return Record::is($step->name) ? $result : EncryptedResults::seal($this->job, $result);
+        $isSecret = !Record::is($step->name) && EncryptedResults::areNeededBy($this->job);
+
+        return $isSecret ? EncryptedResults::seal($result) : $result;
     }
 
     protected function suspend(string $kind, string $name, Outcome $outcome): ?string
