@@ -11,13 +11,18 @@ namespace Pogod\Tests\Workflows;
  * 2. A job ends as completed or as failed, unless it or an ancestor was cancelled, restarted or timed out.
  * 3. In Laravel, each listed failure has called failed(): once, and twice only after a kill or a time-out.
  * 4. Locks are held and freed as docs/details/framework-steps.md says.
- * 5. Between retries by hand, a job takes the same branch in each attempt.
+ * 5. A job takes the same branch in each attempt. A retry by hand changes none after which a step was stored.
  * 6. A handle never reads "completed" for a job whose handler has not returned.
+ * 7. No sleep ends early, and no wait times out early.
+ * 8. A job that has stored a step completes only if its handler returns.
  */
 final class Judge
 {
     /** Kinds of notes without which a run has shown little. */
-    public const SIGNS = ['stored', 'branch', 'failed', 'listed as failed', 'listed as completed', 'reads completed'];
+    public const SIGNS = [
+        'stored', 'branch', 'failed', 'listed as failed', 'listed as completed', 'reads completed', 'has rested',
+        'refused', 'skipped halfway',
+    ];
 
     /** @var array<string, array<int, array>> by their kinds, and then by their places among all */
     private array $notes = [];
@@ -42,8 +47,10 @@ final class Judge
             2 => $this->lostJobs(),
             3 => $this->isLaravel ? $this->callsOfFailed() : [],
             4 => [...$this->uniqueLocks(), ...($this->isLaravel && !$this->hasKills ? $this->overlapLocks() : [])],
-            5 => $this->changedBranches(),
+            5 => [...$this->changedBranches(), ...$this->undoneBranches()],
             6 => $this->falseHandles(),
+            7 => $this->shortRests(),
+            8 => $this->halfDoneJobs(),
         ];
 
         $all = [];
@@ -163,6 +170,48 @@ final class Judge
             $before = $first["$id $step"] ??= $seen;
             if ($seen !== $before) {
                 yield "$path has got $before from \"$step\" as job $id, and then $seen";
+            }
+        }
+    }
+
+    private function undoneBranches(): iterable
+    {
+        [$taken, $fixed] = [[], []];
+        foreach ($this->of('branch', 'stored') as $note) {
+            ['path' => $path, 'id' => $id, 'step' => $step] = $note;
+            if ($note['what'] === 'stored') {
+                $fixed[$path] = ($taken[$id] ?? []) + ($fixed[$path] ?? []);
+                continue;
+            }
+
+            $taken[$id][$step] = $note;
+            $before = $fixed[$path][$step] ?? $note;
+            if ($note['seen'] !== $before['seen'] && !$this->mayRunAgain($path, $before['id'], $id)) {
+                yield "$path has acted on $before[seen] from \"$step\", and has got $note[seen] as job $id";
+            }
+        }
+    }
+
+    private function shortRests(): iterable
+    {
+        $ends = [];
+        foreach ($this->of('rests', 'has rested') as $note) {
+            $end = $ends["$note[path] $note[step]"] ??= $note['until'];
+            if ($note['what'] === 'has rested' && $note['at'] < $end - 0.002) { // the node counts milliseconds
+                yield "$note[path] has left \"$note[step]\" too early as job $note[id]";
+            }
+        }
+    }
+
+    private function halfDoneJobs(): iterable
+    {
+        $returned = array_column($this->of('returned'), 'path', 'id');
+        $completed = array_diff_key(array_column($this->of('listed as completed'), 'path', 'id'), $returned);
+        foreach ($this->of('stored') as ['path' => $path, 'id' => $storer]) {
+            foreach (array_keys($completed, $path, true) as $id) {
+                if (self::number($id) >= self::number($storer) && !$this->mayRunAgain($path, $storer, $id)) {
+                    yield "$path is half done, and has completed as job $id";
+                }
             }
         }
     }

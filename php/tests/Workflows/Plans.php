@@ -38,7 +38,7 @@ final class Plans
     public static function probe(string $path, ?string $unique = null, ?string $overlap = null): array
     {
         return compact('path', 'unique', 'overlap') + [
-            'queue' => 'default', 'tries' => 1, 'yields' => true, 'skips' => false, 'moves' => [], 'next' => null,
+            'queue' => 'default', 'tries' => 1, 'yields' => true, 'skips' => null, 'moves' => [], 'next' => null,
         ];
     }
 
@@ -59,7 +59,7 @@ final class Plans
             'unique' => $this->oneIn(5) ? $path : null,
             'overlap' => $this->oneIn(4) ? $this->root : null,
             'yields' => array_diff(array_column($moves, 'do'), ['work', 'throw']) === [] && $this->oneIn(2),
-            'skips' => $this->oneIn(25),
+            'skips' => $this->oneIn(25) ? 'always' : $this->oneOf('halfway', null, null, null),
             'moves' => $moves,
             'next' => $hasNext ? $this->follower("$path.next", ['isChained' => true] + $above) : null,
         ];
@@ -67,7 +67,7 @@ final class Plans
 
     private function move(string $path, int $generation, array $above): array
     {
-        $kinds = ['step', 'step', 'try', 'try', 'sleep', 'wait', 'work', 'throw'];
+        $kinds = ['step', 'step', 'try', 'try', 'sleep', 'wait', 'work', 'throw', 'service'];
         $parental = array_fill(0, [6, 1, 0][$generation], 'all');
         $kind = $this->oneOf(...$kinds, ...$parental);
 
@@ -84,6 +84,11 @@ final class Plans
             'sleep', 'work' => ['seconds' => $this->oneOf(0.01, 0.05, 0.3)],
             'wait' => ['seconds' => $this->oneOf(null, 0.05, 0.5)],
             'throw' => ['fails' => $this->oneOf(1, 2, 3)],
+            'service' => [
+                'calls' => $this->oneOf('step', 'step', 'sleep', 'wait'),
+                'isInStep' => $this->oneIn(2),
+                'catches' => !$this->oneIn(5),
+            ],
             'all' => $this->children($path, $generation, $above),
         };
     }

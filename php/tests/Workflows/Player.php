@@ -8,6 +8,7 @@ use Closure;
 use DomainException;
 use Pogod\Steps\ChildOutcome;
 use Pogod\Steps\ChildrenFailed;
+use Pogod\Steps\StepException;
 use Pogod\Steps\StepFailed;
 
 /** Plays one attempt of a plan. This file is copied into the project, and leaves its notes in the folder "played". */
@@ -19,9 +20,10 @@ final class Player
     private readonly array $deployment;
 
     /**
-     * @param object                 $steps has the methods of Pogod\Steps
-     * @param Closure(array): object $make  gives the job or the message of a plan
-     * @param Closure(object): mixed $send  dispatches that
+     * @param object                  $steps has the methods of Pogod\Steps
+     * @param Closure(array): object  $make  gives the job or the message of a plan
+     * @param Closure(object): mixed  $send  dispatches that
+     * @param Closure(Closure): mixed $serve calls its argument with the steps of a service, which nothing keeps
      */
     public function __construct(
         private readonly array $plan,
@@ -29,6 +31,7 @@ final class Player
         private readonly object $steps,
         private readonly Closure $make,
         private readonly Closure $send,
+        private readonly Closure $serve,
     ) {
         $this->deployment = json_decode(file_get_contents(self::FOLDER . '/deployment'), true);
     }
@@ -37,6 +40,19 @@ final class Player
     {
         $line = json_encode(compact('what', 'path', 'id') + $more, JSON_THROW_ON_ERROR);
         file_put_contents(self::FOLDER . '/notes', "$line\n", FILE_APPEND | LOCK_EX);
+    }
+
+    /** For the middleware. A job is skipped halfway only once, so that a retry by hand can finish it. */
+    public static function isSkipped(array $plan, string $id): bool
+    {
+        $file = self::FOLDER . "/$plan[path]";
+        if ($plan['skips'] === 'halfway' && is_file("$file has stored") && !is_file("$file was skipped")) {
+            self::note('skipped halfway', $plan['path'], $id);
+
+            return touch("$file was skipped");
+        }
+
+        return $plan['skips'] === 'always';
     }
 
     public function play(): void
@@ -57,8 +73,9 @@ final class Player
         match ($move['do']) {
             'step' => $this->step($name, $move, $this->steps->step(...)),
             'try' => $this->tryStep($name, $move),
-            'sleep' => $this->steps->sleep($name, $move['seconds']),
-            'wait' => $this->branch($name, $this->steps->waitFor($name, $move['seconds'])),
+            'sleep' => $this->rest($name, $move['seconds'], $this->steps->sleep(...)),
+            'wait' => $this->rest($name, $move['seconds'], $this->steps->waitFor(...)),
+            'service' => $this->service($name, $move),
             'work' => usleep((int) ($move['seconds'] * 1e6)),
             'throw' => $this->mayFail($name, $move),
             'all' => $this->all($name, $move),
@@ -81,6 +98,7 @@ final class Player
 
         if ($hasRun) {
             $this->say('stored', step: $name);
+            touch(self::FOLDER . "/{$this->plan['path']} has stored");
         }
         $this->branch($name, $result);
     }
@@ -98,6 +116,39 @@ final class Player
                 throw $e;
             }
         }
+    }
+
+    private function rest(string $name, ?float $seconds, Closure $rest): void
+    {
+        $this->say('rests', step: $name, until: microtime(true) + ($seconds ?? 1e9));
+        $signal = $rest($name, $seconds);
+        if ($signal === null) {
+            $this->say('has rested', step: $name, at: microtime(true));
+        }
+        $this->branch($name, $signal);
+    }
+
+    private function service(string $name, array $move): void
+    {
+        $call = function (object $service) use ($name, $move): void {
+            try {
+                match (true) {
+                    $move['calls'] === 'sleep' => $this->rest($name, 3600, $service->sleep(...)),
+                    $move['calls'] === 'wait' => $this->rest($name, 3600, $service->waitFor(...)),
+                    $move['isInStep'] => $service->step($name, fn () => $this->say('served', step: $name)),
+                    default => $this->step($name, ['fails' => 0], $service->step(...)),
+                };
+            } catch (StepException $e) {
+                $this->say('refused', step: $name);
+                if (!$move['catches']) {
+                    throw $e;
+                }
+            }
+        };
+        $around = fn (string $name, Closure $work): mixed =>
+            $this->steps->step($name, fn (): mixed => [($this->serve)($call), $work()][1]);
+
+        $move['isInStep'] ? $this->step($name, ['fails' => 0], $around) : ($this->serve)($call);
     }
 
     private function all(string $name, array $move): void

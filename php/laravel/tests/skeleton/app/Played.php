@@ -37,17 +37,20 @@ class Played implements ShouldQueue
 
     public function middleware(): array
     {
+        require_once base_path('Player.php');
+
         $overlap = (new WithoutOverlapping($this->plan['overlap'], $this->plan['yields'] ? null : 0))->shared();
-        $skip = fn (self $job, Closure $next): mixed => $this->plan['skips'] ? null : $next($job);
+        $skip = fn (self $job, Closure $next): mixed =>
+            Player::isSkipped($this->plan, $this->job->getJobId()) ? null : $next($job);
 
         return $this->plan['overlap'] === null ? [$skip] : [$overlap, $skip];
     }
 
     public function handle(): void
     {
-        require_once base_path('Player.php');
+        $serve = static fn (Closure $call): mixed => $call(new Workflow());
 
-        (new Player($this->plan, $this->job->getJobId(), $this, self::of(...), dispatch(...)))->play();
+        (new Player($this->plan, $this->job->getJobId(), $this, self::of(...), dispatch(...), $serve))->play();
     }
 
     public function failed(): void

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace App;
 
+use Closure;
 use Pogod\Symfony\Steps;
 use Pogod\Tests\Workflows\Player;
 use Symfony\Component\Messenger\Attribute\AsMessageHandler;
@@ -18,14 +19,20 @@ final class PlayedHandler
 
     public function __invoke(Played $message): void
     {
-        require_once __DIR__ . '/../Player.php';
-
         // Messenger 7 has no chains, so a last step sends the next message.
         $plan = $message->plan;
         if ($plan['next'] !== null) {
             $plan['moves'][] = ['do' => 'step', 'fails' => 0, 'sends' => $plan['next']];
         }
 
-        (new Player($plan, Playing::$id, $this->steps, Played::of(...), $this->bus->dispatch(...)))->play();
+        $send = $this->bus->dispatch(...);
+        (new Player($plan, Playing::$id, $this->steps, Played::of(...), $send, serve: $send))->play();
+    }
+
+    /** Such a message has no route, so it is handled at once. */
+    #[AsMessageHandler]
+    public function serve(Closure $call): void
+    {
+        $call($this->steps);
     }
 }

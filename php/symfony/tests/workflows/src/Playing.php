@@ -22,8 +22,10 @@ final class Playing implements MiddlewareInterface
     public function handle(Envelope $envelope, StackInterface $stack): Envelope
     {
         if ($envelope->last(ReceivedStamp::class)) {
+            require_once __DIR__ . '/../Player.php';
+
             self::$id = $envelope->last(TransportMessageIdStamp::class)->getId();
-            if ($envelope->getMessage()->plan['skips']) {
+            if (Player::isSkipped($envelope->getMessage()->plan, self::$id)) {
                 return $envelope;
             }
         }
