@@ -74,6 +74,25 @@ final class PlainChildrenFakeTest extends TestCase
         });
     }
 
+    public function testARetryRenewsNoFailureThatTheJobHasActedOn(): void
+    {
+        $ran = [];
+        $fail = function (string $what) use (&$ran): never {
+            throw new DomainException($ran[] = $what);
+        };
+        $fake = (new Fake())->runChildrenWith(fn (): never => $fail('child'));
+        $handle = function (Steps $steps) use ($fail): void {
+            self::outcomeOf(fn (): mixed => $steps->all('prints', [new Child('q', '')]));
+            self::outcomeOf(fn (): mixed => $steps->tryStep('card', fn (): never => $fail('card'), tries: 1));
+            $steps->step('invoice', fn (): int => 1);
+            $steps->tryStep('ship', fn (): never => $fail('ship'), tries: 1);
+        };
+
+        array_map(self::outcomeOf(...), [fn (): Fake => $fake->run($handle), $fake->retry(...), $fake->retry(...)]);
+
+        $this->assertSame(['child', 'card', 'ship', 'ship', 'ship'], $ran);
+    }
+
     #[TestWith([0, 0])]
     #[TestWith([101, 0])]
     #[TestWith([3, -1])]

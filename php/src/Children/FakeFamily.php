@@ -36,6 +36,12 @@ final class FakeFamily
         return $this;
     }
 
+    /** The outcomes also count for the job that a retry has made. */
+    public function passOn(string $job): void
+    {
+        $this->job = $job;
+    }
+
     /**
      * Runs the children that have not completed, once for each parent.
      *

@@ -46,6 +46,9 @@ final class Fake implements Journal
     /** @var array<string, FakeFamily> */
     private array $families = [];
 
+    /** @var array<string, true> the names that the job has got past, in that order; children count from their push */
+    private array $passed = [];
+
     private ?Closure $childHandler = null;
 
     /** Of the last attempt. */
@@ -78,10 +81,12 @@ final class Fake implements Journal
         return $this;
     }
 
-    /** Retries the job as by hand: steps get new tries, and the children that have not completed run again. */
+    /** Retries the job as by hand: failed steps and children run again, unless a later step has finished. */
     public function retry(): self
     {
+        $former = $this->jobId();
         $this->retries++;
+        $this->keepHandledFailures($former);
 
         return $this->run($this->handler ?? throw new LogicException('the job has not run yet'));
     }
@@ -180,13 +185,17 @@ final class Fake implements Journal
     /** @internal */
     public function step(string $name, callable $work): string
     {
-        return $this->results[$name] ??= $this->report()->duringStep($name, $work);
+        $this->results[$name] ??= $this->report()->duringStep($name, $work);
+        $this->passed[$name] = true;
+
+        return $this->results[$name];
     }
 
     /** @internal */
     public function sleep(string $name, float $seconds): void
     {
         $this->stopUnlessSkipped($name, $seconds);
+        $this->passed[$name] = true;
     }
 
     /** @internal */
@@ -195,6 +204,7 @@ final class Fake implements Journal
         if (!isset($this->signals[$name])) {
             $this->stopUnlessSkipped($name, $timeout);
         }
+        $this->passed[$name] = true;
 
         return $this->signals[$name] ?? null;
     }
@@ -205,6 +215,7 @@ final class Fake implements Journal
         if (!isset($this->families[$fan->name])) {
             $family = new FakeFamily($fan->children());
             $this->families[$fan->name] = $this->hasSkipped($fan->name) ? $family->timeOut($this->jobId()) : $family;
+            $this->passed[$fan->name] = true;
         }
 
         return $this->families[$fan->name]->results($fan, $this->jobId(), $this->childHandler);
@@ -223,6 +234,24 @@ final class Fake implements Journal
             'step' => isset($this->results[$name]),
             default => false, // a test that skips ahead must learn of a transaction too
         };
+    }
+
+    /** As on a node, a retry renews no failure after which a later step has finished. */
+    private function keepHandledFailures(string $former): void
+    {
+        $names = array_map(strval(...), array_keys($this->passed));
+        $last = array_key_last(array_filter($names, static fn (string $name): bool => !Record::is($name))) ?? -1;
+
+        $this->passed = [];
+        foreach (array_slice($names, 0, $last + 1) as $place => $name) {
+            $kept = Record::is($name) ? str_replace(" of job $former", " of job {$this->jobId()}", $name) : $name;
+            $this->passed[$kept] = true;
+            $this->results += isset($this->results[$name]) ? [$kept => $this->results[$name]] : [];
+            $this->skipped += isset($this->skipped[$name]) ? [$kept => true] : [];
+            if ($place < $last) {
+                ($this->families[$name] ?? null)?->passOn($this->jobId());
+            }
+        }
     }
 
     private function stopUnlessSkipped(string $name, ?float $seconds): void

@@ -8,7 +8,7 @@ use Pogod\Answers\Limits;
 
 /**
  * Names the steps and sleeps that the package keeps for itself. A name has its job's id, so a job that a retry has made
- * begins anew. The node knows these names, and drops them at a retry.
+ * begins anew. The node knows these names. At a retry it drops them, or renames those that the job has acted on.
  *
  * @internal
  */
