@@ -84,7 +84,7 @@ final class StepsEncryptionTest extends StepsTestCase
             }
         }
         $this->assertStringContainsString('SecretJourney', $rows);
-        $this->assertStringContainsString('ready', $places['log']);
+        $this->assertStringContainsString('signal=dashboard', $places['log']);
     }
 
     public function testAPlainResultOfAnEarlierReleaseIsRead(): void
