@@ -17,6 +17,7 @@ use Pogod\Symfony\Steps\DispatchMiddleware;
 use Pogod\Symfony\Steps\FailedJobs;
 use Pogod\Symfony\Steps\FailureListener;
 use Pogod\Symfony\Steps\JobMiddleware;
+use Pogod\Symfony\Steps\LostChangesMiddleware;
 use Pogod\Symfony\Steps\Running;
 use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Connections;
@@ -52,6 +53,7 @@ return static function (ContainerConfigurator $container): void {
         ->tag('kernel.event_subscriber');
     $services->set(DispatchMiddleware::class)->args([service(Running::class)]);
     $services->set(ChainMiddleware::class);
+    $services->set(LostChangesMiddleware::class);
     $services->set(JobMiddleware::class)->args([service(Deliveries::class), service(FailedJobs::class)]);
 
     $services->set(FailedJobs::class)

@@ -258,6 +258,8 @@ final class ChildrenTest extends TestCase
 
     #[TestWith(['$steps->sleep("settle", 0);'])]
     #[TestWith(['throw new \Exception("away");'])]
+    #[TestWith(['$later = $to(new Code(\'$got(1);\'), "sync");
+        $shop->bus->dispatch($later, [new Stamp\DispatchAfterCurrentBusStamp()]);'])]
     public function testAJobThatLosesTheChangeOfAStepGetsNoRetry(string $end): void
     {
         $this->serve();

@@ -72,6 +72,10 @@ final class BusesPass implements CompilerPassInterface
         // @mago-expect analysis:less-specific-argument it is a place in a list
         array_splice($list, $handlers, 0, [['id' => "$bus.pogod.handlers_middleware"]]);
 
+        $afterDelayed = min(($places['dispatch_after_current_bus'] ?? -1) + 1, $handlers);
+        // @mago-expect analysis:less-specific-argument it is a place in a list
+        array_splice($list, $afterDelayed, 0, [['id' => LostChangesMiddleware::class]]);
+
         // Not at the very front, because a message gets its default stamps there.
         $front = min($places['dispatch_after_current_bus'] ?? 0, $handlers);
         // @mago-expect analysis:less-specific-argument it is a place in a list

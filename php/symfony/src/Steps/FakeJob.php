@@ -42,7 +42,11 @@ final class FakeJob
     {
         $this->run(function (HandlerSteps $attempt) use ($handle): void {
             $report = new HandlerReport($this->fake->report());
-            $report->during(fn (): mixed => $this->running->within($attempt, $handle));
+            try {
+                $report->during(fn (): mixed => $this->running->within($attempt, $handle));
+            } finally {
+                $attempt->refuseLostChanges();
+            }
         });
     }
 
@@ -99,8 +103,7 @@ final class FakeJob
         $this->running->faked = $this;
         $this->fake->run(function (Steps $steps) use ($handle): void {
             $this->attempts++;
-            $attempt = new HandlerSteps($steps->refuseWithin($this->running->watchTransactions()));
-            $attempt->run(static fn (): mixed => $handle($attempt));
+            $handle(new HandlerSteps($steps->refuseWithin($this->running->watchTransactions())));
         });
     }
 }

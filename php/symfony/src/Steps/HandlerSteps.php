@@ -62,19 +62,6 @@ final class HandlerSteps implements NonSendableStampInterface
     {
     }
 
-    /**
-     * Calls the handlers with their middleware, which may flush too. It fails the message if a change of a finished
-     * step is lost, and for good: a retry would skip that step, and count the message as handled.
-     */
-    public function run(callable $handle): mixed
-    {
-        try {
-            return $handle();
-        } finally {
-            $this->refuseLostChanges();
-        }
-    }
-
     public function step(string $name, callable $work): mixed
     {
         $this->refuseTransaction("step \"$name\"");
@@ -215,6 +202,21 @@ final class HandlerSteps implements NonSendableStampInterface
         $this->handled = array_values(array_filter($stamps, $hasNoSteps));
     }
 
+    /** Call it at the end of the attempt. The failure is for good, because a retry would skip the step. */
+    public function refuseLostChanges(): void
+    {
+        $lost = $this->pending?->end();
+        if (!$lost || $this->suspension()?->isLost) {
+            return;
+        }
+
+        foreach (array_intersect_key($lost, $this->steps->finished()) as $step => $why) {
+            throw new UnrecoverableMessageHandlingException(
+                "step \"$step\" $why. That is lost now, and a retry skips the step, unless it is from the start.",
+            );
+        }
+    }
+
     private function work(string $name, callable $work): mixed
     {
         $refuse = fn (string $why) => $this->steps->refuseResult($name, $why);
@@ -245,20 +247,6 @@ final class HandlerSteps implements NonSendableStampInterface
             $this->interrupted[$this->handler] = true;
 
             throw $e;
-        }
-    }
-
-    private function refuseLostChanges(): void
-    {
-        $lost = $this->pending?->end();
-        if (!$lost || $this->suspension()?->isLost) {
-            return;
-        }
-
-        foreach (array_intersect_key($lost, $this->steps->finished()) as $step => $why) {
-            throw new UnrecoverableMessageHandlingException(
-                "step \"$step\" $why. That is lost now, and a retry skips the step, unless it is from the start.",
-            );
         }
     }
 

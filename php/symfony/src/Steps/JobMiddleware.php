@@ -48,7 +48,7 @@ final class JobMiddleware implements MiddlewareInterface
         $journal = new DeferringJournal($stamp->attempt, $stamp->succession($envelope));
         $steps = new HandlerSteps((new Steps($journal))->refuseWithin($stamp->transactions));
         try {
-            $handled = $steps->run(fn (): Envelope => $stack->next()->handle($envelope->with($steps), $stack));
+            $handled = $stack->next()->handle($envelope->with($steps), $stack);
         } finally {
             if ($steps->usesSteps()) {
                 $this->failedJobs->noteSteps($stamp->attempt);

@@ -27,6 +27,7 @@ final class UnusedPass implements CompilerPassInterface
         DispatchMiddleware::class,
         HandlersMiddleware::class,
         InboxMiddleware::class,
+        LostChangesMiddleware::class,
     ];
 
     public function process(ContainerBuilder $container): void
