@@ -124,9 +124,8 @@ final class JobHandler extends CallQueuedHandler
     protected function commandShouldBeDebounced(mixed $command): bool
     {
         // @mago-expect analysis:non-existent-method only a Laravel that has it calls this
-        $this->verdict = parent::commandShouldBeDebounced($command) && !$this->job->get()?->isResumed()
-            ? (new Debounce($command))->verdict()
-            : Verdict::Run;
+        $isReplaced = parent::commandShouldBeDebounced($command) && !$this->job->get()?->isResumed();
+        $this->verdict = $isReplaced ? (new Debounce($command))->verdict() : Verdict::Run;
 
         return $this->verdict !== Verdict::Run;
     }

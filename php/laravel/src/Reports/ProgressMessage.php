@@ -36,12 +36,15 @@ final class ProgressMessage
         }
 
         self::$last ??= new WeakMap();
-        if ((self::$last[$job][0] ?? null) !== $message) {
+        // @mago-expect analysis:invalid-destructuring-source the map has only pairs
+        [$plain, $sealed] = self::$last[$job] ?? ['', ''];
+        if ($plain !== $message) {
             $text = mb_strcut(mb_scrub($message, 'UTF-8'), 0, self::MOST_BYTES_TO_ENCRYPT, 'UTF-8');
-            self::$last[$job] = [$message, self::PREFIX . Crypt::encrypt($text, serialize: false)];
+            $sealed = self::PREFIX . Crypt::encrypt($text, serialize: false);
+            self::$last[$job] = [$message, $sealed];
         }
 
-        return self::$last[$job][1];
+        return $sealed;
     }
 
     /** The progress for the application, of that which pogod has given. */

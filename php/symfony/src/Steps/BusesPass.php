@@ -72,7 +72,7 @@ final class BusesPass implements CompilerPassInterface
         // @mago-expect analysis:less-specific-argument it is a place in a list
         array_splice($list, $handlers, 0, [['id' => "$bus.pogod.handlers_middleware"]]);
 
-        $afterDelayed = min(($places['dispatch_after_current_bus'] ?? -1) + 1, $handlers);
+        $afterDelayed = min((int) ($places['dispatch_after_current_bus'] ?? -1) + 1, $handlers);
         // @mago-expect analysis:less-specific-argument it is a place in a list
         array_splice($list, $afterDelayed, 0, [['id' => LostChangesMiddleware::class]]);
 
