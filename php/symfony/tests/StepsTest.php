@@ -118,7 +118,7 @@ final class StepsTest extends TestCase
             $send(new Script('$once("c"); $signals->toKey("async", "self", "go", [1]);
                 $note("ran with " . json_encode($steps->waitFor("go")));'), new UniqueKeyStamp('self'));
 
-            $send(new Script('$inner = new Script(\'$once("d"); $steps->sleep("long", 9999);\');
+            $send(new Script('$inner = new Script(\'$once("d"); $steps->sleep("long", 0);\');
                 $steps->step("d", fn () => $bus->dispatch($inner, [new Stamp\TransportNamesStamp("sync")]) && true);
                 $steps->sleep("long", 0);'));
 
@@ -429,7 +429,7 @@ final class StepsTest extends TestCase
 
             return [...$seen, ...array_map($visit, ['/delivered/4', '/delivered/3', '/delivered/3']),
                 $signals->toJob('async', '1', 'late')->name, $fake->skip('rest')->isFinished(), $visit('/delivered/3')];
-            PHP, PlainPhp::command());
+            PHP, PlainPhp::command(), ['APP_ENV' => 'test']);
 
         $outcomes = ['NoJob', 'Accepted', 'Duplicate', 'TooLate', true, 'NoJob'];
         $this->assertSame(['delivered', 'before-review', true, ...$outcomes], $seen);
@@ -439,9 +439,9 @@ final class StepsTest extends TestCase
         ]), $this->project->ledger('step'));
     }
 
-    private function evaluate(string $code, string $php = 'pogod php'): mixed
+    private function evaluate(string $code, string $php = 'pogod php', array $env = []): mixed
     {
-        return $this->project->evaluate(self::PRELUDE . $code, php: $php);
+        return $this->project->evaluate(self::PRELUDE . $code, $env, $php);
     }
 
     private function reloadWorker(): void
