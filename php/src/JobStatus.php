@@ -72,10 +72,4 @@ final class JobStatus implements JsonSerializable
             'result' => $this->result,
         ] + ($this->children ? ['children' => $this->children] : []);
     }
-
-    /** @internal */
-    public function withResult(mixed $result): self
-    {
-        return new self(...['result' => $result] + get_object_vars($this));
-    }
 }

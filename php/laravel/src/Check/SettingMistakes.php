@@ -9,14 +9,12 @@ use Pogod\Http\Setting;
 use Pogod\Laravel\Current\HostedWorker;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\SignalHandlers;
-use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Reports\JobLog;
 use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
 use Pogod\Laravel\SqliteTransactions;
-use Pogod\Laravel\Steps\Handler;
 use Pogod\Settings\Kind;
 use Pogod\Settings\MistakeLog;
 use Pogod\Settings\Parse;
@@ -36,8 +34,6 @@ final class SettingMistakes
         'lease_without_timeout' => [Kind::Duration, Settings::LEASE_VARIABLE],
         'outbox_fallback' => [Kind::OnOff, OutboxSettings::FALLBACK_VARIABLE],
         'outbox_strict' => [Kind::OnOff, OutboxSettings::STRICT_VARIABLE],
-        'steps_encrypt' => [Kind::OnOff, EncryptedResults::VARIABLE],
-        'steps_strict' => [Kind::OnOff, Handler::STRICT_VARIABLE],
     ];
 
     /** @return list<string> */

@@ -5,13 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Install;
 
 use InvalidArgumentException;
-use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Reports\JobLog;
 use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
-use Pogod\Laravel\Steps\Handler;
 
 /**
  * Sends the jobs to pogod, and keeps what the application relies on in the former connection.
@@ -88,10 +86,6 @@ final class QueueConnection
         }
 
         $isNew = !(new Installation())->exists() && !OutboxSettings::areConfigured();
-        if ($isNew) { // no older worker and no older code depends on the defaults
-            $plan->choose(Handler::STRICT_VARIABLE, true, Handler::STRICT_SETTING);
-            $plan->choose(EncryptedResults::VARIABLE, true, EncryptedResults::SETTING);
-        }
         if ($isNew && config(JobLog::SETTING) === null) {
             $plan->choose(JobLog::VARIABLE, 'info', JobLog::SETTING);
             $plan->todo[] = "A job's page shows its log. Monolog's formatters do not apply there, so mask secrets "

@@ -31,6 +31,7 @@ use Pogod\Laravel\Pushes\Dispatch;
 use Pogod\Laravel\Pushes\Timing;
 use Pogod\Laravel\Remote\Polls;
 use Pogod\Laravel\Transactions\Databases;
+use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Unique\DispatchLock;
 use Pogod\Laravel\Unique\InheritedLock;
 use Pogod\Native\ReservingSource;
@@ -227,6 +228,11 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             Key::MEMBER => Key::of($job),
             ChildMark::MEMBER => ChildMark::isPushing() ? ChildMark::NOTIFY : null,
         ]);
+    }
+
+    protected function jobShouldBeEncrypted(mixed $job): bool
+    {
+        return parent::jobShouldBeEncrypted($job) || EncryptedResults::areNeededByChild();
     }
 
     /** Tracers make a span of each push(), later() and pushRaw(). As with Redis, only push() calls another of them. */
