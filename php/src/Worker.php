@@ -10,6 +10,7 @@ use Pogod\Attempts\Outcome;
 use Pogod\Http\Setting;
 use Pogod\Node\Gateway;
 use Pogod\Remote\PlainWorker;
+use Pogod\Settings\InvalidSettings;
 use Pogod\Steps\Suspended;
 use Throwable;
 
@@ -43,7 +44,7 @@ final class Worker
      * @param list<string>|string|null $queues  of a remote worker, the most urgent first, such as "high,low". Without
      *                                          them POGOD_QUEUES counts, and then "default".
      *
-     * @throws \RuntimeException if a remote worker's URL or token is wrong, or its nodes are too old
+     * @throws \RuntimeException if a remote worker's URL, token or setting is wrong, or its nodes are too old
      * @throws \ValueError       for a queue that cannot exist
      */
     public static function run(callable $handler, array|string|null $queues = null): void
@@ -53,9 +54,7 @@ final class Worker
         }
 
         if (Gateway::isRemote()) {
-            if (($mistake = Setting::mistake()) !== null) {
-                error_log("pogod: $mistake");
-            }
+            InvalidSettings::throwIfAny([Setting::mistake()]);
             (new PlainWorker((new Client())->node()->poller(), $queues, self::attemptRemote(...)))->run($handler);
 
             return;

@@ -163,7 +163,7 @@ final class Node
             self::path($config['token_file'] ?? null),
             self::path($config['authority'] ?? null),
             base_path(),
-            Parse::seconds($timeout) ?? (float) $timeout,
+            Parse::seconds($timeout) ?? 30.0,
         );
     }
 

@@ -117,7 +117,6 @@ final class NewerLaravelTest extends StepsTestCase
         dispatch(new Step('job', 'hang', tries: 1, timeout: 1));
         $this->project->await('the job has failed', fn () => $this->jobs('failed'));
 
-        $this->assertSame(1, substr_count($this->log(), 'killOnTimeout = false has no effect'));
         $this->assertStringNotContainsString('local.ERROR', $this->log());
         $this->assertMatchesRegularExpression('/note .*killOnTimeout/', $this->artisan('pogod:check --skip=scheduler'));
     }

@@ -12,6 +12,7 @@ use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Laravel\Settings\Settings;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Server;
 
 /** A setting means what its writer has meant, or is named. */
 final class SettingsTest extends TestCase
@@ -30,29 +31,41 @@ final class SettingsTest extends TestCase
         $this->assertSame(['no'], OutboxSettings::namesIn('no'));
     }
 
-    public function testOtherValuesAreCast(): void
+    public function testBlankValuesMeanTheDefaults(): void
     {
-        $this->projectWith('POGOD_LEASE_WITHOUT_TIMEOUT=60*60 POGOD_AFTER_COMMIT=enabled'
-            . ' QUEUE_BACKOFF=10;60 QUEUE_MEMORY=256megs QUEUE_SLEEP= QUEUE_FORCE=always')->boot();
+        $this->projectWith('POGOD_LEASE_WITHOUT_TIMEOUT= POGOD_AFTER_COMMIT= QUEUE_TRIES='
+            . ' QUEUE_BACKOFF= QUEUE_MEMORY= QUEUE_SLEEP= QUEUE_FORCE=')->boot();
+        config(['queue.connections.pogod.block_for' => ' ']);
+
+        $this->assertSame([Options::YEAR, false, null, 0, 128, 3.0, false], $this->inEffect());
+        $this->assertSame([1, []], [Settings::workerOptions()->maxTries, SettingMistakes::all()]);
+    }
+
+    public function testAPageRunsOnWithTheDefaults(): void
+    {
+        $this->projectWith('POGOD_LEASE_WITHOUT_TIMEOUT=60*60 POGOD_AFTER_COMMIT=flase'
+            . ' QUEUE_BACKOFF=10;60 QUEUE_MEMORY=256megs QUEUE_SLEEP=-1 QUEUE_FORCE=never')->boot();
         config(['queue.connections.pogod.block_for' => 'long']);
 
-        $this->assertSame([60, true, null, '10;60', 256, 0.01, true], $this->inEffect());
+        $this->assertSame([Options::YEAR, false, null, 0, 128, 3.0, false], $this->inEffect());
         $this->assertCount(7, SettingMistakes::all());
     }
 
-    public function testMistakesAreNamedOnceAlsoFromACachedConfiguration(): void
+    public function testAMistakeStopsWorkersAlsoFromACachedConfiguration(): void
     {
-        $project = $this->projectWith('POGOD_AFTER_COMMIT=s3cret');
-        $project->run('pogod php artisan config:cache');
-        $this->serve(1, ['TRIES = "1"' => 'TRIES = "three"'], $project);
+        $this->project = $this->projectWith('POGOD_AFTER_COMMIT=s3cret');
+        $this->project->run('pogod php artisan config:cache');
+        $this->project->replace('pogod.toml', 'TRIES = "1"', 'TRIES = "three"');
+        $this->server = (new Server($this->project))->startWithoutWaiting();
+        $log = fn (): string => (string) @file_get_contents("{$this->project->dir}/storage/logs/laravel.log");
+        $this->project->await('the worker names both', fn () => preg_match('/_AFTER_COMMIT.*QUEUE_TRIES/s', $log()));
 
-        $said = $this->artisan('pogod:check --skip=scheduler');
-        $this->assertStringMatchesFormat('%Anote  settings%wPOGOD_AFTER_COMMIT%AIn a worker, QUEUE_TRIES%A', $said);
+        $work = $this->artisan('queue:work --once 2>&1 || echo stopped');
+        $check = $this->artisan('pogod:check --skip=scheduler,probe || echo failed');
 
-        SettingMistakes::log();
-        $log = $project->read('storage/logs/laravel.log');
-        $this->assertSame([1, 1], [substr_count($log, 'POGOD_AFTER_COMMIT'), substr_count($log, 'QUEUE_TRIES')]);
-        $this->assertStringNotContainsString('s3cret', $said . $log);
+        $this->assertStringMatchesFormat('%Adoes not start: POGOD_AFTER_COMMIT%Astopped%w', $work);
+        $this->assertStringMatchesFormat('%AWRONG settings%wPOGOD_AFTER_COMMIT%Afailed%w', $check);
+        $this->assertStringNotContainsString('s3cret', $log() . $work . $check);
     }
 
     private function projectWith(string $variables): Project

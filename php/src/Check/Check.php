@@ -104,15 +104,16 @@ final class Check
         return $findings;
     }
 
-    /** @return list<Finding> only notes, because the application may run well with such a value */
+    /** @return list<Finding> what only the probe has seen is a note, because its worker runs */
     private function settings(): array
     {
-        $lines = $this->application->environment()->mistakes;
-        foreach (array_diff($this->comparison?->mistakesOfWorker() ?? [], $lines) as $mistake) {
-            $lines[] = "In a worker, $mistake";
+        $mistakes = $this->application->environment()->mistakes;
+        $findings = array_map(Finding::problem(...), $mistakes);
+        foreach (array_diff($this->comparison?->mistakesOfWorker() ?? [], $mistakes) as $remark) {
+            $findings[] = Finding::note("In a worker, $remark");
         }
 
-        return [...array_map(Finding::note(...), $lines), ...$this->application->framework()->findings()];
+        return [...$findings, ...$this->application->framework()->findings()];
     }
 
     private function sendProbe(string $queue): Comparison

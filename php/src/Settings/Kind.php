@@ -20,24 +20,24 @@ enum Kind: string
     case TransactionMode = 'IMMEDIATE or DEFERRED';
 
     /**
-     * Returns a line for people, unless the setting is unset or understood. The line lacks the value, because a slip in
+     * Returns a line for people, unless the setting is blank or understood. The line lacks the value, because a slip in
      * .env can put a secret there.
      */
     public function mistake(string $name, mixed $value): ?string
     {
-        return $value === null || $this->takes($value) ? null : "$name is not understood. Write $this->value.";
+        return $this->takes($value) ? null : "$name is not understood. Write $this->value.";
     }
 
-    /** A blank number is a mistake, because it counts as 0 and not as the default. */
+    /** A blank value means the default. */
     public function takes(mixed $value): bool
     {
-        return match ($this) {
-            self::Backoff => Parse::isBlank($value) || Parse::backoff($value) !== null,
+        return Parse::isBlank($value) || match ($this) {
+            self::Backoff => Parse::backoff($value) !== null,
             self::Count => Parse::count($value) !== null,
             self::Duration => Parse::seconds($value) !== null,
-            self::LogLevel => Parse::isBlank($value) || Parse::logLevel($value) !== null,
+            self::LogLevel => Parse::logLevel($value) !== null,
             self::Megabytes => Parse::megabytes($value) !== null,
-            self::OnOff => $value === '' || Parse::bool($value) !== null,
+            self::OnOff => Parse::bool($value) !== null,
             self::TransactionMode => !$value || Parse::oneOf($value, ['deferred', 'immediate', 'exclusive']) !== null,
         };
     }

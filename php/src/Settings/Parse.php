@@ -57,10 +57,10 @@ final class Parse
         return self::isBlank($value) ? null : filter_var($value, FILTER_VALIDATE_BOOL, FILTER_NULL_ON_FAILURE);
     }
 
-    /** For a switch that any other word turns on. */
+    /** A switch that is blank or not understood is off. */
     public static function isOn(mixed $value): bool
     {
-        return self::bool($value) ?? (bool) $value;
+        return self::bool($value) === true;
     }
 
     public static function count(mixed $value): ?int

@@ -31,7 +31,7 @@ return static function (ContainerConfigurator $container): void {
     $services->set(CheckCommand::class)->args([service(SymfonyApplication::class)])->tag('console.command');
 
     $services->set(SettingMistakes::class)
-        ->args([service('service_container'), service('logger'), param('kernel.cache_dir')])
+        ->args([service('service_container')])
         ->tag('kernel.event_listener', ['event' => WorkerStartedEvent::class, 'method' => 'onWorkerStarted']);
 
     $services->set(ProbeListener::class)

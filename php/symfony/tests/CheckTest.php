@@ -29,7 +29,7 @@ final class CheckTest extends TestCase
         $this->assertStringContainsString('The digest of APP_SECRET is', $this->check('', ['APP_SECRET' => 'other']));
     }
 
-    public function testASettingThatIsNotUnderstoodIsNamed(): void
+    public function testASettingThatIsNotUnderstoodStopsTheWorker(): void
     {
         $this->project = Project::installed('reports');
         $this->serve(0);
@@ -37,8 +37,9 @@ final class CheckTest extends TestCase
         $named = '%Apogod.job_log is not understood%APOGOD_SIMPLE_HTTP is not understood%A';
 
         $this->assertStringMatchesFormat($named, $this->check('--skip=probe', $env));
-        $consume = 'console messenger:consume async -v --memory-limit=1 --sleep=0.01 2>&1';
-        $this->assertStringMatchesFormat($named, $this->project->run($consume, $env));
+        $consume = 'console messenger:consume async -v --memory-limit=1 --sleep=0.01 2>&1 || echo stopped';
+        $said = $this->project->run($consume, $env);
+        $this->assertStringMatchesFormat('%Adoes not start: pogod.job_log%APOGOD_SIMPLE_HTTP%Astopped%w', $said);
     }
 
     public function testItProbesAgainIfAWorkerHasNotRestartedYet(): void

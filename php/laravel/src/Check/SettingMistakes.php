@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Check;
 
-use Illuminate\Support\Facades\Log;
 use Pogod\Http\Setting;
 use Pogod\Laravel\Current\HostedWorker;
 use Pogod\Laravel\Framework\Caller;
@@ -15,8 +14,8 @@ use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
 use Pogod\Laravel\SqliteTransactions;
+use Pogod\Settings\InvalidSettings;
 use Pogod\Settings\Kind;
-use Pogod\Settings\MistakeLog;
 use Pogod\Settings\Parse;
 
 /**
@@ -39,31 +38,44 @@ final class SettingMistakes
     /** @return list<string> */
     public static function all(): array
     {
-        return array_values(array_filter([
+        return array_values(array_filter([...self::ofPackage(), ...self::ofHostedWorker(), self::ofTimeOuts()]));
+    }
+
+    /** For the start of a worker. queue:work has options in place of the variables of a [[worker]]. */
+    public static function stopWorker(): void
+    {
+        $isReplaced = array_diff(Replaced::names(), QueueConfig::pogodConnections()) === [];
+
+        InvalidSettings::throwIfAny([
+            ...self::ofPackage(),
+            ...(Caller::outermost(HostedWorker::class) ? self::ofHostedWorker() : []),
+            $isReplaced ? null : Replaced::VARIABLE . ' has a name that pogod cannot replace. pogod:check says which.',
+        ]);
+    }
+
+    /** @return list<string|null> */
+    private static function ofPackage(): array
+    {
+        return [
             ...self::ofConnections(),
+            Kind::Duration->mistake('services.pogod.timeout', config('services.pogod.timeout')),
+            Kind::OnOff->mistake('services.pogod.dashboard.enabled', config('services.pogod.dashboard.enabled')),
+            Kind::TransactionMode->mistake(SqliteTransactions::VARIABLE, config(SqliteTransactions::SETTING)),
+            Setting::mistake(),
+        ];
+    }
+
+    /** @return list<string|null> */
+    private static function ofHostedWorker(): array
+    {
+        return [
             Kind::Backoff->mistake('QUEUE_BACKOFF', Settings::get('backoff')),
             Kind::OnOff->mistake('QUEUE_FORCE', Settings::get('force')),
             self::ofMemory(Settings::get('memory')),
             Kind::OnOff->mistake('QUEUE_RESTORE_CONFIG', Settings::get('restore_config')),
             Kind::Duration->mistake('QUEUE_SLEEP', Settings::get('sleep')),
             Kind::Count->mistake('QUEUE_TRIES', Settings::get('tries')),
-            Kind::Duration->mistake('services.pogod.timeout', config('services.pogod.timeout')),
-            Kind::OnOff->mistake('services.pogod.dashboard.enabled', config('services.pogod.dashboard.enabled')),
-            Kind::TransactionMode->mistake(SqliteTransactions::VARIABLE, config(SqliteTransactions::SETTING)),
-            Setting::mistake(),
-            self::ofTimeOuts(),
-        ]));
-    }
-
-    /** For the start of a worker. */
-    public static function log(): void
-    {
-        $mistakes = self::all();
-        if (array_diff(Replaced::names(), QueueConfig::pogodConnections()) !== []) {
-            $mistakes[] = Replaced::VARIABLE . ' has a name that pogod cannot replace. pogod:check says which.';
-        }
-
-        MistakeLog::write($mistakes, storage_path('framework/cache'), static fn (string $line) => Log::warning($line));
+        ];
     }
 
     /** Only the worker knows its own memory_limit. */
@@ -74,7 +86,7 @@ final class SettingMistakes
         }
 
         return Settings::shareOfLimit($memory) === null && Caller::outermost(HostedWorker::class)
-            ? 'QUEUE_MEMORY is a share of memory_limit, which this worker lacks, so it counts as megabytes. '
+            ? 'QUEUE_MEMORY is a share of memory_limit, which this worker lacks. '
                 . 'Set memory_limit of the [[worker]] to a size, or write one such as "512M" here.'
             : null;
     }
@@ -97,7 +109,7 @@ final class SettingMistakes
                 $value = config($path);
 
                 // Each of these is off by default. A replaced connection has copies of pogod's values.
-                $isOff = $value === '' || Parse::bool($value) === false;
+                $isOff = Parse::bool($value) === false;
                 $isCopy = $connection !== 'pogod' && $value === config("queue.connections.pogod.$key");
                 if (!$isOff && !$isCopy) {
                     $name = $connection === 'pogod' && $variable !== null ? "$variable ($path)" : $path;

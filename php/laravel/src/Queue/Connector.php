@@ -25,7 +25,7 @@ final class Connector implements ConnectorInterface
         return new PogodQueue(
             $config['queue'] ?? 'default',
             Parse::isOn($config['after_commit'] ?? false),
-            is_numeric($blockFor) ? (float) $blockFor : Parse::seconds($blockFor),
+            Parse::seconds($blockFor),
         );
     }
 }

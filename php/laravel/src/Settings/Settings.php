@@ -37,19 +37,16 @@ final class Settings
         ];
     }
 
-    /** A value that is not understood is cast, as queue:work does with its options. */
     public static function workerOptions(): WorkerOptions
     {
-        $backoff = self::get('backoff') ?? 0;
-        $memory = self::get('memory') ?? 128;
-        $sleep = self::get('sleep') ?? 3;
+        $memory = self::get('memory');
 
         return new WorkerOptions(
-            backoff: is_int($backoff) ? $backoff : Parse::backoff($backoff) ?? $backoff,
-            memory: self::shareOfLimit($memory) ?? Parse::megabytes($memory) ?? (int) $memory,
+            backoff: Parse::backoff(self::get('backoff')) ?? 0,
+            memory: self::shareOfLimit($memory) ?? Parse::megabytes($memory) ?? 128,
             // @mago-expect analysis:possibly-invalid-argument Laravel also sleeps for a part of a second
-            sleep: min(max(Parse::seconds($sleep) ?? (float) $sleep, 0.01), 3600),
-            maxTries: (int) (self::get('tries') ?? 1),
+            sleep: min(max(Parse::seconds(self::get('sleep')) ?? 3.0, 0.01), 3600),
+            maxTries: Parse::count(self::get('tries')) ?? 1,
             force: Parse::isOn(self::get('force')),
             maxJobs: (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0),
         );
@@ -71,6 +68,8 @@ final class Settings
     /** The worker's own env goes first. */
     public static function get(string $name): mixed
     {
-        return self::given()[$name] ?? config("queue.connections.pogod.worker.$name");
+        $own = self::given()[$name] ?? null;
+
+        return Parse::isBlank($own) ? config("queue.connections.pogod.worker.$name") : $own;
     }
 }

@@ -5,10 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Check;
 
 use Pogod\Http\Setting;
+use Pogod\Settings\InvalidSettings;
 use Pogod\Settings\Kind;
-use Pogod\Settings\MistakeLog;
 use Pogod\Symfony\Logs\LogsPass;
-use Psr\Log\LoggerInterface;
 use Symfony\Component\DependencyInjection\ContainerInterface;
 use Symfony\Component\DependencyInjection\Exception\EnvNotFoundException;
 
@@ -19,11 +18,8 @@ use Symfony\Component\DependencyInjection\Exception\EnvNotFoundException;
  */
 final class SettingMistakes
 {
-    public function __construct(
-        private readonly ContainerInterface $container,
-        private readonly LoggerInterface $logger,
-        private readonly string $cacheDirectory,
-    ) {
+    public function __construct(private readonly ContainerInterface $container)
+    {
     }
 
     /** @return list<string> */
@@ -40,6 +36,6 @@ final class SettingMistakes
 
     public function onWorkerStarted(): void
     {
-        MistakeLog::write(self::in($this->container), $this->cacheDirectory, $this->logger->warning(...));
+        InvalidSettings::throwIfAny(self::in($this->container));
     }
 }

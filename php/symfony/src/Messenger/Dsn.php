@@ -84,7 +84,8 @@ final class Dsn
             implode('", "', $unknown),
             implode(', ', self::KNOWN),
         ));
-        $options = $fromQuery + $options;
+        $isSet = static fn (mixed $value): bool => !Parse::isBlank($value);
+        $options = array_filter($fromQuery, $isSet) + array_filter($options, $isSet);
 
         self::expect(!preg_match('/^[^:]*(\.|localhost)[^:]*:\d+/', $name), $dsn, 'write pogod://QUEUE, no host');
         $queue = $options['queue_name'] ?? $options['stream'] ?? rtrim($name, '/');
