@@ -18,7 +18,10 @@ use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Log;
 use Illuminate\Support\Facades\Queue;
 use JsonSerializable;
+use Monolog\Formatter\LineFormatter;
 use Monolog\Handler\FingersCrossedHandler;
+use Monolog\Handler\StreamHandler;
+use Monolog\LogRecord;
 use PHPUnit\Framework\Attributes\Group;
 use Pogod\Handle;
 use Pogod\Laravel\Pogod;
@@ -173,6 +176,29 @@ final class ReportsTest extends StepsTestCase
 
         $this->assertMatchesRegularExpression('/^\S+ INFO: calling \["\*\*\*"]\n$/D', $output);
         $this->assertStringContainsString('secret account', $this->log());
+    }
+
+    public function testALinePassesTheFormattersOfTheApplication(): void
+    {
+        $this->serve(1);
+
+        $output = $this->outputOf(new Export(static function (): void {
+            $file = static fn (): object => new StreamHandler(storage_path('logs/masked.log'));
+            $masking = $file()->setFormatter(new class extends LineFormatter {
+                public function format(LogRecord $record): string
+                {
+                    return str_replace('4111', '****', parent::format($record));
+                }
+            });
+            $channel = Log::build(['driver' => 'single', 'path' => storage_path('logs/masked.log')]);
+
+            $channel->setHandlers([$file(), new FingersCrossedHandler($masking)]);
+            $channel->info('charging', ['card' => '4111']);
+            $channel->setHandlers([$file()->setFormatter(new LineFormatter('%message%'))]);
+            $channel->info('charged', ['card' => '4111']);
+        }));
+
+        $this->assertStringMatchesFormat("%sINFO: charging {\"card\":\"****\"} []\ncharged\n", $output);
     }
 
     #[Group(Workers::ON_NODE)] // no other worker is interrupted

@@ -141,6 +141,18 @@ final class ReportsTest extends TestCase
         $this->assertStringMatchesFormat('[%s] WARNING: bad ? {"exception":"Error: why"}', $this->outputOf('next'));
     }
 
+    public function testALinePassesTheFormatterOfTheApplication(): void
+    {
+        $this->project = Project::installed('reports', 'monolog');
+        $calls = 'calls: [setFormatter: [!service {class: App\MaskingFormatter}], pushProcessor';
+        $this->project->replace('config/packages/monolog.yaml', 'calls: [pushProcessor', $calls);
+        $this->project->run('rm -rf var/cache');
+        $this->serve();
+        $this->evaluate('$send("paid", new Export(\'$log->info("paid", ["card" => "4111", "token" => "t"]);\'));');
+
+        $this->assertStringMatchesFormat('[%s] app.INFO: paid {"card":"****"} []', $this->outputOf('paid'));
+    }
+
     #[Group('local-only')]
     public function testLogsCanBeOffAndMailsHaveTags(): void
     {

@@ -21,6 +21,7 @@ use Pogod\Laravel\Current\HostedWorker;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Payload\RawPayload;
+use Pogod\Logs\Formatters;
 use Pogod\Logs\Processors;
 use Pogod\Settings\Parse;
 use Throwable;
@@ -111,13 +112,14 @@ final class JobLog
         }
 
         // The processors of the channel and of its handlers stay, because they may remove secrets.
+        $handlers = $channel->getHandlers();
         $lines = new TestHandler($this->level);
         $lines->setFormatter(self::formatter());
-        array_map($lines->pushProcessor(...), array_reverse(Processors::of($channel->getHandlers())));
+        array_map($lines->pushProcessor(...), array_reverse(Processors::of($handlers)));
         (clone $channel)->setHandlers([$lines])->log($event->level, $event->message, $event->context);
         foreach ($lines->getRecords() as $record) {
             // @mago-expect analysis:possibly-invalid-argument a formatter of lines makes a text
-            $job->attemptReport()->log(rtrim($record['formatted']));
+            $job->attemptReport()->log(Formatters::lineOf($record, $handlers) ?? rtrim($record['formatted']));
         }
     }
 

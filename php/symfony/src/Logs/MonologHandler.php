@@ -11,7 +11,9 @@ use Monolog\Handler\HandlerInterface;
 use Monolog\Handler\StreamHandler;
 use Monolog\Logger;
 use Monolog\LogRecord;
+use Pogod\Logs\Formatters;
 use Pogod\Logs\Processors;
+use Pogod\Symfony\Reports\HandlerReport;
 use Throwable;
 
 /**
@@ -54,7 +56,10 @@ final class MonologHandler extends Handler
             foreach (Processors::of($this->others) as $processor) {
                 $record = $processor($record);
             }
-            $this->log->add($level, $record['message'], $record['context']);
+            $line = Formatters::lineOf($record, $this->others);
+            $line === null
+                ? $this->log->add($level, $record['message'], $record['context'])
+                : HandlerReport::currentLog()?->log($line);
         } catch (Throwable) {
             // The line may still have its secrets, and its copy must not fail the job.
         }
