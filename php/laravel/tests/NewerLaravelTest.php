@@ -8,10 +8,12 @@ use App\Journey;
 use App\Ledger;
 use App\Lingering;
 use App\Step;
+use Illuminate\Queue\Events\JobRetryRequested;
 use Illuminate\Queue\Failed\NullFailedJobProvider;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Queue\Worker;
 use Illuminate\Support\Facades\Artisan;
+use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Framework\Arguments;
@@ -183,6 +185,23 @@ final class NewerLaravelTest extends StepsTestCase
         $this->assertSame(1, substr_count(Artisan::output(), 'stays in [default]'));
         $this->assertSame([2, []], [count($this->jobs('ready', 'new')), $this->jobs('failed')]);
         $this->assertSame([1], array_column($this->jobs('ready'), 'step_count'));
+    }
+
+    public function testTwoRetriesAtOncePushOneCopyToAForward(): void
+    {
+        $this->needsForwards();
+        $this->serve(workers: 0);
+        dispatch(new Step('plain', 'fail'));
+        dispatch(new Journey(static fn (Journey $job) => $job->fail()));
+        $this->work(2);
+        $this->project->write('routes/web.php', '<?php app("queue")->forward("default", "new");');
+        Queue::forward('default', 'new');
+
+        // The other command comes between this one's look at a job and its push.
+        Event::listen(JobRetryRequested::class, fn (object $event) => $this->artisan("queue:retry {$event->job->id}"));
+        Artisan::call('queue:retry all');
+
+        $this->assertSame([2, []], [count($this->jobs('ready', 'new')), $this->jobs('failed')]);
     }
 
     public function testResumeEndsAPauseWhoseForwardHasChanged(): void

@@ -50,6 +50,16 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         return $this->others;
     }
 
+    /**
+     * Such an id is not passed on: a database may read the digits at its start as the number of a row.
+     *
+     * @internal
+     */
+    public static function isPogods(string $id): bool
+    {
+        return preg_match('/^\d+-\d+$/', $id) === 1;
+    }
+
     /** pogod has its own jobs already. */
     public function log($connection, $queue, $payload, $exception)
     {
@@ -80,7 +90,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
             return $this->record($job);
         }
 
-        return $this->isPogods((string) $id) ? null : $this->others->find($id);
+        return self::isPogods((string) $id) ? null : $this->others->find($id);
     }
 
     /**
@@ -124,7 +134,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
             return $this->remove($job);
         }
 
-        return !$this->isPogods((string) $id) && $this->others->forget($id);
+        return !self::isPogods((string) $id) && $this->others->forget($id);
     }
 
     public function flush($hours = null, ?string $queue = null): void
@@ -219,12 +229,6 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
             $isFit = isset($before[$queue]) && $before[$queue]->size() <= 2 * $failed + self::MOST_GONE;
             $this->indexes[$queue] = $isFit ? $before[$queue] : new FailedIndex($queue);
         }
-    }
-
-    /** Such an id is not passed on: a database may read the digits at its start as the number of a row. */
-    private function isPogods(string $id): bool
-    {
-        return preg_match('/^\d+-\d+$/', $id) === 1;
     }
 
     /** For a provider whose flush() takes no queue, and would delete the jobs of all. */

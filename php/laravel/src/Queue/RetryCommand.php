@@ -50,9 +50,11 @@ final class RetryCommand extends LaravelCommand
         // Laravel's Application has ArrayAccess, unlike its contract.
         // @mago-expect analysis:impossible-assignment,invalid-array-access,invalid-array-index
         $failer = $this->laravel['queue.failer'];
-        if (!$failer instanceof FailedJobs || self::forwardOf($job) !== null || !$failer->retryInPlace($job)) {
-            parent::retryJob($job);
+        if ($failer instanceof FailedJobs && self::forwardOf($job) === null && $failer->retryInPlace($job)) {
+            return;
         }
+
+        self::onceOnly($job) === [] ? parent::retryJob($job) : $this->pushCopy($job);
     }
 
     /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
@@ -64,6 +66,9 @@ final class RetryCommand extends LaravelCommand
         $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
         $failed = FailedJob::find($index, $record->queue, (string) $id);
         $isChild = isset(json_decode($record->payload, true)[ChildMark::MEMBER]);
+        if (!$failed && !$isChild && FailedJobs::isPogods((string) $id)) {
+            return; // somebody else has retried or deleted it since it was listed
+        }
 
         $forward = self::forwardOf($record);
         $mayMove = $forward !== null && !$isChild && ($this->option('from-start') || $failed?->hasSteps() === false);
@@ -128,16 +133,31 @@ final class RetryCommand extends LaravelCommand
         }
     }
 
+    /**
+     * The options with which two commands at once push one copy. A UUID would not do, because a job that fails again
+     * keeps it. A job with a unique key gets none: the node would remember a refusal for that key as the copy.
+     *
+     * @return array<string, string>
+     */
+    private static function onceOnly(stdClass $record): array
+    {
+        $isOurs = QueueConfig::isPogod($record->connection) && FailedJobs::isPogods((string) $record->id);
+
+        return $isOurs && Key::in(RawPayload::outline($record->payload)) === null
+            ? ['idempotency_key' => "pogod:retry:$record->id"]
+            : [];
+    }
+
     private function pushCopy(stdClass $record): void
     {
         $payload = $this->refreshRetryUntil($this->resetAttempts($record->payload));
         // Laravel's Application has ArrayAccess, unlike its contract.
         // @mago-expect analysis:invalid-array-access,invalid-array-index
-        $answer = $this->laravel['queue']->connection($record->connection)->send($payload, $record->queue);
+        $answer = $this->laravel['queue']->connection($record->connection)
+            ->send($payload, $record->queue, self::onceOnly($record));
 
-        if (isset($answer['duplicate'])) {
-            $key = Key::in(RawPayload::outline($payload));
-
+        $key = Key::in(RawPayload::outline($payload));
+        if (isset($answer['duplicate']) && $key !== null) {
             throw new RuntimeException("Job $record->id is not retried: job {$answer['id']} has its key [$key].");
         }
     }
