@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Tests;
 use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
+use Pogod\Tests\Restore;
 use Pogod\Tests\Support\PlainPhp;
 
 /** Locks, and what Symfony builds on them: rate limiters and deduplication. */
@@ -172,5 +173,22 @@ final class LockTest extends TestCase
         }
 
         return $request;
+    }
+
+    public function testALockOfAMessageThatARestoreHasLostDropsNoOther(): void
+    {
+        Project::hasSymfony7() || $this->markTestSkipped('This Symfony has no DeduplicateStamp.');
+        $this->serve(0);
+        $send = fn (): mixed => $this->project->evaluate('$bus->dispatch(new App\Task("once"),
+            [new Symfony\Component\Messenger\Stamp\DeduplicateStamp("once")]);');
+
+        // The backup has the lock, but not its message.
+        $send();
+        $this->server->run('pogod queue clear default --yes');
+        Restore::losing($this->server, static fn (): null => null);
+        $send();
+        $send();
+
+        $this->assertCount(1, $this->jobs('ready'));
     }
 }

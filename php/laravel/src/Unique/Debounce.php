@@ -8,6 +8,8 @@ use Closure;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Contracts\Cache\Repository;
 use Pogod\Laravel\Cache\LocksStore;
+use Pogod\Laravel\Current\CurrentJob;
+use Pogod\Laravel\Framework\Caller;
 
 /**
  * A debounced job puts a token into the cache at its dispatch, and workers drop the jobs that have another token.
@@ -47,10 +49,20 @@ final class Debounce
         return match (true) {
             $token === null, $isAbandoned => Verdict::Run,
             $since !== null => Verdict::Wait,
+            self::mayHaveLostSuccessor() => Verdict::Run,
 
             // A rollback takes the token away before its mark.
             default => $this->token() === $token ? Verdict::Drop : Verdict::Wait,
         };
+    }
+
+    /** A restore has brought the running job back, but not those that came after the backup. */
+    private static function mayHaveLostSuccessor(): bool
+    {
+        $job = Caller::now()->job;
+
+        // An id begins with the time of its push.
+        return $job instanceof CurrentJob && LockAge::isBeforeRestore((int) $job->getJobId());
     }
 
     private function token(): ?string

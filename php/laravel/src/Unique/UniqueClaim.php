@@ -76,6 +76,8 @@ final class UniqueClaim
 
         // Such a lock is a row that no other process sees before the commit.
         if (Internals::connectionOf($this->lock)?->transactionLevel() > 0) {
+            LockAge::makeWayFor($this->lock, $this->store, $this->name);
+
             return (bool) $this->lock->get();
         }
 
@@ -250,6 +252,8 @@ final class UniqueClaim
         $provisional = new ProvisionalLock($this->store, $holder);
         $since = $provisional->since();
         if ($since === null) {
+            LockAge::freeIfBeforeRestore($this->store, $this->name, $holder);
+
             return Internals::holderOf($this->lock) === $holder ? false : null;
         }
 

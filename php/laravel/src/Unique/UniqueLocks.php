@@ -9,6 +9,8 @@ use Illuminate\Cache\NoLock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Queue\ShouldQueue;
 use Pogod\Laravel\Cache\OverlapLocks;
+use Pogod\Laravel\Cache\PogodLock;
+use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Current\StepWatch;
 use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Framework\Caller;
@@ -31,7 +33,7 @@ final class UniqueLocks
     {
         Macros::afterLocks(static function (Repository $cache, Lock $lock, string $name, mixed $seconds): Lock {
             if (Caller::guardsOverlap()) {
-                OverlapLocks::note($lock);
+                self::guardOverlap($cache, $lock, $name);
             }
             $job = str_starts_with($name, CacheKeys::UNIQUE_LOCK) ? Caller::jobToLock() : null;
 
@@ -42,6 +44,7 @@ final class UniqueLocks
     /** Returns a lock that only tells Laravel the outcome, or Laravel's own for a job that goes elsewhere. */
     private static function take(object $job, Repository $cache, Lock $lock, string $name, int $seconds): Lock
     {
+        LockAge::stamp($lock);
         self::$claims ??= new WeakMap();
         if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
             self::$claims[$job] = new UniqueClaim($cache, $lock, $name, $seconds); // that driver may pass the job on
@@ -53,6 +56,8 @@ final class UniqueLocks
         Databases::forgetFailedCommits(); // such a commit may still have this lock
         $lock = StepWatch::ofRunningStep()?->beforeTaking($job, $lock) ?? $lock;
         if (!$job instanceof ShouldQueue) { // an event, for which Laravel pushes another object
+            LockAge::makeWayFor($lock, $cache->getStore(), $name);
+
             return $lock;
         }
 
@@ -73,6 +78,17 @@ final class UniqueLocks
         unset(self::$claims[$job]);
 
         return $claim;
+    }
+
+    private static function guardOverlap(Repository $cache, Lock $lock, string $name): void
+    {
+        LockAge::stamp($lock);
+        OverlapLocks::note($lock);
+
+        $endsWithJob = $lock instanceof PogodLock && str_starts_with($name, CacheKeys::OVERLAP_LOCK);
+        if (!$endsWithJob && Caller::now()->job instanceof CurrentJob) {
+            LockAge::makeWayFor($lock, $cache->getStore(), $name);
+        }
     }
 
     private static function refusal(): Lock

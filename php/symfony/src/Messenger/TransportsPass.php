@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Client;
 use Pogod\Symfony\Check\Transports;
 use Pogod\Symfony\Signals;
 use Symfony\Component\DependencyInjection\Argument\ServiceClosureArgument;
@@ -57,6 +58,9 @@ final class TransportsPass implements CompilerPassInterface
         }
         if ($container->hasDefinition(self::DEDUPLICATION)) {
             self::shareLocks($container);
+            $container->register(DeduplicateSinceRestore::class, DeduplicateSinceRestore::class)
+                ->setDecoratedService(self::DEDUPLICATION)
+                ->setArguments([new Reference('.inner'), new Reference(Client::class)]);
         }
     }
 
