@@ -35,6 +35,31 @@ final class QueueTest extends TestCase
         $this->serve(workers: 0, tomlChanges: ['[web]' => "[queue.small]\nmax_messages = 2\n[web]"]);
     }
 
+    #[Group(Workers::ON_NODE)] // a remote worker names its time-out as it takes the job
+    public function testLeaseLastsAsLongAsTheTimeOutOfTheWorker(): void
+    {
+        $brief = static fn (string $queue): string => "\n[queue.$queue]\nvisibility_timeout = '1s'\n";
+        $this->project->write('pogod.toml', $this->project->read('pogod.toml') . $brief('default') . $brief('control'));
+        $this->server->run('pogod config reload');
+        $this->project->replace('config/app.php', "'local'", "'production'"); // or queue:listen may take no jobs
+
+        $commands = ['work --max-jobs=1 --timeout=600', 'work --once --timeout=0', 'listen --timeout=600'];
+        foreach ($commands as $n => $command) {
+            dispatch(new Step("job $n", 'wait'));
+            $this->project->start('env ' . Workers::php() . " artisan queue:$command", $this->server->env);
+            $this->project->await('the job runs', fn (): array => Ledger::of("job $n"));
+        }
+
+        // No worker has this later job, so it has the queue's time.
+        Queue::push(new Step('control'), queue: 'control');
+        $this->assertNotNull(Queue::pop('control'));
+        $this->project->await('its lease has ended', fn (): bool => $this->jobs('reserved', 'control') === []);
+        $attempts = array_column($this->jobs('reserved'), 'attempts');
+        Ledger::add('gate', 'open');
+
+        $this->assertSame([1, 1, 1], $attempts);
+    }
+
     public function testJobThatIsReleasedAfterItsDeletionComesAgain(): void
     {
         Queue::push(new Step('job'));

@@ -322,11 +322,11 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */
     private static function fitLease(PogodJob $job, Delivery $delivery): void
     {
-        $timeout = $job->timeout();
+        $timeout = $job->timeout() ?? WorkerTimeout::ofCaller();
         $lease = $timeout === null ? 0 : Options::timeout($timeout, $job->getConnectionName());
 
-        if ($delivery->timeout === null && $timeout > 0) {
-            $job->touch(Options::seconds($timeout) + self::TIME_TO_FAIL);
+        if ($delivery->timeout === null && $lease > 0) {
+            $job->touch(Options::seconds($lease + self::TIME_TO_FAIL));
         } elseif ($lease > ($delivery->timeout ?? INF)) {
             $job->touch($lease);
         }

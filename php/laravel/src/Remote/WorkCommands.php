@@ -43,11 +43,9 @@ final class WorkCommands
             return; // queue:listen has warned already
         }
 
-        if ($event->command === 'queue:listen') {
-            // Artisan's events have an input and an output.
-            // @mago-expect analysis:possible-method-access-on-null(2),possibly-null-argument(2)
-            $_ENV[self::LISTEN_TIMEOUT] = (string) (int) $event->input->getOption('timeout');
-        } elseif (!$event->input->hasParameterOption('--once')) { // that has no alarm anyway
+        // With --once there is no alarm anyway. Artisan's events have an input and an output.
+        // @mago-expect analysis:possible-method-access-on-null,possibly-null-argument(2)
+        if ($event->command === 'queue:work' && !$event->input->hasParameterOption('--once')) {
             self::warn($event->output, Alarm::warning());
         }
 
@@ -71,6 +69,16 @@ final class WorkCommands
 
                 return app()->call($command->handle(...));
             });
+        }
+    }
+
+    /** Also for a PHP with pogo.so. */
+    public static function passTimeoutOn(CommandStarting $event): void
+    {
+        if ($event->command === 'queue:listen') {
+            // Artisan's events have an input.
+            // @mago-expect analysis:possible-method-access-on-null
+            $_ENV[self::LISTEN_TIMEOUT] = (string) (int) $event->input->getOption('timeout');
         }
     }
 

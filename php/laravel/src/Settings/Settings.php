@@ -42,6 +42,7 @@ final class Settings
         $memory = self::get('memory');
 
         return new WorkerOptions(
+            // @mago-expect analysis:possibly-invalid-argument Laravel also takes seconds with commas
             backoff: Parse::backoff(self::get('backoff')) ?? 0,
             memory: self::shareOfLimit($memory) ?? Parse::megabytes($memory) ?? 128,
             // @mago-expect analysis:possibly-invalid-argument Laravel also sleeps for a part of a second
