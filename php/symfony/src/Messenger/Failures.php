@@ -108,7 +108,9 @@ final class Failures implements EventSubscriberInterface
             return;
         }
 
-        if (!$this->retries->claim($stamp)) {
+        if ($stamp->attempt->lease === null && !$this->retries->beginListed($stamp)) {
+            $event->shouldHandle(false);
+        } elseif (!$this->retries->claim($stamp)) {
             $event->shouldHandle(false);
             $this->receivers->get($transport)->reject($event->getEnvelope());
         }

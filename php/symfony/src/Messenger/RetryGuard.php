@@ -44,6 +44,25 @@ final class RetryGuard
         return $this->claims[$stamp->attempt] ??= $this->decide($stamp);
     }
 
+    /**
+     * For a message that a command has only listed, so that no lease keeps a second command away. False: another has
+     * begun it. The mark ends with a command that does not settle the message, or else after an attempt's time.
+     */
+    public function beginListed(JobStamp $stamp): bool
+    {
+        $key = "listed:$stamp->job";
+        if (!$this->marks->store()->add($key, '', Dsn::DEFAULT_TIMEOUT)) {
+            $this->logger->warning('Another command has retried the failed message {0} within an hour.', [$stamp->job]);
+
+            return false;
+        }
+
+        $attempt = $stamp->attempt;
+        register_shutdown_function(fn (): bool => $attempt->hasEnded() || $this->marks->store()->delete($key));
+
+        return true;
+    }
+
     public function removeOther(Payload $payload): void
     {
         if ($payload->copy && $this->client->delete(...$payload->copy) !== Code::ACCEPTED) {
