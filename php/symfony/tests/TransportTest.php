@@ -187,6 +187,41 @@ final class TransportTest extends TestCase
         $this->assertStringStartsWith('Not retried', $this->awaitJobs(1, 'failed', 'hasty')[0]['reason']);
     }
 
+    public function testTwoCommandsAtOnceRetryAFailedMessageOnce(): void
+    {
+        $this->serve();
+        $this->sendTo('async', 'Task("a", ["throw", "throw", "throw", "hang", "ok"])');
+        $this->awaitJobs(1, 'failed');
+        $retry = "messenger:failed:retry --force {$this->jobs('ready', 'failed')[0]['id']}";
+
+        $first = $this->project->start("console $retry", $this->server->env);
+        $this->project->await('the first runs it', fn () => count($this->project->ledger('begin a')) === 4);
+        $this->console($retry);
+        $this->assertCount(1, $this->jobs('ready', 'failed'), 'it stays, in case the first crashes');
+        $this->project->write('var/mended', '');
+
+        $this->assertSame([0, []], [$first->wait(), $this->jobs('ready', 'failed')]);
+        $this->assertCount(4, $this->project->ledger('begin a'));
+    }
+
+    public function testAHandlerHasAnHourUnlessATimeIsSet(): void
+    {
+        $this->serve(0, ['visibility_timeout = "10m"' => '']);
+        $this->sendTo('async', 'Task("an hour")');
+        $this->sendTo('hasty', 'Task("that of the DSN")');
+
+        $toml = $this->project->read('pogod.toml');
+        $line = 'visibility_timeout = "90s"';
+        foreach (["$toml\n[queue.default]\n$line\n", str_replace('[queue]', "[queue]\n$line", $toml)] as $changed) {
+            $this->project->write('pogod.toml', $changed);
+            $this->server->run('pogod config reload');
+            $this->sendTo('async', 'Task("that of the queue")');
+        }
+
+        $jobs = [...$this->jobs('ready'), ...$this->jobs('ready', 'hasty')];
+        $this->assertSame([3600, null, null, 1], array_map(fn (array $job) => $job['timeout'] ?? null, $jobs));
+    }
+
     public function testOptionsOfOtherTransportsAreIgnored(): void
     {
         $this->project = Project::installed();

@@ -16,6 +16,9 @@ final class Dsn
 {
     public const SCHEME = 'pogod://';
 
+    /** Seconds for one attempt, as with Messenger's own transports. */
+    public const DEFAULT_TIMEOUT = 3600;
+
     /** A delivery counts up to ten unfinished attempts, and the last three are for giving up. */
     private const MOST_UNFINISHED = 7;
 
@@ -47,7 +50,8 @@ final class Dsn
         'queue_name',
         // The same as `queue_name`, which goes before it.
         'stream',
-        // A duration: how long one attempt may take. If it is not set, the queue's `visibility_timeout` counts.
+        // A duration: how long one attempt may take. If it is not set, a `visibility_timeout` in `pogod.toml` counts,
+        // or else an hour.
         'redeliver_timeout',
         // From 1 to 7: a message fails after so many attempts in a row that crashed, exited or timed out.
         'max_unfinished',
@@ -60,7 +64,7 @@ final class Dsn
 
     public readonly string $queue;
 
-    /** Seconds for one attempt. Null: the queue's visibility_timeout. */
+    /** Seconds for one attempt. Null: the queue's visibility_timeout if that is set, or else DEFAULT_TIMEOUT. */
     public readonly ?float $timeout;
 
     /** After so many crashes and time-outs in a row, a message has failed. */

@@ -231,6 +231,7 @@ final class Queue
             'group' => $envelope->last(GroupStamp::class)?->group,
             'tags' => Tags::of($envelope, $payload) ?: null,
             'timeout' => $this->dsn->timeout,
+            'default_timeout' => Dsn::DEFAULT_TIMEOUT,
             'unique_key' => $this->keyOf($envelope, $payload),
             // Messenger decides when a message has failed.
             'max_attempts' => 0,

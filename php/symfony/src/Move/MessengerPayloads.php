@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Move;
 
 use Pogod\Move\Payloads;
 use Pogod\Move\Unfit;
+use Pogod\Symfony\Messenger\Dsn;
 use Pogod\Symfony\Messenger\Payload;
 
 /**
@@ -28,7 +29,8 @@ final class MessengerPayloads implements Payloads
     {
         $options = ['name' => self::classOf(Payload::read($payload)), 'timeout' => $this->timeout];
 
-        return array_filter($options) + ['max_attempts' => 0, 'max_crashes' => 0];
+        return array_filter($options)
+            + ['default_timeout' => Dsn::DEFAULT_TIMEOUT, 'max_attempts' => 0, 'max_crashes' => 0];
     }
 
     public function export(array $listed): string
