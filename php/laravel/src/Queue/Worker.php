@@ -12,7 +12,6 @@ use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Answers\Wording;
 use Pogod\Laravel\Cache\OverlapLocks;
-use Pogod\Laravel\Check\SettingMistakes;
 use Pogod\Laravel\Console;
 use Pogod\Laravel\Current\HostedWorker;
 use Pogod\Laravel\Dispatch\Router;
@@ -96,7 +95,6 @@ final class Worker extends LaravelWorker implements HostedWorker
             throw new RuntimeException("pogod's worker needs the driver pogod for the connection [$this->connection].");
         }
         $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);
-        SettingMistakes::stopWorker();
         $this->options = Settings::workerOptions();
         $this->setName($this->options->name)->setCache($app['cache.store']);
 
