@@ -58,6 +58,9 @@ func RestoreBackup(
 		if err := prepare(path); err != nil {
 			return nil, err
 		}
+		if err := noteRestore(path, c); err != nil {
+			return nil, err
+		}
 		return rebase(path, c)
 	}))
 }

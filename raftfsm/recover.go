@@ -80,6 +80,9 @@ func Recover(
 		if err := proceed(r); err != nil {
 			return nil, err
 		}
+		if err := noteRestore(copy, c); err != nil {
+			return nil, err
+		}
 		if epoch, err = rebase(copy, c); err != nil {
 			return nil, err
 		}

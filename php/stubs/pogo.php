@@ -302,6 +302,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `max_crashes` | 0 is unlimited | the queue's |
  * | `backoff` | a time, or a list of up to 100; the last one repeats | the queue's |
  * | `timeout` | for each attempt | the queue's `visibility_timeout` |
+ * | `default_timeout` | the `timeout`, unless `pogod.toml` sets the queue's `visibility_timeout` | |
  * | `expires` | counts from the push, so it must be longer than `delay` | never |
  * | `unique_key` | a string of up to 256 bytes | |
  * | `unique_for` | counts from the push | until the job has ended |
@@ -321,7 +322,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
  *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string,
- *     group?: ?string, takes_key_from?: ?string, failure_notice?: ?bool} $options
+ *     group?: ?string, takes_key_from?: ?string, failure_notice?: ?bool, default_timeout?: ?float} $options
  *
  * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *

@@ -36,7 +36,7 @@ func New(p Proposer, r Reader) *Client {
 	lister := search.NewLister(replica)
 	retrier := &Retrier{replica: replica}
 	statistics := &Statistics{replica: replica, refused: refused}
-	pusher := &Pusher{replica: replica, refused: refused}
+	pusher := &Pusher{IsTimeoutChosen: func(string) bool { return false }, replica: replica, refused: refused}
 	reports := &ReportWriter{Clock: clock.System(), replica: replica, unwritten: map[uint64]*command.Command{}}
 	attempts := &Attempts{replica: replica, reports: reports, refused: refused, running: map[uint64]*attempt{}}
 	stepper := &Stepper{replica: replica, pusher: pusher, attempts: attempts}

@@ -18,6 +18,9 @@ type PushOptions struct {
 	Each   []command.Own  // for PushMany: what each job has for itself
 	Origin command.Origin // set by whoever serves the push, never by ParseOptions
 	command.Options
+
+	// DefaultTimeout stands for a missing Timeout, unless the operator has chosen the queue's visibility_timeout.
+	DefaultTimeout time.Duration
 }
 
 // OptionError is returned for an option that is unknown, or has an invalid value. PHP throws
@@ -65,6 +68,7 @@ var knownOptions = map[string]func(o *PushOptions) option{
 	"max_crashes":     func(o *PushOptions) option { return numberOption(&o.MaxCrashes, command.MaxTries) },
 	"backoff":         func(o *PushOptions) option { return backoffOption(&o.Backoff) },
 	"timeout":         func(o *PushOptions) option { return secondsOption(&o.Timeout, time.Millisecond) },
+	"default_timeout": func(o *PushOptions) option { return secondsOption(&o.DefaultTimeout, time.Millisecond) },
 	"expires":         func(o *PushOptions) option { return secondsOption(&o.Expires, time.Millisecond) },
 	"unique_key":      func(o *PushOptions) option { return textOption(&o.UniqueKey, command.MaxKey) },
 	"unique_for":      func(o *PushOptions) option { return secondsOption(&o.UniqueFor, time.Millisecond) },

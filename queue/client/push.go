@@ -20,6 +20,9 @@ import (
 
 // Pusher pushes jobs. It makes the checks that need no log.
 type Pusher struct {
+	// IsTimeoutChosen reports whether the configuration sets a queue's visibility_timeout. Set it before the first push.
+	IsTimeoutChosen func(queue string) bool
+
 	replica  *Replica
 	refused  *unreported
 	draining atomic.Bool
@@ -254,8 +257,12 @@ func (p *Pusher) prepare(ctx context.Context, cmd *command.Command, o *PushOptio
 		return err
 	}
 
-	options := o.Options
+	options := o.Options // pushes to other queues may share o
 	options.FailureNotice = o.FailureNotice && p.replica.Features().HasFailureNotices() // no push fails for it
+	if options.Timeout == 0 && o.DefaultTimeout > 0 && !p.IsTimeoutChosen(cmd.Queue) {
+		options.Timeout = o.DefaultTimeout
+	}
+
 	cmd.Delay = uint64(o.Delay.Milliseconds())
 	cmd.Options = options.Encode()
 	cmd.Origin = o.Origin.Encode()

@@ -77,6 +77,8 @@ type PushOptions struct {
 	Backoff any `json:"backoff,omitempty"`
 	// Of one attempt.
 	Timeout Span `json:"timeout,omitempty" schema:"minimum: 0.001"`
+	// In place of timeout, unless the configuration sets the queue's visibility_timeout.
+	DefaultTimeout Span `json:"default_timeout,omitempty" schema:"minimum: 0.001"`
 	// From the push. It must be longer than delay.
 	Expires Span `json:"expires,omitempty" schema:"minimum: 0.001"`
 

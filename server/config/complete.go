@@ -17,6 +17,7 @@ func (d *decoder) complete() error {
 	c.PHP.App = resolve(d.base, c.PHP.App)
 	c.completeScripts(func(path string) string { return d.resolve(c.PHP.App, path) })
 	c.declareQueues()
+	d.noteChosenTimeouts()
 	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]
 	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]
 
@@ -145,6 +146,15 @@ func (h *Host) complete(c *Config, inApp func(string) string) {
 			h.Processes = defaultProcessesDevelopment
 		}
 		h.Processes = defaultWithin(h.Processes, h.MaxProcesses)
+	}
+}
+
+func (d *decoder) noteChosenTimeouts() {
+	all := &d.cfg.Queue
+	_, all.Defaults.TimeoutChosen = d.sources[place{"[queue]", 0, "visibility_timeout"}]
+	for i, q := range all.Declared {
+		_, own := d.sources[place{"[queue." + q.Name + "]", 0, "visibility_timeout"}]
+		all.Declared[i].TimeoutChosen = own || all.Defaults.TimeoutChosen
 	}
 }
 

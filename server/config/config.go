@@ -201,6 +201,7 @@ type Queue struct {
 	Name               string
 	MaxPayloadBytes    int
 	VisibilityTimeout  time.Duration
+	TimeoutChosen      bool // VisibilityTimeout is set, for this queue or for all
 	MaxAttempts        int
 	MaxCrashes         int
 	Backoff            []time.Duration

@@ -219,6 +219,7 @@ func (n *node) startClients(ttl time.Duration) {
 	numbering := proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}
 	n.queue = client.New(numbering, n.group.FSM)
 	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
+	n.queue.IsTimeoutChosen = func(name string) bool { return n.current.Config().Queue.Of(name).TimeoutChosen }
 	n.queue.Outboxes.IsCutOff = n.isCutOff
 	n.queue.Handles.Alone = n.cluster == nil
 	n.queue.Handles.IsCutOff = n.isCutOff

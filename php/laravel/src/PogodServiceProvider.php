@@ -147,8 +147,9 @@ final class PogodServiceProvider extends ServiceProvider
             return;
         }
 
-        SettingMistakes::log();
+        SettingMistakes::stopWorker();
         ListenStandIn::offer($event);
+        WorkCommands::passTimeoutOn($event);
         if (Gateway::isRemote()) {
             WorkCommands::starting($event);
         } else {

@@ -151,10 +151,8 @@ final class Options
     public static function leaseWithoutTimeout(?string $connection): ?int
     {
         $config = $connection === null ? [] : config("queue.connections.$connection");
-        $lease = $config['lease_without_timeout'] ?? 0;
-        $seconds = is_numeric($lease) ? null : Parse::seconds($lease);
 
-        return self::seconds($seconds === null ? $lease : ceil($seconds)) ?: null;
+        return self::seconds(ceil(Parse::seconds($config['lease_without_timeout'] ?? null) ?? 0)) ?: null;
     }
 
     /** A time within what the node takes. */
