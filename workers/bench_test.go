@@ -55,7 +55,7 @@ func (b *bench) start(workers []Worker) {
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Leader: s, Processes: s,
-		Payloads: s, Budget: b.budget,
+		Payloads: s, Budget: b.budget, Touch: s.Touch,
 		Untie: s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)

@@ -2,7 +2,6 @@ package workers
 
 import (
 	"context"
-	"sync"
 
 	"pogod/internal/command"
 	"pogod/workers/attempts"
@@ -39,9 +38,9 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	return rs.attempts.WaitUntilEmpty(ctx) && rs.owed.WaitForAcks(ctx)
 }
 
-// InterruptAll interrupts the attempts that still run and releases their jobs, as interruptions.
-// Drain first.
-func (rs *Runners) InterruptAll() {
+// InterruptAll interrupts the attempts that still run. Drain first. Call release when the hosts have exited: it
+// releases the jobs that are left, as interruptions.
+func (rs *Runners) InterruptAll() (release func()) {
 	rs.mu.Lock()
 	left := rs.attempts.MarkAll(attempts.End{Cause: command.Interrupted, Reason: "the node was shut down while it ran"})
 	for _, a := range left {
@@ -52,14 +51,19 @@ func (rs *Runners) InterruptAll() {
 	}
 	rs.mu.Unlock()
 
-	var released sync.WaitGroup // together, so that they share log entries
+	var ofScripts []*attempts.Attempt
 	for _, a := range left {
 		if a.Stop != nil { // the job of a program is released when it has ended, which Close waits for
 			a.Stop()
 			continue
 		}
 		rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease)
-		released.Go(func() { rs.finish(a, command.Interrupted, "") })
+		ofScripts = append(ofScripts, a)
 	}
-	released.Wait()
+
+	return func() {
+		ctx, cancel := settleContext()
+		defer cancel()
+		rs.finishAll(ctx, ofScripts, command.Interrupted, "")
+	}
 }

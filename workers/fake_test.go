@@ -402,3 +402,7 @@ func (s *fakeState) Starting(int) bool { return false }
 func (s *fakeState) Surplus(int) bool { return false }
 
 func (s *fakeState) GenerationOf(pid int) uint64 { return uint64(pid / hostsInAGeneration) }
+
+func (s *fakeState) IsHost(int) bool { return !s.foreign }
+
+func (s *fakeState) Touch(context.Context, string, string, time.Duration) error { return nil }

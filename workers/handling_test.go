@@ -92,7 +92,7 @@ func TestAStopLeavesLocksToTheEndOfTheSession(t *testing.T) {
 	b.deliver(b.runner("mail"), job("mail", "q", "x"))
 	handling := b.handling()
 
-	b.runners.InterruptAll()
+	b.runners.InterruptAll()()
 	b.state.change(func() {
 		if len(b.state.ends) != 1 || len(b.state.untied) != 0 || handling.Err() == nil {
 			t.Errorf("%d releases, untied: %+v, the handler: %v", len(b.state.ends), b.state.untied, handling.Err())

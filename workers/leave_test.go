@@ -131,7 +131,7 @@ func TestGraceIsLongEnoughToComeBack(t *testing.T) {
 	b.stick(hosts.MinGrace)
 }
 
-// The state frees the job of a stuck attempt some seconds after its time-out. What comes
+// A stuck attempt may lose its lease with the node's session. What comes
 // of the old attempt then settles nothing, and is no reason to interrupt it again.
 func TestStuckAttemptWhoseLeaseIsLost(t *testing.T) {
 	t.Parallel()

@@ -111,6 +111,8 @@ type Config struct {
 	Output func(worker string, lease uint64, text string)
 	// Settle releases the job of a Program that has named a delay.
 	Settle func(ctx context.Context, all []client.Settlement) []error
+	// Touch renews the lease of an attempt that outlives its time-out.
+	Touch func(ctx context.Context, queue, delivery string, run time.Duration) error
 	// Untie frees the locks that are tied to a context of Handling. It returns when they are free, or when ctx ends.
 	Untie func(ctx context.Context, handling any)
 	// SlowAfter returns how long an attempt may run before OnSlow is called for it, or 0. Both may be nil.
@@ -174,7 +176,7 @@ func newRunners(cfg Config) *Runners {
 	rs.attempts = attempts.New(attempts.Config{
 		Queue: cfg.Attempts, Processes: cfg.Processes, Timeout: cfg.timeoutOf, KillGrace: rs.roster.killGrace,
 		OnSettling: rs.settling, TakeBack: rs.takeBack, Clock: cfg.Clock, Log: cfg.Log,
-		SlowAfter: cfg.SlowAfter, OnSlow: cfg.OnSlow,
+		Touch: cfg.Touch, SlowAfter: cfg.SlowAfter, OnSlow: cfg.OnSlow,
 	})
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
 	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, Alone: cfg.Alone, WorksAhead: rs.roster.worksAhead})

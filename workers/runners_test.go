@@ -329,7 +329,11 @@ func TestDrainReleasesWhatRunsOn(t *testing.T) {
 	if b.runners.Drain(ctx) {
 		t.Error("idle, while an attempt runs")
 	}
-	b.runners.InterruptAll()
+	release := b.runners.InterruptAll()
+	if ends := b.state.seen().ends; len(ends) != 0 {
+		t.Errorf("released while its process may still run: %+v", ends)
+	}
+	release()
 	b.onlyEnd(d.Lease, command.Interrupted, "the node was shut down while it ran")
 	if n, ok := b.runners.Named(d.Lease); n.Job != d.Job.String() || !ok {
 		t.Error("what it printed last has no name:", n, ok)

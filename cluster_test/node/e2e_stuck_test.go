@@ -81,9 +81,8 @@ func TestE2EStuckInC(t *testing.T) {
 	}
 }
 
-// TestE2ELateEndSettlesNothing has an attempt stuck for longer than the cluster waits for
-// it: its job runs elsewhere, and the old attempt's end changes nothing.
-func TestE2ELateEndSettlesNothing(t *testing.T) {
+// TestE2EStuckJobWaitsForItsProcess has an attempt stuck for longer than a lease outlasts its time-out.
+func TestE2EStuckJobWaitsForItsProcess(t *testing.T) {
 	t.Parallel()
 	port := silent(t)
 	s := withGrace(t, "9s", "[queue.late]\nvisibility_timeout = \"1s\"\nmax_attempts = 3\nbackoff = [\"100ms\"]\n"+
@@ -93,10 +92,9 @@ func TestE2ELateEndSettlesNothing(t *testing.T) {
 	if n := s.await(t, "late", job, "ack", 1); n.Attempts != 2 || n.PID == old || n.code() != "1" {
 		t.Errorf("%+v", n)
 	}
-	if !runs(old) {
-		t.Error("the old attempt has ended already: this shows nothing")
+	if runs(old) {
+		t.Error("the second attempt has run beside the first")
 	}
-	harness.Eventually(t, "the old host is gone", func() bool { return !runs(old) })
 	harness.Eventually(t, "its end is seen", func() bool { return s.document(t).settled() })
 	if q := s.queue(t, "late"); q.Acked != 1 || q.Failed != 0 || q.Waiting() != 0 || q.ReservedTotal != 2 {
 		t.Errorf("%+v", q)

@@ -32,8 +32,8 @@ var details = map[string]string{
 	"[php] fork": "If PHP is thread-safe, an extension starts threads, or this is false, each host starts PHP " +
 		"itself and shares neither. Both caches start empty again if a host is killed while it changes APCu, or " +
 		"if opcache needs a reset.",
-	"[php] kill_grace": "The job is free again at most 5 seconds after its time-out, even if the attempt has not " +
-		"ended. That attempt can then no longer settle it.",
+	"[php] kill_grace": "The job is free again only when the attempt has ended. If the node cannot keep the job's " +
+		"lease after its time-out, it kills the process sooner.",
 	"[php] slow_page": "The wait for a process, and work after fastcgi_finish_request(), do not count.",
 
 	"[web] access_log": "A line has the client's address, method, path with query, status, body size, duration in " +

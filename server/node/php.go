@@ -139,7 +139,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Workers: plan.Workers(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: attempts,
 		Leader: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
-		Progress: n.progress, Payloads: n.queue, Budget: n.budget,
+		Progress: n.progress, Payloads: n.queue, Budget: n.budget, Touch: n.queue.Touch,
 		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
 		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})

@@ -108,9 +108,10 @@ func (n *node) interruptWork() {
 	now, cancel := context.WithCancel(ctx)
 	cancel()
 	n.runners.Drain(now)
-	n.runners.InterruptAll() // what runs cannot be settled any more
+	release := n.runners.InterruptAll() // what runs cannot be settled any more
 	n.tasks.CancelAll()
 	n.hosts.Stop(ctx)
+	release()
 	n.link.Shutdown(ctx)
 	awaitDaemons()
 	awaitHub()

@@ -247,7 +247,8 @@ func (n *node) interruptLate(ctx context.Context) {
 	wait, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
 	defer cancel()
 	if !n.runners.Drain(wait) {
-		n.runners.InterruptAll()
+		release := n.runners.InterruptAll()
+		defer release() // last, or another node could start a job beside its stuck process
 	}
 	n.tasks.CancelAll()
 

@@ -34,7 +34,7 @@ type Attempt struct {
 	withdrawn bool // it can no longer be accepted
 	ended     bool
 
-	timeout  clock.Timer // interrupts it
+	timeout  clock.Timer // interrupts it, and then renews its lease
 	stuck    clock.Timer // after an interrupt: kills its process if it has not ended
 	withdraw clock.Timer // takes a tentative attempt back
 	slow     clock.Timer // reports that it is slow
@@ -71,6 +71,8 @@ type Processes interface {
 	Interrupt(pid int, lease uint64)
 	// TimeOut is Interrupt for an attempt whose time is over: its script may handle that first.
 	TimeOut(pid int, lease uint64)
+	// IsHost reports whether the node has started the process.
+	IsHost(pid int) bool
 	// Kill kills the process, and reports whether it is a host.
 	Kill(pid int, why string) bool
 }
@@ -82,6 +84,8 @@ type Config struct {
 
 	// Timeout returns the time-out that the state has for a lease now, or 0. A touch makes it longer.
 	Timeout func(lease uint64) time.Duration
+	// Touch lets an attempt run for that long from now on.
+	Touch func(ctx context.Context, queue, delivery string, run time.Duration) error
 	// KillGrace returns how long an attempt may be stuck after its interrupt, before its process is killed.
 	KillGrace func() time.Duration
 

@@ -27,6 +27,10 @@ type node struct {
 	settling bool
 	touched  time.Duration // the time-out that the state has
 	did      []string
+
+	outside  bool          // the process is no host
+	leasedTo time.Duration // by the last renewal; Mono
+	refusal  error         // of a renewal
 }
 
 // host stands for the processes of a node.
@@ -34,6 +38,8 @@ type host struct{ *node }
 
 func (h host) Interrupt(pid int, lease uint64) { h.record("interrupt %d %d", pid, lease) }
 func (h host) TimeOut(pid int, lease uint64)   { h.record("time out %d %d", pid, lease) }
+
+func (h host) IsHost(int) bool { return !h.outside }
 
 func (h host) Kill(pid int, _ string) bool {
 	h.record("kill %d", pid)
@@ -43,6 +49,11 @@ func (h host) Kill(pid int, _ string) bool {
 func (n *node) Begin(*queue.Delivery, func()) {}
 func (n *node) Settling(uint64) bool          { return n.settling }
 
+func (n *node) touch(_ context.Context, _, _ string, run time.Duration) error {
+	n.leasedTo = n.clock.Mono() + run
+	return n.refusal
+}
+
 func (n *node) record(format string, args ...any) {
 	n.did = append(n.did, fmt.Sprintf(format, args...))
 }
@@ -50,7 +61,7 @@ func (n *node) record(format string, args ...any) {
 func newNode() *node {
 	n := &node{clock: clock.NewFake(time.UnixMilli(1_000_000))}
 	n.Table = New(Config{
-		Queue: n, Processes: host{n}, Clock: n.clock, Log: slog.New(slog.DiscardHandler),
+		Queue: n, Processes: host{n}, Touch: n.touch, Clock: n.clock, Log: slog.New(slog.DiscardHandler),
 		Timeout:   func(uint64) time.Duration { return n.touched },
 		KillGrace: func() time.Duration { return grace },
 		TakeBack:  func(a *Attempt, _ command.Cause) { n.record("take back %d", a.Delivery.Lease) },

@@ -130,13 +130,19 @@ func (t *Table) timeOut(a *Attempt, limit time.Duration) {
 
 	reason := queue.TimeoutReason(limit)
 	t.mu.Lock()
-	if a.ended || a.state.Interrupted != nil {
-		t.mu.Unlock()
-		return
+	marks := !a.ended && a.state.Interrupted == nil
+	if marks {
+		a.state.Interrupted = &End{command.TimedOut, reason}
 	}
-	a.state.Interrupted = &End{command.TimedOut, reason}
 	held := a.state.Held
 	t.mu.Unlock()
+
+	if !held {
+		t.keepLease(a)
+	}
+	if !marks {
+		return
+	}
 
 	log := joblog.For(t.cfg.Log, &a.Delivery)
 	if held {

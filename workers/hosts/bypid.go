@@ -48,6 +48,13 @@ func (h *Hosts) Ended(pid int) (e Exit, ok bool) {
 	return *x.exit, true
 }
 
+// IsHost reports whether the process is a PHP host.
+func (h *Hosts) IsHost(pid int) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.byPID[pid] != nil
+}
+
 // Kill kills the process with that id at once. It reports whether it is a PHP host.
 func (h *Hosts) Kill(pid int, why string) bool {
 	h.mu.Lock()
