@@ -41,9 +41,11 @@ RUN ln -s /usr/local/share/pogod/pogo.ini "$(php -r 'echo PHP_CONFIG_FILE_SCAN_D
  && install -d -o pogod -g pogod /app \
  && install -d -m 1777 /var/lib/pogod /run/pogod
 
-# The first two override the application's pogod.toml. The last leads every php to the node.
+# The first three override the application's pogod.toml. The last leads every php to the node.
+# The container's grace period must be 40 seconds longer than POGOD_SHUTDOWN_TIMEOUT.
 ENV POGOD_DATA_DIR=/var/lib/pogod/data \
     POGOD_WEB_LISTEN=0.0.0.0:8080 \
+    POGOD_SHUTDOWN_TIMEOUT=30s \
     POGOD_SOCKET=/var/lib/pogod/data/pogod.sock
 
 # By number, so that Kubernetes can see that it is not root.

@@ -2,6 +2,9 @@ package workers
 
 import (
 	"context"
+	"slices"
+	"strings"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/workers/attempts"
@@ -24,15 +27,34 @@ func (rs *Runners) Left(pid int) {
 	delete(rs.leaving, pid)
 }
 
-// Drain stops handing out jobs, tells waiting runners to leave their loops, and waits
-// until no attempt runs and no asynchronous ack is owed, or ctx ends. It reports whether all have ended;
-// InterruptAll ends the others.
-func (rs *Runners) Drain(ctx context.Context) (idle bool) {
+// Dismiss stops handing out jobs, and tells waiting runners to leave their loops.
+func (rs *Runners) Dismiss() {
 	rs.mu.Lock()
 	rs.roster.draining.Store(true)
 	rs.matcher.dismiss()
 	rs.mu.Unlock()
 	rs.signal()
+}
+
+// endless is the longest timeout of a schedule. A run that has it stands in for a daemon, and is not meant to end.
+const endless = 365 * 24 * time.Hour
+
+// Unfinished names the jobs that run and will end by themselves, sorted.
+func (rs *Runners) Unfinished() (names []string) {
+	for _, a := range rs.attempts.All() {
+		d := &a.Delivery
+		if d.Timeout < endless || !strings.HasPrefix(d.Queue, command.RunQueues) {
+			names = append(names, "job "+d.Job.String()+" of "+d.Queue)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// Drain calls Dismiss, and waits until no attempt runs and no asynchronous ack is owed, or ctx ends. It reports
+// whether all have ended; InterruptAll ends the others.
+func (rs *Runners) Drain(ctx context.Context) (idle bool) {
+	rs.Dismiss()
 
 	// The order matters. No attempt begins any more, and only one that runs can add an ack.
 	return rs.attempts.WaitUntilEmpty(ctx) && rs.owed.WaitForAcks(ctx)

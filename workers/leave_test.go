@@ -154,3 +154,25 @@ func TestStuckAttemptWhoseLeaseIsLost(t *testing.T) {
 		t.Errorf("%+v", now.ends)
 	}
 }
+
+func TestAStopDoesNotWaitForAnEndlessRun(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	var want []string
+	for _, c := range []struct {
+		queue   string
+		timeout time.Duration
+		awaited bool
+	}{{"q", endless, true}, {"schedule/backup", time.Hour, true}, {"schedule/listener", endless, false}} {
+		d := job("mail", c.queue, "x")
+		d.Timeout = c.timeout
+		if d = b.deliver(b.runner("mail"), d); c.awaited {
+			want = append(want, "job "+d.Job.String()+" of "+c.queue)
+		}
+	}
+
+	slices.Sort(want)
+	if got := b.runners.Unfinished(); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

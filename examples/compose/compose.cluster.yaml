@@ -20,6 +20,7 @@ x-node: &node
   build: ../..
   environment:
     POGOD_CLUSTER_SECRET: ${POGOD_CLUSTER_SECRET:?put it into .env, as the top of compose.cluster.yaml shows}
+    POGOD_SHUTDOWN_TIMEOUT: 30s
   configs:
     - {source: pogod, target: /app/pogod.toml}
   # shutdown_timeout, and 40 seconds in which the node gives back what has not finished.

@@ -8,6 +8,7 @@ LABEL org.opencontainers.image.title="pogod-node" \
 COPY . /
 ENV PATH=/usr/local/bin:/bin \
     POGOD_DATA_DIR=/var/lib/pogod/data \
+    POGOD_SHUTDOWN_TIMEOUT=30s \
     TOKEN_ROLE=app
 
 # By number, so that Kubernetes can see that it is not root.

@@ -67,7 +67,7 @@ func TestWithoutFile(t *testing.T) {
 	want := &Config{
 		Node: Node{
 			DataDir: dir + "/.pogod", Socket: dir + "/.pogod/pogod.sock", Mode: ModeProduction, LogLevel: "info",
-			LogFormat: "text", ShutdownTimeout: 30 * time.Second, PushTimeout: 10 * time.Second,
+			LogFormat: "text", ShutdownTimeout: 10 * time.Minute, PushTimeout: 10 * time.Second,
 			MinFreeBytes: 256 << 20,
 		},
 		PHP: PHP{

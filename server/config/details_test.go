@@ -7,7 +7,8 @@ var details = map[string]string{
 		"two are joined, and which keys only this file can set.",
 	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader first " +
 		"hands over to a node with more space.",
-	"[node] shutdown_timeout": "Running jobs and tasks continue, and can still push. After this time a job's " +
+	"[node] shutdown_timeout": "The node serves pages while running jobs and tasks end. Requests, and runs whose " +
+		"timeout is 365d, then have 30 seconds at most. After this time a job's " +
 		"pushes fail with shutting down (4) for five seconds, and then it is interrupted. " +
 		"Jobs that were waiting for a process " +
 		"go to another node, or wait for the next start. Background tasks of Laravel's scheduler that outlast " +

@@ -24,9 +24,6 @@ const (
 	answeredWithin = 5 * time.Second // for calls that were accepted before the node began to refuse
 )
 
-// wokenBefore is the time that a job has to end by itself, if it was stuck and could not hear of the stop.
-const wokenBefore = 10 * time.Second
-
 // shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
 func (n *node) shutDown() error {
 	within := n.current.Config().Node.ShutdownTimeout
@@ -72,28 +69,27 @@ func (n *node) stopWork(ctx context.Context) {
 	n.handOver() // it may have been elected meanwhile
 }
 
-// drainWork lets jobs, tasks, pages and daemons end, and stops PHP. The hub drains meanwhile.
+// drainWork lets jobs, tasks, pages and daemons end, and stops PHP. The hub drains beside the pages.
 func (n *node) drainWork(ctx context.Context) {
+	rest, done := n.awaitWork(ctx)
+	defer done()
+
 	if n.hosts != nil {
 		n.hosts.Drain()
 		if n.cfg.Node.Mode == config.ModeDevelopment {
 			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open
 		}
-		if end, limited := ctx.Deadline(); limited {
-			waking := time.AfterFunc(time.Until(end)-min(wokenBefore, time.Until(end)/2), n.hosts.Wake)
-			defer waking.Stop()
-		}
 	}
-	awaitHub := n.sockets.drain(ctx)
+	awaitHub := n.sockets.drain(rest)
 
 	if n.hosts != nil { // runners, tasks and daemons are created together with hosts
-		awaitDaemons := n.daemons.Drain(ctx)
-		if !n.runners.Drain(ctx) {
-			n.interruptLate(ctx)
+		awaitDaemons := n.daemons.Drain(ctx) // each has its stop_timeout
+		if !n.runners.Drain(rest) {
+			n.interruptLate(rest)
 		}
 		awaitDaemons() // they may dispatch tasks
-		n.drainTasks(ctx)
-		n.hosts.Stop(ctx)
+		n.drainTasks(rest)
+		n.hosts.Stop(rest)
 	}
 	n.web.close() // by now every waiting page has got a PHP host
 	n.awaitCleaners(ctx)
@@ -236,7 +232,7 @@ func (n *node) handOver() {
 	}
 }
 
-// interruptLate ends jobs that outlive shutdown_timeout: their pushes are refused for a while,
+// interruptLate ends jobs that outlive the waits of a stop: their pushes are refused for a while,
 // then they are interrupted and released.
 func (n *node) interruptLate(ctx context.Context) {
 	n.queue.Drain()

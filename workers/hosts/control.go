@@ -86,7 +86,7 @@ func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x.control, x.version, x.ready, x.readyAt = c, version, true, h.cfg.Clock.Now()
 	x.place.tried = true
 	dismissed, op := x.leaving, link.Retire // dismissed before it had a control connection
-	if h.stopping {
+	if x.drained {
 		op = link.Drain
 	}
 

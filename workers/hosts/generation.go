@@ -266,7 +266,7 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 		}
 		return
 	}
-	if h.stopping || h.current.parents[lost.name] != lost {
+	if h.stopBegun || h.current.parents[lost.name] != lost {
 		return
 	}
 	if ran && h.next != nil && !h.next.prepared { // otherwise the reload may be the fix

@@ -196,7 +196,7 @@ func (h *Hosts) Revised() <-chan struct{} { return h.revised }
 func (h *Hosts) Outdated() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return !h.stopping && h.current.code.outdated()
+	return !h.stopBegun && h.current.code.outdated()
 }
 
 // Renew is Reload for a generation that is outdated. It fails with ErrSuperseded if a later restart or reload has

@@ -47,12 +47,14 @@ type census struct {
 
 func (s *Set) scales() bool { return s.Max > s.Size }
 
+func (s *Set) takesJobs() bool { return s.Spec.Job != nil && !s.Spec.Job.Dispatch }
+
 func (s *Set) isOfSchedule() bool { return strings.HasPrefix(s.Spec.Name, command.RunQueues) }
 
 // yieldsToPages reports whether the set does not grow while pages lack processors. A job can wait, but a page waits for
 // its task, and a run may expire.
 func (s *Set) yieldsToPages() bool {
-	return s.Spec.Job != nil && !s.Spec.Job.Dispatch && !s.isOfSchedule()
+	return s.takesJobs() && !s.isOfSchedule()
 }
 
 // followLocked starts the looks, if the current generation needs them and they do not run. mu is held.
@@ -153,7 +155,8 @@ func (h *Hosts) load(s *Set) (l link.Load) {
 // of the old. mu is held.
 func (h *Hosts) resizableLocked(s *Set) bool {
 	current := slices.ContainsFunc(h.current.places, func(p *place) bool { return p.set == s })
-	return current && !h.stopping && (s.revision == nil || !s.revision.outdated)
+	drains := h.stopping || h.stopBegun && s.takesJobs()
+	return current && !drains && (s.revision == nil || !s.revision.outdated)
 }
 
 // censusLocked combines a set's places with its load. Processes that are not its hosts do not count: those of older

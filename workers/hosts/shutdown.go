@@ -8,12 +8,22 @@ import (
 	"pogod/internal/wake"
 )
 
+// DrainWorkers is Drain for the hosts that take jobs. Pages and pools go on, but nothing is reloaded any more.
+func (h *Hosts) DrainWorkers() {
+	h.mu.Lock()
+	h.beginStopLocked()
+	leaving := h.drainWhereLocked((*Set).takesJobs)
+	h.announceLocked()
+	h.mu.Unlock()
+	h.dismiss(link.Drain, leaving)
+}
+
 // Drain tells all hosts to accept no new work and to exit when they are idle. They are not restarted. The
 // hosts for pages are an exception: they keep running until the HTTP process has exited.
 func (h *Hosts) Drain() {
 	h.mu.Lock()
+	h.beginStopLocked()
 	h.stopping = true
-	h.failLocked(h.next, "the node is shutting down")
 	leaving := h.drainLocked()
 	h.announceLocked()
 	h.mu.Unlock()
@@ -21,11 +31,20 @@ func (h *Hosts) Drain() {
 	h.updateWeb()
 }
 
+func (h *Hosts) beginStopLocked() {
+	h.stopBegun = true
+	h.failLocked(h.next, "the node is shutting down")
+}
+
 // drainLocked closes the places that are no longer needed, and returns the hosts to dismiss. mu is held.
 func (h *Hosts) drainLocked() (leaving []*host) {
 	serving := slices.ContainsFunc(h.places, func(p *place) bool { return p.set.Spec.Web != nil && p.host != nil })
+	return h.drainWhereLocked(func(s *Set) bool { return !serving || s.Spec.Pages == nil })
+}
+
+func (h *Hosts) drainWhereLocked(drains func(*Set) bool) (leaving []*host) {
 	for _, p := range slices.Clone(h.places) {
-		if serving && p.set.Spec.Pages != nil {
+		if !drains(p.set) {
 			continue
 		}
 		h.closeLocked(p)
@@ -74,8 +93,8 @@ func (h *Hosts) Stop(ctx context.Context) {
 	h.mu.Unlock()
 
 	if pages > 0 { // an interrupted job has its own line
-		h.cfg.Log.Warn("the time to stop is over: the PHP hosts of pages are killed, with what they still do; "+
-			"see [node] shutdown_timeout", "hosts", pages)
+		h.cfg.Log.Warn("the time to stop is over: the PHP hosts of pages are killed, with what they still do",
+			"hosts", pages)
 	}
 	<-h.over
 }

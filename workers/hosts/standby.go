@@ -53,7 +53,7 @@ func (h *Hosts) Prepare(ctx context.Context, sets []Set, fork bool) (*Standby, e
 	sizes := h.firstSizes(sets)
 
 	h.mu.Lock()
-	if h.stopping {
+	if h.stopBegun {
 		h.mu.Unlock()
 		return nil, fmt.Errorf("%w: the node is shutting down", ErrReload)
 	}

@@ -71,6 +71,25 @@ func (d *Dispatch) Left(pid int) {
 	delete(d.retired, pid)
 }
 
+// Newest returns the number of the last task that was dispatched.
+func (d *Dispatch) Newest() uint64 {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.number | link.TaskBit
+}
+
+// Unfinished names the tasks up to that number that run.
+func (d *Dispatch) Unfinished(upTo uint64) (names []string) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for number, t := range d.running {
+		if number <= upTo {
+			names = append(names, "a task of pool "+t.pool.Name)
+		}
+	}
+	return names
+}
+
 // Drain refuses new tasks, except those that running tasks dispatch. It waits until none is queued or runs,
 // or ctx ends, and then tells all runners to leave their loops. It reports whether all have ended; CancelAll ends
 // the others. Pages and jobs, which may dispatch, must have ended before.

@@ -36,7 +36,7 @@ final class InstallFromTest extends TestCase
         $this->assertDoesNotMatchRegularExpression('/OUTBOX|AFTER_COMMIT|DEFAULT_QUEUE/', $said);
         $this->assertStringContainsString('"POGOD_REPLACES" value=""', $this->project->read('phpunit.xml'));
         $toml = $this->project->read('pogod.toml');
-        $this->assertStringContainsString('shutdown_timeout = "3600s"', $toml);
+        $this->assertStringNotContainsString('shutdown_timeout', $toml);
 
         $this->assertStringContainsString('Nothing was changed', $this->install('--force'));
         $this->project->write('.env', self::ENV); // as in another checkout
@@ -59,7 +59,7 @@ final class InstallFromTest extends TestCase
         $this->assertStringContainsString("\nPOGOD_OUTBOX=sqlite\n", $said);
         $this->assertDoesNotMatchRegularExpression('/AFTER_COMMIT|DEFAULT_QUEUE/', $said);
         $this->assertMatchesRegularExpression(
-            '/visibility_timeout = ("\w+").*"slow", "shop"].*shutdown_timeout = \1.*outbox-worker/s',
+            '/visibility_timeout = "\w+".*"slow", "shop"].*outbox-worker/s',
             $this->project->read('pogod.toml'),
         );
     }

@@ -18,7 +18,6 @@ use Pogod\Laravel\Settings\Replaced;
 final class FromOption
 {
     private const COMMENT = '# Written by pogod:install --from=';
-    private const LONGEST_SHUTDOWN = 3600;
 
     /** @return non-empty-list<string> those of the option, and then those of Horizon's supervisors */
     public static function named(string $option, ?string $horizonEnvironment): array
@@ -48,11 +47,10 @@ final class FromOption
         return Replaced::names() ?: OutboxSettings::namesIn($written);
     }
 
-    /** For a new pogod.toml that has its queues. A stop of the node waits for the longest job. */
+    /** For a new pogod.toml. */
     public static function complete(Plan $plan, array $names): void
     {
         $plan->toml = self::COMMENT . implode(',', $names) . "\n$plan->toml";
-        $plan->addTo('node', 'shutdown_timeout = "' . min($plan->longestJob, self::LONGEST_SHUTDOWN) . 's"');
     }
 
     private static function driver(string $name): ?string

@@ -20,9 +20,6 @@ final class Plan
     /** The text of pogod-work.toml, or null if the run writes none. */
     public ?string $workToml = null;
 
-    /** The longest time-out of a queue, in seconds. At first it is that of the stub. */
-    public int $longestJob = 90;
-
     /** @var array<string, string> values for .env */
     public array $env = [];
 
@@ -112,11 +109,9 @@ final class Plan
         $this->added .= "\n[$table]\n$lines\n";
     }
 
-    /** A visibility_timeout must be in seconds. */
     public function addQueue(string $name, array $keys): void
     {
         $this->addTable('[queue.' . self::encode($name) . ']', $keys);
-        $this->longestJob = max($this->longestJob, (int) ($keys['visibility_timeout'] ?? 0));
     }
 
     /** False: pogod.toml has the app already, and it stays as it is. One whose id is a variable may be this one. */
