@@ -65,7 +65,7 @@ func TestCommandsOnSchedule(t *testing.T) {
 	harness.Eventually(t, "it runs", func() bool { return harness.Locked(filepath.Join(n.Home, "long")) })
 	n.Stop()
 	n.Up()
-	if got := n.EndOf(t, "long", job).String(); got != "ok 0 after 2: the node was shut down while it ran | " {
+	if got := n.EndOf(t, "long", job).String(); got != "failed null after 1: the node was shut down while it ran | " {
 		t.Error(got)
 	}
 }
@@ -97,7 +97,7 @@ func TestARunAtMostOnce(t *testing.T) {
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = fmt.Sprintf("[php]\napp = %q\n", n.Home) +
-		harness.Schedule("a", harness.ByHand+"at_most_once = true\ncommand = 'test -e lock || flock lock sleep 600'")
+		harness.Schedule("a", harness.ByHand+"command = 'test -e lock || flock lock sleep 600'")
 	n.Up()
 
 	begun, waiting := n.Run("cron", "run", "a"), n.Run("cron", "run", "a")

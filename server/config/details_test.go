@@ -181,7 +181,7 @@ var details = map[string]string{
 		"within two seconds. That includes programs under timeout, if the hard limit of ulimit -m is unlimited. " +
 		"They are also killed when their node dies. Programs that leave the session, as under setsid, are never " +
 		"stopped. Nor are the background processes of a command that ends by itself, so redirect their output. " +
-		"For \"php artisan schedule:run\" without pogod's package, set at_most_once. A task that is killed then " +
+		"With \"php artisan schedule:run\" and without pogod's package, a task that is killed " +
 		"keeps its withoutOverlapping() lock until that expires. When the node stops, a run gets SIGTERM five " +
 		"seconds after the end of shutdown_timeout.",
 	"[[schedule]] overlap": "Runs from pogod cron run, a back-fill or catch_up = \"all\" wait for their turn, but " +

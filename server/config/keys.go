@@ -262,7 +262,7 @@ func (s *Schedule) keys() []key {
 			"The time limit of each attempt."),
 		row("retries", integer(&s.Retries, notSet, between(0, 1000)).optional("0"+orQueue), Live,
 			"How many attempts may follow the first."),
-		row("at_most_once", boolean(&s.AtMostOnce, false), Live,
+		row("at_most_once", boolean(&s.AtMostOnce, false).byDefault("true for a run with one attempt"), Live,
 			"A job that has begun is never repeated, even if its node stops or is lost."),
 		row("backoff", waits(&s.Backoff).optional(`["10s"]`+orQueue), Live,
 			"The waits before the retries. The last one repeats."),

@@ -186,6 +186,9 @@ func (d *decoder) schedule(v *value) error {
 		return err
 	}
 	s.complete()
+	if v.entry("at_most_once") == nil {
+		s.AtMostOnce = s.Runs() && s.Retries == 0 && s.MaxCrashes == 1
+	}
 	if v.entry("voters_only") == nil {
 		s.VotersOnly = savesBackups(s.Command)
 	}

@@ -49,3 +49,16 @@ func TestTimesAreKeptInTheirStoredSpelling(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+func TestARunWithOneAttemptIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	for keys, want := range map[string]bool{
+		"command = 'x'": true, "script = 'x'": true, "worker = 'x'\nretries = 0": true,
+		"command = 'x'\nretries = 1": false, "worker = 'x'\nmax_crashes = 3": false,
+		"command = 'x'\nat_most_once = false": false, "queue = 'q'\nretries = 0\nmax_crashes = 1": false,
+	} {
+		if s := parsed(t, "[[schedule]]\nname = 'a'\nevery = '1m'\n"+keys, nil).Schedules[0]; s.AtMostOnce != want {
+			t.Errorf("%q: at_most_once is %t", keys, s.AtMostOnce)
+		}
+	}
+}

@@ -160,7 +160,6 @@ func (c *converter) scheduler(d directive) {
 	})
 
 	t.Set("catch_up", `"none"`, "as in Pogo, a minute in which the node was down has no run")
-	t.Set("at_most_once", "true", asInPogo)
 }
 
 // command returns a line for the shell.
