@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -31,6 +32,7 @@ type bench struct {
 	path     string
 	alone    bool
 	budget   *memory.Budget
+	room     atomic.Int64 // for processes
 	progress *progress.Record
 	closed   chan struct{} // Closed waits for it; nil: it does not
 }
@@ -55,7 +57,7 @@ func (b *bench) start(workers []Worker) {
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Leader: s, Processes: s,
-		Payloads: s, Budget: b.budget, Touch: s.Touch,
+		Payloads: s, Budget: b.budget, Touch: s.Touch, Room: func() int { return int(b.room.Load()) },
 		Untie: s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)

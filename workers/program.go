@@ -25,11 +25,12 @@ import (
 // Program is what a worker starts for each job: the script or the command of a schedule. Its exit
 // code settles the job. It gets only the job's payload, which is the slot.
 type Program struct {
-	Args []string
-	Dir  string
-	Env  []string // overrides the node's environment
-	Most int      // how many may run at once
-	Stay *Stay    `json:"-"` // nil: it cannot ask to stay
+	Args  []string
+	Dir   string
+	Env   []string // overrides the node's environment
+	Most  int      // how many may run at once
+	Extra int      // how many more may, while memory allows
+	Stay  *Stay    `json:"-"` // nil: it cannot ask to stay
 
 	// Func is called in the node instead, if it is set. Its error releases the job, and may be a retryLater.
 	Func func(ctx context.Context, payload []byte) error `json:"-"`
@@ -46,6 +47,9 @@ type launcher struct {
 	rs      *Runners
 	worker  string
 	running int
+
+	roomFor  int       // how many programs may run at once, by the last look at the memory
+	lookedAt time.Time // when that was
 }
 
 // addLaunchers gives one to each worker with a Program. mu is held.
@@ -61,7 +65,8 @@ func (rs *Runners) addLaunchers() {
 // free returns how many more programs may start.
 func (l *launcher) free() int {
 	if w := l.rs.roster.find(l.worker); w != nil && w.Program != nil {
-		return w.Program.Most - l.running
+		most := min(max(w.Program.Most, l.roomFor), w.Program.Most+w.Program.Extra)
+		return max(most-l.running, 0)
 	}
 	return 0
 }
@@ -91,8 +96,40 @@ func (l *launcher) take(d *queue.Delivery) bool {
 	return true
 }
 
-func (*launcher) beginRound()                      {}
-func (*launcher) endRound(time.Time) time.Duration { return 0 }
+func (*launcher) beginRound() {}
+
+// A launcher adds at most growBy programs between two looks at the memory, because new ones have not taken theirs yet.
+const (
+	growBy    = 4
+	growEvery = time.Second
+)
+
+// endRound looks at the memory while all usual places are taken.
+func (l *launcher) endRound(now time.Time) time.Duration {
+	w := l.rs.roster.find(l.worker)
+	if w == nil || w.Program == nil || w.Program.Extra == 0 || l.running < w.Program.Most {
+		l.roomFor = 0
+		return 0
+	}
+
+	if left := growEvery - now.Sub(l.lookedAt); left > 0 {
+		return left
+	}
+	l.lookedAt = now
+	running := l.running
+	l.rs.mu.afterwards(func() { l.lookAtMemory(running) })
+	return growEvery
+}
+
+// lookAtMemory reads files, so Runners.mu is not held.
+func (l *launcher) lookAtMemory(running int) {
+	room := min(l.rs.cfg.Room(), growBy)
+
+	l.rs.mu.Lock()
+	defer l.rs.mu.Unlock()
+	l.roomFor = running + room
+	l.rs.signal()
+}
 
 // dismiss forgets a launcher whose Program is gone.
 func (l *launcher) dismiss() {

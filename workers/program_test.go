@@ -49,6 +49,39 @@ func TestNoMoreProgramsRunThanTheWorkerAllows(t *testing.T) {
 	s.await(t, "none starts while the node drains", func() bool { return len(s.gaveBack) == 2 })
 }
 
+func TestMoreProgramsRunWhileMemoryAllows(t *testing.T) {
+	t.Parallel()
+	exit := make(chan struct{})
+	defer close(exit)
+	run := func(context.Context, []byte) error {
+		<-exit
+		return errors.New("busy")
+	}
+	b := newBench(t, Worker{Name: "run", Program: &Program{Most: 1, Extra: growBy + 1, Func: run}})
+	s := b.state
+	s.reserve(job("run", "q", "x"))
+	b.reconciled()
+	if _, free := s.creditsOf("run"); free != 0 {
+		t.Fatalf("%d are free without memory", free)
+	}
+
+	b.room.Store(100)
+	for _, step := range []int{growBy, 1, 0} {
+		b.clock.Advance(growEvery)
+		b.reconciled()
+		if _, free := s.creditsOf("run"); free != step {
+			t.Fatalf("%d are free, want %d", free, step)
+		}
+		for range step {
+			s.reserve(job("run", "q", "x"))
+		}
+		b.reconciled()
+	}
+	if now := s.seen(); now.running != growBy+2 {
+		t.Errorf("%+v", now)
+	}
+}
+
 func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
 	t.Parallel()
 	for failure, want := range map[error]time.Duration{

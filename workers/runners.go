@@ -106,6 +106,8 @@ type Config struct {
 	Payloads     Payloads
 	// Budget is that of the node's memory; nil: none.
 	Budget *memory.Budget
+	// Room returns how many more processes fit into the memory.
+	Room func() int
 	// Ack settles the job of a Program that succeeded. Output receives what a Program prints.
 	Ack    func(ctx context.Context, queue, delivery string) error
 	Output func(worker string, lease uint64, text string)

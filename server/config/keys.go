@@ -250,9 +250,10 @@ func (s *Schedule) keys() []key {
 		row("command", text(&s.Command, "", must("a line for /bin/sh", notEmpty)), Live,
 			"Run this command in app instead of pushing a job."),
 		row("processes", integer(&s.Processes, notSet, aProcessCount).optional(`1; 4 with overlap = "allow"`), Live,
-			"How many runs this node has at once."),
-		row("max_processes", integer(&s.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
-			`With worker and overlap = "allow": processes are added up to this number while runs wait.`),
+			"How many runs this node has at once, before max_processes adds any."),
+		row("max_processes", integer(&s.MaxProcesses, 0, between(1, MaxProcesses)).
+			optional("64; for a script or a command, processes if that is set"), Live,
+			`With overlap = "allow": processes are added up to this number while runs wait, and memory allows.`),
 		row("env", environment(&s.Env), Live, "Variables added to the environment of runs."),
 		row("voters_only", boolean(&s.VotersOnly, false).byDefault(`false, for "pogod backup" true`), Live,
 			"Worker nodes get none of its runs."),

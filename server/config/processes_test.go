@@ -37,7 +37,7 @@ func TestWrongMaxProcesses(t *testing.T) {
 		"[[worker]]\nmax_processes = 0":                "[[worker]] max_processes must be 1 to 1024",
 		"[web]\nmax_processes = 1025":                  "[web] max_processes must be 1 to 1024",
 
-		schedule + "command = 'x'":               "max_processes needs a worker",
+		schedule + "queue = 'x'":                 "max_processes needs a script, a worker or a command",
 		schedule + "worker = 'x'\nprocesses = 3": "max_processes must be at least processes, 3, not 2",
 	} {
 		doc := &document{name: "pogod.toml", data: []byte(file)}

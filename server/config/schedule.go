@@ -89,10 +89,23 @@ func (s *Schedule) complete() {
 	if s.MaxCrashes == notSet {
 		s.MaxCrashes = s.Retries + 1
 	}
-	if s.Processes == notSet {
-		if s.Processes = 1; s.Overlap == OverlapAllow {
+	s.completeProcesses()
+}
+
+// mostOverlapping is the default of max_processes for runs that may overlap.
+const mostOverlapping = 64
+
+// completeProcesses lets runs that overlap grow. For a worker, processes says only how many are kept. For a script or
+// a command it has no other meaning than a limit.
+func (s *Schedule) completeProcesses() {
+	overlaps, chosen := s.Overlap == OverlapAllow, s.Processes != notSet
+	if !chosen {
+		if s.Processes = 1; overlaps {
 			s.Processes = defaultWithin(defaultProcesses, s.MaxProcesses)
 		}
+	}
+	if overlaps && s.MaxProcesses == 0 && (!chosen || s.Worker != "" && s.Processes > 0) {
+		s.MaxProcesses = max(mostOverlapping, s.Processes)
 	}
 }
 
@@ -151,7 +164,8 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 	present := func(keys ...string) []string {
 		return slices.DeleteFunc(keys, func(key string) bool { return t.entry(key) == nil })
 	}
-	actions, ofRuns := present("script", "worker", "command", "queue", "payload"), present("processes", "env")
+	actions := present("script", "worker", "command", "queue", "payload")
+	ofRuns := present("processes", "max_processes", "env")
 
 	switch {
 	case s.Runs() && len(actions) > 1:
@@ -162,8 +176,6 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 		return ofRuns[0], "needs a script, a worker or a command: for a pushed job, set it in [[worker]]"
 	case !s.Runs() && s.Overlap == OverlapQueue:
 		return "overlap", `"queue" needs a script, a worker or a command: for a pushed job, use "skip"`
-	case s.MaxProcesses > 0 && s.Worker == "":
-		return "max_processes", "needs a worker: for a script or a command, processes is the limit"
 	case s.MaxProcesses > 0 && s.MaxProcesses < s.Processes:
 		return "max_processes", checkMaxProcesses(s.Processes, s.MaxProcesses).Error()
 	case s.AtMostOnce && s.Retries > 0:

@@ -62,3 +62,19 @@ func TestARunWithOneAttemptIsNotRepeated(t *testing.T) {
 		}
 	}
 }
+
+func TestRunsThatOverlapGrow(t *testing.T) {
+	t.Parallel()
+	const allow = "overlap = 'allow'\n"
+	for keys, want := range map[string][2]int{
+		allow + "command = 'x'": {4, 64}, allow + "script = 'x'": {4, 64}, allow + "worker = 'x'": {4, 64},
+		allow + "worker = 'x'\nprocesses = 2": {2, 64}, allow + "worker = 'x'\nprocesses = 99": {99, 99},
+		allow + "worker = 'x'\nprocesses = 0": {0, 0}, allow + "command = 'x'\nprocesses = 2": {2, 2},
+		allow + "command = 'x'\nmax_processes = 2": {2, 2}, "command = 'x'": {1, 1},
+	} {
+		s := parsed(t, "[[schedule]]\nname = 'a'\nevery = '1m'\n"+keys, nil).Schedules[0]
+		if got := [2]int{s.Processes, s.Most()}; got != want {
+			t.Errorf("%q: %d processes, want %d", keys, got, want)
+		}
+	}
+}

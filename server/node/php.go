@@ -22,6 +22,7 @@ import (
 	"pogod/server/watch/notices"
 	"pogod/workers"
 	"pogod/workers/hosts"
+	"pogod/workers/scaling"
 	"pogod/workers/tasks"
 )
 
@@ -111,11 +112,12 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 	if n.build.hasPHP() {
 		sets = plan.Sets(n.cfg)
 	}
+	machine := scaling.ThisMachine(n.reservedBytes)
 	n.hosts = hosts.New(hosts.Config{
 		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: sets, Clock: clock.System(), Log: n.log,
 		Named:         func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
-		Reserved:      n.reservedBytes,
+		Machine:       machine,
 		Printed:       n.queue.Printed,
 		Tally:         n.history.History.Pages.Add,
 		RestartSignal: func() string { return n.kv.Peek(reload.RestartKey) },
@@ -140,6 +142,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Leader: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 		Progress: n.progress, Payloads: n.queue, Budget: n.budget, Touch: n.queue.Touch,
+		Room:      func() int { return machine.Room(nil) },
 		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
 		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})

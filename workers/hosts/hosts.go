@@ -54,10 +54,8 @@ type Config struct {
 	// Load returns the load of a worker or a pool whose set has a Max.
 	Load    func(of *link.WorkerSpec) link.Load
 	Machine scaling.Machine // nil: this one
-	// Reserved returns how many bytes further hosts must leave for the node's jobs and events; nil: none.
-	Reserved func() int64
-	Clock    clock.Clock
-	Log      *slog.Logger
+	Clock   clock.Clock
+	Log     *slog.Logger
 }
 
 // Hosts runs the PHP hosts: processes that each run one script. It restarts them when they exit,
@@ -104,7 +102,7 @@ type record struct {
 // New returns the hosts, not yet started.
 func New(cfg Config) *Hosts {
 	if cfg.Machine == nil {
-		cfg.Machine = scaling.ThisMachine(cfg.Reserved)
+		cfg.Machine = scaling.ThisMachine(nil)
 	}
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},

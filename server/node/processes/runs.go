@@ -31,7 +31,10 @@ func (p *Plan) leavesToVoters(s *config.Schedule) bool { return s.VotersOnly && 
 
 // program is what is started for each run of a script or a command.
 func (p *Plan) program(cfg *config.Config, s *config.Schedule) *workers.Program {
-	run := &workers.Program{Dir: cfg.PHP.App, Env: assignments(p.runEnv(cfg, s)), Most: s.Processes, Stay: p.stay(s)}
+	run := &workers.Program{
+		Dir: cfg.PHP.App, Env: assignments(p.runEnv(cfg, s)), Stay: p.stay(s),
+		Most: s.Processes, Extra: s.Most() - s.Processes,
+	}
 	if s.Script != "" {
 		run.Args = []string{p.PHP[0], p.PHP[1], s.Script}
 	} else {
