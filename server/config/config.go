@@ -245,6 +245,7 @@ type Worker struct {
 type Pool struct {
 	Host
 	MaxWait     time.Duration
+	Timeout     time.Duration // 0: none
 	FinishTasks bool
 }
 

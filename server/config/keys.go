@@ -209,9 +209,11 @@ func (p *Pool) keys() []key {
 	return append(p.sharedKeys(defaultPoolScript, "The name of the pool in pogo_dispatch."),
 		row("max_wait", duration(&p.MaxWait, 30*time.Second, lasting(time.Millisecond, time.Hour)), Live,
 			"How long a task may wait for a process."),
-		row("finish_tasks", boolean(&p.FinishTasks, false), Live,
-			"A task that has begun runs to its end, also after its caller has timed out or ended. It keeps its process "+
-				"for so long, also through a reload, and only shutdown_timeout interrupts it."))
+		row("timeout", duration(&p.Timeout, 5*time.Minute, lasting(0, year)), Live,
+			"How long a task may run, in real time. Then it is interrupted. 0s means no limit."),
+		row("finish_tasks", boolean(&p.FinishTasks, true), Live,
+			"A task that has begun runs to its end, also after its caller has timed out or ended. "+
+				"With false it is interrupted then."))
 }
 
 func (s *Schedule) keys() []key {

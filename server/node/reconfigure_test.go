@@ -93,7 +93,7 @@ var samples = map[string]string{
 	"[[worker]] work_ahead": `true`,
 	"[[worker]] max_jobs":   `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
 	"[[pool]] name": `"p"`, "[[pool]] script": `"p.php"`, "[[pool]] processes": `7`, "[[pool]] max_wait": `"7s"`,
-	"[[pool]] finish_tasks":   `true`,
+	"[[pool]] finish_tasks": `false`, "[[pool]] timeout": `"7s"`,
 	"[[pool]] env":            `{ A = "7" }`,
 	"[admin] tokens":          `[{ name = "a", role = "read", hash = "sha256:` + strings.Repeat("7", 64) + `" }]`,
 	"[admin] metrics_by_name": `true`,

@@ -22,6 +22,7 @@ type TaskPool struct {
 	Size    int           // processes, as configured; 0: they run outside pogod
 	Max     int           // the most processes, if their number follows the load
 	MaxWait time.Duration // the longest that a task waits for a runner
+	Timeout time.Duration // the longest that a task runs; 0: no limit
 	// FinishTasks lets a task run on when nobody waits for it any more.
 	FinishTasks bool
 }
@@ -106,6 +107,7 @@ type taskPool struct {
 	free    []*taskRunner // waiting runners; the newest has the warmest caches and is used first
 	timer   clock.Timer   // checks the oldest task; nil until a task has waited
 	armed   bool
+	watch   clock.Timer // checks the tasks that run; nil: it is not set
 	figures taskFigures
 }
 
@@ -275,6 +277,7 @@ func (d *Dispatch) beginLocked(t *task, runner *taskRunner) {
 	t.began, t.runner = d.cfg.Clock.Now(), runner
 	runner.running = t
 	d.running[t.number] = t
+	d.watchLocked(t.pool, t.pool.Timeout)
 	t.pool.figures.begun++
 	t.pool.figures.waited += t.began.Sub(t.at)
 	d.replies = append(d.replies, reply{conn: runner.conn, code: 1, body: t.body})

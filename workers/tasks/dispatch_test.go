@@ -81,7 +81,7 @@ func TestAwaitTimesOut(t *testing.T) {
 	}
 }
 
-func TestOnlyAShutdownStopsATaskOfAPoolThatFinishesThem(t *testing.T) {
+func TestATaskOfAPoolThatFinishesThemOutlivesItsCaller(t *testing.T) {
 	t.Parallel()
 	b := newDispatchBench(t, TaskPool{Name: "default", Size: 1, MaxWait: time.Hour, FinishTasks: true})
 	script, runner := b.peer(), b.peer()
@@ -102,6 +102,29 @@ func TestOnlyAShutdownStopsATaskOfAPoolThatFinishesThem(t *testing.T) {
 	b.d.CancelAll()
 	b.d.CancelAll()
 	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
+		t.Errorf("%+v", stops)
+	}
+}
+
+func TestAPoolsTimeoutInterruptsEachTaskInItsTime(t *testing.T) {
+	t.Parallel()
+	const why = `a task of pool "default" ran longer than 1m0s (its timeout)`
+	b := newDispatchBench(t, TaskPool{Name: "default", MaxWait: time.Hour, Timeout: time.Minute, FinishTasks: true})
+	script := b.peer()
+	script.dispatch(1, "default", "abandoned")
+	first := b.reply(b.peer().next("default", 0, 0, ""))
+	b.reply(script.await(1, 0))
+	b.clock.Advance(time.Second)
+	script.dispatch(2, "default", "awaited")
+	second := b.reply(b.peer().next("default", 0, 0, ""))
+
+	b.clock.Advance(time.Minute - time.Second)
+	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != first.number {
+		t.Errorf("%+v", stops)
+	}
+	b.clock.Advance(time.Second)
+	b.result(script.await(2, time.Hour), taskResult{2, link.Broke, why})
+	if stops := b.interrupts(); len(stops) != 2 || stops[1].number != second.number {
 		t.Errorf("%+v", stops)
 	}
 }

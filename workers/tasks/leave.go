@@ -30,6 +30,10 @@ func (d *Dispatch) Configure(pools []TaskPool, killGrace time.Duration) {
 		if p.armed { // max_wait may have changed
 			p.timer.Reset(0)
 		}
+		if len(d.running) > 0 || p.watch != nil { // and so may timeout
+			p.unwatch()
+			d.watchLocked(p, 0)
+		}
 	}
 
 	for name, p := range before {
@@ -163,6 +167,7 @@ func (d *Dispatch) Close() {
 	d.CancelAll()
 	d.mu.Lock()
 	for _, p := range d.order {
+		p.unwatch()
 		if p.timer != nil {
 			p.timer.Stop()
 		}

@@ -70,7 +70,7 @@ func (p *Plan) TaskPools(cfg *config.Config) []tasks.TaskPool {
 	for _, pool := range cfg.Pools {
 		all = append(all, tasks.TaskPool{
 			Name: pool.Name, Script: p.ownScript(pool.Host), MaxWait: pool.MaxWait, FinishTasks: pool.FinishTasks,
-			Size: pool.Processes, Max: pool.MaxProcesses,
+			Size: pool.Processes, Max: pool.MaxProcesses, Timeout: pool.Timeout,
 		})
 	}
 	return all

@@ -209,7 +209,6 @@ func (c *converter) pool(head directive, block []directive) {
 		c.setAmount(t, "processes", o.take("num_threads"))
 		c.setAmount(t, "max_wait", o.take("max_wait"))
 	})
-	t.Set("finish_tasks", "true", "as in Pogo, a task runs to its end after its page has stopped waiting")
 }
 
 // shutdownTimeout gives the node the longest of its modules' times.
