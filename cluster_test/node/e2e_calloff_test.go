@@ -17,7 +17,7 @@ func TestE2EInterruptedCallsTakeNothingAway(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, "[queue.own]\n[queue.empty]\n[queue.slow]\nmax_attempts = 1\nvisibility_timeout = \"1s\"\n"+
 		worker(t, "own", "plan.php", 0)+worker(t, "slow", "times-out-in-call.php", 2)+
-		pool(t, "default", 1, "")+pool(t, "nobody", 0, `max_wait = "1h"`))
+		pool(t, "default", 1, cancels)+pool(t, "nobody", 0, `max_wait = "1h"`))
 	s.push(t, "slow", "commits")
 	s.push(t, "slow", "reserves")
 

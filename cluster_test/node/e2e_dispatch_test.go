@@ -43,8 +43,8 @@ var dispatchTests = []struct {
 
 func TestE2EDispatch(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, pool(t, "default", 4, `env = { FLAVOUR = "salt" }`)+pool(t, "one", 1,
-		`max_wait = "500ms"`)+pool(t, "outside", 0, `max_wait = "500ms"`)+
+	s := startSite(t, pool(t, "default", 4, cancels+`env = { FLAVOUR = "salt" }`)+pool(t, "one", 1,
+		cancels+`max_wait = "500ms"`)+pool(t, "outside", 0, `max_wait = "500ms"`)+
 		worker(t, "leaves", "plan.php", 1))
 	harness.Eventually(t, "the threads wait", func() bool {
 		return s.pool(t, "default").Waiting == 4 && s.pool(t, "one").Waiting == 1

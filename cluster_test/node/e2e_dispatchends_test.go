@@ -71,7 +71,7 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 func TestE2EDispatchInterrupts(t *testing.T) {
 	t.Parallel()
 	const rounds = 500
-	s := startSite(t, pool(t, "one", 1, `max_wait = "30s"`)) // the next task may have to wait for a new process
+	s := startSite(t, pool(t, "one", 1, cancels+`max_wait = "30s"`)) // the next task may wait for a new process
 	s.settled(t, "one")
 	before := s.pool(t, "one")
 	s.evals(t, fmt.Sprintf(`
@@ -195,7 +195,7 @@ func testDispatchAttemptEnds(t *testing.T, s *site) {
 
 // testDispatchPageInterrupted has [web] timeout end a wait.
 func testDispatchPageInterrupted(t *testing.T, _ *site) {
-	s := startSiteWithTimeout(t, pool(t, "default", 1, ""))
+	s := startSiteWithTimeout(t, pool(t, "default", 1, cancels))
 	s.settled(t, "default")
 	before := s.pool(t, "default")
 	began := time.Now()
@@ -219,6 +219,17 @@ func testDispatchHostDies(t *testing.T, s *site) {
 	}
 	// The pools are back, and the tasks that waited meanwhile were done.
 	s.evals(t, `return pogo_await(pogo_dispatch('Echo', ['back']), 60);`, `["back"]`)
+}
+
+func TestE2ETaskOutlivesItsCallerUntilItsTimeout(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, pool(t, "default", 1, `timeout = "2s"`))
+	s.settled(t, "default")
+	s.evals(t, `return thrown(fn () => pogo_await(pogo_dispatch('Sleep', ['hangs']), 0));`,
+		`"RuntimeException: no result within the time-out of 0s: its task runs on"`)
+
+	s.evals(t, `return pogo_await(pogo_dispatch('Echo', ['next']), 60);`, `["next"]`)
+	s.Logged(t, "ran longer than 2s")
 }
 
 // TestE2EDispatchShutdown has a page await a task while the node is told to leave: the

@@ -24,6 +24,9 @@ func pool(t *testing.T, name string, threads int, more string) string {
 		name, inApp(t, "workers/dispatch.php"), threads, more)
 }
 
+// cancels is the key of a pool whose tasks are interrupted when nobody waits for them.
+const cancels = "finish_tasks = false\n"
+
 // eval runs PHP in a page and reads what it returns.
 func (s *site) eval(t *testing.T, into any, code string) {
 	t.Helper()

@@ -35,6 +35,7 @@ spec:
         - name: pogod
           image: app
           env:
+            - {name: POGOD_SHUTDOWN_TIMEOUT, value: 30s}
             - name: POGOD_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: pogod-voter, key: secret}

@@ -27,6 +27,7 @@ spec:
         - name: pogod
           image: app
           env:
+            - {name: POGOD_SHUTDOWN_TIMEOUT, value: 30s}
             - name: POGOD_CLUSTER_CREDENTIAL
               valueFrom:
                 secretKeyRef: {name: pogod-worker, key: credential}

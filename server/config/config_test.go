@@ -140,7 +140,7 @@ func TestWorkerWithoutFile(t *testing.T) {
 			Name: "default", Script: dir + "/shop/dispatch-worker.php", Processes: 4, Env: map[string]string{},
 			Ini: map[string]string{},
 		},
-		MaxWait: 30 * time.Second,
+		MaxWait: 30 * time.Second, Timeout: 5 * time.Minute, FinishTasks: true,
 	}}
 	if !reflect.DeepEqual(c.Pools, p) {
 		t.Errorf("%+v", c.Pools)
@@ -305,14 +305,14 @@ ini = { precision = 5 }
 					Name: "default", Script: "/srv/app/current/dispatch-worker.php", Processes: 4,
 					Env: map[string]string{}, Ini: map[string]string{},
 				},
-				MaxWait: 30 * time.Second,
+				MaxWait: 30 * time.Second, Timeout: 5 * time.Minute, FinishTasks: true,
 			},
 			{
 				Host: Host{
 					Name: "cpu", Script: "/srv/app/current/jobs/cpu.php", Env: map[string]string{"B": "c"},
 					MemoryLimit: "-1", Ini: map[string]string{"precision": "5"},
 				},
-				MaxWait: time.Minute,
+				MaxWait: time.Minute, Timeout: 5 * time.Minute, FinishTasks: true,
 			},
 		},
 		Websocket: Websocket{

@@ -59,7 +59,7 @@ func (n *node) whileWorking(ctx context.Context, lastTask uint64) {
 
 		if time.Since(logged) >= logWorkEvery {
 			logged = time.Now()
-			n.log.Info("the stop waits for running work; a second signal interrupts it", "work", lists.Abridge(work))
+			n.log.Info("waiting for " + lists.Abridge(work) + "; a second signal ends the wait")
 		}
 		if !wake.Wait(ctx, ticks) {
 			return

@@ -98,7 +98,6 @@ final class SchedulerTest extends TestCase
     {
         $this->prepare('$schedule->exec("sh task.sh hangs");');
         $this->project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
-        $this->project->replace('pogod.toml', '# max_processes = 64', 'max_processes = 64');
         $this->server->start();
 
         $this->runNow();
@@ -111,7 +110,7 @@ final class SchedulerTest extends TestCase
     public function testStopLetsBackgroundTasksFinish(): void
     {
         $this->prepare(self::BACKGROUND . '$schedule->exec("sh task.sh unlocked")->runInBackground();');
-        $this->server->start('POGOD_SHUTDOWN_TIMEOUT=10m pogod serve');
+        $this->server->start();
         $this->runSchedule();
         $this->awaitBegun('background 0', 'unlocked 0');
 

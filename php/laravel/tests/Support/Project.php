@@ -54,7 +54,6 @@ final class Project extends Directory
             // Server names the data directory, and tests add a [node] of their own.
             $project->replace('pogod.toml', "[node]\ndata_dir", '# data_dir');
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
-            $project->replace('pogod.toml', 'max_processes = 64', '# max_processes = 64');
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
             $project->replace('pogod.toml', '8388608', '1048576');
