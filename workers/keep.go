@@ -18,6 +18,7 @@ type keptJobs struct {
 	loop    *loop
 	keeps   uint64 // the lease of the last job that the script has asked to keep
 	watched bool
+	late    []*attempts.Attempt // have timed out while the script worked, perhaps on them
 }
 
 // Keep is a runner's call during an attempt. The answer is 1 if its next call will not release the job, or else 0.
@@ -48,6 +49,15 @@ func (k *keptJobs) collect() {
 		k.rs.mu.afterwards(func() { handler.untieWithin(settleTimeout, k.rs.cfg.Untie) })
 	}
 	k.forgetSettled()
+
+	if late := k.late; len(late) > 0 {
+		k.late = nil
+		k.rs.mu.afterwards(func() {
+			ctx, cancel := settleContext()
+			defer cancel()
+			k.rs.finishAll(ctx, late, command.TimedOut, "")
+		})
+	}
 }
 
 func (k *keptJobs) settles(a *attempts.Attempt, _ bool, _ time.Time) bool {
@@ -68,10 +78,16 @@ func (k *keptJobs) end(cause command.Cause, reason string) {
 }
 
 // takeBack ends an attempt that no process will end: a tentative one that was not accepted, or a held job that has
-// timed out or lost its lease. If a worker's script has kept that job, the script is watched from now on.
+// timed out or lost its lease. If a worker's script has kept that job, the script is watched from now on. A script
+// that works may be handling the job, so one that has timed out stays until the script's next call, or its end.
 func (rs *Runners) takeBack(a *attempts.Attempt, cause command.Cause) {
 	rs.mu.Lock()
-	if k, isKept := a.Owner.(*keptJobs); isKept && !k.watched {
+	k, isKept := a.Owner.(*keptJobs)
+	stays := isKept && cause == command.TimedOut && !k.loop.request.waits
+	if stays {
+		k.late = append(k.late, a)
+	}
+	if isKept && !k.watched {
 		grace := rs.roster.killGrace()
 		first, later := grace, max(grace, a.Delivery.Timeout)
 		if cause != command.TimedOut {
@@ -81,10 +97,14 @@ func (rs *Runners) takeBack(a *attempts.Attempt, cause command.Cause) {
 	}
 	rs.mu.Unlock()
 
-	rs.finish(a, cause, "")
+	if stays {
+		rs.attempts.KeepLease(a)
+	} else {
+		rs.finish(a, cause, "")
+	}
 }
 
-// watch watches a script that still has a job which the node has taken back. If it hangs while it handles its
+// watch watches a script that still has a job that it must not have. If it hangs while it handles its
 // collected jobs, it runs no attempt that could be interrupted. So it is killed if it neither runs one nor calls
 // between two looks. The watch ends when the script rests.
 func (k *keptJobs) watch(next, later time.Duration) {

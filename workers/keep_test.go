@@ -49,7 +49,9 @@ func TestKeptJobThatTimesOutKillsOnlyAScriptThatHangs(t *testing.T) {
 		d.Timeout = 7 * time.Second
 		b, k, lease := keeping(t, d)
 		b.clock.Advance(d.Timeout)
-		b.onlyEnd(lease, command.TimedOut, "timed out after 7s")
+		if ends := b.state.seen().ends; len(ends) != 0 {
+			t.Fatalf("released while its script may be handling it: %+v", ends)
+		}
 
 		if !hangs {
 			get(t, k.wait(0, 1))
@@ -57,6 +59,8 @@ func TestKeptJobThatTimesOutKillsOnlyAScriptThatHangs(t *testing.T) {
 		b.clock.Advance(killGrace)
 		b.reconciled()
 		b.state.await(t, "the verdict", func() bool { return len(b.state.killed) == 1 == hangs })
+		k.c.Close()
+		b.onlyEnd(lease, command.TimedOut, "timed out after 7s")
 	}
 }
 
@@ -65,14 +69,25 @@ func TestScriptThatHangsAfterItsKeptJobHasGoneIsKilled(t *testing.T) {
 	d := job("mail", "q", "x")
 	d.Timeout = 7 * time.Second
 	b, k, lease := keeping(t, d)
-	b.deliver(k, job("mail", "q", "another"))
+	b.state.settle(b.deliver(k, job("mail", "q", "another")).Lease)
 	b.clock.Advance(d.Timeout)
-	b.onlyEnd(lease, command.TimedOut, "timed out after 7s")
 
 	get(t, k.wait(0, 1))
+	b.onlyEnd(lease, command.TimedOut, "timed out after 7s")
 	b.clock.Advance(killGrace)
 	b.clock.Advance(max(d.Timeout, killGrace))
 	b.state.await(t, "it is killed", func() bool { return len(b.state.killed) == 1 })
+}
+
+func TestKeptJobOfAScriptThatWaitsGoesBackAtItsTimeOut(t *testing.T) {
+	t.Parallel()
+	d := job("mail", "q", "x")
+	b, k, lease := keeping(t, d)
+	k.next()
+	b.state.await(t, "it waits", func() bool { return b.state.free("mail") == 1 })
+
+	b.clock.Advance(d.Timeout)
+	b.onlyEnd(lease, command.TimedOut, "timed out after 1m30s")
 }
 
 func TestKeptJobsHaveALimit(t *testing.T) {

@@ -138,7 +138,7 @@ func (t *Table) timeOut(a *Attempt, limit time.Duration) {
 	t.mu.Unlock()
 
 	if !held {
-		t.keepLease(a)
+		t.KeepLease(a)
 	}
 	if !marks {
 		return

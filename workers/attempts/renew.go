@@ -17,9 +17,9 @@ const (
 	renewFor = 5 * time.Second
 )
 
-// keepLease is for an attempt whose time is over. The node cannot end a process that it has not started, so the state
+// KeepLease is for an attempt whose time is over. The node cannot end a process that it has not started, so the state
 // frees the job of such a process.
-func (t *Table) keepLease(a *Attempt) {
+func (t *Table) KeepLease(a *Attempt) {
 	if a.Stop == nil && !t.cfg.Processes.IsHost(a.PID) {
 		return
 	}
@@ -40,7 +40,7 @@ func (t *Table) renew(a *Attempt) {
 	err := t.cfg.Touch(ctx, d.Queue, d.ID(), renewFor)
 	switch {
 	case err == nil:
-		t.keepLease(a)
+		t.KeepLease(a)
 	case a.Stop == nil && !t.cfg.Queue.Settling(d.Lease): // a handler that has settled its job needs no lease
 		t.kill(a)
 	}
