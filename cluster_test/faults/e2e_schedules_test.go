@@ -22,7 +22,7 @@ func TestE2EOverlap(t *testing.T) {
 	}
 	all, common := "", fmt.Sprintf("every = '1s'\nscript = 'sleeps.php'\nenv = { LOCKS = %q }\n", t.TempDir())
 	for overlap := range histories {
-		all += harness.Schedule(overlap, common+"overlap = '"+overlap+"'")
+		all += harness.Schedule(overlap, common+"retries = 1\noverlap = '"+overlap+"'")
 	}
 	c := harness.NewCluster(t, harness.PHPBuild(t), func(n *harness.Node) {
 		n.PHP = fmt.Sprintf("[php]\napp = %q\n", harness.ScheduledApp(t)) +

@@ -16,7 +16,8 @@ func TestARunWhoseNodeIsKilled(t *testing.T) {
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		line := fmt.Sprintf("cd %s; echo node %d; ", dir, nth) +
 			"if test -e lock; then flock -n lock true; else flock lock sleep 600; fi; exit"
-		n.PHP = harness.Schedule("a", fmt.Sprintf("%scommand = %q\nprocesses = %d", harness.ByHand, line, min(nth, 1)))
+		n.PHP = harness.Schedule("a",
+			fmt.Sprintf("%sretries = 1\ncommand = %q\nprocesses = %d", harness.ByHand, line, min(nth, 1)))
 		nth++
 	})
 	idle := c.Nodes[0]

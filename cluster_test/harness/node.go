@@ -136,9 +136,14 @@ func (n *Node) Configure() error {
 		}
 		n.Admin = address
 	}
+	settings := n.Settings
+	if !strings.Contains(settings, "shutdown_timeout") {
+		settings += "\n" + ShortStop
+	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n",
-		n.Dir, n.Socket(), n.Settings, n.Admin)
+		n.Dir, n.Socket(), settings, n.Admin)
 	if n.Addr != "" {
 		fmt.Fprintf(&b, "\n[cluster]\nlisten = %q\n%s", n.Addr, n.Cluster)
 	}
@@ -253,6 +258,9 @@ func (n *Node) Stop() {
 		n.Kill()
 	}
 }
+
+// ShortStop lets a node stop within EndWithin although a job hangs. Each node has it, unless its Settings have the key.
+const ShortStop = "shutdown_timeout = '30s'"
 
 // ErrExited is returned when the node ended by itself.
 var ErrExited = errors.New("the node ended by itself")

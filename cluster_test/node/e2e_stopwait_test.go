@@ -7,6 +7,8 @@ import (
 	"testing"
 )
 
+const longStop = `shutdown_timeout = "10m"`
+
 func (s *site) terminate(t *testing.T) {
 	t.Helper()
 	if err := s.Cmd.Process.Signal(syscall.SIGTERM); err != nil {
@@ -16,7 +18,7 @@ func (s *site) terminate(t *testing.T) {
 
 func TestE2EAStopServesPagesUntilItsJobsHaveEnded(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue.sink]\n"+worker(t, "long", "plan.php", 1)+pool(t, "default", 1, ""))
+	s := startSite(t, "[queue.sink]\n"+worker(t, "long", "plan.php", 1)+pool(t, "default", 1, ""), longStop)
 	job := s.push(t, "long", always(step{"gate", "long"}, step{"ack"}))
 	s.await(t, "long", job, "start", 1)
 
@@ -40,7 +42,7 @@ func TestE2EAStopServesPagesUntilItsJobsHaveEnded(t *testing.T) {
 
 func TestE2EAStopWaitsForATaskUntilASecondSignal(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, pool(t, "default", 1, ""))
+	s := startSite(t, pool(t, "default", 1, ""), longStop)
 	go s.tryEval(new(any), `pogo_await(pogo_dispatch('Sleep', ['long']), 60);`) // ended with the node
 	s.recorded(t, "long")
 

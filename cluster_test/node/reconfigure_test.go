@@ -170,8 +170,9 @@ func testReloadThatNeedsARestart(t *testing.T, n *harness.Node) {
 
 // Mode and log level apply at once. The new shutdown_timeout shows when the node stops.
 func testReloadOfNodeKeys(t *testing.T, n *harness.Node) {
-	if applied, _, err := n.Reconfigured(t,
-		inNode("mode = \"development\"\nlog_level = \"error\"\nshutdown_timeout = \"7s\"")); err != nil ||
+	change := strings.NewReplacer(harness.ShortStop,
+		"mode = \"development\"\nlog_level = \"error\"\nshutdown_timeout = \"7s\"")
+	if applied, _, err := n.Reconfigured(t, change.Replace); err != nil ||
 		applied != "[node] log_level, [node] mode, [node] shutdown_timeout, [web] access_log, "+
 			"[[worker]] \"ext\" processes, [[worker]] \"ext-late\" processes" {
 		t.Error(applied, err)

@@ -65,7 +65,8 @@ func TestCommandsOnSchedule(t *testing.T) {
 	harness.Eventually(t, "it runs", func() bool { return harness.Locked(filepath.Join(n.Home, "long")) })
 	n.Stop()
 	n.Up()
-	if got := n.EndOf(t, "long", job).String(); got != "failed null after 1: the node was shut down while it ran | " {
+	const cutOff = "failed null after 1: the node was shut down while it ran | " // the shell may print a word
+	if got := n.EndOf(t, "long", job).String(); !strings.HasPrefix(got, cutOff) {
 		t.Error(got)
 	}
 }
