@@ -3,8 +3,6 @@ package workers
 import (
 	"context"
 	"slices"
-	"strings"
-	"time"
 
 	"pogod/internal/command"
 	"pogod/workers/attempts"
@@ -36,14 +34,11 @@ func (rs *Runners) Dismiss() {
 	rs.signal()
 }
 
-// endless is the longest timeout of a schedule. A run that has it stands in for a daemon, and is not meant to end.
-const endless = 365 * 24 * time.Hour
-
 // Unfinished names the jobs that run and will end by themselves, sorted.
 func (rs *Runners) Unfinished() (names []string) {
 	for _, a := range rs.attempts.All() {
 		d := &a.Delivery
-		if d.Timeout < endless || !strings.HasPrefix(d.Queue, command.RunQueues) {
+		if w := rs.roster.find(d.Worker); w == nil || !w.Endless {
 			names = append(names, "job "+d.Job.String()+" of "+d.Queue)
 		}
 	}

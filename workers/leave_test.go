@@ -157,22 +157,12 @@ func TestStuckAttemptWhoseLeaseIsLost(t *testing.T) {
 
 func TestAStopDoesNotWaitForAnEndlessRun(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
-	var want []string
-	for _, c := range []struct {
-		queue   string
-		timeout time.Duration
-		awaited bool
-	}{{"q", endless, true}, {"schedule/backup", time.Hour, true}, {"schedule/listener", endless, false}} {
-		d := job("mail", c.queue, "x")
-		d.Timeout = c.timeout
-		if d = b.deliver(b.runner("mail"), d); c.awaited {
-			want = append(want, "job "+d.Job.String()+" of "+c.queue)
-		}
-	}
+	b := newBench(t, Worker{Name: "mail", Queues: []string{"q"}},
+		Worker{Name: "listener", Queues: []string{"l"}, Endless: true})
+	d := b.deliver(b.runner("mail"), job("mail", "q", "x"))
+	b.deliver(b.runner("listener"), job("listener", "l", "x"))
 
-	slices.Sort(want)
-	if got := b.runners.Unfinished(); !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+	if got := b.runners.Unfinished(); !slices.Equal(got, []string{"job " + d.Job.String() + " of q"}) {
+		t.Errorf("%q", got)
 	}
 }

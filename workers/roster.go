@@ -19,6 +19,8 @@ type Worker struct {
 	MaxJobs int
 	// WorkAhead takes the disk out of the loop of its runners: see package ahead.
 	WorkAhead bool
+	// Endless says that its jobs are not meant to end.
+	Endless bool
 	// Program is started for each job, in place of runners; nil: it has runners.
 	Program *Program
 }

@@ -7,8 +7,8 @@ var details = map[string]string{
 		"two are joined, and which keys only this file can set.",
 	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader first " +
 		"hands over to a node with more space.",
-	"[node] shutdown_timeout": "The node serves pages while running jobs and tasks end. Requests, and runs whose " +
-		"timeout is 365d, then have 30 seconds at most. After this time a job's " +
+	"[node] shutdown_timeout": "The node serves pages while running jobs and tasks end. Requests, and the runs of a " +
+		"schedule that stands in for a daemon, then have 30 seconds at most. After this time a job's " +
 		"pushes fail with shutting down (4) for five seconds, and then it is interrupted. " +
 		"Jobs that were waiting for a process " +
 		"go to another node, or wait for the next start. Background tasks of Laravel's scheduler that outlast " +
@@ -171,7 +171,8 @@ var details = map[string]string{
 		"POGO_CLEANUP=1 in their environment, which can wait for the others and release their locks. A node that " +
 		"stops waits for those up to ten seconds after shutdown_timeout.",
 	"[[schedule]] processes": "With 0 the node takes no runs.",
-	"[[schedule]] at_most_once": "It also works for pushed jobs, and overrides their queue's max_attempts and " +
+	"[[schedule]] at_most_once": "It is off for a schedule that stands in for a daemon: one with timeout = \"365d\", " +
+		"and an every of at most a minute. It also works for pushed jobs, and overrides their queue's max_attempts and " +
 		"max_crashes. It has no effect below feature level 2. Nobody knows how far a lost node had come, so its " +
 		"run fails even if it was about to begin or had just ended.",
 	"[[schedule]] unique_key": "With overlap = replace, the new job takes the key from the one that it replaces. " +

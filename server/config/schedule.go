@@ -55,6 +55,12 @@ const AdminOfRunEnv = "POGOD_RUN_ADMIN"
 // Runs reports whether the schedule runs something itself.
 func (s *Schedule) Runs() bool { return s.Script != "" || s.Worker != "" || s.Command != "" }
 
+// IsEndless reports whether its run stands in for a daemon: it has the longest time-out, and is started again as soon
+// as it has ended.
+func (s *Schedule) IsEndless() bool {
+	return s.Timeout == year && s.Every > 0 && s.Every <= time.Minute
+}
+
 // Values of Schedule.Overlap.
 const (
 	OverlapSkip    = "skip"
@@ -199,7 +205,7 @@ func (d *decoder) schedule(v *value) error {
 	}
 	s.complete()
 	if v.entry("at_most_once") == nil {
-		s.AtMostOnce = s.Runs() && s.Retries == 0 && s.MaxCrashes == 1
+		s.AtMostOnce = s.Runs() && s.Retries == 0 && s.MaxCrashes == 1 && !s.IsEndless()
 	}
 	if v.entry("voters_only") == nil {
 		s.VotersOnly = savesBackups(s.Command)

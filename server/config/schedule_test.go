@@ -54,7 +54,8 @@ func TestARunWithOneAttemptIsNotRepeated(t *testing.T) {
 	t.Parallel()
 	for keys, want := range map[string]bool{
 		"command = 'x'": true, "script = 'x'": true, "worker = 'x'\nretries = 0": true,
-		"command = 'x'\nretries = 1": false, "worker = 'x'\nmax_crashes = 3": false,
+		"command = 'x'\ntimeout = '365d'": false,
+		"command = 'x'\nretries = 1":      false, "worker = 'x'\nmax_crashes = 3": false,
 		"command = 'x'\nat_most_once = false": false, "queue = 'q'\nretries = 0\nmax_crashes = 1": false,
 	} {
 		if s := parsed(t, "[[schedule]]\nname = 'a'\nevery = '1m'\n"+keys, nil).Schedules[0]; s.AtMostOnce != want {

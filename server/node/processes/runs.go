@@ -18,7 +18,7 @@ func (p *Plan) runWorkers(cfg *config.Config) (all []workers.Worker) {
 		}
 
 		name := definitions.RunQueue(&s)
-		worker := workers.Worker{Name: name, Queues: []string{name}, Script: s.Worker}
+		worker := workers.Worker{Name: name, Queues: []string{name}, Script: s.Worker, Endless: s.IsEndless()}
 		if s.Worker == "" {
 			worker.Program = p.program(cfg, &s)
 		}
