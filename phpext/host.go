@@ -12,6 +12,7 @@ import (
 	"os/signal"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -78,7 +79,8 @@ type host struct {
 	gate *ext.Gate
 	out  *sender
 
-	interrupting sync.Mutex // held by interrupt
+	interrupting sync.Mutex  // held by interrupt
+	drained      atomic.Bool // the node stops
 
 	begin chan struct{} // closed by receive: work may come
 	leave chan struct{} // closed by receive: no new work
@@ -186,6 +188,9 @@ func (h *host) receive(node *link.Client) {
 		case op == link.Synced:
 			h.out.synced(number)
 		case op == link.Drain, op == link.Retire, op == link.Hurry:
+			if op == link.Drain {
+				h.drained.Store(true)
+			}
 			leave()
 		default:
 			err = fmt.Errorf("%w: operation %d to a host", link.ErrFrame, op)

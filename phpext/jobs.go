@@ -83,14 +83,14 @@ func endedEarly(script string) error {
 }
 
 // overdue returns a channel that is closed when the script was told to leave, and then had nothing
-// to run for leaveWithin.
+// to run for leaveWithin. In a stop, a pool must serve the last pages, so the node ends its hosts.
 func (h *host) overdue() <-chan struct{} {
 	over := make(chan struct{})
 	go func() { // ended by itself, or with the process
 		<-h.leave
 		const look = leaveWithin / 14
 		for idle := time.Duration(0); idle < leaveWithin; time.Sleep(look) {
-			if idle += look; ext.Lease() != 0 {
+			if idle += look; ext.Lease() != 0 || h.spec.Job.Dispatch && h.drained.Load() {
 				idle = 0
 			}
 		}

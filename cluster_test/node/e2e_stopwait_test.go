@@ -3,8 +3,12 @@
 package node_test
 
 import (
+	"fmt"
+	"path/filepath"
 	"syscall"
 	"testing"
+
+	"pogod/cluster_test/harness"
 )
 
 const longStop = `shutdown_timeout = "10m"`
@@ -49,4 +53,42 @@ func TestE2EAStopWaitsForATaskUntilASecondSignal(t *testing.T) {
 	s.terminate(t)
 	s.Logged(t, "a task of pool default")
 	s.Stop()
+}
+
+// A host that is told to leave exits after seven seconds without an attempt. Both scripts here need longer.
+func TestE2EAStopKeepsTheHostsThatAreNeeded(t *testing.T) {
+	t.Parallel()
+	t.Run("a script with a reserved job", func(t *testing.T) {
+		t.Parallel()
+		script := filepath.Join(t.TempDir(), "reserves.php")
+		harness.WriteFile(t, script, []byte(`<?php
+			pogo_worker_wait(0);
+			while (!$job = json_decode(pogo_queue_reserve('own', 60)));
+			touch(getenv('E2E_RECORD') . '/reserved');
+			for ($end = time() + 9; time() < $end;) usleep(50000);
+			pogo_queue_ack('own', $job->id) === 1 && touch(getenv('E2E_RECORD') . '/acked');`))
+		s := startSite(t, fmt.Sprintf("[[worker]]\nscript = %q\nqueues = ['own']\nprocesses = 1\n", script), longStop)
+		s.push(t, "own", always())
+		s.recorded(t, "reserved")
+
+		s.Stop()
+		s.recorded(t, "acked")
+	})
+
+	t.Run("the pool of a slow page", func(t *testing.T) {
+		t.Parallel()
+		s := startSite(t, pool(t, "default", 1, ""), longStop)
+		result := make(chan error, 1)
+		go func() { // ended by the page
+			result <- s.tryEval(new(any), `touch(getenv('E2E_RECORD') . '/begun');
+				for ($end = time() + 9; time() < $end;) usleep(50000);
+				return pogo_await(pogo_dispatch('Echo'), 10);`)
+		}()
+		s.recorded(t, "begun")
+
+		s.Stop()
+		if err := <-result; err != nil {
+			t.Error(err)
+		}
+	})
 }

@@ -172,9 +172,9 @@ var details = map[string]string{
 		"stops waits for those up to ten seconds after shutdown_timeout.",
 	"[[schedule]] processes": "With 0 the node takes no runs.",
 	"[[schedule]] at_most_once": "It is off for a schedule that stands in for a daemon: one with timeout = \"365d\", " +
-		"and an every of at most a minute. It also works for pushed jobs, and overrides their queue's max_attempts and " +
-		"max_crashes. It has no effect below feature level 2. Nobody knows how far a lost node had come, so its " +
-		"run fails even if it was about to begin or had just ended.",
+		"and an every of at most a minute. It also works for pushed jobs, and overrides their queue's " +
+		"max_attempts and max_crashes. It has no effect below feature level 2. Nobody knows how far a lost node " +
+		"had come, so its run fails even if it was about to begin or had just ended.",
 	"[[schedule]] unique_key": "With overlap = replace, the new job takes the key from the one that it replaces. " +
 		"overlap = queue cannot have a key. A key that another job holds refuses pogod cron run, and ends a " +
 		"backfill.",

@@ -34,7 +34,7 @@ func (n *node) awaitWork(ctx context.Context) (rest context.Context, done func()
 	first, cancelFirst := context.WithDeadline(ctx, end.Add(-last))
 	defer cancelFirst()
 
-	n.hosts.DrainWorkers()
+	n.hosts.CloseWorkers()
 	n.runners.Dismiss()
 	n.whileWorking(first, n.tasks.Newest())
 

@@ -86,7 +86,7 @@ func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x.control, x.version, x.ready, x.readyAt = c, version, true, h.cfg.Clock.Now()
 	x.place.tried = true
 	dismissed, op := x.leaving, link.Retire // dismissed before it had a control connection
-	if x.drained {
+	if h.stopBegun {
 		op = link.Drain
 	}
 
@@ -134,7 +134,7 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	for _, x := range hosts {
 		h.mu.Lock()
 		c, pid, surplus := x.control, x.pid, x.surplus
-		tell := x.hearsOf(op) && !surplus
+		tell := x.hearsOf(op) && !surplus && !x.warned
 		h.mu.Unlock()
 		if c != nil && tell {
 			_ = c.Send(link.Request(nil, link.Stopping)) // as below

@@ -43,6 +43,7 @@ type host struct {
 	leaving    bool          // it gets no new work, and exits when it is idle
 	surplus    bool          // it is leaving only because its set shrinks
 	drained    bool          // it is leaving, and no host replaces it
+	warned     bool          // its script was told that the node stops
 	killed     bool          // by the node
 	unborn     bool          // its parent was lost before it could fork
 	why        string        // why the node killed it

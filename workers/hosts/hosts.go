@@ -81,7 +81,7 @@ type Hosts struct {
 	ended       []*host           // the last keptEnded, still in byPID
 	records     map[string]record // by the name of the set
 	served      PageStatus        // the counters of all hosts of pages, and their last error
-	stopBegun   bool              // by DrainWorkers or Drain
+	stopBegun   bool              // by CloseWorkers or Drain
 	stopping    bool              // by Drain
 	following   bool              // the timer of the next look at the load is set, or that look runs
 	changed     chan struct{}     // closed and replaced when a host's state changes

@@ -8,14 +8,31 @@ import (
 	"pogod/internal/wake"
 )
 
-// DrainWorkers is Drain for the hosts that take jobs. Pages and pools go on, but nothing is reloaded any more.
-func (h *Hosts) DrainWorkers() {
+// CloseWorkers begins a stop: the scripts that take jobs hear of it, and are not restarted. Pages and pools go on, but
+// nothing is reloaded any more.
+//
+// The hosts are not drained yet. A drained host soon exits unless an attempt runs, and it does not know of the jobs
+// that its script has reserved or kept.
+func (h *Hosts) CloseWorkers() {
 	h.mu.Lock()
 	h.beginStopLocked()
-	leaving := h.drainWhereLocked((*Set).takesJobs)
+	var tell []*link.Conn
+	for _, p := range slices.Clone(h.places) {
+		if !p.set.takesJobs() {
+			continue
+		}
+		h.closeLocked(p)
+		if x := p.host; x != nil && x.control != nil {
+			x.warned = true
+			tell = append(tell, x.control)
+		}
+	}
 	h.announceLocked()
 	h.mu.Unlock()
-	h.dismiss(link.Drain, leaving)
+
+	for _, c := range tell {
+		_ = c.Send(link.Request(nil, link.Stopping)) // fails only if the host has exited
+	}
 }
 
 // Drain tells all hosts to accept no new work and to exit when they are idle. They are not restarted. The
@@ -39,12 +56,8 @@ func (h *Hosts) beginStopLocked() {
 // drainLocked closes the places that are no longer needed, and returns the hosts to dismiss. mu is held.
 func (h *Hosts) drainLocked() (leaving []*host) {
 	serving := slices.ContainsFunc(h.places, func(p *place) bool { return p.set.Spec.Web != nil && p.host != nil })
-	return h.drainWhereLocked(func(s *Set) bool { return !serving || s.Spec.Pages == nil })
-}
-
-func (h *Hosts) drainWhereLocked(drains func(*Set) bool) (leaving []*host) {
 	for _, p := range slices.Clone(h.places) {
-		if !drains(p.set) {
+		if serving && p.set.Spec.Pages != nil {
 			continue
 		}
 		h.closeLocked(p)

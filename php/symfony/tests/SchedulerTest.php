@@ -118,7 +118,7 @@ final class SchedulerTest extends TestCase
     public function testTimeOutIsForOneMessage(): void
     {
         $this->project = Project::installed('scheduler');
-        $this->project->write('pogod.toml', self::OLD_FILE . 'timeout = "2s"');
+        $this->project->write('pogod.toml', self::OLD_FILE . "timeout = '2s'\nat_most_once = false");
         $this->serveSchedule();
         $since = [];
         $this->project->await('a process outlives the time-out', function () use (&$since) {
