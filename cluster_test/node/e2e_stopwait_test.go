@@ -63,7 +63,7 @@ func TestE2EAStopKeepsTheHostsThatAreNeeded(t *testing.T) {
 		script := filepath.Join(t.TempDir(), "reserves.php")
 		harness.WriteFile(t, script, []byte(`<?php
 			pogo_worker_wait(0);
-			while (!$job = json_decode(pogo_queue_reserve('own', 60)));
+			while (!$job = json_decode(pogo_queue_reserve(['own'], 60)));
 			touch(getenv('E2E_RECORD') . '/reserved');
 			for ($end = time() + 9; time() < $end;) usleep(50000);
 			pogo_queue_ack('own', $job->id) === 1 && touch(getenv('E2E_RECORD') . '/acked');`))
