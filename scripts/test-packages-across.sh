@@ -1,11 +1,9 @@
 #!/usr/bin/env bash
-# Runs the main tests of this checkout's PHP packages against the node and the extension of a release, and those of the
-# release against bin/:
+# Runs the main tests of a release's PHP packages against bin/:
 #
 #   scripts/test-packages-across.sh VERSION COMMIT
 #
-# VERSION is the number of the release, such as 0.6. The tests get it as RELEASED_NODE, and avoid what that node lacks.
-# RELEASED_PACKAGES names its sources.
+# VERSION is the number of the release, such as 0.7.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -66,6 +64,5 @@ cross() {
 }
 
 status=0
-RELEASED_NODE=$1 RELEASED_PACKAGES=$release cross "These packages, with the node of $1" . "$release"
 cross "The packages of $1, with this node" "$release" .
 exit "$status"

@@ -1111,7 +1111,7 @@ paths:
       x-roles: [operate, admin]
   /api/v1/jobs/run:
     post:
-      description: The state must be delayed. Their sleeps end early, and their waits for signals time out. Jobs that wait for children are skipped.
+      description: The state must be delayed. Their sleeps end early. Jobs that wait for children are skipped, and without time_out_waits so are those that wait for a signal.
       operationId: runJobs
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -3153,17 +3153,23 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
     post:
-      description: That ends its sleep early, or lets its wait for a signal time out. A job that waits for its children gets 409.
+      description: That ends its sleep early. A job that waits for its children gets 409, and without time_out_waits so does one that waits for a signal.
       operationId: runJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
-      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      requestBody:
+        content:
+          application/json:
+            example: {time_out_waits: true}
+            schema: {$ref: '#/components/schemas/EarlyRun'}
+        required: false
       responses:
         "200":
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pushed'}
           description: The job is ready now, or was ready before. A job in any other state gets 409.
+        "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
         "404": {$ref: '#/components/responses/NotFound'}
@@ -4822,6 +4828,11 @@ components:
         reason: {description: the first 256 bytes of why it failed, type: string}
       required: [id, pushed_at, ended_at, outcome, reason, attempts, corrected, history]
       type: object
+    EarlyRun:
+      additionalProperties: false
+      properties:
+        time_out_waits: {description: a job that waits for a signal goes on without it, type: boolean}
+      type: object
     Empty:
       description: No options. The body may be left out. With a token, so may its Content-Type.
       maxProperties: 0
@@ -5349,6 +5360,9 @@ components:
           type: string
         tag: {minLength: 1, type: string}
         text: {minLength: 1, type: string}
+        time_out_waits:
+          description: 'Only for a run: waits for signals time out.'
+          type: [string, boolean]
         unnamed:
           type: [string, boolean]
         until:
@@ -6609,8 +6623,16 @@ components:
               maxItems: 100
               type: array
         base64: {default: false, description: the payload is in base64, type: boolean}
+        default_timeout:
+          description: In place of timeout, unless the configuration sets the queue's visibility_timeout.
+          maximum: 315360000
+          minimum: 0.001
+          type: number
         delay: {description: Until the job is ready., maximum: 315360000, minimum: 0, type: number}
         expires: {description: From the push. It must be longer than delay., maximum: 315360000, minimum: 0.001, type: number}
+        failure_notice:
+          description: If pogod itself fails the job, as after a crash, it gets a dead letter, without failed_to in its own queue.
+          type: boolean
         group:
           description: Whose job it is, such as a tenant. The groups of a queue take turns, and may have limits.
           maxLength: 128
@@ -6664,6 +6686,11 @@ components:
               maxItems: 100
               type: array
         base64: {default: false, description: the payloads are in base64, type: boolean}
+        default_timeout:
+          description: In place of timeout, unless the configuration sets the queue's visibility_timeout.
+          maximum: 315360000
+          minimum: 0.001
+          type: number
         delay: {description: Until the job is ready., maximum: 315360000, minimum: 0, type: number}
         each:
           description: One for each payload. Feature level 1 drops it, or refuses the push if it has more than names, groups and tags. All options may have 256 KiB.
@@ -6671,6 +6698,9 @@ components:
           maxItems: 1000
           type: array
         expires: {description: From the push. It must be longer than delay., maximum: 315360000, minimum: 0.001, type: number}
+        failure_notice:
+          description: If pogod itself fails the job, as after a crash, it gets a dead letter, without failed_to in its own queue.
+          type: boolean
         group:
           description: Whose job it is, such as a tenant. The groups of a queue take turns, and may have limits.
           maxLength: 128
@@ -6717,8 +6747,16 @@ components:
             - items: {maximum: 315360000, minimum: 0, type: number}
               maxItems: 100
               type: array
+        default_timeout:
+          description: In place of timeout, unless the configuration sets the queue's visibility_timeout.
+          maximum: 315360000
+          minimum: 0.001
+          type: number
         delay: {description: Until the job is ready., maximum: 315360000, minimum: 0, type: number}
         expires: {description: From the push. It must be longer than delay., maximum: 315360000, minimum: 0.001, type: number}
+        failure_notice:
+          description: If pogod itself fails the job, as after a crash, it gets a dead letter, without failed_to in its own queue.
+          type: boolean
         group:
           description: Whose job it is, such as a tenant. The groups of a queue take turns, and may have limits.
           maxLength: 128

@@ -90,7 +90,7 @@ function pogo_worker_follow(array $forwards): void
  * host.
  *
  * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. Another
- * call, such as `stream_select`, fails for a stop only in the last 10 seconds of `shutdown_timeout`, and never for a
+ * call, such as `stream_select`, fails for a stop only in the last 10 seconds of its wait, and never for a
  * reload. A worker on the command line hears nothing.
  *
  * | Its argument | When | Afterwards |
@@ -98,7 +98,7 @@ function pogo_worker_follow(array $forwards): void
  * | `'stop'` | the node stops or reloads, but not for this worker's `pogo_worker_revision` | the job goes on |
  * | `'timeout'` | the attempt's time is over | the script ends, without `finally` blocks or destructors |
  *
- * After `'timeout'` the handler has 5 seconds to settle the job, and `kill_grace` to return. If it returns true, the
+ * After `'timeout'` the handler has `kill_grace` to settle the job and to return. If it returns true, the
  * script goes on, and must end the attempt within `kill_grace`.
  *
  * @param callable('stop'|'timeout'): mixed $handler

@@ -456,8 +456,8 @@ function pogo_dispatch(string $class, array $args = [], string $pool = 'default'
  * Waits for the result of a task. Handles can be awaited in any order.
  *
  * It uses up the handle whatever the outcome, unless the time-out is negative. At the time-out, or if a signal handler
- * throws, the task is cancelled: a waiting one is removed, and a running one is interrupted like an attempt. In a
- * pool's process on the command line, it runs to its end. The script's other tasks go on.
+ * throws, the task is cancelled: a waiting one is removed. A running one goes on until its pool's `timeout`, unless
+ * `finish_tasks` is off. In a pool's process on the command line, it runs to its end. The script's other tasks go on.
  *
  * It first waits for the answer to an earlier call that was given up. If it ends there, the task goes on, and the
  * handle stays valid.
@@ -473,7 +473,7 @@ function pogo_dispatch(string $class, array $args = [], string $pool = 'default'
  * - the pool has 65,536 tasks or 256 MiB waiting;
  * - the script has over 256 MiB of results that it has not awaited;
  * - all tasks and results of the node have used up their share of its memory;
- * - the node is shutting down. Tasks that were already dispatched have `shutdown_timeout` to finish.
+ * - the node is shutting down. Tasks that ran when the stop began have `shutdown_timeout` to finish.
  *
  * @param float $timeout seconds; 0 returns the result if it is ready, and otherwise cancels the task
  *

@@ -257,7 +257,7 @@ func (p *Pusher) prepare(ctx context.Context, cmd *command.Command, o *PushOptio
 		return err
 	}
 
-	options := o.Options // pushes to other queues may share o
+	options := o.Options                                                                // pushes to other queues may share o
 	options.FailureNotice = o.FailureNotice && p.replica.Features().HasFailureNotices() // no push fails for it
 	if options.Timeout == 0 && o.DefaultTimeout > 0 && !p.IsTimeoutChosen(cmd.Queue) {
 		options.Timeout = o.DefaultTimeout

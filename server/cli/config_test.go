@@ -74,13 +74,15 @@ func TestConfigCheck(t *testing.T) { // not parallel: it changes the working dir
 		"pages.toml":      "[web]\nworker = \"wrok.php\"\n",
 		"app.toml":        "[php]\napp = \"nowhere\"\n[[worker]]\n",
 		"unknown.toml":    "[web]\nprocess = 3\n",
-		"inert.toml":      "[queue]\nretain_completed = '1h'\n",
+		"inert.toml":      "[web]\nlisten = '127.0.0.1:1'\ndomains = ['a.example']\n",
 		"work.php":        "<?php\n",
 		"public/":         "",
 		"bare/README":     "",
 		"sub/public/":     "",
 		"sub/app/public/": "",
 	})
+	const inert = "pogod: inert.toml:2: [web] listen has no effect beside domains: pages are served at https_listen, " +
+		"\":443\"\n"
 	before := tree(t, dir)
 	for _, c := range []struct {
 		args []string
@@ -93,8 +95,7 @@ func TestConfigCheck(t *testing.T) { // not parallel: it changes the working dir
 			0,
 			"DIR/pogod.toml is good: production mode, 2 queues, 1 worker, 1 pool\n",
 		},
-		{[]string{"inert.toml"}, 0, "pogod: inert.toml:2: [queue] retain_completed has no effect without " +
-			"max_completed_bytes\nDIR/inert.toml is good: production mode, 1 queue, 0 workers, 0 pools\n"},
+		{[]string{"inert.toml"}, 0, inert + "DIR/inert.toml is good: production mode, 1 queue, 0 workers, 0 pools\n"},
 		{[]string{"nowhere.toml"}, 1, "pogod: the configuration cannot be read: open DIR/nowhere.toml: " +
 			"no such file or directory: name a file that exists, or leave it out to read none\n"},
 		{[]string{"unknown.toml"}, 1, "pogod: unknown.toml:2:1: unknown key \"process\" in [web]: " +
@@ -146,7 +147,7 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is not
 		{
 			[]string{"inert.toml", "--app", "gone"},
 			1,
-			"pogod: inert.toml:2: [queue] retain_completed has no effect without max_completed_bytes\npogod: " +
+			inert + "pogod: " +
 				"[php] app must be a directory, but there is no DIR/gone: make it, or name another (set by --app)\n",
 		},
 	} {

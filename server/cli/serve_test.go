@@ -51,12 +51,12 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	if code != ExitFailed || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "nowhere.toml: no such file") {
 		t.Error(code, errs)
 	}
-	const text = "[queue]\nretain_completed = '1h'\n[web]\nprocesses = 3\n"
+	const text = "[web]\nlisten = '127.0.0.1:1'\ndomains = ['a.example']\nprocesses = 3\n"
 	if err := os.WriteFile("pogod.toml", []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	if code, out, errs := run(d, "serve"); code != 0 || out != "" || got.Web.Processes != 3 ||
-		errs != "pogod: pogod.toml:2: [queue] retain_completed has no effect without max_completed_bytes\n" {
+		!strings.HasPrefix(errs, "pogod: pogod.toml:2: [web] listen has no effect beside domains") {
 		t.Error(code, out, errs, got)
 	}
 	if err := os.WriteFile("other.toml", []byte("[web]\nprocess = 3\n"), 0o644); err != nil {

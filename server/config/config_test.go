@@ -243,7 +243,7 @@ ini = { precision = 5 }
 `, nil)
 	def := Queue{
 		MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Minute, MaxCrashes: 5,
-		Backoff: []time.Duration{}, MaxBytes: 65536,
+		Backoff: []time.Duration{}, MaxBytes: 65536, TimeoutChosen: true,
 	}
 	def.MaxCompleted, def.MaxCompletedBytes, def.MaxIdempotencyKeys = 25_000, 32<<20, 1_000_000
 	def.RetainCompleted = 168 * time.Hour

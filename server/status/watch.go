@@ -183,6 +183,9 @@ func (w *Watch) logLeaderless(now time.Time) {
 
 // logStalled finds the workers that do nothing, for the status too.
 func (w *Watch) logStalled(now time.Time) {
+	if w.Subjects.Readiness.Leaving() { // the idle workers have ended, while others finish their jobs
+		return
+	}
 	down := w.stalledWorkers(w.Subjects.Processes.workers(), now)
 	w.Subjects.Processes.stalled.Store(&down)
 

@@ -65,15 +65,6 @@ final class InstallTomlTest extends TestCase
         $this->assertStringContainsString('Nothing was changed', $this->install($stages));
     }
 
-    public function testKeepsAWeekOnlyIfTheNodeCan(): void
-    {
-        $this->install('--queue-only');
-        $this->assertStringContainsString("\nmax_completed_bytes = ", $this->project->read('pogod.toml'));
-
-        $this->reinstallForNodeThatRefuses('max_completed_bytes');
-        $this->assertStringNotContainsString("\nmax_completed", $this->project->read('pogod.toml'));
-    }
-
     public function testServesNothingThatACaddyfileCloses(): void
     {
         $this->project->write('Caddyfile', ":80 {\n root * public\n basic_auth\n php_server\n}");
@@ -106,13 +97,6 @@ final class InstallTomlTest extends TestCase
         $this->assertSame(substr("{$this->project->dir}/.pogod", -14), $dataDirectory('--force'));
         $this->project->run('rm pogod.toml && mkdir .pogod && touch .pogod/node.json');
         $this->assertSame(substr("{$this->project->dir}/.pogod", -14), $dataDirectory(''));
-    }
-
-    private function reinstallForNodeThatRefuses(string $keys): void
-    {
-        $this->project->write('older/pogod', "#!/bin/sh\n! grep -E '^($keys)' >&2");
-        $this->project->run('chmod +x older/pogod && rm pogod.toml');
-        $this->project->run('PATH=$PWD/older:$PATH ' . PlainPhp::command() . ' artisan pogod:install --queue-only');
     }
 
     private function install(string $options): string

@@ -272,17 +272,11 @@ type jobs struct {
 // workAhead is a line of each [[worker]] that is written.
 const workAhead = `work_ahead = "auto" # short jobs do not wait for the disk while the node runs alone`
 
-// keepAWeek are lines of each [queue] that is written.
-const keepAWeek = `retain_completed = "7d" # in each queue, within the next two caps
-max_completed = 25_000
-max_completed_bytes = "32MiB"
-`
-
 func plainJobs() jobs {
 	return jobs{script: firstWorker, tables: `
 [queue]
 auto_create = true
-` + keepAWeek + `
+
 [[worker]]
 script = "` + workerScript + `"
 queues = ["default"]

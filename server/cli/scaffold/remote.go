@@ -7,7 +7,7 @@ import (
 	"pogod/server/config"
 )
 
-// remoteConfiguration is a format, with places for the admin address, the hash of a token, and keepAWeek.
+// remoteConfiguration is a format, with places for the admin address and the hash of a token.
 //
 //go:embed files/remote.toml
 var remoteConfiguration string
@@ -21,7 +21,7 @@ func LookForRemote(dir, admin, tokenHash string) (*Plan, error) {
 	}
 
 	p.Kind = Remote
-	text := fmt.Sprintf(remoteConfiguration, config.TOML(admin), config.TOML(tokenHash), keepAWeek)
+	text := fmt.Sprintf(remoteConfiguration, config.TOML(admin), config.TOML(tokenHash))
 	p.create(config.DefaultFile, text+backupSchedule)
 	return p, nil
 }

@@ -76,8 +76,7 @@ const strictSteps = `when@test:
 `
 
 const jobLog = `pogod:
-    # From this level on, a job's page shows what it has logged; false: nothing. Monolog's formatters do not apply
-    # there, so mask secrets in a processor.
+    # From this level on, a job's page shows what it has logged; false: nothing.
     job_log: info
 `
 
@@ -94,9 +93,8 @@ func messengerTables(q queues) string {
 	text := `
 [queue]
 auto_create = true
-visibility_timeout = "1h" # the time for one attempt, as Symfony's redeliver_timeout
 max_payload_bytes = 15_000_000 # a mail has its attachments in it
-` + keepAWeek
+`
 	for _, name := range q.parked {
 		text += "\n" + config.TableHeader("[queue."+name+"]") +
 			"\nparked = true # a failure transport: its messages wait for messenger:failed:retry\n"

@@ -165,8 +165,8 @@ func TestBrokenPlaces(t *testing.T) {
 			`problem: configuration: DIR/pogod.toml:6:8: [web] root must be a directory, but there is no DIR/pub`,
 		},
 		"no effect": {
-			func(p *place) { p.add("[queue]\nretain_completed = '1h'\n") },
-			`warning: configuration: DIR/pogod.toml:6: [queue] retain_completed has no effect`,
+			func(p *place) { p.add("[web]\nlisten = '127.0.0.1:1'\ndomains = ['a.example']\n") },
+			`warning: configuration: DIR/pogod.toml:6: [web] listen has no effect`,
 		},
 		"long socket": {func(p *place) {
 			p.file = "[node]\nsocket = \"" + strings.Repeat("s", 120) + "\"\n"

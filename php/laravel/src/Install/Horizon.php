@@ -58,7 +58,7 @@ final class Horizon
             $pools = [...$pools, ...Pool::allOf($supervisor)];
             foreach (array_diff($supervisor->queues(), ...array_column($pools, 'queues')) as $queue) {
                 $plan->urgent[] = "No worker takes the jobs of \"$queue\". Rename that queue: a name has 1 to 128 "
-                    . 'bytes without space or /, and "failures" is for notices.';
+                    . 'bytes without space or /.';
             }
         }
 

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Install;
 
 /**
- * Raises retain_completed if `trim` of config/horizon.php keeps completed jobs for longer than a new pogod.toml does.
+ * Raises retain_completed if `trim` of config/horizon.php keeps completed jobs for longer than a node does.
  *
  * retain_failed is never set. Horizon trims only its own copy of a failed job, and Laravel's list keeps the job. In
  * pogod, the same age would delete the only copy.
@@ -16,7 +16,7 @@ final class HorizonTrim
 {
     private const MINUTES_A_DAY = 24 * 60;
 
-    /** What the stub and `pogod init` write. */
+    /** The node's default. */
     private const USUAL_DAYS = 7;
 
     /** The limit of pogod.toml. */
@@ -34,7 +34,7 @@ final class HorizonTrim
         if ($plan->isRemote) {
             $plan->todo[] = "For Horizon's trim, give [queue] in the node's pogod.toml at least $line";
         } else {
-            $plan->toml = str_replace('retain_completed = "' . self::USUAL_DAYS . 'd" ', $line, $plan->toml);
+            $plan->addTo('queue', $line);
         }
         $plan->checks[] = "Completed jobs stay for $days days only within max_completed and max_completed_bytes.";
     }

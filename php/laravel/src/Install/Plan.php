@@ -61,7 +61,7 @@ final class Plan
 
     public function __construct()
     {
-        $this->toml = Toml::forThisNode(self::stub('pogod.toml'));
+        $this->toml = self::stub('pogod.toml');
     }
 
     public static function stub(string $name): string
@@ -88,7 +88,7 @@ final class Plan
         $this->addTable('[[worker]]', [
             'name' => $name,
             'script' => 'queue-worker.php',
-            'queues' => array_values(array_unique(['failures', ...$queues])),
+            'queues' => array_values(array_unique($queues)),
             'memory_limit' => -1, // as on the command line; hosts have the 128M of pages
             'work_ahead' => 'auto',
         ] + $keys);

@@ -105,7 +105,7 @@ final class Pool
     /** A node also refuses bytes that are not UTF-8, and the spaces and control characters beyond ASCII. */
     public static function mayBeQueue(string $name): bool
     {
-        return $name !== 'failures' && preg_match(Limits::QUEUE_NAME, $name) && preg_match('/^[^\s\p{Cc}]+$/u', $name);
+        return preg_match(Limits::QUEUE_NAME, $name) && preg_match('/^[^\s\p{Cc}]+$/u', $name);
     }
 
     private static function quote(string $word): string

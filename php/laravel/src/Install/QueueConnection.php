@@ -88,8 +88,6 @@ final class QueueConnection
         $isNew = !(new Installation())->exists() && !OutboxSettings::areConfigured();
         if ($isNew && config(JobLog::SETTING) === null) {
             $plan->choose(JobLog::VARIABLE, 'info', JobLog::SETTING);
-            $plan->todo[] = "A job's page shows its log. Monolog's formatters do not apply there, so mask secrets "
-                . 'in a processor, or set ' . JobLog::VARIABLE . '=false.';
         }
     }
 

@@ -16,11 +16,6 @@ use Symfony\Component\Process\Process;
  */
 final class Toml
 {
-    /** By release, the newest first: a file that no earlier one accepts, and how the lines that need it begin. */
-    private const NEW_KEYS = [
-        '0.6' => ["[queue]\nmax_completed_bytes = 1\n", 'retain_completed|max_completed'],
-    ];
-
     /** False if this machine has no pogod that reads drafts. */
     public readonly bool $isChecked;
 
@@ -35,19 +30,6 @@ final class Toml
         static $known = [];
 
         return $known[(string) $text] ??= new self((string) $text);
-    }
-
-    /** Turns the keys that this machine's pogod is too old for into comments. */
-    public static function forThisNode(string $text): string
-    {
-        foreach (self::NEW_KEYS as $release => [$probe, $lines]) {
-            if (self::of($probe)->refusal === null) {
-                break;
-            }
-            $text = (string) preg_replace("/^(?=$lines)/m", "# from pogod $release: ", $text);
-        }
-
-        return $text;
     }
 
     /**

@@ -25,6 +25,8 @@ final class JobLog
     {
         $place = array_search(Parse::logLevel($lowest), self::LEVELS, true);
         $this->levels = $place === false ? [] : array_slice(self::LEVELS, $place);
+
+        class_exists(HandlerReport::class); // a signal's handler logs too, and must not meet this class half loaded
     }
 
     /** Below a warning, the framework's own records would push those of the handler out. */

@@ -1401,6 +1401,7 @@ declare namespace Api {
 	interface Push {
 		backoff?: number | Array<number>;
 		base64?: boolean;
+		default_timeout?: number;
 		delay?: number;
 		expires?: number;
 		failure_notice?: boolean;
@@ -1425,6 +1426,7 @@ declare namespace Api {
 	interface PushMany {
 		backoff?: number | Array<number>;
 		base64?: boolean;
+		default_timeout?: number;
 		delay?: number;
 		each?: Array<OwnOptions>;
 		expires?: number;
@@ -1445,6 +1447,7 @@ declare namespace Api {
 
 	interface PushOptions {
 		backoff?: number | Array<number>;
+		default_timeout?: number;
 		delay?: number;
 		expires?: number;
 		failure_notice?: boolean;
