@@ -12,7 +12,6 @@ use Pogod\Attempts\Value;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\Destination;
 use Pogod\Laravel\Payload\Key;
-use Pogod\Laravel\Payload\RawPayload;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\SharedCode;
@@ -62,11 +61,13 @@ final class Signal
 
     public function sendToId(string $id, string|UnitEnum|null $queue, ?string $connection): bool
     {
-        // Only its payload tells. If the node does not show that, the value is encrypted too.
+        // Only its payload tells, and only this application's key is of use. If the node does not show the payload, the
+        // value is encrypted too.
         $isEncrypted = static function (string $queue) use ($id): bool {
             $payload = Node::gateway()->jobForApp($queue, $id)->fields['payload'] ?? null;
 
-            return $payload === null || RawPayload::isEncrypted((array) json_decode($payload, true));
+            return $payload === null
+                || EncryptedResults::isOfOwnKey(((array) json_decode($payload, true))['data']['command'] ?? null);
         };
 
         return $this->send($id, $queue, $connection, Node::gateway()->signal(...), $isEncrypted);

@@ -30,9 +30,16 @@ final class EncryptedResults
     /** The value for a decoded one that pogod has kept, encrypted or not. */
     public static function open(mixed $kept): mixed
     {
-        $isSealed = is_array($kept) && array_keys($kept) === [self::MEMBER] && is_string($kept[self::MEMBER]);
+        $isSealed = is_array($kept) && array_keys($kept) === [self::MEMBER] && self::isCiphertext($kept[self::MEMBER]);
 
         return $isSealed ? Value::decode(Crypt::decrypt($kept[self::MEMBER], unserialize: false)) : $kept;
+    }
+
+    /** Whether this application has encrypted a text. */
+    public static function isOfOwnKey(mixed $text): bool
+    {
+        return self::isCiphertext($text)
+            && rescue(static fn (): bool => Crypt::decrypt($text, unserialize: false) !== null, false, report: false);
     }
 
     /** A value may come from a visitor. If it begins like an encrypted one, it must be sealed too. */
@@ -51,5 +58,11 @@ final class EncryptedResults
     public static function areNeededByChild(): bool
     {
         return ChildMark::isPushing() && self::areNeededBy(Caller::outermost(CurrentJob::class));
+    }
+
+    /** Laravel's is the Base64 of a JSON object that begins with "iv". */
+    private static function isCiphertext(mixed $text): bool
+    {
+        return is_string($text) && str_starts_with($text, 'eyJpdiI6');
     }
 }
