@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
+	"pogod/queue"
 	"pogod/workers/attempts"
 )
 
@@ -26,19 +27,28 @@ func (rs *Runners) Left(pid int) {
 }
 
 // Dismiss stops handing out jobs, and tells waiting runners to leave their loops.
-func (rs *Runners) Dismiss() {
+func (rs *Runners) Dismiss() { rs.dismiss(false) }
+
+// Withhold is Dismiss, but the runs of schedules and remote workers go on. It returns the newest lease so far.
+func (rs *Runners) Withhold() (newest uint64) { return rs.dismiss(true) }
+
+func (rs *Runners) dismiss(sparing bool) (newest uint64) {
 	rs.mu.Lock()
+	rs.roster.sparing.Store(sparing)
 	rs.roster.draining.Store(true)
 	rs.matcher.dismiss()
+	newest = rs.matcher.newest
 	rs.mu.Unlock()
 	rs.signal()
+	return newest
 }
 
-// Unfinished names the jobs that run and will end by themselves, sorted.
-func (rs *Runners) Unfinished() (names []string) {
+// Unfinished names the jobs that run and will end by themselves, sorted. It leaves out the runs after a lease.
+func (rs *Runners) Unfinished(lastRun uint64) (names []string) {
 	for _, a := range rs.attempts.All() {
 		d := &a.Delivery
-		if w := rs.roster.find(d.Worker); w == nil || !w.Endless {
+		isLater := queue.HoldsRuns(d.Worker) && d.Lease > lastRun
+		if w := rs.roster.find(d.Worker); !isLater && (w == nil || !w.Endless) {
 			names = append(names, "job "+d.Job.String()+" of "+d.Queue)
 		}
 	}

@@ -49,7 +49,7 @@ func (l *loop) runs(lease uint64) bool { return l.running != nil && l.running.De
 // Program, or its script has run MaxJobs jobs. Such a loop never waits.
 func (l *loop) mustLeave() bool {
 	w := l.rs.roster.find(l.worker)
-	if w == nil || w.Program != nil || l.rs.leaving[l.conn.Peer.PID] || l.rs.roster.isDraining() {
+	if w == nil || w.Program != nil || l.rs.leaving[l.conn.Peer.PID] || l.rs.roster.drains(l.worker) {
 		return true
 	}
 	return w.MaxJobs > 0 && l.jobs >= w.MaxJobs

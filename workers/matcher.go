@@ -46,8 +46,8 @@ func without[T comparable](all []T, one T) []T {
 	return all
 }
 
-// takesJobs reports whether the node asks for jobs, and starts them.
-func (m *matcher) takesJobs() bool { return m.seen.isFresh() && !m.roster.isDraining() }
+// takesJobs reports whether the node asks for a worker's jobs, and starts them.
+func (m *matcher) takesJobs(worker string) bool { return m.seen.isFresh() && !m.roster.drains(worker) }
 
 func (m *matcher) beginRound() {
 	for _, r := range m.runners {
@@ -81,10 +81,10 @@ func (m *matcher) match(
 		return asking
 	}
 	start := func(d *queue.Delivery) bool {
-		mayStart := m.takesJobs() || queue.IsOffer(d.Worker) // the state checks an offer when it is accepted
+		mayStart := m.takesJobs(d.Worker) || queue.IsOffer(d.Worker) // the state checks an offer when it is accepted
 		return mayStart && listed().give(d)
 	}
-	mayCome := func(d *queue.Delivery) bool { return !m.roster.isDraining() && listed().mayCome(d.Worker, now) }
+	mayCome := func(d *queue.Delivery) bool { return !m.roster.drains(d.Worker) && listed().mayCome(d.Worker, now) }
 	late, again = m.pending.Match(reserved, now, start, mayCome)
 
 	for _, r := range slices.Backward(m.runners) {
@@ -171,7 +171,7 @@ func (m *matcher) credits(now time.Time) leader.Credits {
 
 	for _, r := range m.runners {
 		c := r.credits(now)
-		if c.Free+c.Ahead == 0 || !m.takesJobs() {
+		if c.Free+c.Ahead == 0 || !m.takesJobs(c.Name) {
 			continue
 		}
 		i, isKnown := places[c.Name]

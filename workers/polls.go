@@ -139,7 +139,7 @@ func (l *pollLine) endRound(time.Time) time.Duration {
 }
 
 func (l *pollLine) dismiss() {
-	for l.rs.roster.isDraining() && len(l.polls) > 0 {
+	for l.rs.roster.drainsAll() && len(l.polls) > 0 {
 		l.end(l.polls[0])
 	}
 }

@@ -139,7 +139,7 @@ func (r *Remote) Refresh() (queues []string) {
 	return queues
 }
 
-func (r *Remote) makesOffers() bool { return r.cfg.InTouch() && !r.runners.roster.isDraining() }
+func (r *Remote) makesOffers() bool { return r.cfg.InTouch() && !r.runners.roster.drainsAll() }
 
 // openPoll is a poll in its line. It needs a call of await or of cancel.
 type openPoll struct {

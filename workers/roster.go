@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/queue"
 	"pogod/workers/hosts"
 )
 
@@ -33,6 +34,7 @@ func (w *Worker) runsHere() bool { return w.Script != "" || w.Program != nil }
 type roster struct {
 	current  atomic.Pointer[settings]
 	draining atomic.Bool
+	sparing  atomic.Bool // runs and remote workers go on in spite of that; see Runners.Withhold
 
 	// What current is made of. Runners.mu guards them.
 	configured []Worker
@@ -69,6 +71,14 @@ func (r *roster) workers() []Worker { return r.current.Load().workers }
 func (r *roster) killGrace() time.Duration { return max(r.current.Load().killGrace, hosts.MinGrace) }
 
 func (r *roster) isDraining() bool { return r.draining.Load() }
+
+// drainsAll reports whether no worker at all gets jobs.
+func (r *roster) drainsAll() bool { return r.isDraining() && !r.sparing.Load() }
+
+// drains reports whether that worker gets no more jobs.
+func (r *roster) drains(worker string) bool {
+	return r.isDraining() && (!r.sparing.Load() || !queue.HoldsRuns(worker) && !queue.IsOffer(worker))
+}
 
 // find returns the worker of that name, or nil.
 func (r *roster) find(name string) *Worker { return r.current.Load().byName[name] }

@@ -109,7 +109,7 @@ func (rs *Runners) Load(name string) (l link.Load) {
 
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	if !rs.matcher.takesJobs() {
+	if !rs.matcher.takesJobs(name) {
 		l.Backlog = 0 // no job would start here
 	}
 	for _, r := range rs.loops {

@@ -59,7 +59,7 @@ func (e *execution) stayingRun(a *attempts.Attempt) *stayingRun {
 		return nil
 	}
 	return &stayingRun{
-		Stay: program.Stay, delivery: &a.Delivery, draining: e.launcher.rs.roster.isDraining, now: e.cfg.Clock.Now,
+		Stay: program.Stay, delivery: &a.Delivery, draining: e.launcher.rs.roster.drainsAll, now: e.cfg.Clock.Now,
 		reloads: program.Stay.Reloads(), touched: a.Began, asked: &e.stays,
 	}
 }

@@ -138,7 +138,7 @@ func (n *Node) Configure() error {
 	}
 	settings := n.Settings
 	if !strings.Contains(settings, "shutdown_timeout") {
-		settings += "\n" + ShortStop
+		settings = ShortStop + "\n" + settings
 	}
 
 	var b strings.Builder

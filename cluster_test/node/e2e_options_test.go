@@ -264,7 +264,7 @@ var optionCases = []struct {
 
 // refusedOptions are options, and what their ValueError says.
 var refusedOptions = map[string]string{
-	"'dealy' => 1":                 `unknown option "dealy": the options are backoff, delay, `,
+	"'dealy' => 1":                 `unknown option "dealy": the options are backoff, default_timeout, delay, `,
 	"5":                            "options must have names",
 	"'delay' => -1":                "delay must be a number of seconds from 0 to 315360000",
 	"'delay' => INF":               "INF and NAN cannot be written as JSON",

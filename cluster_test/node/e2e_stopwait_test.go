@@ -4,6 +4,7 @@ package node_test
 
 import (
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -41,6 +42,36 @@ func TestE2EAStopServesPagesUntilItsJobsHaveEnded(t *testing.T) {
 	}
 	if n := s.await(t, "long", job, "ack", 1); n.code() != "1" {
 		t.Errorf("%+v", n)
+	}
+}
+
+func TestE2EASingleNodeStaysInServiceWhileItsJobsEnd(t *testing.T) {
+	t.Parallel()
+	ticks := harness.Schedule("tick", "every = '1s'\ncommand = 'true'")
+	s := startSite(t, worker(t, "long", "plan.php", 2)+ticks, longStop)
+	job := s.push(t, "long", always(step{"gate", "long"}, step{"ack"}))
+	s.await(t, "long", job, "start", 1)
+
+	s.terminate(t)
+	s.Logged(t, "job "+job+" of long")
+	s.push(t, "long", always(step{"ack"}))
+	before := len(s.History(t, "tick"))
+	harness.Eventually(t, "the schedule goes on", func() bool {
+		runs := s.History(t, "tick")
+		return len(runs) > before+2 && runs[1].Outcome == "ok"
+	})
+
+	res, err := http.Get("http://" + s.Admin + "/readyz")
+	if err != nil || res.Body.Close() != nil || res.StatusCode != http.StatusOK {
+		t.Error("it is not ready:", res, err)
+	}
+	if q := s.figures(t, "long"); q.Pending != 1 {
+		t.Errorf("a new job has begun: %+v", q)
+	}
+
+	s.open(t, "long")
+	if err := s.Ended(); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -163,8 +163,8 @@ func TestE2EWebWorkerLeaksNothing(t *testing.T) {
 // neither: both are given back with the request, while the script lives on.
 func TestE2EWebWorkerEndsRequests(t *testing.T) {
 	t.Parallel()
-	s := modeSite(t, true, "processes = 1", fmt.Sprintf("[queue.held]\n[[pool]]\nscript = %q\nprocesses = 1\n",
-		inApp(t, "workers/dispatch.php")))
+	s := modeSite(t, true, "processes = 1", fmt.Sprintf(
+		"[queue.held]\n[[pool]]\nscript = %q\nprocesses = 1\nfinish_tasks = false\n", inApp(t, "workers/dispatch.php")))
 	if _, body := s.page(t, "/push"); !strings.Contains(body, `"code":1`) {
 		t.Fatal(body)
 	}

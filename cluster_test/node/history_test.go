@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"testing"
 	"time"
 
@@ -73,7 +74,12 @@ func TestHistorySurvives(t *testing.T) {
 	n.Up()
 	n.Logged(t, "history of jobs was not read", "damaged")
 	n.Done("push", harness.QueueNow, "still accepted")
-	n.Stop()
+	if err := n.Cmd.Process.Signal(syscall.SIGTERM); err != nil {
+		t.Fatal(err)
+	}
+	if n.Ended() == nil {
+		t.Error("the exit code hides that the history was not saved")
+	}
 	n.Logged(t, "history of jobs was not saved")
 }
 

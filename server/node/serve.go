@@ -90,8 +90,9 @@ type node struct {
 	life       context.Context
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
 	background sync.WaitGroup     // goroutines that end with life
-	leaving    atomic.Bool
-	drained    chan struct{} // closed when a stop has ended all work
+	stopping   atomic.Bool        // a stop has begun
+	leaving    atomic.Bool        // it has come so far that the node is no longer ready
+	drained    chan struct{}      // closed when a stop has ended all work
 	departure  *departure
 	outside    chan error     // holds why a disposable node is no member any more
 	hangups    chan os.Signal // SIGHUP; holds one

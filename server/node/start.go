@@ -135,6 +135,7 @@ func (n *node) startBackground(life context.Context) {
 func (n *node) watchProblems(life context.Context) {
 	watch := &status.Watch{
 		Subjects: n.status.Subjects, Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log,
+		Stopping: n.stopping.Load,
 	}
 	watch.Begin(time.Now())
 	for wake.OnBeat(life, status.CheckEvery) {

@@ -56,12 +56,17 @@ func (n *node) stop(ctx context.Context) error {
 
 // stopWork is the first half of stop: afterwards the node runs nothing, has no session, and does not lead.
 func (n *node) stopWork(ctx context.Context) {
+	first, cancel := beforeLastSeconds(ctx)
+	defer cancel()
+	n.stopping.Store(true)
+	n.awaitAlone(first)
+
 	n.leaving.Store(true)
 	if n.leader != nil {
 		n.leader.Drain()
 	}
 	n.handOver()
-	n.drainWork(ctx)
+	n.drainWork(ctx, first)
 	close(n.drained)
 	n.awaitJudged(ctx)
 	n.endSession(ctx)
@@ -70,8 +75,8 @@ func (n *node) stopWork(ctx context.Context) {
 }
 
 // drainWork lets jobs, tasks, pages and daemons end, and stops PHP. The hub drains beside the pages.
-func (n *node) drainWork(ctx context.Context) {
-	rest, done := n.awaitWork(ctx)
+func (n *node) drainWork(ctx, first context.Context) {
+	rest, done := n.awaitWork(ctx, first)
 	defer done()
 
 	if n.hosts != nil {

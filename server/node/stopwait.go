@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"pogod/internal/children"
@@ -20,27 +21,43 @@ const (
 
 	lookAtWorkEvery = 50 * time.Millisecond
 	logWorkEvery    = 30 * time.Second
+
+	anyRun = math.MaxUint64 // as the lease of the last run that counts
 )
 
-// awaitWork is the first wait. It returns the context of the second, and cancels that with done. ctx has a deadline.
-func (n *node) awaitWork(ctx context.Context) (rest context.Context, done func()) {
+// awaitAlone comes before both waits on a single node. No other node can stand in for it, so while its jobs end, it stays
+// ready, starts the runs of its schedules, and serves remote workers.
+func (n *node) awaitAlone(first context.Context) {
+	if n.cluster != nil || n.hosts == nil {
+		return
+	}
+
+	n.hosts.CloseWorkers(false)
+	n.whileWorking(first, n.runners.Withhold(), n.tasks.Newest())
+}
+
+// beforeLastSeconds returns the context of the first wait. The last seconds before the deadline of ctx belong to the
+// second, so that pages are not cut off for a job that does not end.
+func beforeLastSeconds(ctx context.Context) (first context.Context, cancel func()) {
+	end, _ := ctx.Deadline()
+	return context.WithDeadline(ctx, end.Add(-min(wokenBefore, time.Until(end)/2)))
+}
+
+// awaitWork is the first wait, until first ends. It returns the context of the second, and cancels that with done.
+func (n *node) awaitWork(ctx, first context.Context) (rest context.Context, done func()) {
 	if n.hosts == nil { // runners and tasks are created together with hosts
 		return context.WithTimeout(ctx, restWithin)
 	}
 
-	// The last seconds belong to the second wait, so that pages are not cut off for a job that does not end.
-	end, _ := ctx.Deadline()
-	last := min(wokenBefore, time.Until(end)/2)
-	first, cancelFirst := context.WithDeadline(ctx, end.Add(-last))
-	defer cancelFirst()
-
-	n.hosts.CloseWorkers()
+	n.hosts.CloseWorkers(true)
 	n.runners.Dismiss()
-	n.whileWorking(first, n.tasks.Newest())
+	n.whileWorking(first, anyRun, n.tasks.Newest())
 
 	rest, cancel := context.WithTimeout(ctx, restWithin)
-	end, _ = rest.Deadline()
-	waking := time.AfterFunc(time.Until(end)-last, n.hosts.Wake)
+	end, _ := rest.Deadline()
+	whole, _ := ctx.Deadline()
+	early, _ := first.Deadline()
+	waking := time.AfterFunc(time.Until(end)-whole.Sub(early), n.hosts.Wake)
 	return rest, func() {
 		waking.Stop()
 		cancel()
@@ -48,11 +65,11 @@ func (n *node) awaitWork(ctx context.Context) (rest context.Context, done func()
 }
 
 // whileWorking returns when nothing is unfinished, or when ctx ends.
-func (n *node) whileWorking(ctx context.Context, lastTask uint64) {
+func (n *node) whileWorking(ctx context.Context, lastRun, lastTask uint64) {
 	ticks := time.Tick(lookAtWorkEvery)
 	var logged time.Time
 	for {
-		work := n.unfinished(lastTask)
+		work := n.unfinished(lastRun, lastTask)
 		if len(work) == 0 {
 			return
 		}
@@ -67,10 +84,10 @@ func (n *node) whileWorking(ctx context.Context, lastTask uint64) {
 	}
 }
 
-// unfinished names the work of the first wait. Later tasks than lastTask do not count: pages never cease to add some.
-func (n *node) unfinished(lastTask uint64) []string {
-	work := append(n.runners.Unfinished(), n.tasks.Unfinished(lastTask)...)
-	if len(work) == 0 && len(children.Cleaned()) > 0 { // last, because it reads all of /proc
+// unfinished names the work of the first wait. Later runs and tasks do not count, because they never cease to come.
+func (n *node) unfinished(lastRun, lastTask uint64) []string {
+	work := append(n.runners.Unfinished(lastRun), n.tasks.Unfinished(lastTask)...)
+	if len(work) == 0 && lastRun == anyRun && len(children.Cleaned()) > 0 { // last, because it reads all of /proc
 		return []string{"the background processes of runs"}
 	}
 	return work

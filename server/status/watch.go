@@ -31,6 +31,7 @@ type Cron interface {
 
 // Watch logs each problem of a node once when it begins, and once when it ends. Only one goroutine may use it.
 type Watch struct {
+	Stopping func() bool // a stop has begun; nil: never
 	Subjects *Subjects
 	Notes    *Notes
 	Cron     Cron
@@ -183,7 +184,7 @@ func (w *Watch) logLeaderless(now time.Time) {
 
 // logStalled finds the workers that do nothing, for the status too.
 func (w *Watch) logStalled(now time.Time) {
-	if w.Subjects.Readiness.Leaving() { // the idle workers have ended, while others finish their jobs
+	if w.Stopping != nil && w.Stopping() { // the idle workers have ended, while others finish their jobs
 		return
 	}
 	down := w.stalledWorkers(w.Subjects.Processes.workers(), now)

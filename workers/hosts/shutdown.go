@@ -9,20 +9,20 @@ import (
 )
 
 // CloseWorkers begins a stop: the scripts that take jobs hear of it, and are not restarted. Pages and pools go on, but
-// nothing is reloaded any more.
+// nothing is reloaded any more. Those of schedules go on too, until a call with them.
 //
 // The hosts are not drained yet. A drained host soon exits unless an attempt runs, and it does not know of the jobs
 // that its script has reserved or kept.
-func (h *Hosts) CloseWorkers() {
+func (h *Hosts) CloseWorkers(withSchedules bool) {
 	h.mu.Lock()
 	h.beginStopLocked()
 	var tell []*link.Conn
 	for _, p := range slices.Clone(h.places) {
-		if !p.set.takesJobs() {
+		if !p.set.takesJobs() || p.set.isOfSchedule() && !withSchedules {
 			continue
 		}
 		h.closeLocked(p)
-		if x := p.host; x != nil && x.control != nil {
+		if x := p.host; x != nil && x.control != nil && !x.warned {
 			x.warned = true
 			tell = append(tell, x.control)
 		}
