@@ -29,6 +29,7 @@ func runPHP(n *harness.Node) (record string) {
 	if err != nil {
 		n.T.Fatal(err)
 	}
+	n.NoScripts = true
 	n.PHP = fmt.Sprintf("\n[php]\napp = %q\n\n[web]\nlisten = \"127.0.0.1:0\"\nprocesses = 1\n"+
 		"\n[[worker]]\nname = \"php\"\nscript = \"worker.php\"\nqueues = [%q]\nprocesses = 4\nenv = { RECORD = %q }\n",
 		app, harness.QueuePHP, record)

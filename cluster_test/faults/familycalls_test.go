@@ -42,7 +42,7 @@ type familyCalls interface {
 	sleep(lasts time.Duration) stepAnswer
 
 	complete(result string)
-	fail(reason string)
+	fail(reason, failedStep string)
 	abandon()
 }
 
@@ -64,17 +64,24 @@ func (f linkFamily) sleep(lasts time.Duration) stepAnswer {
 	return f.caller.ask(f.delivery.suspending(link.Sleep, "nap", lasts))
 }
 
-// complete repeats nothing, because the result is lost with its connection.
-func (f linkFamily) complete(result string) {
-	if code, _ := f.caller.call(f.delivery.reporting(jsonObject{"result": result})); code != command.Accepted {
+// settle repeats nothing, because the report is lost with its connection.
+func (f linkFamily) settle(report jsonObject, request link.Builder) {
+	if code, _ := f.caller.call(f.delivery.reporting(report)); code != command.Accepted {
 		f.abandon()
 		return
 	}
-	f.caller.call(f.delivery.request(link.Ack))
+	f.caller.call(request)
 }
 
-func (f linkFamily) fail(reason string) { f.caller.call(f.delivery.request(link.Fail).String(reason)) }
-func (f linkFamily) abandon()           { f.caller.close() }
+func (f linkFamily) complete(result string) {
+	f.settle(jsonObject{"result": result}, f.delivery.request(link.Ack))
+}
+
+func (f linkFamily) fail(reason, failedStep string) {
+	f.settle(jsonObject{"failed_step": failedStep}, f.delivery.request(link.Fail).String(reason))
+}
+
+func (f linkFamily) abandon() { f.caller.close() }
 
 // remoteFamily are the familyCalls of a remote worker. Each goes to any of its caller's nodes.
 type remoteFamily struct {
@@ -103,5 +110,8 @@ func (f remoteFamily) complete(result string) {
 	f.ask(f.id.calling("ack", jsonObject{"result": result}))
 }
 
-func (f remoteFamily) fail(reason string) { f.ask(f.id.calling("fail", jsonObject{"reason": reason})) }
-func (f remoteFamily) abandon()           { f.ask(f.id.calling("release", jsonObject{})) }
+func (f remoteFamily) fail(reason, failedStep string) {
+	f.ask(f.id.calling("fail", jsonObject{"reason": reason, "failed_step": failedStep}))
+}
+
+func (f remoteFamily) abandon() { f.ask(f.id.calling("release", jsonObject{})) }

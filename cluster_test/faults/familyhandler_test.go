@@ -108,9 +108,9 @@ func (a *familyAttempt) survive() bool {
 	return survives
 }
 
-func (a *familyAttempt) fail() {
+func (a *familyAttempt) fail(failedStep string) {
 	a.load.note(a.event(harness.RelativeFails))
-	a.calls.fail(fmt.Sprint(a.delivery.Lease))
+	a.calls.fail(fmt.Sprint(a.delivery.Lease), failedStep)
 }
 
 func (a *familyAttempt) meetMishap() bool {
@@ -120,7 +120,7 @@ func (a *familyAttempt) meetMishap() bool {
 
 	switch a.job.Mishap {
 	case failsOnce:
-		a.fail()
+		a.fail("")
 		return false
 	case hangs:
 		return a.hang()
@@ -197,7 +197,7 @@ func (a *familyAttempt) takeOutcomes(answer stepAnswer) bool {
 	}
 
 	if slices.ContainsFunc(e.Outcomes, func(o harness.ChildOutcome) bool { return o.State != "completed" }) {
-		a.fail()
+		a.fail(childrenStep)
 		return false
 	}
 	return true

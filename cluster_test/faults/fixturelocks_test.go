@@ -4,9 +4,12 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
+	"time"
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/raftfsm"
 )
 
 // The locks and values of the story, and how they are checked.
@@ -102,7 +105,18 @@ func (o *opening) storeAfterRestart() map[string]fields {
 	if o.isRestored() {
 		orphanLock(want, leaseLock)
 	}
+	if o.name == "backup" { // which this version restores
+		addValue(want, len(raftfsm.LastRestoreKey)+len(strconv.FormatInt(time.Now().UnixMilli(), 10)))
+	}
 	return want
+}
+
+// addValue counts one more value in the answers.
+func addValue(want map[string]fields, bytes int) {
+	store := maps.Clone(want[storePath])
+	values := fields(store["values"].(map[string]any))
+	store["values"] = map[string]any{"keys": values.number("keys") + 1, "bytes": values.number("bytes") + float64(bytes)}
+	want[storePath] = store
 }
 
 // orphanLock ends a tied lock in the answers, if it is held there.

@@ -184,7 +184,6 @@ func (o *opening) check() {
 	o.familiesGoOn(n, want)
 	o.sparedChildRunsAgain(n)
 	o.heldJobsGoOn(n, want)
-	o.resultsMakeRoom(n)
 	now, later := o.queuesByTime(want)
 	o.deliver(n, want, now, "ready")
 	o.signalsArrive(n, want)
@@ -202,6 +201,7 @@ func (o *opening) check() {
 	o.storeGoesOn(n)
 	o.remoteLeaseGoesOn(n)
 	o.resultsAge(n)
+	o.resultsMakeRoom(n)
 	o.callsTakeEffectOnce(n)
 
 	for _, q := range listed(n, "queues") {

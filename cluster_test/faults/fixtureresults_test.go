@@ -119,7 +119,8 @@ func (o *opening) hasAnswer(n *harness.Node, path string, want fields) {
 	}
 }
 
-// resultsMakeRoom completes one more job at each cap. The oldest of its own name must go, and no other.
+// resultsMakeRoom completes one more job at each cap, after storyDelay, when no result is fresh. The oldest of its own
+// name must go, and no other.
 func (o *opening) resultsMakeRoom(n *harness.Node) {
 	if o.Answers == nil {
 		return

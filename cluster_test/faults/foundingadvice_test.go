@@ -51,16 +51,15 @@ func TestTwoClustersBehindOneNameAreTold(t *testing.T) {
 	}
 }
 
-func TestDoctorAtASingleNodeThatExpectsOthers(t *testing.T) {
+func TestANodeThatExpectsOthersDoesNotStartAlone(t *testing.T) {
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = "[cluster]\nbootstrap_expect = 3\n"
-	n.Up()
-
-	said, _ := n.Command("doctor").CombinedOutput()
-	if text := string(said); !strings.Contains(text, "is ready") ||
-		!strings.Contains(text, "bootstrap_expect has no effect") {
-		t.Error(text)
+	if err := n.Configure(); err != nil {
+		t.Fatal(err)
+	}
+	if said := n.Refused("serve"); !strings.Contains(said, "bootstrap_expect needs [cluster] secret") {
+		t.Error(said)
 	}
 }
 

@@ -72,7 +72,7 @@ func (k *keptFamily) beginOn(n *harness.Node) {
 	v.suspend(d.suspending(link.AwaitChildren, childrenStep, queue.Forever))
 
 	linkFamily{v.stepCaller, v.takeRelative("completed")}.complete(`"before"`)
-	linkFamily{v.stepCaller, v.takeRelative("failed")}.fail("on purpose")
+	linkFamily{v.stepCaller, v.takeRelative("failed")}.fail("on purpose", "")
 	d = v.takeRelative("cancelled")
 	v.suspend(d.suspending(link.Sleep, "nap", keptFor))
 	v.must(link.Request(nil, link.Delete).String(d.Queue).String(d.Job.String()))

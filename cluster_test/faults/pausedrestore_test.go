@@ -20,7 +20,8 @@ import (
 func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	schedules := backupSchedule(dir, t.TempDir()) + harness.Schedule("tick", "every = '1s'\nqueue = 'ticks'")
+	schedules := backupSchedule(dir, t.TempDir()) + "retries = 1\n" + // so the run that has made the backup is repeated
+		harness.Schedule("tick", "every = '1s'\nqueue = 'ticks'")
 	newNode := func() *harness.Node {
 		n := harness.NewNode(t, harness.Build(t, ""), "")
 		declareStepQueues(n)

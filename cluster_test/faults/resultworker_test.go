@@ -23,8 +23,7 @@ func declareResultQueue(n *harness.Node) {
 	n.PHP += fmt.Sprintf(stepSection+keys, harness.QueueResults, keptResults)
 }
 
-// resultWorker pushes jobs with handles, runs them one by one, and asks any node for them. Its first job has a name of
-// its own, so that must be kept however many others follow.
+// resultWorker pushes jobs with handles, runs them one by one, and asks any node for them. The newest must be kept.
 type resultWorker struct {
 	load   *remoteLoad
 	caller *remoteCaller
@@ -56,18 +55,14 @@ func (w *resultWorker) turn() {
 	}
 	w.results = append(w.results, result)
 
-	for _, kept := range []int{0, number, max(number-testseed.N(keptResults-1), 0)} {
+	for _, kept := range []int{number, max(number-testseed.N(keptResults-1), 0)} {
 		w.judge(kept)
 	}
 }
 
 func (w *resultWorker) push(number int) {
-	tag, name := fmt.Sprint("handle:", number), "newsletter"
-	if number == 0 {
-		name = "invoice"
-	}
-
-	body := jsonObject{"payload": tag, "idempotency_key": tag, "tags": []string{tag}, "name": name}
+	tag := fmt.Sprint("handle:", number)
+	body := jsonObject{"payload": tag, "idempotency_key": tag, "tags": []string{tag}, "name": "newsletter"}
 	request := posting(body, "queues", harness.QueueResults, "jobs")
 	if a := w.caller.ask(request); !a.accepted() {
 		w.load.unexpected(request, a)

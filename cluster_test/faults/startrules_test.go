@@ -73,11 +73,14 @@ func TestJoinWithoutASecretAndRestoreWithOne(t *testing.T) {
 	n.Stop()
 
 	n.PHP = fmt.Sprintf("[cluster]\nlisten = %q\njoin = ['127.0.0.1:1']\n", harness.FreeAddress(t))
-	n.Up()
-	n.Logged(t, "WARN", "is a single node, although it has [cluster] join")
-	wipeDisk(n)
-	if said := n.Refused("serve"); !strings.Contains(said, "does not start alone") {
-		t.Fatal(said)
+	if err := n.Configure(); err != nil {
+		t.Fatal(err)
+	}
+	for _, data := range []string{"has a restored backup or the data of a single node", "is empty"} {
+		if said := n.Refused("serve"); !strings.Contains(said, data) || !strings.Contains(said, "does not start alone") {
+			t.Fatal(said)
+		}
+		wipeDisk(n)
 	}
 
 	n.Env = []string{foundingSecret}

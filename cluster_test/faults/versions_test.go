@@ -91,7 +91,7 @@ func pushProbe(n *harness.Node) uint64 {
 func TestVersionsSideBySide(t *testing.T) {
 	t.Parallel()
 	bin := harness.Build(t, "seeded")
-	c := harness.NewCluster(t, bin, func(n *harness.Node) { n.Settings = "[queue." + harness.QueueProbed + "]\n" })
+	c := harness.NewCluster(t, bin, func(n *harness.Node) { n.PHP = "[queue." + harness.QueueProbed + "]\n" })
 	for _, n := range c.Nodes {
 		harness.Eventually(t, "the level is today's", func() bool { return levelOf(n) == currentLevel })
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"pogod/internal/datadir"
+	"pogod/queue"
 )
 
 const pauseFile = "restore-paused.json"
@@ -55,10 +56,10 @@ func (p *Pause) Note() string {
 	p.left.Schedules = slices.DeleteFunc(p.left.Schedules, func(name string) bool { return !p.schedulePaused(name) })
 
 	var commands []string
-	if len(p.left.Queues) > 0 {
+	if slices.ContainsFunc(p.left.Queues, func(name string) bool { return !queue.HoldsRuns(name) }) {
 		commands = append(commands, `"pogod queue resume --all"`)
 	}
-	if len(p.left.Schedules) > 0 {
+	if len(p.left.Schedules) > 0 || slices.ContainsFunc(p.left.Queues, queue.HoldsRuns) {
 		commands = append(commands, `"pogod cron resume --all"`)
 	}
 	if len(commands) == 0 {

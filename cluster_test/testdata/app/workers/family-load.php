@@ -93,6 +93,9 @@ final class FamilyAttempt
             ], array_keys($outcomes), $outcomes),
         ]);
         $this->job->sleep('nap', 0.3);
+        if ($failure !== null) {
+            $this->job->steps()->noteFailure($failure); // as if it had left the handler
+        }
 
         return $failure === null || $this->fail();
     }
