@@ -64,7 +64,8 @@ final class NodeQueue
      */
     public function push(array $payloads, array $each, Token $token): Answer
     {
-        $shared = array_intersect_key($each[0] ?? [], ['failure_notice' => true]); // no entry of `each` may have it
+        // No entry of `each` may have these.
+        $shared = array_intersect_key($each[0] ?? [], array_flip(['failure_notice', 'default_timeout']));
         $each = array_map(static fn (array $own): array => array_diff_key($own, $shared), $each);
         $options = ['idempotency_key' => "pogod:move:$token->text", 'each' => $each] + $shared;
         $tooOld = new Answer(Code::FAILED, 'not all nodes are upgraded yet', ['held_back' => true]);
