@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the main tests of a release's PHP packages against bin/:
+# Runs the main tests of a release's PHP packages against bin/, and has this bundle clear that release's cache:
 #
 #   scripts/test-packages-across.sh VERSION COMMIT
 #
@@ -65,4 +65,8 @@ cross() {
 
 status=0
 cross "The packages of $1, with this node" "$release" .
+
+say "This bundle, with the cache of $1:"
+RELEASED_PACKAGES=$release SYMFONY_SUITES=forky WORKERS=local scripts/test-symfony.sh \
+	--filter testCacheOfAReleasedPackageIsCleared --fail-on-skipped || status=1
 exit "$status"

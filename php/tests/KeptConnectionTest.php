@@ -228,9 +228,8 @@ final class KeptConnectionTest extends RemoteCoreTestCase
         return $this->dir->await('pages share a connection', function (): ?string {
             $pages = array_map($this->page(...), ['$push("", "warm");', '$pogod->status();', '$push("", "warm");']);
             $ports = array_unique(array_column($pages, 'port'));
-            $keepsNone = ReleasedNode::isBefore('0.6');
 
-            return count($ports) === 1 || $keepsNone ? $ports[0] : null;
+            return count($ports) === 1 ? $ports[0] : null;
         });
     }
 

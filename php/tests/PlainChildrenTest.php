@@ -168,9 +168,7 @@ final class PlainChildrenTest extends RemoteCoreTestCase
     #[DataProvider('workers')]
     public function testOlderNodeHasTriesButNoChildren(bool $isRemote): void
     {
-        getenv('RELEASED_NODE') === '0.4' && $isRemote && $this->markTestSkipped('That node has no remote workers.');
-        $lacksChildren = ReleasedNode::isBefore('0.6');
-        $this->work($isRemote, $lacksChildren ? '' : "[node]\nfeature_level = 4");
+        $this->work($isRemote, "[node]\nfeature_level = 4");
 
         $this->assertSame(['second'], $this->job(<<<'PHP'
             note($job->tryStep('try', fn () => turn('try') < 2 ? throw new Exception() : 'second'));

@@ -73,7 +73,7 @@ final class ApplicationTest extends TestCase
         $this->project->await('all jobs have ended', function () use (&$workers) {
             foreach ($workers as &$worker) {
                 if (!$worker?->isRunning()) { // as supervisor would
-                    $worker = $this->project->start('pogod php artisan queue:work --queue=failures,default --sleep=.1');
+                    $worker = $this->project->start('pogod php artisan queue:work --sleep=.1');
                 }
             }
 
@@ -185,7 +185,6 @@ final class ApplicationTest extends TestCase
     {
         $this->assertEquals($effects, collect(Ledger::all())->except('task', 'gate')->all());
         $this->assertEqualsCanonicalizing($this->namesWithCallOfFailed(), $this->namesOfFailedJobs());
-        $this->assertSame([], $this->jobs('failed', 'failures'));
     }
 
     private function namesWithCallOfFailed(): array
@@ -203,7 +202,7 @@ final class ApplicationTest extends TestCase
 
     private function countInterruptions(): int
     {
-        return collect([...$this->jobs('completed'), ...$this->jobs('failed'), ...$this->jobs('completed', 'failures')])
+        return collect([...$this->jobs('completed'), ...$this->jobs('failed')])
             ->flatMap(fn (array $job) => $job['history'])
             ->where('outcome', 'interrupted')
             ->count();

@@ -23,7 +23,7 @@ final class CheckTest extends MoveTestCase
 
     public function testARightSetUpGetsAFewLinesAndKeepsNothing(): void
     {
-        $this->serve(1, ['max_completed = 25_000' => 'max_completed = 10']);
+        $this->serve(1, ["[queue]\n" => "[queue]\nmax_completed = 10\n"]);
         $state = fn (): array => [
             $this->project->run('find storage -type f -not -path "*/cache/*" | sort'),
             array_column(json_decode(pogo_queue_status())->queues, 'queue'),
@@ -97,7 +97,7 @@ final class CheckTest extends MoveTestCase
 
     public function testItNamesAnotherConfigurationAndAMissingScheduler(): void
     {
-        $this->serve(1);
+        $this->serve(1, self::FAILED_TO);
         $this->server->run('pogod cron pause laravel');
         $this->project->replace('pogod.toml', '"failures", ', '');
         $this->assertSays(1, ['another version of', 'pogod cron resume laravel'], '--skip=probe');
@@ -152,7 +152,7 @@ final class CheckTest extends MoveTestCase
 
     public function testItNamesOverdueTasksAlthoughTheirSchedulerRuns(): void
     {
-        $this->serve(1);
+        $this->serve(1, self::FAILED_TO);
         $this->server->run('pogod cron pause laravel');
         $scheduler = $this->project->start("sh -c 'while sleep 1; do :; done' artisan schedule:work");
         $this->assertSays(0, 'The scheduler is run by', '--skip=probe');

@@ -114,7 +114,6 @@ final class CompareTest extends TestCase
     {
         $project = self::application();
         $project->replace('pogod.toml', 'processes = 4', 'processes = 0');
-        $project->replace('pogod.toml', 'failed_to = "failures"', '');
         Workers::serve($project);
         $queues = implode(',', self::QUEUES);
 

@@ -12,7 +12,6 @@ use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Visitor;
 use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Guide;
-use Pogod\Tests\ReleasedNode;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
@@ -26,10 +25,6 @@ final class ExportGuideTest extends TestCase
 
     public function testFromTheClickToTheCleanUp(): void
     {
-        if (ReleasedNode::isBefore('0.7')) {
-            $this->markTestSkipped('That release does not count the children of a job with a handle.');
-        }
-
         $this->prepareShop();
         (new Guide($this->project, Workers::php()))->follow('export.md');
         $this->serveShop();

@@ -14,7 +14,7 @@ final class FailedIndexTest extends TestCase
 {
     protected function setUp(): void
     {
-        $this->serve(0, ["failed_to = \"failures\"" => '']);
+        $this->serve(0);
     }
 
     public function testAnswersAsTheListDoesWhileThatChanges(): void

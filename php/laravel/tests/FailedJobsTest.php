@@ -148,7 +148,7 @@ final class FailedJobsTest extends TestCase
     {
         Workers::client()->push('default', 'plain text');
         $this->assertNull(Queue::pop());
-        $this->assertNull(Queue::pop('failures'));
+        $this->assertSame(0, Queue::totalSize());
         $this->artisan('queue:retry all');
         app('queue.failer')->flush();
 

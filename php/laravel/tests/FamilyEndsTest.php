@@ -111,13 +111,13 @@ final class FamilyEndsTest extends WorkflowTestCase
             $job->waitFor('confirmed');
         });
         $this->timeOut($child, failedJobs: 2);
-        $this->workOffNotices();
 
-        $this->assertSame(['ChildrenFailed', 'TimeoutExceededException'], array_slice(Ledger::of('failed'), -2));
+        $this->assertSame(['TimeoutExceededException', 'ChildrenFailed'], array_slice(Ledger::of('failed'), -2));
     }
 
     public function testTheFailedOfAChildThatHasTimedOutFreesNoLaterLock(): void
     {
+        $this->holdNoticesBack();
         $child = new UniqueJourney(static function (UniqueJourney $job): void {
             $job->note('charge');
             $job->waitFor('confirmed');
@@ -139,16 +139,14 @@ final class FamilyEndsTest extends WorkflowTestCase
             $job->waitFor('confirmed');
         });
         $this->timeOut(Workflow::of([$book, (new UniqueStep('plain'))->delay(600)]), failedJobs: 3);
-        $this->workOffNotices();
 
         dispatch(new UniqueJourney());
         dispatch(new UniqueStep('plain'));
         $this->assertSame(2, Queue::size());
     }
 
-    public function testATimeOutNeedsNoQueueForFailures(): void
+    public function testAGrandchildThatTimesOutGetsItsFailed(): void
     {
-        config(['queue.connections.pogod.queue' => $this->queue = 'unreported']);
         $this->timeOut(Workflow::of([new UniqueJourney(static function (UniqueJourney $job): void {
             $job->note('charge');
             $job->waitFor('confirmed');
@@ -161,6 +159,7 @@ final class FamilyEndsTest extends WorkflowTestCase
 
     public function testALateNoticeFreesNoLockOfARetriedFamily(): void
     {
+        $this->holdNoticesBack();
         $this->timeOut(Workflow::of([(new UniqueStep('plain'))->delay(600)]), failedJobs: 2);
         [, $middle] = app('queue.failer')->ids($this->queue);
         Artisan::call("queue:retry $middle");
@@ -175,6 +174,7 @@ final class FamilyEndsTest extends WorkflowTestCase
     #[TestWith(['queue:retry TOP --from-start'])]
     public function testANoticeFreesTheLocksOfAFamilyThatIsGone(string $command): void
     {
+        $this->holdNoticesBack();
         $this->timeOut(Workflow::of([(new UniqueStep('plain'))->delay(600)]), failedJobs: 2);
         [$top] = app('queue.failer')->ids($this->queue);
         Artisan::call(str_replace('TOP', $top, $command));
@@ -276,6 +276,14 @@ final class FamilyEndsTest extends WorkflowTestCase
             dispatch(Workflow::of([$child], within: $seconds));
             $this->work();
         }
+    }
+
+    /** With failed_to, notices wait in a queue that work() does not take from. */
+    private function holdNoticesBack(): void
+    {
+        config(['queue.connections.pogod.queue' => $this->queue = 'reported']);
+        Queue::clear();
+        Artisan::call('queue:flush');
     }
 
     private function workOffNotices(): void

@@ -119,7 +119,7 @@ final class InstallHorizonTest extends TestCase
             [[worker]]
             name = "s-feed"
             script = "queue-worker.php"
-            queues = ["failures", "feed"]
+            queues = ["feed"]
             memory_limit = -1
             work_ahead = "auto"
             processes = 1
@@ -147,15 +147,15 @@ final class InstallHorizonTest extends TestCase
         $cases = [
             'bare' => [[], [], '"{shop}"] memory_limit = -1 work_ahead = "auto" processes = 1 '
                 . 'env = { QUEUE_TRIES = "0" }'],
-            'slow' => [[], ['connection' => 'slow', 'queue' => []], '["failures", "reports"]'],
+            'slow' => [[], ['connection' => 'slow', 'queue' => []], '["reports"]'],
             'older' => [['maxProcesses' => 1], ['processes' => 10], 'max_processes = 10 '],
             'newer' => [['processes' => 8], ['maxProcesses' => 1], 'processes = 1 env'],
             'tries' => [['tries' => 1], ['max_tries' => '5', 'max_jobs' => 9], 'jobs = 9 env = { QUEUE_TRIES = "5"'],
             'unset' => [['tries' => 3], ['tries' => null], 'QUEUE_TRIES = "0"'],
             'rest' => [[], ['memory' => 0, 'sleep' => 0.5, 'force' => true], '"0", QUEUE_SLEEP = "0.5", QUEUE_FORCE'],
             'delay' => [[], ['delay' => 5, 'max_time' => 60, 'nice' => 0], '"0" } # Not taken over from Horizon: maxT'],
-            'lists' => [['queue' => ['a', 'b']], ['queue' => ['c']], '["failures", "c", "b"]'],
-            'names' => [[], ['queue' => 'reports, x,failures', 'timeout' => 600], '["failures", "reports"]'],
+            'lists' => [['queue' => ['a', 'b']], ['queue' => ['c']], '["c", "b"]'],
+            'names' => [[], ['queue' => 'reports, x,a/b', 'timeout' => 600], '["reports"]'],
             7 => [[], ['queue' => 'c', 'timeout' => 900, 'processes' => 0], 'processes = 0'],
         ];
         $this->configure([
@@ -173,7 +173,7 @@ final class InstallHorizonTest extends TestCase
         }
         $this->assertStringContainsString('[queue."c"] visibility_timeout = "60s"', $toml);
         $this->assertStringContainsString('[queue."reports"] visibility_timeout = "600s"', $toml);
-        $this->assertMatchesRegularExpression('/jobs of " x".*jobs of "failures".*had a queue reports/s', $said);
+        $this->assertMatchesRegularExpression('/jobs of " x".*jobs of "a\/b".*had a queue reports/s', $said);
         $this->assertStringContainsString('POGOD_DEFAULT_QUEUE={shop}', $this->project->read('.env'));
         $this->install('--horizon');
         $this->project->run('pogod config check');
@@ -231,7 +231,8 @@ final class InstallHorizonTest extends TestCase
 
             $this->assertSame($days > 7, str_contains($this->install('--force'), 'only within max_completed'));
             $toml = $this->project->read('pogod.toml');
-            $this->assertStringContainsString("\nretain_completed = \"{$days}d\" ", $toml);
+            preg_match_all('/^retain_completed = "(\w+)"/m', $toml, $found);
+            $this->assertSame($days > 7 ? ["{$days}d"] : [], $found[1]);
             $this->assertStringContainsString("\nwait = \"60s\"\n", $toml);
             $this->assertStringNotContainsString('retain_failed', $toml);
         }

@@ -10,7 +10,6 @@ use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
-use Pogod\Tests\ReleasedNode;
 use Pogod\Tests\Server;
 use Pogod\Tests\Support\PlainPhp;
 
@@ -95,9 +94,6 @@ final class InstallRemoteTest extends TestCase
 
     public function testSupervisorRunsTheJobsOfQueuesThatNeedQuotes(): void
     {
-        if (ReleasedNode::isBefore('0.7')) {
-            $this->markTestSkipped('That release has no supervisor.');
-        }
         $queues = ['${HOME}', '$${x', 'it\'s;"é"\\#'];
         $this->supervise([['queue' => $queues]]);
         $this->install();
@@ -169,9 +165,7 @@ final class InstallRemoteTest extends TestCase
     /** `pogod work` looks for the node's address only after it has checked its file, and starts nothing without. */
     private function assertAccepted(): void
     {
-        if (!ReleasedNode::isBefore('0.7')) {
-            $this->assertStringContainsString('POGOD_URL is not set', $this->project->run('pogod work 2>&1 || true'));
-        }
+        $this->assertStringContainsString('POGOD_URL is not set', $this->project->run('pogod work 2>&1 || true'));
     }
 
     /** @param array<array-key, array<string, mixed>> $supervisors */

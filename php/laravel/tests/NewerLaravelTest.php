@@ -23,7 +23,6 @@ use Pogod\Laravel\Tests\Support\ChangedLaravel;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
-use Pogod\Tests\ReleasedNode;
 use RuntimeException;
 
 /** What later versions of Laravel add. Where this one lacks it, a test makes the call, or changes a copy of a class. */
@@ -160,7 +159,6 @@ final class NewerLaravelTest extends StepsTestCase
     public function testWorkerFollowsAForward(): void
     {
         $this->needsForwards();
-        ReleasedNode::isBefore('0.7') && $this->markTestSkipped('This node follows no forward.');
         $project = Project::installed()->onlyForJobs();
         $project->write('routes/web.php', '<?php app("queue")->forward("default", "new");');
         $this->serve(1, project: $project);

@@ -81,6 +81,22 @@ final class OutboxWorkersTest extends TestCase
         $this->assertSame(0, Queue::size('undone'));
     }
 
+    public function testFailedIsCalledForAJobOfTheOutboxThatCrashes(): void
+    {
+        $this->install(Databases::create('sqlite'));
+        $this->project->replace('pogod.toml', 'processes = 4', 'processes = 1');
+        $this->start();
+
+        DB::transaction(function (): void {
+            Queue::push(new Step('job', 'crash', tries: 1));
+            $this->assertSame(1, DB::table('pogod_outbox')->count());
+        });
+        $this->project->await('it has failed', fn () => $this->jobs('failed'));
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(['crash', 'MaxAttemptsExceededException'], Ledger::of('job'));
+    }
+
     public function testCommandSweepsUntilARestartOrASignal(): void
     {
         $this->install(Databases::create('sqlite'));

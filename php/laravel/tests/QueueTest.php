@@ -255,9 +255,10 @@ final class QueueTest extends TestCase
     {
         Queue::createPayloadUsing(fn () => ['tenant' => 'acme']);
         Queue::before(fn (JobProcessing $event) => Ledger::add('job', $event->job->payload()['tenant']));
-        Queue::push(new Step('job'));
-        Workers::settle(Queue::pop(), Outcome::fail('crashed'));
-        app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
+        Queue::push(new Step('job', tries: 1));
+        Workers::settle(Queue::pop(), Outcome::release(0));
+        Workers::settle(Queue::pop(), Outcome::release(0)); // so the node fails it
+        app('queue.worker')->runNextJob('pogod', 'default', new WorkerOptions());
 
         $this->assertSame(['acme', 'MaxAttemptsExceededException'], Ledger::of('job'));
         $this->assertSame(0, Queue::totalSize());
@@ -265,6 +266,8 @@ final class QueueTest extends TestCase
 
     public function testNoticeOutlastsAPauseAndAListenerThatThrows(): void
     {
+        $this->project->replace('pogod.toml', "[queue]\n", "[queue]\nfailed_to = 'failures'\n");
+        $this->server->run('pogod config reload');
         Queue::before(fn () => throw new RuntimeException());
         Queue::push(new Step('job', tries: 5));
         Workers::settle(Queue::pop(), Outcome::fail('timed out after 1s'));

@@ -250,7 +250,7 @@ final class RemoteWorkerTest extends TestCase
         Queue::bulk(array_fill(0, 50, new Nothing()));
         $requests = new RequestLog($this->project, $this->server->env['POGOD_ADMIN_LISTEN']);
 
-        $command = 'queue:work --queue=failures,default --stop-when-empty --sleep=0 --tries=2';
+        $command = 'queue:work --queue=high,default --stop-when-empty --sleep=0 --tries=2';
         $this->awaitEnd($this->start($command, ['POGOD_URL' => "http://$requests->address"]));
 
         $this->assertSame(0, Queue::size());

@@ -73,7 +73,6 @@ final class ReplacedTest extends MoveTestCase
         $this->bootWith('POGOD_REPLACES=old');
         $this->assertSame([0, 2], [$this->moveHere('old pogod')[0], Queue::size()]);
         Queue::pop()->fail();
-        Queue::clear('failures'); // no worker takes the notice
         $this->assertStringContainsString('[old] still leads to pogod. Remove it', $this->moveHere('pogod old')[1]);
         $this->assertSame([0, ['old']], [Queue::size(), array_column(app('queue.failer')->all(), 'connection')]);
         $this->assertSame([0, 1], [$this->moveHere('old-old old')[0], Queue::size()]);

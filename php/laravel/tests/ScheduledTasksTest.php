@@ -11,7 +11,6 @@ use Pogod\Laravel\Schedule\Description;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Scheduled\Keys;
-use Pogod\Tests\ReleasedNode;
 use Pogod\Tests\Server;
 
 /** The node learns of each task and each run, and the tasks notice nothing of it. */
@@ -59,9 +58,6 @@ final class ScheduledTasksTest extends TestCase
 
         $march = $billingAt('03-31 23:59');
         $this->assertSame([1, 1], [$march['runs'], $march['failed']]);
-        if (ReleasedNode::isBefore('0.7')) {
-            return; // it takes the reports, but no aliases
-        }
 
         $april = $billingAt('04-30 23:59');
         $this->assertSame([$march['id'], 2, 1], [$april['id'], $april['runs'], $april['failed']]);

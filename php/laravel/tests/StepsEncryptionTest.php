@@ -131,6 +131,6 @@ final class StepsEncryptionTest extends StepsTestCase
         $jobs = array_merge(...array_map($this->jobs(...), ['delayed', 'completed', 'failed']));
         $show = fn (array $job): string => $this->server->run("pogod queue show default $job[id] --json");
 
-        return json_encode([$jobs, $this->jobs('completed', 'failures')]) . implode(array_map($show, $jobs));
+        return json_encode($jobs) . implode(array_map($show, $jobs));
     }
 }

@@ -14,7 +14,6 @@ use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Guide;
-use Pogod\Tests\ReleasedNode;
 
 /** Runs what the manual shows of steps in Laravel. */
 #[Group(Workers::ANY)]
@@ -61,10 +60,6 @@ final class StepsRecipesTest extends StepsTestCase
 
     public function testTheOrderOfTheGuide(): void
     {
-        if (ReleasedNode::isBefore('0.6')) {
-            $this->markTestSkipped('That release has no children.');
-        }
-
         $this->serve(workers: 1);
         (new Guide($this->project, 'php'))->follow('laravel-steps.md');
         foreach (self::OTHERS as $class => $code) {

@@ -97,7 +97,6 @@ final class SupervisorTest extends TestCase
         $this->assertKillFails(new UniqueStep('job', 'crash'));
     }
 
-    /** The node of "pogod init --remote" has no failed_to, so only another delivery lets Laravel fail the job. */
     public function testKillOnTheLastTryFailsTheJobWithoutADeadLetter(): void
     {
         $this->serveRemote();

@@ -160,8 +160,7 @@ final class WithoutExtensionTest extends TestCase
             echo app("queue")->size();', '-u POGOD_SOCKET'));
         $this->assertSame([7], $browser->expect('made'));
 
-        $work = getenv('RELEASED_NODE') === '0.4' ? $this->artisan(...) : $artisan; // that node has no remote workers
-        $work('queue:work --once');
+        $artisan('queue:work --once');
         $this->assertStringContainsString('App\Step', $artisan('queue:failed'));
         $artisan('queue:retry all');
         $this->assertSame([], $this->jobs('failed'));

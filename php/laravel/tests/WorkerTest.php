@@ -13,6 +13,7 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
+use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
@@ -48,7 +49,7 @@ final class WorkerTest extends TestCase
             . '( Looping JobPopping)* WorkerStopping$/',
             $events(),
         );
-        $this->assertSame(['pogod failures,default'], array_unique(Ledger::of('looping')));
+        $this->assertSame(['pogod default'], array_unique(Ledger::of('looping')));
     }
 
     public function testListenerOfLoopingHoldsJobsInTheirQueue(): void
@@ -271,17 +272,19 @@ final class WorkerTest extends TestCase
         $this->assertSame(['crash', 'crash', 'crash', 'succeed'], Ledger::of('job'));
     }
 
-    #[Group(Workers::ON_NODE)]
-    public function testFailedIsCalledOnceWithoutFailedTo(): void
+    #[TestWith([[]], 'by default')]
+    #[TestWith([self::FAILED_TO], 'with failed_to')]
+    public function testFailedIsCalledOnce(array $tomlChanges): void
     {
-        $this->serve(workers: 2, tomlChanges: ['[web]' => "[queue.default]\nfailed_to = ''\n[web]"]);
+        $this->serve(workers: 2, tomlChanges: $tomlChanges);
         $crashing = fn (string $name): Step => new Step($name, 'crash', tries: 1);
         dispatch($crashing('alone'));
         dispatch(new Step('first'))->chain([$crashing('chained')]);
+        Bus::batch([$crashing('in a batch')])->dispatch();
         Queue::bulk([$crashing('in bulk'), new Step('throws', 'throw', tries: 1), new Step('other', tries: 2)]);
         $this->awaitEmptyQueues();
 
-        foreach (['alone', 'chained', 'in bulk'] as $name) {
+        foreach (['alone', 'chained', 'in a batch', 'in bulk'] as $name) {
             $this->assertSame(['crash', 'MaxAttemptsExceededException'], Ledger::of($name), $name);
         }
         $this->assertSame(['throw', 'RuntimeException'], Ledger::of('throws'));
@@ -295,8 +298,7 @@ final class WorkerTest extends TestCase
         dispatch(new Step('by notice', 'crash', tries: 1, inFailed: 'throw'));
         $this->awaitEmptyQueues();
 
-        $this->assertCount(3, $this->jobs('failed'));
-        $this->assertSame([], $this->jobs('failed', 'failures'), 'queue:retry would call failed() again');
+        $this->assertCount(3, $this->jobs('failed'), 'queue:retry of a failed notice would call failed() again');
         $this->assertSame(['crash', 'MaxAttemptsExceededException'], Ledger::of('by notice'));
     }
 

@@ -23,7 +23,7 @@ final class WorkflowRandomTest extends TestCase implements Framework
     {
         $project = Project::installed()->onlyForJobs();
         $project->write('pogod.toml', $project->read('pogod.toml') . Round::TOML);
-        $this->serve(3, ['"failures", "default"' => '"failures", "default", "small"'], $project);
+        $this->serve(3, ['["default"]' => '["default", "small"]'], $project);
 
         Round::playAll($this->project, $this->server, $this);
     }

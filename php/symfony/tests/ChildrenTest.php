@@ -10,7 +10,6 @@ use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\Children\Table;
-use Pogod\Tests\ReleasedNode;
 
 /** all() and tryStep(). The application is in children/, and has Doctrine and an outbox. */
 #[Group('jobs')]
@@ -18,9 +17,6 @@ final class ChildrenTest extends TestCase
 {
     protected function setUp(): void
     {
-        if (ReleasedNode::isBefore('0.6')) {
-            $this->markTestSkipped('That node has no children.');
-        }
         $this->project = Project::installed('outbox', 'children');
         $this->project->run('pogod php bin/console pogod:outbox --setup');
     }

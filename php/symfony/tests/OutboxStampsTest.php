@@ -7,17 +7,12 @@ namespace Pogod\Symfony\Tests;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Symfony\Tests\Support\OutboxTestCase;
 use Pogod\Symfony\Tests\Support\Project;
-use Pogod\Tests\ReleasedNode;
 
 /** Messenger's stamps that meet the outbox, and the warnings about messages that it cannot protect. */
 final class OutboxStampsTest extends OutboxTestCase
 {
     public function testHandleIsKnownFromTheCommitOn(): void
     {
-        if (ReleasedNode::isBefore('0.6')) {
-            $this->markTestSkipped('That node finds no job by a handle.');
-        }
-
         $this->assertSame(['unknown', 'ready'], $this->evaluate(<<<'PHP'
             $shop->migrate();
             $stamp = new Pogod\Symfony\Stamp\HandleStamp();

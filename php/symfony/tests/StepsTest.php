@@ -222,18 +222,13 @@ final class StepsTest extends TestCase
 
     public function testFailedAttemptNamesTheStepThatHasThrown(): void
     {
-        if (getenv('RELEASED_NODE') === '0.4') {
-            $this->markTestSkipped('That node names no failed step.');
-        }
-
         $this->serve();
         $this->evaluate(<<<'PHP'
             $send(new Script('$steps->step("charge\ncard", fn () => throw new class extends \RuntimeException {});'));
             PHP);
 
         $history = $this->awaitJobs(1, 'failed')[0]['history'];
-        $name = getenv('RELEASED_NODE') === '0.5' ? 'charge card' : "charge\ncard"; // that node reads it from a line
-        $this->assertSame($name, end($history)['failed_step'] ?? null);
+        $this->assertSame("charge\ncard", end($history)['failed_step'] ?? null);
     }
 
     public function testSkippedCopyStillGoesOnFromItsStep(): void

@@ -194,7 +194,7 @@ final class Operator
 
     private function freeJobsOfDeadWorkers(): void
     {
-        foreach ([...Plans::QUEUES, 'failures'] as $queue) {
+        foreach (Plans::QUEUES as $queue) {
             foreach (json_decode($this->client->list($queue, 'reserved'))->jobs ?? [] as $job) {
                 if (preg_match('~^remote/(.*?:(\d+).*)~', $job->worker, $found) && !posix_kill((int) $found[2], 0)) {
                     $this->pogod("free $queue $job->id --yes --worker " . escapeshellarg($found[1]));

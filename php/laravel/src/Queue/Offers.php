@@ -122,7 +122,7 @@ final class Offers
         Script::sleep(0.25); // or the whole queue would go round at full speed
     }
 
-    /** A notice waits in another queue than the one that its job names. */
+    /** A notice may wait in another queue than the one that its job names. */
     private function holdFor(PogodJob $job): string
     {
         $isPaused = method_exists(Queue::getFacadeRoot(), 'isPaused')

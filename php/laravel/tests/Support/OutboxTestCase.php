@@ -24,7 +24,7 @@ abstract class OutboxTestCase extends TestCase
         self::$home->replace('pogod.toml', 'processes = 4', 'processes = 0');
         self::$home->write('pogod.toml', self::$home->read('pogod.toml')
             . "\n[queue.small]\nmax_payload_bytes = 100\n\n[queue.single]\nmax_messages = 1\n"
-            . "\n[queue.medium]\nmax_payload_bytes = 9000\n\n[queue.unreported]\nfailed_to = ''\n");
+            . "\n[queue.medium]\nmax_payload_bytes = 9000\n\n[queue.reported]\nfailed_to = 'failures'\n");
         self::$node = Workers::serve(self::$home);
     }
 

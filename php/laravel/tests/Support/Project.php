@@ -9,7 +9,6 @@ use Illuminate\Queue\Queue;
 use Illuminate\Support\Env;
 use PDO;
 use Pogod\Tests\Directory;
-use Pogod\Tests\ReleasedNode;
 use Pogod\Tests\Support\PlainPhp;
 
 /** A directory with a Laravel application. */
@@ -57,9 +56,6 @@ final class Project extends Directory
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
             $project->replace('pogod.toml', '8388608', '1048576');
-            if (ReleasedNode::isBefore('0.6')) { // which does not know the key
-                $project->replace('pogod.toml', 'max_completed_bytes', '# max_completed_bytes');
-            }
         });
 
         return $template->copy();
@@ -82,9 +78,7 @@ final class Project extends Directory
     /** A node that starts no PHP for pages and for the scheduler costs half as much. */
     public function onlyForJobs(): self
     {
-        if (getenv('RELEASED_NODE') !== '0.4') { // which does not know the key
-            $this->replace('pogod.toml', "[web]\n", "[web]\nenabled = false\n");
-        }
+        $this->replace('pogod.toml', "[web]\n", "[web]\nenabled = false\n");
 
         return $this->withoutScheduler();
     }

@@ -11,6 +11,12 @@ use Throwable;
 
 abstract class TestCase extends \PHPUnit\Framework\TestCase
 {
+    /** The changes to pogod.toml that give notices a queue of their own, as the installer of 0.7 did. */
+    protected const FAILED_TO = [
+        '["default"]' => '["failures", "default"]',
+        'auto_create' => "failed_to = 'failures'\nauto_create",
+    ];
+
     protected Project $project;
     protected Server $server;
 
