@@ -210,7 +210,7 @@ final class TransportTest extends TestCase
         $this->sendTo('async', 'Task("an hour")');
         $this->sendTo('hasty', 'Task("that of the DSN")');
 
-        $toml = $this->project->read('pogod.toml');
+        $toml = str_replace("[queue.default]\n", '', $this->project->read('pogod.toml')); // remote workers add it
         $line = 'visibility_timeout = "90s"';
         foreach (["$toml\n[queue.default]\n$line\n", str_replace('[queue]', "[queue]\n$line", $toml)] as $changed) {
             $this->project->write('pogod.toml', $changed);

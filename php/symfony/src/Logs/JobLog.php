@@ -26,7 +26,8 @@ final class JobLog
         $place = array_search(Parse::logLevel($lowest), self::LEVELS, true);
         $this->levels = $place === false ? [] : array_slice(self::LEVELS, $place);
 
-        class_exists(HandlerReport::class); // a signal's handler logs too, and must not meet this class half loaded
+        // @mago-expect analysis:unused-statement a signal's handler logs too, and must not meet this class half loaded
+        class_exists(HandlerReport::class);
     }
 
     /** Below a warning, the framework's own records would push those of the handler out. */
