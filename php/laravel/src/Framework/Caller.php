@@ -11,6 +11,8 @@ use Illuminate\Database\DatabaseTransactionsManager;
 use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
+use Illuminate\Queue\Worker;
+use Illuminate\Queue\WorkerOptions;
 
 /**
  * Reads from the call stack what Laravel does not pass on. It gives no job to a mail, and in version 10 none to a
@@ -104,6 +106,19 @@ final class Caller
         }
 
         return false;
+    }
+
+    /** Those of the worker whose loop calls, whatever its class. Null if a job or other code does. */
+    public static function optionsOfLoop(): ?WorkerOptions
+    {
+        foreach (debug_backtrace() as $frame) {
+            $options = ($frame['object'] ?? null) instanceof Worker ? $frame['args'][2] ?? null : null;
+            if ($options instanceof WorkerOptions) {
+                return in_array($frame['function'], ['daemon', 'runNextJob'], true) ? $options : null;
+            }
+        }
+
+        return null;
     }
 
     public static function continuesChain(): bool

@@ -116,6 +116,12 @@ final class Internals
         return (string) $holder ?: null;
     }
 
+    public static function setOwner(Lock $lock, string $owner): void
+    {
+        // @mago-expect analysis:non-existent-property the closure is bound to the lock
+        (fn (): string => $this->owner = $owner)->call($lock);
+    }
+
     /** @return array<object> those that the manager has made so far */
     public static function guardsOf(object $auth): array
     {

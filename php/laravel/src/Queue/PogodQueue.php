@@ -18,6 +18,7 @@ use Pogod\Attempts\Source;
 use Pogod\Laravel\Dispatch\BulkGate;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Framework\Arguments;
+use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\ChildMark;
 use Pogod\Laravel\Payload\Group;
@@ -30,6 +31,7 @@ use Pogod\Laravel\Payload\Tags;
 use Pogod\Laravel\Pushes\Dispatch;
 use Pogod\Laravel\Pushes\Timing;
 use Pogod\Laravel\Remote\Polls;
+use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Unique\DispatchLock;
@@ -319,10 +321,18 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             : new Reservations(new ReservingSource());
     }
 
+    /** The --timeout of the worker that calls pop(). Null if no worker's loop does, and 0 for no limit. */
+    private static function timeoutOfWorker(): ?int
+    {
+        $options = Caller::optionsOfLoop();
+
+        return $options === null ? null : WorkCommands::timeoutOfListener() ?? (int) $options->timeout;
+    }
+
     /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */
     private static function fitLease(PogodJob $job, Delivery $delivery): void
     {
-        $timeout = $job->timeout() ?? WorkerTimeout::ofCaller();
+        $timeout = $job->timeout() ?? self::timeoutOfWorker();
         $lease = $timeout === null ? 0 : Options::timeout($timeout, $job->getConnectionName());
 
         if ($delivery->timeout === null && $lease > 0) {

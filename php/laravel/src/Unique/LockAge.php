@@ -21,10 +21,7 @@ final class LockAge
     /** Call it before the lock is taken. The time is the real one, also in a test that travels. */
     public static function stamp(Lock $lock): void
     {
-        $owner = sprintf('%s@%d', $lock->owner(), microtime(true) * 1000);
-
-        // @mago-expect analysis:non-existent-property the closure is bound to the lock
-        (fn (): string => $this->owner = $owner)->call($lock);
+        Internals::setOwner($lock, sprintf('%s@%d', $lock->owner(), microtime(true) * 1000));
     }
 
     /** A lock without a time counts as old. */

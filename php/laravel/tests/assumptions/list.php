@@ -55,6 +55,7 @@ return [
         Fact::property(Cache\FileLock::class, 'store'),
         Fact::property(Cache\FileLock::class, 'name'),
         Fact::parameters(Cache\Lock::class, 'getCurrentOwner'),
+        Fact::property(Cache\Lock::class, 'owner'),
         Fact::property(Auth\AuthManager::class, 'guards'),
         Fact::property(Console\Scheduling\CallbackEvent::class, 'callback'),
         Fact::property(Console\Scheduling\Event::class, 'afterCallbacks'),
@@ -73,6 +74,9 @@ return [
     // ---- The call stack ----
     new Assumption('a job runs within fire(), and its failed() within failed()', ['Framework/Caller'], [
         ...$bodies(Queue\Jobs\Job::class, 'fire', 'failed'),
+    ]),
+    new Assumption('the loop of a worker and its jobs get the options as their third argument', ['Framework/Caller'], [
+        ...$bodies(Queue\Worker::class, 'daemon', 'runNextJob', 'process'),
     ]),
     new Assumption('a unique lock is taken a few calls below its dispatch, with the job first', ['Framework/Caller'], [
         ...$bodies(Bus\UniqueLock::class, 'acquire'),
