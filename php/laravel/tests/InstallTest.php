@@ -28,7 +28,8 @@ final class InstallTest extends TestCase
         $files = $this->project->run('cat .env .gitignore pogod.toml');
         $this->install();
 
-        $this->project->write('pogod.toml', $mine = strstr($this->project->read('pogod.toml'), "\n[[", true));
+        $mine = (string) preg_replace('/^\[\[.*?(?=^\[|\z)/ms', '', $this->project->read('pogod.toml'));
+        $this->project->write('pogod.toml', $mine);
         $this->thrownBy($this->install(...));
         $this->assertSame($mine, $this->project->read('pogod.toml'));
 

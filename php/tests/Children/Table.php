@@ -55,7 +55,8 @@ final class Table
         $this->restore();
         $this->advance($fibers);
 
-        $this->project->await('no job is left', fn (): bool => $this->count('pending', 'delayed', 'reserved') === 0);
+        $isIdle = fn (): bool => $this->count('pending', 'delayed', 'reserved') === $this->countNoticesWithoutWorker();
+        $this->project->await('no job is left', $isIdle);
         Assert::assertSame(
             array_merge(...array_map(fn (Cell $cell): array => $cell->expected(), $cells)),
             array_merge(...array_map(fn (Cell $cell): array => $cell->seen(), $cells)),
@@ -92,6 +93,16 @@ final class Table
         $this->server->run('mv .pogod .pogod-lost && pogod restore --paused=false table.backup');
         $this->server->start()->connect();
         $this->isRestored = true;
+    }
+
+    /** In Laravel, a child that expires leaves a notice in its queue. */
+    private function countNoticesWithoutWorker(): int
+    {
+        $this->listed = [];
+        $queues = array_diff(array_column(json_decode($this->client->status())->queues, 'queue'), ['default']);
+        $jobs = array_merge(...array_map(fn (string $queue): array => $this->jobs($queue, 'ready'), $queues));
+
+        return count(array_filter($jobs, fn (object $job): bool => isset(json_decode($job->payload)->failed_at)));
     }
 
     private function count(string ...$gauges): int

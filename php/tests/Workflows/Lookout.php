@@ -33,6 +33,7 @@ final class Lookout
             }
         }
 
+        $jobs = array_filter($jobs, fn (object $job): bool => !isset($job->dead_letter));
         foreach ($jobs as $job) {
             $job->path = substr(current(preg_grep('/^handle:/', $job->tags)), strlen('handle:'));
         }
