@@ -55,6 +55,8 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     private ?Source $source = null;
 
+    private ?QueueLeases $leases = null;
+
     /** Set while the loop of a worker script asks for its next job. */
     private ?Offers $offers = null;
 
@@ -116,7 +118,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
         while ($delivery = $this->source()->take($this->getQueue($queue))) {
             if ($job = $this->jobOf($delivery)) {
-                self::fitLease($job, $delivery);
+                $this->fitLease($job, $delivery);
 
                 return $job;
             }
@@ -330,13 +332,17 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     }
 
     /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */
-    private static function fitLease(PogodJob $job, Delivery $delivery): void
+    private function fitLease(PogodJob $job, Delivery $delivery): void
     {
         $timeout = $job->timeout() ?? self::timeoutOfWorker();
         $lease = $timeout === null ? 0 : Options::timeout($timeout, $job->getConnectionName());
 
         if ($delivery->timeout === null && $lease > 0) {
-            $job->touch(Options::seconds($lease + self::TIME_TO_FAIL));
+            $needed = Options::seconds($lease + self::TIME_TO_FAIL);
+            $this->leases ??= new QueueLeases();
+            if ($job->timeout() !== null || $this->leases->secondsOf($delivery->queue) < $needed) {
+                $job->touch($needed);
+            }
         } elseif ($lease > ($delivery->timeout ?? INF)) {
             $job->touch($lease);
         }
