@@ -51,6 +51,7 @@ final class OneWayTest extends TestCase
             'laravel/src/Move/RedisServer.php matches a message 1',      // of Redis
             'src/Check/ProcessEnvironment.php calls the extension 1',    // it only leaves the name out of a list
             'laravel/src/Payload/Reason.php matches a message 2',          // the package's own marks
+            'laravel/src/Reports/ProgressMessage.php matches a message 2', // its own mark of encryption
             'src/Children/ChildError.php matches a message 2',           // how the packages word an exception
         ], $found);
     }
