@@ -114,7 +114,7 @@ func (m *model) renewed(steps modelSteps, old, j *modelJob) (kept modelSteps) {
 			s = &renamed
 		case m.level > 5 && s.isTry():
 			continue
-		case isHandled && s.family != nil && s.ended != 0:
+		case isHandled && s.family != nil && s.ended != 0 && old.stage(s) != "retried":
 			s.family.parent = j
 		}
 		kept = append(kept, s)

@@ -97,12 +97,12 @@ func (r retry) bytes(old *Job, its steps) (int, error) {
 }
 
 // dropSteps deletes the steps that the new job does not take over.
-func (r retry) dropSteps(env *Env, ss steps) error {
+func (r retry) dropSteps(env *Env, old *Job, ss steps) error {
 	switch features := env.Features; {
 	case r.fromStart:
 		return ss.dropAllButSignals(features)
 	case features.Follows(command.HandledFailuresStay):
-		return ss.passOn(r.earlier.ID, env.comingID())
+		return ss.passOn(old, env.comingID())
 	case features.Follows(command.OldTriesDropped):
 		return ss.dropEach((*Step).isOfOneJob)
 	}
@@ -125,7 +125,7 @@ func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, e
 	j := &Job{First: old.FirstID(), Payload: how.payload, options: old.options, isDeadLetter: old.isDeadLetter}
 	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
 	j.Kept = old.Kept
-	if err := how.dropSteps(env, q.steps(env.Tx, j)); err != nil {
+	if err := how.dropSteps(env, old.Job, q.steps(env.Tx, j)); err != nil {
 		return command.Result{}, err
 	}
 

@@ -157,3 +157,42 @@ func TestARetryRenewsOnlyAFailureAfterWhichNoStepHasFinished(t *testing.T) {
 		})
 	}
 }
+
+func TestARetryRenewsTheFailureThatHasEndedTheJob(t *testing.T) {
+	t.Parallel()
+	retry := func(n nursery, d *queue.Delivery, failedStep string) *queue.Delivery {
+		n.must(stepWith(n.Machine, d, "alert"))
+		c := queuetest.Settle(command.Fail, d)
+		c.Step = failedStep
+		n.must(c)
+		n.must(&command.Command{Op: command.RetryFailed, Queue: d.Queue, Job: d.Job})
+		n.Check()
+		return n.next(d.Queue)
+	}
+
+	n := newNursery(t)
+	try := func(d *queue.Delivery, step string) *command.Command {
+		return stepWith(n.Machine, d, step+": try 1 of job "+d.Job.String()+" failed")
+	}
+	d := n.parent(command.Options{})
+	n.must(try(d, "ship: abroad"))
+	n.must(try(d, "ship"))
+	d = retry(n, d, "ship")
+	for step, stays := range map[string]bool{"ship: abroad": true, "ship": false} {
+		if kept, err := n.State.KeptStep(n.Tx(), try(d, step)); err != nil || (kept != nil) != stays {
+			t.Errorf("the try of %s: %+v, %v", step, kept, err)
+		}
+	}
+
+	n = newNursery(t)
+	d = n.parent(command.Options{})
+	name := n.children(d).Step
+	n.fanOut(d, jobsIn("kids", 1)...)
+	n.fail(n.next("kids"), "declined")
+	d = n.next("parents")
+	for _, failedStep := range []string{name, ""} { // the second job fails before it reaches its children
+		if d = retry(n, d, failedStep); n.offspring(d).Stage != queue.StageRetried {
+			t.Errorf("after %q, the children are at the stage %s", failedStep, n.offspring(d).Stage)
+		}
+	}
+}

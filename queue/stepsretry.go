@@ -10,15 +10,16 @@ import (
 
 // A failed try and the failures of children count only for the job that has met them, so a retry renews them. But if
 // the handler has gone on to a later step, it has acted on the failure, and the new job must take the same way.
+// That does not hold for the failure that has ended the job, which its last attempt names.
 
 // passOn keeps the handled failures for the job with the id to, and drops the other tries. That job must not count
 // against its queue's bytes yet.
-func (ss steps) passOn(from, to command.JobID) error {
+func (ss steps) passOn(from *Job, to command.JobID) error {
 	all, err := ss.all()
 	if err != nil {
 		return err
 	}
-	handled := beforeLastStep(all)
+	handled := from.handledAmong(all)
 	if err := ss.dropEach((*Step).isOfOneJob); err != nil {
 		return err
 	}
@@ -26,12 +27,31 @@ func (ss steps) passOn(from, to command.JobID) error {
 	for i := range handled {
 		switch step := &handled[i]; {
 		case step.Kind == ChildrenStep && step.Ended():
-			err = errors.Join(err, ss.passOnOutcomes(step, to))
+			err = errors.Join(err, ss.passOnOutcomes(step, from.ID, to))
 		case step.isOfOneJob():
-			err = errors.Join(err, ss.passOnTry(step, from, to))
+			err = errors.Join(err, ss.passOnTry(step, from.ID, to))
 		}
 	}
 	return err
+}
+
+// handledAmong returns those of the job's steps on whose failures it has acted. It overwrites all.
+func (j *Job) handledAmong(all []Step) []Step {
+	handled := beforeLastStep(all)
+	if j.State != IsFailed || len(j.History) == 0 {
+		return handled
+	}
+
+	fatal := j.History[len(j.History)-1].failedStep
+	return slices.DeleteFunc(handled, func(s Step) bool { return s.owner() == fatal })
+}
+
+// owner returns the name that the handler has given to the step, or to the one of which it is a try or the like.
+func (s *Step) owner() string {
+	if !s.isOfOneJob() {
+		return s.Name
+	}
+	return s.Name[:ofOneJob.FindStringIndex(s.Name)[0]]
 }
 
 // beforeLastStep returns the steps before the last one that the handler has finished. Children count from their push.
@@ -45,9 +65,10 @@ func beforeLastStep(all []Step) []Step {
 	return nil
 }
 
-func (ss steps) passOnOutcomes(step *Step, to command.JobID) error {
+// passOnOutcomes leaves out children that an earlier retry has renewed, and that the job has not reached since.
+func (ss steps) passOnOutcomes(step *Step, from, to command.JobID) error {
 	f, err := ss.familyOf(step)
-	if err != nil {
+	if err != nil || f.IsOfEarlierJob(from) {
 		return err
 	}
 	return ss.families().PassOn(f, to)

@@ -269,7 +269,8 @@ const (
 	SupervisorsHeard Rule = 43
 	// RemoteCrashesTold: a job of Laravel that fails by a crash under a supervisor gets a dead letter without failed_to.
 	RemoteCrashesTold Rule = 44
-	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step.
+	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step,
+	// except those that have ended the job.
 	HandledFailuresStay Rule = 45
 	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice.
 	DeadLettersPassCaps Rule = 46
