@@ -89,3 +89,37 @@ func TestOnlyACapOfItsOwnQueueDropsADeadLetter(t *testing.T) {
 		})
 	}
 }
+
+func laravelJobIn(name string, o command.Options) *command.Command {
+	push := jobIn(name, o)
+	push.Payload = []byte(`{"displayName":"Ship","maxTries":0,"maxExceptions":null}`)
+	return &push
+}
+
+func TestAJobOfLaravelGetsItsNoticeWithoutAsking(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		end     func(nursery)
+		notices uint64
+	}{
+		"a crash": {func(n nursery) {
+			c := queuetest.Settle(command.Release, n.next("q"))
+			c.Cause = command.Crashed
+			n.must(c)
+		}, 1},
+		"an expiry":           {func(n nursery) { n.pass(time.Hour) }, 1},
+		"a time-out":          {func(n nursery) { n.next("q"); n.pass(time.Minute) }, 1},
+		"its worker fails it": {func(n nursery) { n.fail(n.next("q"), "boom") }, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			n := newNursery(t)
+			n.Define(&queue.Definitions{Queues: map[string]queue.Definition{
+				"q": {MaxAttempts: 1, MaxCrashes: 1, VisibilityTimeout: time.Second},
+			}})
+			n.must(laravelJobIn("q", command.Options{Expires: time.Hour}))
+			c.end(n)
+			n.wantReady("q", c.notices)
+		})
+	}
+}

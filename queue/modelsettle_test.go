@@ -86,7 +86,7 @@ func (m *model) fail(j *modelJob, reason string) {
 		m.endChild(j, "failed", "", reason)
 	}
 	needed := m.level > 5 && !j.notice && (j.recalled && j.payload == childOfLaravel || m.crashedInLaravel(j))
-	if j.options.FailureNotice {
+	if j.options.FailureNotice || m.level > 6 && j.payload == jobOfLaravel && !j.notice {
 		byWorker := func(a modelAttempt) bool { return a.outcome == "failed" }
 		needed = j.recalled || !slices.ContainsFunc(j.history, byWorker)
 	}

@@ -272,7 +272,8 @@ const (
 	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step,
 	// except those that have ended the job.
 	HandledFailuresStay Rule = 45
-	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice.
+	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice. A job of
+	// Laravel gets that notice without asking.
 	DeadLettersPassCaps Rule = 46
 	// FreshResultsGoLast: at a cap, a result of the last ten minutes goes only if it is the queue's oldest job.
 	FreshResultsGoLast Rule = 47
