@@ -117,8 +117,8 @@ type Parent struct {
 	Key   string // of the child
 }
 
-// addRelatives sets Parent and Children in a copy of a job, and the families of its Steps.
-func (rd *Reader) addRelatives(tx *storage.Tx, q *queueState, j *Job) (err error) {
+// addRelatives sets Parent, Handled and Children in a copy of a job, and the families of its Steps.
+func (rd *Reader) addRelatives(tx *storage.Tx, q *queueState, j *Job, known handledFamilies) (err error) {
 	ss := q.steps(tx, j)
 	for i := range j.Steps {
 		if step := &j.Steps[i]; step.Kind == ChildrenStep && err == nil {
@@ -129,6 +129,9 @@ func (rd *Reader) addRelatives(tx *storage.Tx, q *queueState, j *Job) (err error
 		j.Children, err = ss.familyNamed(j.Awaits.Name)
 	}
 	if err != nil || !j.IsChild() {
+		return err
+	}
+	if j.Handled, err = rd.isHandled(tx, j, known); err != nil {
 		return err
 	}
 	return rd.addParent(tx, j)

@@ -72,6 +72,7 @@ type Job struct {
 
 	// Not stored with the job, but set by Reader.Follow and Reader.Explain.
 	Parent   *Parent
+	Handled  bool    // a failed child, which a retry of many leaves out
 	Children *Family // for which it waits
 
 	Reservation

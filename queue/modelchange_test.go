@@ -106,7 +106,7 @@ func (m *model) retryAll(q *modelQueue, c *command.Command, o observed) command.
 		}
 		r.Next, last = o.next, j.turn
 		if strings.Contains(j.reason, c.Reason) && strings.Contains(j.payload, c.Text) && j.tagged(c.Tag) &&
-			(c.Delay == 0 || j.endedAt+int64(c.Delay) <= m.now) {
+			(c.Delay == 0 || j.endedAt+int64(c.Delay) <= m.now) && (m.level < 7 || !m.isHandled(j)) {
 			found = append(found, j)
 		}
 	}

@@ -102,11 +102,29 @@ func (s *modelStep) isTry() bool {
 	return strings.HasPrefix(s.name, modelTry) && s.name != modelTry && s.kind != "signal" && s.family == nil
 }
 
+func (s *modelStep) goesOn() bool {
+	return s.family != nil || s.ended != 0 && s.attempt > 0 && !s.isTry()
+}
+
+// isHandled reports whether j is a failed child without which a job above it has gone on.
+func (m *model) isHandled(j *modelJob) bool {
+	if j.place != isFailed || j.child == nil {
+		return false
+	}
+	for _, parent := range m.jobs {
+		i := slices.IndexFunc(parent.steps, func(s *modelStep) bool { return s.family == j.child.family })
+		if i >= 0 && parent.place != isCompleted {
+			hasGoneOn := slices.ContainsFunc(parent.steps[i+1:], (*modelStep).goesOn)
+			return hasGoneOn && parent.stage(parent.steps[i]) == "ended" || m.isHandled(parent)
+		}
+	}
+	return true
+}
+
 // renewed returns the steps that j has after it has replaced old.
 func (m *model) renewed(steps modelSteps, old, j *modelJob) (kept modelSteps) {
-	goesOn := func(s *modelStep) bool { return s.family != nil || s.ended != 0 && s.attempt > 0 && !s.isTry() }
 	for i, s := range steps {
-		isHandled := m.level > 6 && slices.ContainsFunc(steps[i+1:], goesOn)
+		isHandled := m.level > 6 && slices.ContainsFunc(steps[i+1:], (*modelStep).goesOn)
 		switch {
 		case isHandled && s.isTry() && s.name == modelTry+old.id.String():
 			renamed := *s

@@ -158,7 +158,7 @@ func (rd *Reader) Follow(tx *storage.Tx, queue string, id command.JobID, now int
 		return nil, nil, err
 	}
 	t, err := q.trails(tx).of(j)
-	return j, t, errors.Join(err, rd.addRelatives(tx, q, j))
+	return j, t, errors.Join(err, rd.addRelatives(tx, q, j, handledFamilies{}))
 }
 
 // SizeOfFollowed returns about how many bytes Follow would copy, and 0 if there is no such job.
@@ -185,11 +185,12 @@ func (rd *Reader) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) 
 	if q == nil {
 		return nil
 	}
+	known := handledFamilies{}
 	for _, j := range jobs {
 		if j.WaitsFor, err = q.limiter.jobWaitsFor(tx, j, now); err != nil {
 			return err
 		}
-		if err := rd.addRelatives(tx, q, j); err != nil {
+		if err := rd.addRelatives(tx, q, j, known); err != nil {
 			return err
 		}
 	}

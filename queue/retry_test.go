@@ -196,3 +196,47 @@ func TestARetryRenewsTheFailureThatHasEndedTheJob(t *testing.T) {
 		}
 	}
 }
+
+func TestARetryOfAllLeavesOutAHandledChild(t *testing.T) {
+	t.Parallel()
+	invoice := func(n nursery, d *queue.Delivery) { n.must(stepWith(n.Machine, d, "invoice")) }
+	for name, c := range map[string]struct {
+		parent  func(nursery, *queue.Delivery)
+		retried uint64
+	}{
+		"runs":      {func(nursery, *queue.Delivery) {}, 1},
+		"fails":     {func(n nursery, d *queue.Delivery) { n.fail(d, "") }, 1},
+		"goes on":   {invoice, 0},
+		"completes": {func(n nursery, d *queue.Delivery) { n.must(queuetest.Settle(command.Ack, d)) }, 0},
+		"goes on and fails": {func(n nursery, d *queue.Delivery) {
+			invoice(n, d)
+			n.fail(d, "")
+		}, 0},
+		"goes on and fails by its children": {func(n nursery, d *queue.Delivery) {
+			invoice(n, d)
+			c := queuetest.Settle(command.Fail, d)
+			c.Step = n.children(d).Step
+			n.must(c)
+		}, 1},
+	} {
+		t.Run("its parent "+name, func(t *testing.T) {
+			t.Parallel()
+			n := newNursery(t)
+			n.fanOut(n.parent(command.Options{}), jobsIn("kids", 1)...)
+			child := n.next("kids")
+			n.fail(child, "declined")
+			c.parent(n, n.next("parents"))
+
+			listed, err := n.State.WithoutHandled(n.Tx(), "kids", []command.JobID{child.Job})
+			n.OK(err)
+			n.must(&command.Command{Op: command.RetryAll, Queue: "kids"})
+			n.wantReady("kids", c.retried)
+			if uint64(len(listed)) != c.retried {
+				t.Errorf("a retry by a search takes %v", listed)
+			}
+			if c.retried == 0 {
+				n.must(&command.Command{Op: command.RetryFailed, Queue: "kids", Job: child.Job})
+			}
+		})
+	}
+}

@@ -3,6 +3,7 @@ package queue
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
@@ -11,7 +12,7 @@ import (
 // retryAll turns the failed jobs that match the command's filter into new jobs, oldest first. It reads as many as one
 // command may move, with places after From and up to To, and says whether there are more. The first command has To 0.
 // Later ones repeat the To of its result, so a job that fails again is not retried again. A job whose unique key is
-// taken stays. If the queue is full, it stops and returns Full with the count so far.
+// taken stays, as does a handled child. If the queue is full, it stops and returns Full with the count so far.
 func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all := command.Result{Code: command.Accepted, Next: c.From, To: cmp.Or(c.To, *env.Counter)}
 	if c.From == math.MaxUint64 { // nothing can follow
@@ -37,6 +38,14 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 		}
 		return true
 	})
+	if err == nil && env.Features.Follows(command.HandledFailuresStay) {
+		known := handledFamilies{}
+		found = slices.DeleteFunc(found, func(r Record) bool {
+			isHandled, errOne := s.isHandled(env.Tx, r.Job, known)
+			err = cmp.Or(err, errOne)
+			return isHandled
+		})
+	}
 	if err != nil {
 		return all, err
 	}

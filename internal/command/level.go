@@ -270,7 +270,7 @@ const (
 	// RemoteCrashesTold: a job of Laravel that fails by a crash under a supervisor gets a dead letter without failed_to.
 	RemoteCrashesTold Rule = 44
 	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step,
-	// except those that have ended the job.
+	// except those that have ended the job. A retry of all leaves such children out.
 	HandledFailuresStay Rule = 45
 	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice. A job of
 	// Laravel gets that notice without asking.

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/search"
+	"pogod/storage"
 )
 
 // Operator does what people ask of a queue: it pauses, limits, retries and deletes.
@@ -116,6 +117,14 @@ func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n
 func (o *Operator) retryListed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
 	failed := []search.Selection{{State: queue.IsFailed, Filter: f, Now: clock.System().Now()}}
 	err = o.lister.EachPage(ctx, name, failed, func(ids []command.JobID) error {
+		err := o.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) (err error) {
+			ids, err = state.WithoutHandled(tx, name, ids)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+
 		retried, _, err := o.RetryThese(ctx, name, ids)
 		n += retried
 		return err

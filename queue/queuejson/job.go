@@ -51,6 +51,9 @@ type JobStatus struct {
 	Children *FamilyStatus `json:"children,omitempty"` // for which it waits
 	Parent   *ParentStatus `json:"parent,omitempty"`   // while that job is kept
 
+	// A failed child whose parent has gone on without it, or is gone. A retry of all leaves it out.
+	Handled bool `json:"handled,omitempty"`
+
 	Priority    uint64     `json:"priority"`
 	Tags        []string   `json:"tags"`
 	ExpiresAt   *time.Time `json:"expires_at,omitempty"`
@@ -94,6 +97,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
 		StepCount: j.Kept.Count, Awaits: awaitedBy(j), UncountedAttempts: j.Attempts - j.Spent(),
 		DeadLetter: j.IsDeadLetter(), Progress: ProgressOf(j), Children: OfFamily(j.Children), Parent: ofParent(j.Parent),
+		Handled: j.Handled,
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
