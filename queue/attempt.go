@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"pogod/internal/command"
 )
@@ -218,7 +219,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 		}
 		return q.insert(env.Tx, j, IsReady, j.order)
 	}
-	if why := j.charge(cause, reason); why != "" {
+	if why := j.charge(env, cause, reason); why != "" {
 		return s.fail(env, q, j, why)
 	}
 
@@ -242,9 +243,11 @@ func (q *queueState) requeue(env *Env, j *Job, delay uint64) error {
 
 // charge counts an attempt against the job's limits, and returns why the job fails now, or "". A crash spends no
 // attempt, because the handler did not choose it; crashes have their own limit.
-func (j *Job) charge(cause command.Cause, reason string) string {
+func (j *Job) charge(env *Env, cause command.Cause, reason string) string {
 	if cause == command.Crashed {
 		j.Interruptions++
+	}
+	if cause == command.Crashed || j.exhaustsMemoryUnbounded(env, cause, reason) {
 		j.Crashes++
 		if most := j.maxCrashes(); most > 0 && j.Crashes >= most {
 			return cmp.Or(reason, reasonCrashed)
@@ -259,6 +262,13 @@ func (j *Job) charge(cause command.Cause, reason string) string {
 		return ReasonMaxAttempts
 	}
 	return cmp.Or(reason, ReasonMaxAttempts)
+}
+
+// exhaustsMemoryUnbounded reports whether a job of Laravel has exceeded memory_limit, and has no max_attempts. Its
+// worker counts only tries and exceptions, so nothing else might end it. That counts as a crash, and spends an attempt.
+func (j *Job) exhaustsMemoryUnbounded(env *Env, cause command.Cause, reason string) bool {
+	return cause == command.Broke && strings.HasPrefix(reason, "Allowed memory size of ") &&
+		env.Features.Follows(command.DeadLettersPassCaps) && j.maxAttempts() == 0 && isLaravels(j.Payload)
 }
 
 // deleteUnstarted deletes a job that is given back like one that waits. If the entry cannot afford that, the job ends

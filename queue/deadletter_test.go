@@ -123,3 +123,33 @@ func TestAJobOfLaravelGetsItsNoticeWithoutAsking(t *testing.T) {
 		})
 	}
 }
+
+func TestAJobOfLaravelThatKeepsExhaustingMemoryFails(t *testing.T) {
+	t.Parallel()
+	const memory = "Allowed memory size of 9 bytes exhausted"
+	for name, c := range map[string]struct {
+		push   *command.Command
+		reason string
+		fails  bool
+	}{
+		"memory":        {laravelJobIn("q", command.Options{}), memory, true},
+		"another error": {laravelJobIn("q", command.Options{}), "boom", false},
+		"another job":   {new(jobIn("q", command.Options{})), memory, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			n := newNursery(t)
+			n.Define(&queue.Definitions{Queues: map[string]queue.Definition{"q": {MaxCrashes: 2}}})
+			id := n.must(c.push).Job
+			for range 2 {
+				release := queuetest.Settle(command.Release, n.next("q"))
+				release.Cause, release.Reason = command.Broke, c.reason
+				n.must(release)
+			}
+			n.Check()
+			if isNotice := n.next("q").Job != id; isNotice != c.fails {
+				t.Errorf("a notice is next: %v", isNotice)
+			}
+		})
+	}
+}

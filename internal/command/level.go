@@ -273,7 +273,7 @@ const (
 	// except those that have ended the job. A retry of all leaves such children out.
 	HandledFailuresStay Rule = 45
 	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice. A job of
-	// Laravel gets that notice without asking.
+	// Laravel gets that notice without asking, and its lack of memory counts against max_crashes.
 	DeadLettersPassCaps Rule = 46
 	// FreshResultsGoLast: at a cap, a result of the last ten minutes goes only if it is the queue's oldest job.
 	FreshResultsGoLast Rule = 47
