@@ -139,12 +139,15 @@ func TestAJobOfLaravelThatKeepsExhaustingMemoryFails(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			n := newNursery(t)
-			n.Define(&queue.Definitions{Queues: map[string]queue.Definition{"q": {MaxCrashes: 2}}})
+			n.Define(&queue.Definitions{Queues: map[string]queue.Definition{
+				"q": {MaxCrashes: 2, Backoff: []time.Duration{time.Second, time.Second * 2, time.Hour}},
+			}})
 			id := n.must(c.push).Job
-			for range 2 {
+			for attempt := range 2 {
 				release := queuetest.Settle(command.Release, n.next("q"))
 				release.Cause, release.Reason = command.Broke, c.reason
 				n.must(release)
+				n.pass(time.Duration(attempt+1) * time.Second)
 			}
 			n.Check()
 			if isNotice := n.next("q").Job != id; isNotice != c.fails {

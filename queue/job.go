@@ -182,13 +182,13 @@ func (j *Job) deadline(now int64, run time.Duration) int64 {
 func (j *Job) Spent() uint64 { return j.Attempts - min(j.Interruptions, j.Attempts) }
 
 // backoff is how long the job waits after an unsuccessful attempt, in milliseconds. Each spent
-// attempt and each crash moves one step along the list of waits.
+// attempt and each crash moves one step along the list of waits. A lack of memory may be both, and counts once.
 func (j *Job) backoff() uint64 {
 	waits := j.Options().Backoff
 	if len(waits) == 0 {
 		waits = j.queue.def.Backoff
 	}
-	nth := min(j.Spent()+j.Crashes, uint64(len(waits)))
+	nth := min(j.Spent()+min(j.Crashes, j.Interruptions), uint64(len(waits)))
 	if nth == 0 {
 		return 0
 	}
