@@ -18,6 +18,9 @@ type Stats struct {
 	WaitingSince    time.Time // since when the job that has waited longest has been ready; zero likewise
 
 	KeepsCompleted bool
+
+	VisibilityTimeout time.Duration
+
 	CompletedSince int64 // unix milliseconds; no job that completed later was dropped. 0: none ever was
 
 	Limits     Limits // in force
@@ -129,6 +132,7 @@ func (q *queueState) describe(st *Stats) {
 	st.Declared = q.declared
 	st.MaxPayloadBytes = q.def.MaxPayloadBytes
 	st.KeepsCompleted = q.def.MaxCompleted > 0
+	st.VisibilityTimeout = q.def.VisibilityTimeout
 	st.Groups = q.groups.Count()
 	q.limiter.describe(st)
 }

@@ -112,7 +112,8 @@ func (k *keptFamily) endOn(n *harness.Node) {
 	}
 
 	next().complete(`"after"`)
-	parentWith(`completed "before"`, "failed on purpose", "cancelled ", `completed "after"`).fail("for its children")
+	parentWith(`completed "before"`, "failed on purpose", "cancelled ", `completed "after"`).
+		fail("for its children", "")
 	askAPI(n, "POST", failedPath(harness.QueueFamilies)+"/"+k.Parent+"/retry", "")
 
 	parentWith().join(queue.Forever)

@@ -167,6 +167,7 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `waiting_since` | since when the next jobs have been ready, which leaves out their delays; or null |
  * | `keeps_completed` | false if `max_completed` is 0 |
  * | `completed_since` | no job that completed later was dropped; null if none ever was, or none is kept |
+ * | `visibility_timeout` | the seconds of an attempt whose job has no time-out |
  * | `enqueued`, `reserved_total` | accepted jobs, and deliveries |
  * | `acked`, `released`, `postponed`, `failed_total` | how attempts and jobs have ended |
  * | `expired` | jobs that failed because they expired |
@@ -181,8 +182,8 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * `waits_for` is `pause`, `hold`, `concurrency`, `rate`, `group_hold`, `group_concurrency` or `group_rate`.
  *
  * The status of over 10,000 queues can be too large for one answer. Then it lacks the limits, `waits_for`,
- * `waiting_since`, `backlog`, `keeps_completed`, `completed_since` and the three times that end in `_until`.
- * The status of one queue always has them.
+ * `waiting_since`, `backlog`, `keeps_completed`, `completed_since`, `visibility_timeout` and the three times that end in
+ * `_until`. The status of one queue always has them.
  *
  * An unknown queue gets an entry with `"ready":false` and zeros. Queues come in the order of the `[queue.NAME]` tables,
  * then the others by name. `default` is first if it has no table.

@@ -22,6 +22,8 @@ type briefStatus struct {
 	Backlog          struct{} `json:"backlog,omitzero"`
 	KeepsCompleted   struct{} `json:"keeps_completed,omitzero"`
 	CompletedSince   struct{} `json:"completed_since,omitzero"`
+
+	VisibilityTimeout struct{} `json:"visibility_timeout,omitzero"`
 }
 
 // status falls back to the brief form, in which queue.MaxQueues fit one answer.

@@ -67,6 +67,9 @@ type Status struct {
 	// No job that completed after this time has been dropped; null: none is known to have been, or the queue keeps none.
 	CompletedSince *time.Time `json:"completed_since"`
 
+	// The seconds of an attempt whose job has no time-out; absent for a queue that is not declared.
+	VisibilityTimeout float64 `json:"visibility_timeout,omitempty"`
+
 	formerStatus
 }
 
@@ -86,7 +89,7 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 		Postponed: n.Postponed, WaitsFor: st.WaitsFor, Groups: st.Groups,
 		Limits: OfLimits(st.Limits), ConfiguredLimits: OfLimits(st.Configured),
 		OverrideUntil: Moment(st.OverrideUntil), PausedUntil: Moment(st.PausedUntil), HeldUntil: Moment(st.HeldUntil),
-		Backlog: backlogOf(st), KeepsCompleted: st.KeepsCompleted,
+		Backlog: backlogOf(st), KeepsCompleted: st.KeepsCompleted, VisibilityTimeout: st.VisibilityTimeout.Seconds(),
 	}
 	if st.KeepsCompleted {
 		s.CompletedSince = Moment(st.CompletedSince)
