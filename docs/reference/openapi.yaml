@@ -5268,6 +5268,9 @@ components:
           type: [string, "null"]
         expires_at: {format: date-time, type: string}
         group: {description: '"": it has none', type: string}
+        handled:
+          description: A failed child whose parent has gone on without it, or is gone. A retry of all leaves it out.
+          type: boolean
         history:
           items: {$ref: '#/components/schemas/Attempt'}
           type: array
@@ -6892,6 +6895,9 @@ components:
           format: int64
           type: integer
         trimmed: {description: deleted for max_failed or retain_failed, format: int64, type: integer}
+        visibility_timeout:
+          description: The seconds of an attempt whose job has no time-out; absent for a queue that is not declared.
+          type: number
         waiting_since:
           description: Since when the jobs that are next in line have been ready, which leaves out delays and earlier attempts; null like oldest_pending_at.
           format: date-time

@@ -18,6 +18,7 @@ use Pogod\Remote\TimedOut;
 use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\Fake;
 use Pogod\Steps\Journal;
+use Pogod\Steps\NodeJournal;
 use Pogod\Steps\Record;
 use Pogod\Steps\StepException;
 use Pogod\Steps\StepFailed;
@@ -126,7 +127,14 @@ final class Steps
     public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout = null): mixed
     {
         $seconds = $timeout === null ? null : self::seconds($name, $timeout);
-        $value = $this->passage->pass('signal', $name, fn (): ?string => $this->journal->waitFor($name, $seconds));
+        $value = $this->passage->pass('signal', $name, function () use ($name, $seconds): ?string {
+            $value = $this->journal->waitFor($name, $seconds);
+            if ($value !== null && $this->passage->hasGivenUp() && $this->journal instanceof NodeJournal) {
+                $this->journal->step(Record::ofTakenSignal($name), static fn (): string => 'null');
+            }
+
+            return $value;
+        });
 
         return Value::decode($value ?? 'null');
     }
@@ -154,6 +162,24 @@ final class Steps
     public function forbidsRetry(Throwable $e): bool
     {
         return $this->passage->forbidsRetry($e);
+    }
+
+    /**
+     * For the exception that ends the attempt. If it is or wraps a StepFailed or a ChildrenFailed, a retry by hand
+     * renews that failure, whatever has finished since.
+     *
+     * @internal
+     *
+     * @return bool whether it does
+     */
+    public function noteFailure(Throwable $e): bool
+    {
+        $verdict = $this->passage->verdictIn($e);
+        if ($verdict && ($this->journal instanceof NodeJournal || $this->journal instanceof Fake)) {
+            $this->journal->endsBy($verdict instanceof StepFailed ? Record::owner($verdict->step) : $verdict->step);
+        }
+
+        return $verdict !== null;
     }
 
     /**

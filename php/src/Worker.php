@@ -86,6 +86,7 @@ final class Worker
             return;
         } catch (Throwable $e) {
             $job->attempt()->report()->flush();
+            $job->steps()->noteFailure($e);
             if ($job->steps()->forbidsRetry($e)) {
                 $job->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
             }

@@ -36,10 +36,10 @@ final class FakeFamily
         return $this;
     }
 
-    /** The outcomes also count for the job that a retry has made. */
-    public function passOn(string $job): void
+    /** The outcomes also count for the job that a retry has made, unless an earlier retry has renewed them. */
+    public function passOn(string $former, string $job): void
     {
-        $this->job = $job;
+        $this->job = $this->job === $former ? $job : $this->job;
     }
 
     /**

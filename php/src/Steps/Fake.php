@@ -12,6 +12,7 @@ use Pogod\Children\FakeFamily;
 use Pogod\Children\FanOut;
 use Pogod\Progress;
 use Pogod\Steps;
+use Throwable;
 
 /**
  * Stands for pogod in a unit test of one job. It keeps the job's steps, and lets the test end a sleep or send a signal.
@@ -49,6 +50,9 @@ final class Fake implements Journal
     /** @var array<string, true> the names that the job has got past, in that order; children count from their push */
     private array $passed = [];
 
+    /** The step whose failure has ended the last attempt. */
+    private ?string $fatal = null;
+
     private ?Closure $childHandler = null;
 
     /** Of the last attempt. */
@@ -69,19 +73,24 @@ final class Fake implements Journal
         $this->finished = false;
         $this->earlierProgress = $this->progress();
         $this->report = null;
+        $this->fatal = null;
 
         $steps = new Steps($this);
         try {
             $handler($steps);
         } catch (Suspended) {
             // The test reads that from awaits().
+        } catch (Throwable $e) {
+            $steps->noteFailure($e);
+
+            throw $e;
         }
         $this->finished = $steps->suspension() === null;
 
         return $this;
     }
 
-    /** Retries the job as by hand: failed steps and children run again, unless a later step has finished. */
+    /** Retries the job as by hand: failed steps and children run again, unless the job has got over them. */
     public function retry(): self
     {
         $former = $this->jobId();
@@ -236,7 +245,13 @@ final class Fake implements Journal
         };
     }
 
-    /** As on a node, a retry renews no failure after which a later step has finished. */
+    /** @internal */
+    public function endsBy(string $step): void
+    {
+        $this->fatal = $step;
+    }
+
+    /** As on a node, a failure stays if a later step has finished, unless it has ended the job. */
     private function keepHandledFailures(string $former): void
     {
         $names = array_map(strval(...), array_keys($this->passed));
@@ -244,12 +259,18 @@ final class Fake implements Journal
 
         $this->passed = [];
         foreach (array_slice($names, 0, $last + 1) as $place => $name) {
+            if (Record::ownerOf($name) === $this->fatal) {
+                $this->passed += Record::is($name) ? [] : [$name => true];
+
+                continue;
+            }
+
             $kept = Record::is($name) ? str_replace(" of job $former", " of job {$this->jobId()}", $name) : $name;
             $this->passed[$kept] = true;
             $this->results += isset($this->results[$name]) ? [$kept => $this->results[$name]] : [];
             $this->skipped += isset($this->skipped[$name]) ? [$kept => true] : [];
             if ($place < $last) {
-                ($this->families[$name] ?? null)?->passOn($this->jobId());
+                ($this->families[$name] ?? null)?->passOn($former, $this->jobId());
             }
         }
     }

@@ -111,6 +111,14 @@ class NodeJournal implements Journal
         return $this->kept->results();
     }
 
+    /** Names the step whose failure ends the attempt. */
+    public function endsBy(string $step): void
+    {
+        if (!$this->attempt->hasEnded()) {
+            $this->attempt->lease?->report(['failed_step' => $step], isUrgent: false);
+        }
+    }
+
     /** Asks the node anew. A question about it throws Suspended if the attempt has lost its job. */
     protected function keptNow(): Kept
     {

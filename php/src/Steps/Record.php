@@ -19,6 +19,8 @@ final class Record
 
     private const NAME = '/: (try \d+ of job \d+-\d+ failed|(back-off \d+|former children) of job \d+-\d+)$/D';
 
+    private const TAKEN = ': signal taken after a failure';
+
     public static function ofTry(string $step, int $try, string $job): string
     {
         return self::name($step, "try $try of job $job failed");
@@ -34,9 +36,30 @@ final class Record
         return self::name($step, "former children of job $job");
     }
 
+    /**
+     * Shows that the job has gone on after a failure: no node sees a handler pass a signal that has come before.
+     * It has no job's id, and is an ordinary step to the node.
+     */
+    public static function ofTakenSignal(string $signal): string
+    {
+        return self::owner($signal) . self::TAKEN;
+    }
+
     public static function is(int|string $name): bool
     {
-        return preg_match(self::NAME, (string) $name) === 1;
+        return preg_match(self::NAME, (string) $name) === 1 || str_ends_with((string) $name, self::TAKEN);
+    }
+
+    /** A step's name as its records have it. */
+    public static function owner(string $step): string
+    {
+        return Limits::name($step, self::MOST_STEP_BYTES);
+    }
+
+    /** The step to which a record belongs. Any other name stays as it is. */
+    public static function ownerOf(string $name): string
+    {
+        return (string) preg_replace(self::NAME, '', $name);
     }
 
     /**
@@ -51,6 +74,6 @@ final class Record
 
     private static function name(string $step, string $what): string
     {
-        return Limits::name($step, self::MOST_STEP_BYTES) . ": $what";
+        return self::owner($step) . ": $what";
     }
 }

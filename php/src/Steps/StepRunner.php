@@ -121,6 +121,21 @@ final class StepRunner
             || ($this->unkeepable !== [] && !$e instanceof Suspended);
     }
 
+    public function hasGivenUp(): bool
+    {
+        return $this->verdicts !== [];
+    }
+
+    /** The verdict that an exception is or wraps, or null. */
+    public function verdictIn(?Throwable $e): StepFailed|ChildrenFailed|null
+    {
+        while ($e !== null && !in_array($e, $this->verdicts, true)) {
+            $e = $e->getPrevious();
+        }
+
+        return $e instanceof StepFailed || $e instanceof ChildrenFailed ? $e : null;
+    }
+
     public function giveUp(StepFailed|ChildrenFailed $verdict): never
     {
         $this->passed[$verdict->step] = true;

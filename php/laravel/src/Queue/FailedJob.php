@@ -61,6 +61,12 @@ final class FailedJob
         return $read($payload) === $read($this->listed['payload']);
     }
 
+    /** Whether it is a child whose parent has gone on without it, or is gone. */
+    public function isHandled(): bool
+    {
+        return isset($this->listed['handled']);
+    }
+
     public function hasSteps(): bool
     {
         return ($this->listed['step_count'] ?? 0) > 0;

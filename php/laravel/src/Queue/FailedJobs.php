@@ -77,6 +77,20 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         return [...$this->newestFirst($queue, fn (array $job) => $job['id']), ...$this->others->ids($queue)];
     }
 
+    /**
+     * The children whose parents have gone on without them, or are gone.
+     *
+     * @internal
+     *
+     * @return list<string>
+     */
+    public function handledIds(): array
+    {
+        $idIfHandled = static fn (array $job): ?string => isset($job['handled']) ? $job['id'] : null;
+
+        return array_values(array_filter($this->newestFirst(null, $idIfHandled)));
+    }
+
     public function all(): array
     {
         return [...$this->newestFirst(null, $this->record(...)), ...$this->others->all()];

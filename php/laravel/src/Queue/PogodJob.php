@@ -420,6 +420,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
 
     private function chooseFailure(Throwable $cause): void
     {
+        $this->steps?->noteFailure($cause);
         $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
         if (!$isRecorded && $this->ending->isFailureLate($this->attempt->verb()) && $this->mayBeCopied()) {
             rescue(fn () => LateFailure::recordAnywhere($this, $cause));

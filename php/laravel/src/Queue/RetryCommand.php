@@ -37,6 +37,29 @@ final class RetryCommand extends LaravelCommand
         return $command::class === LaravelCommand::class ? new self() : $command;
     }
 
+    /**
+     * A child whose failure its parent has handled runs again only by its id.
+     *
+     * @return array<mixed>
+     */
+    protected function getJobIds(): array
+    {
+        $ids = parent::getJobIds();
+        if ((array) $this->argument('id') !== ['all'] && !$this->option('queue')) {
+            return $ids;
+        }
+
+        $failer = $this->laravel->make('queue.failer');
+        $handled = $failer instanceof FailedJobs
+            ? array_intersect($ids, $failer->handledIds())
+            : array_filter($ids, fn (mixed $id): bool => $this->isHandled($failer->find($id)));
+        foreach ($handled as $id) {
+            $this->components->warn("The child job $id is left out: its parent has gone on without it, or is gone.");
+        }
+
+        return array_values(array_diff_key($ids, $handled));
+    }
+
     /** @param stdClass $job */
     protected function retryJob(mixed $job): void
     {
@@ -101,6 +124,19 @@ final class RetryCommand extends LaravelCommand
                     . 'To do all of them again, add --from-start.',
             );
         }
+    }
+
+    /** For a record from Laravel's table. */
+    private function isHandled(?object $record): bool
+    {
+        $payload = $record && QueueConfig::isPogod($record->connection) ? json_decode($record->payload, true) : null;
+        if (!$record || !isset($payload[ChildMark::MEMBER])) {
+            return false;
+        }
+
+        $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
+
+        return FailedJob::find($index, $record->queue, $payload['uuid'])?->isHandled() ?? false;
     }
 
     /** The queue to which Queue::forward() now sends the jobs of the record's queue, or null. */

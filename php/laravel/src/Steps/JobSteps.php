@@ -101,6 +101,12 @@ final class JobSteps extends DeferringJournal
         }
     }
 
+    /** See Steps::noteFailure(). */
+    public function noteFailure(Throwable $e): void
+    {
+        $this->steps->noteFailure($e);
+    }
+
     /** True if the job sleeps, waits or is lost. Nothing that its handler does can change that. */
     public function hasLeft(): bool
     {

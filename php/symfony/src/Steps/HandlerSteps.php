@@ -171,6 +171,12 @@ final class HandlerSteps implements NonSendableStampInterface
      */
     public function failuresAmong(array $thrown): array
     {
+        foreach ($thrown as $e) {
+            if ($this->steps->noteFailure($e)) {
+                break;
+            }
+        }
+
         foreach ($thrown as $handler => $e) {
             if ($this->steps->forbidsRetry($e)) {
                 return [$handler => new UnrecoverableMessageHandlingException($e->getMessage(), previous: $e)];

@@ -591,6 +591,7 @@ declare namespace Api {
 		ended_at: Time | null;
 		expires_at?: Time;
 		group: string;
+		handled?: boolean;
 		history: Array<Attempt>;
 		id: string;
 		lease_ends_at?: Time;
@@ -1535,6 +1536,7 @@ declare namespace Api {
 		reserved_total: number;
 		retried: number;
 		trimmed: number;
+		visibility_timeout?: number;
 		waiting_since: Time | null;
 		waits_for: string;
 	}
