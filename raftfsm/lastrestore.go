@@ -2,6 +2,7 @@ package raftfsm
 
 import (
 	"strconv"
+	"time"
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
@@ -11,21 +12,24 @@ import (
 // before it may be lost, so the PHP packages do not let the locks of such jobs drop later ones.
 const LastRestoreKey = "pogod:restored"
 
-// noteRestore sets LastRestoreKey in a closed data file, unless its feature level has no values.
+// noteRestore sets LastRestoreKey in a closed data file.
 func noteRestore(path string, c clock.Clock) error {
-	_, err := changeFile(path, c, func(f *FSM) error {
-		if _, known := f.Features().Commands[command.SetValue]; !known {
-			return nil
-		}
-		tx, err := f.store.Tx()
-		if err != nil {
-			return err
-		}
-		f.env.Tx = tx
+	_, err := changeFile(path, c, func(f *FSM) error { return f.noteRestore(c.Now()) })
+	return err
+}
 
-		now := strconv.AppendInt(nil, c.Now().UnixMilli(), 10)
-		_, err = f.kv.Apply(f.kvEnv(), &command.Command{Op: command.SetValue, Key: LastRestoreKey, Payload: now})
+// noteRestore does nothing at a feature level without values. mu is held.
+func (f *FSM) noteRestore(at time.Time) error {
+	if _, known := f.Features().Commands[command.SetValue]; !known {
+		return nil
+	}
+	tx, err := f.store.Tx()
+	if err != nil {
 		return err
-	})
+	}
+	f.env.Tx = tx
+
+	millis := strconv.AppendInt(nil, at.UnixMilli(), 10)
+	_, err = f.kv.Apply(f.kvEnv(), &command.Command{Op: command.SetValue, Key: LastRestoreKey, Payload: millis})
 	return err
 }

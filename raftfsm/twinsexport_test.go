@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"time"
 
 	"pogod/storage"
 )
@@ -57,9 +58,9 @@ func (f *FSM) WriteBackup(w io.Writer) error {
 }
 
 // Rebase does to a running state what RestoreBackup does to a file.
-func (f *FSM) Rebase() error {
+func (f *FSM) Rebase(at time.Time) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.comparing.load(nil) // rebase deletes the result only from the file, which its caller closes
-	return f.rebase()
+	return errors.Join(f.noteRestore(at), f.rebase())
 }

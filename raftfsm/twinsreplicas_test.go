@@ -96,6 +96,8 @@ func (w *twins) takeOnLate(s *step) *difference {
 	return nil
 }
 
+var restoredAt = time.UnixMilli(1000)
+
 // restore begins a new history. Only the restarted replica begins it from a file: the others keep their memory.
 func (w *twins) restore(s *step) *difference {
 	w.restarted.restoreBackupOf(w.steady)
@@ -170,7 +172,7 @@ func (r *replica) tickDue() int64 {
 func (r *replica) take(s *step) *difference {
 	if s.restores {
 		r.index = 0
-		return r.stopped(r.fsm.Rebase())
+		return r.stopped(r.fsm.Rebase(restoredAt))
 	}
 	s.outcome = r.applyIn(s.term, s.entry())
 	return r.stopped(s.outcome.Err)
@@ -208,7 +210,7 @@ func (r *replica) restoreBackupOf(source *replica) {
 
 	noProgress := func(int64, int64) {}
 	noMigration := func(string) error { return nil }
-	_, err = raftfsm.RestoreBackup(dir, clock.NewFake(time.UnixMilli(1000)),
+	_, err = raftfsm.RestoreBackup(dir, clock.NewFake(restoredAt),
 		bytes.NewReader(backup.Bytes()), int64(backup.Len()), noProgress, noMigration)
 	r.must(errors.Join(err, dir.Close()))
 	r.applier = newApplier(r.t, r.path())

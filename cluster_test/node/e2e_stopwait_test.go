@@ -78,7 +78,9 @@ func TestE2EASingleNodeStaysInServiceWhileItsJobsEnd(t *testing.T) {
 func TestE2EAStopWaitsForATaskUntilASecondSignal(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, pool(t, "default", 1, ""), longStop)
-	go s.tryEval(new(any), `pogo_await(pogo_dispatch('Sleep', ['long']), 60);`) // ended with the node
+	go func() { // ended with the node
+		_ = s.tryEval(new(any), `pogo_await(pogo_dispatch('Sleep', ['long']), 60);`)
+	}()
 	s.recorded(t, "long")
 
 	s.terminate(t)

@@ -40,11 +40,11 @@ func (s *Submitter) merged(now, file queue.Definitions, whole bool) queue.Defini
 	// own queues do not: they have limits of their own.
 	for name, q := range next.Queues {
 		_, inFile := file.Queues[name]
-		hasDefaults := q.Source == queue.FromNeed && q.Same(now.Default)
+		hasDefaults := q.Source != queue.FromTable && q.Same(now.Default)
 		if !inFile && hasDefaults && !config.IsOwnQueue(name) {
-			q = next.Default
-			q.Source = queue.FromNeed
-			next.Queues[name] = q
+			followed := next.Default
+			followed.Source = q.Source
+			next.Queues[name] = followed
 		}
 	}
 	return next
