@@ -40,6 +40,9 @@ func (rd *Reader) hasGoneOn(tx *storage.Tx, id families.ID, known handledFamilie
 	}
 
 	if f.Closed && !f.IsOfEarlierJob(parent.ID) {
+		if parent.State != IsFailed { // it may be acting on the outcomes, which no retry of a child changes
+			return true, nil
+		}
 		all, err := q.steps(tx, parent.Job).all()
 		isItsStep := func(s Step) bool { return s.StepKey == StepKey{ChildrenStep, f.Step} }
 		if err != nil || slices.ContainsFunc(parent.handledAmong(all), isItsStep) {

@@ -114,7 +114,7 @@ func (m *model) isHandled(j *modelJob) bool {
 	for _, parent := range m.jobs {
 		i := slices.IndexFunc(parent.steps, func(s *modelStep) bool { return s.family == j.child.family })
 		if i >= 0 && parent.place != isCompleted {
-			hasGoneOn := slices.ContainsFunc(parent.steps[i+1:], (*modelStep).goesOn)
+			hasGoneOn := parent.place != isFailed || slices.ContainsFunc(parent.steps[i+1:], (*modelStep).goesOn)
 			return hasGoneOn && parent.stage(parent.steps[i]) == "ended" || m.isHandled(parent)
 		}
 	}

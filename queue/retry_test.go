@@ -204,7 +204,7 @@ func TestARetryOfAllLeavesOutAHandledChild(t *testing.T) {
 		parent  func(nursery, *queue.Delivery)
 		retried uint64
 	}{
-		"runs":      {func(nursery, *queue.Delivery) {}, 1},
+		"runs":      {func(nursery, *queue.Delivery) {}, 0},
 		"fails":     {func(n nursery, d *queue.Delivery) { n.fail(d, "") }, 1},
 		"goes on":   {invoice, 0},
 		"completes": {func(n nursery, d *queue.Delivery) { n.must(queuetest.Settle(command.Ack, d)) }, 0},

@@ -1082,7 +1082,7 @@ paths:
       x-roles: [read, operate, admin]
   /api/v1/jobs/retry:
     post:
-      description: The state must be failed.
+      description: The state must be failed. A child whose parent has gone on is retried only by its id.
       operationId: retryJobs
       parameters:
         - {$ref: '#/components/parameters/pretty'}

@@ -182,8 +182,8 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * `waits_for` is `pause`, `hold`, `concurrency`, `rate`, `group_hold`, `group_concurrency` or `group_rate`.
  *
  * The status of over 10,000 queues can be too large for one answer. Then it lacks the limits, `waits_for`,
- * `waiting_since`, `backlog`, `keeps_completed`, `completed_since`, `visibility_timeout` and the three times that end in
- * `_until`. The status of one queue always has them.
+ * `waiting_since`, `backlog`, `keeps_completed`, `completed_since`, `visibility_timeout` and the three times that end
+ * in `_until`. The status of one queue always has them.
  *
  * An unknown queue gets an entry with `"ready":false` and zeros. Queues come in the order of the `[queue.NAME]` tables,
  * then the others by name. `default` is first if it has no table.

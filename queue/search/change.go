@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/storage"
 )
 
 // Changer changes the jobs that are listed. *client.Operator implements it.
@@ -38,7 +39,7 @@ const (
 // Changed counts the jobs of one Change.
 type Changed struct {
 	Count   uint64
-	Skipped uint64 // they had left their state by then, they go on waiting, or another job has their unique key
+	Skipped uint64 // they had left their state by then, go on waiting, are handled children, or their key is taken
 }
 
 // One Change takes at most changedAtOnce jobs, which fill two of the client's commands. It sends the commands of
@@ -79,7 +80,7 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 		return c, p, err
 	}
 
-	c, err = s.changeAll(ctx, a, q.States[0], chosen)
+	c, err = s.changeAll(ctx, a, &q, chosen)
 	return c, sl.Progress, err
 }
 
@@ -102,7 +103,7 @@ func (s *Searcher) returnAhead(ctx context.Context, q Query) error {
 
 // changeAll changes the listed jobs of each queue. An error in one queue does not hold up the others.
 func (s *Searcher) changeAll(
-	ctx context.Context, a Action, state queue.JobState, chosen map[string][]command.JobID,
+	ctx context.Context, a Action, q *Query, chosen map[string][]command.JobID,
 ) (all Changed, err error) {
 	queues := slices.Sorted(maps.Keys(chosen))
 	results, errs := make([]Changed, len(queues)), make([]error, len(queues))
@@ -112,7 +113,7 @@ func (s *Searcher) changeAll(
 	for i, name := range queues {
 		underWay <- struct{}{}
 		running.Go(func() { // ends with its proposals, at the latest with ctx
-			results[i], errs[i] = s.changeThese(ctx, a, state, name, chosen[name])
+			results[i], errs[i] = s.changeThese(ctx, a, q, name, chosen[name])
 			<-underWay
 		})
 	}
@@ -129,15 +130,13 @@ func (s *Searcher) changeAll(
 }
 
 func (s *Searcher) changeThese(
-	ctx context.Context, a Action, state queue.JobState, name string, ids []command.JobID,
+	ctx context.Context, a Action, q *Query, name string, ids []command.JobID,
 ) (one Changed, err error) {
 	switch a {
-	case RetryJobs:
-		one.Count, one.Skipped, err = s.backend.RetryThese(ctx, name, ids)
-	case RestartJobs:
-		one.Count, one.Skipped, err = s.backend.RestartThese(ctx, name, ids)
+	case RetryJobs, RestartJobs:
+		one.Count, one.Skipped, err = s.retry(ctx, a, q, name, ids)
 	case DeleteJobs:
-		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(state), ids)
+		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(q.States[0]), ids)
 	case RunJobs:
 		one.Count, err = s.backend.RunNow(ctx, name, ids)
 	case TimeOutJobs:
@@ -148,4 +147,24 @@ func (s *Searcher) changeThese(
 		return Changed{one.Count, uint64(len(ids)) - one.Count}, nil
 	}
 	return one, err
+}
+
+// retry leaves out a child whose failure its parent has handled, unless q names it. It overwrites ids.
+func (s *Searcher) retry(
+	ctx context.Context, a Action, q *Query, name string, ids []command.JobID,
+) (n, skipped uint64, err error) {
+	if !q.hasID() {
+		err = s.backend.Inspect(func(state *queue.Reader, tx *storage.Tx) (err error) {
+			ids, err = state.WithoutHandled(tx, name, ids)
+			return err
+		})
+	}
+
+	switch {
+	case err != nil || len(ids) == 0:
+		return 0, 0, err
+	case a == RestartJobs:
+		return s.backend.RestartThese(ctx, name, ids)
+	}
+	return s.backend.RetryThese(ctx, name, ids)
 }

@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/tagged"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuetest"
@@ -334,6 +335,33 @@ func TestRetryReportsAFullQueue(t *testing.T) {
 
 	got, _, err := n.Change(t.Context(), search.RetryJobs, inState(queue.IsFailed), nil)
 	if queuetest.Want(t, "retry", err, queue.ErrFull); got.Count != 3 || !strings.HasPrefix(err.Error(), "queue x: ") {
+		t.Error(got, err)
+	}
+}
+
+func TestAHandledChildIsRetriedOnlyByItsID(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.add("parents", queue.IsReady, "parent", "", command.Options{})
+	parent := &n.Reserve("parents", n.session, 1)[0]
+	children := queuetest.Settle(command.PushChildren, parent)
+	children.Step, children.Items = "all", tagged.Item(nil, "card")
+	pushes, err := (&command.Command{Op: command.Push, Queue: "kids"}).Append(nil)
+	n.OK(err)
+	children.Pushes = pushes
+	n.Apply(children)
+	child := &n.Reserve("kids", n.session, 1)[0]
+	n.Apply(queuetest.Settle(command.Fail, child))
+	n.Apply(queuetest.Settle(command.Ack, parent))
+
+	q := inState(queue.IsFailed)
+	for _, a := range []search.Action{search.RetryJobs, search.RestartJobs} {
+		if got, _, err := n.Change(t.Context(), a, q, nil); err != nil || got != (search.Changed{Skipped: 1}) {
+			t.Error(got, err)
+		}
+	}
+	q.ID = child.Job
+	if got, _, err := n.Change(t.Context(), search.RetryJobs, q, nil); err != nil || got.Count != 1 {
 		t.Error(got, err)
 	}
 }

@@ -37,7 +37,7 @@ var (
 	})
 	RetryJobs = post[JobChange, ChangedJobs](v1+"/jobs/retry", Operators, Route{
 		ID: "retryJobs", Tag: "queues", Summary: "Retry the failed jobs that match, the oldest first",
-		Description: "The state must be failed.",
+		Description: "The state must be failed. A child whose parent has gone on is retried only by its id.",
 		Success:     changedInParts,
 		Example:     `{"state":"failed","queue":"mail"}`,
 		Relayed:     true, Problems: []int{400, 404, 504, 507},

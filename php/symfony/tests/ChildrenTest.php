@@ -135,6 +135,22 @@ final class ChildrenTest extends TestCase
         $this->assertSame([[], []], [$copies(), $this->jobs('failed', $queue)]);
     }
 
+    public function testCopyOfAHandledChildRetriesNothing(): void
+    {
+        $this->serve();
+        $this->send(<<<'PHP'
+            $shop->error(fn () => $steps->all('a', [new Code('$act("card", ["throw"]);')]));
+            $once('invoice');
+            PHP);
+        $this->awaitJobs(1, 'completed');
+        [$child] = $this->awaitJobs(1, 'failed');
+
+        $said = $this->console('messenger:failed:retry -vv --force --transport=failed');
+
+        $this->assertStringContainsString("pogod queue retry default $child[id]", $said);
+        $this->assertSame([$child['id']], array_column($this->jobs('failed'), 'id'));
+    }
+
     #[Group('local-only')]
     public function testStampOfAJobWithoutAParentIsStoredAsBefore(): void
     {

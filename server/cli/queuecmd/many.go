@@ -266,5 +266,6 @@ func unchanged(counted, changed uint64) string {
 	if changed >= counted {
 		return ""
 	}
-	return fmt.Sprintf("; %d had changed meanwhile, or had a unique key that is taken", counted-changed)
+	return fmt.Sprintf("; %d had changed meanwhile, had a unique key that is taken, or had a parent that has gone on",
+		counted-changed)
 }

@@ -37,7 +37,8 @@ always does its steps again.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
 Jobs that fail again meanwhile are not retried twice. The flags filter the jobs. If the
-queue becomes full, retry stops, and you can run it again later.
+queue becomes full, retry stops, and you can run it again later. It leaves out a child
+whose parent has gone on without it, or is gone.
 
 --all-queues takes the failed jobs of all queues. With it, or with --reason, --since,
 --search, --name-contains or --all --from-start, retry on a terminal shows the jobs and

@@ -107,12 +107,9 @@ final class FailedJobs
         if (!$failed || !$envelope->last(ConsumedByWorkerStamp::class)) {
             return null;
         }
-        if ($failed->isChild && $this->isPastRetry($failed)) {
-            $this->logger->warning(
-                'The child job {job} was retried already, or was removed, so its copy is dropped. '
-                . 'If it has not completed, a retry of its parent runs it.',
-                ['job' => $failed->job],
-            );
+        $warning = $failed->isChild ? $this->whyChildStays($failed) : null;
+        if ($warning !== null) {
+            $this->logger->warning($warning, ['job' => $failed->job, 'queue' => $failed->queue]);
 
             return $envelope->with(new SuspendedStamp());
         }
@@ -130,13 +127,20 @@ final class FailedJobs
     }
 
     /** A refused retry would not tell: the copy is sent while its job still runs. */
-    private function isPastRetry(FailedJobStamp $failed): bool
+    private function whyChildStays(FailedJobStamp $failed): ?string
     {
         $answer = ($this->client)()->node()->job($failed->queue, $failed->job);
-
-        return $answer->isAccepted()
+        $isPastRetry = $answer->isAccepted()
             ? $answer->id !== $failed->job || $answer->fields['state'] === 'completed'
             : self::isGone($answer);
+
+        return match (true) {
+            $isPastRetry => 'The child job {job} was retried already, or was removed, so its copy is dropped. '
+                . 'If it has not completed, a retry of its parent runs it.',
+            isset($answer->fields['handled']) => 'The parent of job {job} has gone on without it, so its copy is '
+                . 'dropped. To run it all the same, use "pogod queue retry {queue} {job}".',
+            default => null,
+        };
     }
 
     /** Whether a message may have needed its job only for a handle, and neither that job nor a retry of it is kept. */

@@ -831,14 +831,14 @@ dead_letter:"Failure notices",awaits_signal:"Waits for a signal",since:"since",b
 "1"],awaits_signal:["0"]};function Xf(e,t){return Gn(t)&&!e.id?{dead_letter:"0",...e}:e}var Gn=e=>!!e.uses;function cl(e,t){return Object.entries(Yf).filter(([n])=>e[n]).map(([n,o])=>{let s=e[n];if(n===
 "since"||n==="before")return{key:n,label:`${il(e.state)} ${o}`,value:Qf(s)};if(n==="dead_letter"||n==="awaits_signal")return{key:n,label:o,value:s==="0"?"left out":"only these"};let r=St[s];return{key:n,
 label:o,value:{state:r,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function ei(e){let t=["state","queue","name","name_contains","unnamed","reason","dead_letter","since","before"];return Object.keys(
-e).every(n=>t.includes(n))}var fl={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", or had a \
-unique key that is taken"},Ug={...fl,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"true"}},cr={path:"jobs/run",verb:"\
-Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",skips:", or waited for a signal or for children"},ed={...cr,effect:"\
-Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for children goes on.",danger:!0,skips:", or waited for children",options:{time_out_waits:"\
-true"}},ul={path:"jobs/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their unfinished children are cancelled.",danger:!0},Vg={...ul,effect:"This cannot be undone\
-. Their unfinished children go on."},Jg={...ul,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their unfinished children are cancelled. ${Zu}`},Gg=new Map(
-[["failed",[fl,Vg]],["delayed",[cr,ul]],["ready",[ul]],["reserved",[Jg]]]),Qg=new Map([[fl,{label:"Retry jobs with steps from the start",deed:Ug}],[cr,{label:"Also time out the waits for a signal",deed:ed}]]);
-function td({filter:e,reason:t,overview:n}){return tt()?Gg.get(e.state)?.map(o=>{let s=o===cr&&!Gn(n)?ed:o,r=()=>jn(a=>l`
+e).every(n=>t.includes(n))}var fl={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", had a uni\
+que key that is taken, or had a parent that has gone on"},Ug={...fl,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"tru\
+e"}},cr={path:"jobs/run",verb:"Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",skips:", or waited for a signa\
+l or for children"},ed={...cr,effect:"Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for children goes on.",danger:!0,skips:", o\
+r waited for children",options:{time_out_waits:"true"}},ul={path:"jobs/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their unfinished children are cancelled.",danger:!0},
+Vg={...ul,effect:"This cannot be undone. Their unfinished children go on."},Jg={...ul,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their unfinished ch\
+ildren are cancelled. ${Zu}`},Gg=new Map([["failed",[fl,Vg]],["delayed",[cr,ul]],["ready",[ul]],["reserved",[Jg]]]),Qg=new Map([[fl,{label:"Retry jobs with steps from the start",deed:Ug}],[cr,{label:"\
+Also time out the waits for a signal",deed:ed}]]);function td({filter:e,reason:t,overview:n}){return tt()?Gg.get(e.state)?.map(o=>{let s=o===cr&&!Gn(n)?ed:o,r=()=>jn(a=>l`
 			<${Yg} deed=${s} filter=${e} reason=${t} close=${a} />
 		`);return l`<button key=${o.verb} class=${o===fl?"primary":""} onClick=${r}>
 			${o===cr?"Run all now\u2026":`${o.verb} all\u2026`}

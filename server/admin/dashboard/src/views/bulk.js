@@ -28,7 +28,7 @@ const retry = {
 	doing: "Retrying",
 	done: "Retried",
 	effect: "Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",
-	skips: ", or had a unique key that is taken",
+	skips: ", had a unique key that is taken, or had a parent that has gone on",
 };
 
 /** @type {Deed} */
