@@ -99,10 +99,7 @@ func (s *site) leaveDuringAJob(t *testing.T, round int) string {
 	if err := s.Cmd.Process.Signal([]syscall.Signal{syscall.SIGTERM, syscall.SIGQUIT}[round%2]); err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "the node is not ready", func() bool {
-		_, err := s.Get(t.Context(), "/readyz")
-		return err != nil
-	})
+	s.Logged(t, "job "+running+" of busy")
 	s.open(t, gate)
 
 	select {

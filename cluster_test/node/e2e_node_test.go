@@ -86,10 +86,7 @@ func testTerm(t *testing.T, s *site) {
 	if err := node.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "the node is not ready", func() bool {
-		_, err := s.Get(t.Context(), "/readyz")
-		return err != nil
-	})
+	s.Logged(t, "waiting for job "+running+" of leave")
 	select {
 	case <-s.Exited:
 		t.Fatal("the node did not wait for its job")

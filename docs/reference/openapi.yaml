@@ -5486,6 +5486,9 @@ components:
       type: object
     JobSteps:
       properties:
+        handled:
+          description: a failed child whose parent has gone on without it, or is gone
+          type: boolean
         id: {type: string}
         parent: {$ref: '#/components/schemas/Parent', description: 'of a child, while that job is kept'}
         payload: {type: string}
@@ -6896,7 +6899,7 @@ components:
           type: integer
         trimmed: {description: deleted for max_failed or retain_failed, format: int64, type: integer}
         visibility_timeout:
-          description: The seconds of an attempt whose job has no time-out; absent for a queue that is not declared.
+          description: The seconds of an attempt whose job has no time-out; 0 for a queue that is not declared.
           type: number
         waiting_since:
           description: Since when the jobs that are next in line have been ready, which leaves out delays and earlier attempts; null like oldest_pending_at.
@@ -6905,7 +6908,7 @@ components:
         waits_for:
           description: why none of its ready jobs may start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
-      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog, keeps_completed, completed_since]
+      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog, keeps_completed, completed_since, visibility_timeout]
       type: object
     QueueList:
       properties:

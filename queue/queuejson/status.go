@@ -67,8 +67,8 @@ type Status struct {
 	// No job that completed after this time has been dropped; null: none is known to have been, or the queue keeps none.
 	CompletedSince *time.Time `json:"completed_since"`
 
-	// The seconds of an attempt whose job has no time-out; absent for a queue that is not declared.
-	VisibilityTimeout float64 `json:"visibility_timeout,omitempty"`
+	// The seconds of an attempt whose job has no time-out; 0 for a queue that is not declared.
+	VisibilityTimeout float64 `json:"visibility_timeout"`
 
 	formerStatus
 }

@@ -149,4 +149,6 @@ type JobSteps struct {
 	Steps   []queuejson.StepStatus `json:"steps"`
 
 	Parent *queuejson.ParentStatus `json:"parent,omitempty"` // of a child, while that job is kept
+
+	Handled bool `json:"handled,omitempty"` // a failed child whose parent has gone on without it, or is gone
 }

@@ -25,8 +25,8 @@ const (
 	anyRun = math.MaxUint64 // as the lease of the last run that counts
 )
 
-// awaitAlone comes before both waits on a single node. No other node can stand in for it, so while its jobs end, it stays
-// ready, starts the runs of its schedules, and serves remote workers.
+// awaitAlone comes before both waits on a single node. No other node can stand in for it, so while its jobs end, it
+// stays ready, starts the runs of its schedules, and serves remote workers.
 func (n *node) awaitAlone(first context.Context) {
 	if n.cluster != nil || n.hosts == nil {
 		return

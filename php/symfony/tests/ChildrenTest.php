@@ -139,8 +139,11 @@ final class ChildrenTest extends TestCase
     {
         $this->serve();
         $this->send(<<<'PHP'
-            $shop->error(fn () => $steps->all('a', [new Code('$act("card", ["throw"]);')]));
-            $once('invoice');
+            try {
+                $steps->all('a', [new Code('$act("card", ["throw"]);')]);
+            } catch (\Pogod\Steps\ChildrenFailed) {
+                $act('invoice', ['ok']);
+            }
             PHP);
         $this->awaitJobs(1, 'completed');
         [$child] = $this->awaitJobs(1, 'failed');

@@ -133,7 +133,9 @@ func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
 
 func (h jobs) steps(c *call.Call) (api.JobSteps, error) {
 	j, err := h.job(c)
-	return api.JobSteps{ID: j.ID, State: j.State, Payload: j.Payload, Steps: j.Steps, Parent: j.Parent}, err
+	return api.JobSteps{
+		ID: j.ID, State: j.State, Payload: j.Payload, Steps: j.Steps, Parent: j.Parent, Handled: j.Handled,
+	}, err
 }
 
 func (h jobs) deleteJob(c *call.Call) (api.Removed, error) {

@@ -728,6 +728,7 @@ declare namespace Api {
 	}
 
 	interface JobSteps {
+		handled?: boolean;
 		id: string;
 		parent?: Parent;
 		payload: string;
@@ -1536,7 +1537,7 @@ declare namespace Api {
 		reserved_total: number;
 		retried: number;
 		trimmed: number;
-		visibility_timeout?: number;
+		visibility_timeout: number;
 		waiting_since: Time | null;
 		waits_for: string;
 	}
