@@ -29,26 +29,24 @@ func (rs *Runners) Left(pid int) {
 // Dismiss stops handing out jobs, and tells waiting runners to leave their loops.
 func (rs *Runners) Dismiss() { rs.dismiss(false) }
 
-// Withhold is Dismiss, but the runs of schedules and remote workers go on. It returns the newest lease so far.
-func (rs *Runners) Withhold() (newest uint64) { return rs.dismiss(true) }
+// Withhold is Dismiss, but the runs of schedules and remote workers go on.
+func (rs *Runners) Withhold() { rs.dismiss(true) }
 
-func (rs *Runners) dismiss(sparing bool) (newest uint64) {
+func (rs *Runners) dismiss(sparing bool) {
 	rs.mu.Lock()
 	rs.roster.sparing.Store(sparing)
 	rs.roster.draining.Store(true)
 	rs.matcher.dismiss()
-	newest = rs.matcher.newest
 	rs.mu.Unlock()
 	rs.signal()
-	return newest
 }
 
-// Unfinished names the jobs that run and will end by themselves, sorted. It leaves out the runs after a lease.
-func (rs *Runners) Unfinished(lastRun uint64) (names []string) {
+// Unfinished names the jobs that run and will end by themselves, sorted. Those of schedules count withRuns.
+func (rs *Runners) Unfinished(withRuns bool) (names []string) {
 	for _, a := range rs.attempts.All() {
 		d := &a.Delivery
-		isLater := queue.HoldsRuns(d.Worker) && d.Lease > lastRun
-		if w := rs.roster.find(d.Worker); !isLater && (w == nil || !w.Endless) {
+		counts := withRuns || !queue.HoldsRuns(d.Worker)
+		if w := rs.roster.find(d.Worker); counts && (w == nil || !w.Endless) {
 			names = append(names, "job "+d.Job.String()+" of "+d.Queue)
 		}
 	}

@@ -162,7 +162,7 @@ func TestAStopDoesNotWaitForAnEndlessRun(t *testing.T) {
 	d := b.deliver(b.runner("mail"), job("mail", "q", "x"))
 	b.deliver(b.runner("listener"), job("listener", "l", "x"))
 
-	if got := b.runners.Unfinished(0); !slices.Equal(got, []string{"job " + d.Job.String() + " of q"}) {
+	if got := b.runners.Unfinished(true); !slices.Equal(got, []string{"job " + d.Job.String() + " of q"}) {
 		t.Errorf("%q", got)
 	}
 }

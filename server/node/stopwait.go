@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"math"
 	"time"
 
 	"pogod/internal/children"
@@ -21,19 +20,19 @@ const (
 
 	lookAtWorkEvery = 50 * time.Millisecond
 	logWorkEvery    = 30 * time.Second
-
-	anyRun = math.MaxUint64 // as the lease of the last run that counts
 )
 
 // awaitAlone comes before both waits on a single node. No other node can stand in for it, so while its jobs end, it
-// stays ready, starts the runs of its schedules, and serves remote workers.
+// stays ready, starts the runs of its schedules, and serves remote workers. It does not wait for runs,
+// because one may last until it is told to end.
 func (n *node) awaitAlone(first context.Context) {
 	if n.cluster != nil || n.hosts == nil {
 		return
 	}
 
 	n.hosts.CloseWorkers(false)
-	n.whileWorking(first, n.runners.Withhold(), n.tasks.Newest())
+	n.runners.Withhold()
+	n.whileWorking(first, false, n.tasks.Newest())
 }
 
 // beforeLastSeconds returns the context of the first wait. The last seconds before the deadline of ctx belong to the
@@ -51,7 +50,7 @@ func (n *node) awaitWork(ctx, first context.Context) (rest context.Context, done
 
 	n.hosts.CloseWorkers(true)
 	n.runners.Dismiss()
-	n.whileWorking(first, anyRun, n.tasks.Newest())
+	n.whileWorking(first, true, n.tasks.Newest())
 
 	rest, cancel := context.WithTimeout(ctx, restWithin)
 	end, _ := rest.Deadline()
@@ -65,11 +64,11 @@ func (n *node) awaitWork(ctx, first context.Context) (rest context.Context, done
 }
 
 // whileWorking returns when nothing is unfinished, or when ctx ends.
-func (n *node) whileWorking(ctx context.Context, lastRun, lastTask uint64) {
+func (n *node) whileWorking(ctx context.Context, withRuns bool, lastTask uint64) {
 	ticks := time.Tick(lookAtWorkEvery)
 	var logged time.Time
 	for {
-		work := n.unfinished(lastRun, lastTask)
+		work := n.unfinished(withRuns, lastTask)
 		if len(work) == 0 {
 			return
 		}
@@ -84,10 +83,10 @@ func (n *node) whileWorking(ctx context.Context, lastRun, lastTask uint64) {
 	}
 }
 
-// unfinished names the work of the first wait. Later runs and tasks do not count, because they never cease to come.
-func (n *node) unfinished(lastRun, lastTask uint64) []string {
-	work := append(n.runners.Unfinished(lastRun), n.tasks.Unfinished(lastTask)...)
-	if len(work) == 0 && lastRun == anyRun && len(children.Cleaned()) > 0 { // last, because it reads all of /proc
+// unfinished names the work of the first wait. Later tasks than lastTask do not count: pages never cease to add some.
+func (n *node) unfinished(withRuns bool, lastTask uint64) []string {
+	work := append(n.runners.Unfinished(withRuns), n.tasks.Unfinished(lastTask)...)
+	if len(work) == 0 && withRuns && len(children.Cleaned()) > 0 { // last, because it reads all of /proc
 		return []string{"the background processes of runs"}
 	}
 	return work

@@ -38,6 +38,9 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** @var array<string, array|null> what find() has found last, under the id that it was asked for */
     private array $found = [];
 
+    /** @var list<string> */
+    private array $handled = [];
+
     public function __construct(
         private readonly string $connection,
         private readonly FailedJobProviderInterface $others,
@@ -78,7 +81,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     }
 
     /**
-     * The children whose parents have gone on without them, or are gone.
+     * The children in the last listing whose parents have gone on without them, or are gone.
      *
      * @internal
      *
@@ -86,9 +89,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
      */
     public function handledIds(): array
     {
-        $idIfHandled = static fn (array $job): ?string => isset($job['handled']) ? $job['id'] : null;
-
-        return array_values(array_filter($this->newestFirst(null, $idIfHandled)));
+        return $this->handled;
     }
 
     public function all(): array
@@ -208,8 +209,11 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
      */
     private function newestFirst(?string $queue, callable $pick): array
     {
-        $picked = [];
+        $picked = $this->handled = [];
         foreach ($this->jobs($queue) as $job) {
+            if (isset($job['handled'])) {
+                $this->handled[] = $job['id'];
+            }
             $picked[] = [(int) Carbon::parse($job['ended_at'])->format('Uv'), $pick($job)];
         }
         usort($picked, fn (array $a, array $b) => $b[0] <=> $a[0]);

@@ -19,7 +19,7 @@ enum Difference: string
     case WaitAfterCrash = 'the wait after a crash or a time-out';
     case Children = 'the processes that a job has started, at its time-out';
     case Stuck = 'a job is stuck in one call at its time-out';
-    case MaxCrashes = 'a job with `retryUntil()` or without `$tries` that keeps crashing';
+    case MaxCrashes = 'a job with `retryUntil()` or without `$tries` that keeps crashing or exhausting memory';
     case EndInFailed = 'PHP ends during `failed()`';
     case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
