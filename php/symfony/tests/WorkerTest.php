@@ -84,7 +84,8 @@ final class WorkerTest extends TestCase
         $this->project->await('b runs', fn () => $this->project->ledger('begin b'));
 
         $stopped = ($remote ?? $this->server->process)->signal(15);
-        $this->project->await('it drains', fn () => $remote || !json_decode(pogo_queue_status())->ready);
+        $this->project->await('it drains', fn () => $remote
+            || str_contains($this->project->read('var/log/processes.log'), 'waiting for job'));
         $this->project->write('var/mended', '');
         $this->assertSame(0, $stopped->wait());
 
