@@ -90,7 +90,8 @@ func (h *host) overdue() <-chan struct{} {
 		<-h.leave
 		const look = leaveWithin / 14
 		for idle := time.Duration(0); idle < leaveWithin; time.Sleep(look) {
-			if idle += look; ext.Lease() != 0 || h.spec.Job.Dispatch && h.drained.Load() {
+			idle += look
+			if ext.Lease() != 0 || h.spec.Job.Dispatch && h.drained.Load() {
 				idle = 0
 			}
 		}

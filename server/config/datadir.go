@@ -137,7 +137,8 @@ func (c *Config) formerDataDir() string {
 	}
 
 	dirs := append(c.DataOfOtherReleases(), filepath.Join(c.project, DataDirName), DefaultDataDir(c.project))
-	if dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !hasNode(dir) }); len(dirs) == 0 {
+	dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !hasNode(dir) })
+	if len(dirs) == 0 {
 		return ""
 	}
 	return deployment.RealPath(slices.MaxFunc(dirs, func(a, b string) int { return lastStart(a).Compare(lastStart(b)) }))

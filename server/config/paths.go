@@ -18,7 +18,8 @@ func (o Options) Anchored() (Options, error) {
 		return o, fmt.Errorf("the working directory is not known: %w", err)
 	}
 
-	if o.Dir = deployment.BehindLink(dir); o.Dir != dir {
+	o.Dir = deployment.BehindLink(dir)
+	if o.Dir != dir {
 		o.release, _ = deployment.ReleaseAt(dir)
 	}
 	return o, nil

@@ -104,9 +104,11 @@ const mostOverlapping = 64
 // completeProcesses lets runs that overlap grow. For a worker, processes says only how many are kept. For a script or
 // a command it has no other meaning than a limit.
 func (s *Schedule) completeProcesses() {
-	overlaps, chosen := s.Overlap == OverlapAllow, s.Processes != notSet
+	overlaps := s.Overlap == OverlapAllow
+	chosen := s.Processes != notSet
 	if !chosen {
-		if s.Processes = 1; overlaps {
+		s.Processes = 1
+		if overlaps {
 			s.Processes = defaultWithin(defaultProcesses, s.MaxProcesses)
 		}
 	}

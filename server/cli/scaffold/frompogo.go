@@ -77,7 +77,8 @@ func (p *Plan) tellOf(c *pogo.Conversion) {
 // printableLines also drops repeated lines, as of a file that two others import.
 func printableLines(all []string) (lines []string) {
 	for _, line := range all {
-		if line = printable("%s", line); !slices.Contains(lines, line) {
+		line = printable("%s", line)
+		if !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 	}

@@ -14,7 +14,8 @@ const formerMaxCompleted = 1000
 // 0 bytes, that would follow the former policy.
 func retention(q config.Queue) config.Queue {
 	if q.Name == config.NoticeQueue { // the newest must stay, however old it is
-		q.MaxCompleted, q.MaxCompletedBytes, q.RetainCompleted = config.KeptNotices, 0, 0
+		q.MaxCompleted = config.KeptNotices
+		q.MaxCompletedBytes, q.RetainCompleted = 0, 0
 	}
 	q.MaxCompletedBytes = cmp.Or(q.MaxCompletedBytes, math.MaxInt64)
 	return q

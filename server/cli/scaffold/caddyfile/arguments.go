@@ -61,7 +61,8 @@ func (r *reader) filled(snippet []Directive, from Directive) (all []Directive, e
 		case slices.ContainsFunc(d.Words, func(w Word) bool { return escapedBrace.MatchString(w.Text) }):
 			return nil, d.errorf("each import takes a backslash from a brace: move this line into the Caddyfile")
 		default:
-			if d.Words = filledWords(d.Words, args); d.Words == nil && !d.hasBlock {
+			d.Words = filledWords(d.Words, args)
+			if d.Words == nil && !d.hasBlock {
 				continue
 			}
 			if d.Block, err = r.filled(d.Block, from); err != nil {
