@@ -14,12 +14,12 @@ const LastRestoreKey = "pogod:restored"
 
 // noteRestore sets LastRestoreKey in a closed data file.
 func noteRestore(path string, c clock.Clock) error {
-	_, err := changeFile(path, c, func(f *FSM) error { return f.noteRestore(c.Now()) })
+	_, err := changeFile(path, c, func(f *FSM) error { return setLastRestore(f, c.Now()) })
 	return err
 }
 
-// noteRestore does nothing at a feature level without values. mu is held.
-func (f *FSM) noteRestore(at time.Time) error {
+// setLastRestore does nothing at a feature level without values. f.mu is held.
+func setLastRestore(f *FSM, at time.Time) error {
 	if _, known := f.Features().Commands[command.SetValue]; !known {
 		return nil
 	}

@@ -62,5 +62,5 @@ func (f *FSM) Rebase(at time.Time) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.comparing.load(nil) // rebase deletes the result only from the file, which its caller closes
-	return errors.Join(f.noteRestore(at), f.rebase())
+	return errors.Join(setLastRestore(f, at), f.rebase())
 }

@@ -9,7 +9,6 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/search"
-	"pogod/storage"
 )
 
 // Operator does what people ask of a queue: it pauses, limits, retries and deletes.
@@ -117,10 +116,7 @@ func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n
 func (o *Operator) retryListed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
 	failed := []search.Selection{{State: queue.IsFailed, Filter: f, Now: clock.System().Now()}}
 	err = o.lister.EachPage(ctx, name, failed, func(ids []command.JobID) error {
-		err := o.replica.Inspect(func(state *queue.Reader, tx *storage.Tx) (err error) {
-			ids, err = state.WithoutHandled(tx, name, ids)
-			return err
-		})
+		ids, err := search.WithoutHandled(o.replica, name, ids)
 		if err != nil {
 			return err
 		}

@@ -149,15 +149,21 @@ func (s *Searcher) changeThese(
 	return one, err
 }
 
+// WithoutHandled is queue.Reader.WithoutHandled for a replica.
+func WithoutHandled(r Replica, name string, ids []command.JobID) (left []command.JobID, err error) {
+	err = r.Inspect(func(state *queue.Reader, tx *storage.Tx) error {
+		left, err = state.WithoutHandled(tx, name, ids)
+		return err
+	})
+	return left, err
+}
+
 // retry leaves out a child whose failure its parent has handled, unless q names it. It overwrites ids.
 func (s *Searcher) retry(
 	ctx context.Context, a Action, q *Query, name string, ids []command.JobID,
 ) (n, skipped uint64, err error) {
 	if !q.hasID() {
-		err = s.backend.Inspect(func(state *queue.Reader, tx *storage.Tx) (err error) {
-			ids, err = state.WithoutHandled(tx, name, ids)
-			return err
-		})
+		ids, err = WithoutHandled(s.backend, name, ids)
 	}
 
 	switch {
