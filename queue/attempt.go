@@ -268,7 +268,7 @@ func (j *Job) charge(env *Env, cause command.Cause, reason string) string {
 // worker counts only tries and exceptions, so nothing else might end it. That counts as a crash, and spends an attempt.
 func (j *Job) exhaustsMemoryUnbounded(env *Env, cause command.Cause, reason string) bool {
 	return cause == command.Broke && strings.HasPrefix(reason, "Allowed memory size of ") &&
-		env.Features.Follows(command.DeadLettersPassCaps) && j.maxAttempts() == 0 && isLaravels(j.Payload)
+		env.Features.Follows(command.LaravelJobsKnown) && j.maxAttempts() == 0 && isLaravels(j.Payload)
 }
 
 // deleteUnstarted deletes a job that is given back like one that waits. If the entry cannot afford that, the job ends

@@ -93,7 +93,7 @@ func (s *State) reportFailure(env *Env, q *queueState, j *Job, asChild ChildStat
 // mistake the notice for a job, so a push must ask for it. Jobs of Laravel from before that option are known by their
 // payloads.
 func (j *Job) needsNotice(env *Env, isRecalled bool) bool {
-	if j.Options().FailureNotice || env.Features.Follows(command.DeadLettersPassCaps) && isLaravels(j.Payload) {
+	if j.Options().FailureNotice || env.Features.Follows(command.LaravelJobsKnown) && isLaravels(j.Payload) {
 		return isRecalled || len(j.History) == 0 || j.History[len(j.History)-1].Outcome != Failed
 	}
 	return isRecalled && bytes.Contains(j.Payload, laravelChild) ||

@@ -170,7 +170,7 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{PromoteMany: bits(tagSparesWaits)},
 		Options:  bits(optionFailureNotice),
-		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast),
+		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown),
 	},
 }
 
@@ -272,11 +272,13 @@ const (
 	// HandledFailuresStay: a retry renews no failed try and no children after which the job has finished a later step,
 	// except those that have ended the job. A retry of all leaves such children out.
 	HandledFailuresStay Rule = 45
-	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice. A job of
-	// Laravel gets that notice without asking, and its lack of memory counts against max_crashes.
+	// DeadLettersPassCaps: only a cap of its queue's own drops a dead letter, and none drops a failure notice.
 	DeadLettersPassCaps Rule = 46
 	// FreshResultsGoLast: at a cap, a result of the last ten minutes goes only if it is the queue's oldest job.
 	FreshResultsGoLast Rule = 47
+	// LaravelJobsKnown: a job of Laravel gets a failure notice without asking, and its lack of memory counts against
+	// max_crashes.
+	LaravelJobsKnown Rule = 48
 )
 
 // Features is what a feature level has.
