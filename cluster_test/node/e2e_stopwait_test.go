@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net/http"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -18,6 +20,14 @@ func (s *site) terminate(t *testing.T) {
 	t.Helper()
 	if err := s.Cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func (s *site) isReady(t *testing.T) {
+	t.Helper()
+	res, err := http.Get("http://" + s.Admin + "/readyz")
+	if err != nil || res.Body.Close() != nil || res.StatusCode != http.StatusOK {
+		t.Error("it is not ready:", res, err)
 	}
 }
 
@@ -61,10 +71,7 @@ func TestE2EASingleNodeStaysInServiceWhileItsJobsEnd(t *testing.T) {
 		return len(runs) > before+2 && runs[1].Outcome == "ok"
 	})
 
-	res, err := http.Get("http://" + s.Admin + "/readyz")
-	if err != nil || res.Body.Close() != nil || res.StatusCode != http.StatusOK {
-		t.Error("it is not ready:", res, err)
-	}
+	s.isReady(t)
 	if q := s.figures(t, "long"); q.Pending != 1 {
 		t.Errorf("a new job has begun: %+v", q)
 	}
@@ -72,6 +79,65 @@ func TestE2EASingleNodeStaysInServiceWhileItsJobsEnd(t *testing.T) {
 	s.open(t, "long")
 	if err := s.Ended(); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestE2EASingleNodeGivesRunsProcessesAndStaysReadyForThem(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	hangs := harness.Schedule("hangs", fmt.Sprintf("every = '1s'\noverlap = 'allow'\n"+
+		`command = "cd %s; touch run.$$; trap '' TERM; until [ -e end ]; do sleep 0.1; done"`, dir))
+	s := startSite(t, worker(t, "long", "plan.php", 1)+hangs, longStop)
+	job := s.push(t, "long", always(step{"gate", "long"}, step{"ack"}))
+	s.await(t, "long", job, "start", 1)
+
+	s.terminate(t)
+	s.Logged(t, "job "+job+" of long")
+	begun := func() int {
+		runs, _ := filepath.Glob(filepath.Join(dir, "run.*"))
+		return len(runs)
+	}
+	before := begun()
+	harness.Eventually(t, "runs begin beside those that hang", func() bool { return begun() > before+4 })
+
+	s.open(t, "long")
+	harness.Eventually(t, "the stop waits only for runs", func() bool {
+		return strings.Count(s.log(t), "a second signal ends the wait") > 1
+	})
+	s.isReady(t)
+
+	harness.WriteFile(t, filepath.Join(dir, "end"), nil)
+	if err := s.Ended(); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestE2EAStopReplacesTheParentOfPages(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, worker(t, "long", "plan.php", 1), longStop)
+	harness.Eventually(t, "all have started", func() bool { return s.document(t).settled() })
+	job := s.push(t, "long", always(step{"gate", "long"}, step{"ack"}))
+	s.await(t, "long", job, "start", 1)
+	old := s.document(t).allPIDs()
+
+	s.terminate(t)
+	s.Logged(t, "job "+job+" of long")
+	for _, pid := range s.parents(t) {
+		if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+			t.Fatal(err)
+		}
+	}
+	harness.Eventually(t, "a new process serves pages", func() bool {
+		var pid int
+		return s.tryEval(&pid, "return getmypid();") == nil && !slices.Contains(old, pid)
+	})
+
+	s.open(t, "long")
+	if err := s.Ended(); err != nil {
+		t.Error(err)
+	}
+	if n := s.await(t, "long", job, "ack", 1); n.Attempts != 1 || n.code() != "1" {
+		t.Errorf("%+v", n)
 	}
 }
 

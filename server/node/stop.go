@@ -56,17 +56,23 @@ func (n *node) stop(ctx context.Context) error {
 
 // stopWork is the first half of stop: afterwards the node runs nothing, has no session, and does not lead.
 func (n *node) stopWork(ctx context.Context) {
-	first, cancel := beforeLastSeconds(ctx)
+	// The last seconds belong to the second wait, so that pages are not cut off for a job that does not end.
+	end, _ := ctx.Deadline()
+	last := min(wokenBefore, time.Until(end)/2)
+	first, cancel := context.WithDeadline(ctx, end.Add(-last))
 	defer cancel()
 	n.stopping.Store(true)
 	n.awaitAlone(first)
 
-	n.leaving.Store(true)
+	n.leaving.Store(n.cluster != nil) // a single node stays ready while it serves pages, for no other can
 	if n.leader != nil {
 		n.leader.Drain()
 	}
 	n.handOver()
-	n.drainWork(ctx, first)
+	n.awaitWork(first)
+
+	n.leaving.Store(true)
+	n.drainWork(ctx, last)
 	close(n.drained)
 	n.awaitJudged(ctx)
 	n.endSession(ctx)
@@ -74,12 +80,16 @@ func (n *node) stopWork(ctx context.Context) {
 	n.handOver() // it may have been elected meanwhile
 }
 
-// drainWork lets jobs, tasks, pages and daemons end, and stops PHP. The hub drains beside the pages.
-func (n *node) drainWork(ctx, first context.Context) {
-	rest, done := n.awaitWork(ctx, first)
-	defer done()
+// drainWork is the second wait. It lets jobs, tasks, pages and daemons end, and stops PHP. The hub drains beside the
+// pages. A stuck job is woken when only last is left.
+func (n *node) drainWork(ctx context.Context, last time.Duration) {
+	rest, cancel := context.WithTimeout(ctx, restWithin)
+	defer cancel()
 
 	if n.hosts != nil {
+		end, _ := rest.Deadline()
+		waking := time.AfterFunc(time.Until(end)-last, n.hosts.Wake)
+		defer waking.Stop()
 		n.hosts.Drain()
 		if n.cfg.Node.Mode == config.ModeDevelopment {
 			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open

@@ -23,8 +23,8 @@ const (
 )
 
 // awaitAlone comes before both waits on a single node. No other node can stand in for it, so while its jobs end, it
-// stays ready, starts the runs of its schedules, and serves remote workers. It does not wait for runs,
-// because one may last until it is told to end.
+// starts the runs of its schedules, and serves remote workers. It does not wait for runs, because one may last until
+// it is told to end.
 func (n *node) awaitAlone(first context.Context) {
 	if n.cluster != nil || n.hosts == nil {
 		return
@@ -35,32 +35,15 @@ func (n *node) awaitAlone(first context.Context) {
 	n.whileWorking(first, false, n.tasks.Newest())
 }
 
-// beforeLastSeconds returns the context of the first wait. The last seconds before the deadline of ctx belong to the
-// second, so that pages are not cut off for a job that does not end.
-func beforeLastSeconds(ctx context.Context) (first context.Context, cancel func()) {
-	end, _ := ctx.Deadline()
-	return context.WithDeadline(ctx, end.Add(-min(wokenBefore, time.Until(end)/2)))
-}
-
-// awaitWork is the first wait, until first ends. It returns the context of the second, and cancels that with done.
-func (n *node) awaitWork(ctx, first context.Context) (rest context.Context, done func()) {
+// awaitWork is the first wait, until first ends.
+func (n *node) awaitWork(first context.Context) {
 	if n.hosts == nil { // runners and tasks are created together with hosts
-		return context.WithTimeout(ctx, restWithin)
+		return
 	}
 
 	n.hosts.CloseWorkers(true)
 	n.runners.Dismiss()
 	n.whileWorking(first, true, n.tasks.Newest())
-
-	rest, cancel := context.WithTimeout(ctx, restWithin)
-	end, _ := rest.Deadline()
-	whole, _ := ctx.Deadline()
-	early, _ := first.Deadline()
-	waking := time.AfterFunc(time.Until(end)-whole.Sub(early), n.hosts.Wake)
-	return rest, func() {
-		waking.Stop()
-		cancel()
-	}
 }
 
 // whileWorking returns when nothing is unfinished, or when ctx ends.

@@ -86,7 +86,7 @@ func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x.control, x.version, x.ready, x.readyAt = c, version, true, h.cfg.Clock.Now()
 	x.place.tried = true
 	dismissed, op := x.leaving, link.Retire // dismissed before it had a control connection
-	if h.stopBegun {
+	if h.isClosedLocked(x.place.set) {
 		op = link.Drain
 	}
 

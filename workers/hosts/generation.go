@@ -266,7 +266,7 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 		}
 		return
 	}
-	if h.stopBegun || h.current.parents[lost.name] != lost {
+	if h.stopping || h.current.parents[lost.name] != lost {
 		return
 	}
 	if ran && h.next != nil && !h.next.prepared { // otherwise the reload may be the fix
@@ -283,7 +283,7 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 	g := &generation{sets: old.sets, code: old.code, parents: maps.Clone(old.parents)}
 	g.parents[lost.name] = next
 	for _, p := range old.places {
-		if p.parent != lost {
+		if p.parent != lost || h.isClosedLocked(p.set) {
 			g.places = append(g.places, p)
 			continue
 		}

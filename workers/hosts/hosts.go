@@ -82,6 +82,7 @@ type Hosts struct {
 	records     map[string]record // by the name of the set
 	served      PageStatus        // the counters of all hosts of pages, and their last error
 	stopBegun   bool              // by CloseWorkers or Drain
+	runsClosed  bool              // by CloseWorkers, with the schedules
 	stopping    bool              // by Drain
 	following   bool              // the timer of the next look at the load is set, or that look runs
 	changed     chan struct{}     // closed and replaced when a host's state changes

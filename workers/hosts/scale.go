@@ -155,8 +155,7 @@ func (h *Hosts) load(s *Set) (l link.Load) {
 // of the old. mu is held.
 func (h *Hosts) resizableLocked(s *Set) bool {
 	current := slices.ContainsFunc(h.current.places, func(p *place) bool { return p.set == s })
-	drains := h.stopping || h.stopBegun && s.takesJobs()
-	return current && !drains && (s.revision == nil || !s.revision.outdated)
+	return current && !h.isClosedLocked(s) && (s.revision == nil || !s.revision.outdated)
 }
 
 // censusLocked combines a set's places with its load. Processes that are not its hosts do not count: those of older

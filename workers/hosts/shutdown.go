@@ -16,9 +16,10 @@ import (
 func (h *Hosts) CloseWorkers(withSchedules bool) {
 	h.mu.Lock()
 	h.beginStopLocked()
+	h.runsClosed = withSchedules
 	var tell []*link.Conn
 	for _, p := range slices.Clone(h.places) {
-		if !p.set.takesJobs() || p.set.isOfSchedule() && !withSchedules {
+		if !h.isClosedLocked(p.set) {
 			continue
 		}
 		h.closeLocked(p)
@@ -46,6 +47,11 @@ func (h *Hosts) Drain() {
 	h.mu.Unlock()
 	h.dismiss(link.Drain, leaving)
 	h.updateWeb()
+}
+
+// isClosedLocked reports whether the stop has come to a set, which then gets no further host.
+func (h *Hosts) isClosedLocked(s *Set) bool {
+	return h.stopping || h.stopBegun && s.takesJobs() && (h.runsClosed || !s.isOfSchedule())
 }
 
 func (h *Hosts) beginStopLocked() {
