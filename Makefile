@@ -199,10 +199,8 @@ test-stops: build setup-tests ## each phase of a stop meets each kind of write t
 test-samples: build setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n makes another choice)
 	$(TAGGED) samples -v
 
-# A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, they begin at the newest
-# release alone.
+# A rolling upgrade keeps a core busy, so only two run at once.
 .PHONY: test-upgrade
-test-upgrade: export POGOD_CELLS ?= all
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds
 	$(TAGGED) upgrade -parallel 2
 

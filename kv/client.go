@@ -24,8 +24,6 @@ type Proposer interface {
 
 // Reader shows this node's state. *raftfsm.FSM implements it.
 type Reader interface {
-	// Level returns the cluster's feature level.
-	Level() uint64
 	// Applied returns the entry that was applied last.
 	Applied() uint64
 	// WaitApplied waits until the entry with that index is applied on this node.
@@ -44,12 +42,10 @@ type Config struct {
 	Space    func() error // returns why the disk has no space for values, or nil; may be nil
 	Clock    clock.Clock
 	Log      *slog.Logger
-
-	CatchUp func(context.Context) error // waits until a member has applied all that is committed
 }
 
-// Client is a node's access to locks and values. Beside the errors that its methods name, they fail with ErrLevel,
-// ErrTooLarge, ErrInvalid and the errors of Proposer. Any goroutine may call them.
+// Client is a node's access to locks and values. Beside the errors that its methods name, they fail with ErrTooLarge,
+// ErrInvalid and the errors of Proposer. Any goroutine may call them.
 type Client struct {
 	cfg   Config
 	lines *lines
@@ -76,30 +72,8 @@ type Answer struct {
 	Count int64  // of Increment: the counter's value
 }
 
-// Available fails with ErrLevel until the cluster has locks and values.
-func (c *Client) Available() error {
-	if c.cfg.Reader.Level() < Level {
-		return ErrLevel
-	}
-	return nil
-}
-
-// needLevel is Available before a change. A member that is catching up sees a level that the cluster has long left.
-func (c *Client) needLevel(ctx context.Context) error {
-	if err := c.Available(); err == nil || c.cfg.Alone {
-		return err
-	}
-	if err := c.cfg.CatchUp(ctx); err != nil {
-		return err
-	}
-	return c.Available()
-}
-
 // propose proposes a command for one key. unmet is the error for a condition that does not hold.
 func (c *Client) propose(ctx context.Context, cmd *command.Command, unmet error) (Answer, error) {
-	if err := c.needLevel(ctx); err != nil {
-		return Answer{}, err
-	}
 	r, err := c.cfg.Proposer.Propose(ctx, cmd)
 	if err != nil {
 		return Answer{}, err
@@ -133,9 +107,6 @@ const readWithin = 10 * time.Second
 
 // view calls f with this node's state, once that has everything that the node has answered.
 func (c *Client) view(ctx context.Context, f func(v View) error) error {
-	if err := c.Available(); err != nil {
-		return err
-	}
 	if index := c.cfg.Proposer.LastIndex(); c.cfg.Reader.Applied() < index {
 		ctx, cancel := context.WithTimeout(ctx, readWithin)
 		defer cancel()

@@ -57,9 +57,6 @@ var (
 	ErrInvalid = errors.New("invalid")
 	// ErrNotInteger is returned when a value cannot be incremented. Code 5.
 	ErrNotInteger = errors.New("the value is not a decimal integer, or the sum does not fit into 64 bits")
-	// ErrLevel is returned for every call until the cluster has reached Level. Code 5.
-	ErrLevel error = heldBackError{fmt.Errorf("%w: locks and values need feature level %d, and the cluster is still at 1; "+
-		"run this version of pogod on all nodes, without [node] feature_level", command.ErrNotAccepted, Level)}
 )
 
 // Code maps an error of a Client to the result code that PHP gets.
@@ -126,8 +123,3 @@ func checkTTL(ttl time.Duration) error {
 
 // millis rounds a time to live up, because 0 would mean for ever.
 func millis(ttl time.Duration) uint64 { return uint64((ttl + time.Millisecond - 1).Milliseconds()) }
-
-// heldBackError is a command.ErrHeldBack with a text of its own, which released PHP packages match.
-type heldBackError struct{ error }
-
-func (heldBackError) Unwrap() error { return command.ErrHeldBack }

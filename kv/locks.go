@@ -44,7 +44,7 @@ type claim struct {
 // ErrTooManyWaiters. Cancel ctx when the caller has gone. After any error the caller has no lock: if the outcome is
 // unknown, the client gives it back.
 func (c *Client) Acquire(ctx context.Context, r Request) (Grant, error) {
-	err := cmp.Or(checkLock(r.Name, r.Owner), checkTTL(r.TTL), c.needLevel(ctx), c.roomToTie(r.Tie))
+	err := cmp.Or(checkLock(r.Name, r.Owner), checkTTL(r.TTL), c.roomToTie(r.Tie))
 	if r.Wait < 0 || r.Wait > MaxWait {
 		err = fmt.Errorf("%w: the wait must be from 0 to a day", ErrInvalid)
 	}

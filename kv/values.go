@@ -138,7 +138,7 @@ func (c *Client) change(ctx context.Context, cmd *command.Command, expected *str
 // Clear deletes the values whose keys begin with prefix, and no lock. It takes a commit for each few hundred. It
 // returns how many it has deleted, also with an error.
 func (c *Client) Clear(ctx context.Context, prefix string) (count uint64, err error) {
-	if err := cmp.Or(checkText("prefix", prefix, MaxKey), c.needLevel(ctx)); err != nil {
+	if err := checkText("prefix", prefix, MaxKey); err != nil {
 		return 0, err
 	}
 

@@ -125,7 +125,7 @@ func (g *generator) playEntry(e plannedEntry) {
 	}
 
 	g.draw(e.seed + 4) // so do children
-	if g.fsm.Features().HasChildren() && g.sometimes("children", 3) {
+	if g.knows(command.PushChildren) && g.sometimes("children", 3) {
 		commands = append(commands, g.fanOut()...)
 	}
 
@@ -137,7 +137,7 @@ func (g *generator) playEntry(e plannedEntry) {
 	if g.oneIn(12) {
 		g.tickWhileDue()
 	}
-	if g.fsm.Features().KeepsAnswers() && g.sometimes("numbered calls", 10) {
+	if g.knows(command.Once) && g.sometimes("numbered calls", 10) {
 		g.callOnce()
 	}
 }
@@ -309,3 +309,9 @@ func oneOf[T any](g *generator, all ...T) T { return all[g.random.IntN(len(all))
 func someOf[T any](g *generator, all ...T) []T { return all[:g.random.IntN(len(all)+1)] }
 
 func only(c command.Command) []command.Command { return []command.Command{c} }
+
+// knows reports whether the present feature level has a command.
+func (g *generator) knows(op command.Op) bool {
+	_, ok := g.fsm.Features().Commands[op]
+	return ok
+}

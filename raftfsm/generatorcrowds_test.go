@@ -139,7 +139,7 @@ func leaveValuesOver(g *generator) {
 // comes when the round of the first is no longer remembered.
 func leaveReceiptsOver(g *generator) {
 	s := newStage(g, queue.Definition{})
-	if !g.fsm.Features().HasOutboxes() {
+	if !g.knows(command.SweepOutbox) {
 		return
 	}
 

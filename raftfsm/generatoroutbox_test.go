@@ -75,7 +75,7 @@ func (g *generator) tendOutbox() []command.Command {
 
 // outliveReceipts pushes rows, lets their receipts go, and pushes them again, in the old round and in the new one.
 func (g *generator) outliveReceipts() {
-	if !g.fsm.Features().HasOutboxes() {
+	if !g.knows(command.SweepOutbox) {
 		return
 	}
 

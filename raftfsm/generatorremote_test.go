@@ -14,7 +14,7 @@ import (
 // The moves, the staging and the meetings of remote workers. Their jobs are settled by the moves for all jobs.
 
 func (g *generator) workRemotely() []command.Command {
-	if !g.fsm.Features().HasRemoteWorkers() {
+	if !g.knows(command.Accept) {
 		return nil
 	}
 
@@ -27,7 +27,7 @@ func (g *generator) workRemotely() []command.Command {
 			Op: command.Accept, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),
 		}
 		return only(g.accepted)
-	case len(remote) > 0 && g.fsm.Features().AcksAcceptNext() && g.oneIn(3):
+	case len(remote) > 0 && g.fsm.Features().Follows(command.OffersStartNothing) && g.oneIn(3):
 		d := oneOf(g, remote...)
 		return only(command.Command{
 			Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),

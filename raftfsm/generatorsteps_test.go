@@ -135,7 +135,7 @@ func (g *generator) signalByKey() {
 // and given back, when the entry has spent its budget.
 func (g *generator) gatherSteps() {
 	const jobs = 14
-	if !g.fsm.Features().HasSteps() {
+	if !g.knows(command.KeepStep) {
 		return
 	}
 	d := g.definitions()

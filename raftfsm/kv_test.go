@@ -55,9 +55,6 @@ func startKVWithClock(t *testing.T, c clock.Clock) (*node, *deaf, *kv.Client) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { n.stop(t) })
-	if err := n.leader.Raise(kv.Level); err != nil {
-		t.Fatal(err)
-	}
 	d := &deaf{Proposer: n.proposer}
 	return n, d, kvClient(t, d, n.group.FSM, true)
 }
@@ -82,35 +79,6 @@ func untilStats(t *testing.T, c *kv.Client, ok func(kv.Stats) bool) {
 		if time.Now().After(end) {
 			t.Fatalf("%+v, %v", s, err)
 		}
-	}
-}
-
-func TestLocksAndValuesWaitForTheirLevel(t *testing.T) {
-	t.Parallel()
-	n := start(t, t.TempDir())
-	defer n.stop(t)
-	c, ctx := kvClient(t, n.proposer, n.group.FSM, true), t.Context()
-
-	_, acquired := c.Acquire(ctx, kv.Request{Name: "l", Owner: "me", Wait: time.Hour})
-	_, got := c.Get(ctx, "k")
-	_, hit := c.Increment(ctx, "k", 1, 0, new(int64(0)))
-	_, cleared := c.Clear(ctx, "")
-	for i, err := range []error{acquired, got, hit, cleared} {
-		if !errors.Is(err, kv.ErrLevel) {
-			t.Errorf("call %d: %v", i, err)
-		}
-	}
-}
-
-func TestAMemberCatchesUpBeforeItLacksTheLevel(t *testing.T) {
-	t.Parallel()
-	n := start(t, t.TempDir())
-	defer n.stop(t)
-	meetRise := func(context.Context) error { return n.leader.Raise(kv.Level) }
-	c := kv.NewClient(kv.Config{Proposer: n.proposer, Reader: n.group.FSM, CatchUp: meetRise, Clock: clock.System()})
-
-	if a, err := c.Increment(t.Context(), "k", 1, 0, nil); err != nil || a.Count != 1 {
-		t.Error(a, err)
 	}
 }
 
@@ -301,9 +269,6 @@ func TestCallersOfThreeNodesShareALock(t *testing.T) {
 	t.Parallel()
 	c := newTrio(t)
 	lead := c.leading()
-	if err := lead.leader.Raise(kv.Level); err != nil {
-		t.Fatal(err)
-	}
 
 	var callers sync.WaitGroup
 	var inside atomic.Int32

@@ -29,10 +29,8 @@ func (f *FSM) setLevel(level uint64) error {
 
 	f.level.Store(level)
 	f.env.Features = f.Features()
-	if f.env.Features.Follows(command.FormatMarked) {
-		if err := f.env.Tx.MarkFormat(); err != nil {
-			return err
-		}
+	if err := f.env.Tx.MarkFormat(); err != nil { // the rule FormatMarked, which all levels above 1 have
+		return err
 	}
 	if err := f.machines.raise(f.env.Tx, level); err != nil {
 		return err

@@ -9,19 +9,12 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/numbered"
 	"pogod/kv"
-	"pogod/raftfsm/answers"
 	"pogod/raftfsm/proposer"
 )
 
-func startNumbering(t *testing.T) (*node, *kv.Client) {
+func startNumbering(t *testing.T) *kv.Client {
 	n, _, _ := startKV(t)
-	return n, kvClient(t, proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}, n.group.FSM, true)
-}
-
-func keepAnswers(t *testing.T, n *node) {
-	if err := n.leader.Raise(answers.Level); err != nil {
-		t.Fatal(err)
-	}
+	return kvClient(t, proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}, n.group.FSM, true)
 }
 
 func firstTry(t *testing.T, number uint64) context.Context {
@@ -35,7 +28,6 @@ func repeatOf(t *testing.T, number uint64) context.Context {
 func TestANumberedCallIsToldWhenItIsApplied(t *testing.T) {
 	t.Parallel()
 	n, _, _ := startKV(t)
-	keepAnswers(t, n)
 	p := proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}
 
 	var told []command.Result
@@ -46,28 +38,10 @@ func TestANumberedCallIsToldWhenItIsApplied(t *testing.T) {
 	}
 }
 
-func TestRepeatOfACallFromBeforeTheLevelIsUnknown(t *testing.T) {
-	t.Parallel()
-	n, c := startNumbering(t)
-	if _, err := c.Increment(firstTry(t, 1), "n", 1, 0, nil); err != nil {
-		t.Fatal(err)
-	}
-	sent := time.Now().Add(-time.Second)
-	repeat := numbered.With(t.Context(), &numbered.Call{Number: 1, Age: func() time.Duration { return time.Since(sent) }})
-
-	for range 2 {
-		if a, err := c.Increment(repeat, "n", 1, 0, nil); !errors.Is(err, numbered.ErrForgotten) {
-			t.Errorf("at level %d, the repeat got %+v, %v", n.group.FSM.Level(), a, err)
-		}
-		keepAnswers(t, n)
-	}
-}
-
 // The node of a first try gives its lock back if it cannot answer. That may come before the repeat, or after it.
 func TestRepeatedAcquireHasTheLockThatItIsToldOf(t *testing.T) {
 	t.Parallel()
-	n, c := startNumbering(t)
-	keepAnswers(t, n)
+	c := startNumbering(t)
 	take := func(ctx context.Context, name string) kv.Grant {
 		g, err := c.Acquire(ctx, kv.Request{Name: name, Owner: "me"})
 		if err != nil {
@@ -94,8 +68,7 @@ func TestRepeatedAcquireHasTheLockThatItIsToldOf(t *testing.T) {
 
 func TestRepeatedRefreshFindsItsLockGone(t *testing.T) {
 	t.Parallel()
-	n, c := startNumbering(t)
-	keepAnswers(t, n)
+	c := startNumbering(t)
 
 	acquire(t, c, kv.Request{Name: "l", Owner: "me"})
 	if _, err := c.Refresh(firstTry(t, 1), "l", "me", time.Millisecond); err != nil {
@@ -110,8 +83,7 @@ func TestRepeatedRefreshFindsItsLockGone(t *testing.T) {
 
 func TestNumberedWaitGetsTheLockAtALaterTry(t *testing.T) {
 	t.Parallel()
-	n, c := startNumbering(t)
-	keepAnswers(t, n)
+	c := startNumbering(t)
 
 	acquire(t, c, kv.Request{Name: "l", Owner: "other", TTL: 200 * time.Millisecond})
 	if _, err := c.Acquire(firstTry(t, 1), kv.Request{Name: "l", Owner: "me", Wait: time.Minute}); err != nil {

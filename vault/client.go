@@ -11,8 +11,6 @@ import (
 )
 
 var (
-	// ErrLevel is returned until the cluster has the vault.
-	ErrLevel = fmt.Errorf("the cluster is below feature level %d", Level)
 	// ErrLimit is returned for a change beyond the limits.
 	ErrLimit = fmt.Errorf("the space for certificates holds at most %d entries of %d KiB", MaxKeys, MaxValueBytes>>10)
 )
@@ -26,7 +24,6 @@ type Proposer interface {
 
 // Reader shows this node's state. *raftfsm.FSM implements it.
 type Reader interface {
-	Level() uint64
 	WaitApplied(ctx context.Context, index uint64) error
 	// ViewVault calls f under the state machine's lock.
 	ViewVault(f func(tx *storage.Tx) error) error
@@ -49,9 +46,6 @@ type Client struct {
 
 // NewClient returns a client.
 func NewClient(p Proposer, r Reader) *Client { return &Client{proposer: p, reader: r} }
-
-// Level returns the cluster's feature level, which says what a value may hold.
-func (c *Client) Level() uint64 { return c.reader.Level() }
 
 // Read returns what this node has. It needs no quorum, and may lag.
 func (c *Client) Read() (Secrets, error) {
@@ -89,9 +83,6 @@ func (c *Client) Change(ctx context.Context, key string, decide func(Secrets) ([
 
 // read copies the secrets only if they have changed.
 func (c *Client) read() (now contents, err error) {
-	if c.reader.Level() < Level {
-		return now, ErrLevel
-	}
 	err = c.reader.ViewVault(func(tx *storage.Tx) (err error) {
 		if now.revision, err = revision(tx); err != nil {
 			return err

@@ -85,7 +85,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	s.remote = startRemoteLoad(s.stepped, remotePace)
 	s.families = startFamilyLoad(s.c, seed, familyPace, familiesInPHP...)
-	s.limits.shareWithRemoteWorkers(startsLevel)
+	s.limits.hasRemoteWorkers.Store(true)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.numbered = startNumberedLoad(s.c)
 	s.fills = startBackfillLoad(s.c)

@@ -160,18 +160,17 @@ func TestMembersThatWentBackToTheFirstFormat(t *testing.T) {
 	hasPayloads(stays, "first", "second")
 }
 
-// The request to join does not tell the first release from the second, so it is refused at level 1 too.
 func TestANodeOfTheFirstFormatCannotJoin(t *testing.T) {
 	t.Parallel()
 	release := filepath.Join(harness.Released(t, harness.FirstRelease), "pogod")
-	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.Env = []string{holdLevel(firstLevel)} })
+	c := harness.NewCluster(t, harness.Build(t, ""), func(*harness.Node) {})
 	a, old := c.Nodes[0], c.Nodes[2]
 	members := memberIDs(a)
 
 	old.Kill()
-	old.Bin, old.Env = release, nil
+	old.Bin = release
 	said := old.Refused("cluster", "join", a.Addr, tokenOf(a), "--data", t.TempDir())
-	if !strings.Contains(said, "join with the newer pogod") || !slices.Equal(memberIDs(a), members) {
+	if !strings.Contains(said, joinRefusal(firstLevel, currentLevel)) || !slices.Equal(memberIDs(a), members) {
 		t.Errorf("%s; the members are %v, and were %v", said, memberIDs(a), members)
 	}
 }

@@ -2,21 +2,26 @@ package faults_test
 
 import (
 	"encoding/json"
-	"fmt"
+	"path/filepath"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/clock"
+	"pogod/raftfsm"
+	states "pogod/server/cluster/compare"
+	"pogod/server/status"
+	"pogod/storage"
 )
 
 // The comparison of states that the members of the story have stored, and how it is checked.
 
 // lastComparison returns what a node's status says of it; nil: nothing yet.
 func lastComparison(n *harness.Node) fields {
-	var status struct{ Comparison fields }
+	var doc struct{ Comparison fields }
 	body, err := n.Get(n.T.Context(), "/status")
-	if err != nil || json.Unmarshal(body, &status) != nil {
+	if err != nil || json.Unmarshal(body, &doc) != nil {
 		return nil
 	}
-	return status.Comparison
+	return doc.Comparison
 }
 
 // compared has the members compare their states, and waits until the result is in the data file of one.
@@ -29,16 +34,31 @@ func (s *story) compared(member *harness.Node) {
 	listed(member, jobsPath("mail", "ready")) // commits the data file
 }
 
-// hasComparison checks a member that runs alone. With a majority, the cluster would soon compare its states again.
-func (o *opening) hasComparison(n *harness.Node) {
+// hasComparison checks the files of a member. Once it serves, the cluster soon compares its states again.
+func (o *opening) hasComparison(files fixtureFiles) {
 	if o.Comparison == nil {
 		return
 	}
-	var differ []string
-	harness.Until(o.T, func() bool {
-		differ = differences("the comparison", o.Comparison, lastComparison(n))
-		return differ == nil
-	}, func() string { return fmt.Sprint(differ) })
+	dir := o.T.TempDir()
+	files.write(o.T, dir)
+	store, err := storage.Open(filepath.Join(dir, dataFile))
+	if err != nil {
+		o.T.Fatal(err)
+	}
+	defer store.Close()
+	state, err := raftfsm.OpenFSM(store, clock.System())
+	if err != nil {
+		o.T.Fatal(err)
+	}
+	comparer := states.New(states.Config{State: state})
+
+	var stored fields
+	if err := json.Unmarshal([]byte(asJSON(status.LastComparison(comparer))), &stored); err != nil {
+		o.T.Fatal(err)
+	}
+	if differ := differences("the comparison", o.Comparison, stored); differ != nil {
+		o.T.Error(differ)
+	}
 }
 
 // comparesAgain checks that a new result follows the release's.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
 )
@@ -35,13 +36,7 @@ func TestFixturesOpen(t *testing.T) {
 		run := func(name, account string, test func(*opening)) {
 			t.Run(filepath.Base(dir)+"/"+name, func(t *testing.T) {
 				t.Parallel()
-				o := &opening{Cluster: harness.Cluster{T: t}, dir: dir, name: name}
-				text := harness.ReadFile(t, filepath.Join(dir, account+".json"))
-				if err := json.Unmarshal(text, &o.account); err != nil {
-					t.Fatal(err)
-				}
-				o.leaveOutRestoredQueues()
-				o.skew = time.Until(o.At.Add(time.Minute))
+				o := newOpening(t, dir, name, account)
 				test(o)
 				o.check()
 			})
@@ -53,6 +48,13 @@ func TestFixturesOpen(t *testing.T) {
 		run("backup", "killed", (*opening).backup)
 		run("restored", "killed", (*opening).directory)
 		run("members", "members", (*opening).members)
+
+		if filepath.Base(dir) != harness.FirstRelease { // its members wait for each other
+			t.Run(filepath.Base(dir)+"/two-members", func(t *testing.T) {
+				t.Parallel()
+				newOpening(t, dir, "members", "members").checkWithoutOneMember()
+			})
+		}
 	}
 }
 
@@ -64,6 +66,17 @@ type opening struct {
 
 	// skew is the same for all nodes. Otherwise cluster time could leap when the last one starts, and holds would move.
 	skew time.Duration
+}
+
+func newOpening(t *testing.T, dir, name, account string) *opening {
+	t.Helper()
+	o := &opening{Cluster: harness.Cluster{T: t}, dir: dir, name: name}
+	if err := json.Unmarshal(harness.ReadFile(t, filepath.Join(dir, account+".json")), &o.account); err != nil {
+		t.Fatal(err)
+	}
+	o.leaveOutRestoredQueues()
+	o.skew = time.Until(o.At.Add(time.Minute))
+	return o
 }
 
 // files leaves out a single node's record of which jobs have begun. That counts only until its machine boots again, so
@@ -111,8 +124,8 @@ func (o *opening) backup() {
 	n.Serving()
 }
 
-// members starts the three at the addresses that they had, the one that lags first.
-func (o *opening) members() {
+// placeMembers gives the three their files, and the addresses that they had.
+func (o *opening) placeMembers() {
 	o.LAN = harness.NewLAN(o.T, 3)
 	for i := range o.LAN.Hosts {
 		files := o.files(fmt.Sprint("member", i+1))
@@ -126,12 +139,31 @@ func (o *opening) members() {
 		configureWith(n, o.Config)
 		n.Run("cluster", "moved")
 	}
+}
 
-	serveWith(o.Nodes[2], o.Config)
-	o.hasComparison(o.Nodes[2])
-	serveWith(o.Nodes[1], o.Config)
-	serveWith(o.Nodes[0], o.Config)
+// members starts the three, the one that lags first.
+func (o *opening) members() {
+	o.hasComparison(o.files("member3"))
+	o.placeMembers()
+	for _, n := range slices.Backward(o.Nodes) {
+		serveWith(n, o.Config)
+	}
 	o.Whole()
+}
+
+// checkWithoutOneMember starts the member that lags, and one other. They must serve at the floor.
+func (o *opening) checkWithoutOneMember() {
+	o.placeMembers()
+	o.Nodes = o.Nodes[1:]
+	for _, n := range o.Nodes {
+		serveWith(n, o.Config)
+	}
+	for _, n := range o.Nodes {
+		n.Serving()
+	}
+
+	o.hasAll(o.afterRestart(), command.Floor)
+	o.Nodes[1].Caller(link.RoleTool, "test").MustPush("default", "without the third member")
 }
 
 // level returns the feature level of the release.
@@ -147,11 +179,10 @@ func (o *opening) interruption() string {
 	return queue.ReasonInDoubt
 }
 
-// check compares every node with the account, and then uses the last one. The level has risen by then.
-func (o *opening) check() {
-	want := o.afterRestart()
+// hasAll compares every node with the account, once it has that level.
+func (o *opening) hasAll(want listings, level int) {
 	for i, n := range o.Nodes {
-		reaches(n, currentLevel)
+		reaches(n, level)
 		harness.Eventually(o.T, "only remote workers hold jobs", func() bool {
 			doc, err := n.Document(o.T.Context(), "?consistent=1")
 			return err == nil && !slices.ContainsFunc(doc.Queues, func(q harness.QueueStatus) bool {
@@ -169,7 +200,12 @@ func (o *opening) check() {
 		o.hasAnswers(n)
 	}
 	o.equalHashes()
-	if o.T.Failed() {
+}
+
+// check is hasAll, and then uses the last node.
+func (o *opening) check() {
+	want := o.afterRestart()
+	if o.hasAll(want, currentLevel); o.T.Failed() {
 		return
 	}
 

@@ -96,6 +96,5 @@ func (o *opening) hasCertificate(n *harness.Node) {
 // storedVault is the vault.Reader of a data file that no node has open.
 type storedVault struct{ *storage.Store }
 
-func (storedVault) Level() uint64                               { return vault.Level }
 func (storedVault) WaitApplied(context.Context, uint64) error   { return nil }
 func (v storedVault) ViewVault(f func(*storage.Tx) error) error { return v.View(f) }

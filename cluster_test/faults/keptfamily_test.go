@@ -24,18 +24,11 @@ func keptChildren() (all []newChild) {
 
 func keepFamily(n *harness.Node) *keptFamily {
 	n.T.Helper()
-	hasAtLeast(n, childrenLevel)
-	k := pushForFamily(n)
-	k.beginOn(n)
-	return k
-}
-
-// pushForFamily only pushes the parent, which a release can do too.
-func pushForFamily(n *harness.Node) *keptFamily {
-	n.T.Helper()
 	v := visitForSteps(n)
 	defer v.close()
-	return &keptFamily{v.must(pushingOnce(harness.QueueFamilies, "parent", "parent", 0)).ID}
+	k := &keptFamily{v.must(pushingOnce(harness.QueueFamilies, "parent", "parent", 0)).ID}
+	k.beginOn(n)
+	return k
 }
 
 func (v stepVisit) takeRelative(payload string) *stepDelivery {

@@ -1,16 +1,12 @@
 package faults_test
 
 import (
-	"encoding/json"
 	"fmt"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"pogod/cluster_test/harness"
-	"pogod/internal/command"
-	"pogod/kv"
 )
 
 // keptKeys are locks and values that have to outlast what a test does to a cluster.
@@ -67,38 +63,6 @@ func (k *keptKeys) fenceRises(n *harness.Node) {
 	}
 	k.fence, c.Verb = got.Fence, harness.Release
 	n.Decide(c)
-}
-
-// refusesKeys checks that a node of this version says why it has no locks and values yet, to PHP and over HTTP.
-func refusesKeys(n *harness.Node) {
-	n.T.Helper()
-	k := &harness.KeyCaller{Socket: n.Socket()}
-	defer k.Close()
-	for _, v := range []harness.Verb{
-		harness.Acquire, harness.Refresh, harness.Release, harness.ReadHolder, harness.Increment, harness.ReadCount,
-	} {
-		c := k.Make(&harness.KeyCall{Verb: v, Key: "early", Owner: "early", By: 1})
-		if c.Code != command.Failure || c.Message != kv.ErrLevel.Error() {
-			n.T.Errorf("before the level has risen: %s", c)
-		}
-	}
-
-	status, body := n.Ask("POST", "/api/v1/kv/set", `{"key":"early","value":"1"}`)
-	var problem struct{ Detail string }
-	if err := json.Unmarshal([]byte(body), &problem); err != nil || status != 503 ||
-		!strings.Contains(problem.Detail, kv.ErrLevel.Error()) {
-		n.T.Errorf("before the level has risen: %d %s", status, body)
-	}
-}
-
-// hasNoEarlyKeys checks that the calls of refusesKeys have changed nothing.
-func hasNoEarlyKeys(n *harness.Node) {
-	n.T.Helper()
-	for _, read := range []harness.Verb{harness.ReadHolder, harness.ReadCount} {
-		if c := n.Decide(harness.KeyCall{Verb: read, Key: "early"}); c.Done() {
-			n.T.Errorf("a call that was refused has taken effect: %s", c)
-		}
-	}
 }
 
 // TestNoStaleReadAfterAFailedCommit counts on a single node until a commit of its data file fails. The file then lacks

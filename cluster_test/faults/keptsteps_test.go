@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -83,43 +82,12 @@ func (v stepVisit) sleeper() queuejson.JobStatus {
 // keepSteps leaves the two jobs.
 func keepSteps(n *harness.Node) *keptSteps {
 	n.T.Helper()
-	hasAtLeast(n, stepsLevel)
-	k := pushForSteps(n)
+	k := &keptSteps{waiter: visitForSteps(n).must(pushingOnce(harness.QueueSteps, "waits", "waiter", 0)).ID}
 	k.beginOn(n)
 	return k
 }
 
-// pushForSteps only pushes the waiter, which a release can do too.
-func pushForSteps(n *harness.Node) *keptSteps {
-	n.T.Helper()
-	return &keptSteps{waiter: visitForSteps(n).must(pushingOnce(harness.QueueSteps, "waits", "waiter", 0)).ID}
-}
-
-// areRefusedOn checks that a node of this version says why it has no steps yet, and leaves the attempt as it is.
-func (k *keptSteps) areRefusedOn(n *harness.Node) {
-	n.T.Helper()
-	v := visitForSteps(n)
-	d := v.take(k.waiter)
-	for _, request := range []link.Builder{
-		d.request(link.Steps),
-		d.keeping("charge", `"too soon"`, "too soon"),
-		d.suspending(link.Sleep, "nap", keptFor),
-		d.suspending(link.WaitFor, "early", keptFor),
-		receiver{queue: d.Queue, id: k.waiter}.signalling("early", `"too soon"`),
-		receiver{queue: d.Queue, key: "waiter"}.signalling("early", `"too soon"`),
-	} {
-		a := v.ask(request)
-		if !a.HeldBack || !strings.Contains(a.Message, "steps, sleeps and signals need feature level 3") {
-			n.T.Errorf("before the level has risen, %q was answered %+v", request, a)
-		}
-	}
-
-	if code, _ := v.call(d.request(link.Release).Int(0)); code != command.Accepted {
-		n.T.Errorf("after the refusals, the release of the job was answered %d", code)
-	}
-}
-
-// beginOn lets both jobs do their first step. Nothing that was refused before may show.
+// beginOn lets both jobs do their first step.
 func (k *keptSteps) beginOn(n *harness.Node) {
 	n.T.Helper()
 	v := visitForSteps(n)

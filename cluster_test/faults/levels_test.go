@@ -11,15 +11,14 @@ const (
 	limitsLevel = 2 // it adds groups and limits, and locks and values
 	stepsLevel  = 3 // it adds steps, trails and outboxes
 	remoteLevel = 4 // it adds remote workers, scheduled tasks and the last backup
-	startsLevel = 5 // an offer is no start, and a deleted job frees its key at once
 
-	childrenLevel = 5 // it also adds children, progress and results
+	childrenLevel = 5 // it adds children, progress and results
 
 	supervisorsLevel = 6
 	sparingLevel     = 6 // a failed child stays while its parent may need it
 )
 
-// oldRelease is a release that can be replaced one node at a time.
+// oldRelease is a release since the second format.
 type oldRelease struct {
 	commit string
 	level  int // the highest that it knows
@@ -33,6 +32,9 @@ var oldReleases = []oldRelease{
 	{harness.ThirdRelease, limitsLevel},
 	{harness.SecondRelease, firstLevel},
 }
+
+// previous is the release that can be replaced one node at a time.
+var previous = oldReleases[0]
 
 // reaches waits until a node has that feature level, and not a higher one.
 func reaches(n *harness.Node, level int) {

@@ -77,7 +77,7 @@ type limitLoad struct {
 	c                    *harness.Cluster
 	stopPushes, stop     context.CancelFunc
 	producers, consumers sync.WaitGroup
-	level                atomic.Int64 // see shareWithRemoteWorkers
+	hasRemoteWorkers     atomic.Bool // the consumers also take remote turns
 
 	mu       sync.Mutex                // guards the rest
 	counter  uint64                    // the highest id or lease that a client has got
@@ -121,19 +121,6 @@ func startLimitLoad(c *harness.Cluster, seed uint64) *limitLoad {
 		}
 	}
 	return l
-}
-
-// shareWithRemoteWorkers lets the consumers take remote turns in the queues whose limits hold for them at that level.
-func (l *limitLoad) shareWithRemoteWorkers(level int) {
-	hasAtLeast(l.c.Nodes[0], level)
-	l.level.Store(int64(level))
-}
-
-func (l *limitLoad) hasRemoteWorkers(q limitQueue) bool {
-	if q.limits.Rate.Count > 0 {
-		return l.level.Load() >= startsLevel
-	}
-	return l.level.Load() >= remoteLevel
 }
 
 // noNode is the node of a remote turn.
@@ -216,7 +203,7 @@ func asJSON(v any) string {
 // work takes a job, holds it for a moment, and ends its attempt in one of all ways.
 func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
 	where := node
-	if l.hasRemoteWorkers(q) && k.IntN(remoteTurns) == 0 {
+	if l.hasRemoteWorkers.Load() && k.IntN(remoteTurns) == 0 {
 		defer k.asRemote(l.c, l.c.Nodes[node])()
 		where = noNode
 	}
@@ -338,7 +325,7 @@ func (l *limitLoad) judge() (found []harness.Violation, signs map[string]int) {
 		for node := range l.c.Nodes {
 			signs[fmt.Sprint("deliveries on node ", node)] += byNode[node]
 		}
-		if l.hasRemoteWorkers(q) {
+		if l.hasRemoteWorkers.Load() {
 			signs[q.name+": deliveries to remote workers"] = byNode[noNode]
 		}
 	}

@@ -36,7 +36,7 @@ type optionLoad struct {
 	clients sync.WaitGroup
 	trail   *trailLoad
 
-	hasRemoteWorkers atomic.Bool // it needs startsLevel
+	hasRemoteWorkers atomic.Bool
 
 	mu         sync.Mutex            // guards the rest
 	unique     map[uint64]*uniqueJob // by number

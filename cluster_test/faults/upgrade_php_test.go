@@ -12,15 +12,9 @@ import (
 // TestRollingUpgradePHP is TestRollingUpgrade with PHP workers. Each node runs the host of its
 // own version. It needs the machine for itself.
 func TestRollingUpgradePHP(t *testing.T) {
-	for _, from := range harness.FirstOf(t, oldReleases) {
-		t.Run(from.commit, func(t *testing.T) { testRollingUpgradePHP(t, from) })
-	}
-}
-
-func testRollingUpgradePHP(t *testing.T, from oldRelease) {
 	var records []string
-	release := filepath.Join(harness.ReleasedWithPHP(t, from.commit), "pogod")
-	u := newUpgrade(t, from, release, harness.PHPBuild(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
+	release := filepath.Join(harness.ReleasedWithPHP(t, previous.commit), "pogod")
+	u := newUpgrade(t, release, harness.PHPBuild(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
 	u.startLoads(harness.LoadSpec{Consumers: 60, PHP: 50, Plain: true})
 	u.roll()
 

@@ -13,16 +13,6 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// fromEachRelease runs a test for each. A sample has only the newest.
-func fromEachRelease(t *testing.T, test func(*testing.T, oldRelease)) {
-	for _, from := range harness.FirstOf(t, oldReleases) {
-		t.Run(from.commit, func(t *testing.T) {
-			t.Parallel()
-			test(t, from)
-		})
-	}
-}
-
 func (r oldRelease) pogod(t *testing.T) string {
 	t.Helper()
 	return filepath.Join(harness.Released(t, r.commit), "pogod")
@@ -31,30 +21,21 @@ func (r oldRelease) pogod(t *testing.T) string {
 // holdLevel returns the variable that keeps a cluster at a level, if one member has it.
 func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", level) }
 
-// TestRollingUpgrade replaces three nodes of a release by this version, one at a time,
-// under the load of jobs, schedules and sockets. One goes back before the level rises. No call
-// may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
-// that has them. Below it, the first two are refused, and the others ignored. Steps and outboxes are under load if
-// the release has them. Otherwise they are refused until the level has risen, and then a job that the release has
-// pushed does its steps. Remote workers too are either under load or refused until then. If the release has them, one
-// keeps its lease and its tied lock through the whole upgrade. Children, progress, results and numbered calls are under
-// load if the release has them. Otherwise the first three are refused until the level has risen, and then a job that
-// the release has pushed uses them. At the end the release is refused.
+// TestRollingUpgrade replaces three nodes of the previous release by this version, one at a time, under all loads. One
+// goes back before the level rises. No call may fail and nothing may be lost, and a remote worker keeps its lease and
+// its tied lock throughout. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
-	fromEachRelease(t, func(t *testing.T, from oldRelease) {
-		u := newUpgrade(t, from, from.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
-		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
-		u.roll()
-		u.judge(nil)
-		u.releaseIsRefused()
-	})
+	u := newUpgrade(t, previous.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
+	u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
+	u.roll()
+	u.judge(nil)
+	u.releaseIsRefused()
 }
 
 // upgrade is a cluster that begins with a release, and its loads.
 type upgrade struct {
 	*harness.Cluster
-	from             oldRelease
 	release, current string // the paths of the two pogods
 
 	jobs     *harness.Loader
@@ -64,59 +45,42 @@ type upgrade struct {
 	begin    time.Time // of the slots that are judged
 	restarts int
 
-	// These begin at limitsLevel.
-	limits *limitLoad
-	keys   *keyLoad
-	kept   *keptKeys
-
-	// A release with stepsLevel has the two loads, and any other has the job that waits for that level.
-	stepped *stepLoad
-	rows    *outboxLoad
-	steps   *keptSteps
-
-	// A release with remoteLevel has the load and the lease, and any other has the job that waits for that level.
-	workers *remoteLoad
-	lease   *keptLease
-	remote  earlyRemoteJob
-
-	// A release with childrenLevel has the two loads, and any other has the job that waits for that level.
+	limits   *limitLoad
+	keys     *keyLoad
+	stepped  *stepLoad
+	rows     *outboxLoad
+	workers  *remoteLoad
 	families *familyLoad
 	numbered *numberedLoad
-	family   *keptFamily
+
+	kept  *keptKeys
+	lease *keptLease
 }
 
 // newUpgrade starts three nodes of the release. It takes the paths of both pogods, and prepare as NewCluster does.
-func newUpgrade(t *testing.T, from oldRelease, release, current string, prepare func(*harness.Node)) *upgrade {
+func newUpgrade(t *testing.T, release, current string, prepare func(*harness.Node)) *upgrade {
 	t.Helper()
-	u := &upgrade{from: from, release: release, current: current}
+	u := &upgrade{release: release, current: current}
 	u.Cluster = harness.NewCluster(t, u.release, func(n *harness.Node) {
 		prepare(n)
 		declareOptionQueues(n)
 		declareStepQueues(n)
 		declareFamilyQueues(n)
-		if from.level >= remoteLevel {
-			admitRemoteWorkers(n)
-			declareLeaseQueue(n)
-		} else {
-			declareRemoteQueues(n)
-		}
-		if from.level >= stepsLevel {
-			declareOutboxQueue(n)
-		}
-		if from.level >= childrenLevel {
-			declareNumberedQueue(n)
-			declareResultQueue(n)
-		}
-		n.PHP += from.limitSections() + eachSecond() + hubApp
+		admitRemoteWorkers(n)
+		declareLeaseQueue(n)
+		declareOutboxQueue(n)
+		declareNumberedQueue(n)
+		declareResultQueue(n)
+		n.PHP += limitSections() + eachSecond() + hubApp
 	})
 	for _, n := range u.Nodes {
-		reaches(n, from.level)
+		reaches(n, previous.level)
 	}
 	u.begin = time.Now()
 	return u
 }
 
-// startLoads starts all loads that the release can take. spec names the consumers of the jobs.
+// startLoads starts all loads. spec names the consumers of the jobs.
 func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	spec.Seed, spec.Producers, spec.Outstanding, spec.Rate = harness.NewSeed(u.T), 12, 16, 100
 	hubsMeet(u.Cluster)
@@ -124,55 +88,32 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	u.jobs = u.StartLoad(spec)
 	u.options = startOptionLoad(u.Cluster, spec.Seed)
 	u.compares = startCompareLoad(u.Cluster)
-	if u.from.level >= limitsLevel {
-		u.startLimitsAndKeys(5 * time.Second)
-	}
-
-	stepQueues := []string{harness.QueueSteps}
-	if u.from.level >= remoteLevel {
-		stepQueues = append(stepQueues, harness.QueueStepsRemote)
-	}
-	if u.from.level >= stepsLevel {
-		u.stepped = startStepLoad(u.Cluster, spec.Seed, stepPace/2, stepQueues)
-		u.rows = startOutboxLoad(u.Cluster, spec.Seed, transactionPace)
-	} else {
-		u.steps = pushForSteps(u.Nodes[0])
-	}
-
-	if u.from.level >= remoteLevel {
-		u.lease = keepLease(u.Nodes[0])
-		u.workers = startRemoteLoad(u.stepped, remotePace)
-		u.limits.shareWithRemoteWorkers(u.from.level)
-	} else {
-		u.remote = pushForRemote(u.Nodes[0])
-	}
-
-	if u.from.level >= childrenLevel {
-		u.families = startFamilyLoad(u.Cluster, spec.Seed, familyPace)
-		u.numbered = startNumberedLoad(u.Cluster)
-		u.workers.startResultWorker()
-	} else {
-		u.family = pushForFamily(u.Nodes[0])
-	}
-	u.options.hasRemoteWorkers.Store(u.from.level >= startsLevel)
-}
-
-// startLimitsAndKeys starts the loads that need limitsLevel. They will run for at least so long.
-func (u *upgrade) startLimitsAndKeys(lasts time.Duration) {
-	seed := harness.NewSeed(u.T)
-	u.limits = startLimitLoad(u.Cluster, seed)
-	u.keys = startKeyLoad(u.Cluster, seed, lasts)
+	u.limits = startLimitLoad(u.Cluster, spec.Seed)
+	u.keys = startKeyLoad(u.Cluster, spec.Seed, 5*time.Second)
 	u.kept = keepKeys(u.Nodes[0])
+
+	stepQueues := []string{harness.QueueSteps, harness.QueueStepsRemote}
+	u.stepped = startStepLoad(u.Cluster, spec.Seed, stepPace/2, stepQueues)
+	u.rows = startOutboxLoad(u.Cluster, spec.Seed, transactionPace)
+
+	u.lease = keepLease(u.Nodes[0])
+	u.workers = startRemoteLoad(u.stepped, remotePace)
+	u.limits.hasRemoteWorkers.Store(true)
+
+	u.families = startFamilyLoad(u.Cluster, spec.Seed, familyPace)
+	u.numbered = startNumberedLoad(u.Cluster)
+	u.workers.startResultWorker()
+	u.options.hasRemoteWorkers.Store(true)
 }
 
 // roll takes the cluster through the upgrade. Each version leads in each mixture.
 func (u *upgrade) roll() {
-	level := u.from.level
+	level := previous.level
 	u.replace(0, u.current)
 	u.worksUnder(level, 1, 0)
 	u.replace(1, u.current)
 	u.worksUnder(level, 2, 0)
-	viewsAt(u.Nodes[0], level)
+	hasViews(u.Nodes[0])
 
 	// All have this version, and only a follower's setting holds the level.
 	u.replace(2, u.current, holdLevel(level))
@@ -185,37 +126,12 @@ func (u *upgrade) roll() {
 
 	u.replace(0, u.current)
 	u.worksUnder(currentLevel, 0)
-	if level < limitsLevel {
-		u.startLimitsAndKeys(0)
-	}
-	viewsAt(u.Nodes[0], currentLevel)
+	hasViews(u.Nodes[0])
 
 	for _, n := range u.Nodes {
 		u.kept.areOn(n)
-		hasNoEarlyKeys(n)
 	}
-	if level < stepsLevel {
-		u.beginStepsAndOutboxes()
-	}
-	if level < remoteLevel {
-		u.remote.runsOn(u.Nodes...)
-	} else {
-		u.lease.endsOn(u.Nodes[1])
-	}
-	if level < childrenLevel {
-		u.family.beginOn(u.Nodes[1])
-		u.family.endOn(u.Nodes[2])
-	}
-}
-
-// beginStepsAndOutboxes uses what was refused before the level rose.
-func (u *upgrade) beginStepsAndOutboxes() {
-	u.steps.beginOn(u.Nodes[1])
-	for _, n := range u.Nodes {
-		u.steps.areOn(n)
-	}
-	u.steps.endOn(u.Nodes[2])
-	pushesRowsOnce(u.Cluster)
+	u.lease.endsOn(u.Nodes[1])
 }
 
 // replace stops a node under load, and starts that pogod on its data.
@@ -229,7 +145,6 @@ func (u *upgrade) replace(i int, bin string, env ...string) {
 	u.restarts++
 	restartNow(u.Cluster, u.jobs, i, u.restarts, func() {
 		n.Bin, n.Env = bin, env
-		u.declareLimitsFor(n, bin)
 		n.Start()
 	})
 
@@ -247,33 +162,13 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 		makeLeader(u.Cluster, leader)
 		u.hub.reachesAll()
 		firesAgain(t, u.Nodes[leader])
-		if u.workers != nil {
-			u.workers.deliversAgain()
-		}
+		u.workers.deliversAgain()
 
 		for _, n := range u.Nodes {
 			n.Done("push", harness.QueueRanked, "with options", "--priority", "9", "--tag", "t", "--max-attempts", "5")
 			reaches(n, level)
-			if n.Bin == u.current && level < limitsLevel {
-				refusesKeys(n)
-				ignoresGroups(n)
-			}
-			if n.Bin == u.current && level < stepsLevel {
-				u.steps.areRefusedOn(n)
-				refusesOutboxes(n)
-			}
-			if n.Bin == u.current && level < remoteLevel {
-				u.remote.isRefusedOn(n)
-			}
-			if n.Bin == u.current && level < childrenLevel {
-				u.family.isRefusedOn(n, level)
-			}
-			if u.lease != nil {
-				u.lease.isOn(n)
-			}
-			if u.kept != nil {
-				u.kept.areOn(n)
-			}
+			u.lease.isOn(n)
+			u.kept.areOn(n)
 		}
 
 		hash, differ := u.SameState()
@@ -292,7 +187,7 @@ func (u *upgrade) String() string {
 	for _, n := range u.Nodes {
 		version := "current"
 		if n.Bin == u.release {
-			version = u.from.commit
+			version = previous.commit
 		}
 		versions = append(versions, version)
 	}
@@ -303,28 +198,16 @@ func (u *upgrade) String() string {
 func (u *upgrade) judge(extra func(*harness.History) error) {
 	t := u.T
 	t.Helper()
-	if u.from.level >= childrenLevel {
-		u.families.windDown(0)
-		u.numbered.windDown()
-	}
-	if u.workers != nil {
-		u.workers.calmDown()
-	}
+	u.families.windDown(0)
+	u.numbered.windDown()
+	u.workers.calmDown()
 	u.compares.finish()
 	u.hub.judge()
 
-	found := slices.Concat(u.options.finish(), u.limits.finish(), u.keys.finish(), finishSchedules(u.Cluster, u.begin))
-	if u.from.level >= stepsLevel {
-		found = slices.Concat(found, u.stepped.finish(), u.rows.finish())
-	}
-	if u.workers != nil {
-		found = append(found, u.workers.finish()...)
-	}
-	if u.from.level >= childrenLevel {
-		found = slices.Concat(found, u.families.finish(), u.numbered.finish())
-		if u.workers.signsSoFar()[signResult] == 0 {
-			t.Error("no result was read by its handle")
-		}
+	found := slices.Concat(u.options.finish(), u.limits.finish(), u.keys.finish(), finishSchedules(u.Cluster, u.begin),
+		u.stepped.finish(), u.rows.finish(), u.workers.finish(), u.families.finish(), u.numbered.finish())
+	if u.workers.signsSoFar()[signResult] == 0 {
+		t.Error("no result was read by its handle")
 	}
 	if u.options.duplicates == 0 || u.options.rounds == 0 {
 		t.Error("the load of options was too thin")
@@ -340,16 +223,14 @@ func (u *upgrade) judge(extra func(*harness.History) error) {
 func (u *upgrade) releaseIsRefused() {
 	t, n := u.T, u.Nodes[1]
 	n.Stop()
-	u.declareLimitsFor(n, u.release)
-	refusesTheRelease(n, u.from)
-	u.declareLimitsFor(n, u.current)
+	refusesTheRelease(n)
 
 	fresh := harness.NewNode(t, u.release, "")
 	fresh.Enter(u.LAN, 1)
 	if err := fresh.Configure(); err != nil {
 		t.Fatal(err)
 	}
-	want := joinRefusal(u.from.level, currentLevel)
+	want := joinRefusal(previous.level, currentLevel)
 	if said := fresh.Refused("cluster", "join", u.Nodes[0].Addr, tokenOf(u.Nodes[0])); !strings.Contains(said, want) {
 		t.Error(said)
 	}
@@ -361,18 +242,13 @@ func (u *upgrade) releaseIsRefused() {
 }
 
 // refusesTheRelease starts the release on the data of a stopped node whose level has risen.
-func refusesTheRelease(n *harness.Node, from oldRelease) {
+func refusesTheRelease(n *harness.Node) {
 	n.T.Helper()
 	counted := []string{"/lock", "/node.json"} // a member counts its start there, before it opens the data
 	current, before := n.Bin, harness.Contents(n.T, n.Dir, counted...)
-	n.Bin = from.pogod(n.T)
+	n.Bin = previous.pogod(n.T)
 	n.Start()
-	if from.level == firstLevel {
-		refuses(n, "the data file was written by a newer pogod: format 2, this pogod reads up to 1; "+
-			"run the pogod that wrote it")
-	} else {
-		refuses(n, dataRefusal(from.level, currentLevel))
-	}
+	refuses(n, dataRefusal(previous.level, currentLevel))
 	harness.Unchanged(n.T, before, harness.Contents(n.T, n.Dir, counted...))
 	n.Bin = current
 }

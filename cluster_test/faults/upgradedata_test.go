@@ -19,11 +19,7 @@ import (
 // in both directions. Then the release restores a backup that this version has made.
 func TestDataFilesCrossVersions(t *testing.T) {
 	t.Parallel()
-	fromEachRelease(t, testDataFilesCrossVersions)
-}
-
-func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
-	u := newUpgrade(t, from, from.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
+	u := newUpgrade(t, previous.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
 	current, old := u.Nodes[0], u.Nodes[1]
 	stock(old, "old")
 	current.Stop()
@@ -34,44 +30,24 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	makeLeader(u.Cluster, 0)
 	stock(current, "new")
 	want := stocked(old)
-	var keys *keptKeys
-	if from.level >= limitsLevel {
-		keys = keepKeys(current)
-	}
-	var steps *keptSteps
-	if from.level >= stepsLevel {
-		steps = keepSteps(current)
-	}
-	var lease *keptLease
-	if from.level >= remoteLevel {
-		lease = keepLease(current)
-	}
-	var family *keptFamily
-	if from.level >= childrenLevel {
-		family = keepFamily(current)
-	}
+	keys := keepKeys(current)
+	steps := keepSteps(current)
+	lease := keepLease(current)
+	family := keepFamily(current)
 	hasAll := func(n *harness.Node) {
 		t.Helper()
 		hasStocked(n, want)
-		if keys != nil {
-			keys.areOn(n)
-		}
-		if steps != nil {
-			steps.areOn(n)
-		}
-		if family != nil {
-			family.isOn(n)
-		}
+		keys.areOn(n)
+		steps.areOn(n)
+		family.isOn(n)
 	}
 
 	sendFile(u.Cluster, 0, 1)
 	hasAll(old)
 	sendFile(u.Cluster, 1, 0)
 	hasAll(current)
-	if lease != nil {
-		lease.isOn(old)
-		lease.isOn(current)
-	}
+	lease.isOn(old)
+	lease.isOn(current)
 
 	file := filepath.Join(t.TempDir(), "b")
 	backup(current, file)
@@ -139,37 +115,22 @@ func firstEntry(n *harness.Node) uint64 {
 // and each slot fires once.
 func TestSingleNodeUpgrade(t *testing.T) {
 	t.Parallel()
-	fromEachRelease(t, testSingleNodeUpgrade)
-}
-
-func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
-	release, current := from.pogod(t), harness.Build(t, "")
+	release, current := previous.pogod(t), harness.Build(t, "")
 	n := harness.NewNode(t, release, "")
 	n.PHP = eachSecond()
 	declareStepQueues(n)
-	declareRemoteQueues(n)
 	declareLeaseQueue(n)
 	declareFamilyQueues(n)
 	n.Up()
 	begin := time.Now()
-	reaches(n, from.level)
+	reaches(n, previous.level)
 	stock(n, "first")
-	remote := pushForRemote(n)
 
-	var steps *keptSteps
-	if from.level >= stepsLevel {
-		steps = keepSteps(n)
-	}
-	var lease *keptLease
-	if from.level >= remoteLevel {
-		lease = keepLease(n)
-	}
-	var family *keptFamily
-	if from.level >= childrenLevel {
-		family = keepFamily(n)
-	}
+	steps := keepSteps(n)
+	lease := keepLease(n)
+	family := keepFamily(n)
 
-	var keys *keptKeys
+	keys := keepKeys(n)
 	replace := func(end func(), bin string, level int, env ...string) {
 		t.Helper()
 		before := stocked(n)
@@ -179,49 +140,24 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 		firesAgain(t, n)
 		reaches(n, level)
 		hasStocked(n, before)
-		if keys != nil {
-			keys.areOn(n)
-		}
-		if steps != nil {
-			steps.areOn(n)
-		}
-		if lease != nil {
-			lease.isOn(n)
-		}
-		if family != nil {
-			family.isOn(n)
-		}
+		keys.areOn(n)
+		steps.areOn(n)
+		lease.isOn(n)
+		family.isOn(n)
 	}
 
-	hold := holdLevel(from.level)
-	replace(n.Stop, current, from.level, hold)
+	hold := holdLevel(previous.level)
+	replace(n.Stop, current, previous.level, hold)
 	stock(n, "held")
-	if from.level < remoteLevel {
-		remote.isRefusedOn(n)
-	}
-	if from.level < limitsLevel {
-		refusesKeys(n)
-	} else {
-		keys = keepKeys(n)
-	}
-	replace(n.Kill, release, from.level, hold)
+	replace(n.Kill, release, previous.level, hold)
 	stock(n, "back")
 	replace(n.Stop, current, currentLevel)
 	stock(n, "risen")
-	remote.runsOn(n)
-	if keys == nil {
-		keys = keepKeys(n)
-	}
 
 	// A level that has risen stays, whatever the setting says.
-	replace(func() { n.Stop(); refusesTheRelease(n, from) }, current, currentLevel, hold)
-	hasNoEarlyKeys(n)
-	if lease != nil {
-		lease.endsOn(n)
-	}
-	if family != nil {
-		family.endOn(n)
-	}
+	replace(func() { n.Stop(); refusesTheRelease(n) }, current, currentLevel, hold)
+	lease.endsOn(n)
+	family.endOn(n)
 	if found := finishSchedules((&harness.Cluster{T: t, Nodes: []*harness.Node{n}}), begin); len(found) > 0 {
 		t.Error(found)
 	}

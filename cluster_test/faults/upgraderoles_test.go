@@ -32,10 +32,6 @@ type apiAnswer struct {
 	doc    map[string]any
 }
 
-func (a apiAnswer) refusesSender() bool {
-	return a.status == http.StatusUnauthorized || a.status == http.StatusForbidden
-}
-
 func (c apiCaller) ask(n *harness.Node, method, path, body string) apiAnswer {
 	n.T.Helper()
 	if c.signsIn {
@@ -85,34 +81,10 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 	return answer
 }
 
-// newerMembers removes, from an error that lists members or parameters, those that were added since 0.4.
-var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "", ", wide", "")
-
-// sinceSixth does the same for those that 0.6 lacks too.
-var sinceSixth = strings.NewReplacer(
-	", last_output (optional)", "", ", dead_letter, awaits_signal", "", "before, order", "before",
-)
-
-// forReports does the same for the routes that have got members for reports, and a longer body for those.
-var forReports = map[*api.Route][]string{
-	api.AckDelivery.Route:      {", progress (optional)", "", ", result (optional)", "", "4194304", "1048576"},
-	api.ReleaseDelivery.Route:  {", progress (optional)", "", ", failed_step (optional)", ""},
-	api.FailDelivery.Route:     {", progress (optional)", "", ", failed_step (optional)", ""},
-	api.PostponeDelivery.Route: {", progress (optional)", ""},
-	api.SleepDelivery.Route:    {", output (optional), progress (optional)", "", "1048576", "4096"},
-	api.AwaitSignal.Route:      {", output (optional), progress (optional)", "", "1048576", "4096"},
-}
-
 // keeps says whether an answer has the status and the members of an earlier one. An error also keeps their values.
-func (a apiAnswer) keeps(earlier apiAnswer, route *api.Route) bool {
+func (a apiAnswer) keeps(earlier apiAnswer) bool {
 	for name, value := range earlier.doc {
 		now, has := a.doc[name]
-		if text, is := now.(string); is && now != value {
-			now = sinceSixth.Replace(text)
-		}
-		if text, is := now.(string); is && now != value {
-			now = strings.NewReplacer(forReports[route]...).Replace(newerMembers.Replace(text))
-		}
 		if !has || a.status != http.StatusOK && now != value {
 			return false
 		}
@@ -141,28 +113,22 @@ func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
 		}
 	}
 
-	for _, from := range harness.FirstOf(t, oldReleases[:len(routesOfRelease)]) {
-		commit := from.commit
-		t.Run(commit+" with tokens", func(t *testing.T) { compareAnswers(t, commit, tokens.String(), callers) })
-		t.Run(commit+" without tokens", func(t *testing.T) { compareAnswers(t, commit, "", callers[:1]) })
-	}
+	t.Run("with tokens", func(t *testing.T) { compareAnswers(t, tokens.String(), callers) })
+	t.Run("without tokens", func(t *testing.T) { compareAnswers(t, "", callers[:1]) })
 }
 
-// routesOfRelease says how many routes each of the newest releases has.
-var routesOfRelease = map[string]int{
-	harness.FourthRelease: 102, harness.FifthRelease: 122, harness.SixthRelease: 132, harness.SeventhRelease: 134,
-}
+// routesOfRelease is how many routes the previous release has.
+const routesOfRelease = 134
 
 // compareAnswers sends the same requests to both versions in the same order, so that their states stay alike.
-func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {
+func compareAnswers(t *testing.T, tokens string, callers []apiCaller) {
 	start := func(bin string) *harness.Node {
 		n := harness.NewNode(t, bin, "")
 		n.PHP = tokens + "[queue.mail]\n[[schedule]]\nname = 'mail'\nat = '2099-01-01 00:00'\nqueue = 'mail'\n"
 		n.Up()
-		hasAtLeast(n, levelOfRelease(t, commit))
 		return n
 	}
-	release, current := start(oldRelease{commit: commit}.pogod(t)), start(harness.Build(t, ""))
+	release, current := start(previous.pogod(t)), start(harness.Build(t, ""))
 
 	compared := 0
 	for _, route := range api.Routes() {
@@ -184,17 +150,14 @@ func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {
 			} {
 				want := c.ask(release, sent.method, path+sent.query, sent.body)
 				got := c.ask(current, sent.method, path+sent.query, sent.body)
-				if want.status == http.StatusRequestEntityTooLarge && got.refusesSender() {
-					want = c.ask(release, sent.method, path+sent.query, "{}") // a release says so only for a short body
-				}
-				if !got.keeps(want, route) {
+				if !got.keeps(want) {
 					t.Errorf("%s, %s, %q:\n got %v\nwant %v", c.name, path, sent, got, want)
 				}
 			}
 		}
 	}
 
-	if compared != routesOfRelease[commit] {
+	if compared != routesOfRelease {
 		t.Errorf("%d routes were compared", compared)
 	}
 }

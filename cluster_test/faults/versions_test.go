@@ -30,7 +30,7 @@ func dataRefusal(known, level int) string {
 
 // joinRefusal is what it is told when it tries to join that cluster.
 func joinRefusal(known, level int) string {
-	return fmt.Sprintf("its pogod knows feature level %d and the cluster has level %d: run the newer pogod there",
+	return fmt.Sprintf("its pogod knows feature level %d and the cluster needs level %d: run the newer pogod there",
 		known, level)
 }
 

@@ -84,21 +84,9 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	}
 }
 
-// pagesLevel is the feature level at which nodes tell each other of their pages.
-const pagesLevel = 3
-
-// viewsAt checks the views of a node of this version, in a cluster that may have older ones.
-func viewsAt(n *harness.Node, level int) {
-	if level == firstLevel {
-		shows(n, api.ListNodes.Path, `"error":"nodes report to each other only once`, `"error":"","report":{`)
-		shows(n, api.GetOverview.Path, `"down":[]`, `"names":false`)
-	} else {
-		shows(n, api.GetOverview.Path, `"down":[],"silent":[]`, `"names":true`)
-	}
-	if level < pagesLevel {
-		shows(n, api.GetPages.Path, `"reason":"nodes tell each other of their pages only once`)
-	} else {
-		shows(n, api.GetPages.Path, `"missing":[]`)
-	}
+// hasViews checks the views of a node of this version, in a cluster that may have older ones.
+func hasViews(n *harness.Node) {
+	shows(n, api.GetOverview.Path, `"down":[],"silent":[]`)
+	shows(n, api.GetPages.Path, `"missing":[]`)
 	shows(n, api.ListApps.Path+"/shop/channels", `"subscribers":`, `"unanswered":[]`)
 }

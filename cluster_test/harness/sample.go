@@ -27,15 +27,6 @@ func NewSample(t *testing.T, rows, columns int) Sample {
 	return s
 }
 
-// FirstOf is the sample of a list: its first item, or all of them as for NewSample.
-func FirstOf[T any](t *testing.T, items []T) []T {
-	t.Helper()
-	if runsAllCells(t) {
-		return items
-	}
-	return items[:1]
-}
-
 func runsAllCells(t *testing.T) bool {
 	t.Helper()
 	asked := os.Getenv("POGOD_CELLS")

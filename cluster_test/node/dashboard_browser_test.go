@@ -59,13 +59,6 @@ func TestBrowserHoldsAndOverrides(t *testing.T) {
 	inBrowser(t, "limits", s.dashboardURL(), "--queue", queue, "--group", group)
 }
 
-// The view of locks says why there can be none.
-func TestBrowserExplainsALowLevel(t *testing.T) {
-	s := newDashboardSite(t, "", developmentMode, "feature_level = 1")
-	s.serve(t)
-	inBrowser(t, "views", s.dashboardURL(), view("#/locks", "feature level is too low")...)
-}
-
 // Every view fits every screen, can be read, and shows markup as text.
 func TestBrowserViews(t *testing.T) {
 	queue, schedule, worker, node := markup("queue"), markup("schedule"), markup("worker"), markup("node")

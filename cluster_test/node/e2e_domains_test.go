@@ -262,14 +262,7 @@ func TestDomainsOnOneNode(t *testing.T) {
 	s := newShop(t, 1, 3600)
 	n := harness.NewNode(t, pogod(t), "")
 	n.Enter(s.LAN, 0)
-	s.Nodes, n.PHP, n.Settings = append(s.Nodes, n), s.settings("'shop.test'"), "feature_level = 1\n"
-	n.Up()
-	s.awaitStatus(0, "the cluster is below feature level 2")
-	if n.Stop(); s.ca.Orders() != 0 {
-		t.Error("it has ordered what it cannot store")
-	}
-
-	n.Settings = ""
+	s.Nodes, n.PHP = append(s.Nodes, n), s.settings("'shop.test'")
 	n.Up()
 	first := s.ca.AwaitPage(0, shopDomain)
 	_, page, err := s.ca.Get(s.LAN.Addrs[0]+":443", "https://"+s.LAN.Addrs[0], s.ca.Browser(shopDomain))

@@ -5,7 +5,6 @@ package node_test
 import (
 	"encoding/json"
 	"fmt"
-	"strings"
 	"testing"
 
 	"pogod/cluster_test/harness"
@@ -194,18 +193,5 @@ func testKVLimits(t *testing.T, s *site) {
 		echo ' ', pogo_queue_ack('kv-limits', $job->id);`))
 	if want := "1113333335555 1"; code != 0 || out != want {
 		t.Errorf("%d %q %s, want %q", code, out, errs, want)
-	}
-}
-
-func TestE2ELocksNeedTheirFeatureLevel(t *testing.T) {
-	t.Parallel()
-	s := startSite(t, "", "feature_level = 1")
-	for _, r := range s.calls(t,
-		[]any{"pogo_lock_acquire", "a", "o", 0, map[string]any{"wait": 3600}}, []any{"pogo_lock_get", "a"},
-		[]any{"pogo_kv_set", "a", "v"}, []any{"pogo_kv_get", "a"}, []any{"pogo_kv_clear"},
-	) {
-		if a := r.answer(t); *a.Code != 5 || !strings.Contains(a.Message, "need feature level 2") {
-			t.Errorf("%s", r.Result)
-		}
 	}
 }

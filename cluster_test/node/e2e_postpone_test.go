@@ -79,24 +79,3 @@ func TestE2ELimitsThroughFollower(t *testing.T) {
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.PHP = limitedQueues })
 	testLimitsScript(t, &site{Node: c.Nodes[(c.Leader()+1)%len(c.Nodes)]})
 }
-
-func TestE2EPostponeNeedsItsFeatureLevel(t *testing.T) {
-	t.Parallel()
-	s := startSite(t, "[queue.own]\n[queue.package]\n"+worker(t, "package", "package.php", 1), "feature_level = 1")
-
-	// The second push gives the node a reason to look at the attempt, which must go on.
-	code, out, errs := ran(t, s.pogodPHP(t, "-r", `
-		echo json_encode(json_decode(pogo_queue_pause('own', 3600))->held_back), ' ';
-		pogo_queue_push_with('own', 'x', ['group' => 'acme']);
-		$job = json_decode(pogo_queue_reserve(['own'], 60));
-		echo $job->group ?? 'none', ' ', pogo_queue_postpone('own', $job->id), ' ';
-		pogo_queue_push('own', 'y');
-		pogo_queue_reserve(['own'], 60);
-		echo pogo_queue_ack('own', $job->id);`))
-	if want := "true none 7 1"; code != 0 || out != want {
-		t.Errorf("%d %q %s, want %q", code, out, errs, want)
-	}
-
-	s.push(t, "package", "postpone")
-	harness.Eventually(t, "the job is released instead", func() bool { return s.queue(t, "package").Delayed == 1 })
-}

@@ -104,18 +104,3 @@ func TestE2ESignals(t *testing.T) {
 		s.await(t, "package", newest, "charge", 1)
 	})
 }
-
-func TestE2ESignalsNeedTheirFeatureLevel(t *testing.T) {
-	t.Parallel()
-	s := startSite(t, "[queue.package]\n", "feature_level = 2")
-	job := s.Done("push", "package", "plain")
-
-	answers := s.signalAnswers(t, func(string) []string {
-		return []string{"WAITING=" + job, "KEY=k", "LATE=" + job, "FAILED=" + job}
-	})
-	requireLines(t, answers, `^woken: \{"code":5,"held_back":true`)
-	code, _, errs := s.QueueCommand("", "signal", "package", job, "s")
-	if code != 1 || !strings.Contains(errs, "level 3") {
-		t.Errorf("%d %s", code, errs)
-	}
-}

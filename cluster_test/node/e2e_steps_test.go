@@ -71,25 +71,3 @@ func TestE2ESteps(t *testing.T) {
 		}
 	})
 }
-
-func TestE2EStepsNeedTheirFeatureLevel(t *testing.T) {
-	t.Parallel()
-	s := startSite(t, "[queue.package]\nmax_attempts = 1\n"+worker(t, "package", "steps.php", 1), "feature_level = 2")
-
-	job := s.push(t, "package", "plain")
-	harness.Eventually(t, "the job fails", func() bool { return s.queue(t, "package").Failed == 1 })
-	want := `step "charge": steps, sleeps and signals need feature level 3`
-	if got := s.failedList(t, "package")[0].Reason; !strings.Contains(got, want) {
-		t.Error(got)
-	}
-	if len(s.notes(t, "package", job, "charge")) > 0 {
-		t.Error("a step ran that could not be kept")
-	}
-
-	if got := s.call(t, "pogo_queue_signal", "package", job, "x").text(t); !strings.Contains(got, `"held_back":true`) {
-		t.Error(got)
-	}
-	if got := s.call(t, "pogo_queue_restart_failed", "package", job).text(t); !strings.Contains(got, `"ok":true`) {
-		t.Error(got)
-	}
-}

@@ -19,12 +19,6 @@ import (
 func TestLocksOverHTTP(t *testing.T) {
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
-
-	n.Settings = "feature_level = 1"
-	n.Up()
-	testNoLocksBelowTheirLevel(n)
-	n.Stop()
-
 	n.Settings = `mode = "development"` // so the port needs no token
 	n.Up()
 	answers(n, "POST locks/acquire", `{"name":"a/b?","owner":"first","ttl":3600}`, 200, `"code":1,"expires_in":3600`)
@@ -72,21 +66,6 @@ func documentAt[T any](n *harness.Node, path string) (doc T) {
 		n.T.Fatalf("%s: %d %s", path, status, body)
 	}
 	return doc
-}
-
-func testNoLocksBelowTheirLevel(n *harness.Node) {
-	const why = "need feature level 2"
-	answers(n, "POST locks/acquire", `{"name":"a","owner":"o"}`, 503, why, `"code":5`, `"outcome":"nothing"`)
-	answers(n, "GET locks", "", 503, why)
-	answers(n, "GET kv", "", 503, why)
-	answers(n, "GET overview", "", 200, `"locks":false`)
-
-	if st := documentAt[api.Status](n, "/status"); st.KV != nil {
-		n.T.Errorf("the status has %+v", st.KV)
-	}
-	if status, metrics := n.Ask("GET", "/metrics", ""); status != http.StatusOK || strings.Contains(metrics, "_kv_") {
-		n.T.Error(status, metrics)
-	}
 }
 
 // The time to live runs down although the node commits nothing, and ends an hour after the lock was taken.

@@ -69,7 +69,7 @@ type Client struct {
 // Report records a report, which may be repeated. Of its list, only what differs from this node's state goes into the
 // log. leftOut counts the tasks that found no room, and the events of tasks that are not listed.
 //
-// It fails with ErrNoSchedule, ErrInvalid, ErrRemoteName, command.ErrHeldBack, or an error of Proposer.
+// It fails with ErrNoSchedule, ErrInvalid, ErrRemoteName, or an error of Proposer.
 func (c Client) Report(ctx context.Context, r Report) (leftOut int, err error) {
 	var schedule string
 	err = c.read(ctx, func(s *State, _ *storage.Tx) (err error) {
@@ -115,8 +115,6 @@ func (s *State) scheduleID(name string) (string, error) {
 		return "", ErrNoSchedule
 	case !remoteName.MatchString(name):
 		return "", ErrRemoteName
-	case !s.world.HasRemoteSchedulers():
-		return "", command.ErrHeldBack
 	}
 	return name, nil
 }

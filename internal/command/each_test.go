@@ -19,7 +19,7 @@ func TestALowerLevelRefusesOwnTimes(t *testing.T) {
 	for _, own := range []Own{{Delay: Some(0)}, {Delay: Some(1)}, {Timeout: time.Second}} {
 		c := Command{Op: PushMany, Delay: 5, Items: make([]byte, 2), Each: each(Own{Name: "n"}, own)}
 		for level, want := range map[uint64]bool{1: false, 2: true} {
-			if b, err := c.Within(At(level)).Append(nil); err != nil || At(level).Allow(b) != want {
+			if b, err := c.Append(nil); err != nil || At(level).Allow(b) != want {
 				t.Errorf("%+v at level %d: %v, want allowed: %v", own, level, err, want)
 			}
 		}

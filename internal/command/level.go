@@ -12,6 +12,10 @@ import (
 // nodes must agree on belongs to a feature level, and is used only once the cluster has reached that level. SetLevel
 // raises it when all members know the new one.
 
+// Floor is the level of the previous release. A node works only with members that know it, and serves only once it has
+// applied it. So only state machines ask for a lower level, to apply old entries as their release did.
+const Floor = 6
+
 // levels is the one table that says what each level adds; the first row is level 1. The row of a released level never
 // changes. What no row has is never proposed and never sent.
 //
@@ -346,65 +350,11 @@ func At(level uint64) *Features { return upTo[min(max(level, 1), MaxLevel())-1] 
 // Follows reports whether a rule applies.
 func (f *Features) Follows(r Rule) bool { return f.Rules.Has(uint64(r)) }
 
-// HasGroups reports whether jobs may have a group, and may be postponed.
-func (f *Features) HasGroups() bool { return f.Options.Has(optionGroup) }
-
-// HasAtMostOnce reports whether a job may fail at an interruption.
-func (f *Features) HasAtMostOnce() bool { return f.Options.Has(optionAtMostOnce) }
-
-// HasSuccessors reports whether a push may take its unique key from another job.
-func (f *Features) HasSuccessors() bool { return f.Options.Has(optionTakesKeyFrom) }
-
 // HasFailureNotices reports whether a push may ask for a notice of its job's failure.
 func (f *Features) HasFailureNotices() bool { return f.Options.Has(optionFailureNotice) }
 
 // SparesWaits reports whether a PromoteMany can pass over the jobs that wait for a signal.
 func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSparesWaits) }
-
-// ComparesStates reports whether the members can compare their states.
-func (f *Features) ComparesStates() bool {
-	_, ok := f.Commands[Compare]
-	return ok
-}
-
-// HasSteps reports whether jobs may keep steps, sleep, and get signals.
-func (f *Features) HasSteps() bool {
-	_, ok := f.Commands[KeepStep]
-	return ok
-}
-
-// HasRemoteWorkers reports whether an offer may be accepted.
-func (f *Features) HasRemoteWorkers() bool {
-	_, ok := f.Commands[Accept]
-	return ok
-}
-
-// AcksAcceptNext reports whether the ack of a remote worker may accept its next job.
-func (f *Features) AcksAcceptNext() bool { return f.Commands[Ack].Has(tagWorker) }
-
-// TakesReports reports whether a job may have progress and a result.
-func (f *Features) TakesReports() bool {
-	_, ok := f.Commands[Report]
-	return ok
-}
-
-// HasChildren reports whether a job may push children, and wait for them.
-func (f *Features) HasChildren() bool {
-	_, ok := f.Commands[PushChildren]
-	return ok
-}
-
-// KeepsAnswers reports whether a call over HTTP may have a number.
-func (f *Features) KeepsAnswers() bool {
-	_, ok := f.Commands[Once]
-	return ok
-}
-
-// HasOutboxes reports whether a push may come from an outbox, and leave a receipt.
-func (f *Features) HasOutboxes() bool { return f.Commands[Push].Has(tagOutbox) }
-
-// ReplacesPayloads reports whether Release and Fail may give their job another payload.
-func (f *Features) ReplacesPayloads() bool { return f.Commands[Release].Has(tagPayload) }
 
 // Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
 // definitions; leader.Leader does.

@@ -82,11 +82,8 @@ func TestOutboxesNeedLevel3(t *testing.T) {
 	all := []Command{rowPush, {Op: SweepOutbox}, {Op: ForgetReceipts}, {Op: RemoveOutbox}}
 	for level := uint64(1); level <= MaxLevel(); level++ {
 		f, want := At(level), level >= 3
-		if f.HasOutboxes() != want {
-			t.Errorf("level %d has outboxes: %v", level, !want)
-		}
 		for _, c := range all {
-			if f.Allow(encode(t, c.Within(f))) != want {
+			if f.Allow(encode(t, &c)) != want {
 				t.Errorf("level %d allows %s: %v", level, opNames[c.Op], !want)
 			}
 		}

@@ -2,7 +2,6 @@ package command
 
 import (
 	"fmt"
-	"slices"
 
 	"pogod/internal/tagged"
 )
@@ -104,21 +103,4 @@ func checkOrigin(size int) error {
 		return fmt.Errorf("%w: an origin of over %d bytes", ErrMalformed, maxOrigin)
 	}
 	return nil
-}
-
-// Within returns c, or a copy without name, group, origin and Each if the features lack them. A push must not be refused
-// for them: they only describe a job, and where there are no groups there are no limits of groups either.
-// But an Each that binds a job stays, so that Features.Allow refuses the push.
-func (c *Command) Within(f *Features) *Command {
-	if f.Follows(JobsDescribed) || c.Op != Push && c.Op != PushMany {
-		return c
-	}
-	if each, err := decodeEach(c.Each); err != nil || slices.ContainsFunc(each, Own.Binds) {
-		return c
-	}
-
-	plain := *c
-	plain.Origin, plain.Each = "", nil
-	plain.Options = tagged.Only(c.Options, func(tag uint64) bool { return tag != optionName && tag != optionGroup })
-	return &plain
 }

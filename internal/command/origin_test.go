@@ -2,7 +2,6 @@ package command
 
 import (
 	"errors"
-	"reflect"
 	"strings"
 	"testing"
 
@@ -62,18 +61,5 @@ func TestOwnTagsCountAsRecords(t *testing.T) {
 	c.Options = (&Options{Tags: []string{"shared"}}).Encode()
 	if alone != 4 || c.Records() != 6 {
 		t.Errorf("%d, and %d with a shared tag", alone, c.Records())
-	}
-}
-
-// An option that changes what happens to the job must stay, so that the push is held back.
-func TestALowerLevelDropsOnlyWhatDescribesAJob(t *testing.T) {
-	t.Parallel()
-	c := described[1]
-	c.Options = (&Options{Name: "n", Tags: []string{"t"}, AtMostOnce: true}).Encode()
-	before := c
-
-	want := Command{Op: PushMany, Options: (&Options{Tags: []string{"t"}, AtMostOnce: true}).Encode()}
-	if got := c.Within(At(1)); !reflect.DeepEqual(*got, want) || !reflect.DeepEqual(*c.Within(At(2)), before) {
-		t.Errorf("at level 1 %+v, at level 2 %+v", got, c.Within(At(2)))
 	}
 }

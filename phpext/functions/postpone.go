@@ -1,7 +1,6 @@
 package functions
 
 import (
-	"errors"
 	"time"
 
 	"pogod/internal/command"
@@ -30,16 +29,7 @@ func (s *Server) postpone(c *link.Conn, f *link.Fields) error {
 	if name != "" && delivery != "" {
 		err = s.queue.Postpone(s.ctx, name, delivery, delay, holds)
 	}
-	return c.Answer(int32(settlingCode(err)), nil)
-}
-
-// settlingCode is the code for a call that settles a delivery.
-func settlingCode(err error) command.Code {
-	// After a 5 the job may be postponed. Here it is not, and the script must know that to settle it in another way.
-	if errors.Is(err, command.ErrHeldBack) {
-		return command.Unmet
-	}
-	return client.Code(err)
+	return c.Answer(int32(client.Code(err)), nil)
 }
 
 // pause answers pogo_queue_pause. It counts the queue itself.

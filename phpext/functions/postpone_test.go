@@ -2,7 +2,6 @@ package functions
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"pogod/internal/command"
@@ -51,18 +50,5 @@ func TestPauseWithAndWithoutTime(t *testing.T) {
 		if _, body := b.call(f); body != `{"ok":true,"count":1,"code":1}` || b.queue.last() != want {
 			t.Errorf("%s, called %q, want %q", body, b.queue.last(), want)
 		}
-	}
-}
-
-func TestLowFeatureLevelHasItsOwnAnswer(t *testing.T) {
-	t.Parallel()
-	b := newBench(t, true)
-	b.queue.err = fmt.Errorf("wrapped: %w", command.ErrHeldBack)
-	if code, _ := b.call(postponing("1-2:3", 0, "")); code != 7 {
-		t.Errorf("postpone: %d", code)
-	}
-	code, body := b.call(request(link.Pause, "q").Int(1))
-	if code != 5 || !strings.HasSuffix(body, `"held_back":true}`) {
-		t.Errorf("pause: %d %s", code, body)
 	}
 }

@@ -23,5 +23,5 @@ func (s *Server) settleAs(c *link.Conn, op link.Op, f *link.Fields) error {
 	if how.Queue != "" && how.Delivery != "" {
 		err = s.queue.SettleAs(s.ctx, how, payload)
 	}
-	return c.Answer(int32(settlingCode(err)), nil)
+	return c.Answer(int32(client.Code(err)), nil)
 }

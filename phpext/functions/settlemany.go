@@ -29,7 +29,7 @@ func (s *Server) settleMany(c *link.Conn, f *link.Fields) error {
 		if all[i].Queue == "" || all[i].Delivery == "" {
 			err = queue.ErrNotHeld
 		}
-		if doc.Codes[i] = settlingCode(err); err != nil && doc.OK {
+		if doc.Codes[i] = client.Code(err); err != nil && doc.OK {
 			doc.OK, doc.Code, doc.Message = false, doc.Codes[i], fmt.Sprintf("delivery %d: %v", i, err)
 		}
 	}

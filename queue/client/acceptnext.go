@@ -17,16 +17,13 @@ type Next struct {
 	Timeout time.Duration // as for Accept
 }
 
-// AcksAcceptNext reports whether the feature level lets an ack accept a job.
-func (r *Remote) AcksAcceptNext() bool { return r.replica.Features().AcksAcceptNext() }
-
 // ShouldAcceptNext reports whether AckAndAccept serves the worker of a delivery better than an offer.
 func (r *Remote) ShouldAcceptNext(d *queue.Delivery, next Next) (should bool) {
 	err := r.replica.Consult(func(state *queue.Reader, _ *storage.Tx) error {
 		should = state.ShouldAcceptNext(d.Lease, next.Queues, next.Timeout)
 		return nil
 	})
-	return err == nil && should && r.AcksAcceptNext()
+	return err == nil && should
 }
 
 // AckAndAccept acks a delivery from Held, and returns the next one, or nil. Errors: ErrNotHeld.

@@ -14,12 +14,9 @@ import (
 	"pogod/storage"
 )
 
-// Parents pushes the children of running jobs, and lets those jobs wait for them. Each call on a delivery fails with
-// ErrNoParents until the feature level has children, and otherwise as those of Stepper do.
+// Parents pushes the children of running jobs, and lets those jobs wait for them. Each call on a delivery fails as those
+// of Stepper do.
 type Parents struct{ stepper *Stepper }
-
-// ErrNoParents is the command.ErrHeldBack of children.
-var ErrNoParents = fmt.Errorf("child jobs need feature level 5: %w", command.ErrHeldBack)
 
 // FanOut is the children of one step.
 type FanOut struct {
@@ -31,7 +28,7 @@ type FanOut struct {
 // Offspring says how far the children of a delivery's step are. An ended family is never stale.
 func (p *Parents) Offspring(ctx context.Context, name, delivery, step string) (queue.Offspring, error) {
 	cmd := onLease(&command.Command{Op: command.PushChildren, Queue: name, Step: step}, delivery)
-	if err := p.check(ctx, cmd); err != nil {
+	if err := checkStepName(cmd.Step); err != nil {
 		return queue.Offspring{}, err
 	}
 	return p.read(ctx, cmd)
@@ -41,7 +38,7 @@ func (p *Parents) Offspring(ctx context.Context, name, delivery, step string) (q
 // Further errors: ErrFamilyLimit, ErrTooDeep, ErrChildIsDuplicate, ErrChildIsBlocked, and those of a push.
 func (p *Parents) PushChildren(ctx context.Context, name, delivery string, fan FanOut) (queue.Offspring, error) {
 	cmd := onLease(&command.Command{Op: command.PushChildren, Queue: name, Step: fan.Name}, delivery)
-	if err := p.check(ctx, cmd); err != nil {
+	if err := checkStepName(cmd.Step); err != nil {
 		return queue.Offspring{}, err
 	}
 
@@ -61,7 +58,7 @@ func (p *Parents) AwaitChildren(
 	ctx context.Context, name, delivery, step string, timeout time.Duration,
 ) (*queue.Step, error) {
 	cmd := &command.Command{Op: command.AwaitChildren, Queue: name, Step: step, Delay: millis(timeout)}
-	if err := p.check(ctx, cmd); err != nil {
+	if err := checkStepName(cmd.Step); err != nil {
 		return nil, err
 	}
 	ended, err := p.stepper.suspend(ctx, delivery, cmd)
@@ -94,13 +91,6 @@ func (p *Parents) Children(ctx context.Context, name, job, step string) (f *queu
 		return f.Bytes(), nil
 	})
 	return f, all, err
-}
-
-func (p *Parents) check(ctx context.Context, cmd *command.Command) error {
-	if err := checkStepName(cmd.Step); err != nil {
-		return err
-	}
-	return named(cmd, p.stepper.replica.need(ctx, (*command.Features).HasChildren, ErrNoParents))
 }
 
 func (p *Parents) read(ctx context.Context, cmd *command.Command) (o queue.Offspring, err error) {

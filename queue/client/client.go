@@ -47,7 +47,7 @@ func New(p Proposer, r Reader) *Client {
 		Attempts:   attempts,
 		Stepper:    stepper,
 		Parents:    &Parents{stepper},
-		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister, retrier: retrier},
+		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister},
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,

@@ -11,7 +11,7 @@ import (
 	"pogod/storage"
 )
 
-// laggard is a node that sees level 1 until it has caught up.
+// laggard is a node that sees the floor until it has caught up.
 type laggard struct {
 	client.Proposer // nil: a push needs only Propose and LastIndex
 	level           uint64
@@ -21,7 +21,7 @@ type laggard struct {
 
 func (l *laggard) Propose(_ context.Context, c *command.Command) (command.Result, error) {
 	if c.Op == command.Push {
-		l.pushed = append(l.pushed, c.Within(command.At(l.level)))
+		l.pushed = append(l.pushed, c)
 	}
 	return command.Result{Code: command.Accepted}, nil
 }
@@ -41,12 +41,12 @@ func (*laggard) Inspect(func(*queue.Reader, *storage.Tx) error) error { return n
 func (*laggard) Marked(func(*queue.Reader, queue.Mark)) error         { return nil }
 func (*laggard) View(func(*storage.Tx) error) error                   { return nil }
 
-func TestANodeThatLagsDropsNoGroup(t *testing.T) {
+func TestANodeThatLagsDropsNoNotice(t *testing.T) {
 	t.Parallel()
-	l := &laggard{level: 1, stuck: true}
+	l := &laggard{level: command.Floor, stuck: true}
 	c := client.New(l, l)
 	c.Features = func() *command.Features { return command.At(l.level) }
-	o := client.PushOptions{Options: command.Options{Group: "g"}}
+	o := client.PushOptions{Options: command.Options{FailureNotice: true}}
 
 	if _, err := c.PushWith(t.Context(), "q", nil, o); !errors.Is(err, command.ErrNotAccepted) || len(l.pushed) > 0 {
 		t.Fatalf("%v, and %d pushes", err, len(l.pushed))
@@ -61,7 +61,7 @@ func TestAPushAsksForANoticeOnlyIfTheClusterHasThem(t *testing.T) {
 	t.Parallel()
 	o := client.PushOptions{Options: command.Options{FailureNotice: true}}
 	for highest, want := range map[uint64]string{6: "", 7: string(o.Encode())} {
-		l := &laggard{level: 1}
+		l := &laggard{level: command.Floor}
 		c := client.New(l, l)
 		c.Features = func() *command.Features { return command.At(min(l.level, highest)) }
 
@@ -74,33 +74,16 @@ func TestAPushAsksForANoticeOnlyIfTheClusterHasThem(t *testing.T) {
 	}
 }
 
-func TestANodeThatLagsCatchesUpForOwnTimes(t *testing.T) {
-	t.Parallel()
-	for _, own := range []command.Own{{Delay: command.Some(0)}, {Timeout: command.MaxTime}} {
-		l := &laggard{level: 1}
-		c := client.New(l, l)
-		c.Features = func() *command.Features { return command.At(l.level) }
-
-		_, err := c.PushMany(t.Context(), "q", [][]byte{nil}, client.PushOptions{Each: []command.Own{own}})
-		if err != nil || l.level == 1 {
-			t.Errorf("%+v: %v at level %d", own, err, l.level)
-		}
-	}
-}
-
 func TestANewPayloadIsCheckedBeforeItIsProposed(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		level   uint64
 		payload []byte
 		want    error
 	}{
-		{1, []byte("x"), command.ErrHeldBack},
-		{2, []byte{0xff}, queue.ErrPayloadNotUTF8},
-		{2, make([]byte, command.MaxPayload+1), queue.ErrPayloadTooLarge},
+		{[]byte{0xff}, queue.ErrPayloadNotUTF8},
+		{make([]byte, command.MaxPayload+1), queue.ErrPayloadTooLarge},
 	} {
 		c := client.New(nil, &laggard{})
-		c.Features = func() *command.Features { return command.At(tc.level) }
 		how := client.Settlement{Op: command.Release, Queue: "q", Delivery: "1-1:2"}
 		if err := c.SettleAs(t.Context(), how, tc.payload); !errors.Is(err, tc.want) {
 			t.Errorf("%v, want %v", err, tc.want)

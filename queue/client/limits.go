@@ -10,8 +10,6 @@ import (
 	"pogod/queue"
 )
 
-// The methods of this file that propose fail with command.ErrHeldBack until the feature level has them.
-
 // ErrGroupName is returned for the name of a group that no job can have.
 var ErrGroupName = fmt.Errorf("a group's name has 1 to %d bytes", command.MaxGroup)
 

@@ -15,8 +15,8 @@ import (
 const listedAtOnce = 250
 
 // RunNow makes delayed jobs ready, in the order of ids. It returns how many, also with an error, and skips jobs that
-// are gone, are in another state, or wait for a signal or for children. Errors: ErrUnknownQueue, command.ErrHeldBack
-// until the feature level has it, those of Proposer.
+// are gone, are in another state, or wait for a signal or for children. Errors: ErrUnknownQueue, those of
+// Proposer.
 func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
 	if o.replica.Features().SparesWaits() {
 		n, _, err = o.proposeListed(ctx, command.Command{Op: command.PromoteMany, Queue: name, SparesWaits: true}, ids)
@@ -70,38 +70,12 @@ func (o *Operator) withoutWaits(
 // taken. The counts are also valid with an error: the first n+skipped ids were handled. Errors: ErrUnknownQueue,
 // ErrFull, those of Proposer.
 func (o *Operator) RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error) {
-	return o.retryThese(ctx, command.Command{Op: command.RetryMany, Queue: name}, ids)
+	return o.proposeListed(ctx, command.Command{Op: command.RetryMany, Queue: name}, ids)
 }
 
 // RestartThese is RetryThese for jobs that are to do all their steps again. They keep their signals.
 func (o *Operator) RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error) {
-	cmd := command.Command{Op: command.RetryMany, Queue: name}
-	if err := o.replica.setFromStart(ctx, &cmd); err != nil {
-		return 0, 0, err
-	}
-	return o.retryThese(ctx, cmd, ids)
-}
-
-func (o *Operator) retryThese(
-	ctx context.Context, cmd command.Command, ids []command.JobID,
-) (n, skipped uint64, err error) {
-	n, skipped, err = o.proposeListed(ctx, cmd, ids)
-	if !errors.Is(err, command.ErrHeldBack) {
-		return n, skipped, err
-	}
-
-	// The feature level lacks that command. One commit for each job is slow, but keeps their order.
-	for _, id := range ids[n+skipped:] {
-		switch _, err := o.retrier.RetryFailed(ctx, cmd.Queue, id.String()); {
-		case err == nil:
-			n++
-		case errors.Is(err, queue.ErrUnknownJob), errors.Is(err, queue.ErrKeyTaken):
-			skipped++
-		default:
-			return n, skipped, err
-		}
-	}
-	return n, skipped, nil
+	return o.proposeListed(ctx, command.Command{Op: command.RetryMany, Queue: name, FromStart: true}, ids)
 }
 
 // proposeListed proposes a command that lists jobs, until it has handled all ids.

@@ -1,7 +1,6 @@
 package client_test
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -12,20 +11,10 @@ import (
 	"pogod/queue/queuetest"
 )
 
-// levelledNode holds back the commands that its machine's level lacks, as a node's proposer does.
-type levelledNode struct{ *queuetest.Node }
-
-func (n levelledNode) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
-	if _, has := command.At(n.Level).Commands[c.Op]; !has {
-		return command.Result{}, command.ErrHeldBack
-	}
-	return n.Node.Propose(ctx, c)
-}
-
 func TestRunNowTakesAnyNumberOfJobs(t *testing.T) {
 	t.Parallel()
 	_, n, _ := queuetest.NewClient(t, queue.Definition{})
-	c := client.New(levelledNode{n}, n)
+	c := client.New(n, n)
 	ids := []command.JobID{n.Push("q", "ready"), {Millis: 1, Seq: 2}}
 	for range command.MaxRecords + 1 {
 		id, err := c.Push(t.Context(), "q", nil, time.Hour)
@@ -33,12 +22,7 @@ func TestRunNowTakesAnyNumberOfJobs(t *testing.T) {
 		ids = append(ids, id)
 	}
 
-	n.Level = 1
-	_, err := c.RunNow(t.Context(), "q", ids)
-	queuetest.Want(t, "at level 1", err, command.ErrHeldBack)
-
-	n.Level = 2
-	_, err = c.RunNow(t.Context(), "other", ids)
+	_, err := c.RunNow(t.Context(), "other", ids)
 	queuetest.Want(t, "an unknown queue", err, queue.ErrUnknownQueue)
 	moved, err := c.RunNow(t.Context(), "q", ids)
 	if g := n.Stats("q").Gauges; err != nil || moved != command.MaxRecords+1 || g.Ready != moved+1 || g.Delayed != 0 {
@@ -52,7 +36,7 @@ func TestAWaitForASignalTimesOutOnlyOnRequest(t *testing.T) {
 	for level := uint64(6); level <= 7; level++ {
 		_, n, _ := queuetest.NewClient(t, queue.Definition{VisibilityTimeout: time.Minute})
 		n.Level = level
-		c := client.New(levelledNode{n}, n)
+		c := client.New(n, n)
 		c.Features = func() *command.Features { return command.At(level) }
 
 		ids := []command.JobID{n.Push("q", "sleeps"), n.Push("q", "waits")}
@@ -72,47 +56,26 @@ func TestAWaitForASignalTimesOutOnlyOnRequest(t *testing.T) {
 	}
 }
 
-func TestRetryTheseAtEachLevel(t *testing.T) {
+func TestRetryTheseSkipsAndStops(t *testing.T) {
 	t.Parallel()
-	for level := uint64(1); level <= 2; level++ {
-		_, n, session := queuetest.NewClient(t, queue.Definition{MaxMessages: 2, VisibilityTimeout: time.Minute})
-		n.Level = level
-		c := client.New(levelledNode{n}, n)
+	_, n, session := queuetest.NewClient(t, queue.Definition{MaxMessages: 2, VisibilityTimeout: time.Minute})
+	c := client.New(n, n)
 
-		// The second job has the key of the first, and the fourth finds the queue full.
-		ids := []command.JobID{{Millis: 1, Seq: 2}}
-		for i, key := range []string{"k", "k", "", ""} {
-			o := client.PushOptions{Options: command.Options{UniqueKey: key}}
-			pushed, err := c.PushWith(t.Context(), "q", fmt.Append(nil, i), o)
-			n.OK(err)
-			n.Apply(queuetest.Settle(command.Fail, &n.Reserve("q", session, 1)[0]))
-			ids = append(ids, pushed.ID)
-		}
-
-		retried, skipped, err := c.RetryThese(t.Context(), "q", ids)
-		queuetest.Want(t, "the last job", err, queue.ErrFull)
-		ready := n.Reserve("q", session, 9)
-		if retried != 2 || skipped != 2 || len(ready) != 2 ||
-			string(ready[0].Payload)+string(ready[1].Payload) != "02" {
-			t.Errorf("level %d: %d retried, %d skipped, ready: %+v", level, retried, skipped, ready)
-		}
+	// The second job has the key of the first, and the fourth finds the queue full.
+	ids := []command.JobID{{Millis: 1, Seq: 2}}
+	for i, key := range []string{"k", "k", "", ""} {
+		o := client.PushOptions{Options: command.Options{UniqueKey: key}}
+		pushed, err := c.PushWith(t.Context(), "q", fmt.Append(nil, i), o)
+		n.OK(err)
+		n.Apply(queuetest.Settle(command.Fail, &n.Reserve("q", session, 1)[0]))
+		ids = append(ids, pushed.ID)
 	}
-}
 
-func TestARestartIsAPlainRetryBelowTheLevelOfSteps(t *testing.T) {
-	t.Parallel()
-	for level := uint64(1); level <= command.MaxLevel(); level++ {
-		_, n, session := queuetest.NewClient(t, queue.Definition{})
-		n.Level = level
-		features := command.At(level)
-		c := client.New(levelledNode{n}, n)
-		c.Features = func() *command.Features { return features }
-		d := n.Deliver(session)
-		n.Apply(queuetest.Settle(command.Fail, d))
-
-		retried, _, err := c.RestartThese(t.Context(), "q", []command.JobID{n.Failed("q", 1)[0].ID})
-		if last := n.Proposed[len(n.Proposed)-1]; err != nil || retried != 1 || last.FromStart != features.HasSteps() {
-			t.Errorf("level %d: %d retried by %+v: %v", level, retried, last, err)
-		}
+	retried, skipped, err := c.RetryThese(t.Context(), "q", ids)
+	queuetest.Want(t, "the last job", err, queue.ErrFull)
+	ready := n.Reserve("q", session, 9)
+	if retried != 2 || skipped != 2 || len(ready) != 2 ||
+		string(ready[0].Payload)+string(ready[1].Payload) != "02" {
+		t.Errorf("%d retried, %d skipped, ready: %+v", retried, skipped, ready)
 	}
 }

@@ -19,7 +19,6 @@ type Operator struct {
 	replica    *Replica
 	statistics *Statistics
 	lister     *search.Lister
-	retrier    *Retrier
 }
 
 // Pause stops all reservations from the queue, on every node, until Resume. Running attempts

@@ -15,8 +15,8 @@ import (
 )
 
 // Outboxes pushes the rows of applications' outboxes once, and serves their sweepers. Each call that takes a name fails
-// with ErrNoOutboxes until the feature level has them, with an OptionError for a bad name or key, and with the errors
-// of Proposer. After any error, the same call may be made again.
+// with an OptionError for a bad name or key, and with the errors of Proposer. After any error, the same call may be
+// made again.
 type Outboxes struct {
 	// IsCutOff reports whether the node has long been without its cluster. Set it before the first call.
 	IsCutOff func() bool
@@ -24,9 +24,6 @@ type Outboxes struct {
 	replica *Replica
 	pusher  *Pusher
 }
-
-// ErrNoOutboxes is the command.ErrHeldBack of outboxes.
-var ErrNoOutboxes = fmt.Errorf("an outbox needs feature level 3: %w", command.ErrHeldBack)
 
 // ErrCutOff spares a pusher the wait for a quorum. Its rows are safe, and each waiting request would hold a process.
 var ErrCutOff = fmt.Errorf("%w: this node has no contact with a majority of its cluster", command.ErrNotAccepted)
@@ -71,8 +68,6 @@ func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
 		case push.Options.Each != nil:
 			err = errEachForOne
 		case err != nil:
-		case push.Options.IsSuccessor() && isCaughtUp() && !o.replica.Features().HasSuccessors():
-			err = ErrNoSuccessors
 		case isDeclared(push.Queue):
 			err = o.checkFit(push)
 		case isCaughtUp() && !isDeclared(push.Queue): // a node that lags cannot know
@@ -99,7 +94,7 @@ func (o *Outboxes) Push(ctx context.Context, name string, round uint64, rows []O
 			return nil, err
 		}
 	}
-	if err := o.admit(ctx, name); err != nil {
+	if err := checkName(name); err != nil {
 		return nil, err
 	}
 
@@ -216,7 +211,7 @@ func (o *Outboxes) All(ctx context.Context) (all []queue.Outbox, err error) {
 const outboxesPerLock = 200
 
 func (o *Outboxes) read(ctx context.Context, name string, f func(queue.Outboxes) error) error {
-	if err := o.admit(ctx, name); err != nil {
+	if err := checkName(name); err != nil {
 		return err
 	}
 	if err := o.replica.AwaitOwnWrites(ctx); err != nil {
@@ -226,18 +221,13 @@ func (o *Outboxes) read(ctx context.Context, name string, f func(queue.Outboxes)
 }
 
 func (o *Outboxes) propose(ctx context.Context, cmd *command.Command) (command.Result, error) {
-	if err := o.admit(ctx, cmd.Outbox); err != nil {
+	if err := checkName(cmd.Outbox); err != nil {
 		return command.Result{}, err
 	}
 	return o.replica.proposer.Propose(ctx, cmd)
 }
 
-func (o *Outboxes) admit(ctx context.Context, name string) error {
-	if err := checkKey("the name of an outbox", name); err != nil {
-		return err
-	}
-	return o.replica.need(ctx, (*command.Features).HasOutboxes, ErrNoOutboxes)
-}
+func checkName(outbox string) error { return checkKey("the name of an outbox", outbox) }
 
 func checkKey(what, key string) error {
 	if key == "" || len(key) > command.MaxKey {

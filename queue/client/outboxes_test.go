@@ -224,35 +224,6 @@ func TestReadsOfAnOutboxWaitForTheNodesOwnWrites(t *testing.T) {
 	}
 }
 
-func TestOutboxesAreHeldBackBelowTheirLevel(t *testing.T) {
-	t.Parallel()
-	c, n, _ := queuetest.NewClient(t, queue.Definition{})
-	c.Features = func() *command.Features { return command.At(n.Level) }
-	for n.Level = 1; n.Level < 3; n.Level++ {
-		for name, call := range callsOf(t.Context(), c.Outboxes, "shop") {
-			queuetest.Want(t, name, call(), client.ErrNoOutboxes)
-		}
-		wantOutcomes(t, c.Outboxes.Check(t.Context(), rowsOf("a")), nil)
-
-		got, err := c.PushEach(t.Context(), rowsOf("a", "b"))
-		n.OK(err)
-		wantOutcomes(t, got, nil, nil)
-		wantReady(t, n, "q", "a", "b")
-	}
-	queuetest.Want(t, "the refusal", client.ErrNoOutboxes, command.ErrHeldBack)
-	if slices.ContainsFunc(n.Proposed, func(c command.Command) bool { return c.Outbox != "" || c.Key != "" }) {
-		t.Errorf("%+v", n.Proposed)
-	}
-
-	// A node that lags sees a level that its cluster has left.
-	n.Level, n.Lags = 2, context.DeadlineExceeded
-	push := callsOf(t.Context(), c.Outboxes, "shop")["push"]
-	queuetest.Want(t, "while it lags", push(), context.DeadlineExceeded)
-	n.Lags, n.During = nil, func() { n.Level = 3 }
-	queuetest.Want(t, "once it has caught up", push(), nil)
-	wantReady(t, n, "q", "a")
-}
-
 func TestBadNamesOfAnOutboxReachNoLog(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, queue.Definition{})

@@ -6,7 +6,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -272,8 +271,6 @@ func (p *Pusher) prepare(ctx context.Context, cmd *command.Command, o *PushOptio
 // pushed turns what the proposer has answered into the answer to a push.
 func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error) {
 	switch {
-	case errors.Is(err, command.ErrHeldBack): // no failure: the caller may push in a way that all nodes know
-		return Pushed{}, err
 	case err != nil:
 		p.refused.add(name, refusals{backend: 1})
 		return Pushed{}, err
@@ -295,23 +292,15 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 	return Pushed{}, cmp.Or(queue.Refusal(r), p.replica.Queues().Undeclared(name))
 }
 
-// ErrNoSuccessors is the command.ErrHeldBack of the option takes_key_from.
-var ErrNoSuccessors = fmt.Errorf("takes_key_from needs feature level 4: %w", command.ErrHeldBack)
-
-// knowLevel makes sure that a push loses options, or is refused for them, only if the cluster lacks them.
-func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) (err error) {
-	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
-	switch {
-	case o.IsSuccessor():
-		err = p.replica.need(ctx, (*command.Features).HasSuccessors, ErrNoSuccessors)
-	case o.Group != "" || slices.ContainsFunc(o.Each, needsLevel):
-		err = p.replica.need(ctx, (*command.Features).HasGroups, nil) // the proposer drops or refuses what a level lacks
-	}
-	if err == nil && o.FailureNotice && !p.caughtUp.Load() { // all pushes of Laravel have it, so only the first waits
-		err = p.replica.need(ctx, (*command.Features).HasFailureNotices, nil)
-		p.caughtUp.Store(err == nil)
+// knowLevel makes sure that a push loses failure_notice only if the cluster lacks it. A node that is catching up sees a
+// level that the cluster has long left. All pushes of Laravel have that option, so only the first waits.
+func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) error {
+	if !o.FailureNotice || p.caughtUp.Load() || p.replica.Features().HasFailureNotices() {
+		return nil
 	}
 
+	err := p.replica.CatchUp(ctx)
+	p.caughtUp.Store(err == nil)
 	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
 		return err
 	}

@@ -51,12 +51,7 @@ func (p *Pusher) pushEach(
 		}
 
 		cmd := &command.Command{Op: command.Push, Queue: push.Queue, Payload: push.Payload}
-		err := p.prepare(ctx, cmd, &push.Options)
-		if errors.Is(err, ErrNoSuccessors) {
-			outcomes[i].Err = err
-			continue
-		}
-		if err != nil {
+		if err := p.prepare(ctx, cmd, &push.Options); err != nil {
 			return nil, err
 		}
 		complete(push, cmd)

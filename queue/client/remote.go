@@ -15,7 +15,7 @@ import (
 )
 
 // Remote makes the calls of remote workers. It remembers nothing, so any node serves any call, and each may be repeated.
-// All fail with ErrNoRemoteWorkers until the feature level has them, and with the errors of Proposer.
+// All fail with the errors of Proposer.
 type Remote struct {
 	// OnSettled is called after each Settle that has ended an attempt. It is optional; set it before the first call.
 	OnSettled func(d *queue.Delivery, ran time.Duration)
@@ -25,9 +25,6 @@ type Remote struct {
 	replica *Replica
 	reports *ReportWriter
 }
-
-// ErrNoRemoteWorkers is the command.ErrHeldBack of remote workers.
-var ErrNoRemoteWorkers = fmt.Errorf("remote workers need feature level 4: %w", command.ErrHeldBack)
 
 // ErrNoOffer is the ErrNotHeld of an offer.
 var ErrNoOffer error = offerGone{}
@@ -41,9 +38,6 @@ func (offerGone) Error() string {
 
 // Pollable checks that offers may be made from these queues. It fails as Replica.Reservable does.
 func (r *Remote) Pollable(ctx context.Context, queues []string) error {
-	if err := r.needLevel(ctx); err != nil {
-		return err
-	}
 	return r.replica.Reservable(ctx, queues)
 }
 
@@ -53,9 +47,6 @@ func (r *Remote) Offerable(queues []string) bool { return r.replica.checkQueues(
 // Accept begins the attempt of an offered job. timeout is for a job that has none of its own; 0 means its queue's.
 // Errors: ErrUnknownQueue, ErrNoOffer, ErrRemoteLimit, memory.ErrBusy.
 func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error) {
-	if err := r.needLevel(ctx); err != nil {
-		return nil, err
-	}
 	if delivery, isWithdrawn := strings.CutSuffix(offer, withdrawnSuffix); isWithdrawn {
 		return nil, cmp.Or(r.giveBack(ctx, name, delivery), ErrNoOffer)
 	}
@@ -110,9 +101,6 @@ func afterAccept(err error) error {
 
 // Decline gives an offer back. Errors: ErrNoOffer.
 func (r *Remote) Decline(ctx context.Context, name, offer string) error {
-	if err := r.needLevel(ctx); err != nil {
-		return err
-	}
 	if delivery, isWithdrawn := strings.CutSuffix(offer, withdrawnSuffix); isWithdrawn {
 		return r.giveBack(ctx, name, delivery)
 	}
@@ -135,9 +123,6 @@ func (r *Remote) Decline(ctx context.Context, name, offer string) error {
 
 // Held returns a delivery that a remote worker holds, or fails with ErrNotHeld.
 func (r *Remote) Held(ctx context.Context, delivery string) (*queue.Delivery, error) {
-	if err := r.needLevel(ctx); err != nil {
-		return nil, err
-	}
 	id, lease, ok := queue.ParseDeliveryID(delivery)
 	if !ok {
 		return nil, queue.ErrNotHeld
@@ -209,7 +194,7 @@ func (e Ending) command(d *queue.Delivery) *command.Command {
 }
 
 func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Command, last Report) (command.Result, error) {
-	if err := r.addReport(ctx, cmd, last); err != nil {
+	if err := r.addReport(cmd, last); err != nil {
 		return command.Result{}, err
 	}
 
@@ -224,7 +209,7 @@ func (r *Remote) settle(ctx context.Context, d *queue.Delivery, cmd *command.Com
 // out, and its job still waits.
 func (r *Remote) AckLate(ctx context.Context, name, delivery string, last Report) error {
 	cmd := onLease(&command.Command{Op: command.Ack, Queue: name}, delivery)
-	if err := r.addReport(ctx, cmd, last); err != nil {
+	if err := r.addReport(cmd, last); err != nil {
 		return err
 	}
 
@@ -257,9 +242,6 @@ func (r *Remote) Touch(ctx context.Context, d *queue.Delivery, run time.Duration
 // Free ends the attempt of a remote worker as an interruption, and returns that worker's name. With a name in only, it
 // frees the job from no other. Errors: ErrUnknownQueue, ErrNoJob, ErrNotRemote.
 func (r *Remote) Free(ctx context.Context, name, job, only string) (worker string, err error) {
-	if err := r.needLevel(ctx); err != nil {
-		return "", err
-	}
 	d, err := r.running(ctx, name, job)
 	if err != nil {
 		return "", err
@@ -306,8 +288,4 @@ func (r *Remote) propose(ctx context.Context, cmd *command.Command, notHeld erro
 		return result, notHeld
 	}
 	return result, err
-}
-
-func (r *Remote) needLevel(ctx context.Context) error {
-	return r.replica.need(ctx, (*command.Features).HasRemoteWorkers, ErrNoRemoteWorkers)
 }

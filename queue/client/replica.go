@@ -145,21 +145,6 @@ func (r *Replica) readHeld(ctx context.Context, read func(*queue.Reader, *storag
 	return r.Consult(read)
 }
 
-// need fails with lacking if the cluster's feature level lacks something. A node that is catching up sees a level that
-// the cluster has long left, so it catches up before it says so.
-func (r *Replica) need(ctx context.Context, has func(*command.Features) bool, lacking error) error {
-	if has(r.Features()) {
-		return nil
-	}
-	if err := r.CatchUp(ctx); err != nil {
-		return err
-	}
-	if !has(r.Features()) {
-		return lacking
-	}
-	return nil
-}
-
 // Reservable checks that jobs may be reserved from these queues: each exists, or a push would
 // create it. It waits for this node's own writes, so a job that the caller has pushed is ready
 // here. It fails with ErrUnknownQueue and the queue's name, or when the node does not catch up.

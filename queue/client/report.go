@@ -2,7 +2,6 @@ package client
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"strings"
 
@@ -12,9 +11,6 @@ import (
 	"pogod/queue/queuejson"
 	"pogod/storage"
 )
-
-// ErrNoReports is the command.ErrHeldBack of progress and results.
-var ErrNoReports = fmt.Errorf("progress and results need feature level 5: %w", command.ErrHeldBack)
 
 // Report is what an attempt says about itself. What is zero stays as it was.
 type Report struct {
@@ -40,9 +36,6 @@ func (r Report) check() error {
 	return nil
 }
 
-// needsLevel is false for output alone, which each command that settles has always had.
-func (r Report) needsLevel() bool { return r.Progress != nil || r.Result != nil || r.FailedStep != nil }
-
 // addTo gives a command that settles what it can keep of the report.
 func (r Report) addTo(cmd *command.Command) {
 	cmd.Progress = r.Progress.Encode()
@@ -55,14 +48,11 @@ func (r Report) addTo(cmd *command.Command) {
 	}
 }
 
-// TakeReport is for an attempt that runs on this node, and does not wait. Errors: OptionError, ErrNoReports,
-// and ErrNotHeld, also once the attempt is being settled.
+// TakeReport is for an attempt that runs on this node, and does not wait. Errors: OptionError, and ErrNotHeld, also
+// once the attempt is being settled.
 func (as *Attempts) TakeReport(name, delivery string, r Report) error {
 	if err := r.check(); err != nil {
 		return err
-	}
-	if r.needsLevel() && !as.replica.Features().TakesReports() {
-		return ErrNoReports
 	}
 
 	d, err := as.keepReport(onLease(&command.Command{Queue: name}, delivery), r)
@@ -95,16 +85,9 @@ func (as *Attempts) addReport(a *attempt, cmd *command.Command) {
 	as.reports.complete(cmd)
 }
 
-// TakesReports reports whether the feature level has reports.
-func (r *Remote) TakesReports() bool { return r.replica.Features().TakesReports() }
-
-// Report takes the progress and the output of a delivery from Held. Errors: ErrNoReports.
-func (r *Remote) Report(ctx context.Context, d *queue.Delivery, progress *queuejson.Progress, output string) error {
-	if err := r.replica.need(ctx, (*command.Features).TakesReports, ErrNoReports); err != nil {
-		return err
-	}
+// Report takes the progress and the output of a delivery from Held.
+func (r *Remote) Report(d *queue.Delivery, progress *queuejson.Progress, output string) {
 	r.reports.add(d, progress.Encode(), strings.Clone(cut.LastValid(output, MaxOutput)))
-	return nil
 }
 
 // reportedOutput returns the output of the attempt's last report that this node knows.
@@ -120,15 +103,10 @@ func (r *Remote) reportedOutput(d *queue.Delivery) string {
 	return cmp.Or(unwritten.Output, stored)
 }
 
-// addReport gives a command that settles the last report of its attempt. Errors: OptionError, ErrNoReports.
-func (r *Remote) addReport(ctx context.Context, cmd *command.Command, last Report) error {
+// addReport gives a command that settles the last report of its attempt. Errors: OptionError.
+func (r *Remote) addReport(cmd *command.Command, last Report) error {
 	if err := last.check(); err != nil {
 		return err
-	}
-	if last.needsLevel() {
-		if err := r.replica.need(ctx, (*command.Features).TakesReports, ErrNoReports); err != nil {
-			return err
-		}
 	}
 
 	if keeps, _ := r.replica.Queues().KeepsCompleted(cmd.Queue); keeps || cmd.Op != command.Ack || last.Result != nil {

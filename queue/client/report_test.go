@@ -94,7 +94,7 @@ func TestNodesShareTheSecondOfAJob(t *testing.T) {
 	other := r.n.NewClient()
 	other.Reports.Clock = r.clock
 	for i := range 100 {
-		r.n.OK([]*client.Client{r.Client, other}[i%2].Remote.Report(t.Context(), r.d, at(i).Progress, ""))
+		[]*client.Client{r.Client, other}[i%2].Remote.Report(r.d, at(i).Progress, "")
 		r.pass(50)
 	}
 	if len(r.n.Proposed) != 5 {
@@ -153,8 +153,6 @@ func TestRefusedReportChangesNothing(t *testing.T) {
 		}
 	}
 
-	r.Features = func() *command.Features { return command.At(4) }
-	queuetest.Want(t, "at level 4", r.TakeReport("q", r.d.ID(), at(1)), command.ErrHeldBack)
 	r.ack()
 	r.expect("completed")
 }

@@ -3,7 +3,6 @@ package client
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"pogod/internal/command"
@@ -49,14 +48,12 @@ func (r *Retrier) RetryFailed(ctx context.Context, name, id string) (command.Job
 // Restart is RetryFailed for a job that is to do all its steps again. It keeps its signals.
 func (r *Retrier) Restart(ctx context.Context, name, id string) (command.JobID, error) {
 	cmd := r.replica.onJob(command.RetryFailed, name, id)
-	if err := r.replica.setFromStart(ctx, cmd); err != nil {
-		return command.JobID{}, err
-	}
+	cmd.FromStart = true
 	return r.replace(ctx, cmd, refusedAs{missing: queue.ErrUnknownJob})
 }
 
 // Rerun turns a completed job, also a stopped one, into a new job, and returns the new id. Errors: ErrUnknownQueue,
-// ErrNotCompleted, ErrPayloadCut, ErrKeyTaken, ErrFull, command.ErrHeldBack, those of Proposer.
+// ErrNotCompleted, ErrPayloadCut, ErrKeyTaken, ErrFull, those of Proposer.
 func (r *Retrier) Rerun(ctx context.Context, name, id string) (command.JobID, error) {
 	cmd := r.replica.onJob(command.Rerun, name, id)
 	return r.replace(ctx, cmd, refusedAs{missing: queue.ErrNotCompleted, unmet: queue.ErrPayloadCut})
@@ -64,7 +61,7 @@ func (r *Retrier) Rerun(ctx context.Context, name, id string) (command.JobID, er
 
 // Correct turns a failed or completed job into a new job with another payload, and returns the new id. Errors:
 // ErrPayloadTooLarge, ErrPayloadNotUTF8, ErrUnknownQueue, ErrNotEnded, ErrPayloadOfRun, ErrKeyTaken, ErrFull,
-// command.ErrHeldBack, those of Proposer.
+// those of Proposer.
 func (r *Retrier) Correct(ctx context.Context, name, id string, payload []byte) (command.JobID, error) {
 	return r.correct(ctx, r.replica.onJob(command.Correct, name, id), payload)
 }
@@ -72,9 +69,7 @@ func (r *Retrier) Correct(ctx context.Context, name, id string, payload []byte) 
 // CorrectFromStart is Correct for a job that is to do all its steps again. It keeps its signals.
 func (r *Retrier) CorrectFromStart(ctx context.Context, name, id string, payload []byte) (command.JobID, error) {
 	cmd := r.replica.onJob(command.Correct, name, id)
-	if err := r.replica.setFromStart(ctx, cmd); err != nil {
-		return command.JobID{}, err
-	}
+	cmd.FromStart = true
 	return r.correct(ctx, cmd, payload)
 }
 
@@ -108,17 +103,6 @@ func (r *Retrier) replace(ctx context.Context, cmd *command.Command, as refusedA
 		err = as.missing
 	}
 	return command.JobID{}, err
-}
-
-// setFromStart makes a retry drop the steps of its jobs. Below the level of steps every retry is from the start, and a
-// command that said so would be held back.
-func (r *Replica) setFromStart(ctx context.Context, retry *command.Command) error {
-	err := r.needSteps(ctx)
-	if errors.Is(err, ErrNoSteps) {
-		return nil
-	}
-	retry.FromStart = true
-	return err
 }
 
 // onJob returns a command for one stored job, which may be as large as its queue allows.

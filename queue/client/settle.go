@@ -29,13 +29,10 @@ func (as *Attempts) Fail(ctx context.Context, name, delivery, reason string) err
 }
 
 // Postpone puts the job back in its place and spends no attempt. The job waits for delay, and so does what it holds
-// back. Errors as with Ack, and command.ErrHeldBack until the feature level has it.
+// back. Errors as with Ack.
 func (as *Attempts) Postpone(
 	ctx context.Context, name, delivery string, delay time.Duration, holds command.Holds,
 ) error {
-	if !as.replica.Features().HasGroups() { // before the node could come to owe it
-		return command.ErrHeldBack
-	}
 	return as.settle(ctx, delivery, &command.Command{
 		Op: command.Postpone, Queue: name, Delay: millis(delay), Holds: holds,
 	})
@@ -87,10 +84,6 @@ func (as *Attempts) SettleMany(ctx context.Context, all []Settlement) []error {
 	var attempts []*attempt
 	var cmds []*command.Command
 	for i, s := range all {
-		if s.Op == command.Postpone && !as.replica.Features().HasGroups() {
-			errs[i] = command.ErrHeldBack
-			continue
-		}
 		a, cmd, err := as.beginSettling(s.Delivery, s.command())
 		if a == nil {
 			errs[i] = err
@@ -122,11 +115,8 @@ func countFitting(cmds []*command.Command) (n int) {
 }
 
 // SettleAs is Release or Fail, and gives the job another payload, which must not be empty. A Release keeps its Reason.
-// After command.ErrHeldBack, ErrPayloadTooLarge and ErrPayloadNotUTF8 the delivery is still to be settled.
+// After ErrPayloadTooLarge and ErrPayloadNotUTF8 the delivery is still to be settled.
 func (as *Attempts) SettleAs(ctx context.Context, s Settlement, payload []byte) error {
-	if !as.replica.Features().ReplacesPayloads() { // before the node could come to owe it
-		return command.ErrHeldBack
-	}
 	limit, _ := as.replica.Queues().Declared(s.Queue)
 	if err := checkPayload(payload, limit); err != nil {
 		return err

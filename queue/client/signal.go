@@ -54,9 +54,6 @@ func (s *Stepper) signal(ctx context.Context, cmd *command.Command) (command.Res
 	if err := checkResult(cmd.Payload); err != nil {
 		return command.Result{}, err
 	}
-	if err := s.replica.needSteps(ctx); err != nil {
-		return command.Result{}, err
-	}
 
 	// With the largest payload of its queue as the estimate, few signals would share a commit.
 	if err := s.replica.weigh(cmd); err != nil {

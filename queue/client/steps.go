@@ -14,16 +14,13 @@ import (
 )
 
 // Stepper keeps the steps of running jobs, lets them sleep and wait, and sends them signals. Each call fails with
-// ErrNoSteps until the feature level has steps, with an OptionError for a name or a result that no step can have, and
-// with the errors of Proposer. After any error, the same call may be made again.
+// an OptionError for a name or a result that no step can have, and with the errors of Proposer. After any error, the
+// same call may be made again.
 type Stepper struct {
 	replica  *Replica
 	pusher   *Pusher
 	attempts *Attempts
 }
-
-// ErrNoSteps is the command.ErrHeldBack of steps, sleeps and signals.
-var ErrNoSteps = fmt.Errorf("steps, sleeps and signals need feature level 3: %w", command.ErrHeldBack)
 
 // named makes an error name the step of its command.
 func named(cmd *command.Command, err error) error {
@@ -37,9 +34,6 @@ func named(cmd *command.Command, err error) error {
 // Steps returns the steps of a delivery's job, as they were at least when it was reserved. Errors: ErrUnknownQueue,
 // ErrNotHeld.
 func (s *Stepper) Steps(ctx context.Context, name, delivery string) (steps []queue.Step, err error) {
-	if err := s.replica.needSteps(ctx); err != nil {
-		return nil, err
-	}
 
 	cmd := onLease(&command.Command{Queue: name}, delivery)
 	err = s.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) error {
@@ -71,9 +65,6 @@ func (s *Stepper) KeepStep(ctx context.Context, name, delivery string, w Work) (
 
 func (s *Stepper) keepStep(ctx context.Context, cmd *command.Command, pushes []StepPush) (kept *queue.Step, err error) {
 	if err := checkResult(cmd.Payload); err != nil {
-		return nil, err
-	}
-	if err := s.replica.needSteps(ctx); err != nil {
 		return nil, err
 	}
 	batch, err := s.pusher.gather(ctx, pushes)
@@ -142,9 +133,6 @@ func (s *Stepper) awaitable(ctx context.Context, cmd *command.Command) (ended *q
 	if s.attempts.hasVerdict(cmd.Lease) {
 		return nil, nil
 	}
-	if err := s.replica.needSteps(ctx); err != nil {
-		return nil, err
-	}
 
 	err = s.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) error {
 		ended, err = state.Awaitable(tx, cmd)
@@ -200,9 +188,4 @@ func checkResult(result []byte) error {
 		return OptionError(`its value must be JSON that PHP can decode: at most 512 levels, and no lone \ud800`)
 	}
 	return nil
-}
-
-// needSteps fails with ErrNoSteps if the cluster's feature level lacks steps.
-func (r *Replica) needSteps(ctx context.Context) error {
-	return r.need(ctx, (*command.Features).HasSteps, ErrNoSteps)
 }

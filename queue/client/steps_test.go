@@ -3,7 +3,6 @@ package client_test
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -237,44 +236,6 @@ func TestASignalThatIsRepeatedAfterALostAnswerIsADuplicate(t *testing.T) {
 	}
 	if value := h.job().Steps[0].Result; value != "true" {
 		t.Errorf("the job keeps %s", value)
-	}
-}
-
-func TestStepsAreRefusedUntilTheLevelHasRisen(t *testing.T) {
-	t.Parallel()
-	for name, call := range map[string]func(h *handler) error{
-		"step":   func(h *handler) error { return failureOf(h.keep("s", "1")) },
-		"sleep":  func(h *handler) error { return failureOf(h.sleep("s")) },
-		"wait":   func(h *handler) error { return failureOf(h.wait("s")) },
-		"signal": func(h *handler) error { return failureOf(h.signal("s", "1")) },
-		"read":   func(h *handler) error { return failureOf(h.c.Steps(t.Context(), "q", h.d.ID())) },
-	} {
-		h := newHandler(t, queue.Definition{})
-		h.n.Level = 2
-		h.c.Features = func() *command.Features { return command.At(h.n.Level) }
-
-		err := call(h)
-		if !errors.Is(err, command.ErrHeldBack) || !strings.Contains(err.Error(), "need feature level 3") {
-			t.Errorf("%s: %v", name, err)
-		}
-		if slices.ContainsFunc(h.n.Proposed, func(c command.Command) bool { return c.Op != command.Count }) {
-			t.Errorf("%s has proposed %+v", name, h.n.Proposed)
-		}
-
-		h.n.During = func() { h.n.Level = 3 } // the node has only lagged
-		queuetest.Want(t, name+" after catching up", call(h), nil)
-	}
-}
-
-func TestARestartBelowTheLevelOfStepsIsARetry(t *testing.T) {
-	t.Parallel()
-	h := newHandler(t, queue.Definition{})
-	h.c.Features = func() *command.Features { return command.At(2) }
-	queuetest.Want(t, "fail", h.c.Fail(t.Context(), "q", h.d.ID(), "boom"), nil)
-
-	_, err := h.c.Restart(t.Context(), "q", h.d.Job.String())
-	if last := h.n.Proposed[len(h.n.Proposed)-1]; err != nil || last.FromStart {
-		t.Errorf("%v, %+v", err, last)
 	}
 }
 

@@ -18,9 +18,6 @@ const withdrawnSuffix = "-withdrawn"
 
 // Withdrawn returns the offer that must replace a delivery from AcceptAgain, or "".
 func (r *Remote) Withdrawn(ctx context.Context, d *queue.Delivery) (offer string, err error) {
-	if !r.replica.Features().Follows(command.RepeatsWithdraw) {
-		return "", nil
-	}
 	if err := r.replica.requireOwnWrites(ctx); err != nil {
 		return "", afterAccept(err)
 	}

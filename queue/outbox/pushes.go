@@ -209,7 +209,7 @@ func resultOf(o client.Outcome) Result {
 	if o.Err != nil {
 		r.Message = o.Err.Error()
 		_, isWrongOption := errors.AsType[client.OptionError](o.Err)
-		r.Invalid = isWrongOption || errors.Is(o.Err, queue.ErrPayloadNotUTF8) || errors.Is(o.Err, client.ErrNoSuccessors)
+		r.Invalid = isWrongOption || errors.Is(o.Err, queue.ErrPayloadNotUTF8)
 	}
 	return r
 }

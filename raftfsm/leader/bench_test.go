@@ -60,7 +60,8 @@ func (stillState) DefinitionsHash() string        { return "" }
 func (stillState) Watch() <-chan struct{}         { return nil }
 func (s stillState) Sessions() map[uint64]string  { return s.nodes }
 func (stillState) Applied() uint64                { return 0 }
-func (stillState) Features() *command.Features    { return command.At(1) }
+func (stillState) Features() *command.Features    { return command.At(command.Floor) }
+func (stillState) Level() uint64                  { return command.Floor }
 func (stillState) NextSlot() int64                { return cron.Never }
 func (stillState) DueSlots(int64, int) []cron.Due { return nil }
 

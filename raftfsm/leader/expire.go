@@ -65,7 +65,7 @@ func (l *Leader) expireSessions() time.Duration {
 		if s.own || s.ending || now-s.heard < ttl {
 			continue
 		}
-		enc, err := l.appendOwn(commands, &command.Command{Op: command.EndSession, Session: id})
+		enc, err := (&command.Command{Op: command.EndSession, Session: id}).Append(commands)
 		if err != nil {
 			continue // cannot happen: the command is small
 		}

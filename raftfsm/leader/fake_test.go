@@ -131,6 +131,7 @@ type fakeState struct {
 	held      map[uint64][]queue.Delivery // by session
 	hasRemote bool
 	applied   uint64
+	level     uint64
 	features  *command.Features
 	slots     []cron.Due  // that are due
 	cron      *cron.State // if set, it replaces slots
@@ -211,6 +212,12 @@ func (s *fakeState) Applied() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.applied
+}
+
+func (s *fakeState) Level() uint64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.level
 }
 
 func (s *fakeState) Features() *command.Features {

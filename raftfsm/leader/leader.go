@@ -47,7 +47,8 @@ type State interface {
 	DefinitionsHash() string // of the definitions in force; "" before there are any
 	Watch() <-chan struct{}
 	Sessions() map[uint64]string // the node of each live session
-	Features() *command.Features // of the cluster's feature level
+	Level() uint64               // the cluster's feature level
+	Features() *command.Features // of that level
 	Applied() uint64             // the last entry that was applied
 	NextSlot() int64             // when a schedule is due, or cron.Never; takes no lock
 	DueSlots(now int64, limit int) []cron.Due
@@ -284,7 +285,7 @@ func (l *Leader) command(c *command.Command) (command.Result, error) {
 
 // entryWith is command, with all that its entry did.
 func (l *Leader) entryWith(c *command.Command) (*raftfsm.Outcome, error) {
-	enc, err := l.appendOwn(nil, c)
+	enc, err := c.Append(nil)
 	if err != nil {
 		return nil, err
 	}
@@ -457,8 +458,8 @@ func (l *Leader) changeRole(elected bool) (again time.Duration) {
 	return 0
 }
 
-// takeOver waits until the entries of earlier terms are applied, defines the queues if necessary,
-// and starts leading.
+// takeOver waits until the entries of earlier terms are applied, raises the feature level and defines the queues if
+// necessary, and starts leading.
 func (l *Leader) takeOver() error {
 	term := l.cfg.Raft.CurrentTerm()
 	if err := l.cfg.Raft.Barrier(applyTimeout).Error(); err != nil {
@@ -467,6 +468,9 @@ func (l *Leader) takeOver() error {
 	// The Reserves of all earlier leaders, this node included, are at or below floor, or in no log:
 	// raft takes entries in the order of the calls, and no later entry has a Reserve.
 	floor := l.cfg.State.Applied()
+	if err := l.raiseToFloor(); err != nil {
+		return err
+	}
 	if err := l.defineOwn(); err != nil {
 		return err
 	}

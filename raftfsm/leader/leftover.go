@@ -50,7 +50,7 @@ func (l *Leader) commandAll(all []*command.Command) (err error) {
 	for len(all) > 0 {
 		var entry []byte
 		for jobs, moved := 0, 0; len(all) > 0 && jobs < leftoverJobs && moved < leftoverBytes; jobs++ {
-			if entry, err = l.appendOwn(entry, all[0]); err != nil {
+			if entry, err = all[0].Append(entry); err != nil {
 				return err
 			}
 			moved += all[0].Moves

@@ -17,25 +17,18 @@ func (l *Leader) Raise(level uint64) error {
 	return err
 }
 
+// raiseToFloor waits for no member: one that lacks command.Floor gets no entries.
+func (l *Leader) raiseToFloor() error {
+	if l.cfg.State.Level() >= command.Floor {
+		return nil
+	}
+	return l.Raise(command.Floor)
+}
+
 // checkOwn keeps the leader's own commands out of the log if a member might not know them.
 func (l *Leader) checkOwn(commands []byte) error {
 	if !l.cfg.State.Features().Allow(commands) {
 		return fmt.Errorf("%w: %w", proposer.ErrNotSent, command.ErrHeldBack)
 	}
 	return nil
-}
-
-// appendOwn appends one of the leader's own commands.
-//
-// Before the rule DeadLettersAtOnce, the end of a session leaves its dead letters to the next command of the queues,
-// and an earlier pogod loses them if it restarts meanwhile. So such a command follows in the same entry: a Reserve of
-// nothing.
-func (l *Leader) appendOwn(commands []byte, c *command.Command) ([]byte, error) {
-	commands, err := c.Append(commands)
-	endsSession := c.Op == command.EndSession || c.Op == command.OpenSession
-	f := l.cfg.State.Features()
-	if err != nil || !endsSession || !f.HasAtMostOnce() || f.Follows(command.DeadLettersAtOnce) {
-		return commands, err
-	}
-	return (&command.Command{Op: command.Reserve}).Append(commands)
 }

@@ -3,7 +3,6 @@ package leader
 import (
 	"errors"
 	"maps"
-	"slices"
 	"testing"
 	"time"
 
@@ -19,7 +18,7 @@ import (
 func TestALevelHoldsBackTheLeadersOwnCommands(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	older := *command.At(1)
+	older := *command.At(command.Floor)
 	older.Commands = maps.Clone(older.Commands)
 	older.Commands[command.EndSession] = 0
 	b.state.set(func() { b.state.features = &older })
@@ -63,26 +62,19 @@ func TestALevelHoldsBackSettings(t *testing.T) {
 	}
 }
 
-// Only at level 2 can the end of a session fail a job without pushing its notice.
-func TestACommandOfTheQueuesFollowsTheEndOfASessionAtLevelTwo(t *testing.T) {
+func TestALeaderBelowTheFloorRaisesTheLevelBeforeAllElse(t *testing.T) {
 	t.Parallel()
-	for level, follow := range map[uint64][]command.Op{1: nil, 2: {command.Reserve}, 3: nil} {
-		b := leading(t)
-		b.state.set(func() { b.state.features = command.At(level) })
-		for op, propose := range map[command.Op]func(){
-			command.EndSession:  func() { _ = b.EndSession(8) },
-			command.OpenSession: func() { _, _ = b.OpenSession("a", 2) },
-		} {
-			go propose() // ended by the entry's answer
-			e := b.entry()
-			var got []command.Op
-			for _, c := range e.commands {
-				got = append(got, c.Op)
-			}
-			if want := append([]command.Op{op}, follow...); !slices.Equal(got, want) {
-				t.Errorf("level %d: the entry has %v, not %v", level, got, want)
-			}
-			e.resolve(nil, raft.ErrLeadershipLost)
-		}
+	b := newBench(t)
+	b.state.set(func() { b.state.level, b.state.features, b.state.hash = 1, command.At(1), "" })
+	b.raft.lead <- true
+	b.barrier().resolve(nil, nil)
+
+	e := b.entry()
+	if len(e.commands) != 1 || e.commands[0].Op != command.SetLevel || e.commands[0].Number != command.Floor {
+		t.Errorf("the first entry has %+v", e.commands)
 	}
+	if b.Leading() {
+		t.Error("it leads already")
+	}
+	e.resolve(nil, raft.ErrLeadershipLost)
 }

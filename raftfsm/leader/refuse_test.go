@@ -41,7 +41,7 @@ func TestBatchesThatNodesWouldStopAtAreRefused(t *testing.T) {
 	if _, err := b.Submit(good, nil)(); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("a level that is not reached:", err)
 	}
-	b.state.set(func() { b.state.features = command.At(1) })
+	b.state.set(func() { b.state.features = command.At(command.Floor) })
 	b.Submit(good, nil)
 	if e := b.entry(); e.batch != string(good) {
 		t.Errorf("%+v", e)

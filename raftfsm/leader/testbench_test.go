@@ -76,7 +76,7 @@ func newBenchTTL(t *testing.T, ttl time.Duration) *bench {
 		},
 		state: &fakeState{
 			ready: map[string]uint64{}, due: math.MaxInt64, hash: own.hash, watch: make(chan struct{}, 1),
-			features: command.At(1),
+			level: command.Floor, features: command.At(command.Floor),
 			sessions: map[uint64]string{7: "own", 8: "a", 9: "b"},
 		},
 		clock: &spyClock{Spy: clock.NewSpy(time.UnixMilli(begin))},

@@ -131,7 +131,7 @@ func (l *Leader) announceAgain(leap int64) {
 // lag says whether the time of the next entry may be behind. mu is held.
 func (l *Leader) lag() command.Lag {
 	switch s := &l.stamps; {
-	case s.sure && s.leap == 0, !l.cfg.State.Features().Follows(command.LagsNoted):
+	case s.sure && s.leap == 0:
 		return command.NoLag
 	case s.sure:
 		return command.EndsLag

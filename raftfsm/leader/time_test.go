@@ -349,27 +349,21 @@ func TestSessionsDoNotExpireWhenClocksAreSet(t *testing.T) {
 
 func TestEntriesSayWhenTheirTimeMayLag(t *testing.T) {
 	t.Parallel()
-	for level, want := range map[uint64][]command.Lag{
-		1: {command.NoLag, command.NoLag, command.NoLag, command.NoLag},
-		2: {command.MayLag, command.EndsLag, command.NoLag, command.NoLag},
-	} {
-		b := leading(t)
-		b.state.set(func() { b.state.features = command.At(level) })
-		b.clock.Advance(time.Hour)
-		b.voters()
-		var got []command.Lag
-		measured := func(node string, ahead time.Duration) {
-			b.clock.Advance(10 * time.Second)
-			b.measures(node, ahead)
-			got = append(got, b.push("x", 0).lag)
-		}
-		measured("a", -year)
-		measured("b", 0)
-		measured("b", 0)
-		measured("a", year)
-		if !slices.Equal(got, want) {
-			t.Errorf("at level %d: %v", level, got)
-		}
+	b := leading(t)
+	b.clock.Advance(time.Hour)
+	b.voters()
+	var got []command.Lag
+	measured := func(node string, ahead time.Duration) {
+		b.clock.Advance(10 * time.Second)
+		b.measures(node, ahead)
+		got = append(got, b.push("x", 0).lag)
+	}
+	measured("a", -year)
+	measured("b", 0)
+	measured("b", 0)
+	measured("a", year)
+	if !slices.Equal(got, []command.Lag{command.MayLag, command.EndsLag, command.NoLag, command.NoLag}) {
+		t.Error(got)
 	}
 }
 

@@ -137,11 +137,6 @@ const (
 
 // encode puts commands into a call.
 func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
-	var features *command.Features // read once, for the level may rise meanwhile
-	if p.cfg.Features != nil {
-		features = p.cfg.Features()
-	}
-
 	k.commands = len(all)
 	k.settles = len(all) > 0 && all[0].Op.Settles()
 	k.isPlainPush = !slices.ContainsFunc(all, func(c *command.Command) bool {
@@ -149,9 +144,6 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 	})
 	buf := make([]byte, command.BatchOverhead, command.BatchOverhead+expectedSize(all)) // see largeCall
 	for _, c := range all {
-		if features != nil {
-			c = c.Within(features)
-		}
 		if buf, err = c.Append(buf); err != nil {
 			return err
 		}
@@ -173,7 +165,7 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 	switch {
 	case len(all) > 1 && len(k.enc) > command.MaxCommand:
 		return command.ErrTooLarge
-	case features != nil && !features.Allow(k.enc):
+	case p.cfg.Features != nil && !p.cfg.Features().Allow(k.enc):
 		return command.ErrHeldBack
 	}
 	return nil

@@ -12,7 +12,6 @@ import (
 
 // Replica is the part of *raftfsm.FSM that Numbering needs.
 type Replica interface {
-	Features() *command.Features
 	Now() int64
 	WaitApplied(ctx context.Context, index uint64) error
 }
@@ -38,21 +37,12 @@ func (n Numbering) ProposeAll(
 		return n.Proposer.ProposeAll(ctx, all, applied)
 	}
 
-	// A member that lags must not take a call without its number, nor date a repeat by an old time.
-	mayLag := n.cfg.SessionTTL > 0
-	if call.IsRepeat() || mayLag && !n.Replica.Features().KeepsAnswers() {
+	if call.IsRepeat() { // a member that lags must not date it by an old time
 		if err := n.CatchUp(ctx); err != nil {
 			return nil, err
 		}
 	}
-
-	switch {
-	case n.Replica.Features().KeepsAnswers():
-		return n.proposeOnce(ctx, call, all, applied)
-	case call.IsRepeat():
-		return nil, numbered.ErrForgotten
-	}
-	return n.Proposer.ProposeAll(ctx, all, applied)
+	return n.proposeOnce(ctx, call, all, applied)
 }
 
 // isAskedFor tells the caller's own change from what a node proposes on its way there: a command without effect that

@@ -26,7 +26,6 @@ func TestReplaceCertificate(t *testing.T) {
 		{`{"domain": "shop.test", "revoked": true}`, nil, 400, ""},
 		{`{"domain": "shop.test", "id": "` + strings.Repeat("x", 64+1) + `"}`, nil, 400, ""},
 		{shop, https.ErrUnknown, 404, "replace {shop.test false }"},
-		{shop, command.ErrHeldBack, 409, "replace {shop.test false }"},
 		{shop, command.ErrNotAccepted, 503, "replace {shop.test false }"},
 		{shop, command.ErrOutcomeUnknown, 504, "replace {shop.test false }"},
 	} {

@@ -76,7 +76,6 @@ func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
 
 func (remote) IsStopping(string) bool                             { return false }
 func (remote) Admit(workers.Poll) bool                            { return true }
-func (remote) AcksAcceptNext() bool                               { return true }
 func (remote) ShouldAcceptNext(*queue.Delivery, client.Next) bool { return true }
 
 func (r remote) AckAndAccept(context.Context, *queue.Delivery, client.Report, client.Next) (*queue.Delivery, error) {
@@ -89,10 +88,8 @@ func (remote) AcceptAgain(context.Context, string, string) (*queue.Delivery, err
 
 func (remote) Withdrawn(context.Context, *queue.Delivery) (string, error) { return "", nil }
 
-func (remote) TakesReports() bool { return true }
-
-func (r remote) Report(context.Context, *queue.Delivery, *queuejson.Progress, string) error {
-	return r.c.did("report")
+func (r remote) Report(*queue.Delivery, *queuejson.Progress, string) {
+	_ = r.c.did("report") // a report cannot fail
 }
 
 func (c *complete) Handles() handlers.Handles { return remote{c} }

@@ -113,8 +113,7 @@ func TestOnlyTheFeatureLevelIsHeldBack(t *testing.T) {
 		s := serve(t, &queued{fake: &fake{}, err: err})
 		for _, asked := range []string{toMail("POST", "pause", `{"for":1}`), toMail("DELETE", "limits", "")} {
 			r, body := send(t, s, asked)
-			if r.StatusCode != 503 || strings.Contains(body, `"held_back":true`) != held ||
-				held && !strings.Contains(body, `"outcome":"nothing"`) {
+			if r.StatusCode != 503 || strings.Contains(body, `"held_back":true`) != held {
 				t.Errorf("%v: %d %s", err, r.StatusCode, body)
 			}
 		}

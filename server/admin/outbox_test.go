@@ -98,7 +98,6 @@ func TestProblemsOfOutboxes(t *testing.T) {
 		part   string
 	}{
 		{outboxCallsPath + "sweep", queue.ErrOutboxLimit, 507, `"code":5`},
-		{outboxCallsPath + "look", client.ErrNoOutboxes, 503, `"held_back":true`},
 		{outboxCallsPath + "push", command.ErrOutcomeUnknown, 504, `"outcome":"unknown"`},
 		{api.PushEach.Path, client.ErrTooMany, 413, `"outcome":"nothing"`},
 		{api.RemoveOutbox.Path, outboxes.ErrInUse, 409, "outbox a/b: it is in use"},

@@ -74,7 +74,6 @@ func TestRefusalsOfASignal(t *testing.T) {
 		{queue.ErrNoReceiver, 404, `"code":5`},
 		{queue.ErrSignalLate, 409, `"code":7`},
 		{queue.ErrStepLimit, 413, `"code":3`},
-		{client.ErrNoSteps, 503, `"held_back":true`},
 		{client.OptionError("no name"), 400, "no name"},
 	} {
 		s, headers := serveComplete(t, newComplete(false, fmt.Errorf("signal: %w", c.err)), &journal{})

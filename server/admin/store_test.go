@@ -199,7 +199,6 @@ func TestStoreStatuses(t *testing.T) {
 		{command.ErrClosed, 503, 4},
 		{kv.ErrInvalid, 400, 5},
 		{kv.ErrNotInteger, 409, 5},
-		{kv.ErrLevel, 503, 5},
 		{command.ErrOutcomeUnknown, 504, 5},
 	} {
 		s, headers := serveComplete(t, newComplete(true, c.err), io.Discard)

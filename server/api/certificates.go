@@ -11,7 +11,7 @@ var (
 	ReplaceCertificate = post[Replacement, Domain](v1+"/certificates/replace", Admins, Route{
 		ID: "replaceCertificate", Tag: "certificates", Summary: "Order a certificate with a new key",
 		Description: "It stores the request, which the nodes with the domain then carry out. That is done when the " +
-			"list shows neither replacing nor revoking. It answers 409 below feature level 3, and with revoke while " +
+			"list shows neither replacing nor revoking. It answers 409 with revoke while " +
 			"ten keys of the domain wait for their revocation.",
 		Example:  `{"domain":"shop.example","revoke":true,"id":"leak-of-may"}`,
 		Problems: []int{400, 404, 409, 504}, Success: "The request is stored.",

@@ -12,8 +12,7 @@ var (
 	PushChildren = post[outbox.FanOut, queuejson.Offspring](deliveryPath+"/children", Operators|App, ofWorker(Route{
 		ID: "pushChildren", Summary: "Push the children of a step, or get their outcomes",
 		Description: "Call it in each attempt: only the first call of a name pushes. Unless the stage is `ended`, wait " +
-			"for the children. After a retry of the job, it runs those again that have not completed. " +
-			"It needs feature level 5.",
+			"for the children. After a retry of the job, it runs those again that have not completed.",
 		Example: `{"name":"resize","children":[{"key":"a.jpg","queue":"images","payload":"a.jpg"}]}`,
 		MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504, 507},
 	}))

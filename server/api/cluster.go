@@ -25,7 +25,7 @@ var (
 	CompareStates = post[Empty, Comparison](v1+"/cluster/compare", Admins, Route{
 		ID: "compareStates", Tag: "cluster", Summary: "Compare the states of the members",
 		Description: "It answers when all members that are up have hashed their states. One that differs from a " +
-			"majority of the voters then repairs itself. It needs feature level 3.",
+			"majority of the voters then repairs itself.",
 		Success: "The status is 200 also if the states differ.",
 		Query: []Parameter{
 			text("trust", "The id or the name of the voter whose state is right if no majority agrees."),

@@ -12,10 +12,10 @@ var (
 		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that " +
 			"has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it " +
 			"has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node " +
-			"answers. If that job was deleted, paused or expired meanwhile, the repeat gets an offer instead (from " +
-			"feature level 6 on). Accept or decline that one: either gives the job back, which otherwise loses an " +
-			"attempt. From feature level 5 on, an ack also counts after its lease has run out, while the job " +
-			"still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, " +
+			"answers. If that job was deleted, paused or expired meanwhile, the repeat gets an offer instead. " +
+			"Accept or decline that one: either gives the job back, which otherwise loses an " +
+			"attempt. An ack also counts after its lease has run out, while the job " +
+			"still waits. Despite `next.accept`, the next job comes as an offer " +
 			"if its queue has a concurrency or a rate, or if its lease would end before the last one. So it " +
 			"does if either job is over 64 KiB or runs at most once.",
 		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: resultBody,
@@ -45,7 +45,7 @@ var (
 	ReportDelivery = post[AttemptReport, queuejson.Done](deliveryPath+"/report", Operators|App, ofDelivery(Route{
 		ID: "reportDelivery", Summary: "Say how far a job is, and what it has logged",
 		Description: "The node answers at once, and writes a job's latest report at most once a second. " +
-			"Send the last one with the call that settles. The attempt gets no more time. It needs feature level 5.",
+			"Send the last one with the call that settles. The attempt gets no more time.",
 		Example: `{"progress":{"done":412,"total":500,"message":"Resizing"}}`, MaxBody: outputBody,
 	}))
 	ListSteps = get[queuejson.ListedSteps](deliveryPath+"/steps", Readers|App, ofWorker(Route{

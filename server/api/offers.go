@@ -16,7 +16,7 @@ var (
 		ID: "pollOffer", Summary: "Wait for a job",
 		Description: "An offer has no payload. Accept it within 5 s, or it goes back without costing an attempt. " +
 			"`offer` is null if no job may run when the wait is over. A node that cannot tell answers 503. " +
-			"All calls of workers need feature level 4, and may be repeated on any node.",
+			"All calls of workers may be repeated on any node.",
 		Example: `{"worker":"pod-1:42","queues":["high","low"],"wait":20}`,
 		MaxBody: pollBody, Problems: []int{400, 404},
 	}))
@@ -84,9 +84,9 @@ type Delivery struct {
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
 	// The job has no attempt left after this one.
 	IsLast bool `json:"last_attempt,omitempty"`
-	// Its ack may have next.accept. An older node would refuse that.
+	// Its ack may have next.accept. Always true.
 	AcceptsNext bool `json:"accepts_next,omitempty"`
-	// It may report, and settle with progress, result and failed_step. An older node would refuse that too.
+	// It may report, and settle with progress, result and failed_step. Always true.
 	TakesReports bool `json:"takes_reports,omitempty"`
 }
 

@@ -21,7 +21,7 @@ var (
 	CheckOutboxPushes = post[outbox.Pushes, outbox.Results](v1+"/outbox/check", Operators|App, Route{
 		ID: "checkOutboxPushes", Tag: "outboxes", Summary: "Say which pushes can never be made",
 		Description: "It pushes nothing. The routes below /api/v1/outbox are the calls of `pogo_outbox`, for the " +
-			"packages of Laravel and Symfony. Each may be repeated, and all but this one need feature level 3.",
+			"packages of Laravel and Symfony. Each may be repeated.",
 		Example: `{"pushes":[{"queue":"mail","payload":"a"}]}`,
 		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 413},
 		TakesAttached: true,

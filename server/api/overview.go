@@ -41,9 +41,9 @@ type Overview struct {
 	Nodes     OverviewNodes     `json:"nodes"`
 	Schedules OverviewSchedules `json:"schedules"`
 	Processes Processes         `json:"processes"` // on the nodes that answer
-	Names     bool              `json:"names"`     // the feature level lets jobs have names
-	Locks     bool              `json:"locks"`     // the feature level has locks and values
-	Limits    bool              `json:"limits"`    // the feature level has groups and limits
+	Names     bool              `json:"names"`     // always true
+	Locks     bool              `json:"locks"`     // always true
+	Limits    bool              `json:"limits"`    // always true
 
 	RemoteWorkers RemoteCounts `json:"remote_workers"` // they are not among the processes
 

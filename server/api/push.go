@@ -32,7 +32,7 @@ var (
 		ID: "signalJob", Tag: "queues", Summary: "Send a signal to a job, and wake the job if it waits for it",
 		Description: "The first signal of a name counts, so the request may be repeated. It gets 404 if the job is " +
 			"done or deleted, 409 with code 7 after the wait has timed out, and 413 if the job would keep more than " +
-			"1,000 steps or 1 MiB. It needs feature level 3.",
+			"1,000 steps or 1 MiB.",
 		Example: `{"unique_key":"order:1234","name":"paid","value":{"amount":1250}}`,
 		Relayed: true, Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504},
 		Success: "The job has the signal.",
@@ -56,7 +56,7 @@ type PushMany struct {
 	Base64   bool     `json:"base64,omitempty" schema:"default: false"` // the payloads are in base64
 	PushOptions
 
-	// One for each payload. Feature level 1 drops it, or refuses the push if it has more than names, groups and tags.
+	// One for each payload.
 	// All options may have 256 KiB.
 	Each []OwnOptions `json:"each,omitempty" schema:"maxItems: 1000"`
 }
@@ -86,7 +86,7 @@ type PushOptions struct {
 	UniqueKey string `json:"unique_key,omitempty" schema:"minLength: 1, maxLength: 256"`
 	// How long unique_key holds.
 	UniqueFor Span `json:"unique_for,omitempty" schema:"minimum: 0.001"`
-	// The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
+	// The id of a job. If that has the unique_key, the new job takes it over.
 	TakesKeyFrom string `json:"takes_key_from,omitempty"`
 	// If pogod itself fails the job, as after a crash, it gets a dead letter, without failed_to in its own queue.
 	FailureNotice bool `json:"failure_notice,omitempty"`

@@ -26,7 +26,7 @@ var (
 	})
 	ReportScheduledTasks = post[TaskReport, TaskReported](v1+"/schedules/{schedule}/tasks", Operators|App, Route{
 		ID: "reportScheduledTasks", Tag: "schedules", Summary: "Report the scheduled tasks of a schedule, and their runs",
-		Description: "The packages of Laravel and Symfony call this. It needs feature level 4. A report may be " +
+		Description: "The packages of Laravel and Symfony call this. A report may be " +
 			"repeated, and counts once. Times are unix milliseconds. Text beyond its limit is cut.",
 		Example: `{"tasks":[{"key":"a","name":"Prune","rule":"0 3 * * *","next":1798772400000}],` +
 			`"runs":[{"key":"a","started_at":1798686000020,"ended_at":1798686000950,"outcome":"ok"}]}`,
@@ -34,7 +34,7 @@ var (
 	})
 	ReportRemoteTasks = post[TaskReport, TaskReported](v1+"/remote-schedulers/{scheduler}/tasks", Operators|App, Route{
 		ID: "reportRemoteTasks", Tag: "schedules", Summary: "Report the tasks of a scheduler that pogod does not run",
-		Description: "It works as the report of a schedule does, and needs feature level 5. The tasks are listed " +
+		Description: "It works as the report of a schedule does. The tasks are listed " +
 			"under the schedule remote/NAME. An empty list of tasks removes the scheduler.",
 		Example: `{"tasks":[{"key":"a","name":"Prune","rule":"0 3 * * *","next":1798772400000}]}`,
 		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 413, 504},

@@ -29,7 +29,7 @@ type Status struct {
 	Times     []JobTimes  `json:"times"`       // of the jobs that ran on this node, sorted by worker
 	Pools     []Pool      `json:"pools"`       // in the order of the configuration
 	Schedules []Schedule  `json:"schedules"`   // sorted by name
-	KV        *KVStatus   `json:"kv"`          // locks and values; null below feature level 2
+	KV        *KVStatus   `json:"kv"`          // locks and values; null while the node cannot tell
 	Hub       *Hub        `json:"hub"`         // null: no [[websocket.app]] is configured
 	Web       Web         `json:"web"`
 	PHP       PHP         `json:"php"`

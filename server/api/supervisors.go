@@ -6,10 +6,9 @@ import "time"
 var (
 	SendBeat = post[Beat, BeatAnswer](v1+"/beats", Operators|App, ofWorker(Route{
 		ID: "sendBeat", Summary: "Say that a supervisor lives, and learn what its processes do",
-		Description: "`pogod work` sends this about once a second. A beat is kept only in the nodes' memory. " +
-			"It needs feature level 6.",
-		Example: `{"supervisor":"pod-1/work-9f3a1c2b-60s","number":1,"commands":[]}`,
-		MaxBody: beatBody, Problems: []int{400, 409, 507},
+		Description: "`pogod work` sends this about once a second. A beat is kept only in the nodes' memory.",
+		Example:     `{"supervisor":"pod-1/work-9f3a1c2b-60s","number":1,"commands":[]}`,
+		MaxBody:     beatBody, Problems: []int{400, 409, 507},
 	}))
 	ListSupervisors = get[SupervisorList](v1+"/supervisors", Readers, Route{
 		ID: "listSupervisors", Tag: "workers", Summary: "List the supervisors, with their processes",

@@ -67,7 +67,6 @@ func TestCertificateCommands(t *testing.T) {
 		{"replace failing.test", own, nil, 1, "failing.test still has its old key: no ", "failing.test false"},
 		{"replace held.test", own, nil, 1, "wants no order before", "held.test false"},
 		{"replace slow.test --revoke --wait 800ms", own, nil, 1, "The cluster goes on", "slow.test true"},
-		{"replace shop.test", own, []error{command.ErrHeldBack}, 1, "not all nodes", "shop.test false"},
 
 		// All tries have one id, and so count as one request.
 		{

@@ -39,7 +39,7 @@ func certificateReplaceCommand(con *console.Console) *cobra.Command {
 		Use:   "replace [DOMAIN...]",
 		Short: "Order certificates with new keys, as after a leak",
 		Long: `replace has the cluster order a certificate with a new key for each domain. The old one
-is served until the new one is there, so no request fails. It needs feature level 3.
+is served until the new one is there, so no request fails.
 
 Use --revoke if others may have the keys. Once the new certificate is in use, the cluster
 revokes the old one, earlier ones that are still valid, and any that an unfinished order

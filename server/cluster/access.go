@@ -73,6 +73,9 @@ func (a access) grant(k *conn) error {
 
 // grantToHolder grants a connection that is no peer connection, if its other side may hold that node's id.
 func (pt *port) grantToHolder(k *conn) error {
+	if err := pt.checkFloor(k); err != nil {
+		return err
+	}
 	if err := pt.awaitHolder(k, pt.claims.check); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/command"
 	"pogod/server/cluster/identity"
 )
 
@@ -63,7 +64,7 @@ func TestOnlyThePresentListGivesAccess(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			a := givingData(t)
-			a.level.Store(2)
+			a.level.Store(command.Floor)
 			third := newNode(t).join(a)
 			b := newNode(t).joinWith(a, token(a.cfg.Tokens))
 			connected(t, a, b)
@@ -74,7 +75,7 @@ func TestOnlyThePresentListGivesAccess(t *testing.T) {
 				}
 			}
 
-			a.level.Store(1) // at which no leader turns a stray into a removal
+			a.lead(third.id) // a leader would turn a stray into a removal
 			a.strike(b)
 			eventually(t, "its connections are ended", func() bool {
 				return a.Roster.connTo(b.id) == nil && a.Roster.connFrom(b.id) == nil
@@ -143,7 +144,7 @@ func TestTheListNamesTheCredential(t *testing.T) {
 func TestAHelloPutsNobodyOnTheList(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	a.level.Store(2)
+	a.level.Store(command.Floor)
 	outsider := newNode(t).joinWith(a, a.cfg.Tokens.IssueFor("w", "pool"))
 	connected(t, a, outsider)
 	outsider.Close()

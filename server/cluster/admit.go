@@ -30,10 +30,6 @@ var errBarred = errors.New("this node cannot join")
 var errCrowded = fmt.Errorf("%d other nodes want to join at once, and this one was the slowest to send its token",
 	joins)
 
-// errMayBeFirst refuses a node of level 1.
-var errMayBeFirst = fmt.Errorf("%w: its pogod may have the first data format, which a request does not tell: "+
-	"join with the newer pogod", errBarred)
-
 // admission lets new nodes join. Any member checks the token (join), and asks the leader (admit), which adds the node
 // without a vote (admitHere). A node with the shared secret first gets its token from serveCandidate.
 type admission struct {
@@ -67,9 +63,10 @@ func (ad *admission) join(k *conn) {
 			if !known {
 				return nil, errCrowded
 			}
-			if p.Level <= 1 && ad.services.Level() <= 1 { // at a higher level, admit says why
-				return nil, errMayBeFirst
+			if err := ad.services.checkLevel(max(p.Level, 1)); err != nil {
+				return nil, fmt.Errorf("%w: %w", errBarred, err)
 			}
+			p.Level = 0
 			return ad.admit(ctx, p)
 		})
 
@@ -85,10 +82,6 @@ func (ad *admission) join(k *conn) {
 // admit asks the leader to add a node that has shown a token. It returns the node and all earlier members, including
 // any that it replaces.
 func (ad *admission) admit(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
-	if err := ad.services.checkLevel(max(p.Level, 1)); err != nil {
-		return nil, fmt.Errorf("%w: %w", errBarred, err)
-	}
-	p.Level = 0
 	before := slices.DeleteFunc(ad.table.present(), func(o identity.Peer) bool { return o.ID == p.ID })
 
 	for p.Worker || !ad.awaitsFounder(p.ID) {
@@ -193,12 +186,9 @@ func (ad *admission) checkDisposable(p identity.Peer, servers []raft.Server) err
 
 // checkCredential returns why no node may join with that credential. "" is none.
 func (ad *admission) checkCredential(name string) error {
-	switch {
-	case ad.port.isRevoked(name):
+	if ad.port.isRevoked(name) {
 		return fmt.Errorf(`the credential %q is revoked: make one with another name, by "pogod cluster credential"`,
 			name)
-	case name != "" && !ad.services.features().PeerFrames.Has(uint64(opAdmitDisposable)):
-		return errors.New("credentials need feature level 2, which comes when all members are up and know it")
 	}
 	return nil
 }

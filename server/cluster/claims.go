@@ -6,6 +6,8 @@ import (
 	"errors"
 	"sync"
 	"time"
+
+	"pogod/internal/command"
 )
 
 // An id has one running holder. The clone of a disk has the id, the certificate and the opening of its original, so
@@ -18,12 +20,14 @@ var (
 
 // nodeProcess is a process that runs with a node's id. It is zero for an older release, which staples nothing.
 type nodeProcess struct {
-	nonce   uint64        // random, and never 0
-	since   time.Duration // when it opened its port, by this node's Mono; never too early
-	opening uint64        // of its data directory
+	nonce    uint64        // random, and never 0
+	since    time.Duration // when it opened its port, by this node's Mono; never too early
+	opening  uint64        // of its data directory
+	hasFloor bool          // it has stapled a feature level of at least command.Floor
 }
 
-// stapleSize is the length of an encoded nodeProcess: nonce, age in nanoseconds and opening, 8 bytes each.
+// stapleSize is the length of an encoded nodeProcess: nonce, age in nanoseconds and opening, 8 bytes each. The feature
+// level that its pogod knows may follow, in one byte.
 const stapleSize = 24
 
 // staple encodes the process for its certificate. TLS carries opaque bytes there in both directions, in the place of an
@@ -31,7 +35,8 @@ const stapleSize = 24
 func (p nodeProcess) staple(now time.Duration) []byte {
 	b := binary.LittleEndian.AppendUint64(nil, p.nonce)
 	b = binary.LittleEndian.AppendUint64(b, uint64(now-p.since))
-	return binary.LittleEndian.AppendUint64(b, p.opening)
+	b = binary.LittleEndian.AppendUint64(b, p.opening)
+	return append(b, byte(command.MaxLevel()))
 }
 
 // processOf reads what the other side has stapled.
@@ -41,9 +46,10 @@ func processOf(s tls.ConnectionState, now time.Duration) nodeProcess {
 		return nodeProcess{}
 	}
 	return nodeProcess{
-		nonce:   binary.LittleEndian.Uint64(b),
-		since:   now - time.Duration(binary.LittleEndian.Uint64(b[8:])),
-		opening: binary.LittleEndian.Uint64(b[16:]),
+		nonce:    binary.LittleEndian.Uint64(b),
+		since:    now - time.Duration(binary.LittleEndian.Uint64(b[8:])),
+		opening:  binary.LittleEndian.Uint64(b[16:]),
+		hasFloor: len(b) > stapleSize && b[stapleSize] >= command.Floor,
 	}
 }
 

@@ -1,10 +1,8 @@
 package cluster
 
 import (
-	"slices"
 	"time"
 
-	"pogod/internal/command"
 	"pogod/raftfsm/leader"
 )
 
@@ -23,13 +21,6 @@ type sentCredits struct {
 // ones. If a batch follows, the credits travel with it, so that the leader has them before it
 // assigns the batch's jobs.
 func (f *Forwarder) SetCredits(cr leader.Credits) {
-	if !f.services.features().Follows(command.CreditsAhead) {
-		cr.Workers = slices.Clone(cr.Workers)
-		for i := range cr.Workers {
-			cr.Workers[i].Ahead, cr.Workers[i].Batches = 0, false
-		}
-	}
-
 	f.crediting.Lock()
 	defer f.crediting.Unlock()
 	f.mu.Lock()

@@ -66,7 +66,7 @@ func (w *diskWatch) hasSuccessor(servers []raft.Server) bool {
 	return err == nil && next.keepsLeading(w.services.LowSpace())
 }
 
-// voterDisks are the disks of the other voters that are up. Below feature level 6, none is known.
+// voterDisks are the disks of the other voters that are up.
 type voterDisks struct {
 	known    []disk.Latency
 	majority int // of all voters

@@ -23,13 +23,13 @@ import (
 func withDisposable(t *testing.T) (a, b, w *node) {
 	t.Helper()
 	a = found(t)
-	a.level.Store(2)
+	a.level.Store(command.Floor)
 	b = newNode(t).join(a)
-	b.level.Store(2)
+	b.level.Store(command.Floor)
 	b.lead(a.id)
 	w = newNode(t).joinWith(b, b.cfg.Tokens.IssueFor("w", "pool"))
 	connected(t, a, b, w)
-	w.level.Store(2)
+	w.level.Store(command.Floor)
 	w.lead(a.id)
 	get(t, w.changed, "who leads")
 	return a, b, w

@@ -10,9 +10,9 @@
 // sends 8 bytes, the dialer first: the last opening that it knows of the other node. See
 // stream.exchangeOpenings.
 //
-// Each side staples 24 bytes to its certificate, in the place of an OCSP response: a random number
-// of its process, the nanoseconds since it opened its port, and its opening. Releases before level
-// 3 send none, and ignore them.
+// Each side staples 25 bytes to its certificate, in the place of an OCSP response: a random number
+// of its process, the nanoseconds since it opened its port, its opening, and the feature level that
+// it knows. Release 0.7 leaves out the level.
 //
 // # Peer connections
 //
@@ -77,13 +77,11 @@
 // connections start (DataFiles.Fetch). The other side writes the output of Services.SendState and
 // closes. Two seconds of silence end a transfer.
 //
-// # Nodes of the first format
+// # Nodes of earlier releases
 //
-// Such a node has the same protocols for raft and for joining. Three checks keep it from doing harm:
+// A node below command.Floor has the same protocols, but must get no entry: it could not apply them all, and they would
+// change its data. So its request to join and its hello are refused, and with them raft and the hub (checkFloor).
 //
-//   - Before a node joins or fetches a data file, it offers that release's peer protocol, and stops
-//     if that is accepted. The old member would admit it, and remove the one at its address.
-//   - A request to join with level 1 is refused, because it may come from that release.
-//   - Its first bytes to raft would look like a huge opening number, and mark a sound directory as
-//     an old copy. So numbers from maxOpening on are refused.
+// A member of the first format would admit this node, and remove the one at its address. So before a node joins or
+// fetches a data file, it offers that release's peer protocol, and stops if that is accepted.
 package cluster

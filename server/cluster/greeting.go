@@ -27,6 +27,7 @@ func (c *connector) meet(k *conn, r *bufio.Reader) (hello, error) {
 	if err := c.services.checkLevel(h.level); err != nil {
 		return h, fmt.Errorf("node %s is refused: %w", k.node, err)
 	}
+	c.port.noteGreeted(k)
 
 	// An outsider is heard too: it may be a member that this node has yet to learn of, or has lost by a rollback. But a
 	// disposable node must not put itself on a provisional list.

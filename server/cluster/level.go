@@ -1,9 +1,11 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 
 	"pogod/internal/command"
+	"pogod/server/cluster/identity"
 )
 
 // ownLevel is the feature level that this node agrees to. hold is Config.HoldLevel, which cannot take back a level
@@ -21,9 +23,32 @@ func (s *Services) features() *command.Features { return command.At(s.Level()) }
 // checkLevel returns an error if a node with that feature level cannot be a member. Such a node
 // would stop at the first command that it does not know.
 func (s *Services) checkLevel(level uint64) error {
-	if level >= s.Level() {
+	least := max(s.Level(), command.Floor)
+	if level >= least {
 		return nil
 	}
-	return fmt.Errorf("its pogod knows feature level %d and the cluster has level %d: "+
-		"run the newer pogod there, as on the other nodes", level, s.Level())
+	return fmt.Errorf("its pogod knows feature level %d and the cluster needs level %d: "+
+		"run the newer pogod there, as on the other nodes", level, least)
+}
+
+// errUngreeted refuses a process that may lack command.Floor. Its peer connection says why, if it does.
+var errUngreeted = errors.New("its feature level is not known yet, or is too low")
+
+// noteGreeted records that the hello of a process has passed checkLevel.
+func (pt *port) noteGreeted(k *conn) {
+	if !k.process.hasFloor {
+		pt.greeted.Store(k.node, k.process.nonce)
+	}
+}
+
+// checkFloor keeps raft and the hub from a member that lacks command.Floor, before its data changes. The previous
+// release does not say in its handshake that it has that level, so it gets them only after its hello.
+func (pt *port) checkFloor(k *conn) error {
+	if k.process.hasFloor || k.proto != identity.ProtoRaft && k.proto != identity.ProtoHub {
+		return nil
+	}
+	if nonce, _ := pt.greeted.Load(k.node); nonce != k.process.nonce {
+		return errUngreeted
+	}
+	return nil
 }

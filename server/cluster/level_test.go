@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
+	"pogod/server/cluster/identity"
 )
 
 func TestALevelHoldsBackFrames(t *testing.T) {
@@ -36,5 +37,28 @@ func TestAHeldLevel(t *testing.T) {
 		if got := n.ownLevel(c.hold); got != c.want {
 			t.Errorf("%+v: %d", c, got)
 		}
+	}
+}
+
+func TestAProcessThatStaplesNoLevelGetsRaftOnlyAfterItsHello(t *testing.T) {
+	t.Parallel()
+	pt := &port{}
+	from := func(nonce uint64, proto string) *conn {
+		return &conn{node: "a", proto: proto, process: nodeProcess{nonce: nonce}}
+	}
+	for _, proto := range []string{identity.ProtoRaft, identity.ProtoHub} {
+		pt.noteGreeted(from(1, identity.ProtoPeer))
+		if err := pt.checkFloor(from(1, proto)); err != nil {
+			t.Errorf("%s after the hello: %v", proto, err)
+		}
+		for _, other := range []uint64{0, 2} {
+			if err := pt.checkFloor(from(other, proto)); !errors.Is(err, errUngreeted) {
+				t.Errorf("%s of another process with that id: %v", proto, err)
+			}
+		}
+	}
+
+	if err := pt.checkFloor(from(2, identity.ProtoState)); err != nil {
+		t.Error("a node that has no data yet cannot greet:", err)
 	}
 }

@@ -14,10 +14,6 @@ import (
 // disk that is older than this has a lower number than the peers know.
 const reopenEvery = time.Minute
 
-// maxOpening is above every opening number. A pogod of the first format sends no number, and the first 8 bytes of its
-// request, read as one, are greater: the last of them is part of a field's name or type.
-const maxOpening = 1 << 56
-
 var errOutdated = errors.New("the data directory of this node is an old copy")
 
 // objectionsWithin is the longest time that a starting node waits for others to say that it is a clone. They know

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
@@ -98,7 +99,7 @@ func visit(t *testing.T, n, as *node, proto string) visitor {
 	_ = c.SetDeadline(time.Now().Add(patience))
 	s := visitor{c, bufio.NewReader(c)}
 	if proto == identity.ProtoPeer {
-		s.say(t, appendHello(newFrame(opHello, 0), hello{}), 0)
+		s.say(t, appendHello(newFrame(opHello, 0), hello{level: command.Floor}), 0)
 		if f, err := readFrame(s.r); err != nil || f.op != opHello {
 			t.Fatal(f.op, err)
 		}
@@ -147,7 +148,7 @@ func TestMalformedFrameEndsTheLink(t *testing.T) {
 		"a cut body":     func(s visitor) { s.say(t, newFrame(opPing, 0), 0) },
 		"a cut batch":    func(s visitor) { s.say(t, append(newFrame(opSubmit, 1), 9), 1) },
 		"a bad opening":  func(s visitor) { s.say(t, newFrame(opOpenSession, 0), 1) },
-		"another hello":  func(s visitor) { s.say(t, appendHello(newFrame(opHello, 0), hello{}), 0) },
+		"another hello":  func(s visitor) { s.say(t, appendHello(newFrame(opHello, 0), hello{level: command.Floor}), 0) },
 		"an endless one": func(s visitor) { seal(long, 0); long[3] = 0xff; _, _ = s.Write(long) },
 	} {
 		before := a.journal.said("a connection was closed")
@@ -323,7 +324,7 @@ func TestPeerThatDoesNotReadIsGivenUp(t *testing.T) {
 			t.Error(f.op, err)
 			return
 		}
-		frame := appendHello(newFrame(opHello, 0), hello{})
+		frame := appendHello(newFrame(opHello, 0), hello{level: command.Floor})
 		seal(frame, 0)
 		for {
 			if _, err := c.Write(frame); err != nil {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -31,6 +32,7 @@ type port struct {
 	call     func(ctx context.Context, address string, self identity.Peer) error // see Config.Call
 	own      nodeProcess                                                         // this process
 	claims   idClaims
+	greeted  sync.Map // by node id, the nonce of a process; see checkFloor
 
 	// Guarded by mu:
 	conns       map[*conn]struct{}

@@ -2,10 +2,7 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"slices"
-
-	"pogod/internal/command"
 )
 
 // MaxReport bounds a member's report, in bytes. The answers to pushes wait behind it on the connection.
@@ -24,7 +21,7 @@ func (q *Questions) Report(ctx context.Context, node string) ([]byte, error) {
 	report, err := q.ask(ctx, node, newFrame(opReport, 0))
 	switch {
 	case err != nil:
-		return nil, explainHeldBack(err, "report to each other")
+		return nil, err
 	case len(report) > MaxReport:
 		return nil, declined("its report has more than %d bytes", MaxReport)
 	}
@@ -33,14 +30,12 @@ func (q *Questions) Report(ctx context.Context, node string) ([]byte, error) {
 
 // Pages asks a member about the pages that it has served.
 func (q *Questions) Pages(ctx context.Context, node string, question []byte) ([]byte, error) {
-	text, err := q.ask(ctx, node, appendBytes(newFrame(opPages, len(question)+4), question))
-	return text, explainHeldBack(err, "tell each other of their pages")
+	return q.ask(ctx, node, appendBytes(newFrame(opPages, len(question)+4), question))
 }
 
 // Inquire asks a member what its PHP processes do now.
 func (q *Questions) Inquire(ctx context.Context, node string, question []byte) ([]byte, error) {
-	text, err := q.ask(ctx, node, appendBytes(newFrame(opInquire, len(question)+8), question))
-	return text, explainHeldBack(err, "ask each other this")
+	return q.ask(ctx, node, appendBytes(newFrame(opInquire, len(question)+8), question))
 }
 
 // Digest asks a member how far it is with hashing its state at an entry.
@@ -93,12 +88,4 @@ func (q *Questions) ask(ctx context.Context, node string, request []byte) ([]byt
 	}
 	a, err := pc.requestOf(request).wait(ctx)
 	return []byte(a.text), err
-}
-
-// explainHeldBack replaces command.ErrHeldBack by an error that says what the nodes cannot do yet.
-func explainHeldBack(err error, action string) error {
-	if !errors.Is(err, command.ErrHeldBack) {
-		return err
-	}
-	return declined("nodes %s only once all of them run this pogod, and none has a lower [node] feature_level", action)
 }

@@ -152,10 +152,6 @@ func (s *stream) hearOpening(k *conn) error {
 		return err
 	}
 
-	if own.Version >= maxOpening && own.Version != removed {
-		return identity.ErrFirstFormat
-	}
-
 	// If that opening is later than this node's own, watchOutdated stops the node.
 	s.table.hearFrom(k, []identity.Peer{own})
 	if s.table.isOutdated() {

@@ -68,7 +68,7 @@ func (ts *turns) forget(node string, t *turn) {
 	}
 }
 
-// AwaitTurn implements proposer.Turns. A follower does not wait without a leader, or below feature level 6.
+// AwaitTurn implements proposer.Turns. A follower does not wait without a leader.
 func (f *Forwarder) AwaitTurn(ctx context.Context, size int) (end func()) {
 	local, pc, err := f.route()
 	switch {

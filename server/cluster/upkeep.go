@@ -65,8 +65,6 @@ func (u *upkeep) checkMembers() {
 	if leads {
 		u.raise(servers)
 		u.yielder.check(servers)
-	}
-	if leads && u.services.features().PeerFrames.Has(uint64(opAdmitDisposable)) {
 		u.dispose(servers)
 		u.dropStrays(servers)
 	} else {

@@ -93,6 +93,7 @@ func TestBadValues(t *testing.T) {
 		`cluster.listen = "0.0.0.0:1"`,
 		`cluster.advertise = ""`,
 		`cluster.join = [":8083"]`,
+		`node.feature_level = 5`,
 		`queue.max_payload_bytes = 15728641`,
 		`queue.a.max_attempts = -1`,
 		`queue.a.max_crashes = 1_000_001`,

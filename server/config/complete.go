@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"pogod/internal/command"
 )
 
 // complete fills in the values that depend on other values, and checks those that must fit together.
@@ -22,7 +24,7 @@ func (d *decoder) complete() error {
 	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]
 
 	ofMachine := cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
-		d.checkMemoryLimit())
+		d.checkMemoryLimit(), d.checkFeatureLevel())
 	ofSite := cmp.Or(d.checkDomains(), d.checkRules())
 	c.noteOwnFiles()
 	if d.options.draft { // the node's variables may give it other paths, addresses and sizes
@@ -101,6 +103,14 @@ func (d *decoder) checkApart() error {
 func (d *decoder) checkMemoryLimit() error {
 	if _, ok := d.cfg.PHP.Ini["memory_limit"]; ok && d.cfg.PHP.MemoryLimit != "" {
 		return d.blame(errors.New("must not also be in [php] ini: remove one"), "[php] memory_limit")
+	}
+	return nil
+}
+
+func (d *decoder) checkFeatureLevel() error {
+	if level := d.cfg.Node.FeatureLevel; level > 0 && level < command.Floor {
+		return d.blame(fmt.Errorf("must be at least %d, because only the previous release can take the data back: "+
+			"remove it", command.Floor), "[node] feature_level")
 	}
 	return nil
 }

@@ -70,7 +70,7 @@ func TestOver(t *testing.T) {
 		"[websocket] max_pending_bytes":         "[websocket]\nmax_pending_bytes = 77777777\n",
 		"[websocket] max_connections":           "[websocket]\nmax_connections = 777\n",
 		"[cluster] listen":                      "[cluster]\nlisten = \"127.0.0.1:7\"\nadvertise = \"n:1\"\n",
-		"[node] feature_level":                  "[node]\nsocket = \"s\"\nfeature_level = 1\n",
+		"[node] feature_level":                  "[node]\nsocket = \"s\"\nfeature_level = 6\n",
 		"[node] memory_bytes":                   "[node]\nsocket = \"s\"\nmemory_bytes = \"1G\"\n",
 		"[cluster] advertise":                   "[cluster]\nadvertise = \"n:7\"\n",
 		"[cluster] join":                        "[cluster]\nadvertise = \"n:1\"\njoin = [\"n:7\"]\n",

@@ -48,7 +48,8 @@ func (n *Node) keys() []key {
 			optional("the limit of its cgroup, or the machine's memory"), Restart,
 			"How much memory the node and its PHP may use. Large calls, events and tasks get shares of it."),
 		row("feature_level", integer(&n.FeatureLevel, 0, upToMillion), Restart,
-			"Keeps the cluster's feature level from rising above this, so that an upgrade can be undone. 0: no limit."),
+			"Keeps the cluster's feature level from rising above this, so that an upgrade can be undone. "+
+				"At least the previous release's level; 0: no limit."),
 	}
 }
 

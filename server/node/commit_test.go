@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/queue"
@@ -164,39 +165,34 @@ func table(name string, attempts int) string {
 func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 	t.Parallel()
 	const need = "[[schedule]]\nname = 's'\nat = '2077-07-07 07:07'\nqueue = 'mail'\n"
-	for _, level := range []string{"feature_level = 1", ""} {
-		t.Run(level, func(t *testing.T) {
-			t.Parallel()
-			f := newFounder(t, level, "")
-			f.another("", table("mail", 9))
-			if notes := f.reload(need); len(notes) > 0 || f.differs() {
-				t.Errorf("it differs for a need: %q", notes)
-			}
-			f.has("with a need", "mail=9")
-			f.until("it keeps its comparison", func() bool { // the node compares at the same time
-				c := f.differences.Compare()
-				return c == f.differences.Compare()
-			})
+	f := newFounder(t, "", "")
+	f.another("", table("mail", 9))
+	if notes := f.reload(need); len(notes) > 0 || f.differs() {
+		t.Errorf("it differs for a need: %q", notes)
+	}
+	f.has("with a need", "mail=9")
+	f.until("it keeps its comparison", func() bool { // the node compares at the same time
+		c := f.differences.Compare()
+		return c == f.differences.Compare()
+	})
 
-			f.reload("[queue]\nmax_attempts = 5\n" + need)
-			f.has("with other defaults", "mail=9")
-			if now, _ := f.group.FSM.Definitions(); now.Queues["default"].MaxAttempts != 5 {
-				t.Errorf("a queue without a table does not follow [queue]: %+v", now.Queues["default"])
-			}
-			saved, err := f.lastProposed()
-			if err != nil || (saved.Queues["mail"].Source == queue.Unmarked) != (level != "") {
-				t.Errorf("it has saved %+v: %v", saved, err)
-			}
+	f.reload("[queue]\nmax_attempts = 5\n" + need)
+	f.has("with other defaults", "mail=9")
+	if now, _ := f.group.FSM.Definitions(); now.Queues["default"].MaxAttempts != 5 {
+		t.Errorf("a queue without a table does not follow [queue]: %+v", now.Queues["default"])
+	}
+	saved, err := f.lastProposed()
+	if err != nil || saved.Queues["mail"].Source == queue.Unmarked {
+		t.Errorf("it has saved %+v: %v", saved, err)
+	}
 
-			// The need ends while the node is down, and the level rises if it was held.
-			f.down()
-			f.nodeKeys, f.tables = "", ""
-			f.up()
-			f.has("without the need", "mail=9")
-			if !f.differs() {
-				t.Error("it does not say that its file lacks a declared queue")
-			}
-		})
+	// The need ends while the node is down.
+	f.down()
+	f.tables = ""
+	f.up()
+	f.has("without the need", "mail=9")
+	if !f.differs() {
+		t.Error("it does not say that its file lacks a declared queue")
 	}
 }
 
@@ -244,7 +240,7 @@ func TestChangeWithUnknownOutcome(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f := newFounder(t, "feature_level = 1", old)
+			f := newFounder(t, "feature_level = 6", old) // a rise would be another change
 			cut := &cutOff{Leader: f.toLeader, arrives: c.arrives}
 			_ = f.reloadLock.Run(t.Context(), func(context.Context) error { f.editor.Leader = cut; return nil })
 			if notes := f.reload(changed); !slices.Contains(notes, definitions.NoteUnsure) {
@@ -318,7 +314,11 @@ func TestQueuesThatOnlyOtherFilesNeed(t *testing.T) {
 
 	t.Run("are no difference after an upgrade", func(t *testing.T) {
 		t.Parallel()
-		f := newFounder(t, "feature_level = 1", need)
+		f := newFounder(t, "feature_level = 6", need)
+		withoutSources := func(d queue.Definitions) queue.Definitions { return d.Within(command.At(1)) }
+		if err := f.editor.Edit(t.Context(), withoutSources); err != nil {
+			t.Fatal(err)
+		}
 		f.down()
 		f.nodeKeys, f.tables = "", ""
 		f.up()

@@ -7,7 +7,6 @@ import (
 
 	"pogod/cron/scheduled"
 	"pogod/internal/clock"
-	"pogod/internal/command"
 	"pogod/queue/outbox"
 	"pogod/queue/search"
 	"pogod/raftfsm"
@@ -139,10 +138,8 @@ func (n *node) connectAdmin() {
 
 // newSupervisors comes before the parts that it calls, because they call it too.
 func (n *node) newSupervisors() *supervisors.Registry {
-	state := n.group.FSM
 	return supervisors.New(supervisors.Config{
-		State: state, Enabled: func() bool { return state.Features().Follows(command.SupervisorsHeard) },
-		InTouch: n.inTouch, Leading: n.leader.Leading, Term: n.group.Raft.CurrentTerm, CatchUp: n.catchUp,
+		State: n.group.FSM, InTouch: n.inTouch, Leading: n.leader.Leading, Term: n.group.Raft.CurrentTerm, CatchUp: n.catchUp,
 		Pollers: func() []workers.Poller { return n.remote.Pollers() },
 		Tell:    func(ctx context.Context, news []byte) { n.inquiries.TellOfSupervisors(ctx, news) },
 		Free:    n.queue.Remote.FreeSilent, Clock: clock.System(), Log: n.log,

@@ -52,10 +52,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		Restored: restorepause.Open(n.dir, state.Paused, n.isSchedulePaused).Note,
 	}
 
-	remote := &survey.RemoteWorkers{
-		Members: n.inquiries, Deliveries: state.Remote,
-		Possible: func() bool { return state.Features().HasRemoteWorkers() },
-	}
+	remote := &survey.RemoteWorkers{Members: n.inquiries, Deliveries: state.Remote}
 	n.status = &status.Document{
 		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
 		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,

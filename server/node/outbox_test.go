@@ -17,7 +17,6 @@ func newOutboxNode(t *testing.T, tables string) searchedNode {
 	t.Helper()
 	n, _ := startNode(t, short(t), "[queue]\nauto_create = false\n[queue.mail]\n"+tables)
 	n.admin.tcp.SetAccess(admin.Access{Open: true})
-	until(t, "it has outboxes", func() bool { return n.group.FSM.Features().HasOutboxes() })
 	return searchedNode{n, t}
 }
 

@@ -123,19 +123,9 @@ func TestABadReportOfScheduledTasksChangesNothing(t *testing.T) {
 	n.expect("GET /scheduled-tasks", "", `"tasks":[]`)
 }
 
-func TestScheduledTasksNeedTheirLevel(t *testing.T) {
-	t.Parallel()
-	n := newFounder(t, "feature_level = 3", appSchedule).overHTTP()
-	n.expect(reportTasks, `{"tasks":[{"key":"a","name":"A"}]}`, `"held_back":true`)
-	n.expect("GET /scheduled-tasks", "", `"tasks":[]`)
-	n.expect("GET /scheduled-tasks/a", "", `"status":404`)
-}
-
-func TestARemoteSchedulerNeedsNoScheduleButItsLevel(t *testing.T) {
+func TestARemoteSchedulerNeedsNoSchedule(t *testing.T) {
 	t.Parallel()
 	const route, list = "POST /remote-schedulers/shop/tasks", `{"tasks":[{"key":"a","name":"A","next":1}]}`
-	newFounder(t, "feature_level = 4", "").overHTTP().expect(route, list, `"held_back":true`)
-
 	n := newFounder(t, "", quickNotices).overHTTP()
 	n.expect("POST /remote-schedulers/a%20b/tasks", list, `"status":400`)
 	n.expect(route, list, `"left_out":0`)

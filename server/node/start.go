@@ -205,10 +205,11 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	n.editor.Leader = n.toLeader
 
 	n.startClients(ttl)
-	if n.cluster != nil {
-		n.serveCluster()
+	if n.cluster == nil {
+		return nil
 	}
-	return nil
+	n.serveCluster()
+	return n.awaitFloor(ctx)
 }
 
 // startClients opens the node's session, and makes the clients of the state machines.
@@ -227,7 +228,7 @@ func (n *node) startClients(ttl time.Duration) {
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
 		Proposer: numbering, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
-		CatchUp: numbering.CatchUp, Clock: clock.System(), Log: n.log,
+		Clock: clock.System(), Log: n.log,
 	})
 
 	n.members = &status.Members{

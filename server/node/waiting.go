@@ -17,7 +17,11 @@ const logStepEvery = 2 * time.Second
 
 // showWaiting tells the admin endpoint, the log and the service manager what a start waits for, until stop is called.
 func (n *node) showWaiting(ctx context.Context, role string, state func() error) (stop func()) {
-	n.admin.showUnserving(status.Unserving{Node: n.identity, Role: role, Reason: state})
+	return n.showUnserving(ctx, status.Unserving{Node: n.identity, Role: role, Reason: state})
+}
+
+func (n *node) showUnserving(ctx context.Context, u status.Unserving) (stop func()) {
+	n.admin.showUnserving(u)
 
 	shown, end := context.WithCancel(ctx)
 	done := make(chan struct{})
@@ -26,7 +30,8 @@ func (n *node) showWaiting(ctx context.Context, role string, state func() error)
 		last := ""
 		ticks := time.Tick(logStepEvery)
 		for {
-			now := state().Error()
+			now := u.Reason().Error()
+			n.supervisor.ping()
 			n.supervisor.tellWaiting(now)
 			if now != last {
 				n.log.Info(now)
@@ -66,19 +71,20 @@ func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Grou
 				n.supervisor.tellWaiting("not ready: " + reason.Error())
 			}
 		})
-		if n.isDisposable() {
-			watching.Go(func() { n.watchMembership(ctx, func() bool { return false }, giveUp) })
-			return
-		}
-		watching.Go(func() { // ended by the return
-			if wake.Wait(ctx, n.cluster.Removed()) {
-				giveUp(errors.Join(errRemovedByPeer, identity.MarkLeft(n.dir)))
-			}
-		})
+		watching.Go(func() { n.watchRemoval(ctx, func() bool { return false }, giveUp) })
 	}
 	group, err := raftfsm.Open(ctx, cfg)
 	if why := context.Cause(ctx); err != nil && errors.Is(why, identity.ErrLeft) {
 		err = why
 	}
 	return group, err
+}
+
+// watchRemoval tells a start that waits for its cluster why this node is no member any more. It ends with ctx.
+func (n *node) watchRemoval(ctx context.Context, isLed func() bool, tell func(error)) {
+	if n.isDisposable() {
+		n.watchMembership(ctx, isLed, tell)
+	} else if wake.Wait(ctx, n.cluster.Removed()) {
+		tell(errors.Join(errRemovedByPeer, identity.MarkLeft(n.dir)))
+	}
 }

@@ -12,13 +12,13 @@ import (
 // webhookPusher pushes a hub's webhooks as the numbered calls of one client, so that the cluster keeps one answer for
 // them all. Idempotency keys would stay for a day, and a dozen webhooks a second would fill their queue with them.
 type webhookPusher struct {
-	pushJob func(ctx context.Context, key string, payload []byte) error
+	pushJob func(ctx context.Context, payload []byte) error
 
 	call    numbered.Call
 	inDoubt string // the key of the webhook whose last try may have taken effect; "": none
 }
 
-func newWebhookPusher(pushJob func(ctx context.Context, key string, payload []byte) error) *webhookPusher {
+func newWebhookPusher(pushJob func(ctx context.Context, payload []byte) error) *webhookPusher {
 	p := &webhookPusher{pushJob: pushJob}
 	rand.Read(p.call.Client[:])
 	return p
@@ -31,7 +31,7 @@ func (p *webhookPusher) push(ctx context.Context, key string, payload []byte) er
 		p.call = numbered.Call{Client: p.call.Client, Number: p.call.Number + 1}
 	}
 
-	err := p.pushJob(numbered.With(ctx, &p.call), key, payload)
+	err := p.pushJob(numbered.With(ctx, &p.call), payload)
 	switch {
 	case err == nil,
 		p.call.IsDecided,                      // a repeat would only get the same refusal

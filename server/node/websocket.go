@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"log/slog"
 	"net"
@@ -12,10 +11,8 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/clock"
-	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/internal/webhook"
-	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/server/cluster"
 	"pogod/server/config"
@@ -40,7 +37,7 @@ func (n *node) startHub() error {
 	if len(n.cfg.Websocket.Apps) == 0 {
 		return nil
 	}
-	cfg, err := hubConfig(n.cfg, n.queue, n.group.FSM.Features, n.log)
+	cfg, err := hubConfig(n.cfg, n.queue, n.log)
 	if err != nil {
 		return err
 	}
@@ -87,9 +84,7 @@ func (n *node) startHub() error {
 	return nil
 }
 
-func hubConfig(
-	all *config.Config, jobs *client.Client, features func() *command.Features, log *slog.Logger,
-) (wshub.Config, error) {
+func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub.Config, error) {
 	w := all.Websocket
 	cfg := wshub.Config{
 		Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxHTTPEventBytes: w.MaxHTTPEventBytes,
@@ -106,16 +101,8 @@ func hubConfig(
 	}
 
 	if w.HasWebhooks() {
-		var keyed string // the last key that may be in the queue; only it tells a repeat, also once the level has risen
-		cfg.PushWebhook = newWebhookPusher(func(ctx context.Context, key string, payload []byte) error {
-			options := client.PushOptions{Options: webhook.Options()}
-			if key == keyed || !features().KeepsAnswers() { // a number would not tell a repeat
-				options.IdempotencyKey, keyed = key, key
-			}
-			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, options)
-			if errors.Is(err, queue.ErrFull) { // so it lacks the key, and may have no room for one for a day
-				keyed = ""
-			}
+		cfg.PushWebhook = newWebhookPusher(func(ctx context.Context, payload []byte) error {
+			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, client.PushOptions{Options: webhook.Options()})
 			return err
 		}).push
 	}

@@ -20,8 +20,7 @@ type Store struct {
 	last atomic.Pointer[api.KVStatus] // nil: none yet
 }
 
-// refresh returns the sizes and totals, and keeps them for the notes. A node that lags shows what it saw last. It
-// returns nil below the feature level of locks and values.
+// refresh returns the sizes and totals, and keeps them for the notes. A node that lags shows what it saw last.
 func (s *Store) refresh(ctx context.Context) *api.KVStatus {
 	soon, cancel := context.WithTimeout(ctx, storeWithin)
 	defer cancel()

@@ -12,7 +12,7 @@ func TestStoreNotes(t *testing.T) {
 	t.Parallel()
 	s := &Store{}
 	if locks, values := s.notes(); locks+values != "" {
-		t.Error("below the level:", locks, values)
+		t.Error("before the first refresh:", locks, values)
 	}
 
 	edge := kv.Size{Keys: kv.Capacity.Keys * 9 / 10, Bytes: kv.Capacity.Bytes * 9 / 10}

@@ -25,6 +25,14 @@ func Rebuilding(reason error, running func() []raftfsm.Stream) func() api.Storag
 	}
 }
 
+// Receiving returns the Storage of a member that catches up, perhaps with the leader's data file.
+func Receiving(g *raftfsm.Group) func() api.Storage {
+	return func() api.Storage {
+		running, _, _ := g.Streams()
+		return api.Storage{Streams: lists.Map(running, streamDoc)}
+	}
+}
+
 // Ready implements handlers.Source.
 func (u Unserving) Ready() error { return u.Reason() }
 

@@ -8,7 +8,6 @@ import (
 
 	"pogod/cron"
 	"pogod/cron/scheduled"
-	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/kv"
 	"pogod/queue"
@@ -72,9 +71,6 @@ type Situation struct {
 	Node      api.OverviewNode
 	Unserved  []string
 	Schedules []api.Schedule
-	Names     bool
-	Locks     bool
-	Limits    bool
 	Backup    *api.Backup
 
 	TroubledTasks []scheduled.Status
@@ -94,8 +90,6 @@ func (v *Views) Situation() (Situation, error) {
 			Version: v.Status.Node.Version,
 		},
 		Unserved: v.Unserved(), Schedules: schedules,
-		Names: v.State.Features().Follows(command.JobsDescribed), Locks: v.KV.Available() == nil,
-		Limits: v.State.Features().Commands[command.SetLimits] != 0,
 		Backup: v.Status.Subjects.Backups.Doc(), TroubledTasks: troubled,
 		HasTasks: hasTasks, UsesLocks: usesLocks || kvErr != nil,
 	}, cmp.Or(err, tasksErr, anyErr)

@@ -153,7 +153,7 @@ func (w *Watch) logOutboxes(ctx context.Context) {
 }
 
 // domainChecks is at how many checks in a row a note on a domain must stand to be logged. A new cluster needs a moment
-// for its feature level and its first order.
+// for its first order.
 const domainChecks = 8
 
 // logDomains logs each lasting note on a domain. The keeper logs the certificate that ends it.

@@ -14,7 +14,7 @@ import (
 // New returns the client of an empty vault, for one goroutine at a time.
 func New(t *testing.T) *vault.Client {
 	t.Helper()
-	r := Open(t, new(command.MaxLevel()))
+	r := Open(t)
 	return vault.NewClient(r, r)
 }
 
@@ -24,8 +24,8 @@ type Replica interface {
 	vault.Reader
 }
 
-// Open returns an empty vault in a cluster at a feature level, which the test may change.
-func Open(t *testing.T, level *uint64) Replica {
+// Open returns an empty vault.
+func Open(t *testing.T) Replica {
 	t.Helper()
 	store, err := storage.Open(filepath.Join(t.TempDir(), "state.db"))
 	if err != nil {
@@ -36,13 +36,10 @@ func Open(t *testing.T, level *uint64) Replica {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return replica{tx, level}
+	return replica{tx}
 }
 
-type replica struct {
-	tx    *storage.Tx
-	level *uint64
-}
+type replica struct{ tx *storage.Tx }
 
 func (r replica) Propose(_ context.Context, c *command.Command) (command.Result, error) {
 	return vault.Apply(r.tx, c)
@@ -50,5 +47,4 @@ func (r replica) Propose(_ context.Context, c *command.Command) (command.Result,
 
 func (r replica) ViewVault(f func(*storage.Tx) error) error { return f(r.tx) }
 func (replica) LastIndex() uint64                           { return 0 }
-func (r replica) Level() uint64                             { return *r.level }
 func (replica) WaitApplied(context.Context, uint64) error   { return nil }

@@ -36,8 +36,6 @@ func bubble(t *testing.T, test func(*testing.T)) {
 	})
 }
 
-func noBubble(t *testing.T, test func(*testing.T)) { test(t) }
-
 // pollEvery is how often hubs and clients look at their sockets. To wait in the kernel would stop a bubble's time.
 const pollEvery = 2 * time.Millisecond
 

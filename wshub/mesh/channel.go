@@ -125,10 +125,9 @@ func (c *channel) Forget() {
 	c.home = false
 }
 
-// TellMiss is false on a node that cannot tell the home. Feature level 1 lacks the packet.
+// TellMiss is false on a node that cannot tell the home.
 func (c *channel) TellMiss() bool {
-	mayTell := c.source != nil && c.app.mesh.Features().HubPackets.Has(uint64(sayMiss))
-	return mayTell && c.source.offer(c.address(&packet{verb: sayMiss}))
+	return c.source != nil && c.source.offer(c.address(&packet{verb: sayMiss}))
 }
 
 func (c *channel) missed() publication { return publication{Event: c.Missed()} }

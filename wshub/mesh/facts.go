@@ -21,8 +21,7 @@ import (
 //     does it report delayed ends again (endDue).
 //
 // A node remembers only so many ends (rememberEnd). If it has forgotten one while it stood in for a node, stamps cannot
-// decide. Feature level 1 has no stamps: there the facts of those who stood in always replace the others, which is
-// right for one cut at a time.
+// decide.
 
 // fact is the wshub.Fact of a cluster.
 type fact struct {
@@ -166,7 +165,7 @@ func (w *ledger) adopt(v *view) {
 
 	// The last reports of a lost peer may have reached only this node.
 	isLost := func(p *peer) bool { return !slices.Contains(v.lasting, p) }
-	passOn := slices.ContainsFunc(w.informed, isLost) && w.stamped()
+	passOn := slices.ContainsFunc(w.informed, isLost)
 	for _, p := range v.lasting {
 		if passOn || !slices.Contains(w.informed, p) {
 			w.inform(p)
@@ -193,39 +192,11 @@ func (w *ledger) adopt(v *view) {
 
 // inform sends a peer the reported facts.
 func (w *ledger) inform(p *peer) {
-	if w.stamped() {
-		w.sendLatest(p)
-	} else {
-		w.sendUnstamped(p)
-	}
+	w.sendLatest(p)
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.stoodIn, p.node)
-}
-
-// sendUnstamped informs a peer that believes whatever it hears last. If this node stood in for it, it sends all facts.
-// Otherwise it leaves out the facts of other connected homes: each home sends its own, in order with their changes.
-// Facts that an earlier connection may have lost are always sent again.
-func (w *ledger) sendUnstamped(p *peer) {
-	all := w.stoodInFor(p.node)
-	for _, f := range w.reported() {
-		p.awaitSpace()
-		w.mu.Lock()
-		home := f.home(w.audited)
-		if w.facts.Reported(f) && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
-			p.send(f.packet(true, 0))
-		}
-		w.mu.Unlock()
-	}
-
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, end := range w.ended {
-		if p.heard != 0 && end.round >= p.heard && !w.facts.Reported(end.fact) {
-			p.send(end.packet(false, 0))
-		}
-	}
 }
 
 func (w *ledger) forgetNodes(removed func(node string) bool) {
@@ -234,19 +205,13 @@ func (w *ledger) forgetNodes(removed func(node string) bool) {
 	maps.DeleteFunc(w.stoodIn, func(node string, _ uint32) bool { return removed(node) })
 }
 
-func (w *ledger) stoodInFor(node string) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.stoodIn[node] != 0
-}
-
 // overrules reports whether this node's facts must replace those of another node. That is so if it stood in for the
 // node, and stamps cannot tell the node which of its facts have ended meanwhile.
 func (w *ledger) overrules(node string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	heard, stoodIn := w.stoodIn[node]
-	return stoodIn && (!w.stamped() || w.forgot.round >= heard)
+	return stoodIn && w.forgot.round >= heard
 }
 
 // forgetFacts drops this node's facts, because p has stood in for it and will send newer ones. The node is muted
@@ -261,10 +226,6 @@ func (w *ledger) forgetFacts(p *peer) {
 		if unheard {
 			w.facts.EndLater(f)
 		}
-	}
-	if !w.stamped() { // the ends may have begun again meanwhile
-		w.ended = nil
-		clear(w.latest)
 	}
 	w.muted = true
 }

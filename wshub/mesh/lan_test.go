@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"pogod/internal/clock"
-	"pogod/internal/command"
 	"pogod/wshub"
 	"pogod/wshub/internal/pusher"
 )
@@ -35,9 +34,6 @@ type lan struct {
 	clock *clock.Fake
 	jam   [3]atomic.Bool // what this node writes waits, until its connection is closed
 	led   atomic.Bool    // the nodes know a leader
-	level atomic.Uint64  // the cluster's feature level; 0: the highest
-
-	knownLevel [3]atomic.Uint64 // of a node that has not learnt the cluster's yet; 0: it has
 
 	disposable [3]atomic.Bool // as its certificate would say
 	removed    [3]atomic.Bool // from the cluster
@@ -139,9 +135,7 @@ func (l *lan) start(i int) *Mesh {
 		Node: fmt.Sprint(i), Others: l.others(i, &l.removed), Lasting: l.others(i, &l.disposable),
 		Disposable: l.disposable[i].Load(), ToDisposable: l.toDisposable,
 		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
-		Features: func() *command.Features {
-			return command.At(cmp.Or(l.knownLevel[i].Load(), l.level.Load(), command.MaxLevel()))
-		},
+		Features: allFeatures,
 	})
 	m.maxPause = time.Hour // a slow machine ends no connection
 

@@ -11,9 +11,6 @@ import (
 // current payload, which sayPayload sets. A sayPublish or sayEvent without a body stands for that payload on its own
 // channel. Only the bytes differ: each channel still has its own packet, in the same order.
 
-// sharesPayloads reports whether all hubs know sayPayload.
-func sharesPayloads(f *command.Features) bool { return f.HubPackets.Has(uint64(sayPayload)) }
-
 // sendAll is send for several packets. No other packet comes between them, so a payload that they share goes once.
 func (p *peer) sendAll(packets iter.Seq[packet]) {
 	p.mu.Lock()
@@ -33,12 +30,6 @@ func (p *peer) sendAll(packets iter.Seq[packet]) {
 
 // putShared is put for a packet that has a payload. The caller holds mu.
 func (p *peer) putShared(k packet, f *command.Features) {
-	if !sharesPayloads(f) { // the publisher has learnt of the feature level before this node
-		k.body = k.payload.AppendFrame(nil, k.channel)
-		p.out = k.appendTo(p.out, f)
-		return
-	}
-
 	if p.sentPayload != k.payload {
 		p.sentPayload = k.payload
 		p.out = (&packet{verb: sayPayload, body: k.payload.Bytes()}).appendTo(p.out, f)

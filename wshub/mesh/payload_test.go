@@ -14,9 +14,6 @@ import (
 	"pogod/wshub/internal/pusher"
 )
 
-// levelWithoutPayloads is the last feature level that lacks sayPayload.
-const levelWithoutPayloads = 5
-
 // padded makes JSON large enough to get a payload.
 func padded(data string) string { return data + strings.Repeat(" ", 2<<10) }
 
@@ -81,37 +78,6 @@ func TestPayloadCrossesEachConnectionOnce(t *testing.T) {
 			}
 		}
 	})
-}
-
-// A hub of an earlier version ends a connection at a packet without a body.
-func TestPayloadsWaitForTheirLevel(t *testing.T) {
-	t.Parallel()
-	for name, levels := range map[string][3]uint64{
-		"no node has it":   {levelWithoutPayloads, levelWithoutPayloads, levelWithoutPayloads},
-		"only a publisher": {0, levelWithoutPayloads, levelWithoutPayloads},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble(t, func(t *testing.T) {
-				const size = 100_000
-				l := newLAN(t, wshub.Config{})
-				for node, level := range levels {
-					l.knownLevel[node].Store(level)
-				}
-				names := []string{l.at(1, "a"), l.at(1, "b"), l.at(1, "c")}
-				c := l.client(2, names...)
-
-				data := pusher.Quote(strings.Repeat("x", size))
-				must(t, broadcast(l.hub[0], names, data))
-				getsOnEach(c, names, data)
-
-				toHome, toFollower := l.written[0][1].Load()/size, l.written[1][2].Load()/size
-				if shared := levels[0] == 0; shared != (toHome == 1) || toFollower != 3 {
-					t.Errorf("%d copies went to the home, and %d to the follower", toHome, toFollower)
-				}
-			})
-		})
-	}
 }
 
 // Two nodes publish events for one channel and for several, while channels move.

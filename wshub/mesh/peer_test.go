@@ -74,11 +74,10 @@ func TestLongBatchArrivesWhole(t *testing.T) {
 func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
-		l := newLAN(t, wshub.Config{MaxPendingBytes: 1 << 20})
-		l.level.Store(levelWithoutPayloads)
+		l := newLAN(t, wshub.Config{MaxPendingBytes: 1 << 20, MaxOutgoingBytes: 1 << 20})
 		long := pusher.Quote(strings.Repeat("x", 100_000))
 		m := wshub.Message{App: []byte("shop"), Event: []byte("e"), Data: []byte(long)}
-		for i := range 800 {
+		for i := range 40_000 {
 			m.Channels = append(m.Channels, []byte(l.at(1, fmt.Sprint(i, "-"))))
 		}
 

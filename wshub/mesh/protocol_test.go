@@ -1,7 +1,6 @@
 package mesh
 
 import (
-	"fmt"
 	"testing"
 	"time"
 
@@ -34,34 +33,25 @@ func TestTerminateEndsMembersOnAllNodes(t *testing.T) {
 
 func TestCacheMissIsReportedOnce(t *testing.T) {
 	t.Parallel()
-	for level, once := range map[uint64][]string{
-		1: {hookCacheMiss, hookCacheMiss, hookCacheMiss}, // by each node
-		2: {hookCacheMiss},
-	} {
-		t.Run(fmt.Sprint("level=", level), func(t *testing.T) {
-			t.Parallel()
-			bubble(t, func(t *testing.T) {
-				app := hookedApp()
-				app.WebhookEvents = []string{hookCacheMiss}
-				l := newHookedFor(t, app)
-				l.level.Store(level)
-				name := l.at(0, "cache-")
-				crowd := func() {
-					for i := range 9 {
-						c := l.client(i%3, name)
-						c.Expect("each client hears of it", c.Next(), pusher.EventOf("pusher:cache_miss", name, "{}"))
-						c.Close()
-					}
-					l.api(0).expect(200, "connections", "GET", "/apps/shop/connections", "") // the home has heard all
-				}
+	bubble(t, func(t *testing.T) {
+		app := hookedApp()
+		app.WebhookEvents = []string{hookCacheMiss}
+		l := newHookedFor(t, app)
+		name := l.at(0, "cache-")
+		crowd := func() {
+			for i := range 9 {
+				c := l.client(i%3, name)
+				c.Expect("each client hears of it", c.Next(), pusher.EventOf("pusher:cache_miss", name, "{}"))
+				c.Close()
+			}
+			l.api(0).expect(200, "connections", "GET", "/apps/shop/connections", "") // the home has heard all
+		}
 
-				crowd()
-				l.reports(missAgainAfter-time.Second, once...)
-				crowd()
-				l.reports(time.Second)
-				crowd()
-				l.reports(0, once...)
-			})
-		})
-	}
+		crowd()
+		l.reports(missAgainAfter-time.Second, hookCacheMiss)
+		crowd()
+		l.reports(time.Second)
+		crowd()
+		l.reports(0, hookCacheMiss)
+	})
 }

@@ -9,9 +9,7 @@ import (
 // Publish gives the events to the homes of all their channels, or, with an error, to none.
 func (m *Mesh) Publish(s *wshub.Posts) error {
 	a := m.apps[s.App.ID]
-	if sharesPayloads(m.Features()) {
-		s.Share()
-	}
+	s.Share()
 
 	m.mu.RLock()
 	defer m.mu.RUnlock()

@@ -11,9 +11,6 @@ import (
 // stamp, which orders it as the receiver of the webhooks does. All nodes keep the latest stamp of each fact, and
 // exchange them whenever a connection begins or ends. The home then knows what the receiver believes, and corrects it.
 
-// stamped reports whether the cluster's feature level has stamps.
-func (w *ledger) stamped() bool { return w.mesh.Features().HubFields.Has(tagStamp) }
-
 // learn records what another node has reported, unless a later report is known. A report without a stamp counts as
 // the latest.
 func (w *ledger) learn(f fact, holds bool, s wshub.Stamp) {

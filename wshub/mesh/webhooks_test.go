@@ -55,20 +55,6 @@ func newHookedFor(t *testing.T, app wshub.App) hooked {
 	return hooked{newLAN(t, wshub.Config{Apps: []wshub.App{app}, PushWebhook: push}), events}
 }
 
-// atEachLevel runs a test without stamps, as beside a hub of feature level 1, and with them.
-func atEachLevel(t *testing.T, run func(*testing.T, func(*testing.T)), test func(hooked)) {
-	for _, level := range []uint64{1, 2} {
-		t.Run(fmt.Sprint("level=", level), func(t *testing.T) {
-			t.Parallel()
-			run(t, func(t *testing.T) {
-				l := newHooked(t)
-				l.level.Store(level)
-				test(l)
-			})
-		})
-	}
-}
-
 // reports expects these events and no others, when so much time has passed.
 func (l hooked) reports(after time.Duration, want ...string) {
 	l.t.Helper()
@@ -145,16 +131,15 @@ func (l hooked) visited(node int) {
 
 func TestWebhooksOfAPausedHome(t *testing.T) {
 	t.Parallel()
-	atEachLevel(t, noBubble, func(l hooked) {
-		l.visited(2)
-		l.mesh[2].change(func() { // which holds it up
-			l.cut(2, 0, 1)
-			l.settle(0, 1)
-			l.reports(10*time.Second, "member_removed ada", "channel_vacated")
-		})
-		l.heal()
-		l.reports(10*time.Second, "channel_occupied", "member_added ada")
+	l := newHooked(t)
+	l.visited(2)
+	l.mesh[2].change(func() { // which holds it up
+		l.cut(2, 0, 1)
+		l.settle(0, 1)
+		l.reports(10*time.Second, "member_removed ada", "channel_vacated")
 	})
+	l.heal()
+	l.reports(10*time.Second, "channel_occupied", "member_added ada")
 }
 
 func TestWebhooksAfterTwoNodesDied(t *testing.T) {
@@ -247,7 +232,8 @@ func (l hooked) visitUnheard() {
 
 func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
 	t.Parallel()
-	atEachLevel(t, bubble, func(l hooked) {
+	bubble(t, func(t *testing.T) {
+		l := newHooked(t)
 		l.visitUnheard()
 		l.reports(10 * time.Second)
 		l.heal()
@@ -317,7 +303,8 @@ func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
 // Node 2 does not hear that Ada has left. Later it is her channel's heir, and she comes back.
 func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
 	t.Parallel()
-	atEachLevel(t, bubble, func(l hooked) {
+	bubble(t, func(t *testing.T) {
+		l := newHooked(t)
 		room, ada := l.atOr(0, 2, "presence-"), l.client(0)
 		l.client(1).Enter(room, `{"user_id":"bob"}`)
 		ada.Enter(room, `{"user_id":"ada"}`)

@@ -43,10 +43,10 @@ const (
 	sayTotal    // subscribers
 	sayAgain    // the follower must send sayFollow again
 
-	// To the home of a channel, from feature level 2 on.
+	// To the home of a channel.
 	sayMiss // a subscriber has found the cache empty
 
-	// About the two nodes, from feature level 6 on.
+	// About the two nodes.
 	sayPayload // body: what each later sayPublish or sayEvent without a body stands for; see payload.go
 )
 

@@ -82,8 +82,6 @@ func accepted(d *queue.Delivery, err error) (api.Acked, error) {
 	answer := api.Acked{Offered: offered(nil)}
 	if err == nil && d != nil {
 		answer.Delivery = new(delivered(d, string(d.Payload)))
-		answer.Delivery.AcceptsNext = true
-		answer.Delivery.TakesReports = true // it is the same feature level
 	}
 	return answer, err
 }

@@ -53,7 +53,7 @@ func (h certificates) replaceCertificate(c *call.Call, asked api.Replacement) (a
 	}
 	c.Record("domain", domain, "revoke", asked.Revoke)
 
-	// A node that lags might not know the domain, or the feature level.
+	// A node that lags might not know the domain.
 	subject := "domain " + domain
 	if err := h.catchUp(c.Ctx); err != nil {
 		return api.Domain{}, refusedForLag(subject, err)
@@ -63,7 +63,7 @@ func (h certificates) replaceCertificate(c *call.Call, asked api.Replacement) (a
 	switch {
 	case errors.Is(err, https.ErrUnknown):
 		return api.Domain{}, call.Fail(fasthttp.StatusNotFound, "%s: %v", subject, err)
-	case errors.Is(err, https.ErrUnrevoked), errors.Is(err, command.ErrHeldBack):
+	case errors.Is(err, https.ErrUnrevoked):
 		return api.Domain{}, call.Fail(fasthttp.StatusConflict, "%s: %v", subject, err)
 	case err != nil && !errors.Is(err, command.ErrNotAccepted):
 		return api.Domain{}, call.Fail(fasthttp.StatusGatewayTimeout,

@@ -151,7 +151,8 @@ func takeReport(c *call.Call, leases Leases, asked api.AttemptReport) error {
 	if err != nil || asked == (api.AttemptReport{}) {
 		return err
 	}
-	return refused(c.Subject, leases.Report(c.Ctx, d, asked.Progress, asked.Output))
+	leases.Report(d, asked.Progress, asked.Output)
+	return nil
 }
 
 func (h deliveries) free(c *call.Call, asked api.Free) (api.Freed, error) {

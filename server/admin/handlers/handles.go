@@ -79,7 +79,7 @@ func (h *handles) await(c *call.Call, until time.Time) (*queue.Job, string, erro
 			return j, name, err
 		}
 
-		// Below feature level 6, a look at thousands of queues takes long, and pushes need the same lock.
+		// Until old handles are in the index, a look at thousands of queues takes long. Pushes need the same lock.
 		rest := min(10*time.Since(began)*time.Duration(h.waiting.Load()), time.Second)
 		time.Sleep(min(max(pause, rest), time.Until(until)))
 	}

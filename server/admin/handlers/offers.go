@@ -36,10 +36,8 @@ type Leases interface {
 	Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error
 	Free(ctx context.Context, name, job, only string) (worker string, err error)
 
-	TakesReports() bool
-	Report(ctx context.Context, d *queue.Delivery, progress *queuejson.Progress, output string) error
+	Report(d *queue.Delivery, progress *queuejson.Progress, output string)
 
-	AcksAcceptNext() bool
 	ShouldAcceptNext(d *queue.Delivery, next client.Next) bool
 	AckAndAccept(ctx context.Context, d *queue.Delivery, last client.Report, next client.Next) (*queue.Delivery, error)
 	AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error)
@@ -114,15 +112,13 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 		return api.Delivery{}, refused(c.Subject, err)
 	}
 	payload, err := h.leases.Payload(c.Ctx, d)
-	answer := delivered(d, payload)
-	answer.AcceptsNext = h.leases.AcksAcceptNext()
-	answer.TakesReports = h.leases.TakesReports()
-	return answer, refused(c.Subject, err)
+	return delivered(d, payload), refused(c.Subject, err)
 }
 
 func delivered(d *queue.Delivery, payload string) api.Delivery {
 	return api.Delivery{
 		Message: queuejson.OfDelivery(d, payload), Name: d.Name, Timeout: d.Timeout.Seconds(), IsLast: d.Last,
+		AcceptsNext: true, TakesReports: true,
 	}
 }
 

@@ -97,8 +97,8 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 		here, err := h.views.Situation()
 
 		doc := api.Overview{
-			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: lists.OrEmpty(h.notes()), Names: here.Names,
-			Locks: here.Locks, Limits: here.Limits, ReloadedAt: h.history.LastReload(),
+			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: lists.OrEmpty(h.notes()), Names: true,
+			Locks: true, Limits: true, ReloadedAt: h.history.LastReload(),
 			Unserved: lists.OrEmpty(here.Unserved[:min(len(here.Unserved), mostNamed)]), Pages: pages,
 			Outboxes: h.outboxes.Last().First(mostNamed), RemoteWorkers: remote.RemoteCounts, Backup: here.Backup,
 		}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"time"
 
-	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/queuejson"
@@ -130,11 +129,7 @@ func (h queues) endLimits(c *call.Call) (api.Queue, error) { return h.override(c
 
 func (h queues) override(c *call.Call, o queue.Override, d time.Duration) (api.Queue, error) {
 	if err := h.client.Override(c.Ctx, c.Name, o, d); err != nil {
-		p := refusal(c.Subject, err)
-		if errors.Is(err, command.ErrHeldBack) { // as for a pause
-			p.Outcome = "nothing"
-		}
-		return api.Queue{}, p
+		return api.Queue{}, refusal(c.Subject, err)
 	}
 	q, err := h.status.Queue(c.Ctx, c.Name)
 	return q, refused(c.Subject+", after its limits were changed", err)

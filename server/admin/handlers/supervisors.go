@@ -66,8 +66,6 @@ func checkBeat(beat *api.Beat) error {
 func (h supervisors) beat(c *call.Call, beat *api.Beat) (api.BeatAnswer, error) {
 	answer, err := h.registry.Beat(c.Ctx, beat)
 	switch {
-	case errors.Is(err, watched.ErrTooEarly):
-		return answer, call.Fail(fasthttp.StatusConflict, "%v", err)
 	case errors.Is(err, watched.ErrTooMany):
 		return answer, call.Fail(fasthttp.StatusInsufficientStorage, "%v", err)
 	case err != nil:

@@ -4,7 +4,7 @@ import "pogod/server/api"
 
 var (
 	kvKeys = gauge("cluster_kv_keys",
-		"Held locks, and keys with a value. All metrics of locks and values need feature level 2.", "space")
+		"Held locks, and keys with a value.", "space")
 	kvBytes    = gauge("cluster_kv_bytes", "Size of the locks, and of the values.", "space")
 	kvMaxKeys  = gauge("cluster_kv_max_keys", "The most locks, and also the most values.")
 	kvMaxBytes = gauge("cluster_kv_max_bytes", "The largest size of the locks, and also of the values.")

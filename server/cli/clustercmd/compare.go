@@ -30,7 +30,6 @@ func compareCommand(con *console.Console) *cobra.Command {
 It fails if states differ, or a voter could not be compared. Jobs go on meanwhile, and each
 node reads at most 64 MiB a second. The cluster also compares by itself: at [cluster]
 compare_every, after an upgrade, and when a voter returns that has missed a comparison.
-All of that needs feature level 3.
 
 A node that differs from a majority of the voters repairs itself. It stops leading, lets its
 running jobs and pages end, restarts, and fetches a data file that is known to be right. It

@@ -12,13 +12,8 @@ import (
 
 func TestComparesAfterAnUpgradeAndAtTheInterval(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.change(func() { w.level = 2 })
-		w.comparesWithin(time.Minute, 0)
-		if _, err := w.members["b"].Comparer.Compare(w.t.Context(), ""); !errors.Is(err, ErrRefused) {
-			w.t.Error("below its level:", err)
-		}
-
-		w.change(func() { w.level = 3 })
+		w.comparesWithin(time.Minute, 1)
+		w.change(func() { w.level++ })
 		w.comparesWithin(time.Second, 1)
 		w.start("b", "1")
 		w.comparesWithin(5*time.Minute, 0)

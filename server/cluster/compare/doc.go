@@ -17,7 +17,6 @@
 //
 // # No false alarm
 //
-// Comparisons need feature level 3, so no member runs a release that cannot take part. A member that is down, lags or
-// restarts gives no digest, and nothing is concluded about it. A difference stands until its member is seen to agree,
-// or is removed.
+// A member that is down, lags or restarts gives no digest, and nothing is concluded about it. A difference stands until
+// its member is seen to agree, or is removed.
 package compare

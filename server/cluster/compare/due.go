@@ -3,8 +3,6 @@ package compare
 import (
 	"slices"
 	"time"
-
-	"pogod/internal/command"
 )
 
 const (
@@ -32,8 +30,6 @@ func (d *due) next(s *sight) *request {
 	d.level = s.level
 
 	switch {
-	case !command.At(s.level).ComparesStates():
-		return nil
 	case s.leads && s.requested != nil && !s.requested.isAnswered(s.last):
 		return s.requested
 	case s.leads && len(s.members) < 2 && s.last == nil:

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	"pogod/internal/command"
 )
 
 // ErrRefused is wrapped by the errors with which Compare refuses to begin.
@@ -75,11 +73,6 @@ func (c *Comparer) Compare(ctx context.Context, trusted string) (*Result, error)
 }
 
 func (c *Comparer) newRequest(ctx context.Context, trusted string) (q *request, err error) {
-	if !command.At(c.cfg.State.Level()).ComparesStates() {
-		return nil, fmt.Errorf("%w: that needs feature level 3, which comes when all members are up, know it, "+
-			"and have no lower [node] feature_level", ErrRefused)
-	}
-
 	q = &request{}
 	if trusted != "" {
 		voters := slices.DeleteFunc(c.cfg.Members(), func(p Peer) bool {

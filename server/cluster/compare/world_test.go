@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/raftfsm"
 )
 
@@ -51,7 +52,7 @@ var errDown = errors.New("it is down")
 func inWorld(t *testing.T, test func(w *world)) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{t: t, ids: []string{"a", "b", "c", "w"}, members: map[string]*member{}, leader: "a", level: 3}
+		w := &world{t: t, ids: []string{"a", "b", "c", "w"}, members: map[string]*member{}, leader: "a", level: command.Floor}
 		for _, id := range w.ids {
 			w.members[id] = &member{w: w, id: id, voter: id != "w", state: state("x"), stop: func() {}}
 		}

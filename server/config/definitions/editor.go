@@ -43,8 +43,10 @@ type Editor struct {
 
 // File returns the definitions of a configuration, without the settings that the feature level holds back. The queues
 // have their sources at every level.
-func (e *Editor) File(cfg *config.Config) queue.Definitions {
-	f := *e.State.Features()
+func (e *Editor) File(cfg *config.Config) queue.Definitions { return fileAt(cfg, e.level()) }
+
+func fileAt(cfg *config.Config, level uint64) queue.Definitions {
+	f := *command.At(level)
 	f.QueueSettings |= 1 << queue.SourceTag
 	if !f.Follows(command.FreshResultsGoLast) {
 		return raftfsm.DefinitionsWithin(withRetention(cfg, formerRetention), &f)
@@ -54,12 +56,15 @@ func (e *Editor) File(cfg *config.Config) queue.Definitions {
 
 // Replicated returns d as the log may carry it. A single node has one file, so its log needs no sources.
 func (e *Editor) Replicated(d queue.Definitions) queue.Definitions {
-	f := *e.State.Features()
+	f := *command.At(e.level())
 	if e.Alone {
 		f.QueueSettings &^= 1 << queue.SourceTag
 	}
 	return d.Within(&f)
 }
+
+// level is the one that a leader defines at, also while this node still waits for command.Floor.
+func (e *Editor) level() uint64 { return max(e.State.Level(), command.Floor) }
 
 // Edit replaces the definitions in force by what edit makes of them. It calls edit again if they change meanwhile.
 func (e *Editor) Edit(ctx context.Context, edit func(now queue.Definitions) queue.Definitions) error {

@@ -5,7 +5,6 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
 	"pogod/server/config"
 	"pogod/server/config/definitions/merge"
 )
@@ -52,22 +51,31 @@ func (s *Submitter) merged(now, file queue.Definitions, whole bool) queue.Defini
 
 // withFirst returns the definitions in force with what the first file of this node adds.
 func (s *Submitter) withFirst(now, file queue.Definitions) queue.Definitions {
-	before := beforeFirst(now, file)
+	before := beforeFirst(now, file, s.cfg.Current())
 	if s.cfg.Disposable() { // its file may be an old one, and no later reload would remove what it adds
 		before.Schedules = file.Schedules
 	}
 	return merge.File(now, before, file)
 }
 
-// beforeFirst returns what a file counts as having been, at a node's first proposal. A new cluster begins at feature
-// level 1, and may have left it by then. What it took from such a file lacks the settings of later levels.
-func beforeFirst(now, file queue.Definitions) queue.Definitions {
-	before, first := merge.Known(now, file), raftfsm.DefinitionsWithin(file, command.At(1))
-	if isAsFirst(now.Default, first.Default) {
+// beforeFirst returns what a file counts as having been, at a node's first proposal. A new cluster takes a file at
+// command.Floor, or at level 1 if an earlier release has founded it, and may have left that level by then. What it took
+// lacks the settings of later levels.
+func beforeFirst(now, file queue.Definitions, cfg *config.Config) queue.Definitions {
+	before := merge.Known(now, file)
+	for _, level := range []uint64{1, command.Floor} {
+		keepTaken(&before, now, fileAt(cfg, level))
+	}
+	return before
+}
+
+// keepTaken gives before what is in force, wherever that is as in first.
+func keepTaken(before *queue.Definitions, now, first queue.Definitions) {
+	if now.Default.Same(first.Default) {
 		before.Default = now.Default
 	}
 	for name, q := range before.Queues {
-		if taken := now.Queues[name]; isAsFirst(taken, first.Queues[name]) {
+		if taken := now.Queues[name]; taken.Same(first.Queues[name]) {
 			taken.Source = q.Source
 			before.Queues[name] = taken
 		}
@@ -77,13 +85,4 @@ func beforeFirst(now, file queue.Definitions) queue.Definitions {
 			before.Schedules[name] = now.Schedules[name]
 		}
 	}
-	return before
-}
-
-// isAsFirst reports whether a queue is as level 1 has taken it from a file, perhaps with the former default.
-func isAsFirst(taken, first queue.Definition) bool {
-	if taken.MaxCompleted == formerMaxCompleted {
-		first.MaxCompleted = formerMaxCompleted
-	}
-	return taken.Same(first)
 }

@@ -2,47 +2,39 @@ package definitions
 
 import (
 	"testing"
-	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
+	"pogod/server/config/configtest"
 	"pogod/server/config/definitions/merge"
 )
 
-func TestAFirstProposalAfterTheLevelHasRisenBringsTheLimits(t *testing.T) {
+func TestAFirstProposalAfterTheLevelHasRisenBringsWhatWasHeldBack(t *testing.T) {
 	t.Parallel()
-	ordered := queue.Limits{GroupConcurrency: 1}
-	paced := queue.Limits{Rate: queue.Rate{Count: 10, Per: time.Second}}
-	file := queue.Definitions{Default: queue.Definition{Limits: ordered}, Queues: map[string]queue.Definition{
-		"api":    {MaxAttempts: 7, Limits: paced, Source: queue.FromTable},
-		"needed": {Limits: ordered, Source: queue.FromNeed},
-		"theirs": {MaxAttempts: 7, Limits: paced, Source: queue.FromTable},
-	}}
+	cfg := configtest.Load(t, t.TempDir(), `
+		[queue]
+		group_concurrency = 1
+		retain_completed = "1h"
+		[queue.api]
+		rate = "10/s"
+		[queue.theirs]
+		rate = "10/s"`)
+	file := Of(cfg)
+	theirs := queue.Definition{MaxAttempts: 7, Limits: queue.Limits{Concurrency: 3}, Source: queue.FromTable}
 
-	now := raftfsm.DefinitionsWithin(file, command.At(1))
-	now.Queues["theirs"] = queue.Definition{MaxAttempts: 7, Limits: ordered, Source: queue.FromTable}
-	next := merge.File(now, beforeFirst(now, file), file)
-	for name, want := range map[string]queue.Limits{"api": paced, "needed": ordered, "theirs": ordered} {
-		if got := next.Queues[name].Limits; got != want {
-			t.Errorf("%s has %+v, not %+v", name, got, want)
+	for _, foundedAt := range []uint64{1, command.Floor} {
+		now := fileAt(cfg, foundedAt)
+		now.Queues["theirs"] = theirs
+		next := merge.File(now, beforeFirst(now, file, cfg), file)
+		for name, want := range map[string]queue.Definition{
+			"api": file.Queues["api"], "default": file.Queues["default"], "theirs": theirs,
+		} {
+			if got := next.Queues[name]; !got.Same(want) {
+				t.Errorf("from level %d, %s has %+v, not %+v", foundedAt, name, got, want)
+			}
 		}
-	}
-	if next.Default.Limits != ordered {
-		t.Errorf("the default has %+v", next.Default.Limits)
-	}
-}
-
-func TestSuchAProposalAlsoBringsTheRetention(t *testing.T) {
-	t.Parallel()
-	byAge := queue.Definition{MaxCompleted: 3, MaxCompletedBytes: 1 << 20, RetainCompleted: time.Hour}
-	declared := byAge
-	declared.Source = queue.FromTable
-	file := queue.Definitions{Default: byAge, Queues: map[string]queue.Definition{"mail": declared}}
-
-	now := raftfsm.DefinitionsWithin(file, command.At(1))
-	next := merge.File(now, beforeFirst(now, file), file)
-	if !next.Default.Same(byAge) || !next.Queues["mail"].Same(byAge) {
-		t.Errorf("%+v", next)
+		if !next.Default.Same(file.Default) {
+			t.Errorf("from level %d, the default has %+v", foundedAt, next.Default)
+		}
 	}
 }

@@ -174,7 +174,6 @@ func (c *change) seemsLost(table *queue.Table, now queue.Definitions) bool {
 func (s *Submitter) Run(life context.Context, tryLocked func(context.Context, func(context.Context) error) error) {
 	var done uint64 // the level at which it has succeeded
 	for {
-		tried := s.state.Level()
 		err := tryLocked(life, func(ctx context.Context) error {
 			level := s.state.Level()
 			if level == done && s.unsure == nil {
@@ -189,25 +188,10 @@ func (s *Submitter) Run(life context.Context, tryLocked func(context.Context, fu
 		if err != nil {
 			s.cfg.Log.Debug("this node's queue settings are not applied yet", "error", err)
 		}
-		if !s.awaitProposal(life, tried) {
+		if !wake.Wait(life, time.After(askEvery)) {
 			return
 		}
 	}
-}
-
-// awaitProposal waits for askEvery, or until the feature level has changed: from then on jobs have groups, and must not
-// run for long without their limits. It returns false when life has ended.
-func (s *Submitter) awaitProposal(life context.Context, level uint64) bool {
-	step := askEvery
-	if level < s.cfg.AgreedLevel {
-		step /= 100
-	}
-	for left := askEvery; left > 0 && s.state.Level() == level; left -= step {
-		if !wake.Wait(life, time.After(step)) {
-			return false
-		}
-	}
-	return life.Err() == nil
 }
 
 // ProposeCurrent proposes the file that the node runs with, once.

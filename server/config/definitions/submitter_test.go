@@ -16,7 +16,6 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/queue"
-	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
 	"pogod/server/config"
 	"pogod/server/config/configtest"
@@ -216,21 +215,21 @@ func TestANewQueueIsCreatedEarlyOnlyWhileItIsOffered(t *testing.T) {
 	}
 }
 
-// An empty node makes its proposal at level 1, and catches up with its cluster before it sends it.
-func TestAFirstProposalFromBelowTheLevelRemovesNoLimit(t *testing.T) {
+// An empty node makes its proposal at the floor, and catches up with its cluster before it sends it.
+func TestAFirstProposalFromBelowTheLevelTakesNothingBack(t *testing.T) {
 	t.Parallel()
-	const text = "[queue.a]\nmax_attempts = 1\nconcurrency = 2\n"
-	atFirstLevel := raftfsm.DefinitionsWithin(Of(configtest.Load(t, t.TempDir(), text)), command.At(1))
-	m := join(t, newGroup(atFirstLevel), text)
-	limits := func() queue.Limits { return m.group.inForce.Queues["a"].Limits }
-	if limits().Concurrency != 2 {
-		t.Fatalf("the limit is not in force: %+v", limits())
+	const text = "[queue.a]\nmax_attempts = 1\n"
+	atFloor := fileAt(configtest.Load(t, t.TempDir(), text), command.Floor)
+	m := join(t, newGroup(atFloor), text)
+	risen := m.group.inForce.Queues["a"]
+	if risen.Same(atFloor.Queues["a"]) {
+		t.Fatalf("the rise has changed nothing: %+v", risen)
 	}
 
 	m.last = nil
-	must(t, m.proposeUnchanged(t.Context(), atFirstLevel))
-	if limits().Concurrency != 2 {
-		t.Errorf("the queue has %+v", limits())
+	must(t, m.proposeUnchanged(t.Context(), atFloor))
+	if now := m.group.inForce.Queues["a"]; !now.Same(risen) {
+		t.Errorf("the queue has %+v", now)
 	}
 }
 

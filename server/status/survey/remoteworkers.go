@@ -23,17 +23,12 @@ const (
 type RemoteWorkers struct {
 	Members    Inquiries
 	Deliveries func() []queue.Delivery // the oldest first
-	Possible   func() bool             // the feature level has remote workers
 
 	polls recent.Cache[struct{}, polls]
 }
 
 // List returns all of them. It waits only a moment for other members, and fails only if ctx ends.
 func (r *RemoteWorkers) List(ctx context.Context) (*api.RemoteWorkerList, error) {
-	if !r.Possible() {
-		return &api.RemoteWorkerList{}, nil
-	}
-
 	seen, err := r.polls.Get(ctx, struct{}{}, 0, func() (polls, time.Duration, error) {
 		return r.Members.gatherPolls(ctx), pollsFreshFor, ctx.Err()
 	})

@@ -80,7 +80,6 @@ func TestRemoteWorkersAreListedWithoutAMember(t *testing.T) {
 					Pollers: func() []workers.Poller { return []workers.Poller{{Name: "pod", Waiting: true}} },
 				},
 				Deliveries: func() []queue.Delivery { return nil },
-				Possible:   func() bool { return true },
 			}
 
 			began := time.Now()

@@ -20,8 +20,6 @@ const (
 
 // The errors of Beat, beside those of Config.CatchUp.
 var (
-	// ErrTooEarly is returned while the feature level has no supervisors.
-	ErrTooEarly = errors.New("supervisors need feature level 6: upgrade all nodes, and remove [node] feature_level")
 	// ErrOutOfTouch is returned by a node that shuts down, or whose copy may be stale.
 	ErrOutOfTouch = errors.New("this node shuts down, or has not heard from a leader lately")
 	// ErrTooMany is returned at the limits of a Registry.
@@ -31,11 +29,8 @@ var (
 // Beat notes a beat whose supervisor has a valid name, and answers it. By then, the other members know which processes
 // are stopping.
 func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, error) {
-	switch {
-	case !r.cfg.InTouch():
+	if !r.cfg.InTouch() {
 		return api.BeatAnswer{}, ErrOutOfTouch
-	case !r.cfg.Enabled():
-		return api.BeatAnswer{}, ErrTooEarly
 	}
 
 	s, urgent, err := r.note(beat)

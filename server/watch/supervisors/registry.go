@@ -25,7 +25,6 @@ const (
 // Config is what a Registry needs of its node.
 type Config struct {
 	State   State
-	Enabled func() bool // the feature level has supervisors
 	InTouch func() bool // the node is current, and does not shut down
 	Leading func() bool
 	Term    func() uint64

@@ -25,10 +25,10 @@ type world struct {
 	clock            *clock.Fake
 	leader, follower *Registry
 
-	isOut, isOld bool
-	term, beats  uint64
-	pollers      []workers.Poller
-	takenFrom    []string
+	isOut       bool
+	term, beats uint64
+	pollers     []workers.Poller
+	takenFrom   []string
 
 	mu   sync.Mutex
 	jobs []queue.Delivery
@@ -42,7 +42,7 @@ func newWorld(t *testing.T) *world {
 
 func (w *world) node(leads bool) *Registry {
 	return New(Config{
-		State: w, Enabled: func() bool { return !w.isOld }, InTouch: func() bool { return !w.isOut },
+		State: w, InTouch: func() bool { return !w.isOut },
 		Leading: func() bool { return leads }, Term: func() uint64 { return w.term },
 		CatchUp: func(context.Context) error { return nil }, Pollers: func() []workers.Poller { return w.pollers },
 		Tell: func(_ context.Context, news []byte) {
@@ -114,7 +114,6 @@ func TestOnlySilenceBesideAWorkingLeaderFreesJobs(t *testing.T) {
 		"a paused node":         func(w *world) { w.clock.Advance(time.Hour); w.pass(1) },
 		"restarted nodes":       func(w *world) { w.leader, w.follower = w.node(true), w.node(false); w.pass(1) },
 		"an outage":             func(w *world) { w.isOut = true; w.pass(300); w.isOut = false },
-		"an older member":       func(w *world) { w.isOld = true; w.pass(300); w.isOld = false },
 	} {
 		w := newWorld(t)
 		w.give(pod+"/1:7:9f3a1c", time.Hour)

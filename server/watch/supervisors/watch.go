@@ -36,7 +36,7 @@ func (r *Registry) Run(ctx context.Context) {
 
 func (r *Registry) look(ctx context.Context) {
 	jobs, takenFrom := r.jobs.recent(), r.cfg.State.DrainTakenFrom()
-	works, term, leads := r.cfg.InTouch() && r.cfg.Enabled(), r.cfg.Term(), r.cfg.Leading()
+	works, term, leads := r.cfg.InTouch(), r.cfg.Term(), r.cfg.Leading()
 
 	r.mu.Lock()
 	now := r.cfg.Clock.Mono()

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"net/url"
@@ -18,11 +17,8 @@ import (
 	"pogod/vault"
 )
 
-// An account has two keys in the vault, which end in these. Only nodes of earlier versions read the registration.
-const (
-	privateSuffix      = ".key"
-	registrationSuffix = ".json"
-)
+// privateSuffix ends the name of an account's key in the vault.
+const privateSuffix = ".key"
 
 // account returns the cluster's account. Each errand registers the stored key anew: an authority answers with the
 // account that it has for the key, and makes one if it has lost it.
@@ -44,7 +40,7 @@ func (e *errand) account(ctx context.Context) (acme.Account, error) {
 	if err != nil {
 		return account, fmt.Errorf("registering the account: %w", err)
 	}
-	if err := e.storeAccount(ctx, name, account, key); err != nil {
+	if err := e.storeKey(ctx, name, key); err != nil {
 		return account, err
 	}
 
@@ -65,23 +61,13 @@ func (e *errand) register(ctx context.Context, keyPEM []byte) (account acme.Acco
 	return e.authority.NewAccount(ctx, account)
 }
 
-// storeAccount stores what has changed.
-func (e *errand) storeAccount(ctx context.Context, name string, account acme.Account, key []byte) error {
+// storeKey stores an account's key, if that has changed.
+func (e *errand) storeKey(ctx context.Context, name string, key []byte) error {
 	secrets, err := e.Vault.Read()
-	if err == nil && !bytes.Equal(secrets[name+privateSuffix], key) {
-		err = e.set(ctx, name+privateSuffix, key)
-	}
-
-	var stored acme.Account
-	_ = json.Unmarshal(secrets[name+registrationSuffix], &stored) // what cannot be read is replaced
-	if err != nil || stored.Location == account.Location {
+	if err != nil || bytes.Equal(secrets[name+privateSuffix], key) {
 		return err
 	}
-	registration, err := json.Marshal(account)
-	if err != nil {
-		return err
-	}
-	return e.set(ctx, name+registrationSuffix, registration)
+	return e.set(ctx, name+privateSuffix, key)
 }
 
 // rollOver gives the account a new key. With the leaked one, others could get certificates without a challenge.
@@ -105,7 +91,7 @@ func (e *errand) rollOver(ctx context.Context, name string, account acme.Account
 		return account, fmt.Errorf("replacing the key of the account: %w", err)
 	}
 
-	if err := e.storeAccount(ctx, name, rolled, next); err != nil {
+	if err := e.storeKey(ctx, name, next); err != nil {
 		return account, err
 	}
 	e.Log.Info("the account has a new key", "authority", e.settings.Directory)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"pogod/internal/certificate"
-	"pogod/internal/command"
 	"pogod/server/config"
 	"pogod/vault"
 )
@@ -54,7 +53,7 @@ type Replacement struct {
 // List returns the entries by the name of their domain. It needs no quorum, and may lag.
 func (c Catalog) List() ([]Entry, error) {
 	secrets, err := c.Vault.Read()
-	if err != nil && !errors.Is(err, vault.ErrLevel) {
+	if err != nil {
 		return nil, err
 	}
 
@@ -113,23 +112,16 @@ func (c Catalog) entry(secrets vault.Secrets, domain, directory string) Entry {
 	return e
 }
 
-// Urgent returns the entries that need a person. There are none while some nodes do not know the notice of them.
+// Urgent returns the entries that need a person.
 func (c Catalog) Urgent() []Entry {
-	if !keepsOrders(c.Vault) {
-		return nil
-	}
 	all, _ := c.List() // the status reports a failure
 	return slices.DeleteFunc(all, func(e Entry) bool { return !e.Urgent })
 }
 
 var errRepeat = errors.New("the request was stored before")
 
-// Replace stores a request, which the nodes that have the domain then carry out. It fails with command.ErrHeldBack
-// while some node could undo it.
+// Replace stores a request, which the nodes that have the domain then carry out.
 func (c Catalog) Replace(ctx context.Context, request Replacement) (Entry, error) {
-	if !keepsOrders(c.Vault) {
-		return Entry{}, command.ErrHeldBack
-	}
 	secrets, err := c.Vault.Read()
 	if err != nil {
 		return Entry{}, err

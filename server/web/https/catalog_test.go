@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/mholt/acmez/v3/acme"
-
-	"pogod/internal/command"
 )
 
 func (w *world) entry() Entry {
@@ -51,7 +49,7 @@ func TestReplacement(t *testing.T) {
 
 	s, _ := w.cfg.Vault.Read()
 	e := w.entry()
-	if e.Replacing || e.Revoking != 0 || e.Serial != "03" || len(w.record().formers) != 0 || len(s) != 3 {
+	if e.Replacing || e.Revoking != 0 || e.Serial != "03" || len(w.record().formers) != 0 || len(s) != 2 {
 		t.Errorf("%+v, %d keys in the vault", e, len(s))
 	}
 	if len(w.accounts) != 1 || maps.Equal(accounts, w.accounts) || w.orders[0].account != w.orders[2].account {
@@ -195,9 +193,6 @@ func TestRefusedReplacements(t *testing.T) {
 	if w.work(); len(w.record().formers) != maxFormers || w.entry().Revoking != maxFormers {
 		t.Errorf("%d former keys, %+v", len(w.record().formers), w.entry())
 	}
-
-	w.level = 2
-	refused(Replacement{Domain: shop}, command.ErrHeldBack)
 }
 
 func TestPassingFailureLeavesNoLeakedAccountKey(t *testing.T) {

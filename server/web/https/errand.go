@@ -60,7 +60,7 @@ func (k *Keeper) runDue(life context.Context) (failed error) {
 			break
 		}
 		err := k.newErrand(settings, domain).run(life)
-		if err != nil && !errors.Is(err, errNotDue) && !errors.Is(err, vault.ErrLevel) {
+		if err != nil && !errors.Is(err, errNotDue) {
 			failed = err
 		}
 	}
@@ -92,7 +92,7 @@ func (e *errand) due(s vault.Secrets, now int64) task {
 		return e.revokeLeaked
 	case r.due(now):
 		return (&ordering{errand: e, order: r.order}).run
-	case r.adviceDue(now) && keepsOrders(e.Vault) && !e.anyOrderDue(s, now):
+	case r.adviceDue(now) && !e.anyOrderDue(s, now):
 		return e.askAdvice
 	}
 	return nil
@@ -146,9 +146,6 @@ func (e *errand) endTurn(life context.Context) {
 	defer cancel()
 	defer context.AfterFunc(life, func() { time.AfterFunc(endWithin, cancel) })()
 
-	if s, _ := e.Vault.Read(); s[challengeKey] != nil {
-		_ = e.set(ctx, challengeKey, nil) // otherwise the next errand does it
-	}
 	_ = e.set(ctx, turnKey, nil) // otherwise it runs out
 }
 
@@ -171,7 +168,7 @@ func (e *errand) edit(ctx context.Context, f func(r *record)) error {
 	return e.change(ctx, e.key, func(s vault.Secrets) []byte {
 		r := recordOf(s, e.key)
 		f(&r)
-		return r.encodeFor(e.Vault)
+		return r.encode()
 	})
 }
 

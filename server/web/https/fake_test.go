@@ -22,7 +22,6 @@ import (
 
 	"github.com/mholt/acmez/v3/acme"
 
-	"pogod/internal/command"
 	"pogod/server/config"
 	"pogod/vault"
 	"pogod/vault/vaulttest"
@@ -39,7 +38,6 @@ type world struct {
 	t       *testing.T
 	cfg     Config
 	now     time.Time
-	level   uint64
 	base    string
 	backoff backoff
 
@@ -72,7 +70,7 @@ type signed struct {
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	w := &world{
-		t: t, now: time.Now().Truncate(time.Second), level: command.MaxLevel(), life: 90 * day,
+		t: t, now: time.Now().Truncate(time.Second), life: 90 * day,
 		before: map[string]func(http.ResponseWriter) bool{}, asked: map[string]int{},
 		accounts: map[string]int{}, revoked: map[string]int{},
 	}
@@ -83,7 +81,7 @@ func newWorld(t *testing.T) *world {
 	settings := &config.HTTPS{Domains: []string{shop}, Directory: w.url("dir", 0), Roots: t.TempDir() + "/ca"}
 	root := pem.EncodeToMemory(&pem.Block{Type: certificateBlock, Bytes: server.Certificate().Raw})
 	expect(t, os.WriteFile(settings.Roots, root, 0o600), nil)
-	replica := vaulttest.Open(t, &w.level)
+	replica := vaulttest.Open(t)
 	w.cfg = Config{
 		Settings: func() *config.HTTPS { return settings }, Vault: vault.NewClient(replica, replica), Dir: t.TempDir(),
 		Now: func() int64 { return w.now.UnixMilli() }, Fresh: func() bool { return true },

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,7 +13,6 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/datadir"
-	"pogod/vault"
 )
 
 // Status is how a domain is served by this node.
@@ -37,9 +35,6 @@ type copied struct {
 func (k *Keeper) copyAll() {
 	settings, fresh := k.cfg.Settings(), k.cfg.Fresh()
 	secrets, unread := k.cfg.Vault.Read()
-	if !fresh && errors.Is(unread, vault.ErrLevel) {
-		unread = nil // an empty state has the first level, whatever the cluster has
-	}
 
 	var statuses []Status
 	files := map[string]copied{}

@@ -124,9 +124,9 @@ func TestTurnOfASilentNodeRunsOut(t *testing.T) {
 	pass(turnFor)
 	takesTurn(t, next, nil)
 
-	expect(t, silent.set(ctx, challengeKey, []byte("late")), errTurnLost)
+	expect(t, silent.set(ctx, "key", []byte("late")), errTurnLost)
 	silent.endTurn(ctx)
-	expect(t, next.set(ctx, challengeKey, []byte("own")), nil)
+	expect(t, next.set(ctx, "key", []byte("own")), nil)
 
 	keeps(t, next, record{pem: []byte("newer"), from: 2})
 	keeps(t, silent, record{pem: []byte("older"), from: 1})
@@ -153,7 +153,7 @@ func (u *unsure) Propose(ctx context.Context, c *command.Command) (command.Resul
 func TestOrderOutlastsElections(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	replica := vaulttest.Open(t, &w.level)
+	replica := vaulttest.Open(t)
 	w.cfg.Vault = vault.NewClient(&unsure{Proposer: replica}, replica)
 	expect(t, w.errand().run(t.Context()), nil)
 
@@ -178,8 +178,7 @@ func TestPlainPort(t *testing.T) {
 		o := restarted(cfg, "new.test")
 		takesTurn(t, o, nil)
 		cfg.CatchUp = func(ctx context.Context) error {
-			return o.set(ctx, challengeKey,
-				[]byte(`{"token": "t", "keyAuthorization": "t.proof", "identifier": {"value": "new.test"}}`))
+			return o.edit(ctx, func(r *record) { r.order = order{token: "t", proof: "t.proof"} })
 		}
 
 		w := httptest.NewRecorder()
@@ -225,8 +224,7 @@ func TestChallengeOutlastsAnElection(t *testing.T) {
 		if tries++; tries == 1 {
 			return command.ErrNotAccepted
 		}
-		return o.set(ctx, challengeKey,
-			[]byte(`{"token": "t", "keyAuthorization": "t.proof", "identifier": {"value": "new.test"}}`))
+		return o.edit(ctx, func(r *record) { r.order = order{token: "t", proof: "t.proof"} })
 	}
 
 	w := httptest.NewRecorder()

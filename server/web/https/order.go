@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -71,7 +70,7 @@ func unlessReplaced(err error) error {
 
 // setBack stores why an order has not given a certificate.
 func (o *ordering) setBack(life context.Context, cause error) error {
-	slow := errors.Is(cause, errSlow) && keepsOrders(o.Vault)
+	slow := errors.Is(cause, errSlow)
 	_, dead := errors.AsType[deadOrder](cause)
 	if slow {
 		o.Log.Info("the order of a certificate takes its time, and will be looked at again", "domain", o.domain)
@@ -218,14 +217,10 @@ func (o *ordering) advance(ctx context.Context, state acme.Order) error {
 
 // wait waits before the next look. It fails with errSlow rather than keep other domains from their turn.
 func (o *ordering) wait(ctx context.Context) error {
-	most := errandWithin
-	if keepsOrders(o.Vault) {
-		most /= 2
-	}
 	pause := cmp.Or(o.authority.retryAfter, min(max(o.waited/2, firstPoll), longestPoll))
 	o.waited += pause
 
-	if o.waited > most || !wake.Wait(ctx, o.after(pause)) {
+	if o.waited > errandWithin/2 || !wake.Wait(ctx, o.after(pause)) {
 		return errSlow
 	}
 	return nil
@@ -278,14 +273,7 @@ func (o *ordering) answer(ctx context.Context, c acme.Challenge) error {
 
 func (o *ordering) storeProof(ctx context.Context, c acme.Challenge) error {
 	o.order.token, o.order.proof = c.Token, c.KeyAuthorization
-	if keepsOrders(o.Vault) {
-		return o.storeOrder(ctx)
-	}
-	document, err := json.Marshal(c)
-	if err != nil {
-		return err
-	}
-	return o.set(ctx, challengeKey, document)
+	return o.storeOrder(ctx)
 }
 
 // finalize sends the key. It is stored first, so that any node can use or revoke what is issued for it.
@@ -350,7 +338,7 @@ func (o *ordering) keep(life context.Context, issued record) error {
 				r.order = order{}
 			}
 			r.install(issued, o.Now())
-			return r.encodeFor(o.Vault), nil
+			return r.encode(), nil
 		})
 
 		final := err == nil || errors.Is(err, vault.ErrLimit) || errors.Is(err, errReplaced)

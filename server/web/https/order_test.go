@@ -4,13 +4,11 @@ import (
 	"crypto/x509"
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/mholt/acmez/v3/acme"
 
-	"pogod/internal/tagged"
 	"pogod/server/config"
 	"pogod/vault"
 )
@@ -212,10 +210,8 @@ func TestLostAccount(t *testing.T) {
 			w.slow = ""
 			w.pass(10*time.Minute, 10*time.Minute)
 			w.has(1)
-			s, _ := w.cfg.Vault.Read()
-			stored := string(s[accountName(s, w.cfg.Settings())+registrationSuffix])
-			if now := w.orders[1].account; now == w.orders[0].account || !strings.Contains(stored, now) {
-				t.Errorf("the account is %s, and stored as %s", now, stored)
+			if now := w.orders[1].account; now == w.orders[0].account {
+				t.Errorf("the account is still %s", now)
 			}
 		})
 	}
@@ -237,49 +233,6 @@ func TestAccountsKeepTheirNames(t *testing.T) {
 		if got != folder+c.want {
 			t.Errorf("%q: %s", c.email, got)
 		}
-	}
-}
-
-// A node at level 2 reads six tags, and takes a pause of over four hours for the work of a wrong clock.
-func TestLevelTwoStoresWhatItsNodesRead(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.level, w.life = 2, 6*day
-	w.window = func(c *x509.Certificate) (time.Time, time.Time) { return c.NotBefore, c.NotAfter }
-	readable := func() {
-		t.Helper()
-		var r record
-		s, _ := w.cfg.Vault.Read()
-		first := tagged.Fields{1: &r.pem, 2: &r.from, 3: &r.until, 4: &r.orders, 5: &r.next, 6: &r.failure}
-		err := first.Decode(s[w.errand().key])
-		if err != nil || r.next-w.cfg.Now() > (2*time.Hour).Milliseconds() || len(s) != 3 {
-			t.Fatalf("%v, a pause until %s, %d keys", err, time.UnixMilli(r.next), len(s))
-		}
-	}
-	w.work()
-	w.has(1)
-	readable()
-
-	// Around the expiry, and with a reload.
-	w.now = w.now.Add(6*day - 5*time.Hour)
-	w.placings(5*time.Hour, time.Minute, refusing(http.StatusForbidden, "caa", ""))
-	w.before["place"] = refusing(http.StatusForbidden, "caa", "")
-	k, placed := New(w.cfg), w.asked["account"]
-	k.Reloaded()
-	for range 10 {
-		_ = k.newErrand(w.cfg.Settings(), shop).run(t.Context())
-		w.now = w.now.Add(time.Minute)
-	}
-	if readable(); w.asked["account"] != placed+1 {
-		t.Errorf("%d orders after a reload", w.asked["account"]-placed)
-	}
-	w.placings(3*time.Hour, time.Minute, refusing(http.StatusTooManyRequests, "rateLimited", "86400"))
-	readable()
-
-	w.level = 3
-	w.pass(2*time.Hour, time.Hour)
-	if w.has(2); len(w.accounts) != 1 {
-		t.Errorf("%d accounts", len(w.accounts))
 	}
 }
 

@@ -22,7 +22,7 @@ func TestPinned(t *testing.T) {
 
 	account := accountName(nil, &config.HTTPS{Directory: "https://host/path", Email: "user@domain"})
 	pinned.Formats.Check(t, "https-key", []string{
-		turnKey, challengeKey, domainKey("NAME", "DIRECTORY"), rolloverKey("DIRECTORY"),
-		account + privateSuffix, account + registrationSuffix,
+		turnKey, domainKey("NAME", "DIRECTORY"), rolloverKey("DIRECTORY"), account + privateSuffix,
+		"challenge", account + ".json", // a vault may have these of an earlier release, and nothing needs them
 	})
 }

@@ -2,7 +2,6 @@ package https
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
 	"log/slog"
@@ -11,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mholt/acmez/v3/acme"
 	"golang.org/x/net/netutil"
 
 	"pogod/internal/wake"
@@ -78,12 +76,7 @@ func (k *Keeper) proof(domain, token string) string {
 			}
 		}
 	}
-
-	var c acme.Challenge
-	if json.Unmarshal(s[challengeKey], &c) != nil || c.Identifier.Value != domain || c.Token != token {
-		return ""
-	}
-	return c.KeyAuthorization
+	return ""
 }
 
 // catchUp waits for what is committed, also through an election. If that fails, the caller makes do with what the node

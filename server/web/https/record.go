@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/vault"
 )
@@ -12,7 +11,6 @@ import (
 // Keys in the vault.
 const (
 	turnKey      = "turn"
-	challengeKey = "challenge"
 	domainPrefix = "domain/"
 )
 
@@ -29,9 +27,6 @@ func splitDomainKey(key string) (domain, directory string, ok bool) {
 // rolloverKey holds the key that the account with an authority is to get, after a leak.
 func rolloverKey(directory string) string { return "rollover " + directory }
 
-// keepsOrders reports whether all nodes can read the whole of a record.
-func keepsOrders(v *vault.Client) bool { return command.At(v.Level()).Follows(command.OrdersKept) }
-
 // record is what the cluster knows of a domain. Times are unix milliseconds.
 type record struct {
 	pem         []byte // the chain and its key
@@ -41,7 +36,7 @@ type record struct {
 	next    int64  // no order begins before this
 	failure string // of the last order
 
-	// The rest is stored only under the rule OrdersKept.
+	// A record from before the rule OrdersKept lacks the rest.
 
 	began     int64 // when a node last turned to an order
 	heldUntil int64 // the authority wants no order before this
@@ -78,9 +73,6 @@ type former struct {
 	leaked bool   // it is to be revoked
 }
 
-// lastFirstTag is the last of the tags that are stored without the rule OrdersKept.
-const lastFirstTag = 6
-
 // fields has the stored tags. Append-only, and a new one needs a feature level.
 func (r *record) fields(formers *[]byte) tagged.Fields {
 	return tagged.Fields{
@@ -104,24 +96,6 @@ func (r *record) encode() []byte {
 		formers = tagged.Item(formers, f.fields().Append(nil))
 	}
 	return r.fields(&formers).Append(nil)
-}
-
-// encodeFor leaves out what some node of the vault's cluster could not read.
-func (r *record) encodeFor(v *vault.Client) []byte {
-	if keepsOrders(v) {
-		return r.encode()
-	}
-
-	// Such a node counts back from next to learn when an order began, and takes a pause of more than urgentPause for
-	// the work of a wrong clock.
-	short := *r
-	if r.orders > 0 {
-		held := min(r.heldUntil, r.began+urgentPause.Milliseconds())
-		short.next = max(r.began+doubled(r.orders, urgentPause), held)
-	}
-	fields := short.fields(nil)
-	clear(fields[lastFirstTag+1:])
-	return fields.Append(nil)
 }
 
 func (r *record) decode(b []byte) error {
