@@ -14,9 +14,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/cli/console"
+	"pogod/server/cli/dotenv"
 	"pogod/server/cli/local"
 	"pogod/server/cli/remote"
-	"pogod/server/cli/scaffold"
 	"pogod/server/config"
 	"pogod/server/work"
 )
@@ -37,7 +37,7 @@ func workCommand(con *console.Console) *cobra.Command {
 		Short: "Run remote workers, and scale, restart and end them",
 		Long: `work is a supervisor for remote workers in any language. It runs the command after "--",
 or those of ` + config.SupervisorFile + `. It stores nothing, and needs only POGOD_URL and a POGOD_TOKEN
-with the role app. It reads them from the environment, or else from .env and .env.local.
+with the role app. It reads them from the environment, or else from the application's .env.
 
 It adds processes while jobs wait, and restarts those that exit. It kills a process whose
 job is cancelled, or is 10 seconds past its time-out. The job of a process that has died
@@ -162,7 +162,8 @@ func (f *workFlags) supervisor(cmd *cobra.Command, args []string) (s *config.Sup
 
 func supervise(con *console.Console, s *config.Supervisor) error {
 	// The workers must reach the same nodes, so the .env of the first one counts.
-	app := s.DirOf(&s.Commands[0])
+	first := &s.Commands[0]
+	app := s.DirOf(first)
 
 	// Containers inherit SIGQUIT as their stop signal from php-fpm. With nohup, SIGHUP stays ignored.
 	signals := make(chan os.Signal, 2)
@@ -178,11 +179,22 @@ func supervise(con *console.Console, s *config.Supervisor) error {
 	return work.Run(work.Config{
 		Supervisor: s, Signals: signals, Output: con.Stdout, Log: con.Stderr,
 		Access: func() (work.Access, error) {
-			access, err := remote.OfApplication(app, scaffold.Dotenv(app))
+			access, err := remote.OfApplication(app, variablesOf(first, app).Get)
 			if _, missing := os.Stat(app); err != nil && missing != nil {
 				err = fmt.Errorf("the first command's directory, with its .env, cannot be read: %w", missing)
 			}
 			return work.Access(access), err
 		},
 	})
+}
+
+// variablesOf returns what a command finds, but the supervisor's own POGOD_ variables go before the command's.
+func variablesOf(c *config.Command, dir string) *dotenv.Variables {
+	environment := dotenv.Environment()
+	for name, value := range c.Env {
+		if environment[name] == "" || !strings.HasPrefix(name, "POGOD_") {
+			environment[name] = value
+		}
+	}
+	return dotenv.Read(dir, c.Line+strings.Join(c.Args, " "), environment)
 }

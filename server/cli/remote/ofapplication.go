@@ -1,7 +1,6 @@
 package remote
 
 import (
-	"cmp"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -24,18 +23,26 @@ type Application struct {
 // betweenURLs is as in PHP's client. A path may have commas and semicolons too.
 var betweenURLs = regexp.MustCompile(`(?i)[\s,;]+(https?://)`)
 
-// OfApplication reads the variables that PHP's client reads. Those of the environment come before those of files,
-// whose paths may be relative to dir.
-func OfApplication(dir string, ofFiles map[string]string) (app Application, err error) {
-	value := func(name string) string { return strings.TrimSpace(lookUp(name, ofFiles, mostReferences)) }
-	path := func(name string) string {
-		if filepath.IsAbs(value(name)) {
-			return value(name)
+// OfApplication reads the variables that PHP's client reads. Their paths may be relative to dir.
+func OfApplication(dir string, get func(name string) (string, error)) (app Application, err error) {
+	values := map[string]string{}
+	for _, name := range []string{urlEnv, tokenEnv, tokenFileEnv, caEnv} {
+		if name == tokenFileEnv && values[tokenEnv] != "" {
+			continue
 		}
-		return filepath.Join(dir, value(name))
+		if values[name], err = get(name); err != nil {
+			return app, err
+		}
+		values[name] = strings.TrimSpace(values[name])
+	}
+	path := func(name string) string {
+		if filepath.IsAbs(values[name]) {
+			return values[name]
+		}
+		return filepath.Join(dir, values[name])
 	}
 
-	list := strings.Trim(value(urlEnv), " \t\r\n,;")
+	list := strings.Trim(values[urlEnv], " \t\r\n,;")
 	for address := range strings.FieldsSeq(betweenURLs.ReplaceAllString(list, " $1")) {
 		u, err := AdminURL(address)
 		if err != nil {
@@ -43,18 +50,20 @@ func OfApplication(dir string, ofFiles map[string]string) (app Application, err 
 		}
 		app.URLs = append(app.URLs, u)
 	}
-	if len(app.URLs) == 0 {
+	if given, ok := os.LookupEnv(urlEnv); ok && given == "" && list == "" {
+		return app, errors.New(urlEnv + " is empty in the environment, which hides .env: remove it, or give it a value")
+	} else if len(app.URLs) == 0 {
 		return app, errors.New(urlEnv + " is not set, neither in the environment nor in " + filepath.Join(dir, ".env") +
 			`: "pogod init --remote" prints it, with ` + tokenEnv)
 	}
 
 	switch {
-	case value(tokenEnv) != "":
-		app.Token, err = token(value(tokenEnv), tokenEnv)
-	case value(tokenFileEnv) != "":
+	case values[tokenEnv] != "":
+		app.Token, err = token(values[tokenEnv], tokenEnv)
+	case values[tokenFileEnv] != "":
 		app.Token, err = tokenOf(path(tokenFileEnv), tokenFileEnv)
 	}
-	if err != nil || value(caEnv) == "" {
+	if err != nil || values[caEnv] == "" {
 		return app, err
 	}
 
@@ -63,20 +72,4 @@ func OfApplication(dir string, ofFiles map[string]string) (app Application, err 
 		return app, fmt.Errorf("%s: %w", caEnv, err)
 	}
 	return app, nil
-}
-
-// reference is a variable within a value of .env, which both frameworks replace.
-var reference = regexp.MustCompile(`\$\{(\w+)(?::[-=]([^}]*))?\}`)
-
-// mostReferences ends a circle of them.
-const mostReferences = 5
-
-func lookUp(name string, ofFiles map[string]string, references int) string {
-	if value := os.Getenv(name); value != "" || references == 0 {
-		return value
-	}
-	return reference.ReplaceAllStringFunc(ofFiles[name], func(text string) string {
-		found := reference.FindStringSubmatch(text)
-		return cmp.Or(lookUp(found[1], ofFiles, references-1), found[2])
-	})
 }

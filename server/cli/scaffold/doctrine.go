@@ -77,7 +77,7 @@ func (m *messenger) dispatchDSNs() (all []string) {
 
 	// Transports that are configured in PHP most likely have the usual variable.
 	if len(m.unread) > 0 {
-		all = append(all, m.variables[dsnVariable])
+		all = append(all, m.variable(dsnVariable))
 	}
 	return all
 }

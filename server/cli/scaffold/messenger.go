@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"pogod/internal/textfile"
+	"pogod/server/cli/dotenv"
 )
 
 // This file reads the configuration of Messenger as Symfony's kernel would, but without running PHP.
@@ -26,15 +27,16 @@ const (
 type messenger struct {
 	app, environment string
 	files            []string // those that were read, so that imports end
+	note             func(format string, args ...any)
 
 	transports []*transport      // in the order of the files
 	failures   []string          // the names of the failure transports
 	parameters map[string]string // of the container, those that are scalars
-	variables  map[string]string // of the .env files
-	dsnFile    string            // the one that decides about dsnVariable
-	connection string            // Doctrine's default one; "" if no file names any
-	others     []string          // the environments that have a when@
-	unread     []string          // files that seem to configure Messenger, and are PHP or broken
+	variables  *dotenv.Variables
+	isSwitched bool     // an edit points dsnVariable at pogod
+	connection string   // Doctrine's default one; "" if no file names any
+	others     []string // the environments that have a when@
+	unread     []string // files that seem to configure Messenger, and are PHP or broken
 }
 
 type transport struct {
@@ -66,15 +68,21 @@ type section struct {
 }
 
 var (
-	assignment     = regexp.MustCompile(`(?m)^[ \t]*(?:export +)?(\w+)=(?:"([^"]*)|'([^']*)|([^\s"']*))`)
 	placeholder    = regexp.MustCompile(`%(env\((?:[\w.]*:)*(\w+)\)|[\w.-]+)%`)
 	aboutMessenger = regexp.MustCompile(`(?is)messenger.*transport`)
 )
 
-// readMessenger reads the files of an environment, in the order in which they override each other.
-func readMessenger(app, environment string) *messenger {
-	m := &messenger{app: app, environment: environment, parameters: map[string]string{}}
-	m.variables, m.dsnFile = dotenv(app, ".env."+environment, ".env."+environment+".local")
+// readMessenger reads the files of an environment, in the order in which they override each other. For "", that is the
+// one in which Symfony would boot the application.
+func (p *Plan) readMessenger(environment string) *messenger {
+	given := dotenv.Environment()
+	if given["APP_ENV"] = environment; environment == "" {
+		delete(given, "APP_ENV")
+	}
+
+	m := &messenger{app: p.Dir, note: p.note, parameters: map[string]string{}, variables: dotenv.Read(p.Dir, "", given)}
+	environment = cmp.Or(m.variable("APP_ENV"), "dev")
+	m.environment = environment
 	for _, pattern := range []string{
 		packagesDir + "/*", packagesDir + "/" + environment + "/*",
 		"config/services.*", "config/services_" + environment + ".*",
@@ -84,24 +92,16 @@ func readMessenger(app, environment string) *messenger {
 	return m
 }
 
-// Dotenv returns the variables of an application's .env and .env.local.
-func Dotenv(app string) map[string]string {
-	all, _ := dotenv(app)
-	return all
-}
-
-// dotenv returns what .env, .env.local and further files set, and the file that decides about dsnVariable.
-func dotenv(app string, further ...string) (all map[string]string, dsnFile string) {
-	all, dsnFile = map[string]string{}, ".env"
-	for _, file := range append([]string{".env", ".env.local"}, further...) {
-		for _, line := range assignment.FindAllStringSubmatch(textOf(app, file), -1) {
-			all[line[1]] = line[2] + line[3] + line[4] // in quotes, or not
-			if line[1] == dsnVariable {
-				dsnFile = file
-			}
-		}
+// variable returns "" for one that is not known.
+func (m *messenger) variable(name string) string {
+	if name == dsnVariable && m.isSwitched {
+		return scheme + defaultQueue
 	}
-	return all, dsnFile
+	value, err := m.variables.Get(name)
+	if err != nil {
+		m.note(`%v. Then remove pogod.toml, and run "pogod init" again.`, err)
+	}
+	return value
 }
 
 // textOf returns "" for a file that cannot be read.
@@ -248,6 +248,6 @@ func (m *messenger) withParameters(text string) string {
 func (m *messenger) resolve(text string) string {
 	return placeholder.ReplaceAllStringFunc(m.withParameters(text), func(found string) string {
 		name := placeholder.FindStringSubmatch(found)[2]
-		return cmp.Or(m.variables[name], m.parameters["env("+name+")"], found)
+		return cmp.Or(m.variable(name), m.parameters["env("+name+")"], found)
 	})
 }

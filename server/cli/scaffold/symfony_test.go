@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"pogod/server/cli/dotenv"
 	"pogod/server/config"
 )
 
@@ -92,7 +93,7 @@ func TestEnvironmentAsSymfonyChoosesIt(t *testing.T) {
 			packagesDir + "/messenger.yaml": "when@" + c.want + ": " + transport,
 		}
 		if c.dump != "" {
-			files[dumpFile] = c.dump
+			files[dotenv.DumpFile] = c.dump
 		}
 
 		p, err := Look(directory(t, files), Listen{}, c.variable)
@@ -104,7 +105,7 @@ func TestEnvironmentAsSymfonyChoosesIt(t *testing.T) {
 		}
 	}
 
-	if got := initSymfony(t, map[string]string{dumpFile: dump}); !strings.Contains(got, "composer dump-env") {
+	if got := initSymfony(t, map[string]string{dotenv.DumpFile: dump}); !strings.Contains(got, "composer dump-env") {
 		t.Error("nothing says that the edit of .env has no effect yet:", got)
 	}
 }
@@ -196,6 +197,7 @@ func TestKindsOfSymfonyApplications(t *testing.T) {
 		{"bin/console", `new \Shop\AppKernel($env);`, `(new \Shop\AppKernel(`},
 		{bundlesFile, "", "edits [add to config/bundles.php"},
 		{".env.local", dsnVariable + "=redis://redis", "set in .env.local"},
+		{".env.local", "\n" + dsnVariable + "=$(cat dsn)", ".env.local:2: " + dsnVariable + " has a form"},
 		{workerScript, "mine", "is not the bundle's script"},
 		{"composer.json", `{"require": {"symfony/runtime": "*"}}`, firstWorker},
 		{"composer.json", `{"require": {"symfony/messenger": "*"}}`, firstWorker},

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 
 	"pogod/internal/typed"
+	"pogod/server/cli/dotenv"
 	"pogod/server/config"
 )
 
@@ -16,10 +18,7 @@ const (
 	scheme       = "pogod://"
 	defaultQueue = "default"
 	dsnVariable  = "MESSENGER_TRANSPORT_DSN"
-	dumpFile     = ".env.local.php" // of "composer dump-env"; Symfony then reads no other .env file
 )
-
-var dumpedEnvironment = regexp.MustCompile(`'APP_ENV'\s*=>\s*'([^']*)'`)
 
 // wrappers matches what stands before the inner DSN in one such as trace(...), as Settings::unwrap in the bundle does.
 const wrappers = `^(?:[\w.+-]+\(\s*)*`
@@ -86,26 +85,15 @@ func (p *Plan) messengerQueues() queues {
 
 // messengers returns the configuration of the application's environment, and then those of the others but test.
 func (p *Plan) messengers() []*messenger {
-	here := readMessenger(p.Dir, p.environment())
+	here := p.readMessenger(p.appEnv)
 
 	all := []*messenger{here}
 	for _, environment := range here.environments() {
 		if environment != here.environment && environment != "test" {
-			all = append(all, readMessenger(p.Dir, environment))
+			all = append(all, p.readMessenger(environment))
 		}
 	}
 	return all
-}
-
-// environment returns the one in which Symfony would boot the application.
-func (p *Plan) environment() string {
-	var dumped string
-	if found := dumpedEnvironment.FindStringSubmatch(textOf(p.Dir, dumpFile)); found != nil {
-		dumped = found[1]
-	}
-
-	variables, _ := dotenv(p.Dir)
-	return cmp.Or(p.appEnv, dumped, variables["APP_ENV"], "dev")
 }
 
 // queuesOf returns the queues for the worker of one environment, and those of its failure transports.
@@ -168,15 +156,18 @@ func (p *Plan) separate(all []use) {
 
 // switchVariable plans the edit that points dsnVariable at pogod, if it is needed, and takes it as made.
 func (p *Plan) switchVariable(m *messenger) {
-	if ourDSN.MatchString(m.variables[dsnVariable]) {
+	if ourDSN.MatchString(m.variable(dsnVariable)) {
 		return
 	}
 
-	p.leavesTransport = true
-	m.variables[dsnVariable] = scheme + defaultQueue
-	p.edit("set in " + m.dsnFile + ": " + dsnVariable + "=" + scheme + defaultQueue)
-	if p.Has(dumpFile) {
-		p.note(`After a change of a .env file, run "composer dump-env" again: Symfony reads only %s.`, dumpFile)
+	p.leavesTransport, m.isSwitched = true, true
+	where := cmp.Or(m.variables.FileOf(dsnVariable), ".env")
+	if _, isGiven := os.LookupEnv(dsnVariable); isGiven {
+		where = "the environment"
+	}
+	p.edit("set in " + where + ": " + dsnVariable + "=" + scheme + defaultQueue)
+	if p.Has(dotenv.DumpFile) {
+		p.note(`After a change of a .env file, run "composer dump-env" again: Symfony reads only %s.`, dotenv.DumpFile)
 	}
 }
 
