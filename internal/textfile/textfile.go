@@ -4,13 +4,14 @@ package textfile
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"unicode/utf16"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Mark is the byte order mark in UTF-8.
@@ -46,12 +47,11 @@ func Read(path string, limit int) ([]byte, error) {
 // Decode returns text as UTF-8 without a byte order mark, with \n as its line end, and without blank
 // lines at its end. Bytes that are not text in UTF-8 or UTF-16 come back unchanged.
 func Decode(data []byte) ([]byte, error) {
-	data, err := toUTF8(data)
+	data, err := Unmark(data)
 	if err != nil || isWide(data) {
 		return nil, ErrEncoding
 	}
 
-	data = bytes.TrimPrefix(data, []byte(Mark))
 	if !utf8.Valid(data) {
 		return data, nil
 	}
@@ -67,30 +67,9 @@ func Decode(data []byte) ([]byte, error) {
 
 // Unmark is Decode for data in which every other byte counts. It changes only what begins with a byte order mark.
 func Unmark(data []byte) ([]byte, error) {
-	data, err := toUTF8(data)
-	return bytes.TrimPrefix(data, []byte(Mark)), err
-}
-
-// toUTF8 converts data that has the byte order mark of UTF-16.
-func toUTF8(data []byte) ([]byte, error) {
-	switch {
-	case bytes.HasPrefix(data, []byte("\xFF\xFE")):
-		return fromUTF16(data, binary.LittleEndian)
-	case bytes.HasPrefix(data, []byte("\xFE\xFF")):
-		return fromUTF16(data, binary.BigEndian)
-	}
-	return data, nil
-}
-
-// fromUTF16 converts text, and refuses what would be converted with a loss.
-func fromUTF16(data []byte, order binary.ByteOrder) ([]byte, error) {
-	units := make([]uint16, len(data)/2)
-	for i := range units {
-		units[i] = order.Uint16(data[2*i:])
-	}
-
-	text := []byte(string(utf16.Decode(units)))
-	if len(data)%2 != 0 || bytes.ContainsAny(text, "\x00\uFFFD") {
+	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), data)
+	isConverted := !bytes.Equal(text, bytes.TrimPrefix(data, []byte(Mark)))
+	if err != nil || isConverted && bytes.ContainsAny(text, "\x00\uFFFD") { // a secret or a payload would differ
 		return nil, ErrEncoding
 	}
 	return text, nil

@@ -29,6 +29,7 @@ func TestDecode(t *testing.T) {
 		Mark + windows + "\r\n \t\r\n ":         text,
 		wide(Mark+windows, binary.LittleEndian): text,
 		wide(Mark+text+"\n", binary.BigEndian):  text,
+		Mark + "\x80\r\n":                       "\x80\r\n",
 		"":                                      "",
 		"a":                                     "a",
 		"\x80\r\n\x00\n\n":                      "\x80\r\n\x00\n\n",
