@@ -36,6 +36,7 @@ require (
 )
 
 require (
+	github.com/hbollon/go-edlib v1.8.0
 	github.com/rivo/uniseg v0.4.7
 	mvdan.cc/sh/v3 v3.14.1
 )

@@ -3,6 +3,8 @@ package typed
 import (
 	"slices"
 	"strings"
+
+	"github.com/hbollon/go-edlib"
 )
 
 // Bool reads true, yes, on or 1, and false, no, off or 0. It also takes their first letters t, y, f and n.
@@ -70,28 +72,5 @@ func isSlip(text, name string) bool {
 	})
 }
 
-// Distance counts the letters to insert, remove, change or swap with their
-// neighbour between two words.
-func Distance(a, b string) int {
-	prior, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range last {
-		last[j] = j
-	}
-
-	for i := 1; i <= len(a); i++ {
-		row[0] = i
-		for j := 1; j <= len(b); j++ {
-			cost := 1
-			if a[i-1] == b[j-1] {
-				cost = 0
-			}
-			row[j] = min(last[j]+1, row[j-1]+1, last[j-1]+cost)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				row[j] = min(row[j], prior[j-2]+1)
-			}
-		}
-		prior, last, row = last, row, prior
-	}
-
-	return last[len(b)]
-}
+// Distance counts the letters to insert, remove, change or swap with their neighbour between two words.
+func Distance(a, b string) int { return edlib.OSADamerauLevenshteinDistance(a, b) }

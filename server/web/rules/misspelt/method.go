@@ -3,6 +3,8 @@ package misspelt
 import (
 	"slices"
 	"strings"
+
+	"github.com/hbollon/go-edlib"
 )
 
 var usualMethods = []string{"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
@@ -38,13 +40,6 @@ func Method(text string, list []string) *Finding {
 // isSlip reports whether a word is another with a letter more, a letter less, or two letters swapped. Another letter
 // in the same place makes words of their own, such as READ and BATCH.
 func isSlip(word, meant string) bool {
-	for i := range max(len(word), len(meant)) {
-		more := i < len(word) && word[:i]+word[i+1:] == meant
-		less := i < len(meant) && meant[:i]+meant[i+1:] == word
-		swapped := i+1 < len(word) && word[:i]+word[i+1:i+2]+word[i:i+1]+word[i+2:] == meant
-		if more || less || swapped {
-			return true
-		}
-	}
-	return false
+	changed, _ := edlib.HammingDistance(word, meant) // 0 if their lengths differ
+	return edlib.OSADamerauLevenshteinDistance(word, meant) == 1 && changed != 1
 }
