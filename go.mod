@@ -36,6 +36,7 @@ require (
 )
 
 require (
+	github.com/hashicorp/golang-lru/v2 v2.0.7
 	github.com/hbollon/go-edlib v1.8.0
 	github.com/rivo/uniseg v0.4.7
 	mvdan.cc/sh/v3 v3.14.1

@@ -5,6 +5,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
 )
 
 // most is how many keys a Cache holds. Beyond that, it drops the one that was asked for longest ago.
@@ -12,14 +14,11 @@ const most = 64
 
 // Cache holds recent values by key. Its zero value is ready, and it is safe for concurrent use.
 type Cache[K comparable, V any] struct {
-	mu      sync.Mutex // guards entries, asks, and asked of each entry
-	entries map[K]*entry[V]
-	asks    uint64
+	mu      sync.Mutex // guards entries
+	entries *simplelru.LRU[K, *entry[V]]
 }
 
 type entry[V any] struct {
-	asked uint64 // Cache.asks at its last use
-
 	turn    chan struct{} // holds one token while somebody reads or makes the rest
 	value   V
 	version uint64
@@ -54,32 +53,13 @@ func (c *Cache[K, V]) entry(key K) *entry[V] {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
-	e := c.entries[key]
-	if e == nil {
-		c.makeRoom()
-		e = &entry[V]{turn: make(chan struct{}, 1)}
-		c.entries[key] = e
-	}
-	c.asks++
-	e.asked = c.asks
-	return e
-}
-
-// makeRoom makes room for one more key. mu is held.
-func (c *Cache[K, V]) makeRoom() {
 	if c.entries == nil {
-		c.entries = map[K]*entry[V]{}
+		c.entries, _ = simplelru.NewLRU[K, *entry[V]](most, nil) // the size is positive
 	}
-	if len(c.entries) < most {
-		return
+	e, ok := c.entries.Get(key)
+	if !ok {
+		e = &entry[V]{turn: make(chan struct{}, 1)}
+		c.entries.Add(key, e)
 	}
-
-	var oldest K
-	least := c.asks
-	for key, e := range c.entries {
-		if e.asked <= least {
-			oldest, least = key, e.asked
-		}
-	}
-	delete(c.entries, oldest)
+	return e
 }

@@ -61,8 +61,8 @@ func TestOneKeyThatIsUsedOutlivesManyThatAreNot(t *testing.T) {
 			}
 			c.get(key, 0)
 		}
-		if len(c.entries) != most {
-			t.Errorf("%d keys are held", len(c.entries))
+		if c.entries.Len() != most {
+			t.Errorf("%d keys are held", c.entries.Len())
 		}
 	})
 }
