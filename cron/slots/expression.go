@@ -91,8 +91,7 @@ func readWord(fields []string) (string, error) {
 	case err == nil && d >= time.Second:
 		return "", fmt.Errorf("an interval has a key of its own: write every = %q", fields[0])
 	}
-	return "", fmt.Errorf("it is neither five fields (%s) nor one of %s and @every%s",
-		fiveFields, strings.Join(words, ", "), didYouMean(likelyWord(word)))
+	return "", fmt.Errorf("it is neither five fields (%s) nor one of %s and @every", fiveFields, strings.Join(words, ", "))
 }
 
 // join puts together what a space has split inside a field: "8, 20", "MON - FRI", "*/ 5". A comma beside a bare

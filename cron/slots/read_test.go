@@ -98,7 +98,6 @@ func TestARefusalNamesTheCause(t *testing.T) {
 		"0 0 * 2 MON#5":            "matches none before 2044",
 		"CRON_TZ=Asia/Baku @daily": `write timezone = "Asia/Baku"`,
 		"@reboot":                  "does not fire when a node starts",
-		"@dayly":                   `did you mean "@daily"?`,
 		"@biweekly":                "and @every",
 		"@every 1500ms":            "not 1.5s",
 	} {
@@ -124,9 +123,8 @@ func TestZonesAsTyped(t *testing.T) {
 	}
 
 	for _, text := range []string{"AEST", "Etc/GMT+15", "UTC+2", "+05:30", "Europe/Cordoba", "local", " ", "/"} {
-		_, err := slots.Read(slots.Spec{Cron: "@daily", Timezone: text})
-		if err == nil || strings.Contains(err.Error(), "did you mean") {
-			t.Errorf("%q: %v", text, err)
+		if got, err := slots.Read(slots.Spec{Cron: "@daily", Timezone: text}); err == nil {
+			t.Errorf("%q is %q", text, got.Timezone)
 		}
 	}
 }

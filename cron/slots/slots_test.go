@@ -296,8 +296,7 @@ func TestWrongOnesAreRefused(t *testing.T) {
 		{slots.Spec{Cron: "@every soon"}, "cron", "must be a duration"},
 		{slots.Spec{Every: time.Millisecond}, "every", "whole seconds"},
 		{slots.Spec{At: "tomorrow"}, "at", "2026-12-31 23:59"},
-		{slots.Spec{Cron: "@daily", Timezone: "lisbon"}, "timezone", `did you mean "Europe/Lisbon"?`},
-		{slots.Spec{Cron: "@daily", Timezone: "New York"}, "timezone", `did you mean "America/New_York"?`},
+		{slots.Spec{Cron: "@daily", Timezone: "lisbon"}, "timezone", `such as "Europe/Lisbon"`},
 		{slots.Spec{Cron: "@daily", Timezone: "Local"}, "timezone", "must be the name of a time zone"},
 		{slots.Spec{Cron: "@daily", Timezone: "Mars/Base"}, "timezone", `not "Mars/Base"`},
 	} {

@@ -34,9 +34,8 @@ func isZone(name string) bool {
 // ZoneError is the name of a time zone that this machine does not know.
 type ZoneError string
 
-// Error is slow, because it tries hundreds of similar names.
 func (e ZoneError) Error() string {
-	hint := didYouMean(likelyZone(string(e)))
+	var hint string
 	if offsetForm.MatchString(string(e)) {
 		hint = ": name a place that has this offset"
 	}
