@@ -24,6 +24,12 @@ func (qw *queueWalker) key() []byte {
 	return qw.Key()
 }
 
+func (qw *queueWalker) hasEnded() bool { return qw.key() == nil }
+
+func (qw *queueWalker) isBefore(other *queueWalker) bool {
+	return (bytes.Compare(qw.key(), other.key()) < 0) != qw.Backwards
+}
+
 // bound is the position that the failed jobs of the walker's queue follow, newest first.
 func (qw *queueWalker) bound() queue.Position { return queue.Position{Place: qw.in.LastFailed + 1} }
 
@@ -34,8 +40,8 @@ func (qw *queueWalker) canWait(after queue.Position) bool {
 		(after == queue.Position{} || qw.in.LastFailed < after.Place)
 }
 
-// merged walks many queues in one order. It is a heap, whose first walker is at the next job.
-type merged []*queueWalker
+// merged walks many queues in one order.
+type merged = walks[*queueWalker]
 
 // openMerged starts a Walker like w in each queue that has jobs in its state.
 func openMerged(tx *storage.Tx, queues []queue.Summary, w queue.Walker, after queue.Position) (all merged, err error) {
@@ -55,20 +61,20 @@ func openMerged(tx *storage.Tx, queues []queue.Summary, w queue.Walker, after qu
 		}
 	}
 	heap.Init(&all)
-	err = all.openFirst()
+	err = openFirst(&all)
 	return all, err
 }
 
-func (all *merged) next() error {
+func nextMerged(all *merged) error {
 	if err := (*all)[0].Next(); err != nil {
 		return err
 	}
 	all.firstMoved()
-	return all.openFirst()
+	return openFirst(all)
 }
 
 // openFirst opens walkers until the first one is at a job.
-func (all *merged) openFirst() error {
+func openFirst(all *merged) error {
 	for len(*all) > 0 && (*all)[0].later != nil {
 		qw := (*all)[0]
 		if err := qw.Open(qw.later, qw.in.Number, qw.bound()); err != nil {
@@ -78,27 +84,4 @@ func (all *merged) openFirst() error {
 		all.firstMoved()
 	}
 	return nil
-}
-
-func (all *merged) firstMoved() {
-	if (*all)[0].key() == nil {
-		heap.Pop(all)
-	} else {
-		heap.Fix(all, 0)
-	}
-}
-
-func (all merged) Len() int      { return len(all) }
-func (all merged) Swap(i, j int) { all[i], all[j] = all[j], all[i] }
-func (all *merged) Push(w any)   { *all = append(*all, w.(*queueWalker)) }
-
-func (all merged) Less(i, j int) bool {
-	below := bytes.Compare(all[i].key(), all[j].key()) < 0
-	return below != all[i].Backwards
-}
-
-func (all *merged) Pop() any {
-	last := (*all)[len(*all)-1]
-	*all = (*all)[:len(*all)-1]
-	return last
 }

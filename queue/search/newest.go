@@ -98,7 +98,10 @@ func (w *newestWalk) takeStored(stored *strands) (goesOn bool, err error) {
 	if r.Job != nil {
 		r.Recycle()
 	}
-	return true, stored.next()
+	err = first.Next()
+	first.at = first.At()
+	stored.firstMoved()
+	return true, err
 }
 
 // take is slice.step for what stands at a position, which may be no job.
@@ -154,29 +157,7 @@ type queueStrand struct {
 
 func (s *queueStrand) hasEnded() bool { return s.at == queue.Position{} }
 
-// strands is a heap, whose first strand is at the newest job.
-type strands []*queueStrand
+func (s *queueStrand) isBefore(other *queueStrand) bool { return s.at.Compare(other.at) > 0 }
 
-func (all *strands) next() error {
-	first := (*all)[0]
-	err := first.Next()
-	first.at = first.At()
-
-	if first.hasEnded() {
-		heap.Pop(all)
-	} else {
-		heap.Fix(all, 0)
-	}
-	return err
-}
-
-func (all strands) Len() int           { return len(all) }
-func (all strands) Less(i, j int) bool { return all[i].at.Compare(all[j].at) > 0 }
-func (all strands) Swap(i, j int)      { all[i], all[j] = all[j], all[i] }
-func (all *strands) Push(s any)        { *all = append(*all, s.(*queueStrand)) }
-
-func (all *strands) Pop() any {
-	last := (*all)[len(*all)-1]
-	*all = (*all)[:len(*all)-1]
-	return last
-}
+// strands merges them, the newest job first.
+type strands = walks[*queueStrand]

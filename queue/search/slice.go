@@ -154,7 +154,7 @@ func (sl *slice) walkStored(visit visitor) error {
 	return sl.replica.View(func(tx *storage.Tx) error {
 		w := queue.Walker{State: state, Tag: sl.query.Tag, Backwards: state.Ended() && !sl.oldestFirst}
 		all, err := openMerged(tx, sl.queues, w, sl.at.After)
-		for ; err == nil && len(all) > 0; err = all.next() {
+		for ; err == nil && len(all) > 0; err = nextMerged(&all) {
 			r, err := all[0].Record()
 			if err != nil || !sl.step(all[0].in, r, visit) {
 				return err
