@@ -25,15 +25,15 @@ func withRetryAfter(refusal error, res *http.Response, now time.Time) error {
 	if res.StatusCode != http.StatusTooManyRequests && res.StatusCode != http.StatusServiceUnavailable {
 		return refusal
 	}
-	pause := min(askedPause(res.Header, now), longestPause)
-	if pause <= 0 {
+	pause := min(AskedPause(res.Header, now), longestPause)
+	if pause == 0 {
 		return refusal
 	}
 	return busyError{fmt.Errorf("%w, and gets a pause of %s", refusal, pause.Round(time.Second)), pause}
 }
 
-// askedPause reads Retry-After, which has seconds or a date (RFC 9110, 10.2.3). It returns 0 for anything else.
-func askedPause(h http.Header, now time.Time) time.Duration {
+// AskedPause reads Retry-After, which has seconds or a date (RFC 9110, 10.2.3). It returns 0 for anything else.
+func AskedPause(h http.Header, now time.Time) time.Duration {
 	text := h.Get("Retry-After")
 	if seconds, err := strconv.ParseUint(text, 10, 32); err == nil || errors.Is(err, strconv.ErrRange) {
 		return time.Duration(seconds) * time.Second
@@ -46,5 +46,5 @@ func askedPause(h http.Header, now time.Time) time.Duration {
 	if sent, err := http.ParseTime(h.Get("Date")); err == nil { // the receiver's clock may differ
 		now = sent
 	}
-	return until.Sub(now)
+	return max(until.Sub(now), 0)
 }

@@ -8,12 +8,12 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"strconv"
 	"time"
 
 	"github.com/mholt/acmez/v3/acme"
 
 	"pogod/internal/certificate"
+	"pogod/internal/webhook"
 	"pogod/server/config"
 )
 
@@ -79,22 +79,9 @@ func (a *authority) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-// retryAfter reads that header, up to longestHold. A date counts by the sender's clock. It returns 0 for nonsense.
+// retryAfter reads that header, up to longestHold.
 func retryAfter(h http.Header) time.Duration {
-	text := h.Get("Retry-After")
-	if seconds, err := strconv.ParseUint(text, 10, 64); err == nil || errors.Is(err, strconv.ErrRange) {
-		return time.Duration(min(seconds, uint64(longestHold/time.Second))) * time.Second
-	}
-
-	at, err := http.ParseTime(text)
-	if err != nil {
-		return 0
-	}
-	now, err := http.ParseTime(h.Get("Date"))
-	if err != nil {
-		now = time.Now()
-	}
-	return min(max(at.Sub(now), 0), longestHold)
+	return min(webhook.AskedPause(h, time.Now()), longestHold)
 }
 
 // chain fetches the certificates of a valid order, in PEM.
