@@ -2,12 +2,13 @@ package rules
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/netip"
 	"slices"
 	"strings"
+
+	"pogod/internal/typed"
 )
 
 // Rule is one [[web.rule]], as it is written. The rows of server/config/rules.go say what each key means.
@@ -130,7 +131,7 @@ type compiled struct {
 
 func compile(r Rule) (*compiled, error) {
 	c := &compiled{Rule: r}
-	err := cmp.Or(r.checkActions(), c.matcher.compile(&r), parseAll(&c.allowed, "allow", r.Allow, parseNetwork))
+	err := cmp.Or(r.checkActions(), c.matcher.compile(&r), parseAll(&c.allowed, "allow", r.Allow, typed.Network))
 	if err != nil {
 		return nil, err
 	}
@@ -162,24 +163,6 @@ func parseAll[T any](to *[]T, key string, list []string, parse func(string) (T, 
 		*to = append(*to, v)
 	}
 	return nil
-}
-
-func parseNetwork(s string) (netip.Prefix, error) {
-	s = strings.TrimSpace(s)
-	p, err := netip.ParsePrefix(s)
-	if a, addrErr := netip.ParseAddr(s); addrErr == nil && a.Zone() == "" {
-		p, err = a.Prefix(a.BitLen())
-	}
-
-	switch {
-	case err != nil:
-		return p, errors.New(`an entry is an address, such as "192.0.2.7", or a network, such as "10.0.0.0/8"`)
-	case p.Addr().Is4In6():
-		return p, errors.New("an IPv4 address must be in IPv4 form")
-	case p != p.Masked():
-		return p, fmt.Errorf("that is not a whole network: write %q, or only the address", p.Masked())
-	}
-	return p, nil
 }
 
 func isControl(c rune) bool { return c < ' ' || c == 0x7f }
