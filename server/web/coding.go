@@ -10,6 +10,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
+	"golang.org/x/net/http/httpguts"
 )
 
 // encoder compresses one answer at a time. It takes about a megabyte, and starts no goroutine.
@@ -98,7 +99,7 @@ var fixedBy = []string{"Content-Encoding", "Content-Digest", "Repr-Digest", "Dig
 func compressible(status int, h http.Header) bool {
 	if status < http.StatusOK || status == http.StatusNoContent || status == http.StatusResetContent ||
 		slices.ContainsFunc(fixedBy, func(name string) bool { return first(h[name]) != "" }) ||
-		lists(h["Cache-Control"], "no-transform") {
+		httpguts.HeaderValuesContainsToken(h["Cache-Control"], "no-transform") {
 		return false
 	}
 

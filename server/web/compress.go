@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"golang.org/x/net/http/httpguts"
 )
 
 // Sizes of an answer before compression, in bytes.
@@ -112,7 +114,7 @@ func (c *compressor) negotiate() *coding {
 	}
 	tiny := c.length >= 0 && c.length < leastCompressed
 	partial := c.status == http.StatusPartialContent || h["Content-Range"] != nil
-	if tiny || partial || lists(r.Header["Cache-Control"], "no-transform") {
+	if tiny || partial || httpguts.HeaderValuesContainsToken(r.Header["Cache-Control"], "no-transform") {
 		return nil
 	}
 
@@ -256,19 +258,8 @@ var onlyByEncoding = []string{"Accept-Encoding"}
 func vary(h http.Header) {
 	if said := h["Vary"]; said == nil {
 		h["Vary"] = onlyByEncoding
-	} else if !lists(said, "Accept-Encoding") && !lists(said, "*") {
+	} else if !httpguts.HeaderValuesContainsToken(said, "Accept-Encoding") &&
+		!httpguts.HeaderValuesContainsToken(said, "*") {
 		h["Vary"] = append(slices.Clip(said), "Accept-Encoding")
 	}
-}
-
-// lists reports whether the lines of a header have an element, in any letter case.
-func lists(lines []string, element string) bool {
-	for _, line := range lines {
-		for part := range strings.SplitSeq(line, ",") {
-			if strings.EqualFold(strings.TrimSpace(part), element) {
-				return true
-			}
-		}
-	}
-	return false
 }
