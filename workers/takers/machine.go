@@ -1,15 +1,14 @@
 package takers
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"hash/fnv"
 	"os"
 	"strconv"
-	"strings"
 	"time"
 
+	"github.com/prometheus/procfs"
 	"golang.org/x/sys/unix"
 
 	"pogod/internal/clock"
@@ -43,19 +42,16 @@ func sinceBoot() time.Duration {
 	return time.Duration(now.Nano())
 }
 
-// The fields of /proc/PID/stat, counted from the one after the program's name.
-const (
-	statState   = 0
-	statThreads = 17
-	statStart   = 19 // in ticks since the boot
-)
-
 const tick = 10 * time.Millisecond
 
 // process says whether the process that had an id at a time still runs. Ids are used again, but only by processes
 // that start later.
 func (Machine) process(pid int, at time.Duration) (state kv.HolderState, threads int) {
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	var stat procfs.ProcStat
+	p, err := procfs.NewProc(pid)
+	if err == nil {
+		stat, err = p.Stat()
+	}
 	if err != nil {
 		if errors.Is(unix.Kill(pid, 0), unix.ESRCH) { // /proc may only hide the processes of other users
 			return kv.HolderEnded, 0
@@ -63,16 +59,6 @@ func (Machine) process(pid int, at time.Duration) (state kv.HolderState, threads
 		return kv.HolderUnknown, 0
 	}
 
-	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
-	if len(fields) <= statStart {
-		return kv.HolderUnknown, 0
-	}
-	threads, noThreads := strconv.Atoi(fields[statThreads])
-	start, noStart := strconv.ParseInt(fields[statStart], 10, 64)
-	if noThreads != nil || noStart != nil {
-		return kv.HolderUnknown, 0
-	}
-
-	exited := fields[statState] == "Z" && threads <= 1
-	return stateOf(!exited && time.Duration(start)*tick <= at), threads
+	exited := stat.State == "Z" && stat.NumThreads <= 1
+	return stateOf(!exited && time.Duration(stat.Starttime)*tick <= at), stat.NumThreads
 }
