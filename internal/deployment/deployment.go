@@ -144,12 +144,14 @@ func BehindLink(path string) string {
 // Within reports whether path is dir, or lies in it. It follows no link.
 func Within(dir, path string) bool { return strings.HasPrefix(path+"/", dir+"/") }
 
-// RealPath resolves the symbolic links in as much of a path as exists.
+// RealPath resolves the symbolic links in as much of a path as exists. "" stays "".
 func RealPath(path string) string {
-	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+	if path == "" {
+		return ""
+	} else if resolved, err := filepath.EvalSymlinks(path); err == nil {
 		return resolved
 	}
-	parent := filepath.Dir(path)
+	parent := filepath.Dir(filepath.Clean(path))
 	if parent == path {
 		return path
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"reflect"
 	"runtime"
 	"slices"
@@ -317,19 +316,4 @@ func resolved(s link.HostSpec, follow func(path string) string) link.HostSpec {
 		s.Job.Script = follow(s.Job.Script)
 	}
 	return s
-}
-
-// Resolve follows the symlinks in the part of a path that exists. The code that uses the path
-// reports a missing file.
-func Resolve(path string) string {
-	if path == "" {
-		return ""
-	}
-	if real, err := filepath.EvalSymlinks(path); err == nil {
-		return real
-	}
-	if dir, base := filepath.Split(path); base != "" && dir != "" && dir != path {
-		return filepath.Join(Resolve(filepath.Clean(dir)), base)
-	}
-	return path
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"pogod/internal/deployment"
 	"pogod/internal/link"
 	"pogod/internal/wake"
 )
@@ -39,10 +40,10 @@ type code struct {
 
 func (c *code) outdated() bool { return c.moved || c.rejected }
 
-// follow is Resolve, and remembers the answer.
+// follow is deployment.RealPath, and remembers the answer.
 func (c *code) follow(path string) string {
 	if _, ok := c.paths[path]; !ok {
-		c.paths[path] = Resolve(path)
+		c.paths[path] = deployment.RealPath(path)
 	}
 	return c.paths[path]
 }
@@ -51,7 +52,7 @@ func (c *code) follow(path string) string {
 func (c *code) checkPaths() {
 	c.moved = false
 	for path, led := range c.paths {
-		c.moved = c.moved || Resolve(path) != led
+		c.moved = c.moved || deployment.RealPath(path) != led
 	}
 }
 

@@ -5,9 +5,9 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/deployment"
 	"pogod/server/config"
 	"pogod/workers/daemons"
-	"pogod/workers/hosts"
 )
 
 // Daemons returns the daemons of a configuration. It follows symbolic links now, so a daemon that crashes starts again
@@ -15,12 +15,12 @@ import (
 func (p *Plan) Daemons(cfg *config.Config) (all []daemons.Spec) {
 	for _, d := range cfg.Daemons {
 		env := p.commandEnv(cfg)
-		env["APP_BASE_PATH"] = hosts.Resolve(cfg.PHP.App)
+		env["APP_BASE_PATH"] = deployment.RealPath(cfg.PHP.App)
 		env["POGO_DAEMON"] = d.Name
 		maps.Copy(env, d.Env)
 
 		all = append(all, daemons.Spec{
-			Name: d.Name, Args: p.shell(d.Command), Dir: hosts.Resolve(d.Directory), Env: assignments(env),
+			Name: d.Name, Args: p.shell(d.Command), Dir: deployment.RealPath(d.Directory), Env: assignments(env),
 			StopSignal: unix.SignalNum("SIG" + d.StopSignal), StopTimeout: d.StopTimeout, StdinOpen: d.StdinOpen,
 		})
 	}
