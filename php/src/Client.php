@@ -32,8 +32,7 @@ use ValueError;
  * | the answer is late, cut off or not a node's, such as a proxy's 502, 503 or 504 | 5 | `the outcome is unknown` |
  *
  * publish() returns *hub unavailable* (6) in these cases, or *data too large* (4) for an event that is too large. The
- * client follows no redirect, and ignores `HTTP_PROXY`. With a pogo.so that is too old for locks and values, for a
- * pause with a time, for steps or for pushEach(), those use HTTP.
+ * client follows no redirect, and ignores `HTTP_PROXY`.
  */
 final class Client
 {
@@ -50,8 +49,8 @@ final class Client
      * temporary files.
      *
      * A page checks a kept connection first, and opens a new one after half a second of silence. A first read that
-     * takes that long is sent twice. No connection is kept after a fatal error, if `open_basedir` hides the file in
-     * POGOD_ADMIN_CA, or to a node of 0.5 or older. A process holds one descriptor for each URL.
+     * takes that long is sent twice. No connection is kept after a fatal error, or if `open_basedir` hides the file in
+     * POGOD_ADMIN_CA. A process holds one descriptor for each URL.
      *
      * Connecting with `https://` is much slower if PHP must parse a whole file of certificates, as with
      * `openssl.cafile`. To avoid that, set POGOD_ADMIN_CA to a file with only the one that you need.

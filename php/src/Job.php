@@ -59,7 +59,7 @@ final readonly class Job
      * Puts the job back without spending an attempt, as `pogo_queue_postpone` does. Worker::run does not ack it then,
      * whatever the answer is.
      *
-     * If a node or pogo.so is too old for that, the job is released instead. That spends an attempt and holds nothing.
+     * If the node refuses that, the job is released instead. That spends an attempt and holds nothing.
      *
      * @param ''|'group'|'queue' $hold what waits with the job
      *

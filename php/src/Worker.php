@@ -44,7 +44,7 @@ final class Worker
      * @param list<string>|string|null $queues  of a remote worker, the most urgent first, such as "high,low". Without
      *                                          them POGOD_QUEUES counts, and then "default".
      *
-     * @throws \RuntimeException if a remote worker's URL, token or setting is wrong, or its nodes are too old
+     * @throws \RuntimeException if a remote worker's URL, token or setting is wrong
      * @throws \ValueError       for a queue that cannot exist
      */
     public static function run(callable $handler, array|string|null $queues = null): void

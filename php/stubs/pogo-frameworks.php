@@ -74,8 +74,6 @@ function pogo_worker_revision(string $revision): bool
  * reload has replaced is not heard. The forwards outlast a reload, but not a restart of the node. So call it at the
  * start of each script, after `pogo_worker_sleep(0)`.
  *
- * If the node is older than this function, it does nothing, and warns unless the array is empty.
- *
  * @param array<array-key, string> $forwards for each queue, the one that gets its jobs
  *
  * @throws ValueError       for a value that is no name of a queue, or more than 1,000 entries
@@ -133,9 +131,8 @@ function pogo_worker_keep(): bool
  * @param float  $seconds 0 to ten years
  * @param string $reason  is kept with the attempt
  *
- * @return int a code of `pogo_queue_ack`. The delivery is still to be settled after *payload too large* (3), after
- *     *failed* (5) for a payload that is not UTF-8, and after *not yet* (7), which means that not all nodes are
- *     upgraded.
+ * @return int a code of `pogo_queue_ack`. The delivery is still to be settled after *payload too large* (3), and
+ *     after *failed* (5) for a payload that is not UTF-8.
  *
  * @throws ValueError for an empty payload, or seconds out of bounds
  */

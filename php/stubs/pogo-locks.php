@@ -13,10 +13,10 @@
  * |---|---|---|
  * | 0 | full | the locks, or the values, would exceed 2,000,000 keys or 256 MiB; or 10,000 calls wait on this node |
  * | 1 | done | a change is committed and synced to disk |
- * | 2 | unavailable | no node is reachable, or it is older than these functions; nothing was sent |
+ * | 2 | unavailable | no node is reachable; nothing was sent |
  * | 3 | too large | a name or key has over 1,024 bytes, an owner over 256, or a value over 1 MiB |
  * | 4 | shutting down | the node stops |
- * | 5 | failed | empty or not UTF-8; the disk is too full; not all nodes are upgraded; or the outcome is unknown |
+ * | 5 | failed | empty or not UTF-8; the disk is too full; or the outcome is unknown |
  * | 7 | condition not met | an ordinary answer, which each function describes |
  *
  * After an unknown outcome a change may still happen, but never after a later change through the same node. The node

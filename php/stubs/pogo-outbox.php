@@ -26,8 +26,7 @@ declare(strict_types=1);
  * since its round gets code 7: look and read again. No row is pushed behind one of its group that the queue has refused
  * in the same call.
  *
- * There are at most 10,000 outboxes, each with 5,000,000 receipts. Beyond that, a push gets *failed* (5). While not all
- * nodes are upgraded, all calls but `check` get *failed* (5) with `"held_back":true`.
+ * There are at most 10,000 outboxes, each with 5,000,000 receipts. Beyond that, a push gets *failed* (5).
  *
  * The packages forget a receipt after about five minutes. It takes about 300 bytes. If nobody sweeps, receipts stay,
  * and at their limit new rows wait in the table. The node also remembers the keys of up to 1,000,000 receipts that it

@@ -16,8 +16,7 @@ declare(strict_types=1);
  * | `output` | text for the attempt's output, but not for the node's log | when the attempt ends |
  * | `failed_step` | the name of the step that has thrown, or `""` | with a release or a fail |
  *
- * A later value replaces an earlier one, but `output` is appended. Settle the delivery on the same node. While not all
- * nodes are upgraded, a report with more than `output` is refused with `"held_back":true`.
+ * A later value replaces an earlier one, but `output` is appended. Settle the delivery on the same node.
  *
  * @param array{progress?: array<string, mixed>, result?: string, output?: string, failed_step?: string} $report
  *

@@ -14,7 +14,6 @@
  * |---|---|
  * | `"not_held":true` | the delivery has lost its job, or the job was deleted; the handler should end |
  * | `"gone":true` | no job can take the signal |
- * | `"held_back":true` | not all nodes are upgraded yet |
  */
 
 declare(strict_types=1);
@@ -121,7 +120,7 @@ function pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?f
 
 /**
  * Pushes the children of a step: all of them in one commit, or none. Only a job's first call with a name pushes. After
- * a retry of the job, it runs those children again that have not completed. It needs feature level 5.
+ * a retry of the job, it runs those children again that have not completed.
  *
  * It has the limits of `pogo_queue_step`. It answers code 7 beyond 10 generations, for a child whose unique key is
  * taken, and for one in the ordered group of a job that waits for it.

@@ -17,7 +17,7 @@
  * | 4 | shutting down | the node has drained; only pushes get this |
  * | 5 | failed | see below |
  * | 6 | queue unknown | the name is invalid; or it is not declared, and `auto_create` is off or 20,000 queues exist |
- * | 7 | not yet | a newer way to settle, such as `pogo_queue_postpone`, while not all nodes are upgraded |
+ * | 7 | not yet | a newer way to settle, while not all nodes are upgraded |
  *
  * *Failed* (5) means one of these:
  *
@@ -42,19 +42,17 @@
  * **An interrupted call takes nothing away.** A script keeps its jobs, tied locks and tasks when a time-out ends a
  * call, or a signal handler ends a wait by throwing. A wait for a job, a lock or a task is cancelled: a job or a lock
  * that was on its way goes back, and no attempt is spent. Any other call has an unknown outcome. The link is closed
- * instead if a large request was not sent whole, or if a pool's script waited for its next task. With an older node or
- * extension, only the wait for a lock is sure to keep it open.
+ * instead if a large request was not sent whole, or if a pool's script waited for its next task.
  *
  * A handler can still throw just after a call has returned, before its result is assigned. The script then holds a job
  * or a lock that it has not seen. For a wait, the signal must come in the moment that the call needs to return. For a
- * lock without a wait, or with an older node or extension, it may come earlier. To be safe, only set a flag.
+ * lock without a wait, it may come earlier. To be safe, only set a flag.
  *
  * A script of another user than the node's or root loses its link if it leaves a large answer unread for 5 seconds.
  * That can happen while a signal handler runs, or if a late answer comes after its call has ended.
  *
  * A call that an older node does not know is not sent. It raises the warning "the node is older than this pogo
  * extension", and returns what it would return without a node.
- * Only a node that speaks version 1 of the link refuses a newer extension altogether.
  *
  * The message of a refusal is for people. A program reads its code, and these keys:
  *
@@ -131,8 +129,7 @@ function pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds
  * @param float              $seconds 0 to ten years. It is rounded to milliseconds, but never to 0.
  * @param ''|'group'|'queue' $hold
  *
- * @return int a code of `pogo_queue_ack`, or *not yet* (7) while not all nodes are upgraded: nothing was done, so
- *     settle the delivery in another way.
+ * @return int a code of `pogo_queue_ack`
  *
  * @throws ValueError for seconds out of bounds, or another hold
  */
@@ -312,7 +309,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
  * | `name` | the kind of job, such as its class, in up to 256 bytes | |
- * | `group` | up to 128 bytes, such as a tenant. Groups take turns. It is dropped until all nodes are upgraded. | |
+ * | `group` | up to 128 bytes, such as a tenant. Groups take turns. | |
  *
  * A push that is refused does not use up its key. The node checks the options, so without a node the answer is
  * *unavailable* (2).
@@ -343,8 +340,7 @@ function pogo_queue_push_with(string $queue, string $payload, array $options): s
  *     whole call, and a unique key is not allowed. `each` is a list with an entry for each payload, such as
  *     `['name' => 'Invoice', 'group' => 'acme', 'tags' => ['user:7']]` or `[]`. Its `name`, `group`, `delay`,
  *     `timeout`, `max_attempts`, `max_crashes` and `backoff` replace the shared ones, and its `tags` are added, up to
- *     16 in all. While not all nodes are upgraded, the node drops `each`, or refuses the push with `held_back` if an
- *     entry has more than a name, a group and tags. As JSON, the options may have 256 KiB.
+ *     16 in all. As JSON, the options may have 256 KiB.
  *
  * @return string JSON: `{"ok":true,"ids":["..."],"code":1}`, or `{"ok":false,"code":3,"step":"push.7","message":"..."}`
  *
@@ -416,8 +412,7 @@ function pogo_queue_clear(string $queue): string {}
 /**
  * Hands out no more jobs of the queue, on any node. It replaces an earlier pause.
  *
- * @param float $seconds up to ten years; 0: until it is resumed. While not all nodes are upgraded, any other time
- *     pauses nothing, and gives *failed* (5) with `"held_back":true`.
+ * @param float $seconds up to ten years; 0: until it is resumed.
  *
  * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  *

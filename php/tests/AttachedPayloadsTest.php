@@ -22,7 +22,7 @@ final class AttachedPayloadsTest extends RemoteCoreTestCase
 
     private const TAKE = '$note($poller->take("q")->payload === $large);';
 
-    /** test-packages-across runs it with the nodes of releases. Each script is new, as a page is. */
+    /** Each script is new, as a page is. */
     public function testLargePayloadsArriveAsTheyAre(): void
     {
         $large = $this->serveWithPayload();

@@ -11,7 +11,6 @@ use Pogod\Http\StoreCalls;
 use Pogod\Tests\Support\Calls;
 use Pogod\Tests\Support\PlainPhp;
 use Pogod\Tests\Support\WebSocket;
-use Symfony\Component\Process\Process;
 use ValueError;
 
 /** Pogod\Client over HTTP beside the same class on the native functions. */
@@ -133,23 +132,6 @@ final class ClientTest extends TestCase
         }
         $this->assertSame([], array_diff([1, 3, 5, 7], array_column($remote, 'code')));
         $this->assertContains(PHP_INT_MAX, array_column($remote, 'count'));
-    }
-
-    /** To the client, such an extension is one that has no functions for locks and values. */
-    public function testOlderExtensionUsesHttpForLocks(): void
-    {
-        $script = <<<'PHP'
-            spl_autoload_register(fn ($class) => require $argv[1] . strtr(substr($class, 5), '\\', '/') . '.php');
-            extension_loaded('pogo') && !function_exists('pogo_lock_acquire') || exit('not as an older extension');
-            $client = new Pogod\Client();
-            echo json_decode($client->lockAcquire('n', 'older'))->code, json_decode($client->push('q', 'p'))->code;
-            PHP;
-        $new = implode(',', preg_grep('/^pogo_(lock|kv)_/', get_extension_funcs('pogo')));
-        $source = __DIR__ . '/../src';
-
-        $php = new Process([PHP_BINARY, '-d', "disable_functions=$new", '-r', $script, $source], timeout: 180);
-        $this->assertSame('11', $php->mustRun()->getOutput());
-        $this->assertSame('older', json_decode(pogo_lock_get('n'))->lock->owner);
     }
 
     public function testSameErrorsForLocksAndValues(): void

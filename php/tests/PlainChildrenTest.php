@@ -165,19 +165,6 @@ final class PlainChildrenTest extends RemoteCoreTestCase
             PHP, ['timeout' => 1]));
     }
 
-    #[DataProvider('workers')]
-    public function testOlderNodeHasTriesButNoChildren(bool $isRemote): void
-    {
-        $this->work($isRemote, "[node]\nfeature_level = 4");
-
-        $this->assertSame(['second'], $this->job(<<<'PHP'
-            note($job->tryStep('try', fn () => turn('try') < 2 ? throw new Exception() : 'second'));
-            $job->all('all', fn () => note('made'));
-            PHP, ['max_attempts' => 1]));
-        $reason = $this->jobs('default', 'failed')[0]['reason'];
-        $this->assertMatchesRegularExpression('/children "all": .*(need feature level 5|too old)/', $reason);
-    }
-
     private function work(bool $isRemote, string $toml = ''): void
     {
         $code = "chdir('{$this->dir->dir}'); require '" . __DIR__ . "/client/family.php';";

@@ -227,11 +227,10 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
 
     public function testMistakesEndItWithAClearError(): void
     {
-        $this->serve("[node]\nfeature_level = 3");
+        $this->serve();
         $mistakes = [
-            'feature level 4' => [],
             'POGOD_TOKEN must' => ['POGOD_TOKEN' => 'no', 'POGOD_URL' => "$this->url http://{$this->server->host}:1"],
-            'too old for remote workers' => ['POGOD_URL' => "$this->url/without-the-route"],
+            'POGOD_URL must lead to' => ['POGOD_URL' => "$this->url/without-the-route"],
             'POGOD_URL must be like' => ['POGOD_URL' => "$this->url, {$this->server->host}"],
             'POGOD_WORKER_NAME must' => ['POGOD_WORKER_NAME' => "a\nb"],
             '1 to 64 queues' => ['POGOD_QUEUES' => ','],

@@ -74,9 +74,9 @@ final class RepeatedCallsTest extends RemoteCoreTestCase
         $this->assertSame([], $this->jobs('small'));
     }
 
-    public function testBelowTheLevelAJobMakesOnlyHarmlessCallsAnew(): void
+    public function testWithoutADecisionAJobMakesOnlyHarmlessCallsAnew(): void
     {
-        $this->serve("[node]\nfeature_level = 4");
+        $this->serveWithoutRepeats();
         pogo_lock_acquire('l', 'me');
 
         $notes = $this->evaluate('
@@ -96,10 +96,9 @@ final class RepeatedCallsTest extends RemoteCoreTestCase
         $this->assertSame([7, 7], [json_decode(pogo_kv_get('v'))->code, json_decode(pogo_lock_get('l'))->code]);
     }
 
-    /** test-packages-across runs it with the nodes of releases. */
-    public function testOlderLevelLeavesTheOutcomeUnknown(): void
+    public function testRefusedRepeatLeavesTheOutcomeUnknown(): void
     {
-        $this->serve("[node]\nfeature_level = 3");
+        $this->serveWithoutRepeats();
 
         [$answer] = $this->evaluate('touch("drop-POST-jobs"); $note(json_decode($pogod->push("q", "a")));');
 

@@ -52,7 +52,7 @@ final class SilentNodeTest extends RemoteCoreTestCase
 
     public function testLateAnswerCountsWhereNoRepeatCouldBeDecided(): void
     {
-        $this->serve("[node]\nfeature_level = 3");
+        $this->serveWithoutRepeats();
         $slow = stream_socket_server('tcp://127.0.0.1:0');
         $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($slow, false) . ",$this->proxy"];
 
@@ -82,7 +82,7 @@ final class SilentNodeTest extends RemoteCoreTestCase
 
     public function testLateRefusalLeavesTheCallToAnotherNode(): void
     {
-        $this->serve("[node]\nfeature_level = 3");
+        $this->serveWithoutRepeats();
         $slow = stream_socket_server('tcp://127.0.0.1:0');
         $env = ['POGOD_URL' => 'http://' . stream_socket_get_name($slow, false) . ",$this->proxy"];
 

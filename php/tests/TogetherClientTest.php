@@ -9,10 +9,7 @@ use Fiber;
 use JsonSerializable;
 use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
-use Pogod\Answers\Answer;
 use Pogod\Client;
-use Pogod\Pushes\NodeSender;
-use Pogod\Pushes\Push;
 use Pogod\PushesFailed;
 use Pogod\Tests\Outbox\SharedNode;
 use Pogod\Tests\Support\PlainPhp;
@@ -185,22 +182,6 @@ final class TogetherClientTest extends TestCase
         $this->assertSame($masked($native), $masked($remote));
         $this->assertSame([1, 1, 3, 6, 5], array_column($remote[1]['results'], 'code'));
         $this->assertSame($this->payloads(), $this->payloads("$this->queue-remote"));
-    }
-
-    public function testANodeThatLacksTheCallGetsOnePushAfterAnother(): void
-    {
-        $sender = new NodeSender(
-            (new Client())->node(),
-            fn (): Answer => new Answer(2, 'the node is older than this pogo extension'),
-        );
-
-        $answers = $sender->send([
-            new Push($this->queue, 'a'),
-            new Push($this->queue, 'b', ['dealy' => 1]),
-            new Push($this->queue, 'c'),
-        ]);
-
-        $this->assertSame([[1, 5, 1], ['a', 'c']], [array_column($answers, 'code'), $this->payloads()]);
     }
 
     public function testAJobMayHoldAClient(): void

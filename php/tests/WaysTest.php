@@ -16,7 +16,6 @@ use Pogod\Http\Api;
 use Pogod\Http\QueueCalls;
 use Pogod\Native\NativeQueues;
 use Pogod\Native\NativeStore;
-use Pogod\Native\OlderExtension;
 use Pogod\Remote\HttpStore;
 use Pogod\Tests\Outbox\SharedNode;
 use Symfony\Component\Process\Process;
@@ -30,7 +29,7 @@ final class WaysTest extends TestCase
     {
         $http = new QueueCalls(Api::ofSettings(), fn () => null);
 
-        return ['extension' => [new NativeQueues()], 'HTTP' => [$http], 'mixed' => [new OlderExtension($http)]];
+        return ['extension' => [new NativeQueues()], 'HTTP' => [$http]];
     }
 
     public static function stores(): array
@@ -155,15 +154,10 @@ final class WaysTest extends TestCase
         $this->assertSame(1, $this->accepted($store->kvClear($key))['count']);
     }
 
-    /** @param string $mark the functions by which the package knows what an extension has */
-    #[TestWith(['', ''])]
-    #[TestWith(['pogo_queue_step', 'pushEach outbox restartFailed signal signalKey'])]
-    #[TestWith(['pogo_lock_acquire', 'pauseFor lockGet kvGet'])]
-    #[TestWith(['pogo_queue_step,pogo_queue_push_with', 'push pushMany pushEach outbox list restartFailed signal '
-        . 'signalKey delete clear pause resume'])]
-    #[TestWith(['pogo_lock_acquire,pogo_websocket_publish_with', 'status failed retryFailed forgetFailed purgeFailed '
-        . 'pauseFor publish lockGet kvGet'])]
-    public function testOnlyWhatAnOlderExtensionLacksGoesOverHttp(string $mark, string $overHttp): void
+    /** @param string $mark the function by which the package tells pogo.so from another extension of that name */
+    #[TestWith([''])]
+    #[TestWith(['pogo_websocket_publish_with'])]
+    public function testOnlyWithAnotherExtensionCallsGoOverHttp(string $mark): void
     {
         // A wrong URL makes each call over HTTP leave an error.
         $script = <<<'PHP'
@@ -180,13 +174,13 @@ final class WaysTest extends TestCase
             foreach ($calls as $call => $arguments) {
                 $node = (new Pogod\Client('no URL'))->node();
                 $node->$call(...$arguments);
-                echo $node->lastError() === null ? '' : "$call ";
+                echo $node->lastError() === null ? 'n' : 'h';
             }
             PHP;
         $arguments = [__DIR__ . '/../src/autoload.php', $this->queue];
         $php = new Process([PHP_BINARY, '-d', "disable_functions=$mark", '-r', $script, ...$arguments], timeout: 180);
 
-        $this->assertSame($overHttp, trim($php->mustRun()->getOutput()));
+        $this->assertSame(str_repeat($mark === '' ? 'n' : 'h', 21), $php->mustRun()->getOutput());
     }
 
     private function accepted(string $json): array

@@ -6,7 +6,6 @@ namespace Pogod\Laravel;
 
 use Generator;
 use Pogod\Answers\Answer;
-use Pogod\Answers\Code;
 use Pogod\Attempts\Delivery;
 use Pogod\Client;
 use Pogod\Node\CheckedStore;
@@ -84,18 +83,6 @@ final class Node
     public static function expect(string $what, Answer $answer): array
     {
         return $answer->expect($what, PogodException::class);
-    }
-
-    /** False: the node, its feature level or the extension is too old for the call. */
-    public static function expectUnlessOlder(string $what, Answer $answer): bool
-    {
-        if ($answer->isTooNew() || $answer->code === Code::UNAVAILABLE) {
-            self::status('default'); // throws if the reason is that there is no node
-
-            return false;
-        }
-
-        return self::expect($what, $answer)['ok'];
     }
 
     public static function refusal(Push $push, Answer $answer): PogodException

@@ -64,8 +64,8 @@ final class Scheduler
     }
 
     /**
-     * Makes each run one "at most once", whatever pogod.toml says, and at any feature level: a run that was cut off
-     * may have done any of its tasks. A delivery that has certainly not begun is not counted as an attempt.
+     * Makes each run one "at most once", whatever pogod.toml says: a run that was cut off may have done any of its
+     * tasks. A delivery that has certainly not begun is not counted as an attempt.
      */
     private static function exitIfRepeated(): void
     {

@@ -47,12 +47,6 @@ final class BulkTimesTest extends TestCase
         $this->assertSame($tries('alone'), $tries('together'));
     }
 
-    public function testFeatureLevelOneTakesSeveralCommits(): void
-    {
-        $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
-        $this->assertBulkKeepsTimes();
-    }
-
     private function assertBulkKeepsTimes(): void
     {
         $events = collect();

@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Ledger;
-use App\UniqueStep;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\LockTimeoutException;
 use Illuminate\Support\Carbon;
@@ -116,18 +115,6 @@ final class CacheLocksTest extends CacheTestCase
         $this->assertStringEndsWith('the outcome is unknown', $run('Cache::restoreLock("name", "owner")->get();'));
         $this->assertStringEndsWith('the outcome is unknown', $run('Cache::lock("name", 9, "owner")->get();'));
         $this->assertTrue(Cache::lock('name')->isLocked());
-    }
-
-    public function testUniqueJobIsNotDroppedWhileTheLevelIsTooLow(): void
-    {
-        $this->install('pogod-locks');
-        $this->project->replace('pogod.toml', "[queue]\n", "[node]\nfeature_level = 1\n[queue]\n");
-        $this->start();
-
-        $e = $this->thrownBy(function () {
-            dispatch(new UniqueStep('job'));
-        });
-        $this->assertStringContainsString('need feature level 2', $e->getMessage());
     }
 
     /** @return array<string, mixed> what the locks have answered */

@@ -190,8 +190,8 @@ final class DashboardTest extends DashboardTestCase
         $this->configure(['services.pogod.token' => 'wrong']);
         $this->assertStringContainsString('POGOD_TOKEN', $ada->get('session')['detail']);
 
-        $this->configure(['services.pogod.url' => "$url/older"]); // there the node has nothing, as an older one at /
-        $this->assertStringContainsString('Upgrade pogod', $ada->read('/pogod'));
+        $this->configure(['services.pogod.url' => "$url/elsewhere"]);
+        $this->assertStringContainsString('pogod has answered 404', $ada->read('/pogod'));
     }
 
     public function testLocksAreListedAndReleasedButValuesStayHidden(): void

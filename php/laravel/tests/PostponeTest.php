@@ -13,7 +13,6 @@ use Illuminate\Queue\Events\JobExceptionOccurred;
 use Illuminate\Queue\Events\JobProcessed;
 use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
-use Illuminate\Queue\QueueManager;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
@@ -129,26 +128,6 @@ final class PostponeTest extends TestCase
         Queue::fake();
         dispatch(new Hesitant('faked', 'postpone'));
         Queue::assertPushed(Hesitant::class, fn (Hesitant $job) => $job->handle() === null);
-    }
-
-    #[Group(Workers::ON_NODE)]
-    public function testBelowFeatureLevelTwoACopyKeepsTheTry(): void
-    {
-        $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
-        $id = Queue::push(new Hesitant('job', 'postpone group', ...self::ONE_CHANCE, messageGroup: 'acme'));
-        $this->work(2);
-
-        $this->assertSame(['postpone#1', 'group#1'], Ledger::of('job'));
-        $this->assertSame([1, 1], [Queue::delayedSize(), Queue::size()]);
-        $this->assertNotSame($id, $this->jobs('delayed')[0]['id']);
-        $this->assertFalse(Queue::connection()->pauseFor(3600));
-
-        if (method_exists(QueueManager::class, 'pauseFor')) {
-            Queue::pause('pogod', 'default');
-            Queue::pauseFor('pogod', 'default', 3600);
-            $this->assertTrue(Queue::isPaused('pogod', 'default'));
-        }
-        $this->assertFalse(Node::status('default')[0]['paused']);
     }
 
     public function testConnectionPausesForATime(): void

@@ -192,15 +192,13 @@ final class ScheduledTasksTest extends TestCase
             }
             $schedule->call(fn () => $signal('CONT'))->name('thaw');
             PHP);
-        foreach ([3 => [], 4 => array_fill(0, 32, 1)] as $level => $runs) {
-            $this->server->start("POGOD_FEATURE_LEVEL=$level pogod serve");
-            $this->project->write('node.pid', (string) $this->server->process->getPid());
-            $this->runSchedule();
-            $this->project->await('each run has counted once', fn () => array_column($this->tasks(), 'runs') === $runs);
-            $this->server->kill();
-        }
+        $this->server->start();
+        $this->project->write('node.pid', (string) $this->server->process->getPid());
+        $this->runSchedule();
+        $once = array_fill(0, 32, 1);
+        $this->project->await('each run has counted once', fn () => array_column($this->tasks(), 'runs') === $once);
 
-        $this->assertCount(60, Ledger::of('ran'));
+        $this->assertCount(30, Ledger::of('ran'));
         $this->assertSame('', $this->project->read('storage/logs/laravel.log'));
     }
 

@@ -46,7 +46,7 @@ final class SchedulerTest extends TestCase
         $noteSlot = '$schedule->call(fn () => App\Ledger::add("slots", $_SERVER["POGO_SCHEDULED_AT"]));';
         $this->prepare($noteSlot . self::BACKGROUND . self::FOREGROUND . self::CLOSURE);
         $this->project->replace('pogod.toml', 'at = "2099-01-01 00:00"', 'every = "1s"');
-        $start = fn () => $this->server->start('POGOD_SHUTDOWN_TIMEOUT=0s POGOD_FEATURE_LEVEL=1 pogod serve');
+        $start = fn () => $this->server->start('POGOD_SHUTDOWN_TIMEOUT=0s pogod serve');
         $rounds = (int) (getenv('SCHEDULER_ROUNDS') ?: 1);
 
         $start();

@@ -109,34 +109,6 @@ final class StepsEndsTest extends StepsTestCase
         $this->assertMatchesRegularExpression('/^.*dropped .* as a duplicate: .*Journey:4"\s*$/', $this->log());
     }
 
-    #[Group(Workers::ON_NODE)]
-    public function testBelowLevelFourASuccessorIsRefusedOrLogged(): void
-    {
-        $this->serveWithOutbox(["[queue]\n" => "[node]\nfeature_level = 3\n[queue]\n"]);
-        $bill = static fn () => DB::transaction(static fn () => Queue::push(new Journey(key: 1)));
-        dispatch(new Journey(static fn (Journey $job) => $job->step('bill', $bill), key: 1));
-
-        $this->work();
-
-        $this->assertStringContainsString('takes_key_from', $this->jobs('failed')[0]['reason']);
-        $this->assertSame(0, DB::table('pogod_outbox')->count());
-
-        foreach (['sqlite', null] as $outbox) {
-            config([OutboxSettings::SETTING => $outbox]);
-            Bus::chain([new Journey(key: 2), new Journey(key: 2)])->dispatch();
-            $this->work();
-        }
-        $this->assertSame([1, 2], [count($this->jobs('failed')), substr_count($this->log(), 'as a duplicate')]);
-
-        $again = static fn () => Pogod::together(static fn () => Queue::push(new Journey(key: 3)));
-        foreach (['sqlite', null] as $outbox) {
-            config([OutboxSettings::SETTING => $outbox]);
-            dispatch((new Journey(static fn (Journey $job) => $job->fail(), key: 3))->whenFailed($again));
-            $this->work();
-        }
-        $this->assertSame(4, substr_count($this->log(), 'as a duplicate'));
-    }
-
     public function testNoChainOrBatchWaitsForAJobThatWasDropped(): void
     {
         $this->serveWithOutbox();

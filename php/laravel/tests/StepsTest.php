@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Customer;
-use App\FulfilOrder;
 use App\Greeter;
 use App\Journey;
 use App\Ledger;
@@ -322,17 +321,6 @@ final class StepsTest extends StepsTestCase
         $this->work();
 
         $this->assertSame([['StepException'], 0], [Ledger::of('failed'), Queue::size()]);
-    }
-
-    #[Group(Workers::ON_NODE)]
-    public function testBelowFeatureLevelThreeNoWorkIsDone(): void
-    {
-        $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 2\n[queue]\n"]);
-        dispatch(new FulfilOrder(7));
-        $this->work(2);
-
-        $this->assertSame([], Ledger::all());
-        $this->assertMatchesRegularExpression('/step "charge".* feature level/', $this->jobs('failed')[0]['reason']);
     }
 
     public function testSignalFindsTheJobAsItsDispatchDoes(): void

@@ -137,9 +137,9 @@ final class UniqueLockTest extends TestCase
         }
     }
 
-    public function testBulkThatIsPushedInPartsAndTakenBackKeepsNoLock(): void
+    public function testRefusedBulkKeepsNoLock(): void
     {
-        $this->serve(0, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\nmax_messages = 1\n"]);
+        $this->serve(0, ["[queue]\n" => "[queue]\nmax_messages = 1\n"]);
 
         $this->thrownBy(fn () => Queue::bulk([new Step('first', delay: 600), $this->locked()], '', 'other'));
         $this->assertSame([0, false], [Queue::size('other'), $this->isLocked()]);

@@ -111,32 +111,6 @@ final class WholeBulkTest extends TestCase
         $this->assertSame(0, Queue::size());
     }
 
-    #[Group(Workers::ON_NODE)]
-    public function testFeatureLevelOneDeletesWhatItHasPushed(): void
-    {
-        $this->serve(0, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\nmax_messages = 8\n"]);
-        $jobs = array_fill(0, 8, new Step(str_repeat('x', 1_000_000)));
-
-        $e = $this->thrownBy(fn () => Queue::bulk([...$jobs, new Step('ninth')]));
-        $this->assertSame([PogodException::QUEUE_FULL, 0], [$e->getCode(), Queue::size()]);
-
-        Queue::bulk($jobs);
-        $this->assertSame(8, Queue::size());
-        $this->assertNotNull(Queue::pop());
-    }
-
-    #[Group(Workers::ON_NODE)]
-    public function testFeatureLevelOneInterruptsNoJobThatHasBegun(): void
-    {
-        $this->serve(0, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
-        $this->pushUntil('jobs/batch', 2);
-        $begun = Queue::pop()->getJobId();
-
-        $this->assertStringEndsWith('the outcome is unknown', $this->goOn('swallow'));
-        $this->assertSame([$begun => false], array_column($this->jobs('reserved'), 'stopping', 'id'));
-        $this->assertSame(1, Queue::size());
-    }
-
     /** Starts a bulk in a PHP without the extension, and returns when the proxy holds one of its requests. */
     private function pushUntil(string $path, int $count): void
     {

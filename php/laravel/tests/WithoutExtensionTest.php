@@ -78,34 +78,6 @@ final class WithoutExtensionTest extends TestCase
         $this->assertSame(1, Queue::size());
     }
 
-    public function testNodeThatKnowsNoNamesTakesTheJobs(): void
-    {
-        $this->serve(workers: 0);
-        $code = 'dispatch(new App\Step("a", messageGroup: 7));'
-            . 'app("queue")->bulk([new App\Step("b", messageGroup: 7), new App\Nothing()]);';
-        $older = "{$this->startProxy()}/older";
-
-        $this->assertSame('', $this->evaluate($code, "POGOD_URL=$older"));
-        $this->assertSame(['', '', ''], array_column($this->jobs('ready'), 'name'));
-
-        $code = 'app("queue")->bulk([new App\Step("c", labels: ["own"]), new App\Step("d")]);';
-        $this->assertSame('', $this->evaluate($code, "POGOD_URL=$older"));
-        $this->assertSame(['App\Step'], $this->jobs('ready')[3]['tags']);
-    }
-
-    public function testOlderNodeOrLevelDropsNoDelayAndNoTimeout(): void
-    {
-        $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
-        $proxy = $this->startProxy();
-
-        foreach (['older', 'whole'] as $way) {
-            $code = "app('queue')->bulk([new App\Step('a', delay: 600), new App\Step('b', timeout: 7)], '', '$way');";
-            $this->assertSame('', $this->evaluate($code, "POGOD_URL=$proxy/$way"));
-            $this->assertSame([7], array_column($this->jobs('ready', $way), 'timeout'));
-            $this->assertSame(1, Queue::delayedSize($way));
-        }
-    }
-
     public function testUrlWithTokenAndAuthority(): void
     {
         $token = '[[admin.tokens]]' . "\nname = 'shop'\nrole = 'app'\nhash = 'sha256:" . hash('sha256', self::TOKEN);

@@ -175,13 +175,6 @@ final class Answer
         return array_map(self::of(...), $this->fields['results'] ?? []);
     }
 
-    /** The extension, the node or the cluster's feature level does not have this yet. Nothing was done. */
-    public function isTooNew(): bool
-    {
-        return $this->says('held_back') || $this->says('node_older')
-            || Wording::saysHeldBack($this->message) || Wording::saysNodeIsOlder($this->message);
-    }
-
     /** For a refusal. False if the call has certainly changed nothing. */
     public function mayHaveTakenPlace(): bool
     {
@@ -232,13 +225,13 @@ final class Answer
     /** For a signal: the wait for it has timed out. */
     public function isTooLate(): bool
     {
-        return $this->code === Code::UNMET && !$this->isTooNew();
+        return $this->code === Code::UNMET;
     }
 
     /** These refusals have the code of an unknown outcome, but the node knows why it has done nothing. */
     private function isFinal(): bool
     {
         return $this->says('invalid') || $this->says('not_held') || $this->says('gone') || $this->says('key_taken')
-            || $this->isTooNew();
+            || $this->says('held_back') || $this->says('node_older');
     }
 }

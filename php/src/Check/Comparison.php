@@ -47,10 +47,10 @@ final class Comparison
         return $findings;
     }
 
-    /** @return list<string> the settings that the worker does not understand; one with an older package names none */
+    /** @return list<string> the settings that the worker does not understand */
     public function mistakesOfWorker(): array
     {
-        return $this->job['mistakes'] ?? [];
+        return $this->job['mistakes'];
     }
 
     public function files(): Finding

@@ -106,8 +106,6 @@ final class NodeSetup
         $query = $queues === [] ? '' : '?queues=' . rawurlencode(implode(' ', $queues));
         $answer = $this->node->http(self::SECONDS)->read("setup$query", 'files');
 
-        return $answer->says('gone')
-            ? throw new RuntimeException('The node is older than this package. Upgrade it.')
-            : $answer->expect('tell of its set-up', RuntimeException::class);
+        return $answer->expect('tell of its set-up', RuntimeException::class);
     }
 }

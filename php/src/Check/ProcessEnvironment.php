@@ -13,7 +13,7 @@ use Pogod\Node\Gateway;
  *
  * @phpstan-type Sight array{
  *     host: string, user: string, directory: string, php: string, extensions: list<string>,
- *     settings: array<string, string>, storage: string, mistakes?: list<string>,
+ *     settings: array<string, string>, storage: string, mistakes: list<string>,
  *     found?: bool, read?: bool, wrote?: bool
  * }
  */

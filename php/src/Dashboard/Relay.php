@@ -135,7 +135,7 @@ final class Relay
         return $response;
     }
 
-    /** For what every node with a dashboard has. */
+    /** For what every node has. */
     private static function expect(Response $answer): Response
     {
         // @mago-expect analysis:possibly-false-argument only a streamed response has no content
@@ -143,7 +143,6 @@ final class Relay
 
         return match ($answer->getStatusCode()) {
             200 => $answer,
-            404 => throw new Refusal(502, 'This pogod has no dashboard. Upgrade pogod, and restart it.'),
             default => throw new Refusal(502, "pogod has answered {$answer->getStatusCode()}: $detail"),
         };
     }

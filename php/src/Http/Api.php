@@ -35,9 +35,6 @@ final class Api
     /** That of the credentials. */
     private ?string $digest = null;
 
-    /** More lines for the head of each request. */
-    private string $headers = '';
-
     /** The remote job whose call is being made. */
     private ?RunningJob $job = null;
 
@@ -82,15 +79,6 @@ final class Api
         $timeout ??= $this->timeout;
 
         return new self($this->url, $token, $this->tokenFile, $this->authority, $this->directory, $timeout);
-    }
-
-    /** A copy that may read what the application's dashboard may. */
-    public function asReader(): self
-    {
-        $copy = clone $this;
-        $copy->headers = "Pogod-Role: read\r\n";
-
-        return $copy;
     }
 
     /** The same for all instances that have the same way to their nodes. */
@@ -147,8 +135,8 @@ final class Api
     }
 
     /**
-     * Is request() for a change with payloads. It attaches large ones. If an older node or a firewall refuses that,
-     * plain JSON follows. That is a new call, because all tries of one number have the same body.
+     * Is request() for a change with payloads. It attaches large ones. If a firewall refuses that, plain JSON
+     * follows. That is a new call, because all tries of one number have the same body.
      *
      * @param list<string>                       $payloads
      * @param Closure(list<string|null>): string $json     makes the document with these in the payloads' places
@@ -309,7 +297,7 @@ final class Api
     private function exchange(Request $request, Closure $read, ?string $number = null): array
     {
         $addresses = $this->addresses();
-        $headers = "$this->headers{$this->authorization()}Accept-Encoding: identity\r\n"
+        $headers = "{$this->authorization()}Accept-Encoding: identity\r\n"
             . "User-Agent: pogod-php\r\n" // with it, the node keeps an application's routine out of its log
             . "Content-Type: {$request->contentType()}\r\nContent-Length: " . strlen($request->body) . "\r\n";
 

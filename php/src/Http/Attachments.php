@@ -17,10 +17,10 @@ final class Attachments
 
     private const SEPARATOR = "\x1e";
 
-    /** Smaller pushes gain little, and each page would send them twice to an older node. */
+    /** Smaller pushes gain little, and each page would send them twice past a firewall that refuses the form. */
     private const LEAST_BYTES = 8 << 10;
 
-    /** After that time, the node may have been upgraded. */
+    /** After that time, the firewall may have been changed. */
     private const SECONDS_TO_AVOID = 60.0;
 
     /** For all clusters of this process: JSON is only slower. */
@@ -35,8 +35,8 @@ final class Attachments
     }
 
     /**
-     * Whether the form may be the reason for a refusal. Older nodes and firewalls each have their own status for it.
-     * A node that knows the form finds a bad argument if a proxy has passed on only the JSON.
+     * Whether the form may be the reason for a refusal. Each firewall has its own status for it.
+     * A node finds a bad argument if a proxy has passed on only the JSON.
      *
      * @param array<mixed> $answer
      */
@@ -47,7 +47,7 @@ final class Attachments
         return $status >= 400 && $status < 500 && ($isBadArgument || !isset($answer['knows_attached']));
     }
 
-    /** A node or a proxy has taken a push only as plain JSON. */
+    /** A proxy has taken a push only as plain JSON. */
     public static function avoid(): void
     {
         self::$avoidedUntil = Clock::now() + self::SECONDS_TO_AVOID;

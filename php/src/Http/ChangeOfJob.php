@@ -8,8 +8,8 @@ use Closure;
 use Pogod\Answers\Code;
 
 /**
- * A remote job's change of a lock or a value. Where the cluster cannot tell what has become of it, as below feature
- * level 5, one that does no harm twice is made anew, so that the job need not fail.
+ * A remote job's change of a lock or a value. Where the cluster cannot tell what has become of it, as after a
+ * restore, one that does no harm twice is made anew, so that the job need not fail.
  *
  * @internal
  */

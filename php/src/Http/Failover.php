@@ -235,12 +235,12 @@ final class Failover
         }
     }
 
-    /** Whether a repeat has shown that nobody can tell what became of its first try. An older node answers 404. */
+    /** Whether a repeat has shown that nobody can tell what became of its first try. */
     private function leavesDoubt(Refused|Unsent|Lost $e): bool
     {
         return $this->request->repeat === Repeat::Numbered && $this->request->isInDoubt() && match ($e::class) {
             Refused::class => $e->isFinal() && $e->mayHaveTakenPlace(),
-            Unsent::class => $e->isFinal() || (!$e->isOfProxy && $e->getCode() === 404),
+            Unsent::class => $e->isFinal(),
             Lost::class => false,
         };
     }

@@ -41,7 +41,7 @@ final class Lock
         }
 
         $answer = $this->node->lockAcquire(self::NAME, $this->owner, self::SECONDS);
-        if ($answer->code === Code::UNMET && !$answer->isTooNew()) {
+        if ($answer->code === Code::UNMET) {
             throw new RuntimeException('Another pogod:move runs. If it was killed, try again in a minute.');
         }
         $answer->expect('begin the move', RuntimeException::class);

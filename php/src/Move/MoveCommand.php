@@ -40,7 +40,7 @@ abstract class MoveCommand extends Command
     abstract protected function plan(string $from, string $to): MovePlan;
 
     /** The application, for a move into pogod. Null if it cannot be checked. */
-    abstract protected function checked(string $from): ?Application;
+    abstract protected function checked(string $from): Application;
 
     protected function configure(): void
     {

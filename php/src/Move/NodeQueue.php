@@ -68,8 +68,7 @@ final class NodeQueue
         $shared = array_intersect_key($each[0] ?? [], array_flip(['failure_notice', 'default_timeout']));
         $each = array_map(static fn (array $own): array => array_diff_key($own, $shared), $each);
         $options = ['idempotency_key' => "pogod:move:$token->text", 'each' => $each] + $shared;
-        $tooOld = new Answer(Code::FAILED, 'not all nodes are upgraded yet', ['held_back' => true]);
-        $push = fn (): Answer => (new NodeSender($this->node))->pushMany($this->name, $payloads, $options) ?? $tooOld;
+        $push = fn (): Answer => (new NodeSender($this->node))->pushMany($this->name, $payloads, $options);
 
         $inDoubt = null;
         for ($until = time() + self::PATIENCE;; usleep(250_000)) {
@@ -97,8 +96,8 @@ final class NodeQueue
     /** Whether a job of any queue has a parent. */
     public function isChild(string $queue, string $id): bool
     {
-        $job = $this->node->jobForApp($queue, $id);
-        if ($job->lacksJob()) { // a node that lacks the route has no children
+        $job = $this->node->job($queue, $id);
+        if ($job->lacksJob()) {
             return false;
         }
 

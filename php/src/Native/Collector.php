@@ -19,7 +19,7 @@ final class Collector
     /** @return list<int|array<string, mixed>> the pushes of $work, and between them the numbers of keepPlace() */
     public static function collect(Closure $work): array
     {
-        if (!Extension::hasSteps()) {
+        if (!Extension::isOfPogod()) {
             $work();
 
             return [];
@@ -31,7 +31,7 @@ final class Collector
     /** For a push that the step holds itself. */
     public static function keepPlace(int $number): void
     {
-        if (Extension::hasSteps()) {
+        if (Extension::isOfPogod()) {
             pogo_queue_push_with('', '', [self::PLACE => $number]);
         }
     }
@@ -39,11 +39,11 @@ final class Collector
     /** Whether it would get a push that is made now. Null without the extension. */
     public static function isActive(): ?bool
     {
-        return Extension::hasSteps() ? pogo_queue_collecting() : null;
+        return Extension::isOfPogod() ? pogo_queue_collecting() : null;
     }
 
     public static function bypass(callable $work): mixed
     {
-        return Extension::hasSteps() ? pogo_queue_uncollected($work) : $work();
+        return Extension::isOfPogod() ? pogo_queue_uncollected($work) : $work();
     }
 }

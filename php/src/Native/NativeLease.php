@@ -41,7 +41,7 @@ final class NativeLease implements Lease
         }
 
         $code = match ($outcome->verb) {
-            'ack' => $outcome->mayLag && function_exists('pogo_queue_ack_async')
+            'ack' => $outcome->mayLag
                 ? pogo_queue_ack_async($this->queue, $this->id)
                 : pogo_queue_ack($this->queue, $this->id),
             'release' => isset($outcome->members['delay']) ? $this->release(...$outcome->members) : Code::ACCEPTED,
@@ -49,11 +49,7 @@ final class NativeLease implements Lease
             'postpone' => $this->postpone(...$outcome->members),
         };
 
-        $isOwed = match ($code) {
-            Code::FAILED => !$outcome->isBinary(),
-            Code::UNAVAILABLE => $outcome->verb !== 'postpone', // a node that is too old for that answers so
-            default => false,
-        };
+        $isOwed = $code === Code::UNAVAILABLE || ($code === Code::FAILED && !$outcome->isBinary());
 
         return $isOwed ? Answer::owed('', $code) : new Answer($code);
     }
@@ -70,9 +66,7 @@ final class NativeLease implements Lease
 
     public function steps(): Answer
     {
-        return Extension::hasSteps()
-            ? Answer::decode(@pogo_queue_steps($this->queue, $this->id)) // an older node warns
-            : new Answer(Code::UNAVAILABLE, 'this pogo.so is too old for steps: upgrade it', ['node_older' => true]);
+        return Answer::decode(pogo_queue_steps($this->queue, $this->id));
     }
 
     public function keepStep(string $name, string $result, array $pushes): Answer
@@ -82,9 +76,7 @@ final class NativeLease implements Lease
 
     public function children(string $name): Answer
     {
-        return function_exists('pogo_queue_children')
-            ? Answer::decode(@pogo_queue_children($this->queue, $this->id, $name)) // an older node warns
-            : new Answer(Code::UNAVAILABLE, 'this pogo.so is too old for children: upgrade it', ['node_older' => true]);
+        return Answer::decode(pogo_queue_children($this->queue, $this->id, $name));
     }
 
     public function pushChildren(string $name, array $pushes): Answer
@@ -99,12 +91,7 @@ final class NativeLease implements Lease
 
     public function report(array $members, bool $isUrgent): Answer
     {
-        if (!function_exists('pogo_queue_report')) {
-            return new Answer(Code::UNAVAILABLE, 'pogo.so is missing or too old', ['node_older' => true]);
-        }
-
-        // An older node warns.
-        $call = fn (): Answer => Answer::decode(@pogo_queue_report($this->queue, $this->id, $members));
+        $call = fn (): Answer => Answer::decode(pogo_queue_report($this->queue, $this->id, $members));
         if (!isset($members['result'])) {
             return $call();
         }
@@ -133,9 +120,7 @@ final class NativeLease implements Lease
 
     private function postpone(float $delay, ?string $hold): int
     {
-        return function_exists('pogo_queue_postpone')
-            ? @pogo_queue_postpone($this->queue, $this->id, $delay, $hold ?? '') // an older node warns
-            : Code::UNMET;
+        return pogo_queue_postpone($this->queue, $this->id, $delay, $hold ?? '');
     }
 
     private function suspend(string $verb, string $name, ?float $delay = null, ?float $timeout = null): Answer

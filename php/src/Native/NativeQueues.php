@@ -7,7 +7,7 @@ namespace Pogod\Native;
 use Pogod\Calls\Queues;
 
 /**
- * The queues through pogo.so. The warning of an older node is silenced, because the answer tells of that too.
+ * The queues through pogo.so.
  *
  * @internal
  */
@@ -25,12 +25,12 @@ final class NativeQueues implements Queues
 
     public function pushEach(array $pushes): string
     {
-        return @pogo_queue_push_each($pushes);
+        return pogo_queue_push_each($pushes);
     }
 
     public function outbox(string $call, array $arguments, float $timeout): string
     {
-        return @pogo_outbox($call, $arguments, $timeout);
+        return pogo_outbox($call, $arguments, $timeout);
     }
 
     public function status(?string $queue): string
@@ -55,7 +55,7 @@ final class NativeQueues implements Queues
 
     public function restartFailed(string $queue, string $id): string
     {
-        return @pogo_queue_restart_failed($queue, $id);
+        return pogo_queue_restart_failed($queue, $id);
     }
 
     public function forgetFailed(string $queue, string $id): string
@@ -70,12 +70,12 @@ final class NativeQueues implements Queues
 
     public function signal(string $queue, string $id, string $name, string $value): string
     {
-        return @pogo_queue_signal($queue, $id, $name, $value);
+        return pogo_queue_signal($queue, $id, $name, $value);
     }
 
     public function signalKey(string $queue, string $key, string $name, string $value): string
     {
-        return @pogo_queue_signal_key($queue, $key, $name, $value);
+        return pogo_queue_signal_key($queue, $key, $name, $value);
     }
 
     public function delete(string $queue, string $id): int
@@ -95,7 +95,7 @@ final class NativeQueues implements Queues
 
     public function pauseFor(string $queue, float $seconds): string
     {
-        return @pogo_queue_pause($queue, $seconds);
+        return pogo_queue_pause($queue, $seconds);
     }
 
     public function resume(string $queue): string

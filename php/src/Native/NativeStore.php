@@ -7,7 +7,7 @@ namespace Pogod\Native;
 use Pogod\Calls\Store;
 
 /**
- * Locks and values through pogo.so. The warning of an older node is silenced, because the answer tells of that too.
+ * Locks and values through pogo.so.
  *
  * @internal
  */
@@ -15,61 +15,61 @@ final class NativeStore implements Store
 {
     public function lockAcquire(string $name, string $owner, float $seconds, array $options): string
     {
-        return @pogo_lock_acquire($name, $owner, $seconds, $options);
+        return pogo_lock_acquire($name, $owner, $seconds, $options);
     }
 
     public function lockRelease(string $name, string $owner): string
     {
-        return @pogo_lock_release($name, $owner);
+        return pogo_lock_release($name, $owner);
     }
 
     public function lockForceRelease(string $name): string
     {
-        return @pogo_lock_force_release($name);
+        return pogo_lock_force_release($name);
     }
 
     public function lockRefresh(string $name, string $owner, float $seconds): string
     {
-        return @pogo_lock_refresh($name, $owner, $seconds);
+        return pogo_lock_refresh($name, $owner, $seconds);
     }
 
     public function lockGet(string $name): string
     {
-        return @pogo_lock_get($name);
+        return pogo_lock_get($name);
     }
 
     public function kvGet(string $key): string
     {
-        return @pogo_kv_get($key);
+        return pogo_kv_get($key);
     }
 
     public function kvSet(string $key, string $value, float $ttl): string
     {
-        return @pogo_kv_set($key, $value, $ttl);
+        return pogo_kv_set($key, $value, $ttl);
     }
 
     public function kvAdd(string $key, string $value, float $ttl): string
     {
-        return @pogo_kv_add($key, $value, $ttl);
+        return pogo_kv_add($key, $value, $ttl);
     }
 
     public function kvIncrement(string $key, int $by, float $ttl, ?int $limit): string
     {
-        return @pogo_kv_increment($key, $by, $ttl, $limit);
+        return pogo_kv_increment($key, $by, $ttl, $limit);
     }
 
     public function kvDelete(string $key, ?string $expected): string
     {
-        return @pogo_kv_delete($key, $expected);
+        return pogo_kv_delete($key, $expected);
     }
 
     public function kvExtend(string $key, float $ttl, ?string $expected): string
     {
-        return @pogo_kv_extend($key, $ttl, $expected);
+        return pogo_kv_extend($key, $ttl, $expected);
     }
 
     public function kvClear(string $prefix): string
     {
-        return @pogo_kv_clear($prefix);
+        return pogo_kv_clear($prefix);
     }
 }

@@ -13,7 +13,7 @@ final class Page
 {
     public static function isCounted(): bool
     {
-        return PHP_SAPI === 'frankenphp' && Extension::hasSteps();
+        return PHP_SAPI === 'frankenphp' && Extension::isOfPogod();
     }
 
     public static function route(string $pattern): void

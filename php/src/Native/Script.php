@@ -24,18 +24,13 @@ final class Script
     }
 
     /**
-     * Lets the worker also serve the queue to which each of its own is forwarded. False: the node is too old.
+     * Lets the worker also serve the queue to which each of its own is forwarded.
      *
      * @param array<array-key, string> $forwards
      */
-    public static function follow(array $forwards): bool
+    public static function follow(array $forwards): void
     {
-        $canFollow = function_exists('pogo_worker_follow');
-        if ($canFollow) {
-            pogo_worker_follow($forwards);
-        }
-
-        return $canFollow;
+        pogo_worker_follow($forwards);
     }
 
     public static function onSignal(callable $handler): void
@@ -44,12 +39,10 @@ final class Script
     }
 
     /** What keeps this PHP from being a framework's [[worker]], or null. */
-    public static function obstacle(string $package, string $command): ?string
+    public static function obstacle(string $command): ?string
     {
-        return match (true) {
-            function_exists('pogo_worker_wait') => null,
-            Extension::isLoaded() => "The package $package is newer than pogod: upgrade pogod, and restart it.",
-            default => "This script is for a [[worker]] of pogod.toml. Elsewhere, run \"$command\".",
-        };
+        return Extension::isOfPogod()
+            ? null
+            : "This script is for a [[worker]] of pogod.toml. Elsewhere, run \"$command\".";
     }
 }

@@ -17,7 +17,6 @@ use Pogod\Http\Unsent;
 use Pogod\Native\Extension;
 use Pogod\Native\NativeQueues;
 use Pogod\Native\NativeStore;
-use Pogod\Native\OlderExtension;
 use Pogod\Native\ReservingSource;
 use Pogod\Remote\HttpStore;
 use Pogod\Remote\OpenAttempts;
@@ -37,7 +36,7 @@ final class Gateway
 
     private const SECONDS_TO_READ = 10;
 
-    /** Null if the extension has all calls. */
+    /** Null with pogo.so. */
     private readonly ?Api $api;
 
     // Each is chosen at its first call, so that a page loads only the classes that it uses.
@@ -52,7 +51,7 @@ final class Gateway
      */
     public function __construct(Closure $api, private readonly ?string $directory)
     {
-        $this->api = Extension::hasStore() && Extension::hasSteps() ? null : $api();
+        $this->api = Extension::isOfPogod() ? null : $api();
     }
 
     /** @return array<string, mixed> an Api refuses to be serialized, because of its token */
@@ -295,20 +294,10 @@ final class Gateway
     /** A job with its `payload` and `steps`, in any state. */
     public function job(string $queue, string $id): Answer
     {
-        $answer = $this->jobForApp($queue, $id);
-
-        // An older node shows a job only to a reader. Its 404 for the path has no code.
-        return $answer->says('gone') && $answer->code === Code::UNAVAILABLE
-            ? $this->http(self::SECONDS_TO_READ)->asReader()->read(self::pathOfJob($queue, $id), 'id')
-            : $answer;
-    }
-
-    /** Is job() with only the application's token. A node that lacks the route says "gone". */
-    public function jobForApp(string $queue, string $id): Answer
-    {
         $api = $this->http(self::SECONDS_TO_READ);
+        $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id) . '/steps';
 
-        return $api->forJob(OpenAttempts::runningAt($api))->read(self::pathOfJob($queue, $id) . '/steps', 'id');
+        return $api->forJob(OpenAttempts::runningAt($api))->read($path, 'id');
     }
 
     /** For what no native function does. It leads to the node that a push would reach. */
@@ -344,7 +333,7 @@ final class Gateway
     /** Whether a worker in this PHP reserves through pogo.so. With another extension of that name, it gets no job. */
     public static function isLinked(): bool
     {
-        return Extension::hasOptions();
+        return Extension::isOfPogod();
     }
 
     /** For any script but that of a [[worker]]. */
@@ -370,7 +359,7 @@ final class Gateway
         return $this->api === $other->api;
     }
 
-    /** Only for a call that the extension lacks. */
+    /** Only without pogo.so. */
     private function api(): Api
     {
         return $this->api ?? throw new LogicException('pogo.so has all calls.');
@@ -378,20 +367,13 @@ final class Gateway
 
     private function queues(): Queues
     {
-        return $this->queues ??= match (true) {
-            $this->api === null => new NativeQueues(),
-            self::isRemote() => new QueueCalls($this->api, OpenAttempts::runningAt(...)),
-            default => new OlderExtension(new QueueCalls($this->api, OpenAttempts::runningAt(...))),
-        };
+        return $this->queues ??= $this->api === null
+            ? new NativeQueues()
+            : new QueueCalls($this->api, OpenAttempts::runningAt(...));
     }
 
     private function store(): Store
     {
-        return $this->store ??= Extension::hasStore() ? new NativeStore() : new HttpStore($this->api());
-    }
-
-    private static function pathOfJob(string $queue, string $id): string
-    {
-        return 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id);
+        return $this->store ??= $this->api === null ? new NativeStore() : new HttpStore($this->api);
     }
 }

@@ -58,9 +58,7 @@ final class Handles
             $answer = $this->ask($handle, max(0.0, min($end - Clock::now(), self::LONGEST_REQUEST)));
         }
 
-        $what = $answer->says('gone') ? 'look for a handle, perhaps because it is too old' : 'tell of the job';
-
-        return self::statusOf($answer->expect($what, $this->exception));
+        return self::statusOf($answer->expect('tell of the job', $this->exception));
     }
 
     private function ask(string $handle, float $wait): Answer

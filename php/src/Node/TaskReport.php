@@ -19,7 +19,7 @@ enum TaskReport
 {
     case Recorded;
 
-    /** The node or its feature level is too old, or the schedule is gone. A repeat would not help. */
+    /** It is refused, as when the schedule is gone. A repeat would not help. */
     case Unwanted;
 
     /** It may be recorded now, later or never. A repeat counts once. */

@@ -11,7 +11,6 @@ use Pogod\Answers\Answer;
 use Pogod\Client;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
-use Pogod\Pushes\Succession;
 use Pogod\Scopes\Scopes;
 use Throwable;
 
@@ -89,7 +88,7 @@ final class Outbox
         }
 
         return Scopes::holder()?->hold($this->direct, $push)
-            ?? $push->explain(Succession::send($this->direct, [$push->succeeding()])[0]);
+            ?? $push->explain($this->direct->send([$push->succeeding()])[0]);
     }
 
     /**

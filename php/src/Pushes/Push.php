@@ -17,9 +17,6 @@ use Pogod\Answers\Limits;
  */
 final class Push
 {
-    /** Its option takes_key_from is from succeeding(), not from the application. */
-    private bool $isSuccessor = false;
-
     private float $madeAt;
 
     /**
@@ -72,18 +69,7 @@ final class Push
     /** The same push, which takes its key over if it is the successor of the running job. */
     public function succeeding(): self
     {
-        $push = $this->with(Succession::complete($this->queue, $this->options));
-        $push->isSuccessor = $this->isSuccessor || $push !== $this;
-
-        return $push;
-    }
-
-    /** Undoes succeeding(). Null if that has changed nothing. */
-    public function withoutSuccession(): ?self
-    {
-        $options = array_diff_key($this->options, ['takes_key_from' => true]);
-
-        return $this->isSuccessor ? new self($this->queue, $this->payload, $options, $this->then) : null;
+        return $this->with(Succession::complete($this->queue, $this->options));
     }
 
     /** @return array{queue: string, payload: string, options: array<string, mixed>} as pogo_queue_push_each takes it */
@@ -138,7 +124,6 @@ final class Push
         }
 
         $push = new self($this->queue, $this->payload, $options, $this->then);
-        $push->isSuccessor = $this->isSuccessor;
         $push->madeAt = $this->madeAt;
 
         return $push;

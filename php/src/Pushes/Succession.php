@@ -4,8 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Pushes;
 
-use Pogod\Answers\Answer;
-
 /**
  * A running job whose unique key a push may take over. Otherwise its successor would be dropped as a duplicate of a job
  * that is about to end. The node does the same by itself for the pushes that it keeps with a step.
@@ -36,26 +34,6 @@ final class Succession
         $isSuccessor = $from?->key !== null && $from->queue === $queue && $from->key === ($options['unique_key'] ?? '');
 
         return $isSuccessor ? $options + ['takes_key_from' => $from->job] : $options;
-    }
-
-    /**
-     * Is Sender::send(). An older node finds a successor invalid, and then gets it as any other push.
-     *
-     * @param non-empty-list<Push> $pushes
-     *
-     * @return non-empty-list<Answer>
-     */
-    public static function send(Sender $sender, array $pushes): array
-    {
-        $answers = $sender->send($pushes);
-        foreach ($answers as $i => $answer) {
-            $plain = $answer->says('invalid') ? $pushes[$i]->withoutSuccession() : null;
-            if ($plain) {
-                $answers[$i] = $sender->send([$plain])[0];
-            }
-        }
-
-        return $answers;
     }
 
     /** Calls $work, which may push a successor, and returns its result. */

@@ -17,7 +17,7 @@ use RuntimeException;
  */
 final class PollFailed extends RuntimeException
 {
-    /** @param bool $isPermanent waiting does not help: somebody has to change a setting, or to upgrade */
+    /** @param bool $isPermanent waiting does not help: somebody has to change a setting */
     public function __construct(string $why, int $code = Code::UNAVAILABLE, public readonly bool $isPermanent = false)
     {
         parent::__construct("pogod could not give this worker a job: $why", $code);
@@ -28,7 +28,7 @@ final class PollFailed extends RuntimeException
     {
         if ($e instanceof Refused) {
             // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
-            return new self($e->getMessage(), $e->getCode(), $e->heldBack);
+            return new self($e->getMessage(), $e->getCode());
         }
 
         if ($e instanceof Unsent && $e->refusesToken()) {
@@ -40,9 +40,8 @@ final class PollFailed extends RuntimeException
 
         $advice = match ($e->getCode()) {
             Unsent::BAD_SETTING => '',
-            301, 302, 307, 308, 400 => $hasWorked ? null : ". POGOD_URL must lead to the node's [admin] listen.",
-            404, 405 => $hasWorked ? null : '. The node is too old for remote workers, and needs an upgrade, '
-                . 'or POGOD_URL does not lead to its [admin] listen.',
+            301, 302, 307, 308, 400, 404, 405
+                => $hasWorked ? null : ". POGOD_URL must lead to the node's [admin] listen.",
             default => null,
         };
 

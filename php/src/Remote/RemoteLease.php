@@ -61,9 +61,6 @@ final class RemoteLease implements Lease, RunningJob
     /** From its first report on. */
     private ?Reporter $reporter = null;
 
-    /** The cluster has feature level 5. An older node does not even know the routes of reports and children. */
-    private readonly bool $takesReports;
-
     /** When it was accepted, or awaitNode() last had an answer. */
     private float $heardAt;
 
@@ -81,10 +78,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
-        $this->takesReports = !empty($message['takes_reports']);
-        $this->mayComeWithAck = !empty($message['accepts_next'])
-            && !Setting::wantsSimpleHttp()
-            && $poller->mayHold($message);
+        $this->mayComeWithAck = !Setting::wantsSimpleHttp() && $poller->mayHold($message);
     }
 
     public function origin(): string
@@ -103,8 +97,7 @@ final class RemoteLease implements Lease, RunningJob
             return new Answer(Code::FAILED, 'the job is settled already', ['not_held' => true]);
         }
 
-        $path = $this->takesReports ? $this->path('report') : null;
-        $this->reporter ??= new Reporter($this->cluster, $path, $this->heardAt);
+        $this->reporter ??= new Reporter($this->cluster, $this->path('report'), $this->heardAt);
 
         return $this->reporter->add($members, $isUrgent);
     }
@@ -173,9 +166,7 @@ final class RemoteLease implements Lease, RunningJob
 
     public function children(string $name): Answer
     {
-        return $this->takesReports
-            ? $this->call('children?name=' . rawurlencode($name), null)
-            : new Answer(Code::FAILED, 'child jobs need feature level 5: upgrade all nodes', ['held_back' => true]);
+        return $this->call('children?name=' . rawurlencode($name), null);
     }
 
     public function pushChildren(string $name, array $pushes): Answer

@@ -37,8 +37,7 @@ final class Reporter
 
     private bool $hasSent = false;
 
-    /** @param string|null $path null if the cluster takes no reports, but only the output with an outcome */
-    public function __construct(private readonly Cluster $cluster, private readonly ?string $path, float $begunAt)
+    public function __construct(private readonly Cluster $cluster, private readonly string $path, float $begunAt)
     {
         $this->dueAt = $begunAt + 1;
     }
@@ -49,12 +48,10 @@ final class Reporter
         if (isset($members['output'])) {
             $output = substr(($this->members['output'] ?? '') . $members['output'], -self::MOST_OUTPUT_BYTES);
             $members['output'] = ltrim($output, "\x80..\xBF"); // the rest of a character that was cut
-        } elseif ($this->path === null) {
-            return new Answer(Code::FAILED, 'not all nodes support this yet', ['held_back' => true]);
         }
         $this->members = $members + $this->members;
 
-        if ($this->path !== null && (isset($members['output']) || isset($members['progress']))) {
+        if (isset($members['output']) || isset($members['progress'])) {
             $mayHurry = $this->hasSent || isset($members['progress']) || Clock::now() - self::$sentAt >= 1;
             // @mago-expect analysis:possibly-null-argument isset() has found a member
             $this->sendIfDue(key($members), $isUrgent && $mayHurry);
@@ -69,7 +66,7 @@ final class Reporter
         return match ($verb) {
             'ack' => $this->only('progress', 'output', 'result'),
             'release', 'fail' => $this->only('progress', 'output', 'failed_step'),
-            default => $this->path === null ? [] : $this->only('progress', 'output'),
+            default => $this->only('progress', 'output'),
         };
     }
 
@@ -87,7 +84,6 @@ final class Reporter
 
         $this->hasSent = true;
         self::$sentAt = $start;
-        // @mago-expect analysis:possibly-null-argument add() comes here only with a path
         if (!$this->cluster->tell($this->path, $this->only('progress', 'output'))) {
             $this->dueAt = $start + 1 + self::REST_FACTOR * (Clock::now() - $start);
             $this->urgentLeft = [];

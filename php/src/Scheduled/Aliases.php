@@ -30,15 +30,4 @@ final class Aliases
     {
         return isset($this->all[$key]) ? ['aliases' => $this->all[$key]] : [];
     }
-
-    /**
-     * @param array<string, list<array<string, mixed>>> $report
-     * @return array<string, list<array<string, mixed>>>
-     */
-    public static function removeFrom(array $report): array
-    {
-        $without = static fn (array $entry): array => array_diff_key($entry, ['aliases' => true]);
-
-        return array_map(static fn (array $entries): array => array_map($without, $entries), $report);
-    }
 }

@@ -196,10 +196,6 @@ final class Reporter
         $isAway = $this->lastReport === TaskReport::Unconfirmed && Clock::now() - $this->sentAt < self::GATHER;
         $wait ??= $isAway ? self::WAIT_IN_OUTAGE : self::WAIT;
         $this->lastReport = TaskReport::send($this->schedule, $report, $wait, $this->node);
-        if ($this->lastReport === TaskReport::Unwanted && ($plain = Aliases::removeFrom($report)) !== $report) {
-            // A node before 0.7 refuses a report with aliases.
-            $this->lastReport = TaskReport::send($this->schedule, $plain, $wait, $this->node);
-        }
         $this->sentAt = Clock::now();
 
         if ($this->lastReport !== TaskReport::Unconfirmed) {

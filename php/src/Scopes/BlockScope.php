@@ -13,7 +13,6 @@ use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
 use Pogod\Pushes\Sender;
-use Pogod\Pushes\Succession;
 use Pogod\PushesFailed;
 use Throwable;
 
@@ -174,7 +173,7 @@ final class BlockScope extends Scope
         $answers = [];
         try {
             foreach ($runs as [$sender, $pushes]) {
-                $answers[] = Succession::send($sender, array_map(static fn (Push $one): Push => $one->now(), $pushes));
+                $answers[] = $sender->send(array_map(static fn (Push $one): Push => $one->now(), $pushes));
             }
         } finally {
             // The handler of a signal may throw anywhere. Whoever catches that does not know of the held pushes.

@@ -48,8 +48,7 @@ class DeferringJournal extends NodeJournal
     {
         // @mago-expect analysis:possible-method-access-on-null a running job has a lease
         $answer = Answer::patiently($this->attempt->lease->steps(...));
-        $hasNone = $answer->isTooNew() || $answer->says('not_held');
-        $steps = $hasNone ? [] : Kept::expect('the finished steps', $answer)['steps'];
+        $steps = $answer->says('not_held') ? [] : Kept::expect('the finished steps', $answer)['steps'];
 
         return array_filter(array_column($steps, 'attempt')) !== [];
     }

@@ -120,13 +120,10 @@ final class Kept
         return $this->job !== null && $this->job !== $failedJob;
     }
 
-    /** @return list<int> the places of a step's jobs that were dropped; an older node knows that of the first few */
+    /** @return list<int> the places of a step's jobs that were dropped */
     public function duplicatesOf(string $name): array
     {
-        $step = $this->has('step', $name) ? $this->ended['step'][$name] : [];
-        $isDuplicate = static fn (array $job): bool => isset($job['duplicate']);
-
-        return $step['duplicates'] ?? array_keys(array_filter($step['pushed'] ?? [], $isDuplicate));
+        return $this->has('step', $name) ? $this->ended['step'][$name]['duplicates'] ?? [] : [];
     }
 
     /** Whether the job may keep one more step. Ask has() first. */

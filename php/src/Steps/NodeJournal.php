@@ -255,29 +255,22 @@ class NodeJournal implements Journal
     private function tellOfThrow(string $name, Throwable $e): void
     {
         if (!$e instanceof Suspended) { // that only ends the handler, as after a release
-            $this->nameFailedStep($name, "step \"$name\" has thrown " . get_debug_type($e) . ', and is not finished');
+            $this->nameFailedStep($name);
         }
     }
 
     private function tellOfCatch(): void
     {
         if ($this->hasNamedStep) {
-            $this->nameFailedStep('', "a step's exception was caught, and the job goes on");
+            $this->nameFailedStep('');
         }
     }
 
-    /** @param string $line what says the same to a cluster below feature level 5, which reads it from the output */
-    private function nameFailedStep(string $name, string $line): void
+    private function nameFailedStep(string $name): void
     {
         $this->hasNamedStep = $name !== '';
-        $lease = $this->attempt->lease;
-        $line = strtr($line, "\0\n", '  ');
-
         // @mago-expect analysis:possible-method-access-on-null a running job has a lease
-        $isTooNew = static fn (array $members): bool => $lease->report($members, isUrgent: false)->isTooNew();
-        if ($isTooNew(['failed_step' => $name]) && $isTooNew(['output' => "$line\n"])) {
-            error_log($line);
-        }
+        $this->attempt->lease->report(['failed_step' => $name], isUrgent: false);
     }
 
     /** @param array<int, array<string, mixed>> $keyed see StepScope */

@@ -21,8 +21,7 @@ return static function (ContainerConfigurator $container): void {
 
     $services->set(Controller::class)
         ->public()
-        ->args([service(Visitors::class), service(Sessions::class), param('kernel.project_dir'), $host])
-        ->arg('$client', service('.pogod.dashboard.client'));
+        ->args([service(Visitors::class), service(Sessions::class), $host, service('.pogod.dashboard.client')]);
 
     $services->set(Routes::class)
         ->args([service_closure(Controller::class), service_closure(Sessions::class), $path, $host])

@@ -159,16 +159,17 @@ final class TransportTest extends TestCase
     {
         $this->project = Project::installed();
         $this->project->write('config/packages/z.yaml', 'framework: {messenger: {transports: {
+            async: {retry_strategy: {max_retries: 0}},
             other: "in-memory://", hasty: {failure_transport: other, retry_strategy: {max_retries: 0}}}}}');
         $this->project->run('rm -r var/cache');
-        $this->serve(1, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
+        // The failed job would outgrow this limit if it named its copy.
+        $this->serve(1, ['[[worker]]' => "[queue.default]\nmax_payload_bytes = 999\n[[worker]]"]);
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["throw"]));
             $transports->get("hasty")->send(new Symfony\Component\Messenger\Envelope(new App\Task("b", ["throw"])));');
 
         foreach (['default', 'hasty'] as $queue) {
             $this->project->await('it is removed', fn () => json_decode(pogo_queue_status($queue))->queues[0]->purged);
         }
-        $this->assertCount(3, $this->project->ledger('begin a'));
         $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 

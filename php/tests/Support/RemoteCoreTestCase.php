@@ -43,6 +43,13 @@ abstract class RemoteCoreTestCase extends \PHPUnit\Framework\TestCase
         $this->proxy = 'http://127.0.0.1:' . $this->dir->await('a port', fn () => $this->dir->read('proxy.port'));
     }
 
+    /** The proxy refuses each repeat, so nobody can tell what has become of a first try. */
+    protected function serveWithoutRepeats(): void
+    {
+        $this->serve();
+        $this->dir->write('refuse-400', '/api/v1/repeat/');
+    }
+
     protected function startNode(): void
     {
         $this->server->startWithoutWaiting('POGOD_WEB_ENABLED=false pogod serve')->connect();

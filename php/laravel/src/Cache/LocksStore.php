@@ -18,7 +18,7 @@ use Pogod\Laravel\Framework\CacheKeys;
 class LocksStore implements HasPogodLocks, Store
 {
     /**
-     * Debounce marks a provisional token under this. Workers with the package of 0.6 look in the other store.
+     * Debounce marks a provisional token under this.
      *
      * @internal
      */
@@ -79,8 +79,6 @@ class LocksStore implements HasPogodLocks, Store
     {
         if (WorkerMarks::include($key)) { // an endless pause from before the switch would return after this one
             $this->values->forget($key);
-        } elseif (str_starts_with((string) $key, self::MARK_OF_TOKEN)) {
-            $this->values->put($key, $value, $seconds);
         }
 
         return $this->storeOf($key)->put($key, $value, $seconds);

@@ -42,7 +42,7 @@ final class Authorize
 
     private static function checkChange(Request $request, Visitor $visitor): void
     {
-        // The node checks the role too, but an older one does not know it.
+        // The node checks the role too, but its refusal does not name the gate.
         if ($visitor->role !== Visitor::OPERATE) {
             Problem::raise(403, 'You may only read. Changes need the gate operatePogod.');
         }

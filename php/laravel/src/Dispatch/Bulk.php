@@ -38,13 +38,12 @@ final class Bulk
     {
     }
 
-    /** Null if the node, or its feature level, is too old to have a store. */
-    public static function open(int $longestDelay): ?self
+    public static function open(int $longestDelay): self
     {
         $bulk = new self('pogod:bulk:' . Str::ulid(), (int) Limits::seconds($longestDelay + self::REMEMBER_FOR));
-        $answer = Node::gateway()->kvSet($bulk->key, (string) self::OPEN, $bulk->seconds);
+        Node::expect('open the bulk', Node::gateway()->kvSet($bulk->key, (string) self::OPEN, $bulk->seconds));
 
-        return Node::expectUnlessOlder('open the bulk', $answer) ? $bulk : null;
+        return $bulk;
     }
 
     /** @param array<string, mixed> $payload */

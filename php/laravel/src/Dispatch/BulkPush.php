@@ -5,8 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Dispatch;
 
 use Generator;
-use Illuminate\Support\Collection;
-use Illuminate\Support\LazyCollection;
 use Pogod\Answers\Answer;
 use Pogod\Answers\Clock;
 use Pogod\Answers\Code;
@@ -21,7 +19,7 @@ use Throwable;
 /**
  * Sends the commits of one bulk(), and takes them back if one fails.
  *
- * A Bulk keeps the jobs from running meanwhile, and also if nobody is left to take them back. An older pogod has none.
+ * A Bulk keeps the jobs from running meanwhile, and also if nobody is left to take them back.
  *
  * @internal
  */
@@ -167,7 +165,7 @@ final class BulkPush
     private function commitOrHalve(array $pushes): array
     {
         try {
-            $isCommitted = $this->commit($pushes, array_column($pushes, 'options'));
+            $this->commit($pushes);
         } catch (PogodException $e) {
             throw_unless(count($pushes) > 1 && Answer::behind($e)->says('proxy_limit'), $e);
 
@@ -175,21 +173,13 @@ final class BulkPush
             return array_chunk($pushes, intdiv(count($pushes) + 1, 2), preserve_keys: true);
         }
 
-        foreach ($isCommitted ? [] : self::splitByTimes($pushes) as $part) {
-            $this->commit($part->all(), Options::alike($part->pluck('options')->all()));
-        }
-
         return [];
     }
 
-    /**
-     * False: nothing was pushed, because the jobs differ in their times or tries, and the node is too old for that.
-     *
-     * @param non-empty-array<int, Dispatch> $pushes
-     * @param non-empty-list<array<string, mixed>> $all the options of each push
-     */
-    private function commit(array $pushes, array $all): bool
+    /** @param non-empty-array<int, Dispatch> $pushes */
+    private function commit(array $pushes): void
     {
+        $all = array_column($pushes, 'options');
         $options = Options::shared($all);
         $each = array_map(fn (array $one): array => Options::own($one, $options), $all);
         $options += array_filter($each) ? ['each' => $each] : [];
@@ -200,9 +190,6 @@ final class BulkPush
         $answer = $key === null
             ? Node::sender()->pushMany($this->queue, $payloads, $options)
             : Node::sender()->pushPastBlock(new Push($this->queue, $payloads[0], ['unique_key' => $key] + $all[0]));
-        if ($answer === null) {
-            return false;
-        }
 
         if (!$answer->isAccepted()) {
             $this->ids += $answer->mayHaveTakenPlace() ? array_fill_keys(array_keys($pushes), null) : [];
@@ -214,25 +201,6 @@ final class BulkPush
             throw new RuntimeException("No job of the bulk was queued: [$this->queue] has a job with the key [$key].");
         }
         $this->ids += array_combine(array_keys($pushes), $answer->fields['ids'] ?? [$answer->id]);
-
-        return true;
-    }
-
-    /**
-     * The jobs of each part share their delay and time-out, so any node takes them. Jobs of one delay keep their order.
-     *
-     * @param array<int, Dispatch> $pushes
-     * @return Collection<int, Collection>
-     */
-    private static function splitByTimes(array $pushes): Collection
-    {
-        $timeout = fn (Dispatch $push): ?int => $push->options['timeout'] ?? null;
-        $sameTimeout = fn (Dispatch $push, int $i, Collection $run) => $timeout($push) === $timeout($run->first());
-
-        // @mago-expect analysis:invalid-argument Laravel's generic types are too loose here
-        return collect($pushes)
-            ->groupBy('options.delay', preserveKeys: true)
-            ->flatMap(fn (Collection $all): Collection => $all->chunkWhile($sameTimeout));
     }
 
     /** Its own errors are left out, for they have the cause of the push's. The bulk is never closed anyway. */
@@ -243,23 +211,13 @@ final class BulkPush
         // Workers begin with the oldest.
         $end = Clock::now() + self::SECONDS_TO_DELETE;
         foreach (array_reverse(array_filter($this->ids), preserve_keys: true) as $i => $id) {
-            $mayDelete = Clock::now() < $end && !$this->mayHaveBegun($id);
+            $mayDelete = $this->bulk && Clock::now() < $end; // without a Bulk, a worker may be at the job already
             if ($mayDelete && Node::gateway()->delete($this->queue, $id) === Code::ACCEPTED) {
                 unset($this->ids[$i]);
             }
         }
 
         $this->settleLocks(mayRun: $this->bulk ? [] : $this->ids);
-    }
-
-    /** Without a Bulk, workers may be at a job already. To delete it would interrupt it, and leave no record. */
-    private function mayHaveBegun(string $id): bool
-    {
-        // @mago-expect analysis:possibly-invalid-argument Laravel's generic types are too loose here
-        $isReserved = fn (): bool => LazyCollection::make(fn () => yield from Node::jobs($this->queue, 'reserved'))
-            ->containsStrict('id', $id);
-
-        return !$this->bulk && rescue($isReserved, true, report: false);
     }
 
     /** @param array<int, string|null> $mayRun by place, the id of each job that will run, and null for one that may */

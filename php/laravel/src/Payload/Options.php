@@ -4,8 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Payload;
 
-use Illuminate\Support\Arr;
-use Pogod\Pushes\NodeSender;
 use Pogod\Settings\Parse;
 
 /**
@@ -88,23 +86,6 @@ final class Options
 
         // @mago-expect analysis:invalid-argument the keys are names
         return array_filter($options, $isOwn, ARRAY_FILTER_USE_BOTH);
-    }
-
-    /**
-     * The options of jobs without the tries and back-offs in which they differ. Workers make up for those.
-     *
-     * @param non-empty-list<array<string, mixed>> $all
-     * @return non-empty-list<array<string, mixed>>
-     */
-    public static function alike(array $all): array
-    {
-        $shared = self::shared($all);
-        if (array_column($all, 'max_crashes')) {
-            $shared['max_crashes'] ??= 0; // their tries differ, so the worker counts
-        }
-
-        // @mago-expect analysis:less-specific-return-statement the keys are names
-        return array_map(fn (array $options): array => Arr::only($options, NodeSender::DESCRIBING) + $shared, $all);
     }
 
     private static function name(array $job): ?string

@@ -24,10 +24,10 @@ final class Copy
         return !$delivery->isChild && !Stepped::isJob($job);
     }
 
-    /** @param int $attempts how many it has used up */
-    public static function push(CurrentJob $job, int $attempts, int $delay): Answer
+    public static function push(CurrentJob $job, int $delay): Answer
     {
-        $changes = ['attempts' => $attempts] + ($job->isRetried() ? ['retryUntil' => $job->retryUntil()] : []);
+        $changes = ['attempts' => $job->attempts()]
+            + ($job->isRetried() ? ['retryUntil' => $job->retryUntil()] : []);
         $copy = json_encode($changes + $job->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
         $options = ['delay' => $delay, 'group' => $job->group()] + Options::of($copy, $job->getConnectionName());
 

@@ -75,8 +75,7 @@ final class FailedJob
     /** If the job is gone, somebody else has retried or deleted it meanwhile. */
     public function retry(bool $fromStart): void
     {
-        // Without steps the two are the same, and an older node can do the second too.
-        $answer = $fromStart && $this->hasSteps()
+        $answer = $fromStart
             ? Node::gateway()->restartFailed($this->queue, $this->listed['id'])
             : Node::gateway()->retryFailed($this->queue, $this->listed['id']);
 

@@ -293,7 +293,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     private function mayNeedChildren(string $parent): bool
     {
-        $answer = Node::gateway()->jobForApp(Str::beforeLast($parent, ' '), Str::afterLast($parent, ' '));
+        $answer = Node::gateway()->job(Str::beforeLast($parent, ' '), Str::afterLast($parent, ' '));
         $state = static fn (): string => $answer->expect("read job $parent", PogodException::class)['state'];
 
         return !$answer->lacksJob() && rescue($state) !== 'completed';

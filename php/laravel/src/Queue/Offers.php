@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
-use Illuminate\Support\Facades\Log;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Native\HostedSource;
 use Pogod\Native\Script;
@@ -46,10 +45,7 @@ final class Offers
     {
         $own = array_combine($this->queues, $this->queues);
         $this->forwards = array_diff_assoc(array_map($this->connection->getQueue(...), $own), $own);
-        if (!Script::follow($this->forwards) && $this->forwards !== []) {
-            Log::warning('This pogod is too old to follow Queue::forward(). Upgrade it, or add these to the queues of '
-                . 'the [[worker]] in pogod.toml: ' . implode(', ', $this->forwards));
-        }
+        Script::follow($this->forwards);
     }
 
     /** Laravel asks for one queue after the other, and leaves out those that are paused. */

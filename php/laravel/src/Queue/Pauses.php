@@ -19,7 +19,7 @@ use Pogod\Laravel\Settings\QueueConfig;
  * Makes queue:pause, queue:resume and pauseFor() pogod's own.
  *
  * Laravel also marks a pause in the cache, and the workers obey that. It is enough for a queue that no push has made
- * yet, and for a pause with an end that pogod is too old for.
+ * yet.
  * A pause without an end notes the queues that it has paused, because Queue::forward() may change before it ends.
  *
  * @internal
@@ -98,14 +98,14 @@ final class Pauses
         });
     }
 
-    /** False: no push has made the queue yet, or pogod is too old for a pause with an end. */
+    /** False: no push has made the queue yet. */
     private function replace(QueuePaused $event): bool
     {
         $queue = $this->queueOf($event);
         $time = is_object($event->ttl) ? $event->ttl : (int) $event->ttl; // as the cache reads it
         $answer = Node::gateway()->pauseFor($queue, Postponement::secondsOfPause($time));
 
-        return $answer->code !== Code::UNKNOWN_QUEUE && Node::expectUnlessOlder("pause [$queue]", $answer);
+        return $answer->code !== Code::UNKNOWN_QUEUE && Node::expect("pause [$queue]", $answer)['ok'];
     }
 
     private function queueOf(QueuePaused|QueueResumed $event): string

@@ -107,7 +107,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         return $this->decoded ??= parent::payload();
     }
 
-    /** The job's group, or null. A node below feature level 2 knows of none, but the payload does. */
+    /** The job's group, or null. Of a job that an early release has stored, only the payload knows it. */
     public function group(): ?string
     {
         return Group::name($this->delivery->group) ?? Group::name($this->payload()[Group::KEY] ?? null);
@@ -267,7 +267,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         $this->settle($this->ending->released($seconds));
 
         if ($isGone && $this->mayBeCopied()) {
-            Node::expect("release job {$this->getJobId()}", Copy::push($this, $this->attempts(), $seconds));
+            Node::expect("release job {$this->getJobId()}", Copy::push($this, $seconds));
         } elseif ($isGone && $this->steps === null && $this->isDeleted()) {
             report("Job {$this->getJobId()} has ended, and has steps or a parent, so it cannot be released.");
         }
@@ -323,7 +323,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
      * Puts the job back without using up a try. One that runs goes back when its middleware has returned: any sooner,
      * another worker could get it while it still holds a lock, such as that of WithoutOverlapping.
      *
-     * False: the job is settled already, or an older pogod has no room for a copy of it.
+     * False: the job is settled already, or the node has refused it.
      *
      * @param ''|'group'|'queue' $hold what waits with the job
      */
@@ -447,7 +447,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
             Result::correctState($this, 'stopped');
         }
 
-        return Settlement::send($this, $this->delivery, $outcome);
+        return Settlement::send($this->delivery, $outcome);
     }
 
     /** Whether its handler has not been called, or has not returned. An application's own handler does not tell. */

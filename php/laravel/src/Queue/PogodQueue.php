@@ -190,13 +190,13 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         Node::expect("pause [{$this->getQueue($queue)}]", Node::gateway()->pause($this->getQueue($queue)));
     }
 
-    /** Pauses the queue for a time, in place of any pause before. False: pogod is too old, and nothing has changed. */
+    /** Pauses the queue for a time, in place of any pause before. It returns true, or throws. */
     public function pauseFor(DateTimeInterface|DateInterval|int|float $time, string|UnitEnum|null $queue = null): bool
     {
         $name = $this->getQueue($queue);
         $seconds = Postponement::secondsOfPause($time);
 
-        return Node::expectUnlessOlder("pause [$name]", Node::gateway()->pauseFor($name, $seconds));
+        return Node::expect("pause [$name]", Node::gateway()->pauseFor($name, $seconds))['ok'];
     }
 
     /** Ends the queue's pause in pogod. Only queue:resume also ends the one that queue:pause keeps in the cache. */

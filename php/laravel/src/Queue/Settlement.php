@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Queue;
 use Pogod\Answers\Code;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
-use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Node;
 
 /**
@@ -17,16 +16,12 @@ use Pogod\Laravel\Node;
  */
 final class Settlement
 {
-    /** Where pogod cannot postpone, a copy takes the job's place. False: none may, or the copy was refused. */
-    public static function send(CurrentJob $job, Delivery $delivery, Outcome $outcome): bool
+    /** False: it has refused a postponement, and the attempt goes on. */
+    public static function send(Delivery $delivery, Outcome $outcome): bool
     {
         $answer = $delivery->attempt->end($outcome);
         if ($outcome->verb === 'postpone' && $answer->leavesLease()) {
-            $seconds = $outcome->wholeSeconds();
-            if (!Copy::mayReplace($job, $delivery) || !Copy::push($job, $job->attempts() - 1, $seconds)->isAccepted()) {
-                return false;
-            }
-            $answer = $delivery->attempt->end(Outcome::ack());
+            return false;
         }
 
         if ($answer->code !== Code::ACCEPTED) {

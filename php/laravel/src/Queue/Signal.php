@@ -64,7 +64,7 @@ final class Signal
         // Only its payload tells, and only this application's key is of use. If the node does not show the payload, the
         // value is encrypted too.
         $isEncrypted = static function (string $queue) use ($id): bool {
-            $payload = Node::gateway()->jobForApp($queue, $id)->fields['payload'] ?? null;
+            $payload = Node::gateway()->job($queue, $id)->fields['payload'] ?? null;
 
             return $payload === null
                 || EncryptedResults::isOfOwnKey(((array) json_decode($payload, true))['data']['command'] ?? null);

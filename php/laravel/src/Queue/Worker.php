@@ -61,7 +61,7 @@ final class Worker extends LaravelWorker implements HostedWorker
     public static function run(string $basePath): void
     {
         SharedCode::load();
-        $obstacle = Script::obstacle('pogod/laravel', 'php artisan queue:work');
+        $obstacle = Script::obstacle('php artisan queue:work');
         if ($obstacle !== null) {
             throw new RuntimeException($obstacle);
         }

@@ -113,7 +113,7 @@ final class Standby
 
         $verdict = $this->verdict((string) $job->uuid());
         if ($verdict === Verdict::Run) {
-            Node::expectUnlessOlder('admit a standby', Node::gateway()->kvSet($key, '', ProvisionalLock::KEPT_FOR));
+            Node::expect('admit a standby', Node::gateway()->kvSet($key, '', ProvisionalLock::KEPT_FOR));
         }
 
         return $verdict;
@@ -121,9 +121,10 @@ final class Standby
 
     private static function wasAdmitted(CurrentJob $job, string $key): bool
     {
-        $record = isset($job->payload()[self::ADMISSION_MEMBER]) ? Node::gateway()->kvGet($key) : null;
-        if ($record && ($record->code === Code::UNMET || Node::expectUnlessOlder('read an admission', $record))) {
-            return $record->isAccepted();
+        if (isset($job->payload()[self::ADMISSION_MEMBER])) {
+            $record = Node::gateway()->kvGet($key);
+
+            return $record->code !== Code::UNMET && Node::expect('read an admission', $record)['ok'];
         }
 
         return $job->attempts() > 1 || $job->isRetried() || $job->isResumed();

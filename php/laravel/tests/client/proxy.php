@@ -19,9 +19,7 @@ while ($client = stream_socket_accept($server, -1)) {
     } elseif ($way !== 'deaf') {
         $node = stream_socket_client("unix://$argv[1]");
         $head = preg_replace(["~$prefix~", '/Host: \S+/'], ['', "Host: localhost\r\nConnection: close"], $head, 1);
-        $sent = stream_get_contents($client, (int) $length);
-        $unknown = $way === 'older' ? ['"name":' => '"nom?":', '"each":' => '"chq?":', '"group":' => '"grpe?":'] : [];
-        fwrite($node, "$head\r\n\r\n" . strtr($sent, $unknown));
+        fwrite($node, "$head\r\n\r\n" . stream_get_contents($client, (int) $length));
         $answer = stream_get_contents($node);
         $body = explode("\r\n\r\n", $answer, 2)[1];
         $pieces = [...str_split($body, 26), ''];
@@ -29,7 +27,6 @@ while ($client = stream_socket_accept($server, -1)) {
 
         fwrite($client, match ($way) {
             'whole' => $answer,
-            'older' => strtr($answer, ['nom?' => 'name', 'chq?' => 'each', 'grpe?' => 'group']), // a node without them
             'chunked' => "HTTP/1.1 103 Hints\r\n\r\nHTTP/1.1 200\r\ntransfer-encoding: chunked\r\n\r\n" . join($chunks),
             'endless' => "HTTP/1.0 200 OK\r\n\r\n$body",
             'cut' => substr($answer, 0, -5),

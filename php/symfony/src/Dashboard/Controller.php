@@ -19,13 +19,11 @@ use Symfony\Component\HttpFoundation\Response;
  */
 final class Controller
 {
-    /** @param Client|null $client null in a container that an older release has cached */
     public function __construct(
         private readonly Visitors $visitors,
         private readonly Sessions $sessions,
-        private readonly string $directory,
         private readonly ?string $host,
-        private readonly ?Client $client = null,
+        private readonly Client $client,
     ) {
     }
 
@@ -82,6 +80,6 @@ final class Controller
 
     private function node(): Api
     {
-        return ($this->client ?? new Client(directory: $this->directory))->node()->http(Relay::SECONDS_TO_READ);
+        return $this->client->node()->http(Relay::SECONDS_TO_READ);
     }
 }

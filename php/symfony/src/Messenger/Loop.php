@@ -40,7 +40,7 @@ final class Loop
 
     public static function checkExtension(): void
     {
-        $obstacle = Script::obstacle('pogod/pogod', 'bin/console messenger:consume');
+        $obstacle = Script::obstacle('bin/console messenger:consume');
         if ($obstacle !== null) {
             throw new TransportException($obstacle);
         }

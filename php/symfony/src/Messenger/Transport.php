@@ -300,11 +300,8 @@ class Transport implements
             return $answer->code;
         }
 
-        // Feature level 1 needs a new job. Without room for that, the old one goes back, with its old count.
-        $answer = $answer->code === Code::UNMET ? $this->queue->push($retry, $payload) : $answer;
-
+        // If the node has refused it for another reason than its size, the job goes back with its old count.
         return $from->attempt->end(match ($answer->code) {
-            Code::ACCEPTED => Outcome::ack(),
             Code::TOO_LARGE => Outcome::fail("Not retried, because it has outgrown max_payload_bytes\n$from->reason"),
             default => Outcome::release(max(1, (int) $delay)),
         })->code;

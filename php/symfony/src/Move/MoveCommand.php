@@ -18,11 +18,11 @@ use Symfony\Component\Console\Attribute\AsCommand;
 #[AsCommand('pogod:move', 'Moves the waiting messages of a Doctrine transport into pogod, or out of it')]
 final class MoveCommand extends SharedCommand
 {
-    /** @param (Closure(): SymfonyApplication)|null $checked null in a container of an earlier release */
+    /** @param Closure(): SymfonyApplication $checked */
     public function __construct(
         private readonly Client $client,
         private readonly ?ContainerInterface $transports,
-        private readonly ?Closure $checked = null,
+        private readonly Closure $checked,
     ) {
         parent::__construct();
     }
@@ -32,9 +32,9 @@ final class MoveCommand extends SharedCommand
         return new TransportPlan($this->client->node(), $this->transport($from), $this->transport($to));
     }
 
-    protected function checked(string $from): ?Application
+    protected function checked(string $from): Application
     {
-        return $this->checked?->__invoke()->comingFrom([$from]);
+        return ($this->checked)()->comingFrom([$from]);
     }
 
     private function transport(string $name): object

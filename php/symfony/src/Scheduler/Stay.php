@@ -25,7 +25,7 @@ final class Stay
     {
     }
 
-    /** Returns null if the node is too old, the schedule's keys let no run stay, or a wrapper has closed the socket. */
+    /** Returns null if the schedule's keys let no run stay, or if a wrapper has closed the socket. */
     public static function inherited(): ?self
     {
         $descriptor = getenv('POGO_STAY_FD');
