@@ -32,12 +32,12 @@ func TestPinnedExtension(t *testing.T) {
 // What is internal is not offered, so "make pin" adds none of its names. Those that are listed must stay: a release
 // has offered them. If a job or a cached configuration stores the name of a new one, add its line by hand.
 func TestPinnedPackages(t *testing.T) {
-	packages, err := filepath.Abs("../php")
+	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	// With php.ini, which loads the tokenizer.
-	out := run(t, exec.Command(phpConfig(t, "--php-binary"), "testdata/declared.php", packages))
+	out := run(t, exec.Command(phpConfig(t, "--php-binary"), "testdata/declared.php", root))
 
 	listed := pinned.Offered.Names(t, "php-package")
 	var names []string

@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# Makes the archives pogod/pogod and pogod/laravel, for a Composer repository of the type "artifact":
+# Makes the archive of pogod/pogod, for a Composer repository of the type "artifact":
 #
 #   scripts/composer-archives.sh VERSION DIR
 #
-# Composer opens every archive in such a directory, so give them one of their own. Each of the two works alone:
-# pogod/pogod has all the PHP, as from git.
+# Composer opens every archive in such a directory, so give it one of its own.
 set -euo pipefail
 
 if [ $# -ne 2 ] || [[ ! $1 =~ ^[0-9A-Za-z][0-9A-Za-z.+~-]*$ ]]; then
@@ -34,21 +33,10 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 date=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
 
-# pack PACKAGE SOURCE archives $work/PACKAGE, with the composer.json of the directory SOURCE.
-pack() {
-	local file=$out/pogod-$1-$name.tar.gz
-	cp LICENSE "$work/$1/"
-	sed "1a\\    \"version\": \"$version\"," "$2/composer.json" >"$work/$1/composer.json"
-
-	tar --create --directory "$work" --format ustar --sort name --mtime "@$date" \
-		--owner 0 --group 0 --numeric-owner --mode u=rwX,go=rX "$1" | gzip --no-name >"$file"
-	printf '%s\n' "$file"
-}
-
 scripts/composer-tree.sh "$work/pogod"
-pack pogod .
+sed -i "1a\\    \"version\": \"$version\"," "$work/pogod/composer.json"
 
-mkdir "$work/laravel"
-cp -r php/laravel/{src,stubs} "$work/laravel/"
-cp -r php/src "$work/laravel/client" # where Pogod\Laravel\SharedCode looks for it
-pack laravel php/laravel
+file=$out/pogod-pogod-$name.tar.gz
+tar --create --directory "$work" --format ustar --sort name --mtime "@$date" \
+	--owner 0 --group 0 --numeric-owner --mode u=rwX,go=rX pogod | gzip --no-name >"$file"
+printf '%s\n' "$file"

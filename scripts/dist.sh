@@ -6,7 +6,7 @@
 #   pogod_VERSION-1~debian12_amd64.deb     the package
 #   pogod-VERSION-debian12-amd64.tar.gz    the same files, for /usr/local
 #   node/                                  the node alone: one static program, for any Linux; for each ARCH, or this machine
-#   composer/                              the PHP packages
+#   composer/                              the PHP package
 #   SHA256SUMS
 #
 # Those of an earlier run are removed. DEBFULLNAME and DEBEMAIL name the package's maintainer.

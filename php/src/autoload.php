@@ -1,7 +1,7 @@
 <?php
 
 /**
- * Finds the classes of this folder where Composer does not know them. It goes before an older pogod/pogod.
+ * Finds the classes of this folder where Composer does not know them.
  *
  * @internal
  */
@@ -9,7 +9,7 @@
 declare(strict_types=1);
 
 spl_autoload_register(static function (string $class): void {
-    if (!str_starts_with($class, 'Pogod\\') || str_starts_with($class, 'Pogod\\Laravel\\')) {
+    if (!str_starts_with($class, 'Pogod\\')) {
         return;
     }
 
@@ -17,4 +17,4 @@ spl_autoload_register(static function (string $class): void {
     if (realpath($file) || is_file($file)) { // the first is cached between pages, but finds nothing in a phar
         require $file;
     }
-}, prepend: true);
+});

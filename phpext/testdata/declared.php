@@ -1,6 +1,6 @@
 <?php
 
-// Prints what the Composer packages below a directory declare for others, one name a line. It reads tokens and loads
+// Prints what the Composer package in a directory declares for others, one name a line. It reads tokens and loads
 // nothing, so it needs no framework. The names of what is marked internal begin with "internal ".
 
 declare(strict_types=1);
@@ -100,30 +100,28 @@ function declared(string $source): Generator
     }
 }
 
-foreach (glob("$argv[1]/{,*/}composer.json", GLOB_BRACE) as $manifest) {
-    $package = json_decode(file_get_contents($manifest), true, flags: JSON_THROW_ON_ERROR);
-    echo "composer {$package['name']}\n";
-    foreach ($package['extra']['laravel']['providers'] ?? [] as $provider) {
-        echo "provider $provider\n";
+$package = json_decode(file_get_contents("$argv[1]/composer.json"), true, flags: JSON_THROW_ON_ERROR);
+echo "composer {$package['name']}\n";
+foreach ($package['extra']['laravel']['providers'] ?? [] as $provider) {
+    echo "provider $provider\n";
+}
+
+$sources = [];
+foreach ($package['autoload']['psr-4'] as $folder) {
+    $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator("$argv[1]/$folder"));
+    foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
+        $sources[$path] = file_get_contents($path);
     }
+}
 
-    $sources = [];
-    foreach ($package['autoload']['psr-4'] as $folder) {
-        $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator(dirname($manifest) . "/$folder"));
-        foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
-            $sources[$path] = file_get_contents($path);
-        }
-    }
+// That a class has an internal interface or trait is internal too.
+$internal = preg_grep('~^(?: \*|/\*\*) @internal\b~m', $sources);
+$mixins = array_keys(preg_grep('/^(interface|trait) /m', $internal));
+$hidden = array_map(fn (string $path) => ' is ' . basename($path, '.php'), $mixins);
 
-    // That a class has an internal interface or trait is internal too.
-    $internal = preg_grep('~^(?: \*|/\*\*) @internal\b~m', $sources);
-    $mixins = array_keys(preg_grep('/^(interface|trait) /m', $internal));
-    $hidden = array_map(fn (string $path) => ' is ' . basename($path, '.php'), $mixins);
-
-    foreach ($sources as $path => $source) {
-        foreach (declared($source) as $name) {
-            $isInternal = isset($internal[$path]) || in_array(strstr($name, ' is '), $hidden, true);
-            echo $isInternal && !str_starts_with($name, 'internal ') ? 'internal ' : '', "$name\n";
-        }
+foreach ($sources as $path => $source) {
+    foreach (declared($source) as $name) {
+        $isInternal = isset($internal[$path]) || in_array(strstr($name, ' is '), $hidden, true);
+        echo $isInternal && !str_starts_with($name, 'internal ') ? 'internal ' : '', "$name\n";
     }
 }

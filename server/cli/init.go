@@ -311,7 +311,7 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 }
 
 func laravelSteps(plan *scaffold.Plan) (steps []string) {
-	if !plan.Has("vendor/pogod/pogod") && !plan.Has("vendor/pogod/laravel") {
+	if !plan.Has("vendor/pogod/pogod") {
 		steps = packageSteps()
 	}
 	if !plan.Has(config.DefaultFile) {

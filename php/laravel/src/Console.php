@@ -19,7 +19,6 @@ final class Console
 {
     public static function actAs(string $command): void
     {
-        SharedCode::load();
         CommandLine::actAs('artisan', $command);
     }
 

@@ -32,8 +32,6 @@ final class PogodException extends RuntimeException
     /** False if the call has certainly changed nothing. A node that is short of disk space also answers FAILED. */
     public function mayHaveTakenPlace(): bool
     {
-        SharedCode::load();
-
         return Answer::behind($this)->mayHaveTakenPlace();
     }
 

@@ -72,8 +72,6 @@ final class PogodServiceProvider extends ServiceProvider
 {
     public function register(): void
     {
-        SharedCode::load();
-
         $this->setDefaults('services.pogod', Node::settings());
         $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();

@@ -25,7 +25,7 @@ final class ComposerTest extends TestCase
     {
         posix_geteuid() === 0 || $this->markTestSkipped('Only root can act as another user.');
         $repository = new Repository();
-        $this->require('pogod/pogod', [['type' => 'vcs', 'url' => $repository->url()]]);
+        $this->require([['type' => 'vcs', 'url' => $repository->url()]]);
         $repository->delete();
 
         $dir = $this->project->dir;
@@ -63,13 +63,13 @@ final class ComposerTest extends TestCase
         $this->project->await('it is named', fn () => str_contains($check(), 'as 61001, cannot read a private'));
     }
 
-    #[TestWith(['1.2.0', 'pogod/laravel'])]
-    #[TestWith(['0.0.0~git7+abc', 'pogod/pogod'])]
-    public function testArchives(string $version, string $packages): void
+    #[TestWith(['1.2.0'])]
+    #[TestWith(['0.0.0~git7+abc'])]
+    public function testArchives(string $version): void
     {
         $archives = new Project();
         $archives->run(escapeshellarg(dirname(__DIR__, 3) . '/scripts/composer-archives.sh') . " '$version' .");
-        $this->require($packages, [['type' => 'artifact', 'url' => $archives->dir]]);
+        $this->require([['type' => 'artifact', 'url' => $archives->dir]]);
         $archives->run('rm *');
 
         $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
@@ -119,30 +119,14 @@ final class ComposerTest extends TestCase
         $this->assertSame(array_values($newestFirst), json_decode($project->read('shown.json'), true)['versions']);
     }
 
-    #[TestWith([['php/laravel']])]
-    #[TestWith([['php/laravel', 'php']])]
-    public function testCopiedPaths(array $paths): void
-    {
-        $repository = fn (string $path) =>
-            ['type' => 'path', 'url' => dirname(__DIR__, 3) . "/$path", 'options' => ['symlink' => false]];
-        $packages = count($paths) > 1 ? 'pogod/laravel pogod/pogod' : 'pogod/laravel';
-        $this->require($packages, array_map($repository, $paths));
-
-        $this->assertStringContainsString('accepted', $this->pushWith('pogod php'));
-
-        // The application is deployed without the checkout.
-        $this->project->replace('vendor/composer/installed.json', dirname(__DIR__, 3) . '/php', '/nowhere');
-        $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
-    }
-
-    private function require(string $packages, array $repositories): void
+    private function require(array $repositories): void
     {
         $this->project = Project::skeleton();
         $composer = json_decode($this->project->read('composer.json'), true);
         $composer['repositories'] = [['packagist.org' => false], ...$repositories];
         $this->project->write('composer.json', json_encode($composer));
 
-        $this->project->run('composer require --classmap-authoritative ' . preg_replace('/\S+/', '$0:@dev', $packages));
+        $this->project->run('composer require --classmap-authoritative pogod/pogod:@dev');
     }
 
     /** @return string what the command has printed, and "accepted" if the node has one more job */

@@ -42,7 +42,7 @@ final class ReleasedTest extends ReleasedTestCase
             $project->write('.env', $project->read('.env') . "POGOD_OUTBOX=sqlite\n");
         }
         if ($sources !== null) {
-            $project->run('ln -sfn ' . escapeshellarg("$sources/php/laravel") . ' vendor/pogod/laravel');
+            $project->run('ln -sfn ' . escapeshellarg($sources) . ' vendor/pogod/pogod');
         }
 
         return $project;

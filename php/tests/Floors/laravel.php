@@ -6,7 +6,7 @@ declare(strict_types=1);
 
 return [
     'floors' => [
-        ['SharedCode', 'InDoubtException', 'OuterEnvironment', 'SignalRefused'],
+        ['InDoubtException', 'OuterEnvironment', 'SignalRefused'],
         ['Framework/', 'Console', 'PogodException'],
         ['Node', 'Transactions/', 'SqliteTransactions'],
         ['Settings/'],

@@ -14,7 +14,6 @@ use Pogod\Laravel\Payload\Destination;
 use Pogod\Laravel\Payload\Key;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Reports\EncryptedResults;
-use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\StepsFake;
 use Pogod\Scopes\Scopes;
@@ -32,7 +31,6 @@ final class Signal
 
     public function __construct(private readonly string $name, mixed $value)
     {
-        SharedCode::load();
         $this->value = Value::encode($value ?? true);
     }
 

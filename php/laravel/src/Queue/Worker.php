@@ -23,7 +23,6 @@ use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
-use Pogod\Laravel\SharedCode;
 use Pogod\Native\HostedSource;
 use Pogod\Native\Script;
 use RuntimeException;
@@ -60,7 +59,6 @@ final class Worker extends LaravelWorker implements HostedWorker
     /** Boots the application, and does jobs until pogod tells the script to end. */
     public static function run(string $basePath): void
     {
-        SharedCode::load();
         $obstacle = Script::obstacle('php artisan queue:work');
         if ($obstacle !== null) {
             throw new RuntimeException($obstacle);

@@ -8,7 +8,6 @@ use Pogod\Attempts\Report;
 use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Current\LocalSteps;
 use Pogod\Laravel\Framework\Caller;
-use Pogod\Laravel\SharedCode;
 use WeakMap;
 
 /**
@@ -39,7 +38,6 @@ final class JobReport
             return $job->attemptReport();
         }
 
-        SharedCode::load(); // a unit test may have no application
         self::$local ??= new WeakMap();
 
         // If StepsFake runs the job, its report is that of its steps.

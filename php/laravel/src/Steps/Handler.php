@@ -22,7 +22,6 @@ use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Payload\Postponement;
 use Pogod\Laravel\Payload\Stepped;
 use Pogod\Laravel\Reports\EncryptedResults;
-use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\StepsFake;
 use Pogod\Steps;
 use Pogod\Steps\ClosedJournal;
@@ -46,7 +45,6 @@ final class Handler
     /** @throws StepException on a connection that cannot keep steps */
     public static function of(object $handler): self
     {
-        SharedCode::load(); // a unit test may have no application
         $job = $handler->job;
         $caller = Caller::now();
         $payload = $caller->job?->payload();

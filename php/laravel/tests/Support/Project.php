@@ -32,8 +32,8 @@ final class Project extends Directory
     {
         static $template;
         $template ??= tap(self::skeleton()->keep(), function (self $project) {
-            $project->run('composer config repositories.pogod path ' . escapeshellarg(dirname(__DIR__, 2)));
-            $project->run('composer require pogod/laravel:@dev');
+            $project->run('composer config repositories.pogod path ' . escapeshellarg(dirname(__DIR__, 4)));
+            $project->run('composer require pogod/pogod:@dev');
 
             (new PDO("sqlite:$project->dir/storage/database.sqlite"))->exec('create table job_batches (
                 id, name, total_jobs, pending_jobs, failed_jobs, failed_job_ids, options,

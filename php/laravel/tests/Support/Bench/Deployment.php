@@ -127,8 +127,8 @@ final class Deployment
     /** Installs the package of the way's checkout, without a scheduler. */
     private function install(): void
     {
-        unlink($package = "{$this->project->dir}/vendor/pogod/laravel");
-        symlink($this->options->checkout($this->way) . '/php/laravel', $package);
+        unlink($package = "{$this->project->dir}/vendor/pogod/pogod");
+        symlink($this->options->checkout($this->way), $package);
         $this->project->run("$this->pogod php artisan pogod:install");
 
         $this->project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');

@@ -154,9 +154,9 @@ final class Site
 
     private function startNode(string $checkout): int
     {
-        $package = "{$this->project->dir}/vendor/pogod/laravel";
+        $package = "{$this->project->dir}/vendor/pogod/pogod";
         unlink($package);
-        symlink("$checkout/php/laravel", $package);
+        symlink($checkout, $package);
 
         $node = new Server($this->project, firstPort: self::FIRST_PORT);
         $url = str_replace('http:', 'https:', Workers::urlOf($node));

@@ -21,7 +21,7 @@ switch ($argv[1]) {
             Cache::store('pogod')->lock('lock', 0, 'owner')->get();
         }
         if (Story::has('0.4')) {
-            (require 'vendor/pogod/laravel/stubs/outbox-migration.php')->up();
+            (require 'vendor/pogod/pogod/php/laravel/stubs/outbox-migration.php')->up();
             dispatch(new SecretPurchase('sleeps'));
             dispatch(new Purchase('fails'));
             dispatch(new SecretPurchase('waits'));
