@@ -154,6 +154,16 @@ final class WaysTest extends TestCase
         $this->assertSame(1, $this->accepted($store->kvClear($key))['count']);
     }
 
+    /** That of 0.6 lacks only this function. */
+    public function testOldExtensionIsRefusedWithBothVersions(): void
+    {
+        $script = 'require $argv[1]; try { new Pogod\Client(); } catch (Exception $e) { echo $e->getMessage(); }';
+        $options = ['-d', 'disable_functions=pogo_worker_follow', '-r', $script, __DIR__ . '/../src/autoload.php'];
+        $said = (new Process([PHP_BINARY, ...$options], timeout: 180))->mustRun()->getOutput();
+
+        $this->assertStringMatchesFormat('%spogo.so of pogod 0.6 or earlier%sneeds that of 0.7 or later%s', $said);
+    }
+
     /** @param string $mark the function by which the package tells pogo.so from another extension of that name */
     #[TestWith([''])]
     #[TestWith(['pogo_websocket_publish_with'])]

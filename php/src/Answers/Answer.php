@@ -43,7 +43,9 @@ final class Answer
     /** @param array<string, mixed> $said */
     public static function of(array $said, ?string $json = null): self
     {
-        return new self($said['code'] ?? Code::ACCEPTED, $said['message'] ?? '', $said, $json);
+        $message = isset($said['message']) ? Wording::withVersions($said['message']) : '';
+
+        return new self($said['code'] ?? Code::ACCEPTED, $message, $said, $json);
     }
 
     /**

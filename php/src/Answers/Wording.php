@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Answers;
 
+use ValueError;
+
 /**
  * The only class that reads the node's English. A node says these things in no field, and the reasons that it has
  * stored stay as they are.
@@ -12,6 +14,25 @@ namespace Pogod\Answers;
  */
 final class Wording
 {
+    /** The frameworks send one of these options with each push. A node tells no application its version. */
+    private const OF_OLD_NODE = '/unknown option "(default_timeout|failure_notice)".*/';
+
+    /** Rewords a refusal whose cause is that the node is older than this package. */
+    public static function withVersions(string $message): string
+    {
+        $why = 'the node runs pogod 0.7 or earlier, but the package pogod/pogod needs 0.8 or later for the option '
+            . '"$1": upgrade the nodes first';
+
+        return preg_replace(self::OF_OLD_NODE, $why, $message) ?? $message;
+    }
+
+    public static function errorWithVersions(ValueError $e): ValueError
+    {
+        $message = self::withVersions($e->getMessage());
+
+        return $message === $e->getMessage() ? $e : new ValueError($message, previous: $e);
+    }
+
     public static function saysDiskIsFull(string $message): bool
     {
         return str_contains($message, '[node] min_free_bytes');

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Native;
 
+use RuntimeException;
+
 /**
  * Whether this PHP has pogo.so.
  *
@@ -17,8 +19,16 @@ final class Extension
         return extension_loaded('pogo');
     }
 
+    /** @throws RuntimeException for an old pogo.so. All say that they are 0.1.0, so only their functions tell. */
     public static function isOfPogod(): bool
     {
-        return function_exists('pogo_websocket_publish_with') && self::isLoaded();
+        if (!function_exists('pogo_websocket_publish_with') || !self::isLoaded()) {
+            return false;
+        }
+
+        return function_exists('pogo_worker_follow') ?: throw new RuntimeException(
+            'This PHP has the pogo.so of pogod 0.6 or earlier, but the package pogod/pogod needs that of 0.7 or later. '
+                . 'Upgrade pogod, and restart the node and php-fpm.',
+        );
     }
 }

@@ -9,6 +9,7 @@ use Generator;
 use LogicException;
 use Pogod\Answers\Answer;
 use Pogod\Answers\Code;
+use Pogod\Answers\Wording;
 use Pogod\Calls\Queues;
 use Pogod\Calls\Store;
 use Pogod\Http\Api;
@@ -22,6 +23,7 @@ use Pogod\Remote\HttpStore;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Remote\Poller;
 use Throwable;
+use ValueError;
 
 /**
  * All that a script asks of its node, other than about a delivery. It chooses once between pogo.so and HTTP.
@@ -80,7 +82,11 @@ final class Gateway
     /** @param array<string, mixed> $options */
     public function push(string $queue, string $payload, array $options): Answer
     {
-        return Answer::decode($this->queues()->push($queue, $payload, $options));
+        try {
+            return Answer::decode($this->queues()->push($queue, $payload, $options));
+        } catch (ValueError $e) {
+            throw Wording::errorWithVersions($e);
+        }
     }
 
     /**
@@ -89,7 +95,11 @@ final class Gateway
      */
     public function pushMany(string $queue, array $payloads, array $options): Answer
     {
-        return Answer::decode($this->queues()->pushMany($queue, $payloads, $options));
+        try {
+            return Answer::decode($this->queues()->pushMany($queue, $payloads, $options));
+        } catch (ValueError $e) {
+            throw Wording::errorWithVersions($e);
+        }
     }
 
     /** @param list<array<string, mixed>> $pushes */

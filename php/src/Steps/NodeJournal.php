@@ -7,6 +7,7 @@ namespace Pogod\Steps;
 use Closure;
 use Pogod\Answers\Answer;
 use Pogod\Answers\Code;
+use Pogod\Answers\Wording;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
 use Pogod\Attempts\Value;
@@ -15,6 +16,7 @@ use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Scopes\StepScope;
 use Throwable;
+use ValueError;
 
 /**
  * The steps of one attempt, as pogod keeps them.
@@ -245,7 +247,11 @@ class NodeJournal implements Journal
         return Answer::patiently(static function () use ($step, $call): Answer {
             $wasInDoubt = $step->isInDoubt;
             $step->isInDoubt = true;
-            $answer = $call();
+            try {
+                $answer = $call();
+            } catch (ValueError $e) {
+                throw Wording::errorWithVersions($e);
+            }
             $step->isInDoubt = $wasInDoubt || $answer->isAccepted() || $answer->isWorthRepeating();
 
             return $answer;
