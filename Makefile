@@ -223,8 +223,8 @@ test-symfony-newest: ## the same with the Symfony of experimental, on a bare Deb
 	scripts/bare.sh trixie test-symfony SYMFONY_SUITES=experimental
 
 .PHONY: test-packages-across
-test-packages-across: build ## the packages of 0.4 to 0.7 with this node
-	printf '%s\n' 0.7 dfb7e030 0.6 52d9f02c 0.5 42a18d2c 0.4 e6627353 | xargs -n 2 scripts/test-packages-across.sh
+test-packages-across: build ## the packages of 0.7 with this node, and these with its programs
+	scripts/test-packages-across.sh dfb7e030
 
 .PHONY: test-pages
 test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner

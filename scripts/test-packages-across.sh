@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Runs the main tests of a release's PHP packages against bin/, and has this bundle clear that release's cache:
+# Runs the main tests of the previous release's PHP packages against bin/, and the tests in which today's packages meet
+# that release's node, pogo.so and cache:
 #
-#   scripts/test-packages-across.sh VERSION COMMIT
-#
-# VERSION is the number of the release, such as 0.7.
+#   scripts/test-packages-across.sh COMMIT
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -11,62 +10,55 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/phpunit.sh
 . scripts/phpunit.sh
 
-[ $# -eq 2 ] || die "usage: scripts/test-packages-across.sh VERSION COMMIT"
-programs=$(scripts/release.sh --php "$2")
+[ $# -eq 1 ] || die "usage: scripts/test-packages-across.sh COMMIT"
+programs=$(scripts/release.sh --php "$1")
 release=$(dirname "$programs")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together'
-laravel+='|CacheLocks|WithoutExtension|KeptConnection)Test::|testOlderLevelLeaves|testLargePayloadsArrive'
-laravel+='|testOlderNodeHasTriesButNoChildren'
-symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
+laravel='Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together|CacheLocks|WithoutExtension|KeptConnection'
+laravel="Tests.($laravel|Workflow|PlainChildren|Reports|RepeatedCalls)Test::|testLargePayloadsArrive"
+symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock|Children|Reports)Test::'
 
-# Later releases have children, reports and repeated calls.
-if [[ $1 != 0.[45] ]]; then
-	laravel+='|Tests.(Workflow|PlainChildren|Reports|RepeatedCalls)Test::'
-	symfony+='|Tests.(Children|Reports)Test::'
-fi
-
-# PHPUnit takes only one filter, and the scripts of a release know no TEST_ONLY.
+# PHPUnit takes only one filter.
 if [ -n "${TEST_ONLY:-}" ]; then
 	laravel="Tests.($TEST_ONLY)\b" symfony="Tests.($TEST_ONLY)\b"
 	unset TEST_ONLY
 fi
 
-# run PACKAGES PROGRAMS takes the directories of two checkouts.
-run() {
-	local dir pid status=0
-	dir=$(mktemp -d -p "$work")
-	cp -a "$1"/{php,docs,server,composer.json,LICENSE} scripts packaging "$2/bin" "$dir"
-	cp "$1"/scripts/test-{laravel,symfony}.sh "$dir/scripts"
+# These hold their node below level 6, which it refuses.
+too_low='testBelow\w*Level|testOlder(Node|Level)|WhileTheLevelIsTooLow|testNoFailedJobStaysBesideACopy'
 
-	SYMFONY_SUITES=forky WORKERS=local "$dir/scripts/test-symfony.sh" --filter "$symfony" \
+run_released() {
+	local dir=$work/checkout pid status=0
+	mkdir "$dir"
+	cp -a "$release"/{php,docs,server,composer.json,LICENSE} scripts packaging bin "$dir"
+	cp "$release"/scripts/test-{laravel,symfony}.sh "$dir/scripts"
+
+	SYMFONY_SUITES=forky WORKERS=local "$dir/scripts/test-symfony.sh" --filter "/^(?!.*($too_low)).*($symfony)/" \
 		>"$dir/symfony.log" 2>&1 &
 	pid=$!
-	"$dir/scripts/test-laravel.sh" --filter "$laravel" || status=1
-	if [ -f "$dir/php/tests/phpunit.xml" ]; then # up to 0.6, those tests are among Laravel's
-		"$dir/scripts/test-laravel.sh" shared --filter "$laravel" || status=1
-	fi
+	"$dir/scripts/test-laravel.sh" --filter "/^(?!.*($too_low)).*($laravel)/" || status=1
+	"$dir/scripts/test-laravel.sh" shared --filter "/^(?!.*($too_low)).*($laravel)/" || status=1
 	wait "$pid" || status=1
 	cat "$dir/symfony.log"
 	return "$status"
 }
 
-# cross TITLE PACKAGES PROGRAMS names a failure itself, because the scripts of a release write no results.
-cross() {
-	say "$1:"
-	if ! run "$2" "$3" >"$work/log" 2>&1; then
-		status=1
-		[ -z "${TEST_RESULTS:-}" ] || { echo "$1, have failed:" && quote_causes "$work/log"; } >>"$TEST_RESULTS/faults"
-	fi
-	cat "$work/log"
-}
-
 status=0
-cross "The packages of $1, with this node" "$release" .
+say "The released packages, with this node:"
+if ! run_released >"$work/log" 2>&1; then # the scripts of a release write no results
+	status=1
+	[ -z "${TEST_RESULTS:-}" ] ||
+		{ echo "The released packages have failed:" && quote_causes "$work/log"; } >>"$TEST_RESULTS/faults"
+fi
+cat "$work/log"
 
-say "This bundle, with the cache of $1:"
-RELEASED_PACKAGES=$release SYMFONY_SUITES=forky WORKERS=local scripts/test-symfony.sh \
+say "These packages, with the release's node, pogo.so and cache:"
+export RELEASED_PACKAGES=$release
+for workers in local remote; do
+	WORKERS=$workers scripts/test-laravel.sh --filter PreviousReleaseTest --fail-on-skipped || status=1
+done
+SYMFONY_SUITES=forky WORKERS=local scripts/test-symfony.sh \
 	--filter testCacheOfAReleasedPackageIsCleared --fail-on-skipped || status=1
 exit "$status"
