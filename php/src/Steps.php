@@ -14,7 +14,6 @@ use Pogod\Attempts\Value;
 use Pogod\Children\Dispatcher;
 use Pogod\Children\FanOut;
 use Pogod\Children\PlainDispatcher;
-use Pogod\Remote\TimedOut;
 use Pogod\Steps\ChildrenFailed;
 use Pogod\Steps\Fake;
 use Pogod\Steps\Journal;
@@ -56,7 +55,9 @@ final class Steps
      */
     public function step(string $name, callable $work): mixed
     {
-        return $this->passage->step($name, $work);
+        $step = fn (callable $work): mixed => $this->passage->step($name, $work);
+
+        return $this->passage->catchable($name, $work, $step);
     }
 
     /**
@@ -77,7 +78,9 @@ final class Steps
         int|float|array $backoff = 0,
         ?callable $when = null,
     ): mixed {
-        return (new Tries($this->passage, $name, $tries, $backoff))->run($work, $when);
+        $all = new Tries($this->passage, $name, $tries, $backoff);
+
+        return $this->passage->catchable($name, $work, static fn (callable $work): mixed => $all->run($work, $when));
     }
 
     /**
@@ -166,20 +169,21 @@ final class Steps
 
     /**
      * For the exception that ends the attempt. If it is or wraps a StepFailed or a ChildrenFailed, a retry by hand
-     * renews that failure, whatever has finished since.
+     * renews that failure, whatever has finished since. If it is or wraps a step's own, the next attempt does.
      *
      * @internal
-     *
-     * @return bool whether it does
      */
-    public function noteFailure(Throwable $e): bool
+    public function noteFailure(Throwable $e): void
     {
+        if ($e instanceof Suspended) {
+            return;
+        }
+
+        $this->passage->caught->revoke($e);
         $verdict = $this->passage->verdictIn($e);
         if ($verdict && ($this->journal instanceof NodeJournal || $this->journal instanceof Fake)) {
             $this->journal->endsBy($verdict instanceof StepFailed ? Record::owner($verdict->step) : $verdict->step);
         }
-
-        return $verdict !== null;
     }
 
     /**

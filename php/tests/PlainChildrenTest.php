@@ -34,6 +34,34 @@ final class PlainChildrenTest extends RemoteCoreTestCase
             PHP));
     }
 
+    #[DataProvider('workers')]
+    public function testACaughtExceptionStaysOnceTheJobHasGoneOn(bool $isRemote): void
+    {
+        $this->work($isRemote);
+        $this->assertSame(['card', 'card', 'check', 'invoice', 'poll', 'poll'], $this->job(<<<'PHP'
+            $fail = fn (string $name, int $times) => function () use ($name, $times): void {
+                note($name);
+                turn($name) <= $times && throw new DomainException($name);
+            };
+            foreach ([1, 2] as $call) {
+                try {
+                    $job->steps()->step('card', $fail('card', 2));
+                } catch (DomainException) {
+                }
+            }
+            try {
+                $job->steps()->tryStep('check', $fail('check', 1), when: fn () => false);
+            } catch (DomainException) {
+                $job->steps()->step('invoice', fn () => note('invoice'));
+            }
+            try {
+                $job->steps()->step('poll', $fail('poll', 1));
+            } catch (DomainException) {
+                $job->steps()->sleep('a sleep alone decides nothing', 0.01);
+            }
+            PHP));
+    }
+
     public function testAThousandChildrenAndTheLimitsOfDepthAndResults(): void
     {
         $this->work(isRemote: false);

@@ -20,6 +20,7 @@ final class Record
     private const NAME = '/: (try \d+ of job \d+-\d+ failed|(back-off \d+|former children) of job \d+-\d+)$/D';
 
     private const TAKEN = ': signal taken after a failure';
+    private const RETHROWN = ': thrown again';
 
     public static function ofTry(string $step, int $try, string $job): string
     {
@@ -45,9 +46,17 @@ final class Record
         return self::owner($signal) . self::TAKEN;
     }
 
+    /** Revokes the record of a caught exception. It has no job's id either, so no retry keeps only that record. */
+    public static function ofRethrow(string $record): string
+    {
+        return preg_replace('/ of job \d+-\d+ failed$/D', '', $record) . self::RETHROWN;
+    }
+
     public static function is(int|string $name): bool
     {
-        return preg_match(self::NAME, (string) $name) === 1 || str_ends_with((string) $name, self::TAKEN);
+        return preg_match(self::NAME, (string) $name) === 1
+            || str_ends_with((string) $name, self::TAKEN)
+            || str_ends_with((string) $name, self::RETHROWN);
     }
 
     /** A step's name as its records have it. */

@@ -4,10 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Closure;
 use JsonException;
 use LogicException;
 use Pogod\Answers\Code;
 use Pogod\Attempts\Value;
+use Pogod\Remote\TimedOut;
 use Pogod\Transactions\Watch;
 use Throwable;
 use ValueError;
@@ -37,8 +39,46 @@ final class StepRunner
     /** @var list<StepFailed|ChildrenFailed> those that each further attempt would throw too */
     private array $verdicts = [];
 
+    public readonly CaughtFailures $caught;
+
     public function __construct(public readonly Journal $journal)
     {
+        $this->caught = new CaughtFailures($journal);
+    }
+
+    /**
+     * Stands around a step whose exception the handler may catch.
+     *
+     * @param Closure(callable): mixed $step runs the step with that work
+     */
+    public function catchable(string $name, callable $work, Closure $step): mixed
+    {
+        if (!$this->hasFinished($name)) {
+            $this->caught->replay($name);
+        }
+
+        $thrown = null; // only the work's own exceptions count, and no refusal of the step
+        $noted = static function () use ($work, &$thrown): mixed {
+            try {
+                return $work();
+            } catch (Throwable $e) {
+                throw $thrown = $e;
+            }
+        };
+
+        try {
+            $result = $step($noted);
+        } catch (Throwable $e) {
+            // @mago-expect analysis:no-value(2) the closure sets $thrown
+            if ($e === $thrown && !$this->endsAttempt($e)) {
+                $this->caught->note($name, $e);
+            }
+
+            throw $e;
+        }
+        $this->caught->forget($name);
+
+        return $result;
     }
 
     public function step(string $name, callable $work): mixed
@@ -86,6 +126,7 @@ final class StepRunner
         $this->running = $name;
         try {
             $this->refuseTransaction($kind, $name);
+            $this->caught->keepBefore($kind, $name);
             $answer = $ask();
         } catch (Suspended $e) {
             throw $this->suspended = $e;
@@ -114,16 +155,26 @@ final class StepRunner
         return $this->suspended;
     }
 
+    /** A step that throws while a verdict passes, as in a `finally`, wraps that too, and may work the next time. */
     public function forbidsRetry(Throwable $e): bool
     {
-        return in_array($e, $this->verdicts, true)
-            || NotKept::hasCaused($e)
-            || ($this->unkeepable !== [] && !$e instanceof Suspended);
+        $isOfStep = $e instanceof Suspended || $e instanceof TimedOut || $this->caught->has($e);
+
+        return (!$isOfStep && $this->verdictIn($e) !== null) || $this->isHopeless($e);
+    }
+
+    /** Whether an exception of a step's work is more than a failed try. */
+    public function endsAttempt(Throwable $e): bool
+    {
+        return $e instanceof Suspended
+            || $e instanceof TimedOut
+            || in_array($e, $this->verdicts, true)
+            || $this->isHopeless($e);
     }
 
     public function hasGivenUp(): bool
     {
-        return $this->verdicts !== [];
+        return $this->verdicts !== [] || $this->caught->areKept();
     }
 
     /** The verdict that an exception is or wraps, or null. */
@@ -149,6 +200,11 @@ final class StepRunner
         $this->unkeepable[$name] = new LogicException("step \"$name\" $why.");
 
         throw $this->unkeepable[$name];
+    }
+
+    private function isHopeless(Throwable $e): bool
+    {
+        return NotKept::hasCaused($e) || ($this->unkeepable !== [] && !$e instanceof Suspended);
     }
 
     /** Does the work of a step, and returns its result as JSON. No transaction outlasts it. */

@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Steps;
 
 use Pogod\Answers\Limits;
-use Pogod\Remote\TimedOut;
 use Throwable;
 use ValueError;
 
@@ -57,7 +56,7 @@ final class Tries
                 try {
                     return $this->passage->step($this->step, $noted);
                 } catch (Throwable $e) {
-                    if ($e !== $thrown || $this->endsAttempt($e) || ($when && !$when($e))) {
+                    if ($e !== $thrown || $this->passage->endsAttempt($e) || ($when && !$when($e))) {
                         throw $e;
                     }
                 }
@@ -66,11 +65,6 @@ final class Tries
         }
 
         return $this->passage->step($this->step, $work);
-    }
-
-    private function endsAttempt(Throwable $e): bool
-    {
-        return $e instanceof Suspended || $e instanceof TimedOut || $this->passage->forbidsRetry($e);
     }
 
     /**

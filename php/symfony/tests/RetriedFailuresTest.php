@@ -31,4 +31,25 @@ final class RetriedFailuresTest extends TestCase
         $this->assertSame(['done card'], $this->project->ledger('done'));
         $this->assertSame(['step mail'], $this->project->ledger('step'));
     }
+
+    public function testACaughtExceptionStaysAndThatOfAnotherHandlerDoesNot(): void
+    {
+        $this->project = Project::installed('steps');
+        $this->serve();
+        $this->project->evaluate(<<<'PHP'
+            $bus->dispatch(new \App\Script(
+                before: '$steps->step("ship", fn () => $act("ship", ["throw", "ok"]));',
+                main: 'try {
+                        $steps->step("card", fn () => $act("card", ["throw", "ok"]));
+                    } catch (\RuntimeException) {
+                        $once("invoice");
+                    }
+                    $steps->sleep("rest", 0.01);',
+            ));
+            PHP);
+
+        $this->awaitJobs(1, 'completed');
+        $this->assertSame(['done ship'], $this->project->ledger('done'));
+        $this->assertSame(['step invoice'], $this->project->ledger('step'));
+    }
 }

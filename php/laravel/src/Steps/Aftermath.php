@@ -12,6 +12,7 @@ use Illuminate\Support\Defer\DeferredCallbackCollection;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Steps\FailedTry;
+use Pogod\Steps\StepFailed;
 use Throwable;
 use WeakReference;
 
@@ -42,8 +43,12 @@ final class Aftermath
     }
 
     /** The real exception was reported in its try. A stand-in lacks what its class's own report() may read. */
-    public static function reportNoStandIns(): void
+    public static function reportNoStandIns(Throwable $thrown): void
     {
+        if (!$thrown instanceof StepFailed && !FailedTry::isStandIn($thrown)) {
+            return;
+        }
+
         $handler = app()->bound(ExceptionHandler::class) ? app(ExceptionHandler::class) : null;
         if ($handler !== null && $handler !== self::$told?->get() && method_exists($handler, 'dontReportWhen')) {
             // @mago-expect analysis:invalid-property-assignment-value method_exists() has narrowed its type

@@ -27,7 +27,6 @@ use Pogod\Steps;
 use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Kept;
 use Pogod\Steps\StepException;
-use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
 use Throwable;
 
@@ -85,7 +84,13 @@ final class Handler
     /** @param callable(): mixed $work */
     public function step(string $name, callable $work): mixed
     {
-        return $this->open($this->steps->step($name, self::dispatching($work)));
+        try {
+            return $this->open($this->steps->step($name, self::dispatching($work)));
+        } catch (Throwable $e) {
+            Aftermath::reportNoStandIns($e);
+
+            throw $e;
+        }
     }
 
     /** @param int|float|list<int|float> $backoff */
@@ -111,8 +116,8 @@ final class Handler
             }
 
             throw $e;
-        } catch (StepFailed $e) {
-            Aftermath::reportNoStandIns();
+        } catch (Throwable $e) {
+            Aftermath::reportNoStandIns($e);
 
             throw $e;
         }

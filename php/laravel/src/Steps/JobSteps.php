@@ -93,9 +93,10 @@ final class JobSteps extends DeferringJournal
         return $this->ask(fn (): bool => parent::hasEnded($kind, $name));
     }
 
-    /** Fails the job for an exception that each further attempt would throw too. */
+    /** For an exception that leaves the handler. It fails the job if each further attempt would throw it too. */
     public function failIfHopeless(Throwable $e): void
     {
+        $this->noteFailure($e);
         if ($this->steps->forbidsRetry($e) && !$this->job->hasFailed()) {
             $this->job->fail($e);
         }
