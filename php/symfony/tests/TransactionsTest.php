@@ -472,4 +472,18 @@ final class TransactionsTest extends TestCase
         $this->assertSame(['no commit', 'rollback', 'close'], $with('/^step "s" has not committed.*lost/'));
         $this->assertSame(['flush', 'later step', 'commit'], $with('/^$/'), json_encode($errors));
     }
+
+    #[Group('jobs')]
+    public function testAMessageFailsIfACrashHasLostAChangeOfAFinishedStep(): void
+    {
+        $this->project = Project::installed('outbox');
+        $this->project->evaluate('$container->get("shop")->migrate();');
+        $this->serve();
+        $this->project->evaluate('array_map(fn ($way) => $bus->dispatch(new App\Checkout($way)), ["saved", "lost"]);');
+
+        $this->project->await('both have ended', fn () => count($this->project->ledger('begin')) >= 3
+            && count([...$this->jobs('failed'), ...$this->jobs('completed')]) === 2);
+        $this->assertSame(['done saved'], $this->project->ledger('done'));
+        $this->assertStringContainsString('"buy" has not flushed', $this->jobs('failed')[0]['reason']);
+    }
 }

@@ -48,7 +48,7 @@ final class Deliveries
     /** @var array<string, true>|null not null: each queue gives nothing once, so Messenger flushes its batches */
     private ?array $flushing = null;
 
-    public function __construct(private readonly Client $client, private readonly LoggerInterface $logger)
+    public function __construct(public readonly Client $client, private readonly LoggerInterface $logger)
     {
         $this->sentOn = new WeakMap();
     }

@@ -16,6 +16,7 @@ use Pogod\Steps\StepFailed;
 use Pogod\Steps\Suspended;
 use Pogod\Symfony\Transactions\PendingChanges;
 use Pogod\Symfony\Transactions\Unsaved;
+use Pogod\Symfony\Transactions\UnsavedNote;
 use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Handler\HandlerDescriptor;
@@ -55,10 +56,10 @@ final class HandlerSteps implements NonSendableStampInterface
     /** @var array<string, true> the handlers that a suspension was thrown at, whatever they have made of it */
     private array $interrupted = [];
 
-    /** Null until a step runs in an application with Doctrine. */
+    /** Null until the first step, sleep or wait in an application with Doctrine. */
     private ?PendingChanges $pending = null;
 
-    public function __construct(private readonly Steps $steps)
+    public function __construct(private readonly Steps $steps, private readonly ?UnsavedNote $note = null)
     {
     }
 
@@ -171,11 +172,7 @@ final class HandlerSteps implements NonSendableStampInterface
      */
     public function failuresAmong(array $thrown): array
     {
-        foreach ($thrown as $e) {
-            if ($this->steps->noteFailure($e)) {
-                break;
-            }
-        }
+        array_map($this->steps->noteFailure(...), array_reverse($thrown)); // the last that is named counts
 
         foreach ($thrown as $handler => $e) {
             if ($this->steps->forbidsRetry($e)) {
@@ -229,8 +226,8 @@ final class HandlerSteps implements NonSendableStampInterface
 
         $this->isInStep = true;
         try {
-            return $this->unsaved
-                ? $this->unsaved->check($name, $work, $refuse, $this->pending ??= new PendingChanges())
+            return $this->unsaved && $this->pending
+                ? $this->unsaved->check($name, $work, $refuse, $this->pending)
                 : $work();
         } finally {
             $this->isInStep = false;
@@ -248,11 +245,27 @@ final class HandlerSteps implements NonSendableStampInterface
         }
 
         try {
+            $this->refuseChangesLostInCrash();
+
             return $ask();
         } catch (Suspended $e) {
             $this->interrupted[$this->handler] = true;
 
             throw $e;
+        }
+    }
+
+    private function refuseChangesLostInCrash(): void
+    {
+        if ($this->unsaved === null || $this->pending !== null) {
+            return;
+        }
+
+        $pending = new PendingChanges($this->note);
+        $isLost = $pending->inherit($this->steps->finished());
+        $this->pending = $pending;
+        if ($isLost) {
+            $this->refuseLostChanges();
         }
     }
 

@@ -11,6 +11,7 @@ use Pogod\Steps\DeferringJournal;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Messenger\Payload;
+use Pogod\Symfony\Transactions\UnsavedNote;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
@@ -46,7 +47,8 @@ final class JobMiddleware implements MiddlewareInterface
         }
 
         $journal = new DeferringJournal($stamp->attempt, $stamp->succession($envelope));
-        $steps = new HandlerSteps((new Steps($journal))->refuseWithin($stamp->transactions));
+        $note = new UnsavedNote($this->deliveries->client->node(), $stamp->job);
+        $steps = new HandlerSteps((new Steps($journal))->refuseWithin($stamp->transactions), $note);
         try {
             $handled = $stack->next()->handle($envelope->with($steps), $stack);
         } finally {

@@ -28,6 +28,25 @@ final class PendingChanges
     /** @var array<int, EntityManagerInterface> */
     private array $watched = [];
 
+    public function __construct(private readonly ?UnsavedNote $note)
+    {
+    }
+
+    /**
+     * Takes over what an attempt that has died had left. Nothing can save that.
+     *
+     * @param array<string, mixed> $finished the job's steps
+     */
+    public function inherit(array $finished): bool
+    {
+        foreach (array_intersect_key($this->note?->read() ?? [], $finished) as $step => $why) {
+            $this->pending["$step $why"] = [(string) $step, $why];
+        }
+        $this->write();
+
+        return $this->pending !== [];
+    }
+
     /** @param Writes|null $writes of the manager's connection, if that has no auto-commit */
     public function awaitFlush(string $step, string $why, EntityManagerInterface $manager, ?Writes $writes): void
     {
@@ -50,6 +69,7 @@ final class PendingChanges
                 $this->settleAtCommit($key, $writes);
             }
         }
+        $this->write();
     }
 
     /** No later flush writes what was cleared. */
@@ -76,14 +96,21 @@ final class PendingChanges
     {
         $key = "$step $why";
         $this->pending[$key] = [$step, $why];
+        $this->write();
 
         return $key;
+    }
+
+    private function write(): void
+    {
+        $this->note?->write(array_column($this->pending, 1, 0));
     }
 
     private function settleAtCommit(string $key, Writes $writes): void
     {
         $writes->atCommit(function () use ($key): void {
             unset($this->pending[$key]);
+            $this->write();
         });
     }
 

@@ -107,6 +107,7 @@ final class Shop
             'rollback' => $this->sendAndFail(),
             'step' => $this->sendInStep(),
             'around' => $this->rollBackAroundStep(),
+            'saved', 'lost' => $this->buyAndCrash($checkout->way),
             'hang' => $this->pogod->together($this->sendAndHang(...)),
         };
     }
@@ -135,6 +136,16 @@ final class Shop
             $this->db->rollBack();
             $this->send('end');
         }
+    }
+
+    private function buyAndCrash(string $way): void
+    {
+        $this->steps->step('buy', fn () => $this->entities->persist(new Entity\Purchase($way)));
+        if ($way === 'saved') {
+            $this->entities->flush();
+        }
+        Ledger::act($way, ['crash', 'ok']);
+        $this->entities->flush();
     }
 
     private function sendAndHang(): void
