@@ -18,6 +18,7 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\DataProvider;
 use PHPUnit\Framework\Attributes\Group;
+use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 
@@ -43,14 +44,31 @@ final class CacheJobsTest extends CacheTestCase
         $this->project->await('both locks are free', fn () => $this->figures()['locks']['keys'] === 0);
     }
 
-    public function testOtherLocksOutliveTheirJob(): void
+    #[TestWith([null, 'crash succeed', 2, ['crash', 'succeed']])]
+    #[TestWith([null, 'crash', 1, ['crash', 'MaxAttemptsExceededException']])]
+    #[TestWith([null, 'crash', 9, ['crash', 'crash', 'crash', 'MaxAttemptsExceededException']])]
+    #[TestWith(['pogod-locks', 'crash succeed', 2, ['crash', 'succeed']])]
+    #[Group(Workers::ON_NODE)]
+    public function testAnyOverlapLockOfAKilledJobIsFreed(?string $store, string $plan, int $tries, array $noted): void
     {
-        $this->serveWith('pogod-locks', workers: 1);
+        $store === null ? $this->serve(workers: 1) : $this->serveWith($store, workers: 1);
         $middleware = (new WithoutOverlapping('key'))->withPrefix('own:')->shared()->dontRelease();
 
-        dispatch((new Step('job', 'crash succeed', tries: 2))->through([$middleware]));
+        $until = $tries === 9 ? ['retryUntil' => now()->addHour()] : []; // the node fails that one, by max_crashes
+        dispatch((new Step('job', $plan, ...$until, tries: $tries, backoff: 0))->through([$middleware]));
         $this->awaitEmptyQueues();
-        $this->assertSame([['crash'], true], [Ledger::of('job'), Cache::lock('own:key')->isLocked()]);
+        $this->assertSame([$noted, true], [Ledger::of('job'), Cache::lock('own:key')->get()]);
+    }
+
+    public function testAJobThatHasReleasedItselfKeepsItsOverlapLock(): void
+    {
+        $this->serve(workers: 2);
+        $middleware = (new WithoutOverlapping('key'))->dontRelease();
+
+        dispatch((new Step('job', 'release+wait succeed', tries: 2))->through([$middleware]));
+        $this->awaitEmptyQueues();
+        Ledger::add('gate', 'open');
+        $this->assertSame(['release+wait'], Ledger::of('job'));
     }
 
     public function testUniqueJobFromBeforeTheSwitchFreesItsLockInTheFormerStore(): void

@@ -28,6 +28,9 @@ interface CurrentJob extends Job
     /** @param ''|'group'|'queue' $hold */
     public function postpone(DateTimeInterface|DateInterval|int|float $seconds = 0, string $hold = ''): bool;
 
+    /** @return array{outcome: string, reason: string}|null */
+    public function previousAttempt(): ?array;
+
     public function attemptReport(): Report;
 
     public function succession(): Succession;

@@ -34,6 +34,7 @@ use Pogod\Laravel\Reports\Result;
 use Pogod\Laravel\Steps\JobSteps;
 use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Transactions\JobTransactions;
+use Pogod\Laravel\Unique\LeftOverlap;
 use Pogod\Laravel\Unique\Standby;
 use Pogod\Laravel\Unique\UntilProcessing;
 use Pogod\Pushes\Succession;
@@ -297,6 +298,9 @@ class PogodJob extends Job implements CurrentJob, JobContract
 
         if ($this->ending->phase === Phase::Delivered) {
             UntilProcessing::release($this);
+        }
+        if ($this->ending->phase === Phase::Delivered || $e instanceof TimeoutExceededException) {
+            rescue(fn () => LeftOverlap::freeAll($this));
         }
         $this->chooseFailure($e ?? new ManuallyFailedException());
         $ofFailed = new JobTransactions();

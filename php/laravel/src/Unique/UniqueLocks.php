@@ -14,6 +14,7 @@ use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Current\StepWatch;
 use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Framework\Caller;
+use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Framework\Macros;
 use Pogod\Laravel\Payload\Destination;
 use Pogod\Laravel\Transactions\Databases;
@@ -82,12 +83,18 @@ final class UniqueLocks
 
     private static function guardOverlap(Repository $cache, Lock $lock, string $name): void
     {
+        $job = Caller::now()->job;
+        if ($job instanceof CurrentJob) {
+            LeftOverlap::stamp($lock, $job);
+        }
         LockAge::stamp($lock);
         OverlapLocks::note($lock);
 
         $endsWithJob = $lock instanceof PogodLock && str_starts_with($name, CacheKeys::OVERLAP_LOCK);
-        if (!$endsWithJob && Caller::now()->job instanceof CurrentJob) {
-            LockAge::makeWayFor($lock, $cache->getStore(), $name);
+        if (!$endsWithJob && $job instanceof CurrentJob) {
+            $holder = Internals::holderOf($lock);
+            LockAge::freeIfBeforeRestore($cache->getStore(), $name, $holder);
+            LeftOverlap::freeIfKilled($cache->getStore(), $name, $holder, $job);
         }
     }
 

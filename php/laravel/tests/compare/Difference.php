@@ -25,6 +25,7 @@ enum Difference: string
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
     case LockAfterRollback = 'a rollback drops a unique job with `afterCommit`';
+    case OverlapAfterKill = 'a killed job has the lock of `WithoutOverlapping`';
 
     /** The others come from the node's own worker. */
     public function appliesRemotely(): bool
@@ -48,6 +49,7 @@ enum Difference: string
             self::EndInFailed => ['+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
             self::RecordAfterDelete => ['+ failed record a *'],
             self::Limits => ['- JobQueued a', '- stored: 1', '+ refused'],
+            self::OverlapAfterKill => ['- a job waits 10 minutes', '- lock: *', '+ ran a#2'],
             self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
             self::LockAfterRollback => method_exists(DatabaseTransactionsManager::class, 'addCallbackForRollback')
                 ? []
@@ -61,6 +63,7 @@ enum Difference: string
         return match ($this) {
             self::WaitAfterCrash => ['- Job* a#2*', '- Looping', '- JobPopping'],
             self::MaxCrashes => ['- Job* a#4*', '+ Job* a#4*', '+ log error: a *'],
+            self::OverlapAfterKill => ['- Job* a#2 released', '+ Job* a#2 deleted'],
             self::EndInFailed => ['+ Job* a#2*', '+ log error: a *', '+ Looping', '+ JobPopping'],
             default => [],
         };

@@ -49,6 +49,13 @@ return [
         fn () => dispatch(new Unique('a', 'throw', tries: 2, backoff: 600)),
         ['a job waits 10 minutes', 'lock: *'],
     ),
+    'a unique job that is cleared keeps its lock' => new Scenario(
+        function () {
+            dispatch(new Unique('a'))->delay(600);
+            Artisan::call('queue:clear', ['--queue' => 'default', '--force' => true]);
+        },
+        ['lock: *'],
+    ),
     'a unique job that fails' => new Scenario(
         fn () => dispatch(new Unique('a', 'throw')),
         ['failed() a *'],

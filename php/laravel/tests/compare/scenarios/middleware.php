@@ -33,9 +33,10 @@ return [
         fn () => $lock() && $through((new WithoutOverlapping('key'))->shared()->dontRelease(), new Task('a')),
         ['JobProcessed a#1 deleted', 'lock: *'],
     ),
-    'WithoutOverlapping keeps its lock after exit' => new Scenario(
-        fn () => $through(new WithoutOverlapping('key', 600), new Task('a', 'exit', tries: 3)),
-        ['boot', 'JobProcessed a#2 released', 'lock: *'],
+    'WithoutOverlapping after exit' => new Scenario(
+        fn () => $through(new WithoutOverlapping('key', 600), new Task('a', 'exit, work', tries: 3)),
+        ['boot'],
+        differs: [Difference::OverlapAfterKill],
     ),
     'RateLimited releases' => new Scenario(
         fn () => $through(new RateLimited('hourly'), new Task('a'), new Task('b', tries: 2)),
