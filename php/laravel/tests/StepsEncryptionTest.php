@@ -87,6 +87,48 @@ final class StepsEncryptionTest extends StepsTestCase
         $this->assertStringContainsString('signal=dashboard', $places['log']);
     }
 
+    public function testASignalByKeyToAChildThatInheritsEncryption(): void
+    {
+        $this->serve(workers: 0);
+        dispatch(SecretWorkflow::of([new Workflow(static function (Workflow $child): void {
+            Ledger::add('seen', $child->waitFor('twin') . $child->waitFor('key'));
+        }, key: 7)]));
+        $this->work(2);
+
+        Steps::signalKey(Workflow::class, 7, 'key', 'hush-key');
+        $this->assertStringNotContainsString('hush', $this->answers());
+        (new Workflow(key: 7))->signal('twin', 'hush-twin');
+        $this->work();
+
+        $this->assertSame(['hush-twinhush-key'], Ledger::of('seen'));
+        $this->assertStringNotContainsString('hush', $this->answers());
+    }
+
+    public function testWhatAnEncryptedJobPrintsIsNotStored(): void
+    {
+        $this->serve(workers: 1);
+
+        // A stack trace shows this code, so the secret is a property.
+        $job = new SecretJourney(static function (Journey $job): void {
+            echo "$job->token-echo";
+            ob_start();
+            echo "$job->token-buffer";
+            ob_end_flush();
+            throw_if(true, 'plain-error');
+        }, tries: 2, token: 'hush');
+        dispatch($job->whenFailed(static fn (Journey $job) => print "$job->token-failed"));
+        dispatch(new Journey(static fn (Journey $job) => [print 'plain-echo', $job->fail()]));
+        $this->project->await('both have failed', fn () => count($this->jobs('failed')) === 2);
+
+        $this->assertStringNotContainsString('hush', $this->answers());
+        if (!Workers::areRemote()) {
+            $failed = array_column($this->jobs('failed'), null, 'name');
+            $this->assertStringContainsString('plain-error', $failed[SecretJourney::class]['history'][0]['output']);
+            $this->assertSame('plain-echo', $failed[Journey::class]['output']);
+            $this->assertStringNotContainsString('hush', $this->project->read('storage/logs/processes.log'));
+        }
+    }
+
     public function testAPlainResultOfAnEarlierReleaseIsRead(): void
     {
         $this->serve(workers: 0);

@@ -16,6 +16,7 @@ use Illuminate\Support\Testing\Fakes\QueueFake;
 use Pogod\Children\Dispatcher;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Payload\Destination;
+use Pogod\Laravel\Payload\Key;
 use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Scopes\StepScope;
 use Pogod\Steps\StepException;
@@ -27,6 +28,9 @@ use Pogod\Steps\StepException;
  */
 final class JobDispatcher implements Dispatcher
 {
+    /** @var array<string, true> the classes that are noted as heirs of encryption */
+    private array $heirs = [];
+
     /** @param bool $isOnPogod whether pogod runs the parent; if not, its children go to no connection */
     public function __construct(private readonly bool $isOnPogod)
     {
@@ -50,6 +54,11 @@ final class JobDispatcher implements Dispatcher
 
     public function push(mixed $child, StepScope $step): void
     {
+        if (!isset($this->heirs[$child::class]) && Key::of($child) !== null && EncryptedResults::areNeededByChild()) {
+            EncryptedResults::noteHeir($child::class);
+            $this->heirs[$child::class] = true;
+        }
+
         $before = $step->countHeld();
         dispatch($child);
 

@@ -29,7 +29,9 @@ final class RawPayload
      */
     public static function isEncrypted(array $decoded): bool
     {
-        return !str_starts_with($decoded['data']['command'] ?? 'O:', 'O:');
+        $command = $decoded['data']['command'] ?? null;
+
+        return is_string($command) && !str_starts_with($command, 'O:');
     }
 
     /**

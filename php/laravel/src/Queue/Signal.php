@@ -52,7 +52,8 @@ final class Signal
         string|UnitEnum|null $connection,
     ): bool {
         $isEncrypted = static fn (): bool => is_a($job, ShouldBeEncrypted::class, allow_string: true)
-            || (is_object($job) && !empty($job->shouldBeEncrypted));
+            || (is_object($job) && !empty($job->shouldBeEncrypted))
+            || EncryptedResults::isHeir(is_object($job) ? $job::class : $job);
 
         return $this->send($key, $queue, $connection, Node::gateway()->signalKey(...), $isEncrypted);
     }

@@ -19,6 +19,7 @@ use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Framework\SignalHandlers;
 use Pogod\Laravel\Payload\ExceptionText;
 use Pogod\Laravel\Payload\Reason;
+use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
@@ -50,6 +51,7 @@ final class Worker extends LaravelWorker implements HostedWorker
     private readonly WorkerOptions $options;
     private readonly CleanSlate $slate;
     private readonly Offers $offers;
+    private readonly PrivateOutput $output;
     private readonly RestartSignal $restart;
     private string $lastRestart;
 
@@ -97,6 +99,7 @@ final class Worker extends LaravelWorker implements HostedWorker
         $this->setName($this->options->name)->setCache($app['cache.store']);
 
         $this->slate = new CleanSlate($app, null);
+        $this->output = new PrivateOutput();
         $this->offers = new Offers(new HostedSource(), $connection, explode(',', $this->queue));
         $this->restart = new RestartSignal(fn () => parent::getTimestampOfLastQueueRestart());
     }
@@ -138,7 +141,8 @@ final class Worker extends LaravelWorker implements HostedWorker
     protected function runJob($job, $connectionName, WorkerOptions $options): void
     {
         $this->popFrom(null);
-        parent::runJob($job, $connectionName, $options);
+        $run = fn () => parent::runJob($job, $connectionName, $options);
+        EncryptedResults::areNeededBy($job) ? $this->output->during($run) : $run();
         $this->offers->running = null;
 
         $this->slate->restoreAfter($job);
@@ -248,7 +252,7 @@ final class Worker extends LaravelWorker implements HostedWorker
         $this->events->listen(function (JobExceptionOccurred $event) {
             $e = $event->exception;
             $text = $event->job->hasFailed() ? ExceptionText::headline($e) : ExceptionText::of($e, self::TRACE_BYTES);
-            echo "$text\n";
+            $this->output->pass("$text\n");
         });
 
         $this->events->listen(function (JobFailed $event) {

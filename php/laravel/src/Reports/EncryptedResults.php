@@ -5,9 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Reports;
 
 use Illuminate\Support\Facades\Crypt;
+use Pogod\Answers\Limits;
 use Pogod\Attempts\Value;
 use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Framework\Caller;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\ChildMark;
 use Pogod\Laravel\Payload\RawPayload;
 
@@ -58,6 +60,22 @@ final class EncryptedResults
     public static function areNeededByChild(): bool
     {
         return ChildMark::isPushing() && self::areNeededBy(Caller::outermost(CurrentJob::class));
+    }
+
+    /** Tells the senders of signals, who know only a class and a key, that its jobs may inherit encryption. */
+    public static function noteHeir(string $class): void
+    {
+        Node::store()->set(self::keyOfHeir($class), '1');
+    }
+
+    public static function isHeir(string $class): bool
+    {
+        return Node::store()->get(self::keyOfHeir($class)) !== null;
+    }
+
+    private static function keyOfHeir(string $class): string
+    {
+        return Limits::name("pogod:encrypted-child:$class");
     }
 
     /** Laravel's is the Base64 of a JSON object that begins with "iv". */
