@@ -38,9 +38,6 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** @var array<string, array|null> what find() has found last, under the id that it was asked for */
     private array $found = [];
 
-    /** @var list<string> */
-    private array $handled = [];
-
     public function __construct(
         private readonly string $connection,
         private readonly FailedJobProviderInterface $others,
@@ -81,15 +78,18 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     }
 
     /**
-     * The children in the last listing whose parents have gone on without them, or are gone.
+     * Is ids(), in two lists. The second has the children whose parents have gone on without them, or are gone.
      *
      * @internal
      *
-     * @return list<string>
+     * @return array{list<mixed>, list<string>}
      */
-    public function handledIds(): array
+    public function idsApartFromHandled(?string $queue): array
     {
-        return $this->handled;
+        $pick = static fn (array $job): array => ['id' => $job['id'], 'handled' => isset($job['handled'])];
+        [$handled, $rest] = collect($this->newestFirst($queue, $pick))->partition('handled');
+
+        return [[...$rest->pluck('id'), ...$this->others->ids($queue)], [...$handled->pluck('id')]];
     }
 
     public function all(): array
@@ -209,11 +209,8 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
      */
     private function newestFirst(?string $queue, callable $pick): array
     {
-        $picked = $this->handled = [];
+        $picked = [];
         foreach ($this->jobs($queue) as $job) {
-            if (isset($job['handled'])) {
-                $this->handled[] = $job['id'];
-            }
             $picked[] = [(int) Carbon::parse($job['ended_at'])->format('Uv'), $pick($job)];
         }
         usort($picked, fn (array $a, array $b) => $b[0] <=> $a[0]);

@@ -25,6 +25,9 @@ final class RetryCommand extends LaravelCommand
     /** @var array<string, FailedIndex> by queue */
     private array $indexes = [];
 
+    /** It lasts until Laravel has forgotten the record. */
+    private ?RetryClaim $claim = null;
+
     public function __construct()
     {
         parent::__construct();
@@ -37,6 +40,15 @@ final class RetryCommand extends LaravelCommand
         return $command::class === LaravelCommand::class ? new self() : $command;
     }
 
+    public function handle(): void
+    {
+        try {
+            parent::handle();
+        } finally {
+            $this->endClaim();
+        }
+    }
+
     /**
      * A child whose failure its parent has handled runs again only by its id.
      *
@@ -44,25 +56,35 @@ final class RetryCommand extends LaravelCommand
      */
     protected function getJobIds(): array
     {
-        $ids = parent::getJobIds();
-        if ((array) $this->argument('id') !== ['all'] && !$this->option('queue')) {
-            return $ids;
+        $isAll = (array) $this->argument('id') === ['all'];
+        if (!$isAll && !$this->option('queue')) {
+            return parent::getJobIds();
         }
 
         $failer = $this->laravel->make('queue.failer');
-        $handled = $failer instanceof FailedJobs
-            ? array_intersect($ids, $failer->handledIds())
-            : array_filter($ids, fn (mixed $id): bool => $this->isHandled($failer->find($id)));
+        if ($failer instanceof FailedJobs) {
+            // @mago-expect analysis:possibly-invalid-argument the option takes one text
+            [$ids, $handled] = $failer->idsApartFromHandled($isAll ? null : $this->option('queue'));
+        } else {
+            $isHandled = fn (mixed $id): bool => $this->isHandled($failer->find($id));
+            [$handled, $ids] = collect(parent::getJobIds())->partition($isHandled)->toArray();
+        }
         foreach ($handled as $id) {
             $this->components->warn("The child job $id is left out: its parent has gone on without it, or is gone.");
         }
 
-        return array_values(array_diff_key($ids, $handled));
+        return array_values($ids);
     }
 
     /** @param stdClass $job */
     protected function retryJob(mixed $job): void
     {
+        $this->endClaim();
+        $isRow = QueueConfig::isPogod($job->connection) && !FailedJobs::isPogods((string) $job->id);
+        if ($isRow && !$this->claim($job)) {
+            return;
+        }
+
         $payload = QueueConfig::isPogod($job->connection) ? json_decode($job->payload, true) : null;
         if (Stepped::isIn($payload) || isset($payload[ChildMark::MEMBER])) {
             $this->retryOnNode($job);
@@ -77,7 +99,8 @@ final class RetryCommand extends LaravelCommand
             return;
         }
 
-        self::onceOnly($job) === [] ? parent::retryJob($job) : $this->pushCopy($job);
+        $isOurs = QueueConfig::isPogod($job->connection) && !$isRow;
+        $isOurs ? $this->pushCopy($job) : parent::retryJob($job);
     }
 
     /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
@@ -126,6 +149,24 @@ final class RetryCommand extends LaravelCommand
         }
     }
 
+    /** False: another command has retried the job since this one has found it. */
+    private function claim(stdClass $record): bool
+    {
+        $id = (string) $record->id;
+        $this->claim ??= RetryClaim::take($id);
+        $failer = $this->laravel->make('queue.failer');
+
+        return $failer instanceof FailedJobs && FailedJobs::isPogods($id)
+            ? $failer->has($id)
+            : $failer->find($id) !== null;
+    }
+
+    private function endClaim(): void
+    {
+        $this->claim?->release();
+        $this->claim = null;
+    }
+
     /** For a record from Laravel's table. */
     private function isHandled(?object $record): bool
     {
@@ -171,7 +212,8 @@ final class RetryCommand extends LaravelCommand
 
     /**
      * The options with which two commands at once push one copy. A UUID would not do, because a job that fails again
-     * keeps it. A job with a unique key gets none: the node would remember a refusal for that key as the copy.
+     * keeps it. A job with a unique key gets none: the node would remember a refusal for that key as the copy. It needs
+     * a claim, as a row of Laravel's table does.
      *
      * @return array<string, string>
      */
@@ -186,11 +228,16 @@ final class RetryCommand extends LaravelCommand
 
     private function pushCopy(stdClass $record): void
     {
+        $options = self::onceOnly($record);
+        if ($options === [] && !$this->claim($record)) {
+            return;
+        }
+
         $payload = $this->refreshRetryUntil($this->resetAttempts($record->payload));
         // Laravel's Application has ArrayAccess, unlike its contract.
         // @mago-expect analysis:invalid-array-access,invalid-array-index
         $answer = $this->laravel['queue']->connection($record->connection)
-            ->send($payload, $record->queue, self::onceOnly($record));
+            ->send($payload, $record->queue, $options);
 
         $key = Key::in(RawPayload::outline($payload));
         if (isset($answer['duplicate']) && $key !== null) {
