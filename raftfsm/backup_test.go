@@ -60,7 +60,7 @@ func TestBackupIsOfOneEntry(t *testing.T) {
 		t.Fatal(err)
 	}
 	if h.Index != applied || h.Term == 0 || h.Node != n.dir.NodeID() ||
-		h.Cluster != "c" || h.Version != "1.2.3" || h.Format != 1 || time.Since(h.TakenAt) > time.Minute {
+		h.Cluster != "c" || h.Version != "1.2.3" || h.Format != 2 || time.Since(h.TakenAt) > time.Minute {
 		t.Errorf("%+v, and %d is applied", h, applied)
 	}
 	if int64(b.Len()) != size || bytes.Contains(b.Bytes(), []byte("after")) {
@@ -96,7 +96,7 @@ func TestDamagedBackupsAreRefused(t *testing.T) {
 		}
 	}
 	end := bytes.IndexByte(b, '}') + 1
-	head := bytes.Replace(b[:end], []byte(`"format":1`), []byte(`"format":3`), 1)
+	head := bytes.Replace(b[:end], []byte(`"format":2`), []byte(`"format":3`), 1)
 	head = binary.LittleEndian.AppendUint32(head, crc32.Checksum(head, crc32.MakeTable(crc32.Castagnoli)))
 	if err := verifyBackup(append(head, b[end+4:]...)); !errors.Is(err, raftfsm.ErrNewerBackup) {
 		t.Errorf("a newer format of the data file: %v", err)

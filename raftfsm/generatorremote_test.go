@@ -120,7 +120,7 @@ func stageBusyWorker(g *generator) {
 func stageCrashUnderSupervisor(g *generator) {
 	s := newStage(g, queue.Definition{MaxCrashes: 1})
 	push := pushWith(command.Options{})
-	push.Payload = []byte(`{"uuid":"1","displayName":"App\\Job","maxTries":1,"maxExceptions":null}`)
+	push.Payload = []byte(laravelPayload)
 	s.play(push)
 
 	accept := s.offer()

@@ -59,6 +59,7 @@ var stagings = []staging{
 	{5, stageResultsBesideOldJobs},
 	{5, stageRetryAfterFallback},
 	{1, stageDeadLettersAtCap},
+	{1, stageUnseenEndsOfLaravel},
 	{3, stageWaitRunEarly},
 	{5, stageFloodOfResults},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
@@ -124,6 +125,20 @@ func stageDeadLettersAtCap(g *generator) {
 	}
 	s.play(command.Command{Op: command.Clear, Queue: failures})
 	s.playAll(before...)
+}
+
+const laravelPayload = `{"uuid":"1","displayName":"App\\Job","maxTries":1,"maxExceptions":null}`
+
+// stageUnseenEndsOfLaravel lets jobs of Laravel crash and exhaust the memory. Their pushes ask for no notice.
+func stageUnseenEndsOfLaravel(g *generator) {
+	s := newStage(g, queue.Definition{MaxCrashes: 1})
+	push := pushWith(command.Options{})
+	push.Payload = []byte(laravelPayload)
+
+	for _, cause := range []command.Cause{command.Crashed, command.Broke} {
+		s.inAttempt(s.start(push), command.Command{Op: command.Release, Cause: cause, Reason: "Allowed memory size of 1"})
+		s.onQueue(command.Command{Op: command.Clear})
+	}
 }
 
 func stageSlotOverPayloadLimit(g *generator) {

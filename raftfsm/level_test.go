@@ -15,7 +15,7 @@ func TestANewerLevelStopsTheNode(t *testing.T) {
 	t.Parallel()
 	n := start(t, t.TempDir())
 	n.push(t, "x")
-	if err := errors.Join(n.leader.Raise(1), n.leader.Raise(0)); err != nil || n.group.FSM.Level() != 1 {
+	if err := errors.Join(n.leader.Raise(1), n.leader.Raise(0)); err != nil || n.group.FSM.Level() != command.Floor {
 		t.Errorf("%d %v", n.group.FSM.Level(), err)
 	}
 	newer := fmt.Sprintf("the cluster has feature level 9, and this version knows up to %d; start the newer pogod again",

@@ -52,7 +52,7 @@ func TestAFurtherStateMachineIsOneRegistration(t *testing.T) {
 	if _, stored := n.locks(t); stored {
 		t.Error("it has stored something below its feature level")
 	}
-	if err := n.leader.Raise(2); err != nil {
+	if err := n.leader.Raise(command.MaxLevel()); err != nil {
 		t.Fatal(err)
 	}
 

@@ -44,6 +44,7 @@ var replayPlans = []replayPlan{
 	{"erasing", 3, 4, withOnly(staging{3, stageErasingBeyondBudget})},
 	{"fallback", 6, 7, withOnly(staging{6, stageRetryAfterFallback})},
 	{"capped-letters", 6, 7, withOnly(staging{6, stageDeadLettersAtCap})},
+	{"laravel-jobs", 6, 7, withOnly(staging{6, stageUnseenEndsOfLaravel})},
 	{"fresh-results", 6, 7, withOnly(staging{6, stageFloodOfResults})},
 }
 

@@ -14,6 +14,7 @@ import (
 
 // sendersRules are the rules that no state machine reads, with the reason.
 var sendersRules = map[command.Rule]string{
+	command.FormatMarked:     notReplicated[command.FormatMarked],
 	command.LagsNoted:        "it lets the leader write a Lag, and a replica follows any Lag that an entry has",
 	command.CreditsAhead:     notReplicated[command.CreditsAhead],
 	command.OrdersKept:       notReplicated[command.OrdersKept],
@@ -25,9 +26,6 @@ func TestARuleForcedOnFailsAReplayOfTheLevelBefore(t *testing.T) {
 	for level := uint64(1); level < command.MaxLevel(); level++ {
 		replays := goldenReplays(t, level)
 		for _, rule := range machinesRulesOf(level + 1) {
-			if rule == command.FormatMarked { // only a rise asks for it, and none ends at level 1
-				continue
-			}
 			if !failsWithFlipped(t, replays, level, rule) {
 				t.Errorf("rule %d could act at level %d unnoticed; add its case to replayPlans, "+
 					"and run scripts/replays.sh %.8s", rule, level, releaseOf(replays))

@@ -25,7 +25,8 @@ func RegisterLocks(t *testing.T) {
 	t.Cleanup(func() { machines = before })
 
 	open := func(f *FSM) hooks { return paired(t, openLocks(f)) }
-	machines = append(slices.Clone(before), machine{level: 2, commands: []command.Op{TakeLock}, open: open})
+	toy := machine{level: command.MaxLevel(), commands: []command.Op{TakeLock}, open: open}
+	machines = append(slices.Clone(before), toy)
 	slices.SortStableFunc(machines, func(a, b machine) int { return cmp.Compare(a.level, b.level) })
 	machines[0].commands = slices.DeleteFunc(slices.Clone(queues.commands), func(op command.Op) bool {
 		return op == TakeLock

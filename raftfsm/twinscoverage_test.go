@@ -21,6 +21,7 @@ var notInTheLog = []string{"PeerFrames", "HubPackets", "HubFields"}
 
 // notReplicated are the rules that change nothing in a replica, with the reason.
 var notReplicated = map[command.Rule]string{
+	command.FormatMarked: "each rise marks the format, so nothing asks for it",
 	command.CreditsAhead: "credits go from a node to the leader, and never into the log",
 	command.OrdersKept:   "it says what a node puts into a value of the vault, which no replica looks into",
 

@@ -7,7 +7,6 @@
 //	domain/NAME DIRECTORY      a domain's record with one authority: its certificate, order, pauses and former keys
 //	acme/...                   accounts
 //	rollover DIRECTORY         the key that an account is to get
-//	challenge                  that of the running order, without the rule OrdersKept
 //
 // Any node with domains may take the turn for an errand. It stores the pause of a failed order before it asks the
 // authority, so its death counts as a failure. A node that has lost the turn can store nothing more but a newer
@@ -16,9 +15,6 @@
 // Each order has a new key, which is stored before the authority sees it. So the record knows every key that may have a
 // certificate, fetched or not. A request for a replacement is one change of the record: it takes the key from the
 // order, and raises a number. An errand that has found another number can no longer store an order or a certificate.
-//
-// Without the rule OrdersKept, a record has only what all nodes can read. An order then ends with its errand, no advice
-// is asked for, and nothing can be replaced.
 //
 // Each node copies the certificates into files, from which its front serves. That needs no quorum.
 package https
