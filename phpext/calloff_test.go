@@ -75,27 +75,6 @@ func TestCalledOffAwaitKeepsTheResultsOfOtherTasks(t *testing.T) {
 	}
 }
 
-// It would go on waiting, and give the connection a job that its script never sees.
-func TestOlderNodeIsHungUpOnInPlaceOfCallOff(t *testing.T) {
-	n := newNode(t)
-	n.stop()
-	defer rawListener(t, n.path, func(c rawConn) {
-		c.readFrame()
-		c.answer(1, "")
-		c.expect(link.Reserve)
-		c.interrupt()
-		if sent, _ := io.ReadAll(c); len(sent) != 0 {
-			t.Errorf("%q was sent", sent)
-		}
-	})()
-
-	got := run(t, php(t, n.path, "-r", throwsOnSignal+`
-		try { pogo_queue_reserve(['q'], 3600); } catch (DomainException) { phpinfo(INFO_MODULES); }`))
-	if !strings.Contains(got, "link => the call was interrupted") {
-		t.Error("the link is still open")
-	}
-}
-
 // throwsAfterSignal is the start of a script whose handler of SIGUSR1 raises SIGUSR2, and that one throws. PHP holds
 // the second signal back until the first handler ends. So no poll is interrupted by it, as if it came with the answer.
 const throwsAfterSignal = `pcntl_async_signals(true);

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"pogod/internal/link"
 	"pogod/queue"
 )
 
@@ -39,31 +38,5 @@ func TestFollowRefusesTheNamesThatTheNodeDoes(t *testing.T) {
 		echo implode(' ', array_map(fn ($v) => takes($v) ? 'yes' : 'no', $values));`, last, queue.MaxQueueName)))
 	if got != want.String() {
 		t.Errorf("got\n%s\nwant\n%s", got, want.String())
-	}
-}
-
-// Only a script that has forwards gets a warning, and the connection stays.
-func TestFollowWithAnOlderNode(t *testing.T) {
-	n := newNode(t)
-	n.stop()
-	defer rawListener(t, n.path, func(c rawConn) {
-		c.readFrame()
-		c.answer(1, "\x00\x00\x00\x00"+string([]byte{4, 0, 0, 0, byte(link.Wait), 4, byte(link.Ended), 4}))
-		for _, want := range []link.Op{link.Wait, link.Ended} {
-			if op := link.Op(c.readFrame()[0]); op != want {
-				t.Errorf("operation %d was sent, want %d", op, want)
-			}
-			c.answer(1, "")
-		}
-	})()
-
-	got := run(t, php(t, n.path, "-r", `
-		putenv('POGO_WORKER=mail');
-		set_error_handler(function (int $level, string $message) { echo substr($message, 0, 39), "\n"; });
-		pogo_worker_follow([]);
-		pogo_worker_follow(['reports' => 'slow']);
-		echo json_encode(pogo_worker_sleep(0));`))
-	if want := "pogo_worker_follow(): the node is older\ntrue"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -256,7 +256,7 @@ func TestArguments(t *testing.T) {
 func TestLargePayloads(t *testing.T) {
 	n := newNode(t)
 	got := run(t, php(t, n.path, "-d", "memory_limit=1G", "-r", `
-		foreach ([0, 1, 4087, 4088, 4089, 65536, 1 << 20, 15 << 20, (17 << 20) - 27 - 1] as $n) {
+		foreach ([0, 1, 4087, 4088, 4089, 65536, 1 << 20, 15 << 20, (17 << 20) - 27 - 31 - 1] as $n) {
 			$p = $n ? random_bytes($n) : '';
 			if (pogo_queue_push('echo', $p) !== $p) echo "$n came back changed\n";
 		}
@@ -264,10 +264,10 @@ func TestLargePayloads(t *testing.T) {
 		echo pogo_queue_push('echo', $p), "\n",
 			pogo_queue($p), pogo_queue_ack('q', $p), pogo_queue_fail('q', 'd', $p), "\n";
 		echo memory_get_peak_usage() > 0 || getenv('USE_ZEND_ALLOC') === '0', "\n";`))
-	// 1 (op) + 8 (queue) + 4 (the payload's length) + 12 (delay)
+	// 1 (op) + 8 (queue) + 4 (the payload's length) + 12 (delay) + 31 (origin)
 	want := fmt.Sprintf(
 		`{"ok":false,"code":3,"message":"the request has %d bytes and the limit is %d: the payload is too large"}`,
-		17<<20-20+25, 17<<20) + "\n355\n1\n"
+		17<<20-20+25+31, 17<<20) + "\n355\n1\n"
 	if got != want {
 		t.Errorf("%s\nwant:\n%s", got, want)
 	}
@@ -295,7 +295,7 @@ func TestLinkLost(t *testing.T) {
 	sent := make(chan int, 10)
 	ln := rawListener(t, n.path, func(c rawConn) {
 		c.readFrame()
-		c.answer(1, "")
+		c.answer(1, string(link.AppendGreeting(nil, nil)))
 		sent <- len(c.readFrame())
 		c.write("\x00\x01\x00") // a part of an answer
 	})
@@ -318,7 +318,7 @@ func TestHalfARequest(t *testing.T) {
 	ln := rawListener(t, n.path, func(c rawConn) {
 		connections++
 		c.readFrame()
-		c.answer(1, "")
+		c.answer(1, string(link.AppendGreeting(nil, nil)))
 		if connections == 1 {
 			c.readFrame() // a first call, answered: the second one finds a used connection
 			c.answer(1, "first")
@@ -330,7 +330,7 @@ func TestHalfARequest(t *testing.T) {
 	defer ln()
 	got := run(t, php(t, n.path, "-d", "memory_limit=1G", "-r",
 		`echo pogo_queue_push('q', 'p'), ' ', pogo_queue_push('q', str_repeat('x', 15 << 20));`))
-	if want := fmt.Sprint("first ", 15<<20+1+5+4+12); got != want {
+	if want := fmt.Sprint("first ", 15<<20+1+5+4+12+4+len("command Standard input code")); got != want {
 		t.Errorf("%.200s want %s", got, want)
 	}
 }

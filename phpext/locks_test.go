@@ -143,22 +143,3 @@ func TestForkedChildDoesNotCallOffItsParentsAcquire(t *testing.T) {
 		t.Errorf("%q", out)
 	}
 }
-
-func TestOlderNodeHasNoLocks(t *testing.T) {
-	n := newNode(t)
-	n.stop()
-	defer rawListener(t, n.path, func(c rawConn) {
-		c.readFrame()
-		c.answer(1, "")
-		c.expect(link.Ack)
-		c.answer(1, "")
-	})()
-
-	got := run(t, php(t, n.path, "-r", `
-		set_error_handler(function (int $level, string $text) { echo str_contains($text, 'is older') ? 'W' : $text; });
-		echo json_decode(pogo_lock_acquire('n', 'o', 0, ['wait' => 3600]))->code, json_decode(pogo_kv_clear())->code,
-			pogo_queue_ack('q', 'd');`))
-	if got != "W2W21" {
-		t.Error(got)
-	}
-}

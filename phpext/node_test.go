@@ -253,6 +253,7 @@ func (n *node) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	switch op {
 	case link.Push:
 		p := push{queue: f.String(), payload: f.String(), delay: f.Int(), pid: c.Peer.PID}
+		f.Bytes() // the origin
 		if err := f.Done(); err != nil {
 			return err
 		}

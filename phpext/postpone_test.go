@@ -39,37 +39,7 @@ func TestArgumentsOfPostponeAndPause(t *testing.T) {
 	}
 }
 
-// A released node has no Postpone, and its Pause has one field.
-func TestPostponeAndPauseWithOlderNode(t *testing.T) {
-	n := newNode(t)
-	n.stop()
-	defer rawListener(t, n.path, func(c rawConn) {
-		c.readFrame()
-		c.answer(1, "\x00\x00\x00\x00"+string([]byte{4, 0, 0, 0, byte(link.Release), 3, byte(link.Pause), 1}))
-
-		for _, f := range []link.Builder{
-			link.Request(nil, link.Pause).String("q"), link.Request(nil, link.Release).String("q").String("d").Int(2),
-		} {
-			want, _ := f.Frame()
-			if got := c.readFrame(); string(got) != string(want[4:]) {
-				t.Errorf("%q was sent, want %q", got, want[4:])
-			}
-			c.answer(1, "paused")
-		}
-	})()
-
-	got := run(t, php(t, n.path, "-r", usePackage(t)+`
-		set_error_handler(function (int $level, string $message) {
-			echo error_reporting() & $level && str_contains($message, 'the node is older') ? '[older] ' : '';
-		});
-		echo json_decode(pogo_queue_pause('q', 0.0001))->code, ' ', pogo_queue_postpone('q', 'd'), ' ';
-		echo pogo_queue_pause('q', 0), ' ', (new Pogod\Job('d', 'q', '', 1, 'j'))->postpone(1.2, 'group');`))
-	if want := "[older] 2 [older] 2 paused 1"; got != want {
-		t.Errorf("%q, want %q", got, want)
-	}
-}
-
-// An older node repeats the last call of a handler that got no quorum. If that were an ack, the job would be lost.
+// The job may have been postponed, so an ack would lose it.
 func TestWorkerDoesNotAckWhatItTriedToPostpone(t *testing.T) {
 	n := newNode(t)
 	n.stop()

@@ -5,7 +5,6 @@ package node_test
 import (
 	"bufio"
 	"fmt"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -13,52 +12,18 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// firstExtension compiles the pogo.so of the first release, whose own scripts would build a thread-safe PHP for it.
-func firstExtension(t *testing.T) string {
-	t.Helper()
-	so := filepath.Join(t.TempDir(), "pogo.so")
-	args := append(strings.Fields(phpConfig(t, "--includes")), "-shared", "-fPIC", "-o", so,
-		"pogo.c", "link.c", "functions.c", "reserve.c", "websocket.c", "worker.c", "dispatch.c")
-	if strings.HasPrefix(phpConfig(t, "--version"), "8.2.") {
-		args = append(args, "-Dzend_zval_value_name=zend_zval_type_name")
-	}
-
-	cmd := exec.CommandContext(t.Context(), "cc", args...)
-	cmd.Dir = filepath.Join(harness.ReleasedWithPHP(t, harness.FirstRelease), "..", "phpext", "ext")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	return so
-}
-
 // TestE2EExtensionOfAnotherVersion has one PHP process live through the upgrade of its node. Workers with the same
 // extension, and today's package, run on both nodes.
 func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 	t.Parallel()
-	today, second := filepath.Dir(pogod(t)), harness.ReleasedWithPHP(t, harness.SecondRelease)
-	third, fourth := harness.ReleasedWithPHP(t, harness.ThirdRelease), harness.ReleasedWithPHP(t, harness.FourthRelease)
-	fifth, sixth := harness.ReleasedWithPHP(t, harness.FifthRelease), harness.ReleasedWithPHP(t, harness.SixthRelease)
-	seventh := harness.ReleasedWithPHP(t, harness.SeventhRelease)
-	all := []string{second, third, fourth, fifth, sixth, seventh, today}
-	for name, c := range map[string]struct {
-		extension string
-		nodes     []string
-		functions int
-	}{
-		harness.FirstRelease:   {firstExtension(t), []string{today, today}, 18},
-		harness.SecondRelease:  {filepath.Join(second, "pogo.so"), []string{second, today}, 26},
-		harness.ThirdRelease:   {filepath.Join(third, "pogo.so"), []string{third, today}, 26},
-		harness.FourthRelease:  {filepath.Join(fourth, "pogo.so"), []string{fourth, today}, 26},
-		harness.FifthRelease:   {filepath.Join(fifth, "pogo.so"), []string{fifth, today}, 26},
-		harness.SixthRelease:   {filepath.Join(sixth, "pogo.so"), []string{sixth, today}, 26},
-		harness.SeventhRelease: {filepath.Join(seventh, "pogo.so"), []string{seventh, today}, 26},
-		"today":                {filepath.Join(today, "pogo.so"), all, 26},
-	} {
+	today, last := filepath.Dir(pogod(t)), harness.ReleasedWithPHP(t, harness.SeventhRelease)
+	for name, of := range map[string]string{harness.SeventhRelease: last, "today": today} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newSite(t, inApp(t, ""), "[queue.own]\nbackoff = []\n[queue.package]\nmax_attempts = 1\n"+withApp+
 				worker(t, "package", "package.php", 0)+pool(t, "default", 1, "")+pool(t, "outside", 0, ""))
-			php := s.plainPHP(t, c.extension, "cli/longlived.php")
+			extension := filepath.Join(of, "pogo.so")
+			php := s.plainPHP(t, extension, "cli/longlived.php")
 			in, err := php.StdinPipe()
 			if err != nil {
 				t.Fatal(err)
@@ -70,15 +35,15 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 			startPHP(t, php)
 
 			lines := bufio.NewScanner(out)
-			for _, dir := range c.nodes {
+			for _, dir := range []string{last, today} {
 				s.Bin = filepath.Join(dir, "pogod")
 				s.serve(t)
 				fmt.Fprintln(in)
-				if want := fmt.Sprint("ok ", c.functions); !lines.Scan() || lines.Text() != want {
+				if want := "ok 26"; !lines.Scan() || lines.Text() != want {
 					t.Fatalf("with %s: %q, want %q", s.Bin, lines.Text(), want)
 				}
-				testOutsideWorker(t, s, c.extension)
-				testOutsidePool(t, s, c.extension)
+				testOutsideWorker(t, s, extension)
+				testOutsidePool(t, s, extension)
 				s.Stop()
 			}
 

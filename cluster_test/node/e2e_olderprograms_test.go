@@ -7,7 +7,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -64,26 +63,5 @@ func TestE2EReplacedPrograms(t *testing.T) {
 				t.Errorf("the doctor does not advise a restart:\n%s", out)
 			}
 		})
-	}
-}
-
-// TestE2EReleasedNodeRunsTheseHosts installs today's programs under a released node, which starts whatever is on the
-// disk.
-func TestE2EReleasedNodeRunsTheseHosts(t *testing.T) {
-	t.Parallel()
-	in := newInstallation(t, harness.ReleasedWithPHP(t, harness.SecondRelease))
-	in.serve(t)
-	before := in.programsRun(t)
-
-	install(t, filepath.Dir(pogod(t)), in.dir)
-	in.survives(t)
-
-	after := in.programsRun(t)
-	maps.DeleteFunc(after, func(file uint64, _ string) bool { return before[file] == "pogod" })
-	if names := slices.Sorted(maps.Values(after)); !slices.Equal(names, []string{"pogod", "pogod-host"}) {
-		t.Errorf("beside the node run %v", names)
-	}
-	if log := in.log(t); strings.Contains(log, "link: ") {
-		t.Errorf("the node did not understand something:\n%s", log)
 	}
 }

@@ -1,43 +1,32 @@
-//go:build php && upgrade
+//go:build php
 
 package node_test
 
 import (
 	"encoding/json"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"pogod/cluster_test/harness"
 )
 
-// TestE2EReloadCountsRestarts has this version count as the second release does.
 func TestE2EReloadCountsRestarts(t *testing.T) {
 	t.Parallel()
-	t.Run(harness.SecondRelease, func(t *testing.T) {
-		t.Parallel()
-		s := reloadedSite(t, filepath.Join(harness.ReleasedWithPHP(t, harness.SecondRelease), "pogod"))
-		s.counts(t, "restarts", 3, 2)
-	})
-	t.Run("today", func(t *testing.T) {
-		t.Parallel()
-		s := reloadedSite(t, pogod(t))
-		s.counts(t, "restarts", 3, 2)
-		s.counts(t, "reload_restarts", 3, 2)
+	s := reloadedSite(t)
+	s.counts(t, "restarts", 3, 2)
+	s.counts(t, "reload_restarts", 3, 2)
 
-		s.push(t, "jobs", always(step{"ack"}, step{"exit", 0}))
-		s.thrown(t, `pogo_await(pogo_dispatch('Exit', [0]), 60)`)
-		s.counts(t, "restarts", 4, 3)
-		s.counts(t, "reload_restarts", 3, 2)
-	})
+	s.push(t, "jobs", always(step{"ack"}, step{"exit", 0}))
+	s.thrown(t, `pogo_await(pogo_dispatch('Exit', [0]), 60)`)
+	s.counts(t, "restarts", 4, 3)
+	s.counts(t, "reload_restarts", 3, 2)
 }
 
 // reloadedSite has reloaded a worker of three processes and a pool of two.
-func reloadedSite(t *testing.T, bin string) *site {
+func reloadedSite(t *testing.T) *site {
 	t.Helper()
 	s := newSite(t, inApp(t, ""), worker(t, "jobs", "plan.php", 3)+pool(t, "default", 2, ""))
-	s.Bin = bin
 	s.serve(t)
 	harness.Eventually(t, "all processes wait", func() bool {
 		return s.document(t).worker(t, "jobs").Waiting == 3 && s.pool(t, "default").Waiting == 2

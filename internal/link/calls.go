@@ -28,22 +28,3 @@ func callsField() (b []byte) {
 	}
 	return b
 }
-
-// firstVersion differs from Version in one field of four calls, and in the control connection.
-const firstVersion = 1
-
-// fromFirstVersion turns the fields of a call into today's, in place. Workers sent the number of their thread after
-// their name. Malformed fields stay as they are, for the handler to refuse.
-func fromFirstVersion(op Op, body []byte) []byte {
-	if op != Next && op != Ended && op != NextTask && op != TaskEnded {
-		return body
-	}
-
-	f := NewFields(body)
-	f.Bytes()
-	from := len(body) - len(f.b)
-	if f.Int(); f.bad {
-		return body
-	}
-	return slices.Delete(body, from, len(body)-len(f.b))
-}

@@ -210,8 +210,8 @@
 //
 // # Versions
 //
-// A pogo.so stays loaded in php-fpm while its node is upgraded, or goes back. So any released
-// extension must work with any later node, and the other way round as far as that node can:
+// A pogo.so stays loaded in php-fpm while its node is upgraded, or goes back. So the last release's
+// extension must work with this node, and the other way round as far as that node can:
 //
 //   - Version and the fields of Hello never change. Released nodes refuse anything else.
 //   - An operation keeps its number, its fields, their meaning, and the form of its answer. Only JSON
@@ -222,18 +222,11 @@
 //   - Each new operation and field goes into Calls, and so into the greeting. The extension does not
 //     send a call that the greeting lacks, or one with more fields. The script gets a warning that
 //     the node is older, and the result for "no node is reachable"; the connection stays, with the
-//     jobs that it holds. A node whose greeting has no list serves first_calls of link.c.
-//   - The origin of a push only describes its job. The extension always sends it, except to a node
-//     that does not read it. That gives no warning.
+//     jobs that it holds.
 //   - A node never ignores what it does not know, because a push would silently lose an option. It
 //     answers BadArgument to an unknown option, and closes the connection for an unknown operation
 //     or field.
 //
-// A node also serves the extension of version 1, see fromFirstVersion.
-//
 // A node starts its hosts from the programs that it started with, so both ends of a control
-// connection have one version. But the first nodes of version 2 start whatever is on the disk. So a
-// host must work without any new field of HostSpec, and may send a new frame or field only if its
-// HostSpec asks for it. The same holds for the messages of a parent, and between the HTTP process and
-// the hosts of pages.
+// connection have one version.
 package link

@@ -144,6 +144,7 @@ func TestRefusals(t *testing.T) {
 	}
 	for name, f := range map[string]Builder{
 		"version": hello(Version+1, RolePHP),
+		"first":   hello(1, RolePHP),
 		"role":    hello(Version, 99),
 		"order":   Request(nil, Push).String("q").String("p").Int(0),
 	} {

@@ -35,7 +35,7 @@ type Handler interface {
 	Closed(c *Conn)
 }
 
-// Greeter is a Handler that sends a greeting on each new connection.
+// Greeter is a Handler with its own greeting for each new connection. That of any other names no pools.
 type Greeter interface {
 	// Greeting is the body of Hello's answer, see AppendGreeting.
 	Greeting() []byte
@@ -57,8 +57,6 @@ type Conn struct {
 	State any
 	// Frames counts those after Hello, with the one that is being served. Only Serve may read it.
 	Frames uint64
-
-	version int64 // of its Hello
 
 	nc   *net.UnixConn
 	raw  syscall.RawConn // of nc
@@ -374,9 +372,6 @@ func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, 
 
 // handle passes a frame to the Handler. It returns false to end the connection.
 func (s *Server) handle(c *Conn, op Op, body []byte) (ok bool) {
-	if c.version == firstVersion {
-		body = fromFirstVersion(op, body)
-	}
 	c.Frames++
 	c.fields = Fields{b: body}
 	err := s.h.Serve(c, op, &c.fields)
@@ -405,7 +400,7 @@ func (s *Server) admit(c *Conn, r *bufio.Reader, refusal error) error {
 		err = refusal
 	case op != Hello || f.Done() != nil:
 		err = fmt.Errorf("%w: a connection must begin with Hello", ErrFrame)
-	case version != Version && (version != firstVersion || role == RoleHost):
+	case version != Version:
 		err = fmt.Errorf("process %d speaks version %d of the link and this node %d: "+
 			"use the pogo.so that was built with this pogod", c.Peer.PID, version, Version)
 	case role < RolePHP || role > RoleHost:
@@ -418,13 +413,13 @@ func (s *Server) admit(c *Conn, r *bufio.Reader, refusal error) error {
 		return err
 	}
 
-	c.Peer.Role, c.Peer.Name, c.version = role, name, version
+	c.Peer.Role, c.Peer.Name = role, name
 	return nil
 }
 
 // greet answers Hello.
 func (s *Server) greet(c *Conn) error {
-	var greeting []byte
+	greeting := AppendGreeting(nil, nil)
 	if g, ok := s.h.(Greeter); ok {
 		greeting = g.Greeting()
 	}

@@ -12,12 +12,8 @@
 static int64_t limit_of(enum pogo_wait how) { return how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0; }
 
 /* Whether the node would close the connection for this request. It warns then, because many functions return only a
- * code. An optional field that the node does not read is taken out of the request. */
-static bool too_new(pogo_link *l, pogo_request *r) {
-  if (r->last_optional && r->n == l->serves[r->op]) {
-    r->last_optional = false;
-    r->n--;
-  }
+ * code. */
+static bool too_new(pogo_link *l, const pogo_request *r) {
   if (r->n < l->serves[r->op]) {
     return false;
   }

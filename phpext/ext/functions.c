@@ -312,10 +312,7 @@ ZEND_FUNCTION(pogo_queue_pause) {
     RETURN_THROWS();
   }
 
-  pogo_request r = POGO_REQUEST(POGO_PAUSE, pogo_text(queue));
-  if (seconds > 0) { /* only then, because an older node does not read it */
-    r.field[r.n++] = pogo_millis(seconds);
-  }
+  pogo_request r = POGO_REQUEST(POGO_PAUSE, pogo_text(queue), pogo_millis(seconds));
   pogo_call_json(return_value, &r);
 }
 

@@ -115,7 +115,7 @@ static bool call_off(pogo_link *l) {
   uint8_t undo = pogo_undo_of(l->awaited);
   const uint8_t frame[] = {1, 0, 0, 0, undo}; /* if the socket is full, the connection is closed */
   if (!l->given_up) {
-    l->given_up = !undo || (l->serves[undo] && send(l->fd, frame, sizeof frame, MSG_NOSIGNAL) == sizeof frame);
+    l->given_up = !undo || send(l->fd, frame, sizeof frame, MSG_NOSIGNAL) == sizeof frame;
   }
   return l->given_up;
 }
@@ -333,25 +333,13 @@ void pogo_link_trim(pogo_link *l) {
   }
 }
 
-/* What a node serves whose greeting has no list of calls. Such nodes are released, so never add to this. */
-static const uint8_t first_calls[][2] = {
-    {POGO_PUSH, 3},      {POGO_ACK, 2},        {POGO_RELEASE, 3},      {POGO_FAIL, 3},
-    {POGO_STATUS, 1},    {POGO_FAILED, 2},     {POGO_RETRY_FAILED, 2}, {POGO_FORGET_FAILED, 2},
-    {POGO_NEXT, 1},      {POGO_ENDED, 4},      {POGO_PURGE_FAILED, 1}, {POGO_RESERVE, 2},
-    {POGO_DISPATCH, 3},  {POGO_AWAIT, 2},      {POGO_ABANDON, 0},      {POGO_NEXT_TASK, 4},
-    {POGO_PUBLISH, 4},   {POGO_TASK_ENDED, 5}, {POGO_BROADCAST, 4},    {POGO_PUBLISH_WITH, 5},
-    {POGO_PUSH_WITH, 3}, {POGO_PUSH_MANY, 3},  {POGO_TOUCH, 3},        {POGO_LIST, 4},
-    {POGO_DELETE, 2},    {POGO_CLEAR, 1},      {POGO_PAUSE, 1},        {POGO_RESUME, 1},
-};
-
 /* Notes which calls the node serves: the second field of its greeting. */
 static void learn_calls(pogo_link *l, pogo_field greeting) {
+  memset(l->serves, 0, sizeof l->serves);
   pogo_field pools, calls;
   if (!pogo_take(&greeting, &pools) || !pogo_take(&greeting, &calls)) {
-    calls = pogo_bytes((const char *)first_calls, sizeof first_calls);
+    return;
   }
-
-  memset(l->serves, 0, sizeof l->serves);
   for (size_t i = 0; i + 1 < calls.len; i += 2) {
     l->serves[(uint8_t)calls.p[i]] = (uint8_t)(calls.p[i + 1] + 1);
   }
@@ -482,8 +470,7 @@ pogo_outcome pogo_link_hear(pogo_link *l, const pogo_request *r, enum pogo_wait 
   if (read_answer(l, how, until)) {
     /* A signal may have come with the answer. If its handler threw after the function has returned, the script
      * would never see the job or the lock that it holds. So the handler runs while the call can be cancelled. */
-    bool can_undo = undo && l->serves[undo];
-    if (!can_undo || !stopped_at_last(l, how)) {
+    if (!undo || !stopped_at_last(l, how)) {
       take_answer(l, a);
       return POGO_ANSWERED;
     }

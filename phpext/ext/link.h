@@ -136,13 +136,12 @@ typedef struct {
   uint8_t op;
   unsigned n;
   pogo_field field[POGO_MAX_FIELDS];
-  bool last_optional; /* the last field is left out for a node that does not read it */
-  pogo_late late;     /* NULL: such an answer is ignored */
+  pogo_late late; /* NULL: such an answer is ignored */
 } pogo_request;
 
 /* A request with these fields. Its address is valid until the end of the block. */
 #define POGO_REQUEST(op, ...) \
-  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}, false, NULL})
+  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}, NULL})
 
 typedef struct {
   int32_t code;

@@ -190,9 +190,6 @@ static bool take_forwards(smart_str *fields, HashTable *forwards) {
 static void follow(pogo_worker *w, const zend_string *fields) {
   pogo_link *l = &POGO_G(link);
   pogo_pass_gate(); /* a generation that stands by may never serve */
-  if (!fields && pogo_connect(l, POGO_WAIT_PLAIN) && !l->serves[POGO_FOLLOW]) {
-    return; /* an older node has nothing to take back, so its warning would be a false alarm */
-  }
 
   pogo_answer a;
   pogo_request r = POGO_REQUEST(POGO_FOLLOW, pogo_text(w->name), pogo_text(fields));

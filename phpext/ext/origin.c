@@ -54,6 +54,5 @@ pogo_request *pogo_with_origin(pogo_request *r, pogo_origin *o) {
   o->len = 0;
   describe(o);
   r->field[r->n++] = pogo_bytes(o->text, o->len);
-  r->last_optional = true;
   return r;
 }

@@ -253,8 +253,8 @@ type caller interface {
 	Answer(code int32, body []byte) error
 }
 
-// origin reads the last field of a push or of an acquire, which earlier extensions do not send. Only the node knows the
-// job that a script works on.
+// origin reads the last field of a push or of an acquire, which is optional. Only the node knows the job
+// that a script works on.
 func (s *Server) origin(c *link.Conn, f *link.Fields) (said command.Origin) {
 	if f.More() {
 		said = client.ParseOrigin(f.String())

@@ -33,7 +33,7 @@
 //	Leaving                  the process wants to exit
 //
 // An outcome is the status, flags, the route and the error of a page. If the client has gone, End may be left out, so
-// Free has the outcome. Older fronts ignore these bytes, and older processes send none.
+// Free has the outcome.
 //
 // Requests are counted on each connection, from 1. In heads, integers are uvarints, and a string is
 // its length and its bytes. A body in a file is sent as a descriptor, with the first byte of the

@@ -1,7 +1,7 @@
 <?php
 
-// A process that outlives nodes, as one of php-fpm does. For each line of its input it calls the released functions
-// that it has, and prints one line: "ok" and how many it called, or what was wrong.
+// A process that outlives nodes, as one of php-fpm does. For each line of its input it calls the released functions,
+// and prints one line: "ok" and how many it called, or what was wrong.
 declare(strict_types=1);
 
 const QUEUE = 'own';
@@ -69,9 +69,7 @@ while (fgets(STDIN) !== false) {
     $called = [];
     try {
         callTheFirstFunctions();
-        if (function_exists('pogo_queue_push_with')) {
-            callTheLaterFunctions();
-        }
+        callTheLaterFunctions();
         echo 'ok ', count($called), "\n";
     } catch (Throwable $e) {
         echo $e->getMessage(), "\n";
