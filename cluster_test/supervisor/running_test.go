@@ -146,20 +146,3 @@ func TestARefusedTokenStartsNoProcess(t *testing.T) {
 		t.Error(err, s.read("out"))
 	}
 }
-
-func TestWithANodeOfTheLastReleaseItRunsAndRestarts(t *testing.T) {
-	t.Parallel()
-	n := oneNode(t, filepath.Join(harness.Released(t, harness.SixthRelease), "pogod"))
-	s := newSupervisor(t, urlsOf(n), "--max-processes", "4", "--free-jobs-after", "20s", "--").start()
-	s.awaitLog("processes are only run and restarted")
-
-	for nth := 1; nth <= 2; nth++ {
-		push(n, "sleep 1ms")
-		harness.Eventually(t, "the job is done", func() bool { return n.Figures(queue).Acked == nth })
-		if err := syscall.Kill(s.pidAfter("end", nth), syscall.SIGKILL); err != nil {
-			t.Fatal(err)
-		}
-		awaitGone(t, s.pidAfter("end", nth))
-	}
-	s.stop(syscall.SIGTERM)
-}

@@ -36,8 +36,7 @@ type beats struct {
 	answeredAt time.Time // of the last beat that a node has taken, or else of the start
 	calmFrom   time.Time
 	failures   int  // in a row
-	isTooOld   bool // the nodes know no supervisors
-	isTold     bool // the log says that, or that none answers
+	isTold     bool // the log says that none answers
 
 	hasSaidGoodbye bool // or cannot
 }
@@ -126,7 +125,7 @@ func (s *supervisor) hear(a answer) {
 	if b.isTold {
 		s.log.Info("a node answers the supervisor")
 	}
-	b.answeredAt, b.failures, b.isTooOld, b.isTold = now, 0, false, false
+	b.answeredAt, b.failures, b.isTold = now, 0, false
 
 	s.releases.giveBack(s.assign(a.Jobs))
 	for _, p := range s.processes() {
@@ -216,22 +215,15 @@ func (s *supervisor) pause() time.Duration {
 func (s *supervisor) hearNothing(a answer) {
 	b := &s.beats
 	b.failures++
-	b.isTooOld = isTooOld(a.err) || b.isTooOld && !isOfToken(a.err)
 
 	haveAllFailed := b.failures%b.nodes.count() == 0
 	b.nextAt = time.Now().Add(hurryEvery)
-	if haveAllFailed && (b.failures > b.nodes.count() || b.isTooOld) {
+	if haveAllFailed && b.failures > b.nodes.count() {
 		b.nextAt = time.Now().Add(beatEvery)
 	}
-	b.hasSaidGoodbye = a.beat.Stopped && (b.isTooOld || haveAllFailed && !s.releases.mayOwe())
+	b.hasSaidGoodbye = a.beat.Stopped && haveAllFailed && !s.releases.mayOwe()
 
-	switch {
-	case b.isTold:
-	case b.isTooOld:
-		b.isTold = true
-		s.log.Warn("the node knows no supervisors, so processes are only run and restarted: none is added, "+
-			"no job that hangs is ended, and the job of a dead process waits for its lease", "error", a.err)
-	case b.isCutOff():
+	if !b.isTold && b.isCutOff() {
 		b.isTold = true
 		s.log.Warn("no node answers the supervisor; the processes go on", "error", a.err)
 	}

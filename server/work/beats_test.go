@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -42,14 +43,14 @@ func fakeNode(t *testing.T, answer func(*api.Beat) (api.BeatAnswer, int)) *url.U
 }
 
 // supervise runs up to two processes that die at SIGTERM, until the end of the test.
-func supervise(t *testing.T, node func() *url.URL) {
+func supervise(t *testing.T, log io.Writer, node func() *url.URL) {
 	cfg := config.NewSupervisor(t.TempDir(), []string{"sleep", "600"})
 	cfg.Commands[0].MaxProcesses, cfg.IdleTimeout, cfg.StopTimeout = 2, 100*time.Millisecond, 0
 
 	signals, ended := make(chan os.Signal, 1), make(chan error)
 	access := func() (Access, error) { return Access{URLs: []*url.URL{node()}}, nil }
 	go func() { // ended by the signal
-		ended <- Run(Config{Supervisor: cfg, Access: access, Signals: signals, Output: io.Discard, Log: io.Discard})
+		ended <- Run(Config{Supervisor: cfg, Access: access, Signals: signals, Output: io.Discard, Log: log})
 	}()
 	t.Cleanup(func() {
 		signals <- syscall.SIGTERM
@@ -97,7 +98,7 @@ func TestARetiredProcessGetsNoSignalInAnOutage(t *testing.T) {
 		}
 		return a, http.StatusOK
 	})
-	supervise(t, func() *url.URL { return node })
+	supervise(t, io.Discard, func() *url.URL { return node })
 	defer isOver.Store(true)
 
 	pid := await(t, retired, "a process is retired")
@@ -110,7 +111,7 @@ func TestARetiredProcessGetsNoSignalInAnOutage(t *testing.T) {
 }
 
 // New workers follow the address in .env. The new cluster would free their jobs if it heard no beat.
-func TestTheAddressIsReadAgainWhileANodeIsTooOld(t *testing.T) {
+func TestTheAddressIsReadAgainAfterARefusal(t *testing.T) {
 	t.Parallel()
 	var address atomic.Pointer[url.URL]
 	heard := make(chan struct{})
@@ -124,6 +125,32 @@ func TestTheAddressIsReadAgainWhileANodeIsTooOld(t *testing.T) {
 		return api.BeatAnswer{}, http.StatusNotFound
 	}))
 
-	supervise(t, address.Load)
+	supervise(t, io.Discard, address.Load)
 	await(t, heard, "the new address gets a beat")
+}
+
+// logLines passes on each line of a log, unless it is full.
+type logLines chan string
+
+func (l logLines) Write(line []byte) (int, error) {
+	select {
+	case l <- string(line):
+	default:
+	}
+	return len(line), nil
+}
+
+func TestAWrongURLIsTold(t *testing.T) {
+	t.Parallel()
+	node := fakeNode(t, func(*api.Beat) (api.BeatAnswer, int) { return api.BeatAnswer{}, http.StatusNotFound })
+	log := make(logLines, 100)
+	supervise(t, log, func() *url.URL { return node.JoinPath("mistyped") })
+
+	var line string
+	for !strings.Contains(line, "no node answers") {
+		line = await(t, log, "the log says that no node answers")
+	}
+	if !strings.Contains(line, "/mistyped") || !strings.Contains(line, "404") {
+		t.Error(line)
+	}
 }

@@ -48,8 +48,6 @@ func (s *supervisor) health() health {
 	switch {
 	case s.drains:
 		h.Text += "; it is stopping"
-	case s.beats.isTooOld:
-		h.Text += "; its node knows no supervisors"
 	case s.beats.isCutOff():
 		h.Text += "; no node answers it"
 	}

@@ -90,9 +90,6 @@ func isRefusal(err error, statuses ...int) bool {
 
 func isOfToken(err error) bool { return isRefusal(err, http.StatusUnauthorized, http.StatusForbidden) }
 
-// isTooOld is for the error of a beat. A node of 0.6 lacks the route, and a later one may lack the feature level.
-func isTooOld(err error) bool { return isRefusal(err, http.StatusNotFound, http.StatusConflict) }
-
 func (n *nodes) beat(beat *api.Beat) (answer api.BeatAnswer, err error) {
 	err = n.post(api.SendBeat.Path, beat, &answer)
 	if err == nil && answer.Backlogs == nil {
