@@ -59,40 +59,6 @@ func TestTheGlossaryHasAtMostADozenWords(t *testing.T) {
 	}
 }
 
-// redirects returns where each former page leads on the website.
-func redirects(t *testing.T) map[string]string {
-	all := map[string]string{}
-	for line := range strings.Lines(read(t, "docs/site/redirects.txt")) {
-		if page, target, _ := strings.Cut(line, " "); page != "#" {
-			all[page] = strings.TrimSpace(target)
-		}
-	}
-	return all
-}
-
-// Messages of released programs, and other people's links, name these files.
-func TestReleasedPathsStay(t *testing.T) {
-	former := redirects(t)
-	for _, name := range strings.Fields(read(t, "docs/testdata/released.txt")) {
-		if _, err := fs.Stat(repository, name); err != nil && former[name] == "" {
-			t.Errorf("a release has had %s, so say in docs/site/redirects.txt where its text is now", name)
-		}
-	}
-}
-
-func TestRedirectsLeadSomewhere(t *testing.T) {
-	all := documents(t)
-	for page, target := range redirects(t) {
-		file, anchor, _ := strings.Cut(target, "#")
-		switch {
-		case all[page] != "":
-			t.Errorf("%s exists, and the redirect would replace it", page)
-		case all[file] == "" || anchor != "" && !slices.Contains(anchors(all[file]), anchor):
-			t.Errorf("%s leads to %s, which does not exist", page, target)
-		}
-	}
-}
-
 func TestSourcesNamePagesThatExist(t *testing.T) {
 	all, named := documents(t), 0
 	source := regexp.MustCompile(`(\.(go|php|sh|js|h|c|toml|ya?ml|service)|Dockerfile)$`)

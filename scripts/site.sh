@@ -11,16 +11,6 @@ cd "$here/.."
 # shellcheck source=scripts/apt.sh
 . "$here/apt.sh"
 
-# redirect PAGE TARGET writes a page of the site that leads on to another. Both are named as Markdown files.
-redirect() {
-	local page=$work/site/$1 target=${2/README.md/index.md}
-	page=${page/README.md/index.md}
-	target=${target/.md/.html}
-	mkdir -p "${page%/*}"
-	printf '<!doctype html><meta http-equiv="refresh" content="0; url=%s"><a href="%s">This page has moved.</a>\n' \
-		"$target" "$target" >"${page%.md}.html"
-}
-
 lay_out() {
 	cp -R docs/site/. "$work"
 	cp server/admin/dashboard/src/icon.svg "$work/theme"
@@ -68,10 +58,8 @@ trap 'rm -rf "$work"' EXIT
 lay_out
 /usr/bin/mkdocs build --strict --config-file "$work/mkdocs.yml"
 
-redirect README.md docs/README.md
-grep -v '^#' docs/site/redirects.txt | while read -r page target; do
-	redirect "$page" "$(realpath --canonicalize-missing --relative-to "${page%/*}" "$target")"
-done
+printf '<!doctype html><meta http-equiv="refresh" content="0; url=%s"><a href="%s">The manual</a>\n' \
+	docs/index.html docs/index.html >"$work/site/index.html"
 tune_search
 offline_search >"$work/site/search/search_index.js"
 

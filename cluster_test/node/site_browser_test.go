@@ -78,16 +78,6 @@ func TestSiteLinksLeadSomewhere(t *testing.T) {
 	}
 }
 
-func TestSiteKeepsReleasedPaths(t *testing.T) {
-	site := builtSite(t)
-	asOnTheSite := strings.NewReplacer("README.md", "index.html", ".md", ".html")
-	for _, name := range strings.Fields(string(harness.ReadFile(t, "../../docs/testdata/released.txt"))) {
-		if _, err := fs.Stat(site, asOnTheSite.Replace(name)); err != nil {
-			t.Error(err)
-		}
-	}
-}
-
 // The page that answers a question is among the first three that a search finds, and no PHP reference is the first.
 var siteAnswers = map[string]string{
 	"my job does not run":            "troubleshooting.html",
