@@ -107,7 +107,6 @@ var spelled = []struct {
 			`(?:[gG]etenv|LookupEnv|\benv)\(["'](\w+)|"(REVERB_APP_)"`,
 	},
 	{pinned.Offered, "inner-key", `^server/config/`, `\{name: "(\w+)", field:`},
-	{pinned.Offered, "former", `/former\w*\.go$`, `\w += "(\w+)"|"([a-z]+)": +"`},
 	{pinned.Offered, "laravel-key", `^php/laravel/src/`, `\$config\['(\w+)'\]|setDefaults\('([\w.]+)'`},
 	{pinned.Offered, "laravel-driver", `^php/laravel/src/`, `(?:addConnector|broadcasters->extend)\('(\w+)'`},
 	{pinned.Offered, "symfony-option", `^php/symfony/src/Messenger/Dsn\.php$`, `'([a-z_]+)'[,\]]`},

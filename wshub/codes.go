@@ -15,7 +15,6 @@ const (
 	closeNoPath     = 4005
 	closeVersion    = 4006
 	closeProtocol   = 4007
-	closeNoProtocol = 4008 // not sent: a socket that names no protocol gets 7
 	closeForbidden  = 4009
 	closeOverfull   = 4100
 	closeReconnect  = 4200

@@ -61,7 +61,7 @@ func (o *opening) afterRestart() listings {
 		}
 		want[reserved] = held
 		delete(want, suspects)
-		replaceTold(q, fields{"suspects": 0.0})
+		delete(q, "suspects")
 	}
 
 	for _, schedule := range want["schedules"] {

@@ -99,7 +99,7 @@ func testStatusShape(t *testing.T, s *site) {
 			"dropped_full", "dropped_payload_too_large", "dropped_shutdown", "backend_errors", "max_payload_bytes",
 			"oldest_pending_at",
 			"paused", "deleted", "purged", "retried", "trimmed", "completed", "expired",
-			"duplicates", "idempotency_keys", "suspects",
+			"duplicates", "idempotency_keys",
 			"postponed", "waits_for", "groups", "limits", "configured_limits", "override_until", "paused_until",
 			"held_until", "waiting_since", "backlog", "keeps_completed", "completed_since",
 			"visibility_timeout",

@@ -41,26 +41,23 @@ info:
     at a time, and NUMBER grows with each, from 1 on. After an unknown outcome, send the same body to any node, with
     `/api/v1/repeat/` in place of `/api/v1/`. Add a blank and the milliseconds since the first try to the header.
     If the first try took effect, the repeat gets its answer. Otherwise it makes the change.
-    It gets 409 with the outcome
-    `unknown` below feature level 5, and if the cluster may have dropped that answer.
+    It gets 409 with the outcome `unknown` if the cluster may have dropped that answer.
 
     ## Attached payloads
 
     Payloads may follow the JSON as they are, with the type `application/json; payloads=attached`. Each is the
     byte 0x1E, its length in bytes as decimal digits, a line feed, and its bytes. It takes the place of the next
     payload that is null in the JSON, and `base64` does not apply to it. Pushes take such a body (`x-takes-attached`).
-    A node of 0.5 refuses it with 400 or 413, and does nothing. A delivery, a job and a list of jobs have that form
-    (`x-gives-attached`) if `Accept` names the type, and their payloads have 8 KiB or more together. Such an answer
-    is neither indented nor compressed.
+    A delivery, a job and a list of jobs have that form (`x-gives-attached`) if `Accept` names the type, and their
+    payloads have 8 KiB or more together. Such an answer is neither indented nor compressed.
 
     ## Reads, locks and values
 
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 
-    Locks and values need feature level 2, and answer 503 below it. They answer as their PHP functions do:
-    a condition that does not hold, such as a held lock, is the status 200 with `ok` false and the code "condition not
-    met" (7).
+    Locks and values answer as their PHP functions do: a condition that does not hold, such as a held lock, is the
+    status 200 with `ok` false and the code "condition not met" (7).
     A name or a key has 1 to 1,024 bytes of UTF-8, an owner 1 to 256, and a value up to 1 MiB. A change takes
     no parameter but `pretty`.
 
@@ -189,7 +186,7 @@ paths:
       x-roles: [app, operate, admin]
   /api/v1/beats:
     post:
-      description: '`pogod work` sends this about once a second. A beat is kept only in the nodes'' memory. It needs feature level 6.'
+      description: '`pogod work` sends this about once a second. A beat is kept only in the nodes'' memory.'
       operationId: sendBeat
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -239,7 +236,7 @@ paths:
       x-roles: [read, operate, admin]
   /api/v1/certificates/replace:
     post:
-      description: It stores the request, which the nodes with the domain then carry out. That is done when the list shows neither replacing nor revoking. It answers 409 below feature level 3, and with revoke while ten keys of the domain wait for their revocation.
+      description: It stores the request, which the nodes with the domain then carry out. That is done when the list shows neither replacing nor revoking. It answers 409 with revoke while ten keys of the domain wait for their revocation.
       operationId: replaceCertificate
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -388,7 +385,7 @@ paths:
       x-roles: [admin]
   /api/v1/cluster/compare:
     post:
-      description: It answers when all members that are up have hashed their states. One that differs from a majority of the voters then repairs itself. It needs feature level 3.
+      description: It answers when all members that are up have hashed their states. One that differs from a majority of the voters then repairs itself.
       operationId: compareStates
       parameters:
         - description: The id or the name of the voter whose state is right if no majority agrees.
@@ -1574,7 +1571,7 @@ paths:
       x-roles: [read, operate, admin]
   /api/v1/offers:
     post:
-      description: An offer has no payload. Accept it within 5 s, or it goes back without costing an attempt. `offer` is null if no job may run when the wait is over. A node that cannot tell answers 503. All calls of workers need feature level 4, and may be repeated on any node.
+      description: An offer has no payload. Accept it within 5 s, or it goes back without costing an attempt. `offer` is null if no job may run when the wait is over. A node that cannot tell answers 503. All calls of workers may be repeated on any node.
       operationId: pollOffer
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -1604,7 +1601,7 @@ paths:
       x-roles: [app, operate, admin]
   /api/v1/outbox/check:
     post:
-      description: It pushes nothing. The routes below /api/v1/outbox are the calls of `pogo_outbox`, for the packages of Laravel and Symfony. Each may be repeated, and all but this one need feature level 3.
+      description: It pushes nothing. The routes below /api/v1/outbox are the calls of `pogo_outbox`, for the packages of Laravel and Symfony. Each may be repeated.
       operationId: checkOutboxPushes
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -2016,7 +2013,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: 'A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. If that job was deleted, paused or expired meanwhile, the repeat gets an offer instead (from feature level 6 on). Accept or decline that one: either gives the job back, which otherwise loses an attempt. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits. Despite `next.accept`, the next job comes as an offer until all nodes are upgraded, if its queue has a concurrency or a rate, or if its lease would end before the last one. So it does if either job is over 64 KiB or runs at most once.'
+      description: 'A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer, or with `next.accept` a delivery. If it has neither, poll. A repeat with `next.accept` gets the same delivery, so repeat it until a node answers. If that job was deleted, paused or expired meanwhile, the repeat gets an offer instead. Accept or decline that one: either gives the job back, which otherwise loses an attempt. An ack also counts after its lease has run out, while the job still waits. Despite `next.accept`, the next job comes as an offer if its queue has a concurrency or a rate, or if its lease would end before the last one. So it does if either job is over 64 KiB or runs at most once.'
       operationId: ackDelivery
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -2078,7 +2075,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: 'Call it in each attempt: only the first call of a name pushes. Unless the stage is `ended`, wait for the children. After a retry of the job, it runs those again that have not completed. It needs feature level 5.'
+      description: 'Call it in each attempt: only the first call of a name pushes. Unless the stage is `ended`, wait for the children. After a retry of the job, it runs those again that have not completed.'
       operationId: pushChildren
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -2240,7 +2237,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: The node answers at once, and writes a job's latest report at most once a second. Send the last one with the call that settles. The attempt gets no more time. It needs feature level 5.
+      description: The node answers at once, and writes a job's latest report at most once a second. Send the last one with the call that settles. The attempt gets no more time.
       operationId: reportDelivery
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -3037,7 +3034,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
     post:
-      description: The new job keeps the options. An id that was retried gets 404 with newest_id. It needs feature level 3, and cannot be done through an application.
+      description: The new job keeps the options. An id that was retried gets 404 with newest_id. It cannot be done through an application.
       operationId: correctJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -3126,7 +3123,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
     post:
-      description: It gets 409 if the payload was not kept whole, or another job has its unique key. An id that was retried gets 404 with newest_id, so a repeated request makes no second job. It needs feature level 3. The new job does all its steps again, and keeps only its signals.
+      description: It gets 409 if the payload was not kept whole, or another job has its unique key. An id that was retried gets 404 with newest_id, so a repeated request makes no second job. The new job does all its steps again, and keeps only its signals.
       operationId: rerunJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -3499,7 +3496,7 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/queue'}
     post:
-      description: The first signal of a name counts, so the request may be repeated. It gets 404 if the job is done or deleted, 409 with code 7 after the wait has timed out, and 413 if the job would keep more than 1,000 steps or 1 MiB. It needs feature level 3.
+      description: The first signal of a name counts, so the request may be repeated. It gets 404 if the job is done or deleted, 409 with code 7 after the wait has timed out, and 413 if the job would keep more than 1,000 steps or 1 MiB.
       operationId: signalJob
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -3534,7 +3531,7 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/scheduler'}
     post:
-      description: It works as the report of a schedule does, and needs feature level 5. The tasks are listed under the schedule remote/NAME. An empty list of tasks removes the scheduler.
+      description: It works as the report of a schedule does. The tasks are listed under the schedule remote/NAME. An empty list of tasks removes the scheduler.
       operationId: reportRemoteTasks
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -3913,7 +3910,7 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/schedule'}
     post:
-      description: The packages of Laravel and Symfony call this. It needs feature level 4. A report may be repeated, and counts once. Times are unix milliseconds. Text beyond its limit is cut.
+      description: The packages of Laravel and Symfony call this. A report may be repeated, and counts once. Times are unix milliseconds. Text beyond its limit is cut.
       operationId: reportScheduledTasks
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -4762,9 +4759,7 @@ components:
       type: object
     Delivery:
       properties:
-        accepts_next:
-          description: Its ack may have next.accept. An older node would refuse that.
-          type: boolean
+        accepts_next: {description: 'Always true: its ack may have next.accept.', type: boolean}
         attempts: {description: including this one, format: int64, type: integer}
         child: {description: a parent may wait for its outcome, type: boolean}
         group: {type: string}
@@ -4776,7 +4771,7 @@ components:
         queue: {type: string}
         retried: {description: the job was made from one that had ended, type: boolean}
         takes_reports:
-          description: It may report, and settle with progress, result and failed_step. An older node would refuse that too.
+          description: 'Always true: it may report, and settle with progress, result and failed_step.'
           type: boolean
         timeout: {description: 'seconds; the worker must settle, touch or stop within them', type: number}
         unfinished: {$ref: '#/components/schemas/Unfinished', description: 'the last attempts, if no handler has settled them'}
@@ -5170,7 +5165,6 @@ components:
         name:
           description: '"worker/NAME", "pool/NAME", "pages", or "web", the HTTP server'
           type: string
-        pid: {deprecated: true, type: integer}
         processes:
           description: 'as configured; 0: the remaining ones are finishing their work'
           format: int64
@@ -5185,7 +5179,6 @@ components:
           description: of the oldest of these; null while there is none
           format: date-time
           type: [string, "null"]
-        state: {deprecated: true, type: string}
         wanted: {description: how many the node keeps running now, format: int64, type: integer}
       required: [name, processes, ready, started_at, restarts, last_exit, running]
       type: object
@@ -6177,8 +6170,8 @@ components:
           description: the first queues with ready jobs that no worker takes
           items: {type: string}
           type: array
-        uses: {$ref: '#/components/schemas/Uses', description: absent from an older node}
-      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes, backup, troubled_tasks]
+        uses: {$ref: '#/components/schemas/Uses'}
+      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes, backup, troubled_tasks, uses]
       type: object
     OverviewJobs:
       properties:
@@ -6484,7 +6477,6 @@ components:
           description: the envelope is not ok, the worker failed, or the pool was full
           format: int64
           type: integer
-        host: {deprecated: true, type: string}
         last_error: {description: why the script last ended; "" if it never failed, type: string}
         last_error_at:
           description: null if it never failed
@@ -6499,7 +6491,6 @@ components:
         run_ms: {description: 'in a process, on average, in milliseconds', type: number}
         running: {description: tasks that run, format: int64, type: integer}
         script: {description: absolute path; "" when its processes come from outside, type: string}
-        threads: {deprecated: true, type: integer}
         timed_out: {description: 'past the caller''s time-out, or max_wait', format: int64, type: integer}
         wait_ms: {description: 'for a process, on average, in milliseconds', type: number}
         waiting: {description: processes that wait for a task, format: int64, type: integer}
@@ -6659,7 +6650,7 @@ components:
           maxItems: 16
           type: array
         takes_key_from:
-          description: The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
+          description: The id of a job. If that has the unique_key, the new job takes it over.
           type: string
         timeout: {description: Of one attempt., maximum: 315360000, minimum: 0.001, type: number}
         unique_for: {description: How long unique_key holds., maximum: 315360000, minimum: 0.001, type: number}
@@ -6699,7 +6690,7 @@ components:
           type: number
         delay: {description: Until the job is ready., maximum: 315360000, minimum: 0, type: number}
         each:
-          description: One for each payload. Feature level 1 drops it, or refuses the push if it has more than names, groups and tags. All options may have 256 KiB.
+          description: One for each payload. All options may have 256 KiB.
           items: {$ref: '#/components/schemas/OwnOptions'}
           maxItems: 1000
           type: array
@@ -6731,7 +6722,7 @@ components:
           maxItems: 16
           type: array
         takes_key_from:
-          description: The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
+          description: The id of a job. If that has the unique_key, the new job takes it over.
           type: string
         timeout: {description: Of one attempt., maximum: 315360000, minimum: 0.001, type: number}
         unique_for: {description: How long unique_key holds., maximum: 315360000, minimum: 0.001, type: number}
@@ -6782,7 +6773,7 @@ components:
           maxItems: 16
           type: array
         takes_key_from:
-          description: The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
+          description: The id of a job. If that has the unique_key, the new job takes it over.
           type: string
         timeout: {description: Of one attempt., maximum: 315360000, minimum: 0.001, type: number}
         unique_for: {description: How long unique_key holds., maximum: 315360000, minimum: 0.001, type: number}
@@ -6892,11 +6883,6 @@ components:
         reserved: {description: jobs in an attempt, format: int64, type: integer}
         reserved_total: {description: deliveries, format: int64, type: integer}
         retried: {description: failed jobs that were enqueued again, format: int64, type: integer}
-        suspects:
-          deprecated: true
-          description: It counted the ready jobs that had shared a PHP process with a crash. Each job has a process to itself, so there are none.
-          format: int64
-          type: integer
         trimmed: {description: deleted for max_failed or retain_failed, format: int64, type: integer}
         visibility_timeout:
           description: The seconds of an attempt whose job has no time-out; 0 for a queue that is not declared.
@@ -7150,7 +7136,7 @@ components:
         reason: {description: why it is not ready, type: string}
         started_at: {format: date-time, type: string}
         storage: {$ref: '#/components/schemas/StorageReport'}
-        usage: {$ref: '#/components/schemas/Usage', description: absent from an older node}
+        usage: {$ref: '#/components/schemas/Usage'}
         version: {type: string}
         web: {$ref: '#/components/schemas/Web'}
         workers:
@@ -7609,7 +7595,7 @@ components:
             - {$ref: '#/components/schemas/Hub'}
             - {type: "null"}
         kv:
-          description: locks and values; null below feature level 2
+          description: locks and values
           oneOf:
             - {$ref: '#/components/schemas/KVStatus'}
             - {type: "null"}
@@ -8094,7 +8080,7 @@ components:
         current_processes: {description: that are ready now, format: int64, type: integer}
         failed_starts: {description: exits of the worker before it asked for a request, format: int64, type: integer}
         failures:
-          description: Pages that got a 5xx, or were cut off; absent from an older node, and in a node built without PHP.
+          description: Pages that got a 5xx, or were cut off; absent in a node built without PHP.
           format: int64
           type: integer
         last_error: {description: why it did not start; "" if it always did, type: string}
@@ -8109,14 +8095,12 @@ components:
         requests: {description: that PHP answers or has answered, format: int64, type: integer}
         restarts: {description: 'of the worker, which ended by itself or by exit', format: int64, type: integer}
         script: {description: absolute path of the worker; "" in classic mode, type: string}
-        threads: {deprecated: true, type: integer}
         waiting: {description: requests that wait for a process, format: int64, type: integer}
       required: [mode, script, processes, ready, busy, waiting, requests, restarts, crashes, failed_starts, last_error, last_error_at]
       type: object
     Worker:
       properties:
         current_processes: {description: that are ready now, format: int64, type: integer}
-        host: {deprecated: true, type: string}
         last_error: {description: why the script last ended; "" if it never failed, type: string}
         last_error_at:
           description: null if it never failed
@@ -8134,7 +8118,6 @@ components:
         running: {description: processes in an attempt, format: int64, type: integer}
         script: {description: absolute path, type: string}
         stalled: {description: its script has not asked for a job for 10 s, type: boolean}
-        threads: {deprecated: true, type: integer}
         waiting: {description: processes that wait for a job, format: int64, type: integer}
       required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled]
       type: object

@@ -110,7 +110,6 @@ nav:
       - Remote workers and their supervisor: docs/details/remote-workers.md
       - What comes along from the former queue: docs/details/former-queue.md
       - Differences from Pogo: docs/details/pogo.md
-      - Changes after release 0.2: docs/details/from-0.2.md
       - Differences from Reverb: docs/details/reverb.md
       - Nodes and clusters: docs/details/nodes.md
       - Installing and running a server: docs/details/servers.md

@@ -5,8 +5,7 @@
 // RS is the byte 0x1E, which JSON never has. Each payload takes the place of the next one that is null. So a reader
 // that knows only JSON refuses the body, and also the document alone.
 //
-// The form has no media type of its own. An older node would close the connection on such a body without reading it,
-// and a proxy would make an unknown outcome of that refusal.
+// The form has no media type of its own. It is application/json with a parameter.
 package attached
 
 import (

@@ -205,7 +205,7 @@ const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":
 	`"configured_limits":{"concurrency":0,"rate":"","group_concurrency":1,"group_rate":""},` +
 	`"override_until":"2025-11-22T22:57:53Z","paused_until":"2025-11-22T22:57:54Z","held_until":null,` +
 	`"waiting_since":"2025-11-22T22:57:52.5Z","backlog":3,"keeps_completed":false,"completed_since":null,` +
-	`"visibility_timeout":0,"suspects":0}`
+	`"visibility_timeout":0}`
 
 func TestStatus(t *testing.T) {
 	t.Parallel()

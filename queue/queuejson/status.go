@@ -1,7 +1,6 @@
 package queuejson
 
 import (
-	"cmp"
 	"time"
 
 	"pogod/queue"
@@ -69,8 +68,6 @@ type Status struct {
 
 	// The seconds of an attempt whose job has no time-out; 0 for a queue that is not declared.
 	VisibilityTimeout float64 `json:"visibility_timeout"`
-
-	formerStatus
 }
 
 // OfQueue converts the statistics of a queue to their JSON form.
@@ -109,9 +106,6 @@ func backlogOf(st *queue.Stats) uint64 {
 	}
 	return st.Gauges.Reserved + st.Gauges.Ready
 }
-
-// OldestWait returns since when the next job has waited, or nil. The status of an older node has only the job's push.
-func (s *Status) OldestWait() *time.Time { return cmp.Or(s.WaitingSince, s.OldestPendingAt) }
 
 // LimitsStatus is Limits in JSON.
 //

@@ -5,12 +5,9 @@ import "pogod/queue"
 // "user: 7" also finds the job of user 12 whose approver is user 7. That helps somebody who looks for a job, but a
 // deletion cannot be undone. So a narrow query leaves such jobs out, and counts them.
 
-// NamesField reports whether words have the form "key: value". For other words, Query.Narrow changes nothing.
-func NamesField(words string) bool { return newPrinted(words) != nil }
-
 // narrowPhrase returns nil if the query takes all that a search finds.
 func (q *Query) narrowPhrase() *phrase {
-	if !q.Narrow || !NamesField(q.Words) {
+	if !q.Narrow || newPrinted(q.Words) == nil {
 		return nil
 	}
 	p := newPhrase(q.Words)

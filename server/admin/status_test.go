@@ -42,7 +42,7 @@ var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 		RemoteWorkers: api.RemoteWorkerList{RemoteCounts: api.RemoteCounts{Total: 5, Running: 3, Jobs: 4}},
 
 		Queues: []api.Queue{
-			{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at},
+			{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at, WaitingSince: &at},
 			{Queue: "default"},
 		},
 		Workers: []api.Worker{{Name: "default", Script: "/srv/queue-worker.php", Processes: 2, Waiting: 1, Running: 1}},

@@ -62,7 +62,7 @@ func (v *viewed) QueuesSeen(context.Context) (all []api.Queue, _ error) {
 	for i := range 30 {
 		all = append(all, api.Queue{
 			Queue: fmt.Sprintf("Q%02d", i), Pending: uint64(i), Paused: i%2 == 0 || i == 1 && v.paused.Load(),
-			OldestPendingAt: new(time.Unix(int64(i), 0).UTC()), WaitsFor: queue.ForRate,
+			WaitingSince: new(time.Unix(int64(i), 0).UTC()), WaitsFor: queue.ForRate,
 		})
 	}
 	all[3].Failed, all[4].Delayed, all[5].Reserved, all[6].Completed = 400, 300, 200, 1000

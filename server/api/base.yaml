@@ -43,26 +43,23 @@ info:
     at a time, and NUMBER grows with each, from 1 on. After an unknown outcome, send the same body to any node, with
     `/api/v1/repeat/` in place of `/api/v1/`. Add a blank and the milliseconds since the first try to the header.
     If the first try took effect, the repeat gets its answer. Otherwise it makes the change.
-    It gets 409 with the outcome
-    `unknown` below feature level 5, and if the cluster may have dropped that answer.
+    It gets 409 with the outcome `unknown` if the cluster may have dropped that answer.
 
     ## Attached payloads
 
     Payloads may follow the JSON as they are, with the type `application/json; payloads=attached`. Each is the
     byte 0x1E, its length in bytes as decimal digits, a line feed, and its bytes. It takes the place of the next
     payload that is null in the JSON, and `base64` does not apply to it. Pushes take such a body (`x-takes-attached`).
-    A node of 0.5 refuses it with 400 or 413, and does nothing. A delivery, a job and a list of jobs have that form
-    (`x-gives-attached`) if `Accept` names the type, and their payloads have 8 KiB or more together. Such an answer
-    is neither indented nor compressed.
+    A delivery, a job and a list of jobs have that form (`x-gives-attached`) if `Accept` names the type, and their
+    payloads have 8 KiB or more together. Such an answer is neither indented nor compressed.
 
     ## Reads, locks and values
 
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 
-    Locks and values need feature level 2, and answer 503 below it. They answer as their PHP functions do:
-    a condition that does not hold, such as a held lock, is the status 200 with `ok` false and the code "condition not
-    met" (7).
+    Locks and values answer as their PHP functions do: a condition that does not hold, such as a held lock, is the
+    status 200 with `ok` false and the code "condition not met" (7).
     A name or a key has 1 to 1,024 bytes of UTF-8, an owner 1 to 256, and a value up to 1 MiB. A change takes
     no parameter but `pretty`.
 
@@ -269,9 +266,3 @@ components:
         until: {type: string, description: 'From an answer of /api/v1/jobs/count; by default now. Jobs that entered
           their state later stay. With it, a request whose answer was lost may be sent again.'}
         cursor: {type: [string, 'null'], description: The next_cursor of the previous answer.}
-
-    # Members that former.go adds.
-    Web: {properties: {threads: {type: integer, deprecated: true}}}
-    Worker: &runner {properties: {threads: {type: integer, deprecated: true}, host: {type: string, deprecated: true}}}
-    Pool: *runner
-    Host: {properties: {pid: {type: integer, deprecated: true}, state: {type: string, deprecated: true}}}

@@ -39,7 +39,7 @@ type Report struct {
 	Hub       *Hub           `json:"hub"`
 	Cut       bool           `json:"cut"` // there are more workers, processes or pools than a report can hold
 
-	Usage *Usage `json:"usage,omitempty"` // absent from an older node
+	Usage *Usage `json:"usage,omitempty"`
 
 	Daemons []Daemon `json:"daemons,omitempty"` // sorted by name; absent if it has none
 }
@@ -55,12 +55,9 @@ type StorageReport struct {
 	Slow          bool    `json:"slow"`
 }
 
-// WorkerFields is Worker without its MarshalJSON, which would hide the other fields of a struct that embeds it.
-type WorkerFields Worker
-
 // WorkerReport is a worker with its processes.
 type WorkerReport struct {
-	WorkerFields
+	Worker
 	Kind     string     `json:"kind"`     // "worker", "schedule", "reserve" (pogo_queue_reserve) or "node"
 	Schedule string     `json:"schedule"` // its name, for that kind
 	List     []Activity `json:"list"`     // sorted by pid

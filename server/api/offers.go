@@ -84,9 +84,9 @@ type Delivery struct {
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
 	// The job has no attempt left after this one.
 	IsLast bool `json:"last_attempt,omitempty"`
-	// Its ack may have next.accept. Always true.
+	// Always true: its ack may have next.accept.
 	AcceptsNext bool `json:"accepts_next,omitempty"`
-	// It may report, and settle with progress, result and failed_step. Always true.
+	// Always true: it may report, and settle with progress, result and failed_step.
 	TakesReports bool `json:"takes_reports,omitempty"`
 }
 

@@ -56,7 +56,7 @@ type Overview struct {
 
 	TroubledTasks TroubledTasks `json:"troubled_tasks"`
 
-	Uses *Uses `json:"uses,omitempty"` // absent from an older node
+	Uses Uses `json:"uses"`
 }
 
 // Uses says what the cluster does beside jobs.

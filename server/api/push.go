@@ -56,8 +56,7 @@ type PushMany struct {
 	Base64   bool     `json:"base64,omitempty" schema:"default: false"` // the payloads are in base64
 	PushOptions
 
-	// One for each payload.
-	// All options may have 256 KiB.
+	// One for each payload. All options may have 256 KiB.
 	Each []OwnOptions `json:"each,omitempty" schema:"maxItems: 1000"`
 }
 

@@ -47,14 +47,15 @@ var (
 	RerunJob = post[Empty, Pushed](v1+"/queues/{queue}/jobs/{job}/rerun", Operators, Route{
 		ID: "rerunJob", Tag: "queues", Summary: "Run a completed or stopped job again, as a new job",
 		Description: "It gets 409 if the payload was not kept whole, or another job has its unique key. An id that " +
-			"was retried gets 404 with newest_id, so a repeated request makes no second job. The new job does all its steps again, and keeps only its signals.",
+			"was retried gets 404 with newest_id, so a repeated request makes no second job. " +
+			"The new job does all its steps again, and keeps only its signals.",
 		Success: "Done. The answer has the id of the new job.",
 		Relayed: true, Problems: []int{404, 409, 504, 507},
 	})
 	CorrectJob = post[Correction, Pushed](v1+"/queues/{queue}/jobs/{job}/correct", Admins, Route{
 		ID: "correctJob", Tag: "queues", Summary: "Retry a failed, completed or stopped job with a corrected payload",
-		Description: "The new job keeps the options. An id that was retried gets 404 with newest_id. It cannot " +
-			"be done through an application.",
+		Description: "The new job keeps the options. An id that was retried gets 404 with newest_id. It " +
+			"cannot be done through an application.",
 		Success: "Done. The answer has the id of the new job.",
 		Example: `{"payload":"{\"to\":\"ada@example.org\"}"}`,
 		Direct:  true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504, 507},

@@ -29,7 +29,7 @@ type Status struct {
 	Times     []JobTimes  `json:"times"`       // of the jobs that ran on this node, sorted by worker
 	Pools     []Pool      `json:"pools"`       // in the order of the configuration
 	Schedules []Schedule  `json:"schedules"`   // sorted by name
-	KV        *KVStatus   `json:"kv"`          // locks and values; null while the node cannot tell
+	KV        *KVStatus   `json:"kv"`          // locks and values
 	Hub       *Hub        `json:"hub"`         // null: no [[websocket.app]] is configured
 	Web       Web         `json:"web"`
 	PHP       PHP         `json:"php"`
@@ -278,7 +278,7 @@ type Web struct {
 	MaxProcesses     int `json:"max_processes" schema:"optional"`     // the most under load; processes is the least
 	CurrentProcesses int `json:"current_processes" schema:"optional"` // that are ready now
 
-	// Pages that got a 5xx, or were cut off; absent from an older node, and in a node built without PHP.
+	// Pages that got a 5xx, or were cut off; absent in a node built without PHP.
 	Failures *uint64 `json:"failures,omitempty"`
 }
 

@@ -204,7 +204,7 @@ checked. Installers use this before they save a file.`,
 				return con.PrintJSON(struct {
 					File     string           `json:"file"`
 					Settings []config.Setting `json:"settings"`
-				}{c.File, config.WithFormerKeys(settings)})
+				}{c.File, settings})
 			}
 			return con.Printf("%s", settingsText(origin(c), settings))
 		},

@@ -53,7 +53,7 @@ func TestConfigReload(t *testing.T) {
 				"pogod.toml:2:1: unknown key\n",
 		},
 	} {
-		a := serveOpen(t, reconfiguring{source{s: &api.Status{}}, c.done, c.err}, nil)
+		a := serveOpen(t, reconfiguring{source{s: bareStatus()}, c.done, c.err}, nil)
 		code, out, errs := run(Deps{}, "config", "reload", "--admin", a.Addr().String())
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || errs != "" && c.errs == "" {
 			t.Errorf("%d\n%s%s", code, out, errs)

@@ -75,7 +75,7 @@ func (s *scheduled) History(_ context.Context, name string) ([]api.RunDetail, er
 
 func TestCron(t *testing.T) {
 	t.Parallel()
-	s := &scheduled{source: source{s: &api.Status{}}}
+	s := &scheduled{source: source{s: bareStatus()}}
 	a := serveOpen(t, s, nil)
 
 	day := noon.In(time.FixedZone("", 3600)).Format(time.RFC3339)

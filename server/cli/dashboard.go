@@ -57,7 +57,6 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 		if err != nil {
 			return err
 		}
-		q.IfOlder.Lack = "has no dashboard"
 		link, err := newLink(ctx, q.Node, strings.ToLower(role))
 		if err != nil {
 			return err

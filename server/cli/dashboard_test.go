@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"os/user"
 	"path/filepath"
 	"strings"
@@ -89,11 +88,6 @@ func TestDashboardAddresses(t *testing.T) {
 	named := strings.Replace(address, "127.0.0.1", "localhost", 1)
 	openAddress, openSocket := withDashboard(t, admin.Access{Open: true})
 
-	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		http.Error(w, `{"detail":"there is nothing at this path"}`, http.StatusNotFound)
-	}))
-	defer older.Close()
-
 	for _, c := range []struct {
 		args      string
 		code      int
@@ -108,7 +102,6 @@ func TestDashboardAddresses(t *testing.T) {
 		{address, 1, "", "a token is needed"},
 		{socket + " --role admin", 2, "", "--role must be read or operate"},
 		{socket + " --url ftp://ops.example", 2, "", "--url must be a URL"},
-		{older.URL, 1, "", "has no dashboard"},
 	} {
 		code, out, errs := run(Deps{}, strings.Fields("dashboard --admin "+c.args)...)
 		if code != c.code || !strings.HasPrefix(out, c.out) || !strings.Contains(errs, c.errs) ||

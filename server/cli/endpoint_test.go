@@ -122,3 +122,6 @@ func endpointOf(t *testing.T, file string, clustered bool) (address string, s *a
 	a := serveOpen(t, source{s: s}, c)
 	return a.Addr().String(), s
 }
+
+// bareStatus is that of a node with the version of the commands, and nothing else.
+func bareStatus() *api.Status { return &api.Status{Build: api.Build{Version: "dev"}} }

@@ -3,8 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -28,9 +26,6 @@ func readAsTyped(cmd *cobra.Command) {
 		rewrite, ok := rewriters[f.Value.Type()]
 		if !ok {
 			return
-		}
-		if slices.Contains(octalFlags[cmd.CommandPath()], f.Name) {
-			rewrite = printed(octalOrInteger)
 		}
 
 		f.Value = console.TypedFlag{Value: f.Value, Rewrite: rewrite}
@@ -78,20 +73,4 @@ func flagError(cmd *cobra.Command, err error) error {
 		return console.Usage("--help takes no value")
 	}
 	return console.Usage("--%s %v", wrong.GetFlag().Name, wrong.Unwrap())
-}
-
-// octalFlags has the flags, by command, that have always read "010" as eight. Later flags refuse it.
-var octalFlags = map[string][]string{
-	"pogod queue push":   {"priority", "max-attempts", "max-crashes"},
-	"pogod queue peek":   {"limit"},
-	"pogod queue failed": {"limit"},
-	"pogod cron next":    {"limit"},
-}
-
-// octalOrInteger is typed.Integer, except that a leading zero means octal.
-func octalOrInteger(text string) (int64, error) {
-	if n, err := strconv.ParseInt(text, 0, 64); err == nil {
-		return n, nil
-	}
-	return typed.Integer(text)
 }

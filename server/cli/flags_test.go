@@ -13,13 +13,8 @@ func TestTypedFlags(t *testing.T) {
 		{"push", "delay", "1d 2H", "26h0m0s"},
 		{"push", "backoff", "1 s, 5 min,1d", "[1s,5m0s,24h0m0s]"},
 		{"push", "max-attempts", "1_000", "1000"},
-		{"push", "priority", "010", "8"},
 		{"push", "priority", "09", "9"},
 		{"push", "priority", "0x7", "7"},
-		{"push", "max-attempts", "0100", "64"},
-		{"push", "max-crashes", "0_10", "8"},
-		{"peek", "limit", "010", "8"},
-		{"failed", "limit", "010", "8"},
 		{"clear", "yes", "No", "false"},
 		{"clear", "dry-run", "on", "true"},
 		{"clear", "state", "Delayed", "delayed"},
@@ -38,18 +33,6 @@ func TestTypedFlags(t *testing.T) {
 	}
 }
 
-func TestCronNextReadsAnOctalLimit(t *testing.T) {
-	t.Parallel()
-	cmd, _, err := newProgram(Deps{}).root().Find([]string{"cron", "next"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	err = cmd.ParseFlags([]string{"--limit=010"})
-	if got := cmd.Flag("limit").Value.String(); err != nil || got != "8" {
-		t.Errorf("%q, %v", got, err)
-	}
-}
-
 func TestRefusalsNameTheCause(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]string{
@@ -57,6 +40,7 @@ func TestRefusalsNameTheCause(t *testing.T) {
 		"queue push q x --delay 1,5h":       "a comma could mark",
 		"queue push q x --backoff 1,5h":     "--backoff is a list with commas",
 		"queue drain q --timeout 30":        "no unit",
+		"queue push q p --priority 010":     "leading zero",
 		"queue groups q --limit 010":        "leading zero",
 		"queue peek q --limit 019":          "leading zero",
 		"queue peek q --limit ten":          `--limit must be an integer, not "ten"` + "\n",

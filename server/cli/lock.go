@@ -106,7 +106,7 @@ func heldLocks(w io.Writer, page *api.LockPage, named func(node string) string, 
 	}
 }
 
-// holderCell says whether a holder still runs. An older node does not tell.
+// holderCell says whether a holder still runs.
 func holderCell(state kv.HolderState) view.Cell {
 	switch state {
 	case kv.HolderRunning:

@@ -35,7 +35,7 @@ func TestPHPReload(t *testing.T) {
 			"answers 503: the new process of PHP host web ended before it was ready (exit code 1)\n",
 		},
 	} {
-		a := serveOpen(t, reloading{source{s: &api.Status{}}, c.err}, nil)
+		a := serveOpen(t, reloading{source{s: bareStatus()}, c.err}, nil)
 		code, out, errs := run(Deps{}, "php", "reload", "--admin", a.Addr().String())
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) {
 			t.Errorf("%d %q %q", code, out, errs)

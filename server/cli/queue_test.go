@@ -53,7 +53,7 @@ func (q *queued) mail() api.Queue {
 		Queue: "mail", Ready: true, Pending: 12, Delayed: 3, Reserved: 2, Failed: uint64(len(q.failed)), Enqueued: 100,
 		ReservedTotal: 98, Acked: 90,
 		Released: 5, FailedTotal: 7, DroppedFull: 1, DroppedPayloadTooLarge: 2, DroppedShutdown: 3, BackendErrors: 4,
-		MaxPayloadBytes: 1 << 20, OldestPendingAt: &at, Deleted: 5, Purged: 6, Retried: 7, Trimmed: 8,
+		MaxPayloadBytes: 1 << 20, WaitingSince: &at, Deleted: 5, Purged: 6, Retried: 7, Trimmed: 8,
 	}
 }
 

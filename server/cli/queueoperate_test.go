@@ -125,7 +125,7 @@ func TestQueueDrain(t *testing.T) {
 			t.Parallel()
 			addr, q := withFailed(t, 0, 0)
 			looks := c.looks
-			q.s = &api.Status{}
+			q.s = bareStatus()
 			q.now = func(d *api.Queue) {
 				d.Pending, d.Delayed, d.Reserved, d.Paused = looks[0], min(looks[0], 1), 0, c.paused
 				if len(looks) > 1 {

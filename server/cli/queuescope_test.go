@@ -45,38 +45,9 @@ func (n *scriptedNode) asked() string {
 	return strings.Join(n.requests, "\n")
 }
 
-// asReleaseOne answers as release 0.1, which ignores a query, and has neither counts nor a search.
-func asReleaseOne(r *http.Request) (int, string) {
-	if strings.HasSuffix(r.URL.Path, "/mail/failed") || strings.HasSuffix(r.URL.Path, "/mail/jobs") {
-		return http.StatusOK, `{"queue":"mail","count":9}`
-	}
-	return http.StatusNotFound, `{"detail":"no such path"}`
-}
-
-func TestANodeThatIgnoresFiltersGetsNone(t *testing.T) {
-	t.Parallel()
-	for _, args := range []string{
-		"purge mail --error x", "purge mail --before 1h", "purge mail --since 1h", "clear mail --tag x",
-		"clear mail --state delayed", "failed mail --since reload", "peek mail --name-contains x",
-		"purge --all-queues --yes", "retry mail --all --reason abc",
-	} {
-		n := newScriptedNode(t, asReleaseOne)
-		code, out, errs := run(Deps{}, strings.Fields("queue "+args+" --admin "+n.address)...)
-		if asked := n.asked(); code != ExitFailed || out != "" || strings.Count(asked, "GET") != 1 ||
-			strings.Contains(asked, "\n") {
-			t.Errorf("%s: %d %q %q\n%s", args, code, out, errs, asked)
-		}
-	}
-
-	n := newScriptedNode(t, asReleaseOne)
-	if _, out, errs := run(Deps{}, "queue", "purge", "mail", "--admin", n.address); out != "9 failed jobs deleted\n" {
-		t.Errorf("without a filter: %q %q", out, errs)
-	}
-}
-
 func TestNoSlipMeansAllQueues(t *testing.T) {
 	t.Parallel()
-	n := newScriptedNode(t, asReleaseOne)
+	n := newScriptedNode(t, func(*http.Request) (int, string) { return http.StatusOK, "{}" })
 	for _, args := range []string{
 		"purge", "purge|--yes", "purge||--yes", "purge|--since|1h|--yes", "purge||--all-queues|--yes",
 		"purge|mail|--all-queues|--yes", "purge|--all-queues=false|--yes", "purge|--all-queues",
@@ -85,7 +56,7 @@ func TestNoSlipMeansAllQueues(t *testing.T) {
 		"purge|mail|--since|1h|--since|2h", "purge|mail|--since|-1h", "purge|mail|--since|soon",
 		"retry|--all", "retry||--all", "retry|--all-queues|--error|", "retry|mail|1-2|--since|1h",
 		"retry|mail|1-2|--all-queues", "clear|--all-queues", "failed", "reasons|",
-		"purge|mail|--wide|--yes", "retry|mail|--all|--wide",
+		"purge|mail|--wide|--yes", "retry|mail|--all|--wide", "retry|mail|--all|--error|",
 	} {
 		code, out, errs := run(Deps{}, strings.Split("queue|"+args+"|--admin|"+n.address, "|")...)
 		if code != ExitUsage || n.asked() != "" {
@@ -126,32 +97,6 @@ func TestAChangeTakesWhatWasCountedAndConfirmed(t *testing.T) {
 	}
 }
 
-func TestAnOlderNodeTakesNoMoreThanTheSearchMeans(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		level   int
-		search  string
-		deletes bool
-	}{{4, "user: 7", true}, {5, "user: 7", false}, {5, "user: 7|--wide", true}, {5, "timed out", true}} {
-		n := newScriptedNode(t, func(r *http.Request) (int, string) {
-			switch {
-			case r.URL.Query().Has("wide"):
-				return http.StatusBadRequest, `{"detail":"unknown parameter \"wide\": the parameters are q"}`
-			case r.URL.Path == "/status":
-				return http.StatusOK, fmt.Sprintf(`{"build":{"formats":{"feature_level":%d}}}`, c.level)
-			}
-			return http.StatusOK, `{"count":1,"until":"5-6","contents":{}}`
-		})
-
-		code, _, errs := run(Deps{}, strings.Split("queue|purge|mail|--admin|"+n.address+"|--search|"+c.search, "|")...)
-		_, deletion, deletes := strings.Cut(n.asked(), "POST ")
-		isRefused := code == ExitFailed && strings.Contains(errs, "add --wide")
-		if deletes != c.deletes || isRefused == deletes || strings.Contains(deletion, "wide") {
-			t.Errorf("%v: %d %q\n%s", c, code, errs, n.asked())
-		}
-	}
-}
-
 // slowAnswer is a user who takes a minute to say yes.
 type slowAnswer struct{ now *time.Time }
 
@@ -163,10 +108,7 @@ func (s slowAnswer) Read(b []byte) (int, error) {
 func TestAnAgeDoesNotMoveWhileTheUserDecides(t *testing.T) {
 	t.Parallel()
 	for _, verb := range []string{"purge", "clear"} {
-		n := newScriptedNode(t, func(r *http.Request) (int, string) {
-			if r.URL.Query().Has("no_such_filter") {
-				return http.StatusBadRequest, `{"detail":"unknown parameter"}`
-			}
+		n := newScriptedNode(t, func(*http.Request) (int, string) {
 			return http.StatusOK, `{"queue":"mail","count":1}`
 		})
 

@@ -4,11 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -321,7 +318,7 @@ func TestASleepIsNoBacklog(t *testing.T) {
 	n.settle(command.Sleep, "nap", 72*time.Hour)
 	waitsSince := func() *time.Time {
 		q, _ := n.Queue(t.Context(), "q")
-		return q.OldestWait()
+		return q.WaitingSince
 	}
 
 	n.pass(71 * time.Hour)
@@ -350,35 +347,5 @@ func TestDrainSaysThatJobsSleep(t *testing.T) {
 	code := p.execute(t.Context(), []string{"queue", "drain", "q", "--timeout", "1s", "--admin", n.commands.address})
 	if code != ExitFailed || !strings.Contains(errs.String(), "1 in a sleep") {
 		t.Errorf("%d %s", code, &errs)
-	}
-}
-
-func TestANodeFromBeforeSteps(t *testing.T) {
-	t.Parallel()
-	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		status, detail := 404, "there is nothing at this path: ask for /healthz"
-		switch filepath.Base(r.URL.Path) {
-		case "count":
-			fmt.Fprint(w, `{"count":1,"until":"1.1","contents":{}}`)
-			return
-		case "retry":
-			status, detail = 400, `unknown parameter "from_start": the parameters are queue`
-		case "correct":
-			status, detail = 400, `the body must be {"payload":"..."}, with "base64":true if it is encoded so`
-		}
-		w.WriteHeader(status)
-		fmt.Fprintf(w, `{"detail":%q}`, detail)
-	}))
-	defer older.Close()
-
-	for _, args := range []string{
-		"signal q 1-2 s", "retry q 1-2 --from-start", "retry q 1-2 --from-start --payload-file -",
-		"retry q --all --from-start",
-	} {
-		line := slices.Concat([]string{"queue", "--admin", older.URL}, strings.Fields(args))
-		code, _, errs := run(Deps{Stdin: strings.NewReader("x")}, line...)
-		if code != ExitFailed || !strings.Contains(errs, "too old for steps and signals, so nothing was done") {
-			t.Errorf("%s: %d %s", args, code, errs)
-		}
 	}
 }

@@ -33,7 +33,6 @@ func (d *decoder) document(included *document) error {
 	if err := d.expand(root); err != nil {
 		return err
 	}
-	d.former(root)
 
 	if included != nil {
 		if err := d.include(root, included); err != nil {

@@ -50,9 +50,9 @@ var details = map[string]string{
 		"asks for another name, or none, gets the certificate of the first. A request for another host gets 421, " +
 		"and is not in the access log. For health checks, these hosts pass: localhost, private addresses, and the " +
 		"address that the request came to. " +
-		"Readiness does not wait for a certificate. At feature level 1 nothing is ordered, so handshakes " +
-		"fail, and a note says why. Certificates and accounts have room for 1,000 entries of 32 KiB, apart from " +
-		"locks and values. The next order deletes a certificate that expired over 30 days ago. The keys are not " +
+		"Readiness does not wait for a certificate. Certificates and accounts have room for 1,000 entries of " +
+		"32 KiB, apart from locks and values. " +
+		"The next order deletes a certificate that expired over 30 days ago. The keys are not " +
 		"encrypted in the data directory, so PHP that runs as the node's user can read those files.",
 	"[web] plain_listen": "Port 80 of each domain must lead here, on any node. It redirects with 308 to port " +
 		"443, whatever https_listen is, and answers 404 for other hosts. It serves 2,048 connections at once. " +
@@ -139,7 +139,7 @@ var details = map[string]string{
 		"busy or failing one. It also counts as served for 2 minutes after an outside process, such as " +
 		"queue:work, last took or waited for its jobs. A node that has just started waits as long for such " +
 		"processes. No further queue is reported as unserved in the first minute in which a member is " +
-		"unreachable, or while one runs an earlier release. The runs of schedules are not checked.",
+		"unreachable. The runs of schedules are not checked.",
 	"[[worker]] work_ahead": "While jobs take under 10 ms, the node reserves those of the next 25 ms, up to 256. " +
 		"What has not started within 50 ms goes back uncounted, so priorities, pausing and deleting are at most " +
 		"that late. Queues with limits are never reserved ahead. While one has jobs waiting, neither are its " +
@@ -173,7 +173,7 @@ var details = map[string]string{
 	"[[schedule]] processes": "With 0 the node takes no runs.",
 	"[[schedule]] at_most_once": "It is off for a schedule that stands in for a daemon: one with timeout = \"365d\", " +
 		"and an every of at most a minute. It also works for pushed jobs, and overrides their queue's " +
-		"max_attempts and max_crashes. It has no effect below feature level 2. Nobody knows how far a lost node " +
+		"max_attempts and max_crashes. Nobody knows how far a lost node " +
 		"had come, so its run fails even if it was about to begin or had just ended.",
 	"[[schedule]] unique_key": "With overlap = replace, the new job takes the key from the one that it replaces. " +
 		"overlap = queue cannot have a key. A key that another job holds refuses pogod cron run, and ends a " +
@@ -260,9 +260,9 @@ var details = map[string]string{
 		"reports its members and channels only when it is back. When all nodes stop, none reports that the last " +
 		"members have left. After 429 or 503 with Retry-After, that webhook waits as asked, up to an hour. " +
 		"While nodes cannot reach each other, webhooks may be wrong. Afterwards the last one about each channel " +
-		"and member is correct, if all nodes are upgraded.",
+		"and member is correct.",
 	"[[websocket.app]] webhook_events": "channel_vacated and member_removed wait three seconds, and nothing is " +
-		"reported if the user is back by then. cache_miss is reported once (at feature level 1, by each node), " +
+		"reported if the user is back by then. cache_miss is reported once, " +
 		"and again if the channel is still empty ten seconds later. subscription_count never reports 0.",
 	"[[websocket.app]] max_client_events": "Beyond it, the client gets pusher:error 4301.",
 	"[[websocket.app]] id": "If the file has no app, the variables REVERB_APP_ID, REVERB_APP_KEY and " +
@@ -289,10 +289,10 @@ var details = map[string]string{
 		"empty nodes with different names. Once there is a cluster, further nodes with the secret join it as " +
 		"voters. Nodes that have lost their data found no second cluster, as long as an old member with the " +
 		"secret or a credential can reach them.",
-	"[cluster] credential": "It needs feature level 2, and a cluster takes such nodes up to 100 members. A node " +
+	"[cluster] credential": "A cluster takes such nodes up to 100 members. A node " +
 		"that was removed joins anew, and deletes its old data on proof that the cluster has it. Otherwise it " +
 		"keeps the copy in left-ID in data_dir, says so in a note, and waits if it has four. Where no proof is " +
-		"possible, as below feature level 3, it keeps only the newest such copy. The schedules in its file are " +
+		"possible, it keeps only the newest such copy. The schedules in its file are " +
 		"not added to the cluster when it joins. To turn a voter into a worker node, or back, remove it from " +
 		"the cluster and empty its data directory. The clone of a worker node joins as a new node if it has its " +
 		"own advertise address.",

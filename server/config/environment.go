@@ -17,7 +17,6 @@ func (d *decoder) override() error {
 
 	d.cfg.Admin.Insecure = d.options.Insecure
 	return cmp.Or(
-		d.formerVariables(),
 		d.reverb(),
 		d.flag("[node]", "data_dir", "--data", d.options.Data),
 		d.flag("[php]", "app", "--app", d.options.App),

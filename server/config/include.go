@@ -106,7 +106,6 @@ func (d *decoder) include(server *value, included *document) error {
 	if err := d.expand(app); err != nil {
 		return err
 	}
-	d.former(app)
 
 	for _, table := range server.merge(app, "") {
 		if command := table.entry("command"); command == nil || !isInstallersBackup(command.val.text) {
@@ -138,4 +137,10 @@ func (v *value) find(section, key string) *entry {
 		return e.val.entry(key)
 	}
 	return nil
+}
+
+// withoutEffect notes something in the file that is ignored.
+func (d *decoder) withoutEffect(what string, at span, why string) {
+	line := fmt.Sprintf("%s: %s has no effect: %s", at.where(), what, why)
+	d.cfg.Inert = append(d.cfg.Inert, printable(line))
 }

@@ -62,7 +62,7 @@ func TestTwoFilesMeanTheSameAsOne(t *testing.T) {
 		{"[notices]\nsecret = 's'", "[notices]\nsecret_file = 'key'", "[notices]\nsecret = 's'"},
 		{deny + "'/a'", deny + "'/b'", deny + "'/a'\n" + deny + "'/b'"},
 		{"[php.ini]\n'a.b' = 1", "[php.ini]\na.b = 2\na.c = 3", "[php.ini]\na.b = 1\na.c = 3"},
-		{"[web]\nprocesses = 1", "[web]\nthreads = 2", "[web]\nprocesses = 1"},
+		{"[web]\nprocesses = 1", "[web]\nprocesses = 2", "[web]\nprocesses = 1"},
 		{
 			"[web.accel_redirect]\n'/a' = 'a'", "[web.accel_redirect]\n'/b' = 'b'",
 			"[web.accel_redirect]\n'/a' = 'a'\n'/b' = 'app/b'",
@@ -108,6 +108,7 @@ func TestABrokenIncludedFile(t *testing.T) {
 	for app, want := range map[string]string{
 		missing:                   "server.toml:2:11: [node] include must be a file that can be read",
 		"\n<<<":                   "app/pogod.toml:2:1: this is not TOML",
+		"[web]\nthreads = 1":      `app/pogod.toml:2:1: unknown key "threads" in [web]`,
 		"[web]\nproceses = 1":     "app/pogod.toml:2:1: unknown key",
 		"[web]\nroot = '/'":       "app/pogod.toml:2:8: [web] root must be in the application",
 		"[web]\nroot = '${NONE}'": "app/pogod.toml:2:9: the environment has no variable",

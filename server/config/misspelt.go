@@ -40,22 +40,21 @@ func (d *decoder) misspelt() error {
 
 	for _, name := range slices.Sorted(slices.Values(d.options.Names)) {
 		value, _ := d.options.Env(name)
-		present := presentVariable(name)
-		if !strings.HasPrefix(name, "POGOD_") || value == "" || good[present] || slices.Contains(notKeys, name) {
+		if !strings.HasPrefix(name, "POGOD_") || value == "" || good[name] || slices.Contains(notKeys, name) {
 			continue
 		}
 		if d.expanded[name] {
 			continue
 		}
 
-		if key, ok := fileOnly[present]; ok && strings.HasPrefix(key, "[[") {
+		if key, ok := fileOnly[name]; ok && strings.HasPrefix(key, "[[") {
 			d.ignored(name, key+" can only be set in the file")
 		} else if ok {
 			return invalid("the environment's %s has no effect, because %s can only be set in the file: "+
 				"write it there, and unset the variable", name, key)
 		} else if short, ok := strings.CutPrefix(name, "POGOD_NODE_"); ok && good["POGOD_"+short] {
 			return invalid("the environment's %s is not a known variable: did you mean POGOD_%s?", name, short)
-		} else if all := withSection[present]; len(all) > 0 {
+		} else if all := withSection[name]; len(all) > 0 {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")
 		} else if similar := similarVariable(name, good); similar != "" {

@@ -17,8 +17,9 @@ func TestWorkAheadIsABooleanOrAuto(t *testing.T) {
 	}
 
 	for _, written := range []string{`"true"`, `"automatic"`, "1", `["auto"]`, `"${OTHER}"`} {
-		if _, err := withVariables("[[worker]]\nwork_ahead = "+written, env); err == nil ||
-			!strings.Contains(err.Error(), `or "auto"`) {
+		o := Options{File: "pogod.toml", Dir: "/srv/app", Env: env.lookup}
+		_, err := decode(o, &document{name: o.File, data: []byte("[[worker]]\nwork_ahead = " + written)})
+		if err == nil || !strings.Contains(err.Error(), `or "auto"`) {
 			t.Errorf("%s: %v", written, err)
 		}
 	}

@@ -45,7 +45,7 @@ func (ps *Processes) workerReports() []api.WorkerReport {
 		slices.SortFunc(list, byProcess)
 		w.Queues = append([]string{}, w.Queues...)
 		return api.WorkerReport{
-			WorkerFields: api.WorkerFields(w), Kind: workerKind(w), Schedule: schedules[w.Name], List: list,
+			Worker: w, Kind: workerKind(w), Schedule: schedules[w.Name], List: list,
 			Sweeper: w.IsSweeper(),
 		}
 	})

@@ -72,8 +72,6 @@ func (h filters) readRetry(body []byte) (f queue.Filter, err error) {
 		var text string
 		isText := json.Unmarshal(m.value, &text) == nil && text != ""
 		switch {
-		case isFormerNoFilter(m.name, m.value):
-			continue
 		case !slices.Contains(api.JobFilters, m.name):
 			return f, call.BadRequest("unknown member %.40q: %s", m.name, form)
 		case m.name == "before":

@@ -74,7 +74,7 @@ func forecastOf(q *api.Queue, trend history.Trend, unserved []string) api.Foreca
 		f.Outlook = api.OutlookClears
 		f.PerMinute = perMinute()
 		f.ClearsIn = new(math.Ceil(float64(q.Pending) * trend.Seconds / -trend.Change))
-	case q.OldestWait() == nil: // only a parked queue hides its wait
+	case q.WaitingSince == nil: // only a parked queue hides its wait
 		f.Outlook = api.OutlookParked
 	case trend.Change > 0:
 		f.Outlook = api.OutlookGrows

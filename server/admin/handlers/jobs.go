@@ -59,10 +59,6 @@ func (h jobs) handlers() []call.Handler {
 }
 
 func (h jobs) jobs(c *call.Call) (api.JobPage, error) {
-	if asksForSuspects(c) {
-		return h.suspects(c)
-	}
-
 	limit, state := uint64(defaultPage), queue.IsReady
 	var after queue.Position
 	var f queue.Filter

@@ -114,8 +114,8 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 	})
 }
 
-func usesOf(here *status.Situation, nodes []api.NodeView) *api.Uses {
-	uses := &api.Uses{Schedules: len(here.Schedules) > 0 || here.HasTasks, Locks: here.UsesLocks}
+func usesOf(here *status.Situation, nodes []api.NodeView) api.Uses {
+	uses := api.Uses{Schedules: len(here.Schedules) > 0 || here.HasTasks, Locks: here.UsesLocks}
 	for _, n := range nodes {
 		if n.Report != nil {
 			uses.Pages = uses.Pages || n.Report.Web.Mode != ""
@@ -137,7 +137,7 @@ func countQueues(o *api.Overview, all []*api.Queue) {
 		o.Jobs.Failed += q.Failed
 		o.Jobs.Completed += q.Completed
 
-		switch since := q.OldestWait(); {
+		switch since := q.WaitingSince; {
 		case q.Paused:
 			o.Queues.PausedTotal++
 			if o.Queues.PausedTotal <= mostNamed {

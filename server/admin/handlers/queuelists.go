@@ -131,12 +131,12 @@ func byLoad(a, b *api.Queue) int {
 func byWait(a, b *api.Queue) int {
 	since := func(q *api.Queue) int64 {
 		switch {
-		case q.OldestWait() == nil:
+		case q.WaitingSince == nil:
 			return math.MaxInt64
 		case q.Paused:
 			return math.MaxInt64 - 1
 		}
-		return q.OldestWait().UnixMilli()
+		return q.WaitingSince.UnixMilli()
 	}
 	if since(a) == since(b) {
 		return byLoad(a, b)

@@ -49,7 +49,6 @@ func (n *Node) Collect(to chan<- prometheus.Metric) {
 	out.storage(&st.Storage)
 	out.backup(st.Backup)
 	out.memory(st.Node.Memory)
-	out.former(st)
 
 	if st.Hub != nil {
 		out.put(hubConnections, float64(st.Hub.Connections))
@@ -172,7 +171,7 @@ func (s sink) queues(all []api.Queue) {
 		s.put(queueJobs, float64(q.Failed), q.Queue, "failed")
 		s.put(queueBacklog, float64(q.Backlog), q.Queue)
 		s.moment(queueOldest, q.OldestPendingAt, time.Millisecond, q.Queue)
-		s.moment(queueWaiting, q.OldestWait(), time.Millisecond, q.Queue)
+		s.moment(queueWaiting, q.WaitingSince, time.Millisecond, q.Queue)
 
 		s.put(queueEnqueued, float64(q.Enqueued), q.Queue)
 		s.put(queueDelivered, float64(q.ReservedTotal), q.Queue)

@@ -38,7 +38,7 @@ func Write(to io.Writer, node *Node) error {
 		return err
 	}
 
-	for _, f := range append(all, underFormerNames(all)...) {
+	for _, f := range all {
 		if _, err := expfmt.MetricFamilyToText(to, f); err != nil {
 			return err
 		}

@@ -34,9 +34,6 @@ func (c *comments) ofField(of reflect.Type, name string) string {
 	if spec == nil {
 		c.t.Fatalf("%v must be a named type of this module", of)
 	}
-	if other, is := spec.Type.(*ast.Ident); is { // as in "type WorkerFields Worker"
-		spec = c.declaration(of.PkgPath(), other.Name)
-	}
 
 	for _, field := range spec.Type.(*ast.StructType).Fields.List {
 		if len(field.Names) > 0 && field.Names[0].Name == name {

@@ -82,16 +82,14 @@ type member struct {
 	schema object
 }
 
-// membersOf sorts them by name, and leaves out the deprecated ones.
+// membersOf sorts them by name.
 func membersOf(schema object) (all []member) {
 	for _, name := range sortedKeys(at(schema, "properties")) {
 		m := member{name, "?", at(schema, "properties", name)}
 		if slices.Contains(list(schema["required"]), any(name)) {
 			m.mark = ""
 		}
-		if m.schema["deprecated"] != true {
-			all = append(all, m)
-		}
+		all = append(all, m)
 	}
 	return all
 }

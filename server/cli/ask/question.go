@@ -22,9 +22,6 @@ type Question struct {
 	from remote.Endpoint
 	JSON bool           // --json
 	Node *remote.Target // once it runs
-
-	// IfOlder is for an action that has more to say than that the node is too old for it.
-	IfOlder remote.Advice
 }
 
 // Action is what a command does once its arguments are checked and its node is found.
@@ -45,8 +42,7 @@ func Command(con *console.Console, cmd *cobra.Command, what []Arg, f Action) *co
 		ctx, stop := console.Interruptible(cmd.Context())
 		defer stop()
 
-		err = f(ctx, q, args)
-		return remote.ExplainOlder(ctx, q.Node, con.Version, q.IfOlder, err)
+		return remote.WithVersions(ctx, q.Node, con.Version, f(ctx, q, args))
 	}
 
 	cmd.Flags().BoolVar(&q.JSON, "json", false, "print the document as the node sent it")

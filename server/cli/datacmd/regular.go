@@ -9,7 +9,6 @@ import (
 	"os"
 	"slices"
 
-	"pogod/raftfsm/lastbackup"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/remote"
@@ -55,12 +54,10 @@ func (r *regular) run(ctx context.Context, q *ask.Question) error {
 		return setAside(s, doc.File, err)
 	}
 
-	if node.Raft.FeatureLevel >= lastbackup.Level {
-		report := doc.report(q.Now().Sub(began))
-		report.Copied, report.Regular = doc.Copied, true
-		if _, err := remote.Fetch(ctx, q.Node, remote.To(api.ReportBackup).Sending(report)); err != nil {
-			q.Warn(fmt.Sprintf("the backup is good, but the status may not show it: %v", err))
-		}
+	report := doc.report(q.Now().Sub(began))
+	report.Copied, report.Regular = doc.Copied, true
+	if _, err := remote.Fetch(ctx, q.Node, remote.To(api.ReportBackup).Sending(report)); err != nil {
+		q.Warn(fmt.Sprintf("the backup is good, but the status may not show it: %v", err))
 	}
 
 	deleted, err := s.prune(doc.File, r.keep)

@@ -59,9 +59,6 @@ are asked to stop, as with delete.`,
 			return dryRunOn(ctx, q, args[0], which, "deleted")
 		}
 
-		if err := checkNodeFilters(ctx, q, args[0], which.query()); err != nil {
-			return err
-		}
 		if asks {
 			began := q.Now()
 			if err := confirmClear(ctx, q, args[0], which); err != nil {

@@ -2,7 +2,6 @@ package queuecmd
 
 import (
 	"context"
-	"maps"
 	"net/url"
 	"strconv"
 	"strings"
@@ -138,7 +137,6 @@ func paging[T any](
 	limit, cursor := pageFlags(cmd)
 	return choosing(con, cmd, which, func(ctx context.Context, q *ask.Question, args []string) error {
 		query := which.query()
-		filter := maps.Clone(query)
 		if cmd.Flags().Changed("cursor") {
 			query.Set("cursor", *cursor)
 		}
@@ -147,10 +145,6 @@ func paging[T any](
 			return printSearch(ctx, q, query, *limit)
 		}
 
-		filter.Del("state") // every release knows it here
-		if err := checkNodeFilters(ctx, q, args[0], filter); err != nil {
-			return err
-		}
 		query.Set("limit", strconv.Itoa(*limit))
 
 		// It may take long: a filter can make the node read all jobs.

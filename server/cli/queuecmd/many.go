@@ -6,6 +6,7 @@ import (
 	"io"
 	"maps"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"pogod/internal/terminal"
@@ -87,7 +88,10 @@ func changeMany(
 			"without a terminal, deleting in all queues needs --yes: --dry-run shows what it would delete")
 	}
 
-	period, err := m.countAsWideAsAsked(ctx)
+	if which.words != "" {
+		m.filter[api.Wide] = strconv.FormatBool(which.wide)
+	}
+	period, err := m.count(ctx)
 	if err != nil {
 		return err
 	}
@@ -130,7 +134,6 @@ func (m *manyJobs) count(ctx context.Context) (period api.Period, err error) {
 	progress := m.NewLine()
 	defer progress.End()
 
-	m.leftOut = 0
 	m.until = map[string]string{}
 	m.found = search.Contents{
 		Reasons: search.Shares{}, Messages: search.Shares{}, Names: search.Shares{}, Queues: search.Shares{},

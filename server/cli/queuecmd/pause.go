@@ -42,10 +42,8 @@ With --group and --for it holds only that group back, and the other jobs go on.`
 			return console.Usage("--group needs --for: a group is held back for a time")
 		}
 
-		c := onQueue(api.PauseQueue, args[0])
-		if *lasts > 0 { // an older node takes no body
-			c = c.Sending(api.Pause{Group: api.GroupName(group), For: api.Span(lasts.Seconds())})
-		}
+		pause := api.Pause{Group: api.GroupName(group), For: api.Span(lasts.Seconds())}
+		c := onQueue(api.PauseQueue, args[0]).Sending(pause)
 		return ask.Change(ctx, q, c, queueOrGroup(args[0], group)+" is "+done)
 	})
 }
@@ -72,10 +70,7 @@ stays as it is. The hold of a group ends only with --group.`,
 			return ask.ResumeAll(ctx, q, pausedQueues, resumeOne)
 		}
 
-		c := onQueue(api.ResumeQueue, args[0])
-		if group != "" { // an older node takes no body
-			c = c.Sending(api.Resume{Group: api.GroupName(group)})
-		}
+		c := onQueue(api.ResumeQueue, args[0]).Sending(api.Resume{Group: api.GroupName(group)})
 		return ask.Change(ctx, q, c, queueOrGroup(args[0], group)+" is resumed")
 	})
 	ask.AllowAll(cmd, &all, "resume all paused queues")

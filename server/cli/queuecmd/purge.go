@@ -47,9 +47,6 @@ the failed jobs of all queues. Without a terminal, that needs --yes.
 
 		sent := which
 		sent.state = "" // the path implies it
-		if err := checkNodeFilters(ctx, q, args[0], sent.query()); err != nil {
-			return err
-		}
 		if !yes && q.IsTerminal(q.Stderr) {
 			began := q.Now()
 			if err := confirmPurge(ctx, q, args[0], which); err != nil {

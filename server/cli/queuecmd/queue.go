@@ -183,7 +183,7 @@ func PrintQueues(w io.Writer, list []api.Queue, now time.Time, p view.Paint) {
 		}
 		rows = append(rows, []view.Cell{
 			name, view.Count(q.Pending, ""), view.Count(q.Delayed, ""), view.Count(q.Reserved, view.Green),
-			view.Count(q.Failed, view.Red), view.Count(q.Acked, ""), view.Plain(view.Age(now, q.OldestWait())),
+			view.Count(q.Failed, view.Red), view.Count(q.Acked, ""), view.Plain(view.Age(now, q.WaitingSince)),
 		})
 	}
 	view.Table(w, p, []string{"QUEUE", ">READY", ">DELAYED", ">RESERVED", ">FAILED", ">ACKED", ">OLDEST"}, rows)

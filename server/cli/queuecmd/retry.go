@@ -60,11 +60,6 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
 	takes := []ask.Arg{queueArg, failedJobArg}
 	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
 		which.state = "failed"
-		if fromStart {
-			q.IfOlder.Lack = lacksSteps
-			q.IfOlder.Remedy = "leave out --from-start, because there every retry is from the start"
-		}
-
 		switch {
 		case which.needsSearch() && payloadFile != "":
 			return console.Usage("--payload-file is for one job: give its queue and ID, and no filter")
@@ -91,7 +86,6 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	which.flags(cmd)
 	which.searchFlags(cmd)
-	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
 	needAll(cmd, "name", "tag", "group", "text", "error", "before", "since", "reason", "name-contains", "search")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -153,14 +147,4 @@ func retryAll(ctx context.Context, q *ask.Question, name string, which jobFilter
 		return err
 	}
 	return showRemoved(ctx, q, c, "failed job", "retried")
-}
-
-// retryErrorFlag is --error of "queue retry", where an empty text has always meant all jobs.
-type retryErrorFlag struct{ *console.OnceFlag }
-
-func (f retryErrorFlag) Set(text string) error {
-	if text == "" && *f.OnceFlag == "" {
-		return nil
-	}
-	return f.OnceFlag.Set(text)
 }

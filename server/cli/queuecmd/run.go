@@ -3,6 +3,7 @@ package queuecmd
 import (
 	"context"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -125,9 +126,8 @@ func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, 
 	if until := m.until["delayed"]; until != "" { // so a job that began to wait after the count stays
 		m.filter["until"] = until
 	}
-	if how.TimeOutWaits {
-		m.filter[api.TimeOutWaits] = "true"
-	}
+	// It is also sent if it is false, so that a node which would end the waits refuses the request.
+	m.filter[api.TimeOutWaits] = strconv.FormatBool(how.TimeOutWaits)
 	return runChosen(ctx, q, name, which, m.filter)
 }
 

@@ -138,7 +138,7 @@ func printSoFar(ctx context.Context, q *ask.Question, job *api.ListedJob) {
 		return
 	}
 	doc, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJobOutput, job.Queue, job.ID).About("id", job.ID))
-	if err != nil || !doc.Running { // the node is older, or the job has just ended
+	if err != nil || !doc.Running { // the job may have just ended
 		return
 	}
 

@@ -1,8 +1,6 @@
 package queuecmd
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"net/url"
@@ -14,9 +12,7 @@ import (
 
 	"pogod/internal/terminal"
 	"pogod/server/api"
-	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
-	"pogod/server/cli/remote"
 )
 
 // A command must never take more jobs than its line says. This file has what guards that.
@@ -28,10 +24,6 @@ func (c *jobFilter) orAllQueues(cmd *cobra.Command) *cobra.Command {
 
 	ofOneQueue := cmd.Args
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		// An empty --error of retry has always meant all jobs of its queue, and must mean no more than that.
-		if cmd.Flags().Changed("error") && c.reason == "" && c.needsSearch() {
-			return console.Usage("--error must not be empty")
-		}
 		if c.wide && c.words == "" {
 			return console.Usage("--wide needs --search")
 		}
@@ -54,7 +46,7 @@ func (c *jobFilter) searchFlags(cmd *cobra.Command) {
 }
 
 // needsSearch reports whether a change goes through changeMany. Other filters keep to the requests of one queue, which
-// older nodes and the role app have too.
+// the role app has too.
 func (c *jobFilter) needsSearch() bool {
 	return c.allQueues || c.words != "" || c.key != "" || c.namePart != "" || c.since != "" || c.before.Reload != ""
 }
@@ -95,22 +87,4 @@ func described(query url.Values) string {
 		return ""
 	}
 	return " with " + strings.Join(all, " ")
-}
-
-// checkNodeFilters fails if the node would ignore a filter. Release 0.1 has none in its queries: it would list or
-// delete all jobs. Each later one refuses a parameter that it does not know, and so the one that is added here.
-func checkNodeFilters(ctx context.Context, q *ask.Question, name string, filter url.Values) error {
-	if len(filter) == 0 {
-		return nil
-	}
-
-	probe := onQueue(api.ListFailed, name).With(filter.Encode() + "&limit=1&no_such_filter=1")
-	_, err := remote.FetchJSON(ctx, q.Node, probe.Request)
-	if err == nil {
-		return fmt.Errorf("the node at %s would ignore the filter, so nothing was done: upgrade the node", q.Node)
-	}
-	if _, answered := errors.AsType[*remote.Refusal](err); answered {
-		return nil // if more is wrong, the request itself will say so
-	}
-	return err
 }

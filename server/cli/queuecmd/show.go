@@ -102,8 +102,8 @@ func printQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
 	label("queue", name)
 
 	ready := fmt.Sprintf("%d ready", q.Pending)
-	if q.OldestWait() != nil {
-		ready += fmt.Sprintf(" (the next one since %s)", view.Age(now, q.OldestWait()))
+	if q.WaitingSince != nil {
+		ready += fmt.Sprintf(" (the next one since %s)", view.Age(now, q.WaitingSince))
 	}
 	failed := fmt.Sprintf("%d failed", q.Failed)
 	if q.Failed > 0 {
@@ -291,14 +291,9 @@ func attemptRow(a *queuejson.AttemptStatus, now time.Time) []view.Cell {
 	}
 }
 
-// wasStopped reads the history, because an older node does not send the member "stopped".
-func wasStopped(j *api.ListedJob) bool {
-	return j.EndedAt != nil && len(j.History) > 0 && j.History[len(j.History)-1].Outcome == "stopped"
-}
-
 // stateOf describes a job's state, with its time.
 func stateOf(j *api.ListedJob, now time.Time) string {
-	if wasStopped(j) {
+	if j.Stopped {
 		return stateTime(j, now) + ": it was deleted while it ran, and did not finish"
 	}
 	return strings.TrimSuffix(j.State+", "+stateTime(j, now), ", ")
@@ -317,7 +312,7 @@ func stateTime(j *api.ListedJob, now time.Time) string {
 		return view.Age(now, j.ReservedAt) + " ago, offered to a remote worker"
 	case j.ReservedAt != nil:
 		return view.Age(now, j.ReservedAt) + " ago, by " + terminal.Line(j.Worker)
-	case wasStopped(j):
+	case j.Stopped:
 		return "stopped " + view.Age(now, j.EndedAt) + " ago"
 	case j.EndedAt != nil:
 		return view.Age(now, j.EndedAt) + " ago"

@@ -102,7 +102,6 @@ func (f *signalFlags) send(ctx context.Context, q *ask.Question, args []string) 
 	if err != nil {
 		return err
 	}
-	q.IfOlder.Lack = lacksSteps
 	return ask.Show(ctx, q, c, func(sent *api.Signalled) error {
 		return q.Printf("%s\n", signalled(sent, signal.Name))
 	})

@@ -22,9 +22,6 @@ import (
 // A job that sleeps or waits is delayed, but half of its work may be done. This file has the words with
 // which the commands tell it from other delayed jobs.
 
-// lacksSteps is the remote.Advice.Lack of the commands that need steps.
-const lacksSteps = "is too old for steps and signals, so nothing was done"
-
 // stepWidth is how much of the name of a step, a sleep or a signal is shown.
 const stepWidth = 60
 

@@ -79,7 +79,7 @@ func Refused(base *Target, r *http.Response, body []byte) error {
 	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) == nil && problem.Detail != "" {
 		err := fmt.Errorf("the node at %s answers %d: %s", base, r.StatusCode, terminal.Line(problem.Detail))
-		return &Refusal{beyondApp(base, r.StatusCode, err), r.StatusCode, lackIn(r.StatusCode, problem.Detail)}
+		return &Refusal{beyondApp(base, r.StatusCode, err), r.StatusCode}
 	}
 	return fmt.Errorf("the server at %s (%s) is not pogod's admin endpoint: give its address with --admin",
 		base, terminal.Line(r.Status))
@@ -108,7 +108,6 @@ func Send(ctx context.Context, base *Target, c Request) (*http.Response, error) 
 type Refusal struct {
 	error
 	Status int
-	lack   string // what the node does not know, as in Advice; "": it has understood the request
 }
 
 // Unanswered is the error for a request that got no answer. If a change may have reached the node,

@@ -146,10 +146,6 @@ func checkOwn(address string) error {
 
 // configured returns how to ask the node of the configuration that the flags name.
 func (e *Endpoint) configured(cmd *cobra.Command) (*Target, error) {
-	if t := e.atDefaultAddress(cmd); t != nil {
-		return t, nil
-	}
-
 	o := local.OrMachine(e.of)
 	c, err := local.LoadPart(o)
 	if errors.Is(err, fs.ErrPermission) {

@@ -111,10 +111,7 @@ func (p *Plan) setOutbox(connections []string) {
 		names = "[" + names + "]"
 	}
 	text := "pogod:\n    outbox: " + names + " # a dispatch is part of this connection's transaction\n"
-
-	if p.bundleKnows(fallbackKey) { // an older bundle would refuse the key
-		text += "    " + fallbackKey + ": true # without the table, a message waits for the commit in memory\n"
-	}
+	text += "    " + fallbackKey + ": true # without the table, a message waits for the commit in memory\n"
 	p.create(file, text)
 }
 

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"time"
 
-	"pogod/raftfsm/lastbackup"
 	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/config/backupdirs"
@@ -26,7 +25,7 @@ func (p *patient) backupSchedules() {
 // backups reports the age of the last good backup.
 func (p *patient) backups(st *api.Status) {
 	const check = "backup"
-	if st.Node.IsStarting() || st.Raft.FeatureLevel < lastbackup.Level { // the node cannot know
+	if st.Node.IsStarting() { // the node cannot know
 		return
 	}
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/raftfsm/lastbackup"
 	"pogod/server/api"
 )
 
@@ -31,7 +30,6 @@ func TestTheFileOfTheLastBackupIsLookedFor(t *testing.T) {
 		{api.Backup{Node: "removed", File: dir + "/gone"}, Warning, "no such file"},
 	} {
 		st := api.Status{Backup: &c.last}
-		st.Raft.FeatureLevel = lastbackup.Level
 		st.Raft.Members = []api.Member{{ID: "self", Self: true}, {ID: "peer"}}
 
 		p := answering(nil)

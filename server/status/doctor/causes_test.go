@@ -19,7 +19,8 @@ func answering(docs map[string]string) *patient {
 		}
 		return nil, errors.New("refused")
 	}
-	return &patient{Options: Options{Get: get}, cfg: &config.Config{}, node: 7}
+	cfg := &config.Config{Node: config.Node{Mode: config.ModeDevelopment}} // it needs no backup
+	return &patient{Options: Options{Get: get}, cfg: cfg, node: 7}
 }
 
 func TestTheMostFrequentReasonsAreNamed(t *testing.T) {

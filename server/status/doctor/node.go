@@ -224,7 +224,7 @@ func (p *patient) queues(ctx context.Context, all []api.Queue, now time.Time) {
 		}
 
 		var waited time.Duration
-		if since := q.OldestWait(); since != nil {
+		if since := q.WaitingSince; since != nil {
 			waited = now.Sub(*since)
 		}
 		switch waits := waited > longWait; {

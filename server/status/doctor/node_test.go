@@ -15,13 +15,13 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 	long, short := now.Add(-2*time.Hour), now.Add(-time.Minute)
 	p := answering(nil)
 	p.queues(t.Context(), []api.Queue{
-		{Queue: "well", Pending: 9, OldestPendingAt: &short},
+		{Queue: "well", Pending: 9, WaitingSince: &short},
 		{Queue: "mail", Failed: 3},
-		{Queue: "slow", Pending: 7, OldestPendingAt: &long},
-		{Queue: "held", Pending: 1, OldestPendingAt: &long, Paused: true},
-		{Queue: "api", Pending: 4, OldestPendingAt: &long, WaitsFor: "rate"},
-		{Queue: "paced", Pending: 4, OldestPendingAt: &short, WaitsFor: "rate"},
-		{Queue: "night", Pending: 2, OldestPendingAt: &long, Paused: true, PausedUntil: new(time.Unix(0, 0).UTC())},
+		{Queue: "slow", Pending: 7, WaitingSince: &long},
+		{Queue: "held", Pending: 1, WaitingSince: &long, Paused: true},
+		{Queue: "api", Pending: 4, WaitingSince: &long, WaitsFor: "rate"},
+		{Queue: "paced", Pending: 4, WaitingSince: &short, WaitsFor: "rate"},
+		{Queue: "night", Pending: 2, WaitingSince: &long, Paused: true, PausedUntil: new(time.Unix(0, 0).UTC())},
 	}, now)
 	var got []string
 	for _, f := range p.all {

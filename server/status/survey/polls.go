@@ -21,7 +21,7 @@ type lastPoll struct {
 	AgoMS  int64    `json:"ago_ms,omitempty"` // an age, because the nodes' clocks differ; 0 while it waits
 }
 
-// polls is what one or more nodes know. An older node knows none.
+// polls is what one or more nodes know.
 type polls struct {
 	Last       []lastPoll `json:"last"`
 	Incomplete bool       `json:"incomplete"` // some may be missing

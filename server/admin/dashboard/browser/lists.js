@@ -29,7 +29,6 @@ export async function lists(visit, { views: [{ view: overview }], screenshots })
 		await check(visit, answers);
 	}
 	await menuIsShort(visit);
-	await nodeIsOlder(visit);
 }
 
 async function whatRanJustNow({ page }, answers) {
@@ -162,23 +161,4 @@ async function menuIsShort(visit) {
 	await visit.open("#/channels");
 	await visit.shows("No WebSocket app");
 	assert.match(await entries(), /Channels/);
-}
-
-/** A node that does not say what it uses would refuse the newer parameters. */
-async function nodeIsOlder(visit) {
-	const { page } = visit;
-	await page.route("**/api/v1/overview", async (route) => {
-		await route.fulfill({ json: { ...(await (await route.fetch()).json()), uses: undefined } });
-	});
-	page.on("request", (request) => {
-		if (/order=(newest|wait)|dead_letter|awaits_signal/.test(request.url())) {
-			visit.fault(`an older node is asked for ${request.url()}`);
-		}
-	});
-
-	await visit.open("#/");
-	await menuOf(page).getByRole("link", { name: "Locks" }).waitFor();
-	await visit.open("#/jobs");
-	await visit.shows("RenderInvoice");
-	await page.unrouteAll({ behavior: "ignoreErrors" });
 }

@@ -9,7 +9,6 @@ export async function steps(visit, { views }, anotherVisit) {
 	const [short, long, resumed, restarted] = views.map(({ view }) => view);
 	await visit.page.setViewportSize({ width: 390, height: 900 });
 
-	await withOlderNode(visit, short);
 	await signalAndWake(visit, short);
 	await unfoldAndTimeOut(visit, long, anotherVisit);
 	await retryInBothWays(visit, resumed, restarted);
@@ -34,20 +33,6 @@ async function signal({ page }, { name, value = "" }) {
 async function confirm({ page }, verb, text) {
 	await button(page, verb).click();
 	await button(dialogOf(page).filter({ hasText: text }), verb).click();
-}
-
-async function withOlderNode(visit, view) {
-	const { page } = visit;
-	await page.route("**/queues/*/jobs/*", async (route) => {
-		const json = await (await route.fetch()).json();
-		["steps", "step_count", "awaits"].forEach((key) => delete json[key]);
-		await route.fulfill({ json });
-	});
-
-	await visit.open(view);
-	assert.deepEqual(await titlesOf(page), ["Pushed", "Postponed", "Due"]);
-	assert.equal(await button(page, "Send a signal…").count(), 0);
-	await page.unrouteAll({ behavior: "ignoreErrors" });
 }
 
 async function signalAndWake(visit, view) {

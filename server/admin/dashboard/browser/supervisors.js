@@ -6,7 +6,6 @@ import { views } from "./views.js";
 /** Goes from a process to its job and back, and stops the job. The only supervisor must run it. */
 export async function supervised(visit, options) {
 	await views(visit, options);
-	await behindAnOlderRelay(visit);
 
 	const { page } = visit;
 	const toJob = page.locator(`.supervisor a[href$="id=${options.job}"]`);
@@ -21,30 +20,6 @@ export async function supervised(visit, options) {
 	await dialog.getByText("Its supervisor kills its process").waitFor();
 	await choose(page, dialog.getByRole("button", { name: "Stop", exact: true }));
 	await visit.shows("The job was asked to stop.");
-}
-
-/** The relay of 0.6 answers 404. The view must say nothing of that, and not ask again. */
-async function behindAnOlderRelay(visit) {
-	const { page } = visit;
-	let asked = 0;
-	visit.expectedStatus = 404;
-	await page.route("**/api/v1/supervisors?*", (route) => {
-		asked++;
-		return route.fulfill({ status: 404, json: { detail: "The application passes no such request on." } });
-	});
-
-	await visit.open("#/workers");
-	await page.getByRole("table", { name: "Remote workers" }).waitFor();
-	for (let polls = 0; polls < 2; polls++) {
-		await page.waitForResponse("**/api/v1/remote-workers?*");
-	}
-	const text = await page.locator("main").textContent();
-	if (asked !== 1 || /Supervisors|no such request/.test(text)) {
-		visit.fault(`after ${asked} answers of 404, the page says: ${text}`);
-	}
-
-	await page.unrouteAll();
-	visit.expectedStatus = 0;
 }
 
 /** Among 200 supervisors, it unfolds one, turns the page, searches, and finds the silent one: options.worker. */

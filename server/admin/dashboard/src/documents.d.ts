@@ -1176,7 +1176,7 @@ declare namespace Api {
 		schedules: OverviewSchedules;
 		troubled_tasks: TroubledTasks;
 		unserved: Array<string>;
-		uses?: Uses;
+		uses: Uses;
 	}
 
 	interface OverviewJobs {

@@ -4,7 +4,7 @@ declare namespace Api {
 	type State = JobChange["state"];
 	type Series = Plot["done"];
 	type Measure = Exclude<keyof Plot, "from" | "step" | "marks" | "tracked" | "released">;
-	/** processes is the least. A node of an older version has 0 for the other two. */
+	/** processes is the least. */
 	type Sized = Pick<Worker, "processes" | "max_processes" | "current_processes">;
 
 	// Only Laravel answers these.

@@ -1,20 +1,15 @@
 // When a backlog will clear.
-import { useState } from "preact/hooks";
 import { withQuery } from "../api.js";
 import { amount, span } from "../format.js";
 import { calmly, usePoll } from "../poll.js";
 
 /**
  * @param {string} [queue] without one, the fullest queues
- * @returns {((of: Api.Queue) => Api.Forecast | undefined) | undefined} undefined: an older relay or node has none
+ * @returns {(of: Api.Queue) => Api.Forecast | undefined}
  */
 export function useForecasts(queue) {
-	const [missing, setMissing] = useState(false);
 	/** @type {import("../poll.js").Polled<Api.ForecastList>} */
-	const { data, problem } = usePoll(missing ? "" : withQuery("forecasts", { queue }), calmly);
-	if (problem?.status === 404) setMissing(true);
-	if (missing) return undefined;
-
+	const { data, problem } = usePoll(withQuery("forecasts", { queue }), calmly);
 	return (of) => (of.pending > 0 && !problem ? data?.forecasts.find((f) => f.queue === of.queue) : undefined);
 }
 

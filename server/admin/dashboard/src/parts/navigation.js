@@ -80,7 +80,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 }
 
 /**
- * Whether the cluster does what a view is about. An older node does not say, so it gets all of its entries.
+ * Whether the cluster does what a view is about.
  * @param {string} view
  * @param {Api.Overview} [overview]
  * @returns {boolean}
@@ -89,7 +89,7 @@ function isUsed(view, overview) {
 	if (view === "batches") return !!session.batches;
 
 	const feature = features.get(view);
-	return !feature || (!!overview && (overview.uses?.[feature] ?? true));
+	return !feature || !!overview?.uses[feature];
 }
 
 const themeKey = "pogod theme";

@@ -7,7 +7,7 @@ import { html } from "../parts/html.js";
 import { stopsLate } from "../parts/remote.js";
 import { Facts, Note } from "../parts/layout.js";
 import { addContents, Contained, noContents, sharedReason } from "./contents.js";
-import { describe, isCurrent } from "./jobfilter.js";
+import { describe } from "./jobfilter.js";
 
 /**
  * @typedef {object} Deed
@@ -46,6 +46,7 @@ const run = {
 	done: "Made ready",
 	effect: "Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",
 	skips: ", or waited for a signal or for children",
+	options: { time_out_waits: "false" }, // so that a node which would end the waits refuses the request
 };
 
 /** @type {Deed} */
@@ -95,17 +96,16 @@ const variants = new Map([
 ]);
 
 /**
- * @param {{filter: Record<string, string>, reason: string, overview: Api.Overview}} props
+ * @param {{filter: Record<string, string>, reason: string}} props
  * reason: the label of the filter's group
  * @returns {Drawn}
  */
-export function BulkButtons({ filter, reason, overview }) {
+export function BulkButtons({ filter, reason }) {
 	if (!mayOperate()) return null;
 
 	return deeds.get(filter.state)?.map((deed) => {
-		const offered = deed === run && !isCurrent(overview) ? timeOut : deed;
 		const open = () => openDialog((close) => html`
-			<${Bulk} deed=${offered} filter=${filter} reason=${reason} close=${close} />
+			<${Bulk} deed=${deed} filter=${filter} reason=${reason} close=${close} />
 		`);
 		return html`<button key=${deed.verb} class=${deed === retry ? "primary" : ""} onClick=${open}>
 			${deed === run ? "Run all now…" : `${deed.verb} all…`}

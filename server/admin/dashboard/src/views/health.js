@@ -9,7 +9,6 @@ import { causeOf } from "../parts/waits.js";
 import { lastBackup, ofBackup } from "./backup.js";
 import { ofOutboxes } from "./outboxes.js";
 import { ofPages } from "./pages.js";
-import { countRemote } from "./remoteworkers.js";
 import { ofScheduledTasks } from "./scheduledtasks.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
@@ -54,9 +53,9 @@ export function Health({ overview }) {
 /** @param {Api.Overview} overview @returns {string} */
 function workersOf(overview) {
 	const own = plural(overview.processes.total, "worker process", "worker processes");
-	if (countRemote(overview) === 0) return own;
+	if (overview.remote_workers.total === 0) return own;
 
-	const remote = plural(countRemote(overview), "remote worker");
+	const remote = plural(overview.remote_workers.total, "remote worker");
 	return overview.processes.total > 0 ? `${own} · ${remote}` : remote;
 }
 
@@ -91,7 +90,7 @@ function findings(overview, notices, checks) {
 }
 
 /** @param {Api.Overview} overview @returns {Generator<Finding>} */
-function* ofCluster({ nodes, ready, reason, names }) {
+function* ofCluster({ nodes, ready, reason }) {
 	const href = to("cluster");
 	if (!nodes.leader) {
 		yield {
@@ -107,8 +106,7 @@ function* ofCluster({ nodes, ready, reason, names }) {
 	const advice = nodes.leader ? "The others go on without it. Start it again, or replace it." : "Start it again.";
 	for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
 
-	// Before the feature level has names, no node gives a report.
-	for (const name of names ? nodes.silent : []) {
+	for (const name of nodes.silent) {
 		yield { tone: "warn", href, text: `Node ${name} does not answer.`, advice: "It may hang, or be overloaded." };
 	}
 }

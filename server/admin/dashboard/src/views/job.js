@@ -143,7 +143,7 @@ const [noTime, present] = [-Infinity, Infinity];
 
 /** @param {{job: Api.Job, nameOf: (id: string) => string}} props @returns {Drawn} */
 function TimeLine({ job, nameOf }) {
-	const { trail = [], steps = [], awaits } = job; // an older node sends no trail, and no steps
+	const { trail = [], steps = [], awaits } = job;
 	const context = { nameOf, steps };
 
 	/** @param {{id: string, pushed_at: string}} of @param {Api.EarlierJob} [before] @returns {Entry} */

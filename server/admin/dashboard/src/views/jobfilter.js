@@ -35,20 +35,11 @@ export const jobFilters = {
  * The filter that lists, counts and actions send for an address. It leaves out pogod's own failure notices, unless the
  * address asks for them or for one job.
  * @param {Record<string, string>} params
- * @param {Api.Overview} overview
  * @returns {Record<string, string>}
  */
-export function filterOf(params, overview) {
-	return isCurrent(overview) && !params.id ? { dead_letter: "0", ...params } : params;
+export function filterOf(params) {
+	return params.id ? params : { dead_letter: "0", ...params };
 }
-
-/**
- * Whether the node knows the orders "newest" and "wait", and the filters dead_letter and awaits_signal. Behind a load
- * balancer, it may be older than the page.
- * @param {Api.Overview} overview
- * @returns {boolean}
- */
-export const isCurrent = (overview) => !!overview.uses;
 
 /**
  * A filter in words.

@@ -18,7 +18,7 @@ import { BulkButtons } from "./bulk.js";
 import { ChildOf, Tally } from "./family.js";
 import { HoldButton } from "./groups.js";
 import { JobActions, StateBadge } from "./jobactions.js";
-import { describe, filterOf, isCurrent, isTallied } from "./jobfilter.js";
+import { describe, filterOf, isTallied } from "./jobfilter.js";
 import { PeriodChoice } from "./period.js";
 import { countsOf, QueueBadge } from "./queues.js";
 import { Reach, useSearch } from "./search.js";
@@ -42,7 +42,7 @@ export function Jobs({ params: filter, overview }) {
 	// Understood has checked the address, so each parameter is a filter.
 	const { queue, state, reason, group } = filter;
 	const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
-	const sent = filterOf(filter, overview);
+	const sent = filterOf(filter);
 
 	/** @type {import("../poll.js").Polled<Api.Queue>} */
 	const { data: ofQueue } = usePoll(queue ? pathOf("queues", queue) : "", often);
@@ -52,7 +52,7 @@ export function Jobs({ params: filter, overview }) {
 	const reasons = useReasons(byReason || reason ? ofGroup : undefined);
 
 	const list = useRef(/** @type {Element | null} */ (null));
-	const results = useSearch({ ...sent, order: !state && isCurrent(overview) ? "newest" : "" }, list);
+	const results = useSearch({ ...sent, order: state ? "" : "newest" }, list);
 
 	const reasonLabel = headline(reasons.data?.reasons.find(({ key }) => key === reason)?.label ?? "");
 	const chips = describe(filter, reasonLabel).filter(({ key }) => key !== "state");
@@ -62,8 +62,8 @@ export function Jobs({ params: filter, overview }) {
 	const held = results.jobs.some((job) => job.waits_for === "group_hold");
 
 	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]} badge=${badge}>
-			${queue && group && overview.limits && html`<${HoldButton} queue=${queue} group=${group} held=${held} />`}
-			<${BulkButtons} filter=${sent} reason=${reasonLabel} overview=${overview} />
+			${queue && group && html`<${HoldButton} queue=${queue} group=${group} held=${held} />`}
+			<${BulkButtons} filter=${sent} reason=${reasonLabel} />
 		<//>
 		<${SearchForm} queue=${queue} />
 		<${PeriodChoice} filter=${filter} reloadedAt=${overview.reloaded_at} />

@@ -10,17 +10,7 @@ import { pageSize, Table } from "../parts/table.js";
 import { useNodeNames } from "./cluster.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Locks({ params: { prefix, from }, overview }) {
-	if (!overview.locks) {
-		return html`<${Heading} title="Locks" />
-			<${Card}>
-				<${Empty} title="The cluster's feature level is too low for locks">
-					Locks and values need level 2. It rises once all <a href=${to("cluster")}>nodes</a> run this
-					version of pogod, and none has <code>feature_level</code> in its pogod.toml.
-				<//>
-			<//>`;
-	}
-
+export function Locks({ params: { prefix, from } }) {
 	return html`<${Heading} title="Locks"><${Match} label="Name begins with" param="prefix" value=${prefix} /><//>
 		<${Figures} />
 		<${List} prefix=${prefix} from=${from} />`;

@@ -38,7 +38,7 @@ function slowdownOf(table, row) {
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Names({ params, overview }) {
+export function Names({ params }) {
 	const range = rangeOf(params);
 	const polled = useNames(range);
 	const order = orders.find((key) => key === params.order) ?? "done";
@@ -103,7 +103,6 @@ export function Names({ params, overview }) {
 			<${Match} label="Find a class" value=${params.match} />
 			<${RangeChoice} range=${range} />
 		<//>
-		${!overview.names && html`<${Note} tone="calm">Classes show once all nodes run this version of pogod.<//>`}
 		<${Card}>
 			${!polled.data && html`<${Missing} of=${polled} />`}
 			${polled.data && found.length === 0 && html`<${Empty} title=${noNames}>

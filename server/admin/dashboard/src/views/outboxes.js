@@ -5,9 +5,9 @@ import { Badge, Card } from "../parts/layout.js";
 
 const troubleNames = /** @type {Record<string, string>} */ ({ piled_up: "Rows pile up", unswept: "Nobody sweeps it" });
 
-/** @param {{list?: Api.OutboxList}} props a node of an older version sends no list @returns {Drawn} */
+/** @param {{list: Api.OutboxList}} props @returns {Drawn} */
 export function Outboxes({ list }) {
-	if (!list?.total) return null;
+	if (!list.total) return null;
 
 	const { outboxes, total } = list;
 	return html`<${Card} title=${total === 1 ? "Outbox" : "Outboxes"} aside="Jobs that wait in a database">

@@ -6,11 +6,9 @@ import { html } from "../parts/html.js";
 import { Card, Figure, Heading, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Health } from "./health.js";
-import { isCurrent } from "./jobfilter.js";
 import { Outboxes } from "./outboxes.js";
 import { RecentPages } from "./pages.js";
 import { NoQueues, QueueTable } from "./queues.js";
-import { countRemote } from "./remoteworkers.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Overview({ params, overview }) {
@@ -20,9 +18,8 @@ export function Overview({ params, overview }) {
 	const extra = usePoll(range === "hour" ? "" : "history?range=hour", often * 5);
 	const hour = history.data?.step === 10 ? history.data : extra.data;
 
-	const order = isCurrent(overview) ? "wait" : "load";
 	/** @type {import("../poll.js").Polled<Api.QueueList>} */
-	const queues = usePoll(`queues?order=${order}&limit=6`, often * 2);
+	const queues = usePoll("queues?order=wait&limit=6", often * 2);
 	const reasons = useReasons({});
 	const { jobs, oldest } = overview;
 
@@ -46,8 +43,8 @@ export function Overview({ params, overview }) {
 		<${RecentPages} pages=${overview.pages} />
 		<${Outboxes} list=${overview.outboxes} />
 		<div class="halves">
-			<${Card} title=${order === "wait" ? "Queues, by oldest wait" : "Fullest queues"}
-					aside=${html`<a href=${to("queues", { order })}>All queues</a>`}>
+			<${Card} title="Queues, by oldest wait"
+					aside=${html`<a href=${to("queues", { order: "wait" })}>All queues</a>`}>
 				${!queues.data && html`<${Missing} of=${queues} />`}
 				${queues.data?.total === 0 && html`<${NoQueues} />`}
 				${!!queues.data?.total && html`
@@ -63,7 +60,7 @@ export function Overview({ params, overview }) {
 /** @param {Api.Overview} overview @returns {string} what can take a job */
 function takersOf(overview) {
 	const own = plural(overview.processes.total, "process", "processes");
-	const remote = countRemote(overview);
+	const remote = overview.remote_workers.total;
 	if (remote === 0) return own;
 	return overview.processes.total > 0 ? `${own}, ${count(remote)} remote` : plural(remote, "remote worker");
 }

@@ -11,7 +11,6 @@ import { Reasons, useReasons } from "../parts/reasons.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 import { briefly, causeOf } from "../parts/waits.js";
 import { Groups } from "./groups.js";
-import { isCurrent } from "./jobfilter.js";
 import { Limits, OverrideButton, PauseForButton, Resumes } from "./limits.js";
 
 /** The seconds that a job must have waited until a table speaks of a backlog. */
@@ -24,7 +23,7 @@ export function countsOf({ pending, delayed, reserved, failed, completed }) {
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Queues({ params, overview }) {
-	const orders = [["load", "Fullest"], ...(isCurrent(overview) ? [["wait", "Oldest wait"]] : []), ["name", "A to Z"]];
+	const orders = [["load", "Fullest"], ["wait", "Oldest wait"], ["name", "A to Z"]];
 	const order = orders.some(([key]) => key === params.order) ? params.order : "load";
 	const from = firstRow(params);
 
@@ -94,7 +93,7 @@ export function QueueTable({ queues, unserved, hour, brief, byWait }) {
 
 	/** @param {Api.Queue} q @returns {Drawn} nothing for jobs that only pass through, or rows would jump */
 	const backlog = (q) => {
-		const forecast = forecastOf?.(q);
+		const forecast = forecastOf(q);
 		if (!forecast || !q.waiting_since || now() - unix(q.waiting_since) < backlogAfter) return null;
 		return html`<p class="remark muted">Backlog ${outlookOf(forecast)}</p>`;
 	};
@@ -169,7 +168,7 @@ export function OneQueue({ params, overview }) {
 	const heading = html`<${Heading} title=${queue} above=${["Queues", to("queues")]} badge=${badge}>
 		${data && html`
 			<${PauseButton} kind="queues" name=${queue} paused=${standsStill(data)} />
-			${overview.limits && html`<${PauseForButton} queue=${queue} /><${OverrideButton} queue=${data} />`}
+			<${PauseForButton} queue=${queue} /><${OverrideButton} queue=${data} />
 			<${RangeChoice} range=${range} />
 		`}
 	<//>`;
@@ -197,12 +196,9 @@ export function OneQueue({ params, overview }) {
 		<${Reasons} polled=${reasons} filter=${{ queue }} />`;
 }
 
-/** @param {{queue: Api.Queue}} props it must exist, or its 404 would end the forecasts @returns {Drawn} */
+/** @param {{queue: Api.Queue}} props it must exist @returns {Drawn} */
 function Backlog({ queue }) {
-	const forecastOf = useForecasts(queue.queue);
-	if (!forecastOf) return null;
-
-	const forecast = forecastOf(queue);
+	const forecast = useForecasts(queue.queue)(queue);
 	return html`<${Note} tone=${forecast?.outlook === "grows" ? "warn" : "calm"}>
 		The backlog ${forecast ? outlookOf(forecast) : queue.pending ? "has no forecast yet" : "is clear"}.
 	<//>`;

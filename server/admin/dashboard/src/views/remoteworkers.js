@@ -12,9 +12,6 @@ import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 /** @typedef {{worker: Api.RemoteWorker, job?: Api.RemoteJob}} Row */
 /** @typedef {import("../parts/progress.js").ProgressOf} ProgressOf */
 
-/** @param {Api.Overview} overview @returns {number} an older node does not count them */
-export const countRemote = (overview) => overview.remote_workers?.total ?? 0;
-
 /** @param {{params: Record<string, string>, progressOf: ProgressOf}} props @returns {Drawn} */
 export function RemoteWorkers({ params, progressOf }) {
 	const from = firstRow(params);

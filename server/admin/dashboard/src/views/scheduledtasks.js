@@ -180,11 +180,10 @@ function troubleOf(task) {
 }
 
 /**
- * @param {Api.TroubledTasks} [troubled] a node of an older version sends none
+ * @param {Api.TroubledTasks} troubled
  * @returns {Generator<import("./health.js").Finding>}
  */
-export function* ofScheduledTasks(troubled) {
-	const { first = [], total = 0 } = troubled ?? {};
+export function* ofScheduledTasks({ first, total }) {
 	for (const task of first) {
 		const [what, advice] = troubleOf(task);
 		yield { tone: "warn", href: toTask(task), text: `The scheduled task “${task.name}” ${what}.`, advice };

@@ -25,21 +25,15 @@ const mostNamed = 5;
 /** With no more supervisors and processes than this, they are unfolded from the start. */
 const [fewSupervisors, fewProcesses] = [3, 50];
 
-/**
- * An older node, or an application's older relay, lacks the route. It is then not asked again.
- * @param {Record<string, string>} params
- * @returns {Listed}
- */
+/** @param {Record<string, string>} params @returns {Listed} */
 export function useSupervisors(params) {
 	const from = firstRow({ from: params[pageParam] });
-	const [isLacking, setLacking] = useState(false);
 	const path = withQuery("supervisors", { match: params.match, limit: pageSize, offset: from || "" });
 	/** @type {PolledList} */
-	const polled = usePoll(isLacking ? "" : path, often);
+	const polled = usePoll(path, often);
 
 	const seen = useRef(false);
 	seen.current ||= !!polled.data?.total;
-	if (polled.problem?.status === 404 && !seen.current) setLacking(true);
 	return { polled, from, seen: seen.current };
 }
 

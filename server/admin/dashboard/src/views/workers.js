@@ -10,7 +10,7 @@ import { QueueTags } from "../parts/queuetags.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
 import { Daemons, FailingDaemons } from "./daemons.js";
-import { countRemote, RemoteWorkers } from "./remoteworkers.js";
+import { RemoteWorkers } from "./remoteworkers.js";
 import { ProcessPlots, scales, scalingOf } from "./scaling.js";
 import { pageParam, Supervisors, useSupervisors } from "./supervisors.js";
 
@@ -25,7 +25,7 @@ export function Workers({ params, overview }) {
 	const progressOf = useProgress(overview.jobs.reserved > 0);
 	const range = rangeOf(params);
 	const supervisors = useSupervisors(params);
-	const withRemote = countRemote(overview) > 0 || supervisors.seen || !!params.match;
+	const withRemote = overview.remote_workers.total > 0 || supervisors.seen || !!params.match;
 	const shown = withRemote ? nodes?.filter((node) => !runsNothing(node)) : nodes;
 
 	return html`<${Heading} title="Workers">
@@ -191,7 +191,7 @@ function Others({ report: { web, pools } }) {
 		{
 			title: "Failed",
 			style: "number w6 small",
-			cell: ({ failed }) => (failed === null ? none : count(failed)), // an older node does not count them
+			cell: ({ failed }) => (failed === null ? none : count(failed)),
 		},
 	];
 

@@ -7,7 +7,7 @@ import (
 	"pogod/server/admin/admintest"
 )
 
-func TestFormerRequests(t *testing.T) {
+func TestQueriesOfListsAndChanges(t *testing.T) {
 	t.Parallel()
 	const asJSON = "Content-Type: application/json\r\n"
 	jobs, failed := admintest.QueuePath("mail", "jobs"), admintest.QueuePath("mail", "failed")
@@ -16,11 +16,7 @@ func TestFormerRequests(t *testing.T) {
 		status     int
 		body, call string
 	}{
-		{get(jobs + "?state=suspect&limit=5"), 200, `"state":"suspect","jobs":[],"next_cursor":null`, ""},
-		{get(jobs + "?state=suspect&limit=0"), 400, "limit must be", ""},
-		{get(jobs + "?state=suspect&state=ready"), 400, "state must be", ""},
-		{get(admintest.QueuePath("nowhere", "jobs") + "?state=suspect"), 404, "queue nowhere", ""},
-		{request("DELETE", jobs+"?state=suspect", asJSON, ""), 400, "state must be", ""},
+		{get(jobs + "?state=suspect"), 400, "state must be", ""},
 
 		{get(jobs + "?pretty"), 200, "{\n  ", ""},
 		{get(failed + "?pretty=1&limit=1"), 200, "{\n  ", ""},
@@ -28,7 +24,8 @@ func TestFormerRequests(t *testing.T) {
 		{request("DELETE", failed+"?pretty", asJSON, ""), 200, "{\n  ", "purge mail"},
 		{request("POST", failed+"/retry?pretty", asJSON, ""), 200, "{\n  ", "retry"},
 
-		{request("POST", failed+"/retry", asJSON, `{"error": "", "before": 0}`), 200, `"count"`, "retry"},
+		{request("POST", failed+"/retry", asJSON, `{"before": 0}`), 200, `"count"`, "retry"},
+		{request("POST", failed+"/retry", asJSON, `{"error": ""}`), 400, "not empty", ""},
 		{request("POST", failed+"/retry", asJSON, `{"tag": ""}`), 400, "not empty", ""},
 	} {
 		q := &queued{fake: &fake{}}

@@ -1,0 +1,23 @@
+package remote
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"pogod/internal/terminal"
+	"pogod/server/api"
+)
+
+// WithVersions adds both versions to a node's refusal, if they differ. It returns any other error, and nil, as it is.
+func WithVersions(ctx context.Context, node *Target, own string, err error) error {
+	if _, refused := errors.AsType[*Refusal](err); !refused {
+		return err
+	}
+	status, statusErr := Fetch(ctx, node, To(api.GetStatus).Expecting("build"))
+	if statusErr != nil || status.Build.Version == own {
+		return err
+	}
+	return fmt.Errorf("%w (the node runs pogod %s, and this command is pogod %s)",
+		err, terminal.Line(status.Build.Version), own)
+}
