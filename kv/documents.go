@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"errors"
 	"time"
 
 	"pogod/internal/command"
@@ -18,12 +19,13 @@ type Outcome struct {
 // Refusal is the document of a call that was not decided.
 type Refusal struct {
 	Outcome
+	HeldBack    bool `json:"held_back,omitzero"`    // the feature level is too low
 	NotAccepted bool `json:"not_accepted,omitzero"` // see command.IsNotAccepted
 }
 
 // RefusalOf returns the document for an error.
 func RefusalOf(err error) Refusal {
-	return Refusal{OutcomeOf(err), command.IsNotAccepted(err)}
+	return Refusal{OutcomeOf(err), errors.Is(err, command.ErrHeldBack), command.IsNotAccepted(err)}
 }
 
 // OutcomeOf returns the outcome of a call that ended with err, which may be nil.

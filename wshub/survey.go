@@ -31,11 +31,10 @@ type ChannelSize struct {
 
 // Survey asks all nodes for the channels whose names contain match, which is in lower case. It lists at most most.
 func (a *LiveApp) Survey(match string, most int) Survey {
-	// An older node knows only Prefix, and answers with all its channels.
 	all := a.ask(Question{Prefix: new(""), Match: match, Largest: max(most, 1)})
 	var names []string
 	for name, one := range all.Channels {
-		if one.Subscribers > 0 && strings.Contains(strings.ToLower(name), match) {
+		if one.Subscribers > 0 {
 			names = append(names, name)
 			all.Sample = append(all.Sample, hashOf(name))
 		}

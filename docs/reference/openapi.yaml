@@ -6143,9 +6143,9 @@ components:
             - {$ref: '#/components/schemas/Backup'}
             - {type: "null"}
         jobs: {$ref: '#/components/schemas/OverviewJobs'}
-        limits: {description: the feature level has groups and limits, type: boolean}
-        locks: {description: the feature level has locks and values, type: boolean}
-        names: {description: the feature level lets jobs have names, type: boolean}
+        limits: {description: always true, type: boolean}
+        locks: {description: always true, type: boolean}
+        names: {description: always true, type: boolean}
         node: {$ref: '#/components/schemas/OverviewNode'}
         nodes: {$ref: '#/components/schemas/OverviewNodes'}
         notes:

@@ -109,7 +109,7 @@ foreach ($package['extra']['laravel']['providers'] ?? [] as $provider) {
 $sources = [];
 foreach ($package['autoload']['psr-4'] as $folder) {
     $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator("$argv[1]/$folder"));
-    foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
+    foreach (new RegexIterator($files, '~/[A-Z]\w*\.php$~') as $path => $_) {
         $sources[$path] = file_get_contents($path);
     }
 }

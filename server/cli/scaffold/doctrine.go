@@ -30,8 +30,8 @@ func (p *Plan) KeepTransactions() {
 	const why = "With Doctrine's transport, a rollback takes a dispatch back. On pogod, the outbox does that"
 
 	// An application with a pogod.toml may be on its server, where the DSN is a variable of the environment.
-	// Without a bundle that knows the setting, Symfony would not boot.
-	if p.Has(config.DefaultFile) || !p.bundleKnows(fallbackKey) {
+	// Without the bundle, Symfony would not boot with its setting.
+	if p.Has(config.DefaultFile) || !p.hasBundle() {
 		p.OutboxCommand = "pogod init --outbox=" + connections[0]
 		p.note("%s. Add it with %q before you change the DSN.", why, p.OutboxCommand)
 		return
@@ -88,8 +88,5 @@ func isOfBroker(dsn string) bool {
 	return isKnown && !ourDSN.MatchString(dsn) && kind != "sync" && kind != "in-memory"
 }
 
-// bundleKnows reports whether Composer has installed a bundle that has this setting.
-func (p *Plan) bundleKnows(key string) bool {
-	const class = "symfony/src/PogodSymfonyBundle.php"
-	return strings.Contains(p.read("vendor/pogod/pogod/php/"+class)+p.read("vendor/pogod/pogod/"+class), key)
-}
+// hasBundle reports whether Composer has installed the bundle.
+func (p *Plan) hasBundle() bool { return p.Has("vendor/pogod/pogod") }

@@ -42,15 +42,17 @@ func TestDoctrinesTransportBringsTheOutbox(t *testing.T) {
 		{"on pogod already", usual, files{".env": onPogod, "composer.lock": itsLock, config.DefaultFile: ""}, nothing},
 
 		{"before the package", usual, files{bundle: ""}, yourself},
-		{"with an older package", usual, files{bundle: "outbox_strict"}, yourself},
 		{"with a pogod.toml", usual, files{config.DefaultFile: ""}, yourself},
 	} {
 		all := files{
-			bundle: fallbackKey, ".env": dsnVariable + "=doctrine://orders?auto_setup=0",
+			bundle: "<?php", ".env": dsnVariable + "=doctrine://orders?auto_setup=0",
 			packagesDir + "/messenger.yaml": "framework: {messenger: {failure_transport: failed, transports: {" +
 				c.transports + "}}}",
 		}
 		maps.Copy(all, c.more)
+		if all[bundle] == "" {
+			delete(all, bundle)
+		}
 		p := lookAtShop(t, all)
 		p.KeepTransactions()
 		for _, change := range p.Changes {
@@ -81,9 +83,9 @@ func TestOnlyANewInstallationGetsStrictStepsAndAJobLog(t *testing.T) {
 	t.Parallel()
 	const bundle = "vendor/pogod/pogod/php/symfony/src/PogodSymfonyBundle.php"
 	for name, all := range map[string]map[string]string{
-		"new":          {bundle: "steps_strict job_log"},
-		"older bundle": {bundle: fallbackKey},
-		"installed":    {bundle: "steps_strict job_log", config.DefaultFile: ""},
+		"new":       {bundle: "<?php"},
+		"no bundle": {},
+		"installed": {bundle: "<?php", config.DefaultFile: ""},
 	} {
 		p := lookAtShop(t, all)
 		for _, change := range p.Changes {

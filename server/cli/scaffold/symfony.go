@@ -52,8 +52,8 @@ func (p *Plan) symfonyJobs() jobs {
 		p.Edits = append(p.Edits, "add to "+bundlesFile+": "+bundleClass+"::class => ['all' => true],")
 	}
 
-	p.setIfNew("pogod_steps.yaml", "steps_strict", strictSteps)
-	p.setIfNew("pogod_log.yaml", "job_log", jobLog)
+	p.setIfNew("pogod_steps.yaml", strictSteps)
+	p.setIfNew("pogod_log.yaml", jobLog)
 
 	j := jobs{
 		script: strings.ReplaceAll(messengerWorker, usualKernel, p.kernelClass()),
@@ -80,10 +80,10 @@ const jobLog = `pogod:
     job_log: info
 `
 
-// setIfNew plans a file of the bundle's configuration, for a new installation whose bundle knows the file's key.
-func (p *Plan) setIfNew(name, key, text string) {
+// setIfNew plans a file of the bundle's configuration, for a new installation that has the bundle.
+func (p *Plan) setIfNew(name, text string) {
 	file := packagesDir + "/" + name
-	if p.Has(config.DefaultFile) || p.Has(file) || !p.bundleKnows(key) {
+	if p.Has(config.DefaultFile) || p.Has(file) || !p.hasBundle() {
 		return
 	}
 	p.create(file, text)

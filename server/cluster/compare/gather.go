@@ -27,7 +27,7 @@ type progress struct {
 	Digest  raftfsm.Digest `json:"digest"`  // null without one
 
 	KeptFiles int               `json:"kept_files"`
-	Pedigree  *raftfsm.Pedigree `json:"pedigree"` // of its data file; release 0.4 gives none
+	Pedigree  *raftfsm.Pedigree `json:"pedigree"` // of its data file
 }
 
 // Progress returns how far this node is with hashing its state at an entry, for Peers.Digest on the leader.
