@@ -81,4 +81,66 @@ final class CaughtFailuresTest extends StepsTestCase
 
         $this->assertSame([['called', 'called'], ['StepFailed']], [Ledger::of('tidy'), Ledger::of('failed')]);
     }
+
+    public function testAFallbackThatFinishesTheSameStepGoesOnAfterItsSleep(): void
+    {
+        $this->serve(workers: 0);
+        dispatch(new Workflow(static function (Workflow $job): void {
+            try {
+                $job->step('pay', static fn () => throw new DomainException('declined'));
+                $job->note('thank');
+            } catch (DomainException) {
+                $job->note('warn');
+                $job->note('pay');
+                $job->sleep('rest', 0.01);
+                $job->note('remind');
+            }
+        }));
+        $this->work(2);
+
+        $this->assertSame(['warn', 'pay', 'remind'], Ledger::of('steps'));
+    }
+
+    public function testAnExceptionThatIsRethrownAfterAReleaseIsTriedAgain(): void
+    {
+        $this->serve(workers: 0);
+        dispatch(new Workflow(static function (Workflow $job): void {
+            try {
+                $job->step('poll', static fn () => throw_if($job::isFirst('poll'), RuntimeException::class));
+            } catch (RuntimeException $e) {
+                $job->note('alert');
+                $job->release();
+
+                throw $e;
+            }
+            $job->note('done');
+        }, tries: 2));
+        $this->work(2);
+
+        $this->assertSame(['alert', 'done'], Ledger::of('steps'));
+    }
+
+    public function testALoopThatPollsTriesTheStepOnceInEachRound(): void
+    {
+        $this->serve(workers: 0);
+        dispatch(new Workflow(static function (Workflow $job): void {
+            for ($round = 1; true; $round++) {
+                try {
+                    $job->step('poll', static fn () => $job::isFirst('poll') || count(Ledger::of('poll')) < 3
+                        ? throw new RuntimeException('not yet')
+                        : true);
+                    break;
+                } catch (RuntimeException) {
+                    $job->note("alert $round");
+                    $job->sleep("pause $round", 0.01);
+                }
+            }
+            $job->sleep('rest', 0.01);
+            $job->note("done in $round");
+        }));
+        $this->work(4);
+
+        $this->assertCount(3, Ledger::of('poll'));
+        $this->assertSame(['alert 1', 'alert 2', 'done in 3'], Ledger::of('steps'));
+    }
 }

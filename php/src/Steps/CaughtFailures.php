@@ -26,7 +26,7 @@ final class CaughtFailures
     {
     }
 
-    /** Throws what this call of an unfinished step has thrown in an earlier attempt. */
+    /** Throws what this call has thrown in an earlier attempt, also if a later call has finished the step. */
     public function replay(string $step): void
     {
         $record = $this->nextRecord($step);

@@ -56,7 +56,12 @@ final class Record
     {
         return preg_match(self::NAME, (string) $name) === 1
             || str_ends_with((string) $name, self::TAKEN)
-            || str_ends_with((string) $name, self::RETHROWN);
+            || self::isRethrow((string) $name);
+    }
+
+    public static function isRethrow(string $name): bool
+    {
+        return str_ends_with($name, self::RETHROWN);
     }
 
     /** A step's name as its records have it. */

@@ -53,9 +53,8 @@ final class StepRunner
      */
     public function catchable(string $name, callable $work, Closure $step): mixed
     {
-        if (!$this->hasFinished($name)) {
-            $this->caught->replay($name);
-        }
+        $this->check($name);
+        $this->ask(fn () => $this->caught->replay($name));
 
         $thrown = null; // only the work's own exceptions count, and no refusal of the step
         $noted = static function () use ($work, &$thrown): mixed {
@@ -143,8 +142,23 @@ final class StepRunner
     public function hasFinished(string $step): bool
     {
         $this->check($step);
+
+        return $this->ask(fn (): bool => $this->journal->hasEnded('step', $step));
+    }
+
+    /**
+     * For a question to the journal, which may show that the attempt has lost its job.
+     *
+     * @template T
+     *
+     * @param Closure(): T $question
+     *
+     * @return T
+     */
+    public function ask(Closure $question): mixed
+    {
         try {
-            return $this->journal->hasEnded('step', $step);
+            return $question();
         } catch (Suspended $e) {
             throw $this->suspended = $e;
         }

@@ -65,6 +65,10 @@ final class JobSteps extends DeferringJournal
 
     public function step(string $name, callable $work): string
     {
+        if (Record::isRethrow($name)) { // the handler has ended, and may have released or failed its job
+            return parent::step($name, $work);
+        }
+
         return $this->ask(function () use ($name, $work): string {
             if ($this->kept->has('step', $name)) {
                 $this->settleAwaited();
@@ -161,7 +165,7 @@ final class JobSteps extends DeferringJournal
         $this->awaited->subscribeTo($step);
 
         $result = parent::work($step, fn (): string => $this->withAlarmAside($work));
-        if ($this->job->hasFailed() || $this->job->isReleased()) {
+        if (($this->job->hasFailed() || $this->job->isReleased()) && !Record::isRethrow($step->name)) {
             throw new Suspended("step \"$step->name\" has failed or released its job, and is not finished");
         }
         rescue(fn () => $this->awaited->noteKeyed($step)); // an error must not make the step's work run again
