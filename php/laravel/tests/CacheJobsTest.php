@@ -8,6 +8,7 @@ use App\DebouncedStep;
 use App\Ledger;
 use App\Step;
 use App\UniqueStep;
+use Closure;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Bus\UniqueLock;
 use Illuminate\Console\Scheduling\Schedule;
@@ -16,6 +17,7 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
+use Laravel\SerializableClosure\SerializableClosure;
 use PHPUnit\Framework\Attributes\DataProvider;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
@@ -58,6 +60,19 @@ final class CacheJobsTest extends CacheTestCase
         dispatch((new Step('job', $plan, ...$until, tries: $tries, backoff: 0))->through([$middleware]));
         $this->awaitEmptyQueues();
         $this->assertSame([$noted, true], [Ledger::of('job'), Cache::lock('own:key')->get()]);
+    }
+
+    #[Group(Workers::ON_NODE)]
+    public function testTheOverlapLockOfAKilledJobIsFreedAlsoAfterARelease(): void
+    {
+        $this->serve(workers: 1);
+        $throttle = new SerializableClosure((static fn (Step $job, Closure $next) =>
+            $job->attempts() === 2 ? $job->release() : $next($job))->bindTo(null, Step::class));
+        $middleware = (new WithoutOverlapping('key'))->withPrefix('own:')->shared()->dontRelease();
+
+        dispatch((new Step('job', 'crash succeed', tries: 3, backoff: 0))->through([$throttle, $middleware]));
+        $this->awaitEmptyQueues();
+        $this->assertSame([['crash', 'succeed'], true], [Ledger::of('job'), Cache::lock('own:key')->get()]);
     }
 
     public function testAJobThatHasReleasedItselfKeepsItsOverlapLock(): void

@@ -29,7 +29,7 @@ interface CurrentJob extends Job
     public function postpone(DateTimeInterface|DateInterval|int|float $seconds = 0, string $hold = ''): bool;
 
     /** @return array{outcome: string, reason: string}|null */
-    public function previousAttempt(): ?array;
+    public function previousAttempt(int $back = 1): ?array;
 
     public function attemptReport(): Report;
 

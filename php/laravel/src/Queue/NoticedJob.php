@@ -80,7 +80,7 @@ final class NoticedJob extends PogodJob
         return $this->carrier->postpone($seconds, $hold);
     }
 
-    public function previousAttempt(): ?array
+    public function previousAttempt(int $back = 1): ?array
     {
         return null;
     }

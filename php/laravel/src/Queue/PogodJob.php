@@ -347,12 +347,12 @@ class PogodJob extends Job implements CurrentJob, JobContract
         return $this->released = true;
     }
 
-    /** @return array{outcome: string, reason: string}|null the attempt before this one, as the node has kept it */
-    public function previousAttempt(): ?array
+    /** @return array{outcome: string, reason: string}|null so many attempts back, or the oldest that the node has */
+    public function previousAttempt(int $back = 1): ?array
     {
         $listed = $this->delivery->attempts === 1 ? null : Node::reservedJob($this->delivery);
 
-        return collect($listed['history'] ?? [])->last(fn (array $one): bool => $one['outcome'] !== 'postponed');
+        return collect($listed['history'] ?? [])->where('outcome', '!==', 'postponed')->take(-$back)->first();
     }
 
     protected function resolve($class)

@@ -24,11 +24,9 @@ final class LeftOverlap
         Internals::setOwner($lock, "{$lock->owner()}/{$job->getJobId()}/{$job->attempts()}/");
     }
 
-    /** An attempt that has released its job may still run. */
     public static function freeIfKilled(Store $store, string $name, ?string $holder, CurrentJob $job): void
     {
-        $attempt = self::attemptOf($holder, $job);
-        if ($attempt !== null && $attempt !== $job->attempts() && !self::followsRelease($job)) {
+        if (self::wasKilled(self::attemptOf($holder, $job), $job)) {
             // @mago-expect analysis:non-existent-method the store has given a lock before
             $store->restoreLock($name, $holder)->release();
         }
@@ -46,7 +44,7 @@ final class LeftOverlap
             $name = $one->getLockKey($command);
             $holder = Internals::holderOf($store->lock($name));
             $attempt = self::attemptOf($holder, $job);
-            if ($attempt === $job->attempts() || ($attempt !== null && !self::followsRelease($job))) {
+            if ($attempt === $job->attempts() || self::wasKilled($attempt, $job)) {
                 $store->restoreLock($name, $holder)->release();
             }
         }
@@ -57,8 +55,11 @@ final class LeftOverlap
         return preg_match("~/{$job->getJobId()}/(\d+)/~", (string) $holder, $found) === 1 ? (int) $found[1] : null;
     }
 
-    private static function followsRelease(CurrentJob $job): bool
+    /** An attempt that has released its job may still run. So does a later one, if this one has been frozen. */
+    private static function wasKilled(?int $attempt, CurrentJob $job): bool
     {
-        return ($job->previousAttempt()['outcome'] ?? null) === 'released';
+        return $attempt !== null
+            && $attempt < $job->attempts()
+            && ($job->previousAttempt($job->attempts() - $attempt)['outcome'] ?? null) !== 'released';
     }
 }
