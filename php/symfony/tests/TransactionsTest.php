@@ -6,10 +6,12 @@ namespace Pogod\Symfony\Tests;
 
 use PHPUnit\Framework\Attributes\DataProviderExternal;
 use PHPUnit\Framework\Attributes\Group;
+use Pogod\Client;
 use Pogod\Symfony\Tests\Support\Databases;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
+use Pogod\Symfony\Transactions\UnsavedNote;
 use Pogod\Tests\Transactions\Table;
 
 final class TransactionsTest extends TestCase
@@ -485,5 +487,27 @@ final class TransactionsTest extends TestCase
             && count([...$this->jobs('failed'), ...$this->jobs('completed')]) === 2);
         $this->assertSame(['done saved'], $this->project->ledger('done'));
         $this->assertStringContainsString('"buy" has not flushed', $this->jobs('failed')[0]['reason']);
+    }
+
+    /** A note that stays would fail a message whose changes are saved. */
+    public function testTheNoteOfUnsavedChangesSitsOutAnOutage(): void
+    {
+        $this->serve();
+        $note = new UnsavedNote((new Client())->node(), '1-1', attempts: 2);
+        $note->write(['buy' => 'has not flushed']);
+        $this->server->kill();
+
+        $wasAsync = pcntl_async_signals(true);
+        pcntl_signal(SIGALRM, fn () => $this->server->start());
+        pcntl_alarm(1);
+        try {
+            $note->write([]);
+        } finally {
+            pcntl_alarm(0);
+            pcntl_signal(SIGALRM, SIG_DFL);
+            pcntl_async_signals($wasAsync);
+        }
+
+        $this->assertSame([], $note->read());
     }
 }

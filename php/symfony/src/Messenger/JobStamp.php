@@ -43,6 +43,7 @@ final class JobStamp implements NonSendableStampInterface
         public readonly bool $isHandedOver = false,
         public readonly HandlerResults $results = new HandlerResults(),
         public readonly bool $isChild = false,
+        public readonly int $attempts = 1,
     ) {
     }
 

@@ -107,6 +107,7 @@ class Transport implements
             $job->timeout,
             $givenUp,
             isChild: $job->isChild,
+            attempts: $job->attempts,
         );
         try {
             $envelope = $this->decode($stamp);

@@ -59,6 +59,8 @@ final class HandlerSteps implements NonSendableStampInterface
     /** Null until the first step, sleep or wait in an application with Doctrine. */
     private ?PendingChanges $pending = null;
 
+    private bool $hasLostChanges = false;
+
     public function __construct(private readonly Steps $steps, private readonly ?UnsavedNote $note = null)
     {
     }
@@ -257,14 +259,12 @@ final class HandlerSteps implements NonSendableStampInterface
 
     private function refuseChangesLostInCrash(): void
     {
-        if ($this->unsaved === null || $this->pending !== null) {
-            return;
+        if ($this->unsaved !== null && $this->pending === null) {
+            $pending = new PendingChanges($this->note);
+            $this->hasLostChanges = $pending->inherit($this->steps->finished(...));
+            $this->pending = $pending;
         }
-
-        $pending = new PendingChanges($this->note);
-        $isLost = $pending->inherit($this->steps->finished());
-        $this->pending = $pending;
-        if ($isLost) {
+        if ($this->hasLostChanges) { // each time, or a handler that catches this would take a fallback
             $this->refuseLostChanges();
         }
     }

@@ -47,7 +47,7 @@ final class JobMiddleware implements MiddlewareInterface
         }
 
         $journal = new DeferringJournal($stamp->attempt, $stamp->succession($envelope));
-        $note = new UnsavedNote($this->deliveries->client->node(), $stamp->job);
+        $note = new UnsavedNote($this->deliveries->client->node(), $stamp->job, $stamp->attempts);
         $steps = new HandlerSteps((new Steps($journal))->refuseWithin($stamp->transactions), $note);
         try {
             $handled = $stack->next()->handle($envelope->with($steps), $stack);

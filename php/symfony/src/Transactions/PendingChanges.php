@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
+use Closure;
 use Doctrine\ORM\EntityManagerInterface;
 use Doctrine\ORM\Event\OnClearEventArgs;
 use Doctrine\ORM\Event\PostFlushEventArgs;
@@ -35,11 +36,12 @@ final class PendingChanges
     /**
      * Takes over what an attempt that has died had left. Nothing can save that.
      *
-     * @param array<string, mixed> $finished the job's steps
+     * @param Closure(): array<string, mixed> $finished gives the job's steps
      */
-    public function inherit(array $finished): bool
+    public function inherit(Closure $finished): bool
     {
-        foreach (array_intersect_key($this->note?->read() ?? [], $finished) as $step => $why) {
+        $left = $this->note?->read() ?? [];
+        foreach ($left === [] ? [] : array_intersect_key($left, $finished()) as $step => $why) {
             $this->pending["$step $why"] = [(string) $step, $why];
         }
         $this->write();

@@ -4,9 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
+use Pogod\Answers\Answer;
+use Pogod\Answers\Code;
 use Pogod\Attempts\Value;
-use Pogod\Node\CheckedStore;
 use Pogod\Node\Gateway;
+use Pogod\Steps\StepException;
 
 /**
  * Tells a job's next attempt which steps had unsaved changes when its process died. It is in pogod's store, so it
@@ -20,10 +22,10 @@ final class UnsavedNote
 
     private readonly string $key;
 
-    /** @var array<string, string> */
-    private array $noted = [];
+    /** @var array<string, string>|null null while it is in doubt */
+    private ?array $noted = [];
 
-    public function __construct(private readonly Gateway $node, string $job)
+    public function __construct(private readonly Gateway $node, string $job, private readonly int $attempts)
     {
         $this->key = "pogod:unsaved:$job";
     }
@@ -31,7 +33,14 @@ final class UnsavedNote
     /** @return array<string, string> what each step has left */
     public function read(): array
     {
-        return $this->noted = Value::decode((new CheckedStore($this->node))->get($this->key) ?? '[]');
+        if ($this->attempts === 1) { // no process has died yet
+            return [];
+        }
+
+        $answer = Answer::patiently(fn (): Answer => $this->node->kvGet($this->key));
+        $said = $answer->expect("read [$this->key]", StepException::class, harmless: Code::UNMET);
+
+        return $this->noted = Value::decode($said['value'] ?? '[]');
     }
 
     /**
@@ -45,12 +54,11 @@ final class UnsavedNote
             return;
         }
 
-        $answer = $left === []
+        $answer = Answer::patiently(fn (): Answer => $left === []
             ? $this->node->kvDelete($this->key, null)
-            : $this->node->kvSet($this->key, Value::encode($left), self::SECONDS);
-        if ($answer->isAccepted()) {
-            $this->noted = $left;
-        } else {
+            : $this->node->kvSet($this->key, Value::encode($left), self::SECONDS));
+        $this->noted = $answer->isAccepted() ? $left : null;
+        if ($this->noted === null) {
             error_log("pogod: the note of a step's unsaved changes is not written: $answer->message");
         }
     }
