@@ -11,17 +11,19 @@ namespace Pogod\Tests\Workflows;
  * 2. A job ends as completed or as failed, unless it or an ancestor was cancelled, restarted or timed out.
  * 3. In Laravel, each listed failure has called failed(): once, and twice only after a kill or a time-out.
  * 4. Locks are held and freed as docs/details/framework-steps.md says.
- * 5. A job takes the same branch in each attempt. A retry by hand changes none after which a step was stored.
+ * 5. A job takes the same branch in each attempt. A retry by hand changes none after which a step was stored,
+ *    except a failure that the handler has thrown again.
  * 6. A handle never reads "completed" for a job whose handler has not returned.
  * 7. No sleep ends early, and no wait times out early.
  * 8. A job that has stored a step completes only if its handler returns.
+ * 9. No job stores both a step and the fallback that replaces it.
  */
 final class Judge
 {
     /** Kinds of notes without which a run has shown little. */
     public const SIGNS = [
         'stored', 'branch', 'failed', 'listed as failed', 'listed as completed', 'reads completed', 'has rested',
-        'refused', 'skipped halfway',
+        'refused', 'skipped halfway', 'fell back',
     ];
 
     /** @var array<string, array<int, array>> by their kinds, and then by their places among all */
@@ -51,6 +53,7 @@ final class Judge
             6 => $this->falseHandles(),
             7 => $this->shortRests(),
             8 => $this->halfDoneJobs(),
+            9 => $this->bothWays(),
         ];
 
         $all = [];
@@ -184,11 +187,31 @@ final class Judge
                 continue;
             }
 
-            $taken[$id][$step] = $note;
+            if (!$note['endsJob']) {
+                $taken[$id][$step] = $note;
+            }
             $before = $fixed[$path][$step] ?? $note;
             if ($note['seen'] !== $before['seen'] && !$this->mayRunAgain($path, $before['id'], $id)) {
                 yield "$path has acted on $before[seen] from \"$step\", and has got $note[seen] as job $id";
             }
+        }
+    }
+
+    private function bothWays(): iterable
+    {
+        $stored = [];
+        foreach ($this->of('stored') as ['path' => $path, 'id' => $id, 'step' => $step]) {
+            if (preg_match('/fall back (\d+)$/', $step, $move) !== 1) {
+                continue;
+            }
+
+            foreach ($stored["$path $move[0]"] ?? [] as [$other, $earlier]) {
+                $isEither = $this->plans[$path]['moves'][$move[1]]['then'] === 'goes on';
+                if ($isEither && $other !== $step && !$this->mayRunAgain($path, $earlier, $id)) {
+                    yield "$path has stored \"$other\" as job $earlier, and \"$step\" as job $id";
+                }
+            }
+            $stored["$path $move[0]"][] = [$step, $id];
         }
     }
 

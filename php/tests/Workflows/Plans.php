@@ -67,7 +67,7 @@ final class Plans
 
     private function move(string $path, int $generation, array $above): array
     {
-        $kinds = ['step', 'step', 'try', 'try', 'sleep', 'wait', 'work', 'throw', 'service'];
+        $kinds = ['step', 'step', 'try', 'try', 'fall back', 'fall back', 'sleep', 'wait', 'work', 'throw', 'service'];
         $parental = array_fill(0, [6, 1, 0][$generation], 'all');
         $kind = $this->oneOf(...$kinds, ...$parental);
 
@@ -76,10 +76,16 @@ final class Plans
                 'fails' => $this->oneOf(0, 0, 0, 1, 3),
                 'sends' => $this->oneIn(6) ? $this->follower("{$path}sent", $above) : null,
             ],
+            'fall back' => [
+                'fails' => $this->oneOf(0, 1, 1, 2, 3),
+                'fallback' => ['fails' => $this->oneOf(0, 0, 1, 3)],
+                'then' => $this->oneOf('goes on', 'goes on', 'calls again', 'rethrows'),
+            ],
             'try' => [
                 'fails' => $this->oneOf(0, 1, 2, 2, 4),
                 'tries' => $this->random->getInt(1, 3),
                 'catches' => !$this->oneIn(3),
+                'tidies' => $this->oneIn(2),
             ],
             'sleep', 'work' => ['seconds' => $this->oneOf(0.01, 0.05, 0.3)],
             'wait' => ['seconds' => $this->oneOf(null, 0.05, 0.5)],
@@ -103,7 +109,7 @@ final class Plans
             $children[$key] = $this->job("$path$key", $generation + 1, $above);
         }
 
-        return compact('seconds', 'children') + ['catches' => $this->oneIn(4)];
+        return compact('seconds', 'children') + ['catches' => $this->oneIn(4), 'tidies' => $this->oneIn(2)];
     }
 
     private function follower(string $path, array $above): array

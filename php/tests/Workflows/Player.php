@@ -73,6 +73,7 @@ final class Player
         match ($move['do']) {
             'step' => $this->step($name, $move, $this->steps->step(...)),
             'try' => $this->tryStep($name, $move),
+            'fall back' => $this->fallBack($name, $move),
             'sleep' => $this->rest($name, $move['seconds'], $this->steps->sleep(...)),
             'wait' => $this->rest($name, $move['seconds'], $this->steps->waitFor(...)),
             'service' => $this->service($name, $move),
@@ -103,6 +104,27 @@ final class Player
         $this->branch($name, $result);
     }
 
+    /** The way counts once the fallback is stored. A handler that rethrows has taken none. */
+    private function fallBack(string $name, array $move): void
+    {
+        $step = $this->steps->step(...);
+        try {
+            $this->step($name, $move, $step);
+            $this->branch("way of $name", 'first');
+        } catch (DomainException $e) {
+            $this->step("instead of $name", $move['fallback'], $step);
+            if ($move['then'] === 'rethrows') {
+                throw $e;
+            }
+
+            $this->branch("way of $name", $e->getMessage());
+            $this->say('fell back', step: $name);
+            if ($move['then'] === 'calls again') {
+                $this->step($name, $move, $step);
+            }
+        }
+    }
+
     private function tryStep(string $name, array $move): void
     {
         $tries = max(1, $move['tries'] + $this->deployment['tries']);
@@ -111,10 +133,7 @@ final class Player
             $this->step($name, $move, $step);
         } catch (StepFailed $e) {
             $cause = $e->getPrevious();
-            $this->branch($name, [$e->error, get_debug_type($cause), $cause?->getMessage()]);
-            if (!$move['catches']) {
-                throw $e;
-            }
+            $this->meet($e, $name, $move, [$e->error, get_debug_type($cause), $cause?->getMessage()]);
         }
     }
 
@@ -157,11 +176,23 @@ final class Player
         try {
             $this->branch($name, $this->steps->all($name, fn () => array_map($this->make, $plans), $move['seconds']));
         } catch (ChildrenFailed $e) {
-            $this->branch($name, array_map(fn (ChildOutcome $one): array => [$one->state, $one->error], $e->outcomes));
-            if (!$move['catches']) {
-                throw $e;
-            }
+            $seen = array_map(fn (ChildOutcome $one): array => [$one->state, $one->error], $e->outcomes);
+            $this->meet($e, $name, $move, $seen);
         }
+    }
+
+    private function meet(StepFailed|ChildrenFailed $e, string $name, array $move, array $seen): void
+    {
+        $this->branch($name, $seen, endsJob: !$move['catches']);
+        if ($move['catches']) {
+            return;
+        }
+
+        if ($move['tidies']) {
+            $this->step("tidy after $name", ['fails' => 0], $this->steps->step(...));
+        }
+
+        throw $e;
     }
 
     /** Each call for one move of one plan counts, so retries come further and further. */
@@ -176,9 +207,9 @@ final class Player
         }
     }
 
-    private function branch(string $name, mixed $seen): void
+    private function branch(string $name, mixed $seen, bool $endsJob = false): void
     {
-        $this->say('branch', step: $name, seen: json_encode($seen));
+        $this->say('branch', step: $name, seen: json_encode($seen), endsJob: $endsJob);
     }
 
     private function say(string $what, mixed ...$more): void
