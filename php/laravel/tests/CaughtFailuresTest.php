@@ -9,8 +9,10 @@ use App\Workflow;
 use DomainException;
 use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Support\Facades\Artisan;
+use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
@@ -142,5 +144,26 @@ final class CaughtFailuresTest extends StepsTestCase
 
         $this->assertCount(3, Ledger::of('poll'));
         $this->assertSame(['alert 1', 'alert 2', 'done in 3'], Ledger::of('steps'));
+    }
+
+    public function testACleanUpThatIsRefusedPastAStepFailedGetsAnotherAttempt(): void
+    {
+        $project = Project::installed()->onlyForJobs();
+        $project->write('pogod.toml', $project->read('pogod.toml') . "\n[queue.small]\nmax_messages = 1\n");
+        $this->serve(0, [], $project);
+        dispatch(new Workflow())->onQueue('small');
+        dispatch(new Workflow(static function (Workflow $job): void {
+            try {
+                $job->tryStep('ship', static fn () => throw new RuntimeException('no van'), tries: 1);
+            } finally {
+                $job->step('refund', static fn () => dispatch(new Workflow())->onQueue('small'));
+            }
+        }, tries: 3));
+        $this->work();
+        $this->assertSame([], Ledger::of('failed'));
+
+        Queue::clear('small');
+        $this->work();
+        $this->assertSame([['StepFailed'], 1], [Ledger::of('failed'), Queue::size('small')]);
     }
 }

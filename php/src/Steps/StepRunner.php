@@ -172,7 +172,8 @@ final class StepRunner
     /** A step that throws while a verdict passes, as in a `finally`, wraps that too, and may work the next time. */
     public function forbidsRetry(Throwable $e): bool
     {
-        $isOfStep = $e instanceof Suspended || $e instanceof TimedOut || $this->caught->has($e);
+        $isOfStep = $e instanceof Suspended || $e instanceof TimedOut || $e instanceof StepException
+            || $this->caught->has($e);
 
         return (!$isOfStep && $this->verdictIn($e) !== null) || $this->isHopeless($e);
     }
