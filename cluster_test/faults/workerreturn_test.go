@@ -145,3 +145,27 @@ func TestWorkerNodeStopsWhileItRejoins(t *testing.T) {
 		t.Errorf("it still runs 15 s after SIGTERM: %s, %v", ready, err)
 	}
 }
+
+// TestOldCopyOfAWorkerNodeRejoinsWhileItWaitsForData puts a snapshot of its disk back, as "moved" imitates.
+func TestOldCopyOfAWorkerNodeRejoinsWhileItWaitsForData(t *testing.T) {
+	t.Parallel()
+	c, _, w := withWorkerNode(t, "1m")
+	former := w.ID()
+	w.Kill()
+	copied(t, w.Dir, w.Home+"/kept")
+	for jobs := 2; jobs <= 3; jobs++ {
+		w.Start()
+		pushAndCount(c, jobs)
+		w.Kill()
+	}
+
+	copied(t, w.Home+"/kept", w.Dir)
+	w.Run("cluster", "moved")
+	c.LAN.Must(os.Remove(w.Dir + "/state.db"))
+	w.Start()
+	w.Logged(t, "restarts, to join as a new one")
+	w.Serving()
+	if w.ID() == former {
+		t.Error("it has kept its id")
+	}
+}

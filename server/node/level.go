@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"sync"
 
 	"pogod/internal/command"
@@ -49,6 +50,9 @@ func (n *node) awaitFloor(ctx context.Context) error {
 		case why := <-removed:
 			return why
 		case why := <-n.cluster.Outdated():
+			if n.isDisposable() {
+				return fmt.Errorf("%w: %w", errOutside, why)
+			}
 			return why
 		}
 	}
