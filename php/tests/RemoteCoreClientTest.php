@@ -88,4 +88,16 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
 
         $this->assertSame([0, [1], 1, 1, 2, true, 1], $notes);
     }
+
+    public function testANodeThatIsAwayIsAskedOnceForManyPortions(): void
+    {
+        $this->serve();
+        $this->dir->write('refuse-404', '/api/v1/');
+
+        $codes = $this->evaluate('$push = new Pogod\Pushes\Push("q", "a");
+            $answers = (new Pogod\Pushes\NodeSender((new Client())->node()))->send(array_fill(0, 2500, $push));
+            $note(array_count_values(array_column($answers, "code")));');
+
+        $this->assertSame([[[2 => 2500]], 1], [$codes, $this->seen('POST-pushes')]);
+    }
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Pogod\Answers\Answer;
+use Pogod\Answers\Code;
 use Pogod\Node\Gateway;
 use Pogod\Scopes\Scopes;
 
@@ -50,7 +51,9 @@ final class NodeSender implements Sender
         $answers = [];
         while (count($answers) < count($pushes)) {
             $rest = array_slice($pushes, count($answers));
-            array_push($answers, ...Portion::send($rest, $this->node->pushEach(...)));
+            $some = Portion::send($rest, $this->node->pushEach(...));
+            $isAway = $some[0]->code === Code::UNAVAILABLE; // each further portion would wait for it again
+            array_push($answers, ...$isAway ? array_pad($some, count($rest), $some[0]) : $some);
         }
 
         // @mago-expect analysis:invalid-return-statement at least one push is answered
