@@ -14,7 +14,6 @@ use App\Tracker;
 use App\UniqueJourney;
 use App\UniqueStep;
 use App\Welcome;
-use Closure;
 use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Queue\Events\JobExceptionOccurred;
 use Illuminate\Queue\Events\JobProcessing;
@@ -225,21 +224,16 @@ final class StepsTest extends StepsTestCase
     public function testPostponingWithoutANodeMakesNoCopy(): void
     {
         $this->serve(workers: 0);
-        Queue::push(new Journey(tries: 2));
-        $job = new class (app(), 'pogod', json_decode(pogo_queue_reserve(['default']), true)) extends PogodJob {
-            public Closure $beforeCopy;
-
-            public function attempts(): int
-            {
-                ($this->beforeCopy)();
-
-                return parent::attempts();
-            }
-        };
-        $job->beforeCopy = fn () => $this->server->start()->connect(); // the node is back in time to take one
+        $id = Queue::push(new Journey(tries: 2));
+        $job = new PogodJob(app(), 'pogod', json_decode(pogo_queue_reserve(['default']), true));
 
         $this->server->kill();
-        $this->assertFalse($job->postpone());
+        $this->assertTrue($job->postpone()); // it is owed, as a release would be
+        $this->server->start()->connect();
+
+        $isBack = fn () => array_column($this->jobs('ready'), 'id') === [$id];
+        $this->project->await('the job is back', $isBack);
+        $this->assertSame(1, Queue::size());
     }
 
     #[TestWith(['pogod'])]
