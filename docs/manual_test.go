@@ -104,7 +104,7 @@ func TestNamedFilesExist(t *testing.T) {
 }
 
 // Nobody reads the benchmarks or the release notes from end to end, so each of those is one longer page.
-var ownLimits = map[string]int{"README.md": 1200, "docs/benchmarks.md": 3500, "docs/release-notes.md": 3500}
+var ownLimits = map[string]int{"README.md": 1200, "docs/benchmarks.md": 3500, "docs/release-notes.md": 2500}
 
 // Each page has a limit of its own, beside that of all guides together.
 func TestEachPageIsShort(t *testing.T) {

@@ -115,6 +115,7 @@ nav:
       - Installing and running a server: docs/details/servers.md
       - The web server: docs/details/web.md
       - Feature levels and upgrades: docs/details/upgrades.md
+      - Earlier releases: docs/details/earlier-releases.md
       - Queues, schedules and sockets: docs/details/features.md
       - Other limits: docs/details/limits.md
       - Configuration keys: docs/reference/configuration.md
