@@ -134,7 +134,7 @@ func (c *connector) attach(pc *peerConn) bool {
 
 	c.roster.peerConns[pc] = struct{}{}
 	if pc.dialed {
-		p.conn, p.loggedDown = pc, false
+		p.conn, p.loggedDown, p.loggedOld = pc, false, false
 		close(p.up)
 		p.markTried()
 		if c.roster.leader == p.id {
@@ -267,14 +267,16 @@ func (c *connector) sendPeers(peers []identity.Peer) {
 	c.port.dropOutsiders()
 }
 
-// logDown logs that a node cannot be reached. Repeats go to the debug level.
+// logDown logs that a node cannot be reached. Repeats go to the debug level, but the first refusal of
+// its pogod does not: only these nodes can say why it stays out.
 func (c *connector) logDown(p *peer, err error) {
 	if c.ctx.Err() != nil {
 		return
 	}
+	isOld := errors.Is(err, errOldPogod)
 	c.mu.Lock()
-	logged := p.loggedDown
-	p.loggedDown = true
+	logged := p.loggedDown && (p.loggedOld || !isOld)
+	p.loggedDown, p.loggedOld = true, p.loggedOld || isOld
 	c.mu.Unlock()
 	if logged {
 		c.log.Debug("still no connection", "node", p.id, "address", c.table.address(p.id), "reason", err)

@@ -27,9 +27,10 @@ func (s *Services) checkLevel(level uint64) error {
 	if level >= least {
 		return nil
 	}
-	return fmt.Errorf("its pogod knows feature level %d and the cluster needs level %d: "+
-		"run the newer pogod there, as on the other nodes", level, least)
+	return fmt.Errorf("its pogod knows feature level %d and the cluster needs level %d: %w", level, least, errOldPogod)
 }
+
+var errOldPogod = errors.New("run the newer pogod there, as on the other nodes")
 
 // errUngreeted refuses a process that may lack command.Floor. Its peer connection says why, if it does.
 var errUngreeted = errors.New("its feature level is not known yet, or is too low")

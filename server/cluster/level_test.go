@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"io"
 	"testing"
 
 	"pogod/internal/command"
@@ -27,6 +28,18 @@ func TestALevelHoldsBackFrames(t *testing.T) {
 	if pc.next() == nil {
 		t.Error("a frame of the level is not sent")
 	}
+}
+
+func TestTheLogSaysOnceWhyAMemberThatWasDownIsRefused(t *testing.T) {
+	t.Parallel()
+	n, p := found(t), &peer{id: "old"}
+	refusal := n.connector.services.checkLevel(command.Floor - 1)
+	for _, err := range []error{io.EOF, refusal, io.EOF, refusal} {
+		n.connector.logDown(p, err)
+	}
+
+	n.journal.await(t, 1, "level=INFO", "node=old", "run the newer pogod there")
+	n.journal.await(t, 2, "level=DEBUG", "node=old")
 }
 
 func TestAHeldLevel(t *testing.T) {

@@ -60,6 +60,7 @@ type peer struct {
 	conn       *peerConn     // the dialed connection; nil while it is down
 	up         chan struct{} // closed while it is up
 	loggedDown bool          // the log says that it is down
+	loggedOld  bool          // and that its pogod is too old
 	heard      time.Time
 	applied    uint64
 	trip       time.Duration // round-trip time
