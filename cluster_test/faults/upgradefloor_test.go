@@ -95,3 +95,9 @@ func TestANewNodeAmongThoseBelowTheFloorWaits(t *testing.T) {
 	requireSameState(c)
 	hasPayloads(early, "first", "second")
 }
+
+// The worker node learns that the voters have lost its jobs while its start waits for the floor.
+func TestAWorkerNodeBelowTheFloorKeepsTheOnlyCopy(t *testing.T) {
+	t.Parallel()
+	keepsTheOnlyCopy(t, belowFloor.pogod(t))
+}

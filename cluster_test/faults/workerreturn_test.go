@@ -17,11 +17,18 @@ import (
 // withWorkerNode forms a cluster of three voters and a worker node, which holds one job.
 func withWorkerNode(t *testing.T, timeout string) (c, voters *harness.Cluster, w *harness.Node) {
 	t.Helper()
+	return withWorkerNodeOf(t, harness.Build(t, ""), timeout)
+}
+
+func withWorkerNodeOf(t *testing.T, bin, timeout string) (c, voters *harness.Cluster, w *harness.Node) {
+	t.Helper()
 	c = emptyNodes(t, 1)
+	c.Nodes[0].Bin = bin
 	c.LAN.Must(c.Nodes[0].Configure())
 	w = emptyNode(c, 3, "w", credential(c.Nodes[0], "pool"))
 	c.Nodes = append(c.Nodes, w)
 	for _, n := range c.Nodes {
+		n.Bin = bin
 		n.Cluster += "worker_timeout = '" + timeout + "'\n"
 		n.Start()
 	}
@@ -44,7 +51,13 @@ func TestRemovedWorkerNodeReturnsWithoutItsDataFile(t *testing.T) {
 // later jobs.
 func TestWorkerNodeKeepsTheOnlyCopy(t *testing.T) {
 	t.Parallel()
-	c, voters, w := withWorkerNode(t, "1m")
+	keepsTheOnlyCopy(t, harness.Build(t, ""))
+}
+
+// keepsTheOnlyCopy runs that pogod until the rollback, and then today's.
+func keepsTheOnlyCopy(t *testing.T, former string) {
+	t.Helper()
+	c, voters, w := withWorkerNodeOf(t, former, "1m")
 	all := func(do func(n *harness.Node)) {
 		for _, n := range voters.Nodes {
 			do(n)
@@ -61,6 +74,9 @@ func TestWorkerNodeKeepsTheOnlyCopy(t *testing.T) {
 	term := c.Term()
 	w.Kill()
 	all((*harness.Node).Kill)
+	for _, n := range c.Nodes {
+		n.Bin = harness.Build(t, "")
+	}
 	all(func(n *harness.Node) {
 		copied(t, n.Home+"/kept", n.Dir)
 		n.Run("cluster", "moved")

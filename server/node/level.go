@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"pogod/internal/command"
+	"pogod/internal/datadir"
 	"pogod/server/config"
 	"pogod/server/status"
 )
@@ -46,6 +47,9 @@ func (n *node) awaitFloor(ctx context.Context) error {
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-failed:
+			if errors.Is(n.group.Err(), datadir.ErrOvertaken) && n.isDisposable() {
+				return fmt.Errorf("%w: %w", errOutside, datadir.ErrOvertaken) // its data is kept aside
+			}
 			return n.group.Err()
 		case why := <-removed:
 			return why

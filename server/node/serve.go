@@ -234,6 +234,10 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 		n.log.Warn(rejoining, "reason", err)
 		return n.reexec(ctx)
 	}
+	if n.group != nil && errors.Is(err, raftfsm.ErrRestart) && !raftfsm.Refused(err) {
+		n.log.Error(err.Error())
+		return n.reexec(ctx)
+	}
 	if os.Getenv(restartedEnv) != "" && raftfsm.Refused(err) {
 		return n.retryStart(ctx, err)
 	}
