@@ -13,7 +13,9 @@ use Pogod\JobStatus;
 use Pogod\Progress;
 use Pogod\Steps;
 use Pogod\Steps\Fake;
+use Pogod\Tests\Support\PlainPhp;
 use Pogod\Tests\Support\RemoteCoreTestCase;
+use Symfony\Component\Process\Process;
 use ValueError;
 
 /** Progress, results and handles in plain PHP. */
@@ -104,6 +106,17 @@ final class ReportsCoreTest extends RemoteCoreTestCase
 
         $this->assertTrue(json_decode(pogo_queue_settle_many($acks))->ok);
         $this->assertSame([], $this->jobs('q', 'reserved'));
+    }
+
+    public function testJobOfAUnitTestReportsWithoutTheExtension(): void
+    {
+        $code = 'require $argv[1]; $job = new Pogod\Job("1:1", "q", "", 1, "1");
+            $job->progress(1, 2); $job->log("a"); $job->result(1); echo "done";';
+        $php = Process::fromShellCommandline(PlainPhp::command() . ' -r "$CODE" "$JOB"');
+
+        $php->mustRun(env: ['CODE' => $code, 'JOB' => __DIR__ . '/../src/Job.php']);
+        $this->assertSame('done', $php->getOutput());
+        $this->assertStringContainsString('result is not kept: this PHP has no pogo.so', $php->getErrorOutput());
     }
 
     public function testFakeKnowsProgressAndResult(): void

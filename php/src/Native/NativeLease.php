@@ -91,6 +91,10 @@ final class NativeLease implements Lease
 
     public function report(array $members, bool $isUrgent): Answer
     {
+        if (!Extension::isOfPogod()) { // as for a Job that a unit test has made
+            return new Answer(Code::UNAVAILABLE, 'this PHP has no pogo.so');
+        }
+
         $call = fn (): Answer => Answer::decode(pogo_queue_report($this->queue, $this->id, $members));
         if (!isset($members['result'])) {
             return $call();
