@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -57,7 +58,7 @@ func (d *decoder) misspelt() error {
 		} else if all := withSection[name]; len(all) > 0 {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")
-		} else if similar := similarVariable(name, good); similar != "" {
+		} else if similar := cmp.Or(meantVariable[name], similarVariable(name, good)); similar != "" {
 			return invalid("the environment's %s is not a known variable: %s", name, variableHint(name, similar))
 		}
 	}
@@ -81,13 +82,14 @@ func similarVariable(name string, good map[string]bool) string {
 	return best
 }
 
+// meantVariable is for names whose spelling would suggest another variable, or none.
+var meantVariable = map[string]string{
+	"POGOD_WEB_WORKERS": "POGOD_WEB_PROCESSES", "POGOD_WEB_THREADS": "POGOD_WEB_PROCESSES", "POGOD_NODE": "POGOD_NAME",
+}
+
 // variableHint suggests the similar variable, unless that means something else.
 func variableHint(name, similar string) string {
-	meant := map[string]string{"POGOD_WEB_WORKERS": "POGOD_WEB_PROCESSES", "POGOD_NODE": "POGOD_NAME"}[name]
-	switch {
-	case meant != "":
-		return "did you mean " + meant + "?"
-	case typed.Nearest(name, []string{similar}) != "":
+	if meantVariable[name] != "" || typed.Nearest(name, []string{similar}) != "" {
 		return "did you mean " + similar + "?"
 	}
 	return `"pogod config keys" lists them`

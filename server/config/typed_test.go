@@ -103,6 +103,7 @@ func TestTypedInTheEnvironment(t *testing.T) {
 		"POGOD_PHP_MEMORY_LIMIT=256":   `write "256M"`,
 		"POGOD_DATA_DIR=${HOME}/pogod": "${HOME} is not replaced: write the full path",
 		"POGOD_WEB_WORKERS=4":          "did you mean POGOD_WEB_PROCESSES?",
+		"POGOD_WEB_THREADS=4":          "did you mean POGOD_WEB_PROCESSES?",
 		"POGOD_MAX_FREE_BYTES=4":       `"pogod config keys" lists them`,
 	} {
 		name, text, _ := strings.Cut(variable, "=")
