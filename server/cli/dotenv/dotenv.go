@@ -6,6 +6,7 @@
 package dotenv
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -87,7 +88,7 @@ func (v *Variables) loadSymfony() {
 		v.load(".env.local")
 		name, err = v.Get("APP_ENV")
 	}
-	if v.broken = err; name != "local" {
+	if v.broken = cmp.Or(v.broken, err); name != "local" {
 		v.load(".env." + name)
 		v.load(".env." + name + ".local")
 	}
