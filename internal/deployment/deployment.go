@@ -151,7 +151,8 @@ func RealPath(path string) string {
 	} else if resolved, err := filepath.EvalSymlinks(path); err == nil {
 		return resolved
 	}
-	parent := filepath.Dir(filepath.Clean(path))
+	path = filepath.Clean(path)
+	parent := filepath.Dir(path)
 	if parent == path {
 		return path
 	}
