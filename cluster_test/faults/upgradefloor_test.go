@@ -77,7 +77,7 @@ func TestANewNodeAmongThoseBelowTheFloorWaits(t *testing.T) {
 	early.Bin = current
 	early.Start()
 
-	says(early, "run this pogod or the previous release")
+	says(early, "run this pogod or the previous release at feature level")
 	refusesMember(early)
 	a.Serving()
 	a.Run("queue", "push", harness.QueueNow, "second")

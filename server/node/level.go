@@ -18,8 +18,8 @@ func agreedLevel(cfg *config.Config) uint64 {
 	return min(cmp.Or(uint64(cfg.Node.FeatureLevel), command.MaxLevel()), command.MaxLevel())
 }
 
-var errBelowFloor = errors.New("this node waits for its cluster's data: " +
-	"a majority of the voters must be up, and run this pogod or the previous release")
+var errBelowFloor = fmt.Errorf("this node waits for its cluster's data: a majority of the voters must be up, "+
+	"and run this pogod or the previous release at feature level %d", command.Floor)
 
 // awaitFloor returns when a member has applied command.Floor. So no part that serves asks for a lower level, also on a
 // new member that reads the log from its first entry.
