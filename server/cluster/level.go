@@ -35,7 +35,8 @@ var errOldPogod = errors.New("run the newer pogod there, as on the other nodes")
 // errUngreeted refuses a process that may lack command.Floor. Its peer connection says why, if it does.
 var errUngreeted = errors.New("its feature level is not known yet, or is too low")
 
-// noteGreeted records that the hello of a process has passed checkLevel.
+// noteGreeted records that the hello of a process has passed checkLevel. That takes one entry for each id of the
+// previous release, and none is added once the cluster's level is above that release's.
 func (pt *port) noteGreeted(k *conn) {
 	if !k.process.hasFloor {
 		pt.greeted.Store(k.node, k.process.nonce)
@@ -44,6 +45,8 @@ func (pt *port) noteGreeted(k *conn) {
 
 // checkFloor keeps raft and the hub from a member that lacks command.Floor, before its data changes. The previous
 // release does not say in its handshake that it has that level, so it gets them only after its hello.
+//
+// Any member may fetch a data file: one that has none says no true level, so nothing tells the releases apart.
 func (pt *port) checkFloor(k *conn) error {
 	if k.process.hasFloor || k.proto != identity.ProtoRaft && k.proto != identity.ProtoHub {
 		return nil
