@@ -510,4 +510,24 @@ final class TransactionsTest extends TestCase
 
         $this->assertSame([], $note->read());
     }
+
+    /** As when the answer to a deletion is lost, and the call is repeated. */
+    public function testANoteThatIsGoneCountsAsDeleted(): void
+    {
+        $this->serve();
+        $node = (new Client())->node();
+        $note = new UnsavedNote($node, '1-1', attempts: 1);
+        $note->write(['buy' => 'has not flushed']);
+        $this->assertTrue($node->kvDelete('pogod:unsaved:1-1', null)->isAccepted());
+
+        $log = tmpfile();
+        $usual = ini_set('error_log', stream_get_meta_data($log)['uri']);
+        try {
+            $note->write([]);
+        } finally {
+            ini_set('error_log', (string) $usual);
+        }
+
+        $this->assertSame('', stream_get_contents($log));
+    }
 }

@@ -57,7 +57,8 @@ final class UnsavedNote
         $answer = Answer::patiently(fn (): Answer => $left === []
             ? $this->node->kvDelete($this->key, null)
             : $this->node->kvSet($this->key, Value::encode($left), self::SECONDS));
-        $this->noted = $answer->isAccepted() ? $left : null;
+        $isGone = $left === [] && $answer->code === Code::UNMET;
+        $this->noted = $answer->isAccepted() || $isGone ? $left : null;
         if ($this->noted === null) {
             error_log("pogod: the note of a step's unsaved changes is not written: $answer->message");
         }
