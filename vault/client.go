@@ -10,10 +10,8 @@ import (
 	"pogod/storage"
 )
 
-var (
-	// ErrLimit is returned for a change beyond the limits.
-	ErrLimit = fmt.Errorf("the space for certificates holds at most %d entries of %d KiB", MaxKeys, MaxValueBytes>>10)
-)
+// ErrLimit is returned for a change beyond the limits.
+var ErrLimit = fmt.Errorf("the space for certificates holds at most %d entries of %d KiB", MaxKeys, MaxValueBytes>>10)
 
 // Proposer sends commands to the state machine. *proposer.Proposer implements it.
 type Proposer interface {

@@ -34,7 +34,6 @@ func named(cmd *command.Command, err error) error {
 // Steps returns the steps of a delivery's job, as they were at least when it was reserved. Errors: ErrUnknownQueue,
 // ErrNotHeld.
 func (s *Stepper) Steps(ctx context.Context, name, delivery string) (steps []queue.Step, err error) {
-
 	cmd := onLease(&command.Command{Queue: name}, delivery)
 	err = s.replica.readHeld(ctx, func(state *queue.Reader, tx *storage.Tx) error {
 		steps, err = state.StepsOf(tx, cmd)

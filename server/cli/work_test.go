@@ -15,7 +15,7 @@ import (
 // A supervisor that knew fewer nodes than its workers would fall silent with those, and lose its jobs.
 func TestASupervisorReadsEachListOfNodesThatPHPReads(t *testing.T) {
 	t.Setenv("POGOD_URL", "")
-	os.Unsetenv("POGOD_URL")
+	_ = os.Unsetenv("POGOD_URL")
 	for value, want := range map[string]string{
 		`http://a:1,http://b:2 # both`: "[http://a:1 http://b:2]",
 		`"http://a:1, http://b:2"`:     "[http://a:1 http://b:2]",
@@ -68,7 +68,7 @@ func TestASupervisorFindsWhatItsFirstCommandFinds(t *testing.T) { // not paralle
 		for _, name := range []string{"APP_ENV", "POGOD_URL", "POGOD_TOKEN"} {
 			t.Setenv(name, c.own[name])
 			if _, isSet := c.own[name]; !isSet {
-				os.Unsetenv(name)
+				_ = os.Unsetenv(name)
 			}
 		}
 		app, err := remote.OfApplication(dir, variablesOf(&c.command, dir).Get)
