@@ -229,7 +229,7 @@ final class ClientTest extends TestCase
 
         $calls = [
             ['push', $queue, "a\0\"é\"\\"],
-            ['push', $queue, '', ['delay' => 5, 'priority' => 3, 'tags' => ['a'], 'timeout' => null]],
+            ['push', $queue, '', ['delay' => 500, 'priority' => 3, 'tags' => ['a'], 'timeout' => null]],
             ['push', $queue, 'once', ['key' => 'k']],
             ['push', $queue, 'once', ['key' => 'k']],
             ['push', $queue, "\xff"],
@@ -237,7 +237,7 @@ final class ClientTest extends TestCase
             ['push', $queue, str_repeat('x', 18 << 20)],
             ['push', "$queue-small", 'first'],
             ['push', "$queue-small", 'second'],
-            ['pushMany', $queue, ['x' => 'a', 'y' => 'b'], ['delay' => 1.0]],
+            ['pushMany', $queue, ['x' => 'a', 'y' => 'b'], ['delay' => 600.0]],
             ['pushMany', $queue, []],
             ['pushMany', $queue, ['a', "\xff"]],
             ['pushMany', $queue, ['a', 7]],

@@ -41,6 +41,10 @@ final class RawPayload
      */
     public static function command(array $payload): ?object
     {
+        if (!isset($payload['data']['command'])) { // as for a job that was pushed as "Class@method"
+            return null;
+        }
+
         return rescue(function () use ($payload): ?object {
             $text = $payload['data']['command'];
             $command = unserialize(self::isEncrypted($payload) ? Crypt::decrypt($text) : $text);
