@@ -34,6 +34,27 @@ func TestProcessesFollowTheLoad(t *testing.T) {
 	}
 }
 
+func TestAnIdleCommandHasNoProcess(t *testing.T) {
+	t.Parallel()
+	n := oneNode(t, harness.Build(t, ""))
+	way := lineTo(n)
+	s := newSupervisor(t, way.url, "--processes", "0", "--max-processes", "2", "--queues", queue, "--idle-timeout", "1s", "--")
+	s.Env = append(s.Env, workerURLEnv+"="+urlsOf(n))
+	s.start().awaitLog("the supervisor has started")
+
+	for nth := 1; nth <= 2; nth++ {
+		push(n, "sleep 0s")
+		awaitGone(t, s.pidAfter("end", nth))
+	}
+	if starts := strings.Count(s.read("log"), "processes are added"); starts != 2 {
+		t.Errorf("%d processes have started for two jobs", starts)
+	}
+
+	way.isCut.Store(true) // only a worker can then tell whether a job waits
+	push(n, "sleep 0s")
+	s.pidAfter("end", 3)
+}
+
 // check runs in the supervisor's namespace of processes, so that it sees those of no other test.
 func check(s *supervisor) (string, error) {
 	out, err := exec.Command("nsenter", "--pid", "--target", fmt.Sprint(s.Process.Pid), s.Path, "work", "--check").CombinedOutput()
@@ -94,6 +115,12 @@ env = { GREETING = "hello" }
 	harness.Eventually(t, "the notice is open", func() bool {
 		return strings.Contains(string(must(n.Get(t.Context(), "/api/v1/notices"))), "Worker “broken” keeps crashing")
 	})
+	doctor, _ := n.Try("doctor")
+	for _, said := range []string{n.Run("status"), doctor} {
+		if !strings.Contains(said, `worker "broken" keeps crashing under`) {
+			t.Error(said)
+		}
+	}
 	s.awaitLog(`by="exit code 3"`)
 	s.awaitLog("pause=800ms")
 	if said, err := check(s); err == nil || !strings.Contains(said, "worker broken keeps crashing (exit code 3)") {
@@ -116,8 +143,8 @@ func TestTheNextProcessStartsInTheNextRelease(t *testing.T) {
 			t.Fatal(err)
 		}
 		harness.WriteFile(t, filepath.Join(dir, ".env"), fmt.Appendf(nil, "POGOD_URL=%q\r\nPOGOD_TOKEN=%s\r\n", urlsOf(n), token))
-		os.Remove(filepath.Join(top, "current"))
-		if err := os.Symlink(dir, filepath.Join(top, "current")); err != nil {
+		os.Remove(filepath.Join(top, "live"))
+		if err := os.Symlink(dir, filepath.Join(top, "live")); err != nil {
 			t.Fatal(err)
 		}
 		return dir
@@ -133,6 +160,12 @@ func TestTheNextProcessStartsInTheNextRelease(t *testing.T) {
 	s.pidAfter("in", 2)
 	if dirs := s.printed("in"); !strings.HasSuffix(dirs[0], s.Dir) || !strings.HasSuffix(dirs[1], next) {
 		t.Errorf("%q", dirs)
+	}
+
+	late := newSupervisor(t, urlsOf(n), "--", "true")
+	late.Dir = s.Dir
+	if err := late.start().awaitExit(); err == nil || !strings.Contains(late.read("log"), "one release of several") {
+		t.Error("in the former release:", err, late.read("log"))
 	}
 }
 

@@ -6,7 +6,9 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -23,8 +25,8 @@ import (
 
 // workFlags are the flags of "pogod work".
 type workFlags struct {
-	file  string
-	check bool
+	file          string
+	check, reload bool
 
 	processes, maxProcesses                 int
 	queues                                  []string
@@ -49,8 +51,13 @@ when its job is done, or 10 seconds before --stop-timeout. Another signal, a sec
 more after the first, kills them.
 
 The processes print to standard output, and the supervisor's log is on standard error.
---check exits with 1 unless a supervisor runs here, answers, and has no command that keeps
-crashing. An outage of the nodes does not fail it.
+It reads the file again whenever it starts a process, and at --reload. New numbers count
+at once. A new command, env or directory replaces one process, and the others when that
+has lived for 10 seconds. Each finishes its job. A bad file changes nothing.
+
+--check exits with 1 unless the supervisor runs, answers, and has no command that keeps
+crashing. An outage of the nodes does not fail it. --check and --reload ask the supervisor
+of --config, or else that of this directory's application, or else all of this user.
 
 The file has these keys. Flags override those of [supervisor].
 ` + describeSupervisorKeys(),
@@ -64,6 +71,8 @@ The file has these keys. Flags override those of [supervisor].
 	defaults, flags := config.NewSupervisor("/", nil), cmd.Flags()
 	flags.StringVar(&f.file, "config", "", "the `file` with the commands (default "+config.SupervisorFile+")")
 	flags.BoolVar(&f.check, "check", false, "only ask the running supervisor whether it is well")
+	flags.BoolVar(&f.reload, "reload", false, "only have the running supervisor read its file again")
+	cmd.MarkFlagsMutuallyExclusive("check", "reload")
 	flags.IntVar(&f.processes, "processes", 1, "how many `processes` run the command")
 	flags.IntVar(&f.maxProcesses, "max-processes", 0, "add processes up to this `number` while jobs wait")
 	flags.StringSliceVar(&f.queues, "queues", nil, "the `queues` whose jobs add processes (default: all that it takes)")
@@ -82,14 +91,26 @@ The file has these keys. Flags override those of [supervisor].
 		return fmt.Errorf(`%w; the worker's own command goes behind "--"`, flagError(cmd, err))
 	})
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if f.check {
-			return work.Check(con.Stdout)
+		dir, err := os.Getwd()
+		switch {
+		case err != nil:
+			return fmt.Errorf("the working directory is not known: %w", err)
+		case f.check:
+			return work.Check(con.Stdout, f.target(dir))
+		case f.reload:
+			return work.Reload(con.Stdout, f.target(dir))
 		}
-		s, err := f.supervisor(cmd, args)
+
+		s, err := f.supervisor(cmd, args, dir, f.file)
 		if err != nil {
 			return err
 		}
-		return supervise(con, s)
+		if len(args) > 0 {
+			if _, err := exec.LookPath(args[0]); err != nil {
+				return console.Usage("the command cannot be run: %v", err)
+			}
+		}
+		return supervise(con, s, func() (*config.Supervisor, error) { return f.supervisor(cmd, args, s.Dir, s.File) })
 	}
 	return cmd
 }
@@ -116,32 +137,38 @@ func describeSupervisorKeys() string {
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// supervisor returns the configuration that the file, the flags and the command give.
-func (f *workFlags) supervisor(cmd *cobra.Command, args []string) (s *config.Supervisor, err error) {
-	dir, err := os.Getwd()
-	if err != nil {
-		return nil, fmt.Errorf("the working directory is not known: %w", err)
+// target returns which supervisors a command in dir means.
+func (f *workFlags) target(dir string) work.Target {
+	isHere := func(name string) bool { return local.Exists(filepath.Join(dir, name)) }
+	switch {
+	case f.file != "":
+		file, _ := filepath.Abs(f.file) // the working directory is known
+		return work.Target{File: file}
+	case slices.ContainsFunc([]string{config.SupervisorFile, "composer.json", "artisan", "bin/console"}, isHere):
+		return work.Target{Dir: dir}
 	}
+	return work.Target{}
+}
+
+// supervisor returns the configuration that the file, the flags and the command give. file may be "".
+func (f *workFlags) supervisor(cmd *cobra.Command, args []string, dir, file string) (s *config.Supervisor, err error) {
 	changed := cmd.Flags().Changed
 
 	switch {
 	case len(args) > 0 && changed("config"):
 		return nil, console.Usage("give either a command or --config")
 	case len(args) > 0:
-		if _, err := exec.LookPath(args[0]); err != nil {
-			return nil, console.Usage("the command cannot be run: %v", err)
-		}
 		s = config.NewSupervisor(dir, args)
 		c := &s.Commands[0]
 		c.Processes, c.MaxProcesses, c.Queues = f.processes, f.maxProcesses, f.queues
 	case changed("processes") || changed("max-processes") || changed("queues"):
 		return nil, console.Usage(`--processes, --max-processes and --queues need a command behind "--"; ` +
 			"in a file, each [[worker]] has its own")
-	case f.file == "" && !local.Exists(config.SupervisorFile):
+	case file == "" && !local.Exists(config.SupervisorFile):
 		return nil, console.Usage(`there is no %s here: give a command, as in "pogod work -- php artisan queue:work"`,
 			config.SupervisorFile)
 	default:
-		if s, err = config.LoadSupervisor(dir, cmp.Or(f.file, config.SupervisorFile)); err != nil {
+		if s, err = config.LoadSupervisor(dir, cmp.Or(file, config.SupervisorFile)); err != nil {
 			return nil, err
 		}
 	}
@@ -154,17 +181,13 @@ func (f *workFlags) supervisor(cmd *cobra.Command, args []string) (s *config.Sup
 	override("free-jobs-after", &s.FreeJobsAfter, f.freeJobsAfter)
 	override("stop-timeout", &s.StopTimeout, f.stopTimeout)
 	override("idle-timeout", &s.IdleTimeout, f.idleTimeout)
-	if err := s.Check(); err != nil {
+	if err := s.Complete(); err != nil {
 		return nil, console.Usage("%v", err)
 	}
 	return s, nil
 }
 
-func supervise(con *console.Console, s *config.Supervisor) error {
-	// The workers must reach the same nodes, so the .env of the first one counts.
-	first := &s.Commands[0]
-	app := s.DirOf(first)
-
+func supervise(con *console.Console, s *config.Supervisor, reload func() (*config.Supervisor, error)) error {
 	// Containers inherit SIGQUIT as their stop signal from php-fpm. With nohup, SIGHUP stays ignored.
 	signals := make(chan os.Signal, 2)
 	signal.Notify(signals, syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
@@ -177,24 +200,27 @@ func supervise(con *console.Console, s *config.Supervisor) error {
 	debug.SetGCPercent(25) // its heap is tiny, and Go would let garbage grow to 4 MiB
 
 	return work.Run(work.Config{
-		Supervisor: s, Signals: signals, Output: con.Stdout, Log: con.Stderr,
-		Access: func() (work.Access, error) {
-			access, err := remote.OfApplication(app, variablesOf(first, app).Get)
-			if _, missing := os.Stat(app); err != nil && missing != nil {
-				err = fmt.Errorf("the first command's directory, with its .env, cannot be read: %w", missing)
-			}
-			return work.Access(access), err
-		},
+		Supervisor: s, Reload: reload, Access: accessOf, Signals: signals, Output: con.Stdout, Log: con.Stderr,
 	})
 }
 
+// accessOf reads the .env of the first command, because all must reach the same nodes.
+func accessOf(s *config.Supervisor) (work.Access, error) {
+	first := &s.Commands[0]
+	access, err := remote.OfApplication(first.Directory, variablesOf(first).Get)
+	if _, missing := os.Stat(first.Directory); err != nil && missing != nil {
+		err = fmt.Errorf("the first command's directory, with its .env, cannot be read: %w", missing)
+	}
+	return work.Access(access), err
+}
+
 // variablesOf returns what a command finds, but the supervisor's own POGOD_ variables go before the command's.
-func variablesOf(c *config.Command, dir string) *dotenv.Variables {
+func variablesOf(c *config.Command) *dotenv.Variables {
 	environment := dotenv.Environment()
 	for name, value := range c.Env {
 		if environment[name] == "" || !strings.HasPrefix(name, "POGOD_") {
 			environment[name] = value
 		}
 	}
-	return dotenv.Read(dir, c.Line+strings.Join(c.Args, " "), environment)
+	return dotenv.Read(c.Directory, c.Line+strings.Join(c.Args, " "), environment)
 }

@@ -34,7 +34,8 @@ type Supervisor struct {
 	IdleTimeout   time.Duration
 	Commands      []Command
 
-	Dir string // where the application is; absolute, and symbolic links in it are not followed
+	Dir  string // where the application is; absolute, and symbolic links in it are not followed
+	File string // in Dir; "": the command line has the command
 }
 
 // Command is one [[worker]] of a Supervisor.
@@ -42,7 +43,7 @@ type Command struct {
 	Name         string
 	Line         string   // for /bin/sh
 	Args         []string // in place of Line; no file has them
-	Directory    string   // may be relative to Supervisor.Dir
+	Directory    string   // may be relative to Supervisor.Dir, until Complete
 	Env          map[string]string
 	Queues       []string // none: those that its processes are seen to take
 	Processes    int
@@ -53,27 +54,28 @@ func (s *Supervisor) keys() []key {
 	return []key{
 		row("free_jobs_after", duration(&s.FreeJobsAfter, 0, lasting(0, mostFreeAfter)), Restart,
 			"If no node hears of this machine for so long, its jobs go to other workers. A job may then run twice at "+
-				"once. At least 20s; with 0s, they wait for the end of their leases."),
-		row("stop_timeout", duration(&s.StopTimeout, time.Hour, lasting(0, 24*time.Hour)), Restart,
+				"once. At least 20s; with 0s, they wait for the end of their leases. A change needs a restart."),
+		row("stop_timeout", duration(&s.StopTimeout, time.Hour, lasting(0, 24*time.Hour)), Live,
 			"How long jobs may go on after SIGTERM. Their processes are killed then."),
-		row("idle_timeout", duration(&s.IdleTimeout, 30*time.Second, lasting(100*time.Millisecond, 24*time.Hour)), Restart,
+		row("idle_timeout", duration(&s.IdleTimeout, 30*time.Second, lasting(100*time.Millisecond, 24*time.Hour)), Live,
 			"With max_processes: how long a process must be unneeded before it is retired."),
 	}
 }
 
 func (c *Command) keys() []key {
 	return []key{
-		row("name", text(&c.Name, defaultName, aUniqueName), Restart, "Its name in the dashboard, notices and the log."),
-		row("command", text(&c.Line, "", must("a line for /bin/sh", checkCommand)), Restart,
+		row("name", text(&c.Name, defaultName, aUniqueName), Live, "Its name in the dashboard, notices and the log."),
+		row("command", text(&c.Line, "", must("a line for /bin/sh", checkCommand)), Live,
 			"The command of one worker. It must stay in the foreground."),
-		row("directory", text(&c.Directory, ".", aPath).within("a directory, relative to the file"), Restart,
+		row("directory", text(&c.Directory, ".", aPath).within("a directory, relative to the file"), Live,
 			"Where the command starts. Links in it are followed anew at each start."),
-		row("env", environment(&c.Env), Restart, "Variables added to the environment of the command."),
+		row("env", environment(&c.Env), Live, "Variables added to the environment of the command."),
 		row("queues", texts(&c.Queues, nil, `["high", "default"]`, checkWatchedQueues).within("at most 64, each once").
-			byDefault("those that its processes are seen to take"), Restart,
+			byDefault("those that its processes are seen to take"), Live,
 			"With max_processes: the queues whose jobs add processes. The command must take these queues itself."),
-		row("processes", integer(&c.Processes, 1, between(1, MaxProcesses)), Restart, "How many processes run the command."),
-		row("max_processes", integer(&c.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Restart,
+		row("processes", integer(&c.Processes, 1, between(0, MaxProcesses)), Live,
+			"How many processes run the command. 0 needs max_processes and queues."),
+		row("max_processes", integer(&c.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
 			"Processes are added up to this number while jobs wait, and retired when they are idle."),
 	}
 }
@@ -101,7 +103,7 @@ func NewSupervisor(dir string, args []string) *Supervisor {
 	return s
 }
 
-// LoadSupervisor reads a file, whose path may be relative to dir. Call Check after any change of the result.
+// LoadSupervisor reads a file, whose path may be relative to dir. Call Complete before you use the result.
 func LoadSupervisor(dir, file string) (*Supervisor, error) {
 	path := resolve(dir, file)
 	data, err := read(path)
@@ -109,7 +111,7 @@ func LoadSupervisor(dir, file string) (*Supervisor, error) {
 		return nil, fmt.Errorf("the configuration cannot be read: %w", err)
 	}
 
-	s := &Supervisor{Dir: filepath.Dir(path)}
+	s := &Supervisor{Dir: filepath.Dir(path), File: path}
 	setDefaults(s.keys())
 	d := &decoder{
 		options: Options{Env: os.LookupEnv}, doc: &document{name: file, dir: s.Dir, data: data}, cfg: &Config{},
@@ -182,15 +184,20 @@ func (d *decoder) command(s *Supervisor, v *value) error {
 	switch {
 	case c.Line == "":
 		return fault(v.at, `%s must have a command, such as command = "php artisan queue:work"`, workerTable)
+	case c.Processes == 0 && !c.mayHaveNone():
+		return fault(v.spanOf("processes"), "%s processes = 0 needs max_processes, "+
+			"and the queues whose jobs start the first process", workerTable)
 	case c.Most() < c.Processes:
 		return fault(v.spanOf("max_processes"), "%s max_processes must be at least processes (%d)", workerTable, c.Processes)
 	}
 	return d.unique(v.spanOf("name"), workerTable+" name", c.Name, "a name")
 }
 
-// DirOf returns where a command starts. In a release, the path leads through its link.
-func (s *Supervisor) DirOf(c *Command) string {
-	return deployment.BehindLink(resolve(s.Dir, c.Directory))
+func (c *Command) mayHaveNone() bool { return c.MaxProcesses > 0 && len(c.Queues) > 0 }
+
+// Has reports whether a command has that name.
+func (s *Supervisor) Has(name string) bool {
+	return slices.ContainsFunc(s.Commands, func(c Command) bool { return c.Name == name })
 }
 
 // Most returns how many processes the command may have.
@@ -203,8 +210,30 @@ func checkFreeAfter(after time.Duration) error {
 	return nil
 }
 
-// Check refuses what the flags may have set wrongly, and what concerns all commands together. It names the flags.
-func (s *Supervisor) Check() error {
+// Complete checks the settings, and makes all paths absolute. In a release, they lead through its link.
+func (s *Supervisor) Complete() (err error) {
+	if err := s.check(); err != nil {
+		return err
+	}
+
+	const stays = "so the workers would stay there after a deployment"
+	if s.Dir, err = deployment.Follow(s.Dir); err != nil {
+		return fmt.Errorf("%w, %s: write --config LINK/%s, or start in LINK with PWD=LINK", err, stays, SupervisorFile)
+	}
+	if s.File != "" {
+		s.File = filepath.Join(s.Dir, filepath.Base(s.File))
+	}
+	for i := range s.Commands {
+		c := &s.Commands[i]
+		if c.Directory, err = deployment.Follow(resolve(s.Dir, c.Directory)); err != nil {
+			return fmt.Errorf("%w, %s: write the link into the directory of %s %q", err, stays, workerTable, c.Name)
+		}
+	}
+	return nil
+}
+
+// check refuses what the flags may have set wrongly, and what concerns all commands together. It names the flags.
+func (s *Supervisor) check() error {
 	if err := checkFreeAfter(s.FreeJobsAfter); err != nil {
 		return fmt.Errorf("--free-jobs-after %w", err)
 	}
@@ -215,8 +244,11 @@ func (s *Supervisor) Check() error {
 	total, queues := 0, 0
 	for i := range s.Commands {
 		c := &s.Commands[i]
-		if c.Processes < 1 || c.Most() < c.Processes {
-			return errors.New("--processes must be at least 1, and --max-processes at least that")
+		if c.Processes < 0 || c.Most() < c.Processes {
+			return errors.New("--processes must not be negative, and --max-processes must be at least that")
+		}
+		if c.Processes == 0 && !c.mayHaveNone() {
+			return errors.New("--processes 0 needs --max-processes, and the --queues whose jobs start the first process")
 		}
 		if err := checkWatchedQueues(c.Queues); err != nil {
 			return fmt.Errorf("--queues %w", err)

@@ -16,7 +16,7 @@ func loadedSupervisor(t *testing.T, text string) (*Supervisor, error) {
 	}
 	s, err := LoadSupervisor(dir, "f")
 	if err == nil {
-		err = s.Check()
+		err = s.Complete()
 	}
 	return s, err
 }
@@ -30,10 +30,10 @@ func TestTheFileOfASupervisorIsRead(t *testing.T) {
 	}
 
 	want := &Supervisor{time.Minute, time.Hour, 30 * time.Second, []Command{
-		{Name: "default", Line: "x", Directory: ".", Env: map[string]string{}, Queues: s.Commands[0].Queues, Processes: 1},
-		{"b", "y ${A}", nil, "app", map[string]string{"A": "1"}, []string{"q"}, 1, 9},
-	}, s.Dir}
-	if !reflect.DeepEqual(s, want) || len(s.Commands[0].Queues) > 0 || s.DirOf(&s.Commands[1]) != s.Dir+"/app" {
+		{Name: "default", Line: "x", Directory: s.Dir, Env: map[string]string{}, Queues: s.Commands[0].Queues, Processes: 1},
+		{"b", "y ${A}", nil, s.Dir + "/app", map[string]string{"A": "1"}, []string{"q"}, 1, 9},
+	}, s.Dir, s.Dir + "/f"}
+	if !reflect.DeepEqual(s, want) || len(s.Commands[0].Queues) > 0 {
 		t.Errorf("%+v", s)
 	}
 }
@@ -47,7 +47,7 @@ func TestMistakesInTheFileOfASupervisorAreNamed(t *testing.T) {
 		"[[worker]]\nname = 'a'\n": "must have a command",
 		worker + worker:            "name must be unique",
 		worker + "script = 'a'":    `f:3:1: unknown key "script" in [[worker]]: the keys are`,
-		worker + "processes = 0":   "processes must be",
+		worker + "processes = 0":   "f:3:13: [[worker]] processes = 0 needs max_processes, and the queues",
 
 		worker + "processes = 3\nmax_processes = 2":                "f:4:17: [[worker]] max_processes must be at least processes (3)",
 		"[supervisor]\nfree_jobs_after = '5s'\n" + worker:          "f:2:19: [supervisor] free_jobs_after must be from 20s",

@@ -49,7 +49,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	notes := &status.Notes{
 		Subjects: subjects, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
 		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
-		Restored: restorepause.Open(n.dir, state.Paused, n.isSchedulePaused).Note,
+		Restored: restorepause.Open(n.dir, state.Paused, n.isSchedulePaused).Note, FailingWorkers: n.supervisors.Failing,
 	}
 
 	remote := &survey.RemoteWorkers{Members: n.inquiries, Deliveries: state.Remote}

@@ -2,12 +2,14 @@ package status
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/lists"
 )
 
 // Notes gathers the problems of a node that still serves. The node shows them in its status, and Watch logs them.
@@ -17,11 +19,12 @@ type Notes struct {
 	AgreedLevel uint64 // up to which this node lets the feature level rise
 	Misfit      string // what [cluster] asks for that this node is not; "": nothing
 
-	Definitions  func() string   // how those in force differ from the file; "": they do not
-	Copies       func() string   // which old copies of the data are kept; "": none
-	Restored     func() string   // how to end the pause after a restore; "": there is none
-	Replaced     func() []string // the programs on the disk that are not those that run
-	Uncomputable func() []cron.Uncomputable
+	Definitions    func() string   // how those in force differ from the file; "": they do not
+	Copies         func() string   // which old copies of the data are kept; "": none
+	Restored       func() string   // how to end the pause after a restore; "": there is none
+	Replaced       func() []string // the programs on the disk that are not those that run
+	Uncomputable   func() []cron.Uncomputable
+	FailingWorkers func() map[string][]string // by a command's name: the supervisors under which it keeps crashing
 }
 
 // Notes returns all notes.
@@ -32,6 +35,7 @@ func (n *Notes) withKept(kept []string) []string {
 	locks, values := n.Store.notes()
 	all := []string{n.Disk.lowNote(), n.Disk.slowNote(), locks, values}
 	all = append(all, n.Processes.notes()...)
+	all = append(all, failingWorkerNotes(n.FailingWorkers())...)
 	all = append(all, noteUnserved(n.Unserved.List()), noteOutboxes(n.Outboxes.Last()))
 	for _, c := range n.Certificates.fromFiles() {
 		all = append(all, noteEnds(c, time.Now()))
@@ -45,6 +49,14 @@ func (n *Notes) withKept(kept []string) []string {
 	clock := n.Time.Clock()
 	all = slices.Concat(all, n.Certificates.domainNotes(), []string{aheadNote(clock)}, clockNotes(clock))
 	return slices.DeleteFunc(all, func(note string) bool { return note == "" })
+}
+
+func failingWorkerNotes(failing map[string][]string) (notes []string) {
+	for _, name := range slices.Sorted(maps.Keys(failing)) {
+		notes = append(notes, fmt.Sprintf("the remote worker %q keeps crashing under %s: the supervisor's output says why",
+			name, lists.Abridge(failing[name])))
+	}
+	return notes
 }
 
 // noteLevel says why newer features are off. It returns "" if none are.

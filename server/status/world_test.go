@@ -80,7 +80,8 @@ func newWorld(t *testing.T) *world {
 		Comparison:   func() *api.Comparison { return nil },
 	}
 	w.notes = &Notes{
-		Subjects: subjects, AgreedLevel: command.MaxLevel(),
+		FailingWorkers: func() map[string][]string { return nil },
+		Subjects:       subjects, AgreedLevel: command.MaxLevel(),
 		Definitions:  func() string { return w.differs },
 		Copies:       func() string { return "" },
 		Restored:     func() string { return "" },

@@ -48,9 +48,10 @@ func supervise(t *testing.T, log io.Writer, node func() *url.URL) {
 	cfg.Commands[0].MaxProcesses, cfg.IdleTimeout, cfg.StopTimeout = 2, 100*time.Millisecond, 0
 
 	signals, ended := make(chan os.Signal, 1), make(chan error)
-	access := func() (Access, error) { return Access{URLs: []*url.URL{node()}}, nil }
+	reload := func() (*config.Supervisor, error) { return cfg, nil }
+	access := func(*config.Supervisor) (Access, error) { return Access{URLs: []*url.URL{node()}}, nil }
 	go func() { // ended by the signal
-		ended <- Run(Config{Supervisor: cfg, Access: access, Signals: signals, Output: io.Discard, Log: log})
+		ended <- Run(Config{Supervisor: cfg, Reload: reload, Access: access, Signals: signals, Output: io.Discard, Log: log})
 	}()
 	t.Cleanup(func() {
 		signals <- syscall.SIGTERM

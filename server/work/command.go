@@ -27,9 +27,12 @@ const (
 // command is one [[worker]].
 type command struct {
 	config.Command
-	dir  string
-	log  *slog.Logger
-	rule *scaling.Rule
+	log         *slog.Logger
+	rule        *scaling.Rule
+	idleTimeout time.Duration
+
+	version  uint64 // rises with each change of what a process is started with
+	isProven bool   // a process of this version has lived for steadyAfter
 
 	places  []*place
 	leaving []*process // they have no place any more, and have not ended yet
@@ -47,9 +50,13 @@ type place struct {
 	crashes crashes.Row
 }
 
+func (at *place) isDue() bool { return at.process == nil && !time.Now().Before(at.startAt) }
+
+func (c *command) hasStartDue() bool { return slices.ContainsFunc(c.places, (*place).isDue) }
+
 func newCommand(c config.Command, s *config.Supervisor, log *slog.Logger) *command {
 	made := &command{
-		Command: c, dir: s.DirOf(&c), log: log.With("worker", c.Name),
+		Command: c, idleTimeout: s.IdleTimeout, log: log.With("worker", c.Name),
 		rule: scaling.NewRule(c.Processes, c.Most(), c.Processes, s.IdleTimeout, 0),
 	}
 	made.addPlaces(c.Processes)
@@ -87,7 +94,7 @@ func (c *command) ended(p *process) {
 	switch log := c.log.With("pid", p.pid()); {
 	case p.wasEnded():
 		at.crashes.End()
-	case p.exit.code == 0 || p.exit.code == exitOfMemory && lived >= startsEvery || p.hasTimedOut():
+	case p.exit.code == 0 || p.exit.code == exitOfMemory || p.hasTimedOut():
 		at.crashes.End()
 		at.startAt = p.startedAt.Add(startsEvery)
 		log.Info("a process has exited", "by", p.exit.how)
@@ -126,7 +133,7 @@ func (c *command) follow(backlog int, now time.Duration, machine scaling.Machine
 
 	wasHeld := c.held
 	c.held = ""
-	c.wantMore = backlog > 0 && look.Working > 0 && look.Size() < c.Most()
+	c.wantMore = backlog > 0 && (look.Working > 0 || look.Size() == 0) && look.Size() < c.Most()
 	switch {
 	case c.wantMore && c.isFailing():
 		c.held = hosts.HeldByFailures

@@ -41,3 +41,16 @@ func TestAnExitAtAJobsTimeOutIsNoCrash(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExitForItsMemoryIsNoCrash(t *testing.T) {
+	t.Parallel()
+	cfg := config.NewSupervisor(t.TempDir(), []string{"true"})
+	c := newCommand(cfg.Commands[0], cfg, slog.New(slog.DiscardHandler))
+	p := &process{cmd: &exec.Cmd{Process: &os.Process{}}, startedAt: time.Now()}
+	c.places[0].process = p
+
+	p.exit = exit{how: "exit code 12", code: exitOfMemory, at: p.startedAt.Add(100 * time.Millisecond)}
+	if c.ended(p); c.crashes != 0 || c.places[0].startAt != p.startedAt.Add(startsEvery) {
+		t.Errorf("%d crashes, and the next start is at %v", c.crashes, c.places[0].startAt)
+	}
+}

@@ -16,6 +16,7 @@ import (
 
 	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/config"
 )
 
 const (
@@ -32,7 +33,7 @@ type Access struct {
 
 // nodes calls one node for as long as that answers, and then the next. It is safe for concurrent use.
 type nodes struct {
-	read func() (Access, error)
+	read func(*config.Supervisor) (Access, error)
 
 	mu     sync.Mutex // guards the rest
 	access Access
@@ -40,15 +41,15 @@ type nodes struct {
 	next   int // in access.URLs
 }
 
-func newNodes(read func() (Access, error)) (*nodes, error) {
+func newNodes(read func(*config.Supervisor) (Access, error), cfg *config.Supervisor) (*nodes, error) {
 	n := &nodes{read: read}
-	return n, n.readAgain()
+	return n, n.readAgain(cfg)
 }
 
 // readAgain keeps the former access if there is an error. The workers read theirs at each start, so a supervisor that
 // kept an old token or address would fall silent while they work.
-func (n *nodes) readAgain() error {
-	access, err := n.read()
+func (n *nodes) readAgain(cfg *config.Supervisor) error {
+	access, err := n.read(cfg)
 	if err != nil {
 		return err
 	}

@@ -32,6 +32,7 @@ const (
 type process struct {
 	number    uint64
 	command   *command
+	version   uint64 // of its command
 	cmd       *exec.Cmd
 	startedAt time.Time
 	signalled chan struct{}      // closed before it gets SIGTERM
@@ -102,8 +103,8 @@ func (c *command) cmd(name string) *exec.Cmd {
 	}
 
 	cmd := exec.Command(args[0], args[1:]...)
-	cmd.Dir = c.dir
-	cmd.Env = append(os.Environ(), "PWD="+c.dir)
+	cmd.Dir = c.Directory
+	cmd.Env = append(os.Environ(), "PWD="+c.Directory)
 	for variable, value := range c.Env {
 		cmd.Env = append(cmd.Env, variable+"="+value)
 	}

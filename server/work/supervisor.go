@@ -32,8 +32,10 @@ const (
 // Config is what Run needs.
 type Config struct {
 	*config.Supervisor
-	// Access reads how the nodes are reached. It is called again while no node answers.
-	Access  func() (Access, error)
+	// Reload reads the settings again. Like the first ones, they have been through config.Supervisor.Complete.
+	Reload func() (*config.Supervisor, error)
+	// Access reads how the nodes are reached. It is called again after a reload, and while no node answers.
+	Access  func(*config.Supervisor) (Access, error)
 	Signals <-chan os.Signal // the first begins the drain, and the second kills all processes
 	Output  io.Writer        // gets what the processes print, in whole lines
 	Log     io.Writer
@@ -50,6 +52,7 @@ type supervisor struct {
 	commands  []*command
 	started   uint64 // processes
 	ended     chan *process
+	refusal   string // why the last reload has changed nothing; "": it has succeeded
 
 	beats    beats
 	releases releases
@@ -61,7 +64,7 @@ type supervisor struct {
 
 // Run runs the commands until a signal comes, and their processes have ended. It fails only at its start.
 func Run(cfg Config) error {
-	nodes, err := newNodes(cfg.Access)
+	nodes, err := newNodes(cfg.Access, cfg.Supervisor)
 	if err != nil {
 		return err
 	}
@@ -85,11 +88,14 @@ func Run(cfg Config) error {
 		return fmt.Errorf("%w; POGOD_TOKEN must be a token with the role app", first.err)
 	}
 	s.log.Info("the supervisor has started", "name", s.name)
+	if !slices.ContainsFunc(cfg.Commands, func(c config.Command) bool { return c.Processes > 0 }) {
+		s.log.Warn("while no process runs, none here pushes the jobs that are left in an outbox")
+	}
 	s.hear(first)
 
-	checks, stopChecks := listenForChecks(s.log)
-	defer stopChecks()
-	s.loop(checks)
+	questions, stopListening := listenForQuestions(s.log)
+	defer stopListening()
+	s.loop(questions)
 	s.log.Info("the supervisor has stopped")
 	return nil
 }
@@ -109,7 +115,7 @@ func hostName() string {
 	}, name), api.MaxSupervisorHost)
 }
 
-func (s *supervisor) loop(checks <-chan chan<- health) {
+func (s *supervisor) loop(questions <-chan question) {
 	var zombies []int // process 1 inherits all orphans
 	reap := time.Tick(children.ReapEvery)
 	timer := time.NewTimer(0)
@@ -127,8 +133,11 @@ func (s *supervisor) loop(checks <-chan chan<- health) {
 			s.hear(answer)
 		case done := <-s.releases.done:
 			s.releases.finish(done, s.log)
-		case answer := <-checks:
-			answer <- s.health()
+		case q := <-questions:
+			if q.Reload {
+				s.reload()
+			}
+			q.answer <- s.health()
 		case <-reap:
 			zombies = children.Reap(zombies)
 		}
@@ -138,9 +147,16 @@ func (s *supervisor) loop(checks <-chan chan<- health) {
 // doWhatIsDue returns when something is due next.
 func (s *supervisor) doWhatIsDue() time.Time {
 	next := earlier(time.Now().Add(beatEvery), s.exitAt)
+	if slices.ContainsFunc(s.commands, (*command).hasStartDue) { // a deployment ends with the exits of the processes
+		s.reload()
+	}
 	for _, c := range s.commands {
+		if len(c.places) == 0 && c.Most() > 0 && !s.drains && s.beats.isCutOff() { // it may reach a node that this cannot
+			c.addPlaces(1)
+		}
+		c.replaceOld()
 		for _, at := range c.places {
-			if at.process == nil && !time.Now().Before(at.startAt) {
+			if at.isDue() {
 				s.start(c, at)
 			}
 			if at.process == nil {
@@ -173,7 +189,8 @@ func (s *supervisor) start(c *command, at *place) {
 		return
 	}
 
-	p.number, p.command, at.process = s.started, c, p
+	p.number, p.command, p.version = s.started, c, c.version
+	at.process = p
 	s.beats.soon()
 }
 
@@ -197,6 +214,7 @@ func (s *supervisor) hurry(p *process) time.Time {
 // bury deals with a process that has ended.
 func (s *supervisor) bury(p *process) {
 	p.command.ended(p)
+	s.forgetRemoved()
 	s.releases.remember(p)
 	s.beats.afterExit()
 	if s.drains && len(s.processes()) == 0 {

@@ -48,6 +48,9 @@ func (r *Rule) Decide(l Look, now time.Duration) int {
 	before := r.unserved
 	r.unserved = max(l.Backlog-l.Free-l.Starting, 0)
 	if l.Backlog > 0 && l.Free == l.Between {
+		if l.Size() == 0 {
+			return max(min(before, 1, r.most-l.Leaving), 0)
+		}
 		if l.Working == 0 {
 			return 0 // nothing shows that a process of this set would take work
 		}
