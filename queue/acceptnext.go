@@ -20,7 +20,7 @@ func (s *State) ack(env *Env, q *queueState, c *command.Command) (command.Result
 		return s.settle(env, q, c)
 	}
 
-	promised := done.Deadline
+	promised := done.Deadline - min(done.spared, 0)
 	result, err := s.settle(env, q, c)
 	if err != nil {
 		return result, err

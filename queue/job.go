@@ -95,7 +95,7 @@ type Job struct {
 	delayEndedAt  int64            // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
 	expiryShift   int64            // milliseconds by which leaps have moved its stored expiry
 	acceptedOffer uint64           // the lease that its Accept or Ack has named; 0: no remote worker runs it
-	spared        int64            // milliseconds that outages have added to its remote lease
+	spared        int64            // milliseconds that outages have added to its remote lease; see also isRenewed
 	trailWeight   uint64           // see Trail.weight; 0: it has no trail
 	lapsedLease   uint64           // the remote lease of its last attempt, if that has run out; 0: it takes no late ack
 	replacement   command.JobID    // of a job that stops: the delayed job that waits for its end; zero: none

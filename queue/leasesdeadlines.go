@@ -14,7 +14,9 @@ func (l *leases) touch(env *Env, j *Job, run time.Duration) (command.Result, err
 	if j.Stopping {
 		return failure(command.Failure)
 	}
-	if later := j.deadline(env.Now, run); later > j.Deadline {
+	if j.isRenewed() {
+		l.renew(env, j, run)
+	} else if later := j.deadline(env.Now, run); later > j.Deadline {
 		j.Deadline, j.spared = later, 0
 		l.rewrite(j)
 	}
@@ -23,15 +25,21 @@ func (l *leases) touch(env *Env, j *Job, run time.Duration) (command.Result, err
 
 // acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.
 func (l *leases) acceptAgain(env *Env, j *Job) command.Result {
+	answer := command.Result{Code: command.Accepted, Duplicate: true, Next: j.Lease}
+	if j.isRenewed() {
+		l.renew(env, j, 0)
+		return answer
+	}
+
 	run := j.timeout()
 	j.ReservedAt = env.Now
 	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
 	j.spared = j.Deadline - j.deadline(env.Now, run)
 	l.rewrite(j)
-	return command.Result{Code: command.Accepted, Duplicate: true, Next: j.Lease}
+	return answer
 }
 
-// spare lets a remote lease that has ended last so many milliseconds more.
+// spare lets a remote lease end in so many milliseconds, and keeps its time-out.
 func (l *leases) spare(env *Env, j *Job, millis int64) {
 	j.spared += env.Now + millis - j.Deadline
 	l.setDeadline(j, env.Now+millis)

@@ -46,11 +46,31 @@ func (m *model) begin(j *modelJob, run int64) {
 	j.deadline = m.now + run + j.grace()
 }
 
+// beginRemote gives a job without a time-out a short lease, if its worker renews that.
+func (m *model) beginRemote(j *modelJob, run int64, renews bool) {
+	m.begin(j, run)
+	if renews && run >= modelYear {
+		j.deadline, j.spared = m.now+45_000, 30_000-run
+	}
+}
+
+const modelYear = 365 * 86_400_000
+
+func (j *modelJob) lapseReason() string {
+	if j.spared < 0 {
+		return "its remote worker has died, or was cut off: nothing has renewed its lease"
+	}
+	return modelTimeoutReason(j.mayRun())
+}
+
 func (m *model) accept(q *modelQueue, c *command.Command, o observed) command.Result {
 	for _, j := range m.in(q, isReserved) {
 		if j.id == c.Job && j.offer == c.Lease && j.worker == "remote/"+c.Worker {
-			promised := j.deadline
-			m.begin(j, j.mayRun())
+			promised := m.now + 45_000
+			if j.spared >= 0 {
+				promised = j.deadline
+				m.begin(j, j.mayRun())
+			}
 			j.extendTo(promised)
 			return command.Result{Code: command.Accepted, Duplicate: true, Next: j.lease}
 		}
@@ -68,12 +88,12 @@ func (m *model) accept(q *modelQueue, c *command.Command, o observed) command.Re
 	m.start(j)
 	j.offer, j.lease = j.lease, m.number(o.next)
 	j.session, j.worker = 0, "remote/"+c.Worker
-	m.begin(j, cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), q.limits.timeout))
+	m.beginRemote(j, cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), q.limits.timeout), c.Renews)
 	return command.Result{Code: command.Accepted, Next: j.lease}
 }
 
 func (m *model) ackAndAccept(done *modelJob, c *command.Command, o observed) command.Result {
-	promised := done.deadline
+	promised := max(done.deadline, done.reservedAt+done.mayRun()+15_000)
 	m.settle(done, c)
 	m.wakeParents()
 	m.fileChanged()
@@ -91,7 +111,7 @@ func (m *model) ackAndAccept(done *modelJob, c *command.Command, o observed) com
 	j.offer, j.lease = c.Lease, m.number(o.next)
 	j.attempts++
 	j.queue.counters[reservedTotal]++
-	m.begin(j, run)
+	m.beginRemote(j, run, c.Renews)
 	m.served(j)
 	return command.Result{Code: command.Accepted, Job: j.id, Next: j.lease}
 }

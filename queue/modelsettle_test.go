@@ -23,7 +23,9 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 	j.payload = cmp.Or(string(c.Payload), j.payload)
 	switch c.Op {
 	case command.Touch:
-		if later := m.now + cmp.Or(int64(c.Delay), j.limits().timeout) + j.grace(); later > j.deadline {
+		if j.spared < 0 {
+			j.extendTo(m.now + min(cmp.Or(int64(c.Delay), 30_000), 30_000) + 15_000)
+		} else if later := m.now + cmp.Or(int64(c.Delay), j.limits().timeout) + j.grace(); later > j.deadline {
 			j.deadline, j.spared = later, 0
 		}
 	case command.Postpone:

@@ -26,7 +26,7 @@ func (m *model) tick(c *command.Command, o observed) command.Result {
 		case j.offer == 0 && j.reservedAt <= c.Time:
 			m.takeBack(j, command.Interrupted, "the node that ran it was lost")
 		default:
-			m.takeBack(j, command.TimedOut, modelTimeoutReason(j.mayRun()))
+			m.takeBack(j, command.TimedOut, j.lapseReason())
 			if j.offer != 0 && m.level > 4 {
 				j.lapsed = j.lease
 			}

@@ -74,7 +74,8 @@ func (p *pair) acceptAny(t *rapid.T) {
 func (p *pair) accept(t *rapid.T, c command.Command) {
 	c.Op = command.Accept
 	c.Worker = oneOf(drawer(t), supervised, supervised, supervised, "other")
-	c.Delay = oneOf[uint64](drawer(t), 0, 0, 40, 200_000)
+	c.Delay = oneOf[uint64](drawer(t), 0, 0, 40, 200_000, modelYear, modelYear)
+	c.Renews = p.m.Level > 6 && drawer(t)(3) > 0
 	p.apply(&c)
 }
 
@@ -90,7 +91,7 @@ func (p *pair) ackAndAccept(t *rapid.T) {
 		ack := command.Command{
 			Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: supervised,
 			Key:   queue.JoinNames([]string{"none", p.name(t), p.name(t)}),
-			Delay: oneOf[uint64](drawer(t), 200_000, 200_000, 0, 40),
+			Delay: oneOf[uint64](drawer(t), 200_000, 200_000, 0, 40, modelYear), Renews: p.m.Level > 6 && drawer(t)(3) > 0,
 		}
 		r := p.apply(&ack)
 		next, err := p.m.State.Remote().Find(r.Job, r.NewLease())

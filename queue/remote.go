@@ -96,6 +96,9 @@ func (s *State) beginRemote(env *Env, q *queueState, j *Job, c *command.Command)
 	q.limiter.start(env, j)
 	j.ReservedAt = env.Now
 	s.leases.setDeadline(j, env.Now+q.def.remoteLease(j, c.RunFor()))
+	if c.Renews {
+		s.leases.shorten(env, j)
+	}
 }
 
 // remoteLease returns the milliseconds of the lease that a job gets from a worker with that default time-out.

@@ -96,7 +96,7 @@ func (s *State) endLate(env *Env, j *Job, tick *command.Command) error {
 	case j.IsRemote() && env.Features.Follows(command.LateAcksCount):
 		j.lapsedLease = j.Lease
 	}
-	return s.takeBack(env, j, command.TimedOut, TimeoutReason(j.timeout()))
+	return s.takeBack(env, j, command.TimedOut, j.lapseReason())
 }
 
 // takeBack ends a lease whose holder has not settled it.

@@ -13,6 +13,8 @@ import (
 
 // The moves, the staging and the meetings of remote workers. Their jobs are settled by the moves for all jobs.
 
+const aYear = 365 * 86_400_000
+
 func (g *generator) workRemotely() []command.Command {
 	if !g.knows(command.Accept) {
 		return nil
@@ -26,13 +28,20 @@ func (g *generator) workRemotely() []command.Command {
 		g.accepted = command.Command{
 			Op: command.Accept, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),
 		}
+		if g.fsm.Features().RenewsLeases() && g.oneIn(3) {
+			g.accepted.Renews, g.accepted.Delay = true, aYear
+		}
 		return only(g.accepted)
 	case len(remote) > 0 && g.fsm.Features().Follows(command.OffersStartNothing) && g.oneIn(3):
 		d := oneOf(g, remote...)
-		return only(command.Command{
+		ack := command.Command{
 			Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Worker: "pod", Delay: g.delay(),
 			Key: queue.JoinNames([]string{g.reserve()[0].Queue, d.Queue}),
-		})
+		}
+		if g.fsm.Features().RenewsLeases() && g.oneIn(3) {
+			ack.Renews, ack.Delay = true, aYear
+		}
+		return only(ack)
 	case len(remote) > 0 && g.oneIn(2):
 		lock := g.keyed(oneOf(g, command.Lock, command.Lock, command.ExtendLock))
 		lock.Lease, lock.Flags = oneOf(g, remote...).Lease, 0

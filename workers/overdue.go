@@ -25,7 +25,11 @@ func (logged overdue) warn(log *slog.Logger, held []queue.Delivery, now int64) o
 		}
 
 		all[d.Lease] = true
-		if !logged[d.Lease] {
+		switch {
+		case logged[d.Lease]:
+		case d.IsRenewed():
+			joblog.For(log, d).Warn("a remote worker's lease is not renewed, and is about to end", "worker", d.Worker)
+		default:
 			joblog.For(log, d).Warn("a remote worker has not settled its job in time, and is about to lose it",
 				"worker", d.Worker, "timeout", d.Timeout, "last_attempt", d.Last)
 		}

@@ -41,9 +41,10 @@ type RemoteConfig struct {
 	Leading        func() bool
 	AwaitOwnWrites func(context.Context) error
 
-	// These two are optional.
+	// These are optional.
 	OnPoll     func(worker string)
-	IsStopping func(worker string) bool // its supervisor wants it to get no further job
+	CheckPoll  func(worker string) error // why it may not poll
+	IsStopping func(worker string) bool  // its supervisor wants it to get no further job
 }
 
 // Remote serves the polls of remote workers. Once a worker has accepted its offer, no node has a part in the attempt.
@@ -59,7 +60,8 @@ func NewRemote(rs *Runners, cfg RemoteConfig) *Remote {
 	return &Remote{cfg: cfg, runners: rs, pollers: pollers{byName: map[string]*Poller{}}}
 }
 
-// Poll returns an offer, or nil if no job may run once wait is over. Its errors are those above, and errTooManyPolls.
+// Poll returns an offer, or nil if no job may run once wait is over. Its errors are those above, those of
+// CheckPoll, and errTooManyPolls.
 func (r *Remote) Poll(ctx context.Context, asked Poll, wait time.Duration) (*queue.Delivery, error) {
 	if r.IsStopping(asked.Worker) {
 		r.Admit(asked)
@@ -152,6 +154,11 @@ type openPoll struct {
 func (r *Remote) begin(asked Poll) (*openPoll, error) {
 	if !r.makesOffers() {
 		return nil, ErrNoOffers
+	}
+	if r.cfg.CheckPoll != nil {
+		if err := r.cfg.CheckPoll(asked.Worker); err != nil {
+			return nil, err
+		}
 	}
 
 	rs := r.runners

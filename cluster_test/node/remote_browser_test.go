@@ -22,7 +22,7 @@ func TestBrowserFreesARemoteJob(t *testing.T) {
 
 	args := slices.Concat(
 		view("#/workers", gone, queue, name, "SendInvoice"),
-		view("#/job?"+query("queue", queue, "id", job), "the remote worker "+gone, "It times out", "unavailable"),
+		view("#/job?"+query("queue", queue, "id", job), "the remote worker "+gone, "Its lease ends", "unavailable"),
 	)
 	if *screenshots != "" {
 		args = append(args, "--all", "--screenshots", *screenshots)

@@ -15,6 +15,21 @@ import (
 	"pogod/server/api"
 )
 
+const noTimeout = "8760h"
+
+func TestWorkersOfAnotherClusterGetNoJob(t *testing.T) {
+	t.Parallel()
+	own, other := oneNode(t, harness.Build(t, "")), oneNode(t, harness.Build(t, ""))
+	id := push(other, "sleep 1h")
+	s := newSupervisor(t, urlsOf(own), "--")
+	s.Env = append(s.Env, workerURLEnv+"="+urlsOf(other))
+
+	s.start().awaitLog("a process has crashed")
+	if out := s.read("out"); !strings.Contains(out, "does not reach this cluster") || jobOf(other, id).Attempts > 0 {
+		t.Error(out, jobOf(other, id))
+	}
+}
+
 func TestTheJobsOfAMachineThatIsCutOffRunElsewhere(t *testing.T) {
 	t.Parallel()
 	c := threeNodes(t)
@@ -24,9 +39,11 @@ func TestTheJobsOfAMachineThatIsCutOffRunElsewhere(t *testing.T) {
 	id := push(n, "hang", "--max-attempts", "1")
 	worker, child := freeing.pidAfter("begin", 1), freeing.pidAfter("child", 1)
 
-	keeping := newSupervisor(t, cable.url, "--").start()
+	keeping := newSupervisor(t, cable.url, "--processes", "2", "--").start()
 	kept := push(n, "sleep 1h")
 	keeping.pidAfter("begin", 1)
+	endless := push(n, "sleep 2h", "--timeout", noTimeout)
+	keeping.pidAfter("begin", 2)
 	elsewhere := newSupervisor(t, urlsOf(c.Nodes...), "--processes", "2", "--free-jobs-after", "20s", "--").start()
 
 	cable.isCut.Store(true)
@@ -35,7 +52,10 @@ func TestTheJobsOfAMachineThatIsCutOffRunElsewhere(t *testing.T) {
 	if job := jobOf(n, id); len(job.History) > 0 {
 		t.Fatalf("it was freed too early: %+v", job)
 	}
-	elsewhere.pidAfter("begin", 1)
+	if a := firstAttempt(n, endless); time.Since(cutAt) > time.Minute || !strings.Contains(a.Reason, "nothing has renewed") {
+		t.Errorf("without a time-out, after %s: %+v", time.Since(cutAt), a)
+	}
+	elsewhere.pidAfter("begin", 2)
 	t.Log("it runs elsewhere after", time.Since(cutAt))
 
 	a := firstAttempt(n, id)
@@ -47,7 +67,7 @@ func TestTheJobsOfAMachineThatIsCutOffRunElsewhere(t *testing.T) {
 	}
 
 	cable.isCut.Store(false)
-	awaitGone(t, worker, child)
+	awaitGone(t, worker, child, keeping.pidAfter("begin", 2))
 	if job := jobOf(n, kept); len(job.History) > 0 || !runs(keeping.pidAfter("begin", 1)) {
 		t.Errorf("without the setting: %+v", job)
 	}
@@ -60,7 +80,7 @@ func outlive(t *testing.T, fault func(c *harness.Cluster)) {
 	n := c.Nodes[0]
 	urls := strings.Join(lists.Map(c.Nodes, func(n *harness.Node) string { return lineTo(n).url }), ",")
 	s := newSupervisor(t, urls, "--processes", "2", "--free-jobs-after", "20s", "--").start()
-	long := push(n, "sleep 1h")
+	long := push(n, "sleep 1h", "--timeout", noTimeout)
 	s.pidAfter("begin", 1)
 	push(n, "sleep 4s", "--timeout", "5s")
 	s.pidAfter("begin", 2)

@@ -46,8 +46,8 @@ func oneNode(t *testing.T, bin string) *harness.Node {
 func threeNodes(t *testing.T) *harness.Cluster {
 	c := harness.NewLoopbackCluster(t, harness.Build(t, ""), declare)
 	for _, n := range c.Nodes {
-		harness.Eventually(t, "the node has feature level 6", func() bool {
-			return must(n.Document(t.Context(), "")).Raft.Level >= 6
+		harness.Eventually(t, "the node has feature level 7", func() bool {
+			return must(n.Document(t.Context(), "")).Raft.Level >= 7
 		})
 	}
 	return c

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"os/exec"
@@ -30,7 +31,8 @@ func work() {
 			ID, Payload string
 		}
 		call("/offers", object{"worker": name, "queues": []string{queue}, "wait": 5}, &job)
-		if job.Offer == nil || !call("/queues/"+queue+"/offers/"+job.Offer.ID+"/accept", object{"worker": name}, &job) {
+		terms := object{"worker": name, "renews": true}
+		if job.Offer == nil || !call("/queues/"+queue+"/offers/"+job.Offer.ID+"/accept", terms, &job) {
 			continue
 		}
 
@@ -53,7 +55,7 @@ func work() {
 	}
 }
 
-// call repeats a call on the nodes in turn. It returns false for 409.
+// call repeats a call on the nodes in turn. It returns false for 409, and exits at 400.
 func call(path string, body object, answer any) bool {
 	urls := strings.Split(cmp.Or(os.Getenv(workerURLEnv), os.Getenv("POGOD_URL")), ",")
 	text, _ := json.Marshal(body)
@@ -63,6 +65,10 @@ func call(path string, body object, answer any) bool {
 		request.Header.Set("Content-Type", "application/json")
 
 		if response, err := (&http.Client{Timeout: 10 * time.Second}).Do(request); err == nil {
+			if response.StatusCode == http.StatusBadRequest {
+				_, _ = io.Copy(os.Stdout, response.Body)
+				os.Exit(1)
+			}
 			err = json.NewDecoder(response.Body).Decode(answer)
 			response.Body.Close()
 			if response.StatusCode == http.StatusConflict || response.StatusCode == http.StatusOK && err == nil {

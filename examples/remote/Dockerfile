@@ -31,6 +31,4 @@ COPY examples/remote/worker.php examples/remote/
 USER 1000:1000
 HEALTHCHECK --timeout=10s CMD ["pogod", "work", "--check"]
 # --stop-timeout must be above the longest job, and 10 seconds or more below the container's grace period.
-# --free-jobs-after gives a silent container's jobs to others. If it was only cut off, a job can then run twice at once.
-CMD ["pogod", "work", "--max-processes", "4", "--stop-timeout", "135s", "--free-jobs-after", "1m", \
-     "--", "php", "examples/remote/worker.php"]
+CMD ["pogod", "work", "--max-processes", "4", "--stop-timeout", "135s", "--", "php", "examples/remote/worker.php"]

@@ -52,6 +52,7 @@ const (
 	tagProgress    = 40
 	tagResult      = 41
 	tagSparesWaits = 42
+	tagRenews      = 43
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -121,6 +122,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagProgress, c.Progress)
 	b = tagged.Bytes(b, tagResult, c.Result)
 	b = tagged.Bool(b, tagSparesWaits, c.SparesWaits)
+	b = tagged.Bool(b, tagRenews, c.Renews)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -210,6 +212,7 @@ var greatest = func() (most [64]uint64) {
 	most[tagCause], most[tagFlags], most[tagHolds] = uint64(lastCause), uint64(allFlags), uint64(HoldsQueue)
 	most[tagFromStart] = 1
 	most[tagSparesWaits] = 1
+	most[tagRenews] = 1
 	return most
 }()
 
@@ -291,6 +294,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Pushes = r.Bytes()
 	case tagSparesWaits:
 		c.SparesWaits = r.Uint() == 1
+	case tagRenews:
+		c.Renews = r.Uint() == 1
 	case tagFromStart:
 		c.FromStart = r.Uint() == 1
 	case tagOutbox:

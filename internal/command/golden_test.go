@@ -139,6 +139,8 @@ var described = []Command{
 	{Op: ExtendLock, Lease: 59},
 	{Op: Ack, Worker: "pod-1:42", Key: "high/low", Delay: 60_000},
 	{Op: PromoteMany, SparesWaits: true},
+	{Op: Accept, Renews: true},
+	{Op: Ack, Renews: true},
 }
 
 // reported holds the commands that settle, with what they got for reports.
@@ -321,7 +323,7 @@ func clearField(c *Command, tag uint64) {
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
 		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart", tagOutbox: "Outbox", tagAfter: "After",
-		tagProgress: "Progress", tagResult: "Result", tagSparesWaits: "SparesWaits",
+		tagProgress: "Progress", tagResult: "Result", tagSparesWaits: "SparesWaits", tagRenews: "Renews",
 	}
 	switch tag {
 	case tagMillis:

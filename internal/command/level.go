@@ -172,7 +172,7 @@ var levels = []Features{
 			SupervisorsHeard, RemoteCrashesTold),
 	},
 	{
-		Commands: map[Op]Set{PromoteMany: bits(tagSparesWaits)},
+		Commands: map[Op]Set{PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews)},
 		Options:  bits(optionFailureNotice),
 		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown),
 	},
@@ -355,6 +355,9 @@ func (f *Features) HasFailureNotices() bool { return f.Options.Has(optionFailure
 
 // SparesWaits reports whether a PromoteMany can pass over the jobs that wait for a signal.
 func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSparesWaits) }
+
+// RenewsLeases reports whether a remote worker can ask for a short lease.
+func (f *Features) RenewsLeases() bool { return f.Commands[Accept].Has(tagRenews) }
 
 // Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
 // definitions; leader.Leader does.

@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"errors"
-	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
@@ -12,9 +11,8 @@ import (
 
 // Next says which job an ack is to accept.
 type Next struct {
-	Worker  string
-	Queues  []string      // strictly in this order
-	Timeout time.Duration // as for Accept
+	Terms
+	Queues []string // strictly in this order
 }
 
 // ShouldAcceptNext reports whether AckAndAccept serves the worker of a delivery better than an offer.
@@ -28,10 +26,8 @@ func (r *Remote) ShouldAcceptNext(d *queue.Delivery, next Next) (should bool) {
 
 // AckAndAccept acks a delivery from Held, and returns the next one, or nil. Errors: ErrNotHeld.
 func (r *Remote) AckAndAccept(ctx context.Context, d *queue.Delivery, last Report, next Next) (*queue.Delivery, error) {
-	cmd := Ending{Op: command.Ack}.command(d)
-	cmd.Worker = next.Worker
+	cmd := r.withTerms(Ending{Op: command.Ack}.command(d), next.Terms)
 	cmd.Key = queue.JoinNames(next.Queues)
-	cmd.Delay = millis(next.Timeout)
 
 	result, err := r.settle(ctx, d, cmd, last)
 	if err != nil || result.NewLease() == 0 {
@@ -66,5 +62,5 @@ func (r *Remote) AcceptAgain(ctx context.Context, acked, worker string) (*queue.
 	}
 
 	asOffer := queue.Delivery{Job: d.Job, Lease: lease}
-	return r.Accept(ctx, d.Queue, asOffer.ID(), worker, 0)
+	return r.Accept(ctx, d.Queue, asOffer.ID(), Terms{Worker: worker})
 }

@@ -44,14 +44,27 @@ func (r *Remote) Pollable(ctx context.Context, queues []string) error {
 // Offerable is Pollable without a wait, for a worker that holds a delivery.
 func (r *Remote) Offerable(queues []string) bool { return r.replica.checkQueues(queues) == nil }
 
-// Accept begins the attempt of an offered job. timeout is for a job that has none of its own; 0 means its queue's.
-// Errors: ErrUnknownQueue, ErrNoOffer, ErrRemoteLimit, memory.ErrBusy.
-func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error) {
+// Terms are those on which a remote worker accepts a job.
+type Terms struct {
+	Worker  string
+	Timeout time.Duration // for a job that has none of its own; 0: its queue's
+	Renews  bool          // a job without a time-out may get a short lease
+}
+
+func (r *Remote) withTerms(cmd *command.Command, t Terms) *command.Command {
+	cmd.Worker = t.Worker
+	cmd.Delay = millis(t.Timeout)
+	cmd.Renews = t.Renews && r.replica.Features().RenewsLeases()
+	return cmd
+}
+
+// Accept begins the attempt of an offered job. Errors: ErrUnknownQueue, ErrNoOffer, ErrRemoteLimit, memory.ErrBusy.
+func (r *Remote) Accept(ctx context.Context, name, offer string, terms Terms) (*queue.Delivery, error) {
 	if delivery, isWithdrawn := strings.CutSuffix(offer, withdrawnSuffix); isWithdrawn {
 		return nil, cmp.Or(r.giveBack(ctx, name, delivery), ErrNoOffer)
 	}
 
-	cmd := onLease(&command.Command{Op: command.Accept, Queue: name, Worker: worker, Delay: millis(timeout)}, offer)
+	cmd := r.withTerms(onLease(&command.Command{Op: command.Accept, Queue: name}, offer), terms)
 	if err := r.prepareAccept(ctx, cmd); err != nil {
 		return nil, err
 	}

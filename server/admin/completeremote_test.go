@@ -32,7 +32,7 @@ func (r remote) PollWith(_ context.Context, _ workers.Poll, settle func() error)
 	return sample[*queue.Delivery](r.c), settle()
 }
 
-func (r remote) Accept(context.Context, string, string, string, time.Duration) (*queue.Delivery, error) {
+func (r remote) Accept(context.Context, string, string, client.Terms) (*queue.Delivery, error) {
 	return new(sample[queue.Delivery](r.c)), r.c.did("accept")
 }
 

@@ -125,6 +125,8 @@ type Next struct {
 	Accept bool `json:"accept,omitempty"`
 	// Seconds for the attempt of that delivery, if its job has no time-out of its own.
 	Timeout Span `json:"timeout,omitempty"`
+	// As in an accept.
+	Renews bool `json:"renews,omitempty"`
 }
 
 // Check implements Limited.
@@ -133,7 +135,7 @@ func (v Next) Check() (form string, ok bool) {
 	queues, areQueues := v.Queues.Check()
 	timeout, isTimeout := v.Timeout.Check()
 	form = "an object with worker (" + worker + ") and queues (" + queues + "), " +
-		"which may have accept (true or false) and timeout (" + timeout + ")"
+		"which may have accept and renews (true or false) and timeout (" + timeout + ")"
 	return form, isWorker && areQueues && isTimeout
 }
 

@@ -75,6 +75,8 @@ type Accept struct {
 	Worker WorkerName `json:"worker"`
 	// Seconds for the attempt of a job that has no time-out of its own. By default they come from its queue.
 	Timeout Span `json:"timeout,omitempty"`
+	// A job with a time-out of a year or more may come as renewed.
+	Renews bool `json:"renews,omitempty"`
 }
 
 // Delivery is one attempt of a job, as its remote worker gets it.
@@ -82,6 +84,8 @@ type Delivery struct {
 	queuejson.Message
 	Name    string  `json:"name,omitempty"` // the kind of job, such as its class
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
+	// Its lease lasts only 45 seconds from each touch. So touch it every 10, unless `pogod work` runs the worker.
+	IsRenewed bool `json:"renewed,omitempty"`
 	// The job has no attempt left after this one.
 	IsLast bool `json:"last_attempt,omitempty"`
 	// Always true: its ack may have next.accept.

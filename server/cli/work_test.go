@@ -30,7 +30,7 @@ func TestASupervisorReadsEachListOfNodesThatPHPReads(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, ".env"), []byte("A=\"b\"\nPOGOD_URL="+value+"\r\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		app, err := remote.OfApplication(dir, variablesOf(&config.Command{}, dir).Get)
+		app, err := remote.OfApplication(dir, variablesOf(&config.Command{Directory: dir}).Get)
 		if err != nil || fmt.Sprint(app.URLs) != want {
 			t.Errorf("%s: %v, %v", value, app.URLs, err)
 		}
@@ -71,7 +71,8 @@ func TestASupervisorFindsWhatItsFirstCommandFinds(t *testing.T) { // not paralle
 				_ = os.Unsetenv(name)
 			}
 		}
-		app, err := remote.OfApplication(dir, variablesOf(&c.command, dir).Get)
+		c.command.Directory = dir
+		app, err := remote.OfApplication(dir, variablesOf(&c.command).Get)
 		if got := fmt.Sprint(app.URLs, err); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: %s", c, got)
 		}

@@ -32,6 +32,7 @@ type Supervisor struct {
 	FreeJobsAfter time.Duration // 0: never
 	StopTimeout   time.Duration
 	IdleTimeout   time.Duration
+	HangTimeout   time.Duration // 0: never
 	Commands      []Command
 
 	Dir  string // where the application is; absolute, and symbolic links in it are not followed
@@ -59,6 +60,8 @@ func (s *Supervisor) keys() []key {
 			"How long jobs may go on after SIGTERM. Their processes are killed then."),
 		row("idle_timeout", duration(&s.IdleTimeout, 30*time.Second, lasting(100*time.Millisecond, 24*time.Hour)), Live,
 			"With max_processes: how long a process must be unneeded before it is retired."),
+		row("hang_timeout", duration(&s.HangTimeout, 5*time.Minute, lasting(0, 24*time.Hour)), Live,
+			"A PHP worker that does nothing for so long, outside a job and while jobs wait, is replaced. 0s: never."),
 	}
 }
 

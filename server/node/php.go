@@ -52,7 +52,7 @@ func (n *node) startPHP() (err error) {
 	n.queue.Remote.OnCall = n.supervisors.Heard
 	n.remote = workers.NewRemote(n.runners, workers.RemoteConfig{
 		InTouch: n.inTouch, Held: n.group.FSM.Remote, Leading: n.leader.Leading, AwaitOwnWrites: n.queue.AwaitOwnWrites,
-		OnPoll: n.supervisors.Heard, IsStopping: n.supervisors.IsStopping,
+		OnPoll: n.supervisors.Heard, CheckPoll: n.supervisors.CheckPoll, IsStopping: n.supervisors.IsStopping,
 	})
 	demand := workers.NewDemand(n.runners)
 	demand.Remote = n.remote.Refresh

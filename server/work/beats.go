@@ -1,6 +1,7 @@
 package work
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -97,7 +98,7 @@ func (s *supervisor) needsProof(p *process) bool {
 		return false
 	}
 	_, mustEnd := s.jobToEnd(p)
-	return mustEnd || len(p.jobs) == 0 && !p.wasEnded()
+	return mustEnd || (p.isIdle() || p.stop.hasLost && len(p.jobs) == 0) && !p.wasEnded()
 }
 
 func (s *supervisor) jobToEnd(p *process) (api.SupervisedJob, bool) {
@@ -134,6 +135,7 @@ func (s *supervisor) hear(a answer) {
 		s.judge(p, a)
 	}
 	for _, c := range s.commands {
+		c.replaceHung(s.cfg.HangTimeout, a.Backlogs[c.Name] > 0 && s.isCalm())
 		if !s.drains && c.Most() > c.Processes {
 			c.follow(int(min(a.Backlogs[c.Name], math.MaxInt32)), now.Sub(s.startedAt), s.machine)
 		}
@@ -187,8 +189,8 @@ func (s *supervisor) judge(p *process, a answer) {
 		p.killFor(job)
 	case p.stop.hasLost && len(p.jobs) == 0 && (isProof || p.wasEnded()):
 		p.signal(time.Now().Add(lostWithin))
-	case isProof && len(p.jobs) == 0:
-		p.signal(time.Now().Add(s.cfg.StopTimeout))
+	case isProof && p.isIdle():
+		p.signal(time.Now().Add(cmp.Or(p.stop.within, s.cfg.StopTimeout)))
 	}
 }
 

@@ -31,8 +31,9 @@ type command struct {
 	rule        *scaling.Rule
 	idleTimeout time.Duration
 
-	version  uint64 // rises with each change of what a process is started with
-	isProven bool   // a process of this version has lived for steadyAfter
+	version   uint64 // rises with each change of what a process is started with
+	isProven  bool   // a process of this version has lived for steadyAfter
+	isWatched bool   // see pulseWatched
 
 	places  []*place
 	leaving []*process // they have no place any more, and have not ended yet
@@ -148,7 +149,7 @@ func (c *command) follow(backlog int, now time.Duration, machine scaling.Machine
 
 // look also returns the places that may be closed: the empty ones first, then the idle ones, the newest first.
 //
-// A process is known only by its jobs. So one that has none beside a backlog does not ask for work.
+// An idle process beside a backlog does not ask for work.
 func (c *command) look(backlog int) (look scaling.Look, spare []*place) {
 	look = scaling.Look{Backlog: backlog, Leaving: len(c.leaving)}
 	var idle []*place
@@ -157,7 +158,7 @@ func (c *command) look(backlog int) (look scaling.Look, spare []*place) {
 		case p == nil:
 			look.Starting++
 			spare = append(spare, at)
-		case len(p.jobs) > 0:
+		case !p.isIdle():
 			look.Working++
 		case !p.hasWorked && time.Since(p.startedAt) < bootsWithin:
 			look.Starting++

@@ -2,6 +2,7 @@ package work
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -34,6 +35,7 @@ type process struct {
 	command   *command
 	version   uint64 // of its command
 	cmd       *exec.Cmd
+	pulseFile *os.File
 	startedAt time.Time
 	signalled chan struct{}      // closed before it gets SIGTERM
 	kill      context.CancelFunc // ends it with all its descendants
@@ -41,6 +43,7 @@ type process struct {
 	jobs      []api.SupervisedJob // as of the last answer
 	jobsSince time.Time           // when an answer first had the oldest of them
 	hasWorked bool
+	still     stillness
 	stop      *stop // nil: it goes on
 
 	exit exit // written once, before the loop hears of its end
@@ -49,10 +52,11 @@ type process struct {
 // stop is the way of a process to its end. The nodes first learn that it must get no further job. It gets a signal
 // only once they say that it has none, because not every worker finishes its job after one.
 type stop struct {
-	knownAt  time.Time // when a node first answered a beat that said so; zero: none has
-	signalAt time.Time // it gets the signal then, with or without a job; zero: never
-	killAt   time.Time // zero: never
-	hasLost  bool      // it may still run a job that was taken from it
+	knownAt  time.Time     // when a node first answered a beat that said so; zero: none has
+	signalAt time.Time     // it gets the signal then, with or without a job; zero: never
+	killAt   time.Time     // zero: never
+	within   time.Duration // from its signal to its kill; 0: the stop_timeout
+	hasLost  bool          // it may still run a job that was taken from it
 
 	isKilled  bool
 	killedFor api.SupervisedJob // zero: not for a job
@@ -117,6 +121,11 @@ var isExec = regexp.MustCompile(`^\s*(exec|command|eval|\.)\s`)
 
 // startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
 func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, error) {
+	pulseFile, err := attachPulse(cmd)
+	if err != nil {
+		return nil, err
+	}
+
 	var tail children.Tail
 	var pace pace
 	family, err := children.StartDaemon(cmd, children.RandomOwner(), func(text string) {
@@ -125,11 +134,11 @@ func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, 
 		time.Sleep(pace.pauseAfter(len(text)))
 	})
 	if err != nil {
-		return nil, err
+		return nil, errors.Join(err, pulseFile.Close())
 	}
 
 	alive, kill := context.WithCancel(context.Background())
-	p := &process{cmd: cmd, startedAt: time.Now(), signalled: make(chan struct{}), kill: kill}
+	p := &process{cmd: cmd, pulseFile: pulseFile, startedAt: time.Now(), signalled: make(chan struct{}), kill: kill}
 	go func() { // ended with the process
 		defer kill()
 		if wake.Wait(alive, family.Exited) && wake.Closed(p.signalled) {
@@ -138,6 +147,7 @@ func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, 
 		family.Kill(context.Background())
 		<-family.Exited
 		family.Release(readWithin)
+		_ = pulseFile.Close() // nothing was written
 
 		p.exit = exitOf(cmd.ProcessState, tail.Take())
 		ended <- p

@@ -79,7 +79,7 @@ func (c *command) change(next config.Command, s *config.Supervisor, now time.Dur
 	if c.Line != next.Line || c.Directory != next.Directory || !maps.Equal(c.Env, next.Env) {
 		c.log.Info("the command has changed, and its processes are replaced")
 		c.version++
-		c.isProven = false
+		c.isProven, c.isWatched = false, false
 		for _, at := range c.places {
 			at.crashes.End()
 			at.startAt = time.Time{}

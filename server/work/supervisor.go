@@ -198,7 +198,7 @@ func (s *supervisor) start(c *command, at *place) {
 func (s *supervisor) hurry(p *process) time.Time {
 	now := time.Now()
 	isDue := !p.stop.signalAt.IsZero() && !now.Before(p.stop.signalAt)
-	if isDue || s.drains && s.beats.isCutOff() && len(p.jobs) == 0 {
+	if isDue || s.drains && s.beats.isCutOff() && p.isIdle() {
 		p.signal(now.Add(s.cfg.StopTimeout))
 		p.stop.signalAt = time.Time{}
 	}

@@ -165,9 +165,6 @@ final class PogodServiceProvider extends ServiceProvider
             'queue' => env(Settings::QUEUE_VARIABLE) ?: 'default',
             // A switch: a job that is dispatched within a database transaction waits for its commit.
             'after_commit' => Parse::bool($afterCommit) ?? $afterCommit,
-            // A duration: how long a job with a time-out of 0 stays reserved for its worker. If it is not set, that is
-            // a year.
-            'lease_without_timeout' => env(Settings::LEASE_VARIABLE),
             'worker' => Settings::given(),
             // The database connections that have an outbox, with commas between them. A switch that is off means none.
             'outbox' => env(OutboxSettings::VARIABLE),

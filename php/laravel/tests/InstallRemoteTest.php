@@ -29,7 +29,7 @@ final class InstallRemoteTest extends TestCase
         $this->assertStringContainsString('Start your workers with `pogod work`', $this->install());
 
         $this->assertStringEndsWith(<<<'TOML'
-            free_jobs_after = "1m"
+            lists every key.
 
             [[worker]]
             name = "default"
@@ -53,7 +53,7 @@ final class InstallRemoteTest extends TestCase
         $this->assertSame(3, substr_count($this->install(), 'No worker takes the jobs of'));
 
         $this->assertStringEndsWith(<<<'TOML'
-            free_jobs_after = "1m"
+            lists every key.
 
             [[worker]]
             name = "a-b-mail"

@@ -135,7 +135,6 @@ final class InstallStagesTest extends TestCase
 
         $this->assertMatchesRegularExpression('/POGOD_URL.*artisan migrate.*`pogod work`/s', $said);
         $this->assertMatchesRegularExpression('/QUEUE_CONNECTION=pogod.*POGOD_OUTBOX=/s', $this->project->read('.env'));
-        $this->assertStringContainsString("POGOD_LEASE_WITHOUT_TIMEOUT=90\n", $this->project->read('.env'));
         $this->assertSame(['pogod-work.toml'], [...preg_grep('/toml|worker/', scandir($this->project->dir))]);
         $this->assertStringNotContainsString('pogod', $this->project->read('.gitignore'));
     }

@@ -14,11 +14,6 @@ use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\TestWith;
-use Pogod\Answers\Answer;
-use Pogod\Answers\Code;
-use Pogod\Attempts\Attempt;
-use Pogod\Attempts\Delivery;
-use Pogod\Attempts\Lease;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
@@ -30,8 +25,6 @@ use Symfony\Component\Process\Process;
 /** What only remote workers do. The node has no PHP, and nobody frees a job for them. */
 final class RemoteWorkerTest extends TestCase
 {
-    private const YEAR = 365 * 86400;
-
     protected function setUp(): void
     {
         $this->project = Project::remote();
@@ -41,9 +34,9 @@ final class RemoteWorkerTest extends TestCase
     }
 
     #[TestWith(['queue:work --timeout=5000', null, 5000])]
-    #[TestWith(['queue:work --timeout=0', null, self::YEAR])]
+    #[TestWith(['queue:work --timeout=0', null, 45])]
     #[TestWith(['queue:work --timeout=5000', 700, 700])]
-    #[TestWith(['queue:work --once', 0, self::YEAR])]
+    #[TestWith(['queue:work --once', 0, 45])]
     #[TestWith(['queue:listen --timeout=5000', null, 5000])]
     public function testLeaseLastsAsLongAsTheJobMay(string $command, ?int $own, int $seconds): void
     {
@@ -51,36 +44,9 @@ final class RemoteWorkerTest extends TestCase
         $this->start($command);
         $this->project->await('the job runs', fn () => Ledger::of('job'));
 
-        $this->assertEqualsWithDelta($seconds, $this->secondsOfLease(), 200);
+        $this->assertEqualsWithDelta($seconds, $this->secondsOfLease(), min($seconds, 200));
         Ledger::add('gate', 'open');
         $this->awaitEmptyQueues();
-    }
-
-    #[TestWith([null, 700])]
-    #[TestWith([0, 700])]
-    #[TestWith([5000, 5000])]
-    public function testConnectionBoundsOnlyTheLeaseOfAJobWithoutATimeout(?int $own, int $seconds): void
-    {
-        config(['queue.connections.pogod.lease_without_timeout' => 700]);
-        dispatch(new Step('job', 'wait', timeout: $own));
-        $this->start('queue:work --timeout=0', ['POGOD_LEASE_WITHOUT_TIMEOUT' => '700']);
-        $this->project->await('the job runs', fn () => Ledger::of('job'));
-
-        $this->assertEqualsWithDelta($seconds, $this->secondsOfLease(), 200);
-    }
-
-    public function testWorkerOnANodeLiftsThatBound(): void
-    {
-        config(['queue.connections.pogod.lease_without_timeout' => 700]);
-        dispatch(new Step('job', timeout: 0));
-        $payload = $this->jobs('ready')[0]['payload'];
-        $ofNode = ['id' => '1-1:1', 'job' => '1-1', 'queue' => 'default', 'payload' => $payload, 'attempts' => 1];
-
-        $lease = $this->createMock(Lease::class);
-        $lease->method('settle')->willReturn(new Answer(Code::ACCEPTED));
-        $lease->expects($this->once())->method('touch')->with(self::YEAR);
-
-        Queue::jobOf(new Delivery($ofNode, new Attempt($lease)))->fire();
     }
 
     public function testOnlyAWorkerOnPogodIsReplaced(): void

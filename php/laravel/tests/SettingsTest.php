@@ -6,7 +6,6 @@ namespace Pogod\Laravel\Tests;
 
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Check\SettingMistakes;
-use Pogod\Laravel\Payload\Options;
 use Pogod\Laravel\Schedule\RemoteRun;
 use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Laravel\Settings\Settings;
@@ -19,11 +18,11 @@ final class SettingsTest extends TestCase
 {
     public function testUnitsAndWordsAreUnderstood(): void
     {
-        $this->projectWith('POGOD_LEASE_WITHOUT_TIMEOUT=1h POGOD_AFTER_COMMIT=off POGOD_OUTBOX=no POGOD_SCHEDULER=false'
+        $this->projectWith('POGOD_AFTER_COMMIT=off POGOD_OUTBOX=no POGOD_SCHEDULER=false'
             . ' QUEUE_BACKOFF=10s,1m QUEUE_MEMORY=1G QUEUE_SLEEP=500ms QUEUE_FORCE=no')->boot();
         config(['queue.connections.pogod.block_for' => '5s']);
 
-        $this->assertSame([3600, false, 5.0, '10,60', 1024, 0.5, false], $this->inEffect());
+        $this->assertSame([false, 5.0, '10,60', 1024, 0.5, false], $this->inEffect());
         $this->assertSame([false, 'off'], [OutboxSettings::areConfigured(), RemoteRun::name()]);
         $this->assertSame([], SettingMistakes::all());
 
@@ -33,22 +32,22 @@ final class SettingsTest extends TestCase
 
     public function testBlankValuesMeanTheDefaults(): void
     {
-        $this->projectWith('POGOD_LEASE_WITHOUT_TIMEOUT= POGOD_AFTER_COMMIT= QUEUE_TRIES='
+        $this->projectWith('POGOD_AFTER_COMMIT= QUEUE_TRIES='
             . ' QUEUE_BACKOFF= QUEUE_MEMORY= QUEUE_SLEEP= QUEUE_FORCE=')->boot();
         config(['queue.connections.pogod.block_for' => ' ']);
 
-        $this->assertSame([Options::YEAR, false, null, 0, 128, 3.0, false], $this->inEffect());
+        $this->assertSame([false, null, 0, 128, 3.0, false], $this->inEffect());
         $this->assertSame([1, []], [Settings::workerOptions()->maxTries, SettingMistakes::all()]);
     }
 
     public function testAPageRunsOnWithTheDefaults(): void
     {
-        $this->projectWith('POGOD_LEASE_WITHOUT_TIMEOUT=60*60 POGOD_AFTER_COMMIT=flase'
+        $this->projectWith('POGOD_AFTER_COMMIT=flase'
             . ' QUEUE_BACKOFF=10;60 QUEUE_MEMORY=256megs QUEUE_SLEEP=-1 QUEUE_FORCE=never')->boot();
         config(['queue.connections.pogod.block_for' => 'long']);
 
-        $this->assertSame([Options::YEAR, false, null, 0, 128, 3.0, false], $this->inEffect());
-        $this->assertCount(7, SettingMistakes::all());
+        $this->assertSame([false, null, 0, 128, 3.0, false], $this->inEffect());
+        $this->assertCount(6, SettingMistakes::all());
     }
 
     public function testAMistakeStopsWorkersAlsoFromACachedConfiguration(): void
@@ -81,6 +80,6 @@ final class SettingsTest extends TestCase
         $ofQueue = (fn (): array => [$this->dispatchAfterCommit, $this->blockFor])->call(Queue::connection('pogod'));
         $work = Settings::workerOptions();
 
-        return [Options::timeout(0, 'pogod'), ...$ofQueue, $work->backoff, $work->memory, $work->sleep, $work->force];
+        return [...$ofQueue, $work->backoff, $work->memory, $work->sleep, $work->force];
     }
 }

@@ -74,6 +74,114 @@ final class SupervisorTest extends TestCase
         $this->assertLessThan(3, $second - $first);
     }
 
+    public function testJobWithoutATimeoutStaysWithItsWorkerForAsLongAsThatLives(): void
+    {
+        $this->serveRemote();
+        $seconds = (int) (getenv('JOB_SECONDS') ?: 100);
+        $long = static function (Journey $job) use ($seconds): void {
+            Ledger::add($job->queue, 'began');
+            sleep($seconds);
+            Ledger::add($job->queue, 'ended');
+        };
+        $killed = static function (Journey $job): void {
+            Ledger::add($job->queue, (string) time());
+            if ($job->attempts() === 1) {
+                sleep(12);
+                posix_kill(getmypid(), SIGKILL);
+            }
+        };
+
+        $ways = [];
+        foreach (['with' => PlainPhp::command(), 'without' => $this->phpWithoutPcntl()] as $pcntl => $php) {
+            foreach (['alone' => '', 'supervised' => 'pogod work -- '] as $how => $supervisor) {
+                $ways[] = $way = "$how-$pcntl";
+                dispatch((new Journey($long, tries: 2))->onQueue("long-$way"));
+                dispatch((new Journey($killed, tries: 2, timeout: 0))->onQueue("killed-$way"));
+                foreach (range(1, 3) as $_) {
+                    $this->project->start("$supervisor$php artisan queue:work --timeout=0 --queue=long-$way,killed-$way");
+                }
+            }
+        }
+        sleep($seconds);
+        $this->project->await('all are done', fn () => Queue::totalSize() === 0);
+
+        foreach ($ways as $way) {
+            $this->assertSame(['began', 'ended'], Ledger::of("long-$way"), $way);
+            [$first, $second] = Ledger::of("killed-$way");
+            $this->assertLessThan(12 + 60, $second - $first, $way);
+        }
+    }
+
+    public function testLackOfMemoryIsTheReasonOfTheFailure(): void
+    {
+        $this->serveRemote();
+        dispatch(new Journey(static function (): void {
+            ini_set('memory_limit', '64M');
+            for ($all = []; true;) {
+                $all[] = str_repeat('x', 1 << 20);
+            }
+        }, tries: 1));
+
+        $this->supervise('-- ' . PlainPhp::command() . ' artisan queue:work');
+        $this->project->await('the job has failed', fn () => $this->jobs('failed'));
+
+        $this->assertStringContainsString('Allowed memory', $this->server->run('pogod queue reasons default'));
+    }
+
+    /** The node knows of neither job when the supervisor is told to stop. */
+    #[TestWith([true])]
+    #[TestWith([false])]
+    public function testSigtermSparesAJobThatHasDeletedItselfOrBeginsBeforeAnOutage(bool $deletes): void
+    {
+        $this->serveRemote();
+        $supervisor = $this->supervise("-- {$this->phpWithoutPcntl()} artisan queue:work");
+        dispatch(new Step('first'));
+        $this->awaitEmptyQueues();
+        usleep(1_200_000); // a beat has seen it idle
+
+        $supervisor->signal(SIGSTOP);
+        dispatch(new Journey(static function (Journey $job) use ($deletes): void {
+            if ($deletes) {
+                $job->delete();
+            }
+            Ledger::add('job', 'began');
+            sleep(6);
+            Ledger::add('job', 'ended');
+        }));
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+        if (!$deletes) {
+            $this->server->kill();
+        }
+        $supervisor->signal(SIGCONT);
+        $supervisor->signal(SIGTERM);
+
+        $this->project->await('one has ended', fn () => count(Ledger::of('job')) > 1 || !$supervisor->isRunning());
+        $this->assertSame(['began', 'ended'], Ledger::of('job'));
+    }
+
+    public function testOnlyAProcessThatHangsIsReplaced(): void
+    {
+        $this->serveRemote(tables: "[queue.limited]\nrate = '1/1h'\n");
+        $this->project->write('hang.php', '<?php if (@unlink("hang")) sleep(3600);');
+        $this->project->write('pogod-work.toml', "[supervisor]\nhang_timeout = '4s'\n");
+        foreach (['hangs' => '-d auto_prepend_file=hang.php', 'limited' => '', 'paused' => ''] as $queue => $flags) {
+            $command = json_encode(PlainPhp::command() . " $flags artisan queue:work --sleep=1 --queue=$queue"
+                . ($queue === 'hangs' ? ' --max-jobs=1' : ''), JSON_UNESCAPED_SLASHES);
+            $table = "[[worker]]\nname = '$queue'\nqueues = ['$queue']\ncommand = $command\n";
+            $this->project->write('pogod-work.toml', $this->project->read('pogod-work.toml') . $table);
+        }
+        Queue::bulk([new Step('limited'), new Step('limited')], queue: 'limited');
+        Queue::bulk([new Journey(static fn () => posix_kill(getmypid(), SIGUSR2)), new Step('paused')], queue: 'paused');
+        Queue::bulk([new Journey(static fn () => [sleep(2), touch('hang')]), new Step('hangs')], queue: 'hangs');
+
+        $this->supervise('');
+        $this->project->await('the job behind the hang has run', fn () => Ledger::of('hangs'));
+
+        $log = $this->project->read('storage/logs/processes.log');
+        preg_match_all('/hangs outside a job.* worker=(\w+)/', $log, $replaced);
+        $this->assertSame([['hangs'], ['succeed'], []], [$replaced[1], Ledger::of('limited'), Ledger::of('paused')]);
+    }
+
     public function testKillOnTheLastTryFailsTheJobOnANode(): void
     {
         $this->serve(1);
@@ -179,10 +287,10 @@ final class SupervisorTest extends TestCase
     }
 
     /** @param string $keys for [queue] */
-    private function serveRemote(string $keys = ''): void
+    private function serveRemote(string $keys = '', string $tables = ''): void
     {
         $this->project = Project::remote();
-        $this->project->replace('pogod.toml', "[queue]\n", "[queue]\n$keys");
+        $this->project->replace('pogod.toml', "[queue]\n", "$tables\n[queue]\n$keys");
         $this->server = (new Server($this->project))->start()->connect();
         Workers::setUrl($this->project, Workers::urlOf($this->server));
         $this->project->boot();

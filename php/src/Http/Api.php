@@ -75,10 +75,15 @@ final class Api
     /** A copy for no job. */
     public function copy(?float $timeout = null): self
     {
-        $token = $this->token->getValue();
-        $timeout ??= $this->timeout;
+        return new self(...$this->settings($timeout));
+    }
 
-        return new self($this->url, $token, $this->tokenFile, $this->authority, $this->directory, $timeout);
+    /** @return array{?string, ?string, ?string, ?string, ?string, float} the arguments of a copy, with the token */
+    public function settings(?float $timeout = null): array
+    {
+        $token = $this->token->getValue();
+
+        return [$this->url, $token, $this->tokenFile, $this->authority, $this->directory, $timeout ?? $this->timeout];
     }
 
     /** The same for all instances that have the same way to their nodes. */

@@ -28,7 +28,7 @@ final class Loop
         array $queues,
         private readonly Closure $stops,
         private readonly ?float $timeout = null,
-        private readonly bool $hasOtherWork = false,
+        public readonly bool $hasOtherWork = false,
         private readonly ?Closure $hasSpareTry = null,
         private readonly bool $endsWhenEmpty = false,
     ) {

@@ -31,7 +31,8 @@ final class NextJobRequest
     public function members(): array
     {
         $next = ['worker' => WorkerName::get(), 'queues' => $this->queues];
+        $terms = ['accept' => true, 'renews' => true, 'timeout' => $this->timeout ?? 0];
 
-        return ['next' => $this->accepts ? $next + ['accept' => true, 'timeout' => $this->timeout ?? 0] : $next];
+        return ['next' => $this->accepts ? $next + $terms : $next];
     }
 }

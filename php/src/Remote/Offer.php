@@ -25,7 +25,8 @@ final class Offer extends NextJob
 
     public function begin(?float $timeout): ?Delivery
     {
-        $members = ['worker' => WorkerName::get()] + ($timeout === null ? [] : ['timeout' => $timeout]);
+        Pulse::note(isBusy: true); // before any node knows
+        $members = ['worker' => WorkerName::get(), 'renews' => true, 'timeout' => $timeout ?? 0];
         $call = fn (): Reply => $this->poller->cluster->insist($this->path('accept'), $members, expected: 'id');
         $start = Clock::now();
         $answer = Alarm::suspendDuring($call)->answer;

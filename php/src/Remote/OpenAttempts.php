@@ -33,6 +33,7 @@ final class OpenAttempts
     public static function begin(RemoteLease $lease): Attempt
     {
         self::$running = $lease;
+        Pulse::note(isBusy: true);
 
         return self::add($lease);
     }
@@ -81,6 +82,7 @@ final class OpenAttempts
     {
         self::running()?->locks->free();
         self::$running = null;
+        Pulse::note(isBusy: !self::haveAllEnded());
     }
 
     /** Before a poll: ends the handlers that have given their verdicts. */
@@ -102,6 +104,7 @@ final class OpenAttempts
                 unset(self::$open[(int) getmypid()][$key]);
             }
         }
+        Pulse::note(isBusy: self::$running !== null);
     }
 
     /**

@@ -7,6 +7,7 @@ namespace Pogod\Remote;
 use Closure;
 use Pogod\Answers\Clock;
 use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Outcome;
 use Pogod\Attempts\Source;
 use Pogod\Http\Api;
 use Pogod\Http\Interrupted;
@@ -24,6 +25,9 @@ final class Poller implements Source
     /** The limits of a poll. */
     public const MOST_QUEUES = 64;
     public const LONGEST_WAIT = 20.0;
+
+    /** Seconds after which a job that this worker cannot run is offered again. */
+    private const REFUSED_FOR = 10.0;
 
     /** @var array<int, array<string, self>> by process id, and by the identity of their settings */
     private static array $all = [];
@@ -44,7 +48,7 @@ final class Poller implements Source
 
     private readonly int|false $pid;
 
-    private function __construct(public readonly Cluster $cluster)
+    private function __construct(public readonly Cluster $cluster, public readonly Renewal $renewal)
     {
         $this->pid = getmypid();
         $this->empty = new EmptyQueues();
@@ -52,7 +56,10 @@ final class Poller implements Source
 
     public static function of(Api $api): self
     {
-        return self::$all[(int) getmypid()][$api->identity()] ??= new self(new Cluster($api->copy()));
+        return self::$all[(int) getmypid()][$api->identity()] ??= new self(
+            new Cluster($api->copy()),
+            new Renewal($api),
+        );
     }
 
     /** @return array<string, self> those of this process */
@@ -64,11 +71,13 @@ final class Poller implements Source
     public function enter(Loop $loop): void
     {
         $this->loop = $loop;
+        Pulse::$isWatched = !$loop->hasOtherWork;
     }
 
     public function leave(): void
     {
         $this->loop = null;
+        Pulse::$isWatched = false;
         $this->giveBack();
     }
 
@@ -86,9 +95,10 @@ final class Poller implements Source
             $this->next = null;
             // @mago-expect analysis:possible-method-access-on-null hasJobOf() has set it
             $delivery = $job->begin($timeout);
-            if ($delivery !== null) {
+            if ($delivery !== null && self::mayRun($delivery)) {
                 return $delivery;
             }
+            OpenAttempts::tidyUp();
         }
 
         return null;
@@ -175,6 +185,22 @@ final class Poller implements Source
         } elseif (isset($said['offer'])) {
             $this->keep(new Offer($this, $said['offer']), $wish->queues);
         }
+    }
+
+    /** A job whose lease would end beneath it goes back, without an attempt. */
+    private static function mayRun(Delivery $delivery): bool
+    {
+        $lease = $delivery->attempt->lease;
+        if (!$lease instanceof RemoteLease || $lease->beginRenewal()) {
+            return true;
+        }
+
+        error_log("pogod: this worker refuses job $delivery->job of queue $delivery->queue. That has no time-out, and "
+            . 'this PHP cannot start the process that renews its lease. Allow proc_open() and proc_get_status(), run '
+            . 'the worker under "pogod work", or give the job a time-out.');
+        $delivery->attempt->end(Outcome::postpone(self::REFUSED_FOR));
+
+        return false;
     }
 
     private function finishEarlierWork(): void

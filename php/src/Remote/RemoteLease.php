@@ -52,6 +52,9 @@ final class RemoteLease implements Lease, RunningJob
     private readonly float $timeout;
     private readonly Deadline $deadline;
 
+    /** It is short, although its job has no time-out. */
+    private readonly bool $isRenewed;
+
     /** An outcome was sent, and was not refused. */
     private bool $isEnding = false;
 
@@ -75,10 +78,17 @@ final class RemoteLease implements Lease, RunningJob
         $this->origin = "job $this->queue {$message['job']} " . ($message['name'] ?? '');
         $this->cluster = $poller->cluster;
         $this->timeout = $message['timeout'] ?: self::YEAR;
+        $this->isRenewed = $message['renewed'] ?? false;
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
         $this->mayComeWithAck = !Setting::wantsSimpleHttp() && $poller->mayHold($message);
+    }
+
+    /** False: it needs that, and this worker has no way. */
+    public function beginRenewal(): bool
+    {
+        return !$this->isRenewed || $this->poller->renewal->begin($this->path('touch'));
     }
 
     public function origin(): string
@@ -220,6 +230,9 @@ final class RemoteLease implements Lease, RunningJob
         $isRepeat = $this->mayHaveEnded;
         $this->isEnding = true;
         $this->locks->untie();
+        if ($this->isRenewed) {
+            $this->poller->renewal->end($this->path('touch'));
+        }
         $this->mayHaveEnded = true;
         try {
             $reply = $this->send($outcome, $patience);
@@ -294,6 +307,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->mayHaveEnded = false;
         $this->wish = null;
         $this->locks->tieNewOnesTo($this->id);
+        $this->beginRenewal();
     }
 
     /** @param array<string, mixed>|null $members */

@@ -33,7 +33,7 @@ final class WatchdogProcess
                 $pause = self::FIRST_PAUSE;
                 $signalAt = $dueAt > 0 ? $dueAt + $pause : INF;
             } elseif (self::now() >= $signalAt) {
-                exec("kill -s URG $worker");
+                exec("kill -s URG $worker 2>/dev/null");
 
                 // PHP begins the time-out of a read anew at each signal. At a steady pace, it would never come.
                 $pause *= 2;
@@ -51,7 +51,7 @@ final class WatchdogProcess
         return $line;
     }
 
-    private static function awaitInput(float $until): bool
+    public static function awaitInput(float $until): bool
     {
         $seconds = max(0.0, min($until - self::now(), self::LONGEST_WAIT));
         $streams = [STDIN];

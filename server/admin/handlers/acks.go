@@ -74,7 +74,8 @@ func (h acks) mayAccept(c *call.Call, d *queue.Delivery, next *api.Next) bool {
 }
 
 func nextOf(next *api.Next) client.Next {
-	return client.Next{Worker: string(next.Worker), Queues: next.Queues, Timeout: duration(next.Timeout)}
+	terms := client.Terms{Worker: string(next.Worker), Timeout: duration(next.Timeout), Renews: next.Renews}
+	return client.Next{Terms: terms, Queues: next.Queues}
 }
 
 // accepted answers with the delivery that an ack has accepted, if any. Its payload is never a shelved one.

@@ -12,6 +12,7 @@ import (
 	"pogod/queue/queuejson"
 	"pogod/server/admin/call"
 	"pogod/server/api"
+	watched "pogod/server/watch/supervisors"
 	"pogod/workers"
 )
 
@@ -27,7 +28,7 @@ type Polls interface {
 type Leases interface {
 	Pollable(ctx context.Context, queues []string) error
 	Offerable(queues []string) bool
-	Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error)
+	Accept(ctx context.Context, name, offer string, terms client.Terms) (*queue.Delivery, error)
 	Payload(ctx context.Context, d *queue.Delivery) (string, error)
 	Decline(ctx context.Context, name, offer string) error
 	Held(ctx context.Context, delivery string) (*queue.Delivery, error)
@@ -69,7 +70,10 @@ func (h offers) poll(c *call.Call, asked api.Poll) (api.Offered, error) {
 	end, _ := c.Ctx.Deadline()
 	wait := min(duration(asked.Wait), time.Until(end)-timeToAnswer)
 	offer, err := h.polls.Poll(c.Ctx, pollOf(c, asked.Worker, asked.Queues), wait)
-	if err != nil {
+	switch {
+	case errors.Is(err, watched.ErrOtherCluster):
+		return api.Offered{}, call.BadArgument(err)
+	case err != nil:
 		return api.Offered{}, call.NotNow(1, "%v; try again, or try another node", err)
 	}
 	return offered(offer), nil
@@ -107,7 +111,8 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 		}
 	}
 
-	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, string(asked.Worker), duration(asked.Timeout))
+	terms := client.Terms{Worker: string(asked.Worker), Timeout: duration(asked.Timeout), Renews: asked.Renews}
+	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, terms)
 	if err != nil {
 		return api.Delivery{}, refused(c.Subject, err)
 	}
@@ -118,7 +123,7 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 func delivered(d *queue.Delivery, payload string) api.Delivery {
 	return api.Delivery{
 		Message: queuejson.OfDelivery(d, payload), Name: d.Name, Timeout: d.Timeout.Seconds(), IsLast: d.Last,
-		AcceptsNext: true, TakesReports: true,
+		IsRenewed: d.IsRenewed(), AcceptsNext: true, TakesReports: true,
 	}
 }
 

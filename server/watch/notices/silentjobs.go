@@ -39,7 +39,7 @@ func (before silences) after(jobs []queue.Delivery, now time.Time) silences {
 
 // silentJob finds a remote job whose worker may be gone.
 func silentJob(d *queue.Delivery, s silence, now time.Time, limit time.Duration) finding {
-	if limit == 0 || now.Sub(s.perhaps) < limit {
+	if limit == 0 || d.IsRenewed() || now.Sub(s.perhaps) < limit {
 		return finding{}
 	}
 

@@ -98,7 +98,7 @@ func endOf(d *queue.Delivery, clusterTime int64, isCalm bool) string {
 	switch {
 	case d.Stopping:
 		return api.EndCancelled
-	case isCalm && d.LeaseEnd()-clusterTime <= endBefore.Milliseconds():
+	case isCalm && !d.IsRenewed() && d.LeaseEnd()-clusterTime <= endBefore.Milliseconds():
 		return api.EndOverdue
 	}
 	return ""

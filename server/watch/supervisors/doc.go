@@ -6,5 +6,6 @@
 //	news.go      what nodes tell each other
 //	jobs.go      the jobs that their processes hold
 //	watch.go     the look of each second, at which the leader frees the jobs of silent supervisors
+//	renewals.go  the leases that it renews for the others
 //	list.go      the list for people, and the commands that are failing
 package supervisors

@@ -3,6 +3,7 @@ package supervisors
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"reflect"
 	"slices"
@@ -33,6 +34,7 @@ type Config struct {
 	// Tell passes news to Hear of the other members that are up. It waits only a moment for them.
 	Tell  func(ctx context.Context, news []byte)
 	Free  func(context.Context, *queue.Delivery) error
+	Touch func(context.Context, *queue.Delivery, time.Duration) error
 	Clock clock.Clock
 	Log   *slog.Logger
 }
@@ -61,6 +63,7 @@ type Registry struct {
 type supervisor struct {
 	name      string
 	freeAfter time.Duration
+	knownAt   time.Duration // when this node first heard of it
 	heardAt   time.Duration
 	silentAt  time.Duration // when its jobs were first to be freed, since its last beat; 0: they were not
 	beat      *api.Beat     // nil: only its workers or their jobs are known; nobody changes it
@@ -101,6 +104,37 @@ func (r *Registry) Heard(worker string) {
 	}
 }
 
+// The errors of CheckPoll.
+var (
+	// ErrNoBeatYet is returned while the news of a beat may be on its way.
+	ErrNoBeatYet = errors.New("this node has not heard of the worker's supervisor yet")
+	// ErrOtherCluster is returned after that.
+	ErrOtherCluster = errors.New(`this worker gets no job, because its "pogod work" does not reach this cluster: ` +
+		"give both the same POGOD_URL, clear any cached configuration, and let a proxy pass POST /api/v1/beats")
+)
+
+// CheckPoll refuses a worker whose supervisor has sent this cluster no beat. Nothing would give back its jobs, and
+// healthy ones would be freed.
+func (r *Registry) CheckPoll(worker string) error {
+	name, _, ok := api.SupervisorOf(worker)
+	if !ok {
+		return nil
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s, now := r.admit(name), r.cfg.Clock.Mono()
+	if s == nil || s.beat != nil {
+		return nil
+	}
+
+	s.heardAt = now
+	if now-max(s.knownAt, r.calm.since) < 3*tellEvery {
+		return ErrNoBeatYet
+	}
+	return ErrOtherCluster
+}
+
 // IsStopping reports whether the supervisor of a remote worker wants it to get no further job.
 func (r *Registry) IsStopping(worker string) bool {
 	name, number, ok := api.SupervisorOf(worker)
@@ -127,7 +161,8 @@ func (r *Registry) admit(name string) *supervisor {
 func (r *Registry) find(name string) *supervisor {
 	s := r.byName[name]
 	if s == nil {
-		s = &supervisor{name: name, heardAt: r.cfg.Clock.Mono(), processes: map[uint64]*process{}}
+		now := r.cfg.Clock.Mono()
+		s = &supervisor{name: name, knownAt: now, heardAt: now, processes: map[uint64]*process{}}
 		s.freeAfter, _ = api.ParseSupervisorName(name)
 		r.byName[name] = s
 	}

@@ -30,8 +30,9 @@ type world struct {
 	pollers     []workers.Poller
 	takenFrom   []string
 
-	mu   sync.Mutex
-	jobs []queue.Delivery
+	mu      sync.Mutex
+	jobs    []queue.Delivery
+	touches int
 }
 
 func newWorld(t *testing.T) *world {
@@ -56,6 +57,13 @@ func (w *world) node(leads bool) *Registry {
 			w.jobs = slices.DeleteFunc(w.jobs, func(held queue.Delivery) bool { return held.Lease == d.Lease })
 			return nil
 		},
+		Touch: func(_ context.Context, d *queue.Delivery, run time.Duration) error {
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			w.endIn(&w.jobs[d.Lease-1], run+15*time.Second)
+			w.touches++
+			return nil
+		},
 		Clock: w.clock, Log: slog.New(slog.DiscardHandler),
 	})
 }
@@ -70,8 +78,11 @@ func (w *world) give(worker string, timeout time.Duration) {
 	w.jobs = append(w.jobs, queue.Delivery{
 		Queue: "mail", Lease: uint64(len(w.jobs) + 1), Worker: "remote/" + worker, ReservedAt: w.Now(), Timeout: timeout,
 	})
-	d := &w.jobs[len(w.jobs)-1]
-	d.Extra = time.Duration(d.ReservedAt-d.LeaseEnd())*time.Millisecond + timeout + 15*time.Second
+	w.endIn(&w.jobs[len(w.jobs)-1], timeout+15*time.Second)
+}
+
+func (w *world) endIn(d *queue.Delivery, left time.Duration) {
+	d.Extra += time.Duration(w.Now()-d.LeaseEnd())*time.Millisecond + left
 }
 
 // pass calls each before each second.
@@ -282,4 +293,53 @@ func TestBeyondTheLimitsBeatsAreRefusedButFreeNoJob(t *testing.T) {
 	if len(w.follower.byName) != 0 || w.follower.bytes != 0 {
 		t.Error(len(w.follower.byName), w.follower.bytes)
 	}
+}
+
+func TestLeasesAreRenewedWhileTheirSupervisorIsHeard(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.give(pod+"/1", 365*24*time.Hour)
+	w.give(pod+"/2", time.Hour)
+	renewed := &w.jobs[0]
+	w.endIn(renewed, 45*time.Second)
+	left := func() time.Duration { return time.Duration(renewed.LeaseEnd()-w.Now()) * time.Millisecond }
+
+	w.pass(600, func() {
+		if a := w.beat(nil); left() < 25*time.Second || a.Jobs[0].End != "" {
+			t.Fatalf("%s are left: %+v", left(), a)
+		}
+	})
+	if w.touches > 60 {
+		t.Errorf("%d renewals in ten minutes", w.touches)
+	}
+
+	w.pass(45)
+	if left() > 0 {
+		t.Errorf("after the silence, %s are left", left())
+	}
+	if a := w.beat(nil); a.Jobs[0].End != "" {
+		t.Errorf("a supervisor that returns in time ends the job: %+v", a)
+	}
+}
+
+func TestAWorkerGetsNoJobBeforeABeatOfItsSupervisor(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	want := func(worker string, wanted error) {
+		t.Helper()
+		if err := w.leader.CheckPoll(worker); !errors.Is(err, wanted) {
+			t.Fatalf("%s: %v, want %v", worker, err, wanted)
+		}
+	}
+
+	w.pass(100)
+	want("pod:7", nil)
+	w.pass(15, func() { want(pod+"/1", ErrNoBeatYet) })
+	w.pass(300, func() { want(pod+"/2", ErrOtherCluster) })
+	w.beat(nil)
+	want(pod+"/2", nil)
+
+	w.leader = w.node(true)
+	w.pass(6, func() { w.beat(nil) })
+	want(pod+"/2", nil)
 }

@@ -35,7 +35,7 @@ func (r *Registry) Run(ctx context.Context) {
 }
 
 func (r *Registry) look(ctx context.Context) {
-	jobs, takenFrom := r.jobs.recent(), r.cfg.State.DrainTakenFrom()
+	jobs, takenFrom, clusterTime := r.jobs.recent(), r.cfg.State.DrainTakenFrom(), r.cfg.State.Now()
 	works, term, leads := r.cfg.InTouch(), r.cfg.Term(), r.cfg.Leading()
 
 	r.mu.Lock()
@@ -46,7 +46,7 @@ func (r *Registry) look(ctx context.Context) {
 	r.calm.lookedAt, r.calm.term = now, term
 
 	r.noteLosses(takenFrom)
-	silent := r.jobsOfSilent(jobs, now)
+	silent, renewals := r.jobsOfSilent(jobs, now), r.dueRenewals(jobs, now, clusterTime)
 	r.forget(jobs, now)
 	due, isEmpty := r.dueNews(now), len(r.byName) == 0
 	r.mu.Unlock()
@@ -57,6 +57,7 @@ func (r *Registry) look(ctx context.Context) {
 	r.notePolls()
 	r.tell(ctx, due)
 	if leads {
+		r.renew(ctx, renewals)
 		r.free(ctx, silent)
 	}
 }

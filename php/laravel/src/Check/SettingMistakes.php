@@ -30,7 +30,6 @@ final class SettingMistakes
         'after_commit' => [Kind::OnOff, Settings::AFTER_COMMIT_VARIABLE],
         'block_for' => [Kind::Duration, null],
         'job_log' => [Kind::LogLevel, JobLog::VARIABLE],
-        'lease_without_timeout' => [Kind::Duration, Settings::LEASE_VARIABLE],
         'outbox_fallback' => [Kind::OnOff, OutboxSettings::FALLBACK_VARIABLE],
         'outbox_strict' => [Kind::OnOff, OutboxSettings::STRICT_VARIABLE],
     ];

@@ -79,12 +79,6 @@ final class QueueConnection
             }
         }
 
-        // Only remote workers need it: a node sees the death of its own.
-        $seconds = max(array_map(fn (string $former): int => (int) self::setting($former, 'retry_after'), $formers));
-        if ($plan->isRemote && $seconds > 0 && self::setting('pogod', 'lease_without_timeout') === null) {
-            $plan->choose(Settings::LEASE_VARIABLE, "$seconds", 'queue.connections.pogod.lease_without_timeout');
-        }
-
         $isNew = !(new Installation())->exists() && !OutboxSettings::areConfigured();
         if ($isNew && config(JobLog::SETTING) === null) {
             $plan->choose(JobLog::VARIABLE, 'info', JobLog::SETTING);

@@ -31,7 +31,7 @@ final class ConnectionPlan extends MovePlan
         private readonly OtherQueue $store,
     ) {
         parent::__construct(Node::gateway(), goesIn: QueueConfig::isPogod($to));
-        $this->payloads = new LaravelPayloads($to);
+        $this->payloads = new LaravelPayloads();
     }
 
     /** A queue of pogod that is paused may have been left so by a mover. */

@@ -22,14 +22,9 @@ final class LaravelPayloads implements Payloads
     /** The key of the last bulk that was whole. */
     private ?string $wholeBulk = null;
 
-    /** @param string $to the connection that gets the jobs */
-    public function __construct(private readonly string $to)
-    {
-    }
-
     public function optionsOf(string $payload): array
     {
-        $options = array_filter(Options::of($payload, $this->to), static fn (mixed $value): bool => $value !== null);
+        $options = array_filter(Options::of($payload), static fn (mixed $value): bool => $value !== null);
 
         return $options ?: throw new Unfit('it is no Laravel job');
     }

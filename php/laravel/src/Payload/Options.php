@@ -4,8 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Payload;
 
-use Pogod\Settings\Parse;
-
 /**
  * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
  *
@@ -24,17 +22,16 @@ final class Options
     private const LONGEST_NAME = 256;
     private const MOST_WAITS = 100;
 
-    /** @param string|null $connection its settings apply */
-    public static function of(string $payload, ?string $connection = null): array
+    public static function of(string $payload): array
     {
-        return self::ofDecoded(RawPayload::outline($payload), $connection);
+        return self::ofDecoded(RawPayload::outline($payload));
     }
 
     /**
      * @param array<mixed> $job
      * @return array<string, mixed>
      */
-    public static function ofDecoded(array $job, ?string $connection): array
+    public static function ofDecoded(array $job): array
     {
         if (!isset($job['job'])) {
             return [];
@@ -50,7 +47,7 @@ final class Options
             $options['max_crashes'] = $tries;
         }
         if (isset($job['timeout'])) {
-            $options['timeout'] = self::timeout($job['timeout'], $connection);
+            $options['timeout'] = self::timeout($job['timeout']);
         }
         if (isset($job['backoff'])) {
             $options['backoff'] = self::backoff((string) $job['backoff'], $tries);
@@ -122,18 +119,10 @@ final class Options
         return array_slice($waits, 0, self::MOST_WAITS);
     }
 
-    /** Laravel's 0 is no limit. But without a supervisor, a killed remote worker's job waits until its lease ends. */
-    public static function timeout(mixed $seconds, ?string $connection): int
+    /** Laravel's 0 is no limit. To a node, a year is none. */
+    public static function timeout(mixed $seconds): int
     {
-        return self::seconds($seconds) ?: self::leaseWithoutTimeout($connection) ?? self::YEAR;
-    }
-
-    /** Null unless the connection sets one. */
-    public static function leaseWithoutTimeout(?string $connection): ?int
-    {
-        $config = $connection === null ? [] : config("queue.connections.$connection");
-
-        return self::seconds(ceil(Parse::seconds($config['lease_without_timeout'] ?? null) ?? 0)) ?: null;
+        return self::seconds($seconds) ?: self::YEAR;
     }
 
     /** A time within what the node takes. */

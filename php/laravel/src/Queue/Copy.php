@@ -29,7 +29,7 @@ final class Copy
         $changes = ['attempts' => $job->attempts()]
             + ($job->isRetried() ? ['retryUntil' => $job->retryUntil()] : []);
         $copy = json_encode($changes + $job->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
-        $options = ['delay' => $delay, 'group' => $job->group()] + Options::of($copy, $job->getConnectionName());
+        $options = ['delay' => $delay, 'group' => $job->group()] + Options::of($copy);
 
         return Node::sender()->pushPastBlock(new Push($job->getQueue(), $copy, $options));
     }

@@ -37,8 +37,7 @@ final class LateFailure
     {
         $payload = trim($job->getRawBody());
         $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
-        $options = ['priority' => self::PRIORITY, 'group' => $job->group()]
-            + Options::of($payload, $job->getConnectionName());
+        $options = ['priority' => self::PRIORITY, 'group' => $job->group()] + Options::of($payload);
         $answer = Node::sender()->pushPastBlock(new Push($job->getQueue(), $copy, $options));
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);

@@ -26,7 +26,6 @@ use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Payload\Group;
 use Pogod\Laravel\Payload\Key;
-use Pogod\Laravel\Payload\Options;
 use Pogod\Laravel\Payload\Postponement;
 use Pogod\Laravel\Payload\Reason;
 use Pogod\Laravel\Payload\Stepped;
@@ -302,7 +301,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         if ($this->ending->phase === Phase::Delivered || $e instanceof TimeoutExceededException) {
             rescue(fn () => LeftOverlap::freeAll($this));
         }
-        $this->chooseFailure($e ?? new ManuallyFailedException());
+        $this->chooseFailure($this->explained($e) ?? new ManuallyFailedException());
         $ofFailed = new JobTransactions();
         try {
             Stepped::isJob($this) ? $this->failWithSteps(fn () => parent::fail($e)) : parent::fail($e);
@@ -376,9 +375,6 @@ class PogodJob extends Job implements CurrentJob, JobContract
     private function run(): void
     {
         $payload = $this->payload();
-        if (isset($payload['timeout'])) {
-            $this->liftBoundOfLease();
-        }
         $this->transactions = new JobTransactions();
         try {
             if (Stepped::isIn($payload) && !$this->attempt->hasEnded()) {
@@ -401,16 +397,6 @@ class PogodJob extends Job implements CurrentJob, JobContract
         }
     }
 
-    /** A node sees the death of its own workers, and must not interrupt their jobs at lease_without_timeout. */
-    private function liftBoundOfLease(): void
-    {
-        $isOnNode = $this->delivery->timeout === null;
-        $hasNoLimit = Options::seconds($this->timeout()) === 0;
-        if ($isOnNode && $hasNoLimit && Options::leaseWithoutTimeout($this->connectionName) !== null) {
-            $this->touch(Options::YEAR);
-        }
-    }
-
     private function leaveToWorker(Throwable $e): void
     {
         $ofChild = $this->delivery->isChild ? Outcome::fail(Reason::ofChild($e)) : null;
@@ -420,6 +406,17 @@ class PogodJob extends Job implements CurrentJob, JobContract
 
         // A transaction that the job has left open would swallow what failed() and the listeners dispatch.
         rescue(app(Outboxes::class)->rollBack(...));
+    }
+
+    /** Laravel says only that the tries are used up if the last has ended PHP, as a lack of memory does. */
+    private function explained(mixed $e): mixed
+    {
+        $isBare = is_object($e) && $e::class === MaxAttemptsExceededException::class;
+        $last = $isBare ? rescue(fn (): ?array => $this->previousAttempt(), report: false) : null;
+
+        return $last === null || $last['outcome'] === 'released' || $last['reason'] === ''
+            ? $e
+            : new MaxAttemptsExceededException("{$this->resolveName()} has no try left: {$last['reason']}");
     }
 
     private function chooseFailure(Throwable $cause): void

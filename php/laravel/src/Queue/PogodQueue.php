@@ -18,7 +18,6 @@ use Pogod\Attempts\Source;
 use Pogod\Laravel\Dispatch\BulkGate;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Framework\Arguments;
-use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\ChildMark;
 use Pogod\Laravel\Payload\Group;
@@ -283,7 +282,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     private function pushOf(string $payload, mixed $queue, array $options, ?array $decoded = null): Push
     {
         $decoded ??= RawPayload::outline($payload);
-        $options += Options::ofDecoded($decoded, $this->connectionName);
+        $options += Options::ofDecoded($decoded);
         $options += array_filter(['unique_key' => Key::in($decoded)]);
 
         return new Push($this->getQueue($queue), $payload, $options);
@@ -303,7 +302,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return new Dispatch(
             $queue,
             $payload,
-            ['delay' => $this->delayInSeconds($delay)] + Options::ofDecoded($decoded, $this->connectionName),
+            ['delay' => $this->delayInSeconds($delay)] + Options::ofDecoded($decoded),
             Key::in($decoded),
             $lock,
             $timing,
@@ -323,19 +322,11 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             : new Reservations(new ReservingSource());
     }
 
-    /** The --timeout of the worker that calls pop(). Null if no worker's loop does, and 0 for no limit. */
-    private static function timeoutOfWorker(): ?int
-    {
-        $options = Caller::optionsOfLoop();
-
-        return $options === null ? null : WorkCommands::timeoutOfListener() ?? (int) $options->timeout;
-    }
-
     /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */
     private function fitLease(PogodJob $job, Delivery $delivery): void
     {
-        $timeout = $job->timeout() ?? self::timeoutOfWorker();
-        $lease = $timeout === null ? 0 : Options::timeout($timeout, $job->getConnectionName());
+        $timeout = $job->timeout() ?? WorkCommands::timeoutOfWorker();
+        $lease = $timeout === null ? 0 : Options::timeout($timeout);
 
         if ($delivery->timeout === null && $lease > 0) {
             $needed = Options::seconds($lease + self::TIME_TO_FAIL);

@@ -9,6 +9,7 @@ use Illuminate\Queue\Worker;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\Payload\Options;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Remote\Poller;
@@ -71,7 +72,9 @@ final class Polls implements Source
             $this->empty = [];
         }
 
-        $delivery = $this->poll(fn (Poller $poller): ?Delivery => $poller->take($queue, $this->timeout));
+        // Only an accept can make a lease a renewed one, so "no limit" cannot wait for the touch that follows.
+        $timeout = $this->timeout ?? (WorkCommands::timeoutOfWorker() === 0 ? Options::YEAR : null);
+        $delivery = $this->poll(static fn (Poller $poller): ?Delivery => $poller->take($queue, $timeout));
         $this->empty = $delivery === null ? [...$this->empty, $queue] : [];
 
         return $delivery;

@@ -16,6 +16,7 @@ use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\Loop;
 use Pogod\Remote\OpenAttempts;
+use Pogod\Remote\Pulse;
 
 /**
  * The worker of queue:work in a PHP without pogo.so. On other connections than pogod's, it is Laravel's own.
@@ -86,6 +87,7 @@ final class RemoteWorker extends Worker
 
     public function sleep(mixed $seconds): void
     {
+        Pulse::note(isBusy: false);
         $isIdle = $this->polls?->endRound(); // Laravel also sleeps in a pause, and for --rest
         if ($isIdle && $this->waitsForJobs && $this->awaitOffer((float) $seconds)) {
             return;
@@ -164,7 +166,7 @@ final class RemoteWorker extends Worker
             return;
         }
 
-        $timeout = Options::timeout($seconds, $connectionName);
+        $timeout = Options::timeout($seconds);
         $this->polls->beginRound($timeout);
 
         if ($queues !== null) {

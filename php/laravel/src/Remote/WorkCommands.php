@@ -9,6 +9,7 @@ use Illuminate\Foundation\Bootstrap\HandleExceptions;
 use Illuminate\Queue\Console\WorkCommand;
 use Illuminate\Queue\Events\WorkerStopping;
 use Illuminate\Support\Facades\Event;
+use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Framework\SignalHandlers;
 use Pogod\Laravel\Node;
@@ -80,6 +81,14 @@ final class WorkCommands
             // @mago-expect analysis:possible-method-access-on-null
             $_ENV[self::LISTEN_TIMEOUT] = (string) (int) $event->input->getOption('timeout');
         }
+    }
+
+    /** The --timeout of the worker that calls pop(). Null if no worker's loop does, and 0 for no limit. */
+    public static function timeoutOfWorker(): ?int
+    {
+        $options = Caller::optionsOfLoop();
+
+        return $options === null ? null : self::timeoutOfListener() ?? (int) $options->timeout;
     }
 
     /** Null unless queue:listen has started this process. */

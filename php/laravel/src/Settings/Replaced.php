@@ -141,7 +141,6 @@ final class Replaced
             'queue' => ($former['queue'] ?? null) ?: 'default',
             'after_commit' => !empty($former['after_commit']) || Parse::isOn($ours['after_commit'] ?? false),
             'block_for' => $ours['block_for'] ?? null,
-            'lease_without_timeout' => $ours['lease_without_timeout'] ?? null,
         ];
     }
 

@@ -16,7 +16,6 @@ final class Settings
 {
     public const QUEUE_VARIABLE = 'POGOD_DEFAULT_QUEUE';
     public const AFTER_COMMIT_VARIABLE = 'POGOD_AFTER_COMMIT';
-    public const LEASE_VARIABLE = 'POGOD_LEASE_WITHOUT_TIMEOUT';
 
     /** @return array<string, mixed> what the environment says, for the configuration: config:cache hides .env */
     public static function given(): array

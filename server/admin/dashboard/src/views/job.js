@@ -218,7 +218,7 @@ function Present({ job, nameOf }) {
 				for ${age(job.reserved_at ?? job.pushed_at)}, in ${placeOf(job.worker, job.reserved_by, nameOf)}
 			</p>
 			${job.lease_ends_at && html`<p class="muted">
-				It times out <${When} at=${job.lease_ends_at} />. A remote worker’s stack is unavailable.
+				Its lease ends <${When} at=${job.lease_ends_at} />. A remote worker’s stack is unavailable.
 			</p>`}
 		<//>
 	`;

@@ -48,7 +48,7 @@ function WorkerTable({ workers, progressOf }) {
 		{ title: "Job", cell: (row) => html`<${Work} ...${row} progressOf=${progressOf} />` },
 		{ title: "Running", style: "number w6 small", cell: ({ job }) => job && age(job.since) },
 		{
-			title: "Times out",
+			title: "Lease ends",
 			style: "number w8 medium",
 			cell: ({ job }) => job && html`<${When} at=${job.lease_ends_at} />`,
 		},
