@@ -15,6 +15,7 @@ const (
 	childrenLevel = 5 // it adds children, progress and results
 
 	supervisorsLevel = 6
+	renewalsLevel    = 7
 	sparingLevel     = 6 // a failed child stays while its parent may need it
 )
 

@@ -1,6 +1,7 @@
 package faults_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -22,7 +23,8 @@ const (
 // machineFaults come in turns, so that also a short run has each.
 var machineFaults = []string{
 	harness.FaultMachineCut, harness.FaultProcessKill, harness.FaultSupervisorDrain, harness.FaultProcessKill,
-	harness.FaultMachinePause, harness.FaultProcessKill, harness.FaultSupervisorKill, harness.FaultProcessKill,
+	harness.FaultSupervisorReload, harness.FaultMachinePause, harness.FaultProcessKill, harness.FaultSupervisorReload,
+	harness.FaultSupervisorKill, harness.FaultProcessKill, harness.FaultSupervisorReload,
 	harness.FaultSupervisorPause, harness.FaultProcessKill, harness.FaultNodeCut,
 }
 
@@ -49,7 +51,6 @@ func newMachine(l *supervisedLoad, host int, random *rand.Rand) *machine {
 // start reports whether a supervisor runs, and has a process.
 func (m *machine) start() bool {
 	l, c := m.load, m.load.c
-	self, _ := os.Executable() // without it, the supervisor refuses to start
 	m.starts++
 	host := fmt.Sprintf("machine-%d.%d", m.host, m.starts)
 	var urls []string
@@ -57,9 +58,9 @@ func (m *machine) start() bool {
 		urls = append(urls, "http://"+c.LAN.Addrs[(m.firstNode()+i)%len(c.Nodes)]+relayPort)
 	}
 
-	cmd := exec.Command(c.Nodes[0].Bin, "work", "--processes=2", fmt.Sprint("--max-processes=", mostProcesses),
+	cmd := exec.Command(c.Nodes[0].Bin, "work", "--config", m.writeFile(),
 		fmt.Sprint("--free-jobs-after=", harness.FreeJobsAfter), fmt.Sprint("--stop-timeout=", harness.StopTimeout),
-		"--idle-timeout=3s", "--", self)
+		"--idle-timeout=3s")
 	cmd.Dir, cmd.Stdout, cmd.Stderr = l.dir, m.log, m.log
 	cmd.Env = []string{
 		"POGOD_URL=" + strings.Join(urls, ","), "POGOD_TOKEN=" + remoteToken, "POGOD_WORKER_NAME=" + host,
@@ -84,6 +85,28 @@ func (m *machine) start() bool {
 		}
 	}
 	return true
+}
+
+// writeFile gives the supervisor other numbers, and mostly another environment or another name of its command.
+func (m *machine) writeFile() (path string) {
+	self, _ := os.Executable() // without it, each process crashes
+	path = filepath.Join(m.load.dir, fmt.Sprintf("machine-%d.toml", m.host))
+	text := fmt.Sprintf("[[worker]]\nname = 'w%d'\ncommand = %q\nprocesses = %d\nmax_processes = %d\nenv = { A = '%d' }\n",
+		m.random.IntN(2), self, 1+m.random.IntN(3), mostProcesses-m.random.IntN(3), m.random.IntN(3))
+	if err := errors.Join(os.WriteFile(path+".new", []byte(text), 0o600), os.Rename(path+".new", path)); err != nil {
+		harness.Errorf(m.load.c.T, "%v", err)
+	}
+	return path
+}
+
+func (m *machine) reload() {
+	c := m.load.c
+	var said strings.Builder
+	cmd := exec.Command(c.Nodes[0].Bin, "work", "--reload", "--config", m.writeFile())
+	cmd.Stdout, cmd.Stderr = &said, &said
+	if err := errors.Join(c.LAN.Hosts[m.host].Do(cmd.Start), cmd.Wait()); err != nil {
+		harness.Errorf(c.T, "%s was not reloaded: %v: %s", m.name, err, &said)
+	}
 }
 
 // firstNode is the one that the supervisor calls until a call fails.
@@ -131,6 +154,10 @@ func (m *machine) strike(kind string) bool {
 			m.announce(kind, all[i].name)
 			_ = all[i].Kill() // it may have ended
 		}
+		return true
+	case harness.FaultSupervisorReload:
+		m.announce(kind, m.name)
+		m.reload()
 		return true
 	case harness.FaultSupervisorKill:
 		m.announce(kind, m.name)

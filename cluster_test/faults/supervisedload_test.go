@@ -71,7 +71,7 @@ type supervisedProcess struct {
 func startSupervisedLoad(c *harness.Cluster, seed uint64, firstHost int) *supervisedLoad {
 	t := c.T
 	for _, n := range c.Nodes {
-		hasAtLeast(n, supervisorsLevel)
+		hasAtLeast(n, renewalsLevel)
 	}
 	l := &supervisedLoad{c: c, processes: map[string]*supervisedProcess{}, struck: map[string]int{}}
 
@@ -282,11 +282,16 @@ func (l *supervisedLoad) produce(r *rand.Rand) {
 			plan, lasts = harness.PlanCancel, supervisedHang
 		case 1, 19, 37:
 			lasts *= 35
+		case 13:
+			plan, lasts = harness.PlanEndless, 50*time.Second+20*lasts
 		}
 
 		payload := fmt.Sprintf("%s %d %d", plan, lasts, number)
-		push := posting(jsonObject{"payload": payload, "idempotency_key": payload}, "queues", queue, "jobs")
-		if a := k.ask(push); a.accepted() {
+		job := jsonObject{"payload": payload, "idempotency_key": payload}
+		if plan == harness.PlanEndless {
+			job["timeout"] = harness.NoTimeout.Seconds()
+		}
+		if a := k.ask(posting(job, "queues", queue, "jobs")); a.accepted() {
 			l.note(harness.SupervisedEvent{What: harness.SupervisedPushed, Job: a.ID})
 		} else if a.isFinal() {
 			harness.Errorf(l.c.T, "the push of a supervised job was answered %s", a)
@@ -312,7 +317,7 @@ func (l *supervisedLoad) finish() []harness.Violation {
 	l.roughing.Wait()
 
 	var left []harness.Violation
-	ctx, cancel := context.WithTimeout(l.ctx, supervisedHang+harness.DrainWithin)
+	ctx, cancel := context.WithTimeout(l.ctx, 2*supervisedHang+harness.DrainWithin)
 	defer cancel()
 	for _, queue := range supervisedQueues {
 		is := l.c.Nodes[0].Figures(queue)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	jobs "pogod/queue"
 	"pogod/server/api"
 )
 
@@ -19,13 +20,14 @@ const (
 
 // The faults of a supervisor's machine. The record of the load lacks them, because they excuse nothing there.
 const (
-	FaultSupervisorKill  = "supervisor killed" // SIGKILL; never over, because the next one has another name
-	FaultSupervisorPause = "supervisor frozen" // its processes go on
-	FaultSupervisorDrain = "supervisor drained"
-	FaultMachinePause    = "machine frozen"
-	FaultMachineCut      = "machine cut off"
-	FaultNodeCut         = "drained without one node" // that which it has called first
-	FaultProcessKill     = "process killed"
+	FaultSupervisorKill   = "supervisor killed" // SIGKILL; never over, because the next one has another name
+	FaultSupervisorPause  = "supervisor frozen" // its processes go on
+	FaultSupervisorDrain  = "supervisor drained"
+	FaultSupervisorReload = "supervisor reloaded" // it excuses nothing
+	FaultMachinePause     = "machine frozen"
+	FaultMachineCut       = "machine cut off"
+	FaultNodeCut          = "drained without one node" // that which it has called first
+	FaultProcessKill      = "process killed"
 
 	FaultElection = "election" // a fault of the nodes that also comes by itself
 )
@@ -90,6 +92,7 @@ const (
 const (
 	signRuns      = "attempts"
 	signFreed     = "jobs freed from a silent supervisor"
+	signRenewed   = "attempts that outlasted their first lease"
 	signTwice     = "jobs that ran twice at once, with a reason"
 	signEndedBy   = "attempts ended by "
 	signHeldTo    = "held to their time: "
@@ -109,6 +112,11 @@ func (p period) length() time.Duration  { return p.to - p.from }
 type supervisedFault struct {
 	SupervisedEvent
 	healedAt time.Duration
+}
+
+// isOrderly reports whether the supervisor goes on to do all its work.
+func (f *supervisedFault) isOrderly() bool {
+	return f.Fault == FaultSupervisorDrain || f.Fault == FaultSupervisorReload
 }
 
 // supervisedRun is one attempt. What has not happened has the time never.
@@ -193,6 +201,9 @@ func readSupervised(events []SupervisedEvent) *supervisedHistory {
 		case supervisedAcked, supervisedNotHeld:
 			run.answeredAt, run.isAcked = e.At, e.What == supervisedAcked
 			delete(running, e.Who)
+			if run.isAcked && run.Timeout == NoTimeout && e.At-run.At > jobs.RenewedFor+SureGrace {
+				h.signs[signRenewed]++
+			}
 		case SupervisedDied:
 			if run != nil {
 				run.diedAt = e.At
@@ -313,7 +324,7 @@ func (h *supervisedHistory) checkReturn(job *supervisedJob, run, next *supervise
 
 	// A worker that has got the offer, or the job, may have been struck before it could note that.
 	if !slices.ContainsFunc(h.faults, func(f *supervisedFault) bool {
-		return f.At > run.diedAt && f.At <= poll.At && f.Fault != FaultSupervisorDrain
+		return f.At > run.diedAt && f.At <= poll.At && !f.isOrderly()
 	}) {
 		h.violate(NotBack, run, "the process died at %s, and a poll of %s got nothing", run.diedAt, poll.Asked)
 	}
@@ -328,7 +339,7 @@ func (h *supervisedHistory) hasStruck(fault, who string, by time.Duration) bool 
 // isWell reports whether nothing has hindered the nodes or the supervisor in a time that the record covers.
 func (h *supervisedHistory) isWell(supervisor string, p period) bool {
 	return p.to <= h.end && !slices.ContainsFunc(h.faults, func(f *supervisedFault) bool {
-		hinders := f.Who == "" || f.Who == supervisor && f.Fault != FaultSupervisorDrain
+		hinders := f.Who == "" || f.Who == supervisor && !f.isOrderly()
 		return hinders && p.within(period{f.At, f.healedAt + settlesIn}).length() >= 0
 	})
 }
@@ -337,7 +348,7 @@ func (h *supervisedHistory) isWell(supervisor string, p period) bool {
 // supervisor has a fault, because an outage of the nodes is never held against a job.
 func (h *supervisedHistory) wasUnheard(run *supervisedRun, by time.Duration) bool {
 	for _, f := range h.faults {
-		if f.Who != run.supervisor || f.Fault == FaultSupervisorDrain {
+		if f.Who != run.supervisor || f.isOrderly() {
 			continue
 		}
 

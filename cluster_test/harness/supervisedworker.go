@@ -28,10 +28,14 @@ const (
 
 // What a supervised job does is the first word of its payload. The second is how long it runs.
 const (
-	PlanWork   = "work"
-	PlanHang   = "hang"   // only in its first attempt; it belongs in QueueHanging
-	PlanCancel = "cancel" // the test cancels it when it has begun
+	PlanWork    = "work"
+	PlanHang    = "hang"    // only in its first attempt; it belongs in QueueHanging
+	PlanEndless = "endless" // it has no time-out, and is long only in its first attempt
+	PlanCancel  = "cancel"  // the test cancels it when it has begun
 )
+
+// NoTimeout is the time-out of a job that has none.
+const NoTimeout = 365 * 24 * time.Hour
 
 var supervisedTimeouts = map[string]time.Duration{QueueSupervised: remoteTimeout, QueueHanging: time.Second}
 
@@ -101,7 +105,7 @@ func (w *supervisedWorker) poll() error {
 
 func (w *supervisedWorker) take(offer *Offered) error {
 	asked, timeout := SharedClock(), supervisedTimeouts[offer.Queue]
-	accept := map[string]any{"worker": w.name, "timeout": timeout.Seconds()}
+	accept := map[string]any{"worker": w.name, "timeout": timeout.Seconds(), "renews": true}
 	d := w.nodes.ask("/queues/"+offer.Queue+"/offers/"+offer.ID+"/accept", accept)
 	if !d.isAccepted {
 		return nil
@@ -111,6 +115,9 @@ func (w *supervisedWorker) take(offer *Offered) error {
 	plan, lasts := "", time.Duration(0)
 	if _, err := fmt.Sscanf(d.Payload, "%s %d", &plan, &lasts); err != nil {
 		return fmt.Errorf("the payload %q: %w", d.Payload, err)
+	}
+	if plan == PlanEndless {
+		timeout = NoTimeout
 	}
 	beside := w.others(job.String())
 	unlock, err := w.lock(job.String(), lease)
@@ -123,7 +130,7 @@ func (w *supervisedWorker) take(offer *Offered) error {
 		What: SupervisedBegan, Asked: asked, Job: job.String(), Queue: offer.Queue, Lease: lease, Plan: plan,
 		Timeout: timeout, Beside: beside,
 	})
-	if plan != PlanHang || d.Attempts == 1 {
+	if plan != PlanHang && plan != PlanEndless || d.Attempts == 1 {
 		time.Sleep(lasts)
 	}
 

@@ -38,6 +38,7 @@ nav:
       - Steps: docs/laravel-steps.md
       - A whole export: docs/export.md
       - Remote workers: docs/laravel-remote.md
+      - From Horizon to three nodes: docs/horizon-to-cluster.md
       - Sail, Herd, WSL and Forge: docs/environments.md
       - Moving to pogod, and back: docs/moving.md
       - Checking a server: docs/checking.md

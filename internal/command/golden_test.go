@@ -139,8 +139,6 @@ var described = []Command{
 	{Op: ExtendLock, Lease: 59},
 	{Op: Ack, Worker: "pod-1:42", Key: "high/low", Delay: 60_000},
 	{Op: PromoteMany, SparesWaits: true},
-	{Op: Accept, Renews: true},
-	{Op: Ack, Renews: true},
 }
 
 // reported holds the commands that settle, with what they got for reports.
@@ -164,8 +162,11 @@ var reported = []Command{
 // rowPush is a push with the fields that it got for outboxes.
 var rowPush = Command{Op: Push, Outbox: "shop", Key: "row-2", After: "row-1", Number: 7}
 
+// renewing holds the commands that ask for a short lease.
+var renewing = []Command{{Op: Accept, Renews: true}, {Op: Ack, Renews: true}}
+
 // samples have each field of each command.
-var samples = slices.Concat(full, described, reported, []Command{rowPush})
+var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush})
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
@@ -195,6 +196,9 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	}
 	for _, c := range reported {
 		add(opNames[c.Op]+" reported", encode(t, &c))
+	}
+	for _, c := range renewing {
+		add(opNames[c.Op]+" renewing", encode(t, &c))
 	}
 	add("Push of a row", encode(t, &rowPush))
 	for cause := Asked; cause <= lastCause; cause++ {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/deployment"
 	"pogod/internal/lists"
 	"pogod/server/api"
 	"pogod/server/config"
@@ -31,6 +32,7 @@ type command struct {
 	rule        *scaling.Rule
 	idleTimeout time.Duration
 
+	release   string // where its directory leads
 	version   uint64 // rises with each change of what a process is started with
 	isProven  bool   // a process of this version has lived for steadyAfter
 	isWatched bool   // see pulseWatched
@@ -57,7 +59,7 @@ func (c *command) hasStartDue() bool { return slices.ContainsFunc(c.places, (*pl
 
 func newCommand(c config.Command, s *config.Supervisor, log *slog.Logger) *command {
 	made := &command{
-		Command: c, idleTimeout: s.IdleTimeout, log: log.With("worker", c.Name),
+		Command: c, idleTimeout: s.IdleTimeout, log: log.With("worker", c.Name), release: deployment.RealPath(c.Directory),
 		rule: scaling.NewRule(c.Processes, c.Most(), c.Processes, s.IdleTimeout, 0),
 	}
 	made.addPlaces(c.Processes)

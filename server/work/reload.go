@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/deployment"
 	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/workers/scaling"
@@ -76,8 +77,10 @@ func (s *supervisor) forgetRemoved() {
 
 // change gives a command new settings. now is on the rule's clock.
 func (c *command) change(next config.Command, s *config.Supervisor, now time.Duration) {
-	if c.Line != next.Line || c.Directory != next.Directory || !maps.Equal(c.Env, next.Env) {
-		c.log.Info("the command has changed, and its processes are replaced")
+	release := deployment.RealPath(next.Directory)
+	if c.Line != next.Line || c.release != release || !maps.Equal(c.Env, next.Env) {
+		c.log.Info("the command or its release has changed, and its processes are replaced")
+		c.release = release
 		c.version++
 		c.isProven, c.isWatched = false, false
 		for _, at := range c.places {

@@ -2,6 +2,8 @@ package work
 
 import (
 	"log/slog"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -13,7 +15,7 @@ import (
 // threeAtWork is a command whose second process has no job. change gives it new settings.
 func threeAtWork(t *testing.T) (c *command, all []*process, change func(edit func(*config.Command))) {
 	cfg := config.NewSupervisor(t.TempDir(), nil)
-	cfg.Commands[0].Processes = 3
+	cfg.Commands[0].Processes, cfg.Commands[0].Directory = 3, cfg.Dir
 	c = newCommand(cfg.Commands[0], cfg, slog.New(slog.DiscardHandler))
 	for _, at := range c.places {
 		at.process = &process{hasWorked: true, jobs: make([]api.SupervisedJob, 1)}
@@ -73,4 +75,20 @@ func TestNewNumbersRetireIdleProcessesFirst(t *testing.T) {
 	if len(c.places) != 4 || len(c.leaving) != 1 {
 		t.Errorf("%d places, and %d processes leave", len(c.places), len(c.leaving))
 	}
+}
+
+func TestASwitchedLinkReplacesProcesses(t *testing.T) {
+	t.Parallel()
+	c, all, change := threeAtWork(t)
+	link := filepath.Join(t.TempDir(), "live")
+	for _, release := range []string{c.Directory, t.TempDir()} {
+		areStopping(t, "in the same release", all, false, false, false)
+		_ = os.Remove(link)
+		if err := os.Symlink(release, link); err != nil {
+			t.Fatal(err)
+		}
+		change(func(next *config.Command) { next.Directory = link })
+		c.replaceOld()
+	}
+	areStopping(t, "in another", all, false, true, false)
 }
