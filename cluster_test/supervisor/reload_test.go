@@ -69,7 +69,7 @@ func TestAReloadLetsEachJobFinish(t *testing.T) {
 	if job := jobOf(n, long); !runs(busy) || job.State != "reserved" || len(job.History) > 0 {
 		t.Errorf("the long job is %+v", job)
 	}
-	n.Run("queue", "delete", queue, long, "--yes")
+	n.Run("queue", "delete", queue, long)
 	s.pidAfter("second", 2)
 	s.stop(syscall.SIGTERM)
 }

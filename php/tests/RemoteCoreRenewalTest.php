@@ -15,13 +15,13 @@ final class RemoteCoreRenewalTest extends RemoteCoreTestCase
     {
         $this->serve();
         pogo_queue_push_many('taken', ['taken'], self::NO_TIMEOUT);
-        pogo_queue_push_many('acked', ['acked'], self::NO_TIMEOUT);
+        pogo_queue_push_many('failed', ['failed'], self::NO_TIMEOUT);
         $code = 'Worker::run(function (Job $job) use ($note) {
-            $note($job->payload === "acked" ? $job->ack() : 1);
+            $note($job->payload === "failed" ? $job->fail() : 1);
             sleep(180);
         });';
         $withoutPcntl = '-d disable_functions=' . implode(',', get_extension_funcs('pcntl'));
-        $acked = $this->start($code, ['POGOD_QUEUES' => 'acked']);
+        $failed = $this->start($code, ['POGOD_QUEUES' => 'failed']);
         $taken = $this->start($code, ['POGOD_QUEUES' => 'taken'], $withoutPcntl);
         $this->assertSame([1, 1], $this->notes(2));
 
@@ -34,7 +34,7 @@ final class RemoteCoreRenewalTest extends RemoteCoreTestCase
         $this->server->run("pogod queue free taken {$job['id']} --yes");
         $this->dir->await('the worker is gone', fn () => !$taken->isRunning());
         $this->assertStringContainsString('taken from it', $this->dir->read('processes.log'));
-        $this->assertTrue($acked->isRunning());
+        $this->assertTrue($failed->isRunning());
     }
 
     public function testWorkerThatCannotRenewRefusesOnlySuchAJob(): void

@@ -42,7 +42,7 @@ final class HorizonGuideTest extends MoveTestCase
         $this->deployUnderLoad();
 
         $this->project->write('shop/srv/shop/.env', str_replace('POGOD_REPLACES=redis', '', $env));
-        $this->artisan('Queue::connection("pogod")->later(8, new App\Stamp("back"));');
+        $this->evaluate('Queue::connection("pogod")->later(8, new App\Stamp("back"));');
         $this->runAll('shop', $this->blocks('5. The way back')['sh'][0]);
         $this->project->await('Redis has run the last job', fn () => $this->runs()['back'] ?? false);
         $this->assertSame('RedisJob', $this->runs()['back'][0]['job']);
@@ -63,9 +63,9 @@ final class HorizonGuideTest extends MoveTestCase
 
         $this->startRedis();
         $this->runAll('shop', 'sudo supervisorctl start horizon');
-        $this->artisan('dispatch(new App\Stamp("before"));');
+        $this->evaluate('dispatch(new App\Stamp("before"));');
         $this->project->await('a job has run', fn () => $this->runs());
-        $this->artisan('Queue::later(20, new App\Stamp("waited"));');
+        $this->evaluate('Queue::later(20, new App\Stamp("waited"));');
     }
 
     private function followNodes(): string
@@ -207,7 +207,7 @@ final class HorizonGuideTest extends MoveTestCase
         );
     }
 
-    private function artisan(string $code): void
+    private function evaluate(string $code): void
     {
         $this->project->run($this->php($code));
     }
