@@ -15,11 +15,14 @@ const (
 	maxPollers = 10_000
 	// maxPollerQueues is how many queues are remembered of each.
 	maxPollerQueues = 64
+	// stalledFrom is a gap between two calls of Refresh in which this process may have heard nobody.
+	stalledFrom = 5 * time.Second
 )
 
 // Poller is a remote worker that has lately polled this node.
 type Poller struct {
 	Name    string
+	Release string    // "": it has told none
 	Queues  []string  // all that it has asked for; do not change them
 	Waiting bool      // in a poll
 	SeenAt  time.Time // when its last poll began or ended
@@ -27,32 +30,49 @@ type Poller struct {
 	polls int // that wait
 }
 
-// pollers remembers remote workers by their names.
+// Coverage says what the list of a node's pollers is worth.
+type Coverage struct {
+	// The node has noted each poll for as long as it remembers one. After its start or an outage, it has not.
+	IsComplete bool
+	LastAt     time.Time // when it last knew of a remote worker; zero: never
+}
+
+// pollerKey keeps processes apart that share a name, so that a new release does not hide an old one.
+type pollerKey struct{ name, release string }
+
+// pollers remembers remote workers.
 type pollers struct {
-	mu     sync.Mutex // guards byName and its values
-	byName map[string]*Poller
+	mu     sync.Mutex // guards the rest, and the values of byName
+	byName map[pollerKey]*Poller
+
+	lookedAt time.Time
+	missedAt time.Time // until then, a poll may have gone unnoted
+	lastAt   time.Time // see Coverage
 }
 
 // begin records a poll. Pass its result to end.
-func (ps *pollers) begin(name string, queues []string, now time.Time) *Poller {
+func (ps *pollers) begin(asked Poll, now time.Time) *Poller {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
 
-	p := ps.byName[name]
+	key := pollerKey{asked.Worker, asked.Release}
+	p := ps.byName[key]
 	if p == nil {
-		p = &Poller{Name: name}
+		p = &Poller{Name: asked.Worker, Release: asked.Release}
 		if len(ps.byName) < maxPollers {
-			ps.byName[name] = p
+			ps.byName[key] = p
+		} else {
+			ps.missedAt = now
 		}
 	}
 
-	for _, q := range queues { // a worker may ask for one queue at a time
+	for _, q := range asked.Queues { // a worker may ask for one queue at a time
 		if len(p.Queues) < maxPollerQueues && !slices.Contains(p.Queues, q) {
 			p.Queues = append(slices.Clip(p.Queues), q)
 		}
 	}
 	p.polls++
-	p.Waiting, p.SeenAt = true, now
+	p.Waiting, p.SeenAt, ps.lastAt = true, now, now
 	return p
 }
 
@@ -63,12 +83,21 @@ func (ps *pollers) end(p *Poller, now time.Time) {
 	p.Waiting, p.SeenAt = p.polls > 0, now
 }
 
-// forgetSilent forgets those that have not polled for a while, unless they are busy with a job.
-func (ps *pollers) forgetSilent(now time.Time, busy map[string]bool) {
+// look forgets those that have not polled for a while, unless they are busy with a job.
+func (ps *pollers) look(now time.Time, busy map[string]bool, takesPolls bool) {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	maps.DeleteFunc(ps.byName, func(name string, p *Poller) bool {
-		return !p.Waiting && !busy[name] && now.Sub(p.SeenAt) >= pollerKept
+
+	if !takesPolls || now.Sub(ps.lookedAt) >= stalledFrom {
+		ps.missedAt = now
+	}
+	if len(ps.byName)+len(busy) > 0 {
+		ps.lastAt = now
+	}
+	ps.lookedAt = now
+
+	maps.DeleteFunc(ps.byName, func(_ pollerKey, p *Poller) bool {
+		return !p.Waiting && !busy[p.Name] && now.Sub(p.SeenAt) >= pollerKept
 	})
 }
 
@@ -85,6 +114,15 @@ func (ps *pollers) list() []Poller {
 	return all
 }
 
+// Coverage returns that of Pollers.
+func (r *Remote) Coverage() Coverage {
+	ps, now, takesPolls := &r.pollers, r.runners.cfg.Clock.Now(), r.makesOffers()
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	isComplete := takesPolls && now.Sub(ps.lookedAt) < stalledFrom && now.Sub(ps.missedAt) >= pollerKept
+	return Coverage{IsComplete: isComplete, LastAt: ps.lastAt}
+}
+
 // Admit records a worker that asks for a job without a poll, and reports whether it may get one from this node.
 func (r *Remote) Admit(asked Poll) bool {
 	r.pollers.end(r.note(asked), r.runners.cfg.Clock.Now())
@@ -96,5 +134,5 @@ func (r *Remote) note(asked Poll) *Poller {
 	if r.cfg.OnPoll != nil {
 		r.cfg.OnPoll(asked.Worker)
 	}
-	return r.pollers.begin(asked.Worker, asked.Queues, r.runners.cfg.Clock.Now())
+	return r.pollers.begin(asked, r.runners.cfg.Clock.Now())
 }

@@ -32,6 +32,8 @@ type Poll struct {
 	Worker string
 	Queues []string // served strictly in this order
 	IsGone func() bool
+
+	Release string // "": it tells none
 }
 
 // RemoteConfig says what Remote must know of its node.
@@ -57,7 +59,7 @@ type Remote struct {
 
 // NewRemote returns the Remote of these runners.
 func NewRemote(rs *Runners, cfg RemoteConfig) *Remote {
-	return &Remote{cfg: cfg, runners: rs, pollers: pollers{byName: map[string]*Poller{}}}
+	return &Remote{cfg: cfg, runners: rs, pollers: pollers{byName: map[pollerKey]*Poller{}}}
 }
 
 // Poll returns an offer, or nil if no job may run once wait is over. Its errors are those above, those of
@@ -134,7 +136,7 @@ func (r *Remote) Refresh() (queues []string) {
 		queues = append(queues, d.Queue)
 	}
 
-	r.pollers.forgetSilent(node.Clock.Now(), busy)
+	r.pollers.look(node.Clock.Now(), busy, r.makesOffers())
 	for _, p := range r.pollers.list() {
 		queues = append(queues, p.Queues...)
 	}

@@ -140,3 +140,11 @@ func (r remote) List() []api.Supervisor { return nil }
 func (r remote) Beat(context.Context, *api.Beat) (api.BeatAnswer, error) {
 	return api.BeatAnswer{Backlogs: map[string]uint64{}, Jobs: []api.SupervisedJob{}, Lost: []uint64{}}, r.c.did("beat")
 }
+
+func (c *complete) Deployments() handlers.Deployments { return remote{c} }
+
+func (remote) WereActiveSince(context.Context, time.Time) bool { return false }
+
+func (remote) Rollout(context.Context, api.ReleaseName, []string) api.Rollout {
+	return api.Rollout{Reasons: []string{}, Failing: []api.FailingCommand{}}
+}

@@ -127,6 +127,8 @@ type Next struct {
 	Timeout Span `json:"timeout,omitempty"`
 	// As in an accept.
 	Renews bool `json:"renews,omitempty"`
+	// The same as in the worker's polls.
+	Release ReleaseName `json:"release,omitempty"`
 }
 
 // Check implements Limited.
@@ -134,9 +136,10 @@ func (v Next) Check() (form string, ok bool) {
 	worker, isWorker := v.Worker.Check()
 	queues, areQueues := v.Queues.Check()
 	timeout, isTimeout := v.Timeout.Check()
+	release, isRelease := v.Release.Check()
 	form = "an object with worker (" + worker + ") and queues (" + queues + "), " +
-		"which may have accept and renews (true or false) and timeout (" + timeout + ")"
-	return form, isWorker && areQueues && isTimeout
+		"which may have accept and renews (true or false), timeout (" + timeout + ") and release (" + release + ")"
+	return form, isWorker && areQueues && isTimeout && isRelease
 }
 
 // Fail is the body of FailDelivery.

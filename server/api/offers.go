@@ -56,6 +56,8 @@ type Poll struct {
 	Worker WorkerName `json:"worker"`
 	Queues QueueOrder `json:"queues"`         // a job comes from the first that has one
 	Wait   PollWait   `json:"wait,omitempty"` // seconds
+
+	Release ReleaseName `json:"release,omitempty"`
 }
 
 // Offered is the answer to a poll, and to a call that settles.
@@ -101,9 +103,12 @@ type WorkerName string
 
 // Check implements Limited.
 func (v WorkerName) Check() (form string, ok bool) {
-	isControl := func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) }
 	ok = v != "" && len(v) <= maxWorkerName && !strings.ContainsFunc(string(v), isControl)
 	return fmt.Sprintf("a name of 1 to %d bytes, without control characters", maxWorkerName), ok
+}
+
+func isControl(r rune) bool {
+	return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control)
 }
 
 // Bounds implements Bounded.

@@ -35,6 +35,7 @@ type RemoteCounts struct {
 // RemoteWorker is a process that takes jobs over HTTP.
 type RemoteWorker struct {
 	Name     string      `json:"name"`      // as it calls itself
+	Release  string      `json:"release"`   // that of its last poll; "": it has told none, or no node remembers one
 	Queues   []string    `json:"queues"`    // up to 64 that it has polled, or holds a job of
 	PolledAt *time.Time  `json:"polled_at"` // now, while a poll waits; null: no node remembers one
 	Jobs     []RemoteJob `json:"jobs"`      // the ten that it has held longest, the oldest first

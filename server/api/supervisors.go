@@ -46,6 +46,8 @@ type Beat struct {
 type BeatCommand struct {
 	CommandStatus
 	Running []BeatProcess `json:"running"`
+	// While none runs: the release in which a process would start.
+	Release ReleaseName `json:"release,omitempty"`
 }
 
 // CommandStatus is how a supervisor fares with one command.
@@ -68,6 +70,11 @@ type BeatProcess struct {
 	PID       int       `json:"pid"`
 	StartedAt time.Time `json:"started_at"`         // by the clock of its machine
 	Stopping  bool      `json:"stopping,omitempty"` // it gets no further job
+
+	// Once it has lived for 10 seconds: the release in which it was started.
+	Release ReleaseName `json:"release,omitempty"`
+	// It has lived that long, and has given no sign of being a worker.
+	IsBystander bool `json:"bystander,omitempty"`
 }
 
 // BeatAnswer is the answer of SendBeat.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/server/api"
 	"pogod/server/cli/console"
 	"pogod/server/cli/dotenv"
 	"pogod/server/cli/local"
@@ -200,7 +201,8 @@ func supervise(con *console.Console, s *config.Supervisor, reload func() (*confi
 	debug.SetGCPercent(25) // its heap is tiny, and Go would let garbage grow to 4 MiB
 
 	return work.Run(work.Config{
-		Supervisor: s, Reload: reload, Access: accessOf, Signals: signals, Output: con.Stdout, Log: con.Stderr,
+		Supervisor: s, Reload: reload, Access: accessOf, Release: releaseOf,
+		Signals: signals, Output: con.Stdout, Log: con.Stderr,
 	})
 }
 
@@ -212,6 +214,18 @@ func accessOf(s *config.Supervisor) (work.Access, error) {
 		err = fmt.Errorf("the first command's directory, with its .env, cannot be read: %w", missing)
 	}
 	return work.Access(access), err
+}
+
+// releaseOf returns "" if the release is not known, or if the nodes would refuse its name.
+func releaseOf(c *config.Command) api.ReleaseName {
+	name, err := variablesOf(c).Get(api.ReleaseEnv)
+	if name = strings.TrimSpace(name); name == "" && err == nil {
+		name, err = filepath.EvalSymlinks(c.Directory)
+	}
+	if _, ok := api.ReleaseName(name).Check(); !ok || err != nil {
+		return ""
+	}
+	return api.ReleaseName(name)
 }
 
 // variablesOf returns what a command finds, but the supervisor's own POGOD_ variables go before the command's.

@@ -41,6 +41,8 @@ type owners struct {
 	inquiries   survey.Inquiries
 	supervisors *supervisors.Registry // of remote workers
 	forAdmin    *handlers.Node
+
+	remoteWorkers *survey.RemoteWorkers
 }
 
 // connect makes the owners. All parts that they read exist by now, and no caller can reach the node yet.
@@ -98,7 +100,7 @@ func (n *node) connectAdmin() {
 		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
 		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
 		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles, Parents: n.queue.Parents,
-		Supervisors: n.supervisors,
+		Supervisors: n.supervisors, Deployments: n.remoteWorkers,
 
 		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue}, ScheduledTasks: tasks,
 		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},

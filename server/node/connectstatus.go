@@ -52,11 +52,11 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		Restored: restorepause.Open(n.dir, state.Paused, n.isSchedulePaused).Note, FailingWorkers: n.supervisors.Failing,
 	}
 
-	remote := &survey.RemoteWorkers{Members: n.inquiries, Deliveries: state.Remote}
+	n.remoteWorkers = &survey.RemoteWorkers{Members: n.inquiries, Deliveries: state.Remote, Beats: n.supervisors.Beats}
 	n.status = &status.Document{
 		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
 		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
-		RemoteWorkers: remote.List, Budget: n.budget,
+		RemoteWorkers: n.remoteWorkers.List, Budget: n.budget,
 	}
 	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
 }

@@ -25,6 +25,7 @@ func (n *node) newInquiries() survey.Inquiries {
 	in := survey.Inquiries{
 		Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge, Pollers: n.remote.Pollers,
 		Daemons: n.daemons.Status, HearOfSupervisors: n.supervisors.Hear, Leaving: n.leaving.Load,
+		Coverage: n.remote.Coverage,
 	}
 	if n.cluster != nil {
 		in.Inquire = n.questions.Inquire

@@ -76,7 +76,7 @@ func (s *supervisor) sendBeat() {
 	b.number++
 	b.isUnderWay = true
 	beat := &api.Beat{
-		Supervisor: s.name, Number: b.number, Commands: lists.Map(s.commands, (*command).describe),
+		Supervisor: s.name, Number: b.number, Commands: lists.Map(s.commands, s.describe),
 		Consistent: s.isOver() || slices.ContainsFunc(s.processes(), s.needsProof), Stopped: s.isOver(),
 	}
 
@@ -90,6 +90,20 @@ func (s *supervisor) sendBeat() {
 		a.BeatAnswer, a.err = b.nodes.beat(beat)
 		b.answered <- a
 	}()
+}
+
+// describe adds what the nodes need to judge a deployment by processes that ask them nothing.
+func (s *supervisor) describe(c *command) api.BeatCommand {
+	said := c.describe()
+	if len(said.Running) == 0 {
+		said.Release = s.cfg.Release(&c.Command)
+	}
+	for i, p := range c.processes() {
+		if time.Since(p.startedAt) >= bootsWithin {
+			said.Running[i].Release, said.Running[i].IsBystander = p.release, !p.hasWorked && p.pulse() == 0
+		}
+	}
+	return said
 }
 
 // needsProof reports whether the process would be ended now, if a consistent answer says what the last one has said.

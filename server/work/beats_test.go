@@ -51,7 +51,10 @@ func supervise(t *testing.T, log io.Writer, node func() *url.URL) {
 	reload := func() (*config.Supervisor, error) { return cfg, nil }
 	access := func(*config.Supervisor) (Access, error) { return Access{URLs: []*url.URL{node()}}, nil }
 	go func() { // ended by the signal
-		ended <- Run(Config{Supervisor: cfg, Reload: reload, Access: access, Signals: signals, Output: io.Discard, Log: log})
+		ended <- Run(Config{
+			Supervisor: cfg, Reload: reload, Access: access, Signals: signals, Output: io.Discard, Log: log,
+			Release: func(*config.Command) api.ReleaseName { return "1" },
+		})
 	}()
 	t.Cleanup(func() {
 		signals <- syscall.SIGTERM

@@ -34,6 +34,7 @@ type process struct {
 	number    uint64
 	command   *command
 	version   uint64 // of its command
+	release   api.ReleaseName
 	cmd       *exec.Cmd
 	pulseFile *os.File
 	startedAt time.Time

@@ -35,7 +35,9 @@ type Config struct {
 	// Reload reads the settings again. Like the first ones, they have been through config.Supervisor.Complete.
 	Reload func() (*config.Supervisor, error)
 	// Access reads how the nodes are reached. It is called again after a reload, and while no node answers.
-	Access  func(*config.Supervisor) (Access, error)
+	Access func(*config.Supervisor) (Access, error)
+	// Release returns the release of the application in which a command would start now.
+	Release func(*config.Command) api.ReleaseName
 	Signals <-chan os.Signal // the first begins the drain, and the second kills all processes
 	Output  io.Writer        // gets what the processes print, in whole lines
 	Log     io.Writer
@@ -182,6 +184,7 @@ func (s *supervisor) doWhatIsDue() time.Time {
 
 func (s *supervisor) start(c *command, at *place) {
 	s.started++
+	release := s.cfg.Release(&c.Command) // first, so that a deployment in between leaves it the older one
 	p, err := startProcess(c.cmd(api.ProcessName(s.name, s.started)), s.output, s.ended)
 	if err != nil {
 		c.crashed(at, cut.First("it could not be started: "+err.Error(), 200), 0)
@@ -190,7 +193,7 @@ func (s *supervisor) start(c *command, at *place) {
 	}
 
 	p.number, p.command, p.version = s.started, c, c.version
-	at.process = p
+	at.process, p.release = p, release
 	s.beats.soon()
 }
 

@@ -43,6 +43,8 @@ final class Node
             'token_file' => env('POGOD_TOKEN_FILE'),
             'authority' => env('POGOD_ADMIN_CA'),
             'simple_http' => env('POGOD_SIMPLE_HTTP'),
+            // What a remote worker calls its release. If it is not set, that is the application's real directory.
+            'release' => env('POGOD_RELEASE'),
             // The name under which a scheduler that you run yourself reports its tasks. If it is not set, it is made of
             // `APP_NAME` and `APP_ENV`. A switch that is off, such as `off`, stops the reports.
             'scheduler' => Parse::bool($scheduler) === false ? RemoteScheduler::OFF : $scheduler,

@@ -62,6 +62,7 @@ use Pogod\Laravel\Unique\UniqueLocks;
 use Pogod\Native\Page;
 use Pogod\Node\Gateway;
 use Pogod\Pushes\Dropped;
+use Pogod\Remote\Release;
 use Pogod\Settings\Parse;
 
 /**
@@ -83,6 +84,7 @@ final class PogodServiceProvider extends ServiceProvider
             Setting::$simpleHttp = config('services.pogod.simple_http');
         }
         if (Gateway::isRemote()) {
+            Release::$configured = config('services.pogod.release');
             $this->app->extend('queue.worker', static fn (object $stock): object =>
                 QueueConfig::isPogod(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());

@@ -172,7 +172,7 @@ final class Cluster
      */
     private function pollOnce(array $queues, float $wait, Closure $stops): array|Refused|Unsent|Lost|null
     {
-        $members = ['worker' => WorkerName::get(), 'queues' => $queues, 'wait' => $wait];
+        $members = ['worker' => WorkerName::get(), 'queues' => $queues, 'wait' => $wait] + Release::members();
         $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
 
         try {

@@ -30,7 +30,7 @@ final class NextJobRequest
     /** @return array{next: array<string, mixed>} */
     public function members(): array
     {
-        $next = ['worker' => WorkerName::get(), 'queues' => $this->queues];
+        $next = ['worker' => WorkerName::get(), 'queues' => $this->queues] + Release::members();
         $terms = ['accept' => true, 'renews' => true, 'timeout' => $this->timeout ?? 0];
 
         return ['next' => $this->accepts ? $next + $terms : $next];

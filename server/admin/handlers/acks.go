@@ -70,7 +70,7 @@ func (h acks) repeat(c *call.Call, worker api.WorkerName) (api.Acked, error) {
 
 func (h acks) mayAccept(c *call.Call, d *queue.Delivery, next *api.Next) bool {
 	return h.leases.Offerable(next.Queues) && h.leases.ShouldAcceptNext(d, nextOf(next)) &&
-		h.polls.Admit(pollOf(c, next.Worker, next.Queues))
+		h.polls.Admit(pollOf(c, next.Worker, next.Release, next.Queues))
 }
 
 func nextOf(next *api.Next) client.Next {

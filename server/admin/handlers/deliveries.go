@@ -114,7 +114,7 @@ func (h deliveries) settleAndPoll(c *call.Call, d *queue.Delivery, next *api.Nex
 	settle := func() error { return h.leases.Settle(c.Ctx, d, e) }
 
 	if next != nil && h.leases.Offerable(next.Queues) {
-		return h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Queues), settle)
+		return h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Release, next.Queues), settle)
 	}
 	return nil, settle()
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"net/url"
 	"slices"
 	"strings"
@@ -21,6 +22,7 @@ import (
 // refused. Ignoring it would select more jobs, even for a request that deletes them.
 type filters struct {
 	history *history.History // knows when the node has reloaded
+	remote  Deployments
 }
 
 // readFilter reads a filter for the jobs of one queue. The query may also have the parameters in others.
@@ -102,7 +104,9 @@ func (h filters) filterOf(given url.Values) (f queue.Filter, err error) {
 
 	if given.Has("since") {
 		f.Since, err = h.readInstant(given.Get("since"))
-		if err != nil {
+		if errors.Is(err, errRemoteReload) {
+			return f, call.BadRequest("since %v", err)
+		} else if err != nil {
 			return f, call.BadRequest("since must be %s: it %v", aPastTime, err)
 		}
 	}

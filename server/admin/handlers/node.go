@@ -41,6 +41,7 @@ type Node struct {
 	Parents Parents
 
 	Supervisors    Supervisors
+	Deployments    Deployments
 	ScheduledTasks ScheduledTasks
 
 	Cron      Cron
@@ -80,7 +81,7 @@ type QueueClient interface {
 
 // Handlers returns the handlers for one listener, which has its own limits for backups and for waiters.
 func (n *Node) Handlers() []call.Handler {
-	filters := filters{n.JobHistory}
+	filters := filters{n.JobHistory, n.Deployments}
 	all := slices.Concat(
 		health{n.Source, n}.handlers(),
 		reloads{n.Reloader, n.Members, n.Cluster != nil}.handlers(),
@@ -118,6 +119,7 @@ func (n *Node) Handlers() []call.Handler {
 
 		overviews{n.Source, n.Notes, n.Views, n.Members, n.Pages, n.Outboxes, n.JobHistory, n.Shared}.handlers(),
 		remoteWorkers{n.Views, n.Shared}.handlers(),
+		rollouts{n.Deployments}.handlers(),
 		supervisors{n.Supervisors}.handlers(),
 		timelines{n.JobHistory}.handlers(),
 		pageViews{n.Pages, n.JobHistory, filters, n.Shared}.handlers(),

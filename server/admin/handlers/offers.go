@@ -69,7 +69,7 @@ func (h offers) poll(c *call.Call, asked api.Poll) (api.Offered, error) {
 
 	end, _ := c.Ctx.Deadline()
 	wait := min(duration(asked.Wait), time.Until(end)-timeToAnswer)
-	offer, err := h.polls.Poll(c.Ctx, pollOf(c, asked.Worker, asked.Queues), wait)
+	offer, err := h.polls.Poll(c.Ctx, pollOf(c, asked.Worker, asked.Release, asked.Queues), wait)
 	switch {
 	case errors.Is(err, watched.ErrOtherCluster):
 		return api.Offered{}, call.BadArgument(err)
@@ -80,8 +80,8 @@ func (h offers) poll(c *call.Call, asked api.Poll) (api.Offered, error) {
 }
 
 // pollOf takes a queue that is named twice at its first place.
-func pollOf(c *call.Call, worker api.WorkerName, queues api.QueueOrder) workers.Poll {
-	poll := workers.Poll{Worker: string(worker), IsGone: c.HasHungUp}
+func pollOf(c *call.Call, worker api.WorkerName, release api.ReleaseName, queues api.QueueOrder) workers.Poll {
+	poll := workers.Poll{Worker: string(worker), Release: string(release), IsGone: c.HasHungUp}
 	for _, name := range queues {
 		if !slices.Contains(poll.Queues, name) {
 			poll.Queues = append(poll.Queues, name)

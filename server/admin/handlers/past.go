@@ -1,6 +1,7 @@
 package handlers
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -42,11 +43,18 @@ func (h filters) readPast(text string) (time.Time, error) {
 	return time.Now().Add(-ago).UTC(), err
 }
 
+var errRemoteReload = errors.New("cannot name a reload, because this cluster has remote workers, " +
+	"and no node knows when they were deployed: give the time of the deployment")
+
 // readInstant is readPast in unix milliseconds. It never returns 0, which a filter takes for no time.
 func (h filters) readInstant(text string) (int64, error) {
 	at, err := h.readPast(text)
 	if err == nil && at.UnixMilli() <= 0 {
 		err = errors.New("must be after 1970")
+	}
+	// The members have only a moment for their answers.
+	if err == nil && api.ReloadWord(text) != "" && h.remote.WereActiveSince(context.Background(), at) {
+		err = errRemoteReload
 	}
 	return at.UnixMilli(), err
 }
@@ -55,8 +63,11 @@ func (h filters) readInstant(text string) (int64, error) {
 func (h filters) readUpperBound(text string, f *queue.Filter) (err error) {
 	if api.ReloadWord(text) != "" {
 		reloadedAt, err := h.readInstant(text)
+		if err != nil {
+			return fmt.Errorf("before %w", err)
+		}
 		f.Before = reloadedAt - 1 // the millisecond of the reload belongs to "since"
-		return err
+		return nil
 	}
 
 	age, err := readBefore(text)

@@ -1,6 +1,7 @@
 package handlers
 
 import (
+	"context"
 	"net/url"
 	"strconv"
 	"strings"
@@ -39,7 +40,7 @@ func TestBeforeAsTyped(t *testing.T) {
 func TestAJobIsEitherBeforeAReloadOrSinceIt(t *testing.T) {
 	t.Parallel()
 	const reloadedAt = 1_700_000_000_250
-	h := filters{history.New(clock.NewFake(time.UnixMilli(reloadedAt)))}
+	h := filters{history.New(clock.NewFake(time.UnixMilli(reloadedAt))), noRemoteWorkers{}}
 	h.history.Mark(history.Reload)
 
 	for bound, want := range map[string][2]bool{"before": {true, false}, "since": {false, true}} {
@@ -50,3 +51,7 @@ func TestAJobIsEitherBeforeAReloadOrSinceIt(t *testing.T) {
 		}
 	}
 }
+
+type noRemoteWorkers struct{ Deployments }
+
+func (noRemoteWorkers) WereActiveSince(context.Context, time.Time) bool { return false }

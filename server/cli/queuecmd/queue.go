@@ -28,7 +28,7 @@ includes every change that the node has confirmed.
 
 The filters --since and --before take an age, such as 7d, a past local time, such as
 '2026-03-01 14:30', or "reload": the last reload or start of the node that you ask.
-"previous-reload" is the one before that.`,
+"previous-reload" is the one before that. Both are refused where remote workers run.`,
 		Example: `  pogod queue ls
   pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue failed mail
@@ -38,7 +38,7 @@ The filters --since and --before take an age, such as 7d, a past local time, suc
 	return console.Group(cmd, lsCommand(con), showCommand(con), peekCommand(con), failedCommand(con),
 		reasonsCommand(con), searchCommand(con), forecastCommand(con), childrenCommand(con),
 		pushCommand(con), retryCommand(con), rerunCommand(con), runCommand(con), pauseCommand(con), resumeCommand(con),
-		drainCommand(con), workersCommand(con), freeCommand(con),
+		drainCommand(con), workersCommand(con), awaitReleaseCommand(con), freeCommand(con),
 		signalCommand(con), stackCommand(con), outputCommand(con), groupsCommand(con), limitCommand(con),
 		forgetCommand(con), purgeCommand(con), clearCommand(con), deleteCommand(con), removeCommand(con))
 }

@@ -1,10 +1,12 @@
 package queuecmd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -24,7 +26,8 @@ func workersCommand(con *console.Console) *cobra.Command {
 		Short: "List the remote workers and their supervisors, with their jobs",
 		Long: `workers lists the workers that take jobs over HTTP, or those of one queue. It has each
 worker of the cluster that holds a job, or has polled any node within 30 seconds.
-"pogod status" shows a node's own workers.
+"pogod status" shows a node's own workers. A worker's release is its POGOD_RELEASE, or
+else the real directory of its application.
 
 After them come the supervisors, which "pogod work" runs, with all their commands and
 processes. With QUEUE, it has those with a command for that queue. A supervisor is
@@ -39,7 +42,7 @@ supervisor gives back the job of a dead process at once. If its machine has vani
 the jobs wait in the same way, unless it was given free_jobs_after.
 
 Processes with the same name count as one worker, with their ten oldest jobs. Idle
-workers may be missing if a node has over about 3,000 (256 KiB), or does not answer
+workers may be missing if a node has over about 2,000 (256 KiB), or does not answer
 within 300 ms. Polls are not stored, so after a restart a busy worker shows only its
 job's queue. "pogod status" shows the first 20 workers. Histograms count them all as
 remote/all.`,
@@ -112,12 +115,17 @@ func fetchBoth[B, A any](ctx context.Context, q *ask.Question, c remote.Call[B, 
 
 // PrintRemoteWorkers prints a page of remote workers for people, and the numbers of all pages.
 func PrintRemoteWorkers(w io.Writer, doc *api.RemoteWorkerList, now time.Time, p view.Paint) {
+	withRelease := slices.ContainsFunc(doc.Workers, func(w api.RemoteWorker) bool { return w.Release != "" })
 	var rows [][]view.Cell
 	for _, worker := range doc.Workers {
-		rows = append(rows, workerRows(&worker, now)...)
+		rows = append(rows, workerRows(&worker, now, withRelease)...)
 	}
 	if len(rows) > 0 {
-		view.Table(w, p, []string{"REMOTE WORKER", "QUEUES", ">POLLED", "JOB", ">RUNNING", ">LEASE ENDS", "NAME"}, rows)
+		titles := []string{"REMOTE WORKER", "QUEUES", ">POLLED", "JOB", ">RUNNING", ">LEASE ENDS", "NAME"}
+		if withRelease {
+			titles = slices.Insert(titles, 1, "RELEASE")
+		}
+		view.Table(w, p, titles, rows)
 	}
 
 	if doc.Total == 0 {
@@ -131,13 +139,16 @@ func PrintRemoteWorkers(w io.Writer, doc *api.RemoteWorkerList, now time.Time, p
 }
 
 // workerRows returns a row for each job of a worker, and one row if it has none.
-func workerRows(w *api.RemoteWorker, now time.Time) (rows [][]view.Cell) {
+func workerRows(w *api.RemoteWorker, now time.Time, withRelease bool) (rows [][]view.Cell) {
 	polled := "-"
 	if w.PolledAt != nil {
 		polled = view.Age(now, w.PolledAt) + " ago"
 	}
 	add := func(job ...view.Cell) {
 		who := []view.Cell{view.Plain(w.Name), view.Excerpt(strings.Join(w.Queues, ","), 40), view.Plain(polled)}
+		if withRelease {
+			who = slices.Insert(who, 1, view.Plain(cmp.Or(w.Release, "-")))
+		}
 		rows = append(rows, append(who, job...))
 	}
 

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"cmp"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -10,7 +11,10 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"pogod/internal/certificate"
+	"pogod/server/cli/dotenv"
 )
 
 // Application is how an application's own processes reach their nodes.
@@ -72,4 +76,25 @@ func OfApplication(dir string, get func(name string) (string, error)) (app Appli
 		return app, fmt.Errorf("%s: %w", caEnv, err)
 	}
 	return app, nil
+}
+
+// TargetsOfApplication returns the nodes of the first of these applications that has a POGOD_URL, with its token. If
+// none has, or if the user has chosen a node or a credential, it returns Target.
+func (e *Endpoint) TargetsOfApplication(cmd *cobra.Command, dirs ...string) (all []*Target, err error) {
+	isChosen := cmp.Or(e.admin, e.of.File, e.of.Data, e.ca, e.token, e.tokenFile, os.Getenv(AdminEnv)) != ""
+	for _, dir := range dirs {
+		variables := dotenv.Read(dir, "", dotenv.Environment())
+		if urls, err := variables.Get(urlEnv); isChosen || urls == "" && err == nil {
+			continue
+		}
+
+		app, err := OfApplication(dir, variables.Get)
+		for _, u := range app.URLs {
+			all = append(all, &Target{URL: u, token: app.Token, tls: app.TLS, direct: true})
+		}
+		return all, err
+	}
+
+	t, err := e.Target(cmd)
+	return []*Target{t}, err
 }

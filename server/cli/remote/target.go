@@ -55,6 +55,7 @@ type Target struct {
 	public *Target     // the TCP address that shows the status to everyone; nil: none
 	app    *Target     // [node] socket, for a user who may not use this one; nil: none
 	isApp  bool        // this is [node] socket
+	direct bool        // no proxy of the environment is used
 	token  string      // "": none
 	tls    *tls.Config // nil: the system's defaults
 }
@@ -256,8 +257,10 @@ func (t *Target) transport() *http.Transport {
 		TLSClientConfig:   t.tls,
 		DisableKeepAlives: true, // so that no connection outlives the request
 	}
-	if t.Socket != "" {
+	if t.Socket != "" || t.direct {
 		transport.Proxy = nil
+	}
+	if t.Socket != "" {
 		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
 			return d.DialContext(ctx, "unix", t.Socket)
 		}

@@ -60,6 +60,8 @@ type Inquiries struct {
 	Judge func(ctx context.Context, takers [][]byte) []kv.HolderState
 	// Pollers lists the remote workers that have lately polled this node.
 	Pollers func() []workers.Poller
+	// Coverage says what that list is worth.
+	Coverage func() workers.Coverage
 	// Daemons lists those of this node.
 	Daemons func() []daemons.Status
 	// HearOfSupervisors takes what another member has passed to TellOfSupervisors.
@@ -110,6 +112,7 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 		err = in.HearOfSupervisors(q.Supervisors)
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
+		found.Polls.cover(in.Coverage())
 	case q.Daemons && in.Leaving():
 		err = errors.New("it has stopped its daemons")
 	case q.Daemons:

@@ -19,18 +19,31 @@ type lastPoll struct {
 	Worker string   `json:"worker"`
 	Queues []string `json:"queues"`
 	AgoMS  int64    `json:"ago_ms,omitempty"` // an age, because the nodes' clocks differ; 0 while it waits
+
+	Release string `json:"release,omitempty"`
 }
 
 // polls is what one or more nodes know.
 type polls struct {
 	Last       []lastPoll `json:"last"`
 	Incomplete bool       `json:"incomplete"` // some may be missing
+
+	// Of one node. See workers.Coverage.
+	IsCovered bool   `json:"covered,omitempty"`
+	AnyAgoMS  *int64 `json:"any_ago_ms,omitempty"`
+}
+
+func (p *polls) cover(c workers.Coverage) {
+	p.IsCovered = c.IsComplete
+	if !c.LastAt.IsZero() {
+		p.AnyAgoMS = new(time.Since(c.LastAt).Milliseconds())
+	}
 }
 
 // pollsOf returns as many of a node's polls as fit an answer to another member, the newest first.
 func pollsOf(pollers []workers.Poller) polls {
 	all := lists.Map(pollers, func(p workers.Poller) lastPoll {
-		last := lastPoll{Worker: p.Name, Queues: p.Queues}
+		last := lastPoll{Worker: p.Name, Queues: p.Queues, Release: p.Release}
 		if !p.Waiting {
 			last.AgoMS = max(time.Since(p.SeenAt).Milliseconds(), 0)
 		}
@@ -38,7 +51,7 @@ func pollsOf(pollers []workers.Poller) polls {
 	})
 	slices.SortStableFunc(all, func(a, b lastPoll) int { return cmp.Compare(a.AgoMS, b.AgoMS) })
 
-	const envelope = 64 // bytes of a finding around the list
+	const envelope = 128 // bytes of a finding around the list
 	room := cluster.MaxReport - envelope
 	for i, last := range all {
 		text, _ := json.Marshal(last) // plain values: it cannot fail

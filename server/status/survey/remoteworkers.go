@@ -22,7 +22,8 @@ const (
 // polls none. So it joins the polls of all members with the replicated deliveries, by the workers' names.
 type RemoteWorkers struct {
 	Members    Inquiries
-	Deliveries func() []queue.Delivery // the oldest first
+	Deliveries func() []queue.Delivery     // the oldest first
+	Beats      func() map[string]*api.Beat // as supervisors.Registry returns them
 
 	polls recent.Cache[struct{}, polls]
 }
@@ -36,6 +37,15 @@ func (r *RemoteWorkers) List(ctx context.Context) (*api.RemoteWorkerList, error)
 		return nil, err
 	}
 	return joinByName(seen, r.Deliveries(), time.Now()), nil
+}
+
+// WereActiveSince reports whether a member knows of a remote worker since then, or of a supervisor.
+func (r *RemoteWorkers) WereActiveSince(ctx context.Context, since time.Time) bool {
+	knowsOne := func(of reply) bool {
+		ago := of.Polls.AnyAgoMS
+		return len(of.Polls.Last) > 0 || ago != nil && *ago <= time.Since(since).Milliseconds()
+	}
+	return len(r.Beats()) > 0 || slices.ContainsFunc(r.Members.askAll(ctx, inquiry{Polls: true}), knowsOne)
 }
 
 func joinByName(seen polls, deliveries []queue.Delivery, now time.Time) *api.RemoteWorkerList {
@@ -67,7 +77,7 @@ func addPoll(w *api.RemoteWorker, p lastPoll, now time.Time) {
 
 	at := utc(now.UnixMilli() - p.AgoMS)
 	if w.PolledAt == nil || at.After(*w.PolledAt) {
-		w.PolledAt = &at
+		w.PolledAt, w.Release = &at, p.Release
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 func TestAWorkerOfSeveralNodesIsListedOnce(t *testing.T) {
 	t.Parallel()
 	seen := polls{Last: []lastPoll{
-		{"pod", []string{"high"}, 3000}, {"pod", []string{"low"}, 1000}, {"pod", []string{"high"}, 2000},
+		{"pod", []string{"high"}, 3000, "1"}, {"pod", []string{"low"}, 1000, "2"}, {"pod", []string{"high"}, 2000, "1"},
 	}}
 	held := []queue.Delivery{{Worker: "remote/pod", Queue: "mail"}}
 	for i := range 100 {
@@ -30,7 +30,7 @@ func TestAWorkerOfSeveralNodesIsListedOnce(t *testing.T) {
 	if list.RemoteCounts != (api.RemoteCounts{Total: 2, Running: 2, Jobs: 101}) {
 		t.Fatalf("%+v", list)
 	}
-	if w := list.Workers[0]; fmt.Sprint(w.Queues) != "[high low mail]" || w.PolledAt.Unix() != 9 {
+	if w := list.Workers[0]; fmt.Sprint(w.Queues) != "[high low mail]" || w.PolledAt.Unix() != 9 || w.Release != "2" {
 		t.Errorf("%+v", w)
 	}
 	if w := list.Workers[1]; len(w.Jobs) != mostJobs || len(w.Queues) != mostQueues || w.PolledAt != nil {
@@ -77,7 +77,8 @@ func TestRemoteWorkersAreListedWithoutAMember(t *testing.T) {
 			remote := RemoteWorkers{
 				Members: Inquiries{
 					Members: &status.Members{ID: "self", Cluster: pair{other: other}}, Inquire: inquire,
-					Pollers: func() []workers.Poller { return []workers.Poller{{Name: "pod", Waiting: true}} },
+					Pollers:  func() []workers.Poller { return []workers.Poller{{Name: "pod", Waiting: true}} },
+					Coverage: func() workers.Coverage { return workers.Coverage{} },
 				},
 				Deliveries: func() []queue.Delivery { return nil },
 			}

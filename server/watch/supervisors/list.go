@@ -61,6 +61,29 @@ func (s *supervisor) commands(jobs []heldJob) []api.SupervisedCommand {
 	}))
 }
 
+// Beats returns the last beat of each supervisor by its name, with the queues that its commands were seen to take.
+// It is nil for one of which only workers are known.
+func (r *Registry) Beats() map[string]*api.Beat {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	all := map[string]*api.Beat{}
+	for name, s := range r.byName {
+		switch {
+		case r.cfg.Clock.Mono()-s.heardAt >= keptFor:
+		case s.beat == nil:
+			all[name] = nil
+		default:
+			all[name] = new(*s.beat)
+			all[name].Commands = lists.Map(s.beat.Commands, func(c api.BeatCommand) api.BeatCommand {
+				c.Queues = s.queuesOf(&c)
+				return c
+			})
+		}
+	}
+	return all
+}
+
 // Failing returns, by the name of a command, the supervisors under which it keeps crashing. The last beat of a silent
 // one counts until it is no longer listed.
 func (r *Registry) Failing() map[string][]string {

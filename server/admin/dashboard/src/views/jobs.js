@@ -66,7 +66,8 @@ export function Jobs({ params: filter, overview }) {
 			<${BulkButtons} filter=${sent} reason=${reasonLabel} />
 		<//>
 		<${SearchForm} queue=${queue} />
-		<${PeriodChoice} filter=${filter} reloadedAt=${overview.reloaded_at} />
+		<${PeriodChoice} filter=${filter} reloadedAt=${overview.reloaded_at}
+			hasRemote=${overview.remote_workers.total > 0} />
 		${chips.length > 0 && html`<div class="chips">
 			${chips.map(({ key, label, value }) => html`<a class="chip" href=${here({ [key]: "" })} title=${value}>
 				<span class="unseen">Remove the filter </span>

@@ -39,17 +39,19 @@ const choices = [
 ];
 
 /**
- * @param {{filter: Record<string, string>, reloadedAt: string}} props
+ * A reload says nothing of remote workers, so the node refuses it where they run.
+ * @param {{filter: Record<string, string>, reloadedAt: string, hasRemote: boolean}} props
  * @returns {Drawn}
  */
-export function PeriodChoice({ filter, reloadedAt }) {
+export function PeriodChoice({ filter, reloadedAt, hasRemote }) {
 	const { since = "", before, state } = filter;
 	const reloaded = `This node last reloaded or started on ${moment(unix(reloadedAt))}`;
+	const offered = choices.filter(([key]) => key !== "reload" || !hasRemote);
 	const open = () => openDialog((close) => html`<${Between} filter=${filter} close=${close} />`);
 
 	return html`<div class="period">
 		<div class="choice" role="group" aria-label="${timeName(state)} when">
-			${choices.map(([key, name]) => html`<a href=${here({ since: key, before: "" })}
+			${offered.map(([key, name]) => html`<a href=${here({ since: key, before: "" })}
 				title=${key === "reload" ? reloaded : undefined} aria-current=${key === since && !before}>${name}</a>`)}
 		</div>
 		<button class="link" onClick=${open}>Other times…</button>

@@ -42,8 +42,9 @@ function WorkerTable({ workers, progressOf }) {
 		{
 			title: "Worker and queues",
 			style: "remote-worker",
-			cell: ({ worker: { name, queues } }) => html`<bdi>${name}</bdi>
-				<p class="muted" title=${queues.join(", ")}>${queues.join(", ")}</p>`,
+			cell: ({ worker: { name, queues, release } }) => html`<bdi>${name}</bdi>
+				<p class="muted" title=${queues.join(", ")}>${queues.join(", ")}</p>
+				${release && html`<p class="muted" title=${release}>Release <bdi>${release}</bdi></p>`}`,
 		},
 		{ title: "Job", cell: (row) => html`<${Work} ...${row} progressOf=${progressOf} />` },
 		{ title: "Running", style: "number w6 small", cell: ({ job }) => job && age(job.since) },
