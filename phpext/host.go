@@ -147,7 +147,7 @@ func prepare(spec link.HostSpec) error {
 			return err
 		}
 	}
-	return os.Setenv("POGOD_SOCKET", spec.Socket)
+	return errors.Join(os.Setenv("POGOD_SOCKET", spec.Socket), os.Setenv(link.NodeEnv, spec.Node))
 }
 
 // receive does what the node says over the control connection until it ends.

@@ -7,6 +7,7 @@ import "time"
 type HostSpec struct {
 	Name   string      `json:"name"`            // "worker/" or "pool/" and its name, "pages", or "web"
 	Socket string      `json:"socket"`          // path of the node's socket
+	Node   string      `json:"node,omitempty"`  // for NodeEnv
 	App    string      `json:"app"`             // absolute path, the working directory of PHP
 	Job    *WorkerSpec `json:"job,omitempty"`   // nil: it runs no script by itself
 	Pages  *PagesSpec  `json:"pages,omitempty"` // nil: it runs no pages
@@ -37,6 +38,9 @@ type WorkerSpec struct {
 
 // ReadyWithin is how long the script of a host may take to start.
 const ReadyWithin = time.Minute
+
+// NodeEnv has the node's id in all that a node runs. By it, the PHP packages keep to that node.
+const NodeEnv = "POGO_NODE"
 
 // HostSpecEnv names the environment variable that holds a HostSpec.
 const HostSpecEnv = "POGOD_HOST_SPEC"

@@ -18,11 +18,12 @@ use ValueError;
 /**
  * All that a script can ask of pogod without being a worker, from any PHP.
  *
- * Each method stands for a native function, and answers and throws as that does (see stubs/). Where pogo.so is
- * loaded, it calls the function. Elsewhere it uses HTTP: *unavailable* (2) says that nothing was done, and *failed* (5)
- * that the outcome may be unknown. A call that has done nothing goes on to the next address. A question, a push, a
- * signal and a change of a lock or a value are also repeated after an unknown outcome, and take effect once. The table
- * has what is returned if no try succeeds.
+ * Each method stands for a native function, and answers and throws as that does (see stubs/). With pogo.so and no
+ * URL, it calls the function, as it always does in PHP that a node runs. There the constructor throws if the URL names
+ * another cluster. Elsewhere it uses HTTP: *unavailable* (2) says that nothing was done, and *failed* (5) that the
+ * outcome may be unknown. A call that has done nothing goes on to the next address. A question, a push, a signal and a
+ * change of a lock or a value are also repeated after an unknown outcome, and take effect once. The table has what is
+ * returned if no try succeeds.
  *
  * | Over HTTP | Code | The message ends |
  * |---|---|---|
@@ -84,7 +85,7 @@ final class Client
         class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
         $api = static fn (): Api => Api::ofSettings($url, $token, $tokenFile, $authority, $directory, $timeout);
-        $this->node = new Gateway($api, $directory);
+        $this->node = new Gateway($api, $directory, $url);
     }
 
     /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */

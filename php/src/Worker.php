@@ -34,7 +34,7 @@ final class Worker
      *
      * In a worker with `work_ahead`, the next job does not wait until the ack is on disk.
      *
-     * Without pogo.so, the script is a remote worker, and finds its nodes as Client does. It returns after SIGTERM,
+     * Wherever Client uses HTTP, the script is a remote worker, with the same nodes. It returns after SIGTERM,
      * SIGINT or SIGQUIT, once its job has ended, and sits out any outage. Nobody would start it again, so an exception
      * is logged and releases the job, and the script goes on. At the job's time-out an Error is thrown within the
      * handler. If that has not ended 5 seconds later, the script exits with 1. Signals and time-outs need pcntl.
@@ -53,9 +53,10 @@ final class Worker
             require_once __DIR__ . '/autoload.php';
         }
 
-        if (Gateway::isRemote()) {
+        $node = (new Client())->node();
+        if ($node->isRemote) {
             InvalidSettings::throwIfAny([Setting::mistake()]);
-            (new PlainWorker((new Client())->node()->poller(), $queues, self::attemptRemote(...)))->run($handler);
+            (new PlainWorker($node->poller(), $queues, self::attemptRemote(...)))->run($handler);
 
             return;
         }

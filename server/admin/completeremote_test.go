@@ -148,3 +148,5 @@ func (remote) WereActiveSince(context.Context, time.Time) bool { return false }
 func (remote) Rollout(context.Context, api.ReleaseName, []string) api.Rollout {
 	return api.Rollout{Reasons: []string{}, Failing: []api.FailingCommand{}}
 }
+
+func (c *complete) IsMember(string) bool { return true }

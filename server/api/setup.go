@@ -9,6 +9,17 @@ var GetSetup = get[Setup](v1+"/setup", Readers|App, Route{
 	Problems: []int{400},
 })
 
+// GetMembership lets PHP that a node runs check that its POGOD_URL names the same cluster.
+var GetMembership = get[Membership](v1+"/membership", Readers|App, Route{
+	ID: "getMembership", Tag: "node", Summary: "Say whether a node belongs to this cluster",
+	Query: []Parameter{text("node", "The id of that node.")}, AppQuery: []string{"node"}, Problems: []int{400},
+})
+
+// Membership is the answer of GetMembership.
+type Membership struct {
+	IsMember bool `json:"member"` // it is the node that answers, or another member of its cluster
+}
+
 // Setup is the answer of GetSetup. It has no value of the configuration, because an application may read it.
 type Setup struct {
 	Files      []SetupFile `json:"files"`       // of this node's configuration, its own first

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"io"
+	"slices"
 	"time"
 
 	"pogod/cron/scheduled"
@@ -13,6 +14,7 @@ import (
 	"pogod/raftfsm/lastbackup"
 	"pogod/raftfsm/proposer"
 	"pogod/server/admin/handlers"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/config/definitions"
 	"pogod/server/node/processes"
@@ -100,7 +102,7 @@ func (n *node) connectAdmin() {
 		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
 		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
 		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles, Parents: n.queue.Parents,
-		Supervisors: n.supervisors, Deployments: n.remoteWorkers,
+		Supervisors: n.supervisors, Deployments: n.remoteWorkers, IsMember: n.isMember,
 
 		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue}, ScheduledTasks: tasks,
 		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},
@@ -136,6 +138,10 @@ func (n *node) connectAdmin() {
 			},
 		}
 	}
+}
+
+func (n *node) isMember(id string) bool {
+	return id == n.members.ID || slices.ContainsFunc(n.members.List(), func(m api.Member) bool { return m.ID == id })
 }
 
 // newSupervisors comes before the parts that it calls, because they call it too.

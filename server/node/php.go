@@ -90,7 +90,7 @@ func (n *node) startPHP() (err error) {
 // plan returns what turns a configuration into this node's processes. php runs "pogod php".
 func (n *node) plan(php [2]string) *processes.Plan {
 	plan := &processes.Plan{
-		Alone: n.cluster == nil, IsWorker: n.isWorker,
+		NodeID: n.dir.NodeID(), Alone: n.cluster == nil, IsWorker: n.isWorker,
 		HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
 		PogodFunction: n.build.Programs.PogodFunction(), BufferBytes: n.shares().Buffers,
 

@@ -19,7 +19,7 @@ use Pogod\Settings\Parse;
 /**
  * The application's node. Every refusal that it checks becomes a PogodException.
  *
- * For a PHP without pogo.so, services.pogod has the client's url, token, token_file, authority and timeout. Files are
+ * For calls over HTTP, services.pogod has the client's url, token, token_file, authority and timeout. Files are
  * relative to the application.
  *
  * @internal
@@ -65,6 +65,14 @@ final class Node
     public static function gateway(): Gateway
     {
         return self::client()->node();
+    }
+
+    /** Whether a worker polls over HTTP. It makes no client, so a mistake in the settings does not show yet. */
+    public static function isRemote(): bool
+    {
+        $url = app()->bound('config') ? config('services.pogod.url') : null;
+
+        return Gateway::isRemote(is_string($url) ? $url : null);
     }
 
     public static function sender(): NodeSender

@@ -41,7 +41,7 @@ final class PogodException extends RuntimeException
         if (!Gateway::isLinked()) {
             throw new self(
                 'This PHP has no pogo.so of pogod. Run `pogod php artisan queue:work` on the machine of a node, '
-                    . 'or `php artisan queue:work` with POGOD_URL in a PHP that has no extension named pogo.',
+                    . 'or `php artisan queue:work` with POGOD_URL.',
                 self::UNAVAILABLE,
             );
         }

@@ -60,7 +60,6 @@ use Pogod\Laravel\Settings\Settings;
 use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Unique\UniqueLocks;
 use Pogod\Native\Page;
-use Pogod\Node\Gateway;
 use Pogod\Pushes\Dropped;
 use Pogod\Remote\Release;
 use Pogod\Settings\Parse;
@@ -83,7 +82,7 @@ final class PogodServiceProvider extends ServiceProvider
         if (config('services.pogod.simple_http') !== null) {
             Setting::$simpleHttp = config('services.pogod.simple_http');
         }
-        if (Gateway::isRemote()) {
+        if (Node::isRemote()) {
             Release::$configured = config('services.pogod.release');
             $this->app->extend('queue.worker', static fn (object $stock): object =>
                 QueueConfig::isPogod(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
@@ -110,7 +109,7 @@ final class PogodServiceProvider extends ServiceProvider
             }
         });
         Background::listen($this->app['events']);
-        if (Gateway::isRemote() && $this->app->runningInConsole()) {
+        if (Node::isRemote() && $this->app->runningInConsole()) {
             $this->app['events']->subscribe(new RemoteRun());
         }
         if ($this->app->runningInConsole()) {
@@ -150,7 +149,7 @@ final class PogodServiceProvider extends ServiceProvider
         SettingMistakes::stopWorker();
         ListenStandIn::offer($event);
         WorkCommands::passTimeoutOn($event);
-        if (Gateway::isRemote()) {
+        if (Node::isRemote()) {
             WorkCommands::starting($event);
         } else {
             PogodException::unlessExtensionIsLoaded();

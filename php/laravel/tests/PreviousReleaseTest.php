@@ -65,9 +65,9 @@ final class PreviousReleaseTest extends TestCase
     {
         $this->serve(workers: 0);
 
-        // Without the extension, that URL would be used.
+        // Without the extension, that URL would be used, also in PHP that a node runs.
         $php = PlainPhp::command() . " -d extension=$this->programs/pogo.so";
-        $this->server->run("POGOD_URL=nowhere $php artisan shop:push");
+        $this->server->run("POGO_NODE=any POGOD_URL=nowhere $php artisan shop:push");
 
         $this->assertSame(1, Queue::size());
     }

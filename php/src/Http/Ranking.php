@@ -7,8 +7,7 @@ namespace Pogod\Http;
 /**
  * Puts the address that has failed last at the end. So a process stays with a node for as long as that serves it.
  *
- * A page forgets all at its end. So a failure that has cost time also leaves a mark for other processes: an empty
- * directory among the temporary files. Unlike a file, that cannot be made through somebody's symbolic link.
+ * A page forgets all at its end. So a failure that has cost time also leaves a Mark for other processes.
  *
  * @internal
  */
@@ -38,31 +37,17 @@ final class Ranking
         self::$failedAt[$address->name] = microtime(true);
 
         if ($seconds >= self::SLOW_SECONDS) {
-            self::onMark($address, rmdir(...));
-            self::onMark($address, mkdir(...));
+            (new Mark('away', $address->name))->set();
         }
     }
 
     private static function failedAt(Address $address): float
     {
         if (!isset(self::$failedAt[$address->name])) {
-            $markedAt = (int) self::onMark($address, filemtime(...));
-            self::$failedAt[$address->name] = abs(time() - $markedAt) < self::MARK_SECONDS ? $markedAt : 0;
+            $markedAt = (new Mark('away', $address->name))->timeWithin(self::MARK_SECONDS);
+            self::$failedAt[$address->name] = $markedAt ?? 0;
         }
 
         return self::$failedAt[$address->name];
-    }
-
-    /** A mark only saves time, so the application hears of no failure. */
-    private static function onMark(Address $address, callable $function): int|bool
-    {
-        $user = function_exists('posix_geteuid') ? posix_geteuid() : PHP_SAPI;
-
-        set_error_handler(static fn (): bool => true);
-        try {
-            return $function(sys_get_temp_dir() . '/pogod-away-' . hash('xxh64', "$user $address->name"));
-        } finally {
-            restore_error_handler();
-        }
     }
 }

@@ -19,6 +19,12 @@ final class Extension
         return extension_loaded('pogo');
     }
 
+    /** The id of the node that runs this PHP, or a process above it. Null: none does. */
+    public static function runningNode(): ?string
+    {
+        return getenv('POGO_NODE') ?: null;
+    }
+
     /** @throws RuntimeException for an old pogo.so. All say that they are 0.1.0, so only their functions tell. */
     public static function isOfPogod(): bool
     {

@@ -14,6 +14,7 @@ use Pogod\Calls\Queues;
 use Pogod\Calls\Store;
 use Pogod\Http\Api;
 use Pogod\Http\QueueCalls;
+use Pogod\Http\Setting;
 use Pogod\Http\Unsent;
 use Pogod\Native\Extension;
 use Pogod\Native\NativeQueues;
@@ -22,6 +23,7 @@ use Pogod\Native\ReservingSource;
 use Pogod\Remote\HttpStore;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Remote\Poller;
+use RuntimeException;
 use Throwable;
 use ValueError;
 
@@ -38,7 +40,10 @@ final class Gateway
 
     private const SECONDS_TO_READ = 10;
 
-    /** Null with pogo.so. */
+    /** Whether a worker polls over HTTP. */
+    public readonly bool $isRemote;
+
+    /** Null if the calls go through pogo.so. */
     private readonly ?Api $api;
 
     // Each is chosen at its first call, so that a page loads only the classes that it uses.
@@ -50,10 +55,19 @@ final class Gateway
     /**
      * @param Closure(): Api $api
      * @param string|null    $directory where the search for the node's socket begins
+     * @param string|null    $url       in place of POGOD_URL
+     *
+     * @throws RuntimeException if a node runs this PHP, and the URL names another cluster
      */
-    public function __construct(Closure $api, private readonly ?string $directory)
+    public function __construct(Closure $api, private readonly ?string $directory, ?string $url = null)
     {
-        $this->api = Extension::isOfPogod() ? null : $api();
+        $this->isRemote = self::isRemote($url);
+        $this->api = !$this->isRemote && Extension::isOfPogod() ? null : $api();
+
+        $node = $this->api === null ? Extension::runningNode() : null;
+        if ($node !== null && Setting::of($url, 'POGOD_URL') !== null) {
+            OwnCluster::check($api(), $node);
+        }
     }
 
     /** @return array<string, mixed> an Api refuses to be serialized, because of its token */
@@ -313,7 +327,7 @@ final class Gateway
     /** For what no native function does. It leads to the node that a push would reach. */
     public function http(float $timeout): Api
     {
-        return self::isRemote()
+        return $this->isRemote
             ? $this->api()->copy($timeout)
             : new Api(null, null, null, null, $this->directory, $timeout);
     }
@@ -322,7 +336,7 @@ final class Gateway
     public function usesUrl(): bool
     {
         try {
-            return self::isRemote() && str_contains($this->api()->destination(), '://');
+            return $this->isRemote && str_contains($this->api()->destination(), '://');
         } catch (Unsent) { // of the search for a socket
             return false;
         }
@@ -331,16 +345,20 @@ final class Gateway
     /** Whether calls go over HTTP, and are not those of a remote job, which wait for a node. */
     public function givesUpInOutage(): bool
     {
-        return self::isRemote() && OpenAttempts::runningAt($this->api()) === null;
+        return $this->isRemote && OpenAttempts::runningAt($this->api()) === null;
     }
 
-    /** Whether a worker in this PHP polls over HTTP. */
-    public static function isRemote(): bool
+    /**
+     * Whether a worker in this PHP polls over HTTP. A URL wins over pogo.so, except in PHP that a node runs.
+     *
+     * @param string|null $url in place of POGOD_URL
+     */
+    public static function isRemote(?string $url = null): bool
     {
-        return !Extension::isLoaded();
+        return !Extension::isLoaded() || (Extension::runningNode() === null && Setting::of($url, 'POGOD_URL') !== null);
     }
 
-    /** Whether a worker in this PHP reserves through pogo.so. With another extension of that name, it gets no job. */
+    /** Whether this PHP has pogo.so. With another extension of that name, a worker without a URL gets no job. */
     public static function isLinked(): bool
     {
         return Extension::isOfPogod();
@@ -349,12 +367,12 @@ final class Gateway
     /** For any script but that of a [[worker]]. */
     public function source(): ReservingSource|Poller
     {
-        return self::isRemote() ? $this->poller() : new ReservingSource();
+        return $this->isRemote ? $this->poller() : new ReservingSource();
     }
 
     public function poller(): Poller
     {
-        return Poller::of($this->api ?? throw new LogicException('A PHP with pogo.so is no remote worker.'));
+        return Poller::of($this->api ?? throw new LogicException('A PHP that uses pogo.so is no remote worker.'));
     }
 
     /** Why the last call over HTTP failed, or null. */
@@ -363,13 +381,13 @@ final class Gateway
         return $this->api?->error;
     }
 
-    /** With the extension, all instances have the same node. */
+    /** Through the extension, all instances have the same node. */
     public function isSameAs(self $other): bool
     {
         return $this->api === $other->api;
     }
 
-    /** Only without pogo.so. */
+    /** Only over HTTP. */
     private function api(): Api
     {
         return $this->api ?? throw new LogicException('pogo.so has all calls.');

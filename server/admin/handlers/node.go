@@ -64,6 +64,7 @@ type Node struct {
 	Reloader   Reloader
 	Bench      Bench
 	Setup      func(ctx context.Context, queues []string) (api.Setup, error)
+	IsMember   func(id string) bool
 	Clock      func() api.Clock
 	ResetClock func(context.Context) (leader.Reset, error)
 	Backup     func() (r io.ReadCloser, size int64, err error) // of exactly size bytes; the caller closes it
@@ -85,7 +86,7 @@ func (n *Node) Handlers() []call.Handler {
 	all := slices.Concat(
 		health{n.Source, n}.handlers(),
 		reloads{n.Reloader, n.Members, n.Cluster != nil}.handlers(),
-		setups{n.Setup}.handlers(),
+		setups{n.Setup, n.IsMember}.handlers(),
 		members{n.Cluster}.handlers(),
 		clocks{n.Clock, n.ResetClock, n.Log}.handlers(),
 		(&backups{start: n.Backup, note: n.NoteBackup}).handlers(),

@@ -9,12 +9,21 @@ import (
 	"pogod/server/api"
 )
 
-// setups answers the command pogod:check.
+// setups lets an application check its nodes.
 type setups struct {
-	of func(ctx context.Context, queues []string) (api.Setup, error)
+	of       func(ctx context.Context, queues []string) (api.Setup, error)
+	isMember func(id string) bool
 }
 
-func (h setups) handlers() []call.Handler { return []call.Handler{call.Answer(api.GetSetup, h.get)} }
+func (h setups) handlers() []call.Handler {
+	return []call.Handler{call.Answer(api.GetSetup, h.get), call.Answer(api.GetMembership, h.membership)}
+}
+
+func (h setups) membership(c *call.Call) (api.Membership, error) {
+	var id string
+	err := c.ReadText("node", &id)
+	return api.Membership{IsMember: h.isMember(id)}, err
+}
 
 func (h setups) get(c *call.Call) (api.Setup, error) {
 	var queues []string

@@ -21,7 +21,7 @@ const (
 
 // Sets says which PHP hosts a configuration wants.
 func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
-	host := link.HostSpec{Socket: cfg.Node.Socket, App: cfg.PHP.App}
+	host := link.HostSpec{Socket: cfg.Node.Socket, Node: p.NodeID, App: cfg.PHP.App}
 	all := p.pageSets(cfg, host)
 
 	jobIni := ini(cfg, map[string]string{"max_execution_time": "0"})

@@ -16,6 +16,7 @@ import (
 
 // Plan holds what a node adds to a configuration to describe its processes. It does not change while the node runs.
 type Plan struct {
+	NodeID   string
 	Alone    bool // the node is in no cluster
 	IsWorker bool // it is a worker node, which never votes
 	HasPHP   bool

@@ -3,6 +3,7 @@ package processes
 import (
 	"slices"
 
+	"pogod/internal/link"
 	"pogod/server/config"
 )
 
@@ -23,7 +24,7 @@ func (p *Plan) shell(command string) []string {
 // need the queue functions too.
 func (p *Plan) commandEnv(cfg *config.Config) map[string]string {
 	env := map[string]string{"APP_BASE_PATH": cfg.PHP.App, "POGOD_SOCKET": cfg.Node.Socket}
-	env[config.AdminOfRunEnv] = cfg.Admin.Socket
+	env[config.AdminOfRunEnv], env[link.NodeEnv] = cfg.Admin.Socket, p.NodeID
 	if p.Launcher != "" {
 		env["PHP_BINARY"] = p.Launcher
 	}

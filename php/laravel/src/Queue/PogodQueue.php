@@ -36,7 +36,6 @@ use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Unique\DispatchLock;
 use Pogod\Laravel\Unique\InheritedLock;
 use Pogod\Native\ReservingSource;
-use Pogod\Node\Gateway;
 use Pogod\Pushes\Push;
 use Throwable;
 use UnitEnum;
@@ -317,7 +316,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     private function source(): Source
     {
-        return $this->source ??= Gateway::isRemote()
+        return $this->source ??= Node::isRemote()
             ? new Polls($this->blockFor)
             : new Reservations(new ReservingSource());
     }

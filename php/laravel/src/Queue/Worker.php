@@ -17,6 +17,7 @@ use Pogod\Laravel\Current\HostedWorker;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Framework\SignalHandlers;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\ExceptionText;
 use Pogod\Laravel\Payload\Reason;
 use Pogod\Laravel\Reports\EncryptedResults;
@@ -69,6 +70,7 @@ final class Worker extends LaravelWorker implements HostedWorker
         SignalHandlers::prepare();
         Console::actAs('queue:work');
         $app = Console::boot($basePath);
+        Node::gateway(); // it refuses a POGOD_URL of another cluster
 
         (new self($app, $app['queue.worker']))->work();
     }

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Schedule;
 
-use Pogod\Node\Gateway;
+use Pogod\Laravel\Node;
 
 /**
  * A line of the shell that goes on beside a task, and learns of its end from the lock of a file.
@@ -25,7 +25,7 @@ final class Companion
     public static function start(string $script, string $path, array $arguments = [], array $env = []): bool
     {
         // Only a node is sure to reap an orphan. In a container, each could stay as a zombie.
-        if (Gateway::isRemote() || !function_exists('proc_open')) {
+        if (Node::isRemote() || !function_exists('proc_open')) {
             return false;
         }
 

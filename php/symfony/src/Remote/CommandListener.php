@@ -4,11 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Remote;
 
-use Pogod\Node\Gateway;
 use Symfony\Component\Console\Event\ConsoleCommandEvent;
 
 /**
- * Remembers that messenger:consume has begun without the extension. Every command calls it, so it needs no service.
+ * Remembers that messenger:consume has begun. Every command calls it, so it needs no service.
  *
  * @internal
  */
@@ -18,7 +17,7 @@ final class CommandListener
 
     public function __invoke(ConsoleCommandEvent $event): void
     {
-        if (Gateway::isRemote() && $event->getCommand()?->getName() === 'messenger:consume') {
+        if ($event->getCommand()?->getName() === 'messenger:consume') {
             $this->consume = $event;
         }
     }

@@ -22,7 +22,7 @@ use Symfony\Component\Messenger\Event\WorkerStoppedEvent;
 use Symfony\Component\Messenger\Worker;
 
 /**
- * Makes a remote worker of messenger:consume, if PHP lacks the extension and one of its transports is pogod's. Other
+ * Makes a remote worker of messenger:consume, if its client uses HTTP and one of its transports is pogod's. Other
  * commands, such as messenger:failed:retry, take jobs too, but wait neither for a job nor for a node.
  *
  * @internal
@@ -55,7 +55,7 @@ final class Consumer implements EventSubscriberInterface
     {
         $command = $this->commands->take();
         $transports = $this->transports->dsnsOf($event->getWorker()->getMetadata());
-        if ($command === null || array_filter($transports) === []) {
+        if ($command === null || !$this->client->node()->isRemote || array_filter($transports) === []) {
             return;
         }
 
