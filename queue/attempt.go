@@ -97,6 +97,7 @@ func (s *State) lease(env *Env, q *queueState, r Record) {
 	env.Leased += j.PayloadSize()
 	q.gauges.Reserved++
 	q.counters.ReservedTotal++
+	q.published.served = j.Lease
 }
 
 // settle applies a command that names a lease. Only an ack can change anything if that is not held.

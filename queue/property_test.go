@@ -559,6 +559,11 @@ func (p *pair) compareQueue(name string) {
 	if p.m.State.Table().Paused(name) != q.paused {
 		p.Fatalf("Table says that %s is paused: %v", name, !q.paused)
 	}
+	listed := slices.DeleteFunc(slices.Collect(p.m.State.Table().Waiting(name)), func(s string) bool { return s != name })
+	waits := p.m.State.Table().Ready(name) > 0 && !queue.HoldsRuns(name)
+	if len(listed) > 1 || (len(listed) == 1) != waits {
+		p.Fatalf("Table lists %s %d times as waiting, and it waits: %v", name, len(listed), waits)
+	}
 	p.compareGate(q)
 	p.compareWaits(q)
 }

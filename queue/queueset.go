@@ -100,6 +100,7 @@ func (r *queueSet) remove(queues []*queueState) {
 	for _, q := range queues {
 		delete(r.byName, q.name)
 		r.table.queues.Delete(q.name)
+		r.table.waiting.update(q, false)
 		r.all[q.slot] = nil
 	}
 	isRemoved := func(q *queueState) bool { return r.all[q.slot] == nil }

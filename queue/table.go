@@ -13,6 +13,7 @@ type Table struct {
 	queues   sync.Map // by name: *tableEntry
 	settings atomic.Pointer[tableSettings]
 	defined  atomic.Uint64
+	waiting  waitingQueues
 }
 
 // tableSettings are the settings for queues that a push would create.
@@ -40,7 +41,10 @@ type published struct {
 	inTurns atomic.Bool          // it has groups
 	newest  newestReady
 
-	entry *tableEntry // that the Table has; only for the state machine
+	// These are only for the state machine.
+	entry  *tableEntry // that the Table has
+	served uint64      // its newest lease since Load
+	place  waitingQueue
 }
 
 func newTable() *Table {
@@ -132,17 +136,6 @@ func (t *Table) All() iter.Seq[string] {
 // Names lists the queues by name.
 func (t *Table) Names() []string { return slices.Sorted(t.All()) }
 
-// Waiting lists the queues from which a job could be reserved now, in no order. It leaves out the queues of runs.
-func (t *Table) Waiting() (names []string) {
-	t.queues.Range(func(key, entry any) bool {
-		if name := key.(string); entry.(*tableEntry).ready.Load() > 0 && !HoldsRuns(name) {
-			names = append(names, name)
-		}
-		return true
-	})
-	return names
-}
-
 // publish brings the queue's entry in a Table up to date.
 func (q *queueState) publish(t *Table) {
 	p := &q.published
@@ -162,6 +155,7 @@ func (q *queueState) publish(t *Table) {
 		p.entry = new(entry)
 		t.queues.Store(q.name, p.entry)
 	}
+	t.waiting.update(q, ready > 0)
 }
 
 func (s *State) publishSettings() {

@@ -3,6 +3,7 @@ package raftfsm
 import (
 	"context"
 	"errors"
+	"iter"
 	"fmt"
 	"slices"
 	"time"
@@ -34,6 +35,9 @@ func (f *FSM) Ready(name string) uint64 {
 	}
 	return f.Queues().Ready(name)
 }
+
+// Waiting is queue.Table.Waiting. It does not wait for the lock.
+func (f *FSM) Waiting(prefix string) iter.Seq[string] { return f.Queues().Waiting(prefix) }
 
 // Gate returns what limits a queue, or nil, without waiting for the lock.
 func (f *FSM) Gate(name string) *queue.Gate { return f.Queues().Gate(name) }

@@ -58,7 +58,8 @@ func (b *bench) start(workers []Worker) {
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Leader: s, Processes: s,
 		Payloads: s, Budget: b.budget, Touch: s.Touch, Room: func() int { return int(b.room.Load()) },
-		Untie: s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
+		IsSetAside: isParked,
+		Untie:      s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket

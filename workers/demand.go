@@ -24,11 +24,15 @@ type Demand struct {
 	// Remote returns the queues that remote workers want. It may be nil; set it before the first Refresh.
 	Remote func() []string
 
-	mu       sync.Mutex      // guards the rest; taken before that of Runners
-	wantedAt map[string]sign // by queue: the last one; at most queue.MaxQueues
+	mu       sync.Mutex // guards the rest; taken before that of Runners
+	wantedAt signs
+	polledAt signs // the patterns of remote workers, which skip fewer queues
 	asked    map[*link.Conn]map[string]struct{}
 	expected map[string]struct{} // the queues of the workers outside pogod, at the last Refresh
 }
+
+// signs has the last one of each queue or pattern, for at most queue.MaxQueues.
+type signs map[string]sign
 
 // sign is a reason to count a queue as wanted.
 type sign struct {
@@ -38,7 +42,7 @@ type sign struct {
 
 // NewDemand returns the Demand of these runners.
 func NewDemand(rs *Runners) *Demand {
-	return &Demand{Runners: rs, wantedAt: map[string]sign{}, asked: map[*link.Conn]map[string]struct{}{}}
+	return &Demand{Runners: rs, wantedAt: signs{}, polledAt: signs{}, asked: map[*link.Conn]map[string]struct{}{}}
 }
 
 // Reserve is Runners.Reserve, and records the queues.
@@ -71,19 +75,19 @@ func (d *Demand) Expect(queues []string) {
 func (d *Demand) expectLocked(queues ...string) {
 	for _, name := range queues {
 		last, known := d.wantedAt[name]
-		d.noteLocked(name, sign{at: d.cfg.Clock.Mono(), isPresumed: !known || last.isPresumed})
+		d.wantedAt.note(name, sign{at: d.cfg.Clock.Mono(), isPresumed: !known || last.isPresumed})
 	}
 }
 
 func (d *Demand) wantLocked(queues ...string) {
 	for _, name := range queues {
-		d.noteLocked(name, sign{at: d.cfg.Clock.Mono()})
+		d.wantedAt.note(name, sign{at: d.cfg.Clock.Mono()})
 	}
 }
 
-func (d *Demand) noteLocked(name string, s sign) {
-	if _, known := d.wantedAt[name]; known || len(d.wantedAt) < queue.MaxQueues {
-		d.wantedAt[name] = s
+func (all signs) note(name string, s sign) {
+	if _, known := all[name]; known || len(all) < queue.MaxQueues {
+		all[name] = s
 	}
 }
 
@@ -98,7 +102,14 @@ func (d *Demand) Refresh() {
 	defer d.mu.Unlock()
 	d.wantLocked(remote...)
 	now := d.cfg.Clock.Mono()
-	maps.DeleteFunc(d.wantedAt, func(_ string, last sign) bool { return now-last.at >= rememberFor })
+	for _, name := range remote {
+		if queue.IsPattern(name) {
+			d.polledAt.note(name, sign{at: now})
+		}
+	}
+	isOld := func(_ string, last sign) bool { return now-last.at >= rememberFor }
+	maps.DeleteFunc(d.wantedAt, isOld)
+	maps.DeleteFunc(d.polledAt, isOld)
 
 	// A script that is busy with a job of one queue comes back to the others that it has asked for.
 	active, connected := d.connections()
@@ -163,8 +174,22 @@ func (d *Demand) without(queues []string, counts func(sign) bool) []string {
 
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	var local []string // patterns
+	for name, last := range d.wantedAt {
+		if queue.IsPattern(name) && counts(last) {
+			local = append(local, name)
+		}
+	}
+	for name, runsHere := range own {
+		if queue.IsPattern(name) && runsHere {
+			local = append(local, name)
+		}
+	}
+	remote := slices.Collect(maps.Keys(d.polledAt))
+
 	return slices.DeleteFunc(slices.Clone(queues), func(name string) bool {
 		last, wanted := d.wantedAt[name]
-		return wanted && counts(last) || own[name]
+		return wanted && counts(last) || own[name] ||
+			d.patterns.covers(local, name, false) || d.patterns.covers(remote, name, true)
 	})
 }

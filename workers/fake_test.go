@@ -2,6 +2,8 @@ package workers
 
 import (
 	"context"
+	"iter"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -316,6 +318,16 @@ func (s *fakeState) Ready(queue string) uint64 {
 	defer s.mu.Unlock()
 	return s.ready[queue]
 }
+
+// Waiting has the order of the names.
+func (s *fakeState) Waiting(prefix string) iter.Seq[string] {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	isOther := func(name string) bool { return !strings.HasPrefix(name, prefix) || s.ready[name] == 0 }
+	return slices.Values(slices.DeleteFunc(slices.Sorted(maps.Keys(s.ready)), isOther))
+}
+
+func isParked(queue string) bool { return strings.HasSuffix(queue, "parked") }
 
 func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.paused.Load() }
 

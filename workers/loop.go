@@ -114,7 +114,7 @@ func (l *loop) take(d *queue.Delivery) bool {
 
 func (l *loop) beginRound() {
 	if q := l.request; q.waits && q.wait == 0 {
-		q.isInVain = !l.wantsJob() || !anyReady(l.rs.cfg.Reservations, l.rs.roster.find(l.worker).Queues)
+		q.isInVain = !l.wantsJob() || !l.rs.patterns.anyReady(l.rs.roster.find(l.worker).Queues, false)
 	}
 }
 

@@ -15,13 +15,15 @@ import (
 
 // matcher counts the credits of this node's runners, and gives them the jobs that are reserved. Runners.mu guards it.
 type matcher struct {
-	session Session
-	roster  *roster
-	pending *ahead.Pending
-	runners []runner // walked backwards where one may remove itself
+	session  Session
+	roster   *roster
+	patterns patterns
+	pending  *ahead.Pending
+	runners  []runner // walked backwards where one may remove itself
 
-	seen   observation // of the last match
-	newest uint64      // the greatest lease so far
+	seen    observation   // of the last match
+	newest  uint64        // the greatest lease so far
+	opensIn time.Duration // when a limit next changes what the patterns of the last credits stand for; 0: never
 }
 
 // observation describes the state from which the node has read its reservations.
@@ -186,10 +188,23 @@ func (m *matcher) credits(now time.Time) leader.Credits {
 	}
 	slices.SortFunc(all[len(configured):], localFirst)
 
-	for i, w := range all {
-		all[i].Free, all[i].Ahead = m.pending.Credits(w.Name, w.Free, w.Ahead)
+	m.opensIn = 0
+	for i := range all {
+		w := &all[i]
+		w.Free, w.Ahead = m.pending.Credits(w.Name, w.Free, w.Ahead)
+		m.expand(w)
 	}
 	return leader.Credits{Session: m.seen.session, Applied: m.seen.applied, Newest: m.newest, Workers: all}
+}
+
+// expand leaves only real names in a worker's credits.
+func (m *matcher) expand(w *leader.Worker) {
+	most := mostOfPattern
+	if w.Free+w.Ahead == 0 {
+		most = 0
+	}
+	queues, opensIn := m.patterns.expand(w.Queues, queue.IsOffer(w.Name), most)
+	w.Queues, m.opensIn = queues, sooner(m.opensIn, opensIn)
 }
 
 // localFirst orders workers by name, with the remote ones last.

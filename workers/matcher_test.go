@@ -26,7 +26,7 @@ func newStepped(t *testing.T, workers ...Worker) stepped {
 	s, now := newFakeState(), clock.NewFake(time.UnixMilli(clockStart))
 	rs := newRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Leader: s, Payloads: s,
-		Clock: now, Log: slog.New(slog.DiscardHandler),
+		IsSetAside: isParked, Clock: now, Log: slog.New(slog.DiscardHandler),
 	})
 	t.Cleanup(rs.Close)
 	return stepped{rs, s, now}

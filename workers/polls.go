@@ -54,13 +54,13 @@ func (rs *Runners) addPoll(queues []string) (*waitingPoll, error) {
 
 	worker := queue.OfferWorker(queues)
 	l := rs.polls.lines[worker]
-	if rs.polls.count >= maxPolls || l == nil && rs.polls.names+len(queues) > maxPolledNames {
+	if rs.polls.count >= maxPolls || l == nil && rs.polls.names+mostNames(queues) > maxPolledNames {
 		return nil, errTooManyPolls
 	}
 	if l == nil {
 		l = &pollLine{rs: rs, worker: worker, queues: queues}
 		rs.polls.lines[worker] = l
-		rs.polls.names += len(queues)
+		rs.polls.names += mostNames(queues)
 		rs.matcher.add(l)
 	}
 
@@ -102,7 +102,7 @@ func (l *pollLine) end(p *waitingPoll) {
 
 	if len(l.polls) == 0 {
 		delete(l.rs.polls.lines, l.worker)
-		l.rs.polls.names -= len(l.queues)
+		l.rs.polls.names -= mostNames(l.queues)
 		l.rs.matcher.remove(l)
 	}
 }
@@ -126,7 +126,7 @@ func (l *pollLine) take(d *queue.Delivery) bool {
 
 func (l *pollLine) beginRound() {
 	l.rounds++
-	if !anyReady(l.rs.cfg.Reservations, l.queues) {
+	if !l.rs.patterns.anyReady(l.queues, true) {
 		l.lastEmpty = l.rounds
 	}
 }

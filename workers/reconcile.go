@@ -59,6 +59,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.endRecalls()
 	marked := rs.attempts.Sweep(find, seen.freshness, dropSettled)
 	credits := rs.matcher.credits(now)
+	again = sooner(again, rs.matcher.opensIn)
 	rs.mu.unlockAnd(func() { rs.tellLeader(credits) }) // before any answer, for that may lead to newer credits
 
 	rs.stop(marked)

@@ -121,8 +121,3 @@ func (q *request) cancel() {
 	}
 	q.rs.mu.afterwards(func() { q.rs.finishUnseen(unseen, command.Unstarted, "") })
 }
-
-// anyReady reports whether one of the queues has a job that may be reserved.
-func anyReady(state Reservations, queues []string) bool {
-	return slices.ContainsFunc(queues, func(q string) bool { return state.Ready(q) > 0 && !state.Paused(q) })
-}

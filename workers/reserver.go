@@ -85,7 +85,7 @@ func (r *reserver) mayStart() bool { return r.wantsJob() && r.needs <= r.rs.matc
 func (r *reserver) findsNoJob() bool {
 	isAhead := func(queue string) bool { return r.rs.pending.Has(reservePrefix + queue) }
 	queues := r.order.queues
-	return r.request.wait == 0 && !anyReady(r.rs.cfg.Reservations, queues) && !slices.ContainsFunc(queues, isAhead)
+	return r.request.wait == 0 && !r.rs.patterns.anyReady(queues, false) && !slices.ContainsFunc(queues, isAhead)
 }
 
 func (r *reserver) credits(now time.Time) leader.Worker {
@@ -137,7 +137,7 @@ func (r *reserver) learnOrder() {
 
 	r.pace.Strays()
 	r.usual = order{}
-	if len(r.order.queues) == 1 && r.order.most == 0 {
+	if len(r.order.queues) == 1 && r.order.most == 0 && !queue.IsPattern(r.order.queues[0]) {
 		r.usual = r.order
 	}
 }

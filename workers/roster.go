@@ -45,6 +45,7 @@ type roster struct {
 type settings struct {
 	workers   []Worker // with the queues that they follow
 	byName    map[string]*Worker
+	named     map[string]bool // their queues, without the patterns
 	killGrace time.Duration
 }
 
@@ -56,16 +57,22 @@ func (r *roster) set(workers []Worker, killGrace time.Duration) {
 
 func (r *roster) publish(killGrace time.Duration) {
 	workers := slices.Clone(r.configured)
-	byName := map[string]*Worker{}
+	byName, named := map[string]*Worker{}, map[string]bool{}
 	for i := range workers {
 		w := &workers[i]
 		w.Queues = withForwards(w.Queues, r.forwardsOf(w.Name))
 		byName[w.Name] = w
+		for _, name := range w.Queues {
+			named[name] = !queue.IsPattern(name)
+		}
 	}
-	r.current.Store(&settings{workers, byName, killGrace})
+	r.current.Store(&settings{workers, byName, named, killGrace})
 }
 
 func (r *roster) workers() []Worker { return r.current.Load().workers }
+
+// names reports whether a worker has that queue by its name.
+func (r *roster) names(queue string) bool { return r.current.Load().named[queue] }
 
 // killGrace returns how long a process may be stuck before it is killed.
 func (r *roster) killGrace() time.Duration { return max(r.current.Load().killGrace, hosts.MinGrace) }

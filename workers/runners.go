@@ -2,6 +2,7 @@ package workers
 
 import (
 	"context"
+	"iter"
 	"log/slog"
 	"maps"
 	"sync"
@@ -34,6 +35,8 @@ type Reservations interface {
 	Watch() <-chan struct{}
 	// Ready returns how many jobs of a queue wait.
 	Ready(queue string) uint64
+	// Waiting is queue.Table.Waiting.
+	Waiting(prefix string) iter.Seq[string]
 	// Paused reports whether nothing is reserved from a queue.
 	Paused(queue string) bool
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
@@ -104,6 +107,8 @@ type Config struct {
 	Leader       Leader
 	Processes    Processes
 	Payloads     Payloads
+	// IsSetAside reports whether only a worker that names a queue gets its jobs. It must not wait.
+	IsSetAside func(queue string) bool
 	// Budget is that of the node's memory; nil: none.
 	Budget *memory.Budget
 	// Room returns how many more processes fit into the memory.
@@ -137,6 +142,7 @@ type Runners struct {
 
 	// These guard themselves. Their methods may be called while mu is held, unless they wait.
 	roster   roster
+	patterns patterns
 	attempts *attempts.Table
 	owed     *owed.Ledger
 
@@ -182,7 +188,8 @@ func newRunners(cfg Config) *Runners {
 	})
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
 	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, Alone: cfg.Alone, WorksAhead: rs.roster.worksAhead})
-	rs.matcher = matcher{session: cfg.Session, roster: &rs.roster, pending: rs.pending}
+	rs.patterns = patterns{cfg.Reservations, &rs.roster, cfg.IsSetAside}
+	rs.matcher = matcher{session: cfg.Session, roster: &rs.roster, patterns: rs.patterns, pending: rs.pending}
 
 	rs.roster.followed = map[string]followed{}
 	rs.roster.set(cfg.Workers, cfg.KillGrace)
@@ -223,5 +230,8 @@ func (rs *Runners) Close() {
 	rs.wg.Wait()
 	rs.owed.Close()
 }
+
+// Reconsider is for a change in the answers of Config.IsSetAside.
+func (rs *Runners) Reconsider() { rs.signal() }
 
 func (rs *Runners) signal() { wake.Signal(rs.wake) }

@@ -1,6 +1,9 @@
 package workers
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A framework's loop looks for a job with a wait of 0, sleeps in a longer wait, does work of its own, and looks again.
 // If that work is slow, the job that ended the sleep goes back before the look. It then goes to another sleeper, or
@@ -50,17 +53,14 @@ func (l *loop) beginRequest(wait time.Duration, take bool) {
 // wakeForJob ends the sleep if a job may be reserved now, or has come after the last look. Otherwise it returns when
 // the limit of a queue next lets a job go without a command, which is at most an hour.
 func (l *loop) wakeForJob() time.Duration {
-	state, queues := l.rs.cfg.Reservations, l.rs.roster.find(l.worker).Queues
-	if l.rs.pending.Len(l.worker) > 0 || anyReady(state, queues) {
+	queues, opensIn := l.rs.patterns.expand(l.rs.roster.find(l.worker).Queues, false, 1)
+	if l.rs.pending.Len(l.worker) > 0 || slices.ContainsFunc(queues, l.rs.patterns.isReady) {
 		l.request.answerNothing(codeGoOn)
 		return 0
 	}
 
-	millis := time.Hour.Milliseconds()
 	for _, name := range queues {
-		if gate := state.Gate(name); gate != nil {
-			millis = min(millis, gate.Next()-state.Now())
-		}
+		opensIn = sooner(opensIn, opening(l.rs.cfg.Reservations, name))
 	}
-	return time.Duration(max(millis, 1)) * time.Millisecond
+	return sooner(opensIn, time.Hour)
 }

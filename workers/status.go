@@ -101,11 +101,7 @@ func (rs *Runners) Load(name string) (l link.Load) {
 	if worker == nil {
 		return l
 	}
-	for _, q := range worker.Queues {
-		if !rs.cfg.Reservations.Paused(q) {
-			l.Backlog += int(rs.cfg.Reservations.Ready(q))
-		}
-	}
+	l.Backlog = int(rs.patterns.backlog(worker.Queues, false))
 
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

@@ -83,7 +83,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
-	s.remote = startRemoteLoad(s.stepped, remotePace)
+	s.remote = startRemoteLoad(s.stepped, remotePace, remotePatterns)
 	s.families = startFamilyLoad(s.c, seed, familyPace, familiesInPHP...)
 	s.limits.hasRemoteWorkers.Store(true)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)

@@ -74,8 +74,9 @@ type remoteLoad struct {
 	stopWork context.CancelFunc
 }
 
-// startRemoteLoad needs nodes with admitRemoteWorkers, and a stepLoad with QueueStepsRemote.
-func startRemoteLoad(stepped *stepLoad, pace time.Duration) *remoteLoad {
+// startRemoteLoad needs nodes with admitRemoteWorkers, and a stepLoad with QueueStepsRemote. Every second worker asks
+// for the queues under these names.
+func startRemoteLoad(stepped *stepLoad, pace time.Duration, queues []string) *remoteLoad {
 	c := stepped.c
 	for _, n := range c.Nodes {
 		hasAtLeast(n, remoteLevel)
@@ -93,6 +94,7 @@ func startRemoteLoad(stepped *stepLoad, pace time.Duration) *remoteLoad {
 	}
 	for i := range remoteWorkers {
 		w := &remoteWorker{load: l, pod: i, caller: l.caller([]entrance{atPort, atPort, atSocket}[i%3])}
+		w.queues = [][]string{remoteQueues, queues}[i%2]
 		l.workers.Go(w.work)
 	}
 	return l
@@ -195,7 +197,7 @@ func TestControlRemoteWorkers(t *testing.T) {
 	} {
 		t.Run(bug, func(t *testing.T) {
 			stepped := startStepLoad(nodesForRemote(t, 1, bug), 1, stepPace, []string{harness.QueueSteps})
-			l := startRemoteLoad(stepped, remotePace/8)
+			l := startRemoteLoad(stepped, remotePace/8, remotePatterns)
 			awaitViolation(t, want, l.violations)
 		})
 	}

@@ -16,7 +16,10 @@ const (
 	shortTimeout = time.Second
 )
 
-var remoteQueues = []string{harness.QueueStepsRemote, harness.QueueRemote}
+var (
+	remoteQueues   = []string{harness.QueueStepsRemote, harness.QueueRemote}
+	remotePatterns = []string{harness.QueueStepsRemote + "*", harness.QueueRemote + "*"} // for the same two
+)
 
 // remoteSettles are the ways in which the attempts of jobs without steps end. Each is followed by an ack.
 var remoteSettles = []struct {
@@ -38,6 +41,7 @@ var remoteSettles = []struct {
 type remoteWorker struct {
 	load      *remoteLoad
 	caller    *remoteCaller
+	queues    []string
 	pod, life int
 	offer     *remoteID    // nil: it has none
 	next      *acceptedJob // likewise
@@ -90,7 +94,7 @@ func (w *remoteWorker) die(sign string) {
 }
 
 func (w *remoteWorker) poll() {
-	request := polling(w.name(), time.Duration(min(testseed.N(8), 1))*time.Second, remoteQueues...)
+	request := polling(w.name(), time.Duration(min(testseed.N(8), 1))*time.Second, w.queues...)
 	if request.wait > 0 && w.isTurnOf(signKilledPolling, 29) {
 		w.caller.try(request, testseed.N(50*time.Millisecond))
 		w.die(signKilledPolling)
@@ -221,7 +225,7 @@ func (w *remoteWorker) run(a *remoteAttempt, payload string) {
 
 func (w *remoteWorker) settle(a *remoteAttempt, call string, body jsonObject) {
 	if w.load.rough.Err() == nil && testseed.N(3) > 0 { // a lost answer would keep the next job for 5 s
-		next := jsonObject{"worker": w.name(), "queues": remoteQueues}
+		next := jsonObject{"worker": w.name(), "queues": w.queues}
 		if a.acceptsNext && a.until > w.load.now()+longTimeout/2 { // so the next lease outlasts all faults too
 			next["accept"], next["timeout"] = true, longTimeout.Seconds()
 		}

@@ -121,7 +121,7 @@ func askingForJob(number int, wait float64) remoteRequest {
 func TestControlResultDropped(t *testing.T) {
 	t.Parallel()
 	stepped := startStepLoad(nodesForRemote(t, 1, "result-dropped"), 1, stepPace, []string{harness.QueueSteps})
-	l := startRemoteLoad(stepped, remotePace)
+	l := startRemoteLoad(stepped, remotePace, remoteQueues)
 	l.startResultWorker()
 	awaitViolation(t, harness.ResultLost, l.violations)
 }

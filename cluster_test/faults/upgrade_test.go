@@ -97,7 +97,7 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	u.rows = startOutboxLoad(u.Cluster, spec.Seed, transactionPace)
 
 	u.lease = keepLease(u.Nodes[0])
-	u.workers = startRemoteLoad(u.stepped, remotePace)
+	u.workers = startRemoteLoad(u.stepped, remotePace, remoteQueues)
 	u.limits.hasRemoteWorkers.Store(true)
 
 	u.families = startFamilyLoad(u.Cluster, spec.Seed, familyPace)

@@ -17,6 +17,8 @@ const (
 	asWorker = "as-worker"
 	// workerURLEnv sends the worker to another address than its supervisor.
 	workerURLEnv = "WORKER_URL"
+	// workerQueueEnv gives it another queue.
+	workerQueueEnv = "WORKER_QUEUE"
 )
 
 type object = map[string]any
@@ -25,18 +27,19 @@ type object = map[string]any
 // starts a process in a session of its own. It prints "begin" and "end", each with its process id and the payload.
 func work() {
 	name := fmt.Sprint(os.Getenv("POGOD_WORKER_NAME"), ":", os.Getpid())
+	queues := []string{cmp.Or(os.Getenv(workerQueueEnv), queue)}
 	for {
 		var job struct {
-			Offer       *struct{ ID string }
+			Offer       *struct{ ID, Queue string }
 			ID, Payload string
 		}
-		call("/offers", object{"worker": name, "queues": []string{queue}, "wait": 5}, &job)
+		call("/offers", object{"worker": name, "queues": queues, "wait": 5}, &job)
 		terms := object{"worker": name, "renews": true}
-		if job.Offer == nil || !call("/queues/"+queue+"/offers/"+job.Offer.ID+"/accept", terms, &job) {
+		if job.Offer == nil || !call("/queues/"+job.Offer.Queue+"/offers/"+job.Offer.ID+"/accept", terms, &job) {
 			continue
 		}
 
-		delivery := "/queues/" + queue + "/deliveries/" + job.ID
+		delivery := "/queues/" + job.Offer.Queue + "/deliveries/" + job.ID
 		switch words := strings.Fields(job.Payload); words[0] {
 		case "hang":
 			child := exec.Command("setsid", "sleep", "3600")

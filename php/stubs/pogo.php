@@ -275,7 +275,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  * it over a limit, and one that holds nothing is never refused. A job counts until it is settled or goes back, even if
  * it was deleted meanwhile.
  *
- * @param list<string> $queues 1 to 64 queues, the most urgent first
+ * @param list<string> $queues 1 to 64 queues, the most urgent first; `tenant-*` stands for all that begin so
  * @param float        $wait   seconds, 0 to a day
  *
  * @return string JSON: `{"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,

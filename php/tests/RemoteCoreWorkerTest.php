@@ -50,6 +50,19 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertFalse(json_decode(pogo_lock_get('l'))->ok);
     }
 
+    public function testQueuesOfAPatternTakeTurnsAtItsPlaceInTheList(): void
+    {
+        $this->serve();
+        foreach (['t-a' => 3, 't-b' => 2, 't-last' => 1, 'first' => 1, 'other' => 1] as $queue => $jobs) {
+            pogo_queue_push_many($queue, array_fill(0, $jobs, 'job'));
+        }
+        $this->start('Worker::run(fn (Job $job) => $note("$job->queue $job->attempts"), "first,t-*,t-last");');
+
+        $this->assertSame(['first 1', 't-a 1', 't-b 1', 't-a 1', 't-b 1', 't-a 1', 't-last 1'], $this->notes(7));
+        $this->assertSame(0, $this->seen('POST-decline'));
+        $this->assertLessThan(7, $this->seen('POST-accept'), 'No ack has accepted a job.');
+    }
+
     public function testJobThatAnAckHasAcceptedOutlastsALostAnswerAndAStop(): void
     {
         $this->serve();

@@ -161,7 +161,7 @@ func (r *Replica) checkQueues(queues []string) error {
 		if _, known := table.Number(name); known && !queue.HoldsRuns(name) {
 			continue
 		}
-		if _, open := table.Declared(name); !open {
+		if _, open := table.Declared(name); !open && (!queue.IsPattern(name) || !queue.ValidName(name)) {
 			return fmt.Errorf("%.130q: %w", name, table.Undeclared(name))
 		}
 	}

@@ -75,6 +75,7 @@ func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
 }
 
 func (remote) IsStopping(string) bool                             { return false }
+func (remote) Expand(queues []string) []string                    { return queues }
 func (remote) Admit(workers.Poll) bool                            { return true }
 func (remote) ShouldAcceptNext(*queue.Delivery, client.Next) bool { return true }
 

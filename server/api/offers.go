@@ -54,7 +54,7 @@ func ofWorker(r Route) Route {
 // Poll asks for an offer.
 type Poll struct {
 	Worker WorkerName `json:"worker"`
-	Queues QueueOrder `json:"queues"`         // a job comes from the first that has one
+	Queues QueueOrder `json:"queues"`         // a job comes from the first that has one; "a*" is a pattern
 	Wait   PollWait   `json:"wait,omitempty"` // seconds
 
 	Release ReleaseName `json:"release,omitempty"`

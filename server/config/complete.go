@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 // complete fills in the values that depend on other values, and checks those that must fit together.
@@ -170,12 +171,16 @@ func (d *decoder) noteChosenTimeouts() {
 
 // declareQueues adds the queues that are named somewhere but have no table.
 func (c *Config) declareQueues() {
-	names := []string{defaultName, c.Queue.Defaults.FailedTo}
+	names := []string{c.Queue.Defaults.FailedTo}
 	for _, q := range c.Queue.Declared {
 		names = append(names, q.FailedTo)
 	}
+	names = slices.DeleteFunc(names, func(name string) bool { return name == "" })
+	c.Queue.FailedTo = slices.Compact(slices.Sorted(slices.Values(names)))
+
+	names = append(names, defaultName)
 	for _, w := range c.Workers {
-		names = append(names, w.Queues...)
+		names = append(names, slices.DeleteFunc(slices.Clone(w.Queues), queue.IsPattern)...)
 	}
 	for _, s := range c.Schedules {
 		names = append(names, s.Queue)

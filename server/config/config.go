@@ -172,6 +172,8 @@ type Queues struct {
 	Declared []Queue
 	// Order names the queues that have a table of their own, in the order of the file.
 	Order []string
+	// FailedTo names the queues that get dead letters, sorted.
+	FailedTo []string
 }
 
 // Lookup returns the declared queue of this name.
@@ -186,6 +188,12 @@ func (q *Queues) Lookup(name string) (Queue, bool) {
 
 // IsParked reports whether the jobs of a queue, declared or not, are meant to wait.
 func (q *Queues) IsParked(name string) bool { return q.Of(name).Parked }
+
+// IsSetAside reports whether the patterns of workers skip a queue: it is parked, gets dead letters, or is the node's.
+func (q *Queues) IsSetAside(name string) bool {
+	_, getsDeadLetters := slices.BinarySearch(q.FailedTo, name)
+	return getsDeadLetters || q.IsParked(name) || name == WebhookQueue || name == NoticeQueue
+}
 
 // Of returns the settings of a queue, which need not be declared.
 func (q *Queues) Of(name string) *Queue {

@@ -452,6 +452,24 @@ func TestUnreadable(t *testing.T) {
 	}
 }
 
+func TestAPatternDeclaresNothingAndSkipsSomeQueues(t *testing.T) {
+	t.Parallel()
+	c := parsed(t, "[queue.t-a]\nfailed_to = 't-dead'\n[queue.t-parked]\nparked = true\n"+
+		"[[worker]]\nprocesses = 0\nqueues = ['t-*', 't*t']\n", nil)
+
+	_, hasPattern := c.Queue.Lookup("t-*")
+	if _, hasName := c.Queue.Lookup("t*t"); hasPattern || !hasName {
+		t.Errorf("%+v are declared", c.Queue.Declared)
+	}
+	for name, want := range map[string]bool{
+		"t-a": false, "t-new": false, "t-dead": true, "t-parked": true, WebhookQueue: true, NoticeQueue: true,
+	} {
+		if c.Queue.IsSetAside(name) != want {
+			t.Errorf("%s is set aside: %t", name, !want)
+		}
+	}
+}
+
 func TestByteOrderMark(t *testing.T) {
 	t.Parallel()
 	if c := parsed(t, "\xEF\xBB\xBF[web]\r\nprocesses = 3\r\n", nil); c.Web.Processes != 3 {

@@ -198,7 +198,8 @@ func (h *Host) sharedKeys(script, nameMeaning string) []key {
 func (w *Worker) keys() []key {
 	return append(w.sharedKeys(defaultScript, "The name of the worker in the status and the log."),
 		row("queues", texts(&w.Queues, []string{defaultName}, `["high", "default"]`, checkQueues).
-			within("at least one, each once"), Live, "The queues that it takes jobs from, the most urgent first."),
+			within("at least one, each once"), Live,
+			`The queues that it takes jobs from, the most urgent first. "tenant-*" stands for all that begin so.`),
 		row("max_jobs", integer(&w.MaxJobs, 0, upToMillion), Live,
 			"The script is restarted after this many jobs. 0 means never."),
 		row("work_ahead", switched(&w.WorkAhead, Off), Live,

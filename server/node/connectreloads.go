@@ -27,6 +27,7 @@ func (n *node) connectReloads(plan *processes.Plan) {
 			n.space.SetFloor(next.Node.MinFreeBytes)
 		},
 		Switched: func() {
+			n.runners.Reconsider()
 			if n.web.keeper != nil {
 				n.web.keeper.Reloaded()
 			}

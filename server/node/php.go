@@ -55,7 +55,7 @@ func (n *node) startPHP() (err error) {
 		OnPoll: n.supervisors.Heard, CheckPoll: n.supervisors.CheckPoll, IsStopping: n.supervisors.IsStopping,
 	})
 	demand := workers.NewDemand(n.runners)
-	demand.Remote = n.remote.Refresh
+	demand.Remote = func() []string { return append(n.remote.Refresh(), n.supervisors.QueuesOnDemand()...) }
 	n.connect(plan, times, demand)
 
 	handler := functions.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })
@@ -142,9 +142,10 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Leader: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 		Progress: n.progress, Payloads: n.queue, Budget: n.budget, Touch: n.queue.Touch,
-		Room:      func() int { return machine.Room(nil) },
-		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
-		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
+		Room:       func() int { return machine.Room(nil) },
+		IsSetAside: func(name string) bool { return n.current.Config().Queue.IsSetAside(name) },
+		SlowAfter:  func() time.Duration { return n.current.Config().PHP.SlowJob },
+		OnSlow:     func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})
 	n.taskShare.Store(n.shares().Tasks)
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{

@@ -85,7 +85,7 @@ func (u *Unserved) Run(life context.Context) {
 			continue
 		}
 
-		waiting := slices.DeleteFunc(u.State.Queues().Waiting(), queue.IsBench)
+		waiting := slices.DeleteFunc(slices.Collect(u.State.Queues().Waiting("")), queue.IsBench)
 		waiting = slices.DeleteFunc(waiting, u.Queues.IsParked)
 		queues, certain := u.unwantedByAll(life, u.Demand.Unwanted(waiting))
 		if !certain {

@@ -26,13 +26,13 @@ final class EmptyQueues
     }
 
     /**
-     * Those of $asked that are more urgent than the job's queue.
+     * Those of $asked that are more urgent than that one.
      *
      * @param list<string> $asked
      */
-    public static function before(NextJob $job, array $asked): self
+    public static function before(string $queue, array $asked): self
     {
-        return new self(array_slice($asked, 0, (int) array_search($job->queue, $asked, true)));
+        return new self(array_slice($asked, 0, (int) array_search($queue, $asked, true)));
     }
 
     /**

@@ -36,6 +36,10 @@ final class Poller implements Source
     private ?Loop $loop = null;
 
     private ?NextJob $next = null;
+
+    /** The name or pattern under which the worker asks for that job. */
+    private string $nextAs = '';
+
     private EmptyQueues $empty;
 
     /** When the last outcome was sent, until the worker is back. */
@@ -114,7 +118,7 @@ final class Poller implements Source
     public function await(array $queues, float $seconds): void
     {
         $this->finishEarlierWork();
-        if (in_array($this->next?->queue, $queues, true)) {
+        if ($this->next !== null && in_array($this->nextAs, $queues, true)) {
             return;
         }
         $this->passOver();
@@ -228,7 +232,7 @@ final class Poller implements Source
     private function hasJobOf(string $queue): bool
     {
         $wereEmpty = $this->empty->pass($queue);
-        if ($this->next?->queue === $queue) {
+        if ($this->keepsJobOf($queue)) {
             return true;
         }
         if ($wereEmpty !== [] && $this->empty->isFresh()) {
@@ -241,7 +245,12 @@ final class Poller implements Source
         $this->poll($wereEmpty ?: $this->loop?->queuesFrom($queue) ?? [$queue], 0.0);
         $this->empty->pass($queue);
 
-        return $this->next?->queue === $queue;
+        return $this->keepsJobOf($queue);
+    }
+
+    private function keepsJobOf(string $queue): bool
+    {
+        return $this->next !== null && $this->nextAs === $queue;
     }
 
     /** @param list<string> $queues */
@@ -274,7 +283,8 @@ final class Poller implements Source
     {
         $former = $this->next;
         $this->next = $job;
-        $this->empty = EmptyQueues::before($job, $asked);
+        $this->nextAs = QueueList::entryFor($job->queue, $asked);
+        $this->empty = EmptyQueues::before($this->nextAs, $asked);
         $former?->giveBack(null);
     }
 

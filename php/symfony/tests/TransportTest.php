@@ -255,6 +255,7 @@ final class TransportTest extends TestCase
                 fn () => new Dsn("pogod://a?retries=3", []),
                 fn () => new Dsn("pogod://a", ["queueName" => "b"]),
                 fn () => new Dsn("pogod://localhost:8082/mail", []),
+                fn () => new Dsn("pogod://tenant-*", []),
                 fn () => new Dsn("pogod://a", ["redeliver_timeout" => "1 month"]),
                 fn () => new Dsn("pogod://a?max_unfinished=0", []),
                 fn () => new Dsn("pogod://a?block_for=soon", []),
@@ -267,11 +268,11 @@ final class TransportTest extends TestCase
             ]);');
 
         $wanted = [
-            'no option "retries"', 'no option "queueName"', 'pogod://QUEUE', 'of seconds', 'from 1 to', 'such as 5',
-            'priority must', 'is over',
+            'no option "retries"', 'no option "queueName"', 'pogod://QUEUE', 'not end in *', 'of seconds',
+            'from 1 to', 'such as 5', 'priority must', 'is over',
         ];
-        array_map($this->assertStringContainsString(...), $wanted, array_slice($said, 0, 8));
-        $this->assertSame(['high', 'default', 5400, 0.5], array_slice($said, 8));
+        array_map($this->assertStringContainsString(...), $wanted, array_slice($said, 0, 9));
+        $this->assertSame(['high', 'default', 5400, 0.5], array_slice($said, 9));
         $this->assertSame([], $this->jobs('ready'));
     }
 }

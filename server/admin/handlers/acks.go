@@ -45,8 +45,10 @@ func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
 		return api.Acked{}, err
 	}
 
-	if asked.AcceptsNext() && h.mayAccept(c, d, asked.Next) {
-		return accepted(h.leases.AckAndAccept(c.Ctx, d, last, nextOf(asked.Next)))
+	if asked.AcceptsNext() {
+		if next := h.nextOf(asked.Next); h.mayAccept(c, d, asked.Next, next) {
+			return accepted(h.leases.AckAndAccept(c.Ctx, d, last, next))
+		}
 	}
 
 	offer, err := h.settleAndPoll(c, d, asked.Next, client.Ending{Op: command.Ack, Report: last})
@@ -68,14 +70,14 @@ func (h acks) repeat(c *call.Call, worker api.WorkerName) (api.Acked, error) {
 	return api.Acked{Offered: answer}, nil
 }
 
-func (h acks) mayAccept(c *call.Call, d *queue.Delivery, next *api.Next) bool {
-	return h.leases.Offerable(next.Queues) && h.leases.ShouldAcceptNext(d, nextOf(next)) &&
-		h.polls.Admit(pollOf(c, next.Worker, next.Release, next.Queues))
+func (h acks) mayAccept(c *call.Call, d *queue.Delivery, asked *api.Next, next client.Next) bool {
+	return h.leases.Offerable(asked.Queues) && h.leases.ShouldAcceptNext(d, next) &&
+		h.polls.Admit(pollOf(c, asked.Worker, asked.Release, asked.Queues))
 }
 
-func nextOf(next *api.Next) client.Next {
+func (h acks) nextOf(next *api.Next) client.Next {
 	terms := client.Terms{Worker: string(next.Worker), Timeout: duration(next.Timeout), Renews: next.Renews}
-	return client.Next{Terms: terms, Queues: next.Queues}
+	return client.Next{Terms: terms, Queues: h.polls.Expand(next.Queues)}
 }
 
 // accepted answers with the delivery that an ack has accepted, if any. Its payload is never a shelved one.

@@ -21,6 +21,7 @@ type Polls interface {
 	Poll(ctx context.Context, asked workers.Poll, wait time.Duration) (*queue.Delivery, error)
 	PollWith(ctx context.Context, asked workers.Poll, settle func() error) (*queue.Delivery, error)
 	Admit(asked workers.Poll) bool
+	Expand(queues []string) []string
 	IsStopping(worker string) bool
 }
 

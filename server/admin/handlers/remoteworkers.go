@@ -3,10 +3,10 @@ package handlers
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
+	"pogod/queue"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 )
@@ -54,7 +54,7 @@ func readWorkerPage(c *call.Call) (workerPage, error) {
 func (p workerPage) of(all *api.RemoteWorkerList) api.RemoteWorkerList {
 	chosen := api.RemoteWorkerList{Incomplete: all.Incomplete}
 	for _, w := range all.Workers {
-		serves := p.queue == "" || slices.Contains(w.Queues, p.queue)
+		serves := p.queue == "" || queue.PlaceIn(w.Queues, p.queue) >= 0
 		if serves && strings.Contains(strings.ToLower(w.Name), p.match) {
 			chosen.Add(w)
 		}

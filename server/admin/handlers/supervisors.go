@@ -12,6 +12,7 @@ import (
 	"pogod/internal/jsontext"
 	"pogod/internal/lists"
 	"pogod/internal/typed"
+	"pogod/queue"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 	watched "pogod/server/watch/supervisors"
@@ -80,7 +81,7 @@ func (h supervisors) list(c *call.Call) (api.SupervisorList, error) {
 		return api.SupervisorList{}, err
 	}
 
-	serves := func(c api.SupervisedCommand) bool { return slices.Contains(c.Queues, p.queue) }
+	serves := func(c api.SupervisedCommand) bool { return queue.PlaceIn(c.Queues, p.queue) >= 0 }
 	chosen := slices.DeleteFunc(h.registry.List(), func(s api.Supervisor) bool {
 		matches := strings.Contains(strings.ToLower(s.Name), p.match)
 		return !matches || p.queue != "" && !slices.ContainsFunc(s.Commands, serves)

@@ -83,7 +83,7 @@ func (r *Registry) answer(s *supervisor, beat *api.Beat, jobs []heldJob) api.Bea
 	}
 
 	for i := range beat.Commands {
-		a.Backlogs[beat.Commands[i].Name] = r.backlog(s.queuesOf(&beat.Commands[i]))
+		a.Backlogs[beat.Commands[i].Name] = r.cfg.Backlog(s.queuesOf(&beat.Commands[i]))
 	}
 	for number, p := range s.processes {
 		if p.hasLost {
@@ -102,13 +102,4 @@ func endOf(d *queue.Delivery, clusterTime int64, isCalm bool) string {
 		return api.EndOverdue
 	}
 	return ""
-}
-
-func (r *Registry) backlog(queues []string) (jobs uint64) {
-	for _, name := range queues {
-		if !r.cfg.State.Paused(name) {
-			jobs += r.cfg.State.Ready(name)
-		}
-	}
-	return jobs
 }

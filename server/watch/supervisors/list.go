@@ -104,3 +104,22 @@ func (r *Registry) Failing() map[string][]string {
 	}
 	return failing
 }
+
+// QueuesOnDemand returns the queues of the commands that may have no process until a job comes, with repeats. The
+// processes of other commands show by their polls which queues they really take.
+func (r *Registry) QueuesOnDemand() (queues []string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	for _, s := range r.byName {
+		if s.beat == nil || s.beat.Stopped || r.cfg.Clock.Mono()-s.heardAt >= silentFrom {
+			continue
+		}
+		for _, c := range s.beat.Commands {
+			if c.Processes == 0 {
+				queues = append(queues, c.Queues...)
+			}
+		}
+	}
+	return queues
+}

@@ -31,6 +31,7 @@ type Config struct {
 	Term    func() uint64
 	CatchUp func(context.Context) error
 	Pollers func() []workers.Poller
+	Backlog func(queues []string) uint64 // see workers.Remote
 	// Tell passes news to Hear of the other members that are up. It waits only a moment for them.
 	Tell  func(ctx context.Context, news []byte)
 	Free  func(context.Context, *queue.Delivery) error
@@ -43,8 +44,6 @@ type Config struct {
 type State interface {
 	Remote() []queue.Delivery
 	DrainTakenFrom() (workers []string)
-	Ready(queue string) uint64
-	Paused(queue string) bool
 	Now() int64
 }
 
@@ -223,7 +222,7 @@ func (s *supervisor) addSeen(command *api.BeatCommand, queues []string) (isNew b
 
 	name := command.Name
 	for _, q := range queues {
-		if len(s.seen[name]) < mostSeenQueues/len(s.beat.Commands) && !slices.Contains(s.seen[name], q) {
+		if len(s.seen[name]) < mostSeenQueues/len(s.beat.Commands) && queue.PlaceIn(s.seen[name], q) < 0 {
 			s.seen[name], isNew = append(s.seen[name], q), true
 		}
 	}

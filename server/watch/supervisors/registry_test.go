@@ -46,6 +46,7 @@ func (w *world) node(leads bool) *Registry {
 		State: w, InTouch: func() bool { return !w.isOut },
 		Leading: func() bool { return leads }, Term: func() uint64 { return w.term },
 		CatchUp: func(context.Context) error { return nil }, Pollers: func() []workers.Poller { return w.pollers },
+		Backlog: w.backlog,
 		Tell: func(_ context.Context, news []byte) {
 			if err := errors.Join(w.leader.Hear(news), w.follower.Hear(news)); err != nil {
 				w.t.Error(err)
@@ -71,8 +72,9 @@ func (w *world) node(leads bool) *Registry {
 func (w *world) Remote() []queue.Delivery { return slices.Clone(w.jobs) }
 func (w *world) DrainTakenFrom() []string { return w.takenFrom }
 func (w *world) Ready(name string) uint64 { return uint64(len(name)) }
-func (w *world) Paused(name string) bool  { return name == "paused" }
 func (w *world) Now() int64               { return w.clock.Now().UnixMilli() }
+
+func (w *world) backlog(queues []string) uint64 { return w.Ready(strings.Join(queues, "")) }
 
 func (w *world) give(worker string, timeout time.Duration) {
 	w.jobs = append(w.jobs, queue.Delivery{
@@ -208,7 +210,7 @@ func TestABacklogIsThatOfTheNamedQueuesOrElseOfThoseTaken(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	running := api.BeatProcess{Number: 1}
-	w.pollers = []workers.Poller{{Name: pod + "/1:7", Queues: []string{"high", "paused"}}, {Name: "x", Queues: []string{"y"}}}
+	w.pollers = []workers.Poller{{Name: pod + "/1:7", Queues: []string{"high"}}, {Name: "x", Queues: []string{"y"}}}
 	w.give(pod+"/1:7", time.Hour)
 	w.beat(nil, running)
 	w.pass(1)
@@ -218,7 +220,26 @@ func TestABacklogIsThatOfTheNamedQueuesOrElseOfThoseTaken(t *testing.T) {
 	}
 	w = newWorld(t)
 	w.give(pod+"/1:7", time.Hour)
-	if got := w.beat([]string{"default", "paused"}, running).Backlogs["a"]; got != w.Ready("default") {
+	if got := w.beat([]string{"default"}, running).Backlogs["a"]; got != w.Ready("default") {
+		t.Error(got)
+	}
+}
+
+func TestOnlyALiveCommandWithoutProcessesWantsItsQueuesByItsBeat(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	commands := []api.BeatCommand{
+		{CommandStatus: api.CommandStatus{Name: "a", Queues: []string{"t-*"}}},
+		{CommandStatus: api.CommandStatus{Name: "b", Queues: []string{"mail"}, Processes: 1}},
+	}
+	if _, err := w.leader.Beat(t.Context(), &api.Beat{Supervisor: pod, Number: 1, Commands: commands}); err != nil {
+		t.Fatal(err)
+	}
+	if got := w.leader.QueuesOnDemand(); !slices.Equal(got, []string{"t-*"}) {
+		t.Error(got)
+	}
+	w.clock.Advance(silentFrom)
+	if got := w.leader.QueuesOnDemand(); len(got) > 0 {
 		t.Error(got)
 	}
 }

@@ -9,6 +9,7 @@ use Pogod\Attempts\Source;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Native\ReservingSource;
+use Pogod\Remote\QueueList;
 
 /**
  * The source of a queue connection in a PHP with pogo.so.
@@ -33,8 +34,10 @@ final class Reservations implements Source
                 return $delivery;
             }
 
-            $status = Node::status($queue)[0]; // throws without a node, which would look like an empty queue
-            if ($status['pending'] === 0 || $status['paused'] || !empty($status['waits_for'])) {
+            // That throws without a node, which would look like an empty queue. Every node has the queue "default".
+            $isPattern = QueueList::isPattern($queue);
+            $status = Node::status($isPattern ? 'default' : $queue)[0];
+            if ($isPattern || $status['pending'] === 0 || $status['paused'] || !empty($status['waits_for'])) {
                 break;
             }
         }

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Remote\QueueList;
 use Pogod\Settings\Parse;
 use Symfony\Component\Messenger\Exception\InvalidArgumentException;
 
@@ -95,6 +96,7 @@ final class Dsn
         $queue = $options['queue_name'] ?? $options['stream'] ?? rtrim($name, '/');
         self::expect(is_scalar($queue) && !preg_match('~[/@\s]~', (string) $queue), $dsn, 'write pogod://QUEUE');
         $this->queue = $queue === '' ? 'default' : (string) $queue;
+        self::expect(!QueueList::isPattern($this->queue), $dsn, 'a transport has one queue, so it must not end in *');
 
         $timeout = $options['redeliver_timeout'] ?? null;
         $this->timeout = Parse::seconds($timeout);
