@@ -44,6 +44,19 @@ func TestCreditsNameOnlyRealQueues(t *testing.T) {
 	}
 }
 
+// The leader is not told of such a queue, so it cannot wake for it.
+func TestAQueueBehindALimitGetsAnotherRound(t *testing.T) {
+	t.Parallel()
+	n := newStepped(t, Worker{Name: "mail", Queues: []string{"p*"}})
+	n.state.ready["paused"] = 1
+	n.state.gate.Store(&queue.Gate{})
+	n.waitingLoop(forever)
+
+	if _, again := n.reconcile(nil); again != opening(n.state, "paused") || again == 0 {
+		t.Errorf("the next round is in %s", again)
+	}
+}
+
 func TestAnyListHasEachOfItsQueuesOnce(t *testing.T) {
 	t.Parallel()
 	n := newStepped(t)

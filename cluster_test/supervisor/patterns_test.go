@@ -32,9 +32,9 @@ func TestAPatternScalesFromZero(t *testing.T) {
 	s.start().awaitLog("the supervisor has started")
 
 	harness.Eventually(t, "only the queue of dead letters is unserved", func() bool {
-		return slices.Equal(get[api.Status](n, "/api/v1/status").Unserved, []string{"t-dead"})
+		return slices.Equal(get[api.Status](n, "/status").Unserved, []string{"t-dead"})
 	})
-	if got := get[api.Setup](n, "/api/v1/setup?queues=t-1").Unserved; len(got) > 0 || len(listed(n)) > 0 {
+	if got := get[api.Setup](n, api.GetSetup.Path+"?queues=t-1").Unserved; len(got) > 0 || len(listed(n)) > 0 {
 		t.Fatalf("without a job, %q are unserved, and %d processes run", got, len(listed(n)))
 	}
 

@@ -37,7 +37,7 @@ func wantValid(t *testing.T, c *Config) {
 		}
 	}
 	for _, name := range queues {
-		if _, ok := c.Queue.Lookup(name); !ok {
+		if _, ok := c.Queue.Lookup(name); !ok && !strings.HasSuffix(name, "*") {
 			t.Errorf("the queue %q is not declared", name)
 		}
 	}
