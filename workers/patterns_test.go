@@ -83,7 +83,8 @@ func TestAnyListHasEachOfItsQueuesOnce(t *testing.T) {
 func TestAPatternWantsOnlyTheQueuesThatItTakes(t *testing.T) {
 	t.Parallel()
 	b := newBench(t,
-		Worker{Name: "all", Queues: []string{"t-*"}, Script: "worker.php"}, Worker{Name: "gone", Queues: []string{"t-own"}})
+		Worker{Name: "all", Queues: []string{"t-*"}, Script: "worker.php"},
+		Worker{Name: "gone", Queues: []string{"t-own"}})
 	d := NewDemand(b.runners)
 	expect := func(want ...string) {
 		t.Helper()

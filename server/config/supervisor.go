@@ -75,7 +75,7 @@ func (c *Command) keys() []key {
 		row("env", environment(&c.Env), Live, "Variables added to the environment of the command."),
 		row("queues", texts(&c.Queues, nil, `["high", "default"]`, checkWatchedQueues).within("at most 64, each once").
 			byDefault("those that its processes are seen to take"), Live,
-			"With max_processes: the queues or patterns whose jobs add processes. The command must take these queues itself."),
+			"With max_processes: the queues or patterns whose jobs add processes. The command must take them itself."),
 		row("processes", integer(&c.Processes, 1, between(0, MaxProcesses)), Live,
 			"How many processes run the command. 0 needs max_processes and queues."),
 		row("max_processes", integer(&c.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
