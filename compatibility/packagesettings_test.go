@@ -20,6 +20,8 @@ var withheld = []string{
 	"POGOD_MODE",   // a key of the node, which queue:listen sets
 
 	"POGOD_SCHEDULER", // only for a scheduler that no node runs
+
+	"POGOD_RELEASE", "POGOD_WORKER_PULSE", // only for a remote worker
 }
 
 func TestEachVariableOfThePackagesIsPassedOnOrWithheld(t *testing.T) {
