@@ -239,6 +239,7 @@ type workerStatus struct {
 	Running   int
 	Restarts  int
 	LastError string `json:"last_error"`
+	HeldBy    string `json:"held_by"`
 }
 
 type hostStatus struct {
@@ -247,6 +248,7 @@ type hostStatus struct {
 	Ready     int
 	Restarts  int
 	LastExit  string `json:"last_exit"`
+	HeldBy    string `json:"held_by"`
 	Running   []struct {
 		PID   int
 		State string

@@ -23,9 +23,11 @@ const (
 
 type object = map[string]any
 
-// work is a remote worker that handles no signal. A payload says what its job does: "sleep DURATION", or "hang", which
-// starts a process in a session of its own. It prints "begin" and "end", each with its process id and the payload.
+// work is a remote worker that handles no signal. A payload says what its job does: "sleep DURATION", "await FILE",
+// or "hang", which starts a process in a session of its own. It prints "begin" and "end", each with its process id and
+// the payload.
 func work() {
+	queue := cmp.Or(os.Getenv(workerQueueEnv), queue)
 	name := fmt.Sprint(os.Getenv("POGOD_WORKER_NAME"), ":", os.Getpid())
 	queues := []string{cmp.Or(os.Getenv(workerQueueEnv), queue)}
 	for {
@@ -48,6 +50,11 @@ func work() {
 			fmt.Println("child", child.Process.Pid)
 			fmt.Println("begin", os.Getpid(), job.Payload)
 			_ = child.Wait()
+		case "await":
+			fmt.Println("begin", os.Getpid(), job.Payload)
+			for _, err := os.Stat(words[1]); err != nil; _, err = os.Stat(words[1]) {
+				time.Sleep(50 * time.Millisecond)
+			}
 		case "sleep":
 			fmt.Println("begin", os.Getpid(), job.Payload)
 			lasts, _ := time.ParseDuration(words[1])

@@ -157,6 +157,8 @@ type Worker struct {
 
 	MaxProcesses     int `json:"max_processes" schema:"optional"`     // the most under load; processes is the least
 	CurrentProcesses int `json:"current_processes" schema:"optional"` // that are ready now
+	// Why it does not grow although jobs wait: memory, processor, failures or budget.
+	HeldBy string `json:"held_by,omitempty"`
 
 	ReloadRestarts int64 `json:"reload_restarts" schema:"optional"` // those of restarts that a reload has caused
 }
@@ -307,7 +309,7 @@ type Host struct {
 	MaxProcesses int `json:"max_processes" schema:"optional"` // the most under load; processes is the least
 	Wanted       int `json:"wanted" schema:"optional"`        // how many the node keeps running now
 
-	// Why it does not grow although work waits: memory, processor, failures or "".
+	// Why it does not grow although work waits: memory, processor, failures, budget or "".
 	HeldBy string `json:"held_by" schema:"optional"`
 }
 

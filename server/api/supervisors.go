@@ -58,7 +58,7 @@ type CommandStatus struct {
 	Processes    int      `json:"processes"` // the least that it runs
 	MaxProcesses int      `json:"max_processes"`
 	// Why it does not grow although jobs wait.
-	Held     string `json:"held,omitempty" schema:"enum: [memory, failures]"`
+	Held     string `json:"held,omitempty" schema:"enum: [memory, failures, budget]"`
 	Failing  bool   `json:"failing"`             // its processes keep crashing
 	Crashes  uint64 `json:"crashes"`             // since the supervisor started
 	LastExit string `json:"last_exit,omitempty"` // of the last crash, such as "SIGSEGV" or "exit code 1"

@@ -57,7 +57,8 @@ func wantRulesKept(t *testing.T, full table) {
 	t.Helper()
 	all := schema()
 	empty := all[slices.IndexFunc(all, func(e table) bool {
-		return e.header == full.header || full.isQueue() && e.header == "[queue]"
+		return e.header == full.header || full.isQueue() && e.header == "[queue]" ||
+			strings.HasPrefix(full.header, "[budget.") && e.section() == "budget"
 	})]
 
 	for _, k := range full.keys {

@@ -16,6 +16,9 @@ import (
 // complete fills in the values that depend on other values, and checks those that must fit together.
 func (d *decoder) complete() error {
 	c := d.cfg
+	if err := d.completeBudgets(); err != nil {
+		return err
+	}
 	d.completeDataDir()
 	c.PHP.App = resolve(d.base, c.PHP.App)
 	c.completeScripts(func(path string) string { return d.resolve(c.PHP.App, path) })

@@ -56,6 +56,7 @@ type Config struct {
 	Web       Web
 	Queue     Queues
 	Workers   []Worker   // [[worker]], in the order of the file; empty: no worker runs
+	Budgets   Budgets    // [budget.NAME]
 	Pools     []Pool     // [[pool]], in the order of the file; empty: nothing can be dispatched
 	Schedules []Schedule // [[schedule]], in the order of the file
 	Daemons   []Daemon   // [[daemon]], in the order of the file
@@ -107,6 +108,7 @@ type PHP struct {
 	ExtensionDir string            // "": PHP's own
 	KillGrace    time.Duration
 	IdleTimeout  time.Duration
+	HangTimeout  time.Duration // 0: never
 	SlowPage     time.Duration // 0: off
 	SlowJob      time.Duration // likewise
 	Fork         bool
@@ -247,6 +249,7 @@ type Worker struct {
 	Queues    []string
 	MaxJobs   int
 	WorkAhead Switch
+	Budget    string // "": none
 }
 
 // Pool is one [[pool]]: a PHP script that serves pogo_dispatch.

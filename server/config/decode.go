@@ -77,6 +77,10 @@ func (d *decoder) section(e *entry) error {
 		return e.val.each(decodeOne)
 	}
 
+	if e.key == "budget" {
+		return d.budgets(&d.cfg.Budgets, e, d.table)
+	}
+
 	t, ok := d.fixed["["+e.key+"]"]
 	if !ok {
 		return d.unknownSection(e)

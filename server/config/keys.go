@@ -64,6 +64,9 @@ func (p *PHP) keys() []key {
 				"Less than 2s counts as 2s."),
 		row("idle_timeout", duration(&p.IdleTimeout, 30*time.Second, lasting(100*time.Millisecond, 24*time.Hour)), NewPHP,
 			"With max_processes: how long a process must be unneeded before it is retired."),
+		row("hang_timeout", duration(&p.HangTimeout, 5*time.Minute, lasting(0, 24*time.Hour)), NewPHP,
+			"A worker's process that asks for no job for so long, outside a job and while jobs wait, is replaced. "+
+				"It is killed after as long again. 0s: never."),
 		row("slow_page", duration(&p.SlowPage, 0, aSlowLimit), NewPHP,
 			"A page that takes longer than this logs its PHP stack, once. 0s turns this off."),
 		row("slow_job", duration(&p.SlowJob, 0, aSlowLimit), NewPHP,
@@ -200,6 +203,7 @@ func (w *Worker) keys() []key {
 		row("queues", texts(&w.Queues, []string{defaultName}, `["high", "default"]`, checkQueues).
 			within("at least one, each once"), Live,
 			`The queues that it takes jobs from, the most urgent first. "tenant-*" stands for all that begin so.`),
+		budgetRow(&w.Budget, NewPHP),
 		row("max_jobs", integer(&w.MaxJobs, 0, upToMillion), Live,
 			"The script is restarted after this many jobs. 0 means never."),
 		row("work_ahead", switched(&w.WorkAhead, Off), Live,

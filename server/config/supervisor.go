@@ -34,6 +34,7 @@ type Supervisor struct {
 	IdleTimeout   time.Duration
 	HangTimeout   time.Duration // 0: never
 	Commands      []Command
+	Budgets       Budgets
 
 	Dir  string // where the application is; absolute, and symbolic links in it are not followed
 	File string // in Dir; "": the command line has the command
@@ -48,7 +49,8 @@ type Command struct {
 	Env          map[string]string
 	Queues       []string // none: those that its processes are seen to take
 	Processes    int
-	MaxProcesses int // 0: as Processes
+	MaxProcesses int    // 0: as Processes
+	Budget       string // "": none
 }
 
 func (s *Supervisor) keys() []key {
@@ -77,9 +79,10 @@ func (c *Command) keys() []key {
 			byDefault("those that its processes are seen to take"), Live,
 			"With max_processes: the queues or patterns whose jobs add processes. The command must take them itself."),
 		row("processes", integer(&c.Processes, 1, between(0, MaxProcesses)), Live,
-			"How many processes run the command. 0 needs max_processes and queues."),
+			"How many processes run the command. 0 needs queues, and max_processes or a budget."),
 		row("max_processes", integer(&c.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
 			"Processes are added up to this number while jobs wait, and retired when they are idle."),
+		budgetRow(&c.Budget, Live),
 	}
 }
 
@@ -92,7 +95,10 @@ func checkWatchedQueues(names []string) error {
 
 // supervisorSchema returns one table of each kind, with its defaults.
 func supervisorSchema() []table {
-	return []table{listEntry(supervisorTable, 0, new(Supervisor).keys()), listEntry(workerTable, 1, new(Command).keys())}
+	return []table{
+		listEntry(supervisorTable, 0, new(Supervisor).keys()), listEntry(workerTable, 1, new(Command).keys()),
+		(&Budget{Name: anyBudget}).table(Live),
+	}
 }
 
 // SupervisorKeys is Keys for the file of "pogod work".
@@ -146,9 +152,11 @@ func (d *decoder) supervisor(s *Supervisor) error {
 			err = e.val.each(func(v *value) error { return d.command(s, v) })
 		case e.key == "worker":
 			err = fault(e.at, `"worker" is a list of tables: write %s`, workerTable)
+		case e.key == "budget":
+			err = d.budgets(&s.Budgets, e, d.supervisorTable)
 		default:
-			err = fault(e.at, `%q does not belong here: the file of "pogod work" has only %s and %s, and is not the `+
-				"node's pogod.toml", e.key, supervisorTable, workerTable)
+			err = fault(e.at, `%q does not belong here: the file of "pogod work" has only %s, %s and [budget.NAME], `+
+				"and is not the node's pogod.toml", e.key, supervisorTable, workerTable)
 		}
 		if err != nil {
 			return err
@@ -157,6 +165,14 @@ func (d *decoder) supervisor(s *Supervisor) error {
 
 	if len(s.Commands) == 0 {
 		return fault(span{doc: d.doc}, `there is no %s: add one, with command = "php artisan queue:work"`, workerTable)
+	}
+
+	taken := map[string]int{}
+	for i := range s.Commands {
+		c := &s.Commands[i]
+		if err := d.joinBudget(s.Budgets, taken, i+1, c.Budget, c.Processes, &c.MaxProcesses); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -196,7 +212,9 @@ func (d *decoder) command(s *Supervisor, v *value) error {
 	return d.unique(v.spanOf("name"), workerTable+" name", c.Name, "a name")
 }
 
-func (c *Command) mayHaveNone() bool { return c.MaxProcesses > 0 && len(c.Queues) > 0 }
+func (c *Command) mayHaveNone() bool {
+	return (c.MaxProcesses > 0 || c.Budget != "") && len(c.Queues) > 0
+}
 
 // Has reports whether a command has that name.
 func (s *Supervisor) Has(name string) bool {
@@ -205,6 +223,18 @@ func (s *Supervisor) Has(name string) bool {
 
 // Most returns how many processes the command may have.
 func (c *Command) Most() int { return cmp.Or(c.MaxProcesses, c.Processes) }
+
+// Most returns how many processes all commands may have together.
+func (s *Supervisor) Most() (total int) {
+	byBudget := map[string]int{}
+	for i := range s.Commands {
+		byBudget[s.Commands[i].Budget] += min(s.Commands[i].Most(), MaxProcesses+1)
+	}
+	for name, most := range byBudget {
+		total += min(most, cmp.Or(s.Budgets.Of(name), most))
+	}
+	return total
+}
 
 func checkFreeAfter(after time.Duration) error {
 	if after != 0 && (after < leastFreeAfter || after > mostFreeAfter) {
@@ -244,7 +274,7 @@ func (s *Supervisor) check() error {
 		return errors.New("--stop-timeout must not be negative, and --idle-timeout must be above 0s")
 	}
 
-	total, queues := 0, 0
+	queues := 0
 	for i := range s.Commands {
 		c := &s.Commands[i]
 		if c.Processes < 0 || c.Most() < c.Processes {
@@ -256,10 +286,10 @@ func (s *Supervisor) check() error {
 		if err := checkWatchedQueues(c.Queues); err != nil {
 			return fmt.Errorf("--queues %w", err)
 		}
-		total, queues = total+min(c.Most(), MaxProcesses+1), queues+len(c.Queues)
+		queues += len(c.Queues)
 	}
 
-	if total > MaxProcesses || queues > MaxProcesses {
+	if s.Most() > MaxProcesses || queues > MaxProcesses {
 		return fmt.Errorf("one supervisor may have %d processes in all, and name as many queues", MaxProcesses)
 	}
 	return nil

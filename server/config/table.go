@@ -58,7 +58,7 @@ type table struct {
 	header string // such as "[node]", "[queue.mail]" or "[[worker]]"
 	keys   []key
 
-	// Only for tables that can be added and removed: queues, and the entries of lists.
+	// Only for tables that can be added and removed: queues, budgets, and the entries of lists.
 	entry  int // the position in its list, from 1
 	name   string
 	effect Effect // of adding or removing it
@@ -91,6 +91,9 @@ func (c *Config) tables() []table {
 	for i, w := range c.Workers {
 		all = append(all, table{workerTable, c.Workers[i].keys(), i + 1, w.Name, NewPHP})
 	}
+	for i := range c.Budgets {
+		all = append(all, c.Budgets[i].table(NewPHP))
+	}
 	for i, p := range c.Pools {
 		all = append(all, table{poolTable, c.Pools[i].keys(), i + 1, p.Name, NewPHP})
 	}
@@ -117,7 +120,7 @@ func (c *Config) fixedTables() []table { return slices.DeleteFunc(c.tables(), ta
 // schema returns one table of each kind, with its defaults.
 func schema() []table {
 	c := &Config{Workers: []Worker{{}}, Pools: []Pool{{}}, Schedules: []Schedule{{}}, Daemons: []Daemon{{}}}
-	c.Websocket.Apps = []WebsocketApp{{}}
+	c.Websocket.Apps, c.Budgets = []WebsocketApp{{}}, Budgets{{Name: anyBudget}}
 	appendNew(&c.Web.Rules)
 	c.setDefaults()
 	return c.tables()
@@ -139,7 +142,10 @@ func setDefaults(keys []key) []key {
 
 func (t table) comesAndGoes() bool { return t.effect != "" }
 func (t table) isQueue() bool      { return strings.HasPrefix(t.header, "[queue.") }
-func (t table) section() string    { return strings.Trim(t.header, "[]") }
+
+func (t table) section() string {
+	return strings.TrimSuffix(strings.Trim(t.header, "[]"), "."+anyBudget)
+}
 
 // sorted returns the keys, sorted by name.
 func (t table) sorted() []key {

@@ -71,11 +71,11 @@ func literal(s string) string {
 }
 
 // TableHeader writes the header of a Setting's table as the file would have it: the
-// name of a queue may need quotes.
+// name of a queue or a budget may need quotes.
 func TableHeader(table string) string {
-	name, ok := strings.CutPrefix(table, "[queue.")
-	if !ok {
+	section, name, _ := strings.Cut(table, ".")
+	if section != "[queue" && section != "[budget" {
 		return table
 	}
-	return "[queue." + keyText(strings.TrimSuffix(name, "]")) + "]"
+	return section + "." + keyText(strings.TrimSuffix(name, "]")) + "]"
 }

@@ -127,6 +127,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 			}
 			return n.runners.Load(w.Name)
 		},
+		Absent: func(w *link.WorkerSpec) map[int]uint64 { return n.runners.Absent(w.Name) },
 		Leave: func(pid int) {
 			n.runners.Leave(pid)
 			n.tasks.Retire(pid)

@@ -87,8 +87,9 @@ var samples = map[string]string{
 	"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
 	"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`,
 	"[web] max_processes": `1000`, "[[worker]] max_processes": `7`, "[[pool]] max_processes": `7`,
-	"[php] idle_timeout": `"7s"`,
-	"[php] slow_page":    `"7s"`, "[php] slow_job": `"7s"`,
+	"[php] idle_timeout": `"7s"`, "[php] hang_timeout": `"7s"`,
+	"[[worker]] budget": `"other"`, "[budget.NAME] max_processes": `7`,
+	"[php] slow_page": `"7s"`, "[php] slow_job": `"7s"`,
 	"[[worker]] processes": `7`, "[[worker]] env": `{ A = "7" }`,
 	"[[worker]] work_ahead": `true`,
 	"[[worker]] max_jobs":   `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
@@ -139,7 +140,7 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 	}
 	tables := []string{
 		"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[notices]", "[admin]",
-		"[cluster]", "[[daemon]]",
+		"[cluster]", "[[daemon]]", "[budget.other]", "[budget.NAME]",
 	}
 	text := func(key, beside string) string {
 		var b strings.Builder
@@ -150,6 +151,12 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 			}
 			if name, ok := strings.CutPrefix(key, table+" "); ok {
 				b.WriteString(name + " = " + samples[key] + "\n")
+			}
+			if strings.HasPrefix(table, "[budget.") && key != table+" max_processes" {
+				b.WriteString("max_processes = 9\n")
+			}
+			if table == "[[worker]]" && key != table+" budget" {
+				b.WriteString("budget = 'NAME'\n")
 			}
 			for _, required := range []string{"name", "command"} {
 				if table == "[[daemon]]" && key != table+" "+required {

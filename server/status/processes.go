@@ -63,6 +63,11 @@ func (ps *Processes) workers() []api.Worker {
 		}
 	}
 
+	held := map[string]hosts.Hold{}
+	for _, h := range ps.Hosts.Status() {
+		held[h.Name] = h.Held
+	}
+
 	stalled := ps.stalled.Load()
 	return lists.Map(ps.Runners.Status(), func(w workers.WorkerStatus) api.Worker {
 		return api.Worker{
@@ -71,7 +76,7 @@ func (ps *Processes) workers() []api.Worker {
 			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
 			Stalled: stalled != nil && slices.Contains(*stalled, w.Name),
 
-			MaxProcesses: most[w.Name], CurrentProcesses: w.Waiting + w.Running,
+			MaxProcesses: most[w.Name], CurrentProcesses: w.Waiting + w.Running, HeldBy: string(held["worker/"+w.Name]),
 		}
 	})
 }

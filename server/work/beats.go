@@ -2,7 +2,6 @@ package work
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
 
@@ -150,9 +149,9 @@ func (s *supervisor) hear(a answer) {
 	}
 	for _, c := range s.commands {
 		c.replaceHung(s.cfg.HangTimeout, a.Backlogs[c.Name] > 0 && s.isCalm())
-		if !s.drains && c.Most() > c.Processes {
-			c.follow(int(min(a.Backlogs[c.Name], math.MaxInt32)), now.Sub(s.startedAt), s.machine)
-		}
+	}
+	if !s.drains {
+		s.scale(a.Backlogs, now.Sub(s.startedAt))
 	}
 
 	b.hasSaidGoodbye = a.beat.Stopped && len(a.Jobs) == 0

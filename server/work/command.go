@@ -123,25 +123,31 @@ func (c *command) isFailing() bool {
 	})
 }
 
-// follow grows or shrinks the command, by the node's rule. now is on the rule's clock.
-func (c *command) follow(backlog int, now time.Duration, machine scaling.Machine) {
-	look, spare := c.look(backlog)
-	change := c.rule.Decide(look, now)
-	for _, at := range spare[:min(max(-change, 0), len(spare))] {
+// follow grows or shrinks the command. now is on the rule's clock.
+func (c *command) follow(m scaling.Member, v scaling.Verdict, now time.Duration, machine scaling.Machine) {
+	_, spare := c.look(0)
+	if v.Yields {
+		spare = c.leastBusy()[:max(len(spare), 1)]
+	}
+	for _, at := range spare[:min(max(-v.Change, 0), len(spare))] {
 		c.retire(at)
 	}
-	if change < 0 && len(spare) > 0 {
+	if v.Yields {
+		c.log.Info("a process is retired to make room in its budget", "to", len(c.places))
+	} else if v.Change < 0 && len(spare) > 0 {
 		c.log.Info("idle processes are retired", "to", len(c.places))
 	}
 
 	wasHeld := c.held
 	c.held = ""
-	c.wantMore = backlog > 0 && (look.Working > 0 || look.Size() == 0) && look.Size() < c.Most()
+	c.wantMore = m.Backlog > 0 && (m.Working > 0 || m.Size() == 0) && m.Size() < c.Most()
 	switch {
-	case c.wantMore && c.isFailing():
+	case c.wantMore && m.Failing:
 		c.held = hosts.HeldByFailures
-	case change > 0:
-		c.grow(change, look.Starting, now, machine)
+	case v.Held:
+		c.held = hosts.HeldByBudget
+	case v.Change > 0:
+		c.grow(v.Change, m.Starting, now, machine)
 	}
 
 	if c.held == hosts.HeldByMemory && wasHeld != c.held {

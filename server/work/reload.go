@@ -48,10 +48,7 @@ func (s *supervisor) reload() {
 }
 
 func (s *supervisor) checkChange(next *config.Supervisor) error {
-	commands, processes := len(next.Commands), len(s.processes())
-	for i := range next.Commands {
-		processes += next.Commands[i].Most()
-	}
+	commands, processes := len(next.Commands), len(s.processes())+next.Most()
 	for _, c := range s.commands {
 		if !next.Has(c.Name) && len(c.processes()) > 0 {
 			commands++
@@ -89,7 +86,8 @@ func (c *command) change(next config.Command, s *config.Supervisor, now time.Dur
 		}
 	}
 
-	isResized := c.Processes != next.Processes || c.Most() != next.Most() || c.idleTimeout != s.IdleTimeout
+	isResized := c.Processes != next.Processes || c.Most() != next.Most() || c.idleTimeout != s.IdleTimeout ||
+		c.Budget != next.Budget
 	c.Command, c.idleTimeout = next, s.IdleTimeout
 	if !isResized {
 		return

@@ -153,8 +153,8 @@ func (s *supervisor) doWhatIsDue() time.Time {
 		s.reload()
 	}
 	for _, c := range s.commands {
-		if len(c.places) == 0 && c.Most() > 0 && !s.drains && s.beats.isCutOff() { // it may reach a node that this cannot
-			c.addPlaces(1)
+		if len(c.places) == 0 && c.Most() > 0 && !s.drains && s.beats.isCutOff() && s.hasRoomFor(c) {
+			c.addPlaces(1) // it may reach a node that this cannot
 		}
 		c.replaceOld()
 		for _, at := range c.places {

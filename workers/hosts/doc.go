@@ -9,6 +9,7 @@
 //	generation.go  hosts that were started together, and when one is started again
 //	standby.go     a reload: a new generation stands by, and takes over
 //	scale.go       sets that follow their load, by the rule of package scaling
+//	hangs.go       scripts that hang outside a job
 //	revision.go    whether the application wants a reload
 //	parent.go      the process that hosts are forked from
 //	starter.go     the thread that starts processes

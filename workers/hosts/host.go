@@ -39,9 +39,11 @@ type host struct {
 	loadEvery  time.Duration    // of the HTTP process: how often it was told to report that; 0: never
 	ready      bool
 	readyAt    time.Time
-	begun      bool          // it was sent Begin
-	leaving    bool          // it gets no new work, and exits when it is idle
-	surplus    bool          // it is leaving only because its set shrinks
+	begun      bool // it was sent Begin
+	leaving    bool // it gets no new work, and exits when it is idle
+	surplus    bool // it is leaving only because its set shrinks
+	hangs      bool // outside a job; it is leaving, and will be killed
+	still      stillness
 	drained    bool          // it is leaving, and no host replaces it
 	warned     bool          // its script was told that the node stops
 	killed     bool          // by the node

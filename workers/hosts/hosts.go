@@ -26,6 +26,10 @@ type Set struct {
 	Max     int           // if it is above Size, the number of hosts follows the load up to this
 	IdleFor time.Duration // how long a host beyond Size must be unneeded before it is retired
 
+	Budget     string // the sets with this name have at most BudgetSize hosts together; "": none
+	BudgetSize int
+	HangAfter  time.Duration // a script that is absent for so long is replaced; 0: never
+
 	revision *revision // of a worker's set in a generation; otherwise nil
 	scale    *scale    // of a set in a generation that follows its load; otherwise nil
 }
@@ -52,7 +56,10 @@ type Config struct {
 	// "" if there is none. It may be nil.
 	RestartSignal func() string
 	// Load returns the load of a worker or a pool whose set has a Max.
-	Load    func(of *link.WorkerSpec) link.Load
+	Load func(of *link.WorkerSpec) link.Load
+	// Absent returns the hosts of a worker with a HangAfter that leave jobs waiting, each with the number of its last
+	// call.
+	Absent  func(of *link.WorkerSpec) map[int]uint64
 	Machine scaling.Machine // nil: this one
 	Clock   clock.Clock
 	Log     *slog.Logger
@@ -85,6 +92,7 @@ type Hosts struct {
 	runsClosed  bool              // by CloseWorkers, with the schedules
 	stopping    bool              // by Drain
 	following   bool              // the timer of the next look at the load is set, or that look runs
+	hangsDueAt  time.Duration     // by Clock.Mono: the next look for hangs
 	changed     chan struct{}     // closed and replaced when a host's state changes
 
 	reloadError string   // guarded by mu

@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/lists"
 	"pogod/workers/scaling"
 )
 
@@ -17,10 +18,11 @@ import (
 // A host is retired as in a reload, which loses no work that reaches it at the last moment. But its script gets no
 // signal, and its page no deadline: what it has begun, it finishes.
 
-// lookEvery is the time between two looks. While no set has a Max there are none.
+// lookEvery is the time between two looks. While no set has a Max or a HangAfter there are none.
 const lookEvery = scaling.LookEvery
 
-// lookAtRunsEvery takes its place while only schedules have a Max. Their runs are rare, and an idle node should rest.
+// lookAtRunsEvery takes its place while at most schedules have a Max. Their runs are rare, and an idle node should
+// rest. Hangs are looked for no more often than that.
 const lookAtRunsEvery = time.Second
 
 // heldFor is how long the status shows a Hold, and warnEvery how often a set's Hold may be logged.
@@ -42,6 +44,7 @@ type census struct {
 	scaling.Look
 	ready   []int    // process ids
 	spare   []*place // may be closed: the empty ones first, then those with an idle host, the newest first
+	others  []*place // may be closed for a budget: those without a job first
 	failing bool     // a host has exited before it was ready, and none has been ready there since
 }
 
@@ -59,15 +62,15 @@ func (s *Set) yieldsToPages() bool {
 
 // followLocked starts the looks, if the current generation needs them and they do not run. mu is held.
 func (h *Hosts) followLocked() {
-	if h.following || !h.current.scales() {
+	if h.following || !h.current.needsLooks() {
 		return
 	}
 	h.following = true
 	h.cfg.Clock.AfterFunc(h.current.betweenLooks(), h.follow)
 }
 
-func (g *generation) scales() bool {
-	return slices.ContainsFunc(g.sets, func(s Set) bool { return s.scales() })
+func (g *generation) needsLooks() bool {
+	return slices.ContainsFunc(g.sets, func(s Set) bool { return s.scales() || s.HangAfter > 0 })
 }
 
 func (g *generation) betweenLooks() time.Duration {
@@ -90,13 +93,27 @@ func (g *generation) pageLoadEvery() time.Duration {
 // one interval after Drain.
 func (h *Hosts) follow() {
 	h.mu.Lock()
-	sets := h.current.sets
+	sets, now := h.current.sets, h.cfg.Clock.Mono()
+	looksForHangs := now >= h.hangsDueAt
+	if looksForHangs {
+		h.hangsDueAt = now + lookAtRunsEvery
+	}
 	h.mu.Unlock()
 
+	budgets := map[string][]*Set{}
 	for i := range sets {
-		if s := &sets[i]; s.scales() {
+		s := &sets[i]
+		if s.HangAfter > 0 && looksForHangs {
+			h.replaceHung(s)
+		}
+		if s.Budget != "" {
+			budgets[s.Budget] = append(budgets[s.Budget], s)
+		} else if s.scales() {
 			h.resize(s)
 		}
+	}
+	for _, sharers := range budgets {
+		h.resize(sharers...)
 	}
 
 	h.mu.Lock()
@@ -106,21 +123,40 @@ func (h *Hosts) follow() {
 	}
 }
 
-// resize looks at a set, and grows or shrinks it. mu is not held while it asks others or reads files.
-func (h *Hosts) resize(s *Set) {
-	load := h.load(s)
+// resize looks at a set, or at all sets of a budget, and grows or shrinks them. mu is not held while it asks others or
+// reads files.
+func (h *Hosts) resize(sets ...*Set) {
+	loads := lists.Map(sets, h.load)
 
 	h.mu.Lock()
-	if !h.resizableLocked(s) {
-		h.mu.Unlock()
-		return
+	counted, members := make([]census, len(sets)), make([]scaling.Member, len(sets))
+	for i, s := range sets {
+		counted[i] = h.censusLocked(s, loads[i])
+		members[i] = scaling.Member{Look: counted[i].Look, Rule: s.scale.rule, Failing: counted[i].failing}
+		members[i].Failing = members[i].Failing || !h.resizableLocked(s)
 	}
-	c := h.censusLocked(s, load)
-	change := s.scale.rule.Decide(c.Look, h.cfg.Clock.Mono())
-	retire := h.shrinkLocked(c.spare[:min(max(-change, 0), len(c.spare))])
+	verdicts := scaling.Decide(sets[0].BudgetSize, members, h.cfg.Clock.Mono())
+	var retire []*host
+	for i, v := range verdicts {
+		if !h.resizableLocked(sets[i]) {
+			counted[i], verdicts[i] = census{}, scaling.Verdict{}
+			continue
+		}
+		spare := counted[i].spare
+		if v.Yields && len(spare) == 0 {
+			spare = counted[i].others[:min(1, len(counted[i].others))]
+		}
+		retire = append(retire, h.shrinkLocked(spare[:min(max(-v.Change, 0), len(spare))])...)
+	}
 	h.mu.Unlock()
 	h.dismiss(link.Retire, retire)
 
+	for i, s := range sets {
+		h.growOrHold(s, counted[i], verdicts[i])
+	}
+}
+
+func (h *Hosts) growOrHold(s *Set, c census, v scaling.Verdict) {
 	// Ask one look before a worker may grow: the answer needs two readings.
 	yields := s.yieldsToPages() && c.Backlog > c.Free && c.Size() < s.Max
 	crowded := yields && h.cfg.Machine.Crowded(h.pagePIDs(), h.cfg.Clock.Mono())
@@ -128,11 +164,13 @@ func (h *Hosts) resize(s *Set) {
 	switch {
 	case c.failing && c.Backlog > c.Free:
 		h.hold(s, HeldByFailures)
-	case change <= 0 || c.failing:
+	case v.Held:
+		h.hold(s, HeldByBudget)
+	case v.Change <= 0 || c.failing:
 	case crowded:
 		h.hold(s, HeldByProcessor)
 	default:
-		h.grow(s, change, c.ready)
+		h.grow(s, v.Change, c.ready)
 	}
 }
 
@@ -169,7 +207,7 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 	}
 
 	c := census{Look: scaling.Look{Backlog: load.Backlog}}
-	var idle []*place
+	var idle, starting, between, working []*place
 	for _, p := range slices.Backward(h.places) {
 		switch x := p.host; {
 		case p.set != s:
@@ -182,10 +220,12 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 			c.failing = c.failing || p.failed
 			if x == nil && p.replaces == nil {
 				c.spare = append(c.spare, p)
+			} else if p.replaces == nil {
+				starting = append(starting, p)
 			}
 		case has(load.Working, x):
 			c.Working++
-			c.ready = append(c.ready, x.pid)
+			c.ready, working = append(c.ready, x.pid), append(working, p)
 		default:
 			c.Free++
 			c.ready = append(c.ready, x.pid)
@@ -193,6 +233,7 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 				idle = append(idle, p)
 			} else {
 				c.Between++
+				between = append(between, p)
 			}
 		}
 	}
@@ -201,6 +242,7 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 	if len(c.spare) == c.Starting {
 		c.spare = append(c.spare, idle...)
 	}
+	c.others = slices.Concat(starting, idle, between, working)
 	return c
 }
 
@@ -217,7 +259,7 @@ func (h *Hosts) shrinkLocked(spare []*place) (retire []*host) {
 	}
 
 	h.current.places = slices.DeleteFunc(h.current.places, func(p *place) bool { return slices.Contains(spare, p) })
-	h.cfg.Log.Debug("idle PHP hosts are retired", "host", spare[0].set.Spec.Name, "by", len(spare),
+	h.cfg.Log.Debug("PHP hosts are retired", "host", spare[0].set.Spec.Name, "by", len(spare),
 		"to", h.current.size(spare[0].set.Spec.Name))
 	h.announceLocked()
 	return retire
@@ -243,14 +285,18 @@ func (h *Hosts) grow(s *Set, n int, ready []int) {
 	}
 
 	for range min(n, room) {
-		p := &place{set: s, parent: h.current.parents[s.Parent], serves: true, tried: true, pause: firstPause}
-		h.current.places, h.places = append(h.current.places, p), append(h.places, p)
+		h.addPlaceLocked(s)
 	}
 	size := h.current.size(s.Spec.Name)
 	s.scale.rule.Need(size, h.cfg.Clock.Mono())
 	s.scale.held = ""
 	h.cfg.Log.Debug("PHP hosts are added", "host", s.Spec.Name, "by", min(n, room), "to", size)
 	h.announceLocked()
+}
+
+func (h *Hosts) addPlaceLocked(s *Set) {
+	p := &place{set: s, parent: h.current.parents[s.Parent], serves: true, tried: true, pause: firstPause}
+	h.current.places, h.places = append(h.current.places, p), append(h.places, p)
 }
 
 func (h *Hosts) hold(s *Set, why Hold) {
@@ -351,7 +397,7 @@ func (h *Hosts) firstSizes(sets []Set) map[string]int {
 // beginWith prepares a set for a new generation, and returns how many places it gets. size is 0 for the least.
 func (s *Set) beginWith(size int, now time.Duration) int {
 	size = cmp.Or(size, s.Size)
-	if s.scales() {
+	if s.scales() || s.Budget != "" {
 		s.scale = &scale{rule: scaling.NewRule(s.Size, s.Max, size, s.IdleFor, now)}
 	}
 	return size

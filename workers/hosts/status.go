@@ -25,6 +25,7 @@ const (
 	HeldByMemory    Hold = "memory"    // of the machine, or of the node's cgroup
 	HeldByProcessor Hold = "processor" // pages wait for it
 	HeldByFailures  Hold = "failures"  // its hosts exit before they are ready
+	HeldByBudget    Hold = "budget"    // it has its share, or others have not made room yet
 )
 
 // HostStatus is the status of the hosts of a set.

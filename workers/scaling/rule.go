@@ -1,5 +1,6 @@
 // Package scaling decides how many processes a set should have: the PHP hosts of a node, or the processes of a
-// supervisor. rule.go follows the load, and machine.go knows memory and processors.
+// supervisor. rule.go follows the load, budget.go divides processes among sets, and machine.go knows memory and
+// processors.
 package scaling
 
 import "time"
@@ -31,6 +32,8 @@ type Rule struct {
 
 	unserved int             // of the last look: the backlog that no free or starting process would take
 	neededAt []time.Duration // [i]: when more than i processes were last needed; never later than the one before
+
+	worksUntil, yieldsAt time.Duration // in a budget: see worksFor and yieldEvery
 }
 
 // NewRule returns the rule for a set that begins with size processes.

@@ -67,9 +67,9 @@ final class InstallHorizonTest extends TestCase
     public function testDividesTheProcesses(): void
     {
         $range = ['queue' => ['a', 'b'], 'minProcesses' => 3, 'maxProcesses' => 11];
-        // The supervisor, and the name, processes and max_processes of each worker.
+        // The supervisor, and the name, processes and max_processes or budget of each worker.
         $cases = [
-            'auto' => [['balance' => 'auto'] + $range, 'auto-a 3 6', 'auto-b 3 5'],
+            'auto' => [['balance' => 'auto'] + $range, 'auto-a 3 auto', 'auto-b 3 auto'],
             'simple' => [['balance' => 'simple'] + $range, 'simple-a 6', 'simple-b 5'],
             'false' => [['balance' => false] + $range, 'false 3 11'],
             'unsaid' => [['processes' => '4'], 'unsaid 1 4'],
@@ -77,7 +77,7 @@ final class InstallHorizonTest extends TestCase
             'off' => [['maxProcesses' => 0, 'queue' => 'c'] + $range, 'off 0'],
             'bare' => [['balance' => 'auto'], 'bare 1'],
             'each' => [['balance' => 'simple', 'queue' => 'a,c,7'], 'each-a 1', 'each-c 1', 'each-7 1'],
-            'lends' => [['balance' => 'auto', 'queue' => 'd,e', 'processes' => 3], 'lends-d 1 2', 'lends-e 1'],
+            'lends' => [['balance' => 'auto', 'queue' => 'd,e', 'processes' => 3], 'lends-d 1 lends', 'lends-e 1 lends'],
             'snake' => [['min_processes' => 2, 'max-processes' => 8], 'snake 2 8'],
             'later' => [['maxProcesses' => 8, 'processes' => 1], 'later 1'],
             'unset' => [['maxProcesses' => null], 'unset 0'],
@@ -88,18 +88,20 @@ final class InstallHorizonTest extends TestCase
         $this->install();
 
         $toml = $this->project->read('pogod.toml');
-        $worker = '/worker]]\nname = "(\S+)".*?\nprocesses = (\d+)\n(?:max_processes = (\d+))?/s';
+        $worker = '/worker]]\nname = "(\S+)".*?\nprocesses = (\d+)\n(?:(?:max_processes = |budget = ")(\w+))?/s';
         preg_match_all($worker, $toml, $workers, PREG_SET_ORDER);
         $this->assertSame(
             collect($cases)->flatMap(fn (array $case) => array_slice($case, 1))->all(),
             array_map(fn (array $found) => implode(' ', array_slice($found, 1)), $workers),
         );
+        preg_match_all('/budget\.(\w+)]\nmax_processes = (\d+)/', $toml, $budgets);
+        $this->assertSame(['auto' => '11', 'lends' => '3'], array_combine($budgets[1], $budgets[2]));
         preg_match_all('/queue\."(\w+)"]\n.*\nconcurrency = 1 /', $toml, $oneAtATime);
         $this->assertSame(['c', '7'], $oneAtATime[1]);
         $this->project->run('pogod config check');
     }
 
-    public function testTypicalFileGetsTwoRemarks(): void
+    public function testTypicalFileGetsOneRemark(): void
     {
         $this->configure([
             'waits' => ['redis:default' => 60],
@@ -114,7 +116,7 @@ final class InstallHorizonTest extends TestCase
         $added = array_diff(explode("\n", $this->install()), explode("\n", $without));
 
         $remarks = implode("\n", preg_grep('/:\s*$/', $added, PREG_GREP_INVERT)); // without headings
-        $this->assertMatchesRegularExpression('/^.*environment production.*\n.*fixed share.*$/', $remarks);
+        $this->assertMatchesRegularExpression('/^.*environment production.*$/', $remarks);
         $this->assertStringContainsString(<<<'TOML'
             [[worker]]
             name = "s-feed"
@@ -123,7 +125,7 @@ final class InstallHorizonTest extends TestCase
             memory_limit = -1
             work_ahead = "auto"
             processes = 1
-            max_processes = 5
+            budget = "s"
             env = { QUEUE_TRIES = "3", QUEUE_BACKOFF = "5,60" }
             # Not taken over from Horizon: nice.
 

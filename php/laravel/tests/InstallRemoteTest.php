@@ -55,19 +55,22 @@ final class InstallRemoteTest extends TestCase
         $this->assertStringEndsWith(<<<'TOML'
             lists every key.
 
+            [budget.a-b]
+            max_processes = 5
+
             [[worker]]
             name = "a-b-mail"
             command = "php artisan queue:work pogod --queue=mail --tries=3 --timeout=60"
             queues = ["mail"]
             processes = 1
-            max_processes = 3
+            budget = "a-b"
 
             [[worker]]
             name = "a-b-it's"
             command = "php artisan queue:work pogod --queue='it'\\''s' --tries=3 --timeout=60"
             queues = ["it's"]
             processes = 1
-            max_processes = 2
+            budget = "a-b"
 
             [[worker]]
             name = "a-b-mail-2"

@@ -161,7 +161,7 @@ var (
 	hostMin   = gauge("php_host_min_processes", "The least PHP processes: the key processes.", "host")
 	hostMax   = gauge("php_host_max_processes", "The most PHP processes: the key max_processes.", "host")
 	hostHeld  = gauge("php_host_held", "1 while work waits, but no process is added because of memory, "+
-		"processor or failures; absent otherwise.", "host", "by")
+		"processor, failures or budget; absent otherwise.", "host", "by")
 	hostRestarts = counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
 
 	dataBytes   = gauge("data_file_bytes", "Size of the data file.")

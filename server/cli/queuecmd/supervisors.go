@@ -124,6 +124,8 @@ func whyHeld(held string) string {
 	switch held {
 	case "memory":
 		return "memory is short"
+	case "budget":
+		return "its budget is used up"
 	case "failures":
 		return "its processes keep crashing"
 	}

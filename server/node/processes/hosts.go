@@ -46,6 +46,10 @@ func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 		}
 		maps.Copy(spec.Env, w.Env)
 		add("worker/"+w.Name, w.Processes, w.MaxProcesses, spec)
+		if w.Processes > 0 {
+			set := &all[len(all)-1]
+			set.Budget, set.BudgetSize, set.HangAfter = w.Budget, cfg.Budgets.Of(w.Budget), cfg.PHP.HangTimeout
+		}
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" && !p.leavesToVoters(&s) {

@@ -83,8 +83,13 @@ final class Horizon
         if ($comment !== null) {
             $plan->toml .= "\n$comment";
         }
-        foreach (self::byName($pools) as $name => $pool) {
-            $plan->addWorker((string) $name, $pool->queues, $pool->keys());
+        $named = self::byName($pools);
+        $budgets = new Budgets($named, array_map(fn (Pool $pool): int => $pool->onNode(), $named));
+        foreach ($budgets->tables() as $table) {
+            $plan->append($table);
+        }
+        foreach ($named as $name => $pool) {
+            $plan->addWorker((string) $name, $pool->queues, $budgets->join($name, $pool->keys()));
             $plan->toml .= $pool->commentOnLost(['maxTime', 'rest', 'nice']);
         }
         foreach ($running->groupBy('queues') as $queue => $takers) {
@@ -95,9 +100,6 @@ final class Horizon
     /** @param Collection<int, Pool> $pools */
     private static function mentionDifferences(Plan $plan, Collection $pools): void
     {
-        if ($pools->contains(fn (Pool $pool): bool => $pool->supervisor->lends())) {
-            $plan->checks[] = 'Each balanced queue now has a fixed share of maxProcesses. Give a busy one more.';
-        }
         foreach ($pools->groupBy('queues') as $queue => $takers) {
             if ($takers->unique(fn (Pool $pool): string => $pool->supervisor->text('connection'))->count() > 1) {
                 $plan->checks[] = "Several connections had a queue $queue. In pogod it is one queue: rename one to "

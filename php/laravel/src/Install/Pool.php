@@ -17,7 +17,7 @@ use Pogod\Laravel\Horizon\Supervisor;
 final class Pool
 {
     // The limits of pogod.toml.
-    private const MOST_PROCESSES = 1024;
+    public const MOST_PROCESSES = 1024;
     private const MOST_JOBS = 1_000_000;
 
     /**
@@ -53,12 +53,19 @@ final class Pool
         return $pools;
     }
 
+    /** Its processes, as far as a node allows them. */
+    public function onNode(): int
+    {
+        return min($this->processes, self::MOST_PROCESSES);
+    }
+
     /** @return array<string, mixed> the keys of its [[worker]] on a node */
     public function keys(): array
     {
         $supervisor = $this->supervisor;
 
-        return $this->range(min($this->processes, self::MOST_PROCESSES)) + [
+        return $this->range($this->onNode()) + [
+            'budget' => null,
             'max_jobs' => min($supervisor->number('maxJobs'), self::MOST_JOBS) ?: null,
             'env' => [
                 'QUEUE_TRIES' => (string) $supervisor->number('maxTries'),

@@ -35,10 +35,15 @@ final class WorkFile
     {
         $fitting = self::thatFit($pools);
         $shares = self::shares($plan, $fitting);
+        $budgets = new Budgets($fitting, $shares);
+        foreach ($budgets->tables() as $table) {
+            self::append($plan, $table);
+        }
 
         foreach ($pools as $name => $pool) {
             $keys = ['command' => $pool->command($connection), 'queues' => $pool->queues];
-            $table = self::worker((string) $name, $keys + $pool->range($shares[$name] ?? $pool->processes));
+            $keys += $pool->range($shares[$name] ?? $pool->processes);
+            $table = self::worker((string) $name, $budgets->join($name, $keys));
             if (!isset($fitting[$name])) {
                 $table = '# ' . str_replace("\n", "\n# ", rtrim($table)) . "\n";
             }

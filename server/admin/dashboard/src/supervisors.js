@@ -29,6 +29,8 @@ export function crashesOf({ crashes, last_exit: exit }) {
 const holds = new Map([
 	["memory", "memory is short"],
 	["failures", "its processes keep crashing"],
+	["budget", "its budget is used up"],
+	["processor", "pages need the processors"],
 ]);
 
 /** @param {string} held @returns {string} */

@@ -2,6 +2,7 @@
 import { to, toJob } from "../address.js";
 import { age, count, headline, none, sentence } from "../format.js";
 import { often, usePoll } from "../poll.js";
+import { whyHeld } from "../supervisors.js";
 import { RangeChoice, rangeOf } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
@@ -141,6 +142,7 @@ function Worker({ worker, progressOf }) {
 
 	return html`<${Card} title=${title} aside="${worker.running} of ${processes} busy${bounds}">
 		<div class="tags inside"><${Serves} worker=${worker} /></div>
+		${worker.held_by && html`<p class="inside muted">${whyHeld(worker.held_by)}</p>`}
 		<${Processes} label="Processes of ${worker.name}" list=${worker.list} progressOf=${progressOf} />
 		${worker.last_error && html`
 			<footer class=${worker.stalled ? "stalled" : "last-error"} title=${worker.last_error}>
