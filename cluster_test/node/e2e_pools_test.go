@@ -34,7 +34,9 @@ func TestE2EWorkersShareABudget(t *testing.T) {
 	s.allAckedOnce(t, "mail", 1)
 
 	s.pushAlike(t, "mail", 9, `["gate", "last"], ["ack"]`)
-	harness.Eventually(t, "four imports are retired", func() bool { return s.document(t).host(t, "worker/imports").Ready <= 5 })
+	harness.Eventually(t, "enough imports are retired", func() bool {
+		return s.document(t).host(t, "worker/imports").Ready < 5
+	})
 	running("mail", 1)
 	s.open(t, "first")
 	running("mail", 5)

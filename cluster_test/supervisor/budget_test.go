@@ -56,12 +56,12 @@ func TestCommandsShareABudget(t *testing.T) {
 	}
 
 	flood("mail", "last", 6)
-	s.awaitLog("to make room in its budget\" worker=" + queue + " to=5")
+	s.awaitLog("to make room in its budget\" worker=" + queue + " to=4") // the node knows of four that stop
 	awaitHeld(9, 1)
 	harness.WriteFile(t, s.Dir+"/first", nil)
 	awaitHeld(5, 5)
 
-	write(8, 0)
+	write(4, 0)
 	if said, err := s.ask(s.Dir, "--reload"); err != nil {
 		t.Fatal(said, err)
 	}

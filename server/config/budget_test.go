@@ -7,13 +7,13 @@ import (
 
 func TestABudgetGivesItsWorkersTheirDefaults(t *testing.T) {
 	t.Parallel()
-	const budget = "[budget.'a b']\nmax_processes = 1000\n"
-	c := parsed(t, "[[worker]]\nbudget = 'a b'\n[[worker]]\nname = 'b'\nbudget = 'a b'\nmax_processes = 3\n"+budget, nil)
+	const budget = "[budget.'a.b']\nmax_processes = 1000\n"
+	c := parsed(t, "[[worker]]\nbudget = 'a.b'\n[[worker]]\nname = 'b'\nbudget = 'a.b'\nmax_processes = 3\n"+budget, nil)
 	if a, b := c.Workers[0], c.Workers[1]; a.Processes != 1 || a.Most() != 1000 || b.Most() != 3 {
 		t.Errorf("%+v", c.Workers)
 	}
 
-	const worker = "[[worker]]\ncommand = 'x'\nbudget = 'a b'\n"
+	const worker = "[[worker]]\ncommand = 'x'\nbudget = 'a.b'\n"
 	s, err := loadedSupervisor(t, budget+worker+worker+"name = 'b'\nprocesses = 0\nqueues = ['q']\n")
 	if err != nil || s.Most() != 1000 || s.Commands[1].Most() != 1000 {
 		t.Errorf("%+v, %v", s, err)

@@ -72,7 +72,8 @@ func TestWithoutFile(t *testing.T) {
 		},
 		PHP: PHP{
 			App: dir, Ini: map[string]string{}, KillGrace: 30 * time.Second, IdleTimeout: 30 * time.Second,
-			Fork: true, Watch: true,
+			HangTimeout: 5 * time.Minute,
+			Fork:        true, Watch: true,
 		},
 		Web: Web{
 			Enabled: true,
@@ -262,7 +263,7 @@ ini = { precision = 5 }
 		},
 		PHP: PHP{
 			App: "/srv/app/current", MemoryLimit: "-1", ExtensionDir: "/srv/app/ext", KillGrace: 90 * time.Second,
-			IdleTimeout: 30 * time.Second, Fork: true, Ini: map[string]string{
+			IdleTimeout: 30 * time.Second, HangTimeout: 5 * time.Minute, Fork: true, Ini: map[string]string{
 				"opcache.enable_cli": "1",
 				"opcache.jit.debug":  "0", "date.timezone": "Europe/Berlin", "precision": "14",
 			},

@@ -15,6 +15,8 @@ import (
 // A set with a Max follows its load. The node looks at it at short intervals, and adds or closes places as its rule
 // says. It looks, and is not told, so that jobs, tasks and requests pay nothing for it.
 //
+// The sets of a budget are looked at together, and one may have to retire a host that works.
+//
 // A host is retired as in a reload, which loses no work that reaches it at the last moment. But its script gets no
 // signal, and its page no deadline: what it has begun, it finishes.
 
