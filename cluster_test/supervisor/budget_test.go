@@ -65,7 +65,7 @@ func TestCommandsShareABudget(t *testing.T) {
 	if said, err := s.ask(s.Dir, "--reload"); err != nil {
 		t.Fatal(said, err)
 	}
-	s.awaitLog("to make room in its budget\" worker=mail to=4")
+	s.awaitLog("to make room in its budget\" worker=mail to=2")
 	harness.WriteFile(t, s.Dir+"/last", nil)
 	s.pidAfter("end", 24)
 	s.stop(syscall.SIGTERM)
