@@ -23,7 +23,8 @@ func TestCommandsShareABudget(t *testing.T) {
 			return announced(queue, queue, must(os.Executable())+" "+asWorker) + fmt.Sprintf(
 				"queues = [%q]\nenv = { %s = %[1]q }\nprocesses = %[3]d\nbudget = 'all'\n", queue, workerQueueEnv, least)
 		}
-		s.writeFile(fmt.Sprintf("[budget.all]\nmax_processes = %d\n", budget) + member(queue, 1) + member("mail", mailers))
+		members := member(queue, 1) + member("mail", mailers)
+		s.writeFile(fmt.Sprintf("[budget.all]\nmax_processes = %d\n", budget) + members)
 	}
 	awaitHeld := func(imports, mails int) {
 		t.Helper()

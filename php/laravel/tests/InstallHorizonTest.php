@@ -77,7 +77,7 @@ final class InstallHorizonTest extends TestCase
             'off' => [['maxProcesses' => 0, 'queue' => 'c'] + $range, 'off 0'],
             'bare' => [['balance' => 'auto'], 'bare 1'],
             'each' => [['balance' => 'simple', 'queue' => 'a,c,7'], 'each-a 1', 'each-c 1', 'each-7 1'],
-            'lends' => [['balance' => 'auto', 'queue' => 'd,e', 'processes' => 3], 'lends-d 1 lends', 'lends-e 1 lends'],
+            'lend' => [['balance' => 'auto', 'queue' => 'd,e', 'processes' => 3], 'lend-d 1 lend', 'lend-e 1 lend'],
             'snake' => [['min_processes' => 2, 'max-processes' => 8], 'snake 2 8'],
             'later' => [['maxProcesses' => 8, 'processes' => 1], 'later 1'],
             'unset' => [['maxProcesses' => null], 'unset 0'],
@@ -95,7 +95,7 @@ final class InstallHorizonTest extends TestCase
             array_map(fn (array $found) => implode(' ', array_slice($found, 1)), $workers),
         );
         preg_match_all('/budget\.(\w+)]\nmax_processes = (\d+)/', $toml, $budgets);
-        $this->assertSame(['auto' => '11', 'lends' => '3'], array_combine($budgets[1], $budgets[2]));
+        $this->assertSame(['auto' => '11', 'lend' => '3'], array_combine($budgets[1], $budgets[2]));
         preg_match_all('/queue\."(\w+)"]\n.*\nconcurrency = 1 /', $toml, $oneAtATime);
         $this->assertSame(['c', '7'], $oneAtATime[1]);
         $this->project->run('pogod config check');
