@@ -11,7 +11,7 @@ var GetRollout = get[Rollout](v1+"/rollout", Readers|App, Route{
 	ID: "getRollout", Tag: "workers", Summary: "Say whether all remote workers run one release",
 	Description: "They do if `pending` is 0. `pogod queue await-release` waits for that.",
 	Query: []Parameter{
-		text("release", "The release, as its workers tell it. It is required."),
+		text("release", "The release, as its workers tell it.").required("v1.42.0"),
 		text("queues", "Only the workers of these queues, with commas between them."),
 	},
 	AppQuery: []string{"release", "queues"}, Problems: []int{400},
