@@ -13,11 +13,15 @@ final class UrlBesideExtensionTest extends RemoteCoreTestCase
     {
         $this->serve();
         $this->script('work.php', '(new Pogod\Client())->push("default", "job");
-            Pogod\Worker::run(function ($job) { file_put_contents("done", $job->payload); });');
+            Pogod\Worker::run(function ($job) {
+                $job->step("push", fn () => (new Pogod\Client())->push("next", "of a step"));
+                file_put_contents("done", $job->payload);
+            });');
         $env = ['POGOD_URL' => $this->url, 'POGOD_TOKEN' => self::TOKEN, 'POGOD_SOCKET' => 'nobody.sock'];
         $this->dir->start('pogod php work.php', $env);
 
         $this->assertSame('job', $this->dir->await('the job is done', fn () => $this->dir->read('done')));
+        $this->assertSame(['of a step'], array_column($this->jobs('next'), 'payload'));
         $this->assertStringContainsString(realpath($this->dir->dir), $this->server->run('pogod queue workers'));
     }
 
