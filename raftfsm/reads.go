@@ -3,8 +3,8 @@ package raftfsm
 import (
 	"context"
 	"errors"
-	"iter"
 	"fmt"
+	"iter"
 	"slices"
 	"time"
 
