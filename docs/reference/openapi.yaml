@@ -1532,6 +1532,29 @@ paths:
       summary: Release a lock as its owner
       tags: [locks]
       x-roles: [app, operate, admin]
+  /api/v1/membership:
+    get:
+      operationId: getMembership
+      parameters:
+        - description: The id of that node.
+          in: query
+          name: node
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Membership'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say whether a node belongs to this cluster
+      tags: [node]
+      x-roles: [app, read, operate, admin]
   /api/v1/nodes:
     get:
       description: A member that does not answer within 300 ms has an error in place of its report.
@@ -3595,6 +3618,36 @@ paths:
       summary: List the remote workers, with their jobs
       tags: [workers]
       x-roles: [read, operate, admin]
+  /api/v1/rollout:
+    get:
+      description: They do if `pending` is 0. `pogod queue await-release` waits for that.
+      operationId: getRollout
+      parameters:
+        - description: The release, as its workers tell it.
+          example: v1.42.0
+          in: query
+          name: release
+          required: true
+          schema: {type: string}
+        - description: Only the workers of these queues, with commas between them.
+          in: query
+          name: queues
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Rollout'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say whether all remote workers run one release
+      tags: [workers]
+      x-roles: [app, read, operate, admin]
   /api/v1/scheduled-tasks:
     get:
       operationId: listScheduledTasks
@@ -4307,6 +4360,7 @@ components:
     Accept:
       additionalProperties: false
       properties:
+        renews: {description: A job with a time-out of a year or more may come as renewed., type: boolean}
         timeout:
           description: Seconds for the attempt of a job that has no time-out of its own. By default they come from its queue.
           maximum: 315360000
@@ -4495,7 +4549,7 @@ components:
         failing: {description: its processes keep crashing, type: boolean}
         held:
           description: Why it does not grow although jobs wait.
-          enum: [memory, failures]
+          enum: [memory, failures, budget]
           type: string
         last_exit: {description: 'of the last crash, such as "SIGSEGV" or "exit code 1"', type: string}
         max_processes: {format: int64, type: integer}
@@ -4505,6 +4559,10 @@ components:
           description: Those of its settings. In a list, also those that its processes were seen to take.
           items: {type: string}
           type: array
+        release:
+          description: 'While none runs: the release in which a process would start. The worker''s POGOD_RELEASE, or else the real directory of its application.'
+          maxLength: 255
+          type: string
         running:
           items: {$ref: '#/components/schemas/BeatProcess'}
           type: array
@@ -4513,8 +4571,15 @@ components:
     BeatProcess:
       additionalProperties: false
       properties:
+        bystander:
+          description: It has lived that long, and has given no sign of being a worker.
+          type: boolean
         number: {description: no other process of this supervisor has had it, format: int64, type: integer}
         pid: {format: int64, type: integer}
+        release:
+          description: 'Once it has lived for 10 seconds: the release in which it was started. The worker''s POGOD_RELEASE, or else the real directory of its application.'
+          maxLength: 255
+          type: string
         started_at: {description: by the clock of its machine, format: date-time, type: string}
         stopping: {description: it gets no further job, type: boolean}
       required: [number, pid, started_at]
@@ -4769,6 +4834,9 @@ components:
         name: {description: 'the kind of job, such as its class', type: string}
         payload: {type: string}
         queue: {type: string}
+        renewed:
+          description: Its lease lasts only 45 seconds from each touch. So touch it every 10, unless `pogod work` runs the worker.
+          type: boolean
         retried: {description: the job was made from one that had ended, type: boolean}
         takes_reports:
           description: 'Always true: it may report, and settle with progress, result and failed_step.'
@@ -4912,6 +4980,15 @@ components:
           items: {$ref: '#/components/schemas/FailedReason'}
           type: array
       required: [queue, reasons]
+      type: object
+    FailingCommand:
+      properties:
+        crashes: {description: since the supervisor started, format: int64, type: integer}
+        last_exit: {description: such as "SIGSEGV" or "exit code 1", type: string}
+        name: {type: string}
+        running: {description: processes, format: int64, type: integer}
+        supervisor: {type: string}
+      required: [supervisor, name, running, crashes, last_exit]
       type: object
     Family:
       properties:
@@ -5158,7 +5235,7 @@ components:
     Host:
       properties:
         held_by:
-          description: 'Why it does not grow although work waits: memory, processor, failures or "".'
+          description: 'Why it does not grow although work waits: memory, processor, failures, budget or "".'
           type: string
         last_exit: {description: how the last of these ended; "" if none has, type: string}
         max_processes: {description: the most under load; processes is the least, format: int64, type: integer}
@@ -5744,6 +5821,13 @@ components:
           type: array
       required: [members]
       type: object
+    Membership:
+      properties:
+        member:
+          description: it is the node that answers, or another member of its cluster
+          type: boolean
+      required: [member]
+      type: object
     Memory:
       properties:
         budget_used_bytes: {description: by large bodies and answers that are on their way, format: int64, type: integer}
@@ -5789,6 +5873,11 @@ components:
           maxItems: 64
           minItems: 1
           type: array
+        release:
+          description: The same as in the worker's polls. The worker's POGOD_RELEASE, or else the real directory of its application.
+          maxLength: 255
+          type: string
+        renews: {description: As in an accept., type: boolean}
         timeout:
           description: Seconds for the attempt of that delivery, if its job has no time-out of its own.
           maximum: 315360000
@@ -6459,11 +6548,15 @@ components:
       additionalProperties: false
       properties:
         queues:
-          description: a job comes from the first that has one
+          description: a job comes from the first that has one; "a*" is a pattern
           items: {type: string}
           maxItems: 64
           minItems: 1
           type: array
+        release:
+          description: The worker's POGOD_RELEASE, or else the real directory of its application.
+          maxLength: 255
+          type: string
         wait: {description: seconds, maximum: 20, minimum: 0, type: number}
         worker: {description: 'Give each process its own name, such as its host and its id.', maxLength: 128, minLength: 1, type: string}
       required: [worker, queues]
@@ -7071,7 +7164,10 @@ components:
           description: up to 64 that it has polled, or holds a job of
           items: {type: string}
           type: array
-      required: [name, queues, polled_at, jobs, job_count]
+        release:
+          description: 'that of its last poll; "": it has told none, or no node remembers one'
+          type: string
+      required: [name, release, queues, polled_at, jobs, job_count]
       type: object
     RemoteWorkerList:
       properties:
@@ -7212,6 +7308,27 @@ components:
         since: {description: as the parameter since, minLength: 1, type: string}
         tag: {description: one of the job's tags, minLength: 1, type: string}
         text: {description: an exact part of its payload, minLength: 1, type: string}
+      type: object
+    Rollout:
+      properties:
+        current:
+          description: the workers that run it, and the commands without a process that would
+          format: int64
+          type: integer
+        failing:
+          description: the first 100; each is also a reason
+          items: {$ref: '#/components/schemas/FailingCommand'}
+          type: array
+        pending: {description: the reasons why a job may still start in another release, format: int64, type: integer}
+        reasons:
+          description: the first 100, for people; each names a worker, a supervisor or a node
+          items: {type: string}
+          type: array
+        release:
+          description: The worker's POGOD_RELEASE, or else the real directory of its application.
+          maxLength: 255
+          type: string
+      required: [release, current, pending, reasons, failing]
       type: object
     Route:
       properties:
@@ -7746,7 +7863,7 @@ components:
         failing: {description: its processes keep crashing, type: boolean}
         held:
           description: Why it does not grow although jobs wait.
-          enum: [memory, failures]
+          enum: [memory, failures, budget]
           type: string
         last_exit: {description: 'of the last crash, such as "SIGSEGV" or "exit code 1"', type: string}
         max_processes: {format: int64, type: integer}
@@ -7776,6 +7893,9 @@ components:
       type: object
     SupervisedProcess:
       properties:
+        bystander:
+          description: It has lived that long, and has given no sign of being a worker.
+          type: boolean
         job:
           description: the one that it has held longest
           oneOf:
@@ -7787,6 +7907,10 @@ components:
           type: string
         number: {description: no other process of this supervisor has had it, format: int64, type: integer}
         pid: {format: int64, type: integer}
+        release:
+          description: 'Once it has lived for 10 seconds: the release in which it was started. The worker''s POGOD_RELEASE, or else the real directory of its application.'
+          maxLength: 255
+          type: string
         started_at: {description: by the clock of its machine, format: date-time, type: string}
         stopping: {description: it gets no further job, type: boolean}
       required: [number, pid, started_at, name, job, job_count]
@@ -8101,6 +8225,9 @@ components:
     Worker:
       properties:
         current_processes: {description: that are ready now, format: int64, type: integer}
+        held_by:
+          description: 'Why it does not grow although jobs wait: memory, processor, failures or budget.'
+          type: string
         last_error: {description: why the script last ended; "" if it never failed, type: string}
         last_error_at:
           description: null if it never failed
@@ -8124,6 +8251,9 @@ components:
     WorkerReport:
       properties:
         current_processes: {description: that are ready now, format: int64, type: integer}
+        held_by:
+          description: 'Why it does not grow although jobs wait: memory, processor, failures or budget.'
+          type: string
         kind:
           description: '"worker", "schedule", "reserve" (pogo_queue_reserve) or "node"'
           type: string

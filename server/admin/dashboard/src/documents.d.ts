@@ -3,6 +3,7 @@ declare namespace Api {
 	type Time = string;
 
 	interface Accept {
+		renews?: boolean;
 		timeout?: number;
 		worker: string;
 	}
@@ -113,18 +114,21 @@ declare namespace Api {
 	interface BeatCommand {
 		crashes: number;
 		failing: boolean;
-		held?: "memory" | "failures";
+		held?: "memory" | "failures" | "budget";
 		last_exit?: string;
 		max_processes: number;
 		name: string;
 		processes: number;
 		queues: Array<string>;
+		release?: string;
 		running: Array<BeatProcess>;
 	}
 
 	interface BeatProcess {
+		bystander?: boolean;
 		number: number;
 		pid: number;
+		release?: string;
 		started_at: Time;
 		stopping?: boolean;
 	}
@@ -285,6 +289,7 @@ declare namespace Api {
 		name?: string;
 		payload: string;
 		queue: string;
+		renewed?: boolean;
 		retried?: boolean;
 		takes_reports?: boolean;
 		timeout: number;
@@ -382,6 +387,14 @@ declare namespace Api {
 	interface FailedReasons {
 		queue: string;
 		reasons: Array<FailedReason>;
+	}
+
+	interface FailingCommand {
+		crashes: number;
+		last_exit: string;
+		name: string;
+		running: number;
+		supervisor: string;
 	}
 
 	interface Family {
@@ -916,6 +929,10 @@ declare namespace Api {
 		members: Array<Member>;
 	}
 
+	interface Membership {
+		member: boolean;
+	}
+
 	interface Memory {
 		budget_used_bytes: number;
 		limit_bytes: number;
@@ -944,6 +961,8 @@ declare namespace Api {
 	interface Next {
 		accept?: boolean;
 		queues: Array<string>;
+		release?: string;
+		renews?: boolean;
 		timeout?: number;
 		worker: string;
 	}
@@ -1311,6 +1330,7 @@ declare namespace Api {
 
 	interface Poll {
 		queues: Array<string>;
+		release?: string;
 		wait?: number;
 		worker: string;
 	}
@@ -1632,6 +1652,7 @@ declare namespace Api {
 		name: string;
 		polled_at: Time | null;
 		queues: Array<string>;
+		release: string;
 	}
 
 	interface RemoteWorkerList {
@@ -1720,6 +1741,14 @@ declare namespace Api {
 		since?: string;
 		tag?: string;
 		text?: string;
+	}
+
+	interface Rollout {
+		current: number;
+		failing: Array<FailingCommand>;
+		pending: number;
+		reasons: Array<string>;
+		release: string;
 	}
 
 	interface Route {
@@ -2024,7 +2053,7 @@ declare namespace Api {
 	interface SupervisedCommand {
 		crashes: number;
 		failing: boolean;
-		held?: "memory" | "failures";
+		held?: "memory" | "failures" | "budget";
 		last_exit?: string;
 		max_processes: number;
 		name: string;
@@ -2042,11 +2071,13 @@ declare namespace Api {
 	}
 
 	interface SupervisedProcess {
+		bystander?: boolean;
 		job: RunningJob | null;
 		job_count: number;
 		name: string;
 		number: number;
 		pid: number;
+		release?: string;
 		started_at: Time;
 		stopping?: boolean;
 	}
@@ -2253,6 +2284,7 @@ declare namespace Api {
 
 	interface Worker {
 		current_processes?: number;
+		held_by?: string;
 		last_error: string;
 		last_error_at: Time | null;
 		max_processes?: number;
@@ -2269,6 +2301,7 @@ declare namespace Api {
 
 	interface WorkerReport {
 		current_processes?: number;
+		held_by?: string;
 		kind: string;
 		last_error: string;
 		last_error_at: Time | null;
