@@ -58,7 +58,8 @@ func polling(name, release string, queues ...string) workers.Poller {
 
 func beatOf(c api.CommandStatus, release api.ReleaseName, running ...api.BeatProcess) map[string]*api.Beat {
 	c.Name, c.MaxProcesses = "jobs", 9
-	return map[string]*api.Beat{pod: {Commands: []api.BeatCommand{{CommandStatus: c, Running: running, Release: release}}}}
+	command := api.BeatCommand{CommandStatus: c, Running: running, Release: release}
+	return map[string]*api.Beat{pod: {Commands: []api.BeatCommand{command}}}
 }
 
 func TestARolloutWaitsForAllThatMayRunAnotherRelease(t *testing.T) {
