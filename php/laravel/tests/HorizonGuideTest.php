@@ -52,6 +52,7 @@ final class HorizonGuideTest extends MoveTestCase
     {
         $app = Project::withPackage();
         $app->write('.env', "QUEUE_CONNECTION=redis\nBROADCAST_CONNECTION=log\nCACHE_STORE=file\n");
+        $app->write('tasks.php', '<?php'); // this machine has no crontab
         $app->write('app/Stamp.php', file_get_contents(__DIR__ . '/release/Stamp.php'));
         $app->write('config/horizon.php', '<?php return ["environments" => ["production" => ["supervisor-1" => [
             "connection" => "redis", "queue" => ["default"], "balance" => "auto", "maxProcesses" => 3, "tries" => 1,
@@ -65,7 +66,6 @@ final class HorizonGuideTest extends MoveTestCase
         $this->runAll('shop', 'sudo supervisorctl start horizon');
         $this->evaluate('dispatch(new App\Stamp("before"));');
         $this->project->await('a job has run', fn () => $this->runs());
-        $this->evaluate('Queue::later(20, new App\Stamp("waited"));');
     }
 
     private function followNodes(): string
@@ -89,12 +89,14 @@ final class HorizonGuideTest extends MoveTestCase
     /** Returns the new .env. */
     private function followSwitch(string $token): string
     {
-        ['ini' => [$lines], 'sh' => $commands] = $this->blocks('3. The switch');
+        ['ini' => [$lines], 'sh' => [$switch, $move]] = $this->blocks('3. The switch');
         $env = $this->project->read('shop/srv/shop/.env') . $this->onMachine('shop', str_replace('...', $token, $lines));
         $this->project->write('shop/srv/shop/.env', $env);
         $this->project->run('cp own/admin.crt shop/srv/shop && cp ' . __DIR__
             . '/../../../examples/remote/pogod-work.service shop');
-        $this->runAll('shop', implode('', $commands));
+        $this->runAll('shop', $switch);
+        $this->evaluate('Queue::connection("redis-old")->push(new App\Stamp("waited"));');
+        $this->runAll('shop', $move);
 
         return $env;
     }
@@ -203,7 +205,7 @@ final class HorizonGuideTest extends MoveTestCase
 
         $this->services["$machine $service"] = $this->project->start(
             "env -C {$keys['WorkingDirectory']} -u PWD -u POGOD_SOCKET {$keys['ExecStart']}",
-            $service === 'pogod' ? ['POGOD_NODE_NAME' => "node-$machine"] : [], // in place of the host's name
+            $service === 'pogod' ? ['POGOD_NAME' => "node-$machine"] : [], // in place of the host's name
         );
     }
 
