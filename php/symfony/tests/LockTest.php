@@ -110,7 +110,7 @@ final class LockTest extends TestCase
             'POGOD_TOKEN' => 'unused',
         ]);
 
-        // Each request takes place, and gets no answer. Its repeat meets a node that knows no repeats.
+        // Each request takes place, and gets no answer. A proxy refuses its repeat.
         foreach (['acquire' => pogo_lock_acquire(...), 'release' => pogo_lock_release(...)] as $route => $call) {
             $connection = stream_socket_accept($proxy);
             $request = $this->readRequest($connection, "v1/locks/$route");
@@ -119,7 +119,7 @@ final class LockTest extends TestCase
 
             $connection = stream_socket_accept($proxy);
             $this->readRequest($connection, "v1/repeat/locks/$route");
-            fwrite($connection, "HTTP/1.0 404 Not Found\r\n\r\n" . '{"detail":"there is nothing at this path"}');
+            fwrite($connection, "HTTP/1.0 400 Bad Request\r\n\r\n");
             fclose($connection);
         }
         $this->assertSame(255, $process->wait());
