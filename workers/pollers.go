@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// pollerKept is how long a remote worker is remembered after its last poll. It may sleep between two.
+	// pollerKept is how long a remote worker is remembered after its last poll or job. It may sleep then.
 	pollerKept = 30 * time.Second
 	// maxPollers is how many are remembered. Further ones are served, but not shown.
 	maxPollers = 10_000
@@ -27,7 +27,8 @@ type Poller struct {
 	Waiting bool      // in a poll
 	SeenAt  time.Time // when its last poll began or ended
 
-	polls int // that wait
+	polls  int       // that wait
+	busyAt time.Time // the last look that found it in the job which followed its poll
 }
 
 // Coverage says what the list of a node's pollers is worth.
@@ -83,7 +84,7 @@ func (ps *pollers) end(p *Poller, now time.Time) {
 	p.Waiting, p.SeenAt = p.polls > 0, now
 }
 
-// look forgets those that have not polled for a while, unless they are busy with a job.
+// look forgets those that have had neither a poll nor a job for a while.
 func (ps *pollers) look(now time.Time, busy map[string]bool, takesPolls bool) {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -94,11 +95,15 @@ func (ps *pollers) look(now time.Time, busy map[string]bool, takesPolls bool) {
 	if len(ps.byName)+len(busy) > 0 {
 		ps.lastAt = now
 	}
-	ps.lookedAt = now
 
 	maps.DeleteFunc(ps.byName, func(_ pollerKey, p *Poller) bool {
-		return !p.Waiting && !busy[p.Name] && now.Sub(p.SeenAt) >= pollerKept
+		hasPolled := now.Sub(p.SeenAt) < pollerKept
+		if busy[p.Name] && (hasPolled || p.busyAt.Equal(ps.lookedAt)) { // a later job may be that of a namesake
+			p.busyAt = now
+		}
+		return !p.Waiting && !busy[p.Name] && !hasPolled && now.Sub(p.busyAt) >= pollerKept
 	})
+	ps.lookedAt = now
 }
 
 // list returns them by name.
