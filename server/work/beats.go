@@ -28,11 +28,10 @@ type beats struct {
 	nodes    *nodes
 	answered chan answer
 
-	number      uint64
-	isUnderWay  bool
-	readsAccess bool // the next one first reads how the nodes are reached
-	nextAt      time.Time
-	hurryUntil  time.Time
+	number     uint64
+	isUnderWay bool
+	nextAt     time.Time
+	hurryUntil time.Time
 
 	answeredAt time.Time // of the last beat that a node has taken, or else of the start
 	calmFrom   time.Time
@@ -79,11 +78,10 @@ func (s *supervisor) sendBeat() {
 		Consistent: s.isOver() || slices.ContainsFunc(s.processes(), s.needsProof), Stopped: s.isOver(),
 	}
 
-	readsAccess, cfg := b.readsAccess || b.failures > 0, s.cfg.Supervisor
-	b.readsAccess = false
+	failures, cfg := b.failures, s.cfg.Supervisor
 	go func() { // ended by the time-out of the call
-		if readsAccess {
-			_ = b.nodes.readAgain(cfg) // the former access stays
+		if failures > 0 {
+			b.nodes.chooseWay(cfg, failures)
 		}
 		a := answer{beat: beat, sentAt: time.Now()}
 		a.BeatAnswer, a.err = b.nodes.beat(beat)

@@ -133,6 +133,31 @@ func TestTheAddressIsReadAgainAfterARefusal(t *testing.T) {
 	await(t, heard, "the new address gets a beat")
 }
 
+// The processes of the former release go on, and only the beats renew the leases of their jobs.
+func TestABrokenReleaseDoesNotSilenceTheSupervisor(t *testing.T) {
+	t.Parallel()
+	refusing := fakeNode(t, func(*api.Beat) (api.BeatAnswer, int) { return api.BeatAnswer{}, http.StatusUnauthorized })
+	for name, lostBeat := range map[string]int{"at the start of a process": 0, "after a lost beat": 2} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var address atomic.Pointer[url.URL]
+			heard, beats := make(chan struct{}, 1), 0
+			address.Store(fakeNode(t, func(*api.Beat) (api.BeatAnswer, int) {
+				address.Store(refusing)
+				if beats++; beats == lostBeat {
+					return api.BeatAnswer{}, http.StatusServiceUnavailable
+				} else if beats == 3 {
+					wake.Signal(heard)
+				}
+				return api.BeatAnswer{Backlogs: map[string]uint64{}}, http.StatusOK
+			}))
+
+			supervise(t, io.Discard, address.Load)
+			await(t, heard, "the former address gets further beats")
+		})
+	}
+}
+
 // logLines passes on each line of a log, unless it is full.
 type logLines chan string
 

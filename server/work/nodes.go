@@ -36,14 +36,34 @@ type nodes struct {
 	read func(*config.Supervisor) (Access, error)
 
 	mu     sync.Mutex // guards the rest
+	way               // in use
+	proven way        // the last on which a node has answered, or else the first
+	next   int        // in access.URLs
+}
+
+type way struct {
 	access Access
 	client *http.Client
-	next   int // in access.URLs
 }
 
 func newNodes(read func(*config.Supervisor) (Access, error), cfg *config.Supervisor) (*nodes, error) {
 	n := &nodes{read: read}
-	return n, n.readAgain(cfg)
+	err := n.readAgain(cfg)
+	n.proven = n.way
+	return n, err
+}
+
+// chooseWay follows a failed beat. The present access and the proven one take turns, each for a round of its nodes.
+// A release may have a wrong one, while the processes of the former release need the beats for their jobs.
+func (n *nodes) chooseWay(cfg *config.Supervisor, failures int) {
+	if (failures-1)/n.count()%2 == 0 {
+		_ = n.readAgain(cfg) // the former access stays
+		return
+	}
+
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.way = n.proven
 }
 
 // readAgain keeps the former access if there is an error. The workers read theirs at each start, so a supervisor that
@@ -106,15 +126,18 @@ func (n *nodes) release(job api.SupervisedJob, how api.Release) error {
 
 func (n *nodes) post(path string, body, answer any) error {
 	n.mu.Lock()
-	client, token, nth := n.client, n.access.Token, n.next
+	by, nth := n.way, n.next
 	node := n.access.URLs[nth%len(n.access.URLs)]
 	n.mu.Unlock()
 
-	err := post(client, node, path, token, body, answer)
-	if err != nil && !isRefusal(err, http.StatusConflict) {
-		n.mu.Lock()
+	err := post(by.client, node, path, by.access.Token, body, answer)
+
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if err == nil {
+		n.proven = by
+	} else if !isRefusal(err, http.StatusConflict) {
 		n.next = max(n.next, nth+1) // calls that fail together move on by one
-		n.mu.Unlock()
 	}
 	return err
 }

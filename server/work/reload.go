@@ -27,7 +27,7 @@ func (s *supervisor) reload() {
 		return
 	}
 
-	s.cfg.Supervisor, s.refusal, s.beats.readsAccess = next, "", true
+	s.cfg.Supervisor, s.refusal = next, ""
 	now := time.Since(s.startedAt)
 	for _, wanted := range next.Commands {
 		if i := slices.IndexFunc(s.commands, func(c *command) bool { return c.Name == wanted.Name }); i >= 0 {

@@ -34,7 +34,7 @@ type Config struct {
 	*config.Supervisor
 	// Reload reads the settings again. Like the first ones, they have been through config.Supervisor.Complete.
 	Reload func() (*config.Supervisor, error)
-	// Access reads how the nodes are reached. It is called again after a reload, and while no node answers.
+	// Access reads how the nodes are reached. It is called again while no node answers.
 	Access func(*config.Supervisor) (Access, error)
 	// Release returns the release of the application in which a command would start now.
 	Release func(*config.Command) api.ReleaseName
