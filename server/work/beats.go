@@ -53,6 +53,8 @@ func newBeats(n *nodes) beats {
 	return beats{nodes: n, answered: make(chan answer, 1), answeredAt: time.Now()}
 }
 
+func (b *beats) isDue() bool { return !b.isUnderWay && !time.Now().Before(b.nextAt) }
+
 func (b *beats) soon() {
 	if soon := time.Now().Add(hurryEvery); soon.Before(b.nextAt) {
 		b.nextAt = soon

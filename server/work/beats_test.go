@@ -46,9 +46,12 @@ func fakeNode(t *testing.T, answer func(*api.Beat) (api.BeatAnswer, int)) *url.U
 func supervise(t *testing.T, log io.Writer, node func() *url.URL) {
 	cfg := config.NewSupervisor(t.TempDir(), []string{"sleep", "600"})
 	cfg.Commands[0].MaxProcesses, cfg.IdleTimeout, cfg.StopTimeout = 2, 100*time.Millisecond, 0
+	superviseFile(t, log, node, func() *config.Supervisor { return cfg })
+}
 
-	signals, ended := make(chan os.Signal, 1), make(chan error)
-	reload := func() (*config.Supervisor, error) { return cfg, nil }
+func superviseFile(t *testing.T, log io.Writer, node func() *url.URL, file func() *config.Supervisor) {
+	cfg, signals, ended := file(), make(chan os.Signal, 1), make(chan error)
+	reload := func() (*config.Supervisor, error) { return file(), nil }
 	access := func(*config.Supervisor) (Access, error) { return Access{URLs: []*url.URL{node()}}, nil }
 	go func() { // ended by the signal
 		ended <- Run(Config{

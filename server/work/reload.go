@@ -13,6 +13,17 @@ import (
 	"pogod/workers/scaling"
 )
 
+// firstWithin is how long a changed command waits for the process that it replaces first, before it picks another.
+const firstWithin = time.Minute
+
+// mayBeDeployed reports whether the file is to be read now. A deployment ends with the exits of the processes, but
+// nothing tells a command that has none.
+func (s *supervisor) mayBeDeployed() bool {
+	return slices.ContainsFunc(s.commands, func(c *command) bool {
+		return c.hasStartDue() || len(c.places) == 0 && c.Most() > 0 && !s.drains && s.beats.isDue()
+	})
+}
+
 // reload brings the commands in line with the file. If that is refused, nothing changes but s.refusal.
 func (s *supervisor) reload() {
 	next, err := s.cfg.Reload()
@@ -129,7 +140,11 @@ func (c *command) replaceOld() {
 		for _, at := range old {
 			at.process.beginStop()
 		}
-	case len(old) == len(c.places):
+	case !slices.ContainsFunc(c.places, func(at *place) bool { return !isOld(at) && !c.isSlowToLeave(at.process) }):
 		old[0].process.beginStop()
 	}
+}
+
+func (c *command) isSlowToLeave(p *process) bool {
+	return p != nil && p.version != c.version && !p.stop.knownAt.IsZero() && time.Since(p.stop.knownAt) >= firstWithin
 }

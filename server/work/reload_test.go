@@ -1,13 +1,18 @@
 package work
 
 import (
+	"io"
 	"log/slog"
+	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/server/api"
 	"pogod/server/config"
 )
@@ -63,6 +68,45 @@ func TestANewCommandReplacesTheOthersOnceOneProcessHasLived(t *testing.T) {
 	proven.startedAt = time.Now().Add(-steadyAfter)
 	c.replaceOld()
 	areStopping(t, "when it has lived", append(old, proven), true, true, true, false)
+}
+
+func TestALongJobDoesNotHoldUpTheFirstReplacement(t *testing.T) {
+	t.Parallel()
+	c, old, change := threeAtWork(t)
+	old[1].jobs = old[0].jobs
+	change(func(next *config.Command) { next.Line = "new" })
+	c.replaceOld()
+	old[0].stop.knownAt = time.Now()
+	c.replaceOld()
+	areStopping(t, "at first", old, true, false, false)
+
+	old[0].stop.knownAt = time.Now().Add(-time.Minute)
+	c.replaceOld()
+	c.replaceOld()
+	areStopping(t, "after a minute", old, true, true, false)
+}
+
+// No process exits at such a deployment, and only the new file names the queues whose jobs would start one.
+func TestASupervisorWithoutProcessesReadsANewFile(t *testing.T) {
+	t.Parallel()
+	withWorker := func(name string) *config.Supervisor {
+		cfg := config.NewSupervisor(t.TempDir(), []string{"sleep", "600"})
+		c := &cfg.Commands[0]
+		c.Name, c.Queues, c.Processes, c.MaxProcesses = name, []string{name}, 0, 1
+		return cfg
+	}
+	var file atomic.Pointer[config.Supervisor]
+	file.Store(withWorker("old"))
+
+	next, named := withWorker("new"), make(chan struct{}, 1)
+	node := fakeNode(t, func(beat *api.Beat) (api.BeatAnswer, int) {
+		if file.Store(next); beat.Commands[0].Name == "new" {
+			wake.Signal(named)
+		}
+		return api.BeatAnswer{Backlogs: map[string]uint64{}}, http.StatusOK
+	})
+	superviseFile(t, io.Discard, func() *url.URL { return node }, file.Load)
+	await(t, named, "a beat has the new worker")
 }
 
 func TestNewNumbersRetireIdleProcessesFirst(t *testing.T) {

@@ -149,7 +149,7 @@ func (s *supervisor) loop(questions <-chan question) {
 // doWhatIsDue returns when something is due next.
 func (s *supervisor) doWhatIsDue() time.Time {
 	next := earlier(time.Now().Add(beatEvery), s.exitAt)
-	if slices.ContainsFunc(s.commands, (*command).hasStartDue) { // a deployment ends with the exits of the processes
+	if s.mayBeDeployed() {
 		s.reload()
 	}
 	for _, c := range s.commands {
@@ -173,7 +173,7 @@ func (s *supervisor) doWhatIsDue() time.Time {
 		}
 	}
 
-	if !s.beats.isUnderWay && !time.Now().Before(s.beats.nextAt) {
+	if s.beats.isDue() {
 		s.sendBeat()
 	}
 	if !s.beats.isUnderWay {
