@@ -113,7 +113,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		return s.settleOffer(env, q, j, c)
 	}
 	if c.Op == command.Touch {
-		return s.leases.touch(env, j, c.RunFor())
+		return s.leases.touch(env, j, c)
 	}
 
 	if c.Cause == command.Interrupted && (c.Reason == ReasonFreed || c.Reason == ReasonSupervisorSilent) {

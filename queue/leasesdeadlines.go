@@ -1,16 +1,13 @@
 package queue
 
-import (
-	"time"
-
-	"pogod/internal/command"
-)
+import "pogod/internal/command"
 
 // What gives a lease more time.
 
 // touch gives an attempt more time, never less. It fails for a deleted job, which tells a handler
 // that cannot be interrupted to stop.
-func (l *leases) touch(env *Env, j *Job, run time.Duration) (command.Result, error) {
+func (l *leases) touch(env *Env, j *Job, c *command.Command) (command.Result, error) {
+	run := c.RunFor()
 	if j.Stopping {
 		return failure(command.Failure)
 	}
@@ -19,6 +16,9 @@ func (l *leases) touch(env *Env, j *Job, run time.Duration) (command.Result, err
 	} else if later := j.deadline(env.Now, run); later > j.Deadline {
 		j.Deadline, j.spared = later, 0
 		l.rewrite(j)
+		if c.Renews && j.IsRemote() {
+			l.shorten(env, j)
+		}
 	}
 	return command.Result{Code: command.Accepted}, nil
 }

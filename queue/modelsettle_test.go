@@ -27,6 +27,9 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 			j.extendTo(m.now + min(cmp.Or(int64(c.Delay), 30_000), 30_000) + 15_000)
 		} else if later := m.now + cmp.Or(int64(c.Delay), j.limits().timeout) + j.grace(); later > j.deadline {
 			j.deadline, j.spared = later, 0
+			if c.Renews && j.offer != 0 && j.mayRun() >= modelYear {
+				j.deadline, j.spared = m.now+45_000, m.now+45_000-later
+			}
 		}
 	case command.Postpone:
 		j.takeLastReport(c)

@@ -215,6 +215,9 @@ func (p *pair) settle(t *rapid.T) {
 	}).Draw(t, "verb")
 	if c.Op == command.Touch {
 		c.Delay = rapid.SampledFrom([]uint64{0, 30, 3000}).Draw(t, "more time")
+		if p.m.Level > 6 && drawer(t)(3) == 0 {
+			c.Delay, c.Renews = modelYear, true
+		}
 		p.reportBefore(t, c)
 		p.apply(c)
 		return

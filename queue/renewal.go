@@ -19,7 +19,7 @@ const (
 
 func (j *Job) isRenewed() bool { return j.spared < 0 }
 
-// shorten is for a remote lease that has just begun.
+// shorten is for a remote lease that has just got its time-out.
 func (l *leases) shorten(env *Env, j *Job) {
 	if j.timeout() >= noTimeout {
 		l.spare(env, j, (RenewedFor + remoteGrace).Milliseconds())

@@ -103,7 +103,7 @@ type Command struct {
 	Result      []byte // Ack: JSON. Aliases the entry
 	FromStart   bool   // a retry forgets the steps of its job
 	SparesWaits bool   // PromoteMany: a job that waits for a signal stays
-	Renews      bool   // Accept, and an Ack that accepts: a job without a time-out gets a short lease
+	Renews      bool   // Accept, Touch, and an Ack that accepts: a job without a time-out gets a short lease
 	Flags       Flags
 	Holds       Holds
 

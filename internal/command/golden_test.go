@@ -163,7 +163,7 @@ var reported = []Command{
 var rowPush = Command{Op: Push, Outbox: "shop", Key: "row-2", After: "row-1", Number: 7}
 
 // renewing holds the commands that ask for a short lease.
-var renewing = []Command{{Op: Accept, Renews: true}, {Op: Ack, Renews: true}}
+var renewing = []Command{{Op: Accept, Renews: true}, {Op: Ack, Renews: true}, {Op: Touch, Renews: true}}
 
 // samples have each field of each command.
 var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush})

@@ -172,9 +172,11 @@ var levels = []Features{
 			SupervisorsHeard, RemoteCrashesTold),
 	},
 	{
-		Commands: map[Op]Set{PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews)},
-		Options:  bits(optionFailureNotice),
-		Rules:    bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown),
+		Commands: map[Op]Set{
+			PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
+		},
+		Options: bits(optionFailureNotice),
+		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown),
 	},
 }
 

@@ -37,6 +37,23 @@ final class RemoteCoreRenewalTest extends RemoteCoreTestCase
         $this->assertTrue($failed->isRunning());
     }
 
+    /** So Laravel's worker treats a job without a limit that was pushed with a lease, as by the package of 0.7. */
+    public function testTouchThatEndsTheTimeoutMakesTheLeaseARenewedOne(): void
+    {
+        $this->serve();
+        pogo_queue_push_many('default', ['old'], ['timeout' => 3600]);
+        $this->start('Worker::run(function (Job $job) use ($note) {
+            $note($job->touch(365 * 86400));
+            sleep(180);
+        });');
+        $this->notes(1);
+
+        $end = fn (): string => $this->jobs('default', 'reserved')[0]['lease_ends_at'];
+        $first = $end();
+        $this->assertLessThanOrEqual(time() + 45, strtotime($first));
+        $this->dir->await('it is renewed', fn (): bool => $end() > $first);
+    }
+
     public function testWorkerThatCannotRenewRefusesOnlySuchAJob(): void
     {
         $this->serve();

@@ -246,9 +246,13 @@ func (r *Remote) AckLate(ctx context.Context, name, delivery string, last Report
 
 // Touch is Attempts.Touch for a delivery from Held.
 func (r *Remote) Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error {
-	_, err := r.propose(ctx, &command.Command{
-		Op: command.Touch, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Delay: millis(run), Moves: d.PayloadSize(),
-	}, queue.ErrNotHeld)
+	return r.TouchOn(ctx, d, Terms{Timeout: run})
+}
+
+// TouchOn is Touch on terms that name no worker.
+func (r *Remote) TouchOn(ctx context.Context, d *queue.Delivery, terms Terms) error {
+	cmd := &command.Command{Op: command.Touch, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Moves: d.PayloadSize()}
+	_, err := r.propose(ctx, r.withTerms(cmd, terms), queue.ErrNotHeld)
 	return err
 }
 

@@ -175,6 +175,8 @@ type Postpone struct {
 type Touch struct {
 	// Seconds from now; by default the time-out of the job or its queue. An attempt never gets shorter.
 	Timeout Span `json:"timeout,omitempty"`
+	// With a timeout of a year or more, the lease may become a renewed one, as in an accept.
+	Renews bool `json:"renews,omitempty"`
 }
 
 // Sleep is the body of SleepDelivery.

@@ -53,7 +53,7 @@ final class RemoteLease implements Lease, RunningJob
     private readonly Deadline $deadline;
 
     /** It is short, although its job has no time-out. */
-    private readonly bool $isRenewed;
+    private bool $isRenewed;
 
     /** An outcome was sent, and was not refused. */
     private bool $isEnding = false;
@@ -141,10 +141,11 @@ final class RemoteLease implements Lease, RunningJob
     public function touch(int $seconds = 0): int
     {
         $timeout = $seconds ?: $this->timeout; // the node does not remember the one of the accept
+        $members = ['timeout' => $timeout] + ($this->becomesRenewed($seconds) ? ['renews' => true] : []);
 
-        return Alarm::suspendDuring(function () use ($timeout): int {
+        return Alarm::suspendDuring(function () use ($timeout, $members): int {
             $start = Clock::now();
-            $answer = $this->cluster->insist($this->path('touch'), ['timeout' => $timeout])->answer;
+            $answer = $this->cluster->insist($this->path('touch'), $members)->answer;
             if ($answer->isAccepted()) {
                 $this->deadline->allow($timeout - (Clock::now() - $start)); // makeUpFor() adds a pause
                 Alarm::allow($timeout);
@@ -195,6 +196,17 @@ final class RemoteLease implements Lease, RunningJob
     public function hasRunOut(): bool
     {
         return $this->deadline->leftWithGrace() <= 0;
+    }
+
+    /** A touch that ends the time-out would leave a dead worker's job reserved for a year. No forked child renews. */
+    private function becomesRenewed(int $seconds): bool
+    {
+        $endsTimeout = $seconds >= self::YEAR && $this->timeout < self::YEAR && !$this->isRenewed && !$this->isEnding;
+        if (!$endsTimeout || !in_array($this->poller, Poller::all(), true)) {
+            return false;
+        }
+
+        return $this->isRenewed = $this->poller->renewal->begin($this->path('touch'));
     }
 
     /** Holds the worker until a node has decided. Its loop might pause or end, and never come back to the outcome. */

@@ -138,7 +138,8 @@ func (h deliveries) touch(c *call.Call, asked api.Touch) (queuejson.Done, error)
 	if err != nil {
 		return queuejson.Done{}, err
 	}
-	return queuejson.Succeeded, refused(c.Subject, h.leases.Touch(c.Ctx, d, duration(asked.Timeout)))
+	terms := client.Terms{Timeout: duration(asked.Timeout), Renews: asked.Renews}
+	return queuejson.Succeeded, refused(c.Subject, h.leases.TouchOn(c.Ctx, d, terms))
 }
 
 func (h deliveries) report(c *call.Call, asked api.AttemptReport) (queuejson.Done, error) {

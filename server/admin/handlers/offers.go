@@ -35,7 +35,7 @@ type Leases interface {
 	Held(ctx context.Context, delivery string) (*queue.Delivery, error)
 	Settle(ctx context.Context, d *queue.Delivery, e client.Ending) error
 	AckLate(ctx context.Context, name, delivery string, last client.Report) error
-	Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error
+	TouchOn(ctx context.Context, d *queue.Delivery, terms client.Terms) error
 	Free(ctx context.Context, name, job, only string) (worker string, err error)
 
 	Report(d *queue.Delivery, progress *queuejson.Progress, output string)

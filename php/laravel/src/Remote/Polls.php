@@ -72,7 +72,7 @@ final class Polls implements Source
             $this->empty = [];
         }
 
-        // Only an accept can make a lease a renewed one, so "no limit" cannot wait for the touch that follows.
+        // With "no limit" in its accept, a worker that cannot renew the lease refuses the job.
         $timeout = $this->timeout ?? (WorkCommands::timeoutOfWorker() === 0 ? Options::YEAR : null);
         $delivery = $this->poll(static fn (Poller $poller): ?Delivery => $poller->take($queue, $timeout));
         $this->empty = $delivery === null ? [...$this->empty, $queue] : [];
