@@ -49,11 +49,6 @@ func TestADeploymentIsAwaited(t *testing.T) {
 	s := newSupervisor(t, urlsOf(c.Nodes[0]), "--", "php", "-n", "bin/worker.php") // no other node gets its polls
 	s.Dir, s.Env = current, append(s.Env, "PWD="+current)
 	s.start()
-	restart := func() {
-		for _, p := range listed(c.Nodes[0]) {
-			_ = must(os.FindProcess(p.PID)).Kill() // it may have crashed
-		}
-	}
 	await("90s", true, "all remote workers run "+site+"/releases/1")
 
 	write(hold, "")
@@ -64,17 +59,21 @@ func TestADeploymentIsAwaited(t *testing.T) {
 	must(0, os.Remove(hold))
 
 	began := time.Now()
-	restart()
 	await("20s", true, "all remote workers run "+site+"/releases/2") // before the old worker is forgotten
 	t.Log("a deployment took", time.Since(began))
 
 	deploy("3", "<?php exit(3);")
-	restart()
 	await("60s", false, "does not work: worker ")
 
 	deploy("4", good)
 	await("60s", true, "all remote workers run")
 
 	c.Nodes[2].Kill()
-	await("2s", false, "does not answer")
+	deploy("5", good)
+	await("90s", true, "all remote workers run")
+
+	deploy("6", "<?php sleep(900);")
+	await("20s", false, "has not asked for a job yet")
+	deploy("7", good)
+	await("30s", true, "all remote workers run")
 }

@@ -48,7 +48,9 @@ func (r remote) AckLate(context.Context, string, string, client.Report) error {
 	return r.c.did("settle")
 }
 
-func (r remote) Touch(context.Context, *queue.Delivery, time.Duration) error { return r.c.did("touch") }
+func (r remote) TouchOn(context.Context, *queue.Delivery, client.Terms) error {
+	return r.c.did("touch")
+}
 
 func (r remote) Free(context.Context, string, string, string) (string, error) {
 	return "pod-1", r.c.did("free")

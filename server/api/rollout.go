@@ -44,6 +44,8 @@ type Rollout struct {
 	Reasons []string    `json:"reasons"` // the first 100, for people; each names a worker, a supervisor or a node
 
 	Failing []FailingCommand `json:"failing"` // the first 100; each is also a reason
+	// The first reason that is a supervisor's refusal of its file.
+	Refused string `json:"refused,omitempty"`
 }
 
 // FailingCommand is a supervisor's command whose processes keep crashing.

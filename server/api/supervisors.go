@@ -40,6 +40,8 @@ type Beat struct {
 	// The answer must show all that any node has accepted. That costs an entry of the log.
 	Consistent bool `json:"consistent,omitempty"`
 	Stopped    bool `json:"stopped,omitempty"` // this is its last beat
+	// Why it goes on with its former file.
+	Refused string `json:"refused,omitempty"`
 }
 
 // BeatCommand is one command of a supervisor, with its processes.
@@ -71,7 +73,7 @@ type BeatProcess struct {
 	StartedAt time.Time `json:"started_at"`         // by the clock of its machine
 	Stopping  bool      `json:"stopping,omitempty"` // it gets no further job
 
-	// Once it has lived for 10 seconds: the release in which it was started.
+	// Once it has lived for 10 seconds, unless it is a bystander: the release in which it was started.
 	Release ReleaseName `json:"release,omitempty"`
 	// It has lived that long, and has given no sign of being a worker.
 	IsBystander bool `json:"bystander,omitempty"`

@@ -52,9 +52,10 @@ when its job is done, or 10 seconds before --stop-timeout. Another signal, a sec
 more after the first, kills them.
 
 The processes print to standard output, and the supervisor's log is on standard error.
-It reads the file again whenever it starts a process, and at --reload. New numbers count
-at once. A new command, env or release replaces one process, and the others when that
-has lived for 10 seconds. Each finishes its job. A bad file changes nothing.
+It reads the file again when the link to its release is switched, whenever it starts a
+process, and at --reload. New numbers count at once. A new command, env or release
+replaces one process, and the others when that has run for 10 seconds. Each finishes its
+job. A bad file changes nothing.
 
 --check exits with 1 unless the supervisor runs, answers, and has no command that keeps
 crashing. An outage of the nodes does not fail it. --check and --reload ask the supervisor

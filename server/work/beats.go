@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/cut"
 	"pogod/internal/lists"
+	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/workers/scaling"
 )
@@ -21,6 +23,8 @@ const (
 	calmFor = 5 * time.Second
 	// lostWithin is how long a process has between SIGTERM and SIGKILL, if its job was taken from it.
 	lostWithin = 3 * time.Second
+
+	mostRefusal = 500 // bytes in a beat
 )
 
 // beats is the state of the supervisor's talk with the nodes. One beat at a time is under way.
@@ -78,6 +82,7 @@ func (s *supervisor) sendBeat() {
 	beat := &api.Beat{
 		Supervisor: s.name, Number: b.number, Commands: lists.Map(s.commands, s.describe),
 		Consistent: s.isOver() || slices.ContainsFunc(s.processes(), s.needsProof), Stopped: s.isOver(),
+		Refused: cut.First(terminal.Line(s.refusal), mostRefusal),
 	}
 
 	failures, cfg := b.failures, s.cfg.Supervisor
@@ -99,7 +104,10 @@ func (s *supervisor) describe(c *command) api.BeatCommand {
 	}
 	for i, p := range c.processes() {
 		if time.Since(p.startedAt) >= bootsWithin {
-			said.Running[i].Release, said.Running[i].IsBystander = p.release, !p.hasWorked && p.pulse() == 0
+			said.Running[i].IsBystander = !p.hasWorked && p.pulse() == 0
+			if !said.Running[i].IsBystander { // or else it may hang in its boot
+				said.Running[i].Release = p.release
+			}
 		}
 	}
 	return said

@@ -93,7 +93,6 @@ func (c *command) ended(p *process) {
 	}
 	at.process = nil
 
-	lived := p.exit.at.Sub(p.startedAt)
 	switch log := c.log.With("pid", p.pid()); {
 	case p.wasEnded():
 		at.crashes.End()
@@ -102,9 +101,17 @@ func (c *command) ended(p *process) {
 		at.startAt = p.startedAt.Add(startsEvery)
 		log.Info("a process has exited", "by", p.exit.how)
 	default:
-		c.crashed(at, p.exit.how, lived)
+		c.crashed(at, p.exit.how, c.age(p))
 		log.Error("a process has crashed", "by", p.exit.how, "peak_mib", p.exit.peak>>20, "pause", at.crashes.Pause())
 	}
+}
+
+// age is 0 for a process that has not reached its loop, as the earlier ones did. A boot may fail only after a time-out.
+func (c *command) age(p *process) time.Duration {
+	if c.isWatched && p.pulse() == 0 {
+		return 0
+	}
+	return time.Since(p.startedAt)
 }
 
 func (c *command) crashed(at *place, how string, lived time.Duration) {
@@ -119,7 +126,7 @@ func (c *command) isFailing() bool {
 		if at.process == nil {
 			return at.crashes.IsFailing(0)
 		}
-		return at.crashes.IsFailing(time.Since(at.process.startedAt))
+		return at.crashes.IsFailing(c.age(at.process))
 	})
 }
 

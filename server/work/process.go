@@ -148,7 +148,6 @@ func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, 
 		family.Kill(context.Background())
 		<-family.Exited
 		family.Release(readWithin)
-		_ = pulseFile.Close() // nothing was written
 
 		p.exit = exitOf(cmd.ProcessState, tail.Take())
 		ended <- p

@@ -40,7 +40,7 @@ func attachPulse(cmd *exec.Cmd) (*os.File, error) {
 	return file, nil
 }
 
-// pulse is 0 also after the end of the process.
+// pulse is 0 also once the process is buried.
 func (p *process) pulse() pulse {
 	info, err := p.pulseFile.Stat()
 	if err != nil {

@@ -16,11 +16,13 @@ import (
 // firstWithin is how long a changed command waits for the process that it replaces first, before it picks another.
 const firstWithin = time.Minute
 
-// mayBeDeployed reports whether the file is to be read now. A deployment ends with the exits of the processes, but
-// nothing tells a command that has none.
+// mayBeDeployed reports whether the file is to be read now. A deployment switches a link, or else it ends the
+// processes. Nothing tells a command that has none.
 func (s *supervisor) mayBeDeployed() bool {
+	looks := !s.drains && s.beats.isDue()
 	return slices.ContainsFunc(s.commands, func(c *command) bool {
-		return c.hasStartDue() || len(c.places) == 0 && c.Most() > 0 && !s.drains && s.beats.isDue()
+		return c.hasStartDue() ||
+			looks && c.Most() > 0 && (len(c.places) == 0 || s.refusal != "" || c.release != deployment.RealPath(c.Directory))
 	})
 }
 
@@ -41,11 +43,20 @@ func (s *supervisor) reload() {
 	s.cfg.Supervisor, s.refusal = next, ""
 	now := time.Since(s.startedAt)
 	for _, wanted := range next.Commands {
-		if i := slices.IndexFunc(s.commands, func(c *command) bool { return c.Name == wanted.Name }); i >= 0 {
-			s.commands[i].change(wanted, next, now)
-		} else {
+		i := slices.IndexFunc(s.commands, func(c *command) bool { return c.Name == wanted.Name })
+		isNew := i < 0
+		if isNew {
+			i = len(s.commands)
 			s.commands = append(s.commands, newCommand(wanted, next, s.log))
 			s.log.Info("a worker is added", "worker", wanted.Name)
+		}
+
+		c := s.commands[i]
+		before := c.version
+		c.change(wanted, next, now)
+		if (isNew || c.version != before) && len(c.places) == 0 && s.hasRoomFor(c) { // only a process shows that it works
+			c.addPlaces(1)
+			c.rule.Need(1, now)
 		}
 	}
 	for _, c := range s.commands {
@@ -90,7 +101,7 @@ func (c *command) change(next config.Command, s *config.Supervisor, now time.Dur
 		c.log.Info("the command or its release has changed, and its processes are replaced")
 		c.release = release
 		c.version++
-		c.isProven, c.isWatched = false, false
+		c.isProven, c.isWatched = false, c.isWatched && c.Line == next.Line
 		for _, at := range c.places {
 			at.crashes.End()
 			at.startAt = time.Time{}
@@ -132,7 +143,7 @@ func (c *command) replaceOld() {
 	}
 
 	c.isProven = c.isProven || slices.ContainsFunc(c.places, func(at *place) bool {
-		return at.process != nil && at.process.version == c.version && time.Since(at.process.startedAt) >= steadyAfter
+		return at.process != nil && at.process.version == c.version && c.age(at.process) >= steadyAfter
 	})
 	old := slices.DeleteFunc(c.leastBusy(), func(at *place) bool { return !isOld(at) })
 	switch {

@@ -15,6 +15,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/server/api"
 	"pogod/server/config"
+	"pogod/workers/crashes"
 )
 
 // threeAtWork is a command whose second process has no job. change gives it new settings.
@@ -135,4 +136,38 @@ func TestASwitchedLinkReplacesProcesses(t *testing.T) {
 		c.replaceOld()
 	}
 	areStopping(t, "in another", all, false, true, false)
+}
+
+func TestAProcessThatHasNotBootedProvesNothing(t *testing.T) {
+	t.Parallel()
+	c, old, change := threeAtWork(t)
+	c.isWatched = true
+	change(func(next *config.Command) { next.Env = map[string]string{"A": "1"} })
+
+	at := c.places[1]
+	for range crashes.Many {
+		at.process = &process{version: c.version, startedAt: time.Now().Add(-time.Minute)}
+		c.replaceOld()
+		c.crashed(at, "exit code 1", c.age(at.process))
+	}
+	areStopping(t, "beside a boot of a minute", old, false, false, false)
+	if !c.isFailing() {
+		t.Error("it does not count as crashing")
+	}
+}
+
+func TestAChangedCommandWithoutAProcessIsTried(t *testing.T) {
+	t.Parallel()
+	file := config.NewSupervisor(t.TempDir(), nil)
+	wanted := &file.Commands[0]
+	wanted.Processes, wanted.MaxProcesses = 0, 3
+	s := &supervisor{cfg: Config{Supervisor: file, Reload: func() (*config.Supervisor, error) { return file, nil }}}
+	s.commands = []*command{newCommand(*wanted, file, slog.New(slog.DiscardHandler))}
+
+	for places, line := range []string{"", "new"} {
+		wanted.Line = line
+		if s.reload(); len(s.commands[0].places) != places {
+			t.Errorf("%d places with the command %q", len(s.commands[0].places), line)
+		}
+	}
 }

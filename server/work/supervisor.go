@@ -217,6 +217,7 @@ func (s *supervisor) hurry(p *process) time.Time {
 // bury deals with a process that has ended.
 func (s *supervisor) bury(p *process) {
 	p.command.ended(p)
+	_ = p.pulseFile.Close() // nothing was written
 	s.forgetRemoved()
 	s.releases.remember(p)
 	s.beats.afterExit()

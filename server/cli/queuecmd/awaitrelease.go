@@ -29,12 +29,13 @@ func awaitReleaseCommand(con *console.Console) *cobra.Command {
 		Long: `await-release waits until a remote worker runs RELEASE, and none runs another. RELEASE is
 the workers' POGOD_RELEASE, or else their application's directory, or a link to it. It
 restarts nothing. After --timeout it fails, and names the workers that are left. It fails
-earlier if the new processes of a "pogod work" keep crashing.
+earlier if the new processes of a "pogod work" keep crashing, or if it refuses its file. An
+old worker counts until its last job has ended, so let --timeout exceed your longest job.
 
 It also waits for what it cannot know: a worker that tells no release, a process that is
-starting, a node that is down, and 30 seconds after a node's start or an outage. Without
-"pogod work", a worker counts until 30 seconds after its last poll or job. So a longer
-pause hides it. A silent supervisor counts for two minutes.
+starting, and 30 seconds after a node's start or an outage. Without "pogod work", a worker
+counts until 30 seconds after its last poll or job. So a longer pause hides it, as does a
+POGOD_URL whose only node is down. A silent supervisor counts for two minutes.
 
 Unlike other commands, it follows POGOD_URL, with the application's token. It reads them
 from the environment, or from the .env of RELEASE or of this directory, unless a flag or
@@ -88,6 +89,9 @@ func realPath(path string) (string, error) {
 	return filepath.EvalSymlinks(whole)
 }
 
+// rereadWithin is how long a refusal may be that of the former release's file.
+const rereadWithin = 5 * time.Second
+
 // releaseWait is one run of await-release.
 type releaseWait struct {
 	*ask.Question
@@ -127,6 +131,9 @@ func (w *releaseWait) wait(ctx context.Context) error {
 		if failing := w.newlyFailing(doc.Failing); failing != nil {
 			return fmt.Errorf("release %s does not work: %s; its supervisor has the output", release,
 				terminal.Line(failing.String()))
+		}
+		if doc.Refused != "" && w.Now().Sub(begin) >= rereadWithin {
+			return fmt.Errorf("release %s does not work: %s", release, terminal.Line(doc.Refused))
 		}
 		if isDone {
 			continue

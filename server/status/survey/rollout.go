@@ -1,6 +1,7 @@
 package survey
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -21,7 +22,7 @@ func (r *RemoteWorkers) Rollout(ctx context.Context, release api.ReleaseName, qu
 		Rollout: api.Rollout{Release: release, Reasons: []string{}, Failing: []api.FailingCommand{}},
 		queues:  queues, polled: map[string]bool{},
 	}
-	seen := ro.checkMembers(r.Members.Members.List(), r.Members.askAll(ctx, inquiry{Polls: true}))
+	seen := ro.checkMembers(r.Members.askAll(ctx, inquiry{Polls: true}))
 
 	ro.beats = r.Beats()
 	ro.checkWorkers(seen, r.Deliveries())
@@ -49,16 +50,16 @@ func (ro *rollout) waitFor(format string, args ...any) {
 	}
 }
 
-// checkMembers returns their polls. A worker may know only one node, and wait for it while it is down.
-func (ro *rollout) checkMembers(members []api.Member, replies []reply) (seen []lastPoll) {
-	for _, m := range members {
-		i := slices.IndexFunc(replies, func(r reply) bool { return r.member.ID == m.ID })
-		if i < 0 || replies[i].err != nil {
+// checkMembers returns the polls of those that are up. The workers of one that is down have turned to the others.
+func (ro *rollout) checkMembers(replies []reply) (seen []lastPoll) {
+	for _, r := range replies {
+		m := &r.member
+		if r.err != nil {
 			ro.waitFor("node %s does not answer, and may have workers of its own", m.Title())
 			continue
 		}
 
-		told := replies[i].Polls
+		told := r.Polls
 		seen = append(seen, told.Last...)
 		if told.Incomplete {
 			ro.waitFor("node %s has more workers than it can report", m.Title())
@@ -91,6 +92,8 @@ func (ro *rollout) checkWorkers(seen []lastPoll, deliveries []queue.Delivery) {
 			ro.Current++
 		case told[other].Release == "":
 			ro.waitFor("%s tells no release", w.Name)
+		case len(w.Jobs) > 0:
+			ro.waitFor("%s runs %s, and is in a job", w.Name, told[other].Release)
 		default:
 			ro.waitFor("%s runs %s", w.Name, told[other].Release)
 		}
@@ -122,10 +125,17 @@ func (ro *rollout) checkSupervisor(name string) {
 		return
 	}
 
+	refused := beat.Refused
 	for _, c := range beat.Commands {
-		if !beat.Stopped && ro.concerns(c.Queues) {
-			ro.checkCommand(name, &c)
+		if beat.Stopped || !ro.concerns(c.Queues) {
+			continue
 		}
+		if refused != "" {
+			refused = fmt.Sprintf("%s refuses its file: %s", name, refused)
+			ro.waitFor("%s", refused)
+			ro.Refused, refused = cmp.Or(ro.Refused, refused), ""
+		}
+		ro.checkCommand(name, &c)
 	}
 }
 

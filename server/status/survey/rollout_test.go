@@ -70,7 +70,9 @@ func TestARolloutWaitsForAllThatMayRunAnotherRelease(t *testing.T) {
 	)
 	one, ofSMS := api.CommandStatus{Processes: 1}, api.CommandStatus{Queues: []string{"sms"}}
 	old, second := polling(pod+"/1:7", "old", "mail"), polling(pod+"/2:8", "new", "mail")
-	isSecond, bystander := beatOf(one, "", process{Number: 2}), process{Number: 1, Release: "old", IsBystander: true}
+	isSecond, bystander := beatOf(one, "", process{Number: 2}), process{Number: 1, IsBystander: true}
+	refusing := beatOf(ofSMS, "new")
+	refusing[pod].Refused = "a typo"
 
 	for _, c := range []struct {
 		fleet
@@ -78,7 +80,7 @@ func TestARolloutWaitsForAllThatMayRunAnotherRelease(t *testing.T) {
 	}{
 		{fleet{}, "", ""},
 		{fleet{}, "sms", "no worker is known to run it"},
-		{fleet{other: "down"}, "", "node down does not answer"},
+		{fleet{other: "down"}, "", ""},
 		{fleet{other: "frozen"}, "", "node frozen does not answer"},
 		{fleet{other: "restarted"}, "", "node restarted may not know"},
 		{fleet{other: "older"}, "", "node older may not know"},
@@ -100,10 +102,12 @@ func TestARolloutWaitsForAllThatMayRunAnotherRelease(t *testing.T) {
 		{fleet{beats: beatOf(one, "", process{Number: 1, Release: "old"})}, "", "/1 was started in old"},
 		{fleet{busy: pod + "/1", beats: beatOf(one, "", process{Number: 1, Release: "new"})}, "", ""},
 		{fleet{beats: beatOf(one, "", bystander)}, "", ""},
-		{fleet{beats: beatOf(ofSMS, "", bystander)}, "", "/1 was started in old"},
+		{fleet{beats: beatOf(ofSMS, "", bystander)}, "", "/1 has not asked for a job yet"},
 		{fleet{beats: beatOf(ofSMS, "", bystander)}, "mail", ""},
 		{fleet{beats: beatOf(one, "new")}, "", "has not started all"},
 		{fleet{beats: beatOf(ofSMS, "new")}, "sms", ""},
+		{fleet{beats: refusing}, "", "refuses its file: a typo"},
+		{fleet{beats: refusing}, "mail", ""},
 		{fleet{beats: beatOf(ofSMS, "old")}, "", `would start in "old"`},
 		{fleet{beats: beatOf(api.CommandStatus{Failing: true, LastExit: "SIGSEGV"}, "new")}, "", "crashing (SIGSEGV)"},
 	} {

@@ -175,8 +175,10 @@ func (r *Registry) keep(s *supervisor, beat *api.Beat) (changed, fits bool) {
 	}
 
 	s.silentAt, s.isSpared = 0, false
-	if s.beat != nil && beat.Stopped == s.beat.Stopped && reflect.DeepEqual(beat.Commands, s.beat.Commands) {
-		s.beat = &api.Beat{Supervisor: s.name, Number: beat.Number, Commands: s.beat.Commands, Stopped: beat.Stopped}
+	if s.beat != nil && beat.Stopped == s.beat.Stopped && beat.Refused == s.beat.Refused &&
+		reflect.DeepEqual(beat.Commands, s.beat.Commands) {
+		s.beat = new(*s.beat)
+		s.beat.Number = beat.Number
 		return false, true
 	}
 
