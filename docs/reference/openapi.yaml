@@ -4522,6 +4522,7 @@ components:
           description: The answer must show all that any node has accepted. That costs an entry of the log.
           type: boolean
         number: {description: rises with each beat, format: int64, type: integer}
+        refused: {description: Why it goes on with its former file., type: string}
         stopped: {description: this is its last beat, type: boolean}
         supervisor: {type: string}
       required: [supervisor, number, commands]
@@ -4577,7 +4578,7 @@ components:
         number: {description: no other process of this supervisor has had it, format: int64, type: integer}
         pid: {format: int64, type: integer}
         release:
-          description: 'Once it has lived for 10 seconds: the release in which it was started. The worker''s POGOD_RELEASE, or else the real directory of its application.'
+          description: 'Once it has lived for 10 seconds, unless it is a bystander: the release in which it was started. The worker''s POGOD_RELEASE, or else the real directory of its application.'
           maxLength: 255
           type: string
         started_at: {description: by the clock of its machine, format: date-time, type: string}
@@ -7324,6 +7325,7 @@ components:
           description: the first 100, for people; each names a worker, a supervisor or a node
           items: {type: string}
           type: array
+        refused: {description: The first reason that is a supervisor's refusal of its file., type: string}
         release:
           description: The worker's POGOD_RELEASE, or else the real directory of its application.
           maxLength: 255
@@ -7908,7 +7910,7 @@ components:
         number: {description: no other process of this supervisor has had it, format: int64, type: integer}
         pid: {format: int64, type: integer}
         release:
-          description: 'Once it has lived for 10 seconds: the release in which it was started. The worker''s POGOD_RELEASE, or else the real directory of its application.'
+          description: 'Once it has lived for 10 seconds, unless it is a bystander: the release in which it was started. The worker''s POGOD_RELEASE, or else the real directory of its application.'
           maxLength: 255
           type: string
         started_at: {description: by the clock of its machine, format: date-time, type: string}
@@ -8037,6 +8039,9 @@ components:
     Touch:
       additionalProperties: false
       properties:
+        renews:
+          description: With a timeout of a year or more, the lease may become a renewed one, as in an accept.
+          type: boolean
         timeout:
           description: Seconds from now; by default the time-out of the job or its queue. An attempt never gets shorter.
           maximum: 315360000

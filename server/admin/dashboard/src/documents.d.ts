@@ -101,6 +101,7 @@ declare namespace Api {
 		commands: Array<BeatCommand>;
 		consistent?: boolean;
 		number: number;
+		refused?: string;
 		stopped?: boolean;
 		supervisor: string;
 	}
@@ -1748,6 +1749,7 @@ declare namespace Api {
 		failing: Array<FailingCommand>;
 		pending: number;
 		reasons: Array<string>;
+		refused?: string;
 		release: string;
 	}
 
@@ -2155,6 +2157,7 @@ declare namespace Api {
 	}
 
 	interface Touch {
+		renews?: boolean;
 		timeout?: number;
 	}
 
