@@ -86,7 +86,8 @@ type Delivery struct {
 	queuejson.Message
 	Name    string  `json:"name,omitempty"` // the kind of job, such as its class
 	Timeout float64 `json:"timeout"`        // seconds; the worker must settle, touch or stop within them
-	// Its lease lasts only 45 seconds from each touch. So touch it every 10, unless `pogod work` runs the worker.
+	// Its lease lasts only 45 seconds from each touch. So touch it every 10, unless the worker is a child of
+	// `pogod work`.
 	IsRenewed bool `json:"renewed,omitempty"`
 	// The job has no attempt left after this one.
 	IsLast bool `json:"last_attempt,omitempty"`

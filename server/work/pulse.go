@@ -12,7 +12,8 @@ import (
 // A pulse is how the PHP packages tell what no node knows. It is an empty file in memory, whose size they set. That
 // costs a job two system calls, and wakes nobody. See php/src/Remote/Pulse.php.
 
-// pulseEnv has the file's descriptor and its inode, because a program between may have put another file there.
+// pulseEnv has the file's descriptor, its inode, and this process's id. A program between may have put another file
+// there.
 const pulseEnv = "POGOD_WORKER_PULSE"
 
 // pulse is that size. 0: the process has never said anything. The bits above these count.
@@ -36,7 +37,7 @@ func attachPulse(cmd *exec.Cmd) (*os.File, error) {
 		return nil, errors.Join(err, file.Close())
 	}
 	cmd.ExtraFiles = []*os.File{file}
-	cmd.Env = append(cmd.Environ(), fmt.Sprintf("%s=3:%d", pulseEnv, stat.Ino))
+	cmd.Env = append(cmd.Environ(), fmt.Sprintf("%s=3:%d:%d", pulseEnv, stat.Ino, os.Getpid()))
 	return file, nil
 }
 

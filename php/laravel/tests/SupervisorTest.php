@@ -91,14 +91,17 @@ final class SupervisorTest extends TestCase
             }
         };
 
+        $this->project->write('loop.sh', 'while "$@"; do :; done; sleep 3600');
+        $starts = ['alone' => '', 'supervised' => 'pogod work -- ', 'wrapped' => 'pogod work -- sh loop.sh '];
         $ways = [];
         foreach (['with' => PlainPhp::command(), 'without' => $this->phpWithoutPcntl()] as $pcntl => $php) {
-            foreach (['alone' => '', 'supervised' => 'pogod work -- '] as $how => $supervisor) {
+            foreach ($starts as $how => $supervisor) {
                 $ways[] = $way = "$how-$pcntl";
                 dispatch((new Journey($long, tries: 2))->onQueue("long-$way"));
                 dispatch((new Journey($killed, tries: 2, timeout: 0))->onQueue("killed-$way"));
                 foreach (range(1, 3) as $_) {
-                    $this->project->start("$supervisor$php artisan queue:work --timeout=0 --queue=long-$way,killed-$way");
+                    $queues = "long-$way,killed-$way";
+                    $this->project->start("$supervisor$php artisan queue:work --timeout=0 --queue=$queues");
                 }
             }
         }

@@ -75,13 +75,13 @@ final class Poller implements Source
     public function enter(Loop $loop): void
     {
         $this->loop = $loop;
-        Pulse::$isWatched = !$loop->hasOtherWork;
+        Pulse::$loop = $loop;
     }
 
     public function leave(): void
     {
         $this->loop = null;
-        Pulse::$isWatched = false;
+        Pulse::$loop = null;
         $this->giveBack();
     }
 

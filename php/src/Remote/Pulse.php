@@ -14,8 +14,8 @@ final class Pulse
     private const BUSY = 1;
     private const WATCHED = 2;
 
-    /** Its loop comes here in each round, and takes only pogod's jobs. So silence outside a job is a hang. */
-    public static bool $isWatched = false;
+    /** It comes here in each round. Any other might stay busy for ever. */
+    public static ?Loop $loop = null;
 
     /** @var resource|false|null false without a supervisor */
     private static mixed $file = null;
@@ -27,21 +27,35 @@ final class Pulse
         self::$file ??= Quietly::call(self::open(...));
         if (is_resource(self::$file)) {
             self::$count = (self::$count % 1000) + 1;
-            $state = ($isBusy ? self::BUSY : 0) | (self::$isWatched ? self::WATCHED : 0);
+            $state = self::$loop === null
+                ? 0
+                : ($isBusy ? self::BUSY : 0) | (self::$loop->hasOtherWork ? 0 : self::WATCHED);
             ftruncate(self::$file, (self::$count << 2) | $state);
         }
+    }
+
+    /** Only then does the supervisor see its death. It would not behind a shell's loop, or queue:listen. */
+    public static function isChildOfSupervisor(): bool
+    {
+        $supervisor = self::given()[2] ?? null;
+        $status = static fn (): string => (string) file_get_contents('/proc/self/status');
+
+        return $supervisor !== null && str_contains(Quietly::call($status), "\nPPid:\t$supervisor\n");
     }
 
     /** @return resource|false */
     private static function open(): mixed
     {
-        if (preg_match('/^(\d+):(\d+)$/D', (string) getenv('POGOD_WORKER_PULSE'), $said) !== 1) {
-            return false;
-        }
-
-        $file = fopen("php://fd/$said[1]", 'r+');
+        [$descriptor, $inode] = self::given() + [null, null];
+        $file = $inode === null ? false : fopen("php://fd/$descriptor", 'r+');
         $stat = $file === false ? false : fstat($file);
 
-        return $stat !== false && $stat['nlink'] === 0 && $stat['ino'] === (int) $said[2] ? $file : false;
+        return $stat !== false && $stat['nlink'] === 0 && $stat['ino'] === (int) $inode ? $file : false;
+    }
+
+    /** @return list<string> */
+    private static function given(): array
+    {
+        return explode(':', (string) getenv('POGOD_WORKER_PULSE'));
     }
 }

@@ -16,6 +16,9 @@ final class Renewal
 {
     private ?SecondProcess $process = null;
 
+    /** The nodes then renew its leases, while they hear the supervisor. */
+    private ?bool $isSupervised = null;
+
     /** @var array<string, true> the paths that touch those leases */
     private array $paths = [];
 
@@ -26,7 +29,7 @@ final class Renewal
     /** False: nothing can renew it. */
     public function begin(string $path): bool
     {
-        if (WorkerName::isOfSupervisor()) { // the nodes do it while they hear that
+        if ($this->isSupervised ??= WorkerName::isOfSupervisor() && Pulse::isChildOfSupervisor()) {
             return true;
         }
 

@@ -78,6 +78,7 @@ type supervisor struct {
 
 type process struct {
 	command  *api.BeatCommand // nil: no beat has named it yet
+	pid      int
 	stopping bool
 	hasLost  bool
 }
@@ -204,7 +205,7 @@ func (s *supervisor) listProcesses() {
 		}
 		for _, p := range command.Running {
 			hasLost := before[p.Number] != nil && before[p.Number].hasLost
-			s.processes[p.Number] = &process{command: command, stopping: p.Stopping, hasLost: hasLost}
+			s.processes[p.Number] = &process{command: command, pid: p.PID, stopping: p.Stopping, hasLost: hasLost}
 		}
 	}
 }

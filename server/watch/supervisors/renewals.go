@@ -2,6 +2,8 @@ package supervisors
 
 import (
 	"context"
+	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -20,14 +22,25 @@ type renewal struct {
 // node has got the beats. mu is held.
 func (r *Registry) dueRenewals(jobs bySupervisor, now time.Duration, clusterTime int64) (due []renewal) {
 	for name, held := range jobs {
-		ago := now - r.find(name).heardAt
+		s := r.find(name)
 		for _, j := range held {
-			if run, gain := j.Renewal(clusterTime, ago); j.IsRenewed() && !j.Stopping && run > 0 && gain >= renewFrom {
+			run, gain := j.Renewal(clusterTime, now-s.heardAt)
+			if j.IsRenewed() && !j.Stopping && run > 0 && gain >= renewFrom && !s.isBehindWrapper(j) {
 				due = append(due, renewal{j.Delivery, run})
 			}
 		}
 	}
 	return due
+}
+
+// isBehindWrapper reports whether the worker's name has another process id than that of its supervised process. That
+// may outlive the worker, which therefore renews its leases itself.
+func (s *supervisor) isBehindWrapper(j heldJob) bool {
+	_, own, _ := strings.Cut(j.Worker, ":")
+	digits, _, _ := strings.Cut(own, ":")
+	pid, err := strconv.Atoi(digits)
+	p := s.processes[j.process]
+	return err == nil && p != nil && p.command != nil && p.pid != pid
 }
 
 // renew leaves a lease that it cannot renew to the next look.
