@@ -5,22 +5,30 @@ import (
 	"iter"
 	"slices"
 	"strings"
-	"sync"
+	"sync/atomic"
 )
 
 // waitingQueues are those with ready jobs, the least recently served first. So a pattern costs nothing for an empty
 // queue. No result of a command depends on the order, so it is not stored.
+//
+// Readers take no lock, so no element of a list that was stored ever changes.
 type waitingQueues struct {
-	mu  sync.RWMutex
-	all []*waitingQueue
+	all atomic.Pointer[[]*waitingQueue]
 }
 
-// waitingQueue is a queue's place among them. Only the state machine changes it, and only while it is not listed.
+// waitingQueue is a queue's place among them. Readers use only its name.
 type waitingQueue struct {
 	name     string
 	id       uint32
 	served   uint64 // its newest lease
 	isListed bool
+}
+
+func (w *waitingQueues) list() []*waitingQueue {
+	if all := w.all.Load(); all != nil {
+		return *all
+	}
+	return nil
 }
 
 func byService(a, b *waitingQueue) int {
@@ -34,27 +42,35 @@ func (w *waitingQueues) update(q *queueState, waits bool) {
 		return
 	}
 
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if place.isListed {
-		i, _ := slices.BinarySearchFunc(w.all, place, byService)
-		w.all = slices.Delete(w.all, i, i+1)
+	if place.name == "" {
+		place.name, place.id = q.name, q.id
 	}
-	*place = waitingQueue{q.name, q.id, q.published.served, waits}
-	if waits {
-		i, _ := slices.BinarySearchFunc(w.all, place, byService)
-		w.all = slices.Insert(w.all, i, place)
+	all := w.list()
+	if waits && place.isListed && all[len(all)-1] == place { // leases only rise, so it stays the last
+		place.served = q.published.served
+		return
 	}
+
+	// Queues that take turns go from the front to the end, which needs no copy.
+	if i, _ := slices.BinarySearchFunc(all, place, byService); place.isListed && i == 0 {
+		all = all[1:]
+	} else if place.isListed {
+		all = slices.Concat(all[:i], all[i+1:])
+	}
+	place.served, place.isListed = q.published.served, waits
+	if i, _ := slices.BinarySearchFunc(all, place, byService); waits && i == len(all) {
+		all = append(all, place)
+	} else if waits {
+		all = slices.Concat(all[:i], []*waitingQueue{place}, all[i:])
+	}
+	w.all.Store(new(all))
 }
 
 // Waiting lists the queues with that prefix from which a job could be reserved, if their Gates let it. The least
-// recently served comes first, and the queues of runs are left out. No entry is applied during the loop, so its body
-// must be quick, and must not wait for the state machine or call Waiting.
+// recently served comes first, and the queues of runs are left out.
 func (t *Table) Waiting(prefix string) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		t.waiting.mu.RLock()
-		defer t.waiting.mu.RUnlock()
-		for _, q := range t.waiting.all {
+		for _, q := range t.waiting.list() {
 			if strings.HasPrefix(q.name, prefix) && !HoldsRuns(q.name) && !yield(q.name) {
 				return
 			}

@@ -90,7 +90,8 @@ final class HorizonGuideTest extends MoveTestCase
     private function followSwitch(string $token): string
     {
         ['ini' => [$lines], 'sh' => [$switch, $move]] = $this->blocks('3. The switch');
-        $env = $this->project->read('shop/srv/shop/.env') . $this->onMachine('shop', str_replace('...', $token, $lines));
+        $lines = $this->onMachine('shop', str_replace('...', $token, $lines));
+        $env = $this->project->read('shop/srv/shop/.env') . $lines;
         $this->project->write('shop/srv/shop/.env', $env);
         $this->project->run('cp own/admin.crt shop/srv/shop && cp ' . __DIR__
             . '/../../../examples/remote/pogod-work.service shop');

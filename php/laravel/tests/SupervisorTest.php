@@ -174,7 +174,8 @@ final class SupervisorTest extends TestCase
             $this->project->write('pogod-work.toml', $this->project->read('pogod-work.toml') . $table);
         }
         Queue::bulk([new Step('limited'), new Step('limited')], queue: 'limited');
-        Queue::bulk([new Journey(static fn () => posix_kill(getmypid(), SIGUSR2)), new Step('paused')], queue: 'paused');
+        $pause = new Journey(static fn () => posix_kill(getmypid(), SIGUSR2));
+        Queue::bulk([$pause, new Step('paused')], queue: 'paused');
         Queue::bulk([new Journey(static fn () => [sleep(2), touch('hang')]), new Step('hangs')], queue: 'hangs');
 
         $this->supervise('');

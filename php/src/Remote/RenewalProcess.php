@@ -31,6 +31,7 @@ final class RenewalProcess
     public static function run(int $worker): void
     {
         [$settings, Setting::$simpleHttp] = unserialize((string) base64_decode((string) fgets(STDIN)));
+        // @mago-expect analysis:too-few-arguments Api::settings() has them all
         $process = new self($worker, new Cluster(new Api(...$settings)));
 
         do {

@@ -48,6 +48,6 @@ final class SecondProcess
     /** False if the process has ended, or if its input is full and does not block. */
     public function tell(string $line): bool
     {
-        return Quietly::call(fn (): int|false => fwrite($this->input, "$line\n")) === strlen($line) + 1;
+        return Quietly::call(fn (): bool => fwrite($this->input, "$line\n") === strlen($line) + 1);
     }
 }
