@@ -4836,7 +4836,7 @@ components:
         payload: {type: string}
         queue: {type: string}
         renewed:
-          description: Its lease lasts only 45 seconds from each touch. So touch it every 10, unless `pogod work` runs the worker.
+          description: Its lease lasts only 45 seconds from each touch. So touch it every 10, unless the worker is a child of `pogod work`.
           type: boolean
         retried: {description: the job was made from one that had ended, type: boolean}
         takes_reports:
