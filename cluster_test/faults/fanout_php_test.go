@@ -69,6 +69,7 @@ func TestLargeFamilyUnderKills(t *testing.T) {
 }
 
 func declareFanOut(n *harness.Node, app string) {
+	n.NoScripts = true
 	n.PHP = fmt.Sprintf(familySection+familySection+familySection, "archives", "albums", "images")
 	n.PHP += fmt.Sprintf("\n[php]\napp = %q\n\n[[worker]]\nname = 'fan-out'\nscript = 'fan-out.php'\n"+
 		"queues = ['archives', 'albums', 'images']\nprocesses = 6\nenv = { RECORDS = %[1]q }\n"+
