@@ -368,7 +368,7 @@ func TestAWorkerGetsNoJobBeforeABeatOfItsSupervisor(t *testing.T) {
 func TestTheLeaseOfAWorkerBehindAWrapperIsNotRenewed(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	for i, worker := range []string{"/1:7:9f3a1c", "/1:8:9f3a1c"} {
+	for i, worker := range []string{"/1:7:9f3a1c", "/1:8:9f3a1c", "/1:2"} {
 		w.give(pod+worker, 365*24*time.Hour)
 		w.endIn(&w.jobs[i], 45*time.Second)
 	}
@@ -376,5 +376,8 @@ func TestTheLeaseOfAWorkerBehindAWrapperIsNotRenewed(t *testing.T) {
 	w.pass(60, func() { w.beat(nil, api.BeatProcess{Number: 1, PID: 7}) })
 	if own, behind := w.jobs[0].LeaseEnd(), w.jobs[1].LeaseEnd(); own <= w.Now() || behind > w.Now() {
 		t.Errorf("at %d, they end at %d and %d", w.Now(), own, behind)
+	}
+	if w.jobs[2].LeaseEnd() <= w.Now() {
+		t.Error("a number that a worker in another language has in its name was taken for a process id")
 	}
 }

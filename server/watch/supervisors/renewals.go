@@ -2,8 +2,8 @@ package supervisors
 
 import (
 	"context"
+	"regexp"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -12,6 +12,9 @@ import (
 
 // renewFrom is the least that a renewal must gain, because each is a command of the log.
 const renewFrom = 10 * time.Second
+
+// pidInName matches how the PHP packages end a name. In that of another worker, a number may mean anything.
+var pidInName = regexp.MustCompile(`:(\d+):[0-9a-f]{6}$`)
 
 type renewal struct {
 	*queue.Delivery
@@ -36,11 +39,8 @@ func (r *Registry) dueRenewals(jobs bySupervisor, now time.Duration, clusterTime
 // isBehindWrapper reports whether the worker's name has another process id than that of its supervised process. That
 // may outlive the worker, which therefore renews its leases itself.
 func (s *supervisor) isBehindWrapper(j heldJob) bool {
-	_, own, _ := strings.Cut(j.Worker, ":")
-	digits, _, _ := strings.Cut(own, ":")
-	pid, err := strconv.Atoi(digits)
-	p := s.processes[j.process]
-	return err == nil && p != nil && p.command != nil && p.pid != pid
+	named, p := pidInName.FindStringSubmatch(j.Worker), s.processes[j.process]
+	return named != nil && p != nil && p.command != nil && named[1] != strconv.Itoa(p.pid)
 }
 
 // renew leaves a lease that it cannot renew to the next look.
