@@ -201,7 +201,7 @@ final class Poller implements Source
 
         error_log("pogod: this worker refuses job $delivery->job of queue $delivery->queue. That has no time-out, and "
             . 'this PHP cannot start the process that renews its lease. Allow proc_open() and proc_get_status(), run '
-            . 'the worker under "pogod work", or give the job a time-out.');
+            . 'the worker directly under "pogod work", or give the job a time-out.');
         $delivery->attempt->end(Outcome::postpone(self::REFUSED_FOR));
 
         return false;
