@@ -82,7 +82,9 @@ func (s *supervisor) sendBeat() {
 	beat := &api.Beat{
 		Supervisor: s.name, Number: b.number, Commands: lists.Map(s.commands, s.describe),
 		Consistent: s.isOver() || slices.ContainsFunc(s.processes(), s.needsProof), Stopped: s.isOver(),
-		Refused: cut.First(terminal.Line(s.refusal), mostRefusal),
+	}
+	if !s.drains { // or else it needs no file any more
+		beat.Refused = cut.First(terminal.Line(s.refusal), mostRefusal)
 	}
 
 	failures, cfg := b.failures, s.cfg.Supervisor

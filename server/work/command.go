@@ -32,7 +32,7 @@ type command struct {
 	rule        *scaling.Rule
 	idleTimeout time.Duration
 
-	release   string // where its directory leads
+	release   string // where its directory leads; "": its processes may be in several
 	version   uint64 // rises with each change of what a process is started with
 	isProven  bool   // a process of this version has lived for steadyAfter
 	isWatched bool   // see pulseWatched

@@ -20,10 +20,10 @@ func (c *command) replaceHung(limit time.Duration, jobsWait bool) {
 		}
 
 		now, isWatched := p.pulse(), c.isWatched
-		if now != 0 {
+		if now != 0 || p.hasWorked { // a release may have a package that keeps no pulse
 			isWatched = now&pulseWatched != 0
 		}
-		if now != p.still.pulse && p.version == c.version {
+		if (now == 0 || now != p.still.pulse) && p.version == c.version {
 			c.isWatched = isWatched
 		}
 

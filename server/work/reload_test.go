@@ -1,6 +1,7 @@
 package work
 
 import (
+	"errors"
 	"io"
 	"log/slog"
 	"net/http"
@@ -169,5 +170,84 @@ func TestAChangedCommandWithoutAProcessIsTried(t *testing.T) {
 		if s.reload(); len(s.commands[0].places) != places {
 			t.Errorf("%d places with the command %q", len(s.commands[0].places), line)
 		}
+	}
+}
+
+// withFile is a supervisor that reads the file, or fails with what refusal then points to.
+func withFile(file *config.Supervisor, refusal *error) *supervisor {
+	s := &supervisor{log: slog.New(slog.DiscardHandler), cfg: Config{
+		Supervisor: file,
+		Reload:     func() (*config.Supervisor, error) { return file, *refusal },
+		Release:    func(*config.Command) api.ReleaseName { return "" },
+	}}
+	s.commands = []*command{newCommand(file.Commands[0], file, s.log)}
+	return s
+}
+
+func TestTheWayBackFromARefusedFileReplacesWhatHasStartedInItsRelease(t *testing.T) {
+	t.Parallel()
+	good, link := t.TempDir(), filepath.Join(t.TempDir(), "current")
+	deploy := func(release string) {
+		_ = os.Remove(link)
+		if err := os.Symlink(release, link); err != nil {
+			t.Fatal(err)
+		}
+	}
+	deploy(good)
+	file, refusal := config.NewSupervisor(link, []string{"true"}), errors.New("a typo")
+	file.Commands[0].Directory = link
+	s := withFile(file, &refusal)
+	s.ended = make(chan *process, 1)
+	c := s.commands[0]
+
+	deploy(t.TempDir())
+	s.reload()
+	s.start(c, c.places[0])
+	defer func() { _ = (<-s.ended).pulseFile.Close() }()
+	c.replaceOld()
+	areStopping(t, "while the file is refused", c.processes(), false)
+
+	deploy(good)
+	refusal = nil
+	s.reload()
+	c.replaceOld()
+	areStopping(t, "after the way back", c.processes(), true)
+}
+
+// So it is after the way back to the PHP packages of 0.7.
+func TestAProcessWithoutAPulseProvesItsReleaseByAJob(t *testing.T) {
+	t.Parallel()
+	c, old, change := threeAtWork(t)
+	c.isWatched = true
+	change(func(next *config.Command) { next.Env = map[string]string{"A": "1"} })
+
+	c.places[1].process = &process{version: c.version, startedAt: time.Now().Add(-time.Minute), hasWorked: true}
+	c.replaceHung(time.Minute, false)
+	c.replaceOld()
+	areStopping(t, "after its job", old, true, false, true)
+}
+
+// await-release would fail for it, also if it is being restarted for that very file.
+func TestASupervisorThatStopsReportsNoRefusal(t *testing.T) {
+	t.Parallel()
+	told := make(chan string, 1)
+	node := fakeNode(t, func(beat *api.Beat) (api.BeatAnswer, int) {
+		told <- beat.Refused
+		return api.BeatAnswer{Backlogs: map[string]uint64{}}, http.StatusOK
+	})
+	nodes, err := newNodes(func(*config.Supervisor) (Access, error) { return Access{URLs: []*url.URL{node}}, nil }, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := withFile(config.NewSupervisor(t.TempDir(), nil), new(errors.New("a typo")))
+	s.beats = newBeats(nodes)
+	s.reload()
+
+	for _, want := range []string{"a typo", ""} {
+		s.sendBeat()
+		if a := <-s.beats.answered; a.err != nil || <-told != want {
+			t.Errorf("the beat says %q, not %q: %v", a.beat.Refused, want, a.err)
+		}
+		s.drain(os.Interrupt)
 	}
 }

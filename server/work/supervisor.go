@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/children"
 	"pogod/internal/cut"
+	"pogod/internal/deployment"
 	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/workers/scaling"
@@ -185,6 +186,9 @@ func (s *supervisor) doWhatIsDue() time.Time {
 func (s *supervisor) start(c *command, at *place) {
 	s.started++
 	release := s.cfg.Release(&c.Command) // first, so that a deployment in between leaves it the older one
+	if c.release != deployment.RealPath(c.Directory) {
+		c.release = "" // the new release's file is refused, and the way back must count as a change too
+	}
 	p, err := startProcess(c.cmd(api.ProcessName(s.name, s.started)), s.output, s.ended)
 	if err != nil {
 		c.crashed(at, cut.First("it could not be started: "+err.Error(), 200), 0)
