@@ -84,7 +84,7 @@ func TestExampleImageAsProcessOne(t *testing.T) {
 			line("HEALTHCHECK")+" && echo is well; kill -TERM 1) & exec "+line("CMD"))
 
 	out, err := container.CombinedOutput()
-	if err != nil || !regexp.MustCompile(`(?s)-60s: processes: 1;.*is well.*supervisor has stopped`).Match(out) {
+	if err != nil || !regexp.MustCompile(`(?s)work-\w+: processes: 1;.*is well.*supervisor has stopped`).Match(out) {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

@@ -17,7 +17,7 @@ function page(): void
         case '/server':
         case '/index.php/server/':
             $server = $_SERVER;
-            unset($server['REQUEST_TIME'], $server['REQUEST_TIME_FLOAT'], $server['REMOTE_PORT']);
+            unset($server['REQUEST_TIME'], $server['REQUEST_TIME_FLOAT'], $server['REMOTE_PORT'], $server['POGO_NODE']);
             ksort($server);
             $json($server);
             break;
