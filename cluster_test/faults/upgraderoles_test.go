@@ -81,11 +81,19 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 	return answer
 }
 
+// withoutNewOptions gives an error that lists a body's members the words of the release.
+var withoutNewOptions = strings.NewReplacer(", release (optional)", "", ", renews (optional)", "",
+	`empty, or {"time_out_waits":true}`, "empty or {}: this request has no options")
+
 // keeps says whether an answer has the status and the members of an earlier one. An error also keeps their values.
+// The release notes name the one member that is gone.
 func (a apiAnswer) keeps(earlier apiAnswer) bool {
 	for name, value := range earlier.doc {
 		now, has := a.doc[name]
-		if !has || a.status != http.StatusOK && now != value {
+		if text, isText := now.(string); isText {
+			now = withoutNewOptions.Replace(text)
+		}
+		if !has && name != "suspects" || a.status != http.StatusOK && now != value {
 			return false
 		}
 	}
@@ -139,10 +147,11 @@ func compareAnswers(t *testing.T, tokens string, callers []apiCaller) {
 		}
 
 		compared++
+		example := strings.Replace(route.Example, `"time_out_waits":true`, "", 1) // the release would refuse it
 		for _, c := range callers {
 			for _, sent := range []struct{ method, query, body string }{
-				{route.Method, "?pretty", route.Example},
-				{route.Method, "?tag=a", route.Example},
+				{route.Method, "?pretty", example},
+				{route.Method, "?tag=a", example},
 				{route.Method, "?limit=1", "{}"},
 				{route.Method, "?hash=1", "[]"},
 				{route.Method, "", endlessBody},

@@ -158,7 +158,10 @@ func (c *incoming) checkChange() error {
 	if !c.Route.IsChange() {
 		return nil
 	}
-	if err := checkCrossSite(&c.HTTP.Request.Header); err != nil || c.Route.HasBody() {
+	switch err := checkCrossSite(&c.HTTP.Request.Header); {
+	case err == nil && c.Route.ID == api.RunJob.ID: // its twin for all jobs has filters
+		return c.checkNoStrayFilter()
+	case err != nil || c.Route.HasBody():
 		return err
 	}
 	return cmp.Or(c.checkNoStrayFilter(), checkNoBody(c.Body))

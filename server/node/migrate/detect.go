@@ -2,6 +2,7 @@ package migrate
 
 import (
 	"errors"
+	"hash/crc32"
 
 	"github.com/hashicorp/raft"
 
@@ -77,7 +78,7 @@ func formatOfDirectory(dir *datadir.Dir) format {
 	stopped.Entries(1, func(l *raft.Log) (more bool) {
 		if e, err := command.DecodeEntry(l.Data); l.Type == raft.LogCommand && err == nil && len(e.Batch) > 0 {
 			found = later
-			if _, err := command.CheckBatch(e.Batch); errors.Is(err, command.ErrDamaged) {
+			if _, err := command.CheckBatch(e.Batch); errors.Is(err, command.ErrDamaged) || len(e.Batch) < crc32.Size {
 				found = first // the entry is intact, so its batch never had a checksum
 			}
 		}

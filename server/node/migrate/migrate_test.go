@@ -12,6 +12,7 @@ import (
 	"slices"
 	"testing"
 
+	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 	"pogod/storage"
@@ -48,6 +49,19 @@ func TestARunThatStopsChangesNothing(t *testing.T) {
 			t.Errorf("%v; now there are %v", err, slices.Collect(maps.Keys(files(t, path))))
 		}
 	}
+}
+
+func TestALogThatBeginsWithABatchShorterThanAChecksumIsOfTheFirstFormat(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	h := &history{t: t, entries: [][]byte{command.AppendEntry(nil, command.Entry{Time: 1, Batch: []byte{2, 2, 1}})}}
+	h.write(dir)
+
+	opened, m, err := open(t, dir)
+	if m == nil {
+		t.Fatal("it is not taken for the first format:", err)
+	}
+	must(t, m.Close(), opened.Close())
 }
 
 // An operator goes back by copying the old files, and upgrades again later.

@@ -31,6 +31,9 @@ func TestTheRulesAreThoseOfTheRelease(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			applied, replayed := randomLog(t, seed, 400), t.TempDir()
 			serve(t, filepath.Join(strings.TrimSpace(string(out)), "pogod"), applied)
+			if _, err := os.Stat(filepath.Join(applied, "snapshot.json")); err == nil {
+				t.Skip("this log is so large that the release has begun to compact it")
+			}
 			must(t, os.Remove(filepath.Join(applied, "pogod.sock")))
 			must(t, os.CopyFS(replayed, os.DirFS(applied)), os.Remove(filepath.Join(replayed, "state.db")))
 
