@@ -176,6 +176,8 @@ final class ScopesModelTest extends OutboxTestCase
         try {
             $job->step('s' . $this->names++, $work);
             array_push($this->kept, ...$this->step);
+        } catch (RuntimeException $e) { // no step begins while the locks of a dropped one cannot be freed
+            $this->assertSame(['the store is away', []], [$e->getMessage(), $this->step]);
         } finally {
             $this->step = null;
         }

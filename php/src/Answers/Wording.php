@@ -53,6 +53,12 @@ final class Wording
         return $reason === "cancelled: its parent's wait has timed out";
     }
 
+    /** That is PHP's limit, or a supervisor's report of the signal with which the kernel ends a process for it. */
+    public static function mayBeOutOfMemory(string $reason): bool
+    {
+        return preg_match('/^(Allowed memory size of |Out of memory|its process ended by SIGKILL, )/', $reason) === 1;
+    }
+
     public static function isInDoubt(string $reason): bool
     {
         return str_starts_with($reason, 'in doubt:');

@@ -15,6 +15,7 @@ use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\MaxAttemptsExceededException;
 use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Answers\Code;
+use Pogod\Answers\Wording;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
@@ -408,15 +409,15 @@ class PogodJob extends Job implements CurrentJob, JobContract
         rescue(app(Outboxes::class)->rollBack(...));
     }
 
-    /** Laravel says only that the tries are used up if the last has ended PHP, as a lack of memory does. */
+    /** Laravel says only that the tries are used up if the last has run out of memory. */
     private function explained(mixed $e): mixed
     {
         $isBare = is_object($e) && $e::class === MaxAttemptsExceededException::class;
         $last = $isBare ? rescue(fn (): ?array => $this->previousAttempt(), report: false) : null;
 
-        return $last === null || $last['outcome'] === 'released' || $last['reason'] === ''
-            ? $e
-            : new MaxAttemptsExceededException("{$this->resolveName()} has no try left: {$last['reason']}");
+        return $last !== null && Wording::mayBeOutOfMemory($last['reason'])
+            ? new MaxAttemptsExceededException("{$this->resolveName()} has no try left: {$last['reason']}")
+            : $e;
     }
 
     private function chooseFailure(Throwable $cause): void
