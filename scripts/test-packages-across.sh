@@ -28,18 +28,22 @@ fi
 
 # These hold their node below level 6, which it refuses.
 too_low='testBelow\w*Level|testOlder(Node|Level)|WhileTheLevelIsTooLow|testNoFailedJobStaysBesideACopy'
+# This waits until a single node that stops is no longer ready. The release notes say that it stays so.
+left_out="$too_low|testStopFinishesTheMessageAndTheBatch"
 
 run_released() {
 	local dir=$work/checkout pid status=0
 	mkdir "$dir"
 	cp -a "$release"/{php,docs,server,composer.json,LICENSE} scripts packaging bin "$dir"
 	cp "$release"/scripts/test-{laravel,symfony}.sh "$dir/scripts"
+	# That is the step of the release notes.
+	grep -rl 'pogod restore ' "$dir"/php/{,*/}tests | xargs sed -i 's/pogod restore /&--paused=false /'
 
-	SYMFONY_SUITES=forky WORKERS=local "$dir/scripts/test-symfony.sh" --filter "/^(?!.*($too_low)).*($symfony)/" \
+	SYMFONY_SUITES=forky WORKERS=local "$dir/scripts/test-symfony.sh" --filter "/^(?!.*($left_out)).*($symfony)/" \
 		>"$dir/symfony.log" 2>&1 &
 	pid=$!
-	"$dir/scripts/test-laravel.sh" --filter "/^(?!.*($too_low)).*($laravel)/" || status=1
-	"$dir/scripts/test-laravel.sh" shared --filter "/^(?!.*($too_low)).*($laravel)/" || status=1
+	"$dir/scripts/test-laravel.sh" --filter "/^(?!.*($left_out)).*($laravel)/" || status=1
+	"$dir/scripts/test-laravel.sh" shared --filter "/^(?!.*($left_out)).*($laravel)/" || status=1
 	wait "$pid" || status=1
 	cat "$dir/symfony.log"
 	return "$status"

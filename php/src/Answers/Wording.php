@@ -14,8 +14,8 @@ use ValueError;
  */
 final class Wording
 {
-    /** The frameworks send one of these options with each push. A node tells no application its version. */
-    private const OF_OLD_NODE = '/unknown option "(default_timeout|failure_notice)".*/';
+    /** The frameworks send one with each push, and workers with each poll. A node tells no application its version. */
+    private const OF_OLD_NODE = '/unknown (?:option|member) "(default_timeout|failure_notice|release|renews)".*/';
 
     /** Rewords a refusal whose cause is that the node is older than this package. */
     public static function withVersions(string $message): string

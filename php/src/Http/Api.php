@@ -7,6 +7,7 @@ namespace Pogod\Http;
 use Closure;
 use Pogod\Answers\Answer;
 use Pogod\Answers\Code;
+use Pogod\Answers\Wording;
 use SensitiveParameter;
 use SensitiveParameterValue;
 use ValueError;
@@ -357,7 +358,7 @@ final class Api
             $heldBack = isset($answer['held_back']);
 
             throw $answer['code'] < 0
-                ? new ValueError($answer['message'])
+                ? new ValueError(Wording::withVersions($answer['message']))
                 : new Refused($answer['message'], $answer['code'], $status, $index, $heldBack, $answer);
         }
 
