@@ -271,8 +271,8 @@ final class SupervisorTest extends TestCase
         $this->awaitEmptyQueues();
         $this->project->run('ln -s releases/2 site/next && mv -T site/next site/current');
         $this->project->run(PlainPhp::command() . ' site/current/artisan queue:restart');
-        $log = fn (): string => $this->project->read('storage/logs/processes.log');
-        $this->project->await('the worker has ended', fn () => str_contains($log(), 'a process has exited'));
+        $workers = fn (): string => $this->server->run('pogod queue workers --json');
+        $this->project->await('the worker is replaced', fn () => str_contains($workers(), 'releases/2'));
         dispatch($sign);
         $this->awaitEmptyQueues();
 
