@@ -362,7 +362,7 @@ final class WorkerTest extends TestCase
     public function testQueueThatOnlyLaravelHasPausedIsHeld(): void
     {
         method_exists(QueueManager::class, 'isPaused') || $this->markTestSkipped('This Laravel pauses no queues.');
-        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
+        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP + ['["default"]' => '["default", "other"]']);
 
         // Not pauseAll(): a worker whose queues are all paused asks for no job, and so holds nothing.
         cache()->forever($mark = 'illuminate:queue:paused:pogod:default', true);
