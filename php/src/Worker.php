@@ -7,10 +7,10 @@ namespace Pogod;
 use Pogod\Answers\Code;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
-use Pogod\Http\Setting;
 use Pogod\Node\Gateway;
 use Pogod\Remote\PlainWorker;
 use Pogod\Settings\InvalidSettings;
+use Pogod\Settings\Setting;
 use Pogod\Steps\Suspended;
 use Throwable;
 

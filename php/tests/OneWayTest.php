@@ -43,7 +43,7 @@ final class OneWayTest extends TestCase
         }
 
         $this->assertEqualsCanonicalizing([
-            'src/Node/Gateway.php tests for the extension 3',            // it asks Native which way to choose
+            'src/Node/Gateway.php tests for the extension 5',            // it asks Native which way to choose
             'src/Http/StoreCalls.php calls the extension 1',             // it only names the function in an error
             'laravel/src/PogodException.php declares a code 4',          // public constants
             'laravel/src/Outbox/LaravelDatabase.php matches a message 1', // of SQLite

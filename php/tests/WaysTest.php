@@ -182,7 +182,7 @@ final class WaysTest extends TestCase
                 'publish' => ['app', ['c'], 'e', '1', []], 'lockGet' => [$q], 'kvGet' => [$q],
             ];
             foreach ($calls as $call => $arguments) {
-                $node = (new Pogod\Client('no URL'))->node();
+                $node = new Pogod\Node\Gateway(fn () => new Pogod\Http\Api('no URL', null, null, null, null, 30), null);
                 $node->$call(...$arguments);
                 echo $node->lastError() === null ? 'n' : 'h';
             }

@@ -25,7 +25,6 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
 use Laravel\Octane\Events\RequestTerminated;
 use Laravel\Pulse\Pulse;
-use Pogod\Http\Setting;
 use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Check\CheckSetupCommand;
@@ -63,6 +62,7 @@ use Pogod\Native\Page;
 use Pogod\Pushes\Dropped;
 use Pogod\Remote\Release;
 use Pogod\Settings\Parse;
+use Pogod\Settings\Setting;
 
 /**
  * Adds the queue connection, the broadcaster and the cache stores, which change nothing until the application chooses

@@ -8,6 +8,7 @@ use Closure;
 use Pogod\Answers\Answer;
 use Pogod\Answers\Code;
 use Pogod\Answers\Wording;
+use Pogod\Settings\Setting;
 use SensitiveParameter;
 use SensitiveParameterValue;
 use ValueError;

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Pogod\Answers\Clock;
+use Pogod\Settings\Setting;
 
 /**
  * Payloads that follow a JSON document as they are. Each takes the place of the next payload that is null.

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Pogod\Answers\Clock;
+use Pogod\Settings\Setting;
 
 /**
  * Hands a stream from one page to the next page of its process.

@@ -6,6 +6,7 @@ namespace Pogod\Http;
 
 use Closure;
 use Pogod\Answers\Clock;
+use Pogod\Settings\Setting;
 
 /**
  * One call of the API, and the rules for its tries.

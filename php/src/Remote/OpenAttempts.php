@@ -50,11 +50,15 @@ final class OpenAttempts
         return array_filter(self::own(), static fn (Attempt $attempt): bool => !$attempt->hasEnded()) === [];
     }
 
-    /** For a delivery that the application names by its id. Unless this process has polled, it is a native one. */
-    public static function find(string $queue, string $id): Attempt
+    /**
+     * For a delivery that the application names by its id. Unless this process has polled, it is a native one.
+     *
+     * @param bool $mayBeRemote false if the caller knows that it came through pogo.so
+     */
+    public static function find(string $queue, string $id, bool $mayBeRemote = true): Attempt
     {
         $known = array_column(self::$open, "$queue $id");
-        $poller = current(Poller::all());
+        $poller = $mayBeRemote ? current(Poller::all()) : false;
         $message = ['queue' => $queue, 'id' => $id, 'job' => '', 'timeout' => 0];
 
         return $known[0] ?? new Attempt($poller ? new RemoteLease($poller, $message) : new NativeLease($queue, $id));

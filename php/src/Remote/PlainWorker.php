@@ -7,7 +7,7 @@ namespace Pogod\Remote;
 use Closure;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
-use Pogod\Http\Setting;
+use Pogod\Settings\Setting;
 use Throwable;
 use ValueError;
 

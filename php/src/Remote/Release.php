@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
-use Pogod\Http\Setting;
+use Pogod\Settings\Setting;
 
 /**
  * The release of the application that this process has loaded.

@@ -11,7 +11,7 @@ use Pogod\Attempts\Lease;
 use Pogod\Attempts\Outcome;
 use Pogod\Http\Api;
 use Pogod\Http\RunningJob;
-use Pogod\Http\Setting;
+use Pogod\Settings\Setting;
 use ValueError;
 
 /**

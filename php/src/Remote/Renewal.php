@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Remote;
 
 use Pogod\Http\Api;
-use Pogod\Http\Setting;
+use Pogod\Settings\Setting;
 
 /**
  * Has a second process renew the leases of jobs without a time-out, because PHP does nothing beside a job.

@@ -6,7 +6,7 @@ namespace Pogod\Remote;
 
 use Pogod\Answers\Clock;
 use Pogod\Http\Api;
-use Pogod\Http\Setting;
+use Pogod\Settings\Setting;
 
 /**
  * The other side of Renewal. Its input has the settings, and then a line for each lease that begins (+) or ends (-).

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
-use Pogod\Http\Setting;
+use Pogod\Settings\Setting;
 
 /**
  * The name of this process among remote workers, such as "pod-1:42:9f3a1c". Its end is random, because containers may

@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Check;
 
-use Pogod\Http\Setting;
 use Pogod\Laravel\Current\HostedWorker;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\SignalHandlers;
@@ -17,6 +16,7 @@ use Pogod\Laravel\SqliteTransactions;
 use Pogod\Settings\InvalidSettings;
 use Pogod\Settings\Kind;
 use Pogod\Settings\Parse;
+use Pogod\Settings\Setting;
 
 /**
  * Finds the settings that the package does not understand. It reads the configuration, because config:cache hides .env.

@@ -369,7 +369,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
     {
         return $delivery['id'] === null
             ? tap(new Attempt(null))->end(Outcome::fail(''))
-            : OpenAttempts::find($delivery['queue'], $delivery['id']);
+            : OpenAttempts::find($delivery['queue'], $delivery['id'], Node::isRemote());
     }
 
     /** Throws only what the worker is to count against tries and maxExceptions. */

@@ -4,9 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Check;
 
-use Pogod\Http\Setting;
 use Pogod\Settings\InvalidSettings;
 use Pogod\Settings\Kind;
+use Pogod\Settings\Setting;
 use Pogod\Symfony\Logs\LogsPass;
 use Symfony\Component\DependencyInjection\ContainerInterface;
 use Symfony\Component\DependencyInjection\Exception\EnvNotFoundException;

@@ -5,8 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Scheduler;
 
 use Pogod\Client;
-use Pogod\Http\Setting;
 use Pogod\Scheduled\RemoteScheduler;
+use Pogod\Settings\Setting;
 use Psr\Clock\ClockInterface;
 use Psr\Container\ContainerInterface;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;

@@ -2,9 +2,8 @@
 
 declare(strict_types=1);
 
-namespace Pogod\Http;
+namespace Pogod\Settings;
 
-use Pogod\Settings\Kind;
 use SensitiveParameter;
 
 /**
