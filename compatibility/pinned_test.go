@@ -137,6 +137,7 @@ var listedAs = map[string]string{
 	"php/laravel/src/Settings/OutboxSettings.php":  "php/laravel/src/Outbox",
 	"php/laravel/src/Settings/Replaced.php":        "php/laravel/src/Queue",
 	"php/laravel/src/Settings/Settings.php":        "php/laravel/src/Queue",
+	"php/src/Settings/Setting.php":                 "php/src/Http",
 }
 
 // storedName matches the variable of a bucket or a key.

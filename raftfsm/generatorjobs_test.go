@@ -167,6 +167,9 @@ func (g *generator) runAgain(job knownJob) command.Command {
 func (g *generator) settlement() command.Command {
 	op := oneOf(g, command.Ack, command.Fail, command.Touch, command.Release, command.Release, command.Postpone)
 	if op == command.Touch {
+		if g.fsm.Features().RenewsLeases() && g.oneIn(3) {
+			return command.Command{Op: op, Delay: aYear, Renews: true}
+		}
 		return command.Command{Op: op, Delay: g.delay()}
 	}
 
