@@ -78,7 +78,7 @@ func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err err
 	go func() { // ended by the end of the copy, or by Close
 		_, err := in.Write(head)
 		if err == nil {
-			_, err = c.WriteTo(in)
+			err = c.Send(in)
 		}
 		_ = in.CloseWithError(errors.Join(err, c.Close())) // nil means EOF; never fails
 	}()

@@ -126,7 +126,7 @@ func copyState(path string, w io.Writer, copied func(done, total int64)) error {
 	if err != nil {
 		return errors.Join(err, store.Close())
 	}
-	_, err = c.WriteTo(io.MultiWriter(w, &metered{read: copied, total: c.Size()}))
+	err = c.Send(io.MultiWriter(w, &metered{read: copied, total: c.Size()}))
 	return errors.Join(err, c.Close(), store.Close())
 }
 

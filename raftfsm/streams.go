@@ -207,8 +207,7 @@ func (s *streams) send(c *storage.Copy) *outgoing {
 	s.begin(t)
 	r, w := io.Pipe()
 	go func() { // ended by the end of the copy, or by Close
-		_, err := c.WriteTo(w)
-		err = errors.Join(err, c.Close())
+		err := errors.Join(c.Send(w), c.Close())
 		_ = w.CloseWithError(err) // nil means EOF; never fails
 	}()
 	return &outgoing{r, s, t}

@@ -28,7 +28,7 @@ func (f *FSM) ReceiveFrom(sender *FSM) error {
 	if err != nil {
 		return errors.Join(err, in.Cancel())
 	}
-	_, err = c.WriteTo(in)
+	err = c.Send(in)
 	if err := errors.Join(err, c.Close(), in.Finish()); err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (f *FSM) WriteBackup(w io.Writer) error {
 		_, err = w.Write(head)
 	}
 	if err == nil {
-		_, err = c.WriteTo(w)
+		err = c.Send(w)
 	}
 	return errors.Join(err, c.Close())
 }

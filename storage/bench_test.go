@@ -46,7 +46,7 @@ func BenchmarkReceive(b *testing.B) {
 			b.Fatal(err)
 		}
 		begin := time.Now()
-		if _, err := c.WriteTo(in); err != nil {
+		if err := c.Send(in); err != nil {
 			b.Fatal(err)
 		}
 		written += time.Since(begin)

@@ -21,10 +21,11 @@ var ErrDamaged = errors.New("storage: the copy does not match its CRC32C")
 // Copy is the file as it was at one commit. It can be written elsewhere while the writer continues.
 // Its pages are not reused before Close, so the file grows meanwhile.
 //
-// It writes a data file that Open accepts, followed by the CRC32C of all its bytes (4 bytes,
-// big-endian).
+// It writes a data file that Open accepts and that has no free pages, followed by the CRC32C of all
+// its bytes (4 bytes, big-endian).
 type Copy struct {
 	tx      *bolt.Tx
+	used    *usedPages
 	release func() // of Store.opening
 }
 
@@ -34,29 +35,33 @@ const copySum = 4
 // Copy begins a copy of what was committed last. Close ends it.
 func (s *Store) Copy() (*Copy, error) {
 	s.opening.RLock()
-	tx, err := s.db.Begin(false)
+	tx, m, err := s.committed()
 	if err != nil {
 		s.opening.RUnlock()
-		return nil, fmt.Errorf("begin a copy: %w", asClosed(err))
+		return nil, fmt.Errorf("begin a copy: %w", err)
 	}
-	return &Copy{tx, sync.OnceFunc(s.opening.RUnlock)}, nil
+
+	c := &Copy{tx: tx, release: sync.OnceFunc(s.opening.RUnlock)}
+	if c.used, err = readUsedPages(s.file, m); err != nil {
+		return nil, errors.Join(fmt.Errorf("begin a copy: %w", err), c.Close())
+	}
+	return c, nil
 }
 
 // View calls f with what the copy holds.
 func (c *Copy) View(f func(tx *Tx) error) error { return f(&Tx{tx: c.tx}) }
 
-// Size is exactly how many bytes WriteTo writes.
-func (c *Copy) Size() int64 { return c.tx.Size() + copySum }
+// Size is exactly how many bytes Send writes.
+func (c *Copy) Size() int64 { return c.used.size() + copySum }
 
-// WriteTo writes the file and its sum. It implements io.WriterTo.
-func (c *Copy) WriteTo(w io.Writer) (int64, error) {
+// Send writes the file and its sum.
+func (c *Copy) Send(w io.Writer) error {
 	sum := crc32.New(castagnoli)
-	n, err := c.tx.WriteTo(io.MultiWriter(w, sum))
-	if err != nil {
-		return n, fmt.Errorf("copy the data file: %w", err)
+	if err := c.used.write(io.MultiWriter(w, sum)); err != nil {
+		return fmt.Errorf("copy the data file: %w", err)
 	}
-	m, err := w.Write(binary.BigEndian.AppendUint32(nil, sum.Sum32()))
-	return n + int64(m), err
+	_, err := w.Write(binary.BigEndian.AppendUint32(nil, sum.Sum32()))
+	return err
 }
 
 // Close ends the copy. It is idempotent.

@@ -37,9 +37,9 @@ func TestCopyIsOneCommit(t *testing.T) {
 		t.Fatal(err)
 	}
 	var sent bytes.Buffer
-	n, err := c.WriteTo(&sent)
-	if err != nil || n != c.Size() || int64(sent.Len()) != n {
-		t.Fatal(n, c.Size(), err)
+	n := c.Size()
+	if err := c.Send(&sent); err != nil || int64(sent.Len()) != n {
+		t.Fatal(n, sent.Len(), err)
 	}
 	if err := errors.Join(c.Close(), c.Close()); err != nil {
 		t.Fatal(err)
@@ -82,7 +82,7 @@ func TestDamagedCopiesAreRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	var sent bytes.Buffer
-	if _, err := c.WriteTo(&sent); err != nil {
+	if err := c.Send(&sent); err != nil {
 		t.Fatal(err)
 	}
 	if err := c.Close(); err != nil {

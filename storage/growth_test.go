@@ -186,7 +186,7 @@ func TestACopyDelaysTheChangeOfTheListButNoCommit(t *testing.T) {
 	if s.db.FreelistType != bolt.FreelistArrayType {
 		t.Error("the file was opened anew under a copy")
 	}
-	_, err = c.WriteTo(io.Discard)
+	err = c.Send(io.Discard)
 	if err = errors.Join(err, c.Close(), c.Close()); err != nil {
 		t.Fatal(err)
 	}

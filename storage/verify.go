@@ -33,8 +33,10 @@ const (
 	bucketSize   = 16
 	headSize     = pageHeader + 64
 	metaMagic    = 0xED0CDAED
+	metaVersion  = 2
 	branchFlag   = 0x01
 	leafFlag     = 0x02
+	metaFlag     = 0x04
 	freelistFlag = 0x10
 	noFreelist   = 1<<64 - 1
 	maxDepth     = 64
@@ -130,18 +132,22 @@ func readMeta(r io.ReaderAt, at int64) (*meta, error) {
 	}
 
 	p := b[pageHeader:]
-	h := fnv.New64a()
-	_, _ = h.Write(p[:56]) // never fails
 	m := &meta{
 		pageSize: int(u32(p, 8)), root: u64(p, 16), freelist: u64(p, 32), pages: u64(p, 40), tx: u64(p, 48),
 	}
 	switch {
 	case u32(p, 0) != metaMagic:
 		return nil, fmt.Errorf("%w: it is not a data file", ErrCorrupt)
-	case u64(p, 56) != h.Sum64():
+	case u64(p, 56) != metaSum(p):
 		return nil, fmt.Errorf("%w: a meta page does not match its checksum", ErrCorrupt)
 	}
 	return m, nil
+}
+
+func metaSum(p []byte) uint64 {
+	h := fnv.New64a()
+	_, _ = h.Write(p[:56]) // never fails
+	return h.Sum64()
 }
 
 // verifier walks the pages of one commit.
@@ -154,8 +160,12 @@ type verifier struct {
 	pages  [][]byte // the last page read at each depth; it is needed until its children were walked
 }
 
+func newVerifier(r io.ReaderAt, m *meta, values bool, p Progress) *verifier {
+	return &verifier{r: r, m: m, values: values, p: p, seen: make([]uint64, m.pages/64+1)}
+}
+
 func verify(r io.ReaderAt, m *meta, values bool, p Progress) error {
-	v := &verifier{r: r, m: m, values: values, p: p, seen: make([]uint64, m.pages/64+1)}
+	v := newVerifier(r, m, values, p)
 	if err := errors.Join(v.take(0, 0), v.take(1, 0)); err != nil { // the meta pages
 		return err
 	}
@@ -345,16 +355,12 @@ func (v *verifier) freelist() error {
 		return err
 	}
 
-	n, ids := uint64(count(page)), page[pageHeader:]
-	if n == 0xffff && len(ids) >= 8 {
-		n, ids = u64(ids, 0), ids[8:]
+	ids, err := freeIDs(page)
+	if err != nil {
+		return err
 	}
-	if flags(page) != freelistFlag || n > uint64(len(ids)/8) {
-		return fmt.Errorf("%w: the list of free pages is damaged", ErrCorrupt)
-	}
-
-	for i := range n {
-		if err := v.take(binary.LittleEndian.Uint64(ids[8*i:]), 0); err != nil {
+	for _, id := range ids {
+		if err := v.take(id, 0); err != nil {
 			return fmt.Errorf("a free page: %w", err)
 		}
 	}
@@ -365,4 +371,21 @@ func (v *verifier) freelist() error {
 		}
 	}
 	return nil
+}
+
+// freeIDs returns the pages that a list of free pages names.
+func freeIDs(page []byte) ([]uint64, error) {
+	n, list := uint64(count(page)), page[pageHeader:]
+	if n == 0xffff && len(list) >= 8 {
+		n, list = u64(list, 0), list[8:]
+	}
+	if flags(page) != freelistFlag || n > uint64(len(list)/8) {
+		return nil, fmt.Errorf("%w: the list of free pages is damaged", ErrCorrupt)
+	}
+
+	ids := make([]uint64, n)
+	for i := range ids {
+		ids[i] = u64(list, 8*i)
+	}
+	return ids, nil
 }

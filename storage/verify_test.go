@@ -51,20 +51,13 @@ func varied(t *testing.T, path string) {
 	if err := s.Commit(); err != nil {
 		t.Fatal(err)
 	}
-	// A copy has no room behind its last page.
-	c, err := s.Copy()
-	if err != nil {
-		t.Fatal(err)
-	}
-	to := path + ".copy"
-	in, err := Receive(to)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := c.WriteTo(in); err != nil {
-		t.Fatal(err)
-	}
-	if err := errors.Join(in.Finish(), c.Close(), s.Close(), os.Rename(to, path)); err != nil {
+	// bbolt's copy has the free pages, and no room behind its last page.
+	var whole bytes.Buffer
+	err := s.db.View(func(tx *bolt.Tx) error {
+		_, err := tx.WriteTo(&whole)
+		return err
+	})
+	if err := errors.Join(err, s.Close(), os.WriteFile(path, whole.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 }
