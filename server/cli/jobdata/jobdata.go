@@ -12,14 +12,11 @@ import (
 const (
 	mostRead  = 256 << 10 // bytes of a payload
 	encrypted = "encrypted"
-
-	// A string of JSON, as far as it goes: a search or a completed job may have only the beginning of a payload.
-	inString = `"((?:[^"\\]|\\u\w{4}|\\[^u])*)`
 )
 
 var (
-	laravel     = regexp.MustCompile(`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":` + inString)
-	messenger   = regexp.MustCompile(`^\{"messenger":1,"(php|body)":` + inString)
+	laravel     = regexp.MustCompile(`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":"`)
+	messenger   = regexp.MustCompile(`^\{"messenger":1,"(php|body)":"`)
 	sealed      = regexp.MustCompile(`^\{"pogodEncrypted":"[^"]*"\}$`)
 	laravelMail = regexp.MustCompile(`^Illuminate\\.*\\SendQueued(Mailable|Notifications)$`)
 	mailInJSON  = regexp.MustCompile(`^\{"message":\{.*"(textCharset|htmlTemplate)":`)
@@ -56,15 +53,15 @@ func only(whole string) []value { return []value{{key: "0", kind: text, text: wh
 
 func read(payload string) (own ownData, ok bool) {
 	payload = payload[:min(len(payload), mostRead)]
-	if found := laravel.FindStringSubmatch(payload); found != nil {
-		return ofLaravel(unquoted(found[1]))
+	if before := laravel.FindString(payload); before != "" {
+		return ofLaravel(unquoted(payload[len(before):]))
 	}
 
 	found := messenger.FindStringSubmatch(payload)
 	if found == nil {
 		return ownData{}, false
 	}
-	form, body := found[1], unquoted(found[2])
+	form, body := found[1], unquoted(payload[len(found[0]):])
 	if strings.HasPrefix(body, "TzozNjpc") { // an envelope in Base64, as for a mail with a binary attachment
 		return ownData{members: only("binary"), isMail: true}, true
 	}
@@ -87,8 +84,24 @@ func Result(result string) string {
 	return result
 }
 
-func unquoted(inside string) (plain string) {
-	_ = json.Unmarshal([]byte(`"`+inside+`"`), &plain) // what is no JSON stays ""
+// unquoted reads a string of JSON from behind its first quote, as far as it goes: a search or a completed job may have
+// only the beginning of a payload.
+func unquoted(rest string) (plain string) {
+	end := 0
+	for end < len(rest) && rest[end] != '"' {
+		next := end + 1
+		if strings.HasPrefix(rest[end:], `\u`) {
+			next = end + len(`\u0000`)
+		} else if rest[end] == '\\' {
+			next++
+		}
+		if next > len(rest) {
+			break
+		}
+		end = next
+	}
+
+	_ = json.Unmarshal([]byte(`"`+rest[:end]+`"`), &plain) // what is no JSON stays ""
 	return plain
 }
 
