@@ -79,7 +79,8 @@ final class JobLog
 
     private function hear(MessageLogged $event): void
     {
-        if ($this->isCopying) { // a value of the context may log when it is read
+        // A value of the context may log when it is read.
+        if ($this->isCopying || self::rank($event->level) < self::rank($this->level)) {
             return;
         }
 
@@ -91,6 +92,11 @@ final class JobLog
         } finally {
             $this->isCopying = false;
         }
+    }
+
+    private static function rank(string $level): int
+    {
+        return (int) array_search(strtolower($level), self::LEVELS, true);
     }
 
     private function copy(MessageLogged $event): void
