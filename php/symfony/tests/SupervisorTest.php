@@ -116,8 +116,8 @@ final class SupervisorTest extends TestCase
         $this->awaitJobs(1, 'completed');
         $this->project->run('ln -s releases/2 site/next && mv -T site/next site/current');
         $this->project->run('cd site/current && console messenger:stop-workers');
-        $log = fn (): string => $this->project->read('var/log/processes.log');
-        $this->project->await('the worker has ended', fn () => str_contains($log(), 'a process has exited'));
+        $workers = fn (): string => $this->server->run('pogod queue workers --json');
+        $this->project->await('the worker is replaced', fn () => str_contains($workers(), 'releases/2'));
         $this->sendTo('async', 'Task("b")');
         $this->awaitJobs(2, 'completed');
 
