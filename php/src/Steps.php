@@ -224,12 +224,13 @@ final class Steps
 
     private static function seconds(string $name, DateTimeInterface|DateInterval|int|float $until): float
     {
-        $now = new DateTimeImmutable();
-        $until = $until instanceof DateInterval ? $now->add($until) : $until;
-        $seconds = $until instanceof DateTimeInterface
-            ? (float) $until->format('U.u') - (float) $now->format('U.u')
-            : (float) $until;
+        if (is_object($until)) {
+            $now = new DateTimeImmutable();
+            $end = $until instanceof DateInterval ? $now->add($until) : $until;
+            $until = (float) $end->format('U.u') - (float) $now->format('U.u');
+        }
 
+        $seconds = (float) $until;
         if (!($seconds <= Limits::MOST_SECONDS)) {
             throw new ValueError("\"$name\": a job sleeps or waits for at most ten years");
         }

@@ -45,11 +45,19 @@ final class Handler
     public static function of(object $handler): self
     {
         $job = $handler->job;
+        $local = LocalSteps::of($job ?? $handler);
+        $isMail = $handler instanceof Mailable || $handler instanceof Notification;
+
+        // Each attempt passes all earlier steps, so the usual case does without the call stack.
+        $running = $job instanceof CurrentJob && $local === null && !$isMail ? $job->runningSteps() : null;
+        if ($running !== null) {
+            return new self($running, $job);
+        }
+
         $caller = Caller::now();
         $payload = $caller->job?->payload();
         $isQueued = in_array($handler::class, [$payload['displayName'] ?? '', $payload['data']['commandName'] ?? '']);
-        $isMessage = $isQueued && ($handler instanceof Mailable || $handler instanceof Notification);
-        $local = LocalSteps::of($job ?? $handler);
+        $isMessage = $isQueued && $isMail;
 
         $steps = match (true) {
             // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument a queued handler has a job
