@@ -33,6 +33,7 @@ type Delivery struct {
 	IsChild    bool
 	Attached   int // what deleting its steps and its trail costs of EntryBudget
 	Unfinished Unfinished
+	History    []Attempt // the job's; must not be changed
 }
 
 // ID returns the delivery's id, "<job id>:<lease>".
@@ -59,7 +60,7 @@ func (j *Job) delivery() Delivery {
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(), IsChild: j.IsChild(),
-		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond,
+		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond, History: j.History,
 	}
 	if j.PayloadSize() > LargePayload {
 		d.Payload = nil

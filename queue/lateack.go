@@ -2,6 +2,7 @@ package queue
 
 import (
 	"cmp"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/cut"
@@ -74,6 +75,7 @@ func (j *Job) amendToAcked(now int64, ack *command.Command) *Attempt {
 	j.Progress = cmp.Or(ack.Progress, j.Progress)
 	j.Result = ack.Result
 
+	j.History = slices.Clone(j.History) // readers may share the array
 	last := &j.History[len(j.History)-1]
 	last.EndedAt = now
 	last.Outcome = Acked

@@ -44,15 +44,26 @@ func (p *parcel) hasRoomFor(d *queue.Delivery) bool {
 	return p.bytes+messageSize(d) < link.MaxFrame
 }
 
-// messageOverhead bounds what a message has beside its payload, in bytes.
-const messageOverhead = 2 << 10
+const (
+	// messageOverhead bounds what a message has beside its payload and the reasons of earlier attempts, in bytes.
+	messageOverhead = 2 << 10
+	// worstQuoted is the most bytes of JSON for one.
+	worstQuoted = 6
+)
 
 func messageSize(d *queue.Delivery) int {
-	const worst = 6 // bytes of JSON for one
 	if len(d.Payload) <= messageOverhead {
-		return messageOverhead + worst*len(d.Payload) + d.Shelved
+		return sizeBesidePayload(d) + worstQuoted*len(d.Payload) + d.Shelved
 	}
-	return messageOverhead + queuejson.QuotedSize(d.Payload)
+	return sizeBesidePayload(d) + queuejson.QuotedSize(d.Payload)
+}
+
+func sizeBesidePayload(d *queue.Delivery) int {
+	reasons := len(d.Unfinished.Reason)
+	for i := range d.History {
+		reasons += len(d.History[i].Reason)
+	}
+	return messageOverhead + worstQuoted*reasons
 }
 
 // shelved returns how many bytes of its payloads must be read from the data file.
@@ -91,7 +102,7 @@ func (p *parcel) read(from Payloads) ([]message, error) {
 			return nil, err
 		}
 		if len(p.attempts) > 1 {
-			size += messageOverhead + queuejson.QuotedSize(payload)
+			size += sizeBesidePayload(&a.Delivery) + queuejson.QuotedSize(payload)
 		}
 		if i > 0 && size >= link.MaxFrame {
 			break

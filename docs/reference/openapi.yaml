@@ -4828,6 +4828,10 @@ components:
         accepts_next: {description: 'Always true: its ack may have next.accept.', type: boolean}
         attempts: {description: including this one, format: int64, type: integer}
         child: {description: a parent may wait for its outcome, type: boolean}
+        earlier:
+          description: The job's last attempts, at most ten and the oldest first. Those that it has postponed are left out.
+          items: {$ref: '#/components/schemas/EarlierAttempt'}
+          type: array
         group: {type: string}
         id: {description: of the delivery; all calls about this attempt name it, type: string}
         job: {description: 'its id, which is the same in each attempt', type: string}
@@ -4876,6 +4880,12 @@ components:
         code: {const: 1, format: int64, type: integer}
         ok: {const: true, type: boolean}
       required: [ok, code]
+      type: object
+    EarlierAttempt:
+      properties:
+        outcome: {description: as in the job's history, type: string}
+        reason: {description: likewise, type: string}
+      required: [outcome, reason]
       type: object
     EarlierJob:
       properties:

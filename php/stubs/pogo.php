@@ -282,6 +282,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  *     "job":"1763849472123-57"}`, or `null`. A job that was made from a failed one also has `"retried":true`, and
  *     one with a group has `"group"`. `"unfinished":{"attempts":2,"reason":"..."}` counts the attempts in a row, up to
  *     ten, that threw, timed out, crashed or were left unsettled, with the reason of the last. Lost nodes do not count.
+ *     `"earlier":[{"outcome":"released","reason":""}]` says how the last attempts have ended, the oldest first.
  *
  * @throws ValueError for no queue, too many, an empty name, one that is not declared while `auto_create` is off, or a
  *     wait out of bounds

@@ -28,11 +28,30 @@ type Message struct {
 	Group    string `json:"group,omitempty"`
 
 	Unfinished queue.Unfinished `json:"unfinished,omitzero"` // the last attempts, if no handler has settled them
+	// The job's last attempts, at most ten and the oldest first. Those that it has postponed are left out.
+	Earlier []EarlierAttempt `json:"earlier,omitempty"`
+}
+
+// EarlierAttempt says how an attempt before a delivery has ended.
+type EarlierAttempt struct {
+	Outcome string `json:"outcome"` // as in the job's history
+	Reason  string `json:"reason"`  // likewise
 }
 
 // OfDelivery returns the message of a delivery.
 func OfDelivery(d *queue.Delivery, payload string) Message {
-	return Message{d.ID(), d.Queue, payload, d.Attempts, d.Job.String(), d.Retried, d.IsChild, d.Group, d.Unfinished}
+	return Message{
+		d.ID(), d.Queue, payload, d.Attempts, d.Job.String(), d.Retried, d.IsChild, d.Group, d.Unfinished, earlier(d),
+	}
+}
+
+func earlier(d *queue.Delivery) (all []EarlierAttempt) {
+	for i := range d.History {
+		if a := &d.History[i]; d.Attempts > 1 && a.Outcome != queue.Postponed {
+			all = append(all, EarlierAttempt{a.Outcome.String(), a.Reason})
+		}
+	}
+	return all
 }
 
 // ListedSteps is the JSON of pogo_queue_steps.

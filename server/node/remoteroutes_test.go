@@ -68,7 +68,8 @@ func TestEachWayToEndARemoteAttempt(t *testing.T) {
 	for _, c := range []struct{ verb, body, then string }{
 		{"postpone", `{}`, `"attempts":1`},
 		{"release", `{"delay":0.01,"payload":"<b>"}`, `"payload":"<b>","attempts":2`},
-		{"release", `{"reason":"boom"}`, `"unfinished":{"attempts":1,"reason":"boom"}`},
+		{"release", `{"reason":"boom"}`, `"unfinished":{"attempts":1,"reason":"boom"},` +
+			`"earlier":[{"outcome":"released","reason":""},{"outcome":"error","reason":"boom"}]`},
 		{"release", `{"cause":"abandoned"}`, `"unfinished":{"attempts":2,`},
 		{"sleep", `{"name":"nap","delay":0.01}`, `"attempts":4`},
 		{"wait", `{"name":"paid","timeout":0.01}`, `"attempts":4`},

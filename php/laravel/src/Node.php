@@ -136,18 +136,6 @@ final class Node
         }
     }
 
-    /** @return array<string, mixed>|null the job of a delivery, as the node lists it */
-    public static function reservedJob(Delivery $delivery): ?array
-    {
-        foreach (self::jobs($delivery->queue, 'reserved') as $job) {
-            if ($job['id'] === $delivery->job) {
-                return $job;
-            }
-        }
-
-        return null;
-    }
-
     private static function newClient(): Client
     {
         $config = config('services.pogod');

@@ -32,6 +32,9 @@ final class Delivery
     /** @var array{attempts: int, reason: string}|null the crashes and time-outs just before this attempt */
     public readonly ?array $unfinished;
 
+    /** @var list<array{outcome: string, reason: string}> how the job's last attempts have ended, the oldest first */
+    public readonly array $earlier;
+
     /** @param array<string, mixed> $message as pogo_queue_reserve has it */
     public function __construct(array $message, public readonly Attempt $attempt)
     {
@@ -45,5 +48,6 @@ final class Delivery
         $this->isChild = $message['child'] ?? false;
         $this->timeout = $message['timeout'] ?? null;
         $this->unfinished = $message['unfinished'] ?? null;
+        $this->earlier = $message['earlier'] ?? [];
     }
 }

@@ -93,10 +93,7 @@ final class LateFailure
     /** The reason to fail a delivery with. Null for any other job, and for a copy that `pogod queue retry` sent. */
     public static function reasonOf(Delivery $delivery): ?string
     {
-        $reason = self::reasonIn($delivery->payload);
-        $job = $reason === null ? null : Node::reservedJob($delivery);
-
-        return $job && $job['original_id'] !== $job['id'] ? null : $reason;
+        return $delivery->isRetried ? null : self::reasonIn($delivery->payload);
     }
 
     /** The payload as the job had it. */

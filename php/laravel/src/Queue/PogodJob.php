@@ -350,9 +350,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
     /** @return array{outcome: string, reason: string}|null so many attempts back, or the oldest that the node has */
     public function previousAttempt(int $back = 1): ?array
     {
-        $listed = $this->delivery->attempts === 1 ? null : Node::reservedJob($this->delivery);
-
-        return collect($listed['history'] ?? [])->where('outcome', '!==', 'postponed')->take(-$back)->first();
+        return array_slice($this->delivery->earlier, -$back)[0] ?? null;
     }
 
     protected function resolve($class)
@@ -413,7 +411,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
     private function explained(mixed $e): mixed
     {
         $isBare = is_object($e) && $e::class === MaxAttemptsExceededException::class;
-        $last = $isBare ? rescue(fn (): ?array => $this->previousAttempt(), report: false) : null;
+        $last = $isBare ? $this->previousAttempt() : null;
 
         return $last !== null && Wording::mayBeOutOfMemory($last['reason'])
             ? new MaxAttemptsExceededException("{$this->resolveName()} has no try left: {$last['reason']}")

@@ -283,6 +283,7 @@ declare namespace Api {
 		accepts_next?: boolean;
 		attempts: number;
 		child?: boolean;
+		earlier?: Array<EarlierAttempt>;
 		group?: string;
 		id: string;
 		job: string;
@@ -318,6 +319,11 @@ declare namespace Api {
 	interface Done {
 		code: number;
 		ok: boolean;
+	}
+
+	interface EarlierAttempt {
+		outcome: string;
+		reason: string;
 	}
 
 	interface EarlierJob {
