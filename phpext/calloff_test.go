@@ -90,6 +90,7 @@ func TestAnswerThatComesWithASignalIsCalledOff(t *testing.T) {
 	}{
 		{"reserve", `pogo_queue_reserve(['q'], 3600)`, `{"id":"a"}`, link.Reserve, link.CallOff},
 		{"reserve many", `pogo_queue_reserve_many(['q'], 2, 3600)`, `[{"id":"a"}]`, link.ReserveMany, link.CallOff},
+		{"watch", `pogo_queue_watch(['q'], 3600)`, "true", link.Watch, link.CallOff},
 		{"lock", `pogo_lock_acquire('n', 'o', 0, ['wait' => 3600])`, "granted", link.LockAcquire, link.LockAbandon},
 		{"wait", `pogo_worker_wait(3600)`, delivery, link.Wait, link.CallOff},
 		{"next", `frankenphp_handle_request(fn () => print 'began')`, delivery, link.Next, link.CallOff},

@@ -67,6 +67,21 @@ func (p patterns) anyReady(list []string, isRemote bool) bool {
 	return slices.ContainsFunc(queues, p.isReady)
 }
 
+// firstReady returns the first queue of a local list that has more jobs to reserve than are claimed. If there is none,
+// it returns when a limit next lets a job go without a command, or 0. most is that of expand.
+func (p patterns) firstReady(list []string, most int, claimed map[string]uint64) (name string, opensIn time.Duration) {
+	queues, opensIn := p.expand(list, false, most)
+	for _, name := range queues {
+		switch ready := p.ready(name); {
+		case ready > claimed[name]:
+			return name, 0
+		case ready == 0:
+			opensIn = sooner(opensIn, opening(p.state, name))
+		}
+	}
+	return "", opensIn
+}
+
 // backlog counts the jobs of a list that may be reserved.
 func (p patterns) backlog(list []string, isRemote bool) (jobs uint64) {
 	queues, _ := p.expand(list, isRemote, math.MaxInt)

@@ -26,12 +26,7 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	r := rs.reservers[c]
-	if r == nil {
-		r = &reserver{heldJobs: newHeldJobs(rs), request: q, pace: ahead.NewPace()}
-		rs.reservers[c] = r
-		rs.matcher.add(r)
-	}
+	r := rs.reserverOf(q)
 	now := rs.cfg.Clock.Now()
 	r.forgetSettled()
 	r.beginRequest(q, queues, most, now)
@@ -52,6 +47,17 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 		}
 	}
 	return nil
+}
+
+// reserverOf returns the reserver of a request's connection, and adds it at the first. mu is held.
+func (rs *Runners) reserverOf(q *request) *reserver {
+	r := rs.reservers[q.conn]
+	if r == nil {
+		r = &reserver{heldJobs: newHeldJobs(rs), request: q, pace: ahead.NewPace()}
+		rs.reservers[q.conn] = r
+		rs.matcher.add(r)
+	}
+	return r
 }
 
 // endWork frees the locks of a script that asks again, if it holds no unsettled job.
@@ -80,6 +86,7 @@ func (rs *Runners) removeReserver(c *link.Conn, reason string) {
 	rs.matcher.remove(r)
 	matters := r.request.waits || len(r.held) > 0 || r.hasAsked
 	r.request.stopWaiting()
+	r.endClaim()
 	r.pace.Strays() // a settle that is still under way must not ask again
 	handler := r.handling.take()
 	rs.mu.Unlock()

@@ -20,6 +20,8 @@ type reserver struct {
 	needs   uint64   // the last entry that was applied when it came; it gets no job of an older state
 	returns string   // a worker whose job was reserved ahead for this script, and must go back first; "": none
 	parcel  *parcel  // its answer, while a round fills it
+	watches bool     // that request is a Watch
+	claim   claim    // from the end of its last Watch
 
 	usual    order // of the last request that has brought a job, if that was for one job of one queue
 	pace     ahead.Pace
@@ -57,6 +59,7 @@ func (r *reserver) beginRequest(q *request, queues []string, most int, now time.
 	r.needs = r.rs.cfg.Reservations.Applied()
 	r.returns = ""
 	r.parcel = nil
+	r.watches = false
 
 	switch {
 	case !r.namesUsualQueue(): // a script first looks at its more urgent queues
@@ -71,7 +74,7 @@ func (r *reserver) beginRequest(q *request, queues []string, most int, now time.
 }
 
 func (r *reserver) isAsUsual() bool { return r.order.worker == r.usual.worker && r.order.most == 0 }
-func (r *reserver) wantsJob() bool  { return r.request.waits && r.returns == "" }
+func (r *reserver) wantsJob() bool  { return r.request.waits && !r.watches && r.returns == "" }
 
 func (r *reserver) namesUsualQueue() bool {
 	return r.usual.worker != "" && slices.Contains(r.order.queues, r.usual.queues[0])
@@ -103,6 +106,7 @@ func (r *reserver) take(d *queue.Delivery) bool {
 	case r.mayStart():
 		r.beginParcel()
 		r.learnOrder()
+		r.endClaim()
 	case r.parcel == nil || len(r.parcel.attempts) >= r.order.most || !r.parcel.hasRoomFor(d):
 		return false
 	}
@@ -163,7 +167,7 @@ func (r *reserver) endRound(now time.Time) time.Duration {
 	default:
 		r.rs.signal()
 	}
-	return 0
+	return r.endRoundOfWatch(now)
 }
 
 func (r *reserver) dismiss() {

@@ -158,6 +158,7 @@ type Runners struct {
 
 	leaving  map[int]bool            // process ids of hosts that get no new jobs
 	slow     map[string]bool         // the workers whose loops are slow (sleep.go)
+	claims   map[string]uint64       // by queue (watch.go)
 	held     account                 // of all scripts together
 	recalls  []recall                // at most one for each clear that is under way
 	restarts map[string]WorkerStatus // by worker; only what countRestart fills
@@ -180,6 +181,7 @@ func newRunners(cfg Config) *Runners {
 		loops: map[*link.Conn]*loop{}, reservers: map[*link.Conn]*reserver{}, launchers: map[string]*launcher{},
 		polls:   polls{lines: map[string]*pollLine{}},
 		leaving: map[int]bool{}, slow: map[string]bool{}, restarts: map[string]WorkerStatus{},
+		claims: map[string]uint64{},
 	}
 	rs.attempts = attempts.New(attempts.Config{
 		Queue: cfg.Attempts, Processes: cfg.Processes, Timeout: cfg.timeoutOf, KillGrace: rs.roster.killGrace,

@@ -1,9 +1,6 @@
 package workers
 
-import (
-	"slices"
-	"time"
-)
+import "time"
 
 // A framework's loop looks for a job with a wait of 0, sleeps in a longer wait, does work of its own, and looks again.
 // If that work is slow, the job that ended the sleep goes back before the look. It then goes to another sleeper, or
@@ -53,14 +50,10 @@ func (l *loop) beginRequest(wait time.Duration, take bool) {
 // wakeForJob ends the sleep if a job may be reserved now, or has come after the last look. Otherwise it returns when
 // the limit of a queue next lets a job go without a command, which is at most an hour.
 func (l *loop) wakeForJob() time.Duration {
-	queues, opensIn := l.rs.patterns.expand(l.rs.roster.find(l.worker).Queues, false, 1)
-	if l.rs.pending.Len(l.worker) > 0 || slices.ContainsFunc(queues, l.rs.patterns.isReady) {
+	ready, opensIn := l.rs.patterns.firstReady(l.rs.roster.find(l.worker).Queues, 1, nil)
+	if ready != "" || l.rs.pending.Len(l.worker) > 0 {
 		l.request.answerNothing(codeGoOn)
 		return 0
-	}
-
-	for _, name := range queues {
-		opensIn = sooner(opensIn, opening(l.rs.cfg.Reservations, name))
 	}
 	return sooner(opensIn, time.Hour)
 }

@@ -85,6 +85,7 @@
 //	                                         node is draining; 6 and an error message; 5 and a warning,
 //	                                         or nothing: too many jobs are held; wait in ms
 //	ReserveMany   queues, wait, most         as Reserve, with a list of messages in place of one
+//	Watch         queues, wait               as Reserve, with "true" in place of a message: a job is ready
 //	SettleMany    deliveries                 code and JSON; a field of fields, five for each: Ack, Release, Fail or
 //	                                         Postpone, queue, delivery, time in ms, reason
 //	ReleaseAs     queue, delivery, payload, reason, time   code; time in ms
@@ -186,6 +187,7 @@
 //
 //	LockAcquire                        LockAbandon   a lock that was granted is given back
 //	Reserve, ReserveMany, Next, Wait   CallOff       jobs that were delivered go back, and spend no attempt
+//	Watch                              CallOff       the wait ends
 //	Await                              CallOff       the task is cancelled
 //
 // A call is also cancelled if a signal comes with its answer. After CallOff the client reads the answer at once,

@@ -90,6 +90,7 @@ const (
 	ReleaseAs   Op = 123
 	FailAs      Op = 124
 	Keep        Op = 125
+	Watch       Op = 126
 
 	LockAcquire      Op = 128
 	LockAbandon      Op = 129

@@ -291,6 +291,22 @@ function pogo_queue_purge_failed(string $queue): string {}
 function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
 
 /**
+ * Sleeps until one of the queues has a job that may start, and takes none. It is for a loop that has things to check
+ * before each `pogo_queue_reserve`. Any signal ends it, as it ends `sleep()`.
+ *
+ * A node wakes one script for each job. If that has not taken it after 50 ms, the node wakes the next.
+ *
+ * @param list<string> $queues as for `pogo_queue_reserve`
+ * @param float        $wait   seconds, 0 to a day
+ *
+ * @return bool true if a job is ready. Another worker may still get it first.
+ *
+ * @throws ValueError as `pogo_queue_reserve` does
+ * @throws TypeError  for a name that is no string
+ */
+function pogo_queue_watch(array $queues, float $wait): bool {}
+
+/**
  * Pushes a job with options. Times are seconds, and may have fractions. An option that is null is not given.
  *
  * | Option | Value | Default |

@@ -130,6 +130,15 @@ static bool give_up(pogo_link *l, const char *why) {
   return false;
 }
 
+/* Whether a signal has ended a sleep. result is that of poll(). */
+static bool woken(pogo_link *l, enum pogo_wait how, int result) {
+  if (how != POGO_WAIT_SLEEP || result >= 0 || errno != EINTR) {
+    return false;
+  }
+  l->stopped = true;
+  return true;
+}
+
 /* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 forever. */
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
   static const char late[] = "the node did not answer in time";
@@ -148,6 +157,9 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
     if (n > 0) {
       return true; /* a closed peer too: the read or write says so */
     }
+    if (woken(l, how, n)) {
+      return give_up(l, interrupted);
+    }
     if (n < 0 && errno != EINTR) {
       return fail(l, "poll: %s", strerror(errno));
     }
@@ -157,10 +169,9 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
 bool pogo_pause(pogo_link *l, int milliseconds, enum pogo_wait how) {
   int64_t until = pogo_now_ms() + milliseconds;
   for (int64_t left; (left = until - pogo_now_ms()) > 0;) {
-    if (stopped(l, how)) {
+    if (stopped(l, how) || woken(l, how, poll(NULL, 0, (int)left))) {
       return false;
     }
-    poll(NULL, 0, (int)left);
   }
   return !stopped(l, how);
 }

@@ -53,6 +53,7 @@ enum pogo_op {
   POGO_RELEASE_AS = 123,
   POGO_FAIL_AS = 124,
   POGO_KEEP = 125,
+  POGO_WATCH = 126,
   POGO_LOCK_ACQUIRE = 128,
   POGO_LOCK_ABANDON = 129,
   POGO_LOCK_RELEASE = 130,
@@ -108,6 +109,7 @@ enum pogo_wait {
   POGO_WAIT_HANDLERS = 1, /* on the command line: run asynchronous signal handlers meanwhile */
   POGO_WAIT_DEAF = 2,     /* not ended by a PHP time-out, but by 10 s */
   POGO_WAIT_WORK = 3,     /* as HANDLERS, and ended by a signal that asks the worker to stop */
+  POGO_WAIT_SLEEP = 4,    /* as HANDLERS, and ended by any signal, as sleep() is */
 };
 
 /* A field of a frame. It points at the caller's bytes: nothing is copied before it is written to
@@ -180,6 +182,7 @@ static inline uint8_t pogo_undo_of(uint8_t op) {
     case POGO_LOCK_ACQUIRE: return POGO_LOCK_ABANDON;
     case POGO_RESERVE:
     case POGO_RESERVE_MANY:
+    case POGO_WATCH:
     case POGO_NEXT:
     case POGO_WAIT:
     case POGO_AWAIT: return POGO_CALL_OFF;

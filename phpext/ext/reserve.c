@@ -56,15 +56,16 @@ static void refused(zval *return_value, pogo_link *l, const pogo_answer *a, int6
 
 /* Asks until there is an answer or the time is over, because a node that is down or shutting down
  * may come back in time. A host does not wait for a node that is shutting down. most: 0 for one delivery. */
-static void reserve(zval *return_value, const zend_string *names, int64_t wait, zend_long most) {
+static void reserve(zval *return_value, uint8_t op, const zend_string *names, int64_t wait, zend_long most) {
   pogo_link *l = &POGO_G(link);
+  enum pogo_wait how = op == POGO_WATCH ? POGO_WAIT_SLEEP : POGO_WAIT_HANDLERS;
   int64_t until = pogo_now_ms() + wait + (wait > 0); /* the clock is cut to whole milliseconds */
   for (int delay = 50;; delay = MIN(2 * delay, 1000)) {
     int64_t left = MIN(MAX(until - pogo_now_ms(), 0), wait);
     pogo_answer a;
-    pogo_request r = most ? POGO_REQUEST(POGO_RESERVE_MANY, pogo_text(names), pogo_int(left), pogo_int(most))
-                          : POGO_REQUEST(POGO_RESERVE, pogo_text(names), pogo_int(left));
-    pogo_outcome o = pogo_call_until(l, &r, POGO_WAIT_HANDLERS, until + SLACK_MS, &a);
+    pogo_request r = most ? POGO_REQUEST(op, pogo_text(names), pogo_int(left), pogo_int(most))
+                          : POGO_REQUEST(op, pogo_text(names), pogo_int(left));
+    pogo_outcome o = pogo_call_until(l, &r, how, until + SLACK_MS, &a);
 
     if (EG(exception)) { /* thrown by a signal handler */
       RETURN_THROWS();
@@ -83,13 +84,17 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait, 
     }
 
 #ifdef POGO_STATIC
-    bool over = o == POGO_ANSWERED;
+    bool over = o == POGO_ANSWERED && op != POGO_WATCH;
 #else
     bool over = false;
 #endif
+    if (op == POGO_WATCH && !strcmp(l->error, POGO_NODE_IS_OLDER)) { /* or the caller's loop would spin */
+      l->stopped = false;
+      delay = (int)wait;
+    }
     left = until - pogo_now_ms();
     over = over || l->stopped || o == POGO_TOO_LONG || left <= 0;
-    if (over || !pogo_pause(l, (int)MIN(delay, left), POGO_WAIT_HANDLERS)) {
+    if (over || !pogo_pause(l, (int)MIN(delay, left), how)) {
       if (EG(exception)) {
         RETURN_THROWS();
       }
@@ -98,7 +103,7 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait, 
   }
 }
 
-static void reserve_from(zval *return_value, HashTable *queues, double wait, zend_long most) {
+static void reserve_from(zval *return_value, uint8_t op, HashTable *queues, double wait, zend_long most) {
   if (!(wait >= 0 && wait <= MAX_WAIT)) {
     zend_argument_value_error(most ? 3 : 2, "must be between 0 and %d seconds (a day)", (int)MAX_WAIT);
     RETURN_THROWS();
@@ -111,7 +116,7 @@ static void reserve_from(zval *return_value, HashTable *queues, double wait, zen
   if (take_names(&names, queues)) {
     smart_str_0(&names);
     /* A wait too short for the wire is still a wait. */
-    reserve(return_value, names.s, wait > 0 ? (int64_t)MAX(wait * 1000, 1) : 0, most);
+    reserve(return_value, op, names.s, wait > 0 ? (int64_t)MAX(wait * 1000, 1) : 0, most);
   }
   smart_str_free(&names);
 }
@@ -125,7 +130,7 @@ ZEND_FUNCTION(pogo_queue_reserve) {
     Z_PARAM_DOUBLE(wait)
   ZEND_PARSE_PARAMETERS_END();
 
-  reserve_from(return_value, queues, wait, 0);
+  reserve_from(return_value, POGO_RESERVE, queues, wait, 0);
 }
 
 ZEND_FUNCTION(pogo_queue_reserve_many) {
@@ -143,10 +148,26 @@ ZEND_FUNCTION(pogo_queue_reserve_many) {
     RETURN_THROWS();
   }
 
-  reserve_from(return_value, queues, wait, most);
+  reserve_from(return_value, POGO_RESERVE_MANY, queues, wait, most);
   if (Z_TYPE_P(return_value) == IS_STRING && zend_string_equals_literal(Z_STR_P(return_value), "null")) {
     zval_ptr_dtor(return_value);
     RETURN_STRING("[]");
+  }
+}
+
+ZEND_FUNCTION(pogo_queue_watch) {
+  HashTable *queues;
+  double wait;
+  ZEND_PARSE_PARAMETERS_START(2, 2)
+    Z_PARAM_ARRAY_HT(queues)
+    Z_PARAM_DOUBLE(wait)
+  ZEND_PARSE_PARAMETERS_END();
+
+  reserve_from(return_value, POGO_WATCH, queues, wait, 0);
+  if (Z_TYPE_P(return_value) == IS_STRING) {
+    bool is_ready = zend_string_equals_literal(Z_STR_P(return_value), "true");
+    zval_ptr_dtor(return_value);
+    RETURN_BOOL(is_ready);
   }
 }
 

@@ -63,6 +63,7 @@ type Runners interface {
 	Keep(c *link.Conn, lease uint64) error
 	Follow(c *link.Conn, worker string, forwards map[string]string)
 	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
+	Watch(c *link.Conn, queues []string, wait time.Duration) error
 	AckAsync(c *link.Conn, lease uint64)
 	CallOff(c *link.Conn)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
@@ -154,7 +155,7 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.revision(c, f)
 	case link.Follow:
 		return s.follow(c, f)
-	case link.Reserve, link.ReserveMany:
+	case link.Reserve, link.ReserveMany, link.Watch:
 		return s.reserve(c, op, f)
 	case link.AckAsync:
 		return s.ackAsync(c, f)

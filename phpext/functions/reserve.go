@@ -18,7 +18,7 @@ const (
 	maxReserveQueues = 64 // their names are joined into the name of a worker
 )
 
-// reserve answers pogo_queue_reserve and pogo_queue_reserve_many, at once or when there is a delivery.
+// reserve answers pogo_queue_reserve, pogo_queue_reserve_many and pogo_queue_watch, at once or when there is a job.
 func (s *Server) reserve(c *link.Conn, op link.Op, f *link.Fields) error {
 	names, millis, most := f.String(), f.Int(), int64(0)
 	if op == link.ReserveMany {
@@ -46,6 +46,8 @@ func (s *Server) reserve(c *link.Conn, op link.Op, f *link.Fields) error {
 	}
 
 	switch err := s.queue.Reservable(s.ctx, queues); {
+	case err == nil && op == link.Watch:
+		return s.runners.Watch(c, queues, wait)
 	case err == nil:
 		return s.runners.Reserve(c, queues, wait, int(most))
 	case errors.Is(err, queue.ErrInvalidName):

@@ -23,6 +23,10 @@ func (f *fakeRunners) Reserve(c *link.Conn, queues []string, wait time.Duration,
 	return c.Answer(1, []byte("null"))
 }
 
+func (f *fakeRunners) Watch(c *link.Conn, _ []string, _ time.Duration) error {
+	return c.Answer(1, []byte("null"))
+}
+
 func TestReserve(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, true)

@@ -47,7 +47,6 @@ use Pogod\Laravel\Queue\PauseOfAll;
 use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
-use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Reports\JobLog;
 use Pogod\Laravel\Schedule\Background;
@@ -84,10 +83,7 @@ final class PogodServiceProvider extends ServiceProvider
         }
         if (Node::isRemote()) {
             Release::$configured = config('services.pogod.release');
-            $this->app->extend('queue.worker', static fn (object $stock): object =>
-                QueueConfig::isPogod(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());
-            $this->app->afterResolving(WorkCommand::class, static fn (WorkCommand $made) => WorkCommands::watch($made));
         }
         if (Page::isCounted()) {
             Pages::listen($this->app['events']);
@@ -198,6 +194,9 @@ final class PogodServiceProvider extends ServiceProvider
             $queues->addConnector('pogod', fn () => new Connector());
         });
 
+        $this->app->extend('queue.worker', static fn (object $stock): object =>
+            QueueConfig::isPogod(config('queue.default')) ? WorkCommands::workerFor($stock) : $stock);
+        $this->app->afterResolving(WorkCommand::class, static fn (WorkCommand $made) => WorkCommands::watch($made));
         $this->replaceLater(StockRestartCommand::class, RestartCommand::class);
         $this->replaceLater(StockRetryCommand::class, RetryCommand::class);
         $this->app->extend('queue.failer', function ($stock) {

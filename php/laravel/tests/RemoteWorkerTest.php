@@ -186,31 +186,6 @@ final class RemoteWorkerTest extends TestCase
         $this->assertSame([1, []], [count($this->jobs('reserved')), $this->jobs('ready')]);
     }
 
-    public function testJobThatEndsAPollAfterARestartIsLeftToTheNewCode(): void
-    {
-        $this->project->replace('config/cache.php', "'default' => 'pogod'", "'default' => 'file'");
-        $worker = $this->startIdle('--sleep=3600');
-
-        $this->artisan('queue:restart');
-        dispatch(new Step('job'));
-        $this->awaitEnd($worker);
-
-        $this->assertSame([0, [0]], [$worker->getExitCode(), array_column($this->jobs('ready'), 'attempts')]);
-    }
-
-    public function testPollOfBlockForOutlastsTheTimeoutAndEndsAtASignal(): void
-    {
-        $this->project->replace('config/queue.php', "'sync' => [", "'pogod' => ['block_for' => 20], 'sync' => [");
-        $worker = $this->startIdle('--sleep=0 --timeout=1');
-
-        usleep(1_500_000); // Laravel's alarm would have come
-        $worker->signal(SIGTERM);
-        $this->awaitEnd($worker);
-
-        $this->assertSame(0, $worker->getExitCode());
-        $this->assertLessThan(4, count(Ledger::of('looping')));
-    }
-
     public function testEmptyJobCostsOneRequest(): void
     {
         Queue::bulk(array_fill(0, 50, new Nothing()));

@@ -8,7 +8,7 @@ use Closure;
 use Pogod\Answers\Clock;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
-use Pogod\Attempts\Source;
+use Pogod\Attempts\WaitingSource;
 use Pogod\Http\Api;
 use Pogod\Http\Interrupted;
 use ValueError;
@@ -20,10 +20,9 @@ use ValueError;
  *
  * @internal
  */
-final class Poller implements Source
+final class Poller implements WaitingSource
 {
-    /** The limits of a poll. */
-    public const MOST_QUEUES = 64;
+    /** The limit of a poll. */
     public const LONGEST_WAIT = 20.0;
 
     /** Seconds after which a job that this worker cannot run is offered again. */
@@ -109,22 +108,22 @@ final class Poller implements Source
     }
 
     /**
-     * Waits until one of the queues has a job, and keeps that for take(). Any signal ends the wait.
-     *
-     * @param list<string> $queues
+     * It keeps the job's offer for take().
      *
      * @throws PollFailed|ValueError
      */
-    public function await(array $queues, float $seconds): void
+    public function await(array $queues, float $seconds): bool
     {
         $this->finishEarlierWork();
         if ($this->next !== null && in_array($this->nextAs, $queues, true)) {
-            return;
+            return true;
         }
         $this->passOver();
 
-        $longest = count($queues) > self::MOST_QUEUES ? 1.0 : self::LONGEST_WAIT; // the others need their turn
+        $longest = count($queues) > self::MOST_QUEUES ? self::WAIT_FOR_SOME : self::LONGEST_WAIT;
         $this->poll($queues, min($seconds, $longest));
+
+        return true;
     }
 
     /** @param Closure(): bool $givesUp says that the worker was told to end, so no outcome may hold it for ever */

@@ -70,7 +70,8 @@ final class RemoteTest extends TestCase
     {
         $this->recordRequests();
         $this->console('messenger:consume low memory --time-limit=1 --sleep=0.2');
-        $this->assertSame(0, $this->requests->count('"wait":[0.]*[1-9]'));
+        $this->assertGreaterThan(0, $this->requests->count('"wait":0\\.[0-2]'));
+        $this->assertSame(0, $this->requests->count('"wait":(0\\.[3-9]|[1-9])'));
 
         $this->console('messenger:consume low --time-limit=1 --sleep=0');
         $this->assertSame(0, $this->requests->count('"wait":20'));

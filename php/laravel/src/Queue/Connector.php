@@ -18,7 +18,7 @@ final class Connector implements ConnectorInterface
 
     public function connect(array $config): PogodQueue
     {
-        // A duration: how long the node keeps the request of an idle remote worker open. It is at most 20 seconds, or 3
+        // A duration: how long an idle `queue:work` waits for a job in one request. It is at most 20 seconds, or 3
         // with an outbox, and 0 means that limit. If it is not set, `--sleep` counts.
         $blockFor = $config['block_for'] ?? null;
 

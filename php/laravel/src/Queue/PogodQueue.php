@@ -14,7 +14,6 @@ use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Queue;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
-use Pogod\Attempts\Source;
 use Pogod\Laravel\Dispatch\BulkGate;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Framework\Arguments;
@@ -51,7 +50,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     private readonly BulkGate $gate;
 
-    private ?Source $source = null;
+    private ?Rounds $source = null;
 
     private ?QueueLeases $leases = null;
 
@@ -114,7 +113,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             return $this->offers->pop($queue);
         }
 
-        while ($delivery = $this->source()->take($this->getQueue($queue))) {
+        while ($delivery = $this->polls()->take($this->getQueue($queue))) {
             if ($job = $this->jobOf($delivery)) {
                 $this->fitLease($job, $delivery);
 
@@ -131,10 +130,16 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         $this->offers = $deliveries;
     }
 
-    /** @internal */
-    public function polls(): Polls
+    /**
+     * Where pop() asks for jobs, with the extension or without.
+     *
+     * @internal
+     */
+    public function polls(): Rounds
     {
-        return $this->source();
+        return $this->source ??= Node::isRemote()
+            ? new Polls($this->blockFor)
+            : new Reservations(new ReservingSource(), $this->blockFor);
     }
 
     /**
@@ -312,13 +317,6 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
                 ? $this->raiseJobQueuedEvent($id, $job, $payload)
                 : $this->raiseJobQueuedEvent($queue, $id, $job, $payload, $delay),
         );
-    }
-
-    private function source(): Source
-    {
-        return $this->source ??= Node::isRemote()
-            ? new Polls($this->blockFor)
-            : new Reservations(new ReservingSource());
     }
 
     /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */

@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Pogod\Attempts\Delivery;
-use Pogod\Attempts\Source;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Native\ReservingSource;
@@ -16,18 +15,18 @@ use Pogod\Remote\QueueList;
  *
  * @internal
  */
-final class Reservations implements Source
+final class Reservations extends Rounds
 {
     /** How often it asks again after another worker was quicker. */
     private const LOST_RACES = 20;
 
-    public function __construct(private readonly ReservingSource $source)
+    public function __construct(private readonly ReservingSource $source, ?float $blockFor)
     {
+        parent::__construct($blockFor);
         PogodException::unlessExtensionIsLoaded();
     }
 
-    /** Null must mean that no job may run: queue:work then sleeps, stops or turns to a less urgent queue. */
-    public function take(string $queue): ?Delivery
+    protected function ask(string $queue): ?Delivery
     {
         for ($race = 0; $race <= self::LOST_RACES; $race++) {
             if ($delivery = $this->source->take($queue)) {
@@ -43,5 +42,10 @@ final class Reservations implements Source
         }
 
         return null;
+    }
+
+    protected function waitFor(array $queues, float $seconds): bool
+    {
+        return $this->source->await($queues, $seconds);
     }
 }

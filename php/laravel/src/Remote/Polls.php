@@ -7,11 +7,10 @@ namespace Pogod\Laravel\Remote;
 use Closure;
 use Illuminate\Queue\Worker;
 use Pogod\Attempts\Delivery;
-use Pogod\Attempts\Source;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\Options;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Settings\OutboxSettings;
+use Pogod\Laravel\Queue\Rounds;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
 use Throwable;
@@ -22,82 +21,28 @@ use ValueError;
  *
  * @internal
  */
-final class Polls implements Source
+final class Polls extends Rounds
 {
-    /** A worker sweeps the outbox between its polls, so these must be shorter. */
-    private const LONGEST_WITH_OUTBOX = 3.0;
-
-    private readonly ?float $blockFor;
-
-    /** The seconds for a job without $timeout. Null outside a round: its queue says. */
-    private ?float $timeout = null;
-
-    /** @var list<string> the queues that have had no job in the last round */
-    private array $empty = [];
-
     private bool $hasReachedNode = false;
     private ?Throwable $wrongSetting = null;
-
-    /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
-    public function __construct(?float $blockFor)
-    {
-        $this->blockFor = $blockFor === null || $blockFor > 0 ? $blockFor : Poller::LONGEST_WAIT;
-    }
-
-    /**
-     * Lets a worker ask for its queues in turn. None of these polls waits: the worker calls await() for that.
-     *
-     * @param float $timeout the seconds for a job without $timeout
-     */
-    public function beginRound(float $timeout): void
-    {
-        $this->empty = [];
-        $this->timeout = $timeout;
-    }
-
-    /** False: no round was open. */
-    public function endRound(): bool
-    {
-        $wasOpen = $this->timeout !== null;
-        $this->timeout = null;
-
-        return $wasOpen;
-    }
-
-    public function take(string $queue): ?Delivery
-    {
-        // Another worker than ours shows only in this way that its round was empty.
-        if ($this->timeout === null && in_array($queue, $this->empty, true)) {
-            $this->await(0.0);
-            $this->empty = [];
-        }
-
-        // With "no limit" in its accept, a worker that cannot renew the lease refuses the job.
-        $timeout = $this->timeout ?? (WorkCommands::timeoutOfWorker() === 0 ? Options::YEAR : null);
-        $delivery = $this->poll(static fn (Poller $poller): ?Delivery => $poller->take($queue, $timeout));
-        $this->empty = $delivery === null ? [...$this->empty, $queue] : [];
-
-        return $delivery;
-    }
-
-    /** Waits for an offer in place of a worker's sleep. False: the last round has given it no queue to wait for. */
-    public function await(float $sleep): bool
-    {
-        $queues = array_values(array_unique($this->empty));
-        $seconds = $this->secondsToWait($sleep);
-        if ($queues === [] || $seconds <= 0) {
-            return false;
-        }
-
-        $this->poll(static fn (Poller $poller) => $poller->await($queues, $seconds));
-
-        return true;
-    }
 
     /** Whether a poll has thrown this, and would do so for ever. */
     public function isWrongSetting(Throwable $e): bool
     {
         return $e === $this->wrongSetting;
+    }
+
+    protected function ask(string $queue): ?Delivery
+    {
+        // With "no limit" in its accept, a worker that cannot renew the lease refuses the job.
+        $timeout = $this->timeout ?? (WorkCommands::timeoutOfWorker() === 0 ? Options::YEAR : null);
+
+        return $this->poll(static fn (Poller $poller): ?Delivery => $poller->take($queue, $timeout));
+    }
+
+    protected function waitFor(array $queues, float $seconds): bool
+    {
+        return $this->poll(static fn (Poller $poller): bool => $poller->await($queues, $seconds));
     }
 
     /** That may be a package's worker, which begins no rounds. */
@@ -115,11 +60,6 @@ final class Polls implements Source
         }
     }
 
-    private function secondsToWait(float $default): float
-    {
-        return min($this->blockFor ?? $default, OutboxSettings::areConfigured() ? self::LONGEST_WITH_OUTBOX : INF);
-    }
-
     /** @param Closure(Poller): mixed $call */
     private function poll(Closure $call): mixed
     {
@@ -134,7 +74,6 @@ final class Polls implements Source
         } catch (PollFailed $e) {
             // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
             $failure = new PogodException($e->getMessage(), $e->getCode(), $e);
-            $this->empty = [];
 
             // Once a node has answered, such a refusal may also come from a proxy that has lost its nodes.
             $this->wrongSetting = $e->isPermanent && !$this->hasReachedNode ? $failure : null;

@@ -5,13 +5,13 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Remote;
 
 use Illuminate\Contracts\Queue\Job;
-use Illuminate\Queue\Worker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\Options;
 use Pogod\Laravel\Payload\RawPayload;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\PogodQueue;
+use Pogod\Laravel\Queue\WaitingWorker;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\Loop;
@@ -19,54 +19,27 @@ use Pogod\Remote\OpenAttempts;
 use Pogod\Remote\Pulse;
 
 /**
- * The worker of queue:work in a PHP without pogo.so. On other connections than pogod's, it is Laravel's own.
- *
- * It polls in place of its sleep, and accepts the offer only in its next round. So no job begins in maintenance mode,
- * or with old code after queue:restart, however long the poll has waited.
+ * The worker of queue:work in a PHP without pogo.so.
  *
  * @internal
  */
-final class RemoteWorker extends Worker
+final class RemoteWorker extends WaitingWorker
 {
-    /** Null on another connection. */
-    private ?Polls $polls = null;
-
     /** That of daemon(), from its first round on. */
     private ?Loop $loop = null;
 
     /** The --tries of daemon(). */
     private int $tries = 1;
 
-    /** False if the worker ends after a round without a job. */
-    private bool $waitsForJobs = false;
-
-    /** A worker of the application or of another package stays. */
-    public static function replace(object $stock): object
-    {
-        if ($stock::class !== Worker::class) {
-            return $stock;
-        }
-
-        $worker = new self($stock->manager, $stock->events, $stock->exceptions, $stock->isDownForMaintenance);
-        foreach (get_object_vars($stock) as $name => $value) {
-            // @mago-expect analysis:invalid-member-selector these are the names of properties
-            $worker->$name = $value;
-        }
-
-        return $worker;
-    }
-
     public function daemon(mixed $connectionName, mixed $queue, WorkerOptions $options): mixed
     {
-        $this->waitsForJobs = !$options->stopWhenEmpty;
         $this->tries = (int) $options->maxTries;
         $this->loop = null;
 
         try {
             return parent::daemon($connectionName, self::queuesOf($connectionName, $queue), $options);
         } finally {
-            if ($this->polls) {
-                $this->polls->endRound();
+            if ($this->rounds) {
                 Node::gateway()->poller()->leave();
             }
         }
@@ -81,19 +54,13 @@ final class RemoteWorker extends Worker
             // @mago-expect analysis:invalid-return-statement it passes on what any version of Laravel returns
             return parent::runNextJob($connectionName, self::queuesOf($connectionName, $queue), $options);
         } finally {
-            $this->polls?->endRound();
+            $this->rounds?->endRound();
         }
     }
 
     public function sleep(mixed $seconds): void
     {
         Pulse::note(isBusy: false);
-        $isIdle = $this->polls?->endRound(); // Laravel also sleeps in a pause, and for --rest
-        if ($isIdle && $this->waitsForJobs && $this->awaitOffer((float) $seconds)) {
-            return;
-        }
-
-        OpenAttempts::giveBackNext();
         parent::sleep($seconds);
     }
 
@@ -112,8 +79,9 @@ final class RemoteWorker extends Worker
     protected function daemonShouldRun(WorkerOptions $options, mixed $connectionName, mixed $queue): bool
     {
         $runs = parent::daemonShouldRun($options, $connectionName, $queue);
-        if ($runs) {
-            $this->beginRound($connectionName, (int) $options->timeout, (string) $queue);
+        $connection = $runs ? $this->manager->connection($connectionName) : null;
+        if ($connection instanceof PogodQueue) {
+            $this->enterLoop($connection, (string) $queue, $options);
         }
 
         return $runs;
@@ -121,27 +89,32 @@ final class RemoteWorker extends Worker
 
     protected function runJob(mixed $job, mixed $connectionName, WorkerOptions $options): void
     {
-        if ($this->polls === null) {
+        if ($this->rounds === null) {
             parent::runJob($job, $connectionName, $options);
 
             return;
         }
 
-        $this->polls->endRound();
         OpenAttempts::setBackoff($this->backoffOfOption($job, $options));
-        Alarm::guardForeign(fn (): mixed => parent::runJob($job, $connectionName, $options));
+        Alarm::guardForeign(fn () => parent::runJob($job, $connectionName, $options));
         OpenAttempts::endHandler();
+    }
+
+    protected function doze(mixed $seconds): void
+    {
+        OpenAttempts::giveBackNext();
+        parent::doze($seconds);
     }
 
     /** Laravel calls this for each error. It would take a node's "reset by peer" for the loss of its database. */
     protected function stopWorkerIfLostConnection(mixed $e): void
     {
-        if ($this->polls?->isWrongSetting($e)) {
+        if ($this->rounds instanceof Polls && $this->rounds->isWrongSetting($e)) {
             // @mago-expect analysis:invalid-throw a wrong setting is an exception
             throw $e;
         }
 
-        if ($this->polls === null || !$e instanceof PogodException) {
+        if ($this->rounds === null || !$e instanceof PogodException) {
             parent::stopWorkerIfLostConnection($e);
         }
     }
@@ -152,35 +125,18 @@ final class RemoteWorker extends Worker
         return QueueConfig::isPogod($connection) ? preg_replace('/\s*,\s*/', ',', trim((string) $queue)) : $queue;
     }
 
-    /**
-     * The round ends with a job or a sleep. An override of getNextJob() would be a second call to a tracer.
-     *
-     * @param int         $seconds the --timeout, where 0 is no limit
-     * @param string|null $queues  the --queue; null if the worker does only one job
-     */
-    private function beginRound(?string $connectionName, int $seconds, ?string $queues = null): void
+    /** @param string $queues the --queue */
+    private function enterLoop(PogodQueue $connection, string $queues, WorkerOptions $options): void
     {
-        $connection = $this->manager->connection($connectionName);
-        $this->polls = $connection instanceof PogodQueue ? $connection->polls() : null;
-        if ($this->polls === null) {
-            return;
-        }
-
-        $timeout = Options::timeout($seconds);
-        $this->polls->beginRound($timeout);
-
-        if ($queues !== null) {
-            $this->loop ??= new Loop(
-                // @mago-expect analysis:non-existent-method the connection is a PogodQueue
-                array_map($connection->getQueue(...), explode(',', $queues)),
-                fn (): bool => $this->shouldQuit || $this->paused,
-                $timeout,
-                hasOtherWork: isset(self::$popCallbacks[$this->name ?? '']),
-                hasSpareTry: $this->hasSpareTry(...),
-                endsWhenEmpty: !$this->waitsForJobs,
-            );
-            Node::gateway()->poller()->enter($this->loop);
-        }
+        $this->loop ??= new Loop(
+            array_map($connection->getQueue(...), explode(',', $queues)),
+            fn (): bool => $this->shouldQuit || $this->paused,
+            Options::timeout((int) $options->timeout),
+            hasOtherWork: isset(self::$popCallbacks[$this->name ?? '']),
+            hasSpareTry: $this->hasSpareTry(...),
+            endsWhenEmpty: !$this->waitsForJobs,
+        );
+        Node::gateway()->poller()->enter($this->loop);
     }
 
     /**
@@ -205,16 +161,5 @@ final class RemoteWorker extends Worker
         $isLastTry = $tries > 0 && $job->attempts() >= $tries;
 
         return $isLastTry || isset($payload['backoff']) ? 0 : Options::seconds($this->calculateBackoff($job, $options));
-    }
-
-    /** False: the worker is still to sleep. */
-    private function awaitOffer(float $sleep): bool
-    {
-        if ($this->supportsAsyncSignals()) {
-            $this->resetTimeoutHandler(); // Laravel's alarm also runs without a job, and a poll may outlast it
-        }
-
-        // @mago-expect analysis:possible-method-access-on-null only a worker with polls waits for an offer
-        return rescue(fn (): bool => $this->polls->await($sleep), false);
     }
 }

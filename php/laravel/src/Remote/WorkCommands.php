@@ -13,6 +13,7 @@ use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Framework\SignalHandlers;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\WaitingWorker;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\OpenAttempts;
@@ -57,9 +58,15 @@ final class WorkCommands
         }
     }
 
+    /** Returns pogod's worker in place of Laravel's own. Also for a PHP with pogo.so. */
+    public static function workerFor(object $stock): object
+    {
+        return Node::isRemote() ? RemoteWorker::replace($stock) : WaitingWorker::replace($stock);
+    }
+
     /**
      * Unless pogod is the default connection, queue:work and its subclasses are made with Laravel's own worker. No
-     * event tells of a command that another one calls, but the container calls each handle().
+     * event tells of a command that another one calls, but the container calls each handle(). Also for pogo.so.
      */
     public static function watch(WorkCommand $made): void
     {
@@ -116,8 +123,7 @@ final class WorkCommands
         }
 
         $stock = app('queue.worker');
-        $remote = app()->instance('queue.worker', RemoteWorker::replace($stock));
-        Internals::replaceWorker($command, $stock, $remote);
+        Internals::replaceWorker($command, $stock, app()->instance('queue.worker', self::workerFor($stock)));
     }
 
     private static function warn(OutputInterface $output, ?string $warning): void

@@ -23,13 +23,23 @@ $options = static fn (string $name, string $class) => Fact::options($name, stati
 });
 
 // A class whose parent has changed may not load, so these are read from the source.
+$sourceOf = static fn (string $class) => file_get_contents(__DIR__ . '/../../src/' . strtr($class, '\\', '/') . '.php');
+$laravelParent = static function (string $source) use (&$laravelParent, $sourceOf): ?string {
+    $parent = preg_match('/^(?:final )?class \w+ extends (\w+)/m', $source, $found) ? $found[1] : '-';
+    $class = preg_match("/^use (\\S*\\\\$parent(?=;)|\\S*(?= as $parent;))/m", $source, $found) ? $found[1] : '';
+
+    return match (true) {
+        str_starts_with($class, 'Illuminate') => $class,
+        str_starts_with($class, 'Pogod\Laravel') => $laravelParent($sourceOf(substr($class, strlen('Pogod\Laravel')))),
+        default => null,
+    };
+};
 $overrides = [];
 foreach (array_keys(References::in(__DIR__ . '/../../src', 'Pogod\Laravel')->named) as $class) {
-    $source = file_get_contents(__DIR__ . "/../../src/$class.php");
-    $parent = preg_match('/^(?:final )?class \w+ extends (\w+)/m', $source, $found) ? $found[1] : '-';
-    if (preg_match("/^use (Illuminate\\S*\\\\$parent(?=;)|Illuminate\\S*(?= as $parent;))/m", $source, $found)) {
+    $source = $sourceOf($class);
+    if ($parent = $laravelParent($source)) {
         preg_match_all('/^    (?:public|protected) function (\w+)/m', $source, $methods);
-        $facts = array_map(fn (string $name) => Fact::parameters($found[1], $name), $methods[1]);
+        $facts = array_map(fn (string $name) => Fact::parameters($parent, $name), $methods[1]);
         $overrides[] = new Assumption('its methods fit those of its parent', [$class], $facts);
     }
 }
@@ -118,7 +128,7 @@ return [
     ),
     new Assumption(
         'a round of the loop asks, pops each queue in turn, and then runs a job or sleeps',
-        ['Queue/Worker', 'Queue/Offers', 'Remote/RemoteWorker'],
+        ['Queue/Worker', 'Queue/Offers', 'Queue/WaitingWorker', 'Remote/RemoteWorker'],
         $bodies(Queue\Worker::class, 'daemon', 'runNextJob', 'getNextJob', 'process', 'handleJobException'),
     ),
     new Assumption('the workers heed each setting of queue:work, or say that they cannot', ['Settings/Settings'], [

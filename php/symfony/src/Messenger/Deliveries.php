@@ -11,7 +11,9 @@ use Pogod\Answers\Limits;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
+use Pogod\Attempts\WaitingSource;
 use Pogod\Client;
+use Pogod\Native\HostedSource;
 use Pogod\Native\ReservingSource;
 use Pogod\Remote\PollFailed;
 use Psr\Log\LoggerInterface;
@@ -62,6 +64,23 @@ final class Deliveries
         // @mago-expect analysis:invalid-property-assignment-value without a source, there are no queues
         $this->sources = array_fill_keys($queues, $source);
         $this->beforeFlush = $beforeFlush;
+    }
+
+    /** Whether this is the script of a [[worker]]. */
+    public function isHosted(): bool
+    {
+        return current($this->sources) instanceof HostedSource;
+    }
+
+    /** For the queues without a source. */
+    public function ownSource(): WaitingSource
+    {
+        $source = $this->client->node()->source();
+        if ($source instanceof ReservingSource) {
+            Loop::checkExtension();
+        }
+
+        return $source;
     }
 
     public function take(Dsn $from): ?Delivery
@@ -157,15 +176,5 @@ final class Deliveries
             // @mago-expect analysis:possibly-invalid-argument pogod's exceptions have numbers as codes
             throw new TransportException($e->getMessage(), $e->getCode(), $e);
         }
-    }
-
-    private function ownSource(): Source
-    {
-        $source = $this->client->node()->source();
-        if ($source instanceof ReservingSource) {
-            Loop::checkExtension();
-        }
-
-        return $source;
     }
 }

@@ -56,8 +56,8 @@ final class Dsn
         'redeliver_timeout',
         // From 1 to 7: a message fails after so many attempts in a row that crashed, exited or timed out.
         'max_unfinished',
-        // A duration: how long the node keeps the request of an idle remote worker open, at most 20 seconds. If it is
-        // not set, the worker asks after each `--sleep`.
+        // A duration: how long an idle `messenger:consume` waits for a message in one request, at most 20 seconds. If
+        // it is not set, `--sleep` counts.
         'block_for',
     ];
 

@@ -9,9 +9,11 @@ use Pogod\Remote\Alarm;
 use Pogod\Remote\Loop;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Messenger\Dsn;
 use Pogod\Symfony\Messenger\TransportFactory;
 use Psr\Log\LoggerInterface;
 use ReflectionProperty;
+use Symfony\Component\Console\Event\ConsoleCommandEvent;
 use Symfony\Component\Console\Style\SymfonyStyle;
 use Symfony\Component\ErrorHandler\ErrorHandler;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;
@@ -22,8 +24,9 @@ use Symfony\Component\Messenger\Event\WorkerStoppedEvent;
 use Symfony\Component\Messenger\Worker;
 
 /**
- * Makes a remote worker of messenger:consume, if its client uses HTTP and one of its transports is pogod's. Other
- * commands, such as messenger:failed:retry, take jobs too, but wait neither for a job nor for a node.
+ * Lets messenger:consume wait for jobs if one of its transports is pogod's, and makes a remote worker of it if its
+ * client uses HTTP. Other commands, such as messenger:failed:retry, take jobs too, but wait neither for a job nor for a
+ * node.
  *
  * @internal
  */
@@ -32,6 +35,7 @@ final class Consumer implements EventSubscriberInterface
     private const RESERVED_BYTES = 4_000_000;
 
     private ?Worker $worker = null;
+    private Idling $idling;
     private Timeouts $timeouts;
     private RestartWatch $restart;
 
@@ -55,45 +59,19 @@ final class Consumer implements EventSubscriberInterface
     {
         $command = $this->commands->take();
         $transports = $this->transports->dsnsOf($event->getWorker()->getMetadata());
-        if ($command === null || !$this->client->node()->isRemote || array_filter($transports) === []) {
+        if ($command === null || array_filter($transports) === [] || $this->deliveries->isHosted()) {
             return;
         }
 
-        $this->worker = $event->getWorker();
-        $this->timeouts = new Timeouts($this->logger);
-        $poller = $this->client->node()->poller();
-        $poller->giveUpWhen($this->isStopping(...));
-        $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
-        $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
-        $poller->enter(new Loop(
-            $polling->queues,
-            $this->isStopping(...),
-            hasOtherWork: in_array(null, $transports, true),
-            hasSpareTry: $polling->hasSpareTry(...),
-        ));
-        $this->deliveries->takeFrom($polling, $polling->queues, $this->timeouts->resume(...));
+        $worker = $this->worker = $event->getWorker();
+        $queues = array_values(array_unique(array_column($transports, 'queue')));
+        $isRemote = $this->client->node()->isRemote;
+        $source = $isRemote ? $this->startRemote($command, $transports, $queues) : $this->deliveries->ownSource();
 
-        $this->restart = new RestartWatch($this->client->node());
-        $this->events->addListener(WorkerRunningEvent::class, [$this, 'afterRound']);
-
-        // A process has one alarm. With --keepalive it is Symfony's, and a handler has no time-out.
-        if (!$command->getInput()->hasParameterOption('--keepalive')) {
-            $this->events->addSubscriber($this->timeouts);
-        }
-
-        // php-fpm's image stops a container with this signal, which Symfony 6.4 does not handle.
-        if (Alarm::isAvailable() && pcntl_signal_get_handler(SIGQUIT) === SIG_DFL) {
-            pcntl_signal(SIGQUIT, $this->worker->stop(...));
-        }
-
-        // As in a [[worker]], the job then keeps PHP's error as its reason.
-        OpenAttempts::$causeAtExit = 'crashed';
-        self::reserveMemory();
-
-        $warning = Alarm::warning();
-        if ($warning !== null) {
-            (new SymfonyStyle($command->getInput(), $command->getOutput()))->getErrorStyle()->warning($warning);
-        }
+        $limit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
+        $this->idling = new Idling($worker, $source, $this->deliveries, $transports, $limit, $this->isStopping(...));
+        $this->deliveries->takeFrom($this->idling, $queues, $isRemote ? $this->timeouts->resume(...) : null);
+        $this->events->addListener(WorkerRunningEvent::class, [$this->idling, 'block'], -4096);
     }
 
     public function afterRound(WorkerRunningEvent $event): void
@@ -114,17 +92,67 @@ final class Consumer implements EventSubscriberInterface
             return;
         }
 
+        $this->events->removeListener(WorkerRunningEvent::class, [$this->idling, 'block']);
+        if ($this->client->node()->isRemote) {
+            $this->stopRemote();
+        }
+        $this->deliveries->takeFrom(null);
+        $this->worker = null;
+    }
+
+    /**
+     * @param list<Dsn|null> $transports
+     * @param list<string>   $queues
+     */
+    private function startRemote(ConsoleCommandEvent $command, array $transports, array $queues): Polling
+    {
+        $this->timeouts = new Timeouts($this->logger);
+        $poller = $this->client->node()->poller();
+        $poller->giveUpWhen($this->isStopping(...));
+        $polling = new Polling($poller, $transports, $this->timeouts, $this->logger);
+        $poller->enter(new Loop(
+            $queues,
+            $this->isStopping(...),
+            hasOtherWork: in_array(null, $transports, true),
+            hasSpareTry: $polling->hasSpareTry(...),
+        ));
+
+        $this->restart = new RestartWatch($this->client->node());
+        $this->events->addListener(WorkerRunningEvent::class, [$this, 'afterRound']);
+
+        // A process has one alarm. With --keepalive it is Symfony's, and a handler has no time-out.
+        if (!$command->getInput()->hasParameterOption('--keepalive')) {
+            $this->events->addSubscriber($this->timeouts);
+        }
+
+        // php-fpm's image stops a container with this signal, which Symfony 6.4 does not handle.
+        if (Alarm::isAvailable() && pcntl_signal_get_handler(SIGQUIT) === SIG_DFL) {
+            pcntl_signal(SIGQUIT, fn () => $this->worker?->stop());
+        }
+
+        // As in a [[worker]], the job then keeps PHP's error as its reason.
+        OpenAttempts::$causeAtExit = 'crashed';
+        self::reserveMemory();
+
+        $warning = Alarm::warning();
+        if ($warning !== null) {
+            (new SymfonyStyle($command->getInput(), $command->getOutput()))->getErrorStyle()->warning($warning);
+        }
+
+        return $polling;
+    }
+
+    private function stopRemote(): void
+    {
         $this->events->removeListener(WorkerRunningEvent::class, [$this, 'afterRound']);
         $this->events->removeSubscriber($this->timeouts);
         $this->timeouts->suspend();
 
         $this->client->node()->poller()->leave();
         OpenAttempts::$causeAtExit = 'abandoned';
-        $this->deliveries->takeFrom(null);
-        $this->worker = null;
     }
 
-    /** A signal that comes just before a poll's wait does not end that wait. Messenger has no getter for its effect. */
+    /** A signal that comes just before a wait does not end that wait. Messenger has no getter for its effect. */
     private function isStopping(): bool
     {
         // @mago-expect analysis:non-existent-property call() binds the closure to another object

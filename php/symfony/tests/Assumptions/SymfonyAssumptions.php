@@ -109,7 +109,7 @@ final class SymfonyAssumptions
         return [
             new Assumption(
                 'a worker asks each transport in each round, handles one message at a time, and flushes when idle',
-                [Bundle\Messenger\Deliveries::class, Bundle\Messenger\Loop::class, Bundle\Remote\Polling::class],
+                [Bundle\Messenger\Deliveries::class, Bundle\Messenger\Loop::class, Bundle\Remote\Idling::class],
                 [
                     Fact::body(Messenger\Worker::class, 'run'),
                     Fact::body(Messenger\Worker::class, 'flush'),
@@ -161,6 +161,11 @@ final class SymfonyAssumptions
                 'a failed message is retried by a worker, and removed by reject()',
                 [Bundle\Messenger\RetryGuard::class, Bundle\Steps\FailedJobs::class],
                 [$wiring->options('messenger:failed:retry'), $wiring->options('messenger:failed:remove')],
+            ),
+            new Assumption(
+                'an idle worker sleeps through its private clock, which can be replaced',
+                [Bundle\Remote\WorkerClock::class],
+                [Fact::property(Messenger\Worker::class, 'clock')],
             ),
             new Assumption(
                 'these private members say that a worker stops, and hold the memory for a fatal error',
