@@ -33,11 +33,16 @@ func (s *State) expiry(env *Env, c *command.Command) int64 {
 // store puts r in place of old, unless the space would be too large.
 func (s *State) store(env *Env, sp *space, old, r *record) (command.Result, error) {
 	s.dirty = true
-	if size := sp.sizeWith(old, r); size.Keys > s.capacity.Keys || size.Bytes > s.capacity.Bytes {
+	if !s.hasRoom(sp, old, r) {
 		s.totals.Full++
 		return s.result(env, command.Full, nil), nil
 	}
 	return s.result(env, command.Accepted, r), sp.replace(env.Tx, old, r)
+}
+
+func (s *State) hasRoom(sp *space, old, r *record) bool {
+	size := sp.sizeWith(old, r)
+	return size.Keys <= s.capacity.Keys && size.Bytes <= s.capacity.Bytes
 }
 
 // remove deletes a record.
@@ -64,6 +69,11 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 		return s.result(env, command.Unmet, old), nil
 	}
 
+	return s.take(env, s.newLock(env, c))
+}
+
+// newLock returns the record that a Lock would store.
+func (s *State) newLock(env *Env, c *command.Command) *record {
 	r := &record{
 		key: c.Key, value: c.Payload, expires: s.expiry(env, c), fence: *env.Counter + 1, ticket: c.Number,
 		since: env.Now, node: env.Node(env.Session), origin: c.Origin, session: c.Lease,
@@ -71,6 +81,11 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 	if c.Flags.Has(command.Tied) {
 		r.session = env.Session
 	}
+	return r
+}
+
+// take stores a lock that is free.
+func (s *State) take(env *Env, r *record) (command.Result, error) {
 	answer, err := s.store(env, &s.locks, nil, r)
 	if answer.Code != command.Accepted {
 		return answer, err
@@ -79,7 +94,7 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 	*env.Counter = r.fence
 	s.totals.Acquired++
 	if env.Watcher != nil {
-		env.Watcher.Taken(c.Key, env.Session)
+		env.Watcher.Taken(r.key, env.Session)
 	}
 	return answer, err
 }

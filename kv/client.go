@@ -14,6 +14,8 @@ import (
 type Proposer interface {
 	// Propose returns when c is committed and applied. A node's commands are applied in the order of the calls, or never.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
+	// ProposeAll is Propose for commands that share a log entry.
+	ProposeAll(ctx context.Context, all []*command.Command, applied func([]command.Result)) ([]command.Result, error)
 	// LastIndex returns the latest log entry whose outcome Propose has returned.
 	LastIndex() uint64
 	// Age returns the greatest possible age of a state that has applied up to that index, if that is known.
@@ -144,10 +146,15 @@ func (c *Client) read(ctx context.Context, f func(v View) (Life, error)) error {
 			return err
 		}
 	}
+	return c.readAfterEntry(ctx, look)
+}
+
+// readAfterEntry is view after a commit.
+func (c *Client) readAfterEntry(ctx context.Context, f func(v View) error) error {
 	if _, err := c.propose(ctx, &command.Command{Op: command.Read}, nil); err != nil {
 		return err
 	}
-	return c.view(ctx, look)
+	return c.view(ctx, f)
 }
 
 // freshFor is how old a state may be whose times to live are reported without a new entry.

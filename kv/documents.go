@@ -97,6 +97,18 @@ func (v Value) Got(err error) Got {
 	return Got{v.Changed(nil), &v.Text}
 }
 
+// GotMany answers the get of several values.
+type GotMany struct {
+	Outcome
+	Values []*string `json:"values"` // of the first keys, in their order; null: that key has none
+}
+
+// Looked answers the look at a lock.
+type Looked struct {
+	Outcome
+	Sight
+}
+
 // Cleared answers clear.
 type Cleared struct {
 	Outcome

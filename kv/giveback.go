@@ -74,6 +74,12 @@ func (o *owed) remove(cl claim) {
 	}
 }
 
+func (o *owed) has(name string) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return len(o.tickets[name]) > 0
+}
+
 // appendOf appends the claims on one lock. mu is held.
 func (o *owed) appendOf(claims []claim, name string) []claim {
 	for _, ticket := range o.tickets[name] {

@@ -14,11 +14,14 @@ const Level = 2
 
 // The limits of one call. Texts count in bytes.
 const (
-	MaxKey   = 1 << 10 // also of a lock's name
-	MaxOwner = 256
+	MaxKey   = command.MaxLockName // also of a lock's name
+	MaxOwner = command.MaxLockOwner
 	MaxValue = 1 << 20
 	MaxTTL   = 10 * 365 * 24 * time.Hour
 	MaxWait  = 24 * time.Hour
+
+	MaxKeys  = command.MaxRecords
+	MaxBytes = 2 << 20 // of the values of several keys
 )
 
 // Size is how much a space holds. Bytes counts keys, values, owners and the descriptions of holders.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 
+	"pogod/internal/command"
 	"pogod/internal/tagged"
 )
 
@@ -19,14 +20,15 @@ type record struct {
 	session uint64 // or the remote lease that it is tied to; 0: none
 	since   int64  // cluster time
 	node    string
-	origin  string // command.Origin.Encode
+	origin  string        // command.Origin.Encode
+	job     command.JobID // whose push has taken it
 }
 
 // fields has the tags of a stored record. Append-only.
 func (r *record) fields() tagged.Fields {
 	return tagged.Fields{
 		1: &r.value, 2: &r.expires, 3: &r.fence, 4: &r.ticket, 5: &r.session, 6: &r.since, 7: &r.node, 8: &r.origin,
-		9: &r.key,
+		9: &r.key, 10: &r.job.Millis, 11: &r.job.Seq,
 	}
 }
 

@@ -118,10 +118,32 @@ func (sp *space) get(tx *storage.Tx, key string) (*record, error) {
 	if err != nil {
 		return nil, err
 	}
+	return sp.recordAt(b, p)
+}
 
+// getAll is get for several keys, until f returns false. It opens the bucket once, which costs as much as a record.
+func (sp *space) getAll(tx *storage.Tx, keys []string, f func(r *record) bool) (err error) {
+	var b *storage.Bucket
+	if sp.size.Keys > 0 { // opening may create it, which a read must not
+		b, err = tx.Bucket(topBucket, sp.bucket)
+	}
+	for i := 0; i < len(keys) && err == nil; i++ {
+		var r *record
+		if p, ok := sp.places.Get(place{key: keys[i]}); ok {
+			r, err = sp.recordAt(b, p)
+		}
+		if err == nil && !f(r) {
+			break
+		}
+	}
+	return err
+}
+
+// recordAt reads a record from the space's bucket.
+func (sp *space) recordAt(b *storage.Bucket, p place) (*record, error) {
 	stored, err := b.Get(p.stored())
 	if stored == nil {
-		return nil, cmp.Or(err, fmt.Errorf("%w: the %s lack the record of %q", storage.ErrCorrupt, sp.bucket, key))
+		return nil, cmp.Or(err, fmt.Errorf("%w: the %s lack the record of %q", storage.ErrCorrupt, sp.bucket, p.key))
 	}
 	return decodeRecord(p.stored(), stored)
 }

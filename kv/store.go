@@ -14,9 +14,12 @@ type Store interface {
 	ForceRelease(ctx context.Context, name string, fence uint64) (Answer, error)
 	Refresh(ctx context.Context, name, owner string, ttl time.Duration) (Answer, error)
 	Holder(ctx context.Context, name string) (Lock, error)
+	Look(ctx context.Context, name, marks string) (Sight, error)
 
 	Get(ctx context.Context, key string) (Value, error)
+	GetMany(ctx context.Context, keys []string) ([]*string, error)
 	Set(ctx context.Context, key, value string, ttl time.Duration) (Answer, error)
+	SetMany(ctx context.Context, keys, values []string, ttl time.Duration) error
 	Add(ctx context.Context, key, value string, ttl time.Duration) (Answer, error)
 	Increment(ctx context.Context, key string, by int64, ttl time.Duration, limit *int64) (Answer, error)
 	Delete(ctx context.Context, key string, expected *string) (Answer, error)

@@ -46,16 +46,29 @@ func (c *Client) Add(ctx context.Context, key, value string, ttl time.Duration) 
 }
 
 func (c *Client) put(ctx context.Context, key, value string, ttl time.Duration, f command.Flags) (Answer, error) {
-	if err := cmp.Or(checkName("key", key, MaxKey), checkText("value", value, MaxValue), checkTTL(ttl)); err != nil {
+	cmd, err := setValue(key, value, ttl)
+	if err := cmp.Or(err, c.checkSpace()); err != nil {
 		return Answer{}, err
 	}
-	if c.cfg.Space != nil {
-		if err := c.cfg.Space(); err != nil {
-			return Answer{}, fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
-		}
-	}
-	cmd := &command.Command{Op: command.SetValue, Key: key, Payload: []byte(value), Delay: millis(ttl), Flags: f}
+	cmd.Flags = f
 	return c.propose(ctx, cmd, ErrPresent)
+}
+
+func setValue(key, value string, ttl time.Duration) (*command.Command, error) {
+	if err := cmp.Or(checkName("key", key, MaxKey), checkText("value", value, MaxValue), checkTTL(ttl)); err != nil {
+		return nil, err
+	}
+	return &command.Command{Op: command.SetValue, Key: key, Payload: []byte(value), Delay: millis(ttl)}, nil
+}
+
+func (c *Client) checkSpace() error {
+	if c.cfg.Space == nil {
+		return nil
+	}
+	if err := c.cfg.Space(); err != nil {
+		return fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	}
+	return nil
 }
 
 // Increment adds to a counter. A key without a value counts as 0, and gets the time to live; any other keeps its own.

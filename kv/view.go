@@ -60,9 +60,10 @@ type Stats struct {
 
 // View reads the state, as of the last entry. It is valid while the state machine is locked.
 type View struct {
-	State   *State
-	Env     *Env // only Tx, Now and Live are set
-	Answers Answers
+	State    *State
+	Env      *Env // only Tx, Now and Live are set
+	Answers  Answers
+	Features *command.Features
 }
 
 // Answers are those that the cluster keeps for numbered calls.

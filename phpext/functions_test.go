@@ -89,6 +89,7 @@ pogo_lock_release(string $name, string $owner): string
 pogo_lock_force_release(string $name): string
 pogo_lock_refresh(string $name, string $owner, float $seconds): string
 pogo_lock_get(string $name): string
+pogo_lock_look(string $name, string $marks = ''): string
 pogo_kv_get(string $key): string
 pogo_kv_set(string $key, string $value, float $seconds = 0.0): string
 pogo_kv_add(string $key, string $value, float $seconds = 0.0): string
@@ -96,6 +97,8 @@ pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = 
 pogo_kv_delete(string $key, ?string $expected = NULL): string
 pogo_kv_extend(string $key, float $seconds, ?string $expected = NULL): string
 pogo_kv_clear(string $prefix = ''): string
+pogo_kv_get_many(array $keys): string
+pogo_kv_set_many(array $keys, array $values, float $seconds = 0.0): string
 frankenphp_handle_request(callable $callback): bool
 `
 	if got := run(t, php(t, "", "-r", script)); got != want {

@@ -23,8 +23,17 @@ type Env struct {
 	// start of the attempt that ended it, or 0 if no attempt did.
 	Ended func(j *Job, how Outcome, startedAt int64)
 
+	Locks    Locks
 	Observer Observer // nil: none
 	ByLeader bool     // the command is in no batch; only Observer may depend on that
+}
+
+// Locks are those that a Push takes with its job.
+type Locks interface {
+	// Check reports whether the lock of c can be taken. If another push has taken it, holder is the job of that.
+	Check(c *command.Command) (isFree bool, holder command.JobID, err error)
+	// Take takes the lock that Check has found free.
+	Take(c *command.Command, job command.JobID) error
 }
 
 // next advances the counter. A place in a queue or in the list of failed jobs also needs a new

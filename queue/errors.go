@@ -62,6 +62,8 @@ var (
 		"give it another group or queue")
 	// ErrNoChildren is returned for children that were not pushed, or not since a retry of their parent. Code 7.
 	ErrNoChildren = errors.New("the job has pushed no children under this name")
+	// ErrLacksLock is returned for a push that cannot take its lock, unless another push has that. Code 7.
+	ErrLacksLock = errors.New("its lock was taken without a push, or there is no room for another lock")
 	// ErrLookAgain is returned for the push of a row that may be gone, or that must wait for an earlier row. Code 7.
 	ErrLookAgain = errors.New("a new round has begun, or an earlier row of its group waits: read the rows again")
 	// ErrNeverFits is returned for the row of an outbox that even an empty queue has no room for. Code 3.

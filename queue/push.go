@@ -85,9 +85,31 @@ func (q *queueState) duplicate(of keys.Claim) command.Result {
 	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.Job, Count: of.Count}
 }
 
-// admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
+// admit stores the jobs of a push, unless their lock or unique key is taken or they exceed a limit. They
 // get the options, the schedule and the family of base, and the origin and their own options from c.
 func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
+	if len(c.Lock) == 0 {
+		return q.admitJobs(env, c, base, payloads)
+	}
+
+	switch isFree, holder, err := env.Locks.Check(c); {
+	case err != nil:
+		return command.Result{}, err
+	case holder != command.JobID{}:
+		return q.duplicate(keys.Claim{Job: holder}), nil
+	case !isFree: // nothing says that its holder has a job, so the caller must decide
+		return command.Result{Code: command.Unmet, Running: true}, nil
+	}
+
+	r, err := q.admitJobs(env, c, base, payloads)
+	if err != nil || r.Code != command.Accepted || r.Duplicate {
+		return r, err
+	}
+	return r, env.Locks.Take(c, r.Job)
+}
+
+// admitJobs is admit without the lock.
+func (q *queueState) admitJobs(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
 	predecessor := base.Options().TakesKeyFrom
 	if base.Options().IsSuccessor() {
 		base.options.TakesKeyFrom = command.JobID{} // it belongs to the push; the job does not keep it

@@ -81,6 +81,7 @@ var moves = []move{
 	{2, "", (*generator).fillSlot},
 
 	{12, "", (*generator).changeLock},
+	{6, "", (*generator).pushWithLock},
 	{14, "", (*generator).changeValue},
 	{2, "", (*generator).setSecret},
 	{1, "", (*generator).compare},

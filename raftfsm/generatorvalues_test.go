@@ -17,6 +17,17 @@ func (g *generator) keyed(op command.Op) command.Command {
 	}
 }
 
+// pushWithLock competes with changeLock, also from an outbox.
+func (g *generator) pushWithLock() []command.Command {
+	pushes := oneOf(g, g.push, g.push, g.pushRows)()
+	for i := range pushes {
+		c := g.keyed(command.Lock)
+		ttl := min(c.Delay, uint64(command.MaxTime.Milliseconds()))
+		pushes[i].Lock = command.JobLock{Name: c.Key, Owner: string(c.Payload), TTL: ttl}.Encode()
+	}
+	return pushes
+}
+
 func (g *generator) changeLock() []command.Command {
 	c := g.keyed(oneOf(g, command.Lock, command.Lock, command.Unlock, command.Unlock, command.ExtendLock))
 	switch c.Op {

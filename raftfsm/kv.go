@@ -52,6 +52,17 @@ func (f *FSM) kvEnv() *kv.Env {
 	}
 }
 
+// jobLocks implements queue.Locks.
+type jobLocks struct{ f *FSM }
+
+func (l jobLocks) Check(c *command.Command) (isFree bool, holder command.JobID, err error) {
+	return l.f.kv.CheckForPush(l.f.kvEnv(), c)
+}
+
+func (l jobLocks) Take(c *command.Command, job command.JobID) error {
+	return l.f.kv.TakeForPush(l.f.kvEnv(), c, job)
+}
+
 // keepsLocks reports whether a session or a remote lease is live, and with it the locks that are tied to it.
 func (f *FSM) keepsLocks(tie uint64) bool { return f.sessions.live(tie) || f.queue.Remote().Has(tie) }
 
@@ -61,7 +72,8 @@ func (f *FSM) ViewKV(g func(v kv.View) error) error {
 		if f.err != nil { // after a failed commit, the file lacks entries that count as applied
 			return fmt.Errorf("%w: %w", command.ErrNotAccepted, f.err)
 		}
-		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.keepsLocks}, Answers: f.call.table})
+		env := &kv.Env{Tx: tx, Now: f.now, Live: f.keepsLocks}
+		return g(kv.View{State: f.kv, Env: env, Answers: f.call.table, Features: f.Features()})
 	})
 }
 

@@ -300,3 +300,16 @@ func TestCallersOfThreeNodesShareALock(t *testing.T) {
 	callers.Wait()
 	c.equal()
 }
+
+func TestGetManyLeavesOutWhatHasExpired(t *testing.T) {
+	t.Parallel()
+	_, _, c := startKV(t)
+	_, err := c.Set(t.Context(), "lasting", "v", time.Hour)
+	err = errors.Join(err, c.SetMany(t.Context(), []string{"brief"}, []string{"v"}, time.Millisecond))
+	time.Sleep(5 * time.Millisecond)
+
+	values, getErr := c.GetMany(t.Context(), []string{"lasting", "brief"})
+	if err != nil || getErr != nil || len(values) != 2 || values[0] == nil || values[1] != nil {
+		t.Error(values, err, getErr)
+	}
+}

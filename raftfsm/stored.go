@@ -121,7 +121,7 @@ func (f *FSM) load() error {
 	f.showApplied()
 	f.env = queue.Env{
 		Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded,
-		Features: f.Features(),
+		Features: f.Features(), Locks: jobLocks{f},
 	}
 	f.reportLoaded(0) // a received file ends after the log
 	return nil

@@ -9,7 +9,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/raftfsm"
+	"pogod/kv"
 )
 
 // The locks and values of the story, and how they are checked.
@@ -106,7 +106,7 @@ func (o *opening) storeAfterRestart() map[string]fields {
 		orphanLock(want, leaseLock)
 	}
 	if o.name == "backup" { // which this version restores
-		addValue(want, len(raftfsm.LastRestoreKey)+len(strconv.FormatInt(time.Now().UnixMilli(), 10)))
+		addValue(want, len(kv.LastRestoreKey)+len(strconv.FormatInt(time.Now().UnixMilli(), 10)))
 	}
 	return want
 }

@@ -142,6 +142,9 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_kv_delete(string $key, ?string $expected = null): string",
 		"pogo_kv_extend(string $key, float $seconds, ?string $expected = null): string",
 		"pogo_kv_clear(string $prefix = ''): string",
+		"pogo_lock_look(string $name, string $marks = ''): string",
+		"pogo_kv_get_many(array $keys): string",
+		"pogo_kv_set_many(array $keys, array $values, float $seconds = 0.0): string",
 	}
 	slices.Sort(got)
 	slices.Sort(want)

@@ -1268,6 +1268,35 @@ paths:
       summary: Give a value a new time to live
       tags: [values]
       x-roles: [app, operate, admin]
+  /api/v1/kv/get-many:
+    post:
+      description: 'It changes nothing. The answer ends before the value that would exceed 2 MiB: ask again for the rest.'
+      operationId: getValues
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              keys: [hits, misses]
+            schema: {$ref: '#/components/schemas/ValueKeys'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GotMany'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get the values of several keys
+      tags: [values]
+      x-roles: [app, operate, admin]
   /api/v1/kv/increment:
     post:
       description: A key without a value counts as 0, and only such a key gets the ttl. The code "condition not met" (7) says that the sum would be over the limit. 409 says that the value is no integer, or that the sum does not fit into 64 bits.
@@ -1325,6 +1354,39 @@ paths:
         "507": {$ref: '#/components/responses/Full'}
         default: {$ref: '#/components/responses/Problem'}
       summary: Set a value
+      tags: [values]
+      x-roles: [app, operate, admin]
+  /api/v1/kv/set-many:
+    post:
+      description: Only after 507 may some be set and others not.
+      operationId: setValues
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              keys: [hits, misses]
+              ttl: 60
+              values: ["1", "0"]
+            schema: {$ref: '#/components/schemas/ValuesPut'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Outcome'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        "507": {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Set several values in one commit
       tags: [values]
       x-roles: [app, operate, admin]
   /api/v1/kv/value:
@@ -1472,6 +1534,38 @@ paths:
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
       summary: Say who holds a lock
+      tags: [locks]
+      x-roles: [app, read, operate, admin]
+  /api/v1/locks/look:
+    get:
+      description: It may miss a holder, but names none that has released the lock. Only a cluster needs a commit for it, and only to name a holder.
+      operationId: lookAtLock
+      parameters:
+        - description: The name of the lock.
+          example: report
+          in: query
+          name: name
+          required: true
+          schema: {type: string}
+        - description: What the names of the locks begin with that mark an owner.
+          in: query
+          name: marks
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Looked'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Look at a lock before a push that is to take it
       tags: [locks]
       x-roles: [app, read, operate, admin]
   /api/v1/locks/refresh:
@@ -5177,6 +5271,18 @@ components:
         removed: {type: boolean}
       required: [queue, removed]
       type: object
+    GotMany:
+      properties:
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
+        message: {description: only with "condition not met" (7), type: string}
+        ok: {type: boolean}
+        values:
+          description: 'of the first keys, in their order; null: that key has none'
+          items:
+            type: [string, "null"]
+          type: array
+      required: [ok, code, values]
+      type: object
     Group:
       properties:
         group: {type: string}
@@ -5478,6 +5584,14 @@ components:
           type: array
         sleeping: {description: delayed jobs that sleep between their steps, format: int64, type: integer}
       required: [reasons, messages, names, queues, sleeping, awaiting_signal]
+      type: object
+    JobLock:
+      additionalProperties: false
+      properties:
+        name: {type: string}
+        owner: {type: string}
+        ttl: {description: 'Seconds from now; 0: for ever.', maximum: 315360000, minimum: 0, type: number}
+      required: [name, owner]
       type: object
     JobOfHandle:
       properties:
@@ -5795,6 +5909,20 @@ components:
         name: {type: string}
         owner: {type: string}
       required: [name, owner]
+      type: object
+    Looked:
+      properties:
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
+        marked: {description: the lock whose name is the marks and the owner is held too, type: boolean}
+        message: {description: only with "condition not met" (7), type: string}
+        ok: {type: boolean}
+        owner: {description: '"": it seems to be free', type: string}
+        restored_at:
+          description: 'the last restore, in unix milliseconds; 0: none, or there is no owner'
+          format: int64
+          type: integer
+        with_push: {description: the feature level lets a push take a lock, type: boolean}
+      required: [ok, code, owner, marked, restored_at, with_push]
       type: object
     Mark:
       properties:
@@ -6211,6 +6339,13 @@ components:
           type: boolean
         ok: {const: true, type: boolean}
       required: [ok, code, leased]
+      type: object
+    Outcome:
+      properties:
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
+        message: {description: only with "condition not met" (7), type: string}
+        ok: {type: boolean}
+      required: [ok, code]
       type: object
     Override:
       additionalProperties: false
@@ -6744,6 +6879,11 @@ components:
           maxLength: 256
           minLength: 1
           type: string
+        lock:
+          description: Taken in the same commit, or nothing is pushed. If another push has taken it, this one is a duplicate. Any other holder gives "condition not met" (7). The job's end does not free it. Not for several jobs, nor in a step.
+          oneOf:
+            - {$ref: '#/components/schemas/JobLock'}
+            - {type: "null"}
         max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
@@ -6812,6 +6952,11 @@ components:
           maxLength: 256
           minLength: 1
           type: string
+        lock:
+          description: Taken in the same commit, or nothing is pushed. If another push has taken it, this one is a duplicate. Any other holder gives "condition not met" (7). The job's end does not free it. Not for several jobs, nor in a step.
+          oneOf:
+            - {$ref: '#/components/schemas/JobLock'}
+            - {type: "null"}
         max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
@@ -6868,6 +7013,11 @@ components:
           maxLength: 256
           minLength: 1
           type: string
+        lock:
+          description: Taken in the same commit, or nothing is pushed. If another push has taken it, this one is a duplicate. Any other holder gives "condition not met" (7). The job's end does not free it. Not for several jobs, nor in a step.
+          oneOf:
+            - {$ref: '#/components/schemas/JobLock'}
+            - {type: "null"}
         max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
@@ -6893,6 +7043,7 @@ components:
         duplicate: {type: boolean}
         id: {type: string}
         invalid: {description: 'an option or the payload is wrong, so no repeat can help', type: boolean}
+        lacks_lock: {description: the lock of the option "lock" cannot be taken, type: boolean}
         message: {type: string}
         ok: {type: boolean}
       required: [ok, code]
@@ -8196,6 +8347,15 @@ components:
         ttl: {description: 'Seconds from now; 0: for ever.', maximum: 315360000, minimum: 0, type: number}
       required: [key]
       type: object
+    ValueKeys:
+      additionalProperties: false
+      properties:
+        keys:
+          items: {type: string}
+          maxItems: 1000
+          type: array
+      required: [keys]
+      type: object
     ValuePut:
       additionalProperties: false
       properties:
@@ -8211,6 +8371,21 @@ components:
         message: {description: only with "condition not met" (7), type: string}
         ok: {type: boolean}
       required: [ok, code, count]
+      type: object
+    ValuesPut:
+      additionalProperties: false
+      properties:
+        keys:
+          items: {type: string}
+          maxItems: 1000
+          type: array
+        ttl: {description: 'Seconds from now; 0: for ever.', maximum: 315360000, minimum: 0, type: number}
+        values:
+          description: one for each key; together they may have 2 MiB
+          items: {type: string}
+          maxItems: 1000
+          type: array
+      required: [keys, values]
       type: object
     Web:
       properties:

@@ -53,6 +53,7 @@ const (
 	tagResult      = 41
 	tagSparesWaits = 42
 	tagRenews      = 43
+	tagLock        = 44
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -70,7 +71,7 @@ func tagsOf(fields []byte) (m Set) {
 func (c *Command) Append(b []byte) ([]byte, error) {
 	err := cmp.Or(
 		checkOptions(c.Options), checkItems(c.Items), checkOrigin(len(c.Origin)), checkEach(c.Each),
-		checkPushes(c.Pushes))
+		checkPushes(c.Pushes), checkLock(c.Lock))
 	if err != nil {
 		return b, err
 	}
@@ -123,6 +124,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagResult, c.Result)
 	b = tagged.Bool(b, tagSparesWaits, c.SparesWaits)
 	b = tagged.Bool(b, tagRenews, c.Renews)
+	b = tagged.Bytes(b, tagLock, c.Lock)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -191,6 +193,8 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 		return checkEach(r.Bytes())
 	case tag == tagPushes:
 		return checkPushes(r.Bytes())
+	case tag == tagLock:
+		return checkLock(r.Bytes())
 	case texts&(1<<tag) != 0:
 		r.Bytes() // sets r's error if the field is a number
 	case r.Uint() > greatest[tag]:
@@ -292,6 +296,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Step = string(r.Bytes())
 	case tagPushes:
 		c.Pushes = r.Bytes()
+	case tagLock:
+		c.Lock = r.Bytes()
 	case tagSparesWaits:
 		c.SparesWaits = r.Uint() == 1
 	case tagRenews:

@@ -101,6 +101,7 @@ type Command struct {
 	After       string // Push: the key of a row that must have been pushed
 	Progress    string // JSON that a job has reported; "": it stays
 	Result      []byte // Ack: JSON. Aliases the entry
+	Lock        []byte // Push: JobLock.Encode. Aliases the entry
 	FromStart   bool   // a retry forgets the steps of its job
 	SparesWaits bool   // PromoteMany: a job that waits for a signal stays
 	Renews      bool   // Accept, Touch, and an Ack that accepts: a job without a time-out gets a short lease

@@ -35,6 +35,7 @@
 //	Compared        payload                what that has shown, which is stored as it is
 //	Push            queue, payload, delay, options, origin
 //	                outbox, key, number, after  if set: once for that key, read in that round, after that other key
+//	                lock                   if set: the job and that lock, or neither
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Accept          queue, job, lease, worker, delay  turns an offer into a remote lease; delay is a default time-out
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out

@@ -162,11 +162,14 @@ var reported = []Command{
 // rowPush is a push with the fields that it got for outboxes.
 var rowPush = Command{Op: Push, Outbox: "shop", Key: "row-2", After: "row-1", Number: 7}
 
+// lockedPush is a push that takes a lock.
+var lockedPush = Command{Op: Push, Lock: JobLock{Name: "report", Owner: "me", TTL: 60_000}.Encode()}
+
 // renewing holds the commands that ask for a short lease.
 var renewing = []Command{{Op: Accept, Renews: true}, {Op: Ack, Renews: true}, {Op: Touch, Renews: true}}
 
 // samples have each field of each command.
-var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush})
+var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush, lockedPush})
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
@@ -201,6 +204,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 		add(opNames[c.Op]+" renewing", encode(t, &c))
 	}
 	add("Push of a row", encode(t, &rowPush))
+	add("Push with a lock", encode(t, &lockedPush))
 	for cause := Asked; cause <= lastCause; cause++ {
 		add(fmt.Sprintf("Release cause %d", cause), encode(t, &Command{Op: Release, Cause: cause}))
 	}
@@ -328,6 +332,7 @@ func clearField(c *Command, tag uint64) {
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
 		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart", tagOutbox: "Outbox", tagAfter: "After",
 		tagProgress: "Progress", tagResult: "Result", tagSparesWaits: "SparesWaits", tagRenews: "Renews",
+		tagLock: "Lock",
 	}
 	switch tag {
 	case tagMillis:

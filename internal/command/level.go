@@ -174,6 +174,7 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{
 			PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
+			Push: bits(tagLock),
 		},
 		Options: bits(optionFailureNotice),
 		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown),
@@ -360,6 +361,9 @@ func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSp
 
 // RenewsLeases reports whether a remote worker can ask for a short lease.
 func (f *Features) RenewsLeases() bool { return f.Commands[Accept].Has(tagRenews) }
+
+// PushesTakeLocks reports whether a push can take a lock with its job.
+func (f *Features) PushesTakeLocks() bool { return f.Commands[Push].Has(tagLock) }
 
 // Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
 // definitions; leader.Leader does.

@@ -179,10 +179,14 @@ func checkOptions(p []byte) error {
 
 // Records estimates the work that a command causes: it counts its jobs, their tags, and each 4 KiB that it moves.
 func (c *Command) Records() int {
+	n := c.ownRecords()
 	if c.Op == Push && c.Outbox != "" {
-		return c.ownRecords() + receiptRecords
+		n += receiptRecords
 	}
-	return c.ownRecords()
+	if len(c.Lock) > 0 {
+		n++
+	}
+	return n
 }
 
 // receiptRecords is what a push from an outbox writes beside its job: a receipt, its place in a line, and their count.

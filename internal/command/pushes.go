@@ -4,8 +4,8 @@ import "fmt"
 
 // A KeepStep carries the pushes of its step as commands of their own, one after the other.
 
-// DecodePushes reads Command.Pushes. It fails with ErrMalformed for any command but Push and PushMany, and for more
-// than MaxRecords jobs in all. Their byte fields alias b.
+// DecodePushes reads Command.Pushes. It fails with ErrMalformed for any command but Push and PushMany, for one with
+// a lock, and for more than MaxRecords jobs in all. Their byte fields alias b.
 func DecodePushes(b []byte) (all []Command, err error) {
 	for jobs := 0; len(b) > 0; {
 		if op := Op(b[0]); op != Push && op != PushMany { // before it is read, so that nothing nests deeper
@@ -16,6 +16,9 @@ func DecodePushes(b []byte) (all []Command, err error) {
 		b, err = push.Decode(b)
 		if err != nil {
 			return nil, err
+		}
+		if len(push.Lock) > 0 {
+			return nil, fmt.Errorf("%w: a lock among the pushes of a step", ErrMalformed)
 		}
 		all = append(all, push)
 

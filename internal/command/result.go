@@ -43,6 +43,9 @@ func (r Result) KeyLimit() uint64 { return r.Count }
 // OutboxLimit returns the limit of outboxes or of receipts if one of them made a command return Full, and otherwise 0.
 func (r Result) OutboxLimit() uint64 { return r.To }
 
+// LacksLock reports whether its lock made a push return Unmet.
+func (r Result) LacksLock() bool { return r.Running }
+
 // NewLease is the lease that an Accept has given its job, or an Ack the next job. 0: an Ack has accepted none.
 func (r Result) NewLease() uint64 { return r.Next }
 

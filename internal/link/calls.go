@@ -17,6 +17,7 @@ var Calls = map[Op]uint8{
 	ReleaseAs: 5, FailAs: 4, Keep: 1, CallOff: 0, Follow: 2, Watch: 2,
 	LockAcquire: 6, LockAbandon: 0, LockRelease: 2, LockForceRelease: 1, LockRefresh: 3, LockGet: 1,
 	KVGet: 1, KVSet: 3, KVAdd: 3, KVIncrement: 4, KVDelete: 2, KVExtend: 3, KVClear: 1,
+	LockLook: 2, KVGetMany: 1, KVSetMany: 3,
 	Steps: 2, KeepStep: 5, Sleep: 4, WaitFor: 4, Signal: 6, RestartFailed: 2,
 	PushEach: 2, Outbox: 3, Report: 3, PushChildren: 5, Offspring: 3, AwaitChildren: 4,
 }

@@ -144,12 +144,15 @@
 //	LockForceRelease  name
 //	LockRefresh       name, owner, ttl
 //	LockGet           name
+//	LockLook          name, marks
 //	KVGet             key
 //	KVSet, KVAdd      key, value, ttl
 //	KVIncrement       key, by, ttl, [limit]
 //	KVDelete          key, [expected]
 //	KVExtend          key, ttl, [expected]
 //	KVClear           prefix
+//	KVGetMany         keys                     a field of fields
+//	KVSetMany         keys, values, ttl        two fields of fields
 //
 // # Steps
 //

@@ -98,6 +98,7 @@ const (
 	LockForceRelease Op = 131
 	LockRefresh      Op = 132
 	LockGet          Op = 133
+	LockLook         Op = 134
 
 	KVGet       Op = 144
 	KVSet       Op = 145
@@ -106,6 +107,8 @@ const (
 	KVDelete    Op = 148
 	KVExtend    Op = 149
 	KVClear     Op = 150
+	KVGetMany   Op = 151
+	KVSetMany   Op = 152
 
 	Steps         Op = 160
 	KeepStep      Op = 161
@@ -125,7 +128,7 @@ const (
 )
 
 // ForKV reports whether the operation is one of locks and values.
-func (op Op) ForKV() bool { return op >= LockAcquire && op <= KVClear }
+func (op Op) ForKV() bool { return op >= LockAcquire && op <= KVSetMany }
 
 // BadArgument is the code of an answer for which PHP throws ValueError. Its body is the message.
 const BadArgument = -1

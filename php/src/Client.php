@@ -316,6 +316,12 @@ final class Client
         return $this->node->lockGet($name)->json();
     }
 
+    /** Stands for `pogo_lock_look`. */
+    public function lockLook(string $name, string $marks = ''): string
+    {
+        return $this->node->lockLook($name, $marks)->json();
+    }
+
     /** Stands for `pogo_kv_get`. */
     public function kvGet(string $key): string
     {
@@ -356,6 +362,27 @@ final class Client
     public function kvClear(string $prefix = ''): string
     {
         return $this->node->kvClear($prefix)->json();
+    }
+
+    /**
+     * Stands for `pogo_kv_get_many`.
+     *
+     * @param array<string> $keys
+     */
+    public function kvGetMany(array $keys): string
+    {
+        return $this->node->kvGetMany($keys)->json();
+    }
+
+    /**
+     * Stands for `pogo_kv_set_many`.
+     *
+     * @param array<string> $keys
+     * @param array<string> $values
+     */
+    public function kvSetMany(array $keys, array $values, float $seconds = 0.0): string
+    {
+        return $this->node->kvSetMany($keys, $values, $seconds)->json();
     }
 
     /**

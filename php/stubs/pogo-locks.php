@@ -112,6 +112,19 @@ function pogo_lock_get(string $name): string
 }
 
 /**
+ * Looks at a lock before a push with the option `lock`. It may miss a holder, but names none that has released it.
+ *
+ * @param string $marks `marked` says whether the lock is held whose name is this and the owner
+ *
+ * @return string JSON: `{"ok":true,"code":1,"owner":"...","marked":false,"restored_at":0,"with_push":true}`. The owner
+ *     of a free lock is `""`. `restored_at` is the last restore, in milliseconds. `with_push` is false during an
+ *     upgrade from 0.7, while pushes cannot take locks.
+ */
+function pogo_lock_look(string $name, string $marks = ''): string
+{
+}
+
+/**
  * Reads a value. It sees every change that any node has answered before.
  *
  * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"value":"..."}`. *Condition not
@@ -193,5 +206,32 @@ function pogo_kv_extend(string $key, float $seconds, ?string $expected = null): 
  * @return string JSON: `{"ok":true,"code":1,"count":12}`
  */
 function pogo_kv_clear(string $prefix = ''): string
+{
+}
+
+/**
+ * Reads up to 1,000 values. The answer ends before the value that would exceed 2 MiB: ask again for the rest.
+ *
+ * @param array<string> $keys
+ *
+ * @return string JSON: `{"ok":true,"code":1,"values":["...",null]}`
+ *
+ * @throws ValueError for a key that is no string
+ */
+function pogo_kv_get_many(array $keys): string
+{
+}
+
+/**
+ * Sets up to 1,000 values with 2 MiB in one commit. Only after *full* (0) may some be set and others not.
+ *
+ * @param array<string> $keys
+ * @param array<string> $values one for each key
+ *
+ * @return string JSON: `{"ok":true,"code":1}`
+ *
+ * @throws ValueError for seconds out of bounds, or a key or value that is no string
+ */
+function pogo_kv_set_many(array $keys, array $values, float $seconds = 0.0): string
 {
 }

@@ -322,6 +322,7 @@ function pogo_queue_watch(array $queues, float $wait): bool {}
  * | `unique_key` | a string of up to 256 bytes | |
  * | `unique_for` | counts from the push | until the job has ended |
  * | `takes_key_from` | the id of a job. If that has the `unique_key`, the new job takes it over. | |
+ * | `lock` | `name`, `owner` and `ttl` of a lock that is taken in the same commit, and outlasts the job. If another push has taken it, this one is a duplicate. Any other holder gives *condition not met* (7). Not in a step. | |
  * | `failure_notice` | if pogod fails the job, its own queue or `failed_to` gets a dead letter | false |
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
@@ -337,7 +338,8 @@ function pogo_queue_watch(array $queues, float $wait): bool {}
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
  *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string,
- *     group?: ?string, takes_key_from?: ?string, failure_notice?: ?bool, default_timeout?: ?float} $options
+ *     group?: ?string, takes_key_from?: ?string, failure_notice?: ?bool, default_timeout?: ?float,
+ *     lock?: ?array{name: string, owner: string, ttl?: ?float}} $options
  *
  * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *

@@ -143,6 +143,9 @@ final class ClientTest extends TestCase
         ];
         $pairs = [
             $acquire(NAN, [1]), $acquire(0.0, [1]), $acquire(0.0, ['wait' => '1']), $acquire(0.0, ['tied' => 1]),
+            [fn () => pogo_kv_get_many([1]), fn () => $store->getMany([1])],
+            [fn () => pogo_kv_set_many(['k'], [null]), fn () => $store->setMany(['k'], [null], 0.0)],
+            [fn () => pogo_kv_set_many([], [], -1.0), fn () => $store->setMany([], [], -1.0)],
             [fn () => pogo_kv_extend('k', -1.0), fn () => $store->change('kv/extend', ['key' => 'k', 'ttl' => -1.0])],
         ];
 
@@ -194,6 +197,17 @@ final class ClientTest extends TestCase
             ['kvIncrement', $counter, PHP_INT_MAX],
             ['kvIncrement', $counter],
             ['kvIncrement', $counter, PHP_INT_MIN, 0.0, -1],
+            ['kvSetMany', ['x' => $key, 'y' => "$key 2"], ['é', ''], 3600.0],
+            ['kvGetMany', ["$key 2", "$key 3", $key]],
+            ['kvGetMany', []],
+            ['kvGetMany', ['']],
+            ['kvGetMany', array_fill(0, 1001, $key)],
+            ['kvSetMany', [], []],
+            ['kvSetMany', [$key], []],
+            ['kvSetMany', [$key], ["\xff"]],
+            ['kvSetMany', [$key, $key, $key], array_fill(0, 3, str_repeat('x', 1 << 20))],
+            ['lockLook', $key],
+            ['lockLook', ''],
             ['kvClear', $prefix],
             ['kvClear'],
         ];

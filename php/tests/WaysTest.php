@@ -164,6 +164,16 @@ final class WaysTest extends TestCase
         $this->assertStringMatchesFormat('%spogo.so of pogod 0.6 or earlier%sneeds that of 0.7 or later%s', $said);
     }
 
+    public function testACallThatThePreviousExtensionLacksNamesBothVersions(): void
+    {
+        $script = 'require $argv[1]; try { (new Pogod\Native\NativeStore())->kvGetMany([]); }'
+            . 'catch (Exception $e) { echo $e->getMessage(); }';
+        $options = ['-d', 'disable_functions=pogo_kv_get_many', '-r', $script, __DIR__ . '/../src/autoload.php'];
+        $said = (new Process([PHP_BINARY, ...$options], timeout: 180))->mustRun()->getOutput();
+
+        $this->assertStringMatchesFormat('%spogo.so of pogod 0.7%sneeds that of 0.8%s', $said);
+    }
+
     /** @param string $mark the function by which the package tells pogo.so from another extension of that name */
     #[TestWith([''])]
     #[TestWith(['pogo_websocket_publish_with'])]

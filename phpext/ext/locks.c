@@ -5,6 +5,7 @@
 #include "base.h"
 
 #include "answer.h"
+#include "arguments.h"
 #include "link.h"
 #include "origin.h"
 #include "process.h"
@@ -62,6 +63,15 @@ static pogo_request *expecting(pogo_request *r, const zend_string *expected) {
     r->field[r->n++] = pogo_text(expected);
   }
   return r;
+}
+
+/* Writes an array of strings as a field of fields. False: an exception. */
+static bool take_strings(smart_str *fields, uint32_t argument, HashTable *strings) {
+  if (pogo_append_strings(fields, strings)) {
+    zend_argument_value_error(argument, "must have only strings");
+    return false;
+  }
+  return true;
 }
 
 /* A call that takes nothing but a name or a key. */
@@ -132,6 +142,17 @@ ZEND_FUNCTION(pogo_lock_force_release) { on_name(INTERNAL_FUNCTION_PARAM_PASSTHR
 ZEND_FUNCTION(pogo_lock_refresh) { with_seconds(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_LOCK_REFRESH, 3); }
 ZEND_FUNCTION(pogo_lock_get) { on_name(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_LOCK_GET); }
 
+ZEND_FUNCTION(pogo_lock_look) {
+  zend_string *name, *marks = NULL;
+  ZEND_PARSE_PARAMETERS_START(1, 2)
+    Z_PARAM_STR(name)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_STR(marks)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_call_json(return_value, &POGO_REQUEST(POGO_LOCK_LOOK, pogo_text(name), pogo_text(marks)));
+}
+
 /* ---- values ---- */
 
 ZEND_FUNCTION(pogo_kv_get) { on_name(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_KV_GET); }
@@ -197,4 +218,35 @@ ZEND_FUNCTION(pogo_kv_clear) {
   ZEND_PARSE_PARAMETERS_END();
 
   pogo_call_json(return_value, &POGO_REQUEST(POGO_KV_CLEAR, pogo_text(prefix)));
+}
+
+ZEND_FUNCTION(pogo_kv_get_many) {
+  HashTable *keys;
+  ZEND_PARSE_PARAMETERS_START(1, 1)
+    Z_PARAM_ARRAY_HT(keys)
+  ZEND_PARSE_PARAMETERS_END();
+
+  smart_str k = {0};
+  if (take_strings(&k, 1, keys)) {
+    pogo_call_json(return_value, &POGO_REQUEST(POGO_KV_GET_MANY, pogo_text(k.s)));
+  }
+  smart_str_free(&k);
+}
+
+ZEND_FUNCTION(pogo_kv_set_many) {
+  HashTable *keys, *values;
+  double seconds = 0;
+  ZEND_PARSE_PARAMETERS_START(2, 3)
+    Z_PARAM_ARRAY_HT(keys)
+    Z_PARAM_ARRAY_HT(values)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_DOUBLE(seconds)
+  ZEND_PARSE_PARAMETERS_END();
+
+  smart_str k = {0}, v = {0};
+  if (!bad_seconds(3, seconds) && take_strings(&k, 1, keys) && take_strings(&v, 2, values)) {
+    pogo_call_json(return_value, &POGO_REQUEST(POGO_KV_SET_MANY, pogo_text(k.s), pogo_text(v.s), pogo_millis(seconds)));
+  }
+  smart_str_free(&k);
+  smart_str_free(&v);
 }

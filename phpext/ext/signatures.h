@@ -100,6 +100,7 @@ FUNCTION(pogo_lock_release, IS_STRING, 2, STRING(name) STRING(owner))
 FUNCTION(pogo_lock_force_release, IS_STRING, 1, STRING(name))
 FUNCTION(pogo_lock_refresh, IS_STRING, 3, STRING(name) STRING(owner) FLOAT(seconds))
 FUNCTION(pogo_lock_get, IS_STRING, 1, STRING(name))
+FUNCTION(pogo_lock_look, IS_STRING, 1, STRING(name) OPTIONAL(IS_STRING, marks, "''"))
 FUNCTION(pogo_kv_get, IS_STRING, 1, STRING(key))
 FUNCTION(pogo_kv_set, IS_STRING, 2, STRING(key) STRING(value) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
 FUNCTION(pogo_kv_add, IS_STRING, 2, STRING(key) STRING(value) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
@@ -108,5 +109,7 @@ FUNCTION(pogo_kv_increment, IS_STRING, 1,
 FUNCTION(pogo_kv_delete, IS_STRING, 1, STRING(key) NULLABLE(IS_STRING, expected))
 FUNCTION(pogo_kv_extend, IS_STRING, 2, STRING(key) FLOAT(seconds) NULLABLE(IS_STRING, expected))
 FUNCTION(pogo_kv_clear, IS_STRING, 0, OPTIONAL(IS_STRING, prefix, "''"))
+FUNCTION(pogo_kv_get_many, IS_STRING, 1, ARRAY(keys))
+FUNCTION(pogo_kv_set_many, IS_STRING, 2, ARRAY(keys) ARRAY(values) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
 
 #undef FUNCTION

@@ -210,6 +210,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.changeLock(c, op, f)
 	case link.LockGet:
 		return s.getLock(c, f)
+	case link.LockLook:
+		return s.lookAtLock(c, f)
 
 	case link.KVGet:
 		return s.getValue(c, f)
@@ -221,6 +223,10 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.changeValue(c, op, f)
 	case link.KVClear:
 		return s.clearValues(c, f)
+	case link.KVGetMany:
+		return s.getValues(c, f)
+	case link.KVSetMany:
+		return s.setValues(c, f)
 	}
 	return fmt.Errorf("%w: operation %d", link.ErrFrame, op)
 }

@@ -1,6 +1,7 @@
 package functions
 
 import (
+	"cmp"
 	"time"
 
 	"pogod/internal/link"
@@ -52,6 +53,15 @@ func (s *Server) getLock(c *link.Conn, f *link.Fields) error {
 	}
 	lock, err := s.KV.Holder(s.ctx, name)
 	return s.answerKV(c, lock.Held(err), err)
+}
+
+func (s *Server) lookAtLock(c *link.Conn, f *link.Fields) error {
+	name, marks := f.String(), f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	sight, err := s.KV.Look(s.ctx, name, marks)
+	return s.answerKV(c, kv.Looked{Outcome: kv.OutcomeOf(err), Sight: sight}, err)
 }
 
 func (s *Server) getValue(c *link.Conn, f *link.Fields) error {
@@ -122,4 +132,35 @@ func (s *Server) clearValues(c *link.Conn, f *link.Fields) error {
 	}
 	count, err := s.KV.Clear(s.ctx, prefix)
 	return s.answerKV(c, kv.Cleared{Outcome: kv.OutcomeOf(err), Count: count}, err)
+}
+
+func (s *Server) getValues(c *link.Conn, f *link.Fields) error {
+	keys, err := textsOf(f.Bytes())
+	if err := cmp.Or(err, f.Done()); err != nil {
+		return err
+	}
+	values, err := s.KV.GetMany(s.ctx, keys)
+	return s.answerKV(c, kv.GotMany{Outcome: kv.OutcomeOf(err), Values: values}, err)
+}
+
+func (s *Server) setValues(c *link.Conn, f *link.Fields) error {
+	keys, keysErr := textsOf(f.Bytes())
+	values, valuesErr := textsOf(f.Bytes())
+	ttl := millis(f.Int())
+	if err := cmp.Or(keysErr, valuesErr, f.Done()); err != nil {
+		return err
+	}
+	err := s.KV.SetMany(s.ctx, keys, values, ttl)
+	return s.answerKV(c, kv.OutcomeOf(err), err)
+}
+
+// textsOf reads a field of fields. One too many is enough to be refused.
+func textsOf(field []byte) (texts []string, _ error) {
+	f := link.NewFields(field)
+	for f.More() {
+		if texts = append(texts, f.String()); len(texts) > kv.MaxKeys {
+			return texts, nil
+		}
+	}
+	return texts, f.Done()
 }

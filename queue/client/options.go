@@ -14,9 +14,10 @@ import (
 
 // PushOptions holds the options of a push.
 type PushOptions struct {
-	Delay  time.Duration  // until the jobs are ready
-	Each   []command.Own  // for PushMany: what each job has for itself
-	Origin command.Origin // set by whoever serves the push, never by ParseOptions
+	Delay  time.Duration   // until the jobs are ready
+	Each   []command.Own   // for PushMany: what each job has for itself
+	Origin command.Origin  // set by whoever serves the push, never by ParseOptions
+	Lock   command.JobLock // taken with the job
 	command.Options
 
 	// DefaultTimeout stands for a missing Timeout, unless the operator has chosen the queue's visibility_timeout.
@@ -78,6 +79,7 @@ var knownOptions = map[string]func(o *PushOptions) option{
 	"name":            func(o *PushOptions) option { return textOption(&o.Name, command.MaxName) },
 	"group":           func(o *PushOptions) option { return textOption(&o.Group, command.MaxGroup) },
 	"failure_notice":  func(o *PushOptions) option { return switchOption(&o.FailureNotice) },
+	"lock":            func(o *PushOptions) option { return lockOption(&o.Lock) },
 	"each":            func(o *PushOptions) option { return eachOption(&o.Each) },
 }
 
@@ -157,6 +159,45 @@ func jobOption(to *command.JobID) option {
 	}}
 }
 
+func lockOption(to *command.JobLock) option {
+	var ttl time.Duration
+	known := map[string]option{
+		"name":  textOption(&to.Name, command.MaxLockName),
+		"owner": textOption(&to.Owner, command.MaxLockOwner),
+		"ttl":   secondsOption(&ttl, 0),
+	}
+	must := func() string { return "an object with a name and an owner, which may have " + describe(known) }
+
+	return option{must, func(value any) bool {
+		given, _ := value.(map[string]any)
+		ok := readMembers(given, known)
+		to.TTL = millis(ttl)
+		if seconds, _ := given["ttl"].(float64); seconds > 0 { // 0 would mean for ever
+			to.TTL = max(to.TTL, 1)
+		}
+		return ok && to.Name != "" && to.Owner != ""
+	}}
+}
+
+// describe lists the members that an option may have.
+func describe(known map[string]option) string {
+	var all []string
+	for _, name := range slices.Sorted(maps.Keys(known)) {
+		all = append(all, fmt.Sprintf("%s (%s)", name, known[name].must()))
+	}
+	return strings.Join(all, ", ")
+}
+
+// readMembers reads the members of an option. Null counts as unset.
+func readMembers(given map[string]any, known map[string]option) bool {
+	for name, value := range given {
+		if option, ok := known[name]; !ok || (value != nil && !option.read(value)) {
+			return false
+		}
+	}
+	return true
+}
+
 func eachOption(to *[]command.Own) option {
 	var own command.Own
 	known := map[string]option{
@@ -170,13 +211,7 @@ func eachOption(to *[]command.Own) option {
 		"max_attempts": numberOption(&own.MaxAttempts, command.MaxTries),
 		"max_crashes":  numberOption(&own.MaxCrashes, command.MaxTries),
 	}
-	must := func() string {
-		var all []string
-		for _, name := range slices.Sorted(maps.Keys(known)) {
-			all = append(all, fmt.Sprintf("%s (%s)", name, known[name].must()))
-		}
-		return "a list with an entry for each payload, which may have " + strings.Join(all, ", ")
-	}
+	must := func() string { return "a list with an entry for each payload, which may have " + describe(known) }
 
 	return option{must, func(value any) bool {
 		list, isList := value.([]any)
@@ -188,10 +223,8 @@ func eachOption(to *[]command.Own) option {
 			}
 
 			own = command.Own{}
-			for name, value := range given {
-				if option, ok := known[name]; !ok || (value != nil && !option.read(value)) {
-					return false
-				}
+			if !readMembers(given, known) {
+				return false
 			}
 			if len(*to) <= command.MaxRecords { // one too many is enough to be refused
 				*to = append(*to, own)

@@ -131,7 +131,7 @@ func shareRefusals(rows []OnePush, outcomes []Outcome) {
 		switch code := Code(err); {
 		case code == command.Full || code == command.UnknownQueue:
 			refusals[g] = err
-		case code == command.Unmet && refusals[g] != nil:
+		case errors.Is(err, queue.ErrLookAgain) && refusals[g] != nil:
 			outcomes[i].Err = refusals[g]
 		}
 	}

@@ -109,6 +109,8 @@ func (p *Pusher) StartPush(ctx context.Context, name string, payload []byte, o P
 
 const errEachForOne = OptionError("each is for a push of several jobs: use name, group and tags")
 
+const errLockForOne = OptionError("lock is for the push of one job, outside a step")
+
 func (p *Pusher) checkOne(name string, payload []byte, o *PushOptions) error {
 	if o.Each != nil {
 		return errEachForOne
@@ -147,6 +149,9 @@ func (p *Pusher) PushMany(ctx context.Context, name string, payloads [][]byte, o
 func (p *Pusher) commandForMany(name string, payloads [][]byte, o *PushOptions) (*command.Command, error) {
 	if o.UniqueKey != "" {
 		return nil, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
+	}
+	if o.Lock.Name != "" {
+		return nil, errLockForOne
 	}
 	each, tags, err := o.encodeEach(len(payloads))
 	if err != nil {
@@ -265,6 +270,7 @@ func (p *Pusher) prepare(ctx context.Context, cmd *command.Command, o *PushOptio
 	cmd.Delay = uint64(o.Delay.Milliseconds())
 	cmd.Options = options.Encode()
 	cmd.Origin = o.Origin.Encode()
+	cmd.Lock = o.Lock.Encode()
 	return nil
 }
 
@@ -276,6 +282,8 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 		return Pushed{}, err
 	case r.Code == command.Accepted:
 		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
+	case r.Code == command.Unmet && r.LacksLock():
+		return Pushed{}, queue.ErrLacksLock
 	case r.Code == command.Unmet:
 		return Pushed{}, queue.ErrLookAgain
 	case r.Code == command.Full && r.OutboxLimit() > 0:

@@ -59,6 +59,9 @@ func (p *Pusher) gather(ctx context.Context, pushes []StepPush) (*stepPushes, er
 
 // commandForStep returns no command for an error, and for no payloads.
 func (p *Pusher) commandForStep(ctx context.Context, push *StepPush) (cmd *command.Command, err error) {
+	if push.Options.Lock.Name != "" {
+		return nil, errLockForOne
+	}
 	if len(push.Payloads) == 1 && push.Options.Each == nil {
 		cmd = &command.Command{Op: command.Push, Queue: push.Queue, Payload: push.Payloads[0]}
 		_, err = p.checkPush(push.Queue, cmd.Payload)

@@ -39,7 +39,8 @@ type Result struct {
 	Duplicate bool         `json:"duplicate,omitzero"`
 	Code      command.Code `json:"code"`
 	Message   string       `json:"message,omitzero"`
-	Invalid   bool         `json:"invalid,omitzero"` // an option or the payload is wrong, so no repeat can help
+	Invalid   bool         `json:"invalid,omitzero"`    // an option or the payload is wrong, so no repeat can help
+	LacksLock bool         `json:"lacks_lock,omitzero"` // the lock of the option "lock" cannot be taken
 }
 
 // Pushes has the arguments of pogo_queue_push_each, and of "check".
@@ -210,6 +211,7 @@ func resultOf(o client.Outcome) Result {
 		r.Message = o.Err.Error()
 		_, isWrongOption := errors.AsType[client.OptionError](o.Err)
 		r.Invalid = isWrongOption || errors.Is(o.Err, queue.ErrPayloadNotUTF8)
+		r.LacksLock = errors.Is(o.Err, queue.ErrLacksLock)
 	}
 	return r
 }

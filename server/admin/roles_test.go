@@ -27,7 +27,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /queues/{queue}/signals", "POST /apps/{app}/events",
 		"GET /locks", "GET /locks/holder", "POST /locks/acquire", "POST /locks/release", "POST /locks/force-release",
 		"POST /locks/refresh", "GET /kv/value", "POST /kv/set", "POST /kv/add", "POST /kv/increment", "POST /kv/delete",
-		"POST /kv/extend", "POST /kv/clear",
+		"POST /kv/extend", "POST /kv/clear", "GET /locks/look", "POST /kv/get-many", "POST /kv/set-many",
 		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
 		"POST /outbox/receipts", "POST /outbox/forget", "POST /schedules/{schedule}/tasks",
 		"POST /remote-schedulers/{scheduler}/tasks", "GET /setup",

@@ -106,6 +106,20 @@ func (n *noting) Get(context.Context, string) (kv.Value, error) {
 	return sample[kv.Value](n.c), n.c.err
 }
 
+func (n *noting) Look(context.Context, string, string) (kv.Sight, error) {
+	return sample[kv.Sight](n.c), n.c.err
+}
+
+func (n *noting) GetMany(_ context.Context, keys []string) ([]*string, error) {
+	_, err := n.did("get many", keys)
+	return []*string{new("1"), nil}, err
+}
+
+func (n *noting) SetMany(_ context.Context, keys, values []string, ttl time.Duration) error {
+	_, err := n.did("set many", keys, values, ttl)
+	return err
+}
+
 func (n *noting) Stats(context.Context) (kv.Stats, error) { return sample[kv.Stats](n.c), n.c.err }
 
 func TestStoreBodies(t *testing.T) {
@@ -130,6 +144,8 @@ func TestStoreBodies(t *testing.T) {
 		},
 		{"kv/delete", `{"key":"k"}`, "delete [k <nil>]"},
 		{"kv/extend", `{"key":"k","ttl":0,"expected":""}`, "extend [k 0s =]"},
+		{"kv/get-many", `{"keys":["k","l"]}`, "get many [[k l]]"},
+		{"kv/set-many", `{"keys":["k"],"values":["v"],"ttl":2}`, "set many [[k] [v] 2s]"},
 		{"kv/clear", `{}`, "clear []"},
 
 		{"locks/acquire", `{"name":"n"}`, "owner is required"},

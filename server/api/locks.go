@@ -25,6 +25,16 @@ var (
 		Query:   []Parameter{text("name", "The name of the lock.").required("report")},
 		Timeout: ChangeTimeout, AppQuery: []string{"name"}, Problems: []int{400, 413, 504},
 	})
+	LookAtLock = get[kv.Looked](v1+"/locks/look", Readers|App, Route{
+		ID: "lookAtLock", Tag: "locks", Summary: "Look at a lock before a push that is to take it",
+		Description: "It may miss a holder, but names none that has released the lock. Only a cluster needs a commit " +
+			"for it, and only to name a holder.",
+		Query: []Parameter{
+			text("name", "The name of the lock.").required("report"),
+			text("marks", "What the names of the locks begin with that mark an owner."),
+		},
+		Timeout: ChangeTimeout, AppQuery: []string{"name", "marks"}, Problems: []int{400, 413, 504},
+	})
 	AcquireLock = post[LockAcquire, kv.Acquired](v1+"/locks/acquire", Operators|App, Route{
 		ID: "acquireLock", Tag: "locks", Summary: "Take a lock",
 		Description: `The code "condition not met" (7) says that it is held, perhaps by the same owner. One request ` +

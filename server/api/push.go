@@ -87,6 +87,9 @@ type PushOptions struct {
 	UniqueFor Span `json:"unique_for,omitempty" schema:"minimum: 0.001"`
 	// The id of a job. If that has the unique_key, the new job takes it over.
 	TakesKeyFrom string `json:"takes_key_from,omitempty"`
+	// Taken in the same commit, or nothing is pushed. If another push has taken it, this one is a duplicate. Any other
+	// holder gives "condition not met" (7). The job's end does not free it. Not for several jobs, nor in a step.
+	Lock *JobLock `json:"lock,omitempty"`
 	// If pogod itself fails the job, as after a crash, it gets a dead letter, without failed_to in its own queue.
 	FailureNotice bool `json:"failure_notice,omitempty"`
 	// A push that is repeated with this key pushes nothing, and gets the first answer's ids.
@@ -97,6 +100,13 @@ type PushOptions struct {
 	Name string `json:"name,omitempty" schema:"minLength: 1, maxLength: 256"`
 	// Whose job it is, such as a tenant. The groups of a queue take turns, and may have limits.
 	Group GroupName `json:"group,omitempty"`
+}
+
+// JobLock is the lock that a push takes.
+type JobLock struct {
+	Name  string `json:"name"`
+	Owner string `json:"owner"`
+	TTL   TTL    `json:"ttl,omitempty"`
 }
 
 // OwnOptions are the options of one job in a PushMany.

@@ -46,6 +46,8 @@ type Route struct {
 	Timeout time.Duration
 	// MaxBody is in bytes, by default ShortBody. A longer body is refused unread, and its connection is closed.
 	MaxBody int
+	// MaxItems is how many items the lists of a body may have together, if call.Object reads it.
+	MaxItems int
 	// LongAnswer gives the answer the time that the longest payload takes on a slow line. Its path must end in a word.
 	LongAnswer bool
 	// OptionalBody takes a missing body for {}.

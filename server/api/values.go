@@ -21,6 +21,19 @@ var (
 		Example: `{"key":"hits","value":"1","ttl":60}`,
 		Routine: true, Numbered: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504, 507},
 	})
+	GetValues = post[ValueKeys, kv.GotMany](v1+"/kv/get-many", Operators|App, Route{
+		ID: "getValues", Tag: "values", Summary: "Get the values of several keys",
+		Description: "It changes nothing. The answer ends before the value that would exceed 2 MiB: ask again for the rest.",
+		Example:     `{"keys":["hits","misses"]}`,
+		Routine:     true, Poll: true, MaxBody: keysBody, MaxItems: kv.MaxKeys, Problems: []int{400, 413, 504},
+	})
+	SetValues = post[ValuesPut, kv.Outcome](v1+"/kv/set-many", Operators|App, Route{
+		ID: "setValues", Tag: "values", Summary: "Set several values in one commit",
+		Description: "Only after 507 may some be set and others not.",
+		Example:     `{"keys":["hits","misses"],"values":["1","0"],"ttl":60}`,
+		Routine:     true, Numbered: true, MaxBody: keysBody + 6*kv.MaxBytes, MaxItems: 2 * kv.MaxKeys,
+		Problems: []int{400, 409, 413, 504, 507},
+	})
 	AddValue = post[ValuePut, kv.Changed](v1+"/kv/add", Operators|App, Route{
 		ID: "addValue", Tag: "values", Summary: "Set a value if the key has none",
 		Description: `The code "condition not met" (7) says that it has one.`,
@@ -63,6 +76,21 @@ type ValuePut struct {
 	Key   string `json:"key"`
 	Value string `json:"value"`
 	TTL   TTL    `json:"ttl,omitempty"`
+}
+
+// keysBody likewise has room for the most keys.
+const keysBody = 6*kv.MaxKeys*kv.MaxKey + lockBody
+
+// ValueKeys names several values.
+type ValueKeys struct {
+	Keys []string `json:"keys" schema:"maxItems: 1000"`
+}
+
+// ValuesPut stores several values.
+type ValuesPut struct {
+	Keys   []string `json:"keys" schema:"maxItems: 1000"`
+	Values []string `json:"values" schema:"maxItems: 1000"` // one for each key; together they may have 2 MiB
+	TTL    TTL      `json:"ttl,omitempty"`
 }
 
 // ValueIncrement adds to a counter.

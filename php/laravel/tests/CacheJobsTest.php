@@ -21,6 +21,7 @@ use Laravel\SerializableClosure\SerializableClosure;
 use PHPUnit\Framework\Attributes\DataProvider;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 
@@ -84,6 +85,20 @@ final class CacheJobsTest extends CacheTestCase
         $this->awaitEmptyQueues();
         Ledger::add('gate', 'open');
         $this->assertSame(['release+wait'], Ledger::of('job'));
+    }
+
+    public function testAtThePreviousLevelAUniqueLockIsTakenBeforeItsPush(): void
+    {
+        $this->install('pogod-locks');
+        $this->project->replace('pogod.toml', "[queue]\n", "[node]\nfeature_level = 6\n[queue]\n");
+        $this->start();
+        $this->assertFalse(json_decode(Workers::client()->lockLook('any'))->with_push);
+
+        $twice = fn (int $id) => array_map(fn () => dispatch(new UniqueStep('job', uniqueId: $id)) && true, [1, 2]);
+        $twice(1);
+        Pogod::together(fn () => [$twice(1), $twice(2)]);
+
+        $this->assertSame([2, 2], [Queue::size(), $this->figures()['locks']['keys']]);
     }
 
     public function testUniqueJobFromBeforeTheSwitchFreesItsLockInTheFormerStore(): void

@@ -15,10 +15,31 @@ use InvalidArgumentException;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** The values of both cache stores, beside Laravel's own stores. */
 final class CacheValuesTest extends CacheTestCase
 {
+    /** The node writes a few entries of its own meanwhile. */
+    public function testManyValuesShareACommit(): void
+    {
+        $this->serveWith('pogod');
+        $values = array_map(fn (int $n): array => ["\xff$n"], range(0, 2099));
+        $values += array_fill_keys(['a', 'b', 'c', 'd', 'e'], str_repeat("\0", 900_000));
+
+        $before = $this->entries();
+        $this->assertTrue(Cache::putMany($values, 600));
+        $this->assertLessThan(30, $this->entries() - $before);
+
+        Cache::forever('illuminate:queue:restart', 'mark');
+        $wanted = ['missing' => null, 'illuminate:queue:restart' => 'mark'] + $values;
+        $this->assertTrue($wanted === Cache::many(array_keys($wanted)));
+        $this->assertEqualsWithDelta(500, json_decode(Workers::client()->kvGet('shop/e'))->expires_in, 100);
+
+        $this->thrownBy(fn () => Cache::putMany(['new' => 1, 'huge' => str_repeat('x', 1 << 20)], 600));
+        $this->assertSame([['new' => null], []], [Cache::many(['new']), Cache::many([])]);
+    }
+
     public function testSameResultsAsAnArray(): void
     {
         $this->serveWith('pogod');

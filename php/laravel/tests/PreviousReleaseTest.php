@@ -58,6 +58,9 @@ final class PreviousReleaseTest extends TestCase
             );
         }
         $this->assertSame(0, Queue::size());
+
+        $said = $this->thrownBy(fn () => cache()->store('pogod')->many(['key']))->getMessage();
+        $this->assertMatchesRegularExpression('/pogod 0.7 lacks this call|the node is older/', $said);
     }
 
     #[Group(Workers::ON_NODE)]

@@ -195,7 +195,7 @@ final class Answer
     /** The reason is in this push, so others may be accepted. */
     public function blamesPush(): bool
     {
-        return $this->code === Code::TOO_LARGE || $this->says('invalid');
+        return $this->code === Code::TOO_LARGE || $this->says('invalid') || $this->says('lacks_lock');
     }
 
     /** The reason is in the queue, so the pushes to it that follow would be refused too. */

@@ -26,6 +26,10 @@ final class Limits
     /** Of a key, or the name of a lock. */
     public const MOST_NAME_BYTES = 1024;
 
+    /** Of one call for the values of several keys. */
+    public const MOST_KEYS = 1000;
+    public const MOST_BYTES_OF_VALUES = 2 << 20;
+
     /** Matches the names that a queue may have. */
     public const QUEUE_NAME = '~^[^\s/[:cntrl:]]{1,128}$~D';
 

@@ -23,6 +23,8 @@ interface Store
 
     public function lockGet(string $name): string;
 
+    public function lockLook(string $name, string $marks): string;
+
     public function kvGet(string $key): string;
 
     public function kvSet(string $key, string $value, float $ttl): string;
@@ -36,4 +38,13 @@ interface Store
     public function kvExtend(string $key, float $ttl, ?string $expected): string;
 
     public function kvClear(string $prefix): string;
+
+    /** @param array<string> $keys */
+    public function kvGetMany(array $keys): string;
+
+    /**
+     * @param array<string> $keys
+     * @param array<string> $values
+     */
+    public function kvSetMany(array $keys, array $values, float $ttl): string;
 }

@@ -15,7 +15,7 @@ use Pogod\Answers\Code;
  */
 final class ChangeOfJob
 {
-    /** @param array<string, string|int|float> $members */
+    /** @param array<string, string|int|float|list<string>> $members */
     public function __construct(
         private readonly Api $api,
         private readonly string $path,
@@ -55,7 +55,7 @@ final class ChangeOfJob
 
         return match ($this->path) {
             'locks/release', 'locks/refresh' => $failure instanceof Lost || $failure->mayHaveTakenPlace(),
-            'kv/set', 'kv/extend' => $isOver,
+            'kv/set', 'kv/set-many', 'kv/extend' => $isOver,
             'kv/delete' => $isOver && !isset($this->members['expected']), // a second call cannot tell who has won
             default => false,
         };

@@ -32,7 +32,12 @@ final class StoreCalls
         'prefix' => ['prefix', 1 << 10, true],
         'value' => ['value', 1 << 20, true],
         'expected' => ['value', 1 << 20, true],
+        'marks' => ['prefix of marks', 1 << 10, true],
+        'keys' => ['key', 1 << 10, false],
+        'values' => ['value', 1 << 20, true],
     ];
+
+    private const SINCE_0_8 = ['locks/look', 'kv/get-many', 'kv/set-many'];
 
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
 
@@ -82,9 +87,35 @@ final class StoreCalls
         return $this->call('GET', 'locks/holder', compact('name'));
     }
 
+    public function look(string $name, string $marks): string
+    {
+        return $this->call('GET', 'locks/look', compact('name', 'marks'), expected: 'owner');
+    }
+
     public function get(string $key): string
     {
         return $this->call('GET', 'kv/value', compact('key'));
+    }
+
+    /** @param array<mixed> $keys */
+    public function getMany(array $keys): string
+    {
+        $members = ['keys' => self::strings('kv/get-many', 1, 'keys', $keys)];
+
+        return $this->call('POST', 'kv/get-many', $members, expected: 'values');
+    }
+
+    /**
+     * @param array<mixed> $keys
+     * @param array<mixed> $values
+     */
+    public function setMany(array $keys, array $values, float $ttl): string
+    {
+        self::checkSeconds('kv/set-many', $ttl);
+        $keys = self::strings('kv/set-many', 1, 'keys', $keys);
+        $values = self::strings('kv/set-many', 2, 'values', $values);
+
+        return $this->call('POST', 'kv/set-many', compact('keys', 'values', 'ttl'), expected: 'code');
     }
 
     /** @param array<string, string|int|float|null> $members those that are null are left out */
@@ -101,7 +132,7 @@ final class StoreCalls
         return $this->call('POST', 'kv/clear', ['prefix' => $prefix], self::SECONDS_TO_CLEAR, 'count');
     }
 
-    /** @param array<string, string|int|float> $members */
+    /** @param array<string, string|int|float|list<string>> $members */
     private function call(
         string $method,
         string $path,
@@ -116,7 +147,11 @@ final class StoreCalls
             [$query, $body] = $method === 'GET'
                 ? ['?' . http_build_query($members, '', '&', PHP_QUERY_RFC3986), '']
                 : ['', json_encode($members, self::JSON)];
-            $repeat = $path === 'kv/clear' ? Repeat::Never : Repeat::Numbered;
+            $repeat = match ($path) {
+                'kv/clear' => Repeat::Never,
+                'kv/get-many' => Repeat::Always,
+                default => Repeat::Numbered,
+            };
             $send = fn (): string => $this->api->ask(
                 // self::JSON throws in place of false.
                 // @mago-expect analysis:possibly-false-argument,falsable-return-statement,invalid-return-statement
@@ -126,6 +161,10 @@ final class StoreCalls
 
             return $this->api->isForJob() ? (new ChangeOfJob($this->api, $path, $members))->make($send) : $send();
         } catch (Refused | Unsent | Lost $e) {
+            if ($e->getCode() === 404 && in_array($path, self::SINCE_0_8, true)) {
+                $this->api->error = "{$e->getMessage()}: pogod 0.7 lacks this call, and the package needs 0.8";
+            }
+
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
         }
     }
@@ -133,25 +172,43 @@ final class StoreCalls
     /**
      * Refuses as the node would, in its words: a request cannot carry a text that is not UTF-8, or is of any length.
      *
-     * @param array<string, string|int|float> $members
+     * @param array<string, string|int|float|list<string>> $members
      */
     private static function checkTexts(array $members): void
     {
-        foreach (array_intersect_key($members, self::TEXTS) as $member => $text) {
-            [$what, $most, $mayBeEmpty] = self::TEXTS[$member];
-            // @mago-expect analysis:possibly-invalid-argument(2) the members in TEXTS are texts
-            $bytes = strlen($text);
-
-            if ($bytes === 0 && !$mayBeEmpty) {
-                throw new Refused("invalid: the $what is empty", Code::FAILED);
-            }
-            if ($bytes > $most) {
-                throw new Refused("too long: the $what has $bytes bytes, and may have $most", Code::TOO_LARGE);
-            }
-            if (preg_match('//u', $text) !== 1) {
-                throw new Refused("invalid: the $what is not UTF-8: base64-encode it", Code::FAILED);
+        foreach (array_intersect_key($members, self::TEXTS) as $member => $texts) {
+            foreach ((array) $texts as $text) {
+                self::checkText((string) $text, ...self::TEXTS[$member]);
             }
         }
+    }
+
+    private static function checkText(string $text, string $what, int $most, bool $mayBeEmpty): void
+    {
+        $bytes = strlen($text);
+        if ($bytes === 0 && !$mayBeEmpty) {
+            throw new Refused("invalid: the $what is empty", Code::FAILED);
+        }
+        if ($bytes > $most) {
+            throw new Refused("too long: the $what has $bytes bytes, and may have $most", Code::TOO_LARGE);
+        }
+        if (preg_match('//u', $text) !== 1) {
+            throw new Refused("invalid: the $what is not UTF-8: base64-encode it", Code::FAILED);
+        }
+    }
+
+    /**
+     * @param array<mixed> $given
+     *
+     * @return list<string>
+     */
+    private static function strings(string $path, int $position, string $argument, array $given): array
+    {
+        $strings = array_values(array_filter($given, is_string(...)));
+
+        return count($strings) === count($given)
+            ? $strings
+            : throw self::mistake($path, $position, $argument, 'must have only strings');
     }
 
     private static function checkSeconds(string $path, float $seconds): void
@@ -188,7 +245,7 @@ final class StoreCalls
     /** Words an error as the native function of a path does. */
     private static function mistake(string $path, int $position, string $argument, string $rule): ValueError
     {
-        $function = 'pogo_' . strtr($path, ['locks/' => 'lock_', 'kv/' => 'kv_']);
+        $function = 'pogo_' . strtr($path, ['locks/' => 'lock_', 'kv/' => 'kv_', '-' => '_']);
 
         return new ValueError("$function(): Argument #$position (\$$argument) $rule");
     }

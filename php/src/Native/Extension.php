@@ -25,6 +25,15 @@ final class Extension
         return getenv('POGO_NODE') ?: null;
     }
 
+    /** @throws RuntimeException for a function that the previous release's pogo.so lacks */
+    public static function need(string $function): void
+    {
+        function_exists($function) || throw new RuntimeException(
+            "This PHP has the pogo.so of pogod 0.7, but the package pogod/pogod needs that of 0.8 for $function(). "
+                . 'Upgrade pogod, and restart the node and php-fpm.',
+        );
+    }
+
     /** @throws RuntimeException for an old pogo.so. All say that they are 0.1.0, so only their functions tell. */
     public static function isOfPogod(): bool
     {

@@ -38,6 +38,13 @@ final class NativeStore implements Store
         return pogo_lock_get($name);
     }
 
+    public function lockLook(string $name, string $marks): string
+    {
+        Extension::need('pogo_lock_look');
+
+        return pogo_lock_look($name, $marks);
+    }
+
     public function kvGet(string $key): string
     {
         return pogo_kv_get($key);
@@ -71,5 +78,19 @@ final class NativeStore implements Store
     public function kvClear(string $prefix): string
     {
         return pogo_kv_clear($prefix);
+    }
+
+    public function kvGetMany(array $keys): string
+    {
+        Extension::need('pogo_kv_get_many');
+
+        return pogo_kv_get_many($keys);
+    }
+
+    public function kvSetMany(array $keys, array $values, float $ttl): string
+    {
+        Extension::need('pogo_kv_set_many');
+
+        return pogo_kv_set_many($keys, $values, $ttl);
     }
 }

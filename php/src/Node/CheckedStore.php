@@ -6,6 +6,7 @@ namespace Pogod\Node;
 
 use Closure;
 use Pogod\Answers\Code;
+use Pogod\Answers\Limits;
 use RuntimeException;
 use Throwable;
 
@@ -58,6 +59,12 @@ final class CheckedStore
         return $this->check('read the lock', $this->node->lockGet(...), $name)['lock']['owner'] ?? null;
     }
 
+    /** @return array<string, mixed> with `owner`, `marked`, `restored_at` and `with_push` */
+    public function look(string $name, string $marks): array
+    {
+        return $this->check('read the lock', $this->node->lockLook(...), $name, $this->name($marks));
+    }
+
     public function get(string $key): ?string
     {
         return $this->check('read', $this->node->kvGet(...), $key)['value'] ?? null;
@@ -66,6 +73,36 @@ final class CheckedStore
     public function set(string $key, string $value, float $ttl = 0.0): bool
     {
         return $this->check('store', $this->node->kvSet(...), $key, $value, $ttl)['ok'];
+    }
+
+    /**
+     * @param list<string> $keys
+     *
+     * @return list<string|null> in their order
+     */
+    public function getMany(array $keys): array
+    {
+        $values = [];
+        while (count($values) < count($keys)) {
+            $names = array_map($this->name(...), array_slice($keys, count($values), Limits::MOST_KEYS));
+            $answer = $this->node->kvGetMany($names)->expect("read [$names[0]] and others", $this->exception);
+            array_push($values, ...$answer['values']);
+        }
+
+        return $values;
+    }
+
+    /**
+     * Takes one commit, unless the values are too many for a call.
+     *
+     * @param array<string> $values by their keys
+     */
+    public function setMany(array $values, float $ttl): void
+    {
+        foreach (self::portions($values) as $some) {
+            $names = array_map($this->name(...), array_keys($some));
+            $this->node->kvSetMany($names, $some, $ttl)->expect("store [$names[0]] and others", $this->exception);
+        }
     }
 
     public function add(string $key, string $value, float $ttl): bool
@@ -94,10 +131,36 @@ final class CheckedStore
         return $this->check('clear', $this->node->kvClear(...), $prefix)['ok'];
     }
 
+    /**
+     * @param array<string> $values
+     *
+     * @return iterable<non-empty-array<string>>
+     */
+    private static function portions(array $values): iterable
+    {
+        [$some, $bytes] = [[], 0];
+        foreach ($values as $key => $value) {
+            $bytes += strlen($value);
+            if ($some !== [] && ($bytes > Limits::MOST_BYTES_OF_VALUES || count($some) === Limits::MOST_KEYS)) {
+                yield $some;
+                [$some, $bytes] = [[], strlen($value)];
+            }
+            $some[$key] = $value;
+        }
+        if ($some !== []) {
+            yield $some;
+        }
+    }
+
+    private function name(string|int $name): string
+    {
+        return $this->nameOf?->__invoke((string) $name) ?? (string) $name;
+    }
+
     /** @return array<string, mixed> */
     private function check(string $what, Closure $call, string $name, mixed ...$arguments): array
     {
-        $name = $this->nameOf?->__invoke($name) ?? $name;
+        $name = $this->name($name);
 
         return $call($name, ...$arguments)->expect("$what [$name]", $this->exception, harmless: Code::UNMET);
     }

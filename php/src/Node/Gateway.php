@@ -236,6 +236,11 @@ final class Gateway
         return Answer::decode($this->store()->lockGet($name));
     }
 
+    public function lockLook(string $name, string $marks): Answer
+    {
+        return Answer::decode($this->store()->lockLook($name, $marks));
+    }
+
     public function kvGet(string $key): Answer
     {
         return Answer::decode($this->store()->kvGet($key));
@@ -269,6 +274,21 @@ final class Gateway
     public function kvClear(string $prefix): Answer
     {
         return Answer::decode($this->store()->kvClear($prefix));
+    }
+
+    /** @param array<string> $keys */
+    public function kvGetMany(array $keys): Answer
+    {
+        return Answer::decode($this->store()->kvGetMany($keys));
+    }
+
+    /**
+     * @param array<string> $keys
+     * @param array<string> $values
+     */
+    public function kvSetMany(array $keys, array $values, float $ttl): Answer
+    {
+        return Answer::decode($this->store()->kvSetMany($keys, $values, $ttl));
     }
 
     /**

@@ -40,7 +40,7 @@ final class DirectSender implements Sender
         $answers = array_fill_keys(array_keys($open), null);
         try {
             foreach ($this->pushAll($open) as $key => $answer) {
-                $answers[$key] = $answer;
+                $answers[$key] = $open[$key]->resolve($answer, $this);
                 unset($open[$key]);
             }
         } catch (NodeAway $away) {

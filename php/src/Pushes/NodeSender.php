@@ -56,8 +56,7 @@ final class NodeSender implements Sender
             array_push($answers, ...$isAway ? array_pad($some, count($rest), $some[0]) : $some);
         }
 
-        // @mago-expect analysis:invalid-return-statement at least one push is answered
-        return $answers;
+        return array_map(fn (Push $push, Answer $answer): Answer => $push->resolve($answer, $this), $pushes, $answers);
     }
 
     public function joins(Sender $other): bool
@@ -68,7 +67,8 @@ final class NodeSender implements Sender
     private function pushNow(Push $push): Answer
     {
         Scopes::flush();
+        $answer = $this->node->push($push->queue, $push->payload, $push->succeeding()->options);
 
-        return $this->node->push($push->queue, $push->payload, $push->succeeding()->options);
+        return $push->resolve($answer, $this);
     }
 }

@@ -20,14 +20,16 @@ final class Push
     private float $madeAt;
 
     /**
-     * @param array<string, mixed>         $options as for pogo_queue_push_with
-     * @param (Closure(Answer): void)|null $then    gets the answer, if a block has held the push
+     * @param array<string, mixed>                $options as for pogo_queue_push_with
+     * @param (Closure(Answer): void)|null        $then    gets the answer, if a block has held the push
+     * @param (Closure(self): (self|Answer))|null $instead decides if the push cannot take its lock; it does not throw
      */
     public function __construct(
         public readonly string $queue,
         public readonly string $payload,
         public readonly array $options = [],
         public readonly ?Closure $then = null,
+        private readonly ?Closure $instead = null,
     ) {
         $this->madeAt = Clock::now();
     }
@@ -70,6 +72,14 @@ final class Push
     public function succeeding(): self
     {
         return $this->with(Succession::complete($this->queue, $this->options));
+    }
+
+    /** The final answer. If the push could not take its lock, another may be made in its place. */
+    public function resolve(Answer $answer, Sender $sender): Answer
+    {
+        $instead = $answer->code === Code::UNMET ? $this->instead?->__invoke($this) : null;
+
+        return $instead instanceof self ? $sender->send([$instead])[0] : $instead ?? $answer;
     }
 
     /** @return array{queue: string, payload: string, options: array<string, mixed>} as pogo_queue_push_each takes it */
@@ -123,7 +133,7 @@ final class Push
             return $this;
         }
 
-        $push = new self($this->queue, $this->payload, $options, $this->then);
+        $push = new self($this->queue, $this->payload, $options, $this->then, $this->instead);
         $push->madeAt = $this->madeAt;
 
         return $push;

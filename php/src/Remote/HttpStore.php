@@ -44,6 +44,11 @@ final class HttpStore implements Store
         return $this->calls()->holder($name);
     }
 
+    public function lockLook(string $name, string $marks): string
+    {
+        return $this->calls()->look($name, $marks);
+    }
+
     public function kvGet(string $key): string
     {
         return $this->calls()->get($key);
@@ -77,6 +82,16 @@ final class HttpStore implements Store
     public function kvClear(string $prefix): string
     {
         return $this->calls()->clear($prefix);
+    }
+
+    public function kvGetMany(array $keys): string
+    {
+        return $this->calls()->getMany($keys);
+    }
+
+    public function kvSetMany(array $keys, array $values, float $ttl): string
+    {
+        return $this->calls()->setMany($keys, $values, $ttl);
     }
 
     private function calls(): StoreCalls

@@ -39,7 +39,7 @@ func (c *Call) readRequired(members []member) error {
 	for key := range c.HTTP.QueryArgs().All() {
 		return fmt.Errorf("unknown parameter %.40q: %s", key, formOf(members))
 	}
-	return readObject(c.Body, members)
+	return c.readObject(members)
 }
 
 // readOptional refuses only the body's own members in the query.
@@ -53,7 +53,7 @@ func (c *Call) readOptional(members []member) error {
 		return nil
 	}
 
-	if err := readObject(c.Body, members); err != nil {
+	if err := c.readObject(members); err != nil {
 		return err
 	}
 	if !c.Route.OfWorker { // the body of a worker may have a payload
@@ -127,8 +127,8 @@ func (m member) form() string {
 	return cmp.Or(plainForms[of.Kind()], "an object")
 }
 
-func readObject(body []byte, members []member) error {
-	const mostValues = 100 // so that decoding takes little memory
+func (c *Call) readObject(members []member) error {
+	body, mostValues := c.Body, 100+c.Route.MaxItems // so that decoding takes little memory
 	var parts map[string]jsontext.Raw
 	isReadable := utf8.Valid(body) && !jsontext.HasMoreValues(body, mostValues)
 	if !isReadable || json.Unmarshal(body, &parts) != nil || parts == nil {

@@ -39,6 +39,7 @@ func (h *locks) handlers() []call.Handler {
 	return []call.Handler{
 		call.Answer(api.ListLocks, h.lockList),
 		call.Answer(api.GetLock, h.holder),
+		call.Answer(api.LookAtLock, h.look),
 		call.WithBody(api.AcquireLock, h.acquire),
 		call.WithBody(api.ReleaseLock, h.release),
 		call.WithBody(api.ForceReleaseLock, h.forceRelease),
@@ -83,6 +84,15 @@ func (h *locks) holder(c *call.Call) (kv.Held, error) {
 	}
 	l, err := h.store.Holder(c.Ctx, name)
 	return l.Held(err), undecided(err)
+}
+
+func (h *locks) look(c *call.Call) (kv.Looked, error) {
+	var name, marks string
+	if err := cmp.Or(c.ReadText("name", &name), c.ReadText("marks", &marks)); err != nil {
+		return kv.Looked{}, err
+	}
+	sight, err := h.store.Look(c.Ctx, name, marks)
+	return kv.Looked{Outcome: kv.OutcomeOf(err), Sight: sight}, undecided(err)
 }
 
 func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {

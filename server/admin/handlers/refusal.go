@@ -40,7 +40,7 @@ func refusal(subject string, err error) *call.Problem {
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
 		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse),
 		isAny(err, queue.ErrTooDeep, queue.ErrChildIsDuplicate, queue.ErrChildIsBlocked, queue.ErrNoChildren),
-		isAny(err, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten, numbered.ErrOutdated):
+		isAny(err, queue.ErrLacksLock, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten, numbered.ErrOutdated):
 		status = fasthttp.StatusConflict
 	case isAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit, queue.ErrRemoteLimit):
 		status = fasthttp.StatusInsufficientStorage

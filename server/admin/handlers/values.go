@@ -16,6 +16,8 @@ func (h values) handlers() []call.Handler {
 		call.Answer(api.GetKVStatus, h.kvStatus),
 		call.Answer(api.GetValue, h.getValue),
 		call.WithBody(api.SetValue, h.set),
+		call.WithBody(api.GetValues, h.getMany),
+		call.WithBody(api.SetValues, h.setMany),
 		call.WithBody(api.AddValue, h.add),
 		call.WithBody(api.IncrementValue, h.increment),
 		call.WithBody(api.DeleteValue, h.delete),
@@ -41,6 +43,17 @@ func (h values) getValue(c *call.Call) (kv.Got, error) {
 func (h values) set(c *call.Call, asked api.ValuePut) (kv.Changed, error) {
 	a, err := h.store.Set(c.Ctx, asked.Key, asked.Value, duration(asked.TTL))
 	return a.Changed(err), changedValue(c, asked.Key, err)
+}
+
+func (h values) getMany(c *call.Call, asked api.ValueKeys) (kv.GotMany, error) {
+	found, err := h.store.GetMany(c.Ctx, asked.Keys)
+	return kv.GotMany{Outcome: kv.OutcomeOf(err), Values: found}, undecided(err)
+}
+
+func (h values) setMany(c *call.Call, asked api.ValuesPut) (kv.Outcome, error) {
+	err := h.store.SetMany(c.Ctx, asked.Keys, asked.Values, duration(asked.TTL))
+	c.Record("count", len(asked.Keys), "code", kv.Code(err))
+	return kv.OutcomeOf(err), undecided(err)
 }
 
 func (h values) add(c *call.Call, asked api.ValuePut) (kv.Changed, error) {

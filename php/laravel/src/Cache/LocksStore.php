@@ -68,8 +68,8 @@ class LocksStore implements HasPogodLocks, Store
     public function many(array $keys): array
     {
         $values = $this->values->many($keys);
-        foreach (array_filter($keys, self::isShared(...)) as $key) {
-            $values[$key] = $this->pogod->get($key) ?? $values[$key] ?? null;
+        foreach ($this->pogod->many(array_filter($keys, self::isShared(...))) as $key => $shared) {
+            $values[$key] = $shared ?? $values[$key] ?? null;
         }
 
         return $values;

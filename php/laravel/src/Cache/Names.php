@@ -32,6 +32,12 @@ final class Names
         return $this->folder . Limits::name((string) $key, Limits::MOST_NAME_BYTES - strlen($this->folder));
     }
 
+    /** The folder of a name that of() has made. */
+    public static function folderOf(string $name): string
+    {
+        return explode('/', $name, 2)[0] . '/';
+    }
+
     public static function owner(mixed $owner): string
     {
         return (string) $owner === '' ? '#' . hash('sha256', '') : Limits::name((string) $owner, self::OWNER_BYTES);

@@ -61,6 +61,28 @@ final class PogodLock extends Lock
         return $this->key;
     }
 
+    /**
+     * @param string $marks what the names of the locks begin with that mark an owner
+     *
+     * @return array<string, mixed> as from pogo_lock_look
+     *
+     * @internal
+     */
+    public function look(string $marks): array
+    {
+        return Node::store()->look($this->key, Names::folderOf($this->key) . $marks);
+    }
+
+    /**
+     * @return array{name: string, owner: string, ttl: float} the option with which a push takes it
+     *
+     * @internal
+     */
+    public function asOption(): array
+    {
+        return ['name' => $this->key, 'owner' => Names::owner($this->owner), 'ttl' => Limits::seconds($this->seconds)];
+    }
+
     public function acquire(): bool
     {
         return $this->take(0.0);

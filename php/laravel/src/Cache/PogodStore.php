@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Cache;
 
-use Illuminate\Cache\RetrievesMultipleKeys;
 use Illuminate\Cache\TaggableStore;
 use Pogod\Answers\Limits;
 use Pogod\Laravel\Node;
@@ -16,8 +15,6 @@ use Pogod\Laravel\PogodException;
  */
 final class PogodStore extends TaggableStore implements HasPogodLocks
 {
-    use RetrievesMultipleKeys;
-
     /** Marks a value that is not UTF-8. No number and no result of serialize() begins like this. */
     private const BINARY = 'base64:';
 
@@ -38,14 +35,43 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     {
         $name = $this->names->of($key);
         $read = static fn (): ?string => Node::store()->get($name);
-        $text = WorkerMarks::include($key) ? $this->signals->remember($name, $read) : $read();
 
-        return $text === null ? null : $this->decode($text);
+        return $this->decode(WorkerMarks::include($key) ? $this->signals->remember($name, $read) : $read());
     }
 
     public function put(mixed $key, mixed $value, mixed $seconds): bool
     {
         return Node::store()->set($this->changing($key), self::encode($value), self::seconds($seconds));
+    }
+
+    /**
+     * @param array<mixed> $keys
+     *
+     * @return array<mixed>
+     */
+    public function many(array $keys): array
+    {
+        $asked = array_filter(array_map(strval(...), $keys), static fn (string $key) => !WorkerMarks::include($key));
+        $texts = array_combine($asked, Node::store()->getMany(array_map($this->names->of(...), array_values($asked))));
+
+        $values = [];
+        foreach ($keys as $key) {
+            $values[$key] = array_key_exists($key, $texts) ? $this->decode($texts[$key]) : $this->get($key);
+        }
+
+        return $values;
+    }
+
+    /** @param array<mixed> $values */
+    public function putMany(array $values, mixed $seconds): bool
+    {
+        $texts = [];
+        foreach ($values as $key => $value) {
+            $texts[$this->changing($key)] = self::encode($value);
+        }
+        Node::store()->setMany($texts, self::seconds($seconds));
+
+        return $values !== [];
     }
 
     public function add(mixed $key, mixed $value, mixed $seconds): bool
@@ -162,9 +188,9 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
         return preg_match('//u', $text) === 1 ? $text : self::BINARY . base64_encode($text);
     }
 
-    private function decode(string $text): mixed
+    private function decode(?string $text): mixed
     {
-        if (is_numeric($text)) {
+        if ($text === null || is_numeric($text)) {
             return $text;
         }
         if (str_starts_with($text, self::BINARY)) {

@@ -96,6 +96,19 @@ final class Caller
         return null;
     }
 
+    /** Whether dispatch() asks for a unique job's lock. It gives that job to the bus next. */
+    public static function locksForDispatch(): bool
+    {
+        $frames = debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT | DEBUG_BACKTRACE_IGNORE_ARGS, 2 * self::NEAR);
+        while ($frame = array_shift($frames)) {
+            if (($frame['class'] ?? null) === UniqueLock::class) {
+                return get_debug_type($frames[0]['object'] ?? null) === PendingDispatch::class;
+            }
+        }
+
+        return false;
+    }
+
     /** Whether the dispatch a few calls further up has afterResponse(), so that its job goes to no queue. */
     public static function dispatchesAfterResponse(): bool
     {

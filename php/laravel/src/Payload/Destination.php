@@ -40,10 +40,13 @@ final class Destination extends NullQueue
     /** False also if a test has faked the bus or the queue. */
     public static function isPogod(object $job): bool
     {
-        if (app(Bus::class) instanceof Fake || app('queue') instanceof Fake) {
-            return false;
-        }
+        $isFaked = app(Bus::class) instanceof Fake || app('queue') instanceof Fake;
 
+        return !$isFaked && QueueConfig::isPogod(self::connectionOf($job));
+    }
+
+    public static function connectionOf(object $job): ?string
+    {
         // The dispatch ends here, before the job's own queue() could push it.
         $resolver = static function (string|UnitEnum|null $connection) use (&$name): never {
             $name = $connection ?? config('queue.default');
@@ -53,7 +56,7 @@ final class Destination extends NullQueue
         rescue(static fn () => (new Dispatcher(app(), $resolver))->dispatchToQueue($job), report: false);
 
         // @mago-expect analysis:non-existent-property a backed enum has it
-        return QueueConfig::isPogod($name instanceof UnitEnum ? (string) ($name->value ?? $name->name) : $name);
+        return $name instanceof UnitEnum ? (string) ($name->value ?? $name->name) : $name;
     }
 
     public function push(mixed $job, mixed $data = '', mixed $queue = null): mixed

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Pushes;
 
 use Closure;
 use Pogod\Answers\Answer;
+use Pogod\Answers\Code;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Unique\DispatchLock;
@@ -49,8 +50,9 @@ final class Dispatch
     public function push(): Push
     {
         $options = $this->options + array_filter(['unique_key' => $this->key ?? $this->lock->standby()?->key()]);
+        $options += $this->lock->carried()?->begin() ?? [];
 
-        return new Push($this->queue, $this->payload, $options, $this->settle(...));
+        return new Push($this->queue, $this->payload, $options, $this->settle(...), $this->withoutLock(...));
     }
 
     public function name(): string
@@ -62,7 +64,9 @@ final class Dispatch
     public function settle(Answer $answer): void
     {
         $this->lock->settle($answer, hasKey: $this->key !== null);
-        if ($answer->isAccepted()) {
+
+        // Laravel raises no event for a job whose lock is taken.
+        if ($answer->isAccepted() && !($answer->isDuplicate && $this->lock->carried())) {
             ($this->queued)($answer->id);
         }
     }
@@ -70,5 +74,22 @@ final class Dispatch
     public function refusal(Answer $answer): PogodException
     {
         return Node::refusal($this->push(), $answer);
+    }
+
+    /** What is left of a push that could not take its lock. */
+    private function withoutLock(Push $push): Push|Answer
+    {
+        try {
+            if (!$this->lock->takeAfterAll()) {
+                return new Answer(Code::ACCEPTED, fields: ['duplicate' => true]);
+            }
+        } catch (PogodException $e) {
+            return Answer::behind($e);
+        }
+
+        $standby = $this->lock->standby();
+        $options = array_diff_key($push->options, ['lock' => true]) + array_filter(['unique_key' => $standby?->key()]);
+
+        return new Push($push->queue, $standby?->addTo($push->payload) ?? $push->payload, $options);
     }
 }

@@ -253,7 +253,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             $payload = $lock->describeIn($this->createPayload($job, $this->getQueue($queue), $data, $delay));
 
             // At the rollback of a standby, Laravel itself would free the other job's lock.
-            if (Router::isNeeded() || $lock->standby()) {
+            if (Router::isNeeded() || $lock->standby() || $lock->carried()) {
                 return (new Router())->push($this->dispatchOf($lock, $payload, $this->getQueue($queue), $delay));
             }
 

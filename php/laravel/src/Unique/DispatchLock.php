@@ -114,6 +114,18 @@ final class DispatchLock
         return $this->claim?->standby();
     }
 
+    /** Null unless the push is to take the lock. */
+    public function carried(): ?CarriedLock
+    {
+        return $this->claim?->carried();
+    }
+
+    /** For a push that could not take the lock. False: the job is a duplicate. It may have become a standby. */
+    public function takeAfterAll(): bool
+    {
+        return (bool) $this->claim?->takeAfterAll($this->job);
+    }
+
     /** Adds to the job's payload what a worker needs to know of its lock. */
     public function describeIn(string $payload): string
     {

@@ -24,10 +24,15 @@ final class LockAge
         Internals::setOwner($lock, sprintf('%s@%d', $lock->owner(), microtime(true) * 1000));
     }
 
-    /** A lock without a time counts as old. */
+    /** In unix milliseconds. A lock without a time counts as old. */
+    public static function takenAt(string $owner): int
+    {
+        return (int) substr((string) strrchr($owner, '@'), 1);
+    }
+
     public static function freeIfBeforeRestore(Store $store, string $name, ?string $holder): void
     {
-        if ($holder !== null && self::isBeforeRestore((int) substr((string) strrchr($holder, '@'), 1))) {
+        if ($holder !== null && self::isBeforeRestore(self::takenAt($holder))) {
             // @mago-expect analysis:non-existent-method the store has given a lock before
             $store->restoreLock($name, $holder)->release();
         }

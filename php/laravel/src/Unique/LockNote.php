@@ -26,6 +26,12 @@ final class LockNote
         return RawPayload::with($payload, self::MEMBER, [$lock->key(), Names::owner($owner)]);
     }
 
+    /** The owner under which a job frees its lock, if that is in pogod. */
+    public static function ownerOf(CurrentJob $job): ?string
+    {
+        return $job->payload()[self::MEMBER][1] ?? null;
+    }
+
     /** Frees the lock of a job, unless the worker's own store does that. */
     public static function release(CurrentJob $job): void
     {

@@ -19,6 +19,9 @@ final class ProvisionalLock
     /** Seconds for which the facts outlive a kill. */
     public const KEPT_FOR = 30 * 86400;
 
+    /** With the owner, this is the name of the fact that a lock is provisional. */
+    public const MARKS = 'pogod:provisional:';
+
     /** @param string $owner that of the unique job's lock */
     public function __construct(private readonly Store $store, public readonly string $owner)
     {

@@ -4,8 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Unique;
 
+use Illuminate\Contracts\Queue\ShouldQueueAfterCommit;
 use Pogod\Laravel\Payload\ChildMark;
+use Pogod\Laravel\Payload\Destination;
 use Pogod\Laravel\Settings\OutboxSettings;
+use Pogod\Laravel\Settings\QueueConfig;
+use Pogod\Laravel\Transactions\OpenTransactions;
 use Pogod\Scopes\Scope;
 use Pogod\Scopes\Scopes;
 use Pogod\Scopes\TransactionScope;
@@ -27,5 +31,12 @@ final class PushWait
         $holder = Scopes::holder();
 
         return $holder ? $holder::class : null;
+    }
+
+    /** Whether the job is to be dispatched after the commit of a transaction that is open. */
+    public static function isForCommit(object $job): bool
+    {
+        return OpenTransactions::now() !== [] && ($job instanceof ShouldQueueAfterCommit
+            || ($job->afterCommit ?? QueueConfig::hasAfterCommit((string) Destination::connectionOf($job))));
     }
 }

@@ -79,6 +79,7 @@ final class Standby
         $isAdmitted = self::admits($job);
         if ($isAdmitted) {
             ['store' => $store, 'lock' => $lock, 'owner' => $owner] = $job->payload()[self::MEMBER];
+            $owner = LockNote::ownerOf($job) ?? $owner;
             // @mago-expect analysis:non-existent-method the store has given a lock before
             rescue(static fn () => Cache::store($store)->restoreLock($lock, $owner)->release());
         }
@@ -111,7 +112,7 @@ final class Standby
             return Verdict::Run;
         }
 
-        $verdict = $this->verdict((string) $job->uuid());
+        $verdict = $this->verdict((string) $job->uuid(), LockNote::ownerOf($job) ?? $this->owner);
         if ($verdict === Verdict::Run) {
             Node::expect('admit a standby', Node::gateway()->kvSet($key, '', ProvisionalLock::KEPT_FOR));
         }
@@ -130,7 +131,8 @@ final class Standby
         return $job->attempts() > 1 || $job->isRetried() || $job->isResumed();
     }
 
-    private function verdict(string $uuid): Verdict
+    /** @param string $own the job's owner. It is not the holder's if the job became a standby only at its push. */
+    private function verdict(string $uuid, string $own): Verdict
     {
         $store = Cache::store($this->store)->getStore();
         $awaited = new ProvisionalLock($store, $this->owner);
@@ -143,9 +145,13 @@ final class Standby
             return Verdict::Drop;
         }
 
-        // The job releases the lock under this owner. After a kill, it is still taken.
+        // The job releases the lock under its owner. After a kill, it is still taken.
+        if ($own !== $this->owner) {
+            // @mago-expect analysis:non-existent-method the store has given a lock before
+            $store->restoreLock($this->lock, $this->owner)->release();
+        }
         // @mago-expect analysis:non-existent-method the store has given a lock before
-        $store->lock($this->lock, $this->seconds, $this->owner)->get();
+        $store->lock($this->lock, $this->seconds, $own)->get();
         $awaited->end();
 
         return Verdict::Run;

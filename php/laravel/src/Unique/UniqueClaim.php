@@ -18,11 +18,12 @@ use Pogod\Laravel\Payload\ChildMark;
 use Pogod\Laravel\Payload\Key;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Transactions\OpenTransactions;
+use Pogod\Scopes\BlockScope;
 use Throwable;
 
 /**
- * The lock of one dispatch of a unique job. It is provisional while the push waits for an outbox's commit, a
- * step or together(). A dispatch that meets a provisional lock becomes a Standby.
+ * The lock of one dispatch of a unique job. Unless the push carries it, it is taken first, and is provisional while
+ * the push waits for an outbox's commit, a step or together(). A dispatch that meets such a lock becomes a Standby.
  *
  * @internal
  */
@@ -42,6 +43,9 @@ final class UniqueClaim
 
     /** False if Laravel has taken the lock itself. */
     public bool $isTakenHere = false;
+
+    /** Set while this dispatch has taken no lock itself, and so has none to free. */
+    private ?CarriedLock $carried = null;
 
     private readonly Store $store;
 
@@ -70,7 +74,7 @@ final class UniqueClaim
     }
 
     /** False: the dispatch is a duplicate. */
-    public function take(object $job): bool
+    public function take(object $job, Sight $sight): bool
     {
         $this->isTakenHere = true;
 
@@ -82,17 +86,35 @@ final class UniqueClaim
         }
 
         $this->wait = PushWait::of($job);
-
-        // A job with a signalKey() gives its lock up when it has to wait.
-        $willWait = $this->wait !== null && Key::of($job) === null;
-        for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
-            $isQueued = ($willWait ? $this->takeProvisionally() : $this->takeForPush($job)) ?: $this->meetHolder();
-            if ($isQueued !== null) {
-                return $isQueued;
-            }
+        if ($sight !== Sight::Free || !$this->lock instanceof PogodLock) {
+            return $this->contend($job);
+        }
+        if ($this->wait === BlockScope::class && CarriedLock::isUnderWay($this->lock)) {
+            return false;
         }
 
-        return false;
+        $this->carried = CarriedLock::suits($job, $this->wait) ? new CarriedLock($this->lock) : null;
+
+        return $this->carried !== null || $this->contend($job);
+    }
+
+    /** Is take() after a push that could not take the lock: since the look, somebody has taken it without a push. */
+    public function takeAfterAll(object $job): bool
+    {
+        $this->carried?->end();
+        $this->wait = null;
+
+        $isQueued = Sight::of($this->lock) !== Sight::Duplicate && $this->contend($job);
+        if ($isQueued && $this->standby === null) {
+            $this->carried = null;
+        }
+
+        return $isQueued;
+    }
+
+    public function carried(): ?CarriedLock
+    {
+        return $this->carried;
     }
 
     public function owner(): string
@@ -120,6 +142,7 @@ final class UniqueClaim
     /** The job is stored. It does not throw. */
     public function confirm(): void
     {
+        $this->carried?->end();
         StepWatch::ofRunningStep()?->spare($this->owner());
         $this->ofTransaction?->settle();
         if ($this->awaitsPush) {
@@ -134,16 +157,20 @@ final class UniqueClaim
 
     public function release(): void
     {
-        $this->ofTransaction
-            ? $this->ofTransaction->release()
-            : $this->change(fn () => retry(self::TRIES, fn () => $this->lock->release()));
+        match (true) {
+            $this->carried !== null => $this->carried->end(),
+            $this->ofTransaction !== null => $this->ofTransaction->release(),
+            default => $this->change(fn () => retry(self::TRIES, fn () => $this->lock->release())),
+        };
         $this->end = null;
     }
 
     /** Not every store can change the life of a lock, so it is taken anew, unless its job has freed it. */
     public function shorten(): void
     {
-        if ($this->end) { // it stays provisional, so that a standby can take the job's place
+        if ($this->carried) {
+            $this->carried->end();
+        } elseif ($this->end) { // it stays provisional, so that a standby can take the job's place
             $this->forget();
         } elseif ($this->ofTransaction) {
             $this->ofTransaction->shortenTo(self::SECONDS_IN_DOUBT);
@@ -152,6 +179,20 @@ final class UniqueClaim
         } elseif ($this->lastsLong() && $this->change($this->lock->release(...))) {
             $this->takeBriefly();
         }
+    }
+
+    private function contend(object $job): bool
+    {
+        // A job with a signalKey() gives its lock up when it has to wait.
+        $willWait = $this->wait !== null && Key::of($job) === null;
+        for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
+            $isQueued = ($willWait ? $this->takeProvisionally() : $this->takeForPush($job)) ?: $this->meetHolder();
+            if ($isQueued !== null) {
+                return $isQueued;
+            }
+        }
+
+        return false;
     }
 
     private function takeForPush(object $job): bool

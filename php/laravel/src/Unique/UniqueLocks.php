@@ -56,6 +56,10 @@ final class UniqueLocks
 
         Databases::forgetFailedCommits(); // such a commit may still have this lock
         $lock = StepWatch::ofRunningStep()?->beforeTaking($job, $lock) ?? $lock;
+        $sight = Sight::of($lock);
+        if ($sight === Sight::Duplicate) {
+            return self::refusal();
+        }
         if (!$job instanceof ShouldQueue) { // an event, for which Laravel pushes another object
             LockAge::makeWayFor($lock, $cache->getStore(), $name);
 
@@ -63,7 +67,7 @@ final class UniqueLocks
         }
 
         $claim = new UniqueClaim($cache, $lock, $name, $seconds);
-        if (!$claim->take($job)) {
+        if (!$claim->take($job, $sight)) {
             return self::refusal();
         }
 

@@ -516,6 +516,13 @@ declare namespace Api {
 		removed: boolean;
 	}
 
+	interface GotMany {
+		code: number;
+		message?: string;
+		ok: boolean;
+		values: Array<string | null>;
+	}
+
 	interface Group {
 		group: string;
 		held_until: Time | null;
@@ -681,6 +688,12 @@ declare namespace Api {
 		queues: Array<JobShare>;
 		reasons: Array<JobShare>;
 		sleeping: number;
+	}
+
+	interface JobLock {
+		name: string;
+		owner: string;
+		ttl?: number;
 	}
 
 	interface JobOfHandle {
@@ -909,6 +922,16 @@ declare namespace Api {
 	interface LockRelease {
 		name: string;
 		owner: string;
+	}
+
+	interface Looked {
+		code: number;
+		marked: boolean;
+		message?: string;
+		ok: boolean;
+		owner: string;
+		restored_at: number;
+		with_push: boolean;
 	}
 
 	interface Mark {
@@ -1169,6 +1192,12 @@ declare namespace Api {
 	interface OutboxSwept {
 		code: number;
 		leased: boolean;
+		ok: boolean;
+	}
+
+	interface Outcome {
+		code: number;
+		message?: string;
 		ok: boolean;
 	}
 
@@ -1436,6 +1465,7 @@ declare namespace Api {
 		failure_notice?: boolean;
 		group?: string;
 		idempotency_key?: string;
+		lock?: JobLock | null;
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
@@ -1462,6 +1492,7 @@ declare namespace Api {
 		failure_notice?: boolean;
 		group?: string;
 		idempotency_key?: string;
+		lock?: JobLock | null;
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
@@ -1482,6 +1513,7 @@ declare namespace Api {
 		failure_notice?: boolean;
 		group?: string;
 		idempotency_key?: string;
+		lock?: JobLock | null;
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
@@ -1498,6 +1530,7 @@ declare namespace Api {
 		duplicate?: boolean;
 		id?: string;
 		invalid?: boolean;
+		lacks_lock?: boolean;
 		message?: string;
 		ok: boolean;
 	}
@@ -2260,6 +2293,10 @@ declare namespace Api {
 		ttl?: number;
 	}
 
+	interface ValueKeys {
+		keys: Array<string>;
+	}
+
 	interface ValuePut {
 		key: string;
 		ttl?: number;
@@ -2271,6 +2308,12 @@ declare namespace Api {
 		count: number;
 		message?: string;
 		ok: boolean;
+	}
+
+	interface ValuesPut {
+		keys: Array<string>;
+		ttl?: number;
+		values: Array<string>;
 	}
 
 	interface Web {
