@@ -372,6 +372,10 @@ bench-cloud: build ## pushes and Laravel's jobs with the delays of a cloud, besi
 bench-symfony: build ## Messenger beside Redis (ROUNDS=5)
 	scripts/test-symfony.sh bench $(ROUNDS)
 
+.PHONY: bench-features
+bench-features: build ## all features, small and large, beside their peers; the worst first (ONLY=regexp SCALE=1 SEED=n)
+	scripts/bench-features.sh
+
 .PHONY: bench-remote
 bench-remote: setup-tests ## what idle and busy remote workers cost a leader, and what a push's number costs
 	POGOD_MEASURE=1 $(GO) test -count=1 -vet=off -v -timeout 30m -run '^TestCostOf(RemoteWorkers|NumberedPushes)$$' \

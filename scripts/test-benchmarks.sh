@@ -12,8 +12,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/apt.sh
 
 # The longest come first. Each often waits, so more run at once than there are cores.
-parts=(peers_three cloud laravel peers_one laravel_cluster symfony php peers_events web laravel_locks laravel_outbox
-	laravel_pages symfony_outbox laravel_remote laravel_slow_disk laravel_move laravel_children go)
+parts=(features peers_three cloud laravel peers_one laravel_cluster symfony php peers_events web laravel_locks
+	laravel_outbox laravel_pages symfony_outbox laravel_remote laravel_slow_disk laravel_move laravel_children go)
 at_once=4
 
 programs=$PWD/bin/benchmarks
@@ -52,6 +52,7 @@ part_laravel_slow_disk() {
 		scripts/test-laravel.sh bench 1 1 --seconds 0.05 --sync 1ms --backlog 1500 --ways script,redis-always
 }
 
+part_features() { measure '^[1-9][0-9]* rows were timed' env SCALE=0 ONLY= scripts/bench-features.sh; }
 part_laravel_pages() { measure '[0-9] pages/s' scripts/test-laravel.sh bench-pages 1 1 --seconds 0.05; }
 part_laravel_locks() { measure '[0-9] locks/s' scripts/test-laravel.sh bench-locks 1 0.02; }
 part_laravel_outbox() { measure 'p50 +[1-9]' scripts/test-laravel.sh bench-outbox 1 2; }

@@ -4,20 +4,22 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support;
 
+use Pogod\Tests\Directory;
 use Pogod\Tests\Server;
 
 /** Three voters in the directory of one project. */
 final class Cluster
 {
     /** @return list<Server> the leader first */
-    public static function start(Project $project): array
+    public static function start(Directory $project, int $firstPort = 8080): array
     {
-        $nodes = array_map(fn (int $i) => new Server($project, ".pogod$i"), [1, 2, 3]);
+        $nodes = array_map(fn (int $i) => new Server($project, ".pogod$i", $firstPort), [1, 2, 3]);
+        $address = fn (Server $node): string => $node->env['POGOD_CLUSTER_LISTEN'];
         $first = $nodes[0];
         $first->run('pogod cluster init');
         $first->start();
         foreach (array_slice($nodes, 1) as $node) {
-            $node->run("pogod cluster join $first->host:8083 " . $first->run('pogod cluster token'));
+            $node->run("pogod cluster join {$address($first)} " . $first->run('pogod cluster token'));
             $node->start();
         }
 
@@ -27,6 +29,6 @@ final class Cluster
             return $voters->count() === 3 ? $voters->firstWhere('leader') : null;
         });
 
-        return collect($nodes)->sortBy(fn (Server $node) => "$node->host:8083" !== $leader['address'])->values()->all();
+        return collect($nodes)->sortBy(fn (Server $node) => $address($node) !== $leader['address'])->values()->all();
     }
 }

@@ -9,6 +9,7 @@ use Pogod\Attempts\Outcome;
 use Pogod\Client;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Tests\Directory;
 use Pogod\Tests\Server;
 use Pogod\Tests\Support\PlainPhp;
 use Symfony\Component\Process\Process;
@@ -71,7 +72,7 @@ final class Workers
         return $server;
     }
 
-    public static function addToken(Project $project): void
+    public static function addToken(Directory $project): void
     {
         $token = "\n[[admin.tokens]]\nname = 'workers'\nrole = 'app'\nhash = 'sha256:%s'\n";
         $project->write('pogod.toml', $project->read('pogod.toml') . sprintf($token, hash('sha256', self::TOKEN)));

@@ -40,6 +40,14 @@ final class Processes
         });
     }
 
+    /** The same to the nanosecond, but without the threads and processes that have ended. */
+    public function exactSeconds(): float
+    {
+        $threads = collect($this->pids)->flatMap(fn (int $pid) => glob("/proc/$pid/task/*/schedstat"));
+
+        return $threads->sum(fn (string $file) => (int) @file_get_contents($file)) / 1e9;
+    }
+
     /** queue:work begins to handle SIGCONT when it enters its loop. */
     public function areInLaravelsLoop(): bool
     {
