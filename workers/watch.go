@@ -40,7 +40,7 @@ func (rs *Runners) Watch(c *link.Conn, queues []string, wait time.Duration) erro
 // endRoundOfWatch wakes the script if there is a job for it. It returns when it needs another round, or 0.
 func (r *reserver) endRoundOfWatch(now time.Time) (again time.Duration) {
 	rs := r.rs
-	if r.watches && r.request.waits {
+	if r.watches && r.request.waits && r.refusal() == "" {
 		var ready string
 		if ready, again = rs.patterns.firstReady(r.order.queues, mostOfPattern, rs.claims); ready != "" {
 			r.claim = claim{ready, now.Add(claimLasts)}

@@ -81,3 +81,22 @@ func TestWatchEndsWithoutAJob(t *testing.T) {
 	}
 	b.holds(k)
 }
+
+// Its next call would be refused at once, so its loop would spin.
+func TestWatchLetsAScriptSleepThatHoldsTooMuch(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	s, k, answers := b.state, b.runner(""), make(chan answer, 1)
+	d := b.holdsLarge(k, maxHeldByConnection)
+
+	k.watch("q", 7*time.Minute, answers)
+	s.apply(func() { s.ready["q"] = 1 })
+	if b.sleepers() != 1 {
+		t.Fatal("it is woken for a job that it cannot get")
+	}
+
+	s.apply(func() { s.dropLocked(d.Lease) }) // timed out
+	if a := get(t, answers); a.msg != "true" {
+		t.Errorf("with room for a job: %+v", a)
+	}
+}
