@@ -12,6 +12,7 @@ use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Carbon;
+use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\DB;
@@ -164,6 +165,22 @@ final class CarriedLockTest extends OutboxTestCase
         $this->sweep();
 
         $this->assertSame([['behind', 'row'], 'row'], [$this->pushed(), Internals::holderOf($this->lockOf(1))]);
+    }
+
+    public function testDeletingSuchARowLeavesTheLockToItsHolder(): void
+    {
+        $this->cover();
+        $this->lockOf(1, 'other')->get();
+        DB::beginTransaction();
+        Queue::push(new UniqueStep('row', uniqueId: 1));
+        $push = json_decode(DB::table('pogod_outbox')->value('push'), true);
+        $push['options']['lock'] = $this->lockOf(1, 'row')->asOption();
+        DB::table('pogod_outbox')->update(['push' => json_encode($push)]);
+        DB::commit();
+
+        Artisan::call('pogod:outbox', ['--delete' => [DB::table('pogod_outbox')->value('id')]]);
+
+        $this->assertSame([0, 'other'], [$this->rows(), Internals::holderOf($this->lockOf(1))]);
     }
 
     /** Dispatches a job whose lock is taken between its look and its push. */

@@ -78,8 +78,10 @@ final class DroppedJob
         if ($job->isMissed($push->queue, $holder ?? '')) {
             $job->failOthers($line);
         }
-        // With a key, its lock was freed at the dispatch. That of a standby is another job's.
-        if (!isset($push->options['unique_key']) && !isset($job->payload[Standby::MEMBER])) {
+        // With a key, its lock was freed at the dispatch. That of a standby is another job's, and so is one that
+        // the push was yet to take.
+        $hasNoLock = isset($push->options['unique_key']) || isset($push->options['lock']);
+        if (!$hasNoLock && !isset($job->payload[Standby::MEMBER])) {
             (new DispatchLock(app(), $job->command))->free();
         }
     }
