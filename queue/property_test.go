@@ -596,7 +596,10 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
 			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra, IsChild: j.child != nil,
-			Priority: j.options.Priority.Or(queue.DefaultPriority),
+			Priority: j.options.Priority.Or(queue.DefaultPriority), History: d.History,
+		}
+		if len(d.History) != len(j.history) {
+			p.Fatalf("delivery %s tells of %d attempts, want %d", d.ID(), len(d.History), len(j.history))
 		}
 		isMoreUrgent := func(other *modelJob) bool { return other.options.Priority.Or(queue.DefaultPriority) > d.Priority }
 		if p.m.State.Table().IsOvertaken(d) && !slices.ContainsFunc(p.model.in(j.queue, isReady), isMoreUrgent) {
