@@ -108,7 +108,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Correct:
 		return s.correct(env, q, c)
 	case command.ForgetFailed:
-		return s.deleteIn(env.allow(1), q, c.Job, StateBits(IsFailed))
+		return s.deleteOne(env, q, c, IsFailed)
 	case command.PurgeFailed:
 		return s.purgeFailed(env, q)
 
@@ -117,7 +117,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Clear:
 		return q.clear(env, c)
 	case command.Delete: // not a completed job: the caller must learn that it is too late to cancel
-		return s.deleteIn(env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved, IsFailed))
+		return s.deleteOne(env, q, c, IsReady, IsDelayed, IsReserved, IsFailed)
 	case command.DeleteMany:
 		return s.deleteMany(env, q, c)
 

@@ -7,6 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/storage"
 )
 
 // clear deletes as many waiting jobs as one command may move, and says whether more are left. It deletes delayed jobs
@@ -100,12 +101,13 @@ func StateBits(states ...JobState) (bits uint64) {
 // it has handled: large jobs make it stop early.
 func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
+	var read storage.Sequence
 	err := tagged.Each(c.Items, func(text []byte) error {
 		if a.Spent() {
 			return nil
 		}
 		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job
-		one, err := s.deleteIn(a, q, id, c.States)
+		one, err := s.deleteIn(a, q, id, c.States, &read)
 		all.Count += one.Count
 		all.Next++
 		return err
@@ -113,17 +115,29 @@ func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command
 	return all, err
 }
 
+// deleteOne is deleteIn for the job of a command.
+func (s *State) deleteOne(env *Env, q *queueState, c *command.Command, states ...JobState) (command.Result, error) {
+	return s.deleteIn(env.allow(1), q, c.Job, StateBits(states...), &storage.Sequence{})
+}
+
 // deleteIn deletes a job if it is in one of the states. Otherwise the count is 0. A running job is
 // asked to stop, and is deleted when its attempt ends.
-func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states uint64) (command.Result, error) {
+func (s *State) deleteIn(
+	a *allowance, q *queueState, id command.JobID, states uint64, read *storage.Sequence,
+) (command.Result, error) {
 	r, err := s.lookUp(a.env.Tx, q, id)
 	if err != nil || r.Job == nil || states&StateBits(r.State) == 0 {
 		return command.Result{Code: command.Accepted}, err
 	}
 	a.take(r.Job)
+	read.Note(r.Payload)
 
 	answer := command.Result{Code: command.Accepted, Count: 1, Running: r.State == IsReserved}
-	return answer, s.delete(a.env, q, r)
+	err = s.delete(a.env, q, r)
+	if r.State == IsFailed {
+		r.Recycle()
+	}
+	return answer, err
 }
 
 // delete is deleteIn for a job that was found.

@@ -33,7 +33,7 @@ func (rd *Reader) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Recor
 	if j := rd.running(q, id); j != nil {
 		return Record{Job: j}, nil
 	}
-	return q.records.find(tx, id, recordStates...)
+	return q.records.find(tx, id, IsFailed, IsDelayed, IsReady, IsCompleted) // a ready job may have twenty keys
 }
 
 // receiver finds the job of a Signal: by its unique key, or else the job with its id, or the newest that has replaced

@@ -65,6 +65,9 @@ func (rs *records) keysOf(tx *storage.Tx, state JobState, seq uint64) (keys [][]
 		place = binary.BigEndian.Uint64(kept)
 	}
 
+	if state != IsReady && kept == nil {
+		return nil, nil
+	}
 	if state != IsReady {
 		return [][]byte{recordKey(state, 0, place, seq)}, nil
 	}

@@ -68,7 +68,29 @@ func (s surroundings) read(b *bolt.Bucket, key, sealed []byte) {
 	for piece := begin - begin%pieceBytes; piece < begin+uintptr(len(sealed)); piece += pieceBytes {
 		if _, isAsked := s[piece]; !isAsked {
 			s[piece] = struct{}{}
-			_, _, _ = unix.Syscall(unix.SYS_MADVISE, piece, pieceBytes, unix.MADV_WILLNEED) // it is only advice
+			askFor(piece)
 		}
 	}
+}
+
+func askFor(piece uintptr) {
+	_, _, _ = unix.Syscall(unix.SYS_MADVISE, piece, pieceBytes, unix.MADV_WILLNEED) // it is only advice
+}
+
+// Sequence reads ahead for values that are got one by one, if they turn out to be neighbours in the file.
+type Sequence struct{ last, asked uintptr } // pieces
+
+// Note is for a part of each value that was got. It may be empty.
+func (s *Sequence) Note(part []byte) {
+	if len(part) == 0 {
+		return
+	}
+	at := uintptr(unsafe.Pointer(&part[0]))
+	piece := at - at%pieceBytes
+	if piece == s.last && piece != s.asked {
+		s.asked = piece
+		askFor(piece)
+		askFor(piece + pieceBytes)
+	}
+	s.last = piece
 }

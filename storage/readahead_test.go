@@ -50,6 +50,32 @@ func TestALargeValueIsNotReadPageByPage(t *testing.T) {
 	}
 }
 
+func TestValuesThatAreGotInSequenceAreNotReadPageByPage(t *testing.T) {
+	t.Parallel()
+	const count = 2000
+	path, key := filepath.Join(t.TempDir(), "db"), func(i uint32) []byte { return binary.BigEndian.AppendUint32(nil, i) }
+	s, err := Open(path)
+	must(t, err)
+	defer s.Close()
+	for i := range uint32(count) {
+		must(t, bucketApart(t, s).Put(key(i), make([]byte, PageSize)))
+	}
+	must(t, s.Commit())
+	must(t, uncache(path))
+
+	b, read := bucketApart(t, s), Sequence{}
+	waits := waitsForTheDisk(t, func() {
+		for i := range uint32(count) {
+			value, err := b.Get(key(i))
+			must(t, err)
+			read.Note(value)
+		}
+	})
+	if waits > count/2 {
+		t.Errorf("%d values took %d waits for the disk", count, waits)
+	}
+}
+
 func TestManyValuesAreNotReadPageByPage(t *testing.T) {
 	t.Parallel()
 	const pages = 2000
