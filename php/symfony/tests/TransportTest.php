@@ -87,6 +87,25 @@ final class TransportTest extends TestCase
         $this->assertCount(2, $this->project->ledger('done'));
     }
 
+    public function testFindsOnlyTheMessageWithThatIdWhileItWaits(): void
+    {
+        $this->serve(0);
+        $this->sendTo('failed', 'Task("a")', 'Task("b")');
+        ['id' => $failed] = $this->jobs('ready', 'failed')[0];
+        $show = fn (string $id): string => $this->console("messenger:failed:show --transport=failed $id 2>&1 || true");
+        $this->assertStringContainsString('App\Task', $show($failed));
+
+        $job = json_decode(pogo_queue_reserve(['failed'], 5), true);
+        pogo_queue_fail('failed', $job['id'], 'broken');
+        $this->assertStringContainsString('was not found', $show($failed));
+
+        $new = json_decode(pogo_queue_retry_failed('failed', $failed), true)['id'];
+        $this->assertStringContainsString('App\Task', $show($new));
+        foreach ([$failed, '..'] as $id) {
+            $this->assertStringContainsString('was not found', $show($id));
+        }
+    }
+
     public function testFailedMessageThatIsRetriedBothWaysRunsOnce(): void
     {
         $this->serve();

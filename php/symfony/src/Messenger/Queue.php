@@ -128,9 +128,9 @@ final class Queue
     }
 
     /** @return Generator<array<string, mixed>> as pogo_queue_list has them; none before the queue's first push */
-    public function jobs(string $state, int $limit = PHP_INT_MAX): Generator
+    public function readyJobs(int $limit): Generator
     {
-        $pages = $limit > 0 ? $this->node->pages($this->name, $state, min($limit, self::PAGE)) : [];
+        $pages = $limit > 0 ? $this->node->pages($this->name, 'ready', min($limit, self::PAGE)) : [];
         foreach ($pages as $page) {
             $jobs = $page->expect("list \"$this->name\"", TransportException::class, Code::UNKNOWN_QUEUE)['jobs'] ?? [];
             yield from array_slice($jobs, 0, $limit);
@@ -145,15 +145,16 @@ final class Queue
     /** @return array<string, mixed>|null a job that waits or runs */
     public function find(string $id): ?array
     {
-        foreach (['delayed', 'ready', 'reserved'] as $state) { // the way that it may be moving
-            foreach ($this->jobs($state) as $job) {
-                if ($job['id'] === $id) {
-                    return $job;
-                }
-            }
+        $answer = preg_match('/^\d{1,20}-\d{1,20}$/D', $id) === 1 ? $this->node->job($this->name, $id) : null;
+        if ($answer === null || $answer->lacksJob()) {
+            return null;
         }
 
-        return null;
+        // For a job that was retried, the answer is about the new one.
+        $job = $answer->expect("read job $id of \"$this->name\"", TransportException::class);
+        $hasEnded = in_array($job['state'], ['failed', 'completed'], true);
+
+        return $job['id'] === $id && !$hasEnded ? ['queue' => $this->name] + $job : null;
     }
 
     /** A job that is gone already is no error. */
@@ -169,16 +170,12 @@ final class Queue
     public function deleteUnlessRunning(string $id): bool
     {
         try {
-            foreach ($this->jobs('reserved') as $job) {
-                if ($job['id'] === $id) {
-                    return false;
-                }
-            }
+            $isRunning = ($this->find($id)['state'] ?? null) === 'reserved';
         } catch (TransportException) {
             return false;
         }
 
-        return $this->node->delete($this->name, $id) === Code::ACCEPTED;
+        return !$isRunning && $this->node->delete($this->name, $id) === Code::ACCEPTED;
     }
 
     private function route(Push $push, ?Store $store): Answer

@@ -187,7 +187,7 @@ class Transport implements
     /** @return iterable<Envelope> */
     public function all(?int $limit = null): iterable
     {
-        foreach ($this->queue->jobs('ready', $limit ?? PHP_INT_MAX) as $job) {
+        foreach ($this->queue->readyJobs($limit ?? PHP_INT_MAX) as $job) {
             yield $this->decodeListed($job);
         }
     }
