@@ -30,7 +30,7 @@ func (a *allowance) take(j *Job) {
 	}
 }
 
-// takeWithName is take for a job that enters or leaves the tallies, in which its name may be on a page of its own.
+// takeWithName is take for a job whose name or UUID enters or leaves an index, where it may be on a page of its own.
 func (a *allowance) takeWithName(j *Job) {
 	a.take(j)
 	a.env.Budget -= storage.PageSize

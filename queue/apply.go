@@ -22,6 +22,9 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	if !s.handles.IsKept() && env.Features.Follows(command.HandlesIndexed) {
 		s.handles.Begin(&s.queues)
 	}
+	if !s.indexesLaravel && env.Features.Follows(command.LaravelFailuresIndexed) {
+		s.beginLaravelIndexes()
+	}
 	if c.Outbox != "" {
 		return s.applyToOutbox(env, c)
 	}

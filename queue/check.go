@@ -8,6 +8,7 @@ import (
 	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
+	"pogod/queue/internal/laravel"
 	"pogod/storage"
 )
 
@@ -43,6 +44,7 @@ type census struct {
 	groups        *groups.Census
 	keys          *keys.Census
 	families      *families.Census // of all queues
+	laravel       laravel.Census
 }
 
 func (c *census) count(r Record) error {
@@ -57,7 +59,8 @@ func (c *census) count(r Record) error {
 
 	switch {
 	case r.State == IsFailed:
-		return errors.Join(err, c.keys.CountFailed(r.asFailed(r.key)))
+		j, isLaravels := r.asLaravel()
+		return errors.Join(err, c.laravel.Count(c.tx, &q.laravel, j, isLaravels), c.keys.CountFailed(r.asFailed(r.key)))
 	case r.keyTrace != keys.Trace{}:
 		return fmt.Errorf("%w: job %s has not failed, but its key says so", ErrInconsistent, r.ID)
 	case r.State == IsCompleted:
@@ -107,5 +110,6 @@ func (c *census) compare() error {
 		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, q.gauges)
 	}
 	return errors.Join(c.groups.Compare(), c.keys.Compare(), q.retention.check(c.tx, &c.retention),
-		compareSteps(c.tx, &q.buckets, &c.steps), q.trails(c.tx).compare(&c.trails))
+		compareSteps(c.tx, &q.buckets, &c.steps), q.trails(c.tx).compare(&c.trails),
+		c.laravel.Compare(c.tx, &q.laravel))
 }

@@ -19,6 +19,9 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	if err == nil && state.Ended() {
 		err = q.retention.added(tx, Record{j, key})
 	}
+	if err == nil && state == IsFailed && q.laravel.Awaited() == 1 { // otherwise it is left to Ticks
+		err = q.showToLaravel(tx, Record{j, key})
+	}
 	if err != nil || j.options == nil {
 		return err
 	}
@@ -39,6 +42,9 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 	err := q.records.delete(tx, r)
 	if err == nil && r.State.Ended() {
 		err = q.retention.removed(tx, r)
+	}
+	if err == nil && r.State == IsFailed {
+		err = q.laravel.Remove(tx, r.Place())
 	}
 	if err != nil || r.options == nil {
 		return err

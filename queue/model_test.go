@@ -67,6 +67,7 @@ type modelJob struct {
 	lastWithKey             bool   // no later job has had that key
 	failedLevel             uint64 // the feature level at which it failed
 	keepsPlace              bool   // delayed: its turn stays
+	isIndexed               bool   // failed: the index of Laravel's jobs has seen it
 	isSpared                bool   // failed: the limits have passed it over
 	counted                 bool   // completed: its name and its bytes count
 

@@ -84,6 +84,7 @@ func (m *model) fail(j *modelJob, reason string) {
 	m.turn++
 	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
 	j.awaits, j.failedLevel = nil, m.level
+	j.isIndexed = len(m.unindexed(j.queue)) == 1
 	j.queue.counters[failedTotal]++
 	if j.recalled {
 		m.endChild(j, "cancelled", "", "")

@@ -149,7 +149,7 @@ func (m *model) nextDue() int64 {
 				due = min(due, oldest.endedAt+q.limits.retain)
 			}
 		}
-		if m.keepsTooMuch(q) || len(m.uncounted(q)) > 0 {
+		if m.keepsTooMuch(q) || len(m.uncounted(q)) > 0 || len(m.unindexed(q)) > 0 {
 			return m.now
 		}
 		for _, p := range q.pushes {
@@ -203,6 +203,7 @@ func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) (done
 	m.trimCompleted(q, r)
 	m.forgetPushes(q, r)
 	m.tidyGroups(q, r)
+	m.indexFailed(q, r)
 
 	done = !r.spent()
 	if q.auto && q.checkIdle <= m.now && r.take(&modelJob{}) && m.looks(q) {

@@ -169,7 +169,7 @@ func (p *pair) applySeen(c *command.Command, o observed) command.Result {
 func (p *pair) push(t *rapid.T) {
 	p.apply(&command.Command{
 		Op: command.Push, Queue: p.name(t),
-		Payload: []byte(rapid.SampledFrom([]string{"", "x", "\x00é", "a payload of some length"}).Draw(t, "payload")),
+		Payload: []byte(rapid.SampledFrom([]string{"", "x", "\x00é", "a payload of some length", jobWithUUID}).Draw(t, "payload")),
 		Delay:   rapid.SampledFrom([]uint64{0, 0, 0, 0, 1, 50, 50, 3000, 315_360_000_000}).Draw(t, "delay"),
 	})
 }
@@ -469,6 +469,7 @@ func (p *pair) burst(t *rapid.T) {
 func (p *pair) compare(t *rapid.T) {
 	p.m.Check()
 	p.compareOutboxes()
+	p.compareLaravel()
 	if got, want := p.m.State.NextDue(), p.model.nextDue(); got > want {
 		p.Fatalf("NextDue is %d, but something is due at %d", got, want)
 	}

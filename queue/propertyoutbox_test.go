@@ -103,6 +103,7 @@ func (p *pair) stallPusher(t *rapid.T) {
 
 func (p *pair) riseToLastLevel(*rapid.T) {
 	p.m.Level = command.MaxLevel()
+	p.m.Apply(&command.Command{Op: command.Count}) // the first command of a level begins its indexes
 	p.model.rise()
 }
 

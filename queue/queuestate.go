@@ -9,6 +9,7 @@ import (
 	"pogod/queue/internal/families"
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
+	"pogod/queue/internal/laravel"
 	"pogod/queue/internal/timeline"
 	"pogod/storage"
 )
@@ -40,6 +41,7 @@ type queueState struct {
 	retention retention
 	groups    groups.Set
 	keys      keys.Set
+	laravel   laravel.Index
 	published published
 
 	// Of all queues.
@@ -64,6 +66,7 @@ func (s *State) attach(q *queueState) {
 	q.retention.attach(b, &q.def, g, &q.records, q.timeline)
 	q.groups.Attach(b, q.timeline, &g.Reserved, q.limiter.inForce().ofGroups())
 	q.keys = keys.New(b, q.timeline, &g.IdempotencyKeys, &g.Failed)
+	q.laravel.Attach(b, &g.Failed, &s.indexesLaravel)
 	s.queues.add(q)
 }
 
@@ -75,6 +78,9 @@ func (q *queueState) trails(tx *storage.Tx) trails { return trails{&q.buckets, &
 
 // due returns when a Tick has something to do for the queue.
 func (q *queueState) due() int64 {
+	if q.laravel.Awaited() > 0 {
+		return 0
+	}
 	return min(q.records.due(), q.keys.Due(), q.retention.due(), q.limiter.due(), q.groups.Due(), q.idleCheckDue())
 }
 
@@ -83,6 +89,7 @@ func (q *queueState) fields(def, throttle, sums, tallies *[]byte) tagged.Fields 
 	g, c := &q.gauges, &q.counters
 	paused, serial := q.limiter.stored()
 	droppedUntil, sparedUpTo, sparedCount := q.retention.stored()
+	seenUpTo, seenFailed, ofLaravel, everOfLaravel := q.laravel.Stored()
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: paused,
 		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: serial, 10: throttle, 11: sums,
@@ -93,7 +100,7 @@ func (q *queueState) fields(def, throttle, sums, tallies *[]byte) tagged.Fields 
 		26: &c.DroppedFull, 27: &c.DroppedPayloadTooLarge, 28: &c.DroppedShutdown, 29: &c.BackendErrors,
 		30: &c.Deleted, 31: &c.Purged, 32: &c.Retried, 33: &c.Trimmed,
 		34: &g.Completed, 35: &g.IdempotencyKeys, 36: &c.Expired, 37: &c.Duplicates, 38: &c.Postponed,
-		39: &g.Trails,
+		39: &g.Trails, 40: seenUpTo, 41: seenFailed, 42: ofLaravel, 43: everOfLaravel,
 	}
 }
 

@@ -26,6 +26,8 @@ type settings struct {
 	autoCreate bool
 	defHash    string
 	restoredAt uint64 // the counter at the last restore
+
+	indexesLaravel bool // see package laravel
 }
 
 // DefinitionsHash returns the hash that the last Define carried.

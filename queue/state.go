@@ -153,6 +153,7 @@ func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.F
 		8: lagFrom, 9: lagTerm, 10: leaps, 11: &s.restoredAt,
 		12: familyCount, 13: choreCount,
 		14: isKept, 15: unlisted, 16: unswept,
+		17: &s.indexesLaravel,
 	}
 }
 

@@ -31,7 +31,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 		err = errors.Join(
 			s.expire(env, q, a), q.promote(env, a), s.trimFailed(q, a), q.trimOldest(a), q.trimByName(a),
 			q.keys.Expire(env.ofPart(), &a.Quota),
-			q.groups.Tidy(env.ofPart(), &a.Quota))
+			q.groups.Tidy(env.ofPart(), &a.Quota), q.catchUpLaravel(a))
 		trimmed += q.counters.Trimmed - before
 
 		done = !a.Spent()

@@ -170,6 +170,7 @@ var readsOfPackages = map[string]string{
 	"groups":   "Count Ready Lister HeldBack MayHoldBack IsHeld Obstacle ObstacleOf NewCensus CountReserved Compare",
 	"handles":  "IsComplete QueuesWith NewCensus",
 	"keys":     "LastHolder NewCensus Count CountFailed Compare",
+	"laravel":  "UpTo Count Unseen Newest Walk Compare",
 	"names":    "UpTo Check Count",
 	"timeline": "Moved Steady ClusterTime Shift",
 }

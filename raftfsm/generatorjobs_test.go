@@ -34,6 +34,9 @@ func (g *generator) payload() []byte {
 	if count == 99 { // just so large that it is not shelved, or twice that
 		count = queue.LargePayload
 	}
+	if count >= 30 && count%3 == 0 { // a job of Laravel, with one of a few UUIDs
+		return fmt.Appendf(nil, `{"job":"%s","uuid":"%d"}`, strings.Repeat("y", count-20), count%4)
+	}
 	return []byte(strings.Repeat(unit, count))
 }
 

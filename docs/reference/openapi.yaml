@@ -1417,6 +1417,119 @@ paths:
       summary: Get a value
       tags: [values]
       x-roles: [app, operate, admin]
+  /api/v1/laravel/failed:
+    delete:
+      operationId: deleteLaravelFailed
+      parameters:
+        - description: Only this queue. One that is unknown has no jobs.
+          in: query
+          name: queue
+          schema: {minLength: 1, type: string}
+        - description: Only those that have failed before this unix time, in milliseconds. A child then stays while its parent may need it.
+          in: query
+          name: before_ms
+          schema: {format: int64, type: integer}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LaravelDeleted'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Delete Laravel's failed jobs
+      tags: [queues]
+      x-roles: [app, operate, admin]
+    get:
+      description: A job is Laravel's if its payload is a JSON object with the member job, or a failure notice.
+      operationId: listLaravelFailed
+      parameters:
+        - description: Only this queue. One that is unknown has no jobs.
+          in: query
+          name: queue
+          schema: {minLength: 1, type: string}
+        - description: The next_cursor of the previous page. Jobs that change meanwhile do not shift the pages.
+          in: query
+          name: cursor
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LaravelFailedPage'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get a page of the ids of Laravel's failed jobs
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+  /api/v1/laravel/failed/count:
+    get:
+      operationId: countLaravelFailed
+      parameters:
+        - description: Only this queue. One that is unknown has no jobs.
+          in: query
+          name: queue
+          schema: {minLength: 1, type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LaravelCount'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Count Laravel's failed jobs
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+  /api/v1/laravel/failed/find:
+    get:
+      operationId: findLaravelFailed
+      parameters:
+        - description: The job's id, or the UUID in its payload. Of several jobs, it finds the last that has failed.
+          example: 1767225600000-1
+          in: query
+          name: id
+          required: true
+          schema: {minLength: 1, type: string}
+        - description: Only this queue. One that is unknown has no jobs.
+          in: query
+          name: queue
+          schema: {minLength: 1, type: string}
+        - description: More jobs, each as QUEUE/ID, with spaces between them. They are left out once the answer has 256 KiB.
+          in: query
+          name: also
+          schema: {minLength: 1, type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LaravelFound'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Find a failed job of Laravel by its id or its UUID
+      tags: [queues]
+      x-gives-attached: true
+      x-roles: [app, read, operate, admin]
   /api/v1/locks:
     get:
       operationId: listLocks
@@ -5732,6 +5845,46 @@ components:
         ok: {const: true, type: boolean}
         result: {description: the JSON that the job keeps, type: string}
       required: [ok, code, result]
+      type: object
+    LaravelCount:
+      properties:
+        count: {format: int64, type: integer}
+      required: [count]
+      type: object
+    LaravelDeleted:
+      properties:
+        count: {description: of this request alone, format: int64, type: integer}
+        more: {description: 'it has stopped after about 100,000 jobs: send it again', type: boolean}
+      required: [count, more]
+      type: object
+    LaravelFailedJob:
+      properties:
+        handled: {description: 'a child whose parent has gone on without it, or is gone', type: boolean}
+        id: {type: string}
+        order:
+          description: a job that has failed later has a higher one, in whichever queue
+          format: int64
+          type: integer
+        queue: {type: string}
+      required: [id, queue, order]
+      type: object
+    LaravelFailedPage:
+      properties:
+        jobs:
+          items: {$ref: '#/components/schemas/LaravelFailedJob'}
+          type: array
+        next_cursor:
+          description: 'of the next page; null: there is none'
+          type: [string, "null"]
+      required: [jobs, next_cursor]
+      type: object
+    LaravelFound:
+      properties:
+        jobs:
+          description: those that were found, in the order of the question
+          items: {$ref: '#/components/schemas/Job'}
+          type: array
+      required: [jobs]
       type: object
     LastAttempt:
       properties:

@@ -177,7 +177,7 @@ var levels = []Features{
 			Push: bits(tagLock),
 		},
 		Options: bits(optionFailureNotice),
-		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown),
+		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed),
 	},
 }
 
@@ -286,6 +286,8 @@ const (
 	// LaravelJobsKnown: a job of Laravel gets a failure notice without asking, and its lack of memory counts against
 	// max_crashes.
 	LaravelJobsKnown Rule = 48
+	// LaravelFailuresIndexed: each queue has an index of Laravel's failed jobs, and a UUID leads to them.
+	LaravelFailuresIndexed Rule = 49
 )
 
 // Features is what a feature level has.

@@ -47,7 +47,7 @@ func TestFieldsAreStrict(t *testing.T) {
 	t.Parallel()
 	for name, bad := range map[string][]byte{
 		"a tag in a gap":     Uint(nil, 9, 1),
-		"a tag beyond all":   Uint(nil, 40, 1),
+		"a tag beyond all":   Uint(nil, uint64(len(Fields{})), 1),
 		"bytes for a number": Bytes(nil, 1, "1"),
 		"a number for bytes": Uint(nil, 6, 1),
 	} {

@@ -22,6 +22,7 @@ type Client struct {
 	Reports  *ReportWriter
 	Handles  *Handles
 	Parents  *Parents
+	Laravel  *Laravel
 }
 
 // New returns a client that proposes to p, and reads from r.
@@ -40,6 +41,7 @@ func New(p Proposer, r Reader) *Client {
 	reports := &ReportWriter{Clock: clock.System(), replica: replica, unwritten: map[uint64]*command.Command{}}
 	attempts := &Attempts{replica: replica, reports: reports, refused: refused, running: map[uint64]*attempt{}}
 	stepper := &Stepper{replica: replica, pusher: pusher, attempts: attempts}
+	operator := &Operator{replica: replica, statistics: statistics, lister: lister}
 
 	return &Client{
 		Replica:    replica,
@@ -47,7 +49,8 @@ func New(p Proposer, r Reader) *Client {
 		Attempts:   attempts,
 		Stepper:    stepper,
 		Parents:    &Parents{stepper},
-		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister},
+		Operator:   operator,
+		Laravel:    &Laravel{replica: replica, operator: operator, retrier: retrier},
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,

@@ -105,6 +105,28 @@ func (r remote) Peek(ctx context.Context, handle string) (*queue.Job, string, er
 	return r.Find(ctx, handle)
 }
 
+func (c *complete) Laravel() handlers.Laravel { return laravelJobs{c} }
+
+type laravelJobs struct{ c *complete }
+
+func (l laravelJobs) Find(context.Context, string, string) (*queue.Job, string, error) {
+	return &queue.Job{State: queue.IsFailed, Payload: []byte(`{"job":"x"}`), EndedAt: 1}, "mail", l.c.err
+}
+
+func (l laravelJobs) Count(context.Context, string) (uint64, error) { return 1, l.c.err }
+
+func (l laravelJobs) List(context.Context, string, client.LaravelCursor) ([]queue.LaravelJob, client.LaravelCursor, error) {
+	return []queue.LaravelJob{{Queue: "mail", IsHandled: true}}, client.LaravelCursor{Queue: 1, Place: 2}, l.c.err
+}
+
+func (l laravelJobs) Flush(context.Context, string) (uint64, bool, error) {
+	return 5, false, l.c.did("flush")
+}
+
+func (l laravelJobs) Prune(context.Context, string, int64) (uint64, bool, error) {
+	return 5, false, l.c.did("prune")
+}
+
 func (c *complete) Parents() handlers.Parents { return remote{c} }
 
 func (r remote) children() []queue.Child {

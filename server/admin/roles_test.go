@@ -33,6 +33,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /remote-schedulers/{scheduler}/tasks", "GET /setup",
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
 		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
+		"GET /laravel/failed", "GET /laravel/failed/count", "GET /laravel/failed/find", "DELETE /laravel/failed",
 		"GET /handles/{handle}", "POST /beats", "GET /rollout", "GET /membership",
 		"GET /queues/{queue}/deliveries/{delivery}/children", "POST /queues/{queue}/deliveries/{delivery}/children",
 		"POST /queues/{queue}/deliveries/{delivery}/join",

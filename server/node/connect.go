@@ -100,7 +100,7 @@ func (n *node) connectAdmin() {
 		Source: n.status, Notes: n.status.Notes.Notes, Leaving: n.leaving.Load, CatchUp: n.catchUpSoon, Log: n.log,
 
 		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
-		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
+		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes, Laravel: n.queue.Laravel,
 		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles, Parents: n.queue.Parents,
 		Supervisors: n.supervisors, Deployments: n.remoteWorkers, IsMember: n.isMember,
 

@@ -27,7 +27,7 @@ use Pogod\Settings\Parse;
 final class Node
 {
     /** The most jobs in a page of a list. */
-    public const PAGE = 50;
+    private const PAGE = 50;
 
     /** @var array{mixed, Client}|null the last one, with the settings that it was made of */
     private static ?array $client = null;
@@ -126,12 +126,12 @@ final class Node
         return rescue(fn () => (bool) self::gateway()->figures($queue, PogodException::class), false, report: false);
     }
 
-    /** @return Generator<string, array> the jobs of a state, each under the cursor of its page */
-    public static function jobs(string $queue, string $state, string $cursor = '', ?int $first = null): Generator
+    /** @return Generator<array> the jobs of a state */
+    public static function jobs(string $queue, string $state): Generator
     {
-        foreach (self::gateway()->pages($queue, $state, self::PAGE, $cursor, $first) as $at => $page) {
+        foreach (self::gateway()->pages($queue, $state, self::PAGE) as $page) {
             foreach ($page->expect("list the $state jobs of [$queue]", PogodException::class)['jobs'] as $job) {
-                yield $at => $job;
+                yield $job;
             }
         }
     }

@@ -4,112 +4,94 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
-use Illuminate\Support\Arr;
-use Pogod\Laravel\Queue\FailedIndex;
+use Illuminate\Queue\Events\JobRetryRequested;
+use Illuminate\Support\Facades\Artisan;
 use Pogod\Laravel\Tests\Support\TestCase;
-use Pogod\Tests\Seed;
 use Pogod\Tests\Support\PlainPhp;
 
 final class FailedIndexTest extends TestCase
 {
+    private const JOBS = 600;
+
+    private string $port;
+
     protected function setUp(): void
     {
         $this->serve(0);
+        $payload = fn (int $i): string => json_encode(['uuid' => "job/$i", 'job' => 'Handler@handle', 'data' => []]);
+        $this->failJobs([...array_map($payload, range(1, self::JOBS)), '{"uuid":"foreign"}']);
+
+        $this->project->start(PlainPhp::command() . ' ' . escapeshellarg(__DIR__ . '/client/pausing-proxy.php')
+            . ' .pogod/pogod.sock none 1');
+        $this->port = $this->project->await('the proxy listens', fn () => $this->project->read('proxy.port'));
     }
 
-    public function testAnswersAsTheListDoesWhileThatChanges(): void
+    public function testCommandsNeedFewRequestsAndLeaveOtherJobsAlone(): void
     {
-        $random = Seed::randomizer();
-        $uuid = fn (): string => 'job ' . $random->getInt(1, 300);
-        $index = new FailedIndex('default');
-        $this->failJobs(array_map($uuid, range(1, 200)));
+        $this->assertSame(4, $this->requestsOf('queue:retry job/1 job/2'));
+        $this->assertSame(2, $this->requestsOf('queue:forget job/3'));
+        $this->assertSame(1, $this->requestsOf('queue:prune-failed'));
+        $this->assertSame(self::JOBS - 3, app('queue.failer')->count());
+        $this->assertSame(1, $this->requestsOf('queue:flush'));
+        $this->assertLessThan(10_000, array_sum($this->answerSizes()));
 
-        for ($round = 0; $round < 30; $round++) {
-            $list = $this->jobs('failed');
-            $newest = collect($list)->reverse()->keyBy(fn (array $job) => json_decode($job['payload'])->uuid);
-            $some = array_slice($random->shuffleArray(array_column($list, 'id')), 0, 3);
+        $uuidOf = fn (array $job): string => json_decode($job['payload'])->uuid;
+        $this->assertSame(['job/1', 'job/2'], array_map($uuidOf, $this->jobs('ready')));
+        $this->assertSame(['foreign'], array_map($uuidOf, $this->jobs('failed')));
+    }
 
-            // The first rounds leave the older jobs unread.
-            foreach ($round < 3 ? [$newest->keys()->last()] : array_map($uuid, range(1, 10)) as $wanted) {
-                $this->assertSame($newest[$wanted] ?? null, $index->find($wanted), "round $round: $wanted");
-            }
-            foreach ($round < 3 ? [] : $some as $id) {
-                $this->assertSame($id, $index->find($id)['id']);
-                pogo_queue_forget_failed('default', $id);
-                $this->assertNull($index->find($id));
-            }
+    public function testRetryOfAllReadsAheadAndCopiesNoJobThatHasGone(): void
+    {
+        $this->failJobs(array_fill(0, 3, '{"job":"Handler@handle","data":"copied"}'), 'few');
+        [$first, $forgotten] = array_column($this->jobs('failed', 'few'), 'id');
+        app('events')->listen(function (JobRetryRequested $event) use ($first, $forgotten): void {
+            $event->job->queue = 'other';
+            $event->job->id === $first && pogo_queue_forget_failed('few', $forgotten);
+        });
+        Artisan::call('queue:retry', ['--queue' => 'few']);
+        $this->assertSame([2, []], [count($this->jobs('ready', 'other')), $this->jobs('failed', 'few')]);
 
-            if ($round === 20) {
-                pogo_queue_purge_failed('default');
-            }
-            $this->failJobs(array_map($uuid, range(1, Arr::get([5 => 70, 20 => 120], $round, 4))));
+        $this->failJobs(array_fill(0, 40, '{"job":"Handler@handle","data":[]}'), 'few');
+        $this->assertLessThan(50, $this->requestsOf('queue:retry --queue=few'));
+        $this->assertCount(40, $this->jobs('ready', 'few'));
+    }
+
+    public function testFindsTheNewestJobOfAUuidAndNothingElse(): void
+    {
+        $this->failJobs(['{"uuid":"job/1","job":"Handler@handle","data":"again"}']);
+        [$again, $foreign] = array_column($this->jobs('failed'), 'id');
+        $failer = app('queue.failer');
+
+        $this->assertSame($again, $failer->find('job/1')->id);
+        foreach ([$foreign, 'foreign', '', 'job/1&queue=default', "\xff", str_repeat('x', 100_000)] as $id) {
+            $this->assertNull($failer->find($id));
         }
+        $this->assertSame([0, []], [$failer->count(queue: 'unknown'), $failer->ids('unknown')]);
+        $this->assertSame($failer->ids(), array_column($failer->all(), 'id'));
+        $this->assertCount(self::JOBS + 1, $failer->ids('default'));
     }
 
-    public function testListThatWasEmptyAtFirstIsReadAgain(): void
+    private function requestsOf(string $command): int
     {
-        $this->failJobs(['gone']);
-        pogo_queue_purge_failed('default');
-        $index = new FailedIndex('default');
-        $this->assertNull($index->find('late'));
+        $before = count($this->answerSizes());
+        $this->project->run("env POGOD_URL=http://127.0.0.1:$this->port " . PlainPhp::command() . " artisan $command");
 
-        $this->failJobs(['late']);
-        $this->assertSame($this->jobs('failed')[0], $index->find('late'));
+        return count($this->answerSizes()) - $before;
     }
 
-    public function testRetriesByUuidReadTheOtherJobsOnce(): void
+    /** @return list<int> */
+    private function answerSizes(): array
     {
-        $uuids = array_map(fn (int $i): string => "job-$i", range(1, 10));
-        $this->failJobs($uuids);
-        $this->failJobs(array_map(fn (int $i): string => "other-$i", range(1, 1000)));
-
-        $this->retryThroughProxy($uuids, refusedPage: 80);
-
-        $retried = array_map(fn (array $job) => json_decode($job['payload'])->uuid, $this->jobs('ready'));
-        $this->assertSame($uuids, $retried);
-        $this->assertCount(1000, $this->jobs('failed'));
+        return array_map(intval(...), array_filter(explode("\n", $this->project->read('proxy.sizes'))));
     }
 
-    public function testRetryOfAllReadsEachJobOnlyAFewTimes(): void
+    /** @param list<string> $payloads */
+    private function failJobs(array $payloads, string $queue = 'default'): void
     {
-        [$jobs, $bytes] = [120, 10_000];
-        $this->failJobs(array_map(fn (int $i): string => "job-$i", range(1, $jobs)), [str_repeat('x', $bytes)]);
+        pogo_queue_push_many($queue, $payloads);
 
-        $this->retryThroughProxy(['all'], refusedPage: 3 * $jobs);
-
-        $this->assertSame([$jobs, []], [count($this->jobs('ready')), $this->jobs('failed')]);
-        $sent = array_sum(array_map(intval(...), explode("\n", $this->project->read('proxy.sizes'))));
-        $this->assertLessThan(6 * $jobs * $bytes, $sent);
-    }
-
-    /**
-     * @param list<string> $ids
-     * @param int          $refusedPage the number of a request for failed jobs, which must not come
-     */
-    private function retryThroughProxy(array $ids, int $refusedPage): void
-    {
-        $php = PlainPhp::command();
-        $this->project->write('proxy.order', 'swallow');
-        $this->project->start("$php " . escapeshellarg(__DIR__ . '/client/pausing-proxy.php')
-            . " .pogod/pogod.sock state=failed $refusedPage");
-        $port = $this->project->await('the proxy listens', fn () => $this->project->read('proxy.port'));
-        $this->project->run("env POGOD_URL=http://127.0.0.1:$port $php artisan queue:retry " . implode(' ', $ids));
-
-        $this->assertSame('', $this->project->read('proxy.paused'));
-    }
-
-    /**
-     * @param list<string> $uuids
-     * @param list<string> $data
-     */
-    private function failJobs(array $uuids, array $data = []): void
-    {
-        $job = ['job' => 'Handler@handle', 'data' => $data];
-        $payload = fn (string $uuid): string => json_encode(['uuid' => $uuid] + $job);
-        pogo_queue_push_many('default', array_map($payload, $uuids));
-
-        for ($left = count($uuids); $left > 0; $left -= count($jobs)) {
-            $jobs = json_decode(pogo_queue_reserve_many(['default'], $left, 60), true);
+        for ($left = count($payloads); $left > 0; $left -= count($jobs)) {
+            $jobs = json_decode(pogo_queue_reserve_many([$queue], $left, 60), true);
             $this->assertNotEmpty($jobs);
             pogo_queue_settle_many(array_map(fn (array $job): array => $job + ['fail' => 'broken'], $jobs));
         }

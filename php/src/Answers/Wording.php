@@ -26,6 +26,12 @@ final class Wording
         return preg_replace(self::OF_OLD_NODE, $why, $message) ?? $message;
     }
 
+    /** For the status 404 of a route that never answers so. */
+    public static function ofUnknownRoute(string $message): string
+    {
+        return "$message. The package pogod/pogod needs pogod 0.8 or later for this: upgrade older nodes first";
+    }
+
     public static function errorWithVersions(ValueError $e): ValueError
     {
         $message = self::withVersions($e->getMessage());

@@ -178,8 +178,14 @@ final class Api
     /** Is request() for a question, which the node may hold for $wait seconds. The answer says "gone" after a 404. */
     public function read(string $path, string $expected, float $wait = 0.0): Answer
     {
+        return $this->answer('GET', $path, $expected, $wait);
+    }
+
+    /** Is read() for any request without a body. */
+    public function answer(string $method, string $path, string $expected, float $wait = 0.0): Answer
+    {
         try {
-            [$said] = $this->ask($this->prepare('GET', $path, '', $wait), $expected);
+            [$said] = $this->ask($this->prepare($method, $path, '', $wait), $expected);
 
             return new Answer(Code::ACCEPTED, fields: $said);
         } catch (Refused | Unsent | Lost $e) {

@@ -39,6 +39,7 @@ final class Gateway
     private const RESTART_KEY = 'pogod:restart';
 
     private const SECONDS_TO_READ = 10;
+    private const SECONDS_FOR_MANY = 60;
 
     /** Whether a worker polls over HTTP. */
     public readonly bool $isRemote;
@@ -308,17 +309,13 @@ final class Gateway
         throw (new Answer(Code::UNAVAILABLE, $why))->toException('tell of its queues', $exception);
     }
 
-    /**
-     * @param int|null $first a smaller size for the first page, which then doubles up to $size
-     * @return Generator<string, Answer> the pages of a list, each under its cursor, up to the first refusal
-     */
-    public function pages(string $queue, string $state, int $size, string $cursor = '', ?int $first = null): Generator
+    /** @return Generator<Answer> the pages of a list, up to the first refusal */
+    public function pages(string $queue, string $state, int $size): Generator
     {
-        $limit = $first ?? $size;
+        $cursor = '';
         do {
-            $page = $this->list($queue, $state, $limit, $cursor);
-            yield $cursor => $page;
-            $limit = min(2 * $limit, $size);
+            $page = $this->list($queue, $state, $size, $cursor);
+            yield $page;
             $cursor = $page->fields['cursor'] ?? '';
         } while ($cursor !== '');
     }
@@ -342,6 +339,22 @@ final class Gateway
         $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id) . '/steps';
 
         return $api->forJob(OpenAttempts::runningAt($api))->read($path, 'id');
+    }
+
+    /**
+     * Asks the node's index of Laravel's failed jobs.
+     *
+     * @param 'GET'|'DELETE'                 $method
+     * @param string                         $expected a member of the answer
+     * @param array<string, string|int|null> $query    an empty value is left out
+     */
+    public function laravelFailed(string $method, string $path, string $expected, array $query): Answer
+    {
+        $api = $this->http(self::SECONDS_FOR_MANY);
+        $path = "laravel/failed$path?" . http_build_query(array_diff($query, ['']), '', '&', PHP_QUERY_RFC3986);
+        $answer = $api->forJob(OpenAttempts::runningAt($api))->answer($method, $path, $expected);
+
+        return $answer->says('gone') ? new Answer($answer->code, Wording::ofUnknownRoute($answer->message)) : $answer;
     }
 
     /** For what no native function does. It leads to the node that a push would reach. */

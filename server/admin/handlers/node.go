@@ -32,6 +32,7 @@ type Node struct {
 	Searcher    Searcher
 	Running     Running
 	Handles     Handles
+	Laravel     Laravel
 	OutboxCalls OutboxCalls
 	Outboxes    Outboxes
 
@@ -101,6 +102,7 @@ func (n *Node) Handlers() []call.Handler {
 		runningJobs{n.Client, n.Running}.handlers(),
 		(&handles{jobs: n.Handles, leaving: n.Leaving}).handlers(),
 		failedJobs{n.Client, filters}.handlers(),
+		laravelFailed{n.Laravel}.handlers(),
 		retries{n.Client, filters}.handlers(),
 		searches{n.Searcher, n.QueueStatus, filters, n.Shared}.handlers(),
 		outboxRoutes{n.OutboxCalls, n.Outboxes}.handlers(),

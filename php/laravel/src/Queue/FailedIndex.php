@@ -4,134 +4,85 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use DateTimeInterface;
+use Generator;
 use Pogod\Laravel\Node;
 
 /**
- * Finds failed jobs of one queue by id or UUID. The node has no index of UUIDs, so this remembers where it has seen
- * them, and many searches together read the list once.
- *
- * It keeps only places, and reads each answer from the node. Jobs join the list only at its head, and never come back
- * under the same id. So what it has seen is one unbroken part of the list, which it extends at both ends.
- *
- * The API's route for one job is no way out: it refuses an application's token.
+ * The node's index of Laravel's failed jobs. It leaves out all others, whose payloads queue:retry would mangle.
+ * A queue of null stands for all queues.
  *
  * @internal
  */
 final class FailedIndex
 {
-    /** Mostly one job is enough: the head has nothing new, and queue:retry has removed those before the wanted one. */
-    private const FIRST_PAGE = 1;
+    /** No id or UUID has more bytes, and a request has no room for any length. */
+    private const LONGEST_ID = 512;
 
-    /** @var array<string, string> by id, the cursor of the job's page */
-    private array $cursors = [];
-
-    /** @var array<string, string> by UUID, the ids of its jobs with spaces between them; arrays would be far larger */
-    private array $ids = [];
-
-    /** The cursor from which the older jobs are still to be read. Null if there are none. */
-    private ?string $rest = '';
-
-    public function __construct(private readonly string $queue)
+    /** @return array<string, mixed>|null the job with that id, or the newest with that UUID, as the node lists it */
+    public static function find(string $id, ?string $queue): ?array
     {
-    }
-
-    /** How many jobs it has seen, including those that are gone. */
-    public function size(): int
-    {
-        return count($this->cursors);
-    }
-
-    public function hasSeen(string $id): bool
-    {
-        return isset($this->cursors[$id]) || isset($this->ids[$id]);
-    }
-
-    /** @return array<string, mixed>|null the newest job with that id or UUID, as the node lists it now */
-    public function find(string $id): ?array
-    {
-        if ($this->cursors) {
-            $this->readNewer();
+        if ($id === '' || strlen($id) > self::LONGEST_ID) {
+            return null;
         }
+        $answer = Node::gateway()->laravelFailed('GET', '/find', 'jobs', ['id' => $id, 'queue' => $queue]);
 
-        foreach (explode(' ', $this->ids[$id] ?? $id) as $candidate) {
-            if (isset($this->cursors[$candidate]) && $job = $this->readAgain($candidate)) {
-                return $job;
-            }
-        }
-
-        return $this->readOlderUpTo($id);
-    }
-
-    /** Notes nothing before it has reached a known job, so an error leaves no gap. */
-    private function readNewer(): void
-    {
-        $newer = [];
-        foreach (Node::jobs($this->queue, 'failed', first: self::FIRST_PAGE) as $cursor => $job) {
-            if (isset($this->cursors[$job['id']])) {
-                break;
-            }
-            $newer[] = [$job['id'], self::uuidOf($job), $cursor];
-        }
-
-        foreach (array_reverse($newer) as [$id, $uuid, $cursor]) {
-            $this->cursors[$id] = $cursor;
-            $this->ids[$uuid] = trim("$id " . ($this->ids[$uuid] ?? ''));
-        }
+        return Node::expect("look for the failed job $id", $answer)['jobs'][0] ?? null;
     }
 
     /**
-     * A page can only lose jobs, except for the first, which newer jobs push down.
+     * Reads the first of some jobs, and as many others as suit one request.
      *
-     * @return array<string, mixed>|null
+     * @param non-empty-array<string, string> $queues by id
+     *
+     * @return array<string, array<string, mixed>> by id, those that it has read and found
      */
-    private function readAgain(string $id): ?array
+    public static function findSome(array $queues): array
     {
-        $left = $this->cursors[$id] === '' ? PHP_INT_MAX : Node::PAGE;
-        foreach (Node::jobs($this->queue, 'failed', $this->cursors[$id], self::FIRST_PAGE) as $cursor => $job) {
-            if (isset($this->cursors[$job['id']]) && $cursor !== '') {
-                $this->cursors[$job['id']] = $cursor;
-            }
-            if ($job['id'] === $id) {
-                return $job;
-            }
-            if (--$left === 0) {
-                break;
-            }
+        $id = (string) array_key_first($queues);
+        $also = '';
+        foreach (array_slice($queues, 1) as $other => $queue) {
+            $also .= strlen($also) < self::LONGEST_ID ? " $queue/$other" : '';
         }
+        $query = ['id' => $id, 'queue' => $queues[$id], 'also' => ltrim($also)];
+        $answer = Node::gateway()->laravelFailed('GET', '/find', 'jobs', $query);
 
-        return null;
+        return array_column(Node::expect("look for the failed job $id", $answer)['jobs'], null, 'id');
     }
 
-    /** @return array<string, mixed>|null */
-    private function readOlderUpTo(string $id): ?array
+    public static function count(?string $queue): int
     {
-        foreach ($this->rest === null ? [] : Node::jobs($this->queue, 'failed', $this->rest) as $cursor => $job) {
-            $this->rest = $cursor;
-            if (isset($this->cursors[$job['id']])) {
-                continue;
-            }
+        $answer = Node::gateway()->laravelFailed('GET', '/count', 'count', ['queue' => $queue]);
 
-            $uuid = self::uuidOf($job);
-            $this->cursors[$job['id']] = $cursor;
-            $this->ids[$uuid] = trim(($this->ids[$uuid] ?? '') . " {$job['id']}");
-            if ($id === $job['id'] || $id === $uuid) {
-                return $job;
-            }
-        }
-        $this->rest = $this->cursors ? null : ''; // an empty part has no head to extend
-
-        return null;
+        return Node::expect('count the failed jobs', $answer)['count'];
     }
 
-    /**
-     * A job without a UUID has its id instead.
-     *
-     * @param array<string, mixed> $job
-     */
-    private static function uuidOf(array $job): string
+    /** @return Generator<array{id: string, queue: string, order: int, handled?: true}> later failures have higher orders */
+    public static function entries(?string $queue): Generator
     {
-        $uuid = json_decode($job['payload'], true)['uuid'] ?? null;
+        $cursor = null;
+        do {
+            $answer = Node::gateway()->laravelFailed('GET', '', 'jobs', ['queue' => $queue, 'cursor' => $cursor]);
+            ['jobs' => $jobs, 'next_cursor' => $cursor] = Node::expect('list the failed jobs', $answer);
 
-        return is_string($uuid) ? $uuid : $job['id'];
+            foreach ($jobs as $job) {
+                yield $job;
+            }
+        } while ($cursor !== null);
+    }
+
+    /** With a time, a child stays while its parent may need it. Returns how many jobs were deleted. */
+    public static function delete(?string $queue, ?DateTimeInterface $before): int
+    {
+        $millis = $before ? 1000 * $before->getTimestamp() + (int) ceil((int) $before->format('u') / 1000) : null;
+        $query = ['queue' => $queue, 'before_ms' => $millis];
+        $count = 0;
+        do {
+            $answer = Node::gateway()->laravelFailed('DELETE', '', 'count', $query);
+            $done = Node::expect('delete the failed jobs', $answer);
+            $count += $done['count'];
+        } while ($done['more']);
+
+        return $count;
     }
 }

@@ -24,9 +24,9 @@ final class FailedJob
     }
 
     /** @param string $id pogod's, or the UUID */
-    public static function find(FailedIndex $index, string $queue, string $id): ?self
+    public static function find(string $queue, string $id): ?self
     {
-        $listed = Node::status($queue)[0]['failed'] > 0 ? $index->find($id) : null;
+        $listed = FailedIndex::find($id, $queue);
 
         return $listed ? new self($queue, $listed) : null;
     }
@@ -42,7 +42,7 @@ final class FailedJob
             return;
         }
 
-        $failed = self::find(new FailedIndex($queue), $queue, $job['uuid']);
+        $failed = self::find($queue, $job['uuid']);
         if ($failed !== null && $failed->hasSteps()) {
             $id = $failed->listed['id'];
 

@@ -5,13 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use DateTimeInterface;
-use Generator;
 use Illuminate\Queue\Failed\CountableFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
 use Illuminate\Queue\Failed\PrunableFailedJobProvider;
-use Illuminate\Support\Arr;
 use Illuminate\Support\Carbon;
-use Illuminate\Support\Str;
 use Pogod\Laravel\Framework\Arguments;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Payload\Group;
@@ -29,14 +26,19 @@ use Throwable;
  */
 final class FailedJobs implements FailedJobProviderInterface, CountableFailedJobProvider, PrunableFailedJobProvider
 {
-    /** An index begins anew when it has seen this many jobs more than twice as many as its queue has. */
-    private const MOST_GONE = 1000;
+    /** @var array<string, string> by id, the queues of the last list. They spare the node a look at each other queue. */
+    private array $queues = [];
 
-    /** @var array<string, FailedIndex> by queue */
-    private array $indexes = [];
+    private ?ReadAhead $toRetry = null;
 
     /** @var array<string, array|null> what find() has found last, under the id that it was asked for */
     private array $found = [];
+
+    /** @var array<string, mixed> the fields of the record that it has returned for that */
+    private array $returned = [];
+
+    /** The job that the node has retried last, which leaves nothing to forget. */
+    private ?string $retried = null;
 
     public function __construct(
         private readonly string $connection,
@@ -74,11 +76,12 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     public function ids($queue = null): array
     {
-        return [...$this->newestFirst($queue, fn (array $job) => $job['id']), ...$this->others->ids($queue)];
+        return [...$this->newestFirst($queue)[0], ...$this->others->ids($queue)];
     }
 
     /**
-     * Is ids(), in two lists. The second has the children whose parents have gone on without them, or are gone.
+     * Is ids() for queue:retry, in two lists. The second has the children whose parents have gone on without them, or
+     * are gone. find() then reads ahead in the first.
      *
      * @internal
      *
@@ -86,23 +89,42 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
      */
     public function idsApartFromHandled(?string $queue): array
     {
-        $pick = static fn (array $job): array => ['id' => $job['id'], 'handled' => isset($job['handled'])];
-        [$handled, $rest] = collect($this->newestFirst($queue, $pick))->partition('handled');
+        [$ids, $handled] = $this->newestFirst($queue);
+        $ids = array_values(array_diff($ids, $handled));
+        $this->toRetry = new ReadAhead($ids, $this->queues);
 
-        return [[...$rest->pluck('id'), ...$this->others->ids($queue)], [...$handled->pluck('id')]];
+        return [[...$ids, ...$this->others->ids($queue)], $handled];
+    }
+
+    /** @internal */
+    public function stopReadingAhead(): void
+    {
+        $this->toRetry = null;
     }
 
     public function all(): array
     {
-        return [...$this->newestFirst(null, $this->record(...)), ...$this->others->all()];
+        $records = array_fill_keys($this->newestFirst(null)[0], null);
+        foreach (array_unique($this->queues) as $queue) {
+            foreach (Node::jobs($queue, 'failed') as $job) {
+                if (array_key_exists($job['id'], $records)) {
+                    $records[$job['id']] = $this->record($job);
+                }
+            }
+        }
+
+        return [...array_values(array_filter($records)), ...$this->others->all()];
     }
 
     public function find($id): ?object
     {
-        $job = $this->search((string) $id);
+        $job = $this->toRetry?->isNext((string) $id) ? $this->toRetry->take() : $this->search((string) $id);
         $this->found = [$id => $job];
         if ($job) {
-            return $this->record($job);
+            $record = $this->record($job);
+            $this->returned = (array) $record;
+
+            return $record;
         }
 
         return self::isPogods((string) $id) ? null : $this->others->find($id);
@@ -125,9 +147,9 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
      */
     public function retryInPlace(object $record): bool
     {
-        // A node that does not list `stopped` keeps no trails. A listener of JobRetryRequested may change the record.
+        // A listener of JobRetryRequested may change the record.
         $job = current($this->found);
-        if (!isset($job['stopped']) || (array) $record !== (array) $this->record($job)) {
+        if (!$job || (array) $record !== $this->returned) {
             return false;
         }
 
@@ -137,7 +159,12 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         }
 
         // If it is gone, somebody else has retried or deleted it meanwhile.
-        return $answer->says('gone') || $answer->expect("retry job {$job['id']}", PogodException::class)['ok'];
+        if (!$answer->says('gone')) {
+            $answer->expect("retry job {$job['id']}", PogodException::class);
+        }
+        $this->retried = $job['id'];
+
+        return true;
     }
 
     public function forget($id): bool
@@ -146,7 +173,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         $job = array_key_exists($id, $this->found) ? $this->found[$id] : $this->search((string) $id);
         $this->found = [];
         if ($job) {
-            return $this->remove($job);
+            return $job['id'] !== $this->retried && $this->remove($job);
         }
 
         return !self::isPogods((string) $id) && $this->others->forget($id);
@@ -157,7 +184,9 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         Arguments::refuse('flush', array_slice(func_get_args(), 2));
 
         $before = $hours ? Carbon::now()->subSeconds((int) ($hours * 3600)) : null;
-        $this->removeAll($before, $queue);
+        if ($queue !== '') {
+            FailedIndex::delete($queue, $before);
+        }
 
         if ($queue === null || (new ReflectionMethod($this->others, 'flush'))->getNumberOfParameters() > 1) {
             $this->others->flush($hours, ...array_slice(func_get_args(), 1));
@@ -172,78 +201,37 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
         $others = $this->others instanceof PrunableFailedJobProvider ? $this->others->prune($before) : 0;
 
-        return $this->removeAll($before) + $others;
+        return FailedIndex::delete(null, $before) + $others;
     }
 
     public function count($connection = null, $queue = null): int
     {
-        $ours = $connection === null || QueueConfig::isPogod($connection) ? iterator_count($this->jobs($queue)) : 0;
+        $ours = $connection === null || QueueConfig::isPogod($connection) ? FailedIndex::count($queue) : 0;
         $others = $this->others instanceof CountableFailedJobProvider ? $this->others->count($connection, $queue) : 0;
 
         return $ours + $others;
     }
 
-    private function jobs(?string $queue = null): Generator
+    /** @return array{list<string>, list<string>} the ids of all jobs, and of the handled children among them */
+    private function newestFirst(?string $queue): array
     {
-        foreach (collect(Node::status($queue))->where('failed', '>', 0)->pluck('queue') as $name) {
-            foreach (Node::jobs($name, 'failed') as $job) {
-                if ($this->isLaravels($job)) {
-                    yield $job;
-                }
+        [$ids, $handled, $this->queues] = [[], [], []];
+        foreach (FailedIndex::entries($queue) as $job) {
+            $ids[$job['order']] = $job['id'];
+            $this->queues[$job['id']] = $job['queue'];
+            if (isset($job['handled'])) {
+                $handled[$job['order']] = $job['id'];
             }
         }
-    }
+        krsort($ids);
+        krsort($handled);
 
-    /** Other jobs are left out: queue:retry would mangle their payloads. */
-    private function isLaravels(array $job): bool
-    {
-        $payload = json_decode(LateFailure::unmarked($job['payload']), true);
-
-        return isset($payload['job']) || FailureNotice::is($payload);
-    }
-
-    /**
-     * @template T
-     * @param callable(array<string, mixed>): T $pick what to keep of a job
-     * @return list<T>
-     */
-    private function newestFirst(?string $queue, callable $pick): array
-    {
-        $picked = [];
-        foreach ($this->jobs($queue) as $job) {
-            $picked[] = [(int) Carbon::parse($job['ended_at'])->format('Uv'), $pick($job)];
-        }
-        usort($picked, fn (array $a, array $b) => $b[0] <=> $a[0]);
-
-        return array_column($picked, 1);
+        return [array_values($ids), array_values($handled)];
     }
 
     private function search(string $id): ?array
     {
-        $this->renewIndexes();
-
-        // The queue in which it was seen comes first, which spares a look at each of the others.
-        $knowing = array_filter($this->indexes, fn (FailedIndex $index): bool => $index->hasSeen($id));
-        foreach ($knowing + $this->indexes as $index) {
-            $job = $index->find($id);
-            if ($job && $this->isLaravels($job)) {
-                return $job;
-            }
-        }
-
-        return null;
-    }
-
-    /** Keeps an index for each queue that has failed jobs. */
-    private function renewIndexes(): void
-    {
-        $before = $this->indexes;
-        $this->indexes = [];
-
-        foreach (collect(Node::status())->where('failed', '>', 0) as ['queue' => $queue, 'failed' => $failed]) {
-            $isFit = isset($before[$queue]) && $before[$queue]->size() <= 2 * $failed + self::MOST_GONE;
-            $this->indexes[$queue] = $isFit ? $before[$queue] : new FailedIndex($queue);
-        }
+        return FailedIndex::find($id, $this->queues[$id] ?? null);
     }
 
     /** For a provider whose flush() takes no queue, and would delete the jobs of all. */
@@ -255,45 +243,6 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
                 $this->others->forget($id);
             }
         }
-    }
-
-    private function removeAll(?DateTimeInterface $before, ?string $queue = null): int
-    {
-        $count = 0;
-        $children = [];
-        foreach ($queue === '' ? [] : $this->jobs($queue) as $job) {
-            if ($before !== null && Carbon::parse($job['ended_at']) >= $before) {
-                continue;
-            }
-            if ($before !== null && isset($job['parent'])) {
-                $children["{$job['parent']['queue']} {$job['parent']['id']}"][] = Arr::only($job, ['queue', 'id']);
-            } else {
-                $count += (int) $this->remove($job);
-            }
-        }
-
-        return $count + $this->removeUnneeded($children);
-    }
-
-    /**
-     * An age takes no child before its parent, whose retry needs its steps. That parent may be among the children.
-     *
-     * @param array<string, list<array<string, mixed>>> $children by the queue and the id of their parent
-     */
-    private function removeUnneeded(array $children): int
-    {
-        $needed = array_filter($children, $this->mayNeedChildren(...), ARRAY_FILTER_USE_KEY);
-        $others = array_merge(...array_values(array_diff_key($children, $needed)));
-
-        return $others === [] ? 0 : count(array_filter($others, $this->remove(...))) + $this->removeUnneeded($needed);
-    }
-
-    private function mayNeedChildren(string $parent): bool
-    {
-        $answer = Node::gateway()->job(Str::beforeLast($parent, ' '), Str::afterLast($parent, ' '));
-        $state = static fn (): string => $answer->expect("read job $parent", PogodException::class)['state'];
-
-        return !$answer->lacksJob() && rescue($state) !== 'completed';
     }
 
     private function remove(array $job): bool

@@ -59,10 +59,10 @@ final class FailureNotice
     /** A notice leaves out a payload of over 2 MiB. */
     private static function largePayload(array $notice): string
     {
-        foreach (Node::jobs($notice['queue'], 'failed') as $job) {
-            if ($job['id'] === $notice['id']) {
-                return $job['payload'];
-            }
+        $answer = Node::gateway()->job($notice['queue'], $notice['id']);
+        $job = $answer->lacksJob() ? null : Node::expect("read job {$notice['id']}", $answer);
+        if ($job !== null && $job['id'] === $notice['id']) {
+            return $job['payload'];
         }
 
         report(new RuntimeException("Job {$notice['id']} was removed before its failed() could be called."));

@@ -73,13 +73,13 @@ final class LateFailure
         }
 
         // The copy may still be on its way. It passes the states in this order, and waits at the head of the queue.
-        foreach (['ready', 'reserved', 'failed'] as $state) {
+        foreach (['ready', 'reserved'] as $state) {
             foreach (Node::jobs($job->getQueue(), $state) as $other) {
                 if ($state === 'ready' && $other['priority'] < self::PRIORITY) {
                     break;
                 }
 
-                $isRecord = $state === 'failed' || self::reasonIn($other['payload']) !== null;
+                $isRecord = self::reasonIn($other['payload']) !== null;
                 $uuid = $isRecord ? json_decode($other['payload'], true)['uuid'] ?? null : null;
                 if ($uuid === $job->uuid() && $other['id'] !== $job->getJobId()) {
                     return true;
@@ -87,7 +87,9 @@ final class LateFailure
             }
         }
 
-        return false;
+        $failed = FailedIndex::find((string) $job->uuid(), $job->getQueue());
+
+        return $failed !== null && $failed['id'] !== $job->getJobId();
     }
 
     /** The reason to fail a delivery with. Null for any other job, and for a copy that `pogod queue retry` sent. */

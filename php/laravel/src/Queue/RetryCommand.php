@@ -22,9 +22,6 @@ use Symfony\Component\Console\Input\InputOption;
  */
 final class RetryCommand extends LaravelCommand
 {
-    /** @var array<string, FailedIndex> by queue */
-    private array $indexes = [];
-
     /** It lasts until Laravel has forgotten the record. */
     private ?RetryClaim $claim = null;
 
@@ -46,6 +43,10 @@ final class RetryCommand extends LaravelCommand
             parent::handle();
         } finally {
             $this->endClaim();
+            $failer = $this->laravel->make('queue.failer');
+            if ($failer instanceof FailedJobs) {
+                $failer->stopReadingAhead();
+            }
         }
     }
 
@@ -99,8 +100,11 @@ final class RetryCommand extends LaravelCommand
             return;
         }
 
-        $isOurs = QueueConfig::isPogod($job->connection) && !$isRow;
-        $isOurs ? $this->pushCopy($job) : parent::retryJob($job);
+        if (QueueConfig::isPogod($job->connection) && !$isRow) {
+            $this->pushCopy($job);
+        } elseif (!FailedJobs::isPogods((string) $job->id) || !$this->isGone($job)) {
+            parent::retryJob($job); // a listener may have given one of pogod's jobs another connection
+        }
     }
 
     /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
@@ -109,8 +113,7 @@ final class RetryCommand extends LaravelCommand
         // Laravel's Application has ArrayAccess, unlike its contract.
         // @mago-expect analysis:invalid-array-access,invalid-array-index
         $id = $this->laravel['queue.failer'] instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
-        $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
-        $failed = FailedJob::find($index, $record->queue, (string) $id);
+        $failed = FailedJob::find($record->queue, (string) $id);
         $isChild = isset(json_decode($record->payload, true)[ChildMark::MEMBER]);
         if (!$failed && !$isChild && FailedJobs::isPogods((string) $id)) {
             return; // somebody else has retried or deleted it since it was listed
@@ -161,6 +164,14 @@ final class RetryCommand extends LaravelCommand
             : $failer->find($id) !== null;
     }
 
+    /** A record may have been read ahead. */
+    private function isGone(stdClass $record): bool
+    {
+        $failer = $this->laravel->make('queue.failer');
+
+        return $failer instanceof FailedJobs && !$failer->has((string) $record->id);
+    }
+
     private function endClaim(): void
     {
         $this->claim?->release();
@@ -175,9 +186,7 @@ final class RetryCommand extends LaravelCommand
             return false;
         }
 
-        $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
-
-        return FailedJob::find($index, $record->queue, $payload['uuid'])?->isHandled() ?? false;
+        return FailedJob::find($record->queue, $payload['uuid'])?->isHandled() ?? false;
     }
 
     /** The queue to which Queue::forward() now sends the jobs of the record's queue, or null. */
@@ -229,7 +238,7 @@ final class RetryCommand extends LaravelCommand
     private function pushCopy(stdClass $record): void
     {
         $options = self::onceOnly($record);
-        if ($options === [] && !$this->claim($record)) {
+        if ($options === [] ? !$this->claim($record) : $this->isGone($record)) {
             return;
         }
 

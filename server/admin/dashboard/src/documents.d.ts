@@ -804,6 +804,31 @@ declare namespace Api {
 		result: string;
 	}
 
+	interface LaravelCount {
+		count: number;
+	}
+
+	interface LaravelDeleted {
+		count: number;
+		more: boolean;
+	}
+
+	interface LaravelFailedJob {
+		handled?: boolean;
+		id: string;
+		order: number;
+		queue: string;
+	}
+
+	interface LaravelFailedPage {
+		jobs: Array<LaravelFailedJob>;
+		next_cursor: string | null;
+	}
+
+	interface LaravelFound {
+		jobs: Array<Job>;
+	}
+
 	interface LastAttempt {
 		ended_at: Time;
 		outcome: string;
