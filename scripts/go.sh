@@ -10,9 +10,9 @@ here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/apt.sh
 . "$here/apt.sh"
 
-wanted=26 # Go 1.26, as go.mod says
+wanted=27 # Go 1.27, as go.mod says
 
-# minor GO prints the minor version of a go command: 26 for go1.26.3, 0 when it cannot be told.
+# minor GO prints the minor version of a go command: 27 for go1.27.3, 0 when it cannot be told.
 minor() {
 	(cd / && GOTOOLCHAIN=local "$1" env GOVERSION 2>/dev/null) |
 		sed -nE 's/^go1\.([0-9]+).*/\1/p' | grep . || printf '0\n'

@@ -4801,7 +4801,7 @@ components:
     Build:
       properties:
         formats: {$ref: '#/components/schemas/Formats'}
-        go: {description: 'version of Go, such as "go1.26.0"', type: string}
+        go: {description: 'version of Go, such as "go1.27.0"', type: string}
         php: {description: whether it can run PHP, type: boolean}
         revision:
           description: of the source, with "-dirty" when it was changed; "" when unknown

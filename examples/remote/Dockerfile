@@ -3,7 +3,7 @@
 #   docker build -f Dockerfile --target node -t pogod-node ../..
 #   docker build -f Dockerfile --target worker -t hello-worker ../..
 
-FROM docker.io/library/golang:1.26 AS build
+FROM docker.io/library/golang:1.27 AS build
 WORKDIR /src
 COPY . .
 RUN make node

@@ -2,7 +2,7 @@
 
 package ext
 
-// #cgo CFLAGS: -DPOGO_STATIC -D_GNU_SOURCE -Wall -Wextra -Wno-unused-parameter
+// #cgo CFLAGS: -std=gnu2x -DPOGO_STATIC -D_GNU_SOURCE -Wall -Wextra -Wno-unused-parameter
 // #include <stdbool.h>
 // #include <stdint.h>
 // #include <stdlib.h>

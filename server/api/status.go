@@ -378,7 +378,7 @@ type Scrub struct {
 // Build is how this binary was made.
 type Build struct {
 	Version  string `json:"version"`  // of pogod
-	Go       string `json:"go"`       // version of Go, such as "go1.26.0"
+	Go       string `json:"go"`       // version of Go, such as "go1.27.0"
 	PHP      bool   `json:"php"`      // whether it can run PHP
 	Revision string `json:"revision"` // of the source, with "-dirty" when it was changed; "" when unknown
 
