@@ -43,10 +43,10 @@ linters:
           list-mode: strict
           files: ["${config-path}/queue/*.go", "!$test"]
           allow:
-            [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, errors$, fmt$, iter$, maps$, math$, regexp$,
-             slices$, strconv$, strings$, sync$, sync/atomic$, time$, unicode, pogod/internal/command$,
-             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/queue/reason$, pogod/storage$,
-             pogod/queue/internal]
+            [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, encoding/json/jsontext$, errors$, fmt$, iter$,
+             maps$, math$, regexp$, slices$, strconv$, strings$, sync$, sync/atomic$, time$, unicode,
+             pogod/internal/command$, pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$,
+             pogod/queue/reason$, pogod/storage$, pogod/queue/internal]
         # Its parts share buckets, quotas, rates and the timeline. They know no other part, and only it knows them.
         queue-parts:
           list-mode: strict
