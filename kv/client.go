@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/clock"
@@ -44,6 +45,9 @@ type Config struct {
 	Space    func() error // returns why the disk has no space for values, or nil; may be nil
 	Clock    clock.Clock
 	Log      *slog.Logger
+
+	// CatchUp returns true once a member has applied all that was committed before the call. It may be nil.
+	CatchUp func(ctx context.Context) bool
 }
 
 // Client is a node's access to locks and values. Beside the errors that its methods name, they fail with ErrTooLarge,
@@ -52,6 +56,8 @@ type Client struct {
 	cfg   Config
 	lines *lines
 	owed  owed
+
+	contended atomic.Uint64 // tries that it has refused, and not yet counted
 
 	mu   sync.Mutex // guards ties
 	ties map[any]tie
@@ -130,32 +136,40 @@ func (l Life) outlives(age time.Duration) bool { return l.Expires == 0 || l.Expi
 
 // read is a linearizable read: f sees everything that any node has answered before. f may be called twice.
 //
-// An entry of the log proves that, and brings the time. A single node needs one only if the time may matter.
-//
-// Raft's VerifyLeader would save the sync, but accepts answers to heartbeats that were sent before it was called. A
-// single node is never behind, and the time matters there when an expiry may be near, or its last entry is old.
+// It needs an entry of the log if the node cannot prove that otherwise, or if the time matters: when an expiry may be
+// near, or the last entry is old.
 func (c *Client) read(ctx context.Context, f func(v View) (Life, error)) error {
 	var life Life
 	look := func(v View) (err error) {
 		life, err = f(v)
 		return err
 	}
+	return c.readWhile(ctx, look, func(age time.Duration) bool { return life.isCertain(age) })
+}
 
-	if age, known := c.age(); c.cfg.Alone && known {
-		if err := c.view(ctx, look); err != nil || life.Expires == 0 || age < freshFor && life.outlives(age) {
+// readWhile is read for a caller that says itself whether a state of some age is enough.
+func (c *Client) readWhile(ctx context.Context, look func(v View) error, isEnough func(age time.Duration) bool) error {
+	if age, ok := c.catchUp(ctx); ok {
+		if err := c.view(ctx, look); err != nil || isEnough(age) {
 			return err
 		}
 	}
-	return c.readAfterEntry(ctx, look)
-}
-
-// readAfterEntry is view after a commit.
-func (c *Client) readAfterEntry(ctx context.Context, f func(v View) error) error {
 	if _, err := c.propose(ctx, &command.Command{Op: command.Read}, nil); err != nil {
 		return err
 	}
-	return c.view(ctx, f)
+	return c.view(ctx, look)
 }
+
+// catchUp reports whether this node's state has all that was committed before the call, and is of a known age.
+func (c *Client) catchUp(ctx context.Context) (age time.Duration, ok bool) {
+	if !c.cfg.Alone && (c.cfg.CatchUp == nil || !c.cfg.CatchUp(ctx)) {
+		return 0, false
+	}
+	return c.age()
+}
+
+// isCertain reports whether a state of that age is enough to tell of a life.
+func (l Life) isCertain(age time.Duration) bool { return l.Expires == 0 || age < freshFor && l.outlives(age) }
 
 // freshFor is how old a state may be whose times to live are reported without a new entry.
 const freshFor = time.Second

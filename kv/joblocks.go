@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"time"
 
 	"pogod/internal/command"
 )
@@ -56,8 +57,8 @@ type Sight struct {
 	WithPush   bool   `json:"with_push"`   // the feature level lets a push take a lock
 }
 
-// Look comes before a push with a lock, which decides. So it may miss a holder, and then needs no commit. But it names
-// no holder that has released the lock, through whichever node.
+// Look comes before a push with a lock, which decides. So it may miss a holder, and then asks no other node. But it
+// names no holder that has released the lock, through whichever node.
 func (c *Client) Look(ctx context.Context, name, marks string) (sight Sight, err error) {
 	if err := cmp.Or(checkName("name", name, MaxKey), checkText("prefix of marks", marks, MaxKey)); err != nil {
 		return sight, err
@@ -68,15 +69,14 @@ func (c *Client) Look(ctx context.Context, name, marks string) (sight Sight, err
 		sight, life, err = v.sight(name, marks)
 		return err
 	}
-	age, known := c.age()
 	isOwed := c.owed.has(name) // its holder may be a try that this node is about to give back
 	if err := c.view(ctx, look); err != nil || sight.Owner == "" || isOwed {
 		return Sight{WithPush: sight.WithPush}, err
 	}
-	if c.cfg.Alone && known && life.outlives(age) {
-		return sight, nil
+	err = c.readWhile(ctx, look, func(age time.Duration) bool { return life.outlives(age) })
+	if sight.Owner != "" {
+		c.countContended()
 	}
-	err = c.readAfterEntry(ctx, look)
 	return sight, err
 }
 

@@ -77,6 +77,13 @@ func (c *Client) try(ctx context.Context, r *Request, flags command.Flags) (Gran
 		return Grant{}, err
 	}
 
+	if r.Wait == 0 && r.Lease == 0 { // a waiter's try tells the other nodes, and a lease may have ended
+		if a, isHeld := c.taken(ctx, ofLocks, r.Name); isHeld {
+			c.countContended()
+			return Grant{Answer: a}, ErrHeld
+		}
+	}
+
 	cl := claim{r.Name, rand.Uint64() | 1} //nolint:forbidigo // the client chooses it, and the command carries it
 	if r.Tie != nil {
 		flags |= command.Tied

@@ -147,6 +147,7 @@ func (s *State) BeginEntry(lag command.Lag, term uint64, gained int64) {
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	switch c.Op {
 	case command.Read:
+		s.totals.Contended, s.dirty = s.totals.Contended+c.Count, s.dirty || c.Count > 0
 		return command.Result{Code: command.Accepted}, nil
 	case command.ClearValues:
 		return s.clear(env, c.Key)

@@ -50,6 +50,11 @@ func (c *Client) put(ctx context.Context, key, value string, ttl time.Duration, 
 	if err := cmp.Or(err, c.checkSpace()); err != nil {
 		return Answer{}, err
 	}
+	if f.Has(command.IfAbsent) {
+		if a, isPresent := c.taken(ctx, ofValues, key); isPresent {
+			return a, ErrPresent
+		}
+	}
 	cmd.Flags = f
 	return c.propose(ctx, cmd, ErrPresent)
 }

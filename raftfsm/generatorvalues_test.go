@@ -53,6 +53,9 @@ func (g *generator) changeValue() []command.Command {
 		c = command.Command{Op: c.Op, Key: oneOf(g, "", "k")}
 	case command.Read:
 		c = command.Command{Op: c.Op}
+		if g.fsm.Features().Commands[c.Op] != 0 {
+			c.Count = g.below(3)
+		}
 	}
 	return only(c)
 }

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/bubble"
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/numbered"
 	"pogod/kv"
 	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
@@ -312,4 +313,50 @@ func TestGetManyLeavesOutWhatHasExpired(t *testing.T) {
 	if err != nil || getErr != nil || len(values) != 2 || values[0] == nil || values[1] != nil {
 		t.Error(values, err, getErr)
 	}
+}
+
+func TestARefusalNeedsNoCommitUnlessItIsInDoubt(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		n, d, c := startKVWithClock(t, bubble.Clock{})
+		if err := n.leader.Raise(command.MaxLevel()); err != nil {
+			t.Fatal(err)
+		}
+		held := acquire(t, c, kv.Request{Name: "l", Owner: "me", TTL: time.Hour})
+		if _, err := c.Set(t.Context(), "v", "1", time.Hour); err != nil {
+			t.Fatal(err)
+		}
+
+		refuses := func(ctx context.Context, c *kv.Client, entries uint64) {
+			t.Helper()
+			before := n.group.FSM.Applied()
+			g, errLock := c.Acquire(ctx, kv.Request{Name: "l", Owner: "other"})
+			a, errAdd := c.Add(ctx, "v", "2", 0)
+			if !errors.Is(errLock, kv.ErrHeld) || g.Fence != held.Fence || !errors.Is(errAdd, kv.ErrPresent) ||
+				a.ExpiresIn() < time.Hour-time.Minute || n.group.FSM.Applied()-before != entries {
+				t.Errorf("%+v, %v, %+v, %v, and %d entries", g, errLock, a, errAdd, n.group.FSM.Applied()-before)
+			}
+		}
+		member := func(isProved bool) *kv.Client {
+			return kv.NewClient(kv.Config{
+				Proposer: d, Reader: n.group.FSM, Clock: bubble.Clock{},
+				CatchUp: func(context.Context) bool { return isProved },
+			})
+		}
+		refuses(t.Context(), c, 0)
+		refuses(t.Context(), member(true), 0)
+		refuses(t.Context(), member(false), 2)
+		refuses(numbered.With(t.Context(), &numbered.Call{}), c, 2)
+
+		time.Sleep(2 * time.Second)
+		if s, err := c.Stats(t.Context()); err != nil || s.Totals.Contended != 4 {
+			t.Errorf("%d tries are counted: %v", s.Totals.Contended, err)
+		}
+
+		// No entry says that the time has passed.
+		time.Sleep(time.Hour)
+		if _, err := c.Add(t.Context(), "v", "2", 0); err != nil {
+			t.Errorf("after its expiry: %v", err)
+		}
+	})
 }

@@ -1651,7 +1651,7 @@ paths:
       x-roles: [app, read, operate, admin]
   /api/v1/locks/look:
     get:
-      description: It may miss a holder, but names none that has released the lock. Only a cluster needs a commit for it, and only to name a holder.
+      description: It may miss a holder, but names none that has released the lock.
       operationId: lookAtLock
       parameters:
         - description: The name of the lock.

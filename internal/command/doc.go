@@ -86,7 +86,7 @@
 //	DeleteValue     key, payload, flags
 //	ExtendValue     key, payload, delay, flags
 //	ClearValues     key                    deletes values with that prefix; answers whether more is left
-//	Read                                   does nothing: a node that has applied it may read
+//	Read            count                  a node that has applied it may read; count tries have found their locks held
 //	SetSecret       key, payload, number   only if the vault has that revision; no payload deletes the key
 //	NoteBackup      payload, delay         payload describes the last good backup, and delay is its age
 //	Once            payload, number, from, count, flags  the next count commands are that call of the client payload;

@@ -174,10 +174,12 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{
 			PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
-			Push: bits(tagLock),
+			Push: bits(tagLock), Read: bits(tagCount),
 		},
-		Options: bits(optionFailureNotice),
-		Rules:   bits(HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed),
+		Options:    bits(optionFailureNotice),
+		PeerFrames: span(35, 35),
+		Rules: bits(
+			HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed),
 	},
 }
 

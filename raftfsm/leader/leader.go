@@ -14,6 +14,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -106,6 +107,7 @@ const applyTimeout = 5 * time.Second
 type Leader struct {
 	cfg   Config
 	stuck stuckTransfer
+	led   atomic.Uint64 // the last term in which it has committed an entry
 
 	// mu guards the fields below. It is held while an entry is given to raft, so that stamps and entries have the same
 	// order.
@@ -169,6 +171,9 @@ func (l *Leader) Leading() bool {
 	defer l.mu.Unlock()
 	return l.leading
 }
+
+// HasLed reports whether this node has taken over in a term, and so knows all that was committed before. It never waits.
+func (l *Leader) HasLed(term uint64) bool { return l.led.Load() == term }
 
 // unbroken reports whether no other node can have led since this one took over. It compares terms, because raft reports
 // a lost leadership late. mu is held.
@@ -491,6 +496,7 @@ func (l *Leader) takeOver() error {
 		l.soft.live(id, node == l.cfg.Node).hear(l.looked)
 	}
 	l.leading, l.term = true, term
+	l.led.Store(term)
 	return nil
 }
 

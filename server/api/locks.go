@@ -27,8 +27,7 @@ var (
 	})
 	LookAtLock = get[kv.Looked](v1+"/locks/look", Readers|App, Route{
 		ID: "lookAtLock", Tag: "locks", Summary: "Look at a lock before a push that is to take it",
-		Description: "It may miss a holder, but names none that has released the lock. Only a cluster needs a commit " +
-			"for it, and only to name a holder.",
+		Description: "It may miss a holder, but names none that has released the lock.",
 		Query: []Parameter{
 			text("name", "The name of the lock.").required("report"),
 			text("marks", "What the names of the locks begin with that mark an owner."),

@@ -76,6 +76,10 @@ type Services struct {
 	Group   Group
 	Leader  Leader
 	Applied func() uint64 // the entry that this node applied last
+	// WaitApplied waits until this node has applied an entry.
+	WaitApplied func(ctx context.Context, index uint64) error
+	// Standing must not wait.
+	Standing func() Standing
 	// LeaderChanged is called, from one goroutine, when the leader changes or is lost, and when the connection to it is
 	// up again. The node must then send its batches and credits again. It must return soon.
 	LeaderChanged func()
@@ -114,6 +118,7 @@ type Cluster struct {
 	Roster     *Roster
 	Forwarder  *Forwarder
 	Questions  *Questions
+	Reads      *Reads
 	Membership *Membership
 	DataFiles  *DataFiles
 	Hubs       *Hubs
@@ -191,6 +196,7 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 	// Requests, and changes of the members.
 	turns := newTurns(cfg.Clock)
 	c.Questions = &Questions{roster: c.Roster}
+	c.Reads = &Reads{thisNode: node, services: services, roster: c.Roster}
 	c.Forwarder = &Forwarder{
 		thisNode: node, services: services, table: table, roster: c.Roster,
 		observed: make(chan raft.Observation, observations), turns: turns,

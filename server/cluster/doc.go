@@ -56,6 +56,7 @@
 //	pages        32 question                               text is about the node's pages; both as in server/web/traffic
 //	inquire      33 question, as JSON                      text is what the node's PHP does now, as JSON
 //	turn         34 bytes                                  answered when that batch should be sent; 0 ends the turn
+//	standing     35                                        value is the node's term, index what it has committed as leader
 //
 //	applied   the index of the last applied entry
 //	wall      the sender's clock, unix microseconds

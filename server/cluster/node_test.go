@@ -32,6 +32,7 @@ type node struct {
 	level   atomic.Uint64
 	raft    *fakeRaft
 	group   fakeGroup
+	history history
 	leader  *fakeLeader
 	real    Leader  // in its place; nil: none
 	applied *uint64 // guarded by raft.mu
@@ -115,6 +116,8 @@ func (n *node) serve() {
 		},
 		LeaderChanged: func() { n.changed <- struct{}{} },
 		SendState:     n.send,
+		Standing:      n.history.Standing,
+		WaitApplied:   n.history.WaitApplied,
 		Measured: func(node string, wall time.Time, sent, received time.Duration) {
 			select {
 			case n.clocks <- measured{node, wall, sent, received}:

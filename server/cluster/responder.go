@@ -73,6 +73,11 @@ func (rs *responder) beginRequest(pc *peerConn, f frame, body *fields) func() (a
 		return func() (answer, error) { return answer{}, lead.EndSession(session) }
 	case opReadIndex:
 		return func() (answer, error) { return valueAnswer(lead.ReadIndex(rs.ctx)) }
+	case opStanding:
+		return func() (answer, error) {
+			s := rs.services.Standing()
+			return answer{value: s.Term, outcome: raftfsm.Outcome{Index: s.Committed}}, nil
+		}
 	case opResetTime:
 		return func() (answer, error) { return resetAnswer(lead.ResetTime(rs.ctx)) }
 	case opDefine:

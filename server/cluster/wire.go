@@ -66,6 +66,8 @@ const (
 	opPages   op = 32
 	opInquire op = 33
 	opTurn    op = 34
+
+	opStanding op = 35
 )
 
 // errMalformed is returned when bytes are not what this file writes.
@@ -410,7 +412,7 @@ type answer struct {
 	text    string          // of the error; without one, a report
 	value   uint64          // a session's id, an index, milliseconds by which time was set back
 	time    int64           // of reset time: the new cluster time, unix milliseconds
-	outcome raftfsm.Outcome // of submit: Index, Status, Last, Results
+	outcome raftfsm.Outcome // of submit: Index, Status, Last, Results; of standing: Index
 }
 
 // failure is the answer that carries an error.

@@ -85,7 +85,7 @@ func (n *node) serveCluster() {
 	n.forPeers.hasPHP = n.build.hasPHP()
 	n.cluster.Serve(cluster.Services{
 		Raft: n.group.Raft, Group: n.group, Leader: n.leader, Applied: n.group.FSM.Applied,
-		Level: n.group.FSM.Level, Raise: n.leader.Raise,
+		WaitApplied: n.group.FSM.WaitApplied, Standing: n.standing, Level: n.group.FSM.Level, Raise: n.leader.Raise,
 		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
 		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.forPeers.reload,
 		Unwanted: n.forPeers.unwanted, Report: n.forPeers.report, Pages: n.history.History.Pages.AnswerPeer,
@@ -94,6 +94,17 @@ func (n *node) serveCluster() {
 		Differs: func(node string) bool { return n.comparer.Last().HasOddState(node) },
 	})
 }
+
+func (n *node) standing() cluster.Standing {
+	s := cluster.Standing{Term: n.group.Raft.CurrentTerm()}
+	if n.leader.HasLed(s.Term) {
+		s.Committed = n.group.Raft.CommitIndex()
+	}
+	return s
+}
+
+// catchesUp is kv.Config.CatchUp.
+func (n *node) catchesUp(ctx context.Context) bool { return n.cluster.Reads.CatchUp(ctx) }
 
 // newComparer connects package compare to a member of a cluster.
 func (n *node) newComparer() *compare.Comparer {

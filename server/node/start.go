@@ -227,8 +227,8 @@ func (n *node) startClients(ttl time.Duration) {
 	n.queue.Handles.IsCutOff = n.isCutOff
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
-		Proposer: numbering, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
-		Clock: clock.System(), Log: n.log,
+		Proposer: numbering, Reader: n.group.FSM, Alone: n.cluster == nil, CatchUp: n.catchesUp,
+		Space: n.space.CheckSpace, Clock: clock.System(), Log: n.log,
 	})
 
 	n.members = &status.Members{
