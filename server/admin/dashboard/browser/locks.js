@@ -42,4 +42,32 @@ export async function locks(visit, { lock: name }) {
 	await dialog.getByText("the heir").waitFor();
 	await choose(page, confirm);
 	await visit.shows("No lock name begins with that");
+
+	await leaveWhileTyping(visit);
+}
+
+/** Types, and leaves the view. The pause after typing ends when the next view is drawn, but not yet painted. */
+async function leaveWhileTyping(visit) {
+	visit.place = "a view that is left while typing";
+	const address = await visit.page.getByLabel("Name begins with").evaluate(async (field) => {
+		const drawn = () => Promise.resolve();
+		const { setTimeout, clearTimeout } = window;
+		const timers = new Set();
+		window.setTimeout = (run) => (timers.add(run), run);
+		window.clearTimeout = (timer) => timers.delete(timer) || clearTimeout(timer);
+		field.value = "late";
+		field.dispatchEvent(new Event("input"));
+		window.setTimeout = setTimeout;
+		if (timers.size !== 1) throw new Error(`typing has set ${timers.size} timers`);
+		await drawn();
+
+		history.pushState(null, "", "#/nowhere");
+		dispatchEvent(new HashChangeEvent("hashchange"));
+		await drawn();
+		timers.forEach((run) => run());
+		return location.hash;
+	});
+	if (address !== "#/nowhere") {
+		visit.fault(`the filter has reached the next view: ${address}`);
+	}
 }

@@ -1,12 +1,11 @@
 // Views on screens of three widths, dark and light: they fit, can be read, and name their controls.
 
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import { eventually } from "./visit.js";
 
 // Every page compiles it anew, so this is its small build.
-const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+const axeSource = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 
 const rules = [
 	"color-contrast",

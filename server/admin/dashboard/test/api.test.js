@@ -1,9 +1,6 @@
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import test from "node:test";
 import { get, send } from "../src/api.js";
-
-globalThis.crypto ??= webcrypto; // for Node 18
 
 test("reads ask tracers not to sample them, and changes do not", async (t) => {
 	const sent = [];

@@ -1,5 +1,5 @@
 // The pieces that all views are made of.
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { here, replace, to } from "../address.js";
 import { session } from "../api.js";
 import { count, moment, none, relative, sentence, unix } from "../format.js";
@@ -137,7 +137,8 @@ export function Match({ label, param = "match", page = "from", value = "" }) {
 	const [typed, setTyped] = useState(value);
 	const timer = useRef(0);
 	useEffect(() => setTyped((old) => (old.trim() === value ? old : value)), [value]);
-	useEffect(() => () => clearTimeout(timer.current), []);
+	// useEffect would clean up only after the next paint. Until then, the timer could narrow the next view.
+	useLayoutEffect(() => () => clearTimeout(timer.current), []);
 
 	/** @param {{currentTarget: HTMLInputElement}} event @returns {void} */
 	function onInput({ currentTarget: { value: text } }) {
