@@ -307,7 +307,7 @@ docs: ## write the generated pages of docs/reference anew
 		$$(grep -rl --include='*_test.go' '^func TestReference' . | xargs -n1 dirname | sort -u)
 
 .PHONY: dashboard
-dashboard: ## bundle server/admin/dashboard/src into the files that pogod embeds (needs npm)
+dashboard: ## bundle server/admin/dashboard/src into the files that pogod embeds (needs Node.js)
 	scripts/dashboard.sh files
 
 .PHONY: pictures

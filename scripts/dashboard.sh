@@ -10,11 +10,9 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/../server/admin/dashboard"
 # shellcheck source=scripts/progress.sh
 . "$here/progress.sh"
-# shellcheck source=scripts/apt.sh
-. "$here/apt.sh"
 
 install_pinned() {
-	command -v npm >/dev/null || need "the dashboard's tools" nodejs npm
+	"$here/need-nodejs.sh"
 	hold_lock "$(cache_dir)/dashboard.lock" "the dashboard's tools"
 	if ! cmp -s package-lock.json node_modules/.installed; then
 		npm ci --no-audit --no-fund >&2

@@ -56,6 +56,14 @@ jobs:
           persist-credentials: false
       - name: Take the checkout over from the runner's user
         run: chown -R root:root .
+      # The stage "test" shows that make test needs no Node.js.
+      - name: Install the library that Node.js needs
+        if: matrix.stage != 'test'
+        run: apt-get install --yes --no-install-recommends libatomic1
+      - uses: actions/setup-node@v7
+        if: matrix.stage != 'test'
+        with:
+          node-version: 26
       - run: .ci/run ${RUN:+"$RUN"} "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}

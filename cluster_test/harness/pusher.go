@@ -25,7 +25,7 @@ var pusherJS = sync.OnceValue(func() error {
 	if err == nil && wantErr == nil && integrities(have) == integrities(want) {
 		return nil
 	}
-	cmd := exec.Command("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund")
+	cmd := exec.Command("npm", "ci", "--no-audit", "--no-fund")
 	cmd.Dir = PusherFolder
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("npm ci: %w\n%s", err, out)
@@ -50,7 +50,7 @@ func NeedPusherJS(t *testing.T) {
 	t.Helper()
 	for _, tool := range []string{"node", "npm"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			t.Skip("needs node and npm (Debian: nodejs, npm)")
+			t.Skip("needs Node.js and npm; see CONTRIBUTING.md")
 		}
 	}
 	if err := pusherJS(); err != nil {
