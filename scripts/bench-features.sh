@@ -29,4 +29,4 @@ unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA APP_ENV APP_DEBUG
 quick_php "$SCRATCH/php" "$SCRATCH/changing" apcu bcmath curl pdo_mysql pdo_pgsql zip
 sed -i '/^extension *=.*pogo/d' "$SCRATCH/php/conf.d/all.ini" # `pogod php` loads it by itself
 echo 'opcache.file_update_protection = 0' >>"$SCRATCH/php/conf.d/all.ini" # Symfony's container is new
-pogod php php/tests/Features/run.php
+SEED=${SEED:-$((SRANDOM % 99999 + 1))} pogod php php/tests/Features/run.php

@@ -100,7 +100,7 @@ function line(string $title, array $own, array $peer, string $sizes): array
 }
 
 $setting = fn (string $name, string $default): string => (string) getenv($name) === '' ? $default : getenv($name);
-[$seed, $scale] = [$setting('SEED', (string) random_int(1, 99_999)), $setting('SCALE', '1')];
+[$seed, $scale] = [(string) getenv('SEED'), $setting('SCALE', '1')];
 $pattern = "\1{$setting('ONLY', '')}\1";
 ctype_digit($seed) || refuse('SEED is a whole number.');
 is_numeric($scale) && $scale >= 0 || refuse('SCALE is a number from 0 on.');

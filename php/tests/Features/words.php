@@ -7,6 +7,7 @@ declare(strict_types=1);
 namespace Pogod\Tests\Features;
 
 use Closure;
+use Pogod\Tests\Seed;
 use Pogod\Tests\Support\Fpm;
 use RuntimeException;
 
@@ -123,8 +124,9 @@ function noteStart(): void
 /** The median time from a dispatch to noteStart(). The first job waits for the worker's boot, and does not count. */
 function timeToStart(Closure $send): array
 {
-    $waits = many(times(6), function () use ($send): float {
-        usleep(random_int(20_000, 60_000));
+    $random = Seed::randomizer();
+    $waits = many(times(6), function () use ($send, $random): float {
+        usleep($random->getInt(20_000, 60_000));
         [$next, $began] = [ticks() + 1, hrtime(true)];
         $send();
         awaitTicks($next);
