@@ -22,7 +22,7 @@ import (
 type frankenSource struct {
 	goTypes  map[string]string     // by name; fields and methods are "type.name"
 	goBodies map[string][]ast.Stmt // likewise
-	goText   string                // frankenphp.go, with its log lines
+	goText   string                // all of its Go, with the log lines
 	c        string                // frankenphp.h and frankenphp.c, on one line
 	ourTests string                // the source of the tests that run pages and jobs
 }
@@ -40,7 +40,6 @@ func readFrankenPHP(t *testing.T) *frankenSource {
 
 	s := &frankenSource{goTypes: map[string]string{}, goBodies: map[string][]ast.Stmt{}}
 	s.c = oneLine(cComments.ReplaceAllString(readAll(t, filepath.Join(dir, "frankenphp.[hc]")), " "))
-	s.goText = readAll(t, filepath.Join(dir, "frankenphp.go"))
 	s.ourTests = readAll(t, "*_test.go") + readAll(t, "../cluster_test/node/*_test.go")
 
 	paths, _ := filepath.Glob(filepath.Join(dir, "*.go")) // the pattern is valid
@@ -48,6 +47,7 @@ func readFrankenPHP(t *testing.T) *frankenSource {
 		if strings.HasSuffix(path, "_test.go") {
 			continue
 		}
+		s.goText += readAll(t, path)
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
 		if err != nil {
 			t.Fatal(err)
@@ -177,7 +177,7 @@ func goHas(function, text string) check {
 func goSays(text string) check {
 	return func(s *frankenSource) error {
 		if !strings.Contains(s.goText, text) {
-			return fmt.Errorf("frankenphp.go does not have %q", text)
+			return fmt.Errorf("its Go does not have %q", text)
 		}
 		return nil
 	}

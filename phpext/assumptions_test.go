@@ -18,7 +18,7 @@ var assumptions = []assumption{
 		checks: []check{
 			goType("go_frankenphp_before_script_execution", "func(C.uintptr_t) *C.char"),
 			goType("go_frankenphp_after_script_execution", "func(C.uintptr_t, C.int)"),
-			goType("go_frankenphp_worker_handle_request_start", "func(C.uintptr_t) (C.bool, unsafe.Pointer)"),
+			goType("go_frankenphp_worker_handle_request_start", "func(C.uintptr_t, *C.zval) C.bool"),
 			goType("go_frankenphp_finish_worker_request", "func(C.uintptr_t, *C.zval)"),
 			goType("go_frankenphp_finish_php_request", "func(C.uintptr_t)"),
 		},
@@ -28,19 +28,30 @@ var assumptions = []assumption{
 		usedBy: "ext/turn.c",
 		checks: []check{
 			cOrder("php_thread", "go_frankenphp_before_script_execution(", "php_request_startup(",
+				"php_request_shutdown(", "go_frankenphp_after_script_execution(", "continue;",
 				"php_execute_script(", "php_request_shutdown(", "go_frankenphp_after_script_execution(", "zend_catch",
 				"go_frankenphp_after_script_execution("),
 			cCalls("go_frankenphp_before_script_execution", 1),
-			cCalls("go_frankenphp_after_script_execution", 2),
+			cCalls("go_frankenphp_after_script_execution", 3),
+		},
+	},
+	{
+		that:   "it opens a file only to see whether a script can run, and PHP runs a script that is not open yet",
+		usedBy: "ext/turn.c",
+		checks: []check{
+			cCalls("zend_stream_open", 1),
+			cOrder("open_primary_script", "zend_stream_open(file_handle)", "if (EXPECTED(result == SUCCESS)) { return true; }"),
+			testedBy("TestE2EAScriptThatHasGone"),
 		},
 	},
 	{
 		that: "frankenphp_handle_request calls Go before and after the callback, and returns false only without a " +
-			"request or after a fatal error",
+			"request. It passes on a fatal error",
 		usedBy: "ext/turn.c, ext/web.c",
 		checks: []check{
 			cOrder("frankenphp_handle_request", "go_frankenphp_worker_handle_request_start(",
-				"if (frankenphp_worker_request_startup() == FAILURE || !result.r0) { RETURN_FALSE; }",
+				"if (frankenphp_worker_request_startup() == FAILURE) { zend_bailout(); }",
+				"if (!has_request) { RETURN_FALSE; }",
 				"zend_call_function(", "frankenphp_worker_request_shutdown(", "go_frankenphp_finish_worker_request(",
 				"RETURN_TRUE"),
 			cCount("frankenphp_handle_request", "RETURN_FALSE", 1),
@@ -67,23 +78,32 @@ var assumptions = []assumption{
 		usedBy: "inbox.go",
 		checks: []check{
 			goType("phpThreads", "[]*phpThread"),
+			goType("newContextFromRequest",
+				"func(*http.Request, http.ResponseWriter, *Server, ...RequestOption) (*frankenPHPContext, error)"),
 			goType("frankenPHPContext.validate", "func() error"),
 			goType("RequestOption", "func(*frankenPHPContext) error"),
 			goType("frankenPHPContext.worker", "*worker"),
-			goType("frankenPHPContext.responseWriter", "http.ResponseWriter"),
 			goType("worker.threads", "[]*phpThread"),
-			goType("phpThread.requestChan", "chan contextHolder"),
-			goType("contextHolder", "struct{ctx context.Context; frankenPHPContext *frankenPHPContext}"),
+			goType("phpThread.requestChan", "chan *frankenPHPContext"),
 		},
 	},
 	{
-		that: "ServeHTTP, which pages bypass, only validates a request and sends it to a thread. A new check or " +
-			"clean-up there must be added to inbox.put",
+		that: "ServeHTTP, which pages bypass, only makes a context, validates it and sends it to a thread. A new " +
+			"check or clean-up there must be added to inbox.put",
 		usedBy: "inbox.go",
 		checks: []check{
-			goUnchanged("ServeHTTP", "97e25c9f740e"),
-			goUnchanged("worker.handleRequest", "0b524053cceb"),
-			goUnchanged("handleRequestWithRegularPHPThreads", "e931f105f0ed"),
+			goUnchanged("Server.ServeHTTP", "9f7565b55745"),
+			goUnchanged("worker.handleRequest", "a5bd31f8b35a"),
+			goUnchanged("handleRequestWithRegularPHPThreads", "7cbf2e93abe8"),
+		},
+	},
+	{
+		that:   "a Server that Init has not got still gives a context its root and its logger",
+		usedBy: "inbox.go, pages.go",
+		checks: []check{
+			goHas("newContextFromRequest", "logger: s.logger"),
+			goHas("newContextFromRequest", "documentRoot: s.root"),
+			testedBy("TestE2EOneLineAnAttempt"),
 		},
 	},
 	{
@@ -99,8 +119,8 @@ var assumptions = []assumption{
 		that:   "after its first request, a thread has nothing to do before it waits that cannot be done afterwards",
 		usedBy: "ext/turn.c",
 		checks: []check{
-			goUnchangedUntilSelect("regularThread.waitForRequest", "c32a7c1df248"),
-			goUnchangedUntilSelect("workerThread.waitForWorkerRequest", "555b6b2980ba"),
+			goUnchangedUntilSelect("regularThread.waitForRequest", "15433b02deee"),
+			goUnchangedUntilSelect("workerThread.waitForWorkerRequest", "7f60905380da"),
 			goHas("regularThread.beforeScriptExecution", "case state.Ready: return handler.waitForRequest()"),
 		},
 	},
@@ -146,6 +166,15 @@ var assumptions = []assumption{
 		},
 	},
 	{
+		that:   "it sets a worker's error handler aside while PHP reads a request",
+		usedBy: "ext/web.c",
+		checks: []check{
+			cOrder("frankenphp_worker_request_startup", "ZVAL_UNDEF(&EG(user_error_handler))", "sapi_activate(",
+				"frankenphp_reset_super_globals(", "ZVAL_COPY_VALUE(&EG(user_error_handler),"),
+			testedBy("TestE2ERequest"),
+		},
+	},
+	{
 		that:   "a worker's request ends with the SAPI's deactivate",
 		usedBy: "ext/web.c",
 		checks: []check{cOrder("frankenphp_worker_request_shutdown", "php_output_end_all(", "sapi_deactivate(")},
@@ -154,6 +183,15 @@ var assumptions = []assumption{
 		that:   "the status of an answer is taken from PHP's globals",
 		usedBy: "ext/status.c",
 		checks: []check{cOrder("frankenphp_send_headers", "SG(sapi_headers).http_response_code", "go_write_headers(")},
+	},
+	{
+		that:   "only the SAPI reads a body and flushes, so a host can do both after fastcgi_finish_request",
+		usedBy: "ext/turn.c, ext/echo.c",
+		checks: []check{
+			cCalls("go_read_post", 1),
+			cCalls("go_sapi_flush", 1),
+			testedBy("TestE2ERequestsInTurn"),
+		},
 	},
 	{
 		that:   "PHP's own messages are logged with this attribute, and printed text without it",
@@ -167,12 +205,13 @@ var assumptions = []assumption{
 			cHas("->handler = ZEND_FN(frankenphp_putenv);"),
 			cHas("->handler = ZEND_FN(frankenphp_getenv);"),
 			testedBy("TestMarksOfAWorkerAreNotInItsEnvironment"),
+			testedBy("TestChildrenOfAJobSeeItsPutenv"),
 		},
 	},
 	{
-		that:   `a worker whose name begins with "m#" gets no request by the path of its script`,
-		usedBy: "webworker.go",
-		checks: []check{goHas("newWorker", `allowPathMatching := !strings.HasPrefix(o.name, "m#")`)},
+		that:   "without a split and a path, it runs the document root as the script",
+		usedBy: "jobs.go",
+		checks: []check{testedBy("TestScriptMayHaveAnyName")},
 	},
 	{
 		that:   "its metrics say when a worker script has asked, and whether one has ended before that",
@@ -195,18 +234,22 @@ var assumptions = []assumption{
 		},
 	},
 	{
-		that:   "it blocks three signals, and has the children of a script killed with their parent",
+		that:   "it blocks three signals, SIGURG and SIGPIPE, and has the children of a script killed with their parent",
 		usedBy: "ext/children.c",
 		checks: []check{
 			cCount("frankenphp_fill_cli_signal_set", "sigaddset(", 3),
+			cCalls("sigaddset", 6),
+			cOrder("php_thread", "sigaddset(&preemption, SIGURG)", "php_request_startup("),
 			testedBy("TestChildrenGetAlarms"),
 			testedBy("TestChildOutlivesItsHost"),
 		},
 	},
 	{
-		that:   "its warning about a PHP that is not thread-safe begins as a host expects",
+		that:   "the warnings that a host drops begin as it expects",
 		usedBy: "host.go",
-		checks: []check{goSays("`ZTS is not enabled")},
+		checks: []check{
+			goSays("`ZTS is not enabled"), goSays(`"unexpected termination`), goSays(`"opcache restart scheduled`),
+		},
 	},
 	{
 		that:   "it replaces opcache_reset no later than before a script is compiled",

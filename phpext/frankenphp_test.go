@@ -29,7 +29,7 @@ func TestChildrenGetAlarms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, signal := range []syscall.Signal{syscall.SIGALRM, syscall.SIGUSR1, syscall.SIGUSR2} {
+	for _, signal := range []syscall.Signal{syscall.SIGALRM, syscall.SIGUSR1, syscall.SIGUSR2, syscall.SIGURG} {
 		if mask&(1<<(signal-1)) != 0 {
 			t.Errorf("a child begins with %q blocked", signal)
 		}
@@ -84,6 +84,39 @@ func TestOpcacheResetIsOpcachesOwn(t *testing.T) {
 	n.push("q", "reset")
 	n.event(t, "ack")
 	n.printed(t, 1, "true\n")
+}
+
+func TestChildrenOfAJobSeeItsPutenv(t *testing.T) {
+	n := newNode(t)
+	startHost(t, n, worker(t, "ways.php", "COLOUR", "blue"), nil)
+	n.push("q", "putenv")
+	n.printed(t, 1, `["red",false,"red,"]`)
+}
+
+func TestScriptMayHaveAnyName(t *testing.T) {
+	for _, name := range []string{"plain.php", "my.php.worker", "groß"} {
+		n, dir, spec := newNode(t), t.TempDir(), worker(t, "ways.php")
+		script := filepath.Join(dir, name)
+		if err := os.Symlink(spec.Job.Script, script); err != nil {
+			t.Fatal(err)
+		}
+		spec.Job.Script = script
+		startHost(t, n, spec, nil)
+		n.push("q", "names")
+		n.printed(t, 1, strings.Repeat("/"+name+"|", 3)+"|"+script+"|"+dir+"[]\n")
+	}
+}
+
+// A start that fails waits for PHP's thread, so that must not wait for the exit of the process.
+func TestWorkerThatNeverAskedFreesItsThread(t *testing.T) {
+	leave, returned := make(chan struct{}), make(chan struct{})
+	close(leave)
+	p := &pages{worker: newWebWorker(""), deadline: &deadline{}, leave: leave, left: make(chan struct{})}
+	go func() { // ended by itself
+		p.WorkerEnded()
+		close(returned)
+	}()
+	receive(t, "the thread to go on", returned)
 }
 
 // Frameworks pass getenv() and $_ENV to child processes, which are no workers.

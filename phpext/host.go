@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -87,7 +88,7 @@ type host struct {
 	gone  chan struct{} // closed by receive: the node has gone
 }
 
-// startPHP starts PHP with one thread, and drops FrankenPHP's warning about that.
+// startPHP starts PHP with one thread.
 func startPHP(log *slog.Logger, opts ...frankenphp.Option) error {
 	// Go preempts a thread with SIGURG, also PHP's while that calls into Go, as for an echo. The signal may arrive when
 	// the thread is back in PHP, and would end a sleep there. Without it, Go still preempts at function calls.
@@ -95,7 +96,7 @@ func startPHP(log *slog.Logger, opts ...frankenphp.Option) error {
 	// Go drops these on its own threads, but on PHP's they would end the process. Children would inherit an Ignore.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGALRM, syscall.SIGUSR1, syscall.SIGUSR2)
 
-	log = slog.New(oneThread{log.Handler()})
+	log = slog.New(withoutNeedless{log.Handler()})
 	usual := []frankenphp.Option{frankenphp.WithNumThreads(1), frankenphp.WithLogger(log)}
 	if err := frankenphp.Init(append(usual, opts...)...); err != nil {
 		return fmt.Errorf("start PHP: %w", err)
@@ -103,15 +104,19 @@ func startPHP(log *slog.Logger, opts ...frankenphp.Option) error {
 	return nil
 }
 
-// oneThread drops FrankenPHP's warning about a PHP that is not thread-safe.
-type oneThread struct{ slog.Handler }
+// needless has the beginnings of FrankenPHP's warnings that are meant for its own server. A host wants one thread,
+// counts the crashes of a worker script, and has the node replace a full opcache.
+var needless = []string{"ZTS is not enabled", "unexpected termination", "opcache restart scheduled"}
+
+// withoutNeedless drops those warnings.
+type withoutNeedless struct{ slog.Handler }
 
 // Handle implements slog.Handler.
-func (o oneThread) Handle(ctx context.Context, r slog.Record) error {
-	if strings.HasPrefix(r.Message, "ZTS is not enabled") {
+func (w withoutNeedless) Handle(ctx context.Context, r slog.Record) error {
+	if slices.ContainsFunc(needless, func(begin string) bool { return strings.HasPrefix(r.Message, begin) }) {
 		return nil
 	}
-	return o.Handler.Handle(ctx, r)
+	return w.Handler.Handle(ctx, r)
 }
 
 // ready tells the node that work may come, and waits for Begin. If begin is false, the host must exit with err.

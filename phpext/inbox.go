@@ -17,63 +17,45 @@ import (
 //go:linkname phpThreads github.com/dunglas/frankenphp.phpThreads
 var phpThreads []unsafe.Pointer
 
+//go:linkname newContext github.com/dunglas/frankenphp.newContextFromRequest
+func newContext(
+	r *http.Request, w http.ResponseWriter, site *frankenphp.Server, opts ...frankenphp.RequestOption,
+) (unsafe.Pointer, error)
+
 //go:linkname validate github.com/dunglas/frankenphp.(*frankenPHPContext).validate
 func validate(context unsafe.Pointer) error
 
 // inbox is where a thread of FrankenPHP finds its next request.
 type inbox struct {
-	requests reflect.Value // its channel, which holds one
-
-	// The rest is reused for each request.
-	holder       reflect.Value // what the channel carries
-	ctx, context reflect.Value // its fields
-	writer       []int         // the index of the field responseWriter in a context
-	keep         frankenphp.RequestOption
+	requests reflect.Value      // its channel, which holds one
+	context  reflect.Type       // the channel carries pointers to this
+	site     *frankenphp.Server // what all requests have in common
 }
 
 // newInbox gives a thread a channel with a buffer. Call it on that thread.
-func newInbox(thread int) *inbox {
+func newInbox(thread int, site *frankenphp.Server) *inbox {
 	context := reflect.TypeFor[frankenphp.RequestOption]().In(0).Elem()
 	worker := fieldOf(context, "worker").Type.Elem()
 	threadType := fieldOf(worker, "threads").Type.Elem().Elem()
 
 	requests := writable(reflect.NewAt(threadType, phpThreads[thread]).Elem().FieldByName("requestChan"))
 	requests.Set(reflect.MakeChan(requests.Type(), 1))
-
-	holder := reflect.New(requests.Type().Elem()).Elem()
-	in := &inbox{
-		requests: requests, holder: holder, writer: fieldOf(context, "responseWriter").Index,
-		ctx: writable(holder.FieldByName("ctx")), context: writable(holder.FieldByName("frankenPHPContext")),
-	}
-	in.keep = keeper(frankenphp.RequestOption(nil), in.context)
-	return in
+	return &inbox{requests: requests, context: context, site: site}
 }
 
 // put leaves a request for the thread, which must have taken the one before. If the error is a
 // frankenphp.ErrRejected, w has its answer.
-func (in *inbox) put(w http.ResponseWriter, r *http.Request, opts []frankenphp.RequestOption) error {
-	r, err := frankenphp.NewRequestWithContext(r, append(opts, in.keep)...)
+func (in *inbox) put(w http.ResponseWriter, r *http.Request, opts ...frankenphp.RequestOption) error {
+	context, err := newContext(r, w, in.site, opts...)
 	if err != nil {
 		return err
 	}
-
-	*writable(in.context.Elem().FieldByIndex(in.writer)).Addr().Interface().(*http.ResponseWriter) = w
-	if err := validate(in.context.UnsafePointer()); err != nil {
+	if err := validate(context); err != nil {
 		return err
 	}
 
-	ctx := r.Context()
-	in.ctx.Set(reflect.ValueOf(&ctx).Elem())
-	in.requests.Send(in.holder)
+	in.requests.Send(reflect.NewAt(in.context, context))
 	return nil
-}
-
-// keeper returns an option that stores FrankenPHP's context of a request. Its first argument only names that type.
-func keeper[T any](_ func(*T) error, into reflect.Value) func(*T) error {
-	return func(context *T) error {
-		into.Set(reflect.ValueOf(context))
-		return nil
-	}
 }
 
 func fieldOf(t reflect.Type, name string) reflect.StructField {

@@ -16,17 +16,17 @@ import (
 func TestInboxRefusesWhatFrankenPHPRefuses(t *testing.T) {
 	phpThreads = []unsafe.Pointer{unsafe.Pointer(new([256]unsafe.Pointer))}
 	defer func() { phpThreads = nil }()
-	in := newInbox(0)
+	in := newInbox(0, new(frankenphp.Server))
 
 	w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, "/index.php", nil)
 	r.Header.Set("Content-Length", "-1")
-	err := in.put(w, r, nil)
+	err := in.put(w, r)
 	if !errors.As(err, new(frankenphp.ErrRejected)) || w.Code != http.StatusBadRequest || in.requests.Len() != 0 {
 		t.Errorf("%v, status %d, %d requests for PHP", err, w.Code, in.requests.Len())
 	}
 
 	r.Header.Del("Content-Length")
-	if err := in.put(httptest.NewRecorder(), r, nil); err != nil || in.requests.Len() != 1 {
+	if err := in.put(httptest.NewRecorder(), r); err != nil || in.requests.Len() != 1 {
 		t.Errorf("%v, %d requests for PHP", err, in.requests.Len())
 	}
 }

@@ -120,24 +120,26 @@ func (h *host) script(w *link.WorkerSpec) error {
 
 	env["POGO_ENV"] = strings.Join(names, "\n")
 	env["POGO_INI"] = phpini.Text(w.Ini)
-	ext.SetVariables(env)
 
-	dir, base := filepath.Split(filepath.Clean(w.Script))
+	// FrankenPHP refuses some names, such as "größe". So it gets the script as its root, with an empty path.
+	script := filepath.Clean(w.Script)
+	name := &url.URL{Path: "/" + filepath.Base(script)}
+	server := map[string]string{
+		"DOCUMENT_ROOT": filepath.Dir(script), "REQUEST_URI": name.RequestURI(),
+		"DOCUMENT_URI": name.Path, "SCRIPT_NAME": name.Path, "PHP_SELF": name.Path,
+	}
+	maps.Copy(server, env)
+	ext.SetVariables(server)
+	unsplit, _ := frankenphp.WithRequestSplitPath([]string{}) // only an entry can be invalid
+
 	defer out.Flush()
-	opts := []frankenphp.RequestOption{
-		frankenphp.WithRequestResolvedDocumentRoot(filepath.Clean(dir)),
-		frankenphp.WithRequestLogger(out.logger()),
-	}
-	if split, err := frankenphp.WithRequestSplitPath([]string{base}); err == nil { // my.php.worker is one name
-		opts = append(opts, split)
-	}
-
 	r := &http.Request{
-		Method: http.MethodGet, URL: &url.URL{Path: "/" + base}, Host: "localhost", RemoteAddr: "127.0.0.1:0",
+		Method: http.MethodGet, URL: &url.URL{}, Host: "localhost", RemoteAddr: "127.0.0.1:0",
 		Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1, Header: http.Header{},
 		Body: http.NoBody, ContentLength: ext.JobRequest,
 	}
-	fr, err := frankenphp.NewRequestWithContext(r, opts...)
+	fr, err := frankenphp.NewRequestWithContext(r, frankenphp.WithRequestResolvedDocumentRoot(script), unsplit,
+		frankenphp.WithRequestLogger(out.logger()))
 	if err == nil {
 		err = frankenphp.ServeHTTP(out, fr)
 	}

@@ -5,6 +5,7 @@ package phpext
 import (
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -29,8 +30,7 @@ type pages struct {
 	usual  usualVariables
 	slow   *slowPages
 	log    *slog.Logger
-
-	messages *slog.Logger // PHP's
+	site   *frankenphp.Server // the root, and the logger of PHP's messages
 
 	server   *relay.Server
 	deadline *deadline
@@ -82,12 +82,15 @@ func (h *host) newPages(ln net.Listener) (_ *pages, err error) {
 	spec := h.spec.Pages
 	finishWithin := time.Duration(spec.FinishSeconds * float64(time.Second))
 	p := &pages{
-		root: spec.Root, index: path.Clean("/" + spec.Index), log: h.log, messages: slog.New(pageMessages),
+		root: spec.Root, index: path.Clean("/" + spec.Index), log: h.log,
 		slow: h.watchPages(), deadline: &deadline{log: h.log, finishWithin: finishWithin},
 		begin: h.begin, leave: h.leave, left: make(chan struct{}),
 	}
 	if spec.Worker != "" {
 		p.worker = newWebWorker(spec.Worker)
+	}
+	if p.site, err = frankenphp.NewServer(p.root, frankenphp.WithServerLogger(slog.New(pageMessages))); err != nil {
+		return nil, err
 	}
 
 	cfg := relay.Config{Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log}
@@ -144,7 +147,7 @@ func (p *pages) serverErr() error {
 // TakeFirst implements ext.Pages.
 func (p *pages) TakeFirst(thread int) {
 	if p.inbox == nil {
-		p.inbox = newInbox(thread)
+		p.inbox = newInbox(thread, p.site)
 	}
 	p.deadline.met()
 
@@ -187,14 +190,14 @@ func (p *pages) endLoop() {
 	ext.EndPages()
 
 	wakes := &http.Request{Method: http.MethodGet, URL: &url.URL{Path: p.index}}
-	if err := p.inbox.put(nil, wakes, []frankenphp.RequestOption{frankenphp.WithWorkerName(webWorkerName)}); err != nil {
+	if err := p.inbox.put(nil, wakes, frankenphp.WithWorkerName(webWorkerName)); err != nil {
 		p.log.Error("the worker script could not be told to end", "error", err)
 	}
 }
 
 // start gives a request to its script, or to the worker as if it were that script. If no script can run, it answers.
 func (p *pages) start(x *relay.Exchange) (started bool) {
-	opts, err := p.options(x.Script)
+	which, err := p.scriptOption(x.Script)
 	if err != nil { // a name with bytes over 127 that has .php elsewhere than only at its end
 		http.Error(x, "404 not found", http.StatusNotFound)
 		x.Free(relay.Outcome{})
@@ -212,11 +215,7 @@ func (p *pages) start(x *relay.Exchange) (started bool) {
 	p.setVariables(r, x.Script, x.PathInfo)
 	p.slow.begin(r)
 	p.deadline.page.Store(x)
-	err = p.inbox.put(x, &run, append(opts,
-		frankenphp.WithRequestResolvedDocumentRoot(p.root),
-		frankenphp.WithOriginalRequest(r),
-		frankenphp.WithRequestLogger(p.messages),
-	))
+	err = p.inbox.put(x, &run, which, frankenphp.WithOriginalRequest(r))
 	if err != nil {
 		p.current = nil
 		p.slow.end()
@@ -236,6 +235,12 @@ func (p *pages) refuse(x *relay.Exchange, err error) {
 		http.Error(x, "500 internal server error", http.StatusInternalServerError)
 	}
 	x.Free(relay.Outcome{Error: err.Error()})
+}
+
+// ReadBody implements ext.Pages.
+func (p *pages) ReadBody(into []byte) int {
+	n, _ := io.ReadFull(p.current.Request.Body, into) // PHP knows only that a body has ended
+	return n
 }
 
 // Answered implements ext.Pages.
@@ -259,6 +264,9 @@ func (p *pages) Ended() {
 // WorkerEnded implements ext.Pages.
 func (p *pages) WorkerEnded() {
 	p.deadline.ended()
+	if !p.worker.started.Load() { // frankenphp.Init fails, and waits for this thread
+		return
+	}
 	if !wake.Closed(p.leave) && !wake.Closed(p.server.Done()) {
 		p.deadline.restarts()
 		return
@@ -275,17 +283,15 @@ var pageMessages = slog.NewJSONHandler(os.Stderr, nil)
 // noValue keeps a header out of an answer, unless the page sets it.
 var noValue = []string{}
 
-// options are those of a request for FrankenPHP that depend on the script.
-func (p *pages) options(script string) ([]frankenphp.RequestOption, error) {
-	opts := make([]frankenphp.RequestOption, 0, 6)
+// scriptOption tells FrankenPHP what runs a request for that script.
+func (p *pages) scriptOption(script string) (frankenphp.RequestOption, error) {
 	if p.worker != nil {
-		return append(opts, frankenphp.WithWorkerName(webWorkerName)), nil
+		return frankenphp.WithWorkerName(webWorkerName), nil
 	}
 
 	split := ".php"
 	if !strings.HasSuffix(script, split) || strings.Index(strings.ToLower(script), split)+len(split) != len(script) {
 		split = script // FrankenPHP looks for the first occurrence
 	}
-	opt, err := frankenphp.WithRequestSplitPath([]string{split})
-	return append(opts, opt), err
+	return frankenphp.WithRequestSplitPath([]string{split})
 }

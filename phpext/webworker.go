@@ -22,9 +22,8 @@ import (
 	"pogod/internal/wake"
 )
 
-// webWorkerName is what FrankenPHP calls the worker of pages. Names that begin with "m#" get no
-// request by the path of their script, which could be the request of a job thread.
-const webWorkerName = "m#pages"
+// webWorkerName is what FrankenPHP calls the worker of pages.
+const webWorkerName = "pages"
 
 // maxWhy limits the text that says why a worker failed, in bytes.
 const maxWhy = 1000
@@ -52,7 +51,6 @@ func newWebWorker(script string) *webWorker {
 func (w *webWorker) options(app string) []frankenphp.Option {
 	outside := slog.New(&outsideLog{Handler: pageMessages, worker: w})
 	return []frankenphp.Option{
-		frankenphp.WithNumThreads(2), // it wants one beside the worker's, and makes none
 		frankenphp.WithMetrics(w),
 		frankenphp.WithWorkers(webWorkerName, w.script, 1,
 			frankenphp.WithWorkerMaxThreads(1),

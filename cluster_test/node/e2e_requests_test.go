@@ -21,7 +21,18 @@ $page = function (): void {
 		fastcgi_finish_request();
 		echo str_repeat('dropped', 10000);
 		flush();
-		touch(__DIR__ . '/finished');
+		file_put_contents(__DIR__ . '/finished', file_get_contents('php://input'));
+		return;
+	}
+	if (isset($_GET['abandoned'])) {
+		for (ignore_user_abort(true); !connection_aborted(); usleep(1000)) {
+			echo str_repeat(' ', 5000);
+			flush();
+		}
+		fastcgi_finish_request();
+		ignore_user_abort(false);
+		flush();
+		file_put_contents(__DIR__ . '/finished', 'without a client');
 		return;
 	}
 	$names = ['REQUEST_URI', 'SCRIPT_NAME', 'PHP_SELF', 'PATH_INFO', 'SERVER_NAME', 'HTTP_X_FORWARDED_PREFIX'];
@@ -57,17 +68,32 @@ func TestE2ERequestsInTurn(t *testing.T) {
 
 			t.Run("no variable stays for the next", func(t *testing.T) { testVariablesInTurn(t, s) })
 			t.Run("a proxy names a prefix", func(t *testing.T) { testForwardedPrefix(t, s) })
-			t.Run("a script may print after its answer", func(t *testing.T) {
-				if code, text := s.page(t, "/?finish"); code != 200 || text != "" {
-					t.Fatal(code, text)
-				}
-				harness.Eventually(t, "the script has reached its end", func() bool {
-					_, err := os.Stat(filepath.Join(public, "finished"))
-					return err == nil
-				})
-			})
+			t.Run("a script goes on after its answer", func(t *testing.T) { testAfterTheAnswer(t, s, public) })
 		})
 	}
+}
+
+func testAfterTheAnswer(t *testing.T, s *site, public string) {
+	ends := func(want string) {
+		t.Helper()
+		harness.Eventually(t, "the script has reached its end: "+want, func() bool {
+			text, _ := os.ReadFile(filepath.Join(public, "finished")) // it is read again
+			return string(text) == want
+		})
+	}
+
+	got := s.raw(t, ask("PUT /?finish", "its body")) // PHP reads only the body of a POST in advance
+	if !strings.HasPrefix(got, "HTTP/1.1 200") || strings.Contains(got, "dropped") {
+		t.Fatal(got)
+	}
+	ends("its body")
+
+	res, err := s.client.Get(s.web + "/?abandoned")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_ = res.Body.Close() // the client goes
+	ends("without a client")
 }
 
 func testVariablesInTurn(t *testing.T, s *site) {

@@ -3,7 +3,7 @@
 /* The programs that a script starts inherit two things from FrankenPHP, which means them for
  * pcntl_signal and pcntl_fork. A host has neither function, and undoes both:
  *
- * - SIGALRM, SIGUSR1 and SIGUSR2 are blocked. No alarm would ring in a child.
+ * - SIGALRM, SIGUSR1 and SIGUSR2 are blocked. No alarm would ring in a child. So is SIGURG, which a host ignores.
  * - Whatever fork makes, as in proc_open, is killed when PHP's thread ends. A host may be replaced
  *   at any time, and it is the node that decides which children end with an attempt. */
 #ifdef POGO_STATIC
@@ -20,6 +20,7 @@ void pogo_unblock_signals(void) {
   sigaddset(&blocked, SIGALRM);
   sigaddset(&blocked, SIGUSR1);
   sigaddset(&blocked, SIGUSR2);
+  sigaddset(&blocked, SIGURG);
   pthread_sigmask(SIG_UNBLOCK, &blocked, NULL);
 }
 

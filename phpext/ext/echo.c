@@ -47,6 +47,9 @@ static size_t on_write(const char *piece, size_t len) {
 }
 
 static void on_flush(void *context) {
+  if (!out.gathers && SG(headers_sent)) {
+    return; /* the answer is complete; FrankenPHP would end the script if its client had gone before that */
+  }
 #if PHP_VERSION_ID < 80400 /* until then php-fpm sends no head without output, so a later header() still works */
   if (out.gathers && !SG(headers_sent)) {
     return;

@@ -45,7 +45,7 @@ static void describe(pogo_origin *o) {
     return;
   }
 
-  char *asked = sapi_getenv(ZEND_STRL("REQUEST_URI")); /* in a host and in php-fpm, request_uri names the script */
+  char *asked = sapi_getenv(ZEND_STRL("REQUEST_URI")); /* in php-fpm, request_uri names the script */
   describe_page(o, request->request_method, asked ? asked : request->request_uri);
   if (asked) efree(asked);
 }

@@ -17,6 +17,7 @@
 /* turn.go */
 void go_page_take(void);
 void go_page_take_first(uintptr_t thread);
+size_t go_page_read(char *into, size_t size);
 void go_page_answered(void);
 void go_page_ended(void);
 void go_worker_script_ended(void);
@@ -42,7 +43,11 @@ static void ask(uintptr_t thread) {
   }
 }
 
+/* FrankenPHP's own reader gives nothing after fastcgi_finish_request. */
+static size_t read_body(char *into, size_t size) { return has_page ? go_page_read(into, size) : 0; }
+
 static void begin(void) {
+  sapi_module.read_post = read_body;
   has_page = is_warm = true;
   pogo_page_begins();
   pogo_outcome_open();
@@ -71,6 +76,11 @@ char *__wrap_go_frankenphp_before_script_execution(uintptr_t thread) {
   return script;
 }
 
+/* FrankenPHP opens each script before it runs it, and answers 404 or 403 if it cannot. PHP opens only one that opcache
+ * lacks, and its fatal error names the file. So that is left to PHP. It is a shared library, so its own calls do not
+ * come here. */
+zend_result __wrap_zend_stream_open(zend_file_handle *script) { return SUCCESS; }
+
 void __wrap_go_frankenphp_after_script_execution(uintptr_t thread, int status) {
   pogo_time_limit(0); /* if its seconds stayed, PHP would start its own timer for the next script */
   if (!pogo_pages_are_over()) { /* FrankenPHP would count a restart, and none follows */
@@ -86,23 +96,18 @@ void __wrap_go_frankenphp_after_script_execution(uintptr_t thread, int status) {
 
 /* ---- a request of a worker script ---- */
 
-typedef struct {
-  bool has_come;
-  void *parameters;
-} request;
-
-request __real_go_frankenphp_worker_handle_request_start(uintptr_t thread);
+bool __real_go_frankenphp_worker_handle_request_start(uintptr_t thread, zval *parameters);
 void __real_go_frankenphp_finish_worker_request(uintptr_t thread, zval *result);
 
-request __wrap_go_frankenphp_worker_handle_request_start(uintptr_t thread) {
+bool __wrap_go_frankenphp_worker_handle_request_start(uintptr_t thread, zval *parameters) {
   ask(thread);
-  request r = __real_go_frankenphp_worker_handle_request_start(thread);
-  if (r.has_come && pogo_pages_are_over()) { /* that request has only woken the thread */
+  bool has_come = __real_go_frankenphp_worker_handle_request_start(thread, parameters);
+  if (has_come && pogo_pages_are_over()) { /* that request has only woken the thread */
     __real_go_frankenphp_finish_worker_request(thread, NULL);
-    r.has_come = false;
+    has_come = false;
   }
-  if (r.has_come) begin();
-  return r;
+  if (has_come) begin();
+  return has_come;
 }
 
 void __wrap_go_frankenphp_finish_worker_request(uintptr_t thread, zval *result) {

@@ -7,10 +7,14 @@ package ext
 // #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_worker_handle_request_start
 // #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_finish_worker_request
 // #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_finish_php_request
+// #cgo LDFLAGS: -Wl,--wrap=zend_stream_open
+// #include <stddef.h>
 // #include <stdint.h>
 // #include "page.h"
 // #include "turn.h"
 import "C"
+
+import "unsafe"
 
 // Pages gives PHP its pages, one at a time. All methods are called on PHP's thread.
 type Pages interface {
@@ -18,6 +22,8 @@ type Pages interface {
 	Take()
 	// TakeFirst lets another goroutine do that, for a thread of FrankenPHP or a worker script that is still starting.
 	TakeFirst(thread int)
+	// ReadBody fills into from the body of the request, and returns less only at its end.
+	ReadBody(into []byte) int
 	// Answered says that the answer is complete, and its script keeps running.
 	Answered()
 	// Ended says that the page has ended.
@@ -42,6 +48,11 @@ func go_page_take() { pages.Take() }
 
 //export go_page_take_first
 func go_page_take_first(thread C.uintptr_t) { pages.TakeFirst(int(thread)) }
+
+//export go_page_read
+func go_page_read(into *C.char, size C.size_t) C.size_t {
+	return C.size_t(pages.ReadBody(unsafe.Slice((*byte)(unsafe.Pointer(into)), size)))
+}
 
 //export go_page_answered
 func go_page_answered() { pages.Answered() }

@@ -109,9 +109,9 @@ static bool is_sent(const char *name, size_t len, const zval *value) {
 
 /* ---- getenv, putenv and $_ENV ---- */
 
-/* FrankenPHP replaces both functions, and never undoes a putenv in the process. Pages get PHP's own
- * back, whose changes end with the script. The scripts of workers and pools keep FrankenPHP's,
- * which show them their key env (host.c). */
+/* FrankenPHP replaces both functions with a private copy of the environment, which no child process sees. Pages get
+ * PHP's own back, whose changes end with the script. The scripts of workers and pools read FrankenPHP's copy, which
+ * has their key env (host.c), and write to both. */
 static zif_handler php_getenv_handler, php_putenv_handler, go_getenv_handler, go_putenv_handler;
 static char *(*go_getenv)(const char *, size_t);
 static void (*go_import)(zval *);
@@ -121,7 +121,10 @@ static ZEND_NAMED_FUNCTION(getenv_in_host) {
 }
 
 static ZEND_NAMED_FUNCTION(putenv_in_host) {
-  (POGO_G(worker).active ? go_putenv_handler : php_putenv_handler)(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  php_putenv_handler(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  if (POGO_G(worker).active && Z_TYPE_P(return_value) == IS_TRUE) {
+    go_putenv_handler(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  }
 }
 
 /* PHP's getenv asks here first, and then the process. */
@@ -228,12 +231,16 @@ static int by_name(Bucket *a, Bucket *b) {
   return (a->h > b->h) - (a->h < b->h);
 }
 
-/* Go keeps Host apart from the headers, and gives them in another order at each call. php-fpm lists
- * Content-Length and Content-Type even when they are empty. */
+/* Go gives the headers in another order at each call. php-fpm lists Content-Length and Content-Type even when they are
+ * empty. A job has no headers. */
 static ZEND_NAMED_FUNCTION(request_headers_in_host) {
+  if (POGO_G(worker).active) {
+    ZEND_PARSE_PARAMETERS_NONE();
+    RETURN_EMPTY_ARRAY();
+  }
+
   go_request_headers(INTERNAL_FUNCTION_PARAM_PASSTHRU);
   if (Z_TYPE_P(return_value) == IS_ARRAY) {
-    add_header(return_value, "Host", "HTTP_HOST");
     add_header(return_value, "Content-Length", "CONTENT_LENGTH");
     add_header(return_value, "Content-Type", "CONTENT_TYPE");
     zend_hash_sort(Z_ARRVAL_P(return_value), by_name, false);

@@ -22,27 +22,16 @@
 /* ---- warnings about a request's input ---- */
 
 /* PHP warns of a form that is too large, or has too many fields or files, while it reads the request.
- * In classic mode no script runs by then. A worker's error handler is set aside for that time: if
- * it threw, the request would never reach the application. */
+ * In classic mode no script runs by then, and display_startup_errors applies. FrankenPHP sets a
+ * worker's error handler aside for that time. */
 static bool reads_input;
-static zval error_handler;
 
-static void input_begins(void) {
-  reads_input = true;
-  ZVAL_COPY_VALUE(&error_handler, &EG(user_error_handler));
-  ZVAL_UNDEF(&EG(user_error_handler));
-  PG(during_request_startup) = true; /* display_startup_errors applies */
-}
+static void input_begins(void) { reads_input = PG(during_request_startup) = true; }
 
 static void input_ends(void) {
-  if (!reads_input) {
-    return;
+  if (reads_input) {
+    reads_input = PG(during_request_startup) = false;
   }
-
-  reads_input = false;
-  PG(during_request_startup) = false;
-  zval_ptr_dtor(&EG(user_error_handler));
-  ZVAL_COPY_VALUE(&EG(user_error_handler), &error_handler);
 }
 
 /* ---- the beginning and the end of a request ---- */
@@ -119,6 +108,18 @@ static ZEND_NAMED_FUNCTION(ob_end_flush_in_host) {
 
 static bool has_returned_false;
 
+/* Calls FrankenPHP's function. A fatal error while PHP reads the request makes it return false. */
+static void take_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETERS) {
+  if (has_filter) input_begins(); /* on_filter_startup ends it */
+  zend_try {
+    frankenphp(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  } zend_catch {
+    if (!reads_input) zend_bailout();
+    RETVAL_FALSE;
+  } zend_end_try();
+  input_ends();
+}
+
 /* A request that exits, or ends by a fatal error, ends the script and does not come back. */
 void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETERS) {
   if (has_returned_false) { /* its loop ignores that */
@@ -134,17 +135,15 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
 
   pogo_time_limit(0); /* on_filter_startup begins it */
   POGO_G(serving) = true;
-  if (has_filter) input_begins(); /* on_filter_startup ends it */
-  frankenphp(INTERNAL_FUNCTION_PARAM_PASSTHRU);
-  input_ends();
+  take_request(frankenphp, INTERNAL_FUNCTION_PARAM_PASSTHRU);
 
   pogo_restore_time_limit(limit);
   pogo_renew_time_limit(); /* what the script does between two requests is bounded, too */
 
   has_returned_false = Z_TYPE_P(return_value) == IS_FALSE;
   if (has_returned_false && !pogo_pages_are_over()) {
-    /* FrankenPHP has caught a fatal error while PHP read the request, such as a lack of memory. The application has not
-     * seen that request, so its shutdown function would blame the one before, and Symfony would terminate that again. */
+    /* There was a fatal error while PHP read the request, such as a lack of memory. The application has not seen that
+     * request, so its shutdown function would blame the one before, and Symfony would terminate that again. */
     pogo_forget_last_error();
     zend_bailout();
   }

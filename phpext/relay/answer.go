@@ -74,7 +74,7 @@ func (a *answer) Write(p []byte) (n int, err error) {
 
 // FlushError sends what was written. It is for http.ResponseController.
 func (a *answer) FlushError() error {
-	if a.ended { // FrankenPHP passes on a flush() after fastcgi_finish_request()
+	if a.ended {
 		return nil
 	}
 

@@ -123,6 +123,15 @@ $handle = static function (string $message) use (&$late): void {
             opcache_reset();
             echo json_encode(opcache_get_status(false)['restart_pending']), "\n";
             break;
+        case 'putenv':
+            putenv('COLOUR=red');
+            putenv('POGOD_SOCKET');
+            echo json_encode([getenv('COLOUR'), getenv('POGOD_SOCKET'), exec('echo "$COLOUR,$POGOD_SOCKET"')]), "\n";
+            break;
+        case 'names':
+            $names = ['SCRIPT_NAME', 'PHP_SELF', 'DOCUMENT_URI', 'PATH_INFO', 'SCRIPT_FILENAME', 'DOCUMENT_ROOT'];
+            echo implode('|', array_map(fn ($name) => $_SERVER[$name], $names)), json_encode(getallheaders()), "\n";
+            break;
         case 'marks':
             echo json_encode([getenv('POGO_WORKER'), getenv('POGO_INI'), $_ENV['POGO_WORKER'] ?? false]), "\n";
             break;
