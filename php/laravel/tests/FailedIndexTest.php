@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Tests;
 use Illuminate\Queue\Events\JobRetryRequested;
 use Illuminate\Support\Facades\Artisan;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Support\Fpm;
 use Pogod\Tests\Support\PlainPhp;
 
 final class FailedIndexTest extends TestCase
@@ -69,6 +70,26 @@ final class FailedIndexTest extends TestCase
         $this->assertSame([0, []], [$failer->count(queue: 'unknown'), $failer->ids('unknown')]);
         $this->assertSame($failer->ids(), array_column($failer->all(), 'id'));
         $this->assertCount(self::JOBS + 1, $failer->ids('default'));
+    }
+
+    public function testAsksTheNodeThatTheExtensionReaches(): void
+    {
+        getenv('FPM_BIN') || $this->markTestSkipped("It needs the distribution's PHP.");
+        [$dir, $extension] = [$this->project->dir, '-d extension=' . dirname(__DIR__, 3) . '/bin/pogo.so'];
+        $this->project->write('count.php', '<?php require __DIR__ . "/vendor/autoload.php";
+            (require __DIR__ . "/bootstrap/app.php")->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();
+            try { echo app("queue.failer")->count(); } catch (Throwable $e) { echo $e->getMessage(); }');
+        $this->project->run('mkdir -p storage/.pogod other && ln -s ../.pogod other/.pogod');
+
+        $inOther = 'cd other && env -u POGOD_SOCKET ' . PlainPhp::command() . " $extension ../count.php";
+        $counts = [$this->project->run($inOther)];
+
+        $fpm = new Fpm($this->project, env: ['POGOD_SOCKET' => "$dir/none.sock"], flags: $extension);
+        $ofPool = ['PHP_ADMIN_VALUE' => "pogo.socket=$dir/.pogod/pogod.sock"];
+        $counts[] = Fpm::receive($fpm->send("$dir/count.php", $ofPool));
+        $fpm->stop();
+
+        $this->assertSame([(string) self::JOBS, (string) self::JOBS], $counts);
     }
 
     private function requestsOf(string $command): int

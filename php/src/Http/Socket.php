@@ -42,7 +42,8 @@ final class Socket
             $directory = getcwd() . "/$directory";
         }
 
-        $named = get_cfg_var('pogo.socket') ?: getenv('POGOD_SOCKET');
+        // Only pogo.so learns the setting of a pool of php-fpm.
+        $named = ini_get('pogo.socket') ?: get_cfg_var('pogo.socket') ?: getenv('POGOD_SOCKET');
         $own = $directory === null ? self::instanceOfScript($instances) : $instances->socketAt($directory);
         // The setting is a text.
         // @mago-expect analysis:possibly-invalid-argument,array-to-string-conversion,invalid-return-statement

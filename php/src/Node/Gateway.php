@@ -360,9 +360,9 @@ final class Gateway
     /** For what no native function does. It leads to the node that a push would reach. */
     public function http(float $timeout): Api
     {
-        return $this->isRemote
-            ? $this->api()->copy($timeout)
-            : new Api(null, null, null, null, $this->directory, $timeout);
+        $directory = $this->api === null ? null : $this->directory; // pogo.so knows only the script's
+
+        return $this->isRemote ? $this->api()->copy($timeout) : new Api(null, null, null, null, $directory, $timeout);
     }
 
     /** Whether calls go to POGOD_URL, and not to a node's socket. */
