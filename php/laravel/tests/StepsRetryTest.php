@@ -92,6 +92,20 @@ final class StepsRetryTest extends StepsTestCase
         $this->assertSame(['charge', 'charge'], Ledger::of('steps'));
     }
 
+    public function testJobThatAListenerGivesAnotherQueueIsNotLost(): void
+    {
+        $this->failOnce(isDefault: true);
+        Event::listen(fn (JobRetryRequested $event) => $event->job->queue = 'other');
+
+        Artisan::call('queue:retry all');
+        $this->assertStringContainsString('stays in [default]', Artisan::output());
+        $this->work();
+        $this->assertSame([['charge'], 2], [Ledger::of('steps'), count(Ledger::of('failed'))]);
+
+        Artisan::call('queue:retry all --from-start');
+        $this->assertSame([1, []], [Queue::size('other'), $this->jobs('failed')]);
+    }
+
     public function testCopyThatIsDroppedForItsKeyLeavesTheRecord(): void
     {
         $this->failOnce(isDefault: false);

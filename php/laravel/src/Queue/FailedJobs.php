@@ -141,6 +141,16 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     }
 
     /**
+     * Where pogod has the job that find() has just returned. A listener may have changed the record.
+     *
+     * @internal
+     */
+    public function queueOfFound(): ?string
+    {
+        return (current($this->found) ?: null)['queue'] ?? null;
+    }
+
+    /**
      * Has the node retry the job that find() has just returned. False: nothing was done, and a copy is to be pushed.
      *
      * @internal

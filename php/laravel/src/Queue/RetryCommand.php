@@ -110,16 +110,16 @@ final class RetryCommand extends LaravelCommand
     /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
     private function retryOnNode(stdClass $record): void
     {
-        // Laravel's Application has ArrayAccess, unlike its contract.
-        // @mago-expect analysis:invalid-array-access,invalid-array-index
-        $id = $this->laravel['queue.failer'] instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
-        $failed = FailedJob::find($record->queue, (string) $id);
+        $failer = $this->laravel->make('queue.failer');
+        $id = $failer instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
+        $queue = ($failer instanceof FailedJobs ? $failer->queueOfFound() : null) ?? $record->queue;
+        $failed = FailedJob::find($queue, (string) $id);
         $isChild = isset(json_decode($record->payload, true)[ChildMark::MEMBER]);
         if (!$failed && !$isChild && FailedJobs::isPogods((string) $id)) {
             return; // somebody else has retried or deleted it since it was listed
         }
 
-        $forward = self::forwardOf($record);
+        $forward = self::forwardOf($record, $queue);
         $mayMove = $forward !== null && !$isChild && ($this->option('from-start') || $failed?->hasSteps() === false);
 
         if ($mayMove) {
@@ -128,7 +128,7 @@ final class RetryCommand extends LaravelCommand
             $this->expectVanishedJobs();
             // @mago-expect analysis:possibly-invalid-argument,possibly-null-argument the option takes no value
             $failed->retry($this->option('from-start'));
-            $this->warnIfLeftBehind($record, $forward);
+            $this->warnIfLeftBehind($record, $queue, $forward);
         } elseif ($isChild && !$failed) {
             $this->components->warn(
                 "The child job $id was retried already, or was removed, so its row is dropped. "
@@ -189,20 +189,24 @@ final class RetryCommand extends LaravelCommand
         return FailedJob::find($record->queue, $payload['uuid'])?->isHandled() ?? false;
     }
 
-    /** The queue to which Queue::forward() now sends the jobs of the record's queue, or null. */
-    private static function forwardOf(stdClass $record): ?string
+    /**
+     * The other queue to which Queue::forward() or a listener sends a job, or null.
+     *
+     * @param string|null $from where it has failed, if a listener may have changed the record's queue
+     */
+    private static function forwardOf(stdClass $record, ?string $from = null): ?string
     {
         $connection = QueueConfig::isPogod($record->connection) ? app('queue')->connection($record->connection) : null;
         $queue = $connection instanceof PogodQueue ? $connection->getQueue($record->queue) : $record->queue;
 
-        return $queue === $record->queue ? null : $queue;
+        return $queue === ($from ?? $record->queue) ? null : $queue;
     }
 
-    private function warnIfLeftBehind(stdClass $record, ?string $forward): void
+    private function warnIfLeftBehind(stdClass $record, string $queue, ?string $forward): void
     {
         if ($forward !== null) {
             $this->components->warn(
-                "Job $record->id stays in [$record->queue], because its steps or its parent cannot follow it to "
+                "Job $record->id stays in [$queue], because its steps or its parent cannot follow it to "
                     . "[$forward]. It waits for a [[worker]] with that queue, or for a worker without the forward.",
             );
         }
