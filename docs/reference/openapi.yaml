@@ -1525,6 +1525,7 @@ paths:
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
         "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
       summary: Find a failed job of Laravel by its id or its UUID
       tags: [queues]
@@ -5854,7 +5855,7 @@ components:
     LaravelDeleted:
       properties:
         count: {description: of this request alone, format: int64, type: integer}
-        more: {description: 'it has stopped after about 100,000 jobs: send it again', type: boolean}
+        more: {description: 'it has stopped after about ten seconds: send it again', type: boolean}
       required: [count, more]
       type: object
     LaravelFailedJob:

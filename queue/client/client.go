@@ -50,7 +50,7 @@ func New(p Proposer, r Reader) *Client {
 		Stepper:    stepper,
 		Parents:    &Parents{stepper},
 		Operator:   operator,
-		Laravel:    &Laravel{replica: replica, operator: operator, retrier: retrier},
+		Laravel:    &Laravel{Clock: clock.System(), replica: replica, operator: operator, retrier: retrier},
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,

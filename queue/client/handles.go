@@ -23,8 +23,7 @@ var ErrBadHandle = OptionError("a handle has 1 to 100 of A-Z a-z 0-9 _ . : - and
 
 // Handles finds jobs by their handles.
 type Handles struct {
-	// Alone says that there is no other node, and IsCutOff that this one has lost its leader. Set both before any call.
-	Alone    bool
+	// IsCutOff says that this node has lost its leader. Set it before any call.
 	IsCutOff func() bool
 
 	replica *Replica
@@ -44,7 +43,7 @@ func (h *Handles) Find(ctx context.Context, handle string) (j *queue.Job, name s
 	}
 
 	j, name, err = h.Peek(ctx, handle)
-	if err != nil || h.Alone || j != nil && !j.State.Ended() { // whoever hears that asks again
+	if err != nil || h.replica.Alone || j != nil && !j.State.Ended() { // whoever hears that asks again
 		return j, name, err
 	}
 	if err := h.replica.CatchUp(ctx); err != nil {

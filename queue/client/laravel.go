@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/storage"
@@ -14,18 +16,33 @@ import (
 // Laravel finds, counts and deletes the failed jobs of Laravel, and no others. Each method takes the name of a queue,
 // or "" for all. An unknown queue has no jobs. They wait for this node's own writes, and fail if it does not catch up.
 type Laravel struct {
+	Clock clock.Clock
+
 	replica  *Replica
 	operator *Operator
 	retrier  *Retrier
 }
 
 const (
-	laravelPage    = 10_000  // jobs, after which a list ends its page
-	laravelDeleted = 100_000 // jobs, after which a deletion answers, so that no proxy loses patience
+	laravelPage     = 10_000           // jobs, after which a list ends its page
+	laravelDeleting = 10 * time.Second // after which a deletion answers, so that no proxy loses patience
 )
 
-// Find returns the job with an id, or else the newest with that UUID, and its queue. It is nil if there is none.
+// Find returns the job with an id, or else the newest with that UUID, and its queue. It is nil if there is none. Before
+// Find says so of an id, it catches up with the leader: queue:retry takes such a job for retried, and then deletes it.
 func (l *Laravel) Find(ctx context.Context, name, idOrUUID string) (j *queue.Job, in string, err error) {
+	j, in, err = l.Peek(ctx, name, idOrUUID)
+	if _, isID := command.ParseJobID(idOrUUID); j != nil || err != nil || !isID || l.replica.Alone {
+		return j, in, err
+	}
+	if err := l.replica.CatchUp(ctx); err != nil {
+		return nil, "", err
+	}
+	return l.Peek(ctx, name, idOrUUID)
+}
+
+// Peek is Find in this node's copy.
+func (l *Laravel) Peek(ctx context.Context, name, idOrUUID string) (j *queue.Job, in string, err error) {
 	queues, err := l.queues(ctx, name)
 	if err != nil {
 		return nil, "", err
@@ -149,27 +166,29 @@ func (l *Laravel) List(
 // Flush deletes the jobs, and returns how many, also with an error. If more is set, call it again. It also fails as
 // Proposer does.
 func (l *Laravel) Flush(ctx context.Context, name string) (n uint64, more bool, err error) {
-	err = l.delete(ctx, name, &n, func(*queue.LaravelJob) bool { return true })
-	return n, n >= laravelDeleted, err
+	return l.delete(ctx, name, l.Clock.Mono()+laravelDeleting, func(*queue.LaravelJob) bool { return true })
 }
 
 // Prune is Flush for the jobs that have failed before a time, in unix milliseconds. It takes no child before its parent,
 // whose retry needs its steps. That parent may go in the same call, so it then looks at the children again.
 func (l *Laravel) Prune(ctx context.Context, name string, before int64) (n uint64, more bool, err error) {
-	for {
-		earlier, hasSpared := n, false
-		err = l.delete(ctx, name, &n, func(j *queue.LaravelJob) bool {
+	for until := l.Clock.Mono() + laravelDeleting; ; {
+		hasSpared := false
+		deleted, more, err := l.delete(ctx, name, until, func(j *queue.LaravelJob) bool {
 			hasSpared = hasSpared || (j.FailedAt < before && j.IsNeeded)
 			return j.FailedAt < before && !j.IsNeeded
 		})
-		if err != nil || !hasSpared || n == earlier || n >= laravelDeleted {
-			return n, n >= laravelDeleted, err
+		n += deleted
+		if err != nil || more || !hasSpared || deleted == 0 {
+			return n, more, err
 		}
 	}
 }
 
-// delete goes through the jobs once, and adds those that it deletes to n. It stops when that reaches laravelDeleted.
-func (l *Laravel) delete(ctx context.Context, name string, n *uint64, goes func(*queue.LaravelJob) bool) error {
+// delete goes through the jobs once. It stops at the first deletion that ends after until, so each call gets further.
+func (l *Laravel) delete(
+	ctx context.Context, name string, until time.Duration, goes func(*queue.LaravelJob) bool,
+) (n uint64, isLate bool, err error) {
 	queues, err := l.queues(ctx, name)
 	for _, q := range queues {
 		err := l.walk(ctx, q.Name, 0, func(some []queue.LaravelJob) (more bool, _ error) {
@@ -179,18 +198,23 @@ func (l *Laravel) delete(ctx context.Context, name string, n *uint64, goes func(
 					ids = append(ids, some[i].ID)
 				}
 			}
-			deleted, err := l.operator.DeleteThese(ctx, q.Name, queue.StateBits(queue.IsFailed), ids)
-			*n += deleted
-			return *n < laravelDeleted, err
+			for listed := range slices.Chunk(ids, listedAtOnce) {
+				deleted, err := l.operator.DeleteThese(ctx, q.Name, queue.StateBits(queue.IsFailed), listed)
+				n += deleted
+				if isLate = l.Clock.Mono() >= until; isLate || err != nil {
+					return false, err
+				}
+			}
+			return true, nil
 		})
 		if errors.Is(err, queue.ErrUnknownQueue) { // it was emptied and removed meanwhile
-			continue
+			err = nil
 		}
-		if err != nil || *n >= laravelDeleted {
-			return err
+		if err != nil || isLate {
+			return n, isLate, err
 		}
 	}
-	return err
+	return n, false, err
 }
 
 func (l *Laravel) queues(ctx context.Context, name string) (all []queue.LaravelQueue, err error) {

@@ -1,10 +1,12 @@
 package client_test
 
 import (
+	"context"
 	"fmt"
 	"testing"
 	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
@@ -18,6 +20,7 @@ type laravelNode struct {
 	*queuetest.Node
 	*client.Laravel
 	t       *testing.T
+	clock   *clock.Fake
 	session uint64
 	reads   int
 }
@@ -34,6 +37,8 @@ func newLaravelNode(t *testing.T, level uint64) *laravelNode {
 	n.session = n.OpenSession()
 	n.Define(&queue.Definitions{AutoCreate: true, Default: queue.Definition{VisibilityTimeout: time.Hour}})
 	n.Laravel = client.New(n, n).Laravel
+	n.clock = clock.NewFake(time.Unix(0, 0))
+	n.Laravel.Clock = n.clock
 	return n
 }
 
@@ -122,6 +127,42 @@ func TestLaravelFindsTheJobsOfEarlierLevelsWhileTicksIndexThem(t *testing.T) {
 	}
 	if indexed := check(); ticks != 2 || indexed != 3 || unindexed < 10 {
 		t.Errorf("after %d Ticks it takes %d reads, and took %d", ticks, indexed, unindexed)
+	}
+}
+
+// queue:retry pushes no copy of a job that it no longer finds, and Laravel then has that job deleted.
+func TestLaravelCatchesUpBeforeItMissesAnID(t *testing.T) {
+	t.Parallel()
+	n := newLaravelNode(t, 7)
+	n.Push("a", laravelPayload("late"))
+	d := n.Reserve("a", n.session, 1)[0]
+
+	n.Err = command.ErrNotAccepted
+	_, _, err := n.Find(t.Context(), "", d.Job.String())
+	queuetest.Want(t, "without a leader", err, n.Err)
+	n.wantFound("", "unknown UUID", "")
+
+	n.Err, n.During = nil, func() { n.Apply(queuetest.Settle(command.Fail, &d)) }
+	n.wantFound("", d.Job.String(), "a "+laravelPayload("late"))
+	n.Err = command.ErrNotAccepted
+	n.wantFound("", d.Job.String(), "a "+laravelPayload("late"))
+}
+
+func TestLaravelDeletesNoLongerThanAProxyWaits(t *testing.T) {
+	t.Parallel()
+	n := newLaravelNode(t, 7)
+	n.failMany("a", 1200)
+	n.failMany("b", 1200)
+	n.During = func() { n.clock.Advance(4 * time.Second) } // a commit
+
+	prune := func(ctx context.Context, name string) (uint64, bool, error) { return n.Prune(ctx, name, n.Now+1) }
+	for name, remove := range map[string]func(context.Context, string) (uint64, bool, error){"a": n.Flush, "b": prune} {
+		first, more, err := remove(t.Context(), name)
+		n.OK(err)
+		rest, stillMore, err := remove(t.Context(), name)
+		if first != 750 || !more || rest != 450 || stillMore || err != nil {
+			t.Errorf("%s: %d, %v, and then %d, %v: %v", name, first, more, rest, stillMore, err)
+		}
 	}
 }
 

@@ -53,6 +53,8 @@ type Replica struct {
 	Now func() int64
 	// Features returns those of the cluster's level. By default there are all. Set it before the first call.
 	Features func() *command.Features
+	// Alone says that there is no other node, so this one is never behind. Set it before the first call.
+	Alone bool
 
 	proposer Proposer
 }

@@ -113,6 +113,10 @@ func (l laravelJobs) Find(context.Context, string, string) (*queue.Job, string, 
 	return &queue.Job{State: queue.IsFailed, Payload: []byte(`{"job":"x"}`), EndedAt: 1}, "mail", l.c.err
 }
 
+func (l laravelJobs) Peek(ctx context.Context, name, id string) (*queue.Job, string, error) {
+	return l.Find(ctx, name, id)
+}
+
 func (l laravelJobs) Count(context.Context, string) (uint64, error) { return 1, l.c.err }
 
 func (l laravelJobs) List(context.Context, string, client.LaravelCursor) ([]queue.LaravelJob, client.LaravelCursor, error) {

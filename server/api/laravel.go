@@ -22,7 +22,7 @@ var (
 			filter("also", "More jobs, each as QUEUE/ID, with spaces between them. They are left out once the answer "+
 				"has 256 KiB."),
 		},
-		AppQuery: []string{"id", "queue", "also"}, Timeout: ChangeTimeout, Problems: []int{400},
+		AppQuery: []string{"id", "queue", "also"}, Timeout: ChangeTimeout, Problems: []int{400, 504},
 		GivesAttached: true,
 	})
 	DeleteLaravelFailed = del[LaravelDeleted](v1+"/laravel/failed", Operators|App, Route{
@@ -65,5 +65,5 @@ type LaravelFound struct {
 // LaravelDeleted is the answer of DeleteLaravelFailed.
 type LaravelDeleted struct {
 	Count uint64 `json:"count"` // of this request alone
-	More  bool   `json:"more"`  // it has stopped after about 100,000 jobs: send it again
+	More  bool   `json:"more"`  // it has stopped after about ten seconds: send it again
 }

@@ -17,6 +17,7 @@ import (
 // Laravel is what the handlers need of client.Laravel.
 type Laravel interface {
 	Find(ctx context.Context, name, idOrUUID string) (j *queue.Job, in string, err error)
+	Peek(ctx context.Context, name, idOrUUID string) (j *queue.Job, in string, err error)
 	Count(ctx context.Context, name string) (uint64, error)
 	List(ctx context.Context, name string, after client.LaravelCursor) ([]queue.LaravelJob, client.LaravelCursor, error)
 	Flush(ctx context.Context, name string) (n uint64, more bool, err error)
@@ -76,9 +77,10 @@ func (h laravelFailed) find(c *call.Call) (api.LaravelFound, error) {
 		return found, err
 	}
 
-	size := 0
+	size, find := 0, h.jobs.Find
 	for _, w := range wanted {
-		j, in, err := h.jobs.Find(c.Ctx, w.queue, w.id)
+		j, in, err := find(c.Ctx, w.queue, w.id)
+		find = h.jobs.Peek // the others are only read ahead
 		if err != nil {
 			return found, refused(laravelSubject, err)
 		}
