@@ -169,7 +169,9 @@ func (c *Client) catchUp(ctx context.Context) (age time.Duration, ok bool) {
 }
 
 // isCertain reports whether a state of that age is enough to tell of a life.
-func (l Life) isCertain(age time.Duration) bool { return l.Expires == 0 || age < freshFor && l.outlives(age) }
+func (l Life) isCertain(age time.Duration) bool {
+	return l.Expires == 0 || age < freshFor && l.outlives(age)
+}
 
 // freshFor is how old a state may be whose times to live are reported without a new entry.
 const freshFor = time.Second

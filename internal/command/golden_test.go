@@ -165,11 +165,13 @@ var rowPush = Command{Op: Push, Outbox: "shop", Key: "row-2", After: "row-1", Nu
 // lockedPush is a push that takes a lock.
 var lockedPush = Command{Op: Push, Lock: JobLock{Name: "report", Owner: "me", TTL: 60_000}.Encode()}
 
+var countingRead = Command{Op: Read, Count: 3}
+
 // renewing holds the commands that ask for a short lease.
 var renewing = []Command{{Op: Accept, Renews: true}, {Op: Ack, Renews: true}, {Op: Touch, Renews: true}}
 
 // samples have each field of each command.
-var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush, lockedPush})
+var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush, lockedPush, countingRead})
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
@@ -205,6 +207,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	}
 	add("Push of a row", encode(t, &rowPush))
 	add("Push with a lock", encode(t, &lockedPush))
+	add("Read with a count", encode(t, &countingRead))
 	for cause := Asked; cause <= lastCause; cause++ {
 		add(fmt.Sprintf("Release cause %d", cause), encode(t, &Command{Op: Release, Cause: cause}))
 	}

@@ -141,7 +141,9 @@ func pushOf(parts map[string]jsontext.Raw, key string) (p pushBody, err error) {
 				return p, client.ErrLongOptions
 			}
 			var value any
-			_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
+			if json.Unmarshal(raw, &value) != nil { // a number is out of range
+				value = nil // which is refused below, with its expected type
+			}
 			options[name] = value
 		}
 	}
