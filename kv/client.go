@@ -21,6 +21,8 @@ type Proposer interface {
 	LastIndex() uint64
 	// Age returns the greatest possible age of a state that has applied up to that index, if that is known.
 	Age(applied uint64) (age time.Duration, ok bool)
+	// InDoubt reports whether a command whose outcome was unknown may still be applied.
+	InDoubt() bool
 	// Session returns the node's session, or 0.
 	Session() uint64
 }
@@ -126,7 +128,12 @@ func (c *Client) view(ctx context.Context, f func(v View) error) error {
 }
 
 // age returns at most how much cluster time has passed since the last entry that is applied here. Ask before reading.
+//
+// It is not known while a change of this node is in doubt: only an entry comes after that, as its caller expects.
 func (c *Client) age() (age time.Duration, known bool) {
+	if c.cfg.Proposer.InDoubt() {
+		return 0, false
+	}
 	age, known = c.cfg.Proposer.Age(c.cfg.Reader.Applied())
 	return age + time.Millisecond, known // stamps are whole milliseconds
 }

@@ -319,9 +319,6 @@ func TestARefusalNeedsNoCommitUnlessItIsInDoubt(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		n, d, c := startKVWithClock(t, bubble.Clock{})
-		if err := n.leader.Raise(command.MaxLevel()); err != nil {
-			t.Fatal(err)
-		}
 		held := acquire(t, c, kv.Request{Name: "l", Owner: "me", TTL: time.Hour})
 		if _, err := c.Set(t.Context(), "v", "1", time.Hour); err != nil {
 			t.Fatal(err)
@@ -343,13 +340,17 @@ func TestARefusalNeedsNoCommitUnlessItIsInDoubt(t *testing.T) {
 				CatchUp: func(context.Context) bool { return isProved },
 			})
 		}
+		refuses(t.Context(), c, 2) // at this level, only a Lock can count the try
+		if err := n.leader.Raise(command.MaxLevel()); err != nil {
+			t.Fatal(err)
+		}
 		refuses(t.Context(), c, 0)
 		refuses(t.Context(), member(true), 0)
 		refuses(t.Context(), member(false), 2)
 		refuses(numbered.With(t.Context(), &numbered.Call{}), c, 2)
 
 		time.Sleep(2 * time.Second)
-		if s, err := c.Stats(t.Context()); err != nil || s.Totals.Contended != 4 {
+		if s, err := c.Stats(t.Context()); err != nil || s.Totals.Contended != 5 {
 			t.Errorf("%d tries are counted: %v", s.Totals.Contended, err)
 		}
 
@@ -357,6 +358,54 @@ func TestARefusalNeedsNoCommitUnlessItIsInDoubt(t *testing.T) {
 		time.Sleep(time.Hour)
 		if _, err := c.Add(t.Context(), "v", "2", 0); err != nil {
 			t.Errorf("after its expiry: %v", err)
+		}
+	})
+}
+
+// gated is a way to the leader on which each batch needs a pass.
+type gated struct {
+	proposer.Submitter
+	passes chan struct{}
+}
+
+func (g gated) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
+	<-g.passes
+	return g.Submitter.Submit(batch, pushes)
+}
+
+// The manual says that a change with an unknown outcome never happens after a later one through the same node.
+func TestNoAnswerPassesAChangeWhoseOutcomeIsUnknown(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		n, _, _ := startKVWithClock(t, bubble.Clock{})
+		if err := n.leader.Raise(command.MaxLevel()); err != nil {
+			t.Fatal(err)
+		}
+		ctx, way := t.Context(), gated{n.leader, make(chan struct{}, 1)}
+		p := proposer.New(proposer.Config{
+			Node: "member", NextOpening: n.dir.NextOpening, Submitter: way, Clock: bubble.Clock{}, Timeout: time.Second,
+			Log: slog.New(slog.DiscardHandler),
+		})
+		defer p.Close(ctx)
+		c := kv.NewClient(kv.Config{
+			Proposer: p, Reader: n.group.FSM, Clock: bubble.Clock{}, CatchUp: func(context.Context) bool { return true },
+		})
+
+		way.passes <- struct{}{}
+		_, errSet := c.Set(ctx, "k", "old", 0)
+		_, errDelete := c.Delete(ctx, "k", nil)
+		_, errAdd := c.Add(ctx, "k", "new", 0)
+		_, errGet := c.Get(ctx, "k")
+		if errSet != nil || !errors.Is(errDelete, command.ErrOutcomeUnknown) ||
+			!errors.Is(errAdd, command.ErrNotTaken) || !errors.Is(errGet, command.ErrNotTaken) {
+			t.Errorf("set: %v; delete: %v; add: %v; get: %v", errSet, errDelete, errAdd, errGet)
+		}
+
+		close(way.passes)
+		_, errAdd = c.Add(ctx, "k", "new", 0)
+		before := n.group.FSM.Applied()
+		if v, err := c.Get(ctx, "k"); errAdd != nil || v.Text != "new" || n.group.FSM.Applied() != before {
+			t.Errorf("add: %v; get: %+v, %v, with %d entries", errAdd, v, err, n.group.FSM.Applied()-before)
 		}
 	})
 }

@@ -369,6 +369,9 @@ func (f *Features) RenewsLeases() bool { return f.Commands[Accept].Has(tagRenews
 // PushesTakeLocks reports whether a push can take a lock with its job.
 func (f *Features) PushesTakeLocks() bool { return f.Commands[Push].Has(tagLock) }
 
+// ReadsCountTries reports whether a Read can count the tries of locks that a node has refused itself.
+func (f *Features) ReadsCountTries() bool { return f.Commands[Read].Has(tagCount) }
+
 // Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
 // definitions; leader.Leader does.
 func (f *Features) Allow(commands []byte) bool {

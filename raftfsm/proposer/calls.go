@@ -28,6 +28,7 @@ type call struct {
 	lingers  bool // it starts no batch yet; guarded by mu
 
 	isPlainPush bool // it only pushes jobs
+	isInDoubt   bool // its caller was told that the outcome is unknown; guarded by mu
 
 	// Only for Start:
 	cancelled <-chan struct{}
@@ -269,6 +270,7 @@ func (p *Proposer) giveUp(which func(*call) bool) {
 	})
 	for _, k := range p.sent() {
 		if which(k) {
+			k.isInDoubt = true
 			unknown = append(unknown, k)
 		}
 	}
@@ -280,4 +282,12 @@ func (p *Proposer) giveUp(which func(*call) bool) {
 
 	failAll(withdrawn, why)
 	failAll(unknown, command.ErrOutcomeUnknown)
+}
+
+// InDoubt reports whether a call may still be applied whose caller was told that the outcome is unknown.
+func (p *Proposer) InDoubt() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	isInDoubt := func(k *call) bool { return k.isInDoubt }
+	return slices.ContainsFunc(p.sent(), isInDoubt) || slices.ContainsFunc(p.waiting, isInDoubt) // see takeBack
 }

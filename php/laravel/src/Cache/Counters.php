@@ -91,7 +91,7 @@ final class Counters
     }
 
     /**
-     * A hit that is sure to be refused tells the count from the node's own copy. A read would cost a cluster a commit.
+     * A hit that is sure to be refused tells the count from the node's own copy. A read would ask another node.
      *
      * @return array<string, mixed>
      */
