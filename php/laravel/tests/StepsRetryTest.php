@@ -106,6 +106,21 @@ final class StepsRetryTest extends StepsTestCase
         $this->assertSame([1, []], [Queue::size('other'), $this->jobs('failed')]);
     }
 
+    #[TestWith([true])]
+    #[TestWith([false])]
+    public function testAnotherQueueAndPayloadDoNotRepeatTheSteps(bool $isDefault): void
+    {
+        $this->failOnce($isDefault);
+        Event::listen(function (JobRetryRequested $event): void {
+            [$event->job->queue, $event->job->payload] = ['other', json_encode($event->payload() + [1])];
+        });
+
+        $refusal = $this->thrownBy(fn () => Artisan::call('queue:retry all'))->getMessage();
+
+        $this->assertStringContainsString('would do its finished steps again', $refusal);
+        $this->assertSame([0, 1], [Queue::size('other'), count($this->jobs('failed'))]);
+    }
+
     public function testCopyThatIsDroppedForItsKeyLeavesTheRecord(): void
     {
         $this->failOnce(isDefault: false);

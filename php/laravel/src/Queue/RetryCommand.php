@@ -112,7 +112,8 @@ final class RetryCommand extends LaravelCommand
     {
         $failer = $this->laravel->make('queue.failer');
         $id = $failer instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
-        $queue = ($failer instanceof FailedJobs ? $failer->queueOfFound() : null) ?? $record->queue;
+        $queue = $failer instanceof FailedJobs ? $failer->queueOfFound() : $failer->find($record->id)?->queue;
+        $queue ??= $record->queue;
         $failed = FailedJob::find($queue, (string) $id);
         $isChild = isset(json_decode($record->payload, true)[ChildMark::MEMBER]);
         if (!$failed && !$isChild && FailedJobs::isPogods((string) $id)) {
@@ -142,11 +143,11 @@ final class RetryCommand extends LaravelCommand
                     . 'To push one, add --from-start.',
             );
         } elseif ($failed) {
-            FailedJob::refuseCopy($record->queue, RawPayload::outline($record->payload));
+            FailedJob::refuseCopy($queue, RawPayload::outline($record->payload));
             $this->pushCopy($record);
         } else {
             throw new RuntimeException(
-                "pogod does not have job $id among the failed jobs of [$record->queue], so its steps are unknown. "
+                "pogod does not have job $id among the failed jobs of [$queue], so its steps are unknown. "
                     . 'To do all of them again, add --from-start.',
             );
         }
