@@ -9,7 +9,6 @@ use Illuminate\Log\Events\MessageLogged;
 use Illuminate\Log\Logger;
 use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Jobs\Job;
-use Illuminate\Support\Collection;
 use Monolog\Formatter\LineFormatter;
 use Monolog\Handler\ErrorLogHandler;
 use Monolog\Handler\NullHandler;
@@ -43,6 +42,7 @@ final class JobLog
 
     private bool $isCopying = false;
     private bool $followsEncryptedJob = false;
+    private ?LineFormatter $formatter = null;
 
     /** @param value-of<self::LEVELS> $level the lowest that is copied */
     private function __construct(private readonly string $level)
@@ -101,18 +101,19 @@ final class JobLog
 
     private function copy(MessageLogged $event): void
     {
-        $callers = new Collection(Caller::objects());
-        $jobs = $callers->whereInstanceOf(Job::class); // one may run another by dispatchSync()
-        $job = $jobs->whereInstanceOf(CurrentJob::class)->first();
-        if ($job === null || $jobs->contains(static fn (Job $one): bool => RawPayload::isEncrypted($one->payload()))) {
-            return;
+        [$job, $channel, $isOnNode] = [null, null, false];
+        foreach (Caller::objects() as $caller) {
+            if ($caller instanceof Job && RawPayload::isEncrypted($caller->payload())) { // also around a dispatchSync()
+                return;
+            }
+            $job ??= $caller instanceof CurrentJob ? $caller : null;
+            $channel ??= $caller instanceof Logger ? $caller->getLogger() : null;
+            $isOnNode = $isOnNode || $caller instanceof HostedWorker;
         }
 
-        $channel = $callers->whereInstanceOf(Logger::class)->first()?->getLogger();
-        if (!$channel instanceof Monolog || !self::reaches($event, $channel, self::writes(...))) {
+        if ($job === null || !$channel instanceof Monolog || !self::reaches($event, $channel, self::writes(...))) {
             return;
         }
-        $isOnNode = $callers->whereInstanceOf(HostedWorker::class)->isNotEmpty();
         if ($isOnNode && self::reaches($event, $channel, self::prints(...))) {
             return;
         }
@@ -120,7 +121,7 @@ final class JobLog
         // The processors of the channel and of its handlers stay, because they may remove secrets.
         $handlers = $channel->getHandlers();
         $lines = new TestHandler($this->level);
-        $lines->setFormatter(self::formatter());
+        $lines->setFormatter($this->formatter ??= self::formatter());
         array_map($lines->pushProcessor(...), array_reverse(Processors::of($handlers)));
         (clone $channel)->setHandlers([$lines])->log($event->level, $event->message, $event->context);
         foreach ($lines->getRecords() as $record) {
