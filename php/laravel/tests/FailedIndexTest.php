@@ -55,6 +55,9 @@ final class FailedIndexTest extends TestCase
         $this->failJobs(array_fill(0, 40, '{"job":"Handler@handle","data":[]}'), 'few');
         $this->assertLessThan(50, $this->requestsOf('queue:retry --queue=few'));
         $this->assertCount(40, $this->jobs('ready', 'few'));
+
+        Artisan::call('queue:retry', ['--queue' => 'few']);
+        $this->assertStringContainsString('Unable to find failed jobs for queue [few].', Artisan::output());
     }
 
     public function testFindsTheNewestJobOfAUuidAndNothingElse(): void

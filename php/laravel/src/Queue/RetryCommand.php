@@ -64,8 +64,12 @@ final class RetryCommand extends LaravelCommand
 
         $failer = $this->laravel->make('queue.failer');
         if ($failer instanceof FailedJobs) {
-            // @mago-expect analysis:possibly-invalid-argument the option takes one text
-            [$ids, $handled] = $failer->idsApartFromHandled($isAll ? null : $this->option('queue'));
+            /** @var string|null $queue the option takes one text */
+            $queue = $isAll ? null : $this->option('queue');
+            [$ids, $handled] = $failer->idsApartFromHandled($queue);
+            if (!$isAll && $ids === [] && $handled === []) {
+                $this->components->error("Unable to find failed jobs for queue [$queue].");
+            }
         } else {
             $isHandled = fn (mixed $id): bool => $this->isHandled($failer->find($id));
             [$handled, $ids] = collect(parent::getJobIds())->partition($isHandled)->toArray();
