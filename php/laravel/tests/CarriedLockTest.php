@@ -8,6 +8,7 @@ use App\Ledger;
 use App\Step;
 use App\UniqueStep;
 use Closure;
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
 use Illuminate\Queue\WorkerOptions;
@@ -93,6 +94,32 @@ final class CarriedLockTest extends OutboxTestCase
         Pogod::together(fn () => dispatch(new UniqueStep('again', uniqueId: 1)) && true);
 
         $this->assertSame(['again'], $this->pushed());
+    }
+
+    public function testAReleaseDoesNotOvertakeThePushThatABlockHolds(): void
+    {
+        Pogod::together(function (): void {
+            dispatch(new UniqueStep('first', uniqueId: 1));
+            $this->lockOf(1)->forceRelease();
+            dispatch(new UniqueStep('second', uniqueId: 1));
+            dispatch(new UniqueStep('duplicate', uniqueId: 1));
+
+            dispatch($job = new UniqueStep('third', uniqueId: 2));
+            (new UniqueLock(Cache::store()))->release($job); // by its owner, where Laravel notes that
+            dispatch(new UniqueStep('fourth', uniqueId: 2));
+        });
+
+        $this->assertSame(['first', 'second', 'third', 'fourth'], $this->pushed());
+    }
+
+    public function testAJobThatABlockHoldsDropsItsDuplicateOnAnotherConnection(): void
+    {
+        Pogod::together(function (): void {
+            dispatch(new UniqueStep('held', uniqueId: 1));
+            dispatch(new UniqueStep('duplicate', uniqueId: 1))->onConnection('sync');
+        });
+
+        $this->assertSame([['held'], []], [$this->pushed(), Ledger::all()]);
     }
 
     /** @return iterable<string, array{bool, bool}> */

@@ -17,6 +17,7 @@ use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Unique\CarriedLock;
 
 /** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
 final class PogodLock extends Lock
@@ -108,6 +109,7 @@ final class PogodLock extends Lock
 
     public function release(): bool
     {
+        CarriedLock::flush($this);
         try {
             $released = Node::store()->release($this->key, Names::owner($this->owner));
         } catch (PogodException $e) {
@@ -125,6 +127,7 @@ final class PogodLock extends Lock
 
     public function forceRelease(): void
     {
+        CarriedLock::flush($this);
         Node::store()->forceRelease($this->key);
         $this->taken = $this->tied = false;
         // @mago-expect analysis:possible-method-access-on-null inFormer() calls this only if there is a former store

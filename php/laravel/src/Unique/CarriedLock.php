@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Unique;
 
 use Illuminate\Bus\Dispatcher;
+use Illuminate\Cache\Lock;
 use Illuminate\Contracts\Bus\Dispatcher as Bus;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Current\StepWatch;
@@ -12,6 +13,7 @@ use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Payload\ChildMark;
 use Pogod\Laravel\Payload\Key;
 use Pogod\Scopes\BlockScope;
+use Pogod\Scopes\Scopes;
 
 /**
  * A lock that the push of its job takes, in the same commit. There is never one without the other, so nothing must be
@@ -49,6 +51,14 @@ final class CarriedLock
     public static function isUnderWay(PogodLock $lock): bool
     {
         return isset(self::$underWay[$lock->key()]);
+    }
+
+    /** Sends such a push if together() holds it, for a call that must find the lock taken. */
+    public static function flush(Lock $lock): void
+    {
+        if ($lock instanceof PogodLock && self::isUnderWay($lock)) {
+            Scopes::flush();
+        }
     }
 
     /** @return array<string, mixed> the options of the push */

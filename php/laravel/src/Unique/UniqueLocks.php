@@ -48,6 +48,7 @@ final class UniqueLocks
         LockAge::stamp($lock);
         self::$claims ??= new WeakMap();
         if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
+            CarriedLock::flush($lock);
             self::$claims[$job] = new UniqueClaim($cache, $lock, $name, $seconds); // that driver may pass the job on
             StepWatch::ofRunningStep()?->spare((string) $lock->owner());
 
