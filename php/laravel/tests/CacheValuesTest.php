@@ -37,6 +37,7 @@ final class CacheValuesTest extends CacheTestCase
         $this->assertEqualsWithDelta(500, json_decode(Workers::client()->kvGet('shop/e'))->expires_in, 100);
 
         $this->thrownBy(fn () => Cache::putMany(['new' => 1, 'huge' => str_repeat('x', 1 << 20)], 600));
+        $this->thrownBy(fn () => Cache::putMany(['new' => 1, 'alone in its call' => str_repeat('x', 2 << 20)], 600));
         $this->assertSame([['new' => null], []], [Cache::many(['new']), Cache::many([])]);
     }
 

@@ -138,14 +138,17 @@ final class CheckedStore
      */
     private static function portions(array $values): iterable
     {
+        $lengths = array_map(strlen(...), $values);
+        arsort($lengths); // so a value that is too large is refused before any other is stored
+
         [$some, $bytes] = [[], 0];
-        foreach ($values as $key => $value) {
-            $bytes += strlen($value);
+        foreach ($lengths as $key => $length) {
+            $bytes += $length;
             if ($some !== [] && ($bytes > Limits::MOST_BYTES_OF_VALUES || count($some) === Limits::MOST_KEYS)) {
                 yield $some;
-                [$some, $bytes] = [[], strlen($value)];
+                [$some, $bytes] = [[], $length];
             }
-            $some[$key] = $value;
+            $some[$key] = $values[$key];
         }
         if ($some !== []) {
             yield $some;
