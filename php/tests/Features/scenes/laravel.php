@@ -209,7 +209,7 @@ return [
         'queue:forget UUID' => fn () => artisan('queue:forget ' . oldUuid(1), fails(-1)),
         'queue:prune-failed that deletes nothing' => fn () => artisan('queue:prune-failed', says(' 0 entries')),
         'count() of failed jobs' => fn () =>
-            Meter::loop(times(10), fn () => app('queue.failer')->count(), gives(failedCount())),
+            Meter::loop(times(300), fn () => app('queue.failer')->count(), gives(failedCount())),
         'queue:flush, each job' => fn (int $n) => artisan('queue:flush', fails(-failedCount()), $n),
     ]),
     new Scene('Laravel', $both, 'failed jobs', [100, 600], onTable: true, fill: fillFailed(...), rows: [
