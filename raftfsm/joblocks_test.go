@@ -72,6 +72,9 @@ type behind struct {
 }
 
 func (b *behind) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
+	if c.Count > 0 { // the count of refused tries, which a timer sends
+		return b.Proposer.Propose(ctx, c)
+	}
 	b.commits++
 	results, err := b.ProposeAll(ctx, append([]*command.Command{c}, b.missed...), nil)
 	if b.missed = nil; err != nil {
