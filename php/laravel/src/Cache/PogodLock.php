@@ -17,7 +17,6 @@ use Pogod\Laravel\Framework\CacheKeys;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Unique\CarriedLock;
 
 /** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
 final class PogodLock extends Lock
@@ -109,7 +108,7 @@ final class PogodLock extends Lock
 
     public function release(): bool
     {
-        CarriedLock::flush($this);
+        LocksUnderWay::flush($this);
         try {
             $released = Node::store()->release($this->key, Names::owner($this->owner));
         } catch (PogodException $e) {
@@ -127,7 +126,7 @@ final class PogodLock extends Lock
 
     public function forceRelease(): void
     {
-        CarriedLock::flush($this);
+        LocksUnderWay::flush($this);
         Node::store()->forceRelease($this->key);
         $this->taken = $this->tied = false;
         // @mago-expect analysis:possible-method-access-on-null inFormer() calls this only if there is a former store

@@ -10,6 +10,7 @@ use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
 use Illuminate\Contracts\Queue\ShouldBeUniqueUntilProcessing;
 use Pogod\Attempts\WhenFreed;
+use Pogod\Laravel\Cache\LocksUnderWay;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Current\StepWatch;
 use Pogod\Laravel\Framework\Internals;
@@ -89,7 +90,7 @@ final class UniqueClaim
         if ($sight !== Sight::Free || !$this->lock instanceof PogodLock) {
             return $this->contend($job);
         }
-        if ($this->wait === BlockScope::class && CarriedLock::isUnderWay($this->lock)) {
+        if ($this->wait === BlockScope::class && LocksUnderWay::has($this->lock)) {
             return false;
         }
 

@@ -8,6 +8,7 @@ use Illuminate\Cache\Lock;
 use Illuminate\Cache\NoLock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Queue\ShouldQueue;
+use Pogod\Laravel\Cache\LocksUnderWay;
 use Pogod\Laravel\Cache\OverlapLocks;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Current\CurrentJob;
@@ -48,7 +49,7 @@ final class UniqueLocks
         LockAge::stamp($lock);
         self::$claims ??= new WeakMap();
         if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
-            CarriedLock::flush($lock);
+            LocksUnderWay::flush($lock);
             self::$claims[$job] = new UniqueClaim($cache, $lock, $name, $seconds); // that driver may pass the job on
             StepWatch::ofRunningStep()?->spare((string) $lock->owner());
 
