@@ -137,15 +137,16 @@ func (g *Group) start() (err error) {
 		timeAsSingle(c)
 	} else {
 		g.FSM.syncTime = g.log.SyncTime
+		log.AwaitsFollower = func() bool { return awaitsFollower(running.Load()) }
 		m := g.electing(peers.(transport.Member))
 		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
-			Load:    log.Load,
+			Load: log.Load, Synced: log.Synced, Stopped: log.Stopped(),
 			Stub:    func(index uint64) *raft.Log { return stubOf(running.Load(), log, index) },
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
 				r := running.Load() // nil: it has only just started
-				resigned := g.Soundness.silenced.Load() || g.tenure.HasResigned(term)
+				resigned := g.Soundness.silenced.Load() || g.tenure.HasResigned(term) || g.log.Err() != nil
 				return g.log.Term() == term && !resigned && (r == nil || r.State() == raft.Leader)
 			},
 		})
@@ -206,6 +207,17 @@ func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
 		return nil
 	}
 	return &stub
+}
+
+// awaitsFollower is wal.Recent.AwaitsFollower.
+func awaitsFollower(r *raft.Raft) bool {
+	voters := 0
+	for _, s := range membersOf(r) {
+		if s.Suffrage == raft.Voter {
+			voters++
+		}
+	}
+	return voters > 1 && r.State() == raft.Leader
 }
 
 // screen is transport.Config.Screen.

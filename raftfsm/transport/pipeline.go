@@ -28,13 +28,16 @@ type announcer struct {
 	load  func([]*raft.Log) ([]*raft.Log, error) // see Config.Load
 	stub  func(index uint64) *raft.Log           // see Config.Stub
 
+	synced  func(index uint64) <-chan struct{} // see Config.Synced
+	stopped <-chan struct{}                    // see Config.Stopped
+
 	mu        sync.Mutex // guards pipelines
 	pipelines map[*pipeline]struct{}
 }
 
 func newAnnouncer(t Member, cfg Config) *announcer {
 	return &announcer{
-		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub,
+		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub, synced: cfg.Synced, stopped: cfg.Stopped,
 		pipelines: map[*pipeline]struct{}{},
 	}
 }
@@ -77,7 +80,10 @@ func (a *announcer) AppendEntries(
 		return err
 	}
 	args.Entries = args.Entries[:len(part.Entries)] // raft sends the others next
-	return a.Member.AppendEntries(id, target, &part, resp)
+	if err := a.Member.AppendEntries(id, target, &part, resp); err != nil {
+		return err
+	}
+	return a.hold(&part, resp)
 }
 
 // LastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
@@ -130,6 +136,9 @@ const (
 	announceAfter = 2 * time.Millisecond
 	// quietAtMost is the longest time without an append, so that a broken pipeline is noticed.
 	quietAtMost = 100 * time.Millisecond
+	// After spinningFrom repeats of an append in a row, each further one waits for spinPause.
+	spinningFrom = 8
+	spinPause    = time.Millisecond
 )
 
 // pipeline wraps a pipeline of raft, which sends on one goroutine and reads answers on another.
@@ -144,9 +153,10 @@ type pipeline struct {
 	refused atomic.Bool            // raft takes no more answers
 	stop    chan struct{}
 
-	mu   sync.Mutex                // guards the rest, and the order of what is sent
-	next raft.AppendEntriesRequest // the empty append that follows the last one sent; Term is 0 before the first
-	sent time.Time                 // the last append
+	mu      sync.Mutex                // guards the rest, and the order of what is sent
+	next    raft.AppendEntriesRequest // the empty append that follows the last one sent; Term is 0 before the first
+	sent    time.Time                 // the last append
+	skipped int                       // appends since then
 }
 
 // AppendEntries sends all entries, in as many appends as they need: raft would send the rest only after its next entry
@@ -154,6 +164,9 @@ type pipeline struct {
 func (p *pipeline) AppendEntries(
 	args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse,
 ) (raft.AppendFuture, error) {
+	if p.isSpinning() {
+		clock.Sleep(p.a.clock, spinPause, p.stop)
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
@@ -172,6 +185,14 @@ func (p *pipeline) AppendEntries(
 	}
 }
 
+// isSpinning reports whether raft repeats an append in a loop. In a transfer it does that until it has the member's
+// answer, which may be held for as long as a sync takes.
+func (p *pipeline) isSpinning() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.skipped >= spinningFrom
+}
+
 // send prepares and sends an append, unless it repeats the last one. A skipped append never shows in Consumer, so it
 // does not count as contact. mu is held.
 func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, error) {
@@ -185,10 +206,12 @@ func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, err
 	now := p.a.clock.Now()
 	if len(args.Entries) == 0 && args.Term == p.next.Term && args.PrevLogEntry == p.next.PrevLogEntry &&
 		args.LeaderCommitIndex <= p.next.LeaderCommitIndex && now.Sub(p.sent) < quietAtMost {
+		p.skipped++
 		return nil, nil //nolint:nilnil // see above
 	}
 
 	p.next, p.sent = *args, now
+	p.skipped = 0
 	p.next.Entries = nil
 	if n := len(args.Entries); n > 0 {
 		p.next.PrevLogEntry, p.next.PrevLogTerm = args.Entries[n-1].Index, args.Entries[n-1].Term
@@ -210,30 +233,6 @@ func (p *pipeline) announce() {
 
 	p.next, p.sent = args, p.a.clock.Now()
 	_, _ = p.AppendPipeline.AppendEntries(&args, new(raft.AppendEntriesResponse)) // raft's next append fails too
-}
-
-// take passes answers to raft up to the first refusal, after which raft reads no more. Later ones must still be
-// drained: the transport sends nothing while answers wait, and raft would hang in its send.
-func (p *pipeline) take() {
-	for {
-		select {
-		case f := <-p.AppendPipeline.Consumer():
-			if p.refused.Load() {
-				continue
-			}
-			if resp := f.Response(); !resp.Success || resp.Term > f.Request().Term {
-				p.refused.Store(true)
-			}
-
-			select {
-			case p.answers <- f:
-			case <-p.stop:
-				return
-			}
-		case <-p.stop:
-			return
-		}
-	}
 }
 
 // Consumer implements raft.AppendPipeline.

@@ -51,10 +51,14 @@ func (p *fakePipeline) Close() error { return nil }
 // answer is one to an append of term 3.
 type answer struct {
 	raft.AppendFuture
-	resp raft.AppendEntriesResponse
+	entries []*raft.Log
+	resp    raft.AppendEntriesResponse
 }
 
-func (a *answer) Request() *raft.AppendEntriesRequest   { return &raft.AppendEntriesRequest{Term: 3} }
+func (a *answer) Request() *raft.AppendEntriesRequest {
+	return &raft.AppendEntriesRequest{Term: 3, Entries: a.entries}
+}
+
 func (a *answer) Response() *raft.AppendEntriesResponse { return &a.resp }
 
 func loadAll(entries []*raft.Log) ([]*raft.Log, error) { return entries, nil }
@@ -65,6 +69,7 @@ type pipelineBench struct {
 	t       *testing.T
 	a       *announcer
 	clock   *clock.Fake
+	disk    *fakeDisk
 	term    atomic.Uint64 // that the node leads
 	sent    chan raft.AppendEntriesRequest
 	answers chan raft.AppendFuture
@@ -74,11 +79,13 @@ func newPipelineBench(t *testing.T) *pipelineBench {
 	t.Helper()
 	b := &pipelineBench{
 		t: t, clock: clock.NewFake(time.UnixMilli(1)), sent: make(chan raft.AppendEntriesRequest, 10),
-		answers: make(chan raft.AppendFuture),
+		answers: make(chan raft.AppendFuture), disk: &fakeDisk{stopped: make(chan struct{})},
 	}
 	b.term.Store(3)
-	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers},
-		Config{Clock: b.clock, Leads: func(term uint64) bool { return term == b.term.Load() }, Load: loadAll})
+	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers}, Config{
+		Clock: b.clock, Leads: func(term uint64) bool { return term == b.term.Load() }, Load: loadAll,
+		Synced: b.disk.Synced, Stopped: b.disk.stopped,
+	})
 	var err error
 	if b.AppendPipeline, err = b.a.AppendEntriesPipeline("n", "n"); err != nil {
 		t.Fatal(err)
@@ -213,7 +220,7 @@ func TestNoAppendTellsOfCommitsBeyondItsLastEntry(t *testing.T) {
 	t.Parallel()
 	b := newPipelineBench(t)
 	args := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 7, PrevLogTerm: 2, LeaderCommitIndex: 12}
-	if err := b.a.AppendEntries("n", "n", args, nil); err != nil {
+	if err := b.a.AppendEntries("n", "n", args, new(raft.AppendEntriesResponse)); err != nil {
 		t.Fatal(err)
 	}
 	if x := <-b.sent; x.LeaderCommitIndex != 7 {
@@ -270,7 +277,7 @@ func TestAnAppendIsBoundedInBytes(t *testing.T) {
 	expect(11, 3, 15)
 	expect(15, 3, 17)
 
-	if err := b.a.AppendEntries("n", "n", args, nil); err != nil || len(args.Entries) != 4 {
+	if err := b.a.AppendEntries("n", "n", args, new(raft.AppendEntriesResponse)); err != nil || len(args.Entries) != 4 {
 		t.Fatal("alone:", len(args.Entries), err)
 	}
 	expect(7, 2, 11)
@@ -328,7 +335,7 @@ func TestNoAppendOfATermThatIsOverIsSent(t *testing.T) {
 	if _, err := b.AppendEntries(args, nil); !errors.Is(err, errDeposed) {
 		t.Errorf("on a pipeline: %v", err)
 	}
-	if err := b.a.AppendEntries("n", "n", args, nil); !errors.Is(err, errDeposed) {
+	if err := b.a.AppendEntries("n", "n", args, new(raft.AppendEntriesResponse)); !errors.Is(err, errDeposed) {
 		t.Errorf("without one: %v", err)
 	}
 	b.quiet("either")

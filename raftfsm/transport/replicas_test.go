@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -115,6 +116,7 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 	})
 	m.a = newAnnouncer(m.beats, Config{
 		Clock: clock.System(), Leads: func(term uint64) bool { return term == m.store.term.Load() }, Load: loadAll,
+		Synced: (&fakeDisk{synced: math.MaxUint64}).Synced,
 	})
 	return m
 }

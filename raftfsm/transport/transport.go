@@ -28,6 +28,11 @@ type Config struct {
 	// Load returns as many of the first entries as fit into one append, at least one, with the data that raft's log
 	// has left out.
 	Load func(entries []*raft.Log) ([]*raft.Log, error)
+	// Synced returns a channel that is closed when this node's disk has the entries up to index. raft gets no answer
+	// that counts for a commit before that.
+	Synced func(index uint64) <-chan struct{}
+	// Stopped is closed when nothing more will be synced.
+	Stopped <-chan struct{}
 	// Stub returns an entry as raft would read it, or nil if raft has none at that index. It may be nil.
 	Stub func(index uint64) *raft.Log
 	// AfterSnapshot returns an append without the part that only this node's snapshot holds.

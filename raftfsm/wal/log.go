@@ -20,6 +20,7 @@
 package wal
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -60,7 +61,8 @@ type Log struct {
 	syncs *disk.Syncs
 	term  atomic.Uint64 // raft's current term
 
-	outline outline // of what Check has read, and what was appended since
+	outline    outline // of what Check has read, and what was appended since
+	background background
 
 	Pending disk.Pending // its writes
 	Large   disk.LargeAppends
@@ -86,9 +88,10 @@ type Log struct {
 	entries atomic.Int64
 	full    chan struct{} // holds a signal when limit was reached
 
-	halted atomic.Bool     // nothing is written any more
-	life   context.Context // ended by the first failure, which is its cause
-	fail   context.CancelCauseFunc
+	life     context.Context // ended by the first failure, which is its cause
+	fail     context.CancelCauseFunc
+	writable context.Context // ended with life, or by Halt
+	halt     context.CancelCauseFunc
 }
 
 // DefaultBytes is how much the log may grow before the next snapshot. The same amount is kept
@@ -124,6 +127,7 @@ func OpenOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*Log, e
 	}
 	s.Large.Clock = clock.System()
 	s.life, s.fail = context.WithCancelCause(context.Background())
+	s.writable, s.halt = context.WithCancelCause(s.life)
 	files := logFiles{on, func(err error) { s.fail(DiskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
 	var err error
 	filer := newFrameFiler(dir, files)
@@ -160,7 +164,10 @@ func (s *Log) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
 // StoreLogs appends entries and waits for fsync. It writes none of them if one is over MaxEntry or was damaged in
 // memory: such an entry would stop every node. raft then steps down, or has the leader send it again.
-func (s *Log) StoreLogs(logs []*raft.Log) error {
+func (s *Log) StoreLogs(logs []*raft.Log) error { return s.accept(logs, s.storeNow) }
+
+// accept checks entries, and gives them to store with their sums and their size.
+func (s *Log) accept(logs []*raft.Log, store func(logs []*raft.Log, size int) error) error {
 	size, err := sizeOf(logs)
 	if err != nil {
 		if s.cut { // raft notes where the log ends only after the append
@@ -169,21 +176,37 @@ func (s *Log) StoreLogs(logs []*raft.Log) error {
 		return err
 	}
 
+	if err := store(sealed(logs), size); err != nil {
+		return err
+	}
+	s.cut = false
+	s.outline.add(logs...)
+	return nil
+}
+
+// storeNow is store after the writes in the background.
+func (s *Log) storeNow(logs []*raft.Log, size int) error {
+	if err := s.drain(); err != nil {
+		return err
+	}
+	return s.store(logs, size)
+}
+
+// store appends sealed entries, and waits for fsync.
+func (s *Log) store(logs []*raft.Log, size int) error {
 	if err := s.follows(logs); err != nil {
 		return err
 	}
-	err = s.write("append to the log", func() error {
+	err := s.write("append to the log", func() error {
 		if s.Appending != nil && len(logs) > 0 {
 			s.Appending(logs[0].Index, logs[len(logs)-1].Index)
 		}
-		return s.Large.Time(size, func() error { return s.storeInParts(sealed(logs)) })
+		return s.Large.Time(size, func() error { return s.storeInParts(logs) })
 	})
 	if err != nil {
 		return err
 	}
 
-	s.cut = false
-	s.outline.add(logs...)
 	s.entries.Add(int64(len(logs)))
 	s.bytes.Add(int64(size))
 	s.signalIfFull()
@@ -239,13 +262,20 @@ func (s *Log) TermOf(index uint64) uint64 {
 	return l.Term
 }
 
-// DeleteRange implements raft.LogStore.
+// DeleteRange implements raft.LogStore. It waits only for the writes of entries that it deletes, so a cut of the log's
+// head waits for none.
 func (s *Log) DeleteRange(first, last uint64) error {
+	if err := s.awaitSync(last); err != nil {
+		return err
+	}
+
+	isSynced := wake.Closed(s.Synced(last + 1)) // before the indexes, which then have that entry if there is one
 	begin, end, err := s.Indexes()
+	reachesEnd := isSynced && last == end
 	// raft deletes the beginning of the log, or all of it, when a snapshot covers the deleted
 	// entries. It deletes the end when a leader has different entries there; it has then already
 	// compared the entry before them. That may be the whole log, too.
-	conflict := last == end && (first > begin || s.SnapshotEnd != nil && last > s.SnapshotEnd())
+	conflict := reachesEnd && (first > begin || s.SnapshotEnd != nil && last > s.SnapshotEnd())
 	if err == nil && conflict && s.GiveUp != nil {
 		if err := s.GiveUp(first); err != nil {
 			s.fail(err)
@@ -253,7 +283,7 @@ func (s *Log) DeleteRange(first, last uint64) error {
 		}
 	}
 
-	if last == end { // a snapshot leaves the end in place
+	if reachesEnd { // a snapshot leaves the end in place
 		s.cut = true
 	}
 	s.outline.remove(first, last)
@@ -278,12 +308,7 @@ func (s *Log) write(what string, change func() error) error {
 }
 
 // refuses returns why writes are refused, or nil while they are allowed.
-func (s *Log) refuses() error {
-	if err := s.Err(); err != nil || !s.halted.Load() {
-		return err
-	}
-	return errHalted
-}
+func (s *Log) refuses() error { return cmp.Or(s.Err(), context.Cause(s.writable)) }
 
 // idKey is the stable store's key of the log's id.
 var idKey = []byte("pogod-log-id")
@@ -412,7 +437,7 @@ func (s *Log) SnapshotTaken() {
 	}
 }
 
-// Indexes returns the first and the last entry, or zeros for an empty log.
+// Indexes returns the first and the last entry on the disk, or zeros if there is none.
 func (s *Log) Indexes() (first, last uint64, err error) {
 	first, err1 := s.FirstIndex()
 	last, err2 := s.LastIndex()
@@ -421,6 +446,8 @@ func (s *Log) Indexes() (first, last uint64, err error) {
 
 // Close closes the log. First it records the last index, if that is known to be correct.
 func (s *Log) Close() error {
+	s.background.writer.Wait()
+
 	var err error
 	if _, last, bad := s.Indexes(); s.checked && s.Err() == nil && bad == nil {
 		err = s.Pending.Do(func() error { return DiskFailed(s.put(endKey, number(last))) })

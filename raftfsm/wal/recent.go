@@ -2,6 +2,7 @@ package wal
 
 import (
 	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/hashicorp/raft"
@@ -20,6 +21,10 @@ const loadBytes = 4 << 20
 // index, term and type. Whoever sends or applies entries calls Load first.
 type Recent struct {
 	*Log // also provides IsMonotonic
+
+	// AwaitsFollower reports whether this node leads, and needs the answer of another voter to commit an entry. It is
+	// called on raft's main goroutine. If it is nil, every append waits for its sync.
+	AwaitsFollower func() bool
 
 	cache   cache
 	reading sync.Mutex // held while Load reads the disk, where raft-wal needs twice the entry's size
@@ -106,16 +111,29 @@ func (r *Recent) readShared(index uint64) (*raft.Log, error) {
 // StoreLog implements raft.LogStore.
 func (r *Recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs implements raft.LogStore. Its error wraps nothing, because raft returns it for these
-// entries, and nobody knows whether the disk has them.
+// StoreLogs implements raft.LogStore. On a leader it returns before the entries are synced, so no follower's answer may
+// reach raft before Synced says so.
+//
+// Its error wraps nothing, because raft returns it for these entries, and nobody knows whether the disk has them.
 func (r *Recent) StoreLogs(logs []*raft.Log) error {
-	if err := r.Log.StoreLogs(logs); err != nil {
+	store := r.storeNow
+	if r.mayReturnEarly(logs) {
+		store = r.storeInBackground
+	}
+	if err := r.accept(logs, store); err != nil {
 		return fmt.Errorf("store entries in the log: %v", err) //nolint:errorlint // see above
 	}
 	for _, l := range logs {
 		r.cache.add(l)
 	}
 	return nil
+}
+
+// mayReturnEarly reports whether raft cannot commit these entries without an answer. A new configuration can do that:
+// raft counts again right after appending it, and the leader may then be the only voter.
+func (r *Recent) mayReturnEarly(logs []*raft.Log) bool {
+	isConfiguration := func(l *raft.Log) bool { return l.Type == raft.LogConfiguration }
+	return r.AwaitsFollower != nil && r.AwaitsFollower() && !slices.ContainsFunc(logs, isConfiguration)
 }
 
 // DeleteRange implements raft.LogStore.

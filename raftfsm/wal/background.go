@@ -1,0 +1,121 @@
+package wal
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"sync"
+
+	"github.com/hashicorp/raft"
+
+	"pogod/internal/wake"
+)
+
+// background writes a leader's entries while raft sends them to the followers. ../DESIGN.md says why that is safe.
+type background struct {
+	writer sync.WaitGroup // runs while there are appends
+
+	mu      sync.Mutex // guards appends
+	appends []*pendingAppend
+}
+
+// pendingAppend is not synced yet. The first is being written, and all entries that come meanwhile collect in the second.
+type pendingAppend struct {
+	logs   []*raft.Log // sealed
+	size   int
+	synced chan struct{} // never closed if the write fails
+}
+
+// alreadySynced is what Synced returns for an entry that no append has.
+var alreadySynced = func() chan struct{} {
+	c := make(chan struct{})
+	close(c)
+	return c
+}()
+
+// Synced returns a channel that is closed when the entries up to index are on the disk. It stays open for ever if they
+// are not written, which Stopped reports.
+func (s *Log) Synced(index uint64) <-chan struct{} {
+	s.background.mu.Lock()
+	defer s.background.mu.Unlock()
+	for _, a := range slices.Backward(s.background.appends) {
+		if index >= a.logs[0].Index {
+			return a.synced
+		}
+	}
+	return alreadySynced
+}
+
+// awaitSync waits until the entries up to index are on the disk, or the log refuses writes.
+func (s *Log) awaitSync(index uint64) error {
+	wake.Wait(s.writable, s.Synced(index))
+	return s.refuses()
+}
+
+// drain is awaitSync for all entries.
+func (s *Log) drain() error { return s.awaitSync(math.MaxUint64) }
+
+// storeInBackground is store without the wait. It does wait if the cache could not hold all unsynced entries, because
+// nothing else can return them. That also bounds what a leader accepts while its disk hangs.
+func (s *Log) storeInBackground(logs []*raft.Log, size int) error {
+	b := &s.background
+	if s.refuses() != nil || !b.hasRoom(len(logs), size) {
+		return s.storeNow(logs, size)
+	}
+
+	if first := b.add(logs, size); first != nil {
+		b.writer.Go(func() { s.writeFrom(first) }) // ended when all is written, or by a failure
+	}
+	return nil
+}
+
+// writeFrom writes an append, and those that follow it.
+func (s *Log) writeFrom(a *pendingAppend) {
+	for ; a != nil; a = s.background.next() {
+		if err := s.store(a.logs, a.size); err != nil {
+			if s.refuses() == nil {
+				s.fail(fmt.Errorf("%w: its log has refused entries that raft has sent: %w", ErrRestart, err))
+			}
+			return
+		}
+	}
+}
+
+func (b *background) hasRoom(entries, size int) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, a := range b.appends {
+		entries += len(a.logs)
+		size += a.size
+	}
+	return entries <= recentEntries && size <= recentBytes
+}
+
+// add queues entries. It returns their append if no writer runs, and otherwise nil.
+func (b *background) add(logs []*raft.Log, size int) (first *pendingAppend) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.appends) < 2 {
+		b.appends = append(b.appends, &pendingAppend{synced: make(chan struct{})})
+	}
+
+	last := b.appends[len(b.appends)-1]
+	last.logs = append(last.logs, logs...)
+	last.size += size
+	if len(b.appends) > 1 {
+		return nil
+	}
+	return last
+}
+
+// next reports the first append as synced. It returns the second, or nil.
+func (b *background) next() *pendingAppend {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	close(b.appends[0].synced)
+	b.appends = slices.Delete(b.appends, 0, 1)
+	if len(b.appends) == 0 {
+		return nil
+	}
+	return b.appends[0]
+}
