@@ -39,7 +39,15 @@ var packageClause = regexp.MustCompile(`(?m)^package \w+`)
 
 // Build writes the patched node, without PHP, to the file binary. It fails if a patch no longer applies or compiles.
 // The working directory must be within the checkout.
-func Build(ctx context.Context, binary string) error {
+func Build(ctx context.Context, binary string) error { return compile(ctx, binary, "pogod", "build") }
+
+// BuildTests is Build for the tests of a package. They find the bugs that need an exact order of events.
+func BuildTests(ctx context.Context, binary, pkg string) error {
+	return compile(ctx, binary, pkg, "test", "-c", "-vet=off")
+}
+
+// compile runs a command of go on a patched package.
+func compile(ctx context.Context, binary, pkg string, command ...string) error {
 	root, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}").Output()
 	if err != nil {
 		return fmt.Errorf("find the checkout: %w", err)
@@ -60,10 +68,11 @@ func Build(ctx context.Context, binary string) error {
 	}
 
 	// The tags are those of make build, so that what it has compiled is used.
-	cmd := exec.CommandContext(ctx, "go", "build", "-tags", "netgo,osusergo", "-overlay", list, "-o", binary, "pogod")
+	command = append(command, "-tags", "netgo,osusergo", "-overlay", list, "-o", binary, pkg)
+	cmd := exec.CommandContext(ctx, "go", command...)
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("build the node with the patches of cluster_test/controls: %w\n%s", err, out)
+		return fmt.Errorf("build %s with the patches of cluster_test/controls: %w\n%s", pkg, err, out)
 	}
 	return nil
 }
