@@ -137,7 +137,7 @@ func (g *Group) start() (err error) {
 		timeAsSingle(c)
 	} else {
 		g.FSM.syncTime = g.log.SyncTime
-		log.AwaitsFollower = func() bool { return awaitsFollower(running.Load()) }
+		log.HasSeveralVoters = func() bool { return countVoters(membersOf(running.Load())) > 1 }
 		m := g.electing(peers.(transport.Member))
 		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
@@ -209,15 +209,13 @@ func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
 	return &stub
 }
 
-// awaitsFollower is wal.Recent.AwaitsFollower.
-func awaitsFollower(r *raft.Raft) bool {
-	voters := 0
-	for _, s := range membersOf(r) {
+func countVoters(members []raft.Server) (voters int) {
+	for _, s := range members {
 		if s.Suffrage == raft.Voter {
 			voters++
 		}
 	}
-	return voters > 1 && r.State() == raft.Leader
+	return voters
 }
 
 // screen is transport.Config.Screen.

@@ -22,6 +22,15 @@ func (s *snapshotStore) end() uint64 {
 	return 0
 }
 
+// drainLog comes before all questions to the log, because its disk answers them. raft appends nothing during an
+// installation.
+func (s *snapshotStore) drainLog() error {
+	if s.log == nil {
+		return nil
+	}
+	return s.log.Drain()
+}
+
 // has reports whether this node already has everything that a snapshot holds.
 func (s *snapshotStore) has(meta *raft.SnapshotMeta) bool {
 	if meta.Index <= s.end() {

@@ -2,69 +2,90 @@ package raftfsm
 
 import (
 	"errors"
+	"slices"
 	"sync"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"pogod/raftfsm/transport"
 )
 
-// These tests stall the leader's sync under real raft. Each lets entries reach the followers' disks, and checks that
-// nothing is committed that the leader's disk lacks. cluster_test/controls runs them with deliberate bugs.
+// These tests stall one node's syncs under real raft, and check that nothing counts which its disk lacks.
+// cluster_test/faults runs them with deliberate bugs.
 
-// stall is a leader whose syncs wait.
+// stall is a node whose syncs wait.
 type stall struct {
 	*host
 	t      *testing.T
+	leader *host
 	synced uint64          // its last entry before
 	end    func(err error) // the result of all syncs from then on; only the first call counts
 }
 
-// stallLeader begins a stall once the members have all that was committed.
-func (n *lan) stallLeader(not ...*host) *stall {
+func (n *lan) stallLeader() *stall {
 	n.t.Helper()
-	l := n.commit(0, not...)
+	l := n.commit(0)
+	return l.stall(l)
+}
+
+func (n *lan) stallFollower() *stall {
+	n.t.Helper()
+	l := n.commit(0)
+	follower, _ := n.others(l)
+	n.until("it has applied all", func() bool { return follower.group.FSM.Applied() >= l.group.FSM.Applied() })
+	return follower.stall(l)
+}
+
+func (h *host) stall(leader *host) *stall {
 	over := make(chan struct{})
 	var result error
 	var once sync.Once
-	s := &stall{host: l, t: n.t, synced: l.group.Raft.LastIndex(), end: func(err error) {
+	s := &stall{host: h, t: h.lan.t, leader: leader, synced: h.group.Raft.LastIndex(), end: func(err error) {
 		once.Do(func() {
 			result = err
 			close(over)
 		})
 	}}
-	n.t.Cleanup(func() { s.end(nil) })
-	l.disk.Syncs(func() error {
+	s.t.Cleanup(func() { s.end(nil) })
+	h.disk.Syncs(func() error {
 		<-over
 		return result
 	})
 	return s
 }
 
-// propose appends an entry, and waits until these followers have synced it.
+// propose appends an entry, and waits until it has reached these followers.
 func (s *stall) propose(followers ...*host) raft.ApplyFuture {
 	s.t.Helper()
-	index := s.group.Raft.LastIndex() + 1
-	future := s.group.Raft.Apply(entryOf(0), patience)
+	index := s.leader.group.Raft.LastIndex() + 1
+	future := s.leader.group.Raft.Apply(entryOf(0), patience)
 	for _, f := range followers {
 		s.lan.until("a follower has the entry", func() bool { return f.group.Raft.LastIndex() >= index })
 	}
 	return future
 }
 
-// commitsNothing watches for as long as answers need to arrive on a busy machine.
-func (s *stall) commitsNothing(span time.Duration) {
+// staysBehindSync watches an index for some time.
+func (s *stall) staysBehindSync(span time.Duration, what string, index func() uint64) {
 	s.t.Helper()
 	end := time.Now().Add(span)
 	s.lan.until("the time is over", func() bool {
-		if committed := s.group.Raft.CommitIndex(); committed > s.synced {
-			s.t.Fatalf("the leader has committed entry %d, and has synced only %d", committed, s.synced)
+		if now := index(); now > s.synced {
+			s.t.Fatalf("entry %d is %s, and the node has synced only %d", now, what, s.synced)
 		}
 		return time.Now().After(end)
 	})
 }
 
+func (s *stall) commitsNothing(span time.Duration) {
+	s.t.Helper()
+	s.staysBehindSync(span, "committed", s.leader.group.Raft.CommitIndex)
+}
+
+// answersArrive is time enough for a wrong commit to show.
 const answersArrive = 300 * time.Millisecond
 
 // caughtUp waits until all nodes have applied a new entry, and compares their states.
@@ -214,4 +235,89 @@ func TestATransferWaitsForTheLeadersSync(t *testing.T) {
 		t.Error(err)
 	}
 	n.caughtUp()
+}
+
+func TestACommitWaitsForAFollowersSync(t *testing.T) {
+	t.Parallel()
+	for name, result := range map[string]error{"it returns": nil, "it fails": syscall.EIO} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			n := newLAN(t, 0, 0)
+			s := n.stallFollower()
+			third := n.nodes[slices.IndexFunc(n.nodes, func(h *host) bool { return h != s.host && h != s.leader })]
+			third.separate(true)
+			entry := s.propose(s.host)
+			s.commitsNothing(answersArrive)
+
+			if s.end(result); result != nil {
+				<-s.group.Failed()
+				s.commitsNothing(answersArrive)
+				third.separate(false)
+			}
+			if err := entry.Error(); err != nil && result == nil {
+				t.Error(err)
+			}
+		})
+	}
+}
+
+// tellOfCommit plays the leader on a second connection. On the first, raft's own server reads nothing until the
+// follower has answered.
+func (s *stall) tellOfCommit(index uint64) {
+	s.t.Helper()
+	l := s.lan.wire("leader").transport()
+	defer func() { _ = l.Close() }()
+	term := s.leader.group.Raft.CurrentTerm()
+	head := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(s.leader.id), Addr: []byte(s.leader.id)}
+	args := &raft.AppendEntriesRequest{
+		RPCHeader: head, Term: term, PrevLogEntry: index, PrevLogTerm: term, LeaderCommitIndex: index,
+	}
+	var resp raft.AppendEntriesResponse
+	if err := l.AppendEntries(raft.ServerID(s.id), s.id, args, &resp); err != nil || !resp.Success {
+		s.t.Fatal("the follower does not hear of the commit:", err)
+	}
+}
+
+// The others commit without it. A data file that has passed its log would not start again.
+func TestAFollowerAppliesOnlyWhatItHasSynced(t *testing.T) {
+	t.Parallel()
+	for name, result := range map[string]error{"the sync returns": nil, "the sync fails": syscall.EIO} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			n := newLAN(t, 0, 0)
+			s := n.stallFollower()
+			if err := s.propose(s.host).Error(); err != nil {
+				t.Fatal(err)
+			}
+			s.tellOfCommit(s.synced + 1)
+			s.staysBehindSync(answersArrive, "applied", s.group.FSM.Applied)
+
+			if s.end(result); result != nil {
+				<-s.group.Failed()
+				s.staysBehindSync(answersArrive, "applied", s.group.FSM.Applied)
+				s.anew()
+			}
+			n.caughtUp()
+		})
+	}
+}
+
+// If the file were compared with the disk alone, it would replace an entry that the node is about to acknowledge.
+func TestADataFileWaitsForTheSyncOfTheLog(t *testing.T) {
+	t.Parallel()
+	n := newLAN(t, 0, 0)
+	s := n.stallFollower()
+	if err := s.propose(s.host).Error(); err != nil {
+		t.Fatal(err)
+	}
+
+	file, err := s.group.snaps.Create(raft.SnapshotVersionMax, s.synced+1, s.group.log.Term(), raft.Configuration{}, 0, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = file.Cancel() }()
+	time.AfterFunc(answersArrive, func() { s.end(nil) })
+	if _, err := file.Write([]byte{0}); !errors.Is(err, transport.ErrHere) {
+		t.Error("the file is taken:", err)
+	}
 }

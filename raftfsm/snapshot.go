@@ -295,6 +295,9 @@ func (k *sink) ID() string { return k.m.Meta.ID }
 // Write takes the next bytes of a stream.
 func (k *sink) Write(p []byte) (int, error) {
 	if k.in == nil {
+		if err := k.store.drainLog(); err != nil {
+			return 0, err
+		}
 		if k.store.has(&k.m.Meta) {
 			return 0, transport.ErrHere
 		}

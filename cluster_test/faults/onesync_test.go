@@ -10,9 +10,9 @@ import (
 	"pogod/cluster_test/controls"
 )
 
-// TestControlCommitBeforeTheLeadersSync runs the tests that stall a leader's sync, each with a bug that commits too
+// TestControlUnsyncedEntries runs the tests that stall a node's sync, each with a bug that counts an entry too
 // early. Without the bugs they must pass.
-func TestControlCommitBeforeTheLeadersSync(t *testing.T) {
+func TestControlUnsyncedEntries(t *testing.T) {
 	t.Parallel()
 	tests := filepath.Join(t.TempDir(), "raftfsm.test")
 	if err := controls.BuildTests(t.Context(), tests, "pogod/raftfsm"); err != nil {
@@ -29,12 +29,14 @@ func TestControlCommitBeforeTheLeadersSync(t *testing.T) {
 		"answer-not-held":          "TestACommitWaitsForTheLeadersSync",
 		"configuration-not-synced": "TestRemovingTheOtherVoterWaitsForTheLeadersSync",
 		"failed-write-counts":      "TestNothingIsCommittedAfterTheLeadersWriteHasFailed",
+		"follower-answers-early":   "TestACommitWaitsForAFollowersSync",
+		"applied-before-sync":      "TestAFollowerAppliesOnlyWhatItHasSynced",
 	} {
 		t.Run(bug, func(t *testing.T) {
 			if out, err := run(test, ""); err != nil {
 				t.Fatalf("without the bug: %v\n%s", err, out)
 			}
-			if out, err := run(test, bug); err == nil || !strings.Contains(out, "and has synced only") {
+			if out, err := run(test, bug); err == nil || !strings.Contains(out, "the node has synced only") {
 				t.Errorf("the bug was not found: %v\n%s", err, out)
 			}
 		})

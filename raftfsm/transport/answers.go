@@ -7,11 +7,20 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// raft counts the leader's own log as soon as it has appended to it, which is before the sync. So each answer that
-// would count a follower is held until the leader's disk has the same entries. ../DESIGN.md says why that is safe.
+// raft takes entries for stored as soon as it has appended them, which is before their sync. So an answer that counts
+// entries for a commit is held twice: until the follower has synced them, and until the leader has. ../DESIGN.md says
+// why that is safe.
 
-// errUnsynced is returned in place of an answer whose entries the leader will never sync.
-var errUnsynced = errors.New("raftfsm: the leader's log has not stored these entries")
+// errUnsynced is returned in place of an answer whose entries this node will never sync.
+var errUnsynced = errors.New("raftfsm: the log has not stored these entries")
+
+// disk is this node's; see Config.Synced and Config.Stopped.
+type disk struct {
+	synced  func(index uint64) <-chan struct{}
+	stopped <-chan struct{}
+}
+
+func diskOf(cfg Config) disk { return disk{cfg.Synced, cfg.Stopped} }
 
 // isRefusal reports whether an answer ends a pipeline.
 func isRefusal(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
@@ -24,17 +33,32 @@ func counts(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) b
 	return len(args.Entries) > 0 && !isRefusal(args, resp)
 }
 
-// hold returns when raft may have an answer.
-func (a *announcer) hold(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+// hold returns when an answer may go on.
+func (d disk) hold(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	if !counts(args, resp) {
 		return nil
 	}
 	select {
-	case <-a.synced(LastOf(args)):
+	case <-d.synced(LastOf(args)):
 		return nil
-	case <-a.stopped:
+	case <-d.stopped:
 		return errUnsynced
 	}
+}
+
+// holding wraps a leader's append, so that this node's answer is held.
+func (h *heartbeats) holding(rpc raft.RPC) raft.RPC {
+	args, ok := rpc.Command.(*raft.AppendEntriesRequest)
+	if !ok || len(args.Entries) == 0 {
+		return rpc
+	}
+	return h.amending(rpc, func(r *raft.RPCResponse) {
+		if resp, ok := r.Response.(*raft.AppendEntriesResponse); ok {
+			if err := h.disk.hold(args, resp); err != nil {
+				resp.Success, r.Error = false, err
+			}
+		}
+	})
 }
 
 // take passes answers to raft up to the first refusal, after which raft reads no more. It takes each one at once, also
@@ -44,7 +68,7 @@ func (p *pipeline) take() {
 	for {
 		var synced <-chan struct{}
 		if len(held) > 0 {
-			synced = p.a.synced(LastOf(held[0].Request()))
+			synced = p.a.disk.synced(LastOf(held[0].Request()))
 		}
 
 		select {

@@ -24,7 +24,9 @@ func TestAFullAppendTakesTheBacklogAlong(t *testing.T) {
 		}
 
 		for way, send := range map[string]func(*raft.AppendEntriesRequest){
-			"call":     func(args *raft.AppendEntriesRequest) { _ = b.a.AppendEntries("n", "n", args, new(raft.AppendEntriesResponse)) },
+			"call": func(args *raft.AppendEntriesRequest) {
+				_ = b.a.AppendEntries("n", "n", args, new(raft.AppendEntriesResponse))
+			},
 			"pipeline": func(args *raft.AppendEntriesRequest) { _, _ = b.AppendEntries(args, nil) },
 		} {
 			args := &raft.AppendEntriesRequest{Term: 3}

@@ -24,6 +24,7 @@ type heartbeats struct {
 
 	afterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
 	screen        func(request any) (again uint64, err error)
+	disk          disk
 
 	rpcs     chan raft.RPC // read by raft's main goroutine
 	answered chan raft.RPC // holds one: another, 50 ms later, would tell raft nothing new
@@ -35,7 +36,7 @@ type heartbeats struct {
 func newHeartbeats(t Member, cfg Config) *heartbeats {
 	h := &heartbeats{
 		Member: t, term: cfg.Term, members: cfg.Members, afterSnapshot: cfg.AfterSnapshot, rpcs: make(chan raft.RPC),
-		answered: make(chan raft.RPC, 1), closed: make(chan struct{}), screen: cfg.Screen,
+		answered: make(chan raft.RPC, 1), closed: make(chan struct{}), screen: cfg.Screen, disk: diskOf(cfg),
 	}
 	go h.forward() // ended by Close
 	return h
@@ -70,7 +71,7 @@ func (h *heartbeats) forward() {
 		select {
 		case rpc := <-h.Member.Consumer():
 			if h.passes(rpc) {
-				h.give(h.appending(h.installing(h.voting(rpc))))
+				h.give(h.holding(h.appending(h.installing(h.voting(rpc)))))
 			}
 		case rpc := <-h.answered:
 			h.give(rpc)
@@ -78,6 +79,21 @@ func (h *heartbeats) forward() {
 			return
 		}
 	}
+}
+
+// amending wraps a request, so that amend can change or delay raft's answer.
+func (h *heartbeats) amending(rpc raft.RPC, amend func(*raft.RPCResponse)) raft.RPC {
+	to, from := rpc.RespChan, make(chan raft.RPCResponse, 1)
+	rpc.RespChan = from
+	go func() { // ended by raft's answer, or by Close
+		select {
+		case r := <-from:
+			amend(&r)
+			to <- r // it is buffered
+		case <-h.closed:
+		}
+	}()
+	return rpc
 }
 
 // give waits until raft takes the RPC.

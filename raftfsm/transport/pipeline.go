@@ -17,7 +17,7 @@ import (
 //
 // raft's appends carry the commit index of the moment they were sent. So an idle follower learns of a commit only from
 // the empty append that raft sends every CommitTimeout, and at two milliseconds those cost a tenth of a processor. Here
-// CommitTimeout is long, and the pipeline sends the empty append itself once the leader has applied its last entry: at
+// CommitTimeout is long, and the pipeline sends the empty append itself once the leader has applied an entry: at
 // once if the entry has a job for some node, else a little later. Heartbeats do not use the pipeline.
 //
 // Every append, raft's own too, goes through prepare.
@@ -27,9 +27,7 @@ type announcer struct {
 	leads func(term uint64) bool                 // whether this node is the leader of that term
 	load  func([]*raft.Log) ([]*raft.Log, error) // see Config.Load
 	stub  func(index uint64) *raft.Log           // see Config.Stub
-
-	synced  func(index uint64) <-chan struct{} // see Config.Synced
-	stopped <-chan struct{}                    // see Config.Stopped
+	disk  disk
 
 	mu        sync.Mutex // guards pipelines
 	pipelines map[*pipeline]struct{}
@@ -37,7 +35,7 @@ type announcer struct {
 
 func newAnnouncer(t Member, cfg Config) *announcer {
 	return &announcer{
-		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub, synced: cfg.Synced, stopped: cfg.Stopped,
+		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub, disk: diskOf(cfg),
 		pipelines: map[*pipeline]struct{}{},
 	}
 }
@@ -83,7 +81,7 @@ func (a *announcer) AppendEntries(
 	if err := a.Member.AppendEntries(id, target, &part, resp); err != nil {
 		return err
 	}
-	return a.hold(&part, resp)
+	return a.disk.hold(&part, resp)
 }
 
 // LastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
@@ -219,15 +217,13 @@ func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, err
 	return p.AppendPipeline.AppendEntries(args, new(raft.AppendEntriesResponse))
 }
 
-// announce sends the commit index, if all entries that were sent are applied. Otherwise a later announcement or append
-// brings it. raft gets the answer as for its own appends.
+// announce sends the commit index, if the follower lacks it. raft gets the answer as for its own appends.
 func (p *pipeline) announce() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	args, applied := p.next, p.index.Load()
-	if args.Term == 0 || args.PrevLogEntry > applied || p.a.prepare(&args, applied) != nil ||
-		args.LeaderCommitIndex == p.next.LeaderCommitIndex {
+	args := p.next
+	if args.Term == 0 || p.a.prepare(&args, p.index.Load()) != nil || args.LeaderCommitIndex == p.next.LeaderCommitIndex {
 		return
 	}
 

@@ -180,7 +180,9 @@ func TestACommitThatSomebodyWaitsForIsAnnouncedAtOnce(t *testing.T) {
 	b.quiet("raft has sent nothing yet, so there is nothing to come after")
 	b.send(7, 6, 2) // 8 and 9
 	b.a.applied(8, true)
-	b.quiet("9 is on its way and will be applied, too")
+	if x := b.announced(); x.PrevLogEntry != 9 || x.LeaderCommitIndex != 8 {
+		t.Errorf("while 9 is on its way: %+v", x)
+	}
 	b.a.applied(9, true)
 	x := b.announced()
 	if x.PrevLogEntry != 9 || x.PrevLogTerm != 3 || x.LeaderCommitIndex != 9 || x.Term != 3 || len(x.Entries) != 0 {

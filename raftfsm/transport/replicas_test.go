@@ -110,13 +110,15 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 			t.Error(err)
 		}
 	})
+	synced := (&fakeDisk{synced: math.MaxUint64}).Synced
 	m.beats = newHeartbeats(m.net, Config{
-		Term: m.store.term.Load, Members: func() []raft.Server { return nil },
+		Synced: synced,
+		Term:   m.store.term.Load, Members: func() []raft.Server { return nil },
 		AfterSnapshot: func(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest { return a },
 	})
 	m.a = newAnnouncer(m.beats, Config{
 		Clock: clock.System(), Leads: func(term uint64) bool { return term == m.store.term.Load() }, Load: loadAll,
-		Synced: (&fakeDisk{synced: math.MaxUint64}).Synced,
+		Synced: synced,
 	})
 	return m
 }

@@ -15,19 +15,11 @@ func (h *heartbeats) installing(rpc raft.RPC) raft.RPC {
 	if _, ok := rpc.Command.(*raft.InstallSnapshotRequest); !ok {
 		return rpc
 	}
-	to, from := rpc.RespChan, make(chan raft.RPCResponse, 1)
-	rpc.RespChan = from
-	go func() { // ended by raft's answer, or by Close
-		select {
-		case r := <-from:
-			if resp, ok := r.Response.(*raft.InstallSnapshotResponse); ok && errors.Is(r.Error, ErrHere) {
-				resp.Success, r.Error = true, nil
-			}
-			to <- r // it is buffered
-		case <-h.closed:
+	return h.amending(rpc, func(r *raft.RPCResponse) {
+		if resp, ok := r.Response.(*raft.InstallSnapshotResponse); ok && errors.Is(r.Error, ErrHere) {
+			resp.Success, r.Error = true, nil
 		}
-	}()
-	return rpc
+	})
 }
 
 // appending has an append begin after the snapshot, if that is necessary.

@@ -28,8 +28,8 @@ type Config struct {
 	// Load returns as many of the first entries as fit into one append, at least one, with the data that raft's log
 	// has left out.
 	Load func(entries []*raft.Log) ([]*raft.Log, error)
-	// Synced returns a channel that is closed when this node's disk has the entries up to index. raft gets no answer
-	// that counts for a commit before that.
+	// Synced returns a channel that is closed when this node's disk has the entries up to index. Until then, an
+	// answer that counts them is held, whether it comes or goes.
 	Synced func(index uint64) <-chan struct{}
 	// Stopped is closed when nothing more will be synced.
 	Stopped <-chan struct{}

@@ -11,7 +11,7 @@ import (
 	"pogod/internal/wake"
 )
 
-// background writes a leader's entries while raft sends them to the followers. ../DESIGN.md says why that is safe.
+// background writes entries while raft goes on. ../DESIGN.md says why that is safe.
 type background struct {
 	writer sync.WaitGroup // runs while there are appends
 
@@ -52,11 +52,11 @@ func (s *Log) awaitSync(index uint64) error {
 	return s.refuses()
 }
 
-// drain is awaitSync for all entries.
-func (s *Log) drain() error { return s.awaitSync(math.MaxUint64) }
+// Drain waits until all entries are on the disk. It fails if the log refuses writes.
+func (s *Log) Drain() error { return s.awaitSync(math.MaxUint64) }
 
 // storeInBackground is store without the wait. It does wait if the cache could not hold all unsynced entries, because
-// nothing else can return them. That also bounds what a leader accepts while its disk hangs.
+// nothing else can return them. That also bounds what a node accepts while its disk hangs.
 func (s *Log) storeInBackground(logs []*raft.Log, size int) error {
 	b := &s.background
 	if s.refuses() != nil || !b.hasRoom(len(logs), size) {
@@ -74,7 +74,7 @@ func (s *Log) writeFrom(a *pendingAppend) {
 	for ; a != nil; a = s.background.next() {
 		if err := s.store(a.logs, a.size); err != nil {
 			if s.refuses() == nil {
-				s.fail(fmt.Errorf("%w: its log has refused entries that raft has sent: %w", ErrRestart, err))
+				s.fail(fmt.Errorf("%w: its log has refused entries that raft counts as stored: %w", ErrRestart, err))
 			}
 			return
 		}

@@ -37,7 +37,7 @@ func withLeaderLog(t *testing.T, test func(t *testing.T, l *leaderLog)) {
 			t.Fatal(err)
 		}
 
-		l.AwaitsFollower = func() bool { return true }
+		l.HasSeveralVoters = func() bool { return true }
 		l.disk.Syncs(func() error { return <-l.syncs })
 		defer l.heal()
 		test(t, l)
@@ -160,8 +160,8 @@ func TestWhatWaitsForAllUnsyncedEntries(t *testing.T) {
 		"a vote": {func(l *leaderLog) error {
 			return errors.Join(l.SetUint64(lastVoteTerm, 2), l.Set(lastVoteCand, []byte("other")))
 		}, 6},
-		"a follower's append": {func(l *leaderLog) error {
-			l.AwaitsFollower = func() bool { return false }
+		"an append of the only voter": {func(l *leaderLog) error {
+			l.HasSeveralVoters = func() bool { return false }
 			return l.StoreLogs(l.next(1, 1))
 		}, 7},
 		"a configuration": {func(l *leaderLog) error {

@@ -186,7 +186,7 @@ func (s *Log) accept(logs []*raft.Log, store func(logs []*raft.Log, size int) er
 
 // storeNow is store after the writes in the background.
 func (s *Log) storeNow(logs []*raft.Log, size int) error {
-	if err := s.drain(); err != nil {
+	if err := s.Drain(); err != nil {
 		return err
 	}
 	return s.store(logs, size)

@@ -22,9 +22,9 @@ const loadBytes = 4 << 20
 type Recent struct {
 	*Log // also provides IsMonotonic
 
-	// AwaitsFollower reports whether this node leads, and needs the answer of another voter to commit an entry. It is
-	// called on raft's main goroutine. If it is nil, every append waits for its sync.
-	AwaitsFollower func() bool
+	// HasSeveralVoters reports whether a commit needs the answer of another node. It is called on raft's main
+	// goroutine. If it is nil, every append waits for its sync.
+	HasSeveralVoters func() bool
 
 	cache   cache
 	reading sync.Mutex // held while Load reads the disk, where raft-wal needs twice the entry's size
@@ -111,8 +111,8 @@ func (r *Recent) readShared(index uint64) (*raft.Log, error) {
 // StoreLog implements raft.LogStore.
 func (r *Recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs implements raft.LogStore. On a leader it returns before the entries are synced, so no follower's answer may
-// reach raft before Synced says so.
+// StoreLogs implements raft.LogStore. In a cluster it returns before the entries are synced. Until Synced says that they
+// are, no answer may count them for a commit, and they must not be applied.
 //
 // Its error wraps nothing, because raft returns it for these entries, and nobody knows whether the disk has them.
 func (r *Recent) StoreLogs(logs []*raft.Log) error {
@@ -129,11 +129,11 @@ func (r *Recent) StoreLogs(logs []*raft.Log) error {
 	return nil
 }
 
-// mayReturnEarly reports whether raft cannot commit these entries without an answer. A new configuration can do that:
-// raft counts again right after appending it, and the leader may then be the only voter.
+// mayReturnEarly reports whether raft needs an answer to commit these entries. With a new configuration it may not: it
+// counts again right after the append, and the leader may then be the only voter.
 func (r *Recent) mayReturnEarly(logs []*raft.Log) bool {
 	isConfiguration := func(l *raft.Log) bool { return l.Type == raft.LogConfiguration }
-	return r.AwaitsFollower != nil && r.AwaitsFollower() && !slices.ContainsFunc(logs, isConfiguration)
+	return r.HasSeveralVoters != nil && r.HasSeveralVoters() && !slices.ContainsFunc(logs, isConfiguration)
 }
 
 // DeleteRange implements raft.LogStore.

@@ -39,8 +39,8 @@ var errHalfVote = errors.New("raftfsm: raft wrote the candidate of a vote before
 // Set implements raft.StableStore. raft panics when it cannot write term or vote. Here the failure stops the node, and
 // raft's main goroutine exits, so that nothing acts on the unwritten value.
 //
-// All entries are synced first. raft stores a new term before it acts in it, so a deposed leader never votes, or takes
-// an append or a data file, while it has entries only in memory.
+// All entries are synced first. raft stores a new term before it acts in it, so a node never votes, or hears another
+// leader, while it has entries only in memory.
 func (s *Log) Set(key, value []byte) error {
 	if bytes.Equal(key, lastVoteCand) {
 		if s.voteTerm == 0 {
@@ -50,7 +50,7 @@ func (s *Log) Set(key, value []byte) error {
 		s.voteTerm = 0
 	}
 
-	err := s.drain()
+	err := s.Drain()
 	if err == nil {
 		err = s.write("write term or vote", func() error { return s.put(key, value) })
 	}

@@ -269,8 +269,8 @@ func TestRaftConnectionThatStopsInAnRPC(t *testing.T) {
 	}
 }
 
-// An answer ends an RPC: what comes after it has its time again.
-func TestRaftConnectionAfterAnAnswer(t *testing.T) {
+// An answer may leave while the next request arrives, which must still come in time.
+func TestRaftConnectionAfterARequest(t *testing.T) {
 	t.Parallel()
 	a, b := raftPair(t)
 	accepted, dialed := net.Pipe()
@@ -290,8 +290,11 @@ func TestRaftConnectionAfterAnAnswer(t *testing.T) {
 	if _, err := k.Read(make([]byte, 3)); err != nil || !k.inside.Load() {
 		t.Error("a request:", err, k.inside.Load())
 	}
-	if _, err := k.Write([]byte("answer")); err != nil || k.inside.Load() {
-		t.Error("its answer:", err, k.inside.Load())
+	if _, err := k.Write([]byte("answer")); err != nil || !k.inside.Load() {
+		t.Error("an answer:", err, k.inside.Load())
+	}
+	if k.endRequest(); k.inside.Load() {
+		t.Error("the request has not ended")
 	}
 	get(t, done, "the answer")
 	k.Close()

@@ -2,8 +2,13 @@ package cluster
 
 import "github.com/hashicorp/raft"
 
-// aloneAbove is the size of entries above which an append travels alone.
-const aloneAbove = 8 << 20
+const (
+	// raftInFlight is how many appends may await their answers. Those that reach a member during a sync share its
+	// next one, and it hears of commits meanwhile. So there is room for an entry and a commit of each of four nodes.
+	raftInFlight = 8
+	// aloneAbove is the size of entries above which nothing follows an append before its answer.
+	aloneAbove = 1 << 20
+)
 
 // AppendEntriesPipeline implements raft.Transport.
 func (t transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
@@ -14,8 +19,8 @@ func (t transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress
 	return raftPipeline{p}, nil
 }
 
-// raftPipeline waits for the answer to a large append. raft keeps an append until then, and the member does not read
-// the next one earlier. So the leader would hold two of them for each member that lags, and gain nothing.
+// raftPipeline waits for the answer to a large append. raft keeps an append until then, so the leader would hold
+// raftInFlight of them for each member that lags.
 type raftPipeline struct{ raft.AppendPipeline }
 
 // AppendEntries implements raft.AppendPipeline.

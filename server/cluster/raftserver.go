@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -35,21 +36,59 @@ type raftServer struct {
 	closed    <-chan struct{}
 }
 
-// serve answers the requests of a connection, one after the other. It returns why it has ended.
-func (s *raftServer) serve(k io.ReadWriter) error {
+// futureAnswer holds the answer to a request, once raft has given it.
+type futureAnswer chan raft.RPCResponse
+
+// serve answers the requests of a connection, in their order. It reads on while an append waits for its sync. It
+// returns why it has ended.
+func (s *raftServer) serve(k *raftConn) error {
 	handle := &msgpack.MsgpackHandle{}
 	handle.MaxInitLen = wal.MaxEntry
-	r := bufio.NewReaderSize(k, 64<<10)
-	w := bufio.NewWriter(k)
-	decoder := msgpack.NewDecoder(r, handle)
-	encoder := msgpack.NewEncoder(w, handle)
+	answers := make(chan futureAnswer, raftInFlight) // full: reading pauses
 
+	written := make(chan error, 1)
+	go func() { // ended with the reading
+		written <- s.writeAnswers(k, handle, answers)
+		_ = k.Close() // ends the reading
+		for range answers {
+		}
+	}()
+
+	err := s.readRequests(k, handle, answers)
+	close(answers)
+	return cmp.Or(<-written, err)
+}
+
+func (s *raftServer) readRequests(k *raftConn, handle *msgpack.MsgpackHandle, answers chan<- futureAnswer) error {
+	r := bufio.NewReaderSize(k, 64<<10)
+	decoder := msgpack.NewDecoder(r, handle)
 	for {
 		rpc, err := readRPC(r, decoder)
 		if err != nil {
 			return err
 		}
-		answer, err := s.call(rpc)
+		future, err := s.give(rpc)
+		if err != nil {
+			return err
+		}
+
+		if rpc.Reader != nil { // raft reads the data file from r until it answers
+			answer, err := s.await(future)
+			if err != nil {
+				return err
+			}
+			future <- answer
+		}
+		k.endRequest()
+		answers <- future
+	}
+}
+
+func (s *raftServer) writeAnswers(k io.Writer, handle *msgpack.MsgpackHandle, answers <-chan futureAnswer) error {
+	w := bufio.NewWriter(k)
+	encoder := msgpack.NewEncoder(w, handle)
+	for future := range answers {
+		answer, err := s.await(future)
 		if err != nil {
 			return err
 		}
@@ -62,6 +101,7 @@ func (s *raftServer) serve(k io.ReadWriter) error {
 			return err
 		}
 	}
+	return nil
 }
 
 // readRPC reads a request. decoder reads from r.
@@ -94,27 +134,31 @@ func readRPC(r *bufio.Reader, decoder *msgpack.Decoder) (rpc raft.RPC, err error
 	return rpc, nil
 }
 
-// call gives a request to raft, and waits for the answer.
-func (s *raftServer) call(rpc raft.RPC) (raft.RPCResponse, error) {
+// give waits until raft takes a request.
+func (s *raftServer) give(rpc raft.RPC) (futureAnswer, error) {
 	if wake.Closed(s.closed) { // a node whose raft has stopped must not answer heartbeats
-		return raft.RPCResponse{}, net.ErrClosed
+		return nil, net.ErrClosed
 	}
-	answered := make(chan raft.RPCResponse, 1)
-	rpc.RespChan = answered
+	future := make(futureAnswer, 1)
+	rpc.RespChan = future
 
 	if handle := s.heartbeat.Load(); handle != nil && isHeartbeat(rpc.Command) {
 		(*handle)(rpc)
-	} else {
-		select {
-		case s.rpcs <- rpc:
-		case <-s.closed:
-		case <-time.After(raftTimeout): // the sender has given up, and each new try would keep another copy here
-			return raft.RPCResponse{}, os.ErrDeadlineExceeded
-		}
+		return future, nil
 	}
-
 	select {
-	case answer := <-answered:
+	case s.rpcs <- rpc:
+		return future, nil
+	case <-s.closed:
+		return nil, net.ErrClosed
+	case <-time.After(raftTimeout): // the sender has given up, and each new try would keep another copy here
+		return nil, os.ErrDeadlineExceeded
+	}
+}
+
+func (s *raftServer) await(future futureAnswer) (raft.RPCResponse, error) {
+	select {
+	case answer := <-future:
 		return answer, nil
 	case <-s.closed:
 		return raft.RPCResponse{}, net.ErrClosed

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -63,14 +64,48 @@ func TestRaftsRequestsArriveAsTheyWereSent(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer pipeline.Close()
-	args.Entries = []*raft.Log{{Index: 1, Data: make([]byte, aloneAbove+1), AppendedAt: time.Unix(5, 6).UTC()}}
+	const large = 8 * aloneAbove
+	args.Entries = []*raft.Log{{Index: 1, Data: make([]byte, large), AppendedAt: time.Unix(5, 6).UTC()}}
 	allocated := heapuse.Allocated(func() {
 		exchange(requests, args, func() error {
 			_, err := pipeline.AppendEntries(args, new(raft.AppendEntriesResponse))
 			return err
 		})
 	})
-	if allocated > 4*aloneAbove { // TLS allocates too, under the race detector
-		t.Errorf("an entry of %d bytes allocates %d", aloneAbove, allocated)
+	if allocated > 4*large { // TLS allocates too, under the race detector
+		t.Errorf("an entry of %d bytes allocates %d", large, allocated)
+	}
+}
+
+// A member that syncs must hear of further entries and of commits.
+func TestAppendsArriveWhileEarlierOnesAwaitTheirAnswers(t *testing.T) {
+	t.Parallel()
+	a, b := raftPair(t)
+	pipeline, err := a.transport.AppendEntriesPipeline(raft.ServerID(b.id), raft.ServerAddress(b.id))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer pipeline.Close()
+
+	go func() { // ended with the pipeline
+		for i := range uint64(raftInFlight) {
+			args := &raft.AppendEntriesRequest{Term: 2, PrevLogEntry: i + 1}
+			if _, err := pipeline.AppendEntries(args, new(raft.AppendEntriesResponse)); err != nil {
+				return
+			}
+		}
+	}()
+	var waiting []raft.RPC
+	for range raftInFlight {
+		waiting = append(waiting, get(t, b.transport.Consumer(), "the next append"))
+	}
+
+	for _, rpc := range slices.Backward(waiting) {
+		rpc.Respond(&raft.AppendEntriesResponse{LastLog: rpc.Command.(*raft.AppendEntriesRequest).PrevLogEntry}, nil)
+	}
+	for i := range uint64(raftInFlight) {
+		if f := get(t, pipeline.Consumer(), "an answer"); f.Request().PrevLogEntry != i+1 || f.Response().LastLog != i+1 {
+			t.Errorf("append %d gets the answer to %d", f.Request().PrevLogEntry, f.Response().LastLog)
+		}
 	}
 }

@@ -44,6 +44,7 @@ func newTransport(s *stream, log *slog.Logger) transport {
 	logger := raftfsm.LibraryLog(log, "raft transport", slog.LevelDebug) // logDown already reports missing nodes
 	t := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Logger: logger, Stream: s, MaxPool: raftPool, Timeout: raftTimeout, MsgpackUseNewTimeFormat: true,
+		MaxRPCsInFlight: raftInFlight,
 	})
 	t.TimeoutScale = raftScale
 	return transport{t, &raftServer{rpcs: make(chan raft.RPC), closed: s.closed}}
@@ -180,13 +181,9 @@ type nodeAddr string
 func (nodeAddr) Network() string  { return "pogod" }
 func (a nodeAddr) String() string { return string(a) }
 
-// raftConn is an accepted connection of raft. The other side must not fall silent during an RPC,
-// from its first byte until its answer, because that would block raft's only thread. It may be
-// silent between RPCs: raft keeps connections for the next vote.
-//
-// The end of an answer is exactly the end of the RPC. A Read returns bytes of at most one TLS
-// record, and the other side starts each RPC with a new record, so no byte of the next RPC has been
-// read.
+// raftConn is an accepted connection of raft. The other side must not fall silent within a request,
+// because that could block raft's only thread. It may be silent between them: raft keeps connections
+// for the next vote.
 //
 // A node that was removed can start no further RPC. dropOutsiders closes its connections too, but in the background,
 // after the peer table is on disk. Only the check in Read keeps raft from hearing the node until then.
@@ -221,7 +218,9 @@ func (k *raftConn) Write(p []byte) (int, error) {
 	if err := k.SetWriteDeadline(time.Now().Add(raftTimeout)); err != nil {
 		return 0, err
 	}
-	n, err := k.conn.Write(p)
-	k.inside.Store(false)
-	return n, err
+	return k.conn.Write(p)
 }
+
+// endRequest notes that a request has been read. No byte of the next one has: a Read returns bytes of at most one TLS
+// record, and the other side starts each request with a new record.
+func (k *raftConn) endRequest() { k.inside.Store(false) }
