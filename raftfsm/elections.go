@@ -32,7 +32,7 @@ func (g *Group) electing(m transport.Member) transport.Member {
 // observeElections uses an observer's filter, which raft calls before it goes on. A channel would be too late.
 func (g *Group) observeElections() {
 	observe := func(event any) {
-		if g.Err() != nil { // raft steps down at once when an append fails
+		if g.Err() != nil { // that is why raft steps down
 			g.tenure.Resign("it cannot store changes")
 		}
 		g.campaign.Observe(event)

@@ -110,12 +110,10 @@ const moved = .25
 // print prints the tables.
 func (r *report) print(w io.Writer) {
 	probes := each(r.samples, func(s *sample) float64 { return s.probe })
-	fmt.Fprintf(w, "\nThe disk, 4 KiB append + fdatasync, before each measurement: %s us.", spread(probes))
-	fmt.Fprintf(w, " Two of them + 1 ms are %s.\n", duration(2*median(probes)+1000))
+	fmt.Fprintf(w, "\nThe disk, 4 KiB append + fdatasync, before each measurement: %s us.\n", spread(probes))
 	if paced := slices.DeleteFunc(each(r.samples, func(s *sample) float64 { return s.paced }),
 		func(us float64) bool { return us == 0 }); len(paced) > 0 {
-		fmt.Fprintf(w, "One every %s, as in the wake-ups: %s us. Three of them + 3 ms are %s.\n",
-			wakeEvery, spread(paced), duration(3*median(paced)+3000))
+		fmt.Fprintf(w, "One every %s, as in the wake-ups: %s us.\n", wakeEvery, spread(paced))
 	}
 	trips := each(r.samples, func(s *sample) float64 { return s.roundTrip })
 	trips = slices.DeleteFunc(trips, func(us float64) bool { return us == 0 })

@@ -2,9 +2,9 @@ package transport
 
 import "github.com/hashicorp/raft"
 
-// A member syncs once for each append. With raft's 64 entries, one that needs 500 ms for a sync would fall behind at
-// 128 entries a second. If the other follower then died, nothing would be committed until it had caught up. raft's own
-// limit stays low, because it allocates that many pointers for every append and every commit.
+// A member that lags syncs once for each append. With raft's 64 entries, one that needs 500 ms for a sync would fall
+// behind at 128 entries a second. If the other follower then died, nothing would be committed until it had caught up.
+// raft's own limit stays low, because it allocates that many pointers for every append and every commit.
 
 const (
 	// RaftEntries is how many entries raft is to put into an append.

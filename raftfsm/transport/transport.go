@@ -1,5 +1,6 @@
 // Package transport stands between raft and the connections to the other members. It corrects what raft sends and
-// receives, where hashicorp/raft alone would be unsafe or stuck, and tells followers of a commit without delay.
+// receives, where hashicorp/raft alone would be unsafe or stuck. It holds answers until their entries are synced, and
+// tells followers of a commit without delay.
 //
 // announcer wraps what is sent, and heartbeats what is received. ../WORKAROUNDS.md lists the reasons.
 package transport

@@ -113,8 +113,8 @@ func (v voterDisks) doBetterAlone(leader disk.Latency) bool {
 	return quicker >= v.majority
 }
 
-// stallsBeside reports whether the leader's write takes too long. Followers get an entry only when the leader has
-// written it. One that takes long on all disks must not make each leader resign in turn.
+// stallsBeside reports whether the leader's write takes too long. An entry that takes long on all disks must not
+// make each leader resign in turn.
 func stallsBeside(leader, voter disk.Latency) bool {
 	forItsSize := min(2*voter.LargeAppend, leader.Allowance)
 	return leader.Pending >= max(disk.StallsAfter, syncsOfWrite*voter.Sync, 2*voter.Pending, forItsSize)

@@ -29,7 +29,8 @@ const (
 )
 
 // raftServer takes the place of the receiving half of raft.NetworkTransport, whose decoder cannot be configured. That
-// one copies an entry again for every 256 KiB that arrive, and so allocates 458 MiB for an entry of 15 MiB.
+// one copies an entry again for every 256 KiB that arrive, and so allocates 458 MiB for an entry of 15 MiB. It
+// also serves one request of a connection at a time.
 type raftServer struct {
 	rpcs      chan raft.RPC // unbuffered
 	heartbeat atomic.Pointer[func(raft.RPC)]
