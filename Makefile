@@ -274,6 +274,11 @@ test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUND
 	POGOD_CRASH_ROUNDS=$${POGOD_CRASH_ROUNDS:-50} $(GO_PHP) test ./cluster_test/faults ./cluster_test/node \
 		-run Crash -count=1 -timeout 60m -v
 
+.PHONY: test-power-cuts
+test-power-cuts: setup-tests ## 300 power cuts of one, two or all three nodes (SEED=1, POGOD_POWERCUT_ROUNDS=n; needs root)
+	POGOD_SEED=$(SEED) POGOD_POWERCUT_ROUNDS=$${POGOD_POWERCUT_ROUNDS:-300} \
+		$(GO) test ./cluster_test/faults -run '^TestClusterPowerCuts$$' -count=1 -timeout 120m -v -artifacts
+
 # Ten minutes of faults, then the leader is killed and each node restarted 20 times. FAULTS=all adds faults of disks,
 # data and clocks, lost calls, outages and reloads, and a worker node, HTTPS and sockets. Records stay in _artifacts.
 .PHONY: test-cluster

@@ -22,6 +22,7 @@ const (
 	bugEarlyCommit        = "early-commit"
 	bugSlotTwice          = "slot-twice"
 	bugLocalRead          = "local-read"
+	bugAnswerNotHeld      = "answer-not-held"
 	bugDroppedAsyncAck    = "dropped-async-ack"
 )
 

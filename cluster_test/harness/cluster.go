@@ -332,11 +332,8 @@ func (l *Loader) Tell(command string) error {
 // Killed kills a node; the load sees the end of all that was outstanding there.
 func (c *Cluster) Killed(l *Loader, i, round int) error {
 	c.Nodes[i].Kill()
-	line, err := l.Ask(fmt.Sprint("killed ", i, round), nil)
-	if err != nil || !strings.HasPrefix(line, "cut ") {
-		return errors.Join(err, errors.New(line))
-	}
-	return nil
+	_, err := l.killed(i, round)
+	return err
 }
 
 // Judge lets all be worked off once the faults are over, and judges. The error is that of

@@ -3,6 +3,7 @@
 //
 // A [Node] is one process, and a [Cluster] is three, each in a network of its own ([LAN]). Their unix sockets are
 // files, so a test reaches them from outside. A [FaultyDisk] fails or is slow, and a [Disk] loses its power.
+// A [SlowDisk] does both.
 //
 // Only faults, and handlers that are told to be slow, wait for a fixed time. All else waits for a signal.
 //

@@ -48,13 +48,18 @@ type DiskFault struct {
 // or devices than there are.
 func NewFaultyDisk(t *testing.T) *FaultyDisk {
 	t.Helper()
+	return newFaultyDisk(t, t.TempDir())
+}
+
+func newFaultyDisk(t *testing.T, behind string) *FaultyDisk {
+	t.Helper()
 	if os.Geteuid() != 0 {
 		t.Skip("needs root, to mount a FUSE file system")
 	}
 	if _, err := os.Stat("/dev/fuse"); err != nil {
 		t.Skipf("needs FUSE: %v", err)
 	}
-	d := &FaultyDisk{t: t, behind: t.TempDir(), path: t.TempDir()}
+	d := &FaultyDisk{t: t, behind: behind, path: t.TempDir()}
 	d.fault.Store(&DiskFault{})
 	d.Mount()
 	t.Cleanup(d.Unmount)

@@ -127,6 +127,19 @@ func (l *Loader) wait(command string, n *Node) (string, error) {
 	}
 }
 
+// killed tells the load that a node is dead, and returns how many pushes were outstanding there.
+func (l *Loader) killed(node, round int) (pushes int, err error) {
+	line, err := l.Ask(fmt.Sprint("killed ", node, round), nil)
+	if err != nil {
+		return 0, err
+	}
+	var calls int
+	if _, err := fmt.Sscanf(line, "cut %d %d", &calls, &pushes); err != nil {
+		return 0, errors.New(line)
+	}
+	return pushes, nil
+}
+
 // finish ends the load, whose record is complete then.
 func (l *Loader) finish() error {
 	if _, err := l.Ask("finish", nil); err != nil {
@@ -257,13 +270,9 @@ func (tr *Trial) end(n *Node, l *Loader, r *rand.Rand, round int) error {
 		}
 	}
 	n.Kill()
-	line, err := l.Ask(fmt.Sprint("killed 0 ", round), nil)
+	pushes, err := l.killed(0, round)
 	if err != nil {
 		return err
-	}
-	var calls, pushes int
-	if _, err := fmt.Sscanf(line, "cut %d %d", &calls, &pushes); err != nil {
-		return errors.New(line)
 	}
 	tr.metPush = tr.metPush || round > 0 && pushes > 0
 
