@@ -15,7 +15,8 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// allStrikeKinds are strikeKinds, grayKinds, and what happens to disks, data, clocks, calls, files and members.
+// allStrikeKinds are strikeKinds, grayKinds, and what happens to disks, data, clocks, calls, files, members and
+// leadership.
 var allStrikeKinds = append(slices.Concat(strikeKinds, grayKinds),
 	strikeKind{harness.FaultWipe, 2, 0, 3 * time.Second},
 	strikeKind{harness.FaultFlip, 2, 0, 3 * time.Second},
@@ -30,6 +31,7 @@ var allStrikeKinds = append(slices.Concat(strikeKinds, grayKinds),
 	strikeKind{harness.FaultStream, 2, 6 * time.Second, 6 * time.Second}, // as long as it needs: about that
 	strikeKind{harness.FaultOutage, 1, 19 * time.Second, 24 * time.Second},
 	strikeKind{harness.FaultReload, 5, 0, 0},
+	transferKind,
 	strikeKind{harness.FaultClone, 2, 0, 0},
 	strikeKind{harness.FaultNamesake, 2, 0, 24 * time.Second}, // some for longer than a wiped voter waits for its name
 

@@ -37,7 +37,7 @@ const longRun = 5 * time.Minute
 // child once, go on only when all have ended, and get their outcomes.
 //
 // With POGOD_FAULTS=all, nodes are slow, disks fail and are full, data is wiped and flipped, clocks are set, calls are
-// lost, files are reloaded, members get twins, and states differ, too.
+// lost, files are reloaded, leadership is transferred, members get twins, and states differ, too.
 // There is a worker node then, supervisors meet faults of their own, and all nodes serve sockets, and pages over HTTPS.
 // That needs the build with PHP. POGOD_FAULTS can also name kinds of faults.
 // POGOD_CLUSTER_SECONDS says how long the run takes.
@@ -94,8 +94,9 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.remote.startResultWorker()
 	s.comparisons = startCompareLoad(s.c)
 	plan := newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds)
-	if names == "all" { // also a short run has a repair
-		plan = append(plan, strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
+	if names == "all" { // also a short run has a transfer and a repair
+		plan = append(plan, strike{at: total, kind: harness.FaultTransfer},
+			strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
 	}
 	s.isOfMinutes = total >= runOfMinutes
 	s.remote.needsSlowSigns = total >= runWithAllShares

@@ -28,6 +28,7 @@ type tally struct {
 func mayMiss(kind string) bool {
 	return slices.Contains([]string{
 		harness.FaultFlip, harness.FaultDisk, harness.FaultFull, harness.FaultReload, harness.FaultDiffer,
+		harness.FaultTransfer,
 	}, kind)
 }
 

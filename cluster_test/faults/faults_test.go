@@ -1,6 +1,7 @@
 package faults_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -63,7 +64,7 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 		shares += k.share
 	}
 	at := time.Second
-	for at < total {
+	for at < total && shares > 0 {
 		left := r.IntN(shares)
 		k := kinds[slices.IndexFunc(kinds, func(k strikeKind) bool { left -= k.share; return left < 0 })]
 		p := k.draw(r, at)
@@ -75,6 +76,9 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 		if k.kind == harness.FaultThrottle {
 			plan = append(plan, moreThrottles(p)...)
 		}
+		if slices.Contains(kinds, transferKind) {
+			plan = append(plan, transferBeside(p)...)
+		}
 		next := p.lasts
 		if r.IntN(6) == 0 || beside(k.kind) && r.IntN(3) > 0 {
 			next = time.Duration(r.Float64() * float64(p.lasts))
@@ -83,6 +87,7 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 		}
 		at += next
 	}
+	slices.SortStableFunc(plan, func(a, b strike) int { return cmp.Compare(a.at, b.at) })
 	return plan
 }
 
@@ -268,6 +273,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	for i := range s.c.Nodes {
 		needsVoter := slices.Contains([]string{
 			harness.FaultStream, harness.FaultOutage, harness.FaultNamesake, harness.FaultThrottle, harness.FaultExit,
+			harness.FaultTransfer,
 		}, p.kind)
 		if ((i == leader) == p.leader || leader < 0) && (i < voters || !needsVoter) {
 			free = append(free, i)
@@ -341,7 +347,7 @@ func (s *siege) steps(kind string) func(context.Context, *ongoing) error {
 	return map[string]func(context.Context, *ongoing) error{
 		harness.FaultStream: s.stream, harness.FaultOutage: s.outage, harness.FaultReload: s.reload,
 		harness.FaultClone: s.clone, harness.FaultNamesake: s.namesake, harness.FaultDiffer: s.makeDiffer,
-		harness.FaultExit: s.stopOnFailingDisk,
+		harness.FaultExit: s.stopOnFailingDisk, harness.FaultTransfer: s.transfer,
 	}[kind]
 }
 

@@ -127,6 +127,7 @@ func (l *supervisedLoad) note(e harness.SupervisedEvent) {
 func (l *supervisedLoad) nodesStruck(number int, kind string) {
 	if !slices.Contains([]string{
 		harness.FaultReload, harness.FaultClock, harness.FaultClone, harness.FaultNamesake, harness.FaultDiffer,
+		harness.FaultTransfer,
 	}, kind) {
 		l.note(harness.SupervisedEvent{What: harness.SupervisedFault, Fault: kind, Number: number})
 	}

@@ -31,8 +31,8 @@
 //   - A wiped node returns as a new one. Its deliveries may be settled until its old session ends.
 //   - In other cases, code 5 for a settling call is excused only if the call took all of push_timeout, or if
 //     another kind of call came first.
-//   - A slow disk, slow reads and a short stop excuse nothing. But if nothing at all was accepted for push_timeout, a
-//     job may have lost an attempt that the load never saw.
+//   - A slow disk, slow reads, a transfer and a short stop excuse nothing. But if nothing at all was accepted for
+//     push_timeout, a job may have lost an attempt that the load never saw.
 //   - A clone or a namesake excuses nothing. The pause or the kill that goes with it is a fault of its own.
 //
 // "Held twice" is never excused. This package's own tests have a small history for each violation, which must be found,

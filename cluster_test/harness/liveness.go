@@ -51,7 +51,7 @@ func canServe(active []Event, a, b int) bool {
 	return !slices.ContainsFunc(active, func(e Event) bool {
 		switch e.fault {
 		case FaultLoss, FaultStream, FaultOutage, FaultReload, FaultClock, FaultClone, FaultNamesake, FaultDiffer,
-			FaultExit:
+			FaultExit, FaultTransfer:
 			return false // what they stop has its own fault
 		case FaultReads, FaultDisk, FaultFull: // the third node may lead
 			return true

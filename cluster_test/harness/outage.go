@@ -29,6 +29,8 @@ const (
 	FaultOutage = "outage" // it has no quorum for long, by faults that are recorded too
 	FaultReload = "reload" // its file changes
 
+	FaultTransfer = "transfer" // it is asked for another leader; over when it has answered
+
 	FaultExit = "exit" // SIGTERM while its disk fails or hangs, which is recorded too; over when it is ready again
 
 	FaultThrottle = "throttle" // all syncs of its disk take long, for minutes
