@@ -26,7 +26,7 @@ func TestControlUnsyncedEntries(t *testing.T) {
 	}
 
 	for bug, test := range map[string]string{
-		"answer-not-held":          "TestACommitWaitsForTheLeadersSync",
+		bugAnswerNotHeld:           "TestACommitWaitsForTheLeadersSync",
 		"configuration-not-synced": "TestRemovingTheOtherVoterWaitsForTheLeadersSync",
 		"failed-write-counts":      "TestNothingIsCommittedAfterTheLeadersWriteHasFailed",
 		"follower-answers-early":   "TestACommitWaitsForAFollowersSync",
