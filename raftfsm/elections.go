@@ -13,7 +13,7 @@ import (
 
 // This file connects a member of a cluster to package election.
 
-var errStalled = errors.New("this node's data file takes no writes")
+var errStalled = errors.New("this node's disk takes no writes")
 
 // electing wraps the transport of a member. Call observeElections when raft runs.
 func (g *Group) electing(m transport.Member) transport.Member {
@@ -45,12 +45,12 @@ func (g *Group) observeElections() {
 	observe(g.Raft.State())
 }
 
-// barred is election.Config.Barred. A node whose log stalls cannot ask for votes anyway.
+// barred is election.Config.Barred.
 func (g *Group) barred() error {
 	switch {
 	case g.Soundness.IsMarked():
 		return errDiffers
-	case g.FSM.disk.Age() >= disk.StallsAfter:
+	case max(g.log.Pending.Age(), g.FSM.disk.Age()) >= disk.StallsAfter:
 		return errStalled
 	}
 	return nil
@@ -72,6 +72,10 @@ func (g *Group) Latency() disk.Latency {
 	}
 	return l
 }
+
+// AwaitWrites waits until the log has synced what it has taken so far. Call it before a transfer of leadership, which
+// has too little time for a slow write.
+func (g *Group) AwaitWrites() error { return g.log.Drain() }
 
 // ExpectSyncs is election.Campaign.Expect. It is not for a single node.
 func (g *Group) ExpectSyncs(own, voter time.Duration) { g.campaign.Expect(own, voter) }

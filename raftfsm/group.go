@@ -137,11 +137,11 @@ func (g *Group) start() (err error) {
 		timeAsSingle(c)
 	} else {
 		g.FSM.syncTime = g.log.SyncTime
-		log.HasSeveralVoters = func() bool { return countVoters(membersOf(running.Load())) > 1 }
+		log.MayDefer = func() bool { return g.mayDefer(running.Load()) }
 		m := g.electing(peers.(transport.Member))
 		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
-			Load: log.Load, Synced: log.Synced, Stopped: log.Stopped(),
+			Load: log.Load, Synced: log.Synced, AwaitSync: log.AwaitSync,
 			Stub:    func(index uint64) *raft.Log { return stubOf(running.Load(), log, index) },
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
@@ -209,13 +209,16 @@ func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
 	return &stub
 }
 
-func countVoters(members []raft.Server) (voters int) {
-	for _, s := range members {
+// mayDefer is wal.Recent.MayDefer. A leader whose write stalls sends no further entries: its successor would commit
+// them, with the jobs that they reserve for a node that cannot apply them.
+func (g *Group) mayDefer(r *raft.Raft) bool {
+	voters := 0
+	for _, s := range membersOf(r) {
 		if s.Suffrage == raft.Voter {
 			voters++
 		}
 	}
-	return voters
+	return voters > 1 && (r.State() != raft.Leader || g.log.Pending.Age() < disk.SlowSync)
 }
 
 // screen is transport.Config.Screen.

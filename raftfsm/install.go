@@ -22,13 +22,12 @@ func (s *snapshotStore) end() uint64 {
 	return 0
 }
 
-// drainLog comes before all questions to the log, because its disk answers them. raft appends nothing during an
-// installation.
-func (s *snapshotStore) drainLog() error {
+// awaitSync is wal.Log.AwaitSync, if there is a log.
+func (s *snapshotStore) awaitSync(index uint64) error {
 	if s.log == nil {
 		return nil
 	}
-	return s.log.Drain()
+	return s.log.AwaitSync(index)
 }
 
 // has reports whether this node already has everything that a snapshot holds.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"pogod/internal/wake"
 	"pogod/raftfsm/wal"
 )
 
@@ -18,25 +17,16 @@ type loadingFSM struct {
 
 // ApplyBatch implements raft.BatchingFSM.
 func (f loadingFSM) ApplyBatch(logs []*raft.Log) []any {
-	f.awaitSync(logs[len(logs)-1].Index)
+	// The others may commit an entry before this follower has synced it, and the data file must not pass the log.
+	if f.log.AwaitSync(logs[len(logs)-1].Index) != nil {
+		runtime.Goexit() // after a return, raft would take the entries for applied
+	}
+
 	outcomes := f.FSM.ApplyBatch(f.next(logs))
 	for len(outcomes) < len(logs) {
 		outcomes = append(outcomes, f.FSM.ApplyBatch(f.next(logs[len(outcomes):]))...)
 	}
 	return outcomes
-}
-
-// awaitSync keeps the data file from passing the log. Other nodes may commit an entry before this follower has synced
-// it. If it never will, raft's goroutine ends: after a return, a snapshot could claim the entry.
-func (f loadingFSM) awaitSync(index uint64) {
-	synced := f.log.Synced(index)
-	select {
-	case <-synced:
-	case <-f.log.Stopped():
-		if !wake.Closed(synced) {
-			runtime.Goexit()
-		}
-	}
 }
 
 // next returns the first of the entries, ready to be applied. Stubs will do for those that the data file has already,

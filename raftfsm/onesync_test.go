@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/raftfsm/disk"
 	"pogod/raftfsm/transport"
 )
 
@@ -106,7 +107,7 @@ func TestACommitWaitsForTheLeadersSync(t *testing.T) {
 	n := newLAN(t, 0, 0)
 	s := n.stallLeader()
 	term := s.group.Raft.CurrentTerm()
-	first, second := s.propose(n.others(s.host)), s.propose(n.others(s.host))
+	entry := s.propose(n.others(s.host))
 
 	s.commitsNothing(3 * leaderLease)
 	if err := s.group.Raft.VerifyLeader().Error(); err != nil || s.group.Raft.CurrentTerm() != term {
@@ -117,26 +118,45 @@ func TestACommitWaitsForTheLeadersSync(t *testing.T) {
 	}
 
 	s.end(nil)
-	if err := errors.Join(first.Error(), second.Error()); err != nil {
+	if err := entry.Error(); err != nil {
 		t.Error(err)
 	}
 	n.caughtUp()
+}
+
+// Its successor would commit them, with the jobs that they reserve for the stalled node.
+func TestAStalledLeaderSendsNoFurtherEntries(t *testing.T) {
+	t.Parallel()
+	n := newLAN(t, 0, 0)
+	s := n.stallLeader()
+	a, b := n.others(s.host)
+	s.propose(a, b)
+	n.until("the write stalls", func() bool { return s.group.Latency().Pending >= disk.SlowSync })
+
+	late := s.propose()
+	s.commitsNothing(answersArrive)
+	if last := max(a.group.Raft.LastIndex(), b.group.Raft.LastIndex()); last != s.synced+1 {
+		t.Errorf("the followers have %d entries of the stall", last-s.synced)
+	}
+	s.end(nil)
+	if err := late.Error(); err != nil {
+		t.Error(err)
+	}
 }
 
 func TestNothingIsCommittedAfterTheLeadersWriteHasFailed(t *testing.T) {
 	t.Parallel()
 	n := newLAN(t, 0, 0)
 	s := n.stallLeader()
-	first, second := s.propose(n.others(s.host)), s.propose(n.others(s.host))
+	entry := s.propose(n.others(s.host))
 	s.commitsNothing(answersArrive)
 
 	s.end(syscall.EIO)
-	if first.Error() == nil || second.Error() == nil || !errors.Is(s.group.Err(), ErrDisk) {
+	if entry.Error() == nil || !errors.Is(s.group.Err(), ErrDisk) {
 		t.Error("an entry was answered:", s.group.Err())
 	}
 	s.commitsNothing(0)
 
-	// The followers have an entry that the old leader had only in memory.
 	n.commit(0, s.host)
 	s.anew()
 	n.caughtUp()
@@ -197,11 +217,11 @@ func TestADeposedLeaderTakesNothingBeforeItsSync(t *testing.T) {
 			} else {
 				s.separate(true)
 			}
-			first, second := s.propose(followers...), s.propose(followers...)
+			entry := s.propose(followers...)
 
 			s.separate(true)
 			n.commit(0, s.host)
-			if first.Error() == nil || second.Error() == nil {
+			if entry.Error() == nil {
 				t.Error("an entry was answered")
 			}
 			s.separate(false)
@@ -320,4 +340,34 @@ func TestADataFileWaitsForTheSyncOfTheLog(t *testing.T) {
 	if _, err := file.Write([]byte{0}); !errors.Is(err, transport.ErrHere) {
 		t.Error("the file is taken:", err)
 	}
+}
+
+// A barrier reaches no state machine, but raft's next snapshot ends with it. A start would empty a log that ends sooner.
+func TestASnapshotWaitsForTheSyncOfABarrier(t *testing.T) {
+	t.Parallel()
+	n := newLAN(t, 0, 0)
+	s := n.stallFollower()
+	if err := s.leader.group.Raft.Barrier(patience).Error(); err != nil {
+		t.Fatal(err)
+	}
+	n.until("it has the barrier", func() bool { return s.group.Raft.LastIndex() > s.synced })
+	s.tellOfCommit(s.synced + 1)
+
+	taken := make(chan error, 1)
+	time.AfterFunc(answersArrive/3, func() { taken <- s.group.Snapshot() })
+	s.staysBehindSync(answersArrive, "in a snapshot", s.group.snaps.end)
+	s.end(nil)
+	if err := <-taken; err != nil {
+		t.Error(err)
+	}
+}
+
+func TestANodeWhoseLogStallsAsksForNoVotes(t *testing.T) {
+	t.Parallel()
+	n := newLAN(t, 0, 0)
+	s := n.stallFollower()
+	s.propose(s.host)
+	n.until("it is barred", func() bool { return errors.Is(s.group.barred(), errStalled) })
+	s.end(nil)
+	n.until("it may lead again", func() bool { return s.group.barred() == nil })
 }

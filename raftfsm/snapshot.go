@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"strings"
@@ -295,7 +296,8 @@ func (k *sink) ID() string { return k.m.Meta.ID }
 // Write takes the next bytes of a stream.
 func (k *sink) Write(p []byte) (int, error) {
 	if k.in == nil {
-		if err := k.store.drainLog(); err != nil {
+		// Only the log's disk is compared with the file. raft appends nothing meanwhile.
+		if err := k.store.awaitSync(math.MaxUint64); err != nil {
 			return 0, err
 		}
 		if k.store.has(&k.m.Meta) {
@@ -346,6 +348,9 @@ func (k *sink) Close() error {
 	k.done = true
 	if k.ref == nil {
 		return errors.New("raftfsm: an empty snapshot")
+	}
+	if err := k.store.awaitSync(k.m.Meta.Index); err != nil { // a barrier counts as applied without its sync
+		return err
 	}
 	k.m.FSMIndex, k.m.Epoch = k.ref.index, k.ref.epoch
 	return k.store.publish(&k.m)

@@ -1,7 +1,6 @@
 package transport
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/hashicorp/raft"
@@ -11,39 +10,23 @@ import (
 // entries for a commit is held twice: until the follower has synced them, and until the leader has. ../DESIGN.md says
 // why that is safe.
 
-// errUnsynced is returned in place of an answer whose entries this node will never sync.
-var errUnsynced = errors.New("raftfsm: the log has not stored these entries")
-
-// disk is this node's; see Config.Synced and Config.Stopped.
-type disk struct {
-	synced  func(index uint64) <-chan struct{}
-	stopped <-chan struct{}
-}
-
-func diskOf(cfg Config) disk { return disk{cfg.Synced, cfg.Stopped} }
-
 // isRefusal reports whether an answer ends a pipeline.
 func isRefusal(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
 	return !resp.Success || resp.Term > args.Term
 }
 
-// counts reports whether an answer can commit an entry. All others pass at once, so that the leader keeps its lease
-// and hears of a later term.
+// counts reports whether an answer can commit an entry. No other is held, so that the leader keeps its lease and hears
+// of a later term.
 func counts(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
 	return len(args.Entries) > 0 && !isRefusal(args, resp)
 }
 
-// hold returns when an answer may go on.
-func (d disk) hold(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+// holdAnswer returns when an answer may go on. awaitSync is Config.AwaitSync.
+func holdAnswer(awaitSync func(uint64) error, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	if !counts(args, resp) {
 		return nil
 	}
-	select {
-	case <-d.synced(LastOf(args)):
-		return nil
-	case <-d.stopped:
-		return errUnsynced
-	}
+	return awaitSync(LastOf(args))
 }
 
 // holding wraps a leader's append, so that this node's answer is held.
@@ -54,7 +37,7 @@ func (h *heartbeats) holding(rpc raft.RPC) raft.RPC {
 	}
 	return h.amending(rpc, func(r *raft.RPCResponse) {
 		if resp, ok := r.Response.(*raft.AppendEntriesResponse); ok {
-			if err := h.disk.hold(args, resp); err != nil {
+			if err := holdAnswer(h.awaitSync, args, resp); err != nil {
 				resp.Success, r.Error = false, err
 			}
 		}
@@ -68,7 +51,7 @@ func (p *pipeline) take() {
 	for {
 		var synced <-chan struct{}
 		if len(held) > 0 {
-			synced = p.a.disk.synced(LastOf(held[0].Request()))
+			synced = p.a.synced(LastOf(held[0].Request()))
 		}
 
 		select {

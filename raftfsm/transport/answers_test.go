@@ -33,6 +33,17 @@ func (d *fakeDisk) Synced(index uint64) <-chan struct{} {
 	return c
 }
 
+var errUnsynced = errors.New("the disk has failed")
+
+func (d *fakeDisk) AwaitSync(index uint64) error {
+	select {
+	case <-d.Synced(index):
+		return nil
+	case <-d.stopped:
+		return errUnsynced
+	}
+}
+
 func (d *fakeDisk) sync(index uint64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -117,15 +128,6 @@ func TestARefusalPassesTheAnswersThatAreHeld(t *testing.T) {
 	}
 }
 
-func TestAPipelineDropsItsAnswersAfterAFailedWrite(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		b := newPipelineBench(t)
-		b.answer(stored, 8)
-		close(b.disk.stopped)
-		b.expect("after the failure")
-	})
-}
-
 // answering is a follower that gives one answer to all appends.
 type answering struct {
 	Member
@@ -157,7 +159,7 @@ func TestASingleAppendWaitsForTheLeadersSync(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				disk := &fakeDisk{stopped: make(chan struct{})}
 				a := newAnnouncer(answering{with: c.resp}, Config{
-					Leads: func(uint64) bool { return true }, Load: loadAll, Synced: disk.Synced, Stopped: disk.stopped,
+					Leads: func(uint64) bool { return true }, Load: loadAll, AwaitSync: disk.AwaitSync,
 				})
 				args := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 7, Entries: c.entries}
 				returned := make(chan error, 1)

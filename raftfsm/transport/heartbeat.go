@@ -24,7 +24,7 @@ type heartbeats struct {
 
 	afterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
 	screen        func(request any) (again uint64, err error)
-	disk          disk
+	awaitSync     func(index uint64) error
 
 	rpcs     chan raft.RPC // read by raft's main goroutine
 	answered chan raft.RPC // holds one: another, 50 ms later, would tell raft nothing new
@@ -36,7 +36,8 @@ type heartbeats struct {
 func newHeartbeats(t Member, cfg Config) *heartbeats {
 	h := &heartbeats{
 		Member: t, term: cfg.Term, members: cfg.Members, afterSnapshot: cfg.AfterSnapshot, rpcs: make(chan raft.RPC),
-		answered: make(chan raft.RPC, 1), closed: make(chan struct{}), screen: cfg.Screen, disk: diskOf(cfg),
+		answered: make(chan raft.RPC, 1), closed: make(chan struct{}), screen: cfg.Screen,
+		awaitSync: cfg.AwaitSync,
 	}
 	go h.forward() // ended by Close
 	return h

@@ -27,7 +27,9 @@ type announcer struct {
 	leads func(term uint64) bool                 // whether this node is the leader of that term
 	load  func([]*raft.Log) ([]*raft.Log, error) // see Config.Load
 	stub  func(index uint64) *raft.Log           // see Config.Stub
-	disk  disk
+
+	synced    func(index uint64) <-chan struct{} // see Config.Synced
+	awaitSync func(index uint64) error           // see Config.AwaitSync
 
 	mu        sync.Mutex // guards pipelines
 	pipelines map[*pipeline]struct{}
@@ -35,7 +37,7 @@ type announcer struct {
 
 func newAnnouncer(t Member, cfg Config) *announcer {
 	return &announcer{
-		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub, disk: diskOf(cfg),
+		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub, synced: cfg.Synced, awaitSync: cfg.AwaitSync,
 		pipelines: map[*pipeline]struct{}{},
 	}
 }
@@ -81,7 +83,7 @@ func (a *announcer) AppendEntries(
 	if err := a.Member.AppendEntries(id, target, &part, resp); err != nil {
 		return err
 	}
-	return a.disk.hold(&part, resp)
+	return holdAnswer(a.awaitSync, &part, resp)
 }
 
 // LastOf returns the index of an append's last entry, or of the previous entry if the append is empty.

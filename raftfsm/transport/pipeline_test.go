@@ -84,7 +84,7 @@ func newPipelineBench(t *testing.T) *pipelineBench {
 	b.term.Store(3)
 	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers}, Config{
 		Clock: b.clock, Leads: func(term uint64) bool { return term == b.term.Load() }, Load: loadAll,
-		Synced: b.disk.Synced, Stopped: b.disk.stopped,
+		Synced: b.disk.Synced, AwaitSync: b.disk.AwaitSync,
 	})
 	var err error
 	if b.AppendPipeline, err = b.a.AppendEntriesPipeline("n", "n"); err != nil {

@@ -110,15 +110,15 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 			t.Error(err)
 		}
 	})
-	synced := (&fakeDisk{synced: math.MaxUint64}).Synced
+	disk := &fakeDisk{synced: math.MaxUint64}
 	m.beats = newHeartbeats(m.net, Config{
-		Synced: synced,
-		Term:   m.store.term.Load, Members: func() []raft.Server { return nil },
+		AwaitSync: disk.AwaitSync,
+		Term:      m.store.term.Load, Members: func() []raft.Server { return nil },
 		AfterSnapshot: func(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest { return a },
 	})
 	m.a = newAnnouncer(m.beats, Config{
 		Clock: clock.System(), Leads: func(term uint64) bool { return term == m.store.term.Load() }, Load: loadAll,
-		Synced: synced,
+		Synced: disk.Synced, AwaitSync: disk.AwaitSync,
 	})
 	return m
 }

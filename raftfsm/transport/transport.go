@@ -32,8 +32,8 @@ type Config struct {
 	// Synced returns a channel that is closed when this node's disk has the entries up to index. Until then, an
 	// answer that counts them is held, whether it comes or goes.
 	Synced func(index uint64) <-chan struct{}
-	// Stopped is closed when nothing more will be synced.
-	Stopped <-chan struct{}
+	// AwaitSync waits for that, and fails if it will never happen.
+	AwaitSync func(index uint64) error
 	// Stub returns an entry as raft would read it, or nil if raft has none at that index. It may be nil.
 	Stub func(index uint64) *raft.Log
 	// AfterSnapshot returns an append without the part that only this node's snapshot holds.

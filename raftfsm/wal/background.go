@@ -34,7 +34,7 @@ var alreadySynced = func() chan struct{} {
 }()
 
 // Synced returns a channel that is closed when the entries up to index are on the disk. It stays open for ever if they
-// are not written, which Stopped reports.
+// are not written.
 func (s *Log) Synced(index uint64) <-chan struct{} {
 	s.background.mu.Lock()
 	defer s.background.mu.Unlock()
@@ -46,14 +46,17 @@ func (s *Log) Synced(index uint64) <-chan struct{} {
 	return alreadySynced
 }
 
-// awaitSync waits until the entries up to index are on the disk, or the log refuses writes.
-func (s *Log) awaitSync(index uint64) error {
-	wake.Wait(s.writable, s.Synced(index))
+// AwaitSync waits until the entries up to index are on the disk. It fails if they never will be.
+func (s *Log) AwaitSync(index uint64) error {
+	synced := s.Synced(index)
+	if wake.Wait(s.writable, synced) || wake.Closed(synced) {
+		return nil
+	}
 	return s.refuses()
 }
 
-// Drain waits until all entries are on the disk. It fails if the log refuses writes.
-func (s *Log) Drain() error { return s.awaitSync(math.MaxUint64) }
+// Drain is AwaitSync for all entries that were appended before the call.
+func (s *Log) Drain() error { return s.AwaitSync(math.MaxUint64) }
 
 // storeInBackground is store without the wait. It does wait if the cache could not hold all unsynced entries, because
 // nothing else can return them. That also bounds what a node accepts while its disk hangs.

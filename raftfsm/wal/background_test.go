@@ -37,7 +37,7 @@ func withLeaderLog(t *testing.T, test func(t *testing.T, l *leaderLog)) {
 			t.Fatal(err)
 		}
 
-		l.HasSeveralVoters = func() bool { return true }
+		l.MayDefer = func() bool { return true }
 		l.disk.Syncs(func() error { return <-l.syncs })
 		defer l.heal()
 		test(t, l)
@@ -119,7 +119,7 @@ func TestAFailedWriteIsNeverSynced(t *testing.T) {
 		l.add(1, 1)
 		l.sync(syscall.EIO)
 		l.expectSynced(3)
-		if !wake.Closed(l.Stopped()) || !errors.Is(l.Err(), ErrDisk) {
+		if !errors.Is(l.AwaitSync(4), ErrDisk) || l.AwaitSync(3) != nil {
 			t.Error("the log goes on:", l.Err())
 		}
 		if l.StoreLogs(l.next(1, 1)) == nil || l.SetUint64(currentTerm, 2) == nil {
@@ -135,7 +135,7 @@ func TestAWriteThatOutlastsAHaltDoesNotCount(t *testing.T) {
 		l.Halt()
 		l.sync(nil)
 		l.expectSynced(3)
-		if _, last, _ := l.Indexes(); last != 4 || !wake.Closed(l.Stopped()) || l.Err() != nil {
+		if _, last, _ := l.Indexes(); last != 4 || l.AwaitSync(4) == nil || l.Err() != nil {
 			t.Error("the halted log ends at", last, l.Err())
 		}
 	})
@@ -161,7 +161,7 @@ func TestWhatWaitsForAllUnsyncedEntries(t *testing.T) {
 			return errors.Join(l.SetUint64(lastVoteTerm, 2), l.Set(lastVoteCand, []byte("other")))
 		}, 6},
 		"an append of the only voter": {func(l *leaderLog) error {
-			l.HasSeveralVoters = func() bool { return false }
+			l.MayDefer = func() bool { return false }
 			return l.StoreLogs(l.next(1, 1))
 		}, 7},
 		"a configuration": {func(l *leaderLog) error {

@@ -31,9 +31,6 @@ func (s *Log) Err() error { return context.Cause(s.life) }
 // Halt refuses all further writes, without a failure.
 func (s *Log) Halt() { s.halt(errHalted) }
 
-// Stopped is closed by the first failure, or by Halt.
-func (s *Log) Stopped() <-chan struct{} { return s.writable.Done() }
-
 // DiskFailed wraps err in ErrDisk, unless it reports damaged data.
 func DiskFailed(err error) error {
 	if err == nil || errors.Is(err, storage.ErrCorrupt) || errors.Is(err, ErrDamaged) {

@@ -262,10 +262,10 @@ func (s *Log) TermOf(index uint64) uint64 {
 	return l.Term
 }
 
-// DeleteRange implements raft.LogStore. It waits only for the writes of entries that it deletes, so a cut of the log's
-// head waits for none.
+// DeleteRange implements raft.LogStore. It first waits for the entries that it deletes, and not for later ones: a busy
+// node always has some that are not synced.
 func (s *Log) DeleteRange(first, last uint64) error {
-	if err := s.awaitSync(last); err != nil {
+	if err := s.AwaitSync(last); err != nil {
 		return err
 	}
 

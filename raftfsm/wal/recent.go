@@ -22,9 +22,9 @@ const loadBytes = 4 << 20
 type Recent struct {
 	*Log // also provides IsMonotonic
 
-	// HasSeveralVoters reports whether a commit needs the answer of another node. It is called on raft's main
-	// goroutine. If it is nil, every append waits for its sync.
-	HasSeveralVoters func() bool
+	// MayDefer reports whether an append may return before its sync. It must be false unless a commit needs the answer
+	// of another node. It is called on raft's main goroutine. If it is nil, every append waits.
+	MayDefer func() bool
 
 	cache   cache
 	reading sync.Mutex // held while Load reads the disk, where raft-wal needs twice the entry's size
@@ -117,7 +117,7 @@ func (r *Recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}
 // Its error wraps nothing, because raft returns it for these entries, and nobody knows whether the disk has them.
 func (r *Recent) StoreLogs(logs []*raft.Log) error {
 	store := r.storeNow
-	if r.mayReturnEarly(logs) {
+	if r.MayDefer != nil && r.MayDefer() && !slices.ContainsFunc(logs, isConfiguration) {
 		store = r.storeInBackground
 	}
 	if err := r.accept(logs, store); err != nil {
@@ -129,12 +129,9 @@ func (r *Recent) StoreLogs(logs []*raft.Log) error {
 	return nil
 }
 
-// mayReturnEarly reports whether raft needs an answer to commit these entries. With a new configuration it may not: it
-// counts again right after the append, and the leader may then be the only voter.
-func (r *Recent) mayReturnEarly(logs []*raft.Log) bool {
-	isConfiguration := func(l *raft.Log) bool { return l.Type == raft.LogConfiguration }
-	return r.HasSeveralVoters != nil && r.HasSeveralVoters() && !slices.ContainsFunc(logs, isConfiguration)
-}
+// isConfiguration reports whether raft may commit an entry without an answer: it counts again right after a new
+// configuration, in which the leader may be the only voter.
+func isConfiguration(l *raft.Log) bool { return l.Type == raft.LogConfiguration }
 
 // DeleteRange implements raft.LogStore.
 func (r *Recent) DeleteRange(first, last uint64) error {

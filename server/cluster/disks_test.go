@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -12,9 +13,16 @@ import (
 
 // fakeGroup has the disk that a test gives it.
 type fakeGroup struct {
+	writing  sync.Mutex // held during a write
 	latency  atomic.Pointer[disk.Latency]
 	expected atomic.Int64 // of the voter
 	resigned atomic.Bool
+}
+
+func (g *fakeGroup) AwaitWrites() error {
+	g.writing.Lock()
+	defer g.writing.Unlock()
+	return nil
 }
 
 func (g *fakeGroup) Latency() disk.Latency              { return *cmp.Or(g.latency.Load(), &disk.Latency{}) }

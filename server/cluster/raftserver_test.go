@@ -64,16 +64,15 @@ func TestRaftsRequestsArriveAsTheyWereSent(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer pipeline.Close()
-	const large = 8 * aloneAbove
-	args.Entries = []*raft.Log{{Index: 1, Data: make([]byte, large), AppendedAt: time.Unix(5, 6).UTC()}}
+	args.Entries = []*raft.Log{{Index: 1, Data: make([]byte, bytesInFlight+1), AppendedAt: time.Unix(5, 6).UTC()}}
 	allocated := heapuse.Allocated(func() {
 		exchange(requests, args, func() error {
 			_, err := pipeline.AppendEntries(args, new(raft.AppendEntriesResponse))
 			return err
 		})
 	})
-	if allocated > 4*large { // TLS allocates too, under the race detector
-		t.Errorf("an entry of %d bytes allocates %d", large, allocated)
+	if allocated > 4*bytesInFlight { // TLS allocates too, under the race detector
+		t.Errorf("an entry of %d bytes allocates %d", bytesInFlight, allocated)
 	}
 }
 

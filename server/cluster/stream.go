@@ -38,6 +38,7 @@ const (
 type transport struct {
 	*raft.NetworkTransport // only sends
 	server                 *raftServer
+	roster                 *Roster
 }
 
 func newTransport(s *stream, log *slog.Logger) transport {
@@ -47,7 +48,7 @@ func newTransport(s *stream, log *slog.Logger) transport {
 		MaxRPCsInFlight: raftInFlight,
 	})
 	t.TimeoutScale = raftScale
-	return transport{t, &raftServer{rpcs: make(chan raft.RPC), closed: s.closed}}
+	return transport{t, &raftServer{rpcs: make(chan raft.RPC), closed: s.closed}, s.roster}
 }
 
 // Consumer implements raft.Transport.

@@ -240,6 +240,9 @@ func (n *node) handOver() {
 		if hasSuccessor, err := n.cluster.Membership.HandOver(); hasSuccessor {
 			return err
 		}
+		if err := n.group.AwaitWrites(); err != nil {
+			return err
+		}
 		return n.group.Raft.LeadershipTransfer().Error() // raft knows nothing of disks, but it knows the logs better
 	})
 	if err != nil {

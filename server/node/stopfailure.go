@@ -74,7 +74,7 @@ func (n *node) awaitAbandoned(ended <-chan struct{}) {
 }
 
 // uncleanStop returns the result of Serve for a stop that has met this error. A raft that only needs a new process has
-// written everything.
+// written all that counts.
 func uncleanStop(err error) error {
 	if err == nil || errors.Is(err, raftfsm.ErrRestart) && !errors.Is(err, raftfsm.ErrDisk) {
 		return nil
