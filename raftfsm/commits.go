@@ -37,6 +37,9 @@ const (
 	longestForSyncs     = 10 * time.Second
 )
 
+// replicatedDelay is the least delay where other voters have the same changes, until those reach mostScattered.
+const replicatedDelay = time.Second
+
 // Many commands with payloads of some KiB are committed in portions, because all callers wait for a commit. Small ones
 // reach commitCommands first. A few large ones would pay too many syncs.
 const (
@@ -69,6 +72,9 @@ func (f *FSM) commitDelay() time.Duration {
 	}
 	if f.syncTime != nil {
 		delay = max(delay, min(syncsBetweenCommits*f.syncTime(), longestForSyncs))
+	}
+	if f.isReplicated != nil && f.isReplicated() && changed < mostScattered {
+		delay = max(delay, replicatedDelay)
 	}
 	return delay
 }

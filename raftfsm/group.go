@@ -137,6 +137,7 @@ func (g *Group) start() (err error) {
 		timeAsSingle(c)
 	} else {
 		g.FSM.syncTime = g.log.SyncTime
+		g.FSM.isReplicated = func() bool { return hasSeveralVoters(running.Load()) }
 		log.MayDefer = func() bool { return g.mayDefer(running.Load()) }
 		m := g.electing(peers.(transport.Member))
 		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
@@ -212,13 +213,17 @@ func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
 // mayDefer is wal.Recent.MayDefer. A leader whose write stalls sends no further entries: its successor would commit
 // them, with the jobs that they reserve for a node that cannot apply them.
 func (g *Group) mayDefer(r *raft.Raft) bool {
+	return hasSeveralVoters(r) && (r.State() != raft.Leader || g.log.Pending.Age() < disk.SlowSync)
+}
+
+func hasSeveralVoters(r *raft.Raft) bool {
 	voters := 0
 	for _, s := range membersOf(r) {
 		if s.Suffrage == raft.Voter {
 			voters++
 		}
 	}
-	return voters > 1 && (r.State() != raft.Leader || g.log.Pending.Age() < disk.SlowSync)
+	return voters > 1
 }
 
 // screen is transport.Config.Screen.

@@ -2,6 +2,7 @@ package raftfsm
 
 import (
 	"errors"
+	"path/filepath"
 	"slices"
 	"sync"
 	"syscall"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/clock"
 	"pogod/raftfsm/disk"
 	"pogod/raftfsm/transport"
 )
@@ -370,4 +372,26 @@ func TestANodeWhoseLogStallsAsksForNoVotes(t *testing.T) {
 	n.until("it is barred", func() bool { return errors.Is(s.group.barred(), errStalled) })
 	s.end(nil)
 	n.until("it may lead again", func() bool { return s.group.barred() == nil })
+}
+
+// A commit of the data file takes two syncs, during which no push is answered.
+func TestADataFileIsCommittedLaterBesideOtherVoters(t *testing.T) {
+	t.Parallel()
+	for isReplicated, want := range map[bool]time.Duration{false: shortestDelay, true: replicatedDelay} {
+		c := clock.NewFake(time.UnixMilli(1))
+		f, err := openFile(filepath.Join(t.TempDir(), stateFile), c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f.isReplicated = func() bool { return isReplicated }
+		f.ApplyBatch([]*raft.Log{{Index: 1, Term: 1, Data: entryOf(0)}})
+
+		waited := time.Duration(0)
+		for ; f.committed.Load() == 0 && waited < time.Minute; waited += shortestDelay {
+			c.Advance(shortestDelay)
+		}
+		if err := f.Close(); waited != want || err != nil {
+			t.Errorf("replicated: %t; it has waited for %s: %v", isReplicated, waited, err)
+		}
+	}
 }
