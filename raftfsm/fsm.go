@@ -78,13 +78,13 @@ type FSM struct {
 	err         error         // the first error that stops the state machine
 
 	batchSession uint64         // whose batch is being applied; 0: nobody's
-	handedOut    bool           // since the last announce, a job was reserved or accepted, or an awaited lock freed
+	waiting      waitingNodes   // for the entries since the last announce
 	takenFrom    []string       // see DrainTakenFrom
 	closing      sync.WaitGroup // closes the files that Restore replaced, and computes digests
 	comparing    comparing
 
 	// These are set before raft runs, and may be nil.
-	announce      func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
+	announce      func(uint64, func(string) bool) // see transport.Transport.Applied
 	noteLast      func(index uint64)              // the last entry that was applied
 	holdSnapshots func() bool                     // reports that no snapshot may be taken now
 	lastSnapshot  func() *marker                  // returns the current snapshot
@@ -149,9 +149,9 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 		f.clockBase.Store(f.now - f.clock.Mono().Milliseconds())
 	}
 	f.showApplied()
-	index, urgent := f.applied.index, f.handedOut
-	f.handedOut = false
-	if !urgent { // otherwise those who deliver the jobs need the lock first
+	index, waiting := f.applied.index, f.waiting
+	f.waiting = waitingNodes{}
+	if waiting.isEmpty() { // otherwise those who deliver the jobs need the lock first
 		f.hastenCommit()
 	}
 	f.mu.Unlock()
@@ -162,7 +162,7 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	}
 	f.notify()
 	if f.announce != nil {
-		f.announce(index, urgent)
+		f.announce(index, waiting.has)
 	}
 	return out
 }

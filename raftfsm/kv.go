@@ -92,6 +92,6 @@ type urgentFrees struct {
 }
 
 func (u urgentFrees) Freed(name string) {
-	u.f.handedOut = u.f.handedOut || u.awaited(name)
+	u.f.waiting.any = u.f.waiting.any || u.awaited(name)
 	u.Watcher.Freed(name)
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
+	"pogod/internal/command"
+	"pogod/queue"
 	"pogod/raftfsm/disk"
 	"pogod/raftfsm/transport"
 )
@@ -393,5 +395,36 @@ func TestADataFileIsCommittedLaterBesideOtherVoters(t *testing.T) {
 		if err := f.Close(); waited != want || err != nil {
 			t.Errorf("replicated: %t; it has waited for %s: %v", isReplicated, waited, err)
 		}
+	}
+}
+
+func TestOnlyTheNodeWithANewJobWaitsForItsCommit(t *testing.T) {
+	t.Parallel()
+	f, err := openFile(filepath.Join(t.TempDir(), stateFile), clock.NewFake(time.UnixMilli(1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = f.Close() }()
+	var waits func(node string) bool
+	f.announce = func(_ uint64, awaits func(string) bool) { waits = awaits }
+	apply := func(c command.Command) command.Result {
+		b, err := c.Append(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := &raft.Log{Index: f.Applied() + 1, Term: 1, Data: command.AppendEntry(nil, command.Entry{Commands: b})}
+		return f.ApplyBatch([]*raft.Log{l})[0].(*Outcome).Leader[0]
+	}
+
+	definitions, hash := (&queue.Definitions{AutoCreate: true}).Encode()
+	apply(command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
+	session := apply(command.Command{Op: command.OpenSession, Node: "a", Number: 1}).Session
+	apply(command.Command{Op: command.Push, Queue: "q"})
+	reserve := command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: 1}
+	if apply(reserve); !waits("a") || waits("b") {
+		t.Error("after a job for a:", waits("a"), waits("b"))
+	}
+	if apply(reserve); waits("a") {
+		t.Error("it waits without a job")
 	}
 }

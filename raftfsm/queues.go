@@ -29,7 +29,10 @@ func openQueues(f *FSM) hooks {
 	apply := func(c *command.Command) (command.Result, error) {
 		r, err := s.Apply(env, c)
 		accepts := c.Op == command.Accept || c.Op == command.Ack && r.NewLease() != 0
-		f.handedOut = f.handedOut || accepts || c.Op == command.Reserve && r.Count > 0
+		f.waiting.any = f.waiting.any || accepts
+		if c.Op == command.Reserve && r.Count > 0 {
+			f.waiting.add(env.Node(c.Session))
+		}
 		for _, lease := range s.Remote().Ended() {
 			err = errors.Join(err, f.kv.EndLease(env.Tx, lease))
 		}

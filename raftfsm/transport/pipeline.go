@@ -18,7 +18,7 @@ import (
 // raft's appends carry the commit index of the moment they were sent. So an idle follower learns of a commit only from
 // the empty append that raft sends every CommitTimeout, and at two milliseconds those cost a tenth of a processor. Here
 // CommitTimeout is long, and the pipeline sends the empty append itself once the leader has applied an entry: at
-// once if the entry has a job for some node, else a little later. Heartbeats do not use the pipeline.
+// once if the entry has a job for that node, else a little later. Heartbeats do not use the pipeline.
 //
 // Every append, raft's own too, goes through prepare.
 type announcer struct {
@@ -101,7 +101,7 @@ func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 		return nil, err
 	}
 	p := &pipeline{
-		AppendPipeline: inner, a: a, now: make(chan struct{}, 1), answers: make(chan raft.AppendFuture),
+		AppendPipeline: inner, a: a, node: string(id), now: make(chan struct{}, 1), answers: make(chan raft.AppendFuture),
 		stop: make(chan struct{}),
 	}
 	a.mu.Lock()
@@ -112,15 +112,15 @@ func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	return p, nil
 }
 
-// applied announces that an entry is committed and applied here. urgent means that followers wait for it. Only a leader
-// has pipelines.
-func (a *announcer) applied(index uint64, urgent bool) {
+// applied announces that an entry is committed and applied here. Only a leader has pipelines.
+func (a *announcer) applied(index uint64, awaits func(node string) bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for p := range a.pipelines {
 		p.index.Store(index)
 		switch {
-		case urgent:
+		case awaits(p.node):
+			p.awaited.Store(index)
 			wake.Signal(p.now)
 		case !p.armed.Swap(true):
 			a.clock.AfterFunc(announceAfter, func() {
@@ -144,10 +144,12 @@ const (
 // pipeline wraps a pipeline of raft, which sends on one goroutine and reads answers on another.
 type pipeline struct {
 	raft.AppendPipeline
-	a     *announcer
-	index atomic.Uint64 // applied here
-	armed atomic.Bool   // the announceAfter timer is running
-	now   chan struct{} // holds one signal: announce index
+	a       *announcer
+	node    string
+	index   atomic.Uint64 // applied here
+	awaited atomic.Uint64 // the last entry whose commit the node waits for
+	armed   atomic.Bool   // the announceAfter timer is running
+	now     chan struct{} // holds one signal: announce index
 
 	answers chan raft.AppendFuture // for raft
 	refused atomic.Bool            // raft takes no more answers
@@ -219,13 +221,16 @@ func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, err
 	return p.AppendPipeline.AppendEntries(args, new(raft.AppendEntriesResponse))
 }
 
-// announce sends the commit index, if the follower lacks it. raft gets the answer as for its own appends.
+// announce sends the commit index, if the follower waits for it, or all entries that were sent are applied. Otherwise a
+// later announcement or append brings it. raft gets the answer as for its own appends.
 func (p *pipeline) announce() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	args := p.next
-	if args.Term == 0 || p.a.prepare(&args, p.index.Load()) != nil || args.LeaderCommitIndex == p.next.LeaderCommitIndex {
+	args, applied := p.next, p.index.Load()
+	isDue := p.awaited.Load() > args.LeaderCommitIndex || args.PrevLogEntry <= applied
+	if args.Term == 0 || !isDue || p.a.prepare(&args, applied) != nil ||
+		args.LeaderCommitIndex == p.next.LeaderCommitIndex {
 		return
 	}
 

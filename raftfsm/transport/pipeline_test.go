@@ -61,6 +61,10 @@ func (a *answer) Request() *raft.AppendEntriesRequest {
 
 func (a *answer) Response() *raft.AppendEntriesResponse { return &a.resp }
 
+// Who waits for a commit. The pipeline's node is "n".
+func all(string) bool              { return true }
+func onlyAnother(node string) bool { return node != "n" }
+
 func loadAll(entries []*raft.Log) ([]*raft.Log, error) { return entries, nil }
 
 // pipelineBench is a pipeline, raft's side of it in the test's hands.
@@ -176,19 +180,19 @@ func TestAPipelineLeavesOutWhatSaysNothingNew(t *testing.T) {
 func TestACommitThatSomebodyWaitsForIsAnnouncedAtOnce(t *testing.T) {
 	t.Parallel()
 	b := newPipelineBench(t)
-	b.a.applied(4, true)
+	b.a.applied(4, all)
 	b.quiet("raft has sent nothing yet, so there is nothing to come after")
 	b.send(7, 6, 2) // 8 and 9
-	b.a.applied(8, true)
+	b.a.applied(8, all)
 	if x := b.announced(); x.PrevLogEntry != 9 || x.LeaderCommitIndex != 8 {
 		t.Errorf("while 9 is on its way: %+v", x)
 	}
-	b.a.applied(9, true)
+	b.a.applied(9, all)
 	x := b.announced()
 	if x.PrevLogEntry != 9 || x.PrevLogTerm != 3 || x.LeaderCommitIndex != 9 || x.Term != 3 || len(x.Entries) != 0 {
 		t.Errorf("%+v", x)
 	}
-	b.a.applied(9, true)
+	b.a.applied(9, all)
 	b.quiet("it was told")
 	if b.send(9, 9, 0) {
 		t.Error("raft says it again")
@@ -199,7 +203,7 @@ func TestAnotherCommitIsAnnouncedALittleLater(t *testing.T) {
 	t.Parallel()
 	b := newPipelineBench(t)
 	b.send(7, 7, 1)
-	b.a.applied(8, false)
+	b.a.applied(8, onlyAnother)
 	select {
 	case x := <-b.sent:
 		t.Errorf("%+v at once", x)
@@ -210,10 +214,15 @@ func TestAnotherCommitIsAnnouncedALittleLater(t *testing.T) {
 		t.Errorf("%+v", x)
 	}
 	b.send(8, 8, 1)
-	b.a.applied(9, false)
+	b.a.applied(9, onlyAnother)
 	b.send(9, 9, 1) // tells of 9
 	b.clock.Advance(announceAfter)
 	b.quiet("the next append told it")
+
+	b.send(10, 9, 1)
+	b.a.applied(10, onlyAnother)
+	b.clock.Advance(announceAfter)
+	b.quiet("11 is on its way and will be applied, too")
 }
 
 // A follower may have entries of a leader that was deposed behind what it was sent, and
@@ -233,7 +242,7 @@ func TestNoAppendTellsOfCommitsBeyondItsLastEntry(t *testing.T) {
 	if x := <-b.sent; x.LeaderCommitIndex != 5 {
 		t.Errorf("%d is told", x.LeaderCommitIndex)
 	}
-	b.a.applied(10, true) // while raft still reads 8 to 10 for this follower
+	b.a.applied(10, all) // while raft still reads 8 to 10 for this follower
 	if x := b.announced(); x.PrevLogEntry != 7 || x.LeaderCommitIndex != 7 {
 		t.Errorf("%d is told behind entry %d", x.LeaderCommitIndex, x.PrevLogEntry)
 	}
@@ -328,7 +337,7 @@ func TestNoAppendOfATermThatIsOverIsSent(t *testing.T) {
 	b := newPipelineBench(t)
 	b.send(7, 7, 1)
 	b.term.Store(4)
-	b.a.applied(8, true) // by the successor
+	b.a.applied(8, all) // by the successor
 	b.quiet("an announcement")
 
 	args := &raft.AppendEntriesRequest{

@@ -170,7 +170,7 @@ func (m *plain) Apply(l *raft.Log) any {
 	m.applied = append(m.applied, string(l.Data))
 	m.mu.Unlock()
 	wake.Signal(m.moved)
-	m.a.applied(l.Index, !m.lazy)
+	m.a.applied(l.Index, func(string) bool { return !m.lazy })
 	return nil
 }
 

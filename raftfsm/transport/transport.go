@@ -55,8 +55,8 @@ func Wrap(inner Member, cfg Config) *Transport {
 	return &Transport{newAnnouncer(beats, cfg), beats}
 }
 
-// Applied announces that an entry is committed and applied here. urgent means that followers wait for it.
-func (t *Transport) Applied(index uint64, urgent bool) { t.applied(index, urgent) }
+// Applied announces that an entry is committed and applied here. awaits reports whether a node waits for it.
+func (t *Transport) Applied(index uint64, awaits func(node string) bool) { t.applied(index, awaits) }
 
 // Stop ends the goroutine of Wrap, and leaves the wrapped transport open.
 func (t *Transport) Stop() { t.beats.stop() }
