@@ -37,8 +37,11 @@ const (
 	longestForSyncs     = 10 * time.Second
 )
 
-// replicatedDelay is the least delay where other voters have the same changes, until those reach mostScattered.
-const replicatedDelay = time.Second
+// Beside other voters, a few pages wait for so many syncs, so that commits take a hundredth of the time.
+const (
+	replicatedSyncs   = 200
+	longestReplicated = time.Second
+)
 
 // Many commands with payloads of some KiB are committed in portions, because all callers wait for a commit. Small ones
 // reach commitCommands first. A few large ones would pay too many syncs.
@@ -70,13 +73,15 @@ func (f *FSM) commitDelay() time.Duration {
 	if unpaid := scattered - usualPages - pagesPerByte*f.entryBytes; unpaid > 0 && changed < mostScattered {
 		delay += min(time.Duration(unpaid)*(time.Second/scatteredRate), longestScattered)
 	}
-	if f.syncTime != nil {
-		delay = max(delay, min(syncsBetweenCommits*f.syncTime(), longestForSyncs))
+	if f.syncTime == nil {
+		return delay
 	}
-	if f.isReplicated != nil && f.isReplicated() && changed < mostScattered {
-		delay = max(delay, replicatedDelay)
+
+	sync := f.syncTime()
+	if changed < mostScattered && f.isReplicated() {
+		delay = max(delay, min(replicatedSyncs*sync, longestReplicated))
 	}
-	return delay
+	return max(delay, min(syncsBetweenCommits*sync, longestForSyncs))
 }
 
 // startCommitTimer starts the timer at the first change.

@@ -91,7 +91,7 @@ type FSM struct {
 	damaged       func(err error)                 // the data file is damaged
 	keepOld       func() error                    // a received file is about to replace the data file
 	syncTime      func() time.Duration            // of the log; nil on a single node
-	isReplicated  func() bool                     // the group has several voters
+	isReplicated  func() bool                     // the group has several voters; set with syncTime
 	observing     observing
 
 	failed    chan struct{} // closed with err set

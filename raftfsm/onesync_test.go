@@ -379,21 +379,31 @@ func TestANodeWhoseLogStallsAsksForNoVotes(t *testing.T) {
 // A commit of the data file takes two syncs, during which no push is answered.
 func TestADataFileIsCommittedLaterBesideOtherVoters(t *testing.T) {
 	t.Parallel()
-	for isReplicated, want := range map[bool]time.Duration{false: shortestDelay, true: replicatedDelay} {
+	for _, x := range []struct {
+		isReplicated bool
+		sync, want   time.Duration
+	}{
+		{false, 3 * time.Millisecond, 100 * time.Millisecond},
+		{true, 300 * time.Microsecond, 100 * time.Millisecond},
+		{true, 3 * time.Millisecond, 600 * time.Millisecond},
+		{true, 30 * time.Millisecond, time.Second},
+		{true, 300 * time.Millisecond, 3 * time.Second},
+	} {
 		c := clock.NewFake(time.UnixMilli(1))
 		f, err := openFile(filepath.Join(t.TempDir(), stateFile), c)
 		if err != nil {
 			t.Fatal(err)
 		}
-		f.isReplicated = func() bool { return isReplicated }
+		f.isReplicated = func() bool { return x.isReplicated }
+		f.syncTime = func() time.Duration { return x.sync }
 		f.ApplyBatch([]*raft.Log{{Index: 1, Term: 1, Data: entryOf(0)}})
 
 		waited := time.Duration(0)
 		for ; f.committed.Load() == 0 && waited < time.Minute; waited += shortestDelay {
 			c.Advance(shortestDelay)
 		}
-		if err := f.Close(); waited != want || err != nil {
-			t.Errorf("replicated: %t; it has waited for %s: %v", isReplicated, waited, err)
+		if err := f.Close(); waited != x.want || err != nil {
+			t.Errorf("%+v: it has waited for %s: %v", x, waited, err)
 		}
 	}
 }
