@@ -89,6 +89,18 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
         $this->assertSame([0, [1], 1, 1, 2, true, 1], $notes);
     }
 
+    public function testAnUnknownRouteOfTheStoreAsksForAnUpgrade(): void
+    {
+        $this->serve();
+        $this->dir->write('refuse-404', '/api/v1/');
+
+        [$new, $old] = $this->evaluate('$node = (new Client())->node();
+            $note($node->kvGetMany(["a"])->message, $node->kvGet("a")->message);');
+
+        $this->assertStringEndsWith('needs pogod 0.8 or later for this: upgrade older nodes first', $new);
+        $this->assertStringNotContainsString('upgrade', $old);
+    }
+
     public function testANodeThatIsAwayIsAskedOnceForManyPortions(): void
     {
         $this->serve();

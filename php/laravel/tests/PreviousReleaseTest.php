@@ -60,7 +60,7 @@ final class PreviousReleaseTest extends TestCase
         $this->assertSame(0, Queue::size());
 
         $said = $this->thrownBy(fn () => cache()->store('pogod')->many(['key']))->getMessage();
-        $this->assertMatchesRegularExpression('/pogod 0.7 lacks this call|the node is older/', $said);
+        $this->assertMatchesRegularExpression('/needs pogod 0.8 or later for this|the node is older/', $said);
     }
 
     #[Group(Workers::ON_NODE)]

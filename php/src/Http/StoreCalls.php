@@ -7,6 +7,7 @@ namespace Pogod\Http;
 use Pogod\Answers\Clock;
 use Pogod\Answers\Code;
 use Pogod\Answers\Limits;
+use Pogod\Answers\Wording;
 use ValueError;
 
 /**
@@ -162,7 +163,7 @@ final class StoreCalls
             return $this->api->isForJob() ? (new ChangeOfJob($this->api, $path, $members))->make($send) : $send();
         } catch (Refused | Unsent | Lost $e) {
             if ($e->getCode() === 404 && in_array($path, self::SINCE_0_8, true)) {
-                $this->api->error = "{$e->getMessage()}: pogod 0.7 lacks this call, and the package needs 0.8";
+                $this->api->error = Wording::ofUnknownRoute($e->getMessage());
             }
 
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
