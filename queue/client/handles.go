@@ -46,7 +46,7 @@ func (h *Handles) Find(ctx context.Context, handle string) (j *queue.Job, name s
 	if err != nil || h.replica.Alone || j != nil && !j.State.Ended() { // whoever hears that asks again
 		return j, name, err
 	}
-	if err := h.replica.CatchUp(ctx); err != nil {
+	if err := h.replica.catchUpToRead(ctx); err != nil {
 		return nil, "", err
 	}
 	return h.Peek(ctx, handle)

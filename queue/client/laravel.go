@@ -35,7 +35,7 @@ func (l *Laravel) Find(ctx context.Context, name, idOrUUID string) (j *queue.Job
 	if _, isID := command.ParseJobID(idOrUUID); j != nil || err != nil || !isID || l.replica.Alone {
 		return j, in, err
 	}
-	if err := l.replica.CatchUp(ctx); err != nil {
+	if err := l.replica.catchUpToRead(ctx); err != nil {
 		return nil, "", err
 	}
 	return l.Peek(ctx, name, idOrUUID)

@@ -19,6 +19,7 @@ import (
 type laravelNode struct {
 	*queuetest.Node
 	*client.Laravel
+	client  *client.Client
 	t       *testing.T
 	clock   *clock.Fake
 	session uint64
@@ -36,7 +37,8 @@ func newLaravelNode(t *testing.T, level uint64) *laravelNode {
 	n.Level = level
 	n.session = n.OpenSession()
 	n.Define(&queue.Definitions{AutoCreate: true, Default: queue.Definition{VisibilityTimeout: time.Hour}})
-	n.Laravel = client.New(n, n).Laravel
+	n.client = client.New(n, n)
+	n.Laravel = n.client.Laravel
 	n.clock = clock.NewFake(time.Unix(0, 0))
 	n.Laravel.Clock = n.clock
 	return n
@@ -145,6 +147,23 @@ func TestLaravelCatchesUpBeforeItMissesAnID(t *testing.T) {
 	n.Err, n.During = nil, func() { n.Apply(queuetest.Settle(command.Fail, &d)) }
 	n.wantFound("", d.Job.String(), "a "+laravelPayload("late"))
 	n.Err = command.ErrNotAccepted
+	n.wantFound("", d.Job.String(), "a "+laravelPayload("late"))
+}
+
+func TestLaravelCatchesUpWithoutAnEntryIfItCan(t *testing.T) {
+	t.Parallel()
+	n := newLaravelNode(t, 7)
+	n.Push("a", laravelPayload("late"))
+	d := n.Reserve("a", n.session, 1)[0]
+
+	n.Err, n.client.CatchesUp = command.ErrNotAccepted, func(context.Context) bool { return false }
+	_, _, err := n.Find(t.Context(), "", d.Job.String())
+	queuetest.Want(t, "without a proof", err, n.Err)
+
+	n.client.CatchesUp = func(context.Context) bool {
+		n.Apply(queuetest.Settle(command.Fail, &d))
+		return true
+	}
 	n.wantFound("", d.Job.String(), "a "+laravelPayload("late"))
 }
 

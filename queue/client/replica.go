@@ -55,6 +55,9 @@ type Replica struct {
 	Features func() *command.Features
 	// Alone says that there is no other node, so this one is never behind. Set it before the first call.
 	Alone bool
+	// CatchesUp returns true once a member has applied, without an entry, all that was committed before the call. False
+	// means that it cannot tell. It may be nil. Set it before the first call.
+	CatchesUp func(ctx context.Context) bool
 
 	proposer Proposer
 }
@@ -129,6 +132,15 @@ func (r *Replica) CatchUp(ctx context.Context) error {
 		return err
 	}
 	return r.requireOwnWrites(ctx)
+}
+
+// catchUpToRead is CatchUp for a member that needs only what is committed, and not what is still on its way there. It
+// mostly commits nothing.
+func (r *Replica) catchUpToRead(ctx context.Context) error {
+	if r.CatchesUp != nil && r.CatchesUp(ctx) {
+		return nil
+	}
+	return r.CatchUp(ctx)
 }
 
 // readHeld reads about a lease. If this node does not know the lease, another node may have got it. So it catches up,

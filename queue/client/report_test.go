@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -182,4 +183,21 @@ func TestHandleLeadsToTheLatestJob(t *testing.T) {
 	r.n.Err = command.ErrNotAccepted
 	_, _, err = r.Handles.Find(t.Context(), "other")
 	queuetest.Want(t, "a node that is cut off", err, command.ErrNotAccepted)
+}
+
+func TestAHandleCatchesUpWithoutAnEntryIfItCan(t *testing.T) {
+	r := newReporting(t)
+	r.n.OK(r.Fail(t.Context(), "q", r.d.ID(), "no"))
+
+	r.n.Err, r.CatchesUp = command.ErrNotAccepted, func(context.Context) bool { return false }
+	_, _, err := r.Handles.Find(t.Context(), "h")
+	queuetest.Want(t, "without a proof", err, r.n.Err)
+
+	r.CatchesUp = func(context.Context) bool {
+		r.push()
+		return true
+	}
+	if j, _, err := r.Handles.Find(t.Context(), "h"); err != nil || j.State != queue.IsReady {
+		t.Errorf("after another node's push: %+v, %v", j, err)
+	}
 }

@@ -21,6 +21,10 @@ type Standing struct {
 
 // Reads proves without an entry that this node's state is not behind. DESIGN.md says why that holds.
 type Reads struct {
+	// InDoubt reports whether a change of this node may still be applied, although its caller has had an answer. Set it
+	// before Serve.
+	InDoubt func() bool
+
 	*thisNode
 	services *Services
 	roster   *Roster
@@ -36,9 +40,9 @@ type proof struct {
 }
 
 // CatchUp returns true once this node has applied all that was committed before the call. False means only that it
-// cannot tell.
+// cannot tell. So it is while a change is in doubt: only an entry comes after that.
 func (r *Reads) CatchUp(ctx context.Context) bool {
-	if !wake.Closed(r.serving) {
+	if !wake.Closed(r.serving) || r.InDoubt() {
 		return false
 	}
 

@@ -14,6 +14,8 @@ type history struct {
 	standing atomic.Pointer[Standing]
 	awaited  atomic.Uint64
 	applying atomic.Pointer[func() error]
+
+	isInDoubt atomic.Bool
 }
 
 func (h *history) Standing() Standing { return *h.standing.Load() }
@@ -30,6 +32,9 @@ func (h *history) WaitApplied(_ context.Context, index uint64) error {
 func readingVoters(t *testing.T) (a, b, c *node) {
 	t.Helper()
 	a, b, c = newestVoters(t)
+	for _, n := range []*node{a, b, c} {
+		n.Reads.InDoubt = n.history.isInDoubt.Load
+	}
 	for _, n := range []*node{b, c} {
 		n.raft.mu.Lock()
 		n.raft.servers = []raft.Server{{ID: raft.ServerID(a.id)}, {ID: raft.ServerID(b.id)}, {ID: raft.ServerID(c.id)}}
@@ -117,6 +122,19 @@ func TestAProofFailsIfTheNodeLagsOrTheVotersHaveChanged(t *testing.T) {
 			return b.history.awaited.Load() == 40
 		})
 	}
+}
+
+func TestNoProofIsMadeWhileAChangeIsInDoubt(t *testing.T) {
+	t.Parallel()
+	a, b, c := readingVoters(t)
+	stand([]*node{a, b, c}, Standing{3, 40}, Standing{Term: 3}, Standing{Term: 3})
+
+	b.history.isInDoubt.Store(true)
+	if b.Reads.CatchUp(t.Context()) || b.history.awaited.Load() != 0 {
+		t.Error("it has made a proof")
+	}
+	b.history.isInDoubt.Store(false)
+	b.catchesUp(40)
 }
 
 func TestAReadSharesNoProofThatHasBegun(t *testing.T) {

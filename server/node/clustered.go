@@ -83,6 +83,7 @@ func (n *node) disposal() cluster.Disposal {
 func (n *node) serveCluster() {
 	n.comparer = n.newComparer()
 	n.forPeers.hasPHP = n.build.hasPHP()
+	n.cluster.Reads.InDoubt = n.proposer.InDoubt
 	n.cluster.Serve(cluster.Services{
 		Raft: n.group.Raft, Group: n.group, Leader: n.leader, Applied: n.group.FSM.Applied,
 		WaitApplied: n.group.FSM.WaitApplied, Standing: n.standing, Level: n.group.FSM.Level, Raise: n.leader.Raise,
@@ -103,7 +104,7 @@ func (n *node) standing() cluster.Standing {
 	return s
 }
 
-// catchesUp is kv.Config.CatchUp.
+// catchesUp is kv.Config.CatchUp and client.Replica.CatchesUp, which only a member calls.
 func (n *node) catchesUp(ctx context.Context) bool { return n.cluster.Reads.CatchUp(ctx) }
 
 // newComparer connects package compare to a member of a cluster.

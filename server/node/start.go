@@ -223,7 +223,7 @@ func (n *node) startClients(ttl time.Duration) {
 	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
 	n.queue.IsTimeoutChosen = func(name string) bool { return n.current.Config().Queue.Of(name).TimeoutChosen }
 	n.queue.Outboxes.IsCutOff = n.isCutOff
-	n.queue.Alone = n.cluster == nil
+	n.queue.Alone, n.queue.CatchesUp = n.cluster == nil, n.catchesUp
 	n.queue.Handles.IsCutOff = n.isCutOff
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
