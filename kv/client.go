@@ -48,7 +48,8 @@ type Config struct {
 	Clock    clock.Clock
 	Log      *slog.Logger
 
-	// CatchUp returns true once a member has applied all that was committed before the call. It may be nil.
+	// CatchUp returns true once a member has applied all that was committed before the call, unless a change of its own
+	// is in doubt. It may be nil.
 	CatchUp func(ctx context.Context) bool
 }
 
@@ -151,11 +152,11 @@ func (c *Client) read(ctx context.Context, f func(v View) (Life, error)) error {
 		life, err = f(v)
 		return err
 	}
-	return c.readWhile(ctx, look, func(age time.Duration) bool { return life.isCertain(age) })
+	return c.readFresh(ctx, look, func(age time.Duration) bool { return life.isCertain(age) })
 }
 
-// readWhile is read for a caller that says itself whether a state of some age is enough.
-func (c *Client) readWhile(ctx context.Context, look func(v View) error, isEnough func(age time.Duration) bool) error {
+// readFresh is read for a caller that says itself whether a state of some age is fresh enough.
+func (c *Client) readFresh(ctx context.Context, look func(v View) error, isEnough func(age time.Duration) bool) error {
 	if age, ok := c.catchUp(ctx); ok {
 		if err := c.view(ctx, look); err != nil || isEnough(age) {
 			return err

@@ -69,11 +69,16 @@ func (c *Client) Look(ctx context.Context, name, marks string) (sight Sight, err
 		sight, life, err = v.sight(name, marks)
 		return err
 	}
+	isEnough := func(age time.Duration) bool { return life.outlives(age) }
+
 	isOwed := c.owed.has(name) // its holder may be a try that this node is about to give back
+	age, isKnown := c.age()
 	if err := c.view(ctx, look); err != nil || sight.Owner == "" || isOwed {
 		return Sight{WithPush: sight.WithPush}, err
 	}
-	err = c.readWhile(ctx, look, func(age time.Duration) bool { return life.outlives(age) })
+	if !c.cfg.Alone || !isKnown || !isEnough(age) {
+		err = c.readFresh(ctx, look, isEnough)
+	}
 	if sight.Owner != "" {
 		c.countContended()
 	}

@@ -20,7 +20,8 @@ func (c *Client) taken(ctx context.Context, in func(*State) *space, key string) 
 
 	look := func(v View) error {
 		r, err := v.live(in(v.State), key)
-		if isTaken = r != nil && v.Features.ReadsCountTries(); isTaken {
+		isTaken = r != nil && v.Features.ReadsCountTries()
+		if isTaken {
 			a = Answer{Life: v.life(r), Fence: r.fence}
 		}
 		return err
