@@ -66,9 +66,9 @@ class Directory
     }
 
     /** Returns what the command has printed, and throws if it fails. */
-    public function run(string $command, array $env = []): string
+    public function run(string $command, array $env = [], float $seconds = 120): string
     {
-        $process = Process::fromShellCommandline($command, $this->dir, $env + ['COLUMNS' => 150], timeout: 120);
+        $process = Process::fromShellCommandline($command, $this->dir, $env + ['COLUMNS' => 150], null, $seconds);
 
         return $process->mustRun()->getOutput();
     }

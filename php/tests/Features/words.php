@@ -64,7 +64,9 @@ function gives(mixed $expected): Closure
 /** The figure of a command, with its start. */
 function command(string $line, Closure $check, float $per = 1): array
 {
-    return Meter::processor(fn (): string => site()->run("exec $line"), $check, $per);
+    $seconds = 120 * max(1, site()->scale);
+
+    return Meter::processor(fn (): string => site()->run("exec $line", seconds: $seconds), $check, $per);
 }
 
 /** A job tells that it has run. */

@@ -91,17 +91,17 @@ $workers = [...$both, Way::Hosted];
 return [
     new Scene('Symfony', $both, 'failed messages', [1000, 20_000], onTable: true, fill: park(...), rows: [
         'messenger:failed:show' => fn (int $n) => console('messenger:failed:show', says("There are $n messages")),
+        'messenger:failed:show --stats, each' => fn (int $n) =>
+            console('messenger:failed:show --stats --max=1000000', says("Message   $n"), $n),
+        'getMessageCount() of failed messages' => fn (int $n) =>
+            Meter::loop(times(100), fn () => messageCount('failed'), gives($n)),
         'messenger:failed:show ID' => fn () => console('messenger:failed:show ' . newIds(0), says('answered 503')),
         'messenger:failed:retry ID' => fn () =>
             console('messenger:failed:retry --force ' . newIds(1), changes(ticks(...), 1)),
         'messenger:failed:remove, five ids' => fn () =>
             console('messenger:failed:remove --force ' . newIds(2, 5), holds(-5, 'failed')),
-    ]),
-    new Scene('Symfony', $both, 'failed messages', [100, 600], onTable: true, fill: park(...), rows: [
-        'messenger:failed:show --stats, each' => fn (int $n) =>
-            console('messenger:failed:show --stats --max=1000000', says("Message   $n"), $n),
         'messenger:failed:remove --all, each' => fn (int $n) =>
-            console('messenger:failed:remove --all --force', holds(-$n, 'failed'), $n),
+            console('messenger:failed:remove --all --force', holds(-messageCount('failed'), 'failed'), $n),
     ]),
     new Scene('Symfony', $both, 'failed messages of 20 KB', [30, 600], onTable: true, rows: [
         'messenger:failed:retry ID of large ones' => function (int $n): array {
