@@ -65,7 +65,8 @@ func TestClusterPowerCuts(t *testing.T) {
 // lost job, or a node that refuses to go on because entries are gone.
 func TestControlAnswerNotHeld(t *testing.T) {
 	tr := newCutTrial(t, harness.Build(t, "seeded"), bugEnv+"="+bugAnswerNotHeld)
-	err := tr.run(controlRounds, []powerCut{{3, true}})
+	const rounds = 20 // a cut must come between a follower's sync and the leader's, and after the answer
+	err := tr.run(rounds, []powerCut{{3, true}})
 	t.Logf("\n%s", tr)
 	refusal := regexp.MustCompile("but the log ends at|have continued without jobs that this node has")
 	if errors.Is(err, harness.ErrExited) && refusal.MatchString(err.Error()) {
