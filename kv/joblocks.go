@@ -72,11 +72,14 @@ func (c *Client) Look(ctx context.Context, name, marks string) (sight Sight, err
 	isEnough := func(age time.Duration) bool { return life.outlives(age) }
 
 	isOwed := c.owed.has(name) // its holder may be a try that this node is about to give back
-	age, isKnown := c.age()
+	age, isKnown := time.Duration(0), false
+	if c.cfg.Alone {
+		age, isKnown = c.age()
+	}
 	if err := c.view(ctx, look); err != nil || sight.Owner == "" || isOwed {
 		return Sight{WithPush: sight.WithPush}, err
 	}
-	if !c.cfg.Alone || !isKnown || !isEnough(age) {
+	if !isKnown || !isEnough(age) {
 		err = c.readFresh(ctx, look, isEnough)
 	}
 	if sight.Owner != "" {
