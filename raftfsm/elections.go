@@ -73,8 +73,8 @@ func (g *Group) Latency() disk.Latency {
 	return l
 }
 
-// AwaitWrites waits until the log has synced what it has taken so far. Call it before a transfer of leadership, which
-// has too little time for a slow write.
+// AwaitWrites waits until the log has synced what it has taken so far. Call it before a transfer of leadership, whose
+// time-out allows for a disk that is slow, but not for a single write that stalls.
 func (g *Group) AwaitWrites() error { return g.log.Drain() }
 
 // ExpectSyncs is election.Campaign.Expect. It is not for a single node.

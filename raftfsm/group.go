@@ -138,11 +138,11 @@ func (g *Group) start() (err error) {
 	} else {
 		g.FSM.syncTime = g.log.SyncTime
 		g.FSM.isReplicated = func() bool { return hasSeveralVoters(running.Load()) }
-		log.MayDefer = func() bool { return g.mayDefer(running.Load()) }
+		log.MayDefer = g.FSM.isReplicated
 		m := g.electing(peers.(transport.Member))
 		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
-			Load: log.Load, Synced: log.Synced, AwaitSync: log.AwaitSync,
+			Load: log.LoadToSend, Synced: log.Synced, AwaitSync: log.AwaitSync,
 			Stub:    func(index uint64) *raft.Log { return stubOf(running.Load(), log, index) },
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
@@ -208,12 +208,6 @@ func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
 		return nil
 	}
 	return &stub
-}
-
-// mayDefer is wal.Recent.MayDefer. A leader whose write stalls sends no further entries: its successor would commit
-// them, with the jobs that they reserve for a node that cannot apply them.
-func (g *Group) mayDefer(r *raft.Raft) bool {
-	return hasSeveralVoters(r) && (r.State() != raft.Leader || g.log.Pending.Age() < disk.SlowSync)
 }
 
 func hasSeveralVoters(r *raft.Raft) bool {

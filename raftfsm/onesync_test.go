@@ -438,3 +438,23 @@ func TestOnlyTheNodeWithANewJobWaitsForItsCommit(t *testing.T) {
 		t.Error("it waits without a job")
 	}
 }
+
+// Entries that wait for a slow disk must not keep raft from committing an earlier one.
+func TestASyncedEntryIsCommittedWhileTheNextWriteStalls(t *testing.T) {
+	t.Parallel()
+	n := newLAN(t, 0, 0)
+	first := n.stallLeader()
+	entry := first.propose(n.others(first.host))
+	n.until("the write stalls", func() bool { return first.group.Latency().Pending >= disk.SlowSync })
+
+	second := first.stall(first.host)
+	later := second.propose()
+	n.until("raft has it", func() bool { return first.group.Raft.LastIndex() > second.synced })
+	first.end(nil)
+	n.until("the first is committed", func() bool { return first.group.Raft.CommitIndex() == second.synced })
+
+	second.end(nil)
+	if err := errors.Join(entry.Error(), later.Error()); err != nil {
+		t.Error(err)
+	}
+}

@@ -2,7 +2,8 @@ package raftfsm
 
 import "slices"
 
-// waitingNodes must hear of a commit at once. The others can do without a request: the next append tells them.
+// waitingNodes must hear of a commit at once. The others hear of it with the next append or commit, which saves a
+// request each. A read there waits for that.
 type waitingNodes struct {
 	withJobs []string // jobs were reserved for them
 	any      bool     // a remote worker's job was accepted, or an awaited lock was freed

@@ -18,7 +18,7 @@ import (
 // raft's appends carry the commit index of the moment they were sent. So an idle follower learns of a commit only from
 // the empty append that raft sends every CommitTimeout, and at two milliseconds those cost a tenth of a processor. Here
 // CommitTimeout is long, and the pipeline sends the empty append itself once the leader has applied an entry: at
-// once if the entry has a job for that node, else a little later. Heartbeats do not use the pipeline.
+// once if the entry has a job for that node, else when no later one is on its way. Heartbeats do not use the pipeline.
 //
 // Every append, raft's own too, goes through prepare.
 type announcer struct {

@@ -27,7 +27,7 @@ type Config struct {
 	Members func() []raft.Server   // this node's latest configuration
 
 	// Load returns as many of the first entries as fit into one append, at least one, with the data that raft's log
-	// has left out.
+	// has left out. It may wait for the disk, unless there are no entries.
 	Load func(entries []*raft.Log) ([]*raft.Log, error)
 	// Synced returns a channel that is closed when this node's disk has the entries up to index. Until then, an
 	// answer that counts them is held, whether it comes or goes.

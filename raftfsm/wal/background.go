@@ -84,6 +84,17 @@ func (s *Log) writeFrom(a *pendingAppend) {
 	}
 }
 
+// writing returns the last entry that is being written, or 0.
+func (b *background) writing() uint64 {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.appends) == 0 {
+		return 0
+	}
+	logs := b.appends[0].logs
+	return logs[len(logs)-1].Index
+}
+
 func (b *background) hasRoom(entries, size int) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

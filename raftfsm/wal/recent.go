@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/command"
+	"pogod/raftfsm/disk"
 )
 
 // loadBytes is the size at which Load stops. It bounds an append to a member too, which must arrive, be synced and be
@@ -65,6 +66,19 @@ func (r *Recent) Load(entries []*raft.Log) (loaded []*raft.Log, err error) {
 		}
 	}
 	return loaded, nil
+}
+
+// LoadToSend is Load for an append. Entries that are queued behind a stalled write wait for its end: the next leader
+// would commit them, with the jobs that they reserve for a node that cannot apply them.
+func (r *Recent) LoadToSend(entries []*raft.Log) ([]*raft.Log, error) {
+	loaded, err := r.Load(entries)
+	if len(loaded) == 0 || r.Pending.Age() < disk.SlowSync {
+		return loaded, err
+	}
+	if writing := r.background.writing(); writing < loaded[len(loaded)-1].Index {
+		err = r.AwaitSync(writing)
+	}
+	return loaded, err
 }
 
 // whole returns the entry that a stub stands for.

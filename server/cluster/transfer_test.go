@@ -209,7 +209,7 @@ func threeVoters(t *testing.T) (a, b, c *node) {
 	return a, b, c
 }
 
-// raft gives a transfer half a second, and would spend that waiting for the leader's own write.
+// After quick syncs a transfer has half a second, and raft would spend that waiting for the leader's own write.
 func TestATransferBeginsAfterTheLeadersWrite(t *testing.T) {
 	t.Parallel()
 	a, b, _ := threeVoters(t)
