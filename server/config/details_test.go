@@ -5,8 +5,8 @@ package config
 var details = map[string]string{
 	"[node] include": "[The guide](../configuration.md#how-does-a-server-read-the-applications-file) says how the " +
 		"two are joined, and which keys only this file can set.",
-	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader first " +
-		"hands over to a node with more space.",
+	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader " +
+		"hands over to a node with more space, and pushes are refused only until then.",
 	"[node] shutdown_timeout": "The node serves pages while running jobs and tasks end. Requests, and the runs of a " +
 		"schedule that stands in for a daemon, then have 30 seconds at most. After this time a job's " +
 		"pushes fail with shutting down (4) for five seconds, and then it is interrupted. " +
