@@ -335,7 +335,8 @@ func TestADataFileWaitsForTheSyncOfTheLog(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	file, err := s.group.snaps.Create(raft.SnapshotVersionMax, s.synced+1, s.group.log.Term(), raft.Configuration{}, 0, nil)
+	term := s.group.log.Term()
+	file, err := s.group.snaps.Create(raft.SnapshotVersionMax, s.synced+1, term, raft.Configuration{}, 0, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -346,7 +347,7 @@ func TestADataFileWaitsForTheSyncOfTheLog(t *testing.T) {
 	}
 }
 
-// A barrier reaches no state machine, but raft's next snapshot ends with it. A start would empty a log that ends sooner.
+// A barrier reaches no state machine, but the next snapshot ends with it. A start would empty a shorter log.
 func TestASnapshotWaitsForTheSyncOfABarrier(t *testing.T) {
 	t.Parallel()
 	n := newLAN(t, 0, 0)

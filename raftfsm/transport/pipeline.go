@@ -37,8 +37,8 @@ type announcer struct {
 
 func newAnnouncer(t Member, cfg Config) *announcer {
 	return &announcer{
-		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub, synced: cfg.Synced, awaitSync: cfg.AwaitSync,
-		pipelines: map[*pipeline]struct{}{},
+		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub,
+		synced: cfg.Synced, awaitSync: cfg.AwaitSync, pipelines: map[*pipeline]struct{}{},
 	}
 }
 
@@ -101,8 +101,8 @@ func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 		return nil, err
 	}
 	p := &pipeline{
-		AppendPipeline: inner, a: a, node: string(id), now: make(chan struct{}, 1), answers: make(chan raft.AppendFuture),
-		stop: make(chan struct{}),
+		AppendPipeline: inner, a: a, node: string(id), now: make(chan struct{}, 1),
+		answers: make(chan raft.AppendFuture), stop: make(chan struct{}),
 	}
 	a.mu.Lock()
 	a.pipelines[p] = struct{}{}

@@ -19,7 +19,7 @@ type background struct {
 	appends []*pendingAppend
 }
 
-// pendingAppend is not synced yet. The first is being written, and all entries that come meanwhile collect in the second.
+// pendingAppend is not synced yet. The first is being written, and all that comes meanwhile collects in the second.
 type pendingAppend struct {
 	logs   []*raft.Log // sealed
 	size   int

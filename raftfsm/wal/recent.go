@@ -125,8 +125,8 @@ func (r *Recent) readShared(index uint64) (*raft.Log, error) {
 // StoreLog implements raft.LogStore.
 func (r *Recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs implements raft.LogStore. In a cluster it returns before the entries are synced. Until Synced says that they
-// are, no answer may count them for a commit, and they must not be applied.
+// StoreLogs implements raft.LogStore. In a cluster it returns before the entries are synced. Until Synced says that
+// they are, no answer may count them for a commit, and they must not be applied.
 //
 // Its error wraps nothing, because raft returns it for these entries, and nobody knows whether the disk has them.
 func (r *Recent) StoreLogs(logs []*raft.Log) error {

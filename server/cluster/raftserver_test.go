@@ -103,7 +103,8 @@ func TestAppendsArriveWhileEarlierOnesAwaitTheirAnswers(t *testing.T) {
 		rpc.Respond(&raft.AppendEntriesResponse{LastLog: rpc.Command.(*raft.AppendEntriesRequest).PrevLogEntry}, nil)
 	}
 	for i := range uint64(raftInFlight) {
-		if f := get(t, pipeline.Consumer(), "an answer"); f.Request().PrevLogEntry != i+1 || f.Response().LastLog != i+1 {
+		f := get(t, pipeline.Consumer(), "an answer")
+		if f.Request().PrevLogEntry != i+1 || f.Response().LastLog != i+1 {
 			t.Errorf("append %d gets the answer to %d", f.Request().PrevLogEntry, f.Response().LastLog)
 		}
 	}
