@@ -161,8 +161,9 @@ func TestALargeChangeWaitsForMemoryThatIsReallyFree(t *testing.T) {
 		done := make(chan error)
 		push := func() {
 			c := b.For(Change)
-			defer c.Free()
-			done <- c.Take(t.Context(), largest)
+			err := c.Take(t.Context(), largest)
+			c.Free()
+			done <- err
 		}
 
 		go push()
