@@ -39,7 +39,7 @@ func TestAFileThatTheLogGoesBeyondChangesNothing(t *testing.T) {
 		from = n.commit(0)
 	}
 	to, _ := n.others(from)
-	n.until("the member has all", func() bool { return to.group.Raft.LastIndex() >= from.group.Raft.LastIndex() })
+	n.until("the member has synced all", func() bool { return to.group.FSM.Applied() >= from.group.FSM.Applied() })
 	for _, h := range n.nodes {
 		h.separate(true)
 	}
