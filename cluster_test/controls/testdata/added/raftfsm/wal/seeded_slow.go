@@ -66,3 +66,12 @@ func (s *slowLog) GetLog(index uint64, l *raft.Log) error {
 	}
 	return err
 }
+
+// StoreLogs implements raft.LogStore. With secondRead, raft waits for the sync of a leader's first entry, so that an
+// empty append opens its pipelines before that. Otherwise only a busy machine does that.
+func (s *slowLog) StoreLogs(logs []*raft.Log) error {
+	if err := s.Recent.StoreLogs(logs); err != nil || secondRead == 0 || logs[0].Type != raft.LogNoop {
+		return err
+	}
+	return s.Drain()
+}
