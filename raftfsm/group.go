@@ -70,8 +70,7 @@ type Config struct {
 const (
 	electionTimeout = election.Timeout
 	leaderLease     = electionTimeout
-	// commitTimeout is when raft tells idle followers that an entry is committed; the
-	// announcer does it sooner.
+	// commitTimeout is when raft tells idle followers that an entry is committed; the transport does it sooner.
 	commitTimeout = 50 * time.Millisecond
 )
 
@@ -137,7 +136,7 @@ func (g *Group) start() (err error) {
 		timeAsSingle(c)
 	} else {
 		g.FSM.syncTime = g.log.SyncTime
-		g.FSM.isReplicated = func() bool { return hasSeveralVoters(running.Load()) }
+		g.FSM.isReplicated = func() bool { return len(Voters(membersOf(running.Load()))) > 1 }
 		log.MayDefer = g.FSM.isReplicated
 		m := g.electing(peers.(transport.Member))
 		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
@@ -210,30 +209,12 @@ func stubOf(r *raft.Raft, log *wal.Recent, index uint64) *raft.Log {
 	return &stub
 }
 
-func hasSeveralVoters(r *raft.Raft) bool {
-	voters := 0
-	for _, s := range membersOf(r) {
-		if s.Suffrage == raft.Voter {
-			voters++
-		}
-	}
-	return voters > 1
-}
-
 // screen is transport.Config.Screen.
 func (g *Group) screen(request any) (again uint64, err error) {
 	if err := g.Soundness.screen(request); err != nil {
 		return 0, err
 	}
 	return g.Proof.screen(request)
-}
-
-// membersOf returns raft's latest configuration, without waiting. It is empty while raft has not started.
-func membersOf(r *raft.Raft) []raft.Server {
-	if r == nil {
-		return nil
-	}
-	return r.GetConfiguration().Configuration().Servers
 }
 
 // snapshotLoop takes a snapshot when the log has grown by enough bytes, so that the log stays

@@ -156,14 +156,7 @@ func (s *Stopped) Close() error {
 func (s *Stopped) End() (index, term uint64) { return s.end.index, s.end.term }
 
 // Voters returns the ids of the members with a vote.
-func (s *Stopped) Voters() (ids []string) {
-	for _, m := range s.members.Servers {
-		if m.Suffrage == raft.Voter {
-			ids = append(ids, string(m.ID))
-		}
-	}
-	return ids
-}
+func (s *Stopped) Voters() []string { return Voters(s.members.Servers) }
 
 // Entries calls f with the entries of the log from an index on, until it returns false or one cannot be read.
 func (s *Stopped) Entries(from uint64, f func(l *raft.Log) (more bool)) {

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"pogod/internal/wake"
+	"pogod/raftfsm"
 )
 
 // proveWithin bounds a proof. After that, a read is better off with an entry, which also outlasts an election.
@@ -91,14 +90,7 @@ func (r *Reads) prove() bool {
 	return committed > 0 && r.services.WaitApplied(ctx, committed) == nil && slices.Equal(voters, r.voters())
 }
 
-func (r *Reads) voters() (ids []string) {
-	for _, s := range r.roster.list().servers {
-		if s.Suffrage == raft.Voter {
-			ids = append(ids, string(s.ID))
-		}
-	}
-	return ids
-}
+func (r *Reads) voters() []string { return raftfsm.Voters(r.roster.list().servers) }
 
 // committed returns the leader's last committed entry if most voters are still in its term, and otherwise 0.
 func (r *Reads) committed(ctx context.Context, voters []string) (committed uint64) {

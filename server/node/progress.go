@@ -42,7 +42,7 @@ func (n *node) openProgress(group *raftfsm.Config) (*progress.Record, error) {
 // leftovers returns what settles the jobs of the node's last process, or nil. Beside another voter, the node could
 // open a session and run jobs before it first leads.
 func (n *node) leftovers(record *progress.Record) leader.Leftovers {
-	onlyVoter := n.cluster == nil || slices.Equal(votersOf(n.group.Raft), []string{n.dir.NodeID()})
+	onlyVoter := n.cluster == nil || slices.Equal(n.group.Voters(), []string{n.dir.NodeID()})
 	if record == nil || !onlyVoter {
 		return nil
 	}

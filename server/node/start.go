@@ -8,8 +8,6 @@ import (
 	"os"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
@@ -185,8 +183,9 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	}
 
 	n.space = n.watchDataDir()
-	voters := func() []string { return votersOf(n.group.Raft) }
-	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: voters, Log: n.log})
+	n.clocks = clocks.New(clocks.Config{
+		Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.group.Voters, Log: n.log,
+	})
 
 	n.editor = &definitions.Editor{State: n.group.FSM, Alone: n.cluster == nil, Life: n.life}
 	own := n.editor.Replicated(n.editor.File(n.cfg))
@@ -276,21 +275,6 @@ func (n *node) watchDataDir() *disk.Space {
 		}
 	}()
 	return space
-}
-
-// votersOf returns the ids of the members that vote.
-func votersOf(r *raft.Raft) []string {
-	f := r.GetConfiguration()
-	if f.Error() != nil {
-		return nil
-	}
-	var ids []string
-	for _, s := range f.Configuration().Servers {
-		if s.Suffrage == raft.Voter {
-			ids = append(ids, string(s.ID))
-		}
-	}
-	return ids
 }
 
 // nodeName is what people call this node.
