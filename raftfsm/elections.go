@@ -73,9 +73,17 @@ func (g *Group) Latency() disk.Latency {
 	return l
 }
 
-// AwaitWrites waits until the log has synced what it has taken so far. Call it before a transfer of leadership, whose
-// time-out allows for a disk that is slow, but not for a single write that stalls.
-func (g *Group) AwaitWrites() error { return g.log.Drain() }
+// Transfer hands leadership to a voter. For "", raft takes the one with the longest log. It first waits for the log's
+// writes, because raft's time-out allows for a disk that is slow, but not for a single write that stalls.
+func (g *Group) Transfer(to string) error {
+	if err := g.log.Drain(); err != nil {
+		return err
+	}
+	if to == "" {
+		return g.Raft.LeadershipTransfer().Error()
+	}
+	return g.Raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
+}
 
 // ExpectSyncs is election.Campaign.Expect. It is not for a single node.
 func (g *Group) ExpectSyncs(own, voter time.Duration) { g.campaign.Expect(own, voter) }

@@ -261,6 +261,25 @@ func TestATransferWaitsForTheLeadersSync(t *testing.T) {
 	n.caughtUp()
 }
 
+// After quick syncs a transfer has half a second, and raft would spend that waiting for the leader's own write.
+func TestATransferBeginsAfterTheLeadersWrite(t *testing.T) {
+	t.Parallel()
+	n := newLAN(t, 0, 0)
+	s := n.stallLeader()
+	next, _ := n.others(s.host)
+	s.propose(next)
+
+	transfer := make(chan error, 1)
+	go func() { transfer <- s.group.Transfer(string(next.id)) }() // ended by raft's answer
+	s.commitsNothing(2 * electionTimeout)
+
+	s.end(nil)
+	if err := <-transfer; err != nil {
+		t.Error(err)
+	}
+	n.caughtUp()
+}
+
 func TestACommitWaitsForAFollowersSync(t *testing.T) {
 	t.Parallel()
 	for name, result := range map[string]error{"it returns": nil, "it fails": syscall.EIO} {

@@ -48,7 +48,6 @@ type Raft interface {
 	AddVoter(id raft.ServerID, address raft.ServerAddress, prevIndex uint64, timeout time.Duration) raft.IndexFuture
 	DemoteVoter(id raft.ServerID, prevIndex uint64, timeout time.Duration) raft.IndexFuture
 	RemoveServer(id raft.ServerID, prevIndex uint64, timeout time.Duration) raft.IndexFuture
-	LeadershipTransferToServer(id raft.ServerID, address raft.ServerAddress) raft.Future
 }
 
 // Config of a Cluster.

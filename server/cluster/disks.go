@@ -12,12 +12,12 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// Group is the part of *raftfsm.Group that depends on the speed of disks. Only AwaitWrites waits for the disk.
+// Group is the part of *raftfsm.Group that depends on the speed of disks. Only Transfer waits for the disk.
 type Group interface {
 	Latency() disk.Latency
 	ExpectSyncs(own, voter time.Duration)
 	Resign(why string)
-	AwaitWrites() error
+	Transfer(to string) error
 }
 
 const (

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -13,16 +12,17 @@ import (
 
 // fakeGroup has the disk that a test gives it.
 type fakeGroup struct {
-	writing  sync.Mutex // held during a write
+	raft     *fakeRaft
 	latency  atomic.Pointer[disk.Latency]
 	expected atomic.Int64 // of the voter
 	resigned atomic.Bool
 }
 
-func (g *fakeGroup) AwaitWrites() error {
-	g.writing.Lock()
-	defer g.writing.Unlock()
-	return nil
+func (g *fakeGroup) Transfer(to string) error {
+	g.raft.added <- "leader " + to
+	g.raft.mu.Lock()
+	defer g.raft.mu.Unlock()
+	return g.raft.keepErr
 }
 
 func (g *fakeGroup) Latency() disk.Latency              { return *cmp.Or(g.latency.Load(), &disk.Latency{}) }

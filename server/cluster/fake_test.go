@@ -185,13 +185,6 @@ func (r *fakeRaft) RemoveServer(id raft.ServerID, prev uint64, _ time.Duration) 
 	return f
 }
 
-func (r *fakeRaft) LeadershipTransferToServer(id raft.ServerID, _ raft.ServerAddress) raft.Future {
-	r.added <- "leader " + string(id)
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return &fakeFuture{err: r.keepErr}
-}
-
 func (r *fakeRaft) LastIndex() uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -107,6 +107,7 @@ func (n *node) serve() {
 	if leads == nil {
 		leads = n.leader
 	}
+	n.group.raft = n.raft
 	n.Serve(Services{
 		Raft: n.raft, Group: &n.group, Leader: leads, Level: n.level.Load, Raise: neverRaise,
 		Applied: func() uint64 {

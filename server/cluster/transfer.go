@@ -73,11 +73,7 @@ func (m *Membership) transferHere(node string) error {
 // After a failed transfer raft may still wait for that member. A second transfer to it would then hang, and leave a
 // leader that takes no entries. So the member is not chosen again until it has applied a later entry.
 func (m *Membership) handTo(to string) error {
-	if err := m.services.Group.AwaitWrites(); err != nil {
-		return fmt.Errorf("leadership was not handed over: %w", err)
-	}
-
-	err := m.services.Raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
+	err := m.services.Group.Transfer(to)
 	missed := uint64(0)
 	if err != nil {
 		missed = m.services.Raft.LastIndex()

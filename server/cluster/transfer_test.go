@@ -184,7 +184,7 @@ func TestHandOverAfterAMissedTransferLeavesRaftNoChoice(t *testing.T) {
 func leaderOf(r *fakeRaft, peers ...*peer) *Membership {
 	n := &thisNode{self: "leader", clock: clock.NewFake(time.Unix(1, 0)), serving: make(chan struct{})}
 	close(n.serving)
-	services := &Services{Raft: r, Group: &fakeGroup{}, Applied: r.LastIndex}
+	services := &Services{Raft: r, Group: &fakeGroup{raft: r}, Applied: r.LastIndex}
 	roster := &Roster{thisNode: n, services: services, peers: map[string]*peer{}}
 
 	r.servers = []raft.Server{{ID: raft.ServerID(n.self)}}
@@ -207,23 +207,4 @@ func threeVoters(t *testing.T) (a, b, c *node) {
 	b.applies(10, a)
 	c.applies(20, a)
 	return a, b, c
-}
-
-// After quick syncs a transfer has half a second, and raft would spend that waiting for the leader's own write.
-func TestATransferBeginsAfterTheLeadersWrite(t *testing.T) {
-	t.Parallel()
-	a, b, _ := threeVoters(t)
-	a.group.writing.Lock()
-	done := make(chan error, 1)
-	go func() { done <- a.Membership.handTo(b.id) }() // ended by raft's answer
-
-	select {
-	case got := <-a.raft.added:
-		t.Fatal("during the write:", got)
-	case <-time.After(100 * time.Millisecond):
-	}
-	a.group.writing.Unlock()
-	if got := get(t, a.raft.added, "the hand-over"); got != "leader "+b.id || get(t, done, "its end") != nil {
-		t.Error(got)
-	}
 }

@@ -240,10 +240,7 @@ func (n *node) handOver() {
 		if hasSuccessor, err := n.cluster.Membership.HandOver(); hasSuccessor {
 			return err
 		}
-		if err := n.group.AwaitWrites(); err != nil {
-			return err
-		}
-		return n.group.Raft.LeadershipTransfer().Error() // raft knows nothing of disks, but it knows the logs better
+		return n.group.Transfer("") // raft knows nothing of disks, but it knows the logs better
 	})
 	if err != nil {
 		n.log.Info("leadership was not handed over", "reason", err)
