@@ -30,15 +30,15 @@ func holdAnswer(awaitSync func(uint64) error, args *raft.AppendEntriesRequest, r
 }
 
 // holding wraps a leader's append, so that this node's answer is held.
-func (h *heartbeats) holding(rpc raft.RPC) raft.RPC {
+func (r *receiver) holding(rpc raft.RPC) raft.RPC {
 	args, ok := rpc.Command.(*raft.AppendEntriesRequest)
 	if !ok || len(args.Entries) == 0 {
 		return rpc
 	}
-	return h.amending(rpc, func(r *raft.RPCResponse) {
-		if resp, ok := r.Response.(*raft.AppendEntriesResponse); ok {
-			if err := holdAnswer(h.awaitSync, args, resp); err != nil {
-				resp.Success, r.Error = false, err
+	return r.amending(rpc, func(out *raft.RPCResponse) {
+		if resp, ok := out.Response.(*raft.AppendEntriesResponse); ok {
+			if err := holdAnswer(r.awaitSync, args, resp); err != nil {
+				resp.Success, out.Error = false, err
 			}
 		}
 	})
@@ -51,7 +51,7 @@ func (p *pipeline) take() {
 	for {
 		var synced <-chan struct{}
 		if len(held) > 0 {
-			synced = p.a.synced(LastOf(held[0].Request()))
+			synced = p.sender.synced(LastOf(held[0].Request()))
 		}
 
 		select {

@@ -158,7 +158,7 @@ func TestASingleAppendWaitsForTheLeadersSync(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				disk := &fakeDisk{stopped: make(chan struct{})}
-				a := newAnnouncer(answering{with: c.resp}, Config{
+				a := newSender(answering{with: c.resp}, Config{
 					Leads: func(uint64) bool { return true }, Load: loadAll, AwaitSync: disk.AwaitSync,
 				})
 				args := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 7, Entries: c.entries}

@@ -14,12 +14,12 @@ const (
 )
 
 // withBacklog returns the entries of an append, and if that is full, also those that follow in the log.
-func (a *announcer) withBacklog(entries []*raft.Log) []*raft.Log {
-	if len(entries) < RaftEntries || a.stub == nil {
+func (s *sender) withBacklog(entries []*raft.Log) []*raft.Log {
+	if len(entries) < RaftEntries || s.stub == nil {
 		return entries
 	}
 	for len(entries) < backlogEntries {
-		next := a.stub(entries[len(entries)-1].Index + 1)
+		next := s.stub(entries[len(entries)-1].Index + 1)
 		if next == nil {
 			break
 		}

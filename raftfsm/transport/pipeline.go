@@ -13,7 +13,7 @@ import (
 	"pogod/internal/wake"
 )
 
-// announcer is a transport that tells followers of a commit without delay.
+// sender passes raft's appends to the members, and their answers back. It tells followers of a commit without delay.
 //
 // raft's appends carry the commit index of the moment they were sent. So an idle follower learns of a commit only from
 // the empty append that raft sends every CommitTimeout, and at two milliseconds those cost a tenth of a processor. Here
@@ -21,7 +21,7 @@ import (
 // once if the entry has a job for that node, else when no later one is on its way. Heartbeats do not use the pipeline.
 //
 // Every append, raft's own too, goes through prepare.
-type announcer struct {
+type sender struct {
 	Member
 	clock clock.Clock
 	leads func(term uint64) bool                 // whether this node is the leader of that term
@@ -35,8 +35,8 @@ type announcer struct {
 	pipelines map[*pipeline]struct{}
 }
 
-func newAnnouncer(t Member, cfg Config) *announcer {
-	return &announcer{
+func newSender(t Member, cfg Config) *sender {
+	return &sender{
 		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, stub: cfg.Stub,
 		synced: cfg.Synced, awaitSync: cfg.AwaitSync, pipelines: map[*pipeline]struct{}{},
 	}
@@ -54,8 +54,8 @@ var errDeposed = errors.New("raftfsm: this node is no longer the leader")
 //
 // applied is the last index applied here, or 0. It is committed, even if raft did not know that when it made the
 // append. The entries of args are replaced with those that Config.Load returns, which may be fewer.
-func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) (err error) {
-	if args.Entries, err = a.load(args.Entries); err != nil {
+func (s *sender) prepare(args *raft.AppendEntriesRequest, applied uint64) (err error) {
+	if args.Entries, err = s.load(args.Entries); err != nil {
 		return err
 	}
 	if index := min(max(args.LeaderCommitIndex, applied), LastOf(args)); index != args.LeaderCommitIndex {
@@ -64,26 +64,26 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) (er
 
 	// Check this last: a term ends before its log is changed, and before any entry of the next term
 	// is applied.
-	if !a.leads(args.Term) {
+	if !s.leads(args.Term) {
 		return fmt.Errorf("%w: an append of term %d is not sent", errDeposed, args.Term)
 	}
 	return nil
 }
 
 // AppendEntries implements raft.Transport.
-func (a *announcer) AppendEntries(
+func (s *sender) AppendEntries(
 	id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
 ) error {
-	args.Entries = a.withBacklog(args.Entries)
+	args.Entries = s.withBacklog(args.Entries)
 	part := *args // raft keeps args for long, so that gets no data
-	if err := a.prepare(&part, 0); err != nil {
+	if err := s.prepare(&part, 0); err != nil {
 		return err
 	}
 	args.Entries = args.Entries[:len(part.Entries)] // raft sends the others next
-	if err := a.Member.AppendEntries(id, target, &part, resp); err != nil {
+	if err := s.Member.AppendEntries(id, target, &part, resp); err != nil {
 		return err
 	}
-	return holdAnswer(a.awaitSync, &part, resp)
+	return holdAnswer(s.awaitSync, &part, resp)
 }
 
 // LastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
@@ -95,35 +95,35 @@ func LastOf(args *raft.AppendEntriesRequest) uint64 {
 }
 
 // AppendEntriesPipeline implements raft.Transport.
-func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
-	inner, err := a.Member.AppendEntriesPipeline(id, target)
+func (s *sender) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
+	inner, err := s.Member.AppendEntriesPipeline(id, target)
 	if err != nil {
 		return nil, err
 	}
 	p := &pipeline{
-		AppendPipeline: inner, a: a, node: string(id), now: make(chan struct{}, 1),
+		AppendPipeline: inner, sender: s, node: string(id), now: make(chan struct{}, 1),
 		answers: make(chan raft.AppendFuture), stop: make(chan struct{}),
 	}
-	a.mu.Lock()
-	a.pipelines[p] = struct{}{}
-	a.mu.Unlock()
+	s.mu.Lock()
+	s.pipelines[p] = struct{}{}
+	s.mu.Unlock()
 	go p.run()  // ended by Close
 	go p.take() // ended by Close
 	return p, nil
 }
 
 // applied announces that an entry is committed and applied here. Only a leader has pipelines.
-func (a *announcer) applied(index uint64, awaits func(node string) bool) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for p := range a.pipelines {
+func (s *sender) applied(index uint64, awaits func(node string) bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for p := range s.pipelines {
 		p.index.Store(index)
 		switch {
 		case awaits(p.node):
 			p.awaited.Store(index)
 			wake.Signal(p.now)
 		case !p.armed.Swap(true):
-			a.clock.AfterFunc(announceAfter, func() {
+			s.clock.AfterFunc(announceAfter, func() {
 				p.armed.Store(false)
 				wake.Signal(p.now)
 			})
@@ -144,7 +144,7 @@ const (
 // pipeline wraps a pipeline of raft, which sends on one goroutine and reads answers on another.
 type pipeline struct {
 	raft.AppendPipeline
-	a       *announcer
+	sender  *sender
 	node    string
 	index   atomic.Uint64 // applied here
 	awaited atomic.Uint64 // the last entry whose commit the node waits for
@@ -167,12 +167,12 @@ func (p *pipeline) AppendEntries(
 	args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse,
 ) (raft.AppendFuture, error) {
 	if p.isSpinning() {
-		clock.Sleep(p.a.clock, spinPause, p.stop)
+		clock.Sleep(p.sender.clock, spinPause, p.stop)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	entries, sent := p.a.withBacklog(args.Entries), 0
+	entries, sent := p.sender.withBacklog(args.Entries), 0
 	rest := *args
 	for {
 		part := rest
@@ -201,11 +201,11 @@ func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, err
 	if p.refused.Load() {
 		return nil, raft.ErrPipelineShutdown
 	}
-	if err := p.a.prepare(args, p.index.Load()); err != nil {
+	if err := p.sender.prepare(args, p.index.Load()); err != nil {
 		return nil, err
 	}
 
-	now := p.a.clock.Now()
+	now := p.sender.clock.Now()
 	if len(args.Entries) == 0 && args.Term == p.next.Term && args.PrevLogEntry == p.next.PrevLogEntry &&
 		args.LeaderCommitIndex <= p.next.LeaderCommitIndex && now.Sub(p.sent) < quietAtMost {
 		p.skipped++
@@ -229,12 +229,14 @@ func (p *pipeline) announce() {
 
 	args, applied := p.next, p.index.Load()
 	isDue := p.awaited.Load() > args.LeaderCommitIndex || args.PrevLogEntry <= applied
-	if args.Term == 0 || !isDue || p.a.prepare(&args, applied) != nil ||
-		args.LeaderCommitIndex == p.next.LeaderCommitIndex {
+	if args.Term == 0 || !isDue {
+		return
+	}
+	if err := p.sender.prepare(&args, applied); err != nil || args.LeaderCommitIndex == p.next.LeaderCommitIndex {
 		return
 	}
 
-	p.next, p.sent = args, p.a.clock.Now()
+	p.next, p.sent = args, p.sender.clock.Now()
 	_, _ = p.AppendPipeline.AppendEntries(&args, new(raft.AppendEntriesResponse)) // raft's next append fails too
 }
 
@@ -254,11 +256,11 @@ func (p *pipeline) run() {
 
 // Close implements raft.AppendPipeline.
 func (p *pipeline) Close() error {
-	p.a.mu.Lock()
-	if _, open := p.a.pipelines[p]; open {
-		delete(p.a.pipelines, p)
+	p.sender.mu.Lock()
+	if _, open := p.sender.pipelines[p]; open {
+		delete(p.sender.pipelines, p)
 		close(p.stop)
 	}
-	p.a.mu.Unlock()
+	p.sender.mu.Unlock()
 	return p.AppendPipeline.Close()
 }

@@ -71,7 +71,7 @@ func loadAll(entries []*raft.Log) ([]*raft.Log, error) { return entries, nil }
 type pipelineBench struct {
 	raft.AppendPipeline
 	t       *testing.T
-	a       *announcer
+	a       *sender
 	clock   *clock.Fake
 	disk    *fakeDisk
 	term    atomic.Uint64 // that the node leads
@@ -86,7 +86,7 @@ func newPipelineBench(t *testing.T) *pipelineBench {
 		answers: make(chan raft.AppendFuture), disk: &fakeDisk{stopped: make(chan struct{})},
 	}
 	b.term.Store(3)
-	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers}, Config{
+	b.a = newSender(&fakeTransport{sent: b.sent, answers: b.answers}, Config{
 		Clock: b.clock, Leads: func(term uint64) bool { return term == b.term.Load() }, Load: loadAll,
 		Synced: b.disk.Synced, AwaitSync: b.disk.AwaitSync,
 	})

@@ -35,8 +35,8 @@ type plain struct {
 	t     testing.TB
 	id    raft.ServerID
 	net   *raft.NetworkTransport
-	beats *heartbeats
-	a     *announcer
+	beats *receiver
+	a     *sender
 	store *plainStore
 	raft  *raft.Raft
 
@@ -111,12 +111,12 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 		}
 	})
 	disk := &fakeDisk{synced: math.MaxUint64}
-	m.beats = newHeartbeats(m.net, Config{
+	m.beats = newReceiver(m.net, Config{
 		AwaitSync: disk.AwaitSync,
 		Term:      m.store.term.Load, Members: func() []raft.Server { return nil },
 		AfterSnapshot: func(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest { return a },
 	})
-	m.a = newAnnouncer(m.beats, Config{
+	m.a = newSender(m.beats, Config{
 		Clock: clock.System(), Leads: func(term uint64) bool { return term == m.store.term.Load() }, Load: loadAll,
 		Synced: disk.Synced, AwaitSync: disk.AwaitSync,
 	})

@@ -3,11 +3,11 @@ package transport
 import "github.com/hashicorp/raft"
 
 // passes reports whether raft may get a request. If not, it has answered the request. See Config.Screen.
-func (h *heartbeats) passes(rpc raft.RPC) bool {
-	if h.screen == nil {
+func (r *receiver) passes(rpc raft.RPC) bool {
+	if r.screen == nil {
 		return true
 	}
-	again, err := h.screen(rpc.Command)
+	again, err := r.screen(rpc.Command)
 	if again == 0 && err == nil {
 		return true
 	}

@@ -11,21 +11,21 @@ import (
 var ErrHere = errors.New("raftfsm: this node already has everything in the data file")
 
 // installing wraps a request to install a data file, so that ErrHere is answered as a success.
-func (h *heartbeats) installing(rpc raft.RPC) raft.RPC {
+func (r *receiver) installing(rpc raft.RPC) raft.RPC {
 	if _, ok := rpc.Command.(*raft.InstallSnapshotRequest); !ok {
 		return rpc
 	}
-	return h.amending(rpc, func(r *raft.RPCResponse) {
-		if resp, ok := r.Response.(*raft.InstallSnapshotResponse); ok && errors.Is(r.Error, ErrHere) {
-			resp.Success, r.Error = true, nil
+	return r.amending(rpc, func(out *raft.RPCResponse) {
+		if resp, ok := out.Response.(*raft.InstallSnapshotResponse); ok && errors.Is(out.Error, ErrHere) {
+			resp.Success, out.Error = true, nil
 		}
 	})
 }
 
 // appending has an append begin after the snapshot, if that is necessary.
-func (h *heartbeats) appending(rpc raft.RPC) raft.RPC {
+func (r *receiver) appending(rpc raft.RPC) raft.RPC {
 	if a, ok := rpc.Command.(*raft.AppendEntriesRequest); ok {
-		rpc.Command = h.afterSnapshot(a)
+		rpc.Command = r.afterSnapshot(a)
 	}
 	return rpc
 }

@@ -2,7 +2,7 @@
 // receives, where hashicorp/raft alone would be unsafe or stuck. It holds answers until their entries are synced, and
 // tells followers of a commit without delay.
 //
-// announcer wraps what is sent, and heartbeats what is received. ../WORKAROUNDS.md lists the reasons.
+// sender wraps what is sent, and receiver what is received. ../WORKAROUNDS.md lists the reasons.
 package transport
 
 import (
@@ -45,18 +45,18 @@ type Config struct {
 
 // Transport is the Member that raft gets.
 type Transport struct {
-	*announcer
-	beats *heartbeats
+	*sender
+	receiver *receiver
 }
 
 // Wrap wraps inner. The caller must call Close, as raft does when it shuts down, or Stop.
 func Wrap(inner Member, cfg Config) *Transport {
-	beats := newHeartbeats(inner, cfg)
-	return &Transport{newAnnouncer(beats, cfg), beats}
+	receiver := newReceiver(inner, cfg)
+	return &Transport{newSender(receiver, cfg), receiver}
 }
 
 // Applied announces that an entry is committed and applied here. awaits reports whether a node waits for it.
 func (t *Transport) Applied(index uint64, awaits func(node string) bool) { t.applied(index, awaits) }
 
 // Stop ends the goroutine of Wrap, and leaves the wrapped transport open.
-func (t *Transport) Stop() { t.beats.stop() }
+func (t *Transport) Stop() { t.receiver.stop() }

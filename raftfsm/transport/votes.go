@@ -15,16 +15,16 @@ import (
 // stays with raft.
 
 // voting lets the request of such a candidate pass raft's check of the configuration. It returns other RPCs unchanged.
-func (h *heartbeats) voting(rpc raft.RPC) raft.RPC {
+func (r *receiver) voting(rpc raft.RPC) raft.RPC {
 	switch req := rpc.Command.(type) {
 	case *raft.RequestPreVoteRequest:
-		if voter, needed := h.standIn(req.ID); needed {
+		if voter, needed := r.standIn(req.ID); needed {
 			vouched := *req
 			vouched.ID = voter // a pre-vote stores nothing
 			rpc.Command = &vouched
 		}
 	case *raft.RequestVoteRequest:
-		if voter, needed := h.standIn(req.ID); needed && h.wouldVote(voter, req) {
+		if voter, needed := r.standIn(req.ID); needed && r.wouldVote(voter, req) {
 			vouched := *req
 			vouched.ID = nil // raft checks no request without an id, and stores the vote under the address
 			rpc.Command = &vouched
@@ -34,8 +34,8 @@ func (h *heartbeats) voting(rpc raft.RPC) raft.RPC {
 }
 
 // standIn returns the id of any voter, if the candidate is none as far as this node knows.
-func (h *heartbeats) standIn(candidate []byte) (voter []byte, needed bool) {
-	servers := h.members()
+func (r *receiver) standIn(candidate []byte) (voter []byte, needed bool) {
+	servers := r.members()
 	i := slices.IndexFunc(servers, func(s raft.Server) bool { return s.Suffrage == raft.Voter })
 	if i < 0 || slices.ContainsFunc(servers, func(s raft.Server) bool {
 		return s.Suffrage == raft.Voter && string(s.ID) == string(candidate)
@@ -46,19 +46,19 @@ func (h *heartbeats) standIn(candidate []byte) (voter []byte, needed bool) {
 }
 
 // wouldVote asks this node's raft for a pre-vote, in the name of a voter and with the candidate's term and log.
-func (h *heartbeats) wouldVote(voter []byte, req *raft.RequestVoteRequest) bool {
+func (r *receiver) wouldVote(voter []byte, req *raft.RequestVoteRequest) bool {
 	pre := &raft.RequestPreVoteRequest{
 		RPCHeader: req.RPCHeader, Term: req.Term, LastLogIndex: req.LastLogIndex, LastLogTerm: req.LastLogTerm,
 	}
 	pre.ID = voter
 	answer := make(chan raft.RPCResponse, 1)
-	h.give(raft.RPC{Command: pre, RespChan: answer})
+	r.give(raft.RPC{Command: pre, RespChan: answer})
 
 	select {
-	case r := <-answer:
-		resp, ok := r.Response.(*raft.RequestPreVoteResponse)
+	case out := <-answer:
+		resp, ok := out.Response.(*raft.RequestPreVoteResponse)
 		return ok && resp.Granted
-	case <-h.closed:
+	case <-r.closed:
 		return false
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// heartbeats is a transport that answers heartbeats while raft's main goroutine waits for the disk.
-// It leaves all changes of state to that goroutine.
+// receiver passes the members' requests to raft, and its answers back. It answers heartbeats itself, while raft's main
+// goroutine waits for the disk, and leaves all changes of state to that goroutine.
 //
 // raft normally handles a heartbeat on the goroutine of its connection, so that a follower with a
 // slow disk keeps its leader. But that handler also sets term and role, while the main goroutine
@@ -17,7 +17,7 @@ import (
 //
 // Here a heartbeat of the node's current term is answered at once. raft sees it later, and counts
 // it as contact then. A heartbeat of any other term waits for raft, like an append.
-type heartbeats struct {
+type receiver struct {
 	Member
 	term    func() uint64        // this node's current term
 	members func() []raft.Server // this node's latest configuration
@@ -32,84 +32,84 @@ type heartbeats struct {
 	once     sync.Once
 }
 
-// newHeartbeats wraps t. The caller must call Close or stop.
-func newHeartbeats(t Member, cfg Config) *heartbeats {
-	h := &heartbeats{
+// newReceiver wraps t. The caller must call Close or stop.
+func newReceiver(t Member, cfg Config) *receiver {
+	r := &receiver{
 		Member: t, term: cfg.Term, members: cfg.Members, afterSnapshot: cfg.AfterSnapshot, rpcs: make(chan raft.RPC),
 		answered: make(chan raft.RPC, 1), closed: make(chan struct{}), screen: cfg.Screen,
 		awaitSync: cfg.AwaitSync,
 	}
-	go h.forward() // ended by Close
-	return h
+	go r.forward() // ended by Close
+	return r
 }
 
 // Consumer implements raft.Transport.
-func (h *heartbeats) Consumer() <-chan raft.RPC { return h.rpcs }
+func (r *receiver) Consumer() <-chan raft.RPC { return r.rpcs }
 
 // SetHeartbeatHandler implements raft.Transport. raft's own handler is not used.
-func (h *heartbeats) SetHeartbeatHandler(func(raft.RPC)) {
-	h.Member.SetHeartbeatHandler(h.handle)
+func (r *receiver) SetHeartbeatHandler(func(raft.RPC)) {
+	r.Member.SetHeartbeatHandler(r.handle)
 }
 
-func (h *heartbeats) handle(rpc raft.RPC) {
+func (r *receiver) handle(rpc raft.RPC) {
 	beat, ok := rpc.Command.(*raft.AppendEntriesRequest)
-	if !ok || beat.Term != h.term() {
-		h.give(rpc)
+	if !ok || beat.Term != r.term() {
+		r.give(rpc)
 		return
 	}
 
 	rpc.Respond(&raft.AppendEntriesResponse{Term: beat.Term, Success: true}, nil)
 	rpc.RespChan = make(chan raft.RPCResponse, 1) // nobody waits for raft's answer
 	select {
-	case h.answered <- rpc:
+	case r.answered <- rpc:
 	default:
 	}
 }
 
 // forward passes incoming RPCs to raft.
-func (h *heartbeats) forward() {
+func (r *receiver) forward() {
 	for {
 		select {
-		case rpc := <-h.Member.Consumer():
-			if h.passes(rpc) {
-				h.give(h.holding(h.appending(h.installing(h.voting(rpc)))))
+		case rpc := <-r.Member.Consumer():
+			if r.passes(rpc) {
+				r.give(r.holding(r.appending(r.installing(r.voting(rpc)))))
 			}
-		case rpc := <-h.answered:
-			h.give(rpc)
-		case <-h.closed:
+		case rpc := <-r.answered:
+			r.give(rpc)
+		case <-r.closed:
 			return
 		}
 	}
 }
 
 // amending wraps a request, so that amend can change or delay raft's answer.
-func (h *heartbeats) amending(rpc raft.RPC, amend func(*raft.RPCResponse)) raft.RPC {
+func (r *receiver) amending(rpc raft.RPC, amend func(*raft.RPCResponse)) raft.RPC {
 	to, from := rpc.RespChan, make(chan raft.RPCResponse, 1)
 	rpc.RespChan = from
 	go func() { // ended by raft's answer, or by Close
 		select {
-		case r := <-from:
-			amend(&r)
-			to <- r // it is buffered
-		case <-h.closed:
+		case out := <-from:
+			amend(&out)
+			to <- out // it is buffered
+		case <-r.closed:
 		}
 	}()
 	return rpc
 }
 
 // give waits until raft takes the RPC.
-func (h *heartbeats) give(rpc raft.RPC) {
+func (r *receiver) give(rpc raft.RPC) {
 	select {
-	case h.rpcs <- rpc:
-	case <-h.closed:
+	case r.rpcs <- rpc:
+	case <-r.closed:
 	}
 }
 
-// stop ends the goroutine of newHeartbeats, and leaves the wrapped transport open.
-func (h *heartbeats) stop() { h.once.Do(func() { close(h.closed) }) }
+// stop ends the goroutine of newReceiver, and leaves the wrapped transport open.
+func (r *receiver) stop() { r.once.Do(func() { close(r.closed) }) }
 
 // Close implements raft.WithClose.
-func (h *heartbeats) Close() error {
-	h.stop()
-	return h.Member.Close()
+func (r *receiver) Close() error {
+	r.stop()
+	return r.Member.Close()
 }
