@@ -14,14 +14,14 @@ const longestText = 64 << 10
 type Output struct {
 	Pipe *os.File // for their standard output and error
 
-	ours *os.File
+	ours *pipeReader
 	read chan struct{} // closed after the last text was passed on
 }
 
 // NewOutput calls printed with whole lines, one call at a time. Lines that arrive together stay together, as those of a
 // stack trace. The caller must call End.
 func NewOutput(printed func(text string)) (*Output, error) {
-	r, w, err := os.Pipe()
+	r, w, err := newPipe()
 	if err != nil {
 		return nil, err
 	}
@@ -41,8 +41,8 @@ func NewOutput(printed func(text string)) (*Output, error) {
 
 // End reads the rest. It waits for only so long, because a descendant may keep the pipe open.
 func (o *Output) End(within time.Duration) {
-	_ = o.Pipe.Close()                                 // this process has not written to it
-	_ = o.ours.SetReadDeadline(time.Now().Add(within)) // a pipe has deadlines
+	_ = o.Pipe.Close()                                       // this process has not written to it
+	_ = o.ours.epoll.SetReadDeadline(time.Now().Add(within)) // it has deadlines
 	<-o.read
 	_ = o.ours.Close()
 }
