@@ -41,6 +41,7 @@ use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Outbox\ReturnedDispatch;
 use Pogod\Laravel\Outbox\Unprotected;
 use Pogod\Laravel\Pushes\DroppedJob;
+use Pogod\Laravel\Queue\CachingFormatter;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\PauseOfAll;
@@ -143,6 +144,7 @@ final class PogodServiceProvider extends ServiceProvider
         }
 
         SettingMistakes::stopWorker();
+        CachingFormatter::addTo($event->output);
         ListenStandIn::offer($event);
         WorkCommands::passTimeoutOn($event);
         if (Node::isRemote()) {
