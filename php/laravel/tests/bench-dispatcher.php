@@ -13,11 +13,15 @@ require getcwd() . '/vendor/autoload.php';
 
 (require getcwd() . '/bootstrap/app.php')->make(Kernel::class)->bootstrap();
 
-[, $bytes, $connection] = $argv;
+[, $bytes, $bulk, $connection] = $argv;
 Queue::setDefaultDriver($connection);
 $text = Str::random((int) $bytes);
 touch(storage_path('dispatcher-' . getmypid()));
 
 while (true) {
-    dispatch(new Ballast($text));
+    if ($bulk === '0') {
+        dispatch(new Ballast($text));
+    } else {
+        Queue::bulk(array_map(fn () => new Ballast($text), range(1, (int) $bulk)));
+    }
 }

@@ -90,7 +90,7 @@ function describe(Options $options): void
     printf("Laravel %s, PHP %s, %d cores for all processes\n", Application::VERSION, PHP_VERSION, exec('nproc'));
     echo $options->dispatch === null
         ? "workers: $options->workers, queues: $options->queues"
-        : "dispatchers: $options->workers, bytes of text: $options->dispatch";
+        : "dispatchers: $options->workers, bytes of text: $options->dispatch, jobs a call: " . ($options->bulk ?? 1);
     printf(', nodes: %d, delay of a sync: %s', $options->nodes, $options->sync ?? 'none');
     printf("; %g s are measured, after %g s of warming up\n", $options->seconds, $options->shorten(WARM_SECONDS));
 

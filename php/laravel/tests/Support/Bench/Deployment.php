@@ -241,15 +241,16 @@ final class Deployment
     private function queueWork(): string
     {
         $queues = collect()->times($this->options->queues - 1, fn (int $i): string => "empty$i")->push('default');
+        $quiet = $this->options->prints ? '' : '--quiet';
 
-        return "artisan queue:work --quiet --sleep=.05 --tries={$this->options->tries} --queue={$queues->join(',')}";
+        return "artisan queue:work $quiet --sleep=.05 --tries={$this->options->tries} --queue={$queues->join(',')}";
     }
 
     private function startDispatcher(int $worker): int
     {
         $script = escapeshellarg(dirname(__DIR__, 2) . '/bench-dispatcher.php');
 
-        return $this->startPhp($worker, "$script {$this->options->dispatch}");
+        return $this->startPhp($worker, "$script {$this->options->dispatch} " . (int) $this->options->bulk);
     }
 
     private function startPhp(int $worker, string $arguments): int

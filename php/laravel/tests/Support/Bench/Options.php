@@ -24,8 +24,10 @@ final class Options
                         delay the traffic between the nodes, so that a round trip is so long; needs ss
           --queues N    queue:work asks so many queues, and the jobs are in the last
           --dispatch N  the WORKERS processes dispatch jobs with N bytes of text, and nobody runs them
+          --bulk N      they dispatch so many jobs with each call
+          --print yes   queue:work prints its two lines for each job
 
-        The last two leave out the ways without queue:work.
+        --queues, --dispatch and --print leave out the ways without queue:work.
 
         TEXT;
 
@@ -49,6 +51,8 @@ final class Options
         '--queues' => '1',
         '--tries' => '1',
         '--dispatch' => null,
+        '--bulk' => null,
+        '--print' => 'no',
     ];
 
     public readonly int $rounds;
@@ -64,6 +68,8 @@ final class Options
 
     /** The bytes of text in each job, if dispatches are measured. */
     public readonly ?int $dispatch;
+    public readonly ?int $bulk;
+    public readonly bool $prints;
 
     /** @var list<Way> */
     public readonly array $ways;
@@ -97,6 +103,10 @@ final class Options
         $this->queues = self::number('--queues', $named['--queues']);
         $this->tries = self::number('--tries', $named['--tries']);
         $this->dispatch = $named['--dispatch'] === null ? null : self::number('--dispatch', $named['--dispatch']);
+        $this->bulk = $named['--bulk'] === null ? null : self::number('--bulk', $named['--bulk']);
+        self::check($this->bulk === null || $this->dispatch !== null, '--bulk needs --dispatch.');
+        self::check(in_array($named['--print'], ['yes', 'no'], true), '--print is yes or no.');
+        $this->prints = $named['--print'] === 'yes';
         $this->nodes = (int) $nodes;
         $this->roundTrip = $named['--round-trip'];
         $this->other = $other === null ? null : realpath($other);
@@ -117,10 +127,11 @@ final class Options
 
     private function chooseWays(?string $list): array
     {
+        $needsQueueWork = $this->queues > 1 || $this->dispatch !== null || $this->prints;
         $ways = collect(Way::cases())
             ->reject(fn (Way $way) => $way->isOther() && $this->other === null)
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
-            ->reject(fn (Way $way): bool => $way->usesScript() && ($this->queues > 1 || $this->dispatch !== null))
+            ->reject(fn (Way $way): bool => $way->usesScript() && $needsQueueWork)
             ->reject(fn (Way $way): bool => $way === Way::Supervised && $this->dispatch !== null)
             ->keyBy(fn (Way $way) => $way->value);
 
