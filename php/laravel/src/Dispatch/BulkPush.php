@@ -85,30 +85,22 @@ final class BulkPush
     private function splitIntoCommits(): Generator
     {
         $shared = Options::shared(array_column($this->pushes, 'options')); // each commit's jobs share at least these
-        $empty = [
-            self::JOBS_IN_COMMIT,
-            self::TAGS_IN_COMMIT,
-            self::BYTES_IN_COMMIT,
-            self::OWN_BYTES_IN_COMMIT,
-        ];
-        $less = fn (array $room, array $needs) => array_map(fn (int $has, int $need) => $has - $need, $room, $needs);
+        $empty = [self::JOBS_IN_COMMIT, self::TAGS_IN_COMMIT, self::BYTES_IN_COMMIT, self::OWN_BYTES_IN_COMMIT];
 
         [$commit, $room] = [[], $empty];
         foreach ($this->pushes as $i => $push) {
-            $own = Options::own($push->options, $shared);
-            $needs = [
-                $push->key === null ? 1 : self::JOBS_IN_COMMIT, // only a single push takes a unique key
-                count($push->options['tags']),
-                strlen($push->payload),
-                // @mago-expect analysis:possibly-false-argument the options come from a payload's JSON
-                strlen(json_encode($own)) + 1,
-            ];
-            if ($commit && min($less($room, $needs)) < 0) {
+            $jobs = $push->key === null ? 1 : self::JOBS_IN_COMMIT; // only a single push takes a unique key
+            $tags = count($push->options['tags']);
+            $bytes = strlen($push->payload);
+            // @mago-expect analysis:possibly-false-argument the options come from a payload's JSON
+            $ownBytes = strlen(json_encode(Options::own($push->options, $shared))) + 1;
+
+            if ($commit && ($jobs > $room[0] || $tags > $room[1] || $bytes > $room[2] || $ownBytes > $room[3])) {
                 yield $commit;
                 [$commit, $room] = [[], $empty];
             }
             $commit[$i] = $push;
-            $room = $less($room, $needs);
+            $room = [$room[0] - $jobs, $room[1] - $tags, $room[2] - $bytes, $room[3] - $ownBytes];
         }
 
         // @mago-expect analysis:invalid-yield-value-type there is at least one push

@@ -76,7 +76,7 @@ final class Router
         }
 
         [$later, $now] = $bulk->partition(static fn (Dispatch $one): bool => $one->timing === Timing::AfterCommit);
-        AwaitedJobs::noteBulk($bulk->pluck('lock.job'));
+        AwaitedJobs::noteBulk($bulk->all());
         BulkPush::send($now->all());
         if ($later->isNotEmpty()) {
             app('db.transactions')->addCallback(static fn () => BulkPush::send($later->all()));
@@ -120,8 +120,7 @@ final class Router
         $this->whenDue($dispatches, function (?OutboxConnection $outbox) use ($dispatches): void {
             $taker = $outbox ?? $this->outboxOutside();
             if (!$taker?->takesRows()) {
-                // @mago-expect analysis:invalid-argument Laravel's generic types are too loose here
-                AwaitedJobs::noteBulk(collect($dispatches)->pluck('lock.job'));
+                AwaitedJobs::noteBulk($dispatches);
                 BulkPush::send($dispatches);
 
                 return;

@@ -12,6 +12,7 @@ use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
 use ReflectionClass;
 use Stringable;
+use Throwable;
 use UnitEnum;
 
 /**
@@ -30,12 +31,22 @@ final class Group
     /** A method of that name may be meant for something else. What it throws is reported, and the job is queued. */
     public static function of(object $job): ?string
     {
-        return rescue(fn () => self::name(self::askedBy($job) ?? self::ofWrapped($job)));
+        try {
+            return self::name(self::askedBy($job) ?? self::ofWrapped($job));
+        } catch (Throwable $e) {
+            report($e);
+
+            return null;
+        }
     }
 
     /** Makes a name that pogod takes, or null. Long values that differ only at their ends stay different groups. */
     public static function name(mixed $value): ?string
     {
+        if ($value === null) {
+            return null;
+        }
+
         $name = (string) match (true) {
             $value instanceof BackedEnum => $value->value,
             $value instanceof UnitEnum => $value->name,

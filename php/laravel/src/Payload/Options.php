@@ -37,7 +37,11 @@ final class Options
             return [];
         }
 
-        $options = ['name' => self::name($job), 'tags' => self::tags($job)];
+        $name = is_scalar($job['displayName'] ?? null) ? (string) $job['displayName'] : '';
+        $options = [
+            'name' => $name === '' ? null : mb_strcut($name, 0, self::LONGEST_NAME, 'UTF-8'),
+            'tags' => self::tags($job, $name),
+        ];
         if (($group = Group::name($job[Group::KEY] ?? null)) !== null) {
             $options['group'] = $group;
         }
@@ -63,9 +67,19 @@ final class Options
      */
     public static function shared(array $all): array
     {
-        $shared = array_uintersect_assoc(...[...$all, fn ($a, $b) => (int) ($a !== $b)]); // "07" is not "7"
-        // @mago-expect analysis:too-few-arguments the list is not empty
-        $shared['tags'] = array_values(array_intersect(...array_column($all, 'tags')));
+        $shared = $all[0];
+        foreach ($all as $options) {
+            if ($options === $shared) {
+                continue;
+            }
+            $tags = array_values(array_intersect($shared['tags'], $options['tags']));
+            foreach ($shared as $name => $value) {
+                if ($value !== ($options[$name] ?? null)) {
+                    unset($shared[$name]);
+                }
+            }
+            $shared['tags'] = $tags;
+        }
 
         return $shared + self::DEFAULTS;
     }
@@ -77,26 +91,25 @@ final class Options
      */
     public static function own(array $options, array $shared): array
     {
+        if ($options === $shared) {
+            return [];
+        }
+
         $options['tags'] = array_values(array_diff($options['tags'], $shared['tags'])) ?: null;
         $shared += ['delay' => 0];
-        $isOwn = fn (mixed $value, string $name): bool => $value !== null && $value !== ($shared[$name] ?? null);
+        foreach ($options as $name => $value) {
+            if ($value === null || $value === ($shared[$name] ?? null)) {
+                unset($options[$name]);
+            }
+        }
 
-        // @mago-expect analysis:invalid-argument the keys are names
-        return array_filter($options, $isOwn, ARRAY_FILTER_USE_BOTH);
-    }
-
-    private static function name(array $job): ?string
-    {
-        $name = is_scalar($job['displayName'] ?? null) ? (string) $job['displayName'] : '';
-
-        return $name === '' ? null : mb_strcut($name, 0, self::LONGEST_NAME, 'UTF-8');
+        return $options;
     }
 
     /** The job's name, its batch and its own tags, cut to what pogod takes: no push is to fail for a tag. */
-    private static function tags(array $job): array
+    private static function tags(array $job, string $name): array
     {
         $batch = is_string($job['data']['batchId'] ?? null) ? Tags::ofBatch($job['data']['batchId']) : '';
-        $name = is_scalar($job['displayName'] ?? null) ? (string) $job['displayName'] : '';
 
         $tags = [];
         foreach ([...Tags::automatic([$name, $batch]), ...array_values((array) ($job['tags'] ?? []))] as $tag) {

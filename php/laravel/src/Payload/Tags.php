@@ -32,8 +32,10 @@ final class Tags
     public static function of(object $job): array
     {
         $handle = (array) Tracking::handleOf($job)?->tag();
-        $isMail = $job instanceof SendQueuedMailable || $job instanceof SendQueuedNotifications;
-        $recipients = $isMail ? self::automatic(Recipients::tagsOf($job)) : [];
+        if (!$job instanceof SendQueuedMailable && !$job instanceof SendQueuedNotifications) {
+            return [...$handle, ...self::ofJob($job)];
+        }
+        $recipients = self::automatic(Recipients::tagsOf($job));
 
         // The last tags are cut off, so a long list of recipients comes after the job's own.
         return [...$handle, ...array_slice($recipients, 0, 1), ...self::ofJob($job), ...array_slice($recipients, 1)];
@@ -126,7 +128,7 @@ final class Tags
     private static function ofModels(array $values): array
     {
         $tags = [];
-        foreach ($values as $value) {
+        foreach (array_filter($values, is_object(...)) as $value) {
             foreach ($value instanceof Collection ? $value->take(self::MOST) : [$value] as $model) {
                 // Unlike getKey(), this runs no accessor or cast, and cannot throw for a column that was not selected.
                 $key = $model instanceof Model ? $model->getAttributes()[$model->getKeyName()] ?? null : null;
@@ -136,7 +138,7 @@ final class Tags
             }
         }
 
-        return self::automatic(array_slice(array_unique($tags), 0, self::MOST));
+        return $tags === [] ? [] : self::automatic(array_slice(array_unique($tags), 0, self::MOST));
     }
 
     /** A payload is JSON, which cannot hold a binary key. */

@@ -338,6 +338,6 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     private function delayInSeconds($delay): int
     {
-        return max(0, $this->secondsUntil($delay ?? 0));
+        return $delay === null ? 0 : max(0, $this->secondsUntil($delay));
     }
 }

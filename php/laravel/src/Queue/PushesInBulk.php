@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Queue;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Dispatch\Router;
-use Pogod\Laravel\Pushes\Dispatch;
 use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Unique\DispatchLock;
 use Throwable;
@@ -18,24 +17,23 @@ trait PushesInBulk
     public function bulk($jobs, $data = '', $queue = null): void
     {
         $locks = Collection::wrap($jobs)->values()->map(fn ($job) => new DispatchLock($this->container, $job));
+        $hasAttributes = class_exists(Delay::class); // without it, each such call asks the autoloaders
 
         try {
             Databases::forgetFailedCommits();
             $queue = $this->getQueue($queue);
-            (new Router())->pushBulk($locks->map(fn (DispatchLock $lock) => $this->prepare($lock, $data, $queue)));
+            (new Router())->pushBulk($locks->map(function (DispatchLock $lock) use ($data, $queue, $hasAttributes) {
+                $job = $lock->job;
+                $delay = $hasAttributes && is_object($job)
+                    ? $this->getAttributeValue($job, Delay::class, 'delay')
+                    : $job->delay ?? null;
+
+                return $this->dispatchOf($lock, $this->createPayload($job, $queue, $data, $delay), $queue, $delay);
+            }));
         } catch (Throwable $e) {
             $locks->each(fn (DispatchLock $lock) => $lock->free());
 
             throw $e;
         }
-    }
-
-    private function prepare(DispatchLock $lock, mixed $data, string $queue): Dispatch
-    {
-        $delay = is_object($lock->job) && class_exists(Delay::class)
-            ? $this->getAttributeValue($lock->job, Delay::class, 'delay')
-            : $lock->job->delay ?? null;
-
-        return $this->dispatchOf($lock, $this->createPayload($lock->job, $queue, $data, $delay), $queue, $delay);
     }
 }

@@ -9,6 +9,7 @@ use Illuminate\Bus\PendingBatch;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Framework\Caller;
+use Pogod\Laravel\Pushes\Dispatch;
 use Pogod\Laravel\Pushes\DroppedJob;
 use Pogod\Scopes\Scopes;
 use Pogod\Scopes\StepScope;
@@ -57,10 +58,11 @@ final class AwaitedJobs
     /**
      * Call it within the transaction in which a batch counts them.
      *
-     * @param Collection<int, mixed> $jobs of a bulk that goes past any outbox
+     * @param array<Dispatch> $bulk one that goes past any outbox
      */
-    public static function noteBulk(Collection $jobs): void
+    public static function noteBulk(array $bulk): void
     {
+        $jobs = new Collection(array_column(array_column($bulk, 'lock'), 'job'));
         $id = $jobs->first()->batchId ?? null;
         $step = is_string($id) ? Scopes::step() : null;
         if ($step === null) {
