@@ -70,7 +70,7 @@ func TestWritesWakeNobodyWhileATextIsPassedOn(t *testing.T) {
 	}
 	isWatched := func() bool {
 		info, _ := os.ReadFile(watched)
-		return strings.Contains(string(info), "tfd:")
+		return strings.Contains(string(info), fmt.Sprintf("events: %8x", unix.EPOLLIN|unix.EPOLLERR|unix.EPOLLHUP))
 	}
 	for !isWatched() {
 		time.Sleep(time.Millisecond)

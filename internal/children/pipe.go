@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// pipeReader is the reading end of a pipe. Go's poller would wake at each write, even while nobody reads. So the pipe
-// is in an epoll instance of its own, and only during a wait. The poller watches that instance.
+// pipeReader is the reading end of a pipe. Go's poller would wake at each write, even while nobody reads. So the poller
+// watches an epoll instance, which watches the pipe only during a wait.
 type pipeReader struct {
 	pipe  int
 	epoll *os.File // has the deadline
@@ -32,18 +32,21 @@ func newPipe() (r *pipeReader, w *os.File, err error) {
 	_, _ = unix.SetNonblock(r.pipe, true), unix.SetNonblock(epoll, true) // both are open
 	r.epoll = os.NewFile(uintptr(epoll), "epoll")
 	r.waits, _ = r.epoll.SyscallConn() // likewise
+	if err := unix.EpollCtl(epoll, unix.EPOLL_CTL_ADD, r.pipe, &unix.EpollEvent{}); err != nil {
+		return nil, nil, errors.Join(os.NewSyscallError("epoll_ctl", err), r.Close(), w.Close())
+	}
 	return r, w, nil
 }
 
 // Read implements io.Reader, for one goroutine.
 func (r *pipeReader) Read(b []byte) (n int, err error) {
 	ended := r.waits.Read(func(epoll uintptr) (isDone bool) {
-		_ = unix.EpollCtl(int(epoll), unix.EPOLL_CTL_DEL, r.pipe, nil) // it is there only after a wait
+		var awaited unix.EpollEvent
 		if n, err = unix.Read(r.pipe, b); errors.Is(err, unix.EAGAIN) {
-			err = unix.EpollCtl(int(epoll), unix.EPOLL_CTL_ADD, r.pipe, &unix.EpollEvent{Events: unix.EPOLLIN})
-			return err != nil
+			awaited.Events = unix.EPOLLIN
 		}
-		return true
+		_ = unix.EpollCtl(int(epoll), unix.EPOLL_CTL_MOD, r.pipe, &awaited) // a change needs no memory
+		return awaited.Events == 0
 	})
 
 	switch {
@@ -55,5 +58,5 @@ func (r *pipeReader) Read(b []byte) (n int, err error) {
 	return n, nil
 }
 
-// Close must not be called during a Read.
+// Close must be called once, and not during a Read.
 func (r *pipeReader) Close() error { return errors.Join(r.epoll.Close(), unix.Close(r.pipe)) }
