@@ -41,7 +41,8 @@ func (g *Group) Halt() {
 	if g.log.Err() == nil && g.cfg.Transport != nil && g.Raft.State() == raft.Leader {
 		over := make(chan struct{})
 		go func() { // ended by raft, or with the process
-			_ = g.Transfer("") // if it fails, the others hold an election
+			// Transfer would first wait for the log's writes, while raft takes further entries.
+			_ = g.Raft.LeadershipTransfer().Error() // if it fails, the others hold an election
 			close(over)
 		}()
 		clock.Sleep(g.cfg.Clock, handOverWithin, over)
