@@ -53,11 +53,8 @@ var errDeposed = errors.New("raftfsm: this node is no longer the leader")
 //     next leader may be rewriting that log. And a halted node must not keep its followers from electing another.
 //
 // applied is the last index applied here, or 0. It is committed, even if raft did not know that when it made the
-// append. The entries of args are replaced with those that Config.Load returns, which may be fewer.
-func (s *sender) prepare(args *raft.AppendEntriesRequest, applied uint64) (err error) {
-	if args.Entries, err = s.load(args.Entries); err != nil {
-		return err
-	}
+// append. The entries of args must be loaded.
+func (s *sender) prepare(args *raft.AppendEntriesRequest, applied uint64) error {
 	if index := min(max(args.LeaderCommitIndex, applied), LastOf(args)); index != args.LeaderCommitIndex {
 		args.LeaderCommitIndex = index
 	}
@@ -73,9 +70,12 @@ func (s *sender) prepare(args *raft.AppendEntriesRequest, applied uint64) (err e
 // AppendEntries implements raft.Transport.
 func (s *sender) AppendEntries(
 	id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
-) error {
+) (err error) {
 	args.Entries = s.withBacklog(args.Entries)
 	part := *args // raft keeps args for long, so that gets no data
+	if part.Entries, err = s.load(part.Entries); err != nil {
+		return err
+	}
 	if err := s.prepare(&part, 0); err != nil {
 		return err
 	}
@@ -169,8 +169,6 @@ func (p *pipeline) AppendEntries(
 	if p.isSpinning() {
 		clock.Sleep(p.sender.clock, spinPause, p.stop)
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
 
 	entries, sent := p.sender.withBacklog(args.Entries), 0
 	rest := *args
@@ -183,7 +181,9 @@ func (p *pipeline) AppendEntries(
 			args.Entries = entries[:sent] // raft goes on after these
 			return future, err
 		}
-		rest.PrevLogEntry, rest.PrevLogTerm = p.next.PrevLogEntry, p.next.PrevLogTerm
+		if sent > 0 {
+			rest.PrevLogEntry, rest.PrevLogTerm = entries[sent-1].Index, entries[sent-1].Term
+		}
 	}
 }
 
@@ -195,9 +195,15 @@ func (p *pipeline) isSpinning() bool {
 	return p.skipped >= spinningFrom
 }
 
-// send prepares and sends an append, unless it repeats the last one. A skipped append never shows in Consumer, so it
-// does not count as contact. mu is held.
-func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, error) {
+// send sends as many entries as Config.Load returns, and leaves those in args. It skips an append that repeats the last
+// one. That never shows in Consumer, so it does not count as contact.
+func (p *pipeline) send(args *raft.AppendEntriesRequest) (_ raft.AppendFuture, err error) {
+	if args.Entries, err = p.sender.load(args.Entries); err != nil { // commits are announced during its pause
+		return nil, err
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	if p.refused.Load() {
 		return nil, raft.ErrPipelineShutdown
 	}

@@ -26,8 +26,8 @@ type Config struct {
 	Leads   func(term uint64) bool // whether this node is the leader of that term
 	Members func() []raft.Server   // this node's latest configuration
 
-	// Load returns as many of the first entries as fit into one append, at least one, with the data that raft's log
-	// has left out. It may wait for the disk, unless there are no entries.
+	// Load returns as many of the first entries as fit into one append, with the data that raft's log has left out.
+	// While the disk stalls it may return none, after a pause.
 	Load func(entries []*raft.Log) ([]*raft.Log, error)
 	// Synced returns a channel that is closed when this node's disk has the entries up to index. Until then, an
 	// answer that counts them is held, whether it comes or goes.

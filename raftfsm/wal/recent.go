@@ -1,13 +1,16 @@
 package wal
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/command"
+	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
 )
 
@@ -68,17 +71,25 @@ func (r *Recent) Load(entries []*raft.Log) (loaded []*raft.Log, err error) {
 	return loaded, nil
 }
 
-// LoadToSend is Load for an append. Entries that are queued behind a stalled write wait for its end: the next leader
-// would commit them, with the jobs that they reserve for a node that cannot apply them.
+// withholdFor is how long LoadToSend waits at a time. The empty append that follows tells the member of commits.
+const withholdFor = 50 * time.Millisecond
+
+// LoadToSend is Load for an append. It leaves out the entries that are queued behind a stalled write: the next leader
+// would commit them, with the jobs that they reserve for a node that cannot apply them. If that leaves none, it first
+// waits for the end of that write, or for withholdFor.
 func (r *Recent) LoadToSend(entries []*raft.Log) ([]*raft.Log, error) {
-	loaded, err := r.Load(entries)
-	if len(loaded) == 0 || r.Pending.Age() < disk.SlowSync {
-		return loaded, err
+	writing := r.background.writing()
+	if len(entries) == 0 || writing == 0 || r.Pending.Age() < disk.SlowSync {
+		return r.Load(entries)
 	}
-	if writing := r.background.writing(); writing < loaded[len(loaded)-1].Index {
-		err = r.AwaitSync(writing)
+	if first := entries[0].Index; first <= writing {
+		return r.Load(entries[:min(writing-first+1, uint64(len(entries)))])
 	}
-	return loaded, err
+
+	ctx, cancel := context.WithTimeout(r.writable, withholdFor)
+	defer cancel()
+	wake.Wait(ctx, r.Synced(writing))
+	return nil, r.refuses()
 }
 
 // whole returns the entry that a stub stands for.
