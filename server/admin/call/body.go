@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"unicode/utf8"
 
 	"pogod/internal/jsontext"
@@ -66,21 +68,45 @@ func (c *Call) readOptional(members []member) error {
 type member struct {
 	name     string
 	required bool
+	preset   jsontext.Raw // nil: it has no default
+	index    []int        // of its field
 	field    reflect.Value
 }
 
+// declaredMembers has the result of declaredBy for each type of a body, because tags are slow to read.
+var declaredMembers sync.Map
+
 // membersOf lists the fields of a struct, and gives them their defaults.
-func membersOf(body reflect.Value) (all []member) {
-	for described, field := range body.Fields() {
-		if described.Anonymous {
-			all = append(all, membersOf(field)...)
+func membersOf(body reflect.Value) []member {
+	declared, isKnown := declaredMembers.Load(body.Type())
+	if !isKnown {
+		declared, _ = declaredMembers.LoadOrStore(body.Type(), declaredBy(body.Type(), nil))
+	}
+
+	all := slices.Clone(declared.([]member))
+	for i := range all {
+		m := &all[i]
+		m.field = body.FieldByIndex(m.index)
+		if m.preset != nil {
+			m.read(m.preset)
+		}
+	}
+	return all
+}
+
+// declaredBy returns the members of a struct, without their fields. at is the index of one that is embedded.
+func declaredBy(body reflect.Type, at []int) (all []member) {
+	for field := range body.Fields() {
+		index := slices.Concat(at, field.Index)
+		if field.Anonymous {
+			all = append(all, declaredBy(field.Type, index)...)
 			continue
 		}
 
-		name, option, _ := strings.Cut(described.Tag.Get("json"), ",")
-		m := member{name, option != "omitempty", field}
-		if preset, has := described.Tag.Lookup("default"); has {
-			m.read([]byte(preset))
+		name, option, _ := strings.Cut(field.Tag.Get("json"), ",")
+		m := member{name: name, required: option != "omitempty", index: index}
+		if preset, has := field.Tag.Lookup("default"); has {
+			m.preset = jsontext.Raw(preset)
 		}
 		all = append(all, m)
 	}
@@ -170,7 +196,7 @@ func LoneSurrogate(name string) error {
 
 // Strictly decodes a body that is one JSON value without unknown members.
 func Strictly(body []byte, into any) (ok bool) {
-	d := json.NewDecoder(bytes.NewReader(body))
-	d.DisallowUnknownFields()
-	return json.Valid(body) && d.Decode(into) == nil
+	return jsonv2.Unmarshal(body, into, strictly) == nil
 }
+
+var strictly = jsonv2.JoinOptions(json.DefaultOptionsV1(), jsonv2.RejectUnknownMembers(true))
