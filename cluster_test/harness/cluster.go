@@ -141,13 +141,15 @@ func (n *Node) Ended() error {
 	}
 }
 
-// ID is that of the node, which runs.
+// ID is that of the node, which runs. One that lags after a fault refuses its status for a while.
 func (n *Node) ID() string {
 	n.T.Helper()
-	doc, err := n.Document(n.T.Context(), "")
-	if err != nil {
-		n.T.Fatal(err)
-	}
+	var doc *StatusDoc
+	var err error
+	Until(n.T, func() bool {
+		doc, err = n.Document(n.T.Context(), "")
+		return err == nil
+	}, func() string { return fmt.Sprint(err) })
 	return doc.Node.ID
 }
 
