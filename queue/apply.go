@@ -66,6 +66,8 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.pushMany(env, c)
 	case command.Reserve:
 		return s.reserve(env, c)
+	case command.AcceptAhead:
+		return s.acceptAhead(env, c)
 	case command.Tick:
 		return s.tick(env, c)
 	case command.Define:

@@ -31,7 +31,8 @@ type Delivery struct {
 	Last       bool          // the job fails if this attempt is spent
 	Retried    bool          // the job was made from a failed one
 	IsChild    bool
-	Attached   int // what deleting its steps and its trail costs of EntryBudget
+	IsAhead    bool // a supervisor has accepted it for a tray, so it may not have begun
+	Attached   int  // what deleting its steps and its trail costs of EntryBudget
 	Unfinished Unfinished
 	History    []Attempt // the job's; must not be changed
 }
@@ -61,6 +62,7 @@ func (j *Job) delivery() Delivery {
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(), IsChild: j.IsChild(),
 		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond, History: j.History,
+		IsAhead: j.acceptedOffer == withoutOffer,
 	}
 	if j.PayloadSize() > LargePayload {
 		d.Payload = nil

@@ -247,6 +247,8 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.push(c, o)
 	case command.Reserve:
 		return m.reserve(c, o)
+	case command.AcceptAhead:
+		return m.acceptAhead(c, o)
 	case command.Tick:
 		return m.tick(c, o)
 	case command.Count:

@@ -99,21 +99,44 @@ func (m *model) ackAndAccept(done *modelJob, c *command.Command, o observed) com
 	m.fileChanged()
 
 	j := m.nextOfQueues(strings.Split(c.Key, "/"))
-	if j == nil || j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now || m.withholds(j) {
-		return command.Result{Code: command.Accepted}
-	}
-	run := cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), j.queue.limits.timeout)
-	if m.now+run+15_000 < promised {
+	if j == nil || m.needsOffer(j) || m.now+j.runUnder(c)+15_000 < promised {
 		return command.Result{Code: command.Accepted}
 	}
 
+	m.acceptWithoutOffer(j, c, c.Lease, o.next)
+	return command.Result{Code: command.Accepted, Job: j.id, Next: j.lease}
+}
+
+func (j *modelJob) runUnder(c *command.Command) int64 {
+	return cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), j.queue.limits.timeout)
+}
+
+func (m *model) needsOffer(j *modelJob) bool {
+	return j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now || m.withholds(j)
+}
+
+func (m *model) acceptWithoutOffer(j *modelJob, c *command.Command, offer, lease uint64) {
 	j.place, j.session, j.worker = isReserved, 0, "remote/"+c.Worker
-	j.offer, j.lease = c.Lease, m.number(o.next)
+	j.offer, j.lease = offer, m.number(lease)
 	j.attempts++
 	j.queue.counters[reservedTotal]++
-	m.beginRemote(j, run, c.Renews)
+	m.beginRemote(j, j.runUnder(c), c.Renews)
 	m.served(j)
-	return command.Result{Code: command.Accepted, Job: j.id, Next: j.lease}
+}
+
+// acceptAhead takes the jobs of one queue. Its tests come near no limit of bytes or of remote jobs.
+func (m *model) acceptAhead(c *command.Command, o observed) command.Result {
+	result := command.Result{Code: command.Accepted}
+	for j := m.nextOfQueues(strings.Split(c.Key, "/")); j != nil && result.Count < c.Count; j = m.next(j.queue) {
+		limits := j.queue.inForce()
+		if m.needsOffer(j) || j.options.Group != "" || limits.concurrency > 0 || limits.rate.count > 0 {
+			break
+		}
+		m.acceptWithoutOffer(j, c, 1, o.next+result.Count)
+		result.Next = o.next
+		result.Count++
+	}
+	return result
 }
 
 // nextOfQueues never passes over a queue whose jobs only wait for a limit.

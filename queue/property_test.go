@@ -597,7 +597,7 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
 			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra, IsChild: j.child != nil,
-			Priority: j.options.Priority.Or(queue.DefaultPriority), History: d.History,
+			Priority: j.options.Priority.Or(queue.DefaultPriority), History: d.History, IsAhead: j.offer == 1,
 		}
 		if len(d.History) != len(j.history) {
 			p.Fatalf("delivery %s tells of %d attempts, want %d", d.ID(), len(d.History), len(j.history))

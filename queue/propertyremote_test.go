@@ -38,7 +38,7 @@ func (p *pair) remoteActions() map[string]func(*rapid.T) {
 	}
 	return map[string]func(*rapid.T){
 		"offer": p.offer, "accept": p.acceptAny, "outage": p.outage, "late": p.ackLate, "replace": p.replaceRunning,
-		"next": p.ackAndAccept,
+		"next": p.ackAndAccept, "ahead": p.acceptAhead,
 	}
 }
 
@@ -105,6 +105,29 @@ func (p *pair) ackAndAccept(t *rapid.T) {
 		case 1:
 			p.apply(&ack)
 			p.accept(t, command.Command{Queue: next.Queue, Job: next.Job, Lease: ack.Lease})
+		}
+	}
+}
+
+// acceptAhead fills a tray. Some of its jobs go back, and some are done.
+func (p *pair) acceptAhead(t *rapid.T) {
+	if p.m.Level < 7 {
+		t.Skip("there are no trays")
+	}
+	for range drawer(t)(5) {
+		oneOf(drawer(t), p.push, p.push, p.push, p.pushWith)(t)
+	}
+
+	r := p.apply(&command.Command{
+		Op: command.AcceptAhead, Key: queue.JoinNames([]string{"none", p.name(t), p.name(t)}), Worker: supervised,
+		Count: uint64(drawer(t)(6)), Delay: oneOf[uint64](drawer(t), 0, 40, modelYear), Renews: drawer(t)(2) > 0,
+	})
+	for _, d := range p.m.State.Remote().Ahead(r) {
+		switch drawer(t)(3) {
+		case 0:
+			p.apply(d.Release(command.Unstarted, ""))
+		case 1:
+			p.apply(&command.Command{Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease})
 		}
 	}
 }

@@ -42,6 +42,11 @@ func (g *generator) workRemotely() []command.Command {
 			ack.Renews, ack.Delay = true, aYear
 		}
 		return only(ack)
+	case g.knows(command.AcceptAhead) && g.oneIn(5):
+		return only(command.Command{
+			Op: command.AcceptAhead, Key: queue.JoinNames([]string{g.reserve()[0].Queue, g.reserve()[0].Queue}),
+			Count: g.below(5), Worker: "pod", Delay: oneOf(g, g.delay(), aYear), Renews: g.oneIn(2),
+		})
 	case len(remote) > 0 && g.oneIn(2):
 		lock := g.keyed(oneOf(g, command.Lock, command.Lock, command.ExtendLock))
 		lock.Lease, lock.Flags = oneOf(g, remote...).Lease, 0
@@ -122,6 +127,22 @@ func stageBusyWorker(g *generator) {
 	})
 	s.onJob(next.Job, command.Command{Op: command.Accept, Lease: lease, Worker: "pod"})
 	s.onJob(next.Job, command.Command{Op: command.Release, Lease: next.NewLease(), Cause: command.Unstarted})
+	s.onQueue(command.Command{Op: command.Clear})
+}
+
+// stageTray accepts three jobs ahead. One is done, one goes back, and the supervisor vanishes with the third.
+func stageTray(g *generator) {
+	s := newStage(g, queue.Definition{})
+	var jobs []command.JobID
+	for range 3 {
+		jobs = append(jobs, s.play(pushWith(command.Options{})).Job)
+	}
+	ahead := command.Command{Op: command.AcceptAhead, Key: stageQueue, Count: 4, Worker: "pod", Delay: 1000}
+	first := s.play(ahead).NewLease()
+
+	s.onJob(jobs[0], command.Command{Op: command.Ack, Lease: first})
+	s.onJob(jobs[2], command.Command{Op: command.Release, Lease: first + 2, Cause: command.Unstarted})
+	s.tickAfter(time.Minute)
 	s.onQueue(command.Command{Op: command.Clear})
 }
 

@@ -62,6 +62,7 @@ var stagings = []staging{
 	{1, stageUnseenEndsOfLaravel},
 	{3, stageWaitRunEarly},
 	{5, stageFloodOfResults},
+	{7, stageTray},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 

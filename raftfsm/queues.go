@@ -18,6 +18,7 @@ var queues = machine{
 		command.PromoteMany, command.RetryMany, command.Postpone, command.SetLimits, command.Rerun, command.Correct,
 		command.KeepStep, command.Sleep, command.WaitFor, command.Signal, command.PushChildren, command.AwaitChildren,
 		command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox, command.Accept, command.Report,
+		command.AcceptAhead,
 	},
 	pushes: []command.Op{command.Push, command.PushMany},
 	open:   openQueues,
@@ -28,7 +29,7 @@ func openQueues(f *FSM) hooks {
 	f.queue = s
 	apply := func(c *command.Command) (command.Result, error) {
 		r, err := s.Apply(env, c)
-		accepts := c.Op == command.Accept || c.Op == command.Ack && r.NewLease() != 0
+		accepts := c.Op == command.Accept || (c.Op == command.Ack || c.Op == command.AcceptAhead) && r.NewLease() != 0
 		f.waiting.any = f.waiting.any || accepts
 		if c.Op == command.Reserve && r.Count > 0 {
 			f.waiting.add(env.Node(c.Session))

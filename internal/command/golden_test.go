@@ -33,7 +33,7 @@ var opNames = map[Op]string{
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
-	PushChildren: "PushChildren", AwaitChildren: "AwaitChildren",
+	PushChildren: "PushChildren", AwaitChildren: "AwaitChildren", AcceptAhead: "AcceptAhead",
 	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox", Accept: "Accept",
 	NoteBackup: "NoteBackup", ReportTasks: "ReportTasks", Once: "Once", Report: "Report",
 }
@@ -168,7 +168,10 @@ var lockedPush = Command{Op: Push, Lock: JobLock{Name: "report", Owner: "me", TT
 var countingRead = Command{Op: Read, Count: 3}
 
 // renewing holds the commands that ask for a short lease.
-var renewing = []Command{{Op: Accept, Renews: true}, {Op: Ack, Renews: true}, {Op: Touch, Renews: true}}
+var renewing = []Command{
+	{Op: Accept, Renews: true}, {Op: Ack, Renews: true}, {Op: Touch, Renews: true},
+	{Op: AcceptAhead, Key: "high/low", Count: 64, Worker: "pod", Delay: 5000, Renews: true},
+}
 
 // samples have each field of each command.
 var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush, lockedPush, countingRead})

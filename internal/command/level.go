@@ -175,6 +175,7 @@ var levels = []Features{
 		Commands: map[Op]Set{
 			PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
 			Push: bits(tagLock), Read: bits(tagCount),
+			AcceptAhead: bits(tagKey, tagCount, tagWorker, tagDelay, tagRenews),
 		},
 		Options:    bits(optionFailureNotice),
 		PeerFrames: span(35, 35),
@@ -365,6 +366,9 @@ func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSp
 
 // RenewsLeases reports whether a remote worker can ask for a short lease.
 func (f *Features) RenewsLeases() bool { return f.Commands[Accept].Has(tagRenews) }
+
+// HasTrays reports whether a supervisor can accept jobs ahead.
+func (f *Features) HasTrays() bool { return f.Commands[AcceptAhead] != 0 }
 
 // PushesTakeLocks reports whether a push can take a lock with its job.
 func (f *Features) PushesTakeLocks() bool { return f.Commands[Push].Has(tagLock) }

@@ -87,6 +87,8 @@ const (
 
 	PushChildren  Op = 64
 	AwaitChildren Op = 65
+
+	AcceptAhead Op = 66
 )
 
 // names of the commands, for people.
@@ -103,6 +105,7 @@ var names = map[Op]string{
 	Push:         "push",
 	PushMany:     "push many",
 	Accept:       "accept",
+	AcceptAhead:  "accept ahead",
 	Touch:        "touch",
 	Report:       "report on an attempt",
 	Ack:          "ack",

@@ -46,7 +46,8 @@ func (r Result) OutboxLimit() uint64 { return r.To }
 // LacksLock reports whether its lock made a push return Unmet.
 func (r Result) LacksLock() bool { return r.Running }
 
-// NewLease is the lease that an Accept has given its job, or an Ack the next job. 0: an Ack has accepted none.
+// NewLease is the lease that an Accept has given its job, an Ack the next job, or an AcceptAhead its first job. 0: it
+// has accepted none.
 func (r Result) NewLease() uint64 { return r.Next }
 
 // TrimmedJobs is how many failed jobs a Tick has deleted, because their queues keep them no longer.

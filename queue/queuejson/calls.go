@@ -32,6 +32,12 @@ type Message struct {
 	Earlier []EarlierAttempt `json:"earlier,omitempty"`
 }
 
+// DeliveryName names a delivery.
+type DeliveryName struct {
+	Queue string `json:"queue"`
+	ID    string `json:"id"`
+}
+
 // EarlierAttempt says how an attempt before a delivery has ended.
 type EarlierAttempt struct {
 	Outcome string `json:"outcome"` // as in the job's history

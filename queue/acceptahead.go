@@ -1,0 +1,69 @@
+package queue
+
+import "pogod/internal/command"
+
+// A supervisor with work_ahead accepts many jobs at once, and lays them into the tray of a process. The command has no
+// repeat: a supervisor that misses the answer sees the jobs in the answer to a beat, and gives them back.
+
+const (
+	// withoutOffer stands for the offer of such a job. No lease is so low, because its job has had a number before.
+	withoutOffer = 1
+	// aheadBytes bounds the payloads of one AcceptAhead.
+	aheadBytes = 2 * LargePayload
+)
+
+// acceptAhead applies an AcceptAhead. The result has the first lease, and how many follow each other from that on.
+func (s *State) acceptAhead(env *Env, c *command.Command) (command.Result, error) {
+	result := command.Result{Code: command.Accepted}
+	q, n := s.queueAhead(c.Key), min(c.Count, s.Remote().roomAhead())
+	if q == nil || n == 0 || !env.affordsReserving() {
+		return result, nil
+	}
+
+	bytesLeft := min(aheadBytes, MaxRemoteBytes/2-s.Remote().bytes)
+	taken, _, err := q.take(env, n, func(j *Job, mayRun bool) bool {
+		bytesLeft -= j.PayloadSize()
+		return mayRun && !j.needsOffer() && j.Group() == "" && bytesLeft >= 0
+	})
+	if err != nil || len(taken) == 0 {
+		return result, err
+	}
+
+	terms := *c
+	terms.Lease = withoutOffer
+	for _, r := range taken {
+		s.lease(env, q, r)
+		s.beginRemote(env, q, r.Job, &terms)
+		env.reportStarted(r.Job)
+	}
+	result.Count, result.Next = uint64(len(taken)), taken[0].Lease
+	return result, nil
+}
+
+// queueAhead returns the queue of a list that goes next, or nil. A job that waits in a tray would use up a limit.
+func (rd *Reader) queueAhead(list string) *queueState {
+	q := rd.firstWithJobs(list)
+	if q == nil || q.limiter.limits.Concurrency|q.limiter.limits.Rate.Count != 0 || q.limiter.serial {
+		return nil
+	}
+	return q
+}
+
+// MayAcceptAhead reports whether an AcceptAhead from these queues may get a job.
+func (rd *Reader) MayAcceptAhead(queues []string) bool {
+	return rd.queueAhead(JoinNames(queues)) != nil
+}
+
+// roomAhead returns how many jobs a tray may take. Trays share half of the limit, and take less as they come near that.
+func (r *RemoteLeases) roomAhead() uint64 { return uint64(max(MaxRemoteJobs/2-r.Len(), 0) / 8) }
+
+// Ahead returns the deliveries that are left of those which an AcceptAhead has made.
+func (r *RemoteLeases) Ahead(result command.Result) []Delivery {
+	all := make([]Delivery, 0, result.Count)
+	for i := range result.Count {
+		if j := r.byLease[result.NewLease()+i]; j != nil {
+			all = append(all, j.delivery())
+		}
+	}
+	return all
+}
