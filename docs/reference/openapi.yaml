@@ -3758,6 +3758,37 @@ paths:
       summary: Send a signal to a job, and wake the job if it waits for it
       tags: [queues]
       x-roles: [app, operate, admin]
+  /api/v1/refills:
+    post:
+      description: '`pogod work` sends this for a process with `work_ahead`. Deliveries that are not held are skipped, so a repeat is harmless. It does not get the same jobs again: those of a lost answer are in the answer to a beat, and must be given back. No jobs come from a queue with a concurrency or a rate, and none that has a group, is over 64 KiB or runs at most once.'
+      operationId: refillTray
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              count: 16
+              next:
+                queues: [high, low]
+                worker: pod-1/work-9f3a1c2b-60s/7
+            schema: {$ref: '#/components/schemas/Refill'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Refilled'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Ack jobs, give jobs back and accept further ones, in one commit
+      tags: [workers]
+      x-roles: [app, operate, admin]
   /api/v1/remote-schedulers/{scheduler}/tasks:
     parameters:
       - {$ref: '#/components/parameters/scheduler'}
@@ -5057,6 +5088,13 @@ components:
         timeout: {description: 'seconds; the worker must settle, touch or stop within them', type: number}
         unfinished: {$ref: '#/components/schemas/Unfinished', description: 'the last attempts, if no handler has settled them'}
       required: [id, queue, payload, attempts, job, timeout]
+      type: object
+    DeliveryName:
+      additionalProperties: false
+      properties:
+        id: {type: string}
+        queue: {type: string}
+      required: [queue, id]
       type: object
     Domain:
       properties:
@@ -7408,6 +7446,34 @@ components:
           type: array
       required: [applied, restart, notes]
       type: object
+    Refill:
+      additionalProperties: false
+      properties:
+        acks:
+          description: of jobs that are done
+          items: {$ref: '#/components/schemas/DeliveryName'}
+          maxItems: 256
+          type: array
+        count: {description: how many at most; it gets no more than 256, format: int64, type: integer}
+        next:
+          description: who takes further jobs, and from which queues
+          oneOf:
+            - {$ref: '#/components/schemas/Next'}
+            - {type: "null"}
+        unstarted:
+          description: of jobs that return as if nobody had taken them
+          items: {$ref: '#/components/schemas/DeliveryName'}
+          maxItems: 256
+          type: array
+      type: object
+    Refilled:
+      properties:
+        deliveries:
+          description: in the order in which they are to run
+          items: {$ref: '#/components/schemas/Delivery'}
+          type: array
+      required: [deliveries]
+      type: object
     Release:
       additionalProperties: false
       properties:
@@ -8198,6 +8264,9 @@ components:
       type: object
     SupervisedJob:
       properties:
+        ahead:
+          description: It was accepted for a tray. Only the supervisor knows whether it has begun.
+          type: boolean
         delivery: {type: string}
         end:
           description: Why the process must be ended.

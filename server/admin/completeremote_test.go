@@ -89,6 +89,10 @@ func (remote) AcceptAgain(context.Context, string, string) (*queue.Delivery, err
 	return nil, queue.ErrNotHeld
 }
 
+func (r remote) Refill(context.Context, client.Refill) ([]queue.Delivery, error) {
+	return sample[[]queue.Delivery](r.c), r.c.did("settle")
+}
+
 func (remote) Withdrawn(context.Context, *queue.Delivery) (string, error) { return "", nil }
 
 func (r remote) Report(*queue.Delivery, *queuejson.Progress, string) {

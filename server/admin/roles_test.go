@@ -34,7 +34,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
 		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
 		"GET /laravel/failed", "GET /laravel/failed/count", "GET /laravel/failed/find", "DELETE /laravel/failed",
-		"GET /handles/{handle}", "POST /beats", "GET /rollout", "GET /membership",
+		"GET /handles/{handle}", "POST /beats", "GET /rollout", "GET /membership", "POST /refills",
 		"GET /queues/{queue}/deliveries/{delivery}/children", "POST /queues/{queue}/deliveries/{delivery}/children",
 		"POST /queues/{queue}/deliveries/{delivery}/join",
 	}

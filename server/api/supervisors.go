@@ -92,6 +92,8 @@ type SupervisedJob struct {
 	Queue    string  `json:"queue"`
 	Delivery string  `json:"delivery"`
 	Timeout  float64 `json:"timeout"` // seconds
+	// It was accepted for a tray. Only the supervisor knows whether it has begun.
+	IsAhead bool `json:"ahead,omitempty"`
 	// Why the process must be ended.
 	End string `json:"end,omitempty" schema:"enum: [overdue, cancelled]"`
 }

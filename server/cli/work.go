@@ -28,6 +28,7 @@ import (
 type workFlags struct {
 	file          string
 	check, reload bool
+	workAhead     bool
 
 	processes, maxProcesses                 int
 	queues                                  []string
@@ -39,7 +40,7 @@ func workCommand(con *console.Console) *cobra.Command {
 		Use:   "work [-- COMMAND...]",
 		Short: "Run remote workers, and scale, restart and end them",
 		Long: `work is a supervisor for remote workers in any language. It runs the command after "--",
-or those of ` + config.SupervisorFile + `. It stores nothing, and needs only POGOD_URL and a POGOD_TOKEN
+or those of ` + config.SupervisorFile + `. It stores no job, and needs only POGOD_URL and a POGOD_TOKEN
 with the role app. It reads them from the environment, or else from the application's .env.
 
 It adds processes while jobs wait, and restarts those that exit. It kills a process whose
@@ -78,6 +79,7 @@ The file has these keys. Flags override those of [supervisor].
 	flags.IntVar(&f.processes, "processes", 1, "how many `processes` run the command")
 	flags.IntVar(&f.maxProcesses, "max-processes", 0, "add processes up to this `number` while jobs wait")
 	flags.StringSliceVar(&f.queues, "queues", nil, "the `queues` whose jobs add processes (default: all that it takes)")
+	flags.BoolVar(&f.workAhead, "work-ahead", false, "fetch and ack short jobs in batches; see work_ahead")
 	flags.DurationVar(&f.freeJobsAfter, "free-jobs-after", 0, "free the jobs if no node hears of this machine for this `time`")
 	flags.DurationVar(&f.stopTimeout, "stop-timeout", defaults.StopTimeout, "the `time` that jobs have after SIGTERM")
 	flags.DurationVar(&f.idleTimeout, "idle-timeout", defaults.IdleTimeout, "retire a process that is unneeded for this `time`")
@@ -163,8 +165,9 @@ func (f *workFlags) supervisor(cmd *cobra.Command, args []string, dir, file stri
 		s = config.NewSupervisor(dir, args)
 		c := &s.Commands[0]
 		c.Processes, c.MaxProcesses, c.Queues = f.processes, f.maxProcesses, f.queues
-	case changed("processes") || changed("max-processes") || changed("queues"):
-		return nil, console.Usage(`--processes, --max-processes and --queues need a command behind "--"; ` +
+		c.WorkAhead = f.workAhead
+	case slices.ContainsFunc([]string{"processes", "max-processes", "queues", "work-ahead"}, changed):
+		return nil, console.Usage(`--processes, --max-processes, --queues and --work-ahead need a command behind "--"; ` +
 			"in a file, each [[worker]] has its own")
 	case file == "" && !local.Exists(config.SupervisorFile):
 		return nil, console.Usage(`there is no %s here: give a command, as in "pogod work -- php artisan queue:work"`,

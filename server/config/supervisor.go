@@ -51,6 +51,7 @@ type Command struct {
 	Processes    int
 	MaxProcesses int    // 0: as Processes
 	Budget       string // "": none
+	WorkAhead    bool
 }
 
 func (s *Supervisor) keys() []key {
@@ -83,6 +84,9 @@ func (c *Command) keys() []key {
 		row("max_processes", integer(&c.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
 			"Processes are added up to this number while jobs wait, and retired when they are idle."),
 		budgetRow(&c.Budget, Live),
+		row("work_ahead", boolean(&c.WorkAhead, false), Live,
+			"Short jobs of PHP wait neither for the network nor for the disk. If this machine dies or is cut off, "+
+				"more jobs spend an attempt."),
 	}
 }
 

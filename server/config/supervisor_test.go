@@ -31,7 +31,7 @@ func TestTheFileOfASupervisorIsRead(t *testing.T) {
 
 	want := &Supervisor{time.Minute, time.Hour, 30 * time.Second, 5 * time.Minute, []Command{
 		{Name: "default", Line: "x", Directory: s.Dir, Env: map[string]string{}, Queues: s.Commands[0].Queues, Processes: 1},
-		{"b", "y ${A}", nil, s.Dir + "/app", map[string]string{"A": "1"}, []string{"q"}, 1, 9, ""},
+		{"b", "y ${A}", nil, s.Dir + "/app", map[string]string{"A": "1"}, []string{"q"}, 1, 9, "", false},
 	}, nil, s.Dir, s.Dir + "/f"}
 	if !reflect.DeepEqual(s, want) || len(s.Commands[0].Queues) > 0 {
 		t.Errorf("%+v", s)

@@ -153,7 +153,7 @@ func (s *supervisor) hear(a answer) {
 	}
 	b.answeredAt, b.failures, b.isTold = now, 0, false
 
-	s.releases.giveBack(s.assign(a.Jobs))
+	s.releases.giveBack(s.assign(s.leaveToTrays(a)))
 	for _, p := range s.processes() {
 		s.judge(p, a)
 	}

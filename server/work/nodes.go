@@ -81,7 +81,10 @@ func (n *nodes) readAgain(cfg *config.Supervisor) error {
 	}
 	n.access = access
 	n.client = &http.Client{ // like PHP's client, it uses no proxy of the environment
-		Transport:     &http.Transport{TLSClientConfig: access.TLS, IdleConnTimeout: 5 * time.Second},
+		Transport: &http.Transport{
+			TLSClientConfig: access.TLS, IdleConnTimeout: 5 * time.Second, DisableCompression: true,
+			MaxIdleConnsPerHost: api.MaxSupervisedProcesses, // each tray makes its own calls
+		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	return nil

@@ -15,6 +15,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/server/api"
 	"pogod/workers/hosts"
+	"pogod/workers/tray"
 )
 
 const (
@@ -37,6 +38,7 @@ type process struct {
 	release   api.ReleaseName
 	cmd       *exec.Cmd
 	pulseFile *os.File
+	tray      *tray.Tray // nil: it has none
 	startedAt time.Time
 	signalled chan struct{}      // closed before it gets SIGTERM
 	kill      context.CancelFunc // ends it with all its descendants
@@ -121,11 +123,14 @@ func (c *command) cmd(name string) *exec.Cmd {
 var isExec = regexp.MustCompile(`^\s*(exec|command|eval|\.)\s`)
 
 // startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
-func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, error) {
+func startProcess(
+	cmd *exec.Cmd, attachTray func(*exec.Cmd) *tray.Tray, out *outlet, ended chan<- *process,
+) (*process, error) {
 	pulseFile, err := attachPulse(cmd)
 	if err != nil {
 		return nil, err
 	}
+	jobs := attachTray(cmd)
 
 	var tail children.Tail
 	var pace pace
@@ -135,11 +140,14 @@ func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, 
 		time.Sleep(pace.pauseAfter(len(text)))
 	})
 	if err != nil {
+		jobs.Discard()
 		return nil, errors.Join(err, pulseFile.Close())
 	}
 
 	alive, kill := context.WithCancel(context.Background())
-	p := &process{cmd: cmd, pulseFile: pulseFile, startedAt: time.Now(), signalled: make(chan struct{}), kill: kill}
+	p := &process{
+		cmd: cmd, pulseFile: pulseFile, tray: jobs, startedAt: time.Now(), signalled: make(chan struct{}), kill: kill,
+	}
 	go func() { // ended with the process
 		defer kill()
 		if wake.Wait(alive, family.Exited) && wake.Closed(p.signalled) {
@@ -147,6 +155,7 @@ func startProcess(cmd *exec.Cmd, out *outlet, ended chan<- *process) (*process, 
 		}
 		family.Kill(context.Background())
 		<-family.Exited
+		jobs.End()
 		family.Release(readWithin)
 
 		p.exit = exitOf(cmd.ProcessState, tail.Take())
@@ -185,6 +194,7 @@ func (p *process) hasTimedOut() bool {
 func (p *process) beginStop() {
 	if p.stop == nil {
 		p.stop = &stop{}
+		p.tray.Stop()
 	}
 }
 

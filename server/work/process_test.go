@@ -7,13 +7,15 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"pogod/workers/tray"
 )
 
 // runToEnd returns a process that has run a line of the shell.
 func runToEnd(t *testing.T, line string, out io.Writer) *process {
 	t.Helper()
 	ended := make(chan *process, 1)
-	p, err := startProcess(exec.Command("/bin/sh", "-c", line), newOutlet(out), ended)
+	p, err := startProcess(exec.Command("/bin/sh", "-c", line), func(*exec.Cmd) *tray.Tray { return nil }, newOutlet(out), ended)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -51,4 +51,6 @@ func (p *process) pulse() pulse {
 }
 
 // isIdle reports whether neither the nodes' last answer nor the process itself knows of a job.
-func (p *process) isIdle() bool { return len(p.jobs) == 0 && p.pulse()&pulseBusy == 0 }
+func (p *process) isIdle() bool {
+	return len(p.jobs) == 0 && !p.tray.HasJobs() && p.pulse()&pulseBusy == 0
+}

@@ -37,17 +37,18 @@ func newReleases(n *nodes) releases {
 // remember makes room by forgetting a process that was not seen with a job, if there is one.
 func (r *releases) remember(p *process) {
 	if len(r.dead) == mostRemembered {
-		i := max(slices.IndexFunc(r.dead, func(p *process) bool { return len(p.jobs) == 0 }), 0)
+		i := max(slices.IndexFunc(r.dead, func(p *process) bool { return !p.mayHaveLeftJobs() }), 0)
+		r.dead[i].tray.Discard()
 		r.dead = slices.Delete(r.dead, i, i+1)
 	}
 	p.cmd.Env = nil // it may be large
 	r.dead = append(r.dead, p)
 }
 
-// mayOwe reports whether a process had a job when it was last seen, and no answer has come since its end.
-func (r *releases) mayOwe() bool {
-	return slices.ContainsFunc(r.dead, func(p *process) bool { return len(p.jobs) > 0 })
-}
+func (r *releases) mayOwe() bool { return slices.ContainsFunc(r.dead, (*process).mayHaveLeftJobs) }
+
+// mayHaveLeftJobs reports whether a dead process had a job when it was last seen, or its tray still has some.
+func (p *process) mayHaveLeftJobs() bool { return len(p.jobs) > 0 || p.tray.HasJobs() }
 
 // giveBack takes all jobs of an answer whose processes have ended.
 func (r *releases) giveBack(jobs []api.SupervisedJob) {

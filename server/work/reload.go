@@ -97,7 +97,7 @@ func (s *supervisor) forgetRemoved() {
 // change gives a command new settings. now is on the rule's clock.
 func (c *command) change(next config.Command, s *config.Supervisor, now time.Duration) {
 	release := deployment.RealPath(next.Directory)
-	if c.Line != next.Line || c.release != release || !maps.Equal(c.Env, next.Env) {
+	if c.Line != next.Line || c.release != release || !maps.Equal(c.Env, next.Env) || c.WorkAhead != next.WorkAhead {
 		c.log.Info("the command or its release has changed, and its processes are replaced")
 		c.release = release
 		c.version++

@@ -1,13 +1,16 @@
 package work
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"log/slog"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"pogod/internal/children"
@@ -16,6 +19,7 @@ import (
 	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/workers/scaling"
+	"pogod/workers/tray"
 )
 
 // WorkerNameEnv gives each process its name. In the supervisor's own environment, it replaces the host's name.
@@ -60,6 +64,8 @@ type supervisor struct {
 	beats    beats
 	releases releases
 
+	beginSettling func() // the jobs that the trays of dead supervisors have left
+
 	drains    bool
 	drainedAt time.Time
 	exitAt    time.Time // it ends then, whatever is left; zero: not known yet
@@ -95,6 +101,11 @@ func Run(cfg Config) error {
 		s.log.Warn("while no process runs, none here pushes the jobs that are left in an outbox")
 	}
 	s.hear(first)
+
+	ctx, stopSettling := context.WithCancel(context.Background())
+	defer stopSettling()
+	s.beginSettling = sync.OnceFunc(func() { go nodes.settleAbandoned(ctx, s.log) }) // ended by stopSettling
+	defer s.closeTrays()
 
 	questions, stopListening := listenForQuestions(s.log)
 	defer stopListening()
@@ -169,6 +180,7 @@ func (s *supervisor) doWhatIsDue() time.Time {
 	}
 
 	for _, p := range s.processes() {
+		p.killIfStuck()
 		if p.stop != nil && !p.stop.isKilled {
 			next = earlier(next, s.hurry(p))
 		}
@@ -189,7 +201,9 @@ func (s *supervisor) start(c *command, at *place) {
 	if c.release != deployment.RealPath(c.Directory) {
 		c.release = "" // the new release's file is refused, and the way back must count as a change too
 	}
-	p, err := startProcess(c.cmd(api.ProcessName(s.name, s.started)), s.output, s.ended)
+	name := api.ProcessName(s.name, s.started)
+	attachTray := func(cmd *exec.Cmd) *tray.Tray { return s.attachTray(c, cmd, name) }
+	p, err := startProcess(c.cmd(name), attachTray, s.output, s.ended)
 	if err != nil {
 		c.crashed(at, cut.First("it could not be started: "+err.Error(), 200), 0)
 		c.log.Error("a process could not be started", "error", err, "pause", at.crashes.Pause())

@@ -29,6 +29,9 @@ final class Api
     /** Seconds that a healthy node may need for a request of the dashboard. */
     private const TIME_TO_SEARCH = 2.0;
 
+    /** @var (Closure(Request): void)|null waits for what no try of this process may overtake, or throws Unsent */
+    public static ?Closure $beforeTry = null;
+
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
 
@@ -315,6 +318,8 @@ final class Api
             . "Content-Type: {$request->contentType()}\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
         $send = function (Address $to, float $seconds, bool $knocks) use ($request, $number, $headers): array|OpenTry {
+            self::$beforeTry?->__invoke($request);
+
             // A new connection to the socket costs little.
             $headers = ($to->isSocket() && $request->patience <= 0 ? "Connection: close\r\n" : '') . "$headers\r\n";
             $ask = static fn (Connection $on): bool

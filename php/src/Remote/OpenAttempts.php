@@ -50,6 +50,12 @@ final class OpenAttempts
         return array_filter(self::own(), static fn (Attempt $attempt): bool => !$attempt->hasEnded()) === [];
     }
 
+    /** After tidyUp(): a node has taken the outcome of each, and none has a lock left. */
+    public static function areAllSettled(): bool
+    {
+        return self::own() === [];
+    }
+
     /**
      * For a delivery that the application names by its id. Unless this process has polled, it is a native one.
      *

@@ -47,6 +47,14 @@ final class Poller implements WaitingSource
     /** After its last job, the worker came straight back. One that rests would only hold jobs up. */
     private bool $isPrompt = false;
 
+    /** The last job has come without a poll. */
+    private bool $hasBacklog = false;
+
+    private float $takenAt = -INF;
+
+    /** The last outcome has asked for no job, because that is to come from the tray. */
+    private bool $opensTray = false;
+
     private ?Closure $givesUp = null;
 
     private readonly int|false $pid;
@@ -99,6 +107,8 @@ final class Poller implements WaitingSource
             // @mago-expect analysis:possible-method-access-on-null hasJobOf() has set it
             $delivery = $job->begin($timeout);
             if ($delivery !== null && self::mayRun($delivery)) {
+                $this->takenAt = Clock::now();
+
                 return $delivery;
             }
             OpenAttempts::tidyUp();
@@ -149,24 +159,26 @@ final class Poller implements WaitingSource
         $this->next = null;
         $this->empty = new EmptyQueues();
         $this->isPrompt = false;
+        $this->opensTray = false;
 
         if ($this->pid === getmypid()) {
+            Tray::ofProcess()?->close();
             $job?->giveBack($patience);
         }
         $this->settledAt = null;
     }
 
-    /**
-     * Notes that an outcome is about to be sent. Null: that is not to ask for a job.
-     *
-     * @param bool $mayAccept it is an ack after which the handler does nothing more
-     */
-    public function wish(bool $mayAccept): ?NextJobRequest
+    /** Notes that an outcome is about to be sent. Null: that is not to ask for a job. */
+    public function wish(Outcome $outcome, RemoteLease $lease): ?NextJobRequest
     {
         $this->settledAt = Clock::now();
         $goesOn = $this->isPrompt && $this->next === null && !$this->stops() && $this->pid === getmypid();
+        $isFree = $goesOn && $outcome->isLast && OpenAttempts::haveAllEnded();
 
-        return $goesOn ? $this->loop?->wish($mayAccept && OpenAttempts::haveAllEnded()) : null;
+        $this->opensTray = $isFree && $this->hasBacklog && $this->loop?->hasOtherWork === false
+            && Tray::ofProcess()?->suits($this->settledAt - $this->takenAt);
+
+        return $goesOn && !$this->opensTray ? $this->loop?->wish($isFree && $lease->mayComeWithAck()) : null;
     }
 
     /** @param array<string, mixed> $delivery see Loop */
@@ -182,9 +194,10 @@ final class Poller implements WaitingSource
      */
     public function keepFrom(array $said, NextJobRequest $wish): void
     {
+        $this->hasBacklog = isset($said['delivery']) || isset($said['offer']);
         if (isset($said['delivery'])) {
             $job = new AcceptedJob($this, $said['delivery'], $wish->madeAt);
-            $job->lease->mayComeWithAck ? $this->keep($job, $wish->queues) : $job->giveBack(null);
+            $job->lease->mayComeWithAck() ? $this->keep($job, $wish->queues) : $job->giveBack(null);
         } elseif (isset($said['offer'])) {
             $this->keep(new Offer($this, $said['offer']), $wish->queues);
         }
@@ -255,6 +268,11 @@ final class Poller implements WaitingSource
     /** @param list<string> $queues */
     private function poll(array $queues, float $wait): void
     {
+        $this->hasBacklog = $this->takeFromTray($queues);
+        if ($this->hasBacklog) {
+            return;
+        }
+
         $queues = array_slice($queues, 0, self::MOST_QUEUES);
         try {
             $offer = $this->stops() ? null : $this->cluster->poll($queues, $wait, $this->stops(...));
@@ -275,6 +293,32 @@ final class Poller implements WaitingSource
         } else {
             $this->keep(new Offer($this, $offer), $queues);
         }
+    }
+
+    /**
+     * A tray serves only the loop's own list of queues, and a worker that has settled all its jobs.
+     *
+     * @param list<string> $queues
+     */
+    private function takeFromTray(array $queues): bool
+    {
+        $opens = $this->opensTray;
+        $this->opensTray = false;
+        $tray = Tray::ofProcess();
+        $loop = $this->loop;
+        if ($tray === null || $queues !== $loop?->queues || $this->next !== null || !OpenAttempts::areAllSettled()) {
+            return false;
+        }
+
+        if ($opens && !$tray->isOpen()) {
+            $tray->open($loop->wish(mayAccept: true));
+        }
+        $message = $tray->take();
+        if ($message !== null) {
+            $this->keep(new TrayJob($this, $tray, $message), $queues);
+        }
+
+        return $message !== null;
     }
 
     /** @param list<string> $asked */

@@ -37,7 +37,7 @@ final class Pulse
     /** Only then does the supervisor see its death. It would not behind a shell's loop, or queue:listen. */
     public static function isChildOfSupervisor(): bool
     {
-        $supervisor = self::given()[2] ?? null;
+        $supervisor = explode(':', (string) getenv('POGOD_WORKER_PULSE'))[2] ?? null;
         $status = static fn (): string => (string) file_get_contents('/proc/self/status');
 
         return $supervisor !== null && str_contains(Quietly::call($status), "\nPPid:\t$supervisor\n");
@@ -46,16 +46,8 @@ final class Pulse
     /** @return resource|false */
     private static function open(): mixed
     {
-        [$descriptor, $inode] = self::given() + [null, null];
-        $file = $inode === null ? false : fopen("php://fd/$descriptor", 'r+');
-        $stat = $file === false ? false : fstat($file);
+        $file = Inherited::open((string) getenv('POGOD_WORKER_PULSE'));
 
-        return $stat !== false && $stat['nlink'] === 0 && $stat['ino'] === (int) $inode ? $file : false;
-    }
-
-    /** @return list<string> */
-    private static function given(): array
-    {
-        return explode(':', (string) getenv('POGOD_WORKER_PULSE'));
+        return $file !== false && (fstat($file)['nlink'] ?? null) === 0 ? $file : false;
     }
 }

@@ -42,13 +42,12 @@ final class RemoteLease implements Lease, RunningJob
     public readonly Cluster $cluster;
     public readonly TiedLocks $locks;
 
-    /** Such a job may come with an ack. Its own ack then accepts the next, which is probably like it. */
-    public readonly bool $mayComeWithAck;
-
     /** Seconds for which the job waits if its worker ends in the middle of it. 0: the node decides. */
     public int $backoff = 0;
 
-    private readonly string $origin;
+    /** @var array<string, mixed> */
+    private readonly array $message;
+
     private readonly float $timeout;
     private readonly Deadline $deadline;
 
@@ -61,6 +60,8 @@ final class RemoteLease implements Lease, RunningJob
     /** A try of that may have taken effect. That includes one which a signal handler has interrupted. */
     private bool $mayHaveEnded = false;
 
+    private ?bool $mayComeWithAck = null;
+
     /** From its first report on. */
     private ?Reporter $reporter = null;
 
@@ -70,19 +71,27 @@ final class RemoteLease implements Lease, RunningJob
     /** That of its outcome, until a node has answered. */
     private ?NextJobRequest $wish = null;
 
-    /** @param array<string, mixed> $message the answer to its accept */
-    public function __construct(private readonly Poller $poller, array $message)
+    /**
+     * @param array<string, mixed> $message the answer to its accept
+     * @param Tray|null            $tray    from which it has come
+     */
+    public function __construct(private readonly Poller $poller, array $message, private readonly ?Tray $tray = null)
     {
+        $this->message = $message;
         $this->queue = $message['queue'];
         $this->id = $message['id'];
-        $this->origin = "job $this->queue {$message['job']} " . ($message['name'] ?? '');
         $this->cluster = $poller->cluster;
         $this->timeout = $message['timeout'] ?: self::YEAR;
         $this->isRenewed = $message['renewed'] ?? false;
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
-        $this->mayComeWithAck = !Setting::wantsSimpleHttp() && $poller->mayHold($message);
+    }
+
+    /** True if an ack's answer may deliver this job. Its own ack then accepts the next, which is probably like it. */
+    public function mayComeWithAck(): bool
+    {
+        return $this->mayComeWithAck ??= !Setting::wantsSimpleHttp() && $this->poller->mayHold($this->message);
     }
 
     /** False: it needs that, and this worker has no way. */
@@ -93,7 +102,7 @@ final class RemoteLease implements Lease, RunningJob
 
     public function origin(): string
     {
-        return $this->origin;
+        return "job $this->queue {$this->message['job']} " . ($this->message['name'] ?? '');
     }
 
     public function longestWait(): float
@@ -115,7 +124,7 @@ final class RemoteLease implements Lease, RunningJob
     /** Any answer to a touch shows that a leader takes changes, also after the lease has ended. */
     public function awaitNode(): void
     {
-        if (Clock::now() - $this->heardAt < self::HEARD_FOR) {
+        if (Clock::now() - $this->heardAt < self::HEARD_FOR && $this->tray?->closeWithin(self::HEARD_FOR) !== false) {
             return;
         }
 
@@ -126,6 +135,12 @@ final class RemoteLease implements Lease, RunningJob
 
     public function settle(Outcome $outcome, ?float $patience): Answer
     {
+        if ($outcome->mayLag && $this->reporter === null && $this->tray?->noteDone($this->id)) {
+            $this->isEnding = true;
+            $this->locks->untie();
+
+            return new Answer(Code::ACCEPTED);
+        }
         if (($outcome->members['payload'] ?? null) === '') {
             throw new ValueError('the payload must not be empty');
         }
@@ -286,7 +301,7 @@ final class RemoteLease implements Lease, RunningJob
 
         $suspends = $outcome->suspends();
         if ($patience === null && !$suspends) {
-            $this->wish ??= $this->poller->wish($outcome->isLast && $this->mayComeWithAck);
+            $this->wish ??= $this->poller->wish($outcome, $this);
         }
 
         $members += $this->wish?->members() ?? [];

@@ -46,7 +46,7 @@ func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
 	}
 
 	if asked.AcceptsNext() {
-		if next := h.nextOf(asked.Next); h.mayAccept(c, d, asked.Next, next) {
+		if next := nextOf(h.polls, asked.Next); h.mayAccept(c, d, asked.Next, next) {
 			return accepted(h.leases.AckAndAccept(c.Ctx, d, last, next))
 		}
 	}
@@ -75,9 +75,9 @@ func (h acks) mayAccept(c *call.Call, d *queue.Delivery, asked *api.Next, next c
 		h.polls.Admit(pollOf(c, asked.Worker, asked.Release, asked.Queues))
 }
 
-func (h acks) nextOf(next *api.Next) client.Next {
+func nextOf(polls Polls, next *api.Next) client.Next {
 	terms := client.Terms{Worker: string(next.Worker), Timeout: duration(next.Timeout), Renews: next.Renews}
-	return client.Next{Terms: terms, Queues: h.polls.Expand(next.Queues)}
+	return client.Next{Terms: terms, Queues: polls.Expand(next.Queues)}
 }
 
 // accepted answers with the delivery that an ack has accepted, if any. Its payload is never a shelved one.

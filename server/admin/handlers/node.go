@@ -108,6 +108,7 @@ func (n *Node) Handlers() []call.Handler {
 		outboxRoutes{n.OutboxCalls, n.Outboxes}.handlers(),
 
 		offers{n.Polls, n.Leases}.handlers(),
+		trays{n.Polls, n.Leases}.handlers(),
 		deliveries{n.Polls, n.Leases, n.Log}.handlers(),
 		steps{n.Leases, n.Steps}.handlers(),
 		children{n.Leases, n.Parents}.handlers(),

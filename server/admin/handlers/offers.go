@@ -44,6 +44,8 @@ type Leases interface {
 	AckAndAccept(ctx context.Context, d *queue.Delivery, last client.Report, next client.Next) (*queue.Delivery, error)
 	AcceptAgain(ctx context.Context, acked, worker string) (*queue.Delivery, error)
 	Withdrawn(ctx context.Context, d *queue.Delivery) (offer string, err error)
+
+	Refill(ctx context.Context, asked client.Refill) ([]queue.Delivery, error)
 }
 
 // offers gives jobs to remote workers.

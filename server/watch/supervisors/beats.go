@@ -78,7 +78,7 @@ func (r *Registry) answer(s *supervisor, beat *api.Beat, jobs []heldJob) api.Bea
 		s.see(j.process, j.Queue)
 		a.Jobs = append(a.Jobs, api.SupervisedJob{
 			Process: j.process, Queue: j.Queue, Delivery: j.ID(), Timeout: j.Timeout.Seconds(),
-			End: endOf(j.Delivery, clusterTime, isCalm),
+			End: endOf(j.Delivery, clusterTime, isCalm), IsAhead: j.IsAhead,
 		})
 	}
 

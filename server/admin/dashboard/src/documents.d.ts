@@ -298,6 +298,11 @@ declare namespace Api {
 		unfinished?: Unfinished;
 	}
 
+	interface DeliveryName {
+		id: string;
+		queue: string;
+	}
+
 	interface Domain {
 		authority: string;
 		configured: boolean;
@@ -1680,6 +1685,17 @@ declare namespace Api {
 		restart: Array<string>;
 	}
 
+	interface Refill {
+		acks?: Array<DeliveryName>;
+		count?: number;
+		next?: Next | null;
+		unstarted?: Array<DeliveryName>;
+	}
+
+	interface Refilled {
+		deliveries: Array<Delivery>;
+	}
+
 	interface Release {
 		cause?: "error" | "timed_out" | "crashed" | "abandoned" | "unstarted" | "interrupted";
 		delay?: number | null;
@@ -2129,6 +2145,7 @@ declare namespace Api {
 	}
 
 	interface SupervisedJob {
+		ahead?: boolean;
 		delivery: string;
 		end?: "overdue" | "cancelled";
 		process: number;
