@@ -113,6 +113,7 @@ func newBesieged(t *testing.T) *siege {
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
 		declareSupervisedQueues(n)
+		declareTrayQueue(n)
 		declareOverdueQueue(n)
 		declareNumberedQueue(n)
 		declareResultQueue(n)

@@ -68,7 +68,7 @@ final class Deployment
             $this->workers = array_map($this->startDispatcher(...), $numbers);
             $haveBooted = fn (): bool => count(glob(storage_path('dispatcher-*'))) === count($numbers);
             $this->project->await('all dispatchers have booted', $haveBooted);
-        } elseif ($this->way === Way::Supervised) {
+        } elseif ($this->way->isSupervised()) {
             $this->workers = $this->startSupervisor();
         } elseif (!$this->way->usesScript()) {
             $this->workers = array_map($this->startQueueWork(...), $numbers);
@@ -222,7 +222,8 @@ final class Deployment
     private function startSupervisor(): array
     {
         $count = $this->options->workers;
-        $command = "$this->pogod work --processes $count -- {$this->phpCommand($this->queueWork())}";
+        $ahead = $this->way === Way::SupervisedAhead ? '--work-ahead' : '';
+        $command = "$this->pogod work $ahead --processes $count -- {$this->phpCommand($this->queueWork())}";
         $supervisor = $this->project->start($command)->getPid();
 
         return $this->project->await('all workers have booted', function () use ($supervisor, $count): ?array {

@@ -12,8 +12,8 @@ final class Options
     public const USAGE = <<<'TEXT'
         Usage: scripts/test-laravel.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,work,remote,supervised,redis-tcp,redis-default-tcp,
-                        redis-always,redis, or all; all but "ahead" and "supervised" by default
+          --ways LIST   some of installed,ahead,script,work,remote,supervised,supervised-ahead,redis-tcp,
+                        redis-default-tcp,redis-always,redis, or all; by default, none with "ahead" or "supervised"
           --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way; or name the way other-remote
@@ -132,10 +132,10 @@ final class Options
             ->reject(fn (Way $way) => $way->isOther() && $this->other === null)
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
             ->reject(fn (Way $way): bool => $way->usesScript() && $needsQueueWork)
-            ->reject(fn (Way $way): bool => $way === Way::Supervised && $this->dispatch !== null)
+            ->reject(fn (Way $way): bool => $way->isSupervised() && $this->dispatch !== null)
             ->keyBy(fn (Way $way) => $way->value);
 
-        $onRequest = array_column([Way::WorkAhead, Way::Supervised, Way::OtherRemote], 'value');
+        $onRequest = array_column([Way::WorkAhead, Way::Supervised, Way::SupervisedAhead, Way::OtherRemote], 'value');
         $names = match ($list) {
             null => $ways->except($onRequest)->keys()->all(),
             'all' => $ways->keys()->all(),

@@ -14,6 +14,7 @@ enum Way: string
     case QueueWork = 'work';
     case Remote = 'remote';
     case Supervised = 'supervised';
+    case SupervisedAhead = 'supervised-ahead';
     case OtherRemote = 'other-remote';
     case RedisTcp = 'redis-tcp';
     case RedisDefaultTcp = 'redis-default-tcp';
@@ -30,6 +31,7 @@ enum Way: string
             self::QueueWork => 'pogod, queue:work',
             self::Remote => 'pogod, remote over TCP',
             self::Supervised => 'pogod, under pogod work',
+            self::SupervisedAhead => 'pogod work, work_ahead',
             self::OtherRemote => 'other pogod, remote',
             self::RedisTcp => 'Redis, always, over TCP',
             self::RedisDefaultTcp => 'Redis, default, over TCP',
@@ -45,7 +47,12 @@ enum Way: string
 
     public function isRemote(): bool
     {
-        return in_array($this, [self::Remote, self::Supervised, self::OtherRemote], true);
+        return $this === self::Remote || $this === self::OtherRemote || $this->isSupervised();
+    }
+
+    public function isSupervised(): bool
+    {
+        return $this === self::Supervised || $this === self::SupervisedAhead;
     }
 
     public function usesRedis(): bool
