@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -103,17 +104,26 @@ func (d *difference) await(what string, done func() bool) {
 	})
 }
 
-// awaitEnd bounds the time in which a repair makes no progress. A transfer as a whole has no bound, because the files
-// grow with the length of the run.
+// awaitEnd bounds the time in which a repair makes no progress. Neither a transfer as a whole has a bound, nor the
+// catching up after it, because the files grow with the length of the run.
 func (d *difference) awaitEnd() {
 	began := time.Now()
 	seen := map[string]int64{}
 	var incoming map[string]int64
+	leastLag := uint64(math.MaxUint64) // since the last transfer
 	for over := false; !over; {
 		before := incoming
-		d.await("the difference is over, or a transfer begins, goes on or ends", func() bool {
-			incoming, over = d.incomingSizes(), d.isOver()
-			return over || !maps.Equal(incoming, before)
+		d.await("the difference is over, a transfer begins, goes on or ends, or the lag halves", func() bool {
+			if incoming, over = d.incomingSizes(), d.isOver(); over || !maps.Equal(incoming, before) {
+				leastLag = math.MaxUint64
+				return true
+			}
+			lag := d.lag()
+			if lag >= leastLag/2 {
+				return false
+			}
+			leastLag = lag
+			return true
 		})
 		harness.Pause(d.c.T.Context(), harness.LookPause) // await does not rest while a file grows
 
@@ -124,6 +134,24 @@ func (d *difference) awaitEnd() {
 	}
 	d.c.T.Logf("fault %d: the nodes %v were repaired in %s, with %d transfers",
 		d.fault.number, d.odd, time.Since(began).Round(time.Second), len(seen))
+}
+
+// lag returns how many entries the last of the odd nodes has yet to apply. One that does not answer has applied none.
+func (d *difference) lag() (most uint64) {
+	applied := func(node int) uint64 {
+		if doc, err := d.c.Nodes[node].Document(d.c.T.Context(), ""); err == nil {
+			return doc.Raft.Applied
+		}
+		return 0
+	}
+	for _, i := range d.odd {
+		odd, sound := applied(i), applied(d.sound)
+		if sound == 0 {
+			return math.MaxUint64
+		}
+		most = max(most, sound-min(odd, sound))
+	}
+	return most
 }
 
 // incomingSizes returns those of the files that the odd nodes are receiving, by path.
