@@ -59,7 +59,7 @@ var meetings = []meeting{
 	{"a Tick spares a remote lease", 4, 0, tickSparesLease},
 	{"an accept is refused under a rate", 5, 0, acceptExceedsRate},
 	{"an ack accepts a job", 5, 0, func(m *moment) bool { return m.Op == command.Ack && m.result.NewLease() != 0 }},
-	{"several jobs are accepted ahead", 7, 0, func(m *moment) bool { return m.Op == command.AcceptAhead && m.result.Count > 1 }},
+	{"a tray gets jobs", 7, 0, func(m *moment) bool { return m.Op == command.AcceptAhead && m.result.Count > 1 }},
 	{"a late ack completes a job that is offered again", 5, 0, lateAckEndsOffer},
 	{"the end of a replaced job lets its replacement go", 5, 0, ackPromotesReplacement},
 

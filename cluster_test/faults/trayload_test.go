@@ -220,8 +220,9 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 		}
 	}
 
-	unrun := slices.DeleteFunc(slices.Clone(l.pushed), func(id string) bool { return began[trayNote{Job: id, Attempt: 1}] })
-	l.t.Logf("trays: %d jobs, %d attempts, %d of them ahead, %d kills of processes, %d failed jobs, %d first attempts unrun",
+	hasBegun := func(id string) bool { return began[trayNote{Job: id, Attempt: 1}] }
+	unrun := slices.DeleteFunc(slices.Clone(l.pushed), hasBegun)
+	l.t.Logf("trays: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed, %d first tries unrun",
 		len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, len(unrun))
 	if ahead == 0 {
 		harness.Errorf(l.t, "no job has come from a tray")

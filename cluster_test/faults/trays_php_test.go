@@ -94,7 +94,8 @@ func TestNoJobOfATrayBeginsLongAfterAPause(t *testing.T) {
 	n.Run("queue", "pause", trayQueue)
 	deadline := time.Now().Add(100 * time.Millisecond).UnixMicro()
 	harness.Eventually(t, "the tray is empty", func() bool { return n.Figures(trayQueue).Reserved == 0 })
-	if late := slices.DeleteFunc(l.noted("began"), func(note trayNote) bool { return note.At <= deadline }); len(late) > 1 {
+	late := slices.DeleteFunc(l.noted("began"), func(note trayNote) bool { return note.At <= deadline })
+	if len(late) > 1 {
 		t.Errorf("these began late: %+v", late)
 	}
 

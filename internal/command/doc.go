@@ -38,7 +38,7 @@
 //	                lock                   if set: the job and that lock, or neither
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Accept          queue, job, lease, worker, delay  turns an offer into a remote lease; delay is a default time-out
-//	AcceptAhead     key, count, worker, delay  gives up to so many jobs remote leases, from the first such queue with jobs
+//	AcceptAhead     key, count, worker, delay  gives remote leases to jobs of the first such queue that has any
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Report          queue, job, lease, time, progress, output  what an attempt had said by that time;
 //	                                       each command that settles may have a progress too

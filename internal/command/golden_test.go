@@ -169,7 +169,9 @@ var countingRead = Command{Op: Read, Count: 3}
 
 // renewing holds the commands that ask for a short lease.
 var renewing = []Command{
-	{Op: Accept, Renews: true}, {Op: Ack, Renews: true}, {Op: Touch, Renews: true},
+	{Op: Accept, Renews: true},
+	{Op: Ack, Renews: true},
+	{Op: Touch, Renews: true},
 	{Op: AcceptAhead, Key: "high/low", Count: 64, Worker: "pod", Delay: 5000, Renews: true},
 }
 

@@ -15,7 +15,8 @@ import (
 func runToEnd(t *testing.T, line string, out io.Writer) *process {
 	t.Helper()
 	ended := make(chan *process, 1)
-	p, err := startProcess(exec.Command("/bin/sh", "-c", line), func(*exec.Cmd) *tray.Tray { return nil }, newOutlet(out), ended)
+	noTray := func(*exec.Cmd) *tray.Tray { return nil }
+	p, err := startProcess(exec.Command("/bin/sh", "-c", line), noTray, newOutlet(out), ended)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -136,7 +136,7 @@ func TestADeadlineCountsFromTheCall(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer socket.close()
+	defer func() { _ = socket.close() }()
 
 	f, sentAt := &feeder{socket: socket, phase: isOpen}, time.Now()
 	f.refilled(&Refill{Count: 1}, []Job{{}}, nil, sentAt, sentAt.Add(80*time.Millisecond))

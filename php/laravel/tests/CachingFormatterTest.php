@@ -73,7 +73,9 @@ final class CachingFormatterTest extends TestCase
         $this->assertInstanceOf(CachingFormatter::class, $console->getFormatter());
         $this->assertSame([true, false], [$console->isDecorated(), $console->getErrorOutput()->isDecorated()]);
 
-        $output = new BufferedOutput(formatter: $own = new class extends OutputFormatter {});
+        $own = new class extends OutputFormatter {
+        };
+        $output = new BufferedOutput(formatter: $own);
         CachingFormatter::addTo($output);
         $this->assertSame($own, $output->getFormatter());
     }

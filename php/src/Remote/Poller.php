@@ -306,7 +306,10 @@ final class Poller implements WaitingSource
         $this->opensTray = false;
         $tray = Tray::ofProcess();
         $loop = $this->loop;
-        if ($tray === null || $queues !== $loop?->queues || $this->next !== null || !OpenAttempts::areAllSettled()) {
+        if ($tray === null || $loop === null) {
+            return false;
+        }
+        if ($queues !== $loop->queues || $this->next !== null || !OpenAttempts::areAllSettled()) {
             return false;
         }
 

@@ -187,9 +187,12 @@ final class Tray
     private static function inherit(): self|false
     {
         $given = explode(' ', (string) getenv('POGOD_WORKER_TRAY'));
-        $files = count($given) === 3 && Pulse::isChildOfSupervisor() ? array_map(Inherited::open(...), $given) : [];
+        if (count($given) !== 3 || !Pulse::isChildOfSupervisor()) {
+            return false;
+        }
+        [$jobs, $notes, $requests] = array_map(Inherited::open(...), $given);
 
-        return $files === [] || in_array(false, $files, true) ? false : new self(...$files);
+        return $jobs === false || $notes === false || $requests === false ? false : new self($jobs, $notes, $requests);
     }
 
     /**
@@ -227,6 +230,7 @@ final class Tray
 
     private function receive(): ?string
     {
+        // @mago-expect analysis:too-few-arguments the others are optional
         return stream_socket_recvfrom($this->jobs, self::MOST_BYTES) ?: null;
     }
 
@@ -235,7 +239,7 @@ final class Tray
     {
         $streams = [$this->jobs];
         $none = null;
-        Quietly::call(static fn (): int|false => stream_select($streams, $none, $none, 0, (int) ($seconds * 1e6)));
+        Quietly::call(static fn (): bool => (bool) stream_select($streams, $none, $none, 0, (int) ($seconds * 1e6)));
     }
 
     private function note(string $kind, string $id): bool

@@ -29,7 +29,7 @@ final class CachingFormatter implements WrappableOutputFormatterInterface
     {
     }
 
-    public function __clone()
+    public function __clone(): void
     {
         $this->formatter = clone $this->formatter;
     }
