@@ -21,7 +21,7 @@ var withheld = []string{
 
 	"POGOD_SCHEDULER", // only for a scheduler that no node runs
 
-	"POGOD_RELEASE", "POGOD_WORKER_PULSE", // only for a remote worker
+	"POGOD_RELEASE", "POGOD_WORKER_PULSE", "POGOD_WORKER_TRAY", // only for a remote worker
 }
 
 func TestEachVariableOfThePackagesIsPassedOnOrWithheld(t *testing.T) {

@@ -22,14 +22,11 @@ import (
 	"pogod/workers/tray"
 )
 
-const (
-	trayQueue     = "tray" // as in testdata/tray-worker.php
-	trayProcesses = 2
-)
+const trayProcesses = 2
 
 // declareTrayQueue goes with admitRemoteWorkers.
 func declareTrayQueue(n *harness.Node) {
-	n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n", trayQueue)
+	n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n", harness.QueueTray)
 }
 
 // trayLoad runs PHP under "pogod work --work-ahead". One goroutine at a time uses it.
@@ -162,7 +159,7 @@ func (l *trayLoad) push(ctx context.Context, count int, payload string) {
 
 	batch := jsonObject{"payloads": slices.Repeat([]string{payload}, count), "idempotency_key": fmt.Sprint(len(l.pushed))}
 	var pushed api.PushedMany
-	if a := k.ask(posting(batch, "queues", trayQueue, "jobs", "batch")); a.accepted() {
+	if a := k.ask(posting(batch, "queues", harness.QueueTray, "jobs", "batch")); a.accepted() {
 		_ = json.Unmarshal([]byte(a.text), &pushed) // it has been read once
 	} else if a.isFinal() {
 		harness.Errorf(l.t, "the push of jobs for trays was answered %s", a)
@@ -193,9 +190,9 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 
 	ctx, cancel := context.WithTimeout(l.t.Context(), harness.DrainWithin)
 	defer cancel()
-	is := l.nodes[0].Figures(trayQueue)
+	is := l.nodes[0].Figures(harness.QueueTray)
 	for is.Waiting() > 0 && harness.Pause(ctx, harness.LookPause) {
-		is = l.nodes[0].Figures(trayQueue)
+		is = l.nodes[0].Figures(harness.QueueTray)
 	}
 	if is.Waiting() > 0 {
 		violate(harness.NeverEnded, "the queue has %+v", is)
@@ -233,5 +230,5 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 func (l *trayLoad) hasFailed(id string) bool {
 	k := &remoteCaller{ctx: l.t.Context(), nodes: l.nodes, via: atOwnSocket}
 	defer k.close()
-	return k.await(remoteRequest{path: "/queues/" + trayQueue + "/jobs/" + id}).State == "failed"
+	return k.await(remoteRequest{path: "/queues/" + harness.QueueTray + "/jobs/" + id}).State == "failed"
 }

@@ -18,7 +18,7 @@ import (
 func oneTryTrays(t *testing.T, processes int) (*trayLoad, *harness.Node) {
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	admitRemoteWorkers(n)
-	n.PHP += fmt.Sprintf("\n[queue.%s]\nvisibility_timeout = '1h'\n", trayQueue)
+	n.PHP += fmt.Sprintf("\n[queue.%s]\nvisibility_timeout = '1h'\n", harness.QueueTray)
 	n.Up()
 
 	l := newTrayLoad(t, []*harness.Node{n}, "http://"+n.Admin)
@@ -39,7 +39,7 @@ func (l *trayLoad) requireSound() {
 	for _, v := range l.finish() {
 		l.t.Errorf("%s: %s", v.Kind, v.Text)
 	}
-	if failed := l.nodes[0].Figures(trayQueue).FailedTotal; failed > l.kills {
+	if failed := l.nodes[0].Figures(harness.QueueTray).FailedTotal; failed > l.kills {
 		l.t.Errorf("%d jobs have failed, after kills of %d processes", failed, l.kills)
 	}
 }
@@ -59,7 +59,7 @@ func TestAKillCostsATrayOneJobAtMost(t *testing.T) {
 				l.push(t.Context(), perRound, fmt.Sprint("sleep ", r.IntN(2)*500))
 				for goal := began + 1 + r.IntN(perRound/2); len(l.noted("began")) < goal; {
 					time.Sleep(time.Millisecond)
-					if n.Figures(trayQueue).Pending == 0 {
+					if n.Figures(harness.QueueTray).Pending == 0 {
 						break
 					}
 				}
@@ -91,15 +91,15 @@ func TestNoJobOfATrayBeginsLongAfterAPause(t *testing.T) {
 	l.start()
 
 	l.await("began", 100)
-	n.Run("queue", "pause", trayQueue)
+	n.Run("queue", "pause", harness.QueueTray)
 	deadline := time.Now().Add(100 * time.Millisecond).UnixMicro()
-	harness.Eventually(t, "the tray is empty", func() bool { return n.Figures(trayQueue).Reserved == 0 })
+	harness.Eventually(t, "the tray is empty", func() bool { return n.Figures(harness.QueueTray).Reserved == 0 })
 	late := slices.DeleteFunc(l.noted("began"), func(note trayNote) bool { return note.At <= deadline })
 	if len(late) > 1 {
 		t.Errorf("these began late: %+v", late)
 	}
 
-	n.Run("queue", "resume", trayQueue)
+	n.Run("queue", "resume", harness.QueueTray)
 	l.requireSound()
 }
 
@@ -109,12 +109,12 @@ func TestNoJobBeginsAfterItsDeadlineWhileTheFeederIsFrozen(t *testing.T) {
 	l.start()
 
 	for wasAhead := false; !wasAhead; { // on a busy machine, a tray may be closed at that moment
-		n.Run("queue", "pause", trayQueue)
+		n.Run("queue", "pause", harness.QueueTray)
 		l.push(t.Context(), 200, "sleep 0")
 		l.push(t.Context(), 1, "freeze 150000")
 		before := len(l.pushed)
 		l.push(t.Context(), 200, "sleep 0")
-		n.Run("queue", "resume", trayQueue)
+		n.Run("queue", "resume", harness.QueueTray)
 
 		wasAhead = l.await("ended", before)[before-1].Ahead
 		time.Sleep(300 * time.Millisecond)
@@ -134,7 +134,7 @@ func TestAPushDoesNotOvertakeTheAcksOfItsTray(t *testing.T) {
 	l, n := oneTryTrays(t, 1)
 	for i := range pairs {
 		l.push(t.Context(), 100, "sleep 0")
-		n.Run("queue", "push", trayQueue, "sleep 0", fmt.Sprint("--unique-key=key", i))
+		n.Run("queue", "push", harness.QueueTray, "sleep 0", fmt.Sprint("--unique-key=key", i))
 		l.push(t.Context(), 1, fmt.Sprint("push key", i))
 	}
 	l.start()

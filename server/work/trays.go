@@ -32,7 +32,7 @@ func (s *supervisor) attachTray(c *command, cmd *exec.Cmd, name string) *tray.Tr
 	source := func(r tray.Refill) ([]tray.Job, error) {
 		jobs, err := nodes.refill(r)
 		if err != nil && !hasFailed {
-			c.log.Warn("a call for a tray has failed; its jobs wait until a node answers", "worker", name, "error", err)
+			c.log.Warn("a call for a tray has failed; its jobs wait until a node answers", "process", name, "error", err)
 		}
 		hasFailed = err != nil
 		return jobs, err
