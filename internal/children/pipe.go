@@ -41,12 +41,17 @@ func newPipe() (r *pipeReader, w *os.File, err error) {
 // Read implements io.Reader, for one goroutine.
 func (r *pipeReader) Read(b []byte) (n int, err error) {
 	ended := r.waits.Read(func(epoll uintptr) (isDone bool) {
-		var awaited unix.EpollEvent
-		if n, err = unix.Read(r.pipe, b); errors.Is(err, unix.EAGAIN) {
-			awaited.Events = unix.EPOLLIN
+		watch := func(events uint32) {
+			_ = unix.EpollCtl(int(epoll), unix.EPOLL_CTL_MOD, r.pipe, &unix.EpollEvent{Events: events}) // it needs no memory
 		}
-		_ = unix.EpollCtl(int(epoll), unix.EPOLL_CTL_MOD, r.pipe, &awaited) // a change needs no memory
-		return awaited.Events == 0
+		if n, err = unix.Read(r.pipe, b); errors.Is(err, unix.EAGAIN) {
+			watch(unix.EPOLLIN)
+			if n, err = unix.Read(r.pipe, b); errors.Is(err, unix.EAGAIN) { // a write before the watch may wake nobody
+				return false
+			}
+		}
+		watch(0)
+		return true
 	})
 
 	switch {
