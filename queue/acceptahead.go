@@ -15,12 +15,13 @@ const (
 // acceptAhead applies an AcceptAhead. The result has the first lease, and how many follow each other from that on.
 func (s *State) acceptAhead(env *Env, c *command.Command) (command.Result, error) {
 	result := command.Result{Code: command.Accepted}
-	q, n := s.queueAhead(c.Key), min(c.Count, s.Remote().roomAhead())
+	n, bytesLeft := s.Remote().roomAhead()
+	n, bytesLeft = min(n, c.Count), min(bytesLeft, aheadBytes)
+	q := s.queueAhead(c.Key)
 	if q == nil || n == 0 || !env.affordsReserving() {
 		return result, nil
 	}
 
-	bytesLeft := min(aheadBytes, MaxRemoteBytes/2-s.Remote().bytes)
 	taken, _, err := q.take(env, n, func(j *Job, mayRun bool) bool {
 		bytesLeft -= j.PayloadSize()
 		return mayRun && !j.needsOffer() && j.Group() == "" && bytesLeft >= 0
@@ -43,7 +44,10 @@ func (s *State) acceptAhead(env *Env, c *command.Command) (command.Result, error
 // queueAhead returns the queue of a list that goes next, or nil. A job that waits in a tray would use up a limit.
 func (rd *Reader) queueAhead(list string) *queueState {
 	q := rd.firstWithJobs(list)
-	if q == nil || q.limiter.limits.Concurrency|q.limiter.limits.Rate.Count != 0 || q.limiter.serial {
+	if q == nil {
+		return nil
+	}
+	if limits := q.limiter.inForce(); limits.Concurrency|limits.Rate.Count != 0 || q.limiter.isSerial() {
 		return nil
 	}
 	return q
@@ -54,14 +58,11 @@ func (rd *Reader) MayAcceptAhead(queues []string) bool {
 	return rd.queueAhead(JoinNames(queues)) != nil
 }
 
-// roomAhead returns how many jobs a tray may take. Trays share half of the limit, and take less as they come near that.
-func (r *RemoteLeases) roomAhead() uint64 { return uint64(max(MaxRemoteJobs/2-r.Len(), 0) / 8) }
-
 // Ahead returns the deliveries that are left of those which an AcceptAhead has made.
 func (r *RemoteLeases) Ahead(result command.Result) []Delivery {
 	all := make([]Delivery, 0, result.Count)
 	for i := range result.Count {
-		if j := r.byLease[result.NewLease()+i]; j != nil {
+		if j := r.job(result.NewLease() + i); j != nil {
 			all = append(all, j.delivery())
 		}
 	}

@@ -59,6 +59,11 @@ func (r *RemoteLeases) hasRoomFor(j *Job) bool {
 	return r.Len() < MaxRemoteJobs && r.bytes+j.PayloadSize() <= MaxRemoteBytes
 }
 
+// roomAhead returns what a tray may take. Trays share half of the limits, and take fewer jobs as they come near that.
+func (r *RemoteLeases) roomAhead() (jobs uint64, bytes int) {
+	return uint64(max(MaxRemoteJobs/2-r.Len(), 0) / 8), MaxRemoteBytes/2 - r.bytes
+}
+
 func (r *RemoteLeases) add(j *Job) {
 	r.list.add(j)
 	r.byLease[j.Lease] = j

@@ -126,10 +126,10 @@ func (m *model) acceptWithoutOffer(j *modelJob, c *command.Command, offer, lease
 
 // acceptAhead takes the jobs of one queue. Its tests come near no limit of bytes or of remote jobs.
 func (m *model) acceptAhead(c *command.Command, o observed) command.Result {
-	result := command.Result{Code: command.Accepted}
+	result, r := command.Result{Code: command.Accepted}, m.ration()
 	for j := m.nextOfQueues(strings.Split(c.Key, "/")); j != nil && result.Count < c.Count; j = m.next(j.queue) {
 		limits := j.queue.inForce()
-		if m.needsOffer(j) || j.options.Group != "" || limits.concurrency > 0 || limits.rate.count > 0 {
+		if m.needsOffer(j) || j.options.Group != "" || limits.concurrency > 0 || limits.rate.count > 0 || !r.take(j) {
 			break
 		}
 		m.acceptWithoutOffer(j, c, 1, o.next+result.Count)
