@@ -165,6 +165,9 @@ func (s *supervisor) doWhatIsDue() time.Time {
 		s.reload()
 	}
 	for _, c := range s.commands {
+		if c.WorkAhead {
+			s.beginSettling()
+		}
 		if len(c.places) == 0 && c.Most() > 0 && !s.drains && s.beats.isCutOff() && s.hasRoomFor(c) {
 			c.addPlaces(1) // it may reach a node that this cannot
 		}

@@ -26,7 +26,6 @@ func (s *supervisor) attachTray(c *command, cmd *exec.Cmd, name string) *tray.Tr
 		return nil
 	}
 
-	s.beginSettling()
 	nodes := s.beats.nodes
 	hasFailed := false // only the feeder calls its source
 	source := func(r tray.Refill) ([]tray.Job, error) {
@@ -69,7 +68,7 @@ func (s *supervisor) leaveToTrays(a answer) []api.SupervisedJob {
 
 // killIfStuck ends no job, so it needs no word of a node.
 func (p *process) killIfStuck() {
-	if p.tray.IsStuck() && !p.wasEnded() {
+	if p.tray.IsStuck() && p.pulse()&pulseBusy == 0 && !p.wasEnded() {
 		p.command.log.Error("a process hangs before a job of its tray, and is killed", "pid", p.pid())
 		p.beginStop()
 		p.killFor(api.SupervisedJob{})

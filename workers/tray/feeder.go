@@ -48,6 +48,7 @@ type feeder struct {
 	window    window
 	saidDry   bool
 	isStopped bool
+	isBlind   bool // the notes could not be read
 
 	waiting   []waitingJob // in their order
 	laid      int          // how many of those are in the socket, or were read by the process
@@ -58,8 +59,9 @@ type feeder struct {
 	isCalling bool
 	calledAt  time.Time
 	retryAt   time.Time
-	failedAt  time.Time // of the last call that may have accepted jobs, or may yet; zero: there is none
-	seen      []Name    // see Tray.Saw
+	failedAt  time.Time     // of the last call that may have accepted jobs, or may yet; zero: there is none
+	seen      map[Name]bool // by Tray.Saw, since the last step
+	unknown   map[Name]bool // of those that it had seen before
 	seenAt    time.Time
 	lateLooks int // see stuckLooks
 }
@@ -112,7 +114,7 @@ func (f *feeder) readNotes() {
 		}
 	})
 	if err != nil { // nobody knows what has begun, so these jobs must end with their leases
-		f.waiting, f.laid, f.seen, f.failedAt, f.isStopped = nil, 0, nil, time.Time{}, true
+		f.waiting, f.laid, f.isBlind, f.isStopped = nil, 0, true, true
 	}
 }
 
@@ -162,7 +164,7 @@ func (f *feeder) owes() bool { return len(f.done)+len(f.unstarted) > 0 || f.isCa
 
 // hasDoubt reports whether a node may hold jobs for this tray that it has not shown yet.
 func (f *feeder) hasDoubt() bool {
-	return !f.failedAt.IsZero() && (f.seenAt.Sub(f.failedAt) < DoubtFor || len(f.seen) > 0)
+	return !f.failedAt.IsZero() && (f.seenAt.Sub(f.failedAt) < DoubtFor || len(f.seen)+len(f.unknown) > 0)
 }
 
 // lay fills the socket. What has no room there waits for the next step.
@@ -195,23 +197,27 @@ func (f *feeder) giveBack(goesBack func(i int) bool) {
 	f.waiting, f.laid = staying, len(staying)
 }
 
-// giveBackStrays gives back the jobs that a node shows, and that this feeder does not have. No call is under way, so
-// each is from a call that has failed, or is settled already.
+// giveBackStrays gives back the jobs that two answers in a row show, and that this feeder does not have. No call is
+// under way, so each is from an answer that was lost. One answer alone mostly shows jobs that are settled by now.
 func (f *feeder) giveBackStrays() {
 	seen := f.seen
-	f.seen = nil
-	if f.failedAt.IsZero() || len(seen) == 0 {
+	if f.seen = nil; seen == nil || f.isBlind {
 		return
 	}
 
-	known := map[string]bool{f.running.ID: true}
+	delete(seen, f.running)
 	for _, name := range slices.Concat(f.done, f.unstarted) {
-		known[name.ID] = true
+		delete(seen, name)
 	}
 	for _, j := range f.waiting {
-		known[j.ID] = true
+		delete(seen, j.Name)
 	}
-	f.unstarted = append(f.unstarted, slices.DeleteFunc(seen, func(name Name) bool { return known[name.ID] })...)
+	for name := range f.unknown {
+		if seen[name] {
+			f.unstarted = append(f.unstarted, name)
+		}
+	}
+	f.unknown = seen
 }
 
 func (f *feeder) dueRefill(now time.Time) *Refill {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -116,7 +115,10 @@ func (t *Tray) IsStuck() (is bool) {
 func (t *Tray) Saw(held []Name, since time.Time) {
 	t.do(func() {
 		if len(held) > 0 || t.hasDoubt() {
-			t.seen, t.seenAt = slices.Clone(held), since
+			t.seen, t.seenAt = make(map[Name]bool, len(held)), since
+			for _, name := range held {
+				t.seen[name] = true
+			}
 			wake.Signal(t.changed)
 		}
 	})

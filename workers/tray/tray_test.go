@@ -24,6 +24,7 @@ func TestEachJobRunsOnce(t *testing.T) {
 
 	dir, ran := t.TempDir(), map[string]bool{}
 	p := attach(t, dir, n.refill)
+	all := []*process{p}
 	settleOwn := func(id string) { // as the process does over HTTP, or its supervisor after its death
 		eventually(t, "its own job is settled", func() bool {
 			_, err := n.refill(Refill{Acks: []Name{{ID: id}}})
@@ -81,6 +82,7 @@ func TestEachJobRunsOnce(t *testing.T) {
 		awaitStrays()
 		if dies {
 			p = attach(t, dir, n.refill)
+			all = append(all, p)
 		}
 	}
 
@@ -88,7 +90,13 @@ func TestEachJobRunsOnce(t *testing.T) {
 		t.Errorf("%d jobs have run, and %d are acked", len(ran), len(done))
 	}
 	p.End()
-	eventually(t, "all notes are removed", func() bool { left, _ := os.ReadDir(dir); return len(left) == 0 })
+	eventually(t, "all notes are removed", func() bool {
+		for _, p := range all {
+			p.Saw(nil, later())
+		}
+		left, _ := os.ReadDir(dir)
+		return len(left) == 0
+	})
 }
 
 func TestASlowJobKeepsNoOther(t *testing.T) {
@@ -191,6 +199,16 @@ func TestNotesStayWhileALostAnswerMayHaveHadJobs(t *testing.T) {
 	if p.Close(); len(FindAbandoned(dir)) != 1 {
 		t.Error("the notes are gone")
 	}
+}
+
+// A proxy may repeat a call whose answer it has lost.
+func TestJobsOfAnAnswerThatNobodyMissesGoBack(t *testing.T) {
+	t.Parallel()
+	n := newNode(10)
+	p := attach(t, t.TempDir(), n.refill)
+	_, _ = n.refill(Refill{Count: 3})
+
+	eventually(t, "they are back", func() bool { p.Saw(n.shown(), time.Now()); return n.holdsOnly() })
 }
 
 func TestAProcessThatKeepsAJobWithoutBeginningIsStuck(t *testing.T) {

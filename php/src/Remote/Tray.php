@@ -153,9 +153,9 @@ final class Tray
             return;
         }
         $this->isOpen = false;
-        $this->isClosing = true;
         $this->last = null;
         $this->ask('close');
+        $this->isClosing = true; // not before, or the handler of a signal could wait for an answer in vain
 
         $longer = min(max(2 * $this->rest, self::FIRST_REST), self::LONGEST_REST);
         $this->rest = $this->begun < self::FEW_JOBS ? $longer : 0.0;
@@ -210,12 +210,9 @@ final class Tray
 
     private function readClosed(): void
     {
-        while ($this->isClosing && ($message = $this->receive()) !== null) {
-            if ($message === 'closed') {
-                $this->isClosing = $this->hasAcks = false;
-                Api::$beforeTry = null;
-            }
-        }
+        do {
+            $message = $this->isClosing ? $this->receive() : null;
+        } while ($message !== null);
     }
 
     private function awaitJob(): ?string
@@ -231,7 +228,13 @@ final class Tray
     private function receive(): ?string
     {
         // @mago-expect analysis:too-few-arguments the others are optional
-        return stream_socket_recvfrom($this->jobs, self::MOST_BYTES) ?: null;
+        $message = stream_socket_recvfrom($this->jobs, self::MOST_BYTES) ?: null;
+        if ($message === 'closed') {
+            $this->isClosing = $this->hasAcks = false;
+            Api::$beforeTry = null;
+        }
+
+        return $message;
     }
 
     /** A signal ends it. */
