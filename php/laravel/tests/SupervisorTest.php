@@ -16,6 +16,7 @@ use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Remote\Tray;
 use Pogod\Tests\Server;
 use Pogod\Tests\Support\PlainPhp;
 use Symfony\Component\Process\Process;
@@ -72,6 +73,30 @@ final class SupervisorTest extends TestCase
         $this->assertSame([], $this->jobs('failed'));
         [$first, $second] = Ledger::of('began');
         $this->assertLessThan(3, $second - $first);
+    }
+
+    public function testWorkAheadKeepsEachOutcome(): void
+    {
+        $this->serveRemote();
+        $look = new Journey(static fn () => Ledger::add('tray', Tray::ofProcess()->isOpen() ? 'open' : 'closed'));
+        $plans = ['throw succeed', 'release succeed', 'crash succeed', 'exit succeed', 'delete', 'fail'];
+        foreach ($plans as $plan) {
+            $jobs = [...array_fill(0, 60, new Step('short')), $look, new Step($plan, $plan, tries: 2)];
+            Queue::bulk($jobs, queue: 'low');
+        }
+        dispatch((new Step('link'))->onQueue('low')->chain([(new Step('link'))->onQueue('high')]));
+
+        $php = PlainPhp::command();
+        $supervisor = $this->supervise("--work-ahead -- $php artisan queue:work --queue=high,low");
+        $this->project->await('all have ended', fn () => Queue::totalSize() === 0);
+        $supervisor->stop();
+
+        $this->assertContains('open', Ledger::of('tray'));
+        $this->assertSame([360, 2], [count(Ledger::of('short')), count(Ledger::of('link'))]);
+        foreach (array_slice($plans, 0, -1) as $plan) {
+            $this->assertSame(explode(' ', $plan), Ledger::of($plan));
+        }
+        $this->assertCount(1, $this->jobs('failed', 'low'));
     }
 
     public function testJobWithoutATimeoutStaysWithItsWorkerForAsLongAsThatLives(): void

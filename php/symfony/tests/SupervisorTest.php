@@ -58,6 +58,23 @@ final class SupervisorTest extends TestCase
         $this->assertLessThan(3, microtime(true) - $killed);
     }
 
+    public function testWorkAheadKeepsEachOutcome(): void
+    {
+        $short = array_map(fn (int $i) => $i % 10 ? "Task('short $i')" : "Task('look $i', ['tray'])", range(1, 150));
+        array_splice($short, 50, 0, 'Task("a", ["throw", "ok"])');
+        array_splice($short, 100, 0, 'Task("b", ["kill", "ok"])');
+        $this->sendTo('async', ...$short);
+
+        $supervisor = $this->project->start('env ' . str_replace(' -- ', ' --work-ahead -- ', $this->command('async')));
+        $this->project->await('all are done', fn () => count($this->project->ledger('done')) === 135 + 2);
+        $this->project->await('all have looked', fn () => count($this->project->ledger('tray')) === 15);
+        $this->awaitJobs(0, 'reserved');
+        $supervisor->stop();
+
+        $this->assertCount(150 + 4, $this->project->ledger('begin'));
+        $this->assertContains('tray open', $this->project->ledger('tray'));
+    }
+
     public function testKillsCountForMaxUnfinished(): void
     {
         $this->sendTo('hasty', 'Task("a", ["kill"])');

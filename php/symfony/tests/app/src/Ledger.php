@@ -34,6 +34,7 @@ final class Ledger
             'swell' => ini_set('memory_limit', '64M') . str_repeat('x', 1 << 30),
             'fill' => self::fillMemory(),
             'look' => self::note('saw ' . json_encode(array_intersect_key($_SERVER, self::OF_REQUEST))),
+            'tray' => self::note(\Pogod\Remote\Tray::ofProcess()->isOpen() ? 'tray open' : 'tray closed'),
             'ok' => self::note("done $name"),
         };
     }
