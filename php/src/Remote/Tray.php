@@ -108,8 +108,8 @@ final class Tray
     /** @return array<string, mixed>|null the next delivery; null: the tray has closed */
     public function take(): ?array
     {
-        $message = $this->isOpen ? $this->receive() ?? $this->awaitJob() : null;
-        $words = explode(' ', $message ?? '', 4);
+        $packet = $this->isOpen ? $this->receive() ?? $this->awaitJob() : null;
+        $words = explode(' ', $packet ?? '', 4);
         $delivery = $words[0] === 'job' ? json_decode($words[3], true) : null;
         if (!is_array($delivery)) {
             $this->close();
@@ -211,8 +211,8 @@ final class Tray
     private function readClosed(): void
     {
         do {
-            $message = $this->isClosing ? $this->receive() : null;
-        } while ($message !== null);
+            $packet = $this->isClosing ? $this->receive() : null;
+        } while ($packet !== null);
     }
 
     private function awaitJob(): ?string
@@ -228,13 +228,13 @@ final class Tray
     private function receive(): ?string
     {
         // @mago-expect analysis:too-few-arguments the others are optional
-        $message = stream_socket_recvfrom($this->jobs, self::MOST_BYTES) ?: null;
-        if ($message === 'closed') {
+        $packet = stream_socket_recvfrom($this->jobs, self::MOST_BYTES) ?: null;
+        if ($packet === 'closed') {
             $this->isClosing = $this->hasAcks = false;
             Api::$beforeTry = null;
         }
 
-        return $message;
+        return $packet;
     }
 
     /** A signal ends it. */
