@@ -62,6 +62,7 @@ type feeder struct {
 	failedAt  time.Time     // of the last call that may have accepted jobs, or may yet; zero: there is none
 	seen      map[Name]bool // by Tray.Saw, since the last step
 	unknown   map[Name]bool // of those that it had seen before
+	endedAt   time.Time     // of the process; the supervisor may die before it has given back that one's own job
 	seenAt    time.Time
 	lateLooks int // see stuckLooks
 }
@@ -164,6 +165,9 @@ func (f *feeder) owes() bool { return len(f.done)+len(f.unstarted) > 0 || f.isCa
 
 // hasDoubt reports whether a node may hold jobs for this tray that it has not shown yet.
 func (f *feeder) hasDoubt() bool {
+	if !f.endedAt.IsZero() && f.seenAt.Sub(f.endedAt) < DoubtFor {
+		return true
+	}
 	return !f.failedAt.IsZero() && (f.seenAt.Sub(f.failedAt) < DoubtFor || len(f.seen)+len(f.unknown) > 0)
 }
 

@@ -136,7 +136,7 @@ func (t *Tray) End() {
 		t.readNotes()
 		t.close()
 		_ = errors.Join(t.socket.close(), t.requests.Close(), t.asker.Close()) // nobody reads them any more
-		t.socket = nil
+		t.socket, t.endedAt = nil, time.Now()
 	})
 }
 
@@ -156,6 +156,7 @@ func (t *Tray) Close() {
 	t.End()
 	t.do(func() {
 		t.quit()
+		t.endedAt = time.Time{} // a supervisor that stops has given that job back, or says so
 		t.dropNotesIfSettled()
 		if t.notes != nil {
 			_ = t.notes.Close() // it was only read

@@ -211,6 +211,21 @@ func TestJobsOfAnAnswerThatNobodyMissesGoBack(t *testing.T) {
 	eventually(t, "they are back", func() bool { p.Saw(n.shown(), time.Now()); return n.holdsOnly() })
 }
 
+func TestNotesOutlastTheirProcessUntilItsJobIsBack(t *testing.T) {
+	t.Parallel()
+	n, dir := newNode(10), t.TempDir()
+	p := attach(t, dir, n.refill)
+	id := p.take()
+	p.note(noteBegun, id)
+
+	p.End()
+	eventually(t, "the others are back", func() bool { return n.holdsOnly(id) && !p.HasJobs() })
+	p.do(func() { p.step(time.Now()) })
+	if left, _ := os.ReadDir(dir); len(left) != 1 {
+		t.Error("a successor would not know of the process")
+	}
+}
+
 func TestAProcessThatKeepsAJobWithoutBeginningIsStuck(t *testing.T) {
 	t.Parallel()
 	n := newNode(10)
