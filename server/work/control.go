@@ -154,8 +154,8 @@ func askAll(out io.Writer, t Target, reload bool) (answers []health, err error) 
 	return nil, fmt.Errorf(`no "pogod work" of this user runs for %s%s`, t.File, t.Dir)
 }
 
-// ask leaves out a supervisor in another container of the same pod, and, except for root, that of another user. One that
-// does not answer may be the one that is meant.
+// ask leaves out a supervisor that has just ended, one in another container of the same pod, and, except for root, that
+// of another user. One that does not answer may be the one that is meant.
 func ask(socket string, t Target, reload bool) (h health, isMeant bool) {
 	conn, err := net.DialTimeout("unix", socket, checkWithin)
 	if err != nil {
@@ -171,7 +171,8 @@ func ask(socket string, t Target, reload bool) (h health, isMeant bool) {
 	_ = conn.SetDeadline(time.Now().Add(checkWithin)) // an error shows in the read
 	answers := json.NewDecoder(io.LimitReader(conn, 2*maxHealth))
 	err = answers.Decode(&h)
-	if err == nil && !t.takes(h) {
+	hasEnded := errors.Is(err, io.EOF) || errors.Is(err, unix.ECONNRESET)
+	if hasEnded || err == nil && !t.takes(h) {
 		return h, false
 	}
 	if err == nil && reload {
