@@ -23,7 +23,7 @@ Worker::run(static function (Job $job) use ($ledger, $hasOneTry): void {
 
     $note = static fn (string $what) => fwrite($ledger, json_encode([
         'what' => $what, 'job' => $job->job, 'attempt' => $job->attempts, 'pid' => getmypid(),
-        'at' => (int) (microtime(true) * 1e6), 'ahead' => Tray::ofProcess()->isOpen(),
+        'at' => (int) (microtime(true) * 1e6), 'ahead' => (bool) Tray::ofProcess()?->isOpen(), // an orphan has none
     ]) . "\n");
 
     $note('began');
