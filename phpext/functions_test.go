@@ -38,6 +38,7 @@ pogo_spawn(string $class, array $args = array (
 ), string $pool = 'default'): int
 pogo_queue_reserve(array $queues, float $wait = 0.0): string
 pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): string
+pogo_queue_reserve_ahead(array $queues, bool $inCluster = false): string
 pogo_queue_watch(array $queues, float $wait): bool
 pogo_queue_settle_many(array $deliveries): string
 pogo_queue_ack_async(string $queue, string $deliveryId): int

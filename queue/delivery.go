@@ -31,6 +31,7 @@ type Delivery struct {
 	Last       bool          // the job fails if this attempt is spent
 	Retried    bool          // the job was made from a failed one
 	IsChild    bool
+	AtMostOnce bool
 	IsAhead    bool // a supervisor has accepted it for a tray, so it may not have begun
 	Attached   int  // what deleting its steps and its trail costs of EntryBudget
 	Unfinished Unfinished
@@ -62,7 +63,7 @@ func (j *Job) delivery() Delivery {
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(), IsChild: j.IsChild(),
 		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond, History: j.History,
-		IsAhead: j.acceptedOffer == withoutOffer,
+		IsAhead: j.acceptedOffer == withoutOffer, AtMostOnce: j.Options().AtMostOnce,
 	}
 	if j.PayloadSize() > LargePayload {
 		d.Payload = nil

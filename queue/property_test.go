@@ -598,6 +598,7 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
 			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra, IsChild: j.child != nil,
 			Priority: j.options.Priority.Or(queue.DefaultPriority), History: d.History, IsAhead: j.offer == 1,
+			AtMostOnce: j.options.AtMostOnce,
 		}
 		if len(d.History) != len(j.history) {
 			p.Fatalf("delivery %s tells of %d attempts, want %d", d.ID(), len(d.History), len(j.history))

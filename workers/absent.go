@@ -14,7 +14,7 @@ func (rs *Runners) Absent(worker string) map[int]uint64 {
 	defer rs.mu.Unlock()
 	absent := map[int]uint64{}
 	for c, l := range rs.loops {
-		if l.worker == worker && l.running == nil && !l.request.waits && len(l.kept.held) == 0 {
+		if l.worker == worker && !l.isBusy() && !l.request.waits && len(l.kept.held) == 0 {
 			absent[c.Peer.PID] = l.request.frame
 		}
 	}

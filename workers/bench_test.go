@@ -98,6 +98,10 @@ func (b *bench) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return b.runners.Keep(c, uint64(f.Int()))
 	case link.Reserve:
 		return b.runners.Reserve(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond, 0)
+	case link.ReserveAhead:
+		return b.runners.ReserveAhead(c, []string{f.String()}, f.Int() != 0)
+	case link.Fill:
+		return b.runners.Fill(c, f.String())
 	case link.Watch:
 		return b.runners.Watch(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond)
 	case link.ReserveMany:

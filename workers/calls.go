@@ -26,33 +26,17 @@ func (rs *Runners) Next(c *link.Conn, worker string) error {
 //
 // A job that ends a longer wait is tentative: the script must accept it.
 func (rs *Runners) Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error {
-	script, known := rs.roster.script(worker)
-
 	rs.mu.Lock()
-	if !known && rs.loops[c] == nil {
+	if rs.roster.find(worker) == nil && rs.loops[c] == nil {
 		rs.mu.Unlock()
 		rs.cfg.Log.Warn("a worker that is not in the configuration asked for jobs; add it as [[worker]]",
 			"worker", worker, "pid", c.Peer.PID)
 		return c.Answer(codeLeave, nil)
 	}
 	l := rs.loopOf(c, worker)
-	l.beginRequest(wait, take)
-	l.kept.collect()
-	last := l.running
 	rs.mu.Unlock()
 
-	rs.removeReserver(c, "the attempt that reserved it has ended")
-
-	if last != nil {
-		cause := command.Unsettled
-		if last.Delivery.Lease == unstarted {
-			cause = command.Unstarted
-		}
-		ctx, cancel := settleContext()
-		rs.finishWithin(ctx, last, cause, "the handler in "+script+" ended without ack, release or fail")
-		cancel()
-	}
-
+	l.comeBack(wait, take, unstarted)
 	l.serve()
 	return nil
 }
@@ -87,6 +71,9 @@ func (rs *Runners) AckAsync(c *link.Conn, lease uint64) {
 		return
 	}
 	rs.owed.BeginAck()
+	if r, isReserved := a.Owner.(*reserver); isReserved {
+		r.acked = a
+	}
 
 	when := command.AtOnce // its entry brings the next job
 	if rs.pending.Len(a.Delivery.Worker) > 0 {
@@ -162,6 +149,7 @@ func explainEnd(state attempts.State, text string) (reason string, cutShort bool
 // signal that killed the host, or the lost connection. The connections of a dead host call Closed
 // concurrently, so their releases share log entries.
 func (rs *Runners) Closed(c *link.Conn) {
+	rs.removeFeeder(c)
 	rs.removeReserver(c, queue.ReasonAbandoned)
 
 	rs.mu.Lock()

@@ -71,11 +71,15 @@ func (rs *Runners) begin(p *parcel) (body []byte, begins bool) {
 		return nil, false
 	}
 
-	// Nothing can interrupt a reserver: the state frees its job.
-	if !rs.attempts.State(first).Held && first.Delivery.Timeout > 0 {
-		rs.attempts.StartTimeout(first)
-	}
+	rs.startTimeout(first)
 	return body, true
+}
+
+// startTimeout leaves out a reserver, which nothing can interrupt: the state frees its job.
+func (rs *Runners) startTimeout(a *attempts.Attempt) {
+	if !rs.attempts.State(a).Held && a.Delivery.Timeout > 0 {
+		rs.attempts.StartTimeout(a)
+	}
 }
 
 // sent takes the error of a parcel's answer.

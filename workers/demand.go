@@ -51,6 +51,12 @@ func (d *Demand) Reserve(c *link.Conn, queues []string, wait time.Duration, most
 	return d.Runners.Reserve(c, queues, wait, most)
 }
 
+// ReserveAhead is Runners.ReserveAhead, and records the queues.
+func (d *Demand) ReserveAhead(c *link.Conn, queues []string, inCluster bool) error {
+	d.record(c, queues)
+	return d.Runners.ReserveAhead(c, queues, inCluster)
+}
+
 func (d *Demand) record(c *link.Conn, queues []string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -145,7 +151,7 @@ func (rs *Runners) connections() (active map[*link.Conn]bool, connected map[stri
 	defer rs.mu.Unlock()
 	active, connected = map[*link.Conn]bool{}, map[string]bool{}
 	for c, res := range rs.reservers {
-		active[c] = res.request.waits || len(res.held) > 0
+		active[c] = res.request.waits || len(res.held) > 0 || rs.hasBatch(c)
 	}
 	for _, r := range rs.loops {
 		connected[r.worker] = true

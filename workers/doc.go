@@ -24,5 +24,6 @@
 //
 // Package hosts starts and replaces the PHP processes, package tasks serves pogo_dispatch, and package joblog writes
 // the log's lines about an attempt. Package takers finds out whether the holder of a lock still runs.
-// Package daemons keeps the commands of [[daemon]] running. Package tray feeds the processes of "pogod work".
+// Package daemons keeps the commands of [[daemon]] running. A feeder hands a script several jobs at once,
+// by package tray.
 package workers

@@ -43,8 +43,18 @@ func (rs *Runners) dismiss(sparing bool) {
 
 // Unfinished names the jobs that run and will end by themselves, sorted. Those of schedules count withRuns.
 func (rs *Runners) Unfinished(withRuns bool) (names []string) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+
+	var running []*queue.Delivery
 	for _, a := range rs.attempts.All() {
-		d := &a.Delivery
+		running = append(running, &a.Delivery)
+	}
+	for _, f := range rs.feedersAtWork() {
+		running = append(running, f.batch[0]) // it stands for the one that has begun
+	}
+
+	for _, d := range running {
 		counts := withRuns || !queue.HoldsRuns(d.Worker)
 		if w := rs.roster.find(d.Worker); counts && (w == nil || !w.Endless) {
 			names = append(names, "job "+d.Job.String()+" of "+d.Queue)
@@ -59,13 +69,17 @@ func (rs *Runners) Unfinished(withRuns bool) (names []string) {
 func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.Dismiss()
 
-	// The order matters. No attempt begins any more, and only one that runs can add an ack.
-	return rs.attempts.WaitUntilEmpty(ctx) && rs.owed.WaitForAcks(ctx)
+	// The order matters. No attempt begins after the trays are back, and only one that runs can add an ack.
+	return rs.takeTraysBack(ctx) && rs.attempts.WaitUntilEmpty(ctx) && rs.owed.WaitForAcks(ctx)
 }
 
 // InterruptAll interrupts the attempts that still run. Drain first. Call release when the hosts have exited: it
 // releases the jobs that are left, as interruptions.
 func (rs *Runners) InterruptAll() (release func()) {
+	soon, cancel := context.WithTimeout(context.Background(), lastLookWithin)
+	defer cancel()
+	rs.takeTraysBack(soon) // Drain may have had no time
+
 	rs.mu.Lock()
 	left := rs.attempts.MarkAll(attempts.End{Cause: command.Interrupted, Reason: "the node was shut down while it ran"})
 	for _, a := range left {

@@ -9,6 +9,7 @@ import (
 	"pogod/raftfsm/leader"
 	"pogod/workers/ahead"
 	"pogod/workers/attempts"
+	"pogod/workers/tray"
 )
 
 // loop is the runner of a worker script, which asks for one job after the other with Next or Wait.
@@ -42,6 +43,7 @@ func (rs *Runners) loopOf(c *link.Conn, worker string) *loop {
 
 func (l *loop) isGone() bool   { return l.rs.loops[l.conn] != l }
 func (l *loop) wantsJob() bool { return l.request.waits && l.purpose == toTake }
+func (l *loop) isBusy() bool   { return l.running != nil || l.rs.hasBatch(l.conn) }
 
 func (l *loop) runs(lease uint64) bool { return l.running != nil && l.running.Delivery.Lease == lease }
 
@@ -79,7 +81,7 @@ func (l *loop) serveLocked() {
 
 func (l *loop) credits(now time.Time) leader.Worker {
 	c := leader.Worker{Name: l.worker}
-	isActive := l.wantsJob() || l.running != nil
+	isActive := l.wantsJob() || l.isBusy()
 	if !isActive || l.mustLeave() {
 		return c
 	}
@@ -98,7 +100,7 @@ func (l *loop) take(d *queue.Delivery) bool {
 		return false
 	}
 
-	a := l.request.bring(d, l)
+	a := l.request.bring(d, l, l.rs.roster.worksAhead(l.worker))
 	l.running = a
 	l.jobs++
 	l.pace.Begins(a.Began)
@@ -131,7 +133,48 @@ func (l *loop) endRound(time.Time) time.Duration {
 func (l *loop) dismiss() {
 	if l.mustLeave() {
 		l.request.answerNothing(codeLeave)
+		l.rs.feeders[l.conn].recall()
 	}
+}
+
+// comeBack records a call for the next job, and ends the last attempt. unstarted is as for Wait. It takes Runners.mu.
+func (l *loop) comeBack(wait time.Duration, take bool, unstarted uint64) {
+	rs := l.rs
+	rs.mu.Lock()
+	l.beginRequest(wait, take)
+	l.kept.collect()
+	last := l.running
+	rs.mu.Unlock()
+
+	rs.removeReserver(l.conn, "the attempt that reserved it has ended")
+	if last == nil {
+		return
+	}
+
+	cause := command.Unsettled
+	if last.Delivery.Lease == unstarted {
+		cause = command.Unstarted
+	}
+	script := rs.roster.script(l.worker)
+	ctx, cancel := settleContext()
+	defer cancel()
+	rs.finishWithin(ctx, last, cause, "the handler in "+script+" ended without ack, release or fail")
+}
+
+func (l *loop) roomInTray(now time.Time) (worker string, most int) {
+	if l.mustLeave() || !l.rs.roster.worksAhead(l.worker) || l.pace.Needs(now) == 0 {
+		return l.worker, 0
+	}
+	if limit := l.rs.roster.find(l.worker).MaxJobs; limit > 0 {
+		return l.worker, limit - l.jobs
+	}
+	return l.worker, tray.MostJobs
+}
+
+func (l *loop) hasComeTo(a *attempts.Attempt, taken tray.Taken) {
+	l.running = a
+	l.jobs += taken.Begun
+	l.pace.Begins(a.Began.Add(-taken.Each()))
 }
 
 func (l *loop) settles(_ *attempts.Attempt, inTime bool, now time.Time) bool {

@@ -150,15 +150,17 @@ func (a askers) mayCome(worker string, now time.Time) bool {
 
 // startPending reports whether r has got a pending job of its worker, which saves a round. r must be free to take it.
 func (m *matcher) startPending(r runner, worker string, now time.Time) bool {
-	if m.pending.Len(worker) == 0 || !m.seen.isFresh() {
+	if !m.hasFreshJobs(worker) {
 		return false
 	}
-	if m.session.Freshness(m.seen.session, m.seen.applied) != proposer.Fresh { // time has passed since then
-		return false
-	}
-
 	d := m.pending.Take(worker, now)
 	return d != nil && r.take(d)
+}
+
+// hasFreshJobs asks the session again, because time has passed since the last match.
+func (m *matcher) hasFreshJobs(worker string) bool {
+	return m.pending.Len(worker) > 0 && m.seen.isFresh() &&
+		m.session.Freshness(m.seen.session, m.seen.applied) == proposer.Fresh
 }
 
 // credits counts the jobs that each worker can take, for the leader. The configured workers come first.

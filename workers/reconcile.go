@@ -56,6 +56,9 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Lock()
 	rs.owed.Observe(reserved, seen.freshness)
 	late, again := rs.matcher.match(reserved, seen, now)
+	for _, f := range rs.feeders {
+		again = sooner(again, f.review(find, now))
+	}
 	rs.endRecalls()
 	marked := rs.attempts.Sweep(find, seen.freshness, dropSettled)
 	credits := rs.matcher.credits(now)

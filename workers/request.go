@@ -80,13 +80,18 @@ func (q *request) answer(code int32, body []byte) {
 }
 
 // bring begins an attempt of d, which the caller must send as the answer.
-func (q *request) bring(d *queue.Delivery, to owner) *attempts.Attempt {
+func (q *request) bring(d *queue.Delivery, to owner, worksAhead bool) *attempts.Attempt {
 	q.stopWaiting()
 	q.brought = append(q.brought, d.Lease)
 
 	rs := q.rs
-	a := &attempts.Attempt{Delivery: *d, Began: rs.cfg.Clock.Now(), PID: q.conn.Peer.PID, Owner: to}
-	a.Ahead = rs.roster.worksAhead(d.Worker) && rs.owed.HasRoomForAck() && rs.cfg.Reservations.Gate(d.Queue) == nil
+	mayLag := worksAhead && rs.owed.HasRoomForAck() && rs.cfg.Reservations.Gate(d.Queue) == nil
+	return rs.addAttempt(d, q.conn, to, mayLag)
+}
+
+// addAttempt begins the attempt of a script. With mayLag, that need not wait for its ack. mu is held.
+func (rs *Runners) addAttempt(d *queue.Delivery, c *link.Conn, to owner, mayLag bool) *attempts.Attempt {
+	a := &attempts.Attempt{Delivery: *d, Began: rs.cfg.Clock.Now(), Ahead: mayLag, PID: c.Peer.PID, Owner: to}
 	rs.attempts.Add(a)
 	return a
 }

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/workers/ahead"
+	"pogod/workers/attempts"
 )
 
 // null is the answer of Reserve without a delivery.
@@ -21,6 +22,18 @@ var null = []byte("null")
 //
 // With most above 0, the answer is a list of up to that many messages. It does not wait for more than the first.
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
+	rs.reserve(c, queues, wait, most, false)
+	return nil
+}
+
+// ReserveAhead is Reserve without a wait, for a script that is to work ahead as a worker with WorkAhead does. In a
+// cluster it does so only with inCluster.
+func (rs *Runners) ReserveAhead(c *link.Conn, queues []string, inCluster bool) error {
+	rs.reserve(c, queues, 0, 0, rs.cfg.Alone || inCluster)
+	return nil
+}
+
+func (rs *Runners) reserve(c *link.Conn, queues []string, wait time.Duration, most int, worksAhead bool) {
 	rs.endWork(c)
 	q := &request{rs: rs, conn: c, frame: c.Frames, wait: max(wait, 0), nothing: null}
 
@@ -30,6 +43,7 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 	now := rs.cfg.Clock.Now()
 	r.forgetSettled()
 	r.beginRequest(q, queues, most, now)
+	r.worksAhead = worksAhead
 
 	mayBeAhead := r.hasAsked && r.namesUsualQueue() // and reconcile has not seen that job yet
 	switch why := r.refusal(); {
@@ -46,7 +60,6 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 			q.awaitRound()
 		}
 	}
-	return nil
 }
 
 // reserverOf returns the reserver of a request's connection, and adds it at the first. mu is held.
@@ -60,17 +73,27 @@ func (rs *Runners) reserverOf(q *request) *reserver {
 	return r
 }
 
-// endWork frees the locks of a script that asks again, if it holds no unsettled job.
+// endWork is for a script that asks again. It frees its locks if it holds no unsettled job, and ends the attempt whose
+// ack it has not waited for.
 func (rs *Runners) endWork(c *link.Conn) {
 	var handler handling
+	var acked *attempts.Attempt
 	rs.mu.Lock()
-	if r := rs.reservers[c]; r != nil && r.holding.jobs == 0 {
-		r.work = 0
-		handler = r.handling.take()
+	if r := rs.reservers[c]; r != nil {
+		acked, r.acked = r.acked, nil
+		if r.holding.jobs == 0 {
+			r.work = 0
+			handler = r.handling.take()
+		}
 	}
 	rs.mu.Unlock()
 
 	handler.untieWithin(noWaitLimit, rs.cfg.Untie) // the script expects its answer in time
+	if acked != nil {
+		ctx, cancel := settleContext()
+		defer cancel()
+		rs.finishWithin(ctx, acked, command.Interrupted, "")
+	}
 }
 
 // removeReserver releases the jobs that a connection has reserved, and ends its request. It runs when the connection
@@ -125,9 +148,10 @@ func (rs *Runners) recall(worker string) <-chan struct{} {
 	if !rs.pending.Expects(worker) {
 		return nil
 	}
-	for _, r := range rs.reservers {
+	for c, r := range rs.reservers {
 		if r.usual.worker == worker {
 			r.pace.Strays()
+			rs.feeders[c].recall()
 		}
 	}
 
@@ -140,7 +164,7 @@ func (rs *Runners) recall(worker string) <-chan struct{} {
 // endRecalls ends those whose jobs are back. mu is held.
 func (rs *Runners) endRecalls() {
 	for _, r := range rs.recalls {
-		if rs.isBack(r.worker, r.needs) {
+		if rs.isBack(r.worker, r.needs) && !rs.pending.HasLaid(r.worker) {
 			close(r.returned)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"pogod/raftfsm/leader"
 	"pogod/workers/ahead"
 	"pogod/workers/attempts"
+	"pogod/workers/tray"
 )
 
 // reserver is the runner of a script that calls pogo_queue_reserve. It may ask at any time, and hold several jobs.
@@ -26,6 +27,10 @@ type reserver struct {
 	usual    order // of the last request that has brought a job, if that was for one job of one queue
 	pace     ahead.Pace
 	hasAsked bool // a job may have been reserved for the usual order since
+
+	worksAhead bool              // by its last call for a job
+	streak     int               // jobs in a row after which it was quick, while none went back
+	acked      *attempts.Attempt // without a wait, since its last request
 
 	// Its script works from its first delivery until it asks again and holds no unsettled job. Its tied locks last as
 	// long, even if the leases end earlier.
@@ -92,13 +97,38 @@ func (r *reserver) findsNoJob() bool {
 }
 
 func (r *reserver) credits(now time.Time) leader.Worker {
-	switch o := r.order; {
+	switch o, needs := r.order, r.needsAhead(now); {
+	case r.wantsJob() && r.isAsUsual():
+		return leader.Worker{Name: o.worker, Queues: o.queues, Free: 1, Ahead: needs}
 	case r.wantsJob():
 		return leader.Worker{Name: o.worker, Queues: o.queues, Free: max(o.most, 1), Batches: o.most > 1}
-	case r.pace.IsExpected(now):
-		return leader.Worker{Name: r.usual.worker, Queues: r.usual.queues, Ahead: 1}
+	case needs > 0 || r.pace.IsExpected(now):
+		return leader.Worker{Name: r.usual.worker, Queues: r.usual.queues, Ahead: max(needs, 1)}
 	}
 	return leader.Worker{}
+}
+
+// needsAhead grows only with the streak, because a script may turn to something else after any job.
+func (r *reserver) needsAhead(now time.Time) int {
+	if !r.worksAhead || !r.pace.IsQuick() {
+		return 0
+	}
+	return min(r.pace.Needs(now), r.streak)
+}
+
+func (r *reserver) roomInTray(now time.Time) (worker string, most int) {
+	if r.needsAhead(now) == 0 || r.holding.jobs > 0 {
+		return r.usual.worker, 0
+	}
+	return r.usual.worker, tray.MostJobs
+}
+
+func (r *reserver) hasComeTo(a *attempts.Attempt, taken tray.Taken) {
+	r.hold(a)
+	r.work = a.Delivery.Lease
+	r.streak += taken.Begun - 1
+	r.pace.Returns(a.Began.Add(-taken.Took))
+	r.pace.Begins(a.Began.Add(-taken.Each()))
 }
 
 func (r *reserver) take(d *queue.Delivery) bool {
@@ -111,7 +141,8 @@ func (r *reserver) take(d *queue.Delivery) bool {
 		return false
 	}
 
-	a := r.request.bring(d, r)
+	// The ack of a child may wake its parent, which the script's next call must find.
+	a := r.request.bring(d, r, r.worksAhead && !d.IsChild)
 	r.hold(a)
 	r.parcel.attempts = append(r.parcel.attempts, a)
 	r.pace.Begins(a.Began)
@@ -134,7 +165,7 @@ func (r *reserver) beginParcel() {
 
 // learnOrder is for a request that brings a job.
 func (r *reserver) learnOrder() {
-	r.hasAsked = false
+	r.hasAsked = r.isAsUsual() && r.worksAhead && r.pace.IsQuick()
 	if r.isAsUsual() {
 		return
 	}
@@ -154,8 +185,12 @@ func (r *reserver) endRound(now time.Time) time.Duration {
 		r.returns = ""
 	}
 
+	if r.rs.pending.IsReturning(r.usual.worker) {
+		r.streak = 0
+	}
+
 	// Until its last job is settled, the entry that does so may still reserve the next.
-	r.hasAsked = r.hasAsked && (r.request.waits || len(r.held) > 0 || r.pace.IsExpected(now))
+	r.hasAsked = r.needsAhead(now) > 0 || r.hasAsked && (r.request.waits || len(r.held) > 0 || r.pace.IsExpected(now))
 	if r.hasAsked {
 		r.rs.pending.Expect(r.usual.worker)
 	}
@@ -180,7 +215,11 @@ func (r *reserver) dismiss() {
 // that goes back would cost its group a turn. And a cluster counts an attempt for each job of a node that dies.
 func (r *reserver) settles(a *attempts.Attempt, inTime bool, now time.Time) bool {
 	r.count(a, holding{})
-	if !inTime || r.holding.jobs > 0 || !r.rs.cfg.Alone || r.rs.cfg.Reservations.HasGroups(a.Delivery.Queue) {
+	streak := r.streak
+	r.streak = 0
+
+	mayBeAhead := (r.rs.cfg.Alone || r.worksAhead) && !r.rs.cfg.Reservations.HasGroups(a.Delivery.Queue)
+	if !inTime || r.holding.jobs > 0 || !mayBeAhead {
 		return false
 	}
 
@@ -188,6 +227,7 @@ func (r *reserver) settles(a *attempts.Attempt, inTime bool, now time.Time) bool
 	if !r.pace.IsExpected(now) {
 		return false
 	}
+	r.streak = streak + 1
 	r.hasAsked = true
 	r.rs.pending.Expect(r.usual.worker)
 	return true

@@ -96,10 +96,10 @@ func (r *roster) worksAhead(name string) bool {
 }
 
 // script returns what messages call the script of a worker.
-func (r *roster) script(name string) (script string, known bool) {
+func (r *roster) script(name string) string {
 	w := r.find(name)
 	if w == nil || w.Script == "" {
-		return "worker " + name, w != nil
+		return "worker " + name
 	}
-	return w.Script, true
+	return w.Script
 }

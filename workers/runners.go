@@ -153,6 +153,7 @@ type Runners struct {
 	pending   *ahead.Pending
 	loops     map[*link.Conn]*loop
 	reservers map[*link.Conn]*reserver
+	feeders   map[*link.Conn]*feeder
 	launchers map[string]*launcher // by worker
 	polls     polls
 
@@ -181,7 +182,7 @@ func newRunners(cfg Config) *Runners {
 		loops: map[*link.Conn]*loop{}, reservers: map[*link.Conn]*reserver{}, launchers: map[string]*launcher{},
 		polls:   polls{lines: map[string]*pollLine{}},
 		leaving: map[int]bool{}, slow: map[string]bool{}, restarts: map[string]WorkerStatus{},
-		claims: map[string]uint64{},
+		claims: map[string]uint64{}, feeders: map[*link.Conn]*feeder{},
 	}
 	rs.attempts = attempts.New(attempts.Config{
 		Queue: cfg.Attempts, Processes: cfg.Processes, Timeout: cfg.timeoutOf, KillGrace: rs.roster.killGrace,

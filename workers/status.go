@@ -48,7 +48,7 @@ func (rs *Runners) Status() []WorkerStatus {
 			}
 			s.Runners++
 			switch {
-			case r.running != nil:
+			case r.isBusy():
 				s.Running++
 			case r.request.waits:
 				s.Waiting++
@@ -73,13 +73,18 @@ func (rs *Runners) Activities() []Activity {
 	defer rs.mu.Unlock()
 
 	all := make([]Activity, 0, len(rs.loops))
-	for _, a := range rs.attempts.All() {
-		d := a.Delivery
+	add := func(d queue.Delivery, pid int) {
 		d.Payload = nil
-		all = append(all, Activity{Worker: d.Worker, PID: ownerOf(a).setting().pid, Delivery: &d})
+		all = append(all, Activity{Worker: d.Worker, PID: pid, Delivery: &d})
+	}
+	for _, a := range rs.attempts.All() {
+		add(a.Delivery, ownerOf(a).setting().pid)
+	}
+	for _, f := range rs.feedersAtWork() {
+		add(*f.batch[0], f.conn.Peer.PID) // the script is at most some milliseconds further
 	}
 	for c, l := range rs.loops {
-		if l.running == nil {
+		if !l.isBusy() {
 			all = append(all, Activity{Worker: l.worker, PID: c.Peer.PID, Waiting: l.request.waits})
 		}
 	}
@@ -111,7 +116,7 @@ func (rs *Runners) Load(name string) (l link.Load) {
 	for _, r := range rs.loops {
 		switch {
 		case r.worker != name:
-		case r.running != nil:
+		case r.isBusy():
 			l.Working = append(l.Working, r.conn.Peer.PID)
 		case r.request.waits:
 			l.Idle = append(l.Idle, r.conn.Peer.PID)

@@ -72,6 +72,7 @@
 //	                                         job may come; lease: a delivery that was not started, or 0
 //	Accept        lease                      1, or 0: the node has taken back what a Wait above 0 brought
 //	AckAsync      lease                      none; only for an attempt whose message ends with "ahead":true
+//	Fill          queues                     1 and a batch, or 1 and nothing: see "Trays"
 //	CallOff                                  none: see "Calls that are given up"
 //	Revision      revision                   1, or 0: the caller's host has outdated code
 //	Follow        worker, forwards           1; a field of fields, two for each: a queue, and where its jobs go
@@ -85,6 +86,8 @@
 //	                                         node is draining; 6 and an error message; 5 and a warning,
 //	                                         or nothing: too many jobs are held; wait in ms
 //	ReserveMany   queues, wait, most         as Reserve, with a list of messages in place of one
+//	ReserveAhead  queues, in a cluster       as Reserve without a wait, for a script that works ahead; in a cluster
+//	                                         it does so only with 1
 //	Watch         queues, wait               as Reserve, with "true" in place of a message: a job is ready
 //	SettleMany    deliveries                 code and JSON; a field of fields, five for each: Ack, Release, Fail or
 //	                                         Postpone, queue, delivery, time in ms, reason
@@ -133,6 +136,14 @@
 // The body of Next's answer is the lease (8 bytes) and the JSON string that the
 // worker's closure gets. The lease is new at every reservation, so it names
 // one attempt: an interrupt that comes late finds another lease, or none, and does nothing.
+//
+// # Trays
+//
+// A script whose last job has made no call but AckAsync may ask for its next jobs with Fill. It names the queues of its
+// ReserveAhead, or "" for its worker's loop. Fill ends the last attempt as those calls do, and never waits. A batch
+// consists of fields: those queues, the place of the first note, the ms from the request after which no job may begin,
+// and a delivery in each further field, as Next has it. The file of the notes comes with it, by SCM_RIGHTS. Package
+// workers/tray has the rest. The node reads the notes before it serves the connection's next frame.
 //
 // # Locks and values
 //
@@ -190,6 +201,7 @@
 //
 //	LockAcquire                        LockAbandon   a lock that was granted is given back
 //	Reserve, ReserveMany, Next, Wait   CallOff       jobs that were delivered go back, and spend no attempt
+//	ReserveAhead                       CallOff       likewise
 //	Watch                              CallOff       the wait ends
 //	Await                              CallOff       the task is cancelled
 //

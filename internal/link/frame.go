@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 )
 
 // Version of the protocol, sent in Hello. It stays as it is: see "Versions" in doc.go.
@@ -40,6 +41,7 @@ const (
 	AckAsync Op = 21
 	CallOff  Op = 22
 	Follow   Op = 23
+	Fill     Op = 24
 
 	Dispatch  Op = 64
 	Await     Op = 65
@@ -85,12 +87,13 @@ const (
 	Resume   Op = 119
 	Postpone Op = 120
 
-	ReserveMany Op = 121
-	SettleMany  Op = 122
-	ReleaseAs   Op = 123
-	FailAs      Op = 124
-	Keep        Op = 125
-	Watch       Op = 126
+	ReserveMany  Op = 121
+	SettleMany   Op = 122
+	ReleaseAs    Op = 123
+	FailAs       Op = 124
+	Keep         Op = 125
+	Watch        Op = 126
+	ReserveAhead Op = 127
 
 	LockAcquire      Op = 128
 	LockAbandon      Op = 129
@@ -325,6 +328,20 @@ func readAnswer(r io.Reader) (code int32, body []byte, err error) {
 func AppendDelivery(b []byte, lease uint64, message []byte) []byte {
 	b = binary.LittleEndian.AppendUint64(b, lease)
 	return append(b, message...)
+}
+
+// Batch builds the body of Fill's answer.
+func Batch(queues string, notesAt int64, beginWithin time.Duration, deliveries [][]byte) []byte {
+	size := len(queues) + 32
+	for _, d := range deliveries {
+		size += 4 + len(d)
+	}
+
+	fields := Builder{make([]byte, 0, size)}.String(queues).Int(notesAt).Int(beginWithin.Milliseconds())
+	for _, d := range deliveries {
+		fields = fields.Bytes(d)
+	}
+	return fields.b
 }
 
 // ParseDelivery is the reverse of AppendDelivery; message aliases body.

@@ -57,6 +57,8 @@ type Conn struct {
 	State any
 	// Frames counts those after Hello, with the one that is being served. Only Serve may read it.
 	Frames uint64
+	// BeforeNext is called once, before the next frame is served. Only Serve may set it.
+	BeforeNext func()
 
 	nc   *net.UnixConn
 	raw  syscall.RawConn // of nc
@@ -86,6 +88,23 @@ func (c *Conn) Answer(code int32, body []byte) error {
 	defer c.wmu.Unlock()
 
 	if rest := c.beginAnswer(code, body); len(rest) > 0 {
+		return c.write(bytes.NewReader(rest))
+	}
+	return nil
+}
+
+// AnswerWithFile is Answer for at most InlineAnswer bytes. The peer also gets a descriptor of the file, unless the
+// kernel refuses that.
+func (c *Conn) AnswerWithFile(code int32, body []byte, file *os.File) error {
+	c.wmu.Lock()
+	defer c.wmu.Unlock()
+
+	c.out, c.sent = appendAnswer(c.out[:0], code, body), 0
+	_ = c.raw.Control(func(fd uintptr) { // after an error, the answer goes without the file
+		rights := unix.UnixRights(int(file.Fd()))
+		c.sent, _ = unix.SendmsgN(int(fd), c.out, rights, nil, unix.MSG_DONTWAIT|unix.MSG_NOSIGNAL)
+	})
+	if rest := c.out[c.sent:]; len(rest) > 0 {
 		return c.write(bytes.NewReader(rest))
 	}
 	return nil
@@ -372,6 +391,11 @@ func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, 
 
 // handle passes a frame to the Handler. It returns false to end the connection.
 func (s *Server) handle(c *Conn, op Op, body []byte) (ok bool) {
+	if before := c.BeforeNext; before != nil {
+		c.BeforeNext = nil
+		before()
+	}
+
 	c.Frames++
 	c.fields = Fields{b: body}
 	err := s.h.Serve(c, op, &c.fields)

@@ -18,9 +18,31 @@ declare(strict_types=1);
  * In every other case it is `pogo_queue_ack`. So it is for a queue with limits or holds, for a job from
  * `pogo_queue_reserve`, and while the node owes 1,024 acks.
  *
+ * After such an ack of a short job that has made no other call, the script takes its next jobs without asking the node.
+ * These begin within 100 ms or go back, so a pause, a cancellation and a more urgent job act within that time.
+ *
  * @return int a code of `pogo_queue_ack`
  */
 function pogo_queue_ack_async(string $queue, string $deliveryId): int
+{
+}
+
+/**
+ * Is `pogo_queue_reserve` without a wait, for a loop that is to work ahead as a `[[worker]]` with `work_ahead` does.
+ * `pogo_queue_ack_async` does not wait for the disk if it acks the last job within a second. The node reserves jobs in
+ * advance for a loop that takes one after another from one queue. In a worker's script it is `pogo_queue_reserve`.
+ *
+ * @param list<string> $queues    as for `pogo_queue_reserve`
+ * @param bool         $inCluster false: it works ahead only on a single node, as `"auto"` does
+ *
+ * @return string JSON, as of `pogo_queue_reserve`. Or `false`, without asking the node: these queues were empty within
+ *     the last 50 ms, and the script has only acked its last job. So a loop that first asks for more urgent queues
+ *     still needs no call for each job.
+ *
+ * @throws ValueError as `pogo_queue_reserve` does
+ * @throws TypeError  for a name that is no string
+ */
+function pogo_queue_reserve_ahead(array $queues, bool $inCluster = false): string
 {
 }
 

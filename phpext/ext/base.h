@@ -24,6 +24,32 @@
 /* Takes the body of an answer with code 1 that has come after its call was given up. */
 typedef void (*pogo_late)(const char *body, size_t len);
 
+#define POGO_MOST_EMPTY 16
+
+/* The jobs that a connection takes without a call; see tray.c. */
+typedef struct {
+  enum {
+    POGO_TRAY_OFF,  /* the script has made a call since it got its last job */
+    POGO_TRAY_RUNS, /* it has made none */
+    POGO_TRAY_DONE, /* and it has acked that job without a wait */
+  } stage;
+  int notes; /* -1: none */
+
+  /* The batch. Its bytes are in the link's buffer, so it ends with the next call. */
+  const char *queues, *jobs;
+  size_t queues_len, jobs_len;
+  int64_t at;       /* where its next note must land; 0: there is no batch */
+  int64_t deadline; /* a time of the boot clock, in milliseconds */
+  unsigned begun;
+
+  /* The queues that ReserveAhead has found empty since a time of the boot clock: their hashes. */
+  zend_ulong empty[POGO_MOST_EMPTY];
+  unsigned empties;
+  int64_t empty_since;
+
+  unsigned rest, skips; /* jobs without a tray after a batch that was not worth its call, and those that are left */
+} pogo_tray;
+
 /* The connection of one PHP thread. */
 typedef struct {
   int fd;          /* -1: none */
@@ -44,6 +70,7 @@ typedef struct {
   bool given_up;   /* its call has ended without that answer, so the next call reads it first */
   pogo_late late;  /* of that request */
   bool stopped;    /* the last call was ended by a time-out or a signal handler, or is too new for the node */
+  pogo_tray tray;
   char error[480]; /* why the last call was not answered */
 } pogo_link;
 
@@ -58,8 +85,10 @@ typedef struct {
   zend_string *name; /* of the worker */
   bool pool;         /* it serves the pool of that name, and no queue */
   uint64_t lease;    /* of the attempt that runs, or the number of the task; 0 between attempts */
+  /* These three also serve pogo_queue_reserve_ahead, in a script that is no worker's. */
   zend_string *unsettled; /* the message of that attempt, until its script settles, or sets a result; NULL: none */
   uint64_t serial;   /* of the connection that has brought the attempt, or the next delivery */
+  int64_t lags_until; /* a time of pogo_now_ms, after which the script waits for its ack; 0: none */
   struct {           /* for a pool: the last task and its outcome, until the node has them */
     uint64_t number;
     int64_t outcome;

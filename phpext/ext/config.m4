@@ -4,5 +4,5 @@ PHP_ARG_ENABLE([pogo],
   [yes])
 
 if test "$PHP_POGO" != "no"; then
-  PHP_NEW_EXTENSION([pogo], [pogo.c base.c limit.c reason.c link.c call.c load.c locate.c instance.c loop.c answer.c origin.c outbox.c pushes.c outcome.c functions.c locks.c report.c reserve.c settle.c steps.c arguments.c collect.c websocket.c worker.c dispatch.c], [$ext_shared],, [-std=gnu2x -Wall -Wextra -Wno-unused-parameter])
+  PHP_NEW_EXTENSION([pogo], [pogo.c base.c limit.c reason.c link.c call.c load.c locate.c instance.c loop.c answer.c origin.c outbox.c pushes.c outcome.c functions.c locks.c report.c reserve.c settle.c steps.c tray.c arguments.c collect.c websocket.c worker.c dispatch.c], [$ext_shared],, [-std=gnu2x -Wall -Wextra -Wno-unused-parameter])
 fi

@@ -22,6 +22,7 @@
 //	6   outbox.c      pogo_outbox
 //	6   pushes.c      lists of pushes, and pogo_queue_push_each
 //	5   dispatch.c    the functions of section Dispatch, the results of a pool's processes
+//	5   tray.c        short jobs without a call for each
 //	5   websocket.c   the functions of section WebSocket
 //	5   answer.c      the node's JSON, or the refusal that the extension gives in its place
 //	5   origin.c      where a job or a lock comes from

@@ -13,6 +13,7 @@
 #include "link.h"
 #include "origin.h"
 #include "printed.h"
+#include "tray.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
 
@@ -38,11 +39,14 @@ static zend_long call_settle(pogo_request *r) {
   return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG && !has_payload ? POGO_CODE_BACKEND : pogo_code_of(o);
 }
 
-/* Whether a delivery is the one that this thread's handler got. */
-static bool is_attempt(const zend_string *id) {
-  const char *lease = memrchr(ZSTR_VAL(id), ':', ZSTR_LEN(id));
-  return lease && pogo_in_worker() && ZEND_STRTOUL(lease + 1, NULL, 10) == POGO_G(worker).lease;
+/* Returns 0 for what is not the id of a delivery. */
+static uint64_t lease_of(const zend_string *id) {
+  const char *colon = memrchr(ZSTR_VAL(id), ':', ZSTR_LEN(id));
+  return colon ? ZEND_STRTOUL(colon + 1, NULL, 10) : 0;
 }
+
+/* Whether a delivery is the one that this thread's handler got. */
+static bool is_attempt(const zend_string *id) { return pogo_in_worker() && lease_of(id) == POGO_G(worker).lease; }
 
 /* ---- the functions ---- */
 
@@ -90,7 +94,8 @@ ZEND_FUNCTION(pogo_queue_ack) {
  * script must get the node's code. */
 static bool may_ack_async(const zend_string *queue, const zend_string *id) {
   static const char end[] = ",\"ahead\":true}";
-  const zend_string *message = POGO_G(worker).unsettled;
+  const pogo_worker *w = &POGO_G(worker);
+  const zend_string *message = w->unsettled;
   const pogo_link *l = &POGO_G(link);
   if (!message || ZSTR_LEN(message) < sizeof end || strcmp(ZSTR_VAL(message) + ZSTR_LEN(message) - strlen(end), end)) {
     return false;
@@ -104,7 +109,8 @@ static bool may_ack_async(const zend_string *queue, const zend_string *id) {
   smart_str_appends(&begin, "\",\"payload\"");
   bool same = zend_string_starts_with(message, begin.s);
   smart_str_free(&begin);
-  return same && l->fd >= 0 && l->serial == POGO_G(worker).serial && pogo_in_worker();
+  bool is_in_time = !w->lags_until || pogo_now_ms() < w->lags_until;
+  return same && is_in_time && l->fd >= 0 && l->serial == w->serial && l->pid == pogo_pid();
 }
 
 ZEND_FUNCTION(pogo_queue_ack_async) {
@@ -117,8 +123,10 @@ ZEND_FUNCTION(pogo_queue_ack_async) {
   pogo_worker *w = &POGO_G(worker);
   if (may_ack_async(queue, id)) {
     pogo_forget(&w->unsettled);
-    pogo_printed_flush(); /* as in call_settle */
-    if (pogo_send(&POGO_G(link), &POGO_REQUEST(POGO_ACK_ASYNC, pogo_int((int64_t)w->lease)), POGO_WAIT_PLAIN)) {
+    if (pogo_in_worker()) {
+      pogo_printed_flush(); /* as in call_settle */
+    }
+    if (pogo_tray_ack(&POGO_G(link), lease_of(id))) {
       pogo_attempt_ack();
       RETURN_LONG(1);
     }

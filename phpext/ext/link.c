@@ -244,12 +244,37 @@ static size_t answer_len(const pogo_link *l) {
 
 static bool answer_is_whole(const pogo_link *l) { return l->have >= answer_len(l); }
 
+static void close_notes(pogo_link *l) {
+  if (l->tray.notes >= 0) {
+    close(l->tray.notes);
+    l->tray.notes = -1;
+  }
+}
+
+/* recv() into the buffer. The only descriptor that a node sends is that of the tray's notes. */
+static ssize_t receive_now(pogo_link *l) {
+  union {
+    struct cmsghdr aligned;
+    char bytes[CMSG_SPACE(sizeof(int))];
+  } control;
+  struct iovec into = {l->in + l->have, l->cap - l->have - 1};
+  struct msghdr m = {.msg_iov = &into, .msg_iovlen = 1, .msg_control = &control, .msg_controllen = sizeof control};
+
+  ssize_t k = recvmsg(l->fd, &m, MSG_CMSG_CLOEXEC);
+  const struct cmsghdr *rights = k > 0 ? CMSG_FIRSTHDR(&m) : NULL;
+  if (rights && rights->cmsg_type == SCM_RIGHTS && rights->cmsg_len == CMSG_LEN(sizeof(int))) {
+    close_notes(l);
+    memcpy(&l->tray.notes, CMSG_DATA(rights), sizeof(int));
+  }
+  return k;
+}
+
 /* Adds what has arrived of an answer to the buffer. It does not wait. */
 static bool read_some(pogo_link *l) {
   if (!reserve(l, MIN(answer_len(l), l->have + KEEP_BUFFER) + 1)) {
     return false;
   }
-  ssize_t k = recv(l->fd, l->in + l->have, l->cap - l->have - 1, 0);
+  ssize_t k = receive_now(l);
   if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) {
     return true;
   }
@@ -316,7 +341,13 @@ static void drain(pogo_link *l) {
 
 /* ---- the connection ---- */
 
-void pogo_link_init(pogo_link *l) { *l = (pogo_link){.fd = -1}; }
+void pogo_link_init(pogo_link *l) { *l = (pogo_link){.fd = -1, .tray.notes = -1}; }
+
+static void forget_batch(pogo_link *l) {
+  l->tray.stage = POGO_TRAY_OFF;
+  l->tray.jobs_len = 0;
+  l->tray.at = 0;
+}
 
 /* In a forked child this closes only the child's copy of the descriptor. */
 void pogo_link_close(pogo_link *l) {
@@ -326,6 +357,8 @@ void pogo_link_close(pogo_link *l) {
     l->fd = -1;
   }
   l->holds = false;
+  close_notes(l);
+  forget_batch(l);
   expect_nothing(l);
 }
 
@@ -449,6 +482,7 @@ bool pogo_link_usable(pogo_link *l) {
 /* ---- answers ---- */
 
 bool pogo_catch_up(pogo_link *l, enum pogo_wait how, int64_t until) {
+  forget_batch(l); /* the node takes it back at the next frame */
   l->stopped = false;
   if (l->given_up && l->pid == getpid()) {
     pogo_late late = l->late;

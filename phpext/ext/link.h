@@ -30,6 +30,7 @@ enum pogo_op {
   POGO_ACK_ASYNC = 21,
   POGO_CALL_OFF = 22,
   POGO_FOLLOW = 23,
+  POGO_FILL = 24,
   POGO_DISPATCH = 64,
   POGO_AWAIT = 65,
   POGO_ABANDON = 66,
@@ -54,6 +55,7 @@ enum pogo_op {
   POGO_FAIL_AS = 124,
   POGO_KEEP = 125,
   POGO_WATCH = 126,
+  POGO_RESERVE_AHEAD = 127,
   POGO_LOCK_ACQUIRE = 128,
   POGO_LOCK_ABANDON = 129,
   POGO_LOCK_RELEASE = 130,
@@ -185,6 +187,7 @@ static inline uint8_t pogo_undo_of(uint8_t op) {
     case POGO_LOCK_ACQUIRE: return POGO_LOCK_ABANDON;
     case POGO_RESERVE:
     case POGO_RESERVE_MANY:
+    case POGO_RESERVE_AHEAD:
     case POGO_WATCH:
     case POGO_NEXT:
     case POGO_WAIT:

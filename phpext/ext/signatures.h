@@ -29,6 +29,7 @@ FUNCTION(pogo_spawn, IS_LONG, 1, STRING(class) OPTIONAL(IS_ARRAY, args, "[]") OP
 /* Queue, beyond Pogo: reserve.c, settle.c and functions.c */
 FUNCTION(pogo_queue_reserve, IS_STRING, 1, ARRAY(queues) OPTIONAL(IS_DOUBLE, wait, "0.0"))
 FUNCTION(pogo_queue_reserve_many, IS_STRING, 2, ARRAY(queues) INT(max) OPTIONAL(IS_DOUBLE, wait, "0.0"))
+FUNCTION(pogo_queue_reserve_ahead, IS_STRING, 1, ARRAY(queues) OPTIONAL(_IS_BOOL, inCluster, "false"))
 FUNCTION(pogo_queue_watch, _IS_BOOL, 2, ARRAY(queues) FLOAT(wait))
 FUNCTION(pogo_queue_settle_many, IS_STRING, 1, ARRAY(deliveries))
 FUNCTION(pogo_queue_ack_async, IS_LONG, 2, STRING(queue) STRING(deliveryId))

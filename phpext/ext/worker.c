@@ -16,6 +16,7 @@
 #include "printed.h"
 #include "process.h"
 #include "reason.h"
+#include "tray.h"
 #include "worker.h"
 
 #include <main/php_output.h>
@@ -106,6 +107,25 @@ static void tell_to_end(pogo_worker *w) {
 #endif
 }
 
+/* Takes a delivery as the answer to Next has it. */
+static void keep_next(pogo_worker *w, pogo_field delivery) {
+  memcpy(&w->next.lease, delivery.p, sizeof w->next.lease);
+  w->next.message = zend_string_init(delivery.p + sizeof w->next.lease, delivery.len - sizeof w->next.lease, false);
+  w->next.since = pogo_now_ms();
+  w->next.open = false;
+  w->serial = POGO_G(link).serial;
+}
+
+/* False: the script must ask the node, unless there is an exception. */
+static bool next_from_tray(pogo_worker *w) {
+  pogo_field delivery;
+  bool has_job = !w->told_to_end && pogo_tray_take(&POGO_G(link), pogo_bytes("", 0), POGO_WAIT_WORK, 0, &delivery);
+  if (has_job) {
+    keep_next(w, delivery);
+  }
+  return has_job;
+}
+
 /* Sends Next, NextTask or Wait, and keeps what the node answers. */
 static void ask_for_next(pogo_worker *w, pogo_request *r) {
   pogo_answer a;
@@ -116,10 +136,8 @@ static void ask_for_next(pogo_worker *w, pogo_request *r) {
   }
 
   if (a.code == 1 && a.len >= sizeof w->next.lease) {
-    memcpy(&w->next.lease, a.body, sizeof w->next.lease);
-    w->next.message = zend_string_init(a.body + sizeof w->next.lease, a.len - sizeof w->next.lease, false);
-    w->next.since = pogo_now_ms();
-    w->serial = POGO_G(link).serial;
+    keep_next(w, pogo_bytes(a.body, a.len));
+    POGO_G(link).tray.stage = POGO_TRAY_RUNS;
   } else if (a.code != 1 || r->op != POGO_WAIT) {
     if (a.code != 0) {
       php_error_docref(NULL, E_WARNING, "the node gave %s \"%s\" no job: code %d %.500s",
@@ -138,11 +156,17 @@ static pogo_request wait_request(pogo_worker *w, int64_t milliseconds, bool take
 }
 
 void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take) {
-  if (end_attempt(w)) {
-    pogo_request r = wait_request(w, milliseconds, take);
-    ask_for_next(w, &r);
-    w->next.open = w->next.lease && milliseconds > 0;
+  if (!end_attempt(w)) {
+    return;
   }
+  bool only_looks = take && !milliseconds && !w->next.lease;
+  if ((only_looks && next_from_tray(w)) || EG(exception)) {
+    return;
+  }
+
+  pogo_request r = wait_request(w, milliseconds, take);
+  ask_for_next(w, &r);
+  w->next.open = w->next.lease && milliseconds > 0;
 }
 
 void pogo_worker_accept(pogo_worker *w) {
@@ -163,7 +187,7 @@ void pogo_worker_accept(pogo_worker *w) {
  * exception. */
 static bool next(pogo_worker *w, zval *message) {
   pogo_worker_accept(w);
-  if (!w->next.lease) {
+  if (!w->next.lease && !next_from_tray(w) && !EG(exception)) {
     pogo_request r = w->pool ? pogo_task_request(w, POGO_NEXT_TASK, ZSTR_EMPTY_ALLOC())
                              : POGO_REQUEST(POGO_NEXT, pogo_text(w->name));
     ask_for_next(w, &r);
@@ -350,6 +374,7 @@ void pogo_worker_mshutdown(void) {
 }
 
 void pogo_worker_begin(zend_string *name, bool pool) {
+  pogo_forget(&POGO_G(worker).unsettled);
   POGO_G(worker) = (pogo_worker){.active = true, .pid = getpid(), .name = name, .pool = pool, .limit = -1};
 }
 

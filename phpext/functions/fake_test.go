@@ -132,6 +132,12 @@ func (f *fakeRunners) Wait(c *link.Conn, worker string, wait time.Duration, take
 	return c.Answer(1, nil)
 }
 
+func (f *fakeRunners) ReserveAhead(c *link.Conn, queues []string, inCluster bool) error {
+	f.note("reserve ahead %v %t", queues, inCluster)
+	return c.Answer(1, []byte("null"))
+}
+
+func (f *fakeRunners) Fill(c *link.Conn, _ string) error   { return c.Answer(1, nil) }
 func (f *fakeRunners) Keep(c *link.Conn, _ uint64) error   { return c.Answer(1, nil) }
 func (f *fakeRunners) Accept(c *link.Conn, _ uint64) error { return c.Answer(1, nil) }
 

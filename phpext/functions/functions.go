@@ -63,7 +63,9 @@ type Runners interface {
 	Keep(c *link.Conn, lease uint64) error
 	Follow(c *link.Conn, worker string, forwards map[string]string)
 	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
+	ReserveAhead(c *link.Conn, queues []string, inCluster bool) error
 	Watch(c *link.Conn, queues []string, wait time.Duration) error
+	Fill(c *link.Conn, queues string) error
 	AckAsync(c *link.Conn, lease uint64)
 	CallOff(c *link.Conn)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
@@ -155,8 +157,10 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.revision(c, f)
 	case link.Follow:
 		return s.follow(c, f)
-	case link.Reserve, link.ReserveMany, link.Watch:
+	case link.Reserve, link.ReserveMany, link.ReserveAhead, link.Watch:
 		return s.reserve(c, op, f)
+	case link.Fill:
+		return s.fill(c, f)
 	case link.AckAsync:
 		return s.ackAsync(c, f)
 	case link.SettleMany:

@@ -55,6 +55,15 @@ func (s *Server) ackAsync(c *link.Conn, f *link.Fields) error {
 	return nil
 }
 
+// fill answers a script that asks for a batch of jobs.
+func (s *Server) fill(c *link.Conn, f *link.Fields) error {
+	queues := f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Fill(c, queues)
+}
+
 // callOff takes the frame of a script that has stopped waiting for a job or a task. It has no answer.
 func (s *Server) callOff(c *link.Conn, f *link.Fields) error {
 	if err := f.Done(); err != nil {

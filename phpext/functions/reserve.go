@@ -18,9 +18,15 @@ const (
 	maxReserveQueues = 64 // their names are joined into the name of a worker
 )
 
-// reserve answers pogo_queue_reserve, pogo_queue_reserve_many and pogo_queue_watch, at once or when there is a job.
+// reserve answers pogo_queue_watch and the kinds of pogo_queue_reserve, at once or when there is a job.
 func (s *Server) reserve(c *link.Conn, op link.Op, f *link.Fields) error {
-	names, millis, most := f.String(), f.Int(), int64(0)
+	names := f.String()
+	var millis, most, inCluster int64
+	if op == link.ReserveAhead {
+		inCluster = f.Int()
+	} else {
+		millis = f.Int()
+	}
 	if op == link.ReserveMany {
 		if most = f.Int(); most < 1 || most > command.MaxRecords {
 			return fmt.Errorf("%w: a call for %d jobs", link.ErrFrame, most)
@@ -48,6 +54,8 @@ func (s *Server) reserve(c *link.Conn, op link.Op, f *link.Fields) error {
 	switch err := s.queue.Reservable(s.ctx, queues); {
 	case err == nil && op == link.Watch:
 		return s.runners.Watch(c, queues, wait)
+	case err == nil && op == link.ReserveAhead:
+		return s.runners.ReserveAhead(c, queues, inCluster != 0)
 	case err == nil:
 		return s.runners.Reserve(c, queues, wait, int(most))
 	case errors.Is(err, queue.ErrInvalidName):

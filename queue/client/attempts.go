@@ -18,6 +18,9 @@ type Attempts struct {
 	// OnAck is called for the ack of an attempt on this node, while that is not committed. It is optional too.
 	// An ack with a result is left out: nobody could repeat it from its lease alone.
 	OnAck func(lease uint64)
+	// OnUnknown may still begin the attempt that a call or some output names: a script takes jobs from its tray without
+	// telling the node. It is optional too.
+	OnUnknown func(lease uint64)
 
 	replica *Replica
 	reports *ReportWriter
@@ -83,6 +86,16 @@ func (as *Attempts) Touch(ctx context.Context, name, delivery string, run time.D
 		return queue.ErrNotHeld
 	}
 	return as.replica.AwaitOwnWrites(ctx) // this node times the attempt by its own state
+}
+
+// expect gives OnUnknown its turn.
+func (as *Attempts) expect(lease uint64) {
+	as.mu.Lock()
+	isKnown := as.running[lease] != nil
+	as.mu.Unlock()
+	if !isKnown && as.OnUnknown != nil {
+		as.OnUnknown(lease)
+	}
 }
 
 // find returns the attempt under a lease, if it runs on this node or is remembered; otherwise nil. mu is held.

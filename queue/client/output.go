@@ -47,6 +47,7 @@ func (t *tail) textFor(reason string) string {
 // Printed receives output of the attempt with that lease. The output is stored with the job when
 // the attempt is settled or ends. Later output is not stored.
 func (as *Attempts) Printed(lease uint64, text string) {
+	as.expect(lease)
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	if a := as.running[lease]; a != nil {

@@ -64,6 +64,7 @@ func (as *Attempts) TakeReport(name, delivery string, r Report) error {
 
 // keepReport keeps what only the end of the attempt writes.
 func (as *Attempts) keepReport(on *command.Command, r Report) (*queue.Delivery, error) {
+	as.expect(on.Lease)
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	a := as.running[on.Lease]

@@ -38,10 +38,10 @@ func (as *Attempts) Postpone(
 	})
 }
 
-// AckAsync is Ack without the wait, for an attempt that runs on this node. Whatever the node proposes afterwards comes
-// after it. done gets the result, however long that takes, and must not block.
+// AckAsync is Ack without the wait, for a job of this node. Whatever the node proposes afterwards comes after it. done
+// gets the result, however long that takes, and must not block.
 func (as *Attempts) AckAsync(d *queue.Delivery, when command.Urgency, done func(error)) {
-	a, cmd, err := as.beginSettling(d.ID(), &command.Command{Op: command.Ack, Queue: d.Queue})
+	a, cmd, err := as.beginSettlingAs(&command.Command{Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease})
 	if a == nil {
 		done(err)
 		return
@@ -140,19 +140,27 @@ func (as *Attempts) settle(ctx context.Context, delivery string, asked *command.
 // beginSettling makes asked the verdict of its attempt, unless that has one. It returns the attempt for endSettling,
 // and the command to propose. If there is nothing to propose, it returns no attempt, and the answer.
 func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*attempt, *command.Command, error) {
+	var isID bool
+	if asked.Job, asked.Lease, isID = queue.ParseDeliveryID(delivery); !isID {
+		asked.Lease = 0
+	}
+	as.expect(asked.Lease)
+	return as.beginSettlingAs(asked)
+}
+
+// beginSettlingAs is beginSettling for a command that names its job and its lease. No job has the lease 0.
+func (as *Attempts) beginSettlingAs(asked *command.Command) (*attempt, *command.Command, error) {
 	keepsCompleted, known := as.replica.Queues().KeepsCompleted(asked.Queue)
 	if !known {
 		return nil, nil, as.replica.Queues().Unknown(asked.Queue)
 	}
-	id, lease, ok := queue.ParseDeliveryID(delivery)
-	if !ok {
+	if asked.Lease == 0 {
 		return nil, nil, queue.ErrNotHeld
 	}
-	asked.Job, asked.Lease = id, lease
 
 	as.mu.Lock()
-	a := as.find(lease)
-	if a == nil || a.delivery.Queue != asked.Queue || a.delivery.Job != id {
+	a := as.find(asked.Lease)
+	if a == nil || a.delivery.Queue != asked.Queue || a.delivery.Job != asked.Job {
 		a = &attempt{} // the attempt runs on another node, has ended, or the id is wrong
 	}
 	if a.verdict.op == 0 {

@@ -21,6 +21,10 @@ type Refill struct {
 // Refill acks and gives back deliveries, and accepts further jobs, all in one entry. It skips a delivery that no remote
 // worker holds, because the call may be a repeat.
 func (r *Remote) Refill(ctx context.Context, asked Refill) (accepted []queue.Delivery, err error) {
+	if !r.replica.Features().HasTrays() {
+		asked.Count = 0
+	}
+
 	var plan refillPlan
 	err = r.replica.readHeld(ctx, func(state *queue.Reader, _ *storage.Tx) error {
 		plan = planRefill(state, asked)
@@ -37,7 +41,7 @@ func (r *Remote) Refill(ctx context.Context, asked Refill) (accepted []queue.Del
 	}
 
 	cmds := plan.settlements()
-	if plan.accepts = plan.accepts && r.replica.Features().HasTrays(); plan.accepts {
+	if plan.accepts {
 		ahead := &command.Command{Op: command.AcceptAhead, Key: queue.JoinNames(asked.Queues), Count: asked.Count}
 		cmds = append(cmds, r.withTerms(ahead, asked.Terms))
 	}

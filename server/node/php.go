@@ -67,7 +67,7 @@ func (n *node) startPHP() (err error) {
 	handler.Reports = n.queue
 	handler.Outbox = outbox.New(n.queue)
 	handler.Taker = n.takers().Describe
-	n.queue.OnFail = n.runners.LogFailure
+	n.queue.OnFail, n.queue.OnUnknown = n.runners.LogFailure, n.runners.CatchUpWith
 	if n.progress != nil {
 		n.queue.OnAck = n.progress.Done
 	}

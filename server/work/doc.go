@@ -6,7 +6,7 @@
 //	outlet.go      what the processes and the supervisor print
 //	beats.go       when a beat is sent, and what follows from its answer
 //	releases.go    gives back the jobs of processes that have ended
-//	trays.go       connects the processes with work_ahead to package tray
+//	trays.go       connects the processes with work_ahead to package feeder
 //	nodes.go       the calls to the nodes
 //	health.go      the health check
 package work

@@ -14,8 +14,8 @@ import (
 	"pogod/internal/children"
 	"pogod/internal/wake"
 	"pogod/server/api"
+	"pogod/server/work/feeder"
 	"pogod/workers/hosts"
-	"pogod/workers/tray"
 )
 
 const (
@@ -38,7 +38,7 @@ type process struct {
 	release   api.ReleaseName
 	cmd       *exec.Cmd
 	pulseFile *os.File
-	tray      *tray.Tray // nil: it has none
+	tray      *feeder.Feeder // nil: it has none
 	startedAt time.Time
 	signalled chan struct{}      // closed before it gets SIGTERM
 	kill      context.CancelFunc // ends it with all its descendants
@@ -124,7 +124,7 @@ var isExec = regexp.MustCompile(`^\s*(exec|command|eval|\.)\s`)
 
 // startProcess copies the output of cmd to out. The process is sent to ended when it and all its descendants are gone.
 func startProcess(
-	cmd *exec.Cmd, attachTray func(*exec.Cmd) *tray.Tray, out *outlet, ended chan<- *process,
+	cmd *exec.Cmd, attachTray func(*exec.Cmd) *feeder.Feeder, out *outlet, ended chan<- *process,
 ) (*process, error) {
 	pulseFile, err := attachPulse(cmd)
 	if err != nil {

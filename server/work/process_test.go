@@ -8,14 +8,14 @@ import (
 	"testing/synctest"
 	"time"
 
-	"pogod/workers/tray"
+	"pogod/server/work/feeder"
 )
 
 // runToEnd returns a process that has run a line of the shell.
 func runToEnd(t *testing.T, line string, out io.Writer) *process {
 	t.Helper()
 	ended := make(chan *process, 1)
-	noTray := func(*exec.Cmd) *tray.Tray { return nil }
+	noTray := func(*exec.Cmd) *feeder.Feeder { return nil }
 	p, err := startProcess(exec.Command("/bin/sh", "-c", line), noTray, newOutlet(out), ended)
 	if err != nil {
 		t.Fatal(err)

@@ -18,8 +18,8 @@ import (
 	"pogod/internal/deployment"
 	"pogod/server/api"
 	"pogod/server/config"
+	"pogod/server/work/feeder"
 	"pogod/workers/scaling"
-	"pogod/workers/tray"
 )
 
 // WorkerNameEnv gives each process its name. In the supervisor's own environment, it replaces the host's name.
@@ -183,7 +183,6 @@ func (s *supervisor) doWhatIsDue() time.Time {
 	}
 
 	for _, p := range s.processes() {
-		p.killIfStuck()
 		if p.stop != nil && !p.stop.isKilled {
 			next = earlier(next, s.hurry(p))
 		}
@@ -205,7 +204,7 @@ func (s *supervisor) start(c *command, at *place) {
 		c.release = "" // the new release's file is refused, and the way back must count as a change too
 	}
 	name := api.ProcessName(s.name, s.started)
-	attachTray := func(cmd *exec.Cmd) *tray.Tray { return s.attachTray(c, cmd, name) }
+	attachTray := func(cmd *exec.Cmd) *feeder.Feeder { return s.attachTray(c, cmd, name) }
 	p, err := startProcess(c.cmd(name), attachTray, s.output, s.ended)
 	if err != nil {
 		c.crashed(at, cut.First("it could not be started: "+err.Error(), 200), 0)

@@ -14,6 +14,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/lists"
 	"pogod/server/api"
+	"pogod/server/work/feeder"
 	"pogod/workers/tray"
 )
 
@@ -21,14 +22,14 @@ import (
 const lookForNotesEvery = time.Second
 
 // attachTray returns nil if the process has to do without.
-func (s *supervisor) attachTray(c *command, cmd *exec.Cmd, name string) *tray.Tray {
+func (s *supervisor) attachTray(c *command, cmd *exec.Cmd, name string) *feeder.Feeder {
 	if !c.WorkAhead {
 		return nil
 	}
 
 	nodes := s.beats.nodes
 	hasFailed := false // only the feeder calls its source
-	source := func(r tray.Refill) ([]tray.Job, error) {
+	source := func(r feeder.Refill) ([]feeder.Job, error) {
 		jobs, err := nodes.refill(r)
 		if err != nil && !hasFailed {
 			c.log.Warn("a call for a tray has failed; its jobs wait until a node answers", "process", name, "error", err)
@@ -37,16 +38,16 @@ func (s *supervisor) attachTray(c *command, cmd *exec.Cmd, name string) *tray.Tr
 		return jobs, err
 	}
 
-	t, err := tray.Attach(cmd, tray.Config{Dir: tray.Dir, Cluster: nodes.cluster(), Process: name, Source: source})
+	f, err := feeder.Attach(cmd, feeder.Config{Dir: feeder.Dir, Cluster: nodes.cluster(), Process: name, Source: source})
 	if err != nil {
 		c.log.Warn("a process runs without work_ahead, because it cannot have a tray", "error", err)
 	}
-	return t
+	return f
 }
 
 // leaveToTrays returns the jobs of an answer without those that wait in a tray, or whose tray has yet to settle them.
 func (s *supervisor) leaveToTrays(a answer) []api.SupervisedJob {
-	ahead := map[uint64][]tray.Name{}
+	ahead := map[uint64][]feeder.Name{}
 	for _, job := range a.Jobs {
 		if job.IsAhead {
 			ahead[job.Process] = append(ahead[job.Process], nameOf(job))
@@ -66,22 +67,15 @@ func (s *supervisor) leaveToTrays(a answer) []api.SupervisedJob {
 	})
 }
 
-// killIfStuck ends no job, so it needs no word of a node.
-func (p *process) killIfStuck() {
-	if p.tray.IsStuck() && p.pulse()&pulseBusy == 0 && !p.wasEnded() {
-		p.command.log.Error("a process hangs before a job of its tray, and is killed", "pid", p.pid())
-		p.beginStop()
-		p.killFor(api.SupervisedJob{})
-	}
-}
-
 func (s *supervisor) closeTrays() {
 	for _, p := range s.releases.dead {
 		p.tray.Close()
 	}
 }
 
-func nameOf(job api.SupervisedJob) tray.Name { return tray.Name{Queue: job.Queue, ID: job.Delivery} }
+func nameOf(job api.SupervisedJob) feeder.Name {
+	return feeder.Name{Queue: job.Queue, ID: job.Delivery}
+}
 
 // cluster tells apart the notes of supervisors that serve different clusters.
 func (n *nodes) cluster() string {
@@ -90,8 +84,8 @@ func (n *nodes) cluster() string {
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, n.proven.access.URLs)))
 }
 
-// refill is a tray.Source.
-func (n *nodes) refill(r tray.Refill) ([]tray.Job, error) {
+// refill is a feeder.Source.
+func (n *nodes) refill(r feeder.Refill) ([]feeder.Job, error) {
 	asked := api.Refill{Acks: r.Acks, Unstarted: r.Unstarted}
 	if next := new(api.Next); r.Count > 0 && json.Unmarshal([]byte(r.Wish), next) == nil {
 		asked.Next, asked.Count = next, uint64(r.Count)
@@ -104,11 +98,11 @@ func (n *nodes) refill(r tray.Refill) ([]tray.Job, error) {
 	if answer.Deliveries == nil {
 		return nil, errors.New("the answer is not that of pogod")
 	}
-	return lists.Map(answer.Deliveries, func(j laidJob) tray.Job { return tray.Job(j) }), nil
+	return lists.Map(answer.Deliveries, func(j laidJob) feeder.Job { return feeder.Job(j) }), nil
 }
 
 // laidJob keeps the JSON of a delivery, so that the process gets all members, also those of a newer node.
-type laidJob tray.Job
+type laidJob feeder.Job
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (j *laidJob) UnmarshalJSON(text []byte) error {
@@ -119,13 +113,13 @@ func (j *laidJob) UnmarshalJSON(text []byte) error {
 // settleAbandoned settles the jobs of processes that have died with another supervisor, until ctx ends. It asks also
 // for those that had other URLs, which may have led to the same cluster.
 func (n *nodes) settleAbandoned(ctx context.Context, log *slog.Logger) {
-	settled := map[string]bool{} // by process
+	settled := map[string]bool{} // by the path of the notes
 	for {
-		bySupervisor := map[string]map[uint64]tray.Abandoned{}
-		for _, notes := range tray.FindAbandoned(tray.Dir) {
-			if name, process, ok := api.SupervisorOf(notes.Process); ok && !settled[notes.Process] {
+		bySupervisor := map[string]map[uint64]feeder.Abandoned{}
+		for _, notes := range feeder.FindAbandoned(feeder.Dir, settled) {
+			if name, process, ok := api.SupervisorOf(notes.Process); ok {
 				if bySupervisor[name] == nil {
-					bySupervisor[name] = map[uint64]tray.Abandoned{}
+					bySupervisor[name] = map[uint64]feeder.Abandoned{}
 				}
 				bySupervisor[name][process] = notes
 			}
@@ -140,8 +134,8 @@ func (n *nodes) settleAbandoned(ctx context.Context, log *slog.Logger) {
 				log.Info("the jobs of a dead supervisor's trays are settled", "supervisor", name, "jobs", jobs)
 			}
 			for _, notes := range processes {
-				if notes.Age >= tray.DoubtFor { // until then, its last call may still accept jobs
-					settled[notes.Process] = true
+				if notes.Age >= feeder.DoubtFor { // until then, its last call may still accept jobs
+					settled[notes.Path] = true
 					notes.RemoveIfOf(n.cluster())
 				}
 			}
@@ -154,14 +148,14 @@ func (n *nodes) settleAbandoned(ctx context.Context, log *slog.Logger) {
 }
 
 // settleJobsOf says the last beat of a dead supervisor, and settles the jobs of the answer by their notes.
-func (n *nodes) settleJobsOf(supervisor string, processes map[uint64]tray.Abandoned) (count int, err error) {
+func (n *nodes) settleJobsOf(supervisor string, processes map[uint64]feeder.Abandoned) (count int, err error) {
 	const lastNumber = 1 << 53
 	answer, err := n.beat(&api.Beat{
 		Supervisor: supervisor, Number: lastNumber, Commands: []api.BeatCommand{}, Consistent: true, Stopped: true,
 	})
 
 	for jobs := range slices.Chunk(answer.Jobs, tray.MostJobs) {
-		var r tray.Refill
+		var r feeder.Refill
 		for _, job := range jobs {
 			notes, hasNotes := processes[job.Process]
 			if !hasNotes {
@@ -169,10 +163,10 @@ func (n *nodes) settleJobsOf(supervisor string, processes map[uint64]tray.Abando
 			}
 
 			count++
-			switch {
-			case notes.Done[job.Delivery]:
+			switch isDone, hasBegun := notes.IsDone[job.Delivery]; {
+			case isDone:
 				r.Acks = append(r.Acks, nameOf(job))
-			case job.IsAhead && !notes.Begun[job.Delivery]:
+			case job.IsAhead && !hasBegun:
 				r.Unstarted = append(r.Unstarted, nameOf(job))
 			default:
 				how := api.Release{Cause: "interrupted", Fail: api.Fail{Reason: "its supervisor has died"}}

@@ -1,13 +1,17 @@
 package ahead
 
-import "time"
+import (
+	"time"
+
+	"pogod/workers/tray"
+)
 
 const (
 	// QuickReturn is how soon after it began to settle its job a script must ask again to count as quick: the wait for
 	// other workers, one sync of the log, and a little more.
 	QuickReturn = 40 * time.Millisecond
 	// shortJob is the longest usual time of a script's jobs for which it needs any ahead.
-	shortJob = 10 * time.Millisecond
+	shortJob = tray.ShortJob
 	// horizon is how long the jobs that are reserved ahead should last: some commits of a slow disk.
 	horizon = 25 * time.Millisecond
 	// IdleAfter is how long a script may wait for a job and still need some ahead.
@@ -51,6 +55,9 @@ func (p *Pace) Strays() {
 	p.isQuick = false
 	p.returnBy = time.Time{}
 }
+
+// IsQuick reports whether the script has come straight back after its last job.
+func (p *Pace) IsQuick() bool { return p.isQuick }
 
 // IsExpected reports whether the script is about to ask for its next job.
 func (p *Pace) IsExpected(now time.Time) bool { return p.isQuick && now.Before(p.returnBy) }

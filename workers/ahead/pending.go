@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/workers/tray"
 )
 
 const (
@@ -17,7 +18,7 @@ const (
 	// attempt.
 	MaxWait = time.Second
 	// MaxWaitAhead is MaxWait for a worker that works ahead. Other nodes and other workers may be free meanwhile.
-	MaxWaitAhead = 50 * time.Millisecond
+	MaxWaitAhead = tray.TakeBackAfter
 	// OfferLasts is how long a remote worker has to accept an offer.
 	OfferLasts = 5 * time.Second
 )
@@ -43,6 +44,7 @@ type Config struct {
 type Pending struct {
 	cfg      Config
 	lines    lines
+	laid     map[string]laidJobs  // by worker, if it has any
 	handled  map[uint64]outcome   // by lease, until the state no longer has it
 	offers   map[uint64]time.Time // likewise: when each goes back
 	expected map[string]bool      // the workers of Expect; true if it was called since the last Match
@@ -64,6 +66,7 @@ const (
 func New(cfg Config) *Pending {
 	return &Pending{
 		cfg: cfg, handled: map[uint64]outcome{}, offers: map[uint64]time.Time{}, expected: map[string]bool{},
+		laid: map[string]laidJobs{},
 	}
 }
 
@@ -160,8 +163,10 @@ func (p *Pending) Forget(find func(lease uint64) *queue.Delivery) {
 	maps.DeleteFunc(p.expected, func(worker string, isRenewed bool) bool { return !isRenewed && !p.Has(worker) })
 }
 
-// Has reports whether a job of a worker is pending, or IsReturning.
-func (p *Pending) Has(worker string) bool { return p.Len(worker) > 0 || p.IsReturning(worker) }
+// Has reports whether a job of a worker is pending, HasLaid, or IsReturning.
+func (p *Pending) Has(worker string) bool {
+	return p.Len(worker) > 0 || p.HasLaid(worker) || p.IsReturning(worker)
+}
 
 // Len returns how many jobs of a worker are pending.
 func (p *Pending) Len(worker string) int { return len(p.lines[worker].jobs) }

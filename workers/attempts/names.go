@@ -23,6 +23,13 @@ func (t *Table) Named(lease uint64) (n hosts.Named, ok bool) {
 	return n, true
 }
 
+// Remember is for an attempt that has ended before the node knew of it.
+func (t *Table) Remember(d *queue.Delivery) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.names.add(d)
+}
+
 // name is what the log says of an attempt.
 type name struct {
 	lease   uint64

@@ -19,6 +19,7 @@ var PackageSettings = []string{
 	"POGOD_QUEUES",
 	"POGOD_REPLACES",
 	"POGOD_WORKER_NAME",
+	"POGOD_WORK_AHEAD",
 }
 
 // Environment returns this process's variables for a child. Of those that begin with POGOD_, it has only

@@ -2,7 +2,8 @@
 //
 // The replicated state cannot tell a job that waited in its node from one that ran, and an ack reaches the log later
 // than its script has sent it. So the node writes "begun" before a delivery goes out, and "done" when its script acks.
-// The record is never synced, because the page cache outlives the process.
+// A script that takes its jobs from a tray writes both itself, into a file beside the record. The node copies them
+// before it empties that. Nothing is ever synced, because the page cache outlives the process.
 //
 // After a kill, the next process settles the jobs of the old session by the record. After a power cut the file may
 // hold an older version, in which a job that has run has not begun. So a record says nothing unless all this holds:

@@ -12,7 +12,8 @@ import (
 //	head   version 8 | cache 32 | session 8 | entry 8 | zeros 4 | CRC32C 4
 //	slot   lease 8 | stage 1 | zeros 3 | CRC32C 4, or only zeros if it was never used
 const (
-	version  = 1
+	// version tells of the trays beside the file. A reader of version 1 would give back the jobs that have begun there.
+	version  = 2
 	headSize = 64
 	slotSize = 16
 
@@ -62,7 +63,7 @@ func encodeSlot(buf []byte, lease uint64, s stage) []byte {
 
 // decode reads a file. ok is false unless it is whole.
 func decode(file []byte) (h head, stages map[uint64]stage, ok bool) {
-	if len(file) < leastSize || len(file)%slotSize != 0 || file[0] != version || !isSealed(file[:headSize]) {
+	if len(file) < leastSize || len(file)%slotSize != 0 || file[0] > version || !isSealed(file[:headSize]) {
 		return head{}, nil, false
 	}
 	h.cache = CacheID(file[8:])

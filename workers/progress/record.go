@@ -26,7 +26,7 @@ type Config struct {
 	Log   *slog.Logger
 }
 
-// Record is the file of one node. Follow, Begun, Unstarted and Close do nothing on a nil Record.
+// Record is the file of one node. Follow, Begun, Unstarted, Done and Close do nothing on a nil Record.
 //
 // Its methods write to the page cache, so they wait only for a disk that hangs.
 type Record struct {
@@ -43,7 +43,8 @@ type Record struct {
 
 	// What the last process has left. head.session says whether it is trusted, and for which session.
 	left    map[uint64]stage
-	checked bool // against the log
+	checked bool     // against the log
+	trays   []string // the paths of their notes
 
 	// This process's own session.
 	session uint64          // 0: it has none yet
@@ -67,7 +68,12 @@ func Open(cfg Config) (*Record, error) {
 	}
 
 	content, _ := os.ReadFile(cfg.Path) // one that cannot be read says nothing
-	if h, stages, whole := decode(content); whole && cfg.Cache != (CacheID{}) && h.cache == cfg.Cache {
+	h, stages, whole := decode(content)
+	inTrays, errTrays := r.seizeTrays()
+	if whole && errTrays == nil && cfg.Cache != (CacheID{}) && h.cache == cfg.Cache {
+		for lease, reached := range inTrays {
+			stages[lease] = max(stages[lease], reached)
+		}
 		r.head, r.left = h, stages
 	}
 	return r, r.do(r.open)
@@ -89,10 +95,13 @@ func (r *Record) Close() {
 func (r *Record) Remove() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.file == nil {
-		return nil
+	if r.file != nil {
+		if err := r.remove(); err != nil {
+			return err
+		}
 	}
-	return r.remove()
+	r.removeTrays()
+	return nil
 }
 
 // remove deletes the file, and then closes it. mu is held.
@@ -135,6 +144,7 @@ func (r *Record) Follow(session uint64, reserved func(lease uint64) bool) {
 		r.session, r.head.session = session, session
 		r.left, r.slots = nil, map[uint64]slot{}
 		r.free, r.end = nil, headSize
+		r.removeTrays()
 	}
 	for lease, s := range r.slots {
 		if !reserved(lease) {

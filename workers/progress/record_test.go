@@ -169,6 +169,10 @@ func TestARecordThatMayBeWrongSaysNothing(t *testing.T) {
 			n.put(old)
 			n.start(thisBoot)
 		},
+		"a tray that cannot be read": func(n *node) {
+			_ = os.Mkdir(filepath.Join(filepath.Dir(n.path), trayPrefix+"1"), 0o700)
+			n.start(thisBoot)
+		},
 		"not written": func(n *node) {
 			n.breakFile()
 			if err := n.Begun(2); err != nil {

@@ -1,20 +1,19 @@
-// Package tray gives a process its jobs without a call for each. A feeder accepts jobs in batches, and lays them into a
-// socket. The process takes one, and notes in a file that it has begun, and then that it is done. The feeder acks those
-// in batches too. DESIGN.md has the reasons, and php/src/Remote/Tray.php is the other side.
+// Package tray lets a process take short jobs without a call for each. Its feeder, a node or "pogod work", hands it a
+// batch of deliveries. The process runs them in their order, and notes in a file how far it has come. DESIGN.md has the
+// reasons. phpext/ext/tray.c and php/src/Remote/Tray.php are the other side.
 //
-// The process inherits three descriptors, which Env names:
+// Both only append to that file. Its first line names the process, and each batch adds two lines:
 //
-//	jobs      a socket with one message for each of these:
-//	            job ID DEADLINE JSON  a delivery, which must not begin after that Unix millisecond
-//	            dry                   no more jobs will come, so close
-//	            closed                the acks are committed, and the jobs that have not begun are back
-//	notes     a file, to which it appends lines:
-//	            B ID               before the delivery's handler begins
-//	            D ID               in place of its ack
-//	requests  a pipe, with a line for each of these:
-//	            open JSON          begin to lay jobs; the JSON says which, and goes to Source
-//	            more               the socket is empty
-//	            close              it begins no further job, and notes nothing more
+//	L ID ID ID    the feeder lays these deliveries
+//	BDBDBT        a byte for each note
 //
-// A process opens only while it holds no job, and makes no other call to a node from then until it has read "closed".
+// The notes are:
+//
+//	B   the process begins the next job
+//	D   that job is done, and the feeder is to ack it
+//	T   the feeder takes the other jobs back
+//
+// The process is told where its first note must land. It reads each note back from its place, and one that is not there
+// does not count. So the order in the file decides who has a job. After such a note, and after any request to its
+// feeder or a node, the process forgets the batch. It also begins no job after the batch's deadline.
 package tray

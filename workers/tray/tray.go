@@ -1,214 +1,192 @@
 package tray
 
 import (
-	"bufio"
-	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"os/exec"
 	"strings"
-	"sync"
-	"syscall"
 	"time"
 
-	"pogod/internal/wake"
-	"pogod/queue/queuejson"
+	"golang.org/x/sys/unix"
 )
 
-// Env has the three descriptors of a process, each with its inode, as in "4:812 5:77 6:813". A program between may have
-// put other files there.
-const Env = "POGOD_WORKER_TRAY"
+const (
+	// BeginWithin bounds the deadline of a job. So none begins later than that after a pause or a cancellation, even if
+	// its feeder is frozen.
+	BeginWithin = 100 * time.Millisecond
+	// TakeBackAfter is how long a job waits at its feeder and in a tray. It then goes back, for a worker that may be idle.
+	TakeBackAfter = 50 * time.Millisecond
+	// ShortJob is the time of a job from which a tray is of no use.
+	ShortJob = 10 * time.Millisecond
 
-// Name names a delivery.
-type Name = queuejson.DeliveryName
+	// MostJobs is the size of the largest batch.
+	MostJobs = 256
+	// FirstJobs is the size while nothing is known of the jobs.
+	FirstJobs = 4
+	// batchLasts is how long the process should take for one.
+	batchLasts = 12 * time.Millisecond
 
-// Job is a delivery for a tray.
-type Job struct {
-	Name
-	JSON []byte
-}
+	// fullFrom is the size of the notes from which they should be emptied. That takes 10,000 jobs.
+	fullFrom = 256 << 10
+	// allocateAhead is how much more space is set aside than a batch needs.
+	allocateAhead = 16 << 10
+)
 
-// Refill is one call for a tray.
-type Refill struct {
-	Acks, Unstarted []Name
-	Wish            string // the JSON with which the process has opened the tray
-	Count           int    // of further jobs, at most
-}
-
-// Source makes that call, within a time-out of its own. After an error, any part of it may still take effect.
-type Source func(Refill) ([]Job, error)
-
-// Config is what a Tray needs.
-type Config struct {
-	Dir     string // for the notes
-	Cluster string // the same for all feeders of one cluster, and fit for the name of a file
-	Process string // its name
-	Source  Source
-}
-
-// Tray feeds one process. Its methods are safe for concurrent use, and never wait for a node. A nil Tray has no jobs.
+// Tray is the feeder's side for one process. It is not safe for concurrent use, and its methods wait for a disk that
+// hangs.
 type Tray struct {
-	source   Source
-	requests *os.File      // the reading end
-	asker    *os.File      // the writing end
-	changed  chan struct{} // holds one signal for the feeder
-	quit     context.CancelFunc
+	file      *os.File
+	path      string // "": it has none
+	start     int64  // of the first batch
+	allocated int64
 
-	mu sync.Mutex // guards the rest; not held during a call
-	feeder
+	// The last batch.
+	notesAt int64
+	jobs    int
+	laidAt  time.Time
+
+	room int
 }
 
-// Attach makes a tray for a command that has not started. The caller must call Close.
-func Attach(cmd *exec.Cmd, cfg Config) (_ *Tray, err error) {
-	t := &Tray{source: cfg.Source, changed: make(chan struct{}, 1), quit: func() {}}
-	if t.notes, err = createNotes(cfg.Dir, cfg.Cluster, cfg.Process); err != nil {
+// Create makes the notes in a directory, under a name that begins with prefix. They are locked for as long as the
+// feeder or any of its processes has them open.
+func Create(dir, prefix, process string) (*Tray, error) {
+	file, err := os.CreateTemp(dir, prefix)
+	if err != nil {
 		return nil, err
 	}
-	if t.socket, err = newSocket(); err != nil {
-		t.notes.remove()
+	return open(file, file.Name(), process)
+}
+
+// InMemory is Create for notes that nobody will read after their feeder.
+func InMemory(process string) (*Tray, error) {
+	fd, err := unix.MemfdCreate("tray", unix.MFD_CLOEXEC)
+	if err != nil {
+		return nil, os.NewSyscallError("memfd_create", err)
+	}
+	return open(os.NewFile(uintptr(fd), "tray"), "", process)
+}
+
+func open(file *os.File, path, process string) (*Tray, error) {
+	t := &Tray{file: file, path: path, start: int64(len(process)), room: FirstJobs}
+	t.notesAt = t.start
+
+	_, err := unix.FcntlInt(file.Fd(), unix.F_SETFL, unix.O_APPEND)
+	if err = errors.Join(err, unix.Flock(int(file.Fd()), unix.LOCK_EX)); err == nil {
+		_, err = file.WriteString(process)
+	}
+	if err != nil {
+		t.Remove()
 		return nil, err
 	}
-	if t.requests, t.asker, err = os.Pipe(); err != nil {
-		t.notes.remove()
-		return nil, errors.Join(err, t.socket.close())
-	}
-
-	var named []string
-	for _, file := range []*os.File{t.socket.theirs, t.notes.File, t.asker} {
-		info, _ := file.Stat() // it is open
-		named = append(named, fmt.Sprint(3+len(cmd.ExtraFiles), ":", info.Sys().(*syscall.Stat_t).Ino))
-		cmd.ExtraFiles = append(cmd.ExtraFiles, file)
-	}
-	cmd.Env = append(cmd.Environ(), Env+"="+strings.Join(named, " "))
-
-	var ctx context.Context
-	ctx, t.quit = context.WithCancel(context.Background())
-	go t.listen()  // ended by End
-	go t.feed(ctx) // ended by Close
 	return t, nil
 }
 
-// Running returns the delivery that the process has begun last, unless it has noted that as done. The process settles
-// that one itself, and may have done so.
-func (t *Tray) Running() (id string) {
-	t.do(func() {
-		t.readNotes()
-		id = t.running.ID
-	})
-	return id
+// File is what the process must get.
+func (t *Tray) File() *os.File { return t.file }
+
+// Room returns how many jobs the next batch should have.
+func (t *Tray) Room() int { return t.room }
+
+// Lay begins a batch, and returns the place of its first note. The process must have forgotten the last one.
+func (t *Tray) Lay(ids []string, now time.Time) (notesAt int64, err error) {
+	line := "\n" + batchMark + strings.Join(ids, " ") + "\n"
+	if _, err := t.file.WriteString(line); err != nil {
+		return 0, err
+	}
+	if notesAt, err = t.file.Seek(0, io.SeekEnd); err != nil {
+		return 0, err
+	}
+
+	t.notesAt, t.jobs, t.laidAt = notesAt, len(ids), now
+	return notesAt, t.allocate(notesAt + int64(2*len(ids)+1))
 }
 
-// HasJobs reports whether jobs wait in the tray, or are yet to be acked or given back.
-func (t *Tray) HasJobs() (has bool) {
-	t.do(func() { has = len(t.waiting) > 0 || t.owes() })
-	return has
+// allocate sees to it that a disk which fills up still takes the note of TakeBack.
+func (t *Tray) allocate(size int64) error {
+	if size <= t.allocated {
+		return nil
+	}
+
+	err := unix.Fallocate(int(t.file.Fd()), unix.FALLOC_FL_KEEP_SIZE, t.notesAt, size+allocateAhead-t.notesAt)
+	if err != nil && !errors.Is(err, unix.EOPNOTSUPP) {
+		return fmt.Errorf("set space aside for the notes of a tray: %w", err)
+	}
+	t.allocated = size + allocateAhead
+	return nil
 }
 
-// IsStuck reports whether the process hangs on to a job that it may no longer begin. Only its end gives that back.
-func (t *Tray) IsStuck() (is bool) {
-	t.do(func() { is = t.lateLooks >= stuckLooks })
-	return is
+// Taken says how far a process has come in a batch.
+type Taken struct {
+	Begun int
+	Done  int           // as many, or one less
+	Took  time.Duration // since the batch was laid
 }
 
-// Saw takes the deliveries that a node has shown for this tray since a time. Those of a lost answer then go back.
-func (t *Tray) Saw(held []Name, since time.Time) {
-	t.do(func() {
-		if len(held) > 0 || t.hasDoubt() {
-			t.seen, t.seenAt = make(map[Name]bool, len(held)), since
-			for _, name := range held {
-				t.seen[name] = true
-			}
-			wake.Signal(t.changed)
-		}
-	})
+// Each returns the time of one job.
+func (t Taken) Each() time.Duration { return t.Took / time.Duration(max(t.Begun, 1)) }
+
+// TakeBack ends the batch of a process that may still be at it. After an error, nobody knows which jobs have begun.
+func (t *Tray) TakeBack(now time.Time) (Taken, error) {
+	if t.stop() != nil { // the deadline stops the process too
+		time.Sleep(BeginWithin)
+		_ = t.stop() // while that fails, so do the notes of the process
+	}
+	return t.Collect(now)
 }
 
-// Stop takes the jobs back. The process gets no further one.
-func (t *Tray) Stop() { t.change(func() { t.isStopped = true }) }
-
-// End is for a process that is gone with all its descendants. The tray still settles what that has left.
-func (t *Tray) End() {
-	t.change(func() {
-		if t.socket == nil {
-			return
-		}
-		t.readNotes()
-		t.close()
-		_ = errors.Join(t.socket.close(), t.requests.Close(), t.asker.Close()) // nobody reads them any more
-		t.socket, t.endedAt = nil, time.Now()
-	})
+// stop appends, as Linux does at any offset. Unlike a write, it leaves the position at which PHP may be about to read.
+func (t *Tray) stop() error {
+	_, err := t.file.WriteAt([]byte(takenBack), 0)
+	return err
 }
 
-// Discard is Close for a feeder that lives on. It leaves no notes, which would tell of its death.
-func (t *Tray) Discard() {
-	t.End()
-	t.do(func() {
-		if t.quit(); t.notes != nil {
-			t.notes.remove()
-			t.notes = nil
-		}
-	})
+// Collect is TakeBack for a process that has forgotten its batch, or is gone.
+func (t *Tray) Collect(now time.Time) (Taken, error) {
+	notes := make([]byte, 2*t.jobs)
+	size, err := t.file.ReadAt(notes, t.notesAt)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return Taken{}, err
+	}
+
+	taken := count(notes[:size])
+	taken.Took = now.Sub(t.laidAt)
+	t.adapt(taken)
+	return taken, nil
 }
 
-// Close is End, but makes no further call. If jobs may be left, their notes stay for FindAbandoned.
+// adapt lets a batch grow only as fast as the process shows that it takes its jobs.
+func (t *Tray) adapt(taken Taken) {
+	most := max(2*taken.Begun, FirstJobs)
+	if taken.Done == t.jobs { // the feeder may have had fewer jobs than there was room for
+		most = max(most, t.room)
+	}
+	lasting := int(batchLasts / max(taken.Each(), 1))
+	t.room = max(min(most, lasting, MostJobs), 1)
+}
+
+// IsFull reports whether it is time for Empty.
+func (t *Tray) IsFull() bool { return t.notesAt >= fullFrom }
+
+// Empty forgets all batches. Call it between two, once no successor would need their notes.
+func (t *Tray) Empty() error {
+	if err := t.file.Truncate(t.start); err != nil {
+		return err
+	}
+	t.notesAt, t.allocated = t.start, 0
+	return nil
+}
+
+// Close leaves the notes for a successor.
 func (t *Tray) Close() {
-	t.End()
-	t.do(func() {
-		t.quit()
-		t.endedAt = time.Time{} // a supervisor that stops has given that job back, or says so
-		t.dropNotesIfSettled()
-		if t.notes != nil {
-			_ = t.notes.Close() // it was only read
-			t.notes = nil
-		}
-	})
+	_ = t.file.Close() // nothing was to be synced
 }
 
-func (t *Tray) do(f func()) {
-	if t != nil {
-		t.mu.Lock()
-		defer t.mu.Unlock()
-		f()
+// Remove is Close for notes that nobody needs.
+func (t *Tray) Remove() {
+	if t.path != "" {
+		_ = os.Remove(t.path) // a successor removes what is left
 	}
-}
-
-// change is do, and wakes the feeder.
-func (t *Tray) change(f func()) {
-	t.do(func() {
-		f()
-		wake.Signal(t.changed)
-	})
-}
-
-func (t *Tray) listen() {
-	for lines := bufio.NewScanner(t.requests); lines.Scan(); {
-		t.change(func() { t.hear(lines.Text(), time.Now()) })
-	}
-}
-
-// feed makes one call at a time.
-func (t *Tray) feed(ctx context.Context) {
-	timer := time.NewTimer(time.Hour)
-	defer timer.Stop()
-
-	for ctx.Err() == nil {
-		t.mu.Lock()
-		sentAt := time.Now()
-		refill, pause := t.step(sentAt)
-		t.mu.Unlock()
-
-		if refill != nil {
-			jobs, err := t.source(*refill)
-			t.do(func() { t.refilled(refill, jobs, err, sentAt, time.Now()) })
-			continue
-		}
-
-		timer.Reset(pause)
-		select {
-		case <-timer.C:
-		case <-t.changed:
-		case <-ctx.Done():
-		}
-	}
+	t.Close()
 }

@@ -11,7 +11,8 @@ use Pogod\Http\Request;
 use Pogod\Http\Unsent;
 
 /**
- * The jobs that "pogod work" lays ready for this process, with work_ahead. workers/tray/doc.go has the protocol.
+ * The jobs that "pogod work" lays ready for this process, with work_ahead. server/work/feeder/doc.go and
+ * workers/tray/doc.go have the protocol.
  *
  * @internal
  */
@@ -47,10 +48,16 @@ final class Tray
     /** The handler of a signal must not close it then: nobody would know whether the note counts. */
     private bool $isNoting = false;
 
-    /** The id of the delivery that may begin, or that has begun. */
+    /** @var list<array<string, mixed>> the deliveries that are left of the batch, the last one first */
+    private array $batch = [];
+
+    /** The id of the delivery that may begin, or that has begun and is not done. */
     private ?string $last = null;
 
-    /** The Unix time after which that must not begin. */
+    /** Where the next note must land. Null: the batch has ended. */
+    private ?int $at = null;
+
+    /** The Unix time after which no job of the batch must begin. */
     private float $deadline = 0.0;
 
     /** How far the wall clock was ahead of the steady one when the tray was opened. */
@@ -61,17 +68,18 @@ final class Tray
     private float $restsUntil = -INF;
 
     /**
-     * @param resource $jobs
+     * @param resource $answers
      * @param resource $notes
      * @param resource $requests
      */
     private function __construct(
-        private readonly mixed $jobs,
+        private readonly mixed $answers,
         private readonly mixed $notes,
         private readonly mixed $requests,
     ) {
         $this->pid = getmypid();
-        stream_set_blocking($jobs, false);
+        stream_set_blocking($answers, false);
+        stream_set_read_buffer($notes, 0);
     }
 
     /** Null also in a forked child, and in a program that a worker has started. */
@@ -98,6 +106,8 @@ final class Tray
     {
         $this->readClosed();
         if (!$this->isClosing && $this->ask('open ' . json_encode($wish->members()['next']))) {
+            $this->last = $this->at = null;
+            $this->batch = [];
             $this->isOpen = true;
             $this->begun = 0;
             $this->lead = microtime(true) - Clock::now();
@@ -108,17 +118,16 @@ final class Tray
     /** @return array<string, mixed>|null the next delivery; null: the tray has closed */
     public function take(): ?array
     {
-        $packet = $this->isOpen ? $this->receive() ?? $this->awaitJob() : null;
-        $words = explode(' ', $packet ?? '', 4);
-        $delivery = $words[0] === 'job' ? json_decode($words[3], true) : null;
-        if (!is_array($delivery)) {
+        if ($this->isOpen && $this->batch === [] && $this->last === null) {
+            $this->awaitBatch();
+        }
+        $delivery = $this->isOpen && $this->last === null ? array_pop($this->batch) : null;
+        if ($delivery === null) {
             $this->close();
 
             return null;
         }
-
-        $this->last = $words[1];
-        $this->deadline = (int) $words[2] / 1000;
+        $this->last = $delivery['id'];
 
         return $delivery;
     }
@@ -143,7 +152,12 @@ final class Tray
     {
         $this->hasAcks = $this->hasAcks || $this->isOpen;
 
-        return $this->note('D', $id);
+        if (!$this->note('D', $id)) {
+            return false;
+        }
+        $this->last = null;
+
+        return true;
     }
 
     /** Gives all jobs back that have not begun. It does not wait for that. */
@@ -153,7 +167,6 @@ final class Tray
             return;
         }
         $this->isOpen = false;
-        $this->last = null;
         $this->ask('close');
         $this->isClosing = true; // not before, or the handler of a signal could wait for an answer in vain
 
@@ -190,9 +203,11 @@ final class Tray
         if (count($given) !== 3 || !Pulse::isChildOfSupervisor()) {
             return false;
         }
-        [$jobs, $notes, $requests] = array_map(Inherited::open(...), $given);
+        [$answers, $notes, $requests] = array_map(Inherited::open(...), $given);
 
-        return $jobs === false || $notes === false || $requests === false ? false : new self($jobs, $notes, $requests);
+        return $answers === false || $notes === false || $requests === false
+            ? false
+            : new self($answers, $notes, $requests);
     }
 
     /**
@@ -215,20 +230,26 @@ final class Tray
         } while ($packet !== null);
     }
 
-    private function awaitJob(): ?string
+    private function awaitBatch(): void
     {
         if ($this->begun > 0) {
             $this->ask('more');
         }
         $this->select(self::LONGEST_WAIT);
 
-        return $this->receive();
+        $words = explode(' ', $this->receive() ?? '', 4);
+        $batch = $words[0] === 'jobs' ? json_decode($words[3], true) : null;
+        if (is_array($batch)) {
+            $this->at = (int) $words[1];
+            $this->deadline = (int) $words[2] / 1000;
+            $this->batch = array_reverse($batch);
+        }
     }
 
     private function receive(): ?string
     {
         // @mago-expect analysis:too-few-arguments the others are optional
-        $packet = stream_socket_recvfrom($this->jobs, self::MOST_BYTES) ?: null;
+        $packet = stream_socket_recvfrom($this->answers, self::MOST_BYTES) ?: null;
         if ($packet === 'closed') {
             $this->isClosing = $this->hasAcks = false;
             Api::$beforeTry = null;
@@ -240,17 +261,24 @@ final class Tray
     /** A signal ends it. */
     private function select(float $seconds): void
     {
-        $streams = [$this->jobs];
+        $streams = [$this->answers];
         $none = null;
         Quietly::call(static fn (): bool => (bool) stream_select($streams, $none, $none, 0, (int) ($seconds * 1e6)));
     }
 
+    /** Whether the note counts. After one that does not, no further one is written. */
     private function note(string $kind, string $id): bool
     {
         $this->isNoting = true;
         try {
-            return $this->isOpen && $id === $this->last && $this->pid === getmypid()
-                && self::write($this->notes, "$kind $id\n");
+            if (!$this->isOpen || $this->at === null || $id !== $this->last || $this->pid !== getmypid()) {
+                return false;
+            }
+            $counts = self::write($this->notes, $kind) && fseek($this->notes, $this->at) === 0
+                && fread($this->notes, 1) === $kind;
+            $this->at = $counts ? $this->at + 1 : null;
+
+            return $counts;
         } finally {
             $this->isNoting = false;
         }

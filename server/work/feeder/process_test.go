@@ -1,6 +1,7 @@
-package tray
+package feeder
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -13,64 +14,88 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/workers/tray/traytest"
 )
 
-// process is the other side of a tray, within the test.
+// process is the other side of a feeder, within the test.
 type process struct {
-	*Tray
-	t                     *testing.T
-	jobs, notes, requests *os.File
+	*Feeder
+	traytest.Process
+	t                 *testing.T
+	answers, requests *os.File
+
+	batch    []Name // those that are left
+	deadline time.Time
 }
 
 func attach(t *testing.T, dir string, source Source) *process {
 	t.Helper()
 	cmd := &exec.Cmd{}
-	tray, err := Attach(cmd, Config{Dir: dir, Cluster: "c", Process: "pod/7", Source: source})
+	f, err := Attach(cmd, Config{Dir: dir, Cluster: "c", Process: "pod/7", Source: source})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(tray.Close)
-	return &process{tray, t, cmd.ExtraFiles[0], cmd.ExtraFiles[1], cmd.ExtraFiles[2]}
+	t.Cleanup(f.Close)
+	files := cmd.ExtraFiles
+	return &process{Feeder: f, Process: traytest.Process{Notes: files[1]}, t: t, answers: files[0], requests: files[2]}
 }
 
-func (p *process) ask(request string)        { fmt.Fprintln(p.requests, request) }
-func (p *process) note(kind byte, id string) { fmt.Fprintf(p.notes, "%c %s\n", kind, id) }
-
-// receive returns the next message's first word, or for a job its id and whether that may still begin.
-func (p *process) receive() (word string, isInTime bool) {
+// ask returns the first word of the answer.
+func (p *process) ask(request string) string {
 	p.t.Helper()
-	message, n := make([]byte, mostMessage), 0
-	eventually(p.t, "a message comes", func() bool {
+	p.At, p.batch = 0, nil
+	fmt.Fprintln(p.requests, request)
+	return p.receive()
+}
+
+func (p *process) receive() string {
+	p.t.Helper()
+	packet, n := make([]byte, 128<<10), 0
+	eventually(p.t, "a packet comes", func() bool {
 		var err error
-		n, _, err = unix.Recvfrom(int(p.jobs.Fd()), message, unix.MSG_DONTWAIT)
+		n, _, err = unix.Recvfrom(int(p.answers.Fd()), packet, unix.MSG_DONTWAIT)
 		return err == nil
 	})
 
-	words := strings.Fields(string(message[:min(n, 128)]))
-	if words[0] != "job" {
-		return words[0], false
-	}
-	deadline, _ := strconv.ParseInt(words[2], 10, 64)
-	return words[1], time.Now().UnixMilli() <= deadline
-}
-
-// take opens the tray, again if its job was taken back before it was read.
-func (p *process) take() (id string) {
-	p.t.Helper()
-	for {
-		p.ask("open {}")
-		if id, _ = p.receive(); id != "dry" {
-			return id
+	words := strings.SplitN(string(packet[:n]), " ", 4)
+	if words[0] == "jobs" {
+		p.At, _ = strconv.ParseInt(words[1], 10, 64)
+		deadline, _ := strconv.ParseInt(words[2], 10, 64)
+		p.deadline = time.UnixMilli(deadline)
+		if err := json.Unmarshal([]byte(words[3]), &p.batch); err != nil {
+			p.t.Fatal(err)
 		}
-		p.close()
+	}
+	return words[0]
+}
+
+// next begins the next job of an open tray. It returns "" if the process must close.
+func (p *process) next() (id string) {
+	p.t.Helper()
+	if len(p.batch) == 0 && p.ask("more") != "jobs" || time.Now().After(p.deadline) || !p.Begin() {
+		return ""
+	}
+	id, p.batch = p.batch[0].ID, p.batch[1:]
+	return id
+}
+
+// open begins the first job. It opens again if that was taken back before it could.
+func (p *process) open() (id string) {
+	p.t.Helper()
+	for ; ; p.shut() {
+		if p.ask("open {}") == "jobs" {
+			if id = p.next(); id != "" {
+				return id
+			}
+		}
 	}
 }
 
-func (p *process) close() {
+func (p *process) shut() {
 	p.t.Helper()
-	p.ask("close")
-	for word := ""; word != "closed"; {
-		word, _ = p.receive()
+	for word := p.ask("close"); word != "closed"; {
+		word = p.receive()
 	}
 }
 
@@ -95,7 +120,7 @@ type node struct {
 }
 
 func newNode(jobs int) *node {
-	n := &node{held: map[string]int{}, payload: "{}"}
+	n := &node{held: map[string]int{}}
 	for i := range jobs {
 		n.ready = append(n.ready, i)
 	}
@@ -132,7 +157,7 @@ func (n *node) refill(r Refill) (jobs []Job, err error) {
 		n.leases++
 		id := fmt.Sprint(n.ready[0], ":", n.leases)
 		n.held[id] = n.ready[0]
-		jobs = append(jobs, Job{Name{Queue: "q", ID: id}, []byte(n.payload)})
+		jobs = append(jobs, Job{Name{Queue: "q", ID: id}, fmt.Appendf(nil, `{"id":%q,"payload":%q}`, id, n.payload)})
 	}
 	return jobs, nil
 }
