@@ -14,6 +14,7 @@ import (
 var notKeys = []string{
 	"POGOD_SOCKET", "POGOD_URL", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE",
 	"POGOD_QUEUES", "POGOD_WORKER_NAME", "POGOD_SCHEDULER", "POGOD_SIMPLE_HTTP", "POGOD_RELEASE",
+	"POGOD_WORK_AHEAD",
 }
 
 // misspelt refuses an environment variable that was meant to change a key, and does not: its name is almost that of a

@@ -176,6 +176,9 @@ final class PogodServiceProvider extends ServiceProvider
             // A log level: the dashboard shows what a job has logged from this level on. If it is not set, no log is
             // kept.
             'job_log' => env(JobLog::VARIABLE),
+            // `true`, `false` or `auto`: short jobs of `queue:work` beside its node do not wait for the disk, as with
+            // `work_ahead` of a `[[worker]]`. If it is not set, they do.
+            'work_ahead' => env('POGOD_WORK_AHEAD'),
             // The connections of `config/queue.php` that pogod takes over, with commas or spaces between them.
             'replaces' => env(Replaced::VARIABLE),
             // `IMMEDIATE` lets SQLite's transactions wait for each other, and not fail with "database is locked". Set

@@ -10,7 +10,7 @@ use Pogod\Laravel\Tests\Support\TestCase;
 
 final class InstallTest extends TestCase
 {
-    private const OF_NEW = "POGOD_JOB_LOG=info\n";
+    private const OF_NEW = "POGOD_JOB_LOG=info\nPOGOD_WORK_AHEAD=auto\n";
 
     protected function setUp(): void
     {
@@ -77,7 +77,7 @@ final class InstallTest extends TestCase
         $this->project->write('.env', implode("\r\n", array_keys($lines)));
         $this->project->write('.gitignore', "/storage/.pogod\r\n\r\n/vendor");
         $expected = collect($lines)->map(fn ($new, $old) => $new ?? $old)->implode("\r\n");
-        $expected .= "\r\nPOGOD_JOB_LOG=info";
+        $expected .= "\r\nPOGOD_JOB_LOG=info\r\nPOGOD_WORK_AHEAD=auto";
 
         foreach (['once', 'twice'] as $run) {
             $this->install();

@@ -23,6 +23,7 @@ final class NextJobTest extends TestCase
     protected function setUp(): void
     {
         $this->serve(0);
+        $this->project->replace('.env', 'POGOD_WORK_AHEAD=auto', '');
     }
 
     public function testAJobCostsOneEntryAndTheLastOneGoesBack(): void

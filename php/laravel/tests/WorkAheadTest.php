@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use App\Journey;
 use App\Ledger;
 use App\Note;
 use App\Step;
@@ -44,5 +45,33 @@ final class WorkAheadTest extends TestCase
             'failure' => ['throw', 'RuntimeException'],
         ], Ledger::all());
         $this->assertSame([1, 1], array_column($this->jobs('failed'), 'attempts'));
+    }
+
+    public function testQueueWorkKeepsEachOutcome(): void
+    {
+        $this->serve(workers: 0);
+        $look = new Journey(static function (): void {
+            $files = array_map(static fn (string $file) => (string) @readlink($file), glob('/proc/self/fd/*'));
+            Ledger::add('tray', preg_grep('/progress\.tray-/', $files) ? 'open' : 'closed');
+        });
+        $plans = ['throw succeed', 'release succeed', 'crash succeed', 'exit succeed', 'delete', 'fail'];
+        foreach ($plans as $plan) {
+            Queue::bulk([...array_fill(0, 150, new Step('short', tries: 1)), $look, new Step($plan, $plan, tries: 2)]);
+        }
+
+        dispatch((new Step('link'))->chain([(new Step('link'))->onQueue('high')]));
+        Queue::bulk(array_fill(0, 100, new Step('short', tries: 1)));
+        $this->project->await('all have ended', function (): bool {
+            $this->server->run('pogod php artisan queue:work -q --stop-when-empty --queue=high,default || true');
+
+            return Queue::size() === 0;
+        });
+
+        $this->assertContains('open', Ledger::of('tray'));
+        $this->assertSame([1000, 2], [count(Ledger::of('short')), count(Ledger::of('link'))]);
+        foreach (array_slice($plans, 0, -1) as $plan) {
+            $this->assertSame(explode(' ', $plan), Ledger::of($plan));
+        }
+        $this->assertCount(1, $this->jobs('failed'));
     }
 }

@@ -6,6 +6,7 @@ namespace Pogod\Native;
 
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\WaitingSource;
+use Pogod\Settings\Parse;
 
 /**
  * The source of a script that has pogo.so, and asks for its jobs itself.
@@ -14,12 +15,37 @@ use Pogod\Attempts\WaitingSource;
  */
 final class ReservingSource implements WaitingSource
 {
+    /**
+     * POGOD_WORK_AHEAD: `true`, `false` or `auto`. It is `work_ahead` for a worker that you start yourself, beside its
+     * node. If it is not set, each job waits for the disk.
+     */
+    public const WORK_AHEAD = 'POGOD_WORK_AHEAD';
+
     private const LONGEST_WAIT = 86400.0;
+
+    /** The last take() has not asked the node, because its queue was empty a moment ago. */
+    public bool $hasPassedOver = false;
+
+    private readonly bool $worksAhead;
+    private readonly bool $inCluster;
+
+    /** @param mixed $workAhead the value of WORK_AHEAD, for a worker's loop */
+    public function __construct(mixed $workAhead = null)
+    {
+        $this->inCluster = Parse::isOn($workAhead);
+        $this->worksAhead = ($this->inCluster || Parse::oneOf($workAhead, ['auto']) !== null)
+            && function_exists('pogo_queue_reserve_ahead'); // the previous release's pogo.so lacks it
+    }
 
     /** The node logs that a script holds too many jobs. The warning about it would be an exception in a framework. */
     public function take(string $queue): ?Delivery
     {
-        return NativeLease::deliver(@pogo_queue_reserve([$queue]));
+        $json = $this->worksAhead
+            ? @pogo_queue_reserve_ahead([$queue], $this->inCluster)
+            : @pogo_queue_reserve([$queue]);
+        $this->hasPassedOver = $json === 'false';
+
+        return NativeLease::deliver($json);
     }
 
     public function await(array $queues, float $seconds): bool

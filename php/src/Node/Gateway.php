@@ -397,10 +397,14 @@ final class Gateway
         return Extension::isOfPogod();
     }
 
-    /** For any script but that of a [[worker]]. */
-    public function source(): ReservingSource|Poller
+    /**
+     * For any script but that of a [[worker]].
+     *
+     * @param mixed $workAhead see ReservingSource
+     */
+    public function source(mixed $workAhead = null): ReservingSource|Poller
     {
-        return $this->isRemote ? $this->poller() : new ReservingSource();
+        return $this->isRemote ? $this->poller() : new ReservingSource($workAhead);
     }
 
     public function poller(): Poller

@@ -17,6 +17,7 @@ enum Kind: string
     case LogLevel = 'a log level such as "info", or false';
     case Megabytes = 'megabytes, or a size such as "512M" or "1G"';
     case OnOff = 'true or false';
+    case OnOffAuto = 'true, false or auto';
     case TransactionMode = 'IMMEDIATE or DEFERRED';
 
     /**
@@ -38,6 +39,7 @@ enum Kind: string
             self::LogLevel => Parse::logLevel($value) !== null,
             self::Megabytes => Parse::megabytes($value) !== null,
             self::OnOff => Parse::bool($value) !== null,
+            self::OnOffAuto => Parse::bool($value) !== null || Parse::oneOf($value, ['auto']) !== null,
             self::TransactionMode => !$value || Parse::oneOf($value, ['deferred', 'immediate', 'exclusive']) !== null,
         };
     }

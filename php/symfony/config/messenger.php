@@ -101,6 +101,7 @@ return static function (ContainerConfigurator $container): void {
             service(Deliveries::class),
             service(CommandListeners::class),
             service('logger'),
+            param('pogod.work_ahead'),
         ])
         ->tag('kernel.event_subscriber')
         ->tag('monolog.logger', ['channel' => 'messenger']);

@@ -107,6 +107,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         $builder->setParameter(OutboxesPass::FALLBACK, $config['outbox_fallback']);
         $builder->setParameter('pogod.steps_strict', $config['steps_strict']);
         $builder->setParameter(LogsPass::SETTING, $config['job_log']);
+        $builder->setParameter('pogod.work_ahead', '%env(default::POGOD_WORK_AHEAD)%');
         if ($config['outbox'] !== []) {
             $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
             $container->import('../config/outbox.php');

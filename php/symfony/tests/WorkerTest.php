@@ -54,6 +54,27 @@ final class WorkerTest extends TestCase
         $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 
+    public function testCommandThatWorksAheadKeepsEachOutcome(): void
+    {
+        if (RemoteWorkers::areUsed()) {
+            $this->markTestSkipped('SupervisorTest has it for a remote worker.');
+        }
+        $this->serve(0);
+        $tasks = array_map(fn (int $i) => $i % 100 ? "Task('short $i')" : "Task('look $i', ['notes'])", range(1, 400));
+        array_splice($tasks, 150, 0, 'Task("a", ["throw", "ok"])');
+        array_splice($tasks, 250, 0, 'Task("b", ["kill", "ok"])');
+        $this->sendTo('async', ...$tasks);
+
+        $command = 'POGOD_WORK_AHEAD=auto console messenger:consume async';
+        $this->server->run("$command || true");
+        $this->project->start("env $command", $this->server->env);
+        $this->project->await('all are done', fn () => count($this->project->ledger('done')) === 396 + 2);
+        $this->project->await('all have looked', fn () => count($this->project->ledger('tray')) === 4);
+
+        $this->assertCount(400 + 4, $this->project->ledger('begin'));
+        $this->assertContains('tray open', $this->project->ledger('tray'));
+    }
+
     public function testCrashOfABatchFailsOnlyItsCause(): void
     {
         $this->serve();

@@ -94,7 +94,10 @@ func TestOnlyANewInstallationGetsStrictStepsAndAJobLog(t *testing.T) {
 			}
 		}
 
-		lines := map[string]string{"pogod_steps.yaml": "steps_strict: true", "pogod_log.yaml": "job_log: info"}
+		lines := map[string]string{
+			"pogod_steps.yaml": "steps_strict: true", "pogod_log.yaml": "job_log: info",
+			"pogod_work.yaml": "env(POGOD_WORK_AHEAD): auto",
+		}
 		for file, line := range lines {
 			setting := p.read(packagesDir + "/" + file)
 			if strings.Contains(setting, line) != (name == "new") {

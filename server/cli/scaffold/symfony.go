@@ -54,6 +54,7 @@ func (p *Plan) symfonyJobs() jobs {
 
 	p.setIfNew("pogod_steps.yaml", strictSteps)
 	p.setIfNew("pogod_log.yaml", jobLog)
+	p.setIfNew("pogod_work.yaml", consumeAhead)
 
 	j := jobs{
 		script: strings.ReplaceAll(messengerWorker, usualKernel, p.kernelClass()),
@@ -78,6 +79,11 @@ const strictSteps = `when@test:
 const jobLog = `pogod:
     # From this level on, a job's page shows what it has logged; false: nothing.
     job_log: info
+`
+
+const consumeAhead = `parameters:
+    # Short messages of messenger:consume do not wait for the disk while its node runs alone.
+    env(POGOD_WORK_AHEAD): auto
 `
 
 // setIfNew plans a file of the bundle's configuration, for a new installation that has the bundle.

@@ -13,6 +13,7 @@ use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
 use Pogod\Laravel\SqliteTransactions;
+use Pogod\Native\ReservingSource;
 use Pogod\Settings\InvalidSettings;
 use Pogod\Settings\Kind;
 use Pogod\Settings\Parse;
@@ -32,6 +33,7 @@ final class SettingMistakes
         'job_log' => [Kind::LogLevel, JobLog::VARIABLE],
         'outbox_fallback' => [Kind::OnOff, OutboxSettings::FALLBACK_VARIABLE],
         'outbox_strict' => [Kind::OnOff, OutboxSettings::STRICT_VARIABLE],
+        'work_ahead' => [Kind::OnOffAuto, ReservingSource::WORK_AHEAD],
     ];
 
     /** @return list<string> */

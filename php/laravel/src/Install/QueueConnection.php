@@ -10,6 +10,7 @@ use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Laravel\Settings\QueueConfig;
 use Pogod\Laravel\Settings\Replaced;
 use Pogod\Laravel\Settings\Settings;
+use Pogod\Native\ReservingSource;
 
 /**
  * Sends the jobs to pogod, and keeps what the application relies on in the former connection.
@@ -19,6 +20,8 @@ use Pogod\Laravel\Settings\Settings;
 final class QueueConnection
 {
     public const SCRIPT = 'queue-worker.php';
+
+    private const WORK_AHEAD = 'queue.connections.pogod.work_ahead';
 
     /** Laravel 5.7 renamed the variable, but an upgraded application may have kept its file. */
     private const VARIABLES = ['QUEUE_CONNECTION', 'QUEUE_DRIVER'];
@@ -82,6 +85,9 @@ final class QueueConnection
         $isNew = !(new Installation())->exists() && !OutboxSettings::areConfigured();
         if ($isNew && config(JobLog::SETTING) === null) {
             $plan->choose(JobLog::VARIABLE, 'info', JobLog::SETTING);
+        }
+        if ($isNew && !$plan->isRemote && config(self::WORK_AHEAD) === null) {
+            $plan->choose(ReservingSource::WORK_AHEAD, 'auto', self::WORK_AHEAD);
         }
     }
 

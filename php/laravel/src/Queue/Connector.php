@@ -26,6 +26,7 @@ final class Connector implements ConnectorInterface
             $config['queue'] ?? 'default',
             Parse::isOn($config['after_commit'] ?? false),
             Parse::seconds($blockFor),
+            $config['work_ahead'] ?? null,
         );
     }
 }

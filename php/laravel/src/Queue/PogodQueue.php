@@ -34,7 +34,6 @@ use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Unique\DispatchLock;
 use Pogod\Laravel\Unique\InheritedLock;
-use Pogod\Native\ReservingSource;
 use Pogod\Pushes\Push;
 use Throwable;
 use UnitEnum;
@@ -61,6 +60,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         private readonly string $default,
         bool $afterCommit,
         private readonly ?float $blockFor = null,
+        private readonly mixed $workAhead = null,
     ) {
         $this->gate = new BulkGate();
         $this->dispatchAfterCommit = $afterCommit;
@@ -139,7 +139,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     {
         return $this->source ??= Node::isRemote()
             ? new Polls($this->blockFor)
-            : new Reservations(new ReservingSource(), $this->blockFor);
+            : new Reservations($this->blockFor, $this->workAhead);
     }
 
     /**

@@ -141,6 +141,7 @@ final class Replaced
             'queue' => ($former['queue'] ?? null) ?: 'default',
             'after_commit' => !empty($former['after_commit']) || Parse::isOn($ours['after_commit'] ?? false),
             'block_for' => $ours['block_for'] ?? null,
+            'work_ahead' => $ours['work_ahead'] ?? null,
         ];
     }
 

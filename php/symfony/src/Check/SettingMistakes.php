@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Check;
 
+use Pogod\Native\ReservingSource;
 use Pogod\Settings\InvalidSettings;
 use Pogod\Settings\Kind;
 use Pogod\Settings\Setting;
@@ -31,7 +32,11 @@ final class SettingMistakes
             $level = null;
         }
 
-        return array_values(array_filter([Kind::LogLevel->mistake(LogsPass::SETTING, $level), Setting::mistake()]));
+        return array_values(array_filter([
+            Kind::LogLevel->mistake(LogsPass::SETTING, $level),
+            Setting::mistake(),
+            Kind::OnOffAuto->mistake(ReservingSource::WORK_AHEAD, $container->getParameter('pogod.work_ahead')),
+        ]));
     }
 
     public function onWorkerStarted(): void

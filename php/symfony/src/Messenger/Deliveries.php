@@ -72,10 +72,14 @@ final class Deliveries
         return current($this->sources) instanceof HostedSource;
     }
 
-    /** For the queues without a source. */
-    public function ownSource(): WaitingSource
+    /**
+     * For the queues without a source.
+     *
+     * @param mixed $workAhead see ReservingSource
+     */
+    public function ownSource(mixed $workAhead = null): WaitingSource
     {
-        $source = $this->client->node()->source();
+        $source = $this->client->node()->source($workAhead);
         if ($source instanceof ReservingSource) {
             Loop::checkExtension();
         }

@@ -39,6 +39,7 @@ final class Consumer implements EventSubscriberInterface
     private Timeouts $timeouts;
     private RestartWatch $restart;
 
+    /** @param mixed $workAhead see ReservingSource */
     public function __construct(
         private readonly CommandListener $commands,
         private readonly Client $client,
@@ -46,6 +47,7 @@ final class Consumer implements EventSubscriberInterface
         private readonly Deliveries $deliveries,
         private readonly EventDispatcherInterface $events,
         private readonly LoggerInterface $logger,
+        private readonly mixed $workAhead,
     ) {
     }
 
@@ -66,7 +68,9 @@ final class Consumer implements EventSubscriberInterface
         $worker = $this->worker = $event->getWorker();
         $queues = array_values(array_unique(array_column($transports, 'queue')));
         $isRemote = $this->client->node()->isRemote;
-        $source = $isRemote ? $this->startRemote($command, $transports, $queues) : $this->deliveries->ownSource();
+        $source = $isRemote
+            ? $this->startRemote($command, $transports, $queues)
+            : $this->deliveries->ownSource($this->workAhead);
 
         $limit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
         $this->idling = new Idling($worker, $source, $this->deliveries, $transports, $limit, $this->isStopping(...));

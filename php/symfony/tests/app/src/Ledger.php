@@ -35,6 +35,9 @@ final class Ledger
             'fill' => self::fillMemory(),
             'look' => self::note('saw ' . json_encode(array_intersect_key($_SERVER, self::OF_REQUEST))),
             'tray' => self::note(\Pogod\Remote\Tray::ofProcess()->isOpen() ? 'tray open' : 'tray closed'),
+            'notes' => self::note(shell_exec('ls -l /proc/' . getmypid() . '/fd | grep -c progress.tray-') > 0
+                ? 'tray open'
+                : 'tray closed'),
             'ok' => self::note("done $name"),
         };
     }
