@@ -113,7 +113,7 @@ func newBesieged(t *testing.T) *siege {
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
 		declareSupervisedQueues(n)
-		declareTrayQueue(n)
+		declareTrayQueues(n, s.pages.app)
 		declareOverdueQueue(n)
 		declareNumberedQueue(n)
 		declareResultQueue(n)

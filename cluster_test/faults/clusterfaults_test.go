@@ -64,7 +64,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 		s.hub = startHubLoad(s.c, seed, lightHub)
 		s.hub.calm.Store(false)
 		s.supervised = startSupervisedLoad(s.c, seed, firstMachine)
-		s.trays = startTrayLoad(s.supervised, seed)
+		s.trays = startTrayLoads(s.supervised, seed)
 	} else {
 		s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 			declareOptionQueues(n)
@@ -201,8 +201,8 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.rows != nil {
 		found = append(found, s.rows.finish()...)
 	}
-	if s.trays != nil {
-		found = append(found, s.trays.finish()...)
+	for _, l := range s.trays {
+		found = append(found, l.finish()...)
 	}
 	if s.supervised != nil {
 		found = append(found, s.supervised.finish()...)

@@ -55,7 +55,7 @@ type siege struct {
 
 	comparisons *compareLoad    // nil: no state is made to differ
 	supervised  *supervisedLoad // nil: there are no supervisors
-	trays       *trayLoad       // nil: there are none
+	trays       []*trayLoad
 
 	cutAfter time.Duration // then only the last fault of the plan still comes; 0: all do
 	tally    tally

@@ -19,19 +19,24 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/server/api"
-	"pogod/workers/tray"
+	"pogod/server/work/feeder"
 )
 
 const trayProcesses = 2
 
-// declareTrayQueue goes with admitRemoteWorkers.
-func declareTrayQueue(n *harness.Node) {
-	n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n", harness.QueueTray)
+// declareTrayQueues goes with admitRemoteWorkers. app is the folder of the node's application.
+func declareTrayQueues(n *harness.Node, app string) {
+	for _, queue := range []string{harness.QueueTray, harness.QueueTrayHosted, harness.QueueTrayLoop} {
+		n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n", queue)
+	}
+	declareTrayWorker(n, app, 1)
 }
 
-// trayLoad runs PHP under "pogod work --work-ahead". One goroutine at a time uses it.
+// trayLoad runs PHP with trays. Its queue says in which way: under "pogod work", as a [[worker]], or in loops of its
+// own beside the first node. One goroutine at a time uses it.
 type trayLoad struct {
 	t         *testing.T
+	queue     string
 	nodes     []*harness.Node
 	urls      []string
 	launch    func(start func() error) error // on the supervisor's host
@@ -50,11 +55,20 @@ type trayNote struct {
 	What, Job    string
 	Attempt, PID int
 	At           int64 // Unix microseconds
-	Ahead        bool  // the tray was open
+	Ahead        bool  // the tray was open, or on a node: it has had one
 }
 
-func newTrayLoad(t *testing.T, nodes []*harness.Node, urls ...string) *trayLoad {
-	l := &trayLoad{t: t, nodes: nodes, urls: urls, processes: trayProcesses, dir: t.TempDir()}
+// trayDir has the ledger of a queue.
+func trayDir(t *testing.T, queue string) string {
+	dir := filepath.Join(t.ArtifactDir(), queue)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func newTrayLoad(t *testing.T, queue string, nodes []*harness.Node, urls ...string) *trayLoad {
+	l := &trayLoad{t: t, queue: queue, nodes: nodes, urls: urls, processes: trayProcesses, dir: trayDir(t, queue)}
 	l.launch = func(start func() error) error { return start() }
 	t.Cleanup(func() {
 		l.struck.Wait()
@@ -69,7 +83,7 @@ func (l *trayLoad) host() string { return fmt.Sprintf("trays-%x", crc32.Checksum
 
 // removeNotes deletes what its killed supervisors have left.
 func (l *trayLoad) removeNotes() {
-	paths, _ := filepath.Glob(filepath.Join(tray.Dir, "pogod-tray-*")) // the pattern is valid
+	paths, _ := filepath.Glob(filepath.Join(feeder.Dir, "pogod-tray-*")) // the pattern is valid
 	for _, path := range paths {
 		if notes, _ := os.ReadFile(path); bytes.HasPrefix(notes, []byte(l.host()+"/")) {
 			_ = os.Remove(path) // a supervisor may have
@@ -77,45 +91,68 @@ func (l *trayLoad) removeNotes() {
 	}
 }
 
-// startTrayLoad shares the first machine of a supervisedLoad, and so its cuts. It ends with that load's faults.
-func startTrayLoad(s *supervisedLoad, seed uint64) *trayLoad {
-	l := newTrayLoad(s.c.T, s.c.Nodes)
-	for node := range s.c.Nodes {
-		l.urls = append(l.urls, "http://"+s.c.LAN.Addrs[node]+relayPort)
-	}
-	l.launch = s.c.LAN.Hosts[s.machines[0].host].Do
-	l.start()
-
-	r := rand.New(rand.NewPCG(seed, 8))
-	l.struck.Go(func() {
-		for harness.Pause(s.rough, 3*time.Second) {
-			l.push(s.ctx, 100, "sleep 200")
-			if harness.Pause(s.rough, time.Duration(r.Int64N(int64(100*time.Millisecond)))) && r.IntN(4) == 0 {
-				l.strike(r)
-			}
+// startTrayLoads starts one for each way. They end with the faults of a supervisedLoad. The supervisor shares that
+// one's first machine, and so its cuts. The other trays lose their feeders by the faults of the nodes.
+func startTrayLoads(s *supervisedLoad, seed uint64) (all []*trayLoad) {
+	for i, queue := range []string{harness.QueueTray, harness.QueueTrayHosted, harness.QueueTrayLoop} {
+		l := newTrayLoad(s.c.T, queue, s.c.Nodes)
+		for node := range s.c.Nodes {
+			l.urls = append(l.urls, "http://"+s.c.LAN.Addrs[node]+relayPort)
 		}
-	})
-	return l
+		l.launch = s.c.LAN.Hosts[s.machines[0].host].Do
+		l.start()
+
+		r := rand.New(rand.NewPCG(seed, uint64(8+100*i)))
+		l.struck.Go(func() {
+			for harness.Pause(s.rough, 8*time.Second) {
+				l.push(s.ctx, 300, "sleep 0")
+				isAtWork := harness.Pause(s.rough, time.Duration(r.Int64N(int64(100*time.Millisecond))))
+				if isAtWork && queue == harness.QueueTray && r.IntN(2) == 0 {
+					l.strike(r)
+				}
+			}
+		})
+		all = append(all, l)
+	}
+	return all
+}
+
+// command returns a command that runs the worker's script after some arguments, where "PHP" stands for that.
+func (l *trayLoad) command(args ...string) *exec.Cmd {
+	php, err := exec.Command(os.Getenv("POGOD_PHP_CONFIG"), "--php-binary").Output()
+	log, errLog := os.OpenFile(filepath.Join(l.dir, "log"), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
+	if err != nil || errLog != nil {
+		harness.Errorf(l.t, "%v, %v: run the tests by scripts/env.sh --php", err, errLog)
+	}
+	l.t.Cleanup(func() { log.Close() })
+
+	args[slices.Index(args, "PHP")] = strings.TrimSpace(string(php))
+	cmd := exec.Command(args[0], append(args[1:], trayScript())...)
+	cmd.Stdout, cmd.Stderr = log, log
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TRAY_DIR=" + l.dir}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	return cmd
+}
+
+func trayScript() string {
+	script, _ := filepath.Abs("testdata/tray-worker.php") // the directory exists
+	return script
 }
 
 func (l *trayLoad) start() {
-	php, err := exec.Command(os.Getenv("POGOD_PHP_CONFIG"), "--php-binary").Output()
-	script, _ := filepath.Abs("testdata/tray-worker.php") // the directory exists
-	log, errLog := os.OpenFile(filepath.Join(l.t.ArtifactDir(), "trays.log"), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
-	if err != nil || errLog != nil {
-		harness.Errorf(l.t, "%v, %v: run the tests by scripts/env.sh --php", err, errLog)
-		return
+	switch l.queue {
+	case harness.QueueTray:
+		l.startSupervisor()
+	case harness.QueueTrayLoop:
+		l.startLoops()
 	}
-	defer log.Close()
+}
 
-	cmd := exec.Command(l.nodes[0].Bin, "work", "--work-ahead", fmt.Sprint("--processes=", l.processes),
-		"--", strings.TrimSpace(string(php)), "-n", script)
-	cmd.Dir, cmd.Stdout, cmd.Stderr = l.dir, log, log
-	cmd.Env = []string{
-		"PATH=" + os.Getenv("PATH"), "POGOD_URL=" + strings.Join(l.urls, ","), "POGOD_TOKEN=" + remoteToken,
-		"POGOD_WORKER_NAME=" + l.host(),
-	}
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+func (l *trayLoad) startSupervisor() {
+	cmd := l.command(l.nodes[0].Bin, "work", "--work-ahead", fmt.Sprint("--processes=", l.processes), "--", "PHP", "-n")
+	cmd.Dir = l.dir
+	cmd.Env = append(cmd.Env,
+		"POGOD_URL="+strings.Join(l.urls, ","), "POGOD_TOKEN="+remoteToken, "POGOD_WORKER_NAME="+l.host())
 	if err := l.launch(cmd.Start); err != nil {
 		harness.Errorf(l.t, "%v", err)
 		return
@@ -131,10 +168,10 @@ func (l *trayLoad) killSupervisor() {
 	}
 }
 
-// strike kills the process that has written last, the supervisor, or both. A supervisor's processes die with it.
+// strike kills the process that has written last, its feeder, or both. Each process of that feeder may lose its job.
 func (l *trayLoad) strike(r *rand.Rand) {
 	kind, ledger := r.IntN(3), l.ledger()
-	if kind != 0 && len(ledger) > 0 && l.isChild(ledger[len(ledger)-1].PID) {
+	if kind != 0 && len(ledger) > 0 && l.isWorker(ledger[len(ledger)-1].PID) {
 		_ = syscall.Kill(ledger[len(ledger)-1].PID, syscall.SIGKILL) // it may have ended
 	}
 	if kind == 1 {
@@ -143,13 +180,22 @@ func (l *trayLoad) strike(r *rand.Rand) {
 	}
 
 	l.kills += l.processes
-	l.killSupervisor()
-	l.start()
+	if l.queue == harness.QueueTray {
+		l.killSupervisor()
+		l.startSupervisor()
+	} else {
+		l.nodes[0].Kill()
+		l.nodes[0].Up()
+	}
 }
 
-func (l *trayLoad) isChild(pid int) bool {
-	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid)) // it may have ended
-	return l.supervisor != nil && bytes.Contains(status, fmt.Appendf(nil, "\nPPid:\t%d\n", l.supervisor.Process.Pid))
+// isWorker guards against a process id that another has got since.
+func (l *trayLoad) isWorker(pid int) bool {
+	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid)) // the pattern is valid
+	return slices.ContainsFunc(files, func(file string) bool {
+		target, _ := os.Readlink(file) // it may have ended
+		return target == filepath.Join(l.dir, "ledger")
+	})
 }
 
 // push adds so many jobs in one commit.
@@ -159,7 +205,7 @@ func (l *trayLoad) push(ctx context.Context, count int, payload string) {
 
 	batch := jsonObject{"payloads": slices.Repeat([]string{payload}, count), "idempotency_key": fmt.Sprint(len(l.pushed))}
 	var pushed api.PushedMany
-	if a := k.ask(posting(batch, "queues", harness.QueueTray, "jobs", "batch")); a.accepted() {
+	if a := k.ask(posting(batch, "queues", l.queue, "jobs", "batch")); a.accepted() {
 		_ = json.Unmarshal([]byte(a.text), &pushed) // it has been read once
 	} else if a.isFinal() {
 		harness.Errorf(l.t, "the push of jobs for trays was answered %s", a)
@@ -185,14 +231,14 @@ func (l *trayLoad) noted(what string) []trayNote {
 func (l *trayLoad) finish() (found []harness.Violation) {
 	l.struck.Wait()
 	violate := func(kind harness.Kind, format string, args ...any) {
-		found = append(found, harness.Violation{Kind: kind, Text: "in trays, " + fmt.Sprintf(format, args...)})
+		found = append(found, harness.Violation{Kind: kind, Text: "in queue " + l.queue + ", " + fmt.Sprintf(format, args...)})
 	}
 
 	ctx, cancel := context.WithTimeout(l.t.Context(), harness.DrainWithin)
 	defer cancel()
-	is := l.nodes[0].Figures(harness.QueueTray)
+	is := l.nodes[0].Figures(l.queue)
 	for is.Waiting() > 0 && harness.Pause(ctx, harness.LookPause) {
-		is = l.nodes[0].Figures(harness.QueueTray)
+		is = l.nodes[0].Figures(l.queue)
 	}
 	if is.Waiting() > 0 {
 		violate(harness.NeverEnded, "the queue has %+v", is)
@@ -219,10 +265,10 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 
 	hasBegun := func(id string) bool { return began[trayNote{Job: id, Attempt: 1}] }
 	unrun := slices.DeleteFunc(slices.Clone(l.pushed), hasBegun)
-	l.t.Logf("trays: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed, %d first tries unrun",
-		len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, len(unrun))
+	l.t.Logf("%s: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed, %d first tries unrun",
+		l.queue, len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, len(unrun))
 	if ahead == 0 {
-		harness.Errorf(l.t, "no job has come from a tray")
+		harness.Errorf(l.t, "no job of queue %s has come from a tray", l.queue)
 	}
 	return found
 }
@@ -230,5 +276,5 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 func (l *trayLoad) hasFailed(id string) bool {
 	k := &remoteCaller{ctx: l.t.Context(), nodes: l.nodes, via: atOwnSocket}
 	defer k.close()
-	return k.await(remoteRequest{path: "/queues/" + harness.QueueTray + "/jobs/" + id}).State == "failed"
+	return k.await(remoteRequest{path: "/queues/" + l.queue + "/jobs/" + id}).State == "failed"
 }

@@ -5,6 +5,7 @@ package faults_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"syscall"
@@ -14,17 +15,39 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// oneTryTrays has a node of its own, whose jobs have one try. It is not started yet.
-func oneTryTrays(t *testing.T, processes int) (*trayLoad, *harness.Node) {
+// oneTryTrays has a node of its own, whose jobs have one try. Its queue is paused until begin.
+func oneTryTrays(t *testing.T, queue string, processes int) (*trayLoad, *harness.Node) {
 	n := harness.NewNode(t, harness.Build(t, ""), "")
-	admitRemoteWorkers(n)
-	n.PHP += fmt.Sprintf("\n[queue.%s]\nvisibility_timeout = '1h'\n", harness.QueueTray)
-	n.Up()
-
-	l := newTrayLoad(t, []*harness.Node{n}, "http://"+n.Admin)
+	l := newTrayLoad(t, queue, []*harness.Node{n})
 	l.processes = processes
 	harness.WriteFile(t, filepath.Join(l.dir, "one-try"), nil)
+
+	admitRemoteWorkers(n)
+	n.PHP += fmt.Sprintf("\n[queue.%s]\nvisibility_timeout = '1h'\n", queue)
+	if queue == harness.QueueTrayHosted {
+		app := t.TempDir()
+		n.Bin, n.NoScripts = harness.PHPBuild(t), true
+		_ = os.Mkdir(filepath.Join(app, "public"), 0o700) // otherwise the node does not start
+		n.PHP += fmt.Sprintf("\n[php]\napp = %q\n\n[web]\nlisten = '127.0.0.1:0'\nprocesses = 1\n", app)
+		declareTrayWorker(n, app, processes)
+	}
+	n.Up()
+	n.Run("queue", "pause", queue)
+	l.urls = []string{"http://" + n.Admin}
 	return l, n
+}
+
+func (l *trayLoad) begin() {
+	l.nodes[0].Run("queue", "resume", l.queue)
+	l.start()
+}
+
+// inEachWay runs a test for the queue of each.
+func inEachWay(t *testing.T, test func(t *testing.T, queue string)) {
+	t.Parallel()
+	for _, queue := range []string{harness.QueueTray, harness.QueueTrayHosted, harness.QueueTrayLoop} {
+		t.Run(queue, func(t *testing.T) { test(t, queue) })
+	}
 }
 
 func (l *trayLoad) await(what string, count int) []trayNote {
@@ -39,108 +62,129 @@ func (l *trayLoad) requireSound() {
 	for _, v := range l.finish() {
 		l.t.Errorf("%s: %s", v.Kind, v.Text)
 	}
-	if failed := l.nodes[0].Figures(harness.QueueTray).FailedTotal; failed > l.kills {
+	if failed := l.nodes[0].Figures(l.queue).FailedTotal; failed > l.kills {
 		l.t.Errorf("%d jobs have failed, after kills of %d processes", failed, l.kills)
 	}
 }
 
 // POGOD_CRASH_ROUNDS says how many kills there are. The time-out is an hour, so no lease runs out in place of a mend.
 func TestAKillCostsATrayOneJobAtMost(t *testing.T) {
-	t.Parallel()
-	r := rand.New(rand.NewPCG(harness.NewSeed(t), 0))
-	rounds, perRound := harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 6), 300
+	inEachWay(t, func(t *testing.T, queue string) {
+		r := rand.New(rand.NewPCG(harness.NewSeed(t), 0))
+		rounds := harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 6)
+		for done := 0; done < rounds; done += 10 { // a new feeder forgets the crashes, and a new ledger is read quickly
+			t.Run("", func(t *testing.T) { killInTrays(t, queue, min(rounds-done, 10), r) })
+		}
+	})
+}
 
-	for done := 0; done < rounds; done += 10 { // a new supervisor forgets the crashes, and a new ledger is read quickly
-		t.Run("", func(t *testing.T) {
-			l, n := oneTryTrays(t, trayProcesses)
-			l.start()
-			for range min(rounds-done, 10) {
-				began := len(l.noted("began"))
-				l.push(t.Context(), perRound, fmt.Sprint("sleep ", r.IntN(2)*500))
-				for goal := began + 1 + r.IntN(perRound/2); len(l.noted("began")) < goal; {
-					time.Sleep(time.Millisecond)
-					if n.Figures(harness.QueueTray).Pending == 0 {
-						break
-					}
-				}
-				l.strike(r)
-			}
-			l.requireSound()
-		})
+func killInTrays(t *testing.T, queue string, kills int, r *rand.Rand) {
+	const perRound = 600
+	l, n := oneTryTrays(t, queue, trayProcesses)
+	l.begin()
+
+	size := func() int64 {
+		info, err := os.Stat(filepath.Join(l.dir, "ledger"))
+		if err != nil {
+			return 0
+		}
+		return info.Size()
 	}
+	for range kills {
+		const bytesOfJob = 200
+		goal := size() + int64(perRound/3+r.IntN(perRound/2))*bytesOfJob
+		l.push(t.Context(), perRound, fmt.Sprint("sleep ", r.IntN(2)*200))
+		for i := 1; size() < goal && (i%50 > 0 || n.Figures(queue).Pending > 0); i++ {
+			time.Sleep(time.Millisecond)
+		}
+		l.strike(r)
+	}
+	l.requireSound()
 }
 
 func TestASlowJobKeepsNoOtherInItsTray(t *testing.T) {
-	t.Parallel()
-	l, _ := oneTryTrays(t, 2)
-	l.push(t.Context(), 500, "sleep 0")
-	l.push(t.Context(), 1, "await go")
-	l.push(t.Context(), 500, "sleep 0")
-	l.start()
+	inEachWay(t, func(t *testing.T, queue string) {
+		l, _ := oneTryTrays(t, queue, 2)
+		l.push(t.Context(), 1000, "sleep 0")
+		l.push(t.Context(), 1, "await go")
+		l.push(t.Context(), 500, "sleep 0")
+		l.begin()
 
-	l.await("ended", 1000)
-	harness.WriteFile(t, filepath.Join(l.dir, "go"), nil)
-	l.requireSound()
+		l.await("ended", 1500)
+		harness.WriteFile(t, filepath.Join(l.dir, "go"), nil)
+		l.requireSound()
+	})
 }
 
 // One job of each process may be held up between its deadline's check and the ledger.
 func TestNoJobOfATrayBeginsLongAfterAPause(t *testing.T) {
-	t.Parallel()
-	l, n := oneTryTrays(t, 1)
-	l.push(t.Context(), 1000, "sleep 2000")
-	l.start()
+	inEachWay(t, func(t *testing.T, queue string) {
+		l, n := oneTryTrays(t, queue, 1)
+		l.push(t.Context(), 1000, "sleep 500")
+		l.begin()
 
-	l.await("began", 100)
-	n.Run("queue", "pause", harness.QueueTray)
-	deadline := time.Now().Add(100 * time.Millisecond).UnixMicro()
-	harness.Eventually(t, "the tray is empty", func() bool { return n.Figures(harness.QueueTray).Reserved == 0 })
-	late := slices.DeleteFunc(l.noted("began"), func(note trayNote) bool { return note.At <= deadline })
-	if len(late) > 1 {
-		t.Errorf("these began late: %+v", late)
-	}
+		l.await("began", 300)
+		n.Run("queue", "pause", queue)
+		deadline := time.Now().Add(100 * time.Millisecond).UnixMicro()
+		harness.Eventually(t, "the tray is empty", func() bool { return n.Figures(queue).Reserved == 0 })
+		late := slices.DeleteFunc(l.noted("began"), func(note trayNote) bool { return note.At <= deadline })
+		if len(late) > 1 {
+			t.Errorf("these began late: %+v", late)
+		}
 
-	n.Run("queue", "resume", harness.QueueTray)
-	l.requireSound()
+		n.Run("queue", "resume", queue)
+		l.requireSound()
+	})
 }
 
+// A job freezes its own feeder, and outlasts the deadline of those behind it.
 func TestNoJobBeginsAfterItsDeadlineWhileTheFeederIsFrozen(t *testing.T) {
-	t.Parallel()
-	l, n := oneTryTrays(t, 1)
-	l.start()
-
-	for wasAhead := false; !wasAhead; { // on a busy machine, a tray may be closed at that moment
-		n.Run("queue", "pause", harness.QueueTray)
-		l.push(t.Context(), 200, "sleep 0")
-		l.push(t.Context(), 1, "freeze 150000")
-		before := len(l.pushed)
-		l.push(t.Context(), 200, "sleep 0")
-		n.Run("queue", "resume", harness.QueueTray)
-
-		wasAhead = l.await("ended", before)[before-1].Ahead
-		time.Sleep(300 * time.Millisecond)
-		if began := len(l.noted("began")); wasAhead && began > before {
-			t.Errorf("%d jobs have begun after their deadline", began-before)
+	inEachWay(t, func(t *testing.T, queue string) {
+		l, n := oneTryTrays(t, queue, 1)
+		l.begin()
+		feeder := n.Cmd.Process
+		if queue == harness.QueueTray {
+			feeder = l.supervisor.Process
 		}
-		_ = l.supervisor.Process.Signal(syscall.SIGCONT) // otherwise no job ends
-		l.await("ended", len(l.pushed))
-	}
-	l.requireSound()
+
+		for wasAhead := false; !wasAhead; { // on a busy machine, a tray may be closed at that moment
+			if len(l.pushed) > 50_000 {
+				t.Fatal("no tray was open")
+			}
+			n.Run("queue", "pause", queue)
+			l.push(t.Context(), 500, "sleep 0")
+			l.push(t.Context(), 1, fmt.Sprint("freeze ", feeder.Pid))
+			before := len(l.pushed)
+			l.push(t.Context(), 200, "sleep 0")
+			n.Run("queue", "resume", queue)
+
+			wasAhead = l.await("ended", before)[before-1].Ahead
+			time.Sleep(300 * time.Millisecond)
+			if began := len(l.noted("began")); wasAhead && began > before {
+				t.Errorf("%d jobs have begun after their deadline", began-before)
+			}
+			_ = feeder.Signal(syscall.SIGCONT) // otherwise no job ends
+			l.await("ended", len(l.pushed))
+		}
+		l.requireSound()
+	})
 }
 
 // A job pushes with the unique key of the job before it, whose ack may still be in the tray.
 func TestAPushDoesNotOvertakeTheAcksOfItsTray(t *testing.T) {
-	t.Parallel()
-	const pairs = 10
-	l, n := oneTryTrays(t, 1)
-	for i := range pairs {
-		l.push(t.Context(), 100, "sleep 0")
-		n.Run("queue", "push", harness.QueueTray, "sleep 0", fmt.Sprint("--unique-key=key", i))
-		l.push(t.Context(), 1, fmt.Sprint("push key", i))
-	}
-	l.start()
+	inEachWay(t, func(t *testing.T, queue string) {
+		const pairs = 10
+		l, n := oneTryTrays(t, queue, 1)
+		for i := range pairs {
+			l.push(t.Context(), 100, "sleep 0")
+			n.Run("queue", "push", queue, "sleep 0", fmt.Sprint("--unique-key=key", i))
+			l.push(t.Context(), 1, fmt.Sprint("push key", i))
+		}
+		l.begin()
 
-	l.requireSound()
-	if pushed := len(l.noted("pushed")); pushed != pairs {
-		t.Errorf("%d of %d pushes have made a job", pushed, pairs)
-	}
+		l.requireSound()
+		if pushed, refused := len(l.noted("pushed")), len(l.noted("refused")); pushed == 0 || refused > 0 {
+			t.Errorf("%d pushes have made a job, and %d have met one that had ended", pushed, refused)
+		}
+	})
 }

@@ -258,6 +258,8 @@ const (
 	QueueSupervised = "supervised" // its leases outlast all faults
 	QueueHanging    = "hanging"    // its jobs have a time-out of a second
 	QueueTray       = "tray"       // as in faults/testdata/tray-worker.php
+	QueueTrayHosted = "tray-hosted"
+	QueueTrayLoop   = "tray-loop"
 )
 
 // The queues of parents and their children, by who runs them in familyLoad.

@@ -355,7 +355,8 @@ func (r *Report) compare(queues map[string]QueueStatus) {
 			QueueUnique, QueueRanked, QueueTrail, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
 			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren, QueueRows,
 			QueueRemote, QueueStepsRemote, QueueKeptLease, QueueOverdue, QueueNumbered, QueueResults,
-			QueueFamilies, QueueFamiliesRemote, QueueFamiliesPHP, QueueSupervised, QueueHanging, QueueTray,
+			QueueFamilies, QueueFamiliesRemote, QueueFamiliesPHP, QueueSupervised, QueueHanging,
+			QueueTray, QueueTrayHosted, QueueTrayLoop,
 		}, name) {
 			continue
 		}

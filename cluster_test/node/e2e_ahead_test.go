@@ -4,6 +4,7 @@ package node_test
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -233,4 +234,18 @@ func TestE2EWorkAheadStops(t *testing.T) {
 	if is := s.workedOff(t, queue); is.Acked != is.Enqueued || is.Acked == before {
 		t.Errorf("%d jobs ran before the stop: %+v", before, is)
 	}
+}
+
+func TestE2EALoopWorksAhead(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, "[queue.urgent]\n[queue.usual]\n")
+	php := s.plainPHP(t, filepath.Join(filepath.Dir(pogod(t)), "pogo.so"), "cli/ahead.php")
+	if code, out, errs := ran(t, php); code != 0 || out != "ok" {
+		t.Fatalf("%d %s%s", code, out, errs)
+	}
+
+	harness.Eventually(t, "its tray is back, and its notes are gone", func() bool {
+		notes, _ := filepath.Glob(filepath.Join(s.Dir, "progress.*"))
+		return s.Figures("usual").Reserved == 0 && len(notes) == 0
+	})
 }

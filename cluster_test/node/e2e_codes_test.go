@@ -75,6 +75,7 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0): int",
 		"pogo_queue_reserve(array $queues, float $wait = 0.0): string",
 		"pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): string",
+		"pogo_queue_reserve_ahead(array $queues, bool $inCluster = false): string",
 		"pogo_queue_watch(array $queues, float $wait): bool",
 		"pogo_queue_settle_many(array $deliveries): string",
 		"pogo_queue_ack_async(string $queue, string $deliveryId): int",
