@@ -12,7 +12,8 @@ import (
 func TestAStalledLeaderAnnouncesEarlierCommits(t *testing.T) {
 	t.Parallel()
 	n := newLAN(t, 0, 0)
-	l := n.commit(0)
+	n.caughtUp() // a follower that stalls in an earlier entry would get no further one
+	l := n.leader()
 	a, b := n.others(l)
 	ofA, ofB := a.stall(l), b.stall(l)
 	entry := ofA.propose(a, b)
