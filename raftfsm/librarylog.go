@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
 )
 
 // LibraryLog passes the log lines of a raft library to log. Errors get the level errorsAt. Everything else gets the
@@ -34,8 +35,9 @@ var unreached = []string{
 // Accept implements hclog.SinkAdapter.
 func (s sinkAdapter) Accept(name string, level hclog.Level, msg string, args ...any) {
 	known := slices.ContainsFunc(unreached, func(begin string) bool { return strings.HasPrefix(msg, begin) })
+	isPutOff := slices.Contains(args, any(raft.ErrNothingNewToSnapshot)) // each second, while a member catches up
 	at := slog.LevelDebug
-	if level >= hclog.Error && !known {
+	if level >= hclog.Error && !known && !isPutOff {
 		at = s.errorsAt
 	}
 	s.log.Log(context.Background(), at, name+": "+msg, args...)
