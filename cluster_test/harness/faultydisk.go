@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -194,6 +195,20 @@ func (n *faultyNode) Open(ctx context.Context, flags uint32) (fs.FileHandle, uin
 	return &faultyFile{
 		f.(*fs.LoopbackFile), n.disk, n.Path(nil), n.disk.fault.Load().Fresh,
 	}, fuseFlags | fuse.FOPEN_KEEP_CACHE, 0
+}
+
+// Setattr implements fs.NodeSetattrer. The kernel drops all of a file from the page cache if this answer has a new
+// size. A node would then read its data file anew, page by page, whenever that grows. So the answer has the old size,
+// and the kernel learns the new one when it next asks.
+func (n *faultyNode) Setattr(
+	ctx context.Context, f fs.FileHandle, in *fuse.SetAttrIn, out *fuse.AttrOut,
+) syscall.Errno {
+	var before fuse.AttrOut
+	errno := cmp.Or(n.Getattr(ctx, f, &before), n.LoopbackNode.Setattr(ctx, f, in, out))
+	if !n.disk.passthrough { // there it would not ask
+		out.Size = min(out.Size, before.Size)
+	}
+	return errno
 }
 
 // Create implements fs.NodeCreater.
