@@ -49,21 +49,13 @@ func outgrow(c *harness.Cluster, entry uint64) {
 // applied returns how far a node is.
 func applied(n *harness.Node) uint64 {
 	n.T.Helper()
-	doc, err := n.Document(n.T.Context(), "")
-	if err != nil {
-		n.T.Fatal(err)
-	}
-	return doc.Raft.Applied
+	return n.AwaitDocument().Raft.Applied
 }
 
 // lastEntry returns the index of the last entry of a node's log.
 func lastEntry(n *harness.Node) uint64 {
 	n.T.Helper()
-	doc, err := n.Document(n.T.Context(), "")
-	if err != nil {
-		n.T.Fatal(err)
-	}
-	return doc.Storage.LogLast
+	return n.AwaitDocument().Storage.LogLast
 }
 
 // wipe removes the data directory of a node that is down and lets it join again, in its

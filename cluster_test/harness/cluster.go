@@ -141,16 +141,10 @@ func (n *Node) Ended() error {
 	}
 }
 
-// ID is that of the node, which runs. One that lags after a fault refuses its status for a while.
+// ID is that of the node, which runs.
 func (n *Node) ID() string {
 	n.T.Helper()
-	var doc *StatusDoc
-	var err error
-	Until(n.T, func() bool {
-		doc, err = n.Document(n.T.Context(), "")
-		return err == nil
-	}, func() string { return fmt.Sprint(err) })
-	return doc.Node.ID
+	return n.AwaitDocument().Node.ID
 }
 
 // Whole waits until all nodes are ready, and see as many members whose links are up, and
@@ -235,11 +229,7 @@ func (c *Cluster) Leader() int {
 // Term is that of the group.
 func (c *Cluster) Term() uint64 {
 	c.T.Helper()
-	doc, err := c.Nodes[c.Leader()].Document(c.T.Context(), "")
-	if err != nil {
-		c.T.Fatal(err)
-	}
-	return doc.Raft.Term
+	return c.Nodes[c.Leader()].AwaitDocument().Raft.Term
 }
 
 // SameState asks all nodes for the hash of their states until they have said it for the

@@ -109,6 +109,17 @@ func (n *Node) Document(ctx context.Context, options string) (*StatusDoc, error)
 	return doc, nil
 }
 
+// AwaitDocument asks until the node answers. One that lags, or waits for its disk, may not do so at once.
+func (n *Node) AwaitDocument() (doc *StatusDoc) {
+	n.T.Helper()
+	var err error
+	Until(n.T, func() bool {
+		doc, err = n.Document(n.T.Context(), "")
+		return err == nil
+	}, func() string { return fmt.Sprint(err) })
+	return doc
+}
+
 // status asks for the queues, and checks that the document agrees with itself.
 func (n *Node) status() (map[string]QueueStatus, error) {
 	doc, err := n.Document(context.Background(), "")
