@@ -29,7 +29,7 @@ func TestAFileThatGrowsStaysCached(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer unix.Munmap(mapped)
+	defer func() { _ = unix.Munmap(mapped) }() // it was only looked at
 	var first byte
 	_, _, errno := unix.Syscall(unix.SYS_MINCORE, uintptr(unsafe.Pointer(&mapped[0])), 1, uintptr(unsafe.Pointer(&first)))
 	if errno != 0 || first&1 == 0 {
