@@ -71,6 +71,7 @@ func (f *founder) up() {
 		f.t.Fatal(err)
 	}
 	f.until("it has its level", f.hasItsLevel)
+	f.until("it has taken over", f.leader.Leading) // that can be after it has defined its queues
 	f.settle()
 }
 
