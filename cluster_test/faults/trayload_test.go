@@ -22,7 +22,10 @@ import (
 	"pogod/server/work/feeder"
 )
 
-const trayProcesses = 2
+const (
+	trayProcesses = 2
+	trayBurst     = 300 // jobs
+)
 
 // declareTrayQueues goes with admitRemoteWorkers. app is the folder of the node's application.
 func declareTrayQueues(n *harness.Node, app string) {
@@ -105,7 +108,10 @@ func startTrayLoads(s *supervisedLoad, seed uint64) (all []*trayLoad) {
 		r := rand.New(rand.NewPCG(seed, uint64(8+100*i)))
 		l.struck.Go(func() {
 			for harness.Pause(s.rough, 8*time.Second) {
-				l.push(s.ctx, 300, "sleep 0")
+				if l.isBehind(s.ctx, r) {
+					continue
+				}
+				l.push(s.ctx, trayBurst, "sleep 0")
 				isAtWork := harness.Pause(s.rough, time.Duration(r.Int64N(int64(100*time.Millisecond))))
 				if isAtWork && queue == harness.QueueTray && r.IntN(2) == 0 {
 					l.strike(r)
@@ -115,6 +121,13 @@ func startTrayLoads(s *supervisedLoad, seed uint64) (all []*trayLoad) {
 		all = append(all, l)
 	}
 	return all
+}
+
+// isBehind asks some node whether a whole burst still waits. While a commit outlasts the deadline of a tray, remote
+// workers run a few jobs a second.
+func (l *trayLoad) isBehind(ctx context.Context, r *rand.Rand) bool {
+	doc, err := l.nodes[r.IntN(len(l.nodes))].Document(ctx, "")
+	return err != nil || doc.Queue(l.queue).Pending >= trayBurst
 }
 
 // command returns a command that runs the worker's script after some arguments, where "PHP" stands for that.
