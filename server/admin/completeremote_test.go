@@ -76,6 +76,7 @@ func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
 	return string(d.Payload), nil
 }
 
+func (remote) BeginAccept(string) func()                          { return func() {} }
 func (remote) IsStopping(string) bool                             { return false }
 func (remote) Expand(queues []string) []string                    { return queues }
 func (remote) Admit(workers.Poll) bool                            { return true }

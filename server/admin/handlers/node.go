@@ -107,7 +107,7 @@ func (n *Node) Handlers() []call.Handler {
 		searches{n.Searcher, n.QueueStatus, filters, n.Shared}.handlers(),
 		outboxRoutes{n.OutboxCalls, n.Outboxes}.handlers(),
 
-		offers{n.Polls, n.Leases}.handlers(),
+		offers{n.Polls, n.Leases, n.Supervisors}.handlers(),
 		trays{n.Polls, n.Leases}.handlers(),
 		deliveries{n.Polls, n.Leases, n.Log}.handlers(),
 		steps{n.Leases, n.Steps}.handlers(),

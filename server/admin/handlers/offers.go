@@ -50,8 +50,9 @@ type Leases interface {
 
 // offers gives jobs to remote workers.
 type offers struct {
-	polls  Polls
-	leases Leases
+	polls       Polls
+	leases      Leases
+	supervisors Supervisors
 }
 
 func (h offers) handlers() []call.Handler {
@@ -107,20 +108,25 @@ func (h offers) accept(c *call.Call) (api.Delivery, error) {
 		return api.Delivery{}, err
 	}
 
-	// An offer that is no longer open may be one that this worker has accepted, so a repeat goes on.
-	if h.polls.IsStopping(string(asked.Worker)) {
-		if err := h.leases.Decline(c.Ctx, c.Name, c.ID); !errors.Is(err, client.ErrNoOffer) {
-			return api.Delivery{}, refused(c.Subject, cmp.Or(err, client.ErrNoOffer))
-		}
-	}
-
 	terms := client.Terms{Worker: string(asked.Worker), Timeout: duration(asked.Timeout), Renews: asked.Renews}
-	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, terms)
+	d, err := h.acceptUnlessStopping(c, terms)
 	if err != nil {
 		return api.Delivery{}, refused(c.Subject, err)
 	}
 	payload, err := h.leases.Payload(c.Ctx, d)
 	return delivered(d, payload), refused(c.Subject, err)
+}
+
+func (h offers) acceptUnlessStopping(c *call.Call, terms client.Terms) (*queue.Delivery, error) {
+	defer h.supervisors.BeginAccept(terms.Worker)()
+
+	// An offer that is no longer open may be one that this worker has accepted, so a repeat goes on.
+	if h.polls.IsStopping(terms.Worker) {
+		if err := h.leases.Decline(c.Ctx, c.Name, c.ID); !errors.Is(err, client.ErrNoOffer) {
+			return nil, cmp.Or(err, client.ErrNoOffer)
+		}
+	}
+	return h.leases.Accept(c.Ctx, c.Name, c.ID, terms)
 }
 
 func delivered(d *queue.Delivery, payload string) api.Delivery {

@@ -21,6 +21,7 @@ import (
 // Supervisors is what the handlers need of supervisors.Registry.
 type Supervisors interface {
 	Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, error)
+	BeginAccept(worker string) (end func())
 	List() []api.Supervisor
 }
 

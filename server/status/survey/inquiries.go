@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -34,7 +35,7 @@ type inquiry struct {
 	Polls   bool     `json:"polls,omitempty"`   // of remote workers
 	Daemons bool     `json:"daemons,omitempty"` // those that are failing
 
-	Supervisors json.RawMessage `json:"supervisors,omitempty"` // news of them, which needs no answer
+	Supervisors json.RawMessage `json:"supervisors,omitempty"` // news of them
 }
 
 type finding struct {
@@ -43,6 +44,7 @@ type finding struct {
 	Holders     []kv.HolderState `json:"holders,omitempty"`
 	Polls       polls            `json:"polls,omitzero"`
 	Daemons     []string         `json:"daemons,omitempty"`
+	IsAccepting bool             `json:"is_accepting,omitempty"`
 	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
 }
 
@@ -65,7 +67,7 @@ type Inquiries struct {
 	// Daemons lists those of this node.
 	Daemons func() []daemons.Status
 	// HearOfSupervisors takes what another member has passed to TellOfSupervisors.
-	HearOfSupervisors func(news []byte) error
+	HearOfSupervisors func(news []byte) (isAccepting bool, err error)
 	// Leaving reports whether this node is stopping.
 	Leaving func() bool
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
@@ -85,10 +87,10 @@ func (in Inquiries) JobStack(ctx context.Context, j *queue.Job) (link.Stack, err
 }
 
 // TellOfSupervisors passes JSON to the members that are up, this one included, and waits only a moment for them.
-func (in Inquiries) TellOfSupervisors(ctx context.Context, news []byte) {
-	if in.Inquire != nil {
-		in.askAll(ctx, inquiry{Supervisors: news})
-	}
+// It reports whether HearOfSupervisors of one has returned true.
+func (in Inquiries) TellOfSupervisors(ctx context.Context, news []byte) (isAccepting bool) {
+	return in.Inquire != nil &&
+		slices.ContainsFunc(in.askAll(ctx, inquiry{Supervisors: news}), func(r reply) bool { return r.IsAccepting })
 }
 
 // AnswerInquiry answers another member.
@@ -109,7 +111,7 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 	case q.Stack != 0:
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
 	case q.Supervisors != nil:
-		err = in.HearOfSupervisors(q.Supervisors)
+		found.IsAccepting, err = in.HearOfSupervisors(q.Supervisors)
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
 		found.Polls.cover(in.Coverage())

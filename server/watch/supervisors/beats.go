@@ -27,7 +27,7 @@ var (
 )
 
 // Beat notes a beat whose supervisor has a valid name, and answers it. By then, the other members know which processes
-// are stopping.
+// are stopping. A consistent answer has each job that those have accepted, or were accepting.
 func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, error) {
 	if !r.cfg.InTouch() {
 		return api.BeatAnswer{}, ErrOutOfTouch
@@ -37,10 +37,13 @@ func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, er
 	if err != nil {
 		return api.BeatAnswer{}, err
 	}
-	r.tell(ctx, urgent)
 
 	if !beat.Consistent {
+		r.tell(ctx, urgent)
 		return r.answer(s, beat, r.jobs.recent()[s.name]), nil
+	}
+	if err := r.awaitAccepts(ctx, s, urgent); err != nil {
+		return api.BeatAnswer{}, err
 	}
 	if err := r.cfg.CatchUp(ctx); err != nil {
 		return api.BeatAnswer{}, err

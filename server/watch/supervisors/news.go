@@ -50,7 +50,8 @@ func (r *Registry) dueNews(now time.Duration) (due []news) {
 	return due
 }
 
-func (r *Registry) tell(ctx context.Context, all []news) {
+// tell returns what Config.Tell does.
+func (r *Registry) tell(ctx context.Context, all []news) (isAccepting bool) {
 	for len(all) > 0 {
 		n, bytes := 0, 0
 		for ; n < len(all) && bytes < newsBytes; n++ {
@@ -58,16 +59,18 @@ func (r *Registry) tell(ctx context.Context, all []news) {
 		}
 
 		text, _ := json.Marshal(all[:n]) // plain values: it cannot fail
-		r.cfg.Tell(ctx, text)
+		isAccepting = r.cfg.Tell(ctx, text) || isAccepting
 		all = all[n:]
 	}
+	return isAccepting
 }
 
-// Hear takes what Config.Tell of another member has sent.
-func (r *Registry) Hear(text []byte) error {
+// Hear takes what Config.Tell of another member has sent. It reports whether one of those supervisors has a process
+// that is stopping, and whose accept is under way here.
+func (r *Registry) Hear(text []byte) (isAccepting bool, err error) {
 	var all []news
 	if err := json.Unmarshal(text, &all); err != nil {
-		return fmt.Errorf("the news of supervisors cannot be read: %w", err)
+		return false, fmt.Errorf("the news of supervisors cannot be read: %w", err)
 	}
 
 	r.mu.Lock()
@@ -88,6 +91,7 @@ func (r *Registry) Hear(text []byte) error {
 				s.addSeen(&command, n.Seen[command.Name])
 			}
 		}
+		isAccepting = isAccepting || r.isAccepting(s)
 	}
-	return nil
+	return isAccepting, nil
 }

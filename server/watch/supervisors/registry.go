@@ -32,8 +32,9 @@ type Config struct {
 	CatchUp func(context.Context) error
 	Pollers func() []workers.Poller
 	Backlog func(queues []string) uint64 // see workers.Remote
-	// Tell passes news to Hear of the other members that are up. It waits only a moment for them.
-	Tell  func(ctx context.Context, news []byte)
+	// Tell passes news to Hear of the other members that are up. It waits only a moment for them, and reports
+	// whether one has returned true.
+	Tell  func(ctx context.Context, news []byte) (isAccepting bool)
 	Free  func(context.Context, *queue.Delivery) error
 	Touch func(context.Context, *queue.Delivery, time.Duration) error
 	Clock clock.Clock
@@ -56,6 +57,8 @@ type Registry struct {
 	byName map[string]*supervisor
 	bytes  int // of their beats
 	calm   calm
+
+	accepts map[*acceptor]struct{} // under way
 }
 
 // supervisor is what is known of one.
@@ -85,7 +88,10 @@ type process struct {
 
 // New returns an empty Registry. Call Run.
 func New(cfg Config) *Registry {
-	r := &Registry{cfg: cfg, jobs: heldJobs{state: cfg.State, clock: cfg.Clock}, byName: map[string]*supervisor{}}
+	r := &Registry{
+		cfg: cfg, jobs: heldJobs{state: cfg.State, clock: cfg.Clock}, byName: map[string]*supervisor{},
+		accepts: map[*acceptor]struct{}{},
+	}
 	r.calm.since = cfg.Clock.Mono()
 	return r
 }
@@ -145,7 +151,11 @@ func (r *Registry) IsStopping(worker string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.byName[name]
-	return s != nil && s.processes[number] != nil && s.processes[number].stopping
+	return s != nil && s.isStopping(number)
+}
+
+func (s *supervisor) isStopping(number uint64) bool {
+	return s.processes[number] != nil && s.processes[number].stopping
 }
 
 // admit returns the supervisor with a valid name, or nil if there is no room for another. mu is held.

@@ -47,10 +47,16 @@ func (w *world) node(leads bool) *Registry {
 		Leading: func() bool { return leads }, Term: func() uint64 { return w.term },
 		CatchUp: func(context.Context) error { return nil }, Pollers: func() []workers.Poller { return w.pollers },
 		Backlog: w.backlog,
-		Tell: func(_ context.Context, news []byte) {
-			if err := errors.Join(w.leader.Hear(news), w.follower.Hear(news)); err != nil {
+		Tell: func(_ context.Context, news []byte) bool {
+			other := w.leader
+			if leads {
+				other = w.follower
+			}
+			isAccepting, err := other.Hear(news)
+			if err != nil {
 				w.t.Error(err)
 			}
+			return isAccepting
 		},
 		Free: func(_ context.Context, d *queue.Delivery) error {
 			w.mu.Lock()
