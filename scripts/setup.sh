@@ -32,8 +32,8 @@ releases() {
 	mapfile -t commits < <(sed -n 's/^\t[A-Za-z]*Release *= "\([0-9a-f]*\)"$/\1/p' "$here/../cluster_test/harness/released.go")
 	for commit in "${commits[@]}"; do
 		"$here/release.sh" "$commit" || [ $? -eq "$no_history" ]
-		"$here/release.sh" --php "$commit" || [ $? -eq "$no_history" ]
 	done
+	"$here/release.sh" --php "${commits[-1]}" || [ $? -eq "$no_history" ] # no stage runs the PHP of an earlier one
 }
 
 "$here/php-config.sh" --frameworks >/dev/null
