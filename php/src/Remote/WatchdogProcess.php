@@ -25,6 +25,7 @@ final class WatchdogProcess
     {
         $signalAt = INF;
         $pause = self::FIRST_PAUSE;
+        stream_set_blocking(STDIN, false);
 
         while (!feof(STDIN)) {
             if (self::awaitInput($signalAt)) {
@@ -44,11 +45,9 @@ final class WatchdogProcess
 
     private static function lastLine(): string
     {
-        do {
-            $line = (string) fgets(STDIN);
-        } while (!feof(STDIN) && self::awaitInput(0.0));
+        $lines = explode("\n", rtrim((string) stream_get_contents(STDIN)));
 
-        return $line;
+        return end($lines);
     }
 
     public static function awaitInput(float $until): bool

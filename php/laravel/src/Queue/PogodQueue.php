@@ -29,7 +29,6 @@ use Pogod\Laravel\Payload\Tags;
 use Pogod\Laravel\Pushes\Dispatch;
 use Pogod\Laravel\Pushes\Timing;
 use Pogod\Laravel\Remote\Polls;
-use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Transactions\Databases;
 use Pogod\Laravel\Reports\EncryptedResults;
 use Pogod\Laravel\Unique\DispatchLock;
@@ -322,7 +321,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */
     private function fitLease(PogodJob $job, Delivery $delivery): void
     {
-        $timeout = $job->timeout() ?? WorkCommands::timeoutOfWorker();
+        $timeout = $job->timeout() ?? $this->polls()->timeoutOfWorker();
         $lease = $timeout === null ? 0 : Options::timeout($timeout);
 
         if ($delivery->timeout === null && $lease > 0) {

@@ -22,14 +22,15 @@ trait PushesInBulk
         try {
             Databases::forgetFailedCommits();
             $queue = $this->getQueue($queue);
-            (new Router())->pushBulk($locks->map(function (DispatchLock $lock) use ($data, $queue, $hasAttributes) {
+            $bulk = [];
+            foreach ($locks as $lock) {
                 $job = $lock->job;
                 $delay = $hasAttributes && is_object($job)
                     ? $this->getAttributeValue($job, Delay::class, 'delay')
                     : $job->delay ?? null;
-
-                return $this->dispatchOf($lock, $this->createPayload($job, $queue, $data, $delay), $queue, $delay);
-            }));
+                $bulk[] = $this->dispatchOf($lock, $this->createPayload($job, $queue, $data, $delay), $queue, $delay);
+            }
+            (new Router())->pushBulk(new Collection($bulk));
         } catch (Throwable $e) {
             $locks->each(fn (DispatchLock $lock) => $lock->free());
 

@@ -6,6 +6,8 @@ namespace Pogod\Laravel\Queue;
 
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
+use Pogod\Laravel\Payload\Options;
+use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Remote\Poller;
 use Throwable;
@@ -53,6 +55,14 @@ abstract class Rounds implements Source
         $this->timeout = null;
 
         return $empty;
+    }
+
+    /** The --timeout of the worker that asks, where a year is no limit. Outside a round, the stack must tell. */
+    public function timeoutOfWorker(): ?float
+    {
+        $seconds = $this->timeout ?? WorkCommands::timeoutOfWorker();
+
+        return $seconds === null ? null : Options::timeout($seconds);
     }
 
     public function take(string $queue): ?Delivery
