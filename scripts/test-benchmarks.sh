@@ -24,7 +24,7 @@ part_laravel() {
 }
 
 part_laravel_remote() {
-	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 1 --seconds 0.05 --ways remote --queues 3
+	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 1 --seconds 0.05 --ways remote --queues 3 --job-ms 1
 	measure '[0-9] jobs/s' scripts/test-laravel.sh bench 1 1 --seconds 0.05 --ways remote --dispatch 100000
 }
 

@@ -101,7 +101,7 @@ if (in_array('--help', $argv, true)) {
 
 try {
     $ways = array_column([Way::QueueWork, Way::Remote, Way::Supervised, Way::RedisTcp, Way::RedisDefaultTcp], 'value');
-    $flags = ['--other', '--nodes', '--sync', '--queues', '--tries', '--dispatch', '--bulk', '--print'];
+    $flags = ['--other', '--nodes', '--sync', '--queues', '--tries', '--job-ms', '--dispatch', '--bulk', '--print'];
     $options = new Options(array_slice($argv, 1), without: [...$flags, ...$ways]);
     throw_unless(extension_loaded('redis'), InvalidArgumentException::class, 'PHP has no extension "redis".');
 } catch (InvalidArgumentException $e) {

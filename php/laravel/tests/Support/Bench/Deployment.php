@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support\Bench;
 
+use App\Nap;
 use App\Nothing;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Project;
@@ -213,8 +214,9 @@ final class Deployment
 
     private function push(int $jobs): void
     {
+        $job = $this->options->jobMs === null ? new Nothing() : new Nap($this->options->jobMs);
         for ($left = $jobs; $left > 0; $left -= 1000) {
-            Queue::bulk(array_fill(0, min($left, 1000), new Nothing()));
+            Queue::bulk(array_fill(0, min($left, 1000), $job));
         }
     }
 

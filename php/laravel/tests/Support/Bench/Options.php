@@ -18,6 +18,7 @@ final class Options
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way; or name the way other-remote
           --tries N     that option of queue:work; 1 by default
+          --job-ms N    each job sleeps for so many milliseconds; by default it is empty
           --nodes 3     a cluster on this machine, with the workers spread over it; Redis stays alone
           --sync 5ms    delay each sync of the servers by this time; needs root and FUSE
           --round-trip 500us
@@ -50,6 +51,7 @@ final class Options
         '--round-trip' => null,
         '--queues' => '1',
         '--tries' => '1',
+        '--job-ms' => null,
         '--dispatch' => null,
         '--bulk' => null,
         '--print' => 'no',
@@ -65,6 +67,7 @@ final class Options
     public readonly ?string $roundTrip;
     public readonly int $queues;
     public readonly int $tries;
+    public readonly ?int $jobMs;
 
     /** The bytes of text in each job, if dispatches are measured. */
     public readonly ?int $dispatch;
@@ -102,6 +105,7 @@ final class Options
         $this->backlog = $named['--backlog'] === null ? null : self::number('--backlog', $named['--backlog']);
         $this->queues = self::number('--queues', $named['--queues']);
         $this->tries = self::number('--tries', $named['--tries']);
+        $this->jobMs = $named['--job-ms'] === null ? null : self::number('--job-ms', $named['--job-ms']);
         $this->dispatch = $named['--dispatch'] === null ? null : self::number('--dispatch', $named['--dispatch']);
         $this->bulk = $named['--bulk'] === null ? null : self::number('--bulk', $named['--bulk']);
         self::check($this->bulk === null || $this->dispatch !== null, '--bulk needs --dispatch.');
