@@ -158,7 +158,7 @@ if (in_array('--help', $argv, true)) {
 }
 
 try {
-    $options = new Options(array_slice($argv, 1));
+    $options = new Options(array_slice($argv, 1), without: [Way::Memory->value]);
 } catch (InvalidArgumentException $e) {
     fwrite(STDERR, $e->getMessage() . "\n" . Options::USAGE);
     exit(2);

@@ -82,7 +82,7 @@ function observe(Deployment $deployment, float $seconds): array
 /** @param list<Way> $ways */
 function summarize(string $figure, array $ways, Collection $rounds): void
 {
-    $bases = array_filter([Way::Redis, Way::RedisAlways], fn (Way $base) => in_array($base, $ways, true));
+    $bases = array_filter([Way::Redis, Way::RedisAlways, Way::Memory], fn ($base) => in_array($base, $ways, true));
 
     printf("\nMessages %s a second, medians of rounds %s\n", $figure, $rounds->keys()->join(', '));
     foreach ($ways as $way) {

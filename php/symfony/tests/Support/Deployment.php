@@ -17,16 +17,20 @@ final class Deployment
     public readonly Project $project;
     private ?Redis $redis = null;
     private string $dsn = 'pogod://default';
-    private int $server;
+    private ?int $server = null;
 
     /** @var list<int> process ids of messenger:consume */
     private array $consumers = [];
 
-    public function __construct(Way $way, private readonly int $workers)
+    public function __construct(private readonly Way $way, private readonly int $workers)
     {
         $this->project = Project::installed('bench');
         $this->project->run('sync --file-system .');
-        $way->usesRedis() ? $this->startRedis($way) : $this->startNode($way);
+        match (true) {
+            $way === Way::Memory => $this->dsn = 'endless://default?',
+            $way->usesRedis() => $this->startRedis($way),
+            default => $this->startNode($way),
+        };
     }
 
     /** Messages a second from one process, which waits for each answer. */
@@ -66,7 +70,7 @@ final class Deployment
     /** It waits until the work has begun. A process that boots has short-lived children, which php() must not find. */
     public function work(): void
     {
-        if (!$this->redis) {
+        if (!$this->redis && $this->way !== Way::Memory) {
             $backlog = $this->count();
             pogo_queue_resume('default');
             $this->project->await('a message is handled', fn () => $this->count() < $backlog);
@@ -79,13 +83,13 @@ final class Deployment
             $consumer = $this->project->start(self::PHP . ' bin/console messenger:consume async', $env);
             $this->consumers[] = $consumer->getPid();
         }
-        $consumers = fn () => $this->redis->xInfo('CONSUMERS', 'messages', 'symfony');
+        $consumers = fn () => $this->redis?->xInfo('CONSUMERS', 'messages', 'symfony') ?? $this->filesOfAcks();
         $this->project->await('all work', fn () => count($consumers()) === $this->workers);
     }
 
     public function server(): Processes
     {
-        return new Processes([$this->server]);
+        return new Processes((array) $this->server);
     }
 
     public function php(): Processes
@@ -96,6 +100,11 @@ final class Deployment
     /** The messages that are not handled yet. */
     public function count(): int
     {
+        if ($this->way === Way::Memory) {
+            clearstatcache();
+
+            return PHP_INT_MAX - array_sum(array_map(filesize(...), $this->filesOfAcks()));
+        }
         if ($this->redis) {
             return $this->redis->xLen('messages');
         }
@@ -107,7 +116,13 @@ final class Deployment
     public function close(): void
     {
         $this->project->close();
-        $this->project->run('rm -rf .pogod appendonlydir dump.rdb');
+        $this->project->run('rm -rf .pogod appendonlydir dump.rdb var/acks-*');
+    }
+
+    /** @return list<string> one for each consumer of EndlessTransport */
+    private function filesOfAcks(): array
+    {
+        return glob("{$this->project->dir}/var/acks-*");
     }
 
     private function startRedis(Way $way): void

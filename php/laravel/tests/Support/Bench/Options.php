@@ -35,7 +35,7 @@ final class Options
     public const USAGE_OF_SYMFONY = <<<'TEXT'
         Usage: scripts/test-symfony.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,redis-always,redis, or all; all but "ahead" by default
+          --ways LIST   some of installed,ahead,script,redis-always,redis,memory, or all; all but "ahead" by default
           --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the messages that wait at the start; it is doubled if they run out
 

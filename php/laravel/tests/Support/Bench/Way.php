@@ -20,6 +20,7 @@ enum Way: string
     case RedisDefaultTcp = 'redis-default-tcp';
     case RedisAlways = 'redis-always';
     case Redis = 'redis';
+    case Memory = 'memory';
 
     public function title(): string
     {
@@ -37,6 +38,7 @@ enum Way: string
             self::RedisDefaultTcp => 'Redis, default, over TCP',
             self::RedisAlways => 'Redis, always',
             self::Redis => 'Redis, default',
+            self::Memory => 'a transport in memory',
         };
     }
 
