@@ -4768,6 +4768,10 @@ components:
       type: object
     BeatAnswer:
       properties:
+        accepting:
+          description: 'if consistent: processes that are stopping, and may yet get a job'
+          items: {format: int64, type: integer}
+          type: array
         backlogs:
           additionalProperties: {format: int64, type: integer}
           description: 'by the name of a command: the jobs that could begin now'

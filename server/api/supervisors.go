@@ -84,6 +84,8 @@ type BeatAnswer struct {
 	Backlogs map[string]uint64 `json:"backlogs"` // by the name of a command: the jobs that could begin now
 	Jobs     []SupervisedJob   `json:"jobs"`     // that its processes hold, also those that have exited
 	Lost     []uint64          `json:"lost"`     // the numbers of processes from which a job was taken
+
+	Accepting []uint64 `json:"accepting,omitempty"` // if consistent: processes that are stopping, and may yet get a job
 }
 
 // SupervisedJob is a job that a process of a supervisor holds.

@@ -150,8 +150,10 @@ func (n *node) newSupervisors() *supervisors.Registry {
 		State: n.group.FSM, InTouch: n.inTouch, Leading: n.leader.Leading, Term: n.group.Raft.CurrentTerm, CatchUp: n.catchUp,
 		Pollers: func() []workers.Poller { return n.remote.Pollers() },
 		Backlog: func(queues []string) uint64 { return n.remote.Backlog(queues) },
-		Tell:    func(ctx context.Context, news []byte) bool { return n.inquiries.TellOfSupervisors(ctx, news) },
-		Free:    n.queue.Remote.FreeSilent, Touch: n.queue.Remote.Touch, Clock: clock.System(), Log: n.log,
+		Tell: func(ctx context.Context, news []byte) ([]string, bool) {
+			return n.inquiries.TellOfSupervisors(ctx, news)
+		},
+		Free: n.queue.Remote.FreeSilent, Touch: n.queue.Remote.Touch, Clock: clock.System(), Log: n.log,
 	})
 }
 

@@ -202,7 +202,8 @@ func (s *supervisor) judge(p *process, a answer) {
 		p.command.log.Warn("a job was taken from a process, which is ended", "pid", p.pid())
 	}
 
-	isProof := a.beat.Consistent && !p.stop.knownAt.IsZero() && a.sentAt.Sub(p.stop.knownAt) >= hurryEvery/2
+	isProof := a.beat.Consistent && !p.stop.knownAt.IsZero() && a.sentAt.Sub(p.stop.knownAt) >= hurryEvery/2 &&
+		!slices.Contains(a.Accepting, p.number)
 	switch {
 	case p.stop.knownAt.IsZero() && isStoppingIn(a.beat, p):
 		p.stop.knownAt = time.Now()

@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -184,5 +185,36 @@ func TestAWrongURLIsTold(t *testing.T) {
 	}
 	if !strings.Contains(line, "/mistyped") || !strings.Contains(line, "404") {
 		t.Error(line)
+	}
+}
+
+func TestAProcessGetsNoSignalWhileItMayBeAccepting(t *testing.T) {
+	t.Parallel()
+	const doubts = 5
+	asked, hasGrown := 0, false
+	askedBeforeEnd := make(chan int, 1)
+	node := fakeNode(t, func(beat *api.Beat) (api.BeatAnswer, int) {
+		a, command := api.BeatAnswer{Backlogs: map[string]uint64{}}, beat.Commands[0]
+		hasGrown = hasGrown || len(command.Running) == 2
+		stopping := slices.IndexFunc(command.Running, func(p api.BeatProcess) bool { return p.Stopping })
+
+		switch {
+		case !hasGrown && len(command.Running) == 1:
+			a.Backlogs[command.Name], a.Jobs = 5, []api.SupervisedJob{{Process: 1}}
+		case stopping >= 0 && beat.Consistent && asked < doubts:
+			asked++
+			a.Accepting = []uint64{command.Running[stopping].Number}
+		case stopping < 0 && asked > 0:
+			select {
+			case askedBeforeEnd <- asked:
+			default:
+			}
+		}
+		return a, http.StatusOK
+	})
+	supervise(t, io.Discard, func() *url.URL { return node })
+
+	if got := await(t, askedBeforeEnd, "the idle process ends"); got != doubts {
+		t.Errorf("it has ended after %d answers that named it, want all %d", got, doubts)
 	}
 }

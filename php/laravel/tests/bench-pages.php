@@ -21,7 +21,9 @@ const USAGE = <<<'TEXT'
 
     TEXT;
 
-const NOT_FOR_PAGES = ['--ways', '--backlog', '--nodes', '--sync', '--round-trip', '--queues', '--tries', '--dispatch'];
+const NOT_FOR_PAGES = [
+    '--ways', '--backlog', '--nodes', '--sync', '--round-trip', '--queues', '--tries', '--job-ms', '--dispatch',
+];
 
 const WARM_SECONDS = 0.5;
 

@@ -46,6 +46,7 @@ func (h acks) ack(c *call.Call, asked api.Ack) (api.Acked, error) {
 	}
 
 	if asked.AcceptsNext() {
+		defer h.supervisors.BeginAccept(string(asked.Next.Worker))()
 		if next := nextOf(h.polls, asked.Next); h.mayAccept(c, d, asked.Next, next) {
 			return accepted(h.leases.AckAndAccept(c.Ctx, d, last, next))
 		}

@@ -15,9 +15,10 @@ import (
 
 // deliveries extends and ends the attempts of remote workers.
 type deliveries struct {
-	polls  Polls
-	leases Leases
-	log    *slog.Logger
+	polls       Polls
+	leases      Leases
+	supervisors Supervisors
+	log         *slog.Logger
 }
 
 func (h deliveries) handlers() []call.Handler {

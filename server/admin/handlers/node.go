@@ -109,7 +109,7 @@ func (n *Node) Handlers() []call.Handler {
 
 		offers{n.Polls, n.Leases, n.Supervisors}.handlers(),
 		trays{n.Polls, n.Leases}.handlers(),
-		deliveries{n.Polls, n.Leases, n.Log}.handlers(),
+		deliveries{n.Polls, n.Leases, n.Supervisors, n.Log}.handlers(),
 		steps{n.Leases, n.Steps}.handlers(),
 		children{n.Leases, n.Parents}.handlers(),
 		families{n.Client, n.Parents}.handlers(),

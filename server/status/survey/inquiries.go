@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
@@ -44,7 +43,7 @@ type finding struct {
 	Holders     []kv.HolderState `json:"holders,omitempty"`
 	Polls       polls            `json:"polls,omitzero"`
 	Daemons     []string         `json:"daemons,omitempty"`
-	IsAccepting bool             `json:"is_accepting,omitempty"`
+	Accepting   []string         `json:"accepting,omitempty"`
 	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
 }
 
@@ -67,7 +66,7 @@ type Inquiries struct {
 	// Daemons lists those of this node.
 	Daemons func() []daemons.Status
 	// HearOfSupervisors takes what another member has passed to TellOfSupervisors.
-	HearOfSupervisors func(news []byte) (isAccepting bool, err error)
+	HearOfSupervisors func(news []byte) (accepting []string, err error)
 	// Leaving reports whether this node is stopping.
 	Leaving func() bool
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
@@ -87,10 +86,15 @@ func (in Inquiries) JobStack(ctx context.Context, j *queue.Job) (link.Stack, err
 }
 
 // TellOfSupervisors passes JSON to the members that are up, this one included, and waits only a moment for them.
-// It reports whether HearOfSupervisors of one has returned true.
-func (in Inquiries) TellOfSupervisors(ctx context.Context, news []byte) (isAccepting bool) {
-	return in.Inquire != nil &&
-		slices.ContainsFunc(in.askAll(ctx, inquiry{Supervisors: news}), func(r reply) bool { return r.IsAccepting })
+// It returns what their HearOfSupervisors has. isPartial: one has given no answer.
+func (in Inquiries) TellOfSupervisors(ctx context.Context, news []byte) (accepting []string, isPartial bool) {
+	if in.Inquire == nil {
+		return nil, false
+	}
+	for _, r := range in.askAll(ctx, inquiry{Supervisors: news}) {
+		accepting, isPartial = append(accepting, r.Accepting...), isPartial || r.err != nil
+	}
+	return accepting, isPartial
 }
 
 // AnswerInquiry answers another member.
@@ -111,7 +115,7 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 	case q.Stack != 0:
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
 	case q.Supervisors != nil:
-		found.IsAccepting, err = in.HearOfSupervisors(q.Supervisors)
+		found.Accepting, err = in.HearOfSupervisors(q.Supervisors)
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
 		found.Polls.cover(in.Coverage())

@@ -1,18 +1,23 @@
 package supervisors
 
 import (
-	"context"
+	"slices"
 	"time"
 
-	"pogod/internal/clock"
 	"pogod/server/api"
 )
 
-// askAgainAfter is the pause between two questions whether an accept has ended.
-const askAgainAfter = 20 * time.Millisecond
+// silentFor is how long a member that does not answer keeps a process from its signal. It may stay so slow for long.
+const silentFor = 3 * time.Second
+
+// replies is what the other members have answered to news.
+type replies struct {
+	accepting []string // see Hear
+	isPartial bool     // a member that is up has not answered
+}
 
 // BeginAccept notes that a worker's accept is under way on this node, until end is called. Call it before IsStopping.
-// Then either the accept knows that its process is stopping, or a consistent beat waits for it.
+// Then either the accept knows that its process is stopping, or the answer to a beat names the process.
 func (r *Registry) BeginAccept(worker string) (end func()) {
 	name, number, ok := api.SupervisorOf(worker)
 	if !ok {
@@ -36,27 +41,30 @@ type acceptor struct {
 	number     uint64
 }
 
-// isAccepting reports whether an accept of a process that is stopping is under way on this node. mu is held.
-func (r *Registry) isAccepting(s *supervisor) bool {
+// accepting returns the names of the processes that are stopping, and have an accept under way here. mu is held.
+func (r *Registry) accepting(s *supervisor) (names []string) {
 	for by := range r.accepts {
 		if by.supervisor == s.name && s.isStopping(by.number) {
-			return true
+			names = append(names, api.ProcessName(s.name, by.number))
 		}
 	}
-	return false
+	return names
 }
 
-// awaitAccepts tells the news until no member has an accept of a process that is stopping.
-func (r *Registry) awaitAccepts(ctx context.Context, s *supervisor, told []news) error {
-	for {
-		r.mu.Lock()
-		isHere := r.isAccepting(s)
-		r.mu.Unlock()
-		if isElsewhere := r.tell(ctx, told); !isHere && !isElsewhere {
-			return nil
-		}
-		if !clock.Sleep(r.cfg.Clock, askAgainAfter, ctx.Done()) {
-			return ctx.Err()
+// mayBeAccepting returns the processes that are stopping, and that may yet get a job which a read after it would lack.
+func (r *Registry) mayBeAccepting(s *supervisor, others replies) (numbers []uint64) {
+	jobs := r.jobs.recent()[s.name]
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	known, now := append(r.accepting(s), others.accepting...), r.cfg.Clock.Mono()
+	for number, p := range s.processes {
+		hasJob := func(j heldJob) bool { return j.process == number }
+		isUnknown := others.isPartial && now-p.stoppingAt < silentFor && !slices.ContainsFunc(jobs, hasJob)
+		if p.stopping && (isUnknown || slices.Contains(known, api.ProcessName(s.name, number))) {
+			numbers = append(numbers, number)
 		}
 	}
+	slices.Sort(numbers)
+	return numbers
 }

@@ -1,44 +1,45 @@
 package supervisors
 
 import (
+	"slices"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"pogod/server/api"
 )
 
-func TestAConsistentAnswerHasTheJobOfAnAcceptThatWasUnderWay(t *testing.T) {
-	t.Parallel()
-	for _, where := range []string{"at the node of the beat", "at another node"} {
-		t.Run(where, func(t *testing.T) {
-			t.Parallel()
-			synctest.Test(t, func(t *testing.T) {
-				w := newWorld(t)
-				node := w.follower
-				if where == "at another node" {
-					node = w.leader
-				}
-				defer node.BeginAccept(pod + "/2:8")() // of a process that goes on
-				end := node.BeginAccept(pod + "/1:7")
-
-				running := []api.BeatProcess{{Number: 1, Stopping: true}, {Number: 2}}
-				w.beat(nil, running...)
-				answered := make(chan api.BeatAnswer, 1)
-				go func() {
-					beat := api.Beat{Supervisor: pod, Number: 2, Consistent: true, Commands: []api.BeatCommand{{Running: running}}}
-					a, _ := w.follower.Beat(t.Context(), &beat)
-					answered <- a
-				}()
-				synctest.Wait()
-
-				w.give(pod+"/1:7", time.Minute)
-				end()
-				w.clock.Advance(askAgainAfter)
-				if a := <-answered; len(a.Jobs) != 1 {
-					t.Errorf("the answer has the jobs %v, want that of process 1", a.Jobs)
-				}
-			})
-		})
+// wantAccepting sends the follower a consistent beat, in which the processes 1 and 3 are stopping.
+func (w *world) wantAccepting(when string, want ...uint64) {
+	w.t.Helper()
+	w.beats++
+	running := []api.BeatProcess{{Number: 1, Stopping: true}, {Number: 2}, {Number: 3, Stopping: true}}
+	beat := api.Beat{Supervisor: pod, Number: w.beats, Consistent: true, Commands: []api.BeatCommand{{Running: running}}}
+	if a, err := w.follower.Beat(w.t.Context(), &beat); err != nil || !slices.Equal(a.Accepting, want) {
+		w.t.Errorf("%s, %v may be accepting (%v), want %v", when, a.Accepting, err, want)
 	}
+}
+
+func TestAnAnswerNamesAStoppingProcessWhileItAccepts(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	for name, node := range map[string]*Registry{"the node of the beat": w.follower, "another node": w.leader} {
+		defer node.BeginAccept(pod + "/2:8")()
+		defer node.BeginAccept("other/work-0000002b-60s/3:9")()
+		end := node.BeginAccept(pod + "/1:7")
+		w.clock.Advance(time.Minute)
+		w.wantAccepting("during an accept at "+name, 1)
+		end()
+		w.wantAccepting("after an accept at " + name)
+	}
+}
+
+func TestASilentMemberMayHaveAnAcceptForAWhile(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.clock.Advance(time.Minute)
+	w.isSilent = true
+	w.give(pod+"/3:9", time.Minute)
+	w.wantAccepting("at first", 1)
+	w.clock.Advance(silentFor)
+	w.wantAccepting("later")
 }

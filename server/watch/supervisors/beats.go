@@ -27,7 +27,7 @@ var (
 )
 
 // Beat notes a beat whose supervisor has a valid name, and answers it. By then, the other members know which processes
-// are stopping. A consistent answer has each job that those have accepted, or were accepting.
+// are stopping.
 func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, error) {
 	if !r.cfg.InTouch() {
 		return api.BeatAnswer{}, ErrOutOfTouch
@@ -37,18 +37,18 @@ func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, er
 	if err != nil {
 		return api.BeatAnswer{}, err
 	}
+	others := r.tell(ctx, urgent)
 
 	if !beat.Consistent {
-		r.tell(ctx, urgent)
 		return r.answer(s, beat, r.jobs.recent()[s.name]), nil
 	}
-	if err := r.awaitAccepts(ctx, s, urgent); err != nil {
-		return api.BeatAnswer{}, err
-	}
+	accepting := r.mayBeAccepting(s, others) // first, so that the read has the job of each accept that has ended
 	if err := r.cfg.CatchUp(ctx); err != nil {
 		return api.BeatAnswer{}, err
 	}
-	return r.answer(s, beat, r.jobs.now()[s.name]), nil
+	a := r.answer(s, beat, r.jobs.now()[s.name])
+	a.Accepting = accepting
+	return a, nil
 }
 
 // note also returns the news that cannot wait.

@@ -50,8 +50,8 @@ func (r *Registry) dueNews(now time.Duration) (due []news) {
 	return due
 }
 
-// tell returns what Config.Tell does.
-func (r *Registry) tell(ctx context.Context, all []news) (isAccepting bool) {
+// tell returns the answer to its last message.
+func (r *Registry) tell(ctx context.Context, all []news) (others replies) {
 	for len(all) > 0 {
 		n, bytes := 0, 0
 		for ; n < len(all) && bytes < newsBytes; n++ {
@@ -59,18 +59,18 @@ func (r *Registry) tell(ctx context.Context, all []news) (isAccepting bool) {
 		}
 
 		text, _ := json.Marshal(all[:n]) // plain values: it cannot fail
-		isAccepting = r.cfg.Tell(ctx, text) || isAccepting
+		others.accepting, others.isPartial = r.cfg.Tell(ctx, text)
 		all = all[n:]
 	}
-	return isAccepting
+	return others
 }
 
-// Hear takes what Config.Tell of another member has sent. It reports whether one of those supervisors has a process
-// that is stopping, and whose accept is under way here.
-func (r *Registry) Hear(text []byte) (isAccepting bool, err error) {
+// Hear takes what Config.Tell of another member has sent. It returns the names of those supervisors' processes that
+// are stopping, and have an accept under way here.
+func (r *Registry) Hear(text []byte) (accepting []string, err error) {
 	var all []news
 	if err := json.Unmarshal(text, &all); err != nil {
-		return false, fmt.Errorf("the news of supervisors cannot be read: %w", err)
+		return nil, fmt.Errorf("the news of supervisors cannot be read: %w", err)
 	}
 
 	r.mu.Lock()
@@ -91,7 +91,7 @@ func (r *Registry) Hear(text []byte) (isAccepting bool, err error) {
 				s.addSeen(&command, n.Seen[command.Name])
 			}
 		}
-		isAccepting = isAccepting || r.isAccepting(s)
+		accepting = append(accepting, r.accepting(s)...)
 	}
-	return isAccepting, nil
+	return accepting, nil
 }

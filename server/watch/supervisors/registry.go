@@ -1,6 +1,7 @@
 package supervisors
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -32,9 +33,9 @@ type Config struct {
 	CatchUp func(context.Context) error
 	Pollers func() []workers.Poller
 	Backlog func(queues []string) uint64 // see workers.Remote
-	// Tell passes news to Hear of the other members that are up. It waits only a moment for them, and reports
-	// whether one has returned true.
-	Tell  func(ctx context.Context, news []byte) (isAccepting bool)
+	// Tell passes news to Hear of the other members that are up. It waits only a moment for them, and returns
+	// their answers. isPartial: one has given none.
+	Tell  func(ctx context.Context, news []byte) (accepting []string, isPartial bool)
 	Free  func(context.Context, *queue.Delivery) error
 	Touch func(context.Context, *queue.Delivery, time.Duration) error
 	Clock clock.Clock
@@ -80,10 +81,11 @@ type supervisor struct {
 }
 
 type process struct {
-	command  *api.BeatCommand // nil: no beat has named it yet
-	pid      int
-	stopping bool
-	hasLost  bool
+	command    *api.BeatCommand // nil: no beat has named it yet
+	pid        int
+	stopping   bool
+	stoppingAt time.Duration // when this node first heard so
+	hasLost    bool
 }
 
 // New returns an empty Registry. Call Run.
@@ -199,12 +201,12 @@ func (r *Registry) keep(s *supervisor, beat *api.Beat) (changed, fits bool) {
 	}
 	r.bytes += len(text) - s.bytes
 	s.beat, s.bytes = beat, len(text)
-	s.listProcesses()
+	s.listProcesses(r.cfg.Clock.Mono())
 	return true, true
 }
 
 // listProcesses makes the processes those of the beat.
-func (s *supervisor) listProcesses() {
+func (s *supervisor) listProcesses(now time.Duration) {
 	before, seen := s.processes, s.seen
 	s.processes, s.seen = map[uint64]*process{}, map[string][]string{}
 
@@ -214,8 +216,12 @@ func (s *supervisor) listProcesses() {
 			s.seen[command.Name] = queues
 		}
 		for _, p := range command.Running {
-			hasLost := before[p.Number] != nil && before[p.Number].hasLost
-			s.processes[p.Number] = &process{command: command, pid: p.PID, stopping: p.Stopping, hasLost: hasLost}
+			known := cmp.Or(before[p.Number], &process{})
+			if p.Stopping && !known.stopping {
+				known.stoppingAt = now
+			}
+			known.command, known.pid, known.stopping = command, p.PID, p.Stopping
+			s.processes[p.Number] = known
 		}
 	}
 }

@@ -26,6 +26,7 @@ type world struct {
 	leader, follower *Registry
 
 	isOut       bool
+	isSilent    bool // the other node
 	term, beats uint64
 	pollers     []workers.Poller
 	takenFrom   []string
@@ -47,16 +48,19 @@ func (w *world) node(leads bool) *Registry {
 		Leading: func() bool { return leads }, Term: func() uint64 { return w.term },
 		CatchUp: func(context.Context) error { return nil }, Pollers: func() []workers.Poller { return w.pollers },
 		Backlog: w.backlog,
-		Tell: func(_ context.Context, news []byte) bool {
+		Tell: func(_ context.Context, news []byte) ([]string, bool) {
+			if w.isSilent {
+				return nil, true
+			}
 			other := w.leader
 			if leads {
 				other = w.follower
 			}
-			isAccepting, err := other.Hear(news)
+			accepting, err := other.Hear(news)
 			if err != nil {
 				w.t.Error(err)
 			}
-			return isAccepting
+			return accepting, false
 		},
 		Free: func(_ context.Context, d *queue.Delivery) error {
 			w.mu.Lock()

@@ -107,6 +107,7 @@ declare namespace Api {
 	}
 
 	interface BeatAnswer {
+		accepting?: Array<number>;
 		backlogs: Record<string, number>;
 		jobs: Array<SupervisedJob>;
 		lost: Array<number>;
