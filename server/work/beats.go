@@ -24,6 +24,11 @@ const (
 	// lostWithin is how long a process has between SIGTERM and SIGKILL, if its job was taken from it.
 	lostWithin = 3 * time.Second
 
+	// acceptsWithin is how long a process that may be accepting a job gets no signal. A node's disk may hang.
+	acceptsWithin = 10 * time.Second
+	// acceptsBeforeKill takes its place if the process has a job that must end, which may be 5 s before its lease does.
+	acceptsBeforeKill = 2 * time.Second
+
 	mostRefusal = 500 // bytes in a beat
 )
 
@@ -202,8 +207,11 @@ func (s *supervisor) judge(p *process, a answer) {
 		p.command.log.Warn("a job was taken from a process, which is ended", "pid", p.pid())
 	}
 
-	isProof := a.beat.Consistent && !p.stop.knownAt.IsZero() && a.sentAt.Sub(p.stop.knownAt) >= hurryEvery/2 &&
-		!slices.Contains(a.Accepting, p.number)
+	isProof := a.beat.Consistent && !p.stop.knownAt.IsZero() && a.sentAt.Sub(p.stop.knownAt) >= hurryEvery/2
+	if slices.Contains(a.Accepting, p.number) {
+		marked := time.Since(p.stop.knownAt)
+		isProof = isProof && (marked >= acceptsWithin || mustEnd && marked >= acceptsBeforeKill)
+	}
 	switch {
 	case p.stop.knownAt.IsZero() && isStoppingIn(a.beat, p):
 		p.stop.knownAt = time.Now()

@@ -218,3 +218,27 @@ func TestAProcessGetsNoSignalWhileItMayBeAccepting(t *testing.T) {
 		t.Errorf("it has ended after %d answers that named it, want all %d", got, doubts)
 	}
 }
+
+func TestAnAcceptThatHangsDoesNotSpareACancelledJob(t *testing.T) {
+	t.Parallel()
+	var markedAt time.Time
+	lasted := make(chan time.Duration, 1)
+	node := fakeNode(t, func(beat *api.Beat) (api.BeatAnswer, int) {
+		a, running := api.BeatAnswer{Backlogs: map[string]uint64{}}, beat.Commands[0].Running
+		switch {
+		case len(running) > 0 && running[0].Number == 1:
+			a.Jobs, a.Accepting = []api.SupervisedJob{{Process: 1, End: api.EndCancelled}}, []uint64{1}
+			if running[0].Stopping && markedAt.IsZero() {
+				markedAt = time.Now()
+			}
+		case !markedAt.IsZero() && len(lasted) == 0:
+			lasted <- time.Since(markedAt)
+		}
+		return a, http.StatusOK
+	})
+	supervise(t, io.Discard, func() *url.URL { return node })
+
+	if got := await(t, lasted, "the process is killed"); got < acceptsBeforeKill || got >= acceptsWithin {
+		t.Errorf("it was killed after %s, want %s", got, acceptsBeforeKill)
+	}
+}

@@ -2,13 +2,9 @@ package supervisors
 
 import (
 	"slices"
-	"time"
 
 	"pogod/server/api"
 )
-
-// silentFor is how long a member that does not answer keeps a process from its signal. It may stay so slow for long.
-const silentFor = 3 * time.Second
 
 // replies is what the other members have answered to news.
 type replies struct {
@@ -53,15 +49,11 @@ func (r *Registry) accepting(s *supervisor) (names []string) {
 
 // mayBeAccepting returns the processes that are stopping, and that may yet get a job which a read after it would lack.
 func (r *Registry) mayBeAccepting(s *supervisor, others replies) (numbers []uint64) {
-	jobs := r.jobs.recent()[s.name]
-
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	known, now := append(r.accepting(s), others.accepting...), r.cfg.Clock.Mono()
+	known := append(r.accepting(s), others.accepting...)
 	for number, p := range s.processes {
-		hasJob := func(j heldJob) bool { return j.process == number }
-		isUnknown := others.isPartial && now-p.stoppingAt < silentFor && !slices.ContainsFunc(jobs, hasJob)
-		if p.stopping && (isUnknown || slices.Contains(known, api.ProcessName(s.name, number))) {
+		if p.stopping && (others.isPartial || slices.Contains(known, api.ProcessName(s.name, number))) {
 			numbers = append(numbers, number)
 		}
 	}

@@ -1,9 +1,9 @@
 package supervisors
 
 import (
+	"context"
 	"slices"
 	"testing"
-	"time"
 
 	"pogod/server/api"
 )
@@ -26,20 +26,23 @@ func TestAnAnswerNamesAStoppingProcessWhileItAccepts(t *testing.T) {
 		defer node.BeginAccept(pod + "/2:8")()
 		defer node.BeginAccept("other/work-0000002b-60s/3:9")()
 		end := node.BeginAccept(pod + "/1:7")
-		w.clock.Advance(time.Minute)
 		w.wantAccepting("during an accept at "+name, 1)
 		end()
 		w.wantAccepting("after an accept at " + name)
 	}
 }
 
-func TestASilentMemberMayHaveAnAcceptForAWhile(t *testing.T) {
+func TestASilentMemberMayHaveAnyAccept(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.clock.Advance(time.Minute)
 	w.isSilent = true
-	w.give(pod+"/3:9", time.Minute)
-	w.wantAccepting("at first", 1)
-	w.clock.Advance(silentFor)
-	w.wantAccepting("later")
+	w.wantAccepting("beside a silent member", 1, 3)
+}
+
+func TestAnAcceptThatEndsDuringTheReadIsNamed(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	end := w.follower.BeginAccept(pod + "/1:7")
+	w.follower.cfg.CatchUp = func(context.Context) error { end(); return nil }
+	w.wantAccepting("although the read may lack its job", 1)
 }

@@ -1,7 +1,6 @@
 package supervisors
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -81,11 +80,10 @@ type supervisor struct {
 }
 
 type process struct {
-	command    *api.BeatCommand // nil: no beat has named it yet
-	pid        int
-	stopping   bool
-	stoppingAt time.Duration // when this node first heard so
-	hasLost    bool
+	command  *api.BeatCommand // nil: no beat has named it yet
+	pid      int
+	stopping bool
+	hasLost  bool
 }
 
 // New returns an empty Registry. Call Run.
@@ -201,12 +199,12 @@ func (r *Registry) keep(s *supervisor, beat *api.Beat) (changed, fits bool) {
 	}
 	r.bytes += len(text) - s.bytes
 	s.beat, s.bytes = beat, len(text)
-	s.listProcesses(r.cfg.Clock.Mono())
+	s.listProcesses()
 	return true, true
 }
 
 // listProcesses makes the processes those of the beat.
-func (s *supervisor) listProcesses(now time.Duration) {
+func (s *supervisor) listProcesses() {
 	before, seen := s.processes, s.seen
 	s.processes, s.seen = map[uint64]*process{}, map[string][]string{}
 
@@ -216,12 +214,8 @@ func (s *supervisor) listProcesses(now time.Duration) {
 			s.seen[command.Name] = queues
 		}
 		for _, p := range command.Running {
-			known := cmp.Or(before[p.Number], &process{})
-			if p.Stopping && !known.stopping {
-				known.stoppingAt = now
-			}
-			known.command, known.pid, known.stopping = command, p.PID, p.Stopping
-			s.processes[p.Number] = known
+			hasLost := before[p.Number] != nil && before[p.Number].hasLost
+			s.processes[p.Number] = &process{command: command, pid: p.PID, stopping: p.Stopping, hasLost: hasLost}
 		}
 	}
 }
