@@ -176,8 +176,8 @@ final class PogodServiceProvider extends ServiceProvider
             // A log level: the dashboard shows what a job has logged from this level on. If it is not set, no log is
             // kept.
             'job_log' => env(JobLog::VARIABLE),
-            // `true`, `false` or `auto`: short jobs of `queue:work` beside its node do not wait for the disk, as with
-            // `work_ahead` of a `[[worker]]`. If it is not set, they do.
+            // `true`, `false` or `auto`: it is the `work_ahead` of a `[[worker]]`, for `pogod php artisan queue:work`.
+            // If it is not set, or PHP lacks the extension, each job waits for the disk.
             'work_ahead' => env('POGOD_WORK_AHEAD'),
             // The connections of `config/queue.php` that pogod takes over, with commas or spaces between them.
             'replaces' => env(Replaced::VARIABLE),

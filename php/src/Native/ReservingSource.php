@@ -16,8 +16,8 @@ use Pogod\Settings\Parse;
 final class ReservingSource implements WaitingSource
 {
     /**
-     * POGOD_WORK_AHEAD: `true`, `false` or `auto`. It is `work_ahead` for a worker that you start yourself, beside its
-     * node. If it is not set, each job waits for the disk.
+     * POGOD_WORK_AHEAD: `true`, `false` or `auto`. It is `work_ahead` for a worker that you start yourself, with
+     * `pogod php` or the extension. If it is not set, each job waits for the disk.
      */
     public const WORK_AHEAD = 'POGOD_WORK_AHEAD';
 
