@@ -56,7 +56,7 @@ func (s *siege) makeDiffer(ctx context.Context, o *ongoing) error {
 	if len(d.odd) > 0 {
 		s.tally.add(o.kind)
 	}
-	d.awaitRepair()
+	d.await("a repair has begun", func() bool { return len(d.odd) == 0 || hasBegunRepair(s.c.Nodes[d.odd[0]]) })
 	if err := d.disturb(ctx); err != nil {
 		return err
 	}
@@ -102,17 +102,6 @@ func (d *difference) await(what string, done func() bool) {
 		}
 		return done()
 	})
-}
-
-// awaitRepair gives each comparison its own time, because that grows with the state. A verdict may need four: one was
-// under way before the difference, and another before the operator's decision.
-func (d *difference) awaitRepair() {
-	hasBegun := func() bool { return len(d.odd) == 0 || hasBegunRepair(d.c.Nodes[d.odd[0]]) }
-	for range 3 {
-		last := d.found().Entry
-		d.await("a comparison has ended", func() bool { return hasBegun() || d.found().Entry > last })
-	}
-	d.await("a repair has begun", hasBegun)
 }
 
 // awaitEnd bounds the time in which a repair makes no progress. Neither a transfer as a whole has a bound, nor the

@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -25,11 +26,22 @@ import (
 // Bounds of waits. They are generous: what is waited for is signalled, or asked for
 // again after PollPause.
 const (
-	ReadyWithin = 60 * time.Second
-	DrainWithin = 90 * time.Second
-	EndWithin   = 60 * time.Second
-	PollPause   = 5 * time.Millisecond
+	EndWithin = 60 * time.Second
+	PollPause = 5 * time.Millisecond
 )
+
+// Bounds of waits for work that grows with the state: to send, compare or drain it.
+var (
+	ReadyWithin = forLength(60 * time.Second)
+	DrainWithin = forLength(90 * time.Second)
+	hashWithin  = forLength(10 * time.Second)
+)
+
+// forLength gives a run of faults its bound once for each quarter of an hour. After an hour, a data file has 250 MB.
+func forLength(bound time.Duration) time.Duration {
+	seconds, _ := strconv.Atoi(os.Getenv("POGOD_CLUSTER_SECONDS")) // the test refuses what is no number
+	return max(bound, bound*time.Duration(seconds)/900)
+}
 
 // Node is a data directory and the process that serves it, if one runs.
 type Node struct {
@@ -311,7 +323,11 @@ func (n *Node) Up() {
 
 // Get asks the admin endpoint.
 func (n *Node) Get(ctx context.Context, path string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	within := 10 * time.Second
+	if strings.Contains(path, "hash=") {
+		within = hashWithin
+	}
+	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.Admin+path, nil)
 	if err != nil {
