@@ -6,12 +6,6 @@ import (
 	"pogod/server/api"
 )
 
-// replies is what the other members have answered to news.
-type replies struct {
-	accepting []string // see Hear
-	isPartial bool     // a member that is up has not answered
-}
-
 // BeginAccept notes that a worker's accept is under way on this node, until end is called. Call it before IsStopping.
 // Then either the accept knows that its process is stopping, or the answer to a beat names the process.
 func (r *Registry) BeginAccept(worker string) (end func()) {
@@ -48,12 +42,13 @@ func (r *Registry) accepting(s *supervisor) (names []string) {
 }
 
 // mayBeAccepting returns the processes that are stopping, and that may yet get a job which a read after it would lack.
-func (r *Registry) mayBeAccepting(s *supervisor, others replies) (numbers []uint64) {
+// told and isPartial are from Config.Tell, which a single node answers with nothing.
+func (r *Registry) mayBeAccepting(s *supervisor, told []string, isPartial bool) (numbers []uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	known := append(r.accepting(s), others.accepting...)
+	known := append(r.accepting(s), told...)
 	for number, p := range s.processes {
-		if p.stopping && (others.isPartial || slices.Contains(known, api.ProcessName(s.name, number))) {
+		if p.stopping && (isPartial || slices.Contains(known, api.ProcessName(s.name, number))) {
 			numbers = append(numbers, number)
 		}
 	}

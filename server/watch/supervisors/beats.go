@@ -37,12 +37,13 @@ func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, er
 	if err != nil {
 		return api.BeatAnswer{}, err
 	}
-	others := r.tell(ctx, urgent)
+	told, isPartial := r.tell(ctx, urgent)
 
 	if !beat.Consistent {
 		return r.answer(s, beat, r.jobs.recent()[s.name]), nil
 	}
-	accepting := r.mayBeAccepting(s, others) // first, so that the read has the job of each accept that has ended
+	// First, so that the read has the job of each accept that has ended.
+	accepting := r.mayBeAccepting(s, told, isPartial)
 	if err := r.cfg.CatchUp(ctx); err != nil {
 		return api.BeatAnswer{}, err
 	}

@@ -51,7 +51,7 @@ func (r *Registry) dueNews(now time.Duration) (due []news) {
 }
 
 // tell returns the answer to its last message.
-func (r *Registry) tell(ctx context.Context, all []news) (others replies) {
+func (r *Registry) tell(ctx context.Context, all []news) (accepting []string, isPartial bool) {
 	for len(all) > 0 {
 		n, bytes := 0, 0
 		for ; n < len(all) && bytes < newsBytes; n++ {
@@ -59,10 +59,10 @@ func (r *Registry) tell(ctx context.Context, all []news) (others replies) {
 		}
 
 		text, _ := json.Marshal(all[:n]) // plain values: it cannot fail
-		others.accepting, others.isPartial = r.cfg.Tell(ctx, text)
+		accepting, isPartial = r.cfg.Tell(ctx, text)
 		all = all[n:]
 	}
-	return others
+	return accepting, isPartial
 }
 
 // Hear takes what Config.Tell of another member has sent. It returns the names of those supervisors' processes that

@@ -6,7 +6,6 @@ namespace Pogod\Laravel\Queue;
 
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
-use Pogod\Laravel\Payload\Options;
 use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Settings\OutboxSettings;
 use Pogod\Remote\Poller;
@@ -57,12 +56,10 @@ abstract class Rounds implements Source
         return $empty;
     }
 
-    /** The --timeout of the worker that asks, where a year is no limit. Outside a round, the stack must tell. */
+    /** The --timeout of the worker that asks. Outside a round, the stack must tell. */
     public function timeoutOfWorker(): ?float
     {
-        $seconds = $this->timeout ?? WorkCommands::timeoutOfWorker();
-
-        return $seconds === null ? null : Options::timeout($seconds);
+        return $this->timeout ?? WorkCommands::timeoutOfWorker();
     }
 
     public function take(string $queue): ?Delivery
