@@ -10,7 +10,7 @@ import (
 // Reasons that the state machine itself gives.
 const (
 	ReasonMaxAttempts = "max attempts exceeded"
-	reasonNodeLost    = "the node that ran it was lost"
+	ReasonNodeLost    = "the node that ran it was lost"
 	reasonCrashed     = "PHP ended"
 	reasonExpired     = "expired"
 )

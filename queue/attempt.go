@@ -216,7 +216,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 	if cause == command.Interrupted {
 		j.Interruptions++
 		if j.Options().AtMostOnce {
-			return s.fail(env, q, j, cmp.Or(reason, reasonNodeLost))
+			return s.fail(env, q, j, cmp.Or(reason, ReasonNodeLost))
 		}
 		return q.insert(env.Tx, j, IsReady, j.order)
 	}

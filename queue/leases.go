@@ -80,9 +80,9 @@ func (l *leases) add(j *Job) {
 	l.firstDeadline = min(l.firstDeadline, j.Deadline)
 }
 
-// assign gives a job to its remote worker, or else to its session. Its lease must be newer than all others.
+// assign gives a job to its remote worker, or else to its session.
 func (l *leases) assign(j *Job) {
-	if j.leaseList != nil { // it was an offer
+	if j.leaseList != nil { // it was a session's
 		j.leaseList.drop(j)
 	}
 	if j.IsRemote() {

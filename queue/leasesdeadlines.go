@@ -16,7 +16,9 @@ func (l *leases) touch(env *Env, j *Job, c *command.Command) (command.Result, er
 	} else if later := j.deadline(env.Now, run); later > j.Deadline {
 		j.Deadline, j.spared = later, 0
 		l.rewrite(j)
-		if c.Renews && j.IsRemote() {
+		if j.hasOutlived() {
+			l.limitOutlived(env, j)
+		} else if c.Renews && j.IsRemote() {
 			l.shorten(env, j)
 		}
 	}

@@ -6,15 +6,23 @@ type leaseList struct {
 	first, last *Job
 }
 
-// add appends a reserved job, whose lease is newer than all others.
+// add adds a reserved job. Its lease is the newest, unless it has outlived a session.
 func (l *leaseList) add(j *Job) {
 	j.leaseList, j.before = l, l.last
-	if l.last == nil {
+	for j.before != nil && j.before.Lease > j.Lease {
+		j.before, j.after = j.before.before, j.before
+	}
+
+	if j.before == nil {
 		l.first = j
 	} else {
-		l.last.after = j
+		j.before.after = j
 	}
-	l.last = j
+	if j.after == nil {
+		l.last = j
+	} else {
+		j.after.before = j
+	}
 }
 
 // drop forgets a job that is not reserved any more.

@@ -3,6 +3,7 @@ package queue_test
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"pogod/internal/command"
 )
@@ -27,7 +28,8 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 			j.extendTo(m.now + min(cmp.Or(int64(c.Delay), 30_000), 30_000) + 15_000)
 		} else if later := m.now + cmp.Or(int64(c.Delay), j.limits().timeout) + j.grace(); later > j.deadline {
 			j.deadline, j.spared = later, 0
-			if c.Renews && j.offer != 0 && j.mayRun() >= modelYear {
+			m.limitOutlived(j)
+			if c.Renews && j.offer != 0 && j.offer != j.lease && j.mayRun() >= modelYear {
 				j.deadline, j.spared = m.now+45_000, m.now+45_000-later
 			}
 		}
@@ -205,6 +207,24 @@ func (m *model) freeOrphans(r *ration) {
 		if !r.take(j) {
 			break
 		}
+		if m.level > 6 && strings.HasPrefix(j.worker, "reserve/") {
+			m.outlive(j)
+			continue
+		}
 		m.takeBack(j, command.Interrupted, "the node that ran it was lost")
+	}
+}
+
+func (m *model) outlive(j *modelJob) {
+	j.worker = "remote/script@" + j.node()
+	j.session, j.offer = 0, j.lease
+	j.deadline += 10_000
+	m.limitOutlived(j)
+}
+
+func (m *model) limitOutlived(j *modelJob) {
+	if run := j.mayRun(); j.offer == j.lease && run >= modelYear {
+		j.deadline = m.now + 3_600_000
+		j.spared = j.deadline - j.grace() - j.reservedAt - run
 	}
 }

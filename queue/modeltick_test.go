@@ -25,6 +25,9 @@ func (m *model) tick(c *command.Command, o observed) command.Result {
 			j.extendTo(m.now + int64(c.Delay))
 		case j.offer == 0 && j.reservedAt <= c.Time:
 			m.takeBack(j, command.Interrupted, "the node that ran it was lost")
+		case j.offer == j.lease:
+			m.takeBack(j, command.Interrupted, "the node that ran it was lost")
+			j.lapsed = j.lease
 		default:
 			m.takeBack(j, command.TimedOut, j.lapseReason())
 			if j.offer != 0 && m.level > 4 {

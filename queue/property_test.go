@@ -184,7 +184,7 @@ func (p *pair) session(t *rapid.T) uint64 {
 func (p *pair) reserve(t *rapid.T) {
 	p.apply(&command.Command{
 		Op: command.Reserve, Queue: p.name(t), Session: p.session(t),
-		Worker: rapid.SampledFrom([]string{"", "jobs", "slow", "offer/a"}).Draw(t, "worker"),
+		Worker: rapid.SampledFrom([]string{"", "jobs", "slow", "offer/a", "reserve/a", "reserve/a"}).Draw(t, "worker"),
 		Count:  rapid.SampledFrom([]uint64{0, 1, 1, 2, 3, 5000}).Draw(t, "n"),
 	})
 }

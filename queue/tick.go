@@ -12,7 +12,7 @@ import (
 // kept. In the result, Next is how many failed jobs were deleted, and To how many queues.
 func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
-	if err := s.freeOrphans(a, reasonNodeLost); err != nil {
+	if err := s.freeOrphans(a, ReasonNodeLost); err != nil {
 		return command.Result{}, err
 	}
 	if err := s.leases.freeLate(a, func(j *Job) error { return s.endLate(env, j, c) }); err != nil {
@@ -55,7 +55,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 // next Ticks free the rest.
 func (s *State) EndSession(env *Env) error {
 	s.leases.sessionEnded()
-	if err := s.freeOrphans(env.allow(command.MaxRecords), reasonNodeLost); err != nil {
+	if err := s.freeOrphans(env.allow(command.MaxRecords), ReasonNodeLost); err != nil {
 		return err
 	}
 	if !env.Features.Follows(command.DeadLettersAtOnce) {
@@ -78,9 +78,15 @@ func (s *State) EndSessions(env *Env) error {
 	return s.afterCommand(env) // at every level, because no replica has to do the same
 }
 
-// freeOrphans releases jobs whose session is not live.
+// freeOrphans releases jobs whose session is not live, unless their scripts may still run.
 func (s *State) freeOrphans(a *allowance, reason string) error {
-	return s.leases.freeOrphans(a, func(j *Job) error { return s.takeBack(a.env, j, command.Interrupted, reason) })
+	return s.leases.freeOrphans(a, func(j *Job) error {
+		if j.mayOutlive() && a.env.Features.Follows(command.ScriptsOutliveNodes) {
+			s.leases.outlive(a.env, j)
+			return nil
+		}
+		return s.takeBack(a.env, j, command.Interrupted, reason)
+	})
 }
 
 // endLate deals with one lease that has expired. After an outage, the Tick says who is not to blame. A remote worker
@@ -92,9 +98,13 @@ func (s *State) endLate(env *Env, j *Job, tick *command.Command) error {
 		s.leases.spare(env, j, tick.Lasts())
 		return nil
 	case !j.IsRemote() && tick.Time > 0 && j.ReservedAt <= tick.Time:
-		return s.takeBack(env, j, command.Interrupted, reasonNodeLost)
+		return s.takeBack(env, j, command.Interrupted, ReasonNodeLost)
 	case j.IsRemote() && env.Features.Follows(command.LateAcksCount):
 		j.lapsedLease = j.Lease
+	}
+
+	if j.hasOutlived() { // its script has probably died with the node
+		return s.takeBack(env, j, command.Interrupted, ReasonNodeLost)
 	}
 	return s.takeBack(env, j, command.TimedOut, j.lapseReason())
 }

@@ -20,7 +20,8 @@
 //
 // DESIGN.md explains the locks. Inspector shows what an attempt does now.
 //
-// Package progress records on a single node which of them have begun, for the start after a kill.
+// Package progress records on a single node which of them have begun, for the start after a kill. Package outlived
+// frees the jobs of scripts that have died with their node.
 //
 // Package hosts starts and replaces the PHP processes, package tasks serves pogo_dispatch, and package joblog writes
 // the log's lines about an attempt. Package takers finds out whether the holder of a lock still runs.

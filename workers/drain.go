@@ -74,7 +74,7 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 }
 
 // InterruptAll interrupts the attempts that still run. Drain first. Call release when the hosts have exited: it
-// releases the jobs that are left, as interruptions.
+// releases the jobs that are left, as interruptions, unless their scripts go on.
 func (rs *Runners) InterruptAll() (release func()) {
 	soon, cancel := context.WithTimeout(context.Background(), lastLookWithin)
 	defer cancel()
@@ -90,7 +90,7 @@ func (rs *Runners) InterruptAll() (release func()) {
 	}
 	rs.mu.Unlock()
 
-	var ofScripts []*attempts.Attempt
+	var ofScripts, goingOn []*attempts.Attempt
 	for _, a := range left {
 		if a.Stop != nil { // the job of a program is released when it has ended, which Close waits for
 			a.Stop()
@@ -98,9 +98,16 @@ func (rs *Runners) InterruptAll() (release func()) {
 		}
 		rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease)
 		ofScripts = append(ofScripts, a)
+		if rs.outlivesNode(a) {
+			goingOn = append(goingOn, a)
+		}
 	}
 
 	return func() {
+		for _, a := range goingOn {
+			rs.cfg.Attempts.Leave(a.Delivery.Lease)
+		}
+
 		ctx, cancel := settleContext()
 		defer cancel()
 		rs.finishAll(ctx, ofScripts, command.Interrupted, "")

@@ -97,6 +97,7 @@ type fakeState struct {
 	how        map[int]hosts.Exit     // by pid: how that host ended
 	ready      map[string]uint64      // by queue
 	killed     []int                  // process ids
+	left       []uint64               // the leases that End does not release
 	foreign    bool                   // the runners are no host's
 	onCredits  func(c leader.Credits) // under mu
 	onEnd      func(d queue.Delivery) // under mu
@@ -262,7 +263,7 @@ func (s *fakeState) End(
 	}
 	s.apply(func() {
 		delete(s.running, d.Lease)
-		if released = !s.settled[d.Lease]; released {
+		if released = !s.settled[d.Lease] && !slices.Contains(s.left, d.Lease); released {
 			s.ends = append(s.ends, end{*d, cause, reason})
 			s.dropLocked(d.Lease)
 			if s.onEnd != nil {
@@ -272,6 +273,8 @@ func (s *fakeState) End(
 	})
 	return released, nil
 }
+
+func (s *fakeState) Leave(lease uint64) { s.change(func() { s.left = append(s.left, lease) }) }
 
 // owe fails during an outage.
 func (s *fakeState) owe(again func(context.Context) (bool, error)) error {

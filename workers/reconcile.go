@@ -43,6 +43,7 @@ func (rs *Runners) run() {
 // "no job" to calls with a wait of 0. It returns buf for reuse, and when to run again.
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
+	rs.cfg.Scripts.Follow(session)
 	rs.mu.Lock()
 	rs.matcher.beginRound()
 	rs.mu.Unlock()
@@ -109,6 +110,9 @@ func (rs *Runners) creditNextBatch(now time.Time) {
 func (rs *Runners) stop(marked attempts.Marked) {
 	for _, a := range marked.Lost {
 		joblog.For(rs.cfg.Log, &a.Delivery).Warn("an attempt lost its lease and is interrupted")
+		if rs.outlivesNode(a) {
+			rs.cfg.Attempts.Leave(a.Delivery.Lease)
+		}
 		if rs.attempts.State(a).Held {
 			rs.wg.Go(func() { rs.takeBack(a, command.Interrupted) })
 		} else {

@@ -34,6 +34,7 @@ func (rs *Runners) ReserveAhead(c *link.Conn, queues []string, inCluster bool) e
 }
 
 func (rs *Runners) reserve(c *link.Conn, queues []string, wait time.Duration, most int, worksAhead bool) {
+	rs.cfg.Scripts.Asks(c)
 	rs.endWork(c)
 	q := &request{rs: rs, conn: c, frame: c.Frames, wait: max(wait, 0), nothing: null}
 

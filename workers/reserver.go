@@ -45,8 +45,8 @@ type order struct {
 	most   int // see Reserve
 }
 
-// reservePrefix begins the worker names under which the leader knows reservers. No [[worker]] has a '/' in its name.
-const reservePrefix = "reserve/"
+// reservePrefix begins the worker names under which the leader knows reservers.
+const reservePrefix = queue.ReservePrefix
 
 // ReservedFrom returns the queues of a worker that stands for calls of pogo_queue_reserve, and nil for any other.
 func ReservedFrom(worker string) []string {

@@ -20,6 +20,7 @@ import (
 	"pogod/workers/ahead"
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
+	"pogod/workers/outlived"
 	"pogod/workers/owed"
 	"pogod/workers/progress"
 )
@@ -69,6 +70,8 @@ type Attempts interface {
 	// End records that the attempt ended, and releases the job if it was not settled. Its errors, and those of
 	// GiveBack, are a *client.OwedError.
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
+	// Leave keeps End from releasing the job.
+	Leave(lease uint64)
 	// GiveBack releases a delivery that never started.
 	GiveBack(ctx context.Context, d *queue.Delivery) error
 	// AckAsync acks an attempt, and calls done when that is committed or never will be.
@@ -129,6 +132,8 @@ type Config struct {
 	Alone bool
 	// Progress is told which jobs begin. It is nil in a cluster.
 	Progress *progress.Record
+	// Scripts is told who asks for jobs. It may be nil.
+	Scripts *outlived.Scripts
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
 	// host is killed.
 	KillGrace time.Duration

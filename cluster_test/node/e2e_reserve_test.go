@@ -354,8 +354,7 @@ func testReserveTimeLimit(t *testing.T, _ *site) {
 	}
 }
 
-// TestE2EReserveOutlivesNode kills the node of a script that waits and of one that holds a
-// job, and starts it again.
+// TestE2EReserveOutlivesNode kills the node of a script that holds a job and asks for another, and starts it again.
 func TestE2EReserveOutlivesNode(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, "[queue]\nauto_create = true\nmax_attempts = 1\n")
@@ -370,7 +369,6 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 		$job = json_decode(pogo_queue_reserve(['held'], 10));
 		echo $job->job, "\n";
 		echo json_decode(pogo_queue_reserve(['awaited'], 60))->payload, "\n";
-		echo pogo_queue_ack('held', $job->id), "\n";
 		sleep(60);`)
 	if got := lines(); got != held {
 		t.Fatal(got)
@@ -380,9 +378,6 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 	s.push(t, "awaited", "it came")
 	if got := lines(); got != "it came" {
 		t.Error(got)
-	}
-	if got := lines(); got != "5" {
-		t.Errorf("the ack of what was held before answered %s", got)
 	}
 	if d := s.takes(t, "held"); d.Job != held || d.Attempts != 2 {
 		t.Errorf("%+v", d)

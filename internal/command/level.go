@@ -180,7 +180,8 @@ var levels = []Features{
 		Options:    bits(optionFailureNotice),
 		PeerFrames: span(35, 35),
 		Rules: bits(
-			HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed),
+			HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed,
+			ScriptsOutliveNodes),
 	},
 }
 
@@ -291,6 +292,8 @@ const (
 	LaravelJobsKnown Rule = 48
 	// LaravelFailuresIndexed: each queue has an index of Laravel's failed jobs, and a UUID leads to them.
 	LaravelFailuresIndexed Rule = 49
+	// ScriptsOutliveNodes: a job of pogo_queue_reserve keeps its lease when its session ends, as a remote one.
+	ScriptsOutliveNodes Rule = 50
 )
 
 // Features is what a feature level has.

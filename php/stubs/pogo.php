@@ -242,8 +242,13 @@ function pogo_queue_purge_failed(string $queue): string {}
  * Takes the next job of the first of the queues that has one. It works wherever PHP runs.
  *
  * **A delivery belongs to the connection that got it.** Unless it is settled, it goes back as soon as the process, page
- * or job that reserved it ends, and loses no attempt. The same happens if the link to the node is lost, as in a
- * restart. A `POGO_WORKER` script loses earlier reservations when it first calls `frankenphp_handle_request`.
+ * or job that reserved it ends, and loses no attempt. A `POGO_WORKER` script loses earlier reservations when it first
+ * calls `frankenphp_handle_request`.
+ *
+ * **It outlives its node**, because the script may. It is then listed under the remote worker `script@NODE`, and can
+ * be settled on any node. It goes back when the node has returned, and each of its scripts has ended or asked for
+ * another job. At the latest it does so 15 seconds after its time-out, or after an hour if it has none. It loses no
+ * attempt.
  *
  * A forked child has its own connection, and holds nothing. But until it calls pogod itself, it keeps its parent's
  * connection open. If the parent dies then, its jobs wait for their time-out.

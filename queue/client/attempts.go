@@ -38,6 +38,7 @@ type attempt struct {
 	settling int    // calls of its script in progress
 	unheard  bool   // the last of them has ended before the verdict was decided
 	posted   bool   // AckAsync was called: the proposer keeps that ack until it has an outcome
+	isLeft   bool   // Leave was called
 	before   func() // called before a settling call is proposed; nil: nothing
 	printed  tail   // what it printed last
 	report   Report // its result and its failed step

@@ -35,7 +35,7 @@ func (as *Attempts) End(
 	case posted:
 	case a.unheard || a.verdict.open != nil:
 		as.rememberUnheard(a)
-	case !asked:
+	case !asked && !a.isLeft:
 		cmd = d.Release(cause, CutReason(reason))
 		if cause != command.Unstarted {
 			as.addReport(a, cmd)
@@ -48,8 +48,19 @@ func (as *Attempts) End(
 		return false, nil
 	case asked:
 		return as.settleFor(ctx, a)
+	case cmd == nil:
+		return false, nil
 	}
 	return as.release(ctx, cmd)
+}
+
+// Leave keeps End from releasing the job of an attempt whose script goes on without this node.
+func (as *Attempts) Leave(lease uint64) {
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	if a := as.running[lease]; a != nil {
+		a.isLeft = true
+	}
 }
 
 // GiveBack releases a delivery that never started. Every error is an *OwedError.

@@ -42,6 +42,25 @@ func sinceBoot() time.Duration {
 	return time.Duration(now.Nano())
 }
 
+// Process names one process for good, although its id is used again. It is stored as JSON.
+type Process struct {
+	PID   int           `json:"pid"`   // 0 if the node cannot see it
+	Space uint64        `json:"space"` // see Machine.Space
+	At    time.Duration `json:"at"`    // a time since the boot at which it had that id
+}
+
+// Process returns the one that has an id now.
+func (m Machine) Process(pid int) Process { return Process{pid, m.Space, sinceBoot()} }
+
+// HasEnded is false if that is not known. A process of another space has ended with its machine or its container.
+func (m Machine) HasEnded(p Process) bool {
+	if p.PID == 0 || p.Space == 0 || m.Space == 0 {
+		return false
+	}
+	state, _ := m.process(p.PID, p.At)
+	return p.Space != m.Space || state == kv.HolderEnded
+}
+
 const tick = 10 * time.Millisecond
 
 // process says whether the process that had an id at a time still runs. Ids are used again, but only by processes

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Native;
 
 use Pogod\Answers\Answer;
+use Pogod\Answers\Clock;
 use Pogod\Answers\Code;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
@@ -18,16 +19,25 @@ use Pogod\Attempts\Outcome;
  */
 final class NativeLease implements Lease
 {
-    public function __construct(private readonly string $queue, private readonly string $id)
-    {
+    /** Seconds. */
+    private const AWAITS_NODE = 60;
+
+    /** @param bool $outlivesNode its script goes on while the node restarts, so its outcome waits for the node */
+    public function __construct(
+        private readonly string $queue,
+        private readonly string $id,
+        private readonly bool $outlivesNode = false,
+    ) {
     }
 
     /** @param string $json a native function's delivery, or that there is none */
-    public static function deliver(string $json): ?Delivery
+    public static function deliver(string $json, bool $outlivesNode = false): ?Delivery
     {
         $message = json_decode($json, true);
 
-        return $message ? new Delivery($message, new Attempt(new self($message['queue'], $message['id']))) : null;
+        return $message
+            ? new Delivery($message, new Attempt(new self($message['queue'], $message['id'], $outlivesNode)))
+            : null;
     }
 
     public function settle(Outcome $outcome, ?float $patience): Answer
@@ -40,14 +50,10 @@ final class NativeLease implements Lease
             return $answer->isWorthRepeating() ? Answer::owed($answer->message) : $answer;
         }
 
-        $code = match ($outcome->verb) {
-            'ack' => $outcome->mayLag
-                ? pogo_queue_ack_async($this->queue, $this->id)
-                : pogo_queue_ack($this->queue, $this->id),
-            'release' => isset($outcome->members['delay']) ? $this->release(...$outcome->members) : Code::ACCEPTED,
-            'fail' => $this->fail(...$outcome->members),
-            'postpone' => $this->postpone(...$outcome->members),
-        };
+        $code = $this->send($outcome);
+        if ($this->outlivesNode && ($code === Code::UNAVAILABLE || $code === Code::FAILED)) {
+            $code = $this->sendToNextNode($outcome); // it also fails if the node dies during the call
+        }
 
         $isOwed = $code === Code::UNAVAILABLE || ($code === Code::FAILED && !$outcome->isBinary());
 
@@ -105,6 +111,28 @@ final class NativeLease implements Lease
         } while ($answer->says('not_accepted') && $answer->isWorthRepeating());
 
         return $answer;
+    }
+
+    private function send(Outcome $outcome): int
+    {
+        return match ($outcome->verb) {
+            'ack' => $outcome->mayLag
+                ? pogo_queue_ack_async($this->queue, $this->id)
+                : pogo_queue_ack($this->queue, $this->id),
+            'release' => isset($outcome->members['delay']) ? $this->release(...$outcome->members) : Code::ACCEPTED,
+            'fail' => $this->fail(...$outcome->members),
+            'postpone' => $this->postpone(...$outcome->members),
+        };
+    }
+
+    private function sendToNextNode(Outcome $outcome): int
+    {
+        $end = Clock::now() + self::AWAITS_NODE;
+        while (($code = $this->send($outcome)) === Code::UNAVAILABLE && Clock::now() < $end) {
+            usleep(100_000);
+        }
+
+        return $code;
     }
 
     private function release(int|float $delay, ?string $payload = null, string $reason = ''): int

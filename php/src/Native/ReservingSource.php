@@ -45,7 +45,7 @@ final class ReservingSource implements WaitingSource
             : @pogo_queue_reserve([$queue]);
         $this->hasPassedOver = $json === 'false';
 
-        return NativeLease::deliver($json);
+        return NativeLease::deliver($json, outlivesNode: PHP_SAPI === 'cli');
     }
 
     public function await(array $queues, float $seconds): bool

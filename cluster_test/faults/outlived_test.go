@@ -1,0 +1,48 @@
+package faults_test
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+	"pogod/internal/link"
+)
+
+// reserveNow returns nil if no job comes within that time.
+func reserveNow(k *harness.Caller, wait time.Duration) (d *harness.Delivery) {
+	_, body := k.Call(link.Request(nil, link.Reserve).String(harness.QueueNow).Int(wait.Milliseconds()))
+	if err := json.Unmarshal(body, &d); err != nil {
+		k.T.Fatalf("%v: %s", err, body)
+	}
+	return d
+}
+
+// The node is frozen until the others have ended its session. When it goes on, it finds that it has lost the lease.
+func TestAScriptKeepsItsJobWhileItsNodeIsAway(t *testing.T) {
+	t.Parallel()
+	c := harness.NewCluster(t, harness.Build(t, ""), nil)
+	leader := c.Leader()
+	other, away := c.Nodes[leader], c.Nodes[(leader+1)%len(c.Nodes)]
+	script, rival := away.Caller(link.RolePHP, ""), other.Caller(link.RolePHP, "")
+	script.MustPush(harness.QueueNow, "x")
+	job := reserveNow(script, harness.DrainWithin/2)
+	name := "script@" + away.ID()
+
+	if err := away.Freeze(); err != nil {
+		t.Fatal(err)
+	}
+	harness.Eventually(t, "the session has ended", func() bool {
+		return strings.Contains(other.Run("queue", "workers"), name)
+	})
+	away.GoOn()
+	c.Whole()
+
+	if d := reserveNow(rival, 2*time.Second); d != nil {
+		t.Fatalf("the job runs twice at once: %+v", d)
+	}
+	if code := script.Ack(job); code != 1 {
+		t.Errorf("the ack was answered %d", code)
+	}
+}
