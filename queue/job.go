@@ -94,7 +94,7 @@ type Job struct {
 	delayedAt     uint64           // the counter when its delay began, if cluster time lagged then
 	delayEndedAt  int64            // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
 	expiryShift   int64            // milliseconds by which leaps have moved its stored expiry
-	acceptedOffer uint64           // the lease that its Accept or Ack has named; 0: no remote worker runs it
+	acceptedOffer uint64           // the lease that its Accept or Ack has named, see also hasOutlived; 0: not remote
 	spared        int64            // milliseconds that outages have added to its remote lease; see also isRenewed
 	trailWeight   uint64           // see Trail.weight; 0: it has no trail
 	lapsedLease   uint64           // the remote lease of its last attempt, if that has run out; 0: it takes no late ack

@@ -13,11 +13,16 @@ import (
 // its name.
 const ReservePrefix = "reserve/"
 
+const outlivedPrefix = remotePrefix + "script@"
+
 // outlivesFor limits such a lease if its job has no time-out, because nobody tells of the script's death.
 const outlivesFor = time.Hour
 
 // OutlivedWorker returns the worker of the jobs that have outlived a node's sessions.
-func OutlivedWorker(node string) string { return remotePrefix + "script@" + node }
+func OutlivedWorker(node string) string { return outlivedPrefix + node }
+
+// IsOutlived reports whether a worker is such a one.
+func IsOutlived(worker string) bool { return strings.HasPrefix(worker, outlivedPrefix) }
 
 // hasOutlived reports whether a remote lease was that of a session.
 func (j *Job) hasOutlived() bool { return j.acceptedOffer == j.Lease }

@@ -51,8 +51,7 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 	return r, s.forget(env, needless...)
 }
 
-// EndSession frees the jobs of a session that ended, as many as one command may move; the
-// next Ticks free the rest.
+// EndSession takes the jobs from a session that ended, as many as one command may move; the next Ticks take the rest.
 func (s *State) EndSession(env *Env) error {
 	s.leases.sessionEnded()
 	if err := s.freeOrphans(env.allow(command.MaxRecords), ReasonNodeLost); err != nil {

@@ -98,7 +98,7 @@ func (rs *Runners) InterruptAll() (release func()) {
 		}
 		rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease)
 		ofScripts = append(ofScripts, a)
-		if rs.outlivesNode(a) {
+		if rs.attempts.Outlives(a) {
 			goingOn = append(goingOn, a)
 		}
 	}

@@ -29,12 +29,6 @@ func lostBy(e hosts.Exit) (command.Cause, string) {
 	return command.Crashed, reason
 }
 
-// outlivesNode reports whether the node cannot stop an attempt, so that its job must not go to another script when the
-// node stops or is cut off. The state then lets its lease outlive the session.
-func (rs *Runners) outlivesNode(a *attempts.Attempt) bool {
-	return ReservedFrom(a.Delivery.Worker) != nil && !rs.cfg.Processes.IsHost(a.PID)
-}
-
 // finish ends an attempt. It frees the runner, and releases the job unless the handler settled it.
 // Only the first call for an attempt has an effect.
 func (rs *Runners) finish(a *attempts.Attempt, cause command.Cause, reason string) (released bool) {

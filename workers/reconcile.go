@@ -110,7 +110,7 @@ func (rs *Runners) creditNextBatch(now time.Time) {
 func (rs *Runners) stop(marked attempts.Marked) {
 	for _, a := range marked.Lost {
 		joblog.For(rs.cfg.Log, &a.Delivery).Warn("an attempt lost its lease and is interrupted")
-		if rs.outlivesNode(a) {
+		if rs.attempts.Outlives(a) {
 			rs.cfg.Attempts.Leave(a.Delivery.Lease)
 		}
 		if rs.attempts.State(a).Held {

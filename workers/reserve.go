@@ -34,8 +34,7 @@ func (rs *Runners) ReserveAhead(c *link.Conn, queues []string, inCluster bool) e
 }
 
 func (rs *Runners) reserve(c *link.Conn, queues []string, wait time.Duration, most int, worksAhead bool) {
-	rs.cfg.Scripts.Asks(c)
-	rs.endWork(c)
+	rs.cfg.Scripts.Asks(c, rs.endWork(c))
 	q := &request{rs: rs, conn: c, frame: c.Frames, wait: max(wait, 0), nothing: null}
 
 	rs.mu.Lock()
@@ -75,14 +74,14 @@ func (rs *Runners) reserverOf(q *request) *reserver {
 }
 
 // endWork is for a script that asks again. It frees its locks if it holds no unsettled job, and ends the attempt whose
-// ack it has not waited for.
-func (rs *Runners) endWork(c *link.Conn) {
+// ack it has not waited for. It reports whether the script goes on working.
+func (rs *Runners) endWork(c *link.Conn) (holdsJobs bool) {
 	var handler handling
 	var acked *attempts.Attempt
 	rs.mu.Lock()
 	if r := rs.reservers[c]; r != nil {
 		acked, r.acked = r.acked, nil
-		if r.holding.jobs == 0 {
+		if holdsJobs = r.holding.jobs > 0; !holdsJobs {
 			r.work = 0
 			handler = r.handling.take()
 		}
@@ -95,6 +94,7 @@ func (rs *Runners) endWork(c *link.Conn) {
 		defer cancel()
 		rs.finishWithin(ctx, acked, command.Interrupted, "")
 	}
+	return holdsJobs
 }
 
 // removeReserver releases the jobs that a connection has reserved, and ends its request. It runs when the connection

@@ -46,3 +46,26 @@ func TestAScriptKeepsItsJobWhileItsNodeIsAway(t *testing.T) {
 		t.Errorf("the ack was answered %d", code)
 	}
 }
+
+// The session survives an outage of the others, so only the node can tell that the script has ended.
+func TestAJobReturnsIfItsScriptEndsAfterAnOutage(t *testing.T) {
+	t.Parallel()
+	c := harness.NewCluster(t, harness.Build(t, ""), nil)
+	script := c.Nodes[0].Caller(link.RolePHP, "")
+	script.MustPush(harness.QueueNow, "x")
+	reserveNow(script, harness.DrainWithin/2)
+
+	c.Nodes[1].Kill()
+	c.Nodes[2].Kill()
+	time.Sleep(8 * time.Second) // longer than a session lives
+	c.Nodes[1].Up()
+	rival := c.Nodes[1].Caller(link.RolePHP, "")
+	if d := reserveNow(rival, time.Second); d != nil {
+		t.Fatalf("the job runs twice at once: %+v", d)
+	}
+
+	script.C.Close()
+	if reserveNow(rival, 20*time.Second) == nil {
+		t.Error("the job waits for its time-out")
+	}
+}

@@ -367,8 +367,14 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 	held := s.push(t, "held", "x")
 	_, lines := s.script(t, `
 		$job = json_decode(pogo_queue_reserve(['held'], 10));
+		pogo_queue_reserve(['awaited']);
+		pogo_queue_report('held', $job->id, ['result' => '7']);
 		echo $job->job, "\n";
 		echo json_decode(pogo_queue_reserve(['awaited'], 60))->payload, "\n";
+		usleep(500_000);
+		echo pogo_queue_ack('held', $job->id), ' ';
+		pogo_queue_report('held', $job->id, ['result' => '7']);
+		echo pogo_queue_ack('held', $job->id), "\n";
 		sleep(60);`)
 	if got := lines(); got != held {
 		t.Fatal(got)
@@ -379,7 +385,7 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 	if got := lines(); got != "it came" {
 		t.Error(got)
 	}
-	if d := s.takes(t, "held"); d.Job != held || d.Attempts != 2 {
-		t.Errorf("%+v", d)
+	if got := lines(); got != "5 1" {
+		t.Errorf("the acks without the result and with it were answered %s", got)
 	}
 }

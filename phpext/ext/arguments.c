@@ -39,3 +39,8 @@ zval *pogo_append_strings(smart_str *fields, HashTable *strings) {
   } ZEND_HASH_FOREACH_END();
   return NULL;
 }
+
+uint64_t pogo_lease_of(const zend_string *id) {
+  const char *colon = memrchr(ZSTR_VAL(id), ':', ZSTR_LEN(id));
+  return colon ? ZEND_STRTOUL(colon + 1, NULL, 10) : 0;
+}

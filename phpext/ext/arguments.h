@@ -19,4 +19,7 @@ void pogo_append(smart_str *fields, pogo_field f);
 /* Adds each string of a list as a field. It returns the first value that is no string, or NULL. */
 zval *pogo_append_strings(smart_str *fields, HashTable *strings);
 
+/* Returns 0 for what is not the id of a delivery. */
+uint64_t pogo_lease_of(const zend_string *id);
+
 #endif

@@ -39,14 +39,8 @@ static zend_long call_settle(pogo_request *r) {
   return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG && !has_payload ? POGO_CODE_BACKEND : pogo_code_of(o);
 }
 
-/* Returns 0 for what is not the id of a delivery. */
-static uint64_t lease_of(const zend_string *id) {
-  const char *colon = memrchr(ZSTR_VAL(id), ':', ZSTR_LEN(id));
-  return colon ? ZEND_STRTOUL(colon + 1, NULL, 10) : 0;
-}
-
 /* Whether a delivery is the one that this thread's handler got. */
-static bool is_attempt(const zend_string *id) { return pogo_in_worker() && lease_of(id) == POGO_G(worker).lease; }
+static bool is_attempt(const zend_string *id) { return pogo_in_worker() && pogo_lease_of(id) == POGO_G(worker).lease; }
 
 /* ---- the functions ---- */
 
@@ -72,7 +66,19 @@ ZEND_FUNCTION(pogo_queue_push) {
   pogo_call_json(return_value, pogo_with_origin(&r, &from));
 }
 
+/* Whether the node that was told the delivery's result has gone since. */
+static bool has_lost_result(const zend_string *id) {
+  const pogo_worker *w = &POGO_G(worker);
+  pogo_link *l = &POGO_G(link);
+  return w->result.lease && w->result.lease == pogo_lease_of(id) && pogo_connect(l, POGO_WAIT_PLAIN) &&
+         l->serial != w->result.serial;
+}
+
 static zend_long ack(const zend_string *queue, const zend_string *id) {
+  if (has_lost_result(id)) { /* the job must not end without it */
+    return POGO_CODE_BACKEND;
+  }
+
   zend_long code = call_settle(&POGO_REQUEST(POGO_ACK, pogo_text(queue), pogo_text(id)));
   if (code == 1 && is_attempt(id)) {
     pogo_attempt_ack();
@@ -126,7 +132,7 @@ ZEND_FUNCTION(pogo_queue_ack_async) {
     if (pogo_in_worker()) {
       pogo_printed_flush(); /* as in call_settle */
     }
-    if (pogo_tray_ack(&POGO_G(link), lease_of(id))) {
+    if (pogo_tray_ack(&POGO_G(link), pogo_lease_of(id))) {
       pogo_attempt_ack();
       RETURN_LONG(1);
     }

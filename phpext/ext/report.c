@@ -21,7 +21,8 @@ ZEND_FUNCTION(pogo_queue_report) {
   if (pogo_in_worker()) { /* what it has printed before comes first in the output */
     pogo_printed_flush();
   }
-  if (pogo_member(Z_ARRVAL_P(report), "result")) { /* its ack must wait: after a kill, nobody could make up for it */
+  bool has_result = pogo_member(Z_ARRVAL_P(report), "result");
+  if (has_result) { /* its ack must wait: after a kill, nobody could make up for it */
     pogo_forget(&POGO_G(worker).unsettled);
   }
 
@@ -29,6 +30,10 @@ ZEND_FUNCTION(pogo_queue_report) {
   const char *wrong = pogo_json(&json, report);
   if (!wrong) {
     pogo_call_json(return_value, &POGO_REQUEST(POGO_REPORT, pogo_text(queue), pogo_text(id), pogo_text(json.s)));
+    if (has_result) {
+      POGO_G(worker).result.lease = pogo_lease_of(id);
+      POGO_G(worker).result.serial = POGO_G(link).serial;
+    }
   } else if (!EG(exception)) {
     zend_argument_value_error(3, "cannot be sent: %s", wrong);
   }

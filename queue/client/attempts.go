@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/storage"
 )
 
 // Attempts follows the attempts that run on this node, and settles deliveries. A delivery may also be settled on
@@ -28,7 +29,7 @@ type Attempts struct {
 
 	mu      sync.Mutex          // guards the rest; held for map operations only
 	running map[uint64]*attempt // by lease
-	unheard []*attempt          // ended, but their scripts lack an answer; oldest first; see rememberUnheard
+	unheard []*attempt          // ended before their scripts; oldest first; see remember
 }
 
 // attempt is one that runs or has run on this node.
@@ -96,6 +97,21 @@ func (as *Attempts) expect(lease uint64) {
 	as.mu.Unlock()
 	if !isKnown && as.OnUnknown != nil {
 		as.OnUnknown(lease)
+	}
+}
+
+// adoptOutlived remembers an attempt whose lease has outlived a session, and which this process has never seen.
+func (as *Attempts) adoptOutlived(on *command.Command) {
+	var d queue.Delivery
+	_ = as.replica.Inspect(func(state *queue.Reader, _ *storage.Tx) error { // without the state, nothing is adopted
+		d, _ = state.Remote().Find(on.Job, on.Lease)
+		return nil
+	})
+
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	if queue.IsOutlived(d.Worker) && as.find(d.Lease) == nil {
+		as.remember(&attempt{delivery: &d})
 	}
 }
 

@@ -27,15 +27,20 @@ func (as *Attempts) End(
 	ctx context.Context, d *queue.Delivery, cause command.Cause, reason string,
 ) (released bool, err error) {
 	as.mu.Lock()
-	a := cmp.Or(as.running[d.Lease], &attempt{})
+	a := cmp.Or(as.find(d.Lease), &attempt{})
 	delete(as.running, d.Lease)
 	asked, posted := a.verdict.op != 0, a.posted
 	var cmd *command.Command
 	switch {
 	case posted:
 	case a.unheard || a.verdict.open != nil:
-		as.rememberUnheard(a)
-	case !asked && !a.isLeft:
+		a.printed = tail{}
+		a.report = Report{}
+		as.remember(a)
+	case !asked && a.isLeft:
+		a.isLeft = false
+		as.remember(a)
+	case !asked:
 		cmd = d.Release(cause, CutReason(reason))
 		if cause != command.Unstarted {
 			as.addReport(a, cmd)
@@ -54,7 +59,7 @@ func (as *Attempts) End(
 	return as.release(ctx, cmd)
 }
 
-// Leave keeps End from releasing the job of an attempt whose script goes on without this node.
+// Leave keeps the next End from releasing the job of an attempt whose script goes on without this node.
 func (as *Attempts) Leave(lease uint64) {
 	as.mu.Lock()
 	defer as.mu.Unlock()
@@ -78,17 +83,19 @@ func (as *Attempts) release(ctx context.Context, cmd *command.Command) (released
 	return r.Code == command.Accepted, nil
 }
 
-// maxUnheard is how many attempts are remembered that ended while their ack, release or fail had no answer.
+// maxUnheard is how many attempts are remembered that have ended before their scripts.
 const maxUnheard = 1000
 
-// rememberUnheard keeps such an attempt, without its payload. Its script may repeat the call, and must hear that it has
-// worked, even if the node was quicker. mu is held.
-func (as *Attempts) rememberUnheard(a *attempt) {
+// remember keeps such an attempt, without its payload. Its script may still report and settle, or repeat a call that
+// had no answer. It must then hear that this has worked, even if the node was quicker. mu is held.
+func (as *Attempts) remember(a *attempt) {
+	if slices.Contains(as.unheard, a) {
+		return
+	}
+
 	d := *a.delivery
 	d.Payload = nil
 	a.delivery, a.before = &d, nil
-	a.printed = tail{}
-	a.report = Report{}
 	as.unheard = append(as.unheard, a)
 	if len(as.unheard) > maxUnheard {
 		as.unheard = slices.Delete(as.unheard, 0, 1)

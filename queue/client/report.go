@@ -55,7 +55,12 @@ func (as *Attempts) TakeReport(name, delivery string, r Report) error {
 		return err
 	}
 
-	d, err := as.keepReport(onLease(&command.Command{Queue: name}, delivery), r)
+	on := onLease(&command.Command{Queue: name}, delivery)
+	d, err := as.keepReport(on, r)
+	if err != nil {
+		as.adoptOutlived(on)
+		d, err = as.keepReport(on, r)
+	}
 	if err == nil {
 		as.reports.add(d, r.Progress.Encode(), "")
 	}
@@ -67,7 +72,7 @@ func (as *Attempts) keepReport(on *command.Command, r Report) (*queue.Delivery, 
 	as.expect(on.Lease)
 	as.mu.Lock()
 	defer as.mu.Unlock()
-	a := as.running[on.Lease]
+	a := as.find(on.Lease)
 	if a == nil || a.delivery.Queue != on.Queue || a.delivery.Job != on.Job || a.verdict.op != 0 {
 		return nil, queue.ErrNotHeld
 	}

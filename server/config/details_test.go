@@ -299,8 +299,8 @@ var details = map[string]string{
 	"[cluster] revoked": "Keep a name here for as long as the secret stays. A voter that lacks it still admits such " +
 		"nodes while it leads.",
 	"[cluster] compare_every": "The leader's setting decides. A comparison reads the whole data file on every node.",
-	"[cluster] worker_timeout": "Its jobs go to other nodes after 6 seconds, whatever this is. The time begins again " +
-		"with a new leader.",
+	"[cluster] worker_timeout": "Its own workers' jobs go to other nodes after 6 seconds, whatever this is. The time " +
+		"begins again with a new leader.",
 
 	"[[web.rule]] path": "A request's path is decoded once, and \".\", \"..\" and doubled slashes are resolved. " +
 		"After a reload, the old rules may answer one more request on each open connection.",

@@ -142,13 +142,14 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Workers: plan.Workers(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: attempts,
 		Leader: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
-		Progress: n.progress, Scripts: n.followScripts(attempts), Payloads: n.queue, Budget: n.budget,
+		Progress: n.progress, Scripts: n.scripts, Payloads: n.queue, Budget: n.budget,
 		Touch:      n.queue.Touch,
 		Room:       func() int { return machine.Room(nil) },
 		IsSetAside: func(name string) bool { return n.current.Config().Queue.IsSetAside(name) },
 		SlowAfter:  func() time.Duration { return n.current.Config().PHP.SlowJob },
 		OnSlow:     func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})
+	n.background.Go(func() { n.scripts.Run(n.life) })
 	n.taskShare.Store(n.shares().Tasks)
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
 		Pools: plan.TaskPools(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,

@@ -46,5 +46,6 @@ func (n *node) leftovers(record *progress.Record) leader.Leftovers {
 	if record == nil || !onlyVoter {
 		return nil
 	}
+	record.ScriptsGoOn = n.scripts.AnyRuns()
 	return record.Leftovers
 }

@@ -38,6 +38,7 @@ import (
 	"pogod/workers"
 	"pogod/workers/daemons"
 	"pogod/workers/hosts"
+	"pogod/workers/outlived"
 	"pogod/workers/progress"
 	"pogod/workers/tasks"
 )
@@ -80,6 +81,7 @@ type node struct {
 	runners   *workers.Runners
 	remote    *workers.Remote
 	progress  *progress.Record // nil in a cluster
+	scripts   *outlived.Scripts
 	tasks     *tasks.Dispatch
 	taskShare atomic.Int64 // bytes; see followShares
 	daemons   *daemons.Daemons

@@ -170,6 +170,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		group.Joins = true // after a migration even the founder waits for the others
 	}
 
+	n.scripts = n.openScripts()
 	record, err := n.openProgress(&group)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package attempts
 
 import (
+	"strings"
 	"time"
 
 	"pogod/internal/command"
@@ -20,7 +21,7 @@ type Marked struct {
 }
 
 // Sweep compares the attempts with the state, and marks those that must not go on. find returns nil for a lease that
-// the state no longer has. While the session is overdue, every lease counts as lost.
+// the state no longer has. While the session is overdue, every lease counts as lost that would not outlive it.
 //
 // No call of its script ends a held attempt that was settled. So Sweep removes it and passes it to settled, which
 // must not call the table.
@@ -44,7 +45,7 @@ func (t *Table) Sweep(
 			// Its script goes on, so nothing else would end it before its time-out.
 			a.state.Interrupted = &End{command.Interrupted, "the cluster did not answer its script"}
 			marked.Unanswered = append(marked.Unanswered, a)
-		case d != nil && freshness != proposer.Overdue: // still ours
+		case d != nil && (freshness != proposer.Overdue || t.Outlives(a)): // still ours
 		case !t.cfg.Queue.Settling(lease):
 			a.state.Interrupted = &End{command.Interrupted, "its lease was lost"}
 			marked.Lost = append(marked.Lost, a)
@@ -54,6 +55,12 @@ func (t *Table) Sweep(
 		}
 	}
 	return marked
+}
+
+// Outlives reports whether the node cannot stop an attempt, so that its job must not go to another script when the node
+// stops or is cut off. The state then lets its lease outlive the session.
+func (t *Table) Outlives(a *Attempt) bool {
+	return strings.HasPrefix(a.Delivery.Worker, queue.ReservePrefix) && !t.cfg.Processes.IsHost(a.PID)
 }
 
 // MarkAll marks the attempts that have no mark yet, and returns all that run. The caller must stop them.

@@ -42,7 +42,7 @@ func (n *node) restart(session uint64) {
 	n.Follow(session)
 }
 
-func (n *node) ask(pid int) { n.Asks(&link.Conn{Peer: link.Peer{PID: pid}}) }
+func (n *node) ask(pid int) { n.Asks(&link.Conn{Peer: link.Peer{PID: pid}}, false) }
 
 func (n *node) frees() bool {
 	n.freeOutlived(context.Background())
@@ -62,16 +62,22 @@ func TestWhenAJobIsFreed(t *testing.T) {
 		then   func(n *node)
 		isFree bool
 	}{
-		"its script has ended":          {ended.Process.Pid, func(n *node) { n.restart(20) }, true},
-		"its script runs":               {me, func(n *node) { n.restart(20) }, false},
-		"it runs after two restarts":    {me, func(n *node) { n.restart(20); n.ask(os.Getppid()); n.restart(30) }, false},
-		"it asks again":                 {me, func(n *node) { n.restart(20); n.ask(me) }, true},
-		"it asks before the session":    {me, func(n *node) { n.restart(0); n.ask(me); n.Follow(20) }, true},
-		"only the session has changed":  {me, func(n *node) { n.Follow(20) }, false},
-		"it asks in the new session":    {me, func(n *node) { n.Follow(20); n.ask(me) }, true},
-		"the node has not heard of it":  {me, func(n *node) { n.ask(me) }, false},
-		"one of the unseen asks again":  {0, func(n *node) { n.restart(20); n.ask(0) }, false},
-		"the file is lost":              {me, func(n *node) { _ = os.Remove(n.cfg.Path); n.restart(20); n.ask(me) }, false},
+		"its script has ended":         {ended.Process.Pid, func(n *node) { n.restart(20) }, true},
+		"its script runs":              {me, func(n *node) { n.restart(20) }, false},
+		"it runs after two restarts":   {me, func(n *node) { n.restart(20); n.ask(os.Getppid()); n.restart(30) }, false},
+		"it asks again":                {me, func(n *node) { n.restart(20); n.ask(me) }, true},
+		"it asks before the session":   {me, func(n *node) { n.restart(0); n.ask(me); n.Follow(20) }, true},
+		"only the session has changed": {me, func(n *node) { n.Follow(20) }, false},
+		"it asks in the new session":   {me, func(n *node) { n.Follow(20); n.ask(me) }, true},
+		"the node has not heard of it": {me, func(n *node) { n.ask(me) }, false},
+		"one of the unseen asks again": {0, func(n *node) { n.restart(20); n.ask(0) }, false},
+		"the file is lost":             {me, func(n *node) { _ = os.Remove(n.cfg.Path); n.restart(20); n.ask(me) }, false},
+		"it holds several jobs": {me, func(n *node) {
+			n.Asks(&link.Conn{Peer: link.Peer{PID: me}}, true)
+			n.restart(20)
+			n.ask(me)
+		}, false},
+		"the node has a new id":         {me, func(n *node) { n.cfg.Node = "b"; n.restart(20); n.ask(me) }, true},
 		"its container has started new": {me, func(n *node) { n.cfg.Machine.Space++; n.restart(20) }, true},
 	} {
 		n := newNode(t)

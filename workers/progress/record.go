@@ -32,6 +32,8 @@ type Config struct {
 type Record struct {
 	// Writes lets the node find out that the disk hangs.
 	Writes disk.Pending
+	// ScriptsGoOn says that scripts of the last process still run. Set it before Leftovers.
+	ScriptsGoOn bool
 
 	cfg Config
 

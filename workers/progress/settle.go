@@ -1,6 +1,8 @@
 package progress
 
 import (
+	"strings"
+
 	"pogod/internal/command"
 	"pogod/queue"
 )
@@ -16,7 +18,7 @@ func (r *Record) Leftovers(session uint64, reserved []queue.Delivery) []*command
 	if !known {
 		r.cfg.Log.Warn("the node has no record of which jobs had begun, as after a power cut: "+
 			"each job that it had reserved spends an attempt", "jobs", len(reserved), "reason", queue.ReasonInDoubt)
-		return inDoubt(reserved)
+		return r.inDoubt(reserved)
 	}
 
 	var all []*command.Command
@@ -38,10 +40,12 @@ func (r *Record) Leftovers(session uint64, reserved []queue.Delivery) []*command
 	return all
 }
 
-func inDoubt(reserved []queue.Delivery) []*command.Command {
-	all := make([]*command.Command, len(reserved))
-	for i := range reserved {
-		all[i] = reserved[i].Release(command.Interrupted, queue.ReasonInDoubt)
+// inDoubt spares the jobs that a script may be running: they outlive the session.
+func (r *Record) inDoubt(reserved []queue.Delivery) (all []*command.Command) {
+	for _, d := range reserved {
+		if !r.ScriptsGoOn || !strings.HasPrefix(d.Worker, queue.ReservePrefix) {
+			all = append(all, d.Release(command.Interrupted, queue.ReasonInDoubt))
+		}
 	}
 	return all
 }

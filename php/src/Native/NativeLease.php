@@ -22,6 +22,9 @@ final class NativeLease implements Lease
     /** Seconds. */
     private const AWAITS_NODE = 60;
 
+    /** @var array<string, mixed> what a node keeps only in memory, and is told just before the outcome */
+    private array $lastReport = [];
+
     /** @param bool $outlivesNode its script goes on while the node restarts, so its outcome waits for the node */
     public function __construct(
         private readonly string $queue,
@@ -101,6 +104,16 @@ final class NativeLease implements Lease
             return new Answer(Code::UNAVAILABLE, 'this PHP has no pogo.so');
         }
 
+        if ($this->outlivesNode && (isset($members['result']) || isset($members['failed_step']))) {
+            $this->lastReport = $members + $this->lastReport;
+        }
+
+        return $this->outlivesNode && isset($members['result']) ? new Answer(Code::ACCEPTED) : $this->tell($members);
+    }
+
+    /** @param array<string, mixed> $members */
+    private function tell(array $members): Answer
+    {
         $call = fn (): Answer => Answer::decode(pogo_queue_report($this->queue, $this->id, $members));
         if (!isset($members['result'])) {
             return $call();
@@ -115,6 +128,11 @@ final class NativeLease implements Lease
 
     private function send(Outcome $outcome): int
     {
+        $told = $this->lastReport === [] ? Code::ACCEPTED : $this->tellLastReport();
+        if ($told !== Code::ACCEPTED && $outcome->verb === 'ack' && isset($this->lastReport['result'])) {
+            return $told;
+        }
+
         return match ($outcome->verb) {
             'ack' => $outcome->mayLag
                 ? pogo_queue_ack_async($this->queue, $this->id)
@@ -123,6 +141,16 @@ final class NativeLease implements Lease
             'fail' => $this->fail(...$outcome->members),
             'postpone' => $this->postpone(...$outcome->members),
         };
+    }
+
+    /** A node that has just started knows the lease only after its first commit, which the touch waits for. */
+    private function tellLastReport(): int
+    {
+        $code = $this->tell($this->lastReport)->code;
+
+        return $code === Code::FAILED && $this->touch(1) === Code::ACCEPTED
+            ? $this->tell($this->lastReport)->code
+            : $code;
     }
 
     private function sendToNextNode(Outcome $outcome): int

@@ -77,6 +77,7 @@ func (ro *rollout) checkWorkers(seen []lastPoll, deliveries []queue.Delivery) {
 		byName[p.Worker] = append(byName[p.Worker], p)
 	}
 
+	deliveries = slices.DeleteFunc(deliveries, func(d queue.Delivery) bool { return queue.IsOutlived(d.Worker) })
 	for _, w := range joinByName(polls{Last: seen}, deliveries, utc(0)).Workers {
 		process, isListed, hasEnded := ro.processOf(w.Name)
 		told := byName[w.Name]
