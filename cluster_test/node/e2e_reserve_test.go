@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os/exec"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -373,6 +374,7 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 		echo json_decode(pogo_queue_reserve(['awaited'], 60))->payload, "\n";
 		usleep(500_000);
 		echo pogo_queue_ack('held', $job->id), ' ';
+		echo pogo_queue_settle_many([['queue' => 'held', 'id' => $job->id, 'ack' => true]]), ' ';
 		pogo_queue_report('held', $job->id, ['result' => '7']);
 		echo pogo_queue_ack('held', $job->id), "\n";
 		sleep(60);`)
@@ -385,7 +387,7 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 	if got := lines(); got != "it came" {
 		t.Error(got)
 	}
-	if got := lines(); got != "5 1" {
+	if got := lines(); !regexp.MustCompile(`^5 .*\[5\].* 1$`).MatchString(got) {
 		t.Errorf("the acks without the result and with it were answered %s", got)
 	}
 }

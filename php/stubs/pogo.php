@@ -248,8 +248,8 @@ function pogo_queue_purge_failed(string $queue): string {}
  * **It outlives its node**, from feature level 7, because the script may. It is then listed under the remote worker
  * `script@NODE`, and can be settled on any node. Report its result again first, or the ack fails. It goes back 15
  * seconds after its time-out, or after an hour if it has none, and loses no attempt. A node that returns frees it
- * sooner, when each process that has reserved there has ended, or takes one job at a time and has asked for the next.
- * The node cannot tell that of a process in another container.
+ * sooner, when each process that has reserved there has ended, or has asked for another job. That does not count
+ * for one that has ever asked while it held a job, and the node cannot tell it of a process in another container.
  *
  * A forked child has its own connection, and holds nothing. But until it calls pogod itself, it keeps its parent's
  * connection open. If the parent dies then, its jobs wait for their time-out.

@@ -89,9 +89,10 @@ typedef struct {
   zend_string *unsettled; /* the message of that attempt, until its script settles, or sets a result; NULL: none */
   uint64_t serial;   /* of the connection that has brought the attempt, or the next delivery */
   int64_t lags_until; /* a time of pogo_now_ms, after which the script waits for its ack; 0: none */
-  struct {           /* the last result that the script has reported; its node has it only in memory */
-    uint64_t lease, serial;
-  } result;
+  struct {           /* see report.h */
+    HashTable *serials; /* by lease, that of the connection whose node has the result; NULL: none */
+    pid_t pid;          /* the process that has reported them */
+  } results;
   struct {           /* for a pool: the last task and its outcome, until the node has them */
     uint64_t number;
     int64_t outcome;

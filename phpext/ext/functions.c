@@ -13,6 +13,7 @@
 #include "link.h"
 #include "origin.h"
 #include "printed.h"
+#include "report.h"
 #include "tray.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
@@ -66,16 +67,8 @@ ZEND_FUNCTION(pogo_queue_push) {
   pogo_call_json(return_value, pogo_with_origin(&r, &from));
 }
 
-/* Whether the node that was told the delivery's result has gone since. */
-static bool has_lost_result(const zend_string *id) {
-  const pogo_worker *w = &POGO_G(worker);
-  pogo_link *l = &POGO_G(link);
-  return w->result.lease && w->result.lease == pogo_lease_of(id) && pogo_connect(l, POGO_WAIT_PLAIN) &&
-         l->serial != w->result.serial;
-}
-
 static zend_long ack(const zend_string *queue, const zend_string *id) {
-  if (has_lost_result(id)) { /* the job must not end without it */
+  if (pogo_result_is_lost(id)) {
     return POGO_CODE_BACKEND;
   }
 

@@ -5,9 +5,59 @@
 
 #include "answer.h"
 #include "arguments.h"
+#include "call.h"
 #include "dispatch.h"
 #include "link.h"
 #include "printed.h"
+#include "report.h"
+
+#define MAX_RESULTS 5000 /* as many jobs as a connection may hold */
+
+void pogo_results_end(void) {
+  pogo_worker *w = &POGO_G(worker);
+  if (w->results.serials) {
+    zend_array_destroy(w->results.serials);
+    w->results.serials = NULL;
+  }
+}
+
+/* A result that was refused does not count: its script has heard of that. */
+static void note_result(const zend_string *id, const zval *answer) {
+  pogo_worker *w = &POGO_G(worker);
+  if (Z_TYPE_P(answer) != IS_STRING || !zend_string_starts_with_literal(Z_STR_P(answer), "{\"ok\":true")) {
+    return;
+  }
+  if (w->results.pid != pogo_pid() || !w->results.serials) {
+    pogo_results_end();
+    w->results.serials = zend_new_array(0);
+    w->results.pid = pogo_pid();
+  }
+
+  HashTable *serials = w->results.serials;
+  zend_ulong oldest;
+  if (zend_hash_num_elements(serials) >= MAX_RESULTS) {
+    ZEND_HASH_FOREACH_NUM_KEY(serials, oldest) {
+      zend_hash_index_del(serials, oldest);
+      break;
+    } ZEND_HASH_FOREACH_END();
+  }
+
+  ZVAL_LONG(zend_hash_index_lookup(serials, pogo_lease_of(id)), (zend_long)POGO_G(link).serial);
+}
+
+bool pogo_result_is_lost(const zend_string *id) {
+  const pogo_worker *w = &POGO_G(worker);
+  if (!w->results.serials || w->results.pid != pogo_pid()) {
+    return false;
+  }
+
+  const zval *noted = zend_hash_index_find(w->results.serials, pogo_lease_of(id));
+  if (!noted) {
+    return false;
+  }
+  uint64_t serial = (uint64_t)Z_LVAL_P(noted);
+  return pogo_connect(&POGO_G(link), POGO_WAIT_PLAIN) && POGO_G(link).serial != serial;
+}
 
 ZEND_FUNCTION(pogo_queue_report) {
   zend_string *queue, *id;
@@ -31,8 +81,7 @@ ZEND_FUNCTION(pogo_queue_report) {
   if (!wrong) {
     pogo_call_json(return_value, &POGO_REQUEST(POGO_REPORT, pogo_text(queue), pogo_text(id), pogo_text(json.s)));
     if (has_result) {
-      POGO_G(worker).result.lease = pogo_lease_of(id);
-      POGO_G(worker).result.serial = POGO_G(link).serial;
+      note_result(id, return_value);
     }
   } else if (!EG(exception)) {
     zend_argument_value_error(3, "cannot be sent: %s", wrong);

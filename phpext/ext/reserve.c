@@ -9,6 +9,7 @@
 #include "dispatch.h"
 #include "link.h"
 #include "process.h"
+#include "report.h"
 #include "reserve.h"
 #include "tray.h"
 
@@ -234,6 +235,7 @@ ZEND_FUNCTION(pogo_queue_watch) {
 void pogo_request_end(void) {
   pogo_catch_up_last(&POGO_G(link));
   pogo_tasks_end();
+  pogo_results_end();
   pogo_forget(&POGO_G(worker).unsettled);
   if (POGO_G(link).holds) { /* release the jobs that this request reserved and did not settle */
     pogo_link_close(&POGO_G(link));

@@ -7,6 +7,7 @@
 #include "arguments.h"
 #include "link.h"
 #include "printed.h"
+#include "report.h"
 
 #define MAX_NAME ((size_t)1 << 10)    /* no queue or delivery has a name as long */
 #define MAX_REASON ((size_t)12 << 10) /* the node keeps 8 KiB of it, and POGO_MAX_MANY of these fit a frame */
@@ -55,9 +56,10 @@ static const char *take_entry(smart_str *fields, HashTable *entry) {
     return "no \"hold\" and no \"delay\": the seconds are the value of \"release\" or \"postpone\"";
   }
 
+  bool must_fail = op == POGO_ACK && pogo_result_is_lost(Z_STR_P(id)); /* the node holds nothing under an empty id */
   pogo_append(fields, pogo_int(op));
   pogo_append(fields, pogo_cut(Z_STR_P(queue), MAX_NAME));
-  pogo_append(fields, pogo_cut(Z_STR_P(id), MAX_NAME));
+  pogo_append(fields, pogo_cut(must_fail ? NULL : Z_STR_P(id), MAX_NAME));
   pogo_append(fields, pogo_millis(seconds));
   pogo_append(fields, pogo_cut(op == POGO_FAIL ? Z_STR_P(value) : NULL, MAX_REASON));
   return NULL;

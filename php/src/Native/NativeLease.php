@@ -11,9 +11,10 @@ use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Lease;
 use Pogod\Attempts\Outcome;
+use Pogod\Remote\Alarm;
 
 /**
- * The lease of a worker that has pogo.so. Its node repeats an outcome until the cluster takes it.
+ * The lease of a worker that has pogo.so. While its node runs, that repeats an outcome until the cluster takes it.
  *
  * @internal
  */
@@ -22,8 +23,10 @@ final class NativeLease implements Lease
     /** Seconds. */
     private const AWAITS_NODE = 60;
 
-    /** @var array<string, mixed> what a node keeps only in memory, and is told just before the outcome */
+    /** @var array<string, mixed> what a node keeps only in memory, and is told again before the outcome */
     private array $lastReport = [];
+
+    private bool $isResultUntold = false;
 
     /** @param bool $outlivesNode its script goes on while the node restarts, so its outcome waits for the node */
     public function __construct(
@@ -55,7 +58,8 @@ final class NativeLease implements Lease
 
         $code = $this->send($outcome);
         if ($this->outlivesNode && ($code === Code::UNAVAILABLE || $code === Code::FAILED)) {
-            $code = $this->sendToNextNode($outcome); // it also fails if the node dies during the call
+            // It also fails if the node dies during the call. The job's time-out must not end the wait.
+            $code = Alarm::suspendDuring(fn (): int => $this->sendToNextNode($outcome));
         }
 
         $isOwed = $code === Code::UNAVAILABLE || ($code === Code::FAILED && !$outcome->isBinary());
@@ -104,11 +108,15 @@ final class NativeLease implements Lease
             return new Answer(Code::UNAVAILABLE, 'this PHP has no pogo.so');
         }
 
-        if ($this->outlivesNode && (isset($members['result']) || isset($members['failed_step']))) {
-            $this->lastReport = $members + $this->lastReport;
+        $answer = $this->tell($members);
+        if (!$this->outlivesNode || !isset($members['result']) && !isset($members['failed_step'])) {
+            return $answer;
         }
 
-        return $this->outlivesNode && isset($members['result']) ? new Answer(Code::ACCEPTED) : $this->tell($members);
+        $this->lastReport = $members + $this->lastReport;
+        $this->isResultUntold = isset($members['result']) ? !$answer->isAccepted() : $this->isResultUntold;
+
+        return $answer->code === Code::UNAVAILABLE ? new Answer(Code::ACCEPTED) : $answer;
     }
 
     /** @param array<string, mixed> $members */
@@ -122,15 +130,19 @@ final class NativeLease implements Lease
         do { // a large one may find the node's memory in use; the attempt's time-out ends that
             $answer = $call();
         } while ($answer->says('not_accepted') && $answer->isWorthRepeating());
+        $this->isResultUntold = !$answer->isAccepted() && $this->isResultUntold;
 
         return $answer;
     }
 
     private function send(Outcome $outcome): int
     {
-        $told = $this->lastReport === [] ? Code::ACCEPTED : $this->tellLastReport();
-        if ($told !== Code::ACCEPTED && $outcome->verb === 'ack' && isset($this->lastReport['result'])) {
-            return $told;
+        if ($this->lastReport !== [] && !$this->tell($this->lastReport)->isAccepted()) {
+            $this->touch(1); // a node that has just started knows the lease only after its first commit
+            $told = $this->tell($this->lastReport);
+            if ($this->isResultUntold && $outcome->verb === 'ack') { // the extension knows only of a told one
+                return $told->code;
+            }
         }
 
         return match ($outcome->verb) {
@@ -143,22 +155,20 @@ final class NativeLease implements Lease
         };
     }
 
-    /** A node that has just started knows the lease only after its first commit, which the touch waits for. */
-    private function tellLastReport(): int
-    {
-        $code = $this->tell($this->lastReport)->code;
-
-        return $code === Code::FAILED && $this->touch(1) === Code::ACCEPTED
-            ? $this->tell($this->lastReport)->code
-            : $code;
-    }
-
+    /** A node that has been away owes nothing, so the script repeats the outcome until the cluster has decided. */
     private function sendToNextNode(Outcome $outcome): int
     {
         $end = Clock::now() + self::AWAITS_NODE;
-        while (($code = $this->send($outcome)) === Code::UNAVAILABLE && Clock::now() < $end) {
-            usleep(100_000);
+        $code = $this->send($outcome);
+        if ($code !== Code::UNAVAILABLE) {
+            return $code;
         }
+
+        do {
+            usleep(100_000);
+            $code = $this->send($outcome);
+            $isOpen = $code === Code::UNAVAILABLE || $code === Code::FAILED && $this->steps()->isWorthRepeating();
+        } while ($isOpen && Clock::now() < $end);
 
         return $code;
     }
