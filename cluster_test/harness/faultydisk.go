@@ -92,7 +92,7 @@ func (d *FaultyDisk) mount(cacheFor time.Duration) error {
 	d.server, err = fs.Mount(d.path, &faultyNode{root.(*fs.LoopbackNode), d}, &fs.Options{
 		EntryTimeout: &cacheFor, AttrTimeout: &cacheFor,
 		MountOptions: fuse.MountOptions{
-			DirectMount: true, FsName: "pogod-test", Name: "pogod-test",
+			DirectMountStrict: true, FsName: "pogod-test", Name: "pogod-test",
 			// Else each stat of a file that was written drops all of it from the page cache, and a node
 			// with a large data file never catches up while its status is asked for.
 			ExplicitDataCacheControl: true,
