@@ -81,6 +81,20 @@ func stageRemoteWorker(g *generator) {
 	s.onQueue(command.Command{Op: command.Clear, From: job.Seq})
 }
 
+// stageScriptsOutliveNode restarts a node under two scripts. One acks its job afterwards, and the other vanishes.
+func stageScriptsOutliveNode(g *generator) {
+	s := newStage(g, queue.Definition{})
+	s.play(pushWith(command.Options{}))
+	job := s.play(pushWith(command.Options{})).Job
+	s.onQueue(command.Command{Op: command.Reserve, Session: g.sessions[0], Worker: "reserve/" + stageQueue, Count: 2})
+	lease := g.fsm.Counter()
+
+	s.play(g.open(nodeNames[0]))
+	s.onJob(job, command.Command{Op: command.Ack, Lease: lease})
+	s.tickAfter(time.Hour)
+	s.onQueue(command.Command{Op: command.Clear})
+}
+
 // offer returns the Accept for an offer of the next job.
 func (s stage) offer() command.Command {
 	s.onQueue(command.Command{Op: command.Reserve, Session: s.g.sessions[0], Worker: "offer/" + stageQueue, Count: 1})

@@ -60,6 +60,7 @@ var stagings = []staging{
 	{5, stageRetryAfterFallback},
 	{1, stageDeadLettersAtCap},
 	{1, stageUnseenEndsOfLaravel},
+	{1, stageScriptsOutliveNode},
 	{3, stageWaitRunEarly},
 	{5, stageFloodOfResults},
 	{7, stageTray},

@@ -46,6 +46,7 @@ var replayPlans = []replayPlan{
 	{"capped-letters", 6, 7, withOnly(staging{6, stageDeadLettersAtCap})},
 	{"laravel-jobs", 6, 7, withOnly(staging{6, stageUnseenEndsOfLaravel})},
 	{"fresh-results", 6, 7, withOnly(staging{6, stageFloodOfResults})},
+	{"outlived", 6, 7, withOnly(staging{6, stageScriptsOutliveNode})},
 }
 
 // at returns the plan for a level. A restore is not replicated, and the releases of the first two levels do it in
