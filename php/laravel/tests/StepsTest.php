@@ -230,6 +230,7 @@ final class StepsTest extends StepsTestCase
         $this->server->kill();
         $this->assertTrue($job->postpone()); // it is owed, as a release would be
         $this->server->start()->connect();
+        pogo_queue_reserve(['default']); // the job outlives the node until its worker asks again
 
         $isBack = fn () => array_column($this->jobs('ready'), 'id') === [$id];
         $this->project->await('the job is back', $isBack);

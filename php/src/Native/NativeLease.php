@@ -11,7 +11,6 @@ use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Lease;
 use Pogod\Attempts\Outcome;
-use Pogod\Remote\Alarm;
 
 /**
  * The lease of a worker that has pogo.so. While its node runs, that repeats an outcome until the cluster takes it.
@@ -21,7 +20,7 @@ use Pogod\Remote\Alarm;
 final class NativeLease implements Lease
 {
     /** Seconds. */
-    private const AWAITS_NODE = 60;
+    private const AWAITS_NODE = 15;
 
     /** @var array<string, mixed> what a node keeps only in memory, and is told again before the outcome */
     private array $lastReport = [];
@@ -58,8 +57,8 @@ final class NativeLease implements Lease
 
         $code = $this->send($outcome);
         if ($this->outlivesNode && ($code === Code::UNAVAILABLE || $code === Code::FAILED)) {
-            // It also fails if the node dies during the call. The job's time-out must not end the wait.
-            $code = Alarm::suspendDuring(fn (): int => $this->sendToNextNode($outcome));
+            // It also fails if the node dies during the call.
+            $code = $this->sendToNextNode($outcome);
         }
 
         $isOwed = $code === Code::UNAVAILABLE || ($code === Code::FAILED && !$outcome->isBinary());
