@@ -13,6 +13,9 @@ import (
 // its name.
 const ReservePrefix = "reserve/"
 
+// IsReserver reports whether a worker is such a one.
+func IsReserver(worker string) bool { return strings.HasPrefix(worker, ReservePrefix) }
+
 const outlivedPrefix = remotePrefix + "script@"
 
 // outlivesFor limits such a lease if its job has no time-out, because nobody tells of the script's death.
@@ -26,8 +29,6 @@ func IsOutlived(worker string) bool { return strings.HasPrefix(worker, outlivedP
 
 // hasOutlived reports whether a remote lease was that of a session.
 func (j *Job) hasOutlived() bool { return j.acceptedOffer == j.Lease }
-
-func (j *Job) mayOutlive() bool { return strings.HasPrefix(j.Worker, ReservePrefix) }
 
 // outlive takes a lease from its session. The job is in memory already, so the limits of remote leases do not apply.
 func (l *leases) outlive(env *Env, j *Job) {

@@ -80,7 +80,7 @@ func (s *State) EndSessions(env *Env) error {
 // freeOrphans releases jobs whose session is not live, unless their scripts may still run.
 func (s *State) freeOrphans(a *allowance, reason string) error {
 	return s.leases.freeOrphans(a, func(j *Job) error {
-		if j.mayOutlive() && a.env.Features.Follows(command.ScriptsOutliveNodes) {
+		if IsReserver(j.Worker) && a.env.Features.Follows(command.ScriptsOutliveNodes) {
 			s.leases.outlive(a.env, j)
 			return nil
 		}

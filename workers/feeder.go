@@ -71,7 +71,7 @@ func (rs *Runners) beginFill(c *link.Conn, queues string) (*feeder, trayUser) {
 		f = &feeder{rs: rs, conn: c}
 		rs.feeders[c] = f
 	}
-	isReserver := r != nil && r.isAsUsual() && r.usual.worker == reservePrefix+queues
+	isReserver := r != nil && r.isAsUsual() && r.usual.worker == reserverName(queues)
 	rs.mu.Unlock()
 
 	switch {

@@ -142,7 +142,7 @@ func (a askers) give(d *queue.Delivery) bool {
 // mayCome reports whether a job that has no runner may still get one. A worker that only stands for calls ends with
 // their credits.
 func (a askers) mayCome(worker string, now time.Time) bool {
-	return !strings.HasPrefix(worker, reservePrefix) || slices.ContainsFunc(a[worker].all, func(r runner) bool {
+	return !queue.IsReserver(worker) || slices.ContainsFunc(a[worker].all, func(r runner) bool {
 		c := r.credits(now)
 		return c.Name == worker && c.Free+c.Ahead > 0
 	})

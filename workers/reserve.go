@@ -34,7 +34,8 @@ func (rs *Runners) ReserveAhead(c *link.Conn, queues []string, inCluster bool) e
 }
 
 func (rs *Runners) reserve(c *link.Conn, queues []string, wait time.Duration, most int, worksAhead bool) {
-	rs.cfg.Scripts.Asks(c, rs.endWork(c))
+	holdsJobs := rs.endWork(c)
+	rs.cfg.Scripts.Asks(c, holdsJobs)
 	q := &request{rs: rs, conn: c, frame: c.Frames, wait: max(wait, 0), nothing: null}
 
 	rs.mu.Lock()
@@ -81,7 +82,8 @@ func (rs *Runners) endWork(c *link.Conn) (holdsJobs bool) {
 	rs.mu.Lock()
 	if r := rs.reservers[c]; r != nil {
 		acked, r.acked = r.acked, nil
-		if holdsJobs = r.holding.jobs > 0; !holdsJobs {
+		holdsJobs = r.holding.jobs > 0
+		if !holdsJobs {
 			r.work = 0
 			handler = r.handling.take()
 		}
@@ -128,7 +130,7 @@ func (rs *Runners) removeReserver(c *link.Conn, reason string) {
 // ReturnAhead gives back the jobs of a queue that were reserved for expected calls, and waits until they are ready
 // again. So a clear of that queue deletes them too.
 func (rs *Runners) ReturnAhead(ctx context.Context, queue string) {
-	if returned := rs.recall(reservePrefix + queue); returned != nil {
+	if returned := rs.recall(reserverName(queue)); returned != nil {
 		ctx, cancel := context.WithTimeout(ctx, noWaitLimit)
 		defer cancel()
 		wake.Wait(ctx, returned)

@@ -45,12 +45,12 @@ type order struct {
 	most   int // see Reserve
 }
 
-// reservePrefix begins the worker names under which the leader knows reservers.
-const reservePrefix = queue.ReservePrefix
+// reserverName returns the worker under which the leader knows the reservers of these queues.
+func reserverName(queues ...string) string { return queue.ReservePrefix + strings.Join(queues, "/") }
 
 // ReservedFrom returns the queues of a worker that stands for calls of pogo_queue_reserve, and nil for any other.
 func ReservedFrom(worker string) []string {
-	if queues, ok := strings.CutPrefix(worker, reservePrefix); ok {
+	if queues, ok := strings.CutPrefix(worker, queue.ReservePrefix); ok {
 		return strings.Split(queues, "/")
 	}
 	return nil
@@ -60,7 +60,7 @@ func ReservedFrom(worker string) []string {
 func (r *reserver) beginRequest(q *request, queues []string, most int, now time.Time) {
 	r.request.stopWaiting()
 	r.request = q
-	r.order = order{reservePrefix + strings.Join(queues, "/"), queues, min(most, r.room())}
+	r.order = order{reserverName(queues...), queues, min(most, r.room())}
 	r.needs = r.rs.cfg.Reservations.Applied()
 	r.returns = ""
 	r.parcel = nil
@@ -91,7 +91,7 @@ func (r *reserver) mayStart() bool { return r.wantsJob() && r.needs <= r.rs.matc
 // findsNoJob reports whether the request has a wait of 0, and its queues are empty. A job that waits in the node for an
 // expected request, or is on its way back, still belongs to its queue.
 func (r *reserver) findsNoJob() bool {
-	isAhead := func(queue string) bool { return r.rs.pending.Has(reservePrefix + queue) }
+	isAhead := func(queue string) bool { return r.rs.pending.Has(reserverName(queue)) }
 	queues := r.order.queues
 	return r.request.wait == 0 && !r.rs.patterns.anyReady(queues, false) && !slices.ContainsFunc(queues, isAhead)
 }

@@ -21,7 +21,7 @@
 //
 //	op              fields
 //	OpenSession     node, number           ends the node's earlier session
-//	EndSession      session                its reservations are free at once
+//	EndSession      session                its reservations are free at once, unless they outlive it
 //	Define          definitions, hash      of the queues and schedules, from the leader's configuration
 //	Tick            time, delay            promote delayed jobs, free lost leases, delete what has expired;
 //	                                       a lease that began by that time spends no attempt;

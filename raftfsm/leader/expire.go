@@ -71,7 +71,7 @@ func (l *Leader) expireSessions() time.Duration {
 		}
 		commands, s.ending = enc, true
 		silent = append(silent, s)
-		l.cfg.Log.Warn("a node was silent for too long: ending its session and releasing its jobs",
+		l.cfg.Log.Warn("a node was silent for too long: ending its session",
 			"node", node, "session", id)
 	}
 

@@ -76,7 +76,7 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 
 const rejoining = "this worker node restarts, to join as a new one"
 
-// rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.
+// rejoin starts a disposable node anew. Its own workers' jobs run elsewhere by now, so it does not wait for them.
 func (n *node) rejoin(ctx context.Context, why error) error {
 	if advised, ok := errors.AsType[*datadir.Advised](why); ok {
 		why = advised.Cause

@@ -1,7 +1,6 @@
 package attempts
 
 import (
-	"strings"
 	"time"
 
 	"pogod/internal/command"
@@ -60,7 +59,7 @@ func (t *Table) Sweep(
 // Outlives reports whether the node cannot stop an attempt, so that its job must not go to another script when the node
 // stops or is cut off. The state then lets its lease outlive the session.
 func (t *Table) Outlives(a *Attempt) bool {
-	return strings.HasPrefix(a.Delivery.Worker, queue.ReservePrefix) && !t.cfg.Processes.IsHost(a.PID)
+	return queue.IsReserver(a.Delivery.Worker) && !t.cfg.Processes.IsHost(a.PID)
 }
 
 // MarkAll marks the attempts that have no mark yet, and returns all that run. The caller must stop them.

@@ -1,8 +1,6 @@
 package progress
 
 import (
-	"strings"
-
 	"pogod/internal/command"
 	"pogod/queue"
 )
@@ -43,7 +41,7 @@ func (r *Record) Leftovers(session uint64, reserved []queue.Delivery) []*command
 // inDoubt spares the jobs that a script may be running: they outlive the session.
 func (r *Record) inDoubt(reserved []queue.Delivery) (all []*command.Command) {
 	for _, d := range reserved {
-		if !r.ScriptsGoOn || !strings.HasPrefix(d.Worker, queue.ReservePrefix) {
+		if !r.ScriptsGoOn || !queue.IsReserver(d.Worker) {
 			all = append(all, d.Release(command.Interrupted, queue.ReasonInDoubt))
 		}
 	}
