@@ -30,7 +30,7 @@ var constants = map[string]string{
 	"server/cluster/copies":     `\w+File`,
 	"server/config/definitions": `\w+File`,
 	"server/node/migrate":       `\w+File|Kept|building|verified|leaving`,
-	"server/watch/history":      `:Range|:kind|\w+File|fileMagic|totalID|firstID`,
+	"server/history":            `:Range|:kind|\w+File|fileMagic|totalID|firstID`,
 	"server/node":               `\w+File`,
 	"server/node/processes":     `\w+File`,
 	"phpext/relay":              `:Op|noBody|bodyHere|bodyInFile`,
@@ -57,7 +57,7 @@ var versions = map[string]string{
 	"internal/link":           `Version`,
 	"raftfsm":                 `BackupVersion`,
 	"storage":                 `FormatVersion`,
-	"server/watch/history":    `fileVersion`,
+	"server/history":          `fileVersion`,
 }
 
 func TestPinnedConstants(t *testing.T) {
@@ -114,13 +114,14 @@ var spelled = []struct {
 	{pinned.Offered, "hub-path", `^wshub/`, `"(/[a-z]+/?)"`},
 	{pinned.Offered, "hub-event", `^wshub/`, `"(pusher(?:_internal)?:\w+)"`},
 	{
-		pinned.Offered, "parameter", `^(server/admin|server/api|wshub)/`,
+		pinned.Offered, "parameter", `^(server/(admin|api|call|status|subjects)|wshub)/`,
 		`(?:c\.Query\(|\.ReadBool\(|ReadOnce\(c, |Pretty = text\(|(?:QueryArgs\(\)|query)\.(?:Peek|Has)\()"(\w+)"`,
 	},
 	// Members of JSON that is written or read without a struct: as text, or as the keys of a map.
 	{
 		pinned.Offered, "json-member",
-		`^(server/admin|phpext/functions|phpext/ext|wshub)/|^queue/client/options\.go|^server/cli/(doctor|phpreload)\.go`,
+		`^(server/(admin|call|status|subjects)|phpext/functions|phpext/ext|wshub)/|^queue/client/options\.go|` +
+			`^server/cli/(doctor|phpreload)\.go`,
 		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |(?:equals_literal\(name|readPush\(body), "(\w+)"`,
 	},
 
@@ -140,6 +141,16 @@ var listedAs = map[string]string{
 	"php/src/Settings/Setting.php":                 "php/src/Http",
 }
 
+// handlers matches the files whose names are listed together, so that a route can move from one subject to another.
+var handlers = regexp.MustCompile(`^server/(call|status|subjects)/`)
+
+func folderOf(name string) string {
+	if handlers.MatchString(name) {
+		return "server/subjects"
+	}
+	return cmp.Or(listedAs[name], path.Dir(name))
+}
+
 // storedName matches the variable of a bucket or a key.
 const storedName = `(\w+) +(=) (?:\[\]byte|(?:buckets\.)?Shared)\(("[\w -]+")\)`
 
@@ -157,7 +168,7 @@ func TestPinnedSpellings(t *testing.T) {
 				if strings.Contains(groups[0], `"pogod_`) { // a metric: those are taken from a scrape
 					continue
 				}
-				groups[0] = cmp.Or(listedAs[name], path.Dir(name))
+				groups[0] = folderOf(name)
 				lines = append(lines, strings.Join(strings.Fields(strings.Join(groups, " ")), " "))
 			}
 		}

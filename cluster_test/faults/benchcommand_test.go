@@ -13,7 +13,7 @@ import (
 	"pogod/queue"
 	"pogod/server/admin/admintest"
 	"pogod/server/api"
-	"pogod/server/status/bench"
+	"pogod/server/cli/bench"
 )
 
 const strictDefaults = `

@@ -11,6 +11,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/server/api"
 )
 
 const oddReplica = bugEnv + "=odd-replica"
@@ -73,7 +74,8 @@ func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
 	if got := payloadsOn(odd); !slices.Equal(got, []string{"before", "odd", "after"}) {
 		t.Errorf("the repaired node has %q", got)
 	}
-	if notes := statusOf(odd).Notes; len(notes) != 1 || !strings.Contains(notes[0], kept) {
+	keeps := odd.AwaitVerdict("data_file_kept", api.Warning)
+	if notes := statusOf(odd).Notes; len(notes) != 2 || !strings.Contains(notes[0], kept) { // and it has no backup
 		t.Errorf("the notes of the repaired node: %q", notes)
 	}
 	harness.Eventually(t, "the others tell of the kept file", func() bool {
@@ -93,7 +95,8 @@ func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
 	if got := payloadsOn(alone); !slices.Equal(got, []string{"before", filepath.Join(odd.Dir, "state.db"), "after"}) {
 		t.Errorf("the kept file has %q", got)
 	}
-	if notes := statusOf(odd).Notes; len(notes) > 0 {
+	odd.AwaitCleared("data_file_kept", keeps)
+	if notes := statusOf(odd).Notes; len(notes) > 1 {
 		t.Errorf("without the kept file: %q", notes)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/clock"
 	"pogod/raftfsm"
+	"pogod/server/api"
 	states "pogod/server/cluster/compare"
-	"pogod/server/status"
 	"pogod/storage"
 )
 
@@ -53,7 +53,7 @@ func (o *opening) hasComparison(files fixtureFiles) {
 	comparer := states.New(states.Config{State: state})
 
 	var stored fields
-	if err := json.Unmarshal([]byte(asJSON(status.LastComparison(comparer))), &stored); err != nil {
+	if err := json.Unmarshal([]byte(asJSON(api.NewComparison(comparer.Last()))), &stored); err != nil {
 		o.T.Fatal(err)
 	}
 	if differ := differences("the comparison", o.Comparison, stored); differ != nil {

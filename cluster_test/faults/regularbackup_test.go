@@ -169,7 +169,7 @@ func TestAnOldBackupIsSeen(t *testing.T) {
 	doctor, _ := harness.Doctor(t, b.Command("doctor"))
 	for want, in := range map[string]string{
 		"pogod_cluster_backup_overdue 1": metrics, "pogod_cluster_backup_age_seconds 172": metrics,
-		"the last good one is 48h": doctor, "2d ago, overdue; /old": b.Run("status"),
+		"the last good backup is 48h": doctor, "2d ago, overdue; /old": b.Run("status"),
 	} {
 		if !strings.Contains(in, want) {
 			t.Errorf("%q is not in\n%s", want, in)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/status/bench"
+	"pogod/server/cli/bench"
 )
 
 // TestSizesOfClusters runs "pogod bench" on the leader of clusters of several sizes, which take turns.

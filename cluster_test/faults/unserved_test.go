@@ -14,7 +14,7 @@ import (
 
 const (
 	unservedBegins = "no worker takes the jobs"
-	unservedEnds   = "jobs no longer wait without a worker"
+	unservedEnds   = "no longer wait without a worker"
 )
 
 // reportsUnserved waits until the node reports just these queues.
@@ -61,7 +61,7 @@ func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
 	found, _ := harness.Doctor(t, n.Command("doctor"))
 	for _, c := range [][2]string{
 		{n.Run("status"), `add queues = ["forgotten"] to a [[worker]]`},
-		{found, unservedBegins + " of queue forgotten."},
+		{found, unservedBegins + " of queue forgotten\n"},
 		{string(metrics), `pogod_cluster_queue_unserved{queue="forgotten"} 1`},
 	} {
 		if !strings.Contains(c[0], c[1]) {
@@ -79,10 +79,11 @@ func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
 	}
 	waitsFor(n, "kept")
 
+	n.Logged(t, unservedBegins, "forgotten")
 	waitsFor(c.Nodes[2], "forgotten") // the other job still waits
 	reportsUnserved(t, n)
 	n.Logged(t, unservedEnds, "forgotten")
-	if log := string(harness.ReadFile(t, n.LogPath())); strings.Count(log, unservedBegins+" of queue forgotten.") != 1 {
+	if log := string(harness.ReadFile(t, n.LogPath())); strings.Count(log, unservedBegins+" of queue forgotten:") != 1 {
 		t.Error(log)
 	}
 }

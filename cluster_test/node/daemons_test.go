@@ -205,8 +205,8 @@ func TestAFailingDaemonIsPlainToSee(t *testing.T) {
 
 	doctor, _ := n.Command("doctor").Output() // it fails, for it finds problems
 	for shown, wanted := range map[string][]string{
-		n.Run("status"): {"daemon typo keeps failing", "exit code 127", "no-such-program", "later: no such file"},
-		string(doctor):  {"daemon unruly keeps failing: exit code 3"},
+		n.Run("status"): {"daemon “typo” keeps failing", "exit code 127", "no-such-program", "later: no such file"},
+		string(doctor):  {"daemon “unruly” keeps failing", ": exit code 3"},
 		string(harness.Must(n.Get(t.Context(), "/api/v1/nodes"))): {`"name":"typo"`, "no-such-program"},
 		string(harness.Must(n.Get(t.Context(), "/metrics"))): {
 			`pogod_daemon_failing{daemon="typo"} 1`, `pogod_daemon_running{daemon="lost"} 0`,

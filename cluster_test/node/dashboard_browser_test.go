@@ -116,7 +116,7 @@ func TestBrowserViews(t *testing.T) {
 	}))
 
 	args := slices.Concat(
-		view("#/", "Daemon ssr keeps failing", reason, script("outbox"), script("sweeper"), script("refusal")),
+		view("#/", "Daemon “ssr” keeps failing", reason, script("outbox"), script("sweeper"), script("refusal")),
 		view("#/queues", queue, long, "Concurrency limit"),
 		view("#/queue?"+query("name", queue), queue, reason),
 		view("#/queue?"+query("name", limited), group, long, "Held for", "100/m burst 20", "Reached"),

@@ -71,7 +71,7 @@ func TestE2EDoctor(t *testing.T) {
 	harness.Eventually(t, "the script has failed", func() bool {
 		found, code := examine()
 		return code == 1 && strings.Contains(found,
-			"problem: worker d: 0 of 1 processes work: LogicException: not today in ")
+			"problem: worker d: in worker d, 0 of 1 processes work: LogicException: not today in ")
 	})
 	write("worker.php", string(good))
 	if err := s.reload(t); err != nil {

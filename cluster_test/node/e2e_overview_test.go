@@ -15,7 +15,6 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/server/api"
-	"pogod/server/watch/outboxes"
 	"pogod/server/web/traffic"
 )
 
@@ -74,7 +73,7 @@ type details struct {
 	queues              api.QueueList
 	schedules           api.ScheduleList
 	recent, sinceReload traffic.PageList
-	outboxes            outboxes.List
+	outboxes            api.OutboxList
 }
 
 // figures computes the overview's figures anew.
@@ -165,7 +164,7 @@ func (s *site) detailsByAPI(t *testing.T) *details {
 		decoded[api.ScheduleList](t, get(api.ListSchedules.Path)),
 		decoded[traffic.PageList](t, get("/api/v1/pages?since=5m")),
 		decoded[traffic.PageList](t, get("/api/v1/pages?since=reload")),
-		decoded[outboxes.List](t, get(api.ListOutboxes.Path)),
+		decoded[api.OutboxList](t, get(api.ListOutboxes.Path)),
 	}
 }
 
@@ -176,7 +175,7 @@ func (s *site) detailsByCommands(t *testing.T) *details {
 		decoded[api.ScheduleList](t, run("cron ls")),
 		decoded[traffic.PageList](t, run("pages --since 5m")),
 		decoded[traffic.PageList](t, run("pages --since reload")),
-		decoded[outboxes.List](t, run("outbox ls")),
+		decoded[api.OutboxList](t, run("outbox ls")),
 	}
 }
 

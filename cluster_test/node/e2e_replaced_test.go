@@ -174,7 +174,7 @@ func (in *installation) programsRun(t *testing.T) map[uint64]string {
 	return all
 }
 
-const restartAdvice = "Restart it to use the new version"
+const restartAdvice = "restart it to use the new version"
 
 // TestE2ERestartKeepsThePrograms has a node whose programs are gone restart itself after its disk has failed.
 func TestE2ERestartKeepsThePrograms(t *testing.T) {

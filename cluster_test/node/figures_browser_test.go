@@ -28,5 +28,5 @@ func TestBrowserShowsTheFiguresOfTheAPI(t *testing.T) {
 	t.Parallel()
 	s := stillShop(t)
 	s.awaitOverview(t)
-	inBrowser(t, "figures", s.dashboardURL(), view("#/", "The schedule paused is paused.", "2 of 9 pages failed")...)
+	inBrowser(t, "figures", s.dashboardURL(), view("#/", "Schedule “paused” is paused", "2 of 9 pages failed")...)
 }

@@ -11,7 +11,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 // A node has read its history before it answers, so a restart is also how this test gets a fresh answer.

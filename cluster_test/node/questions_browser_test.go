@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 // Did the mail of order 4711 go out, which job got slow, and when will the backlog clear?

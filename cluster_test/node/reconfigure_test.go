@@ -142,8 +142,7 @@ func testReloadThatNeedsARestart(t *testing.T, n *harness.Node) {
 		t.Error(line, err)
 	}
 	out, err = exec.Command(n.Bin, "status", "--admin", n.Own()).CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "\nrestart  for [admin] listen, [cluster] join: "+
-		"the configuration has changed\n") {
+	if err != nil || !strings.Contains(string(out), " [admin] listen, [cluster] join changed in the configuration") {
 		t.Errorf("%v\n%s", err, out)
 	}
 

@@ -35,7 +35,7 @@ func TestBrowserFindsAFailingScheduledTask(t *testing.T) {
 	}
 
 	inBrowser(t, "views", s.dashboardURL(), slices.Concat(
-		view("#/", name+"” is failing", problem, "is overdue"),
+		view("#/", name+"” of schedule “app” has failed", problem, "is overdue"),
 		view("#/schedules", "2 tasks in trouble", name, problem, "Overdue"),
 		view("#/scheduled-task?id="+scheduled.ID("app", "a"), problem, output, script("skip")),
 	)...)

@@ -117,7 +117,7 @@ env = { GREETING = "hello" }
 	})
 	doctor, _ := n.Try("doctor")
 	for _, said := range []string{n.Run("status"), doctor} {
-		if !strings.Contains(said, `worker "broken" keeps crashing under`) {
+		if !strings.Contains(said, "worker “broken” keeps crashing under") {
 			t.Error(said)
 		}
 	}

@@ -60,7 +60,7 @@ var startsAsUsual = regexp.MustCompile(`slack\.Usual\(|children\.Start(Run|Daemo
 func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 	root := os.DirFS("../..")
 	check := func(path string, _ fs.DirEntry, err error) error {
-		if path == "server/cli" || path == "server/status/doctor" { // only commands start their programs
+		if path == "server/cli" || path == "server/doctor" { // only commands start their programs
 			return fs.SkipDir
 		}
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {

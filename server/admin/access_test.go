@@ -19,7 +19,6 @@ import (
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
 	"pogod/internal/stranger"
-	"pogod/server/admin/admintest"
 	"pogod/server/api"
 	"pogod/server/cluster/compare"
 )
@@ -50,7 +49,7 @@ func guarded(t *testing.T) (s *Server, src *queued, tokens map[api.Role]string, 
 	if err != nil {
 		t.Fatal(err)
 	}
-	s = New(ln, admintest.Handlers(src, joinable{}), slog.New(slog.NewTextHandler(log, nil)))
+	s = New(ln, routesOf(src, joinable{}), slog.New(slog.NewTextHandler(log, nil)))
 	var all []api.Bearer
 	for role := api.RoleRead; role <= api.RoleAdmin; role++ {
 		token, hash := api.NewToken()
@@ -261,7 +260,7 @@ func TestWithoutTokens(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := New(ln, admintest.Handlers(src, joinable{}), slog.New(slog.NewTextHandler(log, nil)))
+		s := New(ln, routesOf(src, joinable{}), slog.New(slog.NewTextHandler(log, nil)))
 		start(t, s)
 		return s
 	}

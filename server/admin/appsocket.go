@@ -10,8 +10,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/memory"
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // AppSocket serves HTTP on the node's socket, where everybody has RoleApp, or passes on the role of a user. It

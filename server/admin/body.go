@@ -11,8 +11,8 @@ import (
 
 	"pogod/internal/memory"
 	"pogod/internal/textfile"
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // readBody fills c.Body with at most limit bytes. The caller frees c.forBody, also after an error.

@@ -14,8 +14,8 @@ import (
 	"pogod/internal/await"
 	"pogod/internal/memory"
 	"pogod/queue/client"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/status"
 )
 
 func connect(t *testing.T, s *Server) net.Conn {
@@ -52,7 +52,7 @@ func answerOn(t *testing.T, c net.Conn) (*http.Response, string) {
 }
 
 // serveSmall serves with the budget of 64 MiB, in which a body of 1 MiB leaves no room for its like.
-func serveSmall(t *testing.T, src handlers.Source, patience time.Duration) *Server {
+func serveSmall(t *testing.T, src status.Source, patience time.Duration) *Server {
 	t.Helper()
 	s := onPort(t, src, nil)
 	s.Share(memory.NewBudget(64<<20, func() time.Duration { return patience }))

@@ -228,7 +228,7 @@ func TestClusterFails(t *testing.T) {
 
 func TestWithoutCluster(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &fake{})
+	s := serve(t, clockOf{fake: &fake{}})
 	for _, request := range []string{
 		post(asJSON, ""), get(api.ListMembers.Path), toPath(api.TransferLeadership.Path, asJSON),
 		toPath(api.LeaveCluster.Path, asJSON),

@@ -15,9 +15,8 @@ import (
 	"pogod/queue/client"
 	"pogod/raftfsm/lastbackup"
 	"pogod/raftfsm/leader"
-	"pogod/server/admin/admintest"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/subjects/certificates"
 	"pogod/server/web/https"
 	"pogod/wshub"
 )
@@ -132,7 +131,7 @@ func serveComplete(t *testing.T, c *complete, log io.Writer) (*Server, map[api.R
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := New(ln, admintest.Handlers(c, c), slog.New(slog.NewTextHandler(log, nil)))
+	s := New(ln, routesOf(c, c), slog.New(slog.NewTextHandler(log, nil)))
 
 	var access Access
 	headers := map[api.Role]string{0: asJSON}
@@ -155,7 +154,7 @@ func (c *complete) OpenNotices() api.NoticeList {
 
 type catalog struct{ *complete }
 
-func (c *complete) Catalog() handlers.Catalog { return catalog{c} }
+func (c *complete) Catalog() certificates.Catalog { return catalog{c} }
 
 func (c catalog) List() ([]https.Entry, error) {
 	return sample[[]https.Entry](c.complete), c.err

@@ -8,17 +8,12 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuejson"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
 	"pogod/workers"
 )
 
 // remote is the part of complete that serves remote workers.
 type remote struct{ c *complete }
-
-func (c *complete) Polls() handlers.Polls   { return remote{c} }
-func (c *complete) Leases() handlers.Leases { return remote{c} }
-func (c *complete) Steps() handlers.Steps   { return remote{c} }
 
 func (r remote) Pollable(context.Context, []string) error      { return r.c.did("poll") }
 func (r remote) Offerable([]string) bool                       { return true }
@@ -100,8 +95,6 @@ func (r remote) Report(*queue.Delivery, *queuejson.Progress, string) {
 	_ = r.c.did("report") // a report cannot fail
 }
 
-func (c *complete) Handles() handlers.Handles { return remote{c} }
-
 func (r remote) Find(context.Context, string) (*queue.Job, string, error) {
 	return &queue.Job{State: queue.IsCompleted, Progress: `{"done":1}`, Result: []byte("7"), EndedAt: 1}, "mail", r.c.err
 }
@@ -109,8 +102,6 @@ func (r remote) Find(context.Context, string) (*queue.Job, string, error) {
 func (r remote) Peek(ctx context.Context, handle string) (*queue.Job, string, error) {
 	return r.Find(ctx, handle)
 }
-
-func (c *complete) Laravel() handlers.Laravel { return laravelJobs{c} }
 
 type laravelJobs struct{ c *complete }
 
@@ -135,8 +126,6 @@ func (l laravelJobs) Flush(context.Context, string) (uint64, bool, error) {
 func (l laravelJobs) Prune(context.Context, string, int64) (uint64, bool, error) {
 	return 5, false, l.c.did("prune")
 }
-
-func (c *complete) Parents() handlers.Parents { return remote{c} }
 
 func (r remote) children() []queue.Child {
 	all := []queue.Child{{State: queue.ChildFailed}}
@@ -167,15 +156,11 @@ func (c *complete) RetryThese(context.Context, string, []command.JobID) (n, skip
 	return 1, 0, c.did("retry these")
 }
 
-func (c *complete) Supervisors() handlers.Supervisors { return remote{c} }
-
 func (r remote) List() []api.Supervisor { return nil }
 
 func (r remote) Beat(context.Context, *api.Beat) (api.BeatAnswer, error) {
 	return api.BeatAnswer{Backlogs: map[string]uint64{}, Jobs: []api.SupervisedJob{}, Lost: []uint64{}}, r.c.did("beat")
 }
-
-func (c *complete) Deployments() handlers.Deployments { return remote{c} }
 
 func (remote) WereActiveSince(context.Context, time.Time) bool { return false }
 

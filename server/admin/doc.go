@@ -2,7 +2,7 @@
 // /api/v1, and at / the dashboard.
 //
 // This package is HTTP alone: connections, tokens, sessions, bodies and the audit log. Package api declares each route
-// with its roles and limits, the guard here enforces them, and package handlers does the work.
+// with its roles and limits, the guard here enforces them, and the subjects do the work.
 //
 // Every error is a problem document of RFC 9457 (application/problem+json), whose detail says what to do.
 //

@@ -11,8 +11,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/stranger"
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // place is where a server listens.

@@ -8,7 +8,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/queue"
 	"pogod/server/api"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 func (c *complete) JobHistory() *history.History {

@@ -12,7 +12,6 @@ import (
 
 	"pogod/internal/await"
 	"pogod/kv"
-	"pogod/server/admin/admintest"
 	"pogod/server/api"
 )
 
@@ -94,7 +93,7 @@ func TestLockOfAGoneClientIsGivenBack(t *testing.T) {
 			t.Fatal(err)
 		}
 		node := newComplete(false, nil)
-		s := New(ln, admintest.Handlers(node, nil), slog.New(slog.DiscardHandler))
+		s := New(ln, routesOf(node, nil), slog.New(slog.DiscardHandler))
 		s.SetAccess(Access{Open: true})
 
 		asked := make(chan struct{})

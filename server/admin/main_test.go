@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"pogod/internal/leaktest"
-	"pogod/server/admin/admintest"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/status"
+	"pogod/server/subjects/members"
 )
 
 func TestMain(m *testing.M) {
@@ -24,7 +24,7 @@ func TestMain(m *testing.M) {
 // fake is a Source with fixed answers. Alone it is a node that does not serve. Other fakes embed it, and add the
 // methods that their tests call.
 type fake struct {
-	admintest.Unused
+	unused
 	ready  error
 	status func(context.Context, api.StatusOptions) (*api.Status, error)
 }
@@ -36,25 +36,25 @@ func (f *fake) Status(ctx context.Context, o api.StatusOptions) (*api.Status, er
 }
 
 // onPort makes a server on a free port.
-func onPort(t *testing.T, src handlers.Source, cl handlers.Cluster) *Server {
+func onPort(t *testing.T, src status.Source, cl members.Cluster) *Server {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	routes := handlers.Unserving(src)
+	routes := status.UnservingHandlers(src)
 	if _, alone := src.(*fake); !alone || cl != nil {
-		routes = admintest.Handlers(src.(admintest.Unused), cl)
+		routes = routesOf(src.(unused), cl)
 	}
 	s := New(ln, routes, slog.New(slog.DiscardHandler))
 	s.SetAccess(Access{Open: true})
 	return s
 }
 
-func serve(t *testing.T, src handlers.Source) *Server { t.Helper(); return serveCluster(t, src, nil) }
+func serve(t *testing.T, src status.Source) *Server { t.Helper(); return serveCluster(t, src, nil) }
 
-func serveCluster(t *testing.T, src handlers.Source, cl handlers.Cluster) *Server {
+func serveCluster(t *testing.T, src status.Source, cl members.Cluster) *Server {
 	t.Helper()
 	s := onPort(t, src, cl)
 	start(t, s)

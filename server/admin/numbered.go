@@ -12,8 +12,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/numbered"
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 var (

@@ -13,9 +13,8 @@ import (
 	"pogod/queue/client"
 	"pogod/queue/outbox"
 	"pogod/queue/queuejson"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
-	"pogod/server/watch/outboxes"
+	"pogod/server/subjects/outboxes"
 )
 
 // The tests of package node use these routes with real outboxes. A queued gets only bodies that cannot be read.
@@ -56,11 +55,10 @@ func (c *complete) Forget(context.Context, []byte) (*outbox.Forgotten, error) {
 
 type watcher struct{ *complete }
 
-func (*queued) Outboxes() handlers.Outboxes     { return watcher{newComplete(false, nil)} }
-func (c *complete) Outboxes() handlers.Outboxes { return watcher{c} }
-func (c watcher) Last() outboxes.List           { return sample[outboxes.List](c.complete) }
+func (c *complete) Outboxes() outboxes.Outboxes { return watcher{c} }
+func (c watcher) Last() api.OutboxList          { return sample[api.OutboxList](c.complete) }
 
-func (c watcher) List(context.Context) (outboxes.List, error) {
+func (c watcher) List(context.Context) (api.OutboxList, error) {
 	return c.Last(), c.err
 }
 

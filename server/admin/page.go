@@ -11,8 +11,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/admin/call"
 	"pogod/server/admin/dashboard"
+	"pogod/server/call"
 )
 
 // favicon is what browsers ask for by themselves, also beside a JSON document.

@@ -9,7 +9,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/server/api"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 	"pogod/server/web/traffic"
 )
 

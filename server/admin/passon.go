@@ -5,8 +5,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // An application that has checked its user by itself passes on the user's role and name in these headers.

@@ -23,7 +23,7 @@ func serveApp(t *testing.T, node *complete, log io.Writer) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	socket := NewAppSocket(t.Context(), admintest.Handlers(node, node), nil, slog.New(slog.NewTextHandler(log, nil)))
+	socket := NewAppSocket(t.Context(), routesOf(node, node), nil, slog.New(slog.NewTextHandler(log, nil)))
 
 	var serving sync.WaitGroup
 	serving.Go(func() { // ends with the listener, and each connection with its client

@@ -7,8 +7,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // unreadable gives an error in reading a request its status. It returns nil for nil.

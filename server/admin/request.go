@@ -13,8 +13,8 @@ import (
 	"pogod/internal/lists"
 	"pogod/internal/memory"
 	"pogod/internal/numbered"
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // incoming is a call, with what only the endpoint needs to know of it.

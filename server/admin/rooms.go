@@ -5,8 +5,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // Thousands of php-fpm processes, which may all have one address, must not shut out anybody else. So each kind of

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // router has the paths of package api, in the order in which they are tried.
@@ -19,12 +19,12 @@ type resource struct {
 	handlers []call.Handler
 }
 
-// newRouter panics if a route has no handler. Of several handlers, a route gets the first.
+// newRouter leaves out a route without a handler. Of several handlers, a route gets the first.
 func newRouter(handlers []call.Handler) (all router) {
 	for _, route := range api.Routes() {
 		i := slices.IndexFunc(handlers, func(h call.Handler) bool { return h.Route == route })
 		if i < 0 {
-			panic("admin: no handler for " + route.String())
+			continue
 		}
 
 		if len(all) == 0 || all[len(all)-1].path != route.Path {

@@ -4,13 +4,10 @@ import (
 	"context"
 
 	tasks "pogod/cron/scheduled"
-	"pogod/server/admin/handlers"
 )
 
 // completeTasks has the scheduled tasks of a complete. The tests of server/node have real ones.
 type completeTasks struct{ c *complete }
-
-func (c *complete) ScheduledTasks() handlers.ScheduledTasks { return completeTasks{c} }
 
 func (f completeTasks) Select(context.Context, func(*tasks.Status) bool) ([]tasks.Status, bool, error) {
 	return sample[[]tasks.Status](f.c), f.c.full, f.c.err

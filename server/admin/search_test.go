@@ -13,8 +13,8 @@ import (
 	"pogod/queue"
 	"pogod/queue/search"
 	"pogod/server/admin/admintest"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/subjects/jobs"
 )
 
 var someProgress = search.Progress{
@@ -35,7 +35,7 @@ func queryText(q search.Query, from *search.Cursor) string {
 
 type searcher struct{ *queued }
 
-func (q *queued) Searcher() handlers.Searcher { return searcher{q} }
+func (q *queued) Searcher() jobs.Searcher { return searcher{q} }
 
 func (q searcher) Search(
 	_ context.Context, asked search.Query, from *search.Cursor, limit int,
@@ -188,11 +188,11 @@ type spread struct {
 }
 
 type spreadSearcher struct {
-	handlers.Searcher
+	jobs.Searcher
 	*spread
 }
 
-func (s *spread) Searcher() handlers.Searcher { return spreadSearcher{spread: s} }
+func (s *spread) Searcher() jobs.Searcher { return spreadSearcher{spread: s} }
 
 func (s spreadSearcher) Search(
 	context.Context, search.Query, *search.Cursor, int,

@@ -13,7 +13,7 @@ import (
 
 	"pogod/internal/keepalive"
 	"pogod/internal/memory"
-	"pogod/server/admin/call"
+	"pogod/server/call"
 )
 
 // The bounds of doc.go.
@@ -45,8 +45,7 @@ type Server struct {
 	err     error     // of serving
 }
 
-// New makes a server, which owns the listener from here on. It needs a handler for each route of package api, except
-// for those of signing in, which it answers itself.
+// New makes a server, which owns the listener from here on. It answers the routes of signing in itself.
 func New(ln net.Listener, handlers []call.Handler, log *slog.Logger) *Server {
 	s := newServer(handlers, log)
 	s.ln, s.guard.loopback = newListener(ln), onLoopback(ln.Addr())

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // The bounds of signing in.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // signIns opens and ends sessions, and makes the links that open one.

@@ -16,8 +16,8 @@ import (
 
 	"pogod/internal/stranger"
 	"pogod/server/admin/admintest"
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // expect sends a request that must get this status, and returns the body of the answer.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/admin/call"
 	"pogod/server/api"
+	"pogod/server/call"
 )
 
 // A remote worker may be far away. If a large job never got through in time, it would repeat its call for ever.

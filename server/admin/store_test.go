@@ -12,8 +12,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/kv"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/subjects/locks"
 )
 
 // noting is the store of a complete. It notes the calls that it gets; cluster_test/node has those of a real one.
@@ -24,8 +24,8 @@ type noting struct {
 	givenBack atomic.Int32
 }
 
-func (c *complete) Store() handlers.Store { return &c.store }
-func (c *complete) Leaving() bool         { return c.store.leaving.Load() }
+func (c *complete) Store() locks.Store { return &c.store }
+func (c *complete) Leaving() bool      { return c.store.leaving.Load() }
 
 func (c *complete) HeldLocks(_ context.Context, _, from string, _ int) ([]kv.Lock, string, time.Time, error) {
 	return sample[[]kv.Lock](c), from + "\x00é/", time.Now(), c.err

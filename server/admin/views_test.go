@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"pogod/cron"
 	"pogod/queue"
 	"pogod/server/admin/admintest"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
-	"pogod/server/status"
+	"pogod/server/call"
 )
 
 func (c *complete) Unserved() []string { return nil }
@@ -23,9 +23,9 @@ func (c *complete) QueuesSeen(context.Context) ([]api.Queue, error) {
 	return sample[[]api.Queue](c), c.err
 }
 
-func (c *complete) Situation() (status.Situation, error) { return sample[status.Situation](c), c.err }
+func (c *complete) Seen() ([]cron.Status, error)         { return sample[[]cron.Status](c), c.err }
 func (c *complete) Nodes(context.Context) []api.NodeView { return sample[[]api.NodeView](c) }
-func (c *complete) Findings(context.Context, []api.Queue) []api.Finding {
+func (c *complete) Findings() []api.Finding {
 	return sample[[]api.Finding](c)
 }
 func (c *complete) Apps() api.AppList { return sample[api.AppList](c) }
@@ -41,14 +41,14 @@ func (c *complete) Upcoming(context.Context, time.Time, time.Duration, int) ([]a
 // viewed is a node with the queues Q00 to Q29, of which Qn has n ready jobs, and with three members.
 type viewed struct {
 	*complete
-	shared   handlers.Shared
+	shared   call.Views
 	paused   atomic.Bool // Q01 is; the even ones always are
 	readings atomic.Int64
 }
 
 func newViewed() *viewed { return &viewed{complete: newComplete(false, nil)} }
 
-func (v *viewed) Shared() *handlers.Shared { return &v.shared }
+func (v *viewed) Shared() *call.Views { return &v.shared }
 
 func (v *viewed) Pause(context.Context, string) error {
 	v.paused.Store(true)
@@ -69,12 +69,10 @@ func (v *viewed) QueuesSeen(context.Context) (all []api.Queue, _ error) {
 	return all, nil
 }
 
-func (v *viewed) Situation() (status.Situation, error) {
-	return status.Situation{Schedules: []api.Schedule{
-		{Name: "old", Paused: true},
-		{Name: "report", FailingSince: new(time.Now())},
-		{Name: "late", BackfillFrom: new(time.Now())},
-	}}, nil
+func (v *viewed) Seen() ([]cron.Status, error) {
+	return []cron.Status{
+		{Name: "old", Paused: true}, {Name: "report", FailingSince: time.Now()}, {Name: "late", Unfilled: time.Now()},
+	}, nil
 }
 
 func (v *viewed) Nodes(context.Context) []api.NodeView {

@@ -68,3 +68,9 @@ type Usage struct {
 	Periods     uint64  `json:"periods"`      // of its cgroup's processor quota
 	Throttled   uint64  `json:"throttled"`    // periods in which the quota ran out
 }
+
+// A run of "pogod bench" never stores more than this at once, because the data file does not shrink.
+const (
+	MaxBenchJobs  = 20_000
+	MaxBenchBytes = 16 << 20 // of payloads
+)

@@ -86,3 +86,21 @@ type Processes struct {
 	Total   int `json:"total"`
 	Running int `json:"running"` // those in an attempt
 }
+
+// Limit cuts each list to so many entries, and the processes of all workers together.
+func (r *Report) Limit(most int) {
+	r.Workers = firstOf(r.Workers, most, &r.Cut)
+	r.Pools = firstOf(r.Pools, most, &r.Cut)
+	r.Daemons = firstOf(r.Daemons, most, &r.Cut)
+	r.Notes = firstOf(r.Notes, most, &r.Cut)
+	for i := range r.Workers {
+		r.Workers[i].List = firstOf(r.Workers[i].List, most, &r.Cut)
+		most -= len(r.Workers[i].List)
+	}
+}
+
+// firstOf returns the start of a list, and sets cut if there was more.
+func firstOf[T any](list []T, most int, cut *bool) []T {
+	*cut = *cut || len(list) > most
+	return list[:min(len(list), most)]
+}

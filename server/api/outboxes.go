@@ -1,13 +1,14 @@
 package api
 
 import (
+	"time"
+
 	"pogod/queue/outbox"
-	"pogod/server/watch/outboxes"
 )
 
 // The operations on outboxes. A name may have slashes, so it is in the body.
 var (
-	ListOutboxes = get[outboxes.List](v1+"/outboxes", Readers, Route{
+	ListOutboxes = get[OutboxList](v1+"/outboxes", Readers, Route{
 		ID: "listOutboxes", Tag: "outboxes", Summary: "List the outboxes, with what their sweepers have reported",
 		Description: "It has all of them, which are at most 10,000. With many, it may be up to 5 seconds old.",
 	})
@@ -70,4 +71,54 @@ type OutboxRemoval struct {
 type RemovedOutbox struct {
 	Name     string `json:"name"`
 	Receipts uint64 `json:"receipts"` // how many went with it
+}
+
+// OutboxList is all outboxes at one moment.
+type OutboxList struct {
+	Outboxes []Outbox  `json:"outboxes"` // those with trouble first, then by name
+	Total    int       `json:"total"`
+	Troubled int       `json:"troubled"`
+	Now      time.Time `json:"now"` // cluster time, from which the ages count
+}
+
+// Outbox is one outbox. Its rows are those of its last report.
+type Outbox struct {
+	Name    string `json:"name"`
+	Waiting uint64 `json:"waiting"` // rows at the last sweep
+	Refused uint64 `json:"refused"` // those of them whose last push was refused
+	Refusal string `json:"refusal"` // why one of them was refused
+
+	// Seconds. It goes on growing after the last sweep. It is null if no row waits, and if a stale report
+	// had only rows that were being pushed.
+	OldestAge *float64 `json:"oldest_age"`
+
+	Sweeper  string   `json:"sweeper"`   // who has reported last; "": nobody has yet
+	SweptAgo *float64 `json:"swept_ago"` // seconds; null: never
+	Stale    bool     `json:"stale"`     // it has had no sweep for 15 seconds, so it may have other rows by now
+	Receipts uint64   `json:"receipts"`
+
+	// Empty, `piled_up` (the oldest row has waited for longer than `[notices] outbox_wait`), or `unswept` (it is in
+	// use, and has had no sweep for three minutes).
+	Trouble OutboxTrouble `json:"trouble"`
+
+	Problem string `json:"problem"` // the trouble in words
+	Advice  string `json:"advice"`
+
+	// Suspect says that there is trouble or may be: it is near its limit, or the node has not watched for long enough.
+	Suspect bool `json:"-"`
+}
+
+// OutboxTrouble says what is wrong with an outbox; "": nothing.
+type OutboxTrouble string
+
+// The troubles. An outbox that has both is Unswept.
+const (
+	PiledUp OutboxTrouble = "piled_up"
+	Unswept OutboxTrouble = "unswept"
+)
+
+// First returns the list with at most so many outboxes. Its counts stay those of all.
+func (l OutboxList) First(most int) OutboxList {
+	l.Outboxes = append([]Outbox{}, l.Outboxes[:min(len(l.Outboxes), most)]...)
+	return l
 }

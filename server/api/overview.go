@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"pogod/queue"
-	"pogod/server/watch/outboxes"
 	"pogod/server/web/traffic"
 )
 
@@ -12,7 +11,7 @@ import (
 var (
 	GetOverview = get[Overview](v1+"/overview", Readers, Route{
 		ID: "getOverview", Tag: "node", Summary: "Sum up jobs, queues, schedules and nodes",
-		Description: "The answer is at most two seconds old. It needs no leader.",
+		Description: "The answer is at most three seconds old. It needs no leader.",
 		Relayed:     true,
 	})
 	ListFindings = get[Findings](v1+"/doctor", Readers, Route{
@@ -38,6 +37,7 @@ type Overview struct {
 	Oldest    *OldestWait       `json:"oldest"`   // of the queues that are not paused; null: no job is ready
 	Unserved  []string          `json:"unserved"` // the first queues with ready jobs that no worker takes
 	Notes     []string          `json:"notes"`
+	Problems  []HealthProblem   `json:"problems"` // the worst first; at most eleven of a kind
 	Nodes     OverviewNodes     `json:"nodes"`
 	Schedules OverviewSchedules `json:"schedules"`
 	Processes Processes         `json:"processes"` // on the nodes that answer
@@ -50,7 +50,7 @@ type Overview struct {
 	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
 
 	Pages    traffic.RecentPages `json:"pages"`
-	Outboxes outboxes.List       `json:"outboxes"` // the first ten of them
+	Outboxes OutboxList          `json:"outboxes"` // the first ten of them
 
 	Backup *Backup `json:"backup"` // the last good one; null before the first
 
@@ -134,7 +134,7 @@ type Findings struct {
 // Finding is what one check of "pogod doctor" has found.
 type Finding struct {
 	Check  string `json:"check"`
-	Level  string `json:"level"` // "ok", "warning" or "problem"
+	Level  Level  `json:"level"` // "ok", "warning" or "problem"
 	Text   string `json:"text"`
 	Advice string `json:"advice"` // what to do; "" for ok
 }
@@ -152,3 +152,6 @@ type Notice struct {
 	Since   time.Time `json:"since"`
 	Text    string    `json:"text"` // plain text
 }
+
+// MostNamed is how many names a list of the overview has.
+const MostNamed = 10

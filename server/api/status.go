@@ -19,7 +19,7 @@ import (
 type Status struct {
 	Read      Read        `json:"read"`
 	Node      Node        `json:"node"`
-	Notes     []string    `json:"notes"` // for people: what is wrong with a node that still serves
+	Notes     []string    `json:"notes"` // for people: a sentence for each problem
 	Raft      Raft        `json:"raft"`
 	Clock     Clock       `json:"clock"`
 	Queues    []Queue     `json:"queues"`      // sorted by name
@@ -37,6 +37,9 @@ type Status struct {
 	Build     Build       `json:"build"`
 
 	Daemons []Daemon `json:"daemons,omitempty"` // of this node, sorted by name; absent if it has none
+
+	// The worst first, without hints. A caller without a role gets them without names and details that are private.
+	Problems []HealthProblem `json:"problems"`
 
 	// Of the whole cluster. It lists the first 20, and none to a caller without a role.
 	RemoteWorkers RemoteWorkerList `json:"remote_workers"`
@@ -223,11 +226,6 @@ type Daemon struct {
 	DroppedLines uint64 `json:"dropped_lines"` // of its output, which were too many for the log
 }
 
-// Note is the note that goes with Failing.
-func (d *Daemon) Note() string {
-	return "daemon " + d.Name + ` keeps failing: "pogod status" and the log say why`
-}
-
 // Hub is this node's WebSocket hub. Counters are since the node started.
 type Hub struct {
 	Listen      string `json:"listen"`        // host:port
@@ -291,10 +289,6 @@ type PHP struct {
 
 	ReloadError string `json:"reload_error,omitempty"` // why the last reload has failed, with what PHP said
 }
-
-// NoteReload is the note that goes with a ReloadError. It leaves the error out: everybody may see notes, but not what
-// PHP has printed.
-const NoteReload = `the last reload has failed, and the old PHP hosts keep running: "pogod doctor" says why`
 
 // Host is the PHP processes of a worker, a pool or the pages, or the process of the HTTP server.
 type Host struct {
@@ -421,6 +415,7 @@ func (s Status) MarshalJSON() ([]byte, error) {
 	type plain Status // without this method
 	p := plain(s)
 	p.Notes = lists.OrEmpty(p.Notes)
+	p.Problems = lists.OrEmpty(p.Problems)
 	p.Node.RestartFor = lists.OrEmpty(p.Node.RestartFor)
 	p.Node.Certificates = lists.OrEmpty(p.Node.Certificates)
 	p.Raft.Members = lists.OrEmpty(p.Raft.Members)

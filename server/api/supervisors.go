@@ -1,6 +1,9 @@
 package api
 
-import "time"
+import (
+	"errors"
+	"time"
+)
 
 // The operations of supervisors, which "pogod work" runs.
 var (
@@ -136,3 +139,7 @@ type SupervisedProcess struct {
 	Job      *RunningJob `json:"job"`  // the one that it has held longest
 	JobCount int         `json:"job_count"`
 }
+
+// ErrOtherCluster is the answer to a poll of a worker whose supervisor has sent this cluster no beat.
+var ErrOtherCluster = errors.New(`this worker gets no job, because its "pogod work" does not reach this cluster: ` +
+	"give both the same POGOD_URL, clear any cached configuration, and let a proxy pass POST /api/v1/beats")

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/server/watch/history"
+	"pogod/server/history"
 	"pogod/server/web/traffic"
 )
 

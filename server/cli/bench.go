@@ -17,10 +17,10 @@ import (
 	"pogod/raftfsm/disk"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
+	"pogod/server/cli/bench"
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
-	"pogod/server/status/bench"
 )
 
 const (
@@ -68,9 +68,9 @@ node does so in about a minute.`,
 			return console.Usage("--for must be from 100ms to 1h")
 		case cfg.Callers < 1 || cfg.Callers > mostCallers:
 			return console.Usage("--callers must be from 1 to %d", mostCallers)
-		case int64(cfg.Callers)*bytes > bench.MaxBytes:
+		case int64(cfg.Callers)*bytes > api.MaxBenchBytes:
 			return console.Usage("bench stores at most %d MiB: with --size %s, --callers must be at most %d",
-				bench.MaxBytes>>20, size, bench.MaxBytes/bytes)
+				api.MaxBenchBytes>>20, size, api.MaxBenchBytes/bytes)
 		case q.Node.Socket == "":
 			return console.Usage(
 				"bench needs the node's sockets: run it on the node's machine, without a URL or a token")

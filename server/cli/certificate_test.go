@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
-	"pogod/server/admin/handlers"
+	"pogod/server/subjects/certificates"
 	"pogod/server/web/https"
 )
 
@@ -24,7 +24,7 @@ type certified struct {
 
 type catalog struct{ *certified }
 
-func (c *certified) Catalog() handlers.Catalog { return catalog{c} }
+func (c *certified) Catalog() certificates.Catalog { return catalog{c} }
 
 func (c catalog) List() ([]https.Entry, error) { return c.entries, nil }
 

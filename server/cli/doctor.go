@@ -19,7 +19,7 @@ import (
 	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
 	"pogod/server/config"
-	"pogod/server/status/doctor"
+	"pogod/server/doctor"
 )
 
 func (p *program) doctor() *cobra.Command {
@@ -50,8 +50,8 @@ exists. Run it as the user that the node runs as.
 				if local.InstanceOfFile(o.File) != "" { // its user may run several
 					again += view.AsFlag("config", o.File)
 				}
-				return diagnosis(p.Console, []doctor.Finding{{
-					Check: "user", Level: doctor.Warning, Advice: `run "` + again + `"`,
+				return diagnosis(p.Console, []api.Finding{{
+					Check: "user", Level: api.Warning, Advice: `run "` + again + `"`,
 					Text: "nothing was checked: the node of " + o.File + " belongs to another user",
 				}}, asJSON)
 			}
@@ -81,7 +81,7 @@ func isForeign(o config.Options) bool {
 	return errors.Is(err, fs.ErrPermission)
 }
 
-func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding {
+func (p *program) examine(cmd *cobra.Command, o config.Options) []api.Finding {
 	opts := doctor.Options{Config: o, Version: p.Version, HasPHP: p.deps.HasPHP}
 	opts.Get = func(
 		ctx context.Context, of config.Admin, route *api.Route, query string, names ...string,
@@ -107,10 +107,10 @@ func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding
 }
 
 // diagnosis prints the findings, and fails if one is a problem.
-func diagnosis(con *console.Console, all []doctor.Finding, asJSON bool) error {
+func diagnosis(con *console.Console, all []api.Finding, asJSON bool) error {
 	problems := 0
 	for _, f := range all {
-		if f.Level == doctor.Problem {
+		if f.Level == api.Broken {
 			problems++
 		}
 	}
@@ -128,14 +128,14 @@ func diagnosis(con *console.Console, all []doctor.Finding, asJSON bool) error {
 }
 
 // printFindings prints a line for each finding, with its advice below.
-func printFindings(con *console.Console, all []doctor.Finding) {
+func printFindings(con *console.Console, all []api.Finding) {
 	paint, width := con.Colours(), 0
 	for _, f := range all {
 		width = max(width, terminal.Width(terminal.Line(f.Check)))
 	}
 	for _, f := range all {
-		colour := map[doctor.Level]view.Style{
-			doctor.OK: view.Green, doctor.Warning: view.Yellow, doctor.Problem: view.Red,
+		colour := map[api.Level]view.Style{
+			api.OK: view.Green, api.Warning: view.Yellow, api.Broken: view.Red,
 		}[f.Level]
 		fmt.Fprintf(con.Stdout, "%s  %s  %s\n", paint.In(colour, fmt.Sprintf("%-7s", f.Level)),
 			terminal.Pad(terminal.Line(f.Check), width), terminal.Line(f.Text))

@@ -13,21 +13,20 @@ import (
 
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
-	"pogod/server/admin/admintest"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
+	"pogod/server/subjects/members"
 )
 
 // source is the admin endpoint's fake node.
 type source struct {
-	admintest.Unused // other fakes add the methods that their tests call
-	s                *api.Status
+	unused // other fakes add the methods that their tests call
+	s      *api.Status
 }
 
-func newAdmin(ln net.Listener, n admintest.Unused, c handlers.Cluster) *admin.Server {
-	return admin.New(ln, admintest.Handlers(n, c), slog.New(slog.DiscardHandler))
+func newAdmin(ln net.Listener, n unused, c members.Cluster) *admin.Server {
+	return admin.New(ln, routesOf(n, c), slog.New(slog.DiscardHandler))
 }
 
 // start serves until the test ends.
@@ -42,7 +41,7 @@ func start(t *testing.T, a *admin.Server) {
 }
 
 // serveOpen serves a node on a free port, without tokens.
-func serveOpen(t *testing.T, n admintest.Unused, c handlers.Cluster) *admin.Server {
+func serveOpen(t *testing.T, n unused, c members.Cluster) *admin.Server {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -54,8 +53,6 @@ func serveOpen(t *testing.T, n admintest.Unused, c handlers.Cluster) *admin.Serv
 	start(t, a)
 	return a
 }
-
-func (s source) Notes() []string { return nil }
 
 func (s source) Ready() error { return nil }
 
@@ -115,7 +112,7 @@ func endpointOf(t *testing.T, file string, clustered bool) (address string, s *a
 	if err := json.Unmarshal(data, s); err != nil {
 		t.Fatal(err)
 	}
-	var c handlers.Cluster
+	var c members.Cluster
 	if clustered {
 		c = member{s.Raft.Members}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/queue"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 // recorded is a fake node with a real history.

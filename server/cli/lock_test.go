@@ -10,8 +10,8 @@ import (
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue/client"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/subjects/locks"
 )
 
 // locked is a node with three locks.
@@ -23,7 +23,7 @@ type locked struct {
 
 // lockedStore is the store of a locked.
 type lockedStore struct {
-	handlers.Store
+	locks.Store
 	*locked
 }
 
@@ -44,7 +44,7 @@ func withLocks(t *testing.T) (addr string, n *locked) {
 	return serveOpen(t, n, nil).Addr().String(), n
 }
 
-func (n *locked) Store() handlers.Store { return lockedStore{locked: n} }
+func (n *locked) Store() locks.Store { return lockedStore{locked: n} }
 
 func (n *locked) HeldLocks(_ context.Context, prefix, from string, limit int) ([]kv.Lock, string, time.Time, error) {
 	page := slices.DeleteFunc(slices.Clone(n.held), func(l kv.Lock) bool {

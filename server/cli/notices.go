@@ -5,7 +5,7 @@ import (
 
 	"pogod/server/cli/console"
 	"pogod/server/config"
-	"pogod/server/watch/notices"
+	"pogod/server/notices"
 )
 
 func noticesCommand(con *console.Console) *cobra.Command {

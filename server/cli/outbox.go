@@ -14,7 +14,6 @@ import (
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
-	"pogod/server/watch/outboxes"
 )
 
 func outboxCommand(con *console.Console) *cobra.Command {
@@ -53,13 +52,13 @@ oldest has waited for longer than [notices] outbox_wait.`,
 }
 
 // printOutboxes prints the list for people. Names are whole, for remove takes them.
-func printOutboxes(w io.Writer, l *outboxes.List, _ time.Time, p view.Paint) {
+func printOutboxes(w io.Writer, l *api.OutboxList, _ time.Time, p view.Paint) {
 	if len(l.Outboxes) == 0 {
 		p.Line(w, view.Dim, "no outbox")
 		return
 	}
 
-	type outbox = outboxes.Outbox
+	type outbox = api.Outbox
 	list := view.Columns[outbox]{Of: l.Outboxes}
 	list.Add("OUTBOX", func(o *outbox) view.Cell { return view.Plain(o.Name) })
 	list.Add(">WAITING", func(o *outbox) view.Cell { return rowCount(o, o.Waiting, "") })
@@ -76,14 +75,14 @@ func printOutboxes(w io.Writer, l *outboxes.List, _ time.Time, p view.Paint) {
 }
 
 // rowCount is a dash for an outbox that no sweeper has counted.
-func rowCount(o *outboxes.Outbox, rows uint64, s view.Style) view.Cell {
+func rowCount(o *api.Outbox, rows uint64, s view.Style) view.Cell {
 	if o.SweptAgo == nil {
 		return view.Plain("-")
 	}
 	return view.Count(rows, s)
 }
 
-func sweptCell(o *outboxes.Outbox) view.Cell {
+func sweptCell(o *api.Outbox) view.Cell {
 	switch {
 	case o.SweptAgo == nil:
 		return view.Styled("never", view.Yellow)
@@ -102,7 +101,7 @@ func ageInSeconds(seconds *float64) string {
 }
 
 // explainOutbox prints a paragraph if the outbox has trouble or a refused row.
-func explainOutbox(w io.Writer, o *outboxes.Outbox, p view.Paint) {
+func explainOutbox(w io.Writer, o *api.Outbox, p view.Paint) {
 	if o.Problem == "" && o.Refusal == "" {
 		return
 	}

@@ -5,9 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
-	"pogod/server/watch/outboxes"
+	"pogod/server/subjects/outboxes"
 )
 
 // outboxNode is a node with three outboxes.
@@ -24,11 +23,11 @@ func withOutboxes(t *testing.T) (addr string, n *outboxNode) {
 
 type watcher struct{ *outboxNode }
 
-func (n *outboxNode) Outboxes() handlers.Outboxes { return watcher{n} }
-func (watcher) Last() outboxes.List               { return outboxes.List{} }
+func (n *outboxNode) Outboxes() outboxes.Outboxes { return watcher{n} }
+func (watcher) Last() api.OutboxList              { return api.OutboxList{} }
 
-func (watcher) List(context.Context) (outboxes.List, error) {
-	return outboxes.List{Outboxes: []outboxes.Outbox{
+func (watcher) List(context.Context) (api.OutboxList, error) {
+	return api.OutboxList{Outboxes: []api.Outbox{
 		{
 			Name: "bad\x1b[2J\nname", Waiting: 12, Refused: 2, Refusal: "no\x07\nqueue", OldestAge: new(3700.5),
 			Sweeper: "web\x1b:7", SweptAgo: new(300.0), Stale: true, Problem: "nobody sweeps it", Advice: "start it",

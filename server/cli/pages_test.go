@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 	"pogod/server/web/traffic"
 )
 

@@ -17,8 +17,8 @@ import (
 	"pogod/queue/queuejson"
 	"pogod/queue/queuetest"
 	"pogod/queue/search"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/subjects/jobs"
 )
 
 // stepNode is a node with a real state machine, whose jobs the test runs step by step. It begins a day before noon.
@@ -49,8 +49,8 @@ func newStepNode(t *testing.T) *stepNode {
 	return n
 }
 
-func (n *stepNode) Searcher() handlers.Searcher { return n.searcher }
-func (n *stepNode) Parents() handlers.Parents   { return n.parents }
+func (n *stepNode) Searcher() jobs.Searcher { return n.searcher }
+func (n *stepNode) Parents() jobs.Parents   { return n.parents }
 
 func (n *stepNode) Marked(f func(*queue.Reader, queue.Mark)) error {
 	f(&n.machine.State.Reader, queue.Mark{Counter: n.machine.Counter, Time: n.machine.Now})

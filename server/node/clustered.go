@@ -29,7 +29,7 @@ type member struct {
 	forPeers  forPeers
 }
 
-// clusterStatus implements status.Cluster.
+// clusterStatus implements survey.Cluster.
 type clusterStatus struct {
 	*cluster.Roster
 	*cluster.Seeds
@@ -126,14 +126,15 @@ func (n *node) newComparer() *compare.Comparer {
 	})
 }
 
-// forPeers answers other members. They may ask as soon as raft runs, which is before the owners exist.
+// forPeers answers other members. They may ask as soon as raft runs, which is before the services exist.
 type forPeers struct {
-	hasPHP bool
-	owners atomic.Pointer[owners] // nil until the PHP hosts are started
+	hasPHP     bool
+	services   atomic.Pointer[services] // nil until the PHP hosts are started
+	hasStarted atomic.Bool              // all parts have
 }
 
 func (p *forPeers) reload(ctx context.Context) error {
-	if o := p.owners.Load(); o != nil {
+	if o := p.services.Load(); o != nil {
 		return o.reloader.ReloadUnattended(ctx)
 	}
 	if !p.hasPHP {
@@ -143,22 +144,22 @@ func (p *forPeers) reload(ctx context.Context) error {
 }
 
 func (p *forPeers) unwanted(queues []string) (_ []string, known bool) {
-	if o := p.owners.Load(); o != nil {
-		return o.status.Subjects.Unserved.Unwanted(queues)
+	if o := p.services.Load(); o != nil {
+		return o.unserved.Unwanted(queues)
 	}
 	return nil, false
 }
 
 func (p *forPeers) inquire(ctx context.Context, question []byte) ([]byte, error) {
-	if o := p.owners.Load(); o != nil {
+	if o := p.services.Load(); o != nil {
 		return o.inquiries.AnswerInquiry(ctx, question)
 	}
 	return nil, status.ErrStarting
 }
 
 func (p *forPeers) report() ([]byte, error) {
-	if o := p.owners.Load(); o != nil {
-		return o.reports.Encoded()
+	if o := p.services.Load(); o != nil && p.hasStarted.Load() {
+		return o.status.EncodedReport()
 	}
 	return nil, status.ErrStarting
 }

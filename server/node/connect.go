@@ -2,141 +2,114 @@ package node
 
 import (
 	"context"
-	"io"
 	"slices"
 	"time"
 
-	"pogod/cron/scheduled"
 	"pogod/internal/clock"
-	"pogod/queue/outbox"
-	"pogod/queue/search"
-	"pogod/raftfsm"
-	"pogod/raftfsm/lastbackup"
 	"pogod/raftfsm/proposer"
-	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/call"
 	"pogod/server/cluster"
 	"pogod/server/config/definitions"
+	"pogod/server/doctor"
+	"pogod/server/history"
 	"pogod/server/node/processes"
 	"pogod/server/node/reload"
+	"pogod/server/notices"
 	"pogod/server/status"
-	"pogod/server/status/bench"
-	"pogod/server/status/survey"
-	"pogod/server/watch/notices"
-	"pogod/server/watch/outboxes"
-	"pogod/server/watch/supervisors"
-	"pogod/server/web/https"
-	"pogod/vault"
+	"pogod/server/subjects"
+	"pogod/server/subjects/queues"
+	"pogod/server/subjects/supervisors"
+	"pogod/server/survey"
 	"pogod/workers"
 )
 
-// owners do the work of a node that serves. The node only makes them, gives each what it needs, and runs them.
-type owners struct {
+// services do the work of a node that serves. The node only makes them, gives each what it needs, and runs them.
+type services struct {
 	differences *definitions.Differences
 	proposals   *definitions.Submitter
 	reloader    *reload.Reloader
-	status      *status.Document
-	reports     *status.Reports
-	incidents   *notices.Watcher
-	outboxes    *outboxes.Watcher
-	benchQueues *bench.QueueKeeper
-	inquiries   survey.Inquiries
 	supervisors *supervisors.Registry // of remote workers
-	forAdmin    *handlers.Node
+	inquiries   survey.Inquiries
+	unserved    *queues.Unserved
+	usage       func() []history.Usage // of the processes
 
-	remoteWorkers *survey.RemoteWorkers
+	ready     *status.Readiness
+	status    *status.Document
+	routes    *status.Routes
+	incidents *notices.Watcher
+	posted    notices.Kinds
 }
 
-// connect makes the owners. All parts that they read exist by now, and no caller can reach the node yet.
-func (n *node) connect(plan *processes.Plan, times *status.Times, demand *workers.Demand) {
+// connect makes the services. All parts that they read exist by now, and no caller can reach the node yet.
+func (n *node) connect(plan *processes.Plan, times *jobTimes, demand *workers.Demand) {
 	n.differences = &definitions.Differences{Editor: n.editor, Current: n.current.Config, Suspect: n.leader.Differs}
 	n.proposals = definitions.NewSubmitter(definitions.Config{
 		Editor: n.editor, Differences: n.differences, Current: n.current.Config, SetOwn: n.leader.SetOwn,
 		Disposable: n.isDisposable, AgreedLevel: agreedLevel(n.cfg), Dir: n.dir, Log: n.log,
 	})
-
-	n.outboxes = &outboxes.Watcher{
-		Store: n.queue.Outboxes, InTouch: n.inTouch, CatchUp: n.queue.CatchUp,
-		Limit:       func() time.Duration { return n.current.Config().Notices.OutboxWait },
-		ClusterTime: n.group.FSM.Now, OwnTime: time.Now,
-	}
-
 	n.inquiries = n.newInquiries()
 	n.connectReloads(plan)
-	n.connectStatus(times, demand)
-	n.connectAdmin()
+
+	n.ready = &status.Readiness{
+		Members: n.members, Session: n.proposer.Session, NotReady: n.hosts.NotReady,
+		IsCurrent: n.isCurrent, Leaving: n.leaving.Load, Failure: n.failure,
+	}
+	if keeper := n.web.keeper; keeper != nil {
+		n.ready.HasCertificates = keeper.CaughtUp
+	}
+
+	views := &call.Views{}
+	n.connectStatus(n.subjects(views, times, demand), views)
 }
 
-// connectAdmin makes what the admin API calls, and the watcher of incidents, which it shows.
-func (n *node) connectAdmin() {
-	state, subjects := n.group.FSM, n.status.Subjects
-	catalog := func() https.Catalog {
-		settings := &n.current.Config().Web.HTTPS
-		return https.Catalog{Settings: settings, Vault: vault.NewClient(n.proposer, state), Now: state.Now}
+// connectStatus makes what joins the subjects.
+func (n *node) connectStatus(all []subjects.Subject, views *call.Views) {
+	problems := &status.Problems{Subjects: all, Ready: n.ready.Ready, Leaving: n.leaving.Load, Now: time.Now}
+	for _, s := range all {
+		n.posted = append(n.posted, s.Posted...)
 	}
-	pages := &survey.Pages{Members: n.members.List, Own: n.history.History.Pages, Others: n.questions}
-	tasks := scheduled.Client{Proposer: n.proposer, Reader: state}
 	n.incidents = notices.NewWatcher(notices.Config{
-		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
-		Parked:       n.status.Queues.IsParked,
-		Differences:  func() []notices.Difference { return status.DifferingMembers(subjects.Comparison()) },
-		Certificates: func() []notices.Certificate { return status.UrgentCertificates(catalog()) },
-		Pages:        pages.PagesWithin,
-		Outboxes:     n.outboxes.Last,
-		OldBackup:    subjects.Backups.Overdue,
-		RemoteJobs:   state.Remote,
-		SlowDisks:    n.slowDisks,
-
-		FailingWorkers: n.supervisors.Failing,
-		TroubledTasks:  tasks.Troubled, FailingDaemons: (&survey.Daemons{Inquiries: n.inquiries}).Failing,
+		Queues: n.queue, Kinds: n.posted, Survey: problems.Survey, Leading: n.leader.Leading, Log: n.log,
 	})
-	n.benchQueues = &bench.QueueKeeper{
-		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
-		Socket: n.cfg.Node.Socket, Log: n.log,
-	}
+	problems.IsOpen = n.incidents.IsOpen
 
-	about := raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID}
-	n.forAdmin = &handlers.Node{
-		Source: n.status, Notes: n.status.Notes.Notes, Leaving: n.leaving.Load, CatchUp: n.catchUpSoon, Log: n.log,
-
-		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
-		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes, Laravel: n.queue.Laravel,
-		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Handles: n.queue.Handles, Parents: n.queue.Parents,
-		Supervisors: n.supervisors, Deployments: n.remoteWorkers, IsMember: n.isMember,
-
-		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue}, ScheduledTasks: tasks,
-		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},
-		Apps:    status.Apps{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
-		Catalog: func() handlers.Catalog { return catalog() },
-
-		Shared: &handlers.Shared{}, Pages: pages, JobHistory: n.history.History,
-		MetricsByName: func() bool { return n.current.Config().Admin.MetricsByName },
-		Views: &status.Views{
-			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
-			Tasks: tasks, Incidents: n.incidents, Pages: pages.PagesWithin,
-		},
-
-		Members: survey.Peers{
-			Members: n.members, Time: subjects.Time, Others: n.questions,
-			OwnReport: n.reports.Own, OwnReload: n.reloader.Reload,
-		},
-		Reloader: n.reloader, Bench: n.benchQueues, Clock: subjects.Time.Clock, ResetClock: n.toLeader.ResetTime,
-		Backup: func() (io.ReadCloser, int64, error) { return n.group.Backup(about) },
-
-		Setup:      status.Setup{Status: n.status, Tasks: tasks}.Of,
-		NoteBackup: lastbackup.Client{Proposer: n.proposer, Replica: state}.Note,
-	}
-
-	if n.sockets.hub != nil {
-		n.forAdmin.Hub = n.sockets.hub
+	n.status = &status.Document{
+		Node: n.identity(), Name: n.members.Name, Problems: problems, Budget: n.budget, Current: n.current.Config,
+		CatchUp: n.catchUp, Applied: n.group.FSM.Applied, Hash: n.group.FSM.Hash,
 	}
 	if n.cluster != nil {
-		n.forAdmin.Cluster = membership{
-			Comparer: n.comparer, Port: n.cluster, Tokens: n.tokens, Known: n.members,
-			Depart: func(ctx context.Context, force bool) error {
-				return n.departure.ask(ctx, n.cluster, n.leader, force)
-			},
-		}
+		n.status.Age = n.proposer.Age
+	}
+
+	n.routes = &status.Routes{
+		Source: n.status, Subjects: all, Problems: problems.List, Views: views,
+		Node: n.status.Brief, ReloadedAt: n.history.History.LastReload, Machine: n.checkMachine,
+		Notices: func() api.NoticeList {
+			return api.NoticeList{Configured: n.current.Config().Notices.WebhookURL != "", Open: n.incidents.List()}
+		},
+	}
+}
+
+func (n *node) checkMachine() []api.Finding { return doctor.Self(n.current.Config()) }
+
+func (n *node) clusterTime() survey.Time {
+	return survey.Time{Report: n.clocks.Report, LastEntry: func() int64 {
+		_, last := n.group.FSM.NextTick()
+		return last
+	}}
+}
+
+// viewWaitsFor is how long a view waits for this node to apply its own callers' writes. A node that lags must still
+// show what it has.
+const viewWaitsFor = 250 * time.Millisecond
+
+// awaitOwnWrites waits a moment at most, and not at all without a leader.
+func (n *node) awaitOwnWrites(ctx context.Context) {
+	if n.members.KnowsLeader() {
+		soon, cancel := context.WithTimeout(ctx, viewWaitsFor)
+		defer cancel()
+		_ = n.group.FSM.WaitApplied(soon, n.proposer.LastIndex())
 	}
 }
 
@@ -196,16 +169,4 @@ func (n *node) catchUpSoon(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, catchUpWithin)
 	defer cancel()
 	return n.catchUp(ctx)
-}
-
-// slowDisks is notices.Config.SlowDisks.
-func (n *node) slowDisks() map[string]time.Duration {
-	slow := map[string]time.Duration{}
-	if n.cluster != nil {
-		slow = n.cluster.Roster.SlowDisks()
-	}
-	if own := n.group.Latency().Slow(); own > 0 {
-		slow[nodeName(n.cfg)] = own
-	}
-	return slow
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"pogod/server/config"
+	"pogod/server/history"
 	"pogod/server/node/processes"
 	"pogod/server/node/reload"
-	"pogod/server/watch/history"
 )
 
 // connectReloads makes the reloader, and gives it the parts that a reload changes.

@@ -12,8 +12,7 @@ import (
 	"pogod/internal/memory"
 	"pogod/server/admin"
 	"pogod/server/admin/access"
-	"pogod/server/admin/call"
-	"pogod/server/admin/handlers"
+	"pogod/server/call"
 	"pogod/server/config"
 	"pogod/server/status"
 )
@@ -109,7 +108,7 @@ func (e *endpoint) showUnserving(u status.Unserving) {
 	u.Mode = e.cfg.Node.Mode
 	a, err := e.readAccess()
 	if err == nil {
-		err = e.serve(a, func() []call.Handler { return handlers.Unserving(u) })
+		err = e.serve(a, func() []call.Handler { return status.UnservingHandlers(u, whileUnserving...) })
 	}
 	if err != nil {
 		e.log.Warn("the admin endpoint cannot show why the node does not serve", "error", err)

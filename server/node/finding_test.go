@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"pogod/server/api"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 // fail pushes jobs that expire at once, and waits until so many have failed in all queues.

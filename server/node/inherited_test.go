@@ -94,7 +94,7 @@ func production(t *testing.T) (backup []byte, jobs uint64) {
 
 	for {
 		jobs = f.waiting("mail")
-		r, _, err := f.forAdmin.Backup()
+		r, _, err := f.group.Backup(raftfsm.BackupHeader{Version: f.build.Version, Cluster: f.clusterID})
 		must(t, err)
 		backup, err = io.ReadAll(r)
 		must(t, errors.Join(err, r.Close()))
@@ -165,7 +165,7 @@ func TestARestoredClusterKeepsItsQueuesAndTakesSchedulesBack(t *testing.T) {
 	old := newFounder(t, "", table("mail", 9)+report)
 	_, err := old.cron.Run(t.Context(), "report")
 	must(t, err)
-	r, _, err := old.forAdmin.Backup()
+	r, _, err := old.group.Backup(raftfsm.BackupHeader{Version: old.build.Version, Cluster: old.clusterID})
 	must(t, err)
 	backup, err := io.ReadAll(r)
 	must(t, errors.Join(err, r.Close()))

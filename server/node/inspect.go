@@ -1,7 +1,7 @@
 package node
 
 import (
-	"pogod/server/status/survey"
+	"pogod/server/survey"
 	"pogod/workers"
 	"pogod/workers/hosts"
 	"pogod/workers/takers"

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"pogod/server/subjects/disk"
 	"sync"
 
 	"pogod/internal/command"
@@ -37,7 +38,7 @@ func (n *node) awaitFloor(ctx context.Context) error {
 	watching.Go(func() { n.watchRemoval(ctx, n.members.KnowsLeader, func(why error) { removed <- why }) })
 	defer n.showUnserving(ctx, status.Unserving{
 		Node: n.identity, Role: "waiting", Reason: func() error { return errBelowFloor },
-		Storage: status.Receiving(n.group),
+		Storage: disk.Receiving(n.group),
 	})()
 
 	applied, failed := state.Watch(), n.group.Failed()

@@ -10,15 +10,15 @@ import (
 	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
 	"pogod/server/cluster/identity"
-	"pogod/server/status"
+	"pogod/server/survey"
 )
 
-// membership implements handlers.Cluster: the changes of members that an operator asks for.
+// membership implements members.Cluster: the changes of members that an operator asks for.
 type membership struct {
 	*compare.Comparer
 	Port   *cluster.Cluster
 	Tokens *identity.Tokens
-	Known  *status.Members
+	Known  *survey.Members
 	// Depart takes this node out of its cluster, and returns when it has stopped its work and has left.
 	Depart func(ctx context.Context, force bool) error
 }

@@ -10,7 +10,7 @@ import (
 
 	"pogod/server/admin"
 	"pogod/server/cli"
-	"pogod/server/watch/notices"
+	"pogod/server/notices"
 )
 
 func newOutboxNode(t *testing.T, tables string) searchedNode {
@@ -59,10 +59,10 @@ func TestRowsThatPileUpAreSeen(t *testing.T) {
 	// Nobody has asked for the list so far.
 	until(t, "there is a notice", func() bool {
 		return slices.ContainsFunc(n.incidents.Open(), func(o notices.Notice) bool {
-			return o.Kind == notices.OutboxTrouble && strings.Contains(o.Text, "too large")
+			return o.Kind == "outbox_trouble" && strings.Contains(o.Text, "too large")
 		})
 	})
-	n.expect("GET /overview", "", `"notes":["an outbox has trouble (rows pile up`, `"trouble":"piled_up"`)
+	n.expect("GET /overview", "", `["an outbox has trouble (rows pile up`, `"trouble":"piled_up"`)
 
 	address := n.admin.tcp.Addr().String()
 	var shown bytes.Buffer

@@ -14,12 +14,11 @@ import (
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
+	"pogod/server/history"
 	"pogod/server/node/processes"
 	"pogod/server/node/programs"
 	"pogod/server/node/reload"
-	"pogod/server/status"
-	"pogod/server/watch/history"
-	"pogod/server/watch/notices"
+	"pogod/server/notices"
 	"pogod/workers"
 	"pogod/workers/hosts"
 	"pogod/workers/scaling"
@@ -44,7 +43,7 @@ func (n *node) startPHP() (err error) {
 	if err := n.makeDaemons(plan); err != nil {
 		return err
 	}
-	times := status.NewTimes(n.queue)
+	times := newJobTimes(n.queue)
 	n.queue.Remote.OnSettled = times.AddRemote
 	n.makeWorkers(plan, times)
 	n.queue.Recall = n.runners.ReturnAhead
@@ -75,7 +74,7 @@ func (n *node) startPHP() (err error) {
 		handler.ServeHub(n.sockets.hub)
 	}
 
-	overHTTP := admin.NewAppSocket(n.life, n.forAdmin.Handlers(), n.budget, n.log)
+	overHTTP := admin.NewAppSocket(n.life, n.routes.Handlers(), n.budget, n.log)
 	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: overHTTP, Budget: n.budget}
 	if n.link, err = socket.Listen(earlyCalls{handler, n.proposals}, n.log); err != nil {
 		return err
@@ -83,7 +82,7 @@ func (n *node) startPHP() (err error) {
 
 	n.history.History.Mark(history.Start) // before PHP runs a job, and before anything can reload
 	n.hosts.Start()
-	n.forPeers.owners.Store(&n.owners)
+	n.forPeers.services.Store(&n.services)
 	return nil
 }
 
@@ -97,7 +96,7 @@ func (n *node) plan(php [2]string) *processes.Plan {
 		Web: n.web.files[0], Pages: n.web.files[1], Hub: hubOnWeb(n.cfg, &n.build),
 		Reloads: n.current.Reloads, Schedule: n.cron.ByID, Paused: n.group.FSM.Paused, Touch: n.queue.Touch,
 		PostNotice: func(ctx context.Context, payload []byte) error {
-			return notices.Post(ctx, n.queue, &n.current.Config().Notices, payload)
+			return notices.Post(ctx, n.queue, n.posted, &n.current.Config().Notices, payload)
 		},
 	}
 	if n.sockets.hub != nil && n.cfg.Websocket.HasWebhooks() {

@@ -3,7 +3,7 @@ package node
 import (
 	"testing"
 
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 func TestARemoteWorkerTellsItsRelease(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"pogod/cron/scheduled"
 	"pogod/server/admin"
 	"pogod/server/cli"
-	"pogod/server/watch/notices"
+	"pogod/server/notices"
 )
 
 const (
@@ -44,7 +44,7 @@ func (n searchedNode) says(command string, parts ...string) {
 func (n searchedNode) awaitTaskNotices(want int) {
 	n.t.Helper()
 	until(n.t, fmt.Sprint(want, " notices are open"), func() bool {
-		isOther := func(o notices.Notice) bool { return o.Kind != notices.ScheduledTaskTrouble }
+		isOther := func(o notices.Notice) bool { return o.Kind != "scheduled_task_trouble" }
 		return len(slices.DeleteFunc(slices.Clone(n.incidents.Open()), isOther)) == want
 	})
 }

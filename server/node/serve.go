@@ -29,12 +29,12 @@ import (
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
+	"pogod/server/history"
 	"pogod/server/node/deadline"
 	"pogod/server/node/programs"
 	"pogod/server/node/reload"
 	"pogod/server/node/systemd"
-	"pogod/server/status"
-	"pogod/server/watch/history"
+	"pogod/server/survey"
 	"pogod/workers"
 	"pogod/workers/daemons"
 	"pogod/workers/hosts"
@@ -71,7 +71,7 @@ type node struct {
 	toLeader  cluster.Leader // leader on a single node; otherwise cluster, which forwards
 	editor    *definitions.Editor
 	proposer  *proposer.Proposer
-	members   *status.Members
+	members   *survey.Members
 	queue     *client.Client
 	cron      *cron.Client
 	kv        *kv.Client
@@ -85,7 +85,7 @@ type node struct {
 	tasks     *tasks.Dispatch
 	taskShare atomic.Int64 // bytes; see followShares
 	daemons   *daemons.Daemons
-	owners    // see connect
+	services  // see connect
 	link      *link.Server
 	admin     *endpoint
 

@@ -23,9 +23,10 @@ import (
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
+	"pogod/server/history"
+	"pogod/server/notices"
 	"pogod/server/status"
-	"pogod/server/watch/history"
-	"pogod/server/watch/notices"
+	"pogod/server/survey"
 )
 
 // gatherFor is the longest time that a batch waits for a few callers of the previous batch to call
@@ -78,7 +79,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	}
 
 	n.proposals.Load()
-	if err := n.admin.serve(adminAccess, n.forAdmin.Handlers); err != nil {
+	if err := n.admin.serve(adminAccess, n.routes.Handlers); err != nil {
 		return err
 	}
 	n.daemons.Start()
@@ -96,9 +97,12 @@ func (n *node) startBackground(life context.Context) {
 	}
 	n.background.Go(func() { n.followShares(life) })
 	n.background.Go(func() { n.kv.Run(life) })
-	n.background.Go(func() { n.status.Subjects.Unserved.Run(life) })
-	n.background.Go(func() { n.supervisors.Run(life) })
-	n.background.Go(func() { n.benchQueues.Sweep(life) })
+	n.background.Go(func() { n.unserved.Run(life) })
+	for _, s := range n.routes.Subjects {
+		if s.Run != nil {
+			n.background.Go(func() { s.Run(life) })
+		}
+	}
 
 	hangups := n.supervisor.hangups(n.hangups)
 	n.background.Go(func() { n.reloader.Run(life, hangups) })
@@ -106,14 +110,14 @@ func (n *node) startBackground(life context.Context) {
 	sampled := history.Source{
 		UpToDate:  func() bool { return n.group.Err() == nil && (n.cluster == nil || n.isCurrent()) },
 		Backlogs:  n.group.FSM.Backlogs,
-		Processes: n.status.Subjects.Processes.Usage,
+		Processes: n.usage,
 	}
 	n.background.Go(func() { n.history.Run(life, sampled) })
 
 	watched := notices.Node{
 		Rules:   func() *config.Notices { return &n.current.Config().Notices },
 		InTouch: n.inTouch, CatchUp: n.catchUpSoon,
-		Now: func() *time.Time { return n.status.Subjects.Time.Clock().Time },
+		Now: func() *time.Time { return n.clusterTime().Clock().Time },
 	}
 	n.background.Go(func() { n.incidents.Run(life, watched) })
 
@@ -131,13 +135,13 @@ func (n *node) startBackground(life context.Context) {
 // watchProblems logs the node's problems. At the same pace it replicates the counters of calls that were refused before
 // they reached raft.
 func (n *node) watchProblems(life context.Context) {
-	watch := &status.Watch{
-		Subjects: n.status.Subjects, Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log,
-		Stopping: n.stopping.Load,
-	}
-	watch.Begin(time.Now())
+	watch := &status.Watch{Problems: n.status.Problems, Log: n.log}
+	go watch.Probe(life) // ended by life, or with the process
+	watch.Check(life)
+	n.forPeers.hasStarted.Store(true)
+
 	for wake.OnBeat(life, status.CheckEvery) {
-		watch.Check(life, time.Now())
+		watch.Check(life)
 		if err := n.queue.Report(life); err != nil && life.Err() == nil {
 			n.log.Debug("counters were not reported", "error", err)
 		}
@@ -231,9 +235,9 @@ func (n *node) startClients(ttl time.Duration) {
 		Space: n.space.CheckSpace, Clock: clock.System(), Log: n.log,
 	})
 
-	n.members = &status.Members{
-		ID: n.dir.NodeID(), Name: func() string { return nodeName(n.cfg) }, Raft: n.group.Raft, State: n.group.FSM,
-		Leading: n.leader.Leading,
+	n.members = &survey.Members{
+		ID: n.dir.NodeID(), Name: func() string { return nodeName(n.cfg) }, Raft: n.group.Raft,
+		Applied: n.group.FSM.Applied, Leading: n.leader.Leading,
 	}
 	if n.cluster != nil {
 		n.members.Cluster = clusterStatus{n.cluster.Roster, n.cluster.Seeds, n.cluster.Renewal, n.questions}

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"pogod/server/subjects/disk"
 	"sync"
 	"time"
 
@@ -62,7 +63,7 @@ func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Grou
 	cfg.Rebuilding = func(reason error, running func() []raftfsm.Stream) {
 		n.admin.showUnserving(status.Unserving{
 			Node: n.identity, Role: "rebuilding", Reason: func() error { return reason },
-			Storage: status.Rebuilding(reason, running),
+			Storage: disk.Rebuilding(reason, running),
 		})
 		watching.Go(func() { // ended by the return
 			// The service manager may have seen this process ready already, and would take it for hung.

@@ -16,7 +16,6 @@ import (
 	"pogod/queue/client"
 	"pogod/server/cluster"
 	"pogod/server/config"
-	"pogod/server/status"
 	"pogod/wshub"
 	"pogod/wshub/mesh"
 )
@@ -155,18 +154,6 @@ func (s *sockets) status() wshub.Status {
 		return wshub.Status{}
 	}
 	return s.hub.Status()
-}
-
-// shown returns what the status reads of the hub.
-func (s *sockets) shown() (h status.Hub) {
-	if s.hub != nil {
-		h.Listen, h.Status, h.MaxPending = s.addr.String(), s.hub.Status, s.maxPending
-		h.Limits = s.hub.LimitsReached
-	}
-	if s.mesh != nil {
-		h.Differences = s.mesh.Differences
-	}
-	return h
 }
 
 // drain closes the sockets over a few seconds, while running jobs and requests may still publish. wait returns when the

@@ -2,47 +2,44 @@ package status
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"os"
-	"strings"
+	"slices"
 	"time"
 
 	"pogod/internal/memory"
 	"pogod/server/api"
 	"pogod/server/config"
-	"pogod/server/config/definitions"
 )
 
-// ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
-// still show its status.
-const ownWritesWithin = time.Second
-
-// mostRemoteWorkers is how many of them a status lists.
-const mostRemoteWorkers = 20
-
-const noteLags = "this node lags: the queue statistics do not include its latest changes"
-
-// Document makes the status of a node that serves. It implements handlers.Source.
-type Document struct {
-	Node     Identity
-	Subjects *Subjects
-	Notes    *Notes
-	Queues   *Queues
-	Times    *Times
-	Budget   *memory.Budget
-
-	Current     func() *config.Config // the configuration in effect
-	RestartFor  func() []string       // the changed keys that take effect at the next start
-	Definitions func() *definitions.Comparison
-	CatchUp     func(context.Context) error // waits until the node has applied all that any node has answered
-
-	RemoteWorkers func(context.Context) (*api.RemoteWorkerList, error) // all of the cluster
+// Identity is what does not change about a node once it serves.
+type Identity struct {
+	ID        string
+	Version   string // of pogod
+	HasPHP    bool
+	DataDir   string
+	StartedAt time.Time
 }
 
-// Ready implements handlers.Source.
-func (d *Document) Ready() error { return d.Subjects.Readiness.Ready() }
+// Document makes the status of a node that serves. It implements Source.
+type Document struct {
+	Node     Identity
+	Name     func() string // what people call it
+	Problems *Problems
+	Budget   *memory.Budget
+	Current  func() *config.Config // the configuration in effect
 
-// Status implements handlers.Source.
+	CatchUp func(context.Context) error // waits until the node has applied all that any node has answered
+	Applied func() uint64
+	Age     func(applied uint64) (age time.Duration, known bool) // of that state; nil on a single node
+	Hash    func() (sum [sha256.Size]byte, applied uint64, err error)
+}
+
+// Ready implements Source.
+func (d *Document) Ready() error { return d.Problems.Ready() }
+
+// Status implements Source.
 func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status, error) {
 	if o.Consistent {
 		if err := d.CatchUp(ctx); err != nil {
@@ -50,95 +47,51 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 		}
 	}
 
-	// This may wait a moment for other members, so it comes before all that would age meanwhile.
-	remote, err := d.RemoteWorkers(ctx)
-	if err != nil {
-		return nil, err
+	doc := d.Node.status(d.Current().Node.Mode)
+	doc.Node.Name, doc.Node.Memory, doc.Read = d.Name(), api.Memory(d.Budget.Stats()), d.read(o)
+	for _, s := range d.Problems.Subjects {
+		if s.Status == nil {
+			continue
+		}
+		if err := s.Status(ctx, doc); err != nil {
+			return nil, err
+		}
 	}
 
-	n := d.Subjects
-	store := n.Store.refresh(ctx) // before the notes, which speak of it
-	kept := n.Disk.Group.KeptFiles()
-	doc := &api.Status{
-		Node: d.node(), Read: d.read(o), Notes: d.Notes.withKept(kept), Raft: n.Members.raftDoc(),
-		Clock: n.Time.Clock(), Defined: d.defined(), Build: api.ReadBuild(d.Node.Version, d.Node.HasPHP),
-		KV: store, Comparison: n.Comparison(), RemoteWorkers: remote.Page(0, mostRemoteWorkers),
+	problems := slices.DeleteFunc(d.Problems.List(), isHint)
+	doc.Notes, doc.Problems = append(notesOf(problems), doc.Notes...), docsOf(problems, o.IsPublic)
+	if !o.Hash {
+		return doc, nil
 	}
 
-	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
-	defer cancel()
-	all, err := d.Queues.Client.Stats(soon, "")
-	if err != nil && soon.Err() != nil && ctx.Err() == nil && !o.Consistent {
-		all, err = d.Queues.Client.Seen("")
-		doc.Notes = append(doc.Notes, noteLags)
-	}
-	if err != nil {
-		return nil, err
-	}
-	doc.Queues, doc.Unserved = d.Queues.All(all), n.Unserved.List()
-
-	if doc.Schedules, err = Schedules(n.State); err != nil {
-		return nil, err
-	}
-	doc.Workers = n.Processes.workers()
-	doc.Times = d.Times.doc()
-	doc.Pools = n.Processes.pools()
-	doc.Daemons = n.Processes.daemons()
-	doc.Hub = n.Hub.doc()
-	doc.Backup = n.Backups.Doc()
-	doc.Web = n.Processes.web()
-	doc.PHP = n.Processes.php()
-
-	doc.Storage, err = n.Disk.storage(kept)
-	if err != nil || !o.Hash {
-		return doc, err
-	}
-	sum, at, err := n.State.Hash()
+	sum, at, err := d.Hash()
 	doc.Storage.StateHash, doc.Storage.StateHashIndex = hex.EncodeToString(sum[:]), at
 	return doc, err
 }
 
-// ForDoctor returns the part of the status that doctor.Self reads. It waits for nothing, so it may be called often.
-func (d *Document) ForDoctor(queues []api.Queue) *api.Status {
-	n := d.Subjects
-	php := n.Processes.php()
+// status returns what every node knows of itself.
+func (id Identity) status(mode string) *api.Status {
 	return &api.Status{
-		Node: d.node(), Notes: d.Notes.Notes(), Raft: api.Raft{Members: n.Members.List()}, Queues: queues,
-		Workers: n.Processes.workers(), Pools: n.Processes.pools(), Daemons: n.Processes.daemons(),
-		PHP:     api.PHP{ReloadError: php.ReloadError, Hosts: php.Hosts},
-		Storage: api.Storage{Syncs: syncsDoc(n.Disk.Group.Syncs())},
+		Node: api.Node{
+			ID: id.ID, Mode: mode, Version: id.Version, StartedAt: id.StartedAt, PID: os.Getpid(), DataDir: id.DataDir,
+		},
+		Read:  api.Read{Node: id.ID},
+		Build: api.ReadBuild(id.Version, id.HasPHP),
 	}
-}
-
-func (d *Document) node() api.Node {
-	members, certificates := d.Subjects.Members, d.Subjects.Certificates
-	doc := api.Node{
-		ID: d.Node.ID, Name: members.Name(), Role: strings.ToLower(members.Raft.State().String()),
-		Mode: d.Current().Node.Mode, Version: d.Node.Version,
-		StartedAt: d.Node.StartedAt, PID: os.Getpid(), DataDir: d.Node.DataDir, RestartFor: d.RestartFor(),
-		Certificates: certificates.all(), Uncertified: certificates.domainsWithoutCertificate(),
-		Memory: api.Memory(d.Budget.Stats()),
-	}
-	if members.Cluster != nil {
-		expires, _ := members.Cluster.Certificate()
-		doc.CertificateExpiresAt = &expires
-	}
-	return doc
 }
 
 // read says which node's state is shown and how old it may be. Call it before reading the state.
 func (d *Document) read(o api.StatusOptions) api.Read {
-	r := api.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Subjects.State.Applied()}
-	if d.Subjects.Members.Cluster == nil || o.Consistent {
+	r := api.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Applied()}
+	if d.Age == nil || o.Consistent {
 		r.AgeMS = new(int64(0))
-	} else if age, known := d.Subjects.Readiness.Session.Age(r.AppliedIndex); known {
+	} else if age, known := d.Age(r.AppliedIndex); known {
 		r.AgeMS = new(age.Milliseconds())
 	}
 	return r
 }
 
-// defined says whose definitions of the queues are in force.
-func (d *Document) defined() api.Definitions {
-	c := d.Definitions()
-	return api.Definitions{Hash: c.InForce, Own: c.Own, Differ: len(c.Tables) > 0}
+// Brief returns the node as the overview names it.
+func (d *Document) Brief() api.OverviewNode {
+	return api.OverviewNode{ID: d.Node.ID, Name: d.Name(), Mode: d.Current().Node.Mode, Version: d.Node.Version}
 }

@@ -1,3 +1,4 @@
+// Package admintest makes the paths of the API for tests.
 package admintest
 
 import (

@@ -28,7 +28,6 @@ var schemaNames = map[string]string{
 	"outbox.Sweep":            "OutboxSweep",
 	"outbox.Swept":            "OutboxSwept",
 	"outbox.push":             "OnePush",
-	"outboxes.List":           "OutboxList",
 	"queuejson.AttemptStatus": "Attempt",
 	"queuejson.ChildStatus":   "Child",
 	"queuejson.FamilyStatus":  "Family",

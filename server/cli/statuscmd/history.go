@@ -18,7 +18,7 @@ import (
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
-	"pogod/server/watch/history"
+	"pogod/server/history"
 )
 
 // HistoryCommand returns "pogod history".

@@ -74,11 +74,6 @@ func nodeLines(label func(name, text string), s *api.Status, now time.Time, p vi
 	for _, note := range s.Notes {
 		label("note", p.In(view.Yellow, terminal.Line(note)))
 	}
-	if len(s.Node.RestartFor) > 0 {
-		label("restart",
-			p.In(view.Yellow,
-				terminal.Line("for "+strings.Join(s.Node.RestartFor, ", ")+": the configuration has changed")))
-	}
 }
 
 func raftLines(label func(name, text string), s *api.Status, now time.Time, p view.Paint) {

@@ -64,7 +64,7 @@ func (k *Keeper) CheckRoom() error {
 		return nil
 	}
 	return fmt.Errorf("this worker node keeps at most %d copies of data that its cluster may lack, and waits until "+
-		"you move or delete one of %s. %s", MaxKept, strings.Join(paths, ", "), wayOn)
+		"you move or delete one of %s; %s", MaxKept, strings.Join(paths, ", "), wayOn)
 }
 
 // MakeRoom deletes copies that are empty, or that are part of another copy, if there are too many. A node leaves such
@@ -90,7 +90,7 @@ func (k *Keeper) MakeRoom() {
 	}
 }
 
-// Run deletes the copies that the cluster is proved to have, and all unproved ones but the newest. It logs the others.
+// Run deletes the copies that the cluster is proved to have, and all unproved ones but the newest. Note has the others.
 // It returns when it has judged all, or when ctx ends. Call it once.
 func (k *Keeper) Run(ctx context.Context, node Node) {
 	defer close(k.judged)
@@ -111,9 +111,6 @@ func (k *Keeper) Run(ctx context.Context, node Node) {
 			k.keep(c.path)
 		}
 	}
-	if text := note(identity.Copies(k.dir)); text != "" {
-		k.log.Warn(text)
-	}
 }
 
 // judge waits until the node can tell whether the cluster has a copy. It fails when ctx ends.
@@ -131,24 +128,20 @@ func (n Node) judge(ctx context.Context, c *raftfsm.Copy) (raftfsm.Verdict, erro
 func (k *Keeper) Judged() <-chan struct{} { return k.judged }
 
 // Note tells of the copies that are kept. It returns "" if there is none.
-func (k *Keeper) Note() string {
+func (k *Keeper) Note() (text, advice string) {
 	paths := identity.Copies(k.dir)
 	if !wake.Closed(k.judged) {
 		paths = slices.DeleteFunc(paths, func(path string) bool { return !isKept(path) })
 	}
-	return note(paths)
-}
-
-const wayOn = `If jobs are missing, "pogod cluster recover --data FOLDER" makes a node of a copy, to read them from. ` +
-	`Otherwise delete the folder`
-
-func note(paths []string) string {
 	if len(paths) == 0 {
-		return ""
+		return "", ""
 	}
-	return fmt.Sprintf("this worker node has data that its cluster may lack, in %s. %s. With %d such folders, the "+
-		"node does not join again after its next stop", strings.Join(paths, " and "), wayOn, MaxKept)
+	return "this worker node has data that its cluster may lack, in " + strings.Join(paths, " and "),
+		fmt.Sprintf("%s. With %d such folders, the node does not join again after its next stop", wayOn, MaxKept)
 }
+
+const wayOn = `if jobs are missing, "pogod cluster recover --data FOLDER" makes a node of a copy, to read them from. ` +
+	`Otherwise delete the folder`
 
 // folder is a copy and its place.
 type folder struct {

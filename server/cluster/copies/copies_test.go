@@ -98,7 +98,7 @@ func TestOnlyAProvedCopyIsDeleted(t *testing.T) {
 	foreign := leaveForeign(t, k, "foreign")
 	must(t, os.MkdirAll(k.dir.File(deletingFile+"/log"), 0o700)) // as after a crash
 
-	if note := k.Note(); note != "" {
+	if note, _ := k.Note(); note != "" {
 		t.Error("before they are judged:", note)
 	}
 	g := lead(t, cluster)
@@ -111,10 +111,11 @@ func TestOnlyAProvedCopyIsDeleted(t *testing.T) {
 	if _, err := os.Stat(k.dir.File(deletingFile)); !errors.Is(err, os.ErrNotExist) {
 		t.Error("half a copy stays:", err)
 	}
-	if note := k.Note(); !strings.Contains(note, damaged+" and "+foreign) || !strings.Contains(note, "recover --data") {
+	note, advice := k.Note()
+	if !strings.Contains(note, damaged+" and "+foreign) || !strings.Contains(advice, "recover --data") {
 		t.Error(note)
 	}
-	if note := New(k.dir, quiet).Note(); !strings.Contains(note, foreign) {
+	if note, _ := New(k.dir, quiet).Note(); !strings.Contains(note, foreign) {
 		t.Error("after a restart:", note)
 	}
 }

@@ -54,18 +54,26 @@ func (d *Differences) Compare() *Comparison {
 
 // Note names the queues and schedules that differ from this node's file. It returns "" if none do.
 func (d *Differences) Note() string {
-	if !d.Suspect() {
+	text, advice := d.Problem()
+	if text == "" {
 		return ""
+	}
+	return text + ": " + advice
+}
+
+// Problem is Note in two parts.
+func (d *Differences) Problem() (text, advice string) {
+	if !d.Suspect() {
+		return "", ""
 	}
 	names := d.Compare().Tables
 	if len(names) == 0 {
-		return ""
+		return "", ""
 	}
 
-	return fmt.Sprintf(`%s of the cluster differ from this node's configuration: another node's file has changed. `+
-		`Give this node the newer file and reload it. Or, to undo that change, `+
-		`"pogod config reload --queues" resets all queues and schedules to this node's file`,
-		lists.Abridge(names))
+	return lists.Abridge(names) + " of the cluster differ from this node's configuration: another node's file has changed",
+		`give this node the newer file and reload it. Or, to undo that change, ` +
+			`"pogod config reload --queues" resets all queues and schedules to this node's file`
 }
 
 // differingTables names the queues and schedules that differ, as a file does.

@@ -44,8 +44,8 @@ func Open(dir *datadir.Dir, queuePaused, schedulePaused func(name string) bool) 
 	return p
 }
 
-// Note says how to end the pause. It returns "" once all of it has been resumed.
-func (p *Pause) Note() string {
+// Advice says how to end the pause. It returns "" once all of it has been resumed.
+func (p *Pause) Advice() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.left.Queues)+len(p.left.Schedules) == 0 {
@@ -66,6 +66,5 @@ func (p *Pause) Note() string {
 		_ = os.Remove(p.path) // otherwise the next start tries again
 		return ""
 	}
-	return "work is still paused since a restore: delete the jobs that must not run twice, and then run " +
-		strings.Join(commands, " and ")
+	return "delete the jobs that must not run twice, and then run " + strings.Join(commands, " and ")
 }

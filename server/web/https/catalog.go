@@ -112,12 +112,6 @@ func (c Catalog) entry(secrets vault.Secrets, domain, directory string) Entry {
 	return e
 }
 
-// Urgent returns the entries that need a person.
-func (c Catalog) Urgent() []Entry {
-	all, _ := c.List() // the status reports a failure
-	return slices.DeleteFunc(all, func(e Entry) bool { return !e.Urgent })
-}
-
 var errRepeat = errors.New("the request was stored before")
 
 // Replace stores a request, which the nodes that have the domain then carry out.

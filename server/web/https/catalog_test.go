@@ -123,8 +123,9 @@ func TestFailuresOfAReplacement(t *testing.T) {
 	w.work()
 	urgent := func(want string) {
 		t.Helper()
-		all, note := w.catalog().Urgent(), New(w.cfg).Statuses()[0].Note
-		if len(all) != 1 || !strings.Contains(all[0].Failure, want) || !strings.Contains(note, want) {
+		all, _ := w.catalog().List()
+		note := New(w.cfg).Statuses()[0].Note
+		if len(all) != 1 || !all[0].Urgent || !strings.Contains(all[0].Failure, want) || !strings.Contains(note, want) {
 			t.Errorf("%+v, %q", all, note)
 		}
 	}
@@ -148,7 +149,7 @@ func TestFailuresOfAReplacement(t *testing.T) {
 	delete(w.before, "revoke")
 	w.revoked["01"] = acme.ReasonKeyCompromise // as after a lost answer
 	w.pass(4*time.Hour, time.Hour)
-	if e := w.entry(); e.Revoking != 0 || e.Failure != "" || len(w.catalog().Urgent()) != 0 {
+	if e := w.entry(); e.Revoking != 0 || e.Failure != "" || e.Urgent {
 		t.Errorf("%+v", e)
 	}
 }

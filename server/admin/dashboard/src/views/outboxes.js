@@ -47,10 +47,3 @@ function Swept({ outbox: { swept_ago: ago, stale, sweeper } }) {
 	if (stale) return html`<b>Not swept for ${span(ago)}</b>, last by <bdi>${sweeper}</bdi>`;
 	return html`Swept ${span(ago)} ago by <bdi>${sweeper}</bdi>`;
 }
-
-/** @param {Api.OutboxList} [list] @returns {Generator<import("./health.js").Finding>} */
-export function* ofOutboxes(list) {
-	for (const { name, problem, advice } of list?.outboxes ?? []) {
-		if (problem) yield { tone: "warn", text: `Outbox ${name}: ${problem}.`, advice: sentence(advice) };
-	}
-}

@@ -62,37 +62,6 @@ export function RecentPages({ pages }) {
 	return html`<${Sums} sums=${pages} label="Pages" note=${note} href=${to("pages")} />`;
 }
 
-/**
- * What the overview's verdict says of pages. A reload may have mended them, so earlier failures are no alarm.
- * @param {Api.RecentPages} pages
- * @returns {Generator<import("./health.js").Finding>}
- */
-export function* ofPages({ seconds, requests, failed, failing, failed_since_reload: sinceReload, worst, missing }) {
-	const href = to("pages", { since: "reload" });
-	const lately = `in the last ${seconds / 60} minutes`;
-
-	if (failing > 0) {
-		const which = failing < failed ? count(failing) : "All";
-		yield {
-			tone: failed >= requests / 20 ? "bad" : "warn",
-			href,
-			text: `${count(failed)} of ${plural(requests, "page")} failed ${lately}.`,
-			advice: `${which} of them since the last reload${worst ? `, most often ${nameOf(worst)}` : ""}.`,
-		};
-	} else if (sinceReload > 0) {
-		const text = `${plural(sinceReload, "page has", "pages have")} failed since the last reload.`;
-		yield { tone: "calm", href, text, advice: `None has ${lately}.` };
-	} else if (failed > 0) {
-		const text = `${plural(failed, "page")} failed ${lately}.`;
-		yield { tone: "calm", href: to("pages"), text, advice: "None has since the last reload." };
-	}
-
-	if (missing.length > 0) {
-		const text = `The pages of ${plural(missing.length, "node")} are not counted here.`;
-		yield { tone: "calm", href: to("pages"), text, advice: sentence(missing[0].reason) };
-	}
-}
-
 /** @param {Api.Route} route @returns {string} */
 const nameOf = ({ method, route }) => `${method} ${route}`;
 

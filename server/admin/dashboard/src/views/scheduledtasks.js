@@ -171,26 +171,3 @@ function Run({ run, open }) {
 		<${Output} text=${run.output} open=${open} />
 	</li>`;
 }
-
-/** @param {Api.ScheduledTask} task @returns {[string, string]} what is wrong, and a detail */
-function troubleOf(task) {
-	if (task.hanging_since) return ["hangs", `A run began ${relative(task.hanging_since)}, and has not ended.`];
-	if (task.failing_since) return ["is failing", task.problem];
-	return ["is overdue", `It was due ${relative(task.stayed_out_at ?? "")}.`];
-}
-
-/**
- * @param {Api.TroubledTasks} troubled
- * @returns {Generator<import("./health.js").Finding>}
- */
-export function* ofScheduledTasks({ first, total }) {
-	for (const task of first) {
-		const [what, advice] = troubleOf(task);
-		yield { tone: "warn", href: toTask(task), text: `The scheduled task “${task.name}” ${what}.`, advice };
-	}
-
-	if (total > first.length) {
-		const text = `${plural(total - first.length, "more scheduled task has", "more scheduled tasks have")} trouble.`;
-		yield { tone: "warn", href: to("schedules"), text };
-	}
-}

@@ -1,0 +1,265 @@
+package faults_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+	"pogod/internal/lists"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
+)
+
+// judged is three nodes with a webhook.
+type judged struct {
+	*harness.Cluster
+	flag string // a file without which the schedule, the daemon and the supervised command fail
+
+	mu    sync.Mutex
+	heard []heardNotice
+}
+
+func newJudged(t *testing.T, more string) *judged {
+	j := &judged{flag: filepath.Join(t.TempDir(), "well")}
+	harness.WriteFile(t, j.flag, nil)
+	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		j.mu.Lock()
+		defer j.mu.Unlock()
+		var n heardNotice
+		if json.NewDecoder(r.Body).Decode(&n) == nil && !slices.Contains(j.heard, n) { // a post may be repeated
+			j.heard = append(j.heard, n)
+		}
+	}))
+	t.Cleanup(receiver.Close)
+
+	j.Cluster = harness.NewLoopbackCluster(t, harness.Build(t, ""), func(n *harness.Node) {
+		n.Settings += "\nmode = 'development'\n"
+		n.PHP = harness.Schedule("job", fmt.Sprintf("%scommand = 'test -e %s'", rarely, j.flag)) +
+			fmt.Sprintf("[notices]\nwebhook_url = %q\n%s", receiver.URL, more)
+	})
+	return j
+}
+
+// notices returns each as "state kind".
+func (j *judged) notices() []string {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	return lists.Map(j.heard, func(n heardNotice) string { return n.State + " " + n.Kind })
+}
+
+func (j *judged) awaitNotices(want []string) {
+	j.T.Helper()
+	harness.Until(j.T, func() bool { return slices.Equal(j.notices(), want) },
+		func() string { return fmt.Sprintf("the webhook has %q, want %q", j.notices(), want) })
+}
+
+// supervise starts "pogod work" on a machine of that name.
+func (j *judged) supervise(machine, command string) *exec.Cmd {
+	urls := lists.Map(j.Nodes, func(n *harness.Node) string { return "http://" + n.Admin })
+	cmd := exec.Command(j.Nodes[0].Bin, "work", "--", "sh", "-c", command)
+	cmd.Dir = j.T.TempDir()
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "POGOD_URL=" + strings.Join(urls, ","), "POGOD_WORKER_NAME=" + machine}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if err := cmd.Start(); err != nil {
+		j.T.Fatal(err)
+	}
+	j.T.Cleanup(func() {
+		_ = cmd.Process.Signal(syscall.SIGCONT) // it may have ended
+		stopSupervisor(cmd)
+	})
+
+	harness.Eventually(j.T, "its beat has come", func() bool {
+		_, body := j.Nodes[0].Ask("GET", api.ListSupervisors.Path, "")
+		return strings.Contains(body, `"`+machine+"/")
+	})
+	return cmd
+}
+
+func stopSupervisor(cmd *exec.Cmd) {
+	_ = cmd.Process.Signal(syscall.SIGTERM) // it may have ended
+	_ = cmd.Wait()
+}
+
+// post returns the answer of a call that must succeed.
+func post(n *harness.Node, path, body string) string {
+	n.T.Helper()
+	status, answer := n.Ask("POST", path, body)
+	if status/100 != 2 {
+		n.T.Fatalf("%s: %d %s", path, status, answer)
+	}
+	return answer
+}
+
+// takeRemotely has a remote worker take a job, and returns the path of its delivery.
+func takeRemotely(n *harness.Node, queue string) string {
+	n.T.Helper()
+	n.Run("queue", "push", queue, "x")
+	var polled api.Offered
+	var taken struct{ ID string }
+	err := json.Unmarshal([]byte(post(n, api.PollOffer.Path, `{"worker":"w","wait":20,"queues":["`+queue+`"]}`)), &polled)
+	if err == nil {
+		err = json.Unmarshal([]byte(post(n, api.AcceptOffer.At(queue, polled.Offer.ID), `{"worker":"w"}`)), &taken)
+	}
+	if err != nil {
+		n.T.Fatal(err)
+	}
+	return admintest.QueuePath(queue, "deliveries", taken.ID)
+}
+
+// The troubles that need PHP, a faulty disk, a wrong clock or an authority for certificates are judged in their own
+// tests, with AwaitVerdict.
+func TestEachTroubleHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	j := newJudged(t, "over_after = '400ms'\nfailures = 2\nfailures_within = '10s'\nqueue_waits = { slow = '1s' }\n"+
+		"outbox_wait = '10ms'\nremote_silence = '2s'\n[queue.slow]\n[queue.mail]\n[queue.forgotten]\n")
+	n := j.Nodes[(j.Leader()+1)%3]
+	fail := func() { post(n, takeRemotely(n, "mail")+"/fail", "") }
+	spoil := func() { _ = os.Remove(j.flag) }
+	mend := func() { harness.WriteFile(t, j.flag, nil) }
+	sound := string(harness.ReadFile(t, n.Config()))
+	reload := func(from, to string) func() {
+		return func() {
+			if _, _, err := n.Reconfigured(t, func(string) string { return strings.Replace(sound, from, to, 1) }); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	task := func(outcome string) func() {
+		return func() {
+			post(n, admintest.SchedulePath("job", "tasks"), fmt.Sprintf(`{"tasks":[{"key":"a","name":"a"}],`+
+				`"runs":[{"key":"a","started_at":%d,"ended_at":%[1]d,"outcome":%q}]}`, time.Now().UnixMilli(), outcome))
+		}
+	}
+	sweep := func(report string) func() {
+		return func() { post(n, api.SweepOutbox.Path, `{"outbox":"shop","sweeper":"a",`+report+`}`) }
+	}
+	file := filepath.Join(t.TempDir(), "backup")
+	var delivery string
+	var supervisor *exec.Cmd
+
+	var posted []string
+	for _, c := range []struct {
+		kind       string
+		level      api.Level
+		isPosted   bool
+		cause, end func()
+	}{
+		{
+			"unserved", api.Warning, false,
+			func() { n.Run("queue", "push", "forgotten", "x") }, func() { n.Run("queue", "clear", "forgotten", "--yes") },
+		},
+		{
+			"wait", api.Warning, true,
+			func() {
+				post(n, takeRemotely(n, "slow")+"/ack", "") // so it has a worker
+				n.Run("queue", "push", "slow", "x")
+			},
+			func() { n.Run("queue", "clear", "slow", "--yes") },
+		},
+		{"failed_jobs", api.Warning, false, fail, func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") }},
+		{"failures", api.Warning, true, func() { fail(); fail() }, func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") }},
+		{
+			"remote_job_silent", api.Warning, true,
+			func() { delivery = takeRemotely(n, "mail") }, func() { post(n, delivery+"/ack", "") },
+		},
+		{
+			"schedule_paused", api.Warning, false,
+			func() { n.Run("cron", "pause", "job") }, func() { n.Run("cron", "resume", "job") },
+		},
+		{
+			"schedule_failed", api.Warning, true,
+			func() { spoil(); n.Run("cron", "run", "job") }, func() { mend(); n.Run("cron", "run", "job") },
+		},
+		{"scheduled_task_trouble", api.Warning, true, task("failed"), task("ok")},
+		{
+			"outbox_trouble", api.Warning, true,
+			sweep(`"waiting":3,"refused":1,"oldest":90,"refusal":"no"`), sweep(`"waiting":0,"refused":0,"oldest":0,"refusal":""`),
+		},
+		{
+			"backup_overdue", api.Broken, true,
+			func() {
+				post(n, api.ReportBackup.Path, `{"node":"a","file":"/old","bytes":1,"age_ms":172800000,"regular":true}`)
+			},
+			func() { n.Run("backup", file) },
+		},
+		{"backup_file", api.Warning, false, func() { _ = os.Remove(file) }, func() { n.Run("backup", file) }},
+		{
+			"worker_failing", api.Warning, true,
+			func() { supervisor = j.supervise("crashing", "exit 3") }, func() { stopSupervisor(supervisor) },
+		},
+		{
+			"daemon_failing", api.Broken, true,
+			reload("[notices]", "[[daemon]]\nname = 'd'\ncommand = 'exit 3'\n[notices]"), reload("", ""),
+		},
+		{"disk_low", api.Broken, false, reload("[node]", "[node]\nmin_free_bytes = 1099511627776"), reload("", "")},
+		{"restart_needed", api.Warning, false, reload("[node]", "[node]\nmemory_bytes = 1099511627776"), reload("", "")},
+	} {
+		t.Log(c.kind)
+		c.cause()
+		line := n.AwaitVerdict(c.kind, c.level)
+		if c.isPosted {
+			posted = append(posted, "open "+c.kind)
+		}
+		j.awaitNotices(posted)
+
+		c.end()
+		n.AwaitCleared(c.kind, line)
+		if c.isPosted {
+			posted = append(posted, "over "+c.kind)
+		}
+		j.awaitNotices(posted)
+	}
+}
+
+// The rolling restart and the clean stop come first, so their notices would be heard before the two that are due.
+func TestADeadMemberAndASilentSupervisorEachGiveOneNotice(t *testing.T) {
+	t.Parallel()
+	j := newJudged(t, "over_after = '2s'\n")
+	cutOff := j.supervise("far", "sleep 600")
+	stopSupervisor(j.supervise("deployed", "sleep 600"))
+	for _, n := range j.Nodes {
+		n.Stop()
+		n.Up()
+		j.Whole()
+	}
+
+	leader := j.Leader()
+	dead, n := j.Nodes[leader], j.Nodes[(leader+1)%3]
+	began := time.Now()
+	if err := cutOff.Process.Signal(syscall.SIGSTOP); err != nil {
+		t.Fatal(err)
+	}
+	dead.Kill()
+
+	down := n.AwaitVerdict("member_down", api.Warning)
+	if !strings.Contains(down, "one more failure would stop the cluster") {
+		t.Error(down)
+	}
+	silent := n.AwaitVerdict("supervisor_silent", api.Warning)
+	n.Insist("cluster", "transfer") // the leader changes again, while both wait for their notices
+
+	posted := []string{"open supervisor_silent", "open member_down"}
+	j.awaitNotices(posted)
+	if took := time.Since(began); took > 2*time.Minute {
+		t.Error("the notices took", took)
+	}
+	n.Insist("cluster", "transfer") // and once more, while they are open
+
+	_ = cutOff.Process.Signal(syscall.SIGCONT) // the notice shows whether it has worked
+	n.AwaitCleared("supervisor_silent", silent)
+	j.awaitNotices(append(posted, "over supervisor_silent"))
+	dead.Up()
+	n.AwaitCleared("member_down", down)
+	j.awaitNotices(append(posted, "over supervisor_silent", "over member_down"))
+}

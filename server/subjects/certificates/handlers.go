@@ -1,0 +1,81 @@
+package certificates
+
+import (
+	"context"
+	"errors"
+
+	"github.com/valyala/fasthttp"
+
+	"pogod/internal/command"
+	"pogod/server/api"
+	"pogod/server/call"
+	"pogod/server/config"
+	"pogod/server/web/https"
+)
+
+const maxRequestID = 64 // bytes
+
+// Catalog is what the subject needs of https.Catalog.
+type Catalog interface {
+	List() ([]https.Entry, error)
+	Replace(ctx context.Context, r https.Replacement) (https.Entry, error)
+}
+
+// certificates shows and replaces the certificates of [web] domains.
+type certificates struct {
+	catalog func() Catalog // with the configuration in effect
+	catchUp func(context.Context) error
+}
+
+func (h certificates) handlers() []call.Handler {
+	return []call.Handler{
+		call.Answer(api.ListCertificates, h.domains),
+		call.WithBody(api.ReplaceCertificate, h.replaceCertificate),
+	}
+}
+
+func (h certificates) domains(*call.Call) (api.DomainList, error) {
+	entries, err := h.catalog().List()
+	doc := api.DomainList{Domains: []api.Domain{}}
+	for _, e := range entries {
+		doc.Domains = append(doc.Domains, domainOf(e))
+	}
+	return doc, err
+}
+
+func (h certificates) replaceCertificate(c *call.Call, asked api.Replacement) (api.Domain, error) {
+	domain, err := config.DomainName(asked.Domain)
+	if err != nil {
+		return api.Domain{}, call.BadRequest(`domain must be a name of [web] domains, such as "shop.example"`)
+	}
+	if len(asked.ID) > maxRequestID {
+		return api.Domain{}, call.BadRequest("id must have at most %d bytes", maxRequestID)
+	}
+	c.Record("domain", domain, "revoke", asked.Revoke)
+
+	// A node that lags might not know the domain.
+	subject := "domain " + domain
+	if err := h.catchUp(c.Ctx); err != nil {
+		return api.Domain{}, call.RefusedForLag(subject, err)
+	}
+
+	entry, err := h.catalog().Replace(c.Ctx, https.Replacement{Domain: domain, Revoke: asked.Revoke, ID: asked.ID})
+	switch {
+	case errors.Is(err, https.ErrUnknown):
+		return api.Domain{}, call.Fail(fasthttp.StatusNotFound, "%s: %v", subject, err)
+	case errors.Is(err, https.ErrUnrevoked):
+		return api.Domain{}, call.Fail(fasthttp.StatusConflict, "%s: %v", subject, err)
+	case err != nil && !errors.Is(err, command.ErrNotAccepted):
+		return api.Domain{}, call.Fail(fasthttp.StatusGatewayTimeout,
+			"%s: %v. The request may have been stored: repeat it with the same id", subject, err)
+	}
+	return domainOf(entry), call.Refused(subject, err)
+}
+
+func domainOf(e https.Entry) api.Domain {
+	return api.Domain{
+		Domain: e.Domain, Authority: e.Authority, Configured: e.Configured,
+		Serial: e.Serial, ValidFrom: e.From, ExpiresAt: e.Expires, NextOrderAt: e.NextOrder, Held: e.Held,
+		Replacing: e.Replacing, Revoking: e.Revoking, Failure: e.Failure,
+	}
+}

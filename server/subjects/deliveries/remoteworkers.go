@@ -1,0 +1,49 @@
+package deliveries
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"pogod/queue"
+	"pogod/server/api"
+	"pogod/server/call"
+)
+
+// remoteWorkers lists the workers that take jobs over HTTP.
+type remoteWorkers struct {
+	all   func(context.Context) (*api.RemoteWorkerList, error)
+	views *call.Views
+}
+
+func (h remoteWorkers) handlers() []call.Handler {
+	return []call.Handler{call.Encoded(api.ListRemoteWorkers, h.list)}
+}
+
+func (h remoteWorkers) list(c *call.Call) (call.JSON[api.RemoteWorkerList], error) {
+	p, err := call.ReadWorkerPage(c)
+	if err != nil {
+		return nil, err
+	}
+
+	which := call.View{Search: fmt.Sprintf("%#v", p), Version: h.views.Changes()}
+	return call.Show(c, h.views, which, func() (api.RemoteWorkerList, time.Duration, error) {
+		all, err := h.all(c.Ctx)
+		if err != nil {
+			return api.RemoteWorkerList{}, 0, err
+		}
+		return pageOf(p, all), call.FreshFor, nil
+	})
+}
+
+func pageOf(p call.WorkerPage, all *api.RemoteWorkerList) api.RemoteWorkerList {
+	chosen := api.RemoteWorkerList{Incomplete: all.Incomplete}
+	for _, w := range all.Workers {
+		serves := p.Queue == "" || queue.PlaceIn(w.Queues, p.Queue) >= 0
+		if serves && strings.Contains(strings.ToLower(w.Name), p.Match) {
+			chosen.Add(w)
+		}
+	}
+	return chosen.Page(int(p.Offset), int(p.Limit))
+}

@@ -1,0 +1,101 @@
+package jobs
+
+import (
+	"cmp"
+	"strconv"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/server/api"
+	"pogod/server/call"
+)
+
+// failedJobs shows and deletes the failed jobs of one queue.
+type failedJobs struct {
+	client  jobClient
+	filters filters
+}
+
+func (h failedJobs) handlers() []call.Handler {
+	return []call.Handler{
+		call.WithPayloads(api.ListFailed, h.failed, func(page *api.FailedPage) []*string {
+			return queuejson.Payloads(page.Failed, func(j *api.FailedJob) *string { return &j.Payload })
+		}),
+		call.Answer(api.ListReasons, h.reasons),
+		call.Answer(api.ForgetFailed, h.forget),
+		call.Answer(api.PurgeFailed, h.purge),
+	}
+}
+
+func (h failedJobs) failed(c *call.Call) (api.FailedPage, error) {
+	limit := uint64(call.DefaultPage)
+	var after queue.Position
+	var f queue.Filter
+	err := cmp.Or(h.filters.readFilter(c, &f, "limit", "cursor"), call.ReadLimit(c, &limit),
+		call.ReadOnce(c, "cursor", call.ACursor, &after.Place, call.UpTo(1<<63)))
+	if err != nil {
+		return api.FailedPage{}, err
+	}
+
+	jobs, next, err := h.client.List(c.Ctx, c.Name, selection(queue.IsFailed, f), after, int(limit))
+	if err != nil {
+		return api.FailedPage{}, call.Refused(c.Subject, err)
+	}
+
+	page := api.FailedPage{Queue: c.Name, Failed: make([]api.FailedJob, 0, len(jobs))}
+	for _, j := range jobs {
+		page.Failed = append(page.Failed, api.FailedJob{
+			ID: j.ID.String(), Queue: c.Name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
+			Reason: j.Reason, FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
+			Name: j.Name(), Group: j.Group(), Origin: command.StatusOfOrigin(j.PushedBy),
+		})
+	}
+	if next.Place != 0 {
+		page.NextCursor = new(strconv.FormatUint(next.Place, 10))
+	}
+	return page, nil
+}
+
+func (h failedJobs) reasons(c *call.Call) (api.FailedReasons, error) {
+	var f queue.Filter
+	if err := h.filters.readFilter(c, &f); err != nil {
+		return api.FailedReasons{}, err
+	}
+
+	groups, err := h.client.FailedReasons(c.Ctx, c.Name, f, time.Now())
+	doc := api.FailedReasons{Queue: c.Name, Reasons: make([]api.FailedReason, 0, len(groups))}
+	for _, g := range groups {
+		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
+		doc.Reasons = append(doc.Reasons, api.FailedReason{
+			Reason: g.Reason, Count: g.Count, OldestAt: oldest, NewestAt: newest,
+			NewestID: g.Job.String(), Key: g.Key, Label: g.Label,
+		})
+	}
+	return doc, call.Refused(c.Subject, err)
+}
+
+func (h failedJobs) forget(c *call.Call) (api.Removed, error) {
+	n, err := h.client.ForgetFailed(c.Ctx, c.Name, c.ID)
+	if err == nil && n == 0 {
+		err = queue.ErrUnknownJob
+	}
+	return api.Removed{Queue: c.Name, Count: n}, refusedChange(c, h.client, err)
+}
+
+func (h failedJobs) purge(c *call.Call) (api.Removed, error) {
+	var f queue.Filter
+	err := h.filters.readFilter(c, &f)
+	if err != nil {
+		return api.Removed{}, err
+	}
+
+	var n uint64
+	if f == (queue.Filter{}) {
+		n, err = h.client.PurgeFailed(c.Ctx, c.Name)
+	} else {
+		n, err = h.client.DeleteThose(c.Ctx, c.Name, selection(queue.IsFailed, f))
+	}
+	return removed(c, n, "failed jobs were deleted", err)
+}

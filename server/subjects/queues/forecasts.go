@@ -1,0 +1,89 @@
+package queues
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"pogod/server/api"
+	"pogod/server/call"
+	"pogod/server/history"
+)
+
+// forecasts says when backlogs will clear.
+type forecasts struct {
+	status   QueueStatus
+	readings *readings
+	unserved func() []string
+	history  *history.History
+	views    *call.Views
+}
+
+func (h forecasts) handlers() []call.Handler {
+	return []call.Handler{call.Encoded(api.ListForecasts, h.list)}
+}
+
+func (h forecasts) list(c *call.Call) (call.JSON[api.ForecastList], error) {
+	var name string
+	aName := func(text string) (string, bool) { return text, text != "" }
+	if err := call.ReadOnce(c, "queue", "the name of a queue", &name, aName); err != nil {
+		return nil, err
+	}
+	if name != "" {
+		q, err := h.status.Queue(c.Ctx, name)
+		if err != nil {
+			return nil, call.Refused("queue "+name, err)
+		}
+		return call.Encode(h.of([]*api.Queue{&q}), nil)
+	}
+
+	seen, err := h.readings.get(c.Ctx)
+	if err != nil {
+		return nil, err
+	}
+	return call.Show(c, h.views, call.View{Version: seen.reading}, func() (api.ForecastList, time.Duration, error) {
+		return h.of(seen.byName), call.FreshFor, nil
+	})
+}
+
+func (h forecasts) of(queues []*api.Queue) api.ForecastList {
+	waiting := slices.DeleteFunc(slices.Clone(queues), func(q *api.Queue) bool { return q.Pending == 0 })
+	slices.SortStableFunc(waiting, func(a, b *api.Queue) int { return cmp.Compare(b.Pending, a.Pending) })
+
+	doc := api.ForecastList{Forecasts: []api.Forecast{}, Total: len(waiting)}
+	trendOf, unserved := h.history.Trends(), h.unserved()
+	for _, q := range waiting[:min(len(waiting), history.MaxRows)] {
+		doc.Forecasts = append(doc.Forecasts, forecastOf(q, trendOf(q.Queue, q.Pending), unserved))
+	}
+	return doc
+}
+
+// forecastOf takes a queue that has ready jobs.
+func forecastOf(q *api.Queue, trend history.Trend, unserved []string) api.Forecast {
+	f := api.Forecast{Queue: q.Queue, Pending: q.Pending}
+	perMinute := func() *float64 { return new(math.Round(trend.Change/trend.Seconds*600) / 10) }
+
+	switch {
+	case q.Paused:
+		f.Outlook = api.OutlookPaused
+	case q.HeldUntil != nil:
+		f.Outlook = api.OutlookHeld
+	case slices.Contains(unserved, q.Queue):
+		f.Outlook = api.OutlookUnserved
+	case trend.Change < 0:
+		f.Outlook = api.OutlookClears
+		f.PerMinute = perMinute()
+		f.ClearsIn = new(math.Ceil(float64(q.Pending) * trend.Seconds / -trend.Change))
+	case q.WaitingSince == nil: // only a parked queue hides its wait
+		f.Outlook = api.OutlookParked
+	case trend.Change > 0:
+		f.Outlook = api.OutlookGrows
+		f.PerMinute = perMinute()
+	case trend.Seconds >= time.Minute.Seconds():
+		f.Outlook = api.OutlookSteady
+	default:
+		f.Outlook = api.OutlookUnknown
+	}
+	return f
+}

@@ -1,0 +1,72 @@
+package queues
+
+import (
+	"context"
+	"time"
+
+	"pogod/internal/lists"
+	"pogod/server/api"
+)
+
+// ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
+// still show its status.
+const ownWritesWithin = time.Second
+
+const noteLags = "this node lags: the queue statistics do not include its latest changes"
+
+func (s *subject) status(ctx context.Context, st *api.Status) (err error) {
+	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
+	defer cancel()
+	st.Queues, err = s.Status.Queues(soon)
+	if err != nil && soon.Err() != nil && ctx.Err() == nil && !st.Read.Consistent {
+		st.Queues, err = s.Status.QueuesNow()
+		st.Notes = append(st.Notes, noteLags)
+	}
+
+	if err == nil {
+		st.Unserved = s.Unserved()
+		s.judge(st.Queues)
+	}
+	return err
+}
+
+func (s *subject) overview(ctx context.Context, o *api.Overview) error {
+	seen, err := s.readings.get(ctx)
+	if err != nil {
+		return err
+	}
+
+	unserved := s.Unserved()
+	o.Unserved = lists.OrEmpty(unserved[:min(len(unserved), api.MostNamed)])
+	countQueues(o, seen.byName)
+	s.judge(seen.all)
+	return nil
+}
+
+func countQueues(o *api.Overview, all []*api.Queue) {
+	o.Queues = api.OverviewQueues{Total: len(all), Paused: []string{}, Limited: []api.LimitedQueue{}}
+	for _, q := range all {
+		o.Jobs.Ready += q.Pending
+		o.Jobs.Delayed += q.Delayed
+		o.Jobs.Reserved += q.Reserved
+		o.Jobs.Failed += q.Failed
+		o.Jobs.Completed += q.Completed
+
+		switch since := q.WaitingSince; {
+		case q.Paused:
+			o.Queues.PausedTotal++
+			if o.Queues.PausedTotal <= api.MostNamed {
+				o.Queues.Paused = append(o.Queues.Paused, q.Queue)
+			}
+		case since != nil && (o.Oldest == nil || since.Before(o.Oldest.Since)):
+			o.Oldest = &api.OldestWait{Queue: q.Queue, Since: *since, WaitsFor: q.WaitsFor}
+		}
+
+		if !q.Paused && q.WaitsFor != "" {
+			o.Queues.LimitedTotal++
+			if o.Queues.LimitedTotal <= api.MostNamed {
+				o.Queues.Limited = append(o.Queues.Limited, api.LimitedQueue{Queue: q.Queue, WaitsFor: q.WaitsFor})
+			}
+		}
+	}
+}

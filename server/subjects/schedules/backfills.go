@@ -1,0 +1,116 @@
+package schedules
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"pogod/cron/slots"
+	"pogod/internal/command"
+	"pogod/internal/lists"
+	"pogod/internal/typed"
+	"pogod/server/api"
+	"pogod/server/call"
+)
+
+// backfills pushes the jobs of past slots.
+type backfills struct {
+	cron      Cron
+	timetable Timetable
+	catchUp   func(context.Context) error // a node that lags does not know which slots were missed
+}
+
+func (h backfills) handlers() []call.Handler {
+	return []call.Handler{
+		call.Answer(api.ListMissedSlots, h.missedSlots),
+		call.Answer(api.BackfillSchedule, h.backfill),
+		call.Answer(api.BackfillMissedSlots, h.backfillMissed),
+	}
+}
+
+// missedWithin is how long the list of missed slots waits for the leader's state.
+const missedWithin = 2 * time.Second
+
+func (h backfills) missedSlots(c *call.Call) (api.MissedSlots, error) {
+	soon, cancel := context.WithTimeout(c.Ctx, missedWithin)
+	defer cancel()
+	_ = h.catchUp(soon) // without a leader, the node answers from its own state, as for any read
+
+	first, more, err := h.cron.Missed(c.Ctx, c.Name)
+	return api.MissedSlots{Schedule: c.Name, Slots: lists.OrEmpty(first), More: more}, call.Refused(c.Subject, err)
+}
+
+func (h backfills) backfill(c *call.Call) (api.Backfilled, error) {
+	return h.backfillBy(c, h.cron.Backfill)
+}
+
+func (h backfills) backfillMissed(c *call.Call) (api.Backfilled, error) {
+	return h.backfillBy(c, h.cron.BackfillMissed)
+}
+
+func (h backfills) backfillBy(
+	c *call.Call, push func(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error),
+) (api.Backfilled, error) {
+	from, to, err := h.backfillRange(c)
+	if err != nil {
+		return api.Backfilled{}, err
+	}
+	if err := h.catchUp(c.Ctx); err != nil {
+		return api.Backfilled{}, call.RefusedForLag(c.Subject, err)
+	}
+
+	jobs, err := push(c.Ctx, c.Name, from, to)
+	ids := lists.Map(jobs, command.JobID.String)
+	return api.Backfilled{Schedule: c.Name, IDs: ids}, call.Refused(c.Subject, err)
+}
+
+// backfillRange reads from and to. A time without a zone is in the schedule's, and to includes all of a day.
+func (h backfills) backfillRange(c *call.Call) (from, to time.Time, err error) {
+	first, err := typed.Time(c.Query("from"))
+	if err != nil {
+		return from, to, call.BadRequest("from %v", err)
+	}
+	last, err := typed.Time(c.Query("to"))
+	if err != nil {
+		return from, to, call.BadRequest("to %v", err)
+	}
+
+	from, to = first.Time, last.Time
+	zone := time.UTC
+	if !first.HasZone || !last.HasZone {
+		zone, err = h.scheduleZone(c)
+		if err != nil {
+			return from, to, err
+		}
+	}
+	if !first.HasZone {
+		from = slots.Instant(from, zone)
+	}
+	if !last.HasZone {
+		to = slots.Instant(to, zone)
+	}
+
+	now := time.Now()
+	if !last.HasClock && !to.After(now) {
+		to = slots.Instant(last.Time.AddDate(0, 0, 1), zone).Add(-time.Second)
+		if to.After(now) {
+			to = now
+		}
+	}
+	if to.Before(from) || to.After(now) {
+		return from, to, call.BadRequest(
+			"from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
+	}
+	return from, to, nil
+}
+
+// scheduleZone is UTC for a schedule that does not exist, or whose zone this node lacks. Backfill refuses both.
+func (h backfills) scheduleZone(c *call.Call) (*time.Location, error) {
+	all, err := h.timetable.Schedules(c.Ctx)
+	if i := slices.IndexFunc(all, func(x api.Schedule) bool { return x.Name == c.Name }); i >= 0 {
+		if zone, err := time.LoadLocation(all[i].Timezone); err == nil {
+			return zone, nil
+		}
+	}
+	return time.UTC, call.Refused(c.Subject, err)
+}
