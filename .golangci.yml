@@ -45,7 +45,7 @@ linters:
           allow:
             [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, encoding/json/jsontext$, errors$, fmt$, iter$,
              maps$, math$, regexp$, slices$, strconv$, strings$, sync$, sync/atomic$, time$, unicode,
-             pogod/internal/command$, pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$,
+             pogod/internal/command$, pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/parse$,
              pogod/queue/reason$, pogod/storage$, pogod/queue/internal]
         # Its parts share buckets, quotas, rates and the timeline. They know no other part, and only it knows them.
         queue-parts:
@@ -53,7 +53,7 @@ linters:
           files: ["${config-path}/queue/internal/**", "!$test", "!**/bucketstest/**"]
           allow:
             [bytes$, cmp$, encoding/binary$, errors$, fmt$, math$, slices$, strings$, time$, pogod/internal/command$,
-             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/typed$, pogod/storage$,
+             pogod/internal/cut$, pogod/internal/tagged$, pogod/internal/parse$, pogod/storage$,
              pogod/queue/internal/buckets$, pogod/queue/internal/entry$, pogod/queue/internal/quota$,
              pogod/queue/internal/rate$, pogod/queue/internal/timeline$]
         queue-callers:
@@ -108,6 +108,56 @@ linters:
           list-mode: lax
           files: ["${config-path}/server/**", "!${config-path}/server/{admin,node}/**", "!$test"]
           deny: [{ pkg: pogod/server/admin, desc: "import the contract, server/api, and not the HTTP server" }]
+        # The folders of server/, from the top: none is imported by those below it. Tests may put a node together.
+        subject:
+          list-mode: lax
+          files: ["${config-path}/**", "!${config-path}/server/node/**", "!$test"]
+          deny: [{ pkg: pogod/server/subjects/, desc: "only server/node imports a subject" }]
+        commands:
+          list-mode: lax
+          files: ["${config-path}/server/**", "!${config-path}/server/{cli,work}/**", "!$test"]
+          deny: [{ pkg: pogod/server/cli }, { pkg: pogod/server/work }]
+        server-doctor:
+          list-mode: lax
+          files: ["${config-path}/server/{subjects,status,notices,call,metrics,survey,api,history,web,config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/node }, { pkg: pogod/server/doctor }]
+        server-status:
+          list-mode: lax
+          files: ["${config-path}/server/{subjects,call,metrics,survey,api,history,web,config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/status }, { pkg: pogod/server/notices }]
+        server-notices:
+          list-mode: lax
+          files: ["${config-path}/server/notices/**", "!$test"]
+          deny: [{ pkg: pogod/server/status }]
+        server-subjects:
+          list-mode: lax
+          files: ["${config-path}/server/{survey,api,history,web,config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/subjects }, { pkg: pogod/server/call }, { pkg: pogod/server/metrics }]
+        server-call:
+          list-mode: lax
+          files: ["${config-path}/server/{call,metrics}/**", "!$test"]
+          deny: [{ pkg: pogod/server/subjects }]
+        server-survey:
+          list-mode: lax
+          files: ["${config-path}/server/{api,history,web,config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/survey }]
+        server-api:
+          list-mode: lax
+          files: ["${config-path}/server/{history,web,config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/api }]
+        server-history:
+          list-mode: lax
+          files: ["${config-path}/server/{web,config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/history }]
+        server-web:
+          list-mode: lax
+          files: ["${config-path}/server/{config,cluster}/**", "!$test"]
+          deny: [{ pkg: pogod/server/web }]
+          allow: [pogod/server/web/rules]
+        server-config:
+          list-mode: lax
+          files: ["${config-path}/server/cluster/**", "!$test"]
+          deny: [{ pkg: pogod/server/config }]
         node:
           list-mode: lax
           files: ["${config-path}/*/**", "!${config-path}/server/node/**"]

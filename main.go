@@ -8,7 +8,7 @@ import (
 	"embed"
 	"os"
 
-	"pogod/internal/slack"
+	"pogod/internal/timerslack"
 	"pogod/server/cli"
 	"pogod/server/config"
 	"pogod/server/node"
@@ -42,7 +42,7 @@ func main() {
 					return err
 				}
 			}
-			slack.Widen()
+			timerslack.Widen()
 			return node.Serve(ctx, node.Build{Version: version, PHPHost: own.Host.Path, Programs: own}, c, again)
 		},
 		Manual:  manual,

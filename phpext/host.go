@@ -19,7 +19,7 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/link"
 	"pogod/phpext/ext"
 )
@@ -213,6 +213,6 @@ func (h *host) interrupt(lease uint64) {
 	h.interrupting.Lock()
 	defer h.interrupting.Unlock()
 	if ext.Interrupt(lease) {
-		children.Kill(os.Getpid(), lease)
+		proctree.Kill(os.Getpid(), lease)
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/link"
 	"pogod/internal/phpini"
 	"pogod/phpext/ext"
@@ -71,7 +71,7 @@ func (h *host) timeOut(lease uint64) {
 	h.interrupting.Lock()
 	defer h.interrupting.Unlock()
 	if ext.TimeOut(lease) {
-		children.Kill(os.Getpid(), lease)
+		proctree.Kill(os.Getpid(), lease)
 	}
 }
 

@@ -13,14 +13,14 @@ type inQueue struct{ queue, name string }
 // check answers Accepted if all children can be pushed. It changes nothing.
 func (fan *fanOut) check() (command.Result, error) {
 	blocked, generation, err := fan.ancestry()
-	if err != nil || generation > MaxGenerations && len(fan.births) > 0 {
+	if err != nil || generation > MaxGenerations && len(fan.childPushes) > 0 {
 		return command.Result{Code: command.Unmet}, err
 	}
 
 	r := rehearsal{state: fan.state, env: fan.env, copies: map[string]*queueCopy{}}
 	siblings := keys.Batch{}
-	for i := range fan.births {
-		b := &fan.births[i]
+	for i := range fan.childPushes {
+		b := &fan.childPushes[i]
 		group := inQueue{b.push.Queue, b.options.Group}
 		_, holder, err := r.claims(b.push.Queue, b.options)
 

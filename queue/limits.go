@@ -19,7 +19,7 @@ type Limits struct {
 // Rate limits how many jobs are reserved in a time. The zero Rate is no limit.
 type Rate = rate.Rate
 
-// ParseRate reads a rate as typed.Rate does, and checks its bounds. Its errors begin with a verb.
+// ParseRate reads a rate as parse.Rate does, and checks its bounds. Its errors begin with a verb.
 func ParseRate(text string) (Rate, error) { return rate.Parse(text) }
 
 // MaxConcurrency is the largest limit of concurrency.

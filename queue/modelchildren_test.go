@@ -211,14 +211,14 @@ func (m *model) gone(f *modelFamily) (keys []string) {
 	return keys
 }
 
-type modelBirth struct {
+type modelChildPush struct {
 	number  uint64 // in its command, from 1
 	key     string
 	push    command.Command
 	options *command.Options
 }
 
-func modelBirths(c *command.Command) (all []modelBirth, ok bool) {
+func modelChildPushes(c *command.Command) (all []modelChildPush, ok bool) {
 	keys := itemsOf(c)
 	pushes, _ := command.DecodePushes(c.Pushes)
 	if len(keys) != len(pushes) {
@@ -229,14 +229,14 @@ func modelBirths(c *command.Command) (all []modelBirth, ok bool) {
 		if pushes[i].Op != command.Push || o.IdempotencyKey != "" || len(key) > 256 || slices.Contains(keys[:i], key) {
 			return nil, false
 		}
-		all = append(all, modelBirth{uint64(i + 1), key, pushes[i], o})
+		all = append(all, modelChildPush{uint64(i + 1), key, pushes[i], o})
 	}
 	return all, true
 }
 
 func (m *model) pushChildren(q *modelQueue, c *command.Command, o observed) command.Result {
 	j, step := m.holding(q, c), stepOf(c)
-	births, ok := modelBirths(c)
+	childPushes, ok := modelChildPushes(c)
 	if j == nil || j.stopping || m.isOffered(j) || !step.hasValidName() || !ok {
 		return command.Result{Code: command.Failure}
 	}
@@ -244,13 +244,13 @@ func (m *model) pushChildren(q *modelQueue, c *command.Command, o observed) comm
 	old := j.steps.like(step)
 	switch {
 	case j.stage(old) == "retried":
-		births = slices.DeleteFunc(births, func(b modelBirth) bool { return !slices.Contains(m.gone(old.family), b.key) })
+		childPushes = slices.DeleteFunc(childPushes, func(b modelChildPush) bool { return !slices.Contains(m.gone(old.family), b.key) })
 	case old != nil:
 		return command.Result{Code: command.Accepted, Duplicate: true}
 	case !j.steps.with(step).fit():
 		return command.Result{Code: command.TooLarge}
 	}
-	if r := m.tryBirths(j, births); r.Code != command.Accepted {
+	if r := m.tryChildPushes(j, childPushes); r.Code != command.Accepted {
 		return r
 	}
 
@@ -262,7 +262,7 @@ func (m *model) pushChildren(q *modelQueue, c *command.Command, o observed) comm
 		step.family = old.family
 		m.reopen(old.family)
 	}
-	m.bear(j, step.family, births, o.first)
+	m.bear(j, step.family, childPushes, o.first)
 
 	step.attempt, step.started, step.lasts = j.attempts, m.now, modelForever
 	step.familyBytes = step.family.bytes() + step.family.room()
@@ -273,8 +273,8 @@ func (m *model) pushChildren(q *modelQueue, c *command.Command, o observed) comm
 	return command.Result{Code: command.Accepted}
 }
 
-// tryBirths answers for the first child that is refused.
-func (m *model) tryBirths(parent *modelJob, births []modelBirth) command.Result {
+// tryChildPushes answers for the first child that is refused.
+func (m *model) tryChildPushes(parent *modelJob, childPushes []modelChildPush) command.Result {
 	type named struct {
 		queue *modelQueue
 		group string
@@ -287,12 +287,12 @@ func (m *model) tryBirths(parent *modelJob, births []modelBirth) command.Result 
 			waiting[named{f.parent.queue, f.group}] = true
 		}
 	}
-	if generation > 10 && len(births) > 0 {
+	if generation > 10 && len(childPushes) > 0 {
 		return command.Result{Code: command.Unmet}
 	}
 
 	trial := m.copied()
-	for _, b := range births {
+	for _, b := range childPushes {
 		taken := trial.holder(trial.queue(b.push.Queue), b.options.UniqueKey) != nil
 		if taken || waiting[named{m.queue(b.push.Queue), b.options.Group}] {
 			return command.Result{Code: command.Unmet, Duplicate: taken, Next: b.number}
@@ -318,14 +318,14 @@ func (m *model) reopen(f *modelFamily) {
 }
 
 // bear pushes children. next is the first new number.
-func (m *model) bear(parent *modelJob, f *modelFamily, births []modelBirth, next uint64) {
+func (m *model) bear(parent *modelJob, f *modelFamily, childPushes []modelChildPush, next uint64) {
 	f.parent = parent
 	if !parent.ordered() { // a child may now stand behind it
 		f.group = ""
 	}
 
 	origin := command.Origin{Kind: command.FromJob, Name: parent.options.Name, Queue: parent.queue.name, Job: parent.id}
-	for n, b := range births {
+	for n, b := range childPushes {
 		b.push.Origin = origin.Encode()
 		m.push(&b.push, observed{job: command.JobID{Seq: next + uint64(n)}})
 

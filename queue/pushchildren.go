@@ -20,11 +20,11 @@ type fanOut struct {
 
 	family   *Family
 	children []Child
-	births   []birth
+	childPushes   []childPush
 }
 
-// birth is the push of one child.
-type birth struct {
+// childPush is the push of one child.
+type childPush struct {
 	key     string
 	index   int // in its command
 	push    command.Command
@@ -40,12 +40,12 @@ type birth struct {
 // if its unique key is taken, and otherwise because it would stand behind a job that waits for it.
 func (s *State) pushChildren(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	j, key := s.held(env.Live, q, c), StepKeyOf(c)
-	births, ok := birthsOf(c)
+	childPushes, ok := childPushesOf(c)
 	if j == nil || j.Stopping || env.isOffer(j) || !key.valid() || !ok {
 		return failure(command.Failure)
 	}
 
-	fan := fanOut{state: s, env: env, queue: q, parent: j, steps: q.steps(env.Tx, j), births: births}
+	fan := fanOut{state: s, env: env, queue: q, parent: j, steps: q.steps(env.Tx, j), childPushes: childPushes}
 	old, err := fan.steps.find(key)
 	switch {
 	case err != nil:
@@ -58,14 +58,14 @@ func (s *State) pushChildren(env *Env, q *queueState, c *command.Command) (comma
 	return fan.found(key.Name)
 }
 
-// birthsOf reads a PushChildren. ok is false unless each job has a key of its own, and can only become a new job.
-func birthsOf(c *command.Command) (all []birth, ok bool) {
+// childPushesOf reads a PushChildren. ok is false unless each job has a key of its own, and can only become a new job.
+func childPushesOf(c *command.Command) (all []childPush, ok bool) {
 	pushes, errPushes := command.DecodePushes(c.Pushes)
-	all = make([]birth, 0, len(pushes))
+	all = make([]childPush, 0, len(pushes))
 	keys := make(map[string]bool, len(pushes))
 	errKeys := tagged.Each(c.Items, func(key []byte) error {
 		keys[string(key)] = true
-		all = append(all, birth{key: string(key), index: len(all)})
+		all = append(all, childPush{key: string(key), index: len(all)})
 		return nil
 	})
 	if errPushes != nil || errKeys != nil || len(all) != len(pushes) || len(keys) != len(all) {
@@ -91,14 +91,14 @@ func (fan *fanOut) found(name string) (command.Result, error) {
 		return r, err
 	}
 
-	childKeys := make([]string, len(fan.births))
-	for i := range fan.births {
-		childKeys[i] = fan.births[i].key
+	childKeys := make([]string, len(fan.childPushes))
+	for i := range fan.childPushes {
+		childKeys[i] = fan.childPushes[i].key
 	}
 	id := families.ID{Queue: uint64(fan.parent.queue.id), Number: fan.env.next()}
 	fan.family, fan.children = fan.steps.families().Found(id, name, childKeys)
-	for i := range fan.births {
-		fan.births[i].child = &fan.children[i]
+	for i := range fan.childPushes {
+		fan.childPushes[i].child = &fan.children[i]
 	}
 	return command.Result{Code: command.Accepted}, fan.begin(nil)
 }
@@ -118,7 +118,7 @@ func (fan *fanOut) takeOver(old *Step) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	fan.keepBirthsOf(gone)
+	fan.keepPushesOf(gone)
 	if r, err := fan.check(); err != nil || r.Code != command.Accepted {
 		return r, err
 	}
@@ -149,15 +149,15 @@ func (rd *Reader) goneAmong(tx *storage.Tx, children []Child) (gone map[string]*
 	return gone, nil
 }
 
-func (fan *fanOut) keepBirthsOf(children map[string]*Child) {
-	kept := fan.births[:0]
-	for _, b := range fan.births {
+func (fan *fanOut) keepPushesOf(children map[string]*Child) {
+	kept := fan.childPushes[:0]
+	for _, b := range fan.childPushes {
 		b.child = children[b.key]
 		if b.child != nil {
 			kept = append(kept, b)
 		}
 	}
-	fan.births = kept
+	fan.childPushes = kept
 }
 
 // begin pushes the children that have passed check, and stores them with their family and its step.
@@ -165,8 +165,8 @@ func (fan *fanOut) begin(old *Step) error {
 	j, f := fan.parent, fan.family
 	group := fan.orderedGroup() // now, because a push may declare the queue anew, with other limits
 	pushedBy := j.asOrigin().Encode()
-	for i := range fan.births {
-		if err := fan.push(&fan.births[i], pushedBy); err != nil {
+	for i := range fan.childPushes {
+		if err := fan.push(&fan.childPushes[i], pushedBy); err != nil {
 			return err
 		}
 	}
@@ -186,7 +186,7 @@ func (fan *fanOut) begin(old *Step) error {
 	return errors.Join(err, fan.steps.put(old, step))
 }
 
-func (fan *fanOut) push(b *birth, pushedBy string) error {
+func (fan *fanOut) push(b *childPush, pushedBy string) error {
 	c, f := b.child, fan.family
 	base := &Job{child: c.ID()}
 	if len(b.push.Options) > 0 {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // What the error of an unknown queue advises is decided here.
@@ -23,7 +23,7 @@ func (nameError) Unwrap() []error { return []error{ErrInvalidName, ErrUnknownQue
 // Unknown returns the error for a name that no queue has, without advice. It matches ErrUnknownQueue. If no queue
 // could have that name, the error says why.
 func Unknown(name string) error {
-	if why := typed.CheckName(name); why != nil {
+	if why := parse.CheckName(name); why != nil {
 		return nameError{why}
 	}
 	return ErrUnknownQueue
@@ -82,5 +82,5 @@ func (t *Table) nearest(name string) string {
 	if seen > mostCompared {
 		return ""
 	}
-	return typed.Nearest(name, similar)
+	return parse.Nearest(name, similar)
 }

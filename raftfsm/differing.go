@@ -47,7 +47,7 @@ func (f *fetcher) replaceDiffering(ctx context.Context) (replaced bool, err erro
 	// Without a mark that can be read, the next comparison finds the difference again.
 	var d differing
 	counts := json.Unmarshal(mark, &d) == nil && d.Log == f.cfg.Dir.LogID() && f.cfg.Peers != nil
-	if !counts || d.Replaced || d.Entry <= f.snaps.pedigree().ReceivedAt {
+	if !counts || d.Replaced || d.Entry <= f.snaps.fileOrigin().ReceivedAt {
 		return false, os.Remove(path)
 	}
 

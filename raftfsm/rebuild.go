@@ -31,7 +31,7 @@ type Peers interface {
 type stateHeader struct {
 	Meta raft.SnapshotMeta `json:"meta"`
 
-	// The Pedigree of the file on its sender.
+	// The FileOrigin of the file on its sender.
 	Agreed     uint64 `json:"agreed,omitempty"`
 	ReceivedAt uint64 `json:"received_at,omitempty"`
 }
@@ -68,8 +68,8 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	}
 
 	g.streams.to(out.t, node)
-	pedigree := g.Soundness.Pedigree() // after the copy began: it must not be that of a file which was replaced before
-	b, err := json.Marshal(stateHeader{Meta: *meta, Agreed: pedigree.AgreedAt, ReceivedAt: pedigree.ReceivedAt})
+	fileOrigin := g.Soundness.FileOrigin() // after the copy began: it must not be that of a file which was replaced before
+	b, err := json.Marshal(stateHeader{Meta: *meta, Agreed: fileOrigin.AgreedAt, ReceivedAt: fileOrigin.ReceivedAt})
 	if err != nil {
 		return err
 	}
@@ -196,7 +196,7 @@ func anyFile(string, *stateHeader) error { return nil }
 
 // swapIn stores the copy that follows a header, and makes it the data file.
 func (f *fetcher) swapIn(node string, h *stateHeader, r io.Reader) error {
-	m := marker{Meta: h.Meta, Received: receivedName(), Pedigree: Pedigree{AgreedAt: h.Agreed}, fetched: true}
+	m := marker{Meta: h.Meta, Received: receivedName(), FileOrigin: FileOrigin{AgreedAt: h.Agreed}, fetched: true}
 	m.Meta.ID += "-received"
 	in, err := f.streams.receive(f.snaps.path(m.Received))
 	if err != nil {

@@ -40,8 +40,8 @@ type marker struct {
 	Received string `json:"received,omitempty"`
 	// KeptIn names the folder to which the old data file moves at that swap. If it is "", the old file is dropped.
 	KeptIn string `json:"kept_in,omitempty"`
-	// Pedigree is that of the last received file. Later markers carry it on.
-	Pedigree Pedigree `json:"pedigree,omitzero"`
+	// FileOrigin is that of the last received file. Later markers carry it on.
+	FileOrigin FileOrigin `json:"pedigree,omitzero"`
 
 	fetched bool // the file has come before raft runs, so it may end before the last snapshot
 }
@@ -87,11 +87,11 @@ func (s *snapshotStore) marker() *marker {
 	return s.cur
 }
 
-func (s *snapshotStore) pedigree() Pedigree {
+func (s *snapshotStore) fileOrigin() FileOrigin {
 	if m := s.marker(); m != nil {
-		return m.Pedigree
+		return m.FileOrigin
 	}
-	return Pedigree{}
+	return FileOrigin{}
 }
 
 // keepOld moves the data file aside, if a received one that asks for that is about to replace it.
@@ -229,7 +229,7 @@ func (s *snapshotStore) publish(m *marker) error {
 		return fmt.Errorf("%w: %d, and %d", ErrStaleSnapshot, m.Meta.Index, s.cur.Meta.Index)
 	}
 	if s.cur != nil && m.Received == "" {
-		m.Pedigree = s.cur.Pedigree
+		m.FileOrigin = s.cur.FileOrigin
 	}
 
 	b, err := json.Marshal(m)

@@ -29,8 +29,8 @@ type Finding struct {
 	Sound     []string // the voters that had the right state there
 }
 
-// Pedigree says where a data file comes from.
-type Pedigree struct {
+// FileOrigin says where a data file comes from.
+type FileOrigin struct {
 	// ReceivedAt is where this node's data ended when the file came from another node. Comparisons up to that entry
 	// have judged another file. It is 0 for a file that was made here.
 	ReceivedAt uint64 `json:"received_at"`
@@ -85,10 +85,10 @@ func (s *Soundness) SoundVoters() []string {
 // Silence makes this node send no more entries, in any term. So it stops leading also if it could not hand over.
 func (s *Soundness) Silence() { s.silenced.Store(true) }
 
-// Pedigree returns that of the present data file.
-func (s *Soundness) Pedigree() Pedigree {
+// FileOrigin returns that of the present data file.
+func (s *Soundness) FileOrigin() FileOrigin {
 	agreed := s.find(s.snaps.fsm.Comparison()).AgreedAt
-	p := s.snaps.pedigree() // afterwards: a received file is in the marker before its result is loaded
+	p := s.snaps.fileOrigin() // afterwards: a received file is in the marker before its result is loaded
 	if agreed > p.ReceivedAt {
 		p.AgreedAt = max(p.AgreedAt, agreed)
 	}
@@ -99,7 +99,7 @@ func (s *Soundness) Pedigree() Pedigree {
 // comes between the two.
 func (s *Soundness) compared(result []byte) error {
 	found := s.find(result)
-	if found.DiffersAt <= s.snaps.pedigree().ReceivedAt || s.IsMarked() {
+	if found.DiffersAt <= s.snaps.fileOrigin().ReceivedAt || s.IsMarked() {
 		return nil
 	}
 
@@ -121,8 +121,8 @@ func (s *Soundness) admit(m *marker, result []byte) error {
 	if err != nil {
 		return err
 	}
-	replaced := s.snaps.pedigree()
-	m.Pedigree.ReceivedAt = max(m.Meta.Index, last, replaced.ReceivedAt)
+	replaced := s.snaps.fileOrigin()
+	m.FileOrigin.ReceivedAt = max(m.Meta.Index, last, replaced.ReceivedAt)
 
 	switch d := s.mark.Load(); {
 	case d != nil && d.Entry > replaced.ReceivedAt:
@@ -138,7 +138,7 @@ func (s *Soundness) admit(m *marker, result []byte) error {
 // mustKeep reports whether the present file may have a state that no other has. newer is what the received file says,
 // and last is the end of the log.
 func (s *Soundness) mustKeep(newer Finding, last uint64) bool {
-	doubted, fsm := newer.Open || newer.DoubtedAt > s.snaps.pedigree().ReceivedAt, s.snaps.fsm
+	doubted, fsm := newer.Open || newer.DoubtedAt > s.snaps.fileOrigin().ReceivedAt, s.snaps.fsm
 	if fsm == nil { // the file is damaged, or the node is new
 		return doubted && max(last, s.snaps.end()) > 0
 	}

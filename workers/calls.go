@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
@@ -106,7 +106,7 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	rs.mu.Unlock()
 
 	if cutShort {
-		children.Kill(pid, lease) // before the job can run again
+		proctree.Kill(pid, lease) // before the job can run again
 	}
 	reason := cmp.Or(text, "the script ended before the job was settled")
 	if l != nil {
@@ -180,7 +180,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 	case a == nil:
 		return
 	case interrupted, hasExited && !rs.cfg.Attempts.Settling(a.Delivery.Lease):
-		children.Kill(a.PID, a.Delivery.Lease)
+		proctree.Kill(a.PID, a.Delivery.Lease)
 	case !hasExited:
 		rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease) // the handler still runs, but has lost its job
 	}

@@ -18,8 +18,8 @@ import (
 // roomWithin is how long jobs wait for the node's memory before they go back. Their leases run meanwhile.
 const roomWithin = 3 * time.Second
 
-// send delivers a parcel. It waits neither for the data file, nor for the peer to read.
-func (rs *Runners) send(p *parcel) {
+// send delivers a batch. It waits neither for the data file, nor for the peer to read.
+func (rs *Runners) send(p *deliveryBatch) {
 	if p.shelved() > 0 {
 		rs.wg.Go(func() { rs.sendShelved(p) }) // ended when the runner reads, or its connection closes
 		return
@@ -34,7 +34,7 @@ func (rs *Runners) send(p *parcel) {
 	}
 }
 
-func (rs *Runners) sendShelved(p *parcel) {
+func (rs *Runners) sendShelved(p *deliveryBatch) {
 	claim := rs.cfg.Budget.For(memory.Local)
 	defer claim.Free()
 	ctx, cancel := context.WithTimeout(context.Background(), roomWithin)
@@ -49,8 +49,8 @@ func (rs *Runners) sendShelved(p *parcel) {
 	}
 }
 
-// begin returns the body of a parcel's answer, and starts its attempts. If they cannot begin, it ends them.
-func (rs *Runners) begin(p *parcel) (body []byte, begins bool) {
+// begin returns the body of a batch's answer, and starts its attempts. If they cannot begin, it ends them.
+func (rs *Runners) begin(p *deliveryBatch) (body []byte, begins bool) {
 	first := p.attempts[0]
 	wasShelved := p.shelved() > 0
 	body, dropped, err := p.pack(rs.cfg.Payloads)
@@ -82,8 +82,8 @@ func (rs *Runners) startTimeout(a *attempts.Attempt) {
 	}
 }
 
-// sent takes the error of a parcel's answer.
-func (rs *Runners) sent(p *parcel, err error) {
+// sent takes the error of a batch's answer.
+func (rs *Runners) sent(p *deliveryBatch, err error) {
 	if err != nil { // the runner is gone before it could start: Closed removes it
 		rs.wg.Go(func() { rs.finishUnseen(p.attempts, command.Unstarted, "") }) // ended by settleTimeout
 	}
@@ -91,15 +91,15 @@ func (rs *Runners) sent(p *parcel, err error) {
 
 // undeliverable ends an attempt whose message will never fit. It counts: if the job were given back, it would be
 // delivered again at once, without end.
-func (rs *Runners) undeliverable(p *parcel, err error) {
+func (rs *Runners) undeliverable(p *deliveryBatch, err error) {
 	a := p.attempts[0]
 	joblog.For(rs.cfg.Log, &a.Delivery).Error("a job cannot be delivered", "error", err)
 	rs.attempts.Charge(a)
 	rs.withhold(p, command.Broke, err.Error())
 }
 
-// withhold ends the attempts of a parcel that is not delivered.
-func (rs *Runners) withhold(p *parcel, cause command.Cause, reason string) {
+// withhold ends the attempts of a batch that is not delivered.
+func (rs *Runners) withhold(p *deliveryBatch, cause command.Cause, reason string) {
 	rs.wg.Go(func() { // ended by settleTimeout
 		rs.finishUnseen(p.attempts, cause, reason)
 		p.withheld()

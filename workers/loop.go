@@ -109,7 +109,7 @@ func (l *loop) take(d *queue.Delivery) bool {
 		l.mustAccept = true
 	}
 
-	p := &parcel{conn: l.conn, attempts: []*attempts.Attempt{a}, encode: encodeForLoop, withheld: l.serve}
+	p := &deliveryBatch{conn: l.conn, attempts: []*attempts.Attempt{a}, encode: encodeForLoop, withheld: l.serve}
 	l.rs.mu.afterwards(func() { l.rs.send(p) })
 	return true
 }

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
@@ -239,7 +239,7 @@ func (g *Program) run(
 		cmd.ExtraFiles = []*os.File{socket}
 	}
 
-	family, err := children.StartRun(cmd, printed)
+	family, err := proctree.StartRun(cmd, printed)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ type reserver struct {
 	order   order    // of that request
 	needs   uint64   // the last entry that was applied when it came; it gets no job of an older state
 	returns string   // a worker whose job was reserved ahead for this script, and must go back first; "": none
-	parcel  *parcel  // its answer, while a round fills it
+	deliveryBatch  *deliveryBatch  // its answer, while a round fills it
 	watches bool     // that request is a Watch
 	claim   claim    // from the end of its last Watch
 
@@ -63,7 +63,7 @@ func (r *reserver) beginRequest(q *request, queues []string, most int, now time.
 	r.order = order{reserverName(queues...), queues, min(most, r.room())}
 	r.needs = r.rs.cfg.Reservations.Applied()
 	r.returns = ""
-	r.parcel = nil
+	r.deliveryBatch = nil
 	r.watches = false
 
 	switch {
@@ -134,17 +134,17 @@ func (r *reserver) hasComeTo(a *attempts.Attempt, taken tray.Taken) {
 func (r *reserver) take(d *queue.Delivery) bool {
 	switch {
 	case r.mayStart():
-		r.beginParcel()
+		r.beginBatch()
 		r.learnOrder()
 		r.endClaim()
-	case r.parcel == nil || len(r.parcel.attempts) >= r.order.most || !r.parcel.hasRoomFor(d):
+	case r.deliveryBatch == nil || len(r.deliveryBatch.attempts) >= r.order.most || !r.deliveryBatch.hasRoomFor(d):
 		return false
 	}
 
 	// The ack of a child may wake its parent, which the script's next call must find.
 	a := r.request.bring(d, r, r.worksAhead && !d.IsChild)
 	r.hold(a)
-	r.parcel.attempts = append(r.parcel.attempts, a)
+	r.deliveryBatch.attempts = append(r.deliveryBatch.attempts, a)
 	r.pace.Begins(a.Began)
 	if r.work == 0 {
 		r.work = d.Lease
@@ -152,14 +152,14 @@ func (r *reserver) take(d *queue.Delivery) bool {
 	return true
 }
 
-// beginParcel begins the answer. It is sent after this step, with all jobs that were taken until then.
-func (r *reserver) beginParcel() {
-	p := &parcel{conn: r.request.conn, encode: encodeOne}
+// beginBatch begins the answer. It is sent after this step, with all jobs that were taken until then.
+func (r *reserver) beginBatch() {
+	p := &deliveryBatch{conn: r.request.conn, encode: encodeOne}
 	p.withheld = func() { _ = p.conn.Answer(codeGoOn, null) } // a connection that is gone needs no answer
 	if r.order.most > 0 {
 		p.encode = encodeList
 	}
-	r.parcel = p
+	r.deliveryBatch = p
 	r.rs.mu.afterwards(func() { r.rs.send(p) })
 }
 
@@ -180,7 +180,7 @@ func (r *reserver) learnOrder() {
 func (r *reserver) beginRound() { r.request.isInVain = r.request.waits && r.findsNoJob() }
 
 func (r *reserver) endRound(now time.Time) time.Duration {
-	r.parcel = nil
+	r.deliveryBatch = nil
 	if r.returns != "" && r.rs.isBack(r.returns, r.needs) {
 		r.returns = ""
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/netresearch/go-cron"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // words are the expressions that have a name.
@@ -68,7 +68,7 @@ func readExpression(text string) (string, error) {
 }
 
 func readEvery(text, interval string) (string, error) {
-	d, err := typed.Duration(interval)
+	d, err := parse.Duration(interval)
 	if err != nil {
 		return "", fmt.Errorf("what follows @every %w", err)
 	}
@@ -81,7 +81,7 @@ func readEvery(text, interval string) (string, error) {
 // readWord reads "@daily" and the like.
 func readWord(fields []string) (string, error) {
 	word := "@" + strings.ToLower(strings.TrimPrefix(fields[0], "@"))
-	switch d, err := typed.Duration(fields[0]); {
+	switch d, err := parse.Duration(fields[0]); {
 	case slices.Contains(words, word) && len(fields) == 1:
 		return word, nil
 	case slices.Contains(words, word):

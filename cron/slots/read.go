@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Read takes a Spec as a person has typed it, and returns it in the spelling that Parse reads, or an *Error. Only that
@@ -39,7 +39,7 @@ func Read(s Spec) (Spec, error) {
 
 // readAt returns the time that a clock in the zone shows.
 func readAt(text string, zone *time.Location) (string, error) {
-	m, err := typed.Time(text)
+	m, err := parse.Time(text)
 	switch {
 	case err != nil: // a day alone is no example for this key
 		return "", errors.New(strings.Replace(err.Error(), `a day or a time, such as "2026-12-31",`, "a time, such as", 1))
@@ -75,7 +75,7 @@ func readExclude(list []string) (stored []string, err error) {
 		ends := strings.Split(text, "..")
 		for i := range ends {
 			ends[i] = strings.TrimSpace(ends[i])
-			if m, err := typed.Time(ends[i]); err == nil && !m.HasClock {
+			if m, err := parse.Time(ends[i]); err == nil && !m.HasClock {
 				ends[i] = m.Time.Format(time.DateOnly)
 			}
 		}

@@ -367,7 +367,7 @@ bool pogo_attempt_time_out(uint64_t lease) {
 /* ---- attempts ---- */
 
 void pogo_attempt_begin(uint64_t lease) {
-  /* The mark that its child processes inherit: see the Go package internal/children. */
+  /* The mark that its child processes inherit: see the Go package internal/proctree. */
   setrlimit(RLIMIT_LOCKS, &(struct rlimit){(uint64_t)pogo_pid() << 32 | (uint32_t)lease, RLIM_INFINITY});
 
   pthread_mutex_lock(&s.mu);

@@ -16,7 +16,7 @@ const (
 )
 
 // newestWalk is a slice of a search with Query.Newest. It merges the reserved jobs, which are in memory, with the
-// strands of the stored ones.
+// cursors of the stored ones.
 type newestWalk struct {
 	*slice
 	visit visitor
@@ -69,7 +69,7 @@ func (w *newestWalk) listReserved() error {
 
 // walkUpToShelved goes on until the slice is over, no job is left, or the next is a reserved one without its payload.
 func (w *newestWalk) walkUpToShelved(tx *storage.Tx) error {
-	stored, err := w.openStrands(tx)
+	stored, err := w.openCursors(tx)
 	for goesOn := true; goesOn && err == nil; {
 		switch {
 		case len(w.reserved) > 0 && (len(stored) == 0 || w.reserved[0].Recency().Compare(stored[0].at) > 0):
@@ -89,7 +89,7 @@ func (w *newestWalk) takeReserved() (goesOn bool) {
 	return w.take(w.queueOf(r.Job), r, r.Recency())
 }
 
-func (w *newestWalk) takeStored(stored *strands) (goesOn bool, err error) {
+func (w *newestWalk) takeStored(stored *cursors) (goesOn bool, err error) {
 	first := (*stored)[0]
 	r, err := first.Record()
 	if err != nil || !w.take(first.in, r, first.at) {
@@ -125,39 +125,39 @@ func (w *newestWalk) take(in *queue.Summary, r queue.Record, at queue.Position) 
 	return true
 }
 
-func (w *newestWalk) openStrands(tx *storage.Tx) (all strands, err error) {
-	q := queue.StrandQuery{Tag: w.query.Tag, Below: w.at.After, Sorts: max(sortedAtOnce/len(w.queues), sortedPerQueue)}
+func (w *newestWalk) openCursors(tx *storage.Tx) (all cursors, err error) {
+	q := queue.NewestQuery{Tag: w.query.Tag, Below: w.at.After, Sorts: max(sortedAtOnce/len(w.queues), sortedPerQueue)}
 	for i := range w.queues {
 		in := &w.queues[i]
 		for _, state := range w.query.states() {
 			if state == queue.IsReserved || in.Gauges.In(state) == 0 {
 				continue
 			}
-			some, err := in.Strands(tx, state, q)
+			some, err := in.NewestCursors(tx, state, q)
 			if err != nil {
 				return nil, err
 			}
 			for _, s := range some {
-				all = append(all, &queueStrand{s, in, s.At()})
+				all = append(all, &queueCursor{s, in, s.At()})
 			}
 		}
 	}
 
-	all = slices.DeleteFunc(all, (*queueStrand).hasEnded)
+	all = slices.DeleteFunc(all, (*queueCursor).hasEnded)
 	heap.Init(&all)
 	return all, nil
 }
 
-// queueStrand is a Strand with its queue.
-type queueStrand struct {
-	queue.Strand
+// queueCursor is a NewestCursor with its queue.
+type queueCursor struct {
+	queue.NewestCursor
 	in *queue.Summary
 	at queue.Position // what At returns
 }
 
-func (s *queueStrand) hasEnded() bool { return s.at == queue.Position{} }
+func (s *queueCursor) hasEnded() bool { return s.at == queue.Position{} }
 
-func (s *queueStrand) isBefore(other *queueStrand) bool { return s.at.Compare(other.at) > 0 }
+func (s *queueCursor) isBefore(other *queueCursor) bool { return s.at.Compare(other.at) > 0 }
 
-// strands merges them, the newest job first.
-type strands = walks[*queueStrand]
+// cursors merges them, the newest job first.
+type cursors = walks[*queueCursor]

@@ -18,7 +18,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/server/api"
 	"pogod/server/cluster/compare"
 )
@@ -233,18 +233,18 @@ func TestWrongTokensKeepNobodyOut(t *testing.T) {
 		r, _ := send(t, s, request("GET", "/status", "Authorization: Bearer "+token+"\r\n", ""))
 		return r.StatusCode, time.Since(began)
 	}
-	for i := range stranger.MaxFailures {
+	for i := range unauthenticated.MaxFailures {
 		if status, _ := try(tokens[api.RoleAdmin][:len(tokens[api.RoleAdmin])-i-1]); status != 401 {
 			t.Fatal(i, status)
 		}
 	}
-	if status, took := try("wrong"); status != 401 || took < stranger.Pause {
+	if status, took := try("wrong"); status != 401 || took < unauthenticated.Pause {
 		t.Errorf("one wrong token more: %d, after %s", status, took)
 	}
 	if status, _ := try(tokens[api.RoleAdmin]); status != 200 {
 		t.Error("the right token:", status)
 	}
-	if n := strings.Count(log.String(), `level=WARN msg="a wrong token" from=127.0.0.1:`); n != stranger.MaxFailures {
+	if n := strings.Count(log.String(), `level=WARN msg="a wrong token" from=127.0.0.1:`); n != unauthenticated.MaxFailures {
 		t.Errorf("%d lines in the log", n)
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/server/api"
 	"pogod/server/call"
 )
@@ -31,7 +31,7 @@ type guard struct {
 	log      *slog.Logger
 
 	access   atomic.Pointer[Access]
-	failures stranger.Failures // wrong tokens
+	failures unauthenticated.Failures // wrong tokens
 	sessions grants
 	links    grants
 	now      func() time.Time // for their expiry
@@ -136,8 +136,8 @@ const invalidToken = `Bearer realm="pogod", error="invalid_token"`
 // refuseWrong returns the error for a wrong token or code. It does so late if its network has sent many.
 func (g *guard) refuseWrong(c *call.Call, err error) error {
 	ctx := c.HTTP
-	if g.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
-		stranger.Hold(connOf(ctx).ctx) // a displaced connection must free its goroutine at once
+	if g.failures.Add(unauthenticated.NetworkOf(ctx.RemoteAddr()), time.Now()) {
+		unauthenticated.Hold(connOf(ctx).ctx) // a displaced connection must free its goroutine at once
 	} else {
 		g.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(),
 			"method", call.PlainText(string(ctx.Method()), maxName), "path", loggedPath(ctx))

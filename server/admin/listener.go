@@ -13,7 +13,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/internal/wake"
 )
 
@@ -25,7 +25,7 @@ import (
 // Strangers displace only each other.
 type listener struct {
 	net.Listener
-	strangers *stranger.Crowd
+	strangers *unauthenticated.Crowd
 	open      context.Context // ended by Close, with mu held
 	shut      context.CancelFunc
 	empty     chan struct{} // closed when Close was called and no connection is left
@@ -37,7 +37,7 @@ type listener struct {
 
 func newListener(ln net.Listener) *listener {
 	l := &listener{Listener: ln, conns: map[*conn]struct{}{}, rooms: newRooms(math.MaxInt64, openFiles())}
-	l.strangers, l.empty = stranger.NewCrowd(maxStrangers), make(chan struct{})
+	l.strangers, l.empty = unauthenticated.NewCrowd(maxStrangers), make(chan struct{})
 	l.open, l.shut = context.WithCancel(context.Background())
 	return l
 }
@@ -108,7 +108,7 @@ type conn struct {
 	of   *listener
 	once sync.Once
 
-	guest *stranger.Guest
+	guest *unauthenticated.Guest
 	room  *room // nil: it is a stranger; guarded by of.mu
 
 	ctx    context.Context // ends when the connection is closed or cut

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/server/api"
 )
 
@@ -113,7 +113,7 @@ func TestEveryErrorIsAProblem(t *testing.T) {
 				to := s
 				if strings.Contains(name, "token") || strings.Contains(name, "scheme") {
 					to = closed
-					closed.guard.failures = stranger.Failures{}
+					closed.guard.failures = unauthenticated.Failures{}
 				}
 				text := request(method, path, c.headers, c.body)
 				if c.host != "" {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/server/admin/admintest"
 	"pogod/server/api"
 	"pogod/server/call"
@@ -273,19 +273,19 @@ func TestOnlyWrongSignInsAreSlowed(t *testing.T) {
 	t.Parallel()
 	log := &journal{}
 	s, headers := serveComplete(t, newComplete(false, nil), log)
-	for range 2 * stranger.MaxFailures {
+	for range 2 * unauthenticated.MaxFailures {
 		expect(t, s, 401, "GET", api.ListQueues.Path, "Authorization: Bearer "+sessionPrefix+"ended\r\n", "")
 	}
 	if log.String() != "" {
 		t.Error(log)
 	}
 
-	for i := range stranger.MaxFailures {
+	for i := range unauthenticated.MaxFailures {
 		expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing([]string{"token", "code"}[i%2], "wrong"))
 	}
 	began := time.Now()
 	expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", "wrong"))
-	if time.Since(began) < stranger.Pause || strings.Count(log.String(), "a wrong token") != stranger.MaxFailures {
+	if time.Since(began) < unauthenticated.Pause || strings.Count(log.String(), "a wrong token") != unauthenticated.MaxFailures {
 		t.Error(time.Since(began), log)
 	}
 	signedIn(t, s, "token", tokenIn(headers[api.RoleRead]))

@@ -40,6 +40,6 @@ type StatusOptions struct {
 	Consistent bool
 	// Hash asks for the hash of the replicated state. Computing it reads the whole state.
 	Hash bool
-	// IsPublic asks for the problems as a caller without a role may see them.
+	// IsPublic asks for the problems as everybody may see them.
 	IsPublic bool
 }

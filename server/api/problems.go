@@ -16,9 +16,10 @@ const (
 	Broken  Level = "problem" // something does not work, or will not
 )
 
-// The kinds of HealthProblem of which "pogod doctor" asks more.
+// The kinds of HealthProblem that "pogod doctor" checks itself, or of which it asks more.
 const (
 	NotReady     = "not_ready" // it repeats the answer of Readiness
+	OfMachine = "machine"
 	FailedJobs   = "failed_jobs"
 	ManyFailures = "failures"
 )

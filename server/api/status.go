@@ -38,7 +38,7 @@ type Status struct {
 
 	Daemons []Daemon `json:"daemons,omitempty"` // of this node, sorted by name; absent if it has none
 
-	// The worst first, without hints. A caller without a role gets them without names and details that are private.
+	// The worst first, without hints. Private names and details need the role read.
 	Problems []HealthProblem `json:"problems"`
 
 	// Of the whole cluster. It lists the first 20, and none to a caller without a role.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/queue/client"
 	"pogod/server/api"
 	"pogod/server/history"
@@ -47,10 +47,10 @@ const maxMatch = 256
 
 // ReadMatch reads a part of a name, in any case. It returns it in lower case.
 func ReadMatch(c *Call, to *string) error {
-	parse := func(text string) (string, bool) {
+	read := func(text string) (string, bool) {
 		return strings.ToLower(strings.TrimSpace(text)), len(text) <= maxMatch
 	}
-	return ReadOnce(c, "match", fmt.Sprintf("a part of a name, of at most %d bytes", maxMatch), to, parse)
+	return ReadOnce(c, "match", fmt.Sprintf("a part of a name, of at most %d bytes", maxMatch), to, read)
 }
 
 // CheckParameters refuses a parameter that is unknown, empty or repeated.
@@ -152,12 +152,12 @@ func ReadPast(h *history.History, text string) (time.Time, error) {
 			return at, errors.New("names a reload that this node has not had")
 		}
 		return at, nil
-	case typed.LooksLikeTime(text):
-		at, err := typed.Time(text)
+	case parse.LooksLikeTime(text):
+		at, err := parse.Time(text)
 		return at.In(time.UTC), err
 	}
 
-	ago, err := typed.Duration(text)
+	ago, err := parse.Duration(text)
 	if err == nil && ago < 0 {
 		err = errors.New("must not be negative")
 	}

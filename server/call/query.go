@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"net/url"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Each reader leaves its target as it is if the parameter is absent.
@@ -22,13 +22,13 @@ func (c *Call) Parameters() url.Values {
 }
 
 // ReadOnce reads a parameter that may appear only once. allowed describes its values for the error.
-func ReadOnce[T any](c *Call, name, allowed string, to *T, parse func(string) (T, bool)) error {
+func ReadOnce[T any](c *Call, name, allowed string, to *T, read func(string) (T, bool)) error {
 	values := c.HTTP.QueryArgs().PeekMulti(name)
 	if len(values) == 0 {
 		return nil
 	}
 
-	value, ok := parse(string(values[0]))
+	value, ok := read(string(values[0]))
 	if !ok || len(values) > 1 {
 		return BadArgument(fmt.Errorf("%s must be %s, and be given only once", name, allowed))
 	}
@@ -38,11 +38,11 @@ func ReadOnce[T any](c *Call, name, allowed string, to *T, parse func(string) (T
 
 // ReadBool reads a parameter that is on or off.
 func (c *Call) ReadBool(name string, to *bool) error {
-	parse := func(text string) (value, ok bool) {
-		value, err := typed.Bool(text)
+	read := func(text string) (value, ok bool) {
+		value, err := parse.Bool(text)
 		return value, err == nil
 	}
-	if err := ReadOnce(c, name, "1 or 0 (or true or false)", to, parse); err != nil {
+	if err := ReadOnce(c, name, "1 or 0 (or true or false)", to, read); err != nil {
 		return BadRequest("%v: as in ?%s=1", err, name)
 	}
 	return nil

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/api"
 	"pogod/server/cli/console"
 	"pogod/server/config"
@@ -65,7 +65,7 @@ the header "Authorization: Bearer TOKEN".`,
 					`%s takes a name, as in "pogod admin token prometheus": "%[1]s --help" has examples`,
 					cmd.CommandPath())
 			}
-			if err := typed.CheckName(args[0]); err != nil {
+			if err := parse.CheckName(args[0]); err != nil {
 				return console.Usage("the name of a token %v", err)
 			}
 			return nil

@@ -13,7 +13,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/terminal"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/raftfsm/disk"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
@@ -58,7 +58,7 @@ node does so in about a minute.`,
 	}
 
 	ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
-		bytes, err := typed.Size(size)
+		bytes, err := parse.Size(size)
 		switch {
 		case err != nil:
 			return console.Usage("--size %v", err)

@@ -8,15 +8,15 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/cli/console"
 )
 
 // rewriters has the rewriting for each of pflag's types that package typed reads.
 var rewriters = map[string]func(string) (string, error){
-	"bool":          printed(typed.Bool),
-	"int":           printed(typed.Integer),
-	"duration":      printed(typed.Duration),
+	"bool":          printed(parse.Bool),
+	"int":           printed(parse.Integer),
+	"duration":      printed(parse.Duration),
 	"durationSlice": durationList,
 }
 
@@ -49,7 +49,7 @@ func printed[T any](read func(string) (T, error)) func(string) (string, error) {
 func durationList(text string) (_ string, err error) {
 	list := strings.Split(text, ",")
 	for i := range list {
-		if list[i], err = printed(typed.Duration)(list[i]); err != nil {
+		if list[i], err = printed(parse.Duration)(list[i]); err != nil {
 			return "", fmt.Errorf("is a list with commas, and each entry %w", err)
 		}
 	}

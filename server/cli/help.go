@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/cli/console"
 )
 
@@ -94,7 +94,7 @@ func (p *program) printPage(name string) error {
 	file = path.Clean("/" + file)
 	at := slices.IndexFunc(pages, func(page string) bool { return strings.HasSuffix("/"+page, file) })
 	if at < 0 {
-		if similar := typed.Nearest("docs"+strings.TrimPrefix(file, "/docs"), pages); similar != "" {
+		if similar := parse.Nearest("docs"+strings.TrimPrefix(file, "/docs"), pages); similar != "" {
 			return console.Usage("the manual has no page %q: did you mean %q?", name, similar)
 		}
 		return console.Usage(`the manual has no page %q: "pogod help docs/README.md" lists them`, name)

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
 )
@@ -18,7 +18,7 @@ import (
 // accept takes connections until Close.
 func (c *Cluster) accept() {
 	config := c.serverTLS()
-	shaking := stranger.NewCrowd(handshakes)
+	shaking := unauthenticated.NewCrowd(handshakes)
 	for {
 		nc, err := c.cfg.Listener.Accept()
 		if err != nil {
@@ -53,7 +53,7 @@ func (c *Cluster) serverTLS() *tls.Config {
 }
 
 // receive does the handshake and passes the connection to the handler of its protocol.
-func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
+func (c *Cluster) receive(k *conn, guest *unauthenticated.Guest) {
 	ctx, cancel := context.WithTimeout(c.ctx, handshakeFor)
 	err := k.HandshakeContext(ctx)
 	cancel()

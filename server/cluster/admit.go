@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
@@ -43,8 +43,8 @@ type admission struct {
 	tokens    *identity.Tokens
 	key       *forming.Key
 	advertise string
-	joining   *stranger.Crowd // the nodes that want to join
-	asking    *stranger.Crowd // those that look for their cluster
+	joining   *unauthenticated.Crowd // the nodes that want to join
+	asking    *unauthenticated.Crowd // those that look for their cluster
 }
 
 // join answers a node that wants to become a member.

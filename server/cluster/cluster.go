@@ -16,7 +16,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/forming"
@@ -203,7 +203,7 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 	c.admission = &admission{
 		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port, forwarder: c.Forwarder,
 		identity: cfg.Identity, tokens: cfg.Tokens, key: cfg.Key, advertise: cfg.Advertise,
-		joining: stranger.NewCrowd(joins), asking: stranger.NewCrowd(handshakes),
+		joining: unauthenticated.NewCrowd(joins), asking: unauthenticated.NewCrowd(handshakes),
 	}
 	c.Membership = &Membership{
 		thisNode: node, services: services, table: table, roster: c.Roster, forwarder: c.Forwarder,

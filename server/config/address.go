@@ -1,6 +1,6 @@
 package config
 
-import "pogod/internal/typed"
+import "pogod/internal/parse"
 
 // address is a text that names one host, with or without a port.
 func address(to *string, initial string, r rule[string]) field {
@@ -20,7 +20,7 @@ func (d *decoder) trimAddress(key string, v *value) error {
 		return nil
 	}
 
-	one, err := typed.Address(v.text)
+	one, err := parse.Address(v.text)
 	if err != nil {
 		return d.refuse(key, v, err)
 	}

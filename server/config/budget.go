@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Budget is one [budget.NAME], in the file of a node or of "pogod work".
@@ -51,7 +51,7 @@ func (d *decoder) budgets(all *Budgets, section *entry, decode func(table, *valu
 		if e.val.kind != kindTable {
 			return fault(e.at, form)
 		}
-		if err := typed.CheckName(e.key); err != nil {
+		if err := parse.CheckName(e.key); err != nil {
 			return fault(e.at, "the name of a budget %v", err)
 		}
 

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"pogod/internal/phpini"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // The checks of single values. Their errors begin with a verb, so that the name of the key can come
@@ -32,8 +32,8 @@ func must[T any](words string, check func(T) error) rule[T] {
 }
 
 var (
-	aName         = must("1 to 128 bytes without space or /", typed.CheckName)
-	aUniqueName   = must(aName.words+", unique", typed.CheckName)
+	aName         = must("1 to 128 bytes without space or /", parse.CheckName)
+	aUniqueName   = must(aName.words+", unique", parse.CheckName)
 	aPath         = must("a path", checkPath)
 	aDirectory    = must("a directory", checkPath)
 	aScript       = must("a PHP file, relative to app", checkPath)
@@ -265,7 +265,7 @@ func checkFailedTo(name string) error {
 	if name == "" {
 		return nil
 	}
-	return typed.CheckName(name)
+	return parse.CheckName(name)
 }
 
 func checkPayloadBytes(n int64) error {
@@ -320,5 +320,5 @@ func checkQueues(names []string) error {
 	if len(names) == 0 {
 		return errors.New("must name a queue: leave the key out for the queue \"default\"")
 	}
-	return eachOnce("queue", names, typed.CheckName)
+	return eachOnce("queue", names, parse.CheckName)
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // wantValid checks what users of a Config rely on.
@@ -42,7 +42,7 @@ func wantValid(t *testing.T, c *Config) {
 		}
 	}
 	for i, q := range c.Queue.Declared {
-		if typed.CheckName(q.Name) != nil || i > 0 && q.Name <= c.Queue.Declared[i-1].Name {
+		if parse.CheckName(q.Name) != nil || i > 0 && q.Name <= c.Queue.Declared[i-1].Name {
 			t.Errorf("the queue %q has a bad name, or is out of order", q.Name)
 		}
 	}
@@ -67,7 +67,7 @@ func wantRulesKept(t *testing.T, full table) {
 			continue
 		}
 		d := &decoder{doc: &document{data: []byte(k.name + " = " + value)}, sources: map[place]source{}}
-		root, err := parse(d.doc)
+		root, err := parseTOML(d.doc)
 		if err == nil {
 			err = cmp.Or(d.expand(root), d.table(empty, root))
 		}

@@ -275,7 +275,7 @@ type Admin struct {
 
 // AdminToken describes a token of the admin endpoint. The token itself is not stored.
 type AdminToken struct {
-	// Name identifies the token in the log. It is unique, and passes typed.CheckName.
+	// Name identifies the token in the log. It is unique, and passes parse.CheckName.
 	Name string
 	// Role is "app", "read", "operate" or "admin".
 	Role string

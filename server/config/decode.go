@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // decoder fills a Config from the file, the environment and the flags.
@@ -26,7 +26,7 @@ type decoder struct {
 
 // document decodes the whole file, together with the included one unless that is nil.
 func (d *decoder) document(included *document) error {
-	root, err := parse(d.doc)
+	root, err := parseTOML(d.doc)
 	if err != nil {
 		return err
 	}
@@ -191,7 +191,7 @@ func (d *decoder) queues(t table, v *value) error {
 	}
 
 	for _, e := range queues {
-		if err := typed.CheckName(e.key); err != nil {
+		if err := parse.CheckName(e.key); err != nil {
 			return fault(e.at, "the name of a queue %v", err)
 		}
 		d.cfg.Queue.Order = append(d.cfg.Queue.Order, e.key)

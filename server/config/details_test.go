@@ -207,7 +207,7 @@ var details = map[string]string{
 		"and Mattermost show. Beyond five of a kind, one notice with an empty subject stands for the rest. Up to " +
 		"200 notices wait, for three days. A member causes one after a minute out of reach, or after half a minute in " +
 		"which it was 30 seconds behind; a worker node with a credential causes none. A supervisor causes one after 45 " +
-		"seconds of silence. That is over when it is back, or when it has no job and was silent for two minutes.",
+		"seconds of silence. That is over when it is back, when its machine has started another, or after an hour.",
 	"[notices] outbox_wait": "The status and the dashboard use it too. An outbox that is in use while nobody " +
 		"sweeps it causes a notice after three minutes, also with 0s. Rows that are already old when they " +
 		"appear get 30 seconds to be pushed. A notice about rows in an abandoned outbox lasts until they are " +

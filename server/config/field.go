@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // field connects a key with its place in a Config. The functions of this file make one for each type of value.
@@ -125,7 +125,7 @@ func (d *decoder) refuse(key string, v *value, err error) error {
 
 func text(to *string, initial string, r rule[string]) field {
 	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
-		*to = typed.Word(v.text, r.choices...)
+		*to = parse.Word(v.text, r.choices...)
 		return d.refuse(key, v, r.check(*to))
 	}).only(kindString, "a string in quotes")
 }
@@ -133,7 +133,7 @@ func text(to *string, initial string, r rule[string]) field {
 // path is a text that is made absolute, unless it is one of the keywords.
 func path(to *string, initial string, r rule[string], keywords ...string) field {
 	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
-		if *to = typed.Word(v.text, keywords...); slices.Contains(keywords, *to) {
+		if *to = parse.Word(v.text, keywords...); slices.Contains(keywords, *to) {
 			return nil
 		}
 		if err := d.checkExpanded(v); err != nil {
@@ -179,7 +179,7 @@ func integer[N int | int64](to *N, initial N, r rule[int64]) field {
 		if v.kind != kindInteger && !v.expanded {
 			return d.wrong(key, v, "an integer without quotes")
 		}
-		n, err := typed.Integer(v.text)
+		n, err := parse.Integer(v.text)
 		*to = N(n)
 		return d.refuse(key, v, cmp.Or(err, r.check(n)))
 	}).ifKnown()
@@ -190,7 +190,7 @@ func boolean(to *bool, initial bool) field {
 		if v.kind != kindBool && !v.expanded {
 			return d.wrong(key, v, "true or false without quotes")
 		}
-		*to, err = typed.Bool(v.text)
+		*to, err = parse.Bool(v.text)
 		return d.refuse(key, v, err)
 	}).ifKnown()
 }
@@ -202,7 +202,7 @@ func (f field) sized() field {
 		if v.kind != kindString {
 			return decode(d, key, v)
 		}
-		n, err := typed.Size(v.text)
+		n, err := parse.Size(v.text)
 		if err != nil {
 			return d.refuse(key, v, err)
 		}
@@ -233,7 +233,7 @@ func duration(to *time.Duration, initial time.Duration, r rule[time.Duration]) f
 			return d.wrong(key, v, `a duration in quotes, such as "90s"`)
 		}
 
-		*to, err = typed.Duration(v.text)
+		*to, err = parse.Duration(v.text)
 		return d.refuse(key, v, cmp.Or(err, r.check(*to)))
 	})
 }

@@ -94,7 +94,7 @@ func readIncluded(path string) (*document, error) {
 // include adds the included file to the parsed file of the server.
 func (d *decoder) include(server *value, included *document) error {
 	d.cfg.Files = append(d.cfg.Files, digest(included.name, included.data))
-	app, err := parse(included)
+	app, err := parseTOML(included)
 	if err != nil {
 		return err
 	}

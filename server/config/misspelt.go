@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // notKeys are variables that other parts of pogod read.
@@ -76,7 +76,7 @@ func similarVariable(name string, good map[string]bool) string {
 		least = 3
 	}
 	for _, c := range slices.Sorted(maps.Keys(good)) {
-		if n := typed.Distance(name, c); n < least {
+		if n := parse.Distance(name, c); n < least {
 			least, best = n, c
 		}
 	}
@@ -90,7 +90,7 @@ var meantVariable = map[string]string{
 
 // variableHint suggests the similar variable, unless that means something else.
 func variableHint(name, similar string) string {
-	if meantVariable[name] != "" || typed.Nearest(name, []string{similar}) != "" {
+	if meantVariable[name] != "" || parse.Nearest(name, []string{similar}) != "" {
 		return "did you mean " + similar + "?"
 	}
 	return `"pogod config keys" lists them`
@@ -107,7 +107,7 @@ func nearest(word string, candidates []string) string {
 	if ours := elsewhere[strings.ToLower(word)]; slices.Contains(candidates, ours) {
 		return ours
 	}
-	return typed.Nearest(word, candidates)
+	return parse.Nearest(word, candidates)
 }
 
 func (d *decoder) ignored(name, why string) {

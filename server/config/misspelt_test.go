@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 func TestMisspeltVariables(t *testing.T) {
@@ -96,7 +96,7 @@ func TestVariablesAreApart(t *testing.T) {
 	}
 	for i, a := range all {
 		for _, b := range all[:i] {
-			if typed.Distance(a, b) < 2 && strings.HasPrefix(a, "POGOD_") {
+			if parse.Distance(a, b) < 2 && strings.HasPrefix(a, "POGOD_") {
 				t.Errorf("%s and %s", a, b)
 			}
 		}

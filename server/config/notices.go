@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Notices is the section [notices].
@@ -64,7 +64,7 @@ func queueWaits(to *map[string]time.Duration) field {
 	decode := func(d *decoder, key string, v *value) error {
 		*to = map[string]time.Duration{}
 		for _, e := range v.entries {
-			if err := typed.CheckName(e.key); err != nil {
+			if err := parse.CheckName(e.key); err != nil {
 				return fault(e.at, "the name of a queue in %s %v", key, err)
 			}
 			var wait time.Duration

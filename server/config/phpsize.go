@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // PHP reads only the last letter of a size as its unit, so that "128MB" is 128 bytes to it. This file rewrites
@@ -37,7 +37,7 @@ var (
 
 // phpSize returns a size as PHP reads it, and its bytes.
 func phpSize(text string) (string, int64, error) {
-	bytes, err := typed.Size(text)
+	bytes, err := parse.Size(text)
 	if err != nil || inPHPForm.MatchString(text) {
 		return text, bytes, err
 	}
@@ -73,7 +73,7 @@ func memoryLimit(text string) (string, error) {
 
 // phpSeconds returns a duration as PHP reads it.
 func phpSeconds(text string) (string, error) {
-	d, err := typed.Duration(text)
+	d, err := parse.Duration(text)
 	if err == nil && d%time.Second != 0 {
 		err = fmt.Errorf("must be whole seconds, not %q", text)
 	}
@@ -96,7 +96,7 @@ func iniSize(name, text string) (_ string, err error) {
 
 // plainText returns the text of a value. It writes an integer in decimal, since PHP does not know all of TOML's forms.
 func (v *value) plainText() string {
-	if n, err := typed.Integer(v.text); v.kind == kindInteger && err == nil {
+	if n, err := parse.Integer(v.text); v.kind == kindInteger && err == nil {
 		return strconv.FormatInt(n, 10)
 	}
 	return v.text

@@ -51,7 +51,7 @@ func TestValuesWithoutQuotes(t *testing.T) {
 		"True": "true or false, in small letters", "off": "true or false, in small letters",
 		"“a”": "typographic", "production": "put text in quotes", "\u00A01": "no-break space",
 	} {
-		_, err := parse(&document{name: "f", data: []byte("key = " + value + "\n")})
+		_, err := parseTOML(&document{name: "f", data: []byte("key = " + value + "\n")})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", value, err)
 		}

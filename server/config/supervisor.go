@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"pogod/internal/deployment"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // SupervisorFile is the usual name of the file of "pogod work".
@@ -94,7 +94,7 @@ func checkWatchedQueues(names []string) error {
 	if len(names) > maxQueuesOf {
 		return fmt.Errorf("must name at most %d queues", maxQueuesOf)
 	}
-	return eachOnce("queue", names, typed.CheckName)
+	return eachOnce("queue", names, parse.CheckName)
 }
 
 // supervisorSchema returns one table of each kind, with its defaults.
@@ -137,7 +137,7 @@ func LoadSupervisor(dir, file string) (*Supervisor, error) {
 }
 
 func (d *decoder) supervisor(s *Supervisor) error {
-	root, err := parse(d.doc)
+	root, err := parseTOML(d.doc)
 	if err != nil {
 		return err
 	}

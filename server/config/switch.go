@@ -1,6 +1,6 @@
 package config
 
-import "pogod/internal/typed"
+import "pogod/internal/parse"
 
 // Switch is a boolean that may be left to the node.
 type Switch uint8
@@ -27,7 +27,7 @@ func switched(to *Switch, initial Switch) field {
 	const want = `true or false without quotes, or "auto"`
 
 	return newField(to, initial, typeBoolean, `or "auto"`, func(d *decoder, key string, v *value) error {
-		if v.kind == kindString && typed.Word(v.text, autoWord) == autoWord {
+		if v.kind == kindString && parse.Word(v.text, autoWord) == autoWord {
 			*to = Auto
 			return nil
 		}
@@ -35,7 +35,7 @@ func switched(to *Switch, initial Switch) field {
 			return d.wrong(key, v, want)
 		}
 
-		on, err := typed.Bool(v.text)
+		on, err := parse.Bool(v.text)
 		if err != nil {
 			return fault(v.at, "%s must be %s, not %q", key, `true, false or "auto"`, v.text)
 		}

@@ -87,10 +87,10 @@ func (v *value) split(match func(*entry) bool) (rest *value, matched []*entry) {
 	return rest, slices.DeleteFunc(slices.Clone(v.entries), func(e *entry) bool { return !match(e) })
 }
 
-// parse reads a document into a tree that keeps the place of every key and value, which
+// parseTOML reads a document into a tree that keeps the place of every key and value, which
 // toml.Unmarshal does not. Unmarshal still runs first, because it checks the grammar and refuses
 // duplicate definitions.
-func parse(doc *document) (*value, error) {
+func parseTOML(doc *document) (*value, error) {
 	text, err := textfile.Decode(doc.data)
 	if err != nil {
 		return nil, fault(span{doc: doc}, "the file %v", err)

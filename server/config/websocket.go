@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Websocket is the section [websocket]. It has an effect with at least one App.
@@ -80,7 +80,7 @@ func checkWebhookEvents(names []string) error {
 func spelledEvents(names []string) []string {
 	spelled := slices.Clone(names)
 	for i, name := range names {
-		spelled[i] = typed.Word(name, webhookEvents...)
+		spelled[i] = parse.Word(name, webhookEvents...)
 	}
 	return spelled
 }

@@ -107,7 +107,7 @@ func TestNameOfACaddyfileHidesNoMistakeInTOML(t *testing.T) {
 		"Caddyfile.prod":      "this is a Caddyfile",
 		"from-caddyfile.toml": "from-caddyfile.toml:2:",
 	} {
-		_, err := parse(&document{name: name, data: []byte("[node]\nname = a\n")})
+		_, err := parseTOML(&document{name: name, data: []byte("[node]\nname = a\n")})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", name, err)
 		}

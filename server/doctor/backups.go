@@ -19,7 +19,8 @@ func (p *checker) backupSchedules() {
 func (p *checker) lastBackup() {
 	const check = "backup"
 	b := p.status.Backup
-	if b == nil || slices.ContainsFunc(p.status.Problems, func(of api.HealthProblem) bool { return of.About == check }) {
+	if b == nil || b.Overdue ||
+ slices.ContainsFunc(p.status.Problems, func(of api.HealthProblem) bool { return of.About == check }) {
 		return
 	}
 

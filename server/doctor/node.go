@@ -70,12 +70,18 @@ func (p *checker) running(ctx context.Context, asked error) bool {
 }
 
 func (p *checker) problems(ctx context.Context) {
+	if p.status.Problems == nil { // it has not been restarted since an upgrade
+		for _, note := range p.status.Notes {
+			p.warn("node", "do what the line says", "%s", note)
+		}
+	}
+
 	for _, problem := range p.status.Problems {
 		f := problem.Finding()
 		if (problem.Kind == api.FailedJobs || problem.Kind == api.ManyFailures) && problem.Name != "" {
 			f.Text += p.reasons(ctx, problem.Name)
 		}
-		if problem.Kind != api.NotReady { // running has said it
+		if problem.Kind != api.NotReady && problem.Kind != api.OfMachine { // doctor checks these itself
 			p.all = append(p.all, f)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/tagged"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Range is how far an answer looks back.
@@ -41,7 +41,7 @@ func (r Range) Seconds() int64 { return ranges[r].step * ranges[r].steps }
 
 // ParseRange reads what String returned, in any case. It also takes a range's length, such as "24h".
 func ParseRange(text string) (Range, error) {
-	length, _ := typed.Duration(text) // 0 for a name
+	length, _ := parse.Duration(text) // 0 for a name
 	for i, r := range ranges {
 		if strings.EqualFold(text, r.name) || length == time.Duration(r.step*r.steps)*time.Second {
 			return Range(i), nil

@@ -1,14 +1,14 @@
 package node
 
 import (
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/server/node/processes"
 	"pogod/workers/daemons"
 )
 
 // makeDaemons makes the daemons, and starts none.
 func (n *node) makeDaemons(plan *processes.Plan) error {
-	owner, err := children.OwnerOf(n.dir.Path)
+	owner, err := proctree.OwnerOf(n.dir.Path)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/server/config"
@@ -137,7 +137,7 @@ const cleanedWithin = 10 * time.Second
 // awaitCleaners waits for the processes that attempts have left with a cleaner, and kills them when ctx ends. Left
 // alone, both would be killed by the service manager or with the container, and nothing would be cleaned up.
 func (n *node) awaitCleaners(ctx context.Context) {
-	if n.hosts == nil || len(children.Cleaned()) == 0 {
+	if n.hosts == nil || len(proctree.Cleaned()) == 0 {
 		return
 	}
 	n.log.Info("waiting for the background processes of runs")
@@ -146,8 +146,8 @@ func (n *node) awaitCleaners(ctx context.Context) {
 	}
 
 	n.log.Warn("background processes of runs have outlasted shutdown_timeout, and are killed")
-	for attempt := range children.Cleaned() {
-		children.Kill(attempt.Host, attempt.Lease)
+	for attempt := range proctree.Cleaned() {
+		proctree.Kill(attempt.Host, attempt.Lease)
 	}
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanedWithin)
 	defer cancel()
@@ -159,7 +159,7 @@ func (n *node) awaitCleaners(ctx context.Context) {
 // cleanersEnd waits until there is no cleaner. It returns false if ctx ends first.
 func cleanersEnd(ctx context.Context) bool {
 	ticks := time.Tick(50 * time.Millisecond)
-	for len(children.Cleaned()) > 0 {
+	for len(proctree.Cleaned()) > 0 {
 		select {
 		case <-ticks:
 		case <-ctx.Done():

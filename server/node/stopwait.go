@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/lists"
 	"pogod/internal/wake"
 )
@@ -69,7 +69,7 @@ func (n *node) whileWorking(ctx context.Context, withRuns bool, lastTask uint64)
 // unfinished names the work of the first wait. Later tasks than lastTask do not count: pages never cease to add some.
 func (n *node) unfinished(withRuns bool, lastTask uint64) []string {
 	work := append(n.runners.Unfinished(withRuns), n.tasks.Unfinished(lastTask)...)
-	if len(work) == 0 && withRuns && len(children.Cleaned()) > 0 { // last, because it reads all of /proc
+	if len(work) == 0 && withRuns && len(proctree.Cleaned()) > 0 { // last, because it reads all of /proc
 		return []string{"the background processes of runs"}
 	}
 	return work

@@ -17,9 +17,12 @@ const (
 	stateOver = "over"
 )
 
-// maxNamed is how many incidents of one kind are open at a time, beside their summary. It also keeps a ledger within
-// the 16 KiB of payload that a completed job keeps.
-const maxNamed = 5
+const (
+	// maxNamed is how many incidents of one kind are open at a time, beside their summary.
+	maxNamed = 5
+	// Beyond maxNamedBytes only summaries begin. So a ledger stays within the 16 KiB that a completed job keeps.
+	maxNamedBytes = 10 << 10
+)
 
 // topic is what an incident is about. One incident at a time has it.
 type topic struct {
@@ -108,7 +111,7 @@ func (l openIncidents) begin(found []subjects.Problem) (_ incident, _ openIncide
 		}
 
 		i := incident{ID: strings.ToLower(rand.Text()), topic: topicOf(&p), Since: p.Since.UTC().Truncate(time.Second)}
-		if l.count(i.Kind) >= maxNamed {
+		if l.count(i.Kind) >= maxNamed || p.Kind.More != "" && len(encode(l)) > maxNamedBytes {
 			i.Subject = ""
 		}
 		l.Open = append(slices.Clone(l.Open), i)

@@ -48,7 +48,8 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 	}
 
 	doc := d.Node.status(d.Current().Node.Mode)
-	doc.Node.Name, doc.Node.Memory, doc.Read = d.Name(), api.Memory(d.Budget.Stats()), d.read(o)
+	doc.Node.Name, doc.Node.Memory = d.Name(), api.Memory(d.Budget.Stats())
+	doc.Read.Consistent, doc.Read.AppliedIndex = o.Consistent, d.Applied()
 	for _, s := range d.Problems.Subjects {
 		if s.Status == nil {
 			continue
@@ -58,6 +59,7 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 		}
 	}
 
+	doc.Read.AgeMS = d.ageOf(&doc.Read) // last, because a subject may have waited
 	problems := slices.DeleteFunc(d.Problems.List(), isHint)
 	doc.Notes, doc.Problems = append(notesOf(problems), doc.Notes...), docsOf(problems, o.IsPublic)
 	if !o.Hash {
@@ -80,15 +82,15 @@ func (id Identity) status(mode string) *api.Status {
 	}
 }
 
-// read says which node's state is shown and how old it may be. Call it before reading the state.
-func (d *Document) read(o api.StatusOptions) api.Read {
-	r := api.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Applied()}
-	if d.Age == nil || o.Consistent {
-		r.AgeMS = new(int64(0))
-	} else if age, known := d.Age(r.AppliedIndex); known {
-		r.AgeMS = new(age.Milliseconds())
+// ageOf says in milliseconds how old a state may be, or nil if that is not known.
+func (d *Document) ageOf(r *api.Read) *int64 {
+	if d.Age == nil || r.Consistent {
+		return new(int64(0))
 	}
-	return r
+	if age, known := d.Age(r.AppliedIndex); known {
+		return new(age.Milliseconds())
+	}
+	return nil
 }
 
 // Brief returns the node as the overview names it.

@@ -56,7 +56,7 @@ func (h health) readiness(c *call.Call) (api.Ready, error) {
 }
 
 func (h health) status(c *call.Call) (api.Status, error) {
-	o := api.StatusOptions{IsPublic: !seesOutput(c)}
+	o := api.StatusOptions{IsPublic: !api.Readers.Has(c.Who.Role)}
 	if err := cmp.Or(c.ReadBool("consistent", &o.Consistent), c.ReadBool("hash", &o.Hash)); err != nil {
 		return api.Status{}, err
 	}
@@ -68,7 +68,7 @@ func (h health) status(c *call.Call) (api.Status, error) {
 			"a consistent status is not available (%w): try again, or omit consistent for this node's view", err)
 	case err != nil:
 		return api.Status{}, err
-	case o.IsPublic:
+	case !seesOutput(c):
 		st = api.WithoutOutput(st)
 		st.RemoteWorkers.Workers = nil // only a role may see jobs
 	}

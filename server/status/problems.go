@@ -34,7 +34,7 @@ func keyOf(p *subjects.Problem) key { return key{p.Kind, p.Kind.Key(p.Name)} }
 
 // An election or a start ends within its patience.
 var notReady = &subjects.Kind{
-	Name: api.NotReady, View: "cluster", Over: "the node is ready again", Patience: 10 * time.Second,
+	Name: api.NotReady, View: "cluster", Over: "the node is ready again", Patience: 10 * time.Second, LogsChanges: true,
 }
 
 func whyNotReady(err error) subjects.Problem {
@@ -111,7 +111,7 @@ func listed(all []subjects.Problem) []subjects.Problem {
 		hidden[key{p.Kind.Hides, p.Name}] = true
 	}
 	all = slices.DeleteFunc(all, func(p subjects.Problem) bool {
-		isRepeat := said[p.Text]
+		isRepeat := said[p.Text] && !p.Kind.HasID
 		said[p.Text] = true
 		return isRepeat || hidden[key{p.Kind, p.Name}]
 	})

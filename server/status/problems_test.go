@@ -134,6 +134,9 @@ func TestOnlyARoleSeesWhatIsPrivate(t *testing.T) {
 			t.Errorf("%s: %s", route, got)
 		}
 	}
+	if got := w.get(api.GetStatus.Route, api.RoleApp); strings.Contains(got, "secret") {
+		t.Error(got)
+	}
 	got := w.get(api.GetStatus.Route, api.RoleRead)
 	if !strings.Contains(got, `"text":"secret-2"`) || !strings.Contains(got, `"detail":"secret-4"`) {
 		t.Error(got)
@@ -170,6 +173,8 @@ func TestWhatPassesByItselfIsNotLogged(t *testing.T) {
 	w.notReady = nil
 	w.logs()
 
+	w.notReady = errors.New("PHP starts")
+	w.logs("PHP starts")
 	w.notReady = errors.New("no leader is known")
 	w.logs(`ERROR msg="this node is not ready: no leader is known`)
 	w.notReady = nil
@@ -195,7 +200,8 @@ func TestManyProblemsAreAFewLines(t *testing.T) {
 	}
 
 	w.logs(append(slices.Repeat([]string{"slice"}, api.MostNamed), "and 1990 more of the kind toast")...)
-	w.logs()
+	w.found = subjects.Abridge(w.found[1:]) // as a subject may do, so the first may only be among the rest
+	w.logs("slice 10")
 }
 
 func TestAConsistentStatusNeedsALeader(t *testing.T) {

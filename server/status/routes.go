@@ -67,7 +67,9 @@ func (r *Routes) findings(c *call.Call) (call.JSON[api.Findings], error) {
 	return call.Show(c, r.Views, call.View{Version: r.Views.Changes()}, func() (api.Findings, time.Duration, error) {
 		found := r.Machine()
 		for _, p := range docsOf(slices.DeleteFunc(r.Problems(), isHint), false) {
-			found = append(found, p.Finding())
+			if p.Kind != api.OfMachine {
+				found = append(found, p.Finding())
+			}
 		}
 		return api.Findings{At: time.Now().UTC(), Findings: lists.OrEmpty(found)}, call.FreshFor, nil
 	})

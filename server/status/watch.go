@@ -52,20 +52,21 @@ func (w *Watch) Check(ctx context.Context) {
 	current := slices.DeleteFunc(w.Problems.current(), isHint)
 	before := w.logged
 	w.logged = map[key]subjects.Problem{}
-	for _, p := range current { // one that is only hidden has not ended
-		if was, ok := before[keyOf(&p)]; ok {
-			w.logged[keyOf(&p)] = was
+	lasting := map[key]bool{}
+	for _, p := range current {
+		lasting[keyOf(&p)] = true
+	}
+	for k, p := range before { // one that is hidden has not ended, and neither may one behind a summary
+		if lasting[k] || lasting[key{kind: k.kind}] {
+			w.logged[k] = p
 		}
 	}
 
 	for _, p := range listed(current) {
 		was, isLogged := before[keyOf(&p)]
-		if !isLogged && p.Stage == subjects.Present || isLogged && p.Kind.LogsChanges && was.Text != p.Text {
-			was, isLogged = p, true
+		if !isLogged && p.Stage == subjects.Present || isLogged && p.Kind.LogsChanges && was.Note() != p.Note() {
+			w.logged[keyOf(&p)] = p
 			w.logBegin(ctx, &p)
-		}
-		if isLogged {
-			w.logged[keyOf(&p)] = was
 		}
 	}
 

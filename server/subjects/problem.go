@@ -28,7 +28,7 @@ type Kind struct {
 	Hides *Kind
 
 	IsShared    bool // all members list it, so their reports leave it out
-	LogsChanges bool // its texts have no figures, so a new text is news
+	LogsChanges bool // its notes have no figures, so a new one is news
 	HasID       bool // its names are made by WithID
 }
 
@@ -74,7 +74,7 @@ type Problem struct {
 	Text, Advice string
 	// Detail may quote the application or its visitors, so it is never public, and never posted.
 	Detail string
-	// Public replaces the name, the text and the advice for a caller without a role. "": everybody may see those.
+	// Public replaces the name, the text and the advice for a caller who may not read jobs. "": everybody may see those.
 	Public string
 
 	IsQuiet  bool      // it causes no notice, although its kind does
@@ -127,15 +127,23 @@ func Abridge(all []Problem) (kept []Problem) {
 			kept = append(kept, p)
 		} else if counts[c] == api.MostNamed+1 {
 			summaries[c] = len(kept)
-			kept = append(kept, Problem{Kind: p.Kind, Level: p.Level, Stage: p.Stage, Since: p.Since})
+			kept = append(kept, p)
 		}
 	}
 
 	for c, i := range summaries {
-		kept[i].Text = fmt.Sprintf("and %d more of the kind %s", counts[c]-api.MostNamed, c.kind.Name)
-		kept[i].Advice = "they are named when the first ones are over"
+		kept[i] = Summary(&kept[i], counts[c]-api.MostNamed)
 	}
 	return kept
+}
+
+// Summary stands for so many problems, of which that is the first.
+func Summary(first *Problem, count int) Problem {
+	return Problem{
+		Kind: first.Kind, Level: first.Level, Stage: first.Stage, Since: first.Since,
+		Text:   fmt.Sprintf("and %d more of the kind %s", count, first.Kind.Name),
+		Advice: "they are named when the first ones are over",
+	}
 }
 
 // Last holds what was found last. Its zero value holds that of T, and it is safe for concurrent use.

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/wake"
 	"pogod/server/api"
 	"pogod/server/work/feeder"
@@ -132,9 +132,9 @@ func startProcess(
 	}
 	jobs := attachTray(cmd)
 
-	var tail children.Tail
+	var tail proctree.Tail
 	var pace pace
-	family, err := children.StartDaemon(cmd, children.RandomOwner(), func(text string) {
+	tree, err := proctree.StartDaemon(cmd, proctree.RandomOwner(), func(text string) {
 		tail.Add(text)
 		out.print(text)
 		time.Sleep(pace.pauseAfter(len(text)))
@@ -150,13 +150,13 @@ func startProcess(
 	}
 	go func() { // ended with the process
 		defer kill()
-		if wake.Wait(alive, family.Exited) && wake.Closed(p.signalled) {
-			family.Stop(alive, syscall.SIGTERM, math.MaxInt64) // a shell has not passed the signal on
+		if wake.Wait(alive, tree.Exited) && wake.Closed(p.signalled) {
+			tree.Stop(alive, syscall.SIGTERM, math.MaxInt64) // a shell has not passed the signal on
 		}
-		family.Kill(context.Background())
-		<-family.Exited
+		tree.Kill(context.Background())
+		<-tree.Exited
 		jobs.End()
-		family.Release(readWithin)
+		tree.Release(readWithin)
 
 		p.exit = exitOf(cmd.ProcessState, tail.Take())
 		ended <- p

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/cut"
 	"pogod/internal/deployment"
 	"pogod/server/api"
@@ -131,7 +131,7 @@ func hostName() string {
 
 func (s *supervisor) loop(questions <-chan question) {
 	var zombies []int // process 1 inherits all orphans
-	reap := time.Tick(children.ReapEvery)
+	reap := time.Tick(proctree.ReapEvery)
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 
@@ -153,7 +153,7 @@ func (s *supervisor) loop(questions <-chan question) {
 			}
 			q.answer <- s.health()
 		case <-reap:
-			zombies = children.Reap(zombies)
+			zombies = proctree.Reap(zombies)
 		}
 	}
 }

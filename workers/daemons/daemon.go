@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/wake"
 	"pogod/workers/crashes"
 	"pogod/workers/hosts"
@@ -63,7 +63,7 @@ type Status struct {
 // daemon is one name, through all its processes and reloads. Only its own goroutine calls next and run.
 type daemon struct {
 	name   string
-	owner  children.Owner
+	owner  proctree.Owner
 	log    *slog.Logger
 	output *output
 
@@ -74,7 +74,7 @@ type daemon struct {
 	crashes crashes.Row
 }
 
-func newDaemon(name string, owner children.Owner, log *slog.Logger) *daemon {
+func newDaemon(name string, owner proctree.Owner, log *slog.Logger) *daemon {
 	log = log.With("daemon", name)
 	return &daemon{
 		name: name, owner: owner, log: log, output: &output{log: log, now: time.Now},
@@ -102,7 +102,7 @@ func (d *daemon) next() (spec *Spec, wanted context.Context) {
 // run runs one process until it exits or wanted ends, and returns the pause before the next. By then its descendants
 // are gone too, unless grace has ended and they cannot be killed.
 func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Duration) {
-	cmd, family, err := d.start(spec)
+	cmd, tree, err := d.start(spec)
 	if err != nil {
 		return d.ended(exit{how: "it could not be started: " + err.Error()})
 	}
@@ -112,10 +112,10 @@ func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Dura
 	d.show(func(s *Status) { s.State, s.PID, s.StartedAt = Running, pid, began })
 	d.log.Info("a daemon was started", "pid", pid)
 
-	byItself := wake.Wait(wanted, family.Exited)
+	byItself := wake.Wait(wanted, tree.Exited)
 	lived := time.Since(began)
-	d.stop(grace, family, pid, spec)
-	family.Release(readWithin)
+	d.stop(grace, tree, pid, spec)
+	tree.Release(readWithin)
 	printed := d.output.tail.Take()
 	d.show(func(s *Status) { s.State, s.PID, s.StartedAt, s.Failing = Waiting, 0, time.Time{}, false })
 
@@ -127,7 +127,7 @@ func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Dura
 	return d.ended(exit{how: hosts.ExitReason(cmd.ProcessState, ""), well: well, lived: lived, printed: printed})
 }
 
-func (d *daemon) start(spec *Spec) (*exec.Cmd, *children.Family, error) {
+func (d *daemon) start(spec *Spec) (*exec.Cmd, *proctree.Tree, error) {
 	cmd := exec.Command(spec.Args[0], spec.Args[1:]...)
 	cmd.Dir = spec.Dir
 	cmd.Env = append(hosts.Environment(), spec.Env...)
@@ -137,14 +137,14 @@ func (d *daemon) start(spec *Spec) (*exec.Cmd, *children.Family, error) {
 		}
 	}
 
-	family, err := children.StartDaemon(cmd, d.owner, d.output.print)
-	return cmd, family, err
+	tree, err := proctree.StartDaemon(cmd, d.owner, d.output.print)
+	return cmd, tree, err
 }
 
 // stop ends a process and its descendants: by the stop signal, and after the time-out by SIGKILL.
-func (d *daemon) stop(grace context.Context, family *children.Family, pid int, spec *Spec) {
+func (d *daemon) stop(grace context.Context, tree *proctree.Tree, pid int, spec *Spec) {
 	d.show(func(s *Status) { s.State = Stopping })
-	if family.Stop(grace, spec.StopSignal, spec.StopTimeout) {
+	if tree.Stop(grace, spec.StopSignal, spec.StopTimeout) {
 		return
 	}
 
@@ -153,7 +153,7 @@ func (d *daemon) stop(grace context.Context, family *children.Family, pid int, s
 		limit = "the node's time to stop"
 	}
 	d.log.Warn("a daemon has not stopped within "+limit+", and is killed", "pid", pid)
-	killUntilGone(grace, family.Kill, func(left []int) {
+	killUntilGone(grace, tree.Kill, func(left []int) {
 		d.log.Error("processes of a daemon cannot be killed, and it does not start again before they end", "pids", left)
 		d.show(func(s *Status) {
 			s.Failing = true

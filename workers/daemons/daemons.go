@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/lists"
 	"pogod/internal/wake"
 )
@@ -27,7 +27,7 @@ type Spec struct {
 
 // Config configures Daemons.
 type Config struct {
-	Owner  children.Owner
+	Owner  proctree.Owner
 	Specs  func() []Spec // of the configuration in effect
 	Serves func() bool   // whether the node answers calls; only the first start waits for that
 	Log    *slog.Logger

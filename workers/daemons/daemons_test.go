@@ -13,7 +13,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -31,7 +31,7 @@ type node struct {
 func newNode(t *testing.T) *node {
 	t.Helper()
 	n := &node{t: t, dir: t.TempDir()}
-	owner, err := children.OwnerOf(n.dir)
+	owner, err := proctree.OwnerOf(n.dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/terminal"
 	"pogod/workers/hosts"
 )
@@ -26,10 +26,10 @@ type output struct {
 	began time.Time // of the period
 	lines int       // in the period, with the dropped ones
 
-	tail children.Tail // of the present process
+	tail proctree.Tail // of the present process
 }
 
-// print takes a text from a children.Output.
+// print takes a text from a proctree.Output.
 func (o *output) print(text string) {
 	for _, line := range o.tail.Add(text) {
 		o.logLine(line)

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 )
 
 // copied returns the level and the message of each line that o logs of a text, and what it keeps.
@@ -17,7 +17,7 @@ func copied(t *testing.T, o *output, text string) (logged []string, kept string)
 	t.Helper()
 	var log strings.Builder
 	o.log = slog.New(slog.NewJSONHandler(&log, nil))
-	out, err := children.NewOutput(o.print)
+	out, err := proctree.NewOutput(o.print)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,19 +39,19 @@ func copied(t *testing.T, o *output, text string) (logged []string, kept string)
 
 func TestOutputIsLoggedByLineAndAsText(t *testing.T) {
 	t.Parallel()
-	full := strings.Repeat("x", children.LongestLine)
+	full := strings.Repeat("x", proctree.LongestLine)
 	logged, kept := copied(t, &output{now: time.Now},
 		full+"\n"+strings.Repeat("€", 100_000)+"\none\r\n\n  \nPHP Warning:  two\n\x1b[2J\xff\u202e\tthree")
 
 	want := []string{
-		"INFO " + full, "INFO " + strings.Repeat("€", children.LongestLine/3) + "…",
+		"INFO " + full, "INFO " + strings.Repeat("€", proctree.LongestLine/3) + "…",
 		"INFO one", "WARN PHP Warning:  two", "INFO \ufffd[2J\ufffd\ufffd three",
 	}
 	if !slices.Equal(logged, want) {
 		t.Errorf("%q", logged)
 	}
 	end := "€…\none\nPHP Warning:  two\n\ufffd[2J\ufffd\ufffd three"
-	if !strings.HasSuffix(kept, end) || len(kept) > children.TailBytes || !utf8.ValidString(kept) {
+	if !strings.HasSuffix(kept, end) || len(kept) > proctree.TailBytes || !utf8.ValidString(kept) {
 		t.Errorf("%q", kept)
 	}
 }

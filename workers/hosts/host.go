@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/link"
 )
 
@@ -137,7 +137,7 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 // run starts a host's process and waits until it exits. If it cannot be started, state is nil and
 // err says why.
 func (h *Hosts) run(x *host) (state *os.ProcessState, err error) {
-	output, err := children.NewOutput(h.logOutput(x.place.set.Spec.Name, x))
+	output, err := proctree.NewOutput(h.logOutput(x.place.set.Spec.Name, x))
 	if err != nil {
 		return nil, err
 	}

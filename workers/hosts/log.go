@@ -76,7 +76,7 @@ var fatalSignal = regexp.MustCompile(`^(SIG[A-Z]+)[: ]|^\[signal (SIG[A-Z]+)`)
 // readWithin is how long the rest of the output of a host that has exited is waited for.
 const readWithin = endedWithin / 2
 
-// logOutput returns what logs the standard output and error of a host, for a children.Output.
+// logOutput returns what logs the standard output and error of a host, for a proctree.Output.
 func (h *Hosts) logOutput(name string, x *host) func(text string) {
 	crashed := false // in C code: Go's runtime then lists its goroutines, which helps nobody
 	return func(text string) {

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 	"pogod/internal/link"
 )
 
@@ -147,7 +147,7 @@ func (p *parent) launchLocked(spec []byte) error {
 	p.control = conn.(*net.UnixConn)
 
 	said := &host{} // for its last line
-	output, err := children.NewOutput(p.hosts.logOutput("parent of "+p.name, said))
+	output, err := proctree.NewOutput(p.hosts.logOutput("parent of "+p.name, said))
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func (p *parent) launchLocked(spec []byte) error {
 }
 
 // watch waits for the process to exit, and replaces its hosts if that was unexpected.
-func (p *parent) watch(process *os.Process, output *children.Output) {
+func (p *parent) watch(process *os.Process, output *proctree.Output) {
 	defer output.End(readWithin)
 	state, _ := process.Wait()
 	p.mu.Lock()

@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/internal/children"
-	"pogod/internal/slack"
+	"pogod/internal/proctree"
+	"pogod/internal/timerslack"
 )
 
 // starter starts all processes from one long-lived thread, because the kernel kills a process when
@@ -30,7 +30,7 @@ func newStarter() *starter {
 
 func (s *starter) run() {
 	runtime.LockOSThread()
-	tick := time.Tick(children.ReapEvery)
+	tick := time.Tick(proctree.ReapEvery)
 	var dead []int
 	for {
 		select {
@@ -40,7 +40,7 @@ func (s *starter) run() {
 			}
 			order()
 		case <-tick:
-			dead = children.Reap(dead)
+			dead = proctree.Reap(dead)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = output, output, files
 	started := make(chan error)
-	s.orders <- func() { started <- slack.Usual(cmd.Start) }
+	s.orders <- func() { started <- timerslack.Usual(cmd.Start) }
 	err := <-started
 	return cmd.Process, err
 }

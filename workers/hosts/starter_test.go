@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/proctree"
 )
 
 // What jobs leave behind becomes the node's children, and no zombies when they end, however many
@@ -34,12 +34,12 @@ func TestOrphansAreBuried(t *testing.T) {
 	var dead []int
 	// They die after their parent.
 	for late := time.Now().Add(patience); !within(pids, dead) && time.Now().Before(late); {
-		dead = children.Reap(nil)
+		dead = proctree.Reap(nil)
 	}
 	if !within(pids, dead) {
 		t.Fatalf("%v are dead, want %v: somebody might still wait for them", dead, pids)
 	}
-	children.Reap(dead)
+	proctree.Reap(dead)
 	for _, pid := range pids {
 		if _, err := os.Stat("/proc/" + strconv.Itoa(pid)); err == nil {
 			t.Error(pid, "is a zombie still")

@@ -16,7 +16,7 @@ final class Parse
     private const NUMBER = '(\d+(?:\.\d*)?|\.\d+)';
     private const HOUR = 3600;
 
-    /** The units of pogod.toml (internal/typed/duration.go), in seconds. */
+    /** The units of pogod.toml (internal/parse/duration.go), in seconds. */
     private const UNITS = [
         'ns' => 1e-9,
         'us|µs|μs' => 1e-6,

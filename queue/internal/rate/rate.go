@@ -7,7 +7,7 @@ import (
 	"math"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Rate limits how many jobs are reserved in a time. The zero Rate is no limit.
@@ -29,9 +29,9 @@ var rateUnits = []struct {
 	name   string
 }{{24 * time.Hour, "d"}, {time.Hour, "h"}, {time.Minute, "m"}, {time.Second, "s"}}
 
-// Parse reads a rate as typed.Rate does, and checks its bounds. Its errors begin with a verb.
+// Parse reads a rate as parse.Rate does, and checks its bounds. Its errors begin with a verb.
 func Parse(text string) (Rate, error) {
-	written, err := typed.Rate(text)
+	written, err := parse.Rate(text)
 	if err != nil {
 		return Rate{}, err
 	}
@@ -46,7 +46,7 @@ func Parse(text string) (Rate, error) {
 	return r, nil
 }
 
-// outOfBounds names the bound that a rate breaks. text is what typed.Rate has read it from.
+// outOfBounds names the bound that a rate breaks. text is what parse.Rate has read it from.
 func (r Rate) outOfBounds(text string) error {
 	given := fmt.Sprintf("%.80q", text)
 	if text != r.String() {

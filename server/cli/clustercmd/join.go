@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/terminal"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
 	"pogod/server/cli/remote"
@@ -150,7 +150,7 @@ func remindOfAdvertise(l *local.Node) {
 
 // memberAddress reads the address of another node, whose port may be left out.
 func memberAddress(text string) (string, error) {
-	one, err := typed.Address(text)
+	one, err := parse.Address(text)
 	if err != nil {
 		return "", err
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Group makes cmd a command that only has these subcommands. It checks its arguments itself, so that
@@ -66,7 +66,7 @@ func similarCommand(cmd *cobra.Command, word string) string {
 	if slices.Contains(names, synonym) {
 		return synonym
 	}
-	return typed.Nearest(word, names)
+	return parse.Nearest(word, names)
 }
 
 // NoArgs refuses positional arguments.

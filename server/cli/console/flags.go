@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/api"
 )
 
@@ -102,8 +102,8 @@ func (b *BeforeFlag) Set(text string) error {
 		*b = BeforeFlag{Reload: word}
 		return nil
 	}
-	if !typed.LooksLikeTime(text) {
-		age, err := typed.Duration(text)
+	if !parse.LooksLikeTime(text) {
+		age, err := parse.Duration(text)
 		*b = BeforeFlag{Age: age}
 		if age < 0 {
 			return errors.New("must not be negative")
@@ -111,7 +111,7 @@ func (b *BeforeFlag) Set(text string) error {
 		return err
 	}
 
-	at, err := typed.Time(text)
+	at, err := parse.Time(text)
 	*b = BeforeFlag{At: at.In(time.Local)}
 	if err == nil && (b.At.After(time.Now()) || b.At.Unix() <= 0) {
 		return fmt.Errorf("must be in the last ten years, not %q", text)

@@ -30,21 +30,21 @@ type destination struct {
 	path string   // the name that file gets at the end
 }
 
-// manner is how a backup is written and checked.
-type manner interface {
+// backupFormat is how a backup is written and checked.
+type backupFormat interface {
 	// writer returns what writes the file. total returns the size of the backup.
 	writer(to destination, total func() int64) io.Writer
 	// checking returns what the check of the file reports its progress to.
 	checking(m *console.Meter) func(done, total int64)
 }
 
-// atOnce is the manner of a backup that somebody waits for.
+// atOnce is the format of a backup that somebody waits for.
 type atOnce struct{}
 
 func (atOnce) writer(to destination, _ func() int64) io.Writer   { return &storage.Steady{File: to.file} }
 func (atOnce) checking(m *console.Meter) func(done, total int64) { return m.Set }
 
-// besideNode is the manner of a regular backup: it is gentle, and leaves the node its room.
+// besideNode is the format of a regular backup: it is gentle, and leaves the node its room.
 type besideNode struct{ room room }
 
 func (b besideNode) writer(to destination, total func() int64) io.Writer {
@@ -54,7 +54,7 @@ func (b besideNode) writer(to destination, total func() int64) io.Writer {
 func (besideNode) checking(m *console.Meter) func(done, total int64) { return gently(m.Set) }
 
 // save saves a backup whole, or not at all. It closes the file.
-func save(ctx context.Context, q *ask.Question, to destination, how manner) (doc backupDoc, err error) {
+func save(ctx context.Context, q *ask.Question, to destination, how backupFormat) (doc backupDoc, err error) {
 	f := to.file
 	defer func() {
 		_ = f.Close() // already closed on success

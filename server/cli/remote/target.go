@@ -20,7 +20,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/terminal"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/api"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
@@ -206,7 +206,7 @@ func AdminURL(address string) (*url.URL, error) {
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
 		return nil, fmt.Errorf("must be a URL, as %s, or the path of a socket, not %q", exampleAdmin, address)
 	}
-	if _, err := typed.Address(u.Host); err != nil {
+	if _, err := parse.Address(u.Host); err != nil {
 		return nil, err
 	}
 	return u, nil

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/cli/dotenv"
 	"pogod/server/config"
 )
@@ -122,7 +122,7 @@ func (p *Plan) queuesOf(m *messenger, failures []string) (served, parked []strin
 
 // isPlainName is false for a name that pogod refuses, or that has something unresolved in it.
 func isPlainName(queue string) bool {
-	return typed.CheckName(queue) == nil && !strings.ContainsAny(queue, "%$&@,")
+	return parse.CheckName(queue) == nil && !strings.ContainsAny(queue, "%$&@,")
 }
 
 // separate plans the edits that give each transport a queue of its own, and takes them as made. Transports of AMQP

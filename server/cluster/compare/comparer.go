@@ -41,7 +41,7 @@ type Peers interface {
 // Soundness is the part of *raftfsm.Soundness that a Comparer needs.
 type Soundness interface {
 	IsMarked() bool
-	Pedigree() raftfsm.Pedigree
+	FileOrigin() raftfsm.FileOrigin
 }
 
 // Peer is a member of the cluster, as this node sees it now.

@@ -37,7 +37,7 @@ func TestTheOddMemberRepairsItselfOnce(t *testing.T) {
 		if got := w.repairing(); got != "bw" || !slices.Equal(w.members["b"].marked, []string{"a", "c"}) {
 			w.t.Errorf("%q repair themselves, and b fetches from %q", got, w.members["b"].marked)
 		}
-		if a, b := w.members["a"].Pedigree(), w.members["b"].Pedigree(); a.AgreedAt != r.Entry || b.AgreedAt != 0 {
+		if a, b := w.members["a"].FileOrigin(), w.members["b"].FileOrigin(); a.AgreedAt != r.Entry || b.AgreedAt != 0 {
 			w.t.Errorf("a has agreed at %d, and b at %d", a.AgreedAt, b.AgreedAt)
 		}
 

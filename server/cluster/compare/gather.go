@@ -27,7 +27,7 @@ type progress struct {
 	Digest  raftfsm.Digest `json:"digest"`  // null without one
 
 	KeptFiles int               `json:"kept_files"`
-	Pedigree  *raftfsm.Pedigree `json:"pedigree"` // of its data file
+	FileOrigin  *raftfsm.FileOrigin `json:"pedigree"` // of its data file
 }
 
 // Progress returns how far this node is with hashing its state at an entry, for Peers.Digest on the leader.
@@ -39,10 +39,10 @@ func (c *Comparer) Progress(entry uint64) []byte {
 	}
 	if !p.Behind && !p.Hashing { // the leader uses only the last answer
 		p.KeptFiles = len(c.cfg.KeptFiles())
-		p.Pedigree = new(c.cfg.Soundness.Pedigree())
+		p.FileOrigin = new(c.cfg.Soundness.FileOrigin())
 
 		// A state that is being replaced must not become the right one: all others would wait for it.
-		if c.cfg.Soundness.IsMarked() || p.Pedigree.ReceivedAt >= entry {
+		if c.cfg.Soundness.IsMarked() || p.FileOrigin.ReceivedAt >= entry {
 			p.Digest = nil
 		}
 	}
@@ -52,16 +52,16 @@ func (c *Comparer) Progress(entry uint64) []byte {
 }
 
 // gather returns what all members have to say about their states at an entry.
-func (c *Comparer) gather(ctx context.Context, entry uint64) []testimony {
+func (c *Comparer) gather(ctx context.Context, entry uint64) []memberHash {
 	ctx, cancel := context.WithTimeout(ctx, hashWithin)
 	defer cancel()
 
 	members := c.cfg.Members()
-	all := make([]testimony, len(members))
+	all := make([]memberHash, len(members))
 	var asking sync.WaitGroup
 	for i, m := range members {
 		asking.Go(func() { // one for each member; ended by hashWithin
-			all[i] = testimony{m, c.awaitDigest(ctx, m.ID, entry)}
+			all[i] = memberHash{m, c.awaitDigest(ctx, m.ID, entry)}
 		})
 	}
 	asking.Wait()

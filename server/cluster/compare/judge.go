@@ -10,14 +10,14 @@ import (
 	"pogod/raftfsm"
 )
 
-// testimony is what one member has given to a comparison.
-type testimony struct {
+// memberHash is what one member has given to a comparison.
+type memberHash struct {
 	Peer
 	progress // the zero value if it has not answered
 }
 
 // hash stands for a whole digest. It is "" if there is none.
-func (t *testimony) hash() string {
+func (t *memberHash) hash() string {
 	if t.Digest == nil {
 		return ""
 	}
@@ -29,8 +29,8 @@ func (t *testimony) hash() string {
 }
 
 // judge fills in what the members' digests show. before is the result until now, or nil.
-func (r *Result) judge(all []testimony, before *Result) {
-	right := (&court{all: all, before: before, open: before.openEntry()}).rightDigest(r.Trusted)
+func (r *Result) judge(all []memberHash, before *Result) {
+	right := (&majority{all: all, before: before, open: before.openEntry()}).rightDigest(r.Trusted)
 	var given []raftfsm.Digest
 	for _, t := range all {
 		if t.Digest != nil {
@@ -77,7 +77,7 @@ func (r *Result) judge(all []testimony, before *Result) {
 }
 
 // votersUnlike returns the ids of the voters that have given another digest than this one.
-func votersUnlike(all []testimony, digest raftfsm.Digest) (ids []string) {
+func votersUnlike(all []memberHash, digest raftfsm.Digest) (ids []string) {
 	for _, t := range all {
 		if t.Voter && t.Digest != nil && !maps.Equal(t.Digest, digest) {
 			ids = append(ids, t.ID)
@@ -87,26 +87,26 @@ func votersUnlike(all []testimony, digest raftfsm.Digest) (ids []string) {
 }
 
 // wasUnlike reports whether an undecided member has differed from a voter that has this digest now.
-func (m *Member) wasUnlike(all []testimony, digest raftfsm.Digest) bool {
-	return slices.ContainsFunc(all, func(t testimony) bool {
+func (m *Member) wasUnlike(all []memberHash, digest raftfsm.Digest) bool {
+	return slices.ContainsFunc(all, func(t memberHash) bool {
 		return slices.Contains(m.Unlike, t.ID) && maps.Equal(t.Digest, digest)
 	})
 }
 
 // learn takes over what a member says about itself.
-func (m *Member) learn(t testimony) {
+func (m *Member) learn(t memberHash) {
 	m.ID, m.Name = t.ID, t.Name
 	m.Voter = t.Voter
 	if t.Version != "" {
 		m.Version, m.KeptFiles = t.Version, t.KeptFiles
 	}
-	if t.Pedigree != nil {
-		m.ReceivedEntry = t.Pedigree.ReceivedAt
+	if t.FileOrigin != nil {
+		m.ReceivedEntry = t.FileOrigin.ReceivedAt
 	}
 }
 
 // find notes a verdict of the comparison r.
-func (m *Member) find(r *Result, t testimony, v Verdict, parts []string) {
+func (m *Member) find(r *Result, t memberHash, v Verdict, parts []string) {
 	m.Verdict, m.Parts = v, parts
 	m.Entry, m.Hash = r.Entry, t.hash()
 	m.Unlike = nil

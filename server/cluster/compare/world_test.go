@@ -36,7 +36,7 @@ type member struct {
 	voter, down, behind bool
 	state               raftfsm.Digest
 	hashTakes           time.Duration
-	pedigree            raftfsm.Pedigree // as its data file came
+	fileOrigin            raftfsm.FileOrigin // as its data file came
 	hashed              uint64           // the entry of its digest
 	hashedAt            time.Time        // when that is ready
 	marked              []string         // the sound nodes of its mark; nil: it has none
@@ -91,7 +91,7 @@ func (w *world) start(id, version string) {
 func (w *world) copyFile(from, to string) {
 	w.change(func() {
 		w.members[to].state = w.members[from].state
-		w.members[to].pedigree = raftfsm.Pedigree{ReceivedAt: w.entry}
+		w.members[to].fileOrigin = raftfsm.FileOrigin{ReceivedAt: w.entry}
 	})
 }
 
@@ -146,8 +146,8 @@ func (w *world) repairing() (ids string) {
 	return ids
 }
 
-func (m *member) Pedigree() raftfsm.Pedigree {
-	p := locked(m.w, &m.pedigree)
+func (m *member) FileOrigin() raftfsm.FileOrigin {
+	p := locked(m.w, &m.fileOrigin)
 	if agreed := Find(m.Comparison(), m.id).AgreedAt; agreed > p.ReceivedAt {
 		p.AgreedAt = agreed
 	}

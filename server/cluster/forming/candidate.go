@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 	"pogod/internal/wake"
 	"pogod/server/cluster/identity"
 )
@@ -193,7 +193,7 @@ func (c *Candidate) self() identity.Peer {
 func (c *Candidate) accept(ln net.Listener, serving *sync.WaitGroup) {
 	open, closed := context.WithCancel(context.Background())
 	defer closed()
-	crowd := stranger.NewCrowd(askers)
+	crowd := unauthenticated.NewCrowd(askers)
 	for {
 		conn, err := ln.Accept()
 		if errors.Is(err, net.ErrClosed) {

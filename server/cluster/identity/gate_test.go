@@ -24,7 +24,7 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 )
 
 // The joining node trusts the token's CA alone, and says nothing to anybody else.
@@ -252,12 +252,12 @@ func TestWrongTokensKeepNobodyOut(t *testing.T) {
 		}
 		return answer.Error, time.Since(began)
 	}
-	for range stranger.MaxFailures {
+	for range unauthenticated.MaxFailures {
 		if told, _ := try(make([]byte, secretSize)); told != errUnknown.Error() {
 			t.Fatal(told)
 		}
 	}
-	if told, took := try(make([]byte, secretSize)); told != errUnknown.Error() || took < stranger.Pause {
+	if told, took := try(make([]byte, secretSize)); told != errUnknown.Error() || took < unauthenticated.Pause {
 		t.Errorf("one wrong token more was told %q, after %s", told, took)
 	}
 	if told, _ := try(issue(t, g.tokens)); told != "" {

@@ -18,7 +18,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/datadir"
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 )
 
 const (
@@ -67,8 +67,8 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit A
 
 	k, err := t.claim(r.Secret)
 	if err != nil {
-		if t.failures.Add(stranger.NetworkOf(conn.RemoteAddr()), t.now()) {
-			stranger.Hold(ctx)
+		if t.failures.Add(unauthenticated.NetworkOf(conn.RemoteAddr()), t.now()) {
+			unauthenticated.Hold(ctx)
 		}
 		return nil, err
 	}

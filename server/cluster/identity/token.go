@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"pogod/internal/stranger"
+	"pogod/internal/unauthenticated"
 )
 
 const (
@@ -29,7 +29,7 @@ type Tokens struct {
 	pin [sha256.Size]byte
 	now func() time.Time
 
-	failures stranger.Failures // wrong tokens
+	failures unauthenticated.Failures // wrong tokens
 
 	mu   sync.Mutex // guards made
 	made []*token   // oldest first, at most maxTokens; used and expired ones stay, for a clearer error

@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/internal/slack"
+	"pogod/internal/timerslack"
 )
 
 // File is one program, or the extension.
@@ -150,7 +150,7 @@ func (s *Set) Restart(env []string) error {
 		}
 	}
 	env = append(env, inheritEnv+"="+string(text))
-	return slack.Usual(func() error { return syscall.Exec(s.Locate(s.Pogod.Path), os.Args, env) })
+	return timerslack.Usual(func() error { return syscall.Exec(s.Locate(s.Pogod.Path), os.Args, env) })
 }
 
 // Inherited returns the set of the process that this one has replaced, if Restart started it. Call it before any child

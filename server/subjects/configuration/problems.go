@@ -16,7 +16,7 @@ var (
 	restart  = &subjects.Kind{Name: "restart_needed"}
 	replaced = &subjects.Kind{Name: "programs_replaced", Over: "the programs on the disk are those that run again"}
 	misfit   = &subjects.Kind{Name: "role_misfit"}
-	machine  = &subjects.Kind{Name: "machine", About: "{}"}
+	machine  = &subjects.Kind{Name: api.OfMachine, About: "{}"}
 )
 
 func (s *subject) problems() (all []subjects.Problem) {
@@ -41,7 +41,7 @@ func (s *subject) problems() (all []subjects.Problem) {
 // machineEvery is how often the machine is checked.
 const machineEvery = 10 * time.Second
 
-// checkMachine makes hints. What is wrong with a machine lasts, and must not hide what has just gone wrong.
+// checkMachine makes hints of warnings, because those last, and must not hide what has just gone wrong.
 func (s *subject) checkMachine() {
 	if time.Since(s.probed) < machineEvery {
 		return
@@ -50,9 +50,12 @@ func (s *subject) checkMachine() {
 
 	var all []subjects.Problem
 	for _, f := range s.Machine() {
+		if f.Level == api.Warning {
+			f.Level = api.Hint
+		}
 		if f.Level != api.OK {
 			all = append(all, subjects.Problem{
-				Kind: machine, Name: f.Check, Level: api.Hint, Text: f.Check + ": " + f.Text, Advice: f.Advice,
+				Kind: machine, Name: f.Check, Level: f.Level, Text: f.Check + ": " + f.Text, Advice: f.Advice,
 			})
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/call"
@@ -45,7 +45,7 @@ func (h filters) readUpperBound(text string, f *queue.Filter) (err error) {
 	}
 
 	age, err := readBefore(text)
-	if err != nil || !typed.LooksLikeTime(text) {
+	if err != nil || !parse.LooksLikeTime(text) {
 		f.Age = age
 		return err
 	}
@@ -73,9 +73,9 @@ func readBefore(text string) (time.Duration, error) {
 }
 
 func ageOf(text string) (time.Duration, error) {
-	if !typed.LooksLikeTime(text) {
-		return typed.Duration(text)
+	if !parse.LooksLikeTime(text) {
+		return parse.Duration(text)
 	}
-	at, err := typed.Time(text)
+	at, err := parse.Time(text)
 	return time.Since(at.In(time.UTC)), err
 }

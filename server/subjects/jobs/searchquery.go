@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/queue"
 	"pogod/queue/search"
 	"pogod/server/api"
@@ -115,13 +115,13 @@ func (s *searchRequest) readWords(text string) bool {
 
 func (s *searchRequest) readUnnamed(text string) bool {
 	var err error
-	s.Unnamed, err = typed.Bool(text)
+	s.Unnamed, err = parse.Bool(text)
 	return err == nil && !(s.Unnamed && s.Name+s.NamePart != "")
 }
 
 func traitReader(into *search.Trait) func(text string) bool {
 	return func(text string) bool {
-		has, err := typed.Bool(text)
+		has, err := parse.Bool(text)
 		*into = search.Without
 		if has {
 			*into = search.With
@@ -137,20 +137,20 @@ func (s *searchRequest) readOrder(text string) bool {
 
 func (s *searchRequest) readContents(text string) bool {
 	var err error
-	s.contents, err = typed.Bool(text)
+	s.contents, err = parse.Bool(text)
 	return err == nil
 }
 
 func (s *searchRequest) readWide(text string) bool {
 	var err error
-	s.wide, err = typed.Bool(text)
+	s.wide, err = parse.Bool(text)
 	return err == nil
 }
 
 func switchReader(to *bool) func(text string) bool {
 	return func(text string) bool {
 		var err error
-		*to, err = typed.Bool(text)
+		*to, err = parse.Bool(text)
 		return err == nil
 	}
 }
@@ -177,7 +177,7 @@ func checkPinned(given url.Values) error {
 		return nil
 	}
 	for _, name := range []string{"since", "before"} {
-		if given.Has(name) && !typed.LooksLikeTime(given.Get(name)) {
+		if given.Has(name) && !parse.LooksLikeTime(given.Get(name)) {
 			return call.BadRequest("%s must be a time beside until or cursor, or it would move: "+
 				"send the %[1]s of the first answer", name)
 		}

@@ -41,11 +41,14 @@ func (ps *subject) problems() (all []subjects.Problem) {
 		})
 	}
 
-	if !ps.Stopping() { // then the idle processes have ended, while others finish their jobs
-		for _, w := range ps.workers() {
+	isStopping := ps.Stopping() // then the idle processes have ended, while others finish their jobs
+	for _, w := range ps.workers() {
+		if w.Stalled || !isStopping {
 			all = append(all, ofWorker(&w)...)
 		}
-		for _, p := range ps.pools() {
+	}
+	for _, p := range ps.pools() {
+		if !isStopping {
 			all = append(all, ofScript(poolFails, "pool", p.Name, p.Waiting+p.Running, p.Processes, p.LastError)...)
 		}
 	}

@@ -34,13 +34,17 @@ func (s *subject) problems() (all []subjects.Problem) {
 	if advice := s.Restored(); advice != "" {
 		all = append(all, subjects.Problem{Kind: restored, Text: "work is still paused since a restore", Advice: advice})
 	}
-	for _, name := range s.Unserved() {
+	unserved := s.Unserved()
+	for _, name := range unserved[:min(len(unserved), api.MostNamed)] {
 		all = append(all, subjects.Problem{
 			Kind: noWorker, Name: name, Text: "no worker takes the jobs of queue " + name,
 			Advice: `in pogod.toml, add queues = ["` + name + `"] to a [[worker]], or extend its list, and run ` +
 				`"pogod config reload". If its workers are remote, or run outside pogod, start them with that queue. ` +
 				`If the jobs are meant to wait, use "pogod queue pause", or set parked = true for the queue`,
 		})
+	}
+	if more := len(unserved) - api.MostNamed; more > 0 {
+		all = append(all, subjects.Summary(&subjects.Problem{Kind: noWorker}, more))
 	}
 	return slices.Concat(all, s.ofHistory.Get(), s.ofCounts.Get())
 }

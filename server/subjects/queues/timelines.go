@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"pogod/internal/command"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/api"
 	"pogod/server/call"
 	"pogod/server/history"
@@ -28,7 +28,7 @@ func (h timelines) handlers() []call.Handler {
 
 func (h timelines) historyPlot(c *call.Call) (call.JSON[history.Plot], error) {
 	aQueue := func(text string) (string, bool) {
-		return text, text == "" || typed.CheckName(strings.TrimPrefix(text, command.RunQueues)) == nil
+		return text, text == "" || parse.CheckName(strings.TrimPrefix(text, command.RunQueues)) == nil
 	}
 	aName := func(text string) (string, bool) { return text, len(text) <= command.MaxName }
 

@@ -8,7 +8,7 @@ import (
 	"pogod/cron/slots"
 	"pogod/internal/command"
 	"pogod/internal/lists"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/api"
 	"pogod/server/call"
 )
@@ -66,11 +66,11 @@ func (h backfills) backfillBy(
 
 // backfillRange reads from and to. A time without a zone is in the schedule's, and to includes all of a day.
 func (h backfills) backfillRange(c *call.Call) (from, to time.Time, err error) {
-	first, err := typed.Time(c.Query("from"))
+	first, err := parse.Time(c.Query("from"))
 	if err != nil {
 		return from, to, call.BadRequest("from %v", err)
 	}
-	last, err := typed.Time(c.Query("to"))
+	last, err := parse.Time(c.Query("to"))
 	if err != nil {
 		return from, to, call.BadRequest("to %v", err)
 	}

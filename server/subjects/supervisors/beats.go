@@ -14,8 +14,8 @@ const (
 	// endBefore is how long before the end of its lease a job is overdue. Its process is then gone, and its output
 	// kept, before another worker can get it.
 	endBefore = 5 * time.Second
-	// calmFor is how long after an outage no job is overdue. The leader lets no lease end for 30 seconds.
-	calmFor = 30*time.Second - endBefore
+	// stableFor is how long after an outage no job is overdue. The leader lets no lease end for 30 seconds.
+	stableFor = 30*time.Second - endBefore
 )
 
 // The errors of Beat, beside those of Config.CatchUp.
@@ -30,6 +30,9 @@ var (
 // are stopping.
 func (r *Registry) Beat(ctx context.Context, beat *api.Beat) (api.BeatAnswer, error) {
 	if !r.cfg.InTouch() {
+		if beat.Stopped {
+			_, _, _ = r.note(beat) // it does not come again
+		}
 		return api.BeatAnswer{}, ErrOutOfTouch
 	}
 
@@ -77,12 +80,12 @@ func (r *Registry) answer(s *supervisor, beat *api.Beat, jobs []heldJob) api.Bea
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isCalm := r.cfg.Clock.Mono()-r.calm.since >= calmFor && r.calm.term == r.cfg.Term()
+	isStable := r.cfg.Clock.Mono()-r.stableLeader.since >= stableFor && r.stableLeader.term == r.cfg.Term()
 	for _, j := range jobs {
 		s.see(j.process, j.Queue)
 		a.Jobs = append(a.Jobs, api.SupervisedJob{
 			Process: j.process, Queue: j.Queue, Delivery: j.ID(), Timeout: j.Timeout.Seconds(),
-			End: endOf(j.Delivery, clusterTime, isCalm), IsAhead: j.IsAhead,
+			End: endOf(j.Delivery, clusterTime, isStable), IsAhead: j.IsAhead,
 		})
 	}
 
@@ -98,11 +101,11 @@ func (r *Registry) answer(s *supervisor, beat *api.Beat, jobs []heldJob) api.Bea
 	return a
 }
 
-func endOf(d *queue.Delivery, clusterTime int64, isCalm bool) string {
+func endOf(d *queue.Delivery, clusterTime int64, isStable bool) string {
 	switch {
 	case d.Stopping:
 		return api.EndCancelled
-	case isCalm && !d.IsRenewed() && d.LeaseEnd()-clusterTime <= endBefore.Milliseconds():
+	case isStable && !d.IsRenewed() && d.LeaseEnd()-clusterTime <= endBefore.Milliseconds():
 		return api.EndOverdue
 	}
 	return ""

@@ -11,7 +11,7 @@ import (
 
 	"pogod/internal/jsontext"
 	"pogod/internal/lists"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/call"
@@ -55,7 +55,7 @@ func checkBeat(beat *api.Beat) error {
 	processes := 0
 	for _, c := range beat.Commands {
 		processes += len(c.Running)
-		if err := typed.CheckName(c.Name); err != nil {
+		if err := parse.CheckName(c.Name); err != nil {
 			return fmt.Errorf("the name of a command %w", err)
 		}
 	}

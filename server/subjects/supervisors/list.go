@@ -134,18 +134,23 @@ type Silence struct {
 	IsCertain  bool // this node has been in touch for long enough to hear of it
 }
 
-// Silent returns the silent supervisors that List has, sorted by name. It leaves out one without jobs whose machine has
-// started another since: its service manager has replaced it.
+// Silent returns the silent supervisors, sorted by name. It leaves out one without jobs whose machine has started
+// another since: its service manager has replaced it.
 func (r *Registry) Silent() (all []Silence) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
 	now := r.cfg.Clock.Mono()
+	newest := map[string]time.Duration{} // by machine
+	for name, s := range r.byName {
+		newest[path.Dir(name)] = max(newest[path.Dir(name)], s.knownAt)
+	}
+
+	isCertain := now-r.stableLeader.since >= 2*tellEvery && now-r.stableLeader.lookedAt < stalledFrom
 	for name, s := range r.byName {
 		silence := now - s.heardAt
-		isGone := s.beat == nil || s.beat.Stopped || silence >= keptFor
-		if silence >= silentFrom && (s.jobs > 0 || !isGone && !r.hasSuccessor(s, now)) {
-			isCertain := now-r.calm.since >= 2*tellEvery && now-r.calm.lookedAt < stalledFrom
+		isMissed := s.beat != nil && !s.beat.Stopped && newest[path.Dir(name)] <= s.heardAt && silence < missedFor
+		if silence >= silentFrom && (s.jobs > 0 || isMissed) {
 			all = append(all, Silence{name, silence, s.jobs, isCertain})
 		}
 	}
@@ -153,12 +158,3 @@ func (r *Registry) Silent() (all []Silence) {
 	return all
 }
 
-// hasSuccessor needs mu.
-func (r *Registry) hasSuccessor(s *supervisor, now time.Duration) bool {
-	for _, other := range r.byName {
-		if other.knownAt > s.heardAt && now-other.heardAt < silentFrom && path.Dir(other.name) == path.Dir(s.name) {
-			return true
-		}
-	}
-	return false
-}

@@ -40,6 +40,22 @@ func TestWhichSupervisorsAreSilent(t *testing.T) {
 	finds(pod + " false")
 	w.pass(15, beats(successor, false))
 	finds(pod + " true")
+	w.pass(600, beats(successor, false))
+	finds(pod + " true")
 	w.pass(6, beats(successor, false), beats(pod, false))
+	finds("")
+
+	// One stops during an outage, in which the other node hears nothing.
+	w.isOut, w.isSilent = true, true
+	w.beats++
+	if _, err := w.follower.Beat(t.Context(), &api.Beat{Supervisor: pod, Number: w.beats, Stopped: true}); err == nil {
+		t.Error("a node that is out of touch answers a beat")
+	}
+	w.pass(60)
+	w.isOut, w.isSilent = false, false
+	w.pass(20, beats(successor, false))
+	finds("")
+
+	w.pass(int(missedFor.Seconds()))
 	finds("")
 }

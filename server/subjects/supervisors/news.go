@@ -28,7 +28,7 @@ type news struct {
 }
 
 func (s *supervisor) takeNews(now time.Duration) news {
-	s.isUntold, s.toldAt = false, now
+	s.isUntold, s.toldAt = s.hasStopped(), now // a member that missed its stop would take it for silent
 	n := news{Supervisor: s.name, AgoMS: (now - s.heardAt).Milliseconds(), Beat: s.beat, Seen: maps.Clone(s.seen)}
 
 	n.bytes = s.bytes + len(s.name)

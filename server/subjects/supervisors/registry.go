@@ -56,7 +56,7 @@ type Registry struct {
 	mu     sync.Mutex // guards the rest, and the supervisors
 	byName map[string]*supervisor
 	bytes  int // of their beats
-	calm   calm
+	stableLeader stableLeader
 
 	accepts map[*acceptor]struct{} // under way
 }
@@ -93,7 +93,7 @@ func New(cfg Config) *Registry {
 		cfg: cfg, jobs: heldJobs{state: cfg.State, clock: cfg.Clock}, byName: map[string]*supervisor{},
 		accepts: map[*acceptor]struct{}{},
 	}
-	r.calm.since = cfg.Clock.Mono()
+	r.stableLeader.since = cfg.Clock.Mono()
 	return r
 }
 
@@ -130,7 +130,7 @@ func (r *Registry) CheckPoll(worker string) error {
 	}
 
 	s.heardAt = now
-	if now-max(s.knownAt, r.calm.since) < 3*tellEvery {
+	if now-max(s.knownAt, r.stableLeader.since) < 3*tellEvery {
 		return ErrNoBeatYet
 	}
 	return api.ErrOtherCluster

@@ -48,7 +48,7 @@ func ofSilence(s Silence) subjects.Problem {
 		Text: fmt.Sprintf("supervisor %s has been silent for %s, and holds %s",
 			subjects.Quoted(s.Supervisor), subjects.Lasting(s.For), subjects.Counted(uint64(s.Jobs), "job")),
 		Advice: `see whether its machine is up and reaches the nodes, and whether "pogod work" runs there`,
-		Public: `a supervisor of remote workers is silent: "pogod queue workers" names it`,
+		Public: `a supervisor of remote workers is silent: "pogod doctor" names it`,
 	}
 	if !s.IsCertain {
 		p.Stage = subjects.Fading

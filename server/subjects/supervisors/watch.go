@@ -15,14 +15,16 @@ const (
 	lookEvery = time.Second
 	// stalledFrom is a gap between two looks in which this process cannot have heard anybody.
 	stalledFrom = 5 * time.Second
-	// keptFor is how long a silent supervisor without a job is remembered.
+	// keptFor is how long a supervisor without a job is listed while it is silent, or remembered after its stop.
 	keptFor = 2 * time.Minute
+	// missedFor is how long its silence is a problem. A machine that was given up must not be one for ever.
+	missedFor = time.Hour
 	// mostFreed is how many jobs one look frees, all at once.
 	mostFreed = 256
 )
 
-// calm is the time for which this node has been in touch with one leader. Only that counts against a supervisor.
-type calm struct {
+// stableLeader is the time for which this node has been in touch with one leader. Only that counts against a supervisor.
+type stableLeader struct {
 	since, lookedAt time.Duration
 	term            uint64
 }
@@ -40,14 +42,14 @@ func (r *Registry) look(ctx context.Context) {
 
 	r.mu.Lock()
 	now := r.cfg.Clock.Mono()
-	if !works || term != r.calm.term || now-r.calm.lookedAt >= stalledFrom {
-		r.calm.since = now
+	if !works || term != r.stableLeader.term || now-r.stableLeader.lookedAt >= stalledFrom {
+		r.stableLeader.since = now
 	}
-	r.calm.lookedAt, r.calm.term = now, term
+	r.stableLeader.lookedAt, r.stableLeader.term = now, term
 
 	r.noteLosses(takenFrom)
 	silent, renewals := r.jobsOfSilent(jobs, now), r.dueRenewals(jobs, now, clusterTime)
-	r.forget(jobs, now)
+	r.forget(jobs, now, works)
 	due, isEmpty := r.dueNews(now), len(r.byName) == 0
 	r.mu.Unlock()
 
@@ -85,7 +87,7 @@ func (r *Registry) noteLosses(takenFrom []string) {
 func (r *Registry) jobsOfSilent(jobs bySupervisor, now time.Duration) (silent []heldJob) {
 	for name, held := range jobs {
 		s := r.find(name)
-		if s.freeAfter == 0 || now-max(s.heardAt, r.calm.since) < s.freeAfter || s.isSpared {
+		if s.freeAfter == 0 || now-max(s.heardAt, r.stableLeader.since) < s.freeAfter || s.isSpared {
 			continue
 		}
 
@@ -103,15 +105,19 @@ func (r *Registry) jobsOfSilent(jobs bySupervisor, now time.Duration) (silent []
 
 // forget drops the supervisors that are gone. One whose process has lost a job may come back to end it, and stays for
 // as long as there is much room. mu is held.
-func (r *Registry) forget(jobs bySupervisor, now time.Duration) {
+func (r *Registry) forget(jobs bySupervisor, now time.Duration, isInTouch bool) {
 	hasRoom := len(r.byName) < mostSupervisors/10 && r.bytes < mostBeatBytes/10
 	for name, s := range r.byName {
 		s.jobs = len(jobs[name])
 		kept := keptFor
-		if s.beat != nil && s.beat.Stopped {
+		switch {
+		case !hasRoom && s.hasStopped():
 			kept = 2 * tellEvery // older news must not bring it back
-		} else if hasRoom && s.hasLosses() {
+		case !hasRoom || s.hasStopped():
+		case s.hasLosses():
 			kept = api.MostFreeAfter
+		case s.beat != nil && isInTouch: // otherwise this node may have missed its stop
+			kept = missedFor
 		}
 
 		if s.jobs == 0 && now-s.heardAt >= kept {
@@ -120,6 +126,8 @@ func (r *Registry) forget(jobs bySupervisor, now time.Duration) {
 		}
 	}
 }
+
+func (s *supervisor) hasStopped() bool { return s.beat != nil && s.beat.Stopped }
 
 func (s *supervisor) hasLosses() bool {
 	for _, p := range s.processes {

@@ -10,7 +10,7 @@ import (
 	"runtime"
 
 	"pogod/internal/link"
-	"pogod/internal/slack"
+	"pogod/internal/timerslack"
 )
 
 // Command is the hidden command that a node starts as its HTTP server. It passes requests for pages
@@ -35,7 +35,7 @@ func Command(ctx context.Context) error {
 	}
 	_ = f.Close() // FileListener has its own descriptor
 
-	slack.Widen() // else Go's monitor thread takes the processor from PHP every 20 us while requests come
+	timerslack.Widen() // else Go's monitor thread takes the processor from PHP every 20 us while requests come
 
 	// The live heap is small, so Go would collect garbage every few hundred requests. This ballast
 	// makes that rarer, and costs no memory because it is never touched.

@@ -20,9 +20,9 @@ import (
 // privateSuffix ends the name of an account's key in the vault.
 const privateSuffix = ".key"
 
-// account returns the cluster's account. Each errand registers the stored key anew: an authority answers with the
+// account returns the cluster's account. Each request registers the stored key anew: an authority answers with the
 // account that it has for the key, and makes one if it has lost it.
-func (e *errand) account(ctx context.Context) (acme.Account, error) {
+func (e *acmeRequest) account(ctx context.Context) (acme.Account, error) {
 	secrets, err := e.Vault.Read()
 	if err := cmp.Or(err, e.authority.closed); err != nil {
 		return acme.Account{}, err
@@ -50,7 +50,7 @@ func (e *errand) account(ctx context.Context) (acme.Account, error) {
 	return account, nil
 }
 
-func (e *errand) register(ctx context.Context, keyPEM []byte) (account acme.Account, err error) {
+func (e *acmeRequest) register(ctx context.Context, keyPEM []byte) (account acme.Account, err error) {
 	if account.PrivateKey, err = keyIn(keyPEM); err != nil {
 		return account, err
 	}
@@ -62,7 +62,7 @@ func (e *errand) register(ctx context.Context, keyPEM []byte) (account acme.Acco
 }
 
 // storeKey stores an account's key, if that has changed.
-func (e *errand) storeKey(ctx context.Context, name string, key []byte) error {
+func (e *acmeRequest) storeKey(ctx context.Context, name string, key []byte) error {
 	secrets, err := e.Vault.Read()
 	if err != nil || bytes.Equal(secrets[name+privateSuffix], key) {
 		return err
@@ -72,7 +72,7 @@ func (e *errand) storeKey(ctx context.Context, name string, key []byte) error {
 
 // rollOver gives the account a new key. With the leaked one, others could get certificates without a challenge.
 // An authority that cannot do that still issues certificates, and is asked again with the next order.
-func (e *errand) rollOver(ctx context.Context, name string, account acme.Account, next []byte) (acme.Account, error) {
+func (e *acmeRequest) rollOver(ctx context.Context, name string, account acme.Account, next []byte) (acme.Account, error) {
 	key, err := keyIn(next)
 	if err != nil {
 		return account, err
@@ -105,11 +105,11 @@ func (e *errand) rollOver(ctx context.Context, name string, account acme.Account
 	})
 }
 
-// rolloverRepeats is how many errands in a row may fail for the account's new key. No certificate expires for it.
+// rolloverRepeats is how many requests in a row may fail for the account's new key. No certificate expires for it.
 const rolloverRepeats = 2
 
 // mayPass reports whether a change of the account's key that has failed is worth a pause and a repeat.
-func (e *errand) mayPass(ctx context.Context, failure error) bool {
+func (e *acmeRequest) mayPass(ctx context.Context, failure error) bool {
 	directory, _ := e.authority.GetDirectory(ctx) // the account has fetched it
 	return directory.KeyChange != "" && !isRefusal(failure) && e.found.orders+e.found.revocations < rolloverRepeats
 }

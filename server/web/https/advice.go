@@ -19,7 +19,7 @@ const (
 )
 
 // askAdvice asks the authority when to renew the certificate (RFC 9773). After a failure, the last advice stands.
-func (e *errand) askAdvice(life, ctx context.Context) error {
+func (e *acmeRequest) askAdvice(life, ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, adviceWithin)
 	defer cancel()
 	advice, err := e.authority.advice(ctx, e.found.pem)
@@ -49,7 +49,7 @@ func (e *errand) askAdvice(life, ctx context.Context) error {
 
 // advicePause returns when to ask again after a request that ended with err (RFC 9773, section 4.3). The Retry-After of
 // a failure can only make the pause longer.
-func (e *errand) advicePause(err error) time.Duration {
+func (e *acmeRequest) advicePause(err error) time.Duration {
 	asked := min(e.authority.retryAfter, longestPause)
 	if err != nil && e.authority.isTemporary(err) {
 		return max(e.backoff.next(e.key, e.Now()), asked)

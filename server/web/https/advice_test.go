@@ -124,5 +124,5 @@ func TestAdviceWaitsForTheOrderOfAnotherDomain(t *testing.T) {
 	w := advisedWorld(t)
 	w.now = time.UnixMilli(w.record().adviceAt)
 	w.cfg.Settings().Domains = []string{shop, "new.test"}
-	expect(t, w.errand().run(t.Context()), errNotDue)
+	expect(t, w.acmeRequest().run(t.Context()), errNotDue)
 }

@@ -32,7 +32,7 @@ func Roots(s *config.HTTPS) (roots *x509.CertPool, err error) {
 	return roots, nil
 }
 
-// authority is the client of one errand. It sees each answer, because acmez passes on no Retry-After.
+// authority is the client of one request. It sees each answer, because acmez passes on no Retry-After.
 type authority struct {
 	*acme.Client
 	transport *http.Transport

@@ -6,7 +6,7 @@ import "time"
 const adviceTries = 5
 
 // backoff counts the temporary failures of requests for advice, by the key of the domain. Each node counts its own:
-// the pause is stored, so a restart or another node only adds a few tries. Only the goroutine of the errands uses it.
+// the pause is stored, so a restart or another node only adds a few tries. Only the goroutine of the requests uses it.
 type backoff struct {
 	failed map[string]failures
 }

@@ -74,7 +74,7 @@ func TestReplacementOvertakesAnOrder(t *testing.T) {
 				w.replace(Replacement{Revoke: true})
 				return false
 			})
-			expect(t, w.errand().run(t.Context()), nil)
+			expect(t, w.acmeRequest().run(t.Context()), nil)
 			if e := w.entry(); e.Serial != "01" || !e.Replacing {
 				t.Fatalf("the order has undone the request: %+v", e)
 			}

@@ -90,24 +90,24 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// errand is one of a node that remembers nothing but its failed requests for advice. Its short waits take no time.
-func (w *world) errand() *errand {
-	e := (&Keeper{cfg: w.cfg}).newErrand(w.cfg.Settings(), shop)
+// acmeRequest is one of a node that remembers nothing but its failed requests for advice. Its short waits take no time.
+func (w *world) acmeRequest() *acmeRequest {
+	e := (&Keeper{cfg: w.cfg}).newRequest(w.cfg.Settings(), shop)
 	e.backoff = &w.backoff
 	e.after = func(time.Duration) <-chan time.Time { return time.After(0) }
 	return e
 }
 
-// work runs errands until none is due.
+// work runs requests until none is due.
 func (w *world) work() {
 	w.t.Helper()
 	for range 10 {
-		if err := w.errand().run(w.t.Context()); err != nil {
+		if err := w.acmeRequest().run(w.t.Context()); err != nil {
 			expect(w.t, err, errNotDue)
 			return
 		}
 	}
-	w.t.Fatal("there is no end of errands")
+	w.t.Fatal("there is no end of requests")
 }
 
 // pass lets time pass in steps, and works after each.

@@ -3,18 +3,18 @@
 // acmez speaks to the authority. This package decides when, and takes an order through its steps, so that any node can
 // go on where another has stopped. All that nodes share is in the vault:
 //
-//	turn                       which errand runs, and until when
+//	turn                       which request runs, and until when
 //	domain/NAME DIRECTORY      a domain's record with one authority: its certificate, order, pauses and former keys
 //	acme/...                   accounts
 //	rollover DIRECTORY         the key that an account is to get
 //
-// Any node with domains may take the turn for an errand. It stores the pause of a failed order before it asks the
+// Any node with domains may take the turn for a request. It stores the pause of a failed order before it asks the
 // authority, so its death counts as a failure. A node that has lost the turn can store nothing more but a newer
 // certificate.
 //
 // Each order has a new key, which is stored before the authority sees it. So the record knows every key that may have a
 // certificate, fetched or not. A request for a replacement is one change of the record: it takes the key from the
-// order, and raises a number. An errand that has found another number can no longer store an order or a certificate.
+// order, and raises a number. A request that has found another number can no longer store an order or a certificate.
 //
 // Each node copies the certificates into files, from which its front serves. That needs no quorum.
 package https
@@ -55,7 +55,7 @@ type Keeper struct {
 	reloaded atomic.Int64      // the cluster time of the last reload
 	copied   map[string]copied // by domain; only copyAll uses it
 	statuses atomic.Pointer[[]Status]
-	unstored atomic.Pointer[error] // why the last errand could not be stored
+	unstored atomic.Pointer[error] // why the last request could not be stored
 	catching chan struct{}         // a place for each request that waits for CatchUp; further ones wait for a place
 
 	backoff backoff

@@ -32,18 +32,18 @@ func testConfig(t *testing.T) (cfg Config, pass func(time.Duration)) {
 	}, func(d time.Duration) { now = now.Add(d) }
 }
 
-// restarted returns an errand of a node that remembers nothing.
-func restarted(cfg Config, domain string) *errand { return New(cfg).newErrand(cfg.Settings(), domain) }
+// restarted returns a request of a node that remembers nothing.
+func restarted(cfg Config, domain string) *acmeRequest { return New(cfg).newRequest(cfg.Settings(), domain) }
 
-func takesTurn(t *testing.T, e *errand, want error) {
+func takesTurn(t *testing.T, e *acmeRequest, want error) {
 	t.Helper()
 	_, err := e.takeTurn(t.Context())
 	expect(t, err, want)
 }
 
-func keeps(t *testing.T, e *errand, issued record) {
+func keeps(t *testing.T, e *acmeRequest, issued record) {
 	t.Helper()
-	expect(t, (&ordering{errand: e}).keep(t.Context(), issued), nil)
+	expect(t, (&ordering{acmeRequest: e}).keep(t.Context(), issued), nil)
 }
 
 func expect(t *testing.T, err, want error) {
@@ -87,7 +87,7 @@ func TestReloadRepeatsAnOrderOnce(t *testing.T) {
 			nodes[half-40].Reloaded()
 		}
 		for _, k := range nodes {
-			if k.newErrand(cfg.Settings(), "shop.test").run(t.Context()) == nil {
+			if k.newRequest(cfg.Settings(), "shop.test").run(t.Context()) == nil {
 				minutes = append(minutes, half/2)
 			}
 		}
@@ -105,7 +105,7 @@ func TestCaughtUpOnlyWithTheFiles(t *testing.T) {
 	cfg.Fresh = func() bool { return fresh }
 	k := New(cfg)
 
-	keeps(t, k.newErrand(cfg.Settings(), "shop.test"), record{pem: []byte("pair")})
+	keeps(t, k.newRequest(cfg.Settings(), "shop.test"), record{pem: []byte("pair")})
 	if fresh = true; k.CaughtUp() {
 		t.Error("it has caught up without its files")
 	}
@@ -155,7 +155,7 @@ func TestOrderOutlastsElections(t *testing.T) {
 	w := newWorld(t)
 	replica := vaulttest.Open(t)
 	w.cfg.Vault = vault.NewClient(&unsure{Proposer: replica}, replica)
-	expect(t, w.errand().run(t.Context()), nil)
+	expect(t, w.acmeRequest().run(t.Context()), nil)
 
 	w.has(1)
 	if s, _ := w.cfg.Vault.Read(); s[turnKey] != nil || len(w.record().formers) != 0 {

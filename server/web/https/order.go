@@ -36,10 +36,10 @@ type deadOrder struct{ error }
 
 // ordering is the task that places an order, or goes on with the stored one.
 type ordering struct {
-	*errand
+	*acmeRequest
 	order  order
 	signer acme.Account
-	told   string        // the proof of the challenge that this errand has answered
+	told   string        // the proof of the challenge that this request has answered
 	waited time.Duration // for the authority, in all
 }
 
@@ -60,7 +60,7 @@ func (o *ordering) run(life, ctx context.Context) error {
 	return o.setBack(life, err)
 }
 
-// unlessReplaced is nil for errReplaced: the next errand does what is wanted now.
+// unlessReplaced is nil for errReplaced: the next request does what is wanted now.
 func unlessReplaced(err error) error {
 	if errors.Is(err, errReplaced) {
 		return nil
@@ -220,7 +220,7 @@ func (o *ordering) wait(ctx context.Context) error {
 	pause := cmp.Or(o.authority.retryAfter, min(max(o.waited/2, firstPoll), longestPoll))
 	o.waited += pause
 
-	if o.waited > errandWithin/2 || !wake.Wait(ctx, o.after(pause)) {
+	if o.waited > requestWithin/2 || !wake.Wait(ctx, o.after(pause)) {
 		return errSlow
 	}
 	return nil
@@ -251,7 +251,7 @@ func (o *ordering) authorize(ctx context.Context, state acme.Order) error {
 }
 
 // answer gives all nodes the proof of a challenge, and then tells the authority. Some authorities call a challenge
-// pending while they check it, so one errand tells it only once.
+// pending while they check it, so one request tells it only once.
 func (o *ordering) answer(ctx context.Context, c acme.Challenge) error {
 	if o.told == c.KeyAuthorization {
 		return nil

@@ -68,7 +68,7 @@ func TestRetryAfterIsFollowed(t *testing.T) {
 			k := New(w.cfg)
 			k.Reloaded()
 			w.replace(Replacement{})
-			expect(t, k.newErrand(w.cfg.Settings(), shop).run(t.Context()), errNotDue)
+			expect(t, k.newRequest(w.cfg.Settings(), shop).run(t.Context()), errNotDue)
 			w.pass(2*time.Hour, time.Hour)
 			w.has(1)
 		})

@@ -149,7 +149,7 @@ func (r *record) unrevoked(now int64) []former {
 
 // turn is the right to speak to an authority.
 type turn struct {
-	order string // the id of the errand that has it
+	order string // the id of the request that has it
 	until int64
 }
 

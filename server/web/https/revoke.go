@@ -13,7 +13,7 @@ import (
 
 // revokeLeaked revokes the certificates of the leaked keys, and then forgets those keys. Like an order, it stores its
 // pause first.
-func (e *errand) revokeLeaked(life, ctx context.Context) error {
+func (e *acmeRequest) revokeLeaked(life, ctx context.Context) error {
 	err := e.edit(ctx, func(r *record) {
 		r.revocations++
 		r.revokeAt = e.Now() + doubled(r.revocations, longestPause)
@@ -53,7 +53,7 @@ func (f former) is(other former) bool { return bytes.Equal(f.key, other.key) }
 
 // revoke returns nil once a key has no valid certificate. The key itself signs the request: that proves that it is
 // known to others, and needs no account.
-func (e *errand) revoke(ctx context.Context, f former) error {
+func (e *acmeRequest) revoke(ctx context.Context, f former) error {
 	key, err := keyIn(f.key)
 	if err != nil {
 		return err
@@ -76,7 +76,7 @@ func (e *errand) revoke(ctx context.Context, f former) error {
 
 // leafOf returns the certificate of a former key, or nil if none was issued. It fetches one that no node has fetched,
 // and stores it, because an authority forgets its orders.
-func (e *errand) leafOf(ctx context.Context, f former) (*x509.Certificate, error) {
+func (e *acmeRequest) leafOf(ctx context.Context, f former) (*x509.Certificate, error) {
 	if len(f.leaf) > 0 {
 		return x509.ParseCertificate(f.leaf)
 	}
@@ -96,8 +96,8 @@ func (e *errand) leafOf(ctx context.Context, f former) (*x509.Certificate, error
 	})
 }
 
-// fetch returns what a dropped order has issued, or nil. No node finalizes such an order, because its errand is over.
-func (e *errand) fetch(ctx context.Context, order string) ([]byte, error) {
+// fetch returns what a dropped order has issued, or nil. No node finalizes such an order, because its request is over.
+func (e *acmeRequest) fetch(ctx context.Context, order string) ([]byte, error) {
 	account, err := e.account(ctx)
 	if err != nil {
 		return nil, err

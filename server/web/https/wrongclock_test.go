@@ -15,7 +15,7 @@ func TestReloadUnderAWrongClockKeepsThePauses(t *testing.T) {
 
 	orders := 0
 	for range 60 {
-		if k.newErrand(cfg.Settings(), "shop.test").run(t.Context()) == nil {
+		if k.newRequest(cfg.Settings(), "shop.test").run(t.Context()) == nil {
 			orders++
 		}
 		pass(time.Minute)

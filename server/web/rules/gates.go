@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"sync"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // maxGateFiles is how many htpasswd files Gates remembers. It then forgets all.
@@ -25,7 +25,7 @@ func NewGates() *Gates { return &Gates{checks: newChecker(), files: map[string]*
 // Admit sets the status of d if the visitor may not pass a rule. Only Auth, Realm and Allow count.
 func (g *Gates) Admit(d *Decision, rule Rule, r *Request) {
 	c := &compiled{Rule: rule}
-	if err := parseAll(&c.allowed, "allow", rule.Allow, typed.Network); err != nil {
+	if err := parseAll(&c.allowed, "allow", rule.Allow, parse.Network); err != nil {
 		d.Status, d.Err = http.StatusForbidden, err
 		return
 	}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 )
 
 // Rule is one [[web.rule]], as it is written. The rows of server/config/rules.go say what each key means.
@@ -131,7 +131,7 @@ type compiled struct {
 
 func compile(r Rule) (*compiled, error) {
 	c := &compiled{Rule: r}
-	err := cmp.Or(r.checkActions(), c.matcher.compile(&r), parseAll(&c.allowed, "allow", r.Allow, typed.Network))
+	err := cmp.Or(r.checkActions(), c.matcher.compile(&r), parseAll(&c.allowed, "allow", r.Allow, parse.Network))
 	if err != nil {
 		return nil, err
 	}
@@ -154,9 +154,9 @@ func compile(r Rule) (*compiled, error) {
 }
 
 // parseAll parses the entries of a key's list.
-func parseAll[T any](to *[]T, key string, list []string, parse func(string) (T, error)) error {
+func parseAll[T any](to *[]T, key string, list []string, read func(string) (T, error)) error {
 	for _, entry := range list {
-		v, err := parse(entry)
+		v, err := read(entry)
 		if err != nil {
 			return &Error{Key: key, Entry: entry, Err: fmt.Errorf("has %q, but %w", entry, err)}
 		}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/lists"
-	"pogod/internal/typed"
+	"pogod/internal/parse"
 	"pogod/server/config"
 )
 
@@ -214,7 +214,7 @@ func (c *converter) pool(head directive, block []directive) {
 // shutdownTimeout gives the node the longest of its modules' times.
 func (c *converter) shutdownTimeout() {
 	timeOf := func(d directive) time.Duration {
-		length, _ := typed.Duration(byDefault(d.Args()[0])) // 0 if it is unknown
+		length, _ := parse.Duration(byDefault(d.Args()[0])) // 0 if it is unknown
 		return length
 	}
 	stops := slices.DeleteFunc(c.stops, func(d directive) bool { return len(d.Args()) == 0 })
