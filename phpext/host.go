@@ -19,8 +19,8 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
-	"pogod/internal/proctree"
 	"pogod/internal/link"
+	"pogod/internal/proctree"
 	"pogod/phpext/ext"
 )
 

@@ -17,9 +17,9 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
-	"pogod/internal/proctree"
 	"pogod/internal/link"
 	"pogod/internal/phpini"
+	"pogod/internal/proctree"
 	"pogod/phpext/ext"
 )
 

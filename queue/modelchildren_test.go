@@ -244,7 +244,9 @@ func (m *model) pushChildren(q *modelQueue, c *command.Command, o observed) comm
 	old := j.steps.like(step)
 	switch {
 	case j.stage(old) == "retried":
-		childPushes = slices.DeleteFunc(childPushes, func(b modelChildPush) bool { return !slices.Contains(m.gone(old.family), b.key) })
+		childPushes = slices.DeleteFunc(childPushes, func(b modelChildPush) bool {
+			return !slices.Contains(m.gone(old.family), b.key)
+		})
 	case old != nil:
 		return command.Result{Code: command.Accepted, Duplicate: true}
 	case !j.steps.with(step).fit():

@@ -18,9 +18,9 @@ type fanOut struct {
 	parent *Job
 	steps  steps
 
-	family   *Family
-	children []Child
-	childPushes   []childPush
+	family      *Family
+	children    []Child
+	childPushes []childPush
 }
 
 // childPush is the push of one child.

@@ -68,8 +68,8 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	}
 
 	g.streams.to(out.t, node)
-	fileOrigin := g.Soundness.FileOrigin() // after the copy began: it must not be that of a file which was replaced before
-	b, err := json.Marshal(stateHeader{Meta: *meta, Agreed: fileOrigin.AgreedAt, ReceivedAt: fileOrigin.ReceivedAt})
+	origin := g.Soundness.FileOrigin() // after the copy began: it must not be that of a file which was replaced before
+	b, err := json.Marshal(stateHeader{Meta: *meta, Agreed: origin.AgreedAt, ReceivedAt: origin.ReceivedAt})
 	if err != nil {
 		return err
 	}

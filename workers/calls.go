@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/proctree"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/proctree"
 	"pogod/queue"
 	"pogod/workers/attempts"
 )

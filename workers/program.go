@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"time"
 
-	"pogod/internal/proctree"
 	"pogod/internal/command"
+	"pogod/internal/proctree"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/queue/client"

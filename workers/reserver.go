@@ -19,10 +19,11 @@ type reserver struct {
 	request *request // the last one
 	order   order    // of that request
 	needs   uint64   // the last entry that was applied when it came; it gets no job of an older state
-	returns string   // a worker whose job was reserved ahead for this script, and must go back first; "": none
-	deliveryBatch  *deliveryBatch  // its answer, while a round fills it
-	watches bool     // that request is a Watch
-	claim   claim    // from the end of its last Watch
+	// a worker whose job was reserved ahead for this script, and must go back first; "": none
+	returns       string
+	deliveryBatch *deliveryBatch // its answer, while a round fills it
+	watches       bool           // that request is a Watch
+	claim         claim          // from the end of its last Watch
 
 	usual    order // of the last request that has brought a job, if that was for one job of one queue
 	pace     ahead.Pace

@@ -41,7 +41,8 @@ func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 			harness.Until(t, func() bool {
 				doc, err := c.Nodes[i].Document(t.Context(), "")
 				if at := slices.IndexFunc(notes(doc),
-					func(s string) bool { return strings.Contains(s, " is slow: a sync takes") }); err == nil && at >= 0 {
+					func(s string) bool { return strings.Contains(s, " is slow: a sync takes") }); err == nil &&
+					at >= 0 {
 					note = doc.Notes[at]
 				}
 				return note != ""

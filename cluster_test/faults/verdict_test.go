@@ -69,7 +69,8 @@ func (j *judged) supervise(machine, command string) *exec.Cmd {
 	urls := lists.Map(j.Nodes, func(n *harness.Node) string { return "http://" + n.Admin })
 	cmd := exec.Command(j.Nodes[0].Bin, "work", "--", "sh", "-c", command)
 	cmd.Dir = j.T.TempDir()
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "POGOD_URL=" + strings.Join(urls, ","), "POGOD_WORKER_NAME=" + machine}
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "POGOD_URL=" + strings.Join(urls, ","), "POGOD_WORKER_NAME=" +
+		machine}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := cmd.Start(); err != nil {
 		j.T.Fatal(err)
@@ -107,7 +108,8 @@ func takeRemotely(n *harness.Node, queue string) string {
 	n.Run("queue", "push", queue, "x")
 	var polled api.Offered
 	var taken struct{ ID string }
-	err := json.Unmarshal([]byte(post(n, api.PollOffer.Path, `{"worker":"w","wait":20,"queues":["`+queue+`"]}`)), &polled)
+	err := json.Unmarshal([]byte(post(n, api.PollOffer.Path, `{"worker":"w","wait":20,"queues":["`+queue+`"]}`)),
+		&polled)
 	if err == nil {
 		err = json.Unmarshal([]byte(post(n, api.AcceptOffer.At(queue, polled.Offer.ID), `{"worker":"w"}`)), &taken)
 	}
@@ -130,7 +132,8 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	sound := string(harness.ReadFile(t, n.Config()))
 	reload := func(from, to string) func() {
 		return func() {
-			if _, _, err := n.Reconfigured(t, func(string) string { return strings.Replace(sound, from, to, 1) }); err != nil {
+			if _, _, err := n.Reconfigured(t,
+				func(string) string { return strings.Replace(sound, from, to, 1) }); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -157,7 +160,8 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	}{
 		{
 			"unserved", api.Warning, false,
-			func() { n.Run("queue", "push", "forgotten", "x") }, func() { n.Run("queue", "clear", "forgotten", "--yes") },
+			func() { n.Run("queue", "push", "forgotten", "x") },
+			func() { n.Run("queue", "clear", "forgotten", "--yes") },
 		},
 		{
 			"wait", api.Warning, true,
@@ -168,7 +172,10 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 			func() { n.Run("queue", "clear", "slow", "--yes") },
 		},
 		{"failed_jobs", api.Warning, false, fail, func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") }},
-		{"failures", api.Warning, true, func() { fail(); fail() }, func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") }},
+		{
+			"failures", api.Warning, true, func() { fail(); fail() },
+			func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") },
+		},
 		{
 			"remote_job_silent", api.Warning, true,
 			func() { delivery = takeRemotely(n, "mail") }, func() { post(n, delivery+"/ack", "") },
@@ -184,7 +191,8 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 		{"scheduled_task_trouble", api.Warning, true, task("failed"), task("ok")},
 		{
 			"outbox_trouble", api.Warning, true,
-			sweep(`"waiting":3,"refused":1,"oldest":90,"refusal":"no"`), sweep(`"waiting":0,"refused":0,"oldest":0,"refusal":""`),
+			sweep(`"waiting":3,"refused":1,"oldest":90,"refusal":"no"`),
+			sweep(`"waiting":0,"refused":0,"oldest":0,"refusal":""`),
 		},
 		{
 			"backup_overdue", api.Broken, true,
@@ -203,7 +211,10 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 			reload("[notices]", "[[daemon]]\nname = 'd'\ncommand = 'exit 3'\n[notices]"), reload("", ""),
 		},
 		{"disk_low", api.Broken, false, reload("[node]", "[node]\nmin_free_bytes = 1099511627776"), reload("", "")},
-		{"restart_needed", api.Warning, false, reload("[node]", "[node]\nmemory_bytes = 1099511627776"), reload("", "")},
+		{
+			"restart_needed", api.Warning, false, reload("[node]", "[node]\nmemory_bytes = 1099511627776"),
+			reload("", ""),
+		},
 	} {
 		t.Log(c.kind)
 		c.cause()

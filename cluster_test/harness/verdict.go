@@ -17,7 +17,9 @@ func (n *Node) problemsOf(path, kind string) []api.HealthProblem {
 	if _, body := n.Ask("GET", path, ""); json.Unmarshal([]byte(body), &doc) != nil {
 		n.T.Fatalf("%s: %s", path, body)
 	}
-	return slices.DeleteFunc(doc.Problems, func(p api.HealthProblem) bool { return p.Kind != kind || p.Level == api.Hint })
+	return slices.DeleteFunc(doc.Problems, func(p api.HealthProblem) bool {
+		return p.Kind != kind || p.Level == api.Hint
+	})
 }
 
 // figures are what may change in a text between two questions.
@@ -39,7 +41,8 @@ func (n *Node) AwaitVerdict(kind string, level api.Level) (line string) {
 		doctor = n.doctorWithoutFigures()
 		return strings.Count(doctor, line) == 1
 	}, func() string {
-		return fmt.Sprintf("no one %s of %s: the status has %+v, the overview %+v, doctor\n%s", level, kind, own, card, doctor)
+		return fmt.Sprintf("no one %s of %s: the status has %+v, the overview %+v, doctor\n%s", level, kind, own, card,
+			doctor)
 	})
 	return line
 }

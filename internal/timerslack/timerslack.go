@@ -1,4 +1,5 @@
-// Package timerslack lets the kernel end the sleeps of the node's threads a little late, and keeps that from its children.
+// Package timerslack lets the kernel end the sleeps of the node's threads a little late, and keeps that from its
+// children.
 //
 // Go's runtime has a thread that wakes every 20 microseconds while anything runs, and its idle threads nap as briefly.
 // With Linux's usual timer slack, those wake-ups take a tenth of a node's processor time. Waiting for a socket or for

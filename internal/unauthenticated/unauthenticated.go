@@ -1,4 +1,4 @@
-// Package unauthenticated limits what unauthenticated clients can cost a port, without locking out real ones. A Crowd limits
+// Package unauthenticated limits what such clients can cost a port, without locking out real ones. A Crowd limits
 // their connections, and Failures slows down guessing. Both count by the client's Network.
 package unauthenticated
 

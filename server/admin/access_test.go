@@ -244,7 +244,8 @@ func TestWrongTokensKeepNobodyOut(t *testing.T) {
 	if status, _ := try(tokens[api.RoleAdmin]); status != 200 {
 		t.Error("the right token:", status)
 	}
-	if n := strings.Count(log.String(), `level=WARN msg="a wrong token" from=127.0.0.1:`); n != unauthenticated.MaxFailures {
+	if n := strings.Count(log.String(),
+		`level=WARN msg="a wrong token" from=127.0.0.1:`); n != unauthenticated.MaxFailures {
 		t.Errorf("%d lines in the log", n)
 	}
 }

@@ -285,7 +285,8 @@ func TestOnlyWrongSignInsAreSlowed(t *testing.T) {
 	}
 	began := time.Now()
 	expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", "wrong"))
-	if time.Since(began) < unauthenticated.Pause || strings.Count(log.String(), "a wrong token") != unauthenticated.MaxFailures {
+	if time.Since(began) < unauthenticated.Pause ||
+		strings.Count(log.String(), "a wrong token") != unauthenticated.MaxFailures {
 		t.Error(time.Since(began), log)
 	}
 	signedIn(t, s, "token", tokenIn(headers[api.RoleRead]))

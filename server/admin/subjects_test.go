@@ -108,8 +108,9 @@ func routesOf(n unused, cluster members.Cluster) []call.Handler {
 			AwaitOwnWrites: noWait, Views: views, Log: log,
 		}),
 		members.New(members.Config{
-			Cluster: cluster, IsMember: n.IsMember, Nodes: n.Nodes, Views: views, Clock: n.Clock, ResetClock: n.ResetClock,
-			Log: log,
+			Cluster: cluster, IsMember: n.IsMember, Nodes: n.Nodes, Views: views, Clock: n.Clock,
+			ResetClock: n.ResetClock,
+			Log:        log,
 		}),
 		disk.New(disk.Config{}),
 		pages.New(pages.Config{Pages: n, History: past, Totals: past.Pages.Totals, Views: views}),
@@ -129,7 +130,9 @@ func routesOf(n unused, cluster members.Cluster) []call.Handler {
 			AwaitOwnWrites: noWait, ClusterTime: time.Now,
 		}),
 		locks.New(locks.Config{
-			Store: n.Store(), Held: n, Leases: r, Leaving: n.Leaving, IsUsed: func() (bool, error) { return false, nil },
+			Store: n.Store(), Held: n, Leases: r, Leaving: n.Leaving, IsUsed: func() (bool, error) {
+				return false, nil
+			},
 		}),
 		channels.New(channels.Config{Hub: n, Apps: n, Views: views}),
 		certificates.New(certificates.Config{Catalog: n.Catalog, CatchUp: n.CatchUp}),

@@ -19,7 +19,7 @@ const (
 // The kinds of HealthProblem that "pogod doctor" checks itself, or of which it asks more.
 const (
 	NotReady     = "not_ready" // it repeats the answer of Readiness
-	OfMachine = "machine"
+	OfMachine    = "machine"
 	FailedJobs   = "failed_jobs"
 	ManyFailures = "failures"
 )

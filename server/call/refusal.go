@@ -39,7 +39,8 @@ func Refusal(subject string, err error) *Problem {
 	case IsAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
 		IsAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate),
 		IsAny(err, queue.ErrTooDeep, queue.ErrChildIsDuplicate, queue.ErrChildIsBlocked, queue.ErrNoChildren),
-		IsAny(err, queue.ErrLacksLock, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten, numbered.ErrOutdated):
+		IsAny(err, queue.ErrLacksLock, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten,
+			numbered.ErrOutdated):
 		status = fasthttp.StatusConflict
 	case IsAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit, queue.ErrRemoteLimit):
 		status = fasthttp.StatusInsufficientStorage

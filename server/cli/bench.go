@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/command"
-	"pogod/internal/terminal"
 	"pogod/internal/parse"
+	"pogod/internal/terminal"
 	"pogod/raftfsm/disk"
 	"pogod/server/api"
 	"pogod/server/cli/ask"

@@ -77,7 +77,10 @@ func routesOf(n unused, cluster members.Cluster) []call.Handler {
 		}),
 		pages.New(pages.Config{Pages: n, History: past, Views: views}),
 		processes.New(reloads),
-		queues.New(queues.Config{Client: n, Status: n, Unserved: n.Unserved, Views: views, History: past, Ready: n.Ready}),
+		queues.New(queues.Config{
+			Client: n, Status: n, Unserved: n.Unserved, Views: views, History: past,
+			Ready: n.Ready,
+		}),
 		jobs.New(jobs.Config{
 			Client: n, Searcher: n.Searcher(), Parents: n.Parents(), Running: n, Queues: n, History: past, Views: views,
 		}),

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/phpini"
 	"pogod/internal/parse"
+	"pogod/internal/phpini"
 )
 
 // The checks of single values. Their errors begin with a verb, so that the name of the key can come

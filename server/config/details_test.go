@@ -205,8 +205,10 @@ var details = map[string]string{
 	"[notices] webhook_url": "Notices wait in the queue pogod-notices. The leader's settings decide, so give all " +
 		"nodes the same. The JSON has id, kind, subject, state (open or over), since, link, and a text that Slack " +
 		"and Mattermost show. Beyond five of a kind, one notice with an empty subject stands for the rest. Up to " +
-		"200 notices wait, for three days. A member causes one after a minute out of reach, or after half a minute in " +
-		"which it was 30 seconds behind; a worker node with a credential causes none. A supervisor causes one after 45 " +
+		"200 notices wait, for three days. A member causes one after a minute out of reach, or after half " +
+		"a minute in " +
+		"which it was 30 seconds behind; a worker node with a credential causes none. A supervisor causes " +
+		"one after 45 " +
 		"seconds of silence. That is over when it is back, when its machine has started another, or after an hour.",
 	"[notices] outbox_wait": "The status and the dashboard use it too. An outbox that is in use while nobody " +
 		"sweeps it causes a notice after three minutes, also with 0s. Rows that are already old when they " +

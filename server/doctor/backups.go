@@ -20,7 +20,7 @@ func (p *checker) lastBackup() {
 	const check = "backup"
 	b := p.status.Backup
 	if b == nil || b.Overdue ||
- slices.ContainsFunc(p.status.Problems, func(of api.HealthProblem) bool { return of.About == check }) {
+		slices.ContainsFunc(p.status.Problems, func(of api.HealthProblem) bool { return of.About == check }) {
 		return
 	}
 

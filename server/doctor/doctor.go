@@ -93,16 +93,20 @@ func Self(cfg *config.Config) []api.Finding {
 	return p.all
 }
 
+func (p *checker) add(level api.Level, check, advice, text string) {
+	p.all = append(p.all, api.Finding{Check: check, Level: level, Text: line(text), Advice: advice})
+}
+
 func (p *checker) ok(check, format string, args ...any) {
-	p.all = append(p.all, api.Finding{Check: check, Level: api.OK, Text: line(fmt.Sprintf(format, args...)), Advice: ""})
+	p.add(api.OK, check, "", fmt.Sprintf(format, args...))
 }
 
 func (p *checker) warn(check, advice, format string, args ...any) {
-	p.all = append(p.all, api.Finding{Check: check, Level: api.Warning, Text: line(fmt.Sprintf(format, args...)), Advice: advice})
+	p.add(api.Warning, check, advice, fmt.Sprintf(format, args...))
 }
 
 func (p *checker) problem(check, advice, format string, args ...any) {
-	p.all = append(p.all, api.Finding{Check: check, Level: api.Broken, Text: line(fmt.Sprintf(format, args...)), Advice: advice})
+	p.add(api.Broken, check, advice, fmt.Sprintf(format, args...))
 }
 
 // line is the first line of a text.

@@ -69,5 +69,8 @@ func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) api.Finding {
 	if limit >= need {
 		return api.Finding{Check: "memory", Level: api.OK, Text: text, Advice: ""}
 	}
-	return api.Finding{Check: "memory", Level: api.Warning, Text: text + ": Linux may kill it under load", Advice: advice}
+	return api.Finding{
+		Check: "memory", Level: api.Warning, Text: text + ": Linux may kill it under load",
+		Advice: advice,
+	}
 }

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/tagged"
 	"pogod/internal/parse"
+	"pogod/internal/tagged"
 )
 
 // Range is how far an answer looks back.

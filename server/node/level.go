@@ -5,8 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"pogod/server/subjects/disk"
 	"sync"
+
+	"pogod/server/subjects/disk"
 
 	"pogod/internal/command"
 	"pogod/internal/datadir"

@@ -10,9 +10,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"pogod/internal/proctree"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
+	"pogod/internal/proctree"
 	"pogod/server/config"
 )
 

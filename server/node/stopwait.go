@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"pogod/internal/proctree"
 	"pogod/internal/lists"
+	"pogod/internal/proctree"
 	"pogod/internal/wake"
 )
 

@@ -57,12 +57,14 @@ func (n *node) subjects(views *call.Views, times *processes.Times, demand *worke
 		StartedAt: n.started,
 	}
 	keeper := &bench.QueueKeeper{
-		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading, Socket: n.cfg.Node.Socket, Log: n.log,
+		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading, Socket: n.cfg.Node.Socket,
+		Log: n.log,
 	}
 
 	return []subjects.Subject{
 		deliveries.New(deliveries.Config{
-			Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Parents: n.queue.Parents, Supervisors: n.supervisors,
+			Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue, Parents: n.queue.Parents,
+			Supervisors: n.supervisors,
 			Deployments: remote, RemoteWorkers: remote.List, Held: state.Remote, AwaitOwnWrites: n.awaitOwnWrites,
 			Views: views, Log: n.log,
 		}),
@@ -79,7 +81,8 @@ func (n *node) subjects(views *call.Views, times *processes.Times, demand *worke
 		processes.New(n.forProcesses(times, peers)),
 		supervisors.Subject(n.supervisors),
 		queues.New(queues.Config{
-			Client: n.queue, Status: stats, RemoveBench: keeper.RemoveBenchQueue, Unserved: n.unserved.List, Views: views,
+			Client: n.queue, Status: stats, RemoveBench: keeper.RemoveBenchQueue, Unserved: n.unserved.List,
+			Views:    views,
 			Restored: restorepause.Open(n.dir, state.Paused, n.isSchedulePaused).Advice,
 			Vitals:   n.queue.Vitals, Counter: state.Counter, IsParked: stats.IsParked,
 			History: n.history.History, NameTotals: n.nameTotals,
@@ -87,12 +90,14 @@ func (n *node) subjects(views *call.Views, times *processes.Times, demand *worke
 		}),
 		jobs.New(jobs.Config{
 			Client: n.queue, Searcher: search.NewSearcher(n.queue, state, clock.System()), Handles: n.queue.Handles,
-			Laravel: n.queue.Laravel, Parents: n.queue.Parents, Running: n.inquiries, Queues: stats, Deployments: remote,
-			History: n.history.History, Views: views, Leaving: n.leaving.Load,
+			Laravel: n.queue.Laravel, Parents: n.queue.Parents, Running: n.inquiries, Queues: stats,
+			Deployments: remote,
+			History:     n.history.History, Views: views, Leaving: n.leaving.Load,
 		}),
 		outboxes.New(outboxes.Config{Calls: outbox.New(n.queue), Outboxes: &outboxes.Watcher{
-			Store: n.queue.Outboxes, InTouch: n.inTouch, CatchUp: n.queue.CatchUp, ClusterTime: state.Now, OwnTime: time.Now,
-			Limit: func() time.Duration { return current().Notices.OutboxWait },
+			Store: n.queue.Outboxes, InTouch: n.inTouch, CatchUp: n.queue.CatchUp, ClusterTime: state.Now,
+			OwnTime: time.Now,
+			Limit:   func() time.Duration { return current().Notices.OutboxWait },
 		}}),
 		schedules.New(schedules.Config{
 			Cron: n.cron, Timetable: schedules.Reader{Cron: n.cron, Jobs: n.queue, AwaitOwnWrites: n.awaitOwnWrites},
@@ -107,7 +112,10 @@ func (n *node) subjects(views *call.Views, times *processes.Times, demand *worke
 		certificates.New(certificates.Config{
 			CatchUp: n.catchUpSoon, Current: current, Domains: n.domains,
 			Catalog: func() certificates.Catalog {
-				return https.Catalog{Settings: &current().Web.HTTPS, Vault: vault.NewClient(n.proposer, state), Now: state.Now}
+				return https.Catalog{
+					Settings: &current().Web.HTTPS, Vault: vault.NewClient(n.proposer, state),
+					Now: state.Now,
+				}
 			},
 		}),
 		backups.New(backups.Config{
@@ -120,8 +128,9 @@ func (n *node) subjects(views *call.Views, times *processes.Times, demand *worke
 		}),
 		configuration.New(configuration.Config{
 			Setup: configuration.Setup{
-				Current: current, RestartFor: n.current.RestartFor, Unserved: n.unserved.Among, Schedules: n.seenSchedules,
-				Tasks: tasks,
+				Current: current, RestartFor: n.current.RestartFor, Unserved: n.unserved.Among,
+				Schedules: n.seenSchedules,
+				Tasks:     tasks,
 			}.Of,
 			Reconfigure: n.reloader.Reconfigure, RestartFor: n.current.RestartFor, Definitions: n.differences,
 			Replaced: n.build.Programs.Replaced, Misfit: n.misfit, Machine: n.checkMachine,
@@ -151,7 +160,9 @@ func (n *node) forMembers(views *call.Views, peers survey.Peers) members.Config 
 		cfg.Comparison = func() *api.Comparison { return api.NewComparison(n.comparer.Last()) }
 		cfg.Cluster = membership{
 			Comparer: n.comparer, Port: n.cluster, Tokens: n.tokens, Known: n.members,
-			Depart: func(ctx context.Context, force bool) error { return n.departure.ask(ctx, n.cluster, n.leader, force) },
+			Depart: func(ctx context.Context, force bool) error {
+				return n.departure.ask(ctx, n.cluster, n.leader, force)
+			},
 		}
 	}
 	return cfg

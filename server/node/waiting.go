@@ -3,9 +3,10 @@ package node
 import (
 	"context"
 	"errors"
-	"pogod/server/subjects/disk"
 	"sync"
 	"time"
+
+	"pogod/server/subjects/disk"
 
 	"pogod/internal/wake"
 	"pogod/raftfsm"

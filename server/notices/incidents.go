@@ -143,7 +143,9 @@ func (l openIncidents) describe(i incident, found []subjects.Problem, kinds Kind
 		return Notice{i, stateOpen, strings.TrimSpace(sentence(own[0].Text) + " " + sentence(own[0].Advice))}
 	}
 
-	names := lists.Map(own[:min(len(own), maxNamed)], func(p subjects.Problem) string { return subjects.Quoted(p.Name) })
+	names := lists.Map(own[:min(len(own), maxNamed)], func(p subjects.Problem) string {
+		return subjects.Quoted(p.Name)
+	})
 	list := strings.Join(names, ", ")
 	if len(own) > maxNamed {
 		list += fmt.Sprintf(" and %d others", len(own)-maxNamed)

@@ -20,7 +20,8 @@ func (w *world) listed() []string {
 
 func threeVoters() []cluster.Member {
 	return []cluster.Member{
-		{ID: "a", Voter: true, Up: true, Self: true}, {ID: "b", Voter: true, Up: true},
+		{ID: "a", Voter: true, Up: true, Self: true},
+		{ID: "b", Voter: true, Up: true},
 		{ID: "c", Name: "cat", Voter: true, Up: true},
 	}
 }
@@ -55,7 +56,9 @@ func TestAMemberThatIsFarBehind(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.members = threeVoters()
-	watches := lists.Map(w.lists, func(ps *status.Problems) func(context.Context, time.Time) { return ps.Subjects[3].Check })
+	watches := lists.Map(w.lists, func(ps *status.Problems) func(context.Context, time.Time) {
+		return ps.Subjects[3].Check
+	})
 	run := func(seconds int, followers int) {
 		for range seconds {
 			for i := range w.members[:followers] {

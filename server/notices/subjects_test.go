@@ -1,10 +1,11 @@
 package notices
 
 import (
-	"pogod/workers/tasks"
 	"context"
 	"log/slog"
 	"time"
+
+	"pogod/workers/tasks"
 
 	"pogod/cron"
 	"pogod/cron/scheduled"
@@ -85,7 +86,7 @@ func (w *world) subjects() []subjects.Subject {
 		outboxes.New(outboxes.Config{Outboxes: outboxesOf{w: w}}),
 		processes.New(processes.Config{
 			Hosts: noHosts{}, Runners: noRunners{}, Tasks: always[[]tasks.TaskPoolStatus](nil), Current: current,
-Stopping: always(false), Daemons: always[[]daemons.Status](nil),
+			Stopping: always(false), Daemons: always[[]daemons.Status](nil),
 			OthersDaemons: func(context.Context) map[string][]string { return w.daemons },
 		}),
 		supervisors.Subject(supervisorsOf{w: w}),
@@ -124,7 +125,7 @@ type (
 		pages.Pages
 		w *world
 	}
-	noHosts struct{ processes.Hosts }
+	noHosts   struct{ processes.Hosts }
 	noRunners struct{ processes.Runners }
 )
 
@@ -136,7 +137,7 @@ func (membersOf) Certificate() (time.Time, error)       { return time.Time{}, ni
 func (p domainsOf) List() ([]https.Entry, error)        { return p.w.domains, nil }
 func (p supervisorsOf) Failing() map[string][]string    { return p.w.workers }
 func (p supervisorsOf) Silent() []supervisors.Silence   { return p.w.silent }
-func (noRunners) Status() []workers.WorkerStatus { return nil }
+func (noRunners) Status() []workers.WorkerStatus        { return nil }
 func (noHosts) ReloadError() string                     { return "" }
 func (noHosts) Status() []hosts.HostStatus              { return nil }
 

@@ -28,7 +28,8 @@ func putNode(s metrics.Sink, st *api.Status, isReady bool) {
 var (
 	memoryLimit   = metrics.Gauge("memory_limit_bytes", "How much memory the node and its PHP may use.")
 	memoryWaiting = metrics.Gauge("memory_waiting_calls", "Large calls that wait for the node's memory.")
-	memoryRefused = metrics.Counter("memory_refused_calls", "Large calls that have waited for memory until their deadline.")
+	memoryRefused = metrics.Counter("memory_refused_calls",
+		"Large calls that have waited for memory until their deadline.")
 )
 
 func putMemory(s metrics.Sink, m api.Memory) {

@@ -40,7 +40,8 @@ var notReady = &subjects.Kind{
 func whyNotReady(err error) subjects.Problem {
 	const text = "this node is not ready"
 	return subjects.Problem{
-		Kind: notReady, Level: api.Broken, Text: text, Detail: api.WithOutput(err).Error(), Public: text + ": " + err.Error(),
+		Kind: notReady, Level: api.Broken, Text: text, Detail: api.WithOutput(err).Error(), Public: text + ": " +
+			err.Error(),
 		Advice: "do what the line says; if that does not help, read the node's log",
 	}
 }

@@ -57,8 +57,9 @@ func newWorld(t *testing.T) *world {
 
 	w.watch = &Watch{Problems: problems, Log: slog.New(slog.NewTextHandler(&w.log, nil))}
 	w.handlers = (&Routes{
-		Source: doc, Subjects: all, Problems: problems.List, Views: &call.Views{}, Node: doc.Brief, ReloadedAt: time.Now,
-		Machine: func() []api.Finding { return nil },
+		Source: doc, Subjects: all, Problems: problems.List, Views: &call.Views{}, Node: doc.Brief,
+		ReloadedAt: time.Now,
+		Machine:    func() []api.Finding { return nil },
 	}).Handlers()
 	return w
 }

@@ -43,7 +43,10 @@ func (r *Routes) Handlers() []call.Handler {
 // overview needs no leader, and waits only a moment for other members.
 func (r *Routes) overview(c *call.Call) (call.JSON[api.Overview], error) {
 	return call.Show(c, r.Views, call.View{Version: r.Views.Changes()}, func() (api.Overview, time.Duration, error) {
-		doc := api.Overview{Node: r.Node(), Ready: true, Names: true, Locks: true, Limits: true, ReloadedAt: r.ReloadedAt()}
+		doc := api.Overview{
+			Node: r.Node(), Ready: true, Names: true, Locks: true, Limits: true,
+			ReloadedAt: r.ReloadedAt(),
+		}
 		errs := make([]error, len(r.Subjects))
 		var asking sync.WaitGroup // so that a member that hangs is waited for only once
 		for i, s := range r.Subjects {

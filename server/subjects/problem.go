@@ -74,7 +74,8 @@ type Problem struct {
 	Text, Advice string
 	// Detail may quote the application or its visitors, so it is never public, and never posted.
 	Detail string
-	// Public replaces the name, the text and the advice for a caller who may not read jobs. "": everybody may see those.
+	// Public replaces the name, the text and the advice for a caller who may not read jobs. "": everybody may see
+	// those.
 	Public string
 
 	IsQuiet  bool      // it causes no notice, although its kind does
@@ -94,7 +95,10 @@ const mostDetail = 1000
 
 // Doc is the problem as the API shows it.
 func (p *Problem) Doc(isPublic bool) api.HealthProblem {
-	doc := api.HealthProblem{Kind: p.Kind.Name, Level: cmp.Or(p.Level, api.Warning), Since: p.Since.UTC().Round(time.Second)}
+	doc := api.HealthProblem{
+		Kind: p.Kind.Name, Level: cmp.Or(p.Level, api.Warning),
+		Since: p.Since.UTC().Round(time.Second),
+	}
 	if isPublic && p.Public != "" {
 		doc.Text = p.Public
 	} else {

@@ -13,9 +13,9 @@ import (
 	"sync"
 	"time"
 
-	"pogod/internal/proctree"
 	"pogod/internal/cut"
 	"pogod/internal/deployment"
+	"pogod/internal/proctree"
 	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/work/feeder"

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"time"
 
-	"pogod/internal/proctree"
 	"pogod/internal/lists"
+	"pogod/internal/proctree"
 	"pogod/internal/wake"
 )
 

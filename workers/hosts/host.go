@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/internal/proctree"
 	"pogod/internal/link"
+	"pogod/internal/proctree"
 )
 
 // Exit is how a PHP host exited.

@@ -13,8 +13,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"pogod/internal/proctree"
 	"pogod/internal/link"
+	"pogod/internal/proctree"
 )
 
 // errPlain is returned by fork when hosts are not forked, and each starts PHP itself.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/terminal"
 	"pogod/internal/parse"
+	"pogod/internal/terminal"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
 	"pogod/server/cli/remote"

@@ -19,8 +19,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/terminal"
 	"pogod/internal/parse"
+	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"

@@ -26,8 +26,8 @@ type progress struct {
 	Hashing bool           `json:"hashing"` // it has, and works on the digest
 	Digest  raftfsm.Digest `json:"digest"`  // null without one
 
-	KeptFiles int               `json:"kept_files"`
-	FileOrigin  *raftfsm.FileOrigin `json:"pedigree"` // of its data file
+	KeptFiles  int                 `json:"kept_files"`
+	FileOrigin *raftfsm.FileOrigin `json:"pedigree"` // of its data file
 }
 
 // Progress returns how far this node is with hashing its state at an entry, for Peers.Digest on the leader.

@@ -36,10 +36,10 @@ type member struct {
 	voter, down, behind bool
 	state               raftfsm.Digest
 	hashTakes           time.Duration
-	fileOrigin            raftfsm.FileOrigin // as its data file came
-	hashed              uint64           // the entry of its digest
-	hashedAt            time.Time        // when that is ready
-	marked              []string         // the sound nodes of its mark; nil: it has none
+	fileOrigin          raftfsm.FileOrigin // as its data file came
+	hashed              uint64             // the entry of its digest
+	hashedAt            time.Time          // when that is ready
+	marked              []string           // the sound nodes of its mark; nil: it has none
 	kept                []string
 	stop                func()
 }

@@ -71,7 +71,8 @@ func (d *Differences) Problem() (text, advice string) {
 		return "", ""
 	}
 
-	return lists.Abridge(names) + " of the cluster differ from this node's configuration: another node's file has changed",
+	return lists.Abridge(names) +
+			" of the cluster differ from this node's configuration: another node's file has changed",
 		`give this node the newer file and reload it. Or, to undo that change, ` +
 			`"pogod config reload --queues" resets all queues and schedules to this node's file`
 }

@@ -28,7 +28,9 @@ func TestTheFileOfTheLastBackupIsLookedFor(t *testing.T) {
 	} {
 		s := New(Config{
 			Last: func() lastbackup.Record { return last }, ClusterTime: func() int64 { return 1 },
-			Current: func() *config.Config { return &config.Config{} }, IsPeer: func(id string) bool { return id == "peer" },
+			Current: func() *config.Config { return &config.Config{} }, IsPeer: func(id string) bool {
+				return id == "peer"
+			},
 		})
 		s.Probe()
 		if got := s.Problems(); (len(got) > 0) != (want != "") || want != "" && !strings.Contains(got[0].Text, want) {

@@ -49,7 +49,8 @@ func (k *QueueKeeper) NewBenchQueue(ctx context.Context) (api.BenchQueue, error)
 	name := queue.BenchName(rand.Uint64())
 	err := k.Edit(ctx, func(now queue.Definitions) queue.Definitions {
 		all := map[string]queue.Definition{name: {
-			MaxMessages: api.MaxBenchJobs, MaxBytes: api.MaxBenchBytes, VisibilityTimeout: sweepEvery, Source: queue.FromNeed,
+			MaxMessages: api.MaxBenchJobs, MaxBytes: api.MaxBenchBytes, VisibilityTimeout: sweepEvery,
+			Source: queue.FromNeed,
 		}}
 		maps.Copy(all, now.Queues)
 		now.Queues = all

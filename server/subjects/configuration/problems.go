@@ -28,7 +28,8 @@ func (s *subject) problems() (all []subjects.Problem) {
 		all = append(all, subjects.Problem{Kind: restart, Text: text, Advice: "restart the node when convenient"})
 	}
 	if paths := s.Replaced(); len(paths) > 0 {
-		text := fmt.Sprintf("programs were replaced or removed on the disk (%s): the node keeps those that it started with",
+		text := fmt.Sprintf("programs were replaced or removed on the disk (%s): the node keeps those "+
+			"that it started with",
 			strings.Join(paths, ", "))
 		all = append(all, subjects.Problem{Kind: replaced, Text: text, Advice: "restart it to use the new version"})
 	}

@@ -89,7 +89,8 @@ func (h deliveries) postpone(c *call.Call, asked api.Postpone) (api.Offered, err
 	if !known {
 		return api.Offered{}, call.BadArgument(errors.New("hold must be group or queue"))
 	}
-	return h.settle(c, asked.Settle, client.Ending{Op: command.Postpone, Delay: call.Duration(asked.Delay), Holds: hold})
+	return h.settle(c, asked.Settle,
+		client.Ending{Op: command.Postpone, Delay: call.Duration(asked.Delay), Holds: hold})
 }
 
 func (h deliveries) settle(c *call.Call, asked api.Settle, e client.Ending) (api.Offered, error) {

@@ -7,8 +7,9 @@ import (
 
 // No metric has a remote worker's name as a label, because each new process has a new name.
 var (
-	workerCount = metrics.Gauge("cluster_remote_workers", "Remote workers that hold a job (running), and the others that "+
-		"have polled any node within 30 seconds (waiting).", "state")
+	workerCount = metrics.Gauge("cluster_remote_workers",
+		"Remote workers that hold a job (running), and the others that "+
+			"have polled any node within 30 seconds (waiting).", "state")
 	remoteJobs = metrics.Gauge("cluster_remote_jobs", "Jobs that remote workers hold.")
 )
 

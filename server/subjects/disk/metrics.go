@@ -12,19 +12,23 @@ var (
 	dataFree    = metrics.Gauge("data_file_free_bytes", "Size of the pages in the data file that are free for reuse.")
 	logBytes    = metrics.Gauge("log_bytes", "Size of the log's files.")
 	streams     = metrics.Counter("streams", "Data files sent or received completely, by direction.", "direction")
-	streamBytes = metrics.Gauge("stream_bytes", "Bytes transferred so far of a data file in transit.", "direction", "member")
+	streamBytes = metrics.Gauge("stream_bytes", "Bytes transferred so far of a data file in transit.", "direction",
+		"member")
 	streamTotal = metrics.Gauge("stream_total_bytes", "Size of a data file in transit.", "direction", "member")
 	scrubRuns   = metrics.Counter("scrub_runs", "Times that everything on the disk was read and found intact.")
 	scrubBytes  = metrics.Counter("scrub_bytes", "Bytes that the scrubber has read.")
-	scrubEnd    = metrics.Gauge("scrub_last_end_timestamp_seconds", "When everything was last found intact; absent until then.")
-	diskFree    = metrics.Gauge("disk_free_bytes", "Free space on the file system of the data directory.")
-	diskFloor   = metrics.Gauge("disk_min_free_bytes",
+	scrubEnd    = metrics.Gauge("scrub_last_end_timestamp_seconds",
+		"When everything was last found intact; absent until then.")
+	diskFree  = metrics.Gauge("disk_free_bytes", "Free space on the file system of the data directory.")
+	diskFloor = metrics.Gauge("disk_min_free_bytes",
 		"Below this much free space, the cluster refuses pushes while this node leads; 0: no minimum.")
 	logSync    = metrics.Histogram("log_sync_seconds", "How long the syncs of the log took.")
 	diskSlow   = metrics.Gauge("disk_slow", "1 while the median of the last syncs of the log is 100 ms or more.")
 	diskFailed = metrics.Gauge("disk_failed", "1 while the node accepts nothing because a disk write or sync failed.")
-	diskLow    = metrics.Gauge("disk_low_space", "1 from when free space is below the minimum until it is 25% above it.")
-	keptFiles  = metrics.Gauge("data_files_kept", "Data files that this node has replaced because they differed, and keeps.")
+	diskLow    = metrics.Gauge("disk_low_space",
+		"1 from when free space is below the minimum until it is 25% above it.")
+	keptFiles = metrics.Gauge("data_files_kept",
+		"Data files that this node has replaced because they differed, and keeps.")
 )
 
 // Metrics needs only a status, so a node that does not serve has them too.

@@ -14,8 +14,9 @@ import (
 var (
 	low  = &subjects.Kind{Name: "disk_low", About: "disk", View: "cluster", Over: "there is space for pushes again"}
 	slow = &subjects.Kind{
-		Name: "disk_slow", About: "disk", View: "cluster", Over: "the disk of node {} is no longer slow", IsShared: true,
-		One: "the slow disk of node {}", More: "slow disks on more nodes",
+		Name: "disk_slow", About: "disk", View: "cluster", Over: "the disk of node {} is no longer slow",
+		IsShared: true,
+		One:      "the slow disk of node {}", More: "slow disks on more nodes",
 	}
 	keptFile = &subjects.Kind{Name: "data_file_kept"}
 	keptCopy = &subjects.Kind{Name: "copies_kept"}
@@ -52,7 +53,8 @@ func (d *subject) problems() (all []subjects.Problem) {
 
 	if kept := d.kept.Get(); len(kept) > 0 {
 		all = append(all, subjects.Problem{
-			Kind: keptFile, Text: "this node keeps a data file that differed: it may have accepted jobs that the cluster lacks",
+			Kind:   keptFile,
+			Text:   "this node keeps a data file that differed: it may have accepted jobs that the cluster lacks",
 			Advice: `see "pogod cluster compare --help", and then delete ` + strings.Join(kept, " and "),
 		})
 	}

@@ -61,7 +61,8 @@ func (h jobs) jobs(c *call.Call) (api.JobPage, error) {
 	limit, state := uint64(call.DefaultPage), queue.IsReady
 	var after queue.Position
 	var f queue.Filter
-	err := cmp.Or(h.filters.readFilter(c, &f, "state", "limit", "cursor"), call.ReadLimit(c, &limit), readState(c, &state),
+	err := cmp.Or(h.filters.readFilter(c, &f, "state", "limit", "cursor"), call.ReadLimit(c, &limit),
+		readState(c, &state),
 		call.ReadOnce(c, "cursor", call.ACursor, &after, queue.ParsePosition))
 	if err != nil {
 		return api.JobPage{}, err

@@ -97,7 +97,8 @@ func (h *locks) look(c *call.Call) (kv.Looked, error) {
 
 func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {
 	request := kv.Request{
-		Name: asked.Name, Owner: asked.Owner, TTL: call.Duration(asked.TTL), Wait: call.Duration(asked.Wait), Origin: call.Origin(c),
+		Name: asked.Name, Owner: asked.Owner, TTL: call.Duration(asked.TTL), Wait: call.Duration(asked.Wait),
+		Origin: call.Origin(c),
 	}
 	if asked.Delivery != "" {
 		d, err := h.leases.Held(c.Ctx, asked.Delivery)

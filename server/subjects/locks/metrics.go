@@ -11,14 +11,16 @@ var (
 	kvBytes    = metrics.Gauge("cluster_kv_bytes", "Size of the locks, and of the values.", "space")
 	kvMaxKeys  = metrics.Gauge("cluster_kv_max_keys", "The most locks, and also the most values.")
 	kvMaxBytes = metrics.Gauge("cluster_kv_max_bytes", "The largest size of the locks, and also of the values.")
-	kvFull     = metrics.Counter("cluster_kv_full", "Writes refused because the locks or the values were at their limit.")
+	kvFull     = metrics.Counter("cluster_kv_full",
+		"Writes refused because the locks or the values were at their limit.")
 
 	locksAcquired  = metrics.Counter("cluster_locks_acquired", "Locks taken.")
 	locksContended = metrics.Counter("cluster_locks_contended", "Tries that found their lock held.")
 	locksExpired   = metrics.Counter("cluster_locks_expired", "Locks freed because their time to live had ended.")
-	locksOrphaned  = metrics.Counter("cluster_locks_orphaned", "Tied locks freed because their node's session had ended.")
-	locksForced    = metrics.Counter("cluster_locks_forced", "Locks released without their owner.")
-	lockWaiters    = metrics.Gauge("lock_waiters", "Calls that wait for a lock on this node.")
+	locksOrphaned  = metrics.Counter("cluster_locks_orphaned",
+		"Tied locks freed because their node's session had ended.")
+	locksForced = metrics.Counter("cluster_locks_forced", "Locks released without their owner.")
+	lockWaiters = metrics.Gauge("lock_waiters", "Calls that wait for a lock on this node.")
 )
 
 func putMetrics(s metrics.Sink, status *api.Status) {

@@ -41,7 +41,8 @@ func (s *subject) problems() (all []subjects.Problem) {
 	st := s.last.Get()
 	check := func(name string, size api.KVSize, advice string) {
 		if most := st.Capacity; size.Keys*100 > most.Keys*warnAbove || size.Bytes*100 > most.Bytes*warnAbove {
-			text := fmt.Sprintf("the %s take over %d%% of their room (%d of %d keys, %d of %d MiB), and beyond it new ones "+
+			text := fmt.Sprintf("the %s take over %d%% of their room (%d of %d keys, %d of %d MiB), and "+
+				"beyond it new ones "+
 				"are refused", name, warnAbove, size.Keys, most.Keys, size.Bytes>>20, most.Bytes>>20)
 			all = append(all, subjects.Problem{Kind: nearlyFull, Name: name, Text: text, Advice: advice})
 		}

@@ -10,7 +10,8 @@ import (
 
 var (
 	differs = &subjects.Kind{
-		Name: "state_differs", IsShared: true, One: "the differing state of node {}", More: "differing states of more nodes",
+		Name: "state_differs", IsShared: true, One: "the differing state of node {}",
+		More: "differing states of more nodes",
 	}
 	keptElsewhere = &subjects.Kind{Name: "data_file_kept_elsewhere", IsShared: true}
 )
@@ -35,7 +36,8 @@ func (s *subject) ofComparison() (all []subjects.Problem) {
 			p.Level = api.Hint
 			p.Text = fmt.Sprintf("node %s had a part in a difference between the nodes' states, which is over",
 				subjects.Quoted(c.Title(m)))
-			p.Advice = `a node that was repaired keeps its old data file, which may have accepted jobs that the cluster ` +
+			p.Advice = `a node that was repaired keeps its old data file, which may have accepted jobs ` +
+				`that the cluster ` +
 				`lacks: see "pogod doctor"`
 		default:
 			continue
@@ -50,8 +52,9 @@ func (s *subject) ofComparison() (all []subjects.Problem) {
 
 	if keepers := c.Keepers(s.Members.ID); keepers != "" {
 		all = append(all, subjects.Problem{
-			Kind:   keptElsewhere,
-			Text:   "a data file that differed is kept on " + keepers + ": it may have accepted jobs that the cluster lacks",
+			Kind: keptElsewhere,
+			Text: "a data file that differed is kept on " + keepers +
+				": it may have accepted jobs that the cluster lacks",
 			Advice: `see "pogod cluster compare --help", and then delete it there`,
 		})
 	}

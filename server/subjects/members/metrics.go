@@ -13,8 +13,9 @@ var (
 	raftTerm      = metrics.Gauge("raft_term", "The current term.")
 	raftCommitted = metrics.Gauge("raft_commit_index", "Last index of the log that a quorum has.")
 	raftApplied   = metrics.Gauge("raft_applied_index", "Last index of the log that this node has applied.")
-	memberUp      = metrics.Gauge("member_up", "1 when the connection to the member is up, or it is this node.", "member")
-	memberLag     = metrics.Gauge("member_lag_entries", "Entries that the member is behind, as far as this node knows.",
+	memberUp      = metrics.Gauge("member_up", "1 when the connection to the member is up, or it is this node.",
+		"member")
+	memberLag = metrics.Gauge("member_lag_entries", "Entries that the member is behind, as far as this node knows.",
 		"member")
 	clockOffset = metrics.Gauge("clock_offset_seconds", "How far the clock of a node is ahead of the median of the "+
 		"voters' clocks, as this node measures it; absent while it is not known.", "member")
@@ -48,8 +49,9 @@ func Metrics(s metrics.Sink, st *api.Status) {
 var (
 	statesDiffering = metrics.Gauge("cluster_states_differing",
 		"Members whose state differs from that of others. Absent until the states were compared, as is the next.")
-	stateDifferences = metrics.Counter("cluster_state_differences", "Comparisons of the members' states that found a difference.")
-	statesCompared   = metrics.Gauge("cluster_states_compared_timestamp_seconds",
+	stateDifferences = metrics.Counter("cluster_state_differences",
+		"Comparisons of the members' states that found a difference.")
+	statesCompared = metrics.Gauge("cluster_states_compared_timestamp_seconds",
 		"When the states of all voters were last compared; absent until then.")
 )
 

@@ -51,7 +51,8 @@ func (a answers) lacks(id string) bool {
 }
 
 func (s *subject) problems() []subjects.Problem {
-	return slices.Concat(s.ofMembers(s.Members.List()), s.ofCluster(), s.ofLevel(), s.ofComparison(), ofClocks(s.Clock()))
+	return slices.Concat(s.ofMembers(s.Members.List()), s.ofCluster(), s.ofLevel(), s.ofComparison(),
+		ofClocks(s.Clock()))
 }
 
 // noteHead measures a lag in time. A number of entries would mean minutes in one cluster, and a moment in another.
@@ -116,7 +117,8 @@ func (s *subject) ofCluster() (all []subjects.Problem) {
 	if expires, err := cluster.Certificate(); err != nil {
 		text := fmt.Sprintf("the certificate of this node, which expires at %s, "+
 			"cannot be loaded from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err)
-		all = append(all, subjects.Problem{Kind: ownCertificate, Text: text, Advice: "mend that cause before it expires"})
+		all = append(all,
+			subjects.Problem{Kind: ownCertificate, Text: text, Advice: "mend that cause before it expires"})
 	}
 	return all
 }

@@ -27,7 +27,7 @@ type moment struct {
 	own     time.Time // monotonic
 }
 
-// course is what a node has seen of one outbox, by its own monotonic clock. api.OutboxTrouble needs time on that clock, so
+// course is what a node has seen of one outbox, by its own monotonic clock. Trouble needs time on that clock, so
 // neither an outage nor a cluster time that was set can cause any.
 type course struct {
 	box    queue.Outbox

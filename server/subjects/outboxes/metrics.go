@@ -6,14 +6,16 @@ import (
 )
 
 var (
-	outboxWaiting = metrics.Gauge("cluster_outbox_waiting_rows", "Rows in the outbox at its last sweep. The first 1,000 "+
-		"outboxes have series: those with trouble, then the others by name.", "outbox")
+	outboxWaiting = metrics.Gauge("cluster_outbox_waiting_rows",
+		"Rows in the outbox at its last sweep. The first 1,000 "+
+			"outboxes have series: those with trouble, then the others by name.", "outbox")
 	outboxRefused = metrics.Gauge("cluster_outbox_refused_rows", "Those of them whose last push was refused.", "outbox")
 	outboxOldest  = metrics.Gauge("cluster_outbox_oldest_row_age_seconds",
 		"The age of the oldest of them, which grows also without a sweep; absent while none waits.", "outbox")
 	outboxSwept = metrics.Gauge("cluster_outbox_last_sweep_age_seconds",
 		"The time since a sweeper has reported on the outbox; absent if none ever has.", "outbox")
-	outboxReceipts   = metrics.Gauge("cluster_outbox_receipts", "Receipts that are kept for the outbox's rows.", "outbox")
+	outboxReceipts = metrics.Gauge("cluster_outbox_receipts", "Receipts that are kept for the outbox's rows.",
+		"outbox")
 	outboxesTroubled = metrics.Gauge("cluster_outboxes_troubled",
 		"Outboxes whose rows pile up, or that are in use while nobody sweeps them; absent without outboxes.")
 )

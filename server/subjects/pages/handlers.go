@@ -56,7 +56,8 @@ func (h pageViews) questionSince(text string) (q traffic.Question, ok bool) {
 func (h pageViews) plot(c *call.Call) (call.JSON[api.PageHistory], error) {
 	var r history.Range
 	q := traffic.Question{Form: traffic.ByStep}
-	err := cmp.Or(call.CheckParameters(c.Parameters(), []string{"range", "route"}), call.ReadRange(c, &r), readPattern(c, &q))
+	err := cmp.Or(call.CheckParameters(c.Parameters(), []string{"range", "route"}), call.ReadRange(c, &r),
+		readPattern(c, &q))
 	if err != nil {
 		return nil, err
 	}

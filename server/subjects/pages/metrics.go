@@ -12,7 +12,8 @@ var (
 	webProcesses = metrics.Gauge("web_processes",
 		"Processes for pages on this node that can answer requests (ready), or are answering one (busy).", "state")
 	webWaiting  = metrics.Gauge("web_waiting_requests", "Requests for pages that wait for a process.")
-	webRequests = metrics.Counter("web_requests", "Requests that PHP has answered or is answering, without static files.")
+	webRequests = metrics.Counter("web_requests",
+		"Requests that PHP has answered or is answering, without static files.")
 	webFailures = metrics.Counter("web_failures", "Pages that got a 5xx, or that a crash or a fatal error cut off.")
 	webRestarts = metrics.Counter("web_worker_restarts", "Exits of the script that answers pages in worker mode, "+
 		"on this node: normal, by a fatal error, or during its start.", "cause")
@@ -41,8 +42,10 @@ func putWeb(s metrics.Sink, w api.Web) {
 }
 
 var (
-	pageRequests = metrics.Counter("page_requests", "Pages that have ended on this node, by route. The first 200 routes "+
-		"have series, and the rest is (other). Routes that are guessed from paths are (unnamed).", "method", "route")
+	pageRequests = metrics.Counter("page_requests",
+		"Pages that have ended on this node, by route. The first 200 routes "+
+			"have series, and the rest is (other). Routes that are guessed from paths are (unnamed).", "method",
+		"route")
 	pageFailures = metrics.Counter("page_failures", "Those of them that have failed.", "method", "route")
 	pageTimes    = metrics.Histogram("page_seconds", "How long those pages took, with their wait for a process.",
 		"method", "route")

@@ -48,7 +48,8 @@ func ofRecent(recent *traffic.RecentPages) []subjects.Problem {
 		p.Text = fmt.Sprintf("%d of %s failed %s, %d of them since the last reload",
 			recent.Failed, subjects.Counted(recent.Requests, "page"), lately, recent.Failing)
 	case recent.FailedSinceReload > 0:
-		p.Text = subjects.Counted(recent.FailedSinceReload, "page") + " failed since the last reload, but none " + lately
+		p.Text = subjects.Counted(recent.FailedSinceReload, "page") + " failed since the last reload, but none " +
+			lately
 	case recent.Failed > 0:
 		p.Text = subjects.Counted(recent.Failed, "page") + " failed " + lately + ", but none since the last reload"
 	default:
@@ -116,6 +117,7 @@ func (s *subject) checkHang(_ context.Context, now time.Time) {
 		Kind: hang, Level: api.Broken, Since: s.stuck.since,
 		Text: fmt.Sprintf("all %d processes for pages are busy, and none has taken a request for %s",
 			w.Busy, subjects.Lasting(now.Sub(s.stuck.since))),
-		Advice: "see what the pages wait for, such as a database; if they are meant to be slow, raise [web] max_processes",
+		Advice: "see what the pages wait for, such as a database; if they are meant to be slow, " +
+			"raise [web] max_processes",
 	}})
 }

@@ -19,19 +19,22 @@ var (
 		"1 while the worker's script on this node has not asked for a job for 10 seconds or more.", "worker")
 	poolProcesses = metrics.Gauge("pool_processes", "Processes of the dispatch pool on this node, by state.",
 		"pool", "state")
-	poolQueued   = metrics.Gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
-	poolTasks    = metrics.Counter("pool_tasks", "Tasks that ended, by outcome.", "pool", "outcome")
-	poolWait     = metrics.Gauge("pool_mean_wait_seconds", "Mean time that tasks waited for a process of the pool.", "pool")
+	poolQueued = metrics.Gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
+	poolTasks  = metrics.Counter("pool_tasks", "Tasks that ended, by outcome.", "pool", "outcome")
+	poolWait   = metrics.Gauge("pool_mean_wait_seconds", "Mean time that tasks waited for a process of the pool.",
+		"pool")
 	poolRun      = metrics.Gauge("pool_mean_run_seconds", "Mean time that tasks ran in a process of the pool.", "pool")
-	poolRestarts = metrics.Counter("pool_script_restarts", "Times that the pool's script has exited on this node.", "pool")
-	poolReloads  = metrics.Counter("pool_script_reload_restarts",
+	poolRestarts = metrics.Counter("pool_script_restarts", "Times that the pool's script has exited on this node.",
+		"pool")
+	poolReloads = metrics.Counter("pool_script_reload_restarts",
 		"Those restarts of the pool's script that a reload has caused.", "pool")
 	hostReady = metrics.Gauge("php_host_ready_processes", "PHP processes that are ready for work.", "host")
 	hostMin   = metrics.Gauge("php_host_min_processes", "The least PHP processes: the key processes.", "host")
 	hostMax   = metrics.Gauge("php_host_max_processes", "The most PHP processes: the key max_processes.", "host")
 	hostHeld  = metrics.Gauge("php_host_held", "1 while work waits, but no process is added because of memory, "+
 		"processor, failures or budget; absent otherwise.", "host", "by")
-	hostRestarts = metrics.Counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
+	hostRestarts = metrics.Counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.",
+		"host")
 )
 
 func putMetrics(s metrics.Sink, st *api.Status) {
@@ -77,11 +80,13 @@ func putPool(s metrics.Sink, p api.Pool) {
 }
 
 var (
-	daemonRunning  = metrics.Gauge("daemon_running", "1 while the daemon runs on this node.", "daemon")
-	daemonFailing  = metrics.Gauge("daemon_failing", "1 while the daemon keeps crashing, or cannot be killed.", "daemon")
+	daemonRunning = metrics.Gauge("daemon_running", "1 while the daemon runs on this node.", "daemon")
+	daemonFailing = metrics.Gauge("daemon_failing", "1 while the daemon keeps crashing, or cannot be killed.",
+		"daemon")
 	daemonRestarts = metrics.Counter("daemon_restarts",
 		"Times that the daemon has exited by itself on this node, or did not start.", "daemon")
-	daemonDropped = metrics.Counter("daemon_dropped_lines", "Lines of the daemon that were too many for the log.", "daemon")
+	daemonDropped = metrics.Counter("daemon_dropped_lines", "Lines of the daemon that were too many for the log.",
+		"daemon")
 )
 
 func putDaemons(s metrics.Sink, all []api.Daemon) {

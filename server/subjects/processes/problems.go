@@ -17,10 +17,13 @@ const stalledAfter = 10 * time.Second
 
 var (
 	reloadFailed = &subjects.Kind{Name: "reload_failed", View: "workers"}
-	workerFails  = &subjects.Kind{Name: "worker_script", About: "worker {}", View: "workers", Over: "worker {} works again"}
-	poolFails    = &subjects.Kind{Name: "pool_script", About: "pool {}", View: "workers", Patience: stalledAfter}
-	held         = &subjects.Kind{Name: "host_held", About: "{}", View: "workers", Patience: time.Minute}
-	daemonFails  = &subjects.Kind{
+	workerFails  = &subjects.Kind{
+		Name: "worker_script", About: "worker {}", View: "workers",
+		Over: "worker {} works again",
+	}
+	poolFails   = &subjects.Kind{Name: "pool_script", About: "pool {}", View: "workers", Patience: stalledAfter}
+	held        = &subjects.Kind{Name: "host_held", About: "{}", View: "workers", Patience: time.Minute}
+	daemonFails = &subjects.Kind{
 		Name: "daemon_failing", View: "workers", IsShared: true,
 		One: "the failures of daemon {}", More: "failures of more daemons",
 	}
@@ -109,7 +112,8 @@ func (ps *subject) ofDaemons() (all []subjects.Problem) {
 	for _, name := range slices.Sorted(maps.Keys(nodes)) {
 		all = append(all, subjects.Problem{
 			Kind: daemonFails, Name: name, Level: api.Broken, Detail: exits[name],
-			Text:   fmt.Sprintf("daemon %s keeps failing on node %s", subjects.Quoted(name), subjects.FirstOf(nodes[name])),
+			Text: fmt.Sprintf("daemon %s keeps failing on node %s", subjects.Quoted(name),
+				subjects.FirstOf(nodes[name])),
 			Advice: `there, "pogod status" and the log say why; the node keeps trying`,
 		})
 	}

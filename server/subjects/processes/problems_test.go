@@ -47,7 +47,10 @@ func TestWorkersThatDoNothing(t *testing.T) {
 
 func TestAFailingDaemonIsOneProblemOnAllNodes(t *testing.T) {
 	t.Parallel()
-	own := []daemons.Status{{Name: "healed", LastExit: "SIGKILL"}, {Name: "ssr", Failing: true, LastExit: "exit code 1"}}
+	own := []daemons.Status{
+		{Name: "healed", LastExit: "SIGKILL"},
+		{Name: "ssr", Failing: true, LastExit: "exit code 1"},
+	}
 	ps := &subject{Config: Config{Daemons: func() []daemons.Status { return own }, Name: func() string { return "a" }}}
 	ps.othersDaemons.Set(map[string][]string{"ssr": {"b"}})
 

@@ -77,7 +77,8 @@ func (h queueLists) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.Qu
 	if err != nil {
 		return nil, err
 	}
-	return call.Show(c, h.views, call.View{Search: fmt.Sprintf("%#v", p), Version: seen.reading}, func() (api.QueueList, time.Duration, error) {
+	which := call.View{Search: fmt.Sprintf("%#v", p), Version: seen.reading}
+	return call.Show(c, h.views, which, func() (api.QueueList, time.Duration, error) {
 		all := seen.byName
 		switch p.order {
 		case "load":

@@ -17,14 +17,17 @@ var (
 	queueEnqueued  = metrics.Counter("cluster_queue_enqueued", "Jobs accepted.", "queue")
 	queueDelivered = metrics.Counter("cluster_queue_deliveries", "Jobs handed to a worker.", "queue")
 	queueAcked     = metrics.Counter("cluster_queue_acked", "Jobs acked.", "queue")
-	queueReleased  = metrics.Counter("cluster_queue_released", "Jobs released, by their handler or by the node.", "queue")
-	queueFailed    = metrics.Counter("cluster_queue_failed", "Jobs that failed.", "queue")
-	queueDropped   = metrics.Counter("cluster_queue_dropped", "Pushes refused.", "queue", "reason")
-	queuePaused    = metrics.Gauge("cluster_queue_paused", "1 while the queue is paused: it accepts jobs but delivers none.",
+	queueReleased  = metrics.Counter("cluster_queue_released", "Jobs released, by their handler or by the node.",
 		"queue")
-	queueDeleted    = metrics.Counter("cluster_queue_deleted", "Jobs deleted while they waited or ran.", "queue")
-	queuePurged     = metrics.Counter("cluster_queue_purged", "Failed jobs deleted.", "queue")
-	queueTrimmed    = metrics.Counter("cluster_queue_trimmed", "Failed jobs deleted for max_failed or retain_failed.", "queue")
+	queueFailed  = metrics.Counter("cluster_queue_failed", "Jobs that failed.", "queue")
+	queueDropped = metrics.Counter("cluster_queue_dropped", "Pushes refused.", "queue", "reason")
+	queuePaused  = metrics.Gauge("cluster_queue_paused",
+		"1 while the queue is paused: it accepts jobs but delivers none.",
+		"queue")
+	queueDeleted = metrics.Counter("cluster_queue_deleted", "Jobs deleted while they waited or ran.", "queue")
+	queuePurged  = metrics.Counter("cluster_queue_purged", "Failed jobs deleted.", "queue")
+	queueTrimmed = metrics.Counter("cluster_queue_trimmed", "Failed jobs deleted for max_failed or retain_failed.",
+		"queue")
 	queueExpired    = metrics.Counter("cluster_queue_expired", "Jobs that failed because they expired.", "queue")
 	queueDuplicates = metrics.Counter("cluster_queue_duplicates", "Pushes whose key matched an earlier job.", "queue")
 	queueKeys       = metrics.Gauge("cluster_queue_idempotency_keys", "Idempotency keys that are kept.", "queue")
@@ -32,7 +35,8 @@ var (
 	queueErrors     = metrics.Counter("cluster_queue_backend_errors",
 		"Calls that answered 5 because of a problem of the node.", "queue")
 	queuePostponed = metrics.Counter("cluster_queue_postponed", "Jobs put back without spending an attempt.", "queue")
-	queueGroups    = metrics.Gauge("cluster_queue_groups", "Groups that have jobs, a hold, or a rate that has not recovered.",
+	queueGroups    = metrics.Gauge("cluster_queue_groups",
+		"Groups that have jobs, a hold, or a rate that has not recovered.",
 		"queue")
 	queueWaits = metrics.Gauge("cluster_queue_waits",
 		"1 while the queue has ready jobs and none may start, with its waits_for; absent otherwise.", "queue", "reason")
@@ -93,9 +97,11 @@ func putQueues(s metrics.Sink, all []api.Queue) {
 }
 
 var (
-	nameEvents = metrics.Counter("cluster_name_events", "Jobs that were pushed, completed, failed or released, with [admin] "+
-		"metrics_by_name. The 200 busiest names have series. Jobs without a name have their queue, and the rest has "+
-		"neither label. Each node counts from its own start, so take the rate before the maximum.",
+	nameEvents = metrics.Counter("cluster_name_events",
+		"Jobs that were pushed, completed, failed or released, with [admin] "+
+			"metrics_by_name. The 200 busiest names have series. Jobs without a name have their queue, and "+
+			"the rest has "+
+			"neither label. Each node counts from its own start, so take the rate before the maximum.",
 		"name", "queue", "event")
 	nameRun = metrics.Histogram("cluster_name_run_seconds", "How long the attempts of those jobs ran.", "name", "queue")
 )

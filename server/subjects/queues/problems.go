@@ -32,7 +32,8 @@ var (
 
 func (s *subject) problems() (all []subjects.Problem) {
 	if advice := s.Restored(); advice != "" {
-		all = append(all, subjects.Problem{Kind: restored, Text: "work is still paused since a restore", Advice: advice})
+		all = append(all,
+			subjects.Problem{Kind: restored, Text: "work is still paused since a restore", Advice: advice})
 	}
 	unserved := s.Unserved()
 	for _, name := range unserved[:min(len(unserved), api.MostNamed)] {

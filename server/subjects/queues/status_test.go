@@ -55,7 +55,9 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 		{Queue: "night", Pending: 2, WaitingSince: &long, Paused: true, PausedUntil: new(time.Unix(0, 0).UTC())},
 	})
 
-	got := lists.Map(s.ofCounts.Get(), func(p subjects.Problem) string { return fmt.Sprint(p.Doc(false).Level, " ", p.Note()) })
+	got := lists.Map(s.ofCounts.Get(), func(p subjects.Problem) string {
+		return fmt.Sprint(p.Doc(false).Level, " ", p.Note())
+	})
 	want := []string{
 		`warning queue “mail” has 3 failed jobs: "pogod queue reasons mail"`,
 		`hint queue “just” is paused: "pogod queue resume just"`,

@@ -8,7 +8,8 @@ import (
 )
 
 var (
-	scheduleFired  = metrics.Counter("cluster_schedule_fired", "Slots of the schedule whose job was pushed.", "schedule")
+	scheduleFired = metrics.Counter("cluster_schedule_fired", "Slots of the schedule whose job was pushed.",
+		"schedule")
 	scheduleMissed = metrics.Counter("cluster_schedule_missed", "Slots of the schedule that had no job.", "schedule")
 	scheduleLate   = metrics.Gauge("cluster_schedule_lateness_seconds",
 		"How long after its slot the schedule's last job was pushed; absent before the first.", "schedule")
@@ -19,9 +20,11 @@ var (
 		"1 while the job of a slot that is due cannot be pushed.", "schedule")
 	scheduleTroubled = metrics.Gauge("cluster_schedule_troubled_tasks",
 		"Its scheduled tasks that fail, hang or are overdue.", "schedule")
-	scheduleSkipped = metrics.Counter("cluster_schedule_skipped", "Slots left out for overlap or a unique key.", "schedule")
-	scheduleFailed  = metrics.Counter("cluster_schedule_failed", "Runs that failed with no retry left.", "schedule")
-	scheduleTook    = metrics.Gauge("cluster_schedule_duration_seconds", "How long the last run took, if any.", "schedule")
+	scheduleSkipped = metrics.Counter("cluster_schedule_skipped", "Slots left out for overlap or a unique key.",
+		"schedule")
+	scheduleFailed = metrics.Counter("cluster_schedule_failed", "Runs that failed with no retry left.", "schedule")
+	scheduleTook   = metrics.Gauge("cluster_schedule_duration_seconds", "How long the last run took, if any.",
+		"schedule")
 	scheduleFailing = metrics.Gauge("cluster_schedule_failing_since_timestamp_seconds",
 		"When the first run failed after the last successful one; absent if none has.", "schedule")
 	schedulesUncomputable = metrics.Gauge("schedules_uncomputable",

@@ -42,8 +42,9 @@ var (
 
 	// To hang, to fail and to be overdue are one problem, which lasts until the task runs well.
 	taskTrouble = &subjects.Kind{
-		Name: "scheduled_task_trouble", About: "scheduled task", View: "scheduled-task?id={}", IsShared: true, HasID: true,
-		One: "the trouble with the scheduled task {}", More: "troubles with more scheduled tasks",
+		Name: "scheduled_task_trouble", About: "scheduled task", View: "scheduled-task?id={}", IsShared: true,
+		HasID: true,
+		One:   "the trouble with the scheduled task {}", More: "troubles with more scheduled tasks",
 	}
 )
 
@@ -105,7 +106,8 @@ func (s *subject) judge(schedules []cron.Status, now time.Time) {
 
 		if !x.FailingSince.IsZero() {
 			all = append(all, subjects.Problem{
-				Kind: failing, Name: x.Name, Since: x.FailingSince, Advice: `"pogod cron history ` + x.Name + `" says why`,
+				Kind: failing, Name: x.Name, Since: x.FailingSince, Advice: `"pogod cron history ` + x.Name +
+					`" says why`,
 				Text: fmt.Sprintf("schedule %s has failed, and not succeeded since", subjects.Quoted(x.Name)),
 			})
 		}

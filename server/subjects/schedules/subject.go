@@ -53,7 +53,8 @@ func New(cfg Config) subjects.Subject {
 				backfills{cfg.Cron, cfg.Timetable, cfg.CatchUp}.handlers(), scheduledTasks{cfg.Tasks}.handlers())
 		},
 		Status: s.status, Overview: s.overview, Metrics: putMetrics,
-		Problems: s.problems, Posted: []*subjects.Kind{failing, missing, taskTrouble}, Check: s.checkZones, Survey: s.survey,
+		Problems: s.problems, Posted: []*subjects.Kind{failing, missing, taskTrouble}, Check: s.checkZones,
+		Survey: s.survey,
 	}
 }
 

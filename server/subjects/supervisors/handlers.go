@@ -90,5 +90,6 @@ func (h supervisors) list(c *call.Call) (api.SupervisorList, error) {
 	})
 
 	rest := chosen[min(p.Offset, uint64(len(chosen))):]
-	return api.SupervisorList{Total: len(chosen), Supervisors: lists.OrEmpty(rest[:min(p.Limit, uint64(len(rest)))])}, nil
+	return api.SupervisorList{Total: len(chosen), Supervisors: lists.OrEmpty(rest[:min(p.Limit, uint64(len(rest)))])},
+		nil
 }

@@ -157,4 +157,3 @@ func (r *Registry) Silent() (all []Silence) {
 	slices.SortFunc(all, func(a, b Silence) int { return strings.Compare(a.Supervisor, b.Supervisor) })
 	return all
 }
-

@@ -15,14 +15,17 @@ func TestWhichSupervisorsAreSilent(t *testing.T) {
 	beats := func(name string, hasStopped bool) func() {
 		return func() {
 			w.beats++
-			if _, err := w.follower.Beat(t.Context(), &api.Beat{Supervisor: name, Number: w.beats, Stopped: hasStopped}); err != nil {
+			if _, err := w.follower.Beat(t.Context(),
+				&api.Beat{Supervisor: name, Number: w.beats, Stopped: hasStopped}); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
 	finds := func(want string) {
 		t.Helper()
-		got := lists.Map(w.leader.Silent(), func(s Silence) string { return fmt.Sprint(s.Supervisor, " ", s.IsCertain) })
+		got := lists.Map(w.leader.Silent(), func(s Silence) string {
+			return fmt.Sprint(s.Supervisor, " ", s.IsCertain)
+		})
 		if strings.Join(got, ", ") != want {
 			t.Errorf("%q, want %q", got, want)
 		}

@@ -53,9 +53,9 @@ type Registry struct {
 	cfg  Config
 	jobs heldJobs
 
-	mu     sync.Mutex // guards the rest, and the supervisors
-	byName map[string]*supervisor
-	bytes  int // of their beats
+	mu           sync.Mutex // guards the rest, and the supervisors
+	byName       map[string]*supervisor
+	bytes        int // of their beats
 	stableLeader stableLeader
 
 	accepts map[*acceptor]struct{} // under way

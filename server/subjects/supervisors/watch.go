@@ -23,7 +23,8 @@ const (
 	mostFreed = 256
 )
 
-// stableLeader is the time for which this node has been in touch with one leader. Only that counts against a supervisor.
+// stableLeader is the time for which this node has been in touch with one leader. Only that counts against a
+// supervisor.
 type stableLeader struct {
 	since, lookedAt time.Duration
 	term            uint64

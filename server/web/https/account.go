@@ -72,7 +72,9 @@ func (e *acmeRequest) storeKey(ctx context.Context, name string, key []byte) err
 
 // rollOver gives the account a new key. With the leaked one, others could get certificates without a challenge.
 // An authority that cannot do that still issues certificates, and is asked again with the next order.
-func (e *acmeRequest) rollOver(ctx context.Context, name string, account acme.Account, next []byte) (acme.Account, error) {
+func (e *acmeRequest) rollOver(
+	ctx context.Context, name string, account acme.Account, next []byte,
+) (acme.Account, error) {
 	key, err := keyIn(next)
 	if err != nil {
 		return account, err

@@ -33,7 +33,9 @@ func testConfig(t *testing.T) (cfg Config, pass func(time.Duration)) {
 }
 
 // restarted returns a request of a node that remembers nothing.
-func restarted(cfg Config, domain string) *acmeRequest { return New(cfg).newRequest(cfg.Settings(), domain) }
+func restarted(cfg Config, domain string) *acmeRequest {
+	return New(cfg).newRequest(cfg.Settings(), domain)
+}
 
 func takesTurn(t *testing.T, e *acmeRequest, want error) {
 	t.Helper()

@@ -16,7 +16,7 @@ import (
 
 const (
 	turnFor       = 2 * time.Minute
-	requestWithin  = 90 * time.Second
+	requestWithin = 90 * time.Second
 	endWithin     = 2 * time.Second     // to give the turn back in a shutdown
 	unstoredPause = 10 * time.Second    // after the vault has refused to begin a request
 	forgetAfter   = 30 * 24 * time.Hour // a record with neither a valid certificate nor an order
@@ -28,7 +28,8 @@ var (
 	errTurnLost = errors.New("another node has taken over")
 )
 
-// acmeRequest is one turn at the authority, for one domain. It orders a certificate, revokes some, or asks when to renew.
+// acmeRequest is one turn at the authority, for one domain. It orders a certificate, revokes some, or asks when to
+// renew.
 type acmeRequest struct {
 	*Config
 	settings        *config.HTTPS
