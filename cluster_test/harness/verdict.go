@@ -1,62 +1,77 @@
 package harness
 
 import (
-	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-
-	"pogod/server/api"
+	"sync"
+	"testing"
 )
 
-// problemsOf returns the problems of one kind in a document, without hints.
-func (n *Node) problemsOf(path, kind string) []api.HealthProblem {
-	n.T.Helper()
-	var doc struct{ Problems []api.HealthProblem }
-	if _, body := n.Ask("GET", path, ""); json.Unmarshal([]byte(body), &doc) != nil {
-		n.T.Fatalf("%s: %s", path, body)
+// CI may keep only the last lines of a failed test, so these must say why it has failed. Tables follow the errors of a
+// load, so those errors are repeated after all clean-ups.
+
+// verdicts has the errors so far of each running test that has a node.
+var verdicts = struct {
+	mu     sync.Mutex // guards errors
+	errors map[testing.TB][]string
+}{errors: map[testing.TB][]string{}}
+
+// Errorf is t.Errorf. If the test has a node, its output also ends with the error.
+func Errorf(t testing.TB, format string, args ...any) {
+	t.Helper()
+	text := fmt.Sprintf(format, args...)
+	t.Error(text)
+
+	verdicts.mu.Lock()
+	defer verdicts.mu.Unlock()
+	if earlier, hasVerdict := verdicts.errors[t]; hasVerdict {
+		verdicts.errors[t] = append(earlier, text)
 	}
-	return slices.DeleteFunc(doc.Problems, func(p api.HealthProblem) bool {
-		return p.Kind != kind || p.Level == api.Hint
-	})
 }
 
-// figures are what may change in a text between two questions.
-var figures = regexp.MustCompile(`[0-9][0-9.hms]*`)
+// Fatalf is Errorf, and ends the test.
+func Fatalf(t testing.TB, format string, args ...any) {
+	t.Helper()
+	Errorf(t, format, args...)
+	t.FailNow()
+}
 
-// AwaitVerdict waits until the status, doctor and the dashboard's overview each have one problem of a kind, at that
-// level. It returns the line of doctor, for AwaitCleared.
-func (n *Node) AwaitVerdict(kind string, level api.Level) (line string) {
-	n.T.Helper()
-	var own, card []api.HealthProblem
-	var doctor string
-	Until(n.T, func() bool {
-		card, own = n.problemsOf(api.GetOverview.Path, kind), n.problemsOf(api.GetStatus.Path, kind)
-		if len(own) != 1 || len(card) != 1 || own[0].Level != level || card[0].Level != level {
-			return false
+// endWithVerdict repeats the errors of Errorf after the clean-ups that are registered from now on. Only its first call
+// for a test counts.
+func endWithVerdict(t testing.TB) {
+	verdicts.mu.Lock()
+	defer verdicts.mu.Unlock()
+	if _, hasVerdict := verdicts.errors[t]; hasVerdict {
+		return
+	}
+
+	verdicts.errors[t] = nil
+	t.Cleanup(func() {
+		verdicts.mu.Lock()
+		all := verdicts.errors[t]
+		delete(verdicts.errors, t)
+		verdicts.mu.Unlock()
+
+		if len(all) > 0 {
+			t.Logf("why %s has failed:\n%s", t.Name(), strings.Join(all, "\n"))
 		}
-
-		line = figures.ReplaceAllString(fmt.Sprintf("%s: %s: %s", level, own[0].About, own[0].Text), "")
-		doctor = n.doctorWithoutFigures()
-		return strings.Count(doctor, line) == 1
-	}, func() string {
-		return fmt.Sprintf("no one %s of %s: the status has %+v, the overview %+v, doctor\n%s", level, kind, own, card,
-			doctor)
-	})
-	return line
-}
-
-// AwaitCleared waits until none of them has it any more.
-func (n *Node) AwaitCleared(kind, line string) {
-	n.T.Helper()
-	Eventually(n.T, kind+" is cleared", func() bool {
-		return len(n.problemsOf(api.GetOverview.Path, kind))+len(n.problemsOf(api.GetStatus.Path, kind)) == 0 &&
-			!strings.Contains(n.doctorWithoutFigures(), line)
 	})
 }
 
-func (n *Node) doctorWithoutFigures() string {
-	found, _ := Doctor(n.T, n.Command("doctor"))
-	return figures.ReplaceAllString(found, "")
+// showOutput prints the end of a process's output at once. So without -v, it comes before all that the test says.
+func showOutput(t testing.TB, process, text string) {
+	fmt.Printf("%s: the last lines of %s:\n    %s\n", t.Name(), process, strings.ReplaceAll(text, "\n", "\n    "))
+}
+
+// requireNoViolation fails the test with the first violation of each kind.
+func (r *Report) requireNoViolation(t testing.TB) {
+	t.Helper()
+	var shown []Kind
+	for _, v := range r.Violations {
+		if !slices.Contains(shown, v.Kind) {
+			shown = append(shown, v.Kind)
+			Errorf(t, "%s (1 of %d): %s", v.Kind, r.Count(v.Kind), v.Text)
+		}
+	}
 }

@@ -27,7 +27,7 @@ func TestARunOfFailedPages(t *testing.T) {
 	const link = " <https://shop.example/pogod/#/pages|Open the dashboard>"
 	if begun.Text != `10 of 400 pages failed within 5m. "pogod pages --since reload" shows the routes `+
 		`and their errors.`+link ||
-		over.Text != "Over after 8m: the run of failed pages."+link {
+		over.Text != "Over after 9m: the run of failed pages."+link {
 		t.Errorf("%s\n%s", begun.body, over.body)
 	}
 }

@@ -32,6 +32,7 @@ import (
 	"pogod/server/survey"
 	"pogod/server/web/https"
 	"pogod/server/web/traffic"
+	"pogod/workers"
 	"pogod/workers/daemons"
 	"pogod/workers/hosts"
 )

@@ -53,7 +53,8 @@ func (w *Watch) Check(ctx context.Context) {
 	before := w.logged
 	w.logged = map[key]subjects.Problem{}
 	lasting := map[key]bool{}
-	for _, p := range current {
+	shown := listed(slices.Clone(current))
+	for _, p := range slices.Concat(current, shown) {
 		lasting[keyOf(&p)] = true
 	}
 	for k, p := range before { // one that is hidden has not ended, and neither may one behind a summary
@@ -62,7 +63,7 @@ func (w *Watch) Check(ctx context.Context) {
 		}
 	}
 
-	for _, p := range listed(current) {
+	for _, p := range shown {
 		was, isLogged := before[keyOf(&p)]
 		if !isLogged && p.Stage == subjects.Present || isLogged && p.Kind.LogsChanges && was.Note() != p.Note() {
 			w.logged[keyOf(&p)] = p
