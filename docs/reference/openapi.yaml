@@ -2050,7 +2050,7 @@ paths:
       x-roles: [operate, admin]
   /api/v1/overview:
     get:
-      description: The answer is at most two seconds old. It needs no leader.
+      description: The answer is at most three seconds old. It needs no leader.
       operationId: getOverview
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -5463,6 +5463,23 @@ components:
         total: {description: 'the queue''s groups, also those that only their rate keeps', format: int64, type: integer}
       required: [queue, at, total, groups]
       type: object
+    HealthProblem:
+      properties:
+        about: {description: 'the check of "pogod doctor", such as "queue mail"', type: string}
+        advice: {description: what to do; may be "" if the text says it, type: string}
+        detail: {description: 'more of it, such as what PHP has printed; may be ""', type: string}
+        kind:
+          description: as in a notice; there are more kinds, and later releases add others
+          type: string
+        level: {description: '"problem", "warning" or "hint"', type: string}
+        name: {description: 'of the queue, node or other thing; may be ""', type: string}
+        since: {description: 'when it began, or when this node first saw it', format: date-time, type: string}
+        text: {description: 'what is wrong, for people', type: string}
+        view:
+          description: 'the dashboard''s address after "#/"; "": it has no view for it'
+          type: string
+      required: [kind, name, about, level, since, text, detail, advice, view]
+      type: object
     HistoryRow:
       properties:
         done: {description: acked jobs, format: int64, type: integer}
@@ -6329,7 +6346,7 @@ components:
     Notice:
       properties:
         kind:
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow, worker_failing]
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow, worker_failing, member_down, member_behind, supervisor_silent]
           type: string
         since: {format: date-time, type: string}
         subject:
@@ -6589,6 +6606,10 @@ components:
             - {type: "null"}
         outboxes: {$ref: '#/components/schemas/OutboxList', description: the first ten of them}
         pages: {$ref: '#/components/schemas/RecentPages'}
+        problems:
+          description: the worst first; at most eleven of a kind
+          items: {$ref: '#/components/schemas/HealthProblem'}
+          type: array
         processes: {$ref: '#/components/schemas/Processes', description: on the nodes that answer}
         queues: {$ref: '#/components/schemas/OverviewQueues'}
         ready: {type: boolean}
@@ -6602,7 +6623,7 @@ components:
           items: {type: string}
           type: array
         uses: {$ref: '#/components/schemas/Uses'}
-      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes, backup, troubled_tasks, uses]
+      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, problems, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes, backup, troubled_tasks, uses]
       type: object
     OverviewJobs:
       properties:
@@ -8105,13 +8126,17 @@ components:
             - {type: "null"}
         node: {$ref: '#/components/schemas/Node'}
         notes:
-          description: 'for people: what is wrong with a node that still serves'
+          description: 'for people: a sentence for each problem'
           items: {type: string}
           type: array
         php: {$ref: '#/components/schemas/PHP'}
         pools:
           description: in the order of the configuration
           items: {$ref: '#/components/schemas/Pool'}
+          type: array
+        problems:
+          description: The worst first, without hints. Private names and details need the role read.
+          items: {$ref: '#/components/schemas/HealthProblem'}
           type: array
         queues:
           description: sorted by name
@@ -8140,7 +8165,7 @@ components:
           description: in the order of the configuration
           items: {$ref: '#/components/schemas/Worker'}
           type: array
-      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules, kv, hub, web, php, storage, build, remote_workers, comparison, backup]
+      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules, kv, hub, web, php, storage, build, problems, remote_workers, comparison, backup]
       type: object
     Step:
       properties:

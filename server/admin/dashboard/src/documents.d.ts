@@ -544,6 +544,18 @@ declare namespace Api {
 		total: number;
 	}
 
+	interface HealthProblem {
+		about: string;
+		advice: string;
+		detail: string;
+		kind: string;
+		level: string;
+		name: string;
+		since: Time;
+		text: string;
+		view: string;
+	}
+
 	interface HistoryRow {
 		done: number;
 		failed: number;
@@ -1091,7 +1103,7 @@ declare namespace Api {
 	}
 
 	interface Notice {
-		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow" | "worker_failing";
+		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow" | "worker_failing" | "member_down" | "member_behind" | "supervisor_silent";
 		since: Time;
 		subject: string;
 		text: string;
@@ -1253,6 +1265,7 @@ declare namespace Api {
 		oldest: OldestWait | null;
 		outboxes: OutboxList;
 		pages: RecentPages;
+		problems: Array<HealthProblem>;
 		processes: Processes;
 		queues: OverviewQueues;
 		ready: boolean;
@@ -2058,6 +2071,7 @@ declare namespace Api {
 		notes: Array<string>;
 		php: PHP;
 		pools: Array<Pool>;
+		problems: Array<HealthProblem>;
 		queues: Array<Queue>;
 		raft: Raft;
 		read: Read;

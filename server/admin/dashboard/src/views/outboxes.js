@@ -1,5 +1,5 @@
 // What waits in the applications' outboxes, as their sweepers have reported it.
-import { count, none, sentence, span } from "../format.js";
+import { count, none, span } from "../format.js";
 import { html } from "../parts/html.js";
 import { Badge, Card } from "../parts/layout.js";
 

@@ -1,7 +1,7 @@
 // The tasks of Laravel's scheduler and the recurring messages of Symfony's, as the application has reported them.
 import { go, to } from "../address.js";
 import { pathOf, send, withQuery } from "../api.js";
-import { count, duration, moment, none, now, plural, relative, unix } from "../format.js";
+import { count, duration, moment, none, now, relative, unix } from "../format.js";
 import { calmly, often, usePoll } from "../poll.js";
 import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
