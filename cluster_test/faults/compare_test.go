@@ -117,6 +117,7 @@ func TestWithoutAMajorityTheOperatorDecides(t *testing.T) {
 		if len(doc.Storage.Kept) > 0 || !strings.Contains(strings.Join(doc.Notes, "\n"), "--trust") {
 			t.Errorf("node %d has kept %v, and says %q", i, doc.Storage.Kept, doc.Notes)
 		}
+		n.AwaitVerdict("state_differs", api.Broken)
 	}
 
 	if said := right.Refused("cluster", "compare", "--trust", "n7"); !strings.Contains(said, "0 voters") {

@@ -14,6 +14,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/link"
 	"pogod/raftfsm"
+	"pogod/server/api"
 )
 
 // A backup that a schedule has made holds that very run, which would start again.
@@ -98,6 +99,7 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	if got := advice(); got != `"pogod queue resume --all" and "pogod cron resume --all"` {
 		t.Errorf("the status advises %q", got)
 	}
+	n.AwaitVerdict("restore_paused", api.Warning)
 	resumed := n.Run("queue", "resume", "--all")
 	if got := advice(); got != `"pogod cron resume --all"` {
 		t.Errorf("with only the schedules paused, the status advises %q", got)

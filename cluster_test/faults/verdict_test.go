@@ -215,6 +215,15 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 			"restart_needed", api.Warning, false, reload("[node]", "[node]\nmemory_bytes = 1099511627776"),
 			reload("", ""),
 		},
+		{
+			"definitions_differ", api.Warning, false,
+			func() {
+				other := j.Nodes[slices.IndexFunc(j.Nodes, func(o *harness.Node) bool { return o != n })]
+				harness.ReplaceInFile(t, other.Config(), "[queue.mail]", "[queue.mail]\nmax_attempts = 7")
+				other.Run("config", "reload")
+			},
+			reload("[queue.mail]", "[queue.mail]\nmax_attempts = 7"),
+		},
 	} {
 		t.Log(c.kind)
 		c.cause()
@@ -237,7 +246,6 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 func TestADeadMemberAndASilentSupervisorEachGiveOneNotice(t *testing.T) {
 	t.Parallel()
 	j := newJudged(t, "over_after = '2s'\n")
-	cutOff := j.supervise("far", "sleep 600")
 	stopSupervisor(j.supervise("deployed", "sleep 600"))
 	for _, n := range j.Nodes {
 		n.Stop()
@@ -245,6 +253,7 @@ func TestADeadMemberAndASilentSupervisorEachGiveOneNotice(t *testing.T) {
 		j.Whole()
 	}
 
+	cutOff := j.supervise("far", "sleep 600")
 	leader := j.Leader()
 	dead, n := j.Nodes[leader], j.Nodes[(leader+1)%3]
 	began := time.Now()

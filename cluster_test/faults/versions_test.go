@@ -10,6 +10,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
+	"pogod/server/api"
 )
 
 // newerEnv makes of a node that was built with the patches one of a later version: it has a changed
@@ -130,6 +131,7 @@ func TestVersionsSideBySide(t *testing.T) {
 		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/readyz"))), held) {
 			t.Errorf("node %d does not say that something is held back", i)
 		}
+		n.AwaitVerdict("feature_level", api.Warning)
 
 		// Under the changed rule, the newer nodes would number this job differently.
 		pushProbe(n)

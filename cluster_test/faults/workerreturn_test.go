@@ -12,6 +12,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/server/api"
 )
 
 // withWorkerNode forms a cluster of three voters and a worker node, which holds one job.
@@ -95,6 +96,7 @@ func keepsTheOnlyCopy(t *testing.T, former string) {
 	w.Start()
 	w.Logged(t, "has data that its cluster may lack") // after it has joined anew
 	w.Serving()
+	w.AwaitVerdict("copies_kept", api.Warning)
 	if kept, _ := filepath.Glob(w.Dir + "/left-*/state.db"); len(kept) == 0 {
 		t.Errorf("it has deleted the only copy, and has %d of 10 jobs", w.Figures(harness.QueueLater).Pending)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/certificate/certtest"
+	"pogod/server/api"
 )
 
 // What an attempt has started ends when it times out or crashes. What a good job left in the same host goes on.
@@ -122,6 +123,8 @@ func TestE2ENotesOfANodeThatServes(t *testing.T) {
 		fmt.Sprintf("[websocket]\nlisten = '127.0.0.1:0'\ntls = { cert = %q, key = %q }\n", cert, key))
 
 	s.Logged(t, "level=ERROR", "worker broken does nothing")
+	s.AwaitVerdict("worker_script", api.Broken)
+	s.AwaitVerdict("certificate_ends", api.Warning)
 	for _, c := range [][2]string{
 		{"/readyz", "worker broken does nothing"},
 		{"/status", "worker broken does nothing"},

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
+	"pogod/server/api"
 	"pogod/server/web/traffic"
 )
 
@@ -78,8 +79,9 @@ func testPagesAreCounted(t *testing.T, s *site) {
 
 	harness.Eventually(t, "doctor tells of the failed pages", func() bool {
 		out, _ := exec.CommandContext(t.Context(), s.Bin, "doctor", "--config", s.config()).CombinedOutput()
-		return strings.Contains(string(out), "5 of 7 pages have failed")
+		return strings.Contains(string(out), "5 of 7 pages failed")
 	})
+	s.AwaitVerdict("pages_failed", api.Warning)
 	if _, status := s.Ask(http.MethodGet, "/status", ""); strings.Contains(status, "database") {
 		t.Errorf("the status has a message: %s", status)
 	}

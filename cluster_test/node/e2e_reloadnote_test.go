@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
+	"pogod/server/api"
 )
 
 // The old hosts hide a broken release until the next start, so the node tells of it.
@@ -33,6 +34,7 @@ func TestE2EAFailedReloadIsNoted(t *testing.T) {
 	if err := s.reload(t); err == nil || !noted() {
 		t.Error("a broken release is not noted:", err)
 	}
+	s.AwaitVerdict("reload_failed", api.Warning)
 
 	found, _ := harness.Doctor(t, exec.Command(s.Bin, "doctor", "--config", s.config()))
 	if !regexp.MustCompile(`the last reload has failed.*"Missing" not found.*worker\.php\D+1`).MatchString(found) {
