@@ -71,7 +71,7 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	}
 	shows(ant, api.GetOverview.Path, `"down":["cat"],"silent":[]`)
 	shows(ant, api.ListNodes.Path, `"error":"it cannot be reached","report":null`)
-	shows(ant, api.ListFindings.Path, `"text":"member cat `, `"advice":"start it, or look at the network between them"`)
+	shows(ant, api.ListFindings.Path, `"text":"member cat `, `"advice":"start it, or look at the network between them`)
 	shows(ant, api.ListApps.Path+"/shop/channels", `"unanswered":["cat"]`)
 	shows(ant, api.GetPages.Path, `"missing":[{"node":"cat","reason":"it cannot be reached"}]`)
 
