@@ -137,6 +137,8 @@ type Finding struct {
 	Level  Level  `json:"level"` // "ok", "warning" or "problem"
 	Text   string `json:"text"`
 	Advice string `json:"advice"` // what to do; "" for ok
+
+	Since time.Time `json:"since,omitzero"` // only of a running node's problem
 }
 
 // NoticeList is the answer of ListNotices.

@@ -40,7 +40,9 @@ type HealthProblem struct {
 
 // Finding returns the problem as "pogod doctor" shows it.
 func (p *HealthProblem) Finding() Finding {
-	f := Finding{Check: p.About, Level: p.Level, Text: p.Text, Advice: cmp.Or(p.Advice, "do what the line says")}
+	f := Finding{
+		Check: p.About, Level: p.Level, Text: p.Text, Advice: cmp.Or(p.Advice, "do what the line says"), Since: p.Since,
+	}
 	if p.Detail != "" {
 		f.Text += ": " + p.Detail
 	}

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"os/user"
 	"path/filepath"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -37,7 +38,7 @@ otherwise with 0.
 Outside a node's directory it checks this machine's node, if /etc/pogod/pogod.toml
 exists. Run it as the user that the node runs as.
 
---json prints {"findings":[{"check","level","text","advice"}],"problems":0}.`,
+--json prints {"findings":[{"check","level","text","advice","since"}],"problems":0}.`,
 		Example: `  pogod doctor
   sudo -u pogod pogod doctor --config /etc/pogod/pogod.toml
   pogod doctor --json | jq '.findings[] | select(.level != "ok")'`,
@@ -137,8 +138,8 @@ func printFindings(con *console.Console, all []api.Finding) {
 		colour := map[api.Level]view.Style{
 			api.OK: view.Green, api.Warning: view.Yellow, api.Broken: view.Red,
 		}[f.Level]
-		fmt.Fprintf(con.Stdout, "%s  %s  %s\n", paint.In(colour, fmt.Sprintf("%-7s", f.Level)),
-			terminal.Pad(terminal.Line(f.Check), width), terminal.Line(f.Text))
+		fmt.Fprintf(con.Stdout, "%s  %s  %s%s\n", paint.In(colour, fmt.Sprintf("%-7s", f.Level)),
+			terminal.Pad(terminal.Line(f.Check), width), terminal.Line(f.Text), view.Since(time.Now(), f.Since))
 		if f.Advice != "" {
 			fmt.Fprintf(con.Stdout, "%*s%s\n", 7+2+width+2, "", paint.In(view.Bold, "-> "+terminal.Line(f.Advice)))
 		}

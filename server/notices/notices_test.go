@@ -66,6 +66,16 @@ func TestALongWaitNamesItsLimit(t *testing.T) {
 	}
 }
 
+func TestALongWaitSaysThatNoWorkerTakesItsJobs(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.push("mail", 0)
+	w.unserved = []string{"mail"}
+	if begun := w.hears(6*minute, "open wait mail")[0]; !strings.Contains(begun.Text, "No worker takes them") {
+		t.Error(begun.Text)
+	}
+}
+
 func TestWhatIsNoWait(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

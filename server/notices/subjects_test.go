@@ -67,7 +67,8 @@ func (w *world) subjects() []subjects.Subject {
 	return []subjects.Subject{
 		queues.New(queues.Config{
 			Vitals: w.queues.Vitals, Counter: func() uint64 { return w.counter }, Restored: always(""),
-			IsParked: func(name string) bool { return name == "parked" }, Unserved: always[[]string](nil),
+			IsParked: func(name string) bool { return name == "parked" },
+			Unserved: func() []string { return w.unserved },
 		}),
 		deliveries.New(deliveries.Config{Held: func() []queue.Delivery { return w.remote }}),
 		schedules.New(schedules.Config{

@@ -48,6 +48,7 @@ type world struct {
 	domains    []https.Entry
 	members    []cluster.Member
 	silent     []supervisors.Silence
+	unserved   []string
 	pages      traffic.RecentPages
 	outboxes   []api.Outbox
 	queues     *client.Client

@@ -61,7 +61,8 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 
 	doc.Read.AgeMS = d.ageOf(&doc.Read) // last, because a subject may have waited
 	problems := slices.DeleteFunc(d.Problems.List(), isHint)
-	doc.Notes, doc.Problems = append(notesOf(problems), doc.Notes...), docsOf(problems, o.IsPublic)
+	doc.Notes = append(notesOf(problems), doc.Notes...)
+	doc.Problems = append(docsOf(problems, o.IsPublic), doc.Problems...)
 	if !o.Hash {
 		return doc, nil
 	}

@@ -104,11 +104,13 @@ func TestANewSubjectIsShownEverywhere(t *testing.T) {
 	const doc = `"problems":[{"kind":"toast","name":"a b","about":"toaster a b","level":"warning",` +
 		`"since":"1970-01-01T00:16:41Z","text":"it burns","detail":"","advice":"unplug it","view":"toasters?name=a+b"}]`
 	for route, all := range map[*api.Route][]string{
-		api.Readiness.Route:    {`"notes":["it burns: unplug it"]`},
-		api.GetStatus.Route:    {`"notes":["it burns: unplug it"]`, doc},
-		api.GetOverview.Route:  {`"notes":["it burns: unplug it"]`, doc},
-		api.ListFindings.Route: {`{"check":"toaster a b","level":"warning","text":"it burns","advice":"unplug it"}`},
-		api.GetMetrics.Route:   {"\npogod_crumbs 7\n"},
+		api.Readiness.Route:   {`"notes":["it burns: unplug it"]`},
+		api.GetStatus.Route:   {`"notes":["it burns: unplug it"]`, doc},
+		api.GetOverview.Route: {`"notes":["it burns: unplug it"]`, doc},
+		api.ListFindings.Route: {
+			`{"check":"toaster a b","level":"warning","text":"it burns","advice":"unplug it","since":`,
+		},
+		api.GetMetrics.Route: {"\npogod_crumbs 7\n"},
 	} {
 		for _, want := range all {
 			if got := w.get(route, api.RoleRead); !strings.Contains(got, want) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/raftfsm/disk"
 	"pogod/server/api"
@@ -71,7 +72,13 @@ func nodeLines(label func(name, text string), s *api.Status, now time.Time, p vi
 		terminal.Line(s.Node.Mode), terminal.Line(s.Node.Version), s.Node.PID, view.Age(now, &s.Node.StartedAt)))
 	label("data", terminal.Line(s.Node.DataDir))
 
-	for _, note := range s.Notes {
+	notes := s.Notes // a node that does not serve yet has no others
+	if len(s.Problems) > 0 {
+		notes = lists.Map(s.Problems, func(of api.HealthProblem) string {
+			return strings.TrimSuffix(of.Text+": "+of.Advice, ": ") + view.Since(now, of.Since)
+		})
+	}
+	for _, note := range notes {
 		label("note", p.In(view.Yellow, terminal.Line(note)))
 	}
 }

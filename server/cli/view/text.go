@@ -80,3 +80,11 @@ func ShellWord(value string) string {
 	}
 	return value
 }
+
+// Since ends the text of a problem with its age, if that is known.
+func Since(now, at time.Time) string {
+	if at.IsZero() {
+		return ""
+	}
+	return " (for " + Age(now, &at) + ")"
+}

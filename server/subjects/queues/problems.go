@@ -39,15 +39,19 @@ func (s *subject) problems() (all []subjects.Problem) {
 	for _, name := range unserved[:min(len(unserved), api.MostNamed)] {
 		all = append(all, subjects.Problem{
 			Kind: noWorker, Name: name, Text: "no worker takes the jobs of queue " + name,
-			Advice: `in pogod.toml, add queues = ["` + name + `"] to a [[worker]], or extend its list, and run ` +
-				`"pogod config reload". If its workers are remote, or run outside pogod, start them with that queue. ` +
-				`If the jobs are meant to wait, use "pogod queue pause", or set parked = true for the queue`,
+			Advice: adviceOnUnserved(name),
 		})
 	}
 	if more := len(unserved) - api.MostNamed; more > 0 {
 		all = append(all, subjects.Summary(&subjects.Problem{Kind: noWorker}, more))
 	}
 	return slices.Concat(all, s.ofHistory.Get(), s.ofCounts.Get())
+}
+
+func adviceOnUnserved(name string) string {
+	return `in pogod.toml, add queues = ["` + name + `"] to a [[worker]], or extend its list, and run ` +
+		`"pogod config reload". If its workers are remote, or run outside pogod, start them with that queue. ` +
+		`If the jobs are meant to wait, use "pogod queue pause", or set parked = true for the queue`
 }
 
 // judge finds the problems that one reading of the queues shows.

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/lists"
 	"pogod/server/api"
+	"pogod/server/subjects"
 )
 
 // ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
@@ -14,13 +15,17 @@ const ownWritesWithin = time.Second
 
 const noteLags = "this node lags: the queue statistics do not include its latest changes"
 
+// lags is a problem of one reading of the status.
+var lags = &subjects.Kind{Name: "status_lags"}
+
 func (s *subject) status(ctx context.Context, st *api.Status) (err error) {
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
 	defer cancel()
 	st.Queues, err = s.Status.Queues(soon)
 	if err != nil && soon.Err() != nil && ctx.Err() == nil && !st.Read.Consistent {
 		st.Queues, err = s.Status.QueuesNow()
-		st.Notes = append(st.Notes, noteLags)
+		lag := subjects.Problem{Kind: lags, Since: time.Now(), Text: noteLags}
+		st.Notes, st.Problems = append(st.Notes, noteLags), append(st.Problems, lag.Doc(true))
 	}
 
 	if err == nil {

@@ -51,6 +51,7 @@ func (s *subject) survey(_ context.Context, r subjects.Round) error {
 	}
 
 	var all []subjects.Problem
+	unserved := s.Unserved()
 	for i := range vitals {
 		v := &vitals[i]
 		if v.Name == config.NoticeQueue || queue.IsBench(v.Name) {
@@ -64,7 +65,7 @@ func (s *subject) survey(_ context.Context, r subjects.Round) error {
 		q.note(v, r.Now, r.Rules.FailuresWithin)
 
 		if !s.IsParked(v.Name) {
-			all = append(all, m.wait(v, q, r)...)
+			all = append(all, m.wait(v, q, r, slices.Contains(unserved, v.Name))...)
 		}
 		all = append(all, q.runOfFailures(v, r)...)
 	}
@@ -75,7 +76,7 @@ func (s *subject) survey(_ context.Context, r subjects.Round) error {
 }
 
 // wait finds how long the first jobs of a queue have been ready. A delay, a back-off and a pause do not count.
-func (m *memory) wait(v *queue.Vitals, q *queueMemory, r subjects.Round) []subjects.Problem {
+func (m *memory) wait(v *queue.Vitals, q *queueMemory, r subjects.Round, isUnserved bool) []subjects.Problem {
 	since, perhaps := r.Now, r.Now // it has waited since the first, and may have since the second
 	for _, head := range v.Heads {
 		notBefore := time.UnixMilli(head.NotBefore)
@@ -106,13 +107,17 @@ func (m *memory) wait(v *queue.Vitals, q *queueMemory, r subjects.Round) []subje
 	if waited > limit/2 {
 		p.Text = fmt.Sprintf("queue %s has %s ready, and the first has waited for %s",
 			subjects.Quoted(v.Name), subjects.Counted(v.Ready, "job"), subjects.Lasting(waited))
-		p.Advice = adviceOnWait(v)
+		p.Advice = adviceOnWait(v, isUnserved)
 	}
 	return []subjects.Problem{p}
 }
 
 // adviceOnWait says why no job of a queue may start, so that nobody looks for a fault of the workers.
-func adviceOnWait(v *queue.Vitals) string {
+func adviceOnWait(v *queue.Vitals, isUnserved bool) string {
+	if isUnserved {
+		return "no worker takes them: " + adviceOnUnserved(v.Name)
+	}
+
 	cause := fmt.Sprintf("they wait for the limit %s", v.WaitsFor)
 	switch v.WaitsFor {
 	case "", queue.ForPause:

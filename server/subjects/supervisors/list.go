@@ -148,8 +148,8 @@ func (r *Registry) Silent() (all []Silence) {
 
 	isCertain := now-r.stableLeader.since >= 2*tellEvery && now-r.stableLeader.lookedAt < stalledFrom
 	for name, s := range r.byName {
-		silence := now - s.heardAt
-		isMissed := s.beat != nil && !s.beat.Stopped && newest[path.Dir(name)] <= s.heardAt && silence < missedFor
+		silence := now - min(s.heardAt, s.beatAt) // the workers of a frozen one go on calling
+		isMissed := s.beat != nil && !s.beat.Stopped && newest[path.Dir(name)] <= s.heardAt && now-s.heardAt < missedFor
 		if silence >= silentFrom && (s.jobs > 0 || isMissed) {
 			all = append(all, Silence{name, silence, s.jobs, isCertain})
 		}

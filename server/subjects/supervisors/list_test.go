@@ -48,6 +48,11 @@ func TestWhichSupervisorsAreSilent(t *testing.T) {
 	w.pass(6, beats(successor, false), beats(pod, false))
 	finds("")
 
+	w.pass(30, beats(successor, false), func() { w.follower.Heard(pod + "/1:7") })
+	finds(pod + " true") // it is frozen, and its worker is not
+	w.pass(6, beats(successor, false), beats(pod, false))
+	finds("")
+
 	// One stops during an outage, in which the other node hears nothing.
 	w.isOut, w.isSilent = true, true
 	w.beats++

@@ -66,7 +66,8 @@ type supervisor struct {
 	name      string
 	freeAfter time.Duration
 	knownAt   time.Duration // when this node first heard of it
-	heardAt   time.Duration
+	heardAt   time.Duration // by a beat, or by a call of one of its workers
+	beatAt    time.Duration // when this node has learned of its last beat
 	silentAt  time.Duration // when its jobs were first to be freed, since its last beat; 0: they were not
 	beat      *api.Beat     // nil: only its workers or their jobs are known; nobody changes it
 	bytes     int           // of beat
@@ -167,7 +168,7 @@ func (r *Registry) find(name string) *supervisor {
 	s := r.byName[name]
 	if s == nil {
 		now := r.cfg.Clock.Mono()
-		s = &supervisor{name: name, knownAt: now, heardAt: now, processes: map[uint64]*process{}}
+		s = &supervisor{name: name, knownAt: now, heardAt: now, beatAt: now, processes: map[uint64]*process{}}
 		s.freeAfter, _ = api.ParseSupervisorName(name)
 		r.byName[name] = s
 	}
@@ -180,7 +181,7 @@ func (r *Registry) keep(s *supervisor, beat *api.Beat) (changed, fits bool) {
 		return false, true
 	}
 
-	s.silentAt, s.isSpared = 0, false
+	s.beatAt, s.silentAt, s.isSpared = r.cfg.Clock.Mono(), 0, false
 	if s.beat != nil && beat.Stopped == s.beat.Stopped && beat.Refused == s.beat.Refused &&
 		reflect.DeepEqual(beat.Commands, s.beat.Commands) {
 		s.beat = new(*s.beat)

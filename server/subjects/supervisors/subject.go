@@ -44,10 +44,10 @@ func ofFailing(under map[string][]string) (all []subjects.Problem) {
 
 func ofSilence(s Silence) subjects.Problem {
 	p := subjects.Problem{
-		Kind: silent, Name: s.Supervisor,
+		Kind: silent, Name: s.Supervisor, Since: time.Now().Add(-s.For),
 		Text: fmt.Sprintf("supervisor %s has been silent for %s, and holds %s",
 			subjects.Quoted(s.Supervisor), subjects.Lasting(s.For), subjects.Counted(uint64(s.Jobs), "job")),
-		Advice: `see whether its machine is up and reaches the nodes, and whether "pogod work" runs there`,
+		Advice: `see whether its machine is up and reaches the nodes, and whether "pogod work --check" passes there`,
 		Public: `a supervisor of remote workers is silent: "pogod doctor" names it`,
 	}
 	if !s.IsCertain {
