@@ -70,27 +70,30 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 // moment that they end by themselves: the interrupt never hits the next task.
 func TestE2EDispatchInterrupts(t *testing.T) {
 	t.Parallel()
-	const rounds = 500
+	const rounds, pages = 500, 10 // a round may start a process, so one page could outlast its request
 	s := startSite(t, pool(t, "one", 1, cancels+`max_wait = "30s"`)) // the next task may wait for a new process
 	s.settled(t, "one")
 	before := s.pool(t, "one")
-	s.evals(t, fmt.Sprintf(`
-		set_time_limit(0);
-		mt_srand(%d);
-		$wrong = [];
-		for ($i = 0; $i < %d; $i++) {
-			$late = pogo_dispatch('Busy', [mt_rand(0, 300)], 'one');
-			$next = pogo_dispatch('Echo', [$i], 'one');
-			if ($i %% 3 === 0) usleep(mt_rand(0, 150));
-			$late = thrown(fn () => pogo_await($late, 0));
-			if ($late !== 'nothing' && !str_contains($late, 'and is cancelled')) $wrong[] = $late;
-			try {
-				if (pogo_await($next) !== [$i]) $wrong[] = "another's result";
-			} catch (RuntimeException $e) {
-				$wrong[] = $e->getMessage();
+	seed := harness.NewSeed(t)
+	for page := range pages {
+		s.evals(t, fmt.Sprintf(`
+			set_time_limit(0);
+			mt_srand(%d);
+			$wrong = [];
+			for ($i = 0; $i < %d; $i++) {
+				$late = pogo_dispatch('Busy', [mt_rand(0, 300)], 'one');
+				$next = pogo_dispatch('Echo', [$i], 'one');
+				if ($i %% 3 === 0) usleep(mt_rand(0, 150));
+				$late = thrown(fn () => pogo_await($late, 0));
+				if ($late !== 'nothing' && !str_contains($late, 'and is cancelled')) $wrong[] = $late;
+				try {
+					if (pogo_await($next) !== [$i]) $wrong[] = "another's result";
+				} catch (RuntimeException $e) {
+					$wrong[] = $e->getMessage();
+				}
 			}
-		}
-		return $wrong;`, harness.NewSeed(t), rounds), `[]`)
+			return $wrong;`, seed+uint64(page), rounds/pages), `[]`)
+	}
 	s.settled(t, "one")
 	after := s.pool(t, "one")
 	t.Logf("cancelled %d of %d in their moment; %d scripts were stopped",
