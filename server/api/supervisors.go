@@ -119,8 +119,9 @@ type SupervisorList struct {
 type Supervisor struct {
 	Name    string    `json:"name"`
 	HeardAt time.Time `json:"heard_at"` // it or one of its workers; up to 5 seconds too early
-	Silent  bool      `json:"silent"`   // for 15 seconds or more
-	// Seconds of silence after which its jobs are freed; 0: never.
+	BeatAt  time.Time `json:"beat_at"`  // it itself
+	Silent  bool      `json:"silent"`   // no beat for 15 seconds or more
+	// Seconds since heard_at after which its jobs are freed; 0: never.
 	FreeJobsAfter float64 `json:"free_jobs_after"`
 	// Empty if the nodes know it only from its jobs, as after their restart.
 	Commands []SupervisedCommand `json:"commands"`

@@ -101,9 +101,12 @@ func TestSupervisorsAreShownAsText(t *testing.T) {
 		Total: 5,
 		Supervisors: []api.Supervisor{
 			{Name: "well" + wipe, HeardAt: noon, Commands: []api.SupervisedCommand{mail, broken}},
-			{Name: "soon", HeardAt: before, Silent: true, FreeJobsAfter: 60, Commands: []api.SupervisedCommand{plain}},
-			{Name: "past", HeardAt: before, Silent: true, FreeJobsAfter: 20},
-			{Name: "never", HeardAt: before, Silent: true},
+			{
+				Name: "soon", HeardAt: before, BeatAt: before, Silent: true, FreeJobsAfter: 60,
+				Commands: []api.SupervisedCommand{plain},
+			},
+			{Name: "past", HeardAt: before, BeatAt: before, Silent: true, FreeJobsAfter: 20},
+			{Name: "never", HeardAt: before, BeatAt: before, Silent: true},
 		},
 	}))
 }

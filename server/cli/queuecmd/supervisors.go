@@ -53,7 +53,7 @@ func printSupervisors(w io.Writer, doc *api.SupervisorList, now time.Time, p vie
 	for _, s := range doc.Supervisors {
 		fmt.Fprintf(w, "\nsupervisor %s\n", p.In(view.Bold, terminal.Line(s.Name)))
 		if s.Silent {
-			p.Line(w, view.Red, "  silent for %s; %s", view.Age(now, &s.HeardAt), fateOfJobs(&s, now))
+			p.Line(w, view.Red, "  silent for %s; %s", view.Age(now, &s.BeatAt), fateOfJobs(&s, now))
 		}
 		if len(s.Commands) == 0 {
 			p.Line(w, view.Dim, "  it is known only from its jobs")

@@ -75,7 +75,7 @@ func nodeLines(label func(name, text string), s *api.Status, now time.Time, p vi
 	notes := s.Notes // a node that does not serve yet has no others
 	if len(s.Problems) > 0 {
 		notes = lists.Map(s.Problems, func(of api.HealthProblem) string {
-			return strings.TrimSuffix(of.Text+": "+of.Advice, ": ") + view.Since(now, of.Since)
+			return strings.TrimSuffix(of.Finding().Text+view.Since(now, of.Since)+": "+of.Advice, ": ")
 		})
 	}
 	for _, note := range notes {

@@ -21,20 +21,24 @@ func (r *Registry) List() (all []api.Supervisor) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now, wall := r.cfg.Clock.Mono(), r.cfg.Clock.Now()
+	ago := func(d time.Duration) time.Time { return wall.Add(-d).UTC().Truncate(time.Millisecond) }
 	for _, name := range slices.Sorted(maps.Keys(r.byName)) {
 		s := r.byName[name]
-		silence := now - s.heardAt
-		if len(jobs[name]) == 0 && (s.beat == nil || s.beat.Stopped || silence >= keptFor) {
+		unheard, silence := now-s.heardAt, s.silence(now)
+		if len(jobs[name]) == 0 && (s.beat == nil || s.beat.Stopped || unheard >= keptFor) {
 			continue
 		}
 
 		all = append(all, api.Supervisor{
-			Name: name, HeardAt: wall.Add(-silence).UTC().Truncate(time.Millisecond), Silent: silence >= silentFrom,
+			Name: name, HeardAt: ago(unheard), BeatAt: ago(silence), Silent: silence >= silentFrom,
 			FreeJobsAfter: s.freeAfter.Seconds(), Commands: s.commands(jobs[name]),
 		})
 	}
 	return all
 }
+
+// silence is the time since its last beat. The workers of a frozen supervisor go on calling.
+func (s *supervisor) silence(now time.Duration) time.Duration { return now - min(s.heardAt, s.beatAt) }
 
 func (s *supervisor) commands(jobs []heldJob) []api.SupervisedCommand {
 	if s.beat == nil {
@@ -148,7 +152,7 @@ func (r *Registry) Silent() (all []Silence) {
 
 	isCertain := now-r.stableLeader.since >= 2*tellEvery && now-r.stableLeader.lookedAt < stalledFrom
 	for name, s := range r.byName {
-		silence := now - min(s.heardAt, s.beatAt) // the workers of a frozen one go on calling
+		silence := s.silence(now)
 		isMissed := s.beat != nil && !s.beat.Stopped && newest[path.Dir(name)] <= s.heardAt && now-s.heardAt < missedFor
 		if silence >= silentFrom && (s.jobs > 0 || isMissed) {
 			all = append(all, Silence{name, silence, s.jobs, isCertain})

@@ -45,11 +45,21 @@ func TestWhichSupervisorsAreSilent(t *testing.T) {
 	finds(pod + " true")
 	w.pass(600, beats(successor, false))
 	finds(pod + " true")
+	w.isOut = true
+	w.pass(2)
+	w.isOut = false
+	w.pass(15, beats(successor, false))
+	finds(pod + " true") // an outage does not end it
 	w.pass(6, beats(successor, false), beats(pod, false))
 	finds("")
 
 	w.pass(30, beats(successor, false), func() { w.follower.Heard(pod + "/1:7") })
 	finds(pod + " true") // it is frozen, and its worker is not
+	for _, s := range w.leader.List() {
+		if s.Silent != (s.Name == pod) {
+			t.Errorf("the list has %+v", s)
+		}
+	}
 	w.pass(6, beats(successor, false), beats(pod, false))
 	finds("")
 

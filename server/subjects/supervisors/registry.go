@@ -77,6 +77,7 @@ type supervisor struct {
 
 	jobs     int  // that its processes held at the last look
 	isSpared bool // its workers were heard after silentAt
+	isMissed bool // it was silent at the last look at which this node was in touch
 	isUntold bool // this node has heard it, or has seen a new queue, since toldAt
 	toldAt   time.Duration
 }
@@ -98,7 +99,7 @@ func New(cfg Config) *Registry {
 	return r
 }
 
-// Heard notes a call of a remote worker, which counts as a beat of its supervisor.
+// Heard notes a call of a remote worker, which keeps the jobs of its supervisor from being freed.
 func (r *Registry) Heard(worker string) {
 	name, _, ok := api.SupervisorOf(worker)
 	if !ok {

@@ -110,6 +110,10 @@ func (r *Registry) forget(jobs bySupervisor, now time.Duration, isInTouch bool) 
 	hasRoom := len(r.byName) < mostSupervisors/10 && r.bytes < mostBeatBytes/10
 	for name, s := range r.byName {
 		s.jobs = len(jobs[name])
+		if isInTouch {
+			s.isMissed = s.silence(now) >= silentFrom
+		}
+
 		kept := keptFor
 		switch {
 		case !hasRoom && s.hasStopped():
@@ -117,7 +121,7 @@ func (r *Registry) forget(jobs bySupervisor, now time.Duration, isInTouch bool) 
 		case !hasRoom || s.hasStopped():
 		case s.hasLosses():
 			kept = api.MostFreeAfter
-		case s.beat != nil && isInTouch: // otherwise this node may have missed its stop
+		case s.beat != nil && (isInTouch || s.isMissed): // otherwise this node may have missed its stop
 			kept = missedFor
 		}
 

@@ -102,7 +102,7 @@ function Supervisor({ of: supervisor, open: atFirst, isAlone, progressOf }) {
 		</summary>
 		${open && html`
 			${silent && html`<${Note} tone="bad">
-				<b>No node has heard of it for ${age(supervisor.heard_at)}.</b> ${fateOfJobs(supervisor)}
+				<b>No node has heard of it for ${age(supervisor.beat_at)}.</b> ${fateOfJobs(supervisor)}
 			<//>`}
 			${commands.length === 0 && html`<p class="inside muted">
 				It is known only from its jobs, which are among those of the remote workers.
