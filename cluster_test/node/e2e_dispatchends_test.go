@@ -70,7 +70,7 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 // moment that they end by themselves: the interrupt never hits the next task.
 func TestE2EDispatchInterrupts(t *testing.T) {
 	t.Parallel()
-	const rounds, pages = 500, 10 // a round may start a process, so one page could outlast its request
+	const rounds, pages = 500, 10                                    // a round may start a process, so one page could outlast its request
 	s := startSite(t, pool(t, "one", 1, cancels+`max_wait = "30s"`)) // the next task may wait for a new process
 	s.settled(t, "one")
 	before := s.pool(t, "one")

@@ -5275,6 +5275,7 @@ components:
         advice: {description: what to do; "" for ok, type: string}
         check: {type: string}
         level: {description: '"ok", "warning" or "problem"', type: string}
+        since: {description: only of a running node's problem, format: date-time, type: string}
         text: {type: string}
       required: [check, level, text, advice]
       type: object
@@ -8332,15 +8333,18 @@ components:
       type: object
     Supervisor:
       properties:
+        beat_at: {description: it itself, format: date-time, type: string}
         commands:
           description: Empty if the nodes know it only from its jobs, as after their restart.
           items: {$ref: '#/components/schemas/SupervisedCommand'}
           type: array
-        free_jobs_after: {description: 'Seconds of silence after which its jobs are freed; 0: never.', type: number}
+        free_jobs_after:
+          description: 'Seconds since heard_at after which its jobs are freed; 0: never.'
+          type: number
         heard_at: {description: it or one of its workers; up to 5 seconds too early, format: date-time, type: string}
         name: {type: string}
-        silent: {description: for 15 seconds or more, type: boolean}
-      required: [name, heard_at, silent, free_jobs_after, commands]
+        silent: {description: no beat for 15 seconds or more, type: boolean}
+      required: [name, heard_at, beat_at, silent, free_jobs_after, commands]
       type: object
     SupervisorList:
       properties:

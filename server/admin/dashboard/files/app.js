@@ -1895,7 +1895,7 @@ currentTarget:$})=>r($.open)}>
 		</summary>
 		${s&&l`
 			${i&&l`<${Q} tone="bad">
-				<b>No node has heard of it for ${rt(e.heard_at)}.</b> ${Pm(e)}
+				<b>No node has heard of it for ${rt(e.beat_at)}.</b> ${Pm(e)}
 			<//>`}
 			${c.length===0&&l`<p class="inside muted">
 				It is known only from its jobs, which are among those of the remote workers.

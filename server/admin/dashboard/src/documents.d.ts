@@ -427,6 +427,7 @@ declare namespace Api {
 		advice: string;
 		check: string;
 		level: string;
+		since?: Time;
 		text: string;
 	}
 
@@ -2181,6 +2182,7 @@ declare namespace Api {
 	}
 
 	interface Supervisor {
+		beat_at: Time;
 		commands: Array<SupervisedCommand>;
 		free_jobs_after: number;
 		heard_at: Time;
