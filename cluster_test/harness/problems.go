@@ -10,7 +10,7 @@ import (
 	"pogod/server/api"
 )
 
-// problemsOf returns the problems of one kind in a document, without hints.
+// problemsOf returns the problems of one kind in a document, without hints. A name may follow the kind.
 func (n *Node) problemsOf(path, kind string) []api.HealthProblem {
 	n.T.Helper()
 	var doc struct{ Problems []api.HealthProblem }
@@ -18,7 +18,7 @@ func (n *Node) problemsOf(path, kind string) []api.HealthProblem {
 		n.T.Fatalf("%s: %s", path, body)
 	}
 	return slices.DeleteFunc(doc.Problems, func(p api.HealthProblem) bool {
-		return p.Kind != kind || p.Level == api.Hint
+		return p.Kind != kind && p.Kind+" "+p.Name != kind || p.Level == api.Hint
 	})
 }
 

@@ -168,7 +168,7 @@ func (s *shop) servesWithoutAuthority() {
 	s.ca.AwaitPage(0, shopDomain)
 	s.awaitStatus(0, failed)
 	n.Logged(s.T, "WARN", failed)
-	n.AwaitVerdict("domain_certificate", api.Warning)
+	n.AwaitVerdict("domain_certificate late.test", api.Warning)
 	if metrics, _ := n.Get(s.T.Context(), "/metrics"); !strings.Contains(string(metrics), "without_certificate 1\n") {
 		s.T.Error("no metric tells of it")
 	}

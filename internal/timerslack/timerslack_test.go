@@ -54,8 +54,8 @@ func TestChildrenGetTheSlackFromBefore(t *testing.T) {
 
 var startsProcess = regexp.MustCompile(`exec\.(Command|CommandContext|Cmd\{)|StartProcess|(syscall|unix)\.(Fork)?Exec`)
 
-// The families of package children call Usual.
-var startsAsUsual = regexp.MustCompile(`slack\.Usual\(|children\.Start(Run|Daemon)\(cmd,`)
+// The trees of package proctree call Usual.
+var startsAsUsual = regexp.MustCompile(`timerslack\.Usual\(|proctree\.Start(Run|Daemon)\(cmd,`)
 
 func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 	root := os.DirFS("../..")
@@ -69,7 +69,7 @@ func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 
 		code, err := fs.ReadFile(root, path)
 		if len(startsProcess.FindAll(code, -1)) > len(startsAsUsual.FindAll(code, -1)) {
-			t.Errorf("%s starts a process without slack.Usual", path)
+			t.Errorf("%s starts a process without timerslack.Usual", path)
 		}
 		return err
 	}
