@@ -78,7 +78,7 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	bee.Kill()
 	shows(ant, api.GetOverview.Path, `"ready":false,"reason":"no leader is known`, `"leader":""`, `"paused_total":1`)
 	shows(ant, api.ListQueues.Path+"?limit=5&match=MAIL", `"queue":"mail"`, `"total":1`)
-	shows(ant, api.ListFindings.Path, `"level":"problem","text":"process `)
+	shows(ant, api.ListFindings.Path, `"level":"problem","text":"this node is not ready: no leader is known`)
 	if _, text := view[any](ant, api.ListFindings.Path); strings.Contains(text, "app secret") {
 		t.Error(text)
 	}
