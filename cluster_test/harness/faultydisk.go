@@ -119,13 +119,25 @@ func (d *FaultyDisk) Unmount() {
 	select {
 	case err := <-done:
 		if err != nil {
-			d.t.Errorf("unmount: %v", err)
+			d.t.Errorf("unmount: %v; it is held by %q", err, d.holders())
 			_ = syscall.Unmount(d.path, syscall.MNT_DETACH) // the rest of the run is to have a chance
 		}
 	case <-time.After(unmountWithin):
 		d.t.Logf("%s is unmounted here; another program has begun a mount namespace meanwhile, and has it still",
 			d.path)
 	}
+}
+
+// holders returns the descriptors and working directories on the disk, of all processes.
+func (d *FaultyDisk) holders() (all []string) {
+	fds, _ := filepath.Glob("/proc/[0-9]*/fd/*") // the patterns are well-formed
+	dirs, _ := filepath.Glob("/proc/[0-9]*/cwd")
+	for _, link := range append(fds, dirs...) {
+		if file, err := os.Readlink(link); err == nil && strings.HasPrefix(file, d.path) {
+			all = append(all, link+" "+file)
+		}
+	}
+	return all
 }
 
 // unmountWithin is how long the end of a file system may take.
