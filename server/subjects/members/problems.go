@@ -61,7 +61,8 @@ func (s *subject) noteHead(context.Context, time.Time) {
 	for _, m := range s.Members.List() {
 		head = max(head, m.AppliedIndex)
 	}
-	if s.heads = append(s.heads, head); len(s.heads) > behindChecks {
+	s.heads = append(s.heads, head)
+	if len(s.heads) > behindChecks {
 		s.due.Set(min(s.heads[0], head))
 		s.heads = s.heads[1:]
 	}

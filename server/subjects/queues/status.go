@@ -25,7 +25,8 @@ func (s *subject) status(ctx context.Context, st *api.Status) (err error) {
 	if err != nil && soon.Err() != nil && ctx.Err() == nil && !st.Read.Consistent {
 		st.Queues, err = s.Status.QueuesNow()
 		lag := subjects.Problem{Kind: lags, Since: time.Now(), Text: noteLags}
-		st.Notes, st.Problems = append(st.Notes, noteLags), append(st.Problems, lag.Doc(true))
+		st.Notes = append(st.Notes, noteLags)
+		st.Problems = append(st.Problems, lag.Doc(true))
 	}
 
 	if err == nil {

@@ -88,7 +88,8 @@ func (m *memory) wait(v *queue.Vitals, q *queueMemory, r subjects.Round, isUnser
 		latest := earliest
 		if head.Place != 0 {
 			at, known := m.reached(head.Place, r.Now)
-			if latest = later(earliest, at); known {
+			latest = later(earliest, at)
+			if known {
 				earliest = latest
 			}
 		}
