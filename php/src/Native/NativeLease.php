@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Native;
 
 use Pogod\Answers\Answer;
-use Pogod\Answers\Clock;
 use Pogod\Answers\Code;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
@@ -17,32 +16,18 @@ use Pogod\Attempts\Outcome;
  *
  * @internal
  */
-final class NativeLease implements Lease
+class NativeLease implements Lease
 {
-    /** Seconds. */
-    private const AWAITS_NODE = 15;
-
-    /** @var array<string, mixed> what a node keeps only in memory, and is told again before the outcome */
-    private array $lastReport = [];
-
-    private bool $isResultUntold = false;
-
-    /** @param bool $outlivesNode its script goes on while the node restarts, so its outcome waits for the node */
-    public function __construct(
-        private readonly string $queue,
-        private readonly string $id,
-        private readonly bool $outlivesNode = false,
-    ) {
+    final public function __construct(private readonly string $queue, private readonly string $id)
+    {
     }
 
     /** @param string $json a native function's delivery, or that there is none */
-    public static function deliver(string $json, bool $outlivesNode = false): ?Delivery
+    public static function deliver(string $json): ?Delivery
     {
         $message = json_decode($json, true);
 
-        return $message
-            ? new Delivery($message, new Attempt(new self($message['queue'], $message['id'], $outlivesNode)))
-            : null;
+        return $message ? new Delivery($message, new Attempt(new static($message['queue'], $message['id']))) : null;
     }
 
     public function settle(Outcome $outcome, ?float $patience): Answer
@@ -56,11 +41,6 @@ final class NativeLease implements Lease
         }
 
         $code = $this->send($outcome);
-        if ($this->outlivesNode && ($code === Code::UNAVAILABLE || $code === Code::FAILED)) {
-            // It also fails if the node dies during the call.
-            $code = $this->sendToNextNode($outcome);
-        }
-
         $isOwed = $code === Code::UNAVAILABLE || ($code === Code::FAILED && !$outcome->isBinary());
 
         return $isOwed ? Answer::owed('', $code) : new Answer($code);
@@ -107,20 +87,6 @@ final class NativeLease implements Lease
             return new Answer(Code::UNAVAILABLE, 'this PHP has no pogo.so');
         }
 
-        $answer = $this->tell($members);
-        if (!$this->outlivesNode || !isset($members['result']) && !isset($members['failed_step'])) {
-            return $answer;
-        }
-
-        $this->lastReport = $members + $this->lastReport;
-        $this->isResultUntold = isset($members['result']) ? !$answer->isAccepted() : $this->isResultUntold;
-
-        return $answer->code === Code::UNAVAILABLE ? new Answer(Code::ACCEPTED) : $answer;
-    }
-
-    /** @param array<string, mixed> $members */
-    private function tell(array $members): Answer
-    {
         $call = fn (): Answer => Answer::decode(pogo_queue_report($this->queue, $this->id, $members));
         if (!isset($members['result'])) {
             return $call();
@@ -129,21 +95,12 @@ final class NativeLease implements Lease
         do { // a large one may find the node's memory in use; the attempt's time-out ends that
             $answer = $call();
         } while ($answer->says('not_accepted') && $answer->isWorthRepeating());
-        $this->isResultUntold = !$answer->isAccepted() && $this->isResultUntold;
 
         return $answer;
     }
 
-    private function send(Outcome $outcome): int
+    protected function send(Outcome $outcome): int
     {
-        if ($this->lastReport !== [] && !$this->tell($this->lastReport)->isAccepted()) {
-            $this->touch(1); // a node that has just started knows the lease only after its first commit
-            $told = $this->tell($this->lastReport);
-            if ($this->isResultUntold && $outcome->verb === 'ack') { // the extension knows only of a told one
-                return $told->code;
-            }
-        }
-
         return match ($outcome->verb) {
             'ack' => $outcome->mayLag
                 ? pogo_queue_ack_async($this->queue, $this->id)
@@ -152,24 +109,6 @@ final class NativeLease implements Lease
             'fail' => $this->fail(...$outcome->members),
             'postpone' => $this->postpone(...$outcome->members),
         };
-    }
-
-    /** A node that has been away owes nothing, so the script repeats the outcome until the cluster has decided. */
-    private function sendToNextNode(Outcome $outcome): int
-    {
-        $end = Clock::now() + self::AWAITS_NODE;
-        $code = $this->send($outcome);
-        if ($code !== Code::UNAVAILABLE) {
-            return $code;
-        }
-
-        do {
-            usleep(100_000);
-            $code = $this->send($outcome);
-            $isOpen = $code === Code::UNAVAILABLE || $code === Code::FAILED && $this->steps()->isWorthRepeating();
-        } while ($isOpen && Clock::now() < $end);
-
-        return $code;
     }
 
     private function release(int|float $delay, ?string $payload = null, string $reason = ''): int

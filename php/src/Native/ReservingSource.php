@@ -45,7 +45,7 @@ final class ReservingSource implements WaitingSource
             : @pogo_queue_reserve([$queue]);
         $this->hasPassedOver = $json === 'false';
 
-        return NativeLease::deliver($json, outlivesNode: PHP_SAPI === 'cli');
+        return PHP_SAPI === 'cli' ? OutlivingLease::deliver($json) : NativeLease::deliver($json);
     }
 
     public function await(array $queues, float $seconds): bool
