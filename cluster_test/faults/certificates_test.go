@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/server/api"
 )
 
 // pemFile reads the one block of a file of the node's cluster folder.
@@ -205,6 +206,7 @@ func testExpiredCertificateIsNotLoaded(t *testing.T, n *harness.Node, expired *x
 	if note := readyNote(n); !strings.Contains(note, "the certificate of this node, which expires at ") {
 		t.Errorf("it is not in the notes: %q", note)
 	}
+	line := n.AwaitVerdict("member_certificate", api.Warning)
 	if shown, _ := greets(n, tls.Certificate{}); !shown.Equal(own) {
 		t.Error("it is shown")
 	}
@@ -213,6 +215,7 @@ func testExpiredCertificateIsNotLoaded(t *testing.T, n *harness.Node, expired *x
 	}
 
 	putCertificate(n, own)
+	n.AwaitCleared("member_certificate", line)
 }
 
 // The other nodes refuse an expired and a foreign certificate in the name of node i.

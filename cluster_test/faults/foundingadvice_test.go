@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
+	"pogod/server/api"
 )
 
 func TestTwoClustersInOneJoinAreTold(t *testing.T) {
@@ -23,6 +24,7 @@ func TestTwoClustersInOneJoinAreTold(t *testing.T) {
 		harness.Eventually(t, "its status says so", func() bool {
 			return strings.Contains(n.Run("status"), "is in another cluster")
 		})
+		n.AwaitVerdict("cluster_split", api.Warning)
 	}
 }
 

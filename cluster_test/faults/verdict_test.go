@@ -30,7 +30,8 @@ type judged struct {
 	heard []heardNotice
 }
 
-func newJudged(t *testing.T, more string) *judged {
+// newJudged adds more to [notices]. Each node then goes through prepare.
+func newJudged(t *testing.T, more string, prepare ...func(*harness.Node)) *judged {
 	j := &judged{flag: filepath.Join(t.TempDir(), "well")}
 	harness.WriteFile(t, j.flag, nil)
 	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -47,6 +48,9 @@ func newJudged(t *testing.T, more string) *judged {
 		n.Settings += "\nmode = 'development'\n"
 		n.PHP = harness.Schedule("job", fmt.Sprintf("%scommand = 'test -e %s'", rarely, j.flag)) +
 			fmt.Sprintf("[notices]\nwebhook_url = %q\n%s", receiver.URL, more)
+		for _, f := range prepare {
+			f(n)
+		}
 	})
 	return j
 }
@@ -62,6 +66,54 @@ func (j *judged) awaitNotices(want []string) {
 	j.T.Helper()
 	harness.Until(j.T, func() bool { return slices.Equal(j.notices(), want) },
 		func() string { return fmt.Sprintf("the webhook has %q, want %q", j.notices(), want) })
+}
+
+// trouble is how to cause a problem of one kind, and how to end it.
+type trouble struct {
+	kind       string // a name may follow it
+	level      api.Level
+	isPosted   bool
+	cause, end func()
+}
+
+// meet causes each trouble in turn, and asks that node. It returns the notices that it has expected.
+func (j *judged) meet(n *harness.Node, all []trouble) (posted []string) {
+	for _, c := range all {
+		j.T.Log(c.kind)
+		earlier := len(j.notices())
+		var want []string
+		hears := func(state string) {
+			if c.isPosted {
+				want = append(want, state+" "+c.kind)
+			}
+			harness.Until(j.T, func() bool {
+				isOther := func(notice string) bool { return !strings.HasSuffix(notice, " "+c.kind) }
+				return slices.Equal(slices.DeleteFunc(j.notices()[earlier:], isOther), want)
+			}, func() string { return fmt.Sprintf("the webhook has %q, want %q", j.notices(), want) })
+		}
+
+		c.cause()
+		line := n.AwaitVerdict(c.kind, c.level)
+		hears("open")
+		c.end()
+		n.AwaitCleared(c.kind, line)
+		hears("over")
+		posted = append(posted, want...)
+	}
+	return posted
+}
+
+// reloading returns a function that gives a node its present file with one change.
+func reloading(n *harness.Node) func(from, to string) func() {
+	sound := string(harness.ReadFile(n.T, n.Config()))
+	return func(from, to string) func() {
+		return func() {
+			edit := func(string) string { return strings.Replace(sound, from, to, 1) }
+			if _, _, err := n.Reconfigured(n.T, edit); err != nil {
+				n.T.Fatal(err)
+			}
+		}
+	}
 }
 
 // supervise starts "pogod work" on a machine of that name.
@@ -119,8 +171,7 @@ func takeRemotely(n *harness.Node, queue string) string {
 	return admintest.QueuePath(queue, "deliveries", taken.ID)
 }
 
-// The troubles that need PHP, a faulty disk, a wrong clock or an authority for certificates are judged in their own
-// tests, with AwaitVerdict.
+// The troubles that need more are in the other files about verdicts, or are judged in their own tests with AwaitVerdict.
 func TestEachTroubleHasOneVerdict(t *testing.T) {
 	t.Parallel()
 	j := newJudged(t, "over_after = '400ms'\nfailures = 2\nfailures_within = '10s'\nqueue_waits = { slow = '1s' }\n"+
@@ -129,15 +180,9 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	fail := func() { post(n, takeRemotely(n, "mail")+"/fail", "") }
 	spoil := func() { _ = os.Remove(j.flag) }
 	mend := func() { harness.WriteFile(t, j.flag, nil) }
-	sound := string(harness.ReadFile(t, n.Config()))
-	reload := func(from, to string) func() {
-		return func() {
-			if _, _, err := n.Reconfigured(t,
-				func(string) string { return strings.Replace(sound, from, to, 1) }); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
+	reload := reloading(n)
+	other := j.Nodes[j.Leader()]
+	reloadOther := reloading(other)
 	task := func(outcome string) func() {
 		return func() {
 			post(n, admintest.SchedulePath("job", "tasks"), fmt.Sprintf(`{"tasks":[{"key":"a","name":"a"}],`+
@@ -151,13 +196,7 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	var delivery string
 	var supervisor *exec.Cmd
 
-	var posted []string
-	for _, c := range []struct {
-		kind       string
-		level      api.Level
-		isPosted   bool
-		cause, end func()
-	}{
+	posted := j.meet(n, []trouble{
 		{
 			"unserved", api.Warning, false,
 			func() { n.Run("queue", "push", "forgotten", "x") },
@@ -216,30 +255,15 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 			reload("", ""),
 		},
 		{
-			"definitions_differ", api.Warning, false,
-			func() {
-				other := j.Nodes[slices.IndexFunc(j.Nodes, func(o *harness.Node) bool { return o != n })]
-				harness.ReplaceInFile(t, other.Config(), "[queue.mail]", "[queue.mail]\nmax_attempts = 7")
-				other.Run("config", "reload")
-			},
+			"elsewhere disk_low", api.Broken, false,
+			reloadOther("[node]", "[node]\nmin_free_bytes = 1099511627776"), reloadOther("", ""),
+		},
+		{
+			"definitions_differ", api.Warning, false, reloadOther("[queue.mail]", "[queue.mail]\nmax_attempts = 7"),
 			reload("[queue.mail]", "[queue.mail]\nmax_attempts = 7"),
 		},
-	} {
-		t.Log(c.kind)
-		c.cause()
-		line := n.AwaitVerdict(c.kind, c.level)
-		if c.isPosted {
-			posted = append(posted, "open "+c.kind)
-		}
-		j.awaitNotices(posted)
-
-		c.end()
-		n.AwaitCleared(c.kind, line)
-		if c.isPosted {
-			posted = append(posted, "over "+c.kind)
-		}
-		j.awaitNotices(posted)
-	}
+	})
+	j.awaitNotices(posted) // and no others
 }
 
 // The rolling restart and the clean stop come first, so their notices would be heard before the two that are due.

@@ -1,0 +1,149 @@
+package faults_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/fasthttp/websocket"
+
+	"pogod/cluster_test/harness"
+	"pogod/kv"
+	"pogod/server/api"
+	"pogod/server/config"
+)
+
+const endsSoon = "over_after = '400ms'\n"
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	var refuses atomic.Bool
+	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if refuses.Load() {
+			w.WriteHeader(http.StatusBadGateway)
+		}
+	}))
+	t.Cleanup(receiver.Close)
+
+	hubs := map[*harness.Node]string{}
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		n.Settings, hubs[n] = "", harness.FreeAddress(t) // in production mode
+		n.PHP += fmt.Sprintf("[websocket]\nlisten = %q\n%swebhook_url = %q\n", hubs[n], hubApp, receiver.URL)
+		own := filepath.Join(t.TempDir(), "pogod")
+		must(t, os.Link(n.Bin, own))
+		n.Bin = own
+	})
+	n, other := j.Nodes[0], j.Nodes[1]
+	restartOther := func(from, to string) func() {
+		return func() {
+			other.Stop()
+			other.PHP = strings.Replace(other.PHP, from, to, 1)
+			other.Up()
+		}
+	}
+	running := n.Bin
+
+	j.meet(n, []trouble{
+		{"no_backup", api.Warning, false, func() {}, func() { n.Run("backup", filepath.Join(t.TempDir(), "backup")) }},
+		{
+			"programs_replaced", api.Warning, false,
+			func() { n.Bin = running + ".old"; must(t, os.Rename(running, n.Bin)) },
+			func() { must(t, os.Rename(n.Bin, running)); n.Bin = running },
+		},
+		{
+			"webhooks_retried", api.Warning, false,
+			func() {
+				refuses.Store(true)
+				ws, _, err := websocket.DefaultDialer.Dial("ws://"+hubs[n]+"/app/app-key?protocol=7", nil)
+				must(t, err)
+				t.Cleanup(func() { _ = ws.Close() })
+				subscribe := `{"event":"pusher:subscribe","data":{"channel":"a"}}`
+				must(t, ws.WriteMessage(websocket.TextMessage, []byte(subscribe)))
+			},
+			func() { refuses.Store(false); n.Run("queue", "clear", config.WebhookQueue, "--yes") },
+		},
+		{"apps_differ", api.Warning, false, restartOther("app secret", "another"), restartOther("another", "app secret")},
+		{
+			"store_full", api.Warning, false,
+			func() {
+				value := strings.Repeat("x", kv.MaxValue)
+				for i := range kv.Capacity.Bytes / kv.MaxValue * 92 / 100 {
+					post(n, api.SetValue.Path, fmt.Sprintf(`{"key":"large:%d","value":%q}`, i, value))
+				}
+			},
+			func() { post(n, api.ClearValues.Path, `{"prefix":"large:"}`) },
+		},
+		{
+			api.NotReady, api.Broken, false,
+			func() { other.Kill(); j.Nodes[2].Kill() },
+			func() { other.Start(); j.Nodes[2].Start(); j.Whole() },
+		},
+	})
+}
+
+func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	zones := t.TempDir()
+	harness.WriteFile(t, filepath.Join(zones, "Mars"), harness.ReadFile(t, "/usr/share/zoneinfo/UTC"))
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		n.Bin = harness.Build(t, "seeded")
+		n.Env = append(n.Env, harness.SkewEnv+"="+n.SkewFile(), "ZONEINFO="+zones)
+		zones = t.TempDir() // only the first node knows that zone
+		n.PHP += harness.Schedule("hourly", "every = '1h'\ncatch_up = 'none'\nqueue = 'later'\npayload = 'x'")
+	})
+	other, n := j.Nodes[0], j.Nodes[1]
+	reloadOther := reloading(other)
+	skewAll := func(by time.Duration) {
+		for _, n := range j.Nodes {
+			n.Skew(by)
+		}
+	}
+
+	j.meet(n, []trouble{
+		{
+			"schedule_uncomputable", api.Warning, false,
+			reloadOther("every = '1h'", "cron = '0 * * * *'\ntimezone = 'Mars'"), reloadOther("", ""),
+		},
+		{"clock_off", api.Warning, false, func() { other.Skew(10 * time.Minute) }, func() { other.Skew(0) }},
+		{
+			"schedule_missed", api.Warning, true,
+			func() { skewAll(3 * time.Hour) }, func() { n.Run("cron", "backfill", "hourly", "--missed") },
+		},
+		{"time_ahead", api.Warning, false, func() { skewAll(0) }, func() { n.Insist("cluster", "clock", "--reset") }},
+	})
+}
+
+func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	var disks []*harness.FaultyDisk
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		n.Env = append(n.Env, noticeSlowDisks)
+		disks = append(disks, onFaultyDisk(n))
+	})
+	leader := j.Leader()
+	n, disk := j.Nodes[leader], disks[(leader+1)%3]
+	strike := func(fault harness.DiskFault) func() {
+		return func() {
+			disk.Strike(fault)
+			n.Run("queue", "push", harness.QueueLater, "x")
+		}
+	}
+
+	j.meet(n, []trouble{
+		{"disk_slow", api.Warning, true, strike(harness.DiskFault{Delay: 300 * time.Millisecond}), disk.Heal},
+		{"member_behind", api.Warning, true, strike(harness.Stall(3 * time.Minute)), disk.Heal},
+	})
+}
