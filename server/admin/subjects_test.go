@@ -149,8 +149,13 @@ func routesOf(n unused, cluster members.Cluster) []call.Handler {
 			return subjects.Problem{Kind: &subjects.Kind{Name: "note"}, Text: note}
 		})
 	}
+	for i := range all {
+		all[i].Problems = nil // those need more of a node
+	}
+	all = append(all, subjects.Subject{Problems: problems})
+	list := &status.Problems{Subjects: all, Ready: func() error { return nil }, Now: time.Now}
 	return (&status.Routes{
-		Source: n, Subjects: all, Problems: problems, Views: views, ReloadedAt: past.LastReload,
+		Source: n, Problems: list, Views: views, ReloadedAt: past.LastReload,
 		Node: func() api.OverviewNode { return api.OverviewNode{} }, Machine: n.Findings, Notices: n.OpenNotices,
 	}).Handlers()
 }

@@ -91,6 +91,9 @@ func routesOf(n unused, cluster members.Cluster) []call.Handler {
 		backups.New(backups.Config{Start: n.Backup, Note: n.NoteBackup}),
 		configuration.New(configuration.Config{Reconfigure: n.Reconfigure}),
 	}
-	none := func() []subjects.Problem { return nil }
-	return (&status.Routes{Source: n, Subjects: all, Problems: none, Views: views}).Handlers()
+	for i := range all {
+		all[i].Problems = nil // those need more of a node
+	}
+	none := &status.Problems{Subjects: all, Ready: func() error { return nil }, Now: time.Now}
+	return (&status.Routes{Source: n, Problems: none, Views: views}).Handlers()
 }

@@ -80,10 +80,11 @@ func (n *node) connectStatus(all []subjects.Subject, views *call.Views) {
 	}
 	if n.cluster != nil {
 		n.status.Age = n.proposer.Age
+		problems.Others = n.inquiries.OthersProblems
 	}
 
 	n.routes = &status.Routes{
-		Source: n.status, Subjects: all, Problems: problems.List, Views: views,
+		Source: n.status, Problems: problems, Views: views,
 		Node: n.status.Brief, ReloadedAt: n.history.History.LastReload, Machine: n.checkMachine,
 		Notices: func() api.NoticeList {
 			return api.NoticeList{Configured: n.current.Config().Notices.WebhookURL != "", Open: n.incidents.List()}

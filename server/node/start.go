@@ -98,7 +98,7 @@ func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.followShares(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.unserved.Run(life) })
-	for _, s := range n.routes.Subjects {
+	for _, s := range n.status.Problems.Subjects {
 		if s.Run != nil {
 			n.background.Go(func() { s.Run(life) })
 		}

@@ -41,7 +41,8 @@ import (
 
 // subjects lists all that a node speaks of, and gives each what it needs. Problems of one level keep this order.
 func (n *node) subjects(views *call.Views, times *processes.Times, demand *workers.Demand) []subjects.Subject {
-	state, current := n.group.FSM, n.current.Config
+	state := n.group.FSM
+	current := n.current.Config
 	tasks := scheduled.Client{Proposer: n.proposer, Reader: state}
 	remote := &survey.RemoteWorkers{Members: n.inquiries, Deliveries: state.Remote, Beats: n.supervisors.Beats}
 	peers := survey.Peers{

@@ -11,6 +11,7 @@ import (
 	"pogod/internal/memory"
 	"pogod/server/api"
 	"pogod/server/config"
+	"pogod/server/subjects"
 )
 
 // Identity is what does not change about a node once it serves.
@@ -61,8 +62,7 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 
 	doc.Read.AgeMS = d.ageOf(&doc.Read) // last, because a subject may have waited
 	problems := slices.DeleteFunc(d.Problems.List(), isHint)
-	doc.Notes = append(notesOf(problems), doc.Notes...)
-	doc.Problems = append(docsOf(problems, o.IsPublic), doc.Problems...)
+	show(doc, problems, o)
 	if !o.Hash {
 		return doc, nil
 	}
@@ -70,6 +70,10 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 	sum, at, err := d.Hash()
 	doc.Storage.StateHash, doc.Storage.StateHashIndex = hex.EncodeToString(sum[:]), at
 	return doc, err
+}
+
+func show(doc *api.Status, problems []subjects.Problem, o api.StatusOptions) {
+	doc.Notes, doc.Problems = notesOf(problems), docsOf(problems, o.IsPublic)
 }
 
 // status returns what every node knows of itself.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -19,7 +20,10 @@ type Problems struct {
 	Leaving  func() bool                  // the node has begun to stop
 	IsOpen   func(*subjects.Problem) bool // it has an open incident
 	Now      func() time.Time             // monotonic
+	// Others asks the other members for their Own, and returns those by their names. It is nil on a single node.
+	Others func(context.Context) map[string][]api.HealthProblem
 
+	told subjects.Last[told]
 	mu   sync.Mutex        // guards seen
 	seen map[key]time.Time // since when each problem was there at each look
 }
@@ -32,6 +36,8 @@ type key struct {
 
 func keyOf(p *subjects.Problem) key { return key{p.Kind, p.Kind.Key(p.Name)} }
 
+func fullName(kind, name string) string { return strings.TrimSpace(kind + " " + name) }
+
 // An election or a start ends within its patience.
 var notReady = &subjects.Kind{
 	Name: api.NotReady, View: "cluster", Over: "the node is ready again", Patience: 10 * time.Second, LogsChanges: true,
@@ -40,8 +46,8 @@ var notReady = &subjects.Kind{
 func whyNotReady(err error) subjects.Problem {
 	const text = "this node is not ready"
 	return subjects.Problem{
-		Kind: notReady, Level: api.Broken, Text: text, Detail: api.WithOutput(err).Error(), Public: text + ": " +
-			err.Error(),
+		Kind: notReady, Level: api.Broken, Text: text, Detail: api.WithOutput(err).Error(),
+		Public: text + ": " + err.Error(),
 		Advice: "do what the line says; if that does not help, read the node's log",
 	}
 }
@@ -59,6 +65,7 @@ func (ps *Problems) all(now time.Time) (all []subjects.Problem) {
 			all = append(all, s.Problems()...)
 		}
 	}
+	all = append(all, ps.ofOthers()...)
 
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -90,6 +97,7 @@ func (ps *Problems) Survey(ctx context.Context, r subjects.Round) ([]subjects.Pr
 			return nil, err
 		}
 	}
+	ps.AskOthers(ctx)
 	return ps.all(r.Now), nil
 }
 
@@ -110,6 +118,7 @@ func listed(all []subjects.Problem) []subjects.Problem {
 	hidden, said := map[key]bool{}, map[string]bool{}
 	for _, p := range all {
 		hidden[key{p.Kind.Hides, p.Name}] = true
+		hidden[key{elsewhere, fullName(p.Kind.Name, p.Name)}] = true
 	}
 	all = slices.DeleteFunc(all, func(p subjects.Problem) bool {
 		isRepeat := said[p.Text] && !p.Kind.HasID

@@ -27,6 +27,7 @@ type world struct {
 	found    []subjects.Problem
 	notReady error
 	isOpen   bool
+	others   map[string][]api.HealthProblem
 
 	log      strings.Builder
 	watch    *Watch
@@ -48,6 +49,7 @@ func newWorld(t *testing.T) *world {
 	problems := &Problems{
 		Subjects: all, Ready: func() error { return w.notReady }, Leaving: func() bool { return false },
 		IsOpen: func(*subjects.Problem) bool { return w.isOpen }, Now: func() time.Time { return w.now },
+		Others: func(context.Context) map[string][]api.HealthProblem { return w.others },
 	}
 	doc := &Document{
 		Name: func() string { return "ant" }, Problems: problems, Applied: func() uint64 { return 1 },
@@ -57,7 +59,7 @@ func newWorld(t *testing.T) *world {
 
 	w.watch = &Watch{Problems: problems, Log: slog.New(slog.NewTextHandler(&w.log, nil))}
 	w.handlers = (&Routes{
-		Source: doc, Subjects: all, Problems: problems.List, Views: &call.Views{}, Node: doc.Brief,
+		Source: doc, Problems: problems, Views: &call.Views{}, Node: doc.Brief,
 		ReloadedAt: time.Now,
 		Machine:    func() []api.Finding { return nil },
 	}).Handlers()
@@ -213,4 +215,34 @@ func TestAConsistentStatusNeedsALeader(t *testing.T) {
 	if _, err := d.Status(t.Context(), api.StatusOptions{Consistent: true}); !errors.Is(err, context.DeadlineExceeded) {
 		t.Error(err)
 	}
+}
+
+func TestTheProblemsOfOtherMembersAreListedOnce(t *testing.T) {
+	t.Parallel()
+	other := newWorld(t)
+	other.found = []subjects.Problem{
+		{Kind: toast, Name: "a", Level: api.Broken, Text: "a burns"},
+		{Kind: toast, Name: "b", Text: "b burns"},
+		{Kind: toast, Name: "c", Level: api.Hint, Text: "a hint"},
+		{Kind: smoke, Name: "d", Text: "it may pass"},
+		{Kind: &subjects.Kind{Name: "rain", IsShared: true}, Text: "all know it"},
+	}
+	own := other.watch.Problems.Own()
+
+	w := newWorld(t)
+	w.found = []subjects.Problem{{Kind: toast, Name: "b", Text: "b burns here too"}}
+	w.others = map[string][]api.HealthProblem{"bee": own, "cat": own}
+	if got := w.get(api.GetOverview.Route, api.RoleRead); !strings.Contains(got, `"name":"toast a"`) {
+		t.Error(got)
+	}
+	w.lists("member “bee” and 1 other says: a burns", "b burns here too")
+	if got := w.get(api.GetStatus.Route, 0); strings.Contains(got, "a burns") || !strings.Contains(got, "another") {
+		t.Error(got)
+	}
+	if told := w.watch.Problems.Own(); len(told) != 1 {
+		t.Errorf("it passes on %+v", told)
+	}
+
+	w.logs("b burns here too") // meanwhile nobody has asked again
+	w.lists("b burns here too")
 }

@@ -9,14 +9,12 @@ import (
 	"pogod/internal/lists"
 	"pogod/server/api"
 	"pogod/server/call"
-	"pogod/server/subjects"
 )
 
 // Routes answers for a node that serves.
 type Routes struct {
 	Source   Source
-	Subjects []subjects.Subject
-	Problems func() []subjects.Problem
+	Problems *Problems
 	Views    *call.Views
 
 	Node       func() api.OverviewNode
@@ -27,12 +25,12 @@ type Routes struct {
 
 // Handlers returns its own and those of the subjects, for one listener.
 func (r *Routes) Handlers() []call.Handler {
-	all := append(health{r.Source, r.Subjects, r.Problems}.handlers(),
+	all := append(health{r.Source, r.Problems.Subjects, r.Problems.List}.handlers(),
 		call.Encoded(api.GetOverview, r.overview),
 		call.Encoded(api.ListFindings, r.findings),
 		call.Answer(api.ListNotices, func(*call.Call) (api.NoticeList, error) { return r.Notices(), nil }),
 	)
-	for _, s := range r.Subjects {
+	for _, s := range r.Problems.Subjects {
 		if s.Handlers != nil {
 			all = append(all, s.Handlers()...)
 		}
@@ -47,16 +45,17 @@ func (r *Routes) overview(c *call.Call) (call.JSON[api.Overview], error) {
 			Node: r.Node(), Ready: true, Names: true, Locks: true, Limits: true,
 			ReloadedAt: r.ReloadedAt(),
 		}
-		errs := make([]error, len(r.Subjects))
+		errs := make([]error, len(r.Problems.Subjects))
 		var asking sync.WaitGroup // so that a member that hangs is waited for only once
-		for i, s := range r.Subjects {
+		for i, s := range r.Problems.Subjects {
 			if s.Overview != nil {
 				asking.Go(func() { errs[i] = s.Overview(c.Ctx, &doc) })
 			}
 		}
+		r.Problems.AskOthers(c.Ctx)
 		asking.Wait()
 
-		problems := r.Problems()
+		problems := r.Problems.List()
 		doc.At, doc.Notes = time.Now().UTC(), lists.OrEmpty(notesOf(problems))
 		doc.Problems = docsOf(problems, false) // all who share the view have a role
 		if why := api.WithOutput(r.Source.Ready()); why != nil {
@@ -69,7 +68,7 @@ func (r *Routes) overview(c *call.Call) (call.JSON[api.Overview], error) {
 func (r *Routes) findings(c *call.Call) (call.JSON[api.Findings], error) {
 	return call.Show(c, r.Views, call.View{Version: r.Views.Changes()}, func() (api.Findings, time.Duration, error) {
 		found := r.Machine()
-		for _, p := range docsOf(slices.DeleteFunc(r.Problems(), isHint), false) {
+		for _, p := range docsOf(slices.DeleteFunc(r.Problems.List(), isHint), false) {
 			if p.Kind != api.OfMachine {
 				found = append(found, p.Finding())
 			}

@@ -33,9 +33,9 @@ func (u Unserving) Status(_ context.Context, o api.StatusOptions) (*api.Status, 
 	if u.Storage != nil {
 		doc.Storage = u.Storage()
 	}
-	if doc.Storage.Damage == "" && doc.Storage.Failure == "" { // these say it themselves
-		doc.Notes = []string{u.Reason().Error()}
-	}
+	why := whyNotReady(u.Reason())
+	why.Since = doc.Node.StartedAt
+	show(doc, []subjects.Problem{why}, o)
 	return doc, nil
 }
 

@@ -15,7 +15,8 @@ func TestANodeThatWaitsShowsItsReasonAndItsPresentID(t *testing.T) {
 
 	for _, id = range []string{"first", "renewed"} {
 		doc, err := u.Status(t.Context(), api.StatusOptions{})
-		if err != nil || doc.Node.ID != id || doc.Read.Node != id || !slices.Equal(doc.Notes, []string{"why"}) {
+		if err != nil || doc.Node.ID != id || doc.Read.Node != id || len(doc.Problems) != 1 ||
+			!slices.Equal(doc.Notes, []string{"this node is not ready: why"}) {
 			t.Errorf("%s: %+v, %v", id, doc, err)
 		}
 	}

@@ -74,7 +74,7 @@ func (w *Watch) Check(ctx context.Context) {
 	for k, p := range before {
 		if _, lasts := w.logged[k]; !lasts {
 			over := strings.ReplaceAll(cmp.Or(p.Kind.Over, "a problem is over"), "{}", p.Name)
-			w.Log.Info(over, "problem", strings.TrimSpace(p.Kind.Name+" "+p.Name))
+			w.Log.Info(over, "problem", fullName(p.Kind.Name, p.Name))
 		}
 	}
 }
@@ -90,5 +90,5 @@ func (w *Watch) logBegin(ctx context.Context, p *subjects.Problem) {
 	if p.Advice != "" {
 		text += ": " + p.Advice
 	}
-	w.Log.Log(ctx, level, text, "problem", strings.TrimSpace(p.Kind.Name+" "+p.Name))
+	w.Log.Log(ctx, level, text, "problem", fullName(p.Kind.Name, p.Name))
 }

@@ -102,7 +102,8 @@ func (p *Problem) Doc(isPublic bool) api.HealthProblem {
 	if isPublic && p.Public != "" {
 		doc.Text = p.Public
 	} else {
-		doc.Name, doc.Text, doc.Advice = p.Name, p.Text, p.Advice
+		doc.Name = p.Name
+		doc.Text, doc.Advice = p.Text, p.Advice
 	}
 	if !isPublic {
 		first, _, _ := strings.Cut(strings.TrimSpace(p.Detail), "\n")

@@ -33,6 +33,7 @@ type inquiry struct {
 	Polls   bool     `json:"polls,omitempty"`   // of remote workers
 	Daemons bool     `json:"daemons,omitempty"` // those that are failing
 
+	Problems    bool            `json:"problems,omitempty"`    // those that only the node itself can find
 	Supervisors json.RawMessage `json:"supervisors,omitempty"` // news of them
 }
 
@@ -44,6 +45,8 @@ type finding struct {
 	Daemons     []string         `json:"daemons,omitempty"`
 	Accepting   []string         `json:"accepting,omitempty"`
 	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
+
+	Problems []api.HealthProblem `json:"problems,omitempty"`
 }
 
 // Attempts shows the attempts on this node. workers.Inspector implements it.
@@ -64,6 +67,8 @@ type Inquiries struct {
 	Coverage func() workers.Coverage
 	// Daemons lists those of this node.
 	Daemons func() []daemons.Status
+	// Problems lists those that only this node can find.
+	Problems func() []api.HealthProblem
 	// HearOfSupervisors takes what another member has passed to TellOfSupervisors.
 	HearOfSupervisors func(news []byte) (accepting []string, err error)
 	// Leaving reports whether this node is stopping.
@@ -118,6 +123,8 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
 		found.Polls.cover(in.Coverage())
+	case q.Problems:
+		found.Problems = in.Problems()
 	case q.Daemons && in.Leaving():
 		err = errors.New("it has stopped its daemons")
 	case q.Daemons:

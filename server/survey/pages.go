@@ -56,7 +56,7 @@ func (p *Pages) ask(ctx context.Context, m *api.Member, q traffic.Question) (*tr
 
 	within := pagesWithin
 	if q.Form == traffic.InBrief { // the overview waits for it
-		within = reportWithin + min(time.Duration(m.RoundTripMS*float64(time.Millisecond)), reportWithin)
+		within = patienceWith(m)
 	}
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()

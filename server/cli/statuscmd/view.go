@@ -72,7 +72,7 @@ func nodeLines(label func(name, text string), s *api.Status, now time.Time, p vi
 		terminal.Line(s.Node.Mode), terminal.Line(s.Node.Version), s.Node.PID, view.Age(now, &s.Node.StartedAt)))
 	label("data", terminal.Line(s.Node.DataDir))
 
-	notes := s.Notes // a node that does not serve yet has no others
+	notes := s.Notes // a node that has not been restarted since an upgrade has no problems
 	if len(s.Problems) > 0 {
 		notes = lists.Map(s.Problems, func(of api.HealthProblem) string {
 			return strings.TrimSuffix(of.Finding().Text+view.Since(now, of.Since)+": "+of.Advice, ": ")

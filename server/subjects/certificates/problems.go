@@ -42,8 +42,7 @@ func endOf(c api.Certificate, now time.Time) (text, advice string) {
 	switch {
 	case !c.FormerUntil.IsZero():
 		text = fmt.Sprintf("the certificate in the files of %s expired at %s, and the node keeps the "+
-			"previous one until %s "+
-			"or a restart", c.Of, at, c.FormerUntil.Format(time.RFC3339))
+			"previous one until %s or a restart", c.Of, at, c.FormerUntil.Format(time.RFC3339))
 	case !now.Before(c.ExpiresAt):
 		text = fmt.Sprintf("the certificate of %s expired at %s, so clients refuse it", c.Of, at)
 	case certificate.EndsSoon(c.ValidFrom, c.ExpiresAt, now):

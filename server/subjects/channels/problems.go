@@ -38,8 +38,7 @@ func (s *subject) problems() []subjects.Problem {
 		all = append(all, subjects.Problem{
 			Kind: appsDiffer,
 			Text: fmt.Sprintf("this node's WebSocket apps differ from other nodes' (%s): events or webhooks "+
-				"may be lost, "+
-				"and clients refused", strings.Join(lists.Named(differences), "; ")),
+				"may be lost, and clients refused", strings.Join(lists.Named(differences), "; ")),
 			Advice: "give all nodes the same [[websocket.app]], and restart the nodes that you change",
 		})
 	}

@@ -29,8 +29,7 @@ func (s *subject) problems() (all []subjects.Problem) {
 	}
 	if paths := s.Replaced(); len(paths) > 0 {
 		text := fmt.Sprintf("programs were replaced or removed on the disk (%s): the node keeps those "+
-			"that it started with",
-			strings.Join(paths, ", "))
+			"that it started with", strings.Join(paths, ", "))
 		all = append(all, subjects.Problem{Kind: replaced, Text: text, Advice: "restart it to use the new version"})
 	}
 	if s.Misfit != "" {

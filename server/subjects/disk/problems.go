@@ -18,7 +18,7 @@ var (
 		IsShared: true,
 		One:      "the slow disk of node {}", More: "slow disks on more nodes",
 	}
-	keptFile = &subjects.Kind{Name: "data_file_kept"}
+	keptFile = &subjects.Kind{Name: "data_file_kept", IsShared: true} // the others have it from the comparison
 	keptCopy = &subjects.Kind{Name: "copies_kept"}
 )
 

@@ -37,8 +37,7 @@ func (s *subject) ofComparison() (all []subjects.Problem) {
 			p.Text = fmt.Sprintf("node %s had a part in a difference between the nodes' states, which is over",
 				subjects.Quoted(c.Title(m)))
 			p.Advice = `a node that was repaired keeps its old data file, which may have accepted jobs ` +
-				`that the cluster ` +
-				`lacks: see "pogod doctor"`
+				`that the cluster lacks: see "pogod doctor"`
 		default:
 			continue
 		}

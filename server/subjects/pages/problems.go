@@ -44,7 +44,7 @@ func ofRecent(recent *traffic.RecentPages) []subjects.Problem {
 	lately := fmt.Sprintf("in the last %d minutes", recent.Seconds/60)
 	switch {
 	case recent.Failing > 0:
-		p.Level, p.Detail, p.Advice = api.Warning, worstOf(recent), seeRoutes
+		p = subjects.Problem{Kind: someFail, Name: allPages, Detail: worstOf(recent), Advice: seeRoutes}
 		p.Text = fmt.Sprintf("%d of %s failed %s, %d of them since the last reload",
 			recent.Failed, subjects.Counted(recent.Requests, "page"), lately, recent.Failing)
 	case recent.FailedSinceReload > 0:

@@ -35,6 +35,12 @@ func (s *subject) problems() (all []subjects.Problem) {
 		all = append(all,
 			subjects.Problem{Kind: restored, Text: "work is still paused since a restore", Advice: advice})
 	}
+	if time.Since(s.laggedAt.Get()) < lagsFor {
+		all = append(all, subjects.Problem{
+			Kind: lags, Text: "this node lags: the queue statistics may not include its latest changes",
+			Advice: "look at its load, and at the network between it and the leader",
+		})
+	}
 	unserved := s.Unserved()
 	for _, name := range unserved[:min(len(unserved), api.MostNamed)] {
 		all = append(all, subjects.Problem{

@@ -13,10 +13,10 @@ import (
 // still show its status.
 const ownWritesWithin = time.Second
 
-const noteLags = "this node lags: the queue statistics do not include its latest changes"
+// lagsFor is how long a status that has waited in vain counts. That covers the waits of the other subjects.
+const lagsFor = 3 * time.Second
 
-// lags is a problem of one reading of the status.
-var lags = &subjects.Kind{Name: "status_lags"}
+var lags = &subjects.Kind{Name: "status_lags", Patience: time.Minute}
 
 func (s *subject) status(ctx context.Context, st *api.Status) (err error) {
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
@@ -24,9 +24,7 @@ func (s *subject) status(ctx context.Context, st *api.Status) (err error) {
 	st.Queues, err = s.Status.Queues(soon)
 	if err != nil && soon.Err() != nil && ctx.Err() == nil && !st.Read.Consistent {
 		st.Queues, err = s.Status.QueuesNow()
-		lag := subjects.Problem{Kind: lags, Since: time.Now(), Text: noteLags}
-		st.Notes = append(st.Notes, noteLags)
-		st.Problems = append(st.Problems, lag.Doc(true))
+		s.laggedAt.Set(time.Now())
 	}
 
 	if err == nil {

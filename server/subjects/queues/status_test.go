@@ -28,12 +28,16 @@ func (lagging) QueuesNow() ([]api.Queue, error) { return []api.Queue{{Queue: "ma
 
 func TestANodeThatLagsShowsWhatItHasAndSaysSo(t *testing.T) {
 	t.Parallel()
-	s := New(Config{Status: lagging{}, Unserved: func() []string { return nil }})
+	s := New(Config{Status: lagging{}, Unserved: func() []string { return nil },
+		Restored: func() string { return "" }})
 	synctest.Test(t, func(t *testing.T) {
 		var doc api.Status
 		err := s.Status(t.Context(), &doc)
-		if err != nil || len(doc.Queues) != 1 || !slices.Equal(doc.Notes, []string{noteLags}) {
-			t.Errorf("queues %+v, notes %q: %v", doc.Queues, doc.Notes, err)
+		if found := s.Problems(); err != nil || len(doc.Queues) != 1 || len(found) != 1 || found[0].Kind != lags {
+			t.Errorf("queues %+v, problems %+v: %v", doc.Queues, found, err)
+		}
+		if time.Sleep(lagsFor); len(s.Problems()) > 0 {
+			t.Error("the problem outlasts the lag")
 		}
 
 		doc.Read.Consistent = true

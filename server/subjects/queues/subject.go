@@ -41,6 +41,7 @@ type subject struct {
 	groups   recent.Cache[string, api.GroupList]
 
 	ofCounts, ofHistory subjects.Last[[]subjects.Problem]
+	laggedAt            subjects.Last[time.Time] // of the last status that did
 	memory              memory
 	expired             map[string]uint64 // how many jobs had expired, by queue; nil before the first count
 	counted             time.Time

@@ -106,9 +106,9 @@ func (s *subject) judge(schedules []cron.Status, now time.Time) {
 
 		if !x.FailingSince.IsZero() {
 			all = append(all, subjects.Problem{
-				Kind: failing, Name: x.Name, Since: x.FailingSince, Advice: `"pogod cron history ` + x.Name +
-					`" says why`,
-				Text: fmt.Sprintf("schedule %s has failed, and not succeeded since", subjects.Quoted(x.Name)),
+				Kind: failing, Name: x.Name, Since: x.FailingSince,
+				Text:   fmt.Sprintf("schedule %s has failed, and not succeeded since", subjects.Quoted(x.Name)),
+				Advice: `"pogod cron history ` + x.Name + `" says why`,
 			})
 		}
 		all = append(all, ofMissed(x, now, again[x.ID])...)
@@ -143,7 +143,8 @@ func ofMissed(x *cron.Status, now time.Time, again bool) []subjects.Problem {
 
 func (s *subject) judgeTasks(troubled []scheduled.Status, now time.Time) {
 	s.ofTasks.Set(lists.Map(troubled, func(t scheduled.Status) subjects.Problem {
-		what, since, detail := "has failed, and not succeeded since", t.FailingSince, t.Problem
+		what := "has failed, and not succeeded since"
+		since, detail := t.FailingSince, t.Problem
 		at := func(millis int64) string { return time.UnixMilli(millis).UTC().Format(time.DateTime) }
 		switch {
 		case t.HangingSince != 0:

@@ -153,8 +153,9 @@ func (r *Registry) Silent() (all []Silence) {
 	isCertain := now-r.stableLeader.since >= 2*tellEvery && now-r.stableLeader.lookedAt < stalledFrom
 	for name, s := range r.byName {
 		silence := s.silence(now)
-		isMissed := s.beat != nil && !s.beat.Stopped && newest[path.Dir(name)] <= s.heardAt && now-s.heardAt < missedFor
-		if silence >= silentFrom && (s.jobs > 0 || isMissed) {
+		isReplaced := newest[path.Dir(name)] > s.heardAt
+		isAwaited := s.beat != nil && !s.beat.Stopped && !isReplaced && now-s.heardAt < missedFor
+		if silence >= silentFrom && (s.jobs > 0 || isAwaited) {
 			all = append(all, Silence{name, silence, s.jobs, isCertain})
 		}
 	}

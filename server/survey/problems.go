@@ -1,0 +1,19 @@
+package survey
+
+import (
+	"cmp"
+	"context"
+
+	"pogod/server/api"
+)
+
+// OthersProblems returns what the other members have found on themselves, by their names.
+func (in Inquiries) OthersProblems(ctx context.Context) map[string][]api.HealthProblem {
+	all := map[string][]api.HealthProblem{}
+	for _, r := range in.askAll(ctx, inquiry{Problems: true}) {
+		if name := cmp.Or(r.member.Name, r.member.ID); !r.member.Self {
+			all[name] = append(all[name], r.Problems...)
+		}
+	}
+	return all
+}
