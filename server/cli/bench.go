@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -108,7 +109,8 @@ func runBench(ctx context.Context, q *ask.Question, cfg bench.Config) (err error
 	}, func(l *console.Line) { l.Write("%s", run.Progress()) })
 
 	removal := remote.To(api.RemoveQueue, cfg.Queue).Within(remote.ShortTimeout)
-	if _, err := remote.FetchJSON(steady, q.Node, removal.Request); err != nil && !remote.NotFound(err) {
+	_, left := remote.FetchJSON(steady, q.Node, removal.Request)
+	if left != nil && remote.StatusOf(left) != http.StatusNotFound {
 		q.Warn(fmt.Sprintf("queue %s may be left: a running node removes it in about a minute",
 			terminal.Line(cfg.Queue)))
 	}

@@ -1,11 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -172,13 +172,10 @@ func (r *replacing) request(ctx context.Context, name string) (d api.Domain, err
 	var first error
 	for range replaceTries {
 		d, err = remote.Fetch(ctx, r.Node, c)
-		refused, ok := errors.AsType[*remote.Refusal](err)
-		if err == nil || (ok && refused.Status < http.StatusInternalServerError) {
+		if err == nil || remote.IsFinal(err) {
 			return d, err
 		}
-		if first == nil { // a later one would hide that the request may have arrived
-			first = err
-		}
+		first = cmp.Or(first, err) // a later one would hide that the request may have arrived
 		if !wake.Wait(ctx, time.After(replacePause)) {
 			break
 		}

@@ -106,7 +106,7 @@ func reloadAll(ctx context.Context, q *ask.Question) error {
 // membersToReload returns the members of the cluster, or the single node.
 func membersToReload(ctx context.Context, q *ask.Question) ([]api.Member, error) {
 	m, err := remote.Fetch(ctx, q.Node, remote.To(api.ListMembers))
-	if refused, ok := errors.AsType[*remote.Refusal](err); ok && refused.Status == http.StatusConflict {
+	if remote.StatusOf(err) == http.StatusConflict {
 		return []api.Member{{ID: "alone", Self: true, Up: true}}, nil
 	}
 	if err == nil && len(m.Members) == 0 {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -113,12 +112,11 @@ func (w *releaseWait) wait(ctx context.Context) error {
 	w.excused = map[[2]string]uint64{}
 	for wasDone, wasAnswered := false, false; ; wake.Wait(ctx, ticks) { // the next round sees an interrupt
 		doc, err := w.fetch(ctx)
-		refused, isRefused := errors.AsType[*remote.Refusal](err)
 		isDone := err == nil && doc.Pending == 0
 		switch {
 		case ctx.Err() != nil:
 			return errors.New("interrupted: workers may still run another release")
-		case isRefused && refused.Status < http.StatusInternalServerError, err != nil && !isRefused && !wasAnswered:
+		case remote.IsFinal(err), err != nil && remote.StatusOf(err) == 0 && !wasAnswered:
 			return err
 		case err != nil:
 			doc = api.Rollout{Pending: 1, Reasons: []string{err.Error()}}

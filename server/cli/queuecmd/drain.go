@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -55,11 +54,10 @@ func drain(ctx context.Context, q *ask.Question, name string, timeout time.Durat
 	var last *api.Queue
 	for {
 		doc, err := fetchConfirmed(ctx, q, name)
-		refused, answered := errors.AsType[*remote.Refusal](err)
 		switch {
 		case ctx.Err() != nil:
 			return errors.New("interrupted: the queue is not empty")
-		case err != nil && (last == nil || answered && refused.Status < http.StatusInternalServerError):
+		case err != nil && (last == nil || remote.IsFinal(err)):
 			return err
 		case err != nil:
 			line.Write("%v", err)

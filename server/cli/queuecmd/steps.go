@@ -3,9 +3,7 @@ package queuecmd
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"time"
 
@@ -119,12 +117,10 @@ func countSuspended(ctx context.Context, q *ask.Question, name string, which job
 		return m, nil
 	}
 
-	_, err := m.count(ctx)
-	refused, answered := errors.AsType[*remote.Refusal](err)
-	if answered && refused.Status < http.StatusInternalServerError {
-		return m, nil
+	if _, err := m.count(ctx); !remote.IsFinal(err) {
+		return m, err
 	}
-	return m, err
+	return m, nil
 }
 
 // halfDone says how many of the counted jobs are between their steps, in a line. It returns "" if none is.

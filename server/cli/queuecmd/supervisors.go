@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -24,7 +23,7 @@ import (
 func fetchSupervisors(ctx context.Context, q *ask.Question, query string) (api.SupervisorList, []byte, error) {
 	c := remote.To(api.ListSupervisors).With(query).Expecting("supervisors")
 	doc, body, err := fetchBoth(ctx, q, c)
-	if refused, ok := errors.AsType[*remote.Refusal](err); ok && refused.Status == http.StatusNotFound {
+	if remote.StatusOf(err) == http.StatusNotFound {
 		return api.SupervisorList{}, []byte(`{"supervisors":[]}`), nil
 	}
 	return doc, body, err

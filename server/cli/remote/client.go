@@ -34,8 +34,8 @@ func Unreadable(u *Target, err error) error {
 		"use the node's version of pogod, or --json", u, err)
 }
 
-// FetchJSON makes a call and returns the JSON of its answer. If the node answers with a problem, the error is a
-// *Refusal.
+// FetchJSON makes a call and returns the JSON of its answer. If the node answers with a problem, StatusOf has
+// its status.
 func FetchJSON(ctx context.Context, base *Target, c Request) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
@@ -79,7 +79,7 @@ func Refused(base *Target, r *http.Response, body []byte) error {
 	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) == nil && problem.Detail != "" {
 		err := fmt.Errorf("the node at %s answers %d: %s", base, r.StatusCode, terminal.Line(problem.Detail))
-		return &Refusal{beyondApp(base, r.StatusCode, err), r.StatusCode}
+		return &refusal{beyondApp(base, r.StatusCode, err), r.StatusCode}
 	}
 	return fmt.Errorf("the server at %s (%s) is not pogod's admin endpoint: give its address with --admin",
 		base, terminal.Line(r.Status))
@@ -104,10 +104,10 @@ func Send(ctx context.Context, base *Target, c Request) (*http.Response, error) 
 	return (&http.Client{Transport: base.transport()}).Do(req)
 }
 
-// Refusal is a problem document that a node answered with.
-type Refusal struct {
+// refusal is a problem document that a node answered with.
+type refusal struct {
 	error
-	Status int
+	status int
 }
 
 // Unanswered is the error for a request that got no answer. If a change may have reached the node,
@@ -145,8 +145,15 @@ func DialFailed(err error) bool {
 	return ok && dial.Op == "dial"
 }
 
-// NotFound reports whether a node has answered 404.
-func NotFound(err error) bool {
-	r, is := errors.AsType[*Refusal](err)
-	return is && r.Status == http.StatusNotFound
+// StatusOf returns the HTTP status of a node's refusal. It returns 0 for any other error, and for nil.
+func StatusOf(err error) int {
+	if r, ok := errors.AsType[*refusal](err); ok {
+		return r.status
+	}
+	return 0
+}
+
+// IsFinal reports whether a node has refused the request itself, so that another try is of no use.
+func IsFinal(err error) bool {
+	return StatusOf(err) != 0 && StatusOf(err) < http.StatusInternalServerError
 }

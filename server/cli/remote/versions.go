@@ -2,7 +2,6 @@ package remote
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"pogod/internal/terminal"
@@ -11,7 +10,7 @@ import (
 
 // WithVersions adds both versions to a node's refusal, if they differ. It returns any other error, and nil, as it is.
 func WithVersions(ctx context.Context, node *Target, own string, err error) error {
-	if _, refused := errors.AsType[*Refusal](err); !refused {
+	if StatusOf(err) == 0 {
 		return err
 	}
 	status, statusErr := Fetch(ctx, node, To(api.GetStatus).Expecting("build"))
