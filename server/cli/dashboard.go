@@ -113,9 +113,7 @@ func linkTo(page, fragment string, link *api.Link) dashboardLink {
 	}
 
 	signIn := url.Values{"code": {link.Code}}
-	if fragment != "" {
-		signIn.Set("view", fragment)
-	}
+	remote.SetGiven(signIn, "view", fragment)
 	return dashboardLink{page + "#/sign-in?" + signIn.Encode(), link.Role, &link.ExpiresAt}
 }
 

@@ -81,12 +81,8 @@ run there already: look among the completed jobs, or in your application's own r
 			}
 			c = c.With(url.Values{"trust": {trusted}}.Encode())
 		}
-		body, err := remote.FetchJSON(ctx, q.Node, c.Request)
+		doc, body, err := remote.FetchBoth(ctx, q.Node, c)
 		if err != nil {
-			return err
-		}
-		var doc api.Comparison
-		if err := c.Decode(q.Node, body, &doc); err != nil {
 			return err
 		}
 

@@ -62,9 +62,7 @@ that waits cancels all that have not ended.`,
 		}
 
 		query := url.Values{"name": {s.Name}, "results": {"1"}}
-		if state != "" {
-			query.Set("state", string(state))
-		}
+		remote.SetGiven(query, "state", state)
 		return ask.Render(ctx, q, onQueue(api.ListChildren, args...).With(query.Encode()), printChildPage)
 	})
 }

@@ -80,13 +80,9 @@ func (c *jobFilter) query() url.Values {
 		"name_contains": c.namePart, "reason": c.key, "since": c.since, "q": c.words,
 	}
 	for name, value := range flags {
-		if value != "" {
-			q.Set(name, string(value))
-		}
+		remote.SetGiven(q, name, value)
 	}
-	if before := c.before.String(); before != "" {
-		q.Set("before", before)
-	}
+	remote.SetGiven(q, "before", c.before.String())
 	return q
 }
 

@@ -32,9 +32,7 @@ and does not foresee delayed jobs. It needs about 20 seconds of history, which o
 
 	return ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
 		query := url.Values{}
-		if name != "" {
-			query.Set("queue", string(name))
-		}
+		remote.SetGiven(query, "queue", name)
 		return ask.Render(ctx, q, remote.To(api.ListForecasts).With(query.Encode()).Expecting("forecasts"), forecasts)
 	})
 }

@@ -3,7 +3,6 @@ package queuecmd
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"strconv"
@@ -64,7 +63,7 @@ func (l *limitFlags) add(cmd *cobra.Command) {
 }
 
 // run does what the flags ask for, and prints the limits.
-func (l *limitFlags) run(ctx context.Context, q *ask.Question, cmd *cobra.Command, name string) (err error) {
+func (l *limitFlags) run(ctx context.Context, q *ask.Question, cmd *cobra.Command, name string) error {
 	body, timed := l.given(cmd), cmd.Flags().Changed("for")
 	switch {
 	case l.reset && (timed || len(body) > 0):
@@ -80,12 +79,7 @@ func (l *limitFlags) run(ctx context.Context, q *ask.Question, cmd *cobra.Comman
 	}
 
 	body["for"] = l.lasts.Seconds()
-	c := onQueue(api.OverrideLimits, name)
-	c.Body, err = json.Marshal(body)
-	if err != nil {
-		return err
-	}
-	return ask.Render(ctx, q, c, queueLimits)
+	return ask.Render(ctx, q, onQueue(api.OverrideLimits, name).SendingAny(body), queueLimits)
 }
 
 // given returns the limits that were set on the command line. The node checks them.

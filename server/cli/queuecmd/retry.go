@@ -2,7 +2,6 @@ package queuecmd
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -126,7 +125,7 @@ func restart(ctx context.Context, q *ask.Question, name, id, payloadFile string)
 }
 
 // retryAll retries failed jobs of a queue, all in one request.
-func retryAll(ctx context.Context, q *ask.Question, name string, which jobFilter) (err error) {
+func retryAll(ctx context.Context, q *ask.Question, name string, which jobFilter) error {
 	c := onQueue(api.RetryAllFailed, name)
 	c.Progress = countdown(ctx, q, name, "failed jobs left", which.among)
 
@@ -143,8 +142,5 @@ func retryAll(ctx context.Context, q *ask.Question, name string, which jobFilter
 		body.Before = which.before.Age.Seconds()
 	}
 
-	if c.Body, err = json.Marshal(body); err != nil {
-		return err
-	}
-	return showRemoved(ctx, q, c, "failed job", "retried")
+	return showRemoved(ctx, q, c.SendingAny(body), "failed job", "retried")
 }

@@ -63,9 +63,7 @@ time is exact only to the second once the node has restarted.`,
 		if len(args) > 0 {
 			query.Set("q", args[0])
 		}
-		if name != "" {
-			query.Set("queue", string(name))
-		}
+		remote.SetGiven(query, "queue", name)
 		if cmd.Flags().Changed("cursor") {
 			query.Set("cursor", *cursor)
 		}

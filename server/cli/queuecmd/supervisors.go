@@ -22,7 +22,7 @@ import (
 // fetchSupervisors returns a page of supervisors, and its JSON. Of a node that knows none, the page is empty.
 func fetchSupervisors(ctx context.Context, q *ask.Question, query string) (api.SupervisorList, []byte, error) {
 	c := remote.To(api.ListSupervisors).With(query).Expecting("supervisors")
-	doc, body, err := fetchBoth(ctx, q, c)
+	doc, body, err := remote.FetchBoth(ctx, q.Node, c)
 	if remote.StatusOf(err) == http.StatusNotFound {
 		return api.SupervisorList{}, []byte(`{"supervisors":[]}`), nil
 	}

@@ -58,9 +58,7 @@ remote/all.`,
 
 	ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
 		query := url.Values{"queue": args, "limit": {strconv.Itoa(*limit)}, "offset": {strconv.Itoa(*offset)}}
-		if *match != "" {
-			query.Set("match", *match)
-		}
+		remote.SetGiven(query, "match", *match)
 		return showWorkers(ctx, q, query.Encode(), *offset)
 	})
 
@@ -75,7 +73,8 @@ remote/all.`,
 
 // showWorkers prints a page of remote workers, and the same page of supervisors.
 func showWorkers(ctx context.Context, q *ask.Question, query string, offset int) error {
-	workers, workersJSON, err := fetchBoth(ctx, q, remote.To(api.ListRemoteWorkers).With(query).Expecting("workers"))
+	c := remote.To(api.ListRemoteWorkers).With(query).Expecting("workers")
+	workers, workersJSON, err := remote.FetchBoth(ctx, q.Node, c)
 	if err != nil {
 		return err
 	}
@@ -99,18 +98,6 @@ func showWorkers(ctx context.Context, q *ask.Question, query string, offset int)
 		q.Colours().Line(q.Stdout, view.Dim, "--offset %d lists the next ones", next)
 	}
 	return nil
-}
-
-// fetchBoth returns an answer decoded, and as it has come. A newer node's may have members that A lacks.
-func fetchBoth[B, A any](ctx context.Context, q *ask.Question, c remote.Call[B, A]) (doc A, body []byte, err error) {
-	err = q.While(func() (err error) {
-		body, err = remote.FetchJSON(ctx, q.Node, c.Request)
-		return err
-	}, c.Progress)
-	if err == nil {
-		err = c.Decode(q.Node, body, &doc)
-	}
-	return doc, body, err
 }
 
 // PrintRemoteWorkers prints a page of remote workers for people, and the numbers of all pages.

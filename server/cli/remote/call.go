@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"net/url"
 	"strings"
 	"time"
 
@@ -45,6 +46,13 @@ func (c Call[B, A]) With(query string) Call[B, A] {
 	return c
 }
 
+// SetGiven sets a parameter of a query, unless the value is "".
+func SetGiven[S ~string](query url.Values, name string, value S) {
+	if value != "" {
+		query.Set(name, string(value))
+	}
+}
+
 // WithFlag adds NAME=1 to the query if the flag is set.
 func (c Call[B, A]) WithFlag(name string, set bool) Call[B, A] {
 	if set {
@@ -54,7 +62,10 @@ func (c Call[B, A]) WithFlag(name string, set bool) Call[B, A] {
 }
 
 // Sending sets the body. It panics if that has no form in JSON.
-func (c Call[B, A]) Sending(body B) Call[B, A] {
+func (c Call[B, A]) Sending(body B) Call[B, A] { return c.SendingAny(body) }
+
+// SendingAny is Sending for a body that B cannot hold, such as one with values that only the node checks.
+func (c Call[B, A]) SendingAny(body any) Call[B, A] {
 	encoded, err := json.Marshal(body)
 	if err != nil {
 		panic(err)
@@ -80,12 +91,18 @@ func (c Call[B, A]) About(member, value string) Call[B, A] {
 }
 
 // Fetch makes a call and decodes its answer.
-func Fetch[B, A any](ctx context.Context, t *Target, c Call[B, A]) (doc A, err error) {
-	body, err := FetchJSON(ctx, t, c.Request)
+func Fetch[B, A any](ctx context.Context, t *Target, c Call[B, A]) (A, error) {
+	doc, _, err := FetchBoth(ctx, t, c)
+	return doc, err
+}
+
+// FetchBoth returns an answer decoded, and as it has come. A newer node's may have members that A lacks.
+func FetchBoth[B, A any](ctx context.Context, t *Target, c Call[B, A]) (doc A, body []byte, err error) {
+	body, err = FetchJSON(ctx, t, c.Request)
 	if err == nil {
 		err = c.Decode(t, body, &doc)
 	}
-	return doc, err
+	return doc, body, err
 }
 
 // Decode reads the answer that a node has sent, and checks the member that the call expects.

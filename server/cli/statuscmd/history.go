@@ -71,11 +71,9 @@ node has missed. The file is not in backups, and a damaged one is replaced.
 			return ask.Render(ctx, q, asked, pagePlots)
 		case queue != "" && name != "":
 			return console.Usage("give --queue or --name, not both: a name is counted over all queues")
-		case queue != "":
-			query.Set("queue", queue)
-		case name != "":
-			query.Set("name", name)
 		}
+		remote.SetGiven(query, "queue", queue)
+		remote.SetGiven(query, "name", name)
 		return ask.Render(ctx, q, remote.To(api.GetHistory).With(query.Encode()).Expecting("step"), plots)
 	})
 	return cmd
