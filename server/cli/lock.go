@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/kv"
 	"pogod/server/api"
@@ -66,12 +67,7 @@ Each page says how to get the next one. --json has the owners in full.`,
 			return nil
 		})
 	})
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) > 1 {
-			return ask.Takes(cmd.Use, ask.Arg{Name: "at most one prefix"})(cmd, args)
-		}
-		return nil
-	}
+	cmd.Args = ask.OrNone(ask.Takes(cmd.Use, ask.Arg{Name: "at most one prefix", MayBeEmpty: true}))
 	return cmd
 }
 
@@ -212,10 +208,7 @@ func describeHolder(l *kv.LockStatus, node string, now time.Time) string {
 
 var lockArg = ask.Arg{Name: "the name of a lock", Offers: []ask.Lister{lockNames}}
 
-func lockNames(ctx context.Context, t *remote.Target, _ []string) (names []string) {
+func lockNames(ctx context.Context, t *remote.Target, _ []string) []string {
 	doc, _ := remote.Fetch(ctx, t, remote.To(api.ListLocks).With("limit=1000"))
-	for _, l := range doc.Locks {
-		names = append(names, l.Name)
-	}
-	return names
+	return lists.Map(doc.Locks, func(l kv.LockStatus) string { return l.Name })
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
@@ -149,10 +150,7 @@ was pushed but not yet deleted is pushed a second time.`,
 
 var outboxArg = ask.Arg{Name: "the name of an outbox", Offers: []ask.Lister{outboxNames}}
 
-func outboxNames(ctx context.Context, t *remote.Target, _ []string) (names []string) {
+func outboxNames(ctx context.Context, t *remote.Target, _ []string) []string {
 	doc, _ := remote.Fetch(ctx, t, remote.To(api.ListOutboxes))
-	for i := range doc.Outboxes {
-		names = append(names, doc.Outboxes[i].Name)
-	}
-	return names
+	return lists.Map(doc.Outboxes, func(o api.Outbox) string { return o.Name })
 }

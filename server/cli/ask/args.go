@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
@@ -53,10 +54,7 @@ func Takes(form string, what ...Arg) cobra.PositionalArgs {
 		return console.NoArgs
 	}
 
-	var names []string
-	for _, arg := range what {
-		names = append(names, arg.Name)
-	}
+	names := lists.Map(what, func(arg Arg) string { return arg.Name })
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) != len(what) {
 			return console.Usage(`%s takes %s, as in "%s": "%[1]s --help" has examples`,
@@ -68,5 +66,15 @@ func Takes(form string, what ...Arg) cobra.PositionalArgs {
 			}
 		}
 		return nil
+	}
+}
+
+// OrNone lets a command also run without the arguments that takes checks.
+func OrNone(takes cobra.PositionalArgs) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return nil
+		}
+		return takes(cmd, args)
 	}
 }

@@ -39,8 +39,7 @@ pogod remembers only the latest series of missed slots, and none with catch_up =
 	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
 	cmd.Flags().BoolVar(&missed, "missed", false, "only the missed slots that have no job yet")
 
-	takes := []ask.Arg{scheduleArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		within := url.Values{"from": {from}, "to": {to}}
 		switch {
 		case !missed:

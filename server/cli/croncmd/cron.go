@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
@@ -138,8 +139,7 @@ time zone, by the zone data of the node that you ask. A paused schedule has none
 
 	cmd.Flags().IntVar(&limit, "limit", 10, "the most `times` to print, 1 to 1000")
 
-	takes := []ask.Arg{scheduleArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		c := onSchedule(api.ListNextSlots, args[0]).With("limit=" + strconv.Itoa(limit))
 		return ask.Show(ctx, q, c, func(doc *api.NextSlots) error {
 			for _, at := range doc.Next {
@@ -162,8 +162,7 @@ itself does not change. This also works for a paused schedule.`,
 		Example: `  pogod cron run report`,
 	}
 
-	takes := []ask.Arg{scheduleArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		return ask.Show(ctx, q, onSchedule(api.RunSchedule, args[0]), func(doc *api.ScheduleRun) error {
 			return q.Printf("%s\n", terminal.Line(doc.ID))
 		})
@@ -174,12 +173,9 @@ func onSchedule[A any](op api.Operation[api.Empty, A], name string) remote.Call[
 	return remote.To(op, name).About("schedule", name)
 }
 
-var scheduleArg = ask.Arg{Name: "a schedule", Offers: []ask.Lister{scheduleNames}}
+var takesSchedule = []ask.Arg{{Name: "a schedule", Offers: []ask.Lister{scheduleNames}}}
 
-func scheduleNames(ctx context.Context, t *remote.Target, _ []string) (names []string) {
+func scheduleNames(ctx context.Context, t *remote.Target, _ []string) []string {
 	doc, _ := remote.Fetch(ctx, t, remote.To(api.ListSchedules))
-	for i := range doc.Schedules {
-		names = append(names, doc.Schedules[i].Name)
-	}
-	return names
+	return lists.Map(doc.Schedules, func(s api.Schedule) string { return s.Name })
 }

@@ -26,8 +26,7 @@ the last line that it printed. --json includes the last 8 KiB of its output.`,
   pogod cron history report --json | jq -r '.runs[0].output'`,
 	}
 
-	takes := []ask.Arg{scheduleArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		return ask.Show(ctx, q, onSchedule(api.ListRuns, args[0]), func(doc *api.ScheduleHistory) error {
 			named := q.NodeNames(ctx)
 			for i, r := range doc.Runs {

@@ -22,7 +22,7 @@ that were already pushed still run.`,
 		Example: `  pogod cron pause report`,
 	}
 
-	return ask.Command(con, cmd, []ask.Arg{scheduleArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		return ask.Change(ctx, q, onSchedule(api.PauseSchedule, args[0]), terminal.Line(args[0])+" is paused")
 	})
 }
@@ -38,7 +38,7 @@ func resumeCommand(con *console.Console) *cobra.Command {
 	}
 
 	var all bool
-	ask.Command(con, cmd, []ask.Arg{scheduleArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+	ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		if all {
 			return ask.ResumeAll(ctx, q, pausedSchedules, resumeOne)
 		}

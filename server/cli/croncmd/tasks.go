@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
@@ -52,13 +53,7 @@ may be the command.`,
 		return ask.Render(ctx, q, remote.To(api.GetScheduledTask, id).Expecting("task"), printTask)
 	})
 
-	takesOne := cmd.Args
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return nil
-		}
-		return takesOne(cmd, args)
-	}
+	cmd.Args = ask.OrNone(cmd.Args)
 	return cmd
 }
 
@@ -88,12 +83,9 @@ func listTasks() remote.Call[api.Empty, api.ScheduledTaskList] {
 
 var taskArg = ask.Arg{Name: "a scheduled task", Offers: []ask.Lister{taskIDs}}
 
-func taskIDs(ctx context.Context, t *remote.Target, _ []string) (ids []string) {
+func taskIDs(ctx context.Context, t *remote.Target, _ []string) []string {
 	doc, _ := remote.Fetch(ctx, t, listTasks())
-	for i := range doc.Tasks {
-		ids = append(ids, doc.Tasks[i].ID)
-	}
-	return ids
+	return lists.Map(doc.Tasks, func(t api.ScheduledTask) string { return t.ID })
 }
 
 // findTask returns the id of the one task that a text stands for. A whole name goes before a part of one.

@@ -41,8 +41,7 @@ that waits cancels all that have not ended.`,
 	cmd.Flags().Var(&state, "state", "only children in this `state`: failed, cancelled, open or completed")
 	cmd.Flags().BoolVar(&retry, "retry", false, "retry the failed children, and list none")
 
-	takes := []ask.Arg{queueArg, anyJobArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesAnyJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		if retry && state != "" {
 			return console.Usage("--retry takes the failed children: leave out --state")
 		}

@@ -36,8 +36,7 @@ worker holds the job, or if the job has passed to another one meanwhile.`,
 	only := cmd.Flags().String("worker", "", "only if the worker of this `name` holds the job")
 	yes := cmd.Flags().Bool("yes", false, "do not ask for confirmation")
 
-	takes := []ask.Arg{queueArg, runningJobArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesRunningJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		name, id := args[0], args[1]
 		if cmd.Flags().Changed("worker") && strings.TrimSpace(*only) == "" {
 			return console.Usage("--worker must not be empty")

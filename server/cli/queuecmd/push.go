@@ -42,8 +42,7 @@ nothing is pushed, and push prints the id of that job.`,
 
 	var options optionFlags
 	options.add(cmd)
-	takes := []ask.Arg{queueArg, payloadArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesPayload, func(ctx context.Context, q *ask.Question, args []string) error {
 		if options.delay < 0 {
 			return console.Usage("--delay must not be negative")
 		}

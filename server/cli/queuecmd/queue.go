@@ -71,8 +71,7 @@ func forgetCommand(con *console.Console) *cobra.Command {
 		Example: `  pogod queue forget mail 1763849472123-57`,
 	}
 
-	takes := []ask.Arg{queueArg, failedJobArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesFailedJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		return showRemoved(ctx, q, onQueue(api.ForgetFailed, args[0], args[1]), "failed job", "deleted")
 	})
 }
@@ -92,8 +91,7 @@ children that have not ended, and theirs. Those of a failed parent go on without
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 
-	takes := []ask.Arg{queueArg, anyJobArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesAnyJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		before := jobBeforeChange(ctx, q, args[0], args[1])
 		return ask.Show(ctx, q, onQueue(api.DeleteJob, args[0], args[1]), func(r *api.Removed) error {
 			return q.Printf("%s\n", jobs(r.Count, "job", effectOfDelete(&before.ListedJob, r)+childrenOfDelete(&before)))

@@ -56,8 +56,7 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
   pogod queue retry --all-queues --since reload`,
 	}
 
-	takes := []ask.Arg{queueArg, failedJobArg}
-	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	ask.Command(con, cmd, takesFailedJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		which.state = "failed"
 		switch {
 		case which.needsSearch() && payloadFile != "":
@@ -96,7 +95,7 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
 		case chosen:
 			return console.Usage("filters and --dry-run need --all: add it, and give no ID")
 		}
-		return ask.Takes(cmd.Use, queueArg, failedJobArg)(cmd, args)
+		return ask.Takes(cmd.Use, takesFailedJob...)(cmd, args)
 	}
 	return which.orAllQueues(cmd)
 }

@@ -37,8 +37,7 @@ goes on waiting.`,
   pogod queue run mail --all --error 'timed out'`,
 	}
 
-	takes := []ask.Arg{queueArg, delayedJobArg}
-	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	ask.Command(con, cmd, takesDelayedJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		which.state = "delayed"
 		if all {
 			return runAll(ctx, q, args[0], which, api.EarlyRun{TimeOutWaits: timeOut}, consent{yes, dry})
@@ -63,7 +62,7 @@ goes on waiting.`,
 		case which != (jobFilter{}) || dry:
 			return console.Usage("filters and --dry-run need --all: add it, and give no ID")
 		}
-		return ask.Takes(cmd.Use, queueArg, delayedJobArg)(cmd, args)
+		return ask.Takes(cmd.Use, takesDelayedJob...)(cmd, args)
 	}
 	return cmd
 }

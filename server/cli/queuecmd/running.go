@@ -40,8 +40,7 @@ its script has no other job reserved, and pogod does not get what it prints.`,
   pogod queue stack mail 1763849472123-57 --json | jq '.frames[0]'`,
 	}
 
-	takes := []ask.Arg{queueArg, runningJobArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesRunningJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		doc, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJobStack, args[0], args[1]).About("id", args[1]))
 		if err != nil {
 			return err
@@ -61,8 +60,7 @@ attempts that have ended, also the last that a dead process of "pogod work" has 
 		Example: `  pogod queue output mail 1763849472123-57`,
 	}
 
-	takes := []ask.Arg{queueArg, runningJobArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesRunningJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		doc, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJobOutput, args[0], args[1]).About("id", args[1]))
 		if err != nil {
 			return err

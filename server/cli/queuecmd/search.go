@@ -70,12 +70,7 @@ time is exact only to the second once the node has restarted.`,
 		return printSearch(ctx, q, query, *limit)
 	})
 
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return nil
-		}
-		return ask.Takes("search 'timed out'", ask.Arg{Name: "one text"})(cmd, args)
-	}
+	cmd.Args = ask.OrNone(ask.Takes("search 'timed out'", ask.Arg{Name: "one text"}))
 	return cmd
 }
 

@@ -67,8 +67,7 @@ its outcome is one of these:
   pogod queue show mail 1763849472123-57`,
 	}
 
-	takes := []ask.Arg{queueArg, anyJobArg}
-	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	ask.Command(con, cmd, takesAnyJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		if len(args) == 2 {
 			return showJob(ctx, q, args[0], args[1])
 		}
@@ -82,7 +81,7 @@ its outcome is one of these:
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 1 {
-			return ask.Takes(cmd.Use, queueArg, anyJobArg)(cmd, args)
+			return ask.Takes(cmd.Use, takesAnyJob...)(cmd, args)
 		}
 		return ask.Takes(cmd.Use, queueArg)(cmd, args)
 	}

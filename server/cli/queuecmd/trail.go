@@ -37,8 +37,7 @@ run twice.`,
 		Example: `  pogod queue rerun mail 1763849472123-57`,
 	}
 
-	takes := []ask.Arg{queueArg, rerunArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+	return ask.Command(con, cmd, takesEndedJob, func(ctx context.Context, q *ask.Question, args []string) error {
 		return replaceJob(ctx, q, args[0], args[1], onQueue(api.RerunJob, args[0], args[1]))
 	})
 }

@@ -62,12 +62,7 @@ remote/all.`,
 		return showWorkers(ctx, q, query.Encode(), *offset)
 	})
 
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return nil
-		}
-		return ask.Takes(cmd.Use, queueArg)(cmd, args)
-	}
+	cmd.Args = ask.OrNone(cmd.Args)
 	return cmd
 }
 
