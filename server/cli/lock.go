@@ -146,11 +146,9 @@ to somebody else meanwhile. --json prints the lock as it was held.`,
 		l.Holder = holderState(ctx, q, l)
 		name, holder := terminal.Line(l.Name), describeHolder(l, q.NodeNames(ctx)(l.Node), q.Now())
 
-		if !yes && q.IsTerminal(q.Stderr) {
-			what := fmt.Sprintf("release lock %s, held %s?", name, holder)
-			if err := q.Confirm(ctx, what, "nothing was released"); err != nil {
-				return err
-			}
+		what := fmt.Sprintf("release lock %s, held %s?", name, holder)
+		if err := q.ConfirmUnless(ctx, yes, what, "nothing was released"); err != nil {
+			return err
 		}
 		if err := forceRelease(ctx, q, l); err != nil {
 			return err

@@ -134,11 +134,9 @@ was pushed but not yet deleted is pushed a second time.`,
 
 	return ask.Command(con, cmd, []ask.Arg{outboxArg}, func(ctx context.Context, q *ask.Question, args []string) error {
 		name := args[0]
-		if !yes && q.IsTerminal(q.Stderr) {
-			what := fmt.Sprintf("remove outbox %s, and its receipts?", terminal.Line(name))
-			if err := q.Confirm(ctx, what, "nothing was removed"); err != nil {
-				return err
-			}
+		what := fmt.Sprintf("remove outbox %s, and its receipts?", terminal.Line(name))
+		if err := q.ConfirmUnless(ctx, yes, what, "nothing was removed"); err != nil {
+			return err
 		}
 
 		c := remote.To(api.RemoveOutbox).Expecting("name").Sending(api.OutboxRemoval{Name: name})

@@ -54,10 +54,8 @@ then cannot survive a failure. On a terminal, leave asks for confirmation.`,
 			done = "node " + terminal.Line(node) + " was removed from the cluster"
 		}
 
-		if !yes && q.IsTerminal(q.Stderr) {
-			if err := q.Confirm(ctx, what, "nothing was changed"); err != nil {
-				return err
-			}
+		if err := q.ConfirmUnless(ctx, yes, what, "nothing was changed"); err != nil {
+			return err
 		}
 		c := remote.To(api.LeaveCluster).With(ofNode(args)).WithFlag("force", force)
 		return ask.Change(ctx, q, c, done)

@@ -105,6 +105,14 @@ func (con *Console) Confirm(ctx context.Context, what, otherwise string) error {
 	return errors.New(otherwise)
 }
 
+// ConfirmUnless is Confirm on a terminal, unless the user has agreed beforehand, as with --yes.
+func (con *Console) ConfirmUnless(ctx context.Context, agreed bool, what, otherwise string) error {
+	if agreed || !con.IsTerminal(con.Stderr) {
+		return nil
+	}
+	return con.Confirm(ctx, what, otherwise)
+}
+
 // Input reads standard input. It returns early when ctx ends.
 func (con *Console) Input(ctx context.Context, read func(io.Reader) ([]byte, error)) ([]byte, error) {
 	var text []byte

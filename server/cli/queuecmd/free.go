@@ -43,12 +43,10 @@ worker holds the job, or if the job has passed to another one meanwhile.`,
 		}
 
 		worker := workerToFree(jobBeforeChange(ctx, q, name, id).Worker, *only)
-		if !*yes && q.IsTerminal(q.Stderr) {
-			question := fmt.Sprintf("free job %s? If %s still lives, the job may run twice.",
-				terminal.Line(id), terminal.Line(cmp.Or(worker, "its worker")))
-			if err := q.Confirm(ctx, question, "nothing was freed"); err != nil {
-				return err
-			}
+		question := fmt.Sprintf("free job %s? If %s still lives, the job may run twice.",
+			terminal.Line(id), terminal.Line(cmp.Or(worker, "its worker")))
+		if err := q.ConfirmUnless(ctx, *yes, question, "nothing was freed"); err != nil {
+			return err
 		}
 
 		c := onQueue(api.FreeJob, name, id).Sending(api.Free{Worker: api.WorkerName(worker)})

@@ -137,10 +137,7 @@ func warnOfRun(ctx context.Context, q *ask.Question, effect string, given consen
 	}
 
 	fmt.Fprintln(q.Stderr, effect)
-	if given.yes || given.dry || !q.IsTerminal(q.Stderr) {
-		return nil
-	}
-	return q.Confirm(ctx, "go on?", "nothing was changed")
+	return q.ConfirmUnless(ctx, given.yes || given.dry, "go on?", "nothing was changed")
 }
 
 // runChosen makes the jobs of a filter ready, in as many requests as the node needs.
