@@ -92,9 +92,7 @@ func heldLocks(w io.Writer, page *api.LockPage, named func(node string) string, 
 	list.Add("NODE", func(l *lock) view.Cell { return view.Plain(view.Dash(named(l.Node))) })
 	list.Add("TAKEN BY", func(l *lock) view.Cell { return view.Excerpt(view.OriginOf(l.Origin), 100) })
 
-	if len(page.Locks) > 0 {
-		list.Print(w, p)
-	}
+	list.Print(w, p)
 	if page.Cursor != "" {
 		p.Line(w, view.Dim, "there may be more: add --cursor %s", terminal.Line(page.Cursor))
 	} else if len(page.Locks) == 0 {
@@ -118,7 +116,7 @@ func expiry(l *kv.LockStatus) string {
 	if l.ExpiresIn == nil {
 		return "never"
 	}
-	return "in " + view.Age(l.Since.Add(time.Duration(*l.ExpiresIn*float64(time.Second))), &l.Since)
+	return "in " + view.Span(time.Duration(*l.ExpiresIn*float64(time.Second)))
 }
 
 func lockReleaseCommand(con *console.Console) *cobra.Command {

@@ -54,13 +54,8 @@ oldest has waited for longer than [notices] outbox_wait.`,
 
 // printOutboxes prints the list for people. Names are whole, for remove takes them.
 func printOutboxes(w io.Writer, l *api.OutboxList, _ time.Time, p view.Paint) {
-	if len(l.Outboxes) == 0 {
-		p.Line(w, view.Dim, "no outbox")
-		return
-	}
-
 	type outbox = api.Outbox
-	list := view.Columns[outbox]{Of: l.Outboxes}
+	list := view.Columns[outbox]{Of: l.Outboxes, None: "no outbox"}
 	list.Add("OUTBOX", func(o *outbox) view.Cell { return view.Plain(o.Name) })
 	list.Add(">WAITING", func(o *outbox) view.Cell { return rowCount(o, o.Waiting, "") })
 	list.Add(">REFUSED", func(o *outbox) view.Cell { return rowCount(o, o.Refused, view.Red) })
@@ -97,8 +92,7 @@ func ageInSeconds(seconds *float64) string {
 	if seconds == nil {
 		return "-"
 	}
-	start := time.Unix(0, 0)
-	return view.Age(start.Add(time.Duration(*seconds*float64(time.Second))), &start)
+	return view.Span(time.Duration(*seconds * float64(time.Second)))
 }
 
 // explainOutbox prints a paragraph if the outbox has trouble or a refused row.

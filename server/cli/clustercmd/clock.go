@@ -53,10 +53,7 @@ pushes wait up to two seconds for these clocks.`,
 				return con.Printf("cluster time was set back by %s, to %s\n", back, instant(&r.Time))
 			})
 		}
-		return ask.Show(ctx, q, remote.To(api.GetClock), func(c *api.Clock) error {
-			printClock(con.Stdout, c, con.Colours())
-			return nil
-		})
+		return ask.Render(ctx, q, remote.To(api.GetClock), printClock)
 	})
 }
 
@@ -69,7 +66,7 @@ func instant(t *time.Time) string {
 }
 
 // printClock prints cluster time and the nodes' clocks for people.
-func printClock(w io.Writer, c *api.Clock, p view.Paint) {
+func printClock(w io.Writer, c *api.Clock, _ time.Time, p view.Paint) {
 	label := view.Labels(w, p, 6)
 	at := instant(c.Time)
 	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= api.ClockOff {

@@ -88,9 +88,7 @@ func retryChildren(ctx context.Context, q *ask.Question, j *api.JobWithTrail, s 
 }
 
 func printChildPage(w io.Writer, page *api.ChildPage, _ time.Time, p view.Paint) {
-	if len(page.Children) > 0 {
-		printChildren(w, page.Children, p)
-	}
+	printChildren(w, page.Children, p)
 	p.Line(w, view.Dim, "completed: %s", tallyOf(&page.Counts))
 }
 
@@ -124,7 +122,7 @@ func printFailedChildren(ctx context.Context, q *ask.Question, j *api.JobWithTra
 	fmt.Fprintln(q.Stdout)
 	query := url.Values{"name": {s.Name}, "state": {"failed"}, "limit": {"5"}}
 	page, err := remote.Fetch(ctx, q.Node, onQueue(api.ListChildren, j.Queue, j.ID).With(query.Encode()))
-	if err == nil && len(page.Children) > 0 {
+	if err == nil {
 		printChildren(q.Stdout, page.Children, q.Colours())
 	}
 	q.Colours().Line(q.Stdout, view.Dim, "all children: pogod queue children %s", terminal.Line(j.Queue+" "+j.ID))

@@ -38,7 +38,7 @@ and does not foresee delayed jobs. It needs about 20 seconds of history, which o
 }
 
 // forecasts prints them for people.
-func forecasts(w io.Writer, doc *api.ForecastList, now time.Time, p view.Paint) {
+func forecasts(w io.Writer, doc *api.ForecastList, _ time.Time, p view.Paint) {
 	if doc.Total == 0 {
 		p.Line(w, view.Dim, "no job is ready")
 		return
@@ -47,17 +47,17 @@ func forecasts(w io.Writer, doc *api.ForecastList, now time.Time, p view.Paint) 
 	list := view.Columns[api.Forecast]{Of: doc.Forecasts}
 	list.Add("QUEUE", func(f *api.Forecast) view.Cell { return view.Plain(f.Queue) })
 	list.Add(">READY", func(f *api.Forecast) view.Cell { return view.Count(f.Pending, "") })
-	list.Add("BACKLOG", func(f *api.Forecast) view.Cell { return view.Plain(outlook(f, now)) })
+	list.Add("BACKLOG", func(f *api.Forecast) view.Cell { return view.Plain(outlook(f)) })
 	list.Print(w, p)
 	if more := doc.Total - len(doc.Forecasts); more > 0 {
 		p.Line(w, view.Dim, "and %d more", more)
 	}
 }
 
-func outlook(f *api.Forecast, now time.Time) string {
+func outlook(f *api.Forecast) string {
 	switch {
 	case f.ClearsIn != nil:
-		return "clears in about " + view.Age(now.Add(time.Duration(*f.ClearsIn)*time.Second), &now)
+		return "clears in about " + view.Span(time.Duration(*f.ClearsIn)*time.Second)
 	case f.PerMinute != nil:
 		return fmt.Sprintf("grows by %.0f a minute", *f.PerMinute)
 	case f.Outlook == api.OutlookSteady:

@@ -53,13 +53,8 @@ with the metrics.`,
 }
 
 func reasons(w io.Writer, doc *api.FailedReasons, now time.Time, p view.Paint) {
-	if len(doc.Reasons) == 0 {
-		p.Line(w, view.Dim, "no failed job")
-		return
-	}
-
 	type group = api.FailedReason
-	list := view.Columns[group]{Of: doc.Reasons}
+	list := view.Columns[group]{Of: doc.Reasons, None: "no failed job"}
 	list.Add(">JOBS", func(r *group) view.Cell { return view.Count(r.Count, view.Red) })
 	list.Add(">FIRST", func(r *group) view.Cell { return view.Plain(view.Age(now, &r.OldestAt) + " ago") })
 	list.Add(">LAST", func(r *group) view.Cell { return view.Plain(view.Age(now, &r.NewestAt) + " ago") })

@@ -115,7 +115,7 @@ func searchJobs(ctx context.Context, q *ask.Question, query url.Values, limit in
 // foundJobs prints the result of a search for people.
 func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 	type job = api.FoundJob
-	list := view.Columns[job]{Of: found.Jobs}
+	list := view.Columns[job]{Of: found.Jobs, None: "no job found"}
 	list.Add("JOB", func(j *job) view.Cell { return view.Plain(j.ID) })
 	list.Add("QUEUE", func(j *job) view.Cell { return view.Plain(j.Queue) })
 	list.Add("STATE", func(j *job) view.Cell { return view.Plain(api.StateWord(j.State, j.Stopped)) })
@@ -134,11 +134,7 @@ func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 	list.AddText("REASON", 50, func(j *job) string { return j.Reason })
 	list.Add("PAYLOAD", func(j *job) view.Cell { return view.Excerpt(jobdata.Summary(j.Payload, j.Tags), 50) })
 
-	if len(found.Jobs) == 0 {
-		p.Line(w, view.Dim, "no job found")
-	} else {
-		list.Print(w, p)
-	}
+	list.Print(w, p)
 	if found.Reach != nil {
 		printReach(w, found.Reach, now, p)
 	}

@@ -190,9 +190,8 @@ func (r *plotRows) times(what string, values []*float64) {
 
 // print takes the beginning of the first step and the length of a step, in seconds.
 func (r *plotRows) print(w io.Writer, p view.Paint, first, step int64) {
-	from := time.Unix(first, 0)
-	each := view.Age(from.Add(time.Duration(step*int64(r.steps))*time.Second), &from)
-	scale := fmt.Sprintf("since %s, %s a character", from.UTC().Format(time.RFC3339), each)
+	each := view.Span(time.Duration(step*int64(r.steps)) * time.Second)
+	scale := fmt.Sprintf("since %s, %s a character", time.Unix(first, 0).UTC().Format(time.RFC3339), each)
 	view.Table(w, p, []string{"", ">", scale}, r.rows)
 }
 

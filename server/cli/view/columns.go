@@ -14,6 +14,7 @@ const GroupWidth = 40
 // Columns makes the header and the rows of a table, one column at a time.
 type Columns[T any] struct {
 	Of     []T
+	None   string // the line that takes the place of a table without rows; "": nothing
 	header []string
 	rows   [][]Cell
 }
@@ -37,4 +38,10 @@ func (c *Columns[T]) AddText(name string, width int, text func(*T) string) {
 }
 
 // Print prints the table.
-func (c *Columns[T]) Print(w io.Writer, p Paint) { Table(w, p, c.header, c.rows) }
+func (c *Columns[T]) Print(w io.Writer, p Paint) {
+	if len(c.Of) > 0 {
+		Table(w, p, c.header, c.rows)
+	} else if c.None != "" {
+		p.Line(w, Dim, "%s", c.None)
+	}
+}

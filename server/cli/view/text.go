@@ -14,8 +14,12 @@ func Age(now time.Time, at *time.Time) string {
 	if at == nil || at.IsZero() {
 		return "-"
 	}
-	s := max(0, int64(now.Sub(*at)/time.Second)) // another machine's clock may be ahead
+	return Span(now.Sub(*at))
+}
 
+// Span writes a length of time, in two units at most.
+func Span(d time.Duration) string {
+	s := max(0, int64(d/time.Second)) // another machine's clock may be ahead
 	two := func(n int64, unit string, rest int64, less string) string {
 		if rest == 0 {
 			return fmt.Sprintf("%d%s", n, unit)
