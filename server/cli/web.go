@@ -53,12 +53,7 @@ answer is, unless a rule is misspelt. explain then names it, and exits with 1.`,
 		},
 	}
 
-	explain := func(l *local.Node, args []string) (*explanation, error) {
-		if err := l.Config.Web.MistakesError(); err != nil {
-			return nil, err
-		}
-		return v.explain(l.Config, args[0])
-	}
+	explain := func(l *local.Node, args []string) (*explanation, error) { return v.explain(l.Config, args[0]) }
 	local.Command(l, cmd, explain, func(l *local.Node, e *explanation) error { return con.Printf("%s", e.text()) })
 	local.AppFlag(cmd, &l.Options)
 	cmd.Flags().StringVar(&v.method, "method", http.MethodGet, "the `method` of the request")
@@ -103,7 +98,7 @@ type explainedRule struct {
 }
 
 func (v visit) explain(c *config.Config, address string) (*explanation, error) {
-	if err := c.Web.RulesUnknown; err != nil {
+	if err := cmp.Or(c.Web.MistakesError(), c.Web.RulesUnknown); err != nil {
 		return nil, err
 	}
 	r, err := v.request(address, &c.Web)

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -63,13 +62,11 @@ func initiate(l *local.Node, _ []string) (*Membership, error) {
 		return nil, err
 	}
 
-	m := &Membership{
+	return &Membership{
 		Cluster: id.Cluster, Node: id.Node, Address: l.Config.Cluster.Advertise, DataDir: dir.Path,
 		Members: []identity.Peer{},
-	}
-	_, err = os.Stat(dir.File("state.db")) // as raftfsm names it
-	m.HasJobs = err == nil
-	return m, nil
+		HasJobs: local.Exists(dir.File("state.db")), // as raftfsm names it
+	}, nil
 }
 
 // printInitiated says what was made, and what comes next.

@@ -1,6 +1,7 @@
 package croncmd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -188,12 +189,9 @@ func printTask(w io.Writer, doc *api.ScheduledTaskHistory, now time.Time, p view
 	for i := range doc.Runs {
 		r := &doc.Runs[i]
 		message, _, _ := strings.Cut(r.Error, "\n")
-		if message == "" {
-			message = view.LastLine(r.Output)
-		}
 		rows = append(rows, []view.Cell{
 			view.Plain(r.StartedAt.Format(time.RFC3339)), view.Plain(tookOf(&r.TaskRun)), outcomeOf(&r.TaskRun),
-			view.Excerpt(message, 80),
+			view.Excerpt(cmp.Or(message, view.LastLine(r.Output)), 80),
 		})
 	}
 	view.Table(w, p, []string{"STARTED", ">TOOK", "OUTCOME", "MESSAGE"}, rows)

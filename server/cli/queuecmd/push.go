@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/queue"
 	"pogod/server/api"
@@ -95,10 +96,7 @@ func (o *optionFlags) add(cmd *cobra.Command) {
 
 // given returns the options that were set on the command line, in the form that the node expects.
 func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
-	var backoff []float64
-	for _, wait := range o.backoff {
-		backoff = append(backoff, wait.Seconds())
-	}
+	backoff := lists.Map(o.backoff, time.Duration.Seconds)
 	all := changedOnly(cmd, map[string]any{
 		"delay": o.delay.Seconds(), "timeout": o.timeout.Seconds(), "expires": o.expires.Seconds(),
 		"priority": o.priority, "max_attempts": o.maxAttempts, "max_crashes": o.maxCrashes, "backoff": backoff,

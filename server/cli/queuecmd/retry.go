@@ -61,18 +61,18 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
 		switch {
 		case which.needsSearch() && payloadFile != "":
 			return console.Usage("--payload-file is for one job: give its queue and ID, and no filter")
+		case payloadFile != "":
+			return correct(ctx, q, args[0], args[1], string(payloadFile), fromStart)
 		case fromStart && (all || which.needsSearch()):
 			return changeMany(ctx, q, args, which, restartingJobs, consent{yes, dry})
 		case fromStart:
-			return restart(ctx, q, args[0], args[1], string(payloadFile))
+			return newJob(ctx, q, onQueue(api.RestartFailed, args[0], args[1]))
 		case which.needsSearch():
 			return changeMany(ctx, q, args, which, retryingJobs, consent{yes, dry})
 		case all && dry:
 			return dryRunOn(ctx, q, args[0], which, "retried")
 		case all:
 			return retryAll(ctx, q, args[0], which)
-		case payloadFile != "":
-			return correct(ctx, q, args[0], args[1], string(payloadFile), map[string]any{})
 		}
 		return retryOne(ctx, q, args[0], args[1])
 	})
@@ -113,14 +113,6 @@ func retryOne(ctx context.Context, q *ask.Question, name, id string) error {
 		fmt.Fprintln(q.Stderr, "if its parent has failed, retry that too:", terminal.Line(parentOf(before.Parent)))
 	}
 	return nil
-}
-
-// restart retries one job from the start, with a corrected payload if there is a file.
-func restart(ctx context.Context, q *ask.Question, name, id, payloadFile string) error {
-	if payloadFile != "" {
-		return correct(ctx, q, name, id, payloadFile, map[string]any{"from_start": true})
-	}
-	return newJob(ctx, q, onQueue(api.RestartFailed, name, id))
 }
 
 // retryAll retries failed jobs of a queue, all in one request.

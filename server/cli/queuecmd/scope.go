@@ -1,6 +1,7 @@
 package queuecmd
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"net/url"
@@ -74,10 +75,7 @@ func described(query url.Values) string {
 		if age, err := time.ParseDuration(value + "s"); name == "before" && err == nil {
 			value = age.String()
 		}
-		if flag, differs := flagsOf[name]; differs {
-			name = flag
-		}
-		all = append(all, fmt.Sprintf("--%s '%s'", name, terminal.Line(value)))
+		all = append(all, fmt.Sprintf("--%s '%s'", cmp.Or(flagsOf[name], name), terminal.Line(value)))
 	}
 	if query.Get(api.Wide) == "true" {
 		all = append(all, "--wide")

@@ -2,6 +2,7 @@ package queuecmd
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -93,7 +94,8 @@ func printCommand(w io.Writer, c *api.SupervisedCommand, p view.Paint) {
 		p.Line(w, view.Yellow, "    %s", crashesOf(c))
 	}
 	if c.Held != "" {
-		p.Line(w, view.Yellow, "    jobs wait, but no process is added: %s", whyHeld(c.Held))
+		why := cmp.Or(whyHeld[c.Held], terminal.Line(c.Held))
+		p.Line(w, view.Yellow, "    jobs wait, but no process is added: %s", why)
 	}
 }
 
@@ -119,16 +121,10 @@ func crashesOf(c *api.SupervisedCommand) string {
 	return fmt.Sprintf("%d crashes, the last by %s", c.Crashes, terminal.Line(c.LastExit))
 }
 
-func whyHeld(held string) string {
-	switch held {
-	case "memory":
-		return "memory is short"
-	case "budget":
-		return "its budget is used up"
-	case "failures":
-		return "its processes keep crashing"
-	}
-	return terminal.Line(held)
+var whyHeld = map[string]string{
+	"memory":   "memory is short",
+	"budget":   "its budget is used up",
+	"failures": "its processes keep crashing",
 }
 
 func printProcesses(w io.Writer, all []api.SupervisedProcess, of *api.Supervisor, now time.Time, p view.Paint) {

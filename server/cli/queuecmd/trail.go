@@ -54,8 +54,8 @@ func replaceJob[B any](ctx context.Context, q *ask.Question, name, id string, c 
 	return nil
 }
 
-// correct retries a job with the payload in a file. "-" is standard input. body has the other members of the request.
-func correct(ctx context.Context, q *ask.Question, name, id, file string, body map[string]any) error {
+// correct retries a job with the payload in a file. "-" is standard input.
+func correct(ctx context.Context, q *ask.Question, name, id, file string, fromStart bool) error {
 	payload, err := readPayload(ctx, q, "--payload-file", file)
 	if err != nil {
 		return err
@@ -68,6 +68,10 @@ func correct(ctx context.Context, q *ask.Question, name, id, file string, body m
 		return fmt.Errorf("--payload-file %w", textfile.ErrEncoding)
 	}
 
+	body := map[string]any{}
+	if fromStart {
+		body["from_start"] = true
+	}
 	c := onQueue(api.CorrectJob, name, id)
 	if c.Body, err = pushBody(payload, body); err != nil {
 		return err
