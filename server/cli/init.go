@@ -90,14 +90,10 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 				o.outbox = &connection
 			}
 
-			dir := append(args, ".")[0]
-			if !o.remote {
-				return prepare(con, dir, o)
-			}
-			if o.outbox != nil || o.noOutbox || o.skipUnconverted || o.caddyfile != "" {
+			if o.remote && (o.outbox != nil || o.noOutbox || o.skipUnconverted || o.caddyfile != "") {
 				return console.Usage("--remote prepares no application, so it takes no other flag than --dry-run")
 			}
-			return prepareRemote(con, dir, o)
+			return prepare(con, append(args, ".")[0], o)
 		},
 	}
 
@@ -122,6 +118,10 @@ func prepare(con *console.Console, given string, o initOptions) error {
 	if err != nil {
 		return err
 	}
+	if o.remote {
+		return prepareRemote(con, given, dir, c, o)
+	}
+
 	ports := freePorts(c)
 	plan, err := look(dir, o, scaffold.Listen{Web: ports.web, Admin: ports.admin, Websocket: ports.websocket})
 	if err != nil {
@@ -279,11 +279,11 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 	if plan.Kind.UsesComposer() && plan.Has("composer.json") && !plan.Has("vendor/autoload.php") {
 		steps = append(steps, "composer install")
 	}
-	if plan.Kind == scaffold.Laravel {
-		steps = append(steps, laravelSteps(plan)...)
-	}
-	if plan.UsesBundle && !plan.Has("vendor/pogod/pogod") {
+	if (plan.Kind == scaffold.Laravel || plan.UsesBundle) && !plan.Has("vendor/pogod/pogod") {
 		steps = append(steps, packageSteps()...)
+	}
+	if plan.Kind == scaffold.Laravel && !plan.Has(config.DefaultFile) {
+		steps = append(steps, "pogod php artisan pogod:install")
 	}
 	if plan.OutboxCommand != "" {
 		steps = append(steps, plan.OutboxCommand)
@@ -308,16 +308,6 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 		serve += "   # then open http://" + cmp.Or(free.web, c.Web.Listen)
 	}
 	return append(steps, serve)
-}
-
-func laravelSteps(plan *scaffold.Plan) (steps []string) {
-	if !plan.Has("vendor/pogod/pogod") {
-		steps = packageSteps()
-	}
-	if !plan.Has(config.DefaultFile) {
-		steps = append(steps, "pogod php artisan pogod:install")
-	}
-	return steps
 }
 
 // serverAdvice says how a service runs the application, if this machine has one, and how to check the result.

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 
 	"pogod/server/api"
 	"pogod/server/cli/console"
@@ -12,16 +11,7 @@ import (
 )
 
 // prepareRemote writes the configuration of a node for remote workers, and shows their token.
-func prepareRemote(con *console.Console, given string, o initOptions) error {
-	dir, err := filepath.Abs(given)
-	if err != nil {
-		return err
-	}
-	c, err := configurationIn(dir)
-	if err != nil {
-		return err
-	}
-
+func prepareRemote(con *console.Console, given, dir string, c *config.Config, o initOptions) error {
 	admin := cmp.Or(insteadOf(c.Admin.Listen), c.Admin.Listen)
 	token, hash := api.NewToken()
 	plan, err := scaffold.LookForRemote(dir, admin, hash)

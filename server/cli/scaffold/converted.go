@@ -1,7 +1,6 @@
 package scaffold
 
 import (
-	"fmt"
 	"net/http"
 	"reflect"
 	"slices"
@@ -102,11 +101,7 @@ func (r *converted) table() string {
 	for _, reason := range r.stricter {
 		comments += printable("# This refuses more than Apache does: %s.", reason) + "\n"
 	}
-	text := "\n" + comments + strings.TrimPrefix(ruleTable(r.Rule), "\n")
-	if r.Redirect != "" {
-		text += fmt.Sprintf("redirect = %s\nstatus = %d\n", config.TOML(r.Redirect), r.Status)
-	}
-	return text
+	return "\n" + comments + strings.TrimPrefix(ruleTable(r.Rule), "\n")
 }
 
 // absorb adds the paths of another rule to r, if the two differ in nothing else.

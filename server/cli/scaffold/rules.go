@@ -1,6 +1,7 @@
 package scaffold
 
 import (
+	"strconv"
 	"strings"
 
 	"pogod/server/config"
@@ -32,6 +33,8 @@ func ruleTable(r rules.Rule) string {
 	text("auth", r.Auth)
 	text("realm", r.Realm)
 	list("allow", r.Allow)
+	text("redirect", r.Redirect)
+	key("status", strconv.Itoa(r.Status), r.Redirect != "")
 	return b.String()
 }
 
