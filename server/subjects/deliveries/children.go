@@ -19,52 +19,38 @@ type Parents interface {
 	AwaitChildren(ctx context.Context, queue, delivery, name string, timeout time.Duration) (ended *queue.Step, err error)
 }
 
-// children lets remote workers push child jobs, and wait for them.
-type children struct {
-	leases  Leases
-	parents Parents
-}
-
-func (h children) handlers() []call.Handler {
-	return []call.Handler{
-		call.WithReader(api.PushChildren, readFanOut, h.push),
-		call.Answer(api.GetOffspring, h.offspring),
-		call.WithBody(api.AwaitChildren, h.wait),
-	}
-}
-
 func readFanOut(c *call.Call) (client.FanOut, error) {
 	fan, err := outbox.ReadFanOut(c.Body)
 	return fan, call.Refused(c.Subject, err)
 }
 
-func (h children) push(c *call.Call, fan client.FanOut) (queuejson.Offspring, error) {
-	if _, err := deliveryOf(c, h.leases); err != nil {
+func (s *subject) pushChildren(c *call.Call, fan client.FanOut) (queuejson.Offspring, error) {
+	if _, err := s.deliveryOf(c); err != nil {
 		return queuejson.Offspring{}, err
 	}
 
-	o, err := h.parents.PushChildren(c.Ctx, c.Name, c.ID, fan)
+	o, err := s.Parents.PushChildren(c.Ctx, c.Name, c.ID, fan)
 	return queuejson.OfOffspring(o), call.Refused(c.Subject, err)
 }
 
-func (h children) offspring(c *call.Call) (queuejson.Offspring, error) {
+func (s *subject) offspring(c *call.Call) (queuejson.Offspring, error) {
 	var step string
 	if err := c.ReadText("name", &step); err != nil {
 		return queuejson.Offspring{}, err
 	}
-	if _, err := deliveryOf(c, h.leases); err != nil {
+	if _, err := s.deliveryOf(c); err != nil {
 		return queuejson.Offspring{}, err
 	}
 
-	o, err := h.parents.Offspring(c.Ctx, c.Name, c.ID, step)
+	o, err := s.Parents.Offspring(c.Ctx, c.Name, c.ID, step)
 	return queuejson.OfOffspring(o), call.Refused(c.Subject, err)
 }
 
-func (h children) wait(c *call.Call, asked api.Await) (queuejson.Suspension, error) {
-	if err := takeReport(c, h.leases, asked.AttemptReport); err != nil {
+func (s *subject) awaitChildren(c *call.Call, asked api.Await) (queuejson.Suspension, error) {
+	if err := s.takeReport(c, asked.AttemptReport); err != nil {
 		return queuejson.Suspension{}, err
 	}
 
-	ended, err := h.parents.AwaitChildren(c.Ctx, c.Name, c.ID, asked.Name, timeoutOfWait(asked))
+	ended, err := s.Parents.AwaitChildren(c.Ctx, c.Name, c.ID, asked.Name, timeoutOfWait(asked))
 	return queuejson.OfSuspension(ended), call.Refused(c.Subject, err)
 }

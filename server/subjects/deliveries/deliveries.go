@@ -2,7 +2,6 @@ package deliveries
 
 import (
 	"errors"
-	"log/slog"
 
 	"pogod/internal/command"
 	"pogod/queue"
@@ -13,35 +12,15 @@ import (
 	"pogod/workers/joblog"
 )
 
-// deliveries extends and ends the attempts of remote workers.
-type deliveries struct {
-	polls       Polls
-	leases      Leases
-	supervisors Supervisors
-	log         *slog.Logger
-}
-
-func (h deliveries) handlers() []call.Handler {
-	return []call.Handler{
-		acks{h}.handler(),
-		call.WithBody(api.ReleaseDelivery, h.release),
-		call.WithBody(api.FailDelivery, h.fail),
-		call.WithBody(api.PostponeDelivery, h.postpone),
-		call.WithBody(api.TouchDelivery, h.touch),
-		call.WithBody(api.ReportDelivery, h.report),
-		call.WithBody(api.FreeJob, h.free),
-	}
-}
-
 // deliveryOf returns the delivery in a call's path. It refuses one that a node's own process holds.
-func deliveryOf(c *call.Call, leases Leases) (*queue.Delivery, error) {
-	d, err := findDelivery(c, leases)
+func (s *subject) deliveryOf(c *call.Call) (*queue.Delivery, error) {
+	d, err := s.findDelivery(c)
 	return d, call.Refused(c.Subject, err)
 }
 
 // findDelivery is deliveryOf with the errors of Leases.
-func findDelivery(c *call.Call, leases Leases) (*queue.Delivery, error) {
-	d, err := leases.Held(c.Ctx, c.ID)
+func (s *subject) findDelivery(c *call.Call) (*queue.Delivery, error) {
+	d, err := s.Leases.Held(c.Ctx, c.ID)
 	if err == nil && d.Queue != c.Name {
 		err = queue.ErrNotHeld
 	}
@@ -56,7 +35,7 @@ var causes = map[string]command.Cause{
 var errCause = errors.New(
 	"cause must be error, timed_out, crashed, abandoned, interrupted or unstarted, and cannot come with a delay")
 
-func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error) {
+func (s *subject) release(c *call.Call, asked api.Release) (api.Offered, error) {
 	cause, known := causes[asked.Cause]
 	e := badEnding(command.Release, asked.Fail)
 	e.Cause, e.LastOutput = cause, asked.LastOutput
@@ -70,11 +49,11 @@ func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error
 	case asked.Cause == "abandoned": // only with this reason does the attempt count as unfinished
 		e.Reason = queue.ReasonAbandoned
 	}
-	return h.settle(c, asked.Settle, e)
+	return s.settle(c, asked.Settle, e)
 }
 
-func (h deliveries) fail(c *call.Call, asked api.Fail) (api.Offered, error) {
-	return h.settle(c, asked.Settle, badEnding(command.Fail, asked))
+func (s *subject) fail(c *call.Call, asked api.Fail) (api.Offered, error) {
+	return s.settle(c, asked.Settle, badEnding(command.Fail, asked))
 }
 
 func badEnding(op command.Op, asked api.Fail) client.Ending {
@@ -84,82 +63,84 @@ func badEnding(op command.Op, asked api.Fail) client.Ending {
 
 var holds = map[string]command.Holds{"": command.HoldsNothing, "group": command.HoldsGroup, "queue": command.HoldsQueue}
 
-func (h deliveries) postpone(c *call.Call, asked api.Postpone) (api.Offered, error) {
+func (s *subject) postpone(c *call.Call, asked api.Postpone) (api.Offered, error) {
 	hold, known := holds[asked.Hold]
 	if !known {
 		return api.Offered{}, call.BadArgument(errors.New("hold must be group or queue"))
 	}
-	return h.settle(c, asked.Settle,
+	return s.settle(c, asked.Settle,
 		client.Ending{Op: command.Postpone, Delay: call.Duration(asked.Delay), Holds: hold})
 }
 
-func (h deliveries) settle(c *call.Call, asked api.Settle, e client.Ending) (api.Offered, error) {
-	d, err := deliveryOf(c, h.leases)
+func (s *subject) settle(c *call.Call, asked api.Settle, e client.Ending) (api.Offered, error) {
+	d, err := s.deliveryOf(c)
 	if err != nil {
 		return api.Offered{}, err
 	}
 
 	e.Report.Progress = asked.Progress
 	e.Report.Output = asked.Output
-	offer, err := h.settleAndPoll(c, d, asked.Next, e)
+	offer, err := s.settleAndPoll(c, d, asked.Next, e)
 	if err != nil {
 		return api.Offered{}, call.Refused(c.Subject, err)
 	}
 
-	h.logEnding(d, e)
+	s.logEnding(d, e)
 	return offered(offer), nil
 }
 
 // settleAndPoll ends an attempt, and may return an offer. A queue in "next" that cannot be polled does not keep finished
 // work from being settled: the worker gets no offer, and its poll then says why.
-func (h deliveries) settleAndPoll(c *call.Call, d *queue.Delivery, next *api.Next, e client.Ending) (*queue.Delivery, error) {
-	settle := func() error { return h.leases.Settle(c.Ctx, d, e) }
+func (s *subject) settleAndPoll(
+	c *call.Call, d *queue.Delivery, next *api.Next, e client.Ending,
+) (*queue.Delivery, error) {
+	settle := func() error { return s.Leases.Settle(c.Ctx, d, e) }
 
-	if next != nil && h.leases.Offerable(next.Queues) {
-		return h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Release, next.Queues), settle)
+	if next != nil && s.Leases.Offerable(next.Queues) {
+		return s.Polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Release, next.Queues), settle)
 	}
 	return nil, settle()
 }
 
 // logEnding writes the lines that an attempt on the node would have.
-func (h deliveries) logEnding(d *queue.Delivery, e client.Ending) {
+func (s *subject) logEnding(d *queue.Delivery, e client.Ending) {
 	reason := client.CutReason(e.Reason)
 	switch {
 	case d.Stopping || e.Cause == command.Unstarted:
 	case e.Op == command.Fail:
-		joblog.Failure(h.log, d, reason)
+		joblog.Failure(s.Log, d, reason)
 	case e.Op == command.Release && e.Cause != command.Asked:
-		joblog.Release(h.log, d, e.Cause, reason)
+		joblog.Release(s.Log, d, e.Cause, reason)
 	case e.Op == command.Release && d.Last:
-		joblog.Failure(h.log, d, queue.ReasonMaxAttempts)
+		joblog.Failure(s.Log, d, queue.ReasonMaxAttempts)
 	}
 }
 
-func (h deliveries) touch(c *call.Call, asked api.Touch) (queuejson.Done, error) {
-	d, err := deliveryOf(c, h.leases)
+func (s *subject) touch(c *call.Call, asked api.Touch) (queuejson.Done, error) {
+	d, err := s.deliveryOf(c)
 	if err != nil {
 		return queuejson.Done{}, err
 	}
 	terms := client.Terms{Timeout: call.Duration(asked.Timeout), Renews: asked.Renews}
-	return queuejson.Succeeded, call.Refused(c.Subject, h.leases.TouchOn(c.Ctx, d, terms))
+	return queuejson.Succeeded, call.Refused(c.Subject, s.Leases.TouchOn(c.Ctx, d, terms))
 }
 
-func (h deliveries) report(c *call.Call, asked api.AttemptReport) (queuejson.Done, error) {
-	return queuejson.Succeeded, takeReport(c, h.leases, asked)
+func (s *subject) report(c *call.Call, asked api.AttemptReport) (queuejson.Done, error) {
+	return queuejson.Succeeded, s.takeReport(c, asked)
 }
 
 // takeReport refuses what deliveryOf refuses, even if the report is empty.
-func takeReport(c *call.Call, leases Leases, asked api.AttemptReport) error {
-	d, err := deliveryOf(c, leases)
+func (s *subject) takeReport(c *call.Call, asked api.AttemptReport) error {
+	d, err := s.deliveryOf(c)
 	if err != nil || asked == (api.AttemptReport{}) {
 		return err
 	}
-	leases.Report(d, asked.Progress, asked.Output)
+	s.Leases.Report(d, asked.Progress, asked.Output)
 	return nil
 }
 
-func (h deliveries) free(c *call.Call, asked api.Free) (api.Freed, error) {
-	worker, err := h.leases.Free(c.Ctx, c.Name, c.ID, string(asked.Worker))
+func (s *subject) free(c *call.Call, asked api.Free) (api.Freed, error) {
+	worker, err := s.Leases.Free(c.Ctx, c.Name, c.ID, string(asked.Worker))
 	c.Record("worker", worker)
 	return api.Freed{Queue: c.Name, ID: c.ID, Worker: worker}, call.Refused(c.Subject, err)
 }

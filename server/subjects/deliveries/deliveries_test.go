@@ -23,7 +23,7 @@ func TestOnlyTheAckOfARemoteWorkerMayComeLate(t *testing.T) {
 	m.Tick(m.Now + time.Minute.Milliseconds())
 	local := &call.Call{Ctx: t.Context(), Name: "q", ID: m.Reserve("q", session, 1)[0].ID()}
 
-	h := acks{deliveries{leases: m.Client().Remote}}
+	h := &subject{Config: Config{Leases: m.Client().Remote}}
 	if _, err := h.ack(local, api.Ack{}); err == nil {
 		t.Error("the job of a node's own process was acked")
 	}

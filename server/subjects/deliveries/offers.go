@@ -47,32 +47,17 @@ type Leases interface {
 	Refill(ctx context.Context, asked client.Refill) ([]queue.Delivery, error)
 }
 
-// offers gives jobs to remote workers.
-type offers struct {
-	polls       Polls
-	leases      Leases
-	supervisors Supervisors
-}
-
-func (h offers) handlers() []call.Handler {
-	return []call.Handler{
-		call.WithBody(api.PollOffer, h.poll),
-		call.WithPayloads(api.AcceptOffer, h.accept, func(d *api.Delivery) []*string { return []*string{&d.Payload} }),
-		call.Answer(api.DeclineOffer, h.decline),
-	}
-}
-
 // timeToAnswer is how long before the end of its call the wait of a poll is over.
 const timeToAnswer = 500 * time.Millisecond
 
-func (h offers) poll(c *call.Call, asked api.Poll) (api.Offered, error) {
-	if err := h.leases.Pollable(c.Ctx, asked.Queues); err != nil {
+func (s *subject) poll(c *call.Call, asked api.Poll) (api.Offered, error) {
+	if err := s.Leases.Pollable(c.Ctx, asked.Queues); err != nil {
 		return api.Offered{}, call.Refused("the poll", err)
 	}
 
 	end, _ := c.Ctx.Deadline()
 	wait := min(call.Duration(asked.Wait), time.Until(end)-timeToAnswer)
-	offer, err := h.polls.Poll(c.Ctx, pollOf(c, asked.Worker, asked.Release, asked.Queues), wait)
+	offer, err := s.Polls.Poll(c.Ctx, pollOf(c, asked.Worker, asked.Release, asked.Queues), wait)
 	switch {
 	case errors.Is(err, api.ErrOtherCluster):
 		return api.Offered{}, call.BadArgument(err)
@@ -101,31 +86,31 @@ func offered(offer *queue.Delivery) api.Offered {
 	return doc
 }
 
-func (h offers) accept(c *call.Call) (api.Delivery, error) {
+func (s *subject) accept(c *call.Call) (api.Delivery, error) {
 	asked, err := call.Object[api.Accept](c)
 	if err != nil {
 		return api.Delivery{}, err
 	}
 
 	terms := client.Terms{Worker: string(asked.Worker), Timeout: call.Duration(asked.Timeout), Renews: asked.Renews}
-	d, err := h.acceptUnlessStopping(c, terms)
+	d, err := s.acceptUnlessStopping(c, terms)
 	if err != nil {
 		return api.Delivery{}, call.Refused(c.Subject, err)
 	}
-	payload, err := h.leases.Payload(c.Ctx, d)
+	payload, err := s.Leases.Payload(c.Ctx, d)
 	return delivered(d, payload), call.Refused(c.Subject, err)
 }
 
-func (h offers) acceptUnlessStopping(c *call.Call, terms client.Terms) (*queue.Delivery, error) {
-	defer h.supervisors.BeginAccept(terms.Worker)()
+func (s *subject) acceptUnlessStopping(c *call.Call, terms client.Terms) (*queue.Delivery, error) {
+	defer s.Supervisors.BeginAccept(terms.Worker)()
 
 	// An offer that is no longer open may be one that this worker has accepted, so a repeat goes on.
-	if h.polls.IsStopping(terms.Worker) {
-		if err := h.leases.Decline(c.Ctx, c.Name, c.ID); !errors.Is(err, client.ErrNoOffer) {
+	if s.Polls.IsStopping(terms.Worker) {
+		if err := s.Leases.Decline(c.Ctx, c.Name, c.ID); !errors.Is(err, client.ErrNoOffer) {
 			return nil, cmp.Or(err, client.ErrNoOffer)
 		}
 	}
-	return h.leases.Accept(c.Ctx, c.Name, c.ID, terms)
+	return s.Leases.Accept(c.Ctx, c.Name, c.ID, terms)
 }
 
 func delivered(d *queue.Delivery, payload string) api.Delivery {
@@ -135,6 +120,6 @@ func delivered(d *queue.Delivery, payload string) api.Delivery {
 	}
 }
 
-func (h offers) decline(c *call.Call) (queuejson.Done, error) {
-	return queuejson.Succeeded, call.Refused(c.Subject, h.leases.Decline(c.Ctx, c.Name, c.ID))
+func (s *subject) decline(c *call.Call) (queuejson.Done, error) {
+	return queuejson.Succeeded, call.Refused(c.Subject, s.Leases.Decline(c.Ctx, c.Name, c.ID))
 }

@@ -55,11 +55,12 @@ func (w *acceptWatch) AckAndAccept(context.Context, *queue.Delivery, client.Repo
 func TestSupervisorsKnowOfAnAcceptFromItsCheckToItsCommit(t *testing.T) {
 	t.Parallel()
 	w, c := &acceptWatch{}, &call.Call{Ctx: t.Context()}
-	_, errAccept := offers{w, w, w}.acceptUnlessStopping(c, client.Terms{Worker: "worker"})
+	s := &subject{Config: Config{Polls: w, Leases: w, Supervisors: w}}
+	_, errAccept := s.acceptUnlessStopping(c, client.Terms{Worker: "worker"})
 
 	var ack api.Ack
 	ack.Next = &api.Next{Worker: "worker", Accept: true}
-	_, errAck := acks{deliveries{polls: w, leases: w, supervisors: w}}.ack(c, ack)
+	_, errAck := s.ack(c, ack)
 
 	if errAccept != nil || errAck != nil || w.steps != 4 || w.known != 4 || w.open != "" {
 		t.Errorf("%d of %d steps were known, and %q is left open: %v, %v", w.known, w.steps, w.open, errAccept, errAck)

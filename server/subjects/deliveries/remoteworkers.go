@@ -1,7 +1,6 @@
 package deliveries
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"time"
@@ -11,25 +10,16 @@ import (
 	"pogod/server/call"
 )
 
-// remoteWorkers lists the workers that take jobs over HTTP.
-type remoteWorkers struct {
-	all   func(context.Context) (*api.RemoteWorkerList, error)
-	views *call.Views
-}
-
-func (h remoteWorkers) handlers() []call.Handler {
-	return []call.Handler{call.Encoded(api.ListRemoteWorkers, h.list)}
-}
-
-func (h remoteWorkers) list(c *call.Call) (call.JSON[api.RemoteWorkerList], error) {
+// listWorkers lists the workers that take jobs over HTTP.
+func (s *subject) listWorkers(c *call.Call) (call.JSON[api.RemoteWorkerList], error) {
 	p, err := call.ReadWorkerPage(c)
 	if err != nil {
 		return nil, err
 	}
 
-	which := call.View{Search: fmt.Sprintf("%#v", p), Version: h.views.Changes()}
-	return call.Show(c, h.views, which, func() (api.RemoteWorkerList, time.Duration, error) {
-		all, err := h.all(c.Ctx)
+	which := call.View{Search: fmt.Sprintf("%#v", p), Version: s.Views.Changes()}
+	return call.Show(c, s.Views, which, func() (api.RemoteWorkerList, time.Duration, error) {
+		all, err := s.remoteWorkers(c.Ctx)
 		if err != nil {
 			return api.RemoteWorkerList{}, 0, err
 		}

@@ -14,14 +14,8 @@ type Deployments interface {
 	Rollout(ctx context.Context, release api.ReleaseName, queues []string) api.Rollout
 }
 
-// rollouts says whether all remote workers run one release.
-type rollouts struct{ remote Deployments }
-
-func (h rollouts) handlers() []call.Handler {
-	return []call.Handler{call.Answer(api.GetRollout, h.get)}
-}
-
-func (h rollouts) get(c *call.Call) (api.Rollout, error) {
+// rollout says whether all remote workers run one release.
+func (s *subject) rollout(c *call.Call) (api.Rollout, error) {
 	var release, queues string
 	err := cmp.Or(call.CheckParameters(c.Parameters(), []string{"release", "queues"}),
 		c.ReadText("release", &release), c.ReadText("queues", &queues))
@@ -33,5 +27,5 @@ func (h rollouts) get(c *call.Call) (api.Rollout, error) {
 	}
 
 	names := strings.FieldsFunc(queues, func(r rune) bool { return r == ',' || r == ' ' })
-	return h.remote.Rollout(c.Ctx, api.ReleaseName(release), names), nil
+	return s.Deployments.Rollout(c.Ctx, api.ReleaseName(release), names), nil
 }

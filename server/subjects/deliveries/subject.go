@@ -4,7 +4,6 @@ package deliveries
 import (
 	"context"
 	"log/slog"
-	"slices"
 
 	"pogod/queue"
 	"pogod/server/api"
@@ -49,15 +48,31 @@ func New(cfg Config) subjects.Subject {
 }
 
 func (s *subject) handlers() []call.Handler {
-	return slices.Concat(
-		offers{s.Polls, s.Leases, s.Supervisors}.handlers(),
-		deliveries{s.Polls, s.Leases, s.Supervisors, s.Log}.handlers(),
-		trays{s.Polls, s.Leases}.handlers(),
-		steps{s.Leases, s.Steps}.handlers(),
-		children{s.Leases, s.Parents}.handlers(),
-		remoteWorkers{s.remoteWorkers, s.Views}.handlers(),
-		rollouts{s.Deployments}.handlers(),
-	)
+	return []call.Handler{
+		call.WithBody(api.PollOffer, s.poll),
+		call.WithPayloads(api.AcceptOffer, s.accept, func(d *api.Delivery) []*string { return []*string{&d.Payload} }),
+		call.Answer(api.DeclineOffer, s.decline),
+		call.WithPayloads(api.RefillTray, s.refill, payloadsOfRefill),
+
+		call.WithPayloads(api.AckDelivery, s.serveAck, payloadOfAck),
+		call.WithBody(api.ReleaseDelivery, s.release),
+		call.WithBody(api.FailDelivery, s.fail),
+		call.WithBody(api.PostponeDelivery, s.postpone),
+		call.WithBody(api.TouchDelivery, s.touch),
+		call.WithBody(api.ReportDelivery, s.report),
+		call.WithBody(api.FreeJob, s.free),
+
+		call.Answer(api.ListSteps, s.listSteps),
+		call.WithReader(api.KeepStep, readStep, s.keepStep),
+		call.WithBody(api.SleepDelivery, s.sleep),
+		call.WithBody(api.AwaitSignal, s.awaitSignal),
+		call.WithReader(api.PushChildren, readFanOut, s.pushChildren),
+		call.Answer(api.GetOffspring, s.offspring),
+		call.WithBody(api.AwaitChildren, s.awaitChildren),
+
+		call.Encoded(api.ListRemoteWorkers, s.listWorkers),
+		call.Answer(api.GetRollout, s.rollout),
+	}
 }
 
 func (s *subject) remoteWorkers(ctx context.Context) (*api.RemoteWorkerList, error) {
