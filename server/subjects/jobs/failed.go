@@ -7,29 +7,11 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/queue/queuejson"
 	"pogod/server/api"
 	"pogod/server/call"
 )
 
-// failedJobs shows and deletes the failed jobs of one queue.
-type failedJobs struct {
-	client  jobClient
-	filters filters
-}
-
-func (h failedJobs) handlers() []call.Handler {
-	return []call.Handler{
-		call.WithPayloads(api.ListFailed, h.failed, func(page *api.FailedPage) []*string {
-			return queuejson.Payloads(page.Failed, func(j *api.FailedJob) *string { return &j.Payload })
-		}),
-		call.Answer(api.ListReasons, h.reasons),
-		call.Answer(api.ForgetFailed, h.forget),
-		call.Answer(api.PurgeFailed, h.purge),
-	}
-}
-
-func (h failedJobs) failed(c *call.Call) (api.FailedPage, error) {
+func (h *jobs) failed(c *call.Call) (api.FailedPage, error) {
 	limit := uint64(call.DefaultPage)
 	var after queue.Position
 	var f queue.Filter
@@ -39,7 +21,7 @@ func (h failedJobs) failed(c *call.Call) (api.FailedPage, error) {
 		return api.FailedPage{}, err
 	}
 
-	jobs, next, err := h.client.List(c.Ctx, c.Name, selection(queue.IsFailed, f), after, int(limit))
+	jobs, next, err := h.Client.List(c.Ctx, c.Name, selection(queue.IsFailed, f), after, int(limit))
 	if err != nil {
 		return api.FailedPage{}, call.Refused(c.Subject, err)
 	}
@@ -58,13 +40,13 @@ func (h failedJobs) failed(c *call.Call) (api.FailedPage, error) {
 	return page, nil
 }
 
-func (h failedJobs) reasons(c *call.Call) (api.FailedReasons, error) {
+func (h *jobs) reasons(c *call.Call) (api.FailedReasons, error) {
 	var f queue.Filter
 	if err := h.filters.readFilter(c, &f); err != nil {
 		return api.FailedReasons{}, err
 	}
 
-	groups, err := h.client.FailedReasons(c.Ctx, c.Name, f, time.Now())
+	groups, err := h.Client.FailedReasons(c.Ctx, c.Name, f, time.Now())
 	doc := api.FailedReasons{Queue: c.Name, Reasons: make([]api.FailedReason, 0, len(groups))}
 	for _, g := range groups {
 		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
@@ -76,15 +58,15 @@ func (h failedJobs) reasons(c *call.Call) (api.FailedReasons, error) {
 	return doc, call.Refused(c.Subject, err)
 }
 
-func (h failedJobs) forget(c *call.Call) (api.Removed, error) {
-	n, err := h.client.ForgetFailed(c.Ctx, c.Name, c.ID)
+func (h *jobs) forget(c *call.Call) (api.Removed, error) {
+	n, err := h.Client.ForgetFailed(c.Ctx, c.Name, c.ID)
 	if err == nil && n == 0 {
 		err = queue.ErrUnknownJob
 	}
-	return api.Removed{Queue: c.Name, Count: n}, refusedChange(c, h.client, err)
+	return api.Removed{Queue: c.Name, Count: n}, h.refusedChange(c, err)
 }
 
-func (h failedJobs) purge(c *call.Call) (api.Removed, error) {
+func (h *jobs) purge(c *call.Call) (api.Removed, error) {
 	var f queue.Filter
 	err := h.filters.readFilter(c, &f)
 	if err != nil {
@@ -93,9 +75,9 @@ func (h failedJobs) purge(c *call.Call) (api.Removed, error) {
 
 	var n uint64
 	if f == (queue.Filter{}) {
-		n, err = h.client.PurgeFailed(c.Ctx, c.Name)
+		n, err = h.Client.PurgeFailed(c.Ctx, c.Name)
 	} else {
-		n, err = h.client.DeleteThose(c.Ctx, c.Name, selection(queue.IsFailed, f))
+		n, err = h.Client.DeleteThose(c.Ctx, c.Name, selection(queue.IsFailed, f))
 	}
 	return removed(c, n, "failed jobs were deleted", err)
 }

@@ -16,30 +16,12 @@ import (
 	"pogod/server/call"
 )
 
-type familyClient interface {
-	Job(ctx context.Context, name, id string) (*queue.Job, error)
-	RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
-}
-
-// families shows the children of a step to operators, and retries them.
-type families struct {
-	client  familyClient
-	parents Parents
-}
-
-func (h families) handlers() []call.Handler {
-	return []call.Handler{
-		call.Answer(api.ListChildren, h.list),
-		call.WithBody(api.RetryChildren, h.retry),
-	}
-}
-
-func (h families) list(c *call.Call) (api.ChildPage, error) {
+func (h *jobs) listChildren(c *call.Call) (api.ChildPage, error) {
 	asked, err := readChildQuery(c)
 	if err != nil {
 		return api.ChildPage{}, err
 	}
-	f, all, err := h.read(c, asked.step)
+	f, all, err := h.readFamily(c, asked.step)
 	if err != nil {
 		return api.ChildPage{}, err
 	}
@@ -59,8 +41,8 @@ func (h families) list(c *call.Call) (api.ChildPage, error) {
 }
 
 // withJob adds the state and the times of a child's job, unless that is gone.
-func (h families) withJob(ctx context.Context, child queuejson.ChildStatus) (api.ListedChild, error) {
-	j, err := h.client.Job(ctx, child.Queue, child.ID)
+func (h *jobs) withJob(ctx context.Context, child queuejson.ChildStatus) (api.ListedChild, error) {
+	j, err := h.Client.Job(ctx, child.Queue, child.ID)
 	switch {
 	case call.IsAny(err, queue.ErrNoJob, queue.ErrUnknownQueue):
 		return api.ListedChild{ChildStatus: child}, nil
@@ -78,8 +60,8 @@ func (h families) withJob(ctx context.Context, child queuejson.ChildStatus) (api
 	}, nil
 }
 
-func (h families) retry(c *call.Call, asked api.ChildrenRetry) (api.Removed, error) {
-	f, all, err := h.read(c, asked.Name)
+func (h *jobs) retryChildren(c *call.Call, asked api.ChildrenRetry) (api.Removed, error) {
+	f, all, err := h.readFamily(c, asked.Name)
 	if err != nil {
 		return api.Removed{}, err
 	}
@@ -88,12 +70,12 @@ func (h families) retry(c *call.Call, asked api.ChildrenRetry) (api.Removed, err
 			"%s: it no longer waits for these children: if it has failed, its own retry runs them again", c.Subject)
 	}
 
-	n, err := h.retryFailed(c.Ctx, all)
+	n, err := h.retryFailedChildren(c.Ctx, all)
 	return removed(c, n, "failed children were retried", err)
 }
 
-// retryFailed returns the first error. A queue that is full does not hold up the others.
-func (h families) retryFailed(ctx context.Context, all []queue.Child) (retried uint64, first error) {
+// retryFailedChildren returns the first error. A queue that is full does not hold up the others.
+func (h *jobs) retryFailedChildren(ctx context.Context, all []queue.Child) (retried uint64, first error) {
 	byQueue := map[string][]command.JobID{}
 	for _, child := range all {
 		if child.State == queue.ChildFailed {
@@ -102,7 +84,7 @@ func (h families) retryFailed(ctx context.Context, all []queue.Child) (retried u
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(byQueue)) {
-		n, _, err := h.client.RetryThese(ctx, name, byQueue[name])
+		n, _, err := h.Client.RetryThese(ctx, name, byQueue[name])
 		retried += n
 		if !errors.Is(err, queue.ErrUnknownQueue) { // its jobs went with it
 			first = cmp.Or(first, err)
@@ -111,12 +93,12 @@ func (h families) retryFailed(ctx context.Context, all []queue.Child) (retried u
 	return retried, first
 }
 
-func (h families) read(c *call.Call, step string) (*queue.Family, []queue.Child, error) {
+func (h *jobs) readFamily(c *call.Call, step string) (*queue.Family, []queue.Child, error) {
 	if step == "" {
 		return nil, nil, call.BadRequest("name must be the name of a step")
 	}
 
-	f, all, err := h.parents.Children(c.Ctx, c.Name, c.ID, step)
+	f, all, err := h.Parents.Children(c.Ctx, c.Name, c.ID, step)
 	if errors.Is(err, queue.ErrNoChildren) { // only for a worker is that a conflict
 		return nil, nil, call.Fail(fasthttp.StatusNotFound, "%s: %v", c.Subject, err)
 	}

@@ -1,63 +1,62 @@
 package jobs
 
 import (
-	"bytes"
 	"cmp"
-	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"time"
 
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/queuejson"
-	"pogod/queue/search"
 	"pogod/server/api"
 	"pogod/server/call"
 )
 
-type jobClient interface {
-	follower
-	Job(ctx context.Context, name, id string) (*queue.Job, error)
-	List(
-		ctx context.Context, name string, which search.Selection, after queue.Position, limit int,
-	) (jobs []*queue.Job, next queue.Position, err error)
-	Count(ctx context.Context, name string, which search.Selection) (uint64, error)
-	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
-
-	RunNow(ctx context.Context, name string, ids []command.JobID) (uint64, error)
-	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (uint64, error)
-	Delete(ctx context.Context, name, id string) (running bool, err error)
-	DeleteThose(ctx context.Context, name string, which ...search.Selection) (uint64, error)
-	Clear(ctx context.Context, name string) (uint64, error)
-	ForgetFailed(ctx context.Context, name, id string) (uint64, error)
-	PurgeFailed(ctx context.Context, name string) (uint64, error)
-}
-
-// jobs shows and deletes the jobs of one queue.
+// jobs serves the routes of one queue's jobs.
 type jobs struct {
-	client  jobClient
+	Config
 	filters filters
 }
 
-func (h jobs) handlers() []call.Handler {
+func (h *jobs) handlers() []call.Handler {
 	return []call.Handler{
-		call.WithPayloads(api.ListJobs, h.jobs, func(page *api.JobPage) []*string {
+		call.WithReader(api.PushJob, call.FromBody(readJob), h.push),
+		call.WithReader(api.PushJobs, readBatch, h.pushMany),
+		call.WithReader(api.SignalJob, call.FromBody(readSignal), h.signal),
+
+		call.WithPayloads(api.ListJobs, h.list, func(page *api.JobPage) []*string {
 			return queuejson.Payloads(page.Jobs, func(j *api.ListedJob) *string { return &j.Payload })
 		}),
 		call.Answer(api.CountJobs, h.count),
 		call.Answer(api.DeleteJobs, h.clear),
 		call.WithPayloads(api.GetJob, h.job, func(j *api.JobWithTrail) []*string { return []*string{&j.Payload} }),
 		call.WithPayloads(api.GetJobSteps, h.steps, func(j *api.JobSteps) []*string { return []*string{&j.Payload} }),
+		call.Answer(api.GetJobOutput, h.output),
+		call.Answer(api.GetJobStack, h.stack),
+		call.Answer(api.ListChildren, h.listChildren),
 		call.Answer(api.DeleteJob, h.deleteJob),
 		call.WithReader(api.RunJob, call.FromBody(readEarlyRun), h.runJob),
+
+		call.WithPayloads(api.ListFailed, h.failed, func(page *api.FailedPage) []*string {
+			return queuejson.Payloads(page.Failed, func(j *api.FailedJob) *string { return &j.Payload })
+		}),
+		call.Answer(api.ListReasons, h.reasons),
+		call.Answer(api.ForgetFailed, h.forget),
+		call.Answer(api.PurgeFailed, h.purge),
+
+		call.WithReader(api.RetryAllFailed, h.readRetryAll, h.retryAll),
+		call.Answer(api.RetryFailed, h.retry),
+		call.Answer(api.RestartFailed, h.restart),
+		call.Answer(api.RerunJob, h.rerun),
+		call.WithReader(api.CorrectJob, call.FromBody(readCorrection), h.correct),
+		call.WithBody(api.RetryChildren, h.retryChildren),
 	}
 }
 
-func (h jobs) jobs(c *call.Call) (api.JobPage, error) {
+func (h *jobs) list(c *call.Call) (api.JobPage, error) {
 	limit, state := uint64(call.DefaultPage), queue.IsReady
 	var after queue.Position
 	var f queue.Filter
@@ -68,15 +67,13 @@ func (h jobs) jobs(c *call.Call) (api.JobPage, error) {
 		return api.JobPage{}, err
 	}
 
-	jobs, next, err := h.client.List(c.Ctx, c.Name, selection(state, f), after, int(limit))
+	jobs, next, err := h.Client.List(c.Ctx, c.Name, selection(state, f), after, int(limit))
 	if err != nil {
 		return api.JobPage{}, call.Refused(c.Subject, err)
 	}
 
-	page := api.JobPage{Queue: c.Name, State: state.String(), Jobs: make([]api.ListedJob, 0, len(jobs))}
-	for _, j := range jobs {
-		page.Jobs = append(page.Jobs, queuejson.OfJob(j, c.Name))
-	}
+	listed := func(j *queue.Job) api.ListedJob { return queuejson.OfJob(j, c.Name) }
+	page := api.JobPage{Queue: c.Name, State: state.String(), Jobs: lists.Map(jobs, listed)}
 	if next != (queue.Position{}) {
 		page.NextCursor = new(next.String())
 	}
@@ -84,7 +81,7 @@ func (h jobs) jobs(c *call.Call) (api.JobPage, error) {
 }
 
 // count says how many jobs clear would delete with the same query.
-func (h jobs) count(c *call.Call) (api.Removed, error) {
+func (h *jobs) count(c *call.Call) (api.Removed, error) {
 	which, err := h.filters.readSelections(c)
 	if err != nil {
 		return api.Removed{}, err
@@ -92,7 +89,7 @@ func (h jobs) count(c *call.Call) (api.Removed, error) {
 
 	doc := api.Removed{Queue: c.Name}
 	for _, w := range which {
-		n, err := h.client.Count(c.Ctx, c.Name, w)
+		n, err := h.Client.Count(c.Ctx, c.Name, w)
 		if err != nil {
 			return api.Removed{}, call.Refused(c.Subject, err)
 		}
@@ -101,7 +98,7 @@ func (h jobs) count(c *call.Call) (api.Removed, error) {
 	return doc, nil
 }
 
-func (h jobs) clear(c *call.Call) (api.Removed, error) {
+func (h *jobs) clear(c *call.Call) (api.Removed, error) {
 	which, err := h.filters.readSelections(c)
 	if err != nil {
 		return api.Removed{}, err
@@ -109,15 +106,15 @@ func (h jobs) clear(c *call.Call) (api.Removed, error) {
 
 	var n uint64
 	if c.HTTP.QueryArgs().Len() == 0 {
-		n, err = h.client.Clear(c.Ctx, c.Name)
+		n, err = h.Client.Clear(c.Ctx, c.Name)
 	} else {
-		n, err = h.client.DeleteThose(c.Ctx, c.Name, which...)
+		n, err = h.Client.DeleteThose(c.Ctx, c.Name, which...)
 	}
 	return removed(c, n, "jobs were deleted", err)
 }
 
-func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
-	j, trail, err := h.client.Follow(c.Ctx, c.Name, c.ID)
+func (h *jobs) job(c *call.Call) (api.JobWithTrail, error) {
+	j, trail, err := h.Client.Follow(c.Ctx, c.Name, c.ID)
 	if err != nil {
 		return api.JobWithTrail{}, call.Refused(c.Subject, err)
 	}
@@ -127,33 +124,31 @@ func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
 	}, nil
 }
 
-func (h jobs) steps(c *call.Call) (api.JobSteps, error) {
+func (h *jobs) steps(c *call.Call) (api.JobSteps, error) {
 	j, err := h.job(c)
 	return api.JobSteps{
 		ID: j.ID, State: j.State, Payload: j.Payload, Steps: j.Steps, Parent: j.Parent, Handled: j.Handled,
 	}, err
 }
 
-func (h jobs) deleteJob(c *call.Call) (api.Removed, error) {
-	running, err := h.client.Delete(c.Ctx, c.Name, c.ID)
-	return api.Removed{Queue: c.Name, Count: 1, Stopping: running}, refusedChange(c, h.client, err)
+func (h *jobs) deleteJob(c *call.Call) (api.Removed, error) {
+	running, err := h.Client.Delete(c.Ctx, c.Name, c.ID)
+	return api.Removed{Queue: c.Name, Count: 1, Stopping: running}, h.refusedChange(c, err)
 }
 
 func readEarlyRun(body []byte) (asked api.EarlyRun, err error) {
-	d := json.NewDecoder(bytes.NewReader(body))
-	d.DisallowUnknownFields()
-	if len(body) > 0 && (!json.Valid(body) || d.Decode(&asked) != nil) {
+	if len(body) > 0 && !call.Strictly(body, &asked) {
 		return asked, errors.New(`the body must be empty, or {"time_out_waits":true}`)
 	}
 	return asked, nil
 }
 
 // runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
-func (h jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
-	run := h.client.RunNow
+func (h *jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
+	run := h.Client.RunNow
 	if asked.TimeOutWaits {
 		c.Record(api.TimeOutWaits, true)
-		run = h.client.RunOrTimeOut
+		run = h.Client.RunOrTimeOut
 	}
 
 	id, _ := command.ParseJobID(c.ID) // an invalid id matches no job
@@ -162,7 +157,7 @@ func (h jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
 		return api.Pushed{Queue: c.Name, ID: c.ID}, call.Refused(c.Subject, err)
 	}
 
-	j, err := h.client.Job(c.Ctx, c.Name, c.ID)
+	j, err := h.Client.Job(c.Ctx, c.Name, c.ID)
 	switch {
 	case err != nil:
 		return api.Pushed{}, call.Refused(c.Subject, err)

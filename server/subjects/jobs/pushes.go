@@ -1,7 +1,6 @@
 package jobs
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"unicode/utf8"
@@ -14,34 +13,15 @@ import (
 	"pogod/server/call"
 )
 
-type pushClient interface {
-	PushWith(ctx context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error)
-	PushMany(ctx context.Context, name string, payloads [][]byte, o client.PushOptions) (client.Pushed, error)
-	Signal(ctx context.Context, name string, signal client.Signal) (client.Signalled, error)
-}
-
-// pushes takes jobs, and signals for jobs.
-type pushes struct {
-	client pushClient
-}
-
-func (h pushes) handlers() []call.Handler {
-	return []call.Handler{
-		call.WithReader(api.PushJob, call.FromBody(readJob), h.push),
-		call.WithReader(api.PushJobs, readBatch, h.pushMany),
-		call.WithReader(api.SignalJob, call.FromBody(readSignal), h.signal),
-	}
-}
-
-func (h pushes) push(c *call.Call, job newJob) (api.Pushed, error) {
+func (h *jobs) push(c *call.Call, job newJob) (api.Pushed, error) {
 	job.options.Origin = call.Origin(c)
-	pushed, err := h.client.PushWith(c.Ctx, c.Name, job.payload, job.options)
+	pushed, err := h.Client.PushWith(c.Ctx, c.Name, job.payload, job.options)
 	return api.Pushed{Queue: c.Name, ID: pushed.ID.String(), Duplicate: pushed.Duplicate}, call.Refused(c.Subject, err)
 }
 
-func (h pushes) pushMany(c *call.Call, batch newJobs) (api.PushedMany, error) {
+func (h *jobs) pushMany(c *call.Call, batch newJobs) (api.PushedMany, error) {
 	batch.options.Origin = call.Origin(c)
-	pushed, err := h.client.PushMany(c.Ctx, c.Name, batch.payloads, batch.options)
+	pushed, err := h.Client.PushMany(c.Ctx, c.Name, batch.payloads, batch.options)
 	return api.PushedMany{Queue: c.Name, IDs: pushed.IDs(), Duplicate: pushed.Duplicate}, call.Refused(c.Subject, err)
 }
 
@@ -56,14 +36,14 @@ func readBatch(c *call.Call) (newJobs, error) {
 	return batch, nil
 }
 
-func (h pushes) signal(c *call.Call, signal client.Signal) (api.Signalled, error) {
+func (h *jobs) signal(c *call.Call, signal client.Signal) (api.Signalled, error) {
 	signal.Origin = call.Origin(c)
 	if signal.Origin.Kind == command.FromAPI { // a signal is often a decision, so name the user of a socket
 		signal.Origin = client.TokenOrigin(c.User())
 	}
 
 	c.Record("signal", signal.Name, "value_bytes", len(signal.Value)) // never the value, which may be secret
-	sent, err := h.client.Signal(c.Ctx, c.Name, signal)
+	sent, err := h.Client.Signal(c.Ctx, c.Name, signal)
 	if err != nil {
 		return api.Signalled{}, call.Refused(c.Subject, err)
 	}

@@ -1,7 +1,6 @@
 package jobs
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,74 +14,43 @@ import (
 	"pogod/server/call"
 )
 
-// follower finds a job, or the one that has replaced it by a retry.
-type follower interface {
-	Follow(ctx context.Context, name, id string) (*queue.Job, *queue.Trail, error)
-}
-
-type retryClient interface {
-	follower
-	RetryAll(ctx context.Context, name string, f queue.Filter) (uint64, error)
-	RetryFailed(ctx context.Context, name, id string) (command.JobID, error)
-	Restart(ctx context.Context, name, id string) (command.JobID, error)
-	Rerun(ctx context.Context, name, id string) (command.JobID, error)
-	Correct(ctx context.Context, name, id string, payload []byte) (command.JobID, error)
-	CorrectFromStart(ctx context.Context, name, id string, payload []byte) (command.JobID, error)
-}
-
-// retries runs jobs again.
-type retries struct {
-	client  retryClient
-	filters filters
-}
-
-func (h retries) handlers() []call.Handler {
-	return []call.Handler{
-		call.WithReader(api.RetryAllFailed, h.readFilter, h.retryAll),
-		call.Answer(api.RetryFailed, h.retry),
-		call.Answer(api.RestartFailed, h.restart),
-		call.Answer(api.RerunJob, h.rerun),
-		call.WithReader(api.CorrectJob, call.FromBody(readCorrection), h.correct),
-	}
-}
-
-func (h retries) readFilter(c *call.Call) (queue.Filter, error) {
+func (h *jobs) readRetryAll(c *call.Call) (queue.Filter, error) {
 	if c.HTTP.QueryArgs().Len() > 0 {
 		return queue.Filter{}, call.BadRequest("a retry takes its filter in the body, not in the query")
 	}
 	return h.filters.readRetry(c.Body)
 }
 
-func (h retries) retryAll(c *call.Call, filter queue.Filter) (api.Removed, error) {
+func (h *jobs) retryAll(c *call.Call, filter queue.Filter) (api.Removed, error) {
 	if filter != (queue.Filter{}) {
 		c.Record("filter", string(c.Body))
 	}
 
-	n, err := h.client.RetryAll(c.Ctx, c.Name, filter)
+	n, err := h.Client.RetryAll(c.Ctx, c.Name, filter)
 	return removed(c, n, "failed jobs were retried", err)
 }
 
-func (h retries) retry(c *call.Call) (api.Pushed, error) {
-	job, err := h.client.RetryFailed(c.Ctx, c.Name, c.ID)
+func (h *jobs) retry(c *call.Call) (api.Pushed, error) {
+	job, err := h.Client.RetryFailed(c.Ctx, c.Name, c.ID)
 	return h.replaced(c, job, err)
 }
 
-func (h retries) restart(c *call.Call) (api.Pushed, error) {
-	job, err := h.client.Restart(c.Ctx, c.Name, c.ID)
+func (h *jobs) restart(c *call.Call) (api.Pushed, error) {
+	job, err := h.Client.Restart(c.Ctx, c.Name, c.ID)
 	return h.replaced(c, job, err)
 }
 
-func (h retries) rerun(c *call.Call) (api.Pushed, error) {
-	job, err := h.client.Rerun(c.Ctx, c.Name, c.ID)
+func (h *jobs) rerun(c *call.Call) (api.Pushed, error) {
+	job, err := h.Client.Rerun(c.Ctx, c.Name, c.ID)
 	return h.replaced(c, job, err)
 }
 
-func (h retries) correct(c *call.Call, asked correction) (api.Pushed, error) {
+func (h *jobs) correct(c *call.Call, asked correction) (api.Pushed, error) {
 	c.Record("payload_bytes", len(asked.payload)) // never the payload, which may be secret
-	correct := h.client.Correct
+	correct := h.Client.Correct
 	if asked.fromStart {
 		c.Record(fromStart, true)
-		correct = h.client.CorrectFromStart
+		correct = h.Client.CorrectFromStart
 	}
 
 	job, err := correct(c.Ctx, c.Name, c.ID, asked.payload)
@@ -90,9 +58,9 @@ func (h retries) correct(c *call.Call, asked correction) (api.Pushed, error) {
 }
 
 // replaced answers a change that makes a new job of an old one.
-func (h retries) replaced(c *call.Call, job command.JobID, err error) (api.Pushed, error) {
+func (h *jobs) replaced(c *call.Call, job command.JobID, err error) (api.Pushed, error) {
 	if err != nil {
-		return api.Pushed{}, refusedChange(c, h.client, err)
+		return api.Pushed{}, h.refusedChange(c, err)
 	}
 	c.Record("new_job", job.String())
 	return api.Pushed{Queue: c.Name, ID: job.String()}, nil
@@ -100,13 +68,13 @@ func (h retries) replaced(c *call.Call, job command.JobID, err error) (api.Pushe
 
 // refusedChange gives the error of a change of one job its status. If the job was not found, it says what has become
 // of it. So a caller who repeats a retry after a lost answer learns the new id.
-func refusedChange(c *call.Call, trails follower, err error) error {
+func (h *jobs) refusedChange(c *call.Call, err error) error {
 	if !call.IsAny(err, queue.ErrUnknownJob, queue.ErrNoJob, queue.ErrNotCompleted, queue.ErrNotEnded) {
 		return call.Refused(c.Subject, err)
 	}
 
 	p := call.Refusal(c.Subject, err)
-	switch j, _, unknown := trails.Follow(c.Ctx, c.Name, c.ID); {
+	switch j, _, unknown := h.Client.Follow(c.Ctx, c.Name, c.ID); {
 	case unknown != nil:
 	case j.ID.String() != c.ID:
 		missing, _, _ := strings.Cut(err.Error(), ": ") // programs look for these words

@@ -24,20 +24,7 @@ var (
 	errNoRemoteStack  = errors.New("it runs in a remote worker, into which pogod cannot look")
 )
 
-// runningJobs shows what a job does now, on whichever node it runs.
-type runningJobs struct {
-	client  jobClient
-	running Running
-}
-
-func (h runningJobs) handlers() []call.Handler {
-	return []call.Handler{
-		call.Answer(api.GetJobOutput, h.output),
-		call.Answer(api.GetJobStack, h.stack),
-	}
-}
-
-func (h runningJobs) output(c *call.Call) (api.JobOutput, error) {
+func (h *jobs) output(c *call.Call) (api.JobOutput, error) {
 	var doc api.JobOutput
 	err := h.look(c, &doc.CurrentAttempt, func(j *queue.Job) (err error) {
 		doc.Output = j.Reported.Output
@@ -47,20 +34,20 @@ func (h runningJobs) output(c *call.Call) (api.JobOutput, error) {
 		case j.IsRemote():
 			return errNoRemoteOutput
 		}
-		doc.Output, err = h.running.JobOutput(c.Ctx, j)
+		doc.Output, err = h.Running.JobOutput(c.Ctx, j)
 		return err
 	})
 	return doc, err
 }
 
-func (h runningJobs) stack(c *call.Call) (api.JobStack, error) {
+func (h *jobs) stack(c *call.Call) (api.JobStack, error) {
 	var attempt api.CurrentAttempt
 	var stack link.Stack
 	err := h.look(c, &attempt, func(j *queue.Job) (err error) {
 		if j.IsRemote() {
 			return errNoRemoteStack
 		}
-		stack, err = h.running.JobStack(c.Ctx, j)
+		stack, err = h.Running.JobStack(c.Ctx, j)
 		return err
 	})
 	return api.JobStack{
@@ -69,8 +56,8 @@ func (h runningJobs) stack(c *call.Call) (api.JobStack, error) {
 }
 
 // look fills doc, and calls take if the job runs. A job may end at any moment, so having nothing to show is no error.
-func (h runningJobs) look(c *call.Call, doc *api.CurrentAttempt, take func(*queue.Job) error) error {
-	j, err := h.client.Job(c.Ctx, c.Name, c.ID)
+func (h *jobs) look(c *call.Call, doc *api.CurrentAttempt, take func(*queue.Job) error) error {
+	j, err := h.Client.Job(c.Ctx, c.Name, c.ID)
 	if err != nil {
 		return call.Refused(c.Subject, err)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/queue/reason"
@@ -62,11 +63,8 @@ func (h searches) searchJobs(c *call.Call) (call.JSON[api.FoundJobs], error) {
 	build := func() (_ api.FoundJobs, good time.Duration, _ error) {
 		began := time.Now()
 		jobs, progress, err := h.searcher.Search(c.Ctx, asked.Query, asked.from, int(asked.limit))
-		doc := api.FoundJobs{Jobs: make([]api.FoundJob, 0, len(jobs)), SearchProgress: searchProgress(progress)}
+		doc := api.FoundJobs{Jobs: lists.Map(jobs, foundJob), SearchProgress: searchProgress(progress)}
 		doc.DeadLettersLeftOut = progress.DeadLetters
-		for _, j := range jobs {
-			doc.Jobs = append(doc.Jobs, foundJob(j))
-		}
 		if err == nil && (progress.Next == nil || len(jobs) == int(asked.limit)) {
 			doc.Reach, err = h.reach(c.Ctx, &asked.Query)
 		}
@@ -158,13 +156,7 @@ func foundJob(f search.Found) api.FoundJob {
 }
 
 func periodOf(f *queue.Filter) api.Period {
-	instant := func(millis int64) *time.Time {
-		if millis == 0 {
-			return nil
-		}
-		return new(time.UnixMilli(millis).UTC())
-	}
-	return api.Period{Since: instant(f.Since), Before: instant(f.Before)}
+	return api.Period{Since: queuejson.Moment(f.Since), Before: queuejson.Moment(f.Before)}
 }
 
 // searched names a queue, or all, in an error.

@@ -79,8 +79,8 @@ func (s *searchRequest) read(given url.Values) error {
 		{api.AwaitsSignal, "true or false", traitReader(&s.AwaitsSignal)},
 		{"order", "state or newest", s.readOrder},
 		{"limit", fmt.Sprintf("a number from 1 to %d", call.MaxPage), s.readLimit},
-		{"contents", "1 or 0", s.readContents},
-		{api.Wide, "true or false", s.readWide},
+		{"contents", "1 or 0", switchReader(&s.contents)},
+		{api.Wide, "true or false", switchReader(&s.wide)},
 		{fromStart, "true or false", switchReader(&s.fromStart)},
 		{api.TimeOutWaits, "true or false", switchReader(&s.timeOutWaits)},
 		{"until", "the until of an answer of " + api.CountAllJobs.Path, s.readUntil},
@@ -114,9 +114,7 @@ func (s *searchRequest) readWords(text string) bool {
 }
 
 func (s *searchRequest) readUnnamed(text string) bool {
-	var err error
-	s.Unnamed, err = parse.Bool(text)
-	return err == nil && !(s.Unnamed && s.Name+s.NamePart != "")
+	return switchReader(&s.Unnamed)(text) && !(s.Unnamed && s.Name+s.NamePart != "")
 }
 
 func traitReader(into *search.Trait) func(text string) bool {
@@ -133,18 +131,6 @@ func traitReader(into *search.Trait) func(text string) bool {
 func (s *searchRequest) readOrder(text string) bool {
 	s.Newest = text == "newest"
 	return s.Newest || text == "state"
-}
-
-func (s *searchRequest) readContents(text string) bool {
-	var err error
-	s.contents, err = parse.Bool(text)
-	return err == nil
-}
-
-func (s *searchRequest) readWide(text string) bool {
-	var err error
-	s.wide, err = parse.Bool(text)
-	return err == nil
 }
 
 func switchReader(to *bool) func(text string) bool {

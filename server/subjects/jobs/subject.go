@@ -6,7 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 	"pogod/server/api"
 	"pogod/server/call"
 	"pogod/server/history"
@@ -31,10 +34,33 @@ type Config struct {
 
 // Client is what the handlers need of client.Client.
 type Client interface {
-	pushClient
-	jobClient
-	retryClient
-	familyClient
+	PushWith(ctx context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error)
+	PushMany(ctx context.Context, name string, payloads [][]byte, o client.PushOptions) (client.Pushed, error)
+	Signal(ctx context.Context, name string, signal client.Signal) (client.Signalled, error)
+
+	Follow(ctx context.Context, name, id string) (*queue.Job, *queue.Trail, error)
+	Job(ctx context.Context, name, id string) (*queue.Job, error)
+	List(
+		ctx context.Context, name string, which search.Selection, after queue.Position, limit int,
+	) (jobs []*queue.Job, next queue.Position, err error)
+	Count(ctx context.Context, name string, which search.Selection) (uint64, error)
+	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
+
+	RunNow(ctx context.Context, name string, ids []command.JobID) (uint64, error)
+	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (uint64, error)
+	Delete(ctx context.Context, name, id string) (running bool, err error)
+	DeleteThose(ctx context.Context, name string, which ...search.Selection) (uint64, error)
+	Clear(ctx context.Context, name string) (uint64, error)
+	ForgetFailed(ctx context.Context, name, id string) (uint64, error)
+	PurgeFailed(ctx context.Context, name string) (uint64, error)
+
+	RetryAll(ctx context.Context, name string, f queue.Filter) (uint64, error)
+	RetryFailed(ctx context.Context, name, id string) (command.JobID, error)
+	Restart(ctx context.Context, name, id string) (command.JobID, error)
+	Rerun(ctx context.Context, name, id string) (command.JobID, error)
+	Correct(ctx context.Context, name, id string, payload []byte) (command.JobID, error)
+	CorrectFromStart(ctx context.Context, name, id string, payload []byte) (command.JobID, error)
+	RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 }
 
 // Parents is what the handlers need of client.Parents.
@@ -57,15 +83,10 @@ func New(cfg Config) subjects.Subject {
 	filters := filters{cfg.History, cfg.Deployments}
 	return subjects.Subject{Handlers: func() []call.Handler {
 		return slices.Concat(
-			pushes{cfg.Client}.handlers(),
-			jobs{cfg.Client, filters}.handlers(),
-			runningJobs{cfg.Client, cfg.Running}.handlers(),
+			(&jobs{cfg, filters}).handlers(),
 			(&handles{jobs: cfg.Handles, leaving: cfg.Leaving}).handlers(),
-			failedJobs{cfg.Client, filters}.handlers(),
 			laravelFailed{cfg.Laravel}.handlers(),
-			retries{cfg.Client, filters}.handlers(),
 			searches{cfg.Searcher, cfg.Queues, filters, cfg.Views}.handlers(),
-			families{cfg.Client, cfg.Parents}.handlers(),
 		)
 	}}
 }
