@@ -7,6 +7,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/server/api"
 	"pogod/server/call"
 	"pogod/server/config"
@@ -21,29 +22,19 @@ type Catalog interface {
 	Replace(ctx context.Context, r https.Replacement) (https.Entry, error)
 }
 
-// certificates shows and replaces the certificates of [web] domains.
-type certificates struct {
-	catalog func() Catalog // with the configuration in effect
-	catchUp func(context.Context) error
-}
-
-func (h certificates) handlers() []call.Handler {
+func (s *subject) handlers() []call.Handler {
 	return []call.Handler{
-		call.Answer(api.ListCertificates, h.domains),
-		call.WithBody(api.ReplaceCertificate, h.replaceCertificate),
+		call.Answer(api.ListCertificates, s.domains),
+		call.WithBody(api.ReplaceCertificate, s.replaceCertificate),
 	}
 }
 
-func (h certificates) domains(*call.Call) (api.DomainList, error) {
-	entries, err := h.catalog().List()
-	doc := api.DomainList{Domains: []api.Domain{}}
-	for _, e := range entries {
-		doc.Domains = append(doc.Domains, domainOf(e))
-	}
-	return doc, err
+func (s *subject) domains(*call.Call) (api.DomainList, error) {
+	entries, err := s.Catalog().List()
+	return api.DomainList{Domains: lists.Map(entries, domainOf)}, err
 }
 
-func (h certificates) replaceCertificate(c *call.Call, asked api.Replacement) (api.Domain, error) {
+func (s *subject) replaceCertificate(c *call.Call, asked api.Replacement) (api.Domain, error) {
 	domain, err := config.DomainName(asked.Domain)
 	if err != nil {
 		return api.Domain{}, call.BadRequest(`domain must be a name of [web] domains, such as "shop.example"`)
@@ -55,11 +46,11 @@ func (h certificates) replaceCertificate(c *call.Call, asked api.Replacement) (a
 
 	// A node that lags might not know the domain.
 	subject := "domain " + domain
-	if err := h.catchUp(c.Ctx); err != nil {
+	if err := s.CatchUp(c.Ctx); err != nil {
 		return api.Domain{}, call.RefusedForLag(subject, err)
 	}
 
-	entry, err := h.catalog().Replace(c.Ctx, https.Replacement{Domain: domain, Revoke: asked.Revoke, ID: asked.ID})
+	entry, err := s.Catalog().Replace(c.Ctx, https.Replacement{Domain: domain, Revoke: asked.Revoke, ID: asked.ID})
 	switch {
 	case errors.Is(err, https.ErrUnknown):
 		return api.Domain{}, call.Fail(fasthttp.StatusNotFound, "%s: %v", subject, err)

@@ -32,7 +32,7 @@ type subject struct {
 func New(cfg Config) subjects.Subject {
 	s := &subject{Config: cfg}
 	return subjects.Subject{
-		Handlers: certificates{cfg.Catalog, cfg.CatchUp}.handlers, Status: s.status, Metrics: putMetrics,
+		Handlers: s.handlers, Status: s.status, Metrics: putMetrics,
 		Problems: s.problems, Posted: []*subjects.Kind{failed}, Probe: s.probe, Survey: s.survey,
 	}
 }

@@ -26,16 +26,13 @@ type LockList interface {
 	HeldLocks(ctx context.Context, prefix, from string, limit int) (_ []kv.Lock, next string, now time.Time, _ error)
 }
 
-// locks takes and frees locks. Package kv checks their texts, as it does for the PHP functions.
-type locks struct {
-	store   Store
-	held    LockList
-	leases  Leases
-	leaving func() bool
+// routes serves the locks and values of one listener. Package kv checks their texts, as it does for the PHP functions.
+type routes struct {
+	Config
 	waiting atomic.Int32 // requests that may wait for a lock
 }
 
-func (h *locks) handlers() []call.Handler {
+func (h *routes) handlers() []call.Handler {
 	return []call.Handler{
 		call.Answer(api.ListLocks, h.lockList),
 		call.Answer(api.GetLock, h.holder),
@@ -44,22 +41,30 @@ func (h *locks) handlers() []call.Handler {
 		call.WithBody(api.ReleaseLock, h.release),
 		call.WithBody(api.ForceReleaseLock, h.forceRelease),
 		call.WithBody(api.RefreshLock, h.refresh),
+
+		call.Answer(api.GetKVStatus, h.kvStatus),
+		call.Answer(api.GetValue, h.getValue),
+		call.WithBody(api.SetValue, h.set),
+		call.WithBody(api.GetValues, h.getMany),
+		call.WithBody(api.SetValues, h.setMany),
+		call.WithBody(api.AddValue, h.add),
+		call.WithBody(api.IncrementValue, h.increment),
+		call.WithBody(api.DeleteValue, h.delete),
+		call.WithBody(api.ExtendValue, h.extend),
+		call.WithBody(api.ClearValues, h.clear),
 	}
 }
 
-// defaultLocks is how many locks a page has without ?limit=.
-const defaultLocks = 100
-
-func (h *locks) lockList(c *call.Call) (api.LockPage, error) {
+func (h *routes) lockList(c *call.Call) (api.LockPage, error) {
 	var prefix, from string
-	limit := uint64(defaultLocks)
+	limit := uint64(call.DefaultPage)
 	err := cmp.Or(c.ReadText("prefix", &prefix), call.ReadLimit(c, &limit),
 		call.ReadOnce(c, "cursor", "the cursor of a page", &from, nameOfCursor))
 	if err != nil {
 		return api.LockPage{}, err
 	}
 
-	held, next, now, err := h.held.HeldLocks(c.Ctx, prefix, from, int(limit))
+	held, next, now, err := h.Held.HeldLocks(c.Ctx, prefix, from, int(limit))
 	page := api.LockPage{
 		Locks: make([]kv.LockStatus, len(held)), Cursor: cursors.EncodeToString([]byte(next)), Now: now.UTC(),
 	}
@@ -77,31 +82,31 @@ func nameOfCursor(cursor string) (string, bool) {
 	return string(name), err == nil
 }
 
-func (h *locks) holder(c *call.Call) (kv.Held, error) {
+func (h *routes) holder(c *call.Call) (kv.Held, error) {
 	var name string
 	if err := c.ReadText("name", &name); err != nil {
 		return kv.Held{}, err
 	}
-	l, err := h.store.Holder(c.Ctx, name)
+	l, err := h.Store.Holder(c.Ctx, name)
 	return l.Held(err), undecided(err)
 }
 
-func (h *locks) look(c *call.Call) (kv.Looked, error) {
+func (h *routes) look(c *call.Call) (kv.Looked, error) {
 	var name, marks string
 	if err := cmp.Or(c.ReadText("name", &name), c.ReadText("marks", &marks)); err != nil {
 		return kv.Looked{}, err
 	}
-	sight, err := h.store.Look(c.Ctx, name, marks)
+	sight, err := h.Store.Look(c.Ctx, name, marks)
 	return kv.Looked{Outcome: kv.OutcomeOf(err), Sight: sight}, undecided(err)
 }
 
-func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {
+func (h *routes) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {
 	request := kv.Request{
 		Name: asked.Name, Owner: asked.Owner, TTL: call.Duration(asked.TTL), Wait: call.Duration(asked.Wait),
 		Origin: call.Origin(c),
 	}
 	if asked.Delivery != "" {
-		d, err := h.leases.Held(c.Ctx, asked.Delivery)
+		d, err := h.Leases.Held(c.Ctx, asked.Delivery)
 		if err != nil {
 			return kv.Acquired{}, call.Refused(ofLock, err)
 		}
@@ -113,45 +118,38 @@ func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error
 		return kv.Acquired{}, call.Refused(ofLock, queue.ErrNotHeld)
 	}
 	if err == nil && c.HasHungUp() {
-		h.store.GiveBack(g)
+		h.Store.GiveBack(g)
 		err = errHungUp
 	}
 	c.Record("lock", asked.Name, "code", kv.Code(err))
 	return g.Acquired(err), undecided(err)
 }
 
-func (h *locks) release(c *call.Call, asked api.LockRelease) (kv.Fenced, error) {
-	a, err := h.store.Release(c.Ctx, asked.Name, asked.Owner, nil)
+func (h *routes) release(c *call.Call, asked api.LockRelease) (kv.Fenced, error) {
+	a, err := h.Store.Release(c.Ctx, asked.Name, asked.Owner, nil)
 	return fenced(c, asked.Name, a, err)
 }
 
-func (h *locks) forceRelease(c *call.Call, asked api.LockForceRelease) (kv.Fenced, error) {
-	a, err := h.store.ForceRelease(c.Ctx, asked.Name, uint64(asked.Fence))
+func (h *routes) forceRelease(c *call.Call, asked api.LockForceRelease) (kv.Fenced, error) {
+	a, err := h.Store.ForceRelease(c.Ctx, asked.Name, uint64(asked.Fence))
 	return fenced(c, asked.Name, a, err)
 }
 
-func (h *locks) refresh(c *call.Call, asked api.LockRefresh) (kv.Fenced, error) {
-	lease, err := h.leaseOf(c, asked.Untie)
-	if err != nil {
-		return kv.Fenced{}, err
+func (h *routes) refresh(c *call.Call, asked api.LockRefresh) (kv.Fenced, error) {
+	var lease uint64
+	if asked.Untie != "" {
+		d, err := h.Leases.Held(c.Ctx, asked.Untie)
+		if err != nil {
+			return kv.Fenced{}, call.Refused(ofLock, err)
+		}
+		lease = d.Lease
 	}
-	a, err := h.store.Outlast(c.Ctx, asked.Name, asked.Owner, call.Duration(asked.TTL), lease)
+
+	a, err := h.Store.Outlast(c.Ctx, asked.Name, asked.Owner, call.Duration(asked.TTL), lease)
 	return fenced(c, asked.Name, a, err)
 }
 
 const ofLock = "the delivery of the lock"
-
-// leaseOf returns the lease of a remote worker's delivery, and 0 for "".
-func (h *locks) leaseOf(c *call.Call, delivery string) (uint64, error) {
-	if delivery == "" {
-		return 0, nil
-	}
-	d, err := h.leases.Held(c.Ctx, delivery)
-	if err != nil {
-		return 0, call.Refused(ofLock, err)
-	}
-	return d.Lease, nil
-}
 
 // fenced answers a change of a held lock. The audit line has the code, for the status is 200 also if nothing changed.
 func fenced(c *call.Call, name string, a kv.Answer, err error) (kv.Fenced, error) {

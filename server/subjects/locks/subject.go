@@ -33,10 +33,7 @@ type subject struct {
 func New(cfg Config) subjects.Subject {
 	s := &subject{Config: cfg}
 	return subjects.Subject{
-		Handlers: func() []call.Handler {
-			locks := &locks{store: cfg.Store, held: cfg.Held, leases: cfg.Leases, leaving: cfg.Leaving}
-			return append(locks.handlers(), values{cfg.Store}.handlers()...)
-		},
-		Status: s.status, Overview: s.overview, Metrics: putMetrics, Problems: s.problems, Check: s.refresh,
+		Handlers: func() []call.Handler { return (&routes{Config: cfg}).handlers() },
+		Status:   s.status, Overview: s.overview, Metrics: putMetrics, Problems: s.problems, Check: s.refresh,
 	}
 }

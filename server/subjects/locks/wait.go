@@ -27,19 +27,19 @@ var (
 )
 
 // awaitLock acquires a lock. A wait ends early if the client hangs up, or the node begins to stop.
-func (h *locks) awaitLock(c *call.Call, r kv.Request) (kv.Grant, error) {
+func (h *routes) awaitLock(c *call.Call, r kv.Request) (kv.Grant, error) {
 	r.Wait = min(r.Wait, maxLockWait)
 	if number := numbered.From(c.Ctx); number.IsRepeat() {
 		r.Wait = max(r.Wait-number.Age(), 0)
 	}
 	if r.Wait == 0 {
-		return h.store.Acquire(c.Ctx, r)
+		return h.Store.Acquire(c.Ctx, r)
 	}
 
 	defer h.waiting.Add(-1)
 	if h.waiting.Add(1) > maxLockWaiters { // a lock that is free needs no wait
 		r.Wait = 0
-		g, err := h.store.Acquire(c.Ctx, r)
+		g, err := h.Store.Acquire(c.Ctx, r)
 		if errors.Is(err, kv.ErrHeld) {
 			err = errManyWaiters
 		}
@@ -52,7 +52,7 @@ func (h *locks) awaitLock(c *call.Call, r kv.Request) (kv.Grant, error) {
 	defer watching.Wait()
 	defer end(nil)
 
-	g, err := h.store.Acquire(ctx, r)
+	g, err := h.Store.Acquire(ctx, r)
 	if !kv.Decided(err) && ctx.Err() != nil {
 		err = context.Cause(ctx)
 	}
@@ -60,10 +60,10 @@ func (h *locks) awaitLock(c *call.Call, r kv.Request) (kv.Grant, error) {
 }
 
 // watchWaiter returns why a request must not wait any longer, or nil when ctx ends.
-func (h *locks) watchWaiter(ctx context.Context, c *call.Call) error {
+func (h *routes) watchWaiter(ctx context.Context, c *call.Call) error {
 	for ticks := time.Tick(call.WatchEvery); wake.Wait(ctx, ticks); {
 		switch {
-		case h.leaving():
+		case h.Leaving():
 			return command.ErrClosed
 		case c.HasHungUp():
 			return errHungUp

@@ -39,10 +39,6 @@ type course struct {
 	left   time.Time // since when each report has had rows that were left behind; zero: the last has none
 }
 
-func newCourse(box *queue.Outbox, now time.Time) *course {
-	return &course{box: *box, began: now, swept: now}
-}
-
 // follow notes the outbox as it is now.
 func (c *course) follow(box *queue.Outbox, now time.Time) {
 	if box.SweptAt != c.box.SweptAt {

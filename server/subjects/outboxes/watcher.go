@@ -89,7 +89,7 @@ func (w *Watcher) read(ctx context.Context) (api.OutboxList, error) {
 		box := &w.boxes[i]
 		c := before[box.Name]
 		if c == nil {
-			c = newCourse(box, now.own)
+			c = &course{box: *box, began: now.own, swept: now.own}
 		}
 		c.follow(box, now.own)
 		w.courses[box.Name], all[i] = c, c.judge(now, limit)
