@@ -41,12 +41,12 @@ func (h *Handler) decidePath(r *rules.Request) (d *rules.Decision, replacement s
 	}
 
 	asked, t := rules.Clean(r.URL.Path), d.Target
-	if d.Status != 0 || t.Kind == isFile && t.Name == asked && rules.IsChallenge(asked) {
+	if d.Status != 0 || t.Kind == rules.File && t.Name == asked && rules.IsChallenge(asked) {
 		return d, ""
 	}
 
 	v := visit{h, r, d}
-	answers := t.Kind == isFile || t.Kind == isScript
+	answers := t.Kind == rules.File || t.Kind == rules.Script
 	if answers && !t.Missing && d.Rewritten == nil {
 		return d, v.toFile(asked)
 	}
@@ -97,7 +97,7 @@ func (v visit) enter(name, asked string, isFile bool) htaccess.Way {
 		v.d.Status, v.d.Err = http.StatusInternalServerError, err
 	}
 	for _, held := range way.Access(v.r.Method, asked) {
-		if held.Kind != htaccess.NoPHP || isFile && v.d.Target.Kind == isScript {
+		if held.Kind != htaccess.NoPHP || isFile && v.d.Target.Kind == rules.Script {
 			v.apply(held)
 		}
 	}

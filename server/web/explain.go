@@ -30,11 +30,11 @@ func Explain(h *Handler, domains []string, r *http.Request, user string) *rules.
 
 	switch t := d.Target; {
 	case d.Status != 0:
-	case t.Kind == isDirectory:
+	case t.Kind == rules.Directory:
 		d.Status, d.Location = http.StatusMovedPermanently, withSlash(t.Name, cmp.Or(d.Rewritten, r.URL).RawQuery)
-	case t.Kind == isNothing:
+	case t.Kind == rules.Nothing:
 		d.Status, d.Err = http.StatusNotFound, errors.New(nothingText)
-	case t.Kind == isFile && !reads(r.Method):
+	case t.Kind == rules.File && !reads(r.Method):
 		d.Status, d.Err = http.StatusMethodNotAllowed, errors.New(fileText)
 	}
 	return d

@@ -24,8 +24,8 @@ func Exposed(h *Handler, set *rules.Set, host, method, name string) rules.Kind {
 		site = unwritten{h, h.nearestFolder(name)}
 	}
 	d := set.Decide(stranger, site)
-	if d.Status != 0 || d.Target.Missing || d.Target.Name != name || d.Target.Kind == isDirectory {
-		return isNothing
+	if d.Status != 0 || d.Target.Missing || d.Target.Name != name || d.Target.Kind == rules.Directory {
+		return rules.Nothing
 	}
 	return d.Target.Kind
 }
@@ -52,9 +52,9 @@ func (u unwritten) Find(name, _ string) rules.Target {
 	switch {
 	case rules.IsHidden(name), u.regular(u.folder):
 	case strings.HasSuffix(name, ".php") && !u.worker && u.lists(name) && !u.storage.holds(u.folder):
-		return rules.Target{Kind: isScript, Name: name}
+		return rules.Target{Kind: rules.Script, Name: name}
 	case !isSource(name):
-		return rules.Target{Kind: isFile, Name: name}
+		return rules.Target{Kind: rules.File, Name: name}
 	}
 	return rules.Target{Missing: true}
 }

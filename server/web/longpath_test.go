@@ -3,6 +3,8 @@ package web
 import (
 	"strings"
 	"testing"
+
+	"pogod/server/web/rules"
 )
 
 // A path of many parts that look like scripts costs no more for being longer.
@@ -17,7 +19,7 @@ func TestLongPathOfScripts(t *testing.T) { // alone, for it counts allocations: 
 	}
 
 	rest := strings.Repeat("/a.php", 5000)
-	if k, script, info := h.find("/admin/tool.php"+rest, "GET"); k != isScript ||
+	if k, script, info := h.find("/admin/tool.php"+rest, "GET"); k != rules.Script ||
 		script != "/admin/tool.php" || info != rest {
 		t.Errorf("a script before a long path: %d %q", k, script)
 	}

@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 )
 
@@ -89,18 +88,12 @@ func isBelow(path, dir string) bool {
 	return ok && strings.HasPrefix(rest, "/")
 }
 
-// ownCache spares most requests the work of findOwn.
-type ownCache struct {
-	paths []string
-	last  atomic.Pointer[ownFiles]
-}
-
 // isOwn reports whether a name under the root leads to one of pogod's own files, which info describes.
 func (h *Handler) isOwn(name string, info fs.FileInfo) bool {
-	own := h.own.last.Load()
+	own := h.lastOwn.Load()
 	if own == nil || time.Since(own.looked) > ownLookEvery {
-		own = findOwn(h.own.paths, h.storage.root)
-		h.own.last.Store(own)
+		own = findOwn(h.ownPaths, h.storage.root)
+		h.lastOwn.Store(own)
 	}
 
 	place := filepath.Join(h.storage.root, name)

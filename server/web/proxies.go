@@ -133,7 +133,10 @@ func forwardedHost(r *http.Request) string {
 			port = "" // as browsers write it
 		}
 	}
-	return join(name, port)
+	if port == "" {
+		return name
+	}
+	return name + ":" + port
 }
 
 // last returns the last element of a list header, which the trusted proxy has added. Earlier
@@ -153,13 +156,6 @@ func split(host string) (name, port string) {
 		return host[:i], host[i+1:]
 	}
 	return host, ""
-}
-
-func join(name, port string) string {
-	if port == "" {
-		return name
-	}
-	return name + ":" + port
 }
 
 // isHost reports whether a name or an address is safe to build a URL from.

@@ -151,9 +151,6 @@ func (e *edited) Write(p []byte) (int, error) {
 // ReadFrom lets the kernel send a file.
 func (e *edited) ReadFrom(from io.Reader) (int64, error) {
 	e.begin()
-	if to, ok := e.ResponseWriter.(io.ReaderFrom); ok {
-		return to.ReadFrom(from)
-	}
 	return io.Copy(e.ResponseWriter, from)
 }
 

@@ -120,7 +120,7 @@ func expect(t *testing.T, h *Handler, cases map[string]string) {
 		}
 		d := Explain(h, nil, written(request), user)
 		if d.Status != 0 && !strings.HasPrefix(got, fmt.Sprint(d.Status)) ||
-			d.Status == 0 && d.Target.Kind == isScript && !strings.Contains(got, "ran "+d.Target.Name) ||
+			d.Status == 0 && d.Target.Kind == rules.Script && !strings.Contains(got, "ran "+d.Target.Name) ||
 			d.Location != "" && !strings.Contains(got, "Location: "+d.Location+"\n") {
 			t.Errorf("%q: Explain says %+v of\n%s", request, d, got)
 		}

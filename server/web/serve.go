@@ -127,11 +127,9 @@ func (s *Server) serve(err error) error {
 func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 	s.leaving.Store(true)
 	patience := leaveIdle
-	select {
-	case <-last:
+	if wake.Closed(last) { // otherwise the next server gets the clients in the queue
 		lastCall(ln, hurry)
 		patience, last = lastIdle, nil
-	default: // the next server gets the clients in the queue
 	}
 	_ = ln.Close()
 

@@ -34,6 +34,6 @@ func NewFor(spec *link.WebSpec, root string, set *rules.Set, php Runner, log *sl
 	h.Development = spec.Development
 	h.Scripts = spec.Scripts
 	h.Rules = set
-	h.own.paths = inRelease(spec.OwnFiles, spec.Root, h.storage.root)
+	h.ownPaths = inRelease(spec.OwnFiles, spec.Root, h.storage.root)
 	return h
 }

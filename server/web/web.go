@@ -34,7 +34,8 @@ type Handler struct {
 
 	htaccess *htaccess.Site
 	storage  storage
-	own      ownCache
+	ownPaths []string
+	lastOwn  atomic.Pointer[ownFiles] // spares most requests the work of findOwn
 	root     string
 	index    string
 	worker   bool
@@ -84,22 +85,22 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (h *Handler) target(p, method string) rules.Target {
 	k, name, info := h.find(p, method)
 	switch {
-	case k != isNothing:
-		index := k == isScript && (name == h.index || strings.HasSuffix(name, "/index.php"))
+	case k != rules.Nothing:
+		index := k == rules.Script && (name == h.index || strings.HasSuffix(name, "/index.php"))
 		return rules.Target{Kind: k, Name: name, PathInfo: info, Index: index}
 	case h.isScript(h.index):
-		return rules.Target{Kind: isScript, Name: h.index, Index: true, Missing: p != "/"}
+		return rules.Target{Kind: rules.Script, Name: h.index, Index: true, Missing: p != "/"}
 	}
 	return rules.Target{Missing: true}
 }
 
 func (h *Handler) answer(w http.ResponseWriter, r *http.Request, t rules.Target) {
 	switch t.Kind {
-	case isFile:
+	case rules.File:
 		h.file(w, r, t.Name)
-	case isScript:
+	case rules.Script:
 		h.php.Run(w, r, t.Name, t.PathInfo)
-	case isDirectory:
+	case rules.Directory:
 		http.Redirect(w, r, prefixed(r, withSlash(t.Name, r.URL.RawQuery)), http.StatusMovedPermanently)
 	default:
 		if isDue(&h.warned) {
@@ -123,25 +124,16 @@ func isDue(warned *atomic.Int64) bool {
 	return now-last >= int64(missingEvery) && warned.CompareAndSwap(last, now)
 }
 
-type kind = rules.Kind
-
-const (
-	isNothing   = rules.Nothing
-	isFile      = rules.File
-	isScript    = rules.Script
-	isDirectory = rules.Directory
-)
-
 // find resolves a request's path to a file or a script under the root, and what
 // follows the script. As in nginx, ".", ".." and doubled slashes are resolved in both.
-func (h *Handler) find(p, method string) (k kind, name, info string) {
+func (h *Handler) find(p, method string) (k rules.Kind, name, info string) {
 	name = path.Clean("/" + p)
 	slash := strings.HasSuffix(p, "/") || strings.HasSuffix(p, "/.") || strings.HasSuffix(p, "/..")
 	end := 0
 	for part := range strings.SplitSeq(name[1:], "/") { // from the left: /app.php/img/a.png goes to app.php
 		end += len("/") + len(part)
 		if strings.HasPrefix(part, ".") && rules.IsHidden(name[:end]) {
-			return isNothing, "", ""
+			return rules.Nothing, "", ""
 		}
 		if strings.HasSuffix(part, ".php") {
 			script := name[:end]
@@ -149,41 +141,41 @@ func (h *Handler) find(p, method string) (k kind, name, info string) {
 				if info = name[end:]; slash {
 					info += "/"
 				}
-				return isScript, script, info
+				return rules.Script, script, info
 			}
 			if _, err := os.Stat(h.path(script)); err != nil { // nothing below it exists either
-				return isNothing, "", ""
+				return rules.Nothing, "", ""
 			}
 		}
 	}
 
 	if !slash && !isSource(name) && h.shown(name) {
-		return isFile, name, ""
+		return rules.File, name, ""
 	}
 
 	k, index := h.indexOf(name, method)
-	if k != isNothing && !slash && name != "/" {
-		return isDirectory, name, ""
+	if k != rules.Nothing && !slash && name != "/" {
+		return rules.Directory, name, ""
 	}
 	return k, index, ""
 }
 
 // indexOf returns the script or the file that answers for a directory, if that is not the application's index script.
-func (h *Handler) indexOf(dir, method string) (k kind, name string) {
+func (h *Handler) indexOf(dir, method string) (k rules.Kind, name string) {
 	if dir == "/" && h.isScript(h.index) {
-		return isNothing, ""
+		return rules.Nothing, ""
 	}
 	script, page := path.Join(dir, "index.php"), path.Join(dir, "index.html")
 	if dir != "/" && !h.worker && h.isScript(script) {
-		return isScript, script
+		return rules.Script, script
 	}
 
 	// A file can only be read, so other methods are for the application. An index.php comes first also where
 	// it is not run.
 	if h.IndexHTML && reads(method) && h.shown(page) && !h.regular(script) {
-		return isFile, page
+		return rules.File, page
 	}
-	return isNothing, ""
+	return rules.Nothing, ""
 }
 
 // isScript reports whether name is run when a path names it.

@@ -256,7 +256,8 @@ func (o *ordering) answer(ctx context.Context, c acme.Challenge) error {
 	if o.told == c.KeyAuthorization {
 		return nil
 	}
-	if err := o.storeProof(ctx, c); err != nil {
+	o.order.token, o.order.proof = c.Token, c.KeyAuthorization
+	if err := o.storeOrder(ctx); err != nil {
 		return err
 	}
 	o.told = c.KeyAuthorization
@@ -269,11 +270,6 @@ func (o *ordering) answer(ctx context.Context, c acme.Challenge) error {
 		return nil
 	}
 	return err
-}
-
-func (o *ordering) storeProof(ctx context.Context, c acme.Challenge) error {
-	o.order.token, o.order.proof = c.Token, c.KeyAuthorization
-	return o.storeOrder(ctx)
 }
 
 // finalize sends the key. It is stored first, so that any node can use or revoke what is issued for it.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -41,12 +42,7 @@ func spell(u *url.URL) []string {
 			parts = append(parts, part)
 		}
 	}
-
-	var all []string
-	for _, part := range parts {
-		all = append(all, part...)
-	}
-	return all
+	return slices.Concat(parts...)
 }
 
 // writtenParts splits a path before each slash, escaped or not, and each part into the spellings of its bytes.

@@ -19,7 +19,7 @@ func Exception(text string, use Use) *Finding {
 }
 
 func inPattern(text string, use Use, literal string) *Finding {
-	if isOneFolder(text) && !isParameter(text) {
+	if oneFolder().MatchString(text) && !isParameter(text) {
 		return nil
 	}
 
@@ -32,9 +32,6 @@ func inPattern(text string, use Use, literal string) *Finding {
 	return nil
 }
 
-// isOneFolder reports whether a pattern is like "/{vendor}/**". As a parameter, that name would stand for the whole site.
-func isOneFolder(text string) bool { return oneFolder().MatchString(text) }
-
 // coversAll reports whether the path of a guard has the whole site.
 func coversAll(text string) bool { return slices.Contains([]string{"/*", "/*/", "/**", "/*/**"}, text) }
 
@@ -43,6 +40,7 @@ func isParameter(text string) bool {
 	return slices.Contains(strings.Fields("all any id lang language locale name page path slug tenant user"), name)
 }
 
+// oneFolder matches a pattern like "/{vendor}/**". As a parameter, that name would stand for the whole site.
 var oneFolder = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^/\{\w+\}/\*{0,2}$`) })
 
 const (
