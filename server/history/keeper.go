@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"sync"
 	"time"
 
 	"pogod/internal/clock"
@@ -55,15 +56,14 @@ func Open(dir *datadir.Dir, c clock.Clock, log *slog.Logger) *Keeper {
 func (k *Keeper) Run(life context.Context, from Source) {
 	h := k.History
 
-	saved := make(chan struct{})
-	defer func() { <-saved }()
-	go func() { // ended by life; it is apart, so that a slow disk makes no hole
-		defer close(saved)
+	var saving sync.WaitGroup
+	defer saving.Wait()
+	saving.Go(func() { // ended by life; it is apart, so that a slow disk makes no hole
 		for pause := saveAtMostEvery; wake.Wait(life, time.After(pause)); {
 			bySize := time.Duration(k.saveOrWarn()/savedPerMinute) * time.Minute
 			pause = min(max(bySize, saveAtMostEvery), saveAtLeastEvery)
 		}
-	}()
+	})
 
 	var backlogs []queue.Backlog
 	for ticks := time.Tick(time.Second); life.Err() == nil; {

@@ -192,13 +192,17 @@ func (p *pool) take(ctx context.Context, unawaited *quota) (*process, error) {
 	place := p.waiting.PushBack(got)
 	p.mu.Unlock()
 
-	if c, err := awaitProcess(got, ctx.Done()); !errors.Is(err, errGaveUp) {
-		return c, err
+	select {
+	case c := <-got:
+		return orDown(c)
+	case <-ctx.Done():
 	}
 	if unawaited.take(1) {
 		defer unawaited.give(1)
-		if c, err := awaitProcess(got, p.closed); !errors.Is(err, errGaveUp) {
-			return c, err
+		select {
+		case c := <-got:
+			return orDown(c)
+		case <-p.closed:
 		}
 	}
 
@@ -215,20 +219,12 @@ func (p *pool) take(ctx context.Context, unawaited *quota) (*process, error) {
 	return nil, ctx.Err()
 }
 
-// errGaveUp is returned by awaitProcess when the request waits no longer.
-var errGaveUp = errors.New("front: the request has given up")
-
-// awaitProcess waits at a place in the queue until giveUp is closed.
-func awaitProcess(place <-chan *process, giveUp <-chan struct{}) (*process, error) {
-	select {
-	case c := <-place:
-		if c == nil {
-			return nil, errDown
-		}
-		return c, nil
-	case <-giveUp:
-		return nil, errGaveUp
+// orDown reads what a waiting request has got: nil is a refusal.
+func orDown(c *process) (*process, error) {
+	if c == nil {
+		return nil, errDown
 	}
+	return c, nil
 }
 
 // free takes back a process that is ready for a request.

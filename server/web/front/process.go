@@ -73,15 +73,13 @@ func (c *process) abort(x *exchange) {
 
 // abortWhen calls abort when closed is closed or the time is over, unless the answer has ended by then.
 func (c *process) abortWhen(x *exchange, closed <-chan struct{}, within time.Duration) {
-	late := time.NewTimer(within)
-	defer late.Stop()
-
+	late := time.After(within)
 	for _, _, now := x.next(); now == coming; _, _, now = x.next() {
 		select {
 		case <-x.changed:
 			continue
 		case <-closed:
-		case <-late.C:
+		case <-late:
 		}
 		c.abort(x)
 		return

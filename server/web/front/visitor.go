@@ -28,11 +28,8 @@ type visitors struct {
 
 // enter returns the visitor that r comes from. Call leave when nothing is kept for r any more.
 func (p *Pages) enter(r *http.Request) *visitor {
-	address, bits := clientOf(r).Unmap(), 32
-	if address.Is6() {
-		bits = 64
-	}
-	network, _ := address.Prefix(bits) // clients without an address are one visitor
+	address := clientOf(r).Unmap()
+	network, _ := address.Prefix(min(address.BitLen(), 64)) // clients without an address are one visitor
 
 	p.visitors.mu.Lock()
 	defer p.visitors.mu.Unlock()
