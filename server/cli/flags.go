@@ -12,7 +12,7 @@ import (
 	"pogod/server/cli/console"
 )
 
-// rewriters has the rewriting for each of pflag's types that package typed reads.
+// rewriters has the rewriting for each of pflag's types that package parse reads.
 var rewriters = map[string]func(string) (string, error){
 	"bool":          printed(parse.Bool),
 	"int":           printed(parse.Integer),

@@ -90,7 +90,7 @@ func allReasons(ctx context.Context, q *ask.Question, filter url.Values) error {
 	return nil
 }
 
-// countReasons asks until the count is complete, or until it has gone on for askTimeout.
+// countReasons asks until the count is complete, or until it has gone on for remote.ShortTimeout.
 func countReasons(ctx context.Context, q *ask.Question, filter url.Values) (api.JobReasons, error) {
 	const pause = 20 * time.Millisecond
 	c := remote.To(api.ListAllReasons).With(filter.Encode()).Expecting("reasons")
