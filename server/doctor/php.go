@@ -38,12 +38,12 @@ func (p *checker) php(ctx context.Context) {
 	}
 
 	out, err := p.runPHP(ctx, "-r", about)
-	begin := strings.IndexByte(out, '{')
+	begin := strings.LastIndex(out, `{"version":`) // warnings may come before it, and after it
 	var v struct {
 		Version    string
 		Extensions []string
 	}
-	if err != nil || begin < 0 || json.Unmarshal([]byte(out[begin:strings.LastIndexByte(out, '}')+1]), &v) != nil {
+	if err != nil || begin < 0 || json.NewDecoder(strings.NewReader(out[begin:])).Decode(&v) != nil {
 		p.problem(check, "build pogod again with \"make build\", or fix php.ini: \"pogod php -v\" shows it",
 			"the php command line does not run: %v %s", err, line(out))
 		return
