@@ -84,8 +84,8 @@ func printClock(w io.Writer, c *api.Clock, _ time.Time, p view.Paint) {
 
 	var rows [][]view.Cell
 	for _, n := range c.Nodes {
-		vote, offset, err, measured := view.Plain("voter"), view.Styled("-",
-			view.Dim), view.Plain("not recently"), view.Plain("not lately")
+		vote, measured := view.Plain("voter"), view.Plain("not recently")
+		offset, err := view.Styled("-", view.Dim), view.Styled("-", view.Dim)
 		if !n.Voter {
 			vote = view.Styled("does not count", view.Dim)
 		}
