@@ -12,47 +12,35 @@ import (
 )
 
 // forecasts says when backlogs will clear.
-type forecasts struct {
-	status   QueueStatus
-	readings *readings
-	unserved func() []string
-	history  *history.History
-	views    *call.Views
-}
-
-func (h forecasts) handlers() []call.Handler {
-	return []call.Handler{call.Encoded(api.ListForecasts, h.list)}
-}
-
-func (h forecasts) list(c *call.Call) (call.JSON[api.ForecastList], error) {
+func (s *subject) forecasts(c *call.Call) (call.JSON[api.ForecastList], error) {
 	var name string
 	aName := func(text string) (string, bool) { return text, text != "" }
 	if err := call.ReadOnce(c, "queue", "the name of a queue", &name, aName); err != nil {
 		return nil, err
 	}
 	if name != "" {
-		q, err := h.status.Queue(c.Ctx, name)
+		q, err := s.Status.Queue(c.Ctx, name)
 		if err != nil {
 			return nil, call.Refused("queue "+name, err)
 		}
-		return call.Encode(h.of([]*api.Queue{&q}), nil)
+		return call.Encode(s.forecastsOf([]*api.Queue{&q}), nil)
 	}
 
-	seen, err := h.readings.get(c.Ctx)
+	seen, err := s.seenQueues(c.Ctx)
 	if err != nil {
 		return nil, err
 	}
-	return call.Show(c, h.views, call.View{Version: seen.reading}, func() (api.ForecastList, time.Duration, error) {
-		return h.of(seen.byName), call.FreshFor, nil
+	return call.Show(c, s.Views, call.View{Version: seen.reading}, func() (api.ForecastList, time.Duration, error) {
+		return s.forecastsOf(seen.byName), call.FreshFor, nil
 	})
 }
 
-func (h forecasts) of(queues []*api.Queue) api.ForecastList {
+func (s *subject) forecastsOf(queues []*api.Queue) api.ForecastList {
 	waiting := slices.DeleteFunc(slices.Clone(queues), func(q *api.Queue) bool { return q.Pending == 0 })
 	slices.SortStableFunc(waiting, func(a, b *api.Queue) int { return cmp.Compare(b.Pending, a.Pending) })
 
 	doc := api.ForecastList{Forecasts: []api.Forecast{}, Total: len(waiting)}
-	trendOf, unserved := h.history.Trends(), h.unserved()
+	trendOf, unserved := s.History.Trends(), s.Unserved()
 	for _, q := range waiting[:min(len(waiting), history.MaxRows)] {
 		doc.Forecasts = append(doc.Forecasts, forecastOf(q, trendOf(q.Queue, q.Pending), unserved))
 	}

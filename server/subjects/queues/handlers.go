@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"pogod/internal/lists"
-	"pogod/internal/recent"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/server/api"
@@ -36,72 +35,69 @@ type QueueStatus interface {
 	QueuesNow() ([]api.Queue, error)
 }
 
-// queues shows, limits and removes one queue.
-type queues struct {
-	client      Client
-	status      QueueStatus
-	removeBench func(ctx context.Context, name string) error
-	views       *call.Views
-	largest     *recent.Cache[string, api.GroupList] // by queue
-}
-
-func (h queues) handlers() []call.Handler {
+func (s *subject) handlers() []call.Handler {
 	return []call.Handler{
-		call.Answer(api.GetQueue, h.queue),
-		call.Answer(api.RemoveQueue, h.remove),
-		call.WithBody(api.PauseQueue, h.pause),
-		call.WithBody(api.ResumeQueue, h.resume),
-		call.WithBody(api.OverrideLimits, h.setLimits),
-		call.Answer(api.EndOverride, h.endLimits),
-		call.Answer(api.ListGroups, h.groups),
+		call.Answer(api.GetQueue, s.queue),
+		call.Answer(api.RemoveQueue, s.remove),
+		call.WithBody(api.PauseQueue, s.pause),
+		call.WithBody(api.ResumeQueue, s.resume),
+		call.WithBody(api.OverrideLimits, s.setLimits),
+		call.Answer(api.EndOverride, s.endLimits),
+		call.Answer(api.ListGroups, s.groups),
+
+		call.Encoded(api.ListQueues, s.queueList),
+		call.Encoded(api.ListForecasts, s.forecasts),
+		call.Encoded(api.GetHistory, s.historyPlot),
+		call.Encoded(api.GetHistoryByName, historyTable(s.History.Names)),
+		call.Encoded(api.GetHistoryByQueue, historyTable(s.History.Queues)),
 	}
 }
 
-func (h queues) queue(c *call.Call) (api.Queue, error) {
-	q, err := h.status.Queue(c.Ctx, c.Name)
+func (s *subject) queue(c *call.Call) (api.Queue, error) {
+	q, err := s.Status.Queue(c.Ctx, c.Name)
 	return q, call.Refused(c.Subject, err)
 }
 
-func (h queues) remove(c *call.Call) (api.Gone, error) {
-	remove := h.client.Remove
+func (s *subject) remove(c *call.Call) (api.Gone, error) {
+	remove := s.Client.Remove
 	if queue.IsBench(c.Name) {
-		remove = h.removeBench
+		remove = s.RemoveBench
 	}
 	return api.Gone{Queue: c.Name, Removed: true}, call.Refused(c.Subject, remove(c.Ctx, c.Name))
 }
 
-func (h queues) pause(c *call.Call, asked api.Pause) (doc api.Paused, err error) {
+func (s *subject) pause(c *call.Call, asked api.Pause) (doc api.Paused, err error) {
 	group, d := string(asked.Group), call.Duration(asked.For)
 	switch {
 	case group != "" && d == 0:
 		return doc, call.BadArgument(errors.New(`a group is paused for a time: give "for", in seconds above 0`))
 	case group != "":
-		err = h.client.HoldGroup(c.Ctx, c.Name, group, d)
+		err = s.Client.HoldGroup(c.Ctx, c.Name, group, d)
 	case d > 0:
-		err = h.client.PauseFor(c.Ctx, c.Name, d)
+		err = s.Client.PauseFor(c.Ctx, c.Name, d)
 	default:
-		err = h.client.Pause(c.Ctx, c.Name)
+		err = s.Client.Pause(c.Ctx, c.Name)
 	}
 	return api.Paused{Queue: c.Name, Paused: true, Group: group, For: d.Seconds()}, call.Refused(c.Subject, err)
 }
 
-func (h queues) resume(c *call.Call, asked api.Resume) (_ api.Paused, err error) {
+func (s *subject) resume(c *call.Call, asked api.Resume) (_ api.Paused, err error) {
 	group := string(asked.Group)
 	if group != "" {
-		err = h.client.ResumeGroup(c.Ctx, c.Name, group)
+		err = s.Client.ResumeGroup(c.Ctx, c.Name, group)
 	} else {
-		err = h.client.Resume(c.Ctx, c.Name)
+		err = s.Client.Resume(c.Ctx, c.Name)
 	}
 	return api.Paused{Queue: c.Name, Group: group}, call.Refused(c.Subject, err)
 }
 
-func (h queues) setLimits(c *call.Call, asked api.Override) (api.Queue, error) {
+func (s *subject) setLimits(c *call.Call, asked api.Override) (api.Queue, error) {
 	o, err := overrideOf(asked)
 	if err != nil {
 		return api.Queue{}, call.BadArgument(err)
 	}
 	c.Record("limits", string(c.Body))
-	return h.override(c, o, call.Duration(asked.For))
+	return s.override(c, o, call.Duration(asked.For))
 }
 
 func overrideOf(asked api.Override) (queue.Override, error) {
@@ -130,30 +126,32 @@ func parseRate(name string, text *api.Rate, to **queue.Rate) error {
 	return nil
 }
 
-func (h queues) endLimits(c *call.Call) (api.Queue, error) { return h.override(c, queue.Override{}, 0) }
+func (s *subject) endLimits(c *call.Call) (api.Queue, error) {
+	return s.override(c, queue.Override{}, 0)
+}
 
-func (h queues) override(c *call.Call, o queue.Override, d time.Duration) (api.Queue, error) {
-	if err := h.client.Override(c.Ctx, c.Name, o, d); err != nil {
+func (s *subject) override(c *call.Call, o queue.Override, d time.Duration) (api.Queue, error) {
+	if err := s.Client.Override(c.Ctx, c.Name, o, d); err != nil {
 		return api.Queue{}, call.Refusal(c.Subject, err)
 	}
-	q, err := h.status.Queue(c.Ctx, c.Name)
+	q, err := s.Status.Queue(c.Ctx, c.Name)
 	return q, call.Refused(c.Subject+", after its limits were changed", err)
 }
 
-func (h queues) groups(c *call.Call) (api.GroupList, error) {
+func (s *subject) groups(c *call.Call) (api.GroupList, error) {
 	limit := uint64(call.DefaultPage)
 	if err := call.ReadLimit(c, &limit); err != nil {
 		return api.GroupList{}, err
 	}
 
 	// One reading serves every limit.
-	version := h.views.Changes()
-	doc, err := h.largest.Get(c.Ctx, c.Name, version, func() (api.GroupList, time.Duration, error) {
-		q, err := h.status.Queue(c.Ctx, c.Name)
+	version := s.Views.Changes()
+	doc, err := s.largest.Get(c.Ctx, c.Name, version, func() (api.GroupList, time.Duration, error) {
+		q, err := s.Status.Queue(c.Ctx, c.Name)
 		if err != nil {
 			return api.GroupList{}, 0, err
 		}
-		largest, err := h.client.Groups(c.Ctx, c.Name, call.MaxPage)
+		largest, err := s.Client.Groups(c.Ctx, c.Name, call.MaxPage)
 		total := max(q.Groups, uint64(len(largest))) // some may have come in between
 		read := api.GroupList{Queue: c.Name, At: time.Now().UTC(), Total: total, Groups: lists.OrEmpty(largest)}
 		return read, groupsFreshFor(total), err

@@ -12,27 +12,14 @@ import (
 	"pogod/server/call"
 )
 
-// queueLists lists the queues, whole or by pages.
-type queueLists struct {
-	ready    func() error
-	status   QueueStatus
-	readings *readings
-	views    *call.Views
-}
-
-func (h queueLists) handlers() []call.Handler {
-	return []call.Handler{
-		call.Encoded(api.ListQueues, h.queueList),
-	}
-}
-
 // queuePage says which queues a list has.
 type queuePage struct {
 	match, order  string
 	offset, limit uint64 // limit 0: all
 }
 
-func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
+// queueList lists the queues, whole or by pages.
+func (s *subject) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	var p queuePage
 	var name string
 	anyName := func(text string) (string, bool) { return text, true }
@@ -55,11 +42,11 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	var all []api.Queue
 	switch {
 	case p.order == "configured" || name != "":
-		all, err = h.status.QueuesAsConfigured(c.Ctx, name)
+		all, err = s.Status.QueuesAsConfigured(c.Ctx, name)
 	case p.limit == 0:
-		all, err = h.status.Queues(c.Ctx)
+		all, err = s.Status.Queues(c.Ctx)
 	default:
-		return h.sharedQueuePage(c, p)
+		return s.sharedQueuePage(c, p)
 	}
 
 	ordered := pointers(all)
@@ -69,16 +56,16 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	case "wait":
 		slices.SortFunc(ordered, byWait)
 	}
-	return call.Encode(p.of(ordered, h.ready() == nil), call.Refused("the queues", err))
+	return call.Encode(p.of(ordered, s.Ready() == nil), call.Refused("the queues", err))
 }
 
-func (h queueLists) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.QueueList], error) {
-	seen, err := h.readings.get(c.Ctx)
+func (s *subject) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.QueueList], error) {
+	seen, err := s.seenQueues(c.Ctx)
 	if err != nil {
 		return nil, err
 	}
 	which := call.View{Search: fmt.Sprintf("%#v", p), Version: seen.reading}
-	return call.Show(c, h.views, which, func() (api.QueueList, time.Duration, error) {
+	return call.Show(c, s.Views, which, func() (api.QueueList, time.Duration, error) {
 		all := seen.byName
 		switch p.order {
 		case "load":
@@ -86,7 +73,7 @@ func (h queueLists) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.Qu
 		case "wait":
 			all = seen.byWait()
 		}
-		return p.of(all, h.ready() == nil), call.FreshFor, nil
+		return p.of(all, s.Ready() == nil), call.FreshFor, nil
 	})
 }
 

@@ -35,7 +35,7 @@ func (s *subject) status(ctx context.Context, st *api.Status) (err error) {
 }
 
 func (s *subject) overview(ctx context.Context, o *api.Overview) error {
-	seen, err := s.readings.get(ctx)
+	seen, err := s.seenQueues(ctx)
 	if err != nil {
 		return err
 	}

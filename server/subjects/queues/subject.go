@@ -4,7 +4,7 @@ package queues
 import (
 	"context"
 	"log/slog"
-	"slices"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/recent"
@@ -37,8 +37,9 @@ type Config struct {
 
 type subject struct {
 	Config
-	readings *readings
-	groups   recent.Cache[string, api.GroupList]
+	seen     recent.Cache[struct{}, *seenQueues]
+	readings atomic.Uint64                       // how many seen has had
+	largest  recent.Cache[string, api.GroupList] // by queue
 
 	ofCounts, ofHistory subjects.Last[[]subjects.Problem]
 	laggedAt            subjects.Last[time.Time] // of the last status that did
@@ -49,18 +50,9 @@ type subject struct {
 
 // New returns the subject.
 func New(cfg Config) subjects.Subject {
-	s := &subject{Config: cfg, readings: &readings{status: cfg.Status, views: cfg.Views}}
+	s := &subject{Config: cfg}
 	return subjects.Subject{
 		Handlers: s.handlers, Status: s.status, Overview: s.overview, Metrics: cfg.putMetrics,
 		Problems: s.problems, Posted: []*subjects.Kind{longWait, manyFail}, Check: s.count, Survey: s.survey,
 	}
-}
-
-func (s *subject) handlers() []call.Handler {
-	return slices.Concat(
-		queues{s.Client, s.Status, s.RemoveBench, s.Views, &s.groups}.handlers(),
-		queueLists{s.Ready, s.Status, s.readings, s.Views}.handlers(),
-		forecasts{s.Status, s.readings, s.Unserved, s.History, s.Views}.handlers(),
-		timelines{s.History}.handlers(),
-	)
 }

@@ -8,25 +8,12 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/parse"
-	"pogod/server/api"
 	"pogod/server/call"
 	"pogod/server/history"
 )
 
-// timelines shows what this node has recorded of jobs.
-type timelines struct {
-	history *history.History
-}
-
-func (h timelines) handlers() []call.Handler {
-	return []call.Handler{
-		call.Encoded(api.GetHistory, h.historyPlot),
-		call.Encoded(api.GetHistoryByName, historyTable(h.history.Names)),
-		call.Encoded(api.GetHistoryByQueue, historyTable(h.history.Queues)),
-	}
-}
-
-func (h timelines) historyPlot(c *call.Call) (call.JSON[history.Plot], error) {
+// historyPlot shows what this node has recorded of jobs.
+func (s *subject) historyPlot(c *call.Call) (call.JSON[history.Plot], error) {
 	aQueue := func(text string) (string, bool) {
 		return text, text == "" || parse.CheckName(strings.TrimPrefix(text, command.RunQueues)) == nil
 	}
@@ -43,7 +30,7 @@ func (h timelines) historyPlot(c *call.Call) (call.JSON[history.Plot], error) {
 	case q.Unnamed && (q.Queue == "" || q.Name != ""):
 		return nil, call.BadRequest("unnamed selects the jobs without a name in one queue: give queue, and no name")
 	}
-	return []byte(h.history.Plot(q)), nil
+	return []byte(s.History.Plot(q)), nil
 }
 
 func historyTable(table func(history.Range, int) json.RawMessage) func(*call.Call) (call.JSON[history.Table], error) {

@@ -13,49 +13,35 @@ import (
 	"pogod/server/call"
 )
 
-// backfills pushes the jobs of past slots.
-type backfills struct {
-	cron      Cron
-	timetable Timetable
-	catchUp   func(context.Context) error // a node that lags does not know which slots were missed
-}
-
-func (h backfills) handlers() []call.Handler {
-	return []call.Handler{
-		call.Answer(api.ListMissedSlots, h.missedSlots),
-		call.Answer(api.BackfillSchedule, h.backfill),
-		call.Answer(api.BackfillMissedSlots, h.backfillMissed),
-	}
-}
-
 // missedWithin is how long the list of missed slots waits for the leader's state.
 const missedWithin = 2 * time.Second
 
-func (h backfills) missedSlots(c *call.Call) (api.MissedSlots, error) {
+func (s *subject) missedSlots(c *call.Call) (api.MissedSlots, error) {
 	soon, cancel := context.WithTimeout(c.Ctx, missedWithin)
 	defer cancel()
-	_ = h.catchUp(soon) // without a leader, the node answers from its own state, as for any read
+	_ = s.CatchUp(soon) // without a leader, the node answers from its own state, as for any read
 
-	first, more, err := h.cron.Missed(c.Ctx, c.Name)
+	first, more, err := s.Cron.Missed(c.Ctx, c.Name)
 	return api.MissedSlots{Schedule: c.Name, Slots: lists.OrEmpty(first), More: more}, call.Refused(c.Subject, err)
 }
 
-func (h backfills) backfill(c *call.Call) (api.Backfilled, error) {
-	return h.backfillBy(c, h.cron.Backfill)
+func (s *subject) backfill(c *call.Call) (api.Backfilled, error) {
+	return s.backfillBy(c, s.Cron.Backfill)
 }
 
-func (h backfills) backfillMissed(c *call.Call) (api.Backfilled, error) {
-	return h.backfillBy(c, h.cron.BackfillMissed)
+func (s *subject) backfillMissed(c *call.Call) (api.Backfilled, error) {
+	return s.backfillBy(c, s.Cron.BackfillMissed)
 }
 
-func (h backfills) backfillBy(
+// backfillBy pushes the jobs of past slots.
+func (s *subject) backfillBy(
 	c *call.Call, push func(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error),
 ) (api.Backfilled, error) {
-	from, to, err := h.backfillRange(c)
+	from, to, err := s.backfillRange(c)
 	if err != nil {
 		return api.Backfilled{}, err
 	}
-	if err := h.catchUp(c.Ctx); err != nil {
+	if err := s.CatchUp(c.Ctx); err != nil { // a node that lags does not know which slots were missed
 		return api.Backfilled{}, call.RefusedForLag(c.Subject, err)
 	}
 
@@ -65,7 +51,7 @@ func (h backfills) backfillBy(
 }
 
 // backfillRange reads from and to. A time without a zone is in the schedule's, and to includes all of a day.
-func (h backfills) backfillRange(c *call.Call) (from, to time.Time, err error) {
+func (s *subject) backfillRange(c *call.Call) (from, to time.Time, err error) {
 	first, err := parse.Time(c.Query("from"))
 	if err != nil {
 		return from, to, call.BadRequest("from %v", err)
@@ -78,7 +64,7 @@ func (h backfills) backfillRange(c *call.Call) (from, to time.Time, err error) {
 	from, to = first.Time, last.Time
 	zone := time.UTC
 	if !first.HasZone || !last.HasZone {
-		zone, err = h.scheduleZone(c)
+		zone, err = s.scheduleZone(c)
 		if err != nil {
 			return from, to, err
 		}
@@ -105,8 +91,8 @@ func (h backfills) backfillRange(c *call.Call) (from, to time.Time, err error) {
 }
 
 // scheduleZone is UTC for a schedule that does not exist, or whose zone this node lacks. Backfill refuses both.
-func (h backfills) scheduleZone(c *call.Call) (*time.Location, error) {
-	all, err := h.timetable.Schedules(c.Ctx)
+func (s *subject) scheduleZone(c *call.Call) (*time.Location, error) {
+	all, err := s.Timetable.Schedules(c.Ctx)
 	if i := slices.IndexFunc(all, func(x api.Schedule) bool { return x.Name == c.Name }); i >= 0 {
 		if zone, err := time.LoadLocation(all[i].Timezone); err == nil {
 			return zone, nil

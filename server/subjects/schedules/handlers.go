@@ -29,22 +29,25 @@ type Timetable interface {
 	Upcoming(ctx context.Context, from time.Time, step time.Duration, steps int) ([]api.UpcomingSlots, error)
 }
 
-// schedules shows, runs and pauses schedules.
-type schedules struct {
-	cron      Cron
-	timetable Timetable
-	views     *call.Views
-}
-
-func (h schedules) handlers() []call.Handler {
+func (s *subject) handlers() []call.Handler {
 	return []call.Handler{
-		call.Encoded(api.ListSchedules, h.scheduleList),
-		call.Encoded(api.ListUpcomingSlots, h.upcoming),
-		call.Answer(api.ListNextSlots, h.nextSlots),
-		call.Answer(api.ListRuns, h.history),
-		call.Answer(api.RunSchedule, h.runSchedule),
-		call.Answer(api.PauseSchedule, h.pauseSchedule),
-		call.Answer(api.ResumeSchedule, h.resumeSchedule),
+		call.Encoded(api.ListSchedules, s.scheduleList),
+		call.Encoded(api.ListUpcomingSlots, s.upcoming),
+		call.Answer(api.ListNextSlots, s.nextSlots),
+		call.Answer(api.ListRuns, s.history),
+		call.Answer(api.RunSchedule, s.runSchedule),
+		call.Answer(api.PauseSchedule, s.pauseSchedule),
+		call.Answer(api.ResumeSchedule, s.resumeSchedule),
+
+		call.Answer(api.ListMissedSlots, s.missedSlots),
+		call.Answer(api.BackfillSchedule, s.backfill),
+		call.Answer(api.BackfillMissedSlots, s.backfillMissed),
+
+		call.Answer(api.ListScheduledTasks, s.taskList),
+		call.Answer(api.GetScheduledTask, s.taskHistory),
+		call.Answer(api.ForgetScheduledTask, s.forgetTask),
+		call.WithReader(api.ReportScheduledTasks, readTaskReport, s.reportTasks),
+		call.WithReader(api.ReportRemoteTasks, readTaskReport, s.reportRemoteTasks),
 	}
 }
 
@@ -61,10 +64,10 @@ const (
 	goodPerSlot = time.Millisecond
 )
 
-func (h schedules) scheduleList(c *call.Call) (call.JSON[api.ScheduleList], error) {
-	current := call.View{Version: h.views.Changes()}
-	return call.Show(c, h.views, current, func() (_ api.ScheduleList, good time.Duration, _ error) {
-		all, err := h.timetable.Schedules(c.Ctx)
+func (s *subject) scheduleList(c *call.Call) (call.JSON[api.ScheduleList], error) {
+	current := call.View{Version: s.Views.Changes()}
+	return call.Show(c, s.Views, current, func() (_ api.ScheduleList, good time.Duration, _ error) {
+		all, err := s.Timetable.Schedules(c.Ctx)
 		if len(all) > fewSchedules {
 			good = call.FreshFor
 		}
@@ -72,10 +75,10 @@ func (h schedules) scheduleList(c *call.Call) (call.JSON[api.ScheduleList], erro
 	})
 }
 
-func (h schedules) upcoming(c *call.Call) (call.JSON[api.Upcoming], error) {
-	return call.Show(c, h.views, call.View{Version: h.views.Changes()}, func() (api.Upcoming, time.Duration, error) {
+func (s *subject) upcoming(c *call.Call) (call.JSON[api.Upcoming], error) {
+	return call.Show(c, s.Views, call.View{Version: s.Views.Changes()}, func() (api.Upcoming, time.Duration, error) {
 		from := time.Now().Truncate(quarter)
-		all, err := h.timetable.Upcoming(c.Ctx, from, quarter, quartersPerDay)
+		all, err := s.Timetable.Upcoming(c.Ctx, from, quarter, quartersPerDay)
 
 		good := call.FreshFor
 		for _, x := range all {
@@ -86,29 +89,29 @@ func (h schedules) upcoming(c *call.Call) (call.JSON[api.Upcoming], error) {
 	})
 }
 
-func (h schedules) nextSlots(c *call.Call) (api.NextSlots, error) {
+func (s *subject) nextSlots(c *call.Call) (api.NextSlots, error) {
 	limit := uint64(defaultSlots)
 	if err := call.ReadLimit(c, &limit); err != nil {
 		return api.NextSlots{}, err
 	}
-	next, err := h.cron.Next(c.Ctx, c.Name, int(limit))
+	next, err := s.Cron.Next(c.Ctx, c.Name, int(limit))
 	return api.NextSlots{Schedule: c.Name, Next: lists.OrEmpty(next)}, call.Refused(c.Subject, err)
 }
 
-func (h schedules) history(c *call.Call) (api.ScheduleHistory, error) {
-	runs, err := h.timetable.History(c.Ctx, c.Name)
+func (s *subject) history(c *call.Call) (api.ScheduleHistory, error) {
+	runs, err := s.Timetable.History(c.Ctx, c.Name)
 	return api.ScheduleHistory{Schedule: c.Name, Runs: lists.OrEmpty(runs)}, call.Refused(c.Subject, err)
 }
 
-func (h schedules) runSchedule(c *call.Call) (api.ScheduleRun, error) {
-	id, err := h.cron.Run(c.Ctx, c.Name)
+func (s *subject) runSchedule(c *call.Call) (api.ScheduleRun, error) {
+	id, err := s.Cron.Run(c.Ctx, c.Name)
 	return api.ScheduleRun{Schedule: c.Name, ID: id.String()}, call.Refused(c.Subject, err)
 }
 
-func (h schedules) pauseSchedule(c *call.Call) (api.SchedulePaused, error) {
-	return api.SchedulePaused{Schedule: c.Name, Paused: true}, call.Refused(c.Subject, h.cron.Pause(c.Ctx, c.Name))
+func (s *subject) pauseSchedule(c *call.Call) (api.SchedulePaused, error) {
+	return api.SchedulePaused{Schedule: c.Name, Paused: true}, call.Refused(c.Subject, s.Cron.Pause(c.Ctx, c.Name))
 }
 
-func (h schedules) resumeSchedule(c *call.Call) (api.SchedulePaused, error) {
-	return api.SchedulePaused{Schedule: c.Name, Paused: false}, call.Refused(c.Subject, h.cron.Resume(c.Ctx, c.Name))
+func (s *subject) resumeSchedule(c *call.Call) (api.SchedulePaused, error) {
+	return api.SchedulePaused{Schedule: c.Name, Paused: false}, call.Refused(c.Subject, s.Cron.Resume(c.Ctx, c.Name))
 }

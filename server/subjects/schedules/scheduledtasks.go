@@ -22,19 +22,6 @@ type ScheduledTasks interface {
 	Report(ctx context.Context, r scheduled.Report) (leftOut int, err error)
 }
 
-// scheduledTasks takes an application's reports of its scheduled tasks, and shows them.
-type scheduledTasks struct{ tasks ScheduledTasks }
-
-func (h scheduledTasks) handlers() []call.Handler {
-	return []call.Handler{
-		call.Answer(api.ListScheduledTasks, h.list),
-		call.Answer(api.GetScheduledTask, h.history),
-		call.Answer(api.ForgetScheduledTask, h.forget),
-		call.WithReader(api.ReportScheduledTasks, readTaskReport, h.report),
-		call.WithReader(api.ReportRemoteTasks, readTaskReport, h.reportRemote),
-	}
-}
-
 // taskFilter says which tasks a list has.
 type taskFilter struct {
 	schedule string
@@ -49,7 +36,7 @@ func (f taskFilter) keeps(t *scheduled.Status) bool {
 	return f.match == "" || t.ID == f.match || has(t.Name) || has(t.Detail)
 }
 
-func (h scheduledTasks) list(c *call.Call) (api.ScheduledTaskList, error) {
+func (s *subject) taskList(c *call.Call) (api.ScheduledTaskList, error) {
 	var filter taskFilter
 	var offset uint64
 	limit := uint64(scheduled.MaxTasks)
@@ -60,30 +47,30 @@ func (h scheduledTasks) list(c *call.Call) (api.ScheduledTaskList, error) {
 		return api.ScheduledTaskList{}, err
 	}
 
-	all, full, err := h.tasks.Select(c.Ctx, filter.keeps)
+	all, full, err := s.Tasks.Select(c.Ctx, filter.keeps)
 	total := uint64(len(all))
 	page := all[min(offset, total):min(offset+limit, total)]
 	doc := api.ScheduledTaskList{Tasks: lists.Map(page, ScheduledTaskDoc), Total: len(all), Full: full}
 	return doc, call.Refused("the scheduled tasks", err)
 }
 
-func (h scheduledTasks) history(c *call.Call) (api.ScheduledTaskHistory, error) {
-	history, err := h.tasks.History(c.Ctx, c.Name)
+func (s *subject) taskHistory(c *call.Call) (api.ScheduledTaskHistory, error) {
+	history, err := s.Tasks.History(c.Ctx, c.Name)
 	return TaskHistoryDoc(history), call.Refused(c.Subject, err)
 }
 
-func (h scheduledTasks) forget(c *call.Call) (api.ForgottenTask, error) {
-	return api.ForgottenTask{ID: c.Name}, call.Refused(c.Subject, h.tasks.Forget(c.Ctx, c.Name))
+func (s *subject) forgetTask(c *call.Call) (api.ForgottenTask, error) {
+	return api.ForgottenTask{ID: c.Name}, call.Refused(c.Subject, s.Tasks.Forget(c.Ctx, c.Name))
 }
 
-func (h scheduledTasks) report(c *call.Call, r scheduled.Report) (api.TaskReported, error) {
-	leftOut, err := h.tasks.Report(c.Ctx, r)
+func (s *subject) reportTasks(c *call.Call, r scheduled.Report) (api.TaskReported, error) {
+	leftOut, err := s.Tasks.Report(c.Ctx, r)
 	return api.TaskReported{LeftOut: leftOut}, call.Refused(c.Subject, err)
 }
 
-func (h scheduledTasks) reportRemote(c *call.Call, r scheduled.Report) (api.TaskReported, error) {
+func (s *subject) reportRemoteTasks(c *call.Call, r scheduled.Report) (api.TaskReported, error) {
 	r.Schedule = scheduled.Remote(r.Schedule)
-	return h.report(c, r)
+	return s.reportTasks(c, r)
 }
 
 // mostReportValues bounds the memory that decoding takes. It has room for four times the tasks that can be listed.

@@ -4,7 +4,6 @@ package schedules
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"pogod/cron"
@@ -48,11 +47,7 @@ type subject struct {
 func New(cfg Config) subjects.Subject {
 	s := &subject{Config: cfg}
 	return subjects.Subject{
-		Handlers: func() []call.Handler {
-			return slices.Concat(schedules{cfg.Cron, cfg.Timetable, cfg.Views}.handlers(),
-				backfills{cfg.Cron, cfg.Timetable, cfg.CatchUp}.handlers(), scheduledTasks{cfg.Tasks}.handlers())
-		},
-		Status: s.status, Overview: s.overview, Metrics: putMetrics,
+		Handlers: s.handlers, Status: s.status, Overview: s.overview, Metrics: putMetrics,
 		Problems: s.problems, Posted: []*subjects.Kind{failing, missing, taskTrouble}, Check: s.checkZones,
 		Survey: s.survey,
 	}
