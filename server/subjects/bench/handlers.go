@@ -13,24 +13,18 @@ type Bench interface {
 	NewBenchQueue(ctx context.Context) (api.BenchQueue, error)
 }
 
-// benches serves "pogod bench".
-type benches struct {
-	keeper Bench
-	nodes  func(context.Context) []api.NodeView
-}
-
-func (h benches) handlers() []call.Handler {
+func (cfg *Config) handlers() []call.Handler {
 	return []call.Handler{
-		call.Answer(api.CreateBenchQueue, h.newBenchQueue),
-		call.Answer(api.ReadBench, h.freshNodes),
+		call.Answer(api.CreateBenchQueue, cfg.newBenchQueue),
+		call.Answer(api.ReadBench, cfg.freshNodes),
 	}
 }
 
-func (h benches) newBenchQueue(c *call.Call) (api.BenchQueue, error) {
-	q, err := h.keeper.NewBenchQueue(c.Ctx)
+func (cfg *Config) newBenchQueue(c *call.Call) (api.BenchQueue, error) {
+	q, err := cfg.Keeper.NewBenchQueue(c.Ctx)
 	return q, call.Refused("the queue of pogod bench", err)
 }
 
-func (h benches) freshNodes(c *call.Call) (api.NodeList, error) {
-	return api.NodeList{Nodes: lists.OrEmpty(h.nodes(c.Ctx))}, nil
+func (cfg *Config) freshNodes(c *call.Call) (api.NodeList, error) {
+	return api.NodeList{Nodes: lists.OrEmpty(cfg.Nodes(c.Ctx))}, nil
 }

@@ -22,7 +22,7 @@ type Config struct {
 // New returns the subject.
 func New(cfg Config) subjects.Subject {
 	return subjects.Subject{
-		Handlers: benches{cfg.Keeper, cfg.Nodes}.handlers, Run: cfg.Sweep,
+		Handlers: cfg.handlers, Run: cfg.Sweep,
 		Report: func(r *api.Report) error {
 			r.Usage = readUsage(time.Since(cfg.StartedAt), cfg.Syncs())
 			return nil

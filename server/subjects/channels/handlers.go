@@ -29,18 +29,11 @@ type Apps interface {
 	Channels(app, match string, limit int) (_ api.ChannelList, known bool)
 }
 
-// events publishes events, and shows the apps and their channels.
-type events struct {
-	hub   Hub // nil without a [[websocket.app]]
-	apps  Apps
-	views *call.Views
-}
-
-func (h events) handlers() []call.Handler {
+func (s *subject) handlers() []call.Handler {
 	return []call.Handler{
-		call.WithReader(api.PublishEvent, call.FromBody(readEvent), h.publish),
-		call.Encoded(api.ListApps, h.appList),
-		call.Encoded(api.ListChannels, h.channelList),
+		call.WithReader(api.PublishEvent, call.FromBody(readEvent), s.publish),
+		call.Encoded(api.ListApps, s.appList),
+		call.Encoded(api.ListChannels, s.channelList),
 	}
 }
 
@@ -56,11 +49,11 @@ var publishStatus = map[int]int{
 	5: fasthttp.StatusBadRequest,
 }
 
-func (h events) publish(c *call.Call, event wshub.Message) (api.Published, error) {
+func (s *subject) publish(c *call.Call, event wshub.Message) (api.Published, error) {
 	event.App = []byte(c.Name)
 	err := wshub.ErrNoApp
-	if h.hub != nil {
-		err = h.hub.Publish(event)
+	if s.Hub != nil {
+		err = s.Hub.Publish(event)
 	}
 	if err == nil {
 		return api.Published{App: c.Name, Channels: len(event.Channels)}, nil
@@ -106,9 +99,9 @@ func readEvent(body []byte) (e wshub.Message, err error) {
 	return e, err
 }
 
-func (h events) appList(c *call.Call) (call.JSON[api.AppList], error) {
-	return call.Show(c, h.views, call.View{}, func() (api.AppList, time.Duration, error) {
-		doc, channels := h.apps.Apps(), 0
+func (s *subject) appList(c *call.Call) (call.JSON[api.AppList], error) {
+	return call.Show(c, s.Views, call.View{}, func() (api.AppList, time.Duration, error) {
+		doc, channels := s.Apps.Apps(), 0
 		for _, a := range doc.Apps {
 			channels += a.Channels
 		}
@@ -117,15 +110,15 @@ func (h events) appList(c *call.Call) (call.JSON[api.AppList], error) {
 	})
 }
 
-func (h events) channelList(c *call.Call) (call.JSON[api.ChannelList], error) {
+func (s *subject) channelList(c *call.Call) (call.JSON[api.ChannelList], error) {
 	match, limit := "", uint64(call.DefaultPage)
 	if err := cmp.Or(call.ReadMatch(c, &match), call.ReadLimit(c, &limit)); err != nil {
 		return nil, err
 	}
 
 	search := fmt.Sprintf("%q %q %d", c.Name, match, limit)
-	return call.Show(c, h.views, call.View{Search: search}, func() (api.ChannelList, time.Duration, error) {
-		doc, known := h.apps.Channels(c.Name, match, int(limit))
+	return call.Show(c, s.Views, call.View{Search: search}, func() (api.ChannelList, time.Duration, error) {
+		doc, known := s.Apps.Channels(c.Name, match, int(limit))
 		if !known {
 			return doc, 0, call.Fail(fasthttp.StatusNotFound, "%s: no [[websocket.app]] has this id; %s lists them",
 				c.Subject, api.ListApps.Path)

@@ -33,7 +33,7 @@ type subject struct {
 func New(cfg Config) subjects.Subject {
 	s := &subject{Config: cfg}
 	return subjects.Subject{
-		Handlers: events{cfg.Hub, cfg.Apps, cfg.Views}.handlers,
+		Handlers: s.handlers,
 		Status: func(_ context.Context, st *api.Status) error {
 			st.Hub = s.doc()
 			return nil

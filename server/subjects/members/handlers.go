@@ -31,52 +31,52 @@ type Cluster interface {
 	Compare(ctx context.Context, trusted string) (*compare.Result, error)
 }
 
-// members shows and changes the members of the cluster.
-type members struct {
-	cluster Cluster // nil on a single node
-}
-
-func (h members) handlers() []call.Handler {
+func (s *subject) handlers() []call.Handler {
 	return []call.Handler{
-		h.inCluster(call.Answer(api.ListMembers, h.members), call.ErrNoCluster),
-		h.inCluster(call.Answer(api.CreateJoinToken, h.newToken), call.ErrNoCluster),
-		h.inCluster(call.Answer(api.TransferLeadership, h.transfer), call.ErrNoCluster),
-		h.inCluster(call.Answer(api.LeaveCluster, h.leave), call.ErrNoCluster),
-		h.inCluster(call.Answer(api.CompareStates, h.compare), errNothingToCompare),
+		s.inCluster(call.Answer(api.ListMembers, s.members), call.ErrNoCluster),
+		s.inCluster(call.Answer(api.CreateJoinToken, s.newToken), call.ErrNoCluster),
+		s.inCluster(call.Answer(api.TransferLeadership, s.transfer), call.ErrNoCluster),
+		s.inCluster(call.Answer(api.LeaveCluster, s.leave), call.ErrNoCluster),
+		s.inCluster(call.Answer(api.CompareStates, s.compare), errNothingToCompare),
+		call.Answer(api.GetClock, s.clock),
+		call.Answer(api.ResetClock, s.resetClock),
+		call.Encoded(api.ListNodes, s.nodeList),
+		call.Answer(api.GetMembership, s.membership),
 	}
 }
 
 var errNothingToCompare = call.Fail(fasthttp.StatusConflict,
-	`this node is part of no cluster, so there is no other state to compare its own with: "pogod doctor" checks this node`)
+	`this node is part of no cluster, so there is no other state to compare its own with: `+
+		`"pogod doctor" checks this node`)
 
 // inCluster makes a single node answer with that error.
-func (h members) inCluster(handler call.Handler, alone error) call.Handler {
-	if h.cluster == nil {
+func (s *subject) inCluster(handler call.Handler, alone error) call.Handler {
+	if s.Cluster == nil {
 		handler.Serve = func(*call.Call) error { return alone }
 	}
 	return handler
 }
 
-func (h members) members(c *call.Call) (api.Members, error) {
-	all, err := h.cluster.Members(c.Ctx)
+func (s *subject) members(c *call.Call) (api.Members, error) {
+	all, err := s.Cluster.Members(c.Ctx)
 	return api.Members{Members: lists.OrEmpty(all)}, err
 }
 
-func (h members) newToken(c *call.Call) (api.Token, error) {
+func (s *subject) newToken(c *call.Call) (api.Token, error) {
 	var worker bool
 	if err := c.ReadBool("worker", &worker); err != nil {
 		return api.Token{}, err
 	}
-	token, expires, err := h.cluster.NewToken(worker)
+	token, expires, err := s.Cluster.NewToken(worker)
 	return api.Token{Token: token, ExpiresAt: expires.UTC()}, err
 }
 
-func (h members) transfer(c *call.Call) (api.Transferred, error) {
-	leader, err := h.cluster.Transfer(c.Ctx, c.Query("node"))
+func (s *subject) transfer(c *call.Call) (api.Transferred, error) {
+	leader, err := s.Cluster.Transfer(c.Ctx, c.Query("node"))
 	return api.Transferred{Leader: leader}, call.Declined(err)
 }
 
-func (h members) leave(c *call.Call) (api.Left, error) {
+func (s *subject) leave(c *call.Call) (api.Left, error) {
 	var force bool
 	if err := c.ReadBool("force", &force); err != nil {
 		return api.Left{}, err
@@ -88,17 +88,17 @@ func (h members) leave(c *call.Call) (api.Left, error) {
 		ctx, cancel = context.WithTimeout(ctx, api.TransferLeadership.Timeout)
 		defer cancel()
 	}
-	return api.Left{Left: node}, call.Declined(h.cluster.Leave(ctx, node, force))
+	return api.Left{Left: node}, call.Declined(s.Cluster.Leave(ctx, node, force))
 }
 
-func (h members) compare(c *call.Call) (api.Comparison, error) {
+func (s *subject) compare(c *call.Call) (api.Comparison, error) {
 	var trusted string
 	named := func(text string) (string, bool) { return text, text != "" }
 	if err := call.ReadOnce(c, "trust", "the id or the name of a voter", &trusted, named); err != nil {
 		return api.Comparison{}, err
 	}
 
-	r, err := h.cluster.Compare(c.Ctx, trusted)
+	r, err := s.Cluster.Compare(c.Ctx, trusted)
 	if err != nil {
 		return api.Comparison{}, call.ConflictIf(err, compare.ErrRefused)
 	}

@@ -4,7 +4,6 @@ package members
 import (
 	"context"
 	"log/slog"
-	"slices"
 	"time"
 
 	"pogod/internal/recent"
@@ -49,11 +48,7 @@ type subject struct {
 func New(cfg Config) subjects.Subject {
 	s := &subject{Config: cfg}
 	return subjects.Subject{
-		Handlers: func() []call.Handler {
-			return slices.Concat(members{cfg.Cluster}.handlers(), clocks{cfg.Clock, cfg.ResetClock, cfg.Log}.handlers(),
-				[]call.Handler{call.Encoded(api.ListNodes, s.nodeList), call.Answer(api.GetMembership, s.membership)})
-		},
-		Status: s.status, Overview: s.overview, Metrics: Metrics,
+		Handlers: s.handlers, Status: s.status, Overview: s.overview, Metrics: Metrics,
 		Problems: s.problems, Posted: []*subjects.Kind{down, behind, differs}, Check: s.noteHead,
 		Survey: func(_ context.Context, r subjects.Round) error {
 			s.comparisonAt.Set(r.Now)

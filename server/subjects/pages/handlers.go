@@ -18,42 +18,35 @@ type Pages interface {
 	PagesWithin(ctx context.Context, last time.Duration) traffic.RecentPages
 }
 
-// pageViews shows the pages of all members.
-type pageViews struct {
-	pages   Pages
-	history *history.History
-	views   *call.Views
-}
-
-func (h pageViews) handlers() []call.Handler {
+func (s *subject) handlers() []call.Handler {
 	return []call.Handler{
-		call.Encoded(api.GetPages, h.list),
-		call.Encoded(api.GetPageHistory, h.plot),
+		call.Encoded(api.GetPages, s.list),
+		call.Encoded(api.GetPageHistory, s.plot),
 	}
 }
 
-func (h pageViews) list(c *call.Call) (call.JSON[traffic.PageList], error) {
+func (s *subject) list(c *call.Call) (call.JSON[traffic.PageList], error) {
 	q := traffic.Question{Form: traffic.ByRoute, Seconds: history.Hour.Seconds()}
 	err := cmp.Or(call.CheckParameters(c.Parameters(), []string{"since", "route"}),
-		call.ReadOnce(c, "since", call.APastTime, &q, h.questionSince), readPattern(c, &q))
+		call.ReadOnce(c, "since", call.APastTime, &q, s.questionSince), readPattern(c, &q))
 	if err != nil {
 		return nil, err
 	}
-	return showSurvey(c, h, q, func(all traffic.Survey) traffic.PageList { return *all.List() })
+	return showSurvey(c, s, q, func(all traffic.Survey) traffic.PageList { return *all.List() })
 }
 
 // questionSince reads the parameter since. A reload is no time here, because each node has its own.
-func (h pageViews) questionSince(text string) (q traffic.Question, ok bool) {
+func (s *subject) questionSince(text string) (q traffic.Question, ok bool) {
 	if api.ReloadWord(text) == api.SinceReload {
 		return traffic.Question{Form: traffic.SinceReload}, true
 	}
 
-	at, err := call.ReadPast(h.history, text)
+	at, err := call.ReadPast(s.History, text)
 	ago := time.Since(at).Round(time.Second)
 	return traffic.Question{Form: traffic.ByRoute, Seconds: int64(ago.Seconds())}, err == nil && ago >= 0
 }
 
-func (h pageViews) plot(c *call.Call) (call.JSON[api.PageHistory], error) {
+func (s *subject) plot(c *call.Call) (call.JSON[api.PageHistory], error) {
 	var r history.Range
 	q := traffic.Question{Form: traffic.ByStep}
 	err := cmp.Or(call.CheckParameters(c.Parameters(), []string{"range", "route"}), call.ReadRange(c, &r),
@@ -63,8 +56,8 @@ func (h pageViews) plot(c *call.Call) (call.JSON[api.PageHistory], error) {
 	}
 
 	q.Seconds = r.Seconds()
-	return showSurvey(c, h, q, func(all traffic.Survey) api.PageHistory {
-		return api.PageHistory{PagePlot: all.Plot(), Marks: h.history.Marks(r)}
+	return showSurvey(c, s, q, func(all traffic.Survey) api.PageHistory {
+		return api.PageHistory{PagePlot: all.Plot(), Marks: s.History.Marks(r)}
 	})
 }
 
@@ -75,10 +68,10 @@ func readPattern(c *call.Call, q *traffic.Question) error {
 
 // showSurvey shares the members' answers among all who ask the same. Nothing from before a reload is shown after it.
 func showSurvey[A any](
-	c *call.Call, h pageViews, q traffic.Question, sum func(traffic.Survey) A,
+	c *call.Call, s *subject, q traffic.Question, sum func(traffic.Survey) A,
 ) (call.JSON[A], error) {
-	reloaded := uint64(max(h.history.LastReload().UnixMilli(), 0))
-	return call.Show(c, h.views, call.View{Search: fmt.Sprint(q), Version: reloaded}, func() (A, time.Duration, error) {
-		return sum(h.pages.SurveyPages(c.Ctx, q)), call.FreshFor, nil
+	reloaded := uint64(max(s.History.LastReload().UnixMilli(), 0))
+	return call.Show(c, s.Views, call.View{Search: fmt.Sprint(q), Version: reloaded}, func() (A, time.Duration, error) {
+		return sum(s.Pages.SurveyPages(c.Ctx, q)), call.FreshFor, nil
 	})
 }

@@ -38,7 +38,7 @@ type subject struct {
 func New(cfg Config) subjects.Subject {
 	s := &subject{Config: cfg}
 	return subjects.Subject{
-		Handlers: pageViews{cfg.Pages, cfg.History, cfg.Views}.handlers,
+		Handlers: s.handlers,
 		Status: func(_ context.Context, st *api.Status) error {
 			st.Web = s.web()
 			return nil
