@@ -177,10 +177,7 @@ func (p *checker) runsInCluster(ctx context.Context, c *config.Config) bool {
 	}
 
 	st, err := read(ctx, p.Get, c.Admin, api.GetStatus, "")
-	if err != nil {
-		return true
-	}
-	return st.Node.IsStarting() || st.Node.CertificateExpiresAt != nil
+	return err != nil || st.Node.IsStarting() || st.Node.CertificateExpiresAt != nil
 }
 
 // inert reports the keys that have no effect.

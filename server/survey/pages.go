@@ -37,12 +37,10 @@ func (p *Pages) SurveyPages(ctx context.Context, q traffic.Question) traffic.Sur
 	for i, m := range members {
 		asking.Go(func() { // one for each member; ended by the time limit in ask
 			survey[i].Node = cmp.Or(m.Name, m.ID)
-			answer, err := p.ask(ctx, &m, q)
-			if err != nil {
+			var err error
+			if survey[i].Answer, err = p.ask(ctx, &m, q); err != nil {
 				survey[i].Why = cluster.ReasonOf(err)
-				return
 			}
-			survey[i].Answer = answer
 		})
 	}
 	asking.Wait()

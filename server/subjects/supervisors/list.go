@@ -55,16 +55,18 @@ func (s *supervisor) commands(jobs []heldJob) []api.SupervisedCommand {
 		shown := api.SupervisedProcess{BeatProcess: p, Name: api.ProcessName(s.name, p.Number), JobCount: len(held)}
 		if len(held) > 0 {
 			j := held[0]
-			since := time.UnixMilli(j.ReservedAt).UTC()
-			shown.Job = &api.RunningJob{Queue: j.Queue, ID: j.Job.String(), Name: j.Name, Attempt: j.Attempts, Since: since}
+			shown.Job = &api.RunningJob{
+				Queue: j.Queue, ID: j.Job.String(), Name: j.Name, Attempt: j.Attempts,
+				Since: time.UnixMilli(j.ReservedAt).UTC(),
+			}
 		}
 		return shown
 	}
 
-	return lists.OrEmpty(lists.Map(s.beat.Commands, func(c api.BeatCommand) api.SupervisedCommand {
+	return lists.Map(s.beat.Commands, func(c api.BeatCommand) api.SupervisedCommand {
 		c.Queues = lists.OrEmpty(s.queuesOf(&c))
-		return api.SupervisedCommand{CommandStatus: c.CommandStatus, Running: lists.OrEmpty(lists.Map(c.Running, describe))}
-	}))
+		return api.SupervisedCommand{CommandStatus: c.CommandStatus, Running: lists.Map(c.Running, describe)}
+	})
 }
 
 // Beats returns the last beat of each supervisor by its name, with the queues that its commands were seen to take.
