@@ -23,7 +23,7 @@ func (s *Submitter) merged(now, file queue.Definitions, whole bool) queue.Defini
 			delete(now.Queues, name)
 		}
 	}
-	// p.early is forgotten at a proposal or a restart. keepAll still marks the queues that lack their limits.
+	// s.early is forgotten at a proposal or a restart. keepAll still marks the queues that lack their limits.
 	maps.DeleteFunc(now.Queues, func(name string, q queue.Definition) bool {
 		return q.MaxCompleted == keepAll && file.Queues[name].Source == queue.FromNeed
 	})

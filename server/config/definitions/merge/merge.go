@@ -42,14 +42,9 @@ func File(d, before, after queue.Definitions) queue.Definitions {
 		}
 	}
 
-	next := Rebase(d, withoutQueues(before), withoutQueues(after))
+	next := Rebase(d, before, after)
 	next.Queues = queues
 	return next
-}
-
-func withoutQueues(d queue.Definitions) queue.Definitions {
-	d.Queues = nil
-	return d
 }
 
 // afterNeed returns what becomes of a queue that a file needed and still needs. Only [queue] can make was and is
