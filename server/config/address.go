@@ -27,15 +27,3 @@ func (d *decoder) trimAddress(key string, v *value) error {
 	v.text = one
 	return nil
 }
-
-// after decodes a value when prepare has accepted it.
-func (f field) after(prepare decodeFunc) field {
-	decode := f.decode
-	f.decode = func(d *decoder, key string, v *value) error {
-		if err := prepare(d, key, v); err != nil {
-			return err
-		}
-		return decode(d, key, v)
-	}
-	return f
-}

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"pogod/internal/parse"
-	"pogod/internal/phpini"
 )
 
 // The checks of single values. Their errors begin with a verb, so that the name of the key can come
@@ -217,9 +216,6 @@ func checkAccessLog(to string) error {
 	}
 	return nil
 }
-
-// checkIni checks one of PHP's settings.
-var checkIni = phpini.Check
 
 func checkEnv(name, text string) error {
 	switch {

@@ -23,7 +23,6 @@ func (d *decoder) complete() error {
 	c.PHP.App = resolve(d.base, c.PHP.App)
 	c.completeScripts(func(path string) string { return d.resolve(c.PHP.App, path) })
 	c.declareQueues()
-	d.noteChosenTimeouts()
 	_, c.Websocket.PendingChosen = d.sources[place{"[websocket]", 0, "max_pending_bytes"}]
 	_, c.Websocket.VisitorBytesChosen = d.sources[place{"[websocket]", 0, "max_visitor_bytes"}]
 
@@ -57,11 +56,6 @@ func (d *decoder) completeWeb() error {
 		w.AccessLog = cmp.Or(w.AccessLog, AccessLog)
 	}
 	w.AccessLog = cmp.Or(w.AccessLog, AccessOff)
-	_, w.ScriptsChosen = d.sources[place{"[web]", 0, "scripts"}]
-	_, w.HostChosen = d.sources[place{"[web]", 0, "forwarded_host"}]
-	_, w.TimeoutChosen = d.sources[place{"[web]", 0, "timeout"}]
-	_, w.FinishChosen = d.sources[place{"[web]", 0, "finish_timeout"}]
-	_, w.PrefixChosen = d.sources[place{"[web]", 0, "forwarded_prefix"}]
 
 	w.Root = resolve(app, w.Root)
 	if err := checkWithin(app, w.Root); err != nil || w.Worker == "" {
@@ -163,15 +157,6 @@ func (h *Host) complete(c *Config, inApp func(string) string) {
 	}
 }
 
-func (d *decoder) noteChosenTimeouts() {
-	all := &d.cfg.Queue
-	_, all.Defaults.TimeoutChosen = d.sources[place{"[queue]", 0, "visibility_timeout"}]
-	for i, q := range all.Declared {
-		_, own := d.sources[place{"[queue." + q.Name + "]", 0, "visibility_timeout"}]
-		all.Declared[i].TimeoutChosen = own || all.Defaults.TimeoutChosen
-	}
-}
-
 // declareQueues adds the queues that are named somewhere but have no table.
 func (c *Config) declareQueues() {
 	names := []string{c.Queue.Defaults.FailedTo}
@@ -201,7 +186,9 @@ func (c *Config) declareQueues() {
 		}
 	}
 	for i, q := range c.Queue.Declared {
-		c.Queue.Declared[i] = q.withOwnLimits()
+		if IsOwnQueue(q.Name) {
+			c.Queue.Declared[i].MaxPayloadBytes = max(q.MaxPayloadBytes, webhookBytes)
+		}
 	}
 	slices.SortFunc(c.Queue.Declared, func(a, b Queue) int { return strings.Compare(a.Name, b.Name) })
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"pogod/internal/lists"
 	"pogod/internal/parse"
 )
 
@@ -67,10 +68,10 @@ func (d *decoder) resolve(dir, path string) string {
 
 // section decodes one entry at the top of the file.
 func (d *decoder) section(e *entry) error {
-	lists := map[string]func(*value) error{
+	ofLists := map[string]func(*value) error{
 		"worker": d.worker, "pool": d.pool, "schedule": d.schedule, "daemon": d.daemon,
 	}
-	if decodeOne, ok := lists[e.key]; ok {
+	if decodeOne, ok := ofLists[e.key]; ok {
 		if !e.val.isTables() {
 			return fault(e.at, "%q is a list of tables, not %s: write [[%s]]", e.key, e.val.kind, e.key)
 		}
@@ -131,10 +132,7 @@ func sections() []table {
 }
 
 func (d *decoder) unknownSection(e *entry) error {
-	var known []string
-	for _, t := range sections() {
-		known = append(known, t.section())
-	}
+	known := lists.Map(sections(), table.section)
 
 	if e.val.kind == kindTable || e.val.kind == kindTables {
 		return fault(e.at, "unknown section %q: %s", e.key, hint(e.key, known, "the sections are"))

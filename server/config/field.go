@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/internal/parse"
 )
 
@@ -41,16 +42,26 @@ func newField[T any](to *T, initial T, typ, bounds string, decode decodeFunc) fi
 	return field{typ: typ, bounds: bounds, initial: initial, get: get, set: set, decode: decode}
 }
 
-// only refuses a value of another kind before it is decoded. want says what to write.
-func (f field) only(of kind, want string) field {
+// after decodes a value when prepare has accepted it.
+func (f field) after(prepare decodeFunc) field {
 	decode := f.decode
 	f.decode = func(d *decoder, key string, v *value) error {
-		if v.kind != of {
-			return d.wrong(key, v, want)
+		if err := prepare(d, key, v); err != nil {
+			return err
 		}
 		return decode(d, key, v)
 	}
 	return f
+}
+
+// only refuses a value of another kind before it is decoded. want says what to write.
+func (f field) only(of kind, want string) field {
+	return f.after(func(d *decoder, key string, v *value) error {
+		if v.kind != of {
+			return d.wrong(key, v, want)
+		}
+		return nil
+	})
 }
 
 // byDefault describes a default that depends on other keys or on the machine.
@@ -85,11 +96,7 @@ func (f field) shown() any {
 	case time.Duration:
 		return short(v)
 	case []time.Duration:
-		list := make([]string, 0, len(v))
-		for _, d := range v {
-			list = append(list, short(d))
-		}
-		return list
+		return lists.Map(v, short)
 	case map[string]time.Duration:
 		table := map[string]string{}
 		for name, d := range v {
@@ -269,19 +276,21 @@ func memory(to *string) field {
 	}).ifKnown()
 }
 
-func environment(to *map[string]string) field {
+func environment(to *map[string]string) field { return textTable(to, `APP_ENV = "prod"`, checkEnv) }
+
+func textTable(to *map[string]string, example string, check func(name, text string) error) field {
 	return newField(to, map[string]string{}, "table of strings", "", func(d *decoder, key string, v *value) error {
 		for _, e := range v.entries {
 			if e.val.kind != kindString {
 				return d.wrong(key+"."+e.key, e.val, "a string in quotes")
 			}
-			if err := checkEnv(e.key, e.val.text); err != nil {
+			if err := check(e.key, e.val.text); err != nil {
 				return fault(e.at, "%s %v", key, err)
 			}
 			(*to)[e.key] = e.val.text
 		}
 		return nil
-	}).only(kindTable, `a table of strings, such as { APP_ENV = "prod" }`)
+	}).only(kindTable, "a table of strings, such as { "+example+" }")
 }
 
 // ini decodes php.ini settings. A name with dots may be written with or without quotes. Without
@@ -370,10 +379,8 @@ func adminTokens(to *[]AdminToken) field {
 
 // noting returns a field that also notes whether its key was given.
 func (f field) noting(chosen *bool) field {
-	decode := f.decode
-	f.decode = func(d *decoder, name string, v *value) error {
+	return f.after(func(*decoder, string, *value) error {
 		*chosen = true
-		return decode(d, name, v)
-	}
-	return f
+		return nil
+	})
 }

@@ -4,6 +4,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"pogod/internal/phpini"
 )
 
 // This file has one row for each key: its name; its type, place in Config, default and rule; when a change of it
@@ -74,7 +76,7 @@ func (p *PHP) keys() []key {
 		row("fork", boolean(&p.Fork, true), NewPHP,
 			"Fork PHP processes from one that has started PHP. They then share its opcache and APCu."),
 		row("watch", boolean(&p.Watch, true), Live, "In development mode, reload PHP when a PHP file changes."),
-		row("ini", ini(&p.Ini, `"opcache.enable" = true`, checkIni), NewPHP,
+		row("ini", ini(&p.Ini, `"opcache.enable" = true`, phpini.Check), NewPHP,
 			"Settings that override php.ini."),
 	}
 }
@@ -90,7 +92,7 @@ func (w *Web) keys() []key {
 		row("index", text(&w.Index, "index.php", must("a file in root", checkIndex)), NewPHP,
 			"The script that answers every path that is not a file."),
 		row("scripts", texts(&w.Scripts, []string{ScriptsOfRoot}, `["index.php", "admin/"]`, checkScripts).
-			within("scripts and folders under root"), NewPHP,
+			within("scripts and folders under root").noting(&w.ScriptsChosen), NewPHP,
 			"The scripts that run when a path names them. The index script always runs."),
 		row("worker", text(&w.Worker, "", aPath).within("a PHP file in app"), NewPHP,
 			"Turns on worker mode: this script starts once and answers every path that is not a file."),
@@ -102,19 +104,20 @@ func (w *Web) keys() []key {
 			byDefault(`"off", in development mode "log"`), NewPHP,
 			"Write a line for each request, to the node's log or as JSON to a file."),
 		tlsRow(&w.TLS, NewPHP),
-		row("timeout", duration(&w.Timeout, 5*time.Minute, lasting(0, 24*time.Hour)), NewPHP,
+		row("timeout", duration(&w.Timeout, 5*time.Minute, lasting(0, 24*time.Hour)).noting(&w.TimeoutChosen), NewPHP,
 			"How long a page may run in real time. set_time_limit(0) lifts it for one page, and 0s for all. "+
 				"Without this key, a longer max_execution_time wins, and so does one of 0."),
-		row("finish_timeout", duration(&w.FinishTimeout, 30*time.Second, lasting(time.Second, time.Hour)), NewPHP,
+		row("finish_timeout", duration(&w.FinishTimeout, 30*time.Second, lasting(time.Second, time.Hour)).
+			noting(&w.FinishChosen), NewPHP,
 			"How long a worker script may continue after its loop. A script that has answered HEAD is aborted after "+
 				"this time. If you set it, it also limits a script after fastcgi_finish_request()."),
 		row("env", environment(&w.Env), NewPHP, "Variables added to $_SERVER and getenv() of pages."),
 		row("trusted_proxies", addresses(&w.TrustedProxies, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
 			within("addresses and networks, each once"), NewPHP,
 			"The proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted."),
-		row("forwarded_host", boolean(&w.ForwardedHost, false), NewPHP,
+		row("forwarded_host", boolean(&w.ForwardedHost, false).noting(&w.HostChosen), NewPHP,
 			"Show pages the host and port that a trusted proxy names in X-Forwarded-Host and X-Forwarded-Port."),
-		row("forwarded_prefix", boolean(&w.ForwardedPrefix, false), NewPHP,
+		row("forwarded_prefix", boolean(&w.ForwardedPrefix, false).noting(&w.PrefixChosen), NewPHP,
 			"Show pages the path that a trusted proxy has removed, and names in X-Forwarded-Prefix."),
 		row("compress", boolean(&w.Compress, true), NewPHP,
 			"Compress pages and files of text with zstd or gzip, for clients that accept it."),
@@ -145,8 +148,8 @@ func (q *Queues) keys() []key {
 func (q *Queue) keys() []key {
 	return []key{
 		row("max_payload_bytes", integer(&q.MaxPayloadBytes, 1<<20, aPayloadSize), Live, "The largest job payload."),
-		row("visibility_timeout", duration(&q.VisibilityTimeout, 90*time.Second, aTimeLimit), Live,
-			"The hard time limit of an attempt."),
+		row("visibility_timeout", duration(&q.VisibilityTimeout, 90*time.Second, aTimeLimit).noting(&q.TimeoutChosen),
+			Live, "The hard time limit of an attempt."),
 		row("max_attempts", integer(&q.MaxAttempts, 3, upToMillion), Live,
 			"A job fails after this many attempts. 0 means no limit."),
 		row("max_crashes", integer(&q.MaxCrashes, 3, upToMillion), Live,

@@ -3,6 +3,8 @@ package config
 import (
 	"slices"
 	"strings"
+
+	"pogod/internal/lists"
 )
 
 // This file joins two parsed files. A path names a table in them, such as ".php.ini"; that of a whole file is "".
@@ -61,10 +63,7 @@ func (v *value) flattened(prefix string) (all []*entry) {
 
 // join appends the tables of another list, except those whose names this list has. It returns those.
 func (v *value) join(other *value, path string) (replaced []*value) {
-	var taken []string
-	for _, item := range v.items {
-		taken = append(taken, item.nameIn(path))
-	}
+	taken := lists.Map(v.items, func(item *value) string { return item.nameIn(path) })
 
 	for _, item := range other.items {
 		if name := item.nameIn(path); name == "" || !slices.Contains(taken, name) {

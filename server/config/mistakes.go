@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"pogod/internal/lists"
 	"pogod/server/web/rules"
 	"pogod/server/web/rules/misspelt"
 )
@@ -21,11 +22,8 @@ type Mistake struct {
 // MistakesError joins one *Error for each of the Mistakes. It returns nil if there are none.
 func (w *Web) MistakesError() error { return errors.Join(w.faultsOfMistakes()...) }
 
-func (w *Web) faultsOfMistakes() (all []error) {
-	for _, m := range w.Mistakes {
-		all = append(all, m.fault)
-	}
-	return all
+func (w *Web) faultsOfMistakes() []error {
+	return lists.Map(w.Mistakes, func(m Mistake) error { return m.fault })
 }
 
 // noteMistakes adds the mistakes of the last rule, which was decoded from v.

@@ -43,14 +43,6 @@ func (n *Notices) WaitOf(queue string) time.Duration {
 // IsOwnQueue reports whether the node itself pushes to a queue, which therefore has limits of its own.
 func IsOwnQueue(name string) bool { return name == WebhookQueue || name == NoticeQueue }
 
-// withOwnLimits returns a queue with the limits that the node needs, if it is one of the node's own.
-func (q Queue) withOwnLimits() Queue {
-	if IsOwnQueue(q.Name) {
-		q.MaxPayloadBytes = max(q.MaxPayloadBytes, webhookBytes)
-	}
-	return q
-}
-
 var aWait = lasting(0, 24*time.Hour)
 
 func checkDashboardURL(text string) error {

@@ -19,12 +19,7 @@ const maxRulesBytes = 96 << 10
 
 // ruleKeys are the rows of [[web.rule]]. Package rules checks the values.
 func ruleKeys(r *rules.Rule) []key {
-	anyText := must("", func(s string) error {
-		if s == "" {
-			return errors.New("must not be empty: leave it out")
-		}
-		return nil
-	})
+	anyText := must("", notEmpty)
 
 	return []key{
 		row("name", text(&r.Name, "", anyText), NewPHP, `What "pogod web explain" calls the rule.`),
@@ -109,15 +104,7 @@ func negated(to *bool) field {
 }
 
 func headers(to *map[string]string) field {
-	return newField(to, map[string]string{}, "table of strings", "", func(d *decoder, key string, v *value) error {
-		for _, e := range v.entries {
-			if e.val.kind != kindString {
-				return d.wrong(key+"."+e.key, e.val, "a string in quotes")
-			}
-			(*to)[e.key] = e.val.text
-		}
-		return nil
-	}).only(kindTable, `a table of strings, such as { X-Frame-Options = "DENY" }`)
+	return textTable(to, `X-Frame-Options = "DENY"`, func(_, _ string) error { return nil })
 }
 
 // web decodes [web] and every [[web.rule]].

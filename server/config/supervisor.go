@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"pogod/internal/deployment"
+	"pogod/internal/lists"
 	"pogod/internal/parse"
 )
 
@@ -183,10 +184,7 @@ func (d *decoder) supervisor(s *Supervisor) error {
 
 // supervisorTable is table, but does not refer an unknown key to a section of the node's file.
 func (d *decoder) supervisorTable(t table, v *value) error {
-	var known []string
-	for _, k := range t.keys {
-		known = append(known, k.name)
-	}
+	known := lists.Map(t.keys, func(k key) string { return k.name })
 	for _, e := range v.entries {
 		if !slices.Contains(known, e.key) {
 			return fault(e.at, "unknown key %q in %s: %s", e.key, t.header, hint(e.key, known, "the keys are"))

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"pogod/internal/phpini"
 )
 
 // atStart lists, sorted, the settings that PHP 8.4 reads when it starts or when a request starts.
@@ -34,7 +36,7 @@ var atStart = []string{
 // checkWorkerIni accepts only settings that can change while PHP runs, because all processes of a
 // node share the rest.
 func checkWorkerIni(name, text string) error {
-	if err := checkIni(name, text); err != nil {
+	if err := phpini.Check(name, text); err != nil {
 		return err
 	}
 	_, found := slices.BinarySearch(atStart, name)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"pogod/internal/lists"
 )
 
 // TOML writes a Setting's value as the file would have it, on one line, with $${ for
@@ -32,10 +34,7 @@ func TOML(v any) string {
 }
 
 func listText[T any](items []T) string {
-	var list []string
-	for _, item := range items {
-		list = append(list, TOML(item))
-	}
+	list := lists.Map(items, func(item T) string { return TOML(item) })
 	return "[" + strings.Join(list, ", ") + "]"
 }
 
