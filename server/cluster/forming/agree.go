@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/server/cluster/identity"
 )
 
@@ -92,9 +93,6 @@ func (c *Candidate) listOf(others []Answer) ([]identity.Peer, error) {
 
 func sameNodes(a, b []identity.Peer) bool { return slices.Equal(idsOf(a), idsOf(b)) }
 
-func idsOf(list []identity.Peer) (ids []string) {
-	for _, p := range list {
-		ids = append(ids, p.ID)
-	}
-	return ids
+func idsOf(list []identity.Peer) []string {
+	return lists.Map(list, func(p identity.Peer) string { return p.ID })
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/server/cluster/identity"
 )
 
@@ -18,17 +19,12 @@ const listenFor = 2 * time.Second
 
 var errListening = errors.New("it listens for members of an earlier cluster before it founds one")
 
-// Call tells the empty node at an address that the member self exists.
-func (k *Key) Call(ctx context.Context, address string, self identity.Peer) error {
-	q := Question{Node: self.ID, Name: self.Name, Caller: self.Address}
-	_, err := exchange(ctx, address, clientTLS(k.public, k.shown), q)
-	return err
-}
-
-// Call is Key.Call for a worker node.
-func (w *Credential) Call(ctx context.Context, address string, self identity.Peer) error {
-	q := Question{Node: self.ID, Name: self.Name, Caller: self.Address, Credential: w.Name, Proof: w.proof}
-	_, err := exchange(ctx, address, clientTLS(w.voters), q)
+// Call tells the empty node at an address that the member self exists. It does nothing without a Key or a Credential.
+func (c *Candidate) Call(ctx context.Context, address string, self identity.Peer) error {
+	if c.Key == nil && c.Credential == nil {
+		return nil
+	}
+	_, err := c.send(ctx, address, Question{Node: self.ID, Name: self.Name, Caller: self.Address})
 	return err
 }
 
@@ -78,10 +74,7 @@ func (c *Candidate) askCallers(ctx context.Context, empty []Answer) ([]Answer, e
 		doc.Callers = withCaller(doc.Callers, <-c.calls)
 	}
 
-	var addresses []string
-	for _, p := range doc.Callers {
-		addresses = append(addresses, p.Address)
-	}
+	addresses := lists.Map(doc.Callers, func(p identity.Peer) string { return p.Address })
 	answers, _ := c.askAt(ctx, addresses) // a caller that is silent stays on the list
 
 	all := slices.Concat(empty, answers)

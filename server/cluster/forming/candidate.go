@@ -168,17 +168,6 @@ func (c *Candidate) join(ctx context.Context, others []Answer) ([]identity.Peer,
 	return members, err
 }
 
-// Call is for a member that finds an empty node at an address. It does nothing without a Key or a Credential.
-func (c *Candidate) Call(ctx context.Context, address string, self identity.Peer) error {
-	switch {
-	case c.Key != nil:
-		return c.Key.Call(ctx, address, self)
-	case c.Credential != nil:
-		return c.Credential.Call(ctx, address, self)
-	}
-	return nil
-}
-
 // Outside is for a member that hears of no leader. It reports whether a voter leads, and does not count it as a member.
 func (c *Candidate) Outside(ctx context.Context) bool {
 	others, _ := c.askAll(ctx)

@@ -217,7 +217,7 @@ func TestNoFoundingWhileACallerMayHaveData(t *testing.T) {
 
 	wiped := candidates(t, "d")[0]
 	caller := identity.Peer{ID: datadir.NewID(), Name: "d", Address: "127.0.0.1:1"}
-	if err := ours.Call(t.Context(), all[0].Address, caller); err != nil {
+	if err := (&Candidate{Key: ours}).Call(t.Context(), all[0].Address, caller); err != nil {
 		t.Fatal(err)
 	}
 	if _, rest, _ := rounds(t, all); len(rest) != 3 {
@@ -228,7 +228,7 @@ func TestNoFoundingWhileACallerMayHaveData(t *testing.T) {
 	}
 
 	caller.Address = wiped.Address
-	if err := ours.Call(t.Context(), all[0].Address, caller); err != nil {
+	if err := (&Candidate{Key: ours}).Call(t.Context(), all[0].Address, caller); err != nil {
 		t.Fatal(err)
 	}
 	if _, rest, why := rounds(t, all); len(rest) != 2 {

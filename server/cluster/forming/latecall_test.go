@@ -21,7 +21,7 @@ func TestACallAfterTheAgreementStopsTheFounding(t *testing.T) {
 	}
 
 	caller := identity.Peer{ID: datadir.NewID(), Name: "d", Address: "127.0.0.1:1"}
-	if err := ours.Call(t.Context(), called.Address, caller); err != nil {
+	if err := (&Candidate{Key: ours}).Call(t.Context(), called.Address, caller); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := called.round(t.Context(), called.ln); !strings.Contains(err.Error(), "has called on this node") {

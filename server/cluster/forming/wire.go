@@ -84,12 +84,18 @@ func (k *Key) Serve(conn *tls.Conn, answer func(q Question) Answer) error {
 // ask asks the voter at one address.
 func (c *Candidate) ask(ctx context.Context, address string, join bool) (Answer, error) {
 	q := Question{Node: c.Dir.NodeID(), Name: c.Name, Join: join}
+	if c.Credential == nil {
+		q.Running, q.Rivals = time.Since(c.began), c.remembered.Rivals
+	}
+	return c.send(ctx, address, q)
+}
+
+// send is exchange with this node's credential, or else with its key.
+func (c *Candidate) send(ctx context.Context, address string, q Question) (Answer, error) {
 	if w := c.Credential; w != nil {
 		q.Credential, q.Proof = w.Name, w.proof
 		return exchange(ctx, address, clientTLS(w.voters), q)
 	}
-
-	q.Running, q.Rivals = time.Since(c.began), c.remembered.Rivals
 	return exchange(ctx, address, clientTLS(c.Key.public, c.Key.shown), q)
 }
 
