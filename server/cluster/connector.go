@@ -115,8 +115,7 @@ func (c *connector) run(k *conn) (up bool, err error) {
 	c.spawn(func() { c.pings(pc) })                                 // ended by the end of the connection
 	pc.post(appendPeers(newFrame(opPeers, 1024), c.table.all()), 0) // it may have changed since the hello
 
-	receive := func() (frame, error) { return c.intake.read(open, r) }
-	err = c.logMalformed(k, pc.read(receive, c.handle))
+	err = c.logMalformed(k, c.read(open, pc, r))
 	pc.end()
 	c.detach(pc, err)
 	c.withdraw(pc)
@@ -170,6 +169,19 @@ func (c *connector) withdraw(pc *peerConn) {
 	if o := pc.credits; o.Session != 0 && c.roster.connFrom(pc.node) == nil {
 		o.Workers = nil
 		c.services.Leader.SetCredits(o)
+	}
+}
+
+// read handles each frame, until the connection ends or a frame fails.
+func (c *connector) read(open context.Context, pc *peerConn, r *bufio.Reader) error {
+	for {
+		f, err := c.intake.read(open, r)
+		if err == nil {
+			err = c.handle(pc, f)
+		}
+		if err != nil {
+			return err
+		}
 	}
 }
 

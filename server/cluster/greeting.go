@@ -17,7 +17,7 @@ import (
 // It asks for the other side's access at three moments, and no answer holds for the next: the list of members may
 // change while it waits for the hello, and the table in that hello may change it again.
 func (c *connector) meet(k *conn, r *bufio.Reader) (hello, error) {
-	h, err := greet(k, r, hello{c.services.Applied(), c.services.ownLevel(c.holdLevel), c.tableFor(k)}, k.dialed)
+	h, err := greet(k, r, hello{c.services.Applied(), c.services.ownLevel(c.holdLevel), c.tableFor(k)})
 	if o, objected := errors.AsType[objection](err); objected {
 		c.heed(k, o)
 	}
@@ -94,21 +94,21 @@ func (c *connector) heed(k *conn, o objection) {
 
 // greet exchanges hellos. The dialer speaks first. A hello of another version is answered too, so
 // that both sides can report what is wrong. It fails with an objection if that is the answer.
-func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
+func greet(k *conn, r *bufio.Reader, own hello) (hello, error) {
 	b := appendHello(newFrame(opHello, 1024), own)
 	seal(b, 0)
 	say := func() error { _, err := paced{k}.Write(b); return err }
 
 	var f frame
 	hear := func() (err error) { f, err = readFrame(r); return err }
-	if err := inTurn(dialed, say, hear); err != nil {
+	if err := inTurn(k.dialed, say, hear); err != nil {
 		return hello{}, err
 	}
 
 	switch {
 	case f.op == opHello:
 		return decodeHello(f.body)
-	case f.op == opObjection && dialed:
+	case f.op == opObjection && k.dialed:
 		body := fields{b: f.body}
 		o := body.objection()
 		if err := body.done(); err != nil {

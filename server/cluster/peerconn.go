@@ -276,19 +276,6 @@ func (pc *peerConn) write() {
 	}
 }
 
-// read hands each frame to handle, until the connection ends or handle fails.
-func (pc *peerConn) read(receive func() (frame, error), handle func(pc *peerConn, f frame) error) error {
-	for {
-		f, err := receive()
-		if err == nil {
-			err = handle(pc, f)
-		}
-		if err != nil {
-			return err
-		}
-	}
-}
-
 // paced bounds how long a connection may make no progress, whatever the size of its frames.
 type paced struct{ *conn }
 

@@ -45,18 +45,15 @@ func (c *slidingConn) SetWriteDeadline(t time.Time) error {
 
 func (c *slidingConn) Write(b []byte) (n int, err error) {
 	for n < len(b) && err == nil {
-		limit := c.write.Load()
-		if limit != nil && !limit.IsZero() {
-			err = c.conn.SetWriteDeadline(later(*limit, time.Now().Add(raftTimeout)))
-		}
-		if err != nil {
-			return n, err
+		if limit := c.write.Load(); limit != nil && !limit.IsZero() {
+			if err := c.conn.SetWriteDeadline(later(*limit, time.Now().Add(raftTimeout))); err != nil {
+				return n, err
+			}
 		}
 		var m int
 		m, err = c.conn.Write(b[n:min(n+writePart, len(b))])
 		n += m
-		now := time.Now()
-		c.wrote.Store(&now)
+		c.wrote.Store(new(time.Now()))
 	}
 	return n, err
 }

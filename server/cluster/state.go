@@ -54,7 +54,7 @@ func (d *DataFiles) askIfRemoved(p identity.Peer) {
 	}
 	defer func() { _ = k.Close() }()
 
-	h, err := greet(k, bufio.NewReader(paced{k}), hello{level: 1}, true)
+	h, err := greet(k, bufio.NewReader(paced{k}), hello{level: 1})
 	if err != nil || k.credential != "" {
 		return
 	}

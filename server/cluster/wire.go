@@ -343,8 +343,7 @@ func (f *fields) submit() (s submit) {
 	})
 	s.batch = f.bytes()
 	if len(f.b) > 0 {
-		c := f.credits()
-		s.credits = &c
+		s.credits = new(f.credits())
 	}
 	return s
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"pogod/internal/lists"
 )
 
 // Result is what the comparisons have shown so far. It is stored as JSON, so it only ever gains fields.
@@ -152,10 +154,7 @@ func (r *Result) titles(members []Member) string {
 		return ""
 	}
 
-	var names []string
-	for _, m := range members[:min(len(members), mostNamed)] {
-		names = append(names, r.Title(m))
-	}
+	names := lists.Map(members[:min(len(members), mostNamed)], r.Title)
 	if more := len(members) - mostNamed; more > 0 {
 		names = append(names, fmt.Sprintf("%d more", more))
 	}
