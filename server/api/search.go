@@ -3,6 +3,7 @@ package api
 import (
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/queue/search"
@@ -232,11 +233,7 @@ type JobShare struct {
 // ContentsOf returns the document, with up to most texts in each list.
 func ContentsOf(c *search.Contents, most int) *JobContents {
 	largest := func(of search.Shares) []JobShare {
-		all := []JobShare{}
-		for _, share := range of.Largest(most) {
-			all = append(all, JobShare(share))
-		}
-		return all
+		return lists.Map(of.Largest(most), func(share search.Share) JobShare { return JobShare(share) })
 	}
 	return &JobContents{
 		Reasons: largest(c.Reasons), Messages: largest(c.Messages), Names: largest(c.Names), Queues: largest(c.Queues),

@@ -218,11 +218,11 @@ func (c *command) describe() api.BeatCommand {
 			Name: c.Name, Queues: lists.OrEmpty(c.Queues), Processes: c.Processes, MaxProcesses: c.Most(),
 			Held: string(c.held), Failing: c.isFailing(), Crashes: c.crashes, LastExit: c.lastExit,
 		},
-		Running: lists.OrEmpty(lists.Map(c.processes(), func(p *process) api.BeatProcess {
+		Running: lists.Map(c.processes(), func(p *process) api.BeatProcess {
 			return api.BeatProcess{
 				Number: p.number, PID: p.pid(), StartedAt: p.startedAt.UTC().Truncate(time.Millisecond),
 				Stopping: p.stop != nil,
 			}
-		})),
+		}),
 	}
 }

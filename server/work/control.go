@@ -17,6 +17,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"pogod/internal/deployment"
+	"pogod/internal/lists"
 	"pogod/internal/terminal"
 )
 
@@ -129,10 +130,7 @@ func askAll(out io.Writer, t Target, reload bool) (answers []health, err error) 
 	if err != nil {
 		return nil, err
 	}
-	var names []string
-	for _, found := range listening.FindAllStringSubmatch(string(sockets), -1) {
-		names = append(names, found[1])
-	}
+	names := lists.Map(listening.FindAllStringSubmatch(string(sockets), -1), func(m []string) string { return m[1] })
 	slices.Sort(names)
 
 	for _, name := range slices.Compact(names) {

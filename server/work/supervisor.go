@@ -241,7 +241,7 @@ func (s *supervisor) bury(p *process) {
 	s.forgetRemoved()
 	s.releases.remember(p)
 	s.beats.afterExit()
-	if s.drains && len(s.processes()) == 0 {
+	if s.isOver() {
 		s.exitAt = time.Now().Add(lastWithin)
 	}
 }
