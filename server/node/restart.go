@@ -120,10 +120,8 @@ func (n *node) interruptWork() {
 // reexec replaces the process with a new one that has the same process id and programs. That closes all files
 // and listeners, and the new process opens them again. It returns only on failure, or if the node was told to stop.
 func (n *node) reexec(ctx context.Context) error {
-	select {
-	case <-ctx.Done():
+	if ctx.Err() != nil {
 		return nil
-	default:
 	}
 
 	if n.cfg.DataAtRisk() == nil { // the release of the start may be gone, unless it has the data

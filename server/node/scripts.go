@@ -14,7 +14,7 @@ func (n *node) openScripts() *outlived.Scripts {
 	return outlived.Open(outlived.Config{
 		Path: n.dir.File(outlived.File), Node: n.dir.NodeID(), Machine: takers.ThisMachine(), Log: n.log,
 		Remote: func() ([]queue.Delivery, bool) {
-			isCurrent := n.proposer.IsCurrent(n.group.FSM.Applied())
+			isCurrent := n.isCurrent()
 			return n.group.FSM.Remote(), isCurrent
 		},
 		Free: func(ctx context.Context, d *queue.Delivery) error {

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/internal/proctree"
+	"pogod/internal/wake"
 	"pogod/server/config"
 )
 
@@ -160,9 +161,7 @@ func (n *node) awaitCleaners(ctx context.Context) {
 func cleanersEnd(ctx context.Context) bool {
 	ticks := time.Tick(50 * time.Millisecond)
 	for len(proctree.Cleaned()) > 0 {
-		select {
-		case <-ticks:
-		case <-ctx.Done():
+		if !wake.Wait(ctx, ticks) {
 			return false
 		}
 	}

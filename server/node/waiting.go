@@ -26,9 +26,8 @@ func (n *node) showUnserving(ctx context.Context, u status.Unserving) (stop func
 	n.admin.showUnserving(u)
 
 	shown, end := context.WithCancel(ctx)
-	done := make(chan struct{})
-	go func() { // ended by stop
-		defer close(done)
+	var telling sync.WaitGroup
+	telling.Go(func() { // ended by stop
 		last := ""
 		ticks := time.Tick(logStepEvery)
 		for {
@@ -44,11 +43,11 @@ func (n *node) showUnserving(ctx context.Context, u status.Unserving) (stop func
 				return
 			}
 		}
-	}()
+	})
 
 	return func() {
 		end()
-		<-done
+		telling.Wait()
 		n.admin.endUnserving(ctx)
 	}
 }

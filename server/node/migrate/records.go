@@ -106,11 +106,6 @@ func (d *definition) fields() tagged.Fields {
 	}
 }
 
-func decodeDefinition(p []byte) (d definition, err error) {
-	err = d.fields().Decode(p)
-	return d, err
-}
-
 type queue struct {
 	id                     uint32
 	name                   string
@@ -135,10 +130,6 @@ func (q *queue) fields(def *[]byte) tagged.Fields {
 }
 
 func (q *queue) key() []byte { return binary.BigEndian.AppendUint32(nil, q.id) }
-
-func (q *queue) bucket(tx *storage.Tx, name string) (*storage.Bucket, error) {
-	return tx.Bucket(jobsBucket, q.key(), []byte(name))
-}
 
 // session is that of a node. The results of its last batches are not kept: the process that waited for them is gone.
 type session struct {

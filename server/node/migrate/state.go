@@ -63,9 +63,8 @@ func (s *state) number(key []byte) uint64 {
 	return binary.BigEndian.Uint64(v)
 }
 
-func (s *state) definition(encoded []byte) definition {
-	d, err := decodeDefinition(encoded)
-	s.check(err)
+func (s *state) definition(encoded []byte) (d definition) {
+	s.check(d.fields().Decode(encoded))
 	return d
 }
 
@@ -106,7 +105,7 @@ func (s *state) live(id uint64) *session {
 
 // change runs f on a bucket of a queue.
 func (s *state) change(q *queue, name string, f func(b *storage.Bucket) error) {
-	b, err := q.bucket(s.tx, name)
+	b, err := s.tx.Bucket(jobsBucket, q.key(), []byte(name))
 	if err == nil {
 		err = f(b)
 	}

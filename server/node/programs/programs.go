@@ -14,6 +14,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -92,13 +93,8 @@ func hold(path string) (int, error) {
 }
 
 // held returns the files that are open.
-func (s *Set) held() (all []File) {
-	for _, f := range []File{s.Pogod, s.Host, s.Extension, s.PHP} {
-		if f.FD != 0 {
-			all = append(all, f)
-		}
-	}
-	return all
+func (s *Set) held() []File {
+	return slices.DeleteFunc([]File{s.Pogod, s.Host, s.Extension, s.PHP}, func(f File) bool { return f.FD == 0 })
 }
 
 // isAt reports whether path leads to the held file.
