@@ -103,7 +103,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 	}
 	reload := func() { n.Run("php", "reload") }
 
-	j.meet(n, []trouble{
+	j.meet(n, []verdictCase{
 		{"pages_hang", api.Broken, false, hang(n), unset(n, "hang")},
 		{"elsewhere pages_hang", api.Broken, false, hang(other), unset(other, "hang")},
 		{"pages_failed", api.Warning, false, fail(1), reload},

@@ -68,8 +68,8 @@ func (j *judged) awaitNotices(want []string) {
 		func() string { return fmt.Sprintf("the webhook has %q, want %q", j.notices(), want) })
 }
 
-// trouble is how to cause a problem of one kind, and how to end it.
-type trouble struct {
+// verdictCase is how to cause a problem of one kind, and how to end it.
+type verdictCase struct {
 	kind       string // a name may follow it
 	level      api.Level
 	isPosted   bool
@@ -77,7 +77,7 @@ type trouble struct {
 }
 
 // meet causes each trouble in turn, and asks that node. It returns the notices that it has expected.
-func (j *judged) meet(n *harness.Node, all []trouble) (posted []string) {
+func (j *judged) meet(n *harness.Node, all []verdictCase) (posted []string) {
 	for _, c := range all {
 		j.T.Log(c.kind)
 		earlier := len(j.notices())
@@ -196,7 +196,7 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	var delivery string
 	var supervisor *exec.Cmd
 
-	posted := j.meet(n, []trouble{
+	posted := j.meet(n, []verdictCase{
 		{
 			"unserved", api.Warning, false,
 			func() { n.Run("queue", "push", "forgotten", "x") },

@@ -56,7 +56,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 	}
 	running := n.Bin
 
-	j.meet(n, []trouble{
+	j.meet(n, []verdictCase{
 		{"no_backup", api.Warning, false, func() {}, func() { n.Run("backup", filepath.Join(t.TempDir(), "backup")) }},
 		{
 			"programs_replaced", api.Warning, false,
@@ -112,7 +112,7 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 		}
 	}
 
-	j.meet(n, []trouble{
+	j.meet(n, []verdictCase{
 		{
 			"schedule_uncomputable", api.Warning, false,
 			reloadOther("every = '1h'", "cron = '0 * * * *'\ntimezone = 'Mars'"), reloadOther("", ""),
@@ -142,8 +142,8 @@ func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
 		}
 	}
 
-	j.meet(n, []trouble{
+	j.meet(n, []verdictCase{
 		{"disk_slow", api.Warning, true, strike(harness.DiskFault{Delay: 300 * time.Millisecond}), disk.Heal},
-		{"member_behind", api.Warning, true, strike(harness.Stall(3 * time.Minute)), disk.Heal},
+		{"member_behind", api.Warning, true, strike(harness.Stall(90 * time.Second)), disk.Heal},
 	})
 }
