@@ -102,7 +102,7 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 		n.Bin = harness.Build(t, "seeded")
 		n.Env = append(n.Env, harness.SkewEnv+"="+n.SkewFile(), "ZONEINFO="+zones)
 		zones = t.TempDir() // only the first node knows that zone
-		n.PHP += harness.Schedule("hourly", "every = '1h'\ncatch_up = 'none'\nqueue = 'later'\npayload = 'x'")
+		n.PHP += harness.Schedule("hourly", "every = '1h'\ncatch_up_window = '1s'\nqueue = 'later'\npayload = 'x'")
 	})
 	other, n := j.Nodes[0], j.Nodes[1]
 	reloadOther := reloading(other)

@@ -4,8 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support\Bench;
 
-use App\Nap;
-use App\Nothing;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\Workers;
@@ -214,10 +212,9 @@ final class Deployment
 
     private function push(int $jobs): void
     {
-        $job = $this->options->jobMs === null ? new Nothing() : new Nap($this->options->jobMs);
-        for ($left = $jobs; $left > 0; $left -= 1000) {
-            Queue::bulk(array_fill(0, min($left, 1000), $job));
-        }
+        $script = escapeshellarg(dirname(__DIR__, 2) . '/bench-backlog.php');
+        $command = $this->phpCommand("$script $jobs " . (int) $this->options->jobMs);
+        $this->project->run($command, ['POGOD_SOCKET' => "$this->data/0/pogod.sock"]);
     }
 
     /** @return list<int> the process ids of the supervisor and its workers, once those have booted */
