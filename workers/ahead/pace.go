@@ -12,8 +12,11 @@ const (
 	QuickReturn = 40 * time.Millisecond
 	// shortJob is the longest usual time of a script's jobs for which it needs any ahead.
 	shortJob = tray.ShortJob
-	// horizon is how long the jobs that are reserved ahead should last: some commits of a slow disk.
-	horizon = 25 * time.Millisecond
+	// horizon is how long the jobs that are reserved ahead should last: a batch in the tray, the next one, and a commit
+	// of a slow disk. It is below MaxWaitAhead, or the last of them would go back.
+	horizon = 40 * time.Millisecond
+	// lateJob is the time of one job after which a script needs none ahead.
+	lateJob = 25 * time.Millisecond
 	// IdleAfter is how long a script may wait for a job and still need some ahead.
 	IdleAfter = 250 * time.Millisecond
 )
@@ -35,7 +38,7 @@ func NewPace() Pace { return Pace{usual: shortJob} }
 // Begins records that the script gets a job.
 func (p *Pace) Begins(now time.Time) {
 	p.beganAt = now
-	p.lateAt = now.Add(horizon)
+	p.lateAt = now.Add(lateJob)
 }
 
 // Settles records that the script begins to settle its job.
