@@ -40,6 +40,9 @@ final class Api
     /** That of the credentials. */
     private ?string $digest = null;
 
+    /** The lines that all its requests have. Null if a file has the token, because that may change. */
+    private ?SensitiveParameterValue $headers = null;
+
     /** The remote job whose call is being made. */
     private ?RunningJob $job = null;
 
@@ -313,8 +316,7 @@ final class Api
     private function exchange(Request $request, Closure $read, ?string $number = null): array
     {
         $addresses = $this->addresses();
-        $headers = "{$this->authorization()}Accept-Encoding: identity\r\n"
-            . "User-Agent: pogod-php\r\n" // with it, the node keeps an application's routine out of its log
+        $headers = ($this->headers?->getValue() ?? $this->commonHeaders())
             . "Content-Type: {$request->contentType()}\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
         $send = function (Address $to, float $seconds, bool $knocks) use ($request, $number, $headers): array|OpenTry {
@@ -339,6 +341,15 @@ final class Api
         }
 
         return $this->addresses ??= Address::ofUrls($this->url);
+    }
+
+    private function commonHeaders(): string
+    {
+        $headers = "{$this->authorization()}Accept-Encoding: identity\r\n"
+            . "User-Agent: pogod-php\r\n"; // with it, the node keeps an application's routine out of its log
+        $this->headers = $this->tokenFile === null ? new SensitiveParameterValue($headers) : null;
+
+        return $headers;
     }
 
     private function authorization(): string

@@ -88,7 +88,7 @@ final class Failover
     /** An address that is silent at a knock gets the whole request last. It may only be slow, or a simple proxy. */
     private function tryEach(): ?array
     {
-        $line = Ranking::sort($this->addresses);
+        $line = count($this->addresses) > 1 ? Ranking::sort($this->addresses) : $this->addresses;
         $knocks = count($line) > 1 && $this->request->needsKnock() ? count($line) : 0;
 
         for ($i = 0; $i < count($line) && !$this->areRepeatsFutile; $i++) {

@@ -111,8 +111,13 @@ final class Options
     {
         $batch = is_string($job['data']['batchId'] ?? null) ? Tags::ofBatch($job['data']['batchId']) : '';
 
+        $automatic = Tags::automatic([$name, $batch]);
+        if ($name !== '' && $batch === '' && !isset($job['tags'])) { // as for most jobs
+            return [Tags::cut($name)];
+        }
+
         $tags = [];
-        foreach ([...Tags::automatic([$name, $batch]), ...array_values((array) ($job['tags'] ?? []))] as $tag) {
+        foreach ([...$automatic, ...array_values((array) ($job['tags'] ?? []))] as $tag) {
             if (is_scalar($tag) && (string) $tag !== '') {
                 $tags[] = Tags::cut((string) $tag);
             }
