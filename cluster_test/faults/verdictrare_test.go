@@ -101,6 +101,7 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 	j := newJudged(t, endsSoon, func(n *harness.Node) {
 		n.Bin = harness.Build(t, "seeded")
 		n.Env = append(n.Env, harness.SkewEnv+"="+n.SkewFile(), "ZONEINFO="+zones)
+		n.Skew(-3 * time.Hour)
 		zones = t.TempDir() // only the first node knows that zone
 		n.PHP += harness.Schedule("hourly", "every = '1h'\ncatch_up_window = '1s'\nqueue = 'later'\npayload = 'x'")
 	})
@@ -117,12 +118,18 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 			"schedule_uncomputable", api.Warning, false,
 			reloadOther("every = '1h'", "cron = '0 * * * *'\ntimezone = 'Mars'"), reloadOther("", ""),
 		},
-		{"clock_off", api.Warning, false, func() { other.Skew(10 * time.Minute) }, func() { other.Skew(0) }},
+		{
+			"clock_off", api.Warning, false,
+			func() { other.Skew(-4 * time.Hour) }, func() { skewAll(-3 * time.Hour) },
+		},
 		{
 			"schedule_missed", api.Warning, true,
-			func() { skewAll(3 * time.Hour) }, func() { n.Run("cron", "backfill", "hourly", "--missed") },
+			func() { skewAll(0) }, func() { n.Run("cron", "backfill", "hourly", "--missed") },
 		},
-		{"time_ahead", api.Warning, false, func() { skewAll(0) }, func() { n.Insist("cluster", "clock", "--reset") }},
+		{
+			"time_ahead", api.Warning, false,
+			func() { skewAll(-3 * time.Hour) }, func() { n.Insist("cluster", "clock", "--reset") },
+		},
 	})
 }
 
