@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
+	"sync"
 	"time"
 
 	"pogod/server/api"
@@ -14,11 +16,27 @@ import (
 // elsewhere is a problem of other members. Its name is the kind and the name that it has there.
 var elsewhere = &subjects.Kind{Name: "elsewhere", View: "cluster", IsShared: true}
 
-// toldFor is how long the members' answers count. A node that is out of touch does not ask again.
-const toldFor = 15 * time.Second
+const (
+	// toldFor is how long a member's answer counts. The next may be lost, and a node that is out of touch does not ask.
+	toldFor = 15 * time.Second
+	// passesWithin is longer than the start of a node, and than that of its scripts.
+	passesWithin = time.Minute
+)
 
-// told is what the other members have said at a time.
-type told struct {
+// others is what the other members have said.
+type others struct {
+	mu      sync.Mutex        // guards answers
+	answers map[string]answer // by member
+
+	listed subjects.Last[listing]
+}
+
+type answer struct {
+	at       time.Time
+	problems []api.HealthProblem
+}
+
+type listing struct {
 	at       time.Time
 	problems []subjects.Problem
 }
@@ -26,7 +44,8 @@ type told struct {
 // Own returns the problems that only this node can find, for the other members. It leaves out what may yet pass.
 func (ps *Problems) Own() []api.HealthProblem {
 	return docsOf(slices.DeleteFunc(ps.List(), func(p subjects.Problem) bool {
-		return p.Kind.IsShared || p.Stage != subjects.Present || isHint(p)
+		mayPass := p.Stage != subjects.Present || p.Kind == notReady
+		return p.Kind.IsShared || isHint(p) || mayPass && (ps.Leaving() || ps.Now().Sub(p.Since) < passesWithin)
 	}), false)
 }
 
@@ -35,36 +54,65 @@ func (ps *Problems) AskOthers(ctx context.Context) {
 	if ps.Others == nil {
 		return
 	}
+	fresh := ps.Others(ctx)
+	found := merge(ps.others.renew(fresh, ps.Now()))
 
-	byMember := ps.Others(ctx)
-	first, members := map[string]api.HealthProblem{}, map[string][]string{}
-	for _, member := range slices.Sorted(maps.Keys(byMember)) {
-		for _, p := range byMember[member] {
+	for _, own := range ps.List() {
+		name := fullName(own.Kind.Name, own.Name)
+		if worstFirst[own.Level] <= worstFirst[found[name].Level] {
+			delete(found, name)
+		}
+	}
+	byName := func(a, b subjects.Problem) int { return strings.Compare(a.Name, b.Name) }
+	ps.others.listed.Set(listing{ps.Now(), slices.SortedFunc(maps.Values(found), byName)})
+}
+
+// renew returns the answers that count.
+func (o *others) renew(fresh map[string][]api.HealthProblem, now time.Time) map[string]answer {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	all := map[string]answer{}
+	for member, a := range o.answers {
+		if now.Sub(a.at) < toldFor {
+			all[member] = a
+		}
+	}
+	for member, problems := range fresh {
+		all[member] = answer{now, problems}
+	}
+	o.answers = all
+	return all
+}
+
+// merge has each trouble once, by its full name, in the words of the member that has it worst.
+func merge(answers map[string]answer) map[string]subjects.Problem {
+	found, members := map[string]subjects.Problem{}, map[string][]string{}
+	for _, member := range slices.Sorted(maps.Keys(answers)) {
+		for _, p := range answers[member].problems {
 			name := fullName(p.Kind, p.Name)
-			if members[name] == nil {
-				first[name] = p
+			if was, has := found[name]; has && worstFirst[was.Level] <= worstFirst[p.Level] {
+				members[name] = append(members[name], member)
+				continue
 			}
-			members[name] = append(members[name], member)
+			members[name] = slices.Insert(members[name], 0, member)
+			found[name] = subjects.Problem{
+				Kind: elsewhere, Name: name, Level: p.Level, Since: p.Since, Text: p.Text, Detail: p.Detail,
+				Stage:  subjects.Early, // only its own node logs it
+				Advice: "on that member, " + p.Finding().Advice,
+				Public: `another member has a problem: "pogod doctor" names it`,
+			}
 		}
 	}
 
-	var all []subjects.Problem
-	for _, name := range slices.Sorted(maps.Keys(first)) {
-		p := first[name]
-		all = append(all, subjects.Problem{
-			Kind: elsewhere, Name: name, Level: p.Level, Since: p.Since, Detail: p.Detail, Advice: p.Advice,
-			Stage:  subjects.Early, // only its own node logs it
-			Text:   fmt.Sprintf("member %s says: %s", subjects.FirstOf(members[name]), p.Text),
-			Public: `another member has a problem: "pogod doctor" names it`,
-		})
+	for name, p := range found {
+		p.Text = fmt.Sprintf("member %s says: %s", subjects.FirstOf(members[name]), p.Text)
+		found[name] = p
 	}
-	if ctx.Err() == nil { // otherwise answers are missing
-		ps.told.Set(told{ps.Now(), all})
-	}
+	return found
 }
 
-func (ps *Problems) ofOthers() []subjects.Problem {
-	if last := ps.told.Get(); ps.Now().Sub(last.at) < toldFor {
+func (o *others) problems(now time.Time) []subjects.Problem {
+	if last := o.listed.Get(); now.Sub(last.at) < toldFor {
 		return last.problems
 	}
 	return nil

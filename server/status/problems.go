@@ -20,10 +20,11 @@ type Problems struct {
 	Leaving  func() bool                  // the node has begun to stop
 	IsOpen   func(*subjects.Problem) bool // it has an open incident
 	Now      func() time.Time             // monotonic
-	// Others asks the other members for their Own, and returns those by their names. It is nil on a single node.
+	// Others asks the other members for their Own, and returns the answers by their names. It is nil on a single node.
 	Others func(context.Context) map[string][]api.HealthProblem
 
-	told subjects.Last[told]
+	others others
+
 	mu   sync.Mutex        // guards seen
 	seen map[key]time.Time // since when each problem was there at each look
 }
@@ -65,7 +66,7 @@ func (ps *Problems) all(now time.Time) (all []subjects.Problem) {
 			all = append(all, s.Problems()...)
 		}
 	}
-	all = append(all, ps.ofOthers()...)
+	all = append(all, ps.others.problems(ps.Now())...)
 
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -118,7 +119,6 @@ func listed(all []subjects.Problem) []subjects.Problem {
 	hidden, said := map[key]bool{}, map[string]bool{}
 	for _, p := range all {
 		hidden[key{p.Kind.Hides, p.Name}] = true
-		hidden[key{elsewhere, fullName(p.Kind.Name, p.Name)}] = true
 	}
 	all = slices.DeleteFunc(all, func(p subjects.Problem) bool {
 		isRepeat := said[p.Text] && !p.Kind.HasID

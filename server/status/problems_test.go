@@ -246,3 +246,38 @@ func TestTheProblemsOfOtherMembersAreListedOnce(t *testing.T) {
 	w.logs("b burns here too") // meanwhile nobody has asked again
 	w.lists("b burns here too")
 }
+
+func TestTheWorstOfTheMembersCounts(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.found = []subjects.Problem{{Kind: toast, Text: "it is warm here"}}
+	ask := func(answers map[string][]api.HealthProblem, want ...string) {
+		t.Helper()
+		w.others, w.now = answers, w.now.Add(toldFor*2/3)
+		w.watch.Problems.AskOthers(t.Context())
+		w.lists(want...)
+	}
+	warm := []api.HealthProblem{{Kind: toast.Name, Level: api.Warning, Text: "it is warm"}}
+	burns := []api.HealthProblem{{Kind: toast.Name, Level: api.Broken, Text: "it burns"}}
+
+	both := []string{"member “bee” and 1 other says: it burns", "it is warm here"}
+	ask(map[string][]api.HealthProblem{"ant": warm, "bee": burns}, both...)
+	ask(map[string][]api.HealthProblem{"ant": warm}, both...) // one answer is lost
+	ask(map[string][]api.HealthProblem{"ant": warm}, "it is warm here")
+
+	w.found = nil // as when it ends on all nodes
+	w.lists()
+}
+
+func TestWhatHasNotPassedIsToldToTheMembers(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.notReady = errors.New("it catches up")
+	w.found = []subjects.Problem{{Kind: toast, Stage: subjects.Early, Text: "it may pass"}}
+	for _, want := range []int{0, 0, 2} {
+		if told := w.watch.Problems.Own(); len(told) != want {
+			t.Errorf("%+v, want %d", told, want)
+		}
+		w.now = w.now.Add(passesWithin / 2)
+	}
+}

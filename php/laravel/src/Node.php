@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Generator;
-use Illuminate\Support\Facades\Config;
 use Pogod\Answers\Answer;
 use Pogod\Attempts\Delivery;
 use Pogod\Client;
@@ -54,10 +53,8 @@ final class Node
 
     public static function client(): Client
     {
-        // The scheduler asks before the application has booted. Each job asks too, and the facade is quicker than app().
-        $app = app();
-        $config = $app->bound('config') ? Config::getFacadeRoot() ?? $app->make('config') : null;
-        $settings = $config === null ? null : [$config->get('services')['pogod'] ?? null, $app->basePath()];
+        // The scheduler asks before the application has booted.
+        $settings = app()->bound('config') ? [config('services.pogod'), base_path()] : null;
         if (self::$client === null || self::$client[0] !== $settings) {
             self::$client = [$settings, $settings === null ? new Client() : self::newClient()];
         }

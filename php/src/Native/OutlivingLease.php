@@ -47,11 +47,15 @@ final class OutlivingLease extends NativeLease
 
         $end = Clock::now() + self::AWAITS_NODE;
         $code = $this->sendWithReport($outcome);
-        for ($isOpen = $code === Code::UNAVAILABLE; $isOpen && Clock::now() < $end;) {
+        if ($code !== Code::UNAVAILABLE) {
+            return $code;
+        }
+
+        do {
             usleep(100_000);
             $code = $this->sendWithReport($outcome);
             $isOpen = $code === Code::UNAVAILABLE || $code === Code::FAILED && $this->steps()->isWorthRepeating();
-        }
+        } while ($isOpen && Clock::now() < $end);
 
         return $code;
     }

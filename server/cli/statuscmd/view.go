@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -74,7 +75,10 @@ func nodeLines(label func(name, text string), s *api.Status, now time.Time, p vi
 
 	notes := s.Notes // a node that has not been restarted since an upgrade has no problems
 	if len(s.Problems) > 0 {
-		notes = lists.Map(s.Problems, func(of api.HealthProblem) string {
+		isSaidBelow := func(of api.HealthProblem) bool {
+			return of.Kind == api.NotReady && s.Storage.Failure+s.Storage.Damage != ""
+		}
+		notes = lists.Map(slices.DeleteFunc(slices.Clone(s.Problems), isSaidBelow), func(of api.HealthProblem) string {
 			return strings.TrimSuffix(of.Finding().Text+view.Since(now, of.Since)+": "+of.Advice, ": ")
 		})
 	}
