@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+	"sync"
 	"time"
 
 	"pogod/internal/command"
@@ -394,7 +395,7 @@ func ReadBuild(version string, php bool) Build {
 		Data: storage.FormatVersion, Log: command.EntryVersion, Backup: raftfsm.BackupVersion,
 		FeatureLevel: command.MaxLevel(),
 	}}
-	info, ok := debug.ReadBuildInfo()
+	info, ok := buildInfo()
 	if !ok {
 		return b
 	}
@@ -409,6 +410,8 @@ func ReadBuild(version string, php bool) Build {
 	}
 	return b
 }
+
+var buildInfo = sync.OnceValues(debug.ReadBuildInfo)
 
 // MarshalJSON writes the document with empty lists where the fields are nil.
 func (s Status) MarshalJSON() ([]byte, error) {

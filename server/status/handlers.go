@@ -35,7 +35,7 @@ func (h health) handlers() []call.Handler {
 	return []call.Handler{
 		call.Raw(api.Health, h.alive),
 		call.Answer(api.Readiness, h.readiness),
-		call.Answer(api.GetStatus, h.status),
+		call.Encoded(api.GetStatus, h.status),
 		call.Raw(api.GetMetrics, h.metrics),
 	}
 }
@@ -55,24 +55,24 @@ func (h health) readiness(c *call.Call) (api.Ready, error) {
 	return api.Ready{Ready: true, Notes: notesOf(h.problems())}, nil
 }
 
-func (h health) status(c *call.Call) (api.Status, error) {
+func (h health) status(c *call.Call) (call.JSON[api.Status], error) {
 	o := api.StatusOptions{IsPublic: !api.Readers.Has(c.Who.Role)}
 	if err := cmp.Or(c.ReadBool("consistent", &o.Consistent), c.ReadBool("hash", &o.Hash)); err != nil {
-		return api.Status{}, err
+		return nil, err
 	}
 
 	st, err := h.source.Status(c.Ctx, o)
 	switch {
 	case err != nil && o.Consistent:
-		return api.Status{}, fmt.Errorf(
+		return nil, fmt.Errorf(
 			"a consistent status is not available (%w): try again, or omit consistent for this node's view", err)
 	case err != nil:
-		return api.Status{}, err
+		return nil, err
 	case !seesOutput(c):
 		st = api.WithoutOutput(st)
 		st.RemoteWorkers.Workers = nil // only a role may see jobs
 	}
-	return *st, nil
+	return st.MarshalJSON() // json.Marshal would read all of its result again
 }
 
 func (h health) metrics(c *call.Call) error {
