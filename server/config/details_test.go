@@ -140,7 +140,7 @@ var details = map[string]string{
 		"queue:work, last took or waited for its jobs. A node that has just started waits as long for such " +
 		"processes. No further queue is reported as unserved in the first minute in which a member is " +
 		"unreachable. The runs of schedules are not checked.",
-	"[[worker]] work_ahead": "While jobs take under 10 ms, the node reserves those of the next 25 ms, up to 256. " +
+	"[[worker]] work_ahead": "While jobs take under 10 ms, the node reserves those of the next 40 ms, up to 256. " +
 		"What has not started within 50 ms goes back uncounted. Priorities, pausing and deleting are at most " +
 		"100 ms late. Queues with limits are never reserved ahead. While one has jobs waiting, neither are its " +
 		"worker's other queues. Jobs reserved ahead count as running, in the dashboard's times and for clear. " +
