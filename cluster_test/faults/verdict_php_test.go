@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -23,7 +24,10 @@ var troubledScripts = map[string]string{
 	"worker.php": `<?php
 		$isSound = fn () => !file_exists(__DIR__ . '/' . getenv('BROKEN_BY'));
 		$isSound() || throw new LogicException('it is broken');
-		while (frankenphp_handle_request(fn () => null));`,
+		while (frankenphp_handle_request(function ($message) {
+			for (; file_exists(__DIR__ . '/hang'); clearstatcache()) usleep(50_000);
+			pogo_queue_ack('held', json_decode($message)->id);
+		}));`,
 }
 
 func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
@@ -51,7 +55,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 			[[worker]]
 			name = 'w'
 			script = 'worker.php'
-			queues = ['php']
+			queues = ['held']
 			processes = 1
 			env = { BROKEN_BY = 'w' }
 			[[pool]]
@@ -115,5 +119,21 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 		},
 		{"worker_script", api.Broken, false, restartBrokenBy("w"), unset(n, "w")},
 		{"pool_script", api.Broken, false, restartBrokenBy("p"), unset(n, "p")},
+		{
+			"host_held", api.Warning, false,
+			func() {
+				n.Stop()
+				n.Settings += "memory_bytes = 1099511627776\n" // the share of its jobs leaves no room
+				n.PHP = strings.Replace(n.PHP, "name = 'w'", "name = 'w'\nmax_processes = 4", 1)
+				n.Up()
+				for _, at := range j.Nodes {
+					set(at, "hang")
+				}
+				for range 8 {
+					n.Run("queue", "push", "held", "x")
+				}
+			},
+			unset(n, "hang"),
+		},
 	})
 }

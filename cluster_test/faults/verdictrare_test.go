@@ -1,13 +1,16 @@
 package faults_test
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -25,6 +28,22 @@ func must(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// repeat runs a step again and again, until stop has returned.
+func repeat(t *testing.T, step func()) (stop func()) {
+	ctx, cancel := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	running.Go(func() {
+		for ctx.Err() == nil {
+			step()
+		}
+	})
+	t.Cleanup(running.Wait)
+	return func() {
+		cancel()
+		running.Wait()
 	}
 }
 
@@ -55,6 +74,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 		}
 	}
 	running := n.Bin
+	var stop func()
 
 	j.meet(n, []verdictCase{
 		{"no_backup", api.Warning, false, func() {}, func() { n.Run("backup", filepath.Join(t.TempDir(), "backup")) }},
@@ -85,6 +105,18 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 				}
 			},
 			func() { post(n, api.ClearValues.Path, `{"prefix":"large:"}`) },
+		},
+		{
+			"member_silent", api.Warning, false,
+			func() {
+				stop = repeat(t, func() { // too short for its connections to end
+					_ = other.Freeze()
+					time.Sleep(time.Second)
+					_ = other.Cmd.Process.Signal(syscall.SIGCONT)
+					time.Sleep(50 * time.Millisecond)
+				})
+			},
+			func() { stop() },
 		},
 		{
 			api.NotReady, api.Broken, false,
@@ -141,7 +173,8 @@ func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
 		disks = append(disks, onFaultyDisk(n))
 	})
 	leader := j.Leader()
-	n, disk := j.Nodes[leader], disks[(leader+1)%3]
+	n := j.Nodes[leader]
+	follower, disk := j.Nodes[(leader+1)%3], disks[(leader+1)%3]
 	strike := func(fault harness.DiskFault) func() {
 		return func() {
 			disk.Strike(fault)
@@ -153,4 +186,32 @@ func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
 		{"disk_slow", api.Warning, true, strike(harness.DiskFault{Delay: 300 * time.Millisecond}), disk.Heal},
 		{"member_behind", api.Warning, true, strike(harness.Stall(90 * time.Second)), disk.Heal},
 	})
+
+	j.Whole()
+	var stop func()
+	j.meet(follower, []verdictCase{{
+		"status_lags", api.Warning, false,
+		func() {
+			disk.Strike(harness.DiskFault{Delay: 2 * time.Second})
+			stop = repeat(t, func() { _, _ = follower.Try("queue", "push", harness.QueueLater, "x") })
+		},
+		func() { stop(); disk.Heal() },
+	}})
+}
+
+func TestAVoterWithACredentialHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	_, voters, w := withWorkerNodeOf(t, harness.Build(t, ""), "1m")
+	n := voters.Nodes[0]
+	restartWith := func(env []string) {
+		n.Stop()
+		n.Env = env
+		n.Up()
+	}
+
+	own := n.Env
+	restartWith(w.Env)
+	line := n.AwaitVerdict("role_misfit", api.Warning)
+	restartWith(own)
+	n.AwaitCleared("role_misfit", line)
 }

@@ -169,6 +169,10 @@ func (s *shop) servesWithoutAuthority() {
 	s.awaitStatus(0, failed)
 	n.Logged(s.T, "WARN", failed)
 	n.AwaitVerdict("domain_certificate late.test", api.Warning)
+	harness.Eventually(s.T, "it has one notice", func() bool {
+		open, _ := n.Get(s.T.Context(), api.ListNotices.Path)
+		return strings.Count(string(open), `"certificate_failed"`) == 1
+	})
 	if metrics, _ := n.Get(s.T.Context(), "/metrics"); !strings.Contains(string(metrics), "without_certificate 1\n") {
 		s.T.Error("no metric tells of it")
 	}
