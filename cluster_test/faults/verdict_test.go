@@ -171,7 +171,7 @@ func takeRemotely(n *harness.Node, queue string) string {
 	return admintest.QueuePath(queue, "deliveries", taken.ID)
 }
 
-// The troubles that need more are in the other files about verdicts, or are judged in their own tests with AwaitVerdict.
+// The troubles that need more are in the other files about verdicts, or in their own tests, with AwaitVerdict.
 func TestEachTroubleHasOneVerdict(t *testing.T) {
 	t.Parallel()
 	j := newJudged(t, "over_after = '400ms'\nfailures = 2\nfailures_within = '10s'\nqueue_waits = { slow = '1s' }\n"+

@@ -95,7 +95,10 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 			},
 			func() { refuses.Store(false); n.Run("queue", "clear", config.WebhookQueue, "--yes") },
 		},
-		{"apps_differ", api.Warning, false, restartOther("app secret", "another"), restartOther("another", "app secret")},
+		{
+			"apps_differ", api.Warning, false,
+			restartOther("app secret", "another"), restartOther("another", "app secret"),
+		},
 		{
 			"store_full", api.Warning, false,
 			func() {
