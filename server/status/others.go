@@ -21,6 +21,8 @@ const (
 	toldFor = 15 * time.Second
 	// passesWithin is longer than the start of a node, and than that of its scripts.
 	passesWithin = time.Minute
+	// mostTold is how many problems an answer has. The member that asks abridges them.
+	mostTold = 50
 )
 
 // others is what the other members have said.
@@ -43,10 +45,11 @@ type listing struct {
 
 // Own returns the problems that only this node can find, for the other members. It leaves out what may yet pass.
 func (ps *Problems) Own() []api.HealthProblem {
-	return docsOf(slices.DeleteFunc(ps.List(), func(p subjects.Problem) bool {
+	own := slices.DeleteFunc(distinct(ps.current()), func(p subjects.Problem) bool {
 		mayPass := p.Stage != subjects.Present || p.Kind == notReady
 		return p.Kind.IsShared || isHint(p) || mayPass && (ps.Leaving() || ps.Now().Sub(p.Since) < passesWithin)
-	}), false)
+	})
+	return docsOf(own[:min(len(own), mostTold)], false)
 }
 
 // AskOthers renews the problems of the other members. It waits only a moment for them.
@@ -54,15 +57,21 @@ func (ps *Problems) AskOthers(ctx context.Context) {
 	if ps.Others == nil {
 		return
 	}
+	own := ps.current() // also before the wait, during which a problem may end on all nodes
 	fresh := ps.Others(ctx)
-	found := merge(ps.others.renew(fresh, ps.Now()))
+	own = append(own, ps.current()...)
 
-	for _, own := range ps.List() {
-		name := fullName(own.Kind.Name, own.Name)
-		if worstFirst[own.Level] <= worstFirst[found[name].Level] {
-			delete(found, name)
-		}
+	isOwnToo := func(p api.HealthProblem) bool {
+		return slices.ContainsFunc(own, func(o subjects.Problem) bool {
+			return o.Kind.Name == p.Kind && o.Name == p.Name && worstFirst[o.Level] <= worstFirst[p.Level]
+		})
 	}
+	news := map[string][]api.HealthProblem{}
+	for member, problems := range fresh {
+		news[member] = slices.DeleteFunc(slices.Clone(problems), isOwnToo)
+	}
+
+	found := merge(ps.others.renew(news, ps.Now()))
 	byName := func(a, b subjects.Problem) int { return strings.Compare(a.Name, b.Name) }
 	ps.others.listed.Set(listing{ps.Now(), slices.SortedFunc(maps.Values(found), byName)})
 }
@@ -90,6 +99,9 @@ func merge(answers map[string]answer) map[string]subjects.Problem {
 	for _, member := range slices.Sorted(maps.Keys(answers)) {
 		for _, p := range answers[member].problems {
 			name := fullName(p.Kind, p.Name)
+			if slices.Contains(members[name], member) { // its worst has come first
+				continue
+			}
 			if was, has := found[name]; has && worstFirst[was.Level] <= worstFirst[p.Level] {
 				members[name] = append(members[name], member)
 				continue

@@ -20,7 +20,7 @@ type Problems struct {
 	Leaving  func() bool                  // the node has begun to stop
 	IsOpen   func(*subjects.Problem) bool // it has an open incident
 	Now      func() time.Time             // monotonic
-	// Others asks the other members for their Own, and returns the answers by their names. It is nil on a single node.
+	// Others asks the other members for their Own, and returns the answers by their titles. It is nil on a single node.
 	Others func(context.Context) map[string][]api.HealthProblem
 
 	others others
@@ -114,8 +114,10 @@ func (ps *Problems) List() []subjects.Problem { return listed(ps.current()) }
 
 var worstFirst = map[api.Level]int{api.Broken: -1, api.Hint: 1}
 
-// listed has each trouble once. It changes its argument.
-func listed(all []subjects.Problem) []subjects.Problem {
+func listed(all []subjects.Problem) []subjects.Problem { return subjects.Abridge(distinct(all)) }
+
+// distinct has each trouble once, the worst first. It changes its argument.
+func distinct(all []subjects.Problem) []subjects.Problem {
 	hidden, said := map[key]bool{}, map[string]bool{}
 	for _, p := range all {
 		hidden[key{p.Kind.Hides, p.Name}] = true
@@ -127,7 +129,7 @@ func listed(all []subjects.Problem) []subjects.Problem {
 	})
 
 	slices.SortStableFunc(all, func(a, b subjects.Problem) int { return worstFirst[a.Level] - worstFirst[b.Level] })
-	return subjects.Abridge(all)
+	return all
 }
 
 func isHint(p subjects.Problem) bool { return p.Level == api.Hint }

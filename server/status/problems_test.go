@@ -260,13 +260,16 @@ func TestTheWorstOfTheMembersCounts(t *testing.T) {
 	warm := []api.HealthProblem{{Kind: toast.Name, Level: api.Warning, Text: "it is warm"}}
 	burns := []api.HealthProblem{{Kind: toast.Name, Level: api.Broken, Text: "it burns"}}
 
-	both := []string{"member “bee” and 1 other says: it burns", "it is warm here"}
+	both := []string{"member “bee” says: it burns", "it is warm here"}
 	ask(map[string][]api.HealthProblem{"ant": warm, "bee": burns}, both...)
 	ask(map[string][]api.HealthProblem{"ant": warm}, both...) // one answer is lost
 	ask(map[string][]api.HealthProblem{"ant": warm}, "it is warm here")
 
-	w.found = nil // as when it ends on all nodes
-	w.lists()
+	w.found = nil // it ends on all nodes, and the next answer is lost
+	ask(nil)
+
+	ask(map[string][]api.HealthProblem{"ant": append(warm, warm...), "bee": burns},
+		"member “bee” and 1 other says: it burns")
 }
 
 func TestWhatHasNotPassedIsToldToTheMembers(t *testing.T) {
