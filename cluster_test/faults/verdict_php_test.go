@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -57,6 +56,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 			script = 'worker.php'
 			queues = ['held']
 			processes = 1
+			max_processes = 4
 			env = { BROKEN_BY = 'w' }
 			[[pool]]
 			script = 'worker.php'
@@ -122,18 +122,16 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 		{
 			"host_held", api.Warning, false,
 			func() {
-				n.Stop()
-				n.Settings += "memory_bytes = 1099511627776\n" // the share of its jobs leaves no room
-				n.PHP = strings.Replace(n.PHP, "name = 'w'", "name = 'w'\nmax_processes = 4", 1)
-				n.Up()
+				j.Whole()
+				set(n, "w") // for its further processes
 				for _, at := range j.Nodes {
 					set(at, "hang")
 				}
-				for range 8 {
+				for range 20 {
 					n.Run("queue", "push", "held", "x")
 				}
 			},
-			unset(n, "hang"),
+			func() { unset(n, "w")(); unset(n, "hang")() },
 		},
 	})
 }
