@@ -28,8 +28,9 @@ func (lagging) QueuesNow() ([]api.Queue, error) { return []api.Queue{{Queue: "ma
 
 func TestANodeThatLagsShowsWhatItHasAndSaysSo(t *testing.T) {
 	t.Parallel()
-	s := New(Config{Status: lagging{}, Unserved: func() []string { return nil },
-		Restored: func() string { return "" }})
+	s := New(Config{
+		Status: lagging{}, Unserved: func() []string { return nil }, Restored: func() string { return "" },
+	})
 	synctest.Test(t, func(t *testing.T) {
 		var doc api.Status
 		err := s.Status(t.Context(), &doc)
