@@ -169,10 +169,11 @@ func (s *shop) servesWithoutAuthority() {
 	s.awaitStatus(0, failed)
 	n.Logged(s.T, "WARN", failed)
 	n.AwaitVerdict("domain_certificate late.test", api.Warning)
-	harness.Eventually(s.T, "it has one notice", func() bool {
-		open, _ := n.Get(s.T.Context(), api.ListNotices.Path)
-		return strings.Count(string(open), `"certificate_failed"`) == 1
-	})
+	var open []byte // the other domain has one too, once its short certificate ends
+	harness.Until(s.T, func() bool {
+		open, _ = n.Get(s.T.Context(), api.ListNotices.Path)
+		return strings.Count(string(open), `"certificate_failed","subject":"late.test"`) == 1
+	}, func() string { return "it has no notice: " + string(open) })
 	if metrics, _ := n.Get(s.T.Context(), "/metrics"); !strings.Contains(string(metrics), "without_certificate 1\n") {
 		s.T.Error("no metric tells of it")
 	}
