@@ -129,6 +129,9 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Count:
 		return q.counters.addRefused(c), nil
 	case command.Pause, command.Resume:
+		if c.Text != "" {
+			return q.pauseName(env, c)
+		}
 		return q.limiter.pause(env, c)
 	case command.SetLimits:
 		return q.limiter.setOverride(env, c), nil

@@ -233,7 +233,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 // requeue lets a job that was reserved wait again, at once or after a delay. Only in an ordered group does it keep its
 // place.
 func (q *queueState) requeue(env *Env, j *Job, delay uint64) error {
-	if j.Group() != "" && q.limiter.inForce().ordered() {
+	if q.isInOrder(j) {
 		return q.putBack(env, j, delay)
 	}
 	if delay > 0 {

@@ -8,7 +8,7 @@ import "pogod/internal/command"
 func (d *Definition) takes(g *Gauges, payloads [][]byte) command.Code {
 	size := 0
 	for _, p := range payloads {
-		if most := d.MaxPayloadBytes; most > 0 && uint64(len(p)) > most {
+		if d.isTooLarge(p) {
 			return command.TooLarge
 		}
 		size += len(p)
@@ -20,6 +20,25 @@ func (d *Definition) takes(g *Gauges, payloads [][]byte) command.Code {
 	return command.Accepted
 }
 
+// takesAdded is takes for a payload that replaces another, and has so many more bytes.
+func (d *Definition) takesAdded(g *Gauges, payload []byte, added int) command.Code {
+	switch {
+	case d.isTooLarge(payload):
+		return command.TooLarge
+	case added > 0 && d.lacksBytes(g, added):
+		return command.Full
+	}
+	return command.Accepted
+}
+
+func (d *Definition) isTooLarge(payload []byte) bool {
+	return d.MaxPayloadBytes > 0 && uint64(len(payload)) > d.MaxPayloadBytes
+}
+
+func (d *Definition) lacksBytes(g *Gauges, size int) bool {
+	return d.MaxBytes > 0 && g.Bytes+uint64(size) > d.MaxBytes
+}
+
 // fullOfKeys reports whether the queue may keep no further idempotency key.
 func (d *Definition) fullOfKeys(g *Gauges) bool {
 	most := d.MaxIdempotencyKeys
@@ -28,6 +47,5 @@ func (d *Definition) fullOfKeys(g *Gauges) bool {
 
 // full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.
 func (d *Definition) full(g *Gauges, jobs, size int) bool {
-	return (d.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > d.MaxMessages) ||
-		(d.MaxBytes > 0 && g.Bytes+uint64(size) > d.MaxBytes)
+	return (d.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > d.MaxMessages) || d.lacksBytes(g, size)
 }

@@ -9,6 +9,7 @@ import (
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/laravel"
+	"pogod/queue/internal/pauses"
 	"pogod/storage"
 )
 
@@ -45,6 +46,7 @@ type census struct {
 	keys          *keys.Census
 	families      *families.Census // of all queues
 	laravel       laravel.Census
+	pauses        pauses.Census
 }
 
 func (c *census) count(r Record) error {
@@ -67,6 +69,12 @@ func (c *census) count(r Record) error {
 		return err
 	}
 	c.gauges.Bytes += r.bytes()
+	if slot, ok := r.pauseSlot(); ok {
+		c.pauses[slot]++
+	}
+	if r.Predecessor.Seq != 0 {
+		c.keys.CountSuccessor(r.ID, r.isAside())
+	}
 	return errors.Join(err, c.countInGroup(r), c.keys.Count(r.ID, r.Options()))
 }
 
@@ -111,5 +119,5 @@ func (c *census) compare() error {
 	}
 	return errors.Join(c.groups.Compare(), c.keys.Compare(), q.retention.check(c.tx, &c.retention),
 		compareSteps(c.tx, &q.buckets, &c.steps), q.trails(c.tx).compare(&c.trails),
-		c.laravel.Compare(c.tx, &q.laravel))
+		c.laravel.Compare(c.tx, &q.laravel), c.pauses.Compare(&q.pauses))
 }

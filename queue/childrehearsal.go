@@ -61,7 +61,7 @@ func (fan *fanOut) ancestry() (blocked map[inQueue]bool, generation int, err err
 
 // orderedGroup returns the group that would wait with the parent, or "".
 func (fan *fanOut) orderedGroup() string {
-	if !fan.queue.limiter.inForce().ordered() {
+	if !fan.queue.isInOrder(fan.parent) {
 		return ""
 	}
 	return fan.parent.Group()

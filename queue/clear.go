@@ -68,7 +68,7 @@ func (q *queueState) discard(env *Env, r Record) error {
 	}
 	if r.State.waits() {
 		q.counters.Deleted++
-		if err := q.leave(env, r.Job, ChildCancelled); err != nil {
+		if err := errors.Join(q.withdrawSuccessor(env, r.Job), q.leave(env, r.Job, ChildCancelled)); err != nil {
 			return err
 		}
 	}

@@ -12,9 +12,15 @@ import (
 // A job enters a bucket only through insert, and leaves it only through remove. These two tell each part that counts
 // such jobs.
 
-// insert stores a job in a state.
-func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64) error {
+// insert stores a job in a state. One that would be ready may be set aside.
+func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64) (err error) {
 	q.changed()
+	if state == IsReady && j.options != nil {
+		if state, place, err = q.divert(tx, j, place); err != nil {
+			return err
+		}
+	}
+
 	key, err := q.records.add(tx, j, state, place)
 	if err == nil && state.Ended() {
 		err = q.retention.added(tx, Record{j, key})
@@ -29,6 +35,9 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	tx.Scattered(j.indexed())
 	if state == IsFailed {
 		return q.keys.AddFailed(tx, j.asFailed(key))
+	}
+	if slot, ok := (Record{j, key}).pauseSlot(); ok {
+		q.pauses.Join(slot)
 	}
 	if m, ok := j.asMember(key); ok {
 		return q.groups.Join(tx, m, j.group != nil)
@@ -53,6 +62,9 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 	tx.Scattered(r.indexed())
 	if r.State == IsFailed {
 		return q.keys.RemoveFailed(tx, r.asFailed(r.key))
+	}
+	if slot, ok := r.pauseSlot(); ok {
+		q.pauses.Leave(slot)
 	}
 	if m, ok := r.asMember(r.key); ok {
 		r.group, err = q.groups.Leave(tx, m)

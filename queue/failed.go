@@ -43,7 +43,7 @@ func (s *State) failAs(env *Env, q *queueState, j *Job, reason string, asChild C
 
 func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 	q.counters.Expired++
-	return s.fail(env, q, j, reasonExpired)
+	return errors.Join(q.withdrawSuccessor(env, j), s.fail(env, q, j, reasonExpired))
 }
 
 func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {

@@ -41,6 +41,7 @@ type Counters struct {
 	Trimmed    uint64 // failed jobs beyond max_failed or retain_failed
 	Expired    uint64 // of FailedTotal, those that expired
 	Duplicates uint64 // pushes that a key answered with an earlier job
+	Replaced   uint64 // pushes that gave their payload to a waiting job
 	Postponed  uint64 // deliveries that were put back with no attempt spent
 }
 

@@ -50,6 +50,8 @@ type Job struct {
 	Omitted uint64    // bytes at the end of a completed job's payload that were not kept
 	History []Attempt // the latest finished attempts, oldest first
 
+	Predecessor command.JobID // whose unique key it has taken, and for whose end it waits; zero once it is ready
+
 	Schedule string // the id of the schedule that pushed it; "": none did
 	PushedBy string // its origin, as command.Origin encodes it; "": not known
 
@@ -59,8 +61,8 @@ type Job struct {
 	Reason        string // why its last attempt ended badly
 	Output        string // the end of that attempt's output, if its node reported it
 	EndedAt       int64  // unix milliseconds; failed and completed jobs only
-	DueAt         int64  // unix milliseconds; delayed jobs only
-	WaitsFor      Wait   // ready jobs only; not stored, but set by Reader.Job and Reader.Explain
+	DueAt         int64  // unix milliseconds; delayed jobs only, unless they are set aside
+	WaitsFor      Wait   // not stored; of a ready job, it is set by Reader.Job and Reader.Explain
 	Stopped       bool   // a completed job that was deleted while it ran; not stored, but read from its History
 
 	Progress string // JSON: the last that any of its attempts has reported; "": none has

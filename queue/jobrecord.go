@@ -69,6 +69,9 @@ const (
 	jobFamilyNumber = 51
 	jobChildPlace   = 52
 	jobRecalled     = 53
+
+	jobPredecessorMillis = 54
+	jobPredecessorSeq    = 55
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -146,7 +149,10 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobFamilyQueue, j.child.Family.Queue)
 	b = tagged.Uint(b, jobFamilyNumber, j.child.Family.Number)
 	b = tagged.Uint(b, jobChildPlace, j.child.Place)
-	return tagged.Bool(b, jobRecalled, j.recalled)
+	b = tagged.Bool(b, jobRecalled, j.recalled)
+
+	b = tagged.Uint(b, jobPredecessorMillis, uint64(j.Predecessor.Millis))
+	return tagged.Uint(b, jobPredecessorSeq, j.Predecessor.Seq)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -276,6 +282,11 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.child.Place = r.Uint()
 		case jobRecalled:
 			j.recalled = r.Uint() == 1
+
+		case jobPredecessorMillis:
+			j.Predecessor.Millis = int64(r.Uint())
+		case jobPredecessorSeq:
+			j.Predecessor.Seq = r.Uint()
 		default:
 			r.Unknown(tag)
 		}

@@ -86,7 +86,8 @@ func (s *State) pushFor(env *Env, q *queueState, parent *Job, step *Step, pushes
 }
 
 // pushOfStep applies one push of a step. A job that has its parent's unique key goes on for the parent, and takes the
-// key over. Otherwise it would be dropped as a duplicate of a job that is about to end.
+// key over. Otherwise it would be dropped as a duplicate of a job that is about to end. With on_duplicate, it is the
+// parent's successor.
 func (s *State) pushOfStep(env *Env, q *queueState, parent *Job, push *command.Command) (command.Result, error) {
 	if !keys.AreExclusive(parent.Options()) || push.Queue != q.name {
 		return s.apply(env, push)
@@ -97,7 +98,7 @@ func (s *State) pushOfStep(env *Env, q *queueState, parent *Job, push *command.C
 		return command.Result{}, err
 	}
 	earlier, err := q.keys.EarlierPush(env.Tx, o.IdempotencyKey)
-	if err == nil && !earlier.Exists() {
+	if err == nil && !earlier.Exists() && o.OnDuplicate == command.KeepFirst {
 		err = q.keys.HandOver(env.ofPart(), parent.ID, parent.Options(), o)
 	}
 	if err != nil {

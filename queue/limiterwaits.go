@@ -6,15 +6,18 @@ import (
 	"pogod/storage"
 )
 
-// Wait says why a ready job may not start. "" means that it needs only its turn and a free process.
+// Wait says why a job that is due may not start. "" means that it needs only its turn and a free process.
 //
-// It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+// It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With
+// name_pause or predecessor, the job counts as delayed, and has no due_at.
 type Wait string
 
 // The reasons, as JSON has them.
 const (
 	ForPause            Wait = "pause"
-	ForHold             Wait = "hold" // a handler has held the queue back
+	ForNamePause        Wait = "name_pause"
+	ForPredecessor      Wait = "predecessor" // the job whose unique key it has taken
+	ForHold             Wait = "hold"        // a handler has held the queue back
 	ForConcurrency      Wait = "concurrency"
 	ForRate             Wait = "rate"
 	ForGroupHold        Wait = "group_hold"
@@ -56,10 +59,8 @@ func (l *limiter) waitsFor(now int64) Wait {
 	return l.firstWait(ofGroups, now)
 }
 
+// jobWaitsFor is for a ready job.
 func (l *limiter) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error) {
-	if j.State != IsReady {
-		return "", nil
-	}
 	if j.Group() == "" {
 		return l.firstWait("", now), nil
 	}

@@ -9,10 +9,10 @@ import (
 // stop early.
 
 // promoteMany makes the listed jobs ready that are delayed. They get the places that they would get when due.
-// A parent goes on waiting, because an early time-out would cancel its children.
+// A job that is set aside goes on waiting. So does a parent, because an early time-out would cancel its children.
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
 	return q.eachListed(env, c, IsDelayed, func(r Record) (command.Result, error) {
-		if r.Awaits.Kind == ChildrenStep || (r.Awaits.Kind == SignalStep && c.SparesWaits) {
+		if r.isAside() || r.Awaits.Kind == ChildrenStep || (r.Awaits.Kind == SignalStep && c.SparesWaits) {
 			return failure(command.Unmet)
 		}
 		return command.Result{Code: command.Accepted}, q.endDelayNow(env, r)

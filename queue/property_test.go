@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strconv"
 	"sync/atomic"
@@ -552,7 +553,7 @@ func (p *pair) compareQueue(name string) {
 		}
 		inFront = inFront && returned
 	}
-	if st != want {
+	if !reflect.DeepEqual(st, want) {
 		p.Fatalf("stats are %+v, want %+v", st, want)
 	}
 	g := st.Gauges

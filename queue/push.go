@@ -110,37 +110,44 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 
 // admitJobs is admit without the lock.
 func (q *queueState) admitJobs(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
-	predecessor := base.Options().TakesKeyFrom
-	if base.Options().IsSuccessor() {
-		base.options.TakesKeyFrom = command.JobID{} // it belongs to the push; the job does not keep it
+	takesKeyFrom, onDuplicate := base.Options().TakesKeyFrom, base.Options().OnDuplicate
+	if o := base.options; o != nil { // they belong to the push; the job does not keep them
+		o.TakesKeyFrom, o.OnDuplicate = command.JobID{}, command.KeepFirst
 	}
 
 	each, ok := c.OptionsOfEach(base.Options())
 	if !ok {
 		return failure(command.Failure)
 	}
-	if o := base.options; o != nil {
-		holder, err := q.keys.Holder(env.ofPart(), o, predecessor)
-		if err != nil || holder.Exists() {
-			return q.duplicate(holder), err
+	holder, err := q.keys.Holder(env.ofPart(), base.Options(), takesKeyFrom)
+	if err != nil || holder.Exists() && onDuplicate == command.KeepFirst {
+		return q.duplicate(holder), err
+	}
+	if holder.Exists() {
+		switch waiting, err := q.replaceable(env, holder); {
+		case err != nil:
+			return command.Result{}, err
+		case waiting.Job != nil:
+			return q.replacePayload(env, waiting, c, base.options, onDuplicate)
 		}
 	}
 
-	switch q.def.takes(&q.gauges, payloads) {
-	case command.TooLarge: // the node knew another limit
-		q.counters.DroppedPayloadTooLarge++
-		return failure(command.TooLarge)
-	case command.Full:
-		q.counters.DroppedFull++
-		return failure(command.Full)
+	if code := q.def.takes(&q.gauges, payloads); code != command.Accepted {
+		return q.refuse(code), nil
 	}
-
-	r := command.Result{Code: command.Accepted, Job: command.JobID{Millis: env.Now, Seq: *env.Counter + 1}}
+	r := command.Result{Code: command.Accepted, Job: env.comingID()}
 	if c.Op == command.PushMany {
 		r.Count = uint64(len(payloads))
 	}
+	if holder.Exists() {
+		if err := q.keys.Succeed(env.Tx, holder, r.Job); err != nil {
+			return r, err
+		}
+	}
+
 	for i, p := range payloads {
 		j := &Job{Payload: p, Schedule: base.Schedule, PushedBy: c.Origin, options: base.options, child: base.child}
+		j.Predecessor = holder.Job
 		delay := c.Delay
 		if each != nil {
 			j.options, delay = &each[i].Options, each[i].Delay
@@ -150,6 +157,16 @@ func (q *queueState) admitJobs(env *Env, c *command.Command, base *Job, payloads
 		}
 	}
 	return r, nil
+}
+
+// refuse counts a push that is TooLarge, because its node knew another limit, or that finds the queue Full.
+func (q *queueState) refuse(code command.Code) command.Result {
+	if code == command.TooLarge {
+		q.counters.DroppedPayloadTooLarge++
+	} else {
+		q.counters.DroppedFull++
+	}
+	return command.Result{Code: code}
 }
 
 // enter gives a new job its id, by one step of the counter, and stores it.
@@ -169,10 +186,10 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 }
 
 // leave frees the bytes and the unique key of a job that will not run again, tells its family, and lets its
-// replacement go.
+// successor or its replacement go.
 func (q *queueState) leave(env *Env, j *Job, asChild ChildState) error {
 	q.gauges.Bytes -= j.bytes()
-	if err := q.keys.Free(env.ofPart(), j.ID, j.Options()); err != nil {
+	if err := q.keys.End(env.ofPart(), j.ID, j.Options()); err != nil {
 		return err
 	}
 	if j.IsChild() {

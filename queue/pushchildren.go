@@ -83,7 +83,7 @@ func childPushesOf(c *command.Command) (all []childPush, ok bool) {
 }
 
 // SuitsChild reports whether a child may have these options.
-func SuitsChild(o *command.Options) bool { return o.IdempotencyKey == "" && !o.IsSuccessor() }
+func SuitsChild(o *command.Options) bool { return o.IdempotencyKey == "" && o.YieldsToHolder() }
 
 // found makes a new family.
 func (fan *fanOut) found(name string) (command.Result, error) {

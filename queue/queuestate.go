@@ -10,6 +10,7 @@ import (
 	"pogod/queue/internal/groups"
 	"pogod/queue/internal/keys"
 	"pogod/queue/internal/laravel"
+	"pogod/queue/internal/pauses"
 	"pogod/queue/internal/timeline"
 	"pogod/storage"
 )
@@ -40,6 +41,7 @@ type queueState struct {
 	limiter   limiter
 	retention retention
 	groups    groups.Set
+	pauses    pauses.Set
 	keys      keys.Set
 	laravel   laravel.Index
 	published published
@@ -65,7 +67,8 @@ func (s *State) attach(q *queueState) {
 	q.limiter.attach(&q.def.Limits, g, &q.groups, q.timeline, &s.queues.relimited)
 	q.retention.attach(b, &q.def, g, &q.records, q.timeline)
 	q.groups.Attach(b, q.timeline, &g.Reserved, q.limiter.inForce().ofGroups())
-	q.keys = keys.New(b, q.timeline, &g.IdempotencyKeys, &g.Failed)
+	q.pauses.Attach(q.timeline)
+	q.keys.Attach(b, q.timeline, &g.IdempotencyKeys, &g.Failed)
 	q.laravel.Attach(b, &g.Failed, &s.indexesLaravel)
 	s.queues.add(q)
 }
@@ -81,15 +84,17 @@ func (q *queueState) due() int64 {
 	if q.laravel.Awaited() > 0 {
 		return 0
 	}
-	return min(q.records.due(), q.keys.Due(), q.retention.due(), q.limiter.due(), q.groups.Due(), q.idleCheckDue())
+	return min(q.records.due(), q.keys.Due(), q.retention.due(), q.limiter.due(), q.groups.Due(), q.pauses.Due(),
+		q.idleCheckDue())
 }
 
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
-func (q *queueState) fields(def, throttle, sums, tallies *[]byte) tagged.Fields {
+func (q *queueState) fields(def, throttle, sums, tallies, ofNames *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	paused, serial := q.limiter.stored()
 	droppedUntil, sparedUpTo, sparedCount := q.retention.stored()
 	seenUpTo, seenFailed, ofLaravel, everOfLaravel := q.laravel.Stored()
+	waitingLinks, freeLinks := q.keys.Stored()
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: paused,
 		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: serial, 10: throttle, 11: sums,
@@ -101,6 +106,7 @@ func (q *queueState) fields(def, throttle, sums, tallies *[]byte) tagged.Fields 
 		30: &c.Deleted, 31: &c.Purged, 32: &c.Retried, 33: &c.Trimmed,
 		34: &g.Completed, 35: &g.IdempotencyKeys, 36: &c.Expired, 37: &c.Duplicates, 38: &c.Postponed,
 		39: &g.Trails, 40: seenUpTo, 41: seenFailed, 42: ofLaravel, 43: everOfLaravel,
+		44: ofNames, 45: &c.Replaced, 46: waitingLinks, 47: freeLinks,
 	}
 }
 
@@ -109,16 +115,17 @@ func (q *queueState) encode() []byte {
 	throttle := q.limiter.encode()
 	sums := q.groups.Fields().Append(nil)
 	tallies := q.retention.storedNames().Append(nil)
-	return q.fields(&def, &throttle, &sums, &tallies).Append(make([]byte, 0, 160))
+	ofNames := q.pauses.Encode()
+	return q.fields(&def, &throttle, &sums, &tallies, &ofNames).Append(make([]byte, 0, 160))
 }
 
 func decodeQueueState(p []byte) (q *queueState, err error) {
 	q = &queueState{}
-	var def, throttle, sums, tallies []byte
-	if err := q.fields(&def, &throttle, &sums, &tallies).Decode(p); err != nil {
+	var def, throttle, sums, tallies, ofNames []byte
+	if err := q.fields(&def, &throttle, &sums, &tallies, &ofNames).Decode(p); err != nil {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
 	return q, errors.Join(err, q.limiter.decode(throttle), q.groups.Fields().Decode(sums),
-		q.retention.storedNames().Decode(tallies))
+		q.retention.storedNames().Decode(tallies), q.pauses.Decode(ofNames))
 }

@@ -77,8 +77,18 @@ func (rd *Reader) borrow(tx *storage.Tx, queue string, id command.JobID, now int
 	}
 
 	j := *r.Job
-	j.WaitsFor, err = q.limiter.jobWaitsFor(tx, &j, now)
+	j.WaitsFor, err = q.jobWaitsFor(tx, &j, now)
 	return &j, err
+}
+
+func (q *queueState) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error) {
+	switch {
+	case j.State != IsReady:
+		return j.WaitsFor, nil
+	case q.pauses.Has(j.Name()):
+		return ForNamePause, nil
+	}
+	return q.limiter.jobWaitsFor(tx, j, now)
 }
 
 // ReservedJobs returns copies of the reserved jobs that are wanted, in no order. wanted gets the state's own
@@ -187,7 +197,7 @@ func (rd *Reader) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) 
 	}
 	known := handledFamilies{}
 	for _, j := range jobs {
-		if j.WaitsFor, err = q.limiter.jobWaitsFor(tx, j, now); err != nil {
+		if j.WaitsFor, err = q.jobWaitsFor(tx, j, now); err != nil {
 			return err
 		}
 		if err := rd.addRelatives(tx, q, j, known); err != nil {

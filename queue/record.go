@@ -61,7 +61,9 @@ func readRecord(state JobState, key, value []byte) (Record, error) {
 	}
 	r := Record{j, key}
 	j.State = state
-	if state == IsDelayed {
+	if r.isAside() {
+		j.WaitsFor = r.asideFor()
+	} else if state == IsDelayed {
 		j.DueAt = int64(r.Place())
 	}
 	if n := len(j.History); state == IsCompleted && n > 0 {

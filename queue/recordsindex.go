@@ -126,7 +126,12 @@ func (rs *records) load(tx *storage.Tx) (err error) {
 }
 
 // due returns a time before which no delay ends, and no job expires.
-func (rs *records) due() int64 { return min(rs.nextDue, rs.nextExpiry) }
+func (rs *records) due() int64 {
+	if rs.nextDue >= forPredecessor {
+		return rs.nextExpiry
+	}
+	return min(rs.nextDue, rs.nextExpiry)
+}
 
 // delaysCleared spares the Tick that the first of the delayed jobs would have needed. None may be left.
 func (rs *records) delaysCleared() { rs.nextDue = math.MaxInt64 }

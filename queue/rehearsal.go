@@ -8,7 +8,8 @@ import (
 // rehearsal finds out whether the queues would accept several pushes, one after the other, and changes nothing. A
 // transaction cannot take back a part of its changes.
 //
-// It errs only on the safe side: two of the pushes that have the same key both count, and so does every successor.
+// It errs only on the safe side: two of the pushes that have the same key both count, and so does every push that
+// may replace a job, or take its key.
 type rehearsal struct {
 	state   *State
 	env     *Env
@@ -65,7 +66,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		}
 		q.gauges.IdempotencyKeys++
 	}
-	if holder.Exists() && !o.IsSuccessor() {
+	if holder.Exists() && o.YieldsToHolder() {
 		return command.Result{Code: command.Accepted}, nil
 	}
 

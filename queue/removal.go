@@ -27,7 +27,8 @@ func (q *queueState) idleCheckDue() int64 {
 // It compares a counter with that of the last check, so pushes and acks write nothing extra. The
 // time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
-	empty := q.gauges.jobs() == 0 && !q.limiter.isPaused() && q.limiter.due() == math.MaxInt64 && q.groups.Count() == 0
+	isPaused := q.limiter.isPaused() || len(q.pauses.Names()) > 0
+	empty := q.gauges.jobs() == 0 && !isPaused && q.limiter.due() == math.MaxInt64 && q.groups.Count() == 0
 	if empty && q.idle && q.seen == q.counters.Enqueued && !q.remembers(env) {
 		return true
 	}

@@ -16,7 +16,7 @@ func (s *State) DelayReplacement(env *Env, queue string, id command.JobID) error
 	if q.limiter.isSerial() || q.gauges.Reserved == 0 || !env.Features.Follows(command.ReplacementsWait) {
 		return nil
 	}
-	r, err := q.records.find(env.Tx, id, IsReady)
+	r, err := q.records.find(env.Tx, id, IsReady, IsDelayed) // its name may be paused
 	if r.Job == nil {
 		return err
 	}
@@ -32,7 +32,9 @@ func (s *State) DelayReplacement(env *Env, queue string, id command.JobID) error
 	s.leases.rewrite(old)
 
 	never := env.Now + Forever.Milliseconds()
-	return errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsDelayed, uint64(never)), s.afterCommand(env))
+	err = q.remove(env.Tx, r)
+	r.keptPlace = 0
+	return errors.Join(err, q.insert(env.Tx, r.Job, IsDelayed, uint64(never)), s.afterCommand(env))
 }
 
 func (rd *Reader) oldestStopping(q *queueState, schedule string) (oldest *Job) {
@@ -67,7 +69,7 @@ func (q *queueState) replacementOf(env *Env, old *Job) (Record, error) {
 		return Record{}, nil
 	}
 	r, err := q.records.find(env.Tx, old.replacement, IsDelayed)
-	if r.Job != nil && len(r.History) > 0 { // an operator has promoted it, and this is another delay
+	if r.Job != nil && (len(r.History) > 0 || r.isAside()) { // an operator has promoted it, and this is another delay
 		return Record{}, err
 	}
 	return r, err

@@ -34,12 +34,12 @@ func (q *queueState) rerun(env *Env, c *command.Command) (command.Result, error)
 // runs, into which nothing but the schedule may write.
 func (s *State) correct(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	old, err := q.records.find(env.Tx, c.Job, IsFailed, IsCompleted)
-	switch most := q.def.MaxPayloadBytes; {
+	switch {
 	case err != nil || old.Job == nil:
 		return command.Result{Code: command.Failure}, err
 	case HoldsRuns(q.name):
 		return failure(command.Unmet)
-	case most > 0 && uint64(len(c.Payload)) > most:
+	case q.def.isTooLarge(c.Payload):
 		return failure(command.TooLarge)
 	}
 

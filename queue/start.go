@@ -18,7 +18,7 @@ func (q *queueState) mayStart(env *Env, j *Job) bool {
 
 // handsOut reports whether a reserved job is neither paused, held nor expired.
 func (q *queueState) handsOut(j *Job, now int64) bool {
-	return !q.limiter.holdsBack(j, now) && !j.hasExpired(q.timeline, now)
+	return !q.limiter.holdsBack(j, now) && !q.pauses.Has(j.Name()) && !j.hasExpired(q.timeline, now)
 }
 
 // givesBack reports whether a remote worker says with this command that it has not begun its job.

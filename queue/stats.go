@@ -28,6 +28,8 @@ type Stats struct {
 	Groups     uint64 // that have jobs, a hold, or a rate that has not recovered
 	WaitsFor   Wait   // set by AddWaits and Refresh
 
+	NamePauses []NamePause
+
 	PausedUntil, HeldUntil, OverrideUntil int64 // unix milliseconds; 0: there is no such end
 }
 
@@ -134,6 +136,7 @@ func (q *queueState) describe(st *Stats) {
 	st.KeepsCompleted = q.def.MaxCompleted > 0
 	st.VisibilityTimeout = q.def.VisibilityTimeout
 	st.Groups = q.groups.Count()
+	st.NamePauses = q.pauses.Stats()
 	q.limiter.describe(st)
 }
 

@@ -41,6 +41,8 @@ type published struct {
 	inTurns atomic.Bool          // it has groups
 	newest  newestReady
 
+	pausedNames atomic.Pointer[[]string] // nil while it has had none
+
 	// These are only for the state machine.
 	entry  *tableEntry // that the Table has
 	served uint64      // its newest lease since Load
@@ -81,6 +83,21 @@ func (t *Table) Gate(name string) *Gate {
 func (t *Table) Paused(name string) bool {
 	q := t.find(name)
 	return q != nil && q.paused
+}
+
+// PausedNames returns the names whose jobs are not reserved from the queue. Do not change the list.
+func (t *Table) PausedNames(name string) []string {
+	if q := t.find(name); q != nil {
+		return q.names()
+	}
+	return nil
+}
+
+func (p *published) names() []string {
+	if names := p.pausedNames.Load(); names != nil {
+		return *names
+	}
+	return nil
 }
 
 // HasGroups reports whether the jobs of a queue take turns, as of its last change.
@@ -142,6 +159,9 @@ func (q *queueState) publish(t *Table) {
 	ready, gate := q.limiter.published()
 	if inTurns := q.groups.Count() > 0; p.inTurns.Load() != inTurns {
 		p.inTurns.Store(inTurns)
+	}
+	if !slices.Equal(p.names(), q.pauses.Names()) {
+		p.pausedNames.Store(new(q.pauses.Names()))
 	}
 	p.ready.Store(ready)
 	if p.gate.Load() != gate {

@@ -28,9 +28,10 @@ func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 		q.changed()
 		before := q.counters.Trimmed
 		q.limiter.expire(env.Now)
+		q.pauses.Expire(env.Now)
 		err = errors.Join(
-			s.expire(env, q, a), q.promote(env, a), s.trimFailed(q, a), q.trimOldest(a), q.trimByName(a),
-			q.keys.Expire(env.ofPart(), &a.Quota),
+			s.expire(env, q, a), q.promote(env, a), q.freeSuccessors(a), q.followPauses(a),
+			s.trimFailed(q, a), q.trimOldest(a), q.trimByName(a), q.keys.Expire(env.ofPart(), &a.Quota),
 			q.groups.Tidy(env.ofPart(), &a.Quota), q.catchUpLaravel(a))
 		trimmed += q.counters.Trimmed - before
 

@@ -87,3 +87,6 @@ func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	}
 	return q.records.at(tx, IsReady, key)
 }
+
+// isInOrder reports whether a job has an ordered group.
+func (q *queueState) isInOrder(j *Job) bool { return j.Group() != "" && q.limiter.inForce().ordered() }

@@ -169,9 +169,10 @@ var readsOfPackages = map[string]string{
 	"families": "In CountChild", "familySet": "In",
 	"groups":   "Count Ready Lister HeldBack MayHoldBack IsHeld Obstacle ObstacleOf NewCensus CountReserved Compare",
 	"handles":  "IsComplete QueuesWith NewCensus",
-	"keys":     "LastHolder NewCensus Count CountFailed Compare",
+	"keys":     "LastHolder NewCensus Count CountFailed CountSuccessor Compare",
 	"laravel":  "UpTo Count Unseen Newest Walk Compare",
 	"names":    "UpTo Check Count",
+	"pauses":   "Has Names Stats Compare",
 	"timeline": "Moved Steady ClusterTime Shift",
 }
 

@@ -17,8 +17,11 @@ func (q *queueState) withholds(env *Env, j *Job) (bool, error) {
 	return q.families.In(env.Tx).MayCancel(j.asRelative())
 }
 
-// withhold stores such a job, which has been removed from the ready ones.
+// withhold stores such a job, or one whose name is paused. It has been removed from the ready ones.
 func (q *queueState) withhold(env *Env, r Record) error {
+	if q.pauses.Has(r.Name()) {
+		return q.insert(env.Tx, r.Job, IsDelayed, q.enterPause(r.Job, r.Place()))
+	}
 	r.order = r.Place()
 	return q.putBack(env, r.Job, withheldFor)
 }
@@ -28,6 +31,8 @@ func (q *queueState) mayRun(env *Env, j *Job) (_ bool, err error) {
 	if j.hasExpired(q.timeline, env.Now) {
 		return false, nil
 	}
-	j.isWithheld, err = q.withholds(env, j)
+	if j.isWithheld = q.pauses.Has(j.Name()); !j.isWithheld {
+		j.isWithheld, err = q.withholds(env, j)
+	}
 	return !j.isWithheld, err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -47,7 +48,7 @@ func TestJobsSurviveRestart(t *testing.T) {
 
 	n = start(t, path)
 	defer n.stop(t)
-	if after := n.stats(t); after != before {
+	if after := n.stats(t); !reflect.DeepEqual(after, before) {
 		t.Errorf("before %+v, after %+v", before, after)
 	}
 	if d := n.reserve(t, 1); string(d[0].Payload) != "two" || d[0].Job.Seq <= first.Seq {

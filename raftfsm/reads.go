@@ -48,6 +48,9 @@ func (f *FSM) Now() int64 { return f.clockBase.Load() + f.clock.Mono().Milliseco
 // Paused reports whether nothing is reserved from a queue, without waiting for the lock.
 func (f *FSM) Paused(name string) bool { return f.Queues().Paused(name) }
 
+// PausedNames returns the names whose jobs are not reserved from the queue.
+func (f *FSM) PausedNames(name string) []string { return f.Queues().PausedNames(name) }
+
 // HasGroups reports whether the jobs of a queue take turns, without waiting for the lock.
 func (f *FSM) HasGroups(name string) bool { return f.Queues().HasGroups(name) }
 

@@ -332,6 +332,8 @@ func (s *fakeState) Waiting(prefix string) iter.Seq[string] {
 
 func isParked(queue string) bool { return strings.HasSuffix(queue, "parked") }
 
+func (s *fakeState) PausedNames(string) []string { return nil }
+
 func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.paused.Load() }
 
 func (s *fakeState) Gate(string) *queue.Gate { return s.gate.Load() }

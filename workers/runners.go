@@ -40,6 +40,7 @@ type Reservations interface {
 	Waiting(prefix string) iter.Seq[string]
 	// Paused reports whether nothing is reserved from a queue.
 	Paused(queue string) bool
+	PausedNames(queue string) []string
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
 	Gate(queue string) *queue.Gate
 	// HasGroups reports whether the jobs of a queue take turns.

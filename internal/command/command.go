@@ -91,7 +91,7 @@ type Command struct {
 	Items       []byte // a tagged list. PushMany: payloads; ReportTasks: changes; others: ids. Aliases the entry
 	States      uint64 // DeleteMany: the states in which a job is deleted, a bit for each queue.JobState
 	Tag         string // RetryAll: a tag that the jobs have
-	Text        string // RetryAll: a part of their payloads
+	Text        string // RetryAll: a part of their payloads; Pause, Resume: the name of some jobs
 	Origin      string // Origin.Encode
 	Each        []byte // PushMany: a tagged list with Own.Encode for each job; see OptionsOfEach
 	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group; Signal: a unique key

@@ -60,7 +60,8 @@
 //	PurgeFailed     queue                  answers whether more is left
 //	Count           queue, three counters  of what never reached the log
 //	Pause           queue, delay, key      nothing is reserved from it, or from the group key; delay 0: until Resume
-//	Resume          queue, key
+//	                text                   if set: only the jobs with that name
+//	Resume          queue, key, text
 //	Postpone        queue, job, lease, delay, output, holds  back to its place, with no attempt spent
 //	SetLimits       queue, payload, delay  payload is a queue.Override, and delay how long it lasts; 0 ends it
 //	Clear           queue, from            deletes waiting jobs; answers where to resume

@@ -174,10 +174,10 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{
 			PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
-			Push: bits(tagLock), Read: bits(tagCount),
+			Push: bits(tagLock), Read: bits(tagCount), Pause: bits(tagText), Resume: bits(tagText),
 			AcceptAhead: bits(tagKey, tagCount, tagWorker, tagDelay, tagRenews),
 		},
-		Options:    bits(optionFailureNotice),
+		Options:    bits(optionFailureNotice, optionOnDuplicate),
 		PeerFrames: span(35, 35),
 		Rules: bits(
 			HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed,

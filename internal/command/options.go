@@ -2,6 +2,7 @@ package command
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -40,7 +41,18 @@ type Options struct {
 	FailureNotice  bool   // if it fails other than by its worker's Fail, it gets a dead letter, also without failed_to
 
 	TakesKeyFrom JobID // if this job has the unique key, it loses that to the new one
+	OnDuplicate  OnDuplicate
 }
+
+// OnDuplicate says what a push does if another job has its unique key.
+type OnDuplicate uint8
+
+// What it may do. Feature levels do not tell these apart, so a further one needs a new option.
+const (
+	KeepFirst OnDuplicate = 0 // nothing
+	Replace   OnDuplicate = 1 // that job gets the payload; if it has begun, a new job waits for its end
+	Debounce  OnDuplicate = 2 // the same, and the delay begins anew
+)
 
 // The tags of the options that feature level 1 lacks.
 const (
@@ -50,6 +62,7 @@ const (
 
 	optionTakesKeyFrom  = 14
 	optionFailureNotice = 15
+	optionOnDuplicate   = 16
 )
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -81,14 +94,18 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bool(b, optionAtMostOnce, o.AtMostOnce)
 	b = tagged.Bytes(b, optionName, o.Name)
 	b = tagged.Bytes(b, optionGroup, o.Group)
-	if o.IsSuccessor() {
+	if o.TakesKey() {
 		b = tagged.Bytes(b, optionTakesKeyFrom, o.TakesKeyFrom.String())
 	}
-	return tagged.Bool(b, optionFailureNotice, o.FailureNotice)
+	b = tagged.Bool(b, optionFailureNotice, o.FailureNotice)
+	return tagged.Uint(b, optionOnDuplicate, uint64(o.OnDuplicate))
 }
 
-// IsSuccessor reports whether the job may take its unique key from another.
-func (o *Options) IsSuccessor() bool { return o.TakesKeyFrom != JobID{} }
+// TakesKey reports whether the push names a job from which it may take its unique key.
+func (o *Options) TakesKey() bool { return o.TakesKeyFrom != JobID{} }
+
+// YieldsToHolder reports whether any job that has the unique key makes the push a duplicate.
+func (o *Options) YieldsToHolder() bool { return !o.TakesKey() && o.OnDuplicate == KeepFirst }
 
 // DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
 // for values out of bounds.
@@ -122,6 +139,8 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.AtMostOnce = r.Uint() == 1
 		case optionFailureNotice:
 			o.FailureNotice = r.Uint() == 1
+		case optionOnDuplicate:
+			o.OnDuplicate = OnDuplicate(min(r.Uint(), math.MaxUint8))
 		case optionName:
 			o.Name = string(r.Bytes())
 		case optionGroup:
@@ -166,7 +185,8 @@ func (o *Options) bounded() bool {
 		len(o.Backoff) <= MaxBackoffs && !slices.ContainsFunc(o.Backoff, badTime) &&
 		!badTime(o.Timeout) && !badTime(o.Expires) && !badTime(o.UniqueFor) &&
 		len(o.UniqueKey) <= MaxKey && len(o.IdempotencyKey) <= MaxKey && len(o.Name) <= MaxName &&
-		len(o.Group) <= MaxGroup && len(o.Tags) <= MaxTags && !slices.ContainsFunc(o.Tags, badTag)
+		len(o.Group) <= MaxGroup && len(o.Tags) <= MaxTags && !slices.ContainsFunc(o.Tags, badTag) &&
+		o.OnDuplicate <= Debounce
 }
 
 func checkOptions(p []byte) error {

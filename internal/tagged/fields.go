@@ -7,7 +7,7 @@ import "time"
 // Durations count in whole milliseconds. Fields is an array, so creating one allocates nothing.
 //
 // Records that are written for each job or command do not use it, because plain calls are faster.
-type Fields [44]any
+type Fields [48]any
 
 const badField = "tagged: a field of a type that Fields does not know"
 

@@ -1,7 +1,7 @@
 package client_test
 
 import (
-	"slices"
+	"reflect"
 	"testing"
 	"time"
 
@@ -37,7 +37,7 @@ func TestAPollShowsWhatSeenDoes(t *testing.T) {
 		change()
 		var got []queue.Stats
 		m.OK(m.Client().Poll(&g, func(s *queue.Stats) { got = append(got, *s) }))
-		if want, err := m.Client().Seen(""); err != nil || !slices.Equal(got, want) {
+		if want, err := m.Client().Seen(""); err != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("after change %d: %v\n%+v, want\n%+v", i, err, got, want)
 		}
 	}

@@ -163,7 +163,7 @@ func (fan *FanOut) encodeKeys() (list []byte, err error) {
 			return nil, OptionError(fmt.Sprintf("two children have the key %q", key))
 		case len(push.Payloads) != 1 || push.Options.Each != nil || !queue.SuitsChild(&push.Options.Options):
 			return nil, OptionError(fmt.Sprintf(
-				"child %q must be one job, without the options idempotency_key, takes_key_from and each", key))
+				"child %q must be one job, without the options idempotency_key, takes_key_from, on_duplicate and each", key))
 		}
 		seen[key] = true
 		list = tagged.Item(list, key)

@@ -12,7 +12,7 @@ func Code(err error) command.Code {
 	switch {
 	case err == nil:
 		return command.Accepted
-	case errors.Is(err, queue.ErrFull), errors.Is(err, queue.ErrRemoteLimit):
+	case errors.Is(err, queue.ErrFull), errors.Is(err, queue.ErrRemoteLimit), errors.Is(err, queue.ErrTooManyPauses):
 		return command.Full
 	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, queue.ErrNeverFits), errors.Is(err, ErrTooMany),
 		errors.Is(err, command.ErrTooLarge), errors.Is(err, queue.ErrStepLimit), errors.Is(err, ErrStepPushesTooMany):

@@ -13,6 +13,9 @@ import (
 // ErrGroupName is returned for the name of a group that no job can have.
 var ErrGroupName = fmt.Errorf("a group's name has 1 to %d bytes", command.MaxGroup)
 
+// ErrJobName is returned for a name that no job can have.
+var ErrJobName = fmt.Errorf("a job's name has 1 to %d bytes", command.MaxName)
+
 // ErrNoTime is returned for a pause or a hold that would last no time.
 var ErrNoTime = errors.New("the time must be above 0")
 
@@ -43,6 +46,28 @@ func (o *Operator) onGroup(ctx context.Context, cmd *command.Command) error {
 		return ErrGroupName
 	}
 	_, err := o.replica.operate(ctx, cmd)
+	return err
+}
+
+// PauseName is Pause for the jobs of a queue that have a name. With a time above 0, it ends by itself. It also fails
+// with ErrJobName or ErrTooManyPauses.
+func (o *Operator) PauseName(ctx context.Context, name, jobName string, d time.Duration) error {
+	return o.onName(ctx, &command.Command{Op: command.Pause, Queue: name, Text: jobName, Delay: millis(d)})
+}
+
+// ResumeName ends such a pause. Errors as with PauseName.
+func (o *Operator) ResumeName(ctx context.Context, name, jobName string) error {
+	return o.onName(ctx, &command.Command{Op: command.Resume, Queue: name, Text: jobName})
+}
+
+func (o *Operator) onName(ctx context.Context, cmd *command.Command) error {
+	if cmd.Text == "" || len(cmd.Text) > command.MaxName {
+		return ErrJobName
+	}
+	r, err := o.replica.operate(ctx, cmd)
+	if err == nil && r.Code == command.Full {
+		return queue.ErrTooManyPauses
+	}
 	return err
 }
 

@@ -90,7 +90,8 @@ func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error)
 		outrun = next == 0 && deleted > before[0].Gauges.Delayed
 		return !outrun
 	})
-	if !outrun {
+	mayBeAside := len(o.replica.Queues().PausedNames(name)) > 0 // a pause moves ready jobs to the delayed ones
+	if err != nil || !outrun && !mayBeAside {
 		return n, err
 	}
 

@@ -74,6 +74,7 @@ var knownOptions = map[string]func(o *PushOptions) option{
 	"unique_key":      func(o *PushOptions) option { return textOption(&o.UniqueKey, command.MaxKey) },
 	"unique_for":      func(o *PushOptions) option { return secondsOption(&o.UniqueFor, time.Millisecond) },
 	"takes_key_from":  func(o *PushOptions) option { return jobOption(&o.TakesKeyFrom) },
+	"on_duplicate":    func(o *PushOptions) option { return onDuplicateOption(&o.OnDuplicate) },
 	"idempotency_key": func(o *PushOptions) option { return textOption(&o.IdempotencyKey, command.MaxKey) },
 	"tags":            func(o *PushOptions) option { return tagsOption(&o.Tags) },
 	"name":            func(o *PushOptions) option { return textOption(&o.Name, command.MaxName) },
@@ -100,8 +101,12 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 	switch {
 	case o.UniqueFor > 0 && o.UniqueKey == "":
 		return o, OptionError("unique_for needs a unique_key")
-	case o.IsSuccessor() && o.UniqueKey == "":
+	case o.TakesKey() && o.UniqueKey == "":
 		return o, OptionError("takes_key_from needs a unique_key")
+	case o.OnDuplicate != command.KeepFirst && (o.UniqueKey == "" || o.TakesKey() || o.Lock.Name != ""):
+		return o, OptionError("on_duplicate needs a unique_key, and no takes_key_from or lock")
+	case o.OnDuplicate == command.Debounce && o.Expires > 0:
+		return o, OptionError("a debounced job would expire while pushes delay it: use unique_for in place of expires")
 	case o.Expires > 0 && o.Expires <= o.Delay:
 		return o, OptionError("expires must be longer than delay: both count from the push")
 	}
@@ -147,6 +152,14 @@ func switchOption(to *bool) option {
 	return option{func() string { return "true or false" }, func(value any) (ok bool) {
 		*to, ok = value.(bool)
 		return ok
+	}}
+}
+
+func onDuplicateOption(to *command.OnDuplicate) option {
+	return option{func() string { return `"replace" or "debounce"` }, func(value any) bool {
+		word, _ := value.(string)
+		*to = map[string]command.OnDuplicate{"replace": command.Replace, "debounce": command.Debounce}[word]
+		return *to != command.KeepFirst
 	}}
 }
 

@@ -67,6 +67,8 @@ func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
 		switch {
 		case push.Options.Each != nil:
 			err = errEachForOne
+		case push.Options.OnDuplicate != command.KeepFirst:
+			err = errRowReplaces
 		case err != nil:
 		case isDeclared(push.Queue):
 			err = o.checkFit(push)
@@ -77,6 +79,9 @@ func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
 	}
 	return outcomes
 }
+
+const errRowReplaces = OptionError(
+	"on_duplicate is not for an outbox: a row that is pushed late would replace a newer payload")
 
 // checkFit fails for a row that would wait for room for ever, and hold up the rows behind it.
 func (o *Outboxes) checkFit(row *OnePush) error {

@@ -33,6 +33,7 @@ type Pushed struct {
 	ID        command.JobID // of the first job
 	Count     int           // jobs
 	Duplicate bool          // nothing was pushed: these jobs had the key already
+	Replaced  bool          // no job was added: this one has the payload now
 }
 
 // IDs returns the ids of all jobs, in the order of their payloads.
@@ -281,7 +282,7 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 		p.refused.add(name, refusals{backend: 1})
 		return Pushed{}, err
 	case r.Code == command.Accepted:
-		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
+		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate, r.Replaced}, nil
 	case r.Code == command.Unmet && r.LacksLock():
 		return Pushed{}, queue.ErrLacksLock
 	case r.Code == command.Unmet:

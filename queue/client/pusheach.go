@@ -43,6 +43,9 @@ func (p *Pusher) pushEach(
 	for i := range pushes {
 		push := &pushes[i]
 		outcomes[i].Err = p.checkOne(push.Queue, push.Payload, &push.Options)
+		if push.Row != "" && push.Options.OnDuplicate != command.KeepFirst {
+			outcomes[i].Err = errRowReplaces
+		}
 		if errors.Is(outcomes[i].Err, queue.ErrShuttingDown) && numbered.From(ctx) != nil {
 			return nil, queue.ErrShuttingDown // so that the caller takes all of them to another node
 		}

@@ -37,6 +37,7 @@ type Result struct {
 	OK        bool         `json:"ok"`
 	ID        string       `json:"id,omitzero"`
 	Duplicate bool         `json:"duplicate,omitzero"`
+	Replaced  bool         `json:"replaced,omitzero"`
 	Code      command.Code `json:"code"`
 	Message   string       `json:"message,omitzero"`
 	Invalid   bool         `json:"invalid,omitzero"`    // an option or the payload is wrong, so no repeat can help
@@ -203,7 +204,7 @@ func (l *pushList) answer(outcomes []client.Outcome, err error) (*Results, error
 }
 
 func resultOf(o client.Outcome) Result {
-	r := Result{OK: o.Err == nil, Duplicate: o.Duplicate, Code: client.Code(o.Err)}
+	r := Result{OK: o.Err == nil, Duplicate: o.Duplicate, Replaced: o.Replaced, Code: client.Code(o.Err)}
 	if o.Count > 0 {
 		r.ID = o.ID.String()
 	}

@@ -64,6 +64,7 @@ type JobStatus struct {
 	UniqueKey   string     `json:"unique_key,omitempty"`
 	UniqueFor   float64    `json:"unique_for,omitempty"` // seconds
 	AtMostOnce  bool       `json:"at_most_once,omitempty"`
+	Predecessor string     `json:"predecessor,omitempty"` // the job whose unique_key it has taken, and which runs first
 
 	Reason  string          `json:"reason"` // why it failed, or why an attempt last went wrong
 	Output  string          `json:"output"` // the end of what its last attempt printed
@@ -104,6 +105,9 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		UniqueKey: o.UniqueKey, UniqueFor: o.UniqueFor.Seconds(), AtMostOnce: o.AtMostOnce,
 	}
 
+	if j.Predecessor.Seq != 0 {
+		s.Predecessor = j.Predecessor.String()
+	}
 	if j.IsRemote() {
 		s.LeaseEndsAt = Moment(j.Deadline)
 	}

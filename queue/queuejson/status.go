@@ -18,7 +18,7 @@ type Status struct {
 	Queue                  string `json:"queue"`
 	Ready                  bool   `json:"ready"`    // the node is ready and the queue declared
 	Pending                uint64 `json:"pending"`  // ready jobs
-	Delayed                uint64 `json:"delayed"`  // jobs that are not due yet
+	Delayed                uint64 `json:"delayed"`  // jobs that are not due yet, or wait for a paused name or a predecessor
 	Reserved               uint64 `json:"reserved"` // jobs in an attempt
 	Failed                 uint64 `json:"failed"`
 	Enqueued               uint64 `json:"enqueued"`       // jobs accepted
@@ -68,6 +68,16 @@ type Status struct {
 
 	// The seconds of an attempt whose job has no time-out; 0 for a queue that is not declared.
 	VisibilityTimeout float64 `json:"visibility_timeout"`
+
+	Replaced    uint64       `json:"replaced"`     // pushes that gave their payload to a waiting job
+	PausedNames []PausedName `json:"paused_names"` // the oldest pause first
+}
+
+// PausedName is a pause of the jobs that have one name.
+type PausedName struct {
+	Name  string     `json:"name"`
+	Until *time.Time `json:"until"` // null: until it is resumed
+	Jobs  uint64     `json:"jobs"`  // that wait only for it; they count as delayed
 }
 
 // OfQueue converts the statistics of a queue to their JSON form.
@@ -87,6 +97,10 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 		Limits: OfLimits(st.Limits), ConfiguredLimits: OfLimits(st.Configured),
 		OverrideUntil: Moment(st.OverrideUntil), PausedUntil: Moment(st.PausedUntil), HeldUntil: Moment(st.HeldUntil),
 		Backlog: backlogOf(st), KeepsCompleted: st.KeepsCompleted, VisibilityTimeout: st.VisibilityTimeout.Seconds(),
+		Replaced: n.Replaced, PausedNames: []PausedName{},
+	}
+	for _, p := range st.NamePauses {
+		s.PausedNames = append(s.PausedNames, PausedName{p.Name, Moment(p.Until), p.Jobs})
 	}
 	if st.KeepsCompleted {
 		s.CompletedSince = Moment(st.CompletedSince)

@@ -41,7 +41,7 @@ func mayBeHeldBack(r Replica, name string, jobs []*queue.Job) bool {
 		return false
 	}
 	table := r.Queues()
-	return table.Gate(name) != nil || table.Paused(name)
+	return table.Gate(name) != nil || table.Paused(name) || len(table.PausedNames(name)) > 0
 }
 
 // whole returns a reserved job with its payload, or nil if its lease has ended meanwhile.

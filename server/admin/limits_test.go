@@ -24,6 +24,14 @@ func (q *queued) HoldGroup(_ context.Context, name, group string, d time.Duratio
 	return q.did("hold %s of %s for %s", group, name, d)
 }
 
+func (q *queued) PauseName(_ context.Context, name, jobName string, d time.Duration) error {
+	return q.did("pause %s of %s for %s", jobName, name, d)
+}
+
+func (q *queued) ResumeName(_ context.Context, name, jobName string) error {
+	return q.did("resume the name %s of %s", jobName, name)
+}
+
 func (q *queued) ResumeGroup(_ context.Context, name, group string) error {
 	return q.did("resume %s of %s", group, name)
 }

@@ -81,6 +81,19 @@ func (GroupName) Bounds() map[string]any {
 	return map[string]any{"minLength": 1, "maxLength": command.MaxGroup}
 }
 
+// JobName is the name of some jobs, such as their class.
+type JobName string
+
+// Check implements Limited.
+func (v JobName) Check() (form string, ok bool) {
+	return fmt.Sprintf("a string of 1 to %d bytes", command.MaxName), v != "" && len(v) <= command.MaxName
+}
+
+// Bounds implements Bounded.
+func (JobName) Bounds() map[string]any {
+	return map[string]any{"minLength": 1, "maxLength": command.MaxName}
+}
+
 // Concurrency is how many jobs may run at once.
 type Concurrency uint64
 

@@ -85,6 +85,9 @@ type PushOptions struct {
 	UniqueKey string `json:"unique_key,omitempty" schema:"minLength: 1, maxLength: 256"`
 	// How long unique_key holds.
 	UniqueFor Span `json:"unique_for,omitempty" schema:"minimum: 0.001"`
+	// If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts
+	// its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+	OnDuplicate string `json:"on_duplicate,omitempty" schema:"enum: [replace, debounce]"`
 	// The id of a job. If that has the unique_key, the new job takes it over.
 	TakesKeyFrom string `json:"takes_key_from,omitempty"`
 	// Taken in the same commit, or nothing is pushed. If another push has taken it, this one is a duplicate. Any other
@@ -140,6 +143,7 @@ type Pushed struct {
 	Queue     string `json:"queue"`
 	ID        string `json:"id"`                  // of the new job
 	Duplicate bool   `json:"duplicate,omitempty"` // nothing was pushed: that job had the key already
+	Replaced  bool   `json:"replaced,omitempty"`  // no job was added: that one has this payload now
 }
 
 // PushedMany is the answer to a push of several jobs.

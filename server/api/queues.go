@@ -33,7 +33,7 @@ var (
 	PauseQueue = post[Pause, Paused](v1+"/queues/{queue}/pause", Operators|App, Route{
 		ID: "pauseQueue", Tag: "queues", Summary: "Stop delivering jobs",
 		Example: `{"for":30,"group":"acme"}`,
-		Relayed: true, OptionalBody: true, Problems: []int{400, 404, 504},
+		Relayed: true, OptionalBody: true, Problems: []int{400, 404, 409, 504},
 	})
 	ResumeQueue = post[Resume, Paused](v1+"/queues/{queue}/resume", Operators|App, Route{
 		ID: "resumeQueue", Tag: "queues", Summary: "Deliver jobs again",
@@ -63,20 +63,23 @@ var (
 type Pause struct {
 	For   Span      `json:"for,omitempty"`   // seconds; 0: until it is resumed, which a group does not allow
 	Group GroupName `json:"group,omitempty"` // only this group, and "for" must be above 0; absent: the whole queue
+	Name  JobName   `json:"name,omitempty"`  // only the jobs with this name; not with group. 409 beyond 64 names
 }
 
 // Resume is the body that ends a pause.
 //
-// Without a group it ends the pause and the hold of the queue, but not those of its groups.
+// Without a group or a name it ends the pause and the hold of the queue, but not those of its groups and names.
 type Resume struct {
 	Group GroupName `json:"group,omitempty"` // only this group
+	Name  JobName   `json:"name,omitempty"`  // only this name; not with group
 }
 
 // Paused is the answer to pause and resume.
 type Paused struct {
 	Queue  string  `json:"queue"`
-	Paused bool    `json:"paused"`          // the group, if there is one
+	Paused bool    `json:"paused"`          // the group or the name, if there is one
 	Group  string  `json:"group,omitempty"` // if one was given; then paused is about that group
+	Name   string  `json:"name,omitempty"`  // likewise
 	For    float64 `json:"for,omitempty"`   // seconds, if they were given
 }
 

@@ -36,7 +36,8 @@ func Refusal(subject string, err error) *Problem {
 		IsAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver, queue.ErrNoOutbox),
 		IsAny(err, scheduled.ErrUnknown, scheduled.ErrNoSchedule):
 		status = fasthttp.StatusNotFound
-	case IsAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
+	case IsAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, queue.ErrTooManyPauses),
+		IsAny(err, cron.ErrChanged, cron.ErrRefused),
 		IsAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate),
 		IsAny(err, queue.ErrTooDeep, queue.ErrChildIsDuplicate, queue.ErrChildIsBlocked, queue.ErrNoChildren),
 		IsAny(err, queue.ErrLacksLock, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten,

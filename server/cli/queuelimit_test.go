@@ -31,6 +31,16 @@ func (q *queued) HoldGroup(_ context.Context, name, group string, d time.Duratio
 	return known(name)
 }
 
+func (q *queued) PauseName(_ context.Context, name, jobName string, d time.Duration) error {
+	q.note("pause %s name %s for %s", name, jobName, d)
+	return known(name)
+}
+
+func (q *queued) ResumeName(_ context.Context, name, jobName string) error {
+	q.note("resume %s name %s", name, jobName)
+	return known(name)
+}
+
 func (q *queued) ResumeGroup(_ context.Context, name, group string) error {
 	q.note("resume %s %s", name, group)
 	return known(name)

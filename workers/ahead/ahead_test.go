@@ -26,6 +26,7 @@ func newNode() *node {
 	return n
 }
 
+func (n *node) PausedNames(string) []string      { return nil }
 func (n *node) Paused(string) bool               { return n.paused }
 func (n *node) Gate(string) *queue.Gate          { return n.gate }
 func (n *node) IsOvertaken(*queue.Delivery) bool { return true }

@@ -26,6 +26,7 @@ const (
 // Queues says whether the jobs of a queue may start.
 type Queues interface {
 	Paused(queue string) bool
+	PausedNames(queue string) []string
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
 	Gate(queue string) *queue.Gate
 	// IsOvertaken reports whether a more urgent job has become ready since d was reserved, and still waits.
@@ -227,12 +228,13 @@ func (p *Pending) mustYield(r *reservation) bool {
 }
 
 // queueHasStopped reports whether a job that was reserved ahead must go back, because its queue has been paused, held
-// or limited since.
+// or limited since, or its name paused.
 func (p *Pending) queueHasStopped(r *reservation) bool {
 	d := &r.delivery
 	gate := p.cfg.Queues.Gate(d.Queue)
 	limited := gate != nil && (!r.gated || gate.Closed())
-	return (limited || p.cfg.Queues.Paused(d.Queue)) && p.worksAhead(d.Worker)
+	isPaused := p.cfg.Queues.Paused(d.Queue) || slices.Contains(p.cfg.Queues.PausedNames(d.Queue), d.Name)
+	return (limited || isPaused) && p.worksAhead(d.Worker)
 }
 
 func (p *Pending) markReturning(worker string) {

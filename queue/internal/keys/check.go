@@ -2,8 +2,11 @@ package keys
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
@@ -15,16 +18,50 @@ type Census struct {
 	set      *Set
 	tx       *storage.Tx
 	expected buckets.Expected
+
+	unended    map[uint64]bool        // the jobs with a unique key, by seq
+	successors map[command.JobID]bool // true: only its link can let it go
 }
 
 // NewCensus returns one that has counted no job.
-func (s *Set) NewCensus(tx *storage.Tx) *Census { return &Census{set: s, tx: tx} }
+func (s *Set) NewCensus(tx *storage.Tx) *Census {
+	return &Census{set: s, tx: tx, unended: map[uint64]bool{}, successors: map[command.JobID]bool{}}
+}
 
 // Count is for a job that waits or runs.
 func (c *Census) Count(job command.JobID, o *command.Options) error {
+	if o.UniqueKey != "" {
+		c.unended[job.Seq] = true
+	}
 	holder, err := c.set.read(c.tx, uniqueKeys, o.UniqueKey)
 	if holder.Job == job {
 		c.expected.Add(uniqueKeys, []byte(o.UniqueKey), holder.encode())
+	}
+	return err
+}
+
+// CountSuccessor is also for such a job, if it has a predecessor.
+func (c *Census) CountSuccessor(job command.JobID, isAside bool) { c.successors[job] = isAside }
+
+// compareLinks fails if a successor would wait for ever, or if a link waits without both of its jobs.
+func (c *Census) compareLinks() error {
+	var counted [2]uint64
+	err := c.set.buckets.Walk(c.tx, successors, nil, func(k, v []byte) (bool, error) {
+		var l link
+		err := l.fields().Decode(v)
+		_, exists := c.successors[l.successor]
+		if k[0] == linkWaits && (!exists || !c.unended[binary.BigEndian.Uint64(k[1:])]) {
+			err = fmt.Errorf("%w: the link to job %s lacks one of its jobs", buckets.ErrInconsistent, l.successor)
+		}
+		counted[k[0]]++
+		delete(c.successors, l.successor)
+		return true, err
+	})
+
+	isStranded := slices.Contains(slices.Collect(maps.Values(c.successors)), true)
+	if err == nil && (isStranded || counted != [2]uint64{c.set.waitingLinks, c.set.freeLinks}) {
+		return fmt.Errorf("%w: it has %v links, and these successors have none: %v",
+			buckets.ErrInconsistent, counted, c.successors)
 	}
 	return err
 }
@@ -76,5 +113,6 @@ func (c *Census) Compare() error {
 	if err == nil && ends != *s.remembered {
 		err = fmt.Errorf("%w: it holds %d idempotency keys and says %d", buckets.ErrInconsistent, ends, *s.remembered)
 	}
-	return errors.Join(err, c.expected.Compare(c.tx, s.buckets, uniqueKeys, failedKeys, lastHolders, idempotencyKeys))
+	return errors.Join(err, c.compareLinks(),
+		c.expected.Compare(c.tx, s.buckets, uniqueKeys, failedKeys, lastHolders, idempotencyKeys))
 }

@@ -45,8 +45,13 @@ func (s *Set) Load(tx *storage.Tx) (err error) {
 	return err
 }
 
-// Due returns a cluster time before which Expire has nothing to do.
-func (s *Set) Due() int64 { return s.nextEnd }
+// Due returns a cluster time before which Expire and TakeFree have nothing to do.
+func (s *Set) Due() int64 {
+	if s.HasFree() {
+		return 0
+	}
+	return s.nextEnd
+}
 
 // Expire deletes the keys whose time has come.
 func (s *Set) Expire(env entry.Env, q *quota.Quota) (err error) {

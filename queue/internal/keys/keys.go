@@ -7,6 +7,7 @@
 //	unique            the key                              job id, end of unique_for
 //	failed-keys       length, the key, inverted job's key  job id, or nothing
 //	last-holders      the key                              id of a failed job
+//	successors        stage (1), predecessor's seq (8)     see successors.go
 //	idempotency       the key                              first job id, count
 //	idempotency-ends  end (8), the key                     nothing
 package keys
@@ -26,6 +27,7 @@ var (
 	uniqueKeys      = buckets.Declare("unique")
 	failedKeys      = buckets.Declare("failed-keys")
 	lastHolders     = buckets.Declare("last-holders")
+	successors      = buckets.Declare("successors")
 	idempotencyKeys = buckets.Declare("idempotency")
 	idempotencyEnds = buckets.Declare("idempotency-ends")
 )
@@ -37,12 +39,16 @@ type Set struct {
 	remembered *uint64 // how many idempotency keys there are
 	failedJobs *uint64 // only read
 
+	waitingLinks, freeLinks uint64 // in successors
+
 	nextEnd int64 // no idempotency key expires before
 }
 
-// New returns the Set of a queue, given two of its gauges. Call Load if the queue is stored.
-func New(b *buckets.Set, t *timeline.Timeline, idempotencyKeys, failedJobs *uint64) Set {
-	return Set{buckets: b, timeline: t, remembered: idempotencyKeys, failedJobs: failedJobs, nextEnd: math.MaxInt64}
+// Attach gives a new or decoded Set what it shares with its queue. Call Load if the queue is stored.
+func (s *Set) Attach(b *buckets.Set, t *timeline.Timeline, idempotencyKeys, failedJobs *uint64) {
+	s.buckets, s.timeline = b, t
+	s.remembered, s.failedJobs = idempotencyKeys, failedJobs
+	s.nextEnd = math.MaxInt64
 }
 
 // Entries returns how many entries a job has here while it waits or runs.
@@ -101,7 +107,7 @@ func (s *Set) Free(env entry.Env, job command.JobID, o *command.Options) error {
 	}
 	c, err := s.read(env.Tx, uniqueKeys, key)
 	if err != nil || c.Job != job {
-		return err
+		return errors.Join(err, s.renounce(env.Tx, job))
 	}
 	return errors.Join(s.buckets.Delete(env.Tx, uniqueKeys, []byte(key)), s.closeList(env, key))
 }

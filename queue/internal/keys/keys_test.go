@@ -23,7 +23,7 @@ type fixture struct {
 
 func newFixture(t *testing.T) *fixture {
 	f := &fixture{T: t, env: entry.Env{Tx: bucketstest.Tx(t), Now: 1000, Features: command.At(command.MaxLevel())}}
-	f.Set = New(new(buckets.Of(1, "q")), &f.timeline, &f.remembered, &f.failed)
+	f.Attach(new(buckets.Of(1, "q")), &f.timeline, &f.remembered, &f.failed)
 	return f
 }
 

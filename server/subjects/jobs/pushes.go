@@ -16,7 +16,8 @@ import (
 func (h *jobs) push(c *call.Call, job newJob) (api.Pushed, error) {
 	job.options.Origin = call.Origin(c)
 	pushed, err := h.Client.PushWith(c.Ctx, c.Name, job.payload, job.options)
-	return api.Pushed{Queue: c.Name, ID: pushed.ID.String(), Duplicate: pushed.Duplicate}, call.Refused(c.Subject, err)
+	doc := api.Pushed{Queue: c.Name, ID: pushed.ID.String(), Duplicate: pushed.Duplicate, Replaced: pushed.Replaced}
+	return doc, call.Refused(c.Subject, err)
 }
 
 func (h *jobs) pushMany(c *call.Call, batch newJobs) (api.PushedMany, error) {

@@ -22,6 +22,8 @@ type Client interface {
 	Resume(ctx context.Context, name string) error
 	HoldGroup(ctx context.Context, name, group string, d time.Duration) error
 	ResumeGroup(ctx context.Context, name, group string) error
+	PauseName(ctx context.Context, name, jobName string, d time.Duration) error
+	ResumeName(ctx context.Context, name, jobName string) error
 	Override(ctx context.Context, name string, o queue.Override, d time.Duration) error
 	Groups(ctx context.Context, name string, limit int) ([]queuejson.GroupStatus, error)
 }
@@ -66,9 +68,15 @@ func (s *subject) remove(c *call.Call) (api.Gone, error) {
 	return api.Gone{Queue: c.Name, Removed: true}, call.Refused(c.Subject, remove(c.Ctx, c.Name))
 }
 
+var errGroupAndName = errors.New(`give "group" or "name", but not both`)
+
 func (s *subject) pause(c *call.Call, asked api.Pause) (doc api.Paused, err error) {
-	group, d := string(asked.Group), call.Duration(asked.For)
+	group, name, d := string(asked.Group), string(asked.Name), call.Duration(asked.For)
 	switch {
+	case group != "" && name != "":
+		return doc, call.BadArgument(errGroupAndName)
+	case name != "":
+		err = s.Client.PauseName(c.Ctx, c.Name, name, d)
 	case group != "" && d == 0:
 		return doc, call.BadArgument(errors.New(`a group is paused for a time: give "for", in seconds above 0`))
 	case group != "":
@@ -78,17 +86,23 @@ func (s *subject) pause(c *call.Call, asked api.Pause) (doc api.Paused, err erro
 	default:
 		err = s.Client.Pause(c.Ctx, c.Name)
 	}
-	return api.Paused{Queue: c.Name, Paused: true, Group: group, For: d.Seconds()}, call.Refused(c.Subject, err)
+	doc = api.Paused{Queue: c.Name, Paused: true, Group: group, Name: name, For: d.Seconds()}
+	return doc, call.Refused(c.Subject, err)
 }
 
-func (s *subject) resume(c *call.Call, asked api.Resume) (_ api.Paused, err error) {
-	group := string(asked.Group)
-	if group != "" {
+func (s *subject) resume(c *call.Call, asked api.Resume) (doc api.Paused, err error) {
+	group, name := string(asked.Group), string(asked.Name)
+	switch {
+	case group != "" && name != "":
+		return doc, call.BadArgument(errGroupAndName)
+	case name != "":
+		err = s.Client.ResumeName(c.Ctx, c.Name, name)
+	case group != "":
 		err = s.Client.ResumeGroup(c.Ctx, c.Name, group)
-	} else {
+	default:
 		err = s.Client.Resume(c.Ctx, c.Name)
 	}
-	return api.Paused{Queue: c.Name, Group: group}, call.Refused(c.Subject, err)
+	return api.Paused{Queue: c.Name, Group: group, Name: name}, call.Refused(c.Subject, err)
 }
 
 func (s *subject) setLimits(c *call.Call, asked api.Override) (api.Queue, error) {

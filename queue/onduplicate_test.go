@@ -1,0 +1,71 @@
+package queue_test
+
+import (
+	"fmt"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/queuetest"
+)
+
+var (
+	replacing  = command.Options{UniqueKey: "k", OnDuplicate: command.Replace}
+	debouncing = command.Options{UniqueKey: "k", OnDuplicate: command.Debounce}
+)
+
+func TestDebouncedPushesRunOnceAfterTheLast(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session := m.OpenSession()
+	first := pushAs(m, "0", 1000, debouncing)
+	for i := 1; i < 10; i++ {
+		tickAll(m, m.Now+999)
+		if r := pushAs(m, fmt.Sprint(i), 1000, debouncing); r.Job != first.Job || !r.Replaced || r.Duplicate {
+			t.Fatalf("push %d: %+v", i, r)
+		}
+	}
+
+	tickAll(m, m.Now+999)
+	reserves(m, session)
+	tickAll(m, m.Now+1)
+	reserves(m, session, "9")
+	if n := m.Stats("q").Counters; n.Enqueued != 1 || n.Replaced != 9 {
+		t.Errorf("%+v", n)
+	}
+}
+
+func TestReplacingPushesDuringARunGiveOneMore(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session := m.OpenSession()
+	pushAs(m, "first", 0, replacing)
+	running := reserves(m, session, "first")
+	for _, payload := range []string{"a", "b", "last"} {
+		pushAs(m, payload, 0, replacing)
+	}
+
+	m.Restart()
+	tickAll(m, m.Now+1000)
+	reserves(m, session)
+	m.Apply(queuetest.Settle(command.Ack, &running[0]))
+	m.Restart()
+	tickAll(m, m.Now)
+	m.Apply(queuetest.Settle(command.Ack, &reserves(m, session, "last")[0]))
+	tickAll(m, m.Now)
+	reserves(m, session)
+}
+
+func TestADeletedSuccessorReturnsTheKey(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	first := pushAs(m, "first", 0, replacing)
+	reserves(m, m.OpenSession(), "first")
+	successor := pushAs(m, "next", 0, replacing)
+
+	m.Apply(&command.Command{Op: command.Delete, Queue: "q", Job: successor.Job})
+	if r := pushAs(m, "plain", 0, command.Options{UniqueKey: "k"}); !r.Duplicate || r.Job != first.Job {
+		t.Errorf("%+v", r)
+	}
+	m.Check()
+}
