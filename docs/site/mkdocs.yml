@@ -84,6 +84,7 @@ nav:
           - Operating a node: docs/operations.md
           - The dashboard: docs/dashboard.md
           - Finding and retrying jobs: docs/finding-jobs.md
+          - A job has gone wild: docs/wild-job.md
           - Completed jobs: docs/completed-jobs.md
           - Notices: docs/notices.md
           - Backups: docs/backups.md
@@ -116,6 +117,7 @@ nav:
       - Installing and running a server: docs/details/servers.md
       - The web server: docs/details/web.md
       - Feature levels and upgrades: docs/details/upgrades.md
+      - Upgrading from 0.6: docs/details/upgrading-from-0.6.md
       - Earlier releases: docs/details/earlier-releases.md
       - Queues, schedules and sockets: docs/details/features.md
       - Other limits: docs/details/limits.md
