@@ -22,7 +22,7 @@ func TestSignatures(t *testing.T) {
 	}`
 	const want = `pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0): string
 pogo_queue_ack(string $queue, string $deliveryId): int
-pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0): int
+pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0, string $reason = ''): int
 pogo_queue_fail(string $queue, string $deliveryId, string $reason = ''): int
 pogo_queue_status(?string $queue = NULL): string
 pogo_queue(string $data): int

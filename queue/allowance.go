@@ -61,7 +61,7 @@ func (j *Job) attached() int { return j.Kept.weight() + int(j.trailWeight) }
 func (j *Job) Size() int {
 	n := j.PayloadSize() + len(j.Output) + len(j.Reason) + j.reportedSize()
 	for i := range j.History {
-		n += len(j.History[i].Reason) + len(j.History[i].Output)
+		n += len(j.History[i].Reason) + len(j.History[i].Output) + len(j.History[i].OwnLine)
 	}
 	return n
 }

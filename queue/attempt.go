@@ -169,7 +169,7 @@ func (e *Env) failsDespiteRecall(j *Job, c *command.Command) bool {
 // endFailedAttempt ends the last attempt of a reserved job. The caller stores the job as failed.
 func (s *State) endFailedAttempt(env *Env, q *queueState, j *Job, reason string) {
 	env.reportEnded(j, Failed)
-	j.endAttempt(env.Now, Failed, reason)
+	j.endAttempt(env, Failed, reason)
 	s.unreserve(env, q, j)
 }
 
@@ -210,7 +210,7 @@ func (s *State) release(env *Env, q *queueState, j *Job, cause command.Cause, de
 	}
 
 	env.reportEnded(j, outcomeOf[cause])
-	j.endAttempt(env.Now, outcomeOf[cause], reason)
+	j.endAttempt(env, outcomeOf[cause], reason)
 	s.unreserve(env, q, j)
 	q.counters.Released++
 	if cause == command.Interrupted {
@@ -301,7 +301,7 @@ func (s *State) stopped(env *Env, q *queueState, j *Job) error {
 func (s *State) complete(env *Env, q *queueState, j *Job, outcome Outcome) error {
 	env.reportCompleted(q, j, outcome, j.ReservedAt)
 	if q.retention.keepsCompleted(env, j) {
-		j.endAttempt(env.Now, outcome, "")
+		j.endAttempt(env, outcome, "")
 	}
 	s.unreserve(env, q, j)
 	return q.retire(env, j, outcome)

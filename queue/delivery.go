@@ -62,8 +62,9 @@ func (j *Job) delivery() Delivery {
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(), IsChild: j.IsChild(),
-		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond, History: j.History,
+		Extra:   j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond,
 		IsAhead: j.acceptedOffer == withoutOffer, AtMostOnce: j.Options().AtMostOnce,
+		History: latest(j.History, keptAttempts),
 	}
 	if j.PayloadSize() > LargePayload {
 		d.Payload = nil

@@ -3,10 +3,12 @@ package queue
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"pogod/internal/command"
 	"pogod/internal/cut"
 	"pogod/internal/tagged"
+	"pogod/queue/reason"
 )
 
 // Outcome says how an attempt ended. Numbers are append-only.
@@ -52,27 +54,69 @@ type Attempt struct {
 	Output    string // the end of what it printed
 
 	failedStep string // see FailedStep
+
+	OwnLine string // "FILE:LINE" of the application, also if Reason ends before it; "": not known
 }
 
 // A job is rewritten after each attempt, so its history is short. Job.Reason and Job.Output have
 // more of the last attempt.
 const (
-	keptAttempts = 10
+	keptAttempts = 10      // the latest; the first error is kept beside them
 	keptText     = 1 << 10 // bytes of each reason and output
 )
 
 // endAttempt adds a reserved job's current attempt to its history.
-func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
+func (j *Job) endAttempt(env *Env, outcome Outcome, why string) {
 	if j.lapsedLease != j.Lease { // it is that of an earlier attempt
 		j.lapsedLease = 0
 	}
 
-	earlier := j.History[max(len(j.History)-(keptAttempts-1), 0):]
-	j.History = append(earlier, Attempt{
-		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Worker: j.Worker,
-		Outcome: outcome, Reason: cut.First(reason, keptText), Output: cut.Last(j.Output, keptText),
+	a := Attempt{
+		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: env.Now, Node: j.Node, Worker: j.Worker,
+		Outcome: outcome, Reason: cut.First(why, keptText), Output: cut.Last(j.Output, keptText),
 		failedStep: j.Reported.failedStep,
-	})
+	}
+	if why != "" && env.Features.Follows(command.ErrorsKept) {
+		a.OwnLine = cmp.Or(reason.OwnLine(why), timedOutIn(outcome, j.Output))
+	}
+
+	earlier := latest(j.History, keptAttempts-1)
+	if len(earlier) < len(j.History) && env.Features.Follows(command.ErrorsKept) {
+		earlier = withFirstError(j.History, len(earlier))
+	}
+	j.History = append(earlier, a)
+}
+
+func latest(history []Attempt, n int) []Attempt { return history[max(len(history)-n, 0):] }
+
+// withFirstError returns the latest n attempts, after the first error if that is older.
+func withFirstError(history []Attempt, n int) []Attempt {
+	kept := latest(history, n)
+	if i := slices.IndexFunc(history[:len(history)-len(kept)], Attempt.isError); i >= 0 {
+		return slices.Concat(history[i:i+1], kept)
+	}
+	return kept
+}
+
+// isError reports whether the job itself has gone wrong. A release without a reason, as by a rate limiter, is no error.
+func (a Attempt) isError() bool {
+	switch a.Outcome {
+	case Failed, Unsettled, Broke, TimedOut, Crashed:
+		return true
+	default:
+		return a.Outcome == Released && a.Reason != ""
+	}
+}
+
+// timedOutIn finds the own line of an attempt that the node has timed out. The node words that reason, so the PHP
+// packages print "timed out in FILE:LINE".
+func timedOutIn(outcome Outcome, output string) string {
+	at := strings.LastIndex(output, "timed out in ")
+	if outcome != TimedOut || at < 0 {
+		return ""
+	}
+	line, _, _ := strings.Cut(output[at:], "\n")
+	return reason.OwnLine(line)
 }
 
 // CutOff returns the reason of the latest attempt that was ended from outside or by a crash, "" if none was.
@@ -103,7 +147,7 @@ type Unfinished struct {
 
 // unfinished leaves out what was cut off through no fault of the handler.
 func (j *Job) unfinished() (u Unfinished) {
-	for _, a := range slices.Backward(j.History) {
+	for _, a := range slices.Backward(latest(j.History, keptAttempts)) {
 		if a.Outcome == Released || a.Outcome == Postponed {
 			break
 		}
@@ -126,7 +170,8 @@ func encodeHistory(history []Attempt) (list []byte) {
 		b = tagged.Uint(b, 6, uint64(a.Outcome))
 		b = tagged.Bytes(b, 7, a.Reason)
 		b = tagged.Bytes(b, 8, a.Output)
-		list = tagged.Item(list, tagged.Bytes(b, 9, a.failedStep))
+		b = tagged.Bytes(b, 9, a.failedStep)
+		list = tagged.Item(list, tagged.Bytes(b, 10, a.OwnLine))
 	}
 	return list
 }
@@ -155,6 +200,8 @@ func (j *Job) decodeAttempt(item []byte) error {
 			a.Output = string(r.Bytes())
 		case 9:
 			a.failedStep = string(r.Bytes())
+		case 10:
+			a.OwnLine = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}

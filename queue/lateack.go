@@ -79,7 +79,7 @@ func (j *Job) amendToAcked(now int64, ack *command.Command) *Attempt {
 	last := &j.History[len(j.History)-1]
 	last.EndedAt = now
 	last.Outcome = Acked
-	last.Reason = ""
+	last.Reason, last.OwnLine = "", ""
 	last.Output = cut.Last(j.Output, keptText)
 	return last
 }

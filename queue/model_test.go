@@ -66,6 +66,7 @@ type modelJob struct {
 	hasKey                  bool   // its unique key
 	lastWithKey             bool   // no later job has had that key
 	failedLevel             uint64 // the feature level at which it failed
+	retriedLevel            uint64 // and at which a retry replaced it
 	keepsPlace              bool   // delayed: its turn stays
 	isIndexed               bool   // failed: the index of Laravel's jobs has seen it
 	isSpared                bool   // failed: the limits have passed it over
@@ -451,7 +452,7 @@ func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJ
 	j.steps = m.renewed(old.stepsAfter(retry), old, j)
 	m.passOnFamilies(j, old)
 	if m.level > 2 {
-		j.replaced = append(old.replaced, old)
+		j.replaced, old.retriedLevel = append(old.replaced, old), m.level
 	}
 	m.give(j, old.options)
 	m.joins(j)

@@ -19,6 +19,7 @@ type modelAttempt struct {
 	number                                            uint64
 	started, ended                                    int64
 	node, worker, outcome, reason, output, failedStep string
+	ownLine                                           string
 }
 
 var modelOutcomes = map[command.Cause]string{
@@ -61,7 +62,7 @@ func (j *modelJob) limits() modelLimits {
 func (j *modelJob) weight() int {
 	n := len(j.payload) + len(j.output) + len(j.reason) + len(j.progress) + len(j.result) + len(j.reported.output)
 	for _, a := range j.history {
-		n += len(a.reason) + len(a.output)
+		n += len(a.reason) + len(a.output) + len(a.ownLine)
 	}
 	n += j.trailWeight() + j.steps.weight()
 	if j.child != nil {
@@ -242,14 +243,13 @@ func (m *model) expireAll(q *modelQueue, r *ration) {
 // note ends an attempt.
 func (m *model) note(j *modelJob, outcome, reason string) {
 	j.lapsed = 0
-	a := modelAttempt{j.attempts, j.reservedAt, m.now, j.node(), j.worker, outcome, reason, j.output, j.reported.failedStep}
-	if j.history = append(j.history, a); len(j.history) > 10 {
-		j.history = j.history[1:]
-	}
+	m.remember(j, modelAttempt{
+		j.attempts, j.reservedAt, m.now, j.node(), j.worker, outcome, reason, j.output, j.reported.failedStep, "",
+	})
 }
 
 func (j *modelJob) unfinished() (u queue.Unfinished) {
-	for _, a := range j.history {
+	for _, a := range j.lastTen() {
 		switch {
 		case a.outcome == "released" || a.outcome == "postponed":
 			u = queue.Unfinished{}

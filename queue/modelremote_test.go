@@ -183,7 +183,7 @@ func (m *model) ackLate(q *modelQueue, c *command.Command) command.Result {
 	last := &j.history[len(j.history)-1]
 	j.reason, j.output = "", cmp.Or(c.Output, j.output)
 	j.progress, j.result = cmp.Or(c.Progress, j.progress), string(c.Result)
-	*last = modelAttempt{last.number, last.started, m.now, "", last.worker, "acked", "", j.output, ""}
+	*last = modelAttempt{last.number, last.started, m.now, "", last.worker, "acked", "", j.output, "", ""}
 	if j.resultOverflows() {
 		j.result, last.outcome, last.reason = "", "failed", modelOverflow
 		m.fail(j, modelOverflow)

@@ -58,22 +58,28 @@ type modelEarlier struct {
 	corrected       bool
 }
 
-// trail has the earlier jobs with their last 20 attempts.
+// trail has the earlier jobs with their last 20 attempts. A retry from level 7 on also keeps their first error.
 func (j *modelJob) trail() (all []modelEarlier) {
-	tooMany := -20
-	for _, old := range j.replaced {
-		tooMany += len(old.history)
-	}
-
 	for _, old := range j.replaced {
 		e := modelEarlier{old.id, old.endedAt, "failed", old.reason, old.attempts, old.history, old.corrected}
 		if old.place == isCompleted {
 			e.outcome, e.reason = old.history[len(old.history)-1].outcome, ""
 		}
-		for ; tooMany > 0 && len(e.history) > 0; tooMany-- {
-			e.history = e.history[1:]
-		}
 		all = append(all, e)
+
+		tooMany, sparesError := -20, old.retriedLevel > 6
+		for _, e := range all {
+			tooMany += len(e.history)
+		}
+		for i, e := range all {
+			all[i].history = nil
+			for _, a := range e.history {
+				if tooMany--; tooMany < 0 || sparesError && a.isError() {
+					all[i].history = append(all[i].history, a)
+				}
+				sparesError = sparesError && !a.isError()
+			}
+		}
 	}
 	return all
 }
@@ -82,7 +88,7 @@ func (j *modelJob) trailWeight() (n int) {
 	for _, e := range j.trail() {
 		n += 4096 + len(e.reason)
 		for _, a := range e.history {
-			n += len(a.reason) + len(a.output)
+			n += len(a.reason) + len(a.output) + len(a.ownLine)
 		}
 	}
 	return n

@@ -23,7 +23,7 @@ func (s *State) undoAttempt(env *Env, q *queueState, j *Job) {
 		j.History = slices.Clip(j.History[:n-1]) // readers may share the array
 	}
 	env.reportEnded(j, Postponed)
-	j.endAttempt(env.Now, Postponed, "")
+	j.endAttempt(env, Postponed, "")
 	s.unreserve(env, q, j)
 	j.Attempts--
 	q.counters.Postponed++

@@ -84,6 +84,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 			"listed":   p.moveListed,
 			"listed2":  p.moveListed,
 			"again":    p.again,
+			"tries":    p.manyTries,
 		}
 		if p.m.Level > 1 {
 			actions["groups"], actions["postpone"] = p.pushInGroups, p.postpone
@@ -600,8 +601,8 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Priority: j.options.Priority.Or(queue.DefaultPriority), History: d.History, IsAhead: j.offer == 1,
 			AtMostOnce: j.options.AtMostOnce,
 		}
-		if len(d.History) != len(j.history) {
-			p.Fatalf("delivery %s tells of %d attempts, want %d", d.ID(), len(d.History), len(j.history))
+		if len(d.History) != len(j.lastTen()) {
+			p.Fatalf("delivery %s tells of %d attempts, want %d", d.ID(), len(d.History), len(j.lastTen()))
 		}
 		isMoreUrgent := func(other *modelJob) bool { return other.options.Priority.Or(queue.DefaultPriority) > d.Priority }
 		if p.m.State.Table().IsOvertaken(d) && !slices.ContainsFunc(p.model.in(j.queue, isReady), isMoreUrgent) {

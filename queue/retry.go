@@ -134,7 +134,7 @@ func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, e
 		return command.Result{Code: command.Accepted, Job: j.ID}, err
 	}
 
-	trail, err := q.trails(env.Tx).extend(old.Job, how.earlier)
+	trail, err := q.trails(env.Tx).extend(old.Job, how.earlier, env.Features)
 	if err != nil {
 		return command.Result{}, err
 	}

@@ -39,7 +39,7 @@ func TestTrailsLeadFromEachEarlierIDUntilTheyAreDropped(t *testing.T) {
 	ts := trails{&b.buckets, &b.gauges.Trails, b.env.Tx}
 	jobs := []*Job{b.job("x", command.Options{})}
 	for i := range 3 {
-		trail, err := ts.extend(jobs[i], jobs[i].asEarlier())
+		trail, err := ts.extend(jobs[i], jobs[i].asEarlier(), command.At(command.MaxLevel()))
 		b.ok(err)
 		next := b.job("x", command.Options{})
 		next.First, next.trailWeight, trail.Newest = jobs[0].ID, trail.weight(), next.ID

@@ -25,7 +25,7 @@ func FuzzStored(f *testing.F) {
 			Lease: 58, Session: 4, Node: "node", Worker: "jobs", ReservedAt: 7, Deadline: 8, Stopping: true,
 		},
 		stored: true, order: 57, Crashes: 2,
-		History: []Attempt{{1, 2, 3, "node", "jobs", Broke, "it threw", "half way", "pay"}},
+		History: []Attempt{{1, 2, 3, "node", "jobs", Broke, "it threw", "half way", "pay", "/a.php:1"}},
 		options: &command.Options{
 			Priority: 3, Backoff: []time.Duration{time.Second}, UniqueKey: "k", Tags: []string{"t"},
 		},

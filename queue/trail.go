@@ -13,10 +13,10 @@ import (
 // A retry replaces a job with a new one. The trail remembers the jobs that were replaced, so that their ids lead to the
 // newest job, and their attempts can still be read.
 
-// What a trail keeps. With texts of full length, that is under 80 KiB.
+// What a trail keeps. With texts of full length, that is under 90 KiB.
 const (
 	keptEarlierJobs     = 100 // the latest; the id of the first job is kept beside them
-	keptEarlierAttempts = 20  // the latest, of all those jobs together
+	keptEarlierAttempts = 20  // the latest, of all those jobs together; the first error is kept beside them
 	keptEarlierReason   = 256 // bytes of why each of them failed
 )
 
@@ -53,7 +53,7 @@ func (j *Job) asEarlier() EarlierJob {
 }
 
 // add appends a job, and returns those that no longer fit.
-func (t *Trail) add(e EarlierJob) (dropped []EarlierJob) {
+func (t *Trail) add(e EarlierJob, rules *command.Features) (dropped []EarlierJob) {
 	t.Earlier = append(t.Earlier, e)
 	t.Corrected = t.Corrected || e.Corrected
 
@@ -61,10 +61,15 @@ func (t *Trail) add(e EarlierJob) (dropped []EarlierJob) {
 	dropped, t.Earlier = t.Earlier[:tooMany], t.Earlier[tooMany:]
 	t.Omitted += uint64(tooMany)
 
+	hasError := func(e EarlierJob) bool { return slices.ContainsFunc(e.History, Attempt.isError) }
+	first := slices.IndexFunc(t.Earlier, hasError)
 	room := keptEarlierAttempts
 	for i, job := range slices.Backward(t.Earlier) {
 		kept := min(len(job.History), room)
-		t.Earlier[i].History = job.History[len(job.History)-kept:]
+		t.Earlier[i].History = latest(job.History, kept)
+		if i == first && rules.Follows(command.ErrorsKept) {
+			t.Earlier[i].History = withFirstError(job.History, kept)
+		}
 		room -= kept
 	}
 	return dropped

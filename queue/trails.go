@@ -65,7 +65,7 @@ func (ts trails) newest(id command.JobID) (command.JobID, error) {
 }
 
 // extend adds a job that is being replaced to its trail, and to the index. The caller stores the trail.
-func (ts trails) extend(old *Job, e EarlierJob) (*Trail, error) {
+func (ts trails) extend(old *Job, e EarlierJob, rules *command.Features) (*Trail, error) {
 	t, err := ts.of(old)
 	if err != nil {
 		return nil, err
@@ -74,7 +74,7 @@ func (ts trails) extend(old *Job, e EarlierJob) (*Trail, error) {
 		*ts.count++
 	}
 
-	if err := ts.unindex(t.add(e)); err != nil || e.ID == t.First {
+	if err := ts.unindex(t.add(e, rules)); err != nil || e.ID == t.First {
 		return t, err
 	}
 	ts.tx.Scattered(1)

@@ -95,6 +95,20 @@ func stageScriptsOutliveNode(g *generator) {
 	s.onQueue(command.Command{Op: command.Clear})
 }
 
+// stageManyErrors overflows the history of a job, and then its trail.
+func stageManyErrors(g *generator) {
+	s := newStage(g, queue.Definition{})
+	job := s.play(pushWith(command.Options{})).Job
+	for range 3 {
+		for _, op := range append(slices.Repeat([]command.Op{command.Release}, 11), command.Fail) {
+			s.onQueue(command.Command{Op: command.Reserve, Session: g.sessions[0], Count: 1})
+			s.onJob(job, command.Command{Op: op, Lease: g.fsm.Counter(), Reason: "Exception: no in /app/Job.php:7"})
+		}
+		job = s.onJob(job, command.Command{Op: command.RetryFailed}).Job
+	}
+	s.onQueue(command.Command{Op: command.Clear})
+}
+
 // offer returns the Accept for an offer of the next job.
 func (s stage) offer() command.Command {
 	s.onQueue(command.Command{Op: command.Reserve, Session: s.g.sessions[0], Worker: "offer/" + stageQueue, Count: 1})

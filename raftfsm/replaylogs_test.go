@@ -47,6 +47,7 @@ var replayPlans = []replayPlan{
 	{"laravel-jobs", 6, 7, withOnly(staging{6, stageUnseenEndsOfLaravel})},
 	{"fresh-results", 6, 7, withOnly(staging{6, stageFloodOfResults})},
 	{"outlived", 6, 7, withOnly(staging{6, stageScriptsOutliveNode})},
+	{"many-errors", 6, 7, withOnly(staging{6, stageManyErrors})},
 }
 
 // at returns the plan for a level. A restore is not replicated, and the releases of the first two levels do it in

@@ -72,7 +72,7 @@ func testSignatures(t *testing.T, s *site) {
 	want := []string{
 		"pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0): string",
 		"pogo_queue_ack(string $queue, string $deliveryId): int",
-		"pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0): int",
+		"pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0, string $reason = ''): int",
 		"pogo_queue_reserve(array $queues, float $wait = 0.0): string",
 		"pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): string",
 		"pogo_queue_reserve_ahead(array $queues, bool $inCluster = false): string",

@@ -18,7 +18,10 @@ func TestBrowserFollowsATrail(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	first := s.pushPlan(t, "mail", plan{}, plan{"fail": reason})
+	// Its own line stands beyond what an attempt keeps of it.
+	thrown := "Exception: " + reason + " in /app/vendor/a.php:1\nStack trace:\n" +
+		strings.Repeat("#0 /app/vendor/b.php(2): f()\n", 50) + "#1 /app/<b>Job.php(7): f()\n#2 g()"
+	first := s.pushPlan(t, "mail", plan{}, plan{"fail": thrown})
 	s.awaitJobs(t, "mail", "failed", 1)
 	second := strings.TrimSpace(s.Done("retry", "mail", first))
 	s.awaitJobs(t, "mail", "failed", 1)
@@ -28,7 +31,8 @@ func TestBrowserFollowsATrail(t *testing.T) {
 	s.awaitJobs(t, "mail", "completed", 1)
 	s.Done("pause", "mail")
 
-	args := view("#/job?"+query("queue", "mail", "id", second), "This is its newest job", "Stopped", first, reason)
+	args := view("#/job?"+query("queue", "mail", "id", second), "This is its newest job", "Stopped", first, reason,
+		"In your code /app/<b>Job.php:7")
 	if *screenshots != "" {
 		args = append(args, "--view", "#/jobs?"+query("q", first), "--all", "--screenshots", *screenshots)
 	}

@@ -4675,6 +4675,9 @@ components:
         node: {description: '"" for a remote worker', type: string}
         outcome: {type: string}
         output: {type: string}
+        own_line:
+          description: The innermost line of the application in the error, as FILE:LINE. The reason may end before it.
+          type: string
         reason: {type: string}
         started_at: {format: date-time, type: string}
         worker: {type: string}
@@ -5143,7 +5146,7 @@ components:
         corrected: {description: the job that replaced it got a corrected payload, type: boolean}
         ended_at: {format: date-time, type: string}
         history:
-          description: a trail keeps its last 20 attempts
+          description: a trail keeps its first error and its last 20 attempts
           items: {$ref: '#/components/schemas/Attempt'}
           type: array
         id: {type: string}
@@ -5633,6 +5636,7 @@ components:
           description: A failed child whose parent has gone on without it, or is gone. A retry of all leaves it out.
           type: boolean
         history:
+          description: its last ten attempts, after its first error if that is older
           items: {$ref: '#/components/schemas/Attempt'}
           type: array
         id: {type: string}

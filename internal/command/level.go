@@ -181,7 +181,7 @@ var levels = []Features{
 		PeerFrames: span(35, 35),
 		Rules: bits(
 			HandledFailuresStay, DeadLettersPassCaps, FreshResultsGoLast, LaravelJobsKnown, LaravelFailuresIndexed,
-			ScriptsOutliveNodes),
+			ScriptsOutliveNodes, ErrorsKept),
 	},
 }
 
@@ -294,6 +294,8 @@ const (
 	LaravelFailuresIndexed Rule = 49
 	// ScriptsOutliveNodes: a job of pogo_queue_reserve keeps its lease when its session ends, as a remote one.
 	ScriptsOutliveNodes Rule = 50
+	// ErrorsKept: a history and a trail keep their first error, and an attempt keeps the application's own line.
+	ErrorsKept Rule = 51
 )
 
 // Features is what a feature level has.

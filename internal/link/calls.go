@@ -8,7 +8,7 @@ import (
 // Calls has the operations that this node serves to PHP and to tools, with the most fields that it reads of each. Its
 // greeting carries them, and the extension sends nothing beyond them.
 var Calls = map[Op]uint8{
-	Push: 4, Ack: 2, Release: 3, Fail: 3, Status: 1,
+	Push: 4, Ack: 2, Release: 4, Fail: 3, Status: 1,
 	Failed: 2, RetryFailed: 2, ForgetFailed: 2, PurgeFailed: 1,
 	Next: 1, Ended: 4, Wait: 4, Revision: 1, Accept: 1, AckAsync: 1, Reserve: 2, ReserveMany: 3, SettleMany: 1,
 	Dispatch: 3, Await: 2, Abandon: 0, NextTask: 4, TaskEnded: 5,

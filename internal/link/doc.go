@@ -52,7 +52,7 @@
 //	Hello         version, role, name        1, or a code and an error message
 //	Push          queue, payload, delay      code and JSON; delay in whole seconds
 //	Ack           queue, delivery            code
-//	Release       queue, delivery, delay     code
+//	Release       queue, delivery, delay     code; a reason may follow the delay
 //	Fail          queue, delivery, reason    code
 //	Status        queue ("" for all)         1 and JSON
 //	Failed        queue, limit               code and JSON

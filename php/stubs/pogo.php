@@ -104,13 +104,14 @@ function pogo_queue_ack(string $queue, string $deliveryId): int {}
  * A job that has used `max_attempts` fails instead, with the reason `max attempts exceeded`. The call still returns
  * *accepted* (1).
  *
- * @param int $delaySeconds 0 to ten years; the queue's back-off does not apply
+ * @param int    $delaySeconds 0 to ten years; the queue's back-off does not apply
+ * @param string $reason       is kept with the attempt
  *
  * @return int a code of `pogo_queue_ack`
  *
  * @throws ValueError for a delay out of bounds
  */
-function pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0): int {}
+function pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0, string $reason = ''): int {}
 
 /**
  * Settles a delivery: its job goes back to its place in the queue, and **spends no attempt**.
@@ -388,7 +389,7 @@ function pogo_queue_push_many(string $queue, array $payloads, array $options = [
 function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): int {}
 
 /**
- * Lists the jobs of a state, page by page, each with its last ten attempts.
+ * Lists the jobs of a state, page by page, each with its first error and its last ten attempts.
  *
  * The order is: `ready`, the next first; `delayed`, the first due first; `reserved`, the oldest first; `failed` and
  * `completed`, the newest first. Each attempt keeps 1 KiB of reason and of output, and the last one 8 KiB.

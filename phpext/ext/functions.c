@@ -133,21 +133,26 @@ ZEND_FUNCTION(pogo_queue_ack_async) {
   RETURN_LONG(ack(queue, id));
 }
 
-/* A call that names a delivery and a number of seconds. */
+/* A call that names a delivery and a number of seconds. A release may have a reason too. */
 static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
-  zend_string *queue, *id;
+  zend_string *queue, *id, *reason = ZSTR_EMPTY_ALLOC();
   zend_long delay = 0;
-  ZEND_PARSE_PARAMETERS_START(2, 3)
+  ZEND_PARSE_PARAMETERS_START(2, op == POGO_RELEASE ? 4 : 3)
     Z_PARAM_STR(queue)
     Z_PARAM_STR(id)
     Z_PARAM_OPTIONAL
     Z_PARAM_LONG(delay)
+    Z_PARAM_STR(reason)
   ZEND_PARSE_PARAMETERS_END();
   if (pogo_bad_delay(3, (double)delay)) {
     RETURN_THROWS();
   }
 
-  RETURN_LONG(call_settle(&POGO_REQUEST(op, pogo_text(queue), pogo_text(id), pogo_int(delay))));
+  pogo_request r = POGO_REQUEST(op, pogo_text(queue), pogo_text(id), pogo_int(delay), pogo_cut(reason, MAX_REASON));
+  if (!ZSTR_LEN(reason)) { /* an older node refuses the field */
+    r.n--;
+  }
+  RETURN_LONG(call_settle(&r));
 }
 
 ZEND_FUNCTION(pogo_queue_release) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RELEASE); }

@@ -11,7 +11,8 @@
 /* Queue, as Pogo has it: functions.c */
 FUNCTION(pogo_queue_push, IS_STRING, 2, STRING(queue) STRING(payload) OPTIONAL(IS_LONG, delaySeconds, "0"))
 FUNCTION(pogo_queue_ack, IS_LONG, 2, STRING(queue) STRING(deliveryId))
-FUNCTION(pogo_queue_release, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, delaySeconds, "0"))
+FUNCTION(pogo_queue_release, IS_LONG, 2,
+         STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, delaySeconds, "0") OPTIONAL(IS_STRING, reason, "''"))
 FUNCTION(pogo_queue_fail, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_STRING, reason, "''"))
 FUNCTION(pogo_queue_status, IS_STRING, 0, NULLABLE(IS_STRING, queue))
 FUNCTION(pogo_queue, IS_LONG, 1, STRING(data))

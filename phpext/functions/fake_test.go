@@ -58,8 +58,8 @@ func (q *fakeQueue) Ack(_ context.Context, name, delivery string) error {
 	return q.note("ack %s %s", name, delivery)
 }
 
-func (q *fakeQueue) Release(_ context.Context, name, delivery string, delay time.Duration) error {
-	return q.note("release %s %s %s", name, delivery, delay)
+func (q *fakeQueue) Release(_ context.Context, name, delivery string, delay time.Duration, reason string) error {
+	return q.note("release %s %s %s%s", name, delivery, delay, reason)
 }
 
 func (q *fakeQueue) Postpone(_ context.Context, name, delivery string, delay time.Duration, holds command.Holds) error {

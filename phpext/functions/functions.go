@@ -28,7 +28,7 @@ import (
 // Queue is what the functions need from the queues. *client.Client implements it.
 type Queue interface {
 	Ack(ctx context.Context, queue, delivery string) error
-	Release(ctx context.Context, queue, delivery string, delay time.Duration) error
+	Release(ctx context.Context, queue, delivery string, delay time.Duration, reason string) error
 	Fail(ctx context.Context, queue, delivery, reason string) error
 	RetryFailed(ctx context.Context, queue, id string) (command.JobID, error)
 	ForgetFailed(ctx context.Context, queue, id string) (uint64, error)
@@ -340,6 +340,9 @@ func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 	switch op {
 	case link.Release, link.Touch:
 		duration = seconds(f.Int())
+		if op == link.Release && f.More() {
+			reason = f.String()
+		}
 	case link.Fail:
 		reason = f.String()
 	}
@@ -353,7 +356,7 @@ func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 	case op == link.Ack:
 		err = s.queue.Ack(s.ctx, name, delivery)
 	case op == link.Release:
-		err = s.queue.Release(s.ctx, name, delivery, duration)
+		err = s.queue.Release(s.ctx, name, delivery, duration, reason)
 	case op == link.Touch:
 		err = s.queue.Touch(s.ctx, name, delivery, duration)
 	default:

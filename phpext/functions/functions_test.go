@@ -97,6 +97,10 @@ func TestCodesOfSettling(t *testing.T) {
 		"release": {
 			func(q, d string) link.Builder { return request(link.Release, q).String(d).Int(5) }, "release q 1-2:3 5s",
 		},
+		"release with a reason": {
+			func(q, d string) link.Builder { return request(link.Release, q).String(d).Int(5).String(" why") },
+			"release q 1-2:3 5s why",
+		},
 		"fail": {
 			func(q, d string) link.Builder { return request(link.Fail, q).String(d).String("why") }, "fail q 1-2:3 why",
 		},
@@ -167,7 +171,7 @@ func TestMalformedFramesCloseTheConnection(t *testing.T) {
 	full := map[link.Op]link.Builder{
 		link.Push:         request(link.Push, "q").String("p").Int(0).String("command a"),
 		link.Ack:          request(link.Ack, "q").String("1-2:3"),
-		link.Release:      request(link.Release, "q").String("1-2:3").Int(0),
+		link.Release:      request(link.Release, "q").String("1-2:3").Int(0).String("why"),
 		link.Fail:         request(link.Fail, "q").String("1-2:3").String("why"),
 		link.Status:       request(link.Status, "q"),
 		link.Failed:       request(link.Failed, "q").Int(1),

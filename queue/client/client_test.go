@@ -103,7 +103,7 @@ func TestReadsWaitForTheNodesOwnWrites(t *testing.T) {
 func settleVerbs(t *testing.T, c *client.Client) map[string]func(name, id string) error {
 	return map[string]func(name, id string) error{
 		"ack":     func(name, id string) error { return c.Ack(t.Context(), name, id) },
-		"release": func(name, id string) error { return c.Release(t.Context(), name, id, 0) },
+		"release": func(name, id string) error { return c.Release(t.Context(), name, id, 0, "") },
 		"fail":    func(name, id string) error { return c.Fail(t.Context(), name, id, "reason") },
 	}
 }

@@ -85,7 +85,7 @@ func TestARepeatAfterTheNodesIsAnsweredAsIt(t *testing.T) {
 	payAfterOutage(n, t, err)
 
 	queuetest.Want(t, "the same call", c.Ack(t.Context(), "q", d.ID()), nil)
-	queuetest.Want(t, "another call", c.Release(t.Context(), "q", d.ID(), 0), queue.ErrNotHeld)
+	queuetest.Want(t, "another call", c.Release(t.Context(), "q", d.ID(), 0, ""), queue.ErrNotHeld)
 }
 
 func TestAnAckIsReportedBeforeItIsCommitted(t *testing.T) {

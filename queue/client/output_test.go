@@ -32,7 +32,7 @@ func TestOutputIsThatOfTheAttempt(t *testing.T) {
 	if got := printed(n); got != "one\nmore of one\n" {
 		t.Errorf("fail carries %q", got)
 	}
-	queuetest.Want(t, "release", c.Release(t.Context(), "q", two.ID(), 0), nil)
+	queuetest.Want(t, "release", c.Release(t.Context(), "q", two.ID(), 0, ""), nil)
 	if got := printed(n); got != "two\n" {
 		t.Errorf("release carries %q", got)
 	}

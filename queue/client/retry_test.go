@@ -110,7 +110,7 @@ func TestATrailIsBounded(t *testing.T) {
 	for _, e := range trail.Earlier {
 		attempts += len(e.History)
 	}
-	if j.ID != ids[103] || len(trail.Earlier) != 100 || trail.Omitted != 3 || attempts != 20 ||
+	if j.ID != ids[103] || len(trail.Earlier) != 100 || trail.Omitted != 3 || attempts != 20+1 ||
 		len(trail.Earlier[80].History) != 1 {
 		t.Errorf("job %s has %d earlier jobs with %d attempts, and omits %d",
 			j.ID, len(trail.Earlier), attempts, trail.Omitted)

@@ -16,10 +16,10 @@ func (as *Attempts) Ack(ctx context.Context, name, delivery string) error {
 	return as.settle(ctx, delivery, &command.Command{Op: command.Ack, Queue: name})
 }
 
-// Release puts the job back, to be ready after delay. Errors as with Ack.
-func (as *Attempts) Release(ctx context.Context, name, delivery string, delay time.Duration) error {
+// Release puts the job back, to be ready after delay. The reason may be "". Errors as with Ack.
+func (as *Attempts) Release(ctx context.Context, name, delivery string, delay time.Duration, reason string) error {
 	return as.settle(ctx, delivery, &command.Command{
-		Op: command.Release, Queue: name, Delay: uint64(delay.Milliseconds()),
+		Op: command.Release, Queue: name, Delay: uint64(delay.Milliseconds()), Reason: CutReason(reason),
 	})
 }
 

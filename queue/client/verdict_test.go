@@ -26,7 +26,7 @@ func allWays() map[string]way {
 			func(ctx context.Context, c *client.Client, id string) error { return c.Ack(ctx, "q", id) },
 		},
 		"release": {command.Release, func(ctx context.Context, c *client.Client, id string) error {
-			return c.Release(ctx, "q", id, 0)
+			return c.Release(ctx, "q", id, 0, "")
 		}},
 		"postpone": {command.Postpone, func(ctx context.Context, c *client.Client, id string) error {
 			return c.Postpone(ctx, "q", id, 0, command.HoldsNothing)
@@ -141,7 +141,7 @@ func TestAsyncAckDoesNotReplaceARelease(t *testing.T) {
 	d := n.Deliver(session)
 	c.Begin(d, nil)
 	n.Err = command.ErrNotTaken
-	queuetest.Want(t, "release", c.Release(t.Context(), "q", d.ID(), time.Minute), n.Err)
+	queuetest.Want(t, "release", c.Release(t.Context(), "q", d.ID(), time.Minute, ""), n.Err)
 	n.Err = nil
 
 	c.AckAsync(d, command.AtOnce, func(err error) { queuetest.Want(t, "ack", err, queue.ErrNotHeld) })

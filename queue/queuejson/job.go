@@ -65,9 +65,9 @@ type JobStatus struct {
 	UniqueFor   float64    `json:"unique_for,omitempty"` // seconds
 	AtMostOnce  bool       `json:"at_most_once,omitempty"`
 
-	Reason  string          `json:"reason"` // why it failed, or why an attempt last went wrong
-	Output  string          `json:"output"` // the end of what its last attempt printed
-	History []AttemptStatus `json:"history"`
+	Reason  string          `json:"reason"`  // why it failed, or why an attempt last went wrong
+	Output  string          `json:"output"`  // the end of what its last attempt printed
+	History []AttemptStatus `json:"history"` // its last ten attempts, after its first error if that is older
 }
 
 // AttemptStatus is an Attempt in that JSON.
@@ -83,6 +83,9 @@ type AttemptStatus struct {
 
 	// The step that has thrown, if the job began no step after it.
 	FailedStep string `json:"failed_step,omitempty"`
+
+	// The innermost line of the application in the error, as FILE:LINE. The reason may end before it.
+	OwnLine string `json:"own_line,omitempty"`
 }
 
 // OfJob turns a job of a queue into its JSON.
@@ -118,7 +121,7 @@ func ofAttempts(history []queue.Attempt) []AttemptStatus {
 	for _, a := range history {
 		all = append(all, AttemptStatus{
 			a.Number, utc(a.StartedAt), utc(a.EndedAt), a.Node, a.Worker, a.Outcome.String(), a.Reason, a.Output,
-			a.FailedStep(),
+			a.FailedStep(), a.OwnLine,
 		})
 	}
 	return all
@@ -135,7 +138,7 @@ func JobSize(j *queue.Job) int {
 		n += keys + 6*(queue.MaxQueueName+queue.MaxStepName+queue.MaxChildKey)
 	}
 	for _, a := range j.History {
-		n += size(a.Reason, a.Output, a.Worker, a.FailedStep())
+		n += size(a.Reason, a.Output, a.Worker, a.FailedStep(), a.OwnLine)
 	}
 	return n
 }

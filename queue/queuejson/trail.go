@@ -15,7 +15,7 @@ type EarlierJob struct {
 	Reason    string          `json:"reason"`    // the first 256 bytes of why it failed
 	Attempts  uint64          `json:"attempts"`  // also those that history lacks
 	Corrected bool            `json:"corrected"` // the job that replaced it got a corrected payload
-	History   []AttemptStatus `json:"history"`   // a trail keeps its last 20 attempts
+	History   []AttemptStatus `json:"history"`   // a trail keeps its first error and its last 20 attempts
 }
 
 // OfTrail turns the jobs of a trail into their JSON.

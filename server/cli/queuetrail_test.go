@@ -112,6 +112,27 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 	}
 }
 
+func TestShowPrintsEachErrorWithItsOwnLineAsText(t *testing.T) {
+	t.Parallel()
+	n := newTrailNode(t)
+	first := n.machine.Push("q", "payload").String()
+	for _, op := range []command.Op{command.Fail, command.Release} {
+		d := n.machine.Reserve("q", n.session, 1)[0]
+		settle := queuetest.Settle(op, &d)
+		settle.Reason = "E: \x1b[31m" + strings.Repeat("long ", 300) + "in /app/\x1b[2JJob.php:7"
+		n.machine.Apply(settle)
+		if op == command.Fail {
+			n.does("", "retry", "q", first)
+		}
+	}
+
+	out := n.does("", "show", "q", first)
+	hasBoth := strings.Contains(out, "\nattempt 1 of "+first+": E: ") && strings.Contains(out, "\nattempt 1: E: ")
+	if !hasBoth || strings.Count(out, "\n  in your code: /app/") != 2 || strings.Contains(out, "\x1b") {
+		t.Error(out)
+	}
+}
+
 func TestAPayloadMeansTheSameHoweverItWasSaved(t *testing.T) {
 	t.Parallel()
 	n := newTrailNode(t)

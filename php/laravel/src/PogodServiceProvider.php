@@ -15,6 +15,7 @@ use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Queue\Console\RestartCommand as StockRestartCommand;
 use Illuminate\Queue\Console\RetryCommand as StockRetryCommand;
 use Illuminate\Queue\Console\WorkCommand;
+use Illuminate\Queue\Events\JobExceptionOccurred;
 use Illuminate\Queue\Events\JobTimedOut;
 use Illuminate\Queue\Events\Looping;
 use Illuminate\Queue\Events\QueuePaused;
@@ -46,6 +47,7 @@ use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\PauseOfAll;
 use Pogod\Laravel\Queue\Pauses;
+use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Remote\WorkCommands;
@@ -100,6 +102,11 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(QueuesPaused::class, [PauseOfAll::class, 'begin']);
         $this->app['events']->listen(QueuesResumed::class, [PauseOfAll::class, 'end']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
+        $this->app['events']->listen(JobExceptionOccurred::class, static function (JobExceptionOccurred $event): void {
+            if ($event->job instanceof PogodJob) { // a listener of JobProcessing throws outside fire()
+                $event->job->noteThrown($event->exception);
+            }
+        });
         $this->app['events']->listen(JobTimedOut::class, static function (): void {
             if (SignalHandlers::killsAtTimeOut()) { // otherwise an exception ends the job's transactions and blocks
                 Router::close();

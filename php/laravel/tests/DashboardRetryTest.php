@@ -114,7 +114,7 @@ final class DashboardRetryTest extends DashboardTestCase
         $job = $this->jobs('failed')[0];
         $trace = 'RuntimeException: order \d+ broke . in \S+Step.php:\d+\nStack trace:\n#0 ';
         $this->assertMatchesRegularExpression("/^Laravel: $trace/", $job['reason']);
-        $this->assertMatchesRegularExpression("/^$trace/", $job['history'][0]['output']);
+        $this->assertMatchesRegularExpression("/^$trace/", $job['history'][0]['reason']);
         $this->assertSame([2], array_column($this->visitor()->get('jobs/reasons')['reasons'], 'count'));
     }
 

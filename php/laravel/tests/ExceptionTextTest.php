@@ -24,7 +24,7 @@ final class ExceptionTextTest extends TestCase
                 $text = ExceptionText::of($e, 850);
 
                 $this->assertLessThanOrEqual(850, strlen($text));
-                $this->assertSame($count, substr_count($text, " in $file:{$e->getLine()}\nStack trace:\n#0 "), $text);
+                $this->assertSame($count, substr_count($text, " in $file:{$e->getLine()}\nStack trace:"), $text);
             }
         }
     }

@@ -42,9 +42,9 @@ final class Outcome
         return new self('release', ['cause' => 'unstarted']);
     }
 
-    public static function release(int $seconds): self
+    public static function release(int $seconds, string $reason = ''): self
     {
-        return new self('release', ['delay' => $seconds]);
+        return new self('release', ['delay' => $seconds] + ($reason === '' ? [] : ['reason' => $reason]));
     }
 
     public static function releaseAs(string $payload, float $seconds, string $reason): self
@@ -86,12 +86,6 @@ final class Outcome
     public static function abandon(string $reason, ?string $cause = null): self
     {
         return new self('release', ['cause' => $cause, 'reason' => $reason]);
-    }
-
-    /** Is abandon() with a back-off that the node does not know. A node takes no cause beside a delay. */
-    public static function abandonFor(int $seconds, string $reason): self
-    {
-        return new self('release', ['delay' => $seconds, 'reason' => $reason]);
     }
 
     public function suspends(): bool

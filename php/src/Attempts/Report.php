@@ -164,7 +164,7 @@ final class Report
     }
 
     /** Replaces bytes that are not UTF-8, as in the name of a file. The text gets no longer. */
-    private static function text(string $bytes): string
+    public static function text(string $bytes): string
     {
         // With these flags, any text can be encoded.
         // @mago-expect analysis:invalid-return-statement,possibly-false-argument

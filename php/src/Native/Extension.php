@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Native;
 
+use ReflectionFunction;
 use RuntimeException;
 
 /**
@@ -32,6 +33,12 @@ final class Extension
             "This PHP has the pogo.so of pogod 0.7, but the package pogod/pogod needs that of 0.8 for $function(). "
                 . 'Upgrade pogod, and restart the node and php-fpm.',
         );
+    }
+
+    /** The previous release's pogo.so takes no reason. */
+    public static function releasesWithReason(): bool
+    {
+        return (new ReflectionFunction('pogo_queue_release'))->getNumberOfParameters() > 3;
     }
 
     /** @throws RuntimeException for an old pogo.so. All say that they are 0.1.0, so only their functions tell. */

@@ -113,10 +113,13 @@ class NativeLease implements Lease
 
     private function release(int|float $delay, ?string $payload = null, string $reason = ''): int
     {
-        // @mago-expect analysis:possibly-invalid-argument without a payload, the delay is an int
-        return $payload === null
-            ? pogo_queue_release($this->queue, $this->id, $delay)
-            : pogo_queue_release_as($this->queue, $this->id, $payload, $delay, $reason);
+        if ($payload !== null) {
+            return pogo_queue_release_as($this->queue, $this->id, $payload, $delay, $reason);
+        }
+
+        return $reason !== '' && Extension::releasesWithReason()
+            ? pogo_queue_release($this->queue, $this->id, (int) $delay, $reason)
+            : pogo_queue_release($this->queue, $this->id, (int) $delay);
     }
 
     private function fail(?string $payload, string $reason): int

@@ -164,7 +164,8 @@ final class OpenAttempts
 
         if (!$attempt->hasEnded()) {
             $backoff = $attempt->lease->backoff;
-            $release = $backoff > 0 ? Outcome::abandonFor($backoff, $reason) : Outcome::abandon($reason, $cause);
+            // A node takes no cause beside a delay.
+            $release = $backoff > 0 ? Outcome::release($backoff, $reason) : Outcome::abandon($reason, $cause);
             $attempt->end($release, $patience);
         }
     }

@@ -45,9 +45,9 @@ asks first.
 
 ` + wideHelp + `
 
-A job keeps its first id, the last 100 jobs that it has replaced and their last 20
-attempts, in less than 80 KiB. A retry of a failed job may take the queue beyond
-max_bytes. The payload of a schedule's own run cannot be corrected.`,
+A job keeps its first id, the last 100 jobs that it has replaced, their first error and
+their last 20 attempts, in less than 90 KiB. A retry of a failed job may take the queue
+beyond max_bytes. The payload of a schedule's own run cannot be corrected.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail 1763849472123-57 --payload-file corrected.json
   pogod queue retry orders 1763849472123-58 --from-start

@@ -35,8 +35,9 @@ func showCommand(con *console.Console) *cobra.Command {
 was created. "pogod queue ls" lists the names of the queues.
 
 With the id of a job, it prints that job's name, origin, state, progress, options, payload,
-result, output and last ten attempts. Of a job of Laravel or Symfony it prints the job's own
-data, and --json has the whole payload. A completed job can be shown while it is kept.
+result, output, first error and last ten attempts. Each error has the line of your own code,
+if PHP could tell it. Of a job of Laravel or Symfony it prints the job's own data, and --json
+has the whole payload. A completed job can be shown while it is kept.
 With the id of a job that was retried, it prints the newest job, and the jobs and attempts
 before it. The output has a framework's log only if that is turned on: see
 "pogod help docs/progress.md".
@@ -181,6 +182,7 @@ func showJob(ctx context.Context, q *ask.Question, name, id string) error {
 		printFailedChildren(ctx, q, job)
 		printSoFar(ctx, q, &job.ListedJob)
 		earlierJobs(q.Stdout, job, q.Now(), q.Colours())
+		printErrors(q.Stdout, job, q.Colours())
 		return nil
 	})
 }
@@ -285,8 +287,8 @@ func attemptRow(a *queuejson.AttemptStatus, now time.Time) []view.Cell {
 	return []view.Cell{
 		number, view.Plain(view.Age(now, &a.StartedAt) + " ago"),
 		view.Plain(a.EndedAt.Sub(a.StartedAt).String()),
-		view.Plain(view.Dash(a.Node)), view.Plain(a.Worker), view.Plain(a.Outcome), view.Excerpt(a.Reason, 50),
-		view.Excerpt(view.LastLine(a.Output), 40),
+		view.Plain(view.Dash(a.Node)), view.Plain(a.Worker), view.Plain(a.Outcome),
+		view.Excerpt(a.Reason, attemptReasonWidth), view.Excerpt(view.LastLine(a.Output), 40),
 	}
 }
 

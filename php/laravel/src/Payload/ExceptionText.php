@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Payload;
 
+use Pogod\Attempts\Trace;
 use Throwable;
 
 /**
@@ -34,7 +35,7 @@ final class ExceptionText
         $room = max(0, $bytes - (count($headlines) - 1) * strlen(self::NEXT));
         $forHeadlines = max($room - strlen(implode($traces)), intdiv($room * 3, 4), 200 * count($headlines));
         $headlines = self::share($headlines, min($room, $forHeadlines), self::cutHeadline(...));
-        $traces = self::share($traces, $room - strlen(implode($headlines)), self::cutTrace(...));
+        $traces = self::share($traces, $room - strlen(implode($headlines)), Trace::cut(...));
 
         $text = implode(self::NEXT, array_map(fn (string $a, string $b): string => $a . $b, $headlines, $traces));
 
@@ -85,11 +86,5 @@ final class ExceptionText
         $end = self::CUT . mb_strcut($headline, -$kept, null, 'UTF-8');
 
         return mb_strcut($headline, 0, $bytes - strlen($end), 'UTF-8') . $end;
-    }
-
-    /** Keeps the innermost calls. */
-    private static function cutTrace(string $trace, int $bytes): string
-    {
-        return $bytes < 40 ? '' : mb_strcut($trace, 0, $bytes - strlen(self::CUT), 'UTF-8') . self::CUT;
     }
 }

@@ -51,7 +51,7 @@ final class Ending
     }
 
     /** A second release keeps the delay of the first. */
-    public function released(int $seconds): ?Outcome
+    public function released(int $seconds, string $reason): ?Outcome
     {
         $counts = !$this->isPostponed() && !$this->isGone();
         $this->isReleased = true;
@@ -59,8 +59,10 @@ final class Ending
             return null;
         }
 
-        // @mago-expect analysis:possibly-null-argument the test with ?-> has ruled out null
-        return $this->choose($this->chosen?->verb === 'release' ? $this->chosen : Outcome::release($seconds));
+        // @mago-expect analysis:possible-method-access-on-null the test with ?-> has ruled out null
+        $seconds = $this->chosen?->verb === 'release' ? $this->chosen->wholeSeconds() : $seconds;
+
+        return $this->choose(Outcome::release($seconds, $reason));
     }
 
     /** Ask mayPostpone() first. */

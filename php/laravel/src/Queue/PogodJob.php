@@ -20,6 +20,7 @@ use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
 use Pogod\Attempts\Report;
+use Pogod\Attempts\Trace;
 use Pogod\Laravel\Current\CurrentJob;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Framework\Internals;
@@ -67,6 +68,9 @@ class PogodJob extends Job implements CurrentJob, JobContract
     /** These two are set when the job begins. */
     private ?JobTransactions $transactions = null;
     private ?JobSteps $steps = null;
+
+    /** The reason of a release. */
+    private string $thrown = '';
 
     /** These three are found out once. */
     private ?Kept $kept = null;
@@ -214,6 +218,16 @@ class PogodJob extends Job implements CurrentJob, JobContract
         return $this->transactions;
     }
 
+    /**
+     * The worker releases a job without saying why.
+     *
+     * @internal
+     */
+    public function noteThrown(Throwable $e): void
+    {
+        $this->thrown = $this->thrown ?: Trace::of($e);
+    }
+
     public function fire(): void
     {
         $ending = $this->ending;
@@ -265,7 +279,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
         $seconds = max(0, $this->secondsUntil($delay));
         $isGone = $this->ending->isGone();
         parent::release($delay);
-        $this->settle($this->ending->released($seconds));
+        $this->settle($this->ending->released($seconds, $this->thrown));
 
         if ($isGone && $this->mayBeCopied()) {
             Node::expect("release job {$this->getJobId()}", Copy::push($this, $seconds));
@@ -398,6 +412,7 @@ class PogodJob extends Job implements CurrentJob, JobContract
 
     private function leaveToWorker(Throwable $e): void
     {
+        $this->noteThrown($e);
         $ofChild = $this->delivery->isChild ? Outcome::fail(Reason::ofChild($e)) : null;
         $this->settle($this->ending->thrown($ofChild, $this->attempt->hasEnded()));
         $this->released = $this->ending->isReleased;

@@ -11,6 +11,7 @@ use Illuminate\Queue\Events\JobFailed;
 use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Answers\Wording;
+use Pogod\Attempts\Trace;
 use Pogod\Laravel\Cache\OverlapLocks;
 use Pogod\Laravel\Console;
 use Pogod\Laravel\Current\HostedWorker;
@@ -41,9 +42,6 @@ use Throwable;
  */
 final class Worker extends LaravelWorker implements HostedWorker
 {
-    /** pogod keeps the last KiB of an earlier attempt's output. A longer trace would lose its message. */
-    private const TRACE_BYTES = 850;
-
     private readonly string $connection;
 
     /** The worker's queues, as --queue names them. */
@@ -209,6 +207,7 @@ final class Worker extends LaravelWorker implements HostedWorker
             return true;
         }
 
+        $this->output->pass('timed out' . Trace::interrupted() . "\n"); // the node takes its own line from this
         rescue(fn () => $this->slate->rollBackTransactions($job));
         Router::close();
 
@@ -250,11 +249,9 @@ final class Worker extends LaravelWorker implements HostedWorker
 
     private function recordErrors(): void
     {
-        // pogod keeps what an attempt prints, so it tells why the job was released. A failed job has its reason.
+        // This line is for the node's log. The attempt has the trace in its reason.
         $this->events->listen(function (JobExceptionOccurred $event) {
-            $e = $event->exception;
-            $text = $event->job->hasFailed() ? ExceptionText::headline($e) : ExceptionText::of($e, self::TRACE_BYTES);
-            $this->output->pass("$text\n");
+            $this->output->pass(ExceptionText::headline($event->exception) . "\n");
         });
 
         $this->events->listen(function (JobFailed $event) {

@@ -9,6 +9,7 @@ use Illuminate\Foundation\Bootstrap\HandleExceptions;
 use Illuminate\Queue\Console\WorkCommand;
 use Illuminate\Queue\Events\WorkerStopping;
 use Illuminate\Support\Facades\Event;
+use Pogod\Attempts\Trace;
 use Pogod\Laravel\Framework\Caller;
 use Pogod\Laravel\Framework\Internals;
 use Pogod\Laravel\Framework\SignalHandlers;
@@ -110,7 +111,8 @@ final class WorkCommands
     public static function timedOut(): void
     {
         if (SignalHandlers::killsAtTimeOut()) {
-            Event::listen(WorkerStopping::class, static fn () => OpenAttempts::abandon('timed_out', 'timed out'));
+            $reason = 'timed out' . Trace::interrupted();
+            Event::listen(WorkerStopping::class, static fn () => OpenAttempts::abandon('timed_out', $reason));
         }
     }
 

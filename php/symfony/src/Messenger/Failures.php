@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Attempts\Trace;
 use Pogod\Attempts\TrueState;
 use Pogod\Symfony\Stamp\HandleStamp;
 use Pogod\Symfony\Steps\FailedJobs;
@@ -53,12 +54,7 @@ final class Failures implements EventSubscriberInterface
             return self::reasonOf($inner);
         }
 
-        $headlines = [];
-        for ($one = $e; $one !== null; $one = $one->getPrevious()) {
-            $headlines[] = get_debug_type($one) . ": {$one->getMessage()} in {$one->getFile()}:{$one->getLine()}";
-        }
-
-        return implode("\nCaused by ", $headlines) . "\nStack trace:\n" . $e->getTraceAsString();
+        return Trace::of($e);
     }
 
     public function noteReason(WorkerMessageFailedEvent $event): void

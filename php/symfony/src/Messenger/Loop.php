@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Attempts\Trace;
 use Pogod\Native\HostedSource;
 use Pogod\Native\Script;
 use Pogod\Scopes\Scopes;
@@ -131,6 +132,7 @@ final class Loop
         if ($signal === 'stop') {
             $this->worker?->stop();
         } else {
+            echo 'timed out', Trace::interrupted(), "\n"; // the node takes the attempt's own line from this
             Scopes::stopHolding();
         }
     }

@@ -304,7 +304,7 @@ class Transport implements
         // If the node has refused it for another reason than its size, the job goes back with its old count.
         return $from->attempt->end(match ($answer->code) {
             Code::TOO_LARGE => Outcome::fail("Not retried, because it has outgrown max_payload_bytes\n$from->reason"),
-            default => Outcome::release(max(1, (int) $delay)),
+            default => Outcome::release(max(1, (int) $delay), (string) $from->reason),
         })->code;
     }
 

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Remote;
 
 use Closure;
+use Pogod\Attempts\Trace;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Scopes\Scopes;
@@ -108,7 +109,7 @@ final class Timeouts implements EventSubscriberInterface
             Scopes::stopHolding();
             $this->logger->critical('The worker ends, because a handler has {reason}.', ['reason' => $reason]);
         } finally {
-            OpenAttempts::abandon('timed_out', $reason);
+            OpenAttempts::abandon('timed_out', $reason . Trace::interrupted());
 
             exit(1);
         }

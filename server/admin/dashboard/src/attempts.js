@@ -95,12 +95,25 @@ export function attemptsInFull({ history, reason, output }) {
 	return history.with(-1, { ...last, reason: isSame ? reason : last.reason, output: output || last.output });
 }
 
+/**
+ * How many attempts are missing before one that is kept. A postponed one has the number of the next.
+ * @param {Pick<Api.Attempt, "attempt" | "outcome">[]} history
+ * @param {number} i its place, or the length of the history for those after the last
+ * @param {number} [spent] all attempts of the job
+ * @returns {number}
+ */
+export function missingBefore(history, i, spent = 0) {
+	const before = history[i - 1];
+	const known = before ? before.attempt - Number(before.outcome === "postponed") : 0;
+	return Math.max(0, (history[i] ? history[i].attempt - 1 : spent) - known);
+}
+
 /** @param {string} reason @returns {boolean} */
 const hasTrace = (reason) => reason.includes("\nStack trace:");
 
 /**
  * Takes an attempt's stack trace from its output. The reason of an uncaught exception is one line, and a release by
- * Laravel has none.
+ * Laravel's package of 0.7 has none.
  * @param {Api.Attempt} attempt
  * @returns {Api.Attempt & {kept: string}} kept is the reason as it was
  */

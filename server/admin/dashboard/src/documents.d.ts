@@ -47,6 +47,7 @@ declare namespace Api {
 		node: string;
 		outcome: string;
 		output: string;
+		own_line?: string;
 		reason: string;
 		started_at: Time;
 		worker: string;

@@ -1,8 +1,23 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { attemptsInBrief, attemptsOf, backoffOf, howPostponed, lastFinished } from "../src/attempts.js";
+import { attemptsInBrief, attemptsOf, backoffOf, howPostponed, lastFinished, missingBefore } from "../src/attempts.js";
 
 const at = (seconds) => new Date(seconds * 1000).toISOString();
+
+test("attempts are missing after the first error, and a postponed one is none", () => {
+	const history = [
+		[3, "error"],
+		[20, "postponed"],
+		[20, "error"],
+		[21, "failed"],
+	].map(([attempt, outcome]) => ({ attempt, outcome }));
+	assert.deepEqual(
+		[0, 1, 2, 3, 4].map((i) => missingBefore(history, i, 21)),
+		[2, 16, 0, 0, 0],
+	);
+	assert.equal(missingBefore(history.slice(0, 1), 1, 21), 18);
+	assert.equal(missingBefore([], 0, 21), 21);
+});
 
 test("crashes stand beside the attempts that count against the limit", () => {
 	const job = { payload: "{}", attempts: 3, max_attempts: 2, uncounted_attempts: 2 };

@@ -63,6 +63,7 @@ class Step implements ShouldQueue
             'delete' => $this->delete(),
             'fail' => $this->fail('given up'),
             'grow' => str_repeat($action, 33 << 20),
+            'swell' => ini_set('memory_limit', '64M') . str_repeat($action, 33 << 20),
             'hang' => sleep(3600),
             'exit' => exit(1),
             'crash' => posix_kill(getmypid(), 9),

@@ -27,6 +27,8 @@ final class Ledger
         }
         match ($mended() ? 'ok' : $step) {
             'throw' => throw new \RuntimeException("$name went wrong"),
+            'ramble' => throw new \LengthException(str_repeat('ö', 10_000)),
+            'fault' => throw new \Error($name),
             'crash' => self::crash(),
             'kill' => posix_kill(getmypid(), 9),
             'query' => self::awaitLockOfDatabase(),

@@ -9,15 +9,19 @@ import { Name, Text } from "./layout.js";
 /** @typedef {import("../trace.js").Frame} Frame */
 /** @typedef {import("../trace.js").Thrown} Thrown */
 
-/** @param {{text: string, open?: boolean}} props open: it shows the stack trace at once @returns {Drawn} */
-export function Reason({ text, open }) {
+/**
+ * @param {{text: string, line?: string, open?: boolean}} props
+ * line is the application's own, which the text may have lost; open: it shows the stack trace at once
+ * @returns {Drawn}
+ */
+export function Reason({ text, line, open }) {
 	const trace = useMemo(() => readTrace(text), [text]);
-	if (!trace) return html`<${AsItIs} text=${text} open=${open} />`;
+	if (!trace) return html`<${AsItIs} text=${text} line=${line} open=${open} />`;
 
 	const [last, ...causes] = trace.chain;
 	return html`<div class="trace">
 		<p class="why"><${Headline} of=${last} /></p>
-		<${Culprit} trace=${trace} />
+		<${Culprit} trace=${trace} line=${line} />
 		${last.frames.length > 1 && html`<details open=${open}>
 			<summary>Stack trace</summary>
 			<${Frames} of=${last} />
@@ -34,14 +38,15 @@ export function Reason({ text, open }) {
 
 /**
  * A reason in words, or the trace of another language.
- * @param {{text: string, open?: boolean}} props
+ * @param {{text: string, line?: string, open?: boolean}} props
  * @returns {Drawn}
  */
-function AsItIs({ text, open }) {
+function AsItIs({ text, line, open }) {
 	const [first, ...rest] = text.replace(/^Laravel: /, "").trimEnd().split("\n");
 
 	return text && html`<div class="trace">
 		<p class="why">${first}</p>
+		${line && html`<${KeptLine} line=${line} />`}
 		${rest.length > 0 && html`<${Original} title="Whole text" text=${text} open=${open} />`}
 	</div>`;
 }
@@ -51,10 +56,21 @@ function Headline({ of: { name, message } }) {
 	return html`${name && html`<b><${Name} name=${name} /></b>`}${name && message && ": "}<bdi>${message}</bdi>`;
 }
 
-/** @param {{trace: import("../trace.js").Trace}} props @returns {Drawn} */
-function Culprit({ trace }) {
+/** @param {{line: string}} props @returns {Drawn} */
+function KeptLine({ line }) {
+	return html`<p class="culprit">
+		<span class="muted">In your code</span> <bdi class="file">${breakable(line)}</bdi>
+	</p>`;
+}
+
+/** @param {string} path @returns {Drawn[]} */
+const breakable = (path) => path.split(/(?<=\/)/).map((part) => html`${part}<wbr />`);
+
+/** @param {{trace: import("../trace.js").Trace, line?: string}} props @returns {Drawn} */
+function Culprit({ trace, line }) {
 	const own = ownLine(trace);
 	if (own) return html`<p class="culprit"><span class="muted">In your code</span> <${Line} of=${own} /></p>`;
+	if (line) return html`<${KeptLine} line=${line} />`;
 
 	const thrown = trace.chain.find(({ frames }) => frames.length > 0);
 	const isCut = trace.chain.some(({ cut }) => cut);
@@ -66,7 +82,7 @@ function Culprit({ trace }) {
 
 /** @param {{of: Frame}} props @returns {Drawn} */
 function Line({ of: { file, line, within } }) {
-	const path = file ? `${file}:${line}`.split(/(?<=\/)/).map((part) => html`${part}<wbr />`) : "PHP itself";
+	const path = file ? breakable(`${file}:${line}`) : "PHP itself";
 	return html`<bdi class="file">${path}</bdi>
 		${" "}<bdi class="within">${within}</bdi>`;
 }

@@ -18,7 +18,7 @@ export function Failure({ job }) {
 
 	// The attempt that went wrong says more than the rule that has then failed the job.
 	const earlier = cause?.reason && html`<p class="muted">Attempt ${cause.attempt} ${endingOf(cause)[0]}:</p>
-		<${Reason} text=${cause.reason} />`;
+		<${Reason} text=${cause.reason} line=${cause.own_line} />`;
 	const final = html`<${Reason} text=${(isLasts ? last.reason : job.reason) || "No reason was given"}
 		open=${!earlier} />`;
 

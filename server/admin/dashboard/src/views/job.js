@@ -3,7 +3,7 @@ import { useMemo, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
 import { pathOf } from "../api.js";
 import {
-	attemptsInFull, attemptsOf, backoffOf, delayOf, endingOf, explained, howPostponed, lastFinished,
+	attemptsInFull, attemptsOf, backoffOf, delayOf, endingOf, explained, howPostponed, lastFinished, missingBefore,
 } from "../attempts.js";
 import { age, duration, moment, plural, span, stateNames, unix } from "../format.js";
 import { calmly, often, seldom, usePoll } from "../poll.js";
@@ -178,14 +178,15 @@ function notKept(n, what) {
 /** @param {Api.Job} job @param {Context} context @returns {Entry[]} its attempts, and how it is now */
 function ownEntries(job, context) {
 	const { history, state, ended_at: ended } = job;
-	const dropped = (history[0]?.attempt ?? 1) - 1;
 	const hasFailed = state === "failed"; // its reason then stands at the top of the page
 
-	const entries = notKept(dropped, "earlier attempt");
+	/** @type {Entry[]} */
+	const entries = [];
 	for (const [i, attempt] of attemptsInFull(job).entries()) {
-		const after = history[i - 1]?.ended_at ?? (dropped ? undefined : job.pushed_at);
+		const dropped = missingBefore(history, i);
+		const after = dropped ? undefined : (history[i - 1]?.ended_at ?? job.pushed_at);
 		const isLast = i === history.length - 1;
-		entries.push([unix(attempt.ended_at), html`
+		entries.push(...notKept(dropped, "earlier attempt"), [unix(attempt.ended_at), html`
 			<${Attempt} key="${job.id} ${i}" ...${context} open=${isLast} after=${after} attempt=${attempt}
 				saidAbove=${isLast && hasFailed && attempt.reason === job.reason} />
 		`]);
@@ -253,16 +254,18 @@ function Beginning({ job, of: { id, pushed_at: at }, before }) {
 /** @param {Api.EarlierJob} earlier @param {Context} context @returns {Entry[]} */
 function earlierEntries(earlier, context) {
 	const { history, reason } = earlier;
-	const dropped = history[0] ? history[0].attempt - 1 : earlier.attempts;
 	const saidAlready = history.at(-1)?.reason.startsWith(reason);
 
-	const entries = notKept(dropped, "attempt");
+	/** @type {Entry[]} */
+	const entries = [];
 	for (const [i, attempt] of history.entries()) {
-		entries.push([unix(attempt.ended_at), html`
+		const dropped = missingBefore(history, i);
+		entries.push(...notKept(dropped, "attempt"), [unix(attempt.ended_at), html`
 			<${Attempt} key="${earlier.id} ${i}" ...${context} open=${false} attempt=${attempt}
-				after=${history[i - 1]?.ended_at ?? (dropped ? undefined : earlier.pushed_at)} />
+				after=${dropped ? undefined : (history[i - 1]?.ended_at ?? earlier.pushed_at)} />
 		`]);
 	}
+	entries.push(...notKept(missingBefore(history, history.length, earlier.attempts), "attempt"));
 
 	if (earlier.outcome === "failed") {
 		entries.push([unix(earlier.ended_at), html`<${Event} title="The job failed" at=${earlier.ended_at} tone="bad">
@@ -292,7 +295,7 @@ function Attempt({ attempt, after, open, saidAbove, nameOf, steps }) {
 			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${placeOf(a.worker, a.node, nameOf)}${free}
 		</p>
 		${!free && a.outcome !== "acked" && html`<${HowFar} attempt=${a} steps=${steps} />`}
-		${!saidAbove && html`<${Reason} text=${a.reason} open=${open} />`}
+		${!saidAbove && html`<${Reason} text=${a.reason} line=${a.own_line} open=${open} />`}
 		<${Output} text=${a.output} open=${open} />
 		${open && !free && !attempt.output && html`<${NoOutput} />`}
 	<//>`;
