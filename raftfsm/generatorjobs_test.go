@@ -191,7 +191,7 @@ func (g *generator) settlement() command.Command {
 		c.Delay, c.Cause = g.delay(), command.Cause(g.below(7))
 	}
 	if op == command.Release || op == command.Fail {
-		c.Reason, c.Step = oneOf(g, "", "broke"), oneOf(g, "", "charge")
+		c.Reason, c.Step = oneOf(g, "", "broke in /app/Job.php:7"), oneOf(g, "", "charge")
 		if g.sometimes("new payloads", 3) {
 			c.Payload = g.payload()
 		}
