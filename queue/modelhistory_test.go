@@ -42,6 +42,9 @@ func (j *modelJob) lastTen() []modelAttempt { return j.history[max(len(j.history
 // manyTries overflows a history, and often a trail, which few random steps come to.
 func (p *pair) manyTries(t *rapid.T) {
 	name, session := rapid.SampledFrom([]string{"a", "b"}).Draw(t, "queue"), p.all[len(p.all)-1]
+	first := command.Options{Priority: command.Some(command.MaxPriority), MaxAttempts: command.Some(0)}
+	p.apply(&command.Command{Op: command.Push, Queue: name, Payload: []byte("x"), Options: first.Encode()})
+
 	for range rapid.SampledFrom([]int{12, 36}).Draw(t, "tries") {
 		before := len(p.handed)
 		p.apply(&command.Command{Op: command.Reserve, Queue: name, Session: session, Count: 1})
@@ -65,4 +68,5 @@ func (p *pair) manyTries(t *rapid.T) {
 			p.apply(&command.Command{Op: command.RetryFailed, Queue: name, Job: d.Job})
 		}
 	}
+	p.compareFiled()
 }
