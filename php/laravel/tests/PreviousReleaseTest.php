@@ -75,6 +75,19 @@ final class PreviousReleaseTest extends TestCase
         $this->assertSame(1, Queue::size());
     }
 
+    #[Group(Workers::ON_NODE)]
+    public function testItsExtensionReleasesWithoutAReason(): void
+    {
+        $this->serve(workers: 0);
+        Queue::push(new Step('job', 'throw', tries: 2));
+
+        $php = PlainPhp::command() . " -d extension=$this->programs/pogo.so";
+        $this->server->run("$php artisan queue:work --once");
+
+        $attempt = $this->jobs('ready')[0]['history'][0];
+        $this->assertSame(['released', ''], [$attempt['outcome'], $attempt['reason']]);
+    }
+
     private function serveReleased(): void
     {
         $this->project = Project::withPackage();
