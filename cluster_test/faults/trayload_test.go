@@ -32,7 +32,7 @@ func declareTrayQueues(n *harness.Node, app string) {
 	for _, queue := range []string{harness.QueueTray, harness.QueueTrayHosted, harness.QueueTrayLoop} {
 		n.PHP += fmt.Sprintf(stepSection+"max_crashes = 0\n", queue)
 	}
-	declareTrayWorker(n, app, 1)
+	declareTrayWorker(n, app, 1, "")
 }
 
 // trayLoad runs PHP with trays. Its queue says in which way: under "pogod work", as a [[worker]], or in loops of its
@@ -45,10 +45,12 @@ type trayLoad struct {
 	launch    func(start func() error) error // on the supervisor's host
 	processes int
 	dir       string
+	release   string // the directory with the programs of the last release, if it runs those, and so has no trays
 
 	supervisor *exec.Cmd
 	pushed     []string // the ids
 	kills      int      // of processes
+	unrun      int      // jobs whose first attempts have not begun; set by finish
 
 	struck sync.WaitGroup
 }
@@ -58,7 +60,7 @@ type trayNote struct {
 	What, Job    string
 	Attempt, PID int
 	At           int64 // Unix microseconds
-	Ahead        bool  // the tray was open, or on a node: it has had one
+	Ahead        bool  // at its end, the tray was open, or on a node: it has had one
 }
 
 // trayDir has the ledger of a queue.
@@ -142,7 +144,7 @@ func (l *trayLoad) command(args ...string) *exec.Cmd {
 	args[slices.Index(args, "PHP")] = strings.TrimSpace(string(php))
 	cmd := exec.Command(args[0], append(args[1:], trayScript())...)
 	cmd.Stdout, cmd.Stderr = log, log
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TRAY_DIR=" + l.dir}
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TRAY_DIR=" + l.dir, "TRAY_RELEASE=" + l.release}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	return cmd
 }
@@ -162,7 +164,11 @@ func (l *trayLoad) start() {
 }
 
 func (l *trayLoad) startSupervisor() {
-	cmd := l.command(l.nodes[0].Bin, "work", "--work-ahead", fmt.Sprint("--processes=", l.processes), "--", "PHP", "-n")
+	args := []string{l.nodes[0].Bin, "work", fmt.Sprint("--processes=", l.processes), "--", "PHP", "-n"}
+	if l.release == "" {
+		args = slices.Insert(args, 2, "--work-ahead")
+	}
+	cmd := l.command(args...)
 	cmd.Dir = l.dir
 	cmd.Env = append(cmd.Env,
 		"POGOD_URL="+strings.Join(l.urls, ","), "POGOD_TOKEN="+remoteToken, "POGOD_WORKER_NAME="+l.host())
@@ -183,9 +189,9 @@ func (l *trayLoad) killSupervisor() {
 
 // strike kills the process that has written last, its feeder, or both. Each process of that feeder may lose its job.
 func (l *trayLoad) strike(r *rand.Rand) {
-	kind, ledger := r.IntN(3), l.ledger()
-	if kind != 0 && len(ledger) > 0 && l.isWorker(ledger[len(ledger)-1].PID) {
-		_ = syscall.Kill(ledger[len(ledger)-1].PID, syscall.SIGKILL) // it may have ended
+	kind := r.IntN(3)
+	if last := l.ledgerFrom(l.size() - 1000); kind != 0 && len(last) > 0 && l.isWorker(last[len(last)-1].PID) {
+		_ = syscall.Kill(last[len(last)-1].PID, syscall.SIGKILL) // it may have ended
 	}
 	if kind == 1 {
 		l.kills++
@@ -226,10 +232,19 @@ func (l *trayLoad) push(ctx context.Context, count int, payload string) {
 	l.pushed = append(l.pushed, pushed.IDs...)
 }
 
-func (l *trayLoad) ledger() (notes []trayNote) {
+// size returns the bytes of the ledger.
+func (l *trayLoad) size() int64 {
+	info, err := os.Stat(filepath.Join(l.dir, "ledger"))
+	if err != nil { // no process has started yet
+		return 0
+	}
+	return info.Size()
+}
+
+func (l *trayLoad) ledgerFrom(offset int64) (notes []trayNote) {
 	text, _ := os.ReadFile(filepath.Join(l.dir, "ledger")) // no process may have started yet
-	for line := range bytes.Lines(text) {
-		if note := (trayNote{}); json.Unmarshal(line, &note) == nil { // the last may be half written
+	for line := range bytes.Lines(text[max(offset, 0):]) {
+		if note := (trayNote{}); json.Unmarshal(line, &note) == nil { // the first and the last may be halves
 			notes = append(notes, note)
 		}
 	}
@@ -237,7 +252,7 @@ func (l *trayLoad) ledger() (notes []trayNote) {
 }
 
 func (l *trayLoad) noted(what string) []trayNote {
-	return slices.DeleteFunc(l.ledger(), func(note trayNote) bool { return note.What != what })
+	return slices.DeleteFunc(l.ledgerFrom(0), func(note trayNote) bool { return note.What != what })
 }
 
 // finish waits for the last jobs. No attempt may have begun twice, and each job must have ended or failed.
@@ -263,12 +278,12 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 		if began[attempt] {
 			violate(harness.Repeated, "attempt %d of job %s has begun twice", note.Attempt, note.Job)
 		}
-		if began[attempt] = true; note.Ahead {
-			ahead++
-		}
+		began[attempt] = true
 	}
 	for _, note := range l.noted("ended") {
-		ended[note.Job] = true
+		if ended[note.Job] = true; note.Ahead {
+			ahead++
+		}
 	}
 	for _, id := range l.pushed {
 		if !ended[id] && !l.hasFailed(id) {
@@ -277,10 +292,10 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 	}
 
 	hasBegun := func(id string) bool { return began[trayNote{Job: id, Attempt: 1}] }
-	unrun := slices.DeleteFunc(slices.Clone(l.pushed), hasBegun)
+	l.unrun = len(slices.DeleteFunc(slices.Clone(l.pushed), hasBegun))
 	l.t.Logf("%s: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed, %d first tries unrun",
-		l.queue, len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, len(unrun))
-	if ahead == 0 {
+		l.queue, len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, l.unrun)
+	if ahead == 0 && l.release == "" {
 		harness.Errorf(l.t, "no job of queue %s has come from a tray", l.queue)
 	}
 	return found

@@ -17,9 +17,14 @@ import (
 
 // oneTryTrays has a node of its own, whose jobs have one try. Its queue is paused until begin.
 func oneTryTrays(t *testing.T, queue string, processes int) (*trayLoad, *harness.Node) {
+	return oneTryJobs(t, queue, processes, "")
+}
+
+// oneTryJobs is oneTryTrays, unless it gets the directory of a release.
+func oneTryJobs(t *testing.T, queue string, processes int, release string) (*trayLoad, *harness.Node) {
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	l := newTrayLoad(t, queue, []*harness.Node{n})
-	l.processes = processes
+	l.processes, l.release = processes, release
 	harness.WriteFile(t, filepath.Join(l.dir, "one-try"), nil)
 
 	admitRemoteWorkers(n)
@@ -29,7 +34,10 @@ func oneTryTrays(t *testing.T, queue string, processes int) (*trayLoad, *harness
 		n.Bin, n.NoScripts = harness.PHPBuild(t), true
 		_ = os.Mkdir(filepath.Join(app, "public"), 0o700) // otherwise the node does not start
 		n.PHP += fmt.Sprintf("\n[php]\napp = %q\n\n[web]\nlisten = '127.0.0.1:0'\nprocesses = 1\n", app)
-		declareTrayWorker(n, app, processes)
+		declareTrayWorker(n, app, processes, release)
+	}
+	if release != "" {
+		n.Bin = filepath.Join(release, "pogod")
 	}
 	n.Up()
 	n.Run("queue", "pause", queue)
@@ -42,10 +50,12 @@ func (l *trayLoad) begin() {
 	l.start()
 }
 
+var trayQueues = []string{harness.QueueTray, harness.QueueTrayHosted, harness.QueueTrayLoop}
+
 // inEachWay runs a test for the queue of each.
 func inEachWay(t *testing.T, test func(t *testing.T, queue string)) {
 	t.Parallel()
-	for _, queue := range []string{harness.QueueTray, harness.QueueTrayHosted, harness.QueueTrayLoop} {
+	for _, queue := range trayQueues {
 		t.Run(queue, func(t *testing.T) { test(t, queue) })
 	}
 }
@@ -73,33 +83,53 @@ func TestAKillCostsATrayOneJobAtMost(t *testing.T) {
 		r := rand.New(rand.NewPCG(harness.NewSeed(t), 0))
 		rounds := harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 6)
 		for done := 0; done < rounds; done += 10 { // a new feeder forgets the crashes, and a new ledger is read quickly
-			t.Run("", func(t *testing.T) { killInTrays(t, queue, min(rounds-done, 10), r) })
+			t.Run("", func(t *testing.T) { killInTrays(t, queue, min(rounds-done, 10), r, "") })
 		}
 	})
 }
 
-func killInTrays(t *testing.T, queue string, kills int, r *rand.Rand) {
+// A kill may come between the start of an attempt and the first line of its handler. Both versions get the same kills,
+// ten at a time in turns.
+func TestKillsLeaveNoMoreJobsUnrunThanWithoutTrays(t *testing.T) {
+	if os.Getenv("POGOD_MEASURE") == "" {
+		t.Skip("a measurement: set POGOD_MEASURE=1")
+	}
+	releases := []string{"", harness.ReleasedWithPHP(t, harness.SeventhRelease)}
+	seed, kills := harness.NewSeed(t), harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 170)
+
+	var total [2]int
+	for _, queue := range trayQueues {
+		var unrun [2]int
+		for done := 0; done < kills; done += 10 {
+			for i, release := range releases {
+				r := rand.New(rand.NewPCG(seed, uint64(done)))
+				t.Run("", func(t *testing.T) { unrun[i] += killInTrays(t, queue, min(kills-done, 10), r, release) })
+			}
+		}
+		t.Logf("%s: %d kills have left %d jobs unrun, and %d in the release", queue, kills, unrun[0], unrun[1])
+		total[0], total[1] = total[0]+unrun[0], total[1]+unrun[1]
+	}
+	if total[0] > total[1] {
+		t.Errorf("%d jobs have failed unrun, and only %d in the release", total[0], total[1])
+	}
+}
+
+func killInTrays(t *testing.T, queue string, kills int, r *rand.Rand, release string) (unrun int) {
 	const perRound = 600
-	l, n := oneTryTrays(t, queue, trayProcesses)
+	l, n := oneTryJobs(t, queue, trayProcesses, release)
 	l.begin()
 
-	size := func() int64 {
-		info, err := os.Stat(filepath.Join(l.dir, "ledger"))
-		if err != nil {
-			return 0
-		}
-		return info.Size()
-	}
 	for range kills {
 		const bytesOfJob = 200
-		goal := size() + int64(perRound/3+r.IntN(perRound/2))*bytesOfJob
+		goal := l.size() + int64(perRound/3+r.IntN(perRound/2))*bytesOfJob
 		l.push(t.Context(), perRound, fmt.Sprint("sleep ", r.IntN(2)*200))
-		for i := 1; size() < goal && (i%50 > 0 || n.Figures(queue).Pending > 0); i++ {
+		for i := 1; l.size() < goal && (i%50 > 0 || n.Figures(queue).Pending > 0); i++ {
 			time.Sleep(time.Millisecond)
 		}
 		l.strike(r)
 	}
 	l.requireSound()
+	return l.unrun
 }
 
 func TestASlowJobKeepsNoOtherInItsTray(t *testing.T) {

@@ -1,6 +1,7 @@
 package faults_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -10,16 +11,16 @@ import (
 )
 
 // declareTrayWorker lets a node with PHP run the jobs of QueueTrayHosted. app is the folder of its application.
-func declareTrayWorker(n *harness.Node, app string, processes int) {
+func declareTrayWorker(n *harness.Node, app string, processes int, release string) {
 	harness.WriteFile(n.T, filepath.Join(app, "tray.php"), fmt.Appendf(nil, "<?php require %q;", trayScript()))
 	n.PHP += fmt.Sprintf("\n[[worker]]\nname = 'tray'\nscript = 'tray.php'\nqueues = [%q]\nprocesses = %d\n"+
-		"work_ahead = true\nenv = { TRAY_DIR = %q }\n",
-		harness.QueueTrayHosted, processes, trayDir(n.T, harness.QueueTrayHosted))
+		"work_ahead = %t\nenv = { TRAY_DIR = %q, TRAY_RELEASE = %q }\n",
+		harness.QueueTrayHosted, processes, release == "", trayDir(n.T, harness.QueueTrayHosted), release)
 }
 
 // startLoops keeps scripts with pogo.so running beside the first node, until the test ends. They outlive that node.
 func (l *trayLoad) startLoops() {
-	extension := filepath.Join(filepath.Dir(harness.PHPBuild(l.t)), "pogo.so")
+	extension := filepath.Join(cmp.Or(l.release, filepath.Dir(harness.PHPBuild(l.t))), "pogo.so")
 	var loops sync.WaitGroup
 	l.t.Cleanup(loops.Wait)
 

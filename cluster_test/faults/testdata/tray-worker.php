@@ -12,7 +12,8 @@ use Pogod\Native\ReservingSource;
 use Pogod\Remote\Tray;
 use Pogod\Worker;
 
-require __DIR__ . '/../../../php/src/autoload.php';
+$release = getenv('TRAY_RELEASE'); // the programs of the last one, which has no trays
+require ($release ? "$release/.." : __DIR__ . '/../../..') . '/php/src/autoload.php';
 
 $dir = getenv('TRAY_DIR');
 $queue = basename($dir);
@@ -31,7 +32,7 @@ function isAhead(): bool
     return $hasNotes = $hasNotes || preg_grep('/progress\.tray-|memfd:tray/', $files);
 }
 
-$handle = static function (Job $job) use ($dir, $ledger, $hasOneTry): void {
+$handle = static function (Job $job) use ($dir, $ledger, $hasOneTry, $release): void {
     if ($hasOneTry && $job->attempts > 1) { // as Laravel decides
         $job->fail('it has no try left');
 
@@ -40,7 +41,7 @@ $handle = static function (Job $job) use ($dir, $ledger, $hasOneTry): void {
 
     $note = static fn (string $what) => fwrite($ledger, json_encode([
         'what' => $what, 'job' => $job->job, 'attempt' => $job->attempts, 'pid' => getmypid(),
-        'at' => (int) (microtime(true) * 1e6), 'ahead' => isAhead(),
+        'at' => (int) (microtime(true) * 1e6), 'ahead' => $what === 'ended' && !$release && isAhead(),
     ]) . "\n");
 
     $note('began');
@@ -71,6 +72,8 @@ for ($source = new ReservingSource(true);;) {
     if ($taken = $source->take($queue)) {
         $handle(new Job($taken->id, $queue, $taken->payload, $taken->attempts, $taken->job));
         $taken->attempt->end(Outcome::done());
+    } elseif ($release) {
+        usleep(1000);
     } else {
         $source->await([$queue], 1.0);
     }
