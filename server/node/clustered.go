@@ -157,6 +157,14 @@ func (p *forPeers) inquire(ctx context.Context, question []byte) ([]byte, error)
 	return nil, status.ErrStarting
 }
 
+// problems has none while the node starts, because a subject may need a part that is not there yet.
+func (p *forPeers) problems() []api.HealthProblem {
+	if o := p.services.Load(); o != nil && p.hasStarted.Load() {
+		return o.status.Problems.Own()
+	}
+	return nil
+}
+
 func (p *forPeers) report() ([]byte, error) {
 	if o := p.services.Load(); o != nil && p.hasStarted.Load() {
 		return o.status.EncodedReport()

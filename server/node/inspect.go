@@ -1,7 +1,6 @@
 package node
 
 import (
-	"pogod/server/api"
 	"pogod/server/survey"
 	"pogod/workers"
 	"pogod/workers/hosts"
@@ -26,18 +25,10 @@ func (n *node) newInquiries() survey.Inquiries {
 	in := survey.Inquiries{
 		Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge, Pollers: n.remote.Pollers,
 		Daemons: n.daemons.Status, HearOfSupervisors: n.supervisors.Hear, Leaving: n.leaving.Load,
-		Coverage: n.remote.Coverage, Problems: n.ownProblems,
+		Coverage: n.remote.Coverage, Problems: n.forPeers.problems,
 	}
 	if n.cluster != nil {
 		in.Inquire = n.questions.Inquire
 	}
 	return in
-}
-
-// ownProblems has none while the node starts, because a subject may need a part that is not there yet.
-func (n *node) ownProblems() []api.HealthProblem {
-	if !n.forPeers.hasStarted.Load() {
-		return nil
-	}
-	return n.status.Problems.Own()
 }

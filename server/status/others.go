@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -29,8 +28,6 @@ const (
 type others struct {
 	mu      sync.Mutex        // guards answers
 	answers map[string]answer // by member
-
-	listed subjects.Last[listing]
 }
 
 type answer struct {
@@ -38,17 +35,17 @@ type answer struct {
 	problems []api.HealthProblem
 }
 
-type listing struct {
-	at       time.Time
-	problems []subjects.Problem
-}
-
-// Own returns the problems that only this node can find, for the other members. It leaves out what may yet pass.
-func (ps *Problems) Own() []api.HealthProblem {
-	own := slices.DeleteFunc(distinct(ps.current()), func(p subjects.Problem) bool {
+// own returns the problems that only this node can find, without what may yet pass.
+func (ps *Problems) own() []subjects.Problem {
+	return slices.DeleteFunc(distinct(ps.current()), func(p subjects.Problem) bool {
 		mayPass := p.Stage != subjects.Present || p.Kind == notReady
 		return p.Kind.IsShared || isHint(p) || mayPass && (ps.Leaving() || ps.Now().Sub(p.Since) < passesWithin)
 	})
+}
+
+// Own is the answer for another member's AskOthers.
+func (ps *Problems) Own() []api.HealthProblem {
+	own := ps.own()
 	return docsOf(own[:min(len(own), mostTold)], false)
 }
 
@@ -66,35 +63,31 @@ func (ps *Problems) AskOthers(ctx context.Context) {
 			return o.Kind.Name == p.Kind && o.Name == p.Name && worstFirst[o.Level] <= worstFirst[p.Level]
 		})
 	}
-	news := map[string][]api.HealthProblem{}
 	for member, problems := range fresh {
-		news[member] = slices.DeleteFunc(slices.Clone(problems), isOwnToo)
+		ps.others.keep(member, answer{ps.Now(), slices.DeleteFunc(slices.Clone(problems), isOwnToo)})
 	}
-
-	found := merge(ps.others.renew(news, ps.Now()))
-	byName := func(a, b subjects.Problem) int { return strings.Compare(a.Name, b.Name) }
-	ps.others.listed.Set(listing{ps.Now(), slices.SortedFunc(maps.Values(found), byName)})
 }
 
-// renew returns the answers that count.
-func (o *others) renew(fresh map[string][]api.HealthProblem, now time.Time) map[string]answer {
+func (o *others) keep(member string, a answer) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	all := map[string]answer{}
-	for member, a := range o.answers {
-		if now.Sub(a.at) < toldFor {
-			all[member] = a
-		}
+	if o.answers == nil {
+		o.answers = map[string]answer{}
 	}
-	for member, problems := range fresh {
-		all[member] = answer{now, problems}
-	}
-	o.answers = all
-	return all
+	o.answers[member] = a
+}
+
+// problems lists those of the answers that still count.
+func (o *others) problems(now time.Time) []subjects.Problem {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	isVoid := func(_ string, a answer) bool { return len(a.problems) == 0 || now.Sub(a.at) >= toldFor }
+	maps.DeleteFunc(o.answers, isVoid)
+	return merge(o.answers)
 }
 
 // merge has each trouble once, by its full name, in the words of the member that has it worst.
-func merge(answers map[string]answer) map[string]subjects.Problem {
+func merge(answers map[string]answer) (all []subjects.Problem) {
 	found, members := map[string]subjects.Problem{}, map[string][]string{}
 	for _, member := range slices.Sorted(maps.Keys(answers)) {
 		for _, p := range answers[member].problems {
@@ -116,16 +109,10 @@ func merge(answers map[string]answer) map[string]subjects.Problem {
 		}
 	}
 
-	for name, p := range found {
+	for _, name := range slices.Sorted(maps.Keys(found)) {
+		p := found[name]
 		p.Text = fmt.Sprintf("member %s says: %s", subjects.FirstOf(members[name]), p.Text)
-		found[name] = p
+		all = append(all, p)
 	}
-	return found
-}
-
-func (o *others) problems(now time.Time) []subjects.Problem {
-	if last := o.listed.Get(); now.Sub(last.at) < toldFor {
-		return last.problems
-	}
-	return nil
+	return all
 }

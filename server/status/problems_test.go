@@ -272,6 +272,19 @@ func TestTheWorstOfTheMembersCounts(t *testing.T) {
 		"member “bee” and 1 other says: it burns")
 }
 
+func TestAnAnswerEndsByItsOwnAge(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.others = map[string][]api.HealthProblem{"bee": {{Kind: toast.Name, Text: "it burns"}}}
+	w.watch.Problems.AskOthers(t.Context())
+
+	w.others, w.now = nil, w.now.Add(toldFor-time.Second)
+	w.watch.Problems.AskOthers(t.Context()) // the last question before the node loses touch
+	w.lists("member “bee” says: it burns")
+	w.now = w.now.Add(time.Second)
+	w.lists()
+}
+
 func TestWhatHasNotPassedIsToldToTheMembers(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -3,7 +3,6 @@ package status
 import (
 	"encoding/json"
 	"errors"
-	"slices"
 
 	"pogod/internal/lists"
 	"pogod/server/api"
@@ -29,8 +28,7 @@ func (d *Document) Report() (*api.Report, error) {
 		}
 	}
 
-	isSaidElsewhere := func(p subjects.Problem) bool { return p.Kind.IsShared || p.Kind == notReady }
-	r.Notes = lists.OrEmpty(notesOf(slices.DeleteFunc(d.Problems.List(), isSaidElsewhere)))
+	r.Notes = lists.OrEmpty(notesOf(subjects.Abridge(d.Problems.own())))
 	if why := api.WithOutput(d.Ready()); why != nil {
 		r.Ready, r.Reason = false, why.Error()
 	}
