@@ -2,7 +2,6 @@ package raftfsm_test
 
 import (
 	"fmt"
-	"log/slog"
 	"sync"
 	"testing"
 	"time"
@@ -307,6 +306,6 @@ func TestTimeThatIsAheadIsSetBackByWhoLeads(t *testing.T) {
 	}
 }
 
-func (m *member) newClocks(log *slog.Logger) *clocks.Clocks {
-	return clocks.New(clocks.Config{Clock: m.clock, Node: m.dir.NodeID(), Voters: m.voters, Log: log})
+func (m *member) newClocks() *clocks.Clocks {
+	return clocks.New(clocks.Config{Clock: m.clock, Node: m.dir.NodeID(), Voters: m.voters})
 }

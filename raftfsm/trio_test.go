@@ -127,7 +127,7 @@ func (m *member) open(joins bool) {
 	}
 	var all leader.Clocks
 	if m.compares {
-		m.clocks = m.newClocks(log)
+		m.clocks = m.newClocks()
 		all = m.clocks
 	}
 	encoded, hash := definitions.Encode()

@@ -1,4 +1,4 @@
-// Package clocks estimates the median of the voters' clocks, and logs when a clock is wrong.
+// Package clocks estimates the median of the voters' clocks, and how far each clock is from it.
 //
 // To measure a clock, this node sends a request, and the peer answers with its wall time. The peer
 // read that time between the request and the answer, which this node times on its monotonic clock.
@@ -13,7 +13,6 @@
 package clocks
 
 import (
-	"log/slog"
 	"maps"
 	"math"
 	"slices"
@@ -45,7 +44,6 @@ type Config struct {
 	Clock  clock.Clock
 	Node   string          // this node's id
 	Voters func() []string // ids of the current voters; called from many goroutines, must not block
-	Log    *slog.Logger
 }
 
 // Clocks tracks the offsets of the nodes' clocks. It is safe for concurrent use.
@@ -53,9 +51,8 @@ type Clocks struct {
 	cfg    Config
 	bounds atomic.Pointer[bounds]
 
-	mu       sync.Mutex // guards the rest
-	nodes    map[string]*node
-	logsFrom time.Duration // Mono from which wrong clocks are logged; 0: nothing was measured yet
+	mu    sync.Mutex // guards nodes
+	nodes map[string]*node
 }
 
 // bounds of the median: microseconds of unix time at Mono 0.
@@ -71,8 +68,7 @@ type bounds struct {
 
 // node is what is known of a node's clock.
 type node struct {
-	samples []sample      // of other nodes, oldest first
-	logged  time.Duration // the offset that was last logged; 0: none
+	samples []sample // of other nodes, oldest first
 }
 
 // sample is one measurement.
@@ -141,23 +137,16 @@ func (c *Clocks) Measured(id string, wall time.Time, sent, received time.Duratio
 
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	maps.DeleteFunc(c.nodes, func(_ string, o *node) bool { // members come and go
+		return len(o.samples) > 0 && received-o.samples[len(o.samples)-1].at >= fresh
+	})
 	n := c.nodes[id]
 	if n == nil {
-		maps.DeleteFunc(c.nodes, func(_ string, o *node) bool { // worker nodes come and go
-			return len(o.samples) > 0 && received-o.samples[len(o.samples)-1].at > fresh
-		})
 		n = &node{}
 		c.nodes[id] = n
 	}
 	n.add(s)
-
-	b := c.renew(received)
-	if c.logsFrom == 0 {
-		c.logsFrom = received + settle
-	}
-	if b.known && received >= c.logsFrom {
-		c.logOffsets(b, c.cfg.Clock.Now(), received)
-	}
+	c.renew(received)
 }
 
 // add keeps a sample. It drops earlier samples that contradict it: they are from before a step of
@@ -262,11 +251,6 @@ func (c *Clocks) Report() Report {
 	defer c.mu.Unlock()
 	now, mono := c.cfg.Clock.Now(), c.cfg.Clock.Mono()
 	b := c.renew(mono)
-	return c.report(b, now, mono)
-}
-
-// report lists the clocks by those bounds. mu is held.
-func (c *Clocks) report(b *bounds, now time.Time, mono time.Duration) Report {
 	median := b.median(now, mono)
 	r := Report{Known: b.known}
 	if b.known {

@@ -1,8 +1,6 @@
 package clocks
 
 import (
-	"bytes"
-	"log/slog"
 	"math"
 	"slices"
 	"strings"
@@ -27,17 +25,13 @@ const year = 365 * 24 * time.Hour
 type bench struct {
 	*Clocks
 	clock  *clock.Fake
-	log    *bytes.Buffer
 	voters []string
 }
 
 func newBench(voters ...string) *bench {
-	b := &bench{clock: clock.NewFake(begin), log: &bytes.Buffer{}, voters: voters}
+	b := &bench{clock: clock.NewFake(begin), voters: voters}
 	b.clock.Advance(time.Hour) // Mono is not 0
-	b.Clocks = New(Config{
-		Clock: b.clock, Node: "own", Voters: func() []string { return b.voters },
-		Log: slog.New(slog.NewTextHandler(b.log, nil)),
-	})
+	b.Clocks = New(Config{Clock: b.clock, Node: "own", Voters: func() []string { return b.voters }})
 	return b
 }
 
@@ -215,62 +209,6 @@ func TestANewVoterWithAWildClock(t *testing.T) {
 	}
 }
 
-func TestANodeMoreThanASecondOffWarnsOnceForEachChange(t *testing.T) {
-	t.Parallel()
-	b := newBench("own", "a", "b")
-	b.measures("b", 0, time.Millisecond)
-	lines := func(what string, want ...string) {
-		t.Helper()
-		got := strings.Split(strings.TrimSpace(b.log.String()), "\n")
-		b.log.Reset()
-		if len(want) == 0 && got[0] == "" {
-			return
-		}
-		ok := len(got) == len(want)
-		for i := range got {
-			ok = ok && strings.Contains(got[i], want[i])
-		}
-		if !ok {
-			t.Errorf("%s: %q, want %q", what, got, want)
-		}
-	}
-	again := func(ahead time.Duration) {
-		t.Helper()
-		b.clock.Advance(500 * time.Millisecond)
-		b.measures("b", 0, time.Millisecond)
-		b.measures("a", ahead, time.Millisecond)
-	}
-	again(-year)
-	again(0)
-	lines("the first measurements")
-	b.clock.Advance(settle)
-	again(900 * time.Millisecond)
-	lines("less than a second")
-	again(10 * time.Minute)
-	lines("ten minutes", `level=WARN msg="another node's clock is ahead of the median of the voters' clocks: `+
-		`set it, and keep it right with NTP" node=a ahead=10m0s`)
-	for range 10 {
-		again(10*time.Minute + 500*time.Millisecond)
-	}
-	lines("the same")
-	again(-10 * time.Minute)
-	lines("back", `node=a behind=10m0s`)
-	again(0)
-	lines("set", `level=INFO msg="a node's clock is right again" node=a`)
-	again(0)
-	lines("still")
-	b.clock.Step(-year)
-	again(0)
-	lines("its own", `level=WARN msg="this node's clock is behind the median of the voters' clocks: `+
-		`set it, and keep it right with NTP" node=own behind=8760h0m0s`)
-	b.clock.Step(year)
-	again(0)
-	lines("its own is set", `node=own`)
-	b.clock.Advance(fresh)
-	b.measures("c", year, time.Millisecond) // there is no median to be off from
-	lines("no majority")
-}
-
 func TestReport(t *testing.T) {
 	t.Parallel()
 	b := newBench("own", "a", "b", "gone")
@@ -314,7 +252,7 @@ func TestClocksAreReadWhileTheyAreMeasured(t *testing.T) {
 	t.Parallel()
 	b := newBench("own", "a", "b")
 	c := New(Config{
-		Clock: clock.System(), Node: "own", Voters: b.Clocks.cfg.Voters, Log: slog.New(slog.DiscardHandler),
+		Clock: clock.System(), Node: "own", Voters: b.Clocks.cfg.Voters,
 	})
 	var wg sync.WaitGroup
 	for _, id := range []string{"a", "b"} {

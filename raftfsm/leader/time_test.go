@@ -3,7 +3,6 @@ package leader
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
 	"testing"
 	"time"
@@ -29,7 +28,6 @@ func (b *bench) stampOf() time.Duration {
 func (b *bench) voters() {
 	c := clocks.New(clocks.Config{
 		Clock: b.clock, Node: "own", Voters: func() []string { return []string{"own", "a", "b"} },
-		Log: slog.New(slog.DiscardHandler),
 	})
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -188,9 +188,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	}
 
 	n.space = n.watchDataDir()
-	n.clocks = clocks.New(clocks.Config{
-		Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.group.Voters, Log: n.log,
-	})
+	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.group.Voters})
 
 	n.editor = &definitions.Editor{State: n.group.FSM, Alone: n.cluster == nil, Life: n.life}
 	own := n.editor.Replicated(n.editor.File(n.cfg))

@@ -38,7 +38,8 @@ var (
 		Name: "time_ahead", View: "cluster", IsShared: true,
 		Over: "cluster time is no longer ahead of the clocks by more than an hour",
 	}
-	clockOff = &subjects.Kind{Name: "clock_off", View: "cluster"}
+	// While a node that starts knows only two of three clocks, either may be the wrong one.
+	clockOff = &subjects.Kind{Name: "clock_off", View: "cluster", Patience: 3 * time.Second}
 )
 
 // farAhead is how far cluster time may be ahead of the clocks before the node warns: a clock was wrong, and time would
