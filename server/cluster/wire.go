@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"math"
 	"net"
 	"slices"
@@ -414,12 +415,12 @@ type answer struct {
 	outcome raftfsm.Outcome // of submit: Index, Status, Last, Results; of standing: Index
 }
 
-// failure is the answer that carries an error.
+// failure is the answer that carries an error. Of two classes the higher wins, so a refusal is not tried again.
 func failure(err error) answer {
 	text := err.Error()
 	a := answer{class: classOther, text: strings.ToValidUTF8(text[:min(len(text), maxText)], "")}
-	for c, sentinel := range sentinels {
-		if errors.Is(err, sentinel) {
+	for _, c := range slices.Sorted(maps.Keys(sentinels)) {
+		if errors.Is(err, sentinels[c]) {
 			a.class = c
 		}
 	}

@@ -206,12 +206,13 @@ func TestFrames(t *testing.T) {
 func TestErrorsOnTheWire(t *testing.T) {
 	t.Parallel()
 	for err, want := range map[error]class{
-		proposer.ErrNotSent:                   classNotSent,
-		proposer.ErrSessionRefused:            classRefused,
-		proposer.ErrBatchRefused:              classBatch,
-		fmt.Errorf("%w: not now", errBarred):  classBarred,
-		io.EOF:                                classOther,
-		errors.New(strings.Repeat("é", 5000)): classOther,
+		proposer.ErrNotSent:                         classNotSent,
+		proposer.ErrSessionRefused:                  classRefused,
+		proposer.ErrBatchRefused:                    classBatch,
+		fmt.Errorf("%w: not now", errBarred):        classBarred,
+		io.EOF:                                      classOther,
+		errors.Join(errBarred, proposer.ErrNotSent): classBarred,
+		errors.New(strings.Repeat("é", 5000)):       classOther,
 	} {
 		a := failure(err)
 		again := a.err("n")
