@@ -38,9 +38,6 @@ func (n *Node) AwaitVerdict(kind string, level api.Level) (line string) {
 		}
 
 		line = figures.ReplaceAllString(fmt.Sprintf("%s: %s: %s", level, own[0].About, own[0].Text), "")
-		if kind == api.NotReady { // doctor also says that of a node which gives no status
-			line = "problem: node: process  is not ready"
-		}
 		doctor = n.doctorWithoutFigures()
 		return strings.Count(doctor, line) == 1
 	}, func() string {

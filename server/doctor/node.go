@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -52,10 +53,13 @@ func (p *checker) running(ctx context.Context, asked error) bool {
 		return false
 	}
 
-	if _, notReady := p.Get(ctx, p.cfg.Admin, api.Readiness.Route, ""); notReady != nil {
+	_, notReady := p.Get(ctx, p.cfg.Admin, api.Readiness.Route, "")
+	switch {
+	case slices.ContainsFunc(st.Problems, func(of api.HealthProblem) bool { return of.Kind == api.NotReady }):
+	case notReady != nil: // it lists no problems before its upgrade, or this one is new
 		p.problem(check, "do what the line says; if that does not help, read the node's log",
 			"process %d is not ready: %v", p.node, notReady)
-	} else {
+	default:
 		p.ok(check, "process %d is ready: node %s, %s, version %s", p.node, st.Node.ID, st.Node.Role, st.Node.Version)
 	}
 	if st.Node.Version != p.Version {
@@ -81,7 +85,7 @@ func (p *checker) problems(ctx context.Context) {
 		if (problem.Kind == api.FailedJobs || problem.Kind == api.ManyFailures) && problem.Name != "" {
 			f.Text += p.reasons(ctx, problem.Name)
 		}
-		if problem.Kind != api.NotReady && problem.Kind != api.OfMachine { // doctor checks these itself
+		if problem.Kind != api.OfMachine { // doctor checks these itself
 			p.all = append(p.all, f)
 		}
 	}
