@@ -89,18 +89,18 @@ func newChurn(t *testing.T, workers int) *churn {
 // replace ends a worker node, and starts an empty one. One in four is stopped, and the others are killed. Every second
 // new one has the address and the name of the old one.
 func (c *churn) replace(i, round int) {
-	n, must := c.Nodes[i], c.LAN.Must
+	n := c.Nodes[i]
 	c.probes.stop[i]()
 	if round%4 == 3 {
 		c.left = append(c.left, n.ID())
-		must(c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultLeave, " ", i)))
+		harness.Check(c.T, c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultLeave, " ", i)))
 		n.Stop()
 	} else {
 		c.kills++ // the new node has another id, so the old session lives on for a while, as after a wipe
-		must(c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultWipe, " ", i)))
+		harness.Check(c.T, c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultWipe, " ", i)))
 	}
-	must(c.Killed(c.load, i, round))
-	must(os.RemoveAll(n.Dir))
+	harness.Check(c.T, c.Killed(c.load, i, round))
+	harness.Check(c.T, os.RemoveAll(n.Dir))
 
 	if round%2 == 0 {
 		c.LAN.Move(i, fmt.Sprint("10.83.0.", 50+round%200))
@@ -108,16 +108,16 @@ func (c *churn) replace(i, round int) {
 		n.Settings = fmt.Sprintf("name = \"new-%d\"\n", round)
 	}
 	n.Up()
-	must(c.load.Tell(fmt.Sprint("heal ", round)))
+	harness.Check(c.T, c.load.Tell(fmt.Sprint("heal ", round)))
 	c.probes.start(i)
 }
 
 // checkLists checks that dead nodes do not pile up.
 func (c *churn) checkLists(round int) {
-	c.LAN.Must(c.Exited())
+	harness.Check(c.T, c.Exited())
 	for i, n := range c.Nodes[:voters] {
 		doc, err := n.Document(c.T.Context(), "")
-		c.LAN.Must(err)
+		harness.Check(c.T, err)
 		if len(doc.Raft.Members) > len(c.Nodes)+churnDead {
 			c.T.Errorf("in round %d, node %d has the members %+v", round, i, doc.Raft.Members)
 		}

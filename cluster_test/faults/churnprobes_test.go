@@ -33,11 +33,11 @@ type churnProbes struct {
 func startChurnProbes(c *harness.Cluster) *churnProbes {
 	p := &churnProbes{c: c, stop: make([]func(), len(c.Nodes))}
 	ws, _, err := openSocket(c.Nodes[0])
-	c.LAN.Must(err)
+	harness.Check(c.T, err)
 	c.T.Cleanup(func() { ws.Close() })
 	for i := range churnChannels {
 		data := map[string]string{"channel": fmt.Sprint("c", i)}
-		c.LAN.Must(ws.WriteJSON(map[string]any{"event": "pusher:subscribe", "data": data}))
+		harness.Check(c.T, ws.WriteJSON(map[string]any{"event": "pusher:subscribe", "data": data}))
 	}
 
 	var subscribed atomic.Int64

@@ -38,7 +38,7 @@ func (s *story) certify(commit string) {
 	defer ca.Stop()
 
 	app := t.TempDir()
-	lan.Must(os.Mkdir(filepath.Join(app, "public"), 0o700))
+	harness.Check(t, os.Mkdir(filepath.Join(app, "public"), 0o700))
 	harness.WriteFile(t, filepath.Join(app, "public", "index.php"), []byte(harness.SchemePage))
 
 	bin, space, addr := s.Bin, s.Space, s.Addr
@@ -56,7 +56,8 @@ func (s *story) certify(commit string) {
 	s.Stop()
 	s.Bin, s.Space, s.Addr = bin, space, addr
 
-	lan.Must(os.RemoveAll(filepath.Join(s.Dir, "pogod-bin"))) // it has paths of this machine, and each start writes it
+	// It has paths of this machine, and each start writes it.
+	harness.Check(t, os.RemoveAll(filepath.Join(s.Dir, "pogod-bin")))
 	s.Certificate = certificateIn(s.Node, filepath.Join(s.Dir, "https"))
 }
 

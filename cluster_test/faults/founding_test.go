@@ -164,7 +164,7 @@ func TestClusterAroundANodeWithJobs(t *testing.T) {
 	first.Stop()
 
 	first.Env, first.Cluster = []string{foundingSecret}, foundingKeys(c.LAN)
-	c.LAN.Must(first.Configure())
+	harness.Check(c.T, first.Configure())
 	if said := first.Refused("serve"); !strings.Contains(said, "is not emptied") {
 		t.Fatal(said)
 	}
@@ -213,9 +213,9 @@ func testWorkerNodeRejoins(t *testing.T, c *harness.Cluster, w *harness.Node) {
 	returns(3, 0)
 	w.Logged(t, "the data file was received")
 
-	c.LAN.Must(w.Freeze())
+	harness.Check(c.T, w.Freeze())
 	voters.Whole()
-	c.LAN.Must(w.Cmd.Process.Signal(syscall.SIGCONT))
+	harness.Check(c.T, w.Cmd.Process.Signal(syscall.SIGCONT))
 	returns(4, 0)
 
 	c.Nodes[0].Kill()

@@ -12,7 +12,7 @@ func TestTwoClustersInOneJoinAreTold(t *testing.T) {
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	for _, n := range c.Nodes[:2] {
-		c.LAN.Must(n.Configure())
+		harness.Check(c.T, n.Configure())
 		if said := n.Run("cluster", "init"); !strings.Contains(said, "join by themselves") {
 			t.Error(said)
 		}
@@ -38,7 +38,7 @@ func TestTwoClustersBehindOneNameAreTold(t *testing.T) {
 		n.Bin = harness.Build(t, "seeded")
 		n.Env = append(n.Env, "POGOD_SEEDED_DNS="+dns)
 		n.Cluster = "join = ['voters.test:8083']\n"
-		c.LAN.Must(n.Configure())
+		harness.Check(c.T, n.Configure())
 		n.Run("cluster", "init")
 	}
 
@@ -69,7 +69,7 @@ func TestDoctorAtAMemberWithoutItsSecret(t *testing.T) {
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	n := c.Nodes[0]
-	c.LAN.Must(n.Configure())
+	harness.Check(c.T, n.Configure())
 	n.Run("cluster", "init")
 	n.Up()
 

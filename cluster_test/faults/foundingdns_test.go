@@ -54,7 +54,7 @@ func TestClusterBehindOneName(t *testing.T) {
 // startNameServer answers for every name with the addresses that were published last.
 func startNameServer(c *harness.Cluster, host int) (address string, publish func([]string)) {
 	var conn net.PacketConn
-	c.LAN.Must(c.LAN.Hosts[host].Do(func() (err error) {
+	harness.Check(c.T, c.LAN.Hosts[host].Do(func() (err error) {
 		conn, err = net.ListenPacket("udp", c.LAN.Addrs[host]+":53")
 		return err
 	}))

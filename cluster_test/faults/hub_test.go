@@ -194,7 +194,7 @@ webhook_events = ["member_added", "member_removed", "client_event", "subscriptio
 	})}
 	defer receiver.Close()
 	for _, n := range c.Nodes {
-		c.LAN.Must(n.Within(func() error {
+		harness.Check(c.T, n.Within(func() error {
 			ln, err := net.Listen("tcp", "127.0.0.1:9000")
 			go func() { _ = receiver.Serve(ln) }() // ended by Close
 			return err

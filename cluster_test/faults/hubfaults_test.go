@@ -123,15 +123,15 @@ func TestMillionSubscriptions(t *testing.T) {
 	}
 	subscribe := func(socket int, n *harness.Node) {
 		ws, _, err := openSocket(n)
-		c.LAN.Must(err)
+		harness.Check(c.T, err)
 		t.Cleanup(func() { ws.Close() })
 		for i := range 1000 {
 			text := fmt.Appendf(nil, `{"event":"pusher:subscribe","data":{"channel":"order-%d"}}`, socket%100*1000+i)
-			c.LAN.Must(ws.WriteMessage(websocket.TextMessage, text))
+			harness.Check(c.T, ws.WriteMessage(websocket.TextMessage, text))
 		}
 		for range 1000 {
 			_, _, err := ws.ReadMessage()
-			c.LAN.Must(err)
+			harness.Check(c.T, err)
 		}
 	}
 
@@ -147,7 +147,7 @@ func TestMillionSubscriptions(t *testing.T) {
 	for socket := 2; socket < 1000; socket += 3 {
 		subscribe(socket, c.Nodes[socket%2])
 	}
-	c.LAN.Must(os.Remove(n.LogPath()))
+	harness.Check(c.T, os.Remove(n.LogPath()))
 	begin = time.Now()
 	n.Start()
 	harness.Eventually(t, "it has its channels", func() bool {

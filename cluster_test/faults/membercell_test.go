@@ -48,7 +48,7 @@ func newCell(t *testing.T, w way) *cell {
 	}
 
 	if w.byHand {
-		c.LAN.Must(c.others[0].Configure())
+		harness.Check(c.T, c.others[0].Configure())
 		c.others[0].Run("cluster", "init")
 		c.up(c.others[0])
 		for _, n := range c.others[1:] {
@@ -115,7 +115,7 @@ func (c *cell) useToken(n *harness.Node) {
 	if c.way.worker && n == c.subject {
 		args = append(args, "--worker")
 	}
-	c.LAN.Must(n.Configure())
+	harness.Check(c.T, n.Configure())
 
 	var said string
 	harness.Until(c.T, func() bool {
@@ -259,7 +259,7 @@ func (c *cell) awaitUnlisted(id string) {
 func (c *cell) lists(n *harness.Node, id string) bool {
 	c.T.Helper()
 	doc, err := n.Document(c.T.Context(), "")
-	c.LAN.Must(err)
+	harness.Check(c.T, err)
 	return slices.ContainsFunc(doc.Raft.Members, func(m harness.Member) bool { return m.ID == id })
 }
 
@@ -268,7 +268,7 @@ const noneRevoked = "revoked = []\n"
 func (c *cell) revokeCredential() {
 	for _, n := range c.others {
 		_, _, err := n.Reconfigured(c.T, strings.NewReplacer(noneRevoked, "revoked = ['pool']\n").Replace)
-		c.LAN.Must(err)
+		harness.Check(c.T, err)
 	}
 }
 

@@ -115,7 +115,7 @@ func (c *cell) clone() {
 	c.enter()
 	id, twin := c.subject.ID(), c.newNode(spareHost)
 	twin.Env, twin.Settings = c.subject.Env, c.subject.Settings
-	c.LAN.Must(c.subject.Freeze())
+	harness.Check(c.T, c.subject.Freeze())
 	imageDisk(c.T, c.subject.Dir, twin.Dir)
 	c.subject.GoOn()
 
@@ -225,7 +225,7 @@ func (c *cell) forgottenRemoval() {
 	c.push()
 	c.restartOthers(func(*harness.Node) {}) // so that their data files have that job
 
-	c.LAN.Must(os.Remove(filepath.Join(c.subject.Dir, "state.db")))
+	harness.Check(c.T, os.Remove(filepath.Join(c.subject.Dir, "state.db")))
 	c.knock(c.subject)
 }
 
@@ -248,7 +248,7 @@ func (c *cell) revocation() {
 	empty.Env = c.subject.Env
 	c.shutOut(empty, "")
 	if c.way.byHand {
-		c.LAN.Must(empty.Configure())
+		harness.Check(c.T, empty.Configure())
 		empty.Refused("cluster", "join", c.others[0].Addr, c.token)
 	}
 	c.knock(c.subject, empty)

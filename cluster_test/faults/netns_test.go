@@ -13,7 +13,7 @@ func TestCutIsOneWayAndSilent(t *testing.T) {
 	l := harness.NewLAN(t, 2)
 	var udp [2]net.PacketConn
 	for i, h := range l.Hosts {
-		l.Must(h.Do(func() (err error) {
+		harness.Check(t, h.Do(func() (err error) {
 			udp[i], err = net.ListenPacket("udp", l.Addrs[i]+":9")
 			return err
 		}))
@@ -43,9 +43,12 @@ func TestCutIsOneWayAndSilent(t *testing.T) {
 
 	var dialed net.Conn
 	var ln net.Listener
-	l.Must(l.Hosts[0].Do(func() (err error) { ln, err = net.Listen("tcp", l.Addrs[0]+":9"); return err }))
+	harness.Check(t, l.Hosts[0].Do(func() (err error) { ln, err = net.Listen("tcp", l.Addrs[0]+":9"); return err }))
 	defer ln.Close()
-	l.Must(l.Hosts[1].Do(func() (err error) { dialed, err = net.Dial("tcp", ln.Addr().String()); return err }))
+	harness.Check(t, l.Hosts[1].Do(func() (err error) {
+		dialed, err = net.Dial("tcp", ln.Addr().String())
+		return err
+	}))
 	defer dialed.Close()
 	accepted, err := ln.Accept()
 	if err != nil {

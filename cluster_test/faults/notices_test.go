@@ -68,7 +68,7 @@ func hearNotices(c *harness.Cluster) func() []heardNotice {
 	})}
 	c.T.Cleanup(func() { receiver.Close() })
 	for _, n := range c.Nodes {
-		c.LAN.Must(n.Within(func() error {
+		harness.Check(c.T, n.Within(func() error {
 			ln, err := net.Listen("tcp", "127.0.0.1:9000")
 			if err == nil {
 				go func() { _ = receiver.Serve(ln) }() // ended by Close

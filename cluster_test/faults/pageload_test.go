@@ -64,7 +64,7 @@ func newPageLoad(c *harness.Cluster) *pageLoad {
 		down: map[int]string{}, upSince: map[string]time.Time{}, seen: map[string][]seenCertificate{},
 	}
 	l.ca = harness.StartPebble(c.T, c.LAN, int(certificateLife.Seconds()), l.balance)
-	c.LAN.Must(os.Mkdir(l.app+"/public", 0o700))
+	harness.Check(c.T, os.Mkdir(l.app+"/public", 0o700))
 	harness.WriteFile(c.T, l.app+"/public/index.php", []byte(harness.SchemePage))
 	return l
 }

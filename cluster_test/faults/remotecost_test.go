@@ -232,15 +232,15 @@ func (m *remoteCost) fillBacklog() {
 // probeDisk returns the median milliseconds of appending 4 KiB and syncing them.
 func (m *remoteCost) probeDisk() float64 {
 	file, err := os.Create(filepath.Join(m.c.Nodes[m.leader].Home, "probe"))
-	m.c.LAN.Must(err)
+	harness.Check(m.c.T, err)
 	defer file.Close()
 
 	var took []time.Duration
 	for range 100 {
 		begin := time.Now()
 		_, err := file.Write(make([]byte, 4<<10))
-		m.c.LAN.Must(err)
-		m.c.LAN.Must(syscall.Fdatasync(int(file.Fd())))
+		harness.Check(m.c.T, err)
+		harness.Check(m.c.T, syscall.Fdatasync(int(file.Fd())))
 		took = append(took, time.Since(begin))
 	}
 	return float64(quantile(took, .5)) / 1e3

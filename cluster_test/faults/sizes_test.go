@@ -61,7 +61,7 @@ func leaderOfSize(t *testing.T, size int) *harness.Node {
 	}
 
 	c := emptyNodes(t, size-3)
-	c.LAN.Must(c.Nodes[0].Configure())
+	harness.Check(c.T, c.Nodes[0].Configure())
 	credential := "POGOD_CLUSTER_CREDENTIAL=" + c.Nodes[0].Run("cluster", "credential", "pool")
 	for host := 3; host < size; host++ {
 		c.Nodes = append(c.Nodes, emptyNode(c, host, fmt.Sprint("w", host), credential))

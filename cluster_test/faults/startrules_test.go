@@ -44,7 +44,7 @@ func TestWipedJoinFoundsNoSecondCluster(t *testing.T) {
 		})
 	}
 	for _, n := range named {
-		c.LAN.Must(os.Rename(n.Dir, n.Dir+".unmounted"))
+		harness.Check(c.T, os.Rename(n.Dir, n.Dir+".unmounted"))
 		n.Start()
 	}
 	for _, n := range named {
@@ -56,7 +56,7 @@ func TestWipedJoinFoundsNoSecondCluster(t *testing.T) {
 
 	for _, n := range named {
 		wipeDisk(n)
-		c.LAN.Must(os.Rename(n.Dir+".unmounted", n.Dir))
+		harness.Check(c.T, os.Rename(n.Dir+".unmounted", n.Dir))
 	}
 	for _, n := range named {
 		n.Start()
@@ -99,7 +99,7 @@ func TestWorkerNodeRejoinsWhenItsCertificateExpires(t *testing.T) {
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	voter := c.Nodes[0]
-	c.LAN.Must(voter.Configure())
+	harness.Check(c.T, voter.Configure())
 	voter.Run("cluster", "init")
 	voter.Up()
 	w := emptyNode(c, 3, "w", credential(voter, "pool"))

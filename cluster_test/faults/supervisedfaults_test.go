@@ -43,7 +43,7 @@ type machine struct {
 
 func newMachine(l *supervisedLoad, host int, random *rand.Rand) *machine {
 	log, err := os.Create(filepath.Join(l.c.T.ArtifactDir(), fmt.Sprintf("machine-%d.log", host)))
-	l.c.LAN.Must(err)
+	harness.Check(l.c.T, err)
 	l.c.T.Cleanup(func() { log.Close() })
 	return &machine{load: l, host: host, random: random, log: log}
 }

@@ -77,9 +77,9 @@ func startSupervisedLoad(c *harness.Cluster, seed uint64, firstHost int) *superv
 
 	var err error
 	l.dir, err = os.MkdirTemp("", "pogod") // t.TempDir is too long for a socket
-	c.LAN.Must(err)
+	harness.Check(c.T, err)
 	l.file, err = os.Create(filepath.Join(t.ArtifactDir(), "supervised"))
-	c.LAN.Must(err)
+	harness.Check(c.T, err)
 
 	var stop context.CancelFunc
 	l.ctx, stop = context.WithCancel(t.Context())
@@ -155,7 +155,7 @@ func (l *supervisedLoad) watchElections() {
 
 func (l *supervisedLoad) listenToWorkers() {
 	listener, err := net.Listen("unix", filepath.Join(l.dir, harness.SupervisedSocket))
-	l.c.LAN.Must(err)
+	harness.Check(l.c.T, err)
 	context.AfterFunc(l.ctx, func() { listener.Close() })
 
 	l.serving.Go(func() {
@@ -225,7 +225,7 @@ func (l *supervisedLoad) supervisorOn(host string) string {
 func (l *supervisedLoad) relay(node int) {
 	n := l.c.Nodes[node]
 	var listener net.Listener
-	l.c.LAN.Must(n.Within(func() (err error) {
+	harness.Check(l.c.T, n.Within(func() (err error) {
 		listener, err = net.Listen("tcp", l.c.LAN.Addrs[node]+relayPort)
 		return err
 	}))

@@ -34,7 +34,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 	sites := map[*harness.Node]string{}
 	j := newJudged(t, endsSoon+"page_failures = 4\nfailures_within = '10s'\n", func(n *harness.Node) {
 		app := filepath.Join(n.Home, "app")
-		must(t, os.MkdirAll(filepath.Join(app, "public"), 0o700))
+		harness.Check(t, os.MkdirAll(filepath.Join(app, "public"), 0o700))
 		for name, text := range troubledScripts {
 			harness.WriteFile(t, filepath.Join(app, name), []byte(text))
 		}
@@ -68,7 +68,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 
 	set := func(at *harness.Node, flag string) { harness.WriteFile(t, filepath.Join(at.Home, "app", flag), nil) }
 	unset := func(at *harness.Node, flag string) func() {
-		return func() { must(t, os.Remove(filepath.Join(at.Home, "app", flag))) }
+		return func() { harness.Check(t, os.Remove(filepath.Join(at.Home, "app", flag))) }
 	}
 	visit := func(at *harness.Node) {
 		if answer, err := http.Get("http://" + sites[at] + "/"); err == nil {

@@ -24,13 +24,6 @@ import (
 
 const endsSoon = "over_after = '400ms'\n"
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // repeat runs a step again and again, until stop has returned.
 func repeat(t *testing.T, step func()) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
@@ -62,7 +55,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 		n.Settings, hubs[n] = "", harness.FreeAddress(t) // in production mode
 		n.PHP += fmt.Sprintf("[websocket]\nlisten = %q\n%swebhook_url = %q\n", hubs[n], hubApp, receiver.URL)
 		own := filepath.Join(t.TempDir(), "pogod")
-		must(t, os.Link(n.Bin, own))
+		harness.Check(t, os.Link(n.Bin, own))
 		n.Bin = own
 	})
 	n, other := j.Nodes[0], j.Nodes[1]
@@ -80,18 +73,18 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 		{"no_backup", api.Warning, false, func() {}, func() { n.Run("backup", filepath.Join(t.TempDir(), "backup")) }},
 		{
 			"programs_replaced", api.Warning, false,
-			func() { n.Bin = running + ".old"; must(t, os.Rename(running, n.Bin)) },
-			func() { must(t, os.Rename(n.Bin, running)); n.Bin = running },
+			func() { n.Bin = running + ".old"; harness.Check(t, os.Rename(running, n.Bin)) },
+			func() { harness.Check(t, os.Rename(n.Bin, running)); n.Bin = running },
 		},
 		{
 			"webhooks_retried", api.Warning, false,
 			func() {
 				refuses.Store(true)
 				ws, _, err := websocket.DefaultDialer.Dial("ws://"+hubs[n]+"/app/app-key?protocol=7", nil)
-				must(t, err)
+				harness.Check(t, err)
 				t.Cleanup(func() { _ = ws.Close() })
 				subscribe := `{"event":"pusher:subscribe","data":{"channel":"a"}}`
-				must(t, ws.WriteMessage(websocket.TextMessage, []byte(subscribe)))
+				harness.Check(t, ws.WriteMessage(websocket.TextMessage, []byte(subscribe)))
 			},
 			func() { refuses.Store(false); n.Run("queue", "clear", config.WebhookQueue, "--yes") },
 		},

@@ -25,7 +25,7 @@ func withWorkerNodeOf(t *testing.T, bin, timeout string) (c, voters *harness.Clu
 	t.Helper()
 	c = emptyNodes(t, 1)
 	c.Nodes[0].Bin = bin
-	c.LAN.Must(c.Nodes[0].Configure())
+	harness.Check(c.T, c.Nodes[0].Configure())
 	w = emptyNode(c, 3, "w", credential(c.Nodes[0], "pool"))
 	c.Nodes = append(c.Nodes, w)
 	for _, n := range c.Nodes {
@@ -42,7 +42,7 @@ func TestRemovedWorkerNodeReturnsWithoutItsDataFile(t *testing.T) {
 	t.Parallel()
 	c, voters, w := withWorkerNode(t, "3s")
 	w.Kill()
-	c.LAN.Must(os.Remove(w.Dir + "/state.db"))
+	harness.Check(c.T, os.Remove(w.Dir + "/state.db"))
 	voters.Whole()
 	w.Start()
 	w.Serving()
@@ -115,7 +115,7 @@ func TestNewWorkerNodeRevivesNoSchedule(t *testing.T) {
 	reloadWithout := func() {
 		for _, n := range c.Nodes {
 			_, _, err := n.Reconfigured(t, func(text string) string { return strings.Replace(text, billing, "", 1) })
-			c.LAN.Must(err)
+			harness.Check(c.T, err)
 		}
 	}
 	reloadWithout()
@@ -137,13 +137,13 @@ func TestWorkerNodeStopsWhileItRejoins(t *testing.T) {
 	t.Parallel()
 	bin, app := harness.PHPBuild(t), t.TempDir()
 	c, _, w := withWorkerNode(t, "1m")
-	c.LAN.Must(os.Mkdir(app+"/public", 0o700))
+	harness.Check(c.T, os.Mkdir(app+"/public", 0o700))
 	harness.WriteFile(t, app+"/public/index.php", []byte(`<?php sleep(4);`))
 	harness.WriteFile(t, app+"/queue-worker.php", []byte(`<?php while (frankenphp_handle_request(fn () => 0));`))
 	w.Stop()
 	w.Bin, w.PHP = bin, fmt.Sprintf("[php]\napp = %q\n[web]\nprocesses = 1\nlisten = '127.0.0.1:23001'\n", app)
 	w.Up()
-	c.LAN.Must(w.Within(func() error {
+	harness.Check(c.T, w.Within(func() error {
 		conn, err := net.Dial("tcp", "127.0.0.1:23001")
 		if err == nil {
 			t.Cleanup(func() { _ = conn.Close() })
@@ -154,7 +154,7 @@ func TestWorkerNodeStopsWhileItRejoins(t *testing.T) {
 
 	c.Nodes[0].Run("cluster", "leave", "--force", w.ID())
 	w.Logged(t, "restarts, to join as a new one")
-	c.LAN.Must(w.Cmd.Process.Signal(syscall.SIGTERM))
+	harness.Check(c.T, w.Cmd.Process.Signal(syscall.SIGTERM))
 	select {
 	case <-w.Exited:
 		w.Cmd = nil
@@ -179,7 +179,7 @@ func TestOldCopyOfAWorkerNodeRejoinsWhileItWaitsForData(t *testing.T) {
 
 	copied(t, w.Home+"/kept", w.Dir)
 	w.Run("cluster", "moved")
-	c.LAN.Must(os.Remove(w.Dir + "/state.db"))
+	harness.Check(c.T, os.Remove(w.Dir + "/state.db"))
 	w.Start()
 	w.Logged(t, "restarts, to join as a new one")
 	w.Serving()

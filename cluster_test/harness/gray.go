@@ -43,8 +43,8 @@ func (n *Node) Starve(ctx context.Context, quota time.Duration) (end func()) {
 func (l *LAN) Throttle(host, megabits int) (end func()) {
 	l.t.Helper()
 	shape := func(verb, how string) {
-		l.Must(l.Hosts[host].run("tc", fmt.Sprintf("qdisc %s dev eth0 root %s", verb, how)))
-		l.Must(l.hub.run("tc", fmt.Sprintf("qdisc %s dev v%d root %s", verb, host, how)))
+		Check(l.t, l.Hosts[host].run("tc", fmt.Sprintf("qdisc %s dev eth0 root %s", verb, how)))
+		Check(l.t, l.hub.run("tc", fmt.Sprintf("qdisc %s dev v%d root %s", verb, host, how)))
 	}
 	shape("add", fmt.Sprintf("tbf rate %dmbit burst 32kb latency 300ms", megabits))
 	return func() { shape("del", "") }

@@ -118,32 +118,24 @@ func NewLAN(t *testing.T, hosts int) *LAN {
 	if err := l.hub.ip("link add br0 type bridge"); err != nil {
 		t.Skipf("needs bridges: %v", err)
 	}
-	l.Must(l.hub.ip("link set br0 up"))
+	Check(l.t, l.hub.ip("link set br0 up"))
 	for i := range hosts {
 		h := space()
 		l.Hosts, l.Addrs = append(l.Hosts, h), append(l.Addrs, "")
-		l.Must(h.ip(fmt.Sprintf("link add eth0 address %s type veth peer name v%d netns /proc/%d/fd/%d",
+		Check(l.t, h.ip(fmt.Sprintf("link add eth0 address %s type veth peer name v%d netns /proc/%d/fd/%d",
 			hardware(i), i, os.Getpid(), l.hub.file.Fd())))
-		l.Must(l.hub.ip(fmt.Sprintf("link set v%d master br0 up", i)))
-		l.Must(h.ip("link set eth0 up"))
+		Check(l.t, l.hub.ip(fmt.Sprintf("link set v%d master br0 up", i)))
+		Check(l.t, h.ip("link set eth0 up"))
 		l.Move(i, fmt.Sprintf("10.83.0.%d", i+1))
 	}
 	return l
 }
 
-// Must ends the test if there is an error.
-func (l *LAN) Must(err error) {
-	l.t.Helper()
-	if err != nil {
-		l.t.Fatal(err)
-	}
-}
-
 // Move gives a host another address.
 func (l *LAN) Move(host int, addr string) {
 	l.t.Helper()
-	l.Must(l.Hosts[host].ip("addr flush dev eth0"))
-	l.Must(l.Hosts[host].ip("addr add " + addr + "/24 dev eth0"))
+	Check(l.t, l.Hosts[host].ip("addr flush dev eth0"))
+	Check(l.t, l.Hosts[host].ip("addr add "+addr+"/24 dev eth0"))
 	l.Addrs[host] = addr
 	for i := range l.Hosts {
 		if i != host {
@@ -165,6 +157,6 @@ func (l *LAN) Heal(w Way) { l.t.Helper(); l.send(w, hardware(w.To)) }
 func (l *LAN) send(w Way, to string) {
 	l.t.Helper()
 	if addr := l.Addrs[w.To]; addr != "" && l.Addrs[w.From] != "" {
-		l.Must(l.Hosts[w.From].ip(fmt.Sprintf("neigh replace %s lladdr %s nud permanent dev eth0", addr, to)))
+		Check(l.t, l.Hosts[w.From].ip(fmt.Sprintf("neigh replace %s lladdr %s nud permanent dev eth0", addr, to)))
 	}
 }

@@ -82,22 +82,22 @@ func (p *Pebble) Orders() int {
 func (p *Pebble) Revoked(c *x509.Certificate) bool {
 	url := fmt.Sprintf("https://127.0.0.1/cert-status-by-serial/%x", c.SerialNumber)
 	_, body, err := p.Get("127.0.0.1:15000", url, p.own)
-	p.lan.Must(err)
+	Check(p.t, err)
 	var doc struct{ Status string }
-	p.lan.Must(json.Unmarshal([]byte(body), &doc))
+	Check(p.t, json.Unmarshal([]byte(body), &doc))
 	return doc.Status == "Revoked"
 }
 
 func (p *Pebble) run(program string, args ...string) (stop func()) {
 	log, err := os.Create(p.file(program))
-	p.lan.Must(err)
+	Check(p.t, err)
 	defer log.Close()
 
 	cmd := exec.Command(program, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = p.dir, log, log
 	cmd.Env = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	p.lan.Must(p.host.Do(cmd.Start))
+	Check(p.t, p.host.Do(cmd.Start))
 
 	stop = sync.OnceFunc(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
 	endWithVerdict(p.t)
@@ -111,7 +111,7 @@ func (p *Pebble) run(program string, args ...string) (stop func()) {
 }
 
 func (p *Pebble) listen(host *Netspace, address string) (ln net.Listener) {
-	p.lan.Must(host.Do(func() (err error) {
+	Check(p.t, host.Do(func() (err error) {
 		ln, err = net.Listen("tcp", address)
 		return err
 	}))

@@ -37,6 +37,14 @@ func Fatalf(t testing.TB, format string, args ...any) {
 	t.FailNow()
 }
 
+// Check ends the test if there is an error.
+func Check(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 // endWithVerdict repeats the errors of Errorf after the clean-ups that are registered from now on. Only its first call
 // for a test counts.
 func endWithVerdict(t testing.TB) {

@@ -40,7 +40,7 @@ func newShop(t *testing.T, nodes, seconds int) *shop {
 	lan := harness.NewLAN(t, nodes+1)
 	s := &shop{Cluster: &harness.Cluster{T: t, LAN: lan}, app: t.TempDir()}
 	s.ca = harness.StartPebble(t, lan, seconds, s.askAll)
-	lan.Must(os.Mkdir(s.app+"/public", 0o700))
+	harness.Check(t, os.Mkdir(s.app+"/public", 0o700))
 	harness.WriteFile(t, s.app+"/public/index.php", []byte(harness.SchemePage))
 	harness.WriteFile(t, s.app+"/queue-worker.php", []byte(`<?php while (frankenphp_handle_request(fn () => 0));`))
 	return s
@@ -67,7 +67,7 @@ func (s *shop) startThree(domains string) {
 func (s *shop) reload(domains string) {
 	for _, n := range s.Nodes {
 		n.PHP = s.settings(domains)
-		s.LAN.Must(n.Configure())
+		harness.Check(s.T, n.Configure())
 		n.Run("config", "reload")
 	}
 }
@@ -135,7 +135,7 @@ func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 		NetDial:         func(string, string) (net.Conn, error) { return s.ca.Dial(s.LAN.Addrs[1] + ":443") },
 	}
 	ws, _, err := dialer.Dial("wss://shop.test/app/key?protocol=7", nil)
-	s.LAN.Must(err)
+	harness.Check(s.T, err)
 	defer ws.Close()
 	hears(s.T, ws, "connection_established")
 
@@ -144,7 +144,7 @@ func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 		renewed := true
 		for i := range s.Nodes {
 			cert, err := s.ca.Page(i, shopDomain)
-			s.LAN.Must(err)
+			harness.Check(s.T, err)
 			renewed = renewed && cert.NotAfter.After(first.NotAfter)
 			requests++
 		}
@@ -163,7 +163,7 @@ func (s *shop) servesWithoutAuthority() {
 	// Without its files, the node takes the certificate from the replicated state.
 	n := s.Nodes[0]
 	n.Stop()
-	s.LAN.Must(os.RemoveAll(filepath.Join(n.Dir, "https")))
+	harness.Check(s.T, os.RemoveAll(filepath.Join(n.Dir, "https")))
 	n.Up()
 	s.ca.AwaitPage(0, shopDomain)
 	s.awaitStatus(0, failed)
@@ -284,7 +284,7 @@ func TestDomainsOnOneNode(t *testing.T) {
 
 	n.Run("backup", s.app+"/backup")
 	n.Stop()
-	s.LAN.Must(os.RemoveAll(n.Dir))
+	harness.Check(s.T, os.RemoveAll(n.Dir))
 	n.Run("restore", s.app+"/backup")
 	n.Up()
 	if !first.Equal(s.ca.AwaitPage(0, shopDomain)) || s.ca.Orders() != 1 {

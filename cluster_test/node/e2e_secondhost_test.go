@@ -38,9 +38,9 @@ func TestDomainsPassNoSecondHost(t *testing.T) {
 	}
 
 	plain, err := s.ca.Dial(address)
-	s.LAN.Must(err)
+	harness.Check(s.T, err)
 	defer plain.Close()
-	s.LAN.Must(plain.SetDeadline(time.Now().Add(harness.ReadyWithin)))
+	harness.Check(s.T, plain.SetDeadline(time.Now().Add(harness.ReadyWithin)))
 	browser.NextProtos = []string{"h2"}
 	conn := tls.Client(plain, browser)
 
@@ -49,16 +49,16 @@ func TestDomainsPassNoSecondHost(t *testing.T) {
 	for _, f := range [][2]string{
 		{":method", "GET"}, {":scheme", "https"}, {":path", "/?host"}, {":authority", shopDomain}, {"host", "other.test"},
 	} {
-		s.LAN.Must(fields.WriteField(hpack.HeaderField{Name: f[0], Value: f[1]}))
+		harness.Check(s.T, fields.WriteField(hpack.HeaderField{Name: f[0], Value: f[1]}))
 	}
 	_, _ = io.WriteString(conn, http2.ClientPreface) // the next write has the same error
-	s.LAN.Must(frames.WriteSettings())
-	s.LAN.Must(frames.WriteHeaders(http2.HeadersFrameParam{
+	harness.Check(s.T, frames.WriteSettings())
+	harness.Check(s.T, frames.WriteHeaders(http2.HeadersFrameParam{
 		StreamID: 1, BlockFragment: block.Bytes(), EndStream: true, EndHeaders: true,
 	}))
 	for {
 		f, err := frames.ReadFrame()
-		s.LAN.Must(err)
+		harness.Check(s.T, err)
 		if body, ok := f.(*http2.DataFrame); ok {
 			if strings.Contains(string(body.Data()), "other.test") {
 				t.Errorf("PHP sees %s", body.Data())
