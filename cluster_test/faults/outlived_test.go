@@ -57,7 +57,10 @@ func TestAJobReturnsIfItsScriptEndsAfterAnOutage(t *testing.T) {
 
 	c.Nodes[1].Kill()
 	c.Nodes[2].Kill()
-	time.Sleep(8 * time.Second) // longer than a session lives
+	harness.Eventually(t, "the node has seen that its session is overdue", func() bool {
+		age := c.Nodes[0].AwaitDocument().Read.AgeMS
+		return age != nil && *age > 7000 // it lives for 6 s, and the node looks twice a second
+	})
 	c.Nodes[1].Up()
 	rival := c.Nodes[1].Caller(link.RolePHP, "")
 	if d := reserveNow(rival, time.Second); d != nil {
