@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests\Support;
 
+use Closure;
 use Pogod\Laravel\Tests\Support\Bench\Processes;
 use Pogod\Laravel\Tests\Support\Bench\Way;
 use Pogod\Tests\Server;
@@ -15,6 +16,8 @@ final class Deployment
     private const PHP = 'pogod php -d opcache.enable_cli=1';
 
     public readonly Project $project;
+    private readonly Closure $count;
+    private ?Closure $consumersAtWork = null; // a node has its own workers
     private ?Redis $redis = null;
     private string $dsn = 'pogod://default';
     private ?int $server = null;
@@ -22,12 +25,12 @@ final class Deployment
     /** @var list<int> process ids of messenger:consume */
     private array $consumers = [];
 
-    public function __construct(private readonly Way $way, private readonly int $workers)
+    public function __construct(Way $way, private readonly int $workers)
     {
         $this->project = Project::installed('bench');
         $this->project->run('sync --file-system .');
         match (true) {
-            $way === Way::Memory => $this->dsn = 'endless://default?',
+            $way === Way::Memory => $this->startInMemory(),
             $way->usesRedis() => $this->startRedis($way),
             default => $this->startNode($way),
         };
@@ -70,7 +73,7 @@ final class Deployment
     /** It waits until the work has begun. A process that boots has short-lived children, which php() must not find. */
     public function work(): void
     {
-        if (!$this->redis && $this->way !== Way::Memory) {
+        if (!$this->consumersAtWork) {
             $backlog = $this->count();
             pogo_queue_resume('default');
             $this->project->await('a message is handled', fn () => $this->count() < $backlog);
@@ -83,8 +86,7 @@ final class Deployment
             $consumer = $this->project->start(self::PHP . ' bin/console messenger:consume async', $env);
             $this->consumers[] = $consumer->getPid();
         }
-        $consumers = fn () => $this->redis?->xInfo('CONSUMERS', 'messages', 'symfony') ?? $this->filesOfAcks();
-        $this->project->await('all work', fn () => count($consumers()) === $this->workers);
+        $this->project->await('all work', fn () => count(($this->consumersAtWork)()) === $this->workers);
     }
 
     public function server(): Processes
@@ -100,17 +102,9 @@ final class Deployment
     /** The messages that are not handled yet. */
     public function count(): int
     {
-        if ($this->way === Way::Memory) {
-            clearstatcache();
+        clearstatcache();
 
-            return PHP_INT_MAX - array_sum(array_map(filesize(...), $this->filesOfAcks()));
-        }
-        if ($this->redis) {
-            return $this->redis->xLen('messages');
-        }
-        $queue = json_decode(pogo_queue_status('default'))->queues[0];
-
-        return $queue->pending + $queue->reserved + $queue->delayed;
+        return ($this->count)();
     }
 
     public function close(): void
@@ -119,10 +113,12 @@ final class Deployment
         $this->project->run('rm -rf .pogod appendonlydir dump.rdb var/acks-*');
     }
 
-    /** @return list<string> one for each consumer of EndlessTransport */
-    private function filesOfAcks(): array
+    /** Each consumer of EndlessTransport has a file, whose size is its acks. */
+    private function startInMemory(): void
     {
-        return glob("{$this->project->dir}/var/acks-*");
+        $this->dsn = 'endless://default?';
+        $this->consumersAtWork = $files = fn () => glob("{$this->project->dir}/var/acks-*");
+        $this->count = fn () => PHP_INT_MAX - array_sum(array_map(filesize(...), $files()));
     }
 
     private function startRedis(Way $way): void
@@ -136,6 +132,8 @@ final class Deployment
         $this->dsn = "redis://$socket?stream=messages";
         $this->redis = new Redis();
         $this->redis->connect($socket);
+        $this->consumersAtWork = fn () => $this->redis->xInfo('CONSUMERS', 'messages', 'symfony');
+        $this->count = fn () => $this->redis->xLen('messages');
     }
 
     private function startNode(Way $way): void
@@ -149,5 +147,10 @@ final class Deployment
 
         $this->server = (new Server($this->project))->start()->connect()->process->getPid();
         throw_unless(json_decode($answer = pogo_queue_pause('default'))->ok, $answer);
+        $this->count = function (): int {
+            $queue = json_decode(pogo_queue_status('default'))->queues[0];
+
+            return $queue->pending + $queue->reserved + $queue->delayed;
+        };
     }
 }
