@@ -35,7 +35,7 @@ func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
 	c := newOddCluster(t, 1, func(n *harness.Node) {
 		n.PHP = "[notices]\nwebhook_url = 'http://127.0.0.1:9000/'\nover_after = '400ms'\n"
 	})
-	heard := hearNotices(c)
+	webhook := c.HearNotices()
 	odd, sound := c.Nodes[0], c.Nodes[1]
 	makeLeader(c, 0)
 	requireAllAgree(sound)
@@ -62,9 +62,7 @@ func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
 	if said, err := sound.Try("doctor"); err == nil || !strings.Contains(said, problem) {
 		t.Errorf("pogod doctor: %v\n%s", err, said)
 	}
-	harness.Eventually(t, "a notice is posted", func() bool {
-		return slices.ContainsFunc(heard(), func(n heardNotice) bool { return n.Kind == "state_differs" && n.Subject == "n0" })
-	})
+	webhook.Await(t, "state_differs", "n0", "open")
 
 	kept := awaitRepair(odd)
 	c.Whole()
@@ -112,12 +110,13 @@ func TestWithoutAMajorityTheOperatorDecides(t *testing.T) {
 		found := statusOf(right).Comparison
 		return found.Differences >= 2 && verdicts(&found)["undecided"] == 3
 	})
+	var line string
 	for i, n := range c.Nodes {
 		doc := statusOf(n)
 		if len(doc.Storage.Kept) > 0 || !strings.Contains(strings.Join(doc.Notes, "\n"), "--trust") {
 			t.Errorf("node %d has kept %v, and says %q", i, doc.Storage.Kept, doc.Notes)
 		}
-		n.AwaitVerdict("state_differs", api.Broken)
+		line = n.AwaitVerdict("state_differs", api.Broken)
 	}
 
 	if said := right.Refused("cluster", "compare", "--trust", "n7"); !strings.Contains(said, "0 voters") {
@@ -138,6 +137,7 @@ func TestWithoutAMajorityTheOperatorDecides(t *testing.T) {
 		if got := payloadsOn(n); !slices.Equal(got, []string{"odd"}) {
 			t.Errorf("node %d has %q", i, got)
 		}
+		n.AwaitCleared("state_differs", line)
 	}
 	if kept := statusOf(right).Storage.Kept; len(kept) > 0 {
 		t.Errorf("the trusted node has replaced its file: %v", kept)

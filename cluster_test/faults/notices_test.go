@@ -1,12 +1,7 @@
 package faults_test
 
 import (
-	"encoding/json"
-	"net"
-	"net/http"
-	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"pogod/cluster_test/harness"
@@ -21,7 +16,7 @@ func TestNoticesOutliveTheLeader(t *testing.T) {
 			"queue_waits = { stalled = '200ms' }\nover_after = '400ms'\n"
 	})
 
-	all := hearNotices(c)
+	webhook := c.HearNotices()
 	posted := func(n *harness.Node, notices int, open string) {
 		t.Helper()
 		harness.Eventually(t, "the notices are posted, and "+open, func() bool {
@@ -42,44 +37,11 @@ func TestNoticesOutliveTheLeader(t *testing.T) {
 	survivor.Insist("queue", "pause", "stalled")
 	posted(survivor, 2, `"open":[]`)
 
-	heard := all()
-	if len(heard) == 0 || !slices.Equal(heard,
-		[]heardNotice{{heard[0].ID, "wait", "stalled", "open"}, {heard[0].ID, "wait", "stalled", "over"}}) {
+	webhook.Await(t, "wait", "stalled", "open", "over")
+	if heard := webhook.Heard(); len(heard) != 2 || heard[0].ID != heard[1].ID {
 		t.Error(heard)
 	}
 	if log := string(harness.ReadFile(t, survivor.LogPath())); strings.Contains(log, "hush") {
 		t.Error(log)
-	}
-}
-
-type heardNotice struct{ ID, Kind, Subject, State string }
-
-// hearNotices listens at port 9000 of every node, and returns a function that lists what was posted there.
-func hearNotices(c *harness.Cluster) func() []heardNotice {
-	var mu sync.Mutex
-	var heard []heardNotice
-	receiver := &http.Server{Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		mu.Lock()
-		defer mu.Unlock()
-		var n heardNotice
-		if json.NewDecoder(r.Body).Decode(&n) == nil && !slices.Contains(heard, n) { // a post may be repeated
-			heard = append(heard, n)
-		}
-	})}
-	c.T.Cleanup(func() { receiver.Close() })
-	for _, n := range c.Nodes {
-		harness.Check(c.T, n.Within(func() error {
-			ln, err := net.Listen("tcp", "127.0.0.1:9000")
-			if err == nil {
-				go func() { _ = receiver.Serve(ln) }() // ended by Close
-			}
-			return err
-		}))
-	}
-
-	return func() []heardNotice {
-		mu.Lock()
-		defer mu.Unlock()
-		return slices.Clone(heard)
 	}
 }

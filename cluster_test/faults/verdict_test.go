@@ -3,14 +3,12 @@ package faults_test
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -26,22 +24,14 @@ type judged struct {
 	*harness.Cluster
 	flag string // a file without which the schedule, the daemon and the supervised command fail
 
-	mu    sync.Mutex
-	heard []heardNotice
+	webhook harness.Webhook
 }
 
 // newJudged adds more to [notices]. Each node then goes through prepare.
 func newJudged(t *testing.T, more string, prepare ...func(*harness.Node)) *judged {
 	j := &judged{flag: filepath.Join(t.TempDir(), "well")}
 	harness.WriteFile(t, j.flag, nil)
-	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		j.mu.Lock()
-		defer j.mu.Unlock()
-		var n heardNotice
-		if json.NewDecoder(r.Body).Decode(&n) == nil && !slices.Contains(j.heard, n) { // a post may be repeated
-			j.heard = append(j.heard, n)
-		}
-	}))
+	receiver := httptest.NewServer(&j.webhook)
 	t.Cleanup(receiver.Close)
 
 	j.Cluster = harness.NewLoopbackCluster(t, harness.Build(t, ""), func(n *harness.Node) {
@@ -57,9 +47,7 @@ func newJudged(t *testing.T, more string, prepare ...func(*harness.Node)) *judge
 
 // notices returns each as "state kind".
 func (j *judged) notices() []string {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	return lists.Map(j.heard, func(n heardNotice) string { return n.State + " " + n.Kind })
+	return lists.Map(j.webhook.Heard(), func(n harness.Notice) string { return n.State + " " + n.Kind })
 }
 
 func (j *judged) awaitNotices(want []string) {
@@ -209,6 +197,10 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 				n.Run("queue", "push", "slow", "x")
 			},
 			func() { n.Run("queue", "clear", "slow", "--yes") },
+		},
+		{
+			"queue_paused", api.Hint, false,
+			func() { n.Run("queue", "pause", "mail") }, func() { n.Run("queue", "resume", "mail") },
 		},
 		{"failed_jobs", api.Warning, false, fail, func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") }},
 		{

@@ -66,6 +66,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 			other.Up()
 		}
 	}
+	stranger := (&harness.Cluster{T: t}).Add(harness.Build(t, ""), 0, nil)
 	running := n.Bin
 	var stop func()
 
@@ -93,6 +94,11 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 			restartOther("app secret", "another"), restartOther("another", "app secret"),
 		},
 		{
+			"cluster_split", api.Warning, false,
+			func() { n.Stop(); n.Cluster = fmt.Sprintf("join = [%q]\n", stranger.Addr); n.Up() }, stranger.Kill,
+		},
+		{"pages_uncounted", api.Hint, false, other.Kill, func() { other.Start(); j.Whole() }},
+		{
 			"store_full", api.Warning, false,
 			func() {
 				value := strings.Repeat("x", kv.MaxValue)
@@ -109,7 +115,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 					_ = other.Freeze()
 					time.Sleep(time.Second)
 					_ = other.Cmd.Process.Signal(syscall.SIGCONT)
-					time.Sleep(50 * time.Millisecond)
+					time.Sleep(700 * time.Millisecond) // the next overview, a second later, then ends during a freeze
 				})
 			},
 			func() { stop() },
@@ -141,6 +147,8 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 		}
 	}
 
+	n.Run("queue", "push", harness.QueueNow, "x") // three hours ago
+
 	j.meet(n, []verdictCase{
 		{
 			"schedule_uncomputable", api.Warning, false,
@@ -153,6 +161,10 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 		{
 			"schedule_missed", api.Warning, true,
 			func() { skewAll(0) }, func() { n.Run("cron", "backfill", "hourly", "--missed") },
+		},
+		{
+			"queue_paused", api.Warning, false,
+			func() { n.Run("queue", "pause", harness.QueueNow) }, func() { n.Run("queue", "resume", harness.QueueNow) },
 		},
 		{
 			"time_ahead", api.Warning, false,
@@ -193,6 +205,82 @@ func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
 		},
 		func() { stop(); disk.Heal() },
 	}})
+}
+
+// Doctor checks the machine itself, also where no node runs. Of what it warns of, the node makes a hint.
+func TestAFindingAboutTheMachineIsAHint(t *testing.T) {
+	t.Parallel()
+	included := filepath.Join(t.TempDir(), "pogod.toml")
+	harness.WriteFile(t, included, nil)
+	j := newJudged(t, endsSoon, func(n *harness.Node) { n.Settings += fmt.Sprintf("include = %q\n", included) })
+	n := j.Nodes[1]
+	include := func(text string, warnings int) func() {
+		return func() {
+			harness.WriteFile(t, included, []byte(text))
+			n.Run("config", "reload")
+			found, _ := harness.Doctor(t, n.Command("doctor"))
+			if strings.Count(found, "warning: configuration: ") != warnings {
+				t.Errorf("doctor should warn %d times:\n%s", warnings, found)
+			}
+		}
+	}
+
+	j.meet(n, []verdictCase{{
+		api.OfMachine + " configuration", api.Hint, false,
+		include("[cluster]\ncompare_every = '1m'\n", 1), include("", 0),
+	}})
+	j.awaitNotices(nil)
+}
+
+// A hint, and with it the incident, outlasts the repair by a minute.
+func TestADifferingStateHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	odd := oddReplica
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		n.Bin, n.Env = harness.Build(t, "seeded"), []string{odd}
+		odd = bugEnv + "="
+	})
+	n := j.Nodes[1]
+
+	n.Run("queue", "push", harness.QueueNow, "odd")
+	if said, err := n.Try("cluster", "compare"); err == nil {
+		t.Fatal(said)
+	}
+	line := n.AwaitVerdict("state_differs", api.Broken)
+	j.awaitNotices([]string{"open state_differs"})
+
+	kept := awaitRepair(j.Nodes[0])
+	j.Whole()
+	requireAllAgree(n)
+	n.AwaitCleared("state_differs", line)
+	j.meet(n, []verdictCase{
+		{"data_file_kept_elsewhere", api.Warning, false, func() {}, func() { harness.Check(t, os.RemoveAll(kept)) }},
+	})
+	j.awaitNotices([]string{"open state_differs", "over state_differs"})
+}
+
+// Only the node that was restored knows what the restore has paused.
+func TestARestoredClusterHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	old, _, file := backUpOneJob(t)
+	old.Kill()
+	isFirst := true
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		if isFirst {
+			harness.Check(t, n.Configure())
+			n.Run("restore", file)
+		}
+		isFirst = false
+	})
+	restored, other := j.Nodes[0], j.Nodes[1]
+
+	own := restored.AwaitVerdict("restore_paused", api.Warning)
+	told := other.AwaitVerdict("elsewhere restore_paused", api.Warning)
+	other.Run("queue", "resume", "--all")
+	other.Run("cron", "resume", "--all")
+	restored.AwaitCleared("restore_paused", own)
+	other.AwaitCleared("elsewhere restore_paused", told)
+	j.awaitNotices(nil)
 }
 
 func TestAVoterWithACredentialHasOneVerdict(t *testing.T) {

@@ -98,6 +98,7 @@ func TestVersionsSideBySide(t *testing.T) {
 	}
 
 	var l *harness.Loader
+	var heldBack string
 	probes := []string{"probed with a command of a newer level", "probed with a field of a newer level"}
 	for i, n := range c.Nodes {
 		newer := func() {
@@ -131,7 +132,7 @@ func TestVersionsSideBySide(t *testing.T) {
 		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/readyz"))), held) {
 			t.Errorf("node %d does not say that something is held back", i)
 		}
-		n.AwaitVerdict("feature_level", api.Warning)
+		heldBack = n.AwaitVerdict("feature_level", api.Warning)
 
 		// Under the changed rule, the newer nodes would number this job differently.
 		pushProbe(n)
@@ -144,6 +145,7 @@ func TestVersionsSideBySide(t *testing.T) {
 				return levelOf(n) == nextLevel && logs(n, probed, "done=true")
 			})
 		}
+		n.AwaitCleared("feature_level", heldBack)
 		known := fmt.Sprint(`"known_level":`, nextLevel)
 		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/status"))), known) {
 			t.Errorf("node %d does not tell what it knows", i)

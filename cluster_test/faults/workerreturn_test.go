@@ -42,7 +42,7 @@ func TestRemovedWorkerNodeReturnsWithoutItsDataFile(t *testing.T) {
 	t.Parallel()
 	c, voters, w := withWorkerNode(t, "3s")
 	w.Kill()
-	harness.Check(c.T, os.Remove(w.Dir + "/state.db"))
+	harness.Check(c.T, os.Remove(w.Dir+"/state.db"))
 	voters.Whole()
 	w.Start()
 	w.Serving()
@@ -96,10 +96,16 @@ func keepsTheOnlyCopy(t *testing.T, former string) {
 	w.Start()
 	w.Logged(t, "has data that its cluster may lack") // after it has joined anew
 	w.Serving()
-	w.AwaitVerdict("copies_kept", api.Warning)
-	if kept, _ := filepath.Glob(w.Dir + "/left-*/state.db"); len(kept) == 0 {
+	line := w.AwaitVerdict("copies_kept", api.Warning)
+	kept, _ := filepath.Glob(w.Dir + "/left-*/state.db")
+	if len(kept) == 0 {
 		t.Errorf("it has deleted the only copy, and has %d of 10 jobs", w.Figures(harness.QueueLater).Pending)
 	}
+
+	for _, file := range kept {
+		harness.Check(t, os.RemoveAll(filepath.Dir(file)))
+	}
+	w.AwaitCleared("copies_kept", line)
 }
 
 // TestNewWorkerNodeRevivesNoSchedule starts one from the former file, as an autoscaler does during a deployment.
@@ -179,7 +185,7 @@ func TestOldCopyOfAWorkerNodeRejoinsWhileItWaitsForData(t *testing.T) {
 
 	copied(t, w.Home+"/kept", w.Dir)
 	w.Run("cluster", "moved")
-	harness.Check(c.T, os.Remove(w.Dir + "/state.db"))
+	harness.Check(c.T, os.Remove(w.Dir+"/state.db"))
 	w.Start()
 	w.Logged(t, "restarts, to join as a new one")
 	w.Serving()

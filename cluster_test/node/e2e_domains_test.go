@@ -31,6 +31,8 @@ type shop struct {
 	*harness.Cluster
 	ca       *harness.Pebble
 	app      string
+	notices  string       // that table of their configuration
+	refuses  atomic.Bool  // no challenge passes
 	answered atomic.Int64 // requests for a challenge that all nodes have answered alike
 }
 
@@ -48,7 +50,8 @@ func newShop(t *testing.T, nodes, seconds int) *shop {
 
 func (s *shop) settings(domains string) string {
 	return fmt.Sprintf("[php]\napp = %q\n[web]\nprocesses = 1\ndomains = [%s]\n%s"+
-		"[[websocket.app]]\nid = 'shop'\nkey = 'key'\nsecret = 'secret'\n", s.app, domains, s.ca.Settings())
+		"[[websocket.app]]\nid = 'shop'\nkey = 'key'\nsecret = 'secret'\n", s.app, domains, s.ca.Settings()) +
+		s.notices
 }
 
 // startThree forms a cluster of three without domains, and restarts its nodes with these.
@@ -74,6 +77,9 @@ func (s *shop) reload(domains string) {
 
 // askAll stands where a load balancer would. A challenge passes only if every node answers it.
 func (s *shop) askAll(w http.ResponseWriter, r *http.Request) {
+	if s.refuses.Load() {
+		return
+	}
 	proof := ""
 	for i, node := range s.LAN.Addrs[:len(s.LAN.Addrs)-1] {
 		res, body, err := s.ca.Get(node+":80", "http://"+r.Host+r.URL.Path, nil)
@@ -181,6 +187,32 @@ func (s *shop) servesWithoutAuthority() {
 		!strings.Contains(said, ":443 is in use, by the running node") {
 		s.T.Errorf("the doctor says:\n%s", said)
 	}
+}
+
+// One node lacks the domain, as during a deployment. So it knows only of the failure, which the others explain.
+func TestAFailedOrderHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, 3, 3600)
+	s.notices = "[notices]\nwebhook_url = 'http://127.0.0.1:9000/'\nover_after = '400ms'\n"
+	webhook := s.HearNotices()
+	s.refuses.Store(true)
+	s.startThree("'shop.test'")
+	n, other := s.Nodes[0], s.Nodes[1]
+	other.Kill()
+	other.PHP = s.settings("'other.test'")
+	other.Start()
+	s.Whole()
+
+	own := n.AwaitVerdict("domain_certificate shop.test", api.Warning)
+	failed := other.AwaitVerdict("certificate_failed shop.test", api.Warning)
+	webhook.Await(t, "certificate_failed", shopDomain, "open")
+
+	s.refuses.Store(false)
+	s.reload("'shop.test'")
+	n.Run("certificate", "replace", shopDomain) // it ends the pause after a failure
+	n.AwaitCleared("domain_certificate shop.test", own)
+	other.AwaitCleared("certificate_failed shop.test", failed)
+	webhook.Await(t, "certificate_failed", shopDomain, "open", "over")
 }
 
 // A follower takes the request, and the leader changes while it is carried out.
