@@ -207,27 +207,22 @@ func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
 	}})
 }
 
-// Doctor checks the machine itself, also where no node runs. Of what it warns of, the node makes a hint.
-func TestAFindingAboutTheMachineIsAHint(t *testing.T) {
+// Doctor makes this check itself, also where no node runs.
+func TestAKeyWithoutEffectHasOneVerdict(t *testing.T) {
 	t.Parallel()
 	included := filepath.Join(t.TempDir(), "pogod.toml")
 	harness.WriteFile(t, included, nil)
 	j := newJudged(t, endsSoon, func(n *harness.Node) { n.Settings += fmt.Sprintf("include = %q\n", included) })
 	n := j.Nodes[1]
-	include := func(text string, warnings int) func() {
+	include := func(text string) func() {
 		return func() {
 			harness.WriteFile(t, included, []byte(text))
 			n.Run("config", "reload")
-			found, _ := harness.Doctor(t, n.Command("doctor"))
-			if strings.Count(found, "warning: configuration: ") != warnings {
-				t.Errorf("doctor should warn %d times:\n%s", warnings, found)
-			}
 		}
 	}
 
 	j.meet(n, []verdictCase{{
-		api.OfMachine + " configuration", api.Hint, false,
-		include("[cluster]\ncompare_every = '1m'\n", 1), include("", 0),
+		api.OfMachine + " configuration", api.Warning, false, include("[cluster]\ncompare_every = '1m'\n"), include(""),
 	}})
 	j.awaitNotices(nil)
 }

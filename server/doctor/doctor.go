@@ -13,6 +13,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"pogod/server/api"
 	"pogod/server/config"
@@ -85,12 +86,25 @@ func Examine(ctx context.Context, o Options) []api.Finding {
 
 // Self makes the checks of the machine that a running node can make often. It writes, binds, starts and asks nothing.
 func Self(cfg *config.Config) []api.Finding {
+	p := checkNode(cfg)
+	p.machine()
+	return p.all
+}
+
+// OfNode is the part of Self that belongs among a node's problems. It leaves out the user, the limits and NTP: those
+// are often not the operator's to choose, and would hide what has just gone wrong.
+func OfNode(cfg *config.Config) []api.Finding {
+	p := checkNode(cfg)
+	p.clockIsSet(time.Now())
+	return p.all
+}
+
+func checkNode(cfg *config.Config) *checker {
 	p := &checker{cfg: cfg, node: os.Getpid(), hasProblems: true}
 	p.inert()
 	p.dataDirectory()
 	p.space()
-	p.machine()
-	return p.all
+	return p
 }
 
 func (p *checker) add(level api.Level, check, advice, text string) {

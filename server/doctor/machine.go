@@ -45,11 +45,17 @@ func (p *checker) hasOwnUser() bool {
 	return p.cfg != nil && unix.Stat(p.cfg.Node.DataDir, &st) == nil && st.Uid != 0
 }
 
+func (p *checker) clockIsSet(now time.Time) bool {
+	if now.Before(built) {
+		p.problem("clock", "set the clock, and synchronize it with NTP",
+			"the clock says %s: delayed jobs and time-outs depend on it", now.Format(time.DateTime))
+	}
+	return !now.Before(built)
+}
+
 func (p *checker) clock(now time.Time) {
 	const check = "clock"
-	if now.Before(built) {
-		p.problem(check, "set the clock, and synchronize it with NTP",
-			"it says %s: delayed jobs and time-outs depend on it", now.Format(time.DateTime))
+	if !p.clockIsSet(now) {
 		return
 	}
 

@@ -5,6 +5,8 @@ import (
 	"io"
 	"time"
 
+	"pogod/server/doctor"
+
 	"pogod/cron"
 	"pogod/cron/scheduled"
 	"pogod/internal/clock"
@@ -134,7 +136,8 @@ func (n *node) subjects(views *call.Views, times *processes.Times, demand *worke
 				Tasks:     tasks,
 			}.Of,
 			Reconfigure: n.reloader.Reconfigure, RestartFor: n.current.RestartFor, Definitions: n.differences,
-			Replaced: n.build.Programs.Replaced, Misfit: n.misfit, Machine: n.checkMachine,
+			Replaced: n.build.Programs.Replaced, Misfit: n.misfit,
+			Machine: func() []api.Finding { return doctor.OfNode(n.current.Config()) },
 		}),
 		bench.New(bench.Config{
 			Keeper: keeper, Sweep: keeper.Sweep, Nodes: peers.Nodes, Syncs: n.group.Syncs, StartedAt: n.started,

@@ -35,13 +35,12 @@ func (s *subject) problems() (all []subjects.Problem) {
 	if s.Misfit != "" {
 		all = append(all, subjects.Problem{Kind: misfit, Text: s.Misfit})
 	}
-	return append(all, s.hints.Get()...)
+	return append(all, s.ofMachine.Get()...)
 }
 
 // machineEvery is how often the machine is checked.
 const machineEvery = 10 * time.Second
 
-// checkMachine makes hints of warnings, because those last, and must not hide what has just gone wrong.
 func (s *subject) checkMachine() {
 	if time.Since(s.probed) < machineEvery {
 		return
@@ -50,14 +49,12 @@ func (s *subject) checkMachine() {
 
 	var all []subjects.Problem
 	for _, f := range s.Machine() {
-		if f.Level == api.Warning {
-			f.Level = api.Hint
-		}
 		if f.Level != api.OK {
 			all = append(all, subjects.Problem{
-				Kind: machine, Name: f.Check, Level: f.Level, Text: f.Check + ": " + f.Text, Advice: f.Advice,
+				Kind: machine, Name: f.Check, Level: f.Level, Text: f.Text, Advice: f.Advice,
+				Public: `"pogod doctor" has a finding about the ` + f.Check,
 			})
 		}
 	}
-	s.hints.Set(all)
+	s.ofMachine.Set(all)
 }

@@ -19,7 +19,7 @@ type Config struct {
 	Definitions Definitions
 	Replaced    func() []string      // the programs on the disk that are not those that run
 	Misfit      string               // what [cluster] asks for that this node is not; "": nothing
-	Machine     func() []api.Finding // see doctor.Self
+	Machine     func() []api.Finding // see doctor.OfNode
 }
 
 // Definitions compares the queues in force with this node's file. *definitions.Differences implements it.
@@ -30,8 +30,8 @@ type Definitions interface {
 
 type subject struct {
 	Config
-	hints  subjects.Last[[]subjects.Problem]
-	probed time.Time
+	ofMachine subjects.Last[[]subjects.Problem]
+	probed    time.Time
 }
 
 // New returns the subject.
