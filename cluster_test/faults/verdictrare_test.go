@@ -24,13 +24,6 @@ import (
 
 const endsSoon = "over_after = '400ms'\n"
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // repeat runs a step again and again, until stop has returned.
 func repeat(t *testing.T, step func()) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
@@ -62,7 +55,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 		n.Settings, hubs[n] = "", harness.FreeAddress(t) // in production mode
 		n.PHP += fmt.Sprintf("[websocket]\nlisten = %q\n%swebhook_url = %q\n", hubs[n], hubApp, receiver.URL)
 		own := filepath.Join(t.TempDir(), "pogod")
-		must(t, os.Link(n.Bin, own))
+		harness.Check(t, os.Link(n.Bin, own))
 		n.Bin = own
 	})
 	n, other := j.Nodes[0], j.Nodes[1]
@@ -73,6 +66,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 			other.Up()
 		}
 	}
+	stranger := (&harness.Cluster{T: t}).Add(harness.Build(t, ""), 0, nil)
 	running := n.Bin
 	var stop func()
 
@@ -80,18 +74,18 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 		{"no_backup", api.Warning, false, func() {}, func() { n.Run("backup", filepath.Join(t.TempDir(), "backup")) }},
 		{
 			"programs_replaced", api.Warning, false,
-			func() { n.Bin = running + ".old"; must(t, os.Rename(running, n.Bin)) },
-			func() { must(t, os.Rename(n.Bin, running)); n.Bin = running },
+			func() { n.Bin = running + ".old"; harness.Check(t, os.Rename(running, n.Bin)) },
+			func() { harness.Check(t, os.Rename(n.Bin, running)); n.Bin = running },
 		},
 		{
 			"webhooks_retried", api.Warning, false,
 			func() {
 				refuses.Store(true)
 				ws, _, err := websocket.DefaultDialer.Dial("ws://"+hubs[n]+"/app/app-key?protocol=7", nil)
-				must(t, err)
+				harness.Check(t, err)
 				t.Cleanup(func() { _ = ws.Close() })
 				subscribe := `{"event":"pusher:subscribe","data":{"channel":"a"}}`
-				must(t, ws.WriteMessage(websocket.TextMessage, []byte(subscribe)))
+				harness.Check(t, ws.WriteMessage(websocket.TextMessage, []byte(subscribe)))
 			},
 			func() { refuses.Store(false); n.Run("queue", "clear", config.WebhookQueue, "--yes") },
 		},
@@ -99,6 +93,11 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 			"apps_differ", api.Warning, false,
 			restartOther("app secret", "another"), restartOther("another", "app secret"),
 		},
+		{
+			"cluster_split", api.Warning, false,
+			func() { n.Stop(); n.Cluster = fmt.Sprintf("join = [%q]\n", stranger.Addr); n.Up() }, stranger.Kill,
+		},
+		{"pages_uncounted", api.Hint, false, other.Kill, func() { other.Start(); j.Whole() }},
 		{
 			"store_full", api.Warning, false,
 			func() {
@@ -116,7 +115,7 @@ func TestEachTroubleOfAClusterHasOneVerdict(t *testing.T) {
 					_ = other.Freeze()
 					time.Sleep(time.Second)
 					_ = other.Cmd.Process.Signal(syscall.SIGCONT)
-					time.Sleep(50 * time.Millisecond)
+					time.Sleep(700 * time.Millisecond) // the next overview, a second later, then ends during a freeze
 				})
 			},
 			func() { stop() },
@@ -148,6 +147,8 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 		}
 	}
 
+	n.Run("queue", "push", harness.QueueNow, "x") // three hours ago
+
 	j.meet(n, []verdictCase{
 		{
 			"schedule_uncomputable", api.Warning, false,
@@ -160,6 +161,10 @@ func TestEachTroubleOfTimeHasOneVerdict(t *testing.T) {
 		{
 			"schedule_missed", api.Warning, true,
 			func() { skewAll(0) }, func() { n.Run("cron", "backfill", "hourly", "--missed") },
+		},
+		{
+			"queue_paused", api.Warning, false,
+			func() { n.Run("queue", "pause", harness.QueueNow) }, func() { n.Run("queue", "resume", harness.QueueNow) },
 		},
 		{
 			"time_ahead", api.Warning, false,
@@ -200,6 +205,77 @@ func TestEachTroubleOfADiskHasOneVerdict(t *testing.T) {
 		},
 		func() { stop(); disk.Heal() },
 	}})
+}
+
+// Doctor makes this check itself, also where no node runs.
+func TestAKeyWithoutEffectHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	included := filepath.Join(t.TempDir(), "pogod.toml")
+	harness.WriteFile(t, included, nil)
+	j := newJudged(t, endsSoon, func(n *harness.Node) { n.Settings += fmt.Sprintf("include = %q\n", included) })
+	n := j.Nodes[1]
+	include := func(text string) func() {
+		return func() {
+			harness.WriteFile(t, included, []byte(text))
+			n.Run("config", "reload")
+		}
+	}
+
+	j.meet(n, []verdictCase{{
+		api.OfMachine + " configuration", api.Warning, false, include("[cluster]\ncompare_every = '1m'\n"), include(""),
+	}})
+	j.awaitNotices(nil)
+}
+
+// A hint, and with it the incident, outlasts the repair by a minute.
+func TestADifferingStateHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	odd := oddReplica
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		n.Bin, n.Env = harness.Build(t, "seeded"), []string{odd}
+		odd = bugEnv + "="
+	})
+	n := j.Nodes[1]
+
+	n.Run("queue", "push", harness.QueueNow, "odd")
+	if said, err := n.Try("cluster", "compare"); err == nil {
+		t.Fatal(said)
+	}
+	line := n.AwaitVerdict("state_differs", api.Broken)
+	j.awaitNotices([]string{"open state_differs"})
+
+	kept := awaitRepair(j.Nodes[0])
+	j.Whole()
+	requireAllAgree(n)
+	n.AwaitCleared("state_differs", line)
+	j.meet(n, []verdictCase{
+		{"data_file_kept_elsewhere", api.Warning, false, func() {}, func() { harness.Check(t, os.RemoveAll(kept)) }},
+	})
+	j.awaitNotices([]string{"open state_differs", "over state_differs"})
+}
+
+// Only the node that was restored knows what the restore has paused.
+func TestARestoredClusterHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	old, _, file := backUpOneJob(t)
+	old.Kill()
+	isFirst := true
+	j := newJudged(t, endsSoon, func(n *harness.Node) {
+		if isFirst {
+			harness.Check(t, n.Configure())
+			n.Run("restore", file)
+		}
+		isFirst = false
+	})
+	restored, other := j.Nodes[0], j.Nodes[1]
+
+	own := restored.AwaitVerdict("restore_paused", api.Warning)
+	told := other.AwaitVerdict("elsewhere restore_paused", api.Warning)
+	other.Run("queue", "resume", "--all")
+	other.Run("cron", "resume", "--all")
+	restored.AwaitCleared("restore_paused", own)
+	other.AwaitCleared("elsewhere restore_paused", told)
+	j.awaitNotices(nil)
 }
 
 func TestAVoterWithACredentialHasOneVerdict(t *testing.T) {
