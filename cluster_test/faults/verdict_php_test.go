@@ -108,8 +108,8 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 	reload := func() { n.Run("php", "reload") }
 
 	j.meet(n, []verdictCase{
-		{"pages_hang", api.Broken, false, hang(n), unset(n, "hang")},
-		{"elsewhere pages_hang", api.Broken, false, hang(other), unset(other, "hang")},
+		{"pages_hang", api.Broken, true, hang(n), unset(n, "hang")},
+		{"elsewhere pages_hang", api.Broken, true, hang(other), unset(other, "hang")},
 		{"pages_failed", api.Warning, false, fail(1), reload},
 		{"page_failures", api.Warning, true, fail(4), reload},
 		{"certificate_ends", api.Warning, false, issue(10 * time.Minute), issue(1000 * time.Hour)},
@@ -117,8 +117,8 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 			"reload_failed", api.Warning, false,
 			func() { set(n, "w"); n.Refused("php", "reload") }, func() { unset(n, "w")(); reload() },
 		},
-		{"worker_script", api.Broken, false, restartBrokenBy("w"), unset(n, "w")},
-		{"pool_script", api.Broken, false, restartBrokenBy("p"), unset(n, "p")},
+		{"worker_script", api.Broken, true, restartBrokenBy("w"), unset(n, "w")},
+		{"pool_script", api.Broken, true, restartBrokenBy("p"), unset(n, "p")},
 		{
 			"host_held", api.Warning, false,
 			func() {

@@ -70,12 +70,13 @@ func (j *judged) meet(n *harness.Node, all []verdictCase) (posted []string) {
 		j.T.Log(c.kind)
 		earlier := len(j.notices())
 		var want []string
+		kind := strings.TrimPrefix(c.kind, "elsewhere ") // of its notice
 		hears := func(state string) {
 			if c.isPosted {
-				want = append(want, state+" "+c.kind)
+				want = append(want, state+" "+kind)
 			}
 			harness.Until(j.T, func() bool {
-				isOther := func(notice string) bool { return !strings.HasSuffix(notice, " "+c.kind) }
+				isOther := func(notice string) bool { return !strings.HasSuffix(notice, " "+kind) }
 				return slices.Equal(slices.DeleteFunc(j.notices()[earlier:], isOther), want)
 			}, func() string { return fmt.Sprintf("the webhook has %q, want %q", j.notices(), want) })
 		}
@@ -170,7 +171,7 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	mend := func() { harness.WriteFile(t, j.flag, nil) }
 	reload := reloading(n)
 	other := j.Nodes[j.Leader()]
-	reloadOther := reloading(other)
+	reloadOther, reloadThird := reloading(other), reloading(j.Nodes[(j.Leader()+2)%3])
 	task := func(outcome string) func() {
 		return func() {
 			post(n, admintest.SchedulePath("job", "tasks"), fmt.Sprintf(`{"tasks":[{"key":"a","name":"a"}],`+
@@ -241,14 +242,14 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 			"daemon_failing", api.Broken, true,
 			reload("[notices]", "[[daemon]]\nname = 'd'\ncommand = 'exit 3'\n[notices]"), reload("", ""),
 		},
-		{"disk_low", api.Broken, false, reload("[node]", "[node]\nmin_free_bytes = 1099511627776"), reload("", "")},
+		{"disk_low", api.Broken, true, reload("[node]", "[node]\nmin_free_bytes = 1099511627776"), reload("", "")},
 		{
 			"restart_needed", api.Warning, false, reload("[node]", "[node]\nmemory_bytes = 1099511627776"),
 			reload("", ""),
 		},
 		{
-			"elsewhere disk_low", api.Broken, false,
-			reloadOther("[node]", "[node]\nmin_free_bytes = 1099511627776"), reloadOther("", ""),
+			"elsewhere disk_low", api.Broken, true,
+			reloadThird("[node]", "[node]\nmin_free_bytes = 1099511627776"), reloadThird("", ""),
 		},
 		{
 			"definitions_differ", api.Warning, false, reloadOther("[queue.mail]", "[queue.mail]\nmax_attempts = 7"),

@@ -225,7 +225,8 @@ components:
         kind:
           enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures,
             outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow,
-            worker_failing, member_down, member_behind, supervisor_silent]
+            worker_failing, member_down, member_behind, supervisor_silent, pages_hang, worker_script, pool_script,
+            disk_low]
 
     # Members that have no fixed type in Go.
     Signal: {properties: {value: {type: [object, array, string, number, boolean, 'null']}}}

@@ -79,6 +79,9 @@ func Examine(ctx context.Context, o Options) []api.Finding {
 		p.pages(ctx)
 		p.parent(ctx)
 		p.all = append(p.all, ofMemory(p.cfg, &p.status, p.HasPHP))
+	} else {
+		p.warn("node", `mend the configuration first, or ask a running node with "pogod status --admin ADDRESS"`,
+			"no node was asked for its problems, because only the configuration says where it is")
 	}
 	p.machine()
 	return p.all

@@ -73,6 +73,7 @@ func (n *node) connectStatus(all []subjects.Subject, views *call.Views) {
 		Queues: n.queue, Kinds: n.posted, Survey: problems.Survey, Leading: n.leader.Leading, Log: n.log,
 	})
 	problems.IsOpen = n.incidents.IsOpen
+	problems.Title = func() string { return (&api.Member{ID: n.members.ID, Name: n.members.Name()}).Title() }
 
 	n.status = &status.Document{
 		Node: n.identity(), Name: n.members.Name, Problems: problems, Budget: n.budget, Current: n.current.Config,

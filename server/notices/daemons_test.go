@@ -26,7 +26,7 @@ func TestAFailingWorkerIsOneIncidentUnderAllSupervisors(t *testing.T) {
 	w := newWorld(t)
 	w.workers = map[string][]string{"mail": {"a", "b"}}
 	begun := w.hears(minute, "open worker_failing mail")[0]
-	if begun.Text != "Worker “mail” keeps crashing under supervisor “a” and 1 other. The supervisor's output says why." {
+	if begun.Text != "Worker “mail” keeps crashing under supervisor “a”, “b”. The supervisor's output says why." {
 		t.Error(begun.Text)
 	}
 

@@ -43,6 +43,7 @@ func (w *world) restart() {
 	for range 2 {
 		problems := &status.Problems{
 			Subjects: w.subjects(), Ready: func() error { return nil }, Now: func() time.Time { return w.now },
+			Leaving: func() bool { return false }, Title: func() string { return "a" },
 		}
 		cfg := Config{
 			Queues: w.queues, Survey: problems.Survey, Leading: func() bool { return true },

@@ -1,13 +1,14 @@
 package status
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/server/api"
 	"pogod/server/subjects"
 )
@@ -32,7 +33,7 @@ type others struct {
 
 type answer struct {
 	at       time.Time
-	problems []api.HealthProblem
+	problems []told
 }
 
 // own returns the problems that only this node can find, without what may yet pass.
@@ -58,13 +59,12 @@ func (ps *Problems) AskOthers(ctx context.Context) {
 	fresh := ps.Others(ctx)
 	own = append(own, ps.current()...)
 
-	isOwnToo := func(p api.HealthProblem) bool {
-		return slices.ContainsFunc(own, func(o subjects.Problem) bool {
-			return o.Kind.Name == p.Kind && o.Name == p.Name && worstFirst[o.Level] <= worstFirst[p.Level]
-		})
-	}
 	for member, problems := range fresh {
-		ps.others.keep(member, answer{ps.Now(), slices.DeleteFunc(slices.Clone(problems), isOwnToo)})
+		ps.others.keep(member, answer{ps.Now(), lists.Map(problems, func(p api.HealthProblem) told {
+			return told{p, member, slices.ContainsFunc(own, func(o subjects.Problem) bool {
+				return o.Kind.Name == p.Kind && o.Name == p.Name && worstFirst[o.Level] <= worstFirst[p.Level]
+			})}
+		})})
 	}
 }
 
@@ -77,42 +77,47 @@ func (o *others) keep(member string, a answer) {
 	o.answers[member] = a
 }
 
-// problems lists those of the answers that still count.
-func (o *others) problems(now time.Time) []subjects.Problem {
+// all returns the problems of the answers that still count.
+func (o *others) all(now time.Time) (all []told) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	isVoid := func(_ string, a answer) bool { return len(a.problems) == 0 || now.Sub(a.at) >= toldFor }
 	maps.DeleteFunc(o.answers, isVoid)
-	return merge(o.answers)
+	for _, a := range o.answers {
+		all = append(all, a.problems...)
+	}
+	return all
 }
 
-// merge has each trouble once, by its full name, in the words of the member that has it worst.
-func merge(answers map[string]answer) (all []subjects.Problem) {
-	found, members := map[string]subjects.Problem{}, map[string][]string{}
-	for _, member := range slices.Sorted(maps.Keys(answers)) {
-		for _, p := range answers[member].problems {
-			name := fullName(p.Kind, p.Name)
-			if slices.Contains(members[name], member) { // its worst has come first
-				continue
-			}
-			if was, has := found[name]; has && worstFirst[was.Level] <= worstFirst[p.Level] {
-				members[name] = append(members[name], member)
-				continue
-			}
-			members[name] = slices.Insert(members[name], 0, member)
-			found[name] = subjects.Problem{
-				Kind: elsewhere, Name: name, Level: p.Level, Since: p.Since, Text: p.Text, Detail: p.Detail,
-				Stage:  subjects.Early, // only its own node logs it
-				Advice: "on that member, " + p.Finding().Advice,
-				Public: `another member has a problem: "pogod doctor" names it`,
+// problems lists the troubles that this node does not have itself.
+func (o *others) problems(now time.Time) (all []subjects.Problem) {
+	for _, t := range troubles(slices.DeleteFunc(o.all(now), func(p told) bool { return p.isOwnToo })) {
+		all = append(all, t.as(elsewhere, t.name(), subjects.Early)) // only its own node logs it
+	}
+	return all
+}
+
+// nameMembers adds to this node's own problems who else has them.
+func (o *others) nameMembers(own []subjects.Problem, now time.Time) {
+	for _, t := range troubles(slices.DeleteFunc(o.all(now), func(p told) bool { return !p.isOwnToo })) {
+		for i := range own {
+			if fullName(own[i].Kind.Name, own[i].Name) == t.name() {
+				own[i].Text += t.reporters()
 			}
 		}
 	}
+}
 
-	for _, name := range slices.Sorted(maps.Keys(found)) {
-		p := found[name]
-		p.Text = fmt.Sprintf("member %s says: %s", subjects.FirstOf(members[name]), p.Text)
-		all = append(all, p)
+// toPost returns the troubles of all members' own that cause notices: those of a posted kind, at the level "problem".
+func (ps *Problems) toPost() (all []subjects.Problem) {
+	own := lists.Map(ps.Own(), func(p api.HealthProblem) told { return told{p, ps.Title(), true} })
+	for _, t := range troubles(append(own, ps.others.all(ps.Now())...)) {
+		for _, s := range ps.Subjects {
+			i := slices.IndexFunc(s.Posted, func(k *subjects.Kind) bool { return k.Name == t[0].Kind })
+			if i >= 0 && t[0].Level == api.Broken {
+				all = append(all, t.as(s.Posted[i], cmp.Or(t[0].Name, t[0].About), subjects.Present))
+			}
+		}
 	}
 	return all
 }

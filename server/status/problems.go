@@ -20,6 +20,7 @@ type Problems struct {
 	Leaving  func() bool                  // the node has begun to stop
 	IsOpen   func(*subjects.Problem) bool // it has an open incident
 	Now      func() time.Time             // monotonic
+	Title    func() string                // of this node, as a member
 	// Others asks the other members for their Own, and returns the answers by their titles. It is nil on a single node.
 	Others func(context.Context) map[string][]api.HealthProblem
 
@@ -99,7 +100,8 @@ func (ps *Problems) Survey(ctx context.Context, r subjects.Round) ([]subjects.Pr
 		}
 	}
 	ps.AskOthers(ctx)
-	return ps.all(r.Now), nil
+	shared := slices.DeleteFunc(ps.all(r.Now), func(p subjects.Problem) bool { return !p.Kind.IsShared })
+	return append(shared, ps.toPost()...), nil
 }
 
 // current returns the problems that are not over.
@@ -110,7 +112,11 @@ func (ps *Problems) current() []subjects.Problem {
 }
 
 // List returns the problems that are shown, the worst first. It waits for nothing.
-func (ps *Problems) List() []subjects.Problem { return listed(ps.current()) }
+func (ps *Problems) List() []subjects.Problem {
+	all := listed(ps.current())
+	ps.others.nameMembers(all, ps.Now())
+	return all
+}
 
 var worstFirst = map[api.Level]int{api.Broken: -1, api.Hint: 1}
 

@@ -45,11 +45,13 @@ func newWorld(t *testing.T) *world {
 	all := []subjects.Subject{{
 		Problems: func() []subjects.Problem { return w.found },
 		Metrics:  func(s metrics.Sink, _ *api.Status) { s.Put(crumbs, 7) },
+		Posted:   []*subjects.Kind{toast},
 	}}
 	problems := &Problems{
 		Subjects: all, Ready: func() error { return w.notReady }, Leaving: func() bool { return false },
 		IsOpen: func(*subjects.Problem) bool { return w.isOpen }, Now: func() time.Time { return w.now },
 		Others: func(context.Context) map[string][]api.HealthProblem { return w.others },
+		Title:  func() string { return "ant" },
 	}
 	doc := &Document{
 		Name: func() string { return "ant" }, Problems: problems, Applied: func() uint64 { return 1 },
@@ -235,7 +237,7 @@ func TestTheProblemsOfOtherMembersAreListedOnce(t *testing.T) {
 	if got := w.get(api.GetOverview.Route, api.RoleRead); !strings.Contains(got, `"name":"toast a"`) {
 		t.Error(got)
 	}
-	w.lists("member “bee” and 1 other says: a burns", "b burns here too")
+	w.lists("member “bee” says: a burns (also reported by “cat”)", "b burns here too (also reported by “bee”, “cat”)")
 	if got := w.get(api.GetStatus.Route, 0); strings.Contains(got, "a burns") || !strings.Contains(got, "another") {
 		t.Error(got)
 	}
@@ -260,16 +262,38 @@ func TestTheWorstOfTheMembersCounts(t *testing.T) {
 	warm := []api.HealthProblem{{Kind: toast.Name, Level: api.Warning, Text: "it is warm"}}
 	burns := []api.HealthProblem{{Kind: toast.Name, Level: api.Broken, Text: "it burns"}}
 
-	both := []string{"member “bee” says: it burns", "it is warm here"}
+	both := []string{"member “bee” says: it burns", "it is warm here (also reported by “ant”)"}
 	ask(map[string][]api.HealthProblem{"ant": warm, "bee": burns}, both...)
 	ask(map[string][]api.HealthProblem{"ant": warm}, both...) // one answer is lost
-	ask(map[string][]api.HealthProblem{"ant": warm}, "it is warm here")
+	ask(map[string][]api.HealthProblem{"ant": warm}, both[1])
 
 	w.found = nil // it ends on all nodes, and the next answer is lost
 	ask(nil)
 
 	ask(map[string][]api.HealthProblem{"ant": append(warm, warm...), "bee": burns},
-		"member “bee” and 1 other says: it burns")
+		"member “bee” says: it burns (also reported by “ant”)")
+}
+
+func TestAMembersOwnProblemIsPostedOnceUnderItsKind(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.found = []subjects.Problem{
+		{Kind: toast, Name: "a", Level: api.Broken, Text: "a burns"}, {Kind: toast, Name: "b", Text: "b is warm"},
+	}
+	earlier := w.now.Add(-time.Hour)
+	w.others = map[string][]api.HealthProblem{
+		"bee": {{Kind: toast.Name, Name: "a", Level: api.Broken, Since: earlier, Text: "a is ash"}},
+	}
+
+	found, err := w.watch.Problems.Survey(t.Context(), subjects.Round{Now: w.now})
+	if err != nil || len(found) != 1 {
+		t.Fatal(found, err)
+	}
+	const want = "member “bee” says: a is ash (also reported by “ant”)"
+	if p := found[0]; p.Kind != toast || p.Name != "a" || p.Stage != subjects.Present || p.Text != want ||
+		!p.Since.Equal(earlier) {
+		t.Errorf("%+v", p)
+	}
 }
 
 func TestAnAnswerEndsByItsOwnAge(t *testing.T) {

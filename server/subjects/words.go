@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"pogod/internal/lists"
 )
 
 // Quoted marks a name in a text.
@@ -17,12 +19,14 @@ func Counted(n uint64, thing string) string {
 	return fmt.Sprintf("%d %ss", n, thing)
 }
 
-// FirstOf writes the first of some names, and how many others there are.
-func FirstOf(names []string) string {
-	if len(names) == 1 {
-		return Quoted(names[0])
+// Listed writes the first few of some names, and how many others there are.
+func Listed(names []string) string {
+	const most = 3
+	list := strings.Join(lists.Map(names[:min(len(names), most)], Quoted), ", ")
+	if len(names) > most {
+		list += " and " + Counted(uint64(len(names)-most), "other")
 	}
-	return Quoted(names[0]) + " and " + Counted(uint64(len(names)-1), "other")
+	return list
 }
 
 // Lasting writes a duration for people, such as "45s", "12m" or "3h5m".

@@ -12,7 +12,10 @@ import (
 )
 
 var (
-	low  = &subjects.Kind{Name: "disk_low", About: "disk", View: "cluster", Over: "there is space for pushes again"}
+	low = &subjects.Kind{
+		Name: "disk_low", About: "disk", View: "cluster", Over: "there is space for pushes again",
+		One: "the lack of space on a disk",
+	}
 	slow = &subjects.Kind{
 		Name: "disk_slow", About: "disk", View: "cluster", Over: "the disk of node {} is no longer slow",
 		IsShared: true,
@@ -34,9 +37,9 @@ func (d *subject) listKept() []string {
 
 func (d *subject) problems() (all []subjects.Problem) {
 	if err := d.Space.CheckSpace(); err != nil {
-		effect := "if this node were the leader, pushes would be refused"
+		effect := "free some space: if this node were the leader, pushes would be refused"
 		if d.Leading() {
-			effect = "pushes are refused as failed (5) until there is more space"
+			effect = "free some space: until then, pushes are refused as failed (5)"
 		}
 		all = append(all, subjects.Problem{Kind: low, Level: api.Broken, Text: err.Error(), Advice: effect})
 	}

@@ -44,6 +44,6 @@ func New(cfg Config) subjects.Subject {
 	d := &subject{Config: cfg}
 	return subjects.Subject{
 		Status: d.status, Report: d.report, Metrics: Metrics,
-		Problems: d.problems, Posted: []*subjects.Kind{slow}, Probe: func() { d.listKept() },
+		Problems: d.problems, Posted: []*subjects.Kind{slow, low}, Probe: func() { d.listKept() },
 	}
 }

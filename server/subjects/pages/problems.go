@@ -21,7 +21,9 @@ var (
 		Hides: someFail, IsShared: true,
 	}
 	uncounted = &subjects.Kind{Name: "pages_uncounted", View: "pages"}
-	hang      = &subjects.Kind{Name: "pages_hang", About: "pages", View: "pages", Over: "pages are answered again"}
+	hang      = &subjects.Kind{
+		Name: "pages_hang", About: "pages", View: "pages", Over: "pages are answered again", One: "the hanging pages",
+	}
 )
 
 const seeRoutes = `"pogod pages --since reload" shows the routes and their errors`

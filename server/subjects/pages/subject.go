@@ -52,7 +52,7 @@ func New(cfg Config) subjects.Subject {
 			return nil
 		},
 		Metrics:  cfg.putMetrics,
-		Problems: s.problems, Posted: []*subjects.Kind{manyFail}, Check: s.checkHang, Survey: s.survey,
+		Problems: s.problems, Posted: []*subjects.Kind{manyFail, hang}, Check: s.checkHang, Survey: s.survey,
 	}
 }
 

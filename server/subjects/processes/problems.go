@@ -20,8 +20,12 @@ var (
 	workerFails  = &subjects.Kind{
 		Name: "worker_script", About: "worker {}", View: "workers",
 		Over: "worker {} works again",
+		One:  "the failures of the script of worker {}", More: "failing scripts of more workers",
 	}
-	poolFails   = &subjects.Kind{Name: "pool_script", About: "pool {}", View: "workers", Patience: stalledAfter}
+	poolFails = &subjects.Kind{
+		Name: "pool_script", About: "pool {}", View: "workers", Patience: stalledAfter,
+		One: "the failures of the script of pool {}", More: "failing scripts of more pools",
+	}
 	held        = &subjects.Kind{Name: "host_held", About: "{}", View: "workers", Patience: time.Minute}
 	daemonFails = &subjects.Kind{
 		Name: "daemon_failing", View: "workers", IsShared: true,
@@ -113,7 +117,7 @@ func (ps *subject) ofDaemons() (all []subjects.Problem) {
 		all = append(all, subjects.Problem{
 			Kind: daemonFails, Name: name, Level: api.Broken, Detail: exits[name],
 			Text: fmt.Sprintf("daemon %s keeps failing on node %s", subjects.Quoted(name),
-				subjects.FirstOf(nodes[name])),
+				subjects.Listed(nodes[name])),
 			Advice: `there, "pogod status" and the log say why; the node keeps trying`,
 		})
 	}

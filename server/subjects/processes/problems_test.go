@@ -55,7 +55,7 @@ func TestAFailingDaemonIsOneProblemOnAllNodes(t *testing.T) {
 	ps.othersDaemons.Set(map[string][]string{"ssr": {"b"}})
 
 	got := ps.ofDaemons()
-	if len(got) != 1 || got[0].Text != "daemon “ssr” keeps failing on node “a” and 1 other" ||
+	if len(got) != 1 || got[0].Text != "daemon “ssr” keeps failing on node “a”, “b”" ||
 		got[0].Detail != "exit code 1" || got[0].Level != api.Broken {
 		t.Errorf("%+v", got)
 	}

@@ -60,7 +60,7 @@ func New(cfg Config) subjects.Subject {
 	ps := &subject{Config: cfg}
 	return subjects.Subject{
 		Handlers: ps.handlers, Status: ps.status, Report: ps.report, Metrics: putMetrics,
-		Problems: ps.problems, Posted: []*subjects.Kind{daemonFails}, Check: ps.findStalled,
+		Problems: ps.problems, Posted: []*subjects.Kind{daemonFails, workerFails, poolFails}, Check: ps.findStalled,
 		Survey: func(ctx context.Context, _ subjects.Round) error {
 			ps.othersDaemons.Set(cfg.OthersDaemons(ctx))
 			return nil

@@ -36,7 +36,7 @@ func ofFailing(under map[string][]string) (all []subjects.Problem) {
 		all = append(all, subjects.Problem{
 			Kind: failing, Name: name, Advice: "the supervisor's output says why",
 			Text: fmt.Sprintf("worker %s keeps crashing under supervisor %s",
-				subjects.Quoted(name), subjects.FirstOf(under[name])),
+				subjects.Quoted(name), subjects.Listed(under[name])),
 		})
 	}
 	return all
