@@ -34,7 +34,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 	sites := map[*harness.Node]string{}
 	j := newJudged(t, endsSoon+"page_failures = 4\nfailures_within = '10s'\n", func(n *harness.Node) {
 		app := filepath.Join(n.Home, "app")
-		must(t, os.MkdirAll(filepath.Join(app, "public"), 0o700))
+		harness.Check(t, os.MkdirAll(filepath.Join(app, "public"), 0o700))
 		for name, text := range troubledScripts {
 			harness.WriteFile(t, filepath.Join(app, name), []byte(text))
 		}
@@ -68,7 +68,7 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 
 	set := func(at *harness.Node, flag string) { harness.WriteFile(t, filepath.Join(at.Home, "app", flag), nil) }
 	unset := func(at *harness.Node, flag string) func() {
-		return func() { must(t, os.Remove(filepath.Join(at.Home, "app", flag))) }
+		return func() { harness.Check(t, os.Remove(filepath.Join(at.Home, "app", flag))) }
 	}
 	visit := func(at *harness.Node) {
 		if answer, err := http.Get("http://" + sites[at] + "/"); err == nil {
@@ -108,8 +108,8 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 	reload := func() { n.Run("php", "reload") }
 
 	j.meet(n, []verdictCase{
-		{"pages_hang", api.Broken, false, hang(n), unset(n, "hang")},
-		{"elsewhere pages_hang", api.Broken, false, hang(other), unset(other, "hang")},
+		{"pages_hang", api.Broken, true, hang(n), unset(n, "hang")},
+		{"elsewhere pages_hang", api.Broken, true, hang(other), unset(other, "hang")},
 		{"pages_failed", api.Warning, false, fail(1), reload},
 		{"page_failures", api.Warning, true, fail(4), reload},
 		{"certificate_ends", api.Warning, false, issue(10 * time.Minute), issue(1000 * time.Hour)},
@@ -117,8 +117,8 @@ func TestEachTroubleOfPHPHasOneVerdict(t *testing.T) {
 			"reload_failed", api.Warning, false,
 			func() { set(n, "w"); n.Refused("php", "reload") }, func() { unset(n, "w")(); reload() },
 		},
-		{"worker_script", api.Broken, false, restartBrokenBy("w"), unset(n, "w")},
-		{"pool_script", api.Broken, false, restartBrokenBy("p"), unset(n, "p")},
+		{"worker_script", api.Broken, true, restartBrokenBy("w"), unset(n, "w")},
+		{"pool_script", api.Broken, true, restartBrokenBy("p"), unset(n, "p")},
 		{
 			"host_held", api.Warning, false,
 			func() {

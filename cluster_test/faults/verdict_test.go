@@ -3,14 +3,12 @@ package faults_test
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -26,22 +24,14 @@ type judged struct {
 	*harness.Cluster
 	flag string // a file without which the schedule, the daemon and the supervised command fail
 
-	mu    sync.Mutex
-	heard []heardNotice
+	webhook harness.Webhook
 }
 
 // newJudged adds more to [notices]. Each node then goes through prepare.
 func newJudged(t *testing.T, more string, prepare ...func(*harness.Node)) *judged {
 	j := &judged{flag: filepath.Join(t.TempDir(), "well")}
 	harness.WriteFile(t, j.flag, nil)
-	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		j.mu.Lock()
-		defer j.mu.Unlock()
-		var n heardNotice
-		if json.NewDecoder(r.Body).Decode(&n) == nil && !slices.Contains(j.heard, n) { // a post may be repeated
-			j.heard = append(j.heard, n)
-		}
-	}))
+	receiver := httptest.NewServer(&j.webhook)
 	t.Cleanup(receiver.Close)
 
 	j.Cluster = harness.NewLoopbackCluster(t, harness.Build(t, ""), func(n *harness.Node) {
@@ -57,9 +47,7 @@ func newJudged(t *testing.T, more string, prepare ...func(*harness.Node)) *judge
 
 // notices returns each as "state kind".
 func (j *judged) notices() []string {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	return lists.Map(j.heard, func(n heardNotice) string { return n.State + " " + n.Kind })
+	return lists.Map(j.webhook.Heard(), func(n harness.Notice) string { return n.State + " " + n.Kind })
 }
 
 func (j *judged) awaitNotices(want []string) {
@@ -82,12 +70,13 @@ func (j *judged) meet(n *harness.Node, all []verdictCase) (posted []string) {
 		j.T.Log(c.kind)
 		earlier := len(j.notices())
 		var want []string
+		kind := strings.TrimPrefix(c.kind, "elsewhere ") // of its notice
 		hears := func(state string) {
 			if c.isPosted {
-				want = append(want, state+" "+c.kind)
+				want = append(want, state+" "+kind)
 			}
 			harness.Until(j.T, func() bool {
-				isOther := func(notice string) bool { return !strings.HasSuffix(notice, " "+c.kind) }
+				isOther := func(notice string) bool { return !strings.HasSuffix(notice, " "+kind) }
 				return slices.Equal(slices.DeleteFunc(j.notices()[earlier:], isOther), want)
 			}, func() string { return fmt.Sprintf("the webhook has %q, want %q", j.notices(), want) })
 		}
@@ -182,7 +171,7 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 	mend := func() { harness.WriteFile(t, j.flag, nil) }
 	reload := reloading(n)
 	other := j.Nodes[j.Leader()]
-	reloadOther := reloading(other)
+	reloadOther, reloadThird := reloading(other), reloading(j.Nodes[(j.Leader()+2)%3])
 	task := func(outcome string) func() {
 		return func() {
 			post(n, admintest.SchedulePath("job", "tasks"), fmt.Sprintf(`{"tasks":[{"key":"a","name":"a"}],`+
@@ -209,6 +198,10 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 				n.Run("queue", "push", "slow", "x")
 			},
 			func() { n.Run("queue", "clear", "slow", "--yes") },
+		},
+		{
+			"queue_paused", api.Hint, false,
+			func() { n.Run("queue", "pause", "mail") }, func() { n.Run("queue", "resume", "mail") },
 		},
 		{"failed_jobs", api.Warning, false, fail, func() { n.Ask("DELETE", api.PurgeFailed.At("mail"), "") }},
 		{
@@ -249,14 +242,14 @@ func TestEachTroubleHasOneVerdict(t *testing.T) {
 			"daemon_failing", api.Broken, true,
 			reload("[notices]", "[[daemon]]\nname = 'd'\ncommand = 'exit 3'\n[notices]"), reload("", ""),
 		},
-		{"disk_low", api.Broken, false, reload("[node]", "[node]\nmin_free_bytes = 1099511627776"), reload("", "")},
+		{"disk_low", api.Broken, true, reload("[node]", "[node]\nmin_free_bytes = 1099511627776"), reload("", "")},
 		{
 			"restart_needed", api.Warning, false, reload("[node]", "[node]\nmemory_bytes = 1099511627776"),
 			reload("", ""),
 		},
 		{
-			"elsewhere disk_low", api.Broken, false,
-			reloadOther("[node]", "[node]\nmin_free_bytes = 1099511627776"), reloadOther("", ""),
+			"elsewhere disk_low", api.Broken, true,
+			reloadThird("[node]", "[node]\nmin_free_bytes = 1099511627776"), reloadThird("", ""),
 		},
 		{
 			"definitions_differ", api.Warning, false, reloadOther("[queue.mail]", "[queue.mail]\nmax_attempts = 7"),

@@ -31,6 +31,8 @@ type shop struct {
 	*harness.Cluster
 	ca       *harness.Pebble
 	app      string
+	notices  string       // that table of their configuration
+	refuses  atomic.Bool  // no challenge passes
 	answered atomic.Int64 // requests for a challenge that all nodes have answered alike
 }
 
@@ -40,7 +42,7 @@ func newShop(t *testing.T, nodes, seconds int) *shop {
 	lan := harness.NewLAN(t, nodes+1)
 	s := &shop{Cluster: &harness.Cluster{T: t, LAN: lan}, app: t.TempDir()}
 	s.ca = harness.StartPebble(t, lan, seconds, s.askAll)
-	lan.Must(os.Mkdir(s.app+"/public", 0o700))
+	harness.Check(t, os.Mkdir(s.app+"/public", 0o700))
 	harness.WriteFile(t, s.app+"/public/index.php", []byte(harness.SchemePage))
 	harness.WriteFile(t, s.app+"/queue-worker.php", []byte(`<?php while (frankenphp_handle_request(fn () => 0));`))
 	return s
@@ -48,7 +50,8 @@ func newShop(t *testing.T, nodes, seconds int) *shop {
 
 func (s *shop) settings(domains string) string {
 	return fmt.Sprintf("[php]\napp = %q\n[web]\nprocesses = 1\ndomains = [%s]\n%s"+
-		"[[websocket.app]]\nid = 'shop'\nkey = 'key'\nsecret = 'secret'\n", s.app, domains, s.ca.Settings())
+		"[[websocket.app]]\nid = 'shop'\nkey = 'key'\nsecret = 'secret'\n", s.app, domains, s.ca.Settings()) +
+		s.notices
 }
 
 // startThree forms a cluster of three without domains, and restarts its nodes with these.
@@ -67,13 +70,16 @@ func (s *shop) startThree(domains string) {
 func (s *shop) reload(domains string) {
 	for _, n := range s.Nodes {
 		n.PHP = s.settings(domains)
-		s.LAN.Must(n.Configure())
+		harness.Check(s.T, n.Configure())
 		n.Run("config", "reload")
 	}
 }
 
 // askAll stands where a load balancer would. A challenge passes only if every node answers it.
 func (s *shop) askAll(w http.ResponseWriter, r *http.Request) {
+	if s.refuses.Load() {
+		return
+	}
 	proof := ""
 	for i, node := range s.LAN.Addrs[:len(s.LAN.Addrs)-1] {
 		res, body, err := s.ca.Get(node+":80", "http://"+r.Host+r.URL.Path, nil)
@@ -135,7 +141,7 @@ func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 		NetDial:         func(string, string) (net.Conn, error) { return s.ca.Dial(s.LAN.Addrs[1] + ":443") },
 	}
 	ws, _, err := dialer.Dial("wss://shop.test/app/key?protocol=7", nil)
-	s.LAN.Must(err)
+	harness.Check(s.T, err)
 	defer ws.Close()
 	hears(s.T, ws, "connection_established")
 
@@ -144,7 +150,7 @@ func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 		renewed := true
 		for i := range s.Nodes {
 			cert, err := s.ca.Page(i, shopDomain)
-			s.LAN.Must(err)
+			harness.Check(s.T, err)
 			renewed = renewed && cert.NotAfter.After(first.NotAfter)
 			requests++
 		}
@@ -163,7 +169,7 @@ func (s *shop) servesWithoutAuthority() {
 	// Without its files, the node takes the certificate from the replicated state.
 	n := s.Nodes[0]
 	n.Stop()
-	s.LAN.Must(os.RemoveAll(filepath.Join(n.Dir, "https")))
+	harness.Check(s.T, os.RemoveAll(filepath.Join(n.Dir, "https")))
 	n.Up()
 	s.ca.AwaitPage(0, shopDomain)
 	s.awaitStatus(0, failed)
@@ -181,6 +187,32 @@ func (s *shop) servesWithoutAuthority() {
 		!strings.Contains(said, ":443 is in use, by the running node") {
 		s.T.Errorf("the doctor says:\n%s", said)
 	}
+}
+
+// One node lacks the domain, as during a deployment. So it knows only of the failure, which the others explain.
+func TestAFailedOrderHasOneVerdict(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, 3, 3600)
+	s.notices = "[notices]\nwebhook_url = 'http://127.0.0.1:9000/'\nover_after = '400ms'\n"
+	webhook := s.HearNotices()
+	s.refuses.Store(true)
+	s.startThree("'shop.test'")
+	n, other := s.Nodes[0], s.Nodes[1]
+	other.Kill()
+	other.PHP = s.settings("'other.test'")
+	other.Start()
+	s.Whole()
+
+	own := n.AwaitVerdict("domain_certificate shop.test", api.Warning)
+	failed := other.AwaitVerdict("certificate_failed shop.test", api.Warning)
+	webhook.Await(t, "certificate_failed", shopDomain, "open")
+
+	s.refuses.Store(false)
+	s.reload("'shop.test'")
+	n.Run("certificate", "replace", shopDomain) // it ends the pause after a failure
+	n.AwaitCleared("domain_certificate shop.test", own)
+	other.AwaitCleared("certificate_failed shop.test", failed)
+	webhook.Await(t, "certificate_failed", shopDomain, "open", "over")
 }
 
 // A follower takes the request, and the leader changes while it is carried out.
@@ -284,7 +316,7 @@ func TestDomainsOnOneNode(t *testing.T) {
 
 	n.Run("backup", s.app+"/backup")
 	n.Stop()
-	s.LAN.Must(os.RemoveAll(n.Dir))
+	harness.Check(s.T, os.RemoveAll(n.Dir))
 	n.Run("restore", s.app+"/backup")
 	n.Up()
 	if !first.Equal(s.ca.AwaitPage(0, shopDomain)) || s.ca.Orders() != 1 {

@@ -1,14 +1,14 @@
 package status
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/server/api"
 	"pogod/server/subjects"
 )
@@ -29,26 +29,24 @@ const (
 type others struct {
 	mu      sync.Mutex        // guards answers
 	answers map[string]answer // by member
-
-	listed subjects.Last[listing]
 }
 
 type answer struct {
 	at       time.Time
-	problems []api.HealthProblem
+	problems []told
 }
 
-type listing struct {
-	at       time.Time
-	problems []subjects.Problem
-}
-
-// Own returns the problems that only this node can find, for the other members. It leaves out what may yet pass.
-func (ps *Problems) Own() []api.HealthProblem {
-	own := slices.DeleteFunc(distinct(ps.current()), func(p subjects.Problem) bool {
+// own returns the problems that only this node can find, without what may yet pass.
+func (ps *Problems) own() []subjects.Problem {
+	return slices.DeleteFunc(distinct(ps.current()), func(p subjects.Problem) bool {
 		mayPass := p.Stage != subjects.Present || p.Kind == notReady
 		return p.Kind.IsShared || isHint(p) || mayPass && (ps.Leaving() || ps.Now().Sub(p.Since) < passesWithin)
 	})
+}
+
+// Own is the answer for another member's AskOthers.
+func (ps *Problems) Own() []api.HealthProblem {
+	own := ps.own()
 	return docsOf(own[:min(len(own), mostTold)], false)
 }
 
@@ -61,71 +59,65 @@ func (ps *Problems) AskOthers(ctx context.Context) {
 	fresh := ps.Others(ctx)
 	own = append(own, ps.current()...)
 
-	isOwnToo := func(p api.HealthProblem) bool {
-		return slices.ContainsFunc(own, func(o subjects.Problem) bool {
-			return o.Kind.Name == p.Kind && o.Name == p.Name && worstFirst[o.Level] <= worstFirst[p.Level]
-		})
-	}
-	news := map[string][]api.HealthProblem{}
 	for member, problems := range fresh {
-		news[member] = slices.DeleteFunc(slices.Clone(problems), isOwnToo)
+		ps.others.keep(member, answer{ps.Now(), lists.Map(problems, func(p api.HealthProblem) told {
+			return told{p, member, slices.ContainsFunc(own, func(o subjects.Problem) bool {
+				return o.Kind.Name == p.Kind && o.Name == p.Name && worstFirst[o.Level] <= worstFirst[p.Level]
+			})}
+		})})
 	}
-
-	found := merge(ps.others.renew(news, ps.Now()))
-	byName := func(a, b subjects.Problem) int { return strings.Compare(a.Name, b.Name) }
-	ps.others.listed.Set(listing{ps.Now(), slices.SortedFunc(maps.Values(found), byName)})
 }
 
-// renew returns the answers that count.
-func (o *others) renew(fresh map[string][]api.HealthProblem, now time.Time) map[string]answer {
+func (o *others) keep(member string, a answer) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	all := map[string]answer{}
-	for member, a := range o.answers {
-		if now.Sub(a.at) < toldFor {
-			all[member] = a
-		}
+	if o.answers == nil {
+		o.answers = map[string]answer{}
 	}
-	for member, problems := range fresh {
-		all[member] = answer{now, problems}
+	o.answers[member] = a
+}
+
+// all returns the problems of the answers that still count.
+func (o *others) all(now time.Time) (all []told) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	isVoid := func(_ string, a answer) bool { return len(a.problems) == 0 || now.Sub(a.at) >= toldFor }
+	maps.DeleteFunc(o.answers, isVoid)
+	for _, a := range o.answers {
+		all = append(all, a.problems...)
 	}
-	o.answers = all
 	return all
 }
 
-// merge has each trouble once, by its full name, in the words of the member that has it worst.
-func merge(answers map[string]answer) map[string]subjects.Problem {
-	found, members := map[string]subjects.Problem{}, map[string][]string{}
-	for _, member := range slices.Sorted(maps.Keys(answers)) {
-		for _, p := range answers[member].problems {
-			name := fullName(p.Kind, p.Name)
-			if slices.Contains(members[name], member) { // its worst has come first
-				continue
-			}
-			if was, has := found[name]; has && worstFirst[was.Level] <= worstFirst[p.Level] {
-				members[name] = append(members[name], member)
-				continue
-			}
-			members[name] = slices.Insert(members[name], 0, member)
-			found[name] = subjects.Problem{
-				Kind: elsewhere, Name: name, Level: p.Level, Since: p.Since, Text: p.Text, Detail: p.Detail,
-				Stage:  subjects.Early, // only its own node logs it
-				Advice: "on that member, " + p.Finding().Advice,
-				Public: `another member has a problem: "pogod doctor" names it`,
+// problems lists the troubles that this node does not have itself.
+func (o *others) problems(now time.Time) (all []subjects.Problem) {
+	for _, t := range troubles(slices.DeleteFunc(o.all(now), func(p told) bool { return p.isOwnToo })) {
+		all = append(all, t.as(elsewhere, t.name(), subjects.Early)) // only its own node logs it
+	}
+	return all
+}
+
+// nameMembers adds to this node's own problems who else has them.
+func (o *others) nameMembers(own []subjects.Problem, now time.Time) {
+	for _, t := range troubles(slices.DeleteFunc(o.all(now), func(p told) bool { return !p.isOwnToo })) {
+		for i := range own {
+			if fullName(own[i].Kind.Name, own[i].Name) == t.name() {
+				own[i].Text += t.reporters()
 			}
 		}
 	}
-
-	for name, p := range found {
-		p.Text = fmt.Sprintf("member %s says: %s", subjects.FirstOf(members[name]), p.Text)
-		found[name] = p
-	}
-	return found
 }
 
-func (o *others) problems(now time.Time) []subjects.Problem {
-	if last := o.listed.Get(); now.Sub(last.at) < toldFor {
-		return last.problems
+// toPost returns the troubles of all members' own that cause notices: those of a posted kind, at the level "problem".
+func (ps *Problems) toPost() (all []subjects.Problem) {
+	own := lists.Map(ps.Own(), func(p api.HealthProblem) told { return told{p, ps.Title(), true} })
+	for _, t := range troubles(append(own, ps.others.all(ps.Now())...)) {
+		for _, s := range ps.Subjects {
+			i := slices.IndexFunc(s.Posted, func(k *subjects.Kind) bool { return k.Name == t[0].Kind })
+			if i >= 0 && t[0].Level == api.Broken {
+				all = append(all, t.as(s.Posted[i], cmp.Or(t[0].Name, t[0].About), subjects.Present))
+			}
+		}
 	}
-	return nil
+	return all
 }
