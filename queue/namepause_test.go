@@ -114,3 +114,23 @@ func TestOnlySoManyNamesArePaused(t *testing.T) {
 	m.OK(c.ResumeName(t.Context(), "q", "7"))
 	m.OK(c.PauseName(t.Context(), "q", "more", 0))
 }
+
+func TestAnOfferWhoseNameWasPausedGoesBackAtNoAttempt(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session := m.OpenSession()
+	pushAs(m, "wild", 0, command.Options{Name: "Wild"})
+	m.Apply(&command.Command{Op: command.Reserve, Queue: "q", Session: session, Worker: "offer/q", Count: 1})
+	accept := queuetest.Settle(command.Accept, &m.State.Reserved(nil, session)[0])
+	accept.Worker = "pod"
+
+	m.OK(m.Client().PauseName(t.Context(), "q", "Wild", 0))
+	if r, g := m.Apply(accept), m.Stats("q").Gauges; r.Code != command.Failure || g.Ready+g.Reserved > 0 {
+		t.Errorf("%+v, %+v", r, g)
+	}
+
+	m.OK(m.Client().ResumeName(t.Context(), "q", "Wild"))
+	if d := reserves(m, session, "wild")[0]; d.Attempts != 1 || len(d.History) > 0 {
+		t.Errorf("%+v", d)
+	}
+}

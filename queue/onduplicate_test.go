@@ -3,6 +3,7 @@ package queue_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
@@ -68,4 +69,54 @@ func TestADeletedSuccessorReturnsTheKey(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	m.Check()
+}
+
+// The step's push is a duplicate of the successor, so its job has handed nothing over.
+func TestADroppedPushOfAStepLeavesItsJobTheKey(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session := m.OpenSession()
+	pushAs(m, "first", 0, replacing)
+	step := queuetest.Settle(command.KeepStep, &reserves(m, session, "first")[0])
+	successor := pushAs(m, "next", 0, replacing)
+
+	heir := command.Command{Op: command.Push, Queue: "q", Options: (&command.Options{UniqueKey: "k"}).Encode()}
+	step.Step = "s"
+	step.Pushes, _ = heir.Append(nil)
+	m.Apply(step)
+
+	m.Apply(&command.Command{Op: command.Delete, Queue: "q", Job: successor.Job})
+	pushAs(m, "last", 0, replacing)
+	reserves(m, session)
+}
+
+func TestALeapEndsNoDebounceAndNoPauseEarly(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session := m.OpenSession()
+	pushAs(m, "first", 1000, debouncing)
+	beginLag(m)
+	pushAs(m, "last", 1000, debouncing)
+	m.OK(m.Client().PauseName(t.Context(), "q", "Wild", time.Second))
+	pushAs(m, "wild", 0, command.Options{Name: "Wild", Expires: time.Minute})
+
+	endLag(m, time.Hour)
+	tickAll(m, m.Now+999)
+	reserves(m, session)
+	tickAll(m, m.Now+1)
+	reserves(m, session, "wild", "last")
+}
+
+func TestAPushDoesNotReplaceTheJobOfASchedule(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session, keyed := m.OpenSession(), command.Options{UniqueKey: "k"}
+	_, err := m.State.PushScheduled(m.Env(),
+		queue.Scheduled{Schedule: "s", Queue: "q", Payload: []byte("slot"), Options: keyed.Encode()})
+	m.OK(err)
+
+	if r := pushAs(m, "pushed", 0, replacing); r.Replaced || r.Duplicate {
+		t.Errorf("%+v", r)
+	}
+	reserves(m, session, "slot")
 }

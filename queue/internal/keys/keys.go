@@ -99,15 +99,19 @@ func (s *Set) Take(env entry.Env, job command.JobID, o *command.Options) error {
 		s.supersede(env, o.UniqueKey))
 }
 
-// Free frees a job's keys, unless another job has taken them since.
+// Free frees a job's keys, unless another job has taken them since. It does not get them back from its successor.
 func (s *Set) Free(env entry.Env, job command.JobID, o *command.Options) error {
-	key := o.UniqueKey
-	if key == "" {
+	if o.UniqueKey == "" {
 		return nil
 	}
+	return errors.Join(s.renounce(env.Tx, job), s.release(env, job, o.UniqueKey))
+}
+
+// release frees a unique key if the job has it.
+func (s *Set) release(env entry.Env, job command.JobID, key string) error {
 	c, err := s.read(env.Tx, uniqueKeys, key)
 	if err != nil || c.Job != job {
-		return errors.Join(err, s.renounce(env.Tx, job))
+		return err
 	}
 	return errors.Join(s.buckets.Delete(env.Tx, uniqueKeys, []byte(key)), s.closeList(env, key))
 }
@@ -117,7 +121,7 @@ func (s *Set) HandOver(env entry.Env, job command.JobID, own, heirs *command.Opt
 	if own.UniqueKey != heirs.UniqueKey {
 		return nil
 	}
-	return s.Free(env, job, &command.Options{UniqueKey: own.UniqueKey})
+	return s.release(env, job, own.UniqueKey)
 }
 
 // LastHolder returns the job that has last taken a unique key, also after unique_for, and also if it has failed.

@@ -84,7 +84,7 @@ func (s *Set) End(env entry.Env, job command.JobID, o *command.Options) error {
 		s.freeLinks++
 		err = errors.Join(err, s.unlink(env.Tx, job), s.putLink(env.Tx, linkIsFree, job, &link{successor: l.successor}))
 	}
-	return errors.Join(err, s.Free(env, job, o))
+	return errors.Join(err, s.release(env, job, o.UniqueKey))
 }
 
 // renounce sees to it that a job does not get its key back.
