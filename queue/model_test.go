@@ -80,6 +80,7 @@ type modelJob struct {
 	turnBefore  int       // offered: that of its group
 	lapsed      uint64    // the remote lease that has run out, until another attempt ends
 	replacement *modelJob // stopping: it waits for this job's end
+	predecessor *modelJob // whose key it has taken, until it is ready
 
 	progress, result string
 	reported         modelReport // reserved
@@ -124,6 +125,8 @@ type modelQueue struct {
 	counters       modelCounters
 	pushes         []modelPush // that had an idempotency key
 	modelThrottle
+	modelPauses
+	modelReplacing
 
 	checkIdle int64  // when somebody looks whether it is needed
 	idle      bool   // it was empty at the last look
@@ -283,6 +286,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.PurgeFailed:
 		return m.purge(q)
 	case command.Pause, command.Resume:
+		if c.Text != "" {
+			return m.pauseName(q, c)
+		}
 		m.pause(q, c)
 		return command.Result{Code: command.Accepted}
 	case command.SetLimits:
@@ -376,10 +382,12 @@ func (m *model) ready(j *modelJob) {
 	}
 	if j.keepsPlace {
 		j.place, j.keepsPlace = isReady, false
+		m.divert(j)
 		return
 	}
 	m.turn++
 	j.place, j.turn = isReady, m.turn
+	m.divert(j)
 	m.joins(j)
 }
 
@@ -397,6 +405,10 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 		}
 		if j.expiry() <= m.now {
 			m.expire(j)
+			continue
+		}
+		if j.isPaused() {
+			j.enterPause()
 			continue
 		}
 		if m.withholds(j) {
@@ -454,6 +466,7 @@ func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJ
 		j.replaced = append(old.replaced, old)
 	}
 	m.give(j, old.options)
+	m.divert(j)
 	m.joins(j)
 	return j
 }

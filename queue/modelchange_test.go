@@ -64,6 +64,7 @@ func (m *model) discard(j *modelJob) {
 		j.queue.counters[purged]++
 	case isReady, isDelayed:
 		j.queue.counters[deleted]++
+		m.withdraw(j)
 		m.endChild(j, "cancelled", "", "")
 	}
 	m.drop(j)

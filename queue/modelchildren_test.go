@@ -226,7 +226,8 @@ func modelChildPushes(c *command.Command) (all []modelChildPush, ok bool) {
 	}
 	for i, key := range keys {
 		o, _ := command.DecodeOptions(pushes[i].Options)
-		if pushes[i].Op != command.Push || o.IdempotencyKey != "" || len(key) > 256 || slices.Contains(keys[:i], key) {
+		hasOwnWay := o.IdempotencyKey != "" || o.OnDuplicate != command.KeepFirst
+		if pushes[i].Op != command.Push || hasOwnWay || len(key) > 256 || slices.Contains(keys[:i], key) {
 			return nil, false
 		}
 		all = append(all, modelChildPush{uint64(i + 1), key, pushes[i], o})

@@ -140,8 +140,8 @@ func (m *model) served(j *modelJob) {
 
 // jobWaitsFor is the waits_for of a job.
 func (m *model) jobWaitsFor(j *modelJob) string {
-	if j.place != isReady {
-		return ""
+	if reason := j.controlWaitsFor(); reason != "" || j.place != isReady {
+		return reason
 	}
 	_, ofGroup := m.offer(j.queue, j.group())
 	return m.firstWait(j.queue, ofGroup)

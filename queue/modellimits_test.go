@@ -211,6 +211,9 @@ func (q *modelQueue) jump(millis int64) {
 		g.started.last += millis * 1000
 		times = append(times, &g.heldUntil, &g.dropAt)
 	}
+	for _, p := range q.pauses {
+		times = append(times, &p.until)
+	}
 	for _, until := range times {
 		if *until != 0 {
 			*until += millis

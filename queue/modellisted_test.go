@@ -20,7 +20,7 @@ func (m *model) moveListed(q *modelQueue, c *command.Command, o observed) comman
 		i := slices.IndexFunc(jobs, func(j *modelJob) bool { return j.id.String() == id })
 
 		switch {
-		case i < 0 || !a.take(jobs[i]):
+		case i < 0 || !a.take(jobs[i]) || jobs[i].isAside():
 		case jobs[i].awaits != nil && jobs[i].awaits.family != nil:
 		case jobs[i].awaits != nil && jobs[i].awaits.kind == "signal" && c.SparesWaits:
 		case c.Op == command.PromoteMany:

@@ -109,7 +109,7 @@ func (m *model) push(c *command.Command, o observed) command.Result {
 	for _, p := range q.pushes {
 		if p.key == key {
 			q.counters[duplicates]++
-			p.answer.Duplicate = true
+			p.answer.Duplicate, p.answer.Replaced = true, false
 			return p.answer
 		}
 	}
@@ -132,16 +132,21 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		payloads = []string{string(c.Payload)}
 	}
 
-	predecessor := options.TakesKeyFrom
-	options.TakesKeyFrom = command.JobID{}
+	other, onDuplicate := m.holder(q, options.UniqueKey), options.OnDuplicate
+	if other != nil && other.id == options.TakesKeyFrom {
+		other = nil
+	}
+	options.TakesKeyFrom, options.OnDuplicate = command.JobID{}, command.KeepFirst
 	each := modelEach(c, options, len(payloads))
 	large := func(p string) bool { return q.limits.payload > 0 && uint64(len(p)) > q.limits.payload }
-	switch other := m.holder(q, options.UniqueKey); {
+	switch {
 	case each == nil:
 		return command.Result{Code: command.Failure}
-	case other != nil && other.id != predecessor:
+	case other != nil && onDuplicate == command.KeepFirst:
 		q.counters[duplicates]++
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: other.id}
+	case other != nil && other.isReplaceable():
+		return m.replace(other, c, options, onDuplicate)
 	case slices.ContainsFunc(payloads, large):
 		q.counters[droppedTooLarge]++
 		return command.Result{Code: command.TooLarge}
@@ -159,6 +164,10 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		if each[i].Delay > 0 {
 			j.place, j.due = isDelayed, m.now+int64(each[i].Delay)
 		}
+		if other != nil {
+			j.succeed(other)
+		}
+		m.divert(j)
 		m.joins(j)
 	}
 	return answer
@@ -224,6 +233,7 @@ func (m *model) forgetPushes(q *modelQueue, r *ration) {
 
 func (m *model) expire(j *modelJob) {
 	j.queue.counters[expired]++
+	m.withdraw(j)
 	m.fail(j, "expired")
 }
 

@@ -112,7 +112,7 @@ func (j *modelJob) runUnder(c *command.Command) int64 {
 }
 
 func (m *model) needsOffer(j *modelJob) bool {
-	return j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now || m.withholds(j)
+	return j.options.AtMostOnce || len(j.payload) > 64<<10 || j.expiry() <= m.now || m.withholds(j) || j.isPaused()
 }
 
 func (m *model) acceptWithoutOffer(j *modelJob, c *command.Command, offer, lease uint64) {
@@ -207,13 +207,13 @@ func (m *model) delayReplacement(j *modelJob) {
 		m.discard(old.replacement)
 	}
 	old.replacement = j
-	j.place, j.due = isDelayed, m.now+command.MaxTime.Milliseconds()
+	j.place, j.due, j.keepsPlace = isDelayed, m.now+command.MaxTime.Milliseconds(), false
 	m.fileChanged()
 }
 
 func (m *model) isAwaited(old *modelJob) bool {
 	j := old.replacement
-	return j != nil && slices.Contains(m.jobs, j) && j.place == isDelayed && len(j.history) == 0
+	return j != nil && slices.Contains(m.jobs, j) && j.place == isDelayed && !j.isAside() && len(j.history) == 0
 }
 
 func (m *model) promoteReplacement(old *modelJob) {

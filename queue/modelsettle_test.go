@@ -20,6 +20,7 @@ func (m *model) unlist(j *modelJob) {
 func (m *model) settle(j *modelJob, c *command.Command) {
 	if c.Op != command.Touch {
 		defer j.forgetReport()
+		defer m.divert(j)
 	}
 	j.payload = cmp.Or(string(c.Payload), j.payload)
 	switch c.Op {
@@ -114,6 +115,7 @@ func (m *model) crashedInLaravel(j *modelJob) bool {
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
+	defer m.divert(j)
 	if m.isUnstarted(j) || m.level > 4 && j.offer != 0 && cause == command.Unstarted {
 		reason = ""
 		turn := min(j.group().turn, j.turnBefore)

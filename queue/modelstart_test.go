@@ -31,7 +31,7 @@ func (m *model) isUnstarted(j *modelJob) bool { return m.level > 4 && m.isOffere
 func (m *model) mayStart(j *modelJob) bool {
 	isUsedUp := func(r modelUse) bool { return r.started.allowedAt(r.modelRate) > m.now }
 	return !j.queue.paused && j.queue.heldUntil == 0 && j.group().heldUntil <= m.now && j.expiry() > m.now &&
-		!slices.ContainsFunc(j.rates(), isUsedUp)
+		!j.isPaused() && !slices.ContainsFunc(j.rates(), isUsedUp)
 }
 
 func (m *model) start(j *modelJob) {

@@ -199,9 +199,10 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 	for _, push := range pushes {
 		push.Origin = origin.Encode()
 
-		// A child may take the key of its parent.
+		// A child may take the key of its parent. With on_duplicate, it is the parent's successor.
+		options, _ := command.DecodeOptions(push.Options)
 		hadKey, jobs := parent.hasKey, len(m.jobs)
-		parent.hasKey = false
+		parent.hasKey = hadKey && options.OnDuplicate != command.KeepFirst
 		r := m.push(&push, observed{job: command.JobID{Seq: next}})
 		isHeir := func(j *modelJob) bool {
 			return j.queue == parent.queue && j.options.UniqueKey == parent.options.UniqueKey
@@ -211,7 +212,8 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 		if r.Code != command.Accepted {
 			panic("the model refuses a push that it has tried")
 		}
-		if !r.Duplicate {
+		goesLast := options.OnDuplicate == command.Debounce && push.Delay == 0 // its new place takes a number
+		if !r.Duplicate && (!r.Replaced || goesLast) {
 			next += uint64(push.Jobs())
 		}
 
@@ -242,15 +244,21 @@ func (m *model) copied() *model {
 	return &c
 }
 
-// tryPushes answers for the first push that is refused. Two of them with the same key both need room.
+// tryPushes answers for the first push that is refused. Two of them with the same key both need room, and so does
+// one that may replace a job.
 func (m *model) tryPushes(pushes []command.Command) command.Result {
 	for i, push := range pushes {
 		q := m.open(push.Queue)
 		if q == nil {
 			return command.Result{Code: command.UnknownQueue, Next: uint64(i + 1)}
 		}
-		if options, _ := command.DecodeOptions(push.Options); modelEach(&push, *options, push.Jobs()) == nil {
+		options, _ := command.DecodeOptions(push.Options)
+		if modelEach(&push, *options, push.Jobs()) == nil {
 			return command.Result{Code: command.Failure, Next: uint64(i + 1)}
+		}
+		if options.OnDuplicate != command.KeepFirst && push.Op == command.Push {
+			options.UniqueKey = ""
+			push.Options = options.Encode()
 		}
 
 		jobs, keys := len(m.jobs), len(q.pushes)

@@ -100,6 +100,7 @@ func (m *model) trim(q *modelQueue, r *ration) (count uint64) {
 func (m *model) looks(q *modelQueue) bool {
 	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
 	empty := jobs == 0 && !q.paused && q.timesDue() == math.MaxInt64 && len(q.existing()) == 0
+	empty = empty && len(q.pausedNames()) == 0
 	paced := m.level > 2 && q.pace.recoveredAt(q.inForce().rate) > m.now
 	keeps := q.limits.byAge() && q.limits.retainCompleted > 0 && len(m.completed(q)) > 0
 	if empty && q.idle && !paced && !keeps && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
@@ -127,12 +128,14 @@ func (m *model) jobsDue() int64 {
 	}
 	due := int64(math.MaxInt64)
 	for _, j := range m.jobs {
-		switch j.place {
-		case isReady:
+		switch {
+		case j.isAside():
+			due = min(due, m.asideDue(j))
+		case j.place == isReady:
 			due = min(due, j.expiry())
-		case isDelayed:
+		case j.place == isDelayed:
 			due = min(due, j.due, j.expiry())
-		case isReserved:
+		case j.place == isReserved:
 			due = min(due, j.deadline)
 		}
 	}
@@ -152,7 +155,7 @@ func (m *model) nextDue() int64 {
 				due = min(due, oldest.endedAt+q.limits.retain)
 			}
 		}
-		if m.keepsTooMuch(q) || len(m.uncounted(q)) > 0 || len(m.unindexed(q)) > 0 {
+		if m.keepsTooMuch(q) || len(m.uncounted(q)) > 0 || len(m.unindexed(q)) > 0 || len(m.endedSuccessions(q)) > 0 {
 			return m.now
 		}
 		for _, p := range q.pushes {
@@ -161,7 +164,7 @@ func (m *model) nextDue() int64 {
 		if q.auto {
 			due = min(due, q.checkIdle)
 		}
-		due = min(due, q.timesDue(), m.ageingDue(q))
+		due = min(due, q.timesDue(), q.pausesDue(), m.ageingDue(q))
 	}
 	return due
 }
@@ -196,12 +199,15 @@ func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) (done
 		return false
 	}
 	m.endTimes(q)
+	m.endPauses(q)
 	m.expireAll(q, r)
 	for _, j := range m.in(q, isDelayed) {
 		if j.due <= m.now && r.take(j) {
 			m.ready(j)
 		}
 	}
+	m.freeSuccessors(q, r)
+	m.followPauses(q, r)
 	answer.Next += m.trim(q, r)
 	m.trimCompleted(q, r)
 	m.forgetPushes(q, r)

@@ -100,6 +100,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 			maps.Copy(actions, p.childActions())
 		}
 		maps.Copy(actions, p.remoteActions())
+		maps.Copy(actions, p.controlActions())
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
 		}
@@ -571,6 +572,7 @@ func (p *pair) compareQueue(name string) {
 	}
 	p.compareGate(q)
 	p.compareWaits(q)
+	p.compareControls(q, st)
 }
 
 func (p *pair) commit(*rapid.T) {
@@ -630,6 +632,7 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 // drain takes out every job in order, so that the order of all of them is compared.
 func (p *pair) drain() {
 	p.openSession(nil)
+	p.resumeNames()
 	open := func(q *modelQueue) bool { return p.model.next(q) != nil } // an ordered group may wait for its head
 	for p.model.jobsDue() < math.MaxInt64 {
 		p.m.Now = max(p.m.Now, p.model.jobsDue())

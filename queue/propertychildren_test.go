@@ -135,6 +135,7 @@ func someRelative(name string, intN func(int) int) *command.Command {
 	if intN(4) == 3 {
 		c.Delay = oneOf[uint64](intN, 0, 50)
 		withOptions(c, intN)
+		withOnDuplicate(c, intN)
 	}
 	if intN(3) == 2 {
 		inGroups(c, intN)

@@ -143,6 +143,9 @@ func (p *pair) somePushes(t *rapid.T, n int) (encoded []byte) {
 			c.Items = slices.Repeat(tagged.Item(nil, "m"), modelListed-1+intN(3))
 		default:
 			withOptions(c, intN)
+			if p.m.Level > 6 {
+				withOnDuplicate(c, intN)
+			}
 		}
 
 		var err error

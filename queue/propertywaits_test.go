@@ -1,6 +1,7 @@
 package queue_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -103,5 +104,8 @@ func (p *pair) compareWaits(q *modelQueue) {
 func (p *pair) compareJobWaits(j *queue.Job, w *modelJob) {
 	if want := p.model.jobWaitsFor(w); string(j.WaitsFor) != want {
 		p.Fatalf("job %s waits for %q, want %q", j.ID, j.WaitsFor, want)
+	}
+	if want := cmp.Or(w.predecessor, &modelJob{}).id; j.Predecessor != want {
+		p.Fatalf("job %s succeeds %s, want %s", j.ID, j.Predecessor, want)
 	}
 }

@@ -65,6 +65,7 @@ func generate(m *queuetest.Machine, r *rand.Rand, n int) (log []event, answers [
 			c.Delay = uint64(max(0, r.IntN(4000)-2500))
 			if r.IntN(2) == 0 {
 				withOptions(c, r.IntN)
+				withOnDuplicate(c, r.IntN)
 			}
 			if r.IntN(2) == 0 {
 				inGroups(c, r.IntN)
@@ -92,9 +93,11 @@ func generate(m *queuetest.Machine, r *rand.Rand, n int) (log []event, answers [
 				c = queuetest.Settle(command.Postpone, &d)
 				somePostpone(c, r.IntN)
 			}
-		case k < 86 && r.IntN(2) == 0:
+		case k < 87 && r.IntN(2) == 0:
+			someNamePause(c, r.IntN)
+		case k < 87 && r.IntN(2) == 0:
 			someHold(c, r.IntN)
-		case k < 86:
+		case k < 87:
 			c = someOverride(r.IntN).command(c.Queue, r.Uint64N(20_000))
 		case k < 93:
 			m.Now += int64(r.IntN(1500))

@@ -78,7 +78,7 @@ func (a *audit) do(e event) {
 	a.log, a.answers = append(a.log, e), append(a.answers, e.apply(a.Machine))
 }
 
-func (a *audit) run(events int) {
+func (a *audit) begin() {
 	a.Now = 1_000_000
 	c := &command.Command{Op: command.Define}
 	c.Definitions, c.Hash = (&queue.Definitions{Queues: map[string]queue.Definition{"q": {
@@ -86,7 +86,10 @@ func (a *audit) run(events int) {
 	}}}).Encode()
 	a.do(event{command: c})
 	a.newSession()
+}
 
+func (a *audit) run(events int) {
+	a.begin()
 	for intN := a.random.IntN; len(a.log) < events; {
 		switch k := intN(100); {
 		case k < 12:
