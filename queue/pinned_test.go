@@ -76,6 +76,8 @@ func TestPinnedPlaces(t *testing.T) {
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", buckets.Number(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
+	keys = append(keys, fmt.Sprintf("successor [%x]", recordKey(IsDelayed, 0, forPredecessor, 2)),
+		fmt.Sprintf("job of a paused name [%x]", recordKey(IsDelayed, 0, placeInPause(3, j.rank()), 2)))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		named = append(named, fmt.Sprintf("%q has %s jobs", in.jobs, state),

@@ -175,8 +175,16 @@ var renewing = []Command{
 	{Op: AcceptAhead, Key: "high/low", Count: 64, Worker: "pod", Delay: 5000, Renews: true},
 }
 
+// controlling holds a pause by name, and a push that replaces a job.
+var controlling = []Command{
+	{Op: Pause, Text: "Invoice"},
+	{Op: Resume, Text: "Invoice"},
+	{Op: Push, Options: (&Options{UniqueKey: "u", OnDuplicate: Debounce}).Encode()},
+}
+
 // samples have each field of each command.
-var samples = slices.Concat(full, described, reported, renewing, []Command{rowPush, lockedPush, countingRead})
+var samples = slices.Concat(
+	full, described, reported, renewing, controlling, []Command{rowPush, lockedPush, countingRead})
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
@@ -210,6 +218,9 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	for _, c := range renewing {
 		add(opNames[c.Op]+" renewing", encode(t, &c))
 	}
+	for _, c := range controlling {
+		add(opNames[c.Op]+" controlling", encode(t, &c))
+	}
 	add("Push of a row", encode(t, &rowPush))
 	add("Push with a lock", encode(t, &lockedPush))
 	add("Read with a count", encode(t, &countingRead))
@@ -237,6 +248,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 		More: true, Next: math.MaxUint64, To: math.MaxUint64,
 	}))
 	add("Result with flags", AppendResult(nil, Result{Duplicate: true, Running: true}))
+	add("Result of a replacing push", AppendResult(nil, Result{Replaced: true}))
 	add("Result minimal", AppendResult(nil, Result{}))
 	return names, encoded
 }
@@ -369,6 +381,7 @@ func TestRoundTrip(t *testing.T) {
 	results := []Result{
 		{},
 		{Code: Accepted, Job: JobID{1, 2}},
+		{Code: Accepted, Job: JobID{1, 2}, Replaced: true},
 		{Code: Failure},
 		{Code: Accepted, Session: 9},
 		{Code: Accepted, Count: 1000, More: true},

@@ -90,6 +90,16 @@ func TestOutboxesNeedLevel3(t *testing.T) {
 	}
 }
 
+func TestPausesByNameAndReplacingPushesNeedLevel7(t *testing.T) {
+	t.Parallel()
+	step := Command{Op: KeepStep, Pushes: encode(t, &controlling[2])}
+	for _, c := range append([]Command{step}, controlling...) {
+		if encoded := encode(t, &c); At(6).Allow(encoded) || !At(7).Allow(encoded) {
+			t.Errorf("level 6 allows %s, or level 7 does not", opNames[c.Op])
+		}
+	}
+}
+
 func TestALevelHasAllOfTheLowerOnes(t *testing.T) {
 	t.Parallel()
 	all := accumulate([]Features{

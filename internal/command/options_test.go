@@ -17,6 +17,7 @@ func TestBadOptionsNeverReachTheLog(t *testing.T) {
 		"key":            {Options: (&Options{UniqueKey: strings.Repeat("k", MaxKey+1)}).Encode()},
 		"tag":            {Options: (&Options{Tags: []string{""}}).Encode()},
 		"time":           {Options: (&Options{Expires: MaxTime + time.Second}).Encode()},
+		"on_duplicate":   {Options: tagged.Uint(nil, optionOnDuplicate, 256+uint64(Replace))},
 		"a later option": {Options: tagged.Uint(nil, 40, 1)},
 		"a short list":   {Items: []byte("\x05a")},
 		"a long list":    {Items: make([]byte, MaxRecords+1)},
