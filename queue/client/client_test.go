@@ -3,6 +3,7 @@ package client_test
 import (
 	"context"
 	"math"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -137,7 +138,7 @@ func TestSettleAgain(t *testing.T) {
 		if released, err := c.End(t.Context(), d, command.Unsettled, "not settled"); released || err != nil {
 			t.Error("the end of a settled attempt:", released, err)
 		}
-		if got := n.Stats("q"); got != stats {
+		if got := n.Stats("q"); !reflect.DeepEqual(got, stats) {
 			t.Errorf("%s: %+v became %+v", verb, stats, got)
 		}
 		queuetest.Want(t, verb+" after the attempt", settle[verb]("q", d.ID()), queue.ErrNotHeld)

@@ -3,7 +3,7 @@ package client_test
 import (
 	"context"
 	"fmt"
-	"slices"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -167,7 +167,7 @@ func TestStats(t *testing.T) {
 		t.Errorf("%+v %v", one, err)
 	}
 	none, err := c.Stats(t.Context(), "nowhere")
-	if err != nil || !slices.Equal(none, []queue.Stats{{Name: "nowhere"}}) {
+	if err != nil || !reflect.DeepEqual(none, []queue.Stats{{Name: "nowhere"}}) {
 		t.Errorf("a queue that is not known: %+v %v", none, err)
 	}
 	names := func() (s string) {

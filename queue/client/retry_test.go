@@ -2,6 +2,7 @@ package client_test
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -187,7 +188,8 @@ func TestARepeatAfterALostAnswerChangesNothing(t *testing.T) {
 		_, err = c.client.RetryFailed(ctx, "q", old)
 		queuetest.Want(t, "retry", err, queue.ErrUnknownJob)
 		queuetest.Want(t, "delete", queuetest.DeleteJob(t, c.client, "q", old), queue.ErrNoJob)
-		if n, err := c.client.ForgetFailed(ctx, "q", old); n != 0 || err != nil || c.Stats("q") != before {
+		if n, err := c.client.ForgetFailed(ctx, "q", old); n != 0 || err != nil ||
+			!reflect.DeepEqual(c.Stats("q"), before) {
 			t.Errorf("forget: %d, %v; the queue is %+v", n, err, c.Stats("q"))
 		}
 	}
@@ -244,7 +246,7 @@ func TestARefusedJobStaysAsItIs(t *testing.T) {
 		_, err := c.client.Correct(ctx, "q", cut, []byte(payload))
 		queuetest.Want(t, "correct", err, want)
 	}
-	if after := c.Stats("q"); after != before {
+	if after := c.Stats("q"); !reflect.DeepEqual(after, before) {
 		t.Errorf("the queue was %+v, and is %+v", before, after)
 	}
 
