@@ -45,6 +45,7 @@ func (p *pair) controlActions() map[string]func(*rapid.T) {
 	}
 	return map[string]func(*rapid.T){
 		"name": p.pauseName, "named": p.pushNamed, "duplicate": p.pushDuplicate, "succeed": p.succeed,
+		"offered": p.pauseOffer,
 	}
 }
 
@@ -90,6 +91,22 @@ func (p *pair) someNamedPush(t *rapid.T, o command.Options) *command.Command {
 func (p *pair) pushNamed(t *rapid.T) {
 	for range 1 + drawer(t)(4) {
 		p.apply(p.someNamedPush(t, command.Options{}))
+	}
+}
+
+// pauseOffer pauses the name of a job between its offer and the Accept.
+func (p *pair) pauseOffer(t *rapid.T) {
+	push, before := p.someNamedPush(t, command.Options{}), len(p.handed)
+	p.apply(push)
+	p.apply(&command.Command{
+		Op: command.Reserve, Queue: push.Queue, Session: p.all[len(p.all)-1], Worker: "offer/" + push.Queue, Count: 2,
+	})
+
+	for _, d := range p.handed[before:] {
+		if d.Name != "" {
+			p.apply(&command.Command{Op: command.Pause, Queue: d.Queue, Text: d.Name, Delay: 50})
+		}
+		p.accept(t, command.Command{Queue: d.Queue, Job: d.Job, Lease: d.Lease})
 	}
 }
 
