@@ -130,6 +130,11 @@ func (g *generator) playEntry(e plannedEntry) {
 		commands = append(commands, g.fanOut()...)
 	}
 
+	g.draw(e.seed + 5) // and pauses by name, and replacing pushes
+	if g.knowsControls() && g.sometimes("controls", 2) {
+		commands = append(commands, g.control()...)
+	}
+
 	g.draw(e.seed + 2)
 	if lag == command.EndsLag {
 		commands = append(commands, command.Command{Op: command.SetTime, Time: g.now + int64(g.below(20_000))})

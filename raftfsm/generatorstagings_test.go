@@ -64,6 +64,7 @@ var stagings = []staging{
 	{3, stageWaitRunEarly},
 	{5, stageFloodOfResults},
 	{7, stageTray},
+	{7, stageControls},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 

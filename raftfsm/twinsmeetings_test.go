@@ -71,6 +71,11 @@ var meetings = []meeting{
 	{"a reservation withholds a cancelled child", 6, 0, reservationWithholds},
 	{"a parent goes with its queue of runs", 5, 0, definitionsRemoveParent},
 
+	{"an offer goes back into the pause of its name", 7, 0, offerMeetsPausedName},
+	{"a push replaces a successor", 7, 0, replacesSuccessor},
+	{"a successor goes from its predecessor into a pause", 7, 0, successorEntersPause},
+	{"a Tick returns the jobs of a name", 7, 0, tickEndsPauseOfName},
+
 	{"a session ends with more jobs than one command frees", 1, 0, sessionLeavesJobs},
 	{"a retry of all leaves jobs to the next command", 1, 0, leavesMore(command.RetryAll)},
 	{"clearing leaves jobs to the next command", 1, 0, leavesMore(command.Clear)},
