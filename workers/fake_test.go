@@ -79,6 +79,7 @@ type fakeState struct {
 	commit sync.Mutex // held while the data file is committed: Reserved waits
 
 	paused     atomic.Bool                // all queues are
+	pausesName atomic.Bool                // all queues have paused pausedName
 	grouped    atomic.Bool                // all queues have groups
 	overtaken  atomic.Bool                // all deliveries are
 	gate       atomic.Pointer[queue.Gate] // of all queues
@@ -332,7 +333,14 @@ func (s *fakeState) Waiting(prefix string) iter.Seq[string] {
 
 func isParked(queue string) bool { return strings.HasSuffix(queue, "parked") }
 
-func (s *fakeState) PausedNames(string) []string { return nil }
+const pausedName = "Wild"
+
+func (s *fakeState) PausedNames(string) []string {
+	if s.pausesName.Load() {
+		return []string{pausedName}
+	}
+	return nil
+}
 
 func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.paused.Load() }
 

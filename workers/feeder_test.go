@@ -67,7 +67,9 @@ func (b *bench) reserveMany(count int, d queue.Delivery) (leases []uint64) {
 func withBatch(t *testing.T) (b *bench, k *caller, batch laid, leases []uint64) {
 	t.Helper()
 	b, k, running := aheadBench(t)
-	leases = b.reserveMany(10, job("mail", "q", "short"))
+	short := job("mail", "q", "short")
+	short.Name = pausedName
+	leases = b.reserveMany(10, short)
 	k.ackAsync(running.Lease).commit()
 
 	if batch = k.fill(""); !slices.Equal(batch.leases, leases[:tray.FirstJobs]) {
@@ -111,6 +113,7 @@ func TestABatchIsTakenBack(t *testing.T) {
 	for name, cause := range map[string]func(b *bench, leases []uint64){
 		"its job is slow":  func(b *bench, _ []uint64) { b.clock.Advance(ahead.MaxWaitAhead) },
 		"a pause":          func(b *bench, _ []uint64) { b.state.paused.Store(true) },
+		"a paused name":    func(b *bench, _ []uint64) { b.state.pausesName.Store(true) },
 		"a limit":          func(b *bench, _ []uint64) { b.state.gate.Store(&queue.Gate{}) },
 		"a cancellation":   func(b *bench, _ []uint64) { b.state.change(func() { b.state.held[3].Stopping = true }) },
 		"a lost lease":     func(b *bench, leases []uint64) { b.state.change(func() { b.state.dropLocked(leases[3]) }) },

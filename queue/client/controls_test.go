@@ -97,10 +97,10 @@ func TestClearingMissesNoJobThatAPauseMoves(t *testing.T) {
 		resumes bool  // after the pass
 		byName  bool
 	}{
-		"a quick pass":          {ticks: []int{1}},
-		"a pass that is late":   {ticks: []int{0, 1, 0}},
-		"a return":              {ticks: []int{1}, resumes: true},
-		"by name, in the pass":  {ticks: []int{0, 1}, byName: true},
+		"a quick pass":         {ticks: []int{1}},
+		"a pass that is late":  {ticks: []int{0, 1, 0}},
+		"a return":             {ticks: []int{1}, resumes: true},
+		"by name, in the pass": {ticks: []int{0, 1}, byName: true},
 		"by name, in a return": {ticks: []int{1}, resumes: true, byName: true},
 	} {
 		c, n, _ := queuetest.NewClient(t, queue.Definition{})

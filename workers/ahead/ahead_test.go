@@ -15,6 +15,7 @@ type node struct {
 	reserved []queue.Delivery
 	lease    uint64
 	paused   bool
+	names    []string // that are paused
 	gate     *queue.Gate
 	free     int  // processes
 	closing  bool // no process will come
@@ -26,7 +27,7 @@ func newNode() *node {
 	return n
 }
 
-func (n *node) PausedNames(string) []string      { return nil }
+func (n *node) PausedNames(string) []string      { return n.names }
 func (n *node) Paused(string) bool               { return n.paused }
 func (n *node) Gate(string) *queue.Gate          { return n.gate }
 func (n *node) IsOvertaken(*queue.Delivery) bool { return true }
@@ -127,6 +128,23 @@ func TestTakeGivesTheOldestJobWhileItMayStart(t *testing.T) {
 		}
 		n.match(t, nil, []uint64{2})
 	}
+}
+
+func TestOnlyTheJobOfAPausedNameYields(t *testing.T) {
+	t.Parallel()
+	n := newNode()
+	n.reserve(queue.Delivery{Worker: "ahead", Name: "Mail"})
+	n.reserve(queue.Delivery{Worker: "ahead", Name: "Wild"})
+	n.match(t, nil, nil)
+
+	n.names = []string{"Other", "Wild"}
+	if d := n.Take("ahead", n.now); d == nil || d.Name != "Mail" {
+		t.Fatalf("the first is %+v", d)
+	}
+	if d := n.Take("ahead", n.now); d != nil {
+		t.Errorf("%+v starts", d)
+	}
+	n.match(t, nil, []uint64{2})
 }
 
 func TestLaterJobsFollowOneThatGoesBack(t *testing.T) {
