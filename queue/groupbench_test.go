@@ -53,9 +53,13 @@ func (g *groupBench) apply(c *command.Command) {
 	if r := g.Machine.Apply(c); r.Code != command.Accepted {
 		g.T.Fatalf("%+v answers %+v", c, r)
 	}
-	if g.commands++; g.commands >= benchCommit || g.Store.Written()+g.State.Unwritten() >= 8<<20 {
+	if g.commands++; g.isCommitDue() {
 		g.commit()
 	}
+}
+
+func (g *groupBench) isCommitDue() bool {
+	return g.commands >= benchCommit || g.Store.Written()+g.State.Unwritten() >= 8<<20
 }
 
 func (g *groupBench) commit() {
