@@ -257,7 +257,7 @@ func TestStatusJSON(t *testing.T) {
 				`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":null,` +
 				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
 				`"idempotency_keys":0,` + unlimited + `"waiting_since":null,"backlog":0,` +
-				`"keeps_completed":false,"completed_since":null,"visibility_timeout":0}`,
+				`"keeps_completed":false,"completed_since":null,"visibility_timeout":0,"replaced":0,"paused_names":[]}`,
 		},
 		{
 			queuejson.OfQueue(&st, true),
@@ -269,7 +269,7 @@ func TestStatusJSON(t *testing.T) {
 				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
 				`"idempotency_keys":0,` + unlimited +
 				`"waiting_since":"1970-01-01T00:16:40Z","backlog":1,` +
-				`"keeps_completed":false,"completed_since":null,"visibility_timeout":0}`,
+				`"keeps_completed":false,"completed_since":null,"visibility_timeout":0,"replaced":0,"paused_names":[]}`,
 		},
 	} {
 		if got, err := json.Marshal(c.status); err != nil || string(got) != c.want {
