@@ -81,6 +81,7 @@ type modelJob struct {
 	turnBefore  int       // offered: that of its group
 	lapsed      uint64    // the remote lease that has run out, until another attempt ends
 	replacement *modelJob // stopping: it waits for this job's end
+	predecessor *modelJob // whose key it has taken, until it is ready
 
 	progress, result string
 	reported         modelReport // reserved
@@ -125,6 +126,8 @@ type modelQueue struct {
 	counters       modelCounters
 	pushes         []modelPush // that had an idempotency key
 	modelThrottle
+	modelPauses
+	modelReplacing
 
 	checkIdle int64  // when somebody looks whether it is needed
 	idle      bool   // it was empty at the last look
@@ -284,6 +287,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.PurgeFailed:
 		return m.purge(q)
 	case command.Pause, command.Resume:
+		if c.Text != "" {
+			return m.pauseName(q, c)
+		}
 		m.pause(q, c)
 		return command.Result{Code: command.Accepted}
 	case command.SetLimits:
@@ -377,10 +383,12 @@ func (m *model) ready(j *modelJob) {
 	}
 	if j.keepsPlace {
 		j.place, j.keepsPlace = isReady, false
+		m.divert(j)
 		return
 	}
 	m.turn++
 	j.place, j.turn = isReady, m.turn
+	m.divert(j)
 	m.joins(j)
 }
 
@@ -398,6 +406,10 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 		}
 		if j.expiry() <= m.now {
 			m.expire(j)
+			continue
+		}
+		if j.isPaused() {
+			j.enterPause()
 			continue
 		}
 		if m.withholds(j) {
@@ -455,6 +467,7 @@ func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJ
 		j.replaced, old.retriedLevel = append(old.replaced, old), m.level
 	}
 	m.give(j, old.options)
+	m.divert(j)
 	m.joins(j)
 	return j
 }

@@ -65,6 +65,7 @@ var stagings = []staging{
 	{5, stageFloodOfResults},
 	{7, stageTray},
 	{3, stageManyErrors},
+	{7, stageControls},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
